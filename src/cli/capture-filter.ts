@@ -1,6 +1,5 @@
 import type { Catalog } from "../catalog/index.ts";
-import { type Exchange, topicsOf } from "../dissect/index.ts";
-import { problemsOf } from "./capture-output.ts";
+import { type Exchange, problemsOf, topicsOf } from "../dissect/index.ts";
 
 /** The options that choose exchanges. */
 export interface FilterOptions {

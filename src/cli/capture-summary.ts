@@ -1,9 +1,8 @@
 import type { CaptureCounts } from "../capture/index.ts";
 import type { Catalog } from "../catalog/index.ts";
-import type { ByteCounts, Exchange } from "../dissect/index.ts";
+import { apiName, type ByteCounts, type Exchange, formatMs, problemsOf } from "../dissect/index.ts";
 import { counted } from "../render/index.ts";
-import { apiName, type CaptureOutput, problemsOf, usedVersions } from "./capture-output.ts";
-import { formatMs } from "./capture-table.ts";
+import { type CaptureOutput, usedVersions } from "./capture-output.ts";
 import { Latencies } from "./latencies.ts";
 import { style } from "./style.ts";
 import { table } from "./table.ts";

@@ -1,6 +1,6 @@
 import type { Catalog } from "../catalog/index.ts";
-import { type Exchange, topicsOf } from "../dissect/index.ts";
-import { apiName, type CaptureOutput, problemsOf } from "./capture-output.ts";
+import { apiName, type Exchange, formatMs, problemsOf, topicsOf } from "../dissect/index.ts";
+import type { CaptureOutput } from "./capture-output.ts";
 import { style } from "./style.ts";
 import type { Terminal } from "./terminal.ts";
 
@@ -70,11 +70,6 @@ export class TableOutput implements CaptureOutput {
   end(): Promise<void> {
     return this.flush();
   }
-}
-
-/** Three digits: `0.41`, `3.9`, `502`. */
-export function formatMs(ms: number): string {
-  return ms < 10 ? ms.toFixed(ms < 1 ? 2 : 1) : ms.toFixed(0);
 }
 
 /** Shortens text in the middle, because names often differ at their end. */

@@ -1,11 +1,11 @@
 import type { Catalog } from "../catalog/index.ts";
 import { loadCodecs } from "../compression/index.ts";
-import type { CapturedMessage, Exchange } from "../dissect/index.ts";
+import { apiName, type CapturedMessage, type Exchange, subjectOf } from "../dissect/index.ts";
 import { blankSecrets, openDoc } from "../edit/index.ts";
 import { KwireError } from "../error/index.ts";
 import { traceRequestHeader } from "../protocol/index.ts";
 import { renderTree } from "../render/index.ts";
-import { apiName, type CaptureOutput } from "./capture-output.ts";
+import type { CaptureOutput } from "./capture-output.ts";
 import { style } from "./style.ts";
 import type { Terminal } from "./terminal.ts";
 
@@ -50,22 +50,18 @@ export class TreeOutput implements CaptureOutput<CapturedMessage> {
   }
 
   async #print(message: CapturedMessage): Promise<void> {
-    const { direction, bytes, request, headerVersion } = message;
+    const { direction, bytes, request } = message;
     const version = message.kind === "response" ? message.apiVersion : request.apiVersion;
-    const api = this.#catalog.findApi(request.apiKey);
+    const subject = subjectOf(this.#catalog, message);
     const title = `${apiName(this.#catalog, request.apiKey)} v${version} ${direction}`;
     await this.#terminal.write(`${style("bold", title)}\n`);
-    if (!api || headerVersion === undefined) {
+    if (!subject) {
       await this.#terminal.write(
         `${renderTree(traceRequestHeader(this.#catalog, bytes), { catalog: this.#catalog })}\n`,
       );
       return;
     }
-    const doc = {
-      subject: { kind: "frame", api: api.name, direction, version, sizePrefix: true },
-      bytes,
-      locks: [],
-    } as const;
+    const doc = { subject, bytes, locks: [] };
     let view = openDoc(this.#catalog, doc);
     if (view.missing.length > 0) {
       await loadCodecs(view.missing);

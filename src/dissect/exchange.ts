@@ -1,5 +1,7 @@
 import type { Endpoint } from "../capture/index.ts";
+import type { Catalog } from "../catalog/index.ts";
 import type { Piece, RequestPiece, ResponsePiece, SentRequest } from "../conversation/index.ts";
+import type { Subject } from "../edit/index.ts";
 import type { Skimmed } from "./skim.ts";
 
 /** A message of a capture. Its bytes are valid until the function that gets it returns. */
@@ -56,6 +58,14 @@ export function bodyVersionOf(message: CapturedMessage): number | undefined {
   const version = message.kind === "request" ? request.apiVersion : message.apiVersion;
   if (headerVersion !== undefined) return version;
   return message.kind === "request" && request.apiKey === API_VERSIONS ? 0 : undefined;
+}
+
+/** Returns how to decode a message; undefined if its API or version is unknown. */
+export function subjectOf(catalog: Catalog, message: CapturedMessage): Subject | undefined {
+  const { direction, request, headerVersion } = message;
+  const api = catalog.findApi(request.apiKey);
+  if (!api || headerVersion === undefined) return undefined;
+  return { kind: "frame", api: api.name, direction, version: bodyVersionOf(message)!, sizePrefix: true };
 }
 
 /** The topics of the request, then those that only the response has. */

@@ -7,8 +7,10 @@ export {
   type ClientConnection,
   type DissectedMessage,
   type Exchange,
+  subjectOf,
   topicsOf,
 } from "./exchange.ts";
+export { apiName, formatMs, problemsOf } from "./exchange-text.ts";
 export { type JsonOptions, JsonWriter } from "./json-writer.ts";
 export { INDEX_FORMATS, type IndexEntry, readIndex } from "./log-index.ts";
 export { type BatchProblem, type SegmentBatch, SegmentReader } from "./segment.ts";
