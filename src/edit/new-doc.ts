@@ -5,26 +5,6 @@ import { type StructLayout, type StructValue, structOf } from "../layout/index.t
 import { decodeFrame, decodeMessage, encodeFrame, encodeMessage } from "../protocol/index.ts";
 import { joinPath } from "../trace/index.ts";
 import type { Doc, Subject } from "./doc.ts";
-import type { Preset } from "./preset.ts";
-import { presetBatch } from "./preset-payloads.ts";
-import { presetValue } from "./presets.ts";
-
-/**
- * Creates a doc from a preset, with a matching header.
- * @throws KwireError `unknown-message`, `unknown-version`
- */
-export function presetDoc(catalog: Catalog, subject: Subject, preset: Preset): Doc {
-  if (subject.kind === "records") return { subject, bytes: presetBatch(preset), locks: [] };
-  const name = messageName(catalog, subject);
-  const value = presetValue(catalog, catalog.layout(name, subject.version), preset);
-  const header =
-    preset === "realistic" || preset === "everything"
-      ? { correlationId: 42, clientId: "my-client" }
-      : { correlationId: 0 };
-  const own: typeof subject = { ...subject };
-  if (own.kind === "frame") delete own.headerVersion;
-  return { subject: own, bytes: bytesOf(catalog, own, header, value), locks: [] };
-}
 
 /** Returns the same message at another version. `dropped` has the names of fields that aren't in that version. */
 export function atVersion(catalog: Catalog, doc: Doc, version: number): { doc: Doc; dropped: string[] } {
@@ -94,7 +74,8 @@ function decoded(catalog: Catalog, { subject, bytes }: Doc): { header: StructVal
   return { header: {}, value };
 }
 
-function bytesOf(
+/** Encodes a message with the framing of its subject. */
+export function bytesOf(
   catalog: Catalog,
   subject: Exclude<Subject, { kind: "records" }>,
   header: StructValue,
@@ -108,6 +89,7 @@ function bytesOf(
   return sizePrefix ? frame : frame.slice(4);
 }
 
-function messageName(catalog: Catalog, subject: Exclude<Subject, { kind: "records" }>): string {
+/** Returns the name of a subject's schema. */
+export function messageName(catalog: Catalog, subject: Exclude<Subject, { kind: "records" }>): string {
   return subject.kind === "message" ? subject.name : catalog.api(subject.api)[subject.direction].name;
 }

@@ -8,6 +8,15 @@ import { PRESET_TIME } from "./preset-payloads.ts";
  */
 type Table<T> = readonly (readonly [place: RegExp, values: readonly T[]])[];
 
+/**
+ * Fields that most messages leave null or empty, and lists that rule out another field. In topics of CreateTopics, for
+ * example, assignments rule out a partition count.
+ */
+const LEFT_OUT =
+  /(?:offline|removing|adding|forgotten|aborted|synonyms|errorMessage|authToken|instanceId|userData|topicRegex|copartition)\w{0,40}$|ProduceRequest\.TransactionalId$|DeleteTopicsRequest\.Topics\.Name$|Create(?:Topics|Partitions)Request\.Topics\.Assignments$|AcknowledgementBatches$/i;
+
+/** Members of the newer group protocols make up a UUID. */
+const UUID_MEMBERS = ["Wn9fTtA6Q0mOq1x9uH3eXw", "kT2bP0m7SQiZcGf8rLw4Jg"];
 const MEMBERS = [
   "consumer-billing-1-0f2c7f0e-6d0f-4a5c-9c3b-6a2d1b7e9a10",
   "consumer-billing-2-7b1d5c3e-2f40-4d5e-8a6f-9e0c4b2d1a35",
@@ -17,6 +26,9 @@ const TOPICS = ["orders", "payments"];
 const USERS = ["alice", "bob"];
 
 const TEXTS: Table<string> = [
+  [/(?:Vote|Quorum\w{0,40}|FetchSnapshot)Re\w{0,40}\.Topics\.(?:Topic)?Name$/, ["__cluster_metadata"]],
+  [/RaftVoter\w{0,40}\.Listeners\.Name$/, ["CONTROLLER"]],
+  [/^(?:Share|Consumer|Streams)(?:Group|Fetch|Acknowledge)\w{0,40}\.(?:\w+\.)*memberId$/i, UUID_MEMBERS],
   [/FindCoordinator\w{0,40}\.(?:\w+\.)?(?:Key|CoordinatorKeys)$/, GROUPS],
   [/(?:Feature\w{0,40}\.Name|\.Feature)$/, ["transaction.version", "group.version"]],
   [/Quota\w{0,40}\..{0,80}EntityType$/, ["user", "client-id"]],
@@ -41,7 +53,7 @@ const TEXTS: Table<string> = [
   [/TokenId$/, ["Q9dZ3o1kSxKb0xWcVvYg4A"]],
   [/RequestedMetrics$/, ["org.apache.kafka.consumer.", "org.apache.kafka.producer."]],
   [/LeaveGroupRequest\..{0,80}Reason$/, ["the consumer is being closed"]],
-  [/Reason$/, ["a member has left"]],
+  [/Reason$/, ["the subscribed topics have changed"]],
   [/Documentation$/, ["How long records are kept."]],
   [/StatusDetail$/, ["The source topic orders is missing."]],
   [/(?:DescribeGroupsRequest\.Groups|GroupsNames|groupId|GroupIds|\.group)$/i, GROUPS],
@@ -87,6 +99,12 @@ const DURATIONS: Table<number> = [
 ];
 
 const NUMBERS: Table<number> = [
+  // Consumers open a fetch session like this.
+  [/FetchRequest\.(?:SessionId|SessionEpoch|ShareSessionEpoch)$/, [0]],
+  [/FetchRequest\.ReplicaId$/, [-1]],
+  // A candidate asks another voter.
+  [/VoteRequest\.VoterId$/, [2]],
+  [/UpdateFeaturesRequest\..{0,40}MaxVersionLevel$/, [2]],
   [/(?:throttleTimeMs|errorCode)$/i, [0]],
   ...DURATIONS,
   [/port$/i, [9092, 9093]],
@@ -94,7 +112,7 @@ const NUMBERS: Table<number> = [
     /(?:brokerIds?|nodeId|leaderId|\.leader|replicaId|controllerId|voterId|replicaNodes|isrNodes|replicas|isr|LastKnownElr|candidateId)$/i,
     [1, 2, 3],
   ],
-  [/(?:partitionIndex(?:es)?|partition|partitionIds?|partitions)$/i, [0, 1]],
+  [/(?:partitionIndex(?:es)?|\.index|partition|partitionIds?|partitions)$/i, [0, 1]],
   [/epochs?$/i, [5, 6]],
   [/minBytes$/i, [1]],
   [/TelemetryMaxBytes$/, [1_048_576]],
@@ -124,6 +142,11 @@ const LONGS: Table<bigint> = [
   [/(?:PartitionSize|\.Size)$/, [734_003_200n]],
   [/(?:TotalBytes|UsableBytes)$/, [536_870_912_000n]],
 ];
+
+/** Whether most messages have nothing at a place. */
+export function isUsuallyLeftOut(place: string): boolean {
+  return LEFT_OUT.test(place);
+}
 
 /** Returns a string that suits a place, or `text` for an unknown one. */
 export function plausibleText(place: string, index: number): string {

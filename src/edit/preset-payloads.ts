@@ -9,12 +9,13 @@ export const PRESET_TIME = 1_767_225_600_000n;
  * Returns a record batch of magic 2. It is empty, has one record with nulls, looks like a producer's batch, or has
  * everything that is possible, including producer and headers. The same arguments always give the same bytes.
  * @param index varies the batches of one message
+ * @param isStored whether the batch comes from a log, so that it has offsets and an epoch
  */
-export function presetBatch(preset: Preset, index = 0): Uint8Array {
+export function presetBatch(preset: Preset, index = 0, isStored = true): Uint8Array {
   if (preset === "smallest") return emptyBatch();
   if (preset === "defaults") return encodeBatch({ records: [{ key: null, value: null }] });
   const records = [recordOf(index * 2 + 1), recordOf(index * 2 + 2)];
-  const base = { partitionLeaderEpoch: 5, baseOffset: 1_204_709n };
+  const base = isStored ? { partitionLeaderEpoch: 5, baseOffset: 1_204_709n } : {};
   if (preset === "realistic") return encodeBatch({ ...base, records });
   const headers = [
     { key: "trace-id", value: encodeUtf8("4bf92f3577b34da6") },

@@ -8,10 +8,10 @@ import {
   type Value,
   zeroValue,
 } from "../layout/index.ts";
-import { sampleValue } from "../protocol/index.ts";
+import { encodeMessage, roleOf, sampleValue } from "../protocol/index.ts";
 import { encodeUtf8, ZERO_UUID } from "../wire/index.ts";
 import { isNullable } from "./fields.ts";
-import { plausibleLong, plausibleNumber, plausibleText } from "./plausible.ts";
+import { isUsuallyLeftOut, plausibleLong, plausibleNumber, plausibleText } from "./plausible.ts";
 import type { Preset } from "./preset.ts";
 import { presetBatch } from "./preset-payloads.ts";
 
@@ -73,35 +73,31 @@ class Filler {
   }
 
   #value(field: FieldLayout, type: TypeLayout, index: number): Value {
+    if (!this.#all && isUsuallyLeftOut(this.#place(field))) {
+      if (isNullable(type)) return null;
+      if (type.kind === "array") return [];
+    }
     switch (type.kind) {
       case "array": {
-        // Responses rarely have errors or optional fields.
-        const count = this.#all
-          ? 2
-          : /offline|removing|adding|forgotten|aborted|synonyms/i.test(field.name)
-            ? 0
-            : type.element.kind === "struct"
-              ? 1
-              : 2;
+        const count = this.#all || type.element.kind !== "struct" ? 2 : 1;
         return Array.from({ length: count }, (_, i) => this.#value(field, type.element, i));
       }
       case "struct":
         return this.struct(type.struct, index);
       case "records":
-        return presetBatch(this.#all ? "everything" : "realistic", index);
+        return presetBatch(this.#all ? "everything" : "realistic", index, this.#message !== "ProduceRequest");
       case "bytes":
-        return encodeUtf8(/hmac|salt|password|auth/i.test(field.name) ? "not a real secret" : "payload");
+        return this.#bytes(field);
       case "uuid":
         // A client that names a topic doesn't send its ID.
         if (!this.#all && this.#place(field) === "MetadataRequest.Topics.TopicId") return ZERO_UUID;
         return UUIDS[index % UUIDS.length]!;
       case "string":
-        if (!this.#all && type.nullable && /errorMessage|authToken|instanceId/i.test(field.name)) return null;
         return plausibleText(this.#place(field), index);
       case "bool":
         return this.#all || index === 1;
       case "float64":
-        return 1.5;
+        return 1_048_576;
       case "int64":
         return plausibleLong(this.#place(field), index);
       default: {
@@ -109,6 +105,17 @@ class Filler {
         return plausibleNumber(this.#place(field), index, set);
       }
     }
+  }
+
+  #bytes(field: FieldLayout): Uint8Array {
+    const role = roleOf(this.#message, field.schemaPath);
+    if (role) {
+      const name = `ConsumerProtocol${role}`;
+      const layout = this.#catalog.layout(name, this.#catalog.newestVersion(name));
+      return encodeMessage(layout, presetValue(this.#catalog, layout, "realistic"), { stored: true });
+    }
+    if (this.#place(field) === "SaslAuthenticateRequest.AuthBytes") return encodeUtf8("\0alice\0not a real secret");
+    return encodeUtf8(/hmac|salt|password|auth/i.test(field.name) ? "not a real secret" : "payload");
   }
 
   #place(field: FieldLayout): string {

@@ -2,6 +2,7 @@
 
 export { type AdvertisedApis, readApiVersions } from "./api-versions-response.ts";
 export { openConsumerProtocol } from "./embedded/consumer-protocol.ts";
+export { roleOf } from "./embedded/group-member.ts";
 export { type LogRecordJson, logRecordJson } from "./embedded/log-record-json.ts";
 export { readSaslToken, type SaslToken } from "./embedded/sasl-tokens.ts";
 export {

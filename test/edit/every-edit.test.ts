@@ -174,7 +174,9 @@ const LISTS: readonly Part[] = [BATCH.records, INFLATED_RECORDS, INFLATED_MESSAG
 const FORM_FIELDS: readonly Part[] = [BATCH.magic, BATCH.attributes, MESSAGE.magic, MESSAGE.attributes];
 
 /** Whether a value says how the bytes after it are read. */
-function decidesForm({ node: { of } }: Place): boolean {
+function decidesForm(place: Place): boolean {
+  const { of } = place.node;
+  if (/(?:metadata|subscription|assignment)\.version$/i.test(idOf(place))) return true;
   return FORM_FIELDS.includes(of) || (of.kind === "field" && /^RequestApi(?:Key|Version)$/.test(of.name));
 }
 

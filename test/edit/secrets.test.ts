@@ -4,6 +4,7 @@ import { COMPRESSION_TYPES, loadCodecs } from "../../src/compression/index.ts";
 import {
   blankSecrets,
   type Doc,
+  idOf,
   openDoc,
   placesIn,
   presetDoc,
@@ -225,7 +226,9 @@ describe("the rest of a message stays as it is", () => {
         const view = openDoc(catalog, presetDoc(catalog, subject, "everything"));
         const after = openDoc(catalog, blankSecrets(catalog, view).doc);
         expect([after.error, after.findings], api.name).toEqual([undefined, []]);
-        expect(rangesOf(after), api.name).toEqual(rangesOf(view));
+        // A SASL token is blanked as a whole, so it has no parts afterwards.
+        const outside = (own: View): string[] => rangesOf(own, "authBytes");
+        expect(outside(after), api.name).toEqual(outside(view));
       }
   });
 
@@ -245,7 +248,7 @@ describe("the rest of a message stays as it is", () => {
     ["FindCoordinator", "response", 4, []],
     ["ConsumerGroupHeartbeat", "request", 1, []],
     ["DescribeConfigs", "response", 4, []],
-    ["JoinGroup", "request", 9, ["protocols[].metadata", "reason"]],
+    ["JoinGroup", "request", 9, ["reason"]],
     ["CreateAcls", "request", 3, ["creations[].principal"]],
     ["OffsetCommit", "request", 10, ["topics[].partitions[].committedMetadata"]],
     [
@@ -276,7 +279,9 @@ describe("the rest of a message stays as it is", () => {
     );
   });
 
-  function rangesOf(view: View): string[] {
-    return [...placesIn(rootOf(view))].map(({ node }) => `${kindOf(node)} ${node.start} ${node.end}`);
+  function rangesOf(view: View, closed = "none"): string[] {
+    return [...placesIn(rootOf(view))]
+      .filter(({ parent }) => !parent || idOf(parent) !== closed)
+      .map(({ node }) => `${kindOf(node)} ${node.start} ${node.end}`);
   }
 });

@@ -27,13 +27,18 @@ const OF_CONSUMERS = "ConsumerGroupMemberMetadataValue";
 /** Names of the fields with the group's protocol, in the messages above. */
 const PROTOCOL_KEYS = ["name", "protocolName", "protocolData", "protocol"];
 
+/** Returns what a bytes field of a message contains: a member's subscription, its assignment, or neither. */
+export function roleOf(messageName: string, schemaPath: string): Role | undefined {
+  return FIELDS[messageName]?.[schemaPath];
+}
+
 /**
  * Opens subscriptions and assignments by the group's protocol type, `consumer` or `connect`; those of other types
  * aren't decoded. If the type is unknown, they are opened only if they fit the consumer protocol to the last byte, with
  * a finding that says so.
  */
 export function openGroupMember(catalog: Catalog, messageName: string, place: FieldPlace): Node[] | undefined {
-  const role = FIELDS[messageName]?.[place.field.schemaPath];
+  const role = roleOf(messageName, place.field.schemaPath);
   if (role === undefined) return undefined;
   const type = messageName === OF_CONSUMERS ? "consumer" : textIn(place.structs, ["protocolType"]);
   if (type === "connect")
