@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { createServer, type RequestListener, type Server, type ServerResponse, STATUS_CODES } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
+import compression from "compression";
 import send from "send";
 
 /** Options for the server. */
@@ -20,6 +21,9 @@ export interface ServedDirectory {
   close: () => Promise<void>;
 }
 
+/** Its types ask for Express, but it only needs Node's server. */
+const compress = compression() as (...args: [...Parameters<RequestListener>, next: () => void]) => void;
+
 const HOST = "127.0.0.1";
 const PORTS_TRIED = 20;
 /** The names of this machine in a `Host` header. Any port is fine, because a tunnel can have another one. */
@@ -27,11 +31,12 @@ const OWN_NAMES = /^(?:localhost|127\.0\.0\.1|\[::1\])(?::\d+)?$/i;
 
 /**
  * Serves the files of a directory to this machine only. Like a static host, it returns `index.html` for a directory,
- * redirects to add a missing slash, returns `404.html` for missing files, and sends text as UTF-8.
+ * redirects to add a missing slash, returns `404.html` for missing files, and sends text compressed, as UTF-8.
  * @throws Error if the port is in use or not allowed
  */
 export async function serveDirectory(directory: string, options: ServeOptions): Promise<ServedDirectory> {
-  const server = createServer(fileListener(directory));
+  const sendFile = fileListener(directory);
+  const server = createServer((request, response) => compress(request, response, () => sendFile(request, response)));
   const attempts = options.nextFree ? PORTS_TRIED : 1;
   for (let attempt = 0; attempt < attempts; attempt++) {
     const port = options.port + attempt;
