@@ -5,7 +5,7 @@ try {
   root.dataset.theme = localStorage.getItem("theme") ?? "";
   root.dataset.sample = localStorage.getItem("sample") ?? "";
   // The workbench is about to open a message, so its first view stays hidden.
-  if (location.hash.startsWith("#m=") || sessionStorage.getItem("workbench") || sessionStorage.getItem("pasted"))
+  if (location.hash.includes("=") || sessionStorage.getItem("workbench") || sessionStorage.getItem("pasted"))
     root.classList.add("restores");
 } catch {
   // Without storage, the system's colours and the smallest sample are used.

@@ -53,7 +53,11 @@ console.log(`Wrote the bytes, trees, values and Markdown of ${pages.length} page
 function serviceWorker(): string {
   const assets = readdirSync(new URL("_/", DIST)).sort();
   const version = createHash("sha256").update(assets.join()).digest("hex").slice(0, 12);
-  const guides = guideList.map(({ slug }) => `guides/${slug}/`);
+  const guides = [
+    "",
+    ...readdirSync(new URL("guides/", DIST)).filter((name) => name.endsWith(".pcap")),
+    ...guideList.map(({ slug }) => `${slug}/`),
+  ].map((name) => `guides/${name}`);
   const pages = [
     "./",
     "offline/",
@@ -63,6 +67,7 @@ function serviceWorker(): string {
     "search.json",
     "theme.js",
     "icon.svg",
+    "broker.pcap.gz",
     ...guides,
   ];
   const files = [...pages, ...assets.map((name) => `_/${name}`)];

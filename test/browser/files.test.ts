@@ -55,7 +55,8 @@ test("every link has a target", () => {
       const target = link!.startsWith("/") ? join(DIST, link!) : resolve(DIST, dirname(page), link!);
       const file = link === "" ? join(DIST, page) : /(^|\/)(\.\.?)?$/.test(link!) ? join(target, "index.html") : target;
       // A message for the workbench is in the address itself.
-      const isThere = !hash || (hash.startsWith("m=") ? readShare(hash) !== undefined : idsOf(file).has(hash));
+      const guide = hash?.startsWith("guide=") && existsSync(join(DIST, `guides/${hash.slice(6)}.pcap`));
+      const isThere = !hash || guide || (hash.startsWith("m=") ? readShare(hash) !== undefined : idsOf(file).has(hash));
       if (!existsSync(file) || !isThere) broken.push(`${page}: ${link}#${hash ?? ""}`);
     }
   }

@@ -19,6 +19,7 @@ import { foundText } from "kafka-wire/internal/render";
 import { editedBytes } from "kafka-wire/internal/wire";
 import { Editor } from "../workbench/editor.ts";
 import { ExpectedFields } from "../workbench/expected-fields.ts";
+import type { ListingView } from "../workbench/listing/listing-view.ts";
 import { opinionVerdict } from "../workbench/opinion-verdict.ts";
 import { type Pasted, pastedFile, summaryOf, textOf } from "../workbench/pasted.ts";
 import type { Opinion, Recognized } from "../workbench/recognition.ts";
@@ -27,6 +28,7 @@ import { isSameSubject, pageOf, titleOf } from "../workbench/subjects.ts";
 import { toolsOf } from "../workbench/tools.ts";
 import { loadFormats } from "../workbench/value-input.ts";
 import { showVerdict, type VerdictText } from "../workbench/verdict.ts";
+import { loadWords } from "../workbench/words.ts";
 
 /** The message survives a reload of the tab. It never leaves the browser. */
 const STORE = "workbench";
@@ -35,6 +37,7 @@ const MAX_KEPT_BYTES = 16 << 20;
 const PASTED = "pasted";
 /** An answer that comes sooner doesn't need a "Decoding". */
 const PATIENCE_MS = 200;
+const VIEWS = ["begin", "bench", "listing"] as const;
 
 const byId = <T extends HTMLElement>(id: string): T => document.getElementById(id) as T;
 const ask = byId<HTMLTextAreaElement>("ask");
@@ -56,6 +59,9 @@ let editor: Editor | undefined;
 /** The bytes that the opinion is about, and those that its fix makes. */
 let opened: Uint8Array | undefined;
 let fixed: Uint8Array | undefined;
+/** The open capture or segment. */
+let listing: ListingView | undefined;
+let reading: AbortController | undefined;
 
 byId("ask-form").addEventListener("submit", (event) => {
   event.preventDefault();
@@ -73,12 +79,23 @@ document.addEventListener("paste", (event) => {
   event.preventDefault();
   decode({ input: text });
 });
-file.addEventListener("change", () => void openFile(file.files?.[0]));
+file.addEventListener("change", () => {
+  const chosen = file.files?.[0];
+  if (chosen) void openFile(chosen.name, () => chosen);
+  file.value = "";
+});
+byId("example-capture").addEventListener("click", () => openCapture("broker.pcap.gz"));
+byId("back").addEventListener("click", () => {
+  closeMessage();
+  showOnly("listing");
+  listing?.focus();
+});
 addEventListener("dragover", (event) => event.preventDefault());
 addEventListener("drop", (event) => {
   event.preventDefault();
   const text = event.dataTransfer?.getData("text");
-  if (event.dataTransfer?.files[0]) void openFile(event.dataTransfer.files[0]);
+  const dropped = event.dataTransfer?.files[0];
+  if (dropped) void openFile(dropped.name, () => dropped);
   else if (text?.trim()) decode({ input: text });
 });
 for (const example of document.querySelectorAll<HTMLButtonElement>("[data-example]"))
@@ -113,7 +130,7 @@ document.documentElement.classList.remove("restores");
 addEventListener("load", () => {
   recognizer.prepare();
   // These are needed later, maybe without a network.
-  setTimeout(() => void Promise.all([loadCodecs(), loadFormats(), import("kafka-wire/internal/words")]), 1500);
+  setTimeout(() => void Promise.all([loadCodecs(), loadFormats(), loadWords()]), 1500);
 });
 
 function fillVersions(): void {
@@ -121,10 +138,12 @@ function fillVersions(): void {
   version.replaceChildren(...versions.toReversed().map((number) => new Option(`v${number}`, String(number))));
 }
 
-/** Opens a share link, what was pasted on another page, or the message that the tab had. */
+/** Opens a guide's capture, a share link, what was pasted on another page, or the message that the tab had. */
 function restore(): void {
   const given = sessionStorage.getItem(PASTED);
   sessionStorage.removeItem(PASTED);
+  const guide = /^#guide=([a-z-]+)$/.exec(location.hash)?.[1];
+  if (guide) return openCapture(`${guide}.pcap`, "guides/");
   try {
     const shared = readShare(location.hash);
     if (shared) return openDoc(shared.doc, shared.expected, shared.select);
@@ -135,15 +154,49 @@ function restore(): void {
   } catch (error) {
     if (!(error instanceof KwireError)) throw error;
     sessionStorage.removeItem(STORE);
-    showBench();
+    showOnly("bench");
     closeEditor();
     tell({ state: "wrong", title: "This link can't be read", sentences: [error.message] });
   }
 }
 
-async function openFile(given: File | undefined): Promise<void> {
-  if (given) decode(await pastedFile(given));
-  file.value = "";
+/** Opens a capture or a segment as a list, and any other file like a paste. */
+async function openFile(name: string, read: () => File | Promise<File>): Promise<void> {
+  clear();
+  reading = new AbortController();
+  const { signal } = reading;
+  const progress = (title: string): void => tell({ state: "busy", title, sentences: [] });
+  showOnly("bench");
+  byId("input-is").textContent = name;
+  byId("input-text").textContent = "";
+  progress("Reading the file");
+  try {
+    const [given, { openListing }] = await Promise.all([read(), import("../workbench/listing/open-listing.ts")]);
+    listing = await openListing(given, {
+      signal,
+      progress,
+      show: () => showOnly("listing"),
+      open: ({ subject, bytes }, selected) =>
+        subject ? openDoc({ subject, bytes, locks: [] }, {}, selected) : decode({ input: bytes }),
+      close: () => byId("new-input").click(),
+    });
+    byId("back").hidden = !listing;
+    if (listing) return;
+    const input = await pastedFile(given);
+    if (!signal.aborted) decode(input);
+  } catch (error) {
+    if (!signal.aborted)
+      tell({ state: "wrong", title: "This file can't be read", sentences: [(error as Error).message] });
+  }
+}
+
+/** Opens a capture that is part of the site. */
+function openCapture(name: string, folder = ""): void {
+  void openFile(name, async () => {
+    const response = await fetch(root + folder + name);
+    if (!response.ok) throw new Error(`The server responded with status ${response.status}.`);
+    return new File([await response.blob()], name);
+  });
 }
 
 /** The input, or the message that it became. */
@@ -157,10 +210,10 @@ let waiting: ReturnType<typeof setTimeout> | undefined;
 
 /** Recognizes an input and opens the likeliest message. The page stays usable meanwhile. */
 function decode(given: Pasted, expected: Expected = {}): void {
+  stopDecoding();
   pasted = given;
-  showBench();
+  showOnly("bench");
   showInput(undefined);
-  clearTimeout(waiting);
   waiting = setTimeout(() => {
     closeEditor();
     tell({ state: "busy", title: "Decoding", sentences: [] });
@@ -203,7 +256,7 @@ function openDoc(doc: Doc, expected: Expected = {}, selected?: string): void {
   opinion = undefined;
   opened = undefined;
   pasted = { input: doc.bytes };
-  showBench();
+  showOnly("bench");
   openEditor(doc, selected);
   expecting.show(expected, doc.subject);
   showState();
@@ -234,7 +287,7 @@ function showTools(): void {
     const fix = own.doc.bytes === opened ? opinion?.fix : undefined;
     return { expected: expecting.expected, fixed: fix && { ...own.doc, bytes: editedBytes(own.doc.bytes, fix.edits) } };
   };
-  byId("tools").replaceChildren(...toolsOf(catalog, own, page, about));
+  byId("tools").replaceChildren(...toolsOf(catalog, own, about));
 }
 
 let shownBytes: Uint8Array | undefined;
@@ -344,24 +397,37 @@ function showInput(known: Recognized | undefined): void {
   byId("edit-input").hidden = textOf(own) === undefined;
 }
 
-function showBench(): void {
-  byId("begin").hidden = true;
-  byId("bench").hidden = false;
+function showOnly(shown: (typeof VIEWS)[number]): HTMLElement {
+  for (const id of VIEWS) byId(id).hidden = id !== shown;
+  return byId(shown);
 }
 
+/** Stops recognizing an input or reading a file. A list that is open stays. */
 function stopDecoding(): void {
   clearTimeout(waiting);
   recognizer.stop();
+  if (!listing) reading?.abort();
 }
 
-function showStart(): void {
+function closeMessage(): void {
   stopDecoding();
   pasted = { input: "" };
   closeEditor();
   sessionStorage.removeItem(STORE);
+}
+
+/** Closes the message and the file. */
+function clear(): void {
+  listing = undefined;
+  byId("listing").replaceChildren();
+  byId("back").hidden = true;
+  closeMessage();
+}
+
+function showStart(): void {
+  clear();
   if (location.hash) history.replaceState(null, "", page);
-  byId("bench").hidden = true;
-  byId("begin").hidden = false;
+  showOnly("begin");
   ask.focus();
 }
 
@@ -382,6 +448,6 @@ function keep(): void {
       // The tab's storage is full or disabled. A reload then starts empty.
     }
     // The address of a share link is for the message that it brought.
-    if (location.hash.startsWith("#m=") && `#${fragment}` !== location.hash) history.replaceState(null, "", page);
+    if (location.hash.includes("=") && `#${fragment}` !== location.hash) history.replaceState(null, "", page);
   }, 400);
 }

@@ -143,7 +143,15 @@ function pageEntries(): Entry[] {
       "supported versions",
       "which kafka supports what",
     ]),
-    page("Workbench", "Paste bytes, see what they are, and edit them.", "workbench/", ["decode", "explain", "hex"]),
+    page("Workbench", "Paste bytes, see what they are, and edit them.", "workbench/", [
+      "decode",
+      "explain",
+      "hex",
+      "pcap",
+      "pcapng",
+      "capture",
+      "tcpdump",
+    ]),
     page("Gotchas", "Common mistakes with the protocol.", "gotchas/", ["pitfalls", "mistakes"]),
     page("Named values", "Enumerations and bit fields.", "values/", ["enums", "constants"]),
     page("All messages", "Every API and message, with its versions.", "reference/", ["apis", "messages", "compare"]),
@@ -154,11 +162,7 @@ function pageEntries(): Entry[] {
       "install",
       "node",
     ]),
-    page("Wireshark plugin", "Shows every Kafka API and version in Wireshark.", "wireshark/", [
-      "wireshark",
-      "tshark",
-      "pcap",
-    ]),
+    page("Wireshark plugin", "Shows every Kafka API and version in Wireshark.", "wireshark/", ["wireshark", "tshark"]),
     page("KIPs", "What each Kafka Improvement Proposal changed.", "kips/", ["kip"]),
   ];
 }

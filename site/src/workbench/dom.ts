@@ -41,6 +41,21 @@ export function choice(
   return make("label", {}, `${label} `, select);
 }
 
+/** Creates radio buttons that look like a switch. Calls back with the index of the chosen one. */
+export function switchOf(
+  name: string,
+  labels: readonly string[],
+  chosen: number,
+  onChange: (index: number) => void,
+): HTMLElement {
+  const box = make("fieldset", { className: "switch" }, make("legend", { className: "sr" }, name));
+  for (const [index, label] of labels.entries()) {
+    const input = make("input", { type: "radio", name, checked: index === chosen, onchange: () => onChange(index) });
+    box.append(make("label", {}, input, label));
+  }
+  return box;
+}
+
 /**
  * Calls back when a part is pressed and then replaced before the click. That happens when the press takes the focus from an
  * input whose value was changed.

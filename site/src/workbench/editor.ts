@@ -1,4 +1,4 @@
-import { type Catalog, provideWords } from "kafka-wire/internal/catalog";
+import type { Catalog } from "kafka-wire/internal/catalog";
 import { loadCodecs } from "kafka-wire/internal/compression";
 import {
   applyEdit,
@@ -29,6 +29,7 @@ import { button, make } from "./dom.ts";
 import { FieldPanel } from "./field-panel.ts";
 import { TreePane } from "./tree-pane.ts";
 import { typedBytes, valueControl } from "./value-input.ts";
+import { loadWords } from "./words.ts";
 
 /** What an editor tells its owner. */
 export interface EditorEvents {
@@ -94,7 +95,7 @@ export class Editor {
     this.#selected = (selected === undefined ? undefined : placeOf(this.#view, selected)) ?? this.#first();
     this.#wanted = selected ?? "";
     void this.#loadMissing();
-    void this.#loadWords();
+    void loadWords().then(() => this.element.isConnected && this.#showPanel());
     // Rows can get higher with the site's font.
     void document.fonts.ready.then(() => this.#tree.reveal());
   }
@@ -364,17 +365,6 @@ export class Editor {
     else if (key === "z" || key === "y") this.redo();
     else return;
     event.preventDefault();
-  }
-
-  /** Loads the descriptions of fields. They are a large part of the catalogue, so the editor shows the bytes first. */
-  async #loadWords(): Promise<void> {
-    try {
-      provideWords((await import("kafka-wire/internal/words")).catalogWords);
-    } catch {
-      // Without a network, there are only names.
-      return;
-    }
-    if (this.element.isConnected) this.#showPanel();
   }
 
   /** Loads compression libraries when something is compressed. */

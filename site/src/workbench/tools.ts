@@ -6,46 +6,37 @@ import { toHex } from "kafka-wire/internal/wire";
 import { button, choice, make } from "./dom.ts";
 import type { Editor } from "./editor.ts";
 
+/** Returns what is known about the message now. */
+type About = () => { expected?: Expected | undefined; fixed?: Doc | undefined };
+
 /**
- * What can be done with a whole message: copy, download and share it, convert it to another version, fill it.
- * @param page the address of the workbench, for links
- * @param about what is known about the message now
+ * Creates the controls that copy, download and share a message.
+ * @param said shows their results
  */
-export function toolsOf(
-  catalog: Catalog,
-  editor: Editor,
-  page: string,
-  about: () => { expected: Expected | undefined; fixed: Doc | undefined },
-): HTMLElement[] {
-  const said = make("output");
-  const attempt = (action: () => void): void => {
-    try {
-      said.textContent = "";
-      action();
-    } catch (error) {
-      if (!(error instanceof KwireError)) throw error;
-      said.textContent = error.message;
-    }
+export function exportTools(catalog: Catalog, editor: Editor, said: HTMLElement, about?: About): HTMLElement[] {
+  const share = async (): Promise<void> => {
+    const { openShareDialog } = await import("./later.ts");
+    const { expected, fixed } = about?.() ?? {};
+    const page = location.origin + location.pathname;
+    attempt(said, () => openShareDialog(catalog, editor.view, fixed, { select: editor.selected, expected }, page));
   };
-  const { subject } = editor.doc;
-  const tools = [
+  return [
     copyMenu(editor, said),
     button("Download", () => download(editor.doc.bytes), { className: "link" }),
-    button(
-      "Share a link",
-      async () => {
-        const { openShareDialog } = await import("./later.ts");
-        const { expected, fixed } = about();
-        attempt(() => openShareDialog(catalog, editor.view, fixed, { select: editor.selected, expected }, page));
-      },
-      { className: "link" },
-    ),
+    button("Share a link", share, { className: "link" }),
   ];
+}
+
+/** Creates all controls for a whole message: those that export it, convert it to another version and fill it. */
+export function toolsOf(catalog: Catalog, editor: Editor, about: About): HTMLElement[] {
+  const said = make("output");
+  const { subject } = editor.doc;
+  const tools = exportTools(catalog, editor, said, about);
   if (subject.kind !== "records") {
     const name = subject.kind === "message" ? subject.name : catalog.api(subject.api)[subject.direction].name;
     const versions = catalog.versions(name).map((version) => [String(version), `v${version}`] as const);
     const convert = (text: string): void =>
-      attempt(() => {
+      attempt(said, () => {
         const { doc, dropped } = atVersion(catalog, editor.doc, Number(text));
         const more = dropped.length > 4 ? ` and ${dropped.length - 4} more` : "";
         const lost = dropped.length > 0 ? ` It doesn't have ${dropped.slice(0, 4).join(", ")}${more}.` : "";
@@ -57,13 +48,23 @@ export function toolsOf(
   tools.push(
     choice("Fill with values", presets, "", async (preset) => {
       const { presetDoc } = await import("./later.ts");
-      attempt(() => {
+      attempt(said, () => {
         if (!preset) return;
         editor.replace(presetDoc(catalog, editor.doc.subject, preset as Preset), "preset", `Filled: ${preset}.`);
       });
     }),
   );
   return [...tools, said];
+}
+
+function attempt(said: HTMLElement, action: () => void): void {
+  try {
+    said.textContent = "";
+    action();
+  } catch (error) {
+    if (!(error instanceof KwireError)) throw error;
+    said.textContent = error.message;
+  }
 }
 
 function copyMenu(editor: Editor, said: HTMLElement): HTMLElement {

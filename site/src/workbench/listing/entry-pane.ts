@@ -1,0 +1,94 @@
+import { defaultCatalog } from "kafka-wire/internal/catalog";
+import { type Doc, idOf, openDoc, placesIn, rootOf } from "kafka-wire/internal/edit";
+import { RECORD } from "kafka-wire/internal/records";
+import { nameOf } from "kafka-wire/internal/render";
+import { button, make, switchOf, withCode } from "../dom.ts";
+import { Editor } from "../editor.ts";
+import { pageOf } from "../subjects.ts";
+import { exportTools } from "../tools.ts";
+import { type Entry, type EntryMessage, many } from "./listing.ts";
+
+/** Opens a message in the whole workbench. */
+export type OpenMessage = (message: Pick<EntryMessage, "subject" | "bytes">, selected?: string) => void;
+
+const catalog = defaultCatalog();
+const root = document.body.dataset.root ?? "";
+
+/** The selected entry, with the bytes and the tree of one of its messages. */
+export class EntryPane {
+  readonly element: HTMLElement = make("section", { className: "entry", ariaLabel: "Selected row" });
+  readonly tools: HTMLElement = make("div");
+  readonly #open: OpenMessage;
+  /** The message that the reader chose last: 0 for the request, 1 for the response. */
+  #chosen = 0;
+
+  constructor(open: OpenMessage) {
+    this.#open = open;
+  }
+
+  /** Shows a sentence instead of an entry. */
+  say(text: string): void {
+    this.element.replaceChildren(make("p", { className: "soft" }, text));
+    this.tools.replaceChildren();
+  }
+
+  /** Shows an entry. After an error, the response comes first and its error code is selected. */
+  show(entry: Entry, messages: readonly EntryMessage[]): void {
+    const first = Math.min(entry.errorCode === undefined ? this.#chosen : 1, messages.length - 1);
+    const { subject } = messages[0]!;
+    const page = subject && pageOf(catalog, subject);
+    const title = make("h2", {}, page ? make("a", { href: root + page }, entry.title) : entry.title);
+    const head = make("div", { className: "head" }, title);
+    const box = make("div");
+    const labels = messages.map(({ label, bytes }) => `${label}, ${many(bytes.length, "byte")}`);
+    const choose = (index: number): void => {
+      this.#chosen = index;
+      this.#showMessage(box, messages[index]!, entry.errorCode);
+    };
+    if (messages.length > 1) head.append(switchOf("Message", labels, first, choose));
+    this.element.replaceChildren(head, make("p", { className: "soft" }, entry.about), problemText(entry), box);
+    this.#showMessage(box, messages[first]!, entry.errorCode);
+  }
+
+  #showMessage(box: HTMLElement, message: EntryMessage, errorCode: number | undefined): void {
+    const { subject, bytes } = message;
+    if (!subject) {
+      const identify = button("Identify these bytes", () => this.#open(message), { className: "link" });
+      box.replaceChildren(make("p", {}, "Unknown API or version. ", identify));
+      this.tools.replaceChildren();
+      return;
+    }
+    const doc = { subject, bytes, locks: [] };
+    const editor = new Editor(catalog, doc, { changed() {} }, firstField(doc, errorCode));
+    box.replaceChildren(editor.element);
+    editor.show();
+    const said = make("output");
+    const edit = button("Edit these bytes", () => this.#open(editor.doc, editor.selected), { className: "link" });
+    this.tools.replaceChildren(edit, ...exportTools(catalog, editor, said), said);
+  }
+}
+
+function problemText({ problems, errorCode }: Entry): HTMLElement {
+  const error = errorCode === undefined ? undefined : catalog.findError(errorCode);
+  const text = make("p", { className: "failed" });
+  if (error)
+    text.append(make("a", { href: `${root}errors/#${error.name}` }, problems[0]!), ...withCode(` ${error.about} `));
+  text.append(make("b", {}, problems.slice(error ? 1 : 0).join(", ")));
+  return text;
+}
+
+/** Returns the ID of the field to look at first: the error code, or the first value of an intact batch. */
+function firstField(doc: Doc, errorCode: number | undefined): string | undefined {
+  if (errorCode === undefined && doc.subject.kind !== "records") return undefined;
+  const view = openDoc(catalog, doc);
+  if (view.error || view.findings.length > 0) return undefined;
+  for (const place of placesIn(rootOf(view))) {
+    const { node } = place;
+    const isWanted =
+      errorCode === undefined
+        ? node.of === RECORD.value
+        : node.value === errorCode && nameOf(node).endsWith("ErrorCode");
+    if (isWanted) return idOf(place);
+  }
+  return undefined;
+}

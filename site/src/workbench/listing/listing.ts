@@ -1,0 +1,59 @@
+import type { Subject } from "kafka-wire/internal/edit";
+
+/** The contents of a capture or a log segment, without their bytes. */
+export interface Listing {
+  kind: "capture" | "segment";
+  /** In the order of the list. */
+  entries: Entry[];
+  /** Totals for the heading. A fact with an entry selects it. */
+  facts: { text: string; entry?: Entry | undefined }[];
+  /** Says which parts of the file couldn't be read. */
+  warnings: string[];
+  /** Accounts for every byte. */
+  sum: string;
+}
+
+/** An exchange of a capture, or a batch of a segment. */
+export interface Entry {
+  /** Counts from 1 in reading order, like `kwire capture`. */
+  number: number;
+  /** The client or producer. */
+  lane: string;
+  /** The place on the time line: milliseconds in a capture, offsets in a segment. */
+  start: number;
+  length: number;
+  title: string;
+  /** The text for each column of the list, except for the problems. */
+  cells: string[];
+  about: string;
+  problems: string[];
+  /** The first error code in the response. */
+  errorCode?: number | undefined;
+}
+
+/** A request, a response or a batch. */
+export interface EntryMessage {
+  label: string;
+  /** Undefined if the API or the version is unknown. */
+  subject: Subject | undefined;
+  bytes: Uint8Array;
+}
+
+/** Reads one kind of file. */
+export interface Source {
+  /** Reads the next bytes. Returns false if the rest of the file can't be read. */
+  push(chunk: Uint8Array): boolean;
+  /** Reads what is left at the end of the file. */
+  end(): void;
+  /** Sums up the entries. Returns undefined if the file is of another kind. */
+  list(entries: Entry[]): Listing | undefined;
+}
+
+/** Starts reading a file. `found` gets each entry, and may keep its messages. */
+export type OpenSource = (name: string, found: (entry: Entry, messages: EntryMessage[]) => void) => Source;
+
+/** Returns a number with its noun: `1,200 batches`. */
+export function many(count: number, noun: string): string {
+  const plural = noun.endsWith("ch") ? `${noun}es` : `${noun}s`;
+  return `${count.toLocaleString("en")} ${count === 1 ? noun : plural}`;
+}

@@ -1,0 +1,48 @@
+import { loadCodecs } from "kafka-wire/internal/compression";
+import { loadWords } from "../words.ts";
+import { type ListingEvents, ListingView } from "./listing-view.ts";
+import type { Reply } from "./listing-worker.ts";
+
+/** The page around a listing. */
+export interface ListingHost extends Omit<ListingEvents, "load"> {
+  /** Stops reading and releases the file. */
+  signal: AbortSignal;
+  progress(text: string): void;
+  /** Shows the element for the listing, and returns it. */
+  show(): HTMLElement;
+}
+
+/**
+ * Reads a file in a worker and shows it. Returns undefined if it's neither a capture nor a segment.
+ * @throws Error if the browser can't read the file
+ */
+export async function openListing(file: File, host: ListingHost): Promise<ListingView | undefined> {
+  await Promise.all([loadWords(), loadCodecs()]);
+  host.signal.throwIfAborted();
+  const { promise, resolve, reject } = Promise.withResolvers<ListingView | undefined>();
+  const worker = new Worker(new URL("./listing-worker.ts", import.meta.url), { type: "module" });
+  const load = (number: number): void => worker.postMessage(number);
+  let view: ListingView | undefined;
+  worker.onerror = () => reject(new Error("Reload the page and try again."));
+  worker.onmessage = ({ data: reply }: MessageEvent<Reply>) => {
+    if ("messages" in reply) view?.showMessages(reply.number, reply.messages);
+    else if ("listing" in reply) {
+      view = reply.listing && new ListingView(host.show(), file.name, reply.listing, { ...host, load });
+      resolve(view);
+    } else if ("error" in reply) {
+      view?.pane.say(reply.error);
+      reject(new Error(reply.error));
+    } else {
+      const text = `Reading the file: ${Math.floor(reply.progress * 100)} %`;
+      if (view) view.pane.say(text);
+      else host.progress(text);
+    }
+  };
+  host.signal.addEventListener("abort", () => {
+    worker.onmessage = null;
+    worker.terminate();
+    reject(host.signal.reason);
+  });
+  worker.postMessage(file);
+  return promise;
+}

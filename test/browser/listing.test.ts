@@ -1,0 +1,98 @@
+/// <reference lib="dom" />
+import { readFileSync } from "node:fs";
+import type { BrowserContextOptions, Page } from "playwright-core";
+import { expect, test } from "vitest";
+import { readData } from "../dissect/data.ts";
+import { axeViolations } from "./axe.ts";
+import { open, useSite } from "./open-site.ts";
+
+useSite();
+
+const CAPTURE = readData("java-txn.pcap");
+const segment = (folder: string): Buffer =>
+  readFileSync(new URL(`../cli/logdir/${folder}/00000000000000000000.log`, import.meta.url));
+
+async function dropped(bytes: Uint8Array, options: BrowserContextOptions = {}): Promise<Page> {
+  const page = await open("workbench/", { viewport: { width: 1440, height: 900 }, ...options });
+  await page.evaluate((base64) => {
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File([Uint8Array.from(atob(base64), (char) => char.charCodeAt(0))], "dropped"));
+    dispatchEvent(new DragEvent("drop", { dataTransfer }));
+  }, Buffer.from(bytes).toString("base64"));
+  await page.waitForSelector("#listing h1");
+  return page;
+}
+
+function shows(page: Page, selector: string, text: string): Promise<void> {
+  return expect.poll(() => page.textContent(selector), { timeout: 20_000 }).toContain(text);
+}
+
+test("a capture opens at its first error, on one screen", async () => {
+  const page = await dropped(CAPTURE);
+  await shows(page, "#listing .paste", "71 exchanges");
+  await shows(page, ".failed", "Wait briefly");
+  await shows(page, ".entry .tree .lit", "CONCURRENT_TRANSACTIONS");
+  const { y, height } = (await page.locator("#listing .tools").boundingBox())!;
+  expect(y + height).toBeLessThanOrEqual(900);
+  await page.click('.entry label:has-text("Request")');
+  await shows(page, ".entry .tree", "AddPartitionsToTxnRequest");
+});
+
+test("keys, filters and the time line select an exchange", async () => {
+  const page = await dropped(CAPTURE);
+  await page.keyboard.press("ArrowUp");
+  await shows(page, ".entry h2", "Produce v13");
+  await page.locator(".lanes svg").nth(3).click();
+  await shows(page, ".entry h2", "WriteTxnMarkers v2");
+  await page.fill(".filters > input", "zebra");
+  await shows(page, ".entry", "No results");
+  await page.click('button:text-is("3 problems")');
+  expect(await page.locator(".entries [aria-selected]").count()).toBe(3);
+});
+
+test("a message opens in the editor, and the list keeps its place", async () => {
+  const page = await dropped(CAPTURE);
+  await page.click('button:text-is("Edit these bytes")');
+  await shows(page, "#verdict h1", "AddPartitionsToTxn response v5");
+  await page.click("#back");
+  await page.keyboard.press("ArrowUp");
+  await shows(page, ".entry h2", "Produce v13");
+});
+
+test("a capture of TLS says why it has no exchanges", async () => {
+  await shows(await dropped(readData("kcat-tls.pcap")), ".warnings", "TLS connections are encrypted");
+});
+
+test("a segment opens at the batch with a wrong CRC", async () => {
+  const bytes = segment("__consumer_offsets-0");
+  bytes[486 + 17]! ^= 1;
+  const page = await dropped(bytes);
+  await shows(page, ".entry h2", "Offsets 2 to 4");
+  await shows(page, ".entry .tree .lit", "crc");
+});
+
+test("a long list draws only the rows in sight", async () => {
+  const page = await dropped(Buffer.concat(Array(10_000).fill(segment("java-txn-0"))));
+  await page.keyboard.press("End");
+  await shows(page, ".entry", `byte ${9999 * 229} `);
+  expect(await page.locator(".entries [aria-selected]").count()).toBeLessThan(60);
+});
+
+test("a guide's conversation and the example open as captures", async () => {
+  const page = await open("guides/first-conversation/");
+  await page.click('.next a[href*="#guide="]');
+  await shows(page, ".entry h2", "ApiVersions");
+  await page.click('#listing button:text-is("New")');
+  await page.click("#example-capture");
+  await shows(page, "#listing h1", "broker.pcap.gz");
+});
+
+test.each([
+  ["light", 1440],
+  ["dark", 390],
+] as const)("a capture is accessible in the %s theme at %i px", async (colorScheme, width) => {
+  const page = await dropped(CAPTURE, { colorScheme, viewport: { width, height: 900 }, bypassCSP: true });
+  await page.waitForSelector(".entry .tree");
+  expect(await axeViolations(page)).toEqual([]);
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);
+});

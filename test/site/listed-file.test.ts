@@ -1,0 +1,77 @@
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { findEntries } from "../../site/src/workbench/listing/find-entries.ts";
+import { type Limits, ListedFile } from "../../site/src/workbench/listing/listed-file.ts";
+import { fromHex } from "../../src/wire/index.ts";
+import { readData } from "../dissect/data.ts";
+import { randomOf, SEED } from "../random.ts";
+
+const CAPTURE = readData("java-txn.pcap");
+const SEGMENT = readFileSync(new URL("../cli/logdir/java-txn-0/00000000000000000002.log", import.meta.url));
+/** The positions of the batches in Kafka's dump, and the end of the file. */
+const POSITIONS = [0, 78, 307, 385, 568, 646];
+
+function fileOf(bytes: Uint8Array, limits?: Limits): ListedFile {
+  return new ListedFile(new File([Uint8Array.from(bytes)], "file"), () => {}, limits);
+}
+
+test("every batch has its bytes, also if it didn't stay in memory", async () => {
+  const file = fileOf(SEGMENT, { entries: 100, keptBytes: 600 });
+  expect((await file.list())!.entries.map(({ cells }) => Number(cells[0]))).toEqual(POSITIONS.slice(0, -1));
+  for (const number of [5, 1, 4, 3, 2, 5]) {
+    const [message] = await file.messagesOf(number);
+    expect(Buffer.from(message!.bytes)).toEqual(SEGMENT.subarray(POSITIONS[number - 1], POSITIONS[number]));
+  }
+});
+
+test("an exchange that is read again has the same messages", async () => {
+  const [whole, small] = [fileOf(CAPTURE), fileOf(CAPTURE, { entries: 100, keptBytes: 5000 })];
+  await Promise.all([whole.list(), small.list()]);
+  for (let number = 71; number > 0; number--)
+    expect(await small.messagesOf(number)).toEqual(await whole.messagesOf(number));
+});
+
+test("a list says so if it doesn't have the whole file", async () => {
+  const warningsAt = async (entries: number) => (await fileOf(CAPTURE, { entries, keptBytes: 1 }).list())!.warnings;
+  expect(await warningsAt(70)).toEqual(["The list ends after 70 rows. To read the whole file, run `kwire capture`."]);
+  expect(await warningsAt(71)).toEqual([]);
+});
+
+test("a truncated segment has its complete batches, and the place where it stops", async () => {
+  const { entries, warnings } = (await fileOf(SEGMENT.subarray(0, 640)).list())!;
+  expect(entries).toHaveLength(4);
+  expect(warnings).toEqual([expect.stringContaining("byte 0x238")]);
+});
+
+test.each([
+  ["nothing", new Uint8Array(0)],
+  ["zeros", new Uint8Array(1000)],
+  ["text", Buffer.from("Invalid receive (size = 1195725856 larger than 104857600)")],
+  ["a request", fromHex("0000000e0012000000000001000464656d6f")!],
+])("a file with %s isn't a list", async (_name, bytes) => {
+  expect(await fileOf(bytes).list()).toBeUndefined();
+});
+
+test("the entries of a damaged file have a place on the time line", async () => {
+  const random = randomOf(SEED);
+  for (let i = 0; i < 300; i++) {
+    const bytes = Uint8Array.from(i % 2 ? CAPTURE : SEGMENT);
+    for (let n = 0; n < 8; n++) bytes[Math.floor(random() * bytes.length)] = random() * 256;
+    const entries = (await fileOf(bytes).list())?.entries ?? [];
+    expect(
+      entries.filter(({ start, length }) => !Number.isFinite(start + length)),
+      `seed ${SEED}`,
+    ).toEqual([]);
+  }
+});
+
+test.each([
+  ["produce", ["Produce v13"], CAPTURE],
+  ["concurrent", ["AddPartitionsToTxn v5"], CAPTURE],
+  ["java-producer endtxn", ["EndTxn v5"], CAPTURE],
+  ["4", ["Offsets 3 to 4"], SEGMENT],
+  ["control", ["Offset 2", "Offset 5", "Offset 8"], SEGMENT],
+])("the filter %s finds %s", async (query, titles, bytes) => {
+  const found = findEntries((await fileOf(bytes).list())!, query);
+  expect([...new Set(found.map(({ title }) => title))]).toEqual(titles);
+});
