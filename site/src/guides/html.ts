@@ -1,5 +1,5 @@
 import { shareFragment } from "kafka-wire/internal/edit";
-import { nameOf, REGIONS, type Region, type RegionLeaf } from "kafka-wire/internal/render";
+import { REGIONS, type Region, type RegionLeaf } from "kafka-wire/internal/render";
 import { escapeHtml } from "../lib/html.ts";
 import { byteLayoutHtml, regionsIn } from "../message/byte-layout.ts";
 import { glossHtml } from "../message/gloss.ts";
@@ -86,11 +86,7 @@ function excerptHtml({ id, title, message, fields, texts, ends: own }: Excerpt, 
   const { traced } = message;
   const glossed = fields.map((path) => {
     const leaf = fieldAt(traced, path);
-    const parent = traced.parents.get(leaf.node);
-    const [name, value] = readingOf(leaf.node, parent);
-    // An element goes by its list's name, not by its type: `Partitions[0]`, not `int32[0]`.
-    const label = /^(?:int|string|uuid)\w*\[/.test(name) ? name.replace(/^\w+/, nameOf(parent!)) : name;
-    return { leaf, reading: [label, value] as const };
+    return { leaf, reading: readingOf(leaf.node, traced.parents.get(leaf.node)) };
   });
   const paragraphs = texts.map((text) => `<p class="more">${inline(text)}</p>`);
   return pairHtml(

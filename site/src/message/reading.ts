@@ -18,7 +18,9 @@ const FIRST_TIME = 1e11;
 /** The name and value of a leaf. A length reads as what it counts: `Topics ×2`. */
 export function readingOf(node: Node, parent: Node | undefined): Reading {
   if (kindOf(node) === "length" && parent) return [nameOf(parent), countText(node, parent)];
-  const name = nameOf(node);
+  // An element has the name of its list, not of its type: `Partitions[0]`, not `int32[0]`.
+  const name =
+    parent && node.index >= 0 && kindOf(node) === "value" ? `${nameOf(parent)}[${node.index}]` : nameOf(node);
   return [SHORT_NAMES[name] ?? name, shortValue(node, name)];
 }
 
