@@ -23,6 +23,7 @@ import { guideList } from "../src/lib/guides.ts";
 import { entries } from "../src/lib/library/entries.ts";
 import { examples } from "../src/lib/library/examples.ts";
 import { type PageModel, pages } from "../src/lib/page-model.ts";
+import { realistic } from "../src/lib/realistic.ts";
 import { writePreviews } from "../src/previews/write-previews.ts";
 
 const DIST = new URL("../dist/", import.meta.url);
@@ -31,9 +32,11 @@ for (const { name, version, make } of pages) {
   const directory = new URL(`${name}/v${version}/`, DIST);
   mkdirSync(directory, { recursive: true });
   const page = make();
-  for (const { direction, bytes, root, json } of page.specimens) {
+  for (const specimen of page.specimens) {
+    const { direction, bytes, root, json } = specimen;
     const file = direction ?? "message";
     writeFileSync(new URL(`${file}.bin`, directory), bytes);
+    writeFileSync(new URL(`realistic-${file}.bin`, directory), realistic(specimen).bytes);
     writeFileSync(new URL(`${file}.txt`, directory), renderTree(root, { catalog, isSample: true }));
     writeFileSync(new URL(`${file}.json`, directory), `${formatJson(json, 2)}\n`);
   }

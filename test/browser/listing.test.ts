@@ -55,8 +55,21 @@ test("a message opens in the editor, and the list keeps its place", async () => 
   await page.click('button:text-is("Edit these bytes")');
   await shows(page, "#verdict h1", "AddPartitionsToTxn response v5");
   await page.click("#back");
+  await page.waitForSelector(".entries");
   await page.keyboard.press("ArrowUp");
   await shows(page, ".entry h2", "Produce v13");
+});
+
+test("after a reload, the page names the file that was open", async () => {
+  const page = await dropped(CAPTURE);
+  await page.reload();
+  await shows(page, "#file-note", "Open dropped again");
+});
+
+test("an index isn't mistaken for a message", async () => {
+  const page = await open("workbench/");
+  await page.setInputFiles("#file", { name: "0.index", mimeType: "", buffer: Buffer.alloc(8) });
+  await shows(page, "#verdict", "kwire log 0.index");
 });
 
 test("a capture of TLS says why it has no exchanges", async () => {

@@ -432,3 +432,17 @@ describe("accessible", () => {
     expect(await axeViolations(page)).toEqual([]);
   });
 });
+
+test("a dump that is pasted on the home page keeps its lines", async () => {
+  const page = await open("");
+  await page.locator("#ask").evaluate((input) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData(
+      "text",
+      "00000000: 0000 000e 0012 0000 0000 0001 0004 6465  ..............de\n00000010: 6d6f  mo",
+    );
+    input.dispatchEvent(new ClipboardEvent("paste", { clipboardData }));
+  });
+  await page.waitForSelector("#verdict .fits");
+  expect(await bytesOf(page)).toBe("0000000e0012000000000001000464656d6f");
+});

@@ -33,7 +33,7 @@ export const guideGroups: readonly { title: string; guides: readonly Guide[] }[]
         slug: "messages",
         title: "How to read a message",
         about: "Numbers, strings, varints and tagged fields.",
-        aliases: ["frame", "message format", "read a message"],
+        aliases: ["frame", "message format", "read a message", "endianness", "byte order"],
       },
       {
         slug: "record-batches",

@@ -17,7 +17,7 @@ export function addCopying(): void {
       await copy(form.value);
       form.value = "";
     });
-    actions.querySelector("a:not([download])")?.after(hex, form);
+    actions.querySelector("a[download]")?.before(hex, form);
     actions.append(said);
   }
 }

@@ -1,8 +1,9 @@
 // The first request lights up under the pointer. The field opens the search.
 import { messagesOf } from "./fields.ts";
-import { showSearch } from "./search.ts";
+import { decodeLongPastes, showSearch } from "./search.ts";
 
 messagesOf(document);
 
 const ask = document.querySelector<HTMLInputElement>("#ask")!;
+decodeLongPastes("", ask);
 ask.addEventListener("input", () => showSearch("", ask.value));

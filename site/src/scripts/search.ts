@@ -19,6 +19,16 @@ export function showSearch(root: string, text = ""): void {
   input.dispatchEvent(new Event("input"));
 }
 
+/** Sends long pastes straight to the workbench, because a field would join their lines. */
+export function decodeLongPastes(root: string, input: HTMLInputElement): void {
+  input.addEventListener("paste", (event) => {
+    const text = event.clipboardData?.getData("text") ?? "";
+    if (!text.trim().includes("\n") && text.length < 200) return;
+    event.preventDefault();
+    decodeText(root, text);
+  });
+}
+
 function load(root: string): NonNullable<typeof loaded> {
   loaded ??= Promise.all([
     import("../search/find.ts"),
@@ -67,13 +77,7 @@ function createDialog(root: string): HTMLDialogElement {
     said.textContent = text.trim() === "" || decodes ? "" : countText(found.length);
     select(options()[0]);
   });
-  // Several lines would become one in the field.
-  input.addEventListener("paste", (event) => {
-    const text = event.clipboardData?.getData("text") ?? "";
-    if (!text.includes("\n") && text.length < 200) return;
-    event.preventDefault();
-    decodeText(root, text);
-  });
+  decodeLongPastes(root, input);
   input.addEventListener("keydown", (event) => {
     const all = options();
     const at = all.findIndex((option) => option.ariaSelected === "true");

@@ -17,6 +17,7 @@ import { KwireError } from "kafka-wire/internal/error";
 import type { Fix } from "kafka-wire/internal/recognize";
 import { foundText } from "kafka-wire/internal/render";
 import { editedBytes } from "kafka-wire/internal/wire";
+import { brokerFileVerdict } from "../workbench/broker-file.ts";
 import { Editor } from "../workbench/editor.ts";
 import { ExpectedFields } from "../workbench/expected-fields.ts";
 import type { ListingView } from "../workbench/listing/listing-view.ts";
@@ -38,6 +39,12 @@ const PASTED = "pasted";
 /** An answer that comes sooner doesn't need a "Decoding". */
 const PATIENCE_MS = 200;
 const VIEWS = ["begin", "bench", "listing"] as const;
+
+/** The state of a list in the tab's history. */
+interface Visit {
+  listing: number;
+  name: string;
+}
 
 const byId = <T extends HTMLElement>(id: string): T => document.getElementById(id) as T;
 const ask = byId<HTMLTextAreaElement>("ask");
@@ -61,6 +68,7 @@ let opened: Uint8Array | undefined;
 let fixed: Uint8Array | undefined;
 /** The open capture or segment. */
 let listing: ListingView | undefined;
+let listingId = 0;
 let reading: AbortController | undefined;
 
 byId("ask-form").addEventListener("submit", (event) => {
@@ -81,21 +89,17 @@ document.addEventListener("paste", (event) => {
 });
 file.addEventListener("change", () => {
   const chosen = file.files?.[0];
-  if (chosen) void openFile(chosen.name, () => chosen);
+  if (chosen) openOwnFile(chosen);
   file.value = "";
 });
 byId("example-capture").addEventListener("click", () => openCapture("broker.pcap.gz"));
-byId("back").addEventListener("click", () => {
-  closeMessage();
-  showOnly("listing");
-  listing?.focus();
-});
+byId("back").addEventListener("click", () => history.back());
 addEventListener("dragover", (event) => event.preventDefault());
 addEventListener("drop", (event) => {
   event.preventDefault();
   const text = event.dataTransfer?.getData("text");
   const dropped = event.dataTransfer?.files[0];
-  if (dropped) void openFile(dropped.name, () => dropped);
+  if (dropped) openOwnFile(dropped);
   else if (text?.trim()) decode({ input: text });
 });
 for (const example of document.querySelectorAll<HTMLButtonElement>("[data-example]"))
@@ -122,7 +126,7 @@ byId("new-input").addEventListener("click", () => {
   ask.value = "";
   showStart();
 });
-addEventListener("hashchange", restore);
+addEventListener("popstate", () => location.hash === "#main" || restore());
 for (const name of PRESETS) byId<HTMLSelectElement>("preset").add(new Option(name, name, false, name === "realistic"));
 fillVersions();
 restore();
@@ -142,12 +146,19 @@ function fillVersions(): void {
 function restore(): void {
   const given = sessionStorage.getItem(PASTED);
   sessionStorage.removeItem(PASTED);
+  const visit = history.state as Visit | null;
+  if (listing && visit?.listing === listingId) return showListing(listing);
   const guide = /^#guide=([a-z-]+)$/.exec(location.hash)?.[1];
   if (guide) return openCapture(`${guide}.pcap`, "guides/");
   try {
     const shared = readShare(location.hash);
     if (shared) return openDoc(shared.doc, shared.expected, shared.select);
     if (given !== null) return decode({ input: given });
+    if (visit) {
+      showStart();
+      byId("file-note").textContent = `Open ${visit.name} again. kwire doesn't store your files.`;
+      return;
+    }
     const stored = sessionStorage.getItem(STORE);
     const kept = stored === null ? undefined : readShare(stored, MAX_KEPT_BYTES);
     if (kept) openDoc(kept.doc, kept.expected, kept.select);
@@ -160,8 +171,13 @@ function restore(): void {
   }
 }
 
+function openOwnFile(own: File): void {
+  history.replaceState(null, "", page);
+  void openFile(own.name, own);
+}
+
 /** Opens a capture or a segment as a list, and any other file like a paste. */
-async function openFile(name: string, read: () => File | Promise<File>): Promise<void> {
+async function openFile(name: string, source: File | Promise<File>): Promise<void> {
   clear();
   reading = new AbortController();
   const { signal } = reading;
@@ -169,9 +185,11 @@ async function openFile(name: string, read: () => File | Promise<File>): Promise
   showOnly("bench");
   byId("input-is").textContent = name;
   byId("input-text").textContent = "";
+  const other = brokerFileVerdict(name);
+  if (other) return tell(other);
   progress("Reading the file");
   try {
-    const [given, { openListing }] = await Promise.all([read(), import("../workbench/listing/open-listing.ts")]);
+    const [given, { openListing }] = await Promise.all([source, import("../workbench/listing/open-listing.ts")]);
     listing = await openListing(given, {
       signal,
       progress,
@@ -181,7 +199,9 @@ async function openFile(name: string, read: () => File | Promise<File>): Promise
       close: () => byId("new-input").click(),
     });
     byId("back").hidden = !listing;
-    if (listing) return;
+    listingId = Date.now();
+    if (listing) return history.replaceState({ listing: listingId, name } satisfies Visit, "");
+    if (given.size === 0) return tell({ state: "unsure", title: "This file is empty", sentences: [] });
     const input = await pastedFile(given);
     if (!signal.aborted) decode(input);
   } catch (error) {
@@ -192,11 +212,11 @@ async function openFile(name: string, read: () => File | Promise<File>): Promise
 
 /** Opens a capture that is part of the site. */
 function openCapture(name: string, folder = ""): void {
-  void openFile(name, async () => {
-    const response = await fetch(root + folder + name);
+  const download = fetch(root + folder + name).then(async (response) => {
     if (!response.ok) throw new Error(`The server responded with status ${response.status}.`);
     return new File([await response.blob()], name);
   });
+  void openFile(name, download);
 }
 
 /** The input, or the message that it became. */
@@ -397,7 +417,15 @@ function showInput(known: Recognized | undefined): void {
   byId("edit-input").hidden = textOf(own) === undefined;
 }
 
+function showListing(view: ListingView): void {
+  closeMessage();
+  showOnly("listing");
+  view.focus();
+}
+
 function showOnly(shown: (typeof VIEWS)[number]): HTMLElement {
+  // The browser's Back button returns to the list.
+  if (listing && shown === "bench" && history.state) history.pushState(null, "", page);
   for (const id of VIEWS) byId(id).hidden = id !== shown;
   return byId(shown);
 }
@@ -426,7 +454,7 @@ function clear(): void {
 
 function showStart(): void {
   clear();
-  if (location.hash) history.replaceState(null, "", page);
+  history.replaceState(null, "", page);
   showOnly("begin");
   ask.focus();
 }

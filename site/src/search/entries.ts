@@ -1,9 +1,13 @@
 import { allGotchas } from "kafka-wire/internal/gotchas";
 import type { StructLayout } from "kafka-wire/internal/layout";
 import { kipText } from "kafka-wire/internal/render";
+import type { Guide } from "../guides/guide.ts";
+import { guideHtml } from "../guides/html.ts";
+import { guides } from "../guides/index.ts";
+import { plainText } from "../guides/inline.ts";
 import { catalog, type Subject, subjects } from "../lib/catalog.ts";
 import { releases } from "../lib/compat.ts";
-import { guideGroups } from "../lib/guides.ts";
+import { guideGroups, guideList } from "../lib/guides.ts";
 import { kips } from "../lib/kips.ts";
 import { entries as entryPoints } from "../lib/library/entries.ts";
 import { summaryOf } from "../lib/library/export-html.ts";
@@ -46,6 +50,7 @@ export const searchEntries: readonly Entry[] = [
       fact: `code ${code}${retriable ? ", retry" : ""}`,
       url: `errors/#${name}`,
       number: code,
+      words: codeIn(about),
     }),
   ),
   ...types.map(
@@ -59,6 +64,7 @@ export const searchEntries: readonly Entry[] = [
     }),
   ),
   ...valueEntries(),
+  ...guides.flatMap(chapterEntries),
   ...allGotchas().map(
     ({ id, title, text }): Entry => ({
       kind: "Gotchas",
@@ -167,6 +173,29 @@ function pageEntries(): Entry[] {
   ];
 }
 
+/** Each chapter of a guide, with all words up to the next one. */
+function chapterEntries(guide: Guide): Entry[] {
+  const texts = guideHtml(guide).split(/(?=<section class="chapter")/);
+  return guide.parts
+    .filter((part) => part.kind === "chapter")
+    .map(({ id, title, text }) => {
+      const html = texts.find((own) => own.includes(`"chapter" id="${id}"`))!;
+      return {
+        kind: "Guides",
+        title: plainText(title),
+        about: firstSentence(plainText(text)),
+        fact: guideList.find(({ slug }) => slug === guide.slug)!.title,
+        url: `guides/${guide.slug}/#${id}`,
+        words: [...new Set(html.replace(/<[^<>]*>/g, " ").match(/[a-z]\w{2,}/gi))].join(" "),
+      };
+    });
+}
+
+/** Returns the names of settings and other code in a description. */
+function codeIn(text: string): string {
+  return text.match(/`[^`]+`/g)?.join(" ") ?? "";
+}
+
 function valueEntries(): Entry[] {
   return catalog.enumerations.flatMap((set): Entry[] => [
     {
@@ -202,13 +231,15 @@ function fieldEntries(): Entry[] {
             const path = before === "" ? name : `${before}.${name}`;
             const url = `${page}/v${version}/#${id}.${path}`;
             const fact = api ? `${page} ${id}` : page;
-            const entry = found.get(path) ?? {
+            const entry: Entry = found.get(path) ?? {
               kind: "Fields",
               title: name,
               about: firstSentence(own.about ?? ""),
               fact,
               url,
+              words: codeIn(own.about ?? ""),
             };
+            entry.since = version;
             found.set(path, entry);
             ages.set(entry, (ages.get(entry) ?? 0) + 1);
             const inner = type.kind === "array" ? type.element : type;

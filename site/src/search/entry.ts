@@ -32,6 +32,8 @@ export interface Entry {
   words?: string;
   /** The key of an API or the code of an error. */
   number?: number;
+  /** The first version that has a field. */
+  since?: number;
   /** The versions of an API or message that have pages. */
   versions?: readonly number[];
 }

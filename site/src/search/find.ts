@@ -41,7 +41,7 @@ export function createFind(entries: readonly Entry[]): Find {
     })),
   );
   const whole = new Map<string, Entry[]>();
-  for (const entry of entries)
+  for (const entry of entries.filter((entry) => !isChapter(entry)))
     for (const name of new Set([entry.title, ...(entry.aliases ?? [])].map(compact)))
       whole.set(name, [...(whole.get(name) ?? []), entry]);
 
@@ -49,7 +49,7 @@ export function createFind(entries: readonly Entry[]): Find {
     // A set of named values comes before a single one.
     const rank = ({ kind, fact }: Entry): number =>
       kind === "Values" && fact !== "" ? KINDS.length : KINDS.indexOf(kind);
-    const found = (whole.get(compact(text)) ?? []).toSorted((a, b) => rank(a) - rank(b));
+    const found = (whole.get(compact(text).replace(/exception$/, "")) ?? []).toSorted((a, b) => rank(a) - rank(b));
     // Dozens of messages can have a field of that name. The one in the most versions stands for them.
     const first = found.find(({ kind }) => kind === "Fields");
     return found.filter((entry) => entry.kind !== "Fields" || entry === first);
@@ -59,7 +59,7 @@ export function createFind(entries: readonly Entry[]): Find {
     const start = compact(text);
     const boostDocument = (id: number): number => {
       const entry = entries[id]!;
-      return weightOf(entry) * (compact(entry.title).startsWith(start) ? 3 : 1);
+      return weightOf(entry) * (!isChapter(entry) && compact(entry.title).startsWith(start) ? 3 : 1);
     };
     const hits = index.search(text, { boostDocument });
     // Typing mistakes only count if nothing else is found.
@@ -68,7 +68,13 @@ export function createFind(entries: readonly Entry[]): Find {
   };
 
   const search = (text: string): Entry[] => {
-    const exact = [...byNumber(entries, text), ...named(text), ...byRelease(named, text), ...byVersion(byText, text)];
+    const exact = [
+      ...byNumber(entries, text),
+      ...named(text),
+      ...byRelease(named, text),
+      ...byVersion(byText, text),
+      ...byField(entries, text),
+    ];
     return unique([...exact, ...byText(withoutNoise(text))]);
   };
 
@@ -80,10 +86,15 @@ export function createFind(entries: readonly Entry[]): Find {
     const names = words.filter((word) => !/^v?\d+$/i.test(word));
     for (const tried of new Set([text, words.join(" "), names.join(" ")])) {
       const found = search(tried);
-      if (found.length > 0) return found;
+      if (!found.every(isChapter)) return found;
     }
-    return [];
+    return search(words.join(" "));
   };
+}
+
+/** Chapters have so many words that they match most questions. */
+function isChapter({ kind, url }: Entry): boolean {
+  return kind === "Guides" && url.includes("#");
 }
 
 /** How many letters of a word may be wrong. */
@@ -110,8 +121,10 @@ function singular(term: string): string {
   return term.length > 4 && /[^s]s$/.test(term) ? term.slice(0, -1) : term;
 }
 
-/** Fields and exports are many, and rarely what somebody means by a word. */
-function weightOf({ kind, fact }: Entry): number {
+/** Fields, exports and chapters are many, and rarely what somebody means by a word. */
+function weightOf(entry: Entry): number {
+  const { kind, fact } = entry;
+  if (isChapter(entry)) return 0.4;
   if (kind === "Fields" || kind === "Library") return 0.25;
   if (kind === "APIs") return fact.includes("removed") ? 0.6 : 2;
   if (kind === "Errors") return 1.6;
@@ -121,7 +134,9 @@ function weightOf({ kind, fact }: Entry): number {
 
 /** `error 35`, `35`, `key 18`, `0x12`: a code is an error, a hex number an API key, unless a word says otherwise. */
 function byNumber(entries: readonly Entry[], text: string): Entry[] {
-  const match = /^(?:(error|code|err|api|key|api ?key)s?\W*(?:code\W*)?)?(-?\d{1,3}|0x[0-9a-f]{1,4})$/i.exec(text);
+  const match = /^(?:(error|code|err|api|key|api ?key)s?[^\w-]*(?:code[^\w-]*)?)?(-?\d{1,3}|0x[0-9a-f]{1,4})$/i.exec(
+    text,
+  );
   if (!match) return [];
   const [, word = "", digits = ""] = match;
   const number = Number(digits);
@@ -161,6 +176,25 @@ function byVersion(byText: (text: string) => Entry[], text: string): Entry[] {
       url: `${base}/diff/${older}-${newer}/`,
     },
   ];
+}
+
+/** `vote prevote`, `fetch v12 request maxbytes`: a field of a message. */
+function byField(entries: readonly Entry[], text: string): Entry[] {
+  const match = /^(\w+)(?: v?(\d+))?( request| response)?[ .](\w+)$/.exec(text.toLowerCase());
+  if (!match) return [];
+  const [, message, version, direction = "", name = ""] = match;
+  return entries
+    .filter(
+      ({ kind, title, fact }) =>
+        kind === "Fields" &&
+        `${fact.toLowerCase()} `.startsWith(`${message}${direction} `) &&
+        compact(title) === compact(name),
+    )
+    .map((entry) => {
+      const newest = Number(/\/v(\d+)\//.exec(entry.url)![1]);
+      const hasVersion = Number(version) >= (entry.since ?? 0) && Number(version) <= newest;
+      return hasVersion ? { ...entry, url: entry.url.replace(`/v${newest}/`, `/v${Number(version)}/`) } : entry;
+    });
 }
 
 /** Words that most pages could have. */

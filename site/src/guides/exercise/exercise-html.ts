@@ -16,5 +16,5 @@ export function exerciseHtml(exercise: Exercise, inline: (text: string) => strin
 <h3 id="${id}-title">${inline(title)}</h3><p>${text}</p>
 <form hidden><label class="sr" for="${id}-bytes">Your bytes as hex</label><textarea id="${id}-bytes" rows="${rows}" spellcheck="false" autocomplete="off" autocapitalize="off" placeholder="00 00 00 …">${spaced(given)}</textarea>
 <p><button class="button main">Check</button></p><div class="checked" role="status"></div><p class="done" hidden>${inline(done)}</p></form>
-<details class="answer"><summary>Show a solution with another correlation ID</summary>${byteLayoutHtml(answer.traced)}</details></section>`;
+<details class="answer"><summary>Show a solution${correlationId === undefined ? "" : " with another correlation ID"}</summary>${byteLayoutHtml(answer.traced)}</details></section>`;
 }

@@ -58,6 +58,9 @@ function entryOf(exchange: Exchange): Entry {
   if (sentAt) about.push(`Sent ${sentAt.replace("T", " at ").replace("Z", " UTC")}.`);
   if (latency) about.push(`Response after ${latency} ms.`);
   if (!exchange.hasResponse) about.push("With acks=0, the broker doesn't respond.");
+  const faulty = [exchange.sent, exchange.received].findLastIndex(
+    (own) => own && (own.errors.size > 0 || own.isMalformed || own.leftoverBytes > 0),
+  );
   return {
     number,
     lane,
@@ -67,6 +70,7 @@ function entryOf(exchange: Exchange): Entry {
     cells: [latency, lane, title, topics, String(requestBytes + responseBytes)],
     about: about.join(" "),
     problems: problemsOf(catalog, exchange).slice(0, 8),
+    faultyMessage: faulty < 0 ? undefined : faulty,
     errorCode: exchange.received?.errors.keys().next().value,
   };
 }
@@ -98,6 +102,8 @@ function listingOf(entries: Entry[], { capture, counts }: Dissection, error: Err
   const { frames, unread, foreign, missing, total } = counts;
   const warnings = error ? [`Reading stopped at ${error.message}.`] : [];
   if (entries.length === 0) warnings.push(`No Kafka requests found in ${many(capture.counts.packets, "packet")}.`);
+  else if (entries.every(({ problems }) => problems.includes("no response")))
+    warnings.push("No request has a response. Check that your capture filter includes both directions.");
   if (foreign.has("TLS"))
     warnings.push("TLS connections are encrypted. To read them, use kwire's Wireshark plugin with a key log.");
   if (missing > 0) warnings.push(`The capture is missing ${many(missing, "byte")}: packets were dropped or truncated.`);

@@ -13,6 +13,8 @@ export type OpenMessage = (message: Pick<EntryMessage, "subject" | "bytes">, sel
 
 const catalog = defaultCatalog();
 const root = document.body.dataset.root ?? "";
+/** Links open in another tab, because leaving the page closes the file. */
+const target = "_blank";
 
 /** The selected entry, with the bytes and the tree of one of its messages. */
 export class EntryPane {
@@ -34,10 +36,10 @@ export class EntryPane {
 
   /** Shows an entry. After an error, the response comes first and its error code is selected. */
   show(entry: Entry, messages: readonly EntryMessage[]): void {
-    const first = Math.min(entry.errorCode === undefined ? this.#chosen : 1, messages.length - 1);
+    const first = Math.min(entry.faultyMessage ?? this.#chosen, messages.length - 1);
     const { subject } = messages[0]!;
     const page = subject && pageOf(catalog, subject);
-    const title = make("h2", {}, page ? make("a", { href: root + page }, entry.title) : entry.title);
+    const title = make("h2", {}, page ? make("a", { href: root + page, target }, entry.title) : entry.title);
     const head = make("div", { className: "head" }, title);
     const box = make("div");
     const labels = messages.map(({ label, bytes }) => `${label}, ${many(bytes.length, "byte")}`);
@@ -72,7 +74,10 @@ function problemText({ problems, errorCode }: Entry): HTMLElement {
   const error = errorCode === undefined ? undefined : catalog.findError(errorCode);
   const text = make("p", { className: "failed" });
   if (error)
-    text.append(make("a", { href: `${root}errors/#${error.name}` }, problems[0]!), ...withCode(` ${error.about} `));
+    text.append(
+      make("a", { href: `${root}errors/#${error.name}`, target }, problems[0]!),
+      ...withCode(` ${error.about} `),
+    );
   text.append(make("b", {}, problems.slice(error ? 1 : 0).join(", ")));
   return text;
 }

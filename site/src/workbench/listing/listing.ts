@@ -27,6 +27,8 @@ export interface Entry {
   cells: string[];
   about: string;
   problems: string[];
+  /** The index of the message with a problem. */
+  faultyMessage?: number | undefined;
   /** The first error code in the response. */
   errorCode?: number | undefined;
 }

@@ -27,7 +27,7 @@ export const segmentSource: OpenSource = (name, found) => {
     push: (chunk) => attempt(() => reader.push(chunk)),
     end: () => attempt(() => reader.end()),
     list(entries) {
-      if (!isSegment || entries.length === 0) return undefined;
+      if (!isSegment) return undefined;
       const facts = [{ text: many(counts.batches, "batch") }, { text: many(counts.records, "record") }];
       return { kind: "segment", entries, facts, warnings, sum: `${many(counts.inBatches, "byte")} in batches.` };
     },
