@@ -61,3 +61,22 @@ function packetHead(size: number, [from, to]: [number, number]): Buffer {
   head.writeUInt16BE(65_535, 34);
   return head;
 }
+
+/** Splits a little-endian pcap file into its packets, each with its header of 16 bytes. They share the file's memory. */
+export function packetsOf(capture: Buffer): Buffer[] {
+  const packets: Buffer[] = [];
+  for (let at = 24; at < capture.length; at += packets.at(-1)!.length)
+    packets.push(capture.subarray(at, at + 16 + capture.readUInt32LE(at + 8)));
+  return packets;
+}
+
+/** Joins captures of IPv4 on Ethernet. Each gets an address of its own, so that their connections stay apart. */
+export function joinCaptures(captures: readonly Buffer[]): Buffer {
+  const packets = captures.flatMap((capture, i) =>
+    packetsOf(Buffer.from(capture)).map((packet) => {
+      for (const address of [42, 46]) packet.writeUInt32BE(0x7f00_0001 + i * 256, address);
+      return packet;
+    }),
+  );
+  return Buffer.concat([captures[0]!.subarray(0, 24), ...packets]);
+}

@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { readRecordsVectors } from "../records/vectors.ts";
 import { writePcap } from "./pcap.ts";
 import { type Item, readPdml } from "./pdml.ts";
+import { produceRequest } from "./produce-request.ts";
 import { runTshark, TSHARKS } from "./tshark.ts";
 
 interface KafkaRecord {
@@ -41,15 +42,6 @@ test.for(TSHARKS)(
     expect(problems).toEqual([]);
   },
 );
-
-/** A Produce request of version 3 for one partition. */
-function produceRequest(records: string): Buffer {
-  const body = "0000 0003 00000001 0001 61 ffff ffff 00000000 00000001 0001 74 00000001 00000000".replaceAll(" ", "");
-  const frame = Buffer.from(`00000000${body}00000000${records}`, "hex");
-  frame.writeInt32BE(frame.length - 4, 0);
-  frame.writeInt32BE(records.length / 2, 4 + body.length / 2);
-  return frame;
-}
 
 /** Offsets of messages of magic 0 and 1 can be relative, and Kafka's code invents times for magic 0. */
 function linesOf({ offset, timestamp, key, value, headers }: KafkaRecord, magic: number): string[] {

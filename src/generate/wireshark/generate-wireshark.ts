@@ -5,8 +5,11 @@ import { layoutText } from "./layout-text.ts";
 import { LUA_DISSECTOR } from "./lua-dissector.ts";
 import { LUA_INFLATE } from "./lua-inflate.ts";
 import { LUA_LAYOUTS } from "./lua-layouts.ts";
+import { LUA_MESSAGES } from "./lua-messages.ts";
 import { LUA_READER } from "./lua-reader.ts";
 import { LUA_RECORDS } from "./lua-records.ts";
+import { LUA_SKIM } from "./lua-skim.ts";
+import { LUA_VALUES } from "./lua-values.ts";
 import { valuesText } from "./values-text.ts";
 
 const HEAD = `-- Shows Kafka's protocol in Wireshark: every version of every API, also those that were removed.
@@ -32,9 +35,12 @@ export function generateWireshark(catalog: Catalog): string {
     `${HEAD}local LAYOUTS = [[\n${layouts}]]\n`,
     valuesText(catalog, layouts),
     LUA_LAYOUTS,
+    LUA_VALUES,
     LUA_READER,
+    LUA_SKIM,
     LUA_INFLATE,
     LUA_RECORDS,
+    LUA_MESSAGES,
     LUA_DISSECTOR,
   ].join("\n");
 }

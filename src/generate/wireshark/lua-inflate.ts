@@ -2,8 +2,9 @@
 export const LUA_INFLATE: string = String.raw`
 ---- Compression ---------------------------------------------------------------------------------------------------
 
--- The most bytes that compressed records can have.
+-- The most bytes that the compressed records of a packet can have, and how many of them are left.
 local MAX_INFLATED = 16 * 1024 * 1024
+local inflated_left
 
 -- The decompressed bytes, one by one.
 local inflated
@@ -15,20 +16,21 @@ local function read_uint(at, size)
   return value
 end
 
-local function check_size(size, at)
-  if #inflated + size > MAX_INFLATED then fail(at, "expected at most " .. MAX_INFLATED .. " bytes after decompression") end
+local function count_inflated(size, at)
+  inflated_left = inflated_left - size
+  if inflated_left < 0 then fail(at, "expected at most " .. MAX_INFLATED .. " bytes after decompression") end
 end
 
 local function copy_literals(at, size)
   need(size, at)
-  check_size(size, at)
+  count_inflated(size, at)
   local before = #inflated
   for i = 1, size do inflated[before + i] = byte(bytes, at + i) end
   return at + size
 end
 
 local function copy_match(at, distance, size)
-  check_size(size, at)
+  count_inflated(size, at)
   local before = #inflated
   if distance < 1 or distance > before then fail(at, "expected a distance of at most " .. before .. ", got " .. distance) end
   for i = before + 1, before + size do inflated[i] = inflated[i - distance] end
@@ -104,7 +106,7 @@ local function inflate_snappy(at)
   if sub(bytes, at + 1, at + 8) ~= "\130SNAPPY\0" then return inflate_snappy_block(at, stop) end
   at = at + 16
   while at < stop do
-    local size = read_int32(at)
+    local size = read_int32(at) % 4294967296
     need(size, at + 4)
     inflate_snappy_block(at + 4, at + 4 + size)
     at = at + 4 + size
@@ -114,10 +116,15 @@ end
 -- Decompresses the bytes from a position to where reading stops. Returns a Tvb, or nil if this Wireshark can't do it.
 local function inflate(codec, at)
   local title = "Decompressed records"
+  need(1, at)
+  count_inflated(0, at)
   if codec == "gzip" or codec == "zstd" then
     local method = rawget(TvbRange, codec == "gzip" and "uncompress" or "uncompress_zstd")
-    local range = method and method(range_of(tvb, at, stop - at), title)
-    return range and range:tvb()
+    if not method then return nil end
+    local range = method(range_of(tvb, at, stop - at), title)
+    if not range then fail(at, "expected records compressed with " .. codec) end
+    count_inflated(range:len(), at)
+    return range:tvb()
   end
   inflated = {}
   if codec == "lz4" then inflate_lz4(at) else inflate_snappy(at) end

@@ -43,13 +43,14 @@ local CODECS = { "gzip", "snappy", "lz4", "zstd" }
 -- A varint for signed numbers: 0, -1, 1, -2, …
 local function read_varint(at)
   local value, after = read_uvarint(at)
-  return value % 2 == 0 and floor(value / 2) or -floor((value + 1) / 2), after
+  if after > stop then need(after - at, at) end
+  return value % 2 == 0 and value / 2 or -(value + 1) / 2, after
 end
 
 -- A key, value or header, which has its length before it.
 local function read_data(line, tree, at)
   local size, from = read_varint(at)
-  need(size, from)
+  if size > stop - from then need(size, from) end
   if shown[line.field] then add_sized(line, tree, at, from, size) end
   return size > 0 and from + size or from
 end
@@ -63,27 +64,26 @@ end
 local function read_record(at, tree, base_offset, base_time, append_time)
   count_fields(8, at)
   local size, from = read_varint(at)
+  if size < 6 then fail(at, format("expected a record of at least 6 bytes, got %.0f", size)) end
   need(size, from)
-  local time, offset, headers, after
-  time, after = read_varint(from + 1)
-  offset, from = read_varint(after)
-  if show_all then tree = add(tree, range_of(tvb, at, 0), "Record at offset " .. base_offset + offset) end
-  add_value(RECORD.Offset, tree, after, from, base_offset + offset)
-  add_value(RECORD.Timestamp, tree, at + 1, after, append_time or base_time + time)
-  after = read_data(RECORD.Value, tree, read_data(RECORD.Key, tree, from))
-  headers, after = read_varint(after)
+  local time, offset_at = read_varint(from + 1)
+  local offset, key_at = read_varint(offset_at)
+  if show_all then tree = add(tree, range_of(tvb, at, from + size - at), format("Record at offset %.0f", base_offset + offset)) end
+  add_value(RECORD.Offset, tree, offset_at, key_at, base_offset + offset)
+  add_value(RECORD.Timestamp, tree, from + 1, offset_at, append_time or base_time + time)
+  local headers, after = read_varint(read_data(RECORD.Value, tree, read_data(RECORD.Key, tree, key_at)))
   for _ = 1, headers do
     count_fields(2, after)
     after = read_data(RECORD.HeaderValue, tree, read_data(RECORD.HeaderKey, tree, after))
   end
-  if show_all then tree:set_len(after - at) end
+  if after ~= from + size then fail(at, format("expected a record of %d bytes, got %d", size, after - from)) end
   return after
 end
 
 -- Reads other bytes, or only some of these.
 local function read_part(part, at, last, read, ...)
   local old_tvb, old_bytes, old_stop = tvb, bytes, stop
-  if part ~= tvb then tvb, bytes = part, part:raw() end
+  if not rawequal(part, tvb) then tvb, bytes = part, part:raw() end
   stop = last or #bytes
   read(at, ...)
   tvb, bytes, stop = old_tvb, old_bytes, old_stop
@@ -113,18 +113,19 @@ local function read_batch(at, tree)
   read_compressed(at + 61, tree, codec, read_records, read_int32(at + 57), read_int64(at), read_int64(at + 27), append_time)
 end
 
-local function read_old_message(at, tree, magic)
+local function read_old_message(at, tree, magic, is_inner)
   local codec = CODECS[byte(bytes, at + 18) % 8]
-  local after = read_fields(MESSAGES[magic], at, tree)
+  read_fields(MESSAGES[magic], at, tree)
   if codec then
+    if is_inner then fail(at, "expected no compression inside a compressed message, got " .. codec) end
     local value = at + (magic == 1 and 26 or 18)
     value = value + 4 + math.max(read_int32(value), 0) + 4
     append(tree, ", " .. codec)
-    read_compressed(value, tree, codec, read_batches)
+    read_compressed(value, tree, codec, read_batches, true)
   end
 end
 
-function read_batches(at, tree)
+function read_batches(at, tree, is_inner)
   while at < stop do
     local size = stop - at >= 17 and read_int32(at + 8) + 12
     if not size or size > stop - at then
@@ -132,9 +133,11 @@ function read_batches(at, tree)
       return
     end
     local magic = byte(bytes, at + 17)
-    if size < (magic < 2 and 26 or 61) or magic > 2 then fail(at, "expected a record batch of at least 61 bytes") end
+    if magic > 2 then fail(at + 16, "expected magic 0, 1 or 2, got " .. magic) end
+    local least = magic < 2 and 26 or 61
+    if size < least then fail(at, format("expected a batch of at least %d bytes, got %d", least, size)) end
     local item = show_all and add(tree, range_of(tvb, at, size), magic < 2 and "Message" or "RecordBatch") or tree
-    if magic < 2 then read_part(tvb, at, at + size, read_old_message, item, magic) else read_part(tvb, at, at + size, read_batch, item) end
+    read_part(tvb, at, at + size, magic < 2 and read_old_message or read_batch, item, magic, is_inner)
     at = at + size
   end
 end
@@ -149,8 +152,9 @@ end
 
 -- Errors in records don't stop the message: their size tells where it goes on.
 function readers.records(line, at, tree)
+  if shown == NOTHING then return readers.bytes(line, at, tree) end
   local size, from = read_length(at)
-  if size <= 0 or shown == NOTHING or not needs_records() then return readers.bytes(line, at, tree) end
+  if size <= 0 or not needs_records() then return readers.bytes(line, at, tree) end
   need(size, from)
   local item = shown[line.field] and add(tree, line.field, range_of(tvb, from, size)):set_text(line.name .. ": " .. size .. " bytes") or tree
   local old_tvb, old_bytes, old_stop, old_depth, old_compact = tvb, bytes, stop, depth, compact

@@ -1,0 +1,49 @@
+/** Finds the topics, the first error and the end of a body, which is all that the packet list needs. */
+export const LUA_SKIM: string = `
+---- Skimming ------------------------------------------------------------------------------------------------------
+
+-- Lists the fields that skimming has to look at. Each step, and the list at its end, skips the fields of fixed size before it.
+local function steps_of(list, is_compact)
+  local steps = { skip = 0, tagged = list.tagged }
+  for _, line in ipairs(list) do
+    if line.read == read_fixed then
+      steps.skip = steps.skip + line.size
+    else
+      local inner = line.element and line.element.fields and steps_of(line.element.fields, is_compact)
+      local kind = inner and "structs" or line.read == readers.error_code and "error"
+        or line.read == readers.string and line.type == "string" and "string"
+      steps[#steps + 1], steps.skip = { skip = steps.skip, kind = kind, line = line, steps = inner }, 0
+    end
+  end
+  steps.is_fixed = #steps == 0 and not is_compact
+  return steps
+end
+
+-- Skims structs, and returns the position after them. It leaves out most checks: with malformed bytes, it ends in any error
+-- or in the wrong place. read_fields can then tell why.
+local function skim(steps, at, count)
+  if steps.is_fixed then return at + count * steps.skip end
+  local bytes, compact, byte = bytes, compact, byte
+  for _ = 1, count do
+    for i = 1, #steps do
+      local step = steps[i]
+      local kind = step.kind
+      at = at + step.skip
+      if kind == "error" then
+        local high, low = byte(bytes, at + 1, at + 2)
+        if high + low > 0 then first_error = first_error or read_int16(at) end
+        at = at + 2
+      elseif kind then
+        local length
+        length, at = read_length(at, kind == "string")
+        if length > 0 then at = kind == "string" and at + length or skim(step.steps, at, length) end
+      else
+        at = step.line.read(step.line, at)
+      end
+    end
+    at = at + steps.skip
+    if compact then at = byte(bytes, at + 1) == 0 and at + 1 or read_tagged_fields(steps, at) end
+  end
+  return at
+end
+`;
