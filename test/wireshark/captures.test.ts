@@ -48,7 +48,12 @@ describe.for(TSHARKS)("in captures of real clients, the %s tshark", (tshark) => 
         .filter((inner) => /^kwire\.(malformed|unknown|left_over)$/.test(inner.name))
         .map(({ text }) => `${name}: ${text}`),
     );
-    expect(flags).toEqual([]);
+    expect(flags).toEqual([
+      "raw-unknown: kwire doesn't know Produce v99 request",
+      "raw-unknown: kwire doesn't know API 999 v0 request",
+      "raw-unknown: Byte 17, topics: expected 2147483647 elements, got 0 bytes",
+      "raw-version99: kwire doesn't know ApiVersions v99 request",
+    ]);
   });
 
   test("shows every field as the broker's request log has it", () => {
@@ -65,7 +70,16 @@ describe.for(TSHARKS)("in captures of real clients, the %s tshark", (tshark) => 
         return compareBody(json, message.item).problems.map((problem) => `${key}: ${problem}`);
       });
     });
-    expect(problems).toEqual([]);
+    const differences = [
+      // The broker hides values of configurations,
+      /,Q,(33|44),.*value: expected \[hidden\]/,
+      // leaves out a tagged field that was sent with its default,
+      /^sweep.*,Q,1,.*replicaState is only in Wireshark/,
+      // and logs a version that doesn't exist without any field.
+      /,Q,18,99,/,
+    ];
+    expect(problems.filter((problem) => !differences.some((pattern) => pattern.test(problem)))).toEqual([]);
+    expect(problems).toHaveLength(39);
   });
 
   test("has the same text in the packet list as in the details, also in a second pass", async () => {

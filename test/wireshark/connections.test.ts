@@ -35,6 +35,7 @@ async function framesOf(...[tshark, capture, args, keyLog]: Parameters<typeof ru
   );
 }
 
+const FIRST = SENT.filter(({ stream }) => stream === 0);
 const EXPECTED = STREAMS.map(({ frames }) => frames);
 
 test.for(TSHARKS)(
@@ -44,18 +45,28 @@ test.for(TSHARKS)(
   },
 );
 
-test.for(TSHARKS)("messages are put together from small segments, by the %s tshark", async (tshark) => {
-  const segments = SENT.flatMap(({ bytes, ...rest }) =>
-    Array.from({ length: Math.ceil(bytes.length / 100) }, (_, i) => ({
+function inPieces(sent: readonly Sent[], size: number): Sent[] {
+  return sent.flatMap(({ bytes, ...rest }) =>
+    Array.from({ length: Math.ceil(bytes.length / size) }, (_, i) => ({
       ...rest,
-      bytes: bytes.subarray(i * 100, i * 100 + 100),
+      bytes: bytes.subarray(i * size, (i + 1) * size),
     })),
   );
-  expect(await framesOf(tshark, writePcap(segments), [])).toEqual(EXPECTED);
+}
+
+test.for(TSHARKS)("messages are put together from small segments, by the %s tshark", async (tshark) => {
+  expect(await framesOf(tshark, writePcap(inPieces(SENT, 100)), [])).toEqual(EXPECTED);
+  expect(await framesOf(tshark, writePcap(inPieces(FIRST, 11), 19_092), [])).toEqual([EXPECTED[0]]);
+});
+
+test.for(TSHARKS)("clients with the same port are kept apart, also in two passes, by the %s tshark", async (tshark) => {
+  const sent = FIRST.flatMap((one) => [one, { ...one, stream: 10_000 }]);
+  const list = await runTshark(tshark, writePcap(inPieces(sent, 100)), ["-2"]);
+  expect(list.match(/ v\d+ (request|response)/g)).toHaveLength(2 * EXPECTED[0]!.length);
 });
 
 test.for(TSHARKS)("messages are found inside TLS if there is a key log, by the %s tshark", async (tshark) => {
-  const { encrypted, keyLog } = await recordTls(SENT.filter(({ stream }) => stream === 0));
+  const { encrypted, keyLog } = await recordTls(inPieces(FIRST, 100));
   for (const port of [9092, 9093])
     expect(await framesOf(tshark, writePcap(encrypted, port), [], keyLog)).toEqual([EXPECTED[0]]);
 });

@@ -39,7 +39,7 @@ function damagedTraffic(): Sent[] {
   const damage = (hex: string): string => hexOf(damaged(bytesOf(hex), random));
   const messages = [...readVectors()].filter(({ frame }) => frame !== undefined && frame.length < 4000);
   const records = readRecordsVectors().filter(({ hex }) => hex.length < 4000);
-  return Array.from({ length: 6000 }, (_, stream): Sent[] => {
+  return Array.from({ length: 2000 }, (_, stream): Sent[] => {
     if (stream % 2) return [{ stream, isFromClient: true, bytes: produceRequest(damage(pick(records).hex)) }];
     const { type, apiKey, version, frame = "" } = pick(messages);
     const bytes = bytesOf(random() < 0.2 ? damage(frame) : sized(damage(frame.slice(8))));

@@ -9,10 +9,12 @@ local function steps_of(list, is_compact)
     if line.read == read_fixed then
       steps.skip = steps.skip + line.size
     else
-      local inner = line.element and line.element.fields and steps_of(line.element.fields, is_compact)
-      local kind = inner and "structs" or line.read == readers.error_code and "error"
-        or line.read == readers.string and line.type == "string" and "string"
-      steps[#steps + 1], steps.skip = { skip = steps.skip, kind = kind, line = line, steps = inner }, 0
+      local element = line.element or NOTHING
+      local inner = element.fields and steps_of(element.fields, is_compact)
+      local kind = line.read == readers.error_code and "error" or inner and "structs" or element.size and "sized"
+        or (line.read == readers.bytes or line.type == "records") and "sized"
+      steps[#steps + 1] = { skip = steps.skip, kind = kind, line = line, steps = inner, size = element.size or 1, is_int16 = line.type == "string" }
+      steps.skip = 0
     end
   end
   steps.is_fixed = #steps == 0 and not is_compact
@@ -23,7 +25,6 @@ end
 -- or in the wrong place. read_fields can then tell why.
 local function skim(steps, at, count)
   if steps.is_fixed then return at + count * steps.skip end
-  local bytes, compact, byte = bytes, compact, byte
   for _ = 1, count do
     for i = 1, #steps do
       local step = steps[i]
@@ -35,8 +36,9 @@ local function skim(steps, at, count)
         at = at + 2
       elseif kind then
         local length
-        length, at = read_length(at, kind == "string")
-        if length > 0 then at = kind == "string" and at + length or skim(step.steps, at, length) end
+        length, at = read_length(at, step.is_int16)
+        if length > stop then error("too long") end
+        if length > 0 then at = kind == "sized" and at + length * step.size or skim(step.steps, at, length) end
       else
         at = step.line.read(step.line, at)
       end
