@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { readStreams } from "../conversation/streams.ts";
 import { type Sent, writePcap } from "./pcap.ts";
@@ -69,4 +70,10 @@ test.for(TSHARKS)("messages are found inside TLS if there is a key log, by the %
   const { encrypted, keyLog } = await recordTls(inPieces(FIRST, 100));
   for (const port of [9092, 9093])
     expect(await framesOf(tshark, writePcap(encrypted, port), [], keyLog)).toEqual([EXPECTED[0]]);
+});
+
+test.for(TSHARKS)("a capture may start with a response that looks like a request, in the %s tshark", async (tshark) => {
+  const capture = readFileSync(new URL("../capture/data/midstream.pcap.gz", import.meta.url));
+  const list = await runTshark(tshark, capture, ["-c", "3"]);
+  expect(list.match(/Produce v\d+ \w+/g)).toEqual(["Produce v7 request", "Produce v7 response"]);
 });

@@ -25,7 +25,8 @@ local function field(name, type, filter, values)
   local key = name .. " " .. filter .. " " .. (values or "")
   if not fields[key] then
     local is_integer = field_type == ftypes.INT32 or field_type == ftypes.UINT32 or field_type == ftypes.INT64
-    fields[key] = ProtoField.new(name, filter, field_type, ENUMERATIONS[values], is_integer and base.DEC or base.NONE)
+    local display = name == "Crc" and base.HEX or is_integer and base.DEC or base.NONE
+    fields[key] = ProtoField.new(name, filter, field_type, ENUMERATIONS[values], display)
   end
   return fields[key]
 end

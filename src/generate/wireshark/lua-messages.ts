@@ -60,7 +60,7 @@ local function read_message(layout, at, tree)
     if shown[CLIENT_ID.field] then add_sized(CLIENT_ID, tree, at, at + 2, size) end
     at = at + 2 + (size > 0 and size or 0)
   end
-  if layout.has_header_tags then at = read_tagged_fields(HEADER, at, tree) end
+  if layout.has_header_tags then at = byte(bytes, at + 1) == 0 and at + 1 or read_tagged_fields(HEADER, at, tree) end
   if tree then return read_fields(layout.fields, at, tree) end
   return skim(layout.steps, at, 1)
 end

@@ -105,12 +105,13 @@ end
 
 local function read_batch(at, tree)
   local attributes = read_int16(at + 21)
-  local codec, is_control = CODECS[attributes % 8], floor(attributes / 32) % 2 == 1
-  append(tree, (codec and ", " .. codec or "") .. (is_control and ", control records" or ""))
+  local codec, count = CODECS[attributes % 8], read_int32(at + 57)
+  local sort = floor(attributes / 32) % 2 == 1 and "control " or floor(attributes / 16) % 2 == 1 and "transactional " or ""
+  append(tree, format(": %d %srecord%s%s", count, sort, count == 1 and "" or "s", codec and ", " .. codec or ""))
   read_fields(BATCH, at, tree)
   -- If the broker sets the time, all records have that of the batch.
   local append_time = floor(attributes / 8) % 2 == 1 and read_int64(at + 35)
-  read_compressed(at + 61, tree, codec, read_records, read_int32(at + 57), read_int64(at), read_int64(at + 27), append_time)
+  read_compressed(at + 61, tree, codec, read_records, count, read_int64(at), read_int64(at + 27), append_time)
 end
 
 local function read_old_message(at, tree, magic, is_inner)

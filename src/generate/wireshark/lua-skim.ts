@@ -30,17 +30,17 @@ local function skim(steps, at, count)
       local step = steps[i]
       local kind = step.kind
       at = at + step.skip
-      if kind == "error" then
+      if not kind then
+        at = step.line.read(step.line, at)
+      elseif kind == "error" then
         local high, low = byte(bytes, at + 1, at + 2)
         if high + low > 0 then first_error = first_error or read_int16(at) end
         at = at + 2
-      elseif kind then
+      else
         local length
         length, at = read_length(at, step.is_int16)
-        if length > stop then error("too long") end
+        if length > stop then need(length, at) end
         if length > 0 then at = kind == "sized" and at + length * step.size or skim(step.steps, at, length) end
-      else
-        at = step.line.read(step.line, at)
       end
     end
     at = at + steps.skip
