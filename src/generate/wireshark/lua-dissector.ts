@@ -159,15 +159,19 @@ local function starts_with_request(packet)
   if size < 14 or size > MAX_SIZE or not apis[key] then return false end
   local _, _, kind = read_head(true)
   if key == 18 and size < HEAD_SIZE and byte(bytes, 7) == 0 then return kind or stop < 15 end
-  if not kind or not kind.request.fields or not has_text_as_client_id() then return false end
-  if key > 0 or size > stop then return true end
-  -- A response with a small correlation ID and a topic starts like a Produce request, so the rest must fit too.
+  return kind and kind.request.fields and has_text_as_client_id()
+end
+
+-- A response with a small correlation ID and a topic starts like a Produce request, but the rest doesn't fit.
+local function is_response()
+  local size, _, kind = read_head(true)
   shown, show_all = NOTHING, false
-  return select(2, pcall(read_message, kind.request, 12)) == size
+  return kind and kind.key == 0 and size <= stop and select(2, pcall(read_message, kind.request, 12)) ~= size
 end
 
 local function is_kafka(packet, pinfo, tree)
   if not starts_with_request(packet) then return false end
+  if not find_stream(pinfo) then open_stream(pinfo, pinfo.src_port > pinfo.dst_port or not is_response()) end
   pinfo.conversation = kwire
   dissect(packet, pinfo, tree)
   return true
