@@ -1,109 +1,145 @@
-// `node bench/peers.ts --peers DIR [--only REGEX] [--runs N] [--polluted] [--no-java]`: kwire beside Java's own code,
-// kafkajs, @platformatic/kafka and hand-written JavaScript, on the same bytes in one run. It prints how many times as fast
-// kwire is. DIR is a checkout of the benchmark that `peers-codec.mjs` is a plug-in of; it is copied, as it writes into itself.
-import { spawnSync } from "node:child_process";
-import { cpSync, existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
+// `node bench/peers.ts --peers DIR`: how many times as fast kwire is as Java's own code, kafkajs and @platformatic/kafka, on the
+// same bytes in one run. DIR is a checkout of the benchmark that `peers-codec.mjs` is a plug-in of. Needs the built package.
+import { execFileSync } from "node:child_process";
+import { cpSync, existsSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join, resolve } from "node:path";
-import { fileURLToPath } from "node:url";
+import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { targetOf } from "./targets.ts";
 
-/** What one codec took, in ns of CPU time for one operation. */
-interface Figure {
-  median: number;
-  min: number;
-}
-type Figures = Readonly<Record<string, Figure>>;
+/** Times as fast as Java. */
+const GOALS: Readonly<Record<string, number>> = {
+  "metadata-v6/decode": 0.95,
+  "metadata-v6/encode": 0.85,
+  "metadata-v12/decode": 0.95,
+  "metadata-v12/encode": 0.85,
+  "fetch-v17/decode": 0.65,
+  "apiversions-v3/decode": 0.45,
+  "heartbeat-v4/decode": 0.45,
+  "vote-v2/decode": 0.45,
+  "records-none/iterate": 0.6,
+  "records-zstd/iterate": 0.4,
+};
+
+const USAGE = `usage: node bench/peers.ts --peers DIR [options]
+
+  --peers DIR    the checkout of the benchmark
+  --only REGEX   workloads, such as 'metadata|heartbeat-v4/encode'; by default those that have a goal
+  --node PATH    a Node to measure with, this one by default; you can give several
+  --runs N       processes for each codec and workload, 3 by default
+  --polluted     measure after each codec has handled all its other messages
+
+With two Nodes, it takes about 6 minutes.`;
 
 const { values } = parseArgs({
   options: {
-    only: { type: "string", default: "" },
-    runs: { type: "string", default: "5" },
-    polluted: { type: "boolean", default: false },
-    java: { type: "boolean", default: true },
-    help: { type: "boolean", default: false },
-    peers: { type: "string", default: "" },
+    peers: { type: "string" },
+    only: { type: "string" },
+    node: { type: "string", multiple: true, default: [process.execPath] },
+    runs: { type: "string", default: "3" },
+    polluted: { type: "boolean" },
+    help: { type: "boolean" },
   },
-  allowNegative: true,
 });
-if (values.help) {
-  console.log(`usage: node bench/peers.ts --peers DIR [options]
-
-  --only REGEX   workloads by id/operation, such as 'metadata|heartbeat-v4/encode'
-  --runs N       processes for each codec and workload, 5 unless told
-  --polluted     after each codec has spoken all its other messages
-  --no-java      without Java's figures
-  --peers DIR    the checkout of the benchmark
-
-All of it takes about 20 minutes at 3 runs.`);
-  process.exit(0);
-}
-const CODEC = fileURLToPath(new URL("peers-codec.mjs", import.meta.url));
-
-const work = copied(resolve(values.peers));
-const parts = [...(values.java ? ["java"] : []), values.polluted ? "polluted" : "js"];
-for (const part of parts) rmSync(join(work, "results", resultsOf(part)), { force: true });
-const only = values.only === "" ? [] : ["--only", values.only];
-const run = spawnSync("bash", [join(work, "run.sh"), "--codec", CODEC, ...only, "--runs", values.runs, ...parts], {
-  cwd: work,
-  stdio: ["ignore", "inherit", "inherit"],
-});
-if (run.status !== 0) process.exit(run.status ?? 1);
-print();
-
-/** The benchmark, where it may write. */
-function copied(from: string): string {
-  if (values.peers === "" || !existsSync(join(from, "run.sh"))) {
-    console.error(values.peers === "" ? "--peers DIR is missing" : `there is no benchmark of peers in ${from}`);
-    process.exit(2);
-  }
-  const to = join(tmpdir(), "kwire-peers");
-  if (!existsSync(to)) cpSync(from, to, { recursive: true });
-  mkdirSync(join(to, "results"), { recursive: true });
-  return to;
+if (values.help || !values.peers || !existsSync(join(values.peers, "run.sh"))) {
+  console.error(USAGE);
+  process.exit(values.help ? 0 : 2);
 }
 
-function resultsOf(part: string): string {
-  return part === "polluted" ? "js-polluted.json" : `${part}.json`;
-}
+// The benchmark writes into its own folder. Without a workload, it only installs and compiles.
+const work = join(tmpdir(), "kwire-peers");
+if (!existsSync(work)) cpSync(values.peers, work, { recursive: true });
+execFileSync("bash", [join(work, "run.sh"), "--only", "^$", "js"], { stdio: ["ignore", "ignore", "inherit"] });
 
-function figures(part: string): Readonly<Record<string, unknown>> {
-  const file = join(work, "results", resultsOf(part));
-  return existsSync(file) ? (JSON.parse(readFileSync(file, "utf8")) as Record<string, unknown>) : {};
-}
+const CODECS = {
+  kwire: join(import.meta.dirname, "peers-codec.mjs"),
+  limit: join(import.meta.dirname, "peers-limit.mjs"),
+  kafkajs: join(work, "js/codecs/kafkajs.mjs"),
+  platformatic: join(work, "js/codecs/platformatic.mjs"),
+};
 
-function print(): void {
-  const java = figures("java") as Figures;
-  const codecs = figures(values.polluted ? "polluted" : "js") as Record<string, Figures>;
-  const own = codecs.kwire ?? {};
-  const peers: [name: string, figures: Figures][] = [
-    ["Java", java],
-    ["kafkajs", codecs.kafkajs ?? {}],
-    ["platformatic", codecs.platformatic ?? {}],
-    ["plain", codecs["plain-bigint"] ?? {}],
-    ["plain-lazy", codecs["plain-lazy"] ?? {}],
-  ];
-  console.log(
-    "\nTimes as fast as each: by medians of the runs, in brackets by the best run. Spread: median over best run.",
+/** The CPU time of one operation in ns, for each run. */
+type Times = Record<keyof typeof CODECS, number[]>;
+
+const workloads = new Map<string, string[]>();
+for (const node of values.node)
+  for (const path of Object.values(CODECS)) workloads.set(node + path, workloadsOf(node, path));
+
+console.log("Times as fast, by CPU time: median (lowest-highest) of the runs. The limit is bench/peers-limit.mjs.\n");
+printRow(
+  "workload",
+  "Node",
+  "kwire",
+  "goal",
+  "kwire : Java",
+  "limit : Java",
+  "kwire : kafkajs",
+  "kwire : platformatic",
+);
+for (const key of workloads.get(values.node[0] + CODECS.kwire)!)
+  if (values.only === undefined ? GOALS[key] : new RegExp(values.only).test(key)) compare(key);
+
+/** The codecs take turns, so that each ratio is of times that were measured within seconds. */
+function compare(key: string): void {
+  const java: number[] = [];
+  const rows = new Map<string, Times>(
+    values.node.map((node) => [node, { kwire: [], limit: [], kafkajs: [], platformatic: [] }]),
   );
-  console.log(row("", "kwire", "spread", ...peers.map(([name]) => name), "target"));
-  for (const [key, figure] of Object.entries(own)) {
-    // Java reads records in one way, which stands for both.
-    const ratios = peers.map(([, theirs]) => ratio(theirs[key] ?? theirs[key.replace("/iterate", "/decode")], figure));
-    const target = targetOf(key);
-    console.log(row(key, time(figure.median), (figure.median / figure.min).toFixed(2), ...ratios, target ?? ""));
+  for (let run = 0; run < Number(values.runs); run++) {
+    const time = timeJava(key);
+    if (time !== undefined) java.push(time);
+    for (const [name, path] of Object.entries(CODECS))
+      for (const [node, times] of rows)
+        if (workloads.get(node + path)!.includes(key)) times[name as keyof Times].push(timeCodec(node, path, key));
+  }
+  for (const [node, { kwire, limit, kafkajs, platformatic }] of rows) {
+    const ratios = [ratio(java, kwire), ratio(java, limit), ratio(kafkajs, kwire), ratio(platformatic, kwire)];
+    printRow(key, onOneCore(node, ["--version"]).trim(), duration(median(kwire)), String(GOALS[key] ?? "–"), ...ratios);
   }
 }
 
-function ratio(theirs: Figure | undefined, { median, min }: Figure): string {
-  return theirs ? `${(theirs.median / median).toFixed(2)} (${(theirs.min / min).toFixed(2)})` : "–";
+/** Lists what a codec can do, such as `metadata-v12/decode`. That depends on the Node, because not all have zstd. */
+function workloadsOf(node: string, path: string): string[] {
+  const program = `
+    for (const [id, workload] of Object.entries((await import(process.argv[1])).workloads))
+      for (const operation of ["decode", "iterate", "encode"]) if (workload?.[operation]) console.log(id + "/" + operation);`;
+  return onOneCore(node, ["--input-type=module", "--eval", program, path]).trim().split("\n");
 }
 
-function time(ns: number): string {
+function timeCodec(node: string, path: string, key: string): number {
+  const child = ["js/bench.mjs", path, "--child", key, ...(values.polluted ? ["--pollute"] : [])];
+  return JSON.parse(onOneCore(node, ["--expose-gc", "--single-threaded-gc", ...child])).avg;
+}
+
+function timeJava(key: string): number | undefined {
+  // Java has only one way to read records.
+  const name = key.replace("/iterate", "/decode");
+  const classPath = `java/target/classes:${readFileSync(join(work, "java/target/cp.txt"), "utf8")}`;
+  const options = ["-XX:+UseSerialGC", "-Xms1g", "-Xmx1g", "-Dwarm=2", "-Druns=3", "-Drun=0.3", "-cp", classPath];
+  onOneCore("java", [...options, "Peers", "bench", "data", "results/last.json", `^${name}$`]);
+  return JSON.parse(readFileSync(join(work, "results/last.json"), "utf8"))[name]?.median;
+}
+
+function onOneCore(command: string, args: string[]): string {
+  const options = { cwd: work, encoding: "utf8", stdio: "pipe" } as const;
+  if (process.platform !== "linux") return execFileSync(command, args, options);
+  return execFileSync("taskset", ["-c", process.env.CORE ?? "1", command, ...args], options);
+}
+
+function ratio(theirs: number[], ours: number[]): string {
+  if (theirs.length === 0 || ours.length === 0) return "–";
+  const ratios = ours.map((time, run) => theirs[run]! / time).sort((a, b) => a - b);
+  const text = (value: number): string => value.toFixed(value < 2 ? 2 : 1);
+  return `${text(median(ratios))} (${text(ratios[0]!)}-${text(ratios.at(-1)!)})`;
+}
+
+function median(numbers: number[]): number {
+  return numbers.toSorted((a, b) => a - b)[numbers.length >> 1]!;
+}
+
+function duration(ns: number): string {
   return ns < 1e3 ? `${ns.toFixed(0)} ns` : ns < 1e6 ? `${(ns / 1e3).toFixed(1)} µs` : `${(ns / 1e6).toFixed(2)} ms`;
 }
 
-function row(first: string, ...cells: string[]): string {
-  return first.padEnd(28) + cells.map((cell) => cell.padStart(15)).join("");
+function printRow(first: string, ...cells: string[]): void {
+  console.log(first.padEnd(26) + cells.map((cell, i) => cell.padStart(i < 3 ? 10 : 22)).join(""));
 }
