@@ -1,5 +1,5 @@
 /** Number of bytes after its end that a copy can read and overwrite. */
-export const SLACK = 8;
+export const SLACK = 16;
 /** From this size on, the platform's own copy is faster, including the call. */
 const LONG = 64;
 
