@@ -13,7 +13,7 @@ export function checkRange(bytes: Uint8Array, start: number, end: number): void 
  * @throws TypeError for anything else, such as an ArrayBuffer, a string or an array of larger elements
  */
 export function checkBytes(bytes: Uint8Array): void {
-  if ((bytes as Uint8Array | undefined)?.BYTES_PER_ELEMENT === 1) return;
+  if (bytes instanceof Uint8Array || (bytes as Uint8Array | undefined)?.BYTES_PER_ELEMENT === 1) return;
   const kind = Object.prototype.toString.call(bytes).slice("[object ".length, -1);
   throw new TypeError(`expected a Uint8Array, got ${kind}`);
 }

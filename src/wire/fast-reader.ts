@@ -11,6 +11,12 @@ let keptBuffer: ArrayBufferLike | undefined;
 let keptBytes: TextBytes = new Uint8Array(0);
 let keptView: DataView = new DataView(new ArrayBuffer(0));
 
+/** The getter of `bytes.buffer`. Node 20 takes as long to find it as to run it. */
+const bufferOf: (this: Uint8Array) => ArrayBufferLike = Object.getOwnPropertyDescriptor(
+  Object.getPrototypeOf(Uint8Array.prototype),
+  "buffer",
+)!.get!;
+
 /**
  * Reads bytes for compiled and generated codecs. Unlike {@link Reader}, it doesn't track paths. If a read fails, it
  * throws a WireError or a RangeError, and the codec adds the place.
@@ -19,18 +25,22 @@ let keptView: DataView = new DataView(new ArrayBuffer(0));
  * what it read. Lengths and counts are checked immediately.
  */
 export class FastReader {
-  readonly bytes: TextBytes;
-  readonly view: DataView;
+  // A field that starts as undefined makes V8 check its type at every use. `declare` and initial numbers avoid that.
+  declare readonly bytes: TextBytes;
+  declare readonly view: DataView;
+  declare private readonly buffer: ArrayBufferLike;
   /** Position from the start of the buffer, not of the bytes. */
-  position: number;
-  readonly limit: number;
+  declare position: number;
+  declare readonly limit: number;
 
   /** Remaining number of elements without bytes. In total there can be one for each byte of input. */
-  #emptyLeft: number;
+  #emptyLeft = 0;
 
   /** @param start position in `bytes`, like `end`, which is exclusive */
   constructor(bytes: Uint8Array, start = 0, end: number = bytes.length) {
-    const { buffer, byteOffset } = bytes;
+    const buffer = bufferOf.call(bytes);
+    const { byteOffset } = bytes;
+    this.buffer = buffer;
     if (buffer === keptBuffer) {
       this.bytes = keptBytes;
       this.view = keptView;
@@ -115,7 +125,7 @@ export class FastReader {
     const at = this.position;
     if (this.limit - at < 16) failSize(16, this.limit - at, at);
     this.position = at + 16;
-    return readUuid(this.bytes, at);
+    return readUuid(this.view, at);
   }
 
   /** Reads an UNSIGNED_VARINT like Java, as an int32: negative from 2^31 on. */
@@ -168,7 +178,7 @@ export class FastReader {
     const at = this.position;
     if (size < 0 || size > 0x7fff || size > this.limit - at) failText(size, this.limit - at, start);
     this.position = at + size;
-    return readText(this.bytes, at, size);
+    return readText(this.bytes, this.view, at, size);
   }
 
   bytesField(): Uint8Array {
@@ -198,7 +208,7 @@ export class FastReader {
     const at = this.position;
     if (size < 0 || size > this.limit - at) failSize(size, this.limit - at, start);
     this.position = at + size;
-    return new Uint8Array(this.bytes.buffer, at, size);
+    return new Uint8Array(this.buffer, at, size);
   }
 
   /**
@@ -233,47 +243,45 @@ export class FastReader {
 
   int32List(): number[] {
     const start = this.position;
-    return this.#int32s(start, this.int32());
+    return this.#fewInt32s(start + 4, this.view.getInt32(start)) ?? this.#int32s(this.count(4, false));
   }
 
   nullableInt32List(): number[] | null {
-    const start = this.position;
-    const count = this.int32();
-    return count < 0 ? null : this.#int32s(start, count);
+    const count = this.count(4, true);
+    return count < 0 ? null : this.#int32s(count);
   }
 
-  /** Does everything in one function, because calls would take most of the time for short lists. */
   compactInt32List(): number[] {
     const start = this.position;
-    const { view } = this;
-    const count = (this.uvarint() - 1) | 0;
-    let at = this.position;
-    if (count < 0 || at + count * 4 > this.limit) this.#failInt32s(start, count);
-    const values = newNumbers(count);
-    for (let i = 0; i < count; i++, at += 4) values[i] = view.getInt32(at);
-    this.position = at;
-    return values;
+    return this.#fewInt32s(start + 1, this.view.getUint8(start) - 1) ?? this.#int32s(this.compactCount(4, false));
   }
 
   compactNullableInt32List(): number[] | null {
-    const start = this.position;
-    const count = (this.uvarint() - 1) | 0;
-    return count < 0 ? null : this.#int32s(start, count);
+    const count = this.compactCount(4, true);
+    return count < 0 ? null : this.#int32s(count);
   }
 
-  #int32s(start: number, count: number): number[] {
+  /**
+   * Reads up to three numbers at `at`, such as the replicas of a partition; undefined for any other count. V8 creates a
+   * list much faster if its length is in the code.
+   */
+  #fewInt32s(at: number, count: number): number[] | undefined {
+    const end = at + count * 4;
+    if (count >>> 0 > 3 || end > this.limit) return undefined;
+    this.position = end;
+    if (count === 0) return listOf();
     const { view } = this;
-    let at = this.position;
-    if (count < 0 || at + count * 4 > this.limit) this.#failInt32s(start, count);
-    const values = newNumbers(count);
-    for (let i = 0; i < count; i++, at += 4) values[i] = view.getInt32(at);
-    this.position = at;
-    return values;
+    const first = view.getInt32(at);
+    if (count === 1) return listOf(first);
+    const second = view.getInt32(at + 4);
+    return count === 2 ? listOf(first, second) : listOf(first, second, view.getInt32(at + 8));
   }
 
-  #failInt32s(start: number, count: number): never {
-    this.#counted(start, count, 4, false);
-    return fail();
+  #int32s(count: number): number[] {
+    const values = newNumbers(count);
+    const at = this.skip(count * 4);
+    for (let i = 0; i < count; i++) values[i] = this.view.getInt32(at + i * 4);
+    return values;
   }
 
   /** Skips fixed-size fields and returns where they start. The caller reads them from the view. */
@@ -357,3 +365,6 @@ function newNumbers(count: number): number[] {
   if (count > 0) numbers[0] = null;
   return numbers as number[];
 }
+
+/** Not an array literal, for the same reason as in {@link newNumbers}. */
+const listOf = (...numbers: number[]): number[] => numbers;

@@ -1,33 +1,38 @@
-import type { TextBytes } from "./memory.ts";
+import { type TextBytes, utf8Slice } from "./memory.ts";
 import { decodeUtf8 } from "./utf8.ts";
 
 const fromCode = String.fromCharCode;
+const { min } = Math;
 const encoder = new TextEncoder();
 
 /** Up to this length, creating characters here is faster than calling the platform's decoder. */
-const SHORT_READ = 16;
+const SHORT_READ = 24;
 const SHORT_WRITE = 32;
 
 /** Decodes `size` bytes of UTF-8 at `at`. Invalid bytes are replaced as in Java. */
-export function readText(bytes: TextBytes, at: number, size: number): string {
+export function readText(bytes: TextBytes, view: DataView, at: number, size: number): string {
   if (size === 0) return "";
-  if (size <= (bytes.utf8Slice ? SHORT_READ : 24)) {
-    let all = 0;
-    for (let i = 0; i < size; i++) all |= bytes[at + i]!;
-    if (all < 0x80) return shortText(bytes, at, size);
-  }
-  if (bytes.utf8Slice) {
-    const text = bytes.utf8Slice(at, at + size);
+  if (size <= SHORT_READ && isAscii(view, at, size)) return shortText(bytes, at, size);
+  if (utf8Slice) {
+    const text = utf8Slice.call(bytes, at, at + size);
     if (!text.includes("\ufffd")) return text;
   }
   return decodeUtf8(bytes.subarray(at, at + size)).text;
+}
+
+/** Checks at least one byte. The reads can overlap. */
+function isAscii(view: DataView, at: number, size: number): boolean {
+  if (size < 4) return (view.getInt8(at) | view.getInt8(at + (size >> 1)) | view.getInt8(at + size - 1)) >= 0;
+  const last = at + size - 4;
+  let all = view.getInt32(last, true);
+  for (let p = at; p < last; p += 4) all |= view.getInt32(p, true);
+  return (all & 0x80808080) === 0;
 }
 
 // One call creates one flat string. Joining strings creates ropes, which are slow to use.
 function shortText(b: Uint8Array, p: number, size: number): string {
   // biome-ignore format: a table, a size in a line or two
   switch (size) {
-    case 0: return "";
     case 1: return fromCode(b[p]!);
     case 2: return fromCode(b[p]!, b[p + 1]!);
     case 3: return fromCode(b[p]!, b[p + 1]!, b[p + 2]!);
@@ -52,8 +57,14 @@ function shortText(b: Uint8Array, p: number, size: number): string {
       b[p + 8]!, b[p + 9]!, b[p + 10]!, b[p + 11]!, b[p + 12]!, b[p + 13]!, b[p + 14]!);
     case 16: return fromCode(b[p]!, b[p + 1]!, b[p + 2]!, b[p + 3]!, b[p + 4]!, b[p + 5]!, b[p + 6]!, b[p + 7]!,
       b[p + 8]!, b[p + 9]!, b[p + 10]!, b[p + 11]!, b[p + 12]!, b[p + 13]!, b[p + 14]!, b[p + 15]!);
-    default: return shortText(b, p, 16) + shortText(b, p + 16, size - 16);
   }
+  // Repeat the last byte up to 24 characters, then cut the text to its size.
+  const last = p + size - 1;
+  // biome-ignore format: as the table above
+  return fromCode(b[p]!, b[p + 1]!, b[p + 2]!, b[p + 3]!, b[p + 4]!, b[p + 5]!, b[p + 6]!, b[p + 7]!,
+    b[p + 8]!, b[p + 9]!, b[p + 10]!, b[p + 11]!, b[p + 12]!, b[p + 13]!, b[p + 14]!, b[p + 15]!,
+    b[p + 16]!, b[min(p + 17, last)]!, b[min(p + 18, last)]!, b[min(p + 19, last)]!,
+    b[min(p + 20, last)]!, b[min(p + 21, last)]!, b[min(p + 22, last)]!, b[last]!).slice(0, size);
 }
 
 /**

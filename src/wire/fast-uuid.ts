@@ -7,14 +7,14 @@ for (const [i, code] of CODES.entries()) DIGITS[code] = i;
  * Returns the UUID at `at` as Kafka prints it: base64url without padding. A single call creates one flat string, which
  * is fast.
  */
-export function readUuid(b: Uint8Array, at: number): string {
+export function readUuid(view: DataView, at: number): string {
   const c = CODES;
-  const g0 = (b[at + 0]! << 16) | (b[at + 1]! << 8) | b[at + 2]!;
-  const g1 = (b[at + 3]! << 16) | (b[at + 4]! << 8) | b[at + 5]!;
-  const g2 = (b[at + 6]! << 16) | (b[at + 7]! << 8) | b[at + 8]!;
-  const g3 = (b[at + 9]! << 16) | (b[at + 10]! << 8) | b[at + 11]!;
-  const g4 = (b[at + 12]! << 16) | (b[at + 13]! << 8) | b[at + 14]!;
-  const last = b[at + 15]!;
+  const g0 = view.getInt32(at) >>> 8;
+  const g1 = view.getInt32(at + 3) >>> 8;
+  const g2 = view.getInt32(at + 6) >>> 8;
+  const g3 = view.getInt32(at + 9) >>> 8;
+  const g4 = view.getInt32(at + 12) >>> 8;
+  const last = view.getUint8(at + 15);
   // biome-ignore format: a table, three bytes and their four characters in a line
   return String.fromCharCode(
     c[g0 >> 18]!, c[(g0 >> 12) & 63]!, c[(g0 >> 6) & 63]!, c[g0 & 63]!,

@@ -37,9 +37,11 @@ export class FastWriter {
   #slab: Slab | undefined;
   #bytes: TextBytes;
   /** The current memory. {@link FastWriter.need} can replace it. */
-  view: DataView;
-  #start: number;
-  #position: number;
+  declare view: DataView;
+  /** The length of `bytes`. A field is faster to read. */
+  #capacity = 0;
+  #start = 0;
+  #position = 0;
   /** Finished pieces before `start`, including large bytes that weren't copied. */
   #pieces: Uint8Array[] | undefined;
   #piecesSize = 0;
@@ -59,8 +61,8 @@ export class FastWriter {
     } else {
       this.#bytes = allocateText(likelySize);
       this.view = new DataView(this.#bytes.buffer);
-      this.#start = 0;
     }
+    this.#capacity = this.#bytes.length;
     this.#position = this.#start;
   }
 
@@ -137,7 +139,7 @@ export class FastWriter {
   }
 
   #last(): Uint8Array {
-    const last = new Uint8Array(this.#bytes.buffer, this.#start, this.#position - this.#start);
+    const last = new Uint8Array(this.view.buffer, this.#start, this.#position - this.#start);
     if (this.#slab) {
       this.#slab.used = this.#position;
       slab = this.#slab;
@@ -149,7 +151,7 @@ export class FastWriter {
 
   /** Makes room for `size` bytes. */
   need(size: number): void {
-    if (this.#position + size > this.#bytes.length) this.#grow(size);
+    if (this.#position + size > this.#capacity) this.#grow(size);
   }
 
   #grow(size: number): void {
@@ -163,6 +165,7 @@ export class FastWriter {
       this.#slab = undefined;
     }
     this.#bytes = grown;
+    this.#capacity = grown.length;
     this.view = new DataView(grown.buffer);
     this.#start = 0;
     this.#position = used;
@@ -199,11 +202,12 @@ export class FastWriter {
   /** Writes an array of int32. The next three methods write its other forms. */
   int32List(value: unknown): void {
     if (!Array.isArray(value)) refuse();
-    this.need(4 + value.length * 4);
-    this.int32(value.length);
+    const { length } = value;
+    this.need(4 + length * 4);
     const { view } = this;
-    let at = this.#position;
-    for (let i = 0; i < value.length; i++) {
+    view.setInt32(this.#position, length);
+    let at = this.#position + 4;
+    for (let i = 0; i < length; i++) {
       const item = value[i];
       if ((item | 0) !== item) refuse();
       view.setInt32(at, item);
@@ -225,7 +229,7 @@ export class FastWriter {
     this.need(5 + length * 4);
     const { view } = this;
     let at = this.#position;
-    if (length < 0x7f) view.setInt8(at++, length + 1);
+    if (length < 0x7f) this.#bytes[at++] = length + 1;
     else {
       this.uvarint(length + 1);
       at = this.#position;
@@ -378,7 +382,7 @@ export class FastWriter {
   raw(value: Uint8Array): void {
     if (value.length >= LARGE && this.#openTags === 0) {
       this.#pieces ??= [];
-      this.#pieces.push(new Uint8Array(this.#bytes.buffer, this.#start, this.#position - this.#start), value);
+      this.#pieces.push(new Uint8Array(this.view.buffer, this.#start, this.#position - this.#start), value);
       this.#piecesSize += this.#position - this.#start + value.length;
       this.#start = this.#position;
       return;

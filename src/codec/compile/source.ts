@@ -26,6 +26,8 @@ export function typed(types: SourceTypes | undefined, type = ""): string {
 /** Returns source text that creates a value. */
 export function literal(value: Value): string {
   if (value === null) return "null";
+  // V8 negates `-1n` with a call each time.
+  if (value === -1n) return "BigInt(-1)";
   if (typeof value === "bigint") return `${value}n`;
   if (typeof value === "number") return Object.is(value, -0) ? "-0" : String(value);
   if (value instanceof Uint8Array) return "new Uint8Array(0)";
