@@ -61,8 +61,7 @@ const CODECS = {
 type Times = Record<keyof typeof CODECS, number[]>;
 
 const workloads = new Map<string, string[]>();
-for (const node of values.node)
-  for (const path of Object.values(CODECS)) workloads.set(node + path, workloadsOf(node, path));
+for (const path of Object.values(CODECS)) workloads.set(path, await workloadsOf(path));
 
 console.log("Times as fast, by CPU time: median (lowest-highest) of the runs. The limit is bench/peers-limit.mjs.\n");
 printRow(
@@ -75,7 +74,7 @@ printRow(
   "kwire : kafkajs",
   "kwire : platformatic",
 );
-for (const key of workloads.get(values.node[0] + CODECS.kwire)!)
+for (const key of workloads.get(CODECS.kwire)!)
   if (values.only === undefined ? GOALS[key] : new RegExp(values.only).test(key)) compare(key);
 
 /** The codecs take turns, so that each ratio is of times that were measured within seconds. */
@@ -85,11 +84,10 @@ function compare(key: string): void {
     values.node.map((node) => [node, { kwire: [], limit: [], kafkajs: [], platformatic: [] }]),
   );
   for (let run = 0; run < Number(values.runs); run++) {
-    const time = timeJava(key);
-    if (time !== undefined) java.push(time);
+    java.push(timeJava(key));
     for (const [name, path] of Object.entries(CODECS))
       for (const [node, times] of rows)
-        if (workloads.get(node + path)!.includes(key)) times[name as keyof Times].push(timeCodec(node, path, key));
+        if (workloads.get(path)!.includes(key)) times[name as keyof Times].push(timeCodec(node, path, key));
   }
   for (const [node, { kwire, limit, kafkajs, platformatic }] of rows) {
     const ratios = [ratio(java, kwire), ratio(java, limit), ratio(kafkajs, kwire), ratio(platformatic, kwire)];
@@ -97,26 +95,32 @@ function compare(key: string): void {
   }
 }
 
-/** Lists what a codec can do, such as `metadata-v12/decode`. That depends on the Node, because not all have zstd. */
-function workloadsOf(node: string, path: string): string[] {
-  const program = `
-    for (const [id, workload] of Object.entries((await import(process.argv[1])).workloads))
-      for (const operation of ["decode", "iterate", "encode"]) if (workload?.[operation]) console.log(id + "/" + operation);`;
-  return onOneCore(node, ["--input-type=module", "--eval", program, path]).trim().split("\n");
+/** Lists what a codec can do, such as `metadata-v12/decode`. */
+async function workloadsOf(path: string): Promise<string[]> {
+  return Object.entries<Record<string, unknown>>((await import(path)).workloads).flatMap(([id, workload]) =>
+    ["decode", "iterate", "encode"].filter((operation) => workload[operation]).map((operation) => `${id}/${operation}`),
+  );
 }
 
+/** Returns NaN if the codec needs a newer Node for a compression type. */
 function timeCodec(node: string, path: string, key: string): number {
   const child = ["js/bench.mjs", path, "--child", key, ...(values.polluted ? ["--pollute"] : [])];
-  return JSON.parse(onOneCore(node, ["--expose-gc", "--single-threaded-gc", ...child])).avg;
+  try {
+    return JSON.parse(onOneCore(node, ["--expose-gc", "--single-threaded-gc", ...child])).avg;
+  } catch (error) {
+    if (String(error).includes("UnsupportedCompressionError")) return Number.NaN;
+    throw error;
+  }
 }
 
-function timeJava(key: string): number | undefined {
+/** Returns NaN if Java doesn't have the workload. Like the codecs, Java gets a process for each. */
+function timeJava(key: string): number {
   // Java has only one way to read records.
   const name = key.replace("/iterate", "/decode");
   const classPath = `java/target/classes:${readFileSync(join(work, "java/target/cp.txt"), "utf8")}`;
   const options = ["-XX:+UseSerialGC", "-Xms1g", "-Xmx1g", "-Dwarm=2", "-Druns=3", "-Drun=0.3", "-cp", classPath];
   onOneCore("java", [...options, "Peers", "bench", "data", "results/last.json", `^${name}$`]);
-  return JSON.parse(readFileSync(join(work, "results/last.json"), "utf8"))[name]?.median;
+  return JSON.parse(readFileSync(join(work, "results/last.json"), "utf8"))[name]?.median ?? Number.NaN;
 }
 
 function onOneCore(command: string, args: string[]): string {
@@ -126,7 +130,7 @@ function onOneCore(command: string, args: string[]): string {
 }
 
 function ratio(theirs: number[], ours: number[]): string {
-  if (theirs.length === 0 || ours.length === 0) return "–";
+  if (!theirs[0] || !ours[0]) return "–";
   const ratios = ours.map((time, run) => theirs[run]! / time).sort((a, b) => a - b);
   const text = (value: number): string => value.toFixed(value < 2 ? 2 : 1);
   return `${text(median(ratios))} (${text(ratios[0]!)}-${text(ratios.at(-1)!)})`;

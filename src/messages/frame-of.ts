@@ -3,7 +3,7 @@ import type { KnownApis, RequestPiece, ResponsePiece, TokenPiece } from "../conv
 import { leftoverError, WireError } from "../error/index.ts";
 import type { StructValue } from "../layout/index.ts";
 import type { FrameCodec } from "../wire/index.ts";
-import { plainJson } from "./plain-json.ts";
+import { plainJson } from "../wire/index.ts";
 
 /** The APIs and codecs that a reader knows. */
 export interface FrameSource extends KnownApis {

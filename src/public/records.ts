@@ -13,7 +13,7 @@ export {
   iterateBatches,
   iterateRecords,
   type LazyBatch,
-  LazyRecord,
+  type LazyRecord,
   type LazyRecordsOptions,
   type NewBatch,
   type NewMessageSet,

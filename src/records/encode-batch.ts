@@ -154,5 +154,5 @@ export function deflated(bytes: Uint8Array, compression: CompressionType): Uint8
 
 /** Returns the error for a compression type that is not loaded. */
 export function notLoaded(type: CompressionType): KwireError {
-  return new KwireError(`${type} isn't loaded`, { code: "unsupported-field", hint: "call await loadCodecs() first" });
+  return new KwireError(`${type} isn't loaded: call await loadCodecs() first`, { code: "unsupported-field" });
 }

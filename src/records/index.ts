@@ -36,7 +36,7 @@ export {
   TRUNCATED_MESSAGE,
 } from "./format.ts";
 export type { LazyBatch } from "./lazy-batch.ts";
-export { LazyRecord } from "./lazy-record.ts";
+export type { LazyRecord } from "./lazy-record.ts";
 export { iterateBatches, iterateRecords, type LazyRecordsOptions } from "./lazy-records.ts";
 export { type ByteSlice, MAX_INFLATED_BYTES, type OpenedRecord, type RecordsOptions } from "./options.ts";
 export { type Batches, readBatches } from "./read-batches.ts";

@@ -6,6 +6,7 @@ import type { TimestampType } from "./batch.ts";
 import { notLoaded } from "./encode-batch.ts";
 import { BATCH, BATCH_HEADER_SIZE, LOG_OVERHEAD } from "./format.ts";
 import type { LazyRecord } from "./lazy-record.ts";
+import { makePrintable } from "./printable.ts";
 import { readBatches } from "./read-batches.ts";
 import { sequenceAt } from "./record.ts";
 import { RecordIterator } from "./record-iterator.ts";
@@ -153,6 +154,23 @@ export class PlacedLazyBatch implements LazyBatch {
     return failureOf(this.#source, this.#start, this.#index);
   }
 }
+
+makePrintable(PlacedLazyBatch.prototype, [
+  "baseOffset",
+  "lastOffset",
+  "count",
+  "partitionLeaderEpoch",
+  "compression",
+  "timestampType",
+  "baseTimestamp",
+  "maxTimestamp",
+  "producerId",
+  "producerEpoch",
+  "baseSequence",
+  "lastSequence",
+  "transactional",
+  "control",
+]);
 
 /**
  * Returns the error in the batch at `start`. `readBatches` reads it again to find the place.

@@ -16,27 +16,36 @@ export interface LazyRecordsOptions {
 
 /**
  * Iterates over the records in batches of magic 2. The parts of a record are read only when you use them. A truncated last
- * batch, as in Fetch responses, ends the iteration. Compression types must be loaded.
+ * batch, as in Fetch responses, ends the iteration. For compressed records, call `await loadCodecs()` first.
+ * @param bytes the `records` field of a message; null means no records
  * @throws WireError with the place if a batch can't be read, like `readBatches`, or `malformed` if its CRC is wrong;
  * KwireError `unsupported-field` if its compression type is not loaded
  */
-export function iterateRecords(bytes: Uint8Array, options: LazyRecordsOptions = {}): IterableIterator<LazyRecord> {
+export function iterateRecords(
+  bytes: Uint8Array | null,
+  options: LazyRecordsOptions = {},
+): IterableIterator<LazyRecord> {
   return new RecordIterator(placedBatches(bytes, options));
 }
 
 /**
  * Iterates over batches of magic 2 without reading their records, as a broker does that stores them or a proxy that counts them.
  * Compressed batches stay compressed. A truncated last batch ends the iteration.
+ * @param bytes the `records` field of a message; null means no records
  * @throws WireError with the place if the header of a batch can't be read, or `malformed` if its CRC is wrong
  */
-export function iterateBatches(bytes: Uint8Array, options: LazyRecordsOptions = {}): IterableIterator<LazyBatch> {
+export function iterateBatches(
+  bytes: Uint8Array | null,
+  options: LazyRecordsOptions = {},
+): IterableIterator<LazyBatch> {
   return placedBatches(bytes, options);
 }
 
 function placedBatches(
-  bytes: Uint8Array,
+  records: Uint8Array | null,
   { checkCrc = true, maxInflatedBytes = MAX_INFLATED_BYTES }: LazyRecordsOptions,
 ): Generator<PlacedLazyBatch, undefined> {
+  const bytes = records === null ? new Uint8Array(0) : records;
   checkBytes(bytes);
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   return generateBatches({ bytes, view, maxInflatedBytes }, checkCrc);

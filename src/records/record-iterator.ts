@@ -1,12 +1,14 @@
 import type { PlacedLazyBatch } from "./lazy-batch.ts";
-import { BatchContent, Cursor, type LazyRecord, readLazily } from "./lazy-record.ts";
+import { type BatchContent, contentOf, type LazyRecord, PlacedLazyRecord } from "./lazy-record.ts";
+import { readParts } from "./record-parts.ts";
 
 /** Iterates over the records of batches. Not a generator, because that would be slower for a million records. */
 export class RecordIterator implements IterableIterator<LazyRecord> {
   readonly #batches: Iterator<PlacedLazyBatch, undefined>;
   #batch: PlacedLazyBatch | undefined;
   #content: BatchContent | undefined;
-  #cursor: Cursor = new Cursor(new Uint8Array(0), 0, 0);
+  #position = 0;
+  #end = 0;
   /** Remaining records in the batch. */
   #left = 0;
 
@@ -19,32 +21,39 @@ export class RecordIterator implements IterableIterator<LazyRecord> {
   }
 
   next(): IteratorResult<LazyRecord, undefined> {
-    while (this.#left === 0) {
-      if (this.#cursor.position !== this.#cursor.end) return this.#fail();
-      if (!this.#open()) return { value: undefined, done: true };
-    }
-    const record = readLazily(this.#content!, this.#cursor);
-    if (record === undefined) return this.#fail();
+    const done = this.#left === 0 && !this.#open();
+    // With only one literal for the result, V8 doesn't have to create it.
+    return { value: done ? undefined : this.#read(), done } as IteratorResult<LazyRecord, undefined>;
+  }
+
+  #read(): LazyRecord {
+    const content = this.#content!;
+    const parts = readParts(content.bytes, this.#position, this.#end) ?? this.#fail();
+    this.#position = parts.end;
     this.#left -= 1;
-    return { value: record, done: false };
+    return new PlacedLazyRecord(content, parts);
   }
 
   #fail(): never {
     this.#left = 0;
-    this.#cursor.position = this.#cursor.end;
+    this.#position = this.#end;
     this.#batches.return?.();
     throw this.#batch!.failure();
   }
 
-  /** Opens the next batch. Returns false at the end. */
+  /** Opens the next batch that has records. Returns false at the end. */
   #open(): boolean {
-    const batch = this.#batches.next().value;
-    if (!batch) return false;
-    this.#batch = batch;
-    const { bytes, start, end } = batch.content();
-    this.#content = new BatchContent(batch, bytes);
-    this.#cursor = new Cursor(bytes, start, end);
-    this.#left = batch.count;
+    while (this.#left === 0) {
+      if (this.#position !== this.#end) this.#fail();
+      const batch = this.#batches.next().value;
+      if (!batch) return false;
+      this.#batch = batch;
+      const { bytes, start, end } = batch.content();
+      this.#content = contentOf(batch, bytes);
+      this.#position = start;
+      this.#end = end;
+      this.#left = batch.count;
+    }
     return true;
   }
 }

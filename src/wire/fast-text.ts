@@ -1,8 +1,10 @@
-import { type TextBytes, utf8Slice } from "./memory.ts";
+import { bytesOf, type TextBytes } from "./memory.ts";
 import { decodeUtf8 } from "./utf8.ts";
 
 const fromCode = String.fromCharCode;
 const { min } = Math;
+/** Looked up once, because Node 20 is slow at finding the methods of typed arrays. */
+const { utf8Slice } = bytesOf(new ArrayBuffer(0));
 const encoder = new TextEncoder();
 
 /** Up to this length, creating characters here is faster than calling the platform's decoder. */

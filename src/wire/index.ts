@@ -19,6 +19,7 @@ export { joinBytes } from "./join-bytes.ts";
 export { allocate } from "./memory.ts";
 export { type CodecParts, type Input, type MessageCodec, makeCodec } from "./message-codec.ts";
 export { plainBytes } from "./plain-bytes.ts";
+export { plainJson } from "./plain-json.ts";
 export { type MessagePrefix, makePrefixedCodec, type PrefixField } from "./prefixed-codec.ts";
 export { Reader } from "./reader.ts";
 export type { UnknownTag } from "./unknown-tag.ts";

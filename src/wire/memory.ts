@@ -1,21 +1,16 @@
 /** A Uint8Array that may also have the text methods of Node's Buffer. */
 export interface TextBytes extends Uint8Array {
+  utf8Slice?(start: number, end: number): string;
   utf8Write?(text: string, start: number): number;
 }
 
-type Utf8Slice = (this: TextBytes, start: number, end: number) => string;
-
 interface BufferConstructorLike {
-  prototype: { utf8Slice?: Utf8Slice };
   from(buffer: ArrayBufferLike): TextBytes;
   allocUnsafeSlow(size: number): TextBytes;
 }
 
 // Uses the global, so that bundlers don't add a replacement for browsers.
 const Buffer = (globalThis as { Buffer?: BufferConstructorLike }).Buffer;
-
-/** Node's UTF-8 decoder for what {@link bytesOf} returns. Node 20 is slow at finding the methods of typed arrays. */
-export const utf8Slice: Utf8Slice | undefined = Buffer?.prototype.utf8Slice;
 
 /** Allocates memory that may contain old data. Write all of it before you read it. */
 export function allocate(size: number): Uint8Array {

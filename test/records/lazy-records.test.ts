@@ -1,3 +1,4 @@
+import { inspect } from "node:util";
 import { describe, expect, test } from "vitest";
 import { loadCodecs } from "../../src/compression/index.ts";
 import { KwireError } from "../../src/error/index.ts";
@@ -47,6 +48,29 @@ test("a batch that is truncated ends the records", () => {
   const bytes = fromHex(vectors.find(({ id }) => id === "v2/none/create/3")!.hex)!;
   expect(lazily(bytes.subarray(0, -1))).toEqual([]);
   expect([...iterateBatches(bytes.subarray(0, -1))]).toEqual([]);
+});
+
+test("null has no records, but undefined is a mistake", () => {
+  expect([...iterateRecords(null), ...iterateBatches(null)]).toEqual([]);
+  expect(() => iterateRecords(undefined as never)).toThrow("expected a Uint8Array, got Undefined");
+});
+
+test("console.log and JSON.stringify show the fields of a record and its batch", () => {
+  const [record] = iterateRecords(
+    encodeBatch({ records: [{ offset: 7, timestamp: 9, key: null, value: Uint8Array.of(97) }] }),
+  );
+  expect(JSON.stringify(record)).toBe(
+    '{"offset":7,"timestamp":9,"sequence":-1,"key":null,"value":"YQ==","headers":[]}',
+  );
+  expect(inspect(record)).toContain("offset: 7n");
+  expect(inspect(record!.batch)).toContain("baseOffset: 7n");
+});
+
+test("timestamp deltas of every width and sign are exact", () => {
+  const base = 2n ** 62n;
+  const deltas = Array.from({ length: 62 }, (_, bits) => 2n ** BigInt(bits)).flatMap((n) => [n - 1n, n, -n, -n - 1n]);
+  const records = deltas.map((delta) => ({ timestamp: base + delta, key: null, value: null }));
+  expect(Array.from(iterateRecords(encodeBatch({ records })), ({ timestamp }) => timestamp - base)).toEqual(deltas);
 });
 
 const HEADER = [

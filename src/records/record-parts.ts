@@ -1,0 +1,111 @@
+import { decodeUtf8, Reader } from "../wire/index.ts";
+import type { RecordHeader } from "./batch.ts";
+
+/** The numbers of a record, and the positions of its key and value. A negative size means null. */
+export interface RecordParts {
+  /** An int32, or a bigint. */
+  readonly timestampDelta: number | bigint;
+  readonly offsetDelta: number;
+  readonly key: number;
+  readonly keySize: number;
+  readonly value: number;
+  readonly valueSize: number;
+  /** Start of the next record. */
+  readonly end: number;
+}
+
+const signed = (zigzag: number): number => (zigzag >>> 1) ^ -(zigzag & 1);
+
+/**
+ * Reads the record at `start`. Returns undefined if it's malformed: the caller finds out why. Reads after the end of the
+ * input don't throw, so one check at the end is enough.
+ *
+ * The varints are written out, because V8 doesn't inline so many calls. `^ 1` clears the top bit of the byte before.
+ */
+export function readParts(bytes: Uint8Array, start: number, limit: number): RecordParts | undefined {
+  let at = start;
+  let size = bytes[at++]!;
+  for (let shift = 7; bytes[at - 1]! >= 0x80; shift += 7) {
+    if (shift > 28) return undefined;
+    size ^= (bytes[at++]! ^ 1) << shift;
+  }
+  const end = at + signed(size);
+
+  // Skip the attributes.
+  const timestampStart = ++at;
+  let timestamp = bytes[at++]!;
+  for (let shift = 7; bytes[at - 1]! >= 0x80; shift += 7) {
+    if (shift > 63) return undefined;
+    timestamp ^= (bytes[at++]! ^ 1) << shift;
+  }
+  if (at > end || end > limit) return undefined;
+  const timestampDelta = at - timestampStart > 4 ? new Reader(bytes, timestampStart).varlong() : signed(timestamp);
+
+  let offset = bytes[at++]!;
+  for (let shift = 7; bytes[at - 1]! >= 0x80; shift += 7) {
+    if (shift > 28) return undefined;
+    offset ^= (bytes[at++]! ^ 1) << shift;
+  }
+
+  let keySize = bytes[at++]!;
+  for (let shift = 7; bytes[at - 1]! >= 0x80; shift += 7) {
+    if (shift > 28) return undefined;
+    keySize ^= (bytes[at++]! ^ 1) << shift;
+  }
+  keySize = signed(keySize);
+  const key = at;
+  if (keySize > 0) at += keySize;
+
+  let valueSize = bytes[at++]!;
+  for (let shift = 7; bytes[at - 1]! >= 0x80; shift += 7) {
+    if (shift > 28) return undefined;
+    valueSize ^= (bytes[at++]! ^ 1) << shift;
+  }
+  valueSize = signed(valueSize);
+  const value = at;
+  if (valueSize > 0) at += valueSize;
+
+  at = bytes[at] === 0 ? at + 1 : headersEnd(bytes, at, end);
+  return at === end ? { timestampDelta, offsetDelta: signed(offset), key, keySize, value, valueSize, end } : undefined;
+}
+
+/** Reads the headers of a record that {@link readParts} accepted. */
+export function readHeaders(bytes: Uint8Array, { value, valueSize, end }: RecordParts): RecordHeader[] {
+  const headers: RecordHeader[] = [];
+  headersEnd(bytes, value + Math.max(valueSize, 0), end, headers);
+  return headers;
+}
+
+/** Returns where the headers at `start` end, or a position after `end` if they are malformed. Adds them to `headers`. */
+function headersEnd(bytes: Uint8Array, start: number, end: number, headers?: RecordHeader[]): number {
+  let count = varintAt(bytes, start);
+  let at = varintEnd(bytes, start);
+  for (; count > 0 && at < end; count--) {
+    const key = varintEnd(bytes, at);
+    const keyEnd = key + varintAt(bytes, at);
+    if (keyEnd < key) break;
+    const valueSize = varintAt(bytes, keyEnd);
+    const value = varintEnd(bytes, keyEnd);
+    at = value + Math.max(valueSize, 0);
+    headers?.push({
+      key: decodeUtf8(bytes.subarray(key, keyEnd)).text,
+      value: valueSize < 0 ? null : bytes.subarray(value, at),
+    });
+  }
+  return count === 0 ? at : end + 1;
+}
+
+function varintAt(bytes: Uint8Array, start: number): number {
+  let raw = 0;
+  for (let i = 0; i < 5; i++) {
+    raw |= (bytes[start + i]! & 0x7f) << (7 * i);
+    if (bytes[start + i]! < 0x80) break;
+  }
+  return signed(raw);
+}
+
+/** Returns a position beyond any record if the varint is truncated or too long. */
+function varintEnd(bytes: Uint8Array, start: number): number {
+  for (let at = start; at < start + 5; at++) if (bytes[at]! < 0x80) return at + 1;
+  return bytes.length + 1;
+}

@@ -1,0 +1,23 @@
+import { expect, test } from "vitest";
+import { FastReader, fromHex } from "../../src/wire/index.ts";
+
+const LETTERS = "abcdefghijklmnopqrstuvwxyz0123";
+
+test("strings of every short size are read, with an invalid byte at any place", () => {
+  for (let size = 0; size <= LETTERS.length; size++)
+    for (let invalid = -1; invalid < size; invalid++) {
+      const letters = [...LETTERS.slice(0, size)];
+      const codes = letters.map((letter, i) => (i === invalid ? 0x80 : letter.charCodeAt(0)));
+      const text = letters.map((letter, i) => (i === invalid ? "\ufffd" : letter)).join("");
+      expect(new FastReader(Uint8Array.from([size + 1, ...codes])).compactString()).toBe(text);
+    }
+});
+
+test.each([0, 1, 2, 3, 4])("a list of %i int32 is read with each form of its length", (count) => {
+  const numbers = [1, -1, 0x7fffffff, 4].slice(0, count);
+  const content = "00000001ffffffff7fffffff00000004".slice(0, 8 * count);
+  const after = (length: string): FastReader => new FastReader(fromHex(length + content)!);
+  expect(after(`0000000${count}`).int32List()).toEqual(numbers);
+  expect(after(`0${count + 1}`).compactInt32List()).toEqual(numbers);
+  expect(after(`8${count + 1}00`).compactInt32List()).toEqual(numbers);
+});
