@@ -130,7 +130,7 @@ const fetched = await broker.call(requests.Fetch(versions.Fetch), {
   ],
 });
 for (const { offset, value } of iterateRecords(
-  fetched.responses[0]!.partitions[0]!.records!,
+  fetched.responses[0]!.partitions[0]!.records,
 ))
   console.log(`${offset}: ${new TextDecoder().decode(value!)}`);
 broker.close();

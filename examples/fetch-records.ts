@@ -38,9 +38,7 @@ for (const frame of reader.push(response)) {
       console.log(
         `${topic}-${partitionIndex}, error ${errorCode}: ${count} offsets, up to ${highWatermark}`,
       );
-      for (const { offset, value, batch } of iterateRecords(
-        records ?? new Uint8Array(),
-      )) {
+      for (const { offset, value, batch } of iterateRecords(records)) {
         // The first batch may begin before the requested offset.
         if (offset < nextOffset) continue;
         nextOffset = offset + 1n;

@@ -43,7 +43,7 @@ class Topic {
   /** Stores the batches of a producer, and returns the offset of the first record. */
   append(records: Uint8Array | null): bigint {
     const baseOffset = this.nextOffset;
-    for (const { bytes } of iterateBatches(records ?? new Uint8Array())) {
+    for (const { bytes } of iterateBatches(records)) {
       const batch = assignOffsets(bytes, this.nextOffset);
       this.batches.push(batch);
       this.nextOffset = batch.nextOffset;

@@ -1,7 +1,7 @@
 import type { Catalog } from "../catalog/index.ts";
 import { identifier } from "../codec/index.ts";
 import { type MessageLayout, presentFields, type StructLayout } from "../layout/index.ts";
-import { docComment } from "./doc-comment.ts";
+import { defaultTag, docComment } from "./doc-comment.ts";
 import { typeText } from "./type-text.ts";
 
 /**
@@ -45,8 +45,8 @@ class TypesOfMessage {
 
   #add(struct: StructLayout, version: number): string {
     const options = { struct: (inner: StructLayout) => this.#add(inner, version), int64: "Int64" as const };
-    const fields = presentFields(struct).map(({ key, type, schema }) => {
-      const about = docComment([schema.about], "  ");
+    const fields = presentFields(struct).map(({ key, type, schema, makeDefault }) => {
+      const about = docComment([schema.about, defaultTag(makeDefault())], "  ");
       return `${about}  ${key}: ${typeText(type, options)};\n`;
     });
     const unknown = struct.flexible ? "  unknownTaggedFields?: UnknownTag[];\n" : "";

@@ -66,6 +66,9 @@ test("examples/small-broker.ts responds to two requests", async () => {
     // ApiVersions v4 of Kafka's Java client.
     const request = "000000190012000400000001000473686f70000573686f7004312e3000";
     expect(await replyOf(broker.port, Buffer.from(request, "hex"))).toMatch(/^0000001a00000001/);
+    // kafkajs starts with v2.
+    const older = Buffer.from("00000011001200020000000100076b61666b616a73", "hex");
+    expect(await replyOf(broker.port, older)).toBe("0000001a0000000100000000000200120000000500030000000c00000000");
     expect(broker.output()).toBe(expectedOf("small-broker.ts"));
   } finally {
     broker.stop();

@@ -43,9 +43,15 @@ describe("the packed package", () => {
       .split("\n")
       .map((file) => file.replace(/^package\//, ""));
     const known =
-      /^(package\.json|README\.md|CHANGELOG\.md|LICENSE|dist\/.+\.(js|d\.ts)|dist\/bin\/(.+\.cjs|catalog\w+\.txt|licenses\.txt))$/;
+      /^(package\.json|README\.md|CHANGELOG\.md|LICENSE|examples\/[\w-]+\.ts|dist\/.+\.(js|d\.ts)|dist\/bin\/(.+\.cjs|catalog\w+\.txt|licenses\.txt))$/;
     expect(files.filter((file) => !known.test(file))).toEqual([]);
-    for (const file of ["LICENSE", "README.md", "dist/bin/kwire.cjs", "dist/public/index.d.ts"])
+    for (const file of [
+      "LICENSE",
+      "README.md",
+      "examples/mock-broker.ts",
+      "dist/bin/kwire.cjs",
+      "dist/public/index.d.ts",
+    ])
       expect(files).toContain(file);
   });
 
