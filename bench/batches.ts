@@ -11,6 +11,12 @@ function sizeOf(records: Iterable<LazyRecord>): number {
   return size;
 }
 
+function sum<T>(items: Iterable<T>, numberOf: (item: T) => number): number {
+  let total = 0;
+  for (const item of items) total += numberOf(item);
+  return total;
+}
+
 for (const count of [RECORDS, 10, 1]) {
   const records = Array.from({ length: count }, () => ({ key: new Uint8Array(8), value: new Uint8Array(100) }));
   const bytes = joinBytes(Array.from({ length: RECORDS / count }, () => encodeBatch({ records })));
@@ -18,9 +24,9 @@ for (const count of [RECORDS, 10, 1]) {
     { name: "iterateRecords", run: () => sizeOf(iterateRecords(bytes)) },
     {
       name: "iterateBatches, with records",
-      run: () => Array.from(iterateBatches(bytes), (batch) => sizeOf(batch.records())),
+      run: () => sum(iterateBatches(bytes), (batch) => sizeOf(batch.records())),
     },
-    { name: "iterateBatches, only headers", run: () => Array.from(iterateBatches(bytes), (batch) => batch.lastOffset) },
+    { name: "iterateBatches, only headers", run: () => sum(iterateBatches(bytes), (batch) => batch.count) },
     { name: "readBatches", run: () => readBatches(bytes) },
   ]);
 }

@@ -18,11 +18,8 @@ const loaded = new Map<CompressionType, CompressionCodec>([
  * @throws whatever the platform throws where a module cannot be fetched
  */
 export async function loadCodecs(types: Iterable<CompressionType> = COMPRESSION_TYPES): Promise<void> {
-  await Promise.all(
-    [...types].map(async (type) => {
-      if (type !== "none" && !loaded.has(type)) loaded.set(type, await LOADERS[type]());
-    }),
-  );
+  // One after the other: in Jest, imports that run at the same time fail if they share a module.
+  for (const type of types) if (type !== "none" && !loaded.has(type)) loaded.set(type, await LOADERS[type]());
 }
 
 /** Returns a compression type that was loaded; undefined if {@link loadCodecs} wasn't called for it. */

@@ -133,6 +133,27 @@ describe("the packed package", () => {
     expect(await outputOf("node", ["bundle.mjs"], { cwd: consumer })).toBe("Fetch orders\n");
   });
 
+  test("works in Jest as the site says, with every compression type", async () => {
+    const cwd = mkdtempSync(join(directory, "jest-"));
+    const program = `test.each(["gzip", "snappy", "lz4", "zstd"])("%s", async (compression) => {
+      const { responses } = await import("kafka-wire/messages");
+      const { encodeBatch, iterateRecords, loadCodecs } = await import("kafka-wire/records");
+      await loadCodecs();
+      const records = encodeBatch({ compression, records: [{ key: null, value: Buffer.from("a") }] });
+      const { encode, decode } = responses.Fetch(12);
+      const fetched = decode(Buffer.from(encode({ responses: [{ partitions: [{ records }] }] })));
+      const [record] = iterateRecords(fetched.responses[0].partitions[0].records);
+      expect([...record.value]).toEqual([97]);
+    });`;
+    writeFileSync(join(cwd, "package.json"), JSON.stringify({ private: true }));
+    writeFileSync(join(cwd, "records.test.js"), program);
+    await outputOf("npm", ["install", "--no-audit", "--no-fund", tarball, "jest@30.5.2"], { cwd });
+    const output = await outputOf("node", ["--experimental-vm-modules", "node_modules/jest/bin/jest.js", "--json"], {
+      cwd,
+    });
+    expect(JSON.parse(output).numPassedTests).toBe(4);
+  });
+
   test("runs by npx straight from the tarball, in an empty folder", async () => {
     const cwd = mkdtempSync(join(directory, "empty-"));
     const output = await outputOf("npx", ["--yes", `--package=${tarball}`, "kwire", "--version"], { cwd });
