@@ -1,4 +1,4 @@
-import type { ArrayLayout, FieldLayout, StructLayout, TypeLayout, Value } from "../../layout/index.ts";
+import type { ArrayLayout, FieldLayout, StructLayout, TypeLayout } from "../../layout/index.ts";
 import { withNumbers } from "./numbers.ts";
 import {
   identifier,
@@ -60,10 +60,10 @@ class ReaderEmitter {
       const place = runs.get(field);
       return [field.key, place ? this.#inRun(field.type, place) : values[i]!] as const;
     });
-    const defaults = struct.taggedFields.map((field) => [field.key, literal(this.#default(field))] as const);
+    const defaults = struct.taggedFields.map((field) => [field.key, this.#default(field)] as const);
     const body = [
       ...(runs.size > 0 ? ["  const { view } = r;", "  let run = 0;"] : []),
-      ...this.#object(name, type, [...read, ...defaults]),
+      ...this.#object(struct, name, type, [...read, ...defaults]),
     ];
     if (struct.flexible) {
       this.#tags(struct, name);
@@ -82,11 +82,12 @@ class ReaderEmitter {
    * large message early on, it would allocate all of them as long-lived.
    */
   #object(
+    struct: StructLayout,
     name: string,
     type: string | undefined,
     fields: readonly (readonly [key: string, value: string])[],
   ): string[] {
-    if (this.#options.types || fields.length === 0 || fields.some(([key]) => key in Object.prototype)) {
+    if (!this.#hasConstructor(struct)) {
       return [
         `  const value${type ?? ""} = {`,
         ...fields.map(([key, value]) => `    ${property(key)}: ${value},`),
@@ -130,8 +131,18 @@ class ReaderEmitter {
     }
   }
 
-  #default(field: FieldLayout): Value {
-    return this.#options.int64 === "number" ? withNumbers(field.makeDefault()) : field.makeDefault();
+  #hasConstructor(struct: StructLayout): boolean {
+    const fields = [...struct.fields, ...struct.taggedFields];
+    return !this.#options.types && fields.length > 0 && !fields.some(({ key }) => key in Object.prototype);
+  }
+
+  /** Emits a field's default. A struct is created the same way as one that is read. */
+  #default({ type, makeDefault }: FieldLayout): string {
+    const value = makeDefault();
+    if (type.kind !== "struct" || value === null || !this.#hasConstructor(type.struct))
+      return literal(this.#options.int64 === "number" ? withNumbers(value) : value);
+    const fields = [...type.struct.fields, ...type.struct.taggedFields].map((field) => this.#default(field));
+    return `new New${this.#names.get(type.struct)}(${fields.join(", ")})`;
   }
 
   #value(type: TypeLayout, place: string): string {
