@@ -191,13 +191,11 @@ writeChanged(
   new URL("retriable-codes.ts", MESSAGES),
   `${GENERATED}/** The errors that a client may retry. */\nexport const RETRIABLE_CODES: readonly number[] = [${retriable.join(", ")}];\n`,
 );
-const { packPatterns } = await import("../src/recognize/pack-patterns.ts");
-writeModule("../recognize/pattern-data", "How messages are laid out, and how common their values are.", [
-  [
-    "patternData",
-    "Patterns and recorded traffic as JSON.",
-    JSON.stringify({ ...packPatterns(defaultCatalog()), traffic: read("traffic.json") }),
-  ],
+const { makePatterns } = await import("../src/recognize/make-patterns.ts");
+writeModule("../recognize/pattern-data", "The tables of `explain`, as JSON.", [
+  ["patternData", "How messages are laid out.", JSON.stringify(makePatterns(defaultCatalog(), read("traffic.json")))],
+  ["trafficData", "How common their values are.", JSON.stringify(read("traffic.json"))],
+  ["errorData", "What clients print for each error.", JSON.stringify(read("client-errors.json"))],
 ]);
 
 console.log(`${packed.messages.length} messages, ${size} bytes gzipped`);

@@ -32,7 +32,7 @@ const ascii: Plugin = {
 const jsonAsFiles: Plugin = {
   name: "json-as-files",
   async load(id) {
-    if (!/catalog-(?:data|words)\.ts$/.test(id)) return null;
+    if (!/(?:catalog|pattern)-(?:data|words)\.ts$/.test(id)) return null;
     const getters = Object.entries<string>(await import(id)).map(([name, json]) => {
       this.emitFile({ type: "asset", fileName: `${name}.txt`, source: toAscii(json) });
       return `get ${name}() { return readFileSync(__dirname + "/${name}.txt", "latin1"); }`;

@@ -6,9 +6,8 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { type Direction, defaultCatalog } from "../src/catalog/index.ts";
 import { PRESENCE, TAGGED_FIELDS } from "../src/codec/index.ts";
 import { decodeFrame } from "../src/protocol/index.ts";
-import { kindOfByte } from "../src/recognize/byte-kind.ts";
-import { classOf, classOf64 } from "../src/recognize/number-class.ts";
-import { LETTERS } from "../src/recognize/symbols.ts";
+import { classOf, classOf64, kindOfByte } from "../src/recognize/classes.ts";
+import { groupsOf } from "../src/recognize/prices.ts";
 import { type Node, prefixOf, typeOfValue, walk } from "../src/trace/index.ts";
 import { encodeUtf8, fromHex } from "../src/wire/index.ts";
 
@@ -60,25 +59,29 @@ writeFileSync(
   new URL("../catalog/traffic.json", import.meta.url),
   `${JSON.stringify(traffic, rounded).replaceAll("},", "},\n")}\n`,
 );
-console.log(`${frames.length} frames, ${Object.keys(values).length} fields`);
+console.log(`${frames.length} frames, ${Object.keys(values).length} groups of fields`);
 
 function count(node: Node, weight: number): void {
   const { of, value } = node;
-  if (of === TAGGED_FIELDS) add(values, "t", classOf(Number(value)), weight);
-  if (of === PRESENCE.int8 || of === PRESENCE.uvarint) add(values, "o", classOf(Number(value)), weight);
+  if (of === TAGGED_FIELDS) addValue(groupsOf("tags", ""), classOf(Number(value)), weight);
+  if (of === PRESENCE.int8 || of === PRESENCE.uvarint) addValue(groupsOf("option", ""), classOf(Number(value)), weight);
   const type = typeOfValue(node);
   if (of.kind !== "field" || !type || type.kind === "struct" || value === undefined || /^RequestApi/.test(of.name))
     return;
-  const symbol = `${LETTERS[type.kind]} ${of.name}`;
+  const groups = groupsOf(type.kind, of.name);
   if (typeof value === "bigint")
-    add(values, symbol, classOf64(Number(BigInt.asIntN(32, value >> 32n)), Number(BigInt.asIntN(32, value))), weight);
+    addValue(groups, classOf64(Number(BigInt.asIntN(32, value >> 32n)), Number(BigInt.asIntN(32, value))), weight);
   else if (type.kind === "string" || type.kind === "bytes") {
     const size = value === null ? -1 : (prefixOf(node)?.value ?? 0) - (type.length === "uvarint" ? 1 : 0);
-    add(values, symbol, classOf(size), weight);
+    addValue(groups, classOf(size), weight);
     if (typeof value === "string") for (const byte of encodeUtf8(value)) if (byte < 128) characters[byte]! += weight;
-  } else if (type.kind === "records") add(values, symbol, classOf(value === null ? -1 : node.end - node.start), weight);
+  } else if (type.kind === "records") addValue(groups, classOf(value === null ? -1 : node.end - node.start), weight);
   else if (value === null || typeof value === "number" || typeof value === "boolean")
-    add(values, symbol, classOf(value === null ? -1 : Number(value)), weight);
+    addValue(groups, classOf(value === null ? -1 : Number(value)), weight);
+}
+
+function addValue(groups: readonly string[], numberClass: number, weight: number): void {
+  for (const group of groups) add(values, group, numberClass, weight);
 }
 
 function add(counts: Record<string, Counts>, name: string, key: number, weight: number): void {

@@ -14,14 +14,15 @@ export interface ErrorCode {
 /** Kafka's classes need a logger when they are loaded. */
 const LOGGER = { group: "org.slf4j", artifact: "slf4j-api", version: "1.7.36" };
 
-/** Prints a line for each error code: number, name, and whether its exception is retriable. */
+/** Prints a line for each error code: number, name, whether it is retriable, class and message of its exception. */
 const PROGRAM = `
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.protocol.Errors;
 class ErrorCodes {
     public static void main(String[] args) {
         for (Errors e : Errors.values())
-            System.out.println(e.code() + " " + e.name() + " " + (e.exception() instanceof RetriableException));
+            System.out.println(e.code() + "\t" + e.name() + "\t" + (e.exception() instanceof RetriableException)
+                + "\t" + e.exceptionName() + "\t" + e.message());
     }
 }
 `;
@@ -31,6 +32,15 @@ class ErrorCodes {
  * @throws Error if there is no Java 11 or newer
  */
 export function readErrorCodes(clientsJar: string): ErrorCode[] {
+  return printErrors(clientsJar).map(([code, name, retriable]) => ({
+    code: Number(code),
+    name: name!,
+    retriable: retriable === "true",
+  }));
+}
+
+/** Returns the columns that {@link PROGRAM} prints for each error. */
+export function printErrors(clientsJar: string): string[][] {
   const program = `${JAR_DIRECTORY}ErrorCodes.java`;
   writeFileSync(program, PROGRAM);
   fetchJars([LOGGER]);
@@ -38,8 +48,7 @@ export function readErrorCodes(clientsJar: string): ErrorCode[] {
   return runJava(["-cp", classPath, program])
     .trim()
     .split("\n")
-    .map((line) => line.trim().split(" "))
-    .map(([code, name, retriable]) => ({ code: Number(code), name: name!, retriable: retriable === "true" }));
+    .map((line) => line.trim().split("\t"));
 }
 
 function runJava(args: readonly string[]): string {

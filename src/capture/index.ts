@@ -2,4 +2,6 @@
 
 export { type CaptureCounts, CaptureReader } from "./capture-reader.ts";
 export type { ConnectionInfo, ConnectionReader, Endpoint, SideIndex } from "./connection.ts";
+export { IpLayer } from "./ip-layer.ts";
+export { findIp } from "./link-layer.ts";
 export { RecordCutter, type RecordFormat } from "./record-cutter.ts";

@@ -69,12 +69,20 @@ export function addExplain(program: Command, terminal: Terminal): void {
 
 async function explainCommand(terminal: Terminal, text: readonly string[], options: ExplainOptions): Promise<void> {
   const catalog = await openCatalog(terminal, options);
-  await loadCodecs();
-  if (options.lines) return answerLines(terminal, (line) => explainLine(catalog, line, options.as));
+  if (options.lines) {
+    await loadCodecs();
+    return answerLines(terminal, (line) => explainLine(catalog, line, options.as));
+  }
   const [first, ...more] = text;
   const isFile = first !== undefined && more.length === 0 && existsSync(first);
   const input = first === undefined ? await terminal.read("bytes or text") : isFile ? readFile(first) : text.join(" ");
-  const explanation = explain(catalog, input, { as: expectedOf(options.as) });
+  const as = expectedOf(options.as);
+  let explanation = explain(catalog, input, { as });
+  // Few inputs have compressed records, and the codecs take time to load.
+  if ([explanation, ...explanation.frames].some(({ verdicts }) => verdicts[0]!.decoded?.missing?.size)) {
+    await loadCodecs();
+    explanation = explain(catalog, input, { as });
+  }
   if (options.json) await terminal.writeJson(jsonOf(explanation));
   else if (options.brief) await terminal.write(`${briefly(explanation.verdicts[0]!)}\n`);
   else await terminal.write(report(catalog, explanation, options));
@@ -97,8 +105,10 @@ function expectedOf(text: string | undefined): Expected | undefined {
 /** Answers a line of `explain --lines`: `{hex | text, as?}` → `{readings}`, or `{error}`. */
 function explainLine(catalog: Catalog, line: string, as: string | undefined): JsonObject {
   return answer(line, (question) => {
-    const input = typeof question.hex === "string" ? fromHex(question.hex) : question.text;
-    if (typeof input !== "string" && !(input instanceof Uint8Array))
+    const { hex, text } = question;
+    // With 0x, neither the digits nor their bytes can be taken for a text.
+    const input = typeof hex === "string" ? fromHex(hex) && hex && `0x${hex}` : text;
+    if (typeof input !== "string")
       throw new KwireError('expected "hex" (two digits per byte) or "text"', { code: "syntax" });
     const expected = expectedOf(typeof question.as === "string" ? question.as : as);
     const { verdicts, frames } = explain(catalog, input, { as: expected });
@@ -109,12 +119,12 @@ function explainLine(catalog: Catalog, line: string, as: string | undefined): Js
   });
 }
 
-function lineReading({ kind, title, names = [], versions = [], bits, faults, fix }: Verdict): JsonObject {
+function lineReading({ kind, title, names, reading, bits, faults, fix }: Verdict): JsonObject {
   const isMessage = kind === "request" || kind === "response";
-  const version = versions.at(-1);
+  const version = reading?.kind === "records" ? undefined : reading?.version;
   return {
     title,
-    ...(isMessage ? { apis: [...names], direction: kind } : {}),
+    ...(isMessage ? { apis: [...(names ?? (reading?.kind === "frame" ? [reading.api] : []))], direction: kind } : {}),
     ...(version === undefined ? {} : { version }),
     ...(bits === undefined ? {} : { bits: Math.round(10 * bits) / 10 }),
     ...(faults.length > 0 ? { fault: faults[0] } : {}),
@@ -129,7 +139,7 @@ function headOf({ title, certainty }: Verdict): string {
 }
 
 function briefly(verdict: Verdict): string {
-  const fault = verdict.faults[0] ?? "";
+  const fault = verdict.faults[0] ?? (verdict.kind === "foreign" ? verdict.advice[0] : undefined);
   return [`${headOf(verdict)}${fault ? ":" : ""}`, fault, verdict.fix ? `Fix: ${verdict.fix.text}.` : ""]
     .filter(Boolean)
     .join(" ");
@@ -143,7 +153,14 @@ function report(
   const [first, ...others] = verdicts;
   const lines = [
     ...verdictLines(first!),
-    ...others.flatMap(({ title, faults }) => block(`Or: ${[title, ...faults.slice(0, 1)].join(". ")}`)),
+    ...others.flatMap(({ title, faults, why, certainty }) =>
+      // A text can have several errors. Bytes are only one thing.
+      block(
+        certainty === "possible"
+          ? `Or: ${title}. ${faults[0] ?? ""}`.trim()
+          : `Also: ${title}. ${faults[0] ?? why[0] ?? ""}`.trim(),
+      ),
+    ),
   ];
   if (bytes && format && format !== "binary")
     lines.push(style("gray", `  ${counted(bytes.length, "byte")}, read from ${format}.`));

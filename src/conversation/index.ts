@@ -6,6 +6,5 @@
 export type { KnownApis } from "./connection.ts";
 export { Conversation, type ConversationOptions, type OnFault } from "./conversation.ts";
 export { type Foreign, recognizeForeign } from "./foreign.ts";
-export { frameRanges } from "./frame-ranges.ts";
 export type { PendingRequests } from "./pending-requests.ts";
 export type { Piece, RequestPiece, ResponsePiece, SentRequest, TokenPiece, UnknownPiece } from "./pieces.ts";

@@ -2,8 +2,7 @@ import { fromBase64Url } from "../wire/index.ts";
 import { slip } from "./position.ts";
 import type { Spelled } from "./reading.ts";
 
-const LABEL = /^\s*(?:data:[^,\s]{0,200};base64,|(?:base64|b64)\s?[:=,]?\s)/i;
-const PREFIX = /^\s*(?:data:[^,\s]{0,200};base64,|(?:base64|b64)[:=]\s*)/i;
+const LABEL = /^\s*(?:data:[^,\s]{0,200};base64,|(?:base64|b64)\s?[:=,\s])/i;
 
 /** Whether a run of letters is base64 and no word. */
 export function surelyBase64(text: string): boolean {
@@ -28,7 +27,7 @@ export function surelyBase64AmongWords(text: string): boolean {
  * @param isSure whether something else says that it is base64
  */
 export function readBase64(text: string, isSure = false): Spelled | undefined {
-  const label = PREFIX.exec(text) ?? LABEL.exec(text);
+  const label = LABEL.exec(text);
   const body = (label ? text.slice(label[0].length) : text).trim().replace(/^["'`]|["'`][;,]?$/g, "");
   const sure = isSure || label !== null;
   if (!/^[A-Za-z0-9+/_=\s-]+$/.test(body)) return undefined;

@@ -1,14 +1,15 @@
 import type { KwireError } from "../error/index.ts";
-import { ByteSink } from "./byte-sink.ts";
+import { Writer } from "../wire/index.ts";
 import { slip } from "./position.ts";
 import type { Spelled } from "./reading.ts";
 import type { Token } from "./scan.ts";
-import { unescapeInto } from "./unescape.ts";
+import { unescaped } from "./unescape.ts";
 
 /** Words that say that numbers are bytes. */
 const BYTE_WORD = /byte|u8|i8|u?int8|buffer|char\b|data\b|payload|hex|array|packet|vec\b|blob|octet/i;
 /** This many numbers are bytes, whatever is around them. */
 const MANY = 16;
+const MAX_DEPTH = 1000;
 const CAST = /^(?:s?byte|(?:(?:un)?signed )?char|u?int8(?:_t)?|[ui]8)$/i;
 /** A number as in source code, with what languages put after it to say that it is a byte. */
 const NUMBER =
@@ -41,9 +42,7 @@ export function readByteList(text: string, tokens: readonly Token[]): Spelled | 
   });
   const bare = groups.length === 0 && isBare(root!.items) ? listOf(text, root!) : undefined;
   const [best, ...more] = bare ? [bare] : lists;
-  if (!best) return undefined;
-  const { count: _, ...spelled } = best;
-  return { ...spelled, more: more.map(({ bytes }) => bytes) };
+  return best && { ...best, more: more.map(({ bytes }) => bytes) };
 }
 
 /** The brackets of a text in the order in which they close, after what is outside of all. Casts are left out. */
@@ -52,8 +51,13 @@ function groupsOf(tokens: readonly Token[]): Group[] {
   const groups = [root];
   const stack = [root];
   for (const [i, token] of tokens.entries()) {
-    if (token.kind === "open")
-      stack.push({ open: token.text, before: wordAt(tokens, i - 1), items: [], hasGroups: false });
+    if (token.kind === "open" && stack.length < MAX_DEPTH)
+      stack.push({
+        open: token.text,
+        before: tokens[i - 1]?.kind === "word" ? tokens[i - 1]!.text : "",
+        items: [],
+        hasGroups: false,
+      });
     else if (token.kind !== "close") stack.at(-1)!.items.push(token);
     else if (stack.length > 1) {
       const group = stack.pop()!;
@@ -65,10 +69,6 @@ function groupsOf(tokens: readonly Token[]): Group[] {
   // The text may end before a bracket is closed.
   for (const group of stack.slice(1).reverse()) groups.push(group);
   return groups;
-}
-
-function wordAt(tokens: readonly Token[], i: number): string {
-  return tokens[i]?.kind === "word" ? tokens[i].text : "";
 }
 
 /** Whether few numbers in brackets are bytes: `topic (1, 2)` and `bytes[0]` aren't, `bytes(1, 2)` and `(1, 2)` alone are. */
@@ -112,7 +112,7 @@ function listOf(text: string, { open, items }: Group): List | undefined {
   return {
     ...list,
     notes: [...notes, ...list.notes!],
-    others: other && [{ bytes: other.bytes, format: other.format }],
+    others: other ? [other] : [],
   };
 }
 
@@ -121,19 +121,15 @@ function cutNote(after: string | undefined): string {
 }
 
 function numbersIn(text: string, elements: readonly Token[], isHex: boolean, hasStrings: boolean): List | undefined {
-  const sink = new ByteSink();
+  const sink = new Writer(elements.length);
   let [count, hex, negative, high] = [0, 0, 0, 0];
   let error: KwireError | undefined;
   for (const { kind, text: word, at, from = 0, quote } of elements) {
     if (kind === "string") {
       if (!hasStrings && !(quote === "'" && (word.length === 1 || /^\\.{1,4}$/.test(word)))) return undefined;
-      error = unescapeInto(
-        text,
-        from,
-        from + word.length,
-        { isLatin: false, isWrapped: false, isShortZero: false },
-        sink,
-      );
+      const read = unescaped(text, from, word.length);
+      sink.raw(read.bytes);
+      error = read.error;
     } else {
       const [, sign, digits, decimal] = isHex ? [null, "", word, undefined] : (NUMBER.exec(word) ?? []);
       const value =
@@ -143,7 +139,7 @@ function numbersIn(text: string, elements: readonly Token[], isHex: boolean, has
         if (count < 2 || !/\d/.test(word)) return undefined;
         error = slip(text, at, `expected a byte, got ${word.slice(0, 20)}`);
       } else {
-        sink.push(value & 0xff);
+        sink.int8(value);
         if (digits !== undefined) hex += 1;
         if (value < 0) negative += 1;
         if (value > 127) high += 1;
@@ -161,7 +157,7 @@ function numbersIn(text: string, elements: readonly Token[], isHex: boolean, has
         : "a list of bytes in decimal";
   const notes =
     negative > 0 && high > hex ? ["it has negative numbers and numbers above 127: each is read as one byte"] : [];
-  return { bytes: sink.finish(), format, notes, count, ...(error && { error }) };
+  return { bytes: sink.finish(), format, notes, count, error };
 }
 
 /** `['0x0', '0x12']`, `['c8', 'c9']`: hex digits in quotes. */

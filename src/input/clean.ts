@@ -38,20 +38,22 @@ function insideFences(text: string): string {
   return inside.trim() === "" ? text.replaceAll("```", "   ") : inside;
 }
 
-/** A line of a comment in a program. */
-const COMMENTED = /^\s*(?:\/\/|#|--|;)\s(?=.*\S)/;
+/** Margins: `> ` of a mail, the signs of comments, and the numbers of lines. */
+const MARGINS = [
+  /^\s{0,3}> ?/,
+  /^\s*(?:\/\/|#|--|;)\s(?=.*\S)/,
+  /^\s{0,6}([1-9]\d{0,5})(?:[:.)]\s?|\s?\|\s?|\t)(?=.*\S)/,
+];
 
-/** Margins: `> ` of a mail, the signs of comments, and the numbers of lines that count up by one. */
+/** Removes a margin that all lines have. Numbers have to count up by one. */
 function withoutMargin(text: string): string {
   const lines = text.split("\n");
   const filled = lines.filter((line) => line.trim() !== "");
-  if (filled.length === 0) return text;
-  if (filled.every((line) => /^\s{0,3}> ?/.test(line)))
-    return lines.map((line) => line.replace(/^\s{0,3}> ?/, "")).join("\n");
-  if (filled.length > 1 && filled.every((line) => COMMENTED.test(line)))
-    return lines.map((line) => line.replace(COMMENTED, "")).join("\n");
-  const numbered = filled.map((line) => /^\s{0,6}([1-9]\d{0,5})(?:[:|.)]\s?|\s?[|│]\s?|\t)(?=.*\S)/.exec(line));
-  const isCounted = numbered.every((match, i) => match && Number(match[1]) === Number(numbered[0]?.[1]) + i);
-  if (filled.length < 2 || !isCounted) return text;
-  return lines.map((line) => line.replace(/^\s{0,6}[1-9]\d{0,5}(?:[:|.)]\s?|\s?[|│]\s?|\t)/, "")).join("\n");
+  const margin = MARGINS.slice(0, filled.length > 1 ? undefined : 1).find((pattern) =>
+    filled.every((line, i) => {
+      const [found, number] = pattern.exec(line) ?? [];
+      return number ? Number(number) === Number.parseInt(filled[0]!, 10) + i : found;
+    }),
+  );
+  return margin ? lines.map((line) => line.replace(margin, "")).join("\n") : text;
 }

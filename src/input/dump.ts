@@ -1,5 +1,5 @@
 import { KwireError } from "../error/index.ts";
-import { ByteSink } from "./byte-sink.ts";
+import { Writer } from "../wire/index.ts";
 import { slip } from "./position.ts";
 import { MAX_BYTES, type Spelled } from "./reading.ts";
 
@@ -33,7 +33,8 @@ interface Row {
 const OFFSET = /^([ \t]*)[|[]?[ ]?(?:0x)?([0-9a-f]{4,16})(?: <[^<>]{1,100}>)?(h?[ ]?[:|\]]|h)?(?=[ \t]|$)/i;
 const CELL = /([ \t,-]+)(?:0x)?((?:[0-9a-f]{2}){1,32})(?=[\s,|>-]|$)/iy;
 /** An offset after other text, and the first cell. */
-const INNER = /[\s|>\])]((?:0x)?[0-9a-f]{4,16}(?:h?:\s|\s\|\s|\s\s)(?=\s{0,3}[0-9a-f]{2,4}\s))/i;
+const INNER =
+  /[\s>\])]\|?(?:0x)?[0-9a-f]{4,16}(?:h?:\s|\s?\|\s|\s\s|(?<=\w{6}0)(?:\s|$))(?=\s{0,3}[0-9a-f]{2,4}(?:\s|$)|$)/i;
 const NO_HEX = "expected a hex dump, got one with other cells: print it with xxd or hexdump -C";
 const MAX_LINE = 2_000;
 const MAX_NOTES = 5;
@@ -200,14 +201,17 @@ interface Part {
   indent: number;
   /** The offset of its first byte. */
   start: number;
-  sink: ByteSink;
+  sink: Writer;
+  /** The number of bytes, if the last offset says that it is lower. */
+  length?: number;
 }
 
 function joined(rows: readonly Row[], base: number): Spelled {
   const parts: Part[] = [];
+  let repeated = 0;
   const latest: LatestParts = new Map();
   const notes: string[] = [];
-  let last: readonly number[] = [];
+  let last = new Uint8Array(0);
   let error: KwireError | undefined;
   for (const row of rows) {
     const offset = Number.parseInt(row.offset, base);
@@ -215,33 +219,31 @@ function joined(rows: readonly Row[], base: number): Spelled {
     const { sink } = part;
     const at = offset - part.start;
     if (row.isAfterStar && last.length > 0) {
-      if (at - sink.length > MAX_BYTES) {
-        error = slipIn(
-          row,
-          1,
-          `the repeated rows before offset ${row.offset} are more than ${MAX_BYTES} bytes`,
-          "limit",
-        );
+      repeated += Math.max(0, at - sink.length);
+      if (repeated > MAX_BYTES) {
+        error = slipIn(row, 1, `the repeated rows before offset ${row.offset} are too many`, "limit");
         break;
       }
-      while (sink.length + last.length <= at) sink.append(last);
+      while (sink.length + last.length <= at) sink.raw(last);
     }
     // The last word may be longer than what is left.
-    if (row.bytes.length === 0 && at === sink.length - 1) sink.cut(at);
+    if (row.bytes.length === 0 && at === sink.length - 1) part.length = at;
     else if (at !== sink.length)
       notes.push(
         `line ${row.line + 1}: expected offset 0x${(part.start + sink.length).toString(16)}, got 0x${offset.toString(16)}`,
       );
-    last = row.bytes;
-    sink.append(last);
+    last = Uint8Array.from(row.bytes);
+    sink.raw(last);
     if (row.bad) {
       error = slipIn(row, row.bad.column, `expected hex, got ${row.bad.text.slice(0, 20)}`, "syntax");
       break;
     }
   }
   if (notes.length > MAX_NOTES) notes.splice(MAX_NOTES, notes.length, "more offsets don't fit");
-  const [bytes, ...more] = parts.map(({ sink }) => sink.finish()).filter(({ length }) => length > 0);
-  return { bytes: bytes ?? new Uint8Array(0), format: "a hex dump", notes, more, ...(error && { error }) };
+  const [bytes, ...more] = parts
+    .map(({ sink, length }) => sink.finish().subarray(0, length))
+    .filter(({ length }) => length > 0);
+  return { bytes: bytes ?? new Uint8Array(0), format: "a hex dump", notes, more, error };
 }
 
 /** The last part of each indent, in order. Looking at all parts would take quadratic time for a log with many dumps. */
@@ -255,7 +257,7 @@ function partOf(parts: Part[], latest: LatestParts, { indent, bytes }: Row, offs
     if (own && isNext(own)) return own;
     return [...latest.values()].findLast(isNext) ?? own ?? parts.at(-1)!;
   }
-  const part = { indent, start: offset, sink: new ByteSink() };
+  const part = { indent, start: offset, sink: new Writer(16) };
   parts.push(part);
   latest.delete(indent);
   latest.set(indent, part);
@@ -266,15 +268,12 @@ function slipIn({ line }: Row, column: number, reason: string, code: "limit" | "
   return new KwireError(reason, { code, location: `line ${line + 1}, column ${column}` });
 }
 
-/** The lines without what a log prints before each row of a dump; undefined if no rows start in the same column. */
+/** The lines without what a log prints before each row of a dump; undefined if there are no rows. */
 function withoutLogPrefix(lines: readonly string[]): string[] | undefined {
-  const starts = lines.map((line) => {
+  const rows = lines.map((line) => {
     const match = line.length <= MAX_LINE ? INNER.exec(line) : null;
-    return match ? match.index + 1 : -1;
+    return match ? line.slice(match.index + 1) : / \*$/.test(line) ? "*" : "";
   });
-  const column = starts.find((start) => start > 0);
-  if (column === undefined) return undefined;
-  const rows = lines.map((line, i) => (starts[i] === column ? line.slice(column) : ""));
-  // A log has other numbers with a colon: a single row has to start at 0.
-  return rows.filter((row) => row !== "").length > 1 || rows.some((row) => /^(?:0x)?0+\b/.test(row)) ? rows : undefined;
+  // A log has other numbers with a colon, so a row has to start at 0 or be long.
+  return rows.some((row) => /^(?:0x)?0+\b|(?: [0-9a-f]{2,4}){8}/i.test(row)) ? rows : undefined;
 }

@@ -2,7 +2,7 @@ import { encodeUtf8 } from "../wire/index.ts";
 import { readBase64, surelyBase64, surelyBase64AmongWords } from "./base64.ts";
 import { readHex } from "./hex.ts";
 import type { Spelled } from "./reading.ts";
-import type { Token } from "./scan.ts";
+import { stringRuns, type Token } from "./scan.ts";
 import { isBytea } from "./strings.ts";
 
 const SURELY_HEX = 8;
@@ -56,17 +56,8 @@ export function readEncodedLiteral(_text: string, tokens: readonly Token[]): Spe
   return { ...read, format: `${read.format} in a string of bytes`, others: [itself] };
 }
 
-/** What strings hold; those with nothing but `+` and the ends of lines between them are one. */
 function contentsOf(tokens: readonly Token[]): string[] {
-  const contents: string[][] = [];
-  let isOpen = false;
-  for (const token of tokens) {
-    // Backticks are Markdown's here.
-    if (token.kind === "string" && token.quote !== "`") {
-      if (!isOpen) contents.push([]);
-      contents.at(-1)!.push(token.text);
-      isOpen = true;
-    } else if (!/^[+.\\]$/.test(token.text)) isOpen = false;
-  }
-  return contents.map((pieces) => pieces.join(""));
+  // Backticks are Markdown's here.
+  const runs = stringRuns(tokens).filter(([first]) => first!.quote !== "`");
+  return runs.map((run) => run.map(({ text }) => text).join(""));
 }

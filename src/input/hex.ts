@@ -1,6 +1,6 @@
-import { ByteSink } from "./byte-sink.ts";
+import { Writer } from "../wire/index.ts";
 import { slip } from "./position.ts";
-import type { Spelled } from "./reading.ts";
+import { MAX_PARTS, type Spelled } from "./reading.ts";
 
 /** A word between separators. */
 const WORD = /[^\s,;:|_'"`+()[\]{}<>./-]+|\.{3,}/g;
@@ -40,8 +40,11 @@ interface Row {
 /** Reads text that is hex and nothing else, with any separators. */
 export function readHex(text: string): Spelled | undefined {
   if (TIME.test(text)) return undefined;
-  const rows = rowsOf(text);
-  if (rows.some(({ words, hasRemark }) => words.length > 0 || hasRemark)) return undefined;
+  const rows: Row[] = [];
+  for (const row of rowsOf(text)) {
+    if (row.words.length > 0 || row.hasRemark) return undefined;
+    rows.push(row);
+  }
   const hex = rows.flatMap((row) => row.hex);
   // `\x00ab` is a byte and two letters.
   if (/\\x/i.test(text) && hex.length > 1 && hex.some((piece) => piece.text.length !== 2)) return undefined;
@@ -58,8 +61,11 @@ function isMeantAsHex(hex: readonly Piece[]): boolean {
 
 /** Reads hex with remarks after its rows, with one word in it that isn't hex, or in lines among others. */
 export function readHexAmongWords(text: string): Spelled | undefined {
-  const rows = rowsOf(text);
-  const [bad, ...more] = rows.flatMap(({ words }) => words);
+  const rows = [...rowsOf(text)];
+  const [bad, ...more] = rows
+    .filter(({ words }) => words.length > 0)
+    .slice(0, MAX_PARTS)
+    .flatMap(({ words }) => words);
   if (!bad) {
     const read = rows.some(({ hasRemark }) => hasRemark) && digitsIn(rows) >= 8 ? joined(text, rows) : undefined;
     return read && !read.error ? { ...read, notes: [...read.notes!, "skipped the remarks after the hex"] } : undefined;
@@ -98,13 +104,12 @@ function digitsIn(rows: readonly Row[]): number {
   return rows.reduce((sum, { hex }) => sum + hex.reduce((own, { text }) => own + text.length, 0), 0);
 }
 
-function rowsOf(text: string): Row[] {
+function* rowsOf(text: string): Generator<Row> {
   let at = 0;
-  return text.split("\n").map((line) => {
-    const row = rowOf(line, at);
+  for (const line of text.split("\n")) {
+    yield rowOf(line, at);
     at += line.length + 1;
-    return row;
-  });
+  }
 }
 
 function rowOf(line: string, at: number): Row {
@@ -154,16 +159,16 @@ function joined(text: string, rows: readonly Row[]): Spelled | undefined {
     format: "hex",
     notes,
     more: more.map(({ bytes }) => bytes),
-    ...(first.error && { error: first.error }),
+    error: first.error,
   };
 }
 
 /** @param isRun whether lines are one run of digits, which may be wrapped in the middle of a byte */
 function bytesOf(text: string, hex: readonly Piece[], isRun: boolean): Pick<Spelled, "bytes" | "error"> {
-  const sink = new ByteSink();
+  const sink = new Writer(hex.length);
   const words = isRun ? [{ text: hex.map((piece) => piece.text).join(""), at: hex[0]!.at }] : hex;
   for (const { text: digits, at } of words) {
-    for (let i = 0; i + 1 < digits.length; i += 2) sink.push(Number.parseInt(digits.slice(i, i + 2), 16));
+    for (let i = 0; i + 1 < digits.length; i += 2) sink.int8(Number.parseInt(digits.slice(i, i + 2), 16));
     if (digits.length % 2 === 0) continue;
     return {
       bytes: sink.finish(),

@@ -48,9 +48,10 @@ function search(value: unknown, path: string, depth: number, found: Found[]): vo
   const entries = Object.entries(value);
   const values = entries.map(([, item]) => item as unknown);
   const isIndexed = !Array.isArray(value) && entries.length > 0 && entries.every(([key], i) => key === String(i));
-  if (type === "Buffer" && isByteList(data)) found.push({ bytes: bytesOf(data), format: "a Buffer as JSON", path });
+  if (type === "Buffer" && isByteList(data))
+    found.push({ bytes: Uint8Array.from(data), format: "a Buffer as JSON", path });
   else if (isIndexed && isByteList(values))
-    found.push({ bytes: bytesOf(values), format: "a Uint8Array as JSON", path });
+    found.push({ bytes: Uint8Array.from(values), format: "a Uint8Array as JSON", path });
   else
     for (const [key, item] of entries) {
       const inner = Array.isArray(value) ? `${path}[${key}]` : path === "" ? key : `${path}.${key}`;
@@ -66,8 +67,4 @@ function isByteList(value: unknown): value is number[] {
     value.length > 0 &&
     value.every((item) => Number.isInteger(item) && (item as number) >= -128 && (item as number) <= 255)
   );
-}
-
-function bytesOf(values: readonly number[]): Uint8Array {
-  return Uint8Array.from(values, (value) => value & 0xff);
 }

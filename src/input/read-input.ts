@@ -7,37 +7,23 @@ import { readEncodedLiteral, readEncodedStrings } from "./encoded-strings.ts";
 import { readHex, readHexAmongWords } from "./hex.ts";
 import { readJson } from "./json-bytes.ts";
 import { withoutPacketHeaders } from "./packet.ts";
-import type { BytesReading, InputReading, Spelled } from "./reading.ts";
+import { type BytesReading, type InputReading, MAX_BYTES, MAX_PARTS, type Spelled } from "./reading.ts";
 import { scan, type Token } from "./scan.ts";
 import { readBareEscapes, readStrings } from "./strings.ts";
 import { textOfBytes } from "./text-of.ts";
 
-/** Options of {@link readInput}. */
-export interface ReadInputOptions {
-  /** Longer text is refused; 32 MiB by default. Binary input is not looked at, and has no limit. */
-  maxTextBytes?: number;
-}
-
-const MAX_TEXT_BYTES = 32 << 20;
-const SURELY_HEX = 8;
-const MAX_PARTS = 1000;
-
 /**
- * Reads bytes as people have them: hex in any format, dumps, lists and literals of programming languages, base64, binary.
- * Where a text can be read in several ways, the likeliest is taken and the others are named; where it is a dump that goes
- * wrong somewhere, the answer has what came before and the error with its line.
- * @throws KwireError `limit` for text that is longer than the limit
+ * Reads bytes as people have them: hex, dumps, lists and literals of programming languages, base64, binary. If a dump has a
+ * mistake, the result has the bytes before it and the error.
+ * @throws KwireError `limit` for more than 32 MiB of text
  */
-export function readInput(input: string | Uint8Array, options: ReadInputOptions = {}): InputReading {
-  const size = input.length;
-  const most = options.maxTextBytes ?? MAX_TEXT_BYTES;
+export function readInput(input: string | Uint8Array): InputReading {
   if (typeof input !== "string") {
     const text = textOfBytes(input);
-    if (text === undefined)
-      return { kind: "bytes", bytes: input, text, format: "binary", notes: [], more: [], others: [] };
-    return readInput(text, options);
+    return text === undefined ? reading({ bytes: input, format: "binary" }, text, []) : readInput(text);
   }
-  if (size > most) throw new KwireError(`a text of ${size} characters; at most ${most} are read`, { code: "limit" });
+  if (input.length > MAX_BYTES)
+    throw new KwireError(`expected at most ${MAX_BYTES} characters, got ${input.length}`, { code: "limit" });
   const { text, notes } = cleaned(input);
   if (text.trim() === "") return { kind: "text", text, reason: "it is empty" };
   const json = readJson(text);
@@ -98,19 +84,17 @@ function withOthers(text: string, spelled: Spelled): Spelled {
   const tokens = body.length < 400 ? body.split(/[\s,]+/) : [];
   if (tokens.length > 1 && tokens.every((token) => /^[1-9]\d$/.test(token)))
     others.push({ bytes: Uint8Array.from(tokens, Number), format: "decimals" });
-  // Long runs of hex have a digit, and base64 of zeros is a run of the letter A.
-  const isSure = spelled.bytes.length >= SURELY_HEX && /\d/.test(body);
-  const base64 = isSure || body.length % 4 !== 0 || /\s/.test(body) ? undefined : readBase64(body, true);
+  // Base64 of zeros is a run of the letter A.
+  const base64 = body.length % 4 === 0 && /^[a-f]+$/i.test(body) ? readBase64(body, true) : undefined;
   if (base64 && !base64.error) others.push({ bytes: base64.bytes, format: base64.format });
   return { ...spelled, others };
 }
 
-function reading(spelled: Spelled, text: string, cleaning: readonly string[]): BytesReading {
+function reading(spelled: Spelled, text: string | undefined, cleaning: readonly string[]): BytesReading {
   const { bytes, format, others = [], error } = spelled;
   const notes = [...(spelled.notes ?? [])];
   const more = (spelled.more ?? []).slice(0, MAX_PARTS - 1);
-  const left = (spelled.more?.length ?? 0) - more.length;
-  if (left > 0) notes.push(`the text has ${left} more pieces of bytes: only the first ${MAX_PARTS} are read`);
+  if (spelled.more?.[more.length]) notes.push(`only the first ${MAX_PARTS} pieces of bytes are read`);
   return {
     kind: "bytes",
     bytes,
@@ -119,7 +103,7 @@ function reading(spelled: Spelled, text: string, cleaning: readonly string[]): B
     notes: [...cleaning, ...notes],
     more,
     others: others.filter((other) => !equal(other.bytes, bytes)),
-    ...(error ? { error } : {}),
+    error,
   };
 }
 

@@ -18,7 +18,7 @@ export interface BytesReading {
   /** Other ways to read the same text, the likelier first. */
   others: { bytes: Uint8Array; format: string }[];
   /** Where it went wrong; `bytes` has what came before. */
-  error?: KwireError;
+  error?: KwireError | undefined;
 }
 
 /** JSON that isn't a list of bytes, such as a line of a broker's request log, without the text around it. */
@@ -36,15 +36,9 @@ export interface TextReading {
 }
 
 /** Result of a reader for one format: bytes, and how they were written. */
-export interface Spelled {
-  bytes: Uint8Array;
-  format: string;
-  notes?: string[];
-  more?: Uint8Array[];
-  /** Other ways to read the same, the likelier first. */
-  others?: { bytes: Uint8Array; format: string }[] | undefined;
-  error?: KwireError;
-}
+export type Spelled = Pick<BytesReading, "bytes" | "format"> & Partial<Omit<BytesReading, "kind" | "text">>;
 
-/** Bytes that a short text may stand for (a `*` in a dump, `<repeats 1000 times>`) before it is refused. */
+/** Maximum size of a text, and of the rows that the `*` lines of a dump repeat. */
 export const MAX_BYTES: number = 32 << 20;
+/** Maximum number of dumps, lists or strings in a text. */
+export const MAX_PARTS = 1000;

@@ -13,7 +13,10 @@ export interface Token {
 }
 
 /** A backslash includes the next character: an escape outside of quotes opens no string and no bracket. */
-const WORD = /[^\s,;()[\]{}<>"'`|=\\]+|\\x\{[0-9a-f]{1,6}\}|\\[^\n]/iy;
+const WORD = /[^\s,;()[\]{}<>"'`|=\\.…]+|\.(?!\.\.)|\\x\{[0-9a-f]{1,6}\}|\\[^\n]/iy;
+/** Opening and closing brackets, dots, and other marks. A `<` that compares opens nothing. */
+const SIGN = /([([{]|<<|<(?=[0-9a-f"']))|([)\]}]|>>?)|(\.{3}|…)|[,;|=<']/iy;
+const SPACE_OR_COMMENT = /[ \n\t]+|\/\*.*?(?:\*\/|$)|(?:(?<!:)\/\/|(?<!\S)#(?![^\s!]))[^\n]*/sy;
 const PREFIX = /^(?:b|br|rb|c|u|U|u8|L|N|E|B|R|X|x)$/;
 const MAX_TOKENS = 5_000_000;
 
@@ -22,14 +25,9 @@ export function scan(text: string): Token[] | undefined {
   const tokens: Token[] = [];
   for (let at = 0; at < text.length; ) {
     if (tokens.length > MAX_TOKENS) return undefined;
-    const char = text[at]!;
-    if (char === " " || char === "\n" || char === "\t") {
-      at += 1;
-      continue;
-    }
-    const after = commentEnd(text, at);
-    if (after > at) {
-      at = after;
+    SPACE_OR_COMMENT.lastIndex = at;
+    if (SPACE_OR_COMMENT.test(text)) {
+      at = SPACE_OR_COMMENT.lastIndex;
       continue;
     }
     const token = tokenAt(text, at, tokens.at(-1));
@@ -48,40 +46,14 @@ function tokenAt(text: string, at: number, before: Token | undefined): Token {
     at,
     end: at + length,
   });
-  switch (char) {
-    case '"':
-    case "'":
-    case "`":
-      return stringAt(text, at, before) ?? one("mark");
-    case "<":
-      // A sign of comparison opens nothing.
-      if (!/[<0-9a-f"']/i.test(text[at + 1] ?? "")) return one("mark");
-      return one("open", text[at + 1] === "<" ? 2 : 1);
-    case "(":
-    case "[":
-    case "{":
-      return one("open");
-    case ">":
-      return one("close", text[at + 1] === ">" ? 2 : 1);
-    case ")":
-    case "]":
-    case "}":
-      return one("close");
-    case "…":
-      return one("cut");
-    case ",":
-    case ";":
-    case "|":
-    case "=":
-      return one("mark");
-  }
-  if (text.startsWith("...", at)) return one("cut", 3);
+  const string = /["'`]/.test(char) && stringAt(text, at, before);
+  if (string) return string;
+  SIGN.lastIndex = at;
+  const [sign, open, close, dots] = SIGN.exec(text) ?? [];
+  if (sign) return one(open ? "open" : close ? "close" : dots ? "cut" : "mark", sign.length);
   let end = at;
   for (WORD.lastIndex = at; WORD.test(text); ) end = WORD.lastIndex;
-  const word = end === at ? char : text.slice(at, end);
-  // `[1, 2...` and `"ab"…` are truncated after a piece.
-  const cut = word.search(/\.\.\.|…/);
-  return one("word", cut > 0 ? cut : word.length);
+  return one("word", Math.max(1, end - at));
 }
 
 function stringAt(text: string, at: number, before: Token | undefined): Token | undefined {
@@ -105,17 +77,12 @@ function stringAt(text: string, at: number, before: Token | undefined): Token | 
   };
 }
 
-/** The end of a comment that begins here; the same place if there is no comment. */
-function commentEnd(text: string, at: number): number {
-  const char = text[at];
-  if (char === "/" && text[at + 1] === "*") {
-    const end = text.indexOf("*/", at + 2);
-    return end < 0 ? text.length : end + 2;
+/** Returns the strings that belong together: only `+`, `.`, `\` and the like are between them. */
+export function stringRuns(tokens: readonly Token[]): Token[][] {
+  const runs: Token[][] = [[]];
+  for (const token of tokens) {
+    if (token.kind === "string") runs.at(-1)!.push(token);
+    else if (runs.at(-1)!.length > 0 && !/^[+.\\&_]$/.test(token.text)) runs.push([]);
   }
-  const isLine =
-    (char === "/" && text[at + 1] === "/" && text[at - 1] !== ":") ||
-    (char === "#" && /[\s!]/.test(text[at + 1] ?? "\n") && /\s/.test(text[at - 1] ?? "\n"));
-  if (!isLine) return at;
-  const end = text.indexOf("\n", at);
-  return end < 0 ? text.length : end;
+  return runs.filter(({ length }) => length > 0);
 }

@@ -1,58 +1,41 @@
-import type { KwireError } from "../error/index.ts";
-import { ByteSink } from "./byte-sink.ts";
-import type { Spelled } from "./reading.ts";
-import { scan, type Token } from "./scan.ts";
-import { binaryEscapes, type StringRules, unescapeInto } from "./unescape.ts";
+import { encodeUtf8, joinBytes } from "../wire/index.ts";
+import { MAX_PARTS, type Spelled } from "./reading.ts";
+import { scan, stringRuns, type Token } from "./scan.ts";
+import { binaryEscapes, type StringRules, unescaped } from "./unescape.ts";
 
-const BYTE_CALL = /^(?:\[\]byte|\[\]uint8|bytearray|bytes|memoryview|Bytes|ByteString|fromStringUTF8|from_static)$/;
+const BYTE_CALL = /(?:\[\]byte|\[\]uint8|bytearray|[bB]ytes|memoryview|ByteString|from_static)\(\s*$/;
 
 /**
  * Reads strings with escapes, as programs print and take them: `b"\x00\x12abc"`, `"\u0000\u0012"`, `"\000\022"`; pieces
  * next to each other are joined. Undefined if no string has an escape for a byte.
  */
 export function readStrings(text: string, tokens: readonly Token[]): Spelled | undefined {
-  const runs = runsOf(tokens);
-  const [first] = runs;
+  const isArgument = ({ at }: Token): boolean => BYTE_CALL.test(text.slice(Math.max(0, at - 30), at));
+  const [first, ...more] = stringRuns(tokens)
+    .filter((run) => run.some(isBytes) || isArgument(run[0]!))
+    .slice(0, MAX_PARTS + 1);
   // If there are escapes before the first quote, it is one of the characters.
   if (!first || binaryEscapes(text.slice(0, first[0]!.at)) > 0) return undefined;
   const rules = rulesOf(first);
   const best = joined(text, first, rules);
   if (best.bytes.length === 0 && !best.error) return undefined;
   const notes: string[] = [];
+  const content = first.map((token) => token.text).join("");
   const last = first.at(-1)!;
   if (last.quote && text[last.end - 1] !== last.quote) notes.push("the string is not closed");
-  if (first.some(({ text }) => text.includes("\ufffd")))
-    notes.push("it has U+FFFD characters: their original bytes are lost");
-  const all = runs.map((run) => joined(text, run, rulesOf(run)).bytes);
-  const isUnsure = first.some(({ text }) => /[\u0080-\u00ff]|\\u00[89a-f]/i.test(text));
-  const other = isUnsure ? joined(text, first, { ...rules, isLatin: !rules.isLatin }) : undefined;
-  const way = (isLatin: boolean): string => (isLatin ? "a byte for each character" : "characters as UTF-8");
-  if (isUnsure) notes.push(`characters beyond ASCII are taken as ${rules.isLatin ? "one byte each" : "UTF-8"}`);
-  return {
-    bytes: best.bytes,
-    format: formatOf(first),
-    notes,
-    more: all.slice(1).filter(({ length }) => length > 0),
-    others: other && [{ bytes: other.bytes, format: `${formatOf(first)}, ${way(!rules.isLatin)}` }],
-    ...(best.error ? { error: best.error } : {}),
-  };
-}
-
-/** Strings of bytes that belong together: nothing but `+`, `.`, `\` and the ends of lines are between them. */
-function runsOf(tokens: readonly Token[]): Token[][] {
-  const runs: { pieces: Token[]; isBytes: boolean }[] = [];
-  let isOpen = false;
-  for (const [i, token] of tokens.entries()) {
-    if (token.kind === "string") {
-      if (!isOpen)
-        runs.push({ pieces: [], isBytes: tokens[i - 1]?.text === "(" && BYTE_CALL.test(callName(tokens, i - 2)) });
-      const run = runs.at(-1)!;
-      run.pieces.push(token);
-      run.isBytes ||= isBytes(token);
-      isOpen = true;
-    } else if (!/^(?:\+|\.|\\|&|_|<>)$/.test(token.text)) isOpen = false;
+  if (content.includes("\ufffd")) notes.push("it has U+FFFD characters: their original bytes are lost");
+  const format = `a string ${escapesIn(content)}`;
+  const others = [];
+  if (/[\u0080-\u00ff]|\\u00[89a-f]/i.test(content)) {
+    const [own, other] = rules.isLatin ? ["one byte each", "UTF-8"] : ["UTF-8", "one byte each"];
+    notes.push(`characters beyond ASCII are taken as ${own}`);
+    others.push({
+      bytes: joined(text, first, { ...rules, isLatin: !rules.isLatin }).bytes,
+      format: `characters as ${other}`,
+    });
   }
-  return runs.filter((run) => run.isBytes).map(({ pieces }) => pieces);
+  const rest = more.map((run) => joined(text, run, rulesOf(run)).bytes).filter(({ length }) => length > 0);
+  return { ...best, format, notes, more: rest, others };
 }
 
 /** PostgreSQL's notation: one `\x` before all digits. */
@@ -60,13 +43,8 @@ export function isBytea(text: string): boolean {
   return /^\\x(?:[0-9a-f]{2}){3,}$/i.test(text);
 }
 
-function isBytes({ kind, prefix, text }: Token): boolean {
-  return kind === "string" && !isBytea(text) && (/^(?:b|br|rb|B)$/.test(prefix ?? "") || binaryEscapes(text) > 0);
-}
-
-function callName(tokens: readonly Token[], at: number): string {
-  const name = tokens[at]?.text ?? "";
-  return tokens[at - 1]?.text === "]" && tokens[at - 2]?.text === "[" ? `[]${name}` : name;
+function isBytes({ prefix, text }: Token): boolean {
+  return !isBytea(text) && (/^(?:b|br|rb|B)$/.test(prefix ?? "") || binaryEscapes(text) > 0);
 }
 
 function rulesOf(run: readonly Token[]): StringRules {
@@ -75,31 +53,24 @@ function rulesOf(run: readonly Token[]): StringRules {
   const isJson = all(/\\u00[01]/i) && !all(/\\x/i);
   const isScript = run.every(({ quote, prefix }) => quote === "'" && prefix === "");
   const isRust = run.every(({ quote, prefix }) => quote === '"' && prefix === "b") && !all(/\\[1-7]/);
-  return { isLatin: !isWide && (isJson || isScript), isWrapped: false, isShortZero: isRust };
+  return { isLatin: !isWide && (isJson || isScript), isShortZero: isRust };
 }
 
-function joined(
-  text: string,
-  run: readonly Token[],
-  rules: StringRules,
-): { bytes: Uint8Array; error?: KwireError | undefined } {
-  const sink = new ByteSink();
-  for (const token of run) {
-    const from = token.from!;
-    if (/r/i.test(token.prefix ?? "")) sink.append(new TextEncoder().encode(token.text));
-    else {
-      const error = unescapeInto(text, from, from + token.text.length, rules, sink);
-      if (error) return { bytes: sink.finish(), error };
-    }
+function joined(whole: string, run: readonly Token[], rules: StringRules): Pick<Spelled, "bytes" | "error"> {
+  const pieces: Uint8Array[] = [];
+  for (const { text, from = 0, prefix = "" } of run) {
+    const { bytes, error } = /r/i.test(prefix)
+      ? { bytes: encodeUtf8(text) }
+      : unescaped(whole, from, text.length, rules);
+    pieces.push(bytes);
+    if (error) return { bytes: joinBytes(pieces), error };
   }
-  return { bytes: sink.finish() };
+  return { bytes: joinBytes(pieces) };
 }
 
-function formatOf(run: readonly Token[]): string {
-  const all = run.map(({ text }) => text).join("");
-  if (/\\x/i.test(all)) return "a string with \\x escapes";
-  if (/\\u/i.test(all)) return "a string with \\u escapes";
-  return /\\[0-7]/.test(all) ? "a string with octal escapes" : "a string of bytes";
+function escapesIn(text: string): string {
+  const kind = /\\x/i.exec(text) ?? /\\u/i.exec(text) ?? (/\\[0-7]/.test(text) && "octal");
+  return kind ? `with ${kind} escapes` : "of bytes";
 }
 
 const COMMENT_SIGN = /^\s*(?:#|\/\/|--|;)\s+/;
@@ -129,18 +100,7 @@ function readEscapes(text: string): Spelled | undefined {
   // PostgreSQL's bytea, and `\x00\x12` alone, are hex.
   if (/^\\x[0-9a-f]{4,}$/i.test(body)) return undefined;
   if (!/^\\(?:x|[0-7]|u)/i.test(body) && escapes * 10 < body.length) return undefined;
-  const from = text.indexOf(body, before.length);
-  const sink = new ByteSink();
-  const isWide = /[\u0100-\uffff]/.test(body);
-  const error = unescapeInto(
-    text,
-    from,
-    from + body.length,
-    { isLatin: !isWide && /\\u00[01]/i.test(body), isWrapped: true, isShortZero: false },
-    sink,
-  );
-  if (sink.length === 0 && !error) return undefined;
-  const format = formatOf([{ kind: "string", text: body, at: 0, end: 0 }]).replace("a string", "text");
-  const notes = before.trim() === "" ? [] : ["the words before the escapes are left out"];
-  return { bytes: sink.finish(), format, notes, ...(error ? { error } : {}) };
+  const isLatin = !/[\u0100-\uffff]/.test(body) && /\\u00[01]/i.test(body);
+  const read = unescaped(text, text.indexOf(body, before.length), body.length, { isLatin, isWrapped: true });
+  return { ...read, format: `text ${escapesIn(body)}`, notes: before ? ["skipped the words before the escapes"] : [] };
 }

@@ -23,7 +23,7 @@ export function decodeRecords(
   bytes: Uint8Array,
   start = 0,
   end: number = bytes.length,
-  limits: RecordLimits = {},
+  limits: RecordLimits & Pick<RecordsOptions, "isProduced"> = {},
   topic?: string,
 ): Batches {
   return readBatches(bytes, start, end, {
@@ -45,7 +45,15 @@ export function recordsOpener(
   const left = { maxInflatedBytes, maxNodes };
   return ({ bytes, start, end, structs, budget }) => {
     const most = Math.min(left.maxNodes, Math.max(budget.left, 0));
-    const batches = decodeRecords(catalog, bytes, start, end, { ...left, maxNodes: most }, topicOf(structs));
+    const isProduced = structs[0]?.acks !== undefined;
+    const batches = decodeRecords(
+      catalog,
+      bytes,
+      start,
+      end,
+      { ...left, maxNodes: most, isProduced },
+      topicOf(structs),
+    );
     left.maxInflatedBytes -= batches.inflatedBytes;
     left.maxNodes -= most - batches.nodesLeft;
     budget.left -= most - batches.nodesLeft;

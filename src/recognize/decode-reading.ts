@@ -1,23 +1,26 @@
 import type { Catalog } from "../catalog/index.ts";
 import { decodeFrame, decodeMessage, traceRecords } from "../protocol/index.ts";
-import type { NodeBudget } from "../trace/index.ts";
+import { type NodeBudget, walk } from "../trace/index.ts";
 import type { DecodedBytes, Reading } from "./explanation.ts";
+
+/** A node takes about as much memory as this many decompressed bytes. */
+const NODE_BYTES = 100;
 
 /** Decodes bytes as a reading says. */
 export function decodeReading(catalog: Catalog, reading: Reading, bytes: Uint8Array, budget: NodeBudget): DecodedBytes {
-  switch (reading.kind) {
-    case "frame": {
-      const { api, direction, version, ...framing } = reading;
-      return { bytes, ...decodeFrame(catalog, catalog.api(api), direction, version, bytes, { ...framing, budget }) };
-    }
-    case "message": {
-      const layout = catalog.layout(reading.name, reading.version);
-      return { bytes, ...decodeMessage(catalog, layout, bytes, { stored: reading.stored, budget }) };
-    }
-    case "records": {
-      const records = traceRecords(catalog, bytes, { maxNodes: budget.left });
-      budget.left = records.nodesLeft;
-      return { bytes, ...records };
-    }
-  }
+  const own = { left: budget.left };
+  const decoded =
+    reading.kind === "frame"
+      ? decodeFrame(catalog, catalog.api(reading.api), reading.direction, reading.version, bytes, {
+          ...reading,
+          budget: own,
+        })
+      : reading.kind === "message"
+        ? decodeMessage(catalog, catalog.layout(reading.name, reading.version), bytes, { ...reading, budget: own })
+        : traceRecords(catalog, bytes, { maxNodes: own.left });
+  budget.left = "nodesLeft" in decoded ? decoded.nodesLeft : own.left;
+  walk(decoded.root, ({ notes }) => {
+    budget.left -= Math.floor((notes?.inner?.root.end ?? 0) / NODE_BYTES);
+  });
+  return { bytes, ...decoded, missing: new Set(decoded.missing) };
 }

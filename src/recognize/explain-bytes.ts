@@ -1,94 +1,46 @@
 import type { Catalog } from "../catalog/index.ts";
-import { recognizeForeign } from "../conversation/index.ts";
-import { hasOwnSize, traceRecords } from "../protocol/index.ts";
-import { counted, findingText } from "../render/index.ts";
-import { isFault, type NodeBudget } from "../trace/index.ts";
-import { findCandidates } from "./candidates.ts";
-import type { Expected, Verdict } from "./explanation.ts";
-import { recognizePlain, schemaIdText } from "./foreign.ts";
+import { hasOwnSize } from "../protocol/index.ts";
+import type { NodeBudget } from "../trace/index.ts";
+import { findCandidates, type Hint, MARGIN } from "./candidates.ts";
+import type { Verdict } from "./explanation.ts";
+import { foreignVerdict, unknownBytes } from "./foreign.ts";
+import { messageAnswers } from "./message-answer.ts";
+import { modelOf } from "./model.ts";
 import { explainFewBytes } from "./numbers.ts";
-import { saslAnswer } from "./sasl-answer.ts";
-import { type Answer, answerOf, errorText, findingTexts } from "./verdict.ts";
+import { otherAnswers } from "./other-answers.ts";
+import { PricedBytes } from "./priced-bytes.ts";
 
-/** An answer is certain or likely if the next one costs this many bits more. */
-const CERTAIN = 10;
+/** The work that is left for an explanation: nodes of trees, and steps of the search. */
+export interface Budget extends NodeBudget {
+  steps: number;
+}
+
+/** An answer is likely if the next one costs this many bits more. With {@link MARGIN} more, it is certain. */
 const LIKELY = 3;
 const SHOWN = 3;
+/** Price of bytes that aren't Kafka's. An exact size raises it. Otherwise it falls, because long inputs fit more by chance. */
+const NOT_KAFKA = 21;
+/** Only the first bytes of a larger input are measured. */
+const MAX_MEASURED = 4 << 20;
 
 /** Explains bytes that are one thing: a frame, a body, record batches. The likeliest verdict comes first. */
-export function explainBytes(
-  catalog: Catalog,
-  bytes: Uint8Array,
-  budget: NodeBudget,
-  expected: Expected = {},
-  trust = 1,
-): Verdict[] {
-  if (bytes.length === 0)
-    return [unknownVerdict("No bytes", ["The input is empty."], ["Paste some bytes, or pipe them in."])];
-  const few = expected.name === undefined ? explainFewBytes(catalog, bytes) : undefined;
-  if (few) return [few];
-  const foreign = hasOwnSize(bytes) || expected.name !== undefined ? undefined : recognizeForeign(bytes);
-  const plain = foreign && recognizePlain(bytes);
+export function explainBytes(catalog: Catalog, bytes: Uint8Array, budget: Budget, hint: Hint): Verdict[] {
+  const isSized = hasOwnSize(bytes);
+  const isTold = hint.name !== undefined && hint.trust === 1;
+  const plain = isTold ? undefined : (explainFewBytes(catalog, bytes) ?? (isSized ? undefined : foreignVerdict(bytes)));
   if (plain) return [plain];
-  const { messages, recordsBits, unexplained } = findCandidates(catalog, bytes, expected, trust);
-  const others = [
-    saslAnswer(bytes, unexplained),
-    recordsBits === undefined ? undefined : recordsAnswer(catalog, bytes, recordsBits, budget),
-  ].filter((answer) => answer !== undefined);
-  const best = [...messages.slice(0, 1), ...others].reduce((least, { bits }) => Math.min(least, bits), Infinity);
+  const priced = new PricedBytes(modelOf(catalog).prices, bytes.subarray(0, MAX_MEASURED));
+  const unexplained = NOT_KAFKA + (isSized ? MARGIN : -1.5 * Math.log2(1 + priced.size)) + priced.rawBits();
   const answers = [
-    ...messages
-      .filter(({ bits }) => bits < best + CERTAIN)
-      .filter(({ owners }, i, all) => all.findIndex((other) => other.owners[0]!.name === owners[0]!.name) === i)
-      .slice(0, SHOWN)
-      .map((candidate) => answerOf(catalog, candidate, bytes, budget)),
-    ...others.filter(({ bits }) => bits < best + CERTAIN),
+    ...messageAnswers(catalog, findCandidates(catalog, priced, isSized, hint, budget), bytes, budget),
+    ...(isTold ? [] : otherAnswers(catalog, priced, bytes, budget)),
   ].sort((a, b) => a.bits - b.bits);
-  const verdicts = answers.slice(0, SHOWN).map(({ isBroken, ...answer }, i): Verdict => {
-    const next = Math.min(answers[i + 1]?.bits ?? Infinity, unexplained);
-    const distance = i === 0 && !isBroken ? next - answer.bits : 0;
-    return { ...answer, certainty: distance >= CERTAIN ? "certain" : distance >= LIKELY ? "likely" : "possible" };
-  });
-  if (best < unexplained) return verdicts;
-  return [recognizePlain(bytes) ?? unknown(bytes), ...verdicts];
-}
-
-function recordsAnswer(catalog: Catalog, bytes: Uint8Array, bits: number, budget: NodeBudget): Answer {
-  const { batches, error, findings, root, nodesLeft } = traceRecords(catalog, bytes, { maxNodes: budget.left });
-  budget.left = nodesLeft;
-  const rest = root.children.at(-1)?.notes?.findings.filter((finding) => !isFault(finding)) ?? [];
-  const records = batches.reduce((sum, { count }) => sum + (count ?? 0), 0);
-  const isOne = batches.length <= 1;
-  return {
-    kind: "records",
-    title:
-      bytes[16] === 2
-        ? isOne
-          ? "Record batch"
-          : `${batches.length} record batches`
-        : `Message set of magic ${bytes[16]}`,
-    faults: [...(error ? [errorText(error)] : []), ...findingTexts(findings)],
-    why: [
-      `${counted(records, "record")}.`,
-      ...rest.map((finding) => `At the end: ${findingText(finding)}, which is normal.`),
-    ],
-    advice: [],
-    reading: { kind: "records" },
-    bits,
-    decoded: { bytes, root, findings, error },
-  };
-}
-
-/** Returns the verdict for an input that nothing matches. */
-export function unknownVerdict(title: string, why: readonly string[], advice: readonly string[] = []): Verdict {
-  return { kind: "unknown", certainty: "unknown", title, faults: [], why, advice };
-}
-
-function unknown(bytes: Uint8Array): Verdict {
-  const why = schemaIdText(bytes);
-  return unknownVerdict(
-    counted(bytes.length, "unknown byte"),
-    ["No request, response, record batch or other message of Kafka looks like this.", ...(why ? [why] : [])],
-    ['Say what you expected, to see where the bytes go wrong: kwire explain --as "Fetch 12 response"'],
-  );
+  const best = answers[0]?.bits ?? Infinity;
+  if (best >= unexplained) return [unknownBytes(bytes)];
+  const gap = Math.min(answers[1]?.bits ?? Infinity, unexplained) - best;
+  const certainty = gap >= MARGIN ? "certain" : gap >= LIKELY ? "likely" : "possible";
+  return answers
+    .slice(0, SHOWN)
+    .filter(({ bits }) => bits < best + MARGIN)
+    .map(({ bits, describe }, i) => ({ ...describe(i === 0 ? certainty : "possible"), bits }));
 }

@@ -1,4 +1,5 @@
 import type { Direction } from "../catalog/index.ts";
+import type { CompressionType } from "../compression/index.ts";
 import type { WireError } from "../error/index.ts";
 import type { Found, Node } from "../trace/index.ts";
 import type { ByteEdit } from "../wire/index.ts";
@@ -44,6 +45,8 @@ export interface DecodedBytes {
   /** The faults in them, with their paths. */
   findings: readonly Found[];
   error: WireError | undefined;
+  /** Compression types in the records that aren't loaded. */
+  missing?: ReadonlySet<CompressionType>;
 }
 
 /** One thing that the input may be. */
@@ -68,7 +71,7 @@ export interface Verdict {
   versions?: readonly number[];
   /** The bits that it takes to explain the bytes like this. The fewer, the likelier. */
   bits?: number;
-  /** Undefined if the explanation is too large already. */
+  /** The tree of the bytes, if they have one. */
   decoded?: DecodedBytes | undefined;
 }
 
@@ -96,4 +99,21 @@ export interface Expected {
 /** Options of `explain`. */
 export interface ExplainOptions {
   as?: Expected | undefined;
+}
+
+/** One thing that bytes may be, and its price. Only the cheapest ones are decoded and described. */
+export interface Answer {
+  bits: number;
+  describe: (certainty: Certainty) => Verdict;
+}
+
+/** Returns a verdict without faults. */
+export function verdictOf(
+  kind: VerdictKind,
+  certainty: Certainty,
+  title: string,
+  why: readonly string[] = [],
+  advice: readonly string[] = [],
+): Verdict {
+  return { kind, certainty, title, faults: [], why, advice };
 }

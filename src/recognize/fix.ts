@@ -34,6 +34,5 @@ function editText({ at, remove, insert }: ByteEdit, bytes: Uint8Array): string {
 }
 
 function shown(bytes: Uint8Array): string {
-  const more = bytes.length - MAX_SHOWN;
-  return more > 0 ? `${spacedHex(bytes.subarray(0, MAX_SHOWN))} … (${bytes.length} bytes)` : spacedHex(bytes);
+  return spacedHex(bytes.subarray(0, MAX_SHOWN)) + (bytes.length > MAX_SHOWN ? " …" : "");
 }

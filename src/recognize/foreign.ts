@@ -1,50 +1,45 @@
-import { type Foreign, recognizeForeign } from "../conversation/index.ts";
-import { decodeUtf8, Reader } from "../wire/index.ts";
-import type { Verdict } from "./explanation.ts";
+import { recognizeForeign } from "../conversation/index.ts";
+import { counted } from "../render/index.ts";
+import { decodeUtf8, Reader, toHex } from "../wire/index.ts";
+import { type Verdict, verdictOf } from "./explanation.ts";
+import { quote } from "./quote.ts";
 
-/** Recognizes bytes that aren't a Kafka message: another protocol, text or zeros. */
-export function recognizePlain(bytes: Uint8Array): Verdict | undefined {
-  const found = recognizeForeign(bytes) ?? zeros(bytes) ?? text(bytes);
-  return found && foreignVerdict(found);
+const CAPTURE = "Run kwire capture FILE to see the Kafka messages in it.";
+const UNPACK = "If it is a packet capture, run kwire capture FILE. Otherwise decompress it.";
+
+/** Files by their first four bytes. */
+const FILES: readonly (readonly [start: RegExp, title: string, advice: string])[] = [
+  [/^(?:d4c3|4d3c)b2a1|^a1b2(?:c3d4|3c4d)/, "Packet capture (pcap)", CAPTURE],
+  [/^0a0d0d0a/, "Packet capture (pcapng)", CAPTURE],
+  [/^1f8b08/, "gzip data", UNPACK],
+  [/^28b52ffd/, "zstd data", UNPACK],
+];
+/** Some messages have fewer zeros and nothing else. */
+const MANY_ZEROS = 32;
+
+/** Recognizes bytes that can't be a Kafka message: a known kind of file, another protocol, zeros. */
+export function foreignVerdict(bytes: Uint8Array): Verdict | undefined {
+  const [, title, advice] = FILES.find(([start]) => start.test(toHex(bytes.subarray(0, 4)))) ?? [];
+  if (title) return verdictOf("foreign", "certain", title, [], [advice!]);
+  if (bytes.length >= MANY_ZEROS && bytes.every((byte) => byte === 0))
+    return verdictOf("foreign", "certain", `${bytes.length} zero bytes`, [
+      "A preallocated index or segment ends like this.",
+    ]);
+  const found = recognizeForeign(bytes);
+  return (
+    found &&
+    verdictOf("foreign", "certain", found.what.replace(/^an? /, ""), [`Not Kafka: ${found.why}.`], [found.advice])
+  );
 }
 
-function zeros(bytes: Uint8Array): Foreign | undefined {
-  if (!bytes.every((byte) => byte === 0)) return undefined;
-  return {
-    what: `${bytes.length} zero bytes`,
-    why: "every byte is 0",
-    advice: "This is memory or a file that was never written. A preallocated index or segment ends like this.",
-  };
-}
-
-function text(bytes: Uint8Array): Foreign | undefined {
-  if (!bytes.every((byte) => byte >= 0x20 || (byte >= 9 && byte <= 13))) return undefined;
-  const { text, broken } = decodeUtf8(bytes);
-  const [line = ""] = text.split(/[\r\n]/, 1);
-  if (broken) return undefined;
-  return {
-    what: /^\s*[[{]\s*["{[]/.test(text) ? "JSON" : "plain text",
-    why: `it begins with ${JSON.stringify(line.slice(0, 80))}`,
-    advice: "If the text contains hex or another form of bytes, paste it as text, not as a binary file.",
-  };
-}
-
-/** Says that bytes may be a value with a schema ID. Most bytes that begin with a zero can be one. */
-export function schemaIdText(bytes: Uint8Array): string | undefined {
+/** Describes bytes that nothing explains. */
+export function unknownBytes(bytes: Uint8Array): Verdict {
+  const { text, broken } = decodeUtf8(bytes.subarray(0, 1000));
+  if (!broken && /^[\P{Cc}\s]+$/u.test(text))
+    return verdictOf("foreign", "certain", "Plain text", [`Not Kafka: ${quote(text)}`]);
+  const why = ["No request, response, record batch or other message of Kafka looks like this."];
   const id = bytes.length > 6 && bytes[0] === 0 ? new Reader(bytes, 1).int32() : 0;
-  return id > 0 && id < 1_000_000
-    ? `If it's the value of a record, it may begin with a schema ID: a zero byte and ${id}, as Schema Registry's serializers write it.`
-    : undefined;
-}
-
-/** Says which other protocol the bytes belong to. */
-export function foreignVerdict({ what, why, advice }: Foreign): Verdict {
-  return {
-    kind: "foreign",
-    certainty: "certain",
-    title: what.replace(/^an? /, ""),
-    faults: [],
-    why: [`Not Kafka: ${why}.`],
-    advice: [advice],
-  };
+  if (id > 0 && id < 1_000_000) why.push(`It may be the value of a record with schema ID ${id} of a Schema Registry.`);
+  const advice = 'Say what you expected, to see where the bytes go wrong: kwire explain --as "Fetch 12 response"';
+  return verdictOf("unknown", "unknown", counted(bytes.length, "unknown byte"), why, [advice]);
 }

@@ -1,44 +1,59 @@
 import type { Catalog } from "../catalog/index.ts";
-import type { Verdict } from "./explanation.ts";
-import { errorReasons, errorTitle, LOG_RULES } from "./log-rules.ts";
-import { explainSize } from "./numbers.ts";
+import { errorsIn } from "./error-texts.ts";
+import { type Verdict, verdictOf } from "./explanation.ts";
+import { LOG_RULES, WRONG_SIZE } from "./log-rules.ts";
+import { bytesText, explainSize } from "./numbers.ts";
 
-const MAX_NUMBERS = 20;
-/** Shorter names of errors are words that a text may have by chance. */
-const SHORTEST_NAME = 10;
+const MAX_VERDICTS = 10;
+/** A large number after a word that says that it's a size. Timestamps and offsets often look like text, too. */
+const SIZE =
+  /(?:receive|size|len|frame|larger|exceeds|too (?:large|long|big)|read)[^\n\d]{0,30}?(?:\d+: )?(?<![\w.-])(-\d{5,10}|\d{8,10})\b(?!\.\d)|\b(\d{8,10}) bytes/gi;
+const CODE = /(?:err(?:or)?[_ ]?code\W{1,8}?(?:int\()?|\[error |Exception: \[)(-?[1-9]\d{0,4})\b/gi;
 
-/** Explains a size in a log line, or an error that clients and brokers print. */
+/** Explains the sizes and errors in a text that clients or brokers print. The more specific ones come first. */
 export function explainText(catalog: Catalog, text: string): Verdict[] {
-  const isSize = /receive|size|length|frame|larger|exceeds|too (?:large|long|big)|bytes/i.test(text);
-  const found = isSize ? text.matchAll(/(?<![\w.])(?:-\d{5,10}|\d{8,10})(?![\w.]*\d)/g) : [];
-  const numbers = [...found].slice(0, MAX_NUMBERS).map(([number]) => number);
-  const sizes = [...new Set(numbers)].flatMap(
-    (number) => explainSize(Number(number), /netty|TooLongFrame|Adjusted frame/i.test(text)) ?? [],
+  const isNetty = /netty|TooLongFrame|Adjusted frame/i.test(text);
+  const sizes = numbersIn(text, SIZE).flatMap((size) => explainSize(size, isNetty) ?? []);
+  const rules = (sizes.length > 0 ? LOG_RULES : [...LOG_RULES, WRONG_SIZE]).flatMap(
+    ({ pattern, title, why, advice }) => {
+      const found = pattern.exec(text)?.filter((group) => group !== undefined);
+      if (!found) return [];
+      const reasons = typeof why === "string" ? [why] : why(found, catalog);
+      return verdictOf(
+        "log-line",
+        "certain",
+        typeof title === "string" ? title : title(found, catalog),
+        reasons,
+        advice,
+      );
+    },
   );
-  for (const { pattern, title, why, advice } of LOG_RULES) {
-    const match = pattern.exec(text);
-    const reasons = match === null ? [] : typeof why === "string" ? [why] : why(match, catalog);
-    if (reasons.length === 0) continue;
-    const words = typeof title === "string" ? title : title(match!, catalog);
-    // The numbers say more.
-    if (sizes.length > 0 && words === "A message size is out of range") continue;
-    return [...sizes, lineVerdict(words, reasons, advice)];
-  }
-  const error = errorIn(catalog, text);
-  return error === undefined
-    ? sizes
-    : [...sizes, lineVerdict(errorTitle(catalog, error), errorReasons(catalog, error), [])];
+  const named = catalog.findError(text.trim());
+  const codes = named ? [named.code] : [...errorsIn(catalog, text), ...numbersIn(text, CODE)];
+  return [...sizes, ...rules, ...codes.map((code) => errorVerdict(catalog, code))]
+    .filter(({ title }, i, all) => all.findIndex((other) => other.title === title) === i)
+    .slice(0, MAX_VERDICTS);
 }
 
-/** The name of the error that a text has, as a constant, as the class of an exception, or in words. */
-function errorIn(catalog: Catalog, text: string): string | undefined {
-  const squashed = text.replace(/[\s_]/g, "").toLowerCase();
-  const names = catalog.errors.map(({ name }) => name).filter((name) => name.length >= SHORTEST_NAME);
-  return names
-    .filter((name) => squashed.includes(name.replaceAll("_", "").toLowerCase()))
-    .sort((a, b) => b.length - a.length)[0];
+function numbersIn(text: string, pattern: RegExp): number[] {
+  return [...new Set(Array.from(text.matchAll(pattern), ([, a, b]) => Number(a ?? b)))].slice(0, 10 * MAX_VERDICTS);
 }
 
-function lineVerdict(title: string, why: string[], advice: readonly string[]): Verdict {
-  return { kind: "log-line", certainty: "certain", title, faults: [], why, advice };
+function errorVerdict(catalog: Catalog, code: number): Verdict {
+  const error = catalog.findError(code);
+  if (error)
+    return verdictOf(
+      "log-line",
+      "certain",
+      `${error.name} (${code})`,
+      [error.about],
+      [`It is ${error.retriable ? "" : "not "}retriable. kwire errors ${error.name} shows its causes.`],
+    );
+  const other = catalog.findError(((code << 24) >> 16) | ((code >> 8) & 0xff));
+  return verdictOf("log-line", "likely", `Unknown error code ${code}`, [
+    `Its two bytes are ${bytesText(code, 2)}.`,
+    other
+      ? `In big-endian order they are ${other.code}, ${other.name}.`
+      : "It is the client's own code, or the reader lost its place.",
+  ]);
 }

@@ -1,41 +1,42 @@
 import { type Api, type Catalog, formatVersions } from "../catalog/index.ts";
-import { hex32, spacedHex } from "../wire/index.ts";
-import { keyReasons, receiveReasons } from "./numbers.ts";
+import { hex32 } from "../wire/index.ts";
+import { bytesText, keyReasons, numberReasons } from "./numbers.ts";
 import { quote } from "./quote.ts";
 
-/** Explanation of log lines that match a pattern. If `why` returns no reasons, the rule doesn't apply. */
+/** Explanation of log lines that match a pattern. Functions get the match and those of its groups that matched. */
 interface LogRule {
   pattern: RegExp;
-  title: string | ((match: RegExpExecArray, catalog: Catalog) => string);
-  why: string | ((match: RegExpExecArray, catalog: Catalog) => string[]);
+  title: string | ((found: string[], catalog: Catalog) => string);
+  why: string | ((found: string[], catalog: Catalog) => string[]);
   advice: string[];
 }
 
 const OTHER_SCHEMA =
   "The bytes were written in another version, or with another header, than they are read with. Paste them to see which versions fit.";
 const NO_KAFKA =
-  "These bytes aren't a Kafka request, or the reader lost its place in the stream. Look at the first bytes of the connection.";
-const SASL_TOKEN =
-  "A SASL token without SaslHandshake is read as a request: the client skips the handshake, or the listener doesn't expect SASL.";
+  "The bytes may be of another protocol, or the reader lost its place in the stream. Look at the first bytes of the connection.";
 const CRC_RANGE =
   "Magic 2 has a CRC-32C from attributes to the end; magic 0 and 1 have a CRC-32 from magic on. Paste the batch to see which mistake it is.";
 
 /** Lines of clients and brokers, the more specific ones first. */
 export const LOG_RULES: readonly LogRule[] = [
   {
-    pattern:
-      /(?:Unexpected|Unknown|Invalid) api ?key:? (-?\d{1,6})|no API has the key (-?\d{1,6})|Wrong request type (-?\d{1,6})/i,
-    title: ([, a, b, c], catalog) => {
-      const api = catalog.findApi((a ?? b ?? c)!);
-      return api ? `The broker does not support ${nameOf(api)}` : `Unknown API key ${a ?? b ?? c}`;
-    },
-    why: ([, a, b, c], catalog) => {
-      const key = (a ?? b ?? c)!;
+    pattern: /(?:(?:Unexpected|Unknown|Invalid|Unsupported) api ?key(?:s id)?|Wrong request type)\W{1,3}?(-?\d{1,6})/i,
+    title: ([, key = ""], catalog) =>
+      catalog.findApi(key) ? `The broker does not support ${enumName(catalog, key)}` : `Unknown API key ${key}`,
+    why: ([, key = ""], catalog) => {
       const api = catalog.findApi(key);
       const since = api && catalog.releasesOf(api.request.name, catalog.versions(api.request.name)[0]!)?.first;
       return [...(since ? [`Kafka ${since} and later have this API.`] : []), ...keyReasons(Number(key))];
     },
-    advice: ["kwire list shows which listeners have an API.", SASL_TOKEN, NO_KAFKA],
+    advice: ["kwire list shows Kafka's APIs, and which listeners have them."],
+  },
+  {
+    pattern:
+      /Invalid version for API key (\w{1,50}): (-?\d{1,6})|api with key (\d{1,6}) .{0,50}unsupported version (-?\d{1,6})|(?=Unsupported version \d{1,6} for ([\w -]{1,50}) API)\D+(\d+)/i,
+    title: ([, key = "", version], catalog) => `The broker does not support ${enumName(catalog, key)} v${version}`,
+    why: ([, key = "", version], catalog) => versionReasons(catalog, key, Number(version)),
+    advice: ["Tell the client the broker's version, or update the older side."],
   },
   {
     pattern: /Error getting request for apiKey:? (-?\w{1,50})(?:,| and) apiVersion:? (-?\d{1,6})/i,
@@ -44,7 +45,7 @@ export const LOG_RULES: readonly LogRule[] = [
     advice: [OTHER_SCHEMA],
   },
   {
-    pattern: /Error parsing request header\.? Our best guess of the apiKey is:? (-?\d{1,6})/i,
+    pattern: /Error parsing request header\.? Our best guess of the apiKey(?:Id)? is:? (-?\d{1,6})/i,
     title: ([, key = ""], catalog) =>
       `The broker could not read a request header, perhaps of ${enumName(catalog, key)}`,
     why: ([, key = ""]) => [
@@ -59,20 +60,16 @@ export const LOG_RULES: readonly LogRule[] = [
   {
     pattern: /Invalid client_?id size:? (-?\d{1,6})/i,
     title: "The broker could not read a request header",
-    why: ([, size]) => [`Expected the int16 length of the client ID, got ${int16Text(Number(size))}.`],
+    why: ([, size]) => [`Expected the int16 length of the client ID, got ${bytesText(Number(size), 2)}.`],
     advice: [NO_KAFKA],
   },
   {
     pattern:
-      /Correlation id for response \((?<got>-?\d+)\) does not match request \((?<wanted>-?\d+)\)|Correlation ids? do(?:es)? not match: sent (?<sent>-?\d+), recv (?<recv>-?\d+)|correlation id didn't match, wanted (?<want>-?\d+), got (?<have>-?\d+)|no in-flight requests for node/i,
+      /Correlation id for response \((-?\d+)\) does not match request \((-?\d+)\)|Correlation ids? do(?:es)? not match: sent (-?\d+), recv (-?\d+)|correlation id didn't match, wanted (-?\d+), got (-?\d+)|no in-flight requests for node/i,
     title: "A response does not belong to the request that waits for one",
-    why: ({ groups: { got, recv, have, wanted, sent, want } = {} }) => {
-      const id = got ?? recv ?? have;
-      return [
-        id
-          ? `The response has correlation ID ${id}, the request ${wanted ?? sent ?? want}.`
-          : "No request waits for it.",
-      ];
+    why: ([text, ...ids]) => {
+      const [sent, got] = /for response/i.test(text!) ? ids.reverse() : ids;
+      return [got ? `The response has correlation ID ${got}, the request ${sent}.` : "No request waits for it."];
     },
     advice: [
       "Brokers answer in the order of the requests. A request timed out before its response came, two threads write to one connection, or a proxy mixes connections.",
@@ -80,11 +77,9 @@ export const LOG_RULES: readonly LogRule[] = [
   },
   {
     pattern:
-      /Illegal_?Sasl_?State|Unexpected Kafka request of type (\w{1,50}) during SASL handshake|Unexpected request during authentication: (\d{1,6})/i,
+      /Unexpected Kafka request of type (\w{1,50}) during SASL handshake|Unexpected request during authentication: (\d{1,6})/i,
     title: "A request came before the login was complete",
-    why: ([, type, key], catalog) => [
-      `Expected SaslHandshake or SaslAuthenticate${(type ?? key) ? `, got ${enumName(catalog, (type ?? key)!)}` : ""}.`,
-    ],
+    why: ([, key = ""], catalog) => [`Expected SaslHandshake or SaslAuthenticate, got ${enumName(catalog, key)}.`],
     advice: [
       "The listener uses SASL and the client doesn't: set security.protocol to SASL_PLAINTEXT or SASL_SSL, sasl.mechanism and sasl.jaas.config.",
     ],
@@ -105,21 +100,20 @@ export const LOG_RULES: readonly LogRule[] = [
     ],
   },
   {
-    pattern: /OutOfMemoryError/,
+    pattern: /OutOfMemoryError.{0,1000}NetworkReceive/s,
     title: "Out of memory: bytes of another protocol were read as a message size",
-    why: ({ input }) =>
-      input.includes("NetworkReceive") ? ["A TLS alert, for example, starts with the bytes of 352518912."] : [],
+    why: "A TLS alert, for example, starts with the bytes of 352518912.",
     advice: ["Set security.protocol to SSL or SASL_SSL for a TLS listener. More memory does not help."],
   },
   {
     pattern: /Error reading field '?[\w.]{1,100}'?:? ?(?:Error reading field '?[\w.]{1,100}'?:? ?){0,9}(.{0,200})/i,
-    title: ([text]) => `A message could not be read at ${fieldsIn(text!).join(".")}`,
-    why: ([, rest = ""]) => [
-      rest.trim()
-        ? `The reader says: ${quote(rest.trim())}`
-        : "The field, or one before it, does not match the schema.",
-      ...lengthReasons(rest),
-    ],
+    title: ([text]) => `A message could not be read at ${text!.match(/(?<=field '?)[\w.]+/gi)!.join(".")}`,
+    why: ([, rest = ""]) => {
+      const length = /string (?:of )?length (-?\d{1,6})/i.exec(rest)?.[1];
+      return length
+        ? [`The int16 that was read as a length is ${bytesText(Number(length), 2)}.`]
+        : [`The reader says: ${quote(rest)}`];
+    },
     advice: [OTHER_SCHEMA],
   },
   {
@@ -130,12 +124,9 @@ export const LOG_RULES: readonly LogRule[] = [
   },
   {
     pattern:
-      /collection of size (-?\d+), but there are only (\d+) bytes|\b\w{0,40}Cnt (-?\d+) out of range|expected (\d+) bytes > (\d+) remaining bytes|byte array of (-?\d+) byte\(s\): only (\d+) byte/i,
+      /collection of size (-?\d+), but there are only (\d+) bytes|Cnt (-?\d+) out of range|expected (\d+) bytes > (\d+) remaining bytes|byte array of (-?\d+) byte\(s\): only (\d+) byte|invalid (?:compact_)?(?:array|string|byteslice) length(?:: (-?\d+))?/i,
     title: "A length or count does not fit",
-    why: ([, a, b, c, d, e, f, g]) => {
-      const left = b ?? e ?? g;
-      return [`The reader got ${a ?? c ?? d ?? f}${left ? `, and ${left} bytes are left` : ""}.`];
-    },
+    why: ([, got, left]) => (got ? [`The reader got ${got}${left ? `, and ${left} bytes are left` : ""}.`] : []),
     advice: [
       "Compact arrays and strings store their length plus one.",
       "At the end of a Fetch response a truncated batch is normal: brokers stop at the limit of bytes.",
@@ -156,18 +147,15 @@ export const LOG_RULES: readonly LogRule[] = [
   },
   {
     pattern:
-      /\(stored crc = (\d+), computed crc = (\d+)\)|CRC didn't match(?: expected (0x[0-9a-f]+) got (0x[0-9a-f]+))?|failed its CRC checksum/i,
+      /\(stored crc = (\d+), computed crc = (\d+)\)|CRC didn't match(?: expected (0x[0-9a-f]+) got (0x[0-9a-f]+))?/i,
     title: "A record batch has a wrong CRC",
-    why: ([, a, b, c, d]) => [
-      ...((a ?? c)
-        ? [`The batch has ${hex32(Number(a ?? c))}, its bytes give ${hex32(Number(b ?? d))}.`]
-        : ["The stored CRC does not match the bytes."]),
-      ...(Number(a ?? c) === 0
-        ? [
-            "No writer leaves a CRC of 0: a batch of magic 2 was read as magic 0 or 1. Tell the client the broker's version.",
-          ]
-        : []),
-    ],
+    why: ([, stored, computed]) => {
+      if (Number(stored) === 0)
+        return [
+          "No writer leaves a CRC of 0: a batch of magic 2 was read as magic 0 or 1. Tell the client the broker's version.",
+        ];
+      return stored ? [`The batch has ${hex32(Number(stored))}, its bytes give ${hex32(Number(computed))}.`] : [];
+    },
     advice: [CRC_RANGE],
   },
   {
@@ -208,14 +196,33 @@ export const LOG_RULES: readonly LogRule[] = [
     ],
   },
   {
-    pattern: /UnsupportedVersionException|does not support the (?:required|requested)(?: API)? version/i,
+    pattern: /lz4: invalid header checksum/i,
+    title: "An lz4 frame has a wrong header checksum",
+    why: "Messages of magic 0 have a checksum that lz4 libraries reject (KIP-57).",
+    advice: ["Tell the client the broker's version, so that it gets a newer format."],
+  },
+  {
+    pattern: /Unknown control (?:batch )?record version/i,
+    title: "A control record could not be read",
+    why: "Its key starts with the version, an int16 of 0. The reader was not at the key, or this isn't a control batch.",
+    advice: ["Paste the batch to see its attributes and its key."],
+  },
+  {
+    pattern:
+      /Expiring \d+ record|not present in metadata after|Timed out waiting for a node|Local: (?:Message )?timed out/i,
+    title: "The client's own time limit ran out",
+    why: "Java has one exception for this and for a broker's error 7.",
+    advice: ["Check that the topic exists, and that the client can reach the addresses in advertised.listeners."],
+  },
+  {
+    pattern: /does not support the (?:required|requested)(?: API)? version|Required feature not supported by broker/i,
     title: "Client and broker have no version in common for a request",
     why: "The broker lacks a field or version that was asked for (error 35).",
     advice: ["kwire compat CLIENT BROKER shows the versions that each API uses."],
   },
   {
     pattern:
-      /Bootstrap broker|Connection to node -?\d+ .{0,60}could not be established|Broker may not be available|Connection refused|ECONNREFUSED|disconnected while requesting|run out of available brokers|NoBrokersAvailable/i,
+      /Bootstrap broker .{0,200}disconnected|Connection to node -?\d+ .{0,60}could not be established|Broker may not be available|Connection refused|ECONNREFUSED|disconnected while requesting|run out of available brokers|NoBrokersAvailable|Local: (?:Broker transport|All broker conn)/i,
     title: "The client could not reach a broker",
     why: "Nothing listens at this address, or the listener uses another security protocol and closes the connection.",
     advice: [
@@ -224,7 +231,7 @@ export const LOG_RULES: readonly LogRule[] = [
   },
   {
     pattern:
-      /BufferUnderflow|insufficient data to decode packet|Protocol parse failure|unpack(?:_from)? requires a|unpack failed|not enough input, need|ERR_BUFFER_OUT_OF_BOUNDS|EOFException|unexpected end of (?:data|buffer|input)/i,
+      /Buffer ?Under(?:flow|run)|Local: (?:Partial response|Bad message format|Read underflow)|insufficient data to decode packet|Protocol parse failure|unpack(?:_from)? requires a|unpack failed|not enough input, need|ERR_BUFFER_OUT_OF_BOUNDS|EOFException|unexpected end of (?:data|buffer|input)/i,
     title: "A message ended before the reader was done",
     why: "A field is missing, a length or count is too high, or the schema is another one.",
     advice: [
@@ -238,35 +245,28 @@ export const LOG_RULES: readonly LogRule[] = [
     why: "The writer used a higher version, or the reader skipped the tagged fields.",
     advice: [OTHER_SCHEMA],
   },
-  {
-    pattern:
-      /Invalid receive|Invalid (?:response|message) size|TooLongFrame|Adjusted frame length|message of length -?\d+ too large or too small/i,
-    title: "A message size is out of range",
-    why: ({ input }) => receiveReasons(input),
-    advice: [
-      "The message may really be larger than socket.request.max.bytes, or the reader lost its place in the stream.",
-    ],
-  },
-  {
-    pattern: /err(?:or)?_?code\W{1,8}?(?:int\()?(-?[1-9]\d{0,5})\b|(?:\[error |Exception: \[)(-?\d{1,6})\]/i,
-    title: ([, a, b], catalog) => errorTitle(catalog, (a ?? b)!),
-    why: ([, a, b], catalog) => errorReasons(catalog, (a ?? b)!),
-    advice: [],
-  },
 ];
 
-function nameOf({ name, apiKey }: Api): string {
-  return `${name} (API key ${apiKey})`;
-}
+/** For a size that isn't the start of another protocol. */
+export const WRONG_SIZE: LogRule = {
+  pattern:
+    /(?:Invalid receive|Invalid (?:response|message) size|message of length)\D{1,12}?(-?\d{1,19})(?:(?: larger than | \(0\.\.)(\d+))?|frame length exceeds (?=\d+: (\d{1,19}))(\d+)/i,
+  title: "A message size is out of range",
+  why: ([, size = "", limit]) =>
+    size === "0"
+      ? ["A broker responds with four zero bytes to a SASL token without a header, as after SaslHandshake v0."]
+      : numberReasons(BigInt(size), limit ? [[Number(limit), `the limit of ${limit}`]] : undefined),
+  advice: ["If the size is near the limit, raise the limit. Otherwise the reader lost its place in the stream."],
+};
 
 /** An API by its key, or by the name that Java's enumeration has for it. */
 function enumApi(catalog: Catalog, name: string): Api | undefined {
-  return catalog.findApi(name.replaceAll("_", ""));
+  return catalog.findApi(name.replace(/(?<=.)[_ -]/g, ""));
 }
 
 function enumName(catalog: Catalog, name: string): string {
   const api = enumApi(catalog, name);
-  return api ? nameOf(api) : `API key ${name}, which is unknown`;
+  return api ? `${api.name} (API key ${api.apiKey})` : `API key ${name}, which is unknown`;
 }
 
 function versionReasons(catalog: Catalog, key: string, version: number): string[] {
@@ -276,38 +276,4 @@ function versionReasons(catalog: Catalog, key: string, version: number): string[
   return releases
     ? [`Kafka ${releases.first} to ${releases.last} support v${version}. Other brokers don't.`]
     : [`${api.name} has versions ${formatVersions(catalog.versions(api.request.name))}, not ${version}.`];
-}
-
-/** The error with a code or name, as a title. */
-export function errorTitle(catalog: Catalog, nameOrCode: string): string {
-  const error = catalog.findError(nameOrCode);
-  return error ? `${error.name} (${error.code})` : `Unknown error code ${nameOrCode}`;
-}
-
-/** Explains an error code. For an unknown one, it explains the bytes. */
-export function errorReasons(catalog: Catalog, nameOrCode: string): string[] {
-  const error = catalog.findError(nameOrCode);
-  if (error) return [error.about, error.retriable ? "Retry the same request." : "The same request fails again."];
-  const code = Number(nameOrCode);
-  if (code < -(2 ** 15) || code >= 2 ** 16) return [];
-  const other = catalog.findError(String(((((code & 0xff) << 8) | ((code >> 8) & 0xff)) << 16) >> 16));
-  const swapped = other && `In big-endian order they are ${other.code}, ${other.name}.`;
-  return [`Its two bytes are ${int16Text(code)}.`, swapped ?? "The reader was not at the error code."];
-}
-
-function fieldsIn(text: string): string[] {
-  return [...text.matchAll(/Error reading field '?([\w.]{1,100})'?/gi)].map(([, field]) => field!);
-}
-
-/** A length whose bytes are text: the reader is in the middle of a string. */
-function lengthReasons(text: string): string[] {
-  const length = /string (?:of )?length (-?\d{1,6})/i.exec(text)?.[1];
-  return length ? [`The int16 that was read as a length is ${int16Text(Number(length))}.`] : [];
-}
-
-function int16Text(value: number): string {
-  const [high, low] = [(value >> 8) & 0xff, value & 0xff];
-  const digits = spacedHex(Uint8Array.of(high, low));
-  const text = String.fromCharCode(high, low);
-  return /^[\x20-\x7e]{2}$/.test(text) ? `${digits}, which is the text ${JSON.stringify(text)}` : digits;
 }

@@ -1,4 +1,4 @@
-import type { Explanation, Verdict } from "./explanation.ts";
+import type { Explanation } from "./explanation.ts";
 
 /** Longer texts from the input are truncated. */
 const MAX_QUOTED = 200;
@@ -14,20 +14,11 @@ export function quote(text: string): string {
  * the direction of text.
  */
 export function printable(explanation: Explanation): Explanation {
-  const verdicts = (all: readonly Verdict[]): Verdict[] =>
-    all.map((verdict) => ({
-      ...verdict,
-      title: plain(verdict.title),
-      faults: verdict.faults.map(plain),
-      why: verdict.why.map(plain),
-      advice: verdict.advice.map(plain),
-    }));
-  return {
-    ...explanation,
-    notes: explanation.notes.map(plain),
-    verdicts: verdicts(explanation.verdicts),
-    frames: explanation.frames.map((frame) => ({ ...frame, verdicts: verdicts(frame.verdicts) })),
-  };
+  for (const verdict of [explanation, ...explanation.frames].flatMap(({ verdicts }) => verdicts)) {
+    verdict.title = plain(verdict.title);
+    for (const key of ["faults", "why", "advice"] as const) verdict[key] = verdict[key].map(plain);
+  }
+  return { ...explanation, notes: explanation.notes.map(plain) };
 }
 
 function plain(text: string): string {

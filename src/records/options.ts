@@ -26,6 +26,8 @@ export interface RecordsOptions {
   openControl?:
     | ((key: ByteSlice, value: ByteSlice | null, budget: NodeBudget) => OpenedRecord & { control: ControlRecord })
     | undefined;
+  /** Whether the batches are those of a Produce request. They can't have gaps between offsets. */
+  isProduced?: boolean | undefined;
   /** Maximum decompressed size of all batches together: 64 MiB by default. */
   maxInflatedBytes?: number | undefined;
   /** Maximum number of nodes for all batches together: 2,000,000 by default. The rest isn't decoded. */

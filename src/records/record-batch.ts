@@ -39,12 +39,26 @@ export function readRecordBatch(
     const attributes = readHeader(reader, tracer, batch);
     error = readRecords(reader, tracer, batch, attributes, context);
     tracer.close(end);
+    if (!error) checkLastOffsetDelta(node, batch, context);
   } catch (thrown) {
     if (!(thrown instanceof KwireError)) throw thrown;
     error = locate(thrown, tracer, reader.position);
     tracer.abandon(end, error);
   }
   return { node, batch, error };
+}
+
+/** Compaction removes records and keeps the delta. So it can be higher, but only after a leader has stored the batch. */
+function checkLastOffsetDelta({ children }: Node, batch: RecordBatch, { options }: RecordsContext): void {
+  const field = children.find(({ of }) => of === BATCH.lastOffsetDelta);
+  const last = batch.records?.at(-1);
+  if (!field || !last) return;
+  const actual = Number(field.value);
+  const ofLast = Number(BigInt.asIntN(64, last.offset - batch.baseOffset!));
+  const expected = options.isProduced ? batch.count! - 1 : Math.max(batch.count! - 1, ofLast);
+  const isNew = options.isProduced || (batch.partitionLeaderEpoch === -1 && batch.baseOffset === 0n);
+  if (actual < expected || (isNew && actual > expected))
+    note(field, { code: "wrong-last-offset-delta", expected, actual });
 }
 
 function readHeader(reader: Reader, tracer: Tracer, batch: RecordBatch): BatchAttributes {

@@ -29,6 +29,7 @@ export type Finding =
   | { code: "unordered-tag"; tag: number; previous: number }
   | { code: "wrong-tag-size"; size: number; actual: number }
   | { code: "wrong-crc"; computed: number; mistake: CrcMistake | undefined }
+  | { code: "wrong-last-offset-delta"; expected: number; actual: number }
   | { code: "wrong-lz4-checksum"; stored: number; computed: number }
   /** This part couldn't be read to its end. Reading continued after it. */
   | { code: "error"; error: KwireError }

@@ -128,12 +128,11 @@ describe("packets", () => {
     "\t0x0050:  00                                       .",
   ].join("\n");
 
-  test("headers of IP and TCP are taken off, and the whole packet is another reading", () => {
+  test("headers of IP and TCP are taken off", () => {
     const reading = readInput(packet);
     if (reading.kind !== "bytes") throw new Error(reading.kind);
     expect(toHex(reading.bytes)).toBe("0000001a0012000300000001000474657374000a746573742d322e3000");
-    expect(reading.notes).toEqual(["the first 52 bytes are headers of IP and TCP: what they carry is read"]);
-    expect(reading.others.map(({ bytes }) => bytes.length)).toEqual([81]);
+    expect(reading.notes).toEqual(["skipped the IP and TCP headers"]);
   });
 
   const carried = "0000001a0012000300000001000474657374000a746573742d322e3000";
@@ -154,8 +153,8 @@ describe("packets", () => {
     expect(reading.kind === "bytes" && toHex(reading.bytes)).toBe(carried);
   });
 
-  test("a packet with a wrong checksum stays as it is", () => {
-    const reading = readInput(packet.replace("205f", "205e"));
+  test("a packet with a wrong length stays as it is", () => {
+    const reading = readInput(packet.replace("0051", "0050"));
     expect(reading.kind === "bytes" && reading.bytes.length).toBe(81);
   });
 });

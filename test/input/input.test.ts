@@ -24,6 +24,20 @@ describe("what tools and languages printed of the same 100 bytes", () => {
   });
 });
 
+describe.each([
+  "[tester::#PV1] [client] ",
+  "2024-01-01 12:00:00,123 DEBUG ",
+  "app-1  | ",
+  "remote: ",
+  "Mar 27 22:32:42 host app[1025]: ",
+  "%7|1746012834.884|RECV| ",
+])("a dump after %j", (prefix) => {
+  test.each(["xxd", "xxd-g1", "xxd-c8", "hexdump-C", "hexdump", "od-tx1"])("%s", (file) => {
+    const text = readFileSync(new URL(file, DATA), "utf8").replace(/^(?=.)/gm, prefix);
+    expect(toHex(bytesOf(text).bytes)).toBe(toHex(raw));
+  });
+});
+
 describe("formats", () => {
   test.each([
     ["hex in pairs", "00 00 00 26", "00000026", "hex"],
@@ -168,7 +182,7 @@ describe("bad input", () => {
   });
 
   test("text beyond the limit is refused", () => {
-    expect(() => readInput("00 ".repeat(100), { maxTextBytes: 100 })).toThrow(KwireError);
+    expect(() => readInput("00 ".repeat(12_000_000))).toThrow(KwireError);
   });
 });
 

@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import type { JsonValue } from "../../src/codec/index.ts";
 import { parseJson } from "../../src/codec/index.ts";
+import type { Verdict } from "../../src/recognize/index.ts";
 
 /**
  * Bytes from the tests of other projects, from captures, and from public reports, with what Kafka's own code found in
@@ -41,4 +42,12 @@ export function readCases(): ByteCase[] {
     .trim()
     .split("\n")
     .map((line) => parseJson(line) as unknown as ByteCase);
+}
+
+/** Whether a verdict is what the case says. Messages with the same layout can't be told apart. */
+export function isMeant({ kind, names }: Verdict, item: ByteCase): boolean {
+  if (item.kind === "record-batch" || item.kind === "message-set") return kind === "records";
+  if (item.kind === "sasl-raw") return kind === "sasl";
+  const isMessage = item.kind === "request" || item.kind === "response";
+  return isMessage ? kind === item.kind && names!.includes(item.api!) : (names?.includes(item.dataClass!) ?? false);
 }

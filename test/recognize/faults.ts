@@ -1,5 +1,8 @@
+import { readFileSync } from "node:fs";
+import { gunzipSync } from "node:zlib";
 import { type Direction, defaultCatalog } from "../../src/catalog/index.ts";
 import { decodeFrame } from "../../src/protocol/index.ts";
+import type { Verdict } from "../../src/recognize/index.ts";
 import { type Node, walk } from "../../src/trace/index.ts";
 import { randomOf } from "../random.ts";
 
@@ -10,6 +13,20 @@ export interface Recorded {
   apiKey: number;
   version: number;
   hex: string;
+}
+
+/** Frames of franz-go and librdkafka, one for each version of a message. `catalog/traffic.json` has none of them. */
+export function readRecorded(): Recorded[] {
+  const lines = gunzipSync(readFileSync(new URL("data/frames.jsonl.gz", import.meta.url))).toString("utf8");
+  return lines
+    .trim()
+    .split("\n")
+    .map((line) => JSON.parse(line));
+}
+
+/** Whether a verdict has the API and direction of a frame. APIs with the same layout are one answer. */
+export function isRight({ kind, names }: Verdict, { direction, apiKey }: Recorded): boolean {
+  return kind === direction && names!.includes(defaultCatalog().api(apiKey).name);
 }
 
 interface Places {

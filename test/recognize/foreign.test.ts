@@ -68,13 +68,10 @@ describe("numbers and lines of logs", () => {
     ["Invalid receive (size = 707857674 larger than 104857600)", /Redis/],
     ["Invalid receive (size = 2065853043 larger than 104857600)", /start of JSON/],
     ["Invalid receive (size = 1414418768 larger than 104857600)", /text that starts with "TNQP"/],
-    ["Invalid receive (size = 4194304 larger than 524288)", /00 40 00 00[\s\S]*in little-endian order it is 16384/],
-    [
-      "Invalid receive (size = -1431655766)",
-      /aa aa aa aa[\s\S]*the same byte four times[\s\S]*a size can't be negative/,
-    ],
-    ["Receive failed: Invalid response size 100000039 (0..100000000)", /it is 39 above the limit of 100000000/],
-    ["TooLongFrameException: Adjusted frame length exceeds 8192: 8246 - discarded", /it is 54 above the limit of 8192/],
+    ["Invalid receive (size = 4194304 larger than 524288)", /00 40 00 00[\s\S]*In little-endian order it is 16384/],
+    ["Invalid receive (size = -1431655766)", /aa aa aa aa[\s\S]*lost its place/],
+    ["Receive failed: Invalid response size 100000039 (0..100000000)", /It is 39 above the limit of 100000000/],
+    ["TooLongFrameException: Adjusted frame length exceeds 8192: 8246 - discarded", /It is 54 above the limit of 8192/],
     ["TooLongFrameException: Adjusted frame length exceeds 5253120: 1195725860 - discarded", /HTTP request/],
     [
       "Receive failed: Invalid message size 1213486156 (0..1000000000): increase",
@@ -112,7 +109,7 @@ describe("numbers and lines of logs", () => {
     ["OutOfMemoryError: Java heap space\n\tat o.a.k.common.network.NetworkReceive.readFrom", /TLS alert/],
     [
       "SchemaException: Error reading field 'brokers': Error reading field 'host': Error reading string of length 12601, only 1745 bytes available",
-      /at brokers\.host[\s\S]*31 39, which is the text "19"/,
+      /at brokers\.host[\s\S]*31 39, as text "19"/,
     ],
     ["Error reading field 'metadata': String length -16913 cannot be negative", /bd ef/],
     ["Protocol parse failure for ApiVersion v3(flex) at 3/6 (rd_kafka_handle_ApiVersion:2118)", /answers in v0/],
@@ -223,8 +220,8 @@ describe("several frames", () => {
   });
 
   test("the start of an incomplete frame is mentioned", () => {
-    const { notes } = explain(catalog, join(request, request, request.subarray(0, 9)));
-    expect(notes).toContain("The last 9 bytes are the start of another frame.");
+    const { verdicts } = explain(catalog, join(request, request, request.subarray(0, 16)));
+    expect(verdicts[0]!.faults).toEqual(["Frame 3: Truncated: the size is 20, but only 12 bytes follow."]);
   });
 });
 

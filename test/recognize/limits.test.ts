@@ -7,8 +7,8 @@ const catalog = defaultCatalog();
 
 describe("the work for one input is limited, and the answer says what was left out", () => {
   test("many pieces of bytes", () => {
-    const { notes, frames } = explain(catalog, "base64 ".repeat(1_000));
-    expect(notes.join("\n")).toMatch(/Explained the first 51 of 999 pieces/);
+    const { notes, frames } = explain(catalog, "0000000a0000004d000000000000".repeat(2_000));
+    expect(notes.join("\n")).toMatch(/Explained only the first \d+ of 28000 bytes/);
     expect(frames.every((frame) => frame.verdicts.length > 0)).toBe(true);
   });
 

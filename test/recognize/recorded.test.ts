@@ -1,19 +1,10 @@
-import { readFileSync } from "node:fs";
-import { gunzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
 import { defaultCatalog } from "../../src/catalog/index.ts";
 import { hasOwnSize } from "../../src/protocol/index.ts";
-import { applyFix, explain, type Verdict } from "../../src/recognize/index.ts";
-import { damaged, FAULTS, type Recorded } from "./faults.ts";
+import { applyFix, explain } from "../../src/recognize/index.ts";
+import { damaged, FAULTS, isRight, readRecorded } from "./faults.ts";
 
 const catalog = defaultCatalog();
-
-/** Frames of franz-go and librdkafka, one for each version of a message. `catalog/traffic.json` has none of them. */
-const frames = gunzipSync(readFileSync(new URL("data/frames.jsonl.gz", import.meta.url)))
-  .toString("utf8")
-  .trim()
-  .split("\n")
-  .map((line): Recorded => JSON.parse(line));
 
 /** All responses with a fault, those that are right at first, and those that are among the verdicts. */
 const RESPONSES: readonly (readonly [fault: string, all: number, first: number, shown: number])[] = [
@@ -32,15 +23,11 @@ const RESPONSES: readonly (readonly [fault: string, all: number, first: number, 
   ["a field is missing", 63, 41, 49],
 ];
 
-const explained = damaged(frames, 20).map(({ frame, fault, bytes }) => ({
+const explained = damaged(readRecorded(), 20).map(({ frame, fault, bytes }) => ({
   frame,
   fault,
   verdicts: explain(catalog, bytes).verdicts,
 }));
-
-function isRight({ kind, names }: Verdict, { direction, apiKey }: Recorded): boolean {
-  return kind === direction && names!.includes(catalog.api(apiKey).name);
-}
 
 /** How many frames have a fault, how many of them are right at first, and how many are among the verdicts. */
 function scoreOf(direction: string, fault: string): readonly [all: number, first: number, shown: number] {

@@ -123,7 +123,7 @@ const WORDS: ReadonlyMap<Part, Words> = new Map<Part, Words>([
   [BATCH.producerEpoch, "-1 without an idempotent producer"],
   [BATCH.baseSequence, "sequence of the first record, -1 without an idempotent producer"],
   [BATCH.recordsCount, "number of records that follow"],
-  [MESSAGE.offset, "log offset"],
+  [MESSAGE.offset, "log offset; relative inside a compressed message of magic 1"],
   [MESSAGE.messageSize, "bytes that follow in this message"],
   [MESSAGE.crc, "CRC-32 from magic to the end of the message"],
   [MESSAGE.magic, "format of the message"],

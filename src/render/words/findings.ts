@@ -24,6 +24,8 @@ export function findingText(finding: Finding): string {
       return `its size is ${finding.size} bytes, but its value takes ${finding.actual}`;
     case "wrong-crc":
       return `the CRC is wrong: computed ${hex32(finding.computed)}${mistakeText(finding.mistake)}`;
+    case "wrong-last-offset-delta":
+      return `expected ${finding.expected} for these records, got ${finding.actual}`;
     case "wrong-lz4-checksum":
       return `the lz4 checksum is ${hex32(finding.stored)}, computed ${hex32(finding.computed)}; Kafka doesn't check it`;
     case "error":
