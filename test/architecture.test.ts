@@ -9,7 +9,7 @@ const LAYERS: Record<string, readonly string[]> = {
   trace: ["wire", "layout"],
   schema: [],
   capture: ["compression"],
-  input: ["wire"],
+  input: ["wire", "capture"],
   layout: ["schema"],
   codec: ["wire", "trace", "layout"],
   compression: ["wire"],

@@ -1,7 +1,7 @@
 import type { KwireError } from "../error/index.ts";
 import { Writer } from "../wire/index.ts";
 import { slip } from "./position.ts";
-import type { Spelled } from "./reading.ts";
+import { MAX_PARTS, type Spelled } from "./reading.ts";
 import type { Token } from "./scan.ts";
 import { unescaped } from "./unescape.ts";
 
@@ -10,7 +10,7 @@ const BYTE_WORD = /byte|u8|i8|u?int8|buffer|char\b|data\b|payload|hex|array|pack
 /** This many numbers are bytes, whatever is around them. */
 const MANY = 16;
 const MAX_DEPTH = 1000;
-const CAST = /^(?:s?byte|(?:(?:un)?signed )?char|u?int8(?:_t)?|[ui]8)$/i;
+const CAST = /^(?:s?byte|char|u?int8(?:_t)?|[ui]8)$/i;
 /** A number as in source code, with what languages put after it to say that it is a byte. */
 const NUMBER =
   /^([-+]?)(?:(?:0x|16#)([0-9a-f]{1,8})(?:_?[ui](?:8|int8)?|uy)?|(\d{1,9})_?(?:[ui](?:8|int8)?|uy|y|b|L)?)$/i;
@@ -36,10 +36,11 @@ export function readByteList(text: string, tokens: readonly Token[]): Spelled | 
   const [root, ...groups] = groupsOf(tokens);
   const words = root!.items.filter(({ kind }) => kind === "word");
   const isNamed = words.some((word) => BYTE_WORD.test(word.text));
-  const lists = groups.flatMap((group) => {
-    const list = group.hasGroups ? undefined : listOf(text, group);
-    return list && (list.count >= MANY || isMeant(group, list.count, words.length, isNamed)) ? [list] : [];
-  });
+  const lists: List[] = [];
+  for (const group of groups) {
+    const list = !group.hasGroups && lists.length <= MAX_PARTS && listOf(text, group);
+    if (list && (list.count >= MANY || isMeant(group, list.count, words.length, isNamed))) lists.push(list);
+  }
   const bare = groups.length === 0 && isBare(root!.items) ? listOf(text, root!) : undefined;
   const [best, ...more] = bare ? [bare] : lists;
   return best && { ...best, more: more.map(({ bytes }) => bytes) };
@@ -61,7 +62,7 @@ function groupsOf(tokens: readonly Token[]): Group[] {
     else if (token.kind !== "close") stack.at(-1)!.items.push(token);
     else if (stack.length > 1) {
       const group = stack.pop()!;
-      if (CAST.test(group.items.map((item) => item.text).join(" "))) continue;
+      if (group.items.length <= 2 && CAST.test(group.items.at(-1)?.text ?? "")) continue;
       groups.push(group);
       stack.at(-1)!.hasGroups = true;
     }

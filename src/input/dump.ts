@@ -86,7 +86,7 @@ function readRows(lines: readonly string[]): Spelled | undefined {
 }
 
 function rowsIn(rows: readonly Row[], order: Order): Row[] {
-  return rows.map((row) => ({ ...row, bytes: bytesIn(row.cells, order)! }));
+  return rows.map((row) => ({ ...row, bytes: bytesIn(row.cells, order) ?? [] }));
 }
 
 function rowOf(line: string, number: number, isAfterStar: boolean): Row | undefined {
@@ -224,7 +224,9 @@ function joined(rows: readonly Row[], base: number): Spelled {
         error = slipIn(row, 1, `the repeated rows before offset ${row.offset} are too many`, "limit");
         break;
       }
-      while (sink.length + last.length <= at) sink.raw(last);
+      // Each round doubles the rows.
+      const from = sink.length - last.length;
+      while (from >= 0 && sink.length < at) sink.raw(sink.finish().subarray(from, from + at - sink.length));
     }
     // The last word may be longer than what is left.
     if (row.bytes.length === 0 && at === sink.length - 1) part.length = at;

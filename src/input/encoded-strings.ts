@@ -1,7 +1,7 @@
 import { encodeUtf8 } from "../wire/index.ts";
 import { readBase64, surelyBase64, surelyBase64AmongWords } from "./base64.ts";
 import { readHex } from "./hex.ts";
-import type { Spelled } from "./reading.ts";
+import { MAX_PARTS, type Spelled } from "./reading.ts";
 import { stringRuns, type Token } from "./scan.ts";
 import { isBytea } from "./strings.ts";
 
@@ -27,7 +27,7 @@ export function readEncodedStrings(_text: string, tokens: readonly Token[]): Spe
   const isAlone =
     contents.length === 1 && context.length < 4 && context.every((word) => /^[;=:()[\]{}]$|^\w{1,20}:?$/.test(word));
   const found: Spelled[] = [];
-  for (const content of contents) {
+  for (const content of contents.slice(0, 10 * MAX_PARTS)) {
     if (content.length < 2 || ENCODING.test(content)) continue;
     const digits = isBytea(content) ? content.slice(2) : content;
     const hex = isBase64 ? undefined : readHex(digits);

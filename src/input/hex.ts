@@ -2,9 +2,9 @@ import { Writer } from "../wire/index.ts";
 import { slip } from "./position.ts";
 import { MAX_PARTS, type Spelled } from "./reading.ts";
 
-/** A word between separators. */
-const WORD = /[^\s,;:|_'"`+()[\]{}<>./-]+|\.{3,}/g;
-const DIGITS = /^(?:0x|x)?([0-9a-f]+)$/i;
+/** A word between separators. `\x0012` and `%00%12` are pairs. */
+const WORD = /\\x\w+|\\|[^\s\\%,;:|_'"`+()[\]{}<>./-]+|\.{3,}/g;
+const DIGITS = /^(?:[0\\]?x)?([0-9a-f]+)$/i;
 const CUT = /^(?:\.{3,}|…)$/;
 /** Before a row: a name for the bytes, a comment sign or a bullet. */
 const LEAD = /^\s*(?:(?:hex|bytes?|data|payload)\s?[:=]|(?:\/\/|#|--|;|\*|-)\s)/i;
@@ -115,12 +115,12 @@ function* rowsOf(text: string): Generator<Row> {
 function rowOf(line: string, at: number): Row {
   const isBlank = line.trim() === "";
   const row: Row = { line, at, hex: [], words: [], hasRemark: false, hasCut: false, isBlank, isStart: false };
+  if (isBlank) return row;
   const lead = LEAD.exec(line)?.[0].length ?? 0;
   const remark = line.slice(lead).search(REMARK);
   const end = remark < 0 ? line.length : lead + remark;
   row.hasRemark = end < line.length;
-  // `\x0012` and `%00%12` are pairs.
-  const content = line.slice(0, end).replace(/\\x|%(?=[0-9a-f]{2})/gi, (prefix) => prefix.replace(/./, " "));
+  const content = line.slice(0, end);
   WORD.lastIndex = lead;
   for (let match = WORD.exec(content); match; match = WORD.exec(content)) {
     const digits = DIGITS.exec(match[0])?.[1];
@@ -151,7 +151,7 @@ function joined(text: string, rows: readonly Row[]): Spelled | undefined {
     isOpen = true;
   }
   const isRun = filled.every(({ hex }) => hex.length === 1);
-  const [first, ...more] = pieces.map((piece) => bytesOf(text, piece, isRun));
+  const [first, ...more] = pieces.slice(0, MAX_PARTS + 1).map((piece) => bytesOf(text, piece, isRun));
   if (!first) return undefined;
   const notes = rows.some(({ hasCut }) => hasCut) ? ["bytes are missing where the text has …"] : [];
   return {

@@ -29,7 +29,7 @@ export function readInput(input: string | Uint8Array): InputReading {
   const json = readJson(text);
   if (json && json.kind !== "json") return reading(json, text, notes);
   if (json) {
-    const quoted = /"requestHeader"\s*:/.test(text) ? undefined : readQuoted(text, scan(text) ?? []);
+    const quoted = /"requestHeader"\s*:/.test(text) ? undefined : readQuoted(text, scan(text));
     return quoted ? reading(quoted, text, notes) : json;
   }
   const spelled = readSpelled(text);
@@ -59,7 +59,7 @@ function readQuoted(_text: string, tokens: readonly Token[]): Spelled | undefine
   for (const { kind, text } of tokens) {
     if (kind !== "string" || !PRINTED.test(text)) continue;
     const inner = text.replace(/\\(["'])/g, "$1");
-    const read = readByteList(inner, scan(inner) ?? []);
+    const read = readByteList(inner, scan(inner));
     if (read && !read.error) return { ...read, notes: [...(read.notes ?? []), "the bytes are in quotes"] };
   }
   return undefined;
@@ -68,7 +68,6 @@ function readQuoted(_text: string, tokens: readonly Token[]): Spelled | undefine
 function readSpelled(text: string): Spelled | undefined {
   // Without quotes, brackets and signs between there is no list and no string.
   const tokens = /["'`[({<,;]/.test(text) || !/[a-z]/i.test(text) ? scan(text) : [];
-  if (!tokens) throw new KwireError("too many pieces for a list or a string of bytes", { code: "limit" });
   for (const read of READERS) {
     const spelled = read(text, tokens);
     if (spelled) return spelled;
@@ -91,20 +90,11 @@ function withOthers(text: string, spelled: Spelled): Spelled {
 }
 
 function reading(spelled: Spelled, text: string | undefined, cleaning: readonly string[]): BytesReading {
-  const { bytes, format, others = [], error } = spelled;
-  const notes = [...(spelled.notes ?? [])];
-  const more = (spelled.more ?? []).slice(0, MAX_PARTS - 1);
-  if (spelled.more?.[more.length]) notes.push(`only the first ${MAX_PARTS} pieces of bytes are read`);
-  return {
-    kind: "bytes",
-    bytes,
-    text,
-    format,
-    notes: [...cleaning, ...notes],
-    more,
-    others: others.filter((other) => !equal(other.bytes, bytes)),
-    error,
-  };
+  const { bytes, format, more = [], error } = spelled;
+  const notes = [...cleaning, ...(spelled.notes ?? [])];
+  if (more.splice(MAX_PARTS - 1).length > 0) notes.push(`only the first ${MAX_PARTS} pieces of bytes are read`);
+  const others = spelled.others?.filter((other) => !equal(other.bytes, bytes)) ?? [];
+  return { kind: "bytes", bytes, text, format, notes, more, others, error };
 }
 
 function equal(a: Uint8Array, b: Uint8Array): boolean {

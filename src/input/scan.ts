@@ -1,3 +1,5 @@
+import { KwireError } from "../error/index.ts";
+
 /** A piece of a text in the notation of a programming language. */
 export interface Token {
   kind: "string" | "word" | "open" | "close" | "mark" | "cut";
@@ -20,11 +22,11 @@ const SPACE_OR_COMMENT = /[ \n\t]+|\/\*.*?(?:\*\/|$)|(?:(?<!:)\/\/|(?<!\S)#(?![^
 const PREFIX = /^(?:b|br|rb|c|u|U|u8|L|N|E|B|R|X|x)$/;
 const MAX_TOKENS = 5_000_000;
 
-/** Cuts a text into pieces, without comments. Undefined if it has more than anybody would paste. */
-export function scan(text: string): Token[] | undefined {
+/** Cuts a text into pieces, without comments. */
+export function scan(text: string): Token[] {
   const tokens: Token[] = [];
   for (let at = 0; at < text.length; ) {
-    if (tokens.length > MAX_TOKENS) return undefined;
+    if (tokens.length > MAX_TOKENS) throw new KwireError("too many words for a list of bytes", { code: "limit" });
     SPACE_OR_COMMENT.lastIndex = at;
     if (SPACE_OR_COMMENT.test(text)) {
       at = SPACE_OR_COMMENT.lastIndex;
@@ -39,21 +41,14 @@ export function scan(text: string): Token[] | undefined {
 }
 
 function tokenAt(text: string, at: number, before: Token | undefined): Token {
-  const char = text[at]!;
-  const one = (kind: Token["kind"], length = 1): Token => ({
-    kind,
-    text: text.slice(at, at + length),
-    at,
-    end: at + length,
-  });
-  const string = /["'`]/.test(char) && stringAt(text, at, before);
+  const string = "\"'`".includes(text[at]!) && stringAt(text, at, before);
   if (string) return string;
   SIGN.lastIndex = at;
-  const [sign, open, close, dots] = SIGN.exec(text) ?? [];
-  if (sign) return one(open ? "open" : close ? "close" : dots ? "cut" : "mark", sign.length);
-  let end = at;
-  for (WORD.lastIndex = at; WORD.test(text); ) end = WORD.lastIndex;
-  return one("word", Math.max(1, end - at));
+  const sign = SIGN.exec(text);
+  const kind = !sign ? "word" : sign[1] ? "open" : sign[2] ? "close" : sign[3] ? "cut" : "mark";
+  let end = at + (sign?.[0].length ?? 1);
+  if (!sign) for (WORD.lastIndex = at; WORD.test(text); ) end = WORD.lastIndex;
+  return { kind, text: text.slice(at, end), at, end };
 }
 
 function stringAt(text: string, at: number, before: Token | undefined): Token | undefined {

@@ -82,9 +82,9 @@ const COMMENT_SIGN = /^\s*(?:#|\/\/|--|;)\s+/;
 export function readBareEscapes(text: string): Spelled | undefined {
   const pieces = text.split(/\n[ \t]*\n/).filter((piece) => binaryEscapes(piece) > 0);
   if (pieces.length < 2) return readEscapes(text);
-  const [first, ...more] = pieces.flatMap((piece) => {
+  const [first, ...more] = pieces.slice(0, MAX_PARTS + 1).flatMap((piece) => {
     const body = piece.replace(COMMENT_SIGN, "");
-    const read = readStrings(body, scan(body) ?? []) ?? readEscapes(body);
+    const read = readStrings(body, scan(body)) ?? readEscapes(body);
     return read && !read.error ? [read] : [];
   });
   return first && { ...first, more: [...(first.more ?? []), ...more.map(({ bytes }) => bytes)] };

@@ -5,10 +5,13 @@ import type { DecodedBytes, Reading } from "./explanation.ts";
 
 /** A node takes about as much memory as this many decompressed bytes. */
 const NODE_BYTES = 100;
+/** Enough for a header. */
+const LEAST_NODES = 20;
 
 /** Decodes bytes as a reading says. */
 export function decodeReading(catalog: Catalog, reading: Reading, bytes: Uint8Array, budget: NodeBudget): DecodedBytes {
-  const own = { left: budget.left };
+  const granted = Math.max(budget.left, LEAST_NODES);
+  const own = { left: granted };
   const decoded =
     reading.kind === "frame"
       ? decodeFrame(catalog, catalog.api(reading.api), reading.direction, reading.version, bytes, {
@@ -18,7 +21,7 @@ export function decodeReading(catalog: Catalog, reading: Reading, bytes: Uint8Ar
       : reading.kind === "message"
         ? decodeMessage(catalog, catalog.layout(reading.name, reading.version), bytes, { ...reading, budget: own })
         : traceRecords(catalog, bytes, { maxNodes: own.left });
-  budget.left = "nodesLeft" in decoded ? decoded.nodesLeft : own.left;
+  budget.left -= granted - ("nodesLeft" in decoded ? decoded.nodesLeft : own.left);
   walk(decoded.root, ({ notes }) => {
     budget.left -= Math.floor((notes?.inner?.root.end ?? 0) / NODE_BYTES);
   });

@@ -21,7 +21,7 @@ const SHOWN = 3;
 /** Price of bytes that aren't Kafka's. An exact size raises it. Otherwise it falls, because long inputs fit more by chance. */
 const NOT_KAFKA = 21;
 /** Only the first bytes of a larger input are measured. */
-const MAX_MEASURED = 4 << 20;
+const MAX_MEASURED = 2 << 20;
 
 /** Explains bytes that are one thing: a frame, a body, record batches. The likeliest verdict comes first. */
 export function explainBytes(catalog: Catalog, bytes: Uint8Array, budget: Budget, hint: Hint): Verdict[] {

@@ -61,7 +61,7 @@ function messageVerdict(
   // With a wrong size, the tree would end too early.
   const sized = best.faults.size && best.faults.size !== "truncated" && fixOf(bytes, undefined, true);
   const decoded = { ...decodeReading(catalog, reading, sized ? applyFix(bytes, sized) : bytes, budget), bytes };
-  if (sized) decoded.root.children[0]!.value = new Reader(bytes).int32();
+  if (sized) decoded.root.children[0]!.children[0]!.value = new Reader(bytes).int32();
   const title = [listed(near), type !== "message" && type, near.length === 1 && versionsText(versions)]
     .filter(Boolean)
     .join(" ");

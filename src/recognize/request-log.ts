@@ -25,7 +25,7 @@ export function explainRequestLog(catalog: Catalog, text: string): Verdict[] | u
   const api = catalog.findApi(Number(requestApiKey));
   const version = Number(requestApiVersion);
   const directions = (["request", "response"] as const).filter((direction) => isObject(json[direction]));
-  if (!api || directions.length === 0) return undefined;
+  if (!api || Number.isNaN(version) || directions.length === 0) return undefined;
   return directions.map((direction) => {
     const title = `${api.name} ${direction} v${version}, from a request log`;
     try {

@@ -110,6 +110,11 @@ describe("formats", () => {
 describe("what is odd is said", () => {
   test.each([
     ["a row that is missing", "00000000  00 01 02 03\n00000010  04\n", /^line 2: expected offset 0x4, got 0x10/],
+    [
+      "a broken row of bits",
+      "00000000: 01100001  a\n00000001: 011000\n00000002: 01100001  a\n",
+      /^line 3: expected offset 0x1/,
+    ],
     ["a list that is truncated", "[0, 1, 2, ...]", /^bytes are missing where the list has …/],
     ["a Buffer that is truncated", "<Buffer 00 01 ... 12 more bytes>", /has …: 12 more/],
     ["swapped words", "0000000 0100 0302\n0000004\n", /little-endian order/],

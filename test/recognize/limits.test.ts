@@ -24,6 +24,13 @@ describe("the work for one input is limited, and the answer says what was left o
     expect(verdict!.decoded!.error).toMatchObject({ code: "limit" });
   });
 
+  test("frames after one that has used up the fields", () => {
+    const frame = Buffer.alloc(18 + 2 * 300_000);
+    frame.write("000927ce0003000100000007ffff000493e0", "hex");
+    const { notes } = explain(catalog, Buffer.concat([frame, frame]));
+    expect(notes).toEqual(["Explained only the first 600018 of 1200036 bytes."]);
+  });
+
   test("a conversation is explained to its end: its responses belong to their requests", () => {
     const pair = "00000010001200000000000700066b616673612d" + "0000000a00000007000000000000";
     const { frames, notes } = explain(catalog, pair.repeat(200));

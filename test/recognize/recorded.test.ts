@@ -9,18 +9,18 @@ const catalog = defaultCatalog();
 /** All responses with a fault, those that are right at first, and those that are among the verdicts. */
 const RESPONSES: readonly (readonly [fault: string, all: number, first: number, shown: number])[] = [
   ["none", 63, 63, 63],
-  ["the size counts itself", 63, 59, 63],
-  ["the size is 0", 63, 62, 63],
+  ["the size counts itself", 63, 60, 63],
+  ["the size is 0", 63, 63, 63],
   ["the last byte is missing", 63, 62, 63],
-  ["a 00 too many at the end", 63, 58, 63],
-  ["30 % are missing", 58, 51, 54],
-  ["a byte is missing inside", 63, 61, 63],
+  ["a 00 too many at the end", 63, 59, 63],
+  ["30 % are missing", 58, 52, 57],
+  ["a byte is missing inside", 63, 62, 63],
   ["the header's tagged fields are missing, or too much", 63, 61, 63],
   ["a compact count without plus one", 30, 30, 30],
-  ["two bytes are missing", 63, 51, 55],
-  ["a byte is another", 63, 54, 57],
+  ["two bytes are missing", 63, 53, 57],
+  ["a byte is another", 63, 55, 56],
   ["the size is little-endian", 63, 63, 63],
-  ["a field is missing", 63, 41, 49],
+  ["a field is missing", 63, 41, 48],
 ];
 
 const explained = damaged(readRecorded(), 20).map(({ frame, fault, bytes }) => ({

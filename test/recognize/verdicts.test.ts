@@ -56,3 +56,8 @@ test.each([
   expect(verdict.title).toBe(title);
   expect([...verdict.faults, ...verdict.why].join()).toContain(more);
 });
+
+test("the tree of a frame with a size of 0 has that size, and the whole body", () => {
+  const [frame, , body] = first("00000000 0a95c1bf 0000 02 0012 0000 0004 00 00000000 00").decoded!.root.children;
+  expect([frame!.children[0]!.value, body!.start, body!.end]).toEqual([0, 8, 23]);
+});
