@@ -46,6 +46,8 @@ const PIECES = [
   "\n",
   "00\n\n",
   "x\n",
+  "(a)",
+  "[1]",
 ];
 for (const piece of PIECES) inputs.set(JSON.stringify(piece), piece.repeat(SIZE / piece.length));
 for (const [name, input] of inputs) {

@@ -11,12 +11,9 @@ interface LogRule {
   advice: string[];
 }
 
-const OTHER_SCHEMA =
-  "The bytes were written in another version, or with another header, than they are read with. Paste them to see which versions fit.";
+const OTHER_SCHEMA = "Writer and reader may use different versions or headers. Paste the bytes to see which ones fit.";
 const NO_KAFKA =
   "The bytes may be of another protocol, or the reader lost its place in the stream. Look at the first bytes of the connection.";
-const CRC_RANGE =
-  "Magic 2 has a CRC-32C from attributes to the end; magic 0 and 1 have a CRC-32 from magic on. Paste the batch to see which mistake it is.";
 
 /** Lines of clients and brokers, the more specific ones first. */
 export const LOG_RULES: readonly LogRule[] = [
@@ -100,7 +97,7 @@ export const LOG_RULES: readonly LogRule[] = [
     ],
   },
   {
-    pattern: /OutOfMemoryError.{0,1000}NetworkReceive/s,
+    pattern: /OutOfMemoryError(?:(?!OutOf).){0,1000}NetworkReceive/s,
     title: "Out of memory: bytes of another protocol were read as a message size",
     why: "A TLS alert, for example, starts with the bytes of 352518912.",
     advice: ["Set security.protocol to SSL or SASL_SSL for a TLS listener. More memory does not help."],
@@ -156,7 +153,9 @@ export const LOG_RULES: readonly LogRule[] = [
         ];
       return stored ? [`The batch has ${hex32(Number(stored))}, its bytes give ${hex32(Number(computed))}.`] : [];
     },
-    advice: [CRC_RANGE],
+    advice: [
+      "Magic 2 has a CRC-32C from attributes to the end; magic 0 and 1 have a CRC-32 from magic on. Paste the batch to see which mistake it is.",
+    ],
   },
   {
     pattern: /Unknown magic byte!|Error deserializing (?:Avro|Protobuf|JSON) message for id/i,

@@ -110,7 +110,10 @@ function mayFollow({ place }: Leaf, edited: ReadonlySet<Node>, records: Node | u
 function problems(before: View, after: View, place: Place, { before: out, after: into, records }: Touched): string[] {
   const found: string[] = [];
   if (after.error && !before.error) found.push(`error: ${after.error.message}`);
-  if (after.findings.length > before.findings.length) found.push(`findings: ${JSON.stringify(after.findings)}`);
+  // A new offset can differ from what the header says, which is worth a warning.
+  const isOffset = place.node.of === RECORD.offsetDelta;
+  const findings = after.findings.filter(({ finding }) => !isOffset || finding.code !== "wrong-last-offset-delta");
+  if (findings.length > before.findings.length) found.push(`findings: ${JSON.stringify(findings)}`);
   found.push(...tilingProblems(after.root));
   if (found.length > 0) return found;
   const edited = chainOf(place);
