@@ -22,7 +22,8 @@ const { values, positionals } = parseArgs({
   options: { seed: { type: "string", default: "1" } },
   allowPositionals: true,
 });
-const seed = Number(values.seed);
+// The generator ignores the lowest bit.
+const seed = 2 * Number(values.seed) - 1;
 const catalog = defaultCatalog();
 await loadCodecs();
 
