@@ -1,64 +1,53 @@
-// `node bench/captures.ts [--mb N] [--pairs N]`: `kwire capture` next to tshark, on traffic of real clients that is repeated
-// until it fills a file. Both print the same five facts of each message. It compares their CPU time, in pairs of runs, because
-// other programs change how long a run takes. Build the package first.
+// `node bench/captures.ts KIND FILE… [--port N] [--pairs N]`: `kwire capture` next to tshark, and `kwire log` next to Kafka's
+// dump tool. KIND is a name in COMPARISONS. It compares CPU time in pairs of runs, because other programs change how long a
+// run takes. Use files of 100 MB or more. You need the built package, GNU time, and for logs Kafka's jars in CLASSPATH.
 import { spawnSync } from "node:child_process";
-import { closeSync, mkdtempSync, openSync, readFileSync, rmSync, writeSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { basename } from "node:path";
+import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
-import { gunzipSync } from "node:zlib";
 
-const { values } = parseArgs({
-  options: { mb: { type: "string", default: "50" }, pairs: { type: "string", default: "3" } },
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: { port: { type: "string", default: "9092" }, pairs: { type: "string", default: "5" } },
 });
-const DATA = new URL("../test/dissect/data/", import.meta.url);
-const COMMAND = new URL("../dist/bin/kwire.cjs", import.meta.url).pathname;
-const FIELDS = ["frame.time_epoch", "kafka.api_key", "kafka.client_id", "kafka.correlation_id", "kafka.topic_name"];
-const PORT = 19_092;
+const COMMAND = fileURLToPath(new URL("../dist/bin/kwire.cjs", import.meta.url));
+const TSHARK = `tshark -d tcp.port==${values.port},kafka`;
+const FIELDS = `${TSHARK} -Y kafka -T fields -e frame.number -e kafka.correlation_id`;
+const DUMP = "java org.apache.kafka.tools.DumpLogSegments";
 
-const directory = mkdtempSync(join(tmpdir(), "kwire-captures-"));
-const file = join(directory, "large.pcap");
-try {
-  for (const name of ["java-txn", "java-none", "kcat-group"]) compare(name);
-} finally {
-  rmSync(directory, { recursive: true, force: true });
+/** Our arguments, and the other command. The file follows both. */
+const COMPARISONS: Record<string, [own: string, other: string]> = {
+  table: ["capture", `${FIELDS} -e kafka.api_key -e kafka.client_id -e kafka.topic_name -r`],
+  // tshark 4.0 only decodes the records of older clients, such as Java 2.1.
+  records: ["capture --ndjson --records", `${FIELDS} -e kafka.offset -e kafka.message_key -e kafka.message_value -r`],
+  // tshark's JSON has the network layers too.
+  json: ["capture --ndjson --records", `${TSHARK} -T json -r`],
+  log: ["log", `${DUMP} --files`],
+  "log-records": ["log --records", `${DUMP} --print-data-log --files`],
+};
+
+const [kind = "", ...files] = positionals;
+const comparison = COMPARISONS[kind];
+if (!comparison) throw new Error(`expected one of ${Object.keys(COMPARISONS).join(", ")}, got "${kind}"`);
+
+for (const file of files) {
+  const pairs = Array.from({ length: Number(values.pairs) }, () => {
+    const own = measure([process.execPath, COMMAND, ...comparison[0].split(" "), file]);
+    const other = measure([...comparison[1].split(" "), file]);
+    return { own, other, ratio: other.seconds / own.seconds };
+  }).sort((a, b) => a.ratio - b.ratio);
+  const { own, other, ratio } = pairs[(pairs.length - 1) >> 1]!;
+  const range = `${pairs[0]!.ratio.toFixed(1)} to ${pairs.at(-1)!.ratio.toFixed(1)}`;
+  console.log(`${kind}, ${basename(file)}: ${ratio.toFixed(1)} × (${range}); kwire ${own.text}; other ${other.text}`);
 }
 
-function compare(name: string): void {
-  repeat(gunzipSync(readFileSync(new URL(`${name}.pcap.gz`, DATA))), Number(values.mb) * 1e6);
-  const fields = FIELDS.flatMap((field) => ["-e", field]);
-  const tshark = ["tshark", "-r", file, "-d", `tcp.port==${PORT},kafka`, "-Y", "kafka", "-T", "fields", ...fields];
-  const ratios: number[] = [];
-  for (let pair = 0; pair < Number(values.pairs); pair++)
-    ratios.push(cpuSeconds(tshark) / cpuSeconds([process.execPath, COMMAND, "capture", file]));
-  ratios.sort((a, b) => a - b);
-  const median = ratios[ratios.length >> 1]!;
-  console.log(
-    `${name.padEnd(12)} ${median.toFixed(1)} times as fast as tshark (${ratios.map((ratio) => ratio.toFixed(1)).join(", ")})`,
-  );
-}
-
-/** The CPU time of a program, whose output goes through a pipe. */
-function cpuSeconds(command: readonly string[]): number {
-  const script = 'TIMEFORMAT="%U %S"; time "$@" 2>/dev/null | wc -c >&2';
-  const { stderr } = spawnSync("bash", ["-c", script, "bash", ...command], { encoding: "utf8" });
-  const [, user, system] = /([\d.]+) ([\d.]+)\s*$/.exec(stderr)!;
-  return Number(user) + Number(system);
-}
-
-/** Writes the packets of a pcap file again and again, each time a minute later and between other addresses. */
-function repeat(capture: Buffer, size: number): void {
-  const target = openSync(file, "w");
-  let written = writeSync(target, capture.subarray(0, 24));
-  for (let round = 0; written < size; round++) {
-    const packets = Buffer.from(capture.subarray(24));
-    for (let at = 0; at < packets.length; at += 16 + packets.readUInt32LE(at + 8)) {
-      packets.writeUInt32LE(packets.readUInt32LE(at) + 60 * round, at);
-      // The addresses of IPv4 are 12 bytes into its header, which follows that of Ethernet.
-      const addresses = at + 16 + 14 + 12;
-      for (const address of [addresses, addresses + 4]) packets.writeUInt32BE(0x7f00_0000 + round * 256 + 1, address);
-    }
-    written += writeSync(target, packets);
-  }
-  closeSync(target);
+/** Runs a program whose output goes through a pipe. The shell's `time` has milliseconds, and GNU's has the memory. */
+function measure(command: readonly string[]): { seconds: number; text: string } {
+  const script = 'set -o pipefail; TIMEFORMAT="%U %S"; { time env time -f %M "$@"; } | wc -c';
+  const { stdout, stderr, status } = spawnSync("bash", ["-c", script, "bash", ...command], { encoding: "utf8" });
+  if (status !== 0) throw new Error(`${command.join(" ")} failed:\n${stderr}`);
+  const [kibibytes, user, system] = stderr.trim().split(/\s/).slice(-3).map(Number);
+  const seconds = user! + system!;
+  const [memory, output] = [kibibytes! * 1024, Number(stdout)].map((bytes) => (bytes / 1e6).toFixed(0));
+  return { seconds, text: `${seconds.toFixed(3)} s, ${memory} MB of memory, ${output} MB of output` };
 }

@@ -41,6 +41,16 @@ const jsonAsFiles: Plugin = {
   },
 };
 
+/** fflate computes tables when it loads, and few captures need it. */
+const lazyGunzip: Plugin = {
+  name: "lazy-gunzip",
+  resolveId(module, from) {
+    if (module !== "fflate") return null;
+    return from?.endsWith("/inflate-stream.ts") ? "\0gunzip" : { id: module, external: true };
+  },
+  load: (id) => (id === "\0gunzip" ? 'module.exports = { get Gunzip() { return require("fflate").Gunzip; } };' : null),
+};
+
 /** Packages that most sub-commands load. The others aren't bundled. */
 const BUNDLED = ["commander", "fastest-levenshtein", "lossless-json"];
 const { dependencies } = JSON.parse(readFileSync(`${ROOT}package.json`, "utf8"));
@@ -48,8 +58,8 @@ const { dependencies } = JSON.parse(readFileSync(`${ROOT}package.json`, "utf8"))
 const bundle = await rolldown({
   input: { kwire: `${ROOT}src/cli/main.ts` },
   platform: "node",
-  external: Object.keys(dependencies).filter((name) => !BUNDLED.includes(name)),
-  plugins: [withoutPrograms, jsonAsFiles, ascii],
+  external: Object.keys(dependencies).filter((name) => !BUNDLED.includes(name) && name !== "fflate"),
+  plugins: [withoutPrograms, jsonAsFiles, lazyGunzip, ascii],
 });
 const { output } = await bundle.write({
   dir: TARGET,

@@ -3,7 +3,12 @@ import { posix } from "node:path";
 import { expect, test } from "vitest";
 import { readText } from "./source-file.ts";
 
-const documents = [...readdirSync(".").filter((file) => file.endsWith(".md")), "catalog/README.md", "oracle/README.md"];
+const documents = [
+  ...readdirSync(".").filter((file) => file.endsWith(".md")),
+  "catalog/README.md",
+  "oracle/README.md",
+  "docs/tables.md",
+];
 
 test.each(documents)("the links of %s lead to files that have what their text names", (document) => {
   const links = [...readText(document).matchAll(/\[([^\]]*)\]\(([^)#\s]+)[^)]*\)/g)];

@@ -31,6 +31,7 @@ export class CaptureReader {
   #cutter: RecordCutter | undefined;
   #inflater: InflateStream | undefined;
   #isInflated = false;
+  #fileBytes = 0;
 
   /** @param open is called for each TCP connection, and returns what reads it */
   constructor(open: (info: ConnectionInfo) => ConnectionReader) {
@@ -39,6 +40,7 @@ export class CaptureReader {
 
   /** Reads the next bytes of the file. Their memory can be used again afterwards. */
   push(chunk: Uint8Array): void {
+    this.#fileBytes += chunk.length;
     this.#attempt(() => {
       if (this.#inflater) this.#inflater.push(chunk);
       else if (this.#cutter) this.#cutter.push(chunk);
@@ -60,7 +62,9 @@ export class CaptureReader {
       if (missing !== undefined)
         throw new KwireError(`the file ends inside a packet: ${missing} bytes are missing`, { code: "truncated" });
     });
-    const error = this.#error;
+    const error = this.#error && this.#located(this.#error);
+    this.#head = new Uint8Array(0);
+    this.#fileBytes = 0;
     this.#error = undefined;
     this.#cutter = undefined;
     this.#inflater = undefined;
@@ -80,11 +84,20 @@ export class CaptureReader {
       read();
     } catch (error) {
       if (!(error instanceof KwireError)) throw error;
-      const { reason, code, hint } = error;
-      const at = this.#cutter?.byteOffset;
-      const location = at === undefined ? undefined : `byte 0x${at.toString(16)}`;
-      this.#error = new KwireError(reason, { code, hint, location, cause: error });
+      this.#error = error;
     }
+  }
+
+  /** Adds where reading stopped, and how much is left. */
+  #located(error: KwireError): KwireError {
+    const { reason, code, hint } = error;
+    const at = this.#cutter?.byteOffset;
+    if (at === undefined) return new KwireError(reason, { code, hint, cause: error });
+    const rest = this.#isInflated
+      ? "the rest of the file wasn't read"
+      : `the last ${this.#fileBytes - at} bytes of the file weren't read`;
+    const location = `byte 0x${at.toString(16)}`;
+    return new KwireError(reason, { code, hint: code === "truncated" ? hint : rest, location, cause: error });
   }
 
   /** Finds out the format of the file, or of what is compressed in it. */

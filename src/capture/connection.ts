@@ -1,4 +1,4 @@
-import { TcpSide } from "./tcp-side.ts";
+import { type Backlog, type SegmentData, TcpSide } from "./tcp-side.ts";
 
 /** An address and a port. */
 export interface Endpoint {
@@ -29,42 +29,97 @@ export interface ConnectionReader {
 /** Takes the place of a reader that has ended, so that its memory is free. */
 const NO_READER: ConnectionReader = { data() {}, gap() {}, end() {} };
 
-/** Puts the segments of a connection in order for its reader. */
+/** Beyond this, segments stop waiting. */
+const MAX_BACKLOG = 1 << 24;
+/** Bytes can still come this many packets after their confirmation, because captures swap packets that are close together. */
+const LATE_PACKETS = 32;
+
+/**
+ * Puts the segments of a connection in order for its reader. A segment also waits for the bytes that it confirms. So a
+ * response comes after its request, even if the request has to wait for a lost packet.
+ */
 export class Connection {
   readonly sides: readonly [TcpSide, TcpSide];
+  readonly #backlog: Backlog;
   #reader: ConnectionReader;
-  /** The time of the current packet. */
-  #time = Number.NaN;
+  /** Counts the packets that came while a segment was waiting. */
+  #packets = 0;
+  /** For each side, what was confirmed at least {@link LATE_PACKETS} ago. */
+  #overdue: (number | undefined)[] = [];
   isEnded = false;
 
-  constructor(reader: ConnectionReader) {
+  constructor(reader: ConnectionReader, backlog: Backlog) {
     const sideAt = (index: SideIndex): TcpSide =>
-      new TcpSide({
-        data: (bytes) => this.#reader.data(index, bytes, this.#time),
-        gap: (size) => this.#reader.gap(index, size, this.#time),
-      });
+      new TcpSide(
+        {
+          data: (bytes, time) => this.#reader.data(index, bytes, time),
+          gap: (size, time) => this.#reader.gap(index, size, time),
+        },
+        backlog,
+      );
     this.#reader = reader;
+    this.#backlog = backlog;
     this.sides = [sideAt(0), sideAt(1)];
   }
 
   /** Adds a segment's data. */
-  add(side: SideIndex, sequence: number, bytes: Uint8Array, missing: number, time: number): void {
-    this.#time = time;
-    this.sides[side].add(sequence, bytes, missing);
+  add(index: SideIndex, segment: SegmentData): void {
+    if (this.isEnded) return;
+    const side = this.sides[index];
+    side.next ??= segment.sequence;
+    if (this.#isReady(index, segment)) side.deliver(segment);
+    else side.keep(segment);
+    this.#releaseReady();
+    while (this.#backlog.bytes > MAX_BACKLOG && this.#isWaiting) this.#giveUp();
   }
 
   /** Tells which bytes the receiver of a side has confirmed. */
-  confirm(side: SideIndex, sequence: number, time: number): void {
-    this.#time = time;
-    this.sides[side].confirm(sequence);
+  confirm(index: SideIndex, sequence: number): void {
+    this.sides[index].confirmed = sequence;
+    if (!this.#isWaiting || ++this.#packets % LATE_PACKETS !== 0) return;
+    while (this.#isWaiting && this.sides.some((side, i) => this.#isOverdue(side, i))) this.#giveUp();
+    this.#overdue = this.sides.map(({ confirmed }) => confirmed);
   }
 
   /** Stops waiting for missing segments. */
   end(): void {
     if (this.isEnded) return;
     this.isEnded = true;
-    for (const side of this.sides) while (side.isWaiting) side.skip();
+    while (this.#isWaiting) this.#giveUp();
     this.#reader.end();
     this.#reader = NO_READER;
+  }
+
+  get #isWaiting(): boolean {
+    return this.sides[0].waiting.length > 0 || this.sides[1].waiting.length > 0;
+  }
+
+  #isOverdue(side: TcpSide, index: number): boolean {
+    return side.hasHole ? side.distanceTo(this.#overdue[index]) > 0 : side.isBehind(this.#overdue[index]);
+  }
+
+  #isReady(index: SideIndex, segment: SegmentData | undefined): boolean {
+    if (!segment || this.sides[index].distanceTo(segment.sequence) > 0) return false;
+    return !this.sides[1 - index]!.isBehind(segment.confirmed);
+  }
+
+  #releaseReady(): void {
+    while (this.#isWaiting) {
+      const ready = this.sides.find((side, i) => this.#isReady(i as SideIndex, side.waiting[0]));
+      if (!ready) break;
+      ready.release();
+    }
+    // Sequence numbers wrap around, so old ones would look new some day.
+    if (this.#overdue.length > 0 && !this.#isWaiting) this.#overdue = [];
+  }
+
+  /** Skips the oldest hole. If there is none, the oldest segment stops waiting for the other side. */
+  #giveUp(): void {
+    const sides = this.sides.filter(({ waiting }) => waiting.length > 0);
+    sides.sort((a, b) => a.waiting[0]!.time - b.waiting[0]!.time);
+    const side = sides.find(({ hasHole }) => hasHole);
+    if (side) side.skipHole();
+    else sides[0]!.release();
+    this.#releaseReady();
   }
 }

@@ -1,6 +1,6 @@
 import { Connection, type ConnectionInfo, type ConnectionReader, type Endpoint, type SideIndex } from "./connection.ts";
 import type { Segment } from "./ip-layer.ts";
-import type { TcpSide } from "./tcp-side.ts";
+import type { Backlog, TcpSide } from "./tcp-side.ts";
 
 /** Limits memory. The connection that was silent for the longest time ends first. */
 const MAX_CONNECTIONS = 1 << 15;
@@ -40,6 +40,7 @@ export class Connections {
   readonly #entries = new Map<string, Entry>();
   /** Entries whose connection has ended, the oldest first. */
   readonly #ended = new Map<string, Entry>();
+  readonly #backlog: Backlog = { bytes: 0 };
   /** The entries of the last two segments. Most segments belong to the same connection as one of them. */
   #last: Recent | undefined;
   #beforeLast: Recent | undefined;
@@ -69,11 +70,19 @@ export class Connections {
       sender.initial = sequence;
       sender.next ??= first;
     }
-    if (dataEnd > dataStart) {
+    const confirmed = flags & ACK ? view.getInt32(start + 8) : undefined;
+    // A segment without data can show that the one before it is missing.
+    if (dataEnd > dataStart || (!(flags & RST) && sender.final === undefined && sender.isBehind(first))) {
       const data = bytes.subarray(Math.min(dataStart, end), end);
-      connection.add(side, first, data, dataEnd - dataStart - data.length, time);
+      connection.add(side, {
+        sequence: first,
+        bytes: data,
+        missing: dataEnd - dataStart - data.length,
+        confirmed,
+        time,
+      });
     }
-    if (flags & ACK) connection.confirm(side === 0 ? 1 : 0, view.getInt32(start + 8), time);
+    if (confirmed !== undefined) connection.confirm(side === 0 ? 1 : 0, confirmed);
     if (flags & FIN) sender.final = (first + dataEnd - dataStart) | 0;
     if (flags & RST || (connection.sides[0].isComplete && connection.sides[1].isComplete)) this.#end(entry);
   }
@@ -101,11 +110,10 @@ export class Connections {
   #findRecent({ view, start, addressView, addresses, addressSize }: Segment): Recent | undefined {
     if (addressSize !== 4) return undefined;
     const ports = view.getInt32(start);
-    const [source, target] = [addressView.getInt32(addresses), addressView.getInt32(addresses + 4)];
-    const isMatch = (recent: Recent | undefined): recent is Recent =>
-      recent !== undefined && recent.ports === ports && recent.source === source && recent.target === target;
-    if (isMatch(this.#last)) return this.#last;
-    if (!isMatch(this.#beforeLast)) return undefined;
+    const source = addressView.getInt32(addresses);
+    const target = addressView.getInt32(addresses + 4);
+    if (isMatch(this.#last, ports, source, target)) return this.#last;
+    if (!isMatch(this.#beforeLast, ports, source, target)) return undefined;
     const found = this.#beforeLast;
     this.#beforeLast = this.#last;
     this.#last = found;
@@ -133,12 +141,17 @@ export class Connections {
     return this.#last;
   }
 
-  #begin(key: string, segment: Segment, isFromLow: boolean, flags: number): Entry {
-    if (this.#entries.size === MAX_CONNECTIONS) {
-      const [oldest] = this.#entries.keys();
-      this.#entries.get(oldest!)!.connection.end();
-      this.#entries.delete(oldest!);
+  /** Ends many at once, because a map finds its first entry slowly after deletions. */
+  #endOldest(): void {
+    for (const { key, connection } of this.#entries.values()) {
+      if (this.#entries.size <= MAX_CONNECTIONS - 1024) return;
+      connection.end();
+      this.#entries.delete(key);
     }
+  }
+
+  #begin(key: string, segment: Segment, isFromLow: boolean, flags: number): Entry {
+    if (this.#entries.size === MAX_CONNECTIONS) this.#endOldest();
     const ends = endpointsOf(segment);
     // The side that confirms a SYN didn't open the connection.
     const isOpener = (flags & (SYN | ACK)) !== (SYN | ACK);
@@ -146,11 +159,15 @@ export class Connections {
       endpoints: isOpener ? ends : [ends[1], ends[0]],
       hasStart: (flags & SYN) !== 0,
     };
-    const connection = new Connection(this.#open(info));
+    const connection = new Connection(this.#open(info), this.#backlog);
     const entry: Entry = { key, connection, lowSide: isOpener === isFromLow ? 0 : 1 };
     this.#entries.set(key, entry);
     return entry;
   }
+}
+
+function isMatch(recent: Recent | undefined, ports: number, source: number, target: number): boolean {
+  return recent !== undefined && recent.ports === ports && recent.source === source && recent.target === target;
 }
 
 /** Whether a segment belongs to another connection with the same addresses and ports. */

@@ -11,6 +11,8 @@ const BYTE_ORDER = 0x1a2b3c4d;
 
 /** Type, length, and the length again at the end. */
 const SMALLEST_BLOCK = 12;
+/** Limits memory. */
+const MAX_INTERFACES = 1 << 16;
 const TIME_RESOLUTION = 9;
 const TIME_OFFSET = 14;
 
@@ -67,7 +69,8 @@ export class Pcapng implements RecordFormat {
         this.#interfaces = [];
         return;
       case INTERFACE:
-        if (body + 8 <= end) this.#interfaces.push(readInterface(view, body, end - 4, little));
+        if (body + 8 <= end && this.#interfaces.length < MAX_INTERFACES)
+          this.#interfaces.push(readInterface(view, body, end - 4, little));
         return;
       case PACKET:
         return this.#readPacket(bytes, view, body, end, body + 4 <= end ? view.getUint32(body, little) : -1);
@@ -86,7 +89,9 @@ export class Pcapng implements RecordFormat {
     const high = view.getUint32(at + 4, this.#isLittleEndian);
     const low = view.getUint32(at + 8, this.#isLittleEndian);
     const length = view.getUint32(at + 12, this.#isLittleEndian);
-    this.#onPacket(bytes, view, start, Math.min(start + length, end), from.linkType, timeOf(from, high, low));
+    const time = timeOf(from, high, low);
+    const isDate = time >= 0 && time <= Number.MAX_SAFE_INTEGER;
+    this.#onPacket(bytes, view, start, Math.min(start + length, end), from.linkType, isDate ? time : Number.NaN);
   }
 
   #readSimplePacket(bytes: Uint8Array, view: DataView, at: number, end: number): void {

@@ -1,24 +1,29 @@
-/** A segment that came too early. */
-interface Early {
+/** The data of a TCP segment. */
+export interface SegmentData {
   sequence: number;
   bytes: Uint8Array;
   /** How many bytes the capture lacks after them. */
   missing: number;
+  /** The sender had received the other side's bytes up to this sequence number. */
+  confirmed: number | undefined;
+  time: number;
 }
-
-/** Receive windows are smaller, so that no more bytes can wait for an earlier segment. */
-const MAX_EARLY_BYTES = 1 << 24;
-/**
- * If the receiver has confirmed bytes that aren't here, the capture lacks them. They may still come a few packets later,
- * because captures swap packets that are close together.
- */
-const PACKETS_AFTER_CONFIRMATION = 32;
 
 /** Gets the bytes of one direction in order. */
 export interface ByteSink {
-  data(bytes: Uint8Array): void;
-  gap(size: number): void;
+  data(bytes: Uint8Array, time: number): void;
+  gap(size: number, time: number): void;
 }
+
+/** The memory of the segments that wait, in all connections. */
+export interface Backlog {
+  bytes: number;
+}
+
+/** Added to the size of a segment that waits, so that the backlog also limits their number. */
+const SEGMENT_COST = 1024;
+/** Receive windows are smaller. */
+const MAX_WINDOW = 1 << 24;
 
 /** Puts the segments of one direction in order, and drops what was sent again. */
 export class TcpSide {
@@ -28,19 +33,18 @@ export class TcpSide {
   initial: number | undefined;
   /** Sequence number of the FIN. */
   final: number | undefined;
+  /** The receiver has confirmed all bytes before this sequence number. */
+  confirmed: number | undefined;
+  /** Segments that came too early, sorted by sequence number. */
+  readonly waiting: SegmentData[] = [];
   readonly #sink: ByteSink;
-  /** Sorted by sequence number. */
-  readonly #early: Early[] = [];
-  #earlyBytes = 0;
-  #packetsSinceConfirmation = 0;
+  readonly #backlog: Backlog;
+  /** When the receiver had all bytes so far. */
+  #time = Number.NaN;
 
-  constructor(sink: ByteSink) {
+  constructor(sink: ByteSink, backlog: Backlog) {
     this.#sink = sink;
-  }
-
-  /** Whether a segment waits for an earlier one. */
-  get isWaiting(): boolean {
-    return this.#early.length > 0;
+    this.#backlog = backlog;
   }
 
   /** Whether all bytes up to the FIN are there. */
@@ -48,60 +52,58 @@ export class TcpSide {
     return this.final !== undefined && this.next === this.final;
   }
 
-  /** Adds a segment. Its bytes are copied if they have to wait. */
-  add(sequence: number, bytes: Uint8Array, missing: number): void {
-    this.next ??= sequence;
-    const ahead = (sequence - this.next) | 0;
-    if (ahead > 0) {
-      this.#keep({ sequence, bytes: bytes.slice(), missing });
-      if (this.#earlyBytes > MAX_EARLY_BYTES) this.skip();
-      return;
+  /** Whether bytes are missing before the first segment that waits. */
+  get hasHole(): boolean {
+    return this.waiting.length > 0 && this.distanceTo(this.waiting[0]!.sequence) > 0;
+  }
+
+  /** How far a sequence number is ahead of the next byte; 0 if one of them is unknown. */
+  distanceTo(sequence: number | undefined): number {
+    return sequence === undefined || this.next === undefined ? 0 : (sequence - this.next) | 0;
+  }
+
+  /** Whether a sequence number shows that more was sent than delivered. A FIN takes one number, so 1 shows nothing. */
+  isBehind(sequence: number | undefined): boolean {
+    const distance = this.distanceTo(sequence);
+    return distance > 1 && distance < MAX_WINDOW;
+  }
+
+  /** Copies a segment that has to wait. */
+  keep(segment: SegmentData): void {
+    const { waiting } = this;
+    this.#backlog.bytes += segment.bytes.length + SEGMENT_COST;
+    let [low, high] = [0, waiting.length];
+    while (low < high) {
+      const middle = (low + high) >> 1;
+      if (((waiting[middle]!.sequence - segment.sequence) | 0) > 0) high = middle;
+      else low = middle + 1;
     }
-    this.#deliver(-ahead, bytes, missing);
-    if (this.#early.length > 0) this.#continue();
+    waiting.splice(low, 0, { ...segment, bytes: segment.bytes.slice() });
   }
 
-  /** Tells that the receiver has confirmed all bytes before a sequence number. */
-  confirm(sequence: number): void {
-    if (this.#early.length === 0 || ((sequence - this.next!) | 0) <= 0) return;
-    if (++this.#packetsSinceConfirmation > PACKETS_AFTER_CONFIRMATION) this.skip();
-  }
-
-  /** Stops waiting for the segment that is missing. */
-  skip(): void {
-    const { sequence } = this.#early[0]!;
-    this.#sink.gap((sequence - this.next!) | 0);
+  /** Stops waiting for the bytes of the first hole. */
+  skipHole(): void {
+    const { sequence, time } = this.waiting[0]!;
+    this.#sink.gap(this.distanceTo(sequence), Number.isNaN(this.#time) ? time : this.#time);
     this.next = sequence;
-    this.#continue();
   }
 
-  #keep(segment: Early): void {
-    this.#earlyBytes += segment.bytes.length;
-    let at = this.#early.length;
-    while (at > 0 && ((this.#early[at - 1]!.sequence - segment.sequence) | 0) > 0) at--;
-    this.#early.splice(at, 0, segment);
+  /** Delivers the first segment that waits. */
+  release(): void {
+    const segment = this.waiting.shift()!;
+    this.#backlog.bytes -= segment.bytes.length + SEGMENT_COST;
+    if (segment.time < this.#time) segment.time = this.#time;
+    this.deliver(segment);
   }
 
-  /** @param old how many of the bytes were there before */
-  #deliver(old: number, bytes: Uint8Array, missing: number): void {
+  /** Delivers the new bytes of a segment that has no hole before it. */
+  deliver({ sequence, bytes, missing, time }: SegmentData): void {
+    const old = (this.next! - sequence) | 0;
     const fresh = bytes.length + missing - old;
     if (fresh <= 0) return;
     this.next = (this.next! + fresh) | 0;
-    if (old < bytes.length) this.#sink.data(old === 0 ? bytes : bytes.subarray(old));
-    if (missing > 0) this.#sink.gap(Math.min(missing, fresh));
-  }
-
-  #continue(): void {
-    let count = 0;
-    for (const { sequence, bytes, missing } of this.#early) {
-      const old = (this.next! - sequence) | 0;
-      if (old < 0) break;
-      count++;
-      this.#earlyBytes -= bytes.length;
-      this.#deliver(old, bytes, missing);
-    }
-    if (count === 0) return;
-    this.#early.splice(0, count);
-    this.#packetsSinceConfirmation = 0;
+    this.#time = time;
+    if (old < bytes.length) this.#sink.data(old === 0 ? bytes : bytes.subarray(old), time);
+    if (missing > 0) this.#sink.gap(Math.min(missing, fresh), time);
   }
 }

@@ -138,7 +138,8 @@ export class Catalog {
    * @param nameOrCode name in any case, such as `NOT_LEADER_OR_FOLLOWER`, an earlier name, or the number
    */
   findError(nameOrCode: string | number): ErrorCodeFact | undefined {
-    const text = String(nameOrCode).toUpperCase();
+    if (typeof nameOrCode === "number") return this.errors.find(({ code }) => code === nameOrCode);
+    const text = nameOrCode.toUpperCase();
     return (
       this.errors.find(({ code, name }) => name === text || String(code) === text) ??
       this.errors.find(({ formerNames }) => formerNames.some(({ name }) => name === text))

@@ -1,5 +1,5 @@
 import type { Catalog } from "../catalog/index.ts";
-import { type Exchange, problemsOf, topicsOf } from "../dissect/index.ts";
+import { type Exchange, hasFailed, topicsOf } from "../dissect/index.ts";
 
 /** The options that choose exchanges. */
 export interface FilterOptions {
@@ -22,5 +22,5 @@ export function filterOf(catalog: Catalog, options: FilterOptions): (exchange: E
     (clientId === undefined || exchange.clientId === clientId) &&
     (topic === undefined || topicsOf(exchange).has(topic)) &&
     (slow === undefined || (exchange.latencyMs ?? -1) >= slow) &&
-    (!errors || problemsOf(catalog, exchange).length > 0);
+    (!errors || hasFailed(exchange));
 }

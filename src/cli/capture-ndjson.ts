@@ -1,50 +1,47 @@
 import type { Catalog } from "../catalog/index.ts";
-import type { CapturedMessage, Exchange, JsonWriter } from "../dissect/index.ts";
-import { encodeUtf8 } from "../wire/index.ts";
-import type { CaptureOutput } from "./capture-output.ts";
-import { type MessageOptions, messageWriter, rowOf } from "./exchange-row.ts";
+import type { CapturedMessage, Exchange } from "../dissect/index.ts";
+import { CaptureJson, type MessageJson, type MessageOptions } from "./capture-json.ts";
+import type { CaptureOutput, OnDamage } from "./capture-output.ts";
+import { rowOf } from "./exchange-row.ts";
+import { formatMicroseconds } from "./format-time.ts";
+import type { OutputBuffer } from "./output-buffer.ts";
 import type { Terminal } from "./terminal.ts";
 
+const NO_RESPONSE: MessageJson = { text: "null", records: [] };
+
 /** Prints a line of JSON for each exchange. */
-export class NdjsonOutput implements CaptureOutput<string> {
-  readonly #terminal: Terminal;
+export class NdjsonOutput implements CaptureOutput<MessageJson> {
+  readonly #out: OutputBuffer;
   readonly #catalog: Catalog;
-  readonly #messages: JsonWriter;
-  #lines: string[] = [];
+  readonly #json: CaptureJson;
+  readonly #onDamage: OnDamage;
 
-  constructor(terminal: Terminal, catalog: Catalog, options: MessageOptions) {
-    this.#terminal = terminal;
+  constructor(terminal: Terminal, catalog: Catalog, options: MessageOptions, onDamage: OnDamage) {
+    this.#out = terminal.buffered();
     this.#catalog = catalog;
-    this.#messages = messageWriter(catalog, options);
+    this.#json = new CaptureJson(catalog, options);
+    this.#onDamage = onDamage;
   }
 
-  keep(message: CapturedMessage): string {
-    return this.#messages.write(message);
+  keep(message: CapturedMessage): MessageJson {
+    return this.#json.keep(message);
   }
 
-  add(exchange: Exchange<string>): void {
-    const { time, sent, received } = exchange;
-    const facts = { time: Number.isNaN(time) ? null : formatTime(time), ...rowOf(this.#catalog, exchange) };
-    const text = JSON.stringify(facts);
-    this.#lines.push(`${text.slice(0, -1)},"request":${sent.kept},"response":${received?.kept ?? "null"}}\n`);
+  add(exchange: Exchange<MessageJson>): void {
+    const request = exchange.sent.kept;
+    const response = exchange.received?.kept ?? NO_RESPONSE;
+    const time = Number.isNaN(exchange.time) ? "null" : `"${formatMicroseconds(exchange.time)}"`;
+    const row = JSON.stringify(rowOf(this.#catalog, exchange)).slice(1, -1);
+    const text = `{"time":${time},${row},"request":${request.text},"response":${response.text}}\n`;
+    const error = this.#json.write(this.#out, { text, records: request.records.concat(response.records) });
+    if (error !== undefined) this.#onDamage(exchange, error);
   }
 
-  async flush(): Promise<void> {
-    if (this.#lines.length === 0) return;
-    const text = this.#lines.join("");
-    this.#lines = [];
-    // A terminal obeys some characters. Programs get them as they are.
-    await this.#terminal.write(this.#terminal.columns === undefined ? encodeUtf8(text) : text);
+  flush(): void {
+    this.#out.flush();
   }
 
-  end(): Promise<void> {
-    return this.flush();
+  end(): void {
+    this.flush();
   }
-}
-
-/** `2026-12-17T10:49:03.123456Z`. */
-function formatTime(microseconds: number): string {
-  const whole = Math.floor(microseconds);
-  const rest = String(whole % 1000).padStart(3, "0");
-  return new Date(Math.floor(whole / 1000)).toISOString().replace("Z", `${rest}Z`);
 }

@@ -1,5 +1,6 @@
+import type { Endpoint } from "../capture/index.ts";
 import { type Catalog, formatVersions } from "../catalog/index.ts";
-import { apiName, type CapturedMessage, type Exchange } from "../dissect/index.ts";
+import { apiName, type ByteCounts, type CapturedMessage, type Exchange } from "../dissect/index.ts";
 
 /** A way to print the exchanges of a capture. */
 export interface CaptureOutput<Kept = unknown> {
@@ -8,11 +9,19 @@ export interface CaptureOutput<Kept = unknown> {
   /** Takes an exchange that the filters let through. */
   add(exchange: Exchange<Kept>): void;
   /** Prints what is ready. */
-  flush?(): Promise<void>;
+  flush?(): Promise<void> | void;
   /** Prints the rest after the last exchange. */
-  end(): Promise<void>;
+  end(counts: ByteCounts): Promise<void> | void;
   /** Whether the rest of the capture isn't needed. */
   readonly isDone?: boolean;
+}
+
+/** Reports that a part of an exchange couldn't be written. */
+export type OnDamage = (exchange: Exchange, reason: string) => void;
+
+/** `10.0.0.1:9092` or `[::1]:9092`. */
+export function formatEndpoint({ address, port }: Endpoint): string {
+  return address.includes(":") ? `[${address}]:${port}` : `${address}:${port}`;
 }
 
 /** An API with the versions that a client used: `Fetch v4-12`. */

@@ -1,13 +1,16 @@
 import { basename } from "node:path";
 import type { Catalog } from "../catalog/index.ts";
-import type { CapturedMessage, Exchange, JsonWriter } from "../dissect/index.ts";
-import type { CaptureOutput } from "./capture-output.ts";
-import { type MessageOptions, messageWriter, rowOf } from "./exchange-row.ts";
+import type { CapturedMessage, Exchange } from "../dissect/index.ts";
+import { CaptureJson, type MessageJson, type MessageOptions } from "./capture-json.ts";
+import type { CaptureOutput, OnDamage } from "./capture-output.ts";
+import { rowOf } from "./exchange-row.ts";
+import { OutputBuffer } from "./output-buffer.ts";
 import { createParquet, type ParquetFile } from "./parquet-file.ts";
 
-/** The columns have the names and the content of `--ndjson`. `request` and `response` are JSON. */
+/** The columns have the names and the content of `--ndjson`. docs/tables.md describes them. */
 const COLUMNS = {
   time: "timestamp",
+  number: "int64",
   latencyMs: "double",
   client: "string",
   broker: "string",
@@ -19,51 +22,65 @@ const COLUMNS = {
   clientSoftware: "string",
   topics: "strings",
   errors: "strings",
+  warnings: "strings",
   requestBytes: "int32",
   responseBytes: "int32",
   request: "string",
   response: "string",
 } as const;
 
-/** Writes the exchanges as a table. */
-export class ParquetOutput implements CaptureOutput<string> {
-  readonly #catalog: Catalog;
-  readonly #messages: JsonWriter;
-  readonly #file: ParquetFile<typeof COLUMNS>;
+/** The JSON of a message has to fit into memory, however well its records were compressed. */
+const MAX_JSON_BYTES = 1 << 27;
 
-  private constructor(catalog: Catalog, options: MessageOptions, file: ParquetFile<typeof COLUMNS>) {
-    this.#catalog = catalog;
-    this.#messages = messageWriter(catalog, options);
-    this.#file = file;
-  }
+/** Writes the exchanges as a table. */
+export class ParquetOutput implements CaptureOutput<MessageJson> {
+  readonly #catalog: Catalog;
+  readonly #json: CaptureJson;
+  readonly #onDamage: OnDamage;
+  readonly #file: ParquetFile<typeof COLUMNS>;
+  #parts: Buffer[] = [];
+  #size = 0;
+  readonly #out = new OutputBuffer((bytes) => {
+    this.#size += bytes.length;
+    if (this.#size <= MAX_JSON_BYTES) this.#parts.push(Buffer.from(bytes));
+  });
 
   /** @param capture the first file, which the table is named after */
-  static async create(
-    catalog: Catalog,
-    options: MessageOptions,
-    folder: string,
-    capture: string,
-  ): Promise<ParquetOutput> {
-    const name = capture === "-" ? "capture" : basename(capture);
-    return new ParquetOutput(catalog, options, await createParquet(folder, name, COLUMNS));
+  constructor(catalog: Catalog, options: MessageOptions, onDamage: OnDamage, folder: string, capture: string) {
+    this.#catalog = catalog;
+    this.#json = new CaptureJson(catalog, options);
+    this.#onDamage = onDamage;
+    this.#file = createParquet(folder, capture === "-" ? "capture" : basename(capture), COLUMNS);
   }
 
-  keep(message: CapturedMessage): string {
-    return this.#messages.write(message);
+  keep(message: CapturedMessage): MessageJson {
+    return this.#json.keep(message);
   }
 
-  add(exchange: Exchange<string>): void {
+  add(exchange: Exchange<MessageJson>): void {
     const { time, sent, received } = exchange;
-    this.#file.writer.add({
-      ...rowOf(this.#catalog, exchange),
-      time: Number.isNaN(time) ? null : Math.floor(time),
-      request: sent.kept,
-      response: received?.kept ?? null,
-    });
+    this.#file.writer.add(
+      Object.assign(rowOf(this.#catalog, exchange), {
+        time: Number.isNaN(time) ? null : Math.floor(time),
+        request: this.#textOf(exchange, sent.kept),
+        response: received ? this.#textOf(exchange, received.kept) : null,
+      }),
+    );
   }
 
-  end(): Promise<void> {
+  end(): void {
     this.#file.end();
-    return Promise.resolve();
+  }
+
+  #textOf(exchange: Exchange, message: MessageJson): string | null {
+    if (message.records.length === 0) return message.text === "null" ? null : message.text;
+    this.#parts = [];
+    this.#size = 0;
+    const error = this.#json.write(this.#out, message);
+    this.#out.flush();
+    if (error !== undefined) this.#onDamage(exchange, error);
+    if (this.#size <= MAX_JSON_BYTES) return Buffer.concat(this.#parts).toString();
+    this.#onDamage(exchange, `expected at most ${MAX_JSON_BYTES} bytes of JSON, got ${this.#size}. Use --ndjson`);
+    return null;
   }
 }

@@ -1,10 +1,9 @@
-import type { CaptureCounts } from "../capture/index.ts";
 import type { Catalog } from "../catalog/index.ts";
-import { apiName, type ByteCounts, type Exchange, formatMs, problemsOf } from "../dissect/index.ts";
+import { apiName, type Exchange, formatMs, hasFailed } from "../dissect/index.ts";
 import { counted } from "../render/index.ts";
 import { type CaptureOutput, usedVersions } from "./capture-output.ts";
 import { Latencies } from "./latencies.ts";
-import { style } from "./style.ts";
+import { oneLine, style } from "./style.ts";
 import { table } from "./table.ts";
 import type { Terminal } from "./terminal.ts";
 
@@ -31,6 +30,8 @@ export class SummaryOutput implements CaptureOutput {
   readonly #all = new Latencies();
   readonly #apis = new Map<number, ApiFigures>();
   readonly #clients = new Map<string, ClientFigures>();
+  /** The number of exchanges with each error code. */
+  readonly #errors = new Map<number, number>();
   #count = 0;
   #problems = 0;
 
@@ -46,10 +47,12 @@ export class SummaryOutput implements CaptureOutput {
     this.#count++;
     api.count++;
     api.bytes += requestBytes + responseBytes;
-    if (problemsOf(this.#catalog, exchange).length > 0) {
+    if (hasFailed(exchange)) {
       api.problems++;
       this.#problems++;
     }
+    for (const code of exchange.received?.errors.keys() ?? [])
+      this.#errors.set(code, (this.#errors.get(code) ?? 0) + 1);
     if (latencyMs !== undefined) {
       api.latencies.add(latencyMs);
       this.#all.add(latencyMs);
@@ -69,23 +72,32 @@ export class SummaryOutput implements CaptureOutput {
       API: apiName(this.#catalog, apiKey),
       count,
       errors: problems,
-      "median ms": formatMs(latencies.percentile(0.5)),
-      "95 %": formatMs(latencies.percentile(0.95)),
-      "99 %": formatMs(latencies.percentile(0.99)),
-      slowest: formatMs(latencies.maxMs),
+      "median ms": percentileText(latencies, 0.5),
+      "95 %": percentileText(latencies, 0.95),
+      "99 %": percentileText(latencies, 0.99),
+      slowest: latencies.count === 0 ? "-" : formatMs(latencies.maxMs),
       bytes,
     }));
+    const errors = [...this.#errors]
+      .sort(([, a], [, b]) => b - a)
+      .map(([code, exchanges]) => ({ error: this.#catalog.findError(code)?.name ?? code, exchanges }));
     const clients = [...this.#clients].sort(([, a], [, b]) => b.count - a.count);
     const texts = clients.map(([id, client]) => this.#clientText(id, client));
-    await this.#terminal.write([`${style("bold", head)}\n`, table(rows), ...texts].join("\n"));
+    await this.#terminal.write(
+      [`${style("bold", head)}\n`, table(rows), table(errors), ...texts].filter(Boolean).join("\n"),
+    );
   }
 
   #clientText(id: string, { count, software, versions }: ClientFigures): string {
     const title = `${style("bold", id || "no client ID")}${software && `, ${software}`}: ${counted(count, "exchange")}`;
     const apis = [...versions].sort(([a], [b]) => a - b);
     const used = apis.map(([apiKey, own]) => usedVersions(this.#catalog, apiKey, own));
-    return `${title}\n  ${used.join(", ")}\n`;
+    return `${oneLine(title)}\n  ${used.join(", ")}\n`;
   }
+}
+
+function percentileText(latencies: Latencies, share: number): string {
+  return latencies.count === 0 ? "-" : formatMs(latencies.percentile(share));
 }
 
 function latencyText(latencies: Latencies): string {
@@ -100,21 +112,4 @@ function entry<Key, Value>(map: Map<Key, Value>, key: Key, make: () => Value): V
   const made = make();
   map.set(key, made);
   return made;
-}
-
-/** Says where the bytes of a capture went, so that nothing is lost silently. */
-export function closingText(count: number, capture: CaptureCounts, bytes: ByteCounts): string {
-  const { frames, unread, foreign, missing, total } = bytes;
-  const parts = [`${number(frames)} in Kafka messages`, `${number(unread)} not read`];
-  for (const [what, count] of foreign) parts.push(`${number(count)} in ${what}`);
-  const lines = [
-    `${counted(count, "exchange")} in ${counted(capture.packets, "packet")}. TCP data: ${number(total)} bytes = ${parts.join(" + ")}.`,
-  ];
-  if (missing > 0) lines.push(`The capture is missing ${number(missing)} bytes: packets were dropped or truncated.`);
-  for (const link of capture.unknownLinks) lines.push(`Packets of link type ${link} can't be read.`);
-  return lines.join("\n");
-}
-
-function number(value: number): string {
-  return value.toLocaleString("en");
 }

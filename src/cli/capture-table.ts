@@ -1,7 +1,9 @@
 import type { Catalog } from "../catalog/index.ts";
-import { apiName, type Exchange, formatMs, problemsOf, topicsOf } from "../dissect/index.ts";
+import { apiName, type Exchange, formatMs, hasFailed, problemsOf, topicsOf } from "../dissect/index.ts";
 import type { CaptureOutput } from "./capture-output.ts";
-import { style } from "./style.ts";
+import { formatTime } from "./format-time.ts";
+import type { OutputBuffer } from "./output-buffer.ts";
+import { oneLine, style } from "./style.ts";
 import type { Terminal } from "./terminal.ts";
 
 /** From this width on, names have room. */
@@ -9,19 +11,18 @@ const WIDE = 120;
 
 /** Prints a row for each exchange as soon as it is complete. */
 export class TableOutput implements CaptureOutput {
-  readonly #terminal: Terminal;
+  readonly #out: OutputBuffer;
   readonly #catalog: Catalog;
   readonly #clientWidth: number;
   readonly #apiWidth: number;
   /** Only on a terminal. Programs need whole names. */
   readonly #clips: boolean;
-  #rows: string[] = [];
   #hasHead = false;
 
   constructor(terminal: Terminal, catalog: Catalog) {
     const isWide = (terminal.columns ?? WIDE) >= WIDE;
     this.#clips = terminal.columns !== undefined;
-    this.#terminal = terminal;
+    this.#out = terminal.buffered();
     this.#catalog = catalog;
     this.#clientWidth = isWide ? 24 : 14;
     this.#apiWidth = isWide ? 29 : 18;
@@ -31,44 +32,42 @@ export class TableOutput implements CaptureOutput {
     const { number, time, latencyMs, clientId, requestBytes, responseBytes = 0, request } = exchange;
     const name = apiName(this.#catalog, request.apiKey);
     const version = ` v${request.apiVersion}`;
-    const clipped = (text: string, width: number): string => (this.#clips ? clip(text, width) : text);
-    const [first = "", ...others] = topicsOf(exchange);
+    const topics = topicsOf(exchange);
     const problems = problemsOf(this.#catalog, exchange);
-    const cells = [
-      String(number).padStart(5),
-      Number.isNaN(time) ? "".padEnd(12) : new Date(time / 1000).toISOString().slice(11, 23),
-      (latencyMs === undefined ? "" : formatMs(latencyMs)).padStart(6),
-      clipped(clientId ?? "", this.#clientWidth).padEnd(this.#clientWidth),
-      (clipped(name, this.#apiWidth - version.length) + version).padEnd(this.#apiWidth),
-      String(requestBytes + responseBytes).padStart(7),
-    ];
-    if (first !== "") cells.push(others.length > 0 ? `${first} +${others.length}` : first);
-    if (problems.length > 0) cells.push(style("red", problems.join(", ")));
-    this.#rows.push(`${cells.join(" ").trimEnd()}\n`);
-  }
-
-  async flush(): Promise<void> {
-    if (this.#rows.length === 0) return;
-    const rows = this.#rows.join("");
-    this.#rows = [];
+    let row = this.#row(
+      String(number),
+      Number.isNaN(time) ? "" : formatTime(time / 1000).slice(11),
+      latencyMs === undefined ? "" : formatMs(latencyMs),
+      this.#clipped(oneLine(clientId ?? ""), this.#clientWidth),
+      this.#clipped(name, this.#apiWidth - version.length) + version,
+      String(requestBytes + responseBytes),
+    );
+    if (topics.size > 0) row += ` ${oneLine(topics.values().next().value!)}`;
+    if (topics.size > 1) row += ` +${topics.size - 1}`;
+    if (problems.length > 0) row += ` ${style(hasFailed(exchange) ? "red" : "yellow", problems.join(", "))}`;
     if (!this.#hasHead) {
+      const head = `${this.#row("#", "Time", "ms", "Client", "API", "Bytes")} Topic, error`;
+      this.#out.text(`${style("bold", head)}\n`);
       this.#hasHead = true;
-      const head = [
-        "#".padStart(5),
-        "Time".padEnd(12),
-        "ms".padStart(6),
-        "Client".padEnd(this.#clientWidth),
-        "API".padEnd(this.#apiWidth),
-        "Bytes".padStart(7),
-        "Topic, error",
-      ].join(" ");
-      await this.#terminal.write(`${style("bold", head)}\n`);
     }
-    await this.#terminal.write(rows);
+    this.#out.text(`${row}\n`);
   }
 
-  end(): Promise<void> {
-    return this.flush();
+  flush(): void {
+    this.#out.flush();
+  }
+
+  end(): void {
+    this.flush();
+  }
+
+  #row(number: string, time: string, ms: string, client: string, api: string, bytes: string): string {
+    const names = `${client.padEnd(this.#clientWidth)} ${api.padEnd(this.#apiWidth)}`;
+    return `${number.padStart(5)} ${time.padEnd(12)} ${ms.padStart(6)} ${names} ${bytes.padStart(7)}`;
+  }
+
+  #clipped(text: string, width: number): string {
+    return this.#clips ? clip(text, width) : text;
   }
 }
 

@@ -6,6 +6,7 @@ import { KwireError } from "../error/index.ts";
 import { traceRequestHeader } from "../protocol/index.ts";
 import { renderTree } from "../render/index.ts";
 import type { CaptureOutput } from "./capture-output.ts";
+import { report } from "./report.ts";
 import { style } from "./style.ts";
 import type { Terminal } from "./terminal.ts";
 
@@ -67,8 +68,12 @@ export class TreeOutput implements CaptureOutput<CapturedMessage> {
       await loadCodecs(view.missing);
       view = openDoc(this.#catalog, doc);
     }
-    const shown = this.#showSecrets ? view : openDoc(this.#catalog, blankSecrets(this.#catalog, view).doc);
+    const secrets = this.#showSecrets ? undefined : blankSecrets(this.#catalog, view);
+    const shown = secrets ? openDoc(this.#catalog, secrets.doc) : view;
     await this.#terminal.write(`${renderTree(shown.root, { catalog: this.#catalog })}\n`);
-    if (view.error) this.#terminal.warn(view.error.message);
+    if (secrets?.blanked.length)
+      this.#terminal.note("Values that may be secrets were overwritten with x. Add --show-secrets to see them.");
+    if (view.error?.code === "leftover") this.#terminal.warn(view.error.message);
+    else if (view.error) report(this.#terminal, view.error);
   }
 }

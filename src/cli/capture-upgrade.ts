@@ -1,15 +1,15 @@
 import {
+  API_KEYS,
   type ApiVersionRanges,
   apiHistory,
-  BROKERS,
   type Catalog,
   findRelease,
   supportedVersions,
 } from "../catalog/index.ts";
-import type { Exchange } from "../dissect/index.ts";
+import type { ByteCounts, Exchange } from "../dissect/index.ts";
 import { counted } from "../render/index.ts";
 import { type CaptureOutput, usedVersions } from "./capture-output.ts";
-import { style } from "./style.ts";
+import { oneLine, style } from "./style.ts";
 import type { Terminal } from "./terminal.ts";
 
 /** A client that uses versions which a release lacks. */
@@ -35,7 +35,7 @@ export class UpgradeOutput implements CaptureOutput {
     this.#terminal = terminal;
     this.#catalog = catalog;
     this.#release = findRelease(history, release);
-    this.#supported = supportedVersions(history, this.#release, { listeners: BROKERS });
+    this.#supported = supportedVersions(history, this.#release);
   }
 
   add({ request, clientId, connection }: Exchange): void {
@@ -43,7 +43,9 @@ export class UpgradeOutput implements CaptureOutput {
     const software = connection.software.join(" ");
     const key = JSON.stringify([clientId, software]);
     this.#clients.add(key);
-    if (this.#supported.get(apiKey)?.contains(apiVersion)) return;
+    const supported = this.#supported.get(apiKey);
+    // Brokers respond to any version of ApiVersions, and the client then sends an older one (KIP-511).
+    if (supported && (apiKey === API_KEYS.ApiVersions || supported.contains(apiVersion))) return;
     const client = this.#outdated.get(key) ?? {
       clientId: clientId ?? "",
       software,
@@ -55,10 +57,11 @@ export class UpgradeOutput implements CaptureOutput {
     client.versions.set(apiKey, (client.versions.get(apiKey) ?? new Set()).add(apiVersion));
   }
 
-  end(): Promise<void> {
+  end({ foreign }: ByteCounts): Promise<void> {
     const total = counted(this.#clients.size, "client");
     const title = `${this.#outdated.size} of ${total} use versions that brokers of Kafka ${this.#release} don't support`;
     const texts = Array.from(this.#outdated.values(), (client) => this.#clientText(client));
+    if (foreign.has("TLS")) texts.push("Clients that use TLS weren't checked, because their traffic can't be read.\n");
     return this.#terminal.write([`${style("bold", title)}\n`, ...texts].join("\n"));
   }
 
@@ -69,6 +72,7 @@ export class UpgradeOutput implements CaptureOutput {
       const has = supported ? `Kafka ${this.#release} has v${supported}` : `Kafka ${this.#release} doesn't have it`;
       return `  ${usedVersions(this.#catalog, apiKey, own)}: ${has}\n`;
     });
-    return `${style("bold", clientId || "no client ID")}, ${software || "unknown software"}, ${from}\n${lines.join("")}`;
+    const title = `${style("bold", clientId || "no client ID")}, ${software || "unknown software"}, ${from}`;
+    return `${oneLine(title)}\n${lines.join("")}`;
   }
 }

@@ -2,9 +2,11 @@ import { type Command, InvalidArgumentError, Option } from "commander";
 import { type Catalog, defaultCatalog } from "../catalog/index.ts";
 import { loadCodecs } from "../compression/index.ts";
 import { dissectCapture } from "../dissect/index.ts";
+import { KwireError } from "../error/index.ts";
 import { type FilterOptions, filterOf } from "./capture-filter.ts";
-import type { CaptureOutput } from "./capture-output.ts";
-import { closingText, SummaryOutput } from "./capture-summary.ts";
+import type { CaptureOutput, OnDamage } from "./capture-output.ts";
+import { CaptureReport } from "./capture-report.ts";
+import { SummaryOutput } from "./capture-summary.ts";
 import { TableOutput } from "./capture-table.ts";
 import { STANDARD_INPUT } from "./input.ts";
 import { readChunks } from "./read-chunks.ts";
@@ -27,9 +29,13 @@ FILE    pcap or pcapng, also in gzip or zstd; - is standard input. A connection 
         tcpdump -C. Kafka is found on any port. TLS can't be read.
 
 To watch live traffic: sudo tcpdump -i any -U -w - port 9092 | kwire capture -
+Ctrl-C stops tcpdump, and kwire then finishes its output.
 
 Each row is a request with its response. Time is the end of the request, in UTC. ms is the time from there to the end of
 the response. Bytes is the size of both. --tree, --ndjson and --parquet hide values that may be secrets.
+--records prints keys and values as they are.
+
+The exit code is 1 if a part of the traffic is missing or can't be read. Standard error says where.
 
 Examples:
   kwire capture broker.pcap
@@ -100,30 +106,40 @@ async function captureCommand(
   options: CaptureCommandOptions,
 ): Promise<void> {
   const catalog = defaultCatalog();
-  if (options.records) await loadCodecs();
-  const output = await openOutput(terminal, catalog, files[0]!, options);
-  const isWanted = filterOf(catalog, options);
-  let count = 0;
+  const hasJson = options.ndjson || options.parquet !== undefined;
+  if (options.records && !hasJson) throw new KwireError("--records needs --ndjson or --parquet", { code: "usage" });
+  if (options.records || options.parquet !== undefined) await loadCodecs();
+  // The number of an exchange doesn't depend on the filters.
+  const isWanted = filterOf(catalog, options.tree === undefined ? options : {});
+  const closing = new CaptureReport();
+  const output = await openOutput(terminal, catalog, files[0]!, options, closing.addDamage);
   const { capture, counts } = dissectCapture({
     catalog,
     keep: (message) => output.keep?.(message),
     onExchange: (exchange) => {
-      count++;
+      closing.add(exchange);
       if (isWanted(exchange)) output.add(exchange);
     },
   });
   for (const file of files) {
-    for await (const chunk of readChunks(terminal, file, "a capture")) {
-      capture.push(chunk);
-      await output.flush?.();
-      if (output.isDone) return;
+    try {
+      for await (const chunk of readChunks(terminal, file, "a capture")) {
+        capture.push(chunk);
+        await output.flush?.();
+        if (output.isDone) return;
+      }
+      const error = capture.endFile();
+      if (error) report(terminal, error, file === "-" ? STANDARD_INPUT : file);
+    } catch (error) {
+      // A file that can't be opened doesn't hide the others.
+      if (!(error instanceof KwireError && error.location === file)) throw error;
+      report(terminal, error);
+      capture.endFile();
     }
-    const error = capture.endFile();
-    if (error) report(terminal, error, file === "-" ? STANDARD_INPUT : file);
   }
   capture.end();
-  await output.end();
-  terminal.note(closingText(count, capture.counts, counts));
+  await output.end(counts);
+  if (capture.counts.packets > 0 || terminal.exitCode === 0) closing.print(terminal, capture.counts, counts);
 }
 
 /** Loads only what the output needs. */
@@ -132,6 +148,7 @@ async function openOutput(
   catalog: Catalog,
   capture: string,
   options: CaptureCommandOptions,
+  onDamage: OnDamage,
 ): Promise<CaptureOutput> {
   const { tree, ndjson, parquet, upgradeTo, summary, showSecrets } = options;
   if (tree !== undefined) {
@@ -140,11 +157,11 @@ async function openOutput(
   }
   if (ndjson) {
     const { NdjsonOutput } = await import("./capture-ndjson.ts");
-    return new NdjsonOutput(terminal, catalog, options);
+    return new NdjsonOutput(terminal, catalog, options, onDamage);
   }
   if (parquet !== undefined) {
     const { ParquetOutput } = await import("./capture-parquet.ts");
-    return ParquetOutput.create(catalog, options, parquet, capture);
+    return new ParquetOutput(catalog, options, onDamage, parquet, capture);
   }
   if (upgradeTo !== undefined) {
     const { UpgradeOutput } = await import("./capture-upgrade.ts");

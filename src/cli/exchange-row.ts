@@ -1,23 +1,10 @@
 import type { Catalog } from "../catalog/index.ts";
-import { type Exchange, JsonWriter, topicsOf } from "../dissect/index.ts";
-import { recordsText } from "./records-text.ts";
-
-/** Options for the messages in JSON lines and Parquet files. */
-export interface MessageOptions {
-  records?: boolean;
-  showSecrets?: boolean;
-}
-
-/** Returns a writer of messages as JSON. */
-export function messageWriter(catalog: Catalog, { records, showSecrets }: MessageOptions): JsonWriter {
-  return new JsonWriter(catalog, {
-    showSecrets,
-    records: records ? recordsText : undefined,
-  });
-}
+import { type Exchange, topicsOf, warningsOf } from "../dissect/index.ts";
+import { formatEndpoint } from "./capture-output.ts";
 
 /** The columns of an exchange besides its time and its messages. */
 export interface ExchangeRow {
+  number: number;
   latencyMs: number | null;
   client: string;
   broker: string;
@@ -29,6 +16,7 @@ export interface ExchangeRow {
   clientSoftware: string | null;
   topics: string[];
   errors: string[];
+  warnings: string[];
   requestBytes: number;
   responseBytes: number | null;
 }
@@ -38,9 +26,10 @@ export function rowOf(catalog: Catalog, exchange: Exchange): ExchangeRow {
   const { request, connection, latencyMs = null, clientId, requestBytes, responseBytes = null, received } = exchange;
   const { client, broker, software } = connection;
   return {
+    number: exchange.number,
     latencyMs,
-    client: `${client.address}:${client.port}`,
-    broker: `${broker.address}:${broker.port}`,
+    client: formatEndpoint(client),
+    broker: formatEndpoint(broker),
     apiKey: request.apiKey,
     apiName: catalog.findApi(request.apiKey)?.name ?? null,
     apiVersion: request.apiVersion,
@@ -48,7 +37,10 @@ export function rowOf(catalog: Catalog, exchange: Exchange): ExchangeRow {
     clientId,
     clientSoftware: software.join(" ") || null,
     topics: [...topicsOf(exchange)],
-    errors: Array.from(received?.errors.keys() ?? [], (code) => catalog.findError(code)?.name ?? String(code)),
+    errors: received?.errors.size
+      ? Array.from(received.errors.keys(), (code) => catalog.findError(code)?.name ?? String(code))
+      : [],
+    warnings: warningsOf(exchange),
     requestBytes,
     responseBytes,
   };

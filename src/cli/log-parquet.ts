@@ -1,8 +1,14 @@
-import { basename, dirname } from "node:path";
-import { formatJson, type JsonValue } from "../codec/index.ts";
-import { createParquet, type ParquetFile } from "./parquet-file.ts";
+import { isUtf8 } from "node:buffer";
+import { basename } from "node:path";
+import type { Catalog } from "../catalog/index.ts";
+import { formatJson } from "../codec/index.ts";
+import type { BatchOutput } from "./log-batches.ts";
+import type { RecordDecoder } from "./log-decoder.ts";
+import type { LogFile } from "./log-paths.ts";
+import { createParquet } from "./parquet-file.ts";
+import { readRecords } from "./record-json.ts";
 
-/** A row is a record. Keys and values that aren't text, and headers, are JSON. */
+/** A row is a record. docs/tables.md describes the columns. */
 const COLUMNS = {
   partition: "string",
   offset: "int64",
@@ -15,43 +21,42 @@ const COLUMNS = {
   headers: "string",
 } as const;
 
-/** Writes the records of a segment as a table. */
-export class RecordTable {
-  readonly #partition: string;
-  readonly #file: ParquetFile<typeof COLUMNS>;
+/** Later timestamps don't fit into an int64 as microseconds. */
+const MAX_TIMESTAMP = 2n ** 53n;
 
-  private constructor(partition: string, file: ParquetFile<typeof COLUMNS>) {
-    this.#partition = partition;
-    this.#file = file;
-  }
-
-  /** Creates the file in a folder. It is named after the partition and the segment. */
-  static async create(folder: string, segment: string): Promise<RecordTable> {
-    const partition = basename(dirname(segment));
-    return new RecordTable(partition, await createParquet(folder, `${partition}.${basename(segment)}`, COLUMNS));
-  }
-
-  /** @param record as `--ndjson` has it */
-  add(record: { [name: string]: JsonValue }, producerId: bigint): void {
-    const { offset, timestamp, sequence, control = null, key = null, value = null, headers = [] } = record;
-    this.#file.writer.add({
-      partition: this.#partition,
-      offset: BigInt(offset as bigint),
-      timestamp: BigInt(timestamp as bigint) * 1000n,
-      producerId,
-      sequence: Number(sequence),
-      control: control as string | null,
-      key: textOf(key),
-      value: textOf(value),
-      headers: formatJson(headers),
-    });
-  }
-
-  end(): void {
-    this.#file.end();
-  }
+/** The name of a segment's table, without `.parquet`. */
+export function tableName({ partition, path }: LogFile): string {
+  return `${partition}.${basename(path)}`;
 }
 
-function textOf(json: JsonValue): string | null {
+/** Writes the records of a segment as a table in a folder. */
+export function recordTable(folder: string, catalog: Catalog, segment: LogFile, decode: RecordDecoder): BatchOutput {
+  const { writer, end } = createParquet(folder, tableName(segment), COLUMNS);
+  const add: BatchOutput["add"] = ({ producerId }, bytes) =>
+    readRecords(catalog, bytes, (record) => {
+      const { offset, timestamp, sequence, control, headers } = record;
+      const decoded = control ? { key: null, value: control.value } : decode(record);
+      writer.add({
+        partition: segment.partition,
+        offset,
+        timestamp: timestamp < 0n || timestamp > MAX_TIMESTAMP ? null : timestamp * 1000n,
+        producerId,
+        sequence,
+        control: control?.type ?? null,
+        key: textOf(decoded ? decoded.key : bytesJson(record.key)),
+        value: textOf(decoded ? decoded.value : bytesJson(record.value)),
+        headers: JSON.stringify(headers.map(({ key, value }) => ({ key, value: bytesJson(value) }))),
+      });
+    });
+  return { add, end };
+}
+
+function bytesJson(bytes: Uint8Array | null): unknown {
+  if (bytes === null) return null;
+  const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
+  return isUtf8(bytes) ? buffer.toString() : { base64: buffer.toString("base64") };
+}
+
+function textOf(json: unknown): string | null {
   return json === null || typeof json === "string" ? json : formatJson(json);
 }

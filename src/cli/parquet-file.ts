@@ -1,6 +1,6 @@
 import { closeSync, mkdirSync, openSync, writeSync } from "node:fs";
 import { join } from "node:path";
-import { codecOf, loadCodecs } from "../compression/index.ts";
+import { codecOf } from "../compression/index.ts";
 import { ParquetWriter, type TableSchema } from "../parquet/index.ts";
 import { fileError } from "./input.ts";
 
@@ -12,15 +12,14 @@ export interface ParquetFile<Schema extends TableSchema> {
 }
 
 /**
- * Creates a Parquet file in a folder, which is created too if it is missing.
+ * Creates a Parquet file in a folder, which is created too if it is missing. Call `loadCodecs` first.
  * @throws KwireError `file`
  */
-export async function createParquet<Schema extends TableSchema>(
+export function createParquet<Schema extends TableSchema>(
   folder: string,
   name: string,
   schema: Schema,
-): Promise<ParquetFile<Schema>> {
-  await loadCodecs(["gzip"]);
+): ParquetFile<Schema> {
   const path = join(folder, `${name}.parquet`);
   const attempt = <T>(run: () => T): T => {
     try {

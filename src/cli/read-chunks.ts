@@ -1,26 +1,46 @@
 import { closeSync, fstatSync, openSync, readSync } from "node:fs";
 import { KwireError } from "../error/index.ts";
+import { plainBytes } from "../wire/index.ts";
 import { fileError } from "./input.ts";
 import type { Terminal } from "./terminal.ts";
 
-const CHUNK_BYTES = 1 << 20;
+const CHUNK_BYTES = 1 << 18;
+const LONG_INPUT = 1 << 23;
 
 /**
  * Reads a file, or with `-` standard input, piece by piece. The next piece can use the same memory.
+ * @param start position in a file
  * @throws KwireError `file` if it can't be read
  */
-export async function* readChunks(terminal: Terminal, path: string, what: string): AsyncIterable<Uint8Array> {
-  if (path === "-") {
-    yield* terminal.chunks(what);
-    return;
+export async function* readChunks(
+  terminal: Terminal,
+  path: string,
+  what: string,
+  start = 0,
+): AsyncIterable<Uint8Array> {
+  let total = 0;
+  for await (const chunk of path === "-" ? readPipe(terminal, what) : readFromFile(terminal, path, start)) {
+    if (total <= LONG_INPUT && total + chunk.length > LONG_INPUT) limitYoungHeap();
+    total += chunk.length;
+    yield chunk;
   }
+}
+
+/** On long input, V8 would grow its space for new objects to more than 100 MB, which doesn't make reading faster. */
+function limitYoungHeap(): void {
+  process.getBuiltinModule("node:v8").setFlagsFromString("--semi-space-growth-factor=1");
+}
+
+function* readFromFile(terminal: Terminal, path: string, start: number): Iterable<Uint8Array> {
   const buffer = new Uint8Array(CHUNK_BYTES);
   let file: number | undefined;
   try {
     file = openSync(path, "r");
     const { size } = fstatSync(file);
-    let total = 0;
-    for (let read = readSync(file, buffer); read > 0; read = readSync(file, buffer)) {
+    let total = start;
+    // A named pipe has no positions.
+    const next = (): number => readSync(file!, buffer, 0, buffer.length, start === 0 ? null : total);
+    for (let read = next(); read > 0; read = next()) {
       total += read;
       yield read === buffer.length ? buffer : buffer.subarray(0, read);
       terminal.showProgress(total, size);
@@ -30,5 +50,16 @@ export async function* readChunks(terminal: Terminal, path: string, what: string
     throw fileError(path, error as NodeJS.ErrnoException);
   } finally {
     if (file !== undefined) closeSync(file);
+  }
+}
+
+/** Ctrl-C also stops the program that writes. So the first one is ignored: the pipe ends, and the output is complete. */
+async function* readPipe(terminal: Terminal, what: string): AsyncIterable<Uint8Array> {
+  const onInterrupt = (): void => terminal.note("Waiting for the end of the input. Press Ctrl-C again to quit.");
+  if (!terminal.isInteractive) process.once("SIGINT", onInterrupt);
+  try {
+    for await (const chunk of terminal.chunks(what)) yield plainBytes(chunk);
+  } finally {
+    process.off("SIGINT", onInterrupt);
   }
 }

@@ -1,16 +1,20 @@
+import { fstatSync } from "node:fs";
+import { blockingOutput } from "./blocking-output.ts";
 import { BAD_INPUT } from "./report.ts";
 import { run } from "./run.ts";
 import { Terminal } from "./terminal.ts";
 
 /** Runs the command that a process was started for, and sets its exit code. */
 export async function start(process: NodeJS.Process): Promise<void> {
-  const { argv, env, stdout, stderr } = process;
+  const { argv, env } = process;
+  const stderr = mayBeTerminal(2) ? process.stderr : blockingOutput(2, () => {});
   // `kwire list | head` closes the pipe early; that is not a failure.
-  stdout.on("error", (error: NodeJS.ErrnoException) => {
+  const onError = (error: NodeJS.ErrnoException): void => {
     if (error.code === "EPIPE") process.exit(0);
     stderr.write(`cannot write to standard output: ${error.message}\n`);
     process.exit(BAD_INPUT);
-  });
+  };
+  const stdout = mayBeTerminal(1) ? process.stdout.on("error", onError) : blockingOutput(1, onError);
   const terminal = new Terminal({
     // Node opens standard input as soon as this is used.
     get stdin() {
@@ -21,4 +25,8 @@ export async function start(process: NodeJS.Process): Promise<void> {
     colours: env.NO_COLOR === undefined && env.TERM !== "dumb",
   });
   process.exitCode = await run(argv.slice(2), terminal);
+}
+
+function mayBeTerminal(file: number): boolean {
+  return fstatSync(file).isCharacterDevice();
 }

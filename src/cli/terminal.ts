@@ -1,5 +1,6 @@
-import type { Readable, Writable } from "node:stream";
+import type { Readable } from "node:stream";
 import { joinBytes } from "../wire/index.ts";
+import { OutputBuffer } from "./output-buffer.ts";
 import { style, toPrintable } from "./style.ts";
 
 /** A pipe that is silent for this long counts as idle. */
@@ -8,7 +9,12 @@ const SILENCE_MS = 2000;
 /** Shorter files are read too quickly to show progress. */
 const LONG_FILE = 1 << 26;
 
-type Output = Writable & { isTTY?: boolean; columns?: number };
+/** Standard output or standard error. Only a terminal may keep the bytes after `write` has returned. */
+export interface Output {
+  write(content: string | Uint8Array, done?: (error?: Error | null) => void): void;
+  isTTY?: boolean;
+  columns?: number;
+}
 
 /** The streams that a run of the command reads and writes. */
 export interface Streams {
@@ -24,6 +30,7 @@ export class Terminal {
   /** The exit code of the run. */
   exitCode = 0;
   #percent = 0;
+  #hasRows = false;
   readonly #streams: Streams;
 
   constructor(streams: Streams) {
@@ -44,6 +51,17 @@ export class Terminal {
     });
   }
 
+  /** Returns a buffer for long output. Flush it before you write anything else. */
+  buffered(): OutputBuffer {
+    const { stdout, colours } = this.#streams;
+    const isTerminal = stdout.isTTY === true;
+    const write = (bytes: Uint8Array): void => {
+      this.#hasRows = isTerminal;
+      stdout.write(isTerminal ? Buffer.from(bytes) : bytes);
+    };
+    return new OutputBuffer(write, colours && isTerminal);
+  }
+
   /** Writes a value as JSON. */
   writeJson(value: unknown): Promise<void> {
     return this.write(`${JSON.stringify(value, null, 2)}\n`);
@@ -55,14 +73,14 @@ export class Terminal {
     stderr.write(`${this.#printable(line, stderr)}\n`);
   }
 
-  /** Shows how much of a long file is read, unless the output appears on the same terminal. */
+  /** Shows how much of a long file is read, until output appears on the same terminal. */
   showProgress(done: number, total: number): void {
-    const { stdout, stderr } = this.#streams;
-    if (!stderr.isTTY || stdout.isTTY || total < LONG_FILE) return;
+    const { stderr } = this.#streams;
+    if (!stderr.isTTY || this.#hasRows || total < LONG_FILE) return;
     const percent = Math.floor((100 * done) / total);
     if (percent === this.#percent) return;
     this.#percent = percent;
-    stderr.write(done < total ? `\r${percent} %` : "\r     \r");
+    stderr.write(done < total ? `${percent} %\r` : "     \r");
   }
 
   /** Writes a warning to standard error. */

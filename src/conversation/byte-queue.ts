@@ -1,3 +1,5 @@
+import type { MemoryPool } from "./memory-pool.ts";
+
 const NOTHING: Uint8Array = new Uint8Array(0);
 const SMALLEST_MEMORY = 64;
 
@@ -16,6 +18,15 @@ export class ByteQueue {
   /** Whether `#front` is our own memory, so that bytes can be added after `#end`. */
   #isOwn = false;
   #length = 0;
+  /** The size that was last asked for. */
+  #expected = 0;
+  readonly #pool: MemoryPool | undefined;
+  /** Memory that only pieces still use. It goes back to the pool in {@link detach}. */
+  readonly #used: Uint8Array[] = [];
+
+  constructor(pool?: MemoryPool) {
+    this.#pool = pool;
+  }
 
   /** Number of bytes in the queue. */
   get length(): number {
@@ -30,8 +41,9 @@ export class ByteQueue {
 
   /** Returns the first `size` bytes, or all bytes if there are fewer. They stay in the queue. */
   peek(size: number): Uint8Array {
+    this.#expected = size;
     const available = Math.min(size, this.#length);
-    while (this.#end - this.#start < available) this.#gather(available, size);
+    while (this.#end - this.#start < available) this.#gather(available);
     return this.#front.subarray(this.#start, this.#start + available);
   }
 
@@ -41,19 +53,25 @@ export class ByteQueue {
     this.#start += piece.length;
     this.#length -= piece.length;
     // Don't keep the memory of a large piece.
-    if (this.#start === this.#end) this.#front = NOTHING;
+    if (this.#start === this.#end) this.#dropFront();
     return piece;
   }
 
   /** Copies what is left of the chunks, so that their memory can be used again. */
   detach(): void {
-    if (this.#length === 0) return;
-    this.peek(this.#length);
-    if (!this.#isOwn) this.#grow(this.#length, this.#length);
+    while (this.#end - this.#start < this.#length) this.#gather(this.#length);
+    if (this.#length > 0 && !this.#isOwn) this.#grow(this.#length);
+    while (this.#used.length > 0) this.#pool!.giveBack(this.#used.pop()!);
+  }
+
+  #dropFront(): void {
+    if (this.#isOwn && this.#pool) this.#used.push(this.#front);
+    this.#front = NOTHING;
+    this.#isOwn = false;
   }
 
   /** Adds bytes of the next chunk to the front, but no more than `available` need. */
-  #gather(available: number, size: number): void {
+  #gather(available: number): void {
     const chunk = this.#chunks[this.#next]!;
     const length = this.#end - this.#start;
     if (length === 0) {
@@ -65,18 +83,20 @@ export class ByteQueue {
       return;
     }
     const count = Math.min(available - length, chunk.length);
-    if (!this.#isOwn || this.#front.length - this.#end < count) this.#grow(length + count, size);
-    this.#front.set(chunk.subarray(0, count), this.#end);
+    if (!this.#isOwn || this.#front.length - this.#end < count) this.#grow(length + count);
+    this.#front.set(count === chunk.length ? chunk : chunk.subarray(0, count), this.#end);
     this.#end += count;
     if (count === chunk.length) this.#dropChunk();
     else this.#chunks[this.#next] = chunk.subarray(count);
   }
 
   /** Moves the front to new memory: twice as much as before, but no more than the piece will need. */
-  #grow(needed: number, size: number): void {
+  #grow(needed: number): void {
     const length = this.#end - this.#start;
-    const memory = new Uint8Array(Math.max(needed, Math.min(length * 2, size), SMALLEST_MEMORY));
+    const size = Math.max(needed, Math.min(length * 2, this.#expected), SMALLEST_MEMORY);
+    const memory = this.#pool?.take(size, this.#expected) ?? new Uint8Array(size);
     memory.set(this.#front.subarray(this.#start, this.#end));
+    this.#dropFront();
     this.#front = memory;
     this.#start = 0;
     this.#end = length;
@@ -87,7 +107,8 @@ export class ByteQueue {
     this.#chunks[this.#next++] = NOTHING;
     // Remove half of them at once, so that each chunk moves about once.
     if (this.#next * 2 < this.#chunks.length) return;
-    this.#chunks.splice(0, this.#next);
+    if (this.#chunks.length === 1) this.#chunks.pop();
+    else this.#chunks.splice(0, this.#next);
     this.#next = 0;
   }
 }

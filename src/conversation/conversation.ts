@@ -5,6 +5,7 @@ import { Connection, type ConnectionOptions, type Fault, faultOf, HEAD_SIZE } fr
 import { FOREIGN_BYTES, recognizeForeign } from "./foreign.ts";
 import { FrameSearch } from "./frame-search.ts";
 import { int32At } from "./header.ts";
+import type { MemoryPool } from "./memory-pool.ts";
 import type { PendingRequests } from "./pending-requests.ts";
 import type { Piece } from "./pieces.ts";
 import { Side } from "./side.ts";
@@ -28,8 +29,11 @@ export interface ConversationOptions extends Pick<ConnectionOptions, "apis"> {
   maxFrameBytes?: number | undefined;
   /** Whether a request with an unknown API key is a frame; true by default. */
   allowUnknown?: boolean | undefined;
-  /** Whether you use the memory of a chunk again after you have asked for all its pieces; false by default. */
-  reusesChunks?: boolean | undefined;
+  /**
+   * With a pool, you can reuse the memory of a chunk after you have asked for all its pieces. Pieces are then only valid
+   * until the next chunk of any conversation with this pool.
+   */
+  pool?: MemoryPool | undefined;
 }
 
 /**
@@ -40,7 +44,7 @@ export interface ConversationOptions extends Pick<ConnectionOptions, "apis"> {
  */
 export class Conversation {
   readonly #connection: Connection;
-  readonly #sides: Readonly<Record<Direction, Side>> = { request: new Side("request"), response: new Side("response") };
+  readonly #sides: Readonly<Record<Direction, Side>>;
   readonly #onFault: OnFault;
   readonly #reusesChunks: boolean;
   /** Set after a fault if the conversation stops at faults. */
@@ -49,10 +53,11 @@ export class Conversation {
   #isPassing = false;
 
   constructor(options: ConversationOptions) {
-    const { apis, onFault, maxFrameBytes = MAX_FRAME_BYTES, allowUnknown = true, reusesChunks = false } = options;
+    const { apis, onFault, maxFrameBytes = MAX_FRAME_BYTES, allowUnknown = true, pool } = options;
     this.#connection = new Connection({ apis, takesPart: onFault === "stop", maxFrameBytes, allowUnknown });
     this.#onFault = onFault;
-    this.#reusesChunks = reusesChunks;
+    this.#reusesChunks = pool !== undefined;
+    this.#sides = { request: new Side("request", pool), response: new Side("response", pool) };
   }
 
   /**
@@ -163,11 +168,13 @@ export class Conversation {
   /** Returns the frame at the front; undefined if it isn't complete. */
   #cut(side: Side): Piece | Fault | undefined {
     const { direction, queue } = side;
+    if (this.#reusesChunks && queue.length < side.frameSize) return undefined;
     const head = queue.peek(HEAD_SIZE[direction]);
     if (head.length < 4) return undefined;
     const fault = this.#connection.check(direction, head);
     if (fault) return fault;
     const size = 4 + int32At(head, 0);
+    if (head.length === HEAD_SIZE[direction]) side.frameSize = size;
     const bytes = queue.peek(size);
     if (bytes.length < size) return undefined;
     const piece = this.#connection.read(direction, side.byteOffset, bytes);

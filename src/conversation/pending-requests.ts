@@ -32,9 +32,11 @@ export class PendingRequests {
     this.#count++;
   }
 
-  /** Removes a request that `find` or `oldest` returned. */
-  remove({ correlationId }: SentRequest): void {
-    const requests = this.#byId.get(correlationId)!;
+  /** Removes a request, if it is the oldest with its correlation ID. */
+  remove(request: SentRequest): void {
+    const { correlationId } = request;
+    const requests = this.#byId.get(correlationId);
+    if (requests?.[0] !== request) return;
     if (requests.length === 1) this.#byId.delete(correlationId);
     else requests.shift();
     this.#count--;

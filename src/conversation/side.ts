@@ -1,25 +1,30 @@
 import type { Direction } from "../catalog/index.ts";
 import { ByteQueue } from "./byte-queue.ts";
 import type { FrameSearch } from "./frame-search.ts";
+import type { MemoryPool } from "./memory-pool.ts";
 import type { UnknownPiece } from "./pieces.ts";
 
 /** One direction of a connection. */
 export class Side {
   readonly direction: Direction;
-  readonly queue: ByteQueue = new ByteQueue();
+  readonly queue: ByteQueue;
   /** Position of the queue's first byte in the stream. */
   byteOffset = 0;
   /** Set while looking for the next frame. */
   search: FrameSearch | undefined;
   /** Number of missing bytes in a truncated frame. They may still arrive. */
   missing = 0;
+  /** Size of the frame at the front once its head is checked, otherwise 0. */
+  frameSize = 0;
 
-  constructor(direction: Direction) {
+  constructor(direction: Direction, pool: MemoryPool | undefined) {
+    this.queue = new ByteQueue(pool);
     this.direction = direction;
   }
 
   take(size: number): Uint8Array {
     const bytes = this.queue.take(size);
+    this.frameSize = 0;
     this.byteOffset += bytes.length;
     return bytes;
   }

@@ -1,3 +1,18 @@
+import type { ConnectionInfo, Endpoint, SideIndex } from "../capture/index.ts";
+
+/** Bytes of one direction of a connection that weren't read, or that the capture lacks. */
+export interface Loss {
+  from: Endpoint;
+  to: Endpoint;
+  /** The time of the first of them, in microseconds since 1970. NaN if unknown. */
+  time: number;
+  unread: number;
+  missing: number;
+}
+
+/** Further losses are only counted. */
+const MAX_LOSSES = 10;
+
 /** Where the bytes of all connections went. Each byte counts once, so the sum is what the capture has. */
 export class ByteCounts {
   /** In requests and responses, SASL tokens included. */
@@ -8,10 +23,28 @@ export class ByteCounts {
   readonly foreign: Map<string, number> = new Map();
   /** Known to be missing in the capture. Not in the sum. */
   missing = 0;
+  /** The first places with unread or missing bytes. */
+  readonly losses: Loss[] = [];
 
   /** Everything that the connections had. */
   get total(): number {
     return [...this.foreign.values()].reduce((sum, count) => sum + count, this.frames + this.unread);
+  }
+
+  addLoss(
+    kind: "unread" | "missing",
+    count: number,
+    { endpoints }: ConnectionInfo,
+    side: SideIndex,
+    time: number,
+  ): void {
+    if (count === 0) return;
+    this[kind] += count;
+    const from = endpoints[side];
+    const known = this.losses.find((loss) => loss.from === from);
+    if (known) known[kind] += count;
+    else if (this.losses.length < MAX_LOSSES)
+      this.losses.push({ from, to: endpoints[1 - side]!, time, unread: 0, missing: 0, [kind]: count });
   }
 
   addForeign(what: string, count: number): void {

@@ -13,7 +13,7 @@ interface Candidate {
   skippedBytes: number;
   kept: { bytes: Uint8Array; time: number }[];
   keptBytes: number;
-  /** Bytes that are no longer kept. They count as unread. */
+  /** Bytes that are no longer kept. */
   droppedBytes: number;
 }
 
@@ -28,6 +28,7 @@ export class CapturedConnection<Kept> implements ConnectionReader {
   #candidates: readonly [Candidate, Candidate] | undefined;
   #kafka: KafkaConnection<Kept> | undefined;
   #foreign: string | undefined;
+  #firstTime: number | undefined;
 
   constructor(sharing: Sharing<Kept>, info: ConnectionInfo) {
     this.#sharing = sharing;
@@ -36,10 +37,11 @@ export class CapturedConnection<Kept> implements ConnectionReader {
 
   data(side: SideIndex, bytes: Uint8Array, time: number): void {
     if (this.#kafka) return this.#kafka.data(side, bytes, time);
+    this.#firstTime ??= time;
     this.#foreign ??= foreignProtocol(bytes);
-    if (this.#foreign !== undefined) return this.#sharing.counts.addForeign(this.#foreign, bytes.length);
+    if (this.#isForeign) return this.#sharing.counts.addForeign(this.#foreign!, bytes.length);
     if (this.#info.hasStart) {
-      this.#kafka = new KafkaConnection(this.#sharing, this.#info, 0, newConversation(this.#sharing.apis));
+      this.#kafka = new KafkaConnection(this.#sharing, this.#info, 0, newConversation(this.#sharing));
       return this.#kafka.data(side, bytes, time);
     }
     const candidate = this.#candidateAt(side);
@@ -51,21 +53,33 @@ export class CapturedConnection<Kept> implements ConnectionReader {
 
   gap(side: SideIndex, size: number, time: number): void {
     if (this.#kafka) return this.#kafka.gap(side, size, time);
-    this.#sharing.counts.missing += size;
-    if (this.#foreign === undefined) this.#look(side, this.#candidateAt(side).conversation.gap("request", size), time);
+    this.#sharing.counts.addLoss("missing", size, this.#info, side, time);
+    if (!this.#isForeign) this.#look(side, this.#candidateAt(side).conversation.gap("request", size), time);
   }
 
   end(): void {
     const candidates = this.#candidates;
     for (const side of [0, 1] as const)
       if (candidates && !this.#kafka) this.#look(side, candidates[side].conversation.end("request"), Number.NaN);
-    if (this.#kafka) this.#kafka.end();
-    else for (const candidate of candidates ?? []) this.#drop(candidate, 0);
+    if (this.#kafka) return this.#kafka.end();
+    for (const [side, { keptBytes, droppedBytes }] of candidates?.entries() ?? []) {
+      if (this.#foreign === undefined) this.#addUnread(side as SideIndex, keptBytes + droppedBytes);
+      else this.#sharing.counts.addForeign(this.#foreign, keptBytes + droppedBytes);
+    }
+  }
+
+  /** In the middle of a connection, text that looks like another protocol can be the value of a record. */
+  get #isForeign(): boolean {
+    return this.#foreign === "TLS" || (this.#foreign !== undefined && this.#info.hasStart);
+  }
+
+  #addUnread(side: SideIndex, count: number): void {
+    this.#sharing.counts.addLoss("unread", count, this.#info, side, this.#firstTime ?? Number.NaN);
   }
 
   #candidateAt(side: SideIndex): Candidate {
     const newCandidate = (): Candidate => {
-      const conversation = newConversation(this.#sharing.apis);
+      const conversation = newConversation(this.#sharing);
       return { conversation, skippedBytes: 0, kept: [], keptBytes: 0, droppedBytes: 0 };
     };
     this.#candidates ??= [newCandidate(), newCandidate()];
@@ -81,7 +95,8 @@ export class CapturedConnection<Kept> implements ConnectionReader {
     }
     const kafka = new KafkaConnection(this.#sharing, this.#info, side, client.conversation);
     this.#kafka = kafka;
-    this.#sharing.counts.unread += client.skippedBytes - client.droppedBytes;
+    this.#addUnread(side, client.skippedBytes);
+    this.#addUnread(side === 0 ? 1 : 0, broker.droppedBytes);
     for (const piece of pieces) kafka.take(piece, time);
     for (const { bytes, time } of broker.kept) kafka.data(side === 0 ? 1 : 0, bytes, time);
     this.#candidates = undefined;
@@ -93,7 +108,6 @@ export class CapturedConnection<Kept> implements ConnectionReader {
       const { bytes } = candidate.kept.shift()!;
       candidate.keptBytes -= bytes.length;
       candidate.droppedBytes += bytes.length;
-      this.#sharing.counts.unread += bytes.length;
     }
   }
 }

@@ -14,8 +14,7 @@ export class Cursor {
 
   /** Sets the range to read. */
   open(bytes: Uint8Array, start: number, end: number): void {
-    if (this.bytes.buffer !== bytes.buffer || this.bytes.byteOffset !== bytes.byteOffset)
-      this.view = new DataView(bytes.buffer, bytes.byteOffset);
+    this.view = new DataView(bytes.buffer, bytes.byteOffset);
     this.bytes = bytes;
     this.at = start;
     this.end = end;

@@ -1,5 +1,6 @@
 import { CaptureReader } from "../capture/index.ts";
 import type { Catalog } from "../catalog/index.ts";
+import { MemoryPool } from "../conversation/index.ts";
 import { ByteCounts } from "./byte-counts.ts";
 import { CapturedConnection } from "./captured-connection.ts";
 import type { CapturedMessage, Exchange } from "./exchange.ts";
@@ -26,6 +27,7 @@ export function dissectCapture<Kept>({ catalog, keep, onExchange }: DissectOptio
   const sharing: Sharing<Kept> = {
     apis: catalog,
     skimmer: new Skimmer(catalog),
+    pool: new MemoryPool(),
     counts: new ByteCounts(),
     waiting: { bytes: 0 },
     exchangeCount: 0,

@@ -1,6 +1,5 @@
 import type { Catalog } from "../catalog/index.ts";
-import type { Exchange } from "./exchange.ts";
-import type { Skimmed } from "./skim.ts";
+import type { DissectedMessage, Exchange } from "./exchange.ts";
 
 /** The name of an API, or its key if the catalogue doesn't have it. */
 export function apiName(catalog: Catalog, apiKey: number): string {
@@ -13,20 +12,33 @@ export function formatMs(ms: number): string {
 }
 
 /** What went wrong, the errors of the response first. Empty if nothing did. */
-export function problemsOf(catalog: Catalog, { sent, received, hasResponse }: Exchange): string[] {
-  const problems: string[] = [];
-  if (received && received.errors.size > 0)
-    for (const [code, count] of received.errors) {
-      const name = catalog.findError(code)?.name ?? `error ${code}`;
-      problems.push(count === 1 ? name : `${name} ×${count}`);
-    }
-  if (hasResponse && !received) problems.push("no response");
-  addFaults("request", sent, problems);
-  if (received) addFaults("response", received, problems);
-  return problems;
+export function problemsOf(catalog: Catalog, exchange: Exchange): string[] {
+  const { received } = exchange;
+  if (!received || received.errors.size === 0) return warningsOf(exchange);
+  const errors = Array.from(received.errors, ([code, count]) => {
+    const name = catalog.findError(code)?.name ?? `error ${code}`;
+    return count === 1 ? name : `${name} ×${count}`;
+  });
+  return [...errors, ...warningsOf(exchange)];
 }
 
-function addFaults(name: string, { isMalformed, leftoverBytes }: Skimmed, problems: string[]): void {
-  if (isMalformed) problems.push(`malformed ${name}`);
-  if (leftoverBytes > 0) problems.push(`${leftoverBytes} bytes left after the ${name}`);
+/** The problems of an exchange that have no error code. */
+export function warningsOf({ sent, received, hasResponse }: Exchange): string[] {
+  const warnings = hasResponse && !received ? ["no response"] : [];
+  addFaults("request", sent, warnings);
+  if (received) addFaults("response", received, warnings);
+  return warnings;
+}
+
+/** Whether an exchange failed. Brokers accept bytes after a message, and a truncated one is a fault of the capture. */
+export function hasFailed({ sent, received, hasResponse }: Exchange): boolean {
+  return sent.isMalformed || (received ? received.isMalformed || received.errors.size > 0 : hasResponse);
+}
+
+function addFaults(name: string, message: DissectedMessage<unknown>, warnings: string[]): void {
+  const { isMalformed, isTruncated, leftoverBytes } = message;
+  if (isMalformed) warnings.push(`malformed ${name}`);
+  if (isTruncated) warnings.push(`truncated ${name}`);
+  if (leftoverBytes > 0)
+    warnings.push(`${leftoverBytes} ${leftoverBytes === 1 ? "byte" : "bytes"} left after the ${name}`);
 }

@@ -1,6 +1,6 @@
 import type { Endpoint } from "../capture/index.ts";
 import type { Catalog } from "../catalog/index.ts";
-import type { Piece, RequestPiece, ResponsePiece, SentRequest } from "../conversation/index.ts";
+import type { RequestPiece, ResponsePiece, SentRequest } from "../conversation/index.ts";
 import type { Subject } from "../edit/index.ts";
 import type { Skimmed } from "./skim.ts";
 
@@ -17,6 +17,8 @@ export interface ClientConnection {
 
 /** The facts of a message that stay after its bytes are released. */
 export interface DissectedMessage<Kept> extends Skimmed {
+  /** Whether the capture lacks a part of it. */
+  isTruncated: boolean;
   /** What `keep` returned for it. */
   kept: Kept;
 }
@@ -42,8 +44,9 @@ export interface Exchange<Kept = unknown> {
 }
 
 /** The size of a message on the wire, also if the capture doesn't have all of it. */
-export function sizeOnWire({ bytes }: Piece): number {
-  return bytes.length < 4 ? bytes.length : 4 + new DataView(bytes.buffer, bytes.byteOffset).getInt32(0);
+export function sizeOnWire(message: CapturedMessage): number {
+  const { bytes, isTruncated } = message;
+  return isTruncated ? 4 + new DataView(bytes.buffer, bytes.byteOffset).getInt32(0) : bytes.length;
 }
 
 /** API keys are the same in all releases. */
@@ -70,7 +73,10 @@ export function subjectOf(catalog: Catalog, message: CapturedMessage): Subject |
 
 /** The topics of the request, then those that only the response has. */
 export function topicsOf({ sent, received }: Exchange): ReadonlySet<string> {
-  return received && received.topics.size > 0 ? new Set([...sent.topics, ...received.topics]) : sent.topics;
+  if (received)
+    for (const topic of received.topics)
+      if (!sent.topics.has(topic)) return new Set([...sent.topics, ...received.topics]);
+  return sent.topics;
 }
 
 /** A number for the API, version and direction of a message. It is faster than a text as the key of a map. */

@@ -1,6 +1,6 @@
 /** Kafka messages in captures: requests with their responses, latency, topics and errors. @module */
 
-export type { ByteCounts } from "./byte-counts.ts";
+export type { ByteCounts, Loss } from "./byte-counts.ts";
 export { type Dissection, type DissectOptions, dissectCapture } from "./dissect-capture.ts";
 export {
   type CapturedMessage,
@@ -10,8 +10,9 @@ export {
   subjectOf,
   topicsOf,
 } from "./exchange.ts";
-export { apiName, formatMs, problemsOf } from "./exchange-text.ts";
+export { apiName, formatMs, hasFailed, problemsOf, warningsOf } from "./exchange-text.ts";
 export { type JsonOptions, JsonWriter } from "./json-writer.ts";
 export { INDEX_FORMATS, type IndexEntry, readIndex } from "./log-index.ts";
-export { type BatchProblem, type SegmentBatch, SegmentReader } from "./segment.ts";
+export { SegmentReader } from "./segment.ts";
+export type { BatchProblem, SegmentBatch } from "./segment-batch.ts";
 export type { Skimmed } from "./skim.ts";

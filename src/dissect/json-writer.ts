@@ -2,9 +2,10 @@ import type { Catalog } from "../catalog/index.ts";
 import { formatJson, toJson } from "../codec/index.ts";
 import { isHarmless, isHarmlessConfig } from "../edit/index.ts";
 import type { FieldLayout, LengthEncoding, MessageLayout, StructLayout, TypeLayout } from "../layout/index.ts";
-import { decodeUtf8, formatUuid, toBase64 } from "../wire/index.ts";
+import { decodeUtf8, toBase64 } from "../wire/index.ts";
 import { Cursor, MALFORMED } from "./cursor.ts";
 import { bodyVersionOf, type CapturedMessage, layoutKeyOf } from "./exchange.ts";
+import { UuidTexts } from "./uuid-texts.ts";
 
 /** Kafka writes this for the values of configurations. */
 const HIDDEN = '"[hidden]"';
@@ -29,6 +30,7 @@ export class JsonWriter {
   readonly #catalog: Catalog;
   readonly #options: JsonOptions;
   readonly #cursor = new Cursor();
+  readonly #ids = new UuidTexts();
   readonly #writers = new Map<number, Write>();
   /** The last string in a field `name` or `key`: a configuration's name is before its value. */
   #name = "";
@@ -61,7 +63,7 @@ export class JsonWriter {
 
   #struct({ fields, flexible, taggedFields }: StructLayout): Write {
     const cursor = this.#cursor;
-    const writers = fields.map((field) => this.#field(field));
+    const writers = fields.map((field, i) => this.#field(field, i === 0 ? "" : ","));
     const tagged = new Map(taggedFields.map((field) => [field.tag!, this.#taggedField(field)]));
     return () => {
       let json = "";
@@ -74,21 +76,21 @@ export class JsonWriter {
           else cursor.skip(size);
         }
       }
-      // Each field begins with a comma.
-      return `{${json.slice(1)}}`;
+      // Tagged fields always begin with a comma.
+      return `{${writers.length === 0 ? json.slice(1) : json}}`;
     };
   }
 
-  #field(field: FieldLayout): Write {
-    if (field.type.kind === "records") return this.#records(field.key, field.type.length);
+  #field(field: FieldLayout, comma: string): Write {
+    if (field.type.kind === "records") return this.#records(comma, field.key, field.type.length);
     const write = this.#value(field, field.type);
-    const key = `,"${field.key}":`;
+    const key = `${comma}"${field.key}":`;
     return () => key + write();
   }
 
   /** Kafka leaves out a tagged field with its default value, also if it is on the wire. */
   #taggedField(field: FieldLayout): Write {
-    const write = this.#field(field);
+    const write = this.#field(field, ",");
     const value = toJson(layoutOf(field), { [field.key]: field.makeDefault() }).json;
     const atDefault = `,${formatJson(value).slice(1, -1)}`;
     return () => {
@@ -97,13 +99,13 @@ export class JsonWriter {
     };
   }
 
-  #records(key: string, encoding: LengthEncoding): Write {
+  #records(comma: string, key: string, encoding: LengthEncoding): Write {
     const { records = (bytes) => String(bytes.length) } = this.#options;
-    const start = this.#options.records ? `,"${key}":` : `,"${key}SizeInBytes":`;
+    const start = this.#options.records ? `${comma}"${key}":` : `${comma}"${key}SizeInBytes":`;
     const write = this.#sized(encoding, records);
     return () => {
       const json = write();
-      return json === "null" ? `,"${key}":null` : start + json;
+      return json === "null" ? `${comma}"${key}":null` : start + json;
     };
   }
 
@@ -190,10 +192,7 @@ export class JsonWriter {
           return Number.isFinite(value) ? JSON.stringify(value) : `"${value}"`;
         };
       case "uuid":
-        return () => {
-          const at = cursor.skip(16);
-          return `"${formatUuid(cursor.bytes.subarray(at, at + 16))}"`;
-        };
+        return () => `"${this.#ids.read(cursor.view, cursor.skip(16))}"`;
     }
   }
 }

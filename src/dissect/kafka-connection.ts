@@ -3,6 +3,7 @@ import type { Direction } from "../catalog/index.ts";
 import {
   Conversation,
   type KnownApis,
+  type MemoryPool,
   type Piece,
   type RequestPiece,
   type ResponsePiece,
@@ -23,6 +24,7 @@ import type { Skimmer } from "./skim.ts";
 export interface Sharing<Kept> {
   apis: KnownApis;
   skimmer: Skimmer;
+  pool: MemoryPool;
   counts: ByteCounts;
   /** Bytes of all requests that wait for a response. */
   waiting: { bytes: number };
@@ -33,7 +35,11 @@ export interface Sharing<Kept> {
 }
 
 /** If more bytes of requests wait for responses, the oldest don't wait any longer. A capture of one direction has none. */
-const MAX_WAITING_BYTES = 1 << 26;
+const MAX_WAITING_BYTES = 1 << 25;
+/** The memory of a request that waits, apart from its bytes. */
+const EXCHANGE_BYTES = 2048;
+/** So many requests of a connection can always wait. It is the default of `max.in.flight.requests.per.connection`. */
+const IN_FLIGHT = 5;
 /** The first three bytes show which protocol it is. */
 const SIGNATURE = 3;
 
@@ -41,6 +47,7 @@ const SIGNATURE = 3;
 export class KafkaConnection<Kept> implements ConnectionReader {
   readonly #sharing: Sharing<Kept>;
   readonly #conversation: Conversation;
+  readonly #info: ConnectionInfo;
   readonly #clientSide: SideIndex;
   readonly #connection: ClientConnection;
   /** The time of the last bytes. Messages that are incomplete at the end get it. */
@@ -49,12 +56,9 @@ export class KafkaConnection<Kept> implements ConnectionReader {
   readonly #waiting = new Map<SentRequest, Exchange<Kept>>();
 
   /** @param conversation may have read requests before */
-  constructor(
-    sharing: Sharing<Kept>,
-    { endpoints }: ConnectionInfo,
-    clientSide: SideIndex,
-    conversation: Conversation,
-  ) {
+  constructor(sharing: Sharing<Kept>, info: ConnectionInfo, clientSide: SideIndex, conversation: Conversation) {
+    const { endpoints } = info;
+    this.#info = info;
     this.#sharing = sharing;
     this.#conversation = conversation;
     this.#clientSide = clientSide;
@@ -67,7 +71,7 @@ export class KafkaConnection<Kept> implements ConnectionReader {
   }
 
   gap(side: SideIndex, size: number, time: number): void {
-    this.#sharing.counts.missing += size;
+    this.#sharing.counts.addLoss("missing", size, this.#info, side, time);
     for (const piece of this.#conversation.gap(this.#directionOf(side), size)) this.take(piece, time);
   }
 
@@ -80,8 +84,11 @@ export class KafkaConnection<Kept> implements ConnectionReader {
   /** Reads a piece of the conversation. */
   take(piece: Piece, time: number): void {
     const { counts } = this.#sharing;
-    if (piece.kind === "unknown") counts.unread += piece.bytes.length;
-    else counts.frames += piece.bytes.length;
+    if (piece.kind === "unknown" || (piece.kind === "response" && !this.#waiting.has(piece.request))) {
+      const side = this.#directionOf(0) === piece.direction ? 0 : 1;
+      return counts.addLoss("unread", piece.bytes.length, this.#info, side, time);
+    }
+    counts.frames += piece.bytes.length;
     if (piece.kind === "request") this.#takeRequest(piece, time);
     else if (piece.kind === "response") this.#takeResponse(piece, time);
   }
@@ -104,30 +111,33 @@ export class KafkaConnection<Kept> implements ConnectionReader {
     };
     if (exchange.sent.software.length > 0) this.#connection.software = exchange.sent.software;
     this.#waiting.set(request, exchange);
-    waiting.bytes += exchange.requestBytes;
+    waiting.bytes += memoryOf(exchange);
     if (!hasResponse) return this.#finish(exchange);
+    if (waiting.bytes <= MAX_WAITING_BYTES) return;
     for (const oldest of this.#waiting.values()) {
-      if (waiting.bytes <= MAX_WAITING_BYTES || oldest === exchange) return;
+      if (waiting.bytes <= MAX_WAITING_BYTES / 2 || this.#waiting.size <= IN_FLIGHT) return;
+      this.#conversation.pending.remove(oldest.request);
       this.#finish(oldest);
     }
   }
 
   #takeResponse(piece: ResponsePiece, time: number): void {
-    const exchange = this.#waiting.get(piece.request);
-    if (!exchange) return;
-    exchange.latencyMs = Number.isNaN(time - exchange.time) ? undefined : (time - exchange.time) / 1000;
+    const exchange = this.#waiting.get(piece.request)!;
+    exchange.latencyMs = Number.isNaN(time - exchange.time) ? undefined : Math.max(time - exchange.time, 0) / 1000;
     exchange.responseBytes = sizeOnWire(piece);
     exchange.received = this.#read(piece);
     this.#finish(exchange);
   }
 
   #read(message: CapturedMessage): DissectedMessage<Kept> {
-    return { ...this.#sharing.skimmer.skim(message), kept: this.#sharing.keep(message) };
+    const { topics, errors, software, leftoverBytes, isMalformed } = this.#sharing.skimmer.skim(message);
+    const { isTruncated } = message;
+    return { topics, errors, software, leftoverBytes, isMalformed, isTruncated, kept: this.#sharing.keep(message) };
   }
 
   #finish(exchange: Exchange<Kept>): void {
     this.#waiting.delete(exchange.request);
-    this.#sharing.waiting.bytes -= exchange.requestBytes;
+    this.#sharing.waiting.bytes -= memoryOf(exchange);
     exchange.number = ++this.#sharing.exchangeCount;
     this.#sharing.onExchange(exchange);
   }
@@ -137,9 +147,14 @@ export class KafkaConnection<Kept> implements ConnectionReader {
   }
 }
 
+/** The size that a truncated request names may be wrong. */
+function memoryOf({ sent, requestBytes }: Exchange): number {
+  return EXCHANGE_BYTES + (sent.isTruncated ? Math.min(requestBytes, MAX_WAITING_BYTES / 32) : requestBytes);
+}
+
 /** Reads the frames of a capture, which may have gaps. */
-export function newConversation(apis: KnownApis): Conversation {
-  return new Conversation({ apis, onFault: "search", reusesChunks: true });
+export function newConversation({ apis, pool }: { apis: KnownApis; pool: MemoryPool }): Conversation {
+  return new Conversation({ apis, onFault: "search", pool });
 }
 
 /** Names the protocol of a connection's first bytes, if it is known and isn't Kafka. */

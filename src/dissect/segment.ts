@@ -1,34 +1,7 @@
 import { RecordCutter, type RecordFormat } from "../capture/index.ts";
-import { COMPRESSION_TYPES } from "../compression/index.ts";
 import { KwireError } from "../error/index.ts";
-import { BATCH, BATCH_HEADER_SIZE, LOG_OVERHEAD, readAttributes, SMALLEST_MESSAGE } from "../records/index.ts";
-import { crc32c } from "../wire/index.ts";
-
-/** A fault in a batch. The first two compare it with the batch before it. */
-export type BatchProblem = "gap" | "overlap" | "wrong-crc";
-
-/** The header of a record batch in a log segment. */
-export interface SegmentBatch {
-  /** Position in the file. */
-  position: number;
-  sizeInBytes: number;
-  baseOffset: bigint;
-  lastOffset: bigint;
-  count: number;
-  partitionLeaderEpoch: number;
-  magic: number;
-  crc: number;
-  compression: string;
-  timestampType: string;
-  maxTimestamp: bigint;
-  transactional: boolean;
-  control: boolean;
-  deleteHorizonMs: bigint | null;
-  producerId: bigint;
-  producerEpoch: number;
-  baseSequence: number;
-  problems: BatchProblem[];
-}
+import { BATCH, BATCH_HEADER_SIZE, LOG_OVERHEAD, SMALLEST_MESSAGE } from "../records/index.ts";
+import { readBatchHeader, readMessageHeader, type SegmentBatch } from "./segment-batch.ts";
 
 /** Gets the batches of a segment in order. The bytes are valid until the call returns. */
 export type OnBatch = (batch: SegmentBatch, bytes: Uint8Array) => void;
@@ -38,70 +11,84 @@ const MAX_BATCH_BYTES = 1 << 30;
 
 /**
  * Reads the batches of a log segment or a KRaft snapshot piece by piece, in the memory of the largest batch. It reads
- * headers and checks CRCs.
+ * headers and checks CRCs. Zeros at the end aren't an error: brokers with `log.preallocate` write them.
  */
 export class SegmentReader implements RecordFormat {
   readonly headSize: number = BATCH.magic.at + 1;
   readonly #onBatch: OnBatch;
   readonly #cutter = new RecordCutter(this);
   #nextOffset: bigint | undefined;
+  /** Positions after the last byte so far, and after the last one that isn't 0. */
+  #end: number;
+  #dataEnd = 0;
+  /** Why there is no next batch. It doesn't matter if only zeros follow. */
+  #fault: KwireError | undefined;
 
-  constructor(onBatch: OnBatch) {
+  /**
+   * @param position of the first byte in the file
+   * @param nextOffset the offset that the first batch should have, if you know it
+   */
+  constructor(onBatch: OnBatch, position = 0, nextOffset?: bigint) {
     this.#onBatch = onBatch;
+    this.#cutter.byteOffset = position;
+    this.#end = position;
+    this.#nextOffset = nextOffset;
+  }
+
+  /** Position after the last whole batch. */
+  get position(): number {
+    return this.#cutter.byteOffset;
   }
 
   /** Reads the next bytes of the file. @throws KwireError `malformed` if they aren't batches */
   push(chunk: Uint8Array): void {
-    this.#cutter.push(chunk);
+    let size = chunk.length;
+    while (size > 0 && chunk[size - 1] === 0) size--;
+    if (size > 0) this.#dataEnd = this.#end + size;
+    this.#end += chunk.length;
+    try {
+      if (!this.#fault) this.#cutter.push(chunk);
+    } catch (error) {
+      if (error !== this.#fault) throw error;
+    }
+    if (this.#fault && this.#dataEnd > this.position) throw this.#fault;
   }
 
-  /** @throws KwireError `truncated` if the last batch isn't complete */
-  end(): void {
-    const missing = this.#cutter.end();
-    if (missing === undefined) return;
-    throw this.#error(`the last batch is incomplete: ${missing} bytes are missing`, "truncated");
+  /**
+   * @returns the number of zeros after the last batch
+   * @throws KwireError `truncated` if the last batch isn't complete
+   */
+  end(): number {
+    const left = this.#end - this.position;
+    // Batches begin with zeros too, so a few of them are an incomplete batch.
+    if (left === 0 || (left >= this.headSize && this.#dataEnd <= this.position)) return left;
+    const size = left < this.headSize ? `at least ${LOG_OVERHEAD + SMALLEST_MESSAGE}` : left + this.#cutter.end()!;
+    throw this.#error(`expected a batch of ${size} bytes, but the file ends after ${left}`, "truncated");
   }
 
   sizeAt(view: DataView, at: number): number {
     const length = view.getInt32(at + BATCH.batchLength.at);
-    const magic = view.getInt8(at + BATCH.magic.at);
-    if (length < SMALLEST_MESSAGE || length > MAX_BATCH_BYTES)
-      throw this.#error(`expected a batch of ${SMALLEST_MESSAGE} to ${MAX_BATCH_BYTES} bytes, got ${length}`);
-    if (magic !== 2) throw this.#error(`expected a batch of magic 2, got ${magic}`);
-    return LOG_OVERHEAD + length;
+    const magic = view.getUint8(at + BATCH.magic.at);
+    const smallest = magic === 2 ? BATCH_HEADER_SIZE - LOG_OVERHEAD : SMALLEST_MESSAGE;
+    if (magic <= 2 && length >= smallest && length <= MAX_BATCH_BYTES) return LOG_OVERHEAD + length;
+    this.#fault = this.#error(
+      magic > 2
+        ? `expected magic 0, 1 or 2, got ${magic}`
+        : `expected a batch length of ${smallest} to ${MAX_BATCH_BYTES}, got ${length}`,
+    );
+    throw this.#fault;
   }
 
-  read(bytes: Uint8Array, view: DataView, at: number, end: number): void {
-    const size = this.sizeAt(view, at);
-    if (end - at < Math.max(size, BATCH_HEADER_SIZE)) return;
-    const baseOffset = view.getBigInt64(at);
-    const attributes = readAttributes(view.getInt16(at + BATCH.attributes.at), 2);
-    const crc = view.getUint32(at + BATCH.crc.at);
-    const batch: SegmentBatch = {
-      position: this.#cutter.byteOffset,
-      sizeInBytes: size,
-      baseOffset,
-      lastOffset: baseOffset + BigInt(view.getInt32(at + BATCH.lastOffsetDelta.at)),
-      count: view.getInt32(at + BATCH.recordsCount.at),
-      partitionLeaderEpoch: view.getInt32(at + BATCH.partitionLeaderEpoch.at),
-      magic: 2,
-      crc,
-      compression: COMPRESSION_TYPES[attributes.compressionId] ?? `unknown (${attributes.compressionId})`,
-      timestampType: attributes.timestampType,
-      maxTimestamp: view.getBigInt64(at + BATCH.maxTimestamp.at),
-      transactional: attributes.transactional,
-      control: attributes.control,
-      deleteHorizonMs: attributes.deleteHorizon ? view.getBigInt64(at + BATCH.baseTimestamp.at) : null,
-      producerId: view.getBigInt64(at + BATCH.producerId.at),
-      producerEpoch: view.getInt16(at + BATCH.producerEpoch.at),
-      baseSequence: view.getInt32(at + BATCH.baseSequence.at),
-      problems: [],
-    };
+  read(chunk: Uint8Array, view: DataView, at: number, end: number): void {
+    if (end - at < this.sizeAt(view, at)) return;
+    const bytes = chunk.subarray(at, end);
+    const read = bytes[BATCH.magic.at] === 2 ? readBatchHeader : readMessageHeader;
+    const batch = read(bytes, view, at, this.position);
     const next = this.#nextOffset;
-    if (next !== undefined && baseOffset !== next) batch.problems.push(baseOffset > next ? "gap" : "overlap");
-    if (crc32c(bytes.subarray(at + BATCH.attributes.at, end)) !== crc) batch.problems.push("wrong-crc");
+    if (next !== undefined && batch.baseOffset !== next)
+      batch.problems.unshift(batch.baseOffset > next ? "gap" : "overlap");
     this.#nextOffset = batch.lastOffset + 1n;
-    this.#onBatch(batch, bytes.subarray(at, end));
+    this.#onBatch(batch, bytes);
   }
 
   #error(reason: string, code: "malformed" | "truncated" = "malformed"): KwireError {

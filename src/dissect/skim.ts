@@ -84,8 +84,8 @@ export class Skimmer {
     const parts = fields.map((field) => this.#value(field, field.type));
     if (flexible) parts.push(this.#skipTags);
     // A topic's name and ID stand next to each other.
-    if (fields.some(isTopicName) && fields.some(isTopicId)) parts.push(this.#learnName);
-    return sequence(this.#cursor, parts);
+    const namesId = fields.some(isTopicName) && fields.some(isTopicId);
+    return sequence(this.#cursor, namesId ? [this.#forgetName, ...parts, this.#learnName] : parts);
   }
 
   #value(field: FieldLayout, type: TypeLayout): Part {
@@ -165,7 +165,13 @@ export class Skimmer {
     this.#errors.set(code, (this.#errors.get(code) ?? 0) + 1);
   };
 
+  readonly #forgetName: Step = () => {
+    this.#topic = "";
+  };
+
   readonly #learnName: Step = () => {
+    // The name is null if a client asks by ID, or if the ID is unknown.
+    if (this.#topic === "") return;
     if (this.#names.size < MAX_NAMES && this.#topicId !== ZERO_UUID) this.#names.set(this.#topicId, this.#topic);
     this.#topics?.delete(this.#topicId);
   };

@@ -16,7 +16,9 @@ export class UuidTexts {
 
   read(view: DataView, at: number): string {
     const first = view.getInt32(at);
-    const [second, third, last] = [view.getInt32(at + 4), view.getInt32(at + 8), view.getInt32(at + 12)];
+    const second = view.getInt32(at + 4);
+    const third = view.getInt32(at + 8);
+    const last = view.getInt32(at + 12);
     const known = this.#known.get(first);
     if (known && known.rest[0] === second && known.rest[1] === third && known.rest[2] === last) return known.text;
     const text = formatUuid(new Uint8Array(view.buffer, view.byteOffset + at, 16));

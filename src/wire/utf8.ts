@@ -20,7 +20,8 @@ export function encodeUtf8(text: string): Uint8Array {
 function decodeShortAscii(bytes: Uint8Array): string | undefined {
   if (bytes.length > 24) return undefined;
   let text = "";
-  for (const byte of bytes) {
+  for (let i = 0; i < bytes.length; i++) {
+    const byte = bytes[i]!;
     if (byte >= 0x80) return undefined;
     text += String.fromCharCode(byte);
   }

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { gunzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
-import { readParquet } from "../parquet/read-parquet.ts";
+import { documentedColumns, readParquet } from "../parquet/read-parquet.ts";
 import { kwire } from "./run.ts";
 
 const capture = (name: string): string => fileURLToPath(new URL(`../dissect/data/${name}.pcap.gz`, import.meta.url));
@@ -88,12 +88,14 @@ describe("--ndjson", () => {
         "correlationId": 5,
         "errors": [],
         "latencyMs": 13.87,
+        "number": 10,
         "requestBytes": 4472,
         "responseBytes": 132,
         "time": "2026-11-30T21:31:35.588198Z",
         "topics": [
           "java-none",
         ],
+        "warnings": [],
       }
     `);
     expect(request.topicData![0]!.partitionData[0]!.recordsSizeInBytes).toBeGreaterThan(0);
@@ -123,9 +125,15 @@ test("--parquet writes the same rows as --ndjson", async () => {
     const { stdout } = await kwire(["capture", capture("java-txn"), "--ndjson"]);
     const lines = stdout.trimEnd().split("\n");
     expect(rows).toHaveLength(lines.length);
+    expect(Object.keys(rows[0]!)).toEqual(documentedColumns("Exchanges"));
     for (const [i, { time, request, response, ...row }] of rows.entries()) {
       const line = JSON.parse(lines[i]!);
-      expect({ ...row, request: JSON.parse(String(request)), response: JSON.parse(String(response)) }).toEqual({
+      expect({
+        ...row,
+        number: Number(row.number),
+        request: JSON.parse(String(request)),
+        response: JSON.parse(String(response)),
+      }).toEqual({
         ...line,
         time: undefined,
       });

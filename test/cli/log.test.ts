@@ -1,11 +1,12 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { gunzipSync } from "node:zlib";
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test } from "vitest";
 import { encodeBatch } from "../../src/records/index.ts";
 import { crc32c, encodeUtf8 } from "../../src/wire/index.ts";
+import { documentedColumns, readParquet } from "../parquet/read-parquet.ts";
 import { kwire } from "./run.ts";
 
 /** Files of a broker's log folder. Next to each is what Kafka's own dump tool prints for it. */
@@ -33,7 +34,9 @@ function batchLine(batch: Json): string {
   const { baseSequence, baseOffset, lastOffset, deleteHorizonMs: horizon } = batch as Record<string, number>;
   const last = baseSequence === -1 ? -1 : baseSequence! + lastOffset! - baseOffset!;
   const isValid = !(batch.problems as string[]).includes("wrong-crc");
-  return `baseOffset: ${baseOffset} lastOffset: ${lastOffset} count: ${batch.count} baseSequence: ${baseSequence} lastSequence: ${last} producerId: ${batch.producerId} producerEpoch: ${batch.producerEpoch} partitionLeaderEpoch: ${batch.partitionLeaderEpoch} isTransactional: ${batch.transactional} isControl: ${batch.control} deleteHorizonMs: ${horizon === null ? "OptionalLong.empty" : `OptionalLong[${horizon}]`} position: ${batch.position} ${batch.timestampType}: ${batch.maxTimestamp} size: ${batch.sizeInBytes} magic: ${batch.magic} compresscodec: ${batch.compression} crc: ${batch.crc} isvalid: ${isValid}`;
+  const end = `position: ${batch.position} ${batch.timestampType}: ${batch.maxTimestamp} size: ${batch.sizeInBytes} magic: ${batch.magic} compresscodec: ${batch.compression} crc: ${batch.crc} isvalid: ${isValid}`;
+  if (batch.magic !== 2) return `offset: ${lastOffset} ${end}`;
+  return `baseOffset: ${baseOffset} lastOffset: ${lastOffset} count: ${batch.count} baseSequence: ${baseSequence} lastSequence: ${last} producerId: ${batch.producerId} producerEpoch: ${batch.producerEpoch} partitionLeaderEpoch: ${batch.partitionLeaderEpoch} isTransactional: ${batch.transactional} isControl: ${batch.control} deleteHorizonMs: ${horizon === null ? "OptionalLong.empty" : `OptionalLong[${horizon}]`} ${end}`;
 }
 
 /** The data of a message in a dump: `{"version":"3","data":{…}}`. */
@@ -41,14 +44,14 @@ function dataIn(text: string | undefined): unknown {
   return text === undefined ? undefined : (JSON.parse(text) as { data: unknown }).data;
 }
 
-/** The dump tool opens these bytes and names this number. */
+/** The dump tool names this number. */
 function plain(json: unknown): string {
-  return JSON.stringify(json, (key, value) =>
-    ["subscription", "assignment", "transactionStatus"].includes(key) ? undefined : value,
-  );
+  return JSON.stringify(json, (key, value) => (key === "transactionStatus" ? undefined : value));
 }
 
-function expectRecord(line: string, record: Json, timestampType: string): void {
+function expectRecord(dumped: string, record: Json, timestampType: string): void {
+  // Messages of magic 0 and 1 have a CRC, but no sequence and no headers.
+  const line = dumped.replace(/isValid: true crc: \d+/, "sequence: -1 headerKeys: []");
   const { offset, timestamp, sequence, headers, key, value, control } = record;
   const names = (headers as { key: string }[]).map((header) => header.key).join(",");
   const start = `| offset: ${offset} ${timestampType}: ${timestamp} `;
@@ -73,14 +76,14 @@ describe("agrees with Kafka's dump tool line by line", () => {
   test.each(dumps)("%s", async (name) => {
     const lines = readDump(name);
     const path = join(LOGS, name.replace(/\.dump\.txt(\.gz)?$/, ""));
-    const { stdout } = await kwire(["log", path, "--records", "--ndjson"]);
+    const { stdout } = await kwire(["log", path, "--records", "--ndjson", "--show-secrets"]);
     const own = stdout
       .trimEnd()
       .split("\n")
       .filter(Boolean)
       .map((line) => JSON.parse(line) as Json);
     if (!/\.(log|checkpoint)/.test(name)) {
-      const entries = own.map(({ file, epoch, lastSequence, ...rest }) => rest);
+      const entries = own.map(({ file, ...rest }) => rest);
       expect(entries).toHaveLength(lines.length);
       for (const [i, entry] of entries.entries()) expect(fieldsOf(lines[i]!)).toMatchObject(forTool(entry));
       return;
@@ -95,70 +98,140 @@ describe("agrees with Kafka's dump tool line by line", () => {
 });
 
 /** Numbers as text. The tool shows only some fields of a producer that has no sequence numbers. */
-function forTool({ producerId, timestamp, ...entry }: Json): Record<string, string> {
-  if (entry.currentTxnFirstOffset !== undefined)
-    return { producerId: String(producerId), lastTimestamp: String(timestamp) };
-  const all = {
-    ...entry,
-    ...(producerId !== undefined && { producerId }),
-    ...(timestamp !== undefined && { timestamp }),
+function forTool(entry: Json): Record<string, string> {
+  const { producerId, epoch, coordinatorEpoch, currentTxnFirstOffset: first, ...batch } = entry;
+  const producer = {
+    producerId,
+    producerEpoch: epoch,
+    coordinatorEpoch,
+    currentTxnFirstOffset: first === -1 ? "OptionalLong.empty" : `OptionalLong[${first}]`,
+    lastTimestamp: batch.timestamp,
+    ...(batch.lastOffset !== -1 && batch),
   };
-  return Object.fromEntries(Object.entries(all).map(([name, value]) => [name, String(value)]));
+  return Object.fromEntries(
+    Object.entries(first === undefined ? entry : producer).map(([name, value]) => [name, String(value)]),
+  );
 }
 
 const segment = join(LOGS, "java-txn-0/00000000000000000002.log");
 
 test("prints the batches of a segment", async () => {
   const { stdout, stderr, code } = await kwire(["log", segment]);
-  expect(stdout).toBe(`Position  Offsets               Records  Time                       Bytes  Format
-       0  2-2                         1  2026-11-30T22:12:02.139Z       78  none, producer 8 epoch 1, transactional, control
-      78  3-4                         2  2023-11-14T22:13:20.002Z      229  none, producer 8 epoch 1, transactional
-     307  5-5                         1  2026-11-30T22:12:02.198Z       78  none, producer 8 epoch 2, transactional, control
-     385  6-7                         2  2026-11-30T22:12:02.356Z      183  none, producer 8 epoch 2, transactional
-     568  8-8                         1  2026-11-30T22:12:02.487Z       78  none, producer 8 epoch 3, transactional, control
+  expect(stdout).toBe(`  Position  Offsets               Records  Time                        Bytes  Format
+         0  2-2                         1  2026-11-30T22:12:02.139Z       78  uncompressed, producer 8 epoch 1, transactional, control
+        78  3-4                         2  2023-11-14T22:13:20.002Z      229  uncompressed, producer 8 epoch 1, transactional
+       307  5-5                         1  2026-11-30T22:12:02.198Z       78  uncompressed, producer 8 epoch 2, transactional, control
+       385  6-7                         2  2026-11-30T22:12:02.356Z      183  uncompressed, producer 8 epoch 2, transactional
+       568  8-8                         1  2026-11-30T22:12:02.487Z       78  uncompressed, producer 8 epoch 3, transactional, control
 `);
   expect(stderr).toBe(`${segment}: 5 batches, 7 records, offsets 2 to 8, 646 bytes\n`);
   expect(code).toBe(0);
 });
 
+function newFolder(): string {
+  const folder = mkdtempSync(join(tmpdir(), "kwire-log-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  return folder;
+}
+
 describe("damage", () => {
   const bytes = readFileSync(segment);
-  const logOf = async (damaged: Uint8Array): Promise<string[]> => {
-    const path = join(process.env.TMPDIR ?? "/tmp", `${process.pid}-00000000000000000002.log`);
+  const withByte = (at: number, byte: number): Buffer => Buffer.from(bytes).fill(byte, at, at + 1);
+  const WHOLE = "FILE: 5 batches, 7 records, offsets 2 to 8, 646 bytes";
+  const WITHOUT_SECOND = "FILE: 4 batches, 5 records, offsets 2 to 8, 417 bytes";
+
+  test.each([
+    [
+      "a torn tail",
+      bytes.subarray(0, 600),
+      1,
+      [
+        "FILE, byte 0x238: expected a batch of 78 bytes, but the file ends after 32",
+        "FILE: 4 batches, 6 records, offsets 2 to 7, 568 bytes; 32 bytes not read",
+      ],
+    ],
+    ["a wrong CRC", withByte(200, 0xff), 1, [`${WHOLE}; 1 wrong CRC at position 78 (offset 3)`]],
+    [
+      "a gap is normal",
+      Buffer.concat([bytes.subarray(0, 78), bytes.subarray(307)]),
+      0,
+      [`${WITHOUT_SECOND}; 1 offset gap at position 78 (offset 5)`],
+    ],
+    [
+      "an overlap",
+      Buffer.concat([bytes, bytes.subarray(568)]),
+      1,
+      ["FILE: 6 batches, 8 records, offsets 2 to 8, 724 bytes; 1 offset overlap at position 646 (offset 8)"],
+    ],
+    [
+      "a preallocated file is normal",
+      Buffer.concat([bytes, Buffer.alloc(600_000)]),
+      0,
+      [`${WHOLE}; 600000 zero bytes at the end`],
+    ],
+    [
+      "batches after zeros are read",
+      Buffer.concat([bytes.subarray(0, 78), Buffer.alloc(600_000), bytes.subarray(78)]),
+      1,
+      ["FILE, byte 0x4e: expected a batch length of 14 to 1073741824, got 0", `${WHOLE}; 600000 bytes not read`],
+    ],
+    [
+      "batches after a wrong length are read",
+      withByte(87, 1),
+      1,
+      [
+        "FILE, byte 0x4e: expected a batch of 65765 bytes, but the file ends after 568",
+        `${WITHOUT_SECOND}; 229 bytes not read; 1 offset gap at position 307 (offset 5)`,
+      ],
+    ],
+  ])("%s", async (_, damaged, exitCode, lines) => {
+    const path = join(newFolder(), "00000000000000000002.log");
     writeFileSync(path, damaged);
     const { stderr, code } = await kwire(["log", path]);
-    return [...stderr.replaceAll(path, "FILE").trimEnd().split("\n"), `exit code ${code}`];
-  };
-
-  test("a torn tail", async () => {
-    expect(await logOf(bytes.subarray(0, 600))).toEqual([
-      "FILE, byte 0x238: the last batch is incomplete: 46 bytes are missing",
-      "FILE: 4 batches, 6 records, offsets 2 to 7, 568 bytes",
-      "exit code 1",
-    ]);
+    expect(stderr.replaceAll(path, "FILE").trimEnd().split("\n")).toEqual(lines);
+    expect(code).toBe(exitCode);
   });
 
-  test("a wrong CRC", async () => {
-    const changed = Buffer.from(bytes);
-    changed[200]! ^= 1;
-    expect(await logOf(changed)).toEqual([
-      "FILE: 5 batches, 7 records, offsets 2 to 8, 646 bytes; 1 with a wrong CRC",
-      "exit code 1",
-    ]);
+  test("in a folder, all files are checked, and offsets go on from segment to segment", async () => {
+    const folder = newFolder();
+    cpSync(join(LOGS, "java-txn-0"), folder, { recursive: true });
+    const snapshot = join(folder, "00000000000000000009.snapshot");
+    writeFileSync(snapshot, readFileSync(snapshot).fill(1, 12, 13));
+    writeFileSync(join(folder, "00000000000000000008.log"), bytes.subarray(568));
+    writeFileSync(join(folder, "00000000000000000002.log.deleted"), bytes);
+    writeFileSync(join(folder, "leader-epoch-checkpoint"), "0\n2\n0 0\n");
+    const { stdout, stderr, code } = await kwire(["log", folder]);
+    expect(stdout).toContain("8.log: 1 batch, 1 record, offsets 8 to 8, 78 bytes; 1 offset overlap at position 0");
+    expect(stdout).not.toContain(".deleted");
+    expect(stderr).toContain("9.snapshot, byte 0x2: expected the CRC");
+    expect(stderr).toContain("leader-epoch-checkpoint, line 2: expected 2 entries, got 1");
+    expect(stderr).toContain("files, 3 with errors");
+    expect(code).toBe(1);
   });
+});
 
-  test("a missing batch, and one that comes twice", async () => {
-    expect(await logOf(Buffer.concat([bytes.subarray(0, 78), bytes.subarray(307), bytes.subarray(568)]))).toEqual([
-      "FILE: 5 batches, 6 records, offsets 2 to 8, 495 bytes; 2 with a gap or overlap before them",
-      "exit code 0",
-    ]);
-  });
+test.each([
+  ["replication-offset-checkpoint", { topic: "streams-out", partition: 0, offset: 15 }],
+  ["java-txn-0/leader-epoch-checkpoint", { epoch: 0, startOffset: 0 }],
+  ["meta.properties", { "node.id": "1" }],
+])("%s has JSON too", async (name, first) => {
+  const { stdout } = await kwire(["log", join(LOGS, name), "--ndjson"]);
+  expect(JSON.parse(stdout.split("\n")[0]!)).toMatchObject(first);
+});
 
-  test("zeros", async () => {
-    expect(await logOf(Buffer.concat([bytes, Buffer.alloc(100)]))).toContain(
-      "FILE, byte 0x286: expected a batch of 14 to 1073741824 bytes, got 0",
-    );
-  });
+test("SCRAM keys in the metadata log are hidden", async () => {
+  const { stdout } = await kwire(["log", join(LOGS, "__cluster_metadata-0"), "--records"]);
+  expect(new Set(stdout.match(/(?<="(?:salt|storedKey|serverKey)":")[^"]*/g))).toEqual(new Set(["[hidden]"]));
+});
+
+test("--parquet writes a row for each record, with the documented columns", async () => {
+  const folder = newFolder();
+  await kwire(["log", join(LOGS, "old-formats-0"), "--parquet", folder]);
+  const rows = await readParquet(readFileSync(join(folder, "old-formats-0.00000000000000000000.log.parquet")));
+  expect(rows).toHaveLength(36);
+  expect(Object.keys(rows[0]!)).toEqual(documentedColumns("Records"));
+  expect(rows[3]).toMatchObject({ offset: 3n, timestamp: null, key: "key-3", value: "value 3" });
+  expect(rows[17]).toMatchObject({ timestamp: new Date(1_500_000_000_017), key: "key-17", value: null });
 });
 
 test("a batch with a broken record is named, because a table can't hold it", async () => {
@@ -172,9 +245,22 @@ test("a batch with a broken record is named, because a table can't hold it", asy
     const segment = join(folder, "00000000000000000000.log");
     writeFileSync(segment, batch);
     const { stderr, code } = await kwire(["log", segment, "--parquet", join(folder, "tables")]);
-    expect(stderr).toMatch(/batch at byte 0: .*\. The table lacks its other records/);
+    expect(stderr).toMatch(/batch at position 0: .*\n {2}its remaining records weren't read/);
     expect(code).toBe(1);
   } finally {
     rmSync(folder, { recursive: true });
   }
+});
+
+test("--tree prints the batch with an offset", async () => {
+  const { stdout } = await kwire(["log", segment, "--tree", "4"]);
+  expect(stdout.match(/batch at position \d+/g)).toEqual(["batch at position 78"]);
+  expect(stdout).toContain("last_offset_delta");
+  expect(await kwire(["log", segment, "--tree", "9"])).toMatchObject({ stdout: "", code: 1 });
+});
+
+test("--tree hides secrets in the metadata log", async () => {
+  const args = ["log", join(LOGS, "__cluster_metadata-0"), "--tree", "9"];
+  expect((await kwire(args)).stdout).not.toContain("alice");
+  expect((await kwire([...args, "--show-secrets"])).stdout).toContain("alice");
 });

@@ -22,7 +22,7 @@ class Sink extends Writable {
   }
 
   override _write(chunk: Buffer, _encoding: string, done: () => void): void {
-    this.#chunks.push(chunk);
+    this.#chunks.push(Buffer.from(chunk));
     done();
   }
 

@@ -136,7 +136,7 @@ describe("a capture that lacks bytes", () => {
   const variant = (name: string): Uint8Array =>
     gunzipSync(readFileSync(new URL(`../capture/data/${name}.gz`, import.meta.url)));
   test.each([
-    ["missing.pcap", { exchanges: 24, frames: 7004, unread: 7321, missing: 1072 }],
+    ["missing.pcap", { exchanges: 24, frames: 7252, unread: 7073, missing: 1072 }],
     ["midstream.pcap", { exchanges: 18, frames: 8574, unread: 521, missing: 0 }],
     ["one-direction.pcap", { exchanges: 24, frames: 6840, unread: 0, missing: 0 }],
     ["snap96.pcap", { exchanges: 24, frames: 1393, unread: 150, missing: 13_854 }],
@@ -144,6 +144,16 @@ describe("a capture that lacks bytes", () => {
     const { exchanges, counts } = dissect(variant(name), () => undefined);
     const { frames, unread, missing } = counts;
     expect({ exchanges: exchanges.length, frames, unread, missing }).toEqual(expected);
+  });
+
+  test("a lost packet doesn't change the times and latencies of other exchanges", () => {
+    const timesOf = (name: string): string[] =>
+      dissect(variant(name), () => undefined)
+        .exchanges.filter(({ sent, received }) => !sent.isTruncated && !received?.isTruncated)
+        .map(({ time, latencyMs }) => `${time} ${latencyMs}`);
+    const times = timesOf("missing.pcap");
+    expect(times).toHaveLength(22);
+    expect(timesOf("mss536.pcap")).toEqual(expect.arrayContaining(times));
   });
 });
 

@@ -1,4 +1,4 @@
-import { execFileSync } from "node:child_process";
+import { execFileSync, spawnSync } from "node:child_process";
 import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -17,17 +17,16 @@ const [packages, captures, tables] = ["packages", "captures", "tables"].map((nam
 beforeAll(() => {
   mkdirSync(captures);
   const data = `${ROOT}test/dissect/data/`;
-  for (const file of readdirSync(data))
-    if (/^java-t.*\.pcap\.gz$/.test(file)) copyFileSync(data + file, join(captures, file));
+  for (const file of readdirSync(data)) if (file.endsWith(".pcap.gz")) copyFileSync(data + file, join(captures, file));
   const install = ["-m", "pip", "install", "--quiet", "--target", packages];
   execFileSync("python3", [...install, "duckdb==2.0.1", "pyspark==4.3.0"], { stdio: ["ignore", "ignore", "inherit"] });
 });
 afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
-/** Runs a program of `examples/analytics/`, and returns its lines. */
+/** Runs the program in a folder of `examples/`, and returns its lines. */
 function run(program: string, ...args: string[]): string[] {
   const env = { ...process.env, PYTHONPATH: packages, KWIRE: COMMAND.join(" "), SPARK_LOCAL_IP: "127.0.0.1" };
-  const script = `${ROOT}examples/analytics/${program}.py`;
+  const script = `${ROOT}examples/${program}/questions.py`;
   return execFileSync("python3", [script, ...args], { env, encoding: "utf8", stdio: ["ignore", "pipe", "ignore"] })
     .trimEnd()
     .split("\n");
@@ -35,8 +34,9 @@ function run(program: string, ...args: string[]): string[] {
 
 test("DuckDB and Spark give the same answers about the same captures", () => {
   for (const file of readdirSync(captures))
-    execFileSync(COMMAND[0]!, [COMMAND[1]!, "capture", join(captures, file), "--parquet", tables], { stdio: "ignore" });
-  const answers = run("questions_duckdb", tables);
+    spawnSync(COMMAND[0]!, [COMMAND[1]!, "capture", join(captures, file), "--parquet", tables], { stdio: "ignore" });
+  expect(readdirSync(tables)).toHaveLength(68);
+  const answers = run("duckdb", tables);
   expect(answers).toContain('{"software": "apache-kafka-java 4.4.0", "clients": 7}');
-  expect(run("questions_spark", captures, join(directory, "table"))).toEqual(answers);
+  expect(run("spark", captures, join(directory, "table"))).toEqual(answers);
 }, 600_000);

@@ -1,7 +1,7 @@
 import type { Catalog } from "../../catalog/index.ts";
 import { decode, type JsonObject, toJson } from "../../codec/index.ts";
 import type { MessageSchema } from "../../schema/index.ts";
-import { Reader } from "../../wire/index.ts";
+import { fromBase64, Reader } from "../../wire/index.ts";
 import { logTopic } from "./log-topics.ts";
 import { logSchema } from "./whole-message.ts";
 
@@ -29,6 +29,8 @@ export function logRecordJson(
     const schema = catalog.findMessage(found.schema.name.replace(/Key$/, "Value"));
     const version = value.length < 2 ? -1 : new Reader(value).int16();
     const data = schema && bodyJson(catalog, schema, version, value, 2);
+    if (data?.protocolType === "consumer" && Array.isArray(data.members))
+      for (const member of data.members) openMember(catalog, member as JsonObject);
     return data && { key: own, value: { version, data } };
   }
   if (format?.kind !== "metadata" || !value || value.length < 3) return undefined;
@@ -37,6 +39,18 @@ export function logRecordJson(
   const found = logSchema(catalog, format.artifact, format.kind, type);
   const data = found && bodyJson(catalog, found.schema, version, value, 3);
   return data && { key: null, value: { type, name: found.schema.name, version, data } };
+}
+
+/** The messages in the bytes of a member of a classic consumer group. */
+const MEMBER_MESSAGES = { subscription: "ConsumerProtocolSubscription", assignment: "ConsumerProtocolAssignment" };
+
+function openMember(catalog: Catalog, member: JsonObject): void {
+  for (const [key, name] of Object.entries(MEMBER_MESSAGES)) {
+    const bytes = fromBase64(String(member[key]));
+    const schema = catalog.findMessage(name);
+    const json = schema && bytes && bytes.length >= 2 && bodyJson(catalog, schema, new Reader(bytes).int16(), bytes, 2);
+    if (json) member[key] = json;
+  }
 }
 
 function bodyJson(

@@ -1,7 +1,7 @@
 """Asks three questions of a folder of captures, with DuckDB on one machine.
 
     kwire capture a.pcap --parquet tables      # one table for each capture, on as many machines as you like
-    python questions_duckdb.py tables
+    python questions.py tables
 """
 
 import json

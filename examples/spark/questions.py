@@ -1,8 +1,9 @@
 """Asks three questions of a folder of captures, with Spark on as many machines as you like.
 
-    spark-submit questions_spark.py captures table
+    spark-submit questions.py captures table
 
 Spark runs kwire once for each capture, on any of the machines. The exchanges go into one table with a folder for each day.
+All machines need the folder of captures under the same path.
 If kwire isn't on the PATH of your machines, set the variable KWIRE to its command.
 """
 
@@ -18,22 +19,23 @@ from pyspark.sql import SparkSession
 captures, table = sys.argv[1:]
 command = shlex.split(os.environ.get("KWIRE", "kwire"))
 
-SCHEMA = """time TIMESTAMP, latencyMs DOUBLE, client STRING, broker STRING, apiKey INT, apiName STRING, apiVersion INT,
-    correlationId INT, clientId STRING, clientSoftware STRING, topics ARRAY<STRING>, errors ARRAY<STRING>,
-    requestBytes INT, responseBytes INT"""
+SCHEMA = """time TIMESTAMP, number LONG, latencyMs DOUBLE, client STRING, broker STRING, apiKey INT, apiName STRING,
+    apiVersion INT, correlationId INT, clientId STRING, clientSoftware STRING, topics ARRAY<STRING>, errors ARRAY<STRING>,
+    warnings ARRAY<STRING>, requestBytes INT, responseBytes INT"""
 
 
 def read_captures(files):
     for file in files:
-        with subprocess.Popen([*command, "capture", file, "--ndjson"], stdout=subprocess.PIPE, text=True) as kwire:
+        with subprocess.Popen([*command, "capture", file, "--ndjson"], stdout=subprocess.PIPE, encoding="utf-8") as kwire:
             yield from kwire.stdout
         if kwire.returncode != 0:
             print(f"{file}: kwire exited with code {kwire.returncode}, so exchanges may be missing", file=sys.stderr)
 
 
 spark = SparkSession.builder.config("spark.sql.session.timeZone", "UTC").getOrCreate()
-files = sorted(str(path) for path in Path(captures).iterdir())
-lines = spark.sparkContext.parallelize(files, len(files)).mapPartitions(read_captures)
+files = sorted(str(path.resolve()) for path in Path(captures).iterdir())
+tasks = min(len(files), 4 * spark.sparkContext.defaultParallelism)
+lines = spark.sparkContext.parallelize(files, tasks).mapPartitions(read_captures)
 exchanges = spark.read.schema(SCHEMA).json(lines).selectExpr("*", "date(time) AS day")
 exchanges.write.mode("overwrite").partitionBy("day").parquet(table)
 spark.read.parquet(table).createOrReplaceTempView("exchanges")

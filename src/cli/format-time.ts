@@ -1,0 +1,18 @@
+/** `toISOString` is slow, and most times are in the same second as the one before. */
+let last = { second: Number.NaN, text: "" };
+
+/** Writes ms since 1970 as `2026-12-17T10:49:03.123`, in UTC. */
+export function formatTime(ms: number): string {
+  const second = Math.floor(ms / 1000);
+  if (second !== last.second) last = { second, text: new Date(second * 1000).toISOString().slice(0, -4) };
+  return last.text + lastDigits(ms);
+}
+
+/** Writes microseconds since 1970 as `2026-12-17T10:49:03.123456Z`. */
+export function formatMicroseconds(time: number): string {
+  return `${formatTime(Math.floor(time / 1000))}${lastDigits(time)}Z`;
+}
+
+function lastDigits(value: number): string {
+  return String((value - Math.floor(value / 1000) * 1000) | 0).padStart(3, "0");
+}

@@ -1,0 +1,70 @@
+import type { Catalog } from "../catalog/index.ts";
+import { formatJson } from "../codec/index.ts";
+import type { SegmentBatch } from "../dissect/index.ts";
+import { formatTime } from "./format-time.ts";
+import type { RecordDecoder } from "./log-decoder.ts";
+import type { OutputBuffer } from "./output-buffer.ts";
+import { readRecords, writeRecord, writeRecords } from "./record-json.ts";
+import { style } from "./style.ts";
+
+/** A way to print the batches of a segment. */
+export interface BatchOutput {
+  /** @returns why some of its records couldn't be read */
+  add(batch: SegmentBatch, bytes: Uint8Array): string | undefined;
+  end?(): void;
+}
+
+const HEAD = "  Position  Offsets               Records  Time                        Bytes  Format";
+
+/** Prints a row for each batch. With a decoder, a line for each record follows. */
+export function batchRows(out: OutputBuffer, catalog: Catalog, decode?: RecordDecoder): BatchOutput {
+  let head = `${style("bold", HEAD)}\n`;
+  return {
+    add(batch, bytes) {
+      out.text(head + batchRow(batch));
+      head = "";
+      if (!decode) return undefined;
+      return readRecords(catalog, bytes, (record) => {
+        out.ascii("            ");
+        writeRecord(out, record, decode(record));
+        out.ascii("\n");
+      });
+    },
+  };
+}
+
+/** Prints a line of JSON for each batch. With a decoder, it has the records. */
+export function batchLines(out: OutputBuffer, catalog: Catalog, file: string, decode?: RecordDecoder): BatchOutput {
+  return {
+    add(batch, bytes) {
+      out.text(formatJson({ file, ...batch }).slice(0, -1));
+      if (decode) out.ascii(',"records":');
+      const error = decode && writeRecords(out, catalog, bytes, decode);
+      out.ascii("}\n");
+      return error;
+    },
+  };
+}
+
+function batchRow(batch: SegmentBatch): string {
+  const { position, baseOffset, lastOffset, count, maxTimestamp, sizeInBytes, producerId, producerEpoch } = batch;
+  let format = batch.compression === "none" ? "uncompressed" : batch.compression;
+  if (batch.magic < 2) format += `, magic ${batch.magic}`;
+  if (producerId >= 0n) format += `, producer ${producerId} epoch ${producerEpoch}`;
+  if (batch.transactional) format += ", transactional";
+  if (batch.control) format += ", control";
+  for (const problem of batch.problems) format += `, ${style(problem === "gap" ? "yellow" : "red", problem)}`;
+  const cells = [
+    String(position).padStart(10),
+    `${baseOffset}-${lastOffset}`.padEnd(20),
+    String(count).padStart(7),
+    timeOf(maxTimestamp).padEnd(24),
+    String(sizeInBytes).padStart(7),
+    format,
+  ];
+  return `${cells.join("  ")}\n`;
+}
+
+function timeOf(ms: bigint): string {
+  return ms >= 0n && ms < 8_640_000_000_000_000n ? `${formatTime(Number(ms))}Z` : String(ms);
+}

@@ -1,0 +1,115 @@
+import { isUtf8 } from "node:buffer";
+import { toPrintable } from "./style.ts";
+
+/** Output leaves in pieces of about this size. */
+const FULL = 1 << 16;
+/** Long values are written in parts of this size. It is a multiple of 3, so that base64 has no padding in the middle. */
+const PART = 3 << 12;
+/** The most that is added at once. */
+const ROOM = 4 * PART;
+
+/**
+ * For each byte, its one or two bytes in a JSON string, and their number in the third byte. It is 0 for control
+ * characters, and for the first bytes of other characters that {@link toPrintable} escapes.
+ */
+const IN_JSON = new Int32Array(256).map((_, byte) => {
+  if (byte < 0x20 || byte === 0x7f || byte === 0xc2 || byte === 0xd8 || byte === 0xe2) return 0;
+  return byte === 0x22 || byte === 0x5c ? 0x2_005c | (byte << 8) : 0x1_0000 | byte;
+});
+
+/** The JSON of those characters, by their bytes as a number. */
+const rareCharacters = new Map<number, Uint8Array>();
+
+/** Collects output as bytes, and passes it on when there is enough. Everything that leaves is safe to print. */
+export class OutputBuffer {
+  readonly #bytes = Buffer.allocUnsafeSlow(FULL + ROOM);
+  readonly #view = new DataView(this.#bytes.buffer);
+  readonly #write: (bytes: Uint8Array) => void;
+  readonly #colours: boolean;
+  #length = 0;
+
+  /** @param write gets bytes that are valid until it returns */
+  constructor(write: (bytes: Uint8Array) => void, colours = false) {
+    this.#write = write;
+    this.#colours = colours;
+  }
+
+  /** Adds any text. It can have styles. */
+  text(text: string): void {
+    const printable = toPrintable(text, this.#colours);
+    if (3 * printable.length <= ROOM) return this.#moveTo(this.#length + this.#bytes.write(printable, this.#length));
+    this.flush();
+    this.#write(Buffer.from(printable));
+  }
+
+  /** Adds a few ASCII characters that aren't from the input. */
+  ascii(text: string): void {
+    const bytes = this.#bytes;
+    let to = this.#length;
+    for (let i = 0; i < text.length; i++) bytes[to++] = text.charCodeAt(i);
+    this.#moveTo(to);
+  }
+
+  /** Adds bytes as JSON: text as a string, and other bytes as `{"base64":"…"}`. */
+  json(value: Uint8Array | null): void {
+    if (value === null) return this.ascii("null");
+    if (!isUtf8(value)) return this.#base64(Buffer.from(value.buffer, value.byteOffset, value.length));
+    this.ascii('"');
+    for (let at = 0; at < value.length; ) {
+      const end = Math.min(at + PART, value.length);
+      at = this.#common(value, at, end);
+      if (at < end) at = this.#rare(value, at);
+    }
+    this.ascii('"');
+  }
+
+  flush(): void {
+    const length = this.#length;
+    this.#length = 0;
+    if (length > 0) this.#write(this.#bytes.subarray(0, length));
+  }
+
+  /** Copies text up to the first rare character, and returns where it stopped. */
+  #common(value: Uint8Array, start: number, end: number): number {
+    const view = this.#view;
+    const table = IN_JSON;
+    let to = this.#length;
+    let at = start;
+    for (; at < end; at++) {
+      const entry = table[value[at]!]!;
+      if (entry === 0) break;
+      view.setUint16(to, entry, true);
+      to = (to + (entry >> 16)) | 0;
+    }
+    this.#moveTo(to);
+    return at;
+  }
+
+  /** Adds one rare character, and returns its end. */
+  #rare(value: Uint8Array, start: number): number {
+    const end = start + (value[start]! < 0x80 ? 1 : value[start]! < 0xe0 ? 2 : 3);
+    let key = 0;
+    for (let at = start; at < end; at++) key = (key << 8) | value[at]!;
+    let json = rareCharacters.get(key);
+    if (!json) {
+      const quoted = JSON.stringify(Buffer.from(value.subarray(start, end)).toString());
+      json = Buffer.from(toPrintable(quoted.slice(1, -1), false));
+      rareCharacters.set(key, json);
+    }
+    this.#bytes.set(json, this.#length);
+    this.#moveTo(this.#length + json.length);
+    return end;
+  }
+
+  #base64(value: Buffer): void {
+    this.ascii('{"base64":"');
+    for (let at = 0; at < value.length; at += PART)
+      this.#moveTo(this.#length + this.#bytes.write(value.toString("base64", at, at + PART), this.#length, "latin1"));
+    this.ascii('"}');
+  }
+
+  #moveTo(length: number): void {
+    this.#length = length;
+    if (length >= FULL) this.flush();
+  }
+}

@@ -1,0 +1,107 @@
+import type { Catalog } from "../catalog/index.ts";
+import { formatJson } from "../codec/index.ts";
+import { type KwireError, WireError } from "../error/index.ts";
+import { decodeRecords } from "../protocol/index.ts";
+import {
+  BATCH,
+  BATCH_HEADER_SIZE,
+  iterateRecords,
+  LOG_OVERHEAD,
+  type RecordValue,
+  readAttributes,
+} from "../records/index.ts";
+import type { OutputBuffer } from "./output-buffer.ts";
+
+/** A record of a batch or an old message. */
+export type AnyRecord = Omit<RecordValue, "sizeInBytes">;
+
+/**
+ * Reads the records of batches of any magic. It doesn't check CRCs, and ignores a truncated last batch, which is normal in a
+ * Fetch response. Call `loadCodecs` first.
+ * @returns why the remaining records can't be read
+ */
+export function readRecords(
+  catalog: Catalog,
+  bytes: Uint8Array,
+  onRecord: (record: AnyRecord) => void,
+): string | undefined {
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+  for (let at = 0; at + BATCH.magic.at < bytes.length; ) {
+    const size = LOG_OVERHEAD + Math.max(view.getInt32(at + BATCH.batchLength.at), 0);
+    const batch = bytes.subarray(at, at + size);
+    const isPlain =
+      batch.length >= BATCH_HEADER_SIZE &&
+      batch[BATCH.magic.at] === 2 &&
+      !readAttributes(view.getInt16(at + BATCH.attributes.at), 2).control;
+    const error = isPlain ? readPlain(batch, onRecord) : readOther(catalog, batch, onRecord);
+    if (error) return error.reason;
+    at += size;
+  }
+  return undefined;
+}
+
+function readPlain(batch: Uint8Array, onRecord: (record: AnyRecord) => void): KwireError | undefined {
+  try {
+    for (const record of iterateRecords(batch, { checkCrc: false })) onRecord(record);
+    return undefined;
+  } catch (error) {
+    if (!(error instanceof WireError)) throw error;
+    return error;
+  }
+}
+
+/** Control batches and old messages need the slower decoder. */
+function readOther(catalog: Catalog, batch: Uint8Array, onRecord: (record: AnyRecord) => void): KwireError | undefined {
+  const { batches, error } = decodeRecords(catalog, batch);
+  for (const record of batches[0]?.records ?? []) onRecord(record);
+  return error;
+}
+
+/**
+ * Writes a record as a JSON object.
+ * @param decoded takes the place of its key and value
+ */
+export function writeRecord(out: OutputBuffer, record: AnyRecord, decoded?: object): void {
+  const { control } = record;
+  const content = control ? { control: control.type, value: control.value } : decoded;
+  out.ascii(`{"offset":${record.offset},"timestamp":${record.timestamp},"sequence":${record.sequence},`);
+  if (content) out.text(formatJson(content).slice(1, -1));
+  else {
+    out.ascii('"key":');
+    out.json(record.key);
+    out.ascii(',"value":');
+    out.json(record.value);
+  }
+  out.ascii(',"headers":[');
+  let comma = "";
+  for (const { key, value } of record.headers) {
+    out.text(`${comma}{"key":${JSON.stringify(key)},"value":`);
+    out.json(value);
+    out.ascii("}");
+    comma = ",";
+  }
+  out.ascii("]}");
+}
+
+/**
+ * Writes records as a JSON array. If some can't be read, the last element has the error.
+ * @param decode returns what takes the place of a key and value
+ * @returns the error
+ */
+export function writeRecords(
+  out: OutputBuffer,
+  catalog: Catalog,
+  bytes: Uint8Array,
+  decode?: (record: AnyRecord) => object | undefined,
+): string | undefined {
+  let comma = "";
+  out.ascii("[");
+  const error = readRecords(catalog, bytes, (record) => {
+    out.ascii(comma);
+    writeRecord(out, record, decode?.(record));
+    comma = ",";
+  });
+  if (error !== undefined) out.text(comma + JSON.stringify({ error }));
+  out.ascii("]");
+  return error;
+}
