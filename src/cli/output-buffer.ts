@@ -1,4 +1,5 @@
 import { isUtf8 } from "node:buffer";
+import { type QuoteEscaper, quoteEscaper } from "../wire/index.ts";
 import { toPrintable } from "./style.ts";
 
 /** Output leaves in pieces of about this size. */
@@ -8,16 +9,20 @@ const PART = 3 << 12;
 /** The most that is added at once. */
 const ROOM = 4 * PART;
 
-/**
- * For each byte, its one or two bytes in a JSON string, and their number in the third byte. It is 0 for control
- * characters, and for the first bytes of other characters that {@link toPrintable} escapes.
- */
+/** Besides control characters, the characters that {@link toPrintable} escapes begin with these bytes. */
+const RARE_BYTES = [0x7f, 0xc2, 0xd8, 0xe2];
+/** Shorter values aren't worth a call of WebAssembly. */
+const LONG_VALUE = 64;
+
+let escapeQuotes: QuoteEscaper | undefined;
+
+/** For each byte, its one or two bytes in a JSON string, and their number in the third byte. It is 0 for rare characters. */
 const IN_JSON = new Int32Array(256).map((_, byte) => {
-  if (byte < 0x20 || byte === 0x7f || byte === 0xc2 || byte === 0xd8 || byte === 0xe2) return 0;
+  if (byte < 0x20 || RARE_BYTES.includes(byte)) return 0;
   return byte === 0x22 || byte === 0x5c ? 0x2_005c | (byte << 8) : 0x1_0000 | byte;
 });
 
-/** The JSON of those characters, by their bytes as a number. */
+/** The JSON of rare characters, by their bytes as a number. */
 const rareCharacters = new Map<number, Uint8Array>();
 
 /** Collects output as bytes, and passes it on when there is enough. Everything that leaves is safe to print. */
@@ -50,6 +55,16 @@ export class OutputBuffer {
     this.#moveTo(to);
   }
 
+  /** Adds an integer without making a string of it. */
+  integer(value: bigint | number): void {
+    const number = Number(value);
+    if (number === -1) return this.ascii("-1");
+    if (number < 0 || !Number.isSafeInteger(number)) return this.ascii(String(value));
+    const billions = Math.floor(number / 1e9) | 0;
+    if (billions > 0) this.#digits(billions, 1);
+    this.#digits((number - billions * 1e9) | 0, billions > 0 ? 9 : 1);
+  }
+
   /** Adds bytes as JSON: text as a string, and other bytes as `{"base64":"…"}`. */
   json(value: Uint8Array | null): void {
     if (value === null) return this.ascii("null");
@@ -57,8 +72,11 @@ export class OutputBuffer {
     this.ascii('"');
     for (let at = 0; at < value.length; ) {
       const end = Math.min(at + PART, value.length);
-      at = this.#common(value, at, end);
-      if (at < end) at = this.#rare(value, at);
+      if (end - at >= LONG_VALUE && this.#allCommon(value.length <= PART ? value : value.subarray(at, end))) at = end;
+      while (at < end) {
+        at = this.#common(value, at, end);
+        if (at < end) at = this.#rare(value, at);
+      }
     }
     this.ascii('"');
   }
@@ -67,6 +85,14 @@ export class OutputBuffer {
     const length = this.#length;
     this.#length = 0;
     if (length > 0) this.#write(this.#bytes.subarray(0, length));
+  }
+
+  /** Copies text at once, unless it has a rare character. */
+  #allCommon(text: Uint8Array): boolean {
+    escapeQuotes ??= quoteEscaper(RARE_BYTES);
+    const escaped = escapeQuotes(text);
+    if (escaped) this.#add(escaped);
+    return escaped !== undefined;
   }
 
   /** Copies text up to the first rare character, and returns where it stopped. */
@@ -96,8 +122,7 @@ export class OutputBuffer {
       json = Buffer.from(toPrintable(quoted.slice(1, -1), false));
       rareCharacters.set(key, json);
     }
-    this.#bytes.set(json, this.#length);
-    this.#moveTo(this.#length + json.length);
+    this.#add(json);
     return end;
   }
 
@@ -106,6 +131,21 @@ export class OutputBuffer {
     for (let at = 0; at < value.length; at += PART)
       this.#moveTo(this.#length + this.#bytes.write(value.toString("base64", at, at + PART), this.#length, "latin1"));
     this.ascii('"}');
+  }
+
+  #add(bytes: Uint8Array): void {
+    this.#bytes.set(bytes, this.#length);
+    this.#moveTo(this.#length + bytes.length);
+  }
+
+  /** Adds a number below a billion, with at least `width` digits. */
+  #digits(value: number, width: number): void {
+    let count = 1;
+    for (let limit = 10; limit <= value; limit *= 10) count++;
+    const end = this.#length + Math.max(count, width);
+    for (let at = end - 1, rest = value; at >= this.#length; at--, rest = (rest / 10) | 0)
+      this.#bytes[at] = 0x30 + (rest % 10);
+    this.#moveTo(end);
   }
 
   #moveTo(length: number): void {

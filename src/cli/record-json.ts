@@ -64,10 +64,15 @@ function readOther(catalog: Catalog, batch: Uint8Array, onRecord: (record: AnyRe
 export function writeRecord(out: OutputBuffer, record: AnyRecord, decoded?: object): void {
   const { control } = record;
   const content = control ? { control: control.type, value: control.value } : decoded;
-  out.ascii(`{"offset":${record.offset},"timestamp":${record.timestamp},"sequence":${record.sequence},`);
-  if (content) out.text(formatJson(content).slice(1, -1));
+  out.ascii('{"offset":');
+  out.integer(record.offset);
+  out.ascii(',"timestamp":');
+  out.integer(record.timestamp);
+  out.ascii(',"sequence":');
+  out.integer(record.sequence);
+  if (content) out.text(`,${formatJson(content).slice(1, -1)}`);
   else {
-    out.ascii('"key":');
+    out.ascii(',"key":');
     out.json(record.key);
     out.ascii(',"value":');
     out.json(record.value);

@@ -1,4 +1,4 @@
-import { type WasmFunction, wasm, wasmModule } from "./wasm-code.ts";
+import { instantiate, type WasmFunction, wasm } from "./wasm-code.ts";
 
 /**
  * A CRC is the remainder of a division by a polynomial P, so it doesn't change if you xor the bytes with a multiple of
@@ -28,11 +28,6 @@ interface FoldModule {
   foldNear(start: number, size: number): void;
 }
 
-interface WasmRuntime {
-  Module: new (bytes: Uint8Array) => object;
-  Instance: new (module: object) => { exports: unknown };
-}
-
 /** Returns the CRC register after some bytes, given the register before them. */
 export type Crc = (crc: number, bytes: Uint8Array, at: number, end: number) => number;
 
@@ -42,7 +37,8 @@ export type Crc = (crc: number, bytes: Uint8Array, at: number, end: number) => n
  * @returns undefined if there is no WebAssembly, or if a content security policy forbids it
  */
 export function foldingCrc32c(rest: Crc): Crc | undefined {
-  const module = instantiate();
+  const functions = [fold("foldFar", FOLD_DISTANCES.far), fold("foldNear", FOLD_DISTANCES.near)];
+  const module = instantiate<FoldModule>(PAGES, functions);
   if (!module) return undefined;
   const memory = new Uint8Array(module.memory.buffer);
   const foldChunk = (crc: number, size: number): number => {
@@ -66,17 +62,6 @@ export function foldingCrc32c(rest: Crc): Crc | undefined {
     }
     return rest(folded, bytes, from, end);
   };
-}
-
-function instantiate(): FoldModule | undefined {
-  const { WebAssembly: runtime } = globalThis as { WebAssembly?: WasmRuntime };
-  if (!runtime) return undefined;
-  try {
-    const functions = [fold("foldFar", FOLD_DISTANCES.far), fold("foldNear", FOLD_DISTANCES.near)];
-    return new runtime.Instance(new runtime.Module(wasmModule(PAGES, functions))).exports as FoldModule;
-  } catch {
-    return undefined;
-  }
 }
 
 /**

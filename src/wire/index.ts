@@ -21,6 +21,7 @@ export { type CodecParts, type Input, type MessageCodec, makeCodec } from "./mes
 export { plainBytes } from "./plain-bytes.ts";
 export { plainJson } from "./plain-json.ts";
 export { type MessagePrefix, makePrefixedCodec, type PrefixField } from "./prefixed-codec.ts";
+export { type QuoteEscaper, quoteEscaper } from "./quote-escaper.ts";
 export { Reader } from "./reader.ts";
 export type { UnknownTag } from "./unknown-tag.ts";
 export { formatUtcTime } from "./utc-time.ts";

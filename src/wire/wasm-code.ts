@@ -7,11 +7,23 @@ export const wasm = {
   set: (local: number): number[] => [0x21, ...unsigned(local)],
   i32: (value: number): number[] => [0x41, ...signed(value)],
   add: [0x6a],
+  and: [0x71],
+  or: [0x72],
+  multiply: [0x6c],
+  countBits: [0x69],
+  store32: [0x36, 0x00, 0x00],
   lessThan: [0x49],
   /** Loads 16 bytes from the address on the stack plus `offset`. */
   load128: (offset: number): number[] => [0xfd, 0x00, ANY_ALIGNMENT, ...unsigned(offset)],
   store128: (offset: number): number[] => [0xfd, 0x0b, ANY_ALIGNMENT, ...unsigned(offset)],
   xor128: [0xfd, 0x51],
+  or128: [0xfd, 0x50],
+  bytesEqual: [0xfd, 0x23],
+  bytesLessThan: [0xfd, 0x26],
+  /** Turns the results of comparing 16 bytes into 16 bits. */
+  bitmask: [0xfd, 0x64],
+  /** Picks bytes by 16 indices. An index above 15 gives 0. */
+  swizzle: [0xfd, 0x0e],
   /** Pops an address, a byte and a size from the stack, and fills memory with the byte. */
   fillMemory: [0xfc, 0x0b, 0x00],
   /** Repeats a body as long as it leaves a number other than 0 on the stack. */
@@ -34,8 +46,26 @@ export interface WasmFunction {
   body: readonly number[];
 }
 
-/** Returns the bytes of a module that exports the functions and a memory with this number of pages, named `memory`. */
-export function wasmModule(pages: number, functions: readonly WasmFunction[]): Uint8Array<ArrayBuffer> {
+interface WasmRuntime {
+  Module: new (bytes: Uint8Array) => object;
+  Instance: new (module: object) => { exports: unknown };
+}
+
+/**
+ * Compiles functions, and returns them together with a `memory` of this number of pages.
+ * @returns undefined if there is no WebAssembly, or if a content security policy forbids it
+ */
+export function instantiate<Exports>(pages: number, functions: readonly WasmFunction[]): Exports | undefined {
+  const { WebAssembly: runtime } = globalThis as { WebAssembly?: WasmRuntime };
+  if (!runtime) return undefined;
+  try {
+    return new runtime.Instance(new runtime.Module(wasmModule(pages, functions))).exports as Exports;
+  } catch {
+    return undefined;
+  }
+}
+
+function wasmModule(pages: number, functions: readonly WasmFunction[]): Uint8Array<ArrayBuffer> {
   const types = functions.map(({ parameters }) => [0x60, parameters, ...Array(parameters).fill(I32), 0]);
   const exported = functions.map(({ name }, i) => [...text(name), 0x00, i]);
   const code = functions.map(({ locals, body }) => sized([0x01, locals, I32, ...body, END]));

@@ -2,13 +2,40 @@ import { expect, test } from "vitest";
 import { OutputBuffer } from "../../src/cli/output-buffer.ts";
 import { toPrintable } from "../../src/cli/style.ts";
 
-function jsonOf(value: Uint8Array): string {
+function written(write: (out: OutputBuffer) => void): string {
   const parts: Buffer[] = [];
   const out = new OutputBuffer((bytes) => parts.push(Buffer.from(bytes)));
-  out.json(value);
+  write(out);
   out.flush();
   return Buffer.concat(parts).toString();
 }
+
+const jsonOf = (value: Uint8Array): string => written((out) => out.json(value));
+
+test.each([
+  0n,
+  -1n,
+  -2n,
+  9n,
+  10n,
+  999_999_999n,
+  1_000_000_000n,
+  1_700_000_000_001n,
+  9_007_198_999_999_999n,
+  2n ** 63n - 1n,
+])("the integer %s", (value) => {
+  expect(written((out) => out.integer(value))).toBe(String(value));
+});
+
+test("quotes and backslashes are escaped in every place of a long text", () => {
+  for (let mask = 0; mask < 256; mask++) {
+    const pattern = Array.from("abcdefgh", (letter, i) => (mask & (1 << i) ? '"\\'[i % 2] : letter)).join("");
+    for (const end of ["", "ü", "\n", "\u007f", "\u009b", "\u061c", "\u202e"]) {
+      const text = pattern.repeat(12).slice(0, 64 + (mask % 19)) + end;
+      expect(jsonOf(Buffer.from(text))).toBe(toPrintable(JSON.stringify(text), false));
+    }
+  }
+});
 
 test("every character is written as printable JSON", () => {
   const characters = Array.from({ length: 0x1_1000 }, (_, code) => String.fromCodePoint(code).toWellFormed());

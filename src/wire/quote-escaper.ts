@@ -1,0 +1,81 @@
+import { instantiate, type WasmFunction, wasm } from "./wasm-code.ts";
+
+const [SPACE, QUOTE, BACKSLASH] = [0x20, 0x22, 0x5c];
+/** Eight bytes become at most 16, which is one vector. */
+const STEP = 8;
+/** Places in the memory. The results are two int32: the size of the output, and whether a byte was refused. */
+const [RESULTS, SHUFFLES, REPEATED, INPUT, OUTPUT] = [0, 0x1000, 0x2000, 0x3000, 0x7800];
+
+interface EscapeModule {
+  memory: { buffer: ArrayBuffer };
+  escape(size: number): void;
+}
+
+/**
+ * Puts a backslash before each quote and backslash of 1 to 16,384 bytes. The result is valid until the next call.
+ * It is undefined if the text has a control character or a refused byte.
+ */
+export type QuoteEscaper = (text: Uint8Array) => Uint8Array | undefined;
+
+/** Compiles an escaper to WebAssembly with SIMD. Without WebAssembly, it refuses all text. */
+export function quoteEscaper(refusedBytes: readonly number[]): QuoteEscaper {
+  const module = instantiate<EscapeModule>(1, [escapeFunction(refusedBytes)]);
+  if (!module) return () => undefined;
+  const { buffer } = module.memory;
+  const memory = new Uint8Array(buffer);
+  const results = new DataView(buffer, RESULTS);
+  writeShuffles(memory);
+  for (let byte = 0; byte < 256; byte++) memory.fill(byte, REPEATED + 16 * byte, REPEATED + 16 * (byte + 1));
+  return (text) => {
+    memory.set(text, INPUT);
+    module.escape(text.length);
+    if (results.getInt32(4, true) !== 0) return undefined;
+    const padding = -text.length & (STEP - 1);
+    return new Uint8Array(buffer, OUTPUT, results.getInt32(0, true) - padding);
+  };
+}
+
+/** For each mask of bytes to escape, writes the indices that leave a gap before these bytes. */
+function writeShuffles(memory: Uint8Array): void {
+  for (let mask = 0; mask < 256; mask++) {
+    let at = SHUFFLES + 16 * mask;
+    for (let i = 0; i < STEP; i++) {
+      if (mask & (1 << i)) memory[at++] = 0xff;
+      memory[at++] = i;
+    }
+  }
+}
+
+function escapeFunction(refusedBytes: readonly number[]): WasmFunction {
+  const [size, from, to, mask, refused] = [0, 1, 2, 3, 4];
+  const { get, set, i32, add } = wasm;
+  // A byte 16 times. V8 loads that from memory faster than it builds a constant.
+  const bytes128 = (byte: number): number[] => [i32(0), wasm.load128(REPEATED + 16 * byte)].flat();
+  const loop = (step: number, body: number[][][]): number[] => {
+    const next = [get(from), i32(step), add, set(from), get(from), get(size), wasm.lessThan];
+    return [i32(0), set(from), wasm.loopWhile([...body, next].flat(2))].flat();
+  };
+  const text = [get(from), wasm.load128(INPUT)].flat();
+  const equals = (byte: number): number[] => [text, bytes128(byte), wasm.bytesEqual].flat();
+  // Gaps are zeros. With an xor before and after the shuffle, they become backslashes.
+  const flip = [bytes128(BACKSLASH), wasm.xor128].flat();
+  const check = [
+    [text, bytes128(SPACE), wasm.bytesLessThan],
+    ...refusedBytes.map((byte) => [equals(byte), wasm.or128]),
+    [wasm.bitmask, get(refused), wasm.or, set(refused)],
+  ];
+  const copy = [
+    [equals(QUOTE), equals(BACKSLASH), wasm.or128, wasm.bitmask, i32(0xff), wasm.and, set(mask)],
+    [get(to), text, flip, get(mask), i32(16), wasm.multiply, wasm.load128(SHUFFLES)],
+    [wasm.swizzle, flip, wasm.store128(OUTPUT)],
+    [get(to), i32(STEP), add, get(mask), wasm.countBits, add, set(to)],
+  ];
+  const body = [
+    // The last step reads beyond the text.
+    [get(size), bytes128(SPACE), wasm.store128(INPUT)],
+    [loop(16, check), loop(STEP, copy)],
+    [i32(RESULTS), get(to), wasm.store32],
+    [i32(RESULTS + 4), get(refused), wasm.store32],
+  ];
+  return { name: "escape", parameters: 1, locals: 4, body: body.flat(2) };
+}
