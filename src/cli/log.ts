@@ -19,7 +19,7 @@ Examples:
   kwire log orders-0/00000000000000000000.log           its batches
   kwire log orders-0/00000000000000000000.log --records
   kwire log __consumer_offsets-12 --records --ndjson | jq '.records[].key.data.group'
-  kwire log orders-0 --tree 7                           every byte of the batch with offset 7`;
+  kwire log orders-0 --tree 2                           every byte of the batch with offset 2`;
 
 /** Adds `kwire log`. */
 export function addLog(program: Command, terminal: Terminal): void {

@@ -51,7 +51,7 @@ function escapeFunction(refusedBytes: readonly number[]): WasmFunction {
   const { get, set, i32, add } = wasm;
   // A byte 16 times. V8 loads that from memory faster than it builds a constant.
   const bytes128 = (byte: number): number[] => [i32(0), wasm.load128(REPEATED + 16 * byte)].flat();
-  const loop = (step: number, body: number[][][]): number[] => {
+  const loop = (step: number, body: (readonly number[])[][]): number[] => {
     const next = [get(from), i32(step), add, set(from), get(from), get(size), wasm.lessThan];
     return [i32(0), set(from), wasm.loopWhile([...body, next].flat(2))].flat();
   };
