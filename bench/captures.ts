@@ -21,7 +21,8 @@ const COMPARISONS: Record<string, [own: string, other: string]> = {
   // tshark 4.0 only decodes the records of older clients, such as Java 2.1.
   records: ["capture --ndjson --records", `${FIELDS} -e kafka.offset -e kafka.message_key -e kafka.message_value -r`],
   // tshark's JSON has the network layers too.
-  json: ["capture --ndjson --records", `${TSHARK} -T json -r`],
+  json: ["capture --ndjson", `${TSHARK} -T json -r`],
+  "json-records": ["capture --ndjson --records", `${TSHARK} -T json -r`],
   log: ["log", `${DUMP} --files`],
   "log-records": ["log --records", `${DUMP} --print-data-log --files`],
 };
