@@ -10,7 +10,7 @@ export type TableSchema = Readonly<Record<string, ColumnType>>;
 export type Row<Schema extends TableSchema> = { readonly [Name in keyof Schema]: ColumnValue };
 
 /** A group of rows is written when it has so many bytes or rows. */
-const GROUP_BYTES = 1 << 23;
+const GROUP_BYTES = 1 << 22;
 const GROUP_ROWS = 100_000;
 
 const MAGIC = Uint8Array.of(0x50, 0x41, 0x52, 0x31);

@@ -37,7 +37,7 @@ test("DuckDB and Spark give the same answers about the same captures", () => {
     spawnSync(COMMAND[0]!, [COMMAND[1]!, "capture", join(captures, file), "--parquet", tables], { stdio: "ignore" });
   expect(readdirSync(tables)).toHaveLength(68);
   const answers = run("duckdb", tables);
-  // The broker's request log has 34 client IDs. Three are its own, whose ApiVersions requests aren't in the captures.
-  expect(answers).toContain('{"software": "apache-kafka-java 4.4.0", "clients": 31}');
+  // The broker's request log has 34 client IDs. One is its own connection to the controller, which is older than the captures.
+  expect(answers).toContain('{"software": "apache-kafka-java 4.4.0", "clients": 33}');
   expect(run("spark", captures, join(directory, "table"))).toEqual(answers);
 }, 600_000);
