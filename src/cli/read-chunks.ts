@@ -20,15 +20,15 @@ export async function* readChunks(
 ): AsyncIterable<Uint8Array> {
   let total = 0;
   for await (const chunk of path === "-" ? readPipe(terminal, what) : readFromFile(terminal, path, start)) {
-    if (total <= LONG_INPUT && total + chunk.length > LONG_INPUT) limitYoungHeap();
+    if (total <= LONG_INPUT && total + chunk.length > LONG_INPUT) limitHeap();
     total += chunk.length;
     yield chunk;
   }
 }
 
-/** On long input, V8 would grow its space for new objects to more than 100 MB, which doesn't make reading faster. */
-function limitYoungHeap(): void {
-  process.getBuiltinModule("node:v8").setFlagsFromString("--semi-space-growth-factor=1");
+/** On long input, V8 would grow its space for new objects to more than 100 MB, and let garbage pile up. */
+function limitHeap(): void {
+  process.getBuiltinModule("node:v8").setFlagsFromString("--semi-space-growth-factor=1 --heap-growing-percent=50");
 }
 
 function* readFromFile(terminal: Terminal, path: string, start: number): Iterable<Uint8Array> {
