@@ -24,6 +24,6 @@ export default defineConfig({
   vite: {
     build: { assetsInlineLimit: 0, chunkSizeWarningLimit: 1200 },
     plugins: [wordsLater],
-    worker: { plugins: () => [wordsLater] },
+    worker: { format: "es", plugins: () => [wordsLater] },
   },
 });

@@ -32,6 +32,12 @@ export function opinionVerdict(
     );
     return { ...verdict, readings: { title: `${frames.length} messages`, choices } };
   }
+  const certain = opinions.filter((other) => other.certainty === "certain");
+  if (certain.length > 1)
+    return {
+      ...verdict,
+      readings: { title: "Found in this text", choices: certain.map((other) => choice(other, "")) },
+    };
   if (opinions[0]?.certainty !== "possible" || opinions.length < 2) return verdict;
   const choices = opinions.map((other) => choice(other, other.faults[0] ?? other.why[0] ?? ""));
   return { ...verdict, readings: { title: "Possible readings", choices } };

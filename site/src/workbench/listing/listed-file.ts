@@ -1,3 +1,4 @@
+import { loadCodecs } from "kafka-wire/internal/compression";
 import { captureSource } from "./capture-source.ts";
 import { type Entry, type EntryMessage, type Listing, many, type OpenSource, type Source } from "./listing.ts";
 import { segmentSource } from "./segment-source.ts";
@@ -31,6 +32,8 @@ export class ListedFile {
 
   /** Reads the whole file. Returns undefined if it's neither a capture nor a segment. */
   async list(): Promise<Listing | undefined> {
+    // Compressed messages of magic 0 and 1 have no count in their header.
+    await loadCodecs();
     for (const open of [captureSource, segmentSource]) {
       this.#open = open;
       const entries: Entry[] = [];
@@ -82,6 +85,7 @@ export class ListedFile {
     let needsMore = true;
     const source = this.#open(file.name, (entry, messages) => {
       needsMore &&= found(entry, messages);
+      return needsMore;
     });
     for (let at = 0; at < file.size && needsMore; at += CHUNK_BYTES) {
       if (at > 0) this.#progress(at / file.size);

@@ -51,8 +51,8 @@ export interface Source {
   list(entries: Entry[]): Listing | undefined;
 }
 
-/** Starts reading a file. `found` gets each entry, and may keep its messages. */
-export type OpenSource = (name: string, found: (entry: Entry, messages: EntryMessage[]) => void) => Source;
+/** Starts reading a file. `found` gets each entry, and may keep its messages. It returns false when it has enough. */
+export type OpenSource = (name: string, found: (entry: Entry, messages: EntryMessage[]) => boolean) => Source;
 
 /** Returns a number with its noun: `1,200 batches`. */
 export function many(count: number, noun: string): string {

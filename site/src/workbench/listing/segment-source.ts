@@ -10,9 +10,11 @@ export const segmentSource: OpenSource = (name, found) => {
   let isSegment = /^\d{20}\b/.test(name);
   const reader = new SegmentReader((batch, bytes) => {
     isSegment ||= !batch.problems.includes("wrong-crc");
+    const message = { label: "Batch", subject: { kind: "records" }, bytes: bytes.slice() } as const;
+    if (!found(entryOf(batch, counts.batches + 1), [message])) return;
+    counts.batches++;
     counts.records += batch.count;
     counts.inBatches += bytes.length;
-    found(entryOf(batch, ++counts.batches), [{ label: "Batch", subject: { kind: "records" }, bytes: bytes.slice() }]);
   });
   const attempt = (read: () => void): boolean => {
     try {
@@ -20,6 +22,7 @@ export const segmentSource: OpenSource = (name, found) => {
     } catch (error) {
       if (!(error instanceof KwireError)) throw error;
       warnings.push(`Reading stopped at ${error.message}.`);
+      if (error.code === "malformed") warnings.push("To find the batches after the damage, run `kwire log`.");
     }
     return warnings.length === 0;
   };
