@@ -48,8 +48,9 @@ const PIECES = [
   "x\n",
   "(a)",
   "[1]",
+  `0000 ${"00  ".repeat(490)}\n`,
 ];
-for (const piece of PIECES) inputs.set(JSON.stringify(piece), piece.repeat(SIZE / piece.length));
+for (const piece of PIECES) inputs.set(JSON.stringify(piece.slice(0, 34)), piece.repeat(SIZE / piece.length));
 for (const [name, input] of inputs) {
   const before = process.threadCpuUsage();
   const [verdict] = explain(defaultCatalog(), input).verdicts;

@@ -27,6 +27,8 @@ interface ExplainOptions extends CatalogOptions {
 }
 
 const WIDTH = 100;
+/** If such a file is missing, that is an error. Its name isn't a text to explain. */
+const FILE_NAME = /^[\w./-]+\.(?:bin|hex|log|txt|json|pcap|pcapng|gz)$/;
 
 const EXAMPLES = `
 Reads hex in any format (xxd, hexdump, Wireshark, od), byte lists and literals of programming languages, base64, binary,
@@ -74,9 +76,9 @@ async function explainCommand(terminal: Terminal, text: readonly string[], optio
     return answerLines(terminal, (line) => explainLine(catalog, line, options.as));
   }
   const [first, ...more] = text;
-  const isFile = first !== undefined && more.length === 0 && existsSync(first);
+  const isFile = first !== undefined && more.length === 0 && (existsSync(first) || FILE_NAME.test(first));
   const input = first === undefined ? await terminal.read("bytes or text") : isFile ? readFile(first) : text.join(" ");
-  const as = expectedOf(options.as);
+  const as = expectedOf(catalog, options.as);
   let explanation = explain(catalog, input, { as });
   // Few inputs have compressed records, and the codecs take time to load.
   if ([explanation, ...explanation.frames].some(({ verdicts }) => verdicts[0]!.decoded?.missing?.size)) {
@@ -90,7 +92,7 @@ async function explainCommand(terminal: Terminal, text: readonly string[], optio
 }
 
 /** `Fetch`, `Fetch 12`, `Fetch 12 response`. */
-function expectedOf(text: string | undefined): Expected | undefined {
+function expectedOf(catalog: Catalog, text: string | undefined): Expected | undefined {
   if (text === undefined) return undefined;
   const [name = "", ...rest] = text.trim().split(/\s+/);
   const expected: Expected = { name };
@@ -99,6 +101,9 @@ function expectedOf(text: string | undefined): Expected | undefined {
     else if (word === "request" || word === "response") expected.direction = word;
     else throw usage("explain", `--as: expected a name, a version, and request or response, got "${word}"`);
   }
+  // Throws for a version that doesn't exist.
+  if (expected.version !== undefined)
+    catalog.schema(catalog.findApi(name)?.[expected.direction ?? "request"].name ?? name, expected.version);
   return expected;
 }
 
@@ -110,7 +115,7 @@ function explainLine(catalog: Catalog, line: string, as: string | undefined): Js
     const input = typeof hex === "string" ? fromHex(hex) && hex && `0x${hex}` : text;
     if (typeof input !== "string")
       throw new KwireError('expected "hex" (two digits per byte) or "text"', { code: "syntax" });
-    const expected = expectedOf(typeof question.as === "string" ? question.as : as);
+    const expected = expectedOf(catalog, typeof question.as === "string" ? question.as : as);
     const { verdicts, frames } = explain(catalog, input, { as: expected });
     const readings = verdicts.map(lineReading);
     return frames.length > 0

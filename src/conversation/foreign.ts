@@ -53,6 +53,12 @@ const SIGNATURES: readonly Signature[] = [
     why: "it begins with 0d 0a 0d 0a",
     advice: NO_PROXY_HEADER,
   },
+  {
+    begins: { hex: /^fff4fffd/ },
+    what: "a telnet interrupt",
+    why: "telnet sends ff f4 ff fd for Ctrl-C",
+    advice: "Somebody tested the port with telnet. You can ignore this.",
+  },
   { begins: { text: /^SSH-/ }, what: "an SSH banner", advice: OTHER_PORT },
   { begins: { text: /^\*\d+\r/ }, what: "a Redis command", advice: OTHER_PORT },
   {

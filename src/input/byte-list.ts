@@ -35,7 +35,7 @@ interface List extends Spelled {
 export function readByteList(text: string, tokens: readonly Token[]): Spelled | undefined {
   const [root, ...groups] = groupsOf(tokens);
   const words = root!.items.filter(({ kind }) => kind === "word");
-  const isNamed = words.some((word) => BYTE_WORD.test(word.text));
+  const isNamed = groups.length > 0 && words.some((word) => BYTE_WORD.test(word.text));
   const lists: List[] = [];
   for (const group of groups) {
     const list = !group.hasGroups && lists.length <= MAX_PARTS && listOf(text, group);
@@ -51,14 +51,11 @@ function groupsOf(tokens: readonly Token[]): Group[] {
   const root: Group = { open: "", before: "", items: [], hasGroups: false };
   const groups = [root];
   const stack = [root];
-  for (const [i, token] of tokens.entries()) {
+  for (let i = 0; i < tokens.length; i++) {
+    const token = tokens[i]!;
+    const before = tokens[i - 1]?.kind === "word" ? tokens[i - 1]!.text : "";
     if (token.kind === "open" && stack.length < MAX_DEPTH)
-      stack.push({
-        open: token.text,
-        before: tokens[i - 1]?.kind === "word" ? tokens[i - 1]!.text : "",
-        items: [],
-        hasGroups: false,
-      });
+      stack.push({ open: token.text, before, items: [], hasGroups: false });
     else if (token.kind !== "close") stack.at(-1)!.items.push(token);
     else if (stack.length > 1) {
       const group = stack.pop()!;
@@ -92,7 +89,8 @@ function listOf(text: string, { open, items }: Group): List | undefined {
   const all = items.filter((item) => !/^(?:[,;|]|Buffer)$/.test(item.text) || item.kind === "string");
   const cut = all.findIndex(({ kind }) => kind === "cut");
   const elements = cut < 0 ? all : all.slice(0, cut);
-  if (elements.length === 0) return undefined;
+  // A few words without digits are names.
+  if (elements.length < 4 && elements.every(({ kind, text }) => kind === "word" && !/\d/.test(text))) return undefined;
   const notes = cut < 0 ? [] : [cutNote(all[cut + 1]?.text)];
   const words = elements.filter(({ kind }) => kind === "word").map((word) => word.text);
   const every = (pattern: RegExp): boolean => words.every((word) => pattern.test(word));
@@ -102,19 +100,11 @@ function listOf(text: string, { open, items }: Group): List | undefined {
       words.some((word) => /[a-f]/i.test(word)) ||
       (every(/^..$/) && words.some((word) => /^0/.test(word))));
   if (words.length === 0 && !open.startsWith("<<")) return quotedDigits(elements, notes);
-  // Letters alone are names.
-  if (isHex && words.length < 4 && every(/^[a-f]+$/i)) return undefined;
   const list = numbersIn(text, elements, isHex, open.startsWith("<<"));
   if (!list) return undefined;
-  const other =
-    !isHex && words.length === elements.length && every(/^\d{1,2}$/)
-      ? numbersIn(text, elements, true, false)
-      : undefined;
-  return {
-    ...list,
-    notes: [...notes, ...list.notes!],
-    others: other ? [other] : [],
-  };
+  const mayBeHex = !isHex && words.length === elements.length && every(/^\d{1,2}$/) && !every(/^\d$/);
+  const other = mayBeHex && numbersIn(text, elements, true, false);
+  return { ...list, notes: [...notes, ...list.notes!], others: other ? [other] : [] };
 }
 
 function cutNote(after: string | undefined): string {
@@ -133,8 +123,7 @@ function numbersIn(text: string, elements: readonly Token[], isHex: boolean, has
       error = read.error;
     } else {
       const [, sign, digits, decimal] = isHex ? [null, "", word, undefined] : (NUMBER.exec(word) ?? []);
-      const value =
-        Number(`${sign}1`) * (digits === undefined ? Number(decimal ?? Number.NaN) : Number.parseInt(digits, 16));
+      const value = (sign === "-" ? -1 : 1) * (digits === undefined ? Number(decimal) : Number.parseInt(digits, 16));
       if (!(value >= -128 && value <= 255)) {
         // Words in brackets aren't a list with a slip, and large numbers aren't bytes.
         if (count < 2 || !/\d/.test(word)) return undefined;
@@ -150,12 +139,7 @@ function numbersIn(text: string, elements: readonly Token[], isHex: boolean, has
     count += 1;
   }
   if (count === 0) return undefined;
-  const format =
-    hex * 2 >= count
-      ? "a list of bytes in hex"
-      : negative > 0
-        ? "a list of signed bytes"
-        : "a list of bytes in decimal";
+  const format = `a list of ${hex * 2 >= count ? "bytes in hex" : negative > 0 ? "signed bytes" : "bytes in decimal"}`;
   const notes =
     negative > 0 && high > hex ? ["it has negative numbers and numbers above 127: each is read as one byte"] : [];
   return { bytes: sink.finish(), format, notes, count, error };

@@ -37,6 +37,8 @@ const INNER =
   /[\s>\])]\|?(?:0x)?[0-9a-f]{4,16}(?:h?:\s|\s?\|\s|\s\s|(?<=\w{6}0)(?:\s|$))(?=\s{0,3}[0-9a-f]{2,4}(?:\s|$)|$)/i;
 const NO_HEX = "expected a hex dump, got one with other cells: print it with xxd or hexdump -C";
 const MAX_LINE = 2_000;
+/** The column of characters starts at one of the last wide gaps. Trying all would take quadratic time. */
+const MAX_GAPS = 5;
 const MAX_NOTES = 5;
 
 /**
@@ -93,38 +95,42 @@ function rowOf(line: string, number: number, isAfterStar: boolean): Row | undefi
   const match = OFFSET.exec(line);
   if (!match) return undefined;
   const [head, indent, offset, mark] = match;
+  const cells: string[] = [];
+  /** Places where the column of characters may start, and the number of cells before each. */
+  const gaps: { at: number; count: number }[] = [];
+  let at = head.length;
+  for (CELL.lastIndex = at; ; at = CELL.lastIndex) {
+    const cell = CELL.exec(line);
+    if (cells.length > 0 && (!cell || cell[1]!.length > 1)) gaps.push({ at, count: cells.length });
+    if (!cell) break;
+    cells.push(cell[2]!);
+  }
   const row: Row = {
     line: number,
     indent: indent!.length,
     offset: offset!,
     style: mark ? "mark" : /^(?:\t| {2})/.test(line.slice(head.length)) ? "gap" : "space",
-    cells: [],
+    cells,
     bytes: [],
     orders: [],
-    isPrefixed: true,
+    isPrefixed: !/[ \t,-](?!0x)\w/i.test(line.slice(head.length, at)),
     isAfterStar,
     bad: undefined,
   };
-  let at = head.length;
-  for (CELL.lastIndex = at; ; at = CELL.lastIndex) {
-    const cell = CELL.exec(line);
-    if (row.cells.length > 0 && (cell ? cell[1]!.length > 1 : true)) {
-      row.orders = ordersOf(line.slice(at), row.cells);
-      if (row.orders.length > 0) return row;
-    }
-    if (!cell) break;
-    row.isPrefixed &&= /x/i.test(cell[0]);
-    row.cells.push(cell[2]!);
+  for (const gap of gaps.slice(-MAX_GAPS)) {
+    const before = cells.slice(0, gap.count);
+    const orders = ordersOf(line.slice(gap.at).trim(), before);
+    if (orders.length > 0) return { ...row, cells: before, orders };
   }
   const rest = line.slice(at);
   const bad = /^[ ]([^\s|>;]+)/.exec(rest);
-  if (bad && row.cells.length > 0) row.bad = { text: bad[1]!, column: at + 2 };
-  return row.cells.length > 0 || rest.trim() === "" ? row : undefined;
+  if (bad && cells.length > 0) row.bad = { text: bad[1]!, column: at + 2 };
+  return cells.length > 0 || rest.trim() === "" ? row : undefined;
 }
 
 /** The orders in which the rest of a row is the text of its cells. */
 function ordersOf(rest: string, cells: readonly string[]): Order[] {
-  if (rest.trim().length > cells.length * cells[0]!.length) return [];
+  if (rest === "" || rest.length > cells.length * cells[0]!.length) return [];
   return ORDERS.filter((order) => {
     const bytes = bytesIn(cells, order);
     return bytes && isTextOf(rest, bytes);
@@ -135,10 +141,13 @@ function ordersOf(rest: string, cells: readonly string[]): Order[] {
 function bytesIn(cells: readonly string[], order: Order): number[] | undefined {
   if (order === "as bits")
     return cells.every((cell) => /^[01]{8}$/.test(cell)) ? cells.map((cell) => Number.parseInt(cell, 2)) : undefined;
-  return cells.flatMap((cell) => {
-    const bytes = cell.match(/../g)!.map((pair) => Number.parseInt(pair, 16));
-    return order === "as a number" ? bytes.reverse() : bytes;
-  });
+  const bytes: number[] = [];
+  for (const cell of cells)
+    for (let i = 0; i < cell.length; i += 2) {
+      const at = order === "as a number" ? cell.length - 2 - i : i;
+      bytes.push(Number.parseInt(cell.slice(at, at + 2), 16));
+    }
+  return bytes;
 }
 
 /**
@@ -160,7 +169,7 @@ function orderOf(rows: readonly Row[]): Order {
 /** Whether the rest of a row has a character for each byte. Spaces don't count, since copying loses some. */
 function isTextOf(rest: string, bytes: readonly number[]): boolean {
   // Bars around the text, and one in the middle.
-  if (rest.trim().length > bytes.length + 3) return false;
+  if (rest.length > bytes.length + 3) return false;
   const visible = bytes.filter((byte) => byte !== 0x20);
   const isOf = (text: string): boolean =>
     text.length === visible.length &&
@@ -168,7 +177,7 @@ function isTextOf(rest: string, bytes: readonly number[]): boolean {
       byte > 0x20 && byte < 0x7f ? text[i] === "." || text.charCodeAt(i) === byte : /[^0-9a-z]/i.test(text[i]!),
     );
   const text = rest.replace(/\s/g, "");
-  return text !== "" && (isOf(text) || (/^[|>].*[|<]$/.test(text) && isOf(text.slice(1, -1))));
+  return isOf(text) || (/^[|>].*[|<]$/.test(text) && isOf(text.slice(1, -1)));
 }
 
 /** The base of the offsets, or undefined if the numbers at the start of lines aren't offsets. */

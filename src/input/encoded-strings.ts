@@ -16,6 +16,7 @@ const ENCODING = /^(?:hex|base64|base64url|utf-?8|latin1|binary|ascii|h\*)$/i;
  */
 export function readEncodedStrings(_text: string, tokens: readonly Token[]): Spelled | undefined {
   const contents = contentsOf(tokens);
+  if (contents.length === 0) return undefined;
   const context = tokens.filter(({ kind }) => kind !== "string").map((token) => token.text);
   // A sentence may speak of hex; a call does.
   const named = [

@@ -61,6 +61,7 @@ function isMeantAsHex(hex: readonly Piece[]): boolean {
 
 /** Reads hex with remarks after its rows, with one word in it that isn't hex, or in lines among others. */
 export function readHexAmongWords(text: string): Spelled | undefined {
+  if (!/[0-9a-f]{2}/i.test(text)) return undefined;
   const rows = [...rowsOf(text)];
   const [bad, ...more] = rows
     .filter(({ words }) => words.length > 0)
@@ -154,13 +155,7 @@ function joined(text: string, rows: readonly Row[]): Spelled | undefined {
   const [first, ...more] = pieces.slice(0, MAX_PARTS + 1).map((piece) => bytesOf(text, piece, isRun));
   if (!first) return undefined;
   const notes = rows.some(({ hasCut }) => hasCut) ? ["bytes are missing where the text has …"] : [];
-  return {
-    bytes: first.bytes,
-    format: "hex",
-    notes,
-    more: more.map(({ bytes }) => bytes),
-    error: first.error,
-  };
+  return { ...first, format: "hex", notes, more: more.map(({ bytes }) => bytes) };
 }
 
 /** @param isRun whether lines are one run of digits, which may be wrapped in the middle of a byte */

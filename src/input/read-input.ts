@@ -1,4 +1,5 @@
 import { KwireError } from "../error/index.ts";
+import { Reader } from "../wire/index.ts";
 import { readBase64 } from "./base64.ts";
 import { readByteList } from "./byte-list.ts";
 import { cleaned } from "./clean.ts";
@@ -29,10 +30,10 @@ export function readInput(input: string | Uint8Array): InputReading {
   const json = readJson(text);
   if (json && json.kind !== "json") return reading(json, text, notes);
   if (json) {
-    const quoted = /"requestHeader"\s*:/.test(text) ? undefined : readQuoted(text, scan(text));
+    const quoted = /"requestHeader"\s*:/.test(text) ? undefined : (readQuoted(text, scan(text)) ?? readFrames(text));
     return quoted ? reading(quoted, text, notes) : json;
   }
-  const spelled = readSpelled(text);
+  const spelled = readSpelled(text) ?? readFrames(text);
   if (spelled) return reading(withoutPacketHeaders(withOthers(text, spelled)), text, notes);
   return { kind: "text", text, reason: "it has only words, or numbers that aren't a list of bytes" };
 }
@@ -63,6 +64,19 @@ function readQuoted(_text: string, tokens: readonly Token[]): Spelled | undefine
     if (read && !read.error) return { ...read, notes: [...(read.notes ?? []), "the bytes are in quotes"] };
   }
   return undefined;
+}
+
+/** Hex in any groups, decimals or base64 that start with two zero bytes. */
+const FRAME =
+  /\b(?:(?:0x)?00[ :,-]{0,2}(?:0x)?00(?:[ :,-]{0,2}(?:0x)?[\da-fA-F]{2}){6,9999}\b(?! bytes)|0,? ?0(?:(?:, ?| )-?\d{1,3}){6,9999}\b(?! bytes)|AA[\w+/]{9,}=*)/g;
+
+/** Reads frames among words or in JSON. A size that is about right tells them from IDs and other numbers. */
+function readFrames(text: string): Spelled | undefined {
+  const [first, ...more] = (text.match(FRAME) ?? [])
+    .slice(0, MAX_PARTS + 1)
+    .flatMap((run) => readSpelled(run) ?? [])
+    .filter(({ bytes }) => bytes.length >= 8 && Math.abs(new Reader(bytes).int32() - bytes.length) < 8);
+  return first && { ...first, notes: ["skipped the text around the bytes"], more: more.map(({ bytes }) => bytes) };
 }
 
 function readSpelled(text: string): Spelled | undefined {

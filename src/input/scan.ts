@@ -17,7 +17,7 @@ export interface Token {
 /** A backslash includes the next character: an escape outside of quotes opens no string and no bracket. */
 const WORD = /[^\s,;()[\]{}<>"'`|=\\.…]+|\.(?!\.\.)|\\x\{[0-9a-f]{1,6}\}|\\[^\n]/iy;
 /** Opening and closing brackets, dots, and other marks. A `<` that compares opens nothing. */
-const SIGN = /([([{]|<<|<(?=[0-9a-f"']))|([)\]}]|>>?)|(\.{3}|…)|[,;|=<']/iy;
+const SIGN = /([([{]|<<|<(?=[0-9a-f"']))|([)\]}]|>>?)|(\.{3}|…)|[;|=<']/iy;
 const SPACE_OR_COMMENT = /[ \n\t]+|\/\*.*?(?:\*\/|$)|(?:(?<!:)\/\/|(?<!\S)#(?![^\s!]))[^\n]*/sy;
 const PREFIX = /^(?:b|br|rb|c|u|U|u8|L|N|E|B|R|X|x)$/;
 const MAX_TOKENS = 5_000_000;
@@ -41,6 +41,8 @@ export function scan(text: string): Token[] {
 }
 
 function tokenAt(text: string, at: number, before: Token | undefined): Token {
+  // Half of a list is commas, so they skip the patterns.
+  if (text[at] === ",") return { kind: "mark", text: ",", at, end: at + 1 };
   const string = "\"'`".includes(text[at]!) && stringAt(text, at, before);
   if (string) return string;
   SIGN.lastIndex = at;

@@ -28,15 +28,17 @@ export function faultsOf(
     faults.push(`Truncated: the size is ${said}, but only ${counted(own, "byte")} follow.`);
     return { faults: [...faults, ...decodingFaults({ ...decoded, error: undefined })] };
   }
-  if (size && said !== own)
-    faults.push(`The size ${size === "is 0" ? "is wrong" : size}: expected ${own}, got ${said}.`);
   const fix =
     said !== own && (edit || rest === 0) ? fixOf(bytes, edit, candidate.framing === "size and header") : undefined;
   const fixed = fix && decodeReading(catalog, reading, applyFix(bytes, fix), budget);
   // Zeros at the end are only a guess.
-  if (!fixed || (fixed.error && edit !== candidate.faults.edit))
-    return { faults: [...faults, ...decodingFaults(decoded)] };
-  if (edit) faults.push(editText(fixed.root, edit, reading));
+  const isFixed = fixed && (!fixed.error || edit === candidate.faults.edit);
+  const expected = isFixed ? fixed.bytes.length - 4 : own;
+  if (size && said !== own)
+    faults.push(`The size ${size === "is 0" ? "is wrong" : size}: expected ${expected}, got ${said}.`);
+  if (!isFixed) return { faults: [...faults, ...decodingFaults(decoded)] };
+  // The size follows from the change, so the change comes first.
+  if (edit) faults.unshift(editText(fixed.root, edit, reading));
   return { faults: [...faults, ...decodingFaults(fixed)], fix };
 }
 

@@ -19,13 +19,8 @@ export function explainText(catalog: Catalog, text: string): Verdict[] {
       const found = pattern.exec(text)?.filter((group) => group !== undefined);
       if (!found) return [];
       const reasons = typeof why === "string" ? [why] : why(found, catalog);
-      return verdictOf(
-        "log-line",
-        "certain",
-        typeof title === "string" ? title : title(found, catalog),
-        reasons,
-        advice,
-      );
+      const name = typeof title === "string" ? title : title(found, catalog);
+      return verdictOf("log-line", "certain", name, reasons, advice);
     },
   );
   const named = catalog.findError(text.trim());

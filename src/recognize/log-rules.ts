@@ -220,6 +220,12 @@ export const LOG_RULES: readonly LogRule[] = [
     advice: ["kwire compat CLIENT BROKER shows the versions that each API uses."],
   },
   {
+    pattern: /bytes when serialized which is larger than/,
+    title: "The producer refused a record that is too large",
+    why: "The record never reached the broker, so a higher limit there isn't enough.",
+    advice: ["Raise the producer's max.request.size, or its buffer.memory if the message names that."],
+  },
+  {
     pattern:
       /Bootstrap broker .{0,200}disconnected|Connection to node -?\d+ .{0,60}could not be established|Broker may not be available|Connection refused|ECONNREFUSED|disconnected while requesting|run out of available brokers|NoBrokersAvailable|Local: (?:Broker transport|All broker conn)/i,
     title: "The client could not reach a broker",

@@ -62,7 +62,11 @@ function messageVerdict(
   const sized = best.faults.size && best.faults.size !== "truncated" && fixOf(bytes, undefined, true);
   const decoded = { ...decodeReading(catalog, reading, sized ? applyFix(bytes, sized) : bytes, budget), bytes };
   if (sized) decoded.root.children[0]!.children[0]!.value = new Reader(bytes).int32();
-  const title = [listed(near), type !== "message" && type, near.length === 1 && versionsText(versions)]
+  const title = [
+    listed(near),
+    (type !== "message" || near.length > MAX_NAMES) && type,
+    near.length === 1 && versionsText(versions),
+  ]
     .filter(Boolean)
     .join(" ");
   // After a fault, the values aren't what the writer meant.
@@ -112,7 +116,7 @@ function factsOf(catalog: Catalog, root: Node, before: number): string[] {
 function listed(names: readonly string[]): string {
   if (names.length === 1) return names[0]!;
   const isLong = names.length > MAX_NAMES;
-  const last = isLong ? `${names.length - MAX_NAMES + 1} others` : names.at(-1);
+  const last = isLong ? "a similar" : names.at(-1);
   return `${names.slice(0, isLong ? MAX_NAMES - 1 : -1).join(", ")} or ${last}`;
 }
 

@@ -24,8 +24,9 @@ const KNOWN_TAG = 5;
 const UNKNOWN_TAG = 23;
 const WRONG_TAG_SIZE = 12;
 const OVERLONG = 15;
-/** The most common error of an API. */
+/** The most common error of an API, and what an error that the API never returns adds to the price of its number. */
 const USUAL_ERROR = 4;
+const OTHER_ERROR = 7;
 /** Starting a reading takes as long as this many steps. */
 const START_STEPS = 10;
 
@@ -121,11 +122,13 @@ export class Meter {
       }
     }
     const number = bytes.int(at, Math.min(size, 4)) & (kind === "uint16" ? 0xffff : -1);
-    const rank = number !== 0 && name === "ErrorCode" ? pattern.errors.indexOf(number) : -1;
+    const isError = number !== 0 && name === "ErrorCode";
+    const rank = isError ? pattern.errors.indexOf(number) : -1;
     if (rank >= 0) return USUAL_ERROR + Math.log2(1 + rank);
     const own = size === 8 ? classOf64(number, bytes.int(at + 4, 4)) : classOf(number);
+    const alone = prices.ofNumber(id, own) + (isError ? OTHER_ERROR : 0);
     // The elements of an array are alike, however unusual the first one is.
-    const bits = Math.min(prices.ofNumber(id, own), state.classes[next] === own ? 1 + openBits(own, size) : Infinity);
+    const bits = Math.min(alone, state.classes[next] === own ? 1 + openBits(own, size) : Infinity);
     if (state.left.length > 0) state.classes[next] = own;
     // A truncated number costs no more than its remaining bytes.
     return state.at > bytes.size ? Math.min(bits, 1 + bytes.rawBits(at)) : bits;

@@ -2,6 +2,7 @@ import type { Catalog } from "../catalog/index.ts";
 import { FRAME_SIZE, hasOwnSize, readSaslToken, traceRequestHeader } from "../protocol/index.ts";
 import { findingText } from "../render/index.ts";
 import { createNode, formatPart, isFault, type NodeBudget } from "../trace/index.ts";
+import { formatUuid } from "../wire/index.ts";
 import { decodeReading } from "./decode-reading.ts";
 import { type Answer, type Certainty, type Verdict, verdictOf } from "./explanation.ts";
 import { decodingFaults } from "./faults.ts";
@@ -11,8 +12,9 @@ import type { PricedBytes } from "./priced-bytes.ts";
 /** Prices in bits. Those of the bytes are added. */
 const UNKNOWN_API = 15;
 const ONLY_HEADER = 5;
+const ONLY_UUID = 10;
 
-/** Returns what bytes may be besides a known message: records, a SASL token, a header. */
+/** Returns what bytes may be besides a known message: records, a SASL token, a header, a UUID. */
 export function otherAnswers(catalog: Catalog, priced: PricedBytes, bytes: Uint8Array, budget: NodeBudget): Answer[] {
   const answers: Answer[] = [];
   const add = (bits: number, describe: Answer["describe"]): unknown => answers.push({ bits, describe });
@@ -35,6 +37,10 @@ export function otherAnswers(catalog: Catalog, priced: PricedBytes, bytes: Uint8
       verdictOf("message", certainty, "Response header without a body", [
         `Size ${priced.int(0, 4)}, correlation ID ${priced.int(4, 4)}.`,
       ]),
+    );
+  if (bytes.length === 16)
+    add(ONLY_UUID + priced.uuidBits(0), (certainty) =>
+      verdictOf("number", certainty, "UUID", [`Kafka prints it as ${formatUuid(bytes)}.`]),
     );
   return answers;
 }

@@ -96,6 +96,13 @@ describe("explain", () => {
     expect((await kwire(["explain", "please help"])).code).toBe(1);
   });
 
+  test.each([
+    [["--as", "Fetch 99", "00"], "got v99"],
+    [["missing.bin"], "missing.bin"],
+  ])("%j is an error", async (args, text) => {
+    expect(await kwire(["explain", ...args])).toMatchObject({ stdout: "", stderr: expect.stringContaining(text) });
+  });
+
   test("empty input has no bytes", async () => {
     expect((await kwire(["explain"], "")).stdout).toMatch(/^No bytes\n/);
   });

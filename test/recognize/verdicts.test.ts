@@ -50,6 +50,14 @@ test.each([
   ["00000011 2710 0000 00000007 0004 74657374 000100", "Request with unknown API key 10000, v0", "Confluent"],
   ["00000000 00000007", "Response header without a body", "correlation ID 7"],
   ["16 03 01 00", "369295616: start of a TLS ClientHello", "16 03 01 00"],
+  ["00000013 00000007 0020 02 0012 0000 0004 00 00000000 00", "ApiVersions response v3 to v5", "INVALID_TIMESTAMP"],
+  ["550e8400-e29b-41d4-a716-446655440000", "UUID", "VQ6EAOKbQdSnFkRmVUQAAA"],
+  ["Invalid receive (size = -720899)", "-720899: start of a telnet interrupt", "Ctrl-C"],
+  [
+    "RecordTooLargeException: 2000088 bytes when serialized which is larger than 1048576",
+    "The producer refused a record that is too large",
+    "never reached",
+  ],
   ["1700000000000", "The number 1700000000000", "2023-11-14"],
 ])("%s is: %s", (text, title, more) => {
   const verdict = first(text);
@@ -60,4 +68,10 @@ test.each([
 test("the tree of a frame with a size of 0 has that size, and the whole body", () => {
   const [frame, , body] = first("00000000 0a95c1bf 0000 02 0012 0000 0004 00 00000000 00").decoded!.root.children;
   expect([frame!.children[0]!.value, body!.start, body!.end]).toEqual([0, 8, 23]);
+});
+
+test("a fix leaves no error that the API never returns, and the expected size is that of the fix", () => {
+  const { faults, fix } = first("00000012 00000000 0000 0020 02 0012 0000 0004 00 00000000 00");
+  expect(fix!.text).toBe("Remove 00 20 at 0xa, and set the size to 19");
+  expect(faults).toEqual(["2 bytes too many at byte 0xa (before apiKeys).", "The size is wrong: expected 19, got 18."]);
 });
