@@ -10,6 +10,7 @@ const BYTE_WORD = /byte|u8|i8|u?int8|buffer|char\b|data\b|payload|hex|array|pack
 /** This many numbers are bytes, whatever is around them. */
 const MANY = 16;
 const MAX_DEPTH = 1000;
+const SKIPPED = new Set([",", ";", "|", "Buffer"]);
 const CAST = /^(?:s?byte|char|u?int8(?:_t)?|[ui]8)$/i;
 /** A number as in source code, with what languages put after it to say that it is a byte. */
 const NUMBER =
@@ -41,32 +42,37 @@ export function readByteList(text: string, tokens: readonly Token[]): Spelled | 
     const list = !group.hasGroups && lists.length <= MAX_PARTS && listOf(text, group);
     if (list && (list.count >= MANY || isMeant(group, list.count, words.length, isNamed))) lists.push(list);
   }
-  const bare = groups.length === 0 && isBare(root!.items) ? listOf(text, root!) : undefined;
+  const bare = groups.length === 0 && !root!.hasGroups && isBare(root!.items) ? listOf(text, root!) : undefined;
   const [best, ...more] = bare ? [bare] : lists;
   return best && { ...best, more: more.map(({ bytes }) => bytes) };
 }
 
-/** The brackets of a text in the order in which they close, after what is outside of all. Casts are left out. */
+/** The brackets of a text in the order in which they close, after what is outside of all. Casts and names are left out. */
 function groupsOf(tokens: readonly Token[]): Group[] {
   const root: Group = { open: "", before: "", items: [], hasGroups: false };
   const groups = [root];
   const stack = [root];
   for (let i = 0; i < tokens.length; i++) {
     const token = tokens[i]!;
-    const before = tokens[i - 1]?.kind === "word" ? tokens[i - 1]!.text : "";
+    const before = i > 0 && tokens[i - 1]!.kind === "word" ? tokens[i - 1]!.text : "";
     if (token.kind === "open" && stack.length < MAX_DEPTH)
       stack.push({ open: token.text, before, items: [], hasGroups: false });
     else if (token.kind !== "close") stack.at(-1)!.items.push(token);
     else if (stack.length > 1) {
       const group = stack.pop()!;
       if (group.items.length <= 2 && CAST.test(group.items.at(-1)?.text ?? "")) continue;
-      groups.push(group);
+      if (!areNames(group.items)) groups.push(group);
       stack.at(-1)!.hasGroups = true;
     }
   }
   // The text may end before a bracket is closed.
   for (const group of stack.slice(1).reverse()) groups.push(group);
   return groups;
+}
+
+/** A few words without digits aren't bytes, even if they could be hex. */
+function areNames(items: readonly Token[]): boolean {
+  return items.length < 4 && items.every(({ kind, text }) => kind === "word" && !/\d/.test(text));
 }
 
 /** Whether few numbers in brackets are bytes: `topic (1, 2)` and `bytes[0]` aren't, `bytes(1, 2)` and `(1, 2)` alone are. */
@@ -86,11 +92,10 @@ function isBare(items: readonly Token[]): boolean {
 }
 
 function listOf(text: string, { open, items }: Group): List | undefined {
-  const all = items.filter((item) => !/^(?:[,;|]|Buffer)$/.test(item.text) || item.kind === "string");
+  const all = items.filter(({ kind, text }) => kind === "string" || !SKIPPED.has(text));
   const cut = all.findIndex(({ kind }) => kind === "cut");
   const elements = cut < 0 ? all : all.slice(0, cut);
-  // A few words without digits are names.
-  if (elements.length < 4 && elements.every(({ kind, text }) => kind === "word" && !/\d/.test(text))) return undefined;
+  if (areNames(elements)) return undefined;
   const notes = cut < 0 ? [] : [cutNote(all[cut + 1]?.text)];
   const words = elements.filter(({ kind }) => kind === "word").map((word) => word.text);
   const every = (pattern: RegExp): boolean => words.every((word) => pattern.test(word));

@@ -146,7 +146,6 @@ const MISSED: readonly string[] = [
   "kafkajs-fetch-v0_request",
   "kafkajs-fetch-v1_request",
   "kafkajs-fetch-v2_request",
-  "kafkajs-fetch-v3_request",
   "kafkajs-heartbeat-v0_response",
   "kafkajs-heartbeat-v3_request",
   "kafkajs-leaveGroup-v0_response",

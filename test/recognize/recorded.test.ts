@@ -14,13 +14,13 @@ const RESPONSES: readonly (readonly [fault: string, all: number, first: number, 
   ["the last byte is missing", 63, 62, 63],
   ["a 00 too many at the end", 63, 59, 63],
   ["30 % are missing", 58, 52, 57],
-  ["a byte is missing inside", 63, 62, 63],
+  ["a byte is missing inside", 63, 61, 63],
   ["the header's tagged fields are missing, or too much", 63, 61, 63],
   ["a compact count without plus one", 30, 30, 30],
-  ["two bytes are missing", 63, 53, 57],
+  ["two bytes are missing", 63, 54, 57],
   ["a byte is another", 63, 55, 56],
   ["the size is little-endian", 63, 63, 63],
-  ["a field is missing", 63, 41, 48],
+  ["a field is missing", 63, 43, 49],
 ];
 
 const explained = damaged(readRecorded(), 20).map(({ frame, fault, bytes }) => ({
