@@ -17,9 +17,11 @@ export interface Token {
 /** A backslash includes the next character: an escape outside of quotes opens no string and no bracket. */
 const WORD = /[^\s,;()[\]{}<>"'`|=\\.…]+|\.(?!\.\.)|\\x\{[0-9a-f]{1,6}\}|\\[^\n]/iy;
 /** Opening and closing brackets, dots, and other marks. A `<` that compares opens nothing. */
-const SIGN = /([([{]|<<|<(?=[0-9a-f"']))|([)\]}]|>>?)|(\.{3}|…)|[;|=<']/iy;
+const SIGN = /([([{]|<<|<(?=[0-9a-f"']))|([)\]}]|>>?)|(\.{3}|…)|[,;|=<']/iy;
 const SPACE_OR_COMMENT = /[ \n\t]+|\/\*.*?(?:\*\/|$)|(?:(?<!:)\/\/|(?<!\S)#(?![^\s!]))[^\n]*/sy;
 const PREFIX = /^(?:b|br|rb|c|u|U|u8|L|N|E|B|R|X|x)$/;
+/** Half of a list is commas, and no error points to one. So they share a token without a range. */
+const COMMA: Token = { kind: "mark", text: ",", at: 0, end: 0 };
 const MAX_TOKENS = 5_000_000;
 
 /** Cuts a text into pieces, without comments. */
@@ -36,13 +38,14 @@ export function scan(text: string): Token[] {
     if (token.kind === "string" && token.prefix) tokens.pop();
     tokens.push(token);
     at = token.end;
+    if (text[at] !== ",") continue;
+    tokens.push(COMMA);
+    at += 1;
   }
   return tokens;
 }
 
 function tokenAt(text: string, at: number, before: Token | undefined): Token {
-  // Half of a list is commas, so they skip the patterns.
-  if (text[at] === ",") return { kind: "mark", text: ",", at, end: at + 1 };
   const string = "\"'`".includes(text[at]!) && stringAt(text, at, before);
   if (string) return string;
   SIGN.lastIndex = at;
