@@ -18,6 +18,8 @@ export type SideIndex = 0 | 1;
 
 /** Reads the bytes of a connection in order. Times are in microseconds since 1970, NaN if unknown. */
 export interface ConnectionReader {
+  /** The memory of incomplete data. If all readers together hold too much, some connections end early. */
+  readonly heldBytes?: number;
   /** The bytes are valid until the call returns. */
   data(side: SideIndex, bytes: Uint8Array, time: number): void;
   /** The capture lacks some bytes. */
@@ -60,6 +62,10 @@ export class Connection {
     this.#reader = reader;
     this.#backlog = backlog;
     this.sides = [sideAt(0), sideAt(1)];
+  }
+
+  get heldBytes(): number {
+    return this.#reader.heldBytes ?? 0;
   }
 
   /** Adds a segment's data. */

@@ -3,7 +3,11 @@ import type { Segment } from "./ip-layer.ts";
 import type { Backlog, TcpSide } from "./tcp-side.ts";
 
 /** Limits memory. The connection that was silent for the longest time ends first. */
-const MAX_CONNECTIONS = 1 << 15;
+const MAX_CONNECTIONS = 1 << 14;
+/** Limits what the readers hold together. The one with the most doesn't count, so a frame of any size can be read. */
+const MAX_HELD_BYTES = 1 << 27;
+/** That limit is checked after this many bytes of segments. */
+const CHECK_BYTES = 1 << 23;
 
 const FIN = 1;
 const SYN = 2;
@@ -44,6 +48,7 @@ export class Connections {
   /** The entries of the last two segments. Most segments belong to the same connection as one of them. */
   #last: Recent | undefined;
   #beforeLast: Recent | undefined;
+  #uncheckedBytes = 0;
 
   /** @param open is called for each connection */
   constructor(open: (info: ConnectionInfo) => ConnectionReader) {
@@ -55,15 +60,12 @@ export class Connections {
     const flags = bytes[start + 13]!;
     const sequence = view.getInt32(start + 4);
     const { entry, side } = this.#findRecent(segment) ?? this.#find(segment, flags);
-    const { key, connection } = entry;
+    const { connection } = entry;
     const sender = connection.sides[side];
     const first = flags & SYN ? (sequence + 1) | 0 : sequence;
 
     if (isOther(connection, sender, flags, sequence, dataEnd - dataStart)) {
-      connection.end();
-      this.#entries.delete(key);
-      this.#last = undefined;
-      this.#beforeLast = undefined;
+      this.#remove(entry);
       return this.add(segment, time);
     }
     if (flags & SYN) {
@@ -85,6 +87,8 @@ export class Connections {
     if (confirmed !== undefined) connection.confirm(side === 0 ? 1 : 0, confirmed);
     if (flags & FIN) sender.final = (first + dataEnd - dataStart) | 0;
     if (flags & RST || (connection.sides[0].isComplete && connection.sides[1].isComplete)) this.#end(entry);
+    this.#uncheckedBytes += end - start;
+    if (this.#uncheckedBytes > CHECK_BYTES) this.#limitHeldBytes();
   }
 
   /** Ends all connections. */
@@ -143,11 +147,29 @@ export class Connections {
 
   /** Ends many at once, because a map finds its first entry slowly after deletions. */
   #endOldest(): void {
-    for (const { key, connection } of this.#entries.values()) {
+    for (const entry of this.#entries.values()) {
       if (this.#entries.size <= MAX_CONNECTIONS - 1024) return;
-      connection.end();
-      this.#entries.delete(key);
+      this.#remove(entry);
     }
+  }
+
+  #limitHeldBytes(): void {
+    this.#uncheckedBytes = 0;
+    const entries = [...this.#entries.values()];
+    const sizes = entries.map(({ connection }) => connection.heldBytes);
+    let excess = sizes.reduce((sum, size) => sum + size, 0) - Math.max(0, ...sizes) - MAX_HELD_BYTES;
+    for (let i = 0; excess > 0; i++) {
+      if (sizes[i]! > 0) this.#remove(entries[i]!);
+      excess -= sizes[i]!;
+    }
+  }
+
+  /** Ends a connection. Later segments begin a new one. */
+  #remove({ key, connection }: Entry): void {
+    connection.end();
+    this.#entries.delete(key);
+    this.#last = undefined;
+    this.#beforeLast = undefined;
   }
 
   #begin(key: string, segment: Segment, isFromLow: boolean, flags: number): Entry {
@@ -157,7 +179,8 @@ export class Connections {
     const isOpener = (flags & (SYN | ACK)) !== (SYN | ACK);
     const info: ConnectionInfo = {
       endpoints: isOpener ? ends : [ends[1], ends[0]],
-      hasStart: (flags & SYN) !== 0,
+      // Without the opener's SYN, the loss of its first bytes wouldn't show.
+      hasStart: isOpener && (flags & SYN) !== 0,
     };
     const connection = new Connection(this.#open(info), this.#backlog);
     const entry: Entry = { key, connection, lowSide: isOpener === isFromLow ? 0 : 1 };

@@ -1,4 +1,5 @@
 import type { CaptureCounts } from "../capture/index.ts";
+import { API_KEYS } from "../catalog/index.ts";
 import type { ByteCounts, Exchange, Loss } from "../dissect/index.ts";
 import { counted } from "../render/index.ts";
 import { formatEndpoint, type OnDamage } from "./capture-output.ts";
@@ -12,12 +13,16 @@ const MAX_LISTED = 5;
 /** Says at the end where the bytes of a capture went and what couldn't be read, so that nothing is lost silently. */
 export class CaptureReport {
   #exchanges = 0;
+  #hasMatch = false;
   #damaged = 0;
   readonly #listed: string[] = [];
 
-  add(exchange: Exchange): void {
-    const { sent, received } = exchange;
+  add(exchange: Exchange, isMatch: boolean): void {
+    const { sent, received, request } = exchange;
     this.#exchanges++;
+    this.#hasMatch ||= isMatch;
+    // Clients may try any version of ApiVersions, and the response can still be read.
+    if (sent.isUnknown && request.apiKey !== API_KEYS.ApiVersions) this.addDamage(exchange, "unknown API or version");
     if (sent.isMalformed) this.addDamage(exchange, "malformed request");
     if (sent.isTruncated) this.addDamage(exchange, "truncated request");
     if (received?.isMalformed) this.addDamage(exchange, "malformed response");
@@ -37,6 +42,7 @@ export class CaptureReport {
     }
     if (this.#damaged > MAX_LISTED) faults.push(`  and ${this.#damaged - MAX_LISTED} more`);
     for (const link of capture.unknownLinks) faults.push(`Packets of link type ${link} can't be read.`);
+    if (this.#exchanges > 0 && !this.#hasMatch) terminal.note("No exchange matches the filters.");
     terminal.note([this.#sum(capture, bytes), ...faults].join("\n"));
     if (faults.length > 0) terminal.exitCode = BAD_INPUT;
   }

@@ -57,9 +57,11 @@ export class TreeOutput implements CaptureOutput<CapturedMessage> {
     const title = `${apiName(this.#catalog, request.apiKey)} v${version} ${direction}`;
     await this.#terminal.write(`${style("bold", title)}\n`);
     if (!subject) {
-      await this.#terminal.write(
-        `${renderTree(traceRequestHeader(this.#catalog, bytes), { catalog: this.#catalog })}\n`,
-      );
+      const header =
+        direction === "request"
+          ? renderTree(traceRequestHeader(this.#catalog, bytes), { catalog: this.#catalog })
+          : `${bytes.length} bytes, correlation ID ${request.correlationId}\n`;
+      await this.#terminal.write(`${header}The body can't be decoded: unknown API or version.\n\n`);
       return;
     }
     const doc = { subject, bytes, locks: [] };

@@ -59,7 +59,10 @@ export class UpgradeOutput implements CaptureOutput {
 
   end({ foreign }: ByteCounts): Promise<void> {
     const total = counted(this.#clients.size, "client");
-    const title = `${this.#outdated.size} of ${total} use versions that brokers of Kafka ${this.#release} don't support`;
+    const title =
+      this.#clients.size === 0
+        ? "No clients were checked: no Kafka requests were found"
+        : `${this.#outdated.size} of ${total} use versions that brokers of Kafka ${this.#release} don't support`;
     const texts = Array.from(this.#outdated.values(), (client) => this.#clientText(client));
     if (foreign.has("TLS")) texts.push("Clients that use TLS weren't checked, because their traffic can't be read.\n");
     return this.#terminal.write([`${style("bold", title)}\n`, ...texts].join("\n"));

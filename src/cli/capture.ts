@@ -117,8 +117,9 @@ async function captureCommand(
     catalog,
     keep: (message) => output.keep?.(message),
     onExchange: (exchange) => {
-      closing.add(exchange);
-      if (isWanted(exchange)) output.add(exchange);
+      const isMatch = isWanted(exchange);
+      closing.add(exchange, isMatch);
+      if (isMatch) output.add(exchange);
     },
   });
   for (const file of files) {

@@ -6,6 +6,8 @@ import type { Terminal } from "./terminal.ts";
 
 const CHUNK_BYTES = 1 << 18;
 const LONG_INPUT = 1 << 23;
+/** Short input can fill the heap too, with many connections. */
+const LARGE_HEAP = 1 << 25;
 
 /**
  * Reads a file, or with `-` standard input, piece by piece. The next piece can use the same memory.
@@ -19,9 +21,13 @@ export async function* readChunks(
   start = 0,
 ): AsyncIterable<Uint8Array> {
   let total = 0;
+  let isLimited = false;
   for await (const chunk of path === "-" ? readPipe(terminal, what) : readFromFile(terminal, path, start)) {
-    if (total <= LONG_INPUT && total + chunk.length > LONG_INPUT) limitHeap();
     total += chunk.length;
+    if (!isLimited && total > CHUNK_BYTES && (total > LONG_INPUT || process.memoryUsage().heapUsed > LARGE_HEAP)) {
+      isLimited = true;
+      limitHeap();
+    }
     yield chunk;
   }
 }

@@ -2,7 +2,7 @@ import type { API_KEYS, Direction } from "../catalog/index.ts";
 import type { ErrorCode } from "../error/index.ts";
 import { hasNoAcks, int16At, int32At, readRequestHeader, responseBodyStart } from "./header.ts";
 import { PendingRequests } from "./pending-requests.ts";
-import type { Piece, SentRequest } from "./pieces.ts";
+import type { Piece, RequestPiece, ResponsePiece, SentRequest } from "./pieces.ts";
 
 /** Typed by the catalogue, so the numbers are right. Importing its values would load all of it. */
 const KEYS: Pick<typeof API_KEYS, "Produce" | "SaslHandshake" | "ApiVersions"> = {
@@ -82,10 +82,24 @@ export class Connection {
 
   /** Reads a frame that `check` accepts. Its end may be missing. */
   read(direction: Direction, byteOffset: number, bytes: Uint8Array): Piece | Fault {
+    const piece = this.peek(direction, byteOffset, bytes);
+    if (piece.kind === "request" || piece.kind === "response") this.#remember(piece);
+    return piece;
+  }
+
+  /** Like `read`, but it has no effect on later frames. */
+  peek(direction: Direction, byteOffset: number, bytes: Uint8Array): Piece | Fault {
     if (this.#isToken(direction, bytes)) return { kind: "token", direction, byteOffset, bytes };
     if (bytes.length < 4 + SMALLEST_SIZE[direction]) return faultOf("truncated", 0, "expected a whole header");
-    this.hasTokens[direction] = false;
     return direction === "request" ? this.#readRequest(byteOffset, bytes) : this.#readResponse(byteOffset, bytes);
+  }
+
+  #remember(piece: RequestPiece | ResponsePiece): void {
+    const { request, direction } = piece;
+    this.hasTokens[direction] = request.apiKey === KEYS.SaslHandshake && request.apiVersion === 0;
+    if (piece.kind === "response") return this.pending.remove(request);
+    if (!piece.clientId && !piece.isTruncated) this.#hasBlankId = true;
+    if (piece.hasResponse && !this.#options.takesPart) this.pending.add(request);
   }
 
   /** Remembers a request that you send as the client, if it will have a response. Its end may be missing. */
@@ -108,30 +122,31 @@ export class Connection {
   /**
    * Returns the end of the frame that seems to begin at a position, or 0. This is stricter than `check`: the API and its
    * version are known, and so is the client ID's form.
+   * @param allowsBlankId whether the client ID may be the first one that is null or empty
    */
-  frameEnd(direction: Direction, bytes: Uint8Array, start: number): number {
+  frameEnd(direction: Direction, bytes: Uint8Array, start: number, allowsBlankId = false): number {
     const size = int32At(bytes, start);
     if (size < SMALLEST_SIZE[direction] || size > this.#options.maxFrameBytes) return 0;
     const isExpected =
       direction === "request"
-        ? this.#isKnownRequest(bytes, start, size)
+        ? this.#isKnownRequest(bytes, start, size, allowsBlankId)
         : this.pending.find(int32At(bytes, start + 4)) !== undefined;
     return isExpected ? start + 4 + size : 0;
   }
 
-  #isKnownRequest(bytes: Uint8Array, start: number, size: number): boolean {
+  #isKnownRequest(bytes: Uint8Array, start: number, size: number, allowsBlankId: boolean): boolean {
     const [apiKey, apiVersion] = [int16At(bytes, start + 4), int16At(bytes, start + 6)];
     return (
-      this.#hasClientId(bytes, start, size) &&
+      this.#hasClientId(bytes, start, size, allowsBlankId) &&
       this.#options.apis.findHeaderVersion("request", apiKey, apiVersion) !== undefined
     );
   }
 
   /** Whether there is a client ID. It must be text and end inside the frame. */
-  #hasClientId(bytes: Uint8Array, start: number, size: number): boolean {
+  #hasClientId(bytes: Uint8Array, start: number, size: number, allowsBlankId = false): boolean {
     const length = int16At(bytes, start + 12);
     // Zeros and -1 are everywhere, but few clients have a blank ID.
-    if (length < -1 || length > size - 10 || (length <= 0 && !this.#hasBlankId)) return false;
+    if (length < -1 || length > size - 10 || (length <= 0 && !allowsBlankId && !this.#hasBlankId)) return false;
     const end = Math.min(start + 14 + length, bytes.length);
     for (let at = start + 14; at < end; at++) if (bytes[at]! < 0x20 || bytes[at] === 0x7f) return false;
     return true;
@@ -167,9 +182,6 @@ export class Connection {
     const { bodyStart, clientId } = header ?? { bodyStart: bytes.length, clientId: null };
     const request: SentRequest = { correlationId: int32At(bytes, 8), apiKey, apiVersion };
     const hasResponse = apiKey !== KEYS.Produce || !hasNoAcks(bytes, bodyStart, apiVersion, headerVersion ?? 2);
-    if (header && !clientId) this.#hasBlankId = true;
-    if (apiKey === KEYS.SaslHandshake && apiVersion === 0) this.hasTokens.request = true;
-    if (hasResponse && !this.#options.takesPart) this.pending.add(request);
     return {
       kind: "request",
       direction: "request",
@@ -190,8 +202,6 @@ export class Connection {
     const headerVersion = this.#options.apis.findHeaderVersion("response", request.apiKey, apiVersion);
     const bodyStart = responseBodyStart(bytes, headerVersion ?? 0);
     if (bodyStart === undefined) return faultOf("malformed", 8, "expected the header to end inside the frame");
-    this.pending.remove(request);
-    if (request.apiKey === KEYS.SaslHandshake && apiVersion === 0) this.hasTokens.response = true;
     const isTruncated = bytes.length < 4 + int32At(bytes, 0);
     return {
       kind: "response",

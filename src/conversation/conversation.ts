@@ -3,15 +3,17 @@ import { WireError } from "../error/index.ts";
 import { checkBytes } from "../wire/index.ts";
 import { Connection, type ConnectionOptions, type Fault, faultOf, HEAD_SIZE } from "./connection.ts";
 import { FOREIGN_BYTES, recognizeForeign } from "./foreign.ts";
-import { FrameSearch } from "./frame-search.ts";
+import { FrameSearch, type Probe } from "./frame-search.ts";
 import { int32At } from "./header.ts";
 import type { MemoryPool } from "./memory-pool.ts";
 import type { PendingRequests } from "./pending-requests.ts";
-import type { Piece } from "./pieces.ts";
+import type { Piece, RequestPiece, ResponsePiece } from "./pieces.ts";
 import { Side } from "./side.ts";
 
 /** The default of the broker's `socket.request.max.bytes`. */
 const MAX_FRAME_BYTES = 104_857_600;
+/** Guessed frames can overlap. Without a limit, checking them could take quadratic time. */
+const CHECKS_PER_BYTE = 16;
 
 /** Behaviour if the next bytes can't be a frame. */
 export type OnFault =
@@ -34,6 +36,8 @@ export interface ConversationOptions extends Pick<ConnectionOptions, "apis"> {
    * until the next chunk of any conversation with this pool.
    */
   pool?: MemoryPool | undefined;
+  /** Checks the body of a frame that a search has found, because other bytes often look like a header. */
+  isPlausible?: ((frame: RequestPiece | ResponsePiece) => boolean) | undefined;
 }
 
 /**
@@ -46,6 +50,7 @@ export class Conversation {
   readonly #connection: Connection;
   readonly #sides: Readonly<Record<Direction, Side>>;
   readonly #onFault: OnFault;
+  readonly #isPlausible: ConversationOptions["isPlausible"];
   readonly #reusesChunks: boolean;
   /** Set after a fault if the conversation stops at faults. */
   #error: WireError | undefined;
@@ -56,6 +61,7 @@ export class Conversation {
     const { apis, onFault, maxFrameBytes = MAX_FRAME_BYTES, allowUnknown = true, pool } = options;
     this.#connection = new Connection({ apis, takesPart: onFault === "stop", maxFrameBytes, allowUnknown });
     this.#onFault = onFault;
+    this.#isPlausible = options.isPlausible;
     this.#reusesChunks = pool !== undefined;
     this.#sides = { request: new Side("request", pool), response: new Side("response", pool) };
   }
@@ -76,6 +82,16 @@ export class Conversation {
     return this.#connection.pending;
   }
 
+  /** Number of bytes that aren't in a piece yet. */
+  get queuedBytes(): number {
+    return this.#sides.request.queue.length + this.#sides.response.queue.length;
+  }
+
+  /** Says that the start of the connection is missing, so the first bytes may be inside a frame. */
+  skipStart(): void {
+    for (const side of Object.values(this.#sides)) side.search = new FrameSearch(0);
+  }
+
   /** Says whether the next frames of a direction are SASL tokens without headers. Only for a client or server. */
   expectTokens(direction: Direction, isExpected: boolean): void {
     this.#connection.hasTokens[direction] = isExpected;
@@ -91,6 +107,8 @@ export class Conversation {
     const side = this.#sides[direction];
     // Ignore input after an error.
     if (!this.#error) side.queue.push(chunk);
+    side.chunkBytes = chunk.length;
+    side.checkBudget += CHECKS_PER_BYTE * chunk.length;
     return this.#pieces(side);
   }
 
@@ -160,9 +178,28 @@ export class Conversation {
     return undefined;
   }
 
-  #advance({ direction, queue }: Side, search: FrameSearch): { skipped: number; found: boolean } {
-    const bytes = queue.peek(Number.POSITIVE_INFINITY);
-    return search.advance(bytes, HEAD_SIZE[direction], (start) => this.#connection.frameEnd(direction, bytes, start));
+  #advance(side: Side, search: FrameSearch): { skipped: number; found: boolean } {
+    const bytes = side.queue.peek(Number.POSITIVE_INFINITY);
+    return search.advance(bytes, this.#probe(side, bytes));
+  }
+
+  #probe(side: Side, bytes: Uint8Array): Probe {
+    const { direction, byteOffset, chunkBytes } = side;
+    const check = this.#isPlausible;
+    return {
+      headSize: HEAD_SIZE[direction],
+      // The start of a packet is only enough evidence together with the body.
+      packetStart: check ? bytes.length - chunkBytes : -1,
+      endOf: (start, beginsPacket) => this.#connection.frameEnd(direction, bytes, start, beginsPacket),
+      isPlausible: (start, end) => {
+        if (!check) return true;
+        const frame = bytes.subarray(start, end);
+        if (frame.length > side.checkBudget) return false;
+        side.checkBudget -= frame.length;
+        const piece = this.#connection.peek(direction, byteOffset + start, frame);
+        return (piece.kind === "request" || piece.kind === "response") && check(piece);
+      },
+    };
   }
 
   /** Returns the frame at the front; undefined if it isn't complete. */
@@ -186,11 +223,14 @@ export class Conversation {
   #truncated(side: Side): Piece {
     const { direction, byteOffset, queue } = side;
     const rest = queue.peek(Number.POSITIVE_INFINITY);
-    if (side.search && this.#connection.frameEnd(direction, rest, 0) === 0) return side.takeUnknown(rest.length);
+    if (side.search) {
+      const start = side.search.findTruncated(this.#probe(side, rest));
+      side.search = undefined;
+      if (start !== 0) return side.takeUnknown(start ?? rest.length);
+    }
     const piece = this.#connection.read(direction, byteOffset, rest);
     const { skipped, found } = this.#advance(side, new FrameSearch(1));
     if (!found && rest.length >= 4) side.missing = 4 + int32At(rest, 0) - rest.length;
-    side.search = undefined;
     const bytes = side.take(found ? skipped : rest.length);
     return piece.kind === "fault" ? { kind: "unknown", direction, byteOffset, bytes } : { ...piece, bytes };
   }

@@ -16,6 +16,10 @@ export class Side {
   missing = 0;
   /** Size of the frame at the front once its head is checked, otherwise 0. */
   frameSize = 0;
+  /** Size of the last chunk. */
+  chunkBytes = 0;
+  /** How many bytes of guessed frames may still be checked. */
+  checkBudget = 0;
 
   constructor(direction: Direction, pool: MemoryPool | undefined) {
     this.queue = new ByteQueue(pool);

@@ -2,19 +2,14 @@ import type { ConnectionInfo, ConnectionReader, SideIndex } from "../capture/ind
 import type { Conversation, Piece } from "../conversation/index.ts";
 import { foreignProtocol, KafkaConnection, newConversation, type Sharing } from "./kafka-connection.ts";
 
-/** How many bytes of each side are kept until one of them turns out to be the client. */
-const MAX_KEPT_BYTES = 1 << 18;
+const SIDES = [0, 1] as const;
 
-/** What one side has sent so far. */
+/** A side that may be the client. */
 interface Candidate {
   /** Reads the side as if it were the client. */
   conversation: Conversation;
   /** Bytes that this conversation has passed over. */
   skippedBytes: number;
-  kept: { bytes: Uint8Array; time: number }[];
-  keptBytes: number;
-  /** Bytes that are no longer kept. */
-  droppedBytes: number;
 }
 
 /**
@@ -25,89 +20,95 @@ export class CapturedConnection<Kept> implements ConnectionReader {
   readonly #sharing: Sharing<Kept>;
   readonly #info: ConnectionInfo;
   /** Only if the capture doesn't have the start of the connection. */
-  #candidates: readonly [Candidate, Candidate] | undefined;
+  #candidates: (Candidate | undefined)[] = [];
+  /** Whether the capture has the first bytes. */
+  #hasStart: boolean;
   #kafka: KafkaConnection<Kept> | undefined;
   #foreign: string | undefined;
   #firstTime: number | undefined;
+  #lastTime = Number.NaN;
 
   constructor(sharing: Sharing<Kept>, info: ConnectionInfo) {
     this.#sharing = sharing;
     this.#info = info;
+    this.#hasStart = info.hasStart;
+  }
+
+  get heldBytes(): number {
+    return this.#kafka?.heldBytes ?? this.#queuedAt(0) + this.#queuedAt(1);
   }
 
   data(side: SideIndex, bytes: Uint8Array, time: number): void {
     if (this.#kafka) return this.#kafka.data(side, bytes, time);
     this.#firstTime ??= time;
+    this.#lastTime = time;
     this.#foreign ??= foreignProtocol(bytes);
     if (this.#isForeign) return this.#sharing.counts.addForeign(this.#foreign!, bytes.length);
-    if (this.#info.hasStart) {
+    if (this.#hasStart) {
       this.#kafka = new KafkaConnection(this.#sharing, this.#info, 0, newConversation(this.#sharing));
       return this.#kafka.data(side, bytes, time);
     }
-    const candidate = this.#candidateAt(side);
-    candidate.kept.push({ bytes: bytes.slice(), time });
-    candidate.keptBytes += bytes.length;
-    this.#look(side, [...candidate.conversation.push("request", bytes)], time);
-    if (!this.#kafka && candidate.keptBytes > MAX_KEPT_BYTES) this.#drop(candidate, MAX_KEPT_BYTES / 2);
+    this.#look(side, [...this.#candidateAt(side).conversation.push("request", bytes)], time);
   }
 
   gap(side: SideIndex, size: number, time: number): void {
     if (this.#kafka) return this.#kafka.gap(side, size, time);
     this.#sharing.counts.addLoss("missing", size, this.#info, side, time);
-    if (!this.#isForeign) this.#look(side, this.#candidateAt(side).conversation.gap("request", size), time);
+    if (this.#isForeign) return;
+    this.#hasStart = false;
+    this.#look(side, this.#candidateAt(side).conversation.gap("request", size), time);
   }
 
   end(): void {
-    const candidates = this.#candidates;
-    for (const side of [0, 1] as const)
-      if (candidates && !this.#kafka) this.#look(side, candidates[side].conversation.end("request"), Number.NaN);
+    for (const side of SIDES) {
+      const pieces = this.#candidates[side]?.conversation.end("request");
+      if (pieces) this.#look(side, pieces, this.#lastTime);
+    }
     if (this.#kafka) return this.#kafka.end();
-    for (const [side, { keptBytes, droppedBytes }] of candidates?.entries() ?? []) {
-      if (this.#foreign === undefined) this.#addUnread(side as SideIndex, keptBytes + droppedBytes);
-      else this.#sharing.counts.addForeign(this.#foreign, keptBytes + droppedBytes);
+    for (const side of SIDES) {
+      if (this.#foreign === undefined) this.#addUnread(side, this.#skippedAt(side));
+      else this.#sharing.counts.addForeign(this.#foreign, this.#skippedAt(side));
     }
   }
 
   /** In the middle of a connection, text that looks like another protocol can be the value of a record. */
   get #isForeign(): boolean {
-    return this.#foreign === "TLS" || (this.#foreign !== undefined && this.#info.hasStart);
+    return this.#foreign === "TLS" || (this.#foreign !== undefined && this.#hasStart);
   }
 
   #addUnread(side: SideIndex, count: number): void {
     this.#sharing.counts.addLoss("unread", count, this.#info, side, this.#firstTime ?? Number.NaN);
   }
 
+  #skippedAt(side: SideIndex): number {
+    return this.#candidates[side]?.skippedBytes ?? 0;
+  }
+
+  #queuedAt(side: SideIndex): number {
+    return this.#candidates[side]?.conversation.queuedBytes ?? 0;
+  }
+
   #candidateAt(side: SideIndex): Candidate {
-    const newCandidate = (): Candidate => {
+    if (!this.#candidates[side]) {
       const conversation = newConversation(this.#sharing);
-      return { conversation, skippedBytes: 0, kept: [], keptBytes: 0, droppedBytes: 0 };
-    };
-    this.#candidates ??= [newCandidate(), newCandidate()];
+      conversation.skipStart();
+      this.#candidates[side] = { conversation, skippedBytes: 0 };
+    }
     return this.#candidates[side];
   }
 
-  /** Looks for a request, which decides who is who. */
+  /** Looks for a request, which decides who is who. The broker's bytes so far belong to earlier requests. */
   #look(side: SideIndex, pieces: readonly Piece[], time: number): void {
-    const [client, broker] = [this.#candidateAt(side), this.#candidateAt(side === 0 ? 1 : 0)];
-    if (!pieces.some((piece) => piece.kind === "request" && piece.headerVersion !== undefined)) {
+    const client = this.#candidateAt(side);
+    if (!pieces.some(({ kind }) => kind === "request")) {
       for (const { bytes } of pieces) client.skippedBytes += bytes.length;
       return;
     }
-    const kafka = new KafkaConnection(this.#sharing, this.#info, side, client.conversation);
-    this.#kafka = kafka;
+    const broker = side === 0 ? 1 : 0;
     this.#addUnread(side, client.skippedBytes);
-    this.#addUnread(side === 0 ? 1 : 0, broker.droppedBytes);
-    for (const piece of pieces) kafka.take(piece, time);
-    for (const { bytes, time } of broker.kept) kafka.data(side === 0 ? 1 : 0, bytes, time);
-    this.#candidates = undefined;
-  }
-
-  /** Drops the oldest bytes of a side until at most `limit` are left. */
-  #drop(candidate: Candidate, limit: number): void {
-    while (candidate.keptBytes > limit) {
-      const { bytes } = candidate.kept.shift()!;
-      candidate.keptBytes -= bytes.length;
-      candidate.droppedBytes += bytes.length;
-    }
+    this.#addUnread(broker, this.#skippedAt(broker) + this.#queuedAt(broker));
+    this.#candidates = [];
+    this.#kafka = new KafkaConnection(this.#sharing, this.#info, side, client.conversation);
+    for (const piece of pieces) this.#kafka.take(piece, time);
   }
 }

@@ -25,6 +25,7 @@ export function problemsOf(catalog: Catalog, exchange: Exchange): string[] {
 /** The problems of an exchange that have no error code. */
 export function warningsOf({ sent, received, hasResponse }: Exchange): string[] {
   const warnings = hasResponse && !received ? ["no response"] : [];
+  if (sent.isUnknown) warnings.unshift("unknown API or version");
   addFaults("request", sent, warnings);
   if (received) addFaults("response", received, warnings);
   return warnings;
@@ -32,7 +33,10 @@ export function warningsOf({ sent, received, hasResponse }: Exchange): string[] 
 
 /** Whether an exchange failed. Brokers accept bytes after a message, and a truncated one is a fault of the capture. */
 export function hasFailed({ sent, received, hasResponse }: Exchange): boolean {
-  return sent.isMalformed || (received ? received.isMalformed || received.errors.size > 0 : hasResponse);
+  // The response to an unknown request may have errors that can't be read.
+  return (
+    sent.isMalformed || sent.isUnknown || (received ? received.isMalformed || received.errors.size > 0 : hasResponse)
+  );
 }
 
 function addFaults(name: string, message: DissectedMessage<unknown>, warnings: string[]): void {

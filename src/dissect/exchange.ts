@@ -19,6 +19,8 @@ export interface ClientConnection {
 export interface DissectedMessage<Kept> extends Skimmed {
   /** Whether the capture lacks a part of it. */
   isTruncated: boolean;
+  /** Whether the catalogue doesn't have its API or version. */
+  isUnknown: boolean;
   /** What `keep` returned for it. */
   kept: Kept;
 }

@@ -18,6 +18,7 @@ import {
   type Exchange,
   sizeOnWire,
 } from "./exchange.ts";
+import { isPlausible } from "./is-plausible.ts";
 import type { Skimmer } from "./skim.ts";
 
 /** What the connections of a capture share. */
@@ -65,6 +66,12 @@ export class KafkaConnection<Kept> implements ConnectionReader {
     this.#connection = { client: endpoints[clientSide], broker: endpoints[clientSide === 0 ? 1 : 0], software: [] };
   }
 
+  get heldBytes(): number {
+    let bytes = this.#conversation.queuedBytes;
+    for (const exchange of this.#waiting.values()) bytes += memoryOf(exchange);
+    return bytes;
+  }
+
   data(side: SideIndex, bytes: Uint8Array, time: number): void {
     this.#lastTime = time;
     for (const piece of this.#conversation.push(this.#directionOf(side), bytes)) this.take(piece, time);
@@ -84,6 +91,7 @@ export class KafkaConnection<Kept> implements ConnectionReader {
   /** Reads a piece of the conversation. */
   take(piece: Piece, time: number): void {
     const { counts } = this.#sharing;
+    this.#lastTime = time;
     if (piece.kind === "unknown" || (piece.kind === "response" && !this.#waiting.has(piece.request))) {
       const side = this.#directionOf(0) === piece.direction ? 0 : 1;
       return counts.addLoss("unread", piece.bytes.length, this.#info, side, time);
@@ -132,7 +140,9 @@ export class KafkaConnection<Kept> implements ConnectionReader {
   #read(message: CapturedMessage): DissectedMessage<Kept> {
     const { topics, errors, software, leftoverBytes, isMalformed } = this.#sharing.skimmer.skim(message);
     const { isTruncated } = message;
-    return { topics, errors, software, leftoverBytes, isMalformed, isTruncated, kept: this.#sharing.keep(message) };
+    const isUnknown = message.headerVersion === undefined;
+    const kept = this.#sharing.keep(message);
+    return { topics, errors, software, leftoverBytes, isMalformed, isTruncated, isUnknown, kept };
   }
 
   #finish(exchange: Exchange<Kept>): void {
@@ -153,8 +163,8 @@ function memoryOf({ sent, requestBytes }: Exchange): number {
 }
 
 /** Reads the frames of a capture, which may have gaps. */
-export function newConversation({ apis, pool }: { apis: KnownApis; pool: MemoryPool }): Conversation {
-  return new Conversation({ apis, onFault: "search", pool });
+export function newConversation<Kept>({ apis, pool, skimmer }: Sharing<Kept>): Conversation {
+  return new Conversation({ apis, onFault: "search", pool, isPlausible: (frame) => isPlausible(skimmer, frame) });
 }
 
 /** Names the protocol of a connection's first bytes, if it is known and isn't Kafka. */

@@ -72,13 +72,14 @@ test("a compression bomb is an error in its exchange", async () => {
   expect(code).toBe(1);
 }, 60_000);
 
-test.each([[[]], [["--summary"]], [["--ndjson"]], [["--tree", "1"]], [["--upgrade-to", "4.4"]]])(
+test.each([[[]], [["--summary"]], [["--ndjson"]], [["--tree", "2"]], [["--upgrade-to", "4.4"]]])(
   "a client ID can't control the terminal or add a line: %j",
   async (options) => {
     const { stdout } = await kwire(
       ["capture", "-", ...options],
       // OffsetFetch v0 for no topics.
       captureOf(
+        apiVersions(),
         sized(
           4,
           hex("0009 0000 00000001"),
@@ -95,6 +96,35 @@ test("a topic ID without a name doesn't get the name of the topic before it", as
   const metadata = hex(`0003 000c 00000001 0001 63 00 03 ${"00".repeat(16)} 0274 00 ${"ff".repeat(16)} 00 00 00 00 00`);
   const { stdout } = await kwire(["capture", "-", "--ndjson"], captureOf(sized(4, metadata)));
   expect(JSON.parse(stdout).topics).toEqual(["t", "_____________________w"]);
+});
+
+test("an unknown API or version is an error in its row", async () => {
+  const { stdout, stderr } = await kwire(["capture", "test/dissect/data/raw-unknown.pcap.gz", "--errors"]);
+  expect(stdout).toMatch(
+    /Produce v99 +37 unknown API or version\n.*API 999 v0 +17 unknown API or version, no response/,
+  );
+  expect(stderr).toContain("exchange 1: unknown API or version");
+});
+
+test("--tree doesn't read a response of an unknown version as a request", async () => {
+  const frames = [
+    apiVersions(),
+    sized(4, hex("0024 0063 00000002 0001 63")),
+    sized(4, hex("00000002 00000000"), sized(2, Buffer.from("hunter2"))),
+  ];
+  const capture = writePcap(frames.map((bytes, i) => ({ stream: 0, isFromClient: i < 2, bytes })));
+  const { stdout } = await kwire(["capture", "-", "--tree", "1"], capture);
+  expect(stdout).toContain("SaslAuthenticate v99 response\n21 bytes, correlation ID 2\n");
+  expect(stdout).not.toContain("hunter2");
+});
+
+test("an empty result says why it is empty", async () => {
+  expect((await kwire(["capture", "-", "--topic", "x"], captureOf(apiVersions()))).stderr).toMatch(
+    /^No exchange matches/,
+  );
+  expect((await kwire(["capture", "-", "--upgrade-to", "4.4"], captureOf())).stdout).toMatch(
+    /^No clients were checked/,
+  );
 });
 
 test("a missing file doesn't hide the next one", async () => {

@@ -137,7 +137,7 @@ describe("a capture that lacks bytes", () => {
     gunzipSync(readFileSync(new URL(`../capture/data/${name}.gz`, import.meta.url)));
   test.each([
     ["missing.pcap", { exchanges: 24, frames: 7252, unread: 7073, missing: 1072 }],
-    ["midstream.pcap", { exchanges: 18, frames: 8574, unread: 521, missing: 0 }],
+    ["midstream.pcap", { exchanges: 17, frames: 8971, unread: 124, missing: 0 }],
     ["one-direction.pcap", { exchanges: 24, frames: 6840, unread: 0, missing: 0 }],
     ["snap96.pcap", { exchanges: 24, frames: 1393, unread: 150, missing: 13_854 }],
   ])("%s: counts every byte once", (name, expected) => {
