@@ -1,4 +1,4 @@
-import { readdirSync, statSync } from "node:fs";
+import { readdirSync, realpathSync, statSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { KwireError } from "../error/index.ts";
 import { fileError } from "./input.ts";
@@ -10,7 +10,8 @@ export interface LogFile {
   kind: "segment" | "index" | "producers" | "checkpoint" | "properties";
   /** The name of its folder: `orders-0`. */
   partition: string;
-  topic: string;
+  /** Undefined if the file isn't in the folder of a partition. */
+  topic: string | undefined;
   /** Whether a folder was named, and not the file. */
   isInFolder: boolean;
 }
@@ -45,9 +46,22 @@ export function logFilesIn(path: string): LogFile[] {
 function namesIn(path: string): string[] | undefined {
   try {
     if (path === "-" || !statSync(path).isDirectory()) return undefined;
-    return readdirSync(path, { recursive: true, encoding: "utf8" });
+    return [...walk(path, "", new Set())];
   } catch (error) {
     throw fileError(path, error as Error);
+  }
+}
+
+/** Lists each folder once, because links can form a loop. Skips pipes and devices, which may never end. */
+function* walk(root: string, folder: string, seen: Set<string>): Iterable<string> {
+  const path = realpathSync(join(root, folder));
+  if (seen.has(path)) return;
+  seen.add(path);
+  for (const entry of readdirSync(path, { withFileTypes: true })) {
+    const name = join(folder, entry.name);
+    const target = entry.isSymbolicLink() ? statSync(join(root, name), { throwIfNoEntry: false }) : entry;
+    if (target?.isDirectory()) yield* walk(root, name, seen);
+    else if (!target || target.isFile()) yield name;
   }
 }
 
@@ -57,8 +71,8 @@ function kindOf(path: string): LogFile["kind"] | undefined {
 
 function logFile(path: string, kind: LogFile["kind"], isInFolder: boolean): LogFile {
   const partition = basename(dirname(resolve(path)));
-  const topic = path.endsWith(".checkpoint")
+  const topic = path.replace(TRANSIENT, "").endsWith(".checkpoint")
     ? METADATA_TOPIC
-    : partition.replace(/-\d{1,10}(?:\.\w{32}-(?:delete|future|stray))?$/, "");
+    : /^(.+)-\d{1,10}(?:\.\w{32}-(?:delete|future|stray))?$/.exec(partition)?.[1];
   return { path, kind, partition, topic, isInFolder };
 }

@@ -2,22 +2,23 @@ import type { Catalog } from "../catalog/index.ts";
 import { formatJson } from "../codec/index.ts";
 import { decodeRecords } from "../protocol/index.ts";
 import { renderTree } from "../render/index.ts";
-import { HIDDEN, METADATA_TOPIC, recordDecoder } from "./log-decoder.ts";
+import { HIDDEN, isMetadata, METADATA_TOPIC, recordDecoder } from "./log-decoder.ts";
 
 /** Describes every byte of a batch of a topic, unless that would show what `--records` hides. */
 export function batchTree(
   catalog: Catalog,
-  topic: string,
+  topic: string | undefined,
   bytes: Uint8Array,
   showSecrets = false,
 ): { text: string; error: string | undefined } {
   const { nodes, batches, error } = decodeRecords(catalog, bytes, 0, bytes.length, {}, topic);
   const decode = recordDecoder(catalog, topic);
+  const records = batches[0]?.records ?? [];
   const isHidden =
-    topic === METADATA_TOPIC &&
+    (topic === METADATA_TOPIC || records.some((record) => isMetadata(catalog, topic, record))) &&
     !showSecrets &&
     (error !== undefined ||
-      batches[0]?.records?.some((record) => !record.control && formatJson(decode(record)).includes(HIDDEN)));
+      records.some((record) => !record.control && formatJson(decode(record) ?? null).includes(HIDDEN)));
   const text = isHidden
     ? "This batch may contain secrets. Add --show-secrets to see it."
     : renderTree(nodes[0]!, { catalog });

@@ -45,6 +45,8 @@ export async function readSegment(
       const from = Math.max(last?.problems.includes("wrong-crc") ? last.position : reader.position, start) + 1;
       const next = searches < MAX_SEARCHES && from < size ? await findBatch(terminal, path, from, size) : undefined;
       listener.onDamage(error, Math.max((next ?? size) - reader.position, 0));
+      if (path === "-")
+        terminal.note("The rest of standard input wasn't read. Pass a file to find the batches after damage.");
       if (next === undefined) return 0;
       start = next;
     }

@@ -1,4 +1,5 @@
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { execFileSync } from "node:child_process";
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -263,4 +264,28 @@ test("--tree hides secrets in the metadata log", async () => {
   const args = ["log", join(LOGS, "__cluster_metadata-0"), "--tree", "9"];
   expect((await kwire(args)).stdout).not.toContain("alice");
   expect((await kwire([...args, "--show-secrets"])).stdout).toContain("alice");
+});
+
+test.each([[["--records"]], [["--tree", "9"]]])(
+  "a metadata segment outside its folder hides secrets: %j",
+  async (options) => {
+    const path = join(LOGS, "__cluster_metadata-0/00000000000000000000.log");
+    const copy = join(newFolder(), "copy.log");
+    writeFileSync(copy, readFileSync(path));
+    const { stdout } = await kwire(["log", copy, ...options]);
+    expect(stdout.replace(copy, path)).toBe((await kwire(["log", path, ...options])).stdout);
+  },
+);
+
+test("a folder with a named pipe and a loop of links is read once", async () => {
+  const folder = newFolder();
+  writeFileSync(join(folder, "00000000000000000002.log"), readFileSync(segment));
+  execFileSync("mkfifo", [join(folder, "00000000000000000009.log")]);
+  symlinkSync(".", join(folder, "loop"));
+  expect(await kwire(["log", folder])).toMatchObject({ stderr: `${folder}: 1 file, 0 with errors\n`, code: 0 });
+});
+
+test("damage in standard input says that the rest wasn't read", async () => {
+  const { stderr } = await kwire(["log", "-"], readFileSync(segment).fill(9, 16, 17));
+  expect(stderr).toContain("The rest of standard input wasn't read.");
 });
