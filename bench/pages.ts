@@ -72,9 +72,10 @@ async function visit(path: string, width: number): Promise<{ paintMs: number; sh
   const response = await page.goto(site.url + path, { waitUntil: "networkidle" });
   if (!response?.ok()) throw new Error(`${path}: no such page`);
   const result = await page.evaluate(async () => {
-    await new Promise((painted) =>
-      new PerformanceObserver(painted).observe({ type: "largest-contentful-paint", buffered: true }),
-    );
+    await new Promise((painted, fail) => {
+      setTimeout(fail, 10_000, new Error("the browser reported no paint"));
+      new PerformanceObserver(painted).observe({ type: "largest-contentful-paint", buffered: true });
+    });
     const entries = (type: string): (PerformanceEntry & { value?: number })[] => {
       const observer = new PerformanceObserver(() => {});
       observer.observe({ type, buffered: true });

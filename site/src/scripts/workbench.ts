@@ -441,6 +441,8 @@ function closeMessage(): void {
   stopDecoding();
   pasted = { input: "" };
   closeEditor();
+  // Otherwise the old verdict would show until the next one is ready.
+  tell({ state: "busy", title: "Decoding", sentences: [] });
   sessionStorage.removeItem(STORE);
 }
 
