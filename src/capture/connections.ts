@@ -157,7 +157,8 @@ export class Connections {
     this.#uncheckedBytes = 0;
     const entries = [...this.#entries.values()];
     const sizes = entries.map(({ connection }) => connection.heldBytes);
-    let excess = sizes.reduce((sum, size) => sum + size, 0) - Math.max(0, ...sizes) - MAX_HELD_BYTES;
+    const largest = sizes.reduce((most, size) => Math.max(most, size), 0);
+    let excess = sizes.reduce((sum, size) => sum + size, 0) - largest - MAX_HELD_BYTES;
     for (let i = 0; excess > 0; i++) {
       if (sizes[i]! > 0) this.#remove(entries[i]!);
       excess -= sizes[i]!;

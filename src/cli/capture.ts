@@ -1,3 +1,4 @@
+import { promises } from "node:fs";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import { type Catalog, defaultCatalog } from "../catalog/index.ts";
 import { loadCodecs } from "../compression/index.ts";
@@ -8,7 +9,7 @@ import type { CaptureOutput, OnDamage } from "./capture-output.ts";
 import { CaptureReport } from "./capture-report.ts";
 import { SummaryOutput } from "./capture-summary.ts";
 import { TableOutput } from "./capture-table.ts";
-import { STANDARD_INPUT } from "./input.ts";
+import { fileError, STANDARD_INPUT } from "./input.ts";
 import { readChunks } from "./read-chunks.ts";
 import { report } from "./report.ts";
 import type { Terminal } from "./terminal.ts";
@@ -161,6 +162,8 @@ async function openOutput(
     return new NdjsonOutput(terminal, catalog, options, onDamage);
   }
   if (parquet !== undefined) {
+    // A mistyped folder must not replace an earlier table with an empty one.
+    if (capture !== "-") await promises.access(capture).catch((error) => Promise.reject(fileError(capture, error)));
     const { ParquetOutput } = await import("./capture-parquet.ts");
     return new ParquetOutput(catalog, options, onDamage, parquet, capture);
   }

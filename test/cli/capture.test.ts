@@ -121,6 +121,8 @@ test("--parquet writes the same rows as --ndjson", async () => {
   const folder = mkdtempSync(join(tmpdir(), "kwire-parquet-"));
   try {
     await kwire(["capture", capture("java-txn"), "--parquet", folder]);
+    // A missing file with the same name leaves the table as it is.
+    expect((await kwire(["capture", "missing/java-txn.pcap.gz", "--parquet", folder])).code).not.toBe(0);
     const rows = await readParquet(readFileSync(join(folder, "java-txn.pcap.gz.parquet")));
     const { stdout } = await kwire(["capture", capture("java-txn"), "--ndjson"]);
     const lines = stdout.trimEnd().split("\n");
