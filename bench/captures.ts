@@ -1,10 +1,10 @@
 // `node bench/captures.ts KIND FILE… [--port N] [--pairs N]`: `kwire capture` next to tshark, and `kwire log` next to Kafka's
 // dump tool. KIND is a name in COMPARISONS. It compares CPU time in pairs of runs, because other programs change how long a
 // run takes. Use files of 100 MB or more. You need the built package, GNU time, and for logs Kafka's jars in CLASSPATH.
-import { spawnSync } from "node:child_process";
 import { basename } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
+import { cpuTime } from "./cpu-time.ts";
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -42,13 +42,10 @@ for (const file of files) {
   console.log(`${kind}, ${basename(file)}: ${ratio.toFixed(1)} × (${range}); kwire ${own.text}; other ${other.text}`);
 }
 
-/** Runs a program whose output goes through a pipe. The shell's `time` has milliseconds, and GNU's has the memory. */
+/** Runs a program whose output goes through a pipe. GNU time reports its memory. */
 function measure(command: readonly string[]): { seconds: number; text: string } {
-  const script = 'set -o pipefail; TIMEFORMAT="%U %S"; { time env time -f %M "$@"; } | wc -c';
-  const { stdout, stderr, status } = spawnSync("bash", ["-c", script, "bash", ...command], { encoding: "utf8" });
-  if (status !== 0) throw new Error(`${command.join(" ")} failed:\n${stderr}`);
-  const [kibibytes, user, system] = stderr.trim().split(/\s/).slice(-3).map(Number);
-  const seconds = user! + system!;
-  const [memory, output] = [kibibytes! * 1024, Number(stdout)].map((bytes) => (bytes / 1e6).toFixed(0));
+  const { seconds, stdout, stderr } = cpuTime(["env", "time", "-f", "%M", ...command], "", "| wc -c");
+  const kibibytes = Number(stderr.split("\n").at(-1));
+  const [memory, output] = [kibibytes * 1024, Number(stdout)].map((bytes) => (bytes / 1e6).toFixed(0));
   return { seconds, text: `${seconds.toFixed(3)} s, ${memory} MB of memory, ${output} MB of output` };
 }

@@ -1,11 +1,11 @@
 // `node bench/explain-speed.ts [--pairs N]`: the CPU time of `kwire explain` next to `kwire decode` for small frames, in pairs of
 // runs, and the CPU time of `explain` for 1 MB of hard inputs. Build the package first.
-import { execFileSync } from "node:child_process";
 import { parseArgs } from "node:util";
 import { defaultCatalog } from "../src/catalog/index.ts";
 import { explain } from "../src/recognize/index.ts";
 import { encodeBatch } from "../src/records/index.ts";
 import { randomOf } from "../test/random.ts";
+import { cpuTime } from "./cpu-time.ts";
 
 const { values } = parseArgs({ options: { pairs: { type: "string", default: "21" } } });
 const COMMAND = new URL("../dist/bin/kwire.cjs", import.meta.url).pathname;
@@ -69,10 +69,5 @@ function compare(name: string, hex: string, message: readonly string[]): void {
 }
 
 function cpuSeconds(args: readonly string[], input: string): number {
-  const script = 'TIMEFORMAT="%U %S"; { time "$@" >/dev/null; } 2>&1';
-  const times = execFileSync("bash", ["-c", script, "-", process.execPath, COMMAND, ...args], {
-    input,
-    encoding: "utf8",
-  });
-  return times.split(" ").reduce((sum, seconds) => sum + Number(seconds), 0);
+  return cpuTime([process.execPath, COMMAND, ...args], input).seconds;
 }

@@ -1,7 +1,6 @@
 // `node bench/wireshark.ts [--packets N] [--pairs N] [--tshark installed|newest]`: the CPU time of tshark with kwire's plugin,
 // divided by its time with Wireshark's own dissector, on traffic of real clients that is repeated. The clients are older ones,
 // because Wireshark gives up on newer versions. For the newest tshark, run `test/wireshark/tshark.sh fetch` first.
-import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -10,6 +9,7 @@ import { defaultCatalog } from "../src/catalog/index.ts";
 import { generateWireshark } from "../src/generate/index.ts";
 import { readData } from "../test/dissect/data.ts";
 import { joinCaptures, packetsOf } from "../test/wireshark/pcap.ts";
+import { cpuTime } from "./cpu-time.ts";
 
 const { values } = parseArgs({
   options: {
@@ -45,11 +45,9 @@ function compare(title: string, args: readonly string[]): void {
 function secondsWith(protocol: keyof typeof PLUGINS, args: readonly string[]): number {
   writeFileSync(join(directory, "kwire.lua"), PLUGINS[protocol]);
   const command = [SCRIPT, values.tshark, directory, "capture", "-d", `tcp.port==${PORT},${protocol}`, "-Y", protocol];
-  const script = 'TIMEFORMAT="%U %S"; time "$@" >/dev/null';
-  const { status, stderr } = spawnSync("bash", ["-c", script, "bash", ...command, ...args], { encoding: "utf8" });
-  if (status !== 0 || stderr.includes("Lua")) throw new Error(stderr);
-  const [user, system] = stderr.trim().split(/\s/).slice(-2);
-  return Number(user) + Number(system);
+  const { seconds, stderr } = cpuTime([...command, ...args]);
+  if (stderr.includes("Lua")) throw new Error(stderr);
+  return seconds;
 }
 
 /** Repeats the captures. Each time, the clients have other ports, as new connections would. */

@@ -4,7 +4,7 @@ import { writeFileSync } from "node:fs";
 import { defaultCatalog } from "../src/catalog/index.ts";
 import {
   type ClientErrors,
-  errorsIn,
+  errorFinder,
   fingerprintOf,
   HEAD_WORDS,
   nameKey,
@@ -49,13 +49,12 @@ const table: ClientErrors = errors.map(({ code }) => ({
 const rows = table.map((row) => JSON.stringify(row)).join(",\n");
 writeFileSync(new URL("../catalog/client-errors.json", import.meta.url), `[\n${rows}\n]\n`);
 
+const errorsIn = errorFinder(catalog, table);
 for (const { client, known } of clients) {
   const texts = known.flatMap(({ code, name, message }) =>
     [name, message].filter(Boolean).map((text) => ({ code, text })),
   );
-  const missed = texts.filter(
-    ({ code, text }) => errorsIn(catalog, `12:00 WARN ${text} (retrying)`, table)[0] !== code,
-  );
+  const missed = texts.filter(({ code, text }) => errorsIn(`12:00 WARN ${text} (retrying)`)[0] !== code);
   const codes = new Set(known.map(({ code }) => code)).size;
   console.log(`${client}: ${codes} codes, ${texts.length - missed.length} of ${texts.length} texts`);
   for (const { code, text } of missed) console.log(`  missed ${code}: ${text}`);

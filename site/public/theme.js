@@ -10,7 +10,7 @@ try {
 } catch {
   // Without storage, the system's colours and the smallest sample are used.
 }
-// A page that opens at its top draws the first screen first. Links to a place and the Back button need exact heights.
+// Put off the layout below the first screen. Anchor links and the Back button need exact heights, so they skip this.
 if (!location.hash && performance.getEntriesByType("navigation")[0]?.type === "navigate") {
   root.classList.add("loads");
   addEventListener("load", () => root.classList.remove("loads"));

@@ -31,7 +31,7 @@ export interface ConnectionReader {
 /** Takes the place of a reader that has ended, so that its memory is free. */
 const NO_READER: ConnectionReader = { data() {}, gap() {}, end() {} };
 
-/** Beyond this, segments stop waiting. */
+/** Memory limit for queued segments. */
 const MAX_BACKLOG = 1 << 24;
 /** Bytes can still come this many packets after their confirmation, because captures swap packets that are close together. */
 const LATE_PACKETS = 32;
@@ -119,7 +119,7 @@ export class Connection {
     if (this.#overdue.length > 0 && !this.#isWaiting) this.#overdue = [];
   }
 
-  /** Skips the oldest hole. If there is none, the oldest segment stops waiting for the other side. */
+  /** Stops waiting: skips the oldest gap, or delivers the oldest segment if neither side has a gap. */
   #giveUp(): void {
     const sides = this.sides.filter(({ waiting }) => waiting.length > 0);
     sides.sort((a, b) => a.waiting[0]!.time - b.waiting[0]!.time);

@@ -15,14 +15,14 @@ export interface ByteSink {
   gap(size: number, time: number): void;
 }
 
-/** The memory of the segments that wait, in all connections. */
+/** Memory used by the queued segments of all connections. */
 export interface Backlog {
   bytes: number;
 }
 
-/** Added to the size of a segment that waits, so that the backlog also limits their number. */
+/** Added to the size of each queued segment, so that the backlog also limits their number. */
 const SEGMENT_COST = 1024;
-/** Receive windows are smaller. */
+/** Upper limit for a TCP receive window. */
 const MAX_WINDOW = 1 << 24;
 
 /** Puts the segments of one direction in order, and drops what was sent again. */
@@ -62,7 +62,7 @@ export class TcpSide {
     return sequence === undefined || this.next === undefined ? 0 : (sequence - this.next) | 0;
   }
 
-  /** Whether a sequence number shows that more was sent than delivered. A FIN takes one number, so 1 shows nothing. */
+  /** Whether a sequence number shows that more was sent than delivered. A difference of 1 may just be a FIN. */
   isBehind(sequence: number | undefined): boolean {
     const distance = this.distanceTo(sequence);
     return distance > 1 && distance < MAX_WINDOW;

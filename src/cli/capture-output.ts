@@ -1,4 +1,3 @@
-import type { Endpoint } from "../capture/index.ts";
 import { type Catalog, formatVersions } from "../catalog/index.ts";
 import { apiName, type ByteCounts, type CapturedMessage, type Exchange } from "../dissect/index.ts";
 
@@ -18,11 +17,6 @@ export interface CaptureOutput<Kept = unknown> {
 
 /** Reports that a part of an exchange couldn't be written. */
 export type OnDamage = (exchange: Exchange, reason: string) => void;
-
-/** `10.0.0.1:9092` or `[::1]:9092`. */
-export function formatEndpoint({ address, port }: Endpoint): string {
-  return address.includes(":") ? `[${address}]:${port}` : `${address}:${port}`;
-}
 
 /** An API with the versions that a client used: `Fetch v4-12`. */
 export function usedVersions(catalog: Catalog, apiKey: number, versions: ReadonlySet<number>): string {

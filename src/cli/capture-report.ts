@@ -1,8 +1,8 @@
 import type { CaptureCounts } from "../capture/index.ts";
 import { API_KEYS } from "../catalog/index.ts";
-import type { ByteCounts, Exchange, Loss } from "../dissect/index.ts";
+import { type ByteCounts, type Exchange, formatEndpoint, type Loss } from "../dissect/index.ts";
 import { counted } from "../render/index.ts";
-import { formatEndpoint, type OnDamage } from "./capture-output.ts";
+import type { OnDamage } from "./capture-output.ts";
 import { formatMicroseconds } from "./format-time.ts";
 import { BAD_INPUT } from "./report.ts";
 import type { Terminal } from "./terminal.ts";

@@ -1,6 +1,5 @@
 import type { Catalog } from "../catalog/index.ts";
-import { type Exchange, topicsOf, warningsOf } from "../dissect/index.ts";
-import { formatEndpoint } from "./capture-output.ts";
+import { type Exchange, formatEndpoint, topicsOf, warningsOf } from "../dissect/index.ts";
 
 /** The columns of an exchange besides its time and its messages. */
 export interface ExchangeRow {

@@ -159,7 +159,7 @@ function report(
   const lines = [
     ...verdictLines(first!),
     ...others.flatMap(({ title, faults, why, certainty }) =>
-      // A text can have several errors. Bytes are only one thing.
+      // A text can contain several errors. For bytes, further verdicts are alternatives.
       block(
         certainty === "possible"
           ? `Or: ${title}. ${faults[0] ?? ""}`.trim()

@@ -8,7 +8,7 @@ const PROBLEM_NAMES: Readonly<Record<BatchProblem, string>> = {
   "wrong-crc": "wrong CRC",
 };
 
-/** Adds up what a segment has. */
+/** Counts the batches, records and problems of a segment. */
 export class SegmentTotals {
   unreadBytes = 0;
   /** Preallocated bytes at the end. */

@@ -2,7 +2,7 @@ import { isUtf8 } from "node:buffer";
 import { type QuoteEscaper, quoteEscaper } from "../wire/index.ts";
 import { toPrintable } from "./style.ts";
 
-/** Output leaves in pieces of about this size. */
+/** Output is flushed at about this size. */
 const FULL = 1 << 16;
 /** Long values are written in parts of this size. It is a multiple of 3, so that base64 has no padding in the middle. */
 const PART = 3 << 12;
@@ -25,7 +25,7 @@ const IN_JSON = new Int32Array(256).map((_, byte) => {
 /** The JSON of rare characters, by their bytes as a number. */
 const rareCharacters = new Map<number, Uint8Array>();
 
-/** Collects output as bytes, and passes it on when there is enough. Everything that leaves is safe to print. */
+/** Collects output as bytes, and passes it on when there is enough. All output is safe to print. */
 export class OutputBuffer {
   readonly #bytes = Buffer.allocUnsafeSlow(FULL + ROOM);
   readonly #view = new DataView(this.#bytes.buffer);

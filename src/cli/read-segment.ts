@@ -9,7 +9,7 @@ import type { Terminal } from "./terminal.ts";
 /** Each search can make us read the rest of the file again. */
 const MAX_SEARCHES = 20;
 
-/** Gets what a segment has, in order. */
+/** Receives the batches and errors of a segment, in order. */
 export interface SegmentListener {
   onBatch(batch: SegmentBatch, bytes: Uint8Array): void;
   /** Gets the reason why some bytes aren't batches. */

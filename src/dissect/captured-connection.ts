@@ -97,7 +97,7 @@ export class CapturedConnection<Kept> implements ConnectionReader {
     return this.#candidates[side];
   }
 
-  /** Looks for a request, which decides who is who. The broker's bytes so far belong to earlier requests. */
+  /** Looks for a request, which identifies the client. The broker's bytes so far belong to earlier requests. */
   #look(side: SideIndex, pieces: readonly Piece[], time: number): void {
     const client = this.#candidateAt(side);
     if (!pieces.some(({ kind }) => kind === "request")) {

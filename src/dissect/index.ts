@@ -10,7 +10,7 @@ export {
   subjectOf,
   topicsOf,
 } from "./exchange.ts";
-export { apiName, formatMs, hasFailed, problemsOf, warningsOf } from "./exchange-text.ts";
+export { apiName, formatEndpoint, formatMs, hasFailed, problemsOf, warningsOf } from "./exchange-text.ts";
 export { type JsonOptions, JsonWriter } from "./json-writer.ts";
 export { INDEX_FORMATS, type IndexEntry, readIndex } from "./log-index.ts";
 export { SegmentReader } from "./segment.ts";

@@ -39,7 +39,7 @@ export interface Sharing<Kept> {
 const MAX_WAITING_BYTES = 1 << 25;
 /** The memory of a request that waits, apart from its bytes. */
 const EXCHANGE_BYTES = 2048;
-/** So many requests of a connection can always wait. It is the default of `max.in.flight.requests.per.connection`. */
+/** Each connection can always have this many pending requests. It's the default of `max.in.flight.requests.per.connection`. */
 const IN_FLIGHT = 5;
 /** The first three bytes show which protocol it is. */
 const SIGNATURE = 3;
@@ -157,7 +157,7 @@ export class KafkaConnection<Kept> implements ConnectionReader {
   }
 }
 
-/** The size that a truncated request names may be wrong. */
+/** The size field of a truncated request may be wrong. */
 function memoryOf({ sent, requestBytes }: Exchange): number {
   return EXCHANGE_BYTES + (sent.isTruncated ? Math.min(requestBytes, MAX_WAITING_BYTES / 32) : requestBytes);
 }

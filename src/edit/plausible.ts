@@ -15,7 +15,7 @@ type Table<T> = readonly (readonly [place: RegExp, values: readonly T[]])[];
 const LEFT_OUT =
   /(?:offline|removing|adding|forgotten|aborted|synonyms|errorMessage|authToken|instanceId|userData|topicRegex|copartition)\w{0,40}$|ProduceRequest\.TransactionalId$|DeleteTopicsRequest\.Topics\.Name$|Create(?:Topics|Partitions)Request\.Topics\.Assignments$|AcknowledgementBatches$/i;
 
-/** Members of the newer group protocols make up a UUID. */
+/** Members of the newer group protocols generate their own UUID. */
 const UUID_MEMBERS = ["Wn9fTtA6Q0mOq1x9uH3eXw", "kT2bP0m7SQiZcGf8rLw4Jg"];
 const MEMBERS = [
   "consumer-billing-1-0f2c7f0e-6d0f-4a5c-9c3b-6a2d1b7e9a10",
@@ -143,7 +143,7 @@ const LONGS: Table<bigint> = [
   [/(?:TotalBytes|UsableBytes)$/, [536_870_912_000n]],
 ];
 
-/** Whether most messages have nothing at a place. */
+/** Whether this field is usually null or empty. */
 export function isUsuallyLeftOut(place: string): boolean {
   return LEFT_OUT.test(place);
 }

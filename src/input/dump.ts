@@ -230,7 +230,7 @@ function joined(rows: readonly Row[], base: number): Spelled {
     if (row.isAfterStar && last.length > 0) {
       repeated += Math.max(0, at - sink.length);
       if (repeated > MAX_BYTES) {
-        error = slipIn(row, 1, `the repeated rows before offset ${row.offset} are too many`, "limit");
+        error = slipIn(row, 1, `the repeated rows before offset ${row.offset} exceed the size limit`, "limit");
         break;
       }
       // Each round doubles the rows.

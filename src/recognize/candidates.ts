@@ -87,7 +87,7 @@ export function findCandidates(
     const api = bytes.size >= at + 8 ? catalog.findApi(bytes.int(at, 2)) : undefined;
     for (const pattern of model.patterns.filter(({ type, name }) => type === "request" && name === api?.name)) {
       const exact = pattern.versions.filter(([version]) => version === bytes.int(at + 2, 2));
-      // The header can say another version than the body has.
+      // The version in the header may not match the body.
       const other = OTHER_VERSION + Math.log2(1 + Math.abs(bytes.int(at + 2, 2)));
       add(
         pattern,

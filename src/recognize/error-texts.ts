@@ -27,8 +27,19 @@ export function fingerprintOf(words: readonly string[]): string {
     .join(".");
 }
 
-/** Finds the error codes that a text has by name or by a client's sentence, in order. */
-export function errorsIn(catalog: Catalog, text: string, clients: ClientErrors = JSON.parse(errorData)): number[] {
+/** Returns the error codes that a text mentions by name or by a client's sentence, in order. */
+type ErrorFinder = (text: string) => number[];
+
+const finders = new WeakMap<Catalog, ErrorFinder>();
+
+/** Finds the errors in a text with the shipped tables. */
+export function errorsIn(catalog: Catalog, text: string): number[] {
+  if (!finders.has(catalog)) finders.set(catalog, errorFinder(catalog, JSON.parse(errorData)));
+  return finders.get(catalog)!(text);
+}
+
+/** Indexes the names and sentences of clients. */
+export function errorFinder(catalog: Catalog, clients: ClientErrors): ErrorFinder {
   const names = new Map(catalog.errors.map(({ name, code }) => [nameKey(name), code]));
   const heads = new Map<number, { code: number; length: number; hash: number }[]>();
   for (const { code, ...own } of clients) {
@@ -41,17 +52,19 @@ export function errorsIn(catalog: Catalog, text: string, clients: ClientErrors =
       );
     }
   }
-  const words = wordsIn(text);
-  const codes = new Set<number>();
-  for (let at = 0; at < words.length; ) {
-    const sentence = heads
-      .get(hashOf(words, at, HEAD_WORDS))
-      ?.find(({ length, hash }) => hashOf(words, at, length) === hash);
-    const code = sentence?.code ?? (/.[A-Z_]/.test(words[at]!) && names.get(nameKey(words[at]!)));
-    if (code) codes.add(code);
-    at += sentence?.length ?? 1;
-  }
-  return [...codes];
+  return (text) => {
+    const words = wordsIn(text);
+    const codes = new Set<number>();
+    for (let at = 0; at < words.length; ) {
+      const sentence = heads
+        .get(hashOf(words, at, HEAD_WORDS))
+        ?.find(({ length, hash }) => hashOf(words, at, length) === hash);
+      const code = sentence?.code ?? (/.[A-Z_]/.test(words[at]!) && names.get(nameKey(words[at]!)));
+      if (code) codes.add(code);
+      at += sentence?.length ?? 1;
+    }
+    return [...codes];
+  };
 }
 
 /** FNV-1a of some words, ignoring case. */

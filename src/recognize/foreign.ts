@@ -14,7 +14,7 @@ const FILES: readonly (readonly [start: RegExp, title: string, advice: string])[
   [/^1f8b08/, "gzip data", UNPACK],
   [/^28b52ffd/, "zstd data", UNPACK],
 ];
-/** Some messages have fewer zeros and nothing else. */
+/** A shorter run of zeros can be a valid message. */
 const MANY_ZEROS = 32;
 
 /** Recognizes bytes that can't be a Kafka message: a known kind of file, another protocol, zeros. */
@@ -37,9 +37,9 @@ export function unknownBytes(bytes: Uint8Array): Verdict {
   const { text, broken } = decodeUtf8(bytes.subarray(0, 1000));
   if (!broken && /^[\P{Cc}\s]+$/u.test(text))
     return verdictOf("foreign", "certain", "Plain text", [`Not Kafka: ${quote(text)}`]);
-  const why = ["No request, response, record batch or other message of Kafka looks like this."];
+  const why = ["These bytes don't match any Kafka message or record batch."];
   const id = bytes.length > 6 && bytes[0] === 0 ? new Reader(bytes, 1).int32() : 0;
-  if (id > 0 && id < 1_000_000) why.push(`It may be the value of a record with schema ID ${id} of a Schema Registry.`);
-  const advice = 'Say what you expected, to see where the bytes go wrong: kwire explain --as "Fetch 12 response"';
+  if (id > 0 && id < 1_000_000) why.push(`It may be a record value in Schema Registry format, with schema ID ${id}.`);
+  const advice = 'To find the wrong byte, name the message you expected: kwire explain --as "Fetch 12 response"';
   return verdictOf("unknown", "unknown", counted(bytes.length, "unknown byte"), why, [advice]);
 }

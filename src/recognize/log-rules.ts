@@ -13,7 +13,7 @@ interface LogRule {
 
 const OTHER_SCHEMA = "Writer and reader may use different versions or headers. Paste the bytes to see which ones fit.";
 const NO_KAFKA =
-  "The bytes may be of another protocol, or the reader lost its place in the stream. Look at the first bytes of the connection.";
+  "The bytes may belong to another protocol, or the reader lost its place in the stream. Look at the first bytes of the connection.";
 
 /** Lines of clients and brokers, the more specific ones first. */
 export const LOG_RULES: readonly LogRule[] = [
@@ -209,8 +209,8 @@ export const LOG_RULES: readonly LogRule[] = [
   {
     pattern:
       /Expiring \d+ record|not present in metadata after|Timed out waiting for a node|Local: (?:Message )?timed out/i,
-    title: "The client's own time limit ran out",
-    why: "Java has one exception for this and for a broker's error 7.",
+    title: "The client timed out",
+    why: "The Java client throws the same exception for a broker's REQUEST_TIMED_OUT.",
     advice: ["Check that the topic exists, and that the client can reach the addresses in advertised.listeners."],
   },
   {

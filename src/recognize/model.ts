@@ -10,7 +10,7 @@ export interface Model extends Patterns {
 
 const known = new WeakMap<Catalog, Model>();
 
-/** Returns the model of a catalogue. That of the shipped one was made when the package was built. */
+/** Returns the model of a catalogue. The default catalogue's patterns are made at build time. */
 export function modelOf(catalog: Catalog): Model {
   if (!known.has(catalog)) {
     const traffic = JSON.parse(trafficData);

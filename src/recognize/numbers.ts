@@ -15,7 +15,7 @@ const LIMITS: readonly Limit[] = [
   [2_147_483_647, "the highest int32"],
 ];
 
-/** Programs that print another size than the wire has. */
+/** Programs that adjust the size before they print it. */
 const PRINTERS: Readonly<Record<number, string>> = {
   4: "Netty adds the 4 bytes of the length field itself",
   [-4]: "librdkafka subtracts the 4 bytes of the correlation ID",
@@ -108,7 +108,7 @@ export function keyReasons(key: number): string[] {
   return [`The key's bytes are ${bytesText(key, 2)}.`, ...meanings.map(([, , what]) => what)];
 }
 
-/** The bytes of an integer as hex, and as text if they are some: `6b 65, as text "ke"`. */
+/** The bytes of an integer as hex, and as text if they are printable: `6b 65, as text "ke"`. */
 export function bytesText(value: number | bigint, size: number): string {
   const bytes = bytesOf(value, size);
   const text = /^\0*([ -~]+)$/.exec(String.fromCharCode(...bytes.subarray(0, 8)))?.[1];

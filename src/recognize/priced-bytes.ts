@@ -1,3 +1,4 @@
+import { BATCH, LOG_OVERHEAD, SMALLEST_MESSAGE } from "../records/index.ts";
 import { crc32, crc32c } from "../wire/index.ts";
 import type { Prices } from "./prices.ts";
 
@@ -5,11 +6,11 @@ import type { Prices } from "./prices.ts";
 const ROOM = 32;
 const UUID_VERSION_BITS = 6;
 /** Bits that a plausible batch header saves, and that an implausible one costs. */
-const BATCH = 25;
+const LIKE_BATCH = 25;
 const NO_BATCH = 15;
 const CRC_BITS = 32;
-const MAGIC_AT = 16;
-const SMALLEST_BATCH = 26;
+const MAGIC_AT = BATCH.magic.at;
+const SMALLEST_BATCH = LOG_OVERHEAD + SMALLEST_MESSAGE;
 const LARGEST_BATCH = 1 << 27;
 
 /** Bytes, and what their parts cost as text, UUIDs, records or unexplained bytes. */
@@ -82,10 +83,10 @@ export class PricedBytes {
     // Too few bytes to decide.
     if (at + MAGIC_AT >= this.size) return 0;
     const magic = this.int(at + MAGIC_AT, 1);
-    const size = this.int(at + 8, 4) + 12;
+    const size = this.int(at + BATCH.batchLength.at, 4) + LOG_OVERHEAD;
     if (magic < 0 || magic > 2 || this.int(at, 1) < 0 || size < SMALLEST_BATCH || size > LARGEST_BATCH) return NO_BATCH;
     // The last batch may be truncated.
-    if (size > length) return magic === 2 ? -BATCH / 2 : 0;
+    if (size > length) return magic === 2 ? -LIKE_BATCH / 2 : 0;
     if (at + size <= this.size && !this.#batches.has(at)) {
       const [crcAt, crcOf] = magic === 2 ? ([at + 17, crc32c] as const) : ([at + 12, crc32] as const);
       this.#batches.set(
@@ -93,7 +94,7 @@ export class PricedBytes {
         crcOf(this.#bytes.subarray(crcAt + 4 + ROOM, at + size + ROOM)) === this.int(crcAt, 4) >>> 0,
       );
     }
-    return this.#batches.get(at) ? -BATCH - CRC_BITS : -BATCH;
+    return this.#batches.get(at) ? -LIKE_BATCH - CRC_BITS : -LIKE_BATCH;
   }
 
   #inside(at: number): number {

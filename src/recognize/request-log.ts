@@ -36,7 +36,7 @@ export function explainRequestLog(catalog: Catalog, text: string): Verdict[] | u
       const headerVersion = headerVersionOf(catalog, api, direction, version);
       const reading = { kind: "frame", api: api.name, direction, version, sizePrefix: true, headerVersion } as const;
       const decoded = decodeReading(catalog, reading, bytes, { left: MAX_NODES });
-      const why = "These bytes are written from the log's JSON, which never has records.";
+      const why = "These bytes were encoded from the log's JSON, which doesn't include records.";
       return { ...verdictOf(direction, "certain", title, [why]), reading, decoded };
     } catch (error) {
       if (!(error instanceof KwireError)) throw error;

@@ -14,7 +14,7 @@ export interface LazyRecord {
   readonly batch: LazyBatch;
   /** Its offset in the log. */
   readonly offset: bigint;
-  /** Timestamp in ms. With LogAppendTime, it's the batch's. */
+  /** Timestamp in ms. With LogAppendTime, all records of a batch have the same one. */
   readonly timestamp: bigint;
   /** -1 without an idempotent producer. */
   readonly sequence: number;
@@ -23,7 +23,7 @@ export interface LazyRecord {
   readonly headers: RecordHeader[];
 }
 
-/** The records of a batch as bytes, and what they count from. All of it is read once for each batch. */
+/** The record bytes of a batch, with its base offset and timestamp. They are read once per batch. */
 export interface BatchContent {
   readonly batch: LazyBatch;
   readonly bytes: Uint8Array;
@@ -45,7 +45,7 @@ export function contentOf(batch: LazyBatch, bytes: Uint8Array): BatchContent {
   return { batch, bytes: plainBytes(bytes), buffer, byteOffset, baseOffset, baseTimestamp, logAppendTime };
 }
 
-/** A record in its place in a batch. */
+/** A record that reads its fields from the bytes of its batch. */
 export class PlacedLazyRecord implements LazyRecord {
   readonly #content: BatchContent;
   readonly #parts: RecordParts;

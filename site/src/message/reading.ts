@@ -1,5 +1,6 @@
 import { nameOf } from "kafka-wire/internal/render";
 import { kindOf, type Node, typeOfValue } from "kafka-wire/internal/trace";
+import { many } from "../lib/many.ts";
 
 /** What a field's bytes say, short enough to stand under them: `["VoterId", "3"]`. */
 export type Reading = readonly [name: string, value: string];
@@ -51,5 +52,5 @@ function isText(bytes: Uint8Array): boolean {
 
 /** `1,024 bytes`. */
 export function bytesCount(count: number): string {
-  return `${count.toLocaleString("en")} ${count === 1 ? "byte" : "bytes"}`;
+  return many(count, "byte");
 }

@@ -430,7 +430,7 @@ function showOnly(shown: (typeof VIEWS)[number]): HTMLElement {
   return byId(shown);
 }
 
-/** Stops recognizing an input or reading a file. A list that is open stays. */
+/** Stops recognizing an input or reading a file. It doesn't close an open list. */
 function stopDecoding(): void {
   clearTimeout(waiting);
   recognizer.stop();

@@ -84,11 +84,13 @@ export function createFind(entries: readonly Entry[]): Find {
     // A question can have words that no page has.
     const words = text.split(/\s+/).filter((word) => !FILLER.has(word.toLowerCase()));
     const names = words.filter((word) => !/^v?\d+$/i.test(word));
+    let chapters: Entry[] = [];
     for (const tried of new Set([text, words.join(" "), names.join(" ")])) {
       const found = search(tried);
       if (!found.every(isChapter)) return found;
+      if (tried === words.join(" ")) chapters = found;
     }
-    return search(words.join(" "));
+    return chapters;
   };
 }
 
@@ -121,7 +123,7 @@ function singular(term: string): string {
   return term.length > 4 && /[^s]s$/.test(term) ? term.slice(0, -1) : term;
 }
 
-/** Fields, exports and chapters are many, and rarely what somebody means by a word. */
+/** Ranks fields, exports and chapters low, because they match often and are rarely what people want. */
 function weightOf(entry: Entry): number {
   const { kind, fact } = entry;
   if (isChapter(entry)) return 0.4;

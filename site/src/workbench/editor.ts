@@ -60,10 +60,16 @@ export class Editor {
   #changes: readonly Change[] = [];
 
   /**
-   * @param selected the ID of the selected place; by default what is wrong, or the first field of the body
+   * @param select the ID of the selected place, or a function that finds it; by default what is wrong, or the first field of the body
    * @param fix what corrects the message, if that's known
    */
-  constructor(catalog: Catalog, doc: Doc, events: EditorEvents, selected?: string, fix?: Fix) {
+  constructor(
+    catalog: Catalog,
+    doc: Doc,
+    events: EditorEvents,
+    select?: string | ((view: View) => string | undefined),
+    fix?: Fix,
+  ) {
     this.#catalog = catalog;
     this.#events = events;
     this.#bytes = new BytesPane({
@@ -92,6 +98,7 @@ export class Editor {
     this.#history = new History(doc, doc.bytes.length);
     this.#known = fix && { bytes: doc.bytes, fix };
     this.#view = this.#open(doc);
+    const selected = typeof select === "function" ? select(this.#view) : select;
     this.#selected = (selected === undefined ? undefined : placeOf(this.#view, selected)) ?? this.#first();
     this.#wanted = selected ?? "";
     void this.#loadMissing();

@@ -11,7 +11,7 @@ const EXTRA = 20;
 const LOWEST = (1 << EXTRA) - 1;
 /** A sequence copies at least three bytes. */
 const MAX_SEQUENCES = Math.floor(MAX_BLOCK / 3);
-/** Bits are read backward, four bytes at once. Of a damaged stream, up to 12 bytes too many are read. */
+/** Bits are read backward, four bytes at once. A damaged stream can overrun by up to 12 bytes. */
 const MARGIN = 16;
 
 // V8 reads constants of the module much faster than parameters, so each block is copied here.

@@ -89,7 +89,7 @@ export const recordBatchesGuide: Guide = {
       [2, "Base and max timestamp", "", "Time of the first record and the latest time, [in milliseconds](gotchas/#record-timestamps) since 1970."],
       [3, "Producer", "none", "ID, epoch and first sequence number. All -1 if you don't need them."],
       [1, "Number of records", "2", "The header ends here, after 61 bytes."],
-      [1, "Length", "25", "The first record starts here. Hex `32` is 50, the zigzag encoding of 25. The next chapter explains why."],
+      [1, "Length", "25", "The first record starts here. Hex `32` is 50, the zigzag encoding of 25. The next chapter explains zigzag."],
       [1, "Attributes", "0", "Unused."],
       [2, "Time and offset", "+0, +0", "Both count from the batch's base."],
       [1, "Key", "order-1", "`0e` is 14: seven bytes follow."],

@@ -4,12 +4,14 @@ import {
   type Dissection,
   dissectCapture,
   type Exchange,
+  formatEndpoint,
   formatMs,
   problemsOf,
   subjectOf,
   topicsOf,
 } from "kafka-wire/internal/dissect";
-import { type Entry, type EntryMessage, type Listing, many, type OpenSource } from "./listing.ts";
+import { many } from "../../lib/many.ts";
+import type { Entry, EntryMessage, Listing, OpenSource } from "./listing.ts";
 
 /** Names come from the file, and one can have 32 KB. */
 const MAX_CELL = 300;
@@ -54,7 +56,7 @@ function entryOf(exchange: Exchange): Entry {
   const topics = clipped([...topicsOf(exchange)].join(", "));
   const library = software.length > 0 ? ` (${clipped(software.join(" "))})` : "";
   const sentAt: string | null = new Date(time / 1000).toJSON();
-  const about = [`${lane}${library}, from ${client.address}:${client.port} to ${broker.address}:${broker.port}.`];
+  const about = [`${lane}${library}, from ${formatEndpoint(client)} to ${formatEndpoint(broker)}.`];
   if (sentAt) about.push(`Sent ${sentAt.replace("T", " at ").replace("Z", " UTC")}.`);
   if (latency) about.push(`Response after ${latency} ms.`);
   if (!exchange.hasResponse) about.push("With acks=0, the broker doesn't respond.");

@@ -3,7 +3,7 @@ import type { Entry } from "./listing.ts";
 
 /** Rows that are drawn above and below the visible ones. */
 const SPARE_ROWS = 10;
-/** The style sheet can shorten a cell before its last characters. */
+/** Long client IDs are shortened in the middle, and keep this many characters at the end. */
 const TAIL = 7;
 
 /** The list of entries. It only draws the rows in sight. It's one stop for Tab, and the arrow keys move in it. */

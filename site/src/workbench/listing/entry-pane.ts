@@ -1,14 +1,15 @@
 import { defaultCatalog } from "kafka-wire/internal/catalog";
-import { type Doc, idOf, openDoc, placesIn, rootOf } from "kafka-wire/internal/edit";
+import { idOf, placesIn, rootOf, type View } from "kafka-wire/internal/edit";
 import { RECORD } from "kafka-wire/internal/records";
 import { nameOf } from "kafka-wire/internal/render";
+import { many } from "../../lib/many.ts";
 import { button, make, switchOf, withCode } from "../dom.ts";
 import { Editor } from "../editor.ts";
 import { pageOf } from "../subjects.ts";
 import { exportTools } from "../tools.ts";
-import { type Entry, type EntryMessage, many } from "./listing.ts";
+import type { Entry, EntryMessage } from "./listing.ts";
 
-/** Opens a message in the whole workbench. */
+/** Opens a message in the full editor. */
 export type OpenMessage = (message: Pick<EntryMessage, "subject" | "bytes">, selected?: string) => void;
 
 const catalog = defaultCatalog();
@@ -61,7 +62,7 @@ export class EntryPane {
       return;
     }
     const doc = { subject, bytes, locks: [] };
-    const editor = new Editor(catalog, doc, { changed() {} }, firstField(doc, errorCode));
+    const editor = new Editor(catalog, doc, { changed() {} }, (view) => firstField(view, errorCode));
     box.replaceChildren(editor.element);
     editor.show();
     const said = make("output");
@@ -83,9 +84,8 @@ function problemText({ problems, errorCode }: Entry): HTMLElement {
 }
 
 /** Returns the ID of the field to look at first: the error code, or the first value of an intact batch. */
-function firstField(doc: Doc, errorCode: number | undefined): string | undefined {
-  if (errorCode === undefined && doc.subject.kind !== "records") return undefined;
-  const view = openDoc(catalog, doc);
+function firstField(view: View, errorCode: number | undefined): string | undefined {
+  if (errorCode === undefined && view.doc.subject.kind !== "records") return undefined;
   if (view.error || view.findings.length > 0) return undefined;
   for (const place of placesIn(rootOf(view))) {
     const { node } = place;

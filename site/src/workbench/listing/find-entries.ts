@@ -15,8 +15,14 @@ export function findEntries({ kind, entries }: Listing, query: string): Entry[] 
       found = found.filter(({ start, length }) => Number(word) >= start && Number(word) < start + length);
       continue;
     }
-    const whole = found.filter((entry) => textOf(entry).includes(` ${word} `));
-    found = whole.length > 0 ? whole : found.filter((entry) => textOf(entry).includes(word));
+    const whole: Entry[] = [];
+    const partial: Entry[] = [];
+    for (const entry of found) {
+      const text = textOf(entry);
+      if (text.includes(` ${word} `)) whole.push(entry);
+      else if (text.includes(word)) partial.push(entry);
+    }
+    found = whole.length > 0 ? whole : partial;
   }
   return found;
 }

@@ -1,6 +1,7 @@
 import { loadCodecs } from "kafka-wire/internal/compression";
+import { many } from "../../lib/many.ts";
 import { captureSource } from "./capture-source.ts";
-import { type Entry, type EntryMessage, type Listing, many, type OpenSource, type Source } from "./listing.ts";
+import type { Entry, EntryMessage, Listing, OpenSource, Source } from "./listing.ts";
 import { segmentSource } from "./segment-source.ts";
 
 /** Bounds for the memory that a file takes. */

@@ -1,11 +1,12 @@
+import { many } from "../../lib/many.ts";
 import { button, make, switchOf, withCode } from "../dom.ts";
 import { EntryList } from "./entry-list.ts";
 import { EntryPane, type OpenMessage } from "./entry-pane.ts";
 import { findEntries } from "./find-entries.ts";
 import { Lanes } from "./lanes.ts";
-import { type Entry, type EntryMessage, type Listing, many } from "./listing.ts";
+import type { Entry, EntryMessage, Listing } from "./listing.ts";
 
-/** The requests that a listing makes to its owner. */
+/** Callbacks from a listing to its page. */
 export interface ListingEvents {
   /** Asks for the messages of an entry. Pass them to `showMessages`. */
   load(number: number): void;
@@ -42,7 +43,6 @@ export class ListingView {
   readonly #query = make("input", { type: "search", ariaLabel: "Filter", spellcheck: false });
   readonly #count = make("output");
   readonly #switch: HTMLElement;
-  #filterIndex = 0;
   #shown: Entry[] = [];
   #selected: Entry | undefined;
 
@@ -57,10 +57,7 @@ export class ListingView {
     this.#lanes = new Lanes(entries, tickText, (entry) => this.#select(entry));
     this.#query.placeholder = placeholder;
     this.#query.addEventListener("input", () => this.#filter());
-    this.#switch = switchOf("Show", Object.keys(filters), 0, (index) => {
-      this.#filterIndex = index;
-      this.#filter();
-    });
+    this.#switch = switchOf("Show", Object.keys(filters), 0, () => this.#filter());
     const controls = make("div", { className: "filters" }, this.#query, this.#switch, this.#count);
     const both = make("div", { className: `both ${kind}` }, controls, this.#list.element, this.pane.element);
     box.replaceChildren(this.#heading(name));
@@ -88,7 +85,6 @@ export class ListingView {
     const link = (text: string, filterIndex: number, entry?: Entry): HTMLElement => {
       const show = (): void => {
         this.#query.value = "";
-        this.#filterIndex = filterIndex;
         this.#switch.querySelectorAll("input")[filterIndex]!.checked = true;
         this.#filter(entry);
       };
@@ -104,7 +100,8 @@ export class ListingView {
 
   #filter(wanted = this.#selected): void {
     const { filters, noun } = KINDS[this.#listing.kind];
-    const passes = Object.values(filters)[this.#filterIndex]!;
+    const chosen = [...this.#switch.querySelectorAll("input")].findIndex(({ checked }) => checked);
+    const passes = Object.values(filters)[chosen]!;
     this.#shown = findEntries(this.#listing, this.#query.value).filter(passes);
     this.#count.textContent = many(this.#shown.length, noun);
     this.#lanes.show(this.#shown);

@@ -53,9 +53,3 @@ export interface Source {
 
 /** Starts reading a file. `found` gets each entry, and may keep its messages. It returns false when it has enough. */
 export type OpenSource = (name: string, found: (entry: Entry, messages: EntryMessage[]) => boolean) => Source;
-
-/** Returns a number with its noun: `1,200 batches`. */
-export function many(count: number, noun: string): string {
-  const plural = noun.endsWith("ch") ? `${noun}es` : `${noun}s`;
-  return `${count.toLocaleString("en")} ${count === 1 ? noun : plural}`;
-}

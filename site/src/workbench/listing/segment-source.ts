@@ -1,6 +1,7 @@
 import { type SegmentBatch, SegmentReader } from "kafka-wire/internal/dissect";
 import { KwireError } from "kafka-wire/internal/error";
-import { type Entry, many, type OpenSource } from "./listing.ts";
+import { many } from "../../lib/many.ts";
+import type { Entry, OpenSource } from "./listing.ts";
 
 /** Reads the batches of a log segment or a KRaft snapshot. */
 export const segmentSource: OpenSource = (name, found) => {
