@@ -37,7 +37,8 @@ export class ParquetOutput implements CaptureOutput<MessageJson> {
   readonly #catalog: Catalog;
   readonly #json: CaptureJson;
   readonly #onDamage: OnDamage;
-  readonly #file: ParquetFile<typeof COLUMNS>;
+  /** Creates the file when it is first needed. */
+  readonly #file: () => ParquetFile<typeof COLUMNS>;
   #parts: Buffer[] = [];
   #size = 0;
   readonly #out = new OutputBuffer((bytes) => {
@@ -50,7 +51,8 @@ export class ParquetOutput implements CaptureOutput<MessageJson> {
     this.#catalog = catalog;
     this.#json = new CaptureJson(catalog, options);
     this.#onDamage = onDamage;
-    this.#file = createParquet(folder, capture === "-" ? "capture" : basename(capture), COLUMNS);
+    let file: ParquetFile<typeof COLUMNS> | undefined;
+    this.#file = () => (file ??= createParquet(folder, capture === "-" ? "capture" : basename(capture), COLUMNS));
   }
 
   keep(message: CapturedMessage): MessageJson {
@@ -59,7 +61,7 @@ export class ParquetOutput implements CaptureOutput<MessageJson> {
 
   add(exchange: Exchange<MessageJson>): void {
     const { time, sent, received } = exchange;
-    this.#file.writer.add(
+    this.#file().writer.add(
       Object.assign(rowOf(this.#catalog, exchange), {
         time: Number.isNaN(time) ? null : Math.floor(time),
         request: this.#textOf(exchange, sent.kept),
@@ -69,7 +71,7 @@ export class ParquetOutput implements CaptureOutput<MessageJson> {
   }
 
   end(): void {
-    this.#file.end();
+    this.#file().end();
   }
 
   #textOf(exchange: Exchange, message: MessageJson): string | null {

@@ -1,4 +1,3 @@
-import { promises } from "node:fs";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import { type Catalog, defaultCatalog } from "../catalog/index.ts";
 import { loadCodecs } from "../compression/index.ts";
@@ -9,7 +8,7 @@ import type { CaptureOutput, OnDamage } from "./capture-output.ts";
 import { CaptureReport } from "./capture-report.ts";
 import { SummaryOutput } from "./capture-summary.ts";
 import { TableOutput } from "./capture-table.ts";
-import { fileError, STANDARD_INPUT } from "./input.ts";
+import { STANDARD_INPUT } from "./input.ts";
 import { readChunks } from "./read-chunks.ts";
 import { report } from "./report.ts";
 import type { Terminal } from "./terminal.ts";
@@ -140,8 +139,10 @@ async function captureCommand(
     }
   }
   capture.end();
+  // An empty result would look like an answer, and would replace an earlier Parquet file.
+  if (capture.counts.packets === 0 && terminal.exitCode !== 0) return;
   await output.end(counts);
-  if (capture.counts.packets > 0 || terminal.exitCode === 0) closing.print(terminal, capture.counts, counts);
+  closing.print(terminal, capture.counts, counts);
 }
 
 /** Loads only what the output needs. */
@@ -162,8 +163,6 @@ async function openOutput(
     return new NdjsonOutput(terminal, catalog, options, onDamage);
   }
   if (parquet !== undefined) {
-    // A mistyped folder must not replace an earlier table with an empty one.
-    if (capture !== "-") await promises.access(capture).catch((error) => Promise.reject(fileError(capture, error)));
     const { ParquetOutput } = await import("./capture-parquet.ts");
     return new ParquetOutput(catalog, options, onDamage, parquet, capture);
   }

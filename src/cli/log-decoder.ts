@@ -13,18 +13,21 @@ export const METADATA_TOPIC = "__cluster_metadata";
 /** Takes the place of a value that may be a secret. */
 export const HIDDEN = "[hidden]";
 
-/** Whether a record belongs to the metadata log. People copy segments to other folders, so then its content decides. */
-export function isMetadata(catalog: Catalog, topic: string | undefined, { key, value }: AnyRecord): boolean {
-  if (topic !== undefined) return topic === METADATA_TOPIC;
-  return key === null && value?.[0] === 1 && logRecordJson(catalog, METADATA_TOPIC, key, value) !== undefined;
-}
-
-/** Returns the decoder for the records of a topic. */
-export function recordDecoder(catalog: Catalog, knownTopic: string | undefined, showSecrets = false): RecordDecoder {
-  return (record) => {
-    const topic = isMetadata(catalog, knownTopic, record) ? METADATA_TOPIC : (knownTopic ?? "");
-    const json = logRecordJson(catalog, topic, record.key, record.value);
-    if (showSecrets || topic !== METADATA_TOPIC) return json;
+/**
+ * Returns the decoder for the records of one segment. People copy segments to other folders, so metadata is also
+ * recognized by its content.
+ * @param topic the topic that the segment's folder is named after
+ */
+export function recordDecoder(catalog: Catalog, topic: string | undefined, showSecrets = false): RecordDecoder {
+  let hasMetadata = topic === METADATA_TOPIC;
+  return ({ key, value }) => {
+    if (topic !== METADATA_TOPIC) {
+      const json = logRecordJson(catalog, topic ?? "", key, value);
+      if (json || key !== null || value?.[0] !== 1) return json;
+    }
+    const json = logRecordJson(catalog, METADATA_TOPIC, key, value);
+    hasMetadata ||= json !== undefined;
+    if (showSecrets || !hasMetadata) return json;
     if (!json) return { key: null, value: HIDDEN };
     const { name, version, data } = json.value as { name: string; version: number; data: JsonObject };
     for (const field of catalog.layout(name, version).struct.allFields) {

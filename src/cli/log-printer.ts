@@ -1,6 +1,8 @@
+import { statSync } from "node:fs";
 import { dirname } from "node:path";
 import { defaultCatalog } from "../catalog/index.ts";
 import { formatJson } from "../codec/index.ts";
+import { readSegment, type SeekableFile } from "../dissect/index.ts";
 import { KwireError } from "../error/index.ts";
 import { counted } from "../render/index.ts";
 import { type BatchOutput, batchLines, batchRows } from "./log-batches.ts";
@@ -11,7 +13,7 @@ import { type LogFile, logFilesIn } from "./log-paths.ts";
 import { SegmentTotals } from "./log-totals.ts";
 import { batchTree } from "./log-tree.ts";
 import type { OutputBuffer } from "./output-buffer.ts";
-import { readSegment } from "./read-segment.ts";
+import { readChunks } from "./read-chunks.ts";
 import { BAD_INPUT, report } from "./report.ts";
 import type { Terminal } from "./terminal.ts";
 
@@ -94,8 +96,12 @@ export class LogPrinter {
     const totals = new SegmentTotals();
     // Each KRaft snapshot begins at offset 0.
     const log = path.endsWith(".log") ? dirname(path) : path;
+    const segment: SeekableFile = {
+      size: () => (path === "-" ? 0 : statSync(path).size),
+      chunks: (start) => readChunks(this.#terminal, path, "a log segment", start),
+    };
     try {
-      totals.zeros = await readSegment(this.#terminal, path, this.#nextOffsets.get(log), {
+      totals.zeros = await readSegment(segment, this.#nextOffsets.get(log), {
         onBatch: (batch, bytes) => {
           totals.add(batch);
           const reason = output?.add(batch, bytes);
@@ -109,6 +115,10 @@ export class LogPrinter {
         onDamage: (error, unreadBytes) => {
           totals.unreadBytes += unreadBytes;
           this.#report(path, error);
+          if (path === "-")
+            this.#terminal.note(
+              "The rest of standard input wasn't read. Pass a file to find the batches after damage.",
+            );
         },
       });
     } finally {

@@ -2,7 +2,7 @@ import type { Catalog } from "../catalog/index.ts";
 import { formatJson } from "../codec/index.ts";
 import { decodeRecords } from "../protocol/index.ts";
 import { renderTree } from "../render/index.ts";
-import { HIDDEN, isMetadata, METADATA_TOPIC, recordDecoder } from "./log-decoder.ts";
+import { HIDDEN, METADATA_TOPIC, recordDecoder } from "./log-decoder.ts";
 
 /** Describes every byte of a batch of a topic, unless that would show what `--records` hides. */
 export function batchTree(
@@ -13,12 +13,10 @@ export function batchTree(
 ): { text: string; error: string | undefined } {
   const { nodes, batches, error } = decodeRecords(catalog, bytes, 0, bytes.length, {}, topic);
   const decode = recordDecoder(catalog, topic);
-  const records = batches[0]?.records ?? [];
-  const isHidden =
-    (topic === METADATA_TOPIC || records.some((record) => isMetadata(catalog, topic, record))) &&
-    !showSecrets &&
-    (error !== undefined ||
-      records.some((record) => !record.control && formatJson(decode(record) ?? null).includes(HIDDEN)));
+  const decoded = (batches[0]?.records ?? []).flatMap((record) => (record.control ? [] : (decode(record) ?? [])));
+  // Of Kafka's own records, only metadata has no key.
+  const isMetadata = topic === METADATA_TOPIC || decoded.some(({ key }) => key === null);
+  const isHidden = isMetadata && !showSecrets && (error !== undefined || formatJson(decoded).includes(HIDDEN));
   const text = isHidden
     ? "This batch may contain secrets. Add --show-secrets to see it."
     : renderTree(nodes[0]!, { catalog });

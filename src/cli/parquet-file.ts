@@ -1,4 +1,4 @@
-import { closeSync, mkdirSync, openSync, writeSync } from "node:fs";
+import { closeSync, mkdirSync, openSync, renameSync, writeSync } from "node:fs";
 import { join } from "node:path";
 import { codecOf } from "../compression/index.ts";
 import { ParquetWriter, type TableSchema } from "../parquet/index.ts";
@@ -7,7 +7,7 @@ import { fileError } from "./input.ts";
 /** A Parquet file that is being written. */
 export interface ParquetFile<Schema extends TableSchema> {
   writer: ParquetWriter<Schema>;
-  /** Writes the rest, and closes the file. */
+  /** Writes the rest, and gives the file its name. */
   end(): void;
 }
 
@@ -21,6 +21,8 @@ export function createParquet<Schema extends TableSchema>(
   schema: Schema,
 ): ParquetFile<Schema> {
   const path = join(folder, `${name}.parquet`);
+  // Queries skip this name, so they never see half a table.
+  const draft = join(folder, `.${name}.part`);
   const attempt = <T>(run: () => T): T => {
     try {
       return run();
@@ -30,7 +32,7 @@ export function createParquet<Schema extends TableSchema>(
   };
   const file = attempt(() => {
     mkdirSync(folder, { recursive: true });
-    return openSync(path, "w");
+    return openSync(draft, "w");
   });
   const write = (bytes: Uint8Array): void => {
     for (let at = 0; at < bytes.length; ) at += attempt(() => writeSync(file, bytes, at));
@@ -41,6 +43,7 @@ export function createParquet<Schema extends TableSchema>(
     end() {
       writer.end();
       closeSync(file);
+      attempt(() => renameSync(draft, path));
     },
   };
 }

@@ -13,6 +13,6 @@ export {
 export { apiName, formatEndpoint, formatMs, hasFailed, problemsOf, warningsOf } from "./exchange-text.ts";
 export { type JsonOptions, JsonWriter } from "./json-writer.ts";
 export { INDEX_FORMATS, type IndexEntry, readIndex } from "./log-index.ts";
-export { SegmentReader } from "./segment.ts";
+export { readSegment, type SeekableFile } from "./read-segment.ts";
 export type { BatchProblem, SegmentBatch } from "./segment-batch.ts";
 export type { Skimmed } from "./skim.ts";

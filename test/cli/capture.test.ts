@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -121,8 +121,10 @@ test("--parquet writes the same rows as --ndjson", async () => {
   const folder = mkdtempSync(join(tmpdir(), "kwire-parquet-"));
   try {
     await kwire(["capture", capture("java-txn"), "--parquet", folder]);
-    // A missing file with the same name leaves the table as it is.
-    expect((await kwire(["capture", "missing/java-txn.pcap.gz", "--parquet", folder])).code).not.toBe(0);
+    // A file with the same name leaves the table as it is if it's missing or isn't a capture.
+    writeFileSync(join(folder, "java-txn.pcap.gz"), "text");
+    for (const other of ["missing", folder])
+      expect((await kwire(["capture", join(other, "java-txn.pcap.gz"), "--parquet", folder])).code).not.toBe(0);
     const rows = await readParquet(readFileSync(join(folder, "java-txn.pcap.gz.parquet")));
     const { stdout } = await kwire(["capture", capture("java-txn"), "--ndjson"]);
     const lines = stdout.trimEnd().split("\n");

@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -266,16 +266,18 @@ test("--tree hides secrets in the metadata log", async () => {
   expect((await kwire([...args, "--show-secrets"])).stdout).toContain("alice");
 });
 
-test.each([[["--records"]], [["--tree", "9"]]])(
-  "a metadata segment outside its folder hides secrets: %j",
-  async (options) => {
-    const path = join(LOGS, "__cluster_metadata-0/00000000000000000000.log");
-    const copy = join(newFolder(), "copy.log");
-    writeFileSync(copy, readFileSync(path));
-    const { stdout } = await kwire(["log", copy, ...options]);
-    expect(stdout.replace(copy, path)).toBe((await kwire(["log", path, ...options])).stdout);
-  },
-);
+test.each(
+  ["copies", "backup-1", "__consumer_offsets-0"].flatMap((folder) => [
+    [folder, "--records"],
+    [folder, "--tree=9"],
+  ]),
+)("a metadata segment in the folder %s hides secrets with %s", async (folder, ...options) => {
+  const path = join(LOGS, "__cluster_metadata-0/00000000000000000000.log");
+  const copy = join(mkdirSync(join(newFolder(), folder), { recursive: true })!, "copy.log");
+  writeFileSync(copy, readFileSync(path));
+  const { stdout } = await kwire(["log", copy, ...options]);
+  expect(stdout.replace(copy, path)).toBe((await kwire(["log", path, ...options])).stdout);
+});
 
 test("a folder with a named pipe and a loop of links is read once", async () => {
   const folder = newFolder();

@@ -43,7 +43,14 @@ test("a truncated segment has its complete batches, and the place where it stops
   expect(warnings).toEqual([expect.stringContaining("byte 0x238")]);
 });
 
+test("the list goes on after a damaged batch", async () => {
+  const { entries, warnings } = (await fileOf(Uint8Array.from(SEGMENT).with(78 + 16, 9)).list())!;
+  expect(entries.map(({ cells }) => Number(cells[0]))).toEqual([0, 307, 385, 568]);
+  expect(warnings).toEqual(["Skipped 229 bytes at byte 0x4e: expected magic 0, 1 or 2, got 9."]);
+});
+
 test.each([
+  ["batches after other bytes", Buffer.concat([Buffer.alloc(40, 7), SEGMENT])],
   ["nothing", new Uint8Array(0)],
   ["zeros", new Uint8Array(1000)],
   ["text", Buffer.from("Invalid receive (size = 1195725856 larger than 104857600)")],

@@ -11,13 +11,13 @@ import {
   topicsOf,
 } from "kafka-wire/internal/dissect";
 import { many } from "../../lib/many.ts";
-import type { Entry, EntryMessage, Listing, OpenSource } from "./listing.ts";
+import type { Entry, EntryMessage, Listing, Source } from "./listing.ts";
 
 /** Names come from the file, and one can have 32 KB. */
 const MAX_CELL = 300;
 
 /** Reads the exchanges of a packet capture. */
-export const captureSource: OpenSource = (_name, found) => {
+export const captureSource: Source = async (reading) => {
   const catalog = defaultCatalog();
   const dissection = dissectCapture<EntryMessage>({
     catalog,
@@ -28,22 +28,17 @@ export const captureSource: OpenSource = (_name, found) => {
     }),
     onExchange: (exchange) => {
       const { sent, received } = exchange;
-      found(entryOf(exchange), received ? [sent.kept, received.kept] : [sent.kept]);
+      reading.found(entryOf(exchange), received ? [sent.kept, received.kept] : [sent.kept]);
     },
   });
   const { capture } = dissection;
-  let error: Error | undefined;
-  return {
-    push(chunk) {
-      capture.push(chunk);
-      return capture.counts.packets > 0;
-    },
-    end() {
-      error = capture.endFile();
-      capture.end();
-    },
-    list: (entries) => (capture.counts.packets > 0 ? listingOf(entries, dissection, error) : undefined),
-  };
+  for await (const chunk of reading.chunks(0)) {
+    capture.push(chunk);
+    if (capture.counts.packets === 0) break;
+  }
+  const error = reading.hasEnough ? undefined : capture.endFile();
+  if (!reading.hasEnough) capture.end();
+  return capture.counts.packets > 0 ? (entries) => listingOf(entries, dissection, error) : undefined;
 };
 
 function entryOf(exchange: Exchange): Entry {

@@ -1,7 +1,7 @@
 import { loadCodecs } from "kafka-wire/internal/compression";
 import { many } from "../../lib/many.ts";
 import { captureSource } from "./capture-source.ts";
-import type { Entry, EntryMessage, Listing, OpenSource, Source } from "./listing.ts";
+import type { Entry, EntryMessage, Listing, Reading, Source, SumUp } from "./listing.ts";
 import { segmentSource } from "./segment-source.ts";
 
 /** Bounds for the memory that a file takes. */
@@ -17,7 +17,7 @@ export class ListedFile {
   readonly #file: File;
   readonly #limits: Limits;
   readonly #progress: (share: number) => void;
-  #open: OpenSource = captureSource;
+  #source: Source = captureSource;
   /** Messages by the number of their entry, the lowest first. */
   readonly #kept = new Map<number, EntryMessage[]>();
 
@@ -35,18 +35,18 @@ export class ListedFile {
   async list(): Promise<Listing | undefined> {
     // Compressed messages of magic 0 and 1 have no count in their header.
     await loadCodecs();
-    for (const open of [captureSource, segmentSource]) {
-      this.#open = open;
+    for (const source of [captureSource, segmentSource]) {
+      this.#source = source;
       const entries: Entry[] = [];
       const keep = this.#keepAround(1);
       let hasMore = false;
-      const source = await this.#read((entry, messages) => {
+      const sumUp = await this.#read((entry, messages) => {
         hasMore = entries.length === this.#limits.entries;
         if (!hasMore) entries.push(entry);
         keep(entry, messages);
         return !hasMore;
       });
-      const listing = source.list(entries);
+      const listing = sumUp?.(entries);
       if (!listing) continue;
       const command = listing.kind === "capture" ? "kwire capture" : "kwire log";
       if (hasMore)
@@ -81,19 +81,24 @@ export class ListedFile {
   }
 
   /** Reads the file until `found` returns false. */
-  async #read(found: (entry: Entry, messages: EntryMessage[]) => boolean): Promise<Source> {
+  #read(found: (entry: Entry, messages: EntryMessage[]) => boolean): Promise<SumUp | undefined> {
     const file = this.#file;
-    let needsMore = true;
-    const source = this.#open(file.name, (entry, messages) => {
-      needsMore &&= found(entry, messages);
-      return needsMore;
-    });
-    for (let at = 0; at < file.size && needsMore; at += CHUNK_BYTES) {
-      if (at > 0) this.#progress(at / file.size);
-      if (!source.push(new Uint8Array(await file.slice(at, at + CHUNK_BYTES).arrayBuffer()))) break;
-    }
-    if (needsMore) source.end();
-    return source;
+    const progress = this.#progress;
+    const reading: Reading = {
+      name: file.name,
+      hasEnough: false,
+      size: () => file.size,
+      async *chunks(start) {
+        for (let at = start; at < file.size && !reading.hasEnough; at += CHUNK_BYTES) {
+          if (at > start) progress(at / file.size);
+          yield new Uint8Array(await file.slice(at, at + CHUNK_BYTES).arrayBuffer());
+        }
+      },
+      found(entry, messages) {
+        reading.hasEnough ||= !found(entry, messages);
+      },
+    };
+    return this.#source(reading);
   }
 }
 

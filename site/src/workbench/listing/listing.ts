@@ -1,3 +1,4 @@
+import type { SeekableFile } from "kafka-wire/internal/dissect";
 import type { Subject } from "kafka-wire/internal/edit";
 
 /** The contents of a capture or a log segment, without their bytes. */
@@ -41,15 +42,16 @@ export interface EntryMessage {
   bytes: Uint8Array;
 }
 
-/** Reads one kind of file. */
-export interface Source {
-  /** Reads the next bytes. Returns false if the rest of the file can't be read. */
-  push(chunk: Uint8Array): boolean;
-  /** Reads what is left at the end of the file. */
-  end(): void;
-  /** Sums up the entries. Returns undefined if the file is of another kind. */
-  list(entries: Entry[]): Listing | undefined;
+/** A file that is being listed. Its chunks end early when there are enough entries. */
+export interface Reading extends SeekableFile {
+  name: string;
+  hasEnough: boolean;
+  /** Gets each entry, and may keep its messages. */
+  found(entry: Entry, messages: EntryMessage[]): void;
 }
 
-/** Starts reading a file. `found` gets each entry, and may keep its messages. It returns false when it has enough. */
-export type OpenSource = (name: string, found: (entry: Entry, messages: EntryMessage[]) => boolean) => Source;
+/** Sums up the entries that were kept. */
+export type SumUp = (entries: Entry[]) => Listing;
+
+/** Reads one kind of file. Returns undefined if the file is of another kind. */
+export type Source = (reading: Reading) => Promise<SumUp | undefined>;

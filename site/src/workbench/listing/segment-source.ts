@@ -1,41 +1,33 @@
-import { type SegmentBatch, SegmentReader } from "kafka-wire/internal/dissect";
-import { KwireError } from "kafka-wire/internal/error";
+import { readSegment, type SegmentBatch } from "kafka-wire/internal/dissect";
 import { many } from "../../lib/many.ts";
-import type { Entry, OpenSource } from "./listing.ts";
+import type { Entry, Source } from "./listing.ts";
 
 /** Reads the batches of a log segment or a KRaft snapshot. */
-export const segmentSource: OpenSource = (name, found) => {
+export const segmentSource: Source = async (reading) => {
   const counts = { batches: 0, records: 0, inBatches: 0 };
   const warnings: string[] = [];
   // Other bytes can look like a batch by chance, but they don't have its CRC.
-  let isSegment = /^\d{20}\b/.test(name);
-  const reader = new SegmentReader((batch, bytes) => {
-    isSegment ||= !batch.problems.includes("wrong-crc");
-    const message = { label: "Batch", subject: { kind: "records" }, bytes: bytes.slice() } as const;
-    if (!found(entryOf(batch, counts.batches + 1), [message])) return;
-    counts.batches++;
-    counts.records += batch.count;
-    counts.inBatches += bytes.length;
-  });
-  const attempt = (read: () => void): boolean => {
-    try {
-      if (warnings.length === 0) read();
-    } catch (error) {
-      if (!(error instanceof KwireError)) throw error;
-      warnings.push(`Reading stopped at ${error.message}.`);
-      if (error.code === "malformed") warnings.push("To find the batches after the damage, run `kwire log`.");
-    }
-    return warnings.length === 0;
-  };
-  return {
-    push: (chunk) => attempt(() => reader.push(chunk)),
-    end: () => attempt(() => reader.end()),
-    list(entries) {
-      if (!isSegment) return undefined;
-      const facts = [{ text: many(counts.batches, "batch") }, { text: many(counts.records, "record") }];
-      return { kind: "segment", entries, facts, warnings, sum: `${many(counts.inBatches, "byte")} in batches.` };
+  let isSegment = /^\d{20}\b/.test(reading.name);
+  // Don't search other files: a Produce request contains batches too.
+  const size = (): number => (isSegment ? reading.size() : 0);
+  await readSegment({ size, chunks: reading.chunks }, undefined, {
+    onBatch(batch, bytes) {
+      isSegment ||= !batch.problems.includes("wrong-crc");
+      const message = { label: "Batch", subject: { kind: "records" }, bytes: bytes.slice() } as const;
+      reading.found(entryOf(batch, counts.batches + 1), [message]);
+      if (reading.hasEnough) return;
+      counts.batches++;
+      counts.records += batch.count;
+      counts.inBatches += bytes.length;
     },
-  };
+    onDamage(error, unreadBytes) {
+      if (!reading.hasEnough) warnings.push(`Skipped ${many(unreadBytes, "byte")} at ${error.message}.`);
+    },
+  });
+  if (!isSegment) return undefined;
+  const facts = [{ text: many(counts.batches, "batch") }, { text: many(counts.records, "record") }];
+  const sum = `${many(counts.inBatches, "byte")} in batches.`;
+  return (entries) => ({ kind: "segment", entries, facts, warnings, sum });
 };
 
 function entryOf(batch: SegmentBatch, number: number): Entry {

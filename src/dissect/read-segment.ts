@@ -1,13 +1,18 @@
-import { statSync } from "node:fs";
-import { type SegmentBatch, SegmentReader } from "../dissect/index.ts";
 import { KwireError } from "../error/index.ts";
 import { BATCH, BATCH_HEADER_SIZE, LOG_OVERHEAD } from "../records/index.ts";
 import { joinBytes } from "../wire/index.ts";
-import { readChunks } from "./read-chunks.ts";
-import type { Terminal } from "./terminal.ts";
+import { SegmentReader } from "./segment.ts";
+import type { SegmentBatch } from "./segment-batch.ts";
 
 /** Each search can make us read the rest of the file again. */
 const MAX_SEARCHES = 20;
+
+/** A file that can be read from any position. */
+export interface SeekableFile {
+  /** Returns 0 for a pipe, which is only read once. */
+  size(): number;
+  chunks(start: number): AsyncIterable<Uint8Array>;
+}
 
 /** Receives the batches and errors of a segment, in order. */
 export interface SegmentListener {
@@ -23,8 +28,7 @@ export interface SegmentListener {
  * @throws KwireError `file`
  */
 export async function readSegment(
-  terminal: Terminal,
-  path: string,
+  file: SeekableFile,
   nextOffset: bigint | undefined,
   listener: SegmentListener,
 ): Promise<number> {
@@ -36,27 +40,25 @@ export async function readSegment(
   for (let start = 0, searches = 0; ; searches++) {
     const reader = new SegmentReader(onBatch, start, last ? last.lastOffset + 1n : nextOffset);
     try {
-      for await (const chunk of readChunks(terminal, path, "a log segment", start)) reader.push(chunk);
+      for await (const chunk of file.chunks(start)) reader.push(chunk);
       return reader.end();
     } catch (error) {
       if (!(error instanceof KwireError) || error.code === "file") throw error;
-      const size = path === "-" ? 0 : statSync(path).size;
+      const size = file.size();
       // If the length of the last batch is too large, the next one begins inside it.
       const from = Math.max(last?.problems.includes("wrong-crc") ? last.position : reader.position, start) + 1;
-      const next = searches < MAX_SEARCHES && from < size ? await findBatch(terminal, path, from, size) : undefined;
+      const next = searches < MAX_SEARCHES && from < size ? await findBatch(file, from, size) : undefined;
       listener.onDamage(error, Math.max((next ?? size) - reader.position, 0));
-      if (path === "-")
-        terminal.note("The rest of standard input wasn't read. Pass a file to find the batches after damage.");
       if (next === undefined) return 0;
       start = next;
     }
   }
 }
 
-async function findBatch(terminal: Terminal, path: string, from: number, size: number): Promise<number | undefined> {
+async function findBatch(file: SeekableFile, from: number, size: number): Promise<number | undefined> {
   let position = from;
   let rest = new Uint8Array(0);
-  for await (const chunk of readChunks(terminal, path, "a log segment", from)) {
+  for await (const chunk of file.chunks(from)) {
     const bytes = joinBytes([rest, chunk]);
     const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
     let at = 0;
