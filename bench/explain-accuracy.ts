@@ -6,7 +6,7 @@ import { parseArgs } from "node:util";
 import { defaultCatalog } from "../src/catalog/index.ts";
 import { loadCodecs } from "../src/compression/index.ts";
 import { bodyVersionOf } from "../src/dissect/exchange.ts";
-import { type CapturedMessage, dissectCapture } from "../src/dissect/index.ts";
+import { type CapturedMessage, dissectCapture, messagesOf } from "../src/dissect/index.ts";
 import { hasOwnSize } from "../src/protocol/index.ts";
 import { explain } from "../src/recognize/index.ts";
 import { toHex } from "../src/wire/index.ts";
@@ -82,7 +82,15 @@ function sample(files: readonly string[]): Recorded[] {
       if (!alike.has(key)) alike.set(key, []);
       alike.get(key)!.push({ recording, direction, apiKey: request.apiKey, version, hex: toHex(bytes) });
     };
-    dissectCapture({ catalog, keep, onExchange: () => {} }).capture.push(readFileSync(recording));
+    const { capture } = dissectCapture({
+      catalog,
+      withBytes: true,
+      onExchange(exchange) {
+        for (const { frame } of messagesOf(exchange)) keep(frame!);
+      },
+    });
+    capture.push(readFileSync(recording));
+    capture.end();
   }
   const random = randomOf(seed);
   return [...alike.values()].map((frames) => frames[Math.floor(random() * frames.length)]!);

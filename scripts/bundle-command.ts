@@ -41,14 +41,17 @@ const jsonAsFiles: Plugin = {
   },
 };
 
-/** fflate computes tables when it loads, and few captures need it. */
-const lazyGunzip: Plugin = {
-  name: "lazy-gunzip",
+/** fflate computes tables when it loads, and few runs need it. */
+const lazyGzip: Plugin = {
+  name: "lazy-gzip",
   resolveId(module, from) {
     if (module !== "fflate") return null;
-    return from?.endsWith("/inflate-stream.ts") ? "\0gunzip" : { id: module, external: true };
+    return from?.includes("/src/compression/") ? "\0gzip" : { id: module, external: true };
   },
-  load: (id) => (id === "\0gunzip" ? 'module.exports = { get Gunzip() { return require("fflate").Gunzip; } };' : null),
+  load(id) {
+    const getters = ["Gunzip", "gzipSync"].map((name) => `get ${name}() { return require("fflate").${name}; }`);
+    return id === "\0gzip" ? `module.exports = { ${getters.join(", ")} };` : null;
+  },
 };
 
 /** Packages that most sub-commands load. The others aren't bundled. */
@@ -59,7 +62,7 @@ const bundle = await rolldown({
   input: { kwire: `${ROOT}src/cli/main.ts` },
   platform: "node",
   external: Object.keys(dependencies).filter((name) => !BUNDLED.includes(name) && name !== "fflate"),
-  plugins: [withoutPrograms, jsonAsFiles, lazyGunzip, ascii],
+  plugins: [withoutPrograms, jsonAsFiles, lazyGzip, ascii],
 });
 const { output } = await bundle.write({
   dir: TARGET,
@@ -67,6 +70,8 @@ const { output } = await bundle.write({
   format: "cjs",
   entryFileNames: "[name].cjs",
   chunkFileNames: "[name].cjs",
+  // Files export getters, which V8 looks up at every call. It treats the values of a prototype as constants.
+  footer: "module.exports = Object.create({ ...exports });",
   // Keep names for the stack traces in bug reports.
   minify: { compress: false, mangle: false, codegen: true },
   // Code that several sub-commands need goes into one file.

@@ -1,39 +1,47 @@
 import type { Catalog } from "../catalog/index.ts";
-import type { CapturedMessage, Exchange } from "../dissect/index.ts";
-import { CaptureJson, type MessageJson, type MessageOptions } from "./capture-json.ts";
+import { type Exchange, type Literal, literal } from "../dissect/index.ts";
+import { type MessageOptions, messageWriter, type WriteMessage } from "./capture-json.ts";
 import type { CaptureOutput, OnDamage } from "./capture-output.ts";
-import { rowOf } from "./exchange-row.ts";
+import { type ExchangeRow, rowOf } from "./exchange-row.ts";
 import { formatMicroseconds } from "./format-time.ts";
 import type { OutputBuffer } from "./output-buffer.ts";
 import type { Terminal } from "./terminal.ts";
 
-const NO_RESPONSE: MessageJson = { text: "null", records: [] };
+const [TIME, REQUEST, RESPONSE] = [literal('{"time":'), literal(',"request":'), literal(',"response":')];
 
 /** Prints a line of JSON for each exchange. */
-export class NdjsonOutput implements CaptureOutput<MessageJson> {
+export class NdjsonOutput implements CaptureOutput {
+  readonly needsBytes = true;
   readonly #out: OutputBuffer;
   readonly #catalog: Catalog;
-  readonly #json: CaptureJson;
+  readonly #write: WriteMessage;
   readonly #onDamage: OnDamage;
+  /** All rows have the same keys, in the same order. */
+  #keys: Literal[] | undefined;
 
   constructor(terminal: Terminal, catalog: Catalog, options: MessageOptions, onDamage: OnDamage) {
     this.#out = terminal.buffered();
     this.#catalog = catalog;
-    this.#json = new CaptureJson(catalog, options);
+    this.#write = messageWriter(catalog, this.#out, options);
     this.#onDamage = onDamage;
   }
 
-  keep(message: CapturedMessage): MessageJson {
-    return this.#json.keep(message);
-  }
-
-  add(exchange: Exchange<MessageJson>): void {
-    const request = exchange.sent.kept;
-    const response = exchange.received?.kept ?? NO_RESPONSE;
-    const time = Number.isNaN(exchange.time) ? "null" : `"${formatMicroseconds(exchange.time)}"`;
-    const row = JSON.stringify(rowOf(this.#catalog, exchange)).slice(1, -1);
-    const text = `{"time":${time},${row},"request":${request.text},"response":${response.text}}\n`;
-    const error = this.#json.write(this.#out, { text, records: request.records.concat(response.records) });
+  add(exchange: Exchange): void {
+    const out = this.#out;
+    out.literal(TIME);
+    writeValue(out, Number.isNaN(exchange.time) ? null : formatMicroseconds(exchange.time));
+    const row = rowOf(this.#catalog, exchange);
+    this.#keys ??= Object.keys(row).map((key) => literal(`,"${key}":`));
+    let column = 0;
+    for (const key in row) {
+      out.literal(this.#keys[column++]!);
+      writeValue(out, row[key as keyof ExchangeRow]);
+    }
+    out.literal(REQUEST);
+    const inRequest = this.#write(exchange.sent);
+    out.literal(RESPONSE);
+    const error = this.#write(exchange.received) ?? inRequest;
+    out.ascii("}\n");
     if (error !== undefined) this.#onDamage(exchange, error);
   }
 
@@ -44,4 +52,15 @@ export class NdjsonOutput implements CaptureOutput<MessageJson> {
   end(): void {
     this.flush();
   }
+}
+
+function writeValue(out: OutputBuffer, value: ExchangeRow[keyof ExchangeRow]): void {
+  if (typeof value === "string") return out.string(value);
+  if (typeof value === "number") return Number.isInteger(value) ? out.integer(value) : out.ascii(String(value));
+  if (value === null) return out.ascii("null");
+  for (let i = 0; i < value.length; i++) {
+    out.ascii(i === 0 ? "[" : ",");
+    out.string(value[i]!);
+  }
+  out.ascii(value.length === 0 ? "[]" : "]");
 }

@@ -1,14 +1,14 @@
 import { type Catalog, formatVersions } from "../catalog/index.ts";
-import { apiName, type ByteCounts, type CapturedMessage, type Exchange } from "../dissect/index.ts";
+import { apiName, type ByteCounts, type Exchange } from "../dissect/index.ts";
 
 /** A way to print the exchanges of a capture. */
-export interface CaptureOutput<Kept = unknown> {
-  /** Takes what the output needs of a message, whose bytes are gone afterwards. */
-  keep?(message: CapturedMessage): Kept;
+export interface CaptureOutput {
+  /** Whether the output needs the frames of exchanges. */
+  readonly needsBytes?: boolean;
   /** Takes an exchange that the filters let through. */
-  add(exchange: Exchange<Kept>): void;
+  add(exchange: Exchange): void;
   /** Prints what is ready. */
-  flush?(): Promise<void> | void;
+  flush?(): void;
   /** Prints the rest after the last exchange. */
   end(counts: ByteCounts): Promise<void> | void;
   /** Whether the rest of the capture isn't needed. */

@@ -1,7 +1,7 @@
 import { basename } from "node:path";
 import type { Catalog } from "../catalog/index.ts";
-import type { CapturedMessage, Exchange } from "../dissect/index.ts";
-import { CaptureJson, type MessageJson, type MessageOptions } from "./capture-json.ts";
+import type { DissectedMessage, Exchange } from "../dissect/index.ts";
+import { type MessageOptions, messageWriter, type WriteMessage } from "./capture-json.ts";
 import type { CaptureOutput, OnDamage } from "./capture-output.ts";
 import { rowOf } from "./exchange-row.ts";
 import { OutputBuffer } from "./output-buffer.ts";
@@ -33,9 +33,10 @@ const COLUMNS = {
 const MAX_JSON_BYTES = 1 << 27;
 
 /** Writes the exchanges as a table. */
-export class ParquetOutput implements CaptureOutput<MessageJson> {
+export class ParquetOutput implements CaptureOutput {
+  readonly needsBytes = true;
   readonly #catalog: Catalog;
-  readonly #json: CaptureJson;
+  readonly #write: WriteMessage;
   readonly #onDamage: OnDamage;
   /** Creates the file when it is first needed. */
   readonly #file: () => ParquetFile<typeof COLUMNS>;
@@ -49,23 +50,19 @@ export class ParquetOutput implements CaptureOutput<MessageJson> {
   /** @param capture the first file, which the table is named after */
   constructor(catalog: Catalog, options: MessageOptions, onDamage: OnDamage, folder: string, capture: string) {
     this.#catalog = catalog;
-    this.#json = new CaptureJson(catalog, options);
+    this.#write = messageWriter(catalog, this.#out, options);
     this.#onDamage = onDamage;
     let file: ParquetFile<typeof COLUMNS> | undefined;
     this.#file = () => (file ??= createParquet(folder, capture === "-" ? "capture" : basename(capture), COLUMNS));
   }
 
-  keep(message: CapturedMessage): MessageJson {
-    return this.#json.keep(message);
-  }
-
-  add(exchange: Exchange<MessageJson>): void {
+  add(exchange: Exchange): void {
     const { time, sent, received } = exchange;
     this.#file().writer.add(
       Object.assign(rowOf(this.#catalog, exchange), {
         time: Number.isNaN(time) ? null : Math.floor(time),
-        request: this.#textOf(exchange, sent.kept),
-        response: received ? this.#textOf(exchange, received.kept) : null,
+        request: this.#textOf(exchange, sent),
+        response: this.#textOf(exchange, received),
       }),
     );
   }
@@ -74,11 +71,11 @@ export class ParquetOutput implements CaptureOutput<MessageJson> {
     this.#file().end();
   }
 
-  #textOf(exchange: Exchange, message: MessageJson): string | null {
-    if (message.records.length === 0) return message.text === "null" ? null : message.text;
+  #textOf(exchange: Exchange, message: DissectedMessage | undefined): string | null {
+    if (!message?.isComplete) return null;
     this.#parts = [];
     this.#size = 0;
-    const error = this.#json.write(this.#out, message);
+    const error = this.#write(message);
     this.#out.flush();
     if (error !== undefined) this.#onDamage(exchange, error);
     if (this.#size <= MAX_JSON_BYTES) return Buffer.concat(this.#parts).toString();

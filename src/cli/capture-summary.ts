@@ -61,7 +61,7 @@ export class SummaryOutput implements CaptureOutput {
     if (this.#clients.size === MAX_CLIENTS && !this.#clients.has(id)) return;
     const client = entry(this.#clients, id, () => ({ count: 0, software: "", versions: new Map() }));
     client.count++;
-    client.software ||= connection.software.join(" ");
+    client.software ||= connection.software;
     entry(client.versions, apiKey, () => new Set()).add(apiVersion);
   }
 

@@ -1,6 +1,6 @@
 import type { Catalog } from "../catalog/index.ts";
 import { loadCodecs } from "../compression/index.ts";
-import { apiName, type CapturedMessage, type Exchange, subjectOf } from "../dissect/index.ts";
+import { apiName, type CapturedMessage, type Exchange, messagesOf, subjectOf } from "../dissect/index.ts";
 import { blankSecrets, openDoc } from "../edit/index.ts";
 import { KwireError } from "../error/index.ts";
 import { traceRequestHeader } from "../protocol/index.ts";
@@ -11,14 +11,14 @@ import { style } from "./style.ts";
 import type { Terminal } from "./terminal.ts";
 
 /** Prints every byte of one exchange. */
-export class TreeOutput implements CaptureOutput<CapturedMessage> {
-  isDone = false;
+export class TreeOutput implements CaptureOutput {
+  readonly needsBytes = true;
   readonly #terminal: Terminal;
   readonly #catalog: Catalog;
   readonly #number: number;
   readonly #showSecrets: boolean;
   #last = 0;
-  #found: Exchange<CapturedMessage> | undefined;
+  #found: CapturedMessage[] | undefined;
 
   constructor(terminal: Terminal, catalog: Catalog, number: number, showSecrets = false) {
     this.#terminal = terminal;
@@ -27,27 +27,20 @@ export class TreeOutput implements CaptureOutput<CapturedMessage> {
     this.#showSecrets = showSecrets;
   }
 
-  keep(message: CapturedMessage): CapturedMessage {
-    return { ...message, bytes: message.bytes.slice() };
-  }
-
-  add(exchange: Exchange<CapturedMessage>): void {
+  add(exchange: Exchange): void {
     this.#last = exchange.number;
-    if (exchange.number === this.#number) this.#found = exchange;
+    if (exchange.number === this.#number)
+      this.#found = messagesOf(exchange).map(({ frame }) => ({ ...frame!, bytes: frame!.bytes.slice() }));
   }
 
-  async flush(): Promise<void> {
-    if (!this.#found || this.isDone) return;
-    this.isDone = true;
-    const { sent, received } = this.#found;
-    await this.#print(sent.kept);
-    if (received) await this.#print(received.kept);
+  get isDone(): boolean {
+    return this.#found !== undefined;
   }
 
   async end(): Promise<void> {
-    await this.flush();
-    if (this.isDone) return;
-    throw new KwireError(`the capture has ${this.#last} exchanges, not ${this.#number}`, { code: "invalid-value" });
+    if (!this.#found)
+      throw new KwireError(`the capture has ${this.#last} exchanges, not ${this.#number}`, { code: "invalid-value" });
+    for (const message of this.#found) await this.#print(message);
   }
 
   async #print(message: CapturedMessage): Promise<void> {

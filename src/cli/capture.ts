@@ -9,7 +9,7 @@ import { CaptureReport } from "./capture-report.ts";
 import { SummaryOutput } from "./capture-summary.ts";
 import { TableOutput } from "./capture-table.ts";
 import { STANDARD_INPUT } from "./input.ts";
-import { readChunks } from "./read-chunks.ts";
+import { mayPauseAfter, readChunks } from "./read-chunks.ts";
 import { report } from "./report.ts";
 import type { Terminal } from "./terminal.ts";
 
@@ -115,7 +115,7 @@ async function captureCommand(
   const output = await openOutput(terminal, catalog, files[0]!, options, closing.addDamage);
   const { capture, counts } = dissectCapture({
     catalog,
-    keep: (message) => output.keep?.(message),
+    withBytes: output.needsBytes,
     onExchange: (exchange) => {
       const isMatch = isWanted(exchange);
       closing.add(exchange, isMatch);
@@ -126,10 +126,11 @@ async function captureCommand(
     try {
       for await (const chunk of readChunks(terminal, file, "a capture")) {
         capture.push(chunk);
-        await output.flush?.();
-        if (output.isDone) return;
+        if (output.isDone) return await output.end(counts);
+        if (mayPauseAfter(chunk) || terminal.columns !== undefined) output.flush?.();
       }
       const error = capture.endFile();
+      output.flush?.();
       if (error) report(terminal, error, file === "-" ? STANDARD_INPUT : file);
     } catch (error) {
       // A file that can't be opened doesn't hide the others.

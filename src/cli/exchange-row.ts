@@ -34,7 +34,7 @@ export function rowOf(catalog: Catalog, exchange: Exchange): ExchangeRow {
     apiVersion: request.apiVersion,
     correlationId: request.correlationId,
     clientId,
-    clientSoftware: software.join(" ") || null,
+    clientSoftware: software || null,
     topics: [...topicsOf(exchange)],
     errors: received?.errors.size
       ? Array.from(received.errors.keys(), (code) => catalog.findError(code)?.name ?? String(code))

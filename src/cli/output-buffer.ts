@@ -1,9 +1,10 @@
 import { isUtf8 } from "node:buffer";
+import type { JsonSink, Literal } from "../dissect/index.ts";
 import { type QuoteEscaper, quoteEscaper } from "../wire/index.ts";
 import { toPrintable } from "./style.ts";
 
-/** Output is flushed at about this size. */
-const FULL = 1 << 16;
+/** Output is flushed at about this size. A pipe holds 64 KiB, so a larger write would always have to wait. */
+const FULL = 3 << 14;
 /** Long values are written in parts of this size. It is a multiple of 3, so that base64 has no padding in the middle. */
 const PART = 3 << 12;
 /** The most that is added at once. */
@@ -22,11 +23,14 @@ const IN_JSON = new Int32Array(256).map((_, byte) => {
   return byte === 0x22 || byte === 0x5c ? 0x2_005c | (byte << 8) : 0x1_0000 | byte;
 });
 
+/** V8 turns a bigint into a number faster by way of memory. */
+const int64 = new DataView(new ArrayBuffer(8));
+
 /** The JSON of rare characters, by their bytes as a number. */
 const rareCharacters = new Map<number, Uint8Array>();
 
 /** Collects output as bytes, and passes it on when there is enough. All output is safe to print. */
-export class OutputBuffer {
+export class OutputBuffer implements JsonSink {
   readonly #bytes = Buffer.allocUnsafeSlow(FULL + ROOM);
   readonly #view = new DataView(this.#bytes.buffer);
   readonly #write: (bytes: Uint8Array) => void;
@@ -55,19 +59,44 @@ export class OutputBuffer {
     this.#moveTo(to);
   }
 
-  /** Adds an integer without making a string of it. */
+  literal({ size, words }: Literal): void {
+    const view = this.#view;
+    const start = this.#length;
+    for (let i = 0; i < words.length; i++) view.setFloat64(start + 8 * i, words[i]!, true);
+    this.#moveTo(start + size);
+  }
+
+  /** Adds an int64 without making a string of it. */
   integer(value: bigint | number): void {
-    const number = Number(value);
+    if (typeof value === "bigint") int64.setBigInt64(0, value);
+    const number = typeof value === "number" ? value : int64.getInt32(0) * 0x1_0000_0000 + int64.getUint32(4);
     if (number === -1) return this.ascii("-1");
-    if (number < 0 || !Number.isSafeInteger(number)) return this.ascii(String(value));
-    const billions = Math.floor(number / 1e9) | 0;
-    if (billions > 0) this.#digits(billions, 1);
-    this.#digits((number - billions * 1e9) | 0, billions > 0 ? 9 : 1);
+    if (number < 0 || number > Number.MAX_SAFE_INTEGER) return this.ascii(String(value));
+    if (number < 1e9) return this.#digits(number | 0, digitCount(number | 0));
+    const billions = (number / 1e9) | 0;
+    this.#digits(billions, digitCount(billions));
+    this.#digits((number - billions * 1e9) | 0, 9);
+  }
+
+  /** Adds any text as a JSON string. */
+  string(text: string): void {
+    const bytes = this.#bytes;
+    const start = this.#length + 1;
+    const size = Math.min(text.length, PART);
+    let i = 0;
+    for (; i < size; i++) {
+      const code = text.charCodeAt(i);
+      if (!isPlain(code)) break;
+      bytes[start + i] = code;
+    }
+    if (i === text.length) this.#quote(size);
+    else this.text(JSON.stringify(text));
   }
 
   /** Adds bytes as JSON: text as a string, and other bytes as `{"base64":"…"}`. */
   json(value: Uint8Array | null): void {
     if (value === null) return this.ascii("null");
+    if (value.length < LONG_VALUE && this.#plain(value)) return;
     if (!isUtf8(value)) return this.#base64(Buffer.from(value.buffer, value.byteOffset, value.length));
     this.ascii('"');
     for (let at = 0; at < value.length; ) {
@@ -85,6 +114,26 @@ export class OutputBuffer {
     const length = this.#length;
     this.#length = 0;
     if (length > 0) this.#write(this.#bytes.subarray(0, length));
+  }
+
+  /** Adds short text in quotes, unless something in it has to be escaped or checked. */
+  #plain(text: Uint8Array): boolean {
+    const bytes = this.#bytes;
+    const start = this.#length + 1;
+    for (let i = 0; i < text.length; i++) {
+      if (!isPlain(text[i]!)) return false;
+      bytes[start + i] = text[i]!;
+    }
+    this.#quote(text.length);
+    return true;
+  }
+
+  /** Puts quotes around text that was copied one byte after the end. */
+  #quote(size: number): void {
+    const start = this.#length;
+    this.#bytes[start] = 0x22;
+    this.#bytes[start + size + 1] = 0x22;
+    this.#moveTo(start + size + 2);
   }
 
   /** Copies text at once, unless it has a rare character. */
@@ -138,18 +187,31 @@ export class OutputBuffer {
     this.#moveTo(this.#length + bytes.length);
   }
 
-  /** Adds a number below a billion, with at least `width` digits. */
-  #digits(value: number, width: number): void {
-    let count = 1;
-    for (let limit = 10; limit <= value; limit *= 10) count++;
-    const end = this.#length + Math.max(count, width);
-    for (let at = end - 1, rest = value; at >= this.#length; at--, rest = (rest / 10) | 0)
-      this.#bytes[at] = 0x30 + (rest % 10);
-    this.#moveTo(end);
+  /** Adds the last digits of a number. */
+  #digits(value: number, count: number): void {
+    const bytes = this.#bytes;
+    const start = this.#length;
+    for (let at = start + count - 1, rest = value; at >= start; at--) {
+      const tens = (rest / 10) | 0;
+      bytes[at] = 0x30 + rest - 10 * tens;
+      rest = tens;
+    }
+    this.#moveTo(start + count);
   }
 
   #moveTo(length: number): void {
     this.#length = length;
     if (length >= FULL) this.flush();
   }
+}
+
+/** Whether a character is ASCII and is written as it is in a JSON string. */
+function isPlain(code: number): boolean {
+  return code >= 0x20 && code < 0x7f && code !== 0x22 && code !== 0x5c;
+}
+
+function digitCount(value: number): number {
+  let count = 1;
+  for (let limit = 10; limit <= value; limit *= 10) count++;
+  return count;
 }

@@ -1,44 +1,39 @@
 import { closeSync, fstatSync, openSync, readSync } from "node:fs";
+import type { Chunks } from "../dissect/index.ts";
 import { KwireError } from "../error/index.ts";
-import { plainBytes } from "../wire/index.ts";
+import { allocate, plainBytes } from "../wire/index.ts";
 import { fileError } from "./input.ts";
 import type { Terminal } from "./terminal.ts";
 
 const CHUNK_BYTES = 1 << 18;
-const LONG_INPUT = 1 << 23;
-/** Short input can fill the heap too, with many connections. */
-const LARGE_HEAP = 1 << 25;
+/** A shorter run can't fill much memory, and changing V8's settings takes time. */
+const LONG_RUN_S = 0.25;
+
+let isHeapLimited = false;
 
 /**
  * Reads a file, or with `-` standard input, piece by piece. The next piece can use the same memory.
  * @param start position in a file
  * @throws KwireError `file` if it can't be read
  */
-export async function* readChunks(
-  terminal: Terminal,
-  path: string,
-  what: string,
-  start = 0,
-): AsyncIterable<Uint8Array> {
-  let total = 0;
-  let isLimited = false;
-  for await (const chunk of path === "-" ? readPipe(terminal, what) : readFromFile(terminal, path, start)) {
-    total += chunk.length;
-    if (!isLimited && total > CHUNK_BYTES && (total > LONG_INPUT || process.memoryUsage().heapUsed > LARGE_HEAP)) {
-      isLimited = true;
-      limitHeap();
-    }
-    yield chunk;
-  }
+export function readChunks(terminal: Terminal, path: string, what: string, start = 0): Chunks {
+  return path === "-" ? readPipe(terminal, what) : readFromFile(terminal, path, start);
 }
 
-/** On long input, V8 would grow its space for new objects to more than 100 MB, and let garbage pile up. */
+/** Whether more input may take a while. A file fills every chunk but its last. */
+export function mayPauseAfter(chunk: Uint8Array): boolean {
+  return chunk.length !== CHUNK_BYTES;
+}
+
+/** In a long run, V8 would grow its space for new objects to more than 100 MB, and let garbage pile up. */
 function limitHeap(): void {
+  if (isHeapLimited || process.uptime() < LONG_RUN_S) return;
+  isHeapLimited = true;
   process.getBuiltinModule("node:v8").setFlagsFromString("--semi-space-growth-factor=1 --heap-growing-percent=50");
 }
 
 function* readFromFile(terminal: Terminal, path: string, start: number): Iterable<Uint8Array> {
-  const buffer = new Uint8Array(CHUNK_BYTES);
+  const buffer = allocate(CHUNK_BYTES);
   let file: number | undefined;
   try {
     file = openSync(path, "r");
@@ -50,6 +45,7 @@ function* readFromFile(terminal: Terminal, path: string, start: number): Iterabl
       total += read;
       yield read === buffer.length ? buffer : buffer.subarray(0, read);
       terminal.showProgress(total, size);
+      limitHeap();
     }
   } catch (error) {
     if (error instanceof KwireError || !(error instanceof Error && "code" in error)) throw error;
@@ -64,7 +60,10 @@ async function* readPipe(terminal: Terminal, what: string): AsyncIterable<Uint8A
   const onInterrupt = (): void => terminal.note("Waiting for the end of the input. Press Ctrl-C again to quit.");
   if (!terminal.isInteractive) process.once("SIGINT", onInterrupt);
   try {
-    for await (const chunk of terminal.chunks(what)) yield plainBytes(chunk);
+    for await (const chunk of terminal.chunks(what)) {
+      yield plainBytes(chunk);
+      limitHeap();
+    }
   } finally {
     process.off("SIGINT", onInterrupt);
   }

@@ -1,5 +1,7 @@
 import type { Catalog } from "../catalog/index.ts";
 import { formatJson } from "../codec/index.ts";
+import { int16At, int32At } from "../conversation/index.ts";
+import { literal } from "../dissect/index.ts";
 import { type KwireError, WireError } from "../error/index.ts";
 import { decodeRecords } from "../protocol/index.ts";
 import {
@@ -11,6 +13,13 @@ import {
   readAttributes,
 } from "../records/index.ts";
 import type { OutputBuffer } from "./output-buffer.ts";
+
+const OFFSET = literal('{"offset":');
+const TIMESTAMP = literal(',"timestamp":');
+const SEQUENCE = literal(',"sequence":');
+const KEY = literal(',"key":');
+const VALUE = literal(',"value":');
+const HEADERS = literal(',"headers":[');
 
 /** A record of a batch or an old message. */
 export type AnyRecord = Omit<RecordValue, "sizeInBytes">;
@@ -25,14 +34,13 @@ export function readRecords(
   bytes: Uint8Array,
   onRecord: (record: AnyRecord) => void,
 ): string | undefined {
-  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   for (let at = 0; at + BATCH.magic.at < bytes.length; ) {
-    const size = LOG_OVERHEAD + Math.max(view.getInt32(at + BATCH.batchLength.at), 0);
-    const batch = bytes.subarray(at, at + size);
+    const size = LOG_OVERHEAD + Math.max(int32At(bytes, at + BATCH.batchLength.at), 0);
+    const batch = size === bytes.length && at === 0 ? bytes : bytes.subarray(at, at + size);
     const isPlain =
       batch.length >= BATCH_HEADER_SIZE &&
       batch[BATCH.magic.at] === 2 &&
-      !readAttributes(view.getInt16(at + BATCH.attributes.at), 2).control;
+      !readAttributes(int16At(bytes, at + BATCH.attributes.at), 2).control;
     const error = isPlain ? readPlain(batch, onRecord) : readOther(catalog, batch, onRecord);
     if (error) return error.reason;
     at += size;
@@ -64,26 +72,27 @@ function readOther(catalog: Catalog, batch: Uint8Array, onRecord: (record: AnyRe
 export function writeRecord(out: OutputBuffer, record: AnyRecord, decoded?: object): void {
   const { control } = record;
   const content = control ? { control: control.type, value: control.value } : decoded;
-  out.ascii('{"offset":');
+  out.literal(OFFSET);
   out.integer(record.offset);
-  out.ascii(',"timestamp":');
+  out.literal(TIMESTAMP);
   out.integer(record.timestamp);
-  out.ascii(',"sequence":');
+  out.literal(SEQUENCE);
   out.integer(record.sequence);
   if (content) out.text(`,${formatJson(content).slice(1, -1)}`);
   else {
-    out.ascii(',"key":');
+    out.literal(KEY);
     out.json(record.key);
-    out.ascii(',"value":');
+    out.literal(VALUE);
     out.json(record.value);
   }
-  out.ascii(',"headers":[');
-  let comma = "";
-  for (const { key, value } of record.headers) {
-    out.text(`${comma}{"key":${JSON.stringify(key)},"value":`);
-    out.json(value);
+  out.literal(HEADERS);
+  const { headers } = record;
+  for (let i = 0; i < headers.length; i++) {
+    out.ascii(i === 0 ? '{"key":' : ',{"key":');
+    out.string(headers[i]!.key);
+    out.literal(VALUE);
+    out.json(headers[i]!.value);
     out.ascii("}");
-    comma = ",";
   }
   out.ascii("]}");
 }

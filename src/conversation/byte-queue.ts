@@ -34,9 +34,14 @@ export class ByteQueue {
   }
 
   push(chunk: Uint8Array): void {
-    if (chunk.length === 0) return;
-    this.#chunks.push(chunk);
-    this.#length += chunk.length;
+    const size = chunk.length;
+    if (size === 0) return;
+    if (this.#length === 0) this.#setFront(chunk);
+    else if (this.#continuesPiece(size)) {
+      this.#front.set(chunk, this.#end);
+      this.#end += size;
+    } else this.#chunks.push(chunk);
+    this.#length += size;
   }
 
   /** Returns the first `size` bytes, or all bytes if there are fewer. They stay in the queue. */
@@ -44,17 +49,16 @@ export class ByteQueue {
     this.#expected = size;
     const available = Math.min(size, this.#length);
     while (this.#end - this.#start < available) this.#gather(available);
+    if (available === this.#front.length) return this.#front;
     return this.#front.subarray(this.#start, this.#start + available);
   }
 
-  /** Removes the first `size` bytes, or all bytes if there are fewer, and returns them. */
-  take(size: number): Uint8Array {
-    const piece = this.peek(size);
-    this.#start += piece.length;
-    this.#length -= piece.length;
+  /** Removes bytes that {@link peek} has returned. */
+  skip(size: number): void {
+    this.#start += size;
+    this.#length -= size;
     // Don't keep the memory of a large piece.
     if (this.#start === this.#end) this.#dropFront();
-    return piece;
   }
 
   /** Copies what is left of the chunks, so that their memory can be used again. */
@@ -62,6 +66,23 @@ export class ByteQueue {
     while (this.#end - this.#start < this.#length) this.#gather(this.#length);
     if (this.#length > 0 && !this.#isOwn) this.#grow(this.#length);
     while (this.#used.length > 0) this.#pool!.giveBack(this.#used.pop()!);
+  }
+
+  /** Whether so many bytes belong to the piece that is being put together, and fit into its memory. */
+  #continuesPiece(size: number): boolean {
+    return (
+      this.#isOwn &&
+      this.#chunks.length === 0 &&
+      this.#length + size <= this.#expected &&
+      this.#end + size <= this.#front.length
+    );
+  }
+
+  #setFront(chunk: Uint8Array): void {
+    this.#front = chunk;
+    this.#start = 0;
+    this.#end = chunk.length;
+    this.#isOwn = false;
   }
 
   #dropFront(): void {
@@ -75,10 +96,7 @@ export class ByteQueue {
     const chunk = this.#chunks[this.#next]!;
     const length = this.#end - this.#start;
     if (length === 0) {
-      this.#front = chunk;
-      this.#start = 0;
-      this.#end = chunk.length;
-      this.#isOwn = false;
+      this.#setFront(chunk);
       this.#dropChunk();
       return;
     }

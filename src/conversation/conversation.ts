@@ -1,7 +1,7 @@
 import type { Direction } from "../catalog/index.ts";
 import { WireError } from "../error/index.ts";
 import { checkBytes } from "../wire/index.ts";
-import { Connection, type ConnectionOptions, type Fault, faultOf, HEAD_SIZE } from "./connection.ts";
+import { Connection, type ConnectionOptions, type Fault, faultOf } from "./connection.ts";
 import { FOREIGN_BYTES, recognizeForeign } from "./foreign.ts";
 import { FrameSearch, type Probe } from "./frame-search.ts";
 import { int32At } from "./header.ts";
@@ -48,7 +48,8 @@ export interface ConversationOptions extends Pick<ConnectionOptions, "apis"> {
  */
 export class Conversation {
   readonly #connection: Connection;
-  readonly #sides: Readonly<Record<Direction, Side>>;
+  readonly #requests: Side;
+  readonly #responses: Side;
   readonly #onFault: OnFault;
   readonly #isPlausible: ConversationOptions["isPlausible"];
   readonly #reusesChunks: boolean;
@@ -63,7 +64,8 @@ export class Conversation {
     this.#onFault = onFault;
     this.#isPlausible = options.isPlausible;
     this.#reusesChunks = pool !== undefined;
-    this.#sides = { request: new Side("request", pool), response: new Side("response", pool) };
+    this.#requests = new Side("request", pool);
+    this.#responses = new Side("response", pool);
   }
 
   /**
@@ -84,12 +86,12 @@ export class Conversation {
 
   /** Number of bytes that aren't in a piece yet. */
   get queuedBytes(): number {
-    return this.#sides.request.queue.length + this.#sides.response.queue.length;
+    return this.#requests.queue.length + this.#responses.queue.length;
   }
 
   /** Says that the start of the connection is missing, so the first bytes may be inside a frame. */
   skipStart(): void {
-    for (const side of Object.values(this.#sides)) side.search = new FrameSearch(0);
+    for (const side of [this.#requests, this.#responses]) side.search = new FrameSearch(0);
   }
 
   /** Says whether the next frames of a direction are SASL tokens without headers. Only for a client or server. */
@@ -104,12 +106,26 @@ export class Conversation {
    */
   push(direction: Direction, chunk: Uint8Array): Generator<Piece, void, undefined> {
     checkBytes(chunk);
-    const side = this.#sides[direction];
+    this.add(direction, chunk);
+    return this.#pieces(direction);
+  }
+
+  /** Adds bytes. With {@link next}, it does the same as {@link push} without the cost of an iterator for each packet. */
+  add(direction: Direction, chunk: Uint8Array): void {
+    const side = this.#sideOf(direction);
     // Ignore input after an error.
     if (!this.#error) side.queue.push(chunk);
     side.chunkBytes = chunk.length;
     side.checkBudget += CHECKS_PER_BYTE * chunk.length;
-    return this.#pieces(side);
+  }
+
+  /** Returns the next piece; undefined if it isn't complete. */
+  next(direction: Direction): Piece | undefined {
+    if (this.#error) throw this.#error;
+    const side = this.#sideOf(direction);
+    const piece = this.#next(side);
+    if (!piece && this.#reusesChunks) side.queue.detach();
+    return piece;
   }
 
   /**
@@ -119,7 +135,7 @@ export class Conversation {
    */
   gap(direction: Direction, size: number): Piece[] {
     const pieces = this.end(direction);
-    const side = this.#sides[direction];
+    const side = this.#sideOf(direction);
     side.byteOffset += size;
     side.missing -= size;
     if (side.missing >= 0) return pieces;
@@ -134,27 +150,23 @@ export class Conversation {
    * you didn't iterate over all frames
    */
   end(direction: Direction): Piece[] {
-    const side = this.#sides[direction];
+    const side = this.#sideOf(direction);
     const fault = this.#onFault === "stop" && !this.#error && this.#faultAtEnd(side);
     if (fault) this.#fail(side, fault);
-    const pieces = [...this.#pieces(side)];
+    const pieces = [...this.#pieces(direction)];
     while (side.queue.length > 0) {
       pieces.push(this.#truncated(side));
-      for (const piece of this.#pieces(side)) pieces.push(piece);
+      for (const piece of this.#pieces(direction)) pieces.push(piece);
     }
     return pieces;
   }
 
-  *#pieces(side: Side): Generator<Piece, void, undefined> {
-    for (;;) {
-      if (this.#error) throw this.#error;
-      const piece = this.#next(side);
-      if (!piece) {
-        if (this.#reusesChunks) side.queue.detach();
-        return;
-      }
-      yield piece;
-    }
+  #sideOf(direction: Direction): Side {
+    return direction === "request" ? this.#requests : this.#responses;
+  }
+
+  *#pieces(direction: Direction): Generator<Piece, void, undefined> {
+    for (let piece = this.next(direction); piece; piece = this.next(direction)) yield piece;
   }
 
   #next(side: Side): Piece | undefined {
@@ -187,7 +199,7 @@ export class Conversation {
     const { direction, byteOffset, chunkBytes } = side;
     const check = this.#isPlausible;
     return {
-      headSize: HEAD_SIZE[direction],
+      headSize: side.headSize,
       // The start of a packet is only enough evidence together with the body.
       packetStart: check ? bytes.length - chunkBytes : -1,
       endOf: (start, beginsPacket) => this.#connection.frameEnd(direction, bytes, start, beginsPacket),
@@ -206,16 +218,16 @@ export class Conversation {
   #cut(side: Side): Piece | Fault | undefined {
     const { direction, queue } = side;
     if (this.#reusesChunks && queue.length < side.frameSize) return undefined;
-    const head = queue.peek(HEAD_SIZE[direction]);
+    const head = queue.peek(side.headSize);
     if (head.length < 4) return undefined;
     const fault = this.#connection.check(direction, head);
     if (fault) return fault;
     const size = 4 + int32At(head, 0);
-    if (head.length === HEAD_SIZE[direction]) side.frameSize = size;
+    if (head.length === side.headSize) side.frameSize = size;
     const bytes = queue.peek(size);
     if (bytes.length < size) return undefined;
     const piece = this.#connection.read(direction, side.byteOffset, bytes);
-    if (piece.kind !== "fault") side.take(size);
+    if (piece.kind !== "fault") side.skip(size);
     return piece;
   }
 
@@ -236,7 +248,7 @@ export class Conversation {
   }
 
   /** Says why a direction can't end here. */
-  #faultAtEnd({ direction, queue }: Side): Fault | undefined {
+  #faultAtEnd({ direction, queue, headSize }: Side): Fault | undefined {
     const { length } = queue;
     if (length === 0) return undefined;
     if (length < 4)
@@ -245,7 +257,7 @@ export class Conversation {
         0,
         `unexpected end of input: expected 4 bytes for the size of a frame, got ${length}`,
       );
-    const head = queue.peek(HEAD_SIZE[direction]);
+    const head = queue.peek(headSize);
     const size = 4 + int32At(head, 0);
     const fault = this.#connection.check(direction, head);
     if (fault) return fault;

@@ -1,4 +1,4 @@
-import { decodeUtf8 } from "../wire/index.ts";
+import { decodeName } from "../wire/index.ts";
 
 /** Bytes before the client ID of a request: size, API key, API version, correlation ID. */
 const BEFORE_CLIENT_ID = 12;
@@ -24,10 +24,10 @@ export function int32At(bytes: Uint8Array, at: number): number {
 /** Reads the header of a request's frame. Returns undefined if the header is longer than the frame. */
 export function readRequestHeader(frame: Uint8Array, headerVersion: number): Header | undefined {
   const cursor = new Cursor(frame, BEFORE_CLIENT_ID);
-  const clientId = headerVersion > 0 ? cursor.string(false) : null;
+  const length = headerVersion > 0 ? cursor.skipString(false) : -1;
   if (headerVersion > 1) cursor.skipTaggedFields();
   if (!cursor.fits) return undefined;
-  return { bodyStart: cursor.position, clientId: clientId && decodeUtf8(clientId).text };
+  return { bodyStart: cursor.position, clientId: length < 0 ? null : decodeName(frame, BEFORE_CLIENT_ID + 2, length) };
 }
 
 /** Finds the body in a response's frame. Returns undefined if the header is longer than the frame. */
@@ -44,7 +44,7 @@ export function responseBodyStart(frame: Uint8Array, headerVersion: number): num
 export function hasNoAcks(frame: Uint8Array, bodyStart: number, apiVersion: number, headerVersion: number): boolean {
   const cursor = new Cursor(frame, bodyStart);
   // The transactional ID.
-  if (apiVersion >= 3) cursor.string(headerVersion > 1);
+  if (apiVersion >= 3) cursor.skipString(headerVersion > 1);
   return cursor.position + 2 <= frame.length && int16At(frame, cursor.position) === 0;
 }
 
@@ -63,13 +63,12 @@ class Cursor {
     return this.position <= this.#bytes.length;
   }
 
-  /** Returns the bytes of a nullable string. */
-  string(isCompact: boolean): Uint8Array | null {
+  /** Skips a nullable string and returns its length, which is negative for null. */
+  skipString(isCompact: boolean): number {
     const length = isCompact ? this.#uvarint() - 1 : int16At(this.#bytes, this.position);
     if (!isCompact) this.position += 2;
-    if (length < 0) return null;
-    this.position += length;
-    return this.#bytes.subarray(this.position - length, this.position);
+    if (length > 0) this.position += length;
+    return length;
   }
 
   skipTaggedFields(): void {

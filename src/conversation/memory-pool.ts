@@ -1,28 +1,52 @@
-/** Larger blocks aren't kept. With {@link BLOCKS_PER_SIZE}, a pool holds 16 MiB at most. */
+/** Larger blocks aren't kept. */
 const LARGEST_BLOCK = 1 << 21;
-const BLOCKS_PER_SIZE = 4;
+/** The most that a pool keeps in blocks of one size. Together with the next limit, it holds less than 40 MiB. */
+const BYTES_PER_SIZE = 1 << 23;
+const BLOCKS_PER_SIZE = 16;
+
+/** The blocks that are never used again, because they are too large. */
+const large = new WeakSet<ArrayBufferLike>();
 
 /** Keeps blocks of memory for reuse, because allocating takes longer than copying a frame. Their sizes are powers of 2. */
 export class MemoryPool {
-  readonly #free = new Map<number, Uint8Array[]>();
+  /** By the exponent of their size. */
+  readonly #free = Array.from({ length: exponentOf(LARGEST_BLOCK) + 1 }, (): ArrayBufferLike[] => []);
 
   /** Returns a free block with room for `expected` bytes, or else a block with room for `needed` bytes. */
   take(needed: number, expected: number): Uint8Array {
+    if (needed <= LARGEST_BLOCK) {
+      const whole =
+        expected > needed && expected <= LARGEST_BLOCK ? this.#free[exponentOf(expected)]!.pop() : undefined;
+      return new Uint8Array(whole ?? this.#block(needed));
+    }
     // So much of the frame has arrived that its size is believable. Growing step by step would take twice the memory.
-    if (needed > LARGEST_BLOCK && Number.isFinite(expected)) return new Uint8Array(Math.max(needed, expected));
-    const size = blockSize(needed);
-    const free = this.#free.get(blockSize(Math.max(needed, expected)))?.pop() ?? this.#free.get(size)?.pop();
-    return free ?? new Uint8Array(size);
+    const block = new Uint8Array(Number.isFinite(expected) ? Math.max(needed, expected) : needed);
+    large.add(block.buffer);
+    return block;
   }
 
-  giveBack(block: Uint8Array): void {
-    if (block.length > LARGEST_BLOCK) return;
-    const blocks = this.#free.get(block.length);
-    if (!blocks) this.#free.set(block.length, [block]);
-    else if (blocks.length < BLOCKS_PER_SIZE) blocks.push(block);
+  /** Returns the same bytes in memory that stays as it is until you give it back. */
+  copy(bytes: Uint8Array): Uint8Array {
+    if (bytes.length > LARGEST_BLOCK) return large.has(bytes.buffer) ? bytes : bytes.slice();
+    const copy = new Uint8Array(this.#block(bytes.length), 0, bytes.length);
+    copy.set(bytes);
+    return copy;
+  }
+
+  /** Takes back what {@link take} or {@link copy} returned. */
+  giveBack({ buffer, length }: Uint8Array): void {
+    if (length > LARGEST_BLOCK) return;
+    const exponent = exponentOf(length);
+    const blocks = this.#free[exponent]!;
+    if (blocks.length < Math.min(BLOCKS_PER_SIZE, BYTES_PER_SIZE >> exponent)) blocks.push(buffer);
+  }
+
+  #block(size: number): ArrayBufferLike {
+    const exponent = exponentOf(size);
+    return this.#free[exponent]!.pop() ?? new ArrayBuffer(1 << exponent);
   }
 }
 
-function blockSize(size: number): number {
-  return size > LARGEST_BLOCK ? size : 1 << (32 - Math.clz32(size - 1));
+function exponentOf(size: number): number {
+  return size <= 1 ? 0 : 32 - Math.clz32(size - 1);
 }

@@ -1,5 +1,6 @@
 import type { Direction } from "../catalog/index.ts";
 import { ByteQueue } from "./byte-queue.ts";
+import { HEAD_SIZE } from "./connection.ts";
 import type { FrameSearch } from "./frame-search.ts";
 import type { MemoryPool } from "./memory-pool.ts";
 import type { UnknownPiece } from "./pieces.ts";
@@ -7,6 +8,7 @@ import type { UnknownPiece } from "./pieces.ts";
 /** One direction of a connection. */
 export class Side {
   readonly direction: Direction;
+  readonly headSize: number;
   readonly queue: ByteQueue;
   /** Position of the queue's first byte in the stream. */
   byteOffset = 0;
@@ -24,13 +26,20 @@ export class Side {
   constructor(direction: Direction, pool: MemoryPool | undefined) {
     this.queue = new ByteQueue(pool);
     this.direction = direction;
+    this.headSize = HEAD_SIZE[direction];
   }
 
   take(size: number): Uint8Array {
-    const bytes = this.queue.take(size);
-    this.frameSize = 0;
-    this.byteOffset += bytes.length;
+    const bytes = this.queue.peek(size);
+    this.skip(bytes.length);
     return bytes;
+  }
+
+  /** Removes bytes that you have peeked at. */
+  skip(size: number): void {
+    this.queue.skip(size);
+    this.frameSize = 0;
+    this.byteOffset += size;
   }
 
   takeUnknown(size: number): UnknownPiece {

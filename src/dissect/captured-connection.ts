@@ -16,19 +16,19 @@ interface Candidate {
  * Finds out what a connection speaks, and which side is the client. That is the side that opened the connection. If the
  * capture begins later, it is the side that sends a request. Ports don't matter.
  */
-export class CapturedConnection<Kept> implements ConnectionReader {
-  readonly #sharing: Sharing<Kept>;
+export class CapturedConnection implements ConnectionReader {
+  readonly #sharing: Sharing;
   readonly #info: ConnectionInfo;
   /** Only if the capture doesn't have the start of the connection. */
   #candidates: (Candidate | undefined)[] = [];
   /** Whether the capture has the first bytes. */
   #hasStart: boolean;
-  #kafka: KafkaConnection<Kept> | undefined;
+  #kafka: KafkaConnection | undefined;
   #foreign: string | undefined;
   #firstTime: number | undefined;
   #lastTime = Number.NaN;
 
-  constructor(sharing: Sharing<Kept>, info: ConnectionInfo) {
+  constructor(sharing: Sharing, info: ConnectionInfo) {
     this.#sharing = sharing;
     this.#info = info;
     this.#hasStart = info.hasStart;

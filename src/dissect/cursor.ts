@@ -1,3 +1,4 @@
+import { int16At, int32At } from "../conversation/index.ts";
 import type { LengthEncoding } from "../layout/index.ts";
 
 /** Thrown when a message ends too early or can't be right. One object for all, because an error takes microseconds to make. */
@@ -6,7 +7,6 @@ export const MALFORMED: Error = new Error("malformed message");
 /** Reads a message without making values of it. All methods throw {@link MALFORMED} beyond the end. */
 export class Cursor {
   bytes: Uint8Array = new Uint8Array(0);
-  view: DataView = new DataView(new ArrayBuffer(0));
   at = 0;
   end = 0;
   /** How many more elements may take no bytes. Without a limit, few bytes could keep us busy for hours. */
@@ -14,7 +14,6 @@ export class Cursor {
 
   /** Sets the range to read. */
   open(bytes: Uint8Array, start: number, end: number): void {
-    this.view = new DataView(bytes.buffer, bytes.byteOffset);
     this.bytes = bytes;
     this.at = start;
     this.end = end;
@@ -22,10 +21,10 @@ export class Cursor {
   }
 
   /** Reads the elements of an array. */
-  elements(count: number, read: (index: number) => void): void {
+  elements(count: number, read: () => void): void {
     for (let i = 0; i < count; i++) {
       const { at } = this;
-      read(i);
+      read();
       if (this.at === at && --this.#emptyLeft < 0) throw MALFORMED;
     }
   }
@@ -36,6 +35,29 @@ export class Cursor {
     if (size < 0 || start + size > this.end) throw MALFORMED;
     this.at = start + size;
     return start;
+  }
+
+  int8(): number {
+    return (this.bytes[this.skip(1)]! << 24) >> 24;
+  }
+
+  int16(): number {
+    return int16At(this.bytes, this.skip(2));
+  }
+
+  int32(): number {
+    return int32At(this.bytes, this.skip(4));
+  }
+
+  /** Returns a number if that is exact, because BigInt is slow. */
+  int64(): bigint | number {
+    const high = this.int32();
+    const low = this.int32() >>> 0;
+    return Math.abs(high) < 0x20_0000 ? high * 0x1_0000_0000 + low : (BigInt(high) << 32n) + BigInt(low);
+  }
+
+  float64(): number {
+    return new DataView(this.bytes.buffer, this.bytes.byteOffset).getFloat64(this.skip(8));
   }
 
   uvarint(): number {
@@ -60,7 +82,7 @@ export class Cursor {
   /** The length of a string or bytes, or the count of an array. Null is -1. */
   length(encoding: LengthEncoding): number {
     if (encoding === "uvarint") return this.uvarint() - 1;
-    const length = encoding === "int16" ? this.view.getInt16(this.skip(2)) : this.view.getInt32(this.skip(4));
+    const length = encoding === "int16" ? this.int16() : this.int32();
     return Math.max(length, -1);
   }
 
@@ -74,6 +96,6 @@ export class Cursor {
   /** Whether a nullable struct is there. */
   presence(encoding: "int8" | "uvarint" | undefined): boolean {
     if (encoding === undefined) return true;
-    return encoding === "int8" ? this.view.getInt8(this.skip(1)) >= 0 : this.uvarint() !== 0;
+    return encoding === "int8" ? this.int8() >= 0 : this.uvarint() !== 0;
   }
 }

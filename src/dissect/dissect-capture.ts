@@ -3,17 +3,17 @@ import type { Catalog } from "../catalog/index.ts";
 import { MemoryPool } from "../conversation/index.ts";
 import { ByteCounts } from "./byte-counts.ts";
 import { CapturedConnection } from "./captured-connection.ts";
-import type { CapturedMessage, Exchange } from "./exchange.ts";
+import type { Exchange } from "./exchange.ts";
 import type { Sharing } from "./kafka-connection.ts";
 import { Skimmer } from "./skim.ts";
 
 /** What to do with the messages of a capture. */
-export interface DissectOptions<Kept> {
+export interface DissectOptions {
   catalog: Catalog;
-  /** Takes what you need of a message besides topics and errors. Its bytes are gone afterwards. */
-  keep: (message: CapturedMessage) => Kept;
+  /** Whether exchanges have their frames. Each request is then copied until its response is there. */
+  withBytes?: boolean | undefined;
   /** Gets each exchange when its response is there, or when it is clear that none will come. */
-  onExchange: (exchange: Exchange<Kept>) => void;
+  onExchange: (exchange: Exchange) => void;
 }
 
 /** A capture that is being read: push the bytes of its files into `capture`. */
@@ -23,15 +23,15 @@ export interface Dissection {
 }
 
 /** Finds the Kafka messages of a capture, and pairs requests with their responses. */
-export function dissectCapture<Kept>({ catalog, keep, onExchange }: DissectOptions<Kept>): Dissection {
-  const sharing: Sharing<Kept> = {
+export function dissectCapture({ catalog, withBytes, onExchange }: DissectOptions): Dissection {
+  const sharing: Sharing = {
     apis: catalog,
     skimmer: new Skimmer(catalog),
     pool: new MemoryPool(),
     counts: new ByteCounts(),
     waiting: { bytes: 0 },
     exchangeCount: 0,
-    keep,
+    copies: withBytes ? new MemoryPool() : undefined,
     onExchange,
   };
   return { capture: new CaptureReader((info) => new CapturedConnection(sharing, info)), counts: sharing.counts };

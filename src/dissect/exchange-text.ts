@@ -45,7 +45,7 @@ export function hasFailed({ sent, received, hasResponse }: Exchange): boolean {
   );
 }
 
-function addFaults(name: string, message: DissectedMessage<unknown>, warnings: string[]): void {
+function addFaults(name: string, message: DissectedMessage, warnings: string[]): void {
   const { isMalformed, isTruncated, leftoverBytes } = message;
   if (isMalformed) warnings.push(`malformed ${name}`);
   if (isTruncated) warnings.push(`truncated ${name}`);

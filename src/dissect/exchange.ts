@@ -2,9 +2,8 @@ import type { Endpoint } from "../capture/index.ts";
 import type { Catalog } from "../catalog/index.ts";
 import type { RequestPiece, ResponsePiece, SentRequest } from "../conversation/index.ts";
 import type { Subject } from "../edit/index.ts";
-import type { Skimmed } from "./skim.ts";
 
-/** A message of a capture. Its bytes are valid until the function that gets it returns. */
+/** A message of a capture. */
 export type CapturedMessage = RequestPiece | ResponsePiece;
 
 /** A connection to a broker. */
@@ -12,21 +11,32 @@ export interface ClientConnection {
   client: Endpoint;
   broker: Endpoint;
   /** Name and version of the client's library. Empty if it hasn't told them. */
-  software: readonly string[];
+  software: string;
 }
 
-/** The facts of a message that stay after its bytes are released. */
-export interface DissectedMessage<Kept> extends Skimmed {
+/** What a table shows of a message. */
+export interface DissectedMessage {
+  /** Names of topics, in the order in which they come. If a message has only a topic's ID and no name is known, the ID. */
+  topics: ReadonlySet<string>;
+  /** How often each error code is in it. 0 isn't an error. */
+  errors: ReadonlyMap<number, number>;
+  /** Name and version of the client's library, from an ApiVersions request. */
+  software: string;
+  /** How many bytes are left after the message. */
+  leftoverBytes: number;
+  /** Whether all fields can be read. */
+  isComplete: boolean;
+  isMalformed: boolean;
   /** Whether the capture lacks a part of it. */
   isTruncated: boolean;
   /** Whether the catalogue doesn't have its API or version. */
   isUnknown: boolean;
-  /** What `keep` returned for it. */
-  kept: Kept;
+  /** Only with `withBytes`. The bytes are valid until `onExchange` returns. */
+  frame: CapturedMessage | undefined;
 }
 
 /** A request, with its response if the capture has one. */
-export interface Exchange<Kept = unknown> {
+export interface Exchange {
   /** Number in the capture, from 1, in the order in which exchanges ended. */
   number: number;
   connection: ClientConnection;
@@ -41,8 +51,8 @@ export interface Exchange<Kept = unknown> {
   responseBytes: number | undefined;
   /** False for a Produce request with acks=0. */
   hasResponse: boolean;
-  sent: DissectedMessage<Kept>;
-  received: DissectedMessage<Kept> | undefined;
+  sent: DissectedMessage;
+  received: DissectedMessage | undefined;
 }
 
 /** The size of a message on the wire, also if the capture doesn't have all of it. */
@@ -71,6 +81,11 @@ export function subjectOf(catalog: Catalog, message: CapturedMessage): Subject |
   const api = catalog.findApi(request.apiKey);
   if (!api || headerVersion === undefined) return undefined;
   return { kind: "frame", api: api.name, direction, version: bodyVersionOf(message)!, sizePrefix: true };
+}
+
+/** The request, and the response if the capture has it. */
+export function messagesOf({ sent, received }: Exchange): DissectedMessage[] {
+  return received ? [sent, received] : [sent];
 }
 
 /** The topics of the request, then those that only the response has. */

@@ -7,12 +7,13 @@ export {
   type ClientConnection,
   type DissectedMessage,
   type Exchange,
+  messagesOf,
   subjectOf,
   topicsOf,
 } from "./exchange.ts";
 export { apiName, formatEndpoint, formatMs, hasFailed, problemsOf, warningsOf } from "./exchange-text.ts";
-export { type JsonOptions, JsonWriter } from "./json-writer.ts";
+export { type JsonSink, JsonWriter } from "./json-writer.ts";
+export { type Literal, literal } from "./literal.ts";
 export { INDEX_FORMATS, type IndexEntry, readIndex } from "./log-index.ts";
-export { readSegment, type SeekableFile } from "./read-segment.ts";
+export { type Chunks, readSegment, type SeekableFile } from "./read-segment.ts";
 export type { BatchProblem, SegmentBatch } from "./segment-batch.ts";
-export type { Skimmed } from "./skim.ts";

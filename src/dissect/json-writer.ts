@@ -1,25 +1,36 @@
 import type { Catalog } from "../catalog/index.ts";
-import { formatJson, toJson } from "../codec/index.ts";
+import { encodeValue } from "../codec/index.ts";
 import { isHarmless, isHarmlessConfig } from "../edit/index.ts";
-import type { FieldLayout, LengthEncoding, MessageLayout, StructLayout, TypeLayout } from "../layout/index.ts";
-import { decodeUtf8, toBase64 } from "../wire/index.ts";
-import { Cursor, MALFORMED } from "./cursor.ts";
-import { bodyVersionOf, type CapturedMessage, layoutKeyOf } from "./exchange.ts";
+import type { FieldLayout, FixedType, LengthEncoding, StructLayout, TypeLayout } from "../layout/index.ts";
+import { decodeName, toBase64 } from "../wire/index.ts";
+import { Cursor } from "./cursor.ts";
+import { bodyVersionOf, type DissectedMessage, layoutKeyOf } from "./exchange.ts";
+import { type Literal, literal } from "./literal.ts";
 import { UuidTexts } from "./uuid-texts.ts";
 
 /** Kafka writes this for the values of configurations. */
-const HIDDEN = '"[hidden]"';
+const HIDDEN = "[hidden]";
+
+/** Takes the parts of a JSON text. */
+export interface JsonSink {
+  /** Adds a few characters as they are. */
+  ascii(text: string): void;
+  literal(text: Literal): void;
+  integer(value: bigint | number): void;
+  /** Adds text in quotes. */
+  string(text: string): void;
+}
 
 /** Options for writing messages as JSON. */
 export interface JsonOptions {
   /** Whether to write values that may be secrets: passwords, tokens, configurations, bytes. */
   showSecrets?: boolean | undefined;
-  /** Writes the content of a records field as JSON. Without this, only its size is written. */
-  records?: ((bytes: Uint8Array) => string) | undefined;
+  /** Writes the content of a records field. Without this, only its size is written. */
+  records?: ((bytes: Uint8Array) => void) | undefined;
 }
 
-/** Reads a value and returns it as JSON. */
-type Write = () => string;
+/** Reads a value and writes it. */
+type Write = () => void;
 
 /**
  * Writes bodies as the JSON of a broker's request log, without making objects of them. Tagged fields that aren't there are
@@ -28,6 +39,7 @@ type Write = () => string;
  */
 export class JsonWriter {
   readonly #catalog: Catalog;
+  readonly #out: JsonSink;
   readonly #options: JsonOptions;
   readonly #cursor = new Cursor();
   readonly #ids = new UuidTexts();
@@ -35,171 +47,168 @@ export class JsonWriter {
   /** The last string in a field `name` or `key`: a configuration's name is before its value. */
   #name = "";
 
-  constructor(catalog: Catalog, options: JsonOptions = {}) {
+  constructor(catalog: Catalog, out: JsonSink, options: JsonOptions) {
     this.#catalog = catalog;
+    this.#out = out;
     this.#options = options;
   }
 
-  /** Returns null if the body is malformed or truncated, or its version unknown. Bytes after it are ignored. */
-  write(message: CapturedMessage): string {
-    const { request, direction, bytes, bodyStart } = message;
-    const version = bodyVersionOf(message);
-    if (version === undefined) return "null";
-    const key = layoutKeyOf(message, version);
+  /** Writes a message that has its frame, or null if it isn't complete. Bytes after it are ignored. */
+  write(message: DissectedMessage | undefined): void {
+    if (!message?.isComplete) return this.#out.ascii("null");
+    const frame = message.frame!;
+    const version = bodyVersionOf(frame)!;
+    const key = layoutKeyOf(frame, version);
     let write = this.#writers.get(key);
     if (!write) {
-      const layout = this.#catalog.bodyLayout(this.#catalog.api(request.apiKey), direction, version);
+      const layout = this.#catalog.bodyLayout(this.#catalog.api(frame.request.apiKey), frame.direction, version);
       write = this.#struct(layout.struct);
       this.#writers.set(key, write);
     }
-    this.#cursor.open(bytes, bodyStart, bytes.length);
-    try {
-      return write();
-    } catch (error) {
-      if (error !== MALFORMED) throw error;
-      return "null";
-    }
+    this.#name = "";
+    this.#cursor.open(frame.bytes, frame.bodyStart, frame.bytes.length);
+    write();
   }
 
-  #struct({ fields, flexible, taggedFields }: StructLayout): Write {
-    const cursor = this.#cursor;
-    const writers = fields.map((field, i) => this.#field(field, i === 0 ? "" : ","));
-    const tagged = new Map(taggedFields.map((field) => [field.tag!, this.#taggedField(field)]));
+  #struct(struct: StructLayout): Write {
+    const { fields, flexible } = struct;
+    const [cursor, out] = [this.#cursor, this.#out];
+    const keys = fields.map((field, i) => keyOf(field, i === 0 ? "{" : ","));
+    const values = fields.map((field) => this.#value(field, field.type));
+    const writeTags = this.#tags(struct);
     return () => {
-      let json = "";
-      for (const write of writers) json += write();
-      if (flexible) {
-        for (let count = cursor.tagCount(); count > 0; count--) {
-          const write = tagged.get(cursor.uvarint());
-          const size = cursor.uvarint();
-          if (write) json += write();
-          else cursor.skip(size);
-        }
+      if (keys.length === 0) out.ascii("{");
+      for (let i = 0; i < keys.length; i++) {
+        out.literal(keys[i]!);
+        values[i]!();
       }
-      // Tagged fields always begin with a comma.
-      return `{${writers.length === 0 ? json.slice(1) : json}}`;
+      const tags = flexible ? cursor.tagCount() : 0;
+      if (tags > 0) writeTags(tags);
+      out.ascii("}");
     };
-  }
-
-  #field(field: FieldLayout, comma: string): Write {
-    if (field.type.kind === "records") return this.#records(comma, field.key, field.type.length);
-    const write = this.#value(field, field.type);
-    const key = `${comma}"${field.key}":`;
-    return () => key + write();
   }
 
   /** Kafka leaves out a tagged field with its default value, also if it is on the wire. */
-  #taggedField(field: FieldLayout): Write {
-    const write = this.#field(field, ",");
-    const value = toJson(layoutOf(field), { [field.key]: field.makeDefault() }).json;
-    const atDefault = `,${formatJson(value).slice(1, -1)}`;
-    return () => {
-      const json = write();
-      return json === atDefault ? "" : json;
-    };
-  }
-
-  #records(comma: string, key: string, encoding: LengthEncoding): Write {
-    const { records = (bytes) => String(bytes.length) } = this.#options;
-    const start = this.#options.records ? `${comma}"${key}":` : `${comma}"${key}SizeInBytes":`;
-    const write = this.#sized(encoding, records);
-    return () => {
-      const json = write();
-      return json === "null" ? `${comma}"${key}":null` : start + json;
+  #tags({ fields, taggedFields }: StructLayout): (count: number) => void {
+    const [cursor, out] = [this.#cursor, this.#out];
+    const known = taggedFields.map((field) => ({
+      tag: field.tag,
+      key: keyOf(field, ""),
+      write: this.#value(field, field.type),
+      atDefault: encodeValue(field.type, field.makeDefault()),
+    }));
+    return (count) => {
+      let comma = fields.length > 0 ? "," : "";
+      for (let i = 0; i < count; i++) {
+        const [tag, size] = [cursor.uvarint(), cursor.uvarint()];
+        const field = known.find((field) => field.tag === tag);
+        if (!field || field.atDefault.every((byte, at) => byte === cursor.bytes[cursor.at + at])) {
+          cursor.skip(field?.atDefault.length ?? size);
+          continue;
+        }
+        out.ascii(comma);
+        out.literal(field.key);
+        field.write();
+        comma = ",";
+      }
     };
   }
 
   #value(field: FieldLayout, type: TypeLayout): Write {
-    const cursor = this.#cursor;
+    const [cursor, out] = [this.#cursor, this.#out];
     switch (type.kind) {
-      case "array": {
-        const write = this.#value(field, type.element);
-        return () => {
-          const count = cursor.count(type.length);
-          if (count < 0) return "null";
-          let json = "[";
-          cursor.elements(count, (i) => {
-            json += i === 0 ? write() : `,${write()}`;
-          });
-          return `${json}]`;
-        };
-      }
+      case "array":
+        return this.#array(type.length, this.#value(field, type.element));
       case "struct": {
         const write = this.#struct(type.struct);
-        return () => (cursor.presence(type.presence) ? write() : "null");
+        return type.presence ? () => (cursor.presence(type.presence) ? write() : out.ascii("null")) : write;
       }
       case "string":
         return this.#string(field, type.length);
-      case "bytes":
-      case "records": {
+      case "records":
+        return this.#records(type.length);
+      case "bytes": {
         const isHidden = !this.#options.showSecrets && !isHarmless(this.#catalog, field);
-        return this.#sized(type.length, (bytes) => (isHidden && bytes.length > 0 ? HIDDEN : `"${toBase64(bytes)}"`));
+        return () => {
+          const size = cursor.length(type.length);
+          if (size < 0) return out.ascii("null");
+          const bytes = cursor.bytes.subarray(cursor.skip(size), cursor.at);
+          out.string(isHidden && size > 0 ? HIDDEN : toBase64(bytes));
+        };
       }
       default:
         return this.#fixed(type.kind);
     }
   }
 
-  /** Writes a value that has a length, or null. */
-  #sized(encoding: LengthEncoding, write: (bytes: Uint8Array) => string): Write {
-    const cursor = this.#cursor;
+  #array(encoding: LengthEncoding, write: Write): Write {
+    const [cursor, out] = [this.#cursor, this.#out];
+    return () => {
+      const count = cursor.count(encoding);
+      for (let i = 0; i < count; i++) {
+        out.ascii(i === 0 ? "[" : ",");
+        write();
+      }
+      out.ascii(count > 0 ? "]" : count === 0 ? "[]" : "null");
+    };
+  }
+
+  /** Also ends the key, which depends on the value. */
+  #records(encoding: LengthEncoding): Write {
+    const [cursor, out] = [this.#cursor, this.#out];
+    const { records } = this.#options;
     return () => {
       const size = cursor.length(encoding);
-      if (size < 0) return "null";
+      if (size < 0) return out.ascii('":null');
       const start = cursor.skip(size);
-      return write(cursor.bytes.subarray(start, start + size));
+      out.ascii(records ? '":' : 'SizeInBytes":');
+      if (records) records(cursor.bytes.subarray(start, cursor.at));
+      else out.integer(size);
     };
   }
 
   #string(field: FieldLayout, encoding: LengthEncoding): Write {
+    const [cursor, out] = [this.#cursor, this.#out];
     const isKnown = this.#options.showSecrets || isHarmless(this.#catalog, field);
     const isName = field.key === "name" || field.key === "key";
-    return this.#sized(encoding, (bytes) => {
-      const { text } = decodeUtf8(bytes);
+    return () => {
+      const size = cursor.length(encoding);
+      if (size < 0) return out.ascii("null");
+      const text = decodeName(cursor.bytes, cursor.skip(size), size);
       if (isName) this.#name = text;
       const isHidden = !isKnown && text !== "" && !(field.key === "value" && isHarmlessConfig(this.#name, text));
-      return isHidden ? HIDDEN : JSON.stringify(text);
-    });
+      out.string(isHidden ? HIDDEN : text);
+    };
   }
 
-  #fixed(kind: Exclude<TypeLayout["kind"], "array" | "struct" | "string" | "bytes" | "records">): Write {
-    const cursor = this.#cursor;
+  #fixed(kind: FixedType): Write {
+    const [cursor, out] = [this.#cursor, this.#out];
     switch (kind) {
       case "bool":
-        return () => (cursor.view.getInt8(cursor.skip(1)) === 0 ? "false" : "true");
+        return () => out.ascii(cursor.int8() === 0 ? "false" : "true");
       case "int8":
-        return () => String(cursor.view.getInt8(cursor.skip(1)));
+        return () => out.integer(cursor.int8());
       case "int16":
-        return () => String(cursor.view.getInt16(cursor.skip(2)));
+        return () => out.integer(cursor.int16());
       case "uint16":
-        return () => String(cursor.view.getUint16(cursor.skip(2)));
+        return () => out.integer(cursor.int16() & 0xffff);
       case "int32":
-        return () => String(cursor.view.getInt32(cursor.skip(4)));
+        return () => out.integer(cursor.int32());
       case "uint32":
-        return () => String(cursor.view.getUint32(cursor.skip(4)));
+        return () => out.integer(cursor.int32() >>> 0);
       case "int64":
-        return () => {
-          const { view } = cursor;
-          const at = cursor.skip(8);
-          const high = view.getInt32(at);
-          // BigInt is slow, and few numbers need it.
-          if (high >= -0x20_0000 && high < 0x20_0000) return String(high * 0x1_0000_0000 + view.getUint32(at + 4));
-          return String(view.getBigInt64(at));
-        };
+        return () => out.integer(cursor.int64());
       case "float64":
         return () => {
-          const value = cursor.view.getFloat64(cursor.skip(8));
-          return Number.isFinite(value) ? JSON.stringify(value) : `"${value}"`;
+          const value = cursor.float64();
+          out.ascii(Number.isFinite(value) ? String(value) : `"${value}"`);
         };
       case "uuid":
-        return () => `"${this.#ids.read(cursor.view, cursor.skip(16))}"`;
+        return () => out.string(this.#ids.read(cursor.bytes, cursor.skip(16)));
     }
   }
 }
 
-/** A message that has only this field. */
-function layoutOf(field: FieldLayout): MessageLayout {
-  const only = [{ ...field, tag: undefined }];
-  const struct = { name: "", flexible: false, fields: only, taggedFields: [], absentFields: [], allFields: only };
-  return { name: "", version: 0, flexible: false, struct, schema: undefined as never };
+function keyOf({ key, type }: FieldLayout, before: string): Literal {
+  return literal(`${before}"${key}${type.kind === "records" ? "" : '":'}`);
 }

@@ -11,18 +11,12 @@ import {
   type SentRequest,
 } from "../conversation/index.ts";
 import type { ByteCounts } from "./byte-counts.ts";
-import {
-  type CapturedMessage,
-  type ClientConnection,
-  type DissectedMessage,
-  type Exchange,
-  sizeOnWire,
-} from "./exchange.ts";
+import { type ClientConnection, type Exchange, sizeOnWire } from "./exchange.ts";
 import { isPlausible } from "./is-plausible.ts";
 import type { Skimmer } from "./skim.ts";
 
 /** What the connections of a capture share. */
-export interface Sharing<Kept> {
+export interface Sharing {
   apis: KnownApis;
   skimmer: Skimmer;
   pool: MemoryPool;
@@ -31,8 +25,9 @@ export interface Sharing<Kept> {
   waiting: { bytes: number };
   /** How many exchanges have ended. */
   exchangeCount: number;
-  keep: (message: CapturedMessage) => Kept;
-  onExchange: (exchange: Exchange<Kept>) => void;
+  /** Memory for the requests that wait. Undefined if their bytes aren't needed. */
+  copies: MemoryPool | undefined;
+  onExchange: (exchange: Exchange) => void;
 }
 
 /** If more bytes of requests wait for responses, the oldest don't wait any longer. A capture of one direction has none. */
@@ -45,8 +40,8 @@ const IN_FLIGHT = 5;
 const SIGNATURE = 3;
 
 /** Reads a connection, once it is known which side is the client. */
-export class KafkaConnection<Kept> implements ConnectionReader {
-  readonly #sharing: Sharing<Kept>;
+export class KafkaConnection implements ConnectionReader {
+  readonly #sharing: Sharing;
   readonly #conversation: Conversation;
   readonly #info: ConnectionInfo;
   readonly #clientSide: SideIndex;
@@ -54,16 +49,16 @@ export class KafkaConnection<Kept> implements ConnectionReader {
   /** The time of the last bytes. Messages that are incomplete at the end get it. */
   #lastTime = Number.NaN;
   /** Requests that wait for their response, the oldest first. */
-  readonly #waiting = new Map<SentRequest, Exchange<Kept>>();
+  readonly #waiting = new Map<SentRequest, Exchange>();
 
   /** @param conversation may have read requests before */
-  constructor(sharing: Sharing<Kept>, info: ConnectionInfo, clientSide: SideIndex, conversation: Conversation) {
+  constructor(sharing: Sharing, info: ConnectionInfo, clientSide: SideIndex, conversation: Conversation) {
     const { endpoints } = info;
     this.#info = info;
     this.#sharing = sharing;
     this.#conversation = conversation;
     this.#clientSide = clientSide;
-    this.#connection = { client: endpoints[clientSide], broker: endpoints[clientSide === 0 ? 1 : 0], software: [] };
+    this.#connection = { client: endpoints[clientSide], broker: endpoints[clientSide === 0 ? 1 : 0], software: "" };
   }
 
   get heldBytes(): number {
@@ -74,7 +69,10 @@ export class KafkaConnection<Kept> implements ConnectionReader {
 
   data(side: SideIndex, bytes: Uint8Array, time: number): void {
     this.#lastTime = time;
-    for (const piece of this.#conversation.push(this.#directionOf(side), bytes)) this.take(piece, time);
+    const conversation = this.#conversation;
+    const direction = this.#directionOf(side);
+    conversation.add(direction, bytes);
+    for (let piece = conversation.next(direction); piece; piece = conversation.next(direction)) this.take(piece, time);
   }
 
   gap(side: SideIndex, size: number, time: number): void {
@@ -103,8 +101,8 @@ export class KafkaConnection<Kept> implements ConnectionReader {
 
   #takeRequest(piece: RequestPiece, time: number): void {
     const { request, clientId, hasResponse } = piece;
-    const { waiting } = this.#sharing;
-    const exchange: Exchange<Kept> = {
+    const { waiting, skimmer, copies } = this.#sharing;
+    const exchange: Exchange = {
       number: 0,
       connection: this.#connection,
       request,
@@ -114,10 +112,11 @@ export class KafkaConnection<Kept> implements ConnectionReader {
       requestBytes: sizeOnWire(piece),
       responseBytes: undefined,
       hasResponse,
-      sent: this.#read(piece),
+      sent: skimmer.skim(piece),
       received: undefined,
     };
-    if (exchange.sent.software.length > 0) this.#connection.software = exchange.sent.software;
+    if (copies) exchange.sent.frame = { ...piece, bytes: copies.copy(piece.bytes) };
+    if (exchange.sent.software !== "") this.#connection.software = exchange.sent.software;
     this.#waiting.set(request, exchange);
     waiting.bytes += memoryOf(exchange);
     if (!hasResponse) return this.#finish(exchange);
@@ -133,23 +132,17 @@ export class KafkaConnection<Kept> implements ConnectionReader {
     const exchange = this.#waiting.get(piece.request)!;
     exchange.latencyMs = Number.isNaN(time - exchange.time) ? undefined : Math.max(time - exchange.time, 0) / 1000;
     exchange.responseBytes = sizeOnWire(piece);
-    exchange.received = this.#read(piece);
+    exchange.received = this.#sharing.skimmer.skim(piece);
+    if (this.#sharing.copies) exchange.received.frame = piece;
     this.#finish(exchange);
   }
 
-  #read(message: CapturedMessage): DissectedMessage<Kept> {
-    const { topics, errors, software, leftoverBytes, isMalformed } = this.#sharing.skimmer.skim(message);
-    const { isTruncated } = message;
-    const isUnknown = message.headerVersion === undefined;
-    const kept = this.#sharing.keep(message);
-    return { topics, errors, software, leftoverBytes, isMalformed, isTruncated, isUnknown, kept };
-  }
-
-  #finish(exchange: Exchange<Kept>): void {
+  #finish(exchange: Exchange): void {
     this.#waiting.delete(exchange.request);
     this.#sharing.waiting.bytes -= memoryOf(exchange);
     exchange.number = ++this.#sharing.exchangeCount;
     this.#sharing.onExchange(exchange);
+    this.#sharing.copies?.giveBack(exchange.sent.frame!.bytes);
   }
 
   #directionOf(side: SideIndex): Direction {
@@ -163,7 +156,7 @@ function memoryOf({ sent, requestBytes }: Exchange): number {
 }
 
 /** Reads the frames of a capture, which may have gaps. */
-export function newConversation<Kept>({ apis, pool, skimmer }: Sharing<Kept>): Conversation {
+export function newConversation({ apis, pool, skimmer }: Sharing): Conversation {
   return new Conversation({ apis, onFault: "search", pool, isPlausible: (frame) => isPlausible(skimmer, frame) });
 }
 

@@ -7,11 +7,14 @@ import type { SegmentBatch } from "./segment-batch.ts";
 /** Each search can make us read the rest of the file again. */
 const MAX_SEARCHES = 20;
 
+/** The bytes of a file, piece by piece. */
+export type Chunks = Iterable<Uint8Array> | AsyncIterable<Uint8Array>;
+
 /** A file that can be read from any position. */
 export interface SeekableFile {
   /** Returns 0 for a pipe, which is only read once. */
   size(): number;
-  chunks(start: number): AsyncIterable<Uint8Array>;
+  chunks(start: number): Chunks;
 }
 
 /** Receives the batches and errors of a segment, in order. */

@@ -1,22 +1,9 @@
 import type { Catalog } from "../catalog/index.ts";
 import { FIXED_SIZES, type FieldLayout, type StructLayout, type TypeLayout } from "../layout/index.ts";
-import { decodeUtf8, ZERO_UUID } from "../wire/index.ts";
+import { decodeName, ZERO_UUID } from "../wire/index.ts";
 import { Cursor, MALFORMED } from "./cursor.ts";
-import { bodyVersionOf, type CapturedMessage, layoutKeyOf } from "./exchange.ts";
+import { bodyVersionOf, type CapturedMessage, type DissectedMessage, layoutKeyOf } from "./exchange.ts";
 import { UuidTexts } from "./uuid-texts.ts";
-
-/** What a table shows of a message. */
-export interface Skimmed {
-  /** Names of topics, in the order in which they come. If a message has only a topic's ID and no name is known, the ID. */
-  topics: ReadonlySet<string>;
-  /** How often each error code is in it. 0 isn't an error. */
-  errors: ReadonlyMap<number, number>;
-  /** Name and version of the client's library, from an ApiVersions request. */
-  software: readonly string[];
-  /** How many bytes are left after the message. */
-  leftoverBytes: number;
-  isMalformed: boolean;
-}
 
 /** More topics than this have no names. A capture has far fewer. */
 const MAX_NAMES = 1_000_000;
@@ -37,7 +24,7 @@ export class Skimmer {
   readonly #names = new Map<string, string>();
   #topics: Set<string> | undefined;
   #errors: Map<number, number> | undefined;
-  #software: string[] | undefined;
+  #software = "";
   #topic = "";
   #topicId = "";
 
@@ -45,31 +32,38 @@ export class Skimmer {
     this.#catalog = catalog;
   }
 
-  skim(message: CapturedMessage): Skimmed {
-    const { bytes, bodyStart } = message;
+  skim(message: CapturedMessage): DissectedMessage {
+    const { bytes, bodyStart, isTruncated } = message;
     const version = bodyVersionOf(message);
-    if (version === undefined) return NOTHING;
-    const part = this.#parts.get(layoutKeyOf(message, version)) ?? this.#compile(message, version);
+    const isUnknown = message.headerVersion === undefined;
     const cursor = this.#cursor;
     cursor.open(bytes, bodyStart, bytes.length);
     this.#topics = undefined;
     this.#errors = undefined;
-    this.#software = undefined;
-    let isComplete = true;
+    this.#software = "";
+    const isComplete = version !== undefined && this.#read(message, version);
+    return {
+      topics: this.#topics ?? NO_TOPICS,
+      errors: this.#errors ?? NO_ERRORS,
+      software: this.#software,
+      // The body of an unknown version is longer than that of the one it is read as.
+      leftoverBytes: isComplete && !isUnknown ? cursor.end - cursor.at : 0,
+      isComplete,
+      isMalformed: version !== undefined && !isComplete && !isTruncated,
+      isTruncated,
+      isUnknown,
+      frame: undefined,
+    };
+  }
+
+  #read(message: CapturedMessage, version: number): boolean {
     try {
-      run(cursor, part);
+      run(this.#cursor, this.#parts.get(layoutKeyOf(message, version)) ?? this.#compile(message, version));
+      return true;
     } catch (error) {
       if (error !== MALFORMED) throw error;
-      isComplete = false;
+      return false;
     }
-    return {
-      topics: this.#topics ?? NOTHING.topics,
-      errors: this.#errors ?? NOTHING.errors,
-      software: this.#software ?? NOTHING.software,
-      // The body of an unknown version is longer than that of the one it is read as.
-      leftoverBytes: isComplete && message.headerVersion !== undefined ? cursor.end - cursor.at : 0,
-      isMalformed: !isComplete && !message.isTruncated,
-    };
   }
 
   #compile(message: CapturedMessage, version: number): Part {
@@ -80,9 +74,9 @@ export class Skimmer {
     return part;
   }
 
-  #struct({ fields, flexible }: StructLayout): Part {
+  #struct({ fields, flexible, taggedFields }: StructLayout): Part {
     const parts = fields.map((field) => this.#value(field, field.type));
-    if (flexible) parts.push(this.#skipTags);
+    if (flexible) parts.push(this.#tags(taggedFields));
     // A topic's name and ID stand next to each other.
     const namesId = fields.some(isTopicName) && fields.some(isTopicId);
     return sequence(this.#cursor, namesId ? [this.#forgetName, ...parts, this.#learnName] : parts);
@@ -125,17 +119,22 @@ export class Skimmer {
     }
   }
 
-  readonly #skipTags: Step = () => {
+  /** Like Kafka, it ignores the size of a field that it knows. */
+  #tags(fields: readonly FieldLayout[]): Step {
     const cursor = this.#cursor;
-    for (let count = cursor.tagCount(); count > 0; count--) {
-      cursor.uvarint();
-      cursor.skip(cursor.uvarint());
-    }
-  };
+    const parts = new Map(fields.map((field) => [field.tag, this.#value(field, field.type)]));
+    return () => {
+      for (let count = cursor.tagCount(); count > 0; count--) {
+        const part = parts.get(cursor.uvarint());
+        const size = cursor.uvarint();
+        run(cursor, part ?? size);
+      }
+    };
+  }
 
   readonly #onTopic = (start: number): void => {
     const { bytes, at } = this.#cursor;
-    this.#topic = decodeUtf8(bytes.subarray(start, at)).text;
+    this.#topic = decodeName(bytes, start, at - start);
     this.#addTopic(this.#topic);
   };
 
@@ -146,20 +145,18 @@ export class Skimmer {
 
   readonly #onSoftware = (start: number): void => {
     const { bytes, at } = this.#cursor;
-    this.#software ??= [];
-    this.#software.push(decodeUtf8(bytes.subarray(start, at)).text);
+    this.#software += (this.#software && " ") + decodeName(bytes, start, at - start);
   };
 
   readonly #onTopicId: Step = () => {
     const cursor = this.#cursor;
-    const id = this.#ids.read(cursor.view, cursor.skip(16));
+    const id = this.#ids.read(cursor.bytes, cursor.skip(16));
     this.#topicId = id;
     if (id !== ZERO_UUID) this.#addTopic(this.#names.get(id) ?? id);
   };
 
   readonly #onError: Step = () => {
-    const cursor = this.#cursor;
-    const code = cursor.view.getInt16(cursor.skip(2));
+    const code = this.#cursor.int16();
     if (code === 0) return;
     this.#errors ??= new Map();
     this.#errors.set(code, (this.#errors.get(code) ?? 0) + 1);
@@ -188,7 +185,8 @@ function isTopicId({ key }: FieldLayout): boolean {
 }
 
 /** Most messages have no errors, and many no topics. */
-const NOTHING: Skimmed = { topics: new Set(), errors: new Map(), software: [], leftoverBytes: 0, isMalformed: false };
+const NO_TOPICS: ReadonlySet<string> = new Set();
+const NO_ERRORS: ReadonlyMap<number, number> = new Map();
 
 function run(cursor: Cursor, part: Part): void {
   if (typeof part === "number") cursor.skip(part);
@@ -207,6 +205,6 @@ function sequence(cursor: Cursor, parts: readonly Part[]): Part {
   if (joined.length === 1) return joined[0]!;
   const steps = joined.map((part): Step => (typeof part === "number" ? () => void cursor.skip(part) : part));
   return () => {
-    for (const step of steps) step();
+    for (let i = 0; i < steps.length; i++) steps[i]!();
   };
 }

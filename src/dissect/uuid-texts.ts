@@ -1,3 +1,4 @@
+import { int32At } from "../conversation/index.ts";
 import { formatUuid } from "../wire/index.ts";
 
 /** The most texts to remember. */
@@ -14,14 +15,14 @@ export class UuidTexts {
   /** By their first four bytes. */
   readonly #known = new Map<number, Known>();
 
-  read(view: DataView, at: number): string {
-    const first = view.getInt32(at);
-    const second = view.getInt32(at + 4);
-    const third = view.getInt32(at + 8);
-    const last = view.getInt32(at + 12);
+  read(bytes: Uint8Array, at: number): string {
+    const first = int32At(bytes, at);
+    const second = int32At(bytes, at + 4);
+    const third = int32At(bytes, at + 8);
+    const last = int32At(bytes, at + 12);
     const known = this.#known.get(first);
     if (known && known.rest[0] === second && known.rest[1] === third && known.rest[2] === last) return known.text;
-    const text = formatUuid(new Uint8Array(view.buffer, view.byteOffset + at, 16));
+    const text = formatUuid(bytes.subarray(at, at + 16));
     if (this.#known.size < MAX_TEXTS) this.#known.set(first, { rest: [second, third, last], text });
     return text;
   }

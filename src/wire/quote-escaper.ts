@@ -1,8 +1,8 @@
 import { instantiate, type WasmFunction, wasm } from "./wasm-code.ts";
 
 const [SPACE, QUOTE, BACKSLASH] = [0x20, 0x22, 0x5c];
-/** Eight bytes become at most 16, which is one vector. */
-const STEP = 8;
+/** The size of a vector. Half of one can become a whole one. */
+const [STEP, HALF] = [16, 8];
 /** Places in the memory. The results are two int32: the size of the output, and whether a byte was refused. */
 const [RESULTS, SHUFFLES, REPEATED, INPUT, OUTPUT] = [0, 0x1000, 0x2000, 0x3000, 0x7800];
 
@@ -17,7 +17,10 @@ interface EscapeModule {
  */
 export type QuoteEscaper = (text: Uint8Array) => Uint8Array | undefined;
 
-/** Compiles an escaper to WebAssembly with SIMD. Without WebAssembly, it refuses all text. */
+/**
+ * Compiles an escaper to WebAssembly with SIMD. Without WebAssembly, it refuses all text.
+ * @param refusedBytes 0x7f or higher
+ */
 export function quoteEscaper(refusedBytes: readonly number[]): QuoteEscaper {
   const module = instantiate<EscapeModule>(1, [escapeFunction(refusedBytes)]);
   if (!module) return () => undefined;
@@ -39,7 +42,7 @@ export function quoteEscaper(refusedBytes: readonly number[]): QuoteEscaper {
 function writeShuffles(memory: Uint8Array): void {
   for (let mask = 0; mask < 256; mask++) {
     let at = SHUFFLES + 16 * mask;
-    for (let i = 0; i < STEP; i++) {
+    for (let i = 0; i < HALF; i++) {
       if (mask & (1 << i)) memory[at++] = 0xff;
       memory[at++] = i;
     }
@@ -47,35 +50,39 @@ function writeShuffles(memory: Uint8Array): void {
 }
 
 function escapeFunction(refusedBytes: readonly number[]): WasmFunction {
-  const [size, from, to, mask, refused] = [0, 1, 2, 3, 4];
+  const [size, from, to, mask, half, refused] = [0, 1, 2, 3, 4, 5];
   const { get, set, i32, add } = wasm;
   // A byte 16 times. V8 loads that from memory faster than it builds a constant.
   const bytes128 = (byte: number): number[] => [i32(0), wasm.load128(REPEATED + 16 * byte)].flat();
-  const loop = (step: number, body: (readonly number[])[][]): number[] => {
-    const next = [get(from), i32(step), add, set(from), get(from), get(size), wasm.lessThan];
-    return [i32(0), set(from), wasm.loopWhile([...body, next].flat(2))].flat();
-  };
-  const text = [get(from), wasm.load128(INPUT)].flat();
+  const textAt = (offset: number): number[] => [get(from), wasm.load128(INPUT + offset)].flat();
+  const text = textAt(0);
   const equals = (byte: number): number[] => [text, bytes128(byte), wasm.bytesEqual].flat();
-  // Gaps are zeros. With an xor before and after the shuffle, they become backslashes.
-  const flip = [bytes128(BACKSLASH), wasm.xor128].flat();
   const check = [
     [text, bytes128(SPACE), wasm.bytesLessThan],
     ...refusedBytes.map((byte) => [equals(byte), wasm.or128]),
     [wasm.bitmask, get(refused), wasm.or, set(refused)],
   ];
-  const copy = [
-    [equals(QUOTE), equals(BACKSLASH), wasm.or128, wasm.bitmask, i32(0xff), wasm.and, set(mask)],
-    [get(to), text, flip, get(mask), i32(16), wasm.multiply, wasm.load128(SHUFFLES)],
+  // Gaps are zeros. With an xor before and after the shuffle, they become backslashes.
+  const flip = [bytes128(BACKSLASH), wasm.xor128].flat();
+  const copy = [0, HALF].flatMap((offset) => [
+    [get(mask), i32(offset), wasm.shiftRight, i32(0xff), wasm.and, set(half)],
+    [get(to), textAt(offset), flip, get(half), i32(16), wasm.multiply, wasm.load128(SHUFFLES)],
     [wasm.swizzle, flip, wasm.store128(OUTPUT)],
-    [get(to), i32(STEP), add, get(mask), wasm.countBits, add, set(to)],
+    [get(to), get(half), wasm.countBits, i32(HALF), add, add, set(to)],
+  ]);
+  const step = [
+    // Plus 1, all bytes but printable ASCII are less than 0x21 as int8.
+    [text, bytes128(1), wasm.bytesAdd, bytes128(SPACE + 1), wasm.int8sLessThan, wasm.bitmask, wasm.when(check.flat(2))],
+    [equals(QUOTE), equals(BACKSLASH), wasm.or128, wasm.bitmask, set(mask)],
+    ...copy,
+    [get(from), i32(STEP), add, set(from), get(from), get(size), wasm.lessThan],
   ];
   const body = [
     // The last step reads beyond the text.
     [get(size), bytes128(SPACE), wasm.store128(INPUT)],
-    [loop(16, check), loop(STEP, copy)],
+    [wasm.loopWhile(step.flat(2))],
     [i32(RESULTS), get(to), wasm.store32],
     [i32(RESULTS + 4), get(refused), wasm.store32],
   ];
-  return { name: "escape", parameters: 1, locals: 4, body: body.flat(2) };
+  return { name: "escape", parameters: 1, locals: 5, body: body.flat(2) };
 }

@@ -2,25 +2,33 @@ import { readdirSync, readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
 import { defaultCatalog } from "../../src/catalog/index.ts";
+import { OutputBuffer } from "../../src/cli/output-buffer.ts";
 import {
   type CapturedMessage,
+  type DissectedMessage,
   type Dissection,
   dissectCapture,
   type Exchange,
   JsonWriter,
+  messagesOf,
 } from "../../src/dissect/index.ts";
 import { damaged, randomOf, SEED } from "../random.ts";
 import { linesBy, readData } from "./data.ts";
 
 const catalog = defaultCatalog();
 
+/** An exchange with what a test has taken from its messages. */
+type Kept<T> = Exchange & { kept: T[] };
+
 /** Reads a capture in chunks whose memory is used again. */
-function dissect<Kept>(
+function dissect<T>(
   file: Uint8Array,
-  keep: (message: CapturedMessage) => Kept,
-): { exchanges: Exchange<Kept>[]; counts: Dissection["counts"] } {
-  const exchanges: Exchange<Kept>[] = [];
-  const { capture, counts } = dissectCapture({ catalog, keep, onExchange: (exchange) => exchanges.push(exchange) });
+  keep: (message: DissectedMessage) => T,
+): { exchanges: Kept<T>[]; counts: Dissection["counts"] } {
+  const exchanges: Kept<T>[] = [];
+  const onExchange = (exchange: Exchange): void =>
+    void exchanges.push({ ...exchange, kept: messagesOf(exchange).map(keep) });
+  const { capture, counts } = dissectCapture({ catalog, withBytes: true, onExchange });
   const memory = new Uint8Array(20_000);
   for (let at = 0; at < file.length; at += memory.length) {
     const chunk = file.subarray(at, at + memory.length);
@@ -30,6 +38,17 @@ function dissect<Kept>(
   capture.endFile();
   capture.end();
   return { exchanges, counts };
+}
+
+function jsonWriter(showSecrets: boolean): (message: DissectedMessage) => string {
+  const parts: Buffer[] = [];
+  const out = new OutputBuffer((bytes) => parts.push(Buffer.from(bytes)));
+  const writer = new JsonWriter(catalog, out, { showSecrets });
+  return (message) => {
+    writer.write(message);
+    out.flush();
+    return Buffer.concat(parts.splice(0)).toString();
+  };
 }
 
 /** A message as a line of `messages.tsv`. */
@@ -52,10 +71,10 @@ describe("finds every message, and reads it to its last byte", () => {
 
   test.each(names)("%s", (name) => {
     const lines: string[] = [];
-    const { exchanges, counts } = dissect(readData(`${name}.pcap`), (message) => void lines.push(lineOf(message)));
+    const { exchanges, counts } = dissect(readData(`${name}.pcap`), ({ frame }) => lines.push(lineOf(frame!)));
     const own = expected.get(name)?.map((line) => line.slice(name.length + 1)) ?? [];
     expect(lines.sort()).toEqual([...own, ...(TRUNCATED.get(name) ?? [])].sort());
-    const messages = exchanges.flatMap(({ sent, received }) => (received ? [sent, received] : [sent]));
+    const messages = exchanges.flatMap(messagesOf);
     expect(messages).toHaveLength(lines.length);
     expect(messages.reduce((sum, { leftoverBytes }) => sum + leftoverBytes, 0)).toBe(0);
     // It has a request whose size is too small.
@@ -100,8 +119,7 @@ describe("writes the JSON of a broker's request log", () => {
   test("60 captures have one", () => expect(log.size).toBe(60));
 
   test.each([...log.keys()])("%s", (name) => {
-    const writer = new JsonWriter(catalog, { showSecrets: true });
-    const { exchanges } = dissect(readData(`${name}.pcap`), (message) => writer.write(message));
+    const { exchanges } = dissect(readData(`${name}.pcap`), jsonWriter(true));
     const keyOf = (port: number, { apiKey, apiVersion, correlationId }: Exchange["request"]): string =>
       [port, apiKey, apiVersion, correlationId].join();
     const byKey = Map.groupBy(exchanges, ({ connection, request }) => keyOf(connection.client.port, request));
@@ -109,10 +127,8 @@ describe("writes the JSON of a broker's request log", () => {
       const entry = JSON.parse(line) as LogLine;
       const exchange = byKey.get(keyOf(entry.port, entry))?.shift();
       const { apiKey } = entry;
-      expect(normalized(apiKey, JSON.parse(exchange!.sent.kept))).toBe(normalized(apiKey, entry.request));
-      expect(normalized(apiKey, JSON.parse(exchange!.received?.kept ?? "null"))).toBe(
-        normalized(apiKey, entry.response),
-      );
+      expect(normalized(apiKey, JSON.parse(exchange!.kept[0]!))).toBe(normalized(apiKey, entry.request));
+      expect(normalized(apiKey, JSON.parse(exchange!.kept[1] ?? "null"))).toBe(normalized(apiKey, entry.response));
       expect(exchange!.clientId ?? "").toBe(entry.clientId);
     }
   });
@@ -121,9 +137,8 @@ describe("writes the JSON of a broker's request log", () => {
 test("secrets are hidden unless asked for", () => {
   const capture = readData("java-sasl-plain.pcap");
   const textOf = (showSecrets: boolean): string => {
-    const writer = new JsonWriter(catalog, { showSecrets });
-    return dissect(capture, (message) => writer.write(message))
-      .exchanges.map(({ sent }) => sent.kept)
+    return dissect(capture, jsonWriter(showSecrets))
+      .exchanges.map(({ kept }) => kept[0])
       .join();
   };
   const password = Buffer.from("\0alice\0alice-secret").toString("base64");
@@ -174,9 +189,8 @@ test("damaged captures end in exchanges, and their bytes add up", () => {
   for (const name of ["java-txn", "kcat-group", "raw-pipelined", "kafkajs-none"]) {
     const file = readData(`${name}.pcap`);
     for (let run = 0; run < 60; run++) {
-      const writer = new JsonWriter(catalog, { showSecrets: true });
-      const { exchanges, counts } = dissect(damaged(file, random), (message) => writer.write(message));
-      for (const { sent } of exchanges) expect(() => JSON.parse(sent.kept)).not.toThrow();
+      const { exchanges, counts } = dissect(damaged(file, random), jsonWriter(true));
+      for (const json of exchanges.flatMap(({ kept }) => kept)) expect(() => JSON.parse(json)).not.toThrow();
       expect(counts.total).toBeLessThanOrEqual(file.length + 100);
     }
   }

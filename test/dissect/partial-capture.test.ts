@@ -16,7 +16,7 @@ function messagesIn(head: Buffer, packets: Buffer[]): string[] {
     lines.push(line);
     if (responseBytes !== undefined) lines.push(`${line} ${responseBytes}`);
   };
-  const { capture } = dissectCapture({ catalog, keep() {}, onExchange });
+  const { capture } = dissectCapture({ catalog, onExchange });
   capture.push(new Uint8Array(Buffer.concat([head, ...packets])));
   capture.end();
   return lines;
@@ -58,7 +58,6 @@ test.each([
     const ports: number[] = [];
     const { capture } = dissectCapture({
       catalog,
-      keep() {},
       onExchange: ({ connection }) => ports.push(connection.client.port),
     });
     capture.push(writePcap([]));

@@ -1,11 +1,13 @@
 import { defaultCatalog } from "kafka-wire/internal/catalog";
 import {
   apiName,
+  type DissectedMessage,
   type Dissection,
   dissectCapture,
   type Exchange,
   formatEndpoint,
   formatMs,
+  messagesOf,
   problemsOf,
   subjectOf,
   topicsOf,
@@ -18,18 +20,10 @@ const MAX_CELL = 300;
 
 /** Reads the exchanges of a packet capture. */
 export const captureSource: Source = async (reading) => {
-  const catalog = defaultCatalog();
-  const dissection = dissectCapture<EntryMessage>({
-    catalog,
-    keep: (message) => ({
-      label: message.kind === "request" ? "Request" : "Response",
-      subject: subjectOf(catalog, message),
-      bytes: message.bytes.slice(),
-    }),
-    onExchange: (exchange) => {
-      const { sent, received } = exchange;
-      reading.found(entryOf(exchange), received ? [sent.kept, received.kept] : [sent.kept]);
-    },
+  const dissection = dissectCapture({
+    catalog: defaultCatalog(),
+    withBytes: true,
+    onExchange: (exchange) => reading.found(entryOf(exchange), messagesOf(exchange).map(messageOf)),
   });
   const { capture } = dissection;
   for await (const chunk of reading.chunks(0)) {
@@ -41,6 +35,12 @@ export const captureSource: Source = async (reading) => {
   return capture.counts.packets > 0 ? (entries) => listingOf(entries, dissection, error) : undefined;
 };
 
+function messageOf({ frame }: DissectedMessage): EntryMessage {
+  const { kind, bytes } = frame!;
+  const subject = subjectOf(defaultCatalog(), frame!);
+  return { label: kind === "request" ? "Request" : "Response", subject, bytes: bytes.slice() };
+}
+
 function entryOf(exchange: Exchange): Entry {
   const catalog = defaultCatalog();
   const { number, time, latencyMs, request, requestBytes, responseBytes = 0 } = exchange;
@@ -49,14 +49,14 @@ function entryOf(exchange: Exchange): Entry {
   const title = `${apiName(catalog, request.apiKey)} v${request.apiVersion}`;
   const latency = latencyMs === undefined ? "" : formatMs(latencyMs);
   const topics = clipped([...topicsOf(exchange)].join(", "));
-  const library = software.length > 0 ? ` (${clipped(software.join(" "))})` : "";
+  const library = software && ` (${clipped(software)})`;
   const sentAt: string | null = new Date(time / 1000).toJSON();
   const about = [`${lane}${library}, from ${formatEndpoint(client)} to ${formatEndpoint(broker)}.`];
   if (sentAt) about.push(`Sent ${sentAt.replace("T", " at ").replace("Z", " UTC")}.`);
   if (latency) about.push(`Response after ${latency} ms.`);
   if (!exchange.hasResponse) about.push("With acks=0, the broker doesn't respond.");
-  const faulty = [exchange.sent, exchange.received].findLastIndex(
-    (own) => own && (own.errors.size > 0 || own.isMalformed || own.leftoverBytes > 0),
+  const faulty = messagesOf(exchange).findLastIndex(
+    (own) => own.errors.size > 0 || own.isMalformed || own.leftoverBytes > 0,
   );
   return {
     number,
