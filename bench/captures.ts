@@ -1,6 +1,7 @@
 // `node bench/captures.ts KIND FILE… [--port N] [--pairs N]`: `kwire capture` next to tshark, and `kwire log` next to Kafka's
-// dump tool. KIND is a name in COMPARISONS. It compares CPU time in pairs of runs, because other programs change how long a
-// run takes. Use files of 100 MB or more. You need the built package, GNU time, and for logs Kafka's jars in CLASSPATH.
+// dump tool. KIND is a name in COMPARISONS. It compares elapsed time and CPU time in pairs of runs. They differ, because V8
+// compiles on another core. Use files of 100 MB or more. You need the built package, GNU time,
+// and for logs Kafka's jars in CLASSPATH.
 import { basename } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
@@ -32,20 +33,23 @@ const comparison = COMPARISONS[kind];
 if (!comparison) throw new Error(`expected one of ${Object.keys(COMPARISONS).join(", ")}, got "${kind}"`);
 
 for (const file of files) {
-  const pairs = Array.from({ length: Number(values.pairs) }, () => {
-    const own = measure([process.execPath, COMMAND, ...comparison[0].split(" "), file]);
-    const other = measure([...comparison[1].split(" "), file]);
-    return { own, other, ratio: other.seconds / own.seconds };
-  }).sort((a, b) => a.ratio - b.ratio);
-  const { own, other, ratio } = pairs[(pairs.length - 1) >> 1]!;
-  const range = `${pairs[0]!.ratio.toFixed(1)} to ${pairs.at(-1)!.ratio.toFixed(1)}`;
-  console.log(`${kind}, ${basename(file)}: ${ratio.toFixed(1)} × (${range}); kwire ${own.text}; other ${other.text}`);
+  const pairs = Array.from({ length: Number(values.pairs) }, () => ({
+    own: measure([process.execPath, COMMAND, ...comparison[0].split(" "), file]),
+    other: measure([...comparison[1].split(" "), file]),
+  }));
+  const ratioOf = (time: "elapsed" | "seconds"): string => {
+    const ratios = pairs.map(({ own, other }) => other[time] / own[time]).sort((a, b) => a - b);
+    return `${ratios[(ratios.length - 1) >> 1]!.toFixed(1)} × (${ratios[0]!.toFixed(1)} to ${ratios.at(-1)!.toFixed(1)})`;
+  };
+  const { own, other } = pairs.at(-1)!;
+  console.log(`${kind}, ${basename(file)}: ${ratioOf("elapsed")}, by CPU time ${ratioOf("seconds")}`);
+  console.log(`  last pair: kwire ${own.text}; other ${other.text}`);
 }
 
 /** Runs a program whose output goes through a pipe. GNU time reports its memory. */
-function measure(command: readonly string[]): { seconds: number; text: string } {
-  const { seconds, stdout, stderr } = cpuTime(["env", "time", "-f", "%M", ...command], "", "| wc -c");
+function measure(command: readonly string[]): { seconds: number; elapsed: number; text: string } {
+  const { seconds, elapsed, stdout, stderr } = cpuTime(["env", "time", "-f", "%M", ...command], "", "| wc -c");
   const kibibytes = Number(stderr.split("\n").at(-1));
   const [memory, output] = [kibibytes * 1024, Number(stdout)].map((bytes) => (bytes / 1e6).toFixed(0));
-  return { seconds, text: `${seconds.toFixed(3)} s, ${memory} MB of memory, ${output} MB of output` };
+  return { seconds, elapsed, text: `${elapsed.toFixed(3)} s, ${memory} MB of memory, ${output} MB of output` };
 }

@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
 
 /**
- * Runs a program and measures its CPU time. Bash's `time` has milliseconds.
+ * Runs a program and measures its CPU time and how long it takes. Bash's `time` has milliseconds.
  * @param output where its output goes, in Bash's syntax
  * @throws Error if the program fails
  */
@@ -9,11 +9,11 @@ export function cpuTime(
   command: readonly string[],
   input = "",
   output = ">/dev/null",
-): { seconds: number; stdout: string; stderr: string } {
-  const script = `set -o pipefail; TIMEFORMAT="%U %S"; { time "$@"; } ${output}`;
+): { seconds: number; elapsed: number; stdout: string; stderr: string } {
+  const script = `set -o pipefail; TIMEFORMAT="%U %S %R"; { time "$@"; } ${output}`;
   const { status, stdout, stderr } = spawnSync("bash", ["-c", script, "bash", ...command], { input, encoding: "utf8" });
   if (status !== 0) throw new Error(`${command.join(" ")} failed:\n${stderr}`);
   const lines = stderr.trim().split("\n");
-  const [user, system] = lines.pop()!.split(" ");
-  return { seconds: Number(user) + Number(system), stdout, stderr: lines.join("\n") };
+  const [user, system, elapsed] = lines.pop()!.split(" ");
+  return { seconds: Number(user) + Number(system), elapsed: Number(elapsed), stdout, stderr: lines.join("\n") };
 }

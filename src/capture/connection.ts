@@ -4,6 +4,8 @@ import { type Backlog, type SegmentData, TcpSide } from "./tcp-side.ts";
 export interface Endpoint {
   address: string;
   port: number;
+  /** `10.0.0.1:9092` or `[::1]:9092`. */
+  text: string;
 }
 
 /** A TCP connection of a capture. */

@@ -224,10 +224,11 @@ function keyOf({ view, start, addressView, addresses, addressSize }: Segment, is
 }
 
 function endpointsOf({ view, start, addressView, addresses, addressSize }: Segment): [Endpoint, Endpoint] {
-  const endAt = (index: number): Endpoint => ({
-    address: formatAddress(addressView, addresses + index * addressSize, addressSize),
-    port: view.getUint16(start + 2 * index),
-  });
+  const endAt = (index: number): Endpoint => {
+    const address = formatAddress(addressView, addresses + index * addressSize, addressSize);
+    const port = view.getUint16(start + 2 * index);
+    return { address, port, text: [addressSize === 4 ? address : `[${address}]`, port].join(":") };
+  };
   return [endAt(0), endAt(1)];
 }
 

@@ -1,6 +1,6 @@
 import type { CaptureCounts } from "../capture/index.ts";
 import { API_KEYS } from "../catalog/index.ts";
-import { type ByteCounts, type Exchange, formatEndpoint, type Loss } from "../dissect/index.ts";
+import type { ByteCounts, Exchange, Loss } from "../dissect/index.ts";
 import { counted } from "../render/index.ts";
 import type { OnDamage } from "./capture-output.ts";
 import { formatMicroseconds } from "./format-time.ts";
@@ -74,7 +74,7 @@ function lossLine({ from, to, time, unread, missing }: Loss): string {
     unread > 0 && `${grouped(unread)} bytes not read`,
   ];
   const since = Number.isNaN(time) ? "" : `, first at ${formatMicroseconds(time)}`;
-  return `  ${formatEndpoint(from)} > ${formatEndpoint(to)}: ${amounts.filter(Boolean).join(", ")}${since}`;
+  return `  ${from.text} > ${to.text}: ${amounts.filter(Boolean).join(", ")}${since}`;
 }
 
 /** `31,556`. The first call of `toLocaleString` takes longer than reading a small capture. */

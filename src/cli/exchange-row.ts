@@ -1,5 +1,5 @@
 import type { Catalog } from "../catalog/index.ts";
-import { type Exchange, formatEndpoint, topicsOf, warningsOf } from "../dissect/index.ts";
+import { type Exchange, topicsOf, warningsOf } from "../dissect/index.ts";
 
 /** The columns of an exchange besides its time and its messages. */
 export interface ExchangeRow {
@@ -27,8 +27,8 @@ export function rowOf(catalog: Catalog, exchange: Exchange): ExchangeRow {
   return {
     number: exchange.number,
     latencyMs,
-    client: formatEndpoint(client),
-    broker: formatEndpoint(broker),
+    client: client.text,
+    broker: broker.text,
     apiKey: request.apiKey,
     apiName: catalog.findApi(request.apiKey)?.name ?? null,
     apiVersion: request.apiVersion,

@@ -1,6 +1,5 @@
 import type { Catalog } from "../catalog/index.ts";
 import { formatJson } from "../codec/index.ts";
-import { int16At, int32At } from "../conversation/index.ts";
 import { literal } from "../dissect/index.ts";
 import { type KwireError, WireError } from "../error/index.ts";
 import { decodeRecords } from "../protocol/index.ts";
@@ -12,6 +11,7 @@ import {
   type RecordValue,
   readAttributes,
 } from "../records/index.ts";
+import { wholeView } from "../wire/index.ts";
 import type { OutputBuffer } from "./output-buffer.ts";
 
 const OFFSET = literal('{"offset":');
@@ -34,23 +34,28 @@ export function readRecords(
   bytes: Uint8Array,
   onRecord: (record: AnyRecord) => void,
 ): string | undefined {
-  for (let at = 0; at + BATCH.magic.at < bytes.length; ) {
-    const size = LOG_OVERHEAD + Math.max(int32At(bytes, at + BATCH.batchLength.at), 0);
-    const batch = size === bytes.length && at === 0 ? bytes : bytes.subarray(at, at + size);
-    const isPlain =
-      batch.length >= BATCH_HEADER_SIZE &&
-      batch[BATCH.magic.at] === 2 &&
-      !readAttributes(int16At(bytes, at + BATCH.attributes.at), 2).control;
-    const error = isPlain ? readPlain(batch, onRecord) : readOther(catalog, batch, onRecord);
+  const [view, origin] = [wholeView(bytes.buffer), bytes.byteOffset];
+  const endOf = (at: number): number =>
+    at + LOG_OVERHEAD + Math.max(view.getInt32(origin + at + BATCH.batchLength.at), 0);
+  const isPlain = (at: number): boolean =>
+    at + BATCH_HEADER_SIZE <= bytes.length &&
+    bytes[at + BATCH.magic.at] === 2 &&
+    endOf(at) >= at + BATCH_HEADER_SIZE &&
+    !readAttributes(view.getInt16(origin + at + BATCH.attributes.at), 2).control;
+  for (let start = 0, end = 0; start + BATCH.magic.at < bytes.length; start = end) {
+    while (isPlain(end)) end = endOf(end);
+    const hasPlain = end > start;
+    if (!hasPlain) end = endOf(start);
+    const batches = bytes.subarray(start, end);
+    const error = hasPlain ? readPlain(batches, onRecord) : readOther(catalog, batches, onRecord);
     if (error) return error.reason;
-    at += size;
   }
   return undefined;
 }
 
-function readPlain(batch: Uint8Array, onRecord: (record: AnyRecord) => void): KwireError | undefined {
+function readPlain(batches: Uint8Array, onRecord: (record: AnyRecord) => void): KwireError | undefined {
   try {
-    for (const record of iterateRecords(batch, { checkCrc: false })) onRecord(record);
+    for (const record of iterateRecords(batches, { checkCrc: false })) onRecord(record);
     return undefined;
   } catch (error) {
     if (!(error instanceof WireError)) throw error;

@@ -1,4 +1,4 @@
-import { decodeName } from "../wire/index.ts";
+import { readText, wholeView } from "../wire/index.ts";
 
 /** Bytes before the client ID of a request: size, API key, API version, correlation ID. */
 const BEFORE_CLIENT_ID = 12;
@@ -27,7 +27,11 @@ export function readRequestHeader(frame: Uint8Array, headerVersion: number): Hea
   const length = headerVersion > 0 ? cursor.skipString(false) : -1;
   if (headerVersion > 1) cursor.skipTaggedFields();
   if (!cursor.fits) return undefined;
-  return { bodyStart: cursor.position, clientId: length < 0 ? null : decodeName(frame, BEFORE_CLIENT_ID + 2, length) };
+  const position = frame.byteOffset + BEFORE_CLIENT_ID + 2;
+  return {
+    bodyStart: cursor.position,
+    clientId: length < 0 ? null : readText(frame, wholeView(frame.buffer), position, length),
+  };
 }
 
 /** Finds the body in a response's frame. Returns undefined if the header is longer than the frame. */

@@ -6,7 +6,6 @@
 export type { KnownApis } from "./connection.ts";
 export { Conversation, type ConversationOptions, type OnFault } from "./conversation.ts";
 export { type Foreign, recognizeForeign } from "./foreign.ts";
-export { int16At, int32At } from "./header.ts";
 export { MemoryPool } from "./memory-pool.ts";
 export type { PendingRequests } from "./pending-requests.ts";
 export type { Piece, RequestPiece, ResponsePiece, SentRequest, TokenPiece, UnknownPiece } from "./pieces.ts";

@@ -1,5 +1,5 @@
-import { int16At, int32At } from "../conversation/index.ts";
 import type { LengthEncoding } from "../layout/index.ts";
+import { readText, readUuid, wholeView } from "../wire/index.ts";
 
 /** Thrown when a message ends too early or can't be right. One object for all, because an error takes microseconds to make. */
 export const MALFORMED: Error = new Error("malformed message");
@@ -7,6 +7,9 @@ export const MALFORMED: Error = new Error("malformed message");
 /** Reads a message without making values of it. All methods throw {@link MALFORMED} beyond the end. */
 export class Cursor {
   bytes: Uint8Array = new Uint8Array(0);
+  #view: DataView = new DataView(new ArrayBuffer(0));
+  /** Position of the bytes in the view. */
+  #origin = 0;
   at = 0;
   end = 0;
   /** How many more elements may take no bytes. Without a limit, few bytes could keep us busy for hours. */
@@ -15,6 +18,8 @@ export class Cursor {
   /** Sets the range to read. */
   open(bytes: Uint8Array, start: number, end: number): void {
     this.bytes = bytes;
+    this.#view = wholeView(bytes.buffer);
+    this.#origin = bytes.byteOffset;
     this.at = start;
     this.end = end;
     this.#emptyLeft = end - start;
@@ -38,15 +43,15 @@ export class Cursor {
   }
 
   int8(): number {
-    return (this.bytes[this.skip(1)]! << 24) >> 24;
+    return this.#view.getInt8(this.#origin + this.skip(1));
   }
 
   int16(): number {
-    return int16At(this.bytes, this.skip(2));
+    return this.#view.getInt16(this.#origin + this.skip(2));
   }
 
   int32(): number {
-    return int32At(this.bytes, this.skip(4));
+    return this.#view.getInt32(this.#origin + this.skip(4));
   }
 
   /** Returns a number if that is exact, because BigInt is slow. */
@@ -57,7 +62,15 @@ export class Cursor {
   }
 
   float64(): number {
-    return new DataView(this.bytes.buffer, this.bytes.byteOffset).getFloat64(this.skip(8));
+    return this.#view.getFloat64(this.#origin + this.skip(8));
+  }
+
+  uuid(): string {
+    return readUuid(this.#view, this.#origin + this.skip(16));
+  }
+
+  text(size: number): string {
+    return readText(this.bytes, this.#view, this.#origin + this.skip(size), size);
   }
 
   uvarint(): number {

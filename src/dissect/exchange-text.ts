@@ -1,15 +1,9 @@
-import type { Endpoint } from "../capture/index.ts";
 import type { Catalog } from "../catalog/index.ts";
 import type { DissectedMessage, Exchange } from "./exchange.ts";
 
 /** The name of an API, or its key if the catalogue doesn't have it. */
 export function apiName(catalog: Catalog, apiKey: number): string {
   return catalog.findApi(apiKey)?.name ?? `API ${apiKey}`;
-}
-
-/** `10.0.0.1:9092` or `[::1]:9092`. */
-export function formatEndpoint({ address, port }: Endpoint): string {
-  return address.includes(":") ? `[${address}]:${port}` : `${address}:${port}`;
 }
 
 /** Three digits: `0.41`, `3.9`, `502`. */

@@ -11,7 +11,7 @@ export {
   subjectOf,
   topicsOf,
 } from "./exchange.ts";
-export { apiName, formatEndpoint, formatMs, hasFailed, problemsOf, warningsOf } from "./exchange-text.ts";
+export { apiName, formatMs, hasFailed, problemsOf, warningsOf } from "./exchange-text.ts";
 export { type JsonSink, JsonWriter } from "./json-writer.ts";
 export { type Literal, literal } from "./literal.ts";
 export { INDEX_FORMATS, type IndexEntry, readIndex } from "./log-index.ts";

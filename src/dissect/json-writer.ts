@@ -2,11 +2,10 @@ import type { Catalog } from "../catalog/index.ts";
 import { encodeValue } from "../codec/index.ts";
 import { isHarmless, isHarmlessConfig } from "../edit/index.ts";
 import type { FieldLayout, FixedType, LengthEncoding, StructLayout, TypeLayout } from "../layout/index.ts";
-import { decodeName, toBase64 } from "../wire/index.ts";
+import { toBase64 } from "../wire/index.ts";
 import { Cursor } from "./cursor.ts";
 import { bodyVersionOf, type DissectedMessage, layoutKeyOf } from "./exchange.ts";
 import { type Literal, literal } from "./literal.ts";
-import { UuidTexts } from "./uuid-texts.ts";
 
 /** Kafka writes this for the values of configurations. */
 const HIDDEN = "[hidden]";
@@ -42,7 +41,6 @@ export class JsonWriter {
   readonly #out: JsonSink;
   readonly #options: JsonOptions;
   readonly #cursor = new Cursor();
-  readonly #ids = new UuidTexts();
   readonly #writers = new Map<number, Write>();
   /** The last string in a field `name` or `key`: a configuration's name is before its value. */
   #name = "";
@@ -174,7 +172,7 @@ export class JsonWriter {
     return () => {
       const size = cursor.length(encoding);
       if (size < 0) return out.ascii("null");
-      const text = decodeName(cursor.bytes, cursor.skip(size), size);
+      const text = cursor.text(size);
       if (isName) this.#name = text;
       const isHidden = !isKnown && text !== "" && !(field.key === "value" && isHarmlessConfig(this.#name, text));
       out.string(isHidden ? HIDDEN : text);
@@ -204,7 +202,7 @@ export class JsonWriter {
           out.ascii(Number.isFinite(value) ? String(value) : `"${value}"`);
         };
       case "uuid":
-        return () => out.string(this.#ids.read(cursor.bytes, cursor.skip(16)));
+        return () => out.string(cursor.uuid());
     }
   }
 }

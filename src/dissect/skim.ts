@@ -1,9 +1,8 @@
 import type { Catalog } from "../catalog/index.ts";
 import { FIXED_SIZES, type FieldLayout, type StructLayout, type TypeLayout } from "../layout/index.ts";
-import { decodeName, ZERO_UUID } from "../wire/index.ts";
+import { ZERO_UUID } from "../wire/index.ts";
 import { Cursor, MALFORMED } from "./cursor.ts";
 import { bodyVersionOf, type CapturedMessage, type DissectedMessage, layoutKeyOf } from "./exchange.ts";
-import { UuidTexts } from "./uuid-texts.ts";
 
 /** More topics than this have no names. A capture has far fewer. */
 const MAX_NAMES = 1_000_000;
@@ -20,7 +19,6 @@ export class Skimmer {
   readonly #catalog: Catalog;
   readonly #cursor = new Cursor();
   readonly #parts = new Map<number, Part>();
-  readonly #ids = new UuidTexts();
   readonly #names = new Map<string, string>();
   #topics: Set<string> | undefined;
   #errors: Map<number, number> | undefined;
@@ -107,7 +105,7 @@ export class Skimmer {
         if (!read) return () => void cursor.skip(Math.max(cursor.length(length), 0));
         return () => {
           const size = cursor.length(length);
-          if (size > 0) read(cursor.skip(size));
+          if (size > 0) read(cursor.text(size));
         };
       }
       case "uuid":
@@ -132,9 +130,8 @@ export class Skimmer {
     };
   }
 
-  readonly #onTopic = (start: number): void => {
-    const { bytes, at } = this.#cursor;
-    this.#topic = decodeName(bytes, start, at - start);
+  readonly #onTopic = (name: string): void => {
+    this.#topic = name;
     this.#addTopic(this.#topic);
   };
 
@@ -143,14 +140,12 @@ export class Skimmer {
     this.#topics.add(topic);
   }
 
-  readonly #onSoftware = (start: number): void => {
-    const { bytes, at } = this.#cursor;
-    this.#software += (this.#software && " ") + decodeName(bytes, start, at - start);
+  readonly #onSoftware = (name: string): void => {
+    this.#software += (this.#software && " ") + name;
   };
 
   readonly #onTopicId: Step = () => {
-    const cursor = this.#cursor;
-    const id = this.#ids.read(cursor.bytes, cursor.skip(16));
+    const id = this.#cursor.uuid();
     this.#topicId = id;
     if (id !== ZERO_UUID) this.#addTopic(this.#names.get(id) ?? id);
   };

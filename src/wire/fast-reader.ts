@@ -1,15 +1,9 @@
 import { WireError } from "../error/index.ts";
 import { readText } from "./fast-text.ts";
 import { readUuid } from "./fast-uuid.ts";
-import { bytesOf, type TextBytes } from "./memory.ts";
+import { wholeView } from "./memory.ts";
 import type { UnknownTag } from "./unknown-tag.ts";
 import { uvarintSize } from "./uvarint-size.ts";
-
-/** Keeps the view of the last buffer, but not of a large one, because that would keep its memory. */
-const MAX_KEPT = 1 << 20;
-let keptBuffer: ArrayBufferLike | undefined;
-let keptBytes: TextBytes = new Uint8Array(0);
-let keptView: DataView = new DataView(new ArrayBuffer(0));
 
 /** The getter of `bytes.buffer`. Node 20 takes as long to find it as to run it. */
 const bufferOf: (this: Uint8Array) => ArrayBufferLike = Object.getOwnPropertyDescriptor(
@@ -26,7 +20,7 @@ const bufferOf: (this: Uint8Array) => ArrayBufferLike = Object.getOwnPropertyDes
  */
 export class FastReader {
   // A field that starts as undefined makes V8 check its type at every use. `declare` and initial numbers avoid that.
-  declare readonly bytes: TextBytes;
+  declare private readonly bytes: Uint8Array;
   declare readonly view: DataView;
   declare private readonly buffer: ArrayBufferLike;
   /** Position from the start of the buffer, not of the bytes. */
@@ -41,19 +35,8 @@ export class FastReader {
     const buffer = bufferOf.call(bytes);
     const { byteOffset } = bytes;
     this.buffer = buffer;
-    if (buffer === keptBuffer) {
-      this.bytes = keptBytes;
-      this.view = keptView;
-    } else {
-      this.bytes = bytesOf(buffer);
-      this.view = new DataView(buffer);
-      // Views of resizable memory don't follow its size.
-      if (buffer.byteLength <= MAX_KEPT && !isResizable(buffer)) {
-        keptBuffer = buffer;
-        keptBytes = this.bytes;
-        keptView = this.view;
-      }
-    }
+    this.bytes = bytes;
+    this.view = wholeView(buffer);
     this.position = byteOffset + start;
     this.limit = byteOffset + end;
     this.#emptyLeft = end - start;
@@ -130,26 +113,18 @@ export class FastReader {
 
   /** Reads an UNSIGNED_VARINT like Java, as an int32: negative from 2^31 on. */
   uvarint(): number {
-    const byte = this.bytes[this.position++]!;
+    const byte = this.view.getUint8(this.position++);
     return byte < 0x80 ? byte : this.#longUvarint(byte & 0x7f);
   }
 
   #longUvarint(low: number): number {
-    const { bytes } = this;
-    let byte = bytes[this.position++]!;
-    let value = low | ((byte & 0x7f) << 7);
-    if (byte < 0x80) return value;
-    byte = bytes[this.position++]!;
-    value |= (byte & 0x7f) << 14;
-    if (byte < 0x80) return value;
-    byte = bytes[this.position++]!;
-    value |= (byte & 0x7f) << 21;
-    if (byte < 0x80) return value;
-    byte = bytes[this.position++]!;
-    value |= byte << 28;
-    // Also stops after the last byte, because undefined isn't less than 0x80.
-    if (!(byte < 0x80)) failVarint(byte, this.position - 5);
-    return value;
+    let value = low;
+    for (let shift = 7; shift <= 28; shift += 7) {
+      const byte = this.view.getUint8(this.position++);
+      value |= (byte & 0x7f) << shift;
+      if (byte < 0x80) return value;
+    }
+    return fail("expected a varint of at most 5 bytes, got more", this.position - 5);
   }
 
   string(): string {
@@ -224,7 +199,12 @@ export class FastReader {
   /** Like {@link FastReader.count}, for a compact array. */
   compactCount(smallest: number, nullable: boolean): number {
     const start = this.position;
-    return this.#counted(start, (this.uvarint() - 1) | 0, smallest, nullable);
+    const count = this.view.getInt8(start) - 1;
+    // The usual counts take little code, so that V8 inlines it.
+    if (count < 0 ? !(nullable && count === -1) : smallest === 0 || count * smallest >= this.limit - start)
+      return this.#counted(start, (this.uvarint() - 1) | 0, smallest, nullable);
+    this.position = start + 1;
+    return count;
   }
 
   #counted(start: number, count: number, smallest: number, nullable: boolean): number {
@@ -323,18 +303,8 @@ export class FastReader {
   }
 }
 
-function isResizable(buffer: ArrayBufferLike): boolean {
-  return "resizable" in buffer ? buffer.resizable : buffer.growable;
-}
-
 function fail(reason = "the bytes don't fit", byteOffset?: number): never {
   throw new WireError(reason, { code: "malformed", byteOffset });
-}
-
-/** @param last the fifth byte of the varint */
-function failVarint(last: number | undefined, byteOffset: number): never {
-  if (last !== undefined) fail("expected a varint of at most 5 bytes, got more", byteOffset);
-  throw new WireError("unexpected end of input in a varint", { code: "truncated", byteOffset });
 }
 
 function failExact(value: bigint): never {

@@ -1,20 +1,31 @@
-import { bytesOf, type TextBytes } from "./memory.ts";
+import { allocateText, type TextBytes } from "./memory.ts";
+import { cachedTexts, claimSlot, isCacheable } from "./text-cache.ts";
 import { decodeUtf8 } from "./utf8.ts";
 
 const fromCode = String.fromCharCode;
 const { min } = Math;
 /** Looked up once, because Node 20 is slow at finding the methods of typed arrays. */
-const { utf8Slice } = bytesOf(new ArrayBuffer(0));
+const { utf8Slice } = allocateText(0);
 const encoder = new TextEncoder();
 
 /** Up to this length, creating characters here is faster than calling the platform's decoder. */
 const SHORT_READ = 24;
 const SHORT_WRITE = 32;
 
-/** Decodes `size` bytes of UTF-8 at `at`. Invalid bytes are replaced as in Java. */
-export function readText(bytes: TextBytes, view: DataView, at: number, size: number): string {
-  if (size === 0) return "";
-  if (size <= SHORT_READ && isAscii(view, at, size)) return shortText(bytes, at, size);
+/**
+ * Decodes `size` bytes of UTF-8 inside `bytes`. Invalid bytes are replaced as in Java.
+ * @param position in `view`, which has the whole buffer
+ */
+export function readText(bytes: Uint8Array, view: DataView, position: number, size: number): string {
+  if (!isCacheable(size)) return size === 0 ? "" : newText(bytes, view, position, size);
+  const slot = claimSlot(view, position, size, 0);
+  cachedTexts[slot] ??= newText(bytes, view, position, size);
+  return cachedTexts[slot];
+}
+
+function newText(bytes: Uint8Array, view: DataView, position: number, size: number): string {
+  const at = position - bytes.byteOffset;
+  if (size <= SHORT_READ && isAscii(view, position, size)) return shortText(bytes, at, size);
   if (utf8Slice) {
     const text = utf8Slice.call(bytes, at, at + size);
     if (!text.includes("\ufffd")) return text;

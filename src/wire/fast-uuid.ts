@@ -1,13 +1,19 @@
+import { cachedTexts, claimSlot } from "./text-cache.ts";
+
 const ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 const CODES: Uint8Array = Uint8Array.from(ALPHABET, (char) => char.charCodeAt(0));
 const DIGITS: Int8Array = new Int8Array(128).fill(-1);
 for (const [i, code] of CODES.entries()) DIGITS[code] = i;
 
-/**
- * Returns the UUID at `at` as Kafka prints it: base64url without padding. A single call creates one flat string, which
- * is fast.
- */
+/** Returns the UUID at `at` as Kafka prints it: base64url without padding. */
 export function readUuid(view: DataView, at: number): string {
+  const slot = claimSlot(view, at, 16, 1);
+  cachedTexts[slot] ??= newUuid(view, at);
+  return cachedTexts[slot];
+}
+
+/** A single call creates one flat string, which is fast. */
+function newUuid(view: DataView, at: number): string {
   const c = CODES;
   const g0 = view.getInt32(at) >>> 8;
   const g1 = view.getInt32(at + 3) >>> 8;

@@ -5,7 +5,6 @@ export interface TextBytes extends Uint8Array {
 }
 
 interface BufferConstructorLike {
-  from(buffer: ArrayBufferLike): TextBytes;
   allocUnsafeSlow(size: number): TextBytes;
 }
 
@@ -22,7 +21,21 @@ export function allocateText(size: number): TextBytes {
   return Buffer ? Buffer.allocUnsafeSlow(size) : new Uint8Array(size);
 }
 
-/** Returns all bytes of a buffer as the fastest kind of view on the platform. */
-export function bytesOf(buffer: ArrayBufferLike): TextBytes {
-  return Buffer ? Buffer.from(buffer) : new Uint8Array(buffer);
+/** Keeps the view of the last buffer, but not of a large one, because that would keep its memory. */
+const MAX_KEPT = 1 << 21;
+let keptBuffer: ArrayBufferLike | undefined;
+let keptView: DataView;
+
+/** Returns a view of a whole buffer. Creating one takes as long as decoding a small message. */
+export function wholeView(buffer: ArrayBufferLike): DataView {
+  return buffer === keptBuffer ? keptView : newView(buffer);
+}
+
+function newView(buffer: ArrayBufferLike): DataView {
+  const view = new DataView(buffer);
+  if (view.byteLength <= MAX_KEPT) {
+    keptBuffer = buffer;
+    keptView = view;
+  }
+  return view;
 }

@@ -21,3 +21,19 @@ test.each([0, 1, 2, 3, 4])("a list of %i int32 is read with each form of its len
   expect(after(`0${count + 1}`).compactInt32List()).toEqual(numbers);
   expect(after(`8${count + 1}00`).compactInt32List()).toEqual(numbers);
 });
+
+test("a string isn't taken for an earlier one that differs in one byte", () => {
+  for (let size = 1; size <= 100; size++)
+    for (let place = 0; place < size; place++) {
+      const texts = ["a", "b", "a"].map((letter) => letter.padStart(place + 1, "a").padEnd(size, "a"));
+      const reader = new FastReader(Buffer.from(texts.map((text) => String.fromCharCode(size + 1) + text).join("")));
+      expect(texts.map(() => reader.compactString())).toEqual(texts);
+    }
+});
+
+test("a UUID isn't taken for a string with the same bytes", () => {
+  const text = LETTERS.slice(0, 16);
+  const reader = new FastReader(Buffer.from(`\x11${text}${text}\x11${text}`));
+  const uuid = Buffer.from(text).toString("base64url");
+  expect([reader.compactString(), reader.uuid(), reader.compactString()]).toEqual([text, uuid, text]);
+});

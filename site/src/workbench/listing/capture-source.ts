@@ -5,7 +5,6 @@ import {
   type Dissection,
   dissectCapture,
   type Exchange,
-  formatEndpoint,
   formatMs,
   messagesOf,
   problemsOf,
@@ -51,7 +50,7 @@ function entryOf(exchange: Exchange): Entry {
   const topics = clipped([...topicsOf(exchange)].join(", "));
   const library = software && ` (${clipped(software)})`;
   const sentAt: string | null = new Date(time / 1000).toJSON();
-  const about = [`${lane}${library}, from ${formatEndpoint(client)} to ${formatEndpoint(broker)}.`];
+  const about = [`${lane}${library}, from ${client.text} to ${broker.text}.`];
   if (sentAt) about.push(`Sent ${sentAt.replace("T", " at ").replace("Z", " UTC")}.`);
   if (latency) about.push(`Response after ${latency} ms.`);
   if (!exchange.hasResponse) about.push("With acks=0, the broker doesn't respond.");
