@@ -68,6 +68,7 @@ const { output } = await bundle.write({
   dir: TARGET,
   // Node loads its own modules faster by `require`.
   format: "cjs",
+  strict: true,
   entryFileNames: "[name].cjs",
   chunkFileNames: "[name].cjs",
   // Files export getters, which V8 looks up at every call. It treats the values of a prototype as constants.

@@ -3,7 +3,7 @@ import { type Exchange, type Literal, literal } from "../dissect/index.ts";
 import { type MessageOptions, messageWriter, type WriteMessage } from "./capture-json.ts";
 import type { CaptureOutput, OnDamage } from "./capture-output.ts";
 import { type ExchangeRow, rowOf } from "./exchange-row.ts";
-import { formatMicroseconds } from "./format-time.ts";
+import { formatSecond } from "./format-time.ts";
 import type { OutputBuffer } from "./output-buffer.ts";
 import type { Terminal } from "./terminal.ts";
 
@@ -29,7 +29,7 @@ export class NdjsonOutput implements CaptureOutput {
   add(exchange: Exchange): void {
     const out = this.#out;
     out.literal(TIME);
-    writeValue(out, Number.isNaN(exchange.time) ? null : formatMicroseconds(exchange.time));
+    writeTime(out, exchange.time);
     const row = rowOf(this.#catalog, exchange);
     this.#keys ??= Object.keys(row).map((key) => literal(`,"${key}":`));
     let column = 0;
@@ -54,9 +54,18 @@ export class NdjsonOutput implements CaptureOutput {
   }
 }
 
+function writeTime(out: OutputBuffer, microseconds: number): void {
+  if (Number.isNaN(microseconds)) return out.ascii("null");
+  const second = Math.floor(Math.floor(microseconds) / 1e6);
+  out.ascii('"');
+  out.ascii(formatSecond(second));
+  out.digits((microseconds - second * 1e6) | 0, 6);
+  out.ascii('Z"');
+}
+
 function writeValue(out: OutputBuffer, value: ExchangeRow[keyof ExchangeRow]): void {
   if (typeof value === "string") return out.string(value);
-  if (typeof value === "number") return Number.isInteger(value) ? out.integer(value) : out.ascii(String(value));
+  if (typeof value === "number") return out.number(value);
   if (value === null) return out.ascii("null");
   for (let i = 0; i < value.length; i++) {
     out.ascii(i === 0 ? "[" : ",");

@@ -1,11 +1,15 @@
 /** `toISOString` is slow, and most times are in the same second as the one before. */
 let last = { second: Number.NaN, text: "" };
 
-/** Writes ms since 1970 as `2026-12-17T10:49:03.123`, in UTC. */
-export function formatTime(ms: number): string {
-  const second = Math.floor(ms / 1000);
+/** Writes seconds since 1970 as `2026-12-17T10:49:03.`, in UTC. */
+export function formatSecond(second: number): string {
   if (second !== last.second) last = { second, text: new Date(second * 1000).toISOString().slice(0, -4) };
-  return last.text + lastDigits(ms);
+  return last.text;
+}
+
+/** Writes ms since 1970 as `2026-12-17T10:49:03.123`. */
+export function formatTime(ms: number): string {
+  return formatSecond(Math.floor(ms / 1000)) + lastDigits(ms);
 }
 
 /** Writes microseconds since 1970 as `2026-12-17T10:49:03.123456Z`. */

@@ -72,10 +72,20 @@ export class OutputBuffer implements JsonSink {
     const number = typeof value === "number" ? value : int64.getInt32(0) * 0x1_0000_0000 + int64.getUint32(4);
     if (number === -1) return this.ascii("-1");
     if (number < 0 || number > Number.MAX_SAFE_INTEGER) return this.ascii(String(value));
-    if (number < 1e9) return this.#digits(number | 0, digitCount(number | 0));
+    if (number < 1e9) return this.digits(number | 0, digitCount(number | 0));
     const billions = (number / 1e9) | 0;
-    this.#digits(billions, digitCount(billions));
-    this.#digits((number - billions * 1e9) | 0, 9);
+    this.digits(billions, digitCount(billions));
+    this.digits((number - billions * 1e9) | 0, 9);
+  }
+
+  /** Adds a finite number. Making a string of it is slow, and latencies have only three decimals. */
+  number(value: number): void {
+    if (Number.isInteger(value)) return this.integer(value);
+    const thousandths = Math.round(value * 1000) | 0;
+    if (value < 0 || thousandths / 1000 !== value || thousandths % 10 === 0) return this.ascii(String(value));
+    this.integer(value | 0);
+    this.ascii(".");
+    this.digits(thousandths, 3);
   }
 
   /** Adds any text as a JSON string. */
@@ -187,8 +197,8 @@ export class OutputBuffer implements JsonSink {
     this.#moveTo(this.#length + bytes.length);
   }
 
-  /** Adds the last digits of a number. */
-  #digits(value: number, count: number): void {
+  /** Adds the last digits of an int32 that isn't negative. */
+  digits(value: number, count: number): void {
     const bytes = this.#bytes;
     const start = this.#length;
     for (let at = start + count - 1, rest = value; at >= start; at--) {

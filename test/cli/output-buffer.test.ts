@@ -27,6 +27,18 @@ test.each([
   expect(written((out) => out.integer(value))).toBe(String(value));
 });
 
+test.each([0, 0.001, 0.01, 0.223, 1.5, 12.007, 0.0005, -0.125, 2_147_483.649, 1e21])("the number %s", (value) => {
+  expect(written((out) => out.number(value))).toBe(String(value));
+});
+
+test.each(["", "orders", 'a"b', "a\\b", "\u007f", "ü", "\u202e", "a".repeat(70_000)])(
+  "string %# is printable JSON",
+  (text) => {
+    const expected = toPrintable(JSON.stringify(text), false);
+    expect([written((out) => out.string(text)), jsonOf(Buffer.from(text))]).toEqual([expected, expected]);
+  },
+);
+
 test("quotes and backslashes are escaped in every place of a long text", () => {
   for (let mask = 0; mask < 256; mask++) {
     const pattern = Array.from("abcdefgh", (letter, i) => (mask & (1 << i) ? '"\\'[i % 2] : letter)).join("");
