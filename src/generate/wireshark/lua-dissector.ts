@@ -82,16 +82,17 @@ end
 
 -- Finds the request that a message is or responds to. The first pass pairs them, once the message is complete.
 local function find_request(requests, id, kind, number, pinfo, is_complete)
-  local place = number * 16777216 + id % 16777216
+  local place = id % 2097152 * 4294967296 + number
   local request = seen[place]
   if not kind then
     request = request or requests[id]
     if not request or request.number > number then return end
     if is_complete and not request.response then
-      request.response, request.latency, requests[id] = number, pinfo.abs_ts - request.time, nil
+      request.response, request.seconds, requests[id] = number, pinfo.abs_ts - request.seconds, nil
     end
   elseif not request or request.kind ~= kind then
-    request = { kind = kind, number = number, time = pinfo.abs_ts, response = false, latency = false }
+    -- The seconds are its time, and after the response its latency. A fifth field would double the memory.
+    request = { kind = kind, number = number, seconds = pinfo.abs_ts, response = false }
     if is_complete then requests[id] = request end
     -- After version 0 of SaslHandshake, tokens have a size but no header.
     if kind.key == 17 and kind.version == 0 then requests.has_tokens = true end

@@ -32,7 +32,7 @@ local function layout_of(key, version, direction)
   local list, is_compact = fields_of(message, version), in_range(message.flexible, version)
   local is_short = in_range(message.short_header, version)
   return {
-    name = name, fields = list, steps = steps_of(list, is_compact), is_compact = is_compact,
+    name = name, fields = list, skim = compile_skim(list, is_compact), is_compact = is_compact,
     has_client_id = direction == "request" and not is_short, has_header_tags = is_compact and not is_short,
   }
 end
@@ -62,7 +62,7 @@ local function read_message(layout, at, tree)
   end
   if layout.has_header_tags then at = byte(bytes, at + 1) == 0 and at + 1 or read_tagged_fields(HEADER, at, tree) end
   if tree then return read_fields(layout.fields, at, tree) end
-  return skim(layout.steps, at, 1)
+  return layout.skim(bytes, at)
 end
 
 local function add_generated(tree, one, value)
@@ -70,7 +70,7 @@ local function add_generated(tree, one, value)
 end
 
 local function add_header(request, is_from_client, tree)
-  local key, latency = request.kind.key, request.latency
+  local key, latency = request.kind.key, request.seconds
   if shown[LENGTH] then add(tree, LENGTH, range_of(tvb, 0, 4)) end
   add_generated(tree, API, apis[key] and apis[key].name)
   if is_from_client then
@@ -115,6 +115,13 @@ end
 -- A broker that doesn't know the version of an ApiVersions request responds with version 0 and an error.
 local function is_fallback() return stop >= 14 and read_int16(8) == 35 and stop == 14 + 6 * read_int32(10) end
 
+-- Texts by hundredths of a millisecond. Formatting a float takes as long as skimming a message.
+local latency_texts = setmetatable({}, { __index = function(known, hundredths)
+  local text = format(", %.2f ms", hundredths / 100)
+  if hundredths >= 0 and hundredths < 100000 then known[hundredths] = text end
+  return text
+end })
+
 -- Fills the tree of a message. Returns its description for the packet list.
 local function dissect_message(request, is_from_client, root, is_truncated)
   local kind = request.kind
@@ -126,7 +133,7 @@ local function dissect_message(request, is_from_client, root, is_truncated)
   if problem or first_error then text = text .. ", " .. (problem or error_name(first_error)) end
   -- Wireshark makes its list of expert information without the details.
   if first_error and not show_all then root:add_proto_expert_info(ERROR_RESPONSE, error_name(first_error)) end
-  if not is_from_client then text = text .. format(", %.2f ms", request.latency * 1000) end
+  if not is_from_client then text = text .. latency_texts[floor(request.seconds * 1e5 + 0.5)] end
   if show_all then set_text(root, "Kafka " .. text) end
   return text
 end
