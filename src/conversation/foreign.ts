@@ -20,6 +20,8 @@ interface Signature {
 }
 
 /** No signature needs more bytes. */
+const SIGNATURE_BYTES = 21;
+/** No evidence needs more bytes. */
 export const FOREIGN_BYTES = 80;
 
 const OTHER_PORT = "Check the host and port of this connection: the other side doesn't use the Kafka protocol.";
@@ -78,9 +80,10 @@ const SIGNATURES: readonly Signature[] = [
 
 /** Recognizes another protocol by its first bytes, 3 at least. Returns undefined for any other bytes. */
 export function recognizeForeign(bytes: Uint8Array): Foreign | undefined {
-  const start = bytes.subarray(0, FOREIGN_BYTES);
+  const start = bytes.subarray(0, SIGNATURE_BYTES);
   const hex = toHex(start);
-  const { text } = decodeUtf8(start);
+  // A capture asks for many packets, and decoding invalid UTF-8 is slow.
+  const text: string = Reflect.apply(String.fromCharCode, undefined, start);
   const found = SIGNATURES.find(({ begins }) => ("hex" in begins ? begins.hex.test(hex) : begins.text.test(text)));
   if (!found) return undefined;
   const { what, why = firstLine, advice } = found;
