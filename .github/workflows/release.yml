@@ -38,4 +38,8 @@ jobs:
           sed -i -E \
             -e "s#(!\[[^]]*\]\()([^):]+\))#\1$repository/raw/$GITHUB_REF_NAME/\2#g" \
             -e "s#(\]\()([^):]+\))#\1$repository/blob/$GITHUB_REF_NAME/\2#g" README.md
+      - name: Build the package, then remove the fields that only development needs
+        run: |
+          npm run prepack
+          npm pkg delete workspaces scripts allowScripts devDependencies overrides
       - run: npm publish --provenance --access public

@@ -8,7 +8,10 @@ import type { ApiName } from "./message-names.ts";
 
 /** Options of a reader for all messages. */
 export interface FrameReaderOptions<As extends Int64As = Int64As> extends ReaderOptions {
-  /** How `decode()` returns an int64: `bigint` by default. With `number`, a value that isn't exact is an error. */
+  /**
+   * How `decode()` returns an int64: `bigint` by default. With `number`, a value that isn't exact is an error. Offsets and
+   * timestamps from `iterateRecords` are always bigints.
+   */
   int64?: As;
 }
 

@@ -35,7 +35,7 @@ export interface TypedRequest<in out Api extends ApiName, out Version, in out As
    */
   readonly supported: boolean;
   /**
-   * Decodes the body.
+   * Decodes the body. Each call decodes it again and returns new objects, which you can change.
    * @throws WireError with the place in the frame; KwireError `unknown-version` if the version is unknown
    */
   decode(): RequestBody<Api, Version, As>;
@@ -59,7 +59,7 @@ export interface TypedResponse<in out Api extends ApiName, out Version, in out A
   /** The version of the request. `apiVersion` is 0 if the broker fell back to ApiVersions v0. */
   readonly requestedVersion: number;
   /**
-   * Decodes the body.
+   * Decodes the body. Each call decodes it again and returns new objects, which you can change.
    * @throws WireError with the place in the frame; KwireError `unknown-version` if the version is unknown
    */
   decode(): ResponseBody<Api, Version, As>;
