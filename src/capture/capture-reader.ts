@@ -7,7 +7,7 @@ import { findIp, isKnownLink } from "./link-layer.ts";
 import type { OnPacket } from "./packet.ts";
 import { Pcap } from "./pcap.ts";
 import { Pcapng } from "./pcapng.ts";
-import { RecordCutter } from "./record-cutter.ts";
+import { RecordCutter, type RecordFormat } from "./record-cutter.ts";
 
 const HEAD_SIZE = 4;
 
@@ -77,13 +77,13 @@ export class CaptureReader {
     this.#connections.end();
   }
 
-  /** Keeps the first error of the file. Errors of other kinds are bugs. */
+  /** Keeps the first error of the file. Other errors are bugs, or come from writing the output. */
   #attempt(read: () => void): void {
     if (this.#error) return;
     try {
       read();
     } catch (error) {
-      if (!(error instanceof KwireError)) throw error;
+      if (!(error instanceof KwireError) || error.code === "file") throw error;
       this.#error = error;
     }
   }
@@ -108,8 +108,7 @@ export class CaptureReader {
     this.#head = head;
     if (head.length < HEAD_SIZE) return;
     this.#head = new Uint8Array(0);
-    const view = new DataView(head.buffer);
-    const format = Pcap.recognize(view, this.#onPacket) ?? Pcapng.recognize(view, this.#onPacket);
+    const format = formatOf(head, this.#onPacket);
     if (format) {
       this.#cutter = new RecordCutter(format);
       this.#cutter.push(head);
@@ -137,6 +136,16 @@ export class CaptureReader {
       if (at < 0 && !isKnownLink(linkType)) this.counts.unknownLinks.add(linkType);
     }
   };
+}
+
+/** Whether a file with these first bytes is pcap or pcapng. */
+export function isCapture(head: Uint8Array): boolean {
+  return head.length >= HEAD_SIZE && formatOf(head, () => {}) !== undefined;
+}
+
+function formatOf(head: Uint8Array, onPacket: OnPacket): RecordFormat | undefined {
+  const view = new DataView(head.buffer, head.byteOffset, head.length);
+  return Pcap.recognize(view, onPacket) ?? Pcapng.recognize(view, onPacket);
 }
 
 function unknownFormat(head: Uint8Array): KwireError {

@@ -1,6 +1,6 @@
 /** Capture files: packets, and the bytes of TCP connections in order. Knows nothing about Kafka. @module */
 
-export { type CaptureCounts, CaptureReader } from "./capture-reader.ts";
+export { type CaptureCounts, CaptureReader, isCapture } from "./capture-reader.ts";
 export type { ConnectionInfo, ConnectionReader, Endpoint, SideIndex } from "./connection.ts";
 export { IpLayer } from "./ip-layer.ts";
 export { findIp } from "./link-layer.ts";

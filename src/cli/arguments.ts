@@ -96,3 +96,8 @@ export function findNamedMessage(
 export function usage(command: string, reason: string): KwireError {
   return new KwireError(reason, { code: "usage", hint: `see kwire ${command} --help` });
 }
+
+/** Collects the values of an option that you can repeat. */
+export function collect(value: string, earlier: string[] = []): string[] {
+  return [...earlier, value];
+}

@@ -14,6 +14,8 @@ const MAX_LISTED = 5;
 export class CaptureReport {
   #exchanges = 0;
   #hasMatch = false;
+  #expectsResponse = false;
+  #hasResponse = false;
   #damaged = 0;
   readonly #listed: string[] = [];
 
@@ -21,6 +23,8 @@ export class CaptureReport {
     const { sent, received, request } = exchange;
     this.#exchanges++;
     this.#hasMatch ||= isMatch;
+    this.#expectsResponse ||= exchange.hasResponse;
+    this.#hasResponse ||= received !== undefined;
     // Clients may try any version of ApiVersions, and the response can still be read.
     if (sent.isUnknown && request.apiKey !== API_KEYS.ApiVersions) this.addDamage(exchange, "unknown API or version");
     if (sent.isMalformed) this.addDamage(exchange, "malformed request");
@@ -43,6 +47,8 @@ export class CaptureReport {
     if (this.#damaged > MAX_LISTED) faults.push(`  and ${this.#damaged - MAX_LISTED} more`);
     for (const link of capture.unknownLinks) faults.push(`Packets of link type ${link} can't be read.`);
     if (this.#exchanges > 0 && !this.#hasMatch) terminal.note("No exchange matches the filters.");
+    if (this.#expectsResponse && !this.#hasResponse)
+      terminal.note("No request has a response. Check that your capture filter includes both directions.");
     terminal.note([this.#sum(capture, bytes), ...faults].join("\n"));
     if (faults.length > 0) terminal.exitCode = BAD_INPUT;
   }

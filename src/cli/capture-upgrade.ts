@@ -40,7 +40,7 @@ export class UpgradeOutput implements CaptureOutput {
 
   add({ request, clientId, connection }: Exchange): void {
     const { apiKey, apiVersion } = request;
-    const software = connection.software;
+    const { software } = connection;
     const key = JSON.stringify([clientId, software]);
     this.#clients.add(key);
     const supported = this.#supported.get(apiKey);

@@ -3,6 +3,7 @@ import { type Catalog, defaultCatalog } from "../catalog/index.ts";
 import { loadCodecs } from "../compression/index.ts";
 import { dissectCapture } from "../dissect/index.ts";
 import { KwireError } from "../error/index.ts";
+import { collect } from "./arguments.ts";
 import { type FilterOptions, filterOf } from "./capture-filter.ts";
 import type { CaptureOutput, OnDamage } from "./capture-output.ts";
 import { CaptureReport } from "./capture-report.ts";
@@ -35,7 +36,10 @@ Each row is a request with its response. Time is the end of the request, in UTC.
 the response. Bytes is the size of both. --tree, --ndjson and --parquet hide values that may be secrets.
 --records prints keys and values as they are.
 
-The exit code is 1 if a part of the traffic is missing or can't be read. Standard error says where.
+You can repeat --api, --client-id and --topic. A Fetch without new records waits on purpose, 500 ms by default. In a fetch
+session it names no topic, so use --client-id to follow a consumer.
+
+The exit code is 1 if a part of the traffic is missing or malformed. Standard error says where.
 
 Examples:
   kwire capture broker.pcap
@@ -52,9 +56,9 @@ export function addCapture(program: Command, terminal: Terminal): void {
     .command("capture")
     .description("Show the Kafka traffic in packet captures.")
     .argument("<file...>", "captures of tcpdump, dumpcap or Wireshark")
-    .option("--api <name>", "only this API: its name or key")
-    .option("--client-id <id>", "only this client ID")
-    .option("--topic <name>", "only exchanges about this topic")
+    .option("--api <name>", "only this API: its name or key", collect)
+    .option("--client-id <id>", "only this client ID", collect)
+    .option("--topic <name>", "only exchanges that name this topic", collect)
     .option("--errors", "only exchanges with an error, or without a response")
     .option("--slow <ms>", "only exchanges that took at least this long", parseNumber)
     .addOption(
@@ -122,7 +126,10 @@ async function captureCommand(
       if (isMatch) output.add(exchange);
     },
   });
+  const hasOnlyErrors = (): boolean => capture.counts.packets === 0 && terminal.exitCode !== 0;
   for (const file of files) {
+    // The table is named after the first file, so it must not get only the others.
+    if (options.parquet !== undefined && hasOnlyErrors()) return;
     try {
       for await (const chunk of readChunks(terminal, file, "a capture")) {
         capture.push(chunk);
@@ -141,7 +148,7 @@ async function captureCommand(
   }
   capture.end();
   // An empty result would look like an answer, and would replace an earlier Parquet file.
-  if (capture.counts.packets === 0 && terminal.exitCode !== 0) return;
+  if (hasOnlyErrors()) return;
   await output.end(counts);
   closing.print(terminal, capture.counts, counts);
 }

@@ -1,7 +1,7 @@
 import { type Command, Option } from "commander";
 import { loadCodecs } from "../compression/index.ts";
 import { type CatalogOptions, openCatalog, RELEASE_OPTION, SCHEMAS_OPTION, usage } from "./arguments.ts";
-import { findInput, piecesOf, readInput } from "./input.ts";
+import { findInput, piecesOf, readInput, rejectCapture } from "./input.ts";
 import { decodeLine } from "./json-lines.ts";
 import { answerLines } from "./lines.ts";
 import { type Framing, messageReader } from "./message-reader.ts";
@@ -84,6 +84,7 @@ async function decodeCommand(
   const reader = messageReader(catalog, name, version, options);
   const printing = { terminal, catalog, options };
   const input = await readInput(terminal, file, "bytes (hex or binary)");
+  if (name === undefined) rejectCapture(input, file);
   for (const bytes of piecesOf(terminal, input, file)) {
     const isRecords = options.records ?? (name === undefined && isLogSegment(bytes));
     await (isRecords ? printRecords(printing, bytes) : printMessages(printing, reader, bytes));

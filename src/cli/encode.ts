@@ -16,6 +16,7 @@ import {
 import { toHex } from "../wire/index.ts";
 import {
   type CatalogOptions,
+  collect,
   findNamedMessage,
   type NamedMessage,
   openCatalog,
@@ -61,7 +62,6 @@ Examples:
 
 /** Adds `kwire encode`. */
 export function addEncode(program: Command, terminal: Terminal): void {
-  const collect = (value: string, all: string[] = []): string[] => [...all, value];
   program
     .command("encode")
     .description("Write a message: its bytes as hex, or raw.")

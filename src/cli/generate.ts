@@ -35,7 +35,7 @@ Wireshark loads the file from its folder for Lua plugins (Help > About Wireshark
 Examples:
   kwire generate wireshark --out ~/.local/lib/wireshark/plugins/kwire.lua
   tshark -r capture.pcap -Y 'kwire.topic == "orders"'            the messages about a topic
-  tshark -r capture.pcap -Y 'kwire.error_code != 0'              responses with an error
+  tshark -r capture.pcap -Y 'kwire.error_code !== 0'             responses with an error
   tshark -r capture.pcap -Y 'kwire.latency > 0.1'                responses that took longer than 100 ms`;
 
 /** Adds `kwire generate`. */

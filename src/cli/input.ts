@@ -1,4 +1,5 @@
 import { existsSync } from "node:fs";
+import { isCapture } from "../capture/index.ts";
 import type { Catalog } from "../catalog/index.ts";
 import { KwireError } from "../error/index.ts";
 import { readInput as readFormat } from "../input/index.ts";
@@ -30,6 +31,16 @@ export function fileError(path: string, cause: Error & { code?: unknown }): Kwir
   const { code, message } = cause;
   const reason = code === "ENOENT" ? "no such file" : code === "EISDIR" ? "it is a directory" : message;
   return new KwireError(reason, { code: "file", location: path, cause });
+}
+
+/** @throws KwireError `file` if a file with these first bytes is a packet capture */
+export function rejectCapture(head: Uint8Array, file: string): void {
+  if (isCapture(head))
+    throw new KwireError("this is a packet capture", {
+      code: "file",
+      location: file,
+      hint: `run kwire capture ${file}`,
+    });
 }
 
 /**

@@ -1,9 +1,9 @@
-/** Each bucket is 2 % wider than the one before it. */
-const STEP = Math.log(1.02);
+/** Each bucket is 0.1 % wider than the one before it. */
+const STEP = Math.log(1.001);
 /** Nothing is faster than a tenth of a microsecond. */
 const SMALLEST_MS = 0.0001;
 
-/** Counts latencies in little memory. Percentiles are off by 1 % at most. */
+/** Counts latencies in little memory. Percentiles are off by 0.05 % at most. */
 export class Latencies {
   count = 0;
   maxMs = 0;
@@ -19,6 +19,7 @@ export class Latencies {
   /** Returns a percentile in ms: 0.99 is the 99th. */
   percentile(share: number): number {
     let left = Math.ceil(this.count * share);
+    if (left === this.count) return this.maxMs;
     for (const [bucket, count] of [...this.#buckets].sort(([a], [b]) => a - b)) {
       left -= count;
       if (left <= 0) return Math.min(Math.exp(bucket * STEP), this.maxMs);

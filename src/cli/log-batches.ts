@@ -21,7 +21,9 @@ export function batchRows(out: OutputBuffer, catalog: Catalog, decode?: RecordDe
   let head = `${style("bold", HEAD)}\n`;
   return {
     add(batch, bytes) {
-      out.text(head + batchRow(batch));
+      let control = "";
+      if (batch.control) readRecords(catalog, bytes, (record) => (control ||= record.control?.type ?? ""));
+      out.text(head + batchRow(batch, control));
       head = "";
       if (!decode) return undefined;
       return readRecords(catalog, bytes, (record) => {
@@ -46,13 +48,14 @@ export function batchLines(out: OutputBuffer, catalog: Catalog, file: string, de
   };
 }
 
-function batchRow(batch: SegmentBatch): string {
+/** @param control the type of its first control record, such as ABORT */
+function batchRow(batch: SegmentBatch, control: string): string {
   const { position, baseOffset, lastOffset, count, maxTimestamp, sizeInBytes, producerId, producerEpoch } = batch;
   let format = batch.compression === "none" ? "uncompressed" : batch.compression;
   if (batch.magic < 2) format += `, magic ${batch.magic}`;
   if (producerId >= 0n) format += `, producer ${producerId} epoch ${producerEpoch}`;
   if (batch.transactional) format += ", transactional";
-  if (batch.control) format += ", control";
+  if (batch.control) format += `, control ${control}`.trimEnd();
   for (const problem of batch.problems) format += `, ${style(problem === "gap" ? "yellow" : "red", problem)}`;
   const cells = [
     String(position).padStart(10),

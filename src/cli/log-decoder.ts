@@ -14,20 +14,17 @@ export const METADATA_TOPIC = "__cluster_metadata";
 export const HIDDEN = "[hidden]";
 
 /**
- * Returns the decoder for the records of one segment. People copy segments to other folders, so metadata is also
- * recognized by its content.
+ * Returns the decoder for the records of one segment. People copy segments to other folders, so the first
+ * records decide whether it has metadata.
  * @param topic the topic that the segment's folder is named after
  */
 export function recordDecoder(catalog: Catalog, topic: string | undefined, showSecrets = false): RecordDecoder {
-  let hasMetadata = topic === METADATA_TOPIC;
-  return ({ key, value }) => {
-    if (topic !== METADATA_TOPIC) {
-      const json = logRecordJson(catalog, topic ?? "", key, value);
-      if (json || key !== null || value?.[0] !== 1) return json;
-    }
-    const json = logRecordJson(catalog, METADATA_TOPIC, key, value);
-    hasMetadata ||= json !== undefined;
-    if (showSecrets || !hasMetadata) return json;
+  let isMetadata: boolean | undefined = topic === METADATA_TOPIC ? true : undefined;
+  return ({ key, value, control }) => {
+    if (control) return undefined;
+    isMetadata ??= showsMetadata(catalog, topic, key, value);
+    const json = logRecordJson(catalog, isMetadata ? METADATA_TOPIC : (topic ?? ""), key, value);
+    if (showSecrets || !isMetadata) return json;
     if (!json) return { key: null, value: HIDDEN };
     const { name, version, data } = json.value as { name: string; version: number; data: JsonObject };
     for (const field of catalog.layout(name, version).struct.allFields) {
@@ -37,4 +34,15 @@ export function recordDecoder(catalog: Catalog, topic: string | undefined, showS
     }
     return json;
   };
+}
+
+/** Returns undefined if the record only begins like metadata: it could be damaged, or from a newer Kafka. */
+function showsMetadata(
+  catalog: Catalog,
+  topic: string | undefined,
+  key: Uint8Array | null,
+  value: Uint8Array | null,
+): boolean | undefined {
+  if (key !== null || value?.[0] !== 1 || logRecordJson(catalog, topic ?? "", key, value)) return false;
+  return logRecordJson(catalog, METADATA_TOPIC, key, value) ? true : undefined;
 }

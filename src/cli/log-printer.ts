@@ -2,9 +2,11 @@ import { statSync } from "node:fs";
 import { dirname } from "node:path";
 import { defaultCatalog } from "../catalog/index.ts";
 import { formatJson } from "../codec/index.ts";
-import { readSegment, type SeekableFile } from "../dissect/index.ts";
+import { type IndexEntry, readSegment, type SeekableFile } from "../dissect/index.ts";
 import { KwireError } from "../error/index.ts";
 import { counted } from "../render/index.ts";
+import { checkIndex } from "./check-index.ts";
+import { rejectCapture } from "./input.ts";
 import { type BatchOutput, batchLines, batchRows } from "./log-batches.ts";
 import { recordDecoder } from "./log-decoder.ts";
 import { readEntries } from "./log-entries.ts";
@@ -85,6 +87,7 @@ export class LogPrinter {
   #printEntries(file: LogFile): void {
     const { path, isInFolder } = file;
     const { ndjson } = this.#options;
+    if (isInFolder && path.endsWith(".index")) return checkIndex(path, readEntries(file) as Iterable<IndexEntry>);
     if (!ndjson && !isInFolder) this.#out.text(`${path}\n`);
     for (const entry of readEntries(file))
       if (!isInFolder) this.#out.text(`${ndjson ? formatJson({ file: path, ...entry }) : entryText(entry)}\n`);
@@ -98,7 +101,7 @@ export class LogPrinter {
     const log = path.endsWith(".log") ? dirname(path) : path;
     const segment: SeekableFile = {
       size: () => (path === "-" ? 0 : statSync(path).size),
-      chunks: (start) => readChunks(this.#terminal, path, "a log segment", start),
+      chunks: (start) => this.#chunksOf(path, start),
     };
     try {
       totals.zeros = await readSegment(segment, this.#nextOffsets.get(log), {
@@ -132,6 +135,15 @@ export class LogPrinter {
     this.#out.flush();
     if (output) this.#terminal.note(`${path}: ${totals}`);
     else this.#out.text(`${path}: ${totals}\n`);
+  }
+
+  async *#chunksOf(path: string, start: number): AsyncIterable<Uint8Array> {
+    let isFirst = start === 0;
+    for await (const chunk of readChunks(this.#terminal, path, "a log segment", start)) {
+      if (isFirst) rejectCapture(chunk, path);
+      isFirst = false;
+      yield chunk;
+    }
   }
 
   /** Returns undefined if a line with the totals is all that is printed. */

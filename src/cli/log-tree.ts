@@ -13,7 +13,7 @@ export function batchTree(
 ): { text: string; error: string | undefined } {
   const { nodes, batches, error } = decodeRecords(catalog, bytes, 0, bytes.length, {}, topic);
   const decode = recordDecoder(catalog, topic);
-  const decoded = (batches[0]?.records ?? []).flatMap((record) => (record.control ? [] : (decode(record) ?? [])));
+  const decoded = (batches[0]?.records ?? []).flatMap((record) => decode(record) ?? []);
   // Of Kafka's own records, only metadata has no key.
   const isMetadata = topic === METADATA_TOPIC || decoded.some(({ key }) => key === null);
   const isHidden = isMetadata && !showSecrets && (error !== undefined || formatJson(decoded).includes(HIDDEN));

@@ -18,7 +18,8 @@ Examples:
   kwire log kafka-logs                                  all segments, and what is wrong with them
   kwire log orders-0/00000000000000000000.log           its batches
   kwire log orders-0/00000000000000000000.log --records
-  kwire log __consumer_offsets-12 --records --ndjson | jq '.records[].key.data.group'
+  kwire log __consumer_offsets-12 --records --ndjson |
+    jq -c '.records[] | select(.key.name? == "OffsetCommitKey") | .key.data + {offset: .value.data.offset}'
   kwire log orders-0 --tree 2                           every byte of the batch with offset 2`;
 
 /** Adds `kwire log`. */

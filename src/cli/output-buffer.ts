@@ -78,6 +78,18 @@ export class OutputBuffer implements JsonSink {
     this.digits((number - billions * 1e9) | 0, 9);
   }
 
+  /** Adds the last digits of an int32 that isn't negative. */
+  digits(value: number, count: number): void {
+    const bytes = this.#bytes;
+    const start = this.#length;
+    for (let at = start + count - 1, rest = value; at >= start; at--) {
+      const tens = (rest / 10) | 0;
+      bytes[at] = 0x30 + rest - 10 * tens;
+      rest = tens;
+    }
+    this.#moveTo(start + count);
+  }
+
   /** Adds a finite number. Making a string of it is slow, and latencies have only three decimals. */
   number(value: number): void {
     if (Number.isInteger(value)) return this.integer(value);
@@ -195,18 +207,6 @@ export class OutputBuffer implements JsonSink {
   #add(bytes: Uint8Array): void {
     this.#bytes.set(bytes, this.#length);
     this.#moveTo(this.#length + bytes.length);
-  }
-
-  /** Adds the last digits of an int32 that isn't negative. */
-  digits(value: number, count: number): void {
-    const bytes = this.#bytes;
-    const start = this.#length;
-    for (let at = start + count - 1, rest = value; at >= start; at--) {
-      const tens = (rest / 10) | 0;
-      bytes[at] = 0x30 + rest - 10 * tens;
-      rest = tens;
-    }
-    this.#moveTo(start + count);
   }
 
   #moveTo(length: number): void {

@@ -20,7 +20,7 @@ export function readChunks(terminal: Terminal, path: string, what: string, start
   return path === "-" ? readPipe(terminal, what) : readFromFile(terminal, path, start);
 }
 
-/** Whether more input may take a while. A file fills every chunk but its last. */
+/** Whether more input may take a while. Only files fill a whole chunk. */
 export function mayPauseAfter(chunk: Uint8Array): boolean {
   return chunk.length !== CHUNK_BYTES;
 }
@@ -39,8 +39,9 @@ function* readFromFile(terminal: Terminal, path: string, start: number): Iterabl
     file = openSync(path, "r");
     const { size } = fstatSync(file);
     let total = start;
-    // A named pipe has no positions.
-    const next = (): number => readSync(file!, buffer, 0, buffer.length, start === 0 ? null : total);
+    // A named pipe has no size and no positions.
+    const most = size > 0 ? CHUNK_BYTES : CHUNK_BYTES / 4;
+    const next = (): number => readSync(file!, buffer, 0, most, start === 0 ? null : total);
     for (let read = next(); read > 0; read = next()) {
       total += read;
       yield read === buffer.length ? buffer : buffer.subarray(0, read);

@@ -201,8 +201,8 @@ export class FastReader {
     const start = this.position;
     const count = this.view.getInt8(start) - 1;
     // The usual counts take little code, so that V8 inlines it.
-    if (count < 0 ? !(nullable && count === -1) : smallest === 0 || count * smallest >= this.limit - start)
-      return this.#counted(start, (this.uvarint() - 1) | 0, smallest, nullable);
+    const isUsual = count < 0 ? nullable && count === -1 : smallest > 0 && count * smallest < this.limit - start;
+    if (!isUsual) return this.#counted(start, (this.uvarint() - 1) | 0, smallest, nullable);
     this.position = start + 1;
     return count;
   }

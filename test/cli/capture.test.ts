@@ -124,7 +124,8 @@ test("--parquet writes the same rows as --ndjson", async () => {
     // A file with the same name leaves the table as it is if it's missing or isn't a capture.
     writeFileSync(join(folder, "java-txn.pcap.gz"), "text");
     for (const other of ["missing", folder])
-      expect((await kwire(["capture", join(other, "java-txn.pcap.gz"), "--parquet", folder])).code).not.toBe(0);
+      for (const more of [[], [capture("kcat-group")]])
+        expect((await kwire(["capture", join(other, "java-txn.pcap.gz"), ...more, "--parquet", folder])).code).toBe(1);
     const rows = await readParquet(readFileSync(join(folder, "java-txn.pcap.gz.parquet")));
     const { stdout } = await kwire(["capture", capture("java-txn"), "--ndjson"]);
     const lines = stdout.trimEnd().split("\n");
@@ -180,4 +181,24 @@ describe("errors", () => {
     expect(stderr.split("\n")[0]).toBe(message);
     expect(code).toBe(exitCode);
   });
+});
+
+test("a repeated filter lets each of its values through", async () => {
+  const { stdout } = await kwire(["capture", capture("java-txn"), "--api", "Produce", "--api", "EndTxn", "--ndjson"]);
+  expect(new Set(stdout.match(/(?<="apiName":")\w+/g))).toEqual(new Set(["Produce", "EndTxn"]));
+});
+
+test("a capture of one direction says so", async () => {
+  const { stderr } = await kwire(["capture", "test/capture/data/one-direction.pcap.gz", "--slow", "100"]);
+  expect(stderr).toContain("No request has a response.");
+});
+
+test.each(["log", "decode"])("kwire %s names the command for a capture", async (command) => {
+  const result = await kwire([command, "-"], gunzipSync(readFileSync(capture("java-txn"))));
+  expect(result).toMatchObject({ stdout: "", stderr: expect.stringContaining("run kwire capture -"), code: 1 });
+});
+
+test("a table that can't be written isn't reported as damage in the capture", async () => {
+  const { stderr } = await kwire(["capture", capture("java-txn"), "--parquet", "package.json/tables"]);
+  expect(stderr).toMatch(/^package\.json\/tables\/java-txn\.pcap\.gz\.parquet: .*\n$/);
 });

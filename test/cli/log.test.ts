@@ -119,11 +119,11 @@ const segment = join(LOGS, "java-txn-0/00000000000000000002.log");
 test("prints the batches of a segment", async () => {
   const { stdout, stderr, code } = await kwire(["log", segment]);
   expect(stdout).toBe(`  Position  Offsets               Records  Time                        Bytes  Format
-         0  2-2                         1  2026-11-30T22:12:02.139Z       78  uncompressed, producer 8 epoch 1, transactional, control
+         0  2-2                         1  2026-11-30T22:12:02.139Z       78  uncompressed, producer 8 epoch 1, transactional, control COMMIT
         78  3-4                         2  2023-11-14T22:13:20.002Z      229  uncompressed, producer 8 epoch 1, transactional
-       307  5-5                         1  2026-11-30T22:12:02.198Z       78  uncompressed, producer 8 epoch 2, transactional, control
+       307  5-5                         1  2026-11-30T22:12:02.198Z       78  uncompressed, producer 8 epoch 2, transactional, control ABORT
        385  6-7                         2  2026-11-30T22:12:02.356Z      183  uncompressed, producer 8 epoch 2, transactional
-       568  8-8                         1  2026-11-30T22:12:02.487Z       78  uncompressed, producer 8 epoch 3, transactional, control
+       568  8-8                         1  2026-11-30T22:12:02.487Z       78  uncompressed, producer 8 epoch 3, transactional, control COMMIT
 `);
   expect(stderr).toBe(`${segment}: 5 batches, 7 records, offsets 2 to 8, 646 bytes\n`);
   expect(code).toBe(0);
@@ -290,4 +290,24 @@ test("a folder with a named pipe and a loop of links is read once", async () => 
 test("damage in standard input says that the rest wasn't read", async () => {
   const { stderr } = await kwire(["log", "-"], readFileSync(segment).fill(9, 16, 17));
   expect(stderr).toContain("The rest of standard input wasn't read.");
+});
+
+test.each([
+  ["missing", (path: string) => rmSync(path), "2.log: no such file"],
+  ["empty", (path: string) => writeFileSync(path, ""), "2.log, but it has 0 bytes"],
+  ["shifted", (path: string) => writeFileSync(path, readFileSync(path).subarray(78)), "2.log, got other bytes"],
+])("the index shows that its segment is %s", async (_, damage, reason) => {
+  const folder = newFolder();
+  cpSync(join(LOGS, "java-txn-0"), folder, { recursive: true });
+  damage(join(folder, "00000000000000000002.log"));
+  expect(await kwire(["log", folder])).toMatchObject({ stderr: expect.stringContaining(reason), code: 1 });
+});
+
+test.each([
+  ["a later value that looks like a NoOpRecord stays as it is", ["text", "\x01\x14\0\0"], "\x01\x14\0\0"],
+  ["after a NoOpRecord at the start, a damaged value is hidden", ["\x01\x14\0\0", "password"], "[hidden]"],
+])("%s", async (_, values, expected) => {
+  const batch = encodeBatch({ records: values.map((text) => ({ key: null, value: encodeUtf8(text) })) });
+  const { stdout } = await kwire(["log", "-", "--records", "--ndjson"], batch);
+  expect(JSON.parse(stdout).records[1].value).toBe(expected);
 });

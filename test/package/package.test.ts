@@ -5,6 +5,8 @@ import { gzipSync } from "node:zlib";
 import { parse, stringify } from "lossless-json";
 import { rolldown } from "rolldown";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { defaultCatalog } from "../../src/catalog/index.ts";
+import { generateWireshark } from "../../src/generate/index.ts";
 import { readVectors, type Vector } from "../conformance/vectors.ts";
 import { outputOf, packPackage, ROOT } from "./packed.ts";
 
@@ -197,6 +199,10 @@ describe.each([
     const answers = (await kwire(["decode", "--lines"], `${lines.join("\n")}\n`)).trim().split("\n");
     const jsons = answers.map((line) => stringify((parse(line) as { json: unknown }).json));
     expect(jsons).toEqual(vectors.map(({ json }) => stringify(json)));
+  });
+
+  test("`npx kwire generate wireshark` writes the plugin that the Wireshark tests use", async () => {
+    expect(await kwire(["generate", "wireshark"])).toBe(generateWireshark(defaultCatalog()));
   });
 
   test("every module of the package loads", async () => {

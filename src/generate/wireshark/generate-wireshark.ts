@@ -20,7 +20,7 @@ const HEAD = `-- Shows Kafka's protocol in Wireshark: every version of every API
 --   Windows            %APPDATA%\\Wireshark\\plugins
 -- Help > About Wireshark > Folders shows the folder.
 --
--- Filters: kwire, kwire.api == "Fetch", kwire.topic == "orders", kwire.error_code != 0, kwire.latency > 0.1 (seconds), and
+-- Filters: kwire, kwire.api == "Fetch", kwire.topic == "orders", kwire.error_code !== 0, kwire.latency > 0.1 (seconds), and
 -- every field of every message: kwire.session_id. For encrypted traffic, set a key log in the preferences of TLS.
 
 -- A line for each message with its API key and versions, and one for each field with its type. What follows, if it is there:

@@ -57,7 +57,7 @@ local function parse(text)
   return lists[0]
 end
 
--- API key → { name, request, response }
+-- By API key: { name, request, response }
 local apis = {}
 for _, message in ipairs(parse(LAYOUTS)) do
   local key, name, direction = tonumber(message.type), message.name:match("^(.*)(Re%l+)$")

@@ -137,7 +137,7 @@ local function add_sized(line, tree, at, from, size)
   else
     local item, start = add(tree, line.field, range_of(tvb, from, size)), sub(bytes, from + 1, from + (size < 200 and size or 200))
     local _, printable = find(start, "^[ -~\t\r\n]*")
-    if printable == #start then set_text(item, line.name .. ": " .. start .. (size > #start and "…" or "")) end
+    if printable == #start then set_text(item, line.name .. ": " .. start .. (size > #start and "\xe2\x80\xa6" or "")) end
   end
 end
 `;
