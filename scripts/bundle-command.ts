@@ -1,4 +1,5 @@
 // Bundles the `kwire` command into a few files in `dist/bin/`, because loading hundreds took most of its start-up time.
+import { hash } from "node:crypto";
 import { chmodSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { type Plugin, rolldown } from "rolldown";
@@ -63,7 +64,7 @@ const BUNDLED = ["commander", "fastest-levenshtein", "lossless-json"];
 const { dependencies } = JSON.parse(readFileSync(`${ROOT}package.json`, "utf8"));
 
 const bundle = await rolldown({
-  input: { kwire: `${ROOT}src/cli/main.ts` },
+  input: { start: `${ROOT}src/cli/start.ts` },
   platform: "node",
   external: Object.keys(dependencies).filter((name) => !BUNDLED.includes(name) && name !== "fflate"),
   plugins: [withoutPrograms, jsonAsFiles, lazyGzip, ascii],
@@ -82,6 +83,14 @@ const { output } = await bundle.write({
   // Code that several sub-commands need goes into one file.
   codeSplitting: { groups: [{ name: "core", minShareCount: 4 }] },
 });
+
+const buildId = hash("sha256", output.map((file) => (file.type === "chunk" ? file.code : "")).join()).slice(0, 16);
+const loader = await rolldown({
+  input: `${ROOT}scripts/command-loader.ts`,
+  platform: "node",
+  transform: { define: { BUILD_ID: JSON.stringify(buildId) } },
+});
+await loader.write({ file: `${TARGET}kwire.cjs`, format: "cjs" });
 chmodSync(`${TARGET}kwire.cjs`, 0o755);
 
 const licenses = BUNDLED.map((name) => {

@@ -2,14 +2,11 @@ import { type InflateStream, inflateStream } from "../compression/index.ts";
 import { KwireError } from "../error/index.ts";
 import type { ConnectionInfo, ConnectionReader } from "./connection.ts";
 import { Connections } from "./connections.ts";
+import { formatOf, HEAD_SIZE } from "./file-format.ts";
 import { IpLayer } from "./ip-layer.ts";
 import { findIp, isKnownLink } from "./link-layer.ts";
 import type { OnPacket } from "./packet.ts";
-import { Pcap } from "./pcap.ts";
-import { Pcapng } from "./pcapng.ts";
-import { RecordCutter, type RecordFormat } from "./record-cutter.ts";
-
-const HEAD_SIZE = 4;
+import { RecordCutter } from "./record-cutter.ts";
 
 /** Counts of everything in a capture besides the data of connections. */
 export interface CaptureCounts {
@@ -136,16 +133,6 @@ export class CaptureReader {
       if (at < 0 && !isKnownLink(linkType)) this.counts.unknownLinks.add(linkType);
     }
   };
-}
-
-/** Whether a file with these first bytes is pcap or pcapng. */
-export function isCapture(head: Uint8Array): boolean {
-  return head.length >= HEAD_SIZE && formatOf(head, () => {}) !== undefined;
-}
-
-function formatOf(head: Uint8Array, onPacket: OnPacket): RecordFormat | undefined {
-  const view = new DataView(head.buffer, head.byteOffset, head.length);
-  return Pcap.recognize(view, onPacket) ?? Pcapng.recognize(view, onPacket);
 }
 
 function unknownFormat(head: Uint8Array): KwireError {

@@ -1,4 +1,13 @@
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import {
+  chmodSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  truncateSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
@@ -203,6 +212,23 @@ describe.each([
 
   test("`npx kwire generate wireshark` writes the plugin that the Wireshark tests use", async () => {
     expect(await kwire(["generate", "wireshark"])).toBe(generateWireshark(defaultCatalog()));
+  });
+
+  test("the command caches its code, but only in a private folder, and survives a truncated cache", async () => {
+    const temporary = mkdtempSync(join(consumer, "tmp-"));
+    const cache = join(temporary, `kwire-code-${process.getuid!()}`);
+    const run = (): Promise<string> =>
+      outputOf("env", [`TMPDIR=${temporary}`, "node_modules/.bin/kwire", "errors", "35"], { cwd: consumer, bin });
+    mkdirSync(cache);
+    chmodSync(cache, 0o777);
+    const expected = await run();
+    expect(readdirSync(cache)).toEqual([]);
+    chmodSync(cache, 0o700);
+    expect([await run(), await run()]).toEqual([expected, expected]);
+    // The second run would have deleted a file that V8 rejects.
+    expect(readdirSync(cache)).toContainEqual(expect.stringContaining("core"));
+    for (const name of readdirSync(cache)) truncateSync(join(cache, name), 100);
+    expect(await run()).toBe(expected);
   });
 
   test("every module of the package loads", async () => {
