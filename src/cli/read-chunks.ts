@@ -5,7 +5,7 @@ import { allocate, plainBytes } from "../wire/index.ts";
 import { fileError } from "./input.ts";
 import type { Terminal } from "./terminal.ts";
 
-const CHUNK_BYTES = 1 << 18;
+const CHUNK_BYTES = 1 << 19;
 /** A shorter run can't fill much memory, and changing V8's settings takes time. */
 const LONG_RUN_S = 0.25;
 

@@ -12,6 +12,8 @@ const LONG_FILE = 1 << 26;
 /** Standard output or standard error. Only a terminal may keep the bytes after `write` has returned. */
 export interface Output {
   write(content: string | Uint8Array, done?: (error?: Error | null) => void): void;
+  /** Number of bytes that aren't written yet. */
+  writableLength?: number;
   isTTY?: boolean;
   columns?: number;
 }
