@@ -30,6 +30,29 @@ function fetched({ buffer }) {
   return { responses };
 }
 
+const listOf = (...items) => items;
+
+function Partition(i) {
+  this.errorCode = 0;
+  this.partitionIndex = i;
+  this.leaderId = i;
+  this.leaderEpoch = i;
+  this.replicaNodes = listOf(i, i, i);
+  this.isrNodes = listOf(i, i, i);
+  this.offlineReplicas = listOf();
+}
+
+/** Makes the objects of 100 topics with 50 partitions, without reading a byte. */
+function metadata() {
+  const topics = new Array(100);
+  for (let topic = 0; topic < 100; topic++) {
+    const partitions = new Array(50);
+    for (let i = 0; i < 50; i++) partitions[i] = new Partition(i);
+    topics[topic] = { name: "", topicId: "", partitions };
+  }
+  return { topics };
+}
+
 /** Writes only the numbers of the partitions, into new memory. */
 function writeMetadata({ topics }) {
   const bytes = Buffer.allocUnsafeSlow(233_628);
@@ -73,6 +96,7 @@ function records({ buffer }) {
 export const name = "limit";
 export const workloads = {
   "metadata-v6": { input: kwire["metadata-v6"].decode, encode: writeMetadata, exact: "size" },
+  "metadata-v12": { decode: metadata },
   "fetch-v17": { decode: fetched },
   "records-none": { iterate: records },
 };
