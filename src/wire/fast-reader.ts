@@ -99,16 +99,13 @@ export class FastReader {
   }
 
   float64(): number {
-    const value = this.view.getFloat64(this.position);
-    this.position += 8;
-    return value;
+    return this.view.getFloat64(this.skip(8));
   }
 
   uuid(): string {
-    const at = this.position;
-    if (this.limit - at < 16) failSize(16, this.limit - at, at);
-    this.position = at + 16;
-    return readUuid(this.view, at);
+    const left = this.limit - this.position;
+    if (left < 16) failSize(16, left, this.position);
+    return readUuid(this.view, this.skip(16));
   }
 
   /** Reads an UNSIGNED_VARINT like Java, as an int32: negative from 2^31 on. */
@@ -314,15 +311,12 @@ function failExact(value: bigint): never {
 /** @param start position of the length */
 function failText(size: number, left: number, start: number): never {
   if (size <= 0x7fff) failSize(size, left, start);
-  throw new WireError(`expected a string of at most 32767 bytes, got ${size}`, {
-    code: "malformed",
-    byteOffset: start,
-  });
+  fail(`expected a string of at most 32767 bytes, got ${size}`, start);
 }
 
 /** @param start position of the length */
 function failSize(size: number, left: number, start: number): never {
-  if (size < 0) throw new WireError("can't be null", { code: "malformed", byteOffset: start });
+  if (size < 0) fail("can't be null", start);
   throw new WireError(`needs ${size} bytes, ${left} left`, { code: "truncated", byteOffset: start });
 }
 
