@@ -1,11 +1,11 @@
 // @ts-nocheck: values of every message pass through here.
-// The limit of V8, as a column of `peers.ts`: the smallest programs that make the same values as kwire. They know what
-// these very bytes look like and check nothing, so they aren't codecs.
+// The limit of V8, as a column of `peers.ts`: the smallest programs that make the same values as kwire. They only
+// handle the benchmark's input and check nothing, so they aren't codecs.
 import { workloads as kwire } from "./peers-codec.mjs";
 
 let view;
 
-/** Makes the objects of 10 topics with 10 partitions. Of each, it reads only three int64. */
+/** Makes the objects of 10 topics with 10 partitions. It reads only the three offsets of each partition. */
 function fetched({ buffer }) {
   view ??= new DataView(buffer);
   const responses = new Array(10);

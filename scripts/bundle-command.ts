@@ -23,7 +23,7 @@ const ascii: Plugin = {
   name: "ascii",
   transform(code, id) {
     if (/String\.raw`[^`]*[^\0-\x7f]/.test(code))
-      this.error(`${id}: expected only ASCII in String.raw, which would keep the escapes`);
+      this.error(`${id}: expected only ASCII in String.raw. Bundling would corrupt other characters`);
   },
   generateBundle: (_options, files) => {
     for (const file of Object.values(files)) if (file.type === "chunk") file.code = toAscii(file.code);

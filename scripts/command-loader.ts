@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 // Starts the packed command, and keeps its compiled code for the next start. Node's own cache has only the top level of each
-// file, and Node 20 has no cache. `bundle-command.ts` makes `dist/bin/kwire.cjs` of this file.
+// file, and Node 20 has no cache. `bundle-command.ts` builds `dist/bin/kwire.cjs` from this file.
 import { lstatSync, mkdirSync, readFileSync, renameSync, unlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { Script } from "node:vm";

@@ -3,7 +3,7 @@ import { Pcap } from "./pcap.ts";
 import { Pcapng } from "./pcapng.ts";
 import type { RecordFormat } from "./record-cutter.ts";
 
-/** So many bytes show the format of a file. */
+/** Size of the magic number at the start of a file. */
 export const HEAD_SIZE = 4;
 
 /** Whether a file with these first bytes is pcap or pcapng. */

@@ -1,5 +1,5 @@
 import type { Catalog } from "../catalog/index.ts";
-import { type Exchange, type Literal, literal } from "../dissect/index.ts";
+import { type Exchange, type Literal, toLiteral } from "../dissect/index.ts";
 import { type MessageOptions, messageWriter, type WriteMessage } from "./capture-json.ts";
 import type { CaptureOutput, OnDamage } from "./capture-output.ts";
 import { type ExchangeRow, rowOf } from "./exchange-row.ts";
@@ -7,7 +7,7 @@ import { formatSecond } from "./format-time.ts";
 import type { OutputBuffer } from "./output-buffer.ts";
 import type { Terminal } from "./terminal.ts";
 
-const [TIME, REQUEST, RESPONSE] = [literal('{"time":'), literal(',"request":'), literal(',"response":')];
+const [TIME, REQUEST, RESPONSE] = [toLiteral('{"time":'), toLiteral(',"request":'), toLiteral(',"response":')];
 
 /** Prints a line of JSON for each exchange. */
 export class NdjsonOutput implements CaptureOutput {
@@ -31,7 +31,7 @@ export class NdjsonOutput implements CaptureOutput {
     out.literal(TIME);
     writeTime(out, exchange.time);
     const row = rowOf(this.#catalog, exchange);
-    this.#keys ??= Object.keys(row).map((key) => literal(`,"${key}":`));
+    this.#keys ??= Object.keys(row).map((key) => toLiteral(`,"${key}":`));
     let column = 0;
     for (const key in row) {
       out.literal(this.#keys[column++]!);

@@ -10,7 +10,7 @@ import { CaptureReport } from "./capture-report.ts";
 import { SummaryOutput } from "./capture-summary.ts";
 import { TableOutput } from "./capture-table.ts";
 import { STANDARD_INPUT } from "./input.ts";
-import { mayPauseAfter, readChunks } from "./read-chunks.ts";
+import { readChunks, sizeOfInput } from "./read-chunks.ts";
 import { report } from "./report.ts";
 import type { Terminal } from "./terminal.ts";
 
@@ -36,8 +36,8 @@ Each row is a request with its response. Time is the end of the request, in UTC.
 the response. Bytes is the size of both. --tree, --ndjson and --parquet hide values that may be secrets.
 --records prints keys and values as they are.
 
-You can repeat --api, --client-id and --topic. A Fetch without new records waits on purpose, 500 ms by default. In a fetch
-session it names no topic, so use --client-id to follow a consumer.
+You can repeat --api, --client-id and --topic. To follow a consumer, use --client-id: many Fetch requests don't name their
+topic. A Fetch that takes 500 ms is usually just waiting for new records.
 
 The exit code is 1 if a part of the traffic is missing or malformed. Standard error says where.
 
@@ -128,13 +128,15 @@ async function captureCommand(
   });
   const hasOnlyErrors = (): boolean => capture.counts.packets === 0 && terminal.exitCode !== 0;
   for (const file of files) {
-    // The table is named after the first file, so it must not get only the others.
+    // The table is named after the first file, so stop if that file can't be read.
     if (options.parquet !== undefined && hasOnlyErrors()) return;
     try {
+      let isLive: boolean | undefined;
       for await (const chunk of readChunks(terminal, file, "a capture")) {
         capture.push(chunk);
         if (output.isDone) return await output.end(counts);
-        if (mayPauseAfter(chunk) || terminal.columns !== undefined) output.flush?.();
+        isLive ??= terminal.columns !== undefined || sizeOfInput(file) === 0;
+        if (isLive) output.flush?.();
       }
       const error = capture.endFile();
       output.flush?.();

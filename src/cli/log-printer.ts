@@ -1,4 +1,3 @@
-import { statSync } from "node:fs";
 import { dirname } from "node:path";
 import { defaultCatalog } from "../catalog/index.ts";
 import { formatJson } from "../codec/index.ts";
@@ -15,7 +14,7 @@ import { type LogFile, logFilesIn } from "./log-paths.ts";
 import { SegmentTotals } from "./log-totals.ts";
 import { batchTree } from "./log-tree.ts";
 import type { OutputBuffer } from "./output-buffer.ts";
-import { readChunks } from "./read-chunks.ts";
+import { readChunks, sizeOfInput } from "./read-chunks.ts";
 import { BAD_INPUT, report } from "./report.ts";
 import type { Terminal } from "./terminal.ts";
 
@@ -100,7 +99,7 @@ export class LogPrinter {
     // Each KRaft snapshot begins at offset 0.
     const log = path.endsWith(".log") ? dirname(path) : path;
     const segment: SeekableFile = {
-      size: () => (path === "-" ? 0 : statSync(path).size),
+      size: () => sizeOfInput(path),
       chunks: (start) => this.#chunksOf(path, start),
     };
     try {

@@ -23,7 +23,7 @@ const IN_JSON = new Int32Array(256).map((_, byte) => {
   return byte === 0x22 || byte === 0x5c ? 0x2_005c | (byte << 8) : 0x1_0000 | byte;
 });
 
-/** V8 turns a bigint into a number faster by way of memory. */
+/** Converts bigints to numbers. In V8, this is faster than `Number()`. */
 const int64 = new DataView(new ArrayBuffer(8));
 
 /** The JSON of rare characters, by their bytes as a number. */

@@ -1,4 +1,4 @@
-import { closeSync, fstatSync, openSync, readSync } from "node:fs";
+import { closeSync, fstatSync, openSync, readSync, statSync } from "node:fs";
 import type { Chunks } from "../dissect/index.ts";
 import { KwireError } from "../error/index.ts";
 import { allocate, plainBytes } from "../wire/index.ts";
@@ -20,9 +20,10 @@ export function readChunks(terminal: Terminal, path: string, what: string, start
   return path === "-" ? readPipe(terminal, what) : readFromFile(terminal, path, start);
 }
 
-/** Whether more input may take a while. Only files fill a whole chunk. */
-export function mayPauseAfter(chunk: Uint8Array): boolean {
-  return chunk.length !== CHUNK_BYTES;
+/** Returns the size of a file that you have started to read; 0 for a pipe. */
+export function sizeOfInput(path: string): number {
+  const stats = path === "-" ? undefined : statSync(path, { throwIfNoEntry: false });
+  return stats?.isFile() ? stats.size : 0;
 }
 
 /** In a long run, V8 would grow its space for new objects to more than 100 MB, and let garbage pile up. */
@@ -39,9 +40,8 @@ function* readFromFile(terminal: Terminal, path: string, start: number): Iterabl
     file = openSync(path, "r");
     const { size } = fstatSync(file);
     let total = start;
-    // A named pipe has no size and no positions.
-    const most = size > 0 ? CHUNK_BYTES : CHUNK_BYTES / 4;
-    const next = (): number => readSync(file!, buffer, 0, most, start === 0 ? null : total);
+    // A named pipe has no positions.
+    const next = (): number => readSync(file!, buffer, 0, buffer.length, start === 0 ? null : total);
     for (let read = next(); read > 0; read = next()) {
       total += read;
       yield read === buffer.length ? buffer : buffer.subarray(0, read);

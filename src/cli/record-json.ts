@@ -1,6 +1,6 @@
 import type { Catalog } from "../catalog/index.ts";
 import { formatJson } from "../codec/index.ts";
-import { literal } from "../dissect/index.ts";
+import { toLiteral } from "../dissect/index.ts";
 import { type KwireError, WireError } from "../error/index.ts";
 import { decodeRecords } from "../protocol/index.ts";
 import {
@@ -14,12 +14,12 @@ import {
 import { wholeView } from "../wire/index.ts";
 import type { OutputBuffer } from "./output-buffer.ts";
 
-const OFFSET = literal('{"offset":');
-const TIMESTAMP = literal(',"timestamp":');
-const SEQUENCE = literal(',"sequence":');
-const KEY = literal(',"key":');
-const VALUE = literal(',"value":');
-const HEADERS = literal(',"headers":[');
+const OFFSET = toLiteral('{"offset":');
+const TIMESTAMP = toLiteral(',"timestamp":');
+const SEQUENCE = toLiteral(',"sequence":');
+const KEY = toLiteral(',"key":');
+const VALUE = toLiteral(',"value":');
+const HEADERS = toLiteral(',"headers":[');
 
 /** A record of a batch or an old message. */
 export type AnyRecord = Omit<RecordValue, "sizeInBytes">;

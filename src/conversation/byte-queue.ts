@@ -68,7 +68,7 @@ export class ByteQueue {
     while (this.#used.length > 0) this.#pool!.giveBack(this.#used.pop()!);
   }
 
-  /** Whether so many bytes belong to the piece that is being put together, and fit into its memory. */
+  /** Whether the next `size` bytes belong to the incomplete piece and fit into its memory. */
   #continuesPiece(size: number): boolean {
     return (
       this.#isOwn &&

@@ -21,7 +21,7 @@ interface Signature {
 
 /** No signature needs more bytes. */
 const SIGNATURE_BYTES = 21;
-/** No evidence needs more bytes. */
+/** The most bytes that a description quotes. */
 export const FOREIGN_BYTES = 80;
 
 const OTHER_PORT = "Check the host and port of this connection: the other side doesn't use the Kafka protocol.";
@@ -82,7 +82,7 @@ const SIGNATURES: readonly Signature[] = [
 export function recognizeForeign(bytes: Uint8Array): Foreign | undefined {
   const start = bytes.subarray(0, SIGNATURE_BYTES);
   const hex = toHex(start);
-  // A capture asks for many packets, and decoding invalid UTF-8 is slow.
+  // This runs for many packets of a capture, and decoding invalid UTF-8 is slow.
   const text: string = Reflect.apply(String.fromCharCode, undefined, start);
   const found = SIGNATURES.find(({ begins }) => ("hex" in begins ? begins.hex.test(hex) : begins.text.test(text)));
   if (!found) return undefined;

@@ -25,7 +25,7 @@ export class MemoryPool {
     return block;
   }
 
-  /** Returns the same bytes in memory that stays as it is until you give it back. */
+  /** Returns a copy that is valid until you give it back. Large blocks are never reused, so they aren't copied. */
   copy(bytes: Uint8Array): Uint8Array {
     if (bytes.length > LARGEST_BLOCK) return large.has(bytes.buffer) ? bytes : bytes.slice();
     const copy = new Uint8Array(this.#block(bytes.length), 0, bytes.length);

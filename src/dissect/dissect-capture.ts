@@ -10,7 +10,7 @@ import { Skimmer } from "./skim.ts";
 /** What to do with the messages of a capture. */
 export interface DissectOptions {
   catalog: Catalog;
-  /** Whether exchanges have their frames. Each request is then copied until its response is there. */
+  /** Whether to include the frames in each exchange. This costs a copy of each request. */
   withBytes?: boolean | undefined;
   /** Gets each exchange when its response is there, or when it is clear that none will come. */
   onExchange: (exchange: Exchange) => void;

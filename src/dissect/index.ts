@@ -13,7 +13,7 @@ export {
 } from "./exchange.ts";
 export { apiName, formatMs, hasFailed, problemsOf, warningsOf } from "./exchange-text.ts";
 export { type JsonSink, JsonWriter } from "./json-writer.ts";
-export { type Literal, literal } from "./literal.ts";
+export { type Literal, toLiteral } from "./literal.ts";
 export { INDEX_FORMATS, type IndexEntry, readIndex } from "./log-index.ts";
 export { type Chunks, readSegment, type SeekableFile } from "./read-segment.ts";
 export type { BatchProblem, SegmentBatch } from "./segment-batch.ts";

@@ -5,7 +5,7 @@ import type { FieldLayout, FixedType, LengthEncoding, StructLayout, TypeLayout }
 import { toBase64 } from "../wire/index.ts";
 import { Cursor } from "./cursor.ts";
 import { bodyVersionOf, type DissectedMessage, layoutKeyOf } from "./exchange.ts";
-import { type Literal, literal } from "./literal.ts";
+import { type Literal, toLiteral } from "./literal.ts";
 
 /** Kafka writes this for the values of configurations. */
 const HIDDEN = "[hidden]";
@@ -151,7 +151,7 @@ export class JsonWriter {
     };
   }
 
-  /** Also ends the key, which depends on the value. */
+  /** Writes the end of the key too, because it can be `records` or `recordsSizeInBytes`. */
   #records(encoding: LengthEncoding): Write {
     const [cursor, out] = [this.#cursor, this.#out];
     const { records } = this.#options;
@@ -208,5 +208,5 @@ export class JsonWriter {
 }
 
 function keyOf({ key, type }: FieldLayout, before: string): Literal {
-  return literal(`${before}"${key}${type.kind === "records" ? "" : '":'}`);
+  return toLiteral(`${before}"${key}${type.kind === "records" ? "" : '":'}`);
 }

@@ -6,7 +6,7 @@ export interface Literal {
 }
 
 /** Prepares text for writing. */
-export function literal(text: string): Literal {
+export function toLiteral(text: string): Literal {
   const view = new DataView(new ArrayBuffer(text.length + 7));
   for (let i = 0; i < text.length; i++) view.setUint8(i, text.charCodeAt(i));
   const words: number[] = [];

@@ -132,7 +132,7 @@ export class Skimmer {
 
   readonly #onTopic = (name: string): void => {
     this.#topic = name;
-    this.#addTopic(this.#topic);
+    this.#addTopic(name);
   };
 
   #addTopic(topic: string): void {

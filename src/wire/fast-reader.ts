@@ -197,7 +197,7 @@ export class FastReader {
   compactCount(smallest: number, nullable: boolean): number {
     const start = this.position;
     const count = this.view.getInt8(start) - 1;
-    // The usual counts take little code, so that V8 inlines it.
+    // Keep the common case short, so that V8 inlines it.
     const isUsual = count < 0 ? nullable && count === -1 : smallest > 0 && count * smallest < this.limit - start;
     if (!isUsual) return this.#counted(start, (this.uvarint() - 1) | 0, smallest, nullable);
     this.position = start + 1;

@@ -1,7 +1,7 @@
 import { instantiate, type WasmFunction, wasm } from "./wasm-code.ts";
 
 const [SPACE, QUOTE, BACKSLASH] = [0x20, 0x22, 0x5c];
-/** The size of a vector. Half of one can become a whole one. */
+/** A vector has 16 bytes. Escaping can double the text, so each half is escaped separately. */
 const [STEP, HALF] = [16, 8];
 /** Places in the memory. The results are two int32: the size of the output, and whether a byte was refused. */
 const [RESULTS, SHUFFLES, REPEATED, INPUT, OUTPUT] = [0, 0x1000, 0x2000, 0x3000, 0x7800];
@@ -71,7 +71,7 @@ function escapeFunction(refusedBytes: readonly number[]): WasmFunction {
     [get(to), get(half), wasm.countBits, i32(HALF), add, add, set(to)],
   ]);
   const step = [
-    // Plus 1, all bytes but printable ASCII are less than 0x21 as int8.
+    // After adding 1, only printable ASCII is 0x21 or more as an int8.
     [text, bytes128(1), wasm.bytesAdd, bytes128(SPACE + 1), wasm.int8sLessThan, wasm.bitmask, wasm.when(check.flat(2))],
     [equals(QUOTE), equals(BACKSLASH), wasm.or128, wasm.bitmask, set(mask)],
     ...copy,

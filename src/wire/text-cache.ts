@@ -11,7 +11,7 @@ const keys = new Int32Array(SLOT_WORDS << SLOT_BITS);
  */
 export const cachedTexts: (string | undefined)[] = new Array(1 << SLOT_BITS).fill(undefined);
 
-/** Whether a text of so many bytes can have a slot. */
+/** Whether a text of this size can be cached. */
 export const isCacheable = (size: number): boolean => size >= 4 && size <= MAX_SIZE;
 
 /**

@@ -91,7 +91,7 @@ local function find_request(requests, id, kind, number, pinfo, is_complete)
       request.response, request.seconds, requests[id] = number, pinfo.abs_ts - request.seconds, nil
     end
   elseif not request or request.kind ~= kind then
-    -- The seconds are its time, and after the response its latency. A fifth field would double the memory.
+    -- "seconds" is the request's time until the response arrives, then its latency. A fifth field would double the memory.
     request = { kind = kind, number = number, seconds = pinfo.abs_ts, response = false }
     if is_complete then requests[id] = request end
     -- After version 0 of SaslHandshake, tokens have a size but no header.

@@ -115,7 +115,7 @@ end
 -- A broker that doesn't know the version of an ApiVersions request responds with version 0 and an error.
 local function is_fallback() return stop >= 14 and read_int16(8) == 35 and stop == 14 + 6 * read_int32(10) end
 
--- Texts by hundredths of a millisecond. Formatting a float takes as long as skimming a message.
+-- Texts by hundredths of a millisecond. They are cached, because formatting a float is slow.
 local latency_texts = setmetatable({}, { __index = function(known, hundredths)
   local text = format(", %.2f ms", hundredths / 100)
   if hundredths >= 0 and hundredths < 100000 then known[hundredths] = text end

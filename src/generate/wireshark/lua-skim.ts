@@ -40,7 +40,7 @@ local function skim_code(list, is_compact, lines)
 end
 
 -- Compiles a function that skims a body and returns the position after it. It leaves out most checks: with malformed bytes,
--- it ends in any error or in the wrong place. read_fields can then tell why.
+-- it fails or returns a wrong position. read_fields can then tell why.
 local function compile_skim(list, is_compact)
   local lines = {}
   local source = "local lines, byte, read_length, read_tagged_fields, on_error = ... "

@@ -1,7 +1,7 @@
 import { loadCodecs } from "kafka-wire/internal/compression";
 import { many } from "../../lib/many.ts";
 import { captureSource } from "./capture-source.ts";
-import type { Entry, EntryMessage, Listing, Reading, Source, SumUp } from "./listing.ts";
+import type { Entry, EntryMessage, Listing, ListingInput, Source, SumUp } from "./listing.ts";
 import { segmentSource } from "./segment-source.ts";
 
 /** Bounds for the memory that a file takes. */
@@ -84,7 +84,7 @@ export class ListedFile {
   #read(found: (entry: Entry, messages: EntryMessage[]) => boolean): Promise<SumUp | undefined> {
     const file = this.#file;
     const progress = this.#progress;
-    const reading: Reading = {
+    const reading: ListingInput = {
       name: file.name,
       hasEnough: false,
       size: () => file.size,

@@ -43,7 +43,7 @@ export interface EntryMessage {
 }
 
 /** A file that is being listed. Its chunks end early when there are enough entries. */
-export interface Reading extends SeekableFile {
+export interface ListingInput extends SeekableFile {
   name: string;
   hasEnough: boolean;
   /** Gets each entry, and may keep its messages. */
@@ -54,4 +54,4 @@ export interface Reading extends SeekableFile {
 export type SumUp = (entries: Entry[]) => Listing;
 
 /** Reads one kind of file. Returns undefined if the file is of another kind. */
-export type Source = (reading: Reading) => Promise<SumUp | undefined>;
+export type Source = (reading: ListingInput) => Promise<SumUp | undefined>;
