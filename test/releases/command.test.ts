@@ -1,0 +1,47 @@
+import { Readable } from "node:stream";
+import { describe, expect, test } from "vitest";
+import { defaultCatalog } from "../../src/catalog/index.ts";
+import { createProgram } from "../../src/cli/program.ts";
+import { Terminal } from "../../src/cli/terminal.ts";
+import { openDoc, placeOf, readShare } from "../../src/edit/index.ts";
+import { fromHex } from "../../src/wire/index.ts";
+import { kwire } from "../cli/run.ts";
+import { readReleases } from "./release.ts";
+import { shapeOf } from "./shapes.ts";
+
+async function outputOf(args: string[], input: string): Promise<string> {
+  const { code, stdout, stderr } = await kwire(args, input);
+  expect(code, stderr).toBe(0);
+  return stdout;
+}
+
+const { stdout, stderr } = process;
+const program = await createProgram(
+  new Terminal({ stdin: Readable.from([]), stdout, stderr, colours: false }),
+  undefined,
+);
+
+describe.each(readReleases())("release %s", (_name, release) => {
+  test.each(Object.entries(release.flags))("kwire %s has its flags", (path, flags) => {
+    let command = program;
+    for (const word of path.split(" ").filter(Boolean)) command = command.commands.find((one) => one.name() === word)!;
+    const today = command.options.map(({ long, required }) => long + (required ? "=" : ""));
+    expect(flags.filter((flag) => !today.includes(flag))).toEqual([]);
+  });
+
+  test.each(Object.entries(release.shapes))("%s has its keys and their types", async (line, shape) => {
+    const today = new Set(await shapeOf(outputOf, line));
+    expect(shape).not.toEqual([]);
+    expect(shape.filter((key) => !today.has(key))).toEqual([]);
+  });
+
+  test.each(release.messages)("the JSON of $encode gives its bytes", async ({ encode, json, hex }) => {
+    expect(await outputOf(["encode", ...encode.split(" ")], json)).toBe(`${hex}\n`);
+  });
+
+  test.each(release.links)("a share link opens at $select", ({ fragment, subject, hex, select }) => {
+    const shared = readShare(fragment)!;
+    expect(shared).toEqual({ doc: { subject, bytes: fromHex(hex), locks: [select] }, select });
+    expect(placeOf(openDoc(defaultCatalog(), shared.doc), select)).toBeDefined();
+  });
+});

@@ -1,0 +1,120 @@
+// `npm run record-release -- NAME [CHECKOUT]`: records what a release offers in `data/NAME.json.gz`. The tests in this
+// folder then hold every later version to it. Run `npm run build` in the checkout first.
+import { execFileSync, spawnSync } from "node:child_process";
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from "node:fs";
+import { createRequire } from "node:module";
+import { tmpdir } from "node:os";
+import { join, resolve } from "node:path";
+import { declaredExports } from "./declared-exports.ts";
+import { LINKS, MESSAGES, SHAPES, USES_GENERATED } from "./probes.ts";
+import { type Release, writeProject, writeRelease } from "./release.ts";
+import { shapeOf } from "./shapes.ts";
+
+const [name, checkout = "."] = process.argv.slice(2);
+const root = resolve(checkout);
+if (name === undefined || !existsSync(join(root, "site/dist"))) {
+  console.error("Usage: npm run build, then npm run record-release -- NAME [CHECKOUT]");
+  process.exit(2);
+}
+const require = createRequire(join(root, "package.json"));
+const manifest = require("./package.json") as { name: string; bin: { kwire: string }; exports: Record<string, string> };
+
+/** The release doesn't have a command or a flag. */
+class NotOffered extends Error {}
+
+async function kwire(args: string[], input = ""): Promise<string> {
+  const command = [join(root, manifest.bin.kwire), ...args];
+  const { status, stdout, stderr } = spawnSync(process.execPath, command, { input, encoding: "utf8", maxBuffer: 1e8 });
+  if (status === 2) throw new NotOffered(`kwire ${args.join(" ")}`);
+  if (status !== 0) throw new Error(`kwire ${args.join(" ")}: ${stderr}`);
+  return stdout;
+}
+
+async function ifOffered<T>(record: () => Promise<T>): Promise<T[]> {
+  try {
+    return [await record()];
+  } catch (error) {
+    if (!(error instanceof NotOffered)) throw error;
+    console.log(`Not in this release: ${error.message}`);
+    return [];
+  }
+}
+
+function filesIn(folder: string, ending: RegExp): string[] {
+  const files = readdirSync(folder, { recursive: true, encoding: "utf8" });
+  return files
+    .map((file) => file.replaceAll("\\", "/"))
+    .filter((file) => ending.test(file))
+    .sort();
+}
+
+function recordExports(): Release["exports"] {
+  const entries = Object.entries(manifest.exports).filter(([entry]) => !/internal|package\.json/.test(entry));
+  const modules = entries.flatMap(([entry, target]) => {
+    const stars = entry.endsWith("*") ? filesIn(join(root, target, ".."), /\.js$/) : [""];
+    return stars.map((file) => [entry.slice(1), target].map((text) => text.replace("*", file.slice(0, -3))));
+  });
+  return Object.fromEntries(modules.map(([entry, target]) => [entry, declaredExports(join(root, target!))]));
+}
+
+async function recordFlags(path: string[]): Promise<Release["flags"]> {
+  const help = await kwire([...path, "--help"]);
+  const section = (title: string): string => help.split(`\n${title}:\n`)[1]?.split("\n\n")[0] ?? "";
+  const options = [...section("Options").matchAll(/^ {2}(?:-\w, )?(--(?!help)[\w-]+)( <)?/gm)];
+  const flags = { [path.join(" ")]: options.map(([, flag, value]) => flag + (value ? "=" : "")) };
+  for (const [, child] of section("Commands").matchAll(/^ {2}(?!help)([\w-]+)/gm))
+    Object.assign(flags, await recordFlags([...path, child!]));
+  return flags;
+}
+
+async function recordMessage(encode: string, decode: string): Promise<Release["messages"][number]> {
+  const hex = (await kwire(`encode ${encode} --preset realistic`.split(" "))).trim();
+  return { encode, hex, json: await kwire(`decode ${decode} --json`.split(" "), hex) };
+}
+
+function recordLinks(messages: Release["messages"]): Release["links"] {
+  const { shareFragment } = require(`${manifest.name}/${"./edit" in manifest.exports ? "edit" : "internal/edit"}`);
+  return LINKS.map(([index, subject, select]) => {
+    const { hex } = messages[index]!;
+    const doc = { subject, bytes: Buffer.from(hex, "hex"), locks: [select] };
+    return { fragment: shareFragment({ doc, select }), subject, hex, select };
+  });
+}
+
+async function recordPrograms(folder: string): Promise<Release["programs"]> {
+  const read = (from: string, ending: RegExp): Release["programs"] =>
+    Object.fromEntries(filesIn(from, ending).map((file) => [file, readFileSync(join(from, file), "utf8")]));
+  await kwire([..."generate ts --messages MetadataResponse:12 --extension ts --out".split(" "), `${folder}/generated`]);
+  const programs = { ...read(folder, /\.ts$/), ...read(join(root, "examples"), /\.ts$/) };
+  programs["uses-generated.ts"] = USES_GENERATED;
+  const blocks = [...readFileSync(join(root, "README.md"), "utf8").matchAll(/^```ts\n(.*?)^```/gms)];
+  for (const [index, [, code]] of blocks.entries()) programs[`readme-${index + 1}.ts`] = code!;
+  writeProject(folder, programs);
+  mkdirSync(join(folder, "node_modules"));
+  symlinkSync(root, join(folder, "node_modules", manifest.name), "junction");
+  for (const [file, code] of Object.entries(programs)) {
+    // Others need a peer or a browser.
+    const runsAlone = !file.includes("/") && !/node:net|\bdocument\./.test(code);
+    if (runsAlone) programs[file.replace(/ts$/, "out")] = `${execFileSync(process.execPath, [file], { cwd: folder })}`;
+  }
+  return programs;
+}
+
+const folder = mkdtempSync(join(tmpdir(), "kwire-record-"));
+try {
+  const shapes = await Promise.all(SHAPES.map((line) => ifOffered(async () => [line, await shapeOf(kwire, line)])));
+  const messages = (await Promise.all(MESSAGES.map((both) => ifOffered(() => recordMessage(...both))))).flat();
+  writeRelease(name, {
+    packageName: manifest.name,
+    exports: recordExports(),
+    flags: await recordFlags([]),
+    shapes: Object.fromEntries(shapes.flat()),
+    messages,
+    links: recordLinks(messages),
+    programs: await recordPrograms(folder),
+    routes: filesIn(join(root, "site/dist"), /^(?!_\/).*\.(html|json|md|txt|lua)$/),
+  });
+  console.log(`Recorded test/releases/data/${name}.json.gz`);
+} finally {
+  rmSync(folder, { recursive: true });
+}
