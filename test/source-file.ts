@@ -8,6 +8,7 @@ const ROOT = fileURLToPath(new URL("..", import.meta.url));
 const GENERATED = [
   "src/catalog/catalog-data.ts",
   "src/catalog/catalog-words.ts",
+  "src/generate/wireshark/lua-code.ts",
   "src/messages/api-keys.ts",
   "src/messages/error-codes.ts",
   "src/messages/message-types.ts",

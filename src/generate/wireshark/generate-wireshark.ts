@@ -2,14 +2,7 @@ import { type Catalog, requestHeaderVersion, responseHeaderVersion } from "../..
 import type { MessageLayout } from "../../layout/index.ts";
 import type { MessageSchema } from "../../schema/index.ts";
 import { layoutText } from "./layout-text.ts";
-import { LUA_DISSECTOR } from "./lua-dissector.ts";
-import { LUA_INFLATE } from "./lua-inflate.ts";
-import { LUA_LAYOUTS } from "./lua-layouts.ts";
-import { LUA_MESSAGES } from "./lua-messages.ts";
-import { LUA_READER } from "./lua-reader.ts";
-import { LUA_RECORDS } from "./lua-records.ts";
-import { LUA_SKIM } from "./lua-skim.ts";
-import { LUA_VALUES } from "./lua-values.ts";
+import { luaCode } from "./lua-code.ts";
 import { valuesText } from "./values-text.ts";
 
 const HEAD = `-- Shows Kafka's protocol in Wireshark: every version of every API, also those that were removed.
@@ -31,18 +24,7 @@ const HEAD = `-- Shows Kafka's protocol in Wireshark: every version of every API
 export function generateWireshark(catalog: Catalog): string {
   const messages = catalog.apis.flatMap(({ request, response }) => [request, response]);
   const layouts = messages.map((schema) => messageText(catalog, schema)).join("");
-  return [
-    `${HEAD}local LAYOUTS = [[\n${layouts}]]\n`,
-    valuesText(catalog, layouts),
-    LUA_LAYOUTS,
-    LUA_VALUES,
-    LUA_READER,
-    LUA_SKIM,
-    LUA_INFLATE,
-    LUA_RECORDS,
-    LUA_MESSAGES,
-    LUA_DISSECTOR,
-  ].join("\n");
+  return [`${HEAD}local LAYOUTS = [[\n${layouts}]]\n`, valuesText(catalog, layouts), luaCode].join("\n");
 }
 
 function messageText(catalog: Catalog, { name, apiKey, type }: MessageSchema): string {

@@ -1,6 +1,5 @@
-/** Reads record batches and messages of older formats, also compressed ones. */
-export const LUA_RECORDS: string = `
 ---- Records -------------------------------------------------------------------------------------------------------
+-- Reads record batches and messages of older formats, also compressed ones.
 
 -- The versions of Message are its magic.
 local RECORD_LAYOUTS = parse([[
@@ -165,4 +164,3 @@ function readers.records(line, at, tree)
   if not is_read then report(item, problem) end
   return from + size
 end
-`;

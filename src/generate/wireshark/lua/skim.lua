@@ -1,6 +1,5 @@
-/** Finds the topics, the first error and the end of a body, which is all that the packet list needs. */
-export const LUA_SKIM: string = String.raw`
 ---- Skimming ------------------------------------------------------------------------------------------------------
+-- Finds the topics, the first error and the end of a body, which is all that the packet list needs.
 
 -- Code that reads a length or count into n. Null is negative.
 local COMPACT_LENGTH = "n = byte(bytes, at + 1) - 1 if n < 127 then at = at + 1 else n, at = read_length(at) end"
@@ -47,4 +46,3 @@ local function compile_skim(list, is_compact)
     .. "return function(bytes, at) local a, b, c, d, n " .. skim_code(list, is_compact, lines) .. " return at end"
   return assert(load(source))(lines, byte, read_length, read_tagged_fields, on_error)
 end
-`;

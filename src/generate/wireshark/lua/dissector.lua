@@ -1,6 +1,5 @@
-/** Finds the messages in a stream, and pairs requests with responses. */
-export const LUA_DISSECTOR: string = `
 ---- Streams -------------------------------------------------------------------------------------------------------
+-- Finds the messages in a stream, and pairs requests with responses.
 
 -- Larger messages are taken for other bytes. Brokers accept 100 MB by default.
 local MAX_SIZE = 200 * 1024 * 1024
@@ -49,8 +48,8 @@ end
 
 local function open_stream(pinfo, is_from_client)
   local requests = {}
-  local function open(ports, src, dst, is_from_client)
-    streams[ports] = { src = src, dst = dst, is_from_client = is_from_client, requests = requests, older = streams[ports] }
+  local function open(ports, src, dst, is_client)
+    streams[ports] = { src = src, dst = dst, is_from_client = is_client, requests = requests, older = streams[ports] }
     return streams[ports]
   end
   open(pinfo.dst_port * 65536 + pinfo.src_port, pinfo.dst, pinfo.src, not is_from_client)
@@ -130,7 +129,8 @@ local function dissect(packet, pinfo, tree)
       pinfo.desegment_offset, pinfo.desegment_len = at, size and size - left or DESEGMENT_ONE_MORE_SEGMENT
       break
     end
-    local length, text = is_whole and size or left, nil
+    local length = is_whole and size or left
+    local text
     if request then
       if length ~= stop then bytes, stop = raw(packet, at, length), length end
       tvb = length == total and packet or range_of(packet, at, length):tvb()
@@ -192,4 +192,3 @@ kwire.dissector = dissect
 DissectorTable.get("tcp.port"):add(9092, kwire)
 kwire:register_heuristic("tcp", is_kafka)
 kwire:register_heuristic("tls", is_kafka_in_tls)
-`;

@@ -1,6 +1,5 @@
-/** Makes Wireshark's fields from `LAYOUTS` and `ENUMERATIONS`, and lists the fields of a message at one version. */
-export const LUA_LAYOUTS: string = String.raw`
 ---- Layouts -------------------------------------------------------------------------------------------------------
+-- Makes Wireshark's fields from LAYOUTS and ENUMERATIONS, and lists the fields of a message at one version.
 
 local kwire = Proto("kwire", "Kafka (kwire)")
 -- The fields are in a protocol of their own, so that one question tells whether a filter or column needs any of them.
@@ -64,4 +63,3 @@ for _, message in ipairs(parse(LAYOUTS)) do
   apis[key] = apis[key] or { name = name }
   apis[key][direction:lower()] = message
 end
-`;

@@ -1,6 +1,5 @@
-/** The state of reading, its errors, and how numbers, lengths and texts are read and shown. */
-export const LUA_VALUES: string = String.raw`
 ---- Values --------------------------------------------------------------------------------------------------------
+-- The state of reading, its errors, and how numbers, lengths and texts are read and shown.
 
 local byte, sub, find, format, floor = string.byte, string.sub, string.find, string.format, math.floor
 local add, append, set_text, set_len = TreeItem.add, TreeItem.append_text, TreeItem.set_text, TreeItem.set_len
@@ -140,4 +139,3 @@ local function add_sized(line, tree, at, from, size)
     if printable == #start then set_text(item, line.name .. ": " .. start .. (size > #start and "\xe2\x80\xa6" or "")) end
   end
 end
-`;

@@ -1,6 +1,5 @@
-/** Decompresses records: lz4 and snappy here, because not every Wireshark can, and the rest with what Wireshark has. */
-export const LUA_INFLATE: string = String.raw`
 ---- Compression ---------------------------------------------------------------------------------------------------
+-- Decompresses records: lz4 and snappy here, because not every Wireshark can, and the rest with what Wireshark has.
 
 -- The most bytes that the compressed records of a packet can have, and how many of them are left.
 local MAX_INFLATED = 16 * 1024 * 1024
@@ -49,7 +48,8 @@ end
 
 local function inflate_lz4_block(at, last)
   while at < last do
-    local token, size = read_uint(at, 1)
+    local token = read_uint(at, 1)
+    local size
     size, at = read_lz4_length(floor(token / 16), at + 1)
     at = copy_literals(at, size)
     if at >= last then return end
@@ -121,10 +121,10 @@ local function inflate(codec, at)
   if codec == "gzip" or codec == "zstd" then
     local method = rawget(TvbRange, codec == "gzip" and "uncompress" or "uncompress_zstd")
     if not method then return nil end
-    local range = method(range_of(tvb, at, stop - at), title)
-    if not range then fail(at, "expected records compressed with " .. codec) end
-    count_inflated(range:len(), at)
-    return range:tvb()
+    local plain = method(range_of(tvb, at, stop - at), title)
+    if not plain then fail(at, "expected records compressed with " .. codec) end
+    count_inflated(plain:len(), at)
+    return plain:tvb()
   end
   inflated = {}
   if codec == "lz4" then inflate_lz4(at) else inflate_snappy(at) end
@@ -133,4 +133,3 @@ local function inflate(codec, at)
   inflated = nil
   return ByteArray.new(table.concat(parts), true):tvb(title)
 end
-`;

@@ -1,6 +1,5 @@
-/** Reads the body of a message, and adds the fields that somebody wants to see. */
-export const LUA_READER: string = String.raw`
 ---- Bodies --------------------------------------------------------------------------------------------------------
+-- Reads the body of a message, and adds the fields that somebody wants to see.
 
 -- How each type is read. A reader gets a line of the layout, the position and the tree, and returns the position after it.
 local readers = {}
@@ -174,8 +173,8 @@ function readers.array(line, at, tree)
   end
   local list, after = tree, from
   if is_shown and (element.fields or show_all) then
-    local range, text = range_of(tvb, at, from - at), count < 0 and ": null" or format(" (%d)", count)
-    list = element.fields and append(add(tree, line.field, range), text) or add(tree, range, line.name .. text)
+    local head, text = range_of(tvb, at, from - at), count < 0 and ": null" or format(" (%d)", count)
+    list = element.fields and append(add(tree, line.field, head), text) or add(tree, head, line.name .. text)
   end
   if count <= 0 then return after end
   count_fields(count, at)
@@ -238,4 +237,3 @@ local function fields_of(lines, version)
   if topic then topic.ends_topic = true end
   return list
 end
-`;

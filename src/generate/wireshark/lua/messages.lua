@@ -1,6 +1,5 @@
-/** Adds one message to the tree, and describes it for the packet list. */
-export const LUA_MESSAGES: string = `
 ---- Messages ------------------------------------------------------------------------------------------------------
+-- Adds one message to the tree, and describes it for the packet list.
 
 local API = field("Api", "string", "api")
 local API_KEY = field("ApiKey", "int16", "api_key")
@@ -137,4 +136,3 @@ local function dissect_message(request, is_from_client, root, is_truncated)
   if show_all then set_text(root, "Kafka " .. text) end
   return text
 end
-`;
