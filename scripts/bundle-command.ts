@@ -1,16 +1,20 @@
 // Bundles the `kwire` command into a few files in `dist/bin/`, because loading hundreds took most of its start-up time.
-import { hash } from "node:crypto";
 import { chmodSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { fileURLToPath } from "node:url";
+import { fileURLToPath, pathToFileURL } from "node:url";
 import { type Plugin, rolldown } from "rolldown";
 
 const ROOT = fileURLToPath(new URL("../", import.meta.url));
 const TARGET = `${ROOT}dist/bin/`;
 
+/** On Windows, the paths of modules have backslashes. */
+function isIn(path: string | undefined, folder: string): boolean {
+  return path?.replaceAll("\\", "/").includes(folder) ?? false;
+}
+
 /** Commander can run sub-commands that are separate programs. kwire has none, and `child_process` is slow to load. */
 const withoutPrograms: Plugin = {
   name: "without-programs",
-  resolveId: (module, from) => (/child_process$/.test(module) && from?.includes("/commander/") ? "\0none" : null),
+  resolveId: (module, from) => (/child_process$/.test(module) && isIn(from, "/commander/") ? "\0none" : null),
   load: (id) => (id === "\0none" ? "export default {};" : null),
 };
 
@@ -38,7 +42,7 @@ const jsonAsFiles: Plugin = {
   name: "json-as-files",
   async load(id) {
     if (!/(?:catalog|pattern)-(?:data|words)\.ts$/.test(id)) return null;
-    const getters = Object.entries<string>(await import(id)).map(([name, json]) => {
+    const getters = Object.entries<string>(await import(pathToFileURL(id).href)).map(([name, json]) => {
       this.emitFile({ type: "asset", fileName: `${name}.txt`, source: toAscii(json) });
       return `get ${name}() { return readFileSync(__dirname + "/${name}.txt", "latin1"); }`;
     });
@@ -51,7 +55,7 @@ const lazyGzip: Plugin = {
   name: "lazy-gzip",
   resolveId(module, from) {
     if (module !== "fflate") return null;
-    return from?.includes("/src/compression/") ? "\0gzip" : { id: module, external: true };
+    return isIn(from, "/compression/") ? "\0gzip" : { id: module, external: true };
   },
   load(id) {
     const getters = ["Gunzip", "gzipSync"].map((name) => `get ${name}() { return require("fflate").${name}; }`);
@@ -64,7 +68,7 @@ const BUNDLED = ["commander", "fastest-levenshtein", "lossless-json"];
 const { dependencies } = JSON.parse(readFileSync(`${ROOT}package.json`, "utf8"));
 
 const bundle = await rolldown({
-  input: { start: `${ROOT}src/cli/start.ts` },
+  input: { kwire: `${ROOT}src/cli/main.ts` },
   platform: "node",
   external: Object.keys(dependencies).filter((name) => !BUNDLED.includes(name) && name !== "fflate"),
   plugins: [withoutPrograms, jsonAsFiles, lazyGzip, ascii],
@@ -84,13 +88,6 @@ const { output } = await bundle.write({
   codeSplitting: { groups: [{ name: "core", minShareCount: 4 }] },
 });
 
-const buildId = hash("sha256", output.map((file) => (file.type === "chunk" ? file.code : "")).join()).slice(0, 16);
-const loader = await rolldown({
-  input: `${ROOT}scripts/command-loader.ts`,
-  platform: "node",
-  transform: { define: { BUILD_ID: JSON.stringify(buildId) } },
-});
-await loader.write({ file: `${TARGET}kwire.cjs`, format: "cjs" });
 chmodSync(`${TARGET}kwire.cjs`, 0o755);
 
 const licenses = BUNDLED.map((name) => {

@@ -4,7 +4,7 @@ import { BAD_INPUT } from "./report.ts";
 import { run } from "./run.ts";
 import { Terminal } from "./terminal.ts";
 
-/** Runs the command that a process was started for, and ends the process. */
+/** Runs the command that a process was started for, and sets its exit code. */
 export async function start(process: NodeJS.Process): Promise<void> {
   const { argv, env } = process;
   const stderr = mayBeTerminal(2) ? process.stderr : blockingOutput(2, () => {});
@@ -25,8 +25,6 @@ export async function start(process: NodeJS.Process): Promise<void> {
     colours: env.NO_COLOR === undefined && env.TERM !== "dumb",
   });
   process.exitCode = await run(argv.slice(2), terminal);
-  // Node would first let V8 finish collecting garbage and compiling. Only a terminal can still have output to write.
-  if (!stdout.writableLength && !stderr.writableLength) process.exit();
 }
 
 function mayBeTerminal(file: number): boolean {
