@@ -51,7 +51,7 @@ const PACKAGES: Record<string, readonly string[]> = {
   compression: ["fflate"],
   catalog: ["fastest-levenshtein"],
   edit: ["fflate"],
-  cli: ["commander", "fflate"],
+  cli: ["commander", "fflate", "mrmime", "open"],
 };
 
 /** The folders that run in Node alone. The rest runs in browsers too. */

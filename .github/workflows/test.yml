@@ -15,11 +15,11 @@ jobs:
   test:
     name: ${{ matrix.os }}, Node ${{ matrix.node }}
     runs-on: ${{ matrix.os }}
-    timeout-minutes: 20
+    timeout-minutes: 40
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-latest, macos-latest]
+        os: [ubuntu-latest, macos-latest, windows-latest]
         # `npm test` must start on each of these. The tests themselves run on the Node in package-lock.json.
         node: [20, 24]
     steps:
@@ -31,3 +31,8 @@ jobs:
           node-version: ${{ matrix.node }}
           cache: npm
       - run: npm test
+      - name: Install from a git URL, and open the site in Chrome
+        if: ${{ !cancelled() }}
+        run: npx vitest run --config vitest.ci.config.ts test/package/git-install.test.ts
+        env:
+          BROWSER_CHANNEL: chrome

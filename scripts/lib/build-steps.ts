@@ -1,4 +1,4 @@
-import { existsSync, rmSync } from "node:fs";
+import { rmSync } from "node:fs";
 import { NODE, ROOT } from "./repository.mjs";
 import { runStep } from "./step.ts";
 
@@ -17,7 +17,7 @@ export async function buildPackage(): Promise<boolean> {
 }
 
 /**
- * Builds `site/dist/` from the built package, then runs the site's post-build script.
+ * Builds `site/dist/` from the built package, then packs it into the package.
  * @param schemas directory, checkout or jar with the message schemas; the catalogue by default
  */
 export async function buildSite(schemas?: string): Promise<boolean> {
@@ -28,6 +28,6 @@ export async function buildSite(schemas?: string): Promise<boolean> {
     return pages === 0 ? "" : `${pages} page${pages === 1 ? "" : "s"}`;
   };
   if (!(await runStep("site", { command: "astro", args: ["build"], cwd, env, progress }))) return false;
-  if (!existsSync(`${cwd}/scripts/post-build.ts`)) return true;
-  return runStep("site, last step", { command: NODE, args: ["scripts/post-build.ts"], cwd, env });
+  if (!(await runStep("site, other files", { command: NODE, args: ["scripts/post-build.ts"], cwd, env }))) return false;
+  return runStep("site, packed", { command: NODE, args: ["scripts/pack-site.ts"] });
 }

@@ -6,6 +6,9 @@ import { startProgress } from "./progress.mjs";
 import { NODE, ROOT } from "./repository.mjs";
 import { run } from "./run.mjs";
 
+/** npm passes its options on to scripts. These are about kwire's package, not about the tools that build it. */
+const OUTER_OPTIONS = ["global", "location", "install_links", "dry_run", "omit", "allow_scripts"];
+
 /**
  * Whether the packages of package-lock.json are there: npm writes node_modules/.package-lock.json last, so an
  * interrupted install does not count.
@@ -25,7 +28,12 @@ export async function ensureInstalled() {
   if (isInstalled()) return lock.close();
   console.error("Installing the packages of package-lock.json (npm ci); this usually takes 20 to 60 seconds.");
   const finish = startProgress("installing");
-  const { code, output } = await run("npm", ["ci", "--prefer-offline"], { capture: true, lock: lock.fd });
+  const { code, output } = await run("npm", ["ci", "--prefer-offline", "--include=dev"], {
+    capture: true,
+    env: Object.fromEntries(OUTER_OPTIONS.map((name) => [`npm_config_${name}`, undefined])),
+    // Sockets have no file descriptors on Windows.
+    lock: process.platform === "win32" ? undefined : lock.fd,
+  });
   lock.close();
   const seconds = finish();
   if (code === 0 && existsSync(NODE)) {

@@ -1,24 +1,28 @@
-// Plain JavaScript without dependencies: it runs on Node 20, before anything is installed.
+// Plain JavaScript: it runs on Node 20, and can start npm before anything is installed.
 import { spawn } from "node:child_process";
 import { constants } from "node:os";
-import { delimiter } from "node:path";
-import { ROOT } from "./repository.mjs";
+import { delimiter, dirname, join } from "node:path";
+import { NODE, ROOT } from "./repository.mjs";
 
 /**
  * Runs a program to its end, in the checkout, with the installed commands (and so the repository's own Node) first on
  * the path. A signal that would end this process is passed on, and the program's end awaited.
  * @param {string} command
  * @param {readonly string[]} args
- * @param {{ cwd?: string, env?: Record<string, string>, capture?: boolean, onOutput?: (text: string) => void, lock?: number | undefined }} [options]
+ * @param {{ cwd?: string, env?: NodeJS.ProcessEnv, capture?: boolean, onOutput?: (text: string) => void, lock?: number | undefined }} [options]
  * `capture` keeps what the program prints from the terminal and returns it; its stdin is then empty. `lock` is a file
  * descriptor that stays open until the program ends, even if this process is killed.
  * @returns {Promise<{ code: number, output: string }>} the exit code, 128 + n after signal n, 127 where it cannot start
  */
-export function run(command, args, { cwd = ROOT, env = {}, capture = false, onOutput, lock } = {}) {
-  const path = `${ROOT}node_modules/.bin${delimiter}${process.env.PATH ?? ""}`;
+export async function run(command, args, { cwd = ROOT, env = {}, capture = false, onOutput, lock } = {}) {
+  // npm replaces node_modules, so it can't run on the Node in there.
+  const own = command === "npm" ? [] : [dirname(NODE), join(ROOT, "node_modules/.bin")];
+  const path = [...own, process.env.PATH ?? ""].join(delimiter);
+  // On Windows, installed commands are `.cmd` files. Only scripts on the repository's own Node start them.
+  const start = command === "npm" ? spawnNpm : command === NODE ? spawn : (await import("cross-spawn")).spawn;
   /** @type {import("node:child_process").StdioOptions} */
   const stdio = capture ? ["ignore", "pipe", "pipe", lock ?? "ignore"] : "inherit";
-  const child = spawn(command, args, { cwd, stdio, env: { ...process.env, PATH: path, ...env } });
+  const child = start(command, args, { cwd, stdio, env: { ...process.env, PATH: path, ...env } });
   let output = "";
   for (const stream of [child.stdout, child.stderr]) {
     stream?.setEncoding("utf8").on("data", (/** @type {string} */ text) => {
@@ -42,6 +46,17 @@ export function run(command, args, { cwd = ROOT, env = {}, capture = false, onOu
       finish(code ?? 128 + constants.signals[/** @type {NodeJS.Signals} */ (signal)]),
     );
   });
+}
+
+/**
+ * On Windows, npm is a `.cmd` file, which only a shell can start. cross-spawn isn't installed yet.
+ * @param {string} command
+ * @param {readonly string[]} args words that need no quotes
+ * @param {import("node:child_process").SpawnOptions} options
+ */
+function spawnNpm(command, args, options) {
+  if (process.platform !== "win32") return spawn(command, args, options);
+  return spawn([command, ...args].join(" "), { ...options, shell: true });
 }
 
 /** @type {NodeJS.Signals[]} */

@@ -1,9 +1,11 @@
 import { readFileSync } from "node:fs";
 import { Command } from "commander";
+import { expandStars } from "./expand-stars.ts";
 import type { Terminal } from "./terminal.ts";
 
 const EXAMPLES = `
 Examples:
+  kwire serve                               the site and the workbench
   kwire show Vote 2                         the reference page of Vote version 2
   kwire encode Vote 2 --frame --set voterId=3 | kwire decode
   kwire decode 00000000000000000000.log     the batches and records of a log segment
@@ -22,6 +24,7 @@ type Adder = (program: Command, terminal: Terminal) => void;
 
 /** The sub-commands in the order of the help. Loading is most of the start-up, so each is loaded only if needed. */
 const COMMANDS: Readonly<Record<string, () => Promise<Adder>>> = {
+  serve: async () => (await import("./serve.ts")).addServe,
   show: async () => (await import("./show.ts")).addShow,
   diff: async () => (await import("./diff.ts")).addDiff,
   list: async () => (await import("./list.ts")).addList,
@@ -48,6 +51,7 @@ export async function createProgram(terminal: Terminal, name: string | undefined
     .version(version)
     .addHelpText("after", EXAMPLES)
     .exitOverride()
+    .hook("preAction", (_program, command) => expandStars(command))
     .configureHelp({ subcommandTerm: (command) => command.name() })
     .configureOutput({
       writeOut: (text) => void terminal.write(text),

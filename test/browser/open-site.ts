@@ -1,13 +1,14 @@
 /// <reference lib="dom" />
 import { type Browser, type BrowserContextOptions, chromium, type Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, expect } from "vitest";
-import { type ServedDirectory, serveDirectory } from "../../scripts/lib/serve-directory.ts";
+import { serveDirectory } from "../../scripts/lib/serve-directory.ts";
+import type { LocalServer } from "../../src/cli/server/local-server.ts";
 
 const ROOT = new URL("../../", import.meta.url);
 const FLAGS = ["--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking"];
 
 let browser: Browser;
-let site: ServedDirectory;
+let site: LocalServer;
 
 /**
  * Serves a directory and starts a browser for a file's tests; both end with them.
@@ -16,10 +17,7 @@ let site: ServedDirectory;
 export function useSite(directory: string = new URL("site/dist", ROOT).pathname): void {
   beforeAll(async () => {
     site = await serveDirectory(directory, { port: 0 });
-    browser = await chromium.launch({
-      executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium",
-      args: [...FLAGS, "--disable-component-update", "--disable-sync"],
-    });
+    browser = await launchBrowser();
   });
   afterEach(async () => {
     for (const context of browser.contexts()) await context.close();
@@ -28,6 +26,13 @@ export function useSite(directory: string = new URL("site/dist", ROOT).pathname)
     await browser?.close();
     await site?.close();
   });
+}
+
+/** Starts the system's Chromium, or the browser that `BROWSER_CHANNEL` names: `chrome`. */
+export function launchBrowser(): Promise<Browser> {
+  const { BROWSER_CHANNEL: channel, CHROMIUM: executablePath = "/usr/bin/chromium" } = process.env;
+  const args = [...FLAGS, "--disable-component-update", "--disable-sync"];
+  return chromium.launch(channel ? { channel, args } : { executablePath, args });
 }
 
 /** Opens a page of the site. The test fails if a script of the page throws. */

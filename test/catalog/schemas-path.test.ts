@@ -6,6 +6,7 @@ import { strToU8, zipSync } from "fflate";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { readSchemas } from "../../src/cli/schemas-path.ts";
 import { KwireError, SchemaError } from "../../src/error/index.ts";
+import { posixTest } from "../posix.ts";
 
 let directory = "";
 beforeEach(() => {
@@ -114,7 +115,7 @@ describe("no schemas are read from", () => {
     expect(errorAt(join(directory, "no")).message).toBe(`${join(directory, "no")}: no such file or directory`);
   });
 
-  test("devices and named pipes, which may never end, even through a link in a directory", () => {
+  posixTest("devices and named pipes, which may never end, even through a link in a directory", () => {
     expect(errorAt("/dev/null")).toMatchObject({ code: "file", reason: "expected a regular file" });
     symlinkSync("/dev/null", join(directory, "a.json"));
     expect(errorAt(directory)).toMatchObject({

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { strToU8, zipSync } from "fflate";
 import { afterAll, describe, expect, test } from "vitest";
 import { readVectors } from "../conformance/vectors.ts";
+import { posixTest } from "../posix.ts";
 import { kwire } from "./run.ts";
 
 const golden = (name: string): string => readFileSync(new URL(`golden/${name}`, import.meta.url), "utf8");
@@ -390,7 +391,7 @@ describe("schemas of one's own", () => {
     expect(code).toBe(1);
   });
 
-  test("schema check stops reading a file that has no end", async () => {
+  posixTest("schema check stops reading a file that has no end", async () => {
     expect(await kwire(["schema", "check", "/dev/zero"])).toMatchObject({
       code: 1,
       stderr: "/dev/zero: expected at most 1048576 bytes\n",

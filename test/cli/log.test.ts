@@ -8,6 +8,7 @@ import { describe, expect, onTestFinished, test } from "vitest";
 import { encodeBatch } from "../../src/records/index.ts";
 import { crc32c, encodeUtf8 } from "../../src/wire/index.ts";
 import { documentedColumns, readParquet } from "../parquet/read-parquet.ts";
+import { posixTest } from "../posix.ts";
 import { kwire } from "./run.ts";
 
 /** Files of a broker's log folder. Next to each is what Kafka's own dump tool prints for it. */
@@ -279,7 +280,7 @@ test.each(
   expect(stdout.replace(copy, path)).toBe((await kwire(["log", path, ...options])).stdout);
 });
 
-test("a folder with a named pipe and a loop of links is read once", async () => {
+posixTest("a folder with a named pipe and a loop of links is read once", async () => {
   const folder = newFolder();
   writeFileSync(join(folder, "00000000000000000002.log"), readFileSync(segment));
   execFileSync("mkfifo", [join(folder, "00000000000000000009.log")]);

@@ -1,10 +1,15 @@
-import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
+import { split } from "shlex";
 import { kwireBytes } from "./run.ts";
 
+/** The other programs that examples use, because Windows doesn't have them. */
+const PROGRAMS: Record<string, (args: string[]) => string> = {
+  echo: (args) => `${args.join(" ")}\n`,
+  xxd: ([file]) => xxd(readFileSync(file!)),
+};
+
 /**
- * Runs a shell pipeline, its `kwire` commands in this process and the others by bash, and returns its output. Bash also
- * splits the words of each command, so that quotes mean what they do in a terminal.
+ * Runs a shell pipeline in this process, without a shell, and returns its output.
  * @throws Error if a command fails, with what it wrote to standard error
  */
 export async function runPipeline(pipeline: string): Promise<string> {
@@ -12,17 +17,24 @@ export async function runPipeline(pipeline: string): Promise<string> {
   const code = pipeline.replace(/\s#\s.*$/, "");
   // Split at each | outside quotes.
   for (const command of code.match(/(?:'[^']*'|"[^"]*"|[^|'"])+/g)!) {
-    const args = /^\s*(?:\.\/)?kwire (.*)$/.exec(command)?.[1];
-    if (args === undefined) {
-      bytes = execFileSync("bash", ["-c", command], { input: bytes });
-      continue;
-    }
-    const [, file] = / < (\S+)$/.exec(args.trimEnd()) ?? [];
-    if (file !== undefined) bytes = readFileSync(file);
-    const words = execFileSync("bash", ["-c", `printf '%s\\0' ${args}`], { encoding: "utf8" });
-    const { stdout, stderr, code } = await kwireBytes(words.split("\0").slice(0, -1), bytes);
-    if (code !== 0) throw new Error(`${command.trim()}: exit code ${code}\n${stderr}`);
-    bytes = stdout;
+    const [program = "", ...args] = split(command);
+    if (args.at(-2) === "<") bytes = readFileSync(args.splice(-2)[1]!);
+    if (/^(\.\/)?kwire$/.test(program)) {
+      const { stdout, stderr, code } = await kwireBytes(args, bytes);
+      if (code !== 0) throw new Error(`${command.trim()}: exit code ${code}\n${stderr}`);
+      bytes = stdout;
+    } else if (PROGRAMS[program]) bytes = Buffer.from(PROGRAMS[program](args));
+    else throw new Error(`${command.trim()}: expected kwire, echo or xxd`);
   }
   return bytes.toString();
+}
+
+function xxd(bytes: Buffer): string {
+  let dump = "";
+  for (let start = 0; start < bytes.length; start += 16) {
+    const row = bytes.subarray(start, start + 16);
+    const hex = row.toString("hex").replace(/.{4}/g, "$& ").padEnd(41);
+    dump += `${start.toString(16).padStart(8, "0")}: ${hex}${row.toString("latin1").replace(/[^ -~]/g, ".")}\n`;
+  }
+  return dump;
 }

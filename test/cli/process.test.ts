@@ -1,7 +1,9 @@
-import { execFileSync, spawn } from "node:child_process";
+import { execFileSync } from "node:child_process";
 import { once } from "node:events";
 import { fileURLToPath } from "node:url";
+import { spawn } from "cross-spawn";
 import { expect, test } from "vitest";
+import { posixTest } from "../posix.ts";
 import { kwireProcess } from "./run.ts";
 
 // The other tests run commands in their own process. These show what is between the command and the system.
@@ -15,7 +17,7 @@ test.each([
   expect(kwireProcess(args).code).toBe(code);
 });
 
-test("raw bytes go through pipes unchanged, and a reader may stop early", () => {
+posixTest("raw bytes go through pipes unchanged, and a reader may stop early", () => {
   const script = `"$0" encode Vote 2 --sample --frame --binary | "$0" decode && "$0" catalog --json | head -c 100`;
   const output = execFileSync("bash", ["-o", "pipefail", "-c", script, KWIRE], { encoding: "utf8" });
   expect(output).toContain("request_api_key int16 = 52 (Vote)");

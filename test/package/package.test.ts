@@ -1,23 +1,15 @@
-import {
-  chmodSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  truncateSync,
-  writeFileSync,
-} from "node:fs";
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { parse, stringify } from "lossless-json";
 import { rolldown } from "rolldown";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { defaultCatalog } from "../../src/catalog/index.ts";
 import { generateWireshark } from "../../src/generate/index.ts";
 import { readVectors, type Vector } from "../conformance/vectors.ts";
-import { outputOf, packPackage, ROOT } from "./packed.ts";
+import { bytesBelow, outputOf, packPackage, ROOT } from "./packed.ts";
+import { startServing } from "./serving.ts";
 
 const { version, exports } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8")) as {
   version: string;
@@ -54,7 +46,7 @@ describe("the packed package", () => {
       .split("\n")
       .map((file) => file.replace(/^package\//, ""));
     const known =
-      /^(package\.json|README\.md|CHANGELOG\.md|LICENSE|examples\/[\w-]+\.ts|dist\/.+\.(js|d\.ts)|dist\/bin\/(.+\.cjs|catalog\w+\.txt|\w+Data\.txt|licenses\.txt))$/;
+      /^(package\.json|README\.md|CHANGELOG\.md|LICENSE|dist\/site\.bin|examples\/[\w-]+\.ts|dist\/.+\.(js|d\.ts)|dist\/bin\/(.+\.cjs|catalog\w+\.txt|\w+Data\.txt|licenses\.txt))$/;
     expect(files.filter((file) => !known.test(file))).toEqual([]);
     for (const file of [
       "LICENSE",
@@ -64,6 +56,11 @@ describe("the packed package", () => {
       "dist/public/index.d.ts",
     ])
       expect(files).toContain(file);
+  });
+
+  test("has at most 5 MB, and 15 MB installed with its dependencies", () => {
+    expect(statSync(tarball).size).toBeLessThanOrEqual(5e6);
+    expect(bytesBelow(join(consumer, "node_modules"))).toBeLessThanOrEqual(15e6);
   });
 
   test("has types that a strict program compiles against", async () => {
@@ -173,11 +170,12 @@ describe("the packed package", () => {
 });
 
 describe.each([
-  { name: "the system's Node", find: async () => undefined },
-  { name: "Node 22", major: 22, find: () => installNode(22) },
+  // The oldest that `engines` allows.
+  { name: "Node 20.19", major: 20, find: () => installNode("20.19.0") },
+  { name: "Node 22.12", major: 22, find: () => installNode("22.12.0") },
   { name: "Node 24", major: 24, find: async () => join(ROOT, "node_modules/node/bin") },
-])("on $name", ({ major, find }: { major?: number; find: () => Promise<string | undefined> }) => {
-  let bin: string | undefined;
+])("on $name", ({ major, find }: { major: number; find: () => Promise<string> }) => {
+  let bin: string;
   const kwire = (args: string[], stdin = ""): Promise<string> =>
     outputOf("npx", ["--no-install", "kwire", ...args], { cwd: consumer, bin, stdin });
 
@@ -187,7 +185,7 @@ describe.each([
 
   test("it is the Node that is meant", async () => {
     const output = await outputOf("node", ["--version"], { cwd: consumer, bin });
-    expect(output).toMatch(major === undefined ? /^v(2\d|[3-9]\d)\./ : `v${major}.`);
+    expect(output).toMatch(`v${major}.`);
   });
 
   test("`npx kwire` tells its version", async () => {
@@ -214,21 +212,22 @@ describe.each([
     expect(await kwire(["generate", "wireshark"])).toBe(generateWireshark(defaultCatalog()));
   });
 
-  test("the command caches its code, but only in a private folder, and survives a truncated cache", async () => {
-    const temporary = mkdtempSync(join(consumer, "tmp-"));
-    const cache = join(temporary, `kwire-code-${process.getuid!()}`);
-    const run = (): Promise<string> =>
-      outputOf("env", [`TMPDIR=${temporary}`, "node_modules/.bin/kwire", "errors", "35"], { cwd: consumer, bin });
-    mkdirSync(cache);
-    chmodSync(cache, 0o777);
-    const expected = await run();
-    expect(readdirSync(cache)).toEqual([]);
-    chmodSync(cache, 0o700);
-    expect([await run(), await run()]).toEqual([expected, expected]);
-    // The second run would have deleted a file that V8 rejects.
-    expect(readdirSync(cache)).toContainEqual(expect.stringContaining("core"));
-    for (const name of readdirSync(cache)) truncateSync(join(cache, name), 100);
-    expect(await run()).toBe(expected);
+  test("`kwire serve` has the reference, the guides, the library and the workbench", async () => {
+    const { link, child } = await startServing(consumer, [], join(bin, "node"));
+    onTestFinished(() => void child.kill());
+    for (const path of ["", "Vote/v2/", "guides/", "library/", "workbench/"]) {
+      const built = readFileSync(join(ROOT, "site/dist", path, "index.html"), "utf8");
+      expect(await (await fetch(link + path)).text()).toBe(built);
+    }
+  });
+
+  test("`npx kwire capture` reads a capture", async () => {
+    expect(await kwire(["capture", join(ROOT, "examples/broker.pcap.gz")])).toContain("NOT_LEADER_OR_FOLLOWER");
+  });
+
+  test("CommonJS can require the library", async () => {
+    const script = 'require("kafka-wire/messages").apiKeys.Vote';
+    expect(await outputOf("node", ["-p", script], { cwd: consumer, bin })).toContain("52");
   });
 
   test("every module of the package loads", async () => {
@@ -239,12 +238,12 @@ describe.each([
   });
 });
 
-async function installNode(major: number): Promise<string> {
-  const cwd = join(directory, `node-${major}`);
+async function installNode(release: string): Promise<string> {
+  const cwd = join(directory, `node-${release}`);
   mkdirSync(cwd);
   // Its program is fetched by the package's script.
   writeFileSync(join(cwd, "package.json"), JSON.stringify({ private: true, allowScripts: { node: true } }));
-  await outputOf("npm", ["install", "--no-audit", "--no-fund", `node@${major}`], { cwd });
+  await outputOf("npm", ["install", "--no-audit", "--no-fund", `node@${release}`], { cwd });
   return join(cwd, "node_modules/node/bin");
 }
 

@@ -1,7 +1,9 @@
-import { execFile } from "node:child_process";
-import { existsSync } from "node:fs";
+import { once } from "node:events";
+import { existsSync, readdirSync, statSync } from "node:fs";
 import { delimiter, join } from "node:path";
+import { text } from "node:stream/consumers";
 import { fileURLToPath } from "node:url";
+import { spawn } from "cross-spawn";
 
 /** The root of the checkout. */
 export const ROOT: string = fileURLToPath(new URL("../..", import.meta.url));
@@ -36,26 +38,45 @@ export interface RunOptions {
  * @returns its stdout
  * @throws Error with its stderr where it fails
  */
-export function outputOf(command: string, args: readonly string[], { cwd, bin, stdin }: RunOptions): Promise<string> {
+export async function outputOf(
+  command: string,
+  args: readonly string[],
+  { cwd, bin, stdin }: RunOptions,
+): Promise<string> {
   const paths = (process.env.PATH ?? "").split(delimiter).filter((path) => !path.includes("node_modules"));
   const env: NodeJS.ProcessEnv = { PATH: [...(bin === undefined ? [] : [bin]), ...paths].join(delimiter) };
   for (const [name, value] of Object.entries(process.env)) {
     // What npm and vitest tell their children would change what is tested.
     if (
-      name !== "PATH" &&
+      name.toUpperCase() !== "PATH" &&
       !/^(npm_(lifecycle|package|execpath|node|command|config_(noproxy|globalconfig|prefix|local_prefix|global_prefix))|NODE|VITEST|INIT_CWD)/.test(
         name,
       )
     )
       env[name] = value;
   }
-  return new Promise((resolve, reject) => {
-    const child = execFile(command, args, { cwd, env, maxBuffer: 1 << 26 }, (error, stdout, stderr) => {
-      if (error) reject(new Error(`${error.message}\n${stdout}${stderr}`));
-      else resolve(stdout);
-    });
-    // A command that reads nothing may be gone before it is given anything; how it ended says more.
-    child.stdin?.on("error", () => {});
-    child.stdin?.end(stdin ?? "");
-  });
+  const child = spawn(command, args, { cwd, env });
+  // A command that reads nothing may be gone before it is given anything; how it ended says more.
+  child.stdin.on("error", () => {}).end(stdin ?? "");
+  const [stdout, stderr, [code]] = await Promise.all([text(child.stdout), text(child.stderr), once(child, "close")]);
+  if (code !== 0) throw new Error(`${command} ${args.join(" ")}: exit code ${code}\n${stdout}${stderr}`);
+  return stdout;
+}
+
+/** Makes `cwd` a git repository with one commit: the files of `tree` that git doesn't ignore. */
+export async function commitAll(cwd: string, tree: string = cwd): Promise<void> {
+  const settings = ["user.name=test", "user.email=test@localhost", "commit.gpgsign=false"].flatMap((text) => [
+    "-c",
+    text,
+  ]);
+  await outputOf("git", ["init"], { cwd });
+  await outputOf("git", ["--git-dir", join(cwd, ".git"), "--work-tree", tree, "add", "--all"], { cwd: tree });
+  await outputOf("git", [...settings, "commit", "--quiet", "--message", "test"], { cwd });
+}
+
+/** Adds up the sizes of the files below a folder. */
+export function bytesBelow(directory: string): number {
+  return readdirSync(directory, { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .reduce((sum, { parentPath, name }) => sum + statSync(join(parentPath, name)).size, 0);
 }

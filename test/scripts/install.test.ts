@@ -5,7 +5,8 @@ import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
-import { afterAll, expect, test } from "vitest";
+import { afterAll, expect } from "vitest";
+import { posixTest } from "../posix.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "kwire-install-"));
 const log = join(directory, "npm.log");
@@ -14,16 +15,17 @@ afterAll(() => rmSync(directory, { recursive: true, force: true }));
 const NPM = `#!/bin/sh
 echo start >> npm.log
 while [ ! -f go ]; do sleep 0.1; done
-mkdir -p node_modules/.bin && touch node_modules/.bin/node node_modules/.package-lock.json
+mkdir -p node_modules/node/bin && touch node_modules/node/bin/node node_modules/.package-lock.json
 echo end >> npm.log
 `;
 
-test("packages are installed once, even if the first of two processes is killed", async () => {
+posixTest("packages are installed once, even if the first of two processes is killed", async () => {
   cpSync(fileURLToPath(new URL("../../scripts", import.meta.url)), join(directory, "scripts"), { recursive: true });
   writeFileSync(join(directory, "package-lock.json"), "{}");
   writeFileSync(join(directory, "npm"), NPM, { mode: 0o755 });
+  writeFileSync(join(directory, "install.mjs"), '(await import("./scripts/lib/install.mjs")).ensureInstalled();');
   const env = { ...process.env, PATH: directory + delimiter + process.env.PATH };
-  const install = () => spawn(process.execPath, [join(directory, "scripts/install.mjs")], { env });
+  const install = () => spawn(process.execPath, [join(directory, "install.mjs")], { env });
 
   const first = install();
   while (!existsSync(log)) await sleep(50);

@@ -25,6 +25,7 @@ import { opinionVerdict } from "../workbench/opinion-verdict.ts";
 import { type Pasted, pastedFile, summaryOf, textOf } from "../workbench/pasted.ts";
 import type { Opinion, Recognized } from "../workbench/recognition.ts";
 import { Recognizer } from "../workbench/recognizer.ts";
+import { fetchServedFile } from "../workbench/served-file.ts";
 import { isSameSubject, pageOf, titleOf } from "../workbench/subjects.ts";
 import { toolsOf } from "../workbench/tools.ts";
 import { loadFormats } from "../workbench/value-input.ts";
@@ -142,12 +143,14 @@ function fillVersions(): void {
   version.replaceChildren(...versions.toReversed().map((number) => new Option(`v${number}`, String(number))));
 }
 
-/** Opens a guide's capture, a share link, what was pasted on another page, or the message that the tab had. */
+/** Opens a served file, a guide's capture, a share link, what was pasted on another page, or the message that the tab had. */
 function restore(): void {
   const given = sessionStorage.getItem(PASTED);
   sessionStorage.removeItem(PASTED);
   const visit = history.state as Visit | null;
   if (listing && visit?.listing === listingId) return showListing(listing);
+  const token = /^#file=(\w*)$/.exec(location.hash)?.[1];
+  if (token !== undefined) return void fetchServedFile(root, token).then(({ name, file }) => openFile(name, file));
   const guide = /^#guide=([a-z-]+)$/.exec(location.hash)?.[1];
   if (guide) return openCapture(`${guide}.pcap`, "guides/");
   try {

@@ -3,11 +3,12 @@ import { request } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { type ServedDirectory, serveDirectory } from "../../scripts/lib/serve-directory.ts";
+import { serveDirectory } from "../../scripts/lib/serve-directory.ts";
+import type { LocalServer } from "../../src/cli/server/local-server.ts";
 
 describe("the server of the built site", () => {
   let directory: string;
-  let served: ServedDirectory;
+  let served: LocalServer;
 
   beforeAll(async () => {
     directory = mkdtempSync(join(tmpdir(), "kwire-serve-"));

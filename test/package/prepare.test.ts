@@ -1,0 +1,58 @@
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { commitAll, outputOf, ROOT } from "./packed.ts";
+
+// The real npm runs our `prepare` in a package of the same shape, whose build only counts its runs.
+const directory = mkdtempSync(join(tmpdir(), "kwire-prepare-"));
+const checkout = join(directory, "checkout");
+const log = join(directory, "builds");
+const url = `git+${pathToFileURL(checkout)}`;
+const globally = ["install", "-g", "--prefix", join(directory, "global")];
+
+const BUILD = `import { appendFileSync, mkdirSync } from "node:fs";
+mkdirSync("dist", { recursive: true });
+for (const path of ["dist/site.bin", ${JSON.stringify(log)}]) appendFileSync(path, "x");`;
+
+async function buildCount(args: string[], cwd = mkdtempSync(join(directory, "project-"))): Promise<number> {
+  writeFileSync(log, "");
+  rmSync(join(checkout, "dist"), { recursive: true, force: true });
+  if (cwd !== checkout) writeFileSync(join(cwd, "package.json"), "{}");
+  await outputOf("npm", [...args, "--no-audit"], { cwd });
+  return readFileSync(log).length;
+}
+
+beforeAll(async () => {
+  const { name, version, scripts, workspaces } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8"));
+  for (const path of ["scripts/prepare.mjs", "scripts/lib/repository.mjs"])
+    cpSync(join(ROOT, path), join(checkout, path));
+  mkdirSync(join(checkout, "site"));
+  writeFileSync(join(checkout, "scripts/prepack.mjs"), BUILD);
+  writeFileSync(join(checkout, "package.json"), JSON.stringify({ name, version, scripts, workspaces }));
+  writeFileSync(join(checkout, "site/package.json"), JSON.stringify({ dependencies: { [name]: "file:.." } }));
+  await buildCount(["install", "--package-lock-only", "--ignore-scripts"], checkout);
+  await commitAll(checkout);
+});
+afterAll(() => rmSync(directory, { recursive: true, force: true }));
+
+test("npm ci in a checkout builds nothing", async () => {
+  expect(await buildCount(["ci"], checkout)).toBe(0);
+});
+
+test("npm pack builds once", async () => {
+  expect(await buildCount(["pack", "--dry-run"], checkout)).toBe(1);
+});
+
+test.each([
+  ["from a git URL", ["install", url]],
+  ["from a folder", ["install", checkout]],
+  ["globally from a git URL", [...globally, "--install-links", url]],
+])("installing %s builds once", async (_, args) => {
+  expect(await buildCount(args)).toBe(1);
+});
+
+test("a global install that would leave a dead link fails with the command that works", async () => {
+  await expect(buildCount([...globally, url])).rejects.toThrow("npm install -g --install-links git+file:");
+});
