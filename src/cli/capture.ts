@@ -9,6 +9,7 @@ import type { CaptureOutput, OnDamage } from "./capture-output.ts";
 import { CaptureReport } from "./capture-report.ts";
 import { SummaryOutput } from "./capture-summary.ts";
 import { TableOutput } from "./capture-table.ts";
+import { expectKind } from "./file-kind.ts";
 import { STANDARD_INPUT } from "./input.ts";
 import { readChunks, sizeOfInput } from "./read-chunks.ts";
 import { report } from "./report.ts";
@@ -133,6 +134,7 @@ async function captureCommand(
     try {
       let isLive: boolean | undefined;
       for await (const chunk of readChunks(terminal, file, "a capture")) {
+        if (isLive === undefined) expectKind(chunk, file, ["capture", "compressed"]);
         capture.push(chunk);
         if (output.isDone) return await output.end(counts);
         isLive ??= terminal.columns !== undefined || sizeOfInput(file) === 0;

@@ -15,11 +15,14 @@ import {
   releaseMatrix,
   supportedVersions,
 } from "../catalog/index.ts";
+import { textOfBytes } from "../input/index.ts";
 import { type AdvertisedApis, readApiVersions } from "../protocol/index.ts";
 import { counted, describeGuesses } from "../render/index.ts";
+import { encodeUtf8 } from "../wire/index.ts";
 import { usage } from "./arguments.ts";
 import { matrixText } from "./compat-matrix.ts";
 import { guessJson, negotiationJson, negotiationText } from "./compat-report.ts";
+import { expectKind } from "./file-kind.ts";
 import { inFile, readInput } from "./input.ts";
 import { style } from "./style.ts";
 import type { Terminal } from "./terminal.ts";
@@ -160,7 +163,10 @@ async function meetResponse(
   const release = options.client === undefined ? history.releases.at(-1)! : findRelease(history, options.client);
   const schema = defaultCatalog().message("ApiVersionsResponse");
   const bytes = await readInput(terminal, file, "an ApiVersions response (bytes, hex or JSON)");
-  const response = inFile(file, () => readApiVersions(schema, bytes));
+  // A response without its size can look like a segment.
+  expectKind(bytes, file, ["frame", "segment", "hex", "json"]);
+  const text = textOfBytes(bytes);
+  const response = inFile(file, () => readApiVersions(schema, text === undefined ? bytes : encodeUtf8(text)));
   const rows = negotiate(history, clientVersions(history, release), response.versions);
   const { errorCode } = response;
   const warnings = [...response.warnings, ...cautions(rows)];

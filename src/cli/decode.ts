@@ -1,12 +1,13 @@
 import { type Command, Option } from "commander";
 import { loadCodecs } from "../compression/index.ts";
 import { type CatalogOptions, openCatalog, RELEASE_OPTION, SCHEMAS_OPTION, usage } from "./arguments.ts";
-import { findInput, piecesOf, readInput, rejectCapture } from "./input.ts";
-import { decodeLine } from "./json-lines.ts";
+import { expectKind, isLogSegment } from "./file-kind.ts";
+import { findInput, piecesOf, readInput } from "./input.ts";
+import { decodeLine, LINE_KEYS } from "./json-lines.ts";
 import { answerLines } from "./lines.ts";
 import { type Framing, messageReader } from "./message-reader.ts";
 import { type OutputForm, printMessages } from "./print-messages.ts";
-import { isLogSegment, printRecords } from "./print-records.ts";
+import { printRecords } from "./print-records.ts";
 import type { Terminal } from "./terminal.ts";
 
 interface DecodeOptions extends CatalogOptions, Framing, OutputForm {
@@ -76,7 +77,7 @@ async function decodeCommand(
   if (options.lines) {
     if (args[0] !== undefined) throw usage("decode", "--lines needs no name, because each line has its own");
     await loadCodecs();
-    return answerLines(terminal, (line) => decodeLine(catalog, line));
+    return answerLines(terminal, LINE_KEYS, (line) => decodeLine(catalog, line));
   }
   // Check the arguments before waiting for input.
   const { name, version, file } = findInput(catalog, "decode", args);
@@ -84,7 +85,8 @@ async function decodeCommand(
   const reader = messageReader(catalog, name, version, options);
   const printing = { terminal, catalog, options };
   const input = await readInput(terminal, file, "bytes (hex or binary)");
-  if (name === undefined) rejectCapture(input, file);
+  // A body can begin with any bytes.
+  if (!options.body) expectKind(input, file, ["segment", "frame", "hex"]);
   for (const bytes of piecesOf(terminal, input, file)) {
     const isRecords = options.records ?? (name === undefined && isLogSegment(bytes));
     await (isRecords ? printRecords(printing, bytes) : printMessages(printing, reader, bytes));

@@ -20,14 +20,13 @@ import {
   findNamedMessage,
   type NamedMessage,
   openCatalog,
-  parseVersion,
   RELEASE_OPTION,
   SCHEMAS_OPTION,
   usage,
 } from "./arguments.ts";
-import { inFile, readInput } from "./input.ts";
-import { parseObject, splitDocuments } from "./json-documents.ts";
-import { encodeLine } from "./json-lines.ts";
+import { findInput, inFile, readInput, textOfFile } from "./input.ts";
+import { parseDocuments } from "./json-documents.ts";
+import { encodeLine, LINE_KEYS } from "./json-lines.ts";
 import { answerLines } from "./lines.ts";
 import type { Terminal } from "./terminal.ts";
 
@@ -45,10 +44,10 @@ interface EncodeOptions extends CatalogOptions {
 }
 
 const EXAMPLES = `
-The message starts with its defaults, with --sample or --preset, or with JSON: from --json, or from standard input if that
+The message starts with its defaults, with --sample or --preset, or with JSON: from FILE, or from standard input if that
 is a pipe or a file. Then each --set changes a field. Its value is JSON; anything else is a string.
 
-JSON from kwire decode --json names its message, and gives the same bytes again. A message's value alone, in Kafka's own
+You can pipe kwire decode --json into kwire encode, and get the same bytes. A message's value alone, in Kafka's own
 JSON, needs a name and a version.
 
 Examples:
@@ -66,7 +65,8 @@ export function addEncode(program: Command, terminal: Terminal): void {
     .command("encode")
     .description("Write a message: its bytes as hex, or raw.")
     .argument("[name]", "an API, which means its request, or a message (VoteResponse); JSON may name it instead")
-    .argument("[version]", "its version: 2 or v2", parseVersion)
+    .argument("[version]", "its version: 2 or v2")
+    .argument("[file]", "a file with JSON; standard input by default")
     .addOption(new Option("--json <file>", "start with JSON; - is standard input").conflicts(["sample", "preset"]))
     .option("--set <path=value>", "set a field: topics[0].topicName=orders; can be repeated", collect)
     .option("--sample", "start with the smallest valid message: one element in each array")
@@ -91,21 +91,26 @@ export function addEncode(program: Command, terminal: Terminal): void {
     .addOption(SCHEMAS_OPTION)
     .addOption(RELEASE_OPTION)
     .addHelpText("after", EXAMPLES)
-    .action((name, version, options) => encodeCommand(terminal, name, version, options));
+    .action((name, version, file, options) => encodeCommand(terminal, [name, version, file], options));
 }
 
 async function encodeCommand(
   terminal: Terminal,
-  name: string | undefined,
-  version: number | undefined,
+  args: readonly (string | undefined)[],
   options: EncodeOptions,
 ): Promise<void> {
   const catalog = await openCatalog(terminal, options);
   if (options.lines) {
-    if (name !== undefined) throw usage("encode", "--lines needs no name, because each line has its own");
-    return answerLines(terminal, (line) => encodeLine(catalog, line));
+    if (args[0] !== undefined) throw usage("encode", "--lines needs no name, because each line has its own");
+    return answerLines(terminal, LINE_KEYS, (line) => encodeLine(catalog, line));
   }
   // Check the arguments before waiting for input.
+  const { name, version, file } = findInput(catalog, "encode", args);
+  if (args.includes(file)) {
+    if (options.json ?? options.sample ?? options.preset ?? options.printJson)
+      throw usage("encode", "a file can't be used with --json, --sample, --preset or --print-json");
+    options.json = file;
+  }
   const named = name === undefined ? undefined : findNamedMessage(catalog, "encode", name, version, options.response);
   if (options.frame && named && !named.api)
     throw usage("encode", `${named.layout.name} has no header, because it isn't a request or response`);
@@ -140,7 +145,7 @@ async function encodeDocuments(
 ): Promise<void> {
   const isPiped = named !== undefined && options.json === undefined;
   const advice = isPiped ? "kwire encode reads JSON from standard input; use </dev/null to prevent that" : undefined;
-  const documents = inFile(options.json ?? "-", () => splitDocuments(text).map(parseObject), advice);
+  const documents = inFile(options.json ?? "-", () => parseDocuments(text), advice);
   await loadCodecs();
   for (const json of documents) {
     const document = named ? withName(catalog, json, named, options) : json;
@@ -158,15 +163,14 @@ async function startingJson(
   named: NamedMessage | undefined,
   { json, sample, preset, printJson }: EncodeOptions,
 ): Promise<string | undefined> {
-  const decoder = new TextDecoder();
-  if (json !== undefined) return decoder.decode(await readInput(terminal, json, "JSON"));
+  if (json !== undefined) return textOfFile(await readInput(terminal, json, "JSON"), json, "json");
   if (sample || preset || printJson) return undefined;
   if (named) {
-    const text = decoder.decode(await terminal.readIfPiped());
+    const text = textOfFile(await terminal.readIfPiped(), "-", "json");
     return text.trim() === "" ? undefined : text;
   }
   if (terminal.isInteractive) throw usage("encode", "name a message and its version, or pipe in JSON");
-  return decoder.decode(await terminal.read("JSON"));
+  return textOfFile(await terminal.read("JSON"), "-", "json");
 }
 
 /** Adds the name and version from the arguments to JSON. */

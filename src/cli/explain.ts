@@ -8,8 +8,8 @@ import { type Expected, type Explanation, explain, type Verdict } from "../recog
 import { counted, regionLeaves, renderHexGrid } from "../render/index.ts";
 import { fromHex, toHex } from "../wire/index.ts";
 import { type CatalogOptions, openCatalog, parseVersion, RELEASE_OPTION, SCHEMAS_OPTION, usage } from "./arguments.ts";
+import { expectKind } from "./file-kind.ts";
 import { readFile } from "./input.ts";
-import { answer } from "./json-lines.ts";
 import { answerLines } from "./lines.ts";
 import { paintRegion, style } from "./style.ts";
 import type { Terminal } from "./terminal.ts";
@@ -73,11 +73,13 @@ async function explainCommand(terminal: Terminal, text: readonly string[], optio
   const catalog = await openCatalog(terminal, options);
   if (options.lines) {
     await loadCodecs();
-    return answerLines(terminal, (line) => explainLine(catalog, line, options.as));
+    return answerLines(terminal, ["hex", "text", "as"], (line) => explainLine(catalog, line, options.as));
   }
   const [first, ...more] = text;
   const isFile = first !== undefined && more.length === 0 && (existsSync(first) || FILE_NAME.test(first));
   const input = first === undefined ? await terminal.read("bytes or text") : isFile ? readFile(first) : text.join(" ");
+  if (typeof input !== "string" && options.as === undefined && !options.json)
+    expectKind(input, first ?? "-", ["capture", "compressed", "segment", "frame", "hex", "json"]);
   const as = expectedOf(catalog, options.as);
   let explanation = explain(catalog, input, { as });
   // Few inputs have compressed records, and the codecs take time to load.
@@ -108,20 +110,18 @@ function expectedOf(catalog: Catalog, text: string | undefined): Expected | unde
 }
 
 /** Answers a line of `explain --lines`: `{hex | text, as?}` → `{readings}`, or `{error}`. */
-function explainLine(catalog: Catalog, line: string, as: string | undefined): JsonObject {
-  return answer(line, (question) => {
-    const { hex, text } = question;
-    // With 0x, neither the digits nor their bytes can be taken for a text.
-    const input = typeof hex === "string" ? fromHex(hex) && hex && `0x${hex}` : text;
-    if (typeof input !== "string")
-      throw new KwireError('expected "hex" (two digits per byte) or "text"', { code: "syntax" });
-    const expected = expectedOf(catalog, typeof question.as === "string" ? question.as : as);
-    const { verdicts, frames } = explain(catalog, input, { as: expected });
-    const readings = verdicts.map(lineReading);
-    return frames.length > 0
-      ? { readings, frames: frames.map((frame) => frame.verdicts.map(lineReading)) }
-      : { readings };
-  });
+function explainLine(catalog: Catalog, question: JsonObject, as: string | undefined): JsonObject {
+  const { hex, text } = question;
+  // With 0x, neither the digits nor their bytes can be taken for a text.
+  const input = typeof hex === "string" ? fromHex(hex) && hex && `0x${hex}` : text;
+  if (typeof input !== "string")
+    throw new KwireError('expected "hex" (two digits per byte) or "text"', { code: "syntax" });
+  const expected = expectedOf(catalog, typeof question.as === "string" ? question.as : as);
+  const { verdicts, frames } = explain(catalog, input, { as: expected });
+  const readings = verdicts.map(lineReading);
+  return frames.length > 0
+    ? { readings, frames: frames.map((frame) => frame.verdicts.map(lineReading)) }
+    : { readings };
 }
 
 function lineReading({ kind, title, names, reading, bits, faults, fix }: Verdict): JsonObject {

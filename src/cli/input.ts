@@ -1,9 +1,9 @@
 import { existsSync } from "node:fs";
-import { isCapture } from "../capture/index.ts";
 import type { Catalog } from "../catalog/index.ts";
 import { KwireError } from "../error/index.ts";
-import { readInput as readFormat } from "../input/index.ts";
+import { decodeText, readInput as readFormat } from "../input/index.ts";
 import { usage, versionOf } from "./arguments.ts";
+import { expectKind, type FileKind } from "./file-kind.ts";
 import { readBounded } from "./read-bounded.ts";
 import type { Terminal } from "./terminal.ts";
 
@@ -33,14 +33,13 @@ export function fileError(path: string, cause: Error & { code?: unknown }): Kwir
   return new KwireError(reason, { code: "file", location: path, cause });
 }
 
-/** @throws KwireError `file` if a file with these first bytes is a packet capture */
-export function rejectCapture(head: Uint8Array, file: string): void {
-  if (isCapture(head))
-    throw new KwireError("this is a packet capture", {
-      code: "file",
-      location: file,
-      hint: `run kwire capture ${file}`,
-    });
+/**
+ * Returns the text of a file of this kind, or with `-` of standard input.
+ * @throws KwireError if it is for another command, or isn't UTF-8 or UTF-16
+ */
+export function textOfFile(bytes: Uint8Array, file: string, kind: FileKind): string {
+  expectKind(bytes, file, [kind]);
+  return inFile(file, () => decodeText(bytes));
 }
 
 /**

@@ -1,4 +1,4 @@
-import { isObject, type JsonObject, parseJson } from "../codec/index.ts";
+import { isObject, type JsonObject, parseJsonAt } from "../codec/index.ts";
 import { KwireError } from "../error/index.ts";
 
 /** Characters that are needed to find the end of a document. */
@@ -8,7 +8,7 @@ const TOKEN = /["\\{}[\]]/g;
  * Splits text into JSON documents, as `kwire decode --json` and jq write them one after the other. If there is other
  * text at the end, it becomes the last document, so that the parser rejects it.
  */
-export function splitDocuments(text: string): string[] {
+function splitDocuments(text: string): string[] {
   const documents: string[] = [];
   let start = 0;
   let depth = 0;
@@ -28,12 +28,23 @@ export function splitDocuments(text: string): string[] {
   return documents.length > 0 && rest.trim() === "" ? documents : [...documents, rest];
 }
 
+/** Parses the JSON objects in a text. */
+export function parseDocuments(text: string): JsonObject[] {
+  let line = 1;
+  return splitDocuments(text).map((document) => {
+    const json = parseObject(document, line);
+    line += document.split("\n").length - 1;
+    return json;
+  });
+}
+
 /**
  * Parses a JSON object.
+ * @param firstLine number of the text's first line in its file
  * @throws KwireError `syntax` for anything else
  */
-export function parseObject(text: string): JsonObject {
-  const json = parseJson(text);
+export function parseObject(text: string, firstLine = 1): JsonObject {
+  const json = parseJsonAt(text, firstLine);
   if (!isObject(json)) throw new KwireError("expected a JSON object", { code: "syntax" });
   return json;
 }

@@ -9,12 +9,24 @@ import {
   toJson,
   valuesEqual,
 } from "../codec/index.ts";
-import { KwireError } from "../error/index.ts";
+import { checkKeys, KwireError } from "../error/index.ts";
 import type { MessageLayout } from "../layout/index.ts";
 import { decodeRecords } from "../protocol/index.ts";
 import { batchesJson } from "../records/index.ts";
 import { fromHex, toHex } from "../wire/index.ts";
-import { parseObject } from "./json-documents.ts";
+
+/** The keys of `decode --lines` and `encode --lines`. Each accepts what the other prints. */
+export const LINE_KEYS: readonly string[] = [
+  "schema",
+  "version",
+  "hex",
+  "json",
+  "unknownTags",
+  "records",
+  "remaining",
+  "canonical",
+  "writeError",
+];
 
 /** Selects record batches instead of a schema. */
 const RECORDS = "records";
@@ -26,61 +38,50 @@ const RECORDS = "records";
  * If the schema is `records`, `hex` is record batches or a message set, and the response is `{sizeInBytes, batches,
  * validBytes | error}`. Compression codecs must be loaded.
  */
-export function decodeLine(catalog: Catalog, line: string): JsonObject {
-  return answer(line, (question) => {
-    if (question.schema === RECORDS) {
-      const bytes = hexOf(question.hex, "hex");
-      return batchesJson(bytes.length, decodeRecords(catalog, bytes));
-    }
-    const layout = layoutOf(catalog, question);
+export function decodeLine(catalog: Catalog, question: JsonObject): JsonObject {
+  if (question.schema === RECORDS) {
     const bytes = hexOf(question.hex, "hex");
-    const decoded = decode(layout, bytes);
-    if (decoded.error) throw decoded.error;
-    const { json, leftOut } = toJson(layout, decoded.value);
-    const reply: JsonObject = { json };
-    const unknownTags = leftOut.unknownTags.map(({ path, tag, data }) => ({ path, tag, hex: toHex(data) }));
-    if (unknownTags.length > 0) reply.unknownTags = unknownTags;
-    const records = leftOut.records.map(({ path, data }) => ({ path, hex: toHex(data) }));
-    if (records.length > 0) reply.records = records;
-    reply.remaining = bytes.length - decoded.end;
-    try {
-      reply.canonical = valuesEqual(encode(layout, decoded.value), bytes.subarray(0, decoded.end));
-    } catch (error) {
-      if (!(error instanceof KwireError)) throw error;
-      reply.canonical = false;
-      reply.writeError = error.message;
-    }
-    return reply;
-  });
+    return batchesJson(bytes.length, decodeRecords(catalog, bytes));
+  }
+  const layout = layoutOf(catalog, question);
+  const bytes = hexOf(question.hex, "hex");
+  const decoded = decode(layout, bytes);
+  if (decoded.error) throw decoded.error;
+  const { json, leftOut } = toJson(layout, decoded.value);
+  const reply: JsonObject = { json };
+  const unknownTags = leftOut.unknownTags.map(({ path, tag, data }) => ({ path, tag, hex: toHex(data) }));
+  if (unknownTags.length > 0) reply.unknownTags = unknownTags;
+  const records = leftOut.records.map(({ path, data }) => ({ path, hex: toHex(data) }));
+  if (records.length > 0) reply.records = records;
+  reply.remaining = bytes.length - decoded.end;
+  try {
+    reply.canonical = valuesEqual(encode(layout, decoded.value), bytes.subarray(0, decoded.end));
+  } catch (error) {
+    if (!(error instanceof KwireError)) throw error;
+    reply.canonical = false;
+    reply.writeError = error.message;
+  }
+  return reply;
 }
 
 /**
  * Responds to a line of `encode --lines`: `{schema, version, json, unknownTags?, records?}` → `{hex}`, or `{error}`.
  * Bytes that Kafka's JSON can't contain have the same format as in {@link decodeLine}.
  */
-export function encodeLine(catalog: Catalog, line: string): JsonObject {
-  return answer(line, (question) => {
-    const layout = layoutOf(catalog, question);
-    const leftOut = {
-      unknownTags: listOf(question.unknownTags).map((item) => ({
-        path: String(item.path ?? ""),
-        tag: Number(item.tag),
-        data: hexOf(item.hex, "unknownTags"),
-      })),
-      records: listOf(question.records).map((item) => ({ path: String(item.path), data: hexOf(item.hex, "records") })),
-    };
-    return { hex: toHex(encode(layout, fromJson(layout, question.json ?? null, leftOut))) };
-  });
-}
-
-/** Passes the object on a line to `reply`, and returns its result. A {@link KwireError} becomes `{error}`. */
-export function answer(line: string, reply: (question: JsonObject) => JsonObject): JsonObject {
-  try {
-    return reply(parseObject(line));
-  } catch (error) {
-    if (!(error instanceof KwireError)) throw error;
-    return { error: error.hint ? `${error.message} (${error.hint})` : error.message };
-  }
+export function encodeLine(catalog: Catalog, question: JsonObject): JsonObject {
+  const layout = layoutOf(catalog, question);
+  const leftOut = {
+    unknownTags: listOf(question, "unknownTags", ["path", "tag", "hex"]).map((item) => ({
+      path: String(item.path ?? ""),
+      tag: Number(item.tag),
+      data: hexOf(item.hex, "unknownTags"),
+    })),
+    records: listOf(question, "records", ["path", "hex"]).map((item) => ({
+      path: String(item.path),
+      data: hexOf(item.hex, "records"),
+    })),
+  };
+  return { hex: toHex(encode(layout, fromJson(layout, question.json ?? null, leftOut))) };
 }
 
 function layoutOf(catalog: Catalog, question: JsonObject): MessageLayout {
@@ -96,6 +97,10 @@ function hexOf(value: JsonValue | undefined, name: string): Uint8Array {
   return bytes;
 }
 
-function listOf(value: JsonValue | undefined): JsonObject[] {
-  return Array.isArray(value) ? value.filter(isObject) : [];
+function listOf(question: JsonObject, name: string, keys: readonly string[]): JsonObject[] {
+  const list = question[name] ?? [];
+  if (!Array.isArray(list) || !list.every(isObject))
+    throw new KwireError("expected an array of objects", { code: "syntax", location: name });
+  for (const [i, item] of list.entries()) checkKeys(item, keys, `${name}[${i}]`);
+  return list;
 }

@@ -3,7 +3,8 @@ import { defaultCatalog } from "../catalog/index.ts";
 import { decode, toJson } from "../codec/index.ts";
 import { INDEX_FORMATS, readIndex } from "../dissect/index.ts";
 import { KwireError } from "../error/index.ts";
-import { crc32c, decodeUtf8 } from "../wire/index.ts";
+import { decodeText } from "../input/index.ts";
+import { crc32c } from "../wire/index.ts";
 import { readFile } from "./input.ts";
 import { parseObject } from "./json-documents.ts";
 import { type LogFile, TRANSIENT } from "./log-paths.ts";
@@ -21,7 +22,7 @@ export function readEntries({ path, kind }: LogFile): Iterable<object> {
   if (kind === "index")
     return readIndex(INDEX_FORMATS[extname(name).slice(1)]!, bytes, BigInt(/\d{20}/.exec(name)?.[0] ?? 0));
   if (kind === "producers") return readProducers(bytes);
-  const { text } = decodeUtf8(bytes);
+  const text = decodeText(bytes);
   if (kind === "properties") return [text.startsWith("{") ? parseObject(text) : readProperties(text)];
   return readCheckpoint(
     text,

@@ -5,7 +5,7 @@ import { type IndexEntry, readSegment, type SeekableFile } from "../dissect/inde
 import { KwireError } from "../error/index.ts";
 import { counted } from "../render/index.ts";
 import { checkIndex } from "./check-index.ts";
-import { rejectCapture } from "./input.ts";
+import { expectKind } from "./file-kind.ts";
 import { type BatchOutput, batchLines, batchRows } from "./log-batches.ts";
 import { recordDecoder } from "./log-decoder.ts";
 import { readEntries } from "./log-entries.ts";
@@ -139,7 +139,7 @@ export class LogPrinter {
   async *#chunksOf(path: string, start: number): AsyncIterable<Uint8Array> {
     let isFirst = start === 0;
     for await (const chunk of readChunks(this.#terminal, path, "a log segment", start)) {
-      if (isFirst) rejectCapture(chunk, path);
+      if (isFirst) expectKind(chunk, path, ["segment"]);
       isFirst = false;
       yield chunk;
     }

@@ -2,25 +2,11 @@ import { formatJson, type JsonObject } from "../codec/index.ts";
 import { loadCodecs } from "../compression/index.ts";
 import { KwireError } from "../error/index.ts";
 import { recordsAsJson, splitBatches, traceRecords } from "../protocol/index.ts";
-import { BATCH, SMALLEST_MESSAGE } from "../records/index.ts";
 import { foundText, regionLeaves, renderHexGrid, renderTree } from "../render/index.ts";
-import { Reader } from "../wire/index.ts";
 import type { Printing } from "./print-messages.ts";
 import { report } from "./report.ts";
 import { paintRegion } from "./style.ts";
 import type { Terminal } from "./terminal.ts";
-
-/**
- * Whether bytes begin with a record batch, as a broker's log segment does. A request begins with its size, a batch with the
- * upper half of an offset, which is 0 for the first four billion records.
- */
-export function isLogSegment(bytes: Uint8Array): boolean {
-  if (bytes.length <= BATCH.magic.at || bytes[BATCH.magic.at]! > 2) return false;
-  const reader = new Reader(bytes);
-  const upperHalf = reader.int32();
-  reader.int32();
-  return upperHalf >= 0 && upperHalf < 8 && reader.int32() >= SMALLEST_MESSAGE;
-}
 
 /** Prints record batches: one tree, or JSON for each. */
 export async function printRecords({ terminal, catalog, options }: Printing, bytes: Uint8Array): Promise<void> {

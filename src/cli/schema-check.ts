@@ -1,8 +1,9 @@
 import { type Command, Option } from "commander";
 import { formatSchemaProblem } from "../error/index.ts";
 import { checkSchemas, type GeneratorVersion, type MessageSchema, parseSchema } from "../schema/index.ts";
+import { expectKind } from "./file-kind.ts";
 import { readFile } from "./input.ts";
-import { MAX_FILE_BYTES } from "./schema-files.ts";
+import { MAX_FILE_BYTES, schemaText } from "./schema-files.ts";
 import type { Terminal } from "./terminal.ts";
 
 /** Adds `kwire schema check`. */
@@ -41,5 +42,7 @@ async function check(terminal: Terminal, files: string[], options: { generator: 
 }
 
 function readText(file: string): string {
-  return new TextDecoder("utf-8", { ignoreBOM: true }).decode(readFile(file, MAX_FILE_BYTES));
+  const bytes = readFile(file, MAX_FILE_BYTES);
+  expectKind(bytes, file, ["schema"]);
+  return schemaText(bytes, file);
 }

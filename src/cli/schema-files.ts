@@ -1,3 +1,6 @@
+import { KwireError } from "../error/index.ts";
+import { decodeText } from "../input/index.ts";
+
 /** A schema's text and its source: `clients.jar!common/message/FetchRequest.json`. */
 export interface SchemaFile {
   name: string;
@@ -40,4 +43,15 @@ function isSkipped(path: string): boolean {
     .split("/")
     .slice(0, -1)
     .some((folder) => !mayHoldSchemas(folder));
+}
+
+/** Returns the text of a schema file. A UTF-8 byte order mark stays, because Kafka's generator rejects it. */
+export function schemaText(bytes: Uint8Array, file: string): string {
+  const mark = bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf ? "\ufeff" : "";
+  try {
+    return mark + decodeText(bytes);
+  } catch (error) {
+    const { reason, code, hint } = error as KwireError;
+    throw new KwireError(reason, { code, hint, location: file });
+  }
 }

@@ -1,6 +1,13 @@
-import { strFromU8, type UnzipFileInfo, unzipSync } from "fflate";
+import { type UnzipFileInfo, unzipSync } from "fflate";
 import { KwireError } from "../error/index.ts";
-import { MAX_FILE_BYTES, MAX_FILES, MAX_TOTAL_BYTES, pickSchemaFiles, type SchemaFile } from "./schema-files.ts";
+import {
+  MAX_FILE_BYTES,
+  MAX_FILES,
+  MAX_TOTAL_BYTES,
+  pickSchemaFiles,
+  type SchemaFile,
+  schemaText,
+} from "./schema-files.ts";
 
 /** Maximum size of a jar, because it is read into memory as a whole. Kafka's are smaller. */
 export const MAX_ARCHIVE_BYTES: number = 256 * 1024 * 1024;
@@ -20,7 +27,7 @@ export function readSchemaZip(archive: Uint8Array, path: string): SchemaFile[] {
   checkSizes(path, picked, entries);
   const wanted = new Set(picked);
   const files = unzip(archive, path, ({ name }) => wanted.has(name));
-  return picked.map((name) => ({ name: `${path}!${name}`, text: strFromU8(files[name]!) }));
+  return picked.map((name) => ({ name: `${path}!${name}`, text: schemaText(files[name]!, `${path}!${name}`) }));
 }
 
 function listEntries(archive: Uint8Array, path: string): Map<string, UnzipFileInfo> {

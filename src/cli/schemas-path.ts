@@ -13,6 +13,7 @@ import {
   mayHoldSchemas,
   pickSchemaFiles,
   type SchemaFile,
+  schemaText,
 } from "./schema-files.ts";
 import { MAX_ARCHIVE_BYTES, readSchemaZip } from "./schema-zip.ts";
 
@@ -109,7 +110,7 @@ function readRegular(path: string, maxBytes: number): Uint8Array {
 function schemaFile(path: string, bytes: Uint8Array): SchemaFile {
   if (bytes.length > MAX_FILE_BYTES)
     throw tooMuch(path, `expected a schema of at most ${MAX_FILE_BYTES} bytes, got ${bytes.length}`);
-  return { name: path, text: new TextDecoder("utf-8", { ignoreBOM: true }).decode(bytes) };
+  return { name: path, text: schemaText(bytes, path) };
 }
 
 function readDirectory(root: string): SchemaFile[] {

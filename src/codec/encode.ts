@@ -1,4 +1,4 @@
-import { WireError } from "../error/index.ts";
+import { didYouMean, WireError } from "../error/index.ts";
 import type {
   ArrayLayout,
   FieldLayout,
@@ -100,8 +100,9 @@ class Encoder {
       if (key === "unknownTaggedFields") continue;
       const known = (field: FieldLayout): boolean => field.key === key;
       if (layout.fields.some(known) || layout.taggedFields.some(known) || layout.absentFields.some(known)) continue;
-      const names = [...layout.fields, ...layout.taggedFields].map((field) => field.key).join(", ");
-      throw invalid(`${layout.name} has no field "${key}"`, names ? `its fields are ${names}` : undefined);
+      const names = [...layout.fields, ...layout.taggedFields].map((field) => field.key);
+      const hint = names.length > 0 ? `its fields are ${names.join(", ")}` : undefined;
+      throw invalid(`${layout.name} has no field "${key}"${didYouMean(key, names)}`, hint);
     }
   }
 

@@ -19,6 +19,6 @@ export {
   type RecordsAsJson,
   toJson,
 } from "./json.ts";
-export { formatJson, parseJson } from "./json-text.ts";
+export { formatJson, parseJson, parseJsonAt } from "./json-text.ts";
 export { PRESENCE, TAG, TAG_COUNT, TAG_SIZE, TAGGED_FIELD, TAGGED_FIELDS, UNKNOWN_TAGGED_FIELD } from "./parts.ts";
 export { setPath } from "./set-path.ts";

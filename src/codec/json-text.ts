@@ -7,6 +7,11 @@ import type { JsonValue } from "./json.ts";
  * @throws KwireError `syntax` with line and column; `limit` if it is nested too deeply
  */
 export function parseJson(text: string): JsonValue {
+  return parseJsonAt(text, 1);
+}
+
+/** Like {@link parseJson}, for a part of a file that begins in the given line. */
+export function parseJsonAt(text: string, firstLine: number): JsonValue {
   try {
     return parse(text, undefined, parseNumber) as JsonValue;
   } catch (error) {
@@ -17,7 +22,7 @@ export function parseJson(text: string): JsonValue {
     const before = text.slice(0, position).split("\n");
     throw new KwireError(`invalid JSON: ${error.message.replace(/ at position \d+$/, "")}`, {
       code: "syntax",
-      location: `line ${before.length}, column ${before.at(-1)!.length + 1}`,
+      location: `line ${firstLine + before.length - 1}, column ${before.at(-1)!.length + 1}`,
       cause: error,
     });
   }

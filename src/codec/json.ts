@@ -1,4 +1,4 @@
-import { WireError } from "../error/index.ts";
+import { checkKeys, WireError } from "../error/index.ts";
 import {
   type MessageLayout,
   presentFields,
@@ -130,6 +130,7 @@ function structFromJson(layout: StructLayout, json: JsonValue, path: string, rec
 function unknownFromJson(json: JsonValue, path: string): UnknownTaggedField[] {
   if (!Array.isArray(json)) throw new WireError("expected an array", { code: "invalid-value", path });
   return json.map((item, i) => {
+    if (isObject(item)) checkKeys(item, ["tag", "data"], `${path}[${i}]`);
     const { tag, data } = (item ?? {}) as { [key: string]: JsonValue };
     if (typeof tag === "number" && typeof data === "string")
       return { tag, data: bytesFromJson(data, `${path}[${i}].data`) };

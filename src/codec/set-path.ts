@@ -1,4 +1,4 @@
-import { WireError } from "../error/index.ts";
+import { didYouMean, WireError } from "../error/index.ts";
 import {
   defaultStruct,
   type MessageLayout,
@@ -41,8 +41,13 @@ function setInStruct(
   const field =
     fields.find((candidate) => candidate.key === key) ?? layout.allFields.find((candidate) => candidate.key === key);
   if (!field) {
-    const hint = `its fields are ${fields.map((candidate) => candidate.key).join(", ")}`;
-    throw new WireError(`${layout.name} has no field "${key}"`, { code: "invalid-value", path, hint });
+    const names = fields.map((candidate) => candidate.key);
+    const hint = `its fields are ${names.join(", ")}`;
+    throw new WireError(`${layout.name} has no field "${key}"${didYouMean(key, names)}`, {
+      code: "invalid-value",
+      path,
+      hint,
+    });
   }
   value[key] = setInValue(field.type, (value[key] as Value | undefined) ?? null, keys, at + 1, json, path);
 }

@@ -5,4 +5,5 @@
 
 export { type ErrorCode, KwireError, type KwireErrorOptions } from "./kwire-error.ts";
 export { formatSchemaProblem, SchemaError, type SchemaProblem } from "./schema-error.ts";
+export { checkKeys, checkSpelling, didYouMean } from "./unknown-key.ts";
 export { leftoverError, WireError, type WireErrorOptions } from "./wire-error.ts";

@@ -3,6 +3,7 @@ import { Reader } from "../wire/index.ts";
 import { readBase64 } from "./base64.ts";
 import { readByteList } from "./byte-list.ts";
 import { cleaned } from "./clean.ts";
+import { findMisencoding, textOfBytes } from "./decode-text.ts";
 import { readDump } from "./dump.ts";
 import { readEncodedLiteral, readEncodedStrings } from "./encoded-strings.ts";
 import { readHex, readHexAmongWords } from "./hex.ts";
@@ -11,7 +12,6 @@ import { withoutPacketHeaders } from "./packet.ts";
 import { type BytesReading, type InputReading, MAX_BYTES, MAX_PARTS, type Spelled } from "./reading.ts";
 import { scan, type Token } from "./scan.ts";
 import { readBareEscapes, readStrings } from "./strings.ts";
-import { textOfBytes } from "./text-of.ts";
 
 /**
  * Reads bytes as people have them: hex, dumps, lists and literals of programming languages, base64, binary. If a dump has a
@@ -21,7 +21,9 @@ import { textOfBytes } from "./text-of.ts";
 export function readInput(input: string | Uint8Array): InputReading {
   if (typeof input !== "string") {
     const text = textOfBytes(input);
-    return text === undefined ? reading({ bytes: input, format: "binary" }, text, []) : readInput(text);
+    if (text !== undefined) return readInput(text);
+    const doubt = findMisencoding(input);
+    return reading({ bytes: input, format: "binary" }, text, doubt ? [doubt.reason] : []);
   }
   if (input.length > MAX_BYTES)
     throw new KwireError(`expected at most ${MAX_BYTES} characters, got ${input.length}`, { code: "limit" });

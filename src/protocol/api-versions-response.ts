@@ -1,6 +1,6 @@
 import { API_KEYS, type ApiVersionRanges, isSameRanges } from "../catalog/index.ts";
 import { decode, formatJson, isObject, type JsonObject, type JsonValue, parseJson } from "../codec/index.ts";
-import { KwireError, type WireError } from "../error/index.ts";
+import { checkSpelling, KwireError, type WireError } from "../error/index.ts";
 import { resolveLayout } from "../layout/index.ts";
 import { type MessageSchema, VersionRange } from "../schema/index.ts";
 import { fromHex, Reader } from "../wire/index.ts";
@@ -138,7 +138,7 @@ function apiVersionsFromJson(json: JsonValue): AdvertisedApis {
       location: "requestHeader.requestApiKey",
     });
   return {
-    ...advertisedApis(outer.response ?? json),
+    ...advertisedApis(outer.response ?? outer.body ?? json),
     responseVersions: typeof requestApiVersion === "number" ? [requestApiVersion] : [],
     form: "JSON",
     otherForms: [],
@@ -147,14 +147,14 @@ function apiVersionsFromJson(json: JsonValue): AdvertisedApis {
 
 /** Returns the APIs in a response's value, decoded or from JSON: both have the same shape. */
 function advertisedApis(response: JsonValue): Pick<AdvertisedApis, "errorCode" | "versions" | "warnings"> {
-  const { apiKeys, errorCode = 0 } = asObject(response);
+  const { apiKeys, errorCode = 0 } = withKeys(response, ["apiKeys", "errorCode"]);
   if (!Array.isArray(apiKeys))
     throw invalid("apiKeys", "expected a list of APIs, as in an ApiVersions response", apiKeys);
   const versions = new Map<number, VersionRange>();
   const warnings: string[] = [];
   const twice = new Set<number>();
   for (const [i, item] of apiKeys.entries()) {
-    const { apiKey, minVersion, maxVersion } = asObject(item);
+    const { apiKey, minVersion, maxVersion } = withKeys(item, ["apiKey", "minVersion", "maxVersion"], `apiKeys[${i}]`);
     const key = int16(apiKey, `apiKeys[${i}].apiKey`);
     const range = VersionRange.of(
       int16(minVersion, `apiKeys[${i}].minVersion`),
@@ -178,6 +178,13 @@ function int16(value: JsonValue | undefined, path: string): number {
 function invalid(path: string, expected: string, value: JsonValue | undefined): KwireError {
   const got = value === undefined ? "nothing" : formatJson(value).slice(0, 40);
   return new KwireError(`${expected}, got ${got}`, { code: "invalid-value", location: path });
+}
+
+/** Newer brokers add fields, so only misspelled keys are errors. */
+function withKeys(value: JsonValue, keys: readonly string[], path?: string): JsonObject {
+  const object = asObject(value);
+  checkSpelling(object, keys, path);
+  return object;
 }
 
 function asObject(value: JsonValue | undefined): JsonObject {

@@ -1,6 +1,6 @@
 import { type Catalog, type Direction, prefixOfMessage } from "../catalog/index.ts";
 import { fromJson, isObject, type JsonObject, type JsonValue, toJson } from "../codec/index.ts";
-import { KwireError } from "../error/index.ts";
+import { checkKeys, checkSpelling, KwireError } from "../error/index.ts";
 import type { MessageLayout, StructValue } from "../layout/index.ts";
 import { decodeFrame, encodeFrame, type FrameValue, headerLayout } from "./frame.ts";
 import { rawOf, withRaw } from "./raw-bytes.ts";
@@ -59,7 +59,11 @@ export function messageToJson(
  * @throws KwireError `syntax` if the JSON doesn't have the message's name and version; WireError if a value doesn't fit
  */
 export function encodeJson(catalog: Catalog, json: JsonObject, edit?: (parts: MessageParts) => void): Uint8Array {
-  if (json.magic !== undefined || Object.keys(json).every((key) => key === "raw" || key === "error"))
+  if (
+    json.magic !== undefined ||
+    json.baseOffset !== undefined ||
+    Object.keys(json).every((key) => key === "raw" || key === "error")
+  )
     return recordsAsJson().read([json], "");
   const parts = partsFromJson(catalog, json);
   const readAgain = (raw: Uint8Array): JsonObject => partsToJson(catalog, decodeParts(catalog, parts, raw));
@@ -81,15 +85,34 @@ function partsToJson(catalog: Catalog, { layout, header, body, sizePrefix, store
   return json;
 }
 
+/** The keys next to the header and the body. */
+const KEYS = ["message", "version", "prefix", "sizePrefix", "body", "error", "raw"];
+
+/** Rejects what would otherwise be ignored, and replaced by defaults. */
+function checkEnvelope(json: JsonObject, type: string): void {
+  // `kwire show --json` and a broker's request log have both directions. The log adds times and addresses.
+  const isExchange = json.request !== undefined && json.response !== undefined;
+  const parts = (isExchange ? ["request", "response"] : [type]).flatMap((part) => [part, `${part}Header`]);
+  if (!isExchange || json.totalTimeMs === undefined) checkKeys(json, [...KEYS, ...parts]);
+  if (json[type] !== undefined && json.body !== undefined)
+    throw new KwireError(`expected "${type}" or "body", got both`, { code: "invalid-value" });
+  for (const key of ["prefix", "sizePrefix"])
+    if (typeof (json[key] ?? true) !== "boolean")
+      throw new KwireError("expected true or false", { code: "invalid-value", location: key });
+}
+
 function partsFromJson(catalog: Catalog, json: JsonObject): MessageParts {
   const { message, version, sizePrefix = true, prefix = true } = json;
-  if (typeof message !== "string" || typeof version !== "number")
+  if (typeof message !== "string" || typeof version !== "number") {
+    checkSpelling(json, ["message", "version"]);
     throw new KwireError('expected "message" (its name) and "version" (a number)', { code: "syntax" });
+  }
   const layout = catalog.layout(catalog.message(message).name, version);
   const records = recordsAsJson();
   const read = (own: MessageLayout, value: JsonValue = {}): StructValue => fromJson(own, value, {}, records);
   const framing = { layout, sizePrefix: sizePrefix !== false, stored: prefix !== false };
   const { type } = layout.schema;
+  checkEnvelope(json, type);
   const header = json[`${type}Header`];
   const given = json[type] ?? json.body ?? {};
   const value = read(layout, given);

@@ -1,5 +1,5 @@
 import { isObject, type JsonObject, type JsonValue, type RecordsAsJson } from "../codec/index.ts";
-import { WireError } from "../error/index.ts";
+import { checkKeys, WireError } from "../error/index.ts";
 import {
   BATCH,
   encodeBatch,
@@ -90,7 +90,7 @@ function batchToJson(bytes: Uint8Array, left: Required<RecordLimits>): JsonObjec
 }
 
 function fieldsOf(magic: JsonValue | undefined): readonly FieldName[] {
-  return magic === 2 ? BATCH_FIELDS : MESSAGE_FIELDS;
+  return magic === 0 || magic === 1 ? MESSAGE_FIELDS : BATCH_FIELDS;
 }
 
 function recordToJson({ offset, timestamp, key, value, headers, control }: RecordValue): JsonObject {
@@ -152,7 +152,7 @@ function highest(
 function recordFromJson(json: JsonValue, path: string): JsonObject {
   const record = objectOf(json, path);
   const { key = null, value = null, headers = [], control: _, ...rest } = record;
-  checkKeys(rest, ["offset", "timestamp"], path);
+  checkKeys(record, ["offset", "timestamp", "key", "value", "headers", "control"], path);
   if (!Array.isArray(headers)) throw invalid("expected an array", `${path}.headers`);
   const content = headers.map((item, i) => {
     const header = objectOf(item, `${path}.headers[${i}]`);
@@ -166,6 +166,7 @@ function recordFromJson(json: JsonValue, path: string): JsonObject {
 function bytesFromJson(json: JsonValue | undefined, path: string): Uint8Array | null {
   if (json === null || json === undefined) return null;
   if (typeof json === "string") return encodeUtf8(json);
+  if (isObject(json)) checkKeys(json, ["base64"], path);
   const base64 = isObject(json) ? json.base64 : undefined;
   const bytes = typeof base64 === "string" ? fromBase64(base64) : undefined;
   if (!bytes) throw invalid('expected text, null or { "base64": … }', path);
@@ -175,11 +176,6 @@ function bytesFromJson(json: JsonValue | undefined, path: string): Uint8Array | 
 function objectOf(json: JsonValue, path: string): JsonObject {
   if (!isObject(json)) throw invalid("expected an object", path);
   return json;
-}
-
-function checkKeys(json: JsonObject, known: readonly string[], path: string): void {
-  const stranger = Object.keys(json).find((key) => !known.includes(key));
-  if (stranger !== undefined) throw invalid(`unknown field "${stranger}"; expected ${known.join(", ")}`, path);
 }
 
 function invalid(reason: string, path: string): WireError {

@@ -1,3 +1,4 @@
+import { didYouMean } from "../error/index.ts";
 import { quote, trimJava } from "./java-text.ts";
 import { childPath, type JsonNode, type JsonObject } from "./json-node.ts";
 import { type Reading, readFlag, readInteger, readText, readWord } from "./json-values.ts";
@@ -33,7 +34,7 @@ export class Properties implements SchemaPlace {
       if (nodes) nodes.push(value);
       else this.#nodes.set(name, [value]);
       if (known.includes(name)) continue;
-      const text = `unknown property ${quote(name)} of ${what}; known properties are ${known.join(", ")}`;
+      const text = `unknown property ${quote(name)} of ${what}${didYouMean(name, known)}; known properties are ${known.join(", ")}`;
       context.problems.report(context.mode === "load" ? "warning" : "error", place, text);
     }
   }
@@ -70,7 +71,13 @@ export class Properties implements SchemaPlace {
   versions(name: string): VersionRange | undefined {
     const range = this.#read(name, readVersions);
     if (range && this.isReversed(name)) {
-      this.#context.problems.warning(this.at(name), "the range is empty, because it ends before it starts");
+      // Kafka's generator reads such validVersions, and fails when it writes the code.
+      const isFatal = name === "validVersions" && this.#context.mode === "check";
+      this.#context.problems.report(
+        isFatal ? "error" : "warning",
+        this.at(name),
+        "the range is empty, because it ends before it starts",
+      );
     }
     return range;
   }

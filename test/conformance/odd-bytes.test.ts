@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { defaultCatalog } from "../../src/catalog/index.ts";
-import { decodeLine } from "../../src/cli/json-lines.ts";
+import { decodeLine } from "../cli/decode-line.ts";
 
 interface Odd {
   question: { schema: string; version: number; hex: string };

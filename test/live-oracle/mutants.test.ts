@@ -1,8 +1,8 @@
 import { beforeAll, expect, test } from "vitest";
 import { defaultCatalog } from "../../src/catalog/index.ts";
-import { decodeLine } from "../../src/cli/json-lines.ts";
 import { formatJson } from "../../src/codec/index.ts";
 import { fromHex, toHex } from "../../src/wire/index.ts";
+import { decodeLine } from "../cli/decode-line.ts";
 import { readVectors } from "../conformance/vectors.ts";
 import { startDecoder, versionsOf } from "../oracle/client.ts";
 import { randomOf, SEED } from "../random.ts";

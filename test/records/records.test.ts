@@ -1,6 +1,5 @@
 import { beforeAll, describe, expect, test } from "vitest";
 import { defaultCatalog } from "../../src/catalog/index.ts";
-import { decodeLine } from "../../src/cli/json-lines.ts";
 import { formatJson, parseJson } from "../../src/codec/index.ts";
 import { COMPRESSION_TYPES, type CompressionType, codecOf, loadCodecs } from "../../src/compression/index.ts";
 import { KwireError } from "../../src/error/index.ts";
@@ -8,6 +7,7 @@ import { decodeRecords, traceRecords } from "../../src/protocol/index.ts";
 import { batchesJson, encodeBatch, encodeMessageSet, type RecordBatch, readBatches } from "../../src/records/index.ts";
 import { walk } from "../../src/trace/index.ts";
 import { fromHex, toHex } from "../../src/wire/index.ts";
+import { decodeLine } from "../cli/decode-line.ts";
 import { randomOf, SEED } from "../random.ts";
 import { tilingProblems } from "../trace.ts";
 import { readRecordsVectors } from "./vectors.ts";

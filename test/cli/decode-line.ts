@@ -1,0 +1,14 @@
+import type { Catalog } from "../../src/catalog/index.ts";
+import * as lines from "../../src/cli/json-lines.ts";
+import type { JsonObject } from "../../src/codec/index.ts";
+import { KwireError } from "../../src/error/index.ts";
+
+/** Returns the response of `kwire decode --lines` to a line, with any catalogue. */
+export function decodeLine(catalog: Catalog, line: string): JsonObject {
+  try {
+    return lines.decodeLine(catalog, JSON.parse(line));
+  } catch (error) {
+    if (!(error instanceof KwireError)) throw error;
+    return { error: error.message };
+  }
+}
