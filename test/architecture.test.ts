@@ -49,6 +49,7 @@ const PACKAGES: Record<string, readonly string[]> = {
   schema: ["@humanwhocodes/momoa"],
   codec: ["lossless-json"],
   compression: ["fflate"],
+  error: ["fastest-levenshtein"],
   catalog: ["fastest-levenshtein"],
   edit: ["fflate"],
   cli: ["commander", "fflate", "mrmime", "open"],

@@ -48,13 +48,13 @@ export class TreeOutput implements CaptureOutput {
     const version = message.kind === "response" ? message.apiVersion : request.apiVersion;
     const subject = subjectOf(this.#catalog, message);
     const title = `${apiName(this.#catalog, request.apiKey)} v${version} ${direction}`;
-    await this.#terminal.write(`${style("bold", title)}\n`);
+    await this.#terminal.print(`${style("bold", title)}\n`);
     if (!subject) {
       const header =
         direction === "request"
           ? renderTree(traceRequestHeader(this.#catalog, bytes), { catalog: this.#catalog })
           : `${bytes.length} bytes, correlation ID ${request.correlationId}\n`;
-      await this.#terminal.write(`${header}The body can't be decoded: unknown API or version.\n\n`);
+      await this.#terminal.print(`${header}The body can't be decoded: unknown API or version.\n\n`);
       return;
     }
     const doc = { subject, bytes, locks: [] };
@@ -65,7 +65,7 @@ export class TreeOutput implements CaptureOutput {
     }
     const secrets = this.#showSecrets ? undefined : blankSecrets(this.#catalog, view);
     const shown = secrets ? openDoc(this.#catalog, secrets.doc) : view;
-    await this.#terminal.write(`${renderTree(shown.root, { catalog: this.#catalog })}\n`);
+    await this.#terminal.print(`${renderTree(shown.root, { catalog: this.#catalog })}\n`);
     if (secrets?.blanked.length)
       this.#terminal.note("Values that may be secrets were overwritten with x. Add --show-secrets to see them.");
     if (view.error?.code === "leftover") this.#terminal.warn(view.error.message);

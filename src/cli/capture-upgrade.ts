@@ -65,7 +65,7 @@ export class UpgradeOutput implements CaptureOutput {
         : `${this.#outdated.size} of ${total} use versions that brokers of Kafka ${this.#release} don't support`;
     const texts = Array.from(this.#outdated.values(), (client) => this.#clientText(client));
     if (foreign.has("TLS")) texts.push("Clients that use TLS weren't checked, because their traffic can't be read.\n");
-    return this.#terminal.write([`${style("bold", title)}\n`, ...texts].join("\n"));
+    return this.#terminal.print([`${style("bold", title)}\n`, ...texts].join("\n"));
   }
 
   #clientText({ clientId, software, addresses, versions }: OutdatedClient): string {

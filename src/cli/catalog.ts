@@ -32,7 +32,7 @@ export function addCatalog(program: Command, terminal: Terminal): void {
     .addHelpText("after", EXAMPLES)
     .action(async (options: CatalogCommandOptions) => {
       const catalog = await openCatalog(terminal, options);
-      await (options.json ? terminal.writeJson(catalogObject(catalog)) : terminal.write(summary(catalog)));
+      await (options.json ? terminal.writeJson(catalogObject(catalog)) : terminal.print(summary(catalog)));
     });
 }
 

@@ -2,8 +2,7 @@ import { type Negotiated, nearestGuesses, type ReleaseGuess } from "../catalog/i
 import { type ServerWords, type UnusedApis, unusedApis } from "../render/index.ts";
 import { style } from "./style.ts";
 import { table } from "./table.ts";
-
-const WIDTH = 100;
+import { prose } from "./wrap.ts";
 
 /**
  * Returns the versions that a client and a server use: a table of the APIs that they have in common, then the other
@@ -26,15 +25,9 @@ export function negotiationText(title: string, rows: readonly Negotiated[], word
   ].join("\n");
 }
 
-/** Returns a list after its title, with line breaks between items. */
+/** Returns a list after its title. */
 function wrapped({ title, names }: UnusedApis): string[] {
-  const lines = [`${title}:`];
-  for (const [i, item] of names.entries()) {
-    const text = i < names.length - 1 ? `${item},` : item;
-    if (lines.length > 1 && lines.at(-1)!.length + 1 + text.length <= WIDTH) lines[lines.length - 1] += ` ${text}`;
-    else lines.push(`  ${text}`);
-  }
-  return [...lines, ""];
+  return [`${title}:`, `  ${prose(names.join(", "))}`, ""];
 }
 
 /** Returns the rows for `--json`: ranges are text, missing values are null. */

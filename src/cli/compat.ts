@@ -151,7 +151,7 @@ async function meetRelease(
   }
   const title = `A client of Kafka ${ours} and a ${serverName} of Kafka ${theirs}`;
   const listenersAt = (apiKey: number): readonly string[] => listenersOf(history, apiKey, theirs);
-  await terminal.write(negotiationText(title, rows, { serverName, listenersAt }));
+  await terminal.print(negotiationText(title, rows, { serverName, listenersAt }));
 }
 
 async function meetResponse(
@@ -182,18 +182,18 @@ async function meetResponse(
     };
     return terminal.writeJson(json);
   }
-  await terminal.write(`${responseTitle(response)}\n`);
+  await terminal.print(`${responseTitle(response)}\n`);
   for (const { title, details } of describeGuesses(history, guesses))
-    await terminal.write(`${[style("bold", title), ...details.map((detail) => `  ${detail}`)].join("\n")}\n`);
+    await terminal.print(`${[style("bold", title), ...details.map((detail) => `  ${detail}`)].join("\n")}\n`);
   if (errorCode !== 0) {
     const name = defaultCatalog().findError(errorCode)?.name ?? "an unknown error";
-    await terminal.write(`The response has an error, ${name} (${errorCode}), so the release is unknown.\n`);
+    await terminal.print(`The response has an error, ${name} (${errorCode}), so the release is unknown.\n`);
   }
   const [guess] = guesses;
   const listenersAt = (apiKey: number): readonly string[] =>
     guess?.distance === 0 ? listenersOf(history, apiKey, guess.release) : [];
   const words = { serverName: "server", listenersAt };
-  await terminal.write(`\n${negotiationText(`A client of Kafka ${release} and this server`, rows, words)}`);
+  await terminal.print(`\n${negotiationText(`A client of Kafka ${release} and this server`, rows, words)}`);
   for (const warning of warnings.slice(0, MAX_WARNINGS)) terminal.warn(warning);
   if (warnings.length > MAX_WARNINGS) terminal.note(`${warnings.length - MAX_WARNINGS} more warnings`);
 }

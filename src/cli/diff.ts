@@ -17,7 +17,7 @@ import { diffOfBytes } from "./diff-bytes.ts";
 import { paintMark, style } from "./style.ts";
 import { type DirectionOptions, findSubject, messageNames, type Subject, specimensOf } from "./subject.ts";
 import type { Terminal } from "./terminal.ts";
-import { wrap } from "./wrap.ts";
+import { prose } from "./wrap.ts";
 
 interface DiffOptions extends CatalogOptions, DirectionOptions {
   toRelease?: string;
@@ -87,9 +87,9 @@ async function diff(terminal: Terminal, name: string, texts: readonly string[], 
   const diffs = specimensOf(from, older).map((specimen, i) => diffMessages(specimen, newerSpecimens[i]!));
   if (options.json) return terminal.writeJson(diffs.map((each) => messageDiffJson(catalog, each)));
   const labels: Labels = isRelease ? [inRelease(from, older), inRelease(to, newer)] : [`v${older}`, `v${newer}`];
-  await terminal.write(`${style("bold", `${to.name} ${labels.join(" → ")}`)}\n`);
-  if (!isRelease) await terminal.write(reasons(from, older, newer));
-  for (const each of diffs) await terminal.write(`\n${printed(catalog, each, labels, options)}`);
+  await terminal.print(`${style("bold", `${to.name} ${labels.join(" → ")}`)}\n`);
+  if (!isRelease) await terminal.print(reasons(from, older, newer));
+  for (const each of diffs) await terminal.print(`\n${printed(catalog, each, labels, options)}`);
 }
 
 type Labels = readonly [older: string, newer: string];
@@ -136,7 +136,7 @@ function reasons(subject: Subject, older: number, newer: number): string {
   return steps
     .filter(({ version }) => version > low && version <= high)
     .flatMap(({ version, note = "", kips }) => {
-      const lines = [note, ...kips.map(kipText)].filter(Boolean).flatMap((text) => wrap(text, 94));
+      const lines = [note, ...kips.map(kipText)].filter(Boolean).map(prose);
       return lines.map((line, i) => `${(i === 0 ? `v${version}` : "").padEnd(5)} ${line}\n`);
     })
     .join("");
@@ -156,8 +156,8 @@ async function printSteps(terminal: Terminal, subject: Subject, { json }: DiffOp
   const paragraphs = steps.map((step) => {
     const releases = subject.catalog.releasesOf(names[0]!, step.version);
     const head = `${style("bold", `v${step.version}`)}${releases ? `, Kafka ${formatReleases(releases)}` : ""}`;
-    const lines = [...stepLines(step), ...step.kips.map(kipText)].flatMap((line) => wrap(line, 98));
+    const lines = [...stepLines(step), ...step.kips.map(kipText)].map(prose);
     return `${head}\n${lines.map((line) => `  ${line}\n`).join("")}`;
   });
-  await terminal.write(`${style("bold", subject.name)}\n\n${paragraphs.join("\n")}`);
+  await terminal.print(`${style("bold", subject.name)}\n\n${paragraphs.join("\n")}`);
 }

@@ -7,7 +7,7 @@ import { errorsText, labelled } from "./guide.ts";
 import { style } from "./style.ts";
 import { table } from "./table.ts";
 import type { Terminal } from "./terminal.ts";
-import { wrap } from "./wrap.ts";
+import { prose } from "./wrap.ts";
 
 interface ErrorsOptions {
   api?: string;
@@ -41,15 +41,15 @@ async function errorsCommand(terminal: Terminal, name: string | undefined, optio
     const error = findError(catalog, name);
     const apis = catalog.returnedBy(error);
     if (options.json) return terminal.writeJson({ ...error, apis: apis.map(apiErrorObject) });
-    return terminal.write(explanation(error, apis));
+    return terminal.print(explanation(error, apis));
   }
   if (options.api !== undefined) {
     const errors = catalog.errorsOf(catalog.api(options.api).name);
-    return options.json ? terminal.writeJson(errors.map(apiErrorObject)) : terminal.write(errorsText(errors));
+    return options.json ? terminal.writeJson(errors.map(apiErrorObject)) : terminal.print(errorsText(errors));
   }
   if (options.json) return terminal.writeJson(catalog.errors);
   const rows = catalog.errors.map(({ code, name, retriable }) => ({ code, name, retriable: retriable ? "yes" : "no" }));
-  await terminal.write(table(rows));
+  await terminal.print(table(rows));
 }
 
 function findError(catalog: Catalog, name: string): ErrorCodeFact {
@@ -78,7 +78,7 @@ function explanation(error: ErrorCodeFact, apis: readonly ApiError[]): string {
     lastSent === undefined ? "" : labelled("Last sent by", `Kafka ${lastSent}`),
     ...formerNames.map(({ name, until }) => labelled("Old name", `${name}, up to Kafka ${until}`)),
   ];
-  const head = `${style("bold", name)} (${code})\n\n${wrap(about, 100).join("\n")}\n\n${facts.join("")}`;
+  const head = `${style("bold", name)} (${code})\n\n${prose(about)}\n\n${facts.join("")}`;
   return apis.length === 0 ? head : `${head}\n${style("bold", "Returned by")}\n\n${reasonsText(apis)}`;
 }
 
@@ -90,7 +90,5 @@ function reasonsText(apis: readonly ApiError[]): string {
     const name = [entry.api, limitsText(entry)].filter(Boolean).join(" ");
     names.set(reason, [...(names.get(reason) ?? []), name]);
   }
-  return [...names]
-    .flatMap(([reason, own]) => [...wrap(own.join(", "), 100), ...wrap(reason, 98).map((line) => `  ${line}`), ""])
-    .join("\n");
+  return [...names].flatMap(([reason, own]) => [prose(own.join(", ")), `  ${prose(reason)}`, ""]).join("\n");
 }

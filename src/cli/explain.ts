@@ -14,7 +14,7 @@ import { answerLines } from "./lines.ts";
 import { paintRegion, style } from "./style.ts";
 import type { Terminal } from "./terminal.ts";
 import { treeText } from "./tree-text.ts";
-import { wrap } from "./wrap.ts";
+import { prose } from "./wrap.ts";
 
 interface ExplainOptions extends CatalogOptions {
   as?: string;
@@ -26,7 +26,6 @@ interface ExplainOptions extends CatalogOptions {
   hex?: boolean;
 }
 
-const WIDTH = 100;
 /** If such a file is missing, that is an error. Its name isn't a text to explain. */
 const FILE_NAME = /^[\w./-]+\.(?:bin|hex|log|txt|json|pcap|pcapng|gz)$/;
 
@@ -89,7 +88,7 @@ async function explainCommand(terminal: Terminal, text: readonly string[], optio
   }
   if (options.json) await terminal.writeJson(jsonOf(explanation));
   else if (options.brief) await terminal.write(`${briefly(explanation.verdicts[0]!)}\n`);
-  else await terminal.write(report(catalog, explanation, options));
+  else await terminal.print(report(catalog, explanation, options));
   if (explanation.verdicts[0]!.certainty === "unknown") terminal.exitCode = 1;
 }
 
@@ -158,7 +157,7 @@ function report(
   const [first, ...others] = verdicts;
   const lines = [
     ...verdictLines(first!),
-    ...others.flatMap(({ title, faults, why, certainty }) =>
+    ...others.map(({ title, faults, why, certainty }) =>
       // A text can contain several errors. For bytes, further verdicts are alternatives.
       block(
         certainty === "possible"
@@ -169,7 +168,7 @@ function report(
   ];
   if (bytes && format && format !== "binary")
     lines.push(style("gray", `  ${counted(bytes.length, "byte")}, read from ${format}.`));
-  for (const note of notes) for (const line of block(`Note: ${note}`)) lines.push(line);
+  for (const note of notes) lines.push(block(`Note: ${note}`));
   let text = `${lines.join("\n")}\n`;
   for (const [i, { start, end, verdicts }] of frames.entries()) {
     text += `\n${style("gray", `${i + 1}. Bytes 0x${start.toString(16)} to 0x${end.toString(16)}`)}\n${verdictLines(verdicts[0]!).join("\n")}\n`;
@@ -183,14 +182,14 @@ function verdictLines(verdict: Verdict): string[] {
   const { faults, fix, why, advice } = verdict;
   return [
     headOf(verdict),
-    ...faults.flatMap((fault) => block(fault)),
-    ...(fix ? block(`${style("green", "Fix:")} ${fix.text}.`) : []),
-    ...[...why, ...advice].flatMap((words) => block(words)),
+    ...faults.map(block),
+    ...(fix ? [block(`${style("green", "Fix:")} ${fix.text}.`)] : []),
+    ...[...why, ...advice].map(block),
   ];
 }
 
-function block(text: string): string[] {
-  return wrap(text, WIDTH - 2).map((line) => `  ${line}`);
+function block(text: string): string {
+  return `  ${prose(text)}`;
 }
 
 function treeOf(catalog: Catalog, { decoded, reading }: Verdict, options: ExplainOptions): string {

@@ -34,7 +34,8 @@ export function expectKind(head: Uint8Array, file: string, accepted: readonly Fi
     if (error) throw new KwireError(error.reason, { code: "file", location, hint: error.hint });
   } else if (!accepted.includes(kind)) {
     const [what, command] = KINDS[kind];
-    const word = file === "-" || /[^\p{L}\d_./\\:@+-]/u.test(file) ? "FILE" : file;
+    const isUnusable = file === "-" ? command === "explain" || kind === "schema" : /[^\p{L}\d_./\\:@+-]/u.test(file);
+    const word = isUnusable ? "FILE" : file;
     throw new KwireError(`this is ${what}`, { code: "file", location, hint: `run kwire ${command} ${word}` });
   }
 }

@@ -4,9 +4,7 @@ import { allGotchas, GOTCHA_GROUPS, type Gotcha, type GotchaGroup } from "../got
 import { style } from "./style.ts";
 import { widest } from "./table.ts";
 import type { Terminal } from "./terminal.ts";
-import { wrap } from "./wrap.ts";
-
-const WIDTH = 100;
+import { prose } from "./wrap.ts";
 
 /** Adds `kwire gotchas`. */
 export function addGotchas(program: Command, terminal: Terminal): void {
@@ -28,13 +26,13 @@ export function addGotchas(program: Command, terminal: Terminal): void {
           hint: "kwire gotchas lists them",
         });
       if (json) return terminal.writeJson(wanted.map(gotchaObject));
-      await terminal.write(id === undefined ? gotchaList(all) : `${gotchaText(wanted[0]!)}${exampleText(wanted[0]!)}`);
+      await terminal.print(id === undefined ? gotchaList(all) : `${gotchaText(wanted[0]!)}${exampleText(wanted[0]!)}`);
     });
 }
 
 /** Returns a gotcha in words, with a newline at the end. */
 export function gotchaText({ title, text }: Gotcha): string {
-  return `${style("bold", title)}\n${wrap(text, WIDTH).join("\n")}\n`;
+  return `${style("bold", title)}\n${prose(text)}\n`;
 }
 
 function gotchaList(all: readonly Gotcha[]): string {

@@ -2,7 +2,7 @@ import type { ApiError, ApiGuide } from "../catalog/index.ts";
 import { guideFacts, limitsText } from "../render/index.ts";
 import { style } from "./style.ts";
 import { table } from "./table.ts";
-import { wrap } from "./wrap.ts";
+import { prose } from "./wrap.ts";
 
 const LABEL = 14;
 
@@ -17,8 +17,7 @@ export function guideText(guide: ApiGuide): string {
 
 /** Returns a label and its text, wrapped. */
 export function labelled(label: string, text: string): string {
-  const lines = wrap(text, 100 - LABEL).map((line, i) => `${(i === 0 ? label : "").padEnd(LABEL)}${line}`);
-  return `${lines.join("\n")}\n`;
+  return `${label.padEnd(LABEL)}${prose(text)}\n`;
 }
 
 function statesText({ columns, rows }: NonNullable<ApiGuide["states"]>): string {
@@ -33,7 +32,7 @@ export function errorsText(errors: readonly ApiError[]): string {
     .map((entry) => {
       const { code, name, retriable } = entry.error;
       const facts = [`${style("bold", name)} (${code})`, retriable ? "retriable" : "", limitsText(entry)];
-      const lines = [entry.cause, entry.action].filter(Boolean).flatMap((text) => wrap(text, 98));
+      const lines = [entry.cause, entry.action].filter(Boolean).map(prose);
       return `${facts.filter(Boolean).join(", ")}\n${lines.map((line) => `  ${line}\n`).join("")}`;
     })
     .join("\n");

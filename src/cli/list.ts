@@ -36,7 +36,7 @@ export function addList(program: Command, terminal: Terminal): void {
       const rows = options.messages
         ? messageRows(catalog, options.removed)
         : apiRows(catalog, options.listener, options.removed);
-      await (options.json ? terminal.writeJson(rows) : terminal.write(table(rows)));
+      await (options.json ? terminal.writeJson(rows) : terminal.print(table(rows)));
     });
 }
 

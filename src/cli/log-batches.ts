@@ -6,6 +6,7 @@ import type { RecordDecoder } from "./log-decoder.ts";
 import type { OutputBuffer } from "./output-buffer.ts";
 import { readRecords, writeRecord, writeRecords } from "./record-json.ts";
 import { style } from "./style.ts";
+import { wrap } from "./wrap.ts";
 
 /** A way to print the batches of a segment. */
 export interface BatchOutput {
@@ -15,15 +16,24 @@ export interface BatchOutput {
 }
 
 const HEAD = "  Position  Offsets               Records  Time                        Bytes  Format";
+/** In a narrow terminal, times have no milliseconds. */
+const NARROW_HEAD = "  Position  Offsets          Records  Time (UTC)             Bytes  Format";
+const WIDE = 120;
 
 /** Prints a row for each batch. With a decoder, a line for each record follows. */
-export function batchRows(out: OutputBuffer, catalog: Catalog, decode?: RecordDecoder): BatchOutput {
-  let head = `${style("bold", HEAD)}\n`;
+export function batchRows(
+  out: OutputBuffer,
+  columns: number | undefined,
+  catalog: Catalog,
+  decode?: RecordDecoder,
+): BatchOutput {
+  const isNarrow = (columns || WIDE) < WIDE;
+  let head = `${style("bold", isNarrow ? NARROW_HEAD : HEAD)}\n`;
   return {
     add(batch, bytes) {
       let control = "";
       if (batch.control) readRecords(catalog, bytes, (record) => (control ||= record.control?.type ?? ""));
-      out.text(head + batchRow(batch, control));
+      out.text(wrap(head + batchRow(batch, control, isNarrow), columns));
       head = "";
       if (!decode) return undefined;
       return readRecords(catalog, bytes, (record) => {
@@ -49,7 +59,7 @@ export function batchLines(out: OutputBuffer, catalog: Catalog, file: string, de
 }
 
 /** @param control the type of its first control record, such as ABORT */
-function batchRow(batch: SegmentBatch, control: string): string {
+function batchRow(batch: SegmentBatch, control: string, isNarrow: boolean): string {
   const { position, baseOffset, lastOffset, count, maxTimestamp, sizeInBytes, producerId, producerEpoch } = batch;
   let format = batch.compression === "none" ? "uncompressed" : batch.compression;
   if (batch.magic < 2) format += `, magic ${batch.magic}`;
@@ -59,9 +69,13 @@ function batchRow(batch: SegmentBatch, control: string): string {
   for (const problem of batch.problems) format += `, ${style(problem === "gap" ? "yellow" : "red", problem)}`;
   const cells = [
     String(position).padStart(10),
-    `${baseOffset}-${lastOffset}`.padEnd(20),
+    `${baseOffset}-${lastOffset}`.padEnd(isNarrow ? 15 : 20),
     String(count).padStart(7),
-    timeOf(maxTimestamp).padEnd(24),
+    isNarrow
+      ? timeOf(maxTimestamp)
+          .replace(/\.\d+Z/, "")
+          .padEnd(19)
+      : timeOf(maxTimestamp).padEnd(24),
     String(sizeInBytes).padStart(7),
     format,
   ];

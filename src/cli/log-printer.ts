@@ -6,6 +6,7 @@ import { KwireError } from "../error/index.ts";
 import { counted } from "../render/index.ts";
 import { checkIndex } from "./check-index.ts";
 import { expectKind } from "./file-kind.ts";
+import { STANDARD_INPUT } from "./input.ts";
 import { type BatchOutput, batchLines, batchRows } from "./log-batches.ts";
 import { recordDecoder } from "./log-decoder.ts";
 import { readEntries } from "./log-entries.ts";
@@ -17,6 +18,7 @@ import type { OutputBuffer } from "./output-buffer.ts";
 import { readChunks, sizeOfInput } from "./read-chunks.ts";
 import { BAD_INPUT, report } from "./report.ts";
 import type { Terminal } from "./terminal.ts";
+import { wrap } from "./wrap.ts";
 
 /** The options of `kwire log`. */
 export interface LogOptions {
@@ -77,10 +79,14 @@ export class LogPrinter {
     }
   }
 
+  #wrap(text: string): string {
+    return wrap(text, this.#terminal.columns);
+  }
+
   #report(path: string, error: KwireError): void {
     this.#out.flush();
     this.#damaged.add(path);
-    report(this.#terminal, error, error.location?.startsWith(path) ? undefined : path);
+    report(this.#terminal, error, error.location?.startsWith(path === "-" ? STANDARD_INPUT : path) ? undefined : path);
   }
 
   #printEntries(file: LogFile): void {
@@ -89,7 +95,8 @@ export class LogPrinter {
     if (isInFolder && path.endsWith(".index")) return checkIndex(path, readEntries(file) as Iterable<IndexEntry>);
     if (!ndjson && !isInFolder) this.#out.text(`${path}\n`);
     for (const entry of readEntries(file))
-      if (!isInFolder) this.#out.text(`${ndjson ? formatJson({ file: path, ...entry }) : entryText(entry)}\n`);
+      if (!isInFolder)
+        this.#out.text(`${ndjson ? formatJson({ file: path, ...entry }) : this.#wrap(entryText(entry))}\n`);
   }
 
   async #printSegment(file: LogFile): Promise<void> {
@@ -133,7 +140,7 @@ export class LogPrinter {
     }
     this.#out.flush();
     if (output) this.#terminal.note(`${path}: ${totals}`);
-    else this.#out.text(`${path}: ${totals}\n`);
+    else this.#out.text(this.#wrap(`${path}: ${totals}\n`));
   }
 
   async *#chunksOf(path: string, start: number): AsyncIterable<Uint8Array> {
@@ -153,7 +160,9 @@ export class LogPrinter {
     const decode = recordDecoder(catalog, file.topic, showSecrets);
     if (ndjson) return batchLines(this.#out, catalog, file.path, records ? decode : undefined);
     if (parquet === undefined)
-      return file.isInFolder && !records ? undefined : batchRows(this.#out, catalog, records ? decode : undefined);
+      return file.isInFolder && !records
+        ? undefined
+        : batchRows(this.#out, this.#terminal.columns, catalog, records ? decode : undefined);
     const name = tableName(file);
     if (this.#tables.has(name))
       throw new KwireError(`another segment was already written to ${name}.parquet`, {
@@ -169,7 +178,7 @@ export class LogPrinter {
       add: ({ baseOffset, lastOffset, position }, bytes) => {
         if (offset < baseOffset || offset > lastOffset) return undefined;
         const { text, error } = batchTree(defaultCatalog(), topic, bytes, this.#options.showSecrets);
-        this.#out.text(`${path}, batch at position ${position}\n${text}`);
+        this.#out.text(`${path}, batch at position ${position}\n${this.#wrap(text)}`);
         this.#hasTree = true;
         return error;
       },

@@ -42,7 +42,7 @@ export async function printMessages(printing: Printing, reader: MessageReader, i
     const end = start + bytes.length;
     if (part && !options.json && !options.kafkaJson) {
       const title = `${style("bold", part)}, bytes 0x${start.toString(16)} to 0x${end.toString(16)}`;
-      await terminal.write(`${i === 0 ? "" : "\n"}${title}\n`);
+      await terminal.print(`${i === 0 ? "" : "\n"}${title}\n`);
     }
     try {
       await printMessage(printing, await readMessage(printing, reader, bytes), bytes, part);
@@ -67,7 +67,7 @@ async function readMessage(printing: Printing, reader: MessageReader, bytes: Uin
     // The API or its version is unknown, so the body can't be read. The header can.
     if (options.json) await terminal.write(`${formatJson({ error: error.message, raw: toBase64(bytes) }, 2)}\n`);
     else if (!options.kafkaJson)
-      await terminal.write(renderTree(traceRequestHeader(catalog, bytes, options), { catalog }));
+      await terminal.print(renderTree(traceRequestHeader(catalog, bytes, options), { catalog }));
     throw error;
   }
 }
@@ -87,7 +87,7 @@ async function printMessage(
     if (options.hex)
       await terminal.write(`${renderHexGrid(bytes, regionLeaves(root, frame?.direction ?? "body"), paintRegion)}\n`);
     const isSample = frame && isSampleFrame(catalog, frame, bytes);
-    await terminal.write(renderTree(root, { catalog, isSample }));
+    await terminal.print(renderTree(root, { catalog, isSample }));
   }
   const place = part === undefined ? "" : `${part}, `;
   for (const found of findings) terminal.warn(`${place}${foundText(found)}`);

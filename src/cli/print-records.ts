@@ -14,7 +14,7 @@ export async function printRecords({ terminal, catalog, options }: Printing, byt
   if (options.json) return printJson(terminal, bytes);
   const { root, findings, error } = traceRecords(catalog, bytes);
   if (options.hex) await terminal.write(`${renderHexGrid(bytes, regionLeaves(root, "body"), paintRegion)}\n`);
-  await terminal.write(renderTree(root, { catalog }));
+  await terminal.print(renderTree(root, { catalog }));
   for (const found of findings) terminal.warn(foundText(found));
   if (error) throw error;
 }

@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { Command } from "commander";
 import { expandStars } from "./expand-stars.ts";
 import type { Terminal } from "./terminal.ts";
+import { wrapHelp } from "./wrap-help.ts";
 
 const EXAMPLES = `
 Examples:
@@ -54,7 +55,9 @@ export async function createProgram(terminal: Terminal, name: string | undefined
     .hook("preAction", (_program, command) => expandStars(command))
     .configureHelp({ subcommandTerm: (command) => command.name() })
     .configureOutput({
-      writeOut: (text) => void terminal.write(text),
+      // Commander wraps its own part, and writes the added text separately.
+      writeOut: (text) =>
+        void terminal.write(terminal.columns && text.startsWith("\n") ? wrapHelp(text, terminal.columns) : text),
       writeErr: (text) => terminal.note(text.trimEnd()),
       getOutHelpWidth: () => terminal.columns ?? 80,
       getErrHelpWidth: () => terminal.columns ?? 80,

@@ -30,12 +30,12 @@ async function check(terminal: Terminal, files: string[], options: { generator: 
     const { schema, problems } = parseSchema(readText(file), file, { mode: "check", generator: options.generator });
     if (schema) schemas.push(schema);
     errors += problems.filter(({ severity }) => severity === "error").length;
-    for (const problem of problems) await terminal.write(`${formatSchemaProblem(problem)}\n`);
+    for (const problem of problems) await terminal.print(`${formatSchemaProblem(problem)}\n`);
   }
   // A single file doesn't need the request or response that belongs to it.
   const across = files.length > 1 ? checkSchemas(schemas) : [];
   errors += across.filter(({ severity }) => severity === "error").length;
-  for (const problem of across) await terminal.write(`${formatSchemaProblem(problem)}\n`);
+  for (const problem of across) await terminal.print(`${formatSchemaProblem(problem)}\n`);
   const count = files.length === 1 ? "1 file" : `${files.length} files`;
   terminal.note(`${count} checked, ${errors === 0 ? "no errors" : errors === 1 ? "1 error" : `${errors} errors`}`);
   if (errors > 0) terminal.exitCode = 1;

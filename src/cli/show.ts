@@ -23,7 +23,7 @@ import { paintRegion, style } from "./style.ts";
 import { type DirectionOptions, findSubject, messageNames, type Subject, specimensOf } from "./subject.ts";
 import { widest } from "./table.ts";
 import type { Terminal } from "./terminal.ts";
-import { wrap } from "./wrap.ts";
+import { prose } from "./wrap.ts";
 
 interface ShowOptions extends CatalogOptions, DirectionOptions {
   tree?: boolean;
@@ -84,16 +84,16 @@ async function show(
     return;
   }
   const part = partOf(catalog, specimens, options);
-  if (part !== undefined) return terminal.write(part);
-  await terminal.write(openingOf(subject, specimens, at));
+  if (part !== undefined) return options.json || options.schema ? terminal.write(part) : terminal.print(part);
+  await terminal.print(openingOf(subject, specimens, at));
   for (const specimen of specimens) {
     const legend = [...new Set(leavesOf(specimen).map(({ region }) => region))];
     const names = legend.map((region) => paintRegion(REGIONS[region].name, region)).join(" · ");
-    await terminal.write(`\n${style("bold", caption(specimen))}\n\n${gridTitle(specimen.bytes.length)}   ${names}\n\n`);
-    await terminal.write(`${hexOf(specimen)}\n${treeOf(catalog, specimen)}`);
+    await terminal.print(`\n${style("bold", caption(specimen))}\n\n${gridTitle(specimen.bytes.length)}   ${names}\n\n`);
+    await terminal.print(`${hexOf(specimen)}\n${treeOf(catalog, specimen)}`);
   }
   const errors = api ? catalog.errorsOf(api.name, at) : [];
-  if (errors.length > 0) await terminal.write(`\n${style("bold", "Errors")}\n\n${errorsText(errors)}`);
+  if (errors.length > 0) await terminal.print(`\n${style("bold", "Errors")}\n\n${errorsText(errors)}`);
 }
 
 function openingOf(subject: Subject, specimens: readonly Specimen[], version: number): string {
@@ -105,9 +105,9 @@ function openingOf(subject: Subject, specimens: readonly Specimen[], version: nu
   const width = widest(facts.map(({ label }) => label));
   const opening = [
     style("bold", subject.name),
-    wrap(about, 100).join("\n"),
+    prose(about),
     guide ? guideText(guide).trimEnd() : "",
-    wrap(openingParagraph(flexible, version, api !== undefined), 100).join("\n"),
+    prose(openingParagraph(flexible, version, api !== undefined)),
     facts.map(({ label, value }) => `${label.padEnd(width)}  ${value}`).join("\n"),
   ];
   return `${opening.filter(Boolean).join("\n\n")}\n`;

@@ -19,6 +19,9 @@ const REGION_STYLES: Record<Region, Style> = {
 /** Marks kwire's own colours. It is random, so input can't contain it and add colours. */
 const MARK = `\u001b${Math.random().toString(36).slice(2)}`;
 
+/** Marks where a paragraph begins. As a style, it selects the default font, so it is never visible. */
+export const PROSE: string = `${MARK}[10m`;
+
 /** Marks text with a style. {@link toPrintable} makes it a colour, or drops it. */
 export function style(format: Style, text: string): string {
   const [on, off] = inspect.colors[format]!;

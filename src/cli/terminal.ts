@@ -2,6 +2,7 @@ import type { Readable } from "node:stream";
 import { joinBytes } from "../wire/index.ts";
 import { OutputBuffer } from "./output-buffer.ts";
 import { style, toPrintable } from "./style.ts";
+import { wrap } from "./wrap.ts";
 
 /** A pipe that is silent for this long counts as idle. */
 const SILENCE_MS = 2000;
@@ -53,6 +54,11 @@ export class Terminal {
     });
   }
 
+  /** Writes text for people, wrapped to the terminal. Use {@link write} for JSON, hex and code. */
+  print(text: string): Promise<void> {
+    return this.write(wrap(text, this.columns));
+  }
+
   /** Returns a buffer for long output. Flush it before you write anything else. */
   buffered(): OutputBuffer {
     const { stdout, colours } = this.#streams;
@@ -72,7 +78,7 @@ export class Terminal {
   /** Writes a line to standard error. */
   note(line: string): void {
     const { stderr } = this.#streams;
-    stderr.write(`${this.#printable(line, stderr)}\n`);
+    stderr.write(`${this.#printable(wrap(line, stderr.columns), stderr)}\n`);
   }
 
   /** Shows how much of a long file is read, until output appears on the same terminal. */

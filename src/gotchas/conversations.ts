@@ -23,7 +23,7 @@ export const CONVERSATION_GOTCHAS: readonly GotchaEntry[] = [
   {
     id: "client-software",
     title: "ClientSoftwareName can't be empty",
-    text: "Name and version must start and end with a letter or digit, with only letters, digits, hyphens and dots in between. An empty string returns INVALID_REQUEST. The sample for this API has empty strings, as all samples do: its bytes are right, but its values aren't. Both fields are compact; client_id in the header is another field, and isn't.",
+    text: "Name and version must start and end with a letter or digit, with only letters, digits, hyphens and dots in between. An empty string returns INVALID_REQUEST. The smallest sample for this API has empty strings, so a broker refuses it. Both fields are compact; client_id in the header is another field, and isn't.",
     rule: "errors/#INVALID_REQUEST",
     pages: ["ApiVersions/v3", "ApiVersions/v4"],
     reach: "page",

@@ -2,6 +2,25 @@ import { field, message, messageBytes, written } from "./examples.ts";
 import type { GotchaEntry } from "./gotcha.ts";
 import { hasLength, hasNullable, isNullableStruct, isPage } from "./shown.ts";
 
+const EMPTY_LIST_RETURNS = {
+  nothing: [
+    "OffsetFetch topics",
+    "DescribeLogDirs topics",
+    "ListPartitionReassignments topics",
+    "DescribeShareGroupOffsets topics",
+    "ElectLeaders partitions",
+    "DescribeDelegationToken owners",
+  ],
+  everything: [
+    "DescribeUserScramCredentials users",
+    "DescribeConfigs configuration keys",
+    "DescribeTopicPartitions topics",
+    "ListGroups filters",
+    "ListTransactions filters",
+    "ListConfigResources filters",
+  ],
+};
+
 /** Requests with a list that can be null to select everything, and the first version in which it can. */
 const NULL_ASKS_FOR_ALL: Readonly<Record<string, number>> = {
   OffsetFetch: 2,
@@ -40,7 +59,7 @@ export const LENGTH_GOTCHAS: readonly GotchaEntry[] = [
   {
     id: "null-asks-for-all",
     title: "Null asks for everything, and sometimes an empty list does too",
-    text: "Null returns everything and an empty list returns nothing for the topics of OffsetFetch, DescribeLogDirs, ListPartitionReassignments and DescribeShareGroupOffsets, the partitions of ElectLeaders, and the owners of DescribeDelegationToken. For the users of DescribeUserScramCredentials and the configuration keys of DescribeConfigs, both return everything. An empty list also returns everything for the topics of DescribeTopicPartitions and the filters of ListGroups, ListTransactions and ListConfigResources. Check the field before you send an empty list.",
+    text: "In a list that selects what to return, null asks for everything. An empty list returns nothing in some APIs, such as OffsetFetch, and everything in others, such as DescribeConfigs. Check the field before you send an empty list.",
     rule: "types/array/",
     pages: ["OffsetFetch/v2", "DescribeLogDirs/v4", "ElectLeaders/v2"],
     reach: "page",
@@ -50,6 +69,9 @@ export const LENGTH_GOTCHAS: readonly GotchaEntry[] = [
       field("OffsetFetch v2, empty: no topics", "OffsetFetchRequest", 2, { topics: [] }),
       field("OffsetFetch v6, null: all topics", "OffsetFetchRequest", 6, { topics: null }),
       field("OffsetFetch v6, empty: no topics", "OffsetFetchRequest", 6, { topics: [] }),
+      ...Object.entries(EMPTY_LIST_RETURNS).flatMap(([code, fields]) =>
+        fields.map((name) => ({ what: `${name}: an empty list returns`, code })),
+      ),
     ],
   },
   {

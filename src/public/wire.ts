@@ -1,4 +1,4 @@
-/** Everything that generated code imports, and functions for hex. @module */
+/** Import this to convert between bytes and hex. Code from `kwire generate ts` imports the rest. @module */
 
 export {
   FastReader,

@@ -15,6 +15,7 @@ export interface Run {
 class Sink extends Writable {
   readonly #chunks: Buffer[] = [];
   readonly isTTY: boolean;
+  columns?: number;
 
   constructor(isTTY: boolean) {
     super({ decodeStrings: true });
@@ -35,6 +36,7 @@ class Sink extends Writable {
 export interface RunOptions {
   /** Whether its outputs are terminals with colours. */
   isTTY?: boolean;
+  columns?: number;
 }
 
 /** Runs `kwire` in this process. */
@@ -51,9 +53,10 @@ export async function kwire(
 export async function kwireBytes(
   args: readonly string[],
   input: string | Uint8Array = "",
-  { isTTY = false }: RunOptions = {},
+  { isTTY = false, columns }: RunOptions = {},
 ): Promise<{ stdout: Buffer; stderr: string; code: number }> {
   const [stdout, stderr] = [new Sink(isTTY), new Sink(isTTY)];
+  if (columns) stdout.columns = stderr.columns = columns;
   const stdin = Readable.from(input.length === 0 ? [] : [Buffer.from(input as string)]);
   const code = await run(args, new Terminal({ stdin, stdout, stderr, colours: true }));
   return { stdout: stdout.bytes, stderr: stderr.bytes.toString(), code };

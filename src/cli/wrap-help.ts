@@ -1,0 +1,28 @@
+import { PROSE } from "./style.ts";
+import { wrap } from "./wrap.ts";
+
+/** The source of a help text has 120 columns. A line of this length continues in the next one. */
+const FULL_LINE = 100;
+/** A name before its description: `FILE    A file to read`. */
+const LABEL = /^\S.{0,20}? {2,}/;
+
+/** Wraps the paragraphs and examples that follow the options of a command. */
+export function wrapHelp(text: string, columns: number): string {
+  const lines: string[] = [];
+  let [inExamples, isContinued] = [false, false];
+  for (const line of text.split("\n")) {
+    const label = LABEL.exec(line)?.[0] ?? "";
+    if (line === "" || inExamples) lines.push(line);
+    else if (isContinued && label === "") lines[lines.length - 1] += ` ${line.trim()}`;
+    else lines.push(label + PROSE + line.slice(label.length));
+    inExamples = line !== "" && (inExamples || /^Examples?:$/.test(line));
+    isContinued = line.length >= FULL_LINE;
+  }
+  return lines.map((line) => (line.includes(PROSE) ? wrap(line, columns) : wrapExample(line, columns))).join("\n");
+}
+
+/** A command only breaks after a pipe, where it still runs if you copy it. */
+function wrapExample(line: string, columns: number): string {
+  if (line.length <= columns || /\S {2}/.test(line)) return wrap(line, columns);
+  return line.replaceAll(" | ", " |\n    ");
+}
