@@ -5,8 +5,8 @@ import { readFileSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { defaultCatalog } from "../src/catalog/index.ts";
 import { loadCodecs } from "../src/compression/index.ts";
-import { bodyVersionOf } from "../src/dissect/exchange.ts";
 import { type CapturedMessage, dissectCapture, messagesOf } from "../src/dissect/index.ts";
+import { bodyVersionOf } from "../src/dissect/message.ts";
 import { hasOwnSize } from "../src/protocol/index.ts";
 import { explain } from "../src/recognize/index.ts";
 import { toHex } from "../src/wire/index.ts";
@@ -84,9 +84,9 @@ function sample(files: readonly string[]): Recorded[] {
     };
     const { capture } = dissectCapture({
       catalog,
-      withBytes: true,
-      onExchange(exchange) {
-        for (const { frame } of messagesOf(exchange)) keep(frame!);
+      bytes: "borrowed",
+      onEvent(event) {
+        if (event.kind === "exchange") for (const { frame } of messagesOf(event.exchange)) keep(frame!);
       },
     });
     capture.push(readFileSync(recording));

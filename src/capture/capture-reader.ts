@@ -15,11 +15,20 @@ export interface CaptureCounts {
   otherPackets: number;
   /** Link types that can't be read. */
   unknownLinks: Set<number>;
+  /** The times of the first and the last packet, in microseconds since 1970. NaN if unknown. */
+  start: number;
+  end: number;
 }
 
 /** Reads capture files piece by piece: pcap or pcapng, also in gzip or zstd. */
 export class CaptureReader {
-  readonly counts: CaptureCounts = { packets: 0, otherPackets: 0, unknownLinks: new Set() };
+  readonly counts: CaptureCounts = {
+    packets: 0,
+    otherPackets: 0,
+    unknownLinks: new Set(),
+    start: Number.NaN,
+    end: Number.NaN,
+  };
   /** Why the rest of the file can't be read. */
   #error: KwireError | undefined;
   readonly #connections: Connections;
@@ -124,7 +133,8 @@ export class CaptureReader {
   }
 
   readonly #onPacket: OnPacket = (bytes, view, start, end, linkType, time) => {
-    this.counts.packets++;
+    if (this.counts.packets++ === 0) this.counts.start = time;
+    this.counts.end = time;
     const at = findIp(view, start, end, linkType);
     const segment = at < 0 ? undefined : this.#ip.read(bytes, view, at, end);
     if (segment) this.#connections.add(segment, time);

@@ -13,6 +13,21 @@ export interface ConnectionInfo {
   /** The side that opened the connection is the first one, if the capture has the start. */
   endpoints: readonly [Endpoint, Endpoint];
   hasStart: boolean;
+  /** The time of its first packet. */
+  time: number;
+}
+
+/** How a connection ended. */
+export interface ConnectionEnd {
+  /** `capture-ended` and `dropped` leave it open: the capture has no more packets, or a limit for memory was reached. */
+  how: "closed" | "reset" | "capture-ended" | "dropped";
+  /** The side that sent the first FIN or RST. */
+  by: SideIndex | undefined;
+  time: number;
+  /** Whether the SYN got no SYN in return, and nothing was confirmed. */
+  isRefused: boolean;
+  /** Whether the capture has no packet of one side, although the other one confirmed its bytes. */
+  isOneWay: boolean;
 }
 
 /** Index of an endpoint. Its bytes are those that it sent. */
@@ -27,7 +42,7 @@ export interface ConnectionReader {
   /** The capture lacks some bytes. */
   gap(side: SideIndex, size: number, time: number): void;
   /** No more bytes will come. */
-  end(): void;
+  end(ending: ConnectionEnd): void;
 }
 
 /** Takes the place of a reader that has ended, so that its memory is free. */
@@ -51,6 +66,8 @@ export class Connection {
   /** For each side, what was confirmed at least {@link LATE_PACKETS} ago. */
   #overdue: (number | undefined)[] = [];
   isEnded = false;
+  /** The first FIN or RST. */
+  closing: Pick<ConnectionEnd, "how" | "by" | "time"> | undefined;
 
   constructor(reader: ConnectionReader, backlog: Backlog) {
     const sideAt = (index: SideIndex): TcpSide =>
@@ -83,18 +100,28 @@ export class Connection {
 
   /** Tells which bytes the receiver of a side has confirmed. */
   confirm(index: SideIndex, sequence: number): void {
+    this.sides[index].firstConfirmed ??= sequence;
     this.sides[index].confirmed = sequence;
     if (!this.#isWaiting || ++this.#packets % LATE_PACKETS !== 0) return;
     while (this.#isWaiting && this.sides.some((side, i) => this.#isOverdue(side, i))) this.#giveUp();
     this.#overdue = this.sides.map(({ confirmed }) => confirmed);
   }
 
-  /** Stops waiting for missing segments. */
-  end(): void {
+  /**
+   * Stops waiting for missing segments.
+   * @param how counts if neither side has sent a FIN or RST
+   */
+  end(how: ConnectionEnd["how"], time: number): void {
     if (this.isEnded) return;
     this.isEnded = true;
     while (this.#isWaiting) this.#giveUp();
-    this.#reader.end();
+    for (const side of this.sides) side.skipConfirmed(time);
+    const [opener, other] = this.sides;
+    this.#reader.end({
+      ...(this.closing ?? { how, by: undefined, time }),
+      isRefused: opener.initial !== undefined && other.next === undefined && other.confirmed === undefined,
+      isOneWay: this.sides.some((side) => !side.isSeen && side.confirmed !== side.firstConfirmed),
+    });
     this.#reader = NO_READER;
   }
 

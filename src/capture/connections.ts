@@ -49,6 +49,8 @@ export class Connections {
   #last: Recent | undefined;
   #beforeLast: Recent | undefined;
   #uncheckedBytes = 0;
+  /** The time of the last segment. */
+  #time = Number.NaN;
 
   /** @param open is called for each connection */
   constructor(open: (info: ConnectionInfo) => ConnectionReader) {
@@ -57,6 +59,7 @@ export class Connections {
 
   add(segment: Segment, time: number): void {
     const { bytes, view, start, dataStart, end, dataEnd } = segment;
+    this.#time = time;
     const flags = bytes[start + 13]!;
     const sequence = view.getInt32(start + 4);
     const { entry, side } = this.#findRecent(segment) ?? this.#find(segment, flags);
@@ -64,10 +67,12 @@ export class Connections {
     const sender = connection.sides[side];
     const first = flags & SYN ? (sequence + 1) | 0 : sequence;
 
+    if (flags & RST && sender.isOutsideWindow(sequence)) return;
     if (isOther(connection, sender, flags, sequence, dataEnd - dataStart)) {
-      this.#remove(entry);
+      this.#remove(entry, "closed");
       return this.add(segment, time);
     }
+    sender.isSeen = true;
     if (flags & SYN) {
       sender.initial = sequence;
       sender.next ??= first;
@@ -86,6 +91,7 @@ export class Connections {
     }
     if (confirmed !== undefined) connection.confirm(side === 0 ? 1 : 0, confirmed);
     if (flags & FIN) sender.final = (first + dataEnd - dataStart) | 0;
+    if (flags & (FIN | RST)) connection.closing ??= { how: flags & RST ? "reset" : "closed", by: side, time };
     if (flags & RST || (connection.sides[0].isComplete && connection.sides[1].isComplete)) this.#end(entry);
     this.#uncheckedBytes += end - start;
     if (this.#uncheckedBytes > CHECK_BYTES) this.#limitHeldBytes();
@@ -93,14 +99,14 @@ export class Connections {
 
   /** Ends all connections. */
   end(): void {
-    for (const { connection } of this.#entries.values()) connection.end();
+    for (const { connection } of this.#entries.values()) connection.end("capture-ended", this.#time);
     this.#entries.clear();
   }
 
   #end(entry: Entry): void {
     const { key } = entry;
     if (entry.connection.isEnded) return;
-    entry.connection.end();
+    entry.connection.end("closed", this.#time);
     this.#ended.delete(key);
     this.#ended.set(key, entry);
     if (this.#ended.size <= MAX_ENDED) return;
@@ -166,8 +172,8 @@ export class Connections {
   }
 
   /** Ends a connection. Later segments begin a new one. */
-  #remove({ key, connection }: Entry): void {
-    connection.end();
+  #remove({ key, connection }: Entry, how: "closed" | "dropped" = "dropped"): void {
+    connection.end(how, this.#time);
     this.#entries.delete(key);
     this.#last = undefined;
     this.#beforeLast = undefined;
@@ -182,6 +188,7 @@ export class Connections {
       endpoints: isOpener ? ends : [ends[1], ends[0]],
       // Without the opener's SYN, the loss of its first bytes wouldn't show.
       hasStart: isOpener && (flags & SYN) !== 0,
+      time: this.#time,
     };
     const connection = new Connection(this.#open(info), this.#backlog);
     const entry: Entry = { key, connection, lowSide: isOpener === isFromLow ? 0 : 1 };

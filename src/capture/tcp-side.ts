@@ -35,6 +35,9 @@ export class TcpSide {
   final: number | undefined;
   /** The receiver has confirmed all bytes before this sequence number. */
   confirmed: number | undefined;
+  firstConfirmed: number | undefined;
+  /** Whether the capture has a packet of this side. */
+  isSeen = false;
   /** Segments that came too early, sorted by sequence number. */
   readonly waiting: SegmentData[] = [];
   readonly #sink: ByteSink;
@@ -86,6 +89,22 @@ export class TcpSide {
     const { sequence, time } = this.waiting[0]!;
     this.#sink.gap(this.distanceTo(sequence), Number.isNaN(this.#time) ? time : this.#time);
     this.next = sequence;
+  }
+
+  /** Reports the last bytes as a gap if the receiver has confirmed them, but they never came. */
+  skipConfirmed(time: number): void {
+    const end = this.final ?? this.confirmed;
+    if (this.isBehind(end)) this.#sink.gap(this.distanceTo(end), time);
+  }
+
+  /** Whether a sequence number is so far away that the receiver ignores its RST. A real one is exact, unless packets are lost. */
+  isOutsideWindow(sequence: number): boolean {
+    return (
+      Math.min(
+        Math.abs(this.distanceTo(sequence)),
+        Math.abs((sequence - (this.confirmed ?? this.next ?? sequence)) | 0),
+      ) > 0xffff
+    );
   }
 
   /** Delivers the first segment that waits. */

@@ -10,7 +10,7 @@ export interface MessageOptions {
 }
 
 /** Writes a message as JSON, and returns why some of its records couldn't be read. */
-export type WriteMessage = (message: DissectedMessage | undefined) => string | undefined;
+export type WriteMessage = (message: DissectedMessage | undefined, request?: DissectedMessage) => string | undefined;
 
 /** Returns the function that writes the messages of a capture to `out`. */
 export function messageWriter(catalog: Catalog, out: OutputBuffer, options: MessageOptions): WriteMessage {
@@ -20,9 +20,9 @@ export function messageWriter(catalog: Catalog, out: OutputBuffer, options: Mess
   };
   const { showSecrets } = options;
   const writer = new JsonWriter(catalog, out, { showSecrets, records: options.records ? records : undefined });
-  return (message) => {
+  return (message, request) => {
     error = undefined;
-    writer.write(message);
+    writer.write(message, request);
     return error;
   };
 }

@@ -1,19 +1,20 @@
+import { formatSecond } from "../analysis/index.ts";
 import type { Catalog } from "../catalog/index.ts";
 import { type Exchange, type Literal, toLiteral } from "../dissect/index.ts";
+import { type Columns, columnsOf } from "./capture-columns.ts";
 import { type MessageOptions, messageWriter, type WriteMessage } from "./capture-json.ts";
 import type { CaptureOutput, OnDamage } from "./capture-output.ts";
-import { type ExchangeRow, rowOf } from "./exchange-row.ts";
-import { formatSecond } from "./format-time.ts";
 import type { OutputBuffer } from "./output-buffer.ts";
 import type { Terminal } from "./terminal.ts";
 
 const [TIME, REQUEST, RESPONSE] = [toLiteral('{"time":'), toLiteral(',"request":'), toLiteral(',"response":')];
+const [OUTCOME, GROUPS] = [toLiteral(',"outcome":'), toLiteral(',"groups":')];
+const [THROTTLE, ENTRIES] = [toLiteral(',"throttleMs":'), toLiteral(',"errorEntries":')];
 
 /** Prints a line of JSON for each exchange. */
 export class NdjsonOutput implements CaptureOutput {
   readonly needsBytes = true;
   readonly #out: OutputBuffer;
-  readonly #catalog: Catalog;
   readonly #write: WriteMessage;
   readonly #onDamage: OnDamage;
   /** All rows have the same keys, in the same order. */
@@ -21,7 +22,6 @@ export class NdjsonOutput implements CaptureOutput {
 
   constructor(terminal: Terminal, catalog: Catalog, options: MessageOptions, onDamage: OnDamage) {
     this.#out = terminal.buffered();
-    this.#catalog = catalog;
     this.#write = messageWriter(catalog, this.#out, options);
     this.#onDamage = onDamage;
   }
@@ -30,17 +30,26 @@ export class NdjsonOutput implements CaptureOutput {
     const out = this.#out;
     out.literal(TIME);
     writeTime(out, exchange.time);
-    const row = rowOf(this.#catalog, exchange);
+    const row = columnsOf(exchange);
     this.#keys ??= Object.keys(row).map((key) => toLiteral(`,"${key}":`));
     let column = 0;
     for (const key in row) {
       out.literal(this.#keys[column++]!);
-      writeValue(out, row[key as keyof ExchangeRow]);
+      writeValue(out, row[key as keyof Columns]);
     }
+    out.literal(OUTCOME);
+    out.string(exchange.outcome);
+    out.literal(GROUPS);
+    writeValue(out, exchange.groups);
+    out.literal(THROTTLE);
+    out.integer(exchange.throttleMs);
+    out.literal(ENTRIES);
+    if (exchange.errors.length === 0) out.ascii("[]");
+    else out.text(JSON.stringify(exchange.errors));
     out.literal(REQUEST);
     const inRequest = this.#write(exchange.sent);
     out.literal(RESPONSE);
-    const error = this.#write(exchange.received) ?? inRequest;
+    const error = this.#write(exchange.received, exchange.sent) ?? inRequest;
     out.ascii("}\n");
     if (error !== undefined) this.#onDamage(exchange, error);
   }
@@ -63,7 +72,7 @@ function writeTime(out: OutputBuffer, microseconds: number): void {
   out.ascii('Z"');
 }
 
-function writeValue(out: OutputBuffer, value: ExchangeRow[keyof ExchangeRow]): void {
+function writeValue(out: OutputBuffer, value: Columns[keyof Columns]): void {
   if (typeof value === "string") return out.string(value);
   if (typeof value === "number") return out.number(value);
   if (value === null) return out.ascii("null");

@@ -1,9 +1,9 @@
 import { basename } from "node:path";
 import type { Catalog } from "../catalog/index.ts";
 import type { DissectedMessage, Exchange } from "../dissect/index.ts";
+import { columnsOf } from "./capture-columns.ts";
 import { type MessageOptions, messageWriter, type WriteMessage } from "./capture-json.ts";
 import type { CaptureOutput, OnDamage } from "./capture-output.ts";
-import { rowOf } from "./exchange-row.ts";
 import { OutputBuffer } from "./output-buffer.ts";
 import { createParquet, type ParquetFile } from "./parquet-file.ts";
 
@@ -35,7 +35,6 @@ const MAX_JSON_BYTES = 1 << 27;
 /** Writes the exchanges as a table. */
 export class ParquetOutput implements CaptureOutput {
   readonly needsBytes = true;
-  readonly #catalog: Catalog;
   readonly #write: WriteMessage;
   readonly #onDamage: OnDamage;
   /** Creates the file when it is first needed. */
@@ -49,7 +48,6 @@ export class ParquetOutput implements CaptureOutput {
 
   /** @param capture the first file, which the table is named after */
   constructor(catalog: Catalog, options: MessageOptions, onDamage: OnDamage, folder: string, capture: string) {
-    this.#catalog = catalog;
     this.#write = messageWriter(catalog, this.#out, options);
     this.#onDamage = onDamage;
     let file: ParquetFile<typeof COLUMNS> | undefined;
@@ -59,7 +57,7 @@ export class ParquetOutput implements CaptureOutput {
   add(exchange: Exchange): void {
     const { time, sent, received } = exchange;
     this.#file().writer.add(
-      Object.assign(rowOf(this.#catalog, exchange), {
+      Object.assign(columnsOf(exchange), {
         time: Number.isNaN(time) ? null : Math.floor(time),
         request: this.#textOf(exchange, sent),
         response: this.#textOf(exchange, received),
@@ -75,7 +73,7 @@ export class ParquetOutput implements CaptureOutput {
     if (!message?.isComplete) return null;
     this.#parts = [];
     this.#size = 0;
-    const error = this.#write(message);
+    const error = this.#write(message, exchange.sent);
     this.#out.flush();
     if (error !== undefined) this.#onDamage(exchange, error);
     if (this.#size <= MAX_JSON_BYTES) return Buffer.concat(this.#parts).toString();

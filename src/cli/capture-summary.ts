@@ -1,115 +1,146 @@
-import type { Catalog } from "../catalog/index.ts";
-import { apiName, type Exchange, formatMs, hasFailed } from "../dissect/index.ts";
-import { counted } from "../render/index.ts";
-import { type CaptureOutput, usedVersions } from "./capture-output.ts";
-import { Latencies } from "./latencies.ts";
+import {
+  type Blindspot,
+  type Figures,
+  formatMs,
+  type Percentiles,
+  Summarizer,
+  type Summary,
+} from "../analysis/index.ts";
+import { formatVersions } from "../catalog/index.ts";
+import type { Exchange, Outcome } from "../dissect/index.ts";
+import { counted } from "../error/index.ts";
+import type { CaptureOutput } from "./capture-output.ts";
+import { fill } from "./fill.ts";
 import { oneLine, style } from "./style.ts";
 import { table } from "./table.ts";
 import type { Terminal } from "./terminal.ts";
 
-/** More clients than this are only counted. Client IDs can be random. */
-const MAX_CLIENTS = 10_000;
+const WIDTH = 80;
 
-interface ApiFigures {
-  latencies: Latencies;
-  count: number;
-  problems: number;
-  bytes: number;
-}
+const UNANSWERED: readonly [Outcome, string][] = [
+  ["closed-by-broker", "closed by the broker"],
+  ["closed-by-client", "closed by the client"],
+  ["no-response", "overdue"],
+  ["not-captured", "not captured"],
+  ["waiting", "still waiting when the capture ends"],
+];
 
-interface ClientFigures {
-  count: number;
-  software: string;
-  versions: Map<number, Set<number>>;
-}
-
-/** Prints counts and latencies by API, and the clients with their versions. */
+/** Prints the totals by API, broker, host, error, group and client. */
 export class SummaryOutput implements CaptureOutput {
+  readonly #summarizer = new Summarizer();
   readonly #terminal: Terminal;
-  readonly #catalog: Catalog;
-  readonly #all = new Latencies();
-  readonly #apis = new Map<number, ApiFigures>();
-  readonly #clients = new Map<string, ClientFigures>();
-  /** The number of exchanges with each error code. */
-  readonly #errors = new Map<number, number>();
-  #count = 0;
-  #problems = 0;
+  readonly #asJson: boolean;
 
-  constructor(terminal: Terminal, catalog: Catalog) {
+  constructor(terminal: Terminal, asJson = false) {
     this.#terminal = terminal;
-    this.#catalog = catalog;
+    this.#asJson = asJson;
   }
 
   add(exchange: Exchange): void {
-    const { request, latencyMs, requestBytes, responseBytes = 0, clientId, connection } = exchange;
-    const { apiKey, apiVersion } = request;
-    const api = entry(this.#apis, apiKey, () => ({ latencies: new Latencies(), count: 0, problems: 0, bytes: 0 }));
-    this.#count++;
-    api.count++;
-    api.bytes += requestBytes + responseBytes;
-    if (hasFailed(exchange)) {
-      api.problems++;
-      this.#problems++;
-    }
-    for (const code of exchange.received?.errors.keys() ?? [])
-      this.#errors.set(code, (this.#errors.get(code) ?? 0) + 1);
-    if (latencyMs !== undefined) {
-      api.latencies.add(latencyMs);
-      this.#all.add(latencyMs);
-    }
-    const id = clientId ?? "";
-    if (this.#clients.size === MAX_CLIENTS && !this.#clients.has(id)) return;
-    const client = entry(this.#clients, id, () => ({ count: 0, software: "", versions: new Map() }));
-    client.count++;
-    client.software ||= connection.software;
-    entry(client.versions, apiKey, () => new Set()).add(apiVersion);
+    this.#summarizer.add(exchange);
   }
 
-  async end(): Promise<void> {
-    const head = `${counted(this.#count, "exchange")}, ${this.#problems} with errors${latencyText(this.#all)}`;
-    const apis = [...this.#apis].sort(([, a], [, b]) => b.count - a.count);
-    const rows = apis.map(([apiKey, { latencies, count, problems, bytes }]) => ({
-      API: apiName(this.#catalog, apiKey),
-      count,
-      errors: problems,
-      "median ms": percentileText(latencies, 0.5),
-      "95 %": percentileText(latencies, 0.95),
-      "99 %": percentileText(latencies, 0.99),
-      slowest: latencies.count === 0 ? "-" : formatMs(latencies.maxMs),
-      bytes,
-    }));
-    const errors = [...this.#errors]
-      .sort(([, a], [, b]) => b - a)
-      .map(([code, exchanges]) => ({ error: this.#catalog.findError(code)?.name ?? code, exchanges }));
-    const clients = [...this.#clients].sort(([, a], [, b]) => b.count - a.count);
-    const texts = clients.map(([id, client]) => this.#clientText(id, client));
-    await this.#terminal.write(
-      [`${style("bold", head)}\n`, table(rows), table(errors), ...texts].filter(Boolean).join("\n"),
-    );
-  }
-
-  #clientText(id: string, { count, software, versions }: ClientFigures): string {
-    const title = `${style("bold", id || "no client ID")}${software && `, ${software}`}: ${counted(count, "exchange")}`;
-    const apis = [...versions].sort(([a], [b]) => a - b);
-    const used = apis.map(([apiKey, own]) => usedVersions(this.#catalog, apiKey, own));
-    return `${oneLine(title)}\n  ${used.join(", ")}\n`;
+  end(notRead: readonly Blindspot[]): Promise<void> {
+    const { summary } = this.#summarizer;
+    return this.#asJson
+      ? this.#terminal.writeJson({ ...summary, notRead })
+      : this.#terminal.write(summaryText(summary));
   }
 }
 
-function percentileText(latencies: Latencies, share: number): string {
-  return latencies.count === 0 ? "-" : formatMs(latencies.percentile(share));
+function summaryText(summary: Summary): string {
+  const { apis, brokers, hosts, errors, steps, groups, clients } = summary;
+  const polls = apis.filter(({ longPollMs }) => longPollMs);
+  const parts = [
+    headText(summary),
+    table(apis.filter((api) => !polls.includes(api)).map((own) => ({ API: own.api, ...cellsOf(own, own.latencyMs) }))),
+    table(polls.map((own) => ({ "Long poll": own.api, ...cellsOf(own, own.longPollMs) }))),
+    table(brokers.map((own) => ({ Broker: own.broker, ...cellsOf(own, own.latencyMs) }))),
+    table(
+      hosts.map(({ host, exchanges, failed, bytes }) => ({
+        Host: host,
+        count: exchanges,
+        errors: failed,
+        bytes: short(bytes),
+      })),
+    ),
+    section("Errors", errors.map(errorText)),
+    section("Normal protocol steps", steps.map(errorText)),
+    section("Groups", groups.map(groupText)),
+    section("Clients", clients.map(clientText)),
+    summary.isShortened ? "The lists lack some entries, because there were too many. Add a filter.\n" : "",
+  ];
+  return parts.filter(Boolean).join("\n");
 }
 
-function latencyText(latencies: Latencies): string {
-  if (latencies.count === 0) return "";
-  const [median, high] = [latencies.percentile(0.5), latencies.percentile(0.99)];
-  return `. Median ${formatMs(median)} ms, 99 % up to ${formatMs(high)} ms, slowest ${formatMs(latencies.maxMs)} ms`;
+function headText({ exchanges, failed, start, end, latencyMs, outcomes }: Summary): string {
+  let text = `${style("bold", `${counted(exchanges, "exchange")}, ${failed} with errors`)}\n`;
+  if (start && end)
+    text += `From ${[start, end].map((time) => time.slice(0, 19).replace("T", " ")).join(" to ")} UTC\n`;
+  if (latencyMs) {
+    const [median, p99, max] = [latencyMs.median, latencyMs.p99, latencyMs.max].map(formatMs);
+    text += `Without long polls: median ${median} ms, 99 % up to ${p99} ms, slowest ${max} ms\n`;
+  }
+  const unanswered = UNANSWERED.filter(([key]) => outcomes[key]).map(([key, words]) => `${outcomes[key]} ${words}`);
+  return unanswered.length > 0 ? text + list("Without a response:", unanswered) : text;
 }
 
-function entry<Key, Value>(map: Map<Key, Value>, key: Key, make: () => Value): Value {
-  const known = map.get(key);
-  if (known !== undefined) return known;
-  const made = make();
-  map.set(key, made);
-  return made;
+function cellsOf({ exchanges, failed, bytes }: Figures, latency: Percentiles | null): Record<string, string | number> {
+  const cell = (key: keyof Percentiles): string => (latency ? formatMs(latency[key]) : "-");
+  return {
+    count: exchanges,
+    errors: failed,
+    "median ms": cell("median"),
+    "99 %": cell("p99"),
+    max: cell("max"),
+    bytes: short(bytes),
+  };
+}
+
+function errorText({ name, exchanges, places }: Summary["errors"][number]): string {
+  return list(`  ${name} in ${counted(exchanges, "exchange")}${places.length > 0 ? ":" : ""}`, places);
+}
+
+function groupText({ group, rebalances, leaves }: Summary["groups"][number]): string {
+  const left = leaves.map(
+    ({ clientId, count }) => `${clientId || "no client ID"} left ${count === 1 ? "once" : `${count} times`}`,
+  );
+  return list(`  ${group}:`, [counted(rebalances, "rebalance"), ...left]);
+}
+
+function clientText({
+  clientId,
+  host,
+  software,
+  exchanges,
+  failed,
+  throttleMs,
+  versions,
+}: Summary["clients"][number]): string {
+  const facts = [
+    host,
+    software,
+    counted(exchanges, "exchange"),
+    failed && `${failed} with errors`,
+    throttleMs && `throttled ${throttleMs} ms`,
+  ];
+  const used = Object.entries(versions).map(([api, own]) => `${api} v${formatVersions(own)}`);
+  return (
+    list(`  ${clientId || "no client ID"}:`, facts.filter(Boolean).map(String)) +
+    (used.length > 0 ? list("   ", used) : "")
+  );
+}
+
+function section(title: string, entries: readonly string[]): string {
+  return entries.length === 0 ? "" : `${style("bold", title)}\n${entries.join("")}`;
+}
+
+function list(head: string, items: readonly string[]): string {
+  return `${fill([head, ...items.map((item, i) => (i + 1 < items.length ? `${item},` : item))].map(oneLine), WIDTH, 4)}\n`;
+}
+
+/** At most five characters: `8972`, `205M`. */
+function short(bytes: number): string {
+  const power = bytes < 10_000 ? 0 : Math.floor(Math.log10(bytes / 10) / 3);
+  return `${Math.floor(bytes / 1000 ** power)}${["", "k", "M", "G", "T"][power]}`;
 }

@@ -1,9 +1,10 @@
+import { apiTitle } from "../analysis/index.ts";
 import type { Catalog } from "../catalog/index.ts";
 import { loadCodecs } from "../compression/index.ts";
-import { apiName, type CapturedMessage, type Exchange, messagesOf, subjectOf } from "../dissect/index.ts";
+import { type CapturedMessage, type Exchange, hasSecret, messagesOf, subjectOf } from "../dissect/index.ts";
 import { blankSecrets, openDoc } from "../edit/index.ts";
 import { KwireError } from "../error/index.ts";
-import { traceRequestHeader } from "../protocol/index.ts";
+import { HIDDEN, traceRequestHeader } from "../protocol/index.ts";
 import { renderTree } from "../render/index.ts";
 import type { CaptureOutput } from "./capture-output.ts";
 import { report } from "./report.ts";
@@ -18,7 +19,7 @@ export class TreeOutput implements CaptureOutput {
   readonly #number: number;
   readonly #showSecrets: boolean;
   #last = 0;
-  #found: CapturedMessage[] | undefined;
+  #found: { exchange: Exchange; frames: CapturedMessage[] } | undefined;
 
   constructor(terminal: Terminal, catalog: Catalog, number: number, showSecrets = false) {
     this.#terminal = terminal;
@@ -29,8 +30,9 @@ export class TreeOutput implements CaptureOutput {
 
   add(exchange: Exchange): void {
     this.#last = exchange.number;
-    if (exchange.number === this.#number)
-      this.#found = messagesOf(exchange).map(({ frame }) => ({ ...frame!, bytes: frame!.bytes.slice() }));
+    if (exchange.number !== this.#number) return;
+    const frames = messagesOf(exchange).map(({ frame }) => ({ ...frame!, bytes: frame!.bytes.slice() }));
+    this.#found = { exchange, frames };
   }
 
   get isDone(): boolean {
@@ -40,18 +42,18 @@ export class TreeOutput implements CaptureOutput {
   async end(): Promise<void> {
     if (!this.#found)
       throw new KwireError(`the capture has ${this.#last} exchanges, not ${this.#number}`, { code: "invalid-value" });
-    for (const message of this.#found) await this.#print(message);
+    for (const message of this.#found.frames) await this.#print(this.#found.exchange, message);
   }
 
-  async #print(message: CapturedMessage): Promise<void> {
+  async #print(exchange: Exchange, message: CapturedMessage): Promise<void> {
     const { direction, bytes, request } = message;
     const version = message.kind === "response" ? message.apiVersion : request.apiVersion;
     const subject = subjectOf(this.#catalog, message);
-    const title = `${apiName(this.#catalog, request.apiKey)} v${version} ${direction}`;
+    const title = `${apiTitle(exchange)} v${version} ${direction}`;
     await this.#terminal.print(`${style("bold", title)}\n`);
     if (!subject) {
       const header =
-        direction === "request"
+        direction === "request" && (this.#showSecrets || exchange.clientId !== HIDDEN)
           ? renderTree(traceRequestHeader(this.#catalog, bytes), { catalog: this.#catalog })
           : `${bytes.length} bytes, correlation ID ${request.correlationId}\n`;
       await this.#terminal.print(`${header}The body can't be decoded: unknown API or version.\n\n`);
@@ -63,7 +65,9 @@ export class TreeOutput implements CaptureOutput {
       await loadCodecs(view.missing);
       view = openDoc(this.#catalog, doc);
     }
-    const secrets = this.#showSecrets ? undefined : blankSecrets(this.#catalog, view);
+    const secrets = this.#showSecrets
+      ? undefined
+      : blankSecrets(this.#catalog, view, hasSecret(this.#catalog, exchange.sent));
     const shown = secrets ? openDoc(this.#catalog, secrets.doc) : view;
     await this.#terminal.print(`${renderTree(shown.root, { catalog: this.#catalog })}\n`);
     if (secrets?.blanked.length)

@@ -1,81 +1,80 @@
-import {
-  API_KEYS,
-  type ApiVersionRanges,
-  apiHistory,
-  type Catalog,
-  findRelease,
-  supportedVersions,
-} from "../catalog/index.ts";
-import type { ByteCounts, Exchange } from "../dissect/index.ts";
-import { counted } from "../render/index.ts";
-import { type CaptureOutput, usedVersions } from "./capture-output.ts";
+import { type Blindspot, type CheckedClient, UpgradeCheck, type UpgradeReport } from "../analysis/index.ts";
+import { apiHistory, defaultCatalog, formatVersions } from "../catalog/index.ts";
+import type { Exchange } from "../dissect/index.ts";
+import { counted } from "../error/index.ts";
+import type { CaptureOutput } from "./capture-output.ts";
+import { BAD_INPUT, CHECK_FAILED } from "./report.ts";
 import { oneLine, style } from "./style.ts";
 import type { Terminal } from "./terminal.ts";
 
-/** A client that uses versions which a release lacks. */
-interface OutdatedClient {
-  clientId: string;
-  software: string;
-  addresses: Set<string>;
-  versions: Map<number, Set<number>>;
-}
+const SECTIONS = [
+  ["breaks", "Breaks", "Upgrade these clients first."],
+  [
+    "cant-tell",
+    "Can't tell",
+    "The capture doesn't show whether these clients know other versions.\nCheck their libraries, or try them with a test broker.",
+  ],
+  ["will-negotiate", "Will negotiate", "These clients ask the broker, and will use older versions."],
+] as const;
 
 /** Lists the clients that brokers of another release wouldn't understand. */
 export class UpgradeOutput implements CaptureOutput {
   readonly #terminal: Terminal;
-  readonly #catalog: Catalog;
-  readonly #release: string;
-  readonly #supported: ApiVersionRanges;
-  readonly #outdated = new Map<string, OutdatedClient>();
-  readonly #clients = new Set<string>();
+  readonly #check: UpgradeCheck;
+  readonly #options: { json?: boolean; check?: boolean };
 
   /** @throws KwireError `unknown-release` */
-  constructor(terminal: Terminal, catalog: Catalog, release: string) {
-    const history = apiHistory(catalog.history!);
+  constructor(terminal: Terminal, release: string, options: { json?: boolean; check?: boolean }) {
     this.#terminal = terminal;
-    this.#catalog = catalog;
-    this.#release = findRelease(history, release);
-    this.#supported = supportedVersions(history, this.#release);
+    this.#check = new UpgradeCheck(apiHistory(defaultCatalog().history!), release);
+    this.#options = options;
   }
 
-  add({ request, clientId, connection }: Exchange): void {
-    const { apiKey, apiVersion } = request;
-    const { software } = connection;
-    const key = JSON.stringify([clientId, software]);
-    this.#clients.add(key);
-    const supported = this.#supported.get(apiKey);
-    // Brokers respond to any version of ApiVersions, and the client then sends an older one (KIP-511).
-    if (supported && (apiKey === API_KEYS.ApiVersions || supported.contains(apiVersion))) return;
-    const client = this.#outdated.get(key) ?? {
-      clientId: clientId ?? "",
-      software,
-      addresses: new Set(),
-      versions: new Map(),
-    };
-    this.#outdated.set(key, client);
-    client.addresses.add(connection.client.address);
-    client.versions.set(apiKey, (client.versions.get(apiKey) ?? new Set()).add(apiVersion));
+  observe(exchange: Exchange): void {
+    this.#check.observe(exchange);
   }
 
-  end({ foreign }: ByteCounts): Promise<void> {
-    const total = counted(this.#clients.size, "client");
-    const title =
-      this.#clients.size === 0
-        ? "No clients were checked: no Kafka requests were found"
-        : `${this.#outdated.size} of ${total} use versions that brokers of Kafka ${this.#release} don't support`;
-    const texts = Array.from(this.#outdated.values(), (client) => this.#clientText(client));
-    if (foreign.has("TLS")) texts.push("Clients that use TLS weren't checked, because their traffic can't be read.\n");
-    return this.#terminal.print([`${style("bold", title)}\n`, ...texts].join("\n"));
+  add(exchange: Exchange): void {
+    this.#check.add(exchange);
   }
 
-  #clientText({ clientId, software, addresses, versions }: OutdatedClient): string {
-    const from = [...addresses].sort().join(", ");
-    const lines = Array.from(versions, ([apiKey, own]) => {
-      const supported = this.#supported.get(apiKey);
-      const has = supported ? `Kafka ${this.#release} has v${supported}` : `Kafka ${this.#release} doesn't have it`;
-      return `  ${usedVersions(this.#catalog, apiKey, own)}: ${has}\n`;
-    });
-    const title = `${style("bold", clientId || "no client ID")}, ${software || "unknown software"}, ${from}`;
-    return `${oneLine(title)}\n${lines.join("")}`;
+  end(notRead: readonly Blindspot[]): Promise<void> {
+    const { report } = this.#check;
+    const { check, json } = this.#options;
+    // A check that saw no client must not pass.
+    if (check && (report.clients.length === 0 || report.isShortened)) this.#terminal.exitCode = BAD_INPUT;
+    if (check && report.clients.some(({ verdict }) => verdict === "breaks")) this.#terminal.exitCode = CHECK_FAILED;
+    return json ? this.#terminal.writeJson({ ...report, notRead }) : this.#terminal.print(reportText(report, notRead));
   }
+}
+
+function reportText({ release, clients, isShortened }: UpgradeReport, notRead: readonly Blindspot[]): string {
+  const those = (wanted: string): CheckedClient[] => clients.filter(({ verdict }) => verdict === wanted);
+  const unsure = those("cant-tell").length;
+  const title =
+    clients.length === 0
+      ? "No clients were checked: no Kafka requests were found"
+      : `${those("breaks").length} of ${counted(clients.length, "client")} would break with Kafka ${release}${unsure > 0 ? `. Can't tell for ${unsure}` : ""}`;
+  const parts = [style("bold", title)];
+  for (const [verdict, heading, advice] of SECTIONS) {
+    if (those(verdict).length > 0) parts.push(`${style("bold", heading)}: ${advice}`);
+    for (const client of those(verdict)) parts.push(clientText(client, release));
+  }
+  if (isShortened) parts.push("Further clients weren't checked, because there were too many. Add a filter.");
+  if (notRead.some(({ kind }) => kind === "tls"))
+    parts.push("Clients that use TLS weren't checked, unless you gave their keys.");
+  return `${parts.join("\n\n")}\n`;
+}
+
+function clientText({ clientId, software, hosts, apis, skipsSaslHandshake }: CheckedClient, release: string): string {
+  const lines = apis.map(
+    ({ api, versions, supported }) =>
+      `  ${api} v${formatVersions(versions)}: Kafka ${release} ${supported ? `has v${supported}` : "doesn't have it"}`,
+  );
+  if (skipsSaslHandshake)
+    lines.unshift(`  Kerberos login without SaslHandshake: Kafka ${release} closes the connection`);
+  return [
+    oneLine(`${style("bold", clientId || "no client ID")}, ${software ?? "unknown software"}, ${hosts.join(", ")}`),
+    ...lines,
+  ].join("\n");
 }

@@ -1,7 +1,7 @@
+import { formatTime } from "../analysis/index.ts";
 import type { Catalog } from "../catalog/index.ts";
 import { formatJson } from "../codec/index.ts";
 import type { SegmentBatch } from "../dissect/index.ts";
-import { formatTime } from "./format-time.ts";
 import type { RecordDecoder } from "./log-decoder.ts";
 import type { OutputBuffer } from "./output-buffer.ts";
 import { readRecords, writeRecord, writeRecords } from "./record-json.ts";

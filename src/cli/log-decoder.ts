@@ -1,7 +1,6 @@
 import type { Catalog } from "../catalog/index.ts";
-import type { JsonObject } from "../codec/index.ts";
-import { isHarmless, isHarmlessConfig } from "../edit/index.ts";
-import { logRecordJson } from "../protocol/index.ts";
+import type { StructValue } from "../layout/index.ts";
+import { HIDDEN, logRecordJson, secretsIn } from "../protocol/index.ts";
 import type { AnyRecord } from "./record-json.ts";
 
 /** Returns the key and value of a record by their schemas; undefined if they have none. */
@@ -10,27 +9,31 @@ export type RecordDecoder = (record: AnyRecord) => { key: unknown; value: unknow
 /** Its records have SCRAM keys and the passwords in configurations. */
 export const METADATA_TOPIC = "__cluster_metadata";
 
-/** Takes the place of a value that may be a secret. */
-export const HIDDEN = "[hidden]";
-
 /**
  * Returns the decoder for the records of one segment. People copy segments to other folders, so the first
  * records decide whether it has metadata.
  * @param topic the topic that the segment's folder is named after
  */
-export function recordDecoder(catalog: Catalog, topic: string | undefined, showSecrets = false): RecordDecoder {
+export function recordDecoder(
+  catalog: Catalog,
+  topic: string | undefined,
+  showSecrets = false,
+  onHidden?: () => void,
+): RecordDecoder {
   let isMetadata: boolean | undefined = topic === METADATA_TOPIC ? true : undefined;
   return ({ key, value, control }) => {
     if (control) return undefined;
     isMetadata ??= showsMetadata(catalog, topic, key, value);
     const json = logRecordJson(catalog, isMetadata ? METADATA_TOPIC : (topic ?? ""), key, value);
     if (showSecrets || !isMetadata) return json;
-    if (!json) return { key: null, value: HIDDEN };
-    const { name, version, data } = json.value as { name: string; version: number; data: JsonObject };
-    for (const field of catalog.layout(name, version).struct.allFields) {
-      const text = data[field.key];
-      if (typeof text !== "string" || text === "" || isHarmless(catalog, field)) continue;
-      if (field.key !== "value" || !isHarmlessConfig(String(data.name), text)) data[field.key] = HIDDEN;
+    if (!json) {
+      onHidden?.();
+      return { key: null, value: HIDDEN };
+    }
+    const { name, version, data } = json.value as { name: string; version: number; data: StructValue };
+    for (const { holder, key } of secretsIn(catalog, catalog.layout(name, version).struct, data)) {
+      holder[key] = HIDDEN;
+      onHidden?.();
     }
     return json;
   };

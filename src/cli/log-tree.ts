@@ -1,8 +1,7 @@
 import type { Catalog } from "../catalog/index.ts";
-import { formatJson } from "../codec/index.ts";
 import { decodeRecords } from "../protocol/index.ts";
 import { renderTree } from "../render/index.ts";
-import { HIDDEN, METADATA_TOPIC, recordDecoder } from "./log-decoder.ts";
+import { METADATA_TOPIC, recordDecoder } from "./log-decoder.ts";
 
 /** Describes every byte of a batch of a topic, unless that would show what `--records` hides. */
 export function batchTree(
@@ -12,11 +11,14 @@ export function batchTree(
   showSecrets = false,
 ): { text: string; error: string | undefined } {
   const { nodes, batches, error } = decodeRecords(catalog, bytes, 0, bytes.length, {}, topic);
-  const decode = recordDecoder(catalog, topic);
+  let hasSecret = false;
+  const decode = recordDecoder(catalog, topic, false, () => {
+    hasSecret = true;
+  });
   const decoded = (batches[0]?.records ?? []).flatMap((record) => decode(record) ?? []);
   // Of Kafka's own records, only metadata has no key.
   const isMetadata = topic === METADATA_TOPIC || decoded.some(({ key }) => key === null);
-  const isHidden = isMetadata && !showSecrets && (error !== undefined || formatJson(decoded).includes(HIDDEN));
+  const isHidden = isMetadata && !showSecrets && (error !== undefined || hasSecret);
   const text = isHidden
     ? "This batch may contain secrets. Add --show-secrets to see it."
     : renderTree(nodes[0]!, { catalog });

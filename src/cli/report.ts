@@ -6,6 +6,8 @@ import type { Terminal } from "./terminal.ts";
 export const BAD_INPUT = 1;
 const USAGE = 2;
 const BUG = 70;
+/** Exit code if a check that you asked for finds a problem. */
+export const CHECK_FAILED = 3;
 
 /**
  * Writes an error to standard error and sets the exit code.

@@ -56,6 +56,7 @@ function fill(line: string, indent: string, width: number): string {
   return text;
 }
 
-function widthOf(text: string): number {
+/** Returns how many columns a text takes in a terminal. */
+export function widthOf(text: string): number {
   return toPrintable(text, false).replace(WIDE, "xx").length;
 }

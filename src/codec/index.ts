@@ -6,7 +6,7 @@
 export { type Codec, type CompileOptions, compile } from "./compile/compile.ts";
 export { emitReader, type Int64As, type ReaderSourceOptions } from "./compile/emit-reader.ts";
 export { emitWriter, type WriterSourceOptions } from "./compile/emit-writer.ts";
-export { identifier, type SourceTypes } from "./compile/source.ts";
+export { identifier, type SourceTypes, tagsElsewhere } from "./compile/source.ts";
 export { type Decoded, type DecodeOptions, decode, type FieldPlace } from "./decode.ts";
 export { type EncodeOptions, encode, encodeValue } from "./encode.ts";
 export { valuesEqual } from "./equals.ts";

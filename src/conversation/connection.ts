@@ -34,13 +34,14 @@ export interface ConnectionOptions {
   /** Whether the reader is the client or the server. If not, it sees all requests, and finds out when SASL tokens end. */
   takesPart: boolean;
   maxFrameBytes: number;
+  maxResponseBytes: number;
   /** Whether a request with an unknown API key is a frame. */
   allowUnknown: boolean;
 }
 
 /** Reason why bytes aren't a frame. */
-export interface Fault {
-  kind: "fault";
+export interface Refusal {
+  kind: "refusal";
   code: ErrorCode;
   reason: string;
   /** Position in the frame. */
@@ -61,36 +62,37 @@ export class Connection {
   }
 
   /** Checks the first bytes of a frame, at least 4. So other bytes are noticed before a whole frame has arrived. */
-  check(direction: Direction, head: Uint8Array): Fault | undefined {
-    const { apis, maxFrameBytes, allowUnknown, takesPart } = this.#options;
+  check(direction: Direction, head: Uint8Array): Refusal | undefined {
+    const { apis, allowUnknown, takesPart } = this.#options;
+    const maxFrameBytes = this.#limitOf(direction);
     const size = int32At(head, 0);
-    if (size < 0) return faultOf("malformed", 0, `expected the size of a frame, got ${size}`);
+    if (size < 0) return refusalOf("malformed", 0, `expected the size of a frame, got ${size}`);
     // The condition is also true if the limit is NaN.
     if (!(size <= maxFrameBytes))
-      return faultOf("limit", 0, `expected a frame of at most ${maxFrameBytes} bytes, got ${size}`);
+      return refusalOf("limit", 0, `expected a frame of at most ${maxFrameBytes} bytes, got ${size}`);
     if (this.#isToken(direction, head)) return undefined;
     const smallest = SMALLEST_SIZE[direction];
     if (size < smallest)
-      return faultOf("malformed", 0, `expected at least ${smallest} bytes for a ${direction}, got ${size}`);
+      return refusalOf("malformed", 0, `expected at least ${smallest} bytes for a ${direction}, got ${size}`);
     if (direction === "response") return this.#checkCorrelationId(head);
     const apiKey = int16At(head, 4);
     if (head.length < 6 || apis.findApi(apiKey) !== undefined) return undefined;
     if (allowUnknown && (takesPart || head.length < HEAD_SIZE.request || this.#hasClientId(head, 0, size)))
       return undefined;
-    return faultOf("unknown-message", 4, `unknown API key ${apiKey}`);
+    return refusalOf("unknown-message", 4, `unknown API key ${apiKey}`);
   }
 
   /** Reads a frame that `check` accepts. Its end may be missing. */
-  read(direction: Direction, byteOffset: number, bytes: Uint8Array): Piece | Fault {
+  read(direction: Direction, byteOffset: number, bytes: Uint8Array): Piece | Refusal {
     const piece = this.peek(direction, byteOffset, bytes);
     if (piece.kind === "request" || piece.kind === "response") this.#remember(piece);
     return piece;
   }
 
   /** Like `read`, but it has no effect on later frames. */
-  peek(direction: Direction, byteOffset: number, bytes: Uint8Array): Piece | Fault {
+  peek(direction: Direction, byteOffset: number, bytes: Uint8Array): Piece | Refusal {
     if (this.#isToken(direction, bytes)) return { kind: "token", direction, byteOffset, bytes };
-    if (bytes.length < 4 + SMALLEST_SIZE[direction]) return faultOf("truncated", 0, "expected a whole header");
+    if (bytes.length < 4 + SMALLEST_SIZE[direction]) return refusalOf("truncated", 0, "expected a whole header");
     return direction === "request" ? this.#readRequest(byteOffset, bytes) : this.#readResponse(byteOffset, bytes);
   }
 
@@ -103,14 +105,14 @@ export class Connection {
   }
 
   /** Remembers a request that you send as the client, if it will have a response. Its end may be missing. */
-  addSent(frame: Uint8Array): Fault | undefined {
+  addSent(frame: Uint8Array): Refusal | undefined {
     this.hasTokens.request = false;
     const piece = this.read("request", 0, frame);
-    if (piece.kind !== "request") return piece.kind === "fault" ? piece : undefined;
+    if (piece.kind !== "request") return piece.kind === "refusal" ? piece : undefined;
     const { correlationId } = piece.request;
     if (!piece.hasResponse) return undefined;
     if (this.pending.find(correlationId))
-      return faultOf(
+      return refusalOf(
         "invalid-value",
         8,
         `expected a new correlation ID, got ${correlationId}, which still waits for a response`,
@@ -126,12 +128,16 @@ export class Connection {
    */
   frameEnd(direction: Direction, bytes: Uint8Array, start: number, allowsBlankId = false): number {
     const size = int32At(bytes, start);
-    if (size < SMALLEST_SIZE[direction] || size > this.#options.maxFrameBytes) return 0;
+    if (size < SMALLEST_SIZE[direction] || size > this.#limitOf(direction)) return 0;
     const isExpected =
       direction === "request"
         ? this.#isKnownRequest(bytes, start, size, allowsBlankId)
         : this.pending.find(int32At(bytes, start + 4)) !== undefined;
     return isExpected ? start + 4 + size : 0;
+  }
+
+  #limitOf(direction: Direction): number {
+    return direction === "request" ? this.#options.maxFrameBytes : this.#options.maxResponseBytes;
   }
 
   #isKnownRequest(bytes: Uint8Array, start: number, size: number, allowsBlankId: boolean): boolean {
@@ -158,27 +164,27 @@ export class Connection {
     return this.#options.takesPart || this.frameEnd(direction, bytes, 0) === 0;
   }
 
-  #checkCorrelationId(head: Uint8Array): Fault | undefined {
+  #checkCorrelationId(head: Uint8Array): Refusal | undefined {
     const correlationId = int32At(head, 4);
     if (head.length < 8 || this.pending.find(correlationId)) return undefined;
     const { oldest } = this.pending;
     const reason = oldest
       ? `expected correlation ID ${oldest.correlationId}, got ${correlationId}`
       : `no request waits for this response: correlation ID ${correlationId}`;
-    return faultOf("malformed", 4, reason);
+    return refusalOf("malformed", 4, reason);
   }
 
-  #readRequest(byteOffset: number, bytes: Uint8Array): Piece | Fault {
+  #readRequest(byteOffset: number, bytes: Uint8Array): Piece | Refusal {
     const apiKey = int16At(bytes, 4);
     const apiVersion = int16At(bytes, 6);
     const headerVersion = this.#options.apis.findHeaderVersion("request", apiKey, apiVersion);
     // Check the whole client ID, not only its first bytes.
-    const fault = headerVersion === undefined && this.check("request", bytes);
-    if (fault) return fault;
+    const refusal = headerVersion === undefined && this.check("request", bytes);
+    if (refusal) return refusal;
     const isTruncated = bytes.length < 4 + int32At(bytes, 0);
     // Unknown versions are new ones, and their headers have a client ID at least.
     const header = readRequestHeader(bytes, headerVersion ?? 1);
-    if (!header && !isTruncated) return faultOf("malformed", 12, "expected the header to end inside the frame");
+    if (!header && !isTruncated) return refusalOf("malformed", 12, "expected the header to end inside the frame");
     const { bodyStart, clientId } = header ?? { bodyStart: bytes.length, clientId: null };
     const request: SentRequest = { correlationId: int32At(bytes, 8), apiKey, apiVersion };
     const hasResponse = apiKey !== KEYS.Produce || !hasNoAcks(bytes, bodyStart, apiVersion, headerVersion ?? 2);
@@ -196,12 +202,12 @@ export class Connection {
     };
   }
 
-  #readResponse(byteOffset: number, bytes: Uint8Array): Piece | Fault {
+  #readResponse(byteOffset: number, bytes: Uint8Array): Piece | Refusal {
     const request = this.pending.find(int32At(bytes, 4))!;
     const apiVersion = request.apiKey === KEYS.ApiVersions && isVersion0(bytes) ? 0 : request.apiVersion;
     const headerVersion = this.#options.apis.findHeaderVersion("response", request.apiKey, apiVersion);
     const bodyStart = responseBodyStart(bytes, headerVersion ?? 0);
-    if (bodyStart === undefined) return faultOf("malformed", 8, "expected the header to end inside the frame");
+    if (bodyStart === undefined) return refusalOf("malformed", 8, "expected the header to end inside the frame");
     const isTruncated = bytes.length < 4 + int32At(bytes, 0);
     return {
       kind: "response",
@@ -210,6 +216,7 @@ export class Connection {
       bytes,
       request,
       apiVersion,
+      isOutOfOrder: this.pending.count > 1 && this.pending.oldest !== request,
       headerVersion,
       bodyStart,
       isTruncated,
@@ -217,9 +224,9 @@ export class Connection {
   }
 }
 
-/** Makes a fault. */
-export function faultOf(code: ErrorCode, at: number, reason: string): Fault {
-  return { kind: "fault", code, at, reason };
+/** Makes a refusal. */
+export function refusalOf(code: ErrorCode, at: number, reason: string): Refusal {
+  return { kind: "refusal", code, at, reason };
 }
 
 /**

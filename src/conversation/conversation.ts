@@ -1,7 +1,7 @@
 import type { Direction } from "../catalog/index.ts";
 import { WireError } from "../error/index.ts";
 import { checkBytes } from "../wire/index.ts";
-import { Connection, type ConnectionOptions, type Fault, faultOf } from "./connection.ts";
+import { Connection, type ConnectionOptions, type Refusal, refusalOf } from "./connection.ts";
 import { FOREIGN_BYTES, recognizeForeign } from "./foreign.ts";
 import { FrameSearch, type Probe } from "./frame-search.ts";
 import { int32At } from "./header.ts";
@@ -21,7 +21,7 @@ export type OnFault =
   | "stop"
   /** Skip to the next frame. For a capture, which may have gaps. */
   | "search"
-  /** Return all later bytes of both directions as they arrive. For a proxy. */
+  /** Return all later bytes of both directions as they arrive, the waiting ones at once. For a proxy. */
   | "pass";
 
 /** Options of a conversation. */
@@ -29,6 +29,8 @@ export interface ConversationOptions extends Pick<ConnectionOptions, "apis"> {
   onFault: OnFault;
   /** Largest size of a frame: 100 MiB by default, as in brokers. */
   maxFrameBytes?: number | undefined;
+  /** Largest size of a response, if that differs. Clients have no limit. */
+  maxResponseBytes?: number | undefined;
   /** Whether a request with an unknown API key is a frame; true by default. */
   allowUnknown?: boolean | undefined;
   /**
@@ -53,14 +55,27 @@ export class Conversation {
   readonly #onFault: OnFault;
   readonly #isPlausible: ConversationOptions["isPlausible"];
   readonly #reusesChunks: boolean;
-  /** Set after a fault if the conversation stops at faults. */
+  /** Set after a refusal if the conversation stops at refusals. */
   #error: WireError | undefined;
-  /** Set after a fault if the conversation passes everything on. */
+  /** Set after a refusal if the conversation passes everything on. */
   #isPassing = false;
 
   constructor(options: ConversationOptions) {
-    const { apis, onFault, maxFrameBytes = MAX_FRAME_BYTES, allowUnknown = true, pool } = options;
-    this.#connection = new Connection({ apis, takesPart: onFault === "stop", maxFrameBytes, allowUnknown });
+    const {
+      apis,
+      onFault,
+      maxFrameBytes = MAX_FRAME_BYTES,
+      maxResponseBytes = maxFrameBytes,
+      allowUnknown = true,
+      pool,
+    } = options;
+    this.#connection = new Connection({
+      apis,
+      takesPart: onFault === "stop",
+      maxFrameBytes,
+      maxResponseBytes,
+      allowUnknown,
+    });
     this.#onFault = onFault;
     this.#isPlausible = options.isPlausible;
     this.#reusesChunks = pool !== undefined;
@@ -75,8 +90,9 @@ export class Conversation {
    */
   addSent(frame: Uint8Array): void {
     checkBytes(frame);
-    const fault = this.#connection.addSent(frame);
-    if (fault) throw new WireError(fault.reason, { code: fault.code, byteOffset: fault.at, message: "sent request" });
+    const refusal = this.#connection.addSent(frame);
+    if (refusal)
+      throw new WireError(refusal.reason, { code: refusal.code, byteOffset: refusal.at, message: "sent request" });
   }
 
   /** Requests without a response yet. */
@@ -89,12 +105,24 @@ export class Conversation {
     return this.#requests.queue.length + this.#responses.queue.length;
   }
 
+  /** Says that the next bytes of a direction begin a frame, and returns the pieces before them. */
+  restart(direction: Direction): Piece[] {
+    const pieces = this.end(direction);
+    Object.assign(this.#sideOf(direction), { search: undefined, missing: 0 });
+    return pieces;
+  }
+
+  /** Whether it is unknown where the next frame of a direction begins. */
+  isSearching(direction: Direction): boolean {
+    return this.#sideOf(direction).search !== undefined;
+  }
+
   /** Says that the start of the connection is missing, so the first bytes may be inside a frame. */
   skipStart(): void {
     for (const side of [this.#requests, this.#responses]) side.search = new FrameSearch(0);
   }
 
-  /** Says whether the next frames of a direction are SASL tokens without headers. Only for a client or server. */
+  /** Says whether the next frames of a direction are SASL tokens without headers. */
   expectTokens(direction: Direction, isExpected: boolean): void {
     this.#connection.hasTokens[direction] = isExpected;
   }
@@ -123,7 +151,8 @@ export class Conversation {
   next(direction: Direction): Piece | undefined {
     if (this.#error) throw this.#error;
     const side = this.#sideOf(direction);
-    const piece = this.#next(side);
+    let piece = this.#next(side);
+    if (this.#isPassing) piece ??= this.#next(side === this.#requests ? this.#responses : this.#requests);
     if (!piece && this.#reusesChunks) side.queue.detach();
     return piece;
   }
@@ -146,13 +175,13 @@ export class Conversation {
 
   /**
    * Ends a direction and returns the pieces that are left.
-   * @throws WireError if the conversation stops at faults and bytes are left: `truncated` inside a frame, `leftover` if
+   * @throws WireError if the conversation stops at refusals and bytes are left: `truncated` inside a frame, `leftover` if
    * you didn't iterate over all frames
    */
   end(direction: Direction): Piece[] {
     const side = this.#sideOf(direction);
-    const fault = this.#onFault === "stop" && !this.#error && this.#faultAtEnd(side);
-    if (fault) this.#fail(side, fault);
+    const refusal = this.#onFault === "stop" && !this.#error && this.#refusalAtEnd(side);
+    if (refusal) this.#stop(side, refusal);
     const pieces = [...this.#pieces(direction)];
     while (side.queue.length > 0) {
       pieces.push(this.#truncated(side));
@@ -184,8 +213,13 @@ export class Conversation {
         if (!found) return undefined;
       }
       const piece = this.#cut(side);
-      if (piece?.kind !== "fault") return piece;
-      this.#fail(side, piece);
+      if (piece?.kind !== "refusal") return piece;
+      if (this.#onFault === "search") side.search = new FrameSearch(1);
+      else if (this.#onFault === "stop") this.#stop(side, piece);
+      else {
+        this.#isPassing = true;
+        return { error: errorOf(side, piece), ...side.takeUnknown(Number.POSITIVE_INFINITY) };
+      }
     }
     return undefined;
   }
@@ -215,19 +249,19 @@ export class Conversation {
   }
 
   /** Returns the frame at the front; undefined if it isn't complete. */
-  #cut(side: Side): Piece | Fault | undefined {
+  #cut(side: Side): Piece | Refusal | undefined {
     const { direction, queue } = side;
     if (this.#reusesChunks && queue.length < side.frameSize) return undefined;
     const head = queue.peek(side.headSize);
     if (head.length < 4) return undefined;
-    const fault = this.#connection.check(direction, head);
-    if (fault) return fault;
+    const refusal = this.#connection.check(direction, head);
+    if (refusal) return refusal;
     const size = 4 + int32At(head, 0);
     if (head.length === side.headSize) side.frameSize = size;
     const bytes = queue.peek(size);
     if (bytes.length < size) return undefined;
     const piece = this.#connection.read(direction, side.byteOffset, bytes);
-    if (piece.kind !== "fault") side.skip(size);
+    if (piece.kind !== "refusal") side.skip(size);
     return piece;
   }
 
@@ -244,40 +278,40 @@ export class Conversation {
     const { skipped, found } = this.#advance(side, new FrameSearch(1));
     if (!found && rest.length >= 4) side.missing = 4 + int32At(rest, 0) - rest.length;
     const bytes = side.take(found ? skipped : rest.length);
-    return piece.kind === "fault" ? { kind: "unknown", direction, byteOffset, bytes } : { ...piece, bytes };
+    return piece.kind === "refusal" ? { kind: "unknown", direction, byteOffset, bytes } : { ...piece, bytes };
   }
 
   /** Says why a direction can't end here. */
-  #faultAtEnd({ direction, queue, headSize }: Side): Fault | undefined {
+  #refusalAtEnd({ direction, queue, headSize }: Side): Refusal | undefined {
     const { length } = queue;
     if (length === 0) return undefined;
     if (length < 4)
-      return faultOf(
+      return refusalOf(
         "truncated",
         0,
         `unexpected end of input: expected 4 bytes for the size of a frame, got ${length}`,
       );
     const head = queue.peek(headSize);
     const size = 4 + int32At(head, 0);
-    const fault = this.#connection.check(direction, head);
-    if (fault) return fault;
+    const refusal = this.#connection.check(direction, head);
+    if (refusal) return refusal;
     if (size <= length)
-      return faultOf("leftover", 0, `${length} bytes are left: iterate over all frames that push() returns`);
-    return faultOf("truncated", 0, `unexpected end of input: expected ${size} bytes for a frame, got ${length}`);
+      return refusalOf("leftover", 0, `${length} bytes are left: iterate over all frames that push() returns`);
+    return refusalOf("truncated", 0, `unexpected end of input: expected ${size} bytes for a frame, got ${length}`);
   }
 
-  #fail(side: Side, { code, reason, at }: Fault): void {
-    if (this.#onFault === "search") side.search = new FrameSearch(1);
-    else if (this.#onFault === "pass") this.#isPassing = true;
-    else {
-      const foreign = recognizeForeign(side.queue.peek(FOREIGN_BYTES));
-      this.#error = new WireError(foreign ? `${reason}: this is ${foreign.what}, not Kafka` : reason, {
-        code,
-        byteOffset: side.byteOffset + at,
-        message: "stream",
-        hint: foreign?.advice,
-      });
-      throw this.#error;
-    }
+  #stop(side: Side, refusal: Refusal): never {
+    this.#error = errorOf(side, refusal);
+    throw this.#error;
   }
+}
+
+function errorOf({ queue, byteOffset }: Side, { code, reason, at }: Refusal): WireError {
+  const foreign = recognizeForeign(queue.peek(FOREIGN_BYTES));
+  return new WireError(foreign ? `${reason}: this is ${foreign.what}, not Kafka` : reason, {
+    code,
+    byteOffset: byteOffset + at,
+    message: "stream",
+    hint: foreign?.advice,
+  });
 }

@@ -24,6 +24,9 @@ const SIGNATURE_BYTES = 21;
 /** The most bytes that a description quotes. */
 export const FOREIGN_BYTES = 80;
 
+/** Brokers before Kafka 4 accept this as the start of a connection. */
+export const KERBEROS_TOKEN = "a Kerberos token (GSSAPI)";
+
 const OTHER_PORT = "Check the host and port of this connection: the other side doesn't use the Kafka protocol.";
 const NO_PROXY_HEADER = "Turn off the PROXY protocol in the load balancer: brokers can't read it.";
 
@@ -72,7 +75,7 @@ const SIGNATURES: readonly Signature[] = [
   {
     // An ASN.1 tag and length, then the identifier of Kerberos or SPNEGO.
     begins: { hex: /^(?:.{8})?60(?:..){1,5}06(?:092a864886f712010202|062b0601050502)/ },
-    what: "a Kerberos token (GSSAPI)",
+    what: KERBEROS_TOKEN,
     why: "it has the object identifier of Kerberos or SPNEGO",
     advice: "Send the token inside a SaslAuthenticate request, or without a header after SaslHandshake v0.",
   },

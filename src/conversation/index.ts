@@ -5,7 +5,7 @@
 
 export type { KnownApis } from "./connection.ts";
 export { Conversation, type ConversationOptions, type OnFault } from "./conversation.ts";
-export { type Foreign, recognizeForeign } from "./foreign.ts";
+export { type Foreign, KERBEROS_TOKEN, recognizeForeign } from "./foreign.ts";
 export { MemoryPool } from "./memory-pool.ts";
 export type { PendingRequests } from "./pending-requests.ts";
 export type { Piece, RequestPiece, ResponsePiece, SentRequest, TokenPiece, UnknownPiece } from "./pieces.ts";

@@ -1,4 +1,5 @@
 import type { Direction } from "../catalog/index.ts";
+import type { WireError } from "../error/index.ts";
 
 /** A request, as its header names it. */
 export interface SentRequest {
@@ -43,6 +44,8 @@ export interface ResponsePiece extends Frame {
   readonly kind: "response";
   /** The version of the request, or 0 if the broker doesn't know that version of ApiVersions. */
   readonly apiVersion: number;
+  /** Whether an earlier request still waits. Brokers respond in order, unless a capture lacks a response. */
+  readonly isOutOfOrder: boolean;
 }
 
 /** A SASL token without a header. Tokens follow SaslHandshake v0. */
@@ -53,6 +56,8 @@ export interface TokenPiece extends Bytes {
 /** Bytes that aren't a frame, or only a part of one. */
 export interface UnknownPiece extends Bytes {
   readonly kind: "unknown";
+  /** Why a proxy passes everything on from here. Only the first such piece has it. */
+  readonly error?: WireError;
 }
 
 /** A piece of a connection's bytes. */

@@ -17,8 +17,16 @@ const MAX_LOSSES = 10;
 export class ByteCounts {
   /** In requests and responses, SASL tokens included. */
   frames = 0;
-  /** Between frames, or before the first one. */
+  /** Between frames. */
   unread = 0;
+  /** In exchanges that began before the capture, or in a header in which it ends. */
+  atEdges = 0;
+  /** On connections that began before the capture and have no request in it. */
+  unidentified = 0;
+  /** The largest of those connections. */
+  largestUnidentified: { info: ConnectionInfo; bytes: number } | undefined;
+  /** Connections that were given up at a limit for memory. */
+  droppedConnections = 0;
   /** By protocol, on connections that don't speak Kafka. */
   readonly foreign: Map<string, number> = new Map();
   /** Known to be missing in the capture. Not in the sum. */
@@ -26,9 +34,13 @@ export class ByteCounts {
   /** The first places with unread or missing bytes. */
   readonly losses: Loss[] = [];
 
+  get notRead(): number {
+    return this.unread + this.atEdges + this.unidentified;
+  }
+
   /** Everything that the connections had. */
   get total(): number {
-    return [...this.foreign.values()].reduce((sum, count) => sum + count, this.frames + this.unread);
+    return [...this.foreign.values()].reduce((sum, count) => sum + count, this.frames + this.notRead);
   }
 
   addLoss(
@@ -45,6 +57,11 @@ export class ByteCounts {
     if (known) known[kind] += count;
     else if (this.losses.length < MAX_LOSSES)
       this.losses.push({ from, to: endpoints[1 - side]!, time, unread: 0, missing: 0, [kind]: count });
+  }
+
+  addUnidentified(bytes: number, info: ConnectionInfo): void {
+    this.unidentified += bytes;
+    if (bytes > (this.largestUnidentified?.bytes ?? 0)) this.largestUnidentified = { info, bytes };
   }
 
   addForeign(what: string, count: number): void {

@@ -1,114 +1,140 @@
-import type { ConnectionInfo, ConnectionReader, SideIndex } from "../capture/index.ts";
-import type { Conversation, Piece } from "../conversation/index.ts";
-import { foreignProtocol, KafkaConnection, newConversation, type Sharing } from "./kafka-connection.ts";
+import type { ConnectionEnd, ConnectionInfo, ConnectionReader, SideIndex } from "../capture/index.ts";
+import type { Direction } from "../catalog/index.ts";
+import { Conversation, KERBEROS_TOKEN, type MemoryPool, type Piece, recognizeForeign } from "../conversation/index.ts";
+import type { ByteCounts } from "./byte-counts.ts";
+import type { Dissector } from "./dissector.ts";
+import { isPlausible } from "./is-plausible.ts";
+import type { KafkaConnection } from "./kafka-connection.ts";
 
-const SIDES = [0, 1] as const;
-
-/** A side that may be the client. */
-interface Candidate {
-  /** Reads the side as if it were the client. */
-  conversation: Conversation;
-  /** Bytes that this conversation has passed over. */
-  skippedBytes: number;
+/** What the connections of a capture share. */
+export interface Sharing {
+  dissector: Dissector;
+  pool: MemoryPool;
+  counts: ByteCounts;
 }
 
-/**
- * Finds out what a connection speaks, and which side is the client. That is the side that opened the connection. If the
- * capture begins later, it is the side that sends a request. Ports don't matter.
- */
+/** Clients accept responses of any size. This is five times the default of `fetch.max.bytes`. */
+const MAX_RESPONSE_BYTES = 1 << 28;
+
+/** Reads a TCP connection whose client is known, and accounts for each of its bytes. */
 export class CapturedConnection implements ConnectionReader {
   readonly #sharing: Sharing;
   readonly #info: ConnectionInfo;
-  /** Only if the capture doesn't have the start of the connection. */
-  #candidates: (Candidate | undefined)[] = [];
-  /** Whether the capture has the first bytes. */
-  #hasStart: boolean;
-  #kafka: KafkaConnection | undefined;
+  readonly #clientSide: SideIndex;
+  readonly #conversation: Conversation;
+  readonly #kafka: KafkaConnection;
+  /** The other protocol that the connection began with. */
   #foreign: string | undefined;
-  #firstTime: number | undefined;
+  /** Whether the broker's bytes may still belong to requests from before the capture. */
+  #isCatchingUp: boolean;
+  /** The time of the last bytes. Messages that are incomplete at the end get it. */
   #lastTime = Number.NaN;
 
-  constructor(sharing: Sharing, info: ConnectionInfo) {
+  /** @param conversation may have read requests before: pass them to {@link take} */
+  constructor(sharing: Sharing, info: ConnectionInfo, clientSide: SideIndex, conversation: Conversation) {
+    const { endpoints, time, hasStart } = info;
     this.#sharing = sharing;
     this.#info = info;
-    this.#hasStart = info.hasStart;
+    this.#clientSide = clientSide;
+    this.#conversation = conversation;
+    this.#isCatchingUp = !hasStart;
+    this.#kafka = sharing.dissector.open(endpoints[clientSide], endpoints[1 - clientSide]!, time, hasStart);
+    this.#kafka.onGiveUp = (request) => conversation.pending.remove(request);
   }
 
   get heldBytes(): number {
-    return this.#kafka?.heldBytes ?? this.#queuedAt(0) + this.#queuedAt(1);
+    return this.#conversation.queuedBytes + this.#kafka.heldBytes;
   }
 
   data(side: SideIndex, bytes: Uint8Array, time: number): void {
-    if (this.#kafka) return this.#kafka.data(side, bytes, time);
-    this.#firstTime ??= time;
+    const conversation = this.#conversation;
+    const direction = this.#directionOf(side);
+    const { sentBytes } = this.#kafka.connection;
+    if (sentBytes.client === 0 || sentBytes.broker === 0) this.#recognize(side, bytes);
+    if (direction === "request") sentBytes.client += bytes.length;
+    else sentBytes.broker += bytes.length;
     this.#lastTime = time;
-    this.#foreign ??= foreignProtocol(bytes);
-    if (this.#isForeign) return this.#sharing.counts.addForeign(this.#foreign!, bytes.length);
-    if (this.#hasStart) {
-      this.#kafka = new KafkaConnection(this.#sharing, this.#info, 0, newConversation(this.#sharing));
-      return this.#kafka.data(side, bytes, time);
+    if (this.#foreign !== undefined) return this.#sharing.counts.addForeign(this.#foreign, bytes.length);
+    if (this.#isCatchingUp && direction === "response" && this.#isAwaited(bytes)) {
+      for (const piece of conversation.restart(direction)) this.take(piece, time);
+      this.#isCatchingUp = false;
     }
-    this.#look(side, [...this.#candidateAt(side).conversation.push("request", bytes)], time);
+    conversation.add(direction, bytes);
+    for (let piece = conversation.next(direction); piece; piece = conversation.next(direction)) this.take(piece, time);
   }
 
   gap(side: SideIndex, size: number, time: number): void {
-    if (this.#kafka) return this.#kafka.gap(side, size, time);
     this.#sharing.counts.addLoss("missing", size, this.#info, side, time);
-    if (this.#isForeign) return;
-    this.#hasStart = false;
-    this.#look(side, this.#candidateAt(side).conversation.gap("request", size), time);
+    this.#kafka.connection.missingBytes += size;
+    for (const piece of this.#conversation.gap(this.#directionOf(side), size)) this.take(piece, time);
+    if (side !== this.#clientSide) this.#kafka.missResponses();
   }
 
-  end(): void {
-    for (const side of SIDES) {
-      const pieces = this.#candidates[side]?.conversation.end("request");
-      if (pieces) this.#look(side, pieces, this.#lastTime);
+  end({ how, by, time, isOneWay }: ConnectionEnd): void {
+    for (const direction of ["request", "response"] as const) {
+      const isCutOff = how === "capture-ended" && !this.#conversation.isSearching(direction);
+      const pieces = this.#conversation.end(direction);
+      for (const piece of pieces) this.take(piece, this.#lastTime, isCutOff && piece === pieces.at(-1));
     }
-    if (this.#kafka) return this.#kafka.end();
-    for (const side of SIDES) {
-      if (this.#foreign === undefined) this.#addUnread(side, this.#skippedAt(side));
-      else this.#sharing.counts.addForeign(this.#foreign, this.#skippedAt(side));
-    }
+    if (isOneWay) this.#kafka.missResponses();
+    if (how === "dropped") this.#sharing.counts.droppedConnections++;
+    this.#kafka.close({ how, by: by === undefined ? undefined : this.#partyOf(by), time });
   }
 
-  /** In the middle of a connection, text that looks like another protocol can be the value of a record. */
-  get #isForeign(): boolean {
-    return this.#foreign === "TLS" || (this.#foreign !== undefined && this.#hasStart);
+  /** @param isCutOff whether the capture ends inside the piece */
+  take(piece: Piece, time: number, isCutOff = false): void {
+    const { counts } = this.#sharing;
+    const { kind, direction, bytes } = piece;
+    this.#lastTime = time;
+    if (kind === "response") this.#isCatchingUp = false;
+    if (this.#kafka.take(piece, time, isCutOff)) counts.frames += bytes.length;
+    else if (isCutOff || (this.#isCatchingUp && direction === "response")) counts.atEdges += bytes.length;
+    else counts.addLoss("unread", bytes.length, this.#info, this.#directionOf(0) === direction ? 0 : 1, time);
   }
 
-  #addUnread(side: SideIndex, count: number): void {
-    this.#sharing.counts.addLoss("unread", count, this.#info, side, this.#firstTime ?? Number.NaN);
+  /** Whether a packet is the response to a request in the capture, even if its body is malformed. */
+  #isAwaited({ buffer, byteOffset, length }: Uint8Array): boolean {
+    const view = new DataView(buffer, byteOffset, length);
+    return (
+      length >= 8 && view.getInt32(0) === length - 4 && this.#conversation.pending.find(view.getInt32(4)) !== undefined
+    );
   }
 
-  #skippedAt(side: SideIndex): number {
-    return this.#candidates[side]?.skippedBytes ?? 0;
+  /** Looks at the first bytes of a side. In the middle of a connection, they could be the value of a record. */
+  #recognize(side: SideIndex, bytes: Uint8Array): void {
+    const { foreign, sentBytes, hasStart, missingBytes } = this.#kafka.connection;
+    const party = this.#partyOf(side);
+    if (!hasStart || missingBytes > 0 || sentBytes[party] > 0) return;
+    foreign[party] = foreignProtocol(bytes);
+    if (foreign.client !== KERBEROS_TOKEN) this.#foreign ??= foreign[party];
+    else this.#conversation.expectTokens(this.#directionOf(side), true);
   }
 
-  #queuedAt(side: SideIndex): number {
-    return this.#candidates[side]?.conversation.queuedBytes ?? 0;
+  #directionOf(side: SideIndex): Direction {
+    return side === this.#clientSide ? "request" : "response";
   }
 
-  #candidateAt(side: SideIndex): Candidate {
-    if (!this.#candidates[side]) {
-      const conversation = newConversation(this.#sharing);
-      conversation.skipStart();
-      this.#candidates[side] = { conversation, skippedBytes: 0 };
-    }
-    return this.#candidates[side];
+  #partyOf(side: SideIndex): "client" | "broker" {
+    return side === this.#clientSide ? "client" : "broker";
   }
+}
 
-  /** Looks for a request, which identifies the client. The broker's bytes so far belong to earlier requests. */
-  #look(side: SideIndex, pieces: readonly Piece[], time: number): void {
-    const client = this.#candidateAt(side);
-    if (!pieces.some(({ kind }) => kind === "request")) {
-      for (const { bytes } of pieces) client.skippedBytes += bytes.length;
-      return;
-    }
-    const broker = side === 0 ? 1 : 0;
-    this.#addUnread(side, client.skippedBytes);
-    this.#addUnread(broker, this.#skippedAt(broker) + this.#queuedAt(broker));
-    this.#candidates = [];
-    this.#kafka = new KafkaConnection(this.#sharing, this.#info, side, client.conversation);
-    for (const piece of pieces) this.#kafka.take(piece, time);
-  }
+/** Reads the frames of a capture, which may have gaps. */
+export function newConversation({ dissector, pool }: Sharing): Conversation {
+  const { catalog } = dissector.options;
+  return new Conversation({
+    apis: catalog,
+    onFault: "search",
+    maxResponseBytes: MAX_RESPONSE_BYTES,
+    pool,
+    isPlausible: (frame) => isPlausible(catalog, frame, dissector.decoder.decode(frame, true)),
+  });
+}
+
+/** Names the protocol of a connection's first bytes, if it is known and isn't Kafka. */
+export function foreignProtocol(bytes: Uint8Array): string | undefined {
+  if (bytes.length < 3) return undefined;
+  // A TLS record: its type, then version 3.
+  if (bytes[0]! >= 0x14 && bytes[0]! <= 0x17 && bytes[1] === 3 && bytes[2]! <= 4) return "TLS";
+  return recognizeForeign(bytes)?.what;
 }

@@ -1,4 +1,4 @@
-import type { LengthEncoding } from "../layout/index.ts";
+import type { ArrayLayout, SizedTypeLayout } from "../layout/index.ts";
 import { readText, readUuid, wholeView } from "../wire/index.ts";
 
 /** Thrown when a message ends too early or can't be right. One object for all, because an error takes microseconds to make. */
@@ -12,6 +12,8 @@ export class Cursor {
   #origin = 0;
   at = 0;
   end = 0;
+  /** How many elements and tagged fields were read. */
+  elementCount = 0;
   /** How many more elements may take no bytes. Without a limit, few bytes could keep us busy for hours. */
   #emptyLeft = 0;
 
@@ -23,12 +25,14 @@ export class Cursor {
     this.at = start;
     this.end = end;
     this.#emptyLeft = end - start;
+    this.elementCount = 0;
   }
 
   /** Reads the elements of an array. */
   elements(count: number, read: () => void): void {
     for (let i = 0; i < count; i++) {
       const { at } = this;
+      this.elementCount++;
       read();
       if (this.at === at && --this.#emptyLeft < 0) throw MALFORMED;
     }
@@ -73,12 +77,13 @@ export class Cursor {
     return readText(this.bytes, this.#view, this.#origin + this.skip(size), size);
   }
 
+  /** Negative from 2^31 on, as in Java. */
   uvarint(): number {
     let value = 0;
     for (let shift = 0; shift < 35; shift += 7) {
       const byte = this.bytes[this.skip(1)]!;
       value |= (byte & 0x7f) << shift;
-      if (byte < 0x80) return value >>> 0;
+      if (byte < 0x80) return value;
     }
     throw MALFORMED;
   }
@@ -89,26 +94,23 @@ export class Cursor {
       this.at++;
       return 0;
     }
-    return this.uvarint();
-  }
-
-  /** The length of a string or bytes, or the count of an array. Null is -1. */
-  length(encoding: LengthEncoding): number {
-    if (encoding === "uvarint") return this.uvarint() - 1;
-    const length = encoding === "int16" ? this.int16() : this.int32();
-    return Math.max(length, -1);
-  }
-
-  /** The count of an array. Elements can't outnumber the bytes that are left. */
-  count(encoding: LengthEncoding): number {
-    const count = this.length(encoding);
-    if (count > this.end - this.at) throw MALFORMED;
+    const count = this.uvarint();
+    if (count < 0) throw MALFORMED;
     return count;
+  }
+
+  /** The length of a string or bytes, or the count of an array. Null is -1. Neither can exceed the bytes that are left. */
+  length({ kind, length: encoding, nullable }: SizedTypeLayout | ArrayLayout): number {
+    const length =
+      encoding === "uvarint" ? (this.uvarint() - 1) | 0 : encoding === "int16" ? this.int16() : this.int32();
+    if (length < 0 && nullable) return -1;
+    if (length < 0 || length > this.end - this.at || (length > 0x7fff && kind === "string")) throw MALFORMED;
+    return length;
   }
 
   /** Whether a nullable struct is there. */
   presence(encoding: "int8" | "uvarint" | undefined): boolean {
     if (encoding === undefined) return true;
-    return encoding === "int8" ? this.int8() >= 0 : this.uvarint() !== 0;
+    return encoding === "int8" ? this.int8() >= 0 : this.uvarint() > 0;
   }
 }

@@ -1,102 +1,138 @@
-import type { Endpoint } from "../capture/index.ts";
-import type { Catalog } from "../catalog/index.ts";
-import type { RequestPiece, ResponsePiece, SentRequest } from "../conversation/index.ts";
-import type { Subject } from "../edit/index.ts";
-
-/** A message of a capture. */
-export type CapturedMessage = RequestPiece | ResponsePiece;
+import type { ConnectionEnd, Endpoint } from "../capture/index.ts";
+import type { DissectedMessage } from "./message.ts";
 
 /** A connection to a broker. */
 export interface ClientConnection {
+  /** Identifies the connection. Use it as a key, not this object: a file can be read twice. */
+  id: number;
   client: Endpoint;
   broker: Endpoint;
+  /** Whether its first bytes were seen. */
+  hasStart: boolean;
   /** Name and version of the client's library. Empty if it hasn't told them. */
   software: string;
+  /** What each side began with, if that is known and isn't Kafka: `TLS`, `an HTTP request`. */
+  foreign: { client?: string | undefined; broker?: string | undefined };
+  /** The bytes that each side has sent so far, as far as they were seen. */
+  sentBytes: { client: number; broker: number };
+  /** How many more bytes were sent, but are missing in the capture. */
+  missingBytes: number;
 }
 
-/** What a table shows of a message. */
-export interface DissectedMessage {
-  /** Names of topics, in the order in which they come. If a message has only a topic's ID and no name is known, the ID. */
-  topics: ReadonlySet<string>;
-  /** How often each error code is in it. 0 isn't an error. */
-  errors: ReadonlyMap<number, number>;
-  /** Name and version of the client's library, from an ApiVersions request. */
-  software: string;
-  /** How many bytes are left after the message. */
-  leftoverBytes: number;
-  /** Whether all fields can be read. */
-  isComplete: boolean;
-  isMalformed: boolean;
-  /** Whether the capture lacks a part of it. */
-  isTruncated: boolean;
-  /** Whether the catalogue doesn't have its API or version. */
-  isUnknown: boolean;
-  /** Only with `withBytes`. The bytes are valid until `onExchange` returns. */
-  frame: CapturedMessage | undefined;
+/**
+ * How a request ended.
+ *
+ * - `response`: it got one.
+ * - `acks-0`: a Produce request that gets none.
+ * - `waiting`: the capture ends while it waits, and its time isn't up.
+ * - `closed-by-broker`, `closed-by-client`: the connection ended first.
+ * - `not-captured`: the capture lacks bytes that the broker sent.
+ * - `no-response`: none came in time, or none could be read.
+ */
+export type Outcome =
+  | "response"
+  | "acks-0"
+  | "waiting"
+  | "closed-by-broker"
+  | "closed-by-client"
+  | "not-captured"
+  | "no-response";
+
+/** An error code in a response, and the entry that has it. */
+export interface EntryError {
+  code: number;
+  /** The name, such as `NOT_LEADER_OR_FOLLOWER`. For an unknown code, its number. */
+  name: string;
+  topic: string | undefined;
+  partition: number | undefined;
+  group: string | undefined;
 }
 
-/** A request, with its response if the capture has one. */
-export interface Exchange {
-  /** Number in the capture, from 1, in the order in which exchanges ended. */
+/** The facts of a request and its response. */
+export interface ExchangeFacts {
+  /** Counts from 1, in the order in which exchanges end. */
   number: number;
-  connection: ClientConnection;
-  request: SentRequest;
-  clientId: string | null;
   /** When the whole request was there, in microseconds since 1970. NaN if the capture has no times. */
   time: number;
   /** From there until the whole response was there. */
-  latencyMs: number | undefined;
+  latencyMs: number | null;
+  /** Address and port: `10.0.0.7:51234`. */
+  client: string;
+  broker: string;
+  apiKey: number;
+  /** Null if the key is unknown. */
+  apiName: string | null;
+  apiVersion: number;
+  correlationId: number;
+  clientId: string | null;
+  /** Name and version of the client's library, if it has told them on this connection. */
+  clientSoftware: string | null;
+  /** The topics in both messages. A topic whose name isn't known appears as its ID. */
+  topics: readonly string[];
+  groups: readonly string[];
+  errors: readonly EntryError[];
+  outcome: Outcome;
+  /** How long the client has to pause, because it exceeded a quota. */
+  throttleMs: number;
   /** Sizes on the wire. */
   requestBytes: number;
-  responseBytes: number | undefined;
-  /** False for a Produce request with acks=0. */
-  hasResponse: boolean;
+  responseBytes: number | null;
+}
+
+/** All that filters, tables and summaries need. It is plain data, so you can keep it or send it to another thread. */
+export interface ExchangeRow extends ExchangeFacts {
+  /** The topics that a Fetch request asks for through its session, as far as they are known. */
+  sessionTopics: readonly string[] | undefined;
+  /** The IDs among all those topics. */
+  unnamedTopics: readonly string[];
+  /** How long the broker may hold the request on purpose. 0 unless it is a long poll. */
+  maxWaitMs: number;
+  /** The part of the latency in which an earlier long poll blocked the connection. */
+  queuedMs: number;
+  /** What is wrong with the bytes of the messages. */
+  flaws: readonly Flaw[];
+}
+
+/** A fault in the bytes of a message. `cut-off` is a message in which the capture ends. */
+export interface Flaw {
+  kind: "unknown" | "malformed" | "truncated" | "cut-off" | "leftover" | "too-large";
+  direction: "request" | "response";
+  leftoverBytes: number;
+}
+
+/** A request, with its response if there is one. */
+export interface Exchange extends ExchangeRow {
+  connection: ClientConnection;
   sent: DissectedMessage;
   received: DissectedMessage | undefined;
 }
 
-/** The size of a message on the wire, also if the capture doesn't have all of it. */
-export function sizeOnWire(message: CapturedMessage): number {
-  const { bytes, isTruncated } = message;
-  return isTruncated ? 4 + new DataView(bytes.buffer, bytes.byteOffset).getInt32(0) : bytes.length;
+/** How a connection ended, and which side ended it. */
+export interface Closing {
+  how: ConnectionEnd["how"];
+  by: "client" | "broker" | undefined;
+  time: number;
 }
 
-/** API keys are the same in all releases. */
-const API_VERSIONS = 18;
+/** What happens between clients and brokers. Times are in microseconds since 1970. */
+export type TrafficEvent =
+  /** The connection was accepted. Without `hasStart`, it was open before and its first request has been found. */
+  | { kind: "opened"; connection: ClientConnection; time: number }
+  /** An attempt to connect got a reset, or no reply. */
+  | { kind: "refused"; connection: ClientConnection; time: number; how: "reset" | "silence" }
+  /** The last event of a connection that was opened. */
+  | ({ kind: "closed"; connection: ClientConnection } & Closing)
+  /** A request is complete. Its bytes are valid during this event. The same object comes again as an exchange. */
+  | { kind: "request"; exchange: Exchange }
+  /** The response is complete, and its bytes are valid during this event. Or it is clear that none will come. */
+  | { kind: "exchange"; exchange: Exchange };
 
-/**
- * The version of a message's body; undefined if it is unknown.
- * @source KIP-511: brokers read an ApiVersions request of an unknown version as v0
- */
-export function bodyVersionOf(message: CapturedMessage): number | undefined {
-  const { request, headerVersion } = message;
-  const version = message.kind === "request" ? request.apiVersion : message.apiVersion;
-  if (headerVersion !== undefined) return version;
-  return message.kind === "request" && request.apiKey === API_VERSIONS ? 0 : undefined;
+/** Returns the row of an exchange, without the messages that take most of its memory. */
+export function rowOf({ connection: _, sent: _sent, received: _received, ...row }: Exchange): ExchangeRow {
+  return row;
 }
 
-/** Returns how to decode a message; undefined if its API or version is unknown. */
-export function subjectOf(catalog: Catalog, message: CapturedMessage): Subject | undefined {
-  const { direction, request, headerVersion } = message;
-  const api = catalog.findApi(request.apiKey);
-  if (!api || headerVersion === undefined) return undefined;
-  return { kind: "frame", api: api.name, direction, version: bodyVersionOf(message)!, sizePrefix: true };
-}
-
-/** The request, and the response if the capture has it. */
+/** The request, and the response if there is one. */
 export function messagesOf({ sent, received }: Exchange): DissectedMessage[] {
   return received ? [sent, received] : [sent];
-}
-
-/** The topics of the request, then those that only the response has. */
-export function topicsOf({ sent, received }: Exchange): ReadonlySet<string> {
-  if (received)
-    for (const topic of received.topics)
-      if (!sent.topics.has(topic)) return new Set([...sent.topics, ...received.topics]);
-  return sent.topics;
-}
-
-/** A number for the API, version and direction of a message. It is faster than a text as the key of a map. */
-export function layoutKeyOf({ request, direction }: CapturedMessage, version: number): number {
-  return (request.apiKey * 0x1_0000 + version) * 2 + (direction === "request" ? 0 : 1);
 }

@@ -1,14 +1,28 @@
 import type { Catalog } from "../catalog/index.ts";
 import { encodeValue } from "../codec/index.ts";
-import { isHarmless, isHarmlessConfig } from "../edit/index.ts";
-import type { FieldLayout, FixedType, LengthEncoding, StructLayout, TypeLayout } from "../layout/index.ts";
+import {
+  type ArrayLayout,
+  FIXED_SIZES,
+  type FieldLayout,
+  type FixedType,
+  type SizedTypeLayout,
+  type StructLayout,
+  type TypeLayout,
+} from "../layout/index.ts";
+import {
+  HIDDEN,
+  LONGEST_NUMBER,
+  mayBeText,
+  mayShow,
+  readConsumerMember,
+  roleOf,
+  type Surroundings,
+  secretsIn,
+} from "../protocol/index.ts";
 import { toBase64 } from "../wire/index.ts";
 import { Cursor } from "./cursor.ts";
-import { bodyVersionOf, type DissectedMessage, layoutKeyOf } from "./exchange.ts";
 import { type Literal, toLiteral } from "./literal.ts";
-
-/** Kafka writes this for the values of configurations. */
-const HIDDEN = "[hidden]";
+import { type DissectedMessage, hasSecret, isDamaged } from "./message.ts";
 
 /** Takes the parts of a JSON text. */
 export interface JsonSink {
@@ -41,9 +55,9 @@ export class JsonWriter {
   readonly #out: JsonSink;
   readonly #options: JsonOptions;
   readonly #cursor = new Cursor();
-  readonly #writers = new Map<number, Write>();
-  /** The last string in a field `name` or `key`: a configuration's name is before its value. */
-  #name = "";
+  readonly #writers = new Map<StructLayout, Write>();
+  readonly #around: Surroundings = { isDamaged: false, name: "", requestHasSecret: undefined };
+  #request: DissectedMessage | undefined;
 
   constructor(catalog: Catalog, out: JsonSink, options: JsonOptions) {
     this.#catalog = catalog;
@@ -51,21 +65,25 @@ export class JsonWriter {
     this.#options = options;
   }
 
-  /** Writes a message that has its frame, or null if it isn't complete. Bytes after it are ignored. */
-  write(message: DissectedMessage | undefined): void {
+  /**
+   * Writes a message that has its frame, or null if it isn't complete. Bytes after it are ignored.
+   * @param request of a response
+   */
+  write(message: DissectedMessage | undefined, request?: DissectedMessage): void {
     if (!message?.isComplete) return this.#out.ascii("null");
-    const frame = message.frame!;
-    const version = bodyVersionOf(frame)!;
-    const key = layoutKeyOf(frame, version);
-    let write = this.#writers.get(key);
-    if (!write) {
-      const layout = this.#catalog.bodyLayout(this.#catalog.api(frame.request.apiKey), frame.direction, version);
-      write = this.#struct(layout.struct);
-      this.#writers.set(key, write);
-    }
-    this.#name = "";
-    this.#cursor.open(frame.bytes, frame.bodyStart, frame.bytes.length);
-    write();
+    const { bytes, bodyStart } = message.frame!;
+    this.#request = request;
+    this.#around.isDamaged = !this.#options.showSecrets && isDamaged(message);
+    this.#around.name = "";
+    this.#around.requestHasSecret = undefined;
+    this.#cursor.open(bytes, bodyStart, bytes.length);
+    this.#writerOf(message.layout!.struct)();
+  }
+
+  #writerOf(struct: StructLayout): Write {
+    const write = this.#writers.get(struct) ?? this.#struct(struct);
+    this.#writers.set(struct, write);
+    return write;
   }
 
   #struct(struct: StructLayout): Write {
@@ -97,13 +115,19 @@ export class JsonWriter {
     }));
     return (count) => {
       let comma = fields.length > 0 ? "," : "";
+      const written = new Set<number>();
       for (let i = 0; i < count; i++) {
         const [tag, size] = [cursor.uvarint(), cursor.uvarint()];
         const field = known.find((field) => field.tag === tag);
-        if (!field || field.atDefault.every((byte, at) => byte === cursor.bytes[cursor.at + at])) {
+        // If a tag is repeated, its last value counts.
+        if (
+          !field ||
+          (!written.has(tag) && field.atDefault.every((byte, at) => byte === cursor.bytes[cursor.at + at]))
+        ) {
           cursor.skip(field?.atDefault.length ?? size);
           continue;
         }
+        written.add(tag);
         out.ascii(comma);
         out.literal(field.key);
         field.write();
@@ -116,33 +140,30 @@ export class JsonWriter {
     const [cursor, out] = [this.#cursor, this.#out];
     switch (type.kind) {
       case "array":
-        return this.#array(type.length, this.#value(field, type.element));
+        return this.#array(type, this.#value(field, type.element));
       case "struct": {
         const write = this.#struct(type.struct);
         return type.presence ? () => (cursor.presence(type.presence) ? write() : out.ascii("null")) : write;
       }
       case "string":
-        return this.#string(field, type.length);
+        return this.#string(field, type);
       case "records":
-        return this.#records(type.length);
-      case "bytes": {
-        const isHidden = !this.#options.showSecrets && !isHarmless(this.#catalog, field);
-        return () => {
-          const size = cursor.length(type.length);
-          if (size < 0) return out.ascii("null");
-          const bytes = cursor.bytes.subarray(cursor.skip(size), cursor.at);
-          out.string(isHidden && size > 0 ? HIDDEN : toBase64(bytes));
-        };
+        return this.#records(type);
+      case "bytes":
+        return this.#bytes(field, type);
+      default: {
+        const [write, size, around] = [this.#fixed(type.kind), FIXED_SIZES[type.kind]!, this.#around];
+        return size <= LONGEST_NUMBER
+          ? write
+          : () => (around.isDamaged && this.#skipText(size) ? out.ascii("null") : write());
       }
-      default:
-        return this.#fixed(type.kind);
     }
   }
 
-  #array(encoding: LengthEncoding, write: Write): Write {
+  #array(type: ArrayLayout, write: Write): Write {
     const [cursor, out] = [this.#cursor, this.#out];
     return () => {
-      const count = cursor.count(encoding);
+      const count = cursor.length(type);
       for (let i = 0; i < count; i++) {
         out.ascii(i === 0 ? "[" : ",");
         write();
@@ -152,11 +173,11 @@ export class JsonWriter {
   }
 
   /** Writes the end of the key too, because it can be `records` or `recordsSizeInBytes`. */
-  #records(encoding: LengthEncoding): Write {
+  #records(type: SizedTypeLayout): Write {
     const [cursor, out] = [this.#cursor, this.#out];
     const { records } = this.#options;
     return () => {
-      const size = cursor.length(encoding);
+      const size = cursor.length(type);
       if (size < 0) return out.ascii('":null');
       const start = cursor.skip(size);
       out.ascii(records ? '":' : 'SizeInBytes":');
@@ -165,18 +186,48 @@ export class JsonWriter {
     };
   }
 
-  #string(field: FieldLayout, encoding: LengthEncoding): Write {
-    const [cursor, out] = [this.#cursor, this.#out];
-    const isKnown = this.#options.showSecrets || isHarmless(this.#catalog, field);
+  #string(field: FieldLayout, type: SizedTypeLayout): Write {
+    const [cursor, out, around] = [this.#cursor, this.#out, this.#around];
     const isName = field.key === "name" || field.key === "key";
+    const mayQuote = /errorMessage$/i.test(field.key);
     return () => {
-      const size = cursor.length(encoding);
+      const size = cursor.length(type);
       if (size < 0) return out.ascii("null");
       const text = cursor.text(size);
-      if (isName) this.#name = text;
-      const isHidden = !isKnown && text !== "" && !(field.key === "value" && isHarmlessConfig(this.#name, text));
-      out.string(isHidden ? HIDDEN : text);
+      if (isName) around.name = text;
+      if (mayQuote && this.#request) around.requestHasSecret ??= hasSecret(this.#catalog, this.#request);
+      out.string(this.#options.showSecrets || mayShow(this.#catalog, field, text, around) ? text : HIDDEN);
     };
+  }
+
+  /** A subscription or an assignment is followed by its fields, under a key that ends in `Decoded`. */
+  #bytes(field: FieldLayout, type: SizedTypeLayout): Write {
+    const [cursor, out, catalog] = [this.#cursor, this.#out, this.#catalog];
+    const role = roleOf(field.message, field.schemaPath);
+    return () => {
+      const size = cursor.length(type);
+      if (size < 0) return out.ascii("null");
+      const start = cursor.skip(size);
+      const bytes = cursor.bytes.subarray(start, cursor.at);
+      const member = role && !this.#around.isDamaged ? readConsumerMember(catalog, role, bytes) : undefined;
+      const isShown = member
+        ? secretsIn(catalog, member.layout.struct, member.value).next().done
+        : mayShow(catalog, field, bytes, this.#around);
+      out.string(isShown || this.#options.showSecrets ? toBase64(bytes) : HIDDEN);
+      if (!member) return;
+      out.ascii(`,"${field.key}Decoded":`);
+      cursor.at = start + 2;
+      this.#writerOf(member.layout.struct)();
+    };
+  }
+
+  /** Passes over a number if its bytes may be a part of a text. */
+  #skipText(size: number): boolean {
+    const { bytes, at } = this.#cursor;
+    let run = 0;
+    for (let i = 0; i < size && run <= LONGEST_NUMBER; i++) run = mayBeText(bytes[at + i]!) ? run + 1 : 0;
+    if (run > LONGEST_NUMBER) this.#cursor.skip(size);
+    return run > LONGEST_NUMBER;
   }
 
   #fixed(kind: FixedType): Write {
@@ -199,7 +250,7 @@ export class JsonWriter {
       case "float64":
         return () => {
           const value = cursor.float64();
-          out.ascii(Number.isFinite(value) ? String(value) : `"${value}"`);
+          out.ascii(Object.is(value, -0) ? "-0.0" : Number.isFinite(value) ? String(value) : `"${value}"`);
         };
       case "uuid":
         return () => out.string(cursor.uuid());

@@ -1,14 +1,10 @@
-import type { Catalog, Direction } from "../catalog/index.ts";
+import type { Catalog } from "../catalog/index.ts";
 import type { CompressionType } from "../compression/index.ts";
 import type { WireError } from "../error/index.ts";
-import { decodeFrame, decodeMessage, traceRecords } from "../protocol/index.ts";
+import { decodeFrame, decodeMessage, type Subject, traceRecords } from "../protocol/index.ts";
 import type { Found, Node } from "../trace/index.ts";
 
-/** Message, version and framing of some bytes. */
-export type Subject =
-  | { kind: "frame"; api: string; direction: Direction; version: number; sizePrefix: boolean; headerVersion?: number }
-  | { kind: "message"; name: string; version: number; stored: boolean }
-  | { kind: "records" };
+export type { Subject };
 
 /** A message in the editor: its bytes, and which message they are. Everything else comes from decoding them. */
 export interface Doc {

@@ -9,7 +9,6 @@ export { applyEdit, type Edited } from "./apply.ts";
 export { type Doc, openDoc, type Subject, type View } from "./doc.ts";
 export { type Editing, editingOf, type Ghost, ghostsOf } from "./editing.ts";
 export type { Edit } from "./edits.ts";
-export { isHarmless, isHarmlessConfig } from "./harmless.ts";
 export { History } from "./history.ts";
 export { atVersion } from "./new-doc.ts";
 export { openBroken } from "./open-broken.ts";

@@ -1,19 +1,14 @@
 import type { Catalog } from "../catalog/index.ts";
+import { LONGEST_NUMBER, mayBeText, mayShow, type Surroundings } from "../protocol/index.ts";
 import { BATCH, TRUNCATED_BATCH } from "../records/index.ts";
 import { CONTENT, encodingOf, faultsIn, findingOf, kindOf, prefixOf, UNDECODED } from "../trace/index.ts";
 import { crcSplices } from "./crcs.ts";
 import type { Doc, View } from "./doc.ts";
 import { isDerived, writtenAs } from "./fields.ts";
-import { isHarmless, isHarmlessConfig } from "./harmless.ts";
 import { idOf, type Place, partsOf, pathAt, placeAt, rootOf } from "./place.ts";
 import { spliced } from "./splice.ts";
 
 const FILLER = 0x78;
-/**
- * Maximum length of consecutive number bytes without 00, 01 or ff. A longer run may be text or a key that was decoded
- * wrongly.
- */
-const LONGEST_NUMBER = 3;
 
 /** Bytes that were blanked. The elements of an array are counted together: `topics[].configs[].value`. */
 export interface Blanked {
@@ -35,8 +30,13 @@ interface Secret {
  * that weren't decoded. Sizes stay the same and CRCs are updated, so the message decodes as before. If compressed
  * records contain anything that may be a secret, all of their bytes are blanked, and they can't be decompressed
  * anymore.
+ * @param requestHasSecret for a response, whether its request had a secret that an error message could quote
  */
-export function blankSecrets(catalog: Catalog, view: View): { doc: Doc; blanked: Blanked[] } {
+export function blankSecrets(
+  catalog: Catalog,
+  view: View,
+  requestHasSecret?: boolean,
+): { doc: Doc; blanked: Blanked[] } {
   const { doc } = view;
   const bytes = doc.bytes.slice();
   const counts = new Map<string, number>();
@@ -46,14 +46,14 @@ export function blankSecrets(catalog: Catalog, view: View): { doc: Doc; blanked:
   };
   const isNumber = new Uint8Array(bytes.length);
   const isDamaged = doc.subject.kind !== "records" && view.error !== undefined;
-  findSecrets(catalog, doc.bytes, rootOf(view), isDamaged, (secret) => {
+  findSecrets(catalog, doc.bytes, rootOf(view), { isDamaged, requestHasSecret }, (secret) => {
     const { place, start, end } = secret;
     if (secret.isNumber) return void isNumber.fill(1, start, end);
     bytes.fill(FILLER, start, end);
     count(place, end - start);
   });
   for (let from = 0, at = 0; at <= bytes.length; at++) {
-    if (isNumber[at] === 1 && bytes[at]! > 1 && bytes[at] !== 0xff) continue;
+    if (isNumber[at] === 1 && mayBeText(bytes[at]!)) continue;
     if (at - from > LONGEST_NUMBER) {
       // Keep the length of a varint, and keep a length that is too large, so that the mistake stays visible.
       for (let i = from; i < at; i++) bytes[i] = (bytes[i]! & 0x80) | 0x7e;
@@ -69,20 +69,21 @@ export function blankSecrets(catalog: Catalog, view: View): { doc: Doc; blanked:
 /**
  * Looks for secrets in a place and everything in it.
  * @param bytes bytes that contain the place
- * @param isDamaged whether decoding failed anywhere, so that fields may have the wrong bytes
  */
 function findSecrets(
   catalog: Catalog,
   bytes: Uint8Array,
   place: Place,
-  isDamaged: boolean,
+  outside: Surroundings,
   found: (secret: Secret) => void,
 ): void {
   const { node } = place;
   const { start, end, children, notes } = node;
-  const isDoubtful = isDamaged || (kindOf(node) === "record-batch" && faultsIn(node).length > 0);
-  if (children.length > 0 && !findingOf(node, "assumed")) {
-    for (const part of partsOf(place)) findSecrets(catalog, bytes, part, isDoubtful, found);
+  const isDoubtful = outside.isDamaged || (kindOf(node) === "record-batch" && faultsIn(node).length > 0);
+  const around = { ...outside, isDamaged: isDoubtful };
+  // A record that only looks like one of Kafka's own can be user data.
+  if (children.length > 0 && findingOf(node, "assumed")?.topic === undefined) {
+    for (const part of partsOf(place)) findSecrets(catalog, bytes, part, around, found);
     return;
   }
   const type = writtenAs(node);
@@ -90,7 +91,8 @@ function findSecrets(
     if (isDoubtful && kindOf(node) === "value" && !isDerived(node)) found({ place, start, end, isNumber: true });
     return;
   }
-  if (!isDoubtful && (notes?.inner ? isClean(catalog, notes.inner.bytes, place) : isKnown(catalog, place))) return;
+  if (notes?.inner ? !isDoubtful && isClean(catalog, notes.inner.bytes, place) : isKnown(catalog, place, around))
+    return;
   const from = start + (prefixOf(node)?.size ?? 0);
   const head = Math.min(from + headSize(bytes, place), end);
   if (from < head) found({ place, start: from, end: head, isNumber: true });
@@ -101,7 +103,7 @@ function findSecrets(
 function isClean(catalog: Catalog, inflated: Uint8Array, leaf: Place): boolean {
   let isClean = true;
   for (const part of partsOf(leaf))
-    findSecrets(catalog, inflated, part, false, () => {
+    findSecrets(catalog, inflated, part, { isDamaged: false }, () => {
       isClean = false;
     });
   return isClean;
@@ -123,9 +125,10 @@ function headSize(bytes: Uint8Array, { node, parent }: Place): number {
 }
 
 /** Whether a string or bytes are known to be harmless. */
-function isKnown(catalog: Catalog, { node: { of, value }, parent }: Place): boolean {
-  if (of.kind !== "field") return false;
-  if (of.key !== "value" || typeof value !== "string") return isHarmless(catalog, of);
-  const name = parent?.node.children.find(({ of }) => of.kind === "field" && (of.key === "name" || of.key === "key"));
-  return isHarmlessConfig(String(name?.value), value);
+function isKnown(catalog: Catalog, { node: { of, value }, parent }: Place, around: Surroundings): boolean {
+  if (of.kind !== "field" || typeof value !== "string") return false;
+  const name = (of.key === "value" ? parent : undefined)?.node.children.find(
+    ({ of }) => of.kind === "field" && (of.key === "name" || of.key === "key"),
+  );
+  return mayShow(catalog, of, value, { ...around, name: String(name?.value) });
 }

@@ -3,6 +3,7 @@
  * @module
  */
 
+export { counted, grouped } from "./counted.ts";
 export { type ErrorCode, KwireError, type KwireErrorOptions } from "./kwire-error.ts";
 export { formatSchemaProblem, SchemaError, type SchemaProblem } from "./schema-error.ts";
 export { checkKeys, checkSpelling, didYouMean } from "./unknown-key.ts";

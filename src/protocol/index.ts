@@ -2,7 +2,7 @@
 
 export { type AdvertisedApis, readApiVersions } from "./api-versions-response.ts";
 export { openConsumerProtocol } from "./embedded/consumer-protocol.ts";
-export { roleOf } from "./embedded/group-member.ts";
+export { readConsumerMember, roleOf } from "./embedded/group-member.ts";
 export { type LogRecordJson, logRecordJson } from "./embedded/log-record-json.ts";
 export { readSaslToken, type SaslToken } from "./embedded/sasl-tokens.ts";
 export {
@@ -37,5 +37,16 @@ export {
 } from "./parts.ts";
 export { recordsAsJson, splitBatches } from "./records-json.ts";
 export { sampleOf, sampleValue } from "./sample.ts";
+export {
+  canHaveSecret,
+  HIDDEN,
+  LONGEST_NUMBER,
+  mayBeText,
+  mayShow,
+  mayShowClientId,
+  type Surroundings,
+  secretsIn,
+} from "./secrets.ts";
 export { frameJson, frameSpecimen, isSampleFrame, messageSpecimen, type Specimen } from "./specimen.ts";
 export { type DecodedMessage, decodeMessage, encodeMessage, withOwnVersion } from "./stored.ts";
+export type { Subject } from "./subject.ts";

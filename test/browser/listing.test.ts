@@ -46,6 +46,13 @@ test("keys, filters and the time line select an exchange", async () => {
   await shows(page, ".entry h2", "WriteTxnMarkers v2");
   await page.fill(".filters > input", "zebra");
   await shows(page, ".entry", "No results");
+  await page.fill(".filters > input", "api=JoinGroup group=java-txn-read");
+  expect(await page.locator(".entries [aria-selected]").count()).toBe(2);
+});
+
+test("the number of problems leads to their rows", async () => {
+  const page = await dropped(readData("raw-unknown.pcap"));
+  await page.fill(".filters > input", "zebra");
   await page.click('button:text-is("3 problems")');
   expect(await page.locator(".entries [aria-selected]").count()).toBe(3);
 });

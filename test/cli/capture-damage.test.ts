@@ -28,6 +28,7 @@ The capture is missing 1,072 bytes: packets were dropped or truncated.
 2 messages couldn't be read completely. Use --tree NUMBER to see why:
   exchange 22: truncated request
   exchange 24: truncated response
+To lose less, run tcpdump with -s 0 -B 65536 and a filter for the broker's port.
 `);
   expect(code).toBe(1);
 });
@@ -44,15 +45,23 @@ test.each([
     "exchange 2: truncated request",
   ],
   [
-    "a record that looks like HTTP at the start",
-    captureOf(Buffer.from("GET / HTTP/1.1\r\n"), apiVersions()),
-    "15 in Kafka messages + 16 not read",
+    "a malformed first response",
+    writePcap(
+      [apiVersions(), hex("00000005 00000001 00")].map((bytes, i) => ({ stream: 0, isFromClient: i === 0, bytes })),
+    ),
+    "exchange 1: malformed response",
   ],
   ["a packet of 4 GB", captureOf(apiVersions()).fill(0xff, 32, 36), "the last 71 bytes of the file weren't read"],
 ])("%s ends with exit code 1", async (_, capture, text) => {
   const { stderr, code } = await kwire(["capture", "-"], capture);
   expect(stderr).toContain(text);
   expect(code).toBe(1);
+});
+
+test("a capture can begin inside a record that looks like HTTP", async () => {
+  const { stderr, code } = await kwire(["capture", "-"], captureOf(Buffer.from("GET / HTTP/1.1\r\n"), apiVersions()));
+  expect(stderr).toContain("15 in Kafka messages + 16 not read");
+  expect(code).toBe(0);
 });
 
 test("a compression bomb is an error in its exchange", async () => {
@@ -101,7 +110,7 @@ test("a topic ID without a name doesn't get the name of the topic before it", as
 test("an unknown API or version is an error in its row", async () => {
   const { stdout, stderr } = await kwire(["capture", "test/dissect/data/raw-unknown.pcap.gz", "--errors"]);
   expect(stdout).toMatch(
-    /Produce v99 +37 unknown API or version\n.*API 999 v0 +17 unknown API or version, no response/,
+    /Produce v99 +37 \S+ unknown API or version\n.*API 999 v0 +17 \S+ unknown API or version, no response/,
   );
   expect(stderr).toContain("exchange 1: unknown API or version");
 });

@@ -30,7 +30,7 @@ test("the last lines say where the bytes went", async () => {
     "71 exchanges in 302 packets. TCP data: 31,556 bytes = 31,556 in Kafka messages + 0 not read.\n",
   );
   expect((await kwire(["capture", capture("java-tls")])).stderr).toBe(
-    "0 exchanges in 276 packets. TCP data: 46,641 bytes = 0 in Kafka messages + 0 not read + 46,641 in TLS.\n",
+    "0 exchanges in 276 packets. TCP data: 46,641 bytes = 0 in Kafka messages + 0 not read + 46,641 in TLS.\nTLS connections are encrypted. To read them, use kwire's Wireshark plugin with a key log.\n",
   );
 });
 
@@ -48,9 +48,10 @@ describe("filters", () => {
     [["--api", "fetch"], 7],
     [["--api", "1"], 7],
     [["--client-id", "java-admin"], 8],
-    [["--topic", "java-txn-in"], 10],
+    [["--topic", "java-txn-in"], 14],
     [["--slow", "100"], 5],
-    [["--errors"], 3],
+    // Its three error codes are steps of the protocol.
+    [["--errors"], 0],
     [["--api", "fetch", "--slow", "500"], 2],
     [["--client-id", "nobody"], 0],
   ])("%j", async (options, count) => {
@@ -86,11 +87,15 @@ describe("--ndjson", () => {
         "clientId": "java-producer",
         "clientSoftware": "apache-kafka-java 4.4.0",
         "correlationId": 5,
+        "errorEntries": [],
         "errors": [],
+        "groups": [],
         "latencyMs": 13.87,
         "number": 10,
+        "outcome": "response",
         "requestBytes": 4472,
         "responseBytes": 132,
+        "throttleMs": 0,
         "time": "2026-11-30T21:31:35.588198Z",
         "topics": [
           "java-none",
@@ -132,7 +137,8 @@ test("--parquet writes the same rows as --ndjson", async () => {
     expect(rows).toHaveLength(lines.length);
     expect(Object.keys(rows[0]!)).toEqual(documentedColumns("Exchanges"));
     for (const [i, { time, request, response, ...row }] of rows.entries()) {
-      const line = JSON.parse(lines[i]!);
+      // Tables keep their columns, so that old and new files read as one.
+      const { outcome, groups, throttleMs, errorEntries, ...line } = JSON.parse(lines[i]!);
       expect({
         ...row,
         number: Number(row.number),

@@ -160,3 +160,28 @@ describe("bytes that aren't a frame", () => {
     expect(conversation.end("request")).toMatchObject([{ kind: "request", isTruncated: true, bytes: start }]);
   });
 });
+
+describe("a proxy", () => {
+  const request = (id: number) => Uint8Array.of(0, 0, 0, 10, 0, 18, 0, 0, 0, 0, 0, id, 0xff, 0xff);
+  const response = (id: number) => Uint8Array.of(0, 0, 0, 4, 0, 0, 0, id);
+
+  test("learns why it has to pass bytes on, and gets those that wait in the other direction", () => {
+    const conversation = new Conversation({ apis: catalog, onFault: "pass" });
+    expect([...conversation.push("request", request(1).subarray(0, 9))]).toEqual([]);
+    expect([...conversation.push("response", response(5))]).toMatchObject([
+      {
+        kind: "unknown",
+        direction: "response",
+        error: { reason: "no request waits for this response: correlation ID 5" },
+      },
+      { kind: "unknown", direction: "request", bytes: request(1).subarray(0, 9) },
+    ]);
+  });
+
+  test("sees which response came too early", () => {
+    const conversation = new Conversation({ apis: catalog, onFault: "pass" });
+    expect([1, 2, 3].flatMap((id) => [...conversation.push("request", request(id))])).toHaveLength(3);
+    const pieces = [1, 3, 2].flatMap((id) => [...conversation.push("response", response(id))]);
+    expect(pieces).toMatchObject([false, true, false].map((isOutOfOrder) => ({ isOutOfOrder })));
+  });
+});

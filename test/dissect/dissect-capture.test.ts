@@ -28,7 +28,11 @@ function dissect<T>(
   const exchanges: Kept<T>[] = [];
   const onExchange = (exchange: Exchange): void =>
     void exchanges.push({ ...exchange, kept: messagesOf(exchange).map(keep) });
-  const { capture, counts } = dissectCapture({ catalog, withBytes: true, onExchange });
+  const { capture, counts } = dissectCapture({
+    catalog,
+    bytes: "borrowed",
+    onEvent: (event) => event.kind === "exchange" && onExchange(event.exchange),
+  });
   const memory = new Uint8Array(20_000);
   for (let at = 0; at < file.length; at += memory.length) {
     const chunk = file.subarray(at, at + memory.length);
@@ -98,6 +102,8 @@ interface LogLine {
 /** What a broker's log has in another form: configurations are hidden, and share fetches have an empty text as records. */
 function normalized(apiKey: number, json: unknown): string {
   return JSON.stringify(sorted(json), (key, value) => {
+    // kwire adds the fields of subscriptions and assignments.
+    if (key.endsWith("Decoded")) return undefined;
     if (key === "value" && (apiKey === 33 || apiKey === 44)) return "[hidden]";
     return apiKey === 78 && (key === "records" || key === "recordsSizeInBytes") ? undefined : value;
   });
@@ -120,9 +126,9 @@ describe("writes the JSON of a broker's request log", () => {
 
   test.each([...log.keys()])("%s", (name) => {
     const { exchanges } = dissect(readData(`${name}.pcap`), jsonWriter(true));
-    const keyOf = (port: number, { apiKey, apiVersion, correlationId }: Exchange["request"]): string =>
+    const keyOf = (port: number, { apiKey, apiVersion, correlationId }: CapturedMessage["request"]): string =>
       [port, apiKey, apiVersion, correlationId].join();
-    const byKey = Map.groupBy(exchanges, ({ connection, request }) => keyOf(connection.client.port, request));
+    const byKey = Map.groupBy(exchanges, (own) => keyOf(own.connection.client.port, own));
     for (const line of log.get(name)!) {
       const entry = JSON.parse(line) as LogLine;
       const exchange = byKey.get(keyOf(entry.port, entry))?.shift();
@@ -157,7 +163,7 @@ describe("a capture that lacks bytes", () => {
     ["snap96.pcap", { exchanges: 24, frames: 1393, unread: 150, missing: 13_854 }],
   ])("%s: counts every byte once", (name, expected) => {
     const { exchanges, counts } = dissect(variant(name), () => undefined);
-    const { frames, unread, missing } = counts;
+    const { frames, notRead: unread, missing } = counts;
     expect({ exchanges: exchanges.length, frames, unread, missing }).toEqual(expected);
   });
 
@@ -180,8 +186,8 @@ test("TLS is named, and not read", () => {
 
 test("topic IDs get the names that earlier messages have", () => {
   const { exchanges } = dissect(readData("java-none.pcap"), () => undefined);
-  const fetches = exchanges.filter(({ request }) => request.apiKey === 1);
-  expect(fetches.map(({ sent }) => [...sent.topics])).toContainEqual(["java-none"]);
+  const fetches = exchanges.filter(({ apiKey }) => apiKey === 1);
+  expect(fetches.map(({ topics }) => topics)).toContainEqual(["java-none"]);
 });
 
 test("damaged captures end in exchanges, and their bytes add up", () => {

@@ -11,12 +11,22 @@ const API_VERSIONS = hex("0000000b 0012 0000 00000001 0001 63");
 /** Returns a line for each message. */
 function messagesIn(head: Buffer, packets: Buffer[]): string[] {
   const lines: string[] = [];
-  const onExchange = ({ connection, request, requestBytes, responseBytes }: Exchange): void => {
-    const line = JSON.stringify([connection.client.port, request, requestBytes]);
+  const onExchange = ({
+    connection,
+    apiKey,
+    apiVersion,
+    correlationId,
+    requestBytes,
+    responseBytes,
+  }: Exchange): void => {
+    const line = JSON.stringify([connection.client.port, apiKey, apiVersion, correlationId, requestBytes]);
     lines.push(line);
-    if (responseBytes !== undefined) lines.push(`${line} ${responseBytes}`);
+    if (responseBytes !== null) lines.push(`${line} ${responseBytes}`);
   };
-  const { capture } = dissectCapture({ catalog, onExchange });
+  const { capture } = dissectCapture({
+    catalog,
+    onEvent: (event) => event.kind === "exchange" && onExchange(event.exchange),
+  });
   capture.push(new Uint8Array(Buffer.concat([head, ...packets])));
   capture.end();
   return lines;
@@ -58,7 +68,7 @@ test.each([
     const ports: number[] = [];
     const { capture } = dissectCapture({
       catalog,
-      onExchange: ({ connection }) => ports.push(connection.client.port),
+      onEvent: (event) => event.kind === "exchange" && ports.push(event.exchange.connection.client.port),
     });
     capture.push(writePcap([]));
     for (let stream = 0; stream < length; stream++)

@@ -137,7 +137,6 @@ const SECRETS: Readonly<Record<string, Doc>> = {
   "metadata of an offset": frame("OffsetCommit", "request", 8, {
     topics: [{ name: "orders", partitions: [{ partitionIndex: 0, committedOffset: 1n, committedMetadata: SECRET }] }],
   }),
-  "the reason of a member": frame("JoinGroup", "request", 9, { reason: SECRET }),
   ...Object.fromEntries(
     COMPRESSION_TYPES.flatMap((compression) => [
       [`records of ${compression}`, produce(encodeBatch({ compression, records: [record, record] }))],
@@ -248,7 +247,7 @@ describe("the rest of a message stays as it is", () => {
     ["FindCoordinator", "response", 4, []],
     ["ConsumerGroupHeartbeat", "request", 1, []],
     ["DescribeConfigs", "response", 4, []],
-    ["JoinGroup", "request", 9, ["reason"]],
+    ["JoinGroup", "request", 9, []],
     ["CreateAcls", "request", 3, ["creations[].principal"]],
     ["OffsetCommit", "request", 10, ["topics[].partitions[].committedMetadata"]],
     [

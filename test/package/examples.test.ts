@@ -27,7 +27,7 @@ beforeAll(async () => {
   const tarball = await packPackage(directory);
   await outputOf("npm", ["install", "--no-audit", "--no-fund", tarball], { cwd: consumer });
   writeFileSync(join(consumer, "package.json"), JSON.stringify({ private: true, type: "module" }));
-  for (const program of programs) copyFileSync(join(FOLDER, program), join(consumer, program));
+  for (const program of [...programs, "broker.pcap.gz"]) copyFileSync(join(FOLDER, program), join(consumer, program));
 });
 afterAll(() => rmSync(directory, { recursive: true, force: true }));
 

@@ -1,6 +1,6 @@
 import type { Catalog } from "../../catalog/index.ts";
-import type { FieldPlace } from "../../codec/index.ts";
-import type { StructValue } from "../../layout/index.ts";
+import { decode, type FieldPlace } from "../../codec/index.ts";
+import type { MessageLayout, StructValue } from "../../layout/index.ts";
 import { type Node, note } from "../../trace/index.ts";
 import { openConnectProtocol } from "./connect-protocol.ts";
 import { openConsumerProtocol } from "./consumer-protocol.ts";
@@ -51,6 +51,27 @@ export function openGroupMember(catalog: Catalog, messageName: string, place: Fi
   if (misfit || hasRest) return undefined;
   note(nodes[1]!, { code: "assumed", topic: undefined });
   return nodes;
+}
+
+/** A member with a larger subscription or assignment would have about 250,000 partitions. */
+const MAX_MEMBER_BYTES = 1 << 20;
+
+/** Reads a subscription or an assignment; undefined unless it fits the consumer protocol to the last byte. */
+export function readConsumerMember(
+  catalog: Catalog,
+  role: Role,
+  bytes: Uint8Array,
+): { layout: MessageLayout; value: StructValue } | undefined {
+  const schema = catalog.findMessage(`ConsumerProtocol${role}`);
+  if (!schema || bytes.length < 2 || bytes.length > MAX_MEMBER_BYTES) return undefined;
+  const { lowest, highest } = schema.validVersions;
+  // Some clients write the version of their assignor here, and the fields of an older version.
+  for (let version = Math.min((bytes[0]! << 8) | bytes[1]!, highest); version >= lowest; version--) {
+    const layout = catalog.layout(schema.name, version);
+    const { value, end, error } = decode(layout, bytes, { start: 2, trace: false });
+    if (!error && end === bytes.length) return { layout, value };
+  }
+  return undefined;
 }
 
 /** Returns the first of these keys that has text, in the innermost struct that has one. */

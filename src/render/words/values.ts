@@ -1,4 +1,5 @@
 import type { Catalog } from "../../catalog/index.ts";
+import { counted } from "../../error/index.ts";
 import { labelOf } from "../../protocol/index.ts";
 import { attributeNames, BATCH, MESSAGE, RECORD, RECORD_HEADER } from "../../records/index.ts";
 import { kindOf, type Node, type NodeValue, type Part, prefixOf, type RecordFacts } from "../../trace/index.ts";
@@ -45,10 +46,7 @@ function scalarText(value: NodeValue, type: string): string {
   return Object.is(value, -0) ? "-0" : String(value);
 }
 
-/** `83 bytes`, `1 element`. */
-export function counted(n: number, noun: string): string {
-  return `${n} ${noun}${n === 1 ? "" : "s"}`;
-}
+export { counted };
 
 function uuidText(value: string): string {
   const bytes = parseUuid(value);

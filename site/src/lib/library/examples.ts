@@ -31,6 +31,7 @@ const ENTRIES: Record<string, string> = {
   "write-batch": "records",
   "fetch-records": "records",
   "produce-compressed": "records",
+  "read-capture": "traffic",
   "own-schema": "schema",
   "explain-bytes": "kafka-wire",
 };

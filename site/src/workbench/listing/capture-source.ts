@@ -1,15 +1,22 @@
+import {
+  apiTitle,
+  Coverage,
+  delayText,
+  formatMs,
+  hasFailed,
+  problemsOf,
+  Summarizer,
+  type Summary,
+  shownTopics,
+} from "kafka-wire/internal/analysis";
 import { defaultCatalog } from "kafka-wire/internal/catalog";
 import {
-  apiName,
+  CaptureFiles,
   type DissectedMessage,
-  type Dissection,
-  dissectCapture,
   type Exchange,
-  formatMs,
   messagesOf,
-  problemsOf,
+  rowOf,
   subjectOf,
-  topicsOf,
 } from "kafka-wire/internal/dissect";
 import { many } from "../../lib/many.ts";
 import type { Entry, EntryMessage, Listing, Source } from "./listing.ts";
@@ -19,55 +26,82 @@ const MAX_CELL = 300;
 
 /** Reads the exchanges of a packet capture. */
 export const captureSource: Source = async (reading) => {
-  const dissection = dissectCapture({
+  const [coverage, summarizer] = [new Coverage(), new Summarizer()];
+  const warnings: string[] = [];
+  const traffic = new CaptureFiles([{ ...reading, isPipe: false }], {
     catalog: defaultCatalog(),
-    withBytes: true,
-    onExchange: (exchange) => reading.found(entryOf(exchange), messagesOf(exchange).map(messageOf)),
+    bytes: "owned",
+    findsNames: true,
+    onError: ({ message }) => warnings.push(`Reading stopped at ${message}.`),
+    onEvent(event) {
+      if (event.kind === "exchange") reading.found(entryOf(event.exchange), messagesOf(event.exchange).map(messageOf));
+      if (reading.hasEnough) return;
+      coverage.add(event);
+      if (event.kind === "exchange") summarizer.add(event.exchange);
+    },
   });
-  const { capture } = dissection;
-  for await (const chunk of reading.chunks(0)) {
-    capture.push(chunk);
-    if (capture.counts.packets === 0) break;
+  for await (const _ of traffic.read()) {
+    if (traffic.dissection.capture.counts.packets === 0) return undefined;
+    if (reading.hasEnough) break;
   }
-  const error = reading.hasEnough ? undefined : capture.endFile();
-  if (!reading.hasEnough) capture.end();
-  return capture.counts.packets > 0 ? (entries) => listingOf(entries, dissection, error) : undefined;
+  const { dissection } = traffic;
+  if (coverage.exchanges === 0)
+    warnings.push(`No Kafka requests found in ${many(dissection.capture.counts.packets, "packet")}.`);
+  let sum = coverage.sum(dissection);
+  for (const { kind, text, details } of coverage.blindspots(dissection)) {
+    if (kind === "edges") sum += ` ${text}`;
+    // Each damaged message has a row that says so.
+    else if (kind !== "damaged") warnings.push(details.length > 0 ? `${text} (${details[0]})` : text);
+  }
+  return (entries) => ({ kind: "capture", entries, facts: factsOf(entries, summarizer.summary), warnings, sum });
 };
 
 function messageOf({ frame }: DissectedMessage): EntryMessage {
   const { kind, bytes } = frame!;
   const subject = subjectOf(defaultCatalog(), frame!);
-  return { label: kind === "request" ? "Request" : "Response", subject, bytes: bytes.slice() };
+  return { label: kind === "request" ? "Request" : "Response", subject, bytes };
 }
 
 function entryOf(exchange: Exchange): Entry {
-  const catalog = defaultCatalog();
-  const { number, time, latencyMs, request, requestBytes, responseBytes = 0 } = exchange;
-  const { client, broker, software } = exchange.connection;
-  const lane = clipped(exchange.clientId || client.address);
-  const title = `${apiName(catalog, request.apiKey)} v${request.apiVersion}`;
-  const latency = latencyMs === undefined ? "" : formatMs(latencyMs);
-  const topics = clipped([...topicsOf(exchange)].join(", "));
-  const library = software && ` (${clipped(software)})`;
+  const {
+    number,
+    time,
+    latencyMs,
+    client,
+    broker,
+    clientSoftware,
+    groups,
+    errors,
+    flaws,
+    requestBytes,
+    responseBytes,
+  } = exchange;
+  const lane = clipped(exchange.clientId || exchange.connection.client.address);
+  const title = `${apiTitle(exchange)} v${exchange.apiVersion}`;
+  const latency = latencyMs === null ? "" : formatMs(latencyMs);
+  const topics = clipped([...shownTopics(exchange), ...groups.map((group) => `group ${group}`)].join(", "));
+  const library = clientSoftware ? ` (${clipped(clientSoftware)})` : "";
   const sentAt: string | null = new Date(time / 1000).toJSON();
-  const about = [`${lane}${library}, from ${client.text} to ${broker.text}.`];
+  const about = [`${lane}${library}, from ${client} to ${broker}.`];
+  const delay = delayText(exchange);
   if (sentAt) about.push(`Sent ${sentAt.replace("T", " at ").replace("Z", " UTC")}.`);
-  if (latency) about.push(`Response after ${latency} ms.`);
-  if (!exchange.hasResponse) about.push("With acks=0, the broker doesn't respond.");
-  const faulty = messagesOf(exchange).findLastIndex(
-    (own) => own.errors.size > 0 || own.isMalformed || own.leftoverBytes > 0,
-  );
+  if (latency) about.push(`Response after ${latency} ms${delay && ` (${delay})`}.`);
+  if (exchange.outcome === "acks-0") about.push("With acks=0, the broker doesn't respond.");
+  const faulty = errors.length > 0 ? "response" : flaws.at(-1)?.direction;
   return {
     number,
     lane,
     start: sentAt ? time / 1000 : 0,
     length: Math.max(latencyMs ?? 0, 0),
     title,
-    cells: [latency, lane, title, topics, String(requestBytes + responseBytes)],
+    cells: [latency, lane, title, topics, String(requestBytes + (responseBytes ?? 0))],
     about: about.join(" "),
-    problems: problemsOf(catalog, exchange).slice(0, 8),
-    faultyMessage: faulty < 0 ? undefined : faulty,
-    errorCode: exchange.received?.errors.keys().next().value,
+    problems: problemsOf(exchange).slice(0, 8).map(clipped),
+    isNormal:
+      !hasFailed(exchange) && exchange.outcome !== "not-captured" && flaws.every(({ kind }) => kind === "cut-off"),
+    row: { ...rowOf(exchange), errors: errors.slice(0, 8) },
+    faultyMessage: faulty && Number(faulty === "response"),
+    errorCode: errors[0]?.code,
   };
 }
 
@@ -76,7 +110,8 @@ function clipped(text: string): string {
   return text.length <= MAX_CELL ? text : [...text.slice(0, MAX_CELL), "…"].join("");
 }
 
-function listingOf(entries: Entry[], { capture, counts }: Dissection, error: Error | undefined): Listing {
+/** Also puts the entries in the order of time, and makes their times relative to the first. */
+function factsOf(entries: Entry[], { exchanges, clients, brokers }: Summary): Listing["facts"] {
   entries.sort((a, b) => a.start - b.start);
   // Packets without a time are at 0.
   const origin = entries.find(({ start }) => start > 0)?.start ?? 0;
@@ -86,27 +121,14 @@ function listingOf(entries: Entry[], { capture, counts }: Dissection, error: Err
     entry.start = Math.max(entry.start - origin, 0);
     entry.cells.unshift((entry.start / 1000).toFixed(3));
     end = Math.max(end, entry.start + entry.length);
-    if (entry.length > (slowest?.length ?? 0)) slowest = entry;
+    if (entry.row!.maxWaitMs + entry.row!.queuedMs === 0 && entry.length > (slowest?.length ?? 0)) slowest = entry;
   }
   const duration = end < 1000 ? `${formatMs(end)} ms` : `${(end / 1000).toFixed(1)} s`;
   const facts: Listing["facts"] = [
-    { text: many(entries.length, "exchange") + (end > 0 ? ` in ${duration}` : "") },
-    { text: many(new Set(entries.map(({ lane }) => lane)).size, "client") },
+    { text: many(exchanges, "exchange") + (end > 0 ? ` in ${duration}` : "") },
+    { text: many(clients.length, "client") },
+    { text: many(brokers.length, "broker") },
   ];
   if (slowest) facts.push({ text: `Slowest: ${slowest.title}, ${formatMs(slowest.length)} ms`, entry: slowest });
-
-  const { frames, unread, foreign, missing, total } = counts;
-  const warnings = error ? [`Reading stopped at ${error.message}.`] : [];
-  if (entries.length === 0) warnings.push(`No Kafka requests found in ${many(capture.counts.packets, "packet")}.`);
-  else if (entries.every(({ problems }) => problems.includes("no response")))
-    warnings.push("No request has a response. Check that your capture filter includes both directions.");
-  if (foreign.has("TLS"))
-    warnings.push("TLS connections are encrypted. To read them, use kwire's Wireshark plugin with a key log.");
-  if (missing > 0) warnings.push(`The capture is missing ${many(missing, "byte")}: packets were dropped or truncated.`);
-  for (const link of capture.counts.unknownLinks) warnings.push(`Packets of link type ${link} can't be read.`);
-  const parts = [["Kafka messages", frames] as const, ...foreign].map(
-    ([what, count]) => `${count.toLocaleString("en")} in ${what}`,
-  );
-  const sum = `TCP data: ${many(total, "byte")} = ${parts.join(" + ")} + ${unread.toLocaleString("en")} not read.`;
-  return { kind: "capture", entries, facts, warnings, sum };
+  return facts;
 }

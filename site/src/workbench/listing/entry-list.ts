@@ -74,6 +74,7 @@ export class EntryList {
   #rowOf(entry: Entry, index: number): HTMLElement {
     const row = make("div", {
       id: `entry-${entry.number}`,
+      className: entry.isNormal ? "normal" : "",
       role: "row",
       ariaRowIndex: String(index + 2),
       ariaSelected: String(entry === this.#selected),

@@ -42,7 +42,7 @@ export class Lanes {
     const byTrack = Map.groupBy(entries, ({ lane }) => this.#tracks.get(lane));
     for (const track of new Set(this.#tracks.values())) {
       const own = byTrack.get(track) ?? [];
-      const failed = own.filter(({ problems }) => problems.length > 0);
+      const failed = own.filter(({ problems, isNormal }) => problems.length > 0 && !isNormal);
       track.innerHTML = `<svg viewBox="0 0 ${STEPS} 1" preserveAspectRatio="none"><path d="${this.#bars(own)}"/><path class="no" d="${this.#bars(failed)}"/></svg>`;
     }
   }

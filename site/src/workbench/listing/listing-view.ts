@@ -14,13 +14,13 @@ export interface ListingEvents {
   close(): void;
 }
 
-const hasProblem = ({ problems }: Entry): boolean => problems.length > 0;
+const hasProblem = ({ problems, isNormal }: Entry): boolean => problems.length > 0 && !isNormal;
 
 const KINDS = {
   capture: {
     noun: "exchange",
-    columns: ["Time, s", "Latency, ms", "Client", "API", "Topic", "Bytes", "Problem"],
-    placeholder: "Filter by API, client, topic or address",
+    columns: ["Time, s", "Latency, ms", "Client", "API", "Topic, group", "Bytes", "Problem"],
+    placeholder: "Filter by any word, or topic=orders group=billing",
     filters: { All: () => true, Problems: hasProblem, "Over 100 ms": ({ length }: Entry) => length > 100 },
     tickText: (ms: number) => `${ms / 1000} s`,
   },
@@ -65,7 +65,8 @@ export class ListingView {
       box.append(make("p", { className: "warnings", role: "alert" }, ...withCode(warnings.join(" "))));
     if (entries.length > 0) box.append(this.#lanes.element, both);
     box.append(make("div", { className: "tools" }, this.pane.tools, make("span", { className: "soft" }, sum)));
-    this.#filter(entries.find(({ errorCode }) => errorCode !== undefined) ?? entries.find(hasProblem));
+    const withCodes = entries.filter(({ errorCode }) => errorCode !== undefined);
+    this.#filter(withCodes.find(hasProblem) ?? entries.find(hasProblem) ?? withCodes[0]);
     this.focus();
   }
 

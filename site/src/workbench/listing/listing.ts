@@ -1,4 +1,4 @@
-import type { SeekableFile } from "kafka-wire/internal/dissect";
+import type { ExchangeRow, SeekableFile } from "kafka-wire/internal/dissect";
 import type { Subject } from "kafka-wire/internal/edit";
 
 /** The contents of a capture or a log segment, without their bytes. */
@@ -28,6 +28,10 @@ export interface Entry {
   cells: string[];
   about: string;
   problems: string[];
+  /** Whether the problems are only steps of the protocol, or the end of the capture. */
+  isNormal?: boolean;
+  /** The facts of an exchange, for filters. */
+  row?: ExchangeRow;
   /** The index of the message with a problem. */
   faultyMessage?: number | undefined;
   /** The first error code in the response. */

@@ -1,0 +1,30 @@
+import type { EntryError, ExchangeRow, Flaw } from "../dissect/index.ts";
+
+/** Error codes that are a step of the protocol. Every client gets them, and goes on by itself. */
+const STEPS: ReadonlySet<string> = new Set([
+  "MEMBER_ID_REQUIRED",
+  "REBALANCE_IN_PROGRESS",
+  "CONCURRENT_TRANSACTIONS",
+  "COORDINATOR_LOAD_IN_PROGRESS",
+]);
+
+/** Whether an error code is a normal step, and not a failure. */
+export function isStep({ apiName }: ExchangeRow, { name }: EntryError): boolean {
+  return apiName === "ApiVersions" ? name === "UNSUPPORTED_VERSION" : STEPS.has(name);
+}
+
+/** Whether an exchange failed. What the capture lacks isn't a failure, and brokers accept bytes after a message. */
+export function hasFailed(row: ExchangeRow): boolean {
+  const { outcome, errors, flaws } = row;
+  if (outcome === "no-response" || outcome === "closed-by-broker" || outcome === "closed-by-client") return true;
+  // A message that can't be read may have errors.
+  return (
+    errors.some((error) => !isStep(row, error)) ||
+    flaws.some((flaw) => flaw.kind !== "truncated" && isUnread(row, flaw))
+  );
+}
+
+/** Whether a flaw hides a part of the traffic. A client may try any version of ApiVersions, and its response can be read. */
+export function isUnread({ apiName }: ExchangeRow, { kind }: Flaw): boolean {
+  return kind === "unknown" ? apiName !== "ApiVersions" : kind !== "leftover" && kind !== "cut-off";
+}

@@ -1,0 +1,13 @@
+/**
+ * Reads packet captures and log segments of any size, in Node and in browsers.
+ * @module
+ */
+
+export {
+  type Capture,
+  type CapturedExchange,
+  type CaptureOptions,
+  type Filter,
+  readCapture,
+  type Source,
+} from "../analysis/index.ts";
