@@ -104,7 +104,8 @@ function turnHtml({ traced, direction, subject, says, what }: Message, [client, 
   const size = `${traced.bytes.length} bytes`;
   if (what !== undefined) return `${inline(what)} <span>${says ?? size}</span>`;
   const arrow = direction === "request" ? "M0 5h26M22 1l4 4-4 4" : "M28 5H2M6 1 2 5l4 4";
-  const way = `<svg class="arrow" width="28" height="10" viewBox="0 0 28 10" aria-hidden="true"><path d="${arrow}"/></svg><span class="sr">${direction === "request" ? "sends to" : "receives from"}</span>`;
+  const ending = /^you$/i.test(client) ? "" : "s";
+  const way = `<svg class="arrow" width="28" height="10" viewBox="0 0 28 10" aria-hidden="true"><path d="${arrow}"/></svg><span class="sr">${direction === "request" ? `send${ending} to` : `receive${ending} from`}</span>`;
   return `${client} ${way} ${server} <span>${says ?? (subject?.kind === "frame" ? `<a href="${ROOT}${subject.api}/v${subject.version}/#${direction}">${subject.api}</a> ${direction} v${subject.version}, ${size}` : size)}</span>`;
 }
 

@@ -153,3 +153,11 @@ test("accepts exactly the responses that kwire reads as right", () => {
     }),
   );
 });
+
+test.each([
+  ["622d62", /^right$/],
+  ["622062", /^wrong 16-20: A broker refuses/],
+  ["62622e", /^wrong 16-20: A broker refuses/],
+])("the software name %s is checked as a broker checks it", (name, expected) => {
+  expect(verdict("write-it", `00000013 0012 0004 0000012c 0001 61 00 04 ${name} 02 31 00`)).toMatch(expected);
+});

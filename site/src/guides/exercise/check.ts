@@ -1,4 +1,4 @@
-import type { Field, List } from "./field.ts";
+import type { Field, LengthForm, List } from "./field.ts";
 import { MISTAKES, type Mistake, readRight, type Taken } from "./mistakes.ts";
 import { fixed, hexBytes, numberIn } from "./numbers.ts";
 
@@ -135,12 +135,22 @@ function checkMeaning(fields: readonly Field[], bytes: readonly number[], pieces
       : `${bytes.length - 4} bytes follow. Fill in the size when you have the rest.`;
     return { ...wrong(text, [], size.start, size.end), expected: fixed(bytes.length - 4, 4) };
   }
+  for (const [i, { field, start, end }] of pieces.entries()) {
+    if (field.form !== "text" || !field.rule) continue;
+    if (!new RegExp(field.rule.pattern).test(textIn(bytes.slice(start, end), field.length)))
+      return wrong(field.rule.says, pieces.slice(0, i), start, end);
+  }
   for (const field of fields) {
     if (field.form !== "list") continue;
     const problem = checkList(field, pieces, numberOf);
     if (problem) return problem;
   }
   return { kind: "right", text: "", pieces, start: bytes.length, end: bytes.length };
+}
+
+function textIn(bytes: readonly number[], length: LengthForm): string {
+  const start = length === "int16" ? 2 : length === "int32" ? 4 : bytes.findIndex((byte) => byte < 0x80) + 1;
+  return new TextDecoder("latin1").decode(Uint8Array.from(bytes.slice(start)));
 }
 
 function checkList(

@@ -4,7 +4,7 @@ import { toHex } from "kafka-wire/internal/wire";
 import { readingOf } from "../../message/reading.ts";
 import type { Traced } from "../../message/traced.ts";
 import type { Message } from "../message.ts";
-import type { Field, Form, LengthForm, List } from "./field.ts";
+import type { Field, Form, LengthForm, List, TextRule } from "./field.ts";
 
 /** A message that the reader writes or corrects. */
 export interface Exercise {
@@ -27,6 +27,8 @@ export interface ExerciseOptions {
   given?: Uint8Array;
   /** Fields that can have any value. */
   free?: readonly string[];
+  /** Limits for the text of such fields. */
+  rules?: Readonly<Record<string, TextRule>>;
   /** Lists that can have any elements, with what one of them must be. */
   lists?: Readonly<Record<string, Pick<List, "includes" | "range">>>;
   /** Why a field is what it is. */
@@ -62,6 +64,7 @@ function fieldsOf({ bytes, leaves, parents }: Traced, options: Omit<ExerciseOpti
     record && Object.entries(record).find(([key]) => isAt(path, key))?.[1];
   const fieldOf = ({ node, region, path }: RegionLeaf, isFree: boolean): Field => {
     const why = at(options.why, path);
+    const rule = at(options.rules, path);
     const stray = at(options.stray, path);
     return {
       name: readingOf(node, parents.get(node))[0],
@@ -70,6 +73,7 @@ function fieldsOf({ bytes, leaves, parents }: Traced, options: Omit<ExerciseOpti
       ...(isFree || kindOf(node) === "size" ? {} : { hex: toHex(bytes.subarray(node.start, node.end)) }),
       ...(why === undefined ? {} : { why }),
       ...(stray === undefined ? {} : { stray }),
+      ...(rule === undefined ? {} : { rule }),
     };
   };
   for (let i = 0; i < leaves.length; i++) {

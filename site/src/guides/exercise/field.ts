@@ -10,7 +10,14 @@ export type Field = Form & {
   why?: string;
   /** What to say about a byte that people put in front of it. */
   stray?: string;
+  rule?: TextRule;
 };
+
+/** The texts that a broker accepts, as a regular expression, and what to say about others. */
+export interface TextRule {
+  pattern: string;
+  says: string;
+}
 
 /** How a field is written. */
 export type Form =

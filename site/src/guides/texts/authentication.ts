@@ -178,7 +178,7 @@ export const authentication: Guide = {
     ]),
     talk("scram2", "“Here's a longer one, and your salt.”", talks.scram2, [
       [3, "Size and header", "", "Correlation ID 2."],
-      [2, "Error", "0", "No error yet. The broker hasn't checked anything."],
+      [2, "Error", "0", "The broker knows the user, but hasn't checked the password yet. An unknown user gets error 58 here."],
       [1, "Size of the token", String(challenge.length), ""],
       [1, "Nonce", "", "Yours, plus the broker's. If it doesn't start with yours, hang up."],
       [1, "Salt", "", "Base64. Decode it before you use it."],

@@ -113,7 +113,7 @@ export const consumerGroups: Guide = {
   title: "Kafka consumer groups, byte by byte",
   lead: [
     "A busy topic can be too much for one consumer. In a group, several share its partitions, and when one of them stops, the others take over.",
-    "Steps 1 to 8 work with every broker. If all of yours run Kafka 4.0 or later, [step 9](#new) is simpler.",
+    "Steps 1 to 8 use the classic protocol. The versions shown here need Kafka 3.9 or later; send older versions to older brokers. If all of yours run Kafka 4.0 or later, [step 9](#new) is simpler.",
   ],
   ends: ["You", "coordinator"],
   diagram: [
@@ -238,7 +238,7 @@ export const consumerGroups: Guide = {
       [4, "Who you are", "", "Group, generation, member ID, no instance ID."],
       [4, "Topic and partition", "orders, 0", "One of each."],
       [1, "Offset", "1", "The *next* record, not the last one you've read."],
-      [1, "Leader epoch", "0", "From the batch that you've read. -1 if you don't know it."],
+      [1, "Leader epoch", "0", "Send the leader epoch of the last batch that you've read, or -1 if you don't know it."],
       [4, "The rest", "", "An empty comment, and the last tag counts."],
     ]),
     excerpt("saved", "“Saved.”", talks.saved, ["[0].errorCode"], ["Each partition has its own error code."]),

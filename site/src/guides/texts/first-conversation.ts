@@ -57,6 +57,11 @@ const own = request(
   { clientSoftwareName: "kwire", clientSoftwareVersion: "1" },
 );
 
+const SOFTWARE = {
+  pattern: "^[a-zA-Z0-9](?:[a-zA-Z0-9.-]*[a-zA-Z0-9])?$",
+  says: "A broker refuses this with INVALID_REQUEST. Start and end with a letter or digit, and use only letters, digits, hyphens and dots in between.",
+};
+
 const kinds = catalog.apis.filter((api) => !api.request.validVersions.isEmpty).length;
 
 /** The reader connects, asks, and writes a first record. */
@@ -83,15 +88,15 @@ export const firstConversation: Guide = {
   ],
   // biome-ignore format: a step is a line
   parts: [
-    chapter("connect", "Connect", "Open a TCP connection to the broker, usually on port 9092. The broker doesn't say hello. It waits for your first request."),
-    chapter("versions", "Ask what the broker supports", `Kafka has ${kinds} kinds of requests, and each exists in several versions. Before anything else, find out which ones this broker knows.`),
+    chapter("connect", "Connect", "A Kafka server is called a broker. Open a TCP connection to one, usually on port 9092. The broker doesn't say hello. It waits for your first request."),
+    chapter("versions", "Ask what the broker supports", `Kafka has ${kinds} kinds of requests, and most exist in several versions. Before anything else, find out which ones this broker knows.`),
     talk("ask", "“Which APIs do you support?”", talks.ask, [
       [1, "Size", "32", "32 bytes follow. The bytes are in hex: `20` is 2 × 16 + 0 = 32. [The size doesn't count its own four bytes](gotchas/#size-prefix)."],
       [1, "API key", "18", "The kind of request. 18 is ApiVersions."],
       [1, "Version", "4", "The newest version *you* know. If the broker doesn't know it, it tells you."],
       [1, "Correlation ID", "7", "Any number you like. The response repeats it, and that is how you match the two."],
       [1, "Client ID", "my-app", "Two bytes of length, then the text. It shows up in the broker's logs."],
-      [1, "Tagged fields", "0", "Newer versions can carry extra fields. This is their count: none. If you leave the byte out, the broker reads everything after it one byte too early."],
+      [1, "Tagged fields", "0", "Newer versions can carry extra fields. This is their count: none. If you leave the byte out, the broker takes the next byte for the count, and misreads the rest."],
       [1, "Software name", "my-client", "The body starts here. `0a` is ten, but the name has nine letters: newer versions write every [length plus one](gotchas/#compact-length). That keeps `00` free for null."],
       [1, "Software version", "1.0", "The same again. `04` means three letters."],
       [1, "Tagged fields", "0", "The body ends with a count as well. That's the whole request."],
@@ -111,6 +116,7 @@ export const firstConversation: Guide = {
     ], { after: "For each API, use the highest version that both of you know." }),
     exercise("write-it", "Write one yourself", "Write an ApiVersions request in version 4, with correlation ID {ID}. Choose a client ID, a name and a version for your software.", own, {
       free: ["clientId", "clientSoftwareName", "clientSoftwareVersion"],
+      rules: { clientSoftwareName: SOFTWARE, clientSoftwareVersion: SOFTWARE },
       why: {
         requestApiKey: "The API key of ApiVersions is 18, in two bytes.",
         requestApiVersion: "After the API key comes the version, 4, in two bytes.",
@@ -118,7 +124,7 @@ export const firstConversation: Guide = {
       },
       done: "A broker understands this. To send it to your own, paste it into `xxd -r -p | nc -w 1 localhost 9092 | kwire decode ApiVersions 4 --response`, then press Ctrl-D.",
     }),
-    chapter("leader", "Find the topic's leader", "You want to write to the topic *orders*. Only one broker accepts writes for a partition: its leader. Any broker can tell you which one that is."),
+    chapter("leader", "Find the topic's leader", "Kafka keeps records in topics, and you want to write to the topic *orders*. A topic is split into numbered partitions, and each partition is a list of records that grows at its end. Only one broker accepts writes for a partition: its leader. Any broker can tell you which one that is."),
     talk("where", "“Who leads *orders*?”", talks.where, [
       [6, "Size and header", "", "The same six fields as before, now with API key 3, version 12 and correlation ID 8."],
       [1, "Number of topics", "1", "Two, minus one."],

@@ -180,7 +180,7 @@ export const messages: Guide = {
     ], { wrong: 8 }),
     chapter("yours", "Read one yourself", "What does this client want to know? The header has the same fields as in version 9 above.", beside([
       code(rows(unknown.traced.bytes))], [
-      "API 75 in version 0 is flexible. Its body has three fields:",
+      "API 75 is DescribeTopicPartitions, and its version 0 is flexible. Its body has three fields:",
       "1. An array of topics, each with a name",
       "2. The most partitions to return, int32",
       "3. Where to continue: one byte, `ff`, if null"])),
