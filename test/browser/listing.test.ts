@@ -116,3 +116,12 @@ test.each([
   expect(await axeViolations(page)).toEqual([]);
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);
 });
+
+test("a segment's list shows keys and values, and the filter finds them", async () => {
+  const page = await dropped(
+    readFileSync(new URL("../cli/logdir/java-txn-0/00000000000000000002.log", import.meta.url)),
+  );
+  await shows(page, "#entry-2", "key-2: value 2");
+  await page.fill(".filters > input", "abort");
+  await shows(page, ".entry h2", "Offset 5");
+});

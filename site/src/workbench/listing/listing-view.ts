@@ -26,7 +26,16 @@ const KINDS = {
   },
   segment: {
     noun: "batch",
-    columns: ["Position", "Records", "Time, UTC", "Offsets", "Format", "Bytes", "Problem"],
+    columns: [
+      "Position",
+      "Records",
+      "Time, UTC",
+      "Offsets",
+      "Format",
+      "Bytes",
+      "First records, as key: value",
+      "Problem",
+    ],
     placeholder: "Filter by offset, time or format",
     filters: { All: () => true, Problems: hasProblem },
     tickText: (offset: number) => `offset ${offset}`,

@@ -1,10 +1,12 @@
 import { readSegment, type SegmentBatch } from "kafka-wire/internal/dissect";
 import { many } from "../../lib/many.ts";
 import type { Entry, Source } from "./listing.ts";
+import { createPreview } from "./record-preview.ts";
 
 /** Reads the batches of a log segment or a KRaft snapshot. */
 export const segmentSource: Source = async (reading) => {
   const counts = { batches: 0, records: 0, inBatches: 0 };
+  const preview = createPreview();
   const warnings: string[] = [];
   // Other bytes can look like a batch by chance, but they don't have its CRC.
   let isSegment = /^\d{20}\b/.test(reading.name);
@@ -14,7 +16,7 @@ export const segmentSource: Source = async (reading) => {
     onBatch(batch, bytes) {
       isSegment ||= !batch.problems.includes("wrong-crc");
       const message = { label: "Batch", subject: { kind: "records" }, bytes: bytes.slice() } as const;
-      reading.found(entryOf(batch, counts.batches + 1), [message]);
+      reading.found(entryOf(batch, counts.batches + 1, preview(batch, bytes)), [message]);
       if (reading.hasEnough) return;
       counts.batches++;
       counts.records += batch.count;
@@ -30,7 +32,7 @@ export const segmentSource: Source = async (reading) => {
   return (entries) => ({ kind: "segment", entries, facts, warnings, sum });
 };
 
-function entryOf(batch: SegmentBatch, number: number): Entry {
+function entryOf(batch: SegmentBatch, number: number, records: string): Entry {
   const { position, baseOffset, lastOffset, count, producerId, compression, sizeInBytes } = batch;
   const offsets = baseOffset === lastOffset ? `${baseOffset}` : `${baseOffset} to ${lastOffset}`;
   const lane = producerId < 0n ? "no producer ID" : `producer ${producerId}`;
@@ -51,6 +53,7 @@ function entryOf(batch: SegmentBatch, number: number): Entry {
       offsets,
       format,
       String(sizeInBytes),
+      records,
     ],
     about: `This batch starts at byte ${position} of the file. It has ${many(count, "record")}.${gap}`,
     problems: batch.problems.map((problem) => (problem === "wrong-crc" ? "wrong CRC" : problem)),

@@ -1,0 +1,55 @@
+import type { SegmentBatch } from "kafka-wire/internal/dissect";
+import { KwireError } from "kafka-wire/internal/error";
+import { iterateRecords, type RecordValue, readBatches } from "kafka-wire/internal/records";
+import { many } from "../../lib/many.ts";
+
+/** About as many characters as a row shows. */
+const ROW_LENGTH = 100;
+const VALUE_BYTES = 64;
+/** These limit the time for decompressing, whatever the size of the file. */
+const MAX_COMPRESSED_BATCHES = 1000;
+const LIMITS = { maxInflatedBytes: 1 << 20, maxNodes: 200, checkCrc: false };
+const NOT_READ = "Select this row to see its records";
+
+const decoder = new TextDecoder();
+
+type Shown = Pick<RecordValue, "key" | "value" | "control">;
+
+/** Returns a function that writes the first keys and values of each batch of a file as a line. */
+export function createPreview(): (batch: SegmentBatch, bytes: Uint8Array) => string {
+  let compressed = 0;
+  return (batch, bytes) => {
+    if (batch.compression !== "none" && ++compressed > MAX_COMPRESSED_BATCHES) return NOT_READ;
+    const texts: string[] = [];
+    try {
+      for (const record of recordsOf(batch, bytes)) {
+        texts.push(recordText(record));
+        if (texts.join().length > ROW_LENGTH) break;
+      }
+    } catch (error) {
+      // The batch's tree shows the error in its place.
+      if (!(error instanceof KwireError)) throw error;
+    }
+    if (texts.length < batch.count) texts.push(texts.length === 0 ? NOT_READ : "…");
+    return texts.join("  |  ");
+  };
+}
+
+function recordsOf({ magic, control }: SegmentBatch, bytes: Uint8Array): Iterable<Shown> {
+  if (magic === 2 && !control) return iterateRecords(bytes, LIMITS);
+  return readBatches(bytes, 0, bytes.length, LIMITS).batches[0]?.records ?? [];
+}
+
+function recordText({ key, value, control }: Shown): string {
+  if (control) return control.type;
+  return key === null ? bytesText(value) : `${bytesText(key)}: ${bytesText(value)}`;
+}
+
+/** Of binary data, shows the size and the names in it. */
+function bytesText(bytes: Uint8Array | null): string {
+  if (bytes === null) return "null";
+  let text = decoder.decode(bytes.subarray(0, VALUE_BYTES)).replace(/[\t\r\n]/g, " ");
+  if (bytes.length > VALUE_BYTES) text = `${text.replace(/\ufffd$/, "")}…`;
+  if (!/[\p{Cc}\p{Bidi_Control}\ufffd]/u.test(text)) return text || '""';
+  return `(${[many(bytes.length, "byte"), ...(text.match(/[\w.-]{4,}/g) ?? [])].join(", ")})`;
+}
