@@ -128,3 +128,16 @@ test("the sample that you choose is remembered, and there before the page is dra
   await page.goto(page.url().replace("Vote/v2", "Fetch/v18"));
   expect(await page.locator("[data-m=realistic-request] .layout").isVisible()).toBe(true);
 });
+
+test("a link to a field keeps the title and the bytes in view", async () => {
+  const page = await open("Vote/v2/#request.Topics[0].Partitions[0].PreVote", {
+    viewport: { width: 1440, height: 900 },
+  });
+  for (const selector of ['.toc h2:text-is("Vote v2")', "#request .smallest .f.lit", '.gauge:has-text("PreVote")']) {
+    const isInView = async (): Promise<boolean> => {
+      const { y, height } = (await page.locator(selector).first().boundingBox())!;
+      return y >= 55 && y + height <= 901;
+    };
+    await expect.poll(isInView, { message: selector }).toBe(true);
+  }
+});

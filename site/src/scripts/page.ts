@@ -49,9 +49,24 @@ function followLink(): void {
         : { start: link.first, end: link.last + 1 };
     message.select(range);
     active = message;
-    row.scrollIntoView({ block: "center" });
+    reveal(message.id, row);
+    // The browser scrolls to the row itself until the page has loaded.
+    if (document.readyState !== "complete")
+      addEventListener("load", () => requestAnimationFrame(() => reveal(message.id, row)));
     return;
   }
+}
+
+/** Shows the selected bytes with their description, and as much above them as fits. On a small screen, shows the row. */
+function reveal(id: string, row: HTMLElement): void {
+  const boxOf = (part: string): DOMRect | undefined =>
+    document.querySelector(`[data-m="${id}"]${part}`)?.getBoundingClientRect();
+  const [bytes, gauge, tree] = [boxOf(" .f:is(.lit, .in)"), boxOf(" .gauge"), boxOf(":has(.gauge)")];
+  // The gauge is sticky, so its own position depends on the scrolling.
+  const bottom = gauge && tree ? tree.top + gauge.height : Number.POSITIVE_INFINITY;
+  const room = innerHeight - Number.parseFloat(getComputedStyle(root).scrollPaddingTop);
+  if (bytes && bottom - bytes.top <= room) scrollBy(0, bottom - innerHeight);
+  else row.scrollIntoView({ block: "center" });
 }
 
 function rowOf(id: string, path: string): HTMLElement | undefined {
