@@ -7,7 +7,9 @@ const documents = [
   ...readdirSync(".").filter((file) => file.endsWith(".md")),
   "catalog/README.md",
   "oracle/README.md",
-  "docs/tables.md",
+  ...readdirSync("docs")
+    .filter((file) => file.endsWith(".md"))
+    .map((file) => `docs/${file}`),
 ];
 
 test.each(documents)("the links of %s lead to files that have what their text names", (document) => {

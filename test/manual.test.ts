@@ -1,37 +1,75 @@
+// Runs the `sh` and `console` blocks of the manual. Commands that need a network, root or a browser are in `shell` blocks.
 import { execFileSync } from "node:child_process";
-import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { expect, test } from "vitest";
+import { afterAll, beforeAll, expect, test } from "vitest";
 import { runPipeline } from "./cli/pipeline.ts";
+import { kwire } from "./cli/run.ts";
+import { posixTest } from "./posix.ts";
 
 const ROOT = fileURLToPath(new URL("../", import.meta.url));
-const text = readFileSync(`${ROOT}README.md`, "utf8");
+const read = (file: string): string => readFileSync(ROOT + file, "utf8");
+const pages = readdirSync(`${ROOT}docs`)
+  .filter((file) => file.endsWith(".md"))
+  .map((file) => `docs/${file}`);
+const manual = ["README.md", ...pages].map(read).join("\n");
+const directory = mkdtempSync(join(tmpdir(), "kwire-manual-"));
 
-function blocks(language: string): string[] {
+function blocks(language: string, text = manual): string[] {
   return [...text.matchAll(new RegExp(`\`\`\`${language}\\n([\\s\\S]*?)\`\`\``, "g"))].map(([, block]) => block!);
 }
 
-const commands = blocks("sh").flatMap((block) => block.trim().split("\n"));
-
-test.each(commands)("%s", async (command) => {
-  expect(await runPipeline(command)).not.toBe("");
+beforeAll(() => {
+  for (const folder of ["examples", "test/cli/logdir"])
+    cpSync(ROOT + folder, join(directory, folder), { recursive: true });
+  process.chdir(directory);
+});
+afterAll(() => {
+  process.chdir(ROOT);
+  rmSync(directory, { recursive: true, force: true });
 });
 
-test("the first command prints in a shell what README.md shows", () => {
+test("the README's table has every page, so the site has it too", () => {
+  const listed = [...read("README.md").matchAll(/^\| \[[^\]]+\]\((docs\/[\w-]+\.md)\) \|/gm)].map(([, file]) => file);
+  expect(listed.sort()).toEqual(pages.toSorted());
+});
+
+test("the page on the command names every sub-command", async () => {
+  const list = (await kwire(["--help"])).stdout.split("Commands:")[1]!.split("\n\n")[0]!;
+  const names = list.match(/(?<=^ {2})\w+/gm)!;
+  expect(names.filter((name) => !read("docs/command.md").includes(`\`${name}`))).toEqual(["help"]);
+});
+
+test.each(blocks("sh").flatMap((block) => block.trim().split("\n")))("%s", async (command) => {
+  expect(command).toMatch(/(?:^|\| )(?:\.\/)?kwire (?!serve)/);
+  const output = await runPipeline(command);
+  const file = /(?:--out|--parquet|schema check) (\S+)/.exec(command)?.[1];
+  expect(file === undefined ? output !== "" : existsSync(file)).toBe(true);
+});
+
+test.each(blocks("console").map((block) => /^\$ (.*)\n([\s\S]*)$/.exec(block)!.slice(1)))(
+  "%s prints what the manual shows",
+  async (command, output) => {
+    expect(await runPipeline(command!)).toBe(output);
+  },
+);
+
+posixTest("the first command works in a shell", () => {
   const [, command, output] = /^\$ (.*)\n([\s\S]*)$/.exec(blocks("console")[0]!)!;
   expect(execFileSync("bash", ["-o", "pipefail", "-c", command!], { cwd: ROOT, encoding: "utf8" })).toBe(output);
 });
 
+test("the benchmarks that the manual names exist", () => {
+  expect(manual.match(/bench\/[\w/-]+\.\w+/g)!.filter((file) => !existsSync(ROOT + file))).toEqual([]);
+});
+
 test.each([
-  { module: "kafka-wire", source: "public", output: "demo undefined\nApiVersionsRequest message v0" },
-  { module: "kafka-wire/messages", source: "messages", output: "orders\n" },
+  { module: "kafka-wire", source: "../src/public/index.ts", output: "demo undefined\nApiVersionsRequest message v0" },
+  { module: "kafka-wire/messages", source: "../src/messages/index.ts", output: "orders\n" },
 ])("the example of $module runs", ({ module, source, output }) => {
-  const file = `${ROOT}test/readme-example.generated.ts`;
-  const example = blocks("ts").find((block) => block.includes(`"${module}"`))!;
-  writeFileSync(file, example.replace(`"${module}"`, `"../src/${source}/index.ts"`));
-  try {
-    expect(execFileSync(process.execPath, [file], { encoding: "utf8" })).toContain(output);
-  } finally {
-    rmSync(file);
-  }
+  const example = blocks("ts", read("docs/library.md")).find((block) => block.includes(`"${module}"`))!;
+  writeFileSync("example.mts", example.replace(`"${module}"`, `"${new URL(source, import.meta.url)}"`));
+  expect(execFileSync(process.execPath, ["example.mts"], { encoding: "utf8" })).toContain(output);
 });

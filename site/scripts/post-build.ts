@@ -1,6 +1,6 @@
 // Writes the files next to the pages: bytes, trees, values, Markdown and llms.txt.
 import { createHash } from "node:crypto";
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import type { ApiError, ApiGuide, Kip } from "kafka-wire/internal/catalog";
 import { formatJson } from "kafka-wire/internal/codec";
 import { allGotchas, type Gotcha } from "kafka-wire/internal/gotchas";
@@ -24,6 +24,8 @@ import { entries } from "../src/lib/library/entries.ts";
 import { examples } from "../src/lib/library/examples.ts";
 import { type PageModel, pages } from "../src/lib/page-model.ts";
 import { realistic } from "../src/lib/realistic.ts";
+import { manual } from "../src/manual/pages.ts";
+import { publishedName } from "../src/manual/render-page.ts";
 import { writePreviews } from "../src/previews/write-previews.ts";
 
 const DIST = new URL("../dist/", import.meta.url);
@@ -44,6 +46,8 @@ for (const { name, version, make } of pages) {
 }
 // Pages can only link to their preview if the address of the site is known.
 if (process.env.KWIRE_URL) await writePreviews(DIST);
+for (const file of manual.flatMap(({ files }) => files))
+  cpSync(new URL(`../../${file}`, import.meta.url), new URL(`docs/files/${publishedName(file)}`, DIST));
 writeFileSync(new URL("llms.txt", DIST), llms());
 writeFileSync(new URL("catalog.json", DIST), JSON.stringify(catalogObject(catalog)));
 writeFileSync(new URL("sw.js", DIST), serviceWorker());

@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { split } from "shlex";
 import { kwireBytes } from "./run.ts";
 
@@ -14,7 +14,10 @@ const PROGRAMS: Record<string, (args: string[]) => string> = {
  */
 export async function runPipeline(pipeline: string): Promise<string> {
   let bytes: Buffer = Buffer.alloc(0);
-  const code = pipeline.replace(/\s#\s.*$/, "");
+  const [code = "", target] = pipeline
+    .replace(/\s#\s.*$/, "")
+    .trim()
+    .split(/ > (?=[\w.-]+$)/);
   // Split at each | outside quotes.
   for (const command of code.match(/(?:'[^']*'|"[^"]*"|[^|'"])+/g)!) {
     const [program = "", ...args] = split(command);
@@ -26,6 +29,7 @@ export async function runPipeline(pipeline: string): Promise<string> {
     } else if (PROGRAMS[program]) bytes = Buffer.from(PROGRAMS[program](args));
     else throw new Error(`${command.trim()}: expected kwire, echo or xxd`);
   }
+  if (target !== undefined) writeFileSync(target, bytes);
   return bytes.toString();
 }
 

@@ -12,6 +12,7 @@ import { kips } from "../lib/kips.ts";
 import { entries as entryPoints } from "../lib/library/entries.ts";
 import { summaryOf } from "../lib/library/export-html.ts";
 import { types } from "../lib/types.ts";
+import { type ManualPage, manual } from "../manual/pages.ts";
 import type { Entry } from "./entry.ts";
 
 const MAX_ABOUT = 90;
@@ -86,6 +87,7 @@ export const searchEntries: readonly Entry[] = [
     }),
   ),
   ...pageEntries(),
+  ...manual.flatMap(manualEntries),
   ...releases.map(
     (release): Entry => ({
       kind: "Releases",
@@ -126,10 +128,10 @@ function subjectEntry({ name, api, about, newest, versions, isLive, schemas }: S
 /** Pages that aren't about one thing. */
 function pageEntries(): Entry[] {
   const page = (title: string, about: string, url: string, aliases: readonly string[]): Entry => ({
-    kind: "Types",
+    kind: "Pages",
     title,
     about,
-    fact: "page",
+    fact: "",
     url,
     aliases,
   });
@@ -161,16 +163,23 @@ function pageEntries(): Entry[] {
     page("Gotchas", "Common mistakes with the protocol.", "gotchas/", ["pitfalls", "mistakes"]),
     page("Named values", "Enumerations and bit fields.", "values/", ["enums", "constants"]),
     page("All messages", "Every API and message, with its versions.", "reference/", ["apis", "messages", "compare"]),
-    page("Library", "Kafka messages in TypeScript.", "library/", [
-      "typescript",
-      "javascript",
-      "npm",
-      "install",
-      "node",
-    ]),
+    page("Library", "Kafka messages in TypeScript.", "library/", ["typescript", "javascript", "npm", "node"]),
     page("Wireshark plugin", "Shows every Kafka API and version in Wireshark.", "wireshark/", ["wireshark", "tshark"]),
+    page("Docs", "The manual of the command and the library.", "docs/", ["manual", "documentation", "help"]),
     page("KIPs", "What each Kafka Improvement Proposal changed.", "kips/", ["kip"]),
   ];
+}
+
+/** A page of the manual, and each of its sections. Code and acronyms in the README's row are other names of the page. */
+function manualEntries({ slug, name, about, sections }: ManualPage): Entry[] {
+  const url = `docs/${slug}/`;
+  const aliases = about.match(/`[^`]+`|\b[A-Z]{3,}\b/g) ?? [];
+  return sections.map(({ id, title, text }, i) => {
+    const words = [...new Set(text.match(/\w{2,}/g))].join(" ");
+    return i === 0
+      ? { kind: "Docs", title: name, about: firstSentence(about), fact: "", url, aliases, words }
+      : { kind: "Docs", title, about: firstSentence(text), fact: name, url: `${url}#${id}`, words };
+  });
 }
 
 /** Each chapter of a guide, with all words up to the next one. */

@@ -4,12 +4,14 @@ export const KINDS = [
   "Guides",
   "Errors",
   "Types",
+  "Pages",
   "Messages",
   "Values",
   "Fields",
   "Gotchas",
   "KIPs",
   "Releases",
+  "Docs",
   "Library",
 ] as const;
 

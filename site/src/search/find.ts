@@ -96,7 +96,7 @@ export function createFind(entries: readonly Entry[]): Find {
 
 /** Chapters have so many words that they match most questions. */
 function isChapter({ kind, url }: Entry): boolean {
-  return kind === "Guides" && url.includes("#");
+  return (kind === "Guides" || kind === "Docs") && url.includes("#");
 }
 
 /** How many letters of a word may be wrong. */
@@ -126,6 +126,7 @@ function singular(term: string): string {
 /** Ranks fields, exports and chapters low, because they match often and are rarely what people want. */
 function weightOf(entry: Entry): number {
   const { kind, fact } = entry;
+  if (kind === "Docs") return 0.2;
   if (isChapter(entry)) return 0.4;
   if (kind === "Fields" || kind === "Library") return 0.25;
   if (kind === "APIs") return fact.includes("removed") ? 0.6 : 2;

@@ -30,12 +30,8 @@ export interface Home {
 }
 
 const manifest = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8")) as {
-  version: string;
   exports: Record<string, string>;
 };
-
-/** The package's version. */
-export const { version } = manifest;
 
 const sources = Object.entries(manifest.exports)
   .filter(([path, file]) => file.endsWith(".js") && !path.includes("*") && !path.startsWith("./internal/"))
