@@ -71,6 +71,8 @@ const PACKAGES: Record<string, readonly string[]> = {
 const NODE_ONLY = ["cli", "tap"];
 
 const files = filesBelow("src", /\.ts$/);
+/** Earlier releases exported what is now inside the layers, so their adapters may import any file. */
+const layered = files.filter((file) => !file.startsWith("src/public/deprecated/"));
 const requests = new Map(files.map((file) => [file, requestsOf(file)]));
 
 function layerOf(file: string): string {
@@ -110,7 +112,7 @@ describe("the layers of src/", () => {
   });
 
   test("a folder imports only what the table allows", () => {
-    const faults = files.flatMap((file) =>
+    const faults = layered.flatMap((file) =>
       relativeImports(file)
         .filter((target) => !mayImport(layerOf(file), layerOf(target)))
         .map((target) => `${file} imports ${target}`),
@@ -119,7 +121,7 @@ describe("the layers of src/", () => {
   });
 
   test("a folder is imported through its index.ts", () => {
-    const faults = files.flatMap((file) =>
+    const faults = layered.flatMap((file) =>
       relativeImports(file)
         .filter((target) => layerOf(file) !== layerOf(target) && !/^src\/(\w+\/)?index\.ts$/.test(target))
         .map((target) => `${file} imports ${target}`),

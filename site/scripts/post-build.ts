@@ -24,6 +24,7 @@ import { entries } from "../src/lib/library/entries.ts";
 import { examples } from "../src/lib/library/examples.ts";
 import { type PageModel, pages } from "../src/lib/page-model.ts";
 import { realistic } from "../src/lib/realistic.ts";
+import { redirects } from "../src/lib/redirects.ts";
 import { manual } from "../src/manual/pages.ts";
 import { publishedName } from "../src/manual/render-page.ts";
 import { writePreviews } from "../src/previews/write-previews.ts";
@@ -43,6 +44,10 @@ for (const { name, version, make } of pages) {
     writeFileSync(new URL(`${file}.json`, directory), `${formatJson(json, 2)}\n`);
   }
   writeFileSync(new URL("index.md", directory), markdown(page));
+}
+for (const { folder, html } of redirects) {
+  mkdirSync(new URL(folder, DIST), { recursive: true });
+  writeFileSync(new URL(`${folder}index.html`, DIST), html);
 }
 // Pages can only link to their preview if the address of the site is known.
 if (process.env.KWIRE_URL) await writePreviews(DIST);

@@ -62,6 +62,7 @@ export function addDecode(program: Command, terminal: Terminal): void {
         "records",
       ]),
     )
+    .addOption(new Option("--stored", "deprecated: it is the default").conflicts("body").hideHelp())
     .addOption(SCHEMAS_OPTION)
     .addOption(RELEASE_OPTION)
     .addHelpText("after", EXAMPLES)

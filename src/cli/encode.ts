@@ -88,6 +88,7 @@ export function addEncode(program: Command, terminal: Terminal): void {
         ...["printJson", "response", "frame", "body", "binary"],
       ]),
     )
+    .addOption(new Option("--stored", "deprecated: it is the default").conflicts("body").hideHelp())
     .addOption(SCHEMAS_OPTION)
     .addOption(RELEASE_OPTION)
     .addHelpText("after", EXAMPLES)

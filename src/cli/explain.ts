@@ -62,6 +62,7 @@ export function addExplain(program: Command, terminal: Terminal): void {
     .addOption(
       new Option("--lines", "read JSON lines and print a JSON line for each").conflicts(["json", "brief", "hex"]),
     )
+    .addOption(new Option("--all", "deprecated: every answer is printed").hideHelp())
     .addOption(SCHEMAS_OPTION)
     .addOption(RELEASE_OPTION)
     .addHelpText("after", EXAMPLES)
@@ -201,9 +202,19 @@ function treeOf(catalog: Catalog, { decoded, reading }: Verdict, options: Explai
   return `\n${grid}${treeText(decoded.root, { catalog, isBare: !options.descriptions })}`;
 }
 
+/** Deprecated keys that scripts may still read, like `dress`. */
+function formerKeys({ title, fix, reading }: Verdict): object {
+  const edits = fix?.edits.map((edit) => ({ ...edit, insert: toHex(edit.insert) }));
+  return {
+    repairs: fix ? [{ what: fix.text, fitsAs: title, edits }] : [],
+    reading: reading?.kind === "frame" ? { ...reading, lead: 0 } : reading,
+  };
+}
+
 function jsonOf({ format, notes, bytes, verdicts, frames }: Explanation): unknown {
   const verdict = ({ decoded, fix, ...rest }: Verdict): unknown => ({
     ...rest,
+    ...formerKeys({ ...rest, fix }),
     ...(fix ? { fix: { ...fix, edits: fix.edits.map((edit) => ({ ...edit, insert: toHex(edit.insert) })) } } : {}),
     ...(decoded?.error
       ? { error: { message: decoded.error.message, byteOffset: decoded.error.byteOffset, path: decoded.error.path } }
@@ -211,6 +222,7 @@ function jsonOf({ format, notes, bytes, verdicts, frames }: Explanation): unknow
   });
   return {
     format,
+    dress: format,
     notes,
     ...(bytes ? { hex: toHex(bytes) } : {}),
     verdicts: verdicts.map(verdict),

@@ -25,7 +25,8 @@ export function addGotchas(program: Command, terminal: Terminal): void {
           code: "unknown-message",
           hint: "kwire gotchas lists them",
         });
-      if (json) return terminal.writeJson(wanted.map(gotchaObject));
+      // `more` is deprecated: `text` has everything.
+      if (json) return terminal.writeJson(wanted.map((gotcha) => ({ ...gotchaObject(gotcha), more: "" })));
       await terminal.print(id === undefined ? gotchaList(all) : `${gotchaText(wanted[0]!)}${exampleText(wanted[0]!)}`);
     });
 }

@@ -7,7 +7,9 @@ import type { Doc, Subject } from "./doc.ts";
 /** Version of the link format. Other versions are rejected. */
 const FORM = "1";
 /** Limits the size, because a 3 KB link can contain megabytes of zeros, which would block a browser for minutes. */
-const MAX_BYTES = 256 << 10;
+export const MAX_LINK_BYTES: number = 256 << 10;
+/** The limit that links once had. The workbench opens such a link if you confirm it. */
+export const MAX_LARGE_LINK_BYTES: number = 16 << 20;
 /** Maximum ratio between output and input of deflate. */
 const MAX_RATIO = 1032;
 
@@ -35,7 +37,7 @@ export interface Shared {
  * @param maxBytes maximum size of the message; 256 KiB by default, which every reader accepts
  * @throws KwireError `limit` for a longer one
  */
-export function shareFragment({ doc, select, expected }: Shared, maxBytes: number = MAX_BYTES): string {
+export function shareFragment({ doc, select, expected }: Shared, maxBytes: number = MAX_LINK_BYTES): string {
   const { subject, bytes, locks } = doc;
   if (bytes.length > maxBytes)
     throw new KwireError(`expected a message of at most ${maxBytes} bytes for a link, got ${bytes.length}`, {
@@ -57,7 +59,7 @@ export function shareFragment({ doc, select, expected }: Shared, maxBytes: numbe
  * @returns undefined if it isn't a share link
  * @throws KwireError `syntax` or `limit` if the link is invalid
  */
-export function readShare(fragment: string, maxBytes: number = MAX_BYTES): Shared | undefined {
+export function readShare(fragment: string, maxBytes: number = MAX_LINK_BYTES): Shared | undefined {
   const text = fragment.replace(/^#/, "");
   if (!text.startsWith("m=")) return undefined;
   if (text.length > 2 * maxBytes) throw new KwireError("the link is too long", { code: "limit" });

@@ -20,7 +20,7 @@ const bufferOf: (this: Uint8Array) => ArrayBufferLike = Object.getOwnPropertyDes
  */
 export class FastReader {
   // A field that starts as undefined makes V8 check its type at every use. `declare` and initial numbers avoid that.
-  declare private readonly bytes: Uint8Array;
+  declare private readonly source: Uint8Array;
   declare readonly view: DataView;
   declare private readonly buffer: ArrayBufferLike;
   /** Position from the start of the buffer, not of the bytes. */
@@ -35,7 +35,7 @@ export class FastReader {
     const buffer = bufferOf.call(bytes);
     const { byteOffset } = bytes;
     this.buffer = buffer;
-    this.bytes = bytes;
+    this.source = bytes;
     this.view = wholeView(buffer);
     this.position = byteOffset + start;
     this.limit = byteOffset + end;
@@ -49,6 +49,11 @@ export class FastReader {
   end(): number {
     if (this.position > this.limit) fail();
     return this.position;
+  }
+
+  /** @deprecated Use `view`. */
+  get bytes(): Uint8Array {
+    return new Uint8Array(this.buffer);
   }
 
   bool(): boolean {
@@ -150,7 +155,7 @@ export class FastReader {
     const at = this.position;
     if (size < 0 || size > 0x7fff || size > this.limit - at) failText(size, this.limit - at, start);
     this.position = at + size;
-    return readText(this.bytes, this.view, at, size);
+    return readText(this.source, this.view, at, size);
   }
 
   bytesField(): Uint8Array {

@@ -6,6 +6,7 @@ import { Terminal } from "../../src/cli/terminal.ts";
 import { openDoc, placeOf, readShare } from "../../src/edit/index.ts";
 import { fromHex } from "../../src/wire/index.ts";
 import { kwire } from "../cli/run.ts";
+import { DIFFERENCES } from "./differences.ts";
 import { readReleases } from "./release.ts";
 import { shapeOf } from "./shapes.ts";
 
@@ -21,7 +22,13 @@ const program = await createProgram(
   undefined,
 );
 
-describe.each(readReleases())("release %s", (_name, release) => {
+test("the first two releases are recorded", () => {
+  expect(readReleases().map(([name]) => name)).toEqual(expect.arrayContaining(["995ee40", "e8d0598"]));
+});
+
+describe.each(readReleases())("release %s", (name, release) => {
+  const { commands = {}, keys = {} } = DIFFERENCES[name] ?? {};
+
   test.each(Object.entries(release.flags))("kwire %s has its flags", (path, flags) => {
     let command = program;
     for (const word of path.split(" ").filter(Boolean)) command = command.commands.find((one) => one.name() === word)!;
@@ -30,13 +37,14 @@ describe.each(readReleases())("release %s", (_name, release) => {
   });
 
   test.each(Object.entries(release.shapes))("%s has its keys and their types", async (line, shape) => {
-    const today = new Set(await shapeOf(outputOf, line));
+    const today = new Set(await shapeOf(outputOf, commands[line] ?? line));
     expect(shape).not.toEqual([]);
-    expect(shape.filter((key) => !today.has(key))).toEqual([]);
+    expect(shape.filter((key) => !today.has(key))).toEqual(keys[line] ?? []);
   });
 
   test.each(release.messages)("the JSON of $encode gives its bytes", async ({ encode, json, hex }) => {
-    expect(await outputOf(["encode", ...encode.split(" ")], json)).toBe(`${hex}\n`);
+    const line = `encode ${encode}`;
+    expect(await outputOf((commands[line] ?? line).split(" "), json)).toBe(`${hex}\n`);
   });
 
   test.each(release.links)("a share link opens at $select", ({ fragment, subject, hex, select }) => {

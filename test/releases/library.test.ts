@@ -1,7 +1,8 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe } from "vitest";
+import { rolldown } from "rolldown";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { kwire } from "../cli/run.ts";
 import { ROOT, testPrograms, writePrograms } from "./library.ts";
 import { readReleases, writeProject } from "./release.ts";
@@ -28,4 +29,37 @@ describe.each(readReleases())("release %s", (name, release) => {
     symlinkSync(unbuilt, join(project, "node_modules", release.packageName), "junction");
   });
   testPrograms(project, name, release);
+});
+
+/** Bundles a module for browsers, and returns the files that it loads, those that it keeps, and its imports. */
+async function bundle(code: string): Promise<Record<"loaded" | "kept" | "imports", string[]>> {
+  const input = join(unbuilt, "entry.js");
+  writeFileSync(input, code);
+  const build = await rolldown({ input, platform: "browser" });
+  const [{ modules, imports }] = (await build.generate({ codeSplitting: false })).output;
+  const kept = Object.keys(modules).filter((file) => modules[file]!.renderedLength > 0);
+  return { loaded: await build.watchFiles, kept, imports };
+}
+
+describe("deprecated code", () => {
+  test.each([
+    'export { explain, defaultCatalog } from "kafka-wire";',
+    'export { requests, createCodecReader } from "kafka-wire/messages";',
+    'export { encodeBatch, iterateRecords } from "kafka-wire/records";',
+    'export * from "kafka-wire/codecs/fetch-request";',
+  ])("isn't in the bundle of %s", async (code) => {
+    const { kept } = await bundle(code);
+    expect(kept).not.toEqual([]);
+    expect(kept.filter((file) => file.includes("deprecated"))).toEqual([]);
+  });
+
+  test.each(["wire", "records", "schema"])("doesn't make kafka-wire/%s load the catalogue", async (entry) => {
+    const { loaded } = await bundle(`export * from "kafka-wire/${entry}";`);
+    expect(loaded.join()).toContain("deprecated");
+    expect(loaded.join()).not.toContain("catalog-data");
+  });
+
+  test("brings nothing of Node into the main entry point", async () => {
+    expect((await bundle('export * from "kafka-wire";')).imports).toEqual([]);
+  });
 });

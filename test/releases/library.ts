@@ -1,6 +1,10 @@
-import { spawnSync } from "node:child_process";
+import { spawn, spawnSync } from "node:child_process";
+import { once } from "node:events";
+import { readFileSync } from "node:fs";
+import { type AddressInfo, createServer } from "node:net";
 import { join } from "node:path";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
+import { DIFFERENCES } from "./differences.ts";
 import { type Release, writeProject } from "./release.ts";
 
 /** The root of the checkout. */
@@ -37,10 +41,10 @@ export function writePrograms(folder: string, release: Release): void {
  * Adds the tests of a release's programs.
  * @param cwd has the programs, and today's package under the release's name
  */
-export function testPrograms(cwd: string, _name: string, release: Release): void {
+export function testPrograms(cwd: string, name: string, release: Release): void {
   const node = (...args: string[]): string => {
     const { stdout, stderr, status } = spawnSync(process.execPath, args, { cwd, encoding: "utf8" });
-    expect(status, stdout + stderr).toBe(0);
+    expect(status, stderr || stdout).toBe(0);
     return stdout;
   };
 
@@ -54,6 +58,34 @@ export function testPrograms(cwd: string, _name: string, release: Release): void
 
   const outputs = Object.entries(release.programs).filter(([file]) => file.endsWith(".out"));
   test.each(outputs)("%s is still printed", (file, output) => {
-    expect(node(file.replace(/out$/, "ts"))).toBe(output);
+    const facts = DIFFERENCES[name]?.facts?.[file] ?? /.*\n/g;
+    expect(output).toMatch(facts);
+    expect(node(file.replace(/out$/, "ts")).match(facts)).toEqual(output.match(facts));
   });
+
+  test("the client writes records to a broker, and reads them back", async () => {
+    const mock = release.programs["mock-broker.ts"] ?? readFileSync(join(ROOT, "examples/mock-broker.ts"), "utf8");
+    writeProject(join(cwd, "broker"), { "main.ts": mock.replaceAll('"kafka-wire', `"${release.packageName}`) });
+    const port = await freePort();
+    const broker = spawn(process.execPath, ["broker/main.ts", `${port}`], {
+      cwd,
+      stdio: ["ignore", "pipe", "inherit"],
+    });
+    const closed = once(broker, "close");
+    onTestFinished(async () => {
+      broker.kill();
+      await closed;
+    });
+    await once(broker.stdout, "data");
+    const client = Object.keys(release.programs).find((file) => /(^|\/)client\.ts$/.test(file))!;
+    expect(node(client, `127.0.0.1:${port}`)).toMatch(/written at offset 0, error 0\n0.* one.*\n1.* two/);
+  });
+}
+
+async function freePort(): Promise<number> {
+  const server = createServer().listen(0, "127.0.0.1");
+  await once(server, "listening");
+  const { port } = server.address() as AddressInfo;
+  await once(server.close(), "close");
+  return port;
 }

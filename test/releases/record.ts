@@ -1,5 +1,6 @@
 // `npm run record-release -- NAME [CHECKOUT]`: records what a release offers in `data/NAME.json.gz`. The tests in this
 // folder then hold every later version to it. Run `npm run build` in the checkout first.
+// Programs in `data/NAME/` are recorded with the examples.
 import { execFileSync, spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -69,7 +70,12 @@ async function recordFlags(path: string[]): Promise<Release["flags"]> {
 
 async function recordMessage(encode: string, decode: string): Promise<Release["messages"][number]> {
   const hex = (await kwire(`encode ${encode} --preset realistic`.split(" "))).trim();
-  return { encode, hex, json: await kwire(`decode ${decode} --json`.split(" "), hex) };
+  const json = await kwire(`decode ${decode} --json`.split(" "), hex);
+  if (!json.includes('"records": ""')) return { encode, hex, json };
+  // Kafka's own JSON has no records, so it stands for the message without them.
+  const { request, response } = JSON.parse(json);
+  const without = await kwire(`encode ${encode} --json -`.split(" "), JSON.stringify(request ?? response));
+  return { encode, hex: without.trim(), json };
 }
 
 function recordLinks(messages: Release["messages"]): Release["links"] {
@@ -86,8 +92,11 @@ async function recordPrograms(folder: string): Promise<Release["programs"]> {
     Object.fromEntries(filesIn(from, ending).map((file) => [file, readFileSync(join(from, file), "utf8")]));
   await kwire([..."generate ts --messages MetadataResponse:12 --extension ts --out".split(" "), `${folder}/generated`]);
   const programs = { ...read(folder, /\.ts$/), ...read(join(root, "examples"), /\.ts$/) };
+  const own = join(import.meta.dirname, "data", name!);
+  if (existsSync(own)) Object.assign(programs, read(own, /\.ts$/));
   programs["uses-generated.ts"] = USES_GENERATED;
-  const blocks = [...readFileSync(join(root, "README.md"), "utf8").matchAll(/^```ts\n(.*?)^```/gms)];
+  const pages = [readFileSync(join(root, "README.md"), "utf8"), read(join(root, "docs"), /\.md$/)["library.md"]];
+  const blocks = [...pages.join("\n").matchAll(/^```ts\n(.*?)^```/gms)];
   for (const [index, [, code]] of blocks.entries()) programs[`readme-${index + 1}.ts`] = code!;
   writeProject(folder, programs);
   mkdirSync(join(folder, "node_modules"));

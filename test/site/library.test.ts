@@ -10,8 +10,9 @@ import { exportHtml, GROUPS, pointerHtml, summaryOf } from "../../site/src/lib/l
 const manifest = JSON.parse(readFileSync("package.json", "utf8")) as { exports: Record<string, string> };
 
 test("every entry point of the package has a page and says what it is for", () => {
-  const paths = Object.keys(manifest.exports).filter((path) => !/^\.\/(?:internal\/|package\.json)|\*/.test(path));
-  expect(entries.map(({ name }) => name)).toEqual(paths.map((path) => path.replace(/^\./, "kafka-wire")));
+  const files = readdirSync("src/public").filter((file) => file.endsWith(".ts"));
+  const names = files.map((file) => `kafka-wire/${file}`.replace(/(\/index)?\.ts$/, ""));
+  expect(entries.map(({ name }) => name).sort()).toEqual(names.sort());
   expect(entries.filter(({ about }) => about === "" || about.includes("@")).map(({ name }) => name)).toEqual([]);
 });
 
@@ -22,7 +23,7 @@ describe.each(entries.map((entry) => [entry.name, entry] as const))("%s", (name,
   );
 
   test("has what the module exports at run time", async () => {
-    const file = manifest.exports[name.replace("kafka-wire", ".")]!;
+    const file = manifest.exports[name.replace("kafka-wire", ".")]!.replace("deprecated/", "");
     const path = new URL(`../../${file.replace("dist", "src").replace(/js$/, "ts")}`, import.meta.url).href;
     const values = exports.filter(({ declaration }) => ["function", "class", "constant"].includes(declaration.kind));
     expect(values.map((value) => value.name).sort()).toEqual(Object.keys(await import(path)).sort());

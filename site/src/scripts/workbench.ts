@@ -6,10 +6,13 @@ import {
   type Doc,
   openDoc as decodeDoc,
   type Expected,
+  MAX_LARGE_LINK_BYTES,
+  MAX_LINK_BYTES,
   PRESETS,
   type Preset,
   readShare,
   repaired,
+  type Shared,
   type Subject,
   shareFragment,
 } from "kafka-wire/internal/edit";
@@ -154,8 +157,8 @@ function restore(): void {
   const guide = /^#guide=([a-z-]+)$/.exec(location.hash)?.[1];
   if (guide) return openCapture(`${guide}.pcap`, "guides/");
   try {
-    const shared = readShare(location.hash);
-    if (shared) return openDoc(shared.doc, shared.expected, shared.select);
+    const shared = readShare(location.hash, MAX_LARGE_LINK_BYTES);
+    if (shared) return openShared(shared);
     if (given !== null) return decode({ input: given });
     if (visit) {
       showStart();
@@ -172,6 +175,23 @@ function restore(): void {
     closeEditor();
     tell({ state: "wrong", title: "This link can't be read", sentences: [error.message] });
   }
+}
+
+/** Asks before it decodes a large message, because a short link can keep the tab busy for minutes. */
+function openShared({ doc, expected, select }: Shared): void {
+  const run = (): void => openDoc(doc, expected, select);
+  if (doc.bytes.length <= MAX_LINK_BYTES) return run();
+  stopDecoding();
+  showOnly("bench");
+  closeEditor();
+  pasted = { input: doc.bytes };
+  showInput(undefined);
+  tell({
+    state: "unsure",
+    title: "This link has a large message",
+    sentences: [`It has ${doc.bytes.length.toLocaleString("en")} bytes. This tab may not respond while it opens.`],
+    action: { text: "Open anyway", isMain: true, run },
+  });
 }
 
 function openOwnFile(own: File): void {

@@ -14,9 +14,14 @@ const MAX_BYTES = 16;
 export function valueText(node: Node, parent?: Node, catalog?: Catalog): string | undefined {
   const text = bareText(node);
   if (text === undefined) return undefined;
-  const label = RECORD_LABELS.get(node.of)?.(node, parent) ?? (catalog ? labelOf(catalog, node) : node.notes?.symbol);
+  const label = labelText(node, parent, catalog);
   const how = lengthText(node);
   return text + (label === undefined ? "" : ` (${label})`) + (how === undefined ? "" : ` (${how})`);
+}
+
+/** Returns the name or the meaning of a value: `Vote` for API key 52. */
+export function labelText(node: Node, parent?: Node, catalog?: Catalog): string | undefined {
+  return RECORD_LABELS.get(node.of)?.(node, parent) ?? (catalog ? labelOf(catalog, node) : node.notes?.symbol);
 }
 
 function bareText(node: Node): string | undefined {

@@ -6,6 +6,8 @@ export interface Docstring {
   returns: string | undefined;
   throws: readonly string[];
   source: string | undefined;
+  /** What to use instead. */
+  deprecated: string | undefined;
 }
 
 /**
@@ -27,5 +29,12 @@ export function parseDocstring(comment: string): Docstring {
   });
   const [returns] = contents("returns");
   const [source] = contents("source");
-  return { text: text.trim(), params, returns, throws: contents("throws"), source };
+  return {
+    text: text.trim(),
+    params,
+    returns,
+    throws: contents("throws"),
+    source,
+    deprecated: contents("deprecated")[0],
+  };
 }

@@ -35,9 +35,13 @@ const manifest = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8")) as
 
 const sources = Object.entries(manifest.exports)
   .filter(([path, file]) => file.endsWith(".js") && !path.includes("*") && !path.startsWith("./internal/"))
-  .map(([path, file]) => {
-    const source = file.replace(/^\.\/dist\//, "src/").replace(/\.js$/, ".ts");
-    if (!existsSync(join(ROOT, source))) throw new Error(`${source} is not there`);
+  .flatMap(([path, file]) => {
+    const source = file
+      .replace(/^\.\/dist\//, "src/")
+      .replace("deprecated/", "")
+      .replace(/\.js$/, ".ts");
+    // Without a file outside `deprecated/`, the whole entry point is deprecated.
+    if (!existsSync(join(ROOT, source))) return [];
     return { slug: path === "." ? "kafka-wire" : path.slice(2), name: path.replace(/^\./, "kafka-wire"), source };
   });
 

@@ -1,0 +1,24 @@
+import * as today from "../../compression/index.ts";
+
+/** @deprecated See docs/upgrading.md. */
+export { COMPRESSION_TYPES, type CompressionType, type InflateOptions, loadCodecs } from "../../compression/index.ts";
+
+/** @deprecated See docs/upgrading.md. */
+export type Inflated = today.Inflated & { warning?: string | undefined };
+/** @deprecated See docs/upgrading.md. */
+export interface CompressionCodec extends today.CompressionCodec {
+  inflate(bytes: Uint8Array, options: today.InflateOptions): Inflated;
+}
+
+/** @deprecated `kafka-wire/records` compresses and decompresses batches. */
+export function codecOf(type: Parameters<typeof today.codecOf>[0]): CompressionCodec | undefined {
+  const codec = today.codecOf(type);
+  if (!codec) return undefined;
+  return {
+    ...codec,
+    inflate(bytes, options) {
+      const { wrongChecksum, ...rest } = codec.inflate(bytes, options);
+      return wrongChecksum ? { ...rest, warning: "the lz4 checksum is wrong" } : rest;
+    },
+  };
+}

@@ -1,0 +1,198 @@
+import { type Api, type Catalog, type Direction, nameOfValue, prefixOfMessage } from "../../catalog/index.ts";
+import type { MessageLayout } from "../../layout/index.ts";
+import * as today from "../../protocol/index.ts";
+import type { ByteSlice, Batches as NodeBatches } from "../../records/index.ts";
+import { describe, findingText } from "../../render/index.ts";
+import type { MessageSchema } from "../../schema/index.ts";
+import { createNode } from "../../trace/index.ts";
+import { formatUtcTime, type PrefixField } from "../../wire/index.ts";
+import type { DecodeOptions } from "./codec.ts";
+import { describedSpan, type SpanOptions, type Traced, traced, withLimits } from "./described-span.ts";
+import type { Batches } from "./records.ts";
+import type { Span } from "./span.ts";
+
+/** @deprecated See docs/upgrading.md. */
+export {
+  API_KEYS,
+  type Api,
+  type ApiError,
+  type ApiHistory,
+  type ApiPast,
+  type ApiSpan,
+  type ApiVersionRanges,
+  advertisedVersions,
+  apiHistory,
+  BROKERS,
+  clientVersions,
+  closestNames,
+  type Direction,
+  defaultCatalog,
+  type ErrorCodeFact,
+  findRelease,
+  formatVersions,
+  guessRelease,
+  headerVersionOf,
+  type Listener,
+  listenersOf,
+  type MatrixCell,
+  type MatrixRow,
+  type NamedValue,
+  type NamedValues,
+  nameOfValue,
+  nearestGuesses,
+  provideWords,
+  type ReleaseGuess,
+  releaseCatalog,
+  releaseMatrix,
+  requestHeaderVersion,
+  responseHeaderVersion,
+  type SchemaForm,
+  type ServerOptions,
+  supportedVersions,
+  type VersionDifference,
+  type VersionReleases,
+} from "../../catalog/index.ts";
+/** @deprecated See docs/upgrading.md. */
+export { formatJson, parseJson } from "../../codec/index.ts";
+/** @deprecated See docs/upgrading.md. */
+export {
+  type AdvertisedApis,
+  encodeFrame,
+  encodeMessage,
+  type FrameValue,
+  frameJson,
+  hasOwnSize,
+  readApiVersions,
+  sampleOf,
+  sampleValue,
+} from "../../protocol/index.ts";
+export {
+  Catalog,
+  type CatalogFacts,
+  cautions,
+  type HistoryFacts,
+  MessageHistory,
+  type Negotiated,
+  type NoVersionReason,
+  negotiate,
+} from "./catalog.ts";
+export { decodeLine, encodeLine } from "./lines.ts";
+
+/** A request or a response, with the tree of its bytes. */
+export type DecodedFrame = today.DecodedFrame & Traced;
+/** A message without size and header, with the tree of its bytes. */
+export type DecodedMessage = today.DecodedMessage & Traced;
+/** Options of `decodeFrame` and `decodeRequest`. */
+export type DecodeFrameOptions = today.DecodeFrameOptions & SpanOptions;
+/** @deprecated Use `Batches` of `kafka-wire/records`. */
+export type DecodedBatches = Batches & Traced;
+/** @deprecated Use `RecordsOptions` of `kafka-wire/records`. */
+export type RecordLimits = today.RecordLimits & SpanOptions;
+/** @deprecated See docs/upgrading.md. */
+export type Specimen = today.Specimen & { span: Span };
+/** @deprecated See docs/upgrading.md. */
+export type SaslToken = today.SaslToken & { spans: Span[] };
+
+/** Decodes a request or a response with its size and header. For bad bytes, the result has an `error`. */
+export function decodeFrame(
+  catalog: Catalog,
+  api: Api,
+  direction: Direction,
+  version: number,
+  bytes: Uint8Array,
+  options: DecodeFrameOptions = {},
+): DecodedFrame {
+  const frame = today.decodeFrame(catalog, api, direction, version, bytes, withLimits(options));
+  return traced(frame, { catalog, isSample: options.sample });
+}
+
+/**
+ * Decodes a request, whose header names its API and version. For bad bytes after those, the result has an `error`.
+ * @throws KwireError if the API or the version is missing or unknown
+ */
+export function decodeRequest(catalog: Catalog, bytes: Uint8Array, options: DecodeFrameOptions = {}): DecodedFrame {
+  return traced(today.decodeRequest(catalog, bytes, withLimits(options)), { catalog, isSample: options.sample });
+}
+
+/** Decodes a message without size and header. With `stored`, it starts with the version that Kafka writes before it. */
+export function decodeMessage(
+  catalog: Catalog,
+  layout: MessageLayout,
+  bytes: Uint8Array,
+  options: Parameters<typeof today.decodeMessage>[3] & Pick<SpanOptions, "sample"> = {},
+): DecodedMessage {
+  return traced(today.decodeMessage(catalog, layout, bytes, options), { catalog, isSample: options.sample });
+}
+
+/** @deprecated Use `explain`. */
+export function traceRequestHeader(catalog: Catalog, bytes: Uint8Array, options: DecodeFrameOptions = {}): Span {
+  return describedSpan(today.traceRequestHeader(catalog, bytes, withLimits(options)), { catalog });
+}
+
+/** @deprecated Use `readBatches` of `kafka-wire/records`. */
+export function decodeRecords(
+  catalog: Catalog,
+  bytes: Uint8Array,
+  start?: number,
+  end?: number,
+  limits: RecordLimits = {},
+  topic?: string,
+): Batches {
+  return withSpans(catalog, today.decodeRecords(catalog, bytes, start, end, withLimits(limits), topic));
+}
+
+/** @deprecated Use `readBatches` of `kafka-wire/records`. */
+export function traceRecords(catalog: Catalog, bytes: Uint8Array, limits: RecordLimits = {}): DecodedBatches {
+  return traced(withSpans(catalog, today.traceRecords(catalog, bytes, withLimits(limits))), { catalog });
+}
+
+function withSpans<T extends NodeBatches>(catalog: Catalog, read: T): T & Batches {
+  return { ...read, spans: read.nodes.map((node) => describedSpan(node, { catalog })), spansLeft: read.nodesLeft };
+}
+
+/** @deprecated Use `kwire show`. */
+export function frameSpecimen(catalog: Catalog, api: Api, direction: Direction, version: number): Specimen {
+  const specimen = today.frameSpecimen(catalog, api, direction, version);
+  return { ...specimen, span: describedSpan(specimen.root, { catalog, isSample: true }) };
+}
+
+/** @deprecated Use `kwire show`. */
+export function messageSpecimen(catalog: Catalog, name: string, version: number): Specimen {
+  const specimen = today.messageSpecimen(catalog, name, version);
+  return { ...specimen, span: describedSpan(specimen.root, { catalog, isSample: true }) };
+}
+
+/** @deprecated Use `explain`. */
+export function readSaslToken(slice: ByteSlice): SaslToken | undefined {
+  const token = today.readSaslToken(slice);
+  return token && { ...token, spans: token.nodes.map((node) => describedSpan(node)) };
+}
+
+/** @deprecated Use `message` of `kafka-wire/messages`. */
+export function openConsumerProtocol(
+  catalog: Catalog,
+  message: string,
+  slice: ByteSlice & SpanOptions,
+  protocol?: string,
+): ReturnType<typeof today.openConsumerProtocol> & { spans: Span[]; error: string | undefined } {
+  const opened = today.openConsumerProtocol(catalog, message, withLimits(slice), protocol);
+  const error = opened.misfit && findingText({ code: "not-opened", as: message, misfit: opened.misfit });
+  return { ...opened, error, spans: opened.nodes.map((node) => describedSpan(node, { catalog })) };
+}
+
+/** @deprecated Give the catalogue to `renderTree` or `valueText`. */
+export function messageLabels(catalog: Catalog, messageName: string): NonNullable<DecodeOptions["label"]> {
+  return ({ schemaPath }, value) => {
+    const names = catalog.namedValues(messageName, schemaPath);
+    const isTime = catalog.isTime(messageName, schemaPath) && (typeof value === "bigint" || typeof value === "number");
+    return (names && nameOfValue(names, value)) ?? (isTime ? formatUtcTime(value) : undefined);
+  };
+}
+
+/** @deprecated `encodeMessage` writes the prefix with `stored`. */
+export function storedPrefix(schema: MessageSchema, version: number): readonly (readonly [...PrefixField, string])[] {
+  return prefixOfMessage(schema, version).map(([name, type, value]) => {
+    const part = Object.values(today.PREFIX_FIELDS).find((part) => part.name === name && part.typeName === type)!;
+    return [name, type, value, describe(createNode(part, 0))];
+  });
+}

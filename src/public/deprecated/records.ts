@@ -1,0 +1,63 @@
+import * as today from "../../records/index.ts";
+import { PlacedLazyRecord } from "../../records/lazy-record.ts";
+import type { Node, NodeBudget } from "../../trace/index.ts";
+import { nodeOf, type Span, spanOf, withLazy } from "./span.ts";
+
+/** @deprecated See docs/upgrading.md. */
+export {
+  type AttributeBit,
+  attributeBits,
+  BATCH_HEADER_SIZE,
+  type ByteSlice,
+  batchesJson,
+  CONTROL_TYPES,
+  type ControlRecord,
+  emptyBatch,
+  type RecordsJson,
+  type TimestampType,
+} from "../../records/index.ts";
+export * from "../records.ts";
+
+/** A record whose key, value and headers are read when you ask for them. */
+export type LazyRecord = today.LazyRecord;
+/** The class of such records, only for `instanceof`. */
+export const LazyRecord: abstract new (...args: never[]) => LazyRecord = PlacedLazyRecord;
+
+/** The batches in some bytes, with their trees. */
+export interface Batches extends today.Batches {
+  /** @deprecated Use `nodes`. */
+  spans: Span[];
+  /** @deprecated Use `nodesLeft`. */
+  spansLeft: number;
+}
+
+/** @deprecated Return nodes. */
+export type OpenedRecord = { [Key in "key" | "value"]?: readonly (Node | Span)[] | undefined };
+
+type Opener<Key, More> = (key: Key, value: today.ByteSlice | null, budget: NodeBudget) => OpenedRecord & More;
+
+/** Limits of `readBatches`, and functions that decode keys and values. */
+export interface RecordsOptions extends Omit<today.RecordsOptions, "openRecord" | "openControl"> {
+  openRecord?: ((...args: Parameters<Opener<today.ByteSlice | null, object>>) => OpenedRecord | undefined) | undefined;
+  openControl?: Opener<today.ByteSlice, { control: today.ControlRecord }> | undefined;
+  /** @deprecated Use `maxNodes`. */
+  maxSpans?: number | undefined;
+}
+
+/** Reads record batches and message sets, with a tree of their bytes. For bad bytes, the result has an `error`. */
+export function readBatches(bytes: Uint8Array, start?: number, end?: number, options: RecordsOptions = {}): Batches {
+  const [openRecord, openControl] = [options.openRecord, options.openControl].map(
+    (open) =>
+      open &&
+      ((key: today.ByteSlice, value: today.ByteSlice | null, budget: NodeBudget) =>
+        withNodes(open(key, value, budget))),
+  );
+  const own = { maxNodes: options.maxSpans, ...options, openRecord, openControl } as today.RecordsOptions;
+  const batches = today.readBatches(bytes, start, end, own);
+  return withLazy(batches, { spans: () => batches.nodes.map(spanOf), spansLeft: () => batches.nodesLeft });
+}
+
+function withNodes(opened: OpenedRecord | undefined): today.OpenedRecord | undefined {
+  const asNode = (part: Node | Span): Node => ("of" in part ? part : nodeOf(part));
+  return opened && { ...opened, key: opened.key?.map(asNode), value: opened.value?.map(asNode) };
+}

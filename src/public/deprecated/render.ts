@@ -1,0 +1,192 @@
+import { type Catalog, defaultCatalog } from "../../catalog/index.ts";
+import * as gotchas from "../../gotchas/index.ts";
+import * as today from "../../render/index.ts";
+import type { Node } from "../../trace/index.ts";
+import { type Negotiated, reworded } from "./catalog.ts";
+import { describedSpan } from "./described-span.ts";
+import type { Specimen } from "./protocol.ts";
+import { leafOf, nodeOf, type Span, spanOf } from "./span.ts";
+
+/** @deprecated See docs/upgrading.md. */
+export { GOTCHA_GROUPS, type GotchaExample, type GotchaGroup } from "../../gotchas/index.ts";
+/** @deprecated See docs/upgrading.md. */
+export {
+  apiFacts,
+  type ChangeLine,
+  caption,
+  catalogObject,
+  changeLines,
+  changeNotes,
+  counted,
+  type DiffMark,
+  describeGuesses,
+  diffLayouts,
+  type Fact,
+  type FieldChange,
+  type FieldFacts,
+  fieldFacts,
+  fieldFactsText,
+  fieldsOf,
+  foldText,
+  formatOffset,
+  formatReleases,
+  type GuessText,
+  gridTitle,
+  type LayoutDiff,
+  LITERALS,
+  messageFacts,
+  offsetDigits,
+  openingParagraph,
+  type PaintDiff,
+  REGIONS,
+  type Region,
+  type RenderSchemaJsonOptions,
+  renderChanges,
+  renderHexGrid,
+  renderSchemaJson,
+  type SchemaLine,
+  type ServerWords,
+  schemaLines,
+  schemaObject,
+  sizeChange,
+  type UnusedApis,
+} from "../../render/index.ts";
+
+/** @deprecated See docs/upgrading.md. */
+export type TreeLine = { span: Span; branch: string; head: string; range: string; description: string };
+/** @deprecated See docs/upgrading.md. */
+export type RegionLeaf = today.RegionLeaf & { span: Span };
+/** @deprecated See docs/upgrading.md. */
+export type GridRun = Omit<today.GridRun, "leaf"> & { leaf: RegionLeaf | undefined };
+/** @deprecated See docs/upgrading.md. */
+export type GridRow = { label: string; runs: readonly GridRun[] };
+/** @deprecated See docs/upgrading.md. */
+export type TracedBytes = { bytes: Uint8Array; span: Span };
+/** @deprecated See docs/upgrading.md. */
+export type DiffLeaf = today.DiffLeaf & { span: Span };
+/** @deprecated See docs/upgrading.md. */
+export type ByteRow = Pick<today.ByteRow, "kind"> & Record<"older" | "newer", DiffLeaf | undefined>;
+/** @deprecated See docs/upgrading.md. */
+export type FoldedRows = { kind: "fold"; rows: readonly ByteRow[] };
+/** @deprecated See docs/upgrading.md. */
+export type MessageDiff = { older: Specimen; newer: Specimen; changes: today.LayoutDiff; bytes: ByteRow[] };
+/** @deprecated See docs/upgrading.md. */
+export type VersionStep = Omit<today.VersionStep, "kips"> & { kips: number[] };
+/** @deprecated Use `kwire gotchas --json`. `more` is empty, because `text` has everything. */
+export type Gotcha = gotchas.Gotcha & { more: string };
+
+/** Renders a tree as text, a line for each node. With a catalogue, error codes and other values get their names. */
+export function renderTree(root: Node | Span, options?: today.TreeOptions): string {
+  if ("of" in root) return today.renderTree(root, options);
+  const textOf = (line: TreeLine): string =>
+    `${line.branch}${line.head} ${line.range}${line.description && ` ${line.description}`}\n`;
+  return Array.from(treeLines(root), textOf).join("");
+}
+
+/** Returns the value of a node as the tree shows it; undefined if it has none. */
+export function valueText(node: Node | Span, parent?: Node, catalog?: Catalog): string | undefined {
+  return "of" in node ? today.valueText(node, parent, catalog) : today.valueText(leafOf(node));
+}
+
+/** @deprecated Use `nameOf`, `typeOf` and `valueText`. */
+export function spanHead(span: Span, name: string = span.name): string {
+  return today.headText({ name, type: span.type, value: valueText(span), remarks: "" });
+}
+
+/** @deprecated Use `walk` or `renderTree`. */
+export function* treeLines(root: Span): Generator<TreeLine> {
+  const lines: TreeLine[] = [];
+  const top = nodeOf(root);
+  describedSpan(top);
+  today.eachLine(top, {}, ({ node, branch, range }) => {
+    const span = spanOf(node);
+    const warnings = span.warnings?.map((text) => `(warning: ${text})`) ?? [];
+    const description = [span.description, ...warnings, span.error && `<-- ${span.error}`].filter(Boolean).join(" ");
+    lines.push({ span, branch, head: spanHead(span), range, description });
+  });
+  yield* lines;
+}
+
+/** @deprecated Use `describe`. */
+export function explainSpan(span: Span, parent?: Span): string {
+  return today.explainNode(nodeOf(span), parent && nodeOf(parent));
+}
+
+/** @deprecated Use `pathOf`. */
+export function valuePaths(root: Span): Map<Span, string> {
+  return new Map(Array.from(today.valuePaths(nodeOf(root)), ([node, path]) => [spanOf(node), path]));
+}
+
+/** @deprecated Use `walk`. */
+export function regionLeaves(root: Span, body: "request" | "response" | "body"): RegionLeaf[] {
+  return today.regionLeaves(nodeOf(root), body).map(withSpan);
+}
+
+/** @deprecated Use `kwire decode --hex`. */
+export function gridRows(bytes: Uint8Array, leaves: readonly RegionLeaf[], width?: number): GridRow[] {
+  return today.gridRows(bytes, leaves, width) as GridRow[];
+}
+
+function withSpan<T extends { node: Node }>(leaf: T): T & { span: Span } {
+  return { ...leaf, span: spanOf(leaf.node) };
+}
+
+function rowOf({ kind, older, newer }: today.ByteRow): ByteRow {
+  return { kind, older: older && withSpan(older), newer: newer && withSpan(newer) };
+}
+
+/** @deprecated Use `kwire diff`. */
+export function diffBytes(older: TracedBytes, newer: TracedBytes, changes?: today.LayoutDiff["fields"]): ByteRow[] {
+  const withRoot = ({ bytes, span }: TracedBytes): today.TracedBytes => ({ bytes, root: nodeOf(span) });
+  return today.diffBytes(withRoot(older), withRoot(newer), changes).map(rowOf);
+}
+
+/** @deprecated Use `kwire diff`. */
+export function foldRows(rows: readonly ByteRow[]): (ByteRow | FoldedRows)[] {
+  return today.foldRows(rows) as (ByteRow | FoldedRows)[];
+}
+
+/** @deprecated Use `kwire diff`. */
+export function diffMessages(older: Specimen, newer: Specimen): MessageDiff {
+  const { changes, bytes } = today.diffMessages(older, newer);
+  return { older, newer, changes, bytes: bytes.map(rowOf) };
+}
+
+/** @deprecated Use `kwire diff`. */
+export function renderByteDiff(
+  rows: readonly ByteRow[],
+  labels: readonly [string, string],
+  paint?: today.PaintDiff,
+): string {
+  return today.renderByteDiff(rows, labels, defaultCatalog(), paint);
+}
+
+/** @deprecated Use `kwire diff --json`. */
+export function messageDiffJson(diff: MessageDiff): ReturnType<typeof today.messageDiffJson> {
+  return today.messageDiffJson(defaultCatalog(), diff);
+}
+
+/** @deprecated Use `catalog.kipsOf` and `catalog.versionNote`. */
+export function versionSteps(catalog: Catalog, names: readonly string[]): VersionStep[] {
+  return today.versionSteps(catalog, names).map((step) => ({ ...step, kips: step.kips.map(({ number }) => number) }));
+}
+
+/** @deprecated Use `catalog.kip`. */
+export function kipsText(kips: readonly number[]): string {
+  return kips.map((kip) => `KIP-${kip}`).join(", ");
+}
+
+/** @deprecated Use `kwire gotchas --json`. */
+export function allGotchas(): Gotcha[] {
+  return gotchas.allGotchas().map((gotcha) => ({ ...gotcha, more: "" }));
+}
+
+/** @deprecated Use `kwire show --gotchas`. */
+export function gotchasOf(specimens: readonly Specimen[]): Gotcha[] {
+  return gotchas.gotchasOf(specimens).map((gotcha) => ({ ...gotcha, more: "" }));
+}
+
+/** @deprecated Use `kwire compat`. */
+export function unusedApis(rows: readonly Negotiated[], words: today.ServerWords): today.UnusedApis[] {
+  return today.unusedApis(reworded(rows), words);
+}

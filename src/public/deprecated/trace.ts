@@ -1,0 +1,142 @@
+import { WireError } from "../../error/index.ts";
+import { createNode, formatPart, joinPath, type Node, type NodeBudget, walk as walkNodes } from "../../trace/index.ts";
+import { type Span, type SpanKind, spanOf } from "./span.ts";
+
+/** @deprecated See docs/upgrading.md. */
+export type { NodeBudget as SpanBudget } from "../../trace/index.ts";
+/** @deprecated See docs/upgrading.md. */
+export { joinPath, type LengthPrefix } from "../../trace/index.ts";
+export type { Span, SpanKind, SpanValue } from "./span.ts";
+
+/** @deprecated Walk `root` instead of `span`. */
+export function walk(root: Span, visit: (span: Span, path: string, depth: number) => void): void;
+/** Visits a node and all nodes in it in byte order, parents first. Copy `above` if you keep it. */
+export function walk(root: Node, visit: (node: Node, above: readonly Node[]) => void): void;
+export function walk(root: Node | Span, visit: (...args: never[]) => void): void {
+  const call = visit as (...args: unknown[]) => void;
+  if ("of" in root) return walkNodes(root, call);
+  const step = (span: Span, above: string, depth: number): void => {
+    const path = joinPath(above, span.key);
+    call(span, path, depth);
+    for (const child of span.children) step(child, path, depth + 1);
+  };
+  step(root, "", 0);
+}
+
+/** @deprecated Use `walk`. */
+export function leaves(root: Span): Span[] {
+  if (root.children.length > 0) return root.children.flatMap(leaves);
+  return root.end > root.start ? [root] : [];
+}
+
+/** @deprecated Use `walk`. */
+export function spansAt(root: Span, byteOffset: number): Span[] {
+  if (byteOffset < root.start || byteOffset >= root.end) return [];
+  return [root, ...root.children.flatMap((child) => spansAt(child, byteOffset))];
+}
+
+/** @deprecated Use `walk`. */
+export function shiftSpan(root: Span, by: number): void {
+  walk(root, (span) => Object.assign(span, { start: span.start + by, end: span.end + by }));
+}
+
+/** @deprecated Nodes always cover their parent without gaps. */
+export function tilingProblems(root: Span): string[] {
+  const problems: string[] = [];
+  walk(root, ({ name, start, end, children }, path) => {
+    const where = `${path || name} [${start}, ${end})`;
+    if (end < start) problems.push(`${where} ends before it starts`);
+    let at = start;
+    for (const child of children) {
+      if (child.start !== at) problems.push(`${where}: ${child.name} starts at ${child.start}, not ${at}`);
+      at = child.end;
+    }
+    if (children.length > 0 && at !== end) problems.push(`${where}: its children end at ${at}`);
+  });
+  return problems;
+}
+
+/** @deprecated Only decoders make nodes. */
+export function createSpan(kind: SpanKind, name: string, type: string, start: number): Span {
+  return { ...spanOf(createNode(formatPart("value", name, type), start)), kind };
+}
+
+/** @deprecated Only decoders make nodes. */
+export function appendChild(parent: Span, child: Span): void {
+  parent.children.push(child);
+}
+
+/** @deprecated Only decoders make nodes. */
+export function appendRest(
+  parent: Span,
+  kind: "undecoded" | "leftover",
+  start: number,
+  end: number,
+  description = "",
+): void {
+  if (start < end) appendChild(parent, { ...createSpan(kind, kind, "", start), end, description });
+}
+
+/** @deprecated Only decoders make nodes. */
+export class TraceBuilder {
+  readonly warnings: string[] = [];
+  readonly #open: Span[] = [];
+  readonly #budget: NodeBudget;
+  readonly #keeps: boolean;
+
+  constructor(budget: NodeBudget, keeps = true) {
+    this.#budget = budget;
+    this.#keeps = keeps;
+  }
+
+  open(kind: SpanKind, name: string, type: string, start: number): Span {
+    if (this.#keeps && this.#budget.left-- <= 0)
+      throw new WireError("more fields than the limit of spans allows", { code: "limit", byteOffset: start });
+    const span = createSpan(kind, name, type, start);
+    const parent = this.#open.at(-1);
+    if (parent && this.#keeps) appendChild(parent, span);
+    this.#open.push(span);
+    return span;
+  }
+
+  close(end: number): void {
+    this.#open.pop()!.end = end;
+  }
+
+  adopt(spans: readonly Span[]): void {
+    const parent = this.#open.at(-1)!;
+    for (const span of spans) appendChild(parent, span);
+    const path = this.path();
+    for (const span of spans) this.#collect(span, path);
+  }
+
+  #collect(root: Span, above: string): void {
+    walk(root, (span, path) => {
+      const place = path === "" ? above : joinPath(above, path);
+      for (const text of span.warnings ?? []) this.warnings.push(`${place}: ${text}`);
+      if (span.error !== undefined) this.warnings.push(`${place}: ${span.error}`);
+      if (span.inner) this.#collect(span.inner.span, place);
+    });
+  }
+
+  warn(span: Span, text: string): void {
+    if (!this.#keeps) return;
+    span.warnings = [...(span.warnings ?? []), text];
+    const path = this.path();
+    this.warnings.push(path === "" ? text : `${path}: ${text}`);
+  }
+
+  path(): string {
+    return this.#open.reduce((path, span) => joinPath(path, span.key), "");
+  }
+
+  abandon(limit: number, reason: string, outermost?: Span): void {
+    const innermost = this.#open.at(-1);
+    if (!innermost) return;
+    innermost.error = reason;
+    const from = innermost.children.at(-1)?.end ?? innermost.start;
+    appendRest(innermost, "undecoded", from, limit, "could not be read from here on");
+    const first = outermost ? this.#open.lastIndexOf(outermost) : 0;
+    for (const span of this.#open.splice(Math.max(first, 0))) span.end = limit;
+  }
+}

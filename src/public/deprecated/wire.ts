@@ -1,0 +1,103 @@
+import { WireError } from "../../error/index.ts";
+import { type CodecParts, FastReader, type FastWriter, type MessageCodec, makeCodec } from "../../wire/index.ts";
+
+/** @deprecated See docs/upgrading.md. */
+export {
+  allocate,
+  type CodecParts,
+  checkBytes,
+  checkRange,
+  crc32,
+  crc32c,
+  decodeUtf8,
+  encodeUtf8,
+  formatUtcTime,
+  formatUuid,
+  formatUuidHex,
+  fromBase64,
+  hex32,
+  INTEGER_RANGES,
+  type IntegerType,
+  parseUuid,
+  plainBytes,
+  Reader,
+  toBase64,
+  uvarintSize,
+  Writer,
+  ZERO_UUID,
+} from "../../wire/index.ts";
+/** @deprecated See docs/upgrading.md. */
+export { nextLikelySize } from "../../wire/message-codec.ts";
+export * from "../wire.ts";
+
+/** @deprecated Run `kwire generate ts` again. */
+export type ApiFacts = Readonly<Record<"apiKey" | "apiVersion" | "headerVersion", number>>;
+/** @deprecated Run `kwire generate ts` again. */
+export type ApiCodec<T> = MessageCodec<T> & ApiFacts;
+/** @deprecated Run `kwire generate ts` again. */
+export type ReadSteps = readonly (readonly [key: string, read: string | ((reader: FastReader) => unknown)])[];
+/** @deprecated Run `kwire generate ts` again. */
+export type WriteSteps = readonly (readonly [string, string | ((writer: FastWriter, value: never) => void)])[];
+
+/** The reader that reads bad bytes a second time, to find the field. Errors of other readers pass unchanged. */
+let searcher: FastReader | undefined;
+
+/** @deprecated Run `kwire generate ts` again. */
+export function makeApiCodec<T>(subject: string, parts: CodecParts<T>, facts: ApiFacts): ApiCodec<T> {
+  const readRefused = (bytes: Uint8Array, start: number, end: number): { value: T; end: number } => {
+    // In a copy, reading fails at the first byte after the end.
+    searcher = new FastReader(new Uint8Array(bytes.subarray(0, end)), start);
+    try {
+      return { value: parts.read(searcher), end: searcher.end() };
+    } catch (error) {
+      throw within(error, "", searcher.position).at({ message: subject });
+    } finally {
+      searcher = undefined;
+    }
+  };
+  return { ...makeCodec(subject, { readRefused, ...parts }), ...facts };
+}
+
+/** @deprecated Run `kwire generate ts` again. */
+export function readLocated(reader: FastReader, error: unknown, start: number, steps: ReadSteps): unknown {
+  if (reader !== searcher) return error;
+  const again = new FastReader(reader.bytes, start);
+  for (const [key, read] of steps) {
+    const { position } = again;
+    try {
+      if (typeof read === "string") again[read as "int8"]();
+      else read(again);
+    } catch {
+      return within(error, key, position);
+    }
+  }
+  return error;
+}
+
+/** @deprecated Run `kwire generate ts` again. */
+export function elementLocated(error: unknown, index: number, reader?: FastReader): unknown {
+  return reader && reader === searcher ? within(error, `[${index}]`, reader.position) : error;
+}
+
+/** @deprecated Run `kwire generate ts` again. */
+export function tagLocated(
+  reader: FastReader,
+  error: unknown,
+  tag: number,
+  keys: Readonly<Record<number, string>>,
+): unknown {
+  return reader === searcher && !Number.isNaN(tag) ? within(error, keys[tag] ?? `tag(${tag})`, reader.position) : error;
+}
+
+/** @deprecated Run `kwire generate ts` again. `makeCodec` finds the field that can't be written. */
+export function writeLocated(error: unknown, _value: object, _steps: WriteSteps): unknown {
+  return error;
+}
+
+/** Puts a key before the path of an error. */
+function within(error: unknown, key: string, position: number): WireError {
+  const cause = error instanceof WireError ? error : new WireError("unexpected end of input", { code: "truncated" });
+  const { code, reason, path = "", byteOffset = position } = cause;
+  const whole = key && /^\w/.test(path) ? `${key}.${path}` : key + path;
+  return new WireError(reason, { code, byteOffset, path: whole || undefined });
+}

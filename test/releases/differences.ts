@@ -1,0 +1,39 @@
+// Where 995ee40 and e8d0598 contradict each other. docs/upgrading.md explains each case. These lists only shrink.
+import { readFileSync } from "node:fs";
+import { INPUTS } from "./release.ts";
+
+/** How today differs from a release. */
+export interface Differences {
+  /** By command line: the command line that prints the same keys today. */
+  commands?: Record<string, string>;
+  /** By command line: keys that have another type. */
+  keys?: Record<string, string[]>;
+  /** By output with reworded sentences: the parts that must stay. */
+  facts?: Record<string, RegExp>;
+}
+
+const TREE = /^.*\[0x\w+, \d+B\]|^\w+: \w+$|^\w+ v\d+, byte \w+, \w+|^\d.*/gm;
+const BODY = "encode Vote 2 --sample | decode Vote 2 --body";
+const FETCH = "encode FetchResponse 12 --preset realistic --frame | decode Fetch 12 --response";
+const SEGMENT = "logs/java-txn-0/00000000000000000002.log";
+const RECORDS = JSON.stringify({ schema: "records", hex: readFileSync(`${INPUTS}/${SEGMENT}`, "hex") });
+
+/** By release. */
+export const DIFFERENCES: Record<string, Differences> = {
+  "995ee40": {
+    commands: {
+      "encode Vote 2 --sample --print-json": `${BODY} --kafka-json`,
+      [`${BODY} --json`]: `${BODY} --kafka-json`,
+      [`${FETCH} --json`]: `${FETCH} --kafka-json`,
+      [`hex IN/${SEGMENT} | decode --records --json`]: `echo ${RECORDS} | decode --lines`,
+      "encode OffsetCommitValue 3": "encode OffsetCommitValue 3 --body",
+    },
+    keys: { "errors 35 --json": [".apis[]: string"] },
+    facts: {
+      "readme-1.out": TREE,
+      "trace-tree.out": TREE,
+      "generate-typescript.out": /^ *[\w}].*/gm,
+      "explain-bytes.out": /^\w+(?: request v\d)?|\((?:told|almost)(?:, read from)?|00 at 0x11/gm,
+    },
+  },
+};
