@@ -8,6 +8,7 @@ const isGlobal = env.npm_config_global === "true" || env.npm_config_location ===
 // npm sets this while it works in its temporary clone.
 const gitUrl = env._PACOTE_NO_PREPARE_?.split("\n").at(-1);
 
+// Removing npm's link isn't enough: by then, npm has also deleted the dependencies that it had unpacked.
 if (isGlobal && gitUrl && env.npm_config_install_links !== "true") {
   console.error("kwire: npm would link the command to a temporary clone, and then delete the clone. Run this instead:");
   console.error(`\n  npm install -g --install-links ${gitUrl}\n`);

@@ -24,7 +24,9 @@ beforeAll(async () => {
   mkdirSync(repository);
   await commitAll(repository, ROOT);
   mkdirSync(project);
-  await outputOf("npm", ["install", "--no-audit", `git+${pathToFileURL(repository)}`], { cwd: project });
+  await outputOf("npm", ["install", "--no-audit", "--allow-git=root", `git+${pathToFileURL(repository)}`], {
+    cwd: project,
+  });
   writeFileSync(join(project, "my capture.pcap"), CAPTURE);
   writeFileSync(join(project, "request.hex"), "0000000e 0012 0000 00000001 0004 64656d6f");
   cpSync(SEGMENT, join(project, "segment.log"));

@@ -49,7 +49,7 @@ export async function outputOf(
     // What npm and vitest tell their children would change what is tested.
     if (
       name.toUpperCase() !== "PATH" &&
-      !/^(npm_(lifecycle|package|execpath|node|command|config_(noproxy|globalconfig|prefix|local_prefix|global_prefix))|NODE|VITEST|INIT_CWD)/.test(
+      !/^(npm_(lifecycle|package|execpath|node|command|config_(noproxy|globalconfig|prefix|local_prefix|global_prefix))|NODE(?!_EXTRA_CA_CERTS)|VITEST|INIT_CWD)/.test(
         name,
       )
     )

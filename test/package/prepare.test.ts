@@ -1,4 +1,4 @@
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -20,7 +20,7 @@ async function buildCount(args: string[], cwd = mkdtempSync(join(directory, "pro
   writeFileSync(log, "");
   rmSync(join(checkout, "dist"), { recursive: true, force: true });
   if (cwd !== checkout) writeFileSync(join(cwd, "package.json"), "{}");
-  await outputOf("npm", [...args, "--no-audit"], { cwd });
+  await outputOf("npm", [...args, "--no-audit", "--allow-git=root"], { cwd });
   return readFileSync(log).length;
 }
 
@@ -30,7 +30,10 @@ beforeAll(async () => {
     cpSync(join(ROOT, path), join(checkout, path));
   mkdirSync(join(checkout, "site"));
   writeFileSync(join(checkout, "scripts/prepack.mjs"), BUILD);
-  writeFileSync(join(checkout, "package.json"), JSON.stringify({ name, version, scripts, workspaces }));
+  writeFileSync(
+    join(checkout, "package.json"),
+    JSON.stringify({ name, version, scripts, workspaces, dependencies: { mrmime: "2" } }),
+  );
   writeFileSync(join(checkout, "site/package.json"), JSON.stringify({ dependencies: { [name]: "file:.." } }));
   await buildCount(["install", "--package-lock-only", "--ignore-scripts"], checkout);
   await commitAll(checkout);
@@ -48,9 +51,14 @@ test("npm pack builds once", async () => {
 test.each([
   ["from a git URL", ["install", url]],
   ["from a folder", ["install", checkout]],
-  ["globally from a git URL", [...globally, "--install-links", url]],
 ])("installing %s builds once", async (_, args) => {
   expect(await buildCount(args)).toBe(1);
+});
+
+test("a global install from a git URL builds once, and has the build and the dependencies", async () => {
+  expect(await buildCount([...globally, "--install-links", url])).toBe(1);
+  for (const path of ["dist/site.bin", "node_modules/mrmime/package.json"])
+    expect(existsSync(join(directory, "global/lib/node_modules/kafka-wire", path)), path).toBe(true);
 });
 
 test("a global install that would leave a dead link fails with the command that works", async () => {
