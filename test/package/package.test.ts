@@ -222,7 +222,7 @@ describe.each([
   });
 
   test("`npx kwire capture` reads a capture", async () => {
-    expect(await kwire(["capture", join(ROOT, "examples/broker.pcap.gz")])).toContain("NOT_LEADER_OR_FOLLOWER");
+    expect(await kwire(["capture", join(ROOT, "examples/broker.pcap.gz")])).toContain("CONCURRENT_TRANSACTIONS");
   });
 
   test("CommonJS can require the library", async () => {
