@@ -42,14 +42,14 @@ function recordsOf({ magic, control }: SegmentBatch, bytes: Uint8Array): Iterabl
 
 function recordText({ key, value, control }: Shown): string {
   if (control) return control.type;
-  return key === null ? bytesText(value) : `${bytesText(key)}: ${bytesText(value)}`;
+  return key === null ? bytesText(value) : `${bytesText(key, true)}: ${bytesText(value)}`;
 }
 
-/** Of binary data, shows the size and the names in it. */
-function bytesText(bytes: Uint8Array | null): string {
+/** Of binary data, shows the size, and the names in a key. Kafka's own values can contain passwords. */
+function bytesText(bytes: Uint8Array | null, isKey = false): string {
   if (bytes === null) return "null";
   let text = decoder.decode(bytes.subarray(0, VALUE_BYTES)).replace(/[\t\r\n]/g, " ");
   if (bytes.length > VALUE_BYTES) text = `${text.replace(/\ufffd$/, "")}…`;
   if (!/[\p{Cc}\p{Bidi_Control}\ufffd]/u.test(text)) return text || '""';
-  return `(${[many(bytes.length, "byte"), ...(text.match(/[\w.-]{4,}/g) ?? [])].join(", ")})`;
+  return `(${[many(bytes.length, "byte"), ...((isKey && text.match(/[\w.-]{4,}/g)) || [])].join(", ")})`;
 }
