@@ -47,7 +47,7 @@ const LAYERS: Record<string, readonly string[]> = {
     "capture",
   ],
   analysis: ["wire", "schema", "catalog", "conversation", "messages", "dissect"],
-  tap: ["conversation", "messages", "dissect"],
+  diagnosis: ["wire", "records", "catalog", "messages", "dissect", "analysis"],
   render: ["wire", "trace", "schema", "layout", "codec", "records", "catalog", "protocol"],
   gotchas: ["wire", "layout", "codec", "records", "catalog", "protocol", "render"],
 };

@@ -1,12 +1,13 @@
 /** Questions about many exchanges: filters, totals, upgrades, and what couldn't be read. @module */
 
+export { BoundedMap } from "./bounded-map.ts";
 export { type Blindspot, Coverage } from "./coverage.ts";
 export { type Filter, matcherOf, parseFilter } from "./filter.ts";
 export { formatMicroseconds, formatMs, formatSecond, formatTime } from "./format-time.ts";
-export type { Percentiles } from "./latencies.ts";
+export { Latencies, type Percentiles } from "./latencies.ts";
 export { type Capture, type CapturedExchange, type CaptureOptions, inFile, readCapture } from "./read-capture.ts";
 export { apiTitle, delayText, problemsOf, shownTopics, someOf, warningsOf } from "./row-text.ts";
-export type { Source } from "./source.ts";
+export { openSource, type Source } from "./source.ts";
 export { type Figures, Summarizer, type Summary } from "./summary.ts";
 export { type CheckedClient, UpgradeCheck, type UpgradeReport } from "./upgrade-check.ts";
 export { hasFailed } from "./verdict.ts";

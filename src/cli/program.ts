@@ -11,13 +11,14 @@ Examples:
   kwire encode Vote 2 --frame --set voterId=3 | kwire decode
   kwire decode 00000000000000000000.log     the batches and records of a log segment
   kwire capture broker.pcap                 the requests and responses in a packet capture
+  kwire diagnose broker.pcap                what is wrong in it, and how to fix it
   kwire explain 369295617                   a number, a dump or an error message
   kwire diff Fetch 12 13                    what changed between two versions
   kwire errors 35                           what an error code means, and which APIs return it
   kwire compat 2.8 4.4                      the versions that an old client and a new broker use
   kwire generate ts --out src/kafka --messages Fetch     typed codecs in TypeScript
 
-Exit codes: 0 success, 1 bad input (the reason is on standard error), 2 wrong usage, 70 a bug in kwire.`;
+Exit codes: 0 success, 1 bad input (the reason is on standard error), 2 wrong usage, 3 a check found a problem, 70 a bug in kwire.`;
 
 const { version } = JSON.parse(readFileSync(new URL("../../package.json", import.meta.url), "utf8"));
 
@@ -32,6 +33,7 @@ const COMMANDS: Readonly<Record<string, () => Promise<Adder>>> = {
   encode: async () => (await import("./encode.ts")).addEncode,
   decode: async () => (await import("./decode.ts")).addDecode,
   capture: async () => (await import("./capture.ts")).addCapture,
+  diagnose: async () => (await import("./diagnose.ts")).addDiagnose,
   log: async () => (await import("./log.ts")).addLog,
   explain: async () => (await import("./explain.ts")).addExplain,
   errors: async () => (await import("./errors.ts")).addErrors,

@@ -278,7 +278,10 @@ export class Conversation {
     const { skipped, found } = this.#advance(side, new FrameSearch(1));
     if (!found && rest.length >= 4) side.missing = 4 + int32At(rest, 0) - rest.length;
     const bytes = side.take(found ? skipped : rest.length);
-    return piece.kind === "refusal" ? { kind: "unknown", direction, byteOffset, bytes } : { ...piece, bytes };
+    if (piece.kind === "refusal") return { kind: "unknown", direction, byteOffset, bytes };
+    return "bodyStart" in piece
+      ? { ...piece, bytes, bodyStart: Math.min(piece.bodyStart, bytes.length) }
+      : { ...piece, bytes };
   }
 
   /** Says why a direction can't end here. */

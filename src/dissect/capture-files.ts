@@ -37,7 +37,7 @@ export class CaptureFiles {
   dissection: Dissection;
   readonly #files: readonly CaptureFile[];
   readonly #options: CaptureFilesOptions;
-  readonly #names = new TopicNames();
+  readonly #names: TopicNames;
   readonly #failed = new Set<CaptureFile>();
   #maySearch: boolean;
   /** The IDs that the current search is for. */
@@ -48,6 +48,7 @@ export class CaptureFiles {
   constructor(files: readonly CaptureFile[], options: CaptureFilesOptions) {
     this.#files = files;
     this.#options = options;
+    this.#names = options.names ?? new TopicNames();
     this.#maySearch = options.findsNames;
     this.dissection = this.#begin();
   }

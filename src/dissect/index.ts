@@ -5,6 +5,7 @@ export type { ByteCounts, Loss } from "./byte-counts.ts";
 export { type CaptureFile, CaptureFiles } from "./capture-files.ts";
 export { type Dissection, dissectCapture } from "./dissect-capture.ts";
 export { type DissectOptions, Dissector } from "./dissector.ts";
+export { visitEntries } from "./entries.ts";
 export {
   type ClientConnection,
   type EntryError,
@@ -24,3 +25,4 @@ export { INDEX_FORMATS, type IndexEntry, readIndex } from "./log-index.ts";
 export { type CapturedMessage, type DissectedMessage, hasSecret, subjectOf } from "./message.ts";
 export { type Chunks, readSegment, type SeekableFile } from "./read-segment.ts";
 export type { BatchProblem, SegmentBatch } from "./segment-batch.ts";
+export { TopicNames } from "./topic-names.ts";

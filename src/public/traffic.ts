@@ -11,3 +11,4 @@ export {
   readCapture,
   type Source,
 } from "../analysis/index.ts";
+export { type Diagnosis, diagnose, type Finding } from "../diagnosis/index.ts";

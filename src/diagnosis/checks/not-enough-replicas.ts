@@ -1,0 +1,40 @@
+import { type Check, groupsOf } from "../finding.ts";
+import type { Failed } from "../model/failures.ts";
+import { failurePicture } from "../picture.ts";
+import { failureText, listed } from "../words.ts";
+
+interface Facts {
+  failures: Failed;
+  isr: { replicas: number[]; inSync: number[]; exchange: number } | undefined;
+}
+
+const ERRORS = /^NOT_ENOUGH_REPLICAS/;
+/** Retries bridge a shorter outage, such as a change of leaders. */
+const BRIEF_SECONDS = 5;
+
+/** Too few replicas are in sync to accept writes with acks=all. */
+export const notEnoughReplicas: Check<Facts> = {
+  id: "not-enough-replicas",
+  explains: ERRORS,
+  find: ({ failures, partitions }) =>
+    groupsOf(failures.named(ERRORS), ({ topic }) => topic).map((own) => ({
+      failures: own,
+      isr: own.map(({ topic, partition }) => partitions.shrunk.get(`${topic}-${partition}`)).find(Boolean),
+    })),
+  describe({ failures, failures: [{ topic }], isr }) {
+    const behind = isr && listed(isr.replicas.filter((replica) => !isr.inSync.includes(replica)));
+    const isOver = failures.every(({ run }) => !run);
+    return {
+      isNote: isOver && failures.every(({ longestSeconds }) => longestSeconds < BRIEF_SECONDS),
+      subjects: [topic],
+      summary: `Topic ${topic} ${isOver ? "rejected writes because too few replicas were" : "rejects writes because too few replicas are"} in sync`,
+      details: [
+        failureText(failures),
+        isr && `Of the replicas [${isr.replicas.join(", ")}], only [${isr.inSync.join(", ")}] were in sync.`,
+      ],
+      fix: `Bring ${behind ? `broker ${behind}` : "the missing replicas"} back. Keep the replication factor above min.insync.replicas.`,
+      evidence: [...failures[0].responses.evidence, ...(isr ? [isr.exchange] : [])],
+      picture: failurePicture(failures),
+    };
+  },
+};

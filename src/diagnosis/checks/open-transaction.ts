@@ -1,0 +1,61 @@
+import { type Check, groupsOf } from "../finding.ts";
+import type { Reader } from "../model/consumers.ts";
+import type { TransactionStart } from "../model/producers.ts";
+import { offsetPicture } from "../picture.ts";
+import { amount, duration, listed, setting, who } from "../words.ts";
+
+interface Facts {
+  readers: [Reader, ...Reader[]];
+  start: TransactionStart | undefined;
+}
+
+/** A transaction counts as stuck after this many long polls, and this many times as long as any other one. */
+const [MIN_POLLS, MIN_FACTOR] = [2, 3];
+const MIN_SECONDS = 10;
+
+/** A transaction doesn't end, so read_committed consumers can't go on. */
+export const openTransaction: Check<Facts> = {
+  id: "open-transaction",
+  *find({ consumers, producers }) {
+    const open = [...producers.transactionStarts.values()].filter(
+      ({ number, transaction }) => number === transaction.ended,
+    );
+    const starts = new Map(open.map((start) => [`${start.partition.name} ${start.offset}`, start]));
+    const startOf = ({ partition }: Reader): TransactionStart | undefined =>
+      starts.get(`${partition.name} ${partition.held!.offset}`);
+    for (const readers of groupsOf(consumers.readers.filter(isBlocked), ({ partition }) => partition.topic))
+      yield { readers, start: readers.map(startOf).find(Boolean) };
+  },
+  describe({ readers, readers: [reader], start }) {
+    const { name, topic, held, end } = reader.partition;
+    const waiting = readers.map(({ client }) => client.name);
+    return {
+      subjects: [topic, ...(start ? [start.transaction.id, start.client.name] : waiting)],
+      affects: waiting,
+      summary: `An open transaction${start ? ` of ${start.transaction.id}` : ""} blocks the consumers of ${topic}`,
+      details: [
+        `The last stable offset of ${name} stayed at ${amount(held!.offset)} for ${duration(secondsHeld(reader))}, while the end is at ${amount(end.last!)}.`,
+        start
+          ? `${who(start.client)} began the transaction and sent no EndTxn.`
+          : "The capture doesn't have its start. kafka-transactions.sh describe-producers names the producer.",
+        `With read_committed, ${listed(waiting)} can't read past it. The producer may hang, or commit rarely on purpose.`,
+      ],
+      fix: `Commit or abort the transaction. Lower ${setting(start?.client, "transaction.timeout.ms", start?.transaction.timeoutMs)} so that the broker aborts it sooner.`,
+      evidence: [held!.evidence[1], start?.exchange ?? held!.evidence[0]],
+      picture: offsetPicture(reader),
+    };
+  },
+};
+
+function isBlocked(reader: Reader): boolean {
+  const { isReadCommitted, maxWaitMs, partition, offset } = reader;
+  if (!isReadCommitted || !partition.held || (offset ?? Number.POSITIVE_INFINITY) < partition.held.offset) return false;
+  return (
+    secondsHeld(reader) >=
+    Math.max(MIN_SECONDS, (MIN_POLLS * maxWaitMs) / 1000, MIN_FACTOR * partition.longestHeldSeconds)
+  );
+}
+
+function secondsHeld({ partition: { held } }: Reader): number {
+  return held!.last - held!.since;
+}

@@ -1,0 +1,80 @@
+import { type Check, type Description, groupsOf } from "../finding.ts";
+import type { Failed, Failure } from "../model/failures.ts";
+import type { Model } from "../model/model.ts";
+import { failurePicture } from "../picture.ts";
+import { failureText, listed } from "../words.ts";
+
+interface Facts {
+  failures: Failed;
+  catalog: Model["catalog"];
+}
+
+/** An error persists if it lasts this long and hasn't ended. A cluster notices a dead broker within 9 s by default. */
+const LASTING_SECONDS = 10;
+/** One that has ended counts if requests would have timed out in that time, by the default of `request.timeout.ms`. */
+const ENDED_SECONDS = 30;
+/** Steps of the protocol, and answers that a tool may poll for. */
+const HARMLESS =
+  /^(?:MEMBER_ID_REQUIRED|REBALANCE_IN_PROGRESS|REPLICA_NOT_AVAILABLE|TOPIC_ALREADY_EXISTS|ELECTION_NOT_NEEDED)$/;
+/** A producer recovers from these by itself, although it can't just retry. */
+const SEQUENCE_ERRORS = /SEQUENCE_NUMBER|UNKNOWN_PRODUCER_ID/;
+
+/** Makes the check for all errors that persist and that no other check explains. Its advice is the catalogue's. */
+export function persistentError(others: readonly Check[]): Check<Facts> {
+  return {
+    id: "persistent-error",
+    causes: [
+      "unknown-topic",
+      "offset-reset",
+      "rebalance-storm",
+      "producer-fenced",
+      "auth-failed",
+      "not-authorized",
+      "not-enough-replicas",
+    ],
+    find({ failures, catalog }) {
+      const open = [...failures.all.values()].filter(
+        ({ name }) => !HARMLESS.test(name) && !others.some(({ explains }) => explains?.test(name)),
+      );
+      const lasting = open.filter((failure) => persists(failure, catalog.findError(failure.name)?.retriable ?? true));
+      return groupsOf(lasting, ({ name, api }) => `${name} ${api}`).map((own) => ({ failures: own, catalog }));
+    },
+    describe,
+  };
+}
+
+function persists({ name, api, run, longestSeconds, responses }: Failure, isRetriable: boolean): boolean {
+  if (api === "Metadata" && name === "UNKNOWN_TOPIC_OR_PARTITION") return false;
+  if (api === "ApiVersions" && name === "UNSUPPORTED_VERSION") return false;
+  if (longestSeconds >= ENDED_SECONDS || (run && run.count >= 3 && responses.last - run.start >= LASTING_SECONDS))
+    return true;
+  if (isRetriable || responses.count < 3 || responses.seconds < 1) return false;
+  // Each rejected batch is lost, also if others get through.
+  return (run?.count ?? 0) >= 3 || (api === "Produce" && !SEQUENCE_ERRORS.test(name));
+}
+
+function describe({ failures, catalog }: Facts): Description {
+  const [{ name, api, broker, responses }] = failures;
+  const places = failures.flatMap(({ topic, group, transactionalId }) => topic ?? group ?? transactionalId ?? []);
+  const clients = failures.map(({ client }) => client.name);
+  const error = catalog.findError(name);
+  const advice = error && catalog.errorsOf(api).find((own) => own.error === error);
+  const fix =
+    error?.about ||
+    advice?.action ||
+    (error
+      ? `Run kwire errors ${error.code}.`
+      : "Read the broker's log. It closes a connection if the client hasn't logged in, or if a request is malformed, too large or of an unknown version.");
+  return {
+    subjects: [...(places.length > 0 ? places : [broker]), ...clients],
+    affects:
+      places.length > 0
+        ? [...places, ...failures.flatMap(({ group, transactionalId }) => [group, transactionalId])]
+        : clients,
+    summary: `${api} keeps failing with ${name} ${places.length > 0 ? `for ${listed(places)}` : `at ${broker}`}`,
+    details: [failureText(failures), advice?.cause.replaceAll("`", "")],
+    fix: fix.replaceAll("`", ""),
+    evidence: responses.evidence,
+    picture: failurePicture(failures),
+  };
+}

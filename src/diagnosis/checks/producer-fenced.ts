@@ -1,0 +1,49 @@
+import { type Check, groupsOf } from "../finding.ts";
+import type { Failed } from "../model/failures.ts";
+import type { Transaction } from "../model/producers.ts";
+import { failurePicture } from "../picture.ts";
+import { failureText, setting, who } from "../words.ts";
+
+interface Facts {
+  failures: Failed;
+  transaction: Transaction | undefined;
+  rival: Transaction["starts"][number] | undefined;
+}
+
+const ERRORS = /^(?:PRODUCER_FENCED|INVALID_PRODUCER_EPOCH)$/;
+
+/** A producer has lost its transactional ID to another one, or to a timeout. */
+export const producerFenced: Check<Facts> = {
+  id: "producer-fenced",
+  explains: ERRORS,
+  *find({ failures, producers }) {
+    for (const own of groupsOf(
+      failures.named(ERRORS).filter(({ transactionalId }) => transactionalId),
+      ({ transactionalId }) => transactionalId,
+    )) {
+      const [{ transactionalId, client, responses }] = own;
+      const transaction = producers.transactions.get(transactionalId!);
+      const wrote = producers.all.get(client.key)?.requests.first ?? responses.first;
+      // A second producer with the same client ID starts after the first one has written.
+      const rival = transaction?.starts.findLast(
+        (start) => start.time <= responses.last && start.time > (start.client === client ? wrote : client.first),
+      );
+      yield { failures: own, transaction, rival };
+    }
+  },
+  describe: ({ failures, failures: [{ transactionalId, client, responses }], transaction, rival }) => ({
+    subjects: [transactionalId, rival?.client.name, client.name],
+    summary: rival
+      ? `Two producers use the transactional ID ${transactionalId}`
+      : `${client.name} has lost the transactional ID ${transactionalId}`,
+    details: [
+      rival
+        ? `${who(rival.client)} started with it while ${client.name} was running.`
+        : "Another producer may have the same ID, or the transaction may have timed out.",
+      failureText(failures),
+    ],
+    fix: `Give each instance its own ${setting(client, "transactional.id")}.${rival ? "" : ` If they have, raise ${setting(client, "transaction.timeout.ms", transaction?.timeoutMs)}.`}`,
+    evidence: [...responses.evidence, ...(rival ? [rival.exchange] : [])],
+    picture: failurePicture(failures),
+  }),
+};

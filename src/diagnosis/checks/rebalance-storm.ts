@@ -1,0 +1,80 @@
+import type { Check } from "../finding.ts";
+import type { Group, Member } from "../model/groups.ts";
+import { duration, listed, setting, times, who } from "../words.ts";
+
+interface Facts {
+  group: Group;
+  culprits: Member[];
+  kind: "repeats" | "turnover" | "once";
+}
+
+/** A member keeps leaving its group, and all members have to rebalance. */
+export const rebalanceStorm: Check<Facts> = {
+  id: "rebalance-storm",
+  causes: ["stuck-consumer"],
+  *find({ groups }) {
+    for (const group of groups.all.values()) {
+      const left = group.members
+        .filter(({ departures }) => departures.count > 0)
+        .sort((a, b) => b.departures.count - a.departures.count);
+      // In a rolling restart, each member leaves once. It may leave again when the application stops.
+      const repeating = left.filter(
+        ({ relapses, forced, returns }) =>
+          (relapses > 0 && forced >= 2) || (relapses >= 2 && returns > group.largestSize / group.members.length),
+      );
+      const timedOut = left.filter(({ reason }) => reason?.includes("timeout"));
+      if (repeating.length > 0) yield { group, culprits: repeating, kind: "repeats" };
+      // Members that get a new client ID at each start.
+      else if (Math.min(left.length, group.rebalances.count) >= 2 * group.largestSize + 2)
+        yield { group, culprits: left, kind: "turnover" };
+      else if (timedOut.length > 0) yield { group, culprits: timedOut, kind: "once" };
+    }
+  },
+  describe({ group, culprits, kind }) {
+    const names = culprits.map(({ client }) => client.name);
+    const cause = {
+      repeats: `${listed(names)} ${new Set(names).size > 1 ? "keep" : "keeps"} leaving it`,
+      turnover: "members keep coming and going",
+      once: `${listed(names)} timed out`,
+    }[kind];
+    const lines = [...new Set([...culprits.slice(0, 4), ...group.members])]
+      .slice(0, 8)
+      .map(({ client, generations }) => ({
+        label: client.name,
+        points: generations.points,
+        fields: ["memberEpoch", "generationId", "reason", "errorCode"],
+      }));
+    return {
+      isNote: kind === "once",
+      subjects: [group.id, ...names],
+      summary: `Group ${group.id} rebalanced ${times(Math.max(group.rebalances.count, 1))} because ${cause}`,
+      details: [
+        ...culprits.slice(0, 3).map(departureText),
+        group.joiningSeconds >= 1 && `Members waited ${duration(group.joiningSeconds)} for these rebalances.`,
+      ],
+      fix: fixOf(culprits[0]!),
+      evidence: culprits[0]!.departures.evidence,
+      picture: { title: `Members and generations of ${group.id}`, unit: "generation", lines },
+    };
+  },
+};
+
+function departureText({ client, departures, removed, reason }: Member): string {
+  if (2 * removed >= departures.count)
+    return `${who(client)} didn't report in time, and the broker removed it ${times(removed)}.`;
+  return `${who(client)} left ${times(departures.count)}${reason ? `: ${JSON.stringify(reason)}` : "."}`;
+}
+
+function fixOf({ client, departures, forced, removed, reason, sessionTimeoutMs, rebalanceTimeoutMs }: Member): string {
+  const { name, library } = client;
+  const [session, poll] = [
+    setting(client, "session.timeout.ms", sessionTimeoutMs),
+    setting(client, "max.poll.interval.ms", rebalanceTimeoutMs),
+  ];
+  if (forced === 0) return `Find out why ${name} restarts or closes its consumer, and keep one consumer open.`;
+  if (library === "kafkajs") return `Raise ${session} in ${name}, or call heartbeat() while it handles a record.`;
+  if (2 * removed >= departures.count)
+    return `${name} may pause or crash. If it's only slow, raise ${session} and ${poll}.`;
+  const less = (library ?? "java") === "java" ? "lower max.poll.records" : "handle fewer records between polls";
+  return `${reason ? "" : "It may take too long between polls. "}Raise ${poll} or ${less} in ${name}.`;
+}

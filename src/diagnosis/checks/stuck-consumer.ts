@@ -1,0 +1,43 @@
+import { type Check, groupsOf } from "../finding.ts";
+import type { Reader } from "../model/consumers.ts";
+import type { Member } from "../model/groups.ts";
+import { offsetPicture } from "../picture.ts";
+import { amount, duration, listed, times, who } from "../words.ts";
+
+/** An application may retry a few times, and consumers with the same client ID read a new record at the same moment. */
+const [MIN_REPEATS, MIN_SECONDS] = [4, 3];
+
+/** A consumer gets the same records again and again. */
+export const stuckConsumer: Check<[Reader, ...Reader[]]> = {
+  id: "stuck-consumer",
+  find({ consumers, groups }) {
+    const stuck = consumers.readers.filter((reader) =>
+      isStuck(reader, groups.members.get(`${reader.client.key} ${reader.client.group}`)),
+    );
+    return groupsOf(stuck, ({ client, partition }) => `${partition.topic} ${client.name}`);
+  },
+  describe(readers) {
+    const [{ client, partition, rewind }] = readers;
+    const { offset, fetches } = rewind!;
+    return {
+      subjects: [partition.topic, client.group, client.name],
+      summary: `${client.name} is stuck at offset ${amount(offset)} of ${partition.name}`,
+      details: [
+        `${who(client)} fetched this offset again ${times(fetches.count)} in ${duration(fetches.seconds)}, and got records each time.`,
+        "It may fail on one of these records, and try again without end.",
+        readers.length > 1 && `It repeats ${listed(readers.slice(1).map((own) => own.partition.name))} too.`,
+      ],
+      fix: "Look for the error in the consumer's log. Handle or skip the record, for example with a dead-letter topic.",
+      evidence: fetches.evidence,
+      picture: offsetPicture(readers[0]),
+    };
+  },
+};
+
+function isStuck({ rewind, committed, fetched }: Reader, member: Member | undefined): boolean {
+  if (!rewind || (committed.last ?? -1) > rewind.offset) return false;
+  const { count, seconds, last } = rewind.fetches;
+  // A tool that is run again repeats records too, and so does a member that has timed out before it could commit.
+  const repeats = member ? count - 2 * member.forced : rewind.onSameConnection;
+  return repeats >= MIN_REPEATS && seconds >= MIN_SECONDS && fetched.points.at(-1)![0] - last <= seconds;
+}

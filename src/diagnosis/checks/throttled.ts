@@ -1,0 +1,40 @@
+import type { Check } from "../finding.ts";
+import type { Client } from "../model/clients.ts";
+import { amount, duration, times, who } from "../words.ts";
+
+/** Brokers measure rates in windows of this length. It's the default of `quota.window.size.seconds`. */
+const MIN_PAUSE_MS = 1000;
+const MIN_SHARE = 0.1;
+const QUOTAS: Record<string, string> = {
+  Produce: "producer_byte_rate",
+  Fetch: "consumer_byte_rate",
+  CreateTopics: "controller_mutation_rate",
+};
+
+/** A quota slows a client down. */
+export const throttled: Check<Client> = {
+  id: "throttled",
+  find: ({ clients }) =>
+    [...clients.all.values()].filter(({ throttles }) => throttles && throttles.totalMs >= MIN_PAUSE_MS),
+  describe(client) {
+    const { responses, series, totalMs, maxMs, until, api } = client.throttles!;
+    const seconds = until - responses.first;
+    return {
+      // One burst is what quotas are for.
+      isNote: responses.count < 2 || totalMs < 1.5 * maxMs || totalMs / 1000 < MIN_SHARE * seconds,
+      subjects: [client.name],
+      summary: `${client.name} exceeds its quota, so the broker slows it down`,
+      details: [
+        `${who(client)} was throttled ${times(responses.count)}, for up to ${amount(maxMs)} ms.`,
+        `It had to pause for ${duration(totalMs / 1000)} out of ${duration(seconds)}.`,
+      ],
+      fix: `Raise the quota of this client ID or its user (probably ${QUOTAS[api] ?? "request_percentage"}), or let it transfer less.`,
+      evidence: responses.evidence,
+      picture: {
+        title: "Throttle time",
+        unit: "ms",
+        lines: [{ label: client.name, points: series.points, fields: ["throttleTimeMs"] }],
+      },
+    };
+  },
+};

@@ -1,0 +1,36 @@
+import type { Check } from "../finding.ts";
+import type { Producer } from "../model/producers.ts";
+import { countPicture } from "../picture.ts";
+import { amount, duration, setting, who } from "../words.ts";
+
+const MIN_REQUESTS = 100;
+/** Requests per second. From here on, waiting 100 ms for more records would halve them. */
+const MIN_RATE = 20;
+/** An eighth of the default `batch.size`. */
+const SMALL_BYTES = 2048;
+
+/** A producer sends a request for each small record. */
+export const tinyBatches: Check<Producer> = {
+  id: "tiny-batches",
+  causes: ["connection-churn"],
+  find: ({ producers }) =>
+    [...producers.all.values()].filter(
+      ({ requests: { count, seconds }, records, bytes }) =>
+        count >= MIN_REQUESTS &&
+        seconds > 0 &&
+        count / seconds >= MIN_RATE &&
+        records < 1.5 * count &&
+        bytes < SMALL_BYTES * count,
+    ),
+  describe: ({ client, requests, records, bytes }) => ({
+    subjects: [client.name],
+    summary: `${client.name} sends a request for ${records > requests.count ? "nearly " : ""}every record`,
+    details: [
+      `${who(client)} sent ${amount(records)} records in ${amount(requests.count)} requests, in ${duration(requests.seconds)}.`,
+      `A request has ${amount(bytes / requests.count)} bytes of records on average.`,
+    ],
+    fix: `Don't wait for each record. ${client.library === "kafkajs" || client.library === "platformatic" ? "Pass many messages to one send()." : `Send asynchronously, and raise ${setting(client, "linger.ms")}.`}`,
+    evidence: requests.evidence,
+    picture: countPicture("Produce requests", client.name, requests, "records"),
+  }),
+};

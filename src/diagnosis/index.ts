@@ -1,0 +1,7 @@
+/** Finds incidents in traffic. One pass over the events fills a model, and each check reads it. @module */
+
+export { diagnose, diagnoseFiles } from "./diagnose.ts";
+export type { Finding, ShownFinding } from "./finding.ts";
+export { Model } from "./model/model.ts";
+export type { Line, Picture } from "./picture.ts";
+export { type Diagnosis, type Report, reportOf, toDiagnosis } from "./report.ts";

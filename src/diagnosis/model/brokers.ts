@@ -1,0 +1,115 @@
+import { BoundedMap, Latencies } from "../../analysis/index.ts";
+import { bodiesOf, type Exchange, type TrafficEvent } from "../../dissect/index.ts";
+import { BOOTSTRAP_APIS, type Client } from "./clients.ts";
+import { Occurrences, timeOf } from "./occurrences.ts";
+import { Series } from "./series.ts";
+import { Silences } from "./silences.ts";
+
+/** An address that clients connect to, or try to. */
+export interface Broker {
+  address: string;
+  /** The time of its last response; 0 if it has sent none. */
+  lastResponse: number;
+  /** Whether it got more than the requests that find brokers. */
+  hasWorked: boolean;
+  /** Of requests that it doesn't hold on purpose. */
+  latencies: Latencies;
+  slowest: Series;
+  silences: Silences;
+  /** Attempts to connect that got a reset, or no reply for a while. */
+  refusals: Occurrences;
+  refusedHosts: Set<string>;
+  /** TLS handshakes that it closed without a reply, and plain requests that it replied to with TLS. */
+  mismatches: Record<"tls-client" | "plain-client", { attempts: Occurrences; who: string } | undefined>;
+  speaksTls: boolean;
+  /** Its last Metadata response. */
+  metadata: { addresses: string[]; exchange: number; time: number } | undefined;
+  /** The clients that asked it for the brokers of a topic, and got them. */
+  askers: BoundedMap<Client, Occurrences>;
+}
+
+const MAX_BROKERS = 500;
+const MAX_NAMED = 20;
+/** TCP has repeated the SYN twice by then. */
+const CONNECT_SECONDS = 3;
+
+/** The brokers: whether they can be reached, what they advertise, and how fast they respond. */
+export class Brokers {
+  readonly all: BoundedMap<string, Broker> = new BoundedMap(MAX_BROKERS);
+
+  at(address: string): Broker {
+    return this.all.at(address, () => ({
+      address,
+      lastResponse: 0,
+      hasWorked: false,
+      latencies: new Latencies(),
+      slowest: new Series(200),
+      silences: new Silences(),
+      refusals: new Occurrences(),
+      refusedHosts: new Set(),
+      mismatches: { "tls-client": undefined, "plain-client": undefined },
+      speaksTls: false,
+      metadata: undefined,
+      askers: new BoundedMap(MAX_NAMED),
+    }));
+  }
+
+  add(exchange: Exchange, client: Client): void {
+    const { latencyMs, maxWaitMs, queuedMs, number, connection } = exchange;
+    const [broker, time] = [this.at(exchange.broker), timeOf(exchange)];
+    broker.hasWorked ||= !BOOTSTRAP_APIS.has(exchange.apiName);
+    broker.silences.end(exchange);
+    if (connection.foreign.broker === "TLS" && connection.foreign.client === undefined)
+      addMismatch(broker, "plain-client", client.name, time, number);
+    if (!exchange.received) return;
+    broker.lastResponse = time || 1;
+    if (latencyMs !== null && maxWaitMs === 0) {
+      broker.latencies.add(latencyMs - queuedMs);
+      broker.slowest.add(time, latencyMs - queuedMs, number, true);
+    }
+    const { request, response } = bodiesOf(exchange, "Metadata");
+    if (!response) return;
+    const addresses = response.brokers
+      .slice(0, MAX_BROKERS)
+      .map(({ host, port }) => `${host.includes(":") ? `[${host}]` : host}:${port}`);
+    broker.metadata = { addresses, exchange: number, time };
+    if (request?.topics?.length && exchange.errors.length === 0)
+      broker.askers.at(client, () => new Occurrences()).add(exchange);
+  }
+
+  /** @param now the latest time so far, in seconds */
+  refused({ connection, how, time }: TrafficEvent & { kind: "refused" }, now: number): void {
+    if (how === "silence" && !(now - time / 1e6 > CONNECT_SECONDS)) return;
+    const broker = this.#unproven(connection.broker.text);
+    broker?.refusals.addAt(time / 1e6 || 0);
+    if (broker && broker.refusedHosts.size < MAX_NAMED) broker.refusedHosts.add(connection.client.address);
+  }
+
+  closed({ connection, by, time }: TrafficEvent & { kind: "closed" }): void {
+    const { foreign, sentBytes, missingBytes, client } = connection;
+    this.all.get(connection.broker.text)?.silences.closed(connection.id, time / 1e6);
+    const broker = foreign.client === "TLS" ? this.#unproven(connection.broker.text) : undefined;
+    if (!broker) return;
+    if (foreign.broker === "TLS") broker.speaksTls = true;
+    else if (by === "broker" && sentBytes.broker + missingBytes === 0)
+      addMismatch(broker, "tls-client", client.address, time / 1e6 || 0, 0);
+  }
+
+  /** Addresses that may not be Kafka leave room for those that are. */
+  #unproven(address: string): Broker | undefined {
+    if (this.all.size < MAX_BROKERS / 2 || this.all.has(address)) return this.at(address);
+    this.all.isFull = true;
+    return undefined;
+  }
+}
+
+function addMismatch(
+  { mismatches }: Broker,
+  kind: keyof Broker["mismatches"],
+  who: string,
+  time: number,
+  exchange: number,
+): void {
+  mismatches[kind] ??= { attempts: new Occurrences(), who };
+  mismatches[kind].attempts.addAt(time, exchange);
+}

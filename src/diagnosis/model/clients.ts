@@ -1,0 +1,109 @@
+import { BoundedMap } from "../../analysis/index.ts";
+import type { Exchange } from "../../dissect/index.ts";
+import { Occurrences, timeOf } from "./occurrences.ts";
+import { Series } from "./series.ts";
+
+/** The libraries whose settings have names of their own. */
+export type Library = "java" | "librdkafka" | "kafkajs" | "franz-go" | "sarama" | "platformatic";
+
+/** A client ID on a host. */
+export interface Client {
+  key: string;
+  /** The client ID, or the host if it has none. */
+  name: string;
+  host: string;
+  library: Library | undefined;
+  /** The group that it last worked in. */
+  group: string | undefined;
+  /** The times of its first and last exchange, in seconds since 1970. */
+  first: number;
+  last: number;
+  /** Whether it has sent more than it needs to find the brokers. */
+  hasWorked: boolean;
+  metadataVersion: number;
+  throttles:
+    | { responses: Occurrences; series: Series; totalMs: number; maxMs: number; until: number; api: string }
+    | undefined;
+}
+
+const MAX_CLIENTS = 20_000;
+
+/** Matches the name of the software, or the default client ID. */
+const LIBRARIES: readonly [RegExp, Library][] = [
+  [/^apache-kafka-java/, "java"],
+  [/rdkafka|^confluent-kafka/, "librdkafka"],
+  [/^kafkajs/, "kafkajs"],
+  [/^kgo\b/, "franz-go"],
+  [/^sarama/, "sarama"],
+  [/platformatic/, "platformatic"],
+];
+
+/** A client can send these to any broker. */
+export const BOOTSTRAP_APIS: ReadonlySet<string | null> = new Set([
+  "ApiVersions",
+  "SaslHandshake",
+  "SaslAuthenticate",
+  "Metadata",
+  "FindCoordinator",
+  "InitProducerId",
+  "GetTelemetrySubscriptions",
+]);
+
+/** The clients, with their libraries and quotas. */
+export class Clients {
+  readonly all: BoundedMap<string, Client> = new BoundedMap(MAX_CLIENTS);
+  #recent: Client | undefined;
+
+  of(exchange: Exchange): Client {
+    const host = exchange.connection.client.address;
+    const name = exchange.clientId || host;
+    if (this.#recent?.name === name && this.#recent.host === host) return this.#recent;
+    const [key, time] = [`${host} ${name}`, timeOf(exchange)];
+    this.#recent = this.all.at(key, () => ({
+      key,
+      name,
+      host,
+      library: libraryOf(exchange),
+      group: undefined,
+      first: time,
+      last: time,
+      hasWorked: false,
+      metadataVersion: -1,
+      throttles: undefined,
+    }));
+    return this.#recent;
+  }
+
+  add(exchange: Exchange, client: Client): void {
+    const { apiName, apiVersion, throttleMs } = exchange;
+    const time = timeOf(exchange);
+    client.last = Math.max(client.last, time);
+    client.hasWorked ||= !BOOTSTRAP_APIS.has(apiName);
+    if (apiName === "ApiVersions") client.library ??= libraryOf(exchange);
+    if (apiName === "Metadata") client.metadataVersion = apiVersion;
+    // kafkajs doesn't tell its name, but this mix of versions is its own.
+    const isNewer = apiName === "Produce" ? apiVersion === 7 : apiName === "Fetch" && apiVersion === 11;
+    if (isNewer && client.metadataVersion === 6 && exchange.clientSoftware === null) client.library ??= "kafkajs";
+    if (throttleMs <= 0) return;
+    client.throttles ??= {
+      responses: new Occurrences(),
+      series: new Series(),
+      totalMs: 0,
+      maxMs: 0,
+      until: 0,
+      api: "",
+    };
+    const { throttles } = client;
+    const until = Math.max(throttles.until, time + throttleMs / 1000);
+    throttles.responses.add(exchange);
+    throttles.series.add(time, throttleMs, exchange.number, true);
+    // Pauses on several connections overlap.
+    throttles.totalMs += 1000 * (until - Math.max(throttles.until, time));
+    throttles.until = until;
+    if (throttleMs > throttles.maxMs) [throttles.maxMs, throttles.api] = [throttleMs, apiName ?? ""];
+  }
+}
+
+function libraryOf({ clientSoftware, clientId }: Exchange): Library | undefined {
+  return LIBRARIES.find(([pattern]) => pattern.test(clientSoftware ?? clientId ?? ""))?.[1];
+}

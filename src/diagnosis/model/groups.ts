@@ -1,0 +1,155 @@
+import { BoundedMap } from "../../analysis/index.ts";
+import { bodiesOf, type Exchange } from "../../dissect/index.ts";
+import type { Client } from "./clients.ts";
+import { Occurrences, timeOf } from "./occurrences.ts";
+import { Series } from "./series.ts";
+
+/** A consumer group, with either protocol. */
+export interface Group {
+  id: string;
+  /** The generation, or the highest member epoch. */
+  generation: number;
+  rebalances: Occurrences;
+  /** The time in which a member waited for JoinGroup. */
+  joiningSeconds: number;
+  joiningUntil: number;
+  members: Member[];
+  /** The members that are in the group now, by member ID. */
+  present: Map<string, { member: Member; since: number }>;
+  largestSize: number;
+}
+
+/** A client in a group. It can have one member ID after the other. */
+export interface Member {
+  client: Client;
+  /** Its generation over time; -1 while it is out of the group. */
+  generations: Series;
+  departures: Occurrences;
+  /** How many of them the application didn't ask for: the broker removed it, or it came back without a restart. */
+  forced: number;
+  /** How often the broker removed it. */
+  removed: number;
+  /** How often it came back and left again. */
+  relapses: number;
+  returns: number;
+  reason: string | undefined;
+  /** Its last departure, until it comes back. */
+  away: { memberId: string; connection: number; isForced: boolean } | undefined;
+  sessionTimeoutMs: number | undefined;
+  rebalanceTimeoutMs: number | undefined;
+}
+
+const MAX_ENTRIES = 20_000;
+const MAX_REASON = 200;
+
+/** Follows who joins and leaves each group. */
+export class Groups {
+  readonly all: BoundedMap<string, Group> = new BoundedMap(MAX_ENTRIES);
+  readonly members: BoundedMap<string, Member> = new BoundedMap(MAX_ENTRIES);
+  #presentCount = 0;
+
+  /** Takes an exchange that a member has with its coordinator. */
+  add(exchange: Exchange, client: Client): void {
+    const [id] = exchange.groups;
+    if (id === undefined) return;
+    client.group = id;
+    const group = this.all.at(id, () => ({
+      id,
+      generation: 0,
+      rebalances: new Occurrences(),
+      joiningSeconds: 0,
+      joiningUntil: 0,
+      members: [],
+      present: new Map(),
+      largestSize: 0,
+    }));
+    const member = this.#memberOf(group, client);
+    if (!member) return;
+    const memberId = String(exchange.sent.value.memberId ?? "");
+    const leave = bodiesOf(exchange, "LeaveGroup").request;
+    const heartbeat = bodiesOf(exchange, "Heartbeat").request;
+    const { request, response } = bodiesOf(exchange, "ConsumerGroupHeartbeat");
+    if (request && request.rebalanceTimeoutMs > 0) member.rebalanceTimeoutMs = request.rebalanceTimeoutMs;
+    if (leave)
+      for (const own of leave.members ?? [{ memberId, reason: null }])
+        this.#leave(group, member, own.memberId, exchange, own.reason ?? "");
+    else if (request && request.memberEpoch < 0) this.#leave(group, member, memberId, exchange, "");
+    else if (exchange.errors.some(({ name }) => name === "UNKNOWN_MEMBER_ID" || name === "FENCED_MEMBER_EPOCH"))
+      this.#leave(group, member, memberId, exchange, undefined);
+    else if (exchange.errors.length > 0 || !exchange.received) return;
+    else if (heartbeat) this.#stay(group, member, memberId, heartbeat.generationId, exchange);
+    else if (response) this.#stay(group, member, response.memberId ?? memberId, response.memberEpoch, exchange);
+    else this.#join(group, member, exchange);
+  }
+
+  #join(group: Group, member: Member, exchange: Exchange): void {
+    const { request, response } = bodiesOf(exchange, "JoinGroup");
+    if (!request || !response) return;
+    member.sessionTimeoutMs = request.sessionTimeoutMs;
+    member.rebalanceTimeoutMs = request.rebalanceTimeoutMs;
+    group.joiningSeconds += Math.max(timeOf(exchange) - Math.max(exchange.time / 1e6, group.joiningUntil), 0) || 0;
+    group.joiningUntil = timeOf(exchange);
+    // Only the leader gets the list. A member that it lacks has timed out, unless a restart gave a static member a new ID.
+    const listed = new Set(response.members.map(({ memberId }) => memberId));
+    for (const [memberId, other] of listed.size > 0 ? group.present : []) {
+      if (listed.has(memberId)) continue;
+      if (!request.groupInstanceId) this.#leave(group, other.member, memberId, exchange, undefined);
+      else if (group.present.delete(memberId)) this.#presentCount--;
+    }
+    this.#stay(group, member, response.memberId, response.generationId, exchange);
+  }
+
+  #stay(group: Group, member: Member, memberId: string, generation: number, exchange: Exchange): void {
+    if (generation > group.generation) {
+      if (group.generation > 0) group.rebalances.add(exchange);
+      group.generation = generation;
+    }
+    if (member.generations.last !== generation) member.generations.add(timeOf(exchange), generation, exchange.number);
+    if (group.present.has(memberId) || memberId.length > 300 || this.#presentCount >= 2 * MAX_ENTRIES) return;
+    this.#presentCount++;
+    group.present.set(memberId, { member, since: timeOf(exchange) });
+    group.largestSize = Math.max(group.largestSize, group.present.size);
+    const { away } = member;
+    if (!away) return;
+    member.returns++;
+    if (!away.isForced && (away.memberId === memberId || away.connection === exchange.connection.id)) member.forced++;
+    member.away = undefined;
+  }
+
+  /** @param reason undefined if the broker removed the member */
+  #leave(group: Group, sender: Member, memberId: string, exchange: Exchange, reason: string | undefined): void {
+    const known = group.present.get(memberId);
+    // A member learns of its removal several times. At the start of a capture, its ID isn't known yet.
+    if (!known && sender.generations.last !== undefined) return;
+    if (group.present.delete(memberId)) this.#presentCount--;
+    const member = known?.member ?? sender;
+    const isForced = reason === undefined || /timeout|exceeded/i.test(reason);
+    if (known && member.departures.count > 0 && known.since >= member.departures.first) member.relapses++;
+    member.departures.add(exchange);
+    member.generations.add(timeOf(exchange), -1, exchange.number);
+    member.forced += Number(isForced);
+    member.removed += Number(reason === undefined);
+    if (reason && (isForced || !member.reason)) member.reason = [...reason.slice(0, MAX_REASON)].join("");
+    member.away = { memberId, connection: exchange.connection.id, isForced };
+  }
+
+  #memberOf(group: Group, client: Client): Member | undefined {
+    const key = `${client.key} ${group.id}`;
+    const { size } = this.members;
+    const member = this.members.at(key, () => ({
+      client,
+      generations: new Series(64),
+      departures: new Occurrences(),
+      forced: 0,
+      removed: 0,
+      relapses: 0,
+      returns: 0,
+      reason: undefined,
+      away: undefined,
+      sessionTimeoutMs: undefined,
+      rebalanceTimeoutMs: undefined,
+    }));
+    if (this.members.size > size) group.members.push(member);
+    return this.members.get(key);
+  }
+}

@@ -1,0 +1,53 @@
+/** A value at a time in seconds since 1970, and the number of the exchange that had it. 0 if there is no exchange. */
+export type Point = [time: number, value: number, exchange: number];
+
+/** A value over time in bounded memory. It keeps the first and the last point, and thins out those between. */
+export class Series {
+  /** Three numbers for each point. */
+  #numbers: number[] = [];
+  #step = 0;
+  readonly #limit: number;
+
+  constructor(limit = 32) {
+    this.#limit = limit;
+  }
+
+  get points(): Point[] {
+    return Array.from({ length: this.#numbers.length / 3 }, (_, i) => this.#numbers.slice(3 * i, 3 * i + 3) as Point);
+  }
+
+  get last(): number | undefined {
+    return this.#numbers.at(-2);
+  }
+
+  /** @param keepsPeaks whether the higher of two close points stays, instead of the later one */
+  add(time: number, value: number, exchange: number, keepsPeaks = false): void {
+    const numbers = this.#numbers;
+    let at = numbers.length;
+    if (at >= 6 && Math.floor(numbers[at - 3]! / this.#step) >= Math.floor(time / this.#step) && this.#step > 0) {
+      at -= 3;
+      if (keepsPeaks && numbers[at + 1]! >= value) return;
+    }
+    numbers[at] = at > 0 ? Math.max(time, numbers[at - 3]!) : time;
+    numbers[at + 1] = value;
+    numbers[at + 2] = exchange;
+    if (numbers.length > 3 * this.#limit) this.#thin(keepsPeaks);
+  }
+
+  /** Estimates the value at a time from the points around it. NaN if there are none. */
+  at(time: number): number {
+    const numbers = this.#numbers;
+    let i = 0;
+    while (i < numbers.length && numbers[i]! <= time) i += 3;
+    if (i === 0 || i === numbers.length) return numbers[i === 0 ? 1 : i - 2] ?? Number.NaN;
+    const share = (time - numbers[i - 3]!) / (numbers[i]! - numbers[i - 3]!);
+    return numbers[i - 2]! + share * (numbers[i + 1]! - numbers[i - 2]!);
+  }
+
+  #thin(keepsPeaks: boolean): void {
+    const { points } = this;
+    this.#step = Math.max((points.at(-1)![0] - points[0]![0]) / (0.7 * this.#limit), 1.2 * this.#step, 0.001);
+    this.#numbers = [];
+    for (const [time, value, exchange] of points) this.add(time, value, exchange, keepsPeaks);
+  }
+}
