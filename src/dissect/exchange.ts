@@ -89,7 +89,7 @@ export interface ExchangeRow extends ExchangeFacts {
   maxWaitMs: number;
   /** The part of the latency in which an earlier long poll blocked the connection. */
   queuedMs: number;
-  /** What is wrong with the bytes of the messages. */
+  /** Faults in the bytes of the messages. */
   flaws: readonly Flaw[];
 }
 

@@ -4,7 +4,7 @@ import { type FieldLayout, type StructLayout, type StructValue, structOf } from 
 /** Takes the place of a value that may be a secret. Kafka's request log has the same text. */
 export const HIDDEN = "[hidden]";
 
-/** What is known about the message around a value. */
+/** Facts about the message around a value. */
 export interface Surroundings {
   /** Whether the message doesn't fit its layout. Any field can then have the bytes of a password. */
   isDamaged: boolean;
