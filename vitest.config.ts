@@ -1,4 +1,5 @@
 import { defineConfig } from "vitest/config";
+import manifest from "./package.json" with { type: "json" };
 
 // `npm test`: needs nothing but what is installed. The rest is in vitest.ci.config.ts.
 export default defineConfig({
@@ -7,10 +8,12 @@ export default defineConfig({
       {
         // The site imports the built package. Tests read its source.
         resolve: {
-          alias: [
-            { find: "kafka-wire/internal/files", replacement: `${import.meta.dirname}/src/cli/schemas-path.ts` },
-            { find: /^kafka-wire\/internal\/(\w+)$/, replacement: `${import.meta.dirname}/src/$1/index.ts` },
-          ],
+          alias: Object.entries(manifest.exports)
+            .filter(([name]) => name.startsWith("./internal/"))
+            .map(([name, file]) => ({
+              find: name.replace(".", "kafka-wire"),
+              replacement: import.meta.dirname + file.replace("./dist", "/src").replace(/js$/, "ts"),
+            })),
         },
         test: {
           name: "unit",

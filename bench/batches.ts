@@ -1,6 +1,12 @@
 // `node bench/batches.ts`: `iterateBatches` beside `iterateRecords` and `readBatches`, on large batches and on the smallest.
-import { encodeBatch, iterateBatches, iterateRecords, type LazyRecord, readBatches } from "../src/records/index.ts";
-import { joinBytes } from "../src/wire/index.ts";
+import {
+  encodeBatch,
+  iterateBatches,
+  iterateRecords,
+  type LazyRecord,
+  readBatches,
+} from "../src/core/records/index.ts";
+import { joinBytes } from "../src/core/wire/index.ts";
 import { sideBySide } from "./side-by-side.ts";
 
 const RECORDS = 1000;

@@ -1,8 +1,8 @@
 // `node bench/compression.ts [--peers DIR]`: the compression types on 1 MB and on 1 kB of records, with what Node has, with
 // what browsers get, and by the packages of a directory.
-import { codecOf, loadCodecs } from "../src/compression/index.ts";
-import { BATCH_HEADER_SIZE, encodeBatch } from "../src/records/index.ts";
-import { encodeUtf8 } from "../src/wire/index.ts";
+import { codecOf, loadCodecs } from "../src/core/compression/index.ts";
+import { BATCH_HEADER_SIZE, encodeBatch } from "../src/core/records/index.ts";
+import { encodeUtf8 } from "../src/core/wire/index.ts";
 import { type Candidate, peers, sideBySide } from "./side-by-side.ts";
 
 type Bytes = (bytes: Uint8Array) => unknown;

@@ -1,7 +1,7 @@
 // `node bench/crc.ts [--peers DIR]`: CRC-32C by tables in JavaScript, by WebAssembly, and as the package has it.
-import { slicedCrc32c } from "../src/wire/crc32c.ts";
-import { foldingCrc32c } from "../src/wire/crc32c-fold.ts";
-import { crc32c } from "../src/wire/index.ts";
+import { slicedCrc32c } from "../src/core/wire/crc32c.ts";
+import { foldingCrc32c } from "../src/core/wire/crc32c-fold.ts";
+import { crc32c } from "../src/core/wire/index.ts";
 import { peers, sideBySide } from "./side-by-side.ts";
 
 type Crc = (bytes: Uint8Array) => number;

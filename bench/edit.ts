@@ -1,9 +1,9 @@
 // `node bench/edit.ts`: how long an edit takes, from the typed value to the new trace; and how much opening a large message
 // costs on top of decoding it, in pairs of runs.
 
-import { defaultCatalog } from "../src/catalog/index.ts";
-import { decode, encode } from "../src/codec/index.ts";
-import { applyEdit, type Edit, openDoc, placesIn, presetDoc, rootOf } from "../src/edit/index.ts";
+import { defaultCatalog } from "../src/core/catalog/index.ts";
+import { decode, encode } from "../src/core/codec/index.ts";
+import { applyEdit, type Edit, openDoc, placesIn, presetDoc, rootOf } from "../src/inspect/edit/index.ts";
 import { largeMessages } from "./large-messages.ts";
 
 const EDITS = 200;

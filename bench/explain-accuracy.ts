@@ -3,13 +3,13 @@
 // Without captures, it takes the tests' frames of franz-go and librdkafka. No price was learned from these two clients.
 import { readFileSync } from "node:fs";
 import { parseArgs } from "node:util";
-import { defaultCatalog } from "../src/catalog/index.ts";
-import { loadCodecs } from "../src/compression/index.ts";
-import { type CapturedMessage, dissectCapture, messagesOf } from "../src/dissect/index.ts";
-import { bodyVersionOf } from "../src/dissect/message.ts";
-import { hasOwnSize } from "../src/protocol/index.ts";
-import { explain } from "../src/recognize/index.ts";
-import { toHex } from "../src/wire/index.ts";
+import { defaultCatalog } from "../src/core/catalog/index.ts";
+import { loadCodecs } from "../src/core/compression/index.ts";
+import { hasOwnSize } from "../src/core/protocol/index.ts";
+import { toHex } from "../src/core/wire/index.ts";
+import { explain } from "../src/inspect/recognize/index.ts";
+import { type CapturedMessage, dissectCapture, messagesOf } from "../src/traffic/dissect/index.ts";
+import { bodyVersionOf } from "../src/traffic/dissect/message.ts";
 import { randomOf } from "../test/random.ts";
 import { isMeant, readCases } from "../test/recognize/cases.ts";
 import { damaged, isRight, type Recorded, readRecorded } from "../test/recognize/faults.ts";

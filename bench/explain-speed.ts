@@ -1,9 +1,9 @@
 // `node bench/explain-speed.ts [--pairs N]`: the CPU time of `kwire explain` next to `kwire decode` for small frames, in pairs of
 // runs, and the CPU time of `explain` for 1 MB of hard inputs. Build the package first.
 import { parseArgs } from "node:util";
-import { defaultCatalog } from "../src/catalog/index.ts";
-import { explain } from "../src/recognize/index.ts";
-import { encodeBatch } from "../src/records/index.ts";
+import { defaultCatalog } from "../src/core/catalog/index.ts";
+import { encodeBatch } from "../src/core/records/index.ts";
+import { explain } from "../src/inspect/recognize/index.ts";
 import { randomOf } from "../test/random.ts";
 import { cpuTime } from "./cpu-time.ts";
 

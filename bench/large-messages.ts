@@ -1,4 +1,4 @@
-import type { StructValue } from "../src/layout/index.ts";
+import type { StructValue } from "../src/core/layout/index.ts";
 
 /** A message of so many partitions, as a cluster would have it: no more than fifty in a topic. */
 export interface LargeMessage {

@@ -1,8 +1,8 @@
 // `node --expose-gc bench/memory.ts`: the memory of a decoded message beside that of the same objects written by hand: made
 // anew, property for property, with strings and numbers of their own.
 
-import { defaultCatalog } from "../src/catalog/index.ts";
-import { compile } from "../src/codec/index.ts";
+import { defaultCatalog } from "../src/core/catalog/index.ts";
+import { compile } from "../src/core/codec/index.ts";
 import { largeMessages } from "./large-messages.ts";
 
 const PARTITIONS = 1_000;

@@ -1,7 +1,7 @@
 // `node bench/names.ts`: decoders reuse the strings of recent names. This shows what you lose if names never repeat.
 import { randomUUID } from "node:crypto";
-import { requests } from "../src/messages/index.ts";
-import { joinBytes } from "../src/wire/index.ts";
+import { requests } from "../src/core/messages/index.ts";
+import { joinBytes } from "../src/core/wire/index.ts";
 import { sideBySide } from "./side-by-side.ts";
 
 const MESSAGES = 20_000;

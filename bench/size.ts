@@ -1,8 +1,8 @@
 // `node bench/size.ts`: what one partition costs in messages of 10 to 10,000 of them: it should cost the same in all.
 
-import { defaultCatalog } from "../src/catalog/index.ts";
-import { compile } from "../src/codec/index.ts";
-import { decodeMessage } from "../src/protocol/index.ts";
+import { defaultCatalog } from "../src/core/catalog/index.ts";
+import { compile } from "../src/core/codec/index.ts";
+import { decodeMessage } from "../src/core/protocol/index.ts";
 import { largeMessages } from "./large-messages.ts";
 
 const SIZES = [10, 100, 1_000, 10_000];

@@ -1,8 +1,8 @@
 // `node bench/traced-decode.ts`: how fast a large MetadataResponse is decoded with its trace, beside JSON.parse of the
 // same value, in one run.
 import { bench, do_not_optimize, run, summary } from "mitata";
-import { defaultCatalog } from "../src/catalog/index.ts";
-import { decode, encode, formatJson, toJson } from "../src/codec/index.ts";
+import { defaultCatalog } from "../src/core/catalog/index.ts";
+import { decode, encode, formatJson, toJson } from "../src/core/codec/index.ts";
 
 const TARGET_BYTES = 1_000_000;
 const layout = defaultCatalog().layout("MetadataResponse", 12);

@@ -5,7 +5,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { defaultCatalog } from "../src/catalog/index.ts";
+import { defaultCatalog } from "../src/core/catalog/index.ts";
 import { generateWireshark } from "../src/generate/index.ts";
 import { readData } from "../test/dissect/data.ts";
 import { joinCaptures, packetsOf } from "../test/wireshark/pcap.ts";

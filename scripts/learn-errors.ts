@@ -1,7 +1,7 @@
 // Writes `catalog/client-errors.json`: the names that clients have for each error code, and fingerprints of their sentences.
 // Then it prints how many of their texts `explain` recognizes. It downloads the clients with npm, pip, Go and Maven.
 import { writeFileSync } from "node:fs";
-import { defaultCatalog } from "../src/catalog/index.ts";
+import { defaultCatalog } from "../src/core/catalog/index.ts";
 import {
   type ClientErrors,
   errorFinder,
@@ -9,7 +9,7 @@ import {
   HEAD_WORDS,
   nameKey,
   wordsIn,
-} from "../src/recognize/error-texts.ts";
+} from "../src/inspect/recognize/error-texts.ts";
 import { type ClientError, readClientErrors } from "./catalog/client-errors.ts";
 
 /** Logs truncate long sentences, and releases change their ends. So a start of this many words counts too. */

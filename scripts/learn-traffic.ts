@@ -3,13 +3,13 @@
 // {"d": "request", "k": 3, "v": 12, "hex": "0000…", "isSweep": false}. A sweep has every version once, so it says nothing
 // about how common one is.
 import { readFileSync, writeFileSync } from "node:fs";
-import { type Direction, defaultCatalog } from "../src/catalog/index.ts";
-import { PRESENCE, TAGGED_FIELDS } from "../src/codec/index.ts";
-import { decodeFrame } from "../src/protocol/index.ts";
-import { classOf, classOf64, kindOfByte } from "../src/recognize/classes.ts";
-import { groupsOf } from "../src/recognize/prices.ts";
-import { type Node, prefixOf, typeOfValue, walk } from "../src/trace/index.ts";
-import { encodeUtf8, fromHex } from "../src/wire/index.ts";
+import { type Direction, defaultCatalog } from "../src/core/catalog/index.ts";
+import { PRESENCE, TAGGED_FIELDS } from "../src/core/codec/index.ts";
+import { decodeFrame } from "../src/core/protocol/index.ts";
+import { type Node, prefixOf, typeOfValue, walk } from "../src/core/trace/index.ts";
+import { encodeUtf8, fromHex } from "../src/core/wire/index.ts";
+import { classOf, classOf64, kindOfByte } from "../src/inspect/recognize/classes.ts";
+import { groupsOf } from "../src/inspect/recognize/prices.ts";
 
 interface Frame {
   d: Direction;

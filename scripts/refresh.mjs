@@ -7,7 +7,7 @@ import { run } from "./lib/run.mjs";
 const GENERATOR = "scripts/bundle-catalog.ts";
 const FOLDERS = ["catalog", "scripts/catalog", "src/generate/wireshark/lua"];
 /** The generator writes this file last. */
-const GENERATED = "src/recognize/pattern-data.ts";
+const GENERATED = "src/inspect/recognize/pattern-data.ts";
 
 const modifiedMs = (/** @type {string} */ path) => statSync(ROOT + path, { throwIfNoEntry: false })?.mtimeMs ?? 0;
 

@@ -1,7 +1,7 @@
 // Writes a module with the codecs of each message to `.cache/codecs/`. The package has them compiled in `dist/codecs/`, so that a
 // bundle has only those that it uses.
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
-import { defaultCatalog } from "../src/catalog/index.ts";
+import { defaultCatalog } from "../src/core/catalog/index.ts";
 import { chooseMessages, generateTs } from "../src/generate/index.ts";
 
 const TARGET = new URL("../.cache/codecs/", import.meta.url);

@@ -51,6 +51,7 @@ const LAYERS: Record<string, readonly string[]> = {
   render: ["wire", "trace", "schema", "layout", "codec", "records", "catalog", "protocol"],
   gotchas: ["wire", "layout", "codec", "records", "catalog", "protocol", "render"],
 };
+LAYERS.live = Object.keys(LAYERS);
 const ALL = Object.keys(LAYERS);
 
 /** Besides the folders: the command, and the package's entry points. */
@@ -68,7 +69,7 @@ const PACKAGES: Record<string, readonly string[]> = {
 };
 
 /** The folders that run in Node alone. The rest runs in browsers too. */
-const NODE_ONLY = ["cli", "tap"];
+const NODE_ONLY = ["cli", "live"];
 
 const files = filesBelow("src", /\.ts$/);
 /** Earlier releases exported what is now inside the layers, so their adapters may import any file. */
@@ -76,8 +77,8 @@ const layered = files.filter((file) => !file.startsWith("src/public/deprecated/"
 const requests = new Map(files.map((file) => [file, requestsOf(file)]));
 
 function layerOf(file: string): string {
-  const [, folder] = file.split("/");
-  return folder!.replace(/\.ts$/, "");
+  const [, group, folder] = file.split("/");
+  return ["core", "traffic", "inspect"].includes(group!) ? folder! : group!;
 }
 
 function relativeImports(file: string, { types }: { types: boolean } = { types: true }): string[] {
@@ -96,14 +97,8 @@ function mayImport(from: string, to: string): boolean {
   return from === to || to === "error" || (LAYERS[from] ?? ABOVE[from] ?? []).includes(to);
 }
 
-/** One row a layer, as ARCHITECTURE.md prints them. */
-function tableRows(): string[] {
-  const rows = Object.entries(LAYERS).map(([layer, others]) => `| ${layer} | ${others.join(", ") || "–"} |`);
-  return [...rows, "| cli, public | all of the above |", "| site | what the package exports |"];
-}
-
 /** Uses Node's Buffer if there is one, and works without it. */
-const ASKS_FOR_BUFFER = "src/wire/memory.ts";
+const ASKS_FOR_BUFFER = "src/core/wire/memory.ts";
 
 describe("the layers of src/", () => {
   test("every file lies in a folder of the table", () => {
@@ -123,7 +118,7 @@ describe("the layers of src/", () => {
   test("a folder is imported through its index.ts", () => {
     const faults = layered.flatMap((file) =>
       relativeImports(file)
-        .filter((target) => layerOf(file) !== layerOf(target) && !/^src\/(\w+\/)?index\.ts$/.test(target))
+        .filter((target) => layerOf(file) !== layerOf(target) && !/^src\/(\w+\/){1,2}index\.ts$/.test(target))
         .map((target) => `${file} imports ${target}`),
     );
     expect(faults).toEqual([]);
@@ -148,7 +143,7 @@ describe("the layers of src/", () => {
     const loaded = files
       .filter((file) => layerOf(file) === "conversation")
       .flatMap((file) => relativeImports(file, { types: false }));
-    expect(loaded).not.toContain("src/catalog/index.ts");
+    expect(loaded).not.toContain("src/core/catalog/index.ts");
   });
 
   test("an npm package is imported only where the list allows", () => {
@@ -172,17 +167,18 @@ describe("the layers of src/", () => {
   });
 });
 
-test("ARCHITECTURE.md prints the same table", () => {
-  const rows = tableRows();
-  const printed = readText("ARCHITECTURE.md").split("\n");
-  const first = printed.indexOf(rows[0]!);
-  expect(printed.slice(first, first + rows.length)).toEqual(rows);
+test("a group imports only the groups that ARCHITECTURE.md lists above it", () => {
+  const groups: string[] = readText("ARCHITECTURE.md").match(/(?<=^\| `src\/)\w+/gm)!;
+  const rankOf = (file: string): number => groups.indexOf(file.split("/")[1]!);
+  const own = files.filter((file) => layerOf(file) !== "parquet");
+  expect(
+    own.filter((file) => rankOf(file) < 0 || relativeImports(file).some((target) => rankOf(target) > rankOf(file))),
+  ).toEqual([]);
 });
 
 test("the site imports only what the package exports", () => {
   const { exports } = JSON.parse(readText("package.json")) as { exports: Record<string, unknown> };
-  const isPublic = (module: string): boolean =>
-    module.replace(/^kafka-wire/, ".") in exports || /^kafka-wire\/internal\/\w+$/.test(module);
+  const isPublic = (module: string): boolean => module.replace(/^kafka-wire/, ".") in exports;
   const faults = filesBelow("site", /\.(astro|tsx?|m?js)$/)
     .filter((file) => !/^site\/(dist|\.astro)(\/|$)/.test(file))
     .flatMap((file) => {

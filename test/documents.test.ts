@@ -17,7 +17,7 @@ test.each(documents)("the links of %s lead to files that have what their text na
   const broken = links.filter(([, text, target]) => {
     if (/^https?:/.test(target!)) return false;
     const file = posix.join(posix.dirname(document), target!);
-    // A link's text can be a function or class: [`decode`](src/codec/decode.ts).
+    // A link's text can be a function or class: [`decode`](src/core/codec/decode.ts).
     const name = /^`(\w+)`$/.exec(text!)?.[1];
     return !existsSync(file) || (name !== undefined && !new RegExp(`\\b${name}\\b`).test(readText(file)));
   });

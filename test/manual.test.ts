@@ -67,7 +67,7 @@ test("the benchmarks that the manual names exist", () => {
 
 test.each([
   { module: "kafka-wire", source: "../src/public/index.ts", output: "demo undefined\nApiVersionsRequest message v0" },
-  { module: "kafka-wire/messages", source: "../src/messages/index.ts", output: "orders\n" },
+  { module: "kafka-wire/messages", source: "../src/core/messages/index.ts", output: "orders\n" },
 ])("the example of $module runs", ({ module, source, output }) => {
   const example = blocks("ts", read("docs/library.md")).find((block) => block.includes(`"${module}"`))!;
   writeFileSync("example.mts", example.replace(`"${module}"`, `"${new URL(source, import.meta.url)}"`));

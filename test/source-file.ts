@@ -6,14 +6,14 @@ const ROOT = fileURLToPath(new URL("..", import.meta.url));
 
 /** The source files that are made by a program, and so kept to no rule of style. */
 const GENERATED = [
-  "src/catalog/catalog-data.ts",
-  "src/catalog/catalog-words.ts",
+  "src/core/catalog/catalog-data.ts",
+  "src/core/catalog/catalog-words.ts",
   "src/generate/wireshark/lua-code.ts",
-  "src/messages/api-keys.ts",
-  "src/messages/error-codes.ts",
-  "src/messages/message-types.ts",
-  "src/messages/retriable-codes.ts",
-  "src/recognize/pattern-data.ts",
+  "src/core/messages/api-keys.ts",
+  "src/core/messages/error-codes.ts",
+  "src/core/messages/message-types.ts",
+  "src/core/messages/retriable-codes.ts",
+  "src/inspect/recognize/pattern-data.ts",
 ];
 
 /** Lists the files below a folder, as paths from the root of the checkout, in order. */

@@ -1,4 +1,4 @@
-import { type Node, pathOf, walk } from "../src/trace/index.ts";
+import { type Node, pathOf, walk } from "../src/core/trace/index.ts";
 
 /** The leaves below a node that have bytes, in order. */
 export function leavesOf(root: Node): Node[] {

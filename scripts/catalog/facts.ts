@@ -1,5 +1,5 @@
-import { renderSchemaJson } from "../../src/render/schema-json.ts";
-import type { FieldSchema, MessageSchema } from "../../src/schema/index.ts";
+import type { FieldSchema, MessageSchema } from "../../src/core/schema/index.ts";
+import { renderSchemaJson } from "../../src/inspect/render/schema-json.ts";
 
 /** Returns a schema as text in Kafka's format, without Kafka's descriptions and comments. */
 export function schemaFacts(schema: MessageSchema): string {

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { strFromU8, unzipSync } from "fflate";
-import { loadSchema, type MessageSchema } from "../../src/schema/index.ts";
+import { loadSchema, type MessageSchema } from "../../src/core/schema/index.ts";
 
 /** A schema and its jar. */
 export interface JarSchema {

@@ -1,5 +1,10 @@
-import type { PackedField, PackedSchema } from "../../src/catalog/packed-catalog.ts";
-import { type FieldSchema, formatFieldType, type MessageSchema, type VersionRange } from "../../src/schema/index.ts";
+import type { PackedField, PackedSchema } from "../../src/core/catalog/packed-catalog.ts";
+import {
+  type FieldSchema,
+  formatFieldType,
+  type MessageSchema,
+  type VersionRange,
+} from "../../src/core/schema/index.ts";
 
 /**
  * Packs a schema that keeps its full text. It includes the position of each field, so that the text doesn't have to be

@@ -1,4 +1,4 @@
-import type { FieldSchema, MessageSchema } from "../../src/schema/index.ts";
+import type { FieldSchema, MessageSchema } from "../../src/core/schema/index.ts";
 
 /** Descriptions by message and dotted path. */
 export type Descriptions = Readonly<Record<string, Readonly<Record<string, string>>>>;

@@ -2,7 +2,7 @@ import { rmSync } from "node:fs";
 import { NODE, ROOT } from "./repository.mjs";
 import { runStep } from "./step.ts";
 
-/** Writes the catalogue module `src/catalog/catalog-data.ts` from `catalog/`. */
+/** Writes the catalogue module `src/core/catalog/catalog-data.ts` from `catalog/`. */
 export function bundleCatalog(): Promise<boolean> {
   return runStep("catalogue", { command: NODE, args: ["scripts/bundle-catalog.ts"] });
 }

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { Command } from "commander";
-import { expandStars } from "./expand-stars.ts";
-import type { Terminal } from "./terminal.ts";
-import { wrapHelp } from "./wrap-help.ts";
+import { expandStars } from "./io/expand-stars.ts";
+import type { Terminal } from "./io/terminal.ts";
+import { wrapHelp } from "./io/wrap-help.ts";
 
 const EXAMPLES = `
 Examples:
@@ -26,22 +26,22 @@ type Adder = (program: Command, terminal: Terminal) => void;
 
 /** The sub-commands in the order of the help. Loading is most of the start-up, so each is loaded only if needed. */
 const COMMANDS: Readonly<Record<string, () => Promise<Adder>>> = {
-  serve: async () => (await import("./serve.ts")).addServe,
-  show: async () => (await import("./show.ts")).addShow,
-  diff: async () => (await import("./diff.ts")).addDiff,
-  list: async () => (await import("./list.ts")).addList,
-  encode: async () => (await import("./encode.ts")).addEncode,
-  decode: async () => (await import("./decode.ts")).addDecode,
-  capture: async () => (await import("./capture.ts")).addCapture,
-  diagnose: async () => (await import("./diagnose.ts")).addDiagnose,
-  log: async () => (await import("./log.ts")).addLog,
-  explain: async () => (await import("./explain.ts")).addExplain,
-  errors: async () => (await import("./errors.ts")).addErrors,
-  compat: async () => (await import("./compat.ts")).addCompat,
-  gotchas: async () => (await import("./gotchas.ts")).addGotchas,
-  catalog: async () => (await import("./catalog.ts")).addCatalog,
-  generate: async () => (await import("./generate.ts")).addGenerate,
-  schema: async () => (await import("./schema-check.ts")).addSchema,
+  serve: async () => (await import("./commands/serve.ts")).addServe,
+  show: async () => (await import("./commands/show.ts")).addShow,
+  diff: async () => (await import("./commands/diff/diff.ts")).addDiff,
+  list: async () => (await import("./commands/list.ts")).addList,
+  encode: async () => (await import("./commands/encode.ts")).addEncode,
+  decode: async () => (await import("./commands/decode/decode.ts")).addDecode,
+  capture: async () => (await import("./commands/capture/capture.ts")).addCapture,
+  diagnose: async () => (await import("./commands/diagnose/diagnose.ts")).addDiagnose,
+  log: async () => (await import("./commands/log/log.ts")).addLog,
+  explain: async () => (await import("./commands/explain.ts")).addExplain,
+  errors: async () => (await import("./commands/errors.ts")).addErrors,
+  compat: async () => (await import("./commands/compat/compat.ts")).addCompat,
+  gotchas: async () => (await import("./commands/gotchas.ts")).addGotchas,
+  catalog: async () => (await import("./commands/catalog.ts")).addCatalog,
+  generate: async () => (await import("./commands/generate.ts")).addGenerate,
+  schema: async () => (await import("./commands/schema-check.ts")).addSchema,
 };
 
 /**

@@ -1,6 +1,6 @@
+import { report } from "./io/report.ts";
+import type { Terminal } from "./io/terminal.ts";
 import { createProgram } from "./program.ts";
-import { report } from "./report.ts";
-import type { Terminal } from "./terminal.ts";
 
 /** Runs the command with its arguments, and returns its exit code. */
 export async function run(args: readonly string[], terminal: Terminal): Promise<number> {

@@ -1,8 +1,8 @@
 import { fstatSync } from "node:fs";
-import { blockingOutput } from "./blocking-output.ts";
-import { BAD_INPUT } from "./report.ts";
+import { blockingOutput } from "./io/blocking-output.ts";
+import { BAD_INPUT } from "./io/report.ts";
+import { Terminal } from "./io/terminal.ts";
 import { run } from "./run.ts";
-import { Terminal } from "./terminal.ts";
 
 /** Runs the command that a process was started for, and sets its exit code. */
 export async function start(process: NodeJS.Process): Promise<void> {

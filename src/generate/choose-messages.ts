@@ -1,6 +1,6 @@
-import { type Catalog, formatVersions } from "../catalog/index.ts";
-import { KwireError } from "../error/index.ts";
-import { VersionRange } from "../schema/index.ts";
+import { type Catalog, formatVersions } from "../core/catalog/index.ts";
+import { KwireError } from "../core/error/index.ts";
+import { VersionRange } from "../core/schema/index.ts";
 import type { GeneratedMessage } from "./message-module.ts";
 
 /** Versions to generate: all versions of the release, only the newest, or a range. */

@@ -1,5 +1,5 @@
-import { emitReader, emitWriter, type Int64As, identifier, type SourceTypes } from "../codec/index.ts";
-import { type MessageLayout, type StructLayout, structOf } from "../layout/index.ts";
+import { emitReader, emitWriter, type Int64As, identifier, type SourceTypes } from "../core/codec/index.ts";
+import { type MessageLayout, type StructLayout, structOf } from "../core/layout/index.ts";
 import type { MessageInterfaces } from "./message-interfaces.ts";
 import { typeText } from "./type-text.ts";
 

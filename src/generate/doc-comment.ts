@@ -1,4 +1,4 @@
-import type { Value } from "../layout/index.ts";
+import type { Value } from "../core/layout/index.ts";
 
 const WIDTH = 110;
 

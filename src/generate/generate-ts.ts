@@ -1,5 +1,5 @@
-import type { Catalog } from "../catalog/index.ts";
-import type { Int64As } from "../codec/index.ts";
+import type { Catalog } from "../core/catalog/index.ts";
+import type { Int64As } from "../core/codec/index.ts";
 import { type GeneratedMessage, messageModule } from "./message-module.ts";
 
 /** Options for generating TypeScript. */

@@ -1,6 +1,12 @@
-import { formatVersions } from "../catalog/index.ts";
-import { type Int64As, identifier } from "../codec/index.ts";
-import { type FieldLayout, type MessageLayout, presentFields, type StructLayout, structOf } from "../layout/index.ts";
+import { formatVersions } from "../core/catalog/index.ts";
+import { type Int64As, identifier } from "../core/codec/index.ts";
+import {
+  type FieldLayout,
+  type MessageLayout,
+  presentFields,
+  type StructLayout,
+  structOf,
+} from "../core/layout/index.ts";
 import { docComment } from "./doc-comment.ts";
 import { typeText } from "./type-text.ts";
 

@@ -1,6 +1,6 @@
-import { type Catalog, requestHeaderVersion, responseHeaderVersion, versionPrefix } from "../catalog/index.ts";
-import type { Int64As } from "../codec/index.ts";
-import type { MessageLayout } from "../layout/index.ts";
+import { type Catalog, requestHeaderVersion, responseHeaderVersion, versionPrefix } from "../core/catalog/index.ts";
+import type { Int64As } from "../core/codec/index.ts";
+import type { MessageLayout } from "../core/layout/index.ts";
 import { CodecFunctions } from "./codec-functions.ts";
 import { docComment } from "./doc-comment.ts";
 import { MessageInterfaces, versionsText } from "./message-interfaces.ts";

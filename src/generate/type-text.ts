@@ -1,5 +1,5 @@
-import type { Int64As } from "../codec/index.ts";
-import type { StructLayout, TypeLayout } from "../layout/index.ts";
+import type { Int64As } from "../core/codec/index.ts";
+import type { StructLayout, TypeLayout } from "../core/layout/index.ts";
 
 /** Options for writing types. */
 export interface TypeTextOptions {

@@ -1,6 +1,6 @@
-import type { Catalog } from "../catalog/index.ts";
-import { identifier } from "../codec/index.ts";
-import { type MessageLayout, presentFields, type StructLayout } from "../layout/index.ts";
+import type { Catalog } from "../core/catalog/index.ts";
+import { identifier } from "../core/codec/index.ts";
+import { type MessageLayout, presentFields, type StructLayout } from "../core/layout/index.ts";
 import { defaultTag, docComment } from "./doc-comment.ts";
 import { typeText } from "./type-text.ts";
 

@@ -1,4 +1,4 @@
-import { encodeUtf8 } from "../wire/index.ts";
+import { encodeUtf8 } from "../core/wire/index.ts";
 import { ByteBuilder } from "./byte-builder.ts";
 
 /** What the values of a column are. A timestamp counts microseconds since 1970, in UTC. */

@@ -1,4 +1,4 @@
-import type { CompressionCodec } from "../compression/index.ts";
+import type { CompressionCodec } from "../core/compression/index.ts";
 import { ByteBuilder } from "./byte-builder.ts";
 import { ColumnData, type ColumnType, type ColumnValue } from "./column.ts";
 import { type ThriftStruct, type ThriftValue, writeThrift } from "./thrift.ts";

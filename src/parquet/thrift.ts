@@ -1,4 +1,4 @@
-import { encodeUtf8 } from "../wire/index.ts";
+import { encodeUtf8 } from "../core/wire/index.ts";
 import type { ByteBuilder } from "./byte-builder.ts";
 
 /** A value with the type that Thrift gives it. */

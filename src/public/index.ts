@@ -4,10 +4,10 @@
  * @module
  */
 
-export { type Api, Catalog, type Direction, defaultCatalog, releaseCatalog } from "../catalog/index.ts";
-export { formatJson, fromJson, type JsonValue, parseJson, toJson } from "../codec/index.ts";
-export { type ErrorCode, KwireError, WireError } from "../error/index.ts";
-export type { StructValue, Value } from "../layout/index.ts";
+export { type Api, Catalog, type Direction, defaultCatalog, releaseCatalog } from "../core/catalog/index.ts";
+export { formatJson, fromJson, type JsonValue, parseJson, toJson } from "../core/codec/index.ts";
+export { type ErrorCode, KwireError, WireError } from "../core/error/index.ts";
+export type { StructValue, Value } from "../core/layout/index.ts";
 export {
   type DecodedFrame,
   type DecodedMessage,
@@ -18,7 +18,8 @@ export {
   encodeFrame,
   encodeMessage,
   type FrameValue,
-} from "../protocol/index.ts";
+} from "../core/protocol/index.ts";
+export { type Finding, keyOf, kindOf, type Node, type NodeKind, pathOf, walk } from "../core/trace/index.ts";
 export {
   applyFix,
   type Expected,
@@ -28,6 +29,5 @@ export {
   type Fix,
   type Reading,
   type Verdict,
-} from "../recognize/index.ts";
-export { describe, nameOf, renderTree, typeOf, valueText } from "../render/index.ts";
-export { type Finding, keyOf, kindOf, type Node, type NodeKind, pathOf, walk } from "../trace/index.ts";
+} from "../inspect/recognize/index.ts";
+export { describe, nameOf, renderTree, typeOf, valueText } from "../inspect/render/index.ts";

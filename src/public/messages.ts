@@ -3,4 +3,4 @@
  * @module
  */
 
-export * from "../messages/index.ts";
+export * from "../core/messages/index.ts";

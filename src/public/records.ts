@@ -4,7 +4,7 @@
  * @module
  */
 
-export { type CompressionType, loadCodecs } from "../compression/index.ts";
+export { type CompressionType, loadCodecs } from "../core/compression/index.ts";
 export {
   assignOffsets,
   type Batches,
@@ -24,4 +24,4 @@ export {
   type RecordsOptions,
   type RecordValue,
   readBatches,
-} from "../records/index.ts";
+} from "../core/records/index.ts";

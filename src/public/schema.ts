@@ -3,9 +3,16 @@
  * @module
  */
 
-export { type Codec, type CompileOptions, compile, type Decoded, type DecodeOptions, decode } from "../codec/index.ts";
-export { formatSchemaProblem, SchemaError, type SchemaProblem } from "../error/index.ts";
-export { type MessageLayout, resolveLayout } from "../layout/index.ts";
+export {
+  type Codec,
+  type CompileOptions,
+  compile,
+  type Decoded,
+  type DecodeOptions,
+  decode,
+} from "../core/codec/index.ts";
+export { formatSchemaProblem, SchemaError, type SchemaProblem } from "../core/error/index.ts";
+export { type MessageLayout, resolveLayout } from "../core/layout/index.ts";
 export {
   checkSchemas,
   type MessageSchema,
@@ -14,4 +21,4 @@ export {
   parseSchema,
   type SchemaSource,
   VersionRange,
-} from "../schema/index.ts";
+} from "../core/schema/index.ts";

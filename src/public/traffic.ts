@@ -10,5 +10,5 @@ export {
   type Filter,
   readCapture,
   type Source,
-} from "../analysis/index.ts";
-export { type Diagnosis, diagnose, type Finding } from "../diagnosis/index.ts";
+} from "../traffic/analysis/index.ts";
+export { type Diagnosis, diagnose, type Finding } from "../traffic/diagnosis/index.ts";

@@ -13,4 +13,4 @@ export {
   makePrefixedCodec,
   toHex,
   type UnknownTag,
-} from "../wire/index.ts";
+} from "../core/wire/index.ts";

@@ -2,9 +2,9 @@
 import { existsSync } from "node:fs";
 import type { Page } from "playwright-core";
 import { describe, expect, test } from "vitest";
-import { defaultCatalog } from "../../src/catalog/index.ts";
-import { presetDoc } from "../../src/edit/index.ts";
-import { toHex } from "../../src/wire/index.ts";
+import { defaultCatalog } from "../../src/core/catalog/index.ts";
+import { toHex } from "../../src/core/wire/index.ts";
+import { presetDoc } from "../../src/inspect/edit/index.ts";
 import { open, useSite } from "./open-site.ts";
 
 useSite();

@@ -3,11 +3,11 @@ import { dirname, join, resolve } from "node:path";
 import { gzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
 import type { Entry } from "../../site/src/search/entry.ts";
-import { defaultCatalog } from "../../src/catalog/index.ts";
-import { formatJson } from "../../src/codec/index.ts";
-import { readShare } from "../../src/edit/index.ts";
-import { frameSpecimen, messageSpecimen, type Specimen } from "../../src/protocol/index.ts";
-import { renderTree } from "../../src/render/index.ts";
+import { defaultCatalog } from "../../src/core/catalog/index.ts";
+import { formatJson } from "../../src/core/codec/index.ts";
+import { frameSpecimen, messageSpecimen, type Specimen } from "../../src/core/protocol/index.ts";
+import { readShare } from "../../src/inspect/edit/index.ts";
+import { renderTree } from "../../src/inspect/render/index.ts";
 import { leavesOf } from "../trace.ts";
 
 const DIST = new URL("../../site/dist/", import.meta.url).pathname;

@@ -1,7 +1,7 @@
 /// <reference lib="dom" />
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { allGotchas } from "../../src/gotchas/index.ts";
+import { allGotchas } from "../../src/inspect/gotchas/index.ts";
 import { open, useSite } from "./open-site.ts";
 
 useSite();

@@ -1,10 +1,10 @@
 /// <reference lib="dom" />
 import type { Locator, Page } from "playwright-core";
 import { describe, expect, test } from "vitest";
-import { defaultCatalog } from "../../src/catalog/index.ts";
-import { shareFragment } from "../../src/edit/index.ts";
-import { encodeFrame } from "../../src/protocol/index.ts";
-import { fromHex } from "../../src/wire/index.ts";
+import { defaultCatalog } from "../../src/core/catalog/index.ts";
+import { encodeFrame } from "../../src/core/protocol/index.ts";
+import { fromHex } from "../../src/core/wire/index.ts";
+import { shareFragment } from "../../src/inspect/edit/index.ts";
 import { readRecordsVectors } from "../records/vectors.ts";
 import { axeViolations } from "./axe.ts";
 import { open, useSite } from "./open-site.ts";

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { gunzipSync, gzipSync, zstdCompressSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
-import { CaptureReader } from "../../src/capture/index.ts";
+import { CaptureReader } from "../../src/traffic/capture/index.ts";
 import { randomOf, SEED } from "../random.ts";
 
 const DATA = new URL("data/", import.meta.url);

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { type ApiGuide, defaultCatalog, releaseCatalog } from "../../src/catalog/index.ts";
-import { guideFacts } from "../../src/render/index.ts";
+import { type ApiGuide, defaultCatalog, releaseCatalog } from "../../src/core/catalog/index.ts";
+import { guideFacts } from "../../src/inspect/render/index.ts";
 
 const DIRECTORY = new URL("../../catalog/apis/", import.meta.url);
 const catalog = defaultCatalog();

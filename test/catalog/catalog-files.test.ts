@@ -6,7 +6,7 @@ import { catalogFiles, writeCatalogFiles } from "../../scripts/catalog/catalog-f
 import type { JarSchema } from "../../scripts/catalog/jar-schemas.ts";
 import { kipsByVersion } from "../../scripts/catalog/kips.ts";
 import { messageHistory } from "../../scripts/catalog/message-history.ts";
-import { loadSchema } from "../../src/schema/index.ts";
+import { loadSchema } from "../../src/core/schema/index.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "kwire-catalog-"));
 afterAll(() => rmSync(directory, { recursive: true, force: true }));

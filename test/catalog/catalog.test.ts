@@ -1,11 +1,11 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
 import { expect, test } from "vitest";
-import { catalogData, catalogParts } from "../../src/catalog/catalog-data.ts";
-import { catalogWords } from "../../src/catalog/catalog-words.ts";
-import { defaultCatalog } from "../../src/catalog/index.ts";
-import { schemaObject } from "../../src/render/index.ts";
-import { loadSchema, type MessageSchema } from "../../src/schema/index.ts";
+import { catalogData, catalogParts } from "../../src/core/catalog/catalog-data.ts";
+import { catalogWords } from "../../src/core/catalog/catalog-words.ts";
+import { defaultCatalog } from "../../src/core/catalog/index.ts";
+import { loadSchema, type MessageSchema } from "../../src/core/schema/index.ts";
+import { schemaObject } from "../../src/inspect/render/index.ts";
 
 const DIRECTORY = new URL("../../catalog/", import.meta.url);
 const catalog = defaultCatalog();

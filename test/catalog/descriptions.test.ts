@@ -2,9 +2,9 @@ import { createHash } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { sameSentences } from "../../scripts/catalog/same-sentences.ts";
-import { defaultCatalog } from "../../src/catalog/index.ts";
-import { renderSchemaJson } from "../../src/render/index.ts";
-import { type FieldSchema, loadSchema, type MessageSchema } from "../../src/schema/index.ts";
+import { defaultCatalog } from "../../src/core/catalog/index.ts";
+import { type FieldSchema, loadSchema, type MessageSchema } from "../../src/core/schema/index.ts";
+import { renderSchemaJson } from "../../src/inspect/render/index.ts";
 
 const DIRECTORY = new URL("../../catalog/", import.meta.url);
 const read = (path: string): string => readFileSync(new URL(path, DIRECTORY), "utf8");

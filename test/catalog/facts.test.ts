@@ -1,11 +1,11 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { defaultCatalog } from "../../src/catalog/index.ts";
-import { encode, setPath } from "../../src/codec/index.ts";
-import { defaultStruct } from "../../src/layout/index.ts";
-import { decodeMessage, labelOf } from "../../src/protocol/index.ts";
-import type { FieldSchema, MessageSchema } from "../../src/schema/index.ts";
-import { keyOf } from "../../src/trace/index.ts";
+import { defaultCatalog } from "../../src/core/catalog/index.ts";
+import { encode, setPath } from "../../src/core/codec/index.ts";
+import { defaultStruct } from "../../src/core/layout/index.ts";
+import { decodeMessage, labelOf } from "../../src/core/protocol/index.ts";
+import type { FieldSchema, MessageSchema } from "../../src/core/schema/index.ts";
+import { keyOf } from "../../src/core/trace/index.ts";
 import { leavesOf } from "../trace.ts";
 
 const catalog = defaultCatalog();

@@ -4,8 +4,8 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { strToU8, zipSync } from "fflate";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { readSchemas } from "../../src/cli/schemas-path.ts";
-import { KwireError, SchemaError } from "../../src/error/index.ts";
+import { readSchemas } from "../../src/cli/io/schemas-path.ts";
+import { KwireError, SchemaError } from "../../src/core/error/index.ts";
 import { posixTest } from "../posix.ts";
 
 let directory = "";

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { defaultCatalog } from "../../src/catalog/index.ts";
-import { stepLines, versionSteps } from "../../src/render/index.ts";
+import { defaultCatalog } from "../../src/core/catalog/index.ts";
+import { stepLines, versionSteps } from "../../src/inspect/render/index.ts";
 
 const read = (file: string) => JSON.parse(readFileSync(new URL(`../../catalog/${file}`, import.meta.url), "utf8"));
 const catalog = defaultCatalog();

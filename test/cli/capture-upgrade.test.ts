@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { defaultCatalog } from "../../src/catalog/index.ts";
+import { defaultCatalog } from "../../src/core/catalog/index.ts";
 import { readText } from "../source-file.ts";
 import { kwire } from "./run.ts";
 

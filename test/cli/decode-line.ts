@@ -1,7 +1,7 @@
-import type { Catalog } from "../../src/catalog/index.ts";
-import * as lines from "../../src/cli/json-lines.ts";
-import type { JsonObject } from "../../src/codec/index.ts";
-import { KwireError } from "../../src/error/index.ts";
+import * as lines from "../../src/cli/commands/json-lines.ts";
+import type { Catalog } from "../../src/core/catalog/index.ts";
+import type { JsonObject } from "../../src/core/codec/index.ts";
+import { KwireError } from "../../src/core/error/index.ts";
 
 /** Returns the response of `kwire decode --lines` to a line, with any catalogue. */
 export function decodeLine(catalog: Catalog, line: string): JsonObject {

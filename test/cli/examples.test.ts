@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { strToU8, zipSync } from "fflate";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { fromHex } from "../../src/wire/index.ts";
+import { fromHex } from "../../src/core/wire/index.ts";
 import { readData } from "../dissect/data.ts";
 import { responses } from "../protocol/api-versions-data.ts";
 import { readRecordsVectors } from "../records/vectors.ts";

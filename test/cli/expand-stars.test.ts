@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { matchingPaths } from "../../src/cli/expand-stars.ts";
+import { matchingPaths } from "../../src/cli/io/expand-stars.ts";
 import { readData } from "../dissect/data.ts";
 import { posixTest } from "../posix.ts";
 import { kwire } from "./run.ts";

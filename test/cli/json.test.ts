@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, test } from "vitest";
-import { loadCodecs } from "../../src/compression/index.ts";
-import { encodeBatch } from "../../src/records/index.ts";
-import { toHex } from "../../src/wire/index.ts";
+import { loadCodecs } from "../../src/core/compression/index.ts";
+import { encodeBatch } from "../../src/core/records/index.ts";
+import { toHex } from "../../src/core/wire/index.ts";
 import { readRecordsVectors } from "../records/vectors.ts";
 import { kwire } from "./run.ts";
 

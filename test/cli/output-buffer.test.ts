@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { OutputBuffer } from "../../src/cli/output-buffer.ts";
-import { toPrintable } from "../../src/cli/style.ts";
+import { OutputBuffer } from "../../src/cli/io/output-buffer.ts";
+import { toPrintable } from "../../src/cli/io/style.ts";
 
 function written(write: (out: OutputBuffer) => void): string {
   const parts: Buffer[] = [];

@@ -1,8 +1,8 @@
 import { spawnSync } from "node:child_process";
 import { Readable, Writable } from "node:stream";
 import { fileURLToPath } from "node:url";
+import { Terminal } from "../../src/cli/io/terminal.ts";
 import { run } from "../../src/cli/run.ts";
-import { Terminal } from "../../src/cli/terminal.ts";
 
 /** What a run of the command came to. */
 export interface Run {

@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs";
 import { Readable } from "node:stream";
 import { describe, expect, test } from "vitest";
+import { Terminal } from "../../src/cli/io/terminal.ts";
 import { run } from "../../src/cli/run.ts";
-import { Terminal } from "../../src/cli/terminal.ts";
-import { parseSchema } from "../../src/schema/index.ts";
+import { parseSchema } from "../../src/core/schema/index.ts";
 import { kwire } from "./run.ts";
 
 const DATA = "test/cli/data";

@@ -1,6 +1,6 @@
 import { stripVTControlCharacters } from "node:util";
 import { describe, expect, test } from "vitest";
-import { prose, wrap } from "../../src/cli/wrap.ts";
+import { prose, wrap } from "../../src/cli/io/wrap.ts";
 import { kwire } from "./run.ts";
 
 const SEGMENT = "test/cli/logdir/java-txn-0/00000000000000000002.log";

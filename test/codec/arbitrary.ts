@@ -1,7 +1,7 @@
 import fc from "fast-check";
-import { defaultCatalog } from "../../src/catalog/index.ts";
-import type { MessageLayout, StructLayout, TypeLayout, Value } from "../../src/layout/index.ts";
-import { formatUuid } from "../../src/wire/index.ts";
+import { defaultCatalog } from "../../src/core/catalog/index.ts";
+import type { MessageLayout, StructLayout, TypeLayout, Value } from "../../src/core/layout/index.ts";
+import { formatUuid } from "../../src/core/wire/index.ts";
 
 const catalog = defaultCatalog();
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { defaultCatalog } from "../../src/catalog/index.ts";
-import { decode, encode, formatJson, fromJson, parseJson, toJson } from "../../src/codec/index.ts";
-import { fromHex, toHex } from "../../src/wire/index.ts";
+import { defaultCatalog } from "../../src/core/catalog/index.ts";
+import { decode, encode, formatJson, fromJson, parseJson, toJson } from "../../src/core/codec/index.ts";
+import { fromHex, toHex } from "../../src/core/wire/index.ts";
 
 /** An empty list, an empty string, a float64 and a bool. */
 const quota = defaultCatalog().layout("ClientQuotaRecord", 0);

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { defaultCatalog } from "../../src/catalog/index.ts";
-import { compile, encode } from "../../src/codec/index.ts";
-import { type StructLayout, type StructValue, structOf } from "../../src/layout/index.ts";
-import { toHex } from "../../src/wire/index.ts";
+import { defaultCatalog } from "../../src/core/catalog/index.ts";
+import { compile, encode } from "../../src/core/codec/index.ts";
+import { type StructLayout, type StructValue, structOf } from "../../src/core/layout/index.ts";
+import { toHex } from "../../src/core/wire/index.ts";
 
 const catalog = defaultCatalog();
 const ID = "AAAAAAAAAAEAAAAAAAAAAg";

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { decode, encode } from "../../src/codec/index.ts";
-import { faultsIn } from "../../src/trace/index.ts";
+import { decode, encode } from "../../src/core/codec/index.ts";
+import { faultsIn } from "../../src/core/trace/index.ts";
 import { tilingProblems } from "../trace.ts";
 import { messages } from "./arbitrary.ts";
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { decode, encode, encodeValue, setPath } from "../../src/codec/index.ts";
+import { decode, encode, encodeValue, setPath } from "../../src/core/codec/index.ts";
 import {
   defaultStruct,
   type FieldLayout,
@@ -7,11 +7,11 @@ import {
   resolveLayout,
   type StructValue,
   type Value,
-} from "../../src/layout/index.ts";
-import { foundText } from "../../src/render/index.ts";
-import { loadSchema } from "../../src/schema/index.ts";
-import { faultsIn } from "../../src/trace/index.ts";
-import { fromHex, toHex } from "../../src/wire/index.ts";
+} from "../../src/core/layout/index.ts";
+import { loadSchema } from "../../src/core/schema/index.ts";
+import { faultsIn } from "../../src/core/trace/index.ts";
+import { fromHex, toHex } from "../../src/core/wire/index.ts";
+import { foundText } from "../../src/inspect/render/index.ts";
 import { tilingProblems } from "../trace.ts";
 
 function layoutOf(fields: object[], { flexible = true, version = 0, validVersions = "0-1" } = {}): MessageLayout {

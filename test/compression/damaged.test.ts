@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { COMPRESSION_TYPES } from "../../src/compression/index.ts";
-import { fromHex } from "../../src/wire/index.ts";
+import { COMPRESSION_TYPES } from "../../src/core/compression/index.ts";
+import { fromHex } from "../../src/core/wire/index.ts";
 import { SEED } from "../random.ts";
 import { inWorker } from "./in-worker.ts";
 import type { Tally } from "./inflate-worker.ts";

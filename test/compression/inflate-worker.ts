@@ -1,7 +1,7 @@
 import { parentPort, workerData } from "node:worker_threads";
-import { type CompressionType, codecOf, type Inflated, loadCodecs } from "../../src/compression/index.ts";
-import { iterateRecords, readBatches } from "../../src/records/index.ts";
-import { toHex } from "../../src/wire/index.ts";
+import { type CompressionType, codecOf, type Inflated, loadCodecs } from "../../src/core/compression/index.ts";
+import { iterateRecords, readBatches } from "../../src/core/records/index.ts";
+import { toHex } from "../../src/core/wire/index.ts";
 import { damaged, randomOf } from "../random.ts";
 import { inflateOnBoth, withoutZlib } from "./platforms.ts";
 import { compressedStreams } from "./streams.ts";

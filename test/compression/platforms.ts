@@ -1,4 +1,4 @@
-import type { CompressionCodec, Inflated, InflateOptions } from "../../src/compression/index.ts";
+import type { CompressionCodec, Inflated, InflateOptions } from "../../src/core/compression/index.ts";
 
 /** Runs something as in a browser, which has no zlib. */
 export function withoutZlib<T>(run: () => T): T {

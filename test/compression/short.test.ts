@@ -1,5 +1,5 @@
 import { beforeAll, expect, test } from "vitest";
-import { COMPRESSION_TYPES, codecOf, loadCodecs } from "../../src/compression/index.ts";
+import { COMPRESSION_TYPES, codecOf, loadCodecs } from "../../src/core/compression/index.ts";
 import { inflateOnBoth } from "./platforms.ts";
 import { compressedStreams } from "./streams.ts";
 

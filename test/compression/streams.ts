@@ -1,6 +1,6 @@
 import { constants, zstdCompressSync } from "node:zlib";
-import type { CompressionType } from "../../src/compression/index.ts";
-import { fromHex } from "../../src/wire/index.ts";
+import type { CompressionType } from "../../src/core/compression/index.ts";
+import { fromHex } from "../../src/core/wire/index.ts";
 import { type RecordsVector, readRecordsVectors } from "../records/vectors.ts";
 
 const BATCH_HEADER_SIZE = 61;

@@ -1,7 +1,7 @@
 import { constants, zstdCompressSync } from "node:zlib";
 import { beforeAll, describe, expect, test } from "vitest";
-import { type CompressionCodec, codecOf, loadCodecs } from "../../src/compression/index.ts";
-import { fromHex } from "../../src/wire/index.ts";
+import { type CompressionCodec, codecOf, loadCodecs } from "../../src/core/compression/index.ts";
+import { fromHex } from "../../src/core/wire/index.ts";
 import { randomOf, SEED } from "../random.ts";
 import { inflateOnBoth, withoutZlib } from "./platforms.ts";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { defaultCatalog, headerVersionOf, releaseCatalog } from "../../src/catalog/index.ts";
-import { decode, encode, formatJson, fromJson, toJson } from "../../src/codec/index.ts";
+import { defaultCatalog, headerVersionOf, releaseCatalog } from "../../src/core/catalog/index.ts";
+import { decode, encode, formatJson, fromJson, toJson } from "../../src/core/codec/index.ts";
 import {
   decodeFrame,
   decodeMessage,
@@ -8,8 +8,8 @@ import {
   encodeMessage,
   frameSpecimen,
   messageSpecimen,
-} from "../../src/protocol/index.ts";
-import { fromHex, toHex } from "../../src/wire/index.ts";
+} from "../../src/core/protocol/index.ts";
+import { fromHex, toHex } from "../../src/core/wire/index.ts";
 import { leavesOf, tilingProblems } from "../trace.ts";
 import { catalogOf, readApiVersions, readVectors, type Vector } from "./vectors.ts";
 

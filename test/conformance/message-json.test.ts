@@ -1,9 +1,9 @@
 import { beforeAll, describe, expect, test } from "vitest";
-import type { Catalog, Direction } from "../../src/catalog/index.ts";
-import { formatJson, type JsonObject, type JsonValue, parseJson } from "../../src/codec/index.ts";
-import { loadCodecs } from "../../src/compression/index.ts";
-import { decodeFrame, decodeMessage, encodeJson, messageToJson, recordsAsJson } from "../../src/protocol/index.ts";
-import { fromHex, toHex } from "../../src/wire/index.ts";
+import type { Catalog, Direction } from "../../src/core/catalog/index.ts";
+import { formatJson, type JsonObject, type JsonValue, parseJson } from "../../src/core/codec/index.ts";
+import { loadCodecs } from "../../src/core/compression/index.ts";
+import { decodeFrame, decodeMessage, encodeJson, messageToJson, recordsAsJson } from "../../src/core/protocol/index.ts";
+import { fromHex, toHex } from "../../src/core/wire/index.ts";
 import { randomOf, SEED } from "../random.ts";
 import { readRecordsVectors } from "../records/vectors.ts";
 import { catalogOf, readVectors, type Vector } from "./vectors.ts";

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { defaultCatalog } from "../../src/catalog/index.ts";
+import { defaultCatalog } from "../../src/core/catalog/index.ts";
 import { decodeLine } from "../cli/decode-line.ts";
 
 interface Odd {

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import { isSafeNumber, parse } from "lossless-json";
-import { type Catalog, defaultCatalog, releaseCatalog } from "../../src/catalog/index.ts";
-import type { JsonValue } from "../../src/codec/index.ts";
+import { type Catalog, defaultCatalog, releaseCatalog } from "../../src/core/catalog/index.ts";
+import type { JsonValue } from "../../src/core/codec/index.ts";
 
 /**
  * A message as Kafka's own code writes it; oracle/README.md says how they are made. All bytes are hex.

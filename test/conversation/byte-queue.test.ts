@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { ByteQueue } from "../../src/conversation/byte-queue.ts";
+import { ByteQueue } from "../../src/core/conversation/byte-queue.ts";
 import { randomOf, SEED } from "../random.ts";
 
 function take(queue: ByteQueue, size: number): Uint8Array {

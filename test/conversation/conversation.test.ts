@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
-import { type Direction, defaultCatalog } from "../../src/catalog/index.ts";
-import { decode } from "../../src/codec/index.ts";
-import { Conversation, type Piece, type SentRequest } from "../../src/conversation/index.ts";
-import { requests, responses } from "../../src/messages/index.ts";
-import { encodeUtf8 } from "../../src/wire/index.ts";
+import { type Direction, defaultCatalog } from "../../src/core/catalog/index.ts";
+import { decode } from "../../src/core/codec/index.ts";
+import { Conversation, type Piece, type SentRequest } from "../../src/core/conversation/index.ts";
+import { requests, responses } from "../../src/core/messages/index.ts";
+import { encodeUtf8 } from "../../src/core/wire/index.ts";
 import { randomOf, SEED } from "../random.ts";
 import { bytesOf, type Chunk, piecesOf, readStreams } from "./streams.ts";
 

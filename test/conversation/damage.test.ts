@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { type Direction, defaultCatalog } from "../../src/catalog/index.ts";
-import { Conversation, type Piece } from "../../src/conversation/index.ts";
+import { type Direction, defaultCatalog } from "../../src/core/catalog/index.ts";
+import { Conversation, type Piece } from "../../src/core/conversation/index.ts";
 import { randomOf } from "../random.ts";
 import { bytesOf, type Chunk, piecesOf, readStreams } from "./streams.ts";
 

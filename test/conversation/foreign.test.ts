@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { recognizeForeign } from "../../src/conversation/index.ts";
-import { encodeUtf8, fromHex } from "../../src/wire/index.ts";
+import { recognizeForeign } from "../../src/core/conversation/index.ts";
+import { encodeUtf8, fromHex } from "../../src/core/wire/index.ts";
 
 test.each([
   // 369295617, 352518912, 1195725856, …: the sizes that logs of brokers and clients have.

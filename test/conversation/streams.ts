@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
-import type { Direction } from "../../src/catalog/index.ts";
-import { defaultCatalog } from "../../src/catalog/index.ts";
-import { Conversation, type OnFault, type Piece } from "../../src/conversation/index.ts";
-import { fromHex } from "../../src/wire/index.ts";
+import type { Direction } from "../../src/core/catalog/index.ts";
+import { defaultCatalog } from "../../src/core/catalog/index.ts";
+import { Conversation, type OnFault, type Piece } from "../../src/core/conversation/index.ts";
+import { fromHex } from "../../src/core/wire/index.ts";
 
 /** Bytes as they came, or the size of a gap. */
 export type Chunk = readonly [Direction, Uint8Array | number];

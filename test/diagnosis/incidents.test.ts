@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
-import { requests, responses } from "../../src/messages/index.ts";
+import { requests, responses } from "../../src/core/messages/index.ts";
 import { diagnose } from "../../src/public/traffic.ts";
 import { kwire } from "../cli/run.ts";
 import { damaged, randomOf, SEED } from "../random.ts";

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
-import { defaultCatalog } from "../../src/catalog/index.ts";
-import { OutputBuffer } from "../../src/cli/output-buffer.ts";
+import { OutputBuffer } from "../../src/cli/io/output-buffer.ts";
+import { defaultCatalog } from "../../src/core/catalog/index.ts";
 import {
   type CapturedMessage,
   type DissectedMessage,
@@ -11,7 +11,7 @@ import {
   type Exchange,
   JsonWriter,
   messagesOf,
-} from "../../src/dissect/index.ts";
+} from "../../src/traffic/dissect/index.ts";
 import { damaged, randomOf, SEED } from "../random.ts";
 import { linesBy, readData } from "./data.ts";
 

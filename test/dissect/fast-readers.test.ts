@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { OutputBuffer } from "../../src/cli/output-buffer.ts";
-import { decode } from "../../src/codec/index.ts";
-import { type CapturedMessage, JsonWriter } from "../../src/dissect/index.ts";
-import { MessageDecoder } from "../../src/dissect/message-decoder.ts";
-import { presentFields, type TypeLayout } from "../../src/layout/index.ts";
+import { OutputBuffer } from "../../src/cli/io/output-buffer.ts";
+import { decode } from "../../src/core/codec/index.ts";
+import { presentFields, type TypeLayout } from "../../src/core/layout/index.ts";
+import { type CapturedMessage, JsonWriter } from "../../src/traffic/dissect/index.ts";
+import { MessageDecoder } from "../../src/traffic/dissect/message-decoder.ts";
 import { catalogOf, readVectors } from "../conformance/vectors.ts";
 import { damaged, randomOf, SEED } from "../random.ts";
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { defaultCatalog } from "../../src/catalog/index.ts";
-import { dissectCapture, type Exchange } from "../../src/dissect/index.ts";
+import { defaultCatalog } from "../../src/core/catalog/index.ts";
+import { dissectCapture, type Exchange } from "../../src/traffic/dissect/index.ts";
 import { packetsOf, writePcap } from "../wireshark/pcap.ts";
 import { readData } from "./data.ts";
 

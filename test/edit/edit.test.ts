@@ -1,7 +1,11 @@
 import { describe, expect, test } from "vitest";
-import { type Catalog, defaultCatalog } from "../../src/catalog/index.ts";
-import { decode, encode, formatJson, toJson } from "../../src/codec/index.ts";
-import { loadCodecs } from "../../src/compression/index.ts";
+import { type Catalog, defaultCatalog } from "../../src/core/catalog/index.ts";
+import { decode, encode, formatJson, toJson } from "../../src/core/codec/index.ts";
+import { loadCodecs } from "../../src/core/compression/index.ts";
+import { KwireError } from "../../src/core/error/index.ts";
+import { encodeBatch, encodeMessageSet, RECORD, readBatches } from "../../src/core/records/index.ts";
+import { faultsIn, kindOf, typeOfValue } from "../../src/core/trace/index.ts";
+import { encodeUtf8, fromHex, toHex } from "../../src/core/wire/index.ts";
 import {
   anatomyOf,
   applyEdit,
@@ -24,11 +28,7 @@ import {
   type Subject,
   shareFragment,
   type View,
-} from "../../src/edit/index.ts";
-import { KwireError } from "../../src/error/index.ts";
-import { encodeBatch, encodeMessageSet, RECORD, readBatches } from "../../src/records/index.ts";
-import { faultsIn, kindOf, typeOfValue } from "../../src/trace/index.ts";
-import { encodeUtf8, fromHex, toHex } from "../../src/wire/index.ts";
+} from "../../src/inspect/edit/index.ts";
 import { readVectors, type Vector } from "../conformance/vectors.ts";
 import { randomOf, SEED } from "../random.ts";
 import { tilingProblems } from "../trace.ts";

@@ -1,7 +1,23 @@
 import { describe, expect, test } from "vitest";
-import { defaultCatalog } from "../../src/catalog/index.ts";
-import { encode, TAG_COUNT, TAGGED_FIELDS } from "../../src/codec/index.ts";
-import { COMPRESSION_TYPES, loadCodecs } from "../../src/compression/index.ts";
+import { defaultCatalog } from "../../src/core/catalog/index.ts";
+import { encode, TAG_COUNT, TAGGED_FIELDS } from "../../src/core/codec/index.ts";
+import { COMPRESSION_TYPES, loadCodecs } from "../../src/core/compression/index.ts";
+import { KwireError } from "../../src/core/error/index.ts";
+import type { StructValue } from "../../src/core/layout/index.ts";
+import { FRAME_SIZE } from "../../src/core/protocol/index.ts";
+import {
+  BATCH,
+  encodeBatch,
+  encodeMessageSet,
+  INFLATED_MESSAGES,
+  INFLATED_RECORDS,
+  MESSAGE,
+  MESSAGE_BATCH,
+  RECORD,
+  readBatches,
+} from "../../src/core/records/index.ts";
+import { kindOf, type Node, type Part, typeOfValue } from "../../src/core/trace/index.ts";
+import { encodeUtf8, toHex } from "../../src/core/wire/index.ts";
 import {
   applyEdit,
   bytesAt,
@@ -23,23 +39,7 @@ import {
   rootOf,
   type Subject,
   type View,
-} from "../../src/edit/index.ts";
-import { KwireError } from "../../src/error/index.ts";
-import type { StructValue } from "../../src/layout/index.ts";
-import { FRAME_SIZE } from "../../src/protocol/index.ts";
-import {
-  BATCH,
-  encodeBatch,
-  encodeMessageSet,
-  INFLATED_MESSAGES,
-  INFLATED_RECORDS,
-  MESSAGE,
-  MESSAGE_BATCH,
-  RECORD,
-  readBatches,
-} from "../../src/records/index.ts";
-import { kindOf, type Node, type Part, typeOfValue } from "../../src/trace/index.ts";
-import { encodeUtf8, toHex } from "../../src/wire/index.ts";
+} from "../../src/inspect/edit/index.ts";
 import { randomOf, SEED } from "../random.ts";
 import { tilingProblems } from "../trace.ts";
 

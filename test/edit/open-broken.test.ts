@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
-import { defaultCatalog } from "../../src/catalog/index.ts";
-import { openBroken, openDoc, PRESETS, presetDoc } from "../../src/edit/index.ts";
-import { nameOf } from "../../src/render/index.ts";
-import { type ByteEdit, editedBytes, fromHex, toHex } from "../../src/wire/index.ts";
+import { defaultCatalog } from "../../src/core/catalog/index.ts";
+import { type ByteEdit, editedBytes, fromHex, toHex } from "../../src/core/wire/index.ts";
+import { openBroken, openDoc, PRESETS, presetDoc } from "../../src/inspect/edit/index.ts";
+import { nameOf } from "../../src/inspect/render/index.ts";
 import { leavesOf, tilingProblems } from "../trace.ts";
 
 const catalog = defaultCatalog();

@@ -1,6 +1,9 @@
 import { describe, expect, test } from "vitest";
-import { defaultCatalog } from "../../src/catalog/index.ts";
-import { loadCodecs } from "../../src/compression/index.ts";
+import { defaultCatalog } from "../../src/core/catalog/index.ts";
+import { loadCodecs } from "../../src/core/compression/index.ts";
+import { encodeFrame } from "../../src/core/protocol/index.ts";
+import { encodeBatch, encodeMessageSet } from "../../src/core/records/index.ts";
+import { encodeUtf8 } from "../../src/core/wire/index.ts";
 import {
   type Doc,
   idOf,
@@ -12,10 +15,7 @@ import {
   presetDoc,
   rootOf,
   type Subject,
-} from "../../src/edit/index.ts";
-import { encodeFrame } from "../../src/protocol/index.ts";
-import { encodeBatch, encodeMessageSet } from "../../src/records/index.ts";
-import { encodeUtf8 } from "../../src/wire/index.ts";
+} from "../../src/inspect/edit/index.ts";
 
 const catalog = defaultCatalog();
 await loadCodecs();

@@ -1,6 +1,11 @@
 import { describe, expect, test } from "vitest";
-import { type Direction, defaultCatalog } from "../../src/catalog/index.ts";
-import { COMPRESSION_TYPES, loadCodecs } from "../../src/compression/index.ts";
+import { type Direction, defaultCatalog } from "../../src/core/catalog/index.ts";
+import { COMPRESSION_TYPES, loadCodecs } from "../../src/core/compression/index.ts";
+import type { StructValue } from "../../src/core/layout/index.ts";
+import { encodeFrame, encodeMessage } from "../../src/core/protocol/index.ts";
+import { encodeBatch, encodeMessageSet } from "../../src/core/records/index.ts";
+import { kindOf } from "../../src/core/trace/index.ts";
+import { encodeUtf8, toHex } from "../../src/core/wire/index.ts";
 import {
   blankSecrets,
   type Doc,
@@ -11,12 +16,7 @@ import {
   rootOf,
   type Subject,
   type View,
-} from "../../src/edit/index.ts";
-import type { StructValue } from "../../src/layout/index.ts";
-import { encodeFrame, encodeMessage } from "../../src/protocol/index.ts";
-import { encodeBatch, encodeMessageSet } from "../../src/records/index.ts";
-import { kindOf } from "../../src/trace/index.ts";
-import { encodeUtf8, toHex } from "../../src/wire/index.ts";
+} from "../../src/inspect/edit/index.ts";
 import { randomOf, SEED } from "../random.ts";
 
 const catalog = defaultCatalog();

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { defaultCatalog } from "../../src/catalog/index.ts";
-import { KwireError, WireError } from "../../src/error/index.ts";
+import { defaultCatalog } from "../../src/core/catalog/index.ts";
+import { KwireError, WireError } from "../../src/core/error/index.ts";
 import {
   type DecodedFrame,
   type DecodedMessage,
@@ -9,8 +9,8 @@ import {
   decodeRequest,
   frameSpecimen,
   traceRequestHeader,
-} from "../../src/protocol/index.ts";
-import { fromHex } from "../../src/wire/index.ts";
+} from "../../src/core/protocol/index.ts";
+import { fromHex } from "../../src/core/wire/index.ts";
 import { readVectors } from "../conformance/vectors.ts";
 import { randomOf, SEED } from "../random.ts";
 import { tilingProblems } from "../trace.ts";

@@ -1,10 +1,9 @@
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { defaultCatalog } from "../../src/catalog/index.ts";
-import { decode, encode, valuesEqual } from "../../src/codec/index.ts";
-import { WireError } from "../../src/error/index.ts";
-import { chooseMessages, generateTs } from "../../src/generate/index.ts";
-import type { StructValue } from "../../src/layout/index.ts";
+import { defaultCatalog } from "../../src/core/catalog/index.ts";
+import { decode, encode, valuesEqual } from "../../src/core/codec/index.ts";
+import { WireError } from "../../src/core/error/index.ts";
+import type { StructValue } from "../../src/core/layout/index.ts";
 import {
   type ApiFacts,
   type FrameCodec,
@@ -12,7 +11,8 @@ import {
   fromHex,
   type MessageCodec,
   toHex,
-} from "../../src/wire/index.ts";
+} from "../../src/core/wire/index.ts";
+import { chooseMessages, generateTs } from "../../src/generate/index.ts";
 import { readVectors, type Vector } from "../conformance/vectors.ts";
 
 const catalog = defaultCatalog();
@@ -25,7 +25,7 @@ beforeAll(async () => {
   const messages = chooseMessages(catalog, [], "all");
   for (const { path, text } of generateTs(catalog, { messages, extension: "ts" })) {
     // As it stands it imports the package that is built.
-    writeFileSync(new URL(path, directory), text.replace('"kafka-wire/wire"', '"../../src/wire/index.ts"'));
+    writeFileSync(new URL(path, directory), text.replace('"kafka-wire/wire"', '"../../src/core/wire/index.ts"'));
   }
   codecs = (await import(new URL("index.ts", directory).href)) as Codecs;
 }, 120_000);

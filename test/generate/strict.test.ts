@@ -2,12 +2,12 @@ import { execFileSync } from "node:child_process";
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { Catalog, defaultCatalog } from "../../src/catalog/index.ts";
-import { encode } from "../../src/codec/index.ts";
+import { Catalog, defaultCatalog } from "../../src/core/catalog/index.ts";
+import { encode } from "../../src/core/codec/index.ts";
+import type { StructValue } from "../../src/core/layout/index.ts";
+import { parseSchema } from "../../src/core/schema/index.ts";
+import { type MessageCodec, toHex } from "../../src/core/wire/index.ts";
 import { generateTs } from "../../src/generate/index.ts";
-import type { StructValue } from "../../src/layout/index.ts";
-import { parseSchema } from "../../src/schema/index.ts";
-import { type MessageCodec, toHex } from "../../src/wire/index.ts";
 
 const ROOT = new URL("../../", import.meta.url);
 const directory = new URL(`.cache/strict-${process.pid}/`, ROOT);
@@ -47,7 +47,7 @@ function generate(name: string, catalog: Catalog, names: readonly string[], int6
   for (const { path, text } of generateTs(catalog, { messages, extension: "ts", int64 }))
     writeFileSync(
       new URL(`${name}/${path}`, directory),
-      text.replace('"kafka-wire/wire"', '"../../../src/wire/index.ts"'),
+      text.replace('"kafka-wire/wire"', '"../../../src/core/wire/index.ts"'),
     );
 }
 

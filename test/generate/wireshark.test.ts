@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { defaultCatalog } from "../../src/catalog/index.ts";
+import { defaultCatalog } from "../../src/core/catalog/index.ts";
+import type { StructLayout } from "../../src/core/layout/index.ts";
 import { generateWireshark } from "../../src/generate/index.ts";
-import type { StructLayout } from "../../src/layout/index.ts";
 
 /** A line of the plugin's layouts. */
 interface Line {

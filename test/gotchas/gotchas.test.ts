@@ -1,10 +1,10 @@
 import { crc32 } from "node:zlib";
 import { describe, expect, test } from "vitest";
-import { type Catalog, defaultCatalog, formatVersions } from "../../src/catalog/index.ts";
-import { allGotchas, GOTCHA_GROUPS, type Gotcha, gotchasOf } from "../../src/gotchas/index.ts";
-import { frameSpecimen, messageSpecimen, type Specimen } from "../../src/protocol/index.ts";
-import { BATCH, MESSAGE } from "../../src/records/index.ts";
-import { crc32c, fromHex } from "../../src/wire/index.ts";
+import { type Catalog, defaultCatalog, formatVersions } from "../../src/core/catalog/index.ts";
+import { frameSpecimen, messageSpecimen, type Specimen } from "../../src/core/protocol/index.ts";
+import { BATCH, MESSAGE } from "../../src/core/records/index.ts";
+import { crc32c, fromHex } from "../../src/core/wire/index.ts";
+import { allGotchas, GOTCHA_GROUPS, type Gotcha, gotchasOf } from "../../src/inspect/gotchas/index.ts";
 
 const catalog: Catalog = defaultCatalog();
 const gotchas: readonly Gotcha[] = allGotchas();

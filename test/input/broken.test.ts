@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import { expect, test } from "vitest";
-import { readInput } from "../../src/input/index.ts";
+import { readInput } from "../../src/inspect/input/index.ts";
 import { randomOf, SEED } from "../random.ts";
 
 const COUNT = 4000;

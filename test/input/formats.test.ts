@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { type InputReading, readInput } from "../../src/input/index.ts";
-import { toHex } from "../../src/wire/index.ts";
+import { toHex } from "../../src/core/wire/index.ts";
+import { type InputReading, readInput } from "../../src/inspect/input/index.ts";
 
 /** Cases of `formats.txt`: title, text, what is spelled. */
 function cases(): [string, string, string][] {

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { KwireError } from "../../src/error/index.ts";
-import { type BytesReading, readInput } from "../../src/input/index.ts";
-import { fromHex, toHex } from "../../src/wire/index.ts";
+import { KwireError } from "../../src/core/error/index.ts";
+import { fromHex, toHex } from "../../src/core/wire/index.ts";
+import { type BytesReading, readInput } from "../../src/inspect/input/index.ts";
 import { randomOf, SEED } from "../random.ts";
 import { writers } from "./writers.ts";
 

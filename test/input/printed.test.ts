@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
-import { readInput } from "../../src/input/index.ts";
-import { fromHex, toHex } from "../../src/wire/index.ts";
+import { fromHex, toHex } from "../../src/core/wire/index.ts";
+import { readInput } from "../../src/inspect/input/index.ts";
 
 /**
  * What xxd, hexdump, od, base64 and gdb, and programs in Go, Rust, Java, Python, JavaScript and Perl really printed of the

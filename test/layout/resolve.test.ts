@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { KwireError } from "../../src/error/index.ts";
-import { resolveLayout } from "../../src/layout/index.ts";
-import { loadSchema } from "../../src/schema/index.ts";
+import { KwireError } from "../../src/core/error/index.ts";
+import { resolveLayout } from "../../src/core/layout/index.ts";
+import { loadSchema } from "../../src/core/schema/index.ts";
 
 const field = (name: string, type: string): object => ({ name, type, versions: "0+" });
 const bytes = (count: number): object[] => Array.from({ length: count }, (_, i) => field(`F${i}`, "int8"));

@@ -8,11 +8,11 @@ import { promisify } from "node:util";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { guides } from "../../site/src/guides/index.ts";
 import type { Message } from "../../site/src/guides/message.ts";
-import { defaultCatalog } from "../../src/catalog/index.ts";
-import type { StructValue, Value } from "../../src/layout/index.ts";
-import { decodeFrame, encodeFrame } from "../../src/protocol/index.ts";
-import { encodeBatch, readBatches } from "../../src/records/index.ts";
-import { joinBytes } from "../../src/wire/index.ts";
+import { defaultCatalog } from "../../src/core/catalog/index.ts";
+import type { StructValue, Value } from "../../src/core/layout/index.ts";
+import { decodeFrame, encodeFrame } from "../../src/core/protocol/index.ts";
+import { encodeBatch, readBatches } from "../../src/core/records/index.ts";
+import { joinBytes } from "../../src/core/wire/index.ts";
 
 const run = promisify(execFile);
 const BROKER = new URL("broker.sh", import.meta.url).pathname;

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import type { JsonValue } from "../../src/codec/index.ts";
+import type { JsonValue } from "../../src/core/codec/index.ts";
 import { startEncoder } from "../oracle/client.ts";
 
 interface Frame {

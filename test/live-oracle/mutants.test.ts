@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from "vitest";
-import { defaultCatalog } from "../../src/catalog/index.ts";
-import { formatJson } from "../../src/codec/index.ts";
-import { fromHex, toHex } from "../../src/wire/index.ts";
+import { defaultCatalog } from "../../src/core/catalog/index.ts";
+import { formatJson } from "../../src/core/codec/index.ts";
+import { fromHex, toHex } from "../../src/core/wire/index.ts";
 import { decodeLine } from "../cli/decode-line.ts";
 import { readVectors } from "../conformance/vectors.ts";
 import { startDecoder, versionsOf } from "../oracle/client.ts";

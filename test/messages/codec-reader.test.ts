@@ -1,5 +1,5 @@
 import { expect, expectTypeOf, test } from "vitest";
-import { createCodecReader, requests, responses } from "../../src/messages/index.ts";
+import { createCodecReader, requests, responses } from "../../src/core/messages/index.ts";
 
 const fetchResponse = responses.Fetch(12);
 

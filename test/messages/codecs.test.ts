@@ -1,7 +1,7 @@
 import { describe, expect, expectTypeOf, test } from "vitest";
-import { defaultCatalog } from "../../src/catalog/index.ts";
-import { fromJson, type JsonValue } from "../../src/codec/index.ts";
-import type { StructValue } from "../../src/layout/index.ts";
+import { defaultCatalog } from "../../src/core/catalog/index.ts";
+import { fromJson, type JsonValue } from "../../src/core/codec/index.ts";
+import type { StructValue } from "../../src/core/layout/index.ts";
 import {
   createFrameReader,
   type FrameCodec,
@@ -11,8 +11,8 @@ import {
   type RequestFrame,
   requests,
   responses,
-} from "../../src/messages/index.ts";
-import { fromHex, toHex } from "../../src/wire/index.ts";
+} from "../../src/core/messages/index.ts";
+import { fromHex, toHex } from "../../src/core/wire/index.ts";
 import { readVectors } from "../conformance/vectors.ts";
 
 const catalog = defaultCatalog();

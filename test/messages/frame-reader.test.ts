@@ -1,5 +1,5 @@
 import { describe, expect, expectTypeOf, test } from "vitest";
-import { WireError } from "../../src/error/index.ts";
+import { WireError } from "../../src/core/error/index.ts";
 import {
   createFrameReader,
   encodeToken,
@@ -8,8 +8,8 @@ import {
   requests,
   responses,
   type TokenFrame,
-} from "../../src/messages/index.ts";
-import { fromHex, toHex } from "../../src/wire/index.ts";
+} from "../../src/core/messages/index.ts";
+import { fromHex, toHex } from "../../src/core/wire/index.ts";
 import { readVectors } from "../conformance/vectors.ts";
 import { randomOf, SEED } from "../random.ts";
 

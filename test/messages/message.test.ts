@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, expectTypeOf, test } from "vitest";
-import { type Message, message } from "../../src/messages/index.ts";
-import { fromHex, type Input, type MessageCodec, toHex } from "../../src/wire/index.ts";
+import { type Message, message } from "../../src/core/messages/index.ts";
+import { fromHex, type Input, type MessageCodec, toHex } from "../../src/core/wire/index.ts";
 
 /** Written by the classes of Kafka that use the messages: `oracle/written`. */
 const written = new Map(

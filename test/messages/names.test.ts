@@ -1,5 +1,5 @@
 import { describe, expect, expectTypeOf, test } from "vitest";
-import { defaultCatalog } from "../../src/catalog/index.ts";
+import { defaultCatalog } from "../../src/core/catalog/index.ts";
 import {
   apiKeys,
   errorCodes,
@@ -10,8 +10,8 @@ import {
   requests,
   responses,
   retriable,
-} from "../../src/messages/index.ts";
-import { parseUuid } from "../../src/wire/index.ts";
+} from "../../src/core/messages/index.ts";
+import { parseUuid } from "../../src/core/wire/index.ts";
 
 test("every API key has the name of its requests", () => {
   const { apis, pastApis } = defaultCatalog();

@@ -1,7 +1,7 @@
 import { type ChildProcessWithoutNullStreams, execFileSync, spawn } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { parse, stringify } from "lossless-json";
-import type { JsonValue } from "../../src/codec/index.ts";
+import type { JsonValue } from "../../src/core/codec/index.ts";
 
 const PROGRAM = fileURLToPath(new URL("../../oracle/oracle", import.meta.url));
 

@@ -5,7 +5,7 @@ import { gzipSync } from "node:zlib";
 import { parse, stringify } from "lossless-json";
 import { rolldown } from "rolldown";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
-import { defaultCatalog } from "../../src/catalog/index.ts";
+import { defaultCatalog } from "../../src/core/catalog/index.ts";
 import { generateWireshark } from "../../src/generate/index.ts";
 import { readVectors, type Vector } from "../conformance/vectors.ts";
 import { bytesBelow, outputOf, packPackage, ROOT } from "./packed.ts";

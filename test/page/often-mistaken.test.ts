@@ -1,12 +1,18 @@
 import { describe, expect, test } from "vitest";
-import { defaultCatalog, headerVersionOf } from "../../src/catalog/index.ts";
-import { encode, TAGGED_FIELD, TAGGED_FIELDS } from "../../src/codec/index.ts";
-import type { FieldLayout, MessageLayout, StructLayout } from "../../src/layout/index.ts";
-import { decodeFrame, decodeMessage, decodeRequest, encodeFrame, frameSpecimen } from "../../src/protocol/index.ts";
-import { readBatches } from "../../src/records/index.ts";
-import { nameOf, renderTree } from "../../src/render/index.ts";
-import { findingOf, kindOf, prefixOf } from "../../src/trace/index.ts";
-import { encodeUtf8, fromHex } from "../../src/wire/index.ts";
+import { defaultCatalog, headerVersionOf } from "../../src/core/catalog/index.ts";
+import { encode, TAGGED_FIELD, TAGGED_FIELDS } from "../../src/core/codec/index.ts";
+import type { FieldLayout, MessageLayout, StructLayout } from "../../src/core/layout/index.ts";
+import {
+  decodeFrame,
+  decodeMessage,
+  decodeRequest,
+  encodeFrame,
+  frameSpecimen,
+} from "../../src/core/protocol/index.ts";
+import { readBatches } from "../../src/core/records/index.ts";
+import { findingOf, kindOf, prefixOf } from "../../src/core/trace/index.ts";
+import { encodeUtf8, fromHex } from "../../src/core/wire/index.ts";
+import { nameOf, renderTree } from "../../src/inspect/render/index.ts";
 import { readVectors } from "../conformance/vectors.ts";
 import { leavesOf, nodesOf } from "../trace.ts";
 

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { defaultCatalog } from "../../src/catalog/index.ts";
-import { decodeRequest, frameSpecimen } from "../../src/protocol/index.ts";
-import { apiFacts, renderHexGrid, renderTree } from "../../src/render/index.ts";
+import { defaultCatalog } from "../../src/core/catalog/index.ts";
+import { decodeRequest, frameSpecimen } from "../../src/core/protocol/index.ts";
+import { apiFacts, renderHexGrid, renderTree } from "../../src/inspect/render/index.ts";
 
 const catalog = defaultCatalog();
 const vote = catalog.api("Vote");

@@ -1,5 +1,5 @@
 import { beforeAll, expect, test } from "vitest";
-import { codecOf, loadCodecs } from "../../src/compression/index.ts";
+import { codecOf, loadCodecs } from "../../src/core/compression/index.ts";
 import { ParquetWriter, type Row, type TableSchema } from "../../src/parquet/index.ts";
 import { readParquet } from "./read-parquet.ts";
 

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
-import type { Listener } from "../../src/catalog/index.ts";
-import { VersionRange } from "../../src/schema/index.ts";
+import type { Listener } from "../../src/core/catalog/index.ts";
+import { VersionRange } from "../../src/core/schema/index.ts";
 
 function readLines(name: string): string[] {
   const text = readFileSync(new URL(`data/${name}`, import.meta.url), "utf8");

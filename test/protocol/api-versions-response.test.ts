@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
-import { apiHistory, defaultCatalog, guessRelease, nearestGuesses } from "../../src/catalog/index.ts";
-import { formatJson } from "../../src/codec/index.ts";
-import { KwireError } from "../../src/error/index.ts";
-import { type AdvertisedApis, decodeFrame, frameJson, readApiVersions } from "../../src/protocol/index.ts";
-import { fromHex } from "../../src/wire/index.ts";
+import { apiHistory, defaultCatalog, guessRelease, nearestGuesses } from "../../src/core/catalog/index.ts";
+import { formatJson } from "../../src/core/codec/index.ts";
+import { KwireError } from "../../src/core/error/index.ts";
+import { type AdvertisedApis, decodeFrame, frameJson, readApiVersions } from "../../src/core/protocol/index.ts";
+import { fromHex } from "../../src/core/wire/index.ts";
 import { randomOf, SEED } from "../random.ts";
 import { responses } from "./api-versions-data.ts";
 

@@ -1,10 +1,10 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { defaultCatalog } from "../../src/catalog/index.ts";
-import type { StructValue } from "../../src/layout/index.ts";
-import { decodeMessage, encodeMessage } from "../../src/protocol/index.ts";
-import { renderTree } from "../../src/render/index.ts";
-import { fromHex } from "../../src/wire/index.ts";
+import { defaultCatalog } from "../../src/core/catalog/index.ts";
+import type { StructValue } from "../../src/core/layout/index.ts";
+import { decodeMessage, encodeMessage } from "../../src/core/protocol/index.ts";
+import { fromHex } from "../../src/core/wire/index.ts";
+import { renderTree } from "../../src/inspect/render/index.ts";
 import { tilingProblems } from "../trace.ts";
 
 const catalog = defaultCatalog();

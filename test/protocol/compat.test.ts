@@ -17,9 +17,9 @@ import {
   releaseMatrix,
   type SchemaForm,
   supportedVersions,
-} from "../../src/catalog/index.ts";
-import { describeGuesses, unusedApis } from "../../src/render/index.ts";
-import { VersionRange } from "../../src/schema/index.ts";
+} from "../../src/core/catalog/index.ts";
+import { VersionRange } from "../../src/core/schema/index.ts";
+import { describeGuesses, unusedApis } from "../../src/inspect/render/index.ts";
 import { advertised } from "./api-versions-data.ts";
 
 const history = apiHistory(defaultCatalog().history!);

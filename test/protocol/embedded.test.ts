@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
-import { defaultCatalog } from "../../src/catalog/index.ts";
-import { decodeFrame, decodeMessage, encodeFrame, encodeMessage } from "../../src/protocol/index.ts";
-import { nameOf, renderTree } from "../../src/render/index.ts";
-import type { Node } from "../../src/trace/index.ts";
-import { encodeUtf8, fromHex } from "../../src/wire/index.ts";
+import { defaultCatalog } from "../../src/core/catalog/index.ts";
+import { decodeFrame, decodeMessage, encodeFrame, encodeMessage } from "../../src/core/protocol/index.ts";
+import type { Node } from "../../src/core/trace/index.ts";
+import { encodeUtf8, fromHex } from "../../src/core/wire/index.ts";
+import { nameOf, renderTree } from "../../src/inspect/render/index.ts";
 import { nodesOf, tilingProblems } from "../trace.ts";
 
 const catalog = defaultCatalog();

@@ -1,11 +1,11 @@
 import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
-import { defaultCatalog } from "../../src/catalog/index.ts";
-import { decode, formatJson, type JsonValue, parseJson, toJson } from "../../src/codec/index.ts";
-import { decodeRecords } from "../../src/protocol/index.ts";
-import { BATCH, RECORD, readAttributes } from "../../src/records/index.ts";
-import { layoutOfNode, type Node } from "../../src/trace/index.ts";
+import { defaultCatalog } from "../../src/core/catalog/index.ts";
+import { decode, formatJson, type JsonValue, parseJson, toJson } from "../../src/core/codec/index.ts";
+import { decodeRecords } from "../../src/core/protocol/index.ts";
+import { BATCH, RECORD, readAttributes } from "../../src/core/records/index.ts";
+import { layoutOfNode, type Node } from "../../src/core/trace/index.ts";
 import { leavesOf, nodesOf, tilingProblems } from "../trace.ts";
 
 const catalog = defaultCatalog();

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { defaultCatalog, formatVersions, releaseCatalog } from "../../src/catalog/index.ts";
-import { frameSpecimen, messageSpecimen } from "../../src/protocol/index.ts";
+import { defaultCatalog, formatVersions, releaseCatalog } from "../../src/core/catalog/index.ts";
+import { frameSpecimen, messageSpecimen } from "../../src/core/protocol/index.ts";
 import { tilingProblems } from "../trace.ts";
 
 const catalog = defaultCatalog();

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { type NamedValues, nameOfValue } from "../../src/catalog/index.ts";
+import { type NamedValues, nameOfValue } from "../../src/core/catalog/index.ts";
 
 const set = (isBits: boolean, ...names: [number, string][]): NamedValues => ({
   name: "Flags",

@@ -5,8 +5,8 @@ import { expect, test } from "vitest";
 import type { Block, Part } from "../../site/src/guides/guide.ts";
 import { guides } from "../../site/src/guides/index.ts";
 import { request } from "../../site/src/guides/message.ts";
-import { encodeBatch } from "../../src/records/index.ts";
-import { encodeUtf8 } from "../../src/wire/index.ts";
+import { encodeBatch } from "../../src/core/records/index.ts";
+import { encodeUtf8 } from "../../src/core/wire/index.ts";
 
 // The Python that guides show, run as it is, on bytes that kwire writes.
 

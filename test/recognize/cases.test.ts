@@ -1,11 +1,11 @@
 import { beforeAll, describe, expect, test } from "vitest";
-import { defaultCatalog } from "../../src/catalog/index.ts";
-import { formatJson, type JsonValue, toJson } from "../../src/codec/index.ts";
-import { loadCodecs } from "../../src/compression/index.ts";
-import { decodeFrame, decodeMessage, decodeRecords } from "../../src/protocol/index.ts";
-import { type Explanation, explain, type Verdict } from "../../src/recognize/index.ts";
-import { LEFTOVER } from "../../src/trace/index.ts";
-import { fromHex } from "../../src/wire/index.ts";
+import { defaultCatalog } from "../../src/core/catalog/index.ts";
+import { formatJson, type JsonValue, toJson } from "../../src/core/codec/index.ts";
+import { loadCodecs } from "../../src/core/compression/index.ts";
+import { decodeFrame, decodeMessage, decodeRecords } from "../../src/core/protocol/index.ts";
+import { LEFTOVER } from "../../src/core/trace/index.ts";
+import { fromHex } from "../../src/core/wire/index.ts";
+import { type Explanation, explain, type Verdict } from "../../src/inspect/recognize/index.ts";
 import { type ByteCase, isMeant, readCases } from "./cases.ts";
 
 const catalog = defaultCatalog();

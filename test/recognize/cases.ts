@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
-import type { JsonValue } from "../../src/codec/index.ts";
-import { parseJson } from "../../src/codec/index.ts";
-import type { Verdict } from "../../src/recognize/index.ts";
+import type { JsonValue } from "../../src/core/codec/index.ts";
+import { parseJson } from "../../src/core/codec/index.ts";
+import type { Verdict } from "../../src/inspect/recognize/index.ts";
 
 /**
  * Bytes from the tests of other projects, from captures, and from public reports, with what Kafka's own code found in

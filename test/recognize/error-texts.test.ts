@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { defaultCatalog } from "../../src/catalog/index.ts";
-import { explain } from "../../src/recognize/index.ts";
+import { defaultCatalog } from "../../src/core/catalog/index.ts";
+import { explain } from "../../src/inspect/recognize/index.ts";
 
 const catalog = defaultCatalog();
 const titles = (text: string): string[] => explain(catalog, text).verdicts.map(({ title }) => title);

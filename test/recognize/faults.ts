@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
-import { type Direction, defaultCatalog } from "../../src/catalog/index.ts";
-import { decodeFrame } from "../../src/protocol/index.ts";
-import type { Verdict } from "../../src/recognize/index.ts";
-import { type Node, walk } from "../../src/trace/index.ts";
+import { type Direction, defaultCatalog } from "../../src/core/catalog/index.ts";
+import { decodeFrame } from "../../src/core/protocol/index.ts";
+import { type Node, walk } from "../../src/core/trace/index.ts";
+import type { Verdict } from "../../src/inspect/recognize/index.ts";
 import { randomOf } from "../random.ts";
 
 /** A frame between a real client and a Kafka 4.4.0 broker, and the places in it where faults can be made. */

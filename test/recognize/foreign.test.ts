@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
-import { defaultCatalog } from "../../src/catalog/index.ts";
-import { decodeFrame, encodeFrame } from "../../src/protocol/index.ts";
-import { explain } from "../../src/recognize/index.ts";
-import { encodeBatch } from "../../src/records/index.ts";
-import { encodeUtf8, fromHex } from "../../src/wire/index.ts";
+import { defaultCatalog } from "../../src/core/catalog/index.ts";
+import { decodeFrame, encodeFrame } from "../../src/core/protocol/index.ts";
+import { encodeBatch } from "../../src/core/records/index.ts";
+import { encodeUtf8, fromHex } from "../../src/core/wire/index.ts";
+import { explain } from "../../src/inspect/recognize/index.ts";
 
 const catalog = defaultCatalog();
 const ascii = (text: string): Uint8Array => encodeUtf8(text);

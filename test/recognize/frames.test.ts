@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { defaultCatalog } from "../../src/catalog/index.ts";
-import { applyFix, explain } from "../../src/recognize/index.ts";
-import { fromHex, toHex } from "../../src/wire/index.ts";
+import { defaultCatalog } from "../../src/core/catalog/index.ts";
+import { fromHex, toHex } from "../../src/core/wire/index.ts";
+import { applyFix, explain } from "../../src/inspect/recognize/index.ts";
 
 const catalog = defaultCatalog();
 

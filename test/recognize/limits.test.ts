@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { defaultCatalog } from "../../src/catalog/index.ts";
-import { type Explanation, explain } from "../../src/recognize/index.ts";
-import { fromHex } from "../../src/wire/index.ts";
+import { defaultCatalog } from "../../src/core/catalog/index.ts";
+import { fromHex } from "../../src/core/wire/index.ts";
+import { type Explanation, explain } from "../../src/inspect/recognize/index.ts";
 
 const catalog = defaultCatalog();
 

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { beforeAll, expect, test } from "vitest";
-import { defaultCatalog } from "../../src/catalog/index.ts";
-import { loadCodecs } from "../../src/compression/index.ts";
-import { explain } from "../../src/recognize/index.ts";
+import { defaultCatalog } from "../../src/core/catalog/index.ts";
+import { loadCodecs } from "../../src/core/compression/index.ts";
+import { explain } from "../../src/inspect/recognize/index.ts";
 
 const catalog = defaultCatalog();
 

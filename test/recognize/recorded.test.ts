@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { defaultCatalog } from "../../src/catalog/index.ts";
-import { hasOwnSize } from "../../src/protocol/index.ts";
-import { applyFix, explain } from "../../src/recognize/index.ts";
+import { defaultCatalog } from "../../src/core/catalog/index.ts";
+import { hasOwnSize } from "../../src/core/protocol/index.ts";
+import { applyFix, explain } from "../../src/inspect/recognize/index.ts";
 import { damaged, FAULTS, isRight, readRecorded } from "./faults.ts";
 
 const catalog = defaultCatalog();

@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import { expect, test } from "vitest";
-import { defaultCatalog } from "../../src/catalog/index.ts";
-import { explain, type Verdict } from "../../src/recognize/index.ts";
-import { crc32c, fromHex } from "../../src/wire/index.ts";
+import { defaultCatalog } from "../../src/core/catalog/index.ts";
+import { crc32c, fromHex } from "../../src/core/wire/index.ts";
+import { explain, type Verdict } from "../../src/inspect/recognize/index.ts";
 import { readVectors } from "../conformance/vectors.ts";
 import { randomOf } from "../random.ts";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { BATCH, emptyBatch, readBatches } from "../../src/records/index.ts";
-import { valueText } from "../../src/render/index.ts";
+import { BATCH, emptyBatch, readBatches } from "../../src/core/records/index.ts";
+import { valueText } from "../../src/inspect/render/index.ts";
 
 test.each([
   [0x0000, "none, CreateTime"],

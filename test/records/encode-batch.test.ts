@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { loadCodecs } from "../../src/compression/index.ts";
-import { WireError } from "../../src/error/index.ts";
+import { loadCodecs } from "../../src/core/compression/index.ts";
+import { WireError } from "../../src/core/error/index.ts";
 import {
   assignOffsets,
   encodeBatch,
@@ -10,8 +10,8 @@ import {
   type NewBatch,
   type NewMessageSet,
   readBatches,
-} from "../../src/records/index.ts";
-import { fromHex, toHex } from "../../src/wire/index.ts";
+} from "../../src/core/records/index.ts";
+import { fromHex, toHex } from "../../src/core/wire/index.ts";
 import { readRecordsVectors } from "./vectors.ts";
 
 await loadCodecs();

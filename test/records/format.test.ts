@@ -6,7 +6,7 @@ import {
   LOG_OVERHEAD,
   MESSAGE,
   SMALLEST_MESSAGE,
-} from "../../src/records/format.ts";
+} from "../../src/core/records/format.ts";
 
 /** @source Kafka 4.4.0, the `…_OFFSET` constants of `DefaultRecordBatch` */
 test("the header of a batch has the offsets of DefaultRecordBatch", () => {

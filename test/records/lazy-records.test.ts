@@ -1,7 +1,7 @@
 import { inspect } from "node:util";
 import { describe, expect, test } from "vitest";
-import { loadCodecs } from "../../src/compression/index.ts";
-import { KwireError } from "../../src/error/index.ts";
+import { loadCodecs } from "../../src/core/compression/index.ts";
+import { KwireError } from "../../src/core/error/index.ts";
 import {
   BATCH,
   BATCH_HEADER_SIZE,
@@ -13,8 +13,8 @@ import {
   LOG_OVERHEAD,
   type RecordValue,
   readBatches,
-} from "../../src/records/index.ts";
-import { fromHex } from "../../src/wire/index.ts";
+} from "../../src/core/records/index.ts";
+import { fromHex } from "../../src/core/wire/index.ts";
 import { randomOf, SEED } from "../random.ts";
 import { readRecordsVectors } from "./vectors.ts";
 

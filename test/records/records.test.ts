@@ -1,12 +1,18 @@
 import { beforeAll, describe, expect, test } from "vitest";
-import { defaultCatalog } from "../../src/catalog/index.ts";
-import { formatJson, parseJson } from "../../src/codec/index.ts";
-import { COMPRESSION_TYPES, type CompressionType, codecOf, loadCodecs } from "../../src/compression/index.ts";
-import { KwireError } from "../../src/error/index.ts";
-import { decodeRecords, traceRecords } from "../../src/protocol/index.ts";
-import { batchesJson, encodeBatch, encodeMessageSet, type RecordBatch, readBatches } from "../../src/records/index.ts";
-import { walk } from "../../src/trace/index.ts";
-import { fromHex, toHex } from "../../src/wire/index.ts";
+import { defaultCatalog } from "../../src/core/catalog/index.ts";
+import { formatJson, parseJson } from "../../src/core/codec/index.ts";
+import { COMPRESSION_TYPES, type CompressionType, codecOf, loadCodecs } from "../../src/core/compression/index.ts";
+import { KwireError } from "../../src/core/error/index.ts";
+import { decodeRecords, traceRecords } from "../../src/core/protocol/index.ts";
+import {
+  batchesJson,
+  encodeBatch,
+  encodeMessageSet,
+  type RecordBatch,
+  readBatches,
+} from "../../src/core/records/index.ts";
+import { walk } from "../../src/core/trace/index.ts";
+import { fromHex, toHex } from "../../src/core/wire/index.ts";
 import { decodeLine } from "../cli/decode-line.ts";
 import { randomOf, SEED } from "../random.ts";
 import { tilingProblems } from "../trace.ts";

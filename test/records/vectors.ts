@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
-import { parseJson } from "../../src/codec/index.ts";
-import type { RecordsJson } from "../../src/records/index.ts";
+import { parseJson } from "../../src/core/codec/index.ts";
+import type { RecordsJson } from "../../src/core/records/index.ts";
 
 /** Record batches as Kafka's own code writes and reads them; oracle/README.md says how they are made. */
 export interface RecordsVector {

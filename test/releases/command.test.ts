@@ -1,10 +1,10 @@
 import { Readable } from "node:stream";
 import { describe, expect, test } from "vitest";
-import { defaultCatalog } from "../../src/catalog/index.ts";
+import { Terminal } from "../../src/cli/io/terminal.ts";
 import { createProgram } from "../../src/cli/program.ts";
-import { Terminal } from "../../src/cli/terminal.ts";
-import { openDoc, placeOf, readShare } from "../../src/edit/index.ts";
-import { fromHex } from "../../src/wire/index.ts";
+import { defaultCatalog } from "../../src/core/catalog/index.ts";
+import { fromHex } from "../../src/core/wire/index.ts";
+import { openDoc, placeOf, readShare } from "../../src/inspect/edit/index.ts";
 import { kwire } from "../cli/run.ts";
 import { DIFFERENCES } from "./differences.ts";
 import { readReleases } from "./release.ts";

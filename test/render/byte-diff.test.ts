@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { defaultCatalog, releaseCatalog } from "../../src/catalog/index.ts";
-import { frameSpecimen } from "../../src/protocol/index.ts";
+import { defaultCatalog, releaseCatalog } from "../../src/core/catalog/index.ts";
+import { frameSpecimen } from "../../src/core/protocol/index.ts";
+import { createNode, formatPart } from "../../src/core/trace/index.ts";
 import {
   type ByteRow,
   diffBytes,
@@ -9,8 +10,7 @@ import {
   foldText,
   renderByteDiff,
   type TracedBytes,
-} from "../../src/render/index.ts";
-import { createNode, formatPart } from "../../src/trace/index.ts";
+} from "../../src/inspect/render/index.ts";
 
 const catalog = defaultCatalog();
 

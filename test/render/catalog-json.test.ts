@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { defaultCatalog } from "../../src/catalog/index.ts";
-import { catalogObject } from "../../src/render/index.ts";
+import { defaultCatalog } from "../../src/core/catalog/index.ts";
+import { catalogObject } from "../../src/inspect/render/index.ts";
 
 interface Message {
   name: string;

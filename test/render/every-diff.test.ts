@@ -1,14 +1,14 @@
 import { describe, expect, test } from "vitest";
-import { defaultCatalog } from "../../src/catalog/index.ts";
+import { defaultCatalog } from "../../src/core/catalog/index.ts";
 import {
   type FieldLayout,
   type MessageLayout,
   resolveLayout,
   type StructLayout,
   type TypeLayout,
-} from "../../src/layout/index.ts";
-import { frameSpecimen, messageSpecimen, type Specimen } from "../../src/protocol/index.ts";
-import { diffLayouts, diffMessages, type FieldFacts, type LayoutDiff } from "../../src/render/index.ts";
+} from "../../src/core/layout/index.ts";
+import { frameSpecimen, messageSpecimen, type Specimen } from "../../src/core/protocol/index.ts";
+import { diffLayouts, diffMessages, type FieldFacts, type LayoutDiff } from "../../src/inspect/render/index.ts";
 import { leavesOf } from "../trace.ts";
 
 const catalog = defaultCatalog();

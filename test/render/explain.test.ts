@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { defaultCatalog } from "../../src/catalog/index.ts";
-import { PRESENCE } from "../../src/codec/index.ts";
-import { frameSpecimen, messageSpecimen, type Specimen } from "../../src/protocol/index.ts";
-import { explainNode, nameOf } from "../../src/render/index.ts";
-import { createNode, LENGTH, type Node } from "../../src/trace/index.ts";
+import { defaultCatalog } from "../../src/core/catalog/index.ts";
+import { PRESENCE } from "../../src/core/codec/index.ts";
+import { frameSpecimen, messageSpecimen, type Specimen } from "../../src/core/protocol/index.ts";
+import { createNode, LENGTH, type Node } from "../../src/core/trace/index.ts";
+import { explainNode, nameOf } from "../../src/inspect/render/index.ts";
 import { nodesOf } from "../trace.ts";
 
 const catalog = defaultCatalog();

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
-import { defaultCatalog, releaseCatalog } from "../../src/catalog/index.ts";
-import { type MessageLayout, resolveLayout } from "../../src/layout/index.ts";
-import { changeLines, changeNotes, diffLayouts } from "../../src/render/index.ts";
-import { loadSchema } from "../../src/schema/index.ts";
+import { defaultCatalog, releaseCatalog } from "../../src/core/catalog/index.ts";
+import { type MessageLayout, resolveLayout } from "../../src/core/layout/index.ts";
+import { loadSchema } from "../../src/core/schema/index.ts";
+import { changeLines, changeNotes, diffLayouts } from "../../src/inspect/render/index.ts";
 
 const catalog = defaultCatalog();
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { LITERALS } from "../../src/render/index.ts";
+import { LITERALS } from "../../src/inspect/render/index.ts";
 
 const bytes = new Uint8Array([0x00, 0x7f, 0x80, 0xff]);
 

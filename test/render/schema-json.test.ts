@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { renderSchemaJson } from "../../src/render/schema-json.ts";
-import { loadSchema, type MessageSchema, parseSchema } from "../../src/schema/index.ts";
+import { loadSchema, type MessageSchema, parseSchema } from "../../src/core/schema/index.ts";
+import { renderSchemaJson } from "../../src/inspect/render/schema-json.ts";
 
 /** All that a schema says, without where it says it. */
 function facts(schema: MessageSchema): string {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { renderSchemaJson } from "../../src/render/schema-json.ts";
-import { schemaLines } from "../../src/render/schema-lines.ts";
-import { loadSchema } from "../../src/schema/index.ts";
+import { loadSchema } from "../../src/core/schema/index.ts";
+import { renderSchemaJson } from "../../src/inspect/render/schema-json.ts";
+import { schemaLines } from "../../src/inspect/render/schema-lines.ts";
 
 function lines(text: string): string[] {
   return schemaLines(loadSchema(text, "x.json")).map((line) => `${(line.schemaPath ?? "").padEnd(12)}|${line.text}`);

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { type GeneratorVersion, parseSchema } from "../../src/schema/index.ts";
+import { type GeneratorVersion, parseSchema } from "../../src/core/schema/index.ts";
 
 interface Case {
   id: string;

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { formatSchemaProblem } from "../../src/error/index.ts";
-import { checkSchemas, loadSchema, type MessageSchema } from "../../src/schema/index.ts";
+import { formatSchemaProblem } from "../../src/core/error/index.ts";
+import { checkSchemas, loadSchema, type MessageSchema } from "../../src/core/schema/index.ts";
 
 function schema(file: string, type: string, name: string, apiKey: number | null): MessageSchema {
   const versions = type === "coordinator-key" ? '"0", "flexibleVersions": "none"' : '"0-1", "flexibleVersions": "0+"';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { formatFieldType, PRIMITIVE_TYPES, parseFieldType } from "../../src/schema/index.ts";
+import { formatFieldType, PRIMITIVE_TYPES, parseFieldType } from "../../src/core/schema/index.ts";
 
 describe("the text of a field type", () => {
   test.each([...PRIMITIVE_TYPES, "TopicData", "X"])("%s and an array of it are types", (text) => {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { SchemaError } from "../../src/error/index.ts";
-import { loadSchema, parseSchema, VersionRange } from "../../src/schema/index.ts";
+import { SchemaError } from "../../src/core/error/index.ts";
+import { loadSchema, parseSchema, VersionRange } from "../../src/core/schema/index.ts";
 import { message } from "./message.ts";
 
 describe("the facts of a schema", () => {

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { parseSchema } from "../../src/schema/index.ts";
+import { parseSchema } from "../../src/core/schema/index.ts";
 
 /** Each file begins with the problems that it has, a comment for each: `// 3:12: /fields/0/type: …`. */
 function readFiles(folder: string): { name: string; text: string; expected: string[] }[] {

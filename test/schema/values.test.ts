@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { parseSchema } from "../../src/schema/index.ts";
+import { parseSchema } from "../../src/core/schema/index.ts";
 
 /** Whether Kafka's generators 4.2.0 and 3.9.1 take a JSON text for a property; all were tried. */
 function accepts(property: string, value: string): boolean {

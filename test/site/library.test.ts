@@ -52,7 +52,7 @@ describe.each(entries.map((entry) => [entry.name, entry] as const))("%s", (name,
     const nameless = [...exports, ...inner].flatMap(({ declaration: { signatures, members } }) =>
       [...signatures, ...members.map(({ signature }) => signature)].flat().filter(({ type }) => type && !homeOf(type)),
     );
-    expect(nameless.filter(({ type }) => type!.path !== "src/messages/message-types.ts")).toEqual([]);
+    expect(nameless.filter(({ type }) => type!.path !== "src/core/messages/message-types.ts")).toEqual([]);
   });
 });
 

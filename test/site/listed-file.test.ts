@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { findEntries } from "../../site/src/workbench/listing/find-entries.ts";
 import { type Limits, ListedFile } from "../../site/src/workbench/listing/listed-file.ts";
-import { fromHex } from "../../src/wire/index.ts";
+import { fromHex } from "../../src/core/wire/index.ts";
 import { readData } from "../dissect/data.ts";
 import { randomOf, SEED } from "../random.ts";
 

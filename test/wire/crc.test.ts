@@ -1,7 +1,7 @@
 import { crc32 as zlibCrc32 } from "node:zlib";
 import { afterEach, describe, expect, test, vi } from "vitest";
-import { FOLD_DISTANCES, foldingCrc32c } from "../../src/wire/crc32c-fold.ts";
-import { crc32, crc32c, encodeUtf8 } from "../../src/wire/index.ts";
+import { FOLD_DISTANCES, foldingCrc32c } from "../../src/core/wire/crc32c-fold.ts";
+import { crc32, crc32c, encodeUtf8 } from "../../src/core/wire/index.ts";
 import { randomOf, SEED } from "../random.ts";
 
 test("the check values of the CRC catalogue", () => {
@@ -84,8 +84,8 @@ describe("CRC-32C by WebAssembly", () => {
   ])("where it %s, JavaScript computes the same", async (_what, stub) => {
     vi.stubGlobal("WebAssembly", stub);
     vi.resetModules();
-    const fresh = await import("../../src/wire/crc32c.ts");
-    const folding = await import("../../src/wire/crc32c-fold.ts");
+    const fresh = await import("../../src/core/wire/crc32c.ts");
+    const folding = await import("../../src/core/wire/crc32c-fold.ts");
     expect(folding.foldingCrc32c(defined)).toBeUndefined();
     for (const size of SIZES) expect(fresh.crc32c(noise.subarray(0, size))).toBe(crc32c(noise.subarray(0, size)));
   });

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { FastReader, fromHex } from "../../src/wire/index.ts";
+import { FastReader, fromHex } from "../../src/core/wire/index.ts";
 
 const LETTERS = "abcdefghijklmnopqrstuvwxyz0123";
 

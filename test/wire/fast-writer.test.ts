@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { FastWriter, makeCodec, toHex } from "../../src/wire/index.ts";
+import { FastWriter, makeCodec, toHex } from "../../src/core/wire/index.ts";
 
 const texts = makeCodec<string>("Text v0", {
   read: (r) => r.string(),

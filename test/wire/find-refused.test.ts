@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { type FastWriter, makeCodec } from "../../src/wire/index.ts";
+import { type FastWriter, makeCodec } from "../../src/core/wire/index.ts";
 
 interface Nested {
   leaf?: number;

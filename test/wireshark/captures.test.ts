@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, test } from "vitest";
-import type { JsonObject } from "../../src/codec/index.ts";
+import type { JsonObject } from "../../src/core/codec/index.ts";
 import { linesBy, readData } from "../dissect/data.ts";
 import { compareBody } from "./compare-body.ts";
 import { joinCaptures, packetsOf } from "./pcap.ts";

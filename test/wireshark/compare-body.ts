@@ -1,4 +1,4 @@
-import { isObject, type JsonObject, type JsonValue } from "../../src/codec/index.ts";
+import { isObject, type JsonObject, type JsonValue } from "../../src/core/codec/index.ts";
 import type { Item } from "./pdml.ts";
 
 /** The parts before the body. */

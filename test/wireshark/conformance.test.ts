@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { defaultCatalog } from "../../src/catalog/index.ts";
-import type { JsonObject } from "../../src/codec/index.ts";
+import { defaultCatalog } from "../../src/core/catalog/index.ts";
+import type { JsonObject } from "../../src/core/codec/index.ts";
 import { catalogOf, readVectors, type Vector } from "../conformance/vectors.ts";
 import { compareBody } from "./compare-body.ts";
 import { type Sent, writePcap } from "./pcap.ts";

@@ -1,6 +1,6 @@
 import { spawnSync } from "node:child_process";
 import { expect, test } from "vitest";
-import { defaultCatalog } from "../../src/catalog/index.ts";
+import { defaultCatalog } from "../../src/core/catalog/index.ts";
 import { generateWireshark } from "../../src/generate/index.ts";
 import { filesBelow, readText } from "../source-file.ts";
 

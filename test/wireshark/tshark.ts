@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { defaultCatalog } from "../../src/catalog/index.ts";
+import { defaultCatalog } from "../../src/core/catalog/index.ts";
 import { generateWireshark } from "../../src/generate/index.ts";
 
 const run = promisify(execFile);

@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { createServer, type RequestListener, type Server, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
-import { KwireError } from "../../error/index.ts";
+import { KwireError } from "../../core/error/index.ts";
 import { hasOwnHost } from "./guards.ts";
 
 const HOST = "127.0.0.1";

@@ -2,7 +2,7 @@ import { accessSync, constants, createReadStream, statSync } from "node:fs";
 import type { RequestListener } from "node:http";
 import { basename } from "node:path";
 import { pipeline } from "node:stream";
-import { KwireError } from "../../error/index.ts";
+import { KwireError } from "../../core/error/index.ts";
 import { createToken, hasToken } from "./guards.ts";
 import { refuse } from "./local-server.ts";
 

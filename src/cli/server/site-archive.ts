@@ -1,7 +1,7 @@
 import { hash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { brotliCompressSync, brotliDecompressSync, constants } from "node:zlib";
-import { KwireError } from "../../error/index.ts";
+import { KwireError } from "../../core/error/index.ts";
 
 const HASH_BYTES = 32;
 const SIZE_BYTES = 4;

@@ -1,6 +1,6 @@
-import { type Catalog, requestHeaderVersion, responseHeaderVersion } from "../../catalog/index.ts";
-import type { MessageLayout } from "../../layout/index.ts";
-import type { MessageSchema } from "../../schema/index.ts";
+import { type Catalog, requestHeaderVersion, responseHeaderVersion } from "../../core/catalog/index.ts";
+import type { MessageLayout } from "../../core/layout/index.ts";
+import type { MessageSchema } from "../../core/schema/index.ts";
 import { layoutText } from "./layout-text.ts";
 import { luaCode } from "./lua-code.ts";
 import { valuesText } from "./values-text.ts";

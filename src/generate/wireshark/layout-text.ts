@@ -1,11 +1,11 @@
-import type { Catalog, NamedValues } from "../../catalog/index.ts";
+import type { Catalog, NamedValues } from "../../core/catalog/index.ts";
 import {
   type FieldLayout,
   type MessageLayout,
   type StructLayout,
   structOf,
   type TypeLayout,
-} from "../../layout/index.ts";
+} from "../../core/layout/index.ts";
 
 /** A field in all the versions that have it in the same form. */
 interface Line {

@@ -1,4 +1,4 @@
-import type { Catalog, NamedValues } from "../../catalog/index.ts";
+import type { Catalog, NamedValues } from "../../core/catalog/index.ts";
 
 type ValueSet = Pick<NamedValues, "name"> & { values: readonly { value: string; name: string }[] };
 

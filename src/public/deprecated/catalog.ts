@@ -1,5 +1,5 @@
-import * as today from "../../catalog/index.ts";
-import type { MessageSchema } from "../../schema/index.ts";
+import * as today from "../../core/catalog/index.ts";
+import type { MessageSchema } from "../../core/schema/index.ts";
 
 type Options = NonNullable<ConstructorParameters<typeof today.Catalog>[1]>;
 type Plain = {

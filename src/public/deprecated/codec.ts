@@ -1,7 +1,7 @@
-import * as today from "../../codec/index.ts";
-import type { FieldLayout, MessageLayout } from "../../layout/index.ts";
-import { foundText } from "../../render/index.ts";
-import { faultsIn, kindOf, type NodeBudget, walk } from "../../trace/index.ts";
+import * as today from "../../core/codec/index.ts";
+import type { FieldLayout, MessageLayout } from "../../core/layout/index.ts";
+import { faultsIn, kindOf, type NodeBudget, walk } from "../../core/trace/index.ts";
+import { foundText } from "../../inspect/render/index.ts";
 import { describedSpan, type SpanOptions, type Traced, withLimits } from "./described-span.ts";
 import { nodeOf, type Span, spanOf } from "./span.ts";
 
@@ -25,7 +25,7 @@ export {
   toJson,
   valuesEqual,
   type WriterSourceOptions,
-} from "../../codec/index.ts";
+} from "../../core/codec/index.ts";
 
 /** @deprecated Import it from `kafka-wire/schema`. */
 export type Decoded = today.Decoded & Traced;

@@ -1,7 +1,12 @@
-import * as today from "../../compression/index.ts";
+import * as today from "../../core/compression/index.ts";
 
 /** @deprecated See docs/upgrading.md. */
-export { COMPRESSION_TYPES, type CompressionType, type InflateOptions, loadCodecs } from "../../compression/index.ts";
+export {
+  COMPRESSION_TYPES,
+  type CompressionType,
+  type InflateOptions,
+  loadCodecs,
+} from "../../core/compression/index.ts";
 
 /** @deprecated See docs/upgrading.md. */
 export type Inflated = today.Inflated & { warning?: string | undefined };

@@ -1,6 +1,6 @@
-import { describe, findingText, foundText, type TreeOptions } from "../../render/index.ts";
-import { labelText } from "../../render/words/values.ts";
-import { type Found, isFault, type Node, type NodeBudget, walk } from "../../trace/index.ts";
+import { type Found, isFault, type Node, type NodeBudget, walk } from "../../core/trace/index.ts";
+import { describe, findingText, foundText, type TreeOptions } from "../../inspect/render/index.ts";
+import { labelText } from "../../inspect/render/words/values.ts";
 import { type Span, spanOf, undescribed, withLazy } from "./span.ts";
 
 /** The tree and the findings of a result, under their former names. */

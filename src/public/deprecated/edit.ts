@@ -1,6 +1,6 @@
-import { type Catalog, defaultCatalog } from "../../catalog/index.ts";
-import * as today from "../../edit/index.ts";
-import { foundText } from "../../render/index.ts";
+import { type Catalog, defaultCatalog } from "../../core/catalog/index.ts";
+import * as today from "../../inspect/edit/index.ts";
+import { foundText } from "../../inspect/render/index.ts";
 import { describedSpan } from "./described-span.ts";
 import { nodeOf, type Span, spanOf, withLazy } from "./span.ts";
 
@@ -21,7 +21,7 @@ export {
   type Shared,
   type Subject,
   type Typed,
-} from "../../edit/index.ts";
+} from "../../inspect/edit/index.ts";
 export { blanked, type Secret, secretsIn } from "./secrets.ts";
 
 /** @deprecated See docs/upgrading.md. */

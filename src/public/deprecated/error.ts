@@ -9,4 +9,4 @@ export {
   type SchemaProblem,
   WireError,
   type WireErrorOptions,
-} from "../../error/index.ts";
+} from "../../core/error/index.ts";

@@ -1,2 +1,2 @@
 /** @deprecated Use `parseSchema` of `kafka-wire/schema`. */
-export { readCatalog, readSchemas } from "../../cli/schemas-path.ts";
+export { readCatalog, readSchemas } from "../../cli/io/schemas-path.ts";

@@ -1,8 +1,8 @@
-import { KwireError } from "../../error/index.ts";
-import * as today from "../../input/index.ts";
+import { KwireError } from "../../core/error/index.ts";
+import * as today from "../../inspect/input/index.ts";
 
 /** @deprecated See docs/upgrading.md. */
-export type { JsonReading, TextReading } from "../../input/index.ts";
+export type { JsonReading, TextReading } from "../../inspect/input/index.ts";
 
 /** @deprecated See docs/upgrading.md. */
 export type ReadInputOptions = { maxTextBytes?: number };

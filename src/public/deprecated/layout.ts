@@ -1,5 +1,5 @@
-import type { TypeLayout } from "../../layout/index.ts";
-import { type MessageSchema, VersionRange } from "../../schema/index.ts";
+import type { TypeLayout } from "../../core/layout/index.ts";
+import { type MessageSchema, VersionRange } from "../../core/schema/index.ts";
 
 /** @deprecated See docs/upgrading.md. */
 export {
@@ -21,7 +21,7 @@ export {
   type UnknownTaggedField,
   type Value,
   zeroValue,
-} from "../../layout/index.ts";
+} from "../../core/layout/index.ts";
 
 /** @deprecated Use `schema.validVersions`. */
 export function versionsOf(schema: MessageSchema): number[] {

@@ -1,8 +1,8 @@
-import type { Catalog } from "../../catalog/index.ts";
-import { parseObject } from "../../cli/json-documents.ts";
-import * as today from "../../cli/json-lines.ts";
-import type { JsonObject } from "../../codec/index.ts";
-import { KwireError } from "../../error/index.ts";
+import * as today from "../../cli/commands/json-lines.ts";
+import { parseObject } from "../../cli/io/json-documents.ts";
+import type { Catalog } from "../../core/catalog/index.ts";
+import type { JsonObject } from "../../core/codec/index.ts";
+import { KwireError } from "../../core/error/index.ts";
 
 /** @deprecated Use `kwire decode --lines`. */
 export function decodeLine(catalog: Catalog, line: string): JsonObject {

@@ -1,17 +1,17 @@
-import { type Api, type Catalog, type Direction, defaultCatalog, headerVersionOf } from "../../catalog/index.ts";
-import { compile, type Int64As } from "../../codec/index.ts";
-import type { SentRequest } from "../../conversation/index.ts";
-import type { StructValue } from "../../layout/index.ts";
-import { frameCodec as cachedFrameCodec } from "../../messages/codecs.ts";
-import type { FrameSource } from "../../messages/frame-of.ts";
-import { readerOf } from "../../messages/frame-reader.ts";
-import * as today from "../../messages/index.ts";
-import { makeFrameCodec } from "../../wire/index.ts";
+import { type Api, type Catalog, type Direction, defaultCatalog, headerVersionOf } from "../../core/catalog/index.ts";
+import { compile, type Int64As } from "../../core/codec/index.ts";
+import type { SentRequest } from "../../core/conversation/index.ts";
+import type { StructValue } from "../../core/layout/index.ts";
+import { frameCodec as cachedFrameCodec } from "../../core/messages/codecs.ts";
+import type { FrameSource } from "../../core/messages/frame-of.ts";
+import { readerOf } from "../../core/messages/frame-reader.ts";
+import * as today from "../../core/messages/index.ts";
+import { makeFrameCodec } from "../../core/wire/index.ts";
 
 /** @deprecated See docs/upgrading.md. */
-export type { SentRequest } from "../../conversation/index.ts";
+export type { SentRequest } from "../../core/conversation/index.ts";
 /** @deprecated See docs/upgrading.md. */
-export type { MessageTypes } from "../../messages/message-types.ts";
+export type { MessageTypes } from "../../core/messages/message-types.ts";
 export * from "../messages.ts";
 
 /** Encodes and decodes a request or a response, alone or as a frame. */

@@ -1,11 +1,11 @@
-import { type Api, type Catalog, type Direction, nameOfValue, prefixOfMessage } from "../../catalog/index.ts";
-import type { MessageLayout } from "../../layout/index.ts";
-import * as today from "../../protocol/index.ts";
-import type { ByteSlice, Batches as NodeBatches } from "../../records/index.ts";
-import { describe, findingText } from "../../render/index.ts";
-import type { MessageSchema } from "../../schema/index.ts";
-import { createNode } from "../../trace/index.ts";
-import { formatUtcTime, type PrefixField } from "../../wire/index.ts";
+import { type Api, type Catalog, type Direction, nameOfValue, prefixOfMessage } from "../../core/catalog/index.ts";
+import type { MessageLayout } from "../../core/layout/index.ts";
+import * as today from "../../core/protocol/index.ts";
+import type { ByteSlice, Batches as NodeBatches } from "../../core/records/index.ts";
+import type { MessageSchema } from "../../core/schema/index.ts";
+import { createNode } from "../../core/trace/index.ts";
+import { formatUtcTime, type PrefixField } from "../../core/wire/index.ts";
+import { describe, findingText } from "../../inspect/render/index.ts";
 import type { DecodeOptions } from "./codec.ts";
 import { describedSpan, type SpanOptions, type Traced, traced, withLimits } from "./described-span.ts";
 import type { Batches } from "./records.ts";
@@ -51,9 +51,9 @@ export {
   supportedVersions,
   type VersionDifference,
   type VersionReleases,
-} from "../../catalog/index.ts";
+} from "../../core/catalog/index.ts";
 /** @deprecated See docs/upgrading.md. */
-export { formatJson, parseJson } from "../../codec/index.ts";
+export { formatJson, parseJson } from "../../core/codec/index.ts";
 /** @deprecated See docs/upgrading.md. */
 export {
   type AdvertisedApis,
@@ -65,7 +65,7 @@ export {
   readApiVersions,
   sampleOf,
   sampleValue,
-} from "../../protocol/index.ts";
+} from "../../core/protocol/index.ts";
 export {
   Catalog,
   type CatalogFacts,

@@ -1,14 +1,14 @@
-import type { Catalog, Direction } from "../../catalog/index.ts";
-import * as today from "../../recognize/index.ts";
-import { type ByteEdit, editedBytes } from "../../wire/index.ts";
+import type { Catalog, Direction } from "../../core/catalog/index.ts";
+import { type ByteEdit, editedBytes } from "../../core/wire/index.ts";
+import * as today from "../../inspect/recognize/index.ts";
 import { type Traced, traced } from "./described-span.ts";
 import { decodeFrame, decodeMessage } from "./protocol.ts";
 import { createSpan, shiftSpan } from "./trace.ts";
 
 /** @deprecated See docs/upgrading.md. */
-export { type Foreign, recognizeForeign } from "../../conversation/index.ts";
+export { type Foreign, recognizeForeign } from "../../core/conversation/index.ts";
 /** @deprecated See docs/upgrading.md. */
-export type { ByteEdit } from "../../wire/index.ts";
+export type { ByteEdit } from "../../core/wire/index.ts";
 
 /** @deprecated Use `Expected` of `kafka-wire`. */
 export type Hints = Omit<today.Expected, "name"> & { api?: string | undefined };

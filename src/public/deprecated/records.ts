@@ -1,6 +1,6 @@
-import * as today from "../../records/index.ts";
-import { PlacedLazyRecord } from "../../records/lazy-record.ts";
-import type { Node, NodeBudget } from "../../trace/index.ts";
+import * as today from "../../core/records/index.ts";
+import { PlacedLazyRecord } from "../../core/records/lazy-record.ts";
+import type { Node, NodeBudget } from "../../core/trace/index.ts";
 import { nodeOf, type Span, spanOf, withLazy } from "./span.ts";
 
 /** @deprecated See docs/upgrading.md. */
@@ -15,7 +15,7 @@ export {
   emptyBatch,
   type RecordsJson,
   type TimestampType,
-} from "../../records/index.ts";
+} from "../../core/records/index.ts";
 export * from "../records.ts";
 
 /** A record whose key, value and headers are read when you ask for them. */

@@ -1,14 +1,14 @@
-import { type Catalog, defaultCatalog } from "../../catalog/index.ts";
-import * as gotchas from "../../gotchas/index.ts";
-import * as today from "../../render/index.ts";
-import type { Node } from "../../trace/index.ts";
+import { type Catalog, defaultCatalog } from "../../core/catalog/index.ts";
+import type { Node } from "../../core/trace/index.ts";
+import * as gotchas from "../../inspect/gotchas/index.ts";
+import * as today from "../../inspect/render/index.ts";
 import { type Negotiated, reworded } from "./catalog.ts";
 import { describedSpan } from "./described-span.ts";
 import type { Specimen } from "./protocol.ts";
 import { leafOf, nodeOf, type Span, spanOf } from "./span.ts";
 
 /** @deprecated See docs/upgrading.md. */
-export { GOTCHA_GROUPS, type GotchaExample, type GotchaGroup } from "../../gotchas/index.ts";
+export { GOTCHA_GROUPS, type GotchaExample, type GotchaGroup } from "../../inspect/gotchas/index.ts";
 /** @deprecated See docs/upgrading.md. */
 export {
   apiFacts,
@@ -50,7 +50,7 @@ export {
   schemaObject,
   sizeChange,
   type UnusedApis,
-} from "../../render/index.ts";
+} from "../../inspect/render/index.ts";
 
 /** @deprecated See docs/upgrading.md. */
 export type TreeLine = { span: Span; branch: string; head: string; range: string; description: string };

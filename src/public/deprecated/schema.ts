@@ -13,5 +13,5 @@ export {
   type ReadMode,
   type StructSchema,
   type TextRange,
-} from "../../schema/index.ts";
+} from "../../core/schema/index.ts";
 export * from "../schema.ts";

@@ -1,6 +1,5 @@
 // A span is a view of a node. This file loads no catalogue, because `kafka-wire/records` needs it.
-import { KwireError } from "../../error/index.ts";
-import { nameOf, typeOf } from "../../render/words/names.ts";
+import { KwireError } from "../../core/error/index.ts";
 import {
   createNode,
   formatPart,
@@ -13,7 +12,8 @@ import {
   notesOf,
   prefixOf,
   type RecordFacts,
-} from "../../trace/index.ts";
+} from "../../core/trace/index.ts";
+import { nameOf, typeOf } from "../../inspect/render/words/names.ts";
 
 /** @deprecated Use `NodeKind`. */
 export type SpanKind = Exclude<NodeKind, "bytes">;

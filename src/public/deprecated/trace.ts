@@ -1,11 +1,18 @@
-import { WireError } from "../../error/index.ts";
-import { createNode, formatPart, joinPath, type Node, type NodeBudget, walk as walkNodes } from "../../trace/index.ts";
+import { WireError } from "../../core/error/index.ts";
+import {
+  createNode,
+  formatPart,
+  joinPath,
+  type Node,
+  type NodeBudget,
+  walk as walkNodes,
+} from "../../core/trace/index.ts";
 import { type Span, type SpanKind, spanOf } from "./span.ts";
 
 /** @deprecated See docs/upgrading.md. */
-export type { NodeBudget as SpanBudget } from "../../trace/index.ts";
+export type { NodeBudget as SpanBudget } from "../../core/trace/index.ts";
 /** @deprecated See docs/upgrading.md. */
-export { joinPath, type LengthPrefix } from "../../trace/index.ts";
+export { joinPath, type LengthPrefix } from "../../core/trace/index.ts";
 export type { Span, SpanKind, SpanValue } from "./span.ts";
 
 /** @deprecated Walk `root` instead of `span`. */

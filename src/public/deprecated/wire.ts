@@ -1,5 +1,5 @@
-import { WireError } from "../../error/index.ts";
-import { type CodecParts, FastReader, type FastWriter, type MessageCodec, makeCodec } from "../../wire/index.ts";
+import { WireError } from "../../core/error/index.ts";
+import { type CodecParts, FastReader, type FastWriter, type MessageCodec, makeCodec } from "../../core/wire/index.ts";
 
 /** @deprecated See docs/upgrading.md. */
 export {
@@ -25,9 +25,9 @@ export {
   uvarintSize,
   Writer,
   ZERO_UUID,
-} from "../../wire/index.ts";
+} from "../../core/wire/index.ts";
 /** @deprecated See docs/upgrading.md. */
-export { nextLikelySize } from "../../wire/message-codec.ts";
+export { nextLikelySize } from "../../core/wire/message-codec.ts";
 export * from "../wire.ts";
 
 /** @deprecated Run `kwire generate ts` again. */

@@ -1,2 +1,2 @@
 /** @deprecated The catalogue loads its texts itself. */
-export { catalogWords } from "../../catalog/catalog-words.ts";
+export { catalogWords } from "../../core/catalog/catalog-words.ts";

@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { captureOf } from "../../../site/src/guides/capture.ts";
 import { guides } from "../../../site/src/guides/index.ts";
-import { defaultCatalog } from "../../../src/catalog/index.ts";
-import { Conversation, type Piece } from "../../../src/conversation/index.ts";
-import { decodeFrame } from "../../../src/protocol/index.ts";
+import { defaultCatalog } from "../../../src/core/catalog/index.ts";
+import { Conversation, type Piece } from "../../../src/core/conversation/index.ts";
+import { decodeFrame } from "../../../src/core/protocol/index.ts";
 
 const catalog = defaultCatalog();
 const KAFKA = 9092;

@@ -3,9 +3,9 @@ import type { Step, Talk } from "../../../site/src/guides/guide.ts";
 import { guideHtml } from "../../../site/src/guides/html.ts";
 import { guides } from "../../../site/src/guides/index.ts";
 import { catalog } from "../../../site/src/guides/message.ts";
-import { openDoc, readShare } from "../../../src/edit/index.ts";
-import type { RegionLeaf } from "../../../src/render/index.ts";
-import { toHex } from "../../../src/wire/index.ts";
+import { toHex } from "../../../src/core/wire/index.ts";
+import { openDoc, readShare } from "../../../src/inspect/edit/index.ts";
+import type { RegionLeaf } from "../../../src/inspect/render/index.ts";
 import { partsOf, saidOf } from "./said.ts";
 
 const talks = guides.flatMap((guide) =>

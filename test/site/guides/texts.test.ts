@@ -3,8 +3,8 @@ import type { Block, Guide, Part } from "../../../site/src/guides/guide.ts";
 import { guides, guidesFor } from "../../../site/src/guides/index.ts";
 import { targetsOf } from "../../../site/src/guides/inline.ts";
 import { textsOf } from "../../../site/src/guides/links.ts";
-import { defaultCatalog } from "../../../src/catalog/index.ts";
-import { allGotchas } from "../../../src/gotchas/index.ts";
+import { defaultCatalog } from "../../../src/core/catalog/index.ts";
+import { allGotchas } from "../../../src/inspect/gotchas/index.ts";
 import { runPipeline } from "../../cli/pipeline.ts";
 
 const catalog = defaultCatalog();

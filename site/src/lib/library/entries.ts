@@ -52,7 +52,7 @@ const homes = new Map<string, Home>();
 for (const { slug, source } of sources.toSorted((a, b) => rank(a.slug) - rank(b.slug))) {
   for (const name of exportedNames(source)) {
     const origin = findExport(source, name)!;
-    const isOwn = origin.path.startsWith(`src/${slug}/`);
+    const isOwn = origin.path.startsWith(`src/core/${slug}/`);
     if (isOwn || !homes.has(keyOf(origin))) homes.set(keyOf(origin), { slug, name });
   }
 }

@@ -1,0 +1,103 @@
+import { InvalidArgumentError, Option } from "commander";
+import {
+  type Api,
+  type Catalog,
+  type Direction,
+  defaultCatalog,
+  formatVersions,
+  releaseCatalog,
+} from "../../core/catalog/index.ts";
+import { KwireError } from "../../core/error/index.ts";
+import type { MessageLayout } from "../../core/layout/index.ts";
+import type { Terminal } from "../io/terminal.ts";
+
+/** The options that choose the message schemas of a command. */
+export interface CatalogOptions {
+  schemas?: string;
+  release?: string;
+}
+
+/** `--schemas PATH`. */
+export const SCHEMAS_OPTION: Option = new Option(
+  "--schemas <path>",
+  "use the message schemas in a directory, Kafka checkout or jar",
+).conflicts("release");
+
+/** `--release RELEASE`. */
+export const RELEASE_OPTION: Option = new Option("--release <release>", "use the messages of a Kafka release: 2.8");
+
+/**
+ * Opens the catalogue: kwire's own, that of a release, or the one at `--schemas PATH`. Its warnings go to standard
+ * error.
+ */
+export async function openCatalog(terminal: Terminal, options: CatalogOptions): Promise<Catalog> {
+  if (options.release !== undefined) return releaseCatalog(options.release);
+  if (options.schemas === undefined) return defaultCatalog();
+  const { readCatalog } = await import("../io/schemas-path.ts");
+  const { catalog, warnings } = readCatalog(options.schemas);
+  for (const warning of warnings) terminal.note(warning);
+  return catalog;
+}
+
+/** Reads a version argument: `2` or `v2`. */
+export function parseVersion(text: string): number {
+  const match = /^v?(\d{1,5})$/i.exec(text);
+  if (!match) throw new InvalidArgumentError("expected a version: 2 or v2");
+  return Number(match[1]);
+}
+
+/**
+ * Like {@link parseVersion}, for an argument that a command parses itself.
+ * @throws KwireError `usage`
+ */
+export function versionOf(command: string, text: string): number {
+  try {
+    return parseVersion(text);
+  } catch (error) {
+    throw usage(command, `${text}: ${(error as Error).message}`);
+  }
+}
+
+/** The message that a command's arguments `name` and `version` select. */
+export interface NamedMessage {
+  layout: MessageLayout;
+  /** Its API; undefined if it isn't a request or response. */
+  api: Api | undefined;
+  direction: Direction;
+  /** Whether the name was that of the API, not of the message. */
+  byApi: boolean;
+}
+
+/**
+ * Looks up a message by its own name or its API's. An API's name selects the request, or the response if `response` is
+ * set.
+ * @throws KwireError that lists the known names or versions if one is unknown or missing; `usage` if `response` is set
+ * and the name isn't an API's
+ */
+export function findNamedMessage(
+  catalog: Catalog,
+  command: string,
+  name: string,
+  version: number | undefined,
+  response = false,
+): NamedMessage {
+  const named = catalog.findApi(name);
+  const message = named ? undefined : catalog.findMessage(name);
+  const schema = message ?? catalog.api(name)[response ? "response" : "request"];
+  if (response && schema.type !== "response") throw usage(command, `--response needs an API name, got ${schema.name}`);
+  if (version === undefined)
+    throw usage(command, `${schema.name} needs a version: ${formatVersions(catalog.versions(schema.name))}`);
+  const direction = schema.type === "response" ? "response" : "request";
+  const layout = catalog.layout(schema.name, version);
+  return { layout, api: named ?? catalog.apiOf(schema), direction, byApi: named !== undefined };
+}
+
+/** Returns the error for invalid arguments. */
+export function usage(command: string, reason: string): KwireError {
+  return new KwireError(reason, { code: "usage", hint: `see kwire ${command} --help` });
+}
+
+/** Collects the values of an option that you can repeat. */
+export function collect(value: string, earlier: string[] = []): string[] {
+  return [...earlier, value];
+}

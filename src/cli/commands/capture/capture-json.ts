@@ -1,0 +1,28 @@
+import type { Catalog } from "../../../core/catalog/index.ts";
+import { type DissectedMessage, JsonWriter } from "../../../traffic/dissect/index.ts";
+import type { OutputBuffer } from "../../io/output-buffer.ts";
+import { writeRecords } from "../../io/record-json.ts";
+
+/** Options for the messages in JSON lines and Parquet files. */
+export interface MessageOptions {
+  records?: boolean;
+  showSecrets?: boolean;
+}
+
+/** Writes a message as JSON, and returns why some of its records couldn't be read. */
+export type WriteMessage = (message: DissectedMessage | undefined, request?: DissectedMessage) => string | undefined;
+
+/** Returns the function that writes the messages of a capture to `out`. */
+export function messageWriter(catalog: Catalog, out: OutputBuffer, options: MessageOptions): WriteMessage {
+  let error: string | undefined;
+  const records = (bytes: Uint8Array): void => {
+    error = writeRecords(out, catalog, bytes) ?? error;
+  };
+  const { showSecrets } = options;
+  const writer = new JsonWriter(catalog, out, { showSecrets, records: options.records ? records : undefined });
+  return (message, request) => {
+    error = undefined;
+    writer.write(message, request);
+    return error;
+  };
+}

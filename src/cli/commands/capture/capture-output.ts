@@ -1,0 +1,21 @@
+import type { Blindspot } from "../../../traffic/analysis/index.ts";
+import type { Exchange } from "../../../traffic/dissect/index.ts";
+
+/** A way to print exchanges. */
+export interface CaptureOutput {
+  /** Whether the output needs the frames of exchanges. */
+  readonly needsBytes?: boolean;
+  /** Takes every exchange, before the filters. */
+  observe?(exchange: Exchange): void;
+  /** Takes an exchange that the filters let through. */
+  add(exchange: Exchange): void;
+  /** Prints what is ready. */
+  flush?(): void;
+  /** Prints the rest after the last exchange. */
+  end(notRead: readonly Blindspot[]): Promise<void> | void;
+  /** Whether the rest of the capture isn't needed. */
+  readonly isDone?: boolean;
+}
+
+/** Reports that a part of an exchange couldn't be written. */
+export type OnDamage = (exchange: Exchange, reason: string) => void;

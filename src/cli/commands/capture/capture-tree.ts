@@ -1,0 +1,84 @@
+import type { Catalog } from "../../../core/catalog/index.ts";
+import { loadCodecs } from "../../../core/compression/index.ts";
+import { KwireError } from "../../../core/error/index.ts";
+import { HIDDEN, traceRequestHeader } from "../../../core/protocol/index.ts";
+import { blankSecrets, openDoc } from "../../../inspect/edit/index.ts";
+import { renderTree } from "../../../inspect/render/index.ts";
+import { apiTitle } from "../../../traffic/analysis/index.ts";
+import {
+  type CapturedMessage,
+  type Exchange,
+  hasSecret,
+  messagesOf,
+  subjectOf,
+} from "../../../traffic/dissect/index.ts";
+import { report } from "../../io/report.ts";
+import { style } from "../../io/style.ts";
+import type { Terminal } from "../../io/terminal.ts";
+import type { CaptureOutput } from "./capture-output.ts";
+
+/** Prints every byte of one exchange. */
+export class TreeOutput implements CaptureOutput {
+  readonly needsBytes = true;
+  readonly #terminal: Terminal;
+  readonly #catalog: Catalog;
+  readonly #number: number;
+  readonly #showSecrets: boolean;
+  #last = 0;
+  #found: { exchange: Exchange; frames: CapturedMessage[] } | undefined;
+
+  constructor(terminal: Terminal, catalog: Catalog, number: number, showSecrets = false) {
+    this.#terminal = terminal;
+    this.#catalog = catalog;
+    this.#number = number;
+    this.#showSecrets = showSecrets;
+  }
+
+  add(exchange: Exchange): void {
+    this.#last = exchange.number;
+    if (exchange.number !== this.#number) return;
+    const frames = messagesOf(exchange).map(({ frame }) => ({ ...frame!, bytes: frame!.bytes.slice() }));
+    this.#found = { exchange, frames };
+  }
+
+  get isDone(): boolean {
+    return this.#found !== undefined;
+  }
+
+  async end(): Promise<void> {
+    if (!this.#found)
+      throw new KwireError(`the capture has ${this.#last} exchanges, not ${this.#number}`, { code: "invalid-value" });
+    for (const message of this.#found.frames) await this.#print(this.#found.exchange, message);
+  }
+
+  async #print(exchange: Exchange, message: CapturedMessage): Promise<void> {
+    const { direction, bytes, request } = message;
+    const version = message.kind === "response" ? message.apiVersion : request.apiVersion;
+    const subject = subjectOf(this.#catalog, message);
+    const title = `${apiTitle(exchange)} v${version} ${direction}`;
+    await this.#terminal.print(`${style("bold", title)}\n`);
+    if (!subject) {
+      const header =
+        direction === "request" && (this.#showSecrets || exchange.clientId !== HIDDEN)
+          ? renderTree(traceRequestHeader(this.#catalog, bytes), { catalog: this.#catalog })
+          : `${bytes.length} bytes, correlation ID ${request.correlationId}\n`;
+      await this.#terminal.print(`${header}The body can't be decoded: unknown API or version.\n\n`);
+      return;
+    }
+    const doc = { subject, bytes, locks: [] };
+    let view = openDoc(this.#catalog, doc);
+    if (view.missing.length > 0) {
+      await loadCodecs(view.missing);
+      view = openDoc(this.#catalog, doc);
+    }
+    const secrets = this.#showSecrets
+      ? undefined
+      : blankSecrets(this.#catalog, view, hasSecret(this.#catalog, exchange.sent));
+    const shown = secrets ? openDoc(this.#catalog, secrets.doc) : view;
+    await this.#terminal.print(`${renderTree(shown.root, { catalog: this.#catalog })}\n`);
+    if (secrets?.blanked.length)
+      this.#terminal.note("Values that may be secrets were overwritten with x. Add --show-secrets to see them.");
+    if (view.error?.code === "leftover") this.#terminal.warn(view.error.message);
+    else if (view.error) report(this.#terminal, view.error);
+  }
+}

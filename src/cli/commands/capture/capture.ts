@@ -1,0 +1,85 @@
+import { type Command, Option } from "commander";
+import type { Terminal } from "../../io/terminal.ts";
+import { SCHEMAS_OPTION, usage } from "../arguments.ts";
+import { type CaptureCommandOptions, runCapture } from "./capture-run.ts";
+import { addFilterOptions, parseNumber } from "./filter-options.ts";
+
+const EXAMPLES = `
+FILE    pcap or pcapng, also in gzip or zstd; - is standard input. Files are read in the order of their first packets, and a connection can continue in the next one. Kafka is found on any port. TLS can't be read.
+
+To watch live traffic: sudo tcpdump -i any -U -w - port 9092 | kwire capture -
+Ctrl-C stops tcpdump, and kwire then finishes its output.
+
+Each row is a request with its response. Time is the end of the request, in UTC. ms is the time from there to the end of the response. Bytes is the size of both. Values that may be secrets are hidden, but --records prints keys and values as they are.
+
+A Fetch waits for new records on purpose: it is a long poll. A broker works on one request of a connection at a time, so the next request is slow too. Rows mark both, and --summary keeps them out of the latency.
+
+You can repeat --api, --client-id, --topic, --group and --address.
+
+The exit code is 1 if a part of the traffic is missing or malformed. Standard error says where. A capture that begins or ends in the middle of a connection is normal.
+
+Examples:
+  kwire capture broker.pcap
+  kwire capture broker.pcap --errors                  only what went wrong
+  kwire capture broker.pcap --topic orders --slow 100
+  kwire capture broker.pcap --tree 12                 every byte of exchange 12
+  kwire capture broker.pcap --summary                 latency, errors and clients
+  kwire capture broker.pcap --upgrade-to 4.4          clients that an upgrade of the brokers would break
+  kwire capture *.pcap --ndjson | jq 'select(.latencyMs > 100).clientId'`;
+
+/** Adds `kwire capture`. */
+export function addCapture(program: Command, terminal: Terminal): void {
+  const command = program
+    .command("capture")
+    .description("Show the Kafka traffic in packet captures.")
+    .argument("<file...>", "captures of tcpdump, dumpcap or Wireshark");
+  addFilterOptions(command)
+    .addOption(
+      new Option("--summary", "print totals by API, broker, host, error, group and client").conflicts(
+        others("summary"),
+      ),
+    )
+    .addOption(
+      new Option("--tree <number>", "print every byte of one exchange")
+        .argParser(parseNumber)
+        .conflicts(others("tree")),
+    )
+    .addOption(
+      new Option("--ndjson", "print an exchange per line, with both messages as JSON").conflicts(others("ndjson")),
+    )
+    .addOption(
+      new Option("--parquet <folder>", "write a Parquet file with the columns of --ndjson").conflicts(
+        others("parquet"),
+      ),
+    )
+    .option("--records", "with --ndjson or --parquet: print records too, not only their size")
+    .option("--show-secrets", "print passwords, tokens and other values that are hidden by default")
+    .addOption(
+      new Option(
+        "--upgrade-to <release>",
+        "list clients that brokers of this Kafka release wouldn't understand",
+      ).conflicts(others("upgradeTo")),
+    )
+    .option("--check", "with --upgrade-to: exit with 3 if a client breaks")
+    .option("--json", "with --summary or --upgrade-to: print JSON")
+    .addOption(SCHEMAS_OPTION)
+    .addHelpText("after", EXAMPLES)
+    .action((files, options) => {
+      checkOptions(options);
+      return runCapture(terminal, files, options);
+    });
+}
+
+/** Options that choose the output. They exclude each other. */
+const OUTPUTS = ["summary", "tree", "ndjson", "parquet", "upgradeTo"];
+
+function others(output: string): string[] {
+  return OUTPUTS.filter((other) => other !== output);
+}
+
+function checkOptions({ records, ndjson, parquet, json, summary, upgradeTo, check }: CaptureCommandOptions): void {
+  if (records && !ndjson && parquet === undefined) throw usage("capture", "--records needs --ndjson or --parquet");
+  if (json && !summary && upgradeTo === undefined)
+    throw usage("capture", "--json needs --summary or --upgrade-to. For exchanges, use --ndjson");
+  if (check && upgradeTo === undefined) throw usage("capture", "--check needs --upgrade-to");
+}

@@ -1,0 +1,95 @@
+import { type Command, Option } from "commander";
+import { loadCodecs } from "../../../core/compression/index.ts";
+import { expectKind, isLogSegment } from "../../io/file-kind.ts";
+import { findInput, piecesOf, readInput } from "../../io/input.ts";
+import { answerLines } from "../../io/lines.ts";
+import type { Terminal } from "../../io/terminal.ts";
+import { type CatalogOptions, openCatalog, RELEASE_OPTION, SCHEMAS_OPTION, usage } from "../arguments.ts";
+import { decodeLine, LINE_KEYS } from "../json-lines.ts";
+import { type Framing, messageReader } from "./message-reader.ts";
+import { type OutputForm, printMessages } from "./print-messages.ts";
+import { printRecords } from "./print-records.ts";
+
+interface DecodeOptions extends CatalogOptions, Framing, OutputForm {
+  records?: boolean;
+  lines?: boolean;
+}
+
+const EXAMPLES = `
+The input is hex, binary or any other format that kwire explain reads. It can contain several frames.
+
+NAME    An API or a message. Requests don't need it, because they contain their API and version. An API's name (Vote)
+        means its request, or its response with --response. Any other name (VoteResponse) is a message.
+FILE    A file to read instead of standard input. A name that is neither an API nor a message is also a file. For a file
+        called Vote, write ./Vote. A broker's log segment is recognized by its first batch.
+
+Examples:
+  kwire decode request.bin
+  kwire decode Fetch 17 --response response.bin
+  kwire decode 00000000000000000000.log
+  kwire decode RegisterBrokerRecord 3 record.bin
+  kwire decode 00000000000000000000.log --json | jq '.records[].value'
+  kwire decode request.bin --json | kwire encode       the same bytes again
+  kwire decode --lines < questions.jsonl               {"schema":"VoteRequest","version":2,"hex":"…"} per line`;
+
+/** Adds `kwire decode`. */
+export function addDecode(program: Command, terminal: Terminal): void {
+  const kinds = ["response", "body", "sizePrefix"];
+  const forms = ["json", "kafkaJson", "hex"];
+  program
+    .command("decode")
+    .description("Print what each byte of a message is, or its value as JSON.")
+    .argument("[name]", "an API or a message; not needed for requests and log segments")
+    .argument("[version]", "its version: 2 or v2")
+    .argument("[file]", "a file; standard input by default")
+    .option("--response", "the bytes are a response")
+    .addOption(
+      new Option("--body", "the bytes are a body: no size, header or version comes before it").conflicts("sizePrefix"),
+    )
+    .addOption(new Option("--records", "the bytes are record batches or a message set").conflicts(kinds))
+    .option("--no-size-prefix", "the frame has no int32 size before it")
+    .addOption(
+      new Option("--json", "print JSON with everything: kwire encode turns it back into the same bytes").conflicts(
+        forms.filter((form) => form !== "json"),
+      ),
+    )
+    .addOption(new Option("--kafka-json", "print Kafka's own JSON, which omits records").conflicts(["records", "hex"]))
+    .option("--hex", "print the bytes above the tree, as rows of hex")
+    .addOption(
+      new Option("--lines", "read JSON lines and print a JSON line for each").conflicts([
+        ...kinds,
+        ...forms,
+        "records",
+      ]),
+    )
+    .addOption(new Option("--stored", "deprecated: it is the default").conflicts("body").hideHelp())
+    .addOption(SCHEMAS_OPTION)
+    .addOption(RELEASE_OPTION)
+    .addHelpText("after", EXAMPLES)
+    .action((name, version, file, options) => decodeCommand(terminal, [name, version, file], options));
+}
+
+async function decodeCommand(
+  terminal: Terminal,
+  args: readonly (string | undefined)[],
+  options: DecodeOptions,
+): Promise<void> {
+  const catalog = await openCatalog(terminal, options);
+  if (options.lines) {
+    if (args[0] !== undefined) throw usage("decode", "--lines needs no name, because each line has its own");
+    await loadCodecs();
+    return answerLines(terminal, LINE_KEYS, (line) => decodeLine(catalog, line));
+  }
+  // Check the arguments before waiting for input.
+  const { name, version, file } = findInput(catalog, "decode", args);
+  if (options.records && name !== undefined) throw usage("decode", "--records needs no message name: leave it out");
+  const reader = messageReader(catalog, name, version, options);
+  const printing = { terminal, catalog, options };
+  const input = await readInput(terminal, file, "bytes (hex or binary)");
+  // A body can begin with any bytes.
+  if (!options.body) expectKind(input, file, ["segment", "frame", "hex"]);
+  for (const bytes of piecesOf(terminal, input, file)) {
+    const isRecords = options.records ?? (name === undefined && isLogSegment(bytes));
+    await (isRecords ? printRecords(printing, bytes) : printMessages(printing, reader, bytes));
+  }
+}

@@ -1,0 +1,133 @@
+import type { Catalog } from "../../../core/catalog/index.ts";
+import { formatJson, type JsonValue, toJson } from "../../../core/codec/index.ts";
+import { loadCodecs } from "../../../core/compression/index.ts";
+import { KwireError } from "../../../core/error/index.ts";
+import {
+  type DecodedFrame,
+  type DecodedMessage,
+  decodeMessage,
+  frameJson,
+  isSampleFrame,
+  messageToJson,
+  traceRequestHeader,
+} from "../../../core/protocol/index.ts";
+import { toBase64 } from "../../../core/wire/index.ts";
+import { foundText, regionLeaves, renderHexGrid, renderTree } from "../../../inspect/render/index.ts";
+import { report } from "../../io/report.ts";
+import { paintRegion, style } from "../../io/style.ts";
+import type { Terminal } from "../../io/terminal.ts";
+import type { Framing, MessageReader, Reading } from "./message-reader.ts";
+
+/** Output of `kwire decode`: a tree, with the bytes above it, or JSON. */
+export interface OutputForm {
+  hex?: boolean;
+  json?: boolean;
+  kafkaJson?: boolean;
+}
+
+/** Data for all functions that print. */
+export interface Printing {
+  terminal: Terminal;
+  catalog: Catalog;
+  options: Framing & OutputForm;
+}
+
+/** Prints the messages of an input one after the other. An error doesn't hide the messages after it. */
+export async function printMessages(printing: Printing, reader: MessageReader, input: Uint8Array): Promise<void> {
+  const { terminal, options } = printing;
+  const messages = reader.split(input);
+  let start = 0;
+  for (const [i, bytes] of messages.entries()) {
+    const part = messages.length === 1 ? undefined : `frame ${i + 1}`;
+    const end = start + bytes.length;
+    if (part && !options.json && !options.kafkaJson) {
+      const title = `${style("bold", part)}, bytes 0x${start.toString(16)} to 0x${end.toString(16)}`;
+      await terminal.print(`${i === 0 ? "" : "\n"}${title}\n`);
+    }
+    try {
+      await printMessage(printing, await readMessage(printing, reader, bytes), bytes, part);
+    } catch (error) {
+      report(terminal, error, part);
+    }
+    start = end;
+  }
+}
+
+/** Reads a message. If its records need codecs that aren't loaded, loads them and reads it again. */
+async function readMessage(printing: Printing, reader: MessageReader, bytes: Uint8Array): Promise<Reading> {
+  const { terminal, catalog, options } = printing;
+  try {
+    const reading = reader.read(bytes);
+    const { missing } = reading.frame ?? reading.message;
+    if (missing.size === 0) return reading;
+    await loadCodecs(missing);
+    return reader.read(bytes);
+  } catch (error) {
+    if (!(error instanceof KwireError)) throw error;
+    // The API or its version is unknown, so the body can't be read. The header can.
+    if (options.json) await terminal.write(`${formatJson({ error: error.message, raw: toBase64(bytes) }, 2)}\n`);
+    else if (!options.kafkaJson)
+      await terminal.print(renderTree(traceRequestHeader(catalog, bytes, options), { catalog }));
+    throw error;
+  }
+}
+
+async function printMessage(
+  { terminal, catalog, options }: Printing,
+  reading: Reading,
+  bytes: Uint8Array,
+  part: string | undefined,
+): Promise<void> {
+  const { frame, message } = reading;
+  const { root, findings, error } = frame ?? message;
+  if (options.json || options.kafkaJson) {
+    const json = options.json ? jsonOf(catalog, bytes, reading, options) : kafkaJsonOf(catalog, reading);
+    await terminal.write(`${formatJson(json, 2)}\n`);
+  } else {
+    if (options.hex)
+      await terminal.write(`${renderHexGrid(bytes, regionLeaves(root, frame?.direction ?? "body"), paintRegion)}\n`);
+    const isSample = frame && isSampleFrame(catalog, frame, bytes);
+    await terminal.print(renderTree(root, { catalog, isSample }));
+  }
+  const place = part === undefined ? "" : `${part}, `;
+  for (const found of findings) terminal.warn(`${place}${foundText(found)}`);
+  if (!error) return;
+  const { reason, code, location } = error;
+  const hint = frame ? await repairOf(catalog, bytes, frame) : prefixHint(catalog, bytes, message, options);
+  throw new KwireError(reason, { code, location, hint });
+}
+
+function jsonOf(catalog: Catalog, bytes: Uint8Array, { frame, message }: Reading, framing: Framing): JsonValue {
+  const { sizePrefix, body: isBody = false } = framing;
+  const stored = !isBody;
+  if (message) {
+    const { layout, value, error } = message;
+    return messageToJson(catalog, bytes, { layout, header: undefined, body: value, sizePrefix, stored }, error);
+  }
+  const { api, direction, version, header, body, error } = frame;
+  const layout = catalog.layout(api[direction].name, version);
+  return messageToJson(catalog, bytes, { layout, header, body, sizePrefix, stored }, error);
+}
+
+function kafkaJsonOf(catalog: Catalog, { frame, message }: Reading): JsonValue {
+  return frame ? frameJson(catalog, frame) : toJson(message.layout, message.value).json;
+}
+
+/** Whether the bytes fit with the version before them, or without it. */
+function prefixHint(
+  catalog: Catalog,
+  bytes: Uint8Array,
+  { layout }: DecodedMessage,
+  { body = false }: Framing,
+): string | undefined {
+  if (decodeMessage(catalog, layout, bytes, { stored: body }).error) return undefined;
+  return body
+    ? "the bytes begin with the version of the message: leave out --body"
+    : "the bytes are a body without its version: add --body";
+}
+
+async function repairOf(catalog: Catalog, bytes: Uint8Array, frame: DecodedFrame): Promise<string | undefined> {
+  // Most runs don't need it, and it loads a lot.
+  const { repairHint } = await import("./repair-hint.ts");
+  return repairHint(catalog, bytes, frame.api.name, frame.version, frame.direction);
+}

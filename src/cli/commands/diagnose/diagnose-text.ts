@@ -1,0 +1,31 @@
+import type { Finding, Report } from "../../../traffic/diagnosis/index.ts";
+import { oneLine, style } from "../../io/style.ts";
+
+/**
+ * Writes a diagnosis for people.
+ * @param input the arguments that give `kwire capture` the same traffic
+ */
+export function reportText({ headline, findings, notChecked }: Report, input: readonly string[]): string {
+  const command = input.includes("-") ? undefined : `kwire capture ${input.map(quoted).join(" ")} --tree`;
+  const parts = [style("bold", headline), ...findings.map((finding) => findingText(finding, command))];
+  if (notChecked.length > 0) parts.push(["Not checked", ...notChecked.map(oneLine)].join("\n  "));
+  return `${parts.join("\n\n")}\n`;
+}
+
+/** Writes a finding. With a command, the evidence is a line that you can run. */
+export function findingText({ severity, summary, details, fix, evidence }: Finding, command?: string): string {
+  const lines = [
+    severity === "problem" ? style("red", summary) : style("yellow", `Note: ${summary}`),
+    ...details,
+    `${style("bold", "Fix:")} ${fix}`,
+  ];
+  if (evidence.length > 0) lines.push(`Evidence: ${command ?? "exchange"} ${evidence[0]}`);
+  return lines.map(oneLine).join("\n  ");
+}
+
+/** Single quotes keep a name as it is, in sh and in PowerShell. */
+function quoted(word: string): string {
+  const isWindows = process.platform === "win32";
+  if (/^[\w./:@+-]+$/.test(isWindows ? word.replaceAll("\\", "/") : word)) return word;
+  return `'${word.replaceAll("'", isWindows ? "''" : "'\\''")}'`;
+}

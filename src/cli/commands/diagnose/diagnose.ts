@@ -1,0 +1,39 @@
+import type { Command } from "commander";
+import { diagnoseFiles, toDiagnosis } from "../../../traffic/diagnosis/index.ts";
+import { BAD_INPUT, CHECK_FAILED } from "../../io/report.ts";
+import type { Terminal } from "../../io/terminal.ts";
+import { type CatalogOptions, openCatalog, SCHEMAS_OPTION } from "../arguments.ts";
+import { captureFile } from "../capture/capture-input.ts";
+import { reportText } from "./diagnose-text.ts";
+
+interface DiagnoseOptions extends CatalogOptions {
+  json?: boolean;
+}
+
+const EXAMPLES = `
+FILE    pcap or pcapng, also in gzip or zstd; - is standard input. Record a minute or more while the problem occurs.
+
+The exit code is 3 if there is a problem. Otherwise it is 1 if a part of the traffic is missing or malformed.
+
+Examples:
+  kwire diagnose broker.pcap
+  kwire diagnose broker.pcap --json`;
+
+/** Adds `kwire diagnose`. */
+export function addDiagnose(program: Command, terminal: Terminal): void {
+  program
+    .command("diagnose")
+    .description("Say what is wrong in a capture, who causes it, and how to fix it.")
+    .argument("<file...>", "captures of tcpdump, dumpcap or Wireshark")
+    .option("--json", "print the findings as JSON")
+    .addOption(SCHEMAS_OPTION)
+    .addHelpText("after", EXAMPLES)
+    .action(async (paths: string[], options: DiagnoseOptions) => {
+      const files = paths.map((path) => captureFile(terminal, path));
+      const report = await diagnoseFiles(files, { catalog: await openCatalog(terminal, options) });
+      if (report.findings.some(({ severity }) => severity === "problem")) terminal.exitCode = CHECK_FAILED;
+      else if (report.isDamaged) terminal.exitCode = BAD_INPUT;
+      const input = [...paths, ...(options.schemas === undefined ? [] : ["--schemas", options.schemas])];
+      await (options.json ? terminal.writeJson(toDiagnosis(report)) : terminal.print(reportText(report, input)));
+    });
+}

@@ -1,0 +1,86 @@
+import { existsSync } from "node:fs";
+import type { Catalog } from "../../../core/catalog/index.ts";
+import { loadCodecs } from "../../../core/compression/index.ts";
+import { KwireError } from "../../../core/error/index.ts";
+import { hasOwnSize } from "../../../core/protocol/index.ts";
+import type { Node } from "../../../core/trace/index.ts";
+import { toHex } from "../../../core/wire/index.ts";
+import { openDoc, type Subject } from "../../../inspect/edit/index.ts";
+import { explain } from "../../../inspect/recognize/index.ts";
+import { diffBytes, renderByteDiff } from "../../../inspect/render/index.ts";
+import { piecesOf, readFile } from "../../io/input.ts";
+import { paintMark, style } from "../../io/style.ts";
+import type { Terminal } from "../../io/terminal.ts";
+import { type CatalogOptions, openCatalog, usage } from "../arguments.ts";
+
+/** Compares two messages, leaf by leaf. Sets the exit code to 1 if they differ. */
+export async function diffOfBytes(
+  terminal: Terminal,
+  first: string,
+  rest: readonly string[],
+  options: CatalogOptions & { as?: string; json?: boolean },
+): Promise<void> {
+  const [second, ...more] = rest;
+  if (second === undefined || more.length > 0) throw usage("diff", "--bytes needs two files, or two texts with bytes");
+  const catalog = await openCatalog(terminal, options);
+  await loadCodecs();
+  const pieces = [readPiece(terminal, first, "first"), readPiece(terminal, second, "second")] as const;
+  const traced = pieces.map((bytes) => ({ bytes, ...traceOf(catalog, bytes, options.as) }));
+  const [older, newer] = traced as [(typeof traced)[0], (typeof traced)[0]];
+  const rows = diffBytes(older, newer);
+  const changed = rows.filter(({ kind }) => kind !== "same");
+  if (changed.length > 0) terminal.exitCode = 1;
+  if (options.json) {
+    const leaf = (side: (typeof rows)[0]["older"]): unknown =>
+      side && { name: side.name, start: side.node.start, end: side.node.end, hex: toHex(side.bytes) };
+    return terminal.writeJson(
+      changed.map(({ kind, older, newer }) => ({ kind, older: leaf(older), newer: leaf(newer) })),
+    );
+  }
+  const at = firstDifference(pieces[0], pieces[1]);
+  const head = at === undefined ? "the same bytes" : `the first difference is at byte 0x${at.toString(16)}`;
+  await terminal.write(
+    `${style("bold", `${older.title} → ${newer.title}`)}\n${head}; ${pieces[0].length} and ${pieces[1].length} bytes\n\n`,
+  );
+  if (at !== undefined) await terminal.write(renderByteDiff(rows, ["first", "second"], catalog, paintMark));
+}
+
+function readPiece(terminal: Terminal, text: string, which: string): Uint8Array {
+  const [location, input] = existsSync(text) ? [text, readFile(text)] : [which, new TextEncoder().encode(text)];
+  const [bytes, ...more] = piecesOf(terminal, input, location);
+  if (more.length > 0)
+    terminal.note(`${location}: found ${more.length + 1} separate byte sequences; comparing the first`);
+  return bytes!;
+}
+
+function traceOf(catalog: Catalog, bytes: Uint8Array, as: string | undefined): { root: Node; title: string } {
+  if (as !== undefined)
+    return { root: openDoc(catalog, { subject: subjectOf(catalog, as, bytes), bytes, locks: [] }).root, title: as };
+  const best = explain(catalog, bytes).verdicts.find(({ decoded }) => decoded !== undefined);
+  if (!best?.decoded)
+    throw new KwireError("can't identify these bytes", {
+      code: "usage",
+      hint: 'name the message: --as "Fetch 12 response"',
+    });
+  return { root: best.decoded.root, title: best.title };
+}
+
+/** Parses `Fetch 12 response`, `VoteRequest 2` or `records`. The bytes can start with an int32 size. */
+function subjectOf(catalog: Catalog, text: string, bytes: Uint8Array): Subject {
+  const [name = "", version = "", direction = "request"] = text.trim().split(/\s+/);
+  if (name === "records") return { kind: "records" };
+  const number = Number(version.replace(/^v/i, ""));
+  if (!Number.isInteger(number) || version === "")
+    throw usage("diff", `--as: expected a name and a version, got "${text}"`);
+  const api = catalog.findApi(name);
+  if (!api) return { kind: "message", name: catalog.message(name).name, version: number, stored: true };
+  if (direction !== "request" && direction !== "response")
+    throw usage("diff", `--as: expected request or response, got "${direction}"`);
+  return { kind: "frame", api: api.name, direction, version: number, sizePrefix: hasOwnSize(bytes) };
+}
+
+function firstDifference(a: Uint8Array, b: Uint8Array): number | undefined {
+  const length = Math.max(a.length, b.length);
+  for (let i = 0; i < length; i++) if (a[i] !== b[i]) return i;
+  return undefined;
+}

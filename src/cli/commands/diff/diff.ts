@@ -1,0 +1,163 @@
+import { type Command, Option } from "commander";
+import { type Catalog, releaseCatalog } from "../../../core/catalog/index.ts";
+import {
+  diffMessages,
+  formatReleases,
+  kipText,
+  type MessageDiff,
+  messageDiffJson,
+  renderByteDiff,
+  renderChanges,
+  sizeChange,
+  stepLines,
+  versionSteps,
+} from "../../../inspect/render/index.ts";
+import { paintMark, style } from "../../io/style.ts";
+import type { Terminal } from "../../io/terminal.ts";
+import { prose } from "../../io/wrap.ts";
+import { type CatalogOptions, openCatalog, RELEASE_OPTION, SCHEMAS_OPTION, usage, versionOf } from "../arguments.ts";
+import { type DirectionOptions, findSubject, messageNames, type Subject, specimensOf } from "../subject.ts";
+import { diffOfBytes } from "./diff-bytes.ts";
+
+interface DiffOptions extends CatalogOptions, DirectionOptions {
+  toRelease?: string;
+  fields?: boolean;
+  json?: boolean;
+  bytes?: boolean;
+  as?: string;
+}
+
+const EXAMPLES = `
+Two versions   the fields that changed, then the bytes of a sample of each: - only in the first, + only in the second
+One version    compares it with the version before it
+No version     lists what each version changed
+--to-release   compares two releases, by default their newest versions
+--bytes        compares two messages field by field; the exit code is 1 if they differ
+
+Examples:
+  kwire diff Fetch 12 13
+  kwire diff Vote 1 2 --request
+  kwire diff Fetch 4 18 --fields
+  kwire diff Fetch
+  kwire diff RegisterBrokerRecord 0 3 --json
+  kwire diff --bytes ours.bin theirs.bin --as "Produce 9 request"
+  kwire diff ConsumerGroupHeartbeat 0 --release 3.6 --to-release 3.7`;
+
+/** Adds `kwire diff`. */
+export function addDiff(program: Command, terminal: Terminal): void {
+  program
+    .command("diff")
+    .description("Compare two versions of an API or message, or the bytes of two messages.")
+    .argument("<name>", "an API by name or key (Fetch, 1), or a message (FetchRequest, RegisterBrokerRecord)")
+    .argument("[versions...]", "one or two versions: 12 or v12")
+    .addOption(new Option("--request", "only the request").conflicts("response"))
+    .addOption(new Option("--response", "only the response").conflicts("request"))
+    .option("--fields", "only the fields, not the bytes")
+    .option("--json", "as JSON")
+    .addOption(
+      new Option("--bytes", "compare two messages: files, or bytes as text").conflicts([
+        "request",
+        "response",
+        "fields",
+        "toRelease",
+      ]),
+    )
+    .option("--as <message>", 'with --bytes: the message in both, "Fetch 12 response" or "records"')
+    .addOption(SCHEMAS_OPTION)
+    .addOption(RELEASE_OPTION)
+    .option("--to-release <release>", "take the second version from that Kafka release: 3.7")
+    .addHelpText("after", EXAMPLES)
+    .action((name, versions, options) => diff(terminal, name, versions, options));
+}
+
+async function diff(terminal: Terminal, name: string, texts: readonly string[], options: DiffOptions): Promise<void> {
+  if (options.bytes) return diffOfBytes(terminal, name, texts, options);
+  if (options.as !== undefined) throw usage("diff", "--as needs --bytes");
+  const versions = texts.map((text) => versionOf("diff", text));
+  const [version, other, ...more] = versions;
+  if (more.length > 0) throw usage("diff", `expected at most 2 versions, got ${versions.length}`);
+  const isRelease = options.toRelease !== undefined;
+  const catalog = await openCatalog(terminal, options);
+  const [from, to] = isRelease
+    ? inBoth(catalog, releaseCatalog(options.toRelease!), name, options)
+    : twice(findSubject(catalog, name, options));
+  if (!isRelease && version === undefined) return printSteps(terminal, from, options);
+  const [older, newer] = isRelease ? twoReleases(from, to, version, other) : twoVersions(from, version!, other);
+  const newerSpecimens = specimensOf(to, newer);
+  const diffs = specimensOf(from, older).map((specimen, i) => diffMessages(specimen, newerSpecimens[i]!));
+  if (options.json) return terminal.writeJson(diffs.map((each) => messageDiffJson(catalog, each)));
+  const labels: Labels = isRelease ? [inRelease(from, older), inRelease(to, newer)] : [`v${older}`, `v${newer}`];
+  await terminal.print(`${style("bold", `${to.name} ${labels.join(" → ")}`)}\n`);
+  if (!isRelease) await terminal.print(reasons(from, older, newer));
+  for (const each of diffs) await terminal.print(`\n${printed(catalog, each, labels, options)}`);
+}
+
+type Labels = readonly [older: string, newer: string];
+
+function twice<T>(item: T): [T, T] {
+  return [item, item];
+}
+
+/** Returns a subject in two releases. If an API was renamed between them, it is found by its key. */
+function inBoth(older: Catalog, newer: Catalog, name: string, options: DiffOptions): [older: Subject, newer: Subject] {
+  const api = older.findApi(name) ?? newer.findApi(name);
+  const nameIn = (catalog: Catalog): string => (api && !catalog.findApi(name) ? String(api.apiKey) : name);
+  return [findSubject(older, nameIn(older), options), findSubject(newer, nameIn(newer), options)];
+}
+
+function twoVersions(subject: Subject, version: number, other: number | undefined): [older: number, newer: number] {
+  if (other !== undefined) return [version, other];
+  const versions = subject.catalog.versions(messageNames(subject)[0]!);
+  const before = versions[versions.indexOf(version) - 1];
+  if (before !== undefined) return [before, version];
+  // An unknown version has its own error.
+  if (!versions.includes(version)) specimensOf(subject, version);
+  throw usage("diff", `v${version} is the oldest version of ${subject.name}: name the version to compare it with`);
+}
+
+function twoReleases(
+  from: Subject,
+  to: Subject,
+  version: number | undefined,
+  other: number | undefined,
+): [older: number, newer: number] {
+  const newest = (subject: Subject): number => subject.catalog.newestVersion(messageNames(subject)[0]!);
+  return [version ?? newest(from), other ?? version ?? newest(to)];
+}
+
+function inRelease({ catalog }: Subject, version: number): string {
+  return `v${version} in ${catalog.release ?? "your schemas"}`;
+}
+
+/** Returns the notes and KIPs of each version after the older one, up to the newer one. */
+function reasons(subject: Subject, older: number, newer: number): string {
+  const [low, high] = [Math.min(older, newer), Math.max(older, newer)];
+  const steps = versionSteps(subject.catalog, messageNames(subject));
+  return steps
+    .filter(({ version }) => version > low && version <= high)
+    .flatMap(({ version, note = "", kips }) => {
+      const lines = [note, ...kips.map(kipText)].filter(Boolean).map(prose);
+      return lines.map((line, i) => `${(i === 0 ? `v${version}` : "").padEnd(5)} ${line}\n`);
+    })
+    .join("");
+}
+
+function printed(catalog: Catalog, diff: MessageDiff, labels: Labels, { fields }: DiffOptions): string {
+  const title = style("bold", diff.newer.layout.name);
+  const changes = `${title}\n${renderChanges(diff.changes, paintMark)}`;
+  if (fields) return changes;
+  return `${changes}\n  ${sizeChange(diff)}\n${renderByteDiff(diff.bytes, labels, catalog, paintMark)}`;
+}
+
+async function printSteps(terminal: Terminal, subject: Subject, { json }: DiffOptions): Promise<void> {
+  const names = messageNames(subject);
+  const steps = versionSteps(subject.catalog, names);
+  if (json) return terminal.writeJson(steps);
+  const paragraphs = steps.map((step) => {
+    const releases = subject.catalog.releasesOf(names[0]!, step.version);
+    const head = `${style("bold", `v${step.version}`)}${releases ? `, Kafka ${formatReleases(releases)}` : ""}`;
+    const lines = [...stepLines(step), ...step.kips.map(kipText)].map(prose);
+    return `${head}\n${lines.map((line) => `  ${line}\n`).join("")}`;
+  });
+  await terminal.print(`${style("bold", subject.name)}\n\n${paragraphs.join("\n")}`);
+}

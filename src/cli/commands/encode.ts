@@ -1,0 +1,213 @@
+import { type Command, Option } from "commander";
+import type { Catalog } from "../../core/catalog/index.ts";
+import { formatJson, type JsonObject, type JsonValue, parseJson, setPath } from "../../core/codec/index.ts";
+import { loadCodecs } from "../../core/compression/index.ts";
+import { defaultStruct, type MessageLayout, type StructValue } from "../../core/layout/index.ts";
+import {
+  decodeParts,
+  encodeJson,
+  encodeParts,
+  type MessageParts,
+  messageToJson,
+  sampleValue,
+  withOwnVersion,
+} from "../../core/protocol/index.ts";
+import { toHex } from "../../core/wire/index.ts";
+import { PRESETS, type Preset, presetValue } from "../../inspect/edit/index.ts";
+import { findInput, inFile, readInput, textOfFile } from "../io/input.ts";
+import { parseDocuments } from "../io/json-documents.ts";
+import { answerLines } from "../io/lines.ts";
+import type { Terminal } from "../io/terminal.ts";
+import {
+  type CatalogOptions,
+  collect,
+  findNamedMessage,
+  type NamedMessage,
+  openCatalog,
+  RELEASE_OPTION,
+  SCHEMAS_OPTION,
+  usage,
+} from "./arguments.ts";
+import { encodeLine, LINE_KEYS } from "./json-lines.ts";
+
+interface EncodeOptions extends CatalogOptions {
+  json?: string;
+  set?: string[];
+  sample?: boolean;
+  preset?: Preset;
+  printJson?: boolean;
+  response?: boolean;
+  frame?: boolean;
+  body?: boolean;
+  binary?: boolean;
+  lines?: boolean;
+}
+
+const EXAMPLES = `
+The message starts with its defaults, with --sample or --preset, or with JSON: from FILE, or from standard input if that
+is a pipe or a file. Then each --set changes a field. Its value is JSON; anything else is a string.
+
+You can pipe kwire decode --json into kwire encode, and get the same bytes. A message's value alone, in Kafka's own
+JSON, needs a name and a version.
+
+Examples:
+  kwire encode VoteRequest 2 --set voterId=3 --set 'topics[0].topicName=orders'
+  kwire encode Vote 2 --sample --frame | kwire decode
+  kwire encode FetchResponse 12 --preset realistic --print-json
+  kwire decode request.bin --json | jq '.request.maxWaitMs = 1' | kwire encode
+  echo '{"voterId": 3}' | kwire encode Vote 2 --frame
+  kwire encode Metadata 12 --frame --binary | nc -w 1 localhost 9092 | kwire decode Metadata 12 --response
+  kwire encode --lines < questions.jsonl      {"schema":"VoteRequest","version":2,"json":{…}} per line`;
+
+/** Adds `kwire encode`. */
+export function addEncode(program: Command, terminal: Terminal): void {
+  program
+    .command("encode")
+    .description("Write a message: its bytes as hex, or raw.")
+    .argument("[name]", "an API, which means its request, or a message (VoteResponse); JSON may name it instead")
+    .argument("[version]", "its version: 2 or v2")
+    .argument("[file]", "a file with JSON; standard input by default")
+    .addOption(new Option("--json <file>", "start with JSON; - is standard input").conflicts(["sample", "preset"]))
+    .option("--set <path=value>", "set a field: topics[0].topicName=orders; can be repeated", collect)
+    .option("--sample", "start with the smallest valid message: one element in each array")
+    .addOption(new Option("--preset <preset>", "start with a ready-made message").choices(PRESETS).conflicts("sample"))
+    .addOption(
+      new Option("--print-json", "print JSON as kwire decode --json does, not bytes").conflicts(["json", "binary"]),
+    )
+    .option("--response", "write the API's response, not its request")
+    .option("--frame", "write size and header before the body (requests and responses)")
+    .addOption(
+      new Option("--body", "leave out the version before a message that isn't a request or response").conflicts(
+        "frame",
+      ),
+    )
+    .option("--binary", "write the bytes raw, not as hex")
+    .addOption(
+      new Option("--lines", "read JSON lines and print a JSON line for each").conflicts([
+        ...["json", "set", "sample", "preset"],
+        ...["printJson", "response", "frame", "body", "binary"],
+      ]),
+    )
+    .addOption(new Option("--stored", "deprecated: it is the default").conflicts("body").hideHelp())
+    .addOption(SCHEMAS_OPTION)
+    .addOption(RELEASE_OPTION)
+    .addHelpText("after", EXAMPLES)
+    .action((name, version, file, options) => encodeCommand(terminal, [name, version, file], options));
+}
+
+async function encodeCommand(
+  terminal: Terminal,
+  args: readonly (string | undefined)[],
+  options: EncodeOptions,
+): Promise<void> {
+  const catalog = await openCatalog(terminal, options);
+  if (options.lines) {
+    if (args[0] !== undefined) throw usage("encode", "--lines needs no name, because each line has its own");
+    return answerLines(terminal, LINE_KEYS, (line) => encodeLine(catalog, line));
+  }
+  // Check the arguments before waiting for input.
+  const { name, version, file } = findInput(catalog, "encode", args);
+  if (args.includes(file)) {
+    if (options.json ?? options.sample ?? options.preset ?? options.printJson)
+      throw usage("encode", "a file can't be used with --json, --sample, --preset or --print-json");
+    options.json = file;
+  }
+  const named = name === undefined ? undefined : findNamedMessage(catalog, "encode", name, version, options.response);
+  if (options.frame && named && !named.api)
+    throw usage("encode", `${named.layout.name} has no header, because it isn't a request or response`);
+  const stray = (["response", "frame", "body", "sample", "preset", "printJson"] as const).find(
+    (option) => options[option],
+  );
+  if (!named && stray) throw usage("encode", `--${stray} needs a message name and a version`);
+  const text = await startingJson(terminal, named, options);
+  if (!named || text !== undefined) return encodeDocuments(terminal, catalog, named, text ?? "", options);
+  const { layout } = named;
+  const parts: MessageParts = {
+    layout,
+    header: options.frame ? {} : undefined,
+    body: withOwnVersion(layout, startOf(catalog, layout, options)),
+    sizePrefix: true,
+    stored: !options.body,
+  };
+  editOf(options.set)?.(parts);
+  const bytes = encodeParts(catalog, parts);
+  if (!options.printJson) return writeBytes(terminal, bytes, options);
+  const json = messageToJson(catalog, bytes, decodeParts(catalog, parts, bytes), undefined);
+  await terminal.write(`${formatJson(json, 2)}\n`);
+}
+
+/** Writes the bytes of each JSON document in a text. */
+async function encodeDocuments(
+  terminal: Terminal,
+  catalog: Catalog,
+  named: NamedMessage | undefined,
+  text: string,
+  options: EncodeOptions,
+): Promise<void> {
+  const isPiped = named !== undefined && options.json === undefined;
+  const advice = isPiped ? "kwire encode reads JSON from standard input; use </dev/null to prevent that" : undefined;
+  const documents = inFile(options.json ?? "-", () => parseDocuments(text), advice);
+  await loadCodecs();
+  for (const json of documents) {
+    const document = named ? withName(catalog, json, named, options) : json;
+    await writeBytes(terminal, encodeJson(catalog, document, editOf(options.set)), options);
+  }
+}
+
+function writeBytes(terminal: Terminal, bytes: Uint8Array, { binary }: EncodeOptions): Promise<void> {
+  return terminal.write(binary ? bytes : `${toHex(bytes)}\n`);
+}
+
+/** Returns the JSON that the message starts with; undefined if it starts with something else. */
+async function startingJson(
+  terminal: Terminal,
+  named: NamedMessage | undefined,
+  { json, sample, preset, printJson }: EncodeOptions,
+): Promise<string | undefined> {
+  if (json !== undefined) return textOfFile(await readInput(terminal, json, "JSON"), json, "json");
+  if (sample || preset || printJson) return undefined;
+  if (named) {
+    const text = textOfFile(await terminal.readIfPiped(), "-", "json");
+    return text.trim() === "" ? undefined : text;
+  }
+  if (terminal.isInteractive) throw usage("encode", "name a message and its version, or pipe in JSON");
+  return textOfFile(await terminal.read("JSON"), "-", "json");
+}
+
+/** Adds the name and version from the arguments to JSON. */
+function withName(catalog: Catalog, json: JsonObject, named: NamedMessage, { frame, body }: EncodeOptions): JsonObject {
+  // An API's name means its request, unless the JSON is a response.
+  const isResponse = named.byApi && json.request === undefined && json.response !== undefined;
+  const layout = isResponse ? catalog.layout(named.api!.response.name, named.layout.version) : named.layout;
+  const { type } = layout.schema;
+  const isValue = json[type] === undefined && json.body === undefined;
+  const document: JsonObject = { ...(isValue ? { body: json } : json), message: layout.name, version: layout.version };
+  if (frame) document[`${type}Header`] ??= {};
+  if (body) document.prefix = false;
+  return document;
+}
+
+function editOf(assignments: readonly string[] | undefined): ((parts: MessageParts) => void) | undefined {
+  if (!assignments) return undefined;
+  return ({ layout, body }) => {
+    for (const assignment of assignments) assign(assignment, (path, json) => setPath(layout, body, path, json));
+  };
+}
+
+function startOf(catalog: Catalog, layout: MessageLayout, { sample, preset }: EncodeOptions): StructValue {
+  if (preset) return presetValue(catalog, layout, preset);
+  return sample ? sampleValue(layout) : defaultStruct(layout.struct);
+}
+
+function assign(assignment: string, set: (path: string, json: JsonValue) => void): void {
+  const cut = assignment.indexOf("=");
+  if (cut < 1) throw usage("encode", `--set: expected path=value, got "${assignment}"`);
+  const text = assignment.slice(cut + 1);
+  let json: JsonValue;
+  try {
+    json = parseJson(text);
+  } catch {
+    json = text;
+  }
+  set(assignment.slice(0, cut), json);
+}

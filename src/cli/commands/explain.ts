@@ -1,0 +1,233 @@
+import { existsSync } from "node:fs";
+import { type Command, Option } from "commander";
+import type { Catalog } from "../../core/catalog/index.ts";
+import type { JsonObject } from "../../core/codec/index.ts";
+import { loadCodecs } from "../../core/compression/index.ts";
+import { KwireError } from "../../core/error/index.ts";
+import { fromHex, toHex } from "../../core/wire/index.ts";
+import { type Expected, type Explanation, explain, type Verdict } from "../../inspect/recognize/index.ts";
+import { counted, regionLeaves, renderHexGrid } from "../../inspect/render/index.ts";
+import { expectKind } from "../io/file-kind.ts";
+import { readFile } from "../io/input.ts";
+import { answerLines } from "../io/lines.ts";
+import { paintRegion, style } from "../io/style.ts";
+import type { Terminal } from "../io/terminal.ts";
+import { treeText } from "../io/tree-text.ts";
+import { prose } from "../io/wrap.ts";
+import { type CatalogOptions, openCatalog, parseVersion, RELEASE_OPTION, SCHEMAS_OPTION, usage } from "./arguments.ts";
+
+interface ExplainOptions extends CatalogOptions {
+  as?: string;
+  json?: boolean;
+  lines?: boolean;
+  brief?: boolean;
+  tree: boolean;
+  descriptions: boolean;
+  hex?: boolean;
+}
+
+/** If such a file is missing, that is an error. Its name isn't a text to explain. */
+const FILE_NAME = /^[\w./-]+\.(?:bin|hex|log|txt|json|pcap|pcapng|gz)$/;
+
+const EXAMPLES = `
+Reads hex in any format (xxd, hexdump, Wireshark, od), byte lists and literals of programming languages, base64, binary,
+lines of a broker's request log, error messages, and numbers. The first line is the answer. Below it are any problems, a
+fix, and at most two other answers that are nearly as likely.
+
+If the only argument is the name of a file, the file is read. If bytes are badly broken, say what you expected with --as.
+
+Examples:
+  kwire explain 369295617                      a size from a log line
+  kwire explain "Unexpected api key: 84"
+  kwire explain dump.bin
+  xxd dump.bin | kwire explain --brief
+  kwire explain --as "Fetch 12 response" body.bin    where does it go wrong?
+  kwire explain --json dump.bin | jq -r '.verdicts[0].title'
+  kwire explain --lines < questions.jsonl      {"hex":"…"} or {"text":"…"} per line; "as" is optional
+
+Exit codes: 0 something was identified, 1 nothing was.`;
+
+/** Adds `kwire explain`. */
+export function addExplain(program: Command, terminal: Terminal): void {
+  program
+    .command("explain")
+    .description("Identify bytes, a number or an error message.")
+    .argument("[text...]", "text or a file; standard input by default")
+    .option("--as <message>", 'what you expected: "Fetch", "Fetch 12 response", "GroupMetadataValue 3"')
+    .option("--brief", "print one line")
+    .option("--no-tree", "don't print the tree of the first answer")
+    .option("--no-descriptions", "leave the descriptions out of the tree, so that its lines are short")
+    .option("--hex", "print the bytes above the tree, in rows of hex")
+    .option("--json", "print JSON")
+    .addOption(
+      new Option("--lines", "read JSON lines and print a JSON line for each").conflicts(["json", "brief", "hex"]),
+    )
+    .addOption(new Option("--all", "deprecated: every answer is printed").hideHelp())
+    .addOption(SCHEMAS_OPTION)
+    .addOption(RELEASE_OPTION)
+    .addHelpText("after", EXAMPLES)
+    .action((text, options) => explainCommand(terminal, text, options));
+}
+
+async function explainCommand(terminal: Terminal, text: readonly string[], options: ExplainOptions): Promise<void> {
+  const catalog = await openCatalog(terminal, options);
+  if (options.lines) {
+    await loadCodecs();
+    return answerLines(terminal, ["hex", "text", "as"], (line) => explainLine(catalog, line, options.as));
+  }
+  const [first, ...more] = text;
+  const isFile = first !== undefined && more.length === 0 && (existsSync(first) || FILE_NAME.test(first));
+  const input = first === undefined ? await terminal.read("bytes or text") : isFile ? readFile(first) : text.join(" ");
+  if (typeof input !== "string" && options.as === undefined && !options.json)
+    expectKind(input, first ?? "-", ["capture", "compressed", "segment", "frame", "hex", "json"]);
+  const as = expectedOf(catalog, options.as);
+  let explanation = explain(catalog, input, { as });
+  // Few inputs have compressed records, and the codecs take time to load.
+  if ([explanation, ...explanation.frames].some(({ verdicts }) => verdicts[0]!.decoded?.missing?.size)) {
+    await loadCodecs();
+    explanation = explain(catalog, input, { as });
+  }
+  if (options.json) await terminal.writeJson(jsonOf(explanation));
+  else if (options.brief) await terminal.write(`${briefly(explanation.verdicts[0]!)}\n`);
+  else await terminal.print(report(catalog, explanation, options));
+  if (explanation.verdicts[0]!.certainty === "unknown") terminal.exitCode = 1;
+}
+
+/** `Fetch`, `Fetch 12`, `Fetch 12 response`. */
+function expectedOf(catalog: Catalog, text: string | undefined): Expected | undefined {
+  if (text === undefined) return undefined;
+  const [name = "", ...rest] = text.trim().split(/\s+/);
+  const expected: Expected = { name };
+  for (const word of rest) {
+    if (/^v?\d+$/i.test(word)) expected.version = parseVersion(word);
+    else if (word === "request" || word === "response") expected.direction = word;
+    else throw usage("explain", `--as: expected a name, a version, and request or response, got "${word}"`);
+  }
+  // Throws for a version that doesn't exist.
+  if (expected.version !== undefined)
+    catalog.schema(catalog.findApi(name)?.[expected.direction ?? "request"].name ?? name, expected.version);
+  return expected;
+}
+
+/** Answers a line of `explain --lines`: `{hex | text, as?}` → `{readings}`, or `{error}`. */
+function explainLine(catalog: Catalog, question: JsonObject, as: string | undefined): JsonObject {
+  const { hex, text } = question;
+  // With 0x, neither the digits nor their bytes can be taken for a text.
+  const input = typeof hex === "string" ? fromHex(hex) && hex && `0x${hex}` : text;
+  if (typeof input !== "string")
+    throw new KwireError('expected "hex" (two digits per byte) or "text"', { code: "syntax" });
+  const expected = expectedOf(catalog, typeof question.as === "string" ? question.as : as);
+  const { verdicts, frames } = explain(catalog, input, { as: expected });
+  const readings = verdicts.map(lineReading);
+  return frames.length > 0
+    ? { readings, frames: frames.map((frame) => frame.verdicts.map(lineReading)) }
+    : { readings };
+}
+
+function lineReading({ kind, title, names, reading, bits, faults, fix }: Verdict): JsonObject {
+  const isMessage = kind === "request" || kind === "response";
+  const version = reading?.kind === "records" ? undefined : reading?.version;
+  return {
+    title,
+    ...(isMessage ? { apis: [...(names ?? (reading?.kind === "frame" ? [reading.api] : []))], direction: kind } : {}),
+    ...(version === undefined ? {} : { version }),
+    ...(bits === undefined ? {} : { bits: Math.round(10 * bits) / 10 }),
+    ...(faults.length > 0 ? { fault: faults[0] } : {}),
+    ...(fix ? { fix: fix.text } : {}),
+  };
+}
+
+/** The title, and how sure it is if it isn't a fact. */
+function headOf({ title, certainty }: Verdict): string {
+  const isFact = certainty === "certain" || certainty === "unknown";
+  return `${style("bold", title)}${isFact ? "" : ` (${certainty})`}`;
+}
+
+function briefly(verdict: Verdict): string {
+  const fault = verdict.faults[0] ?? (verdict.kind === "foreign" ? verdict.advice[0] : undefined);
+  return [`${headOf(verdict)}${fault ? ":" : ""}`, fault, verdict.fix ? `Fix: ${verdict.fix.text}.` : ""]
+    .filter(Boolean)
+    .join(" ");
+}
+
+function report(
+  catalog: Catalog,
+  { format, notes, bytes, verdicts, frames }: Explanation,
+  options: ExplainOptions,
+): string {
+  const [first, ...others] = verdicts;
+  const lines = [
+    ...verdictLines(first!),
+    ...others.map(({ title, faults, why, certainty }) =>
+      // A text can contain several errors. For bytes, further verdicts are alternatives.
+      block(
+        certainty === "possible"
+          ? `Or: ${title}. ${faults[0] ?? ""}`.trim()
+          : `Also: ${title}. ${faults[0] ?? why[0] ?? ""}`.trim(),
+      ),
+    ),
+  ];
+  if (bytes && format && format !== "binary")
+    lines.push(style("gray", `  ${counted(bytes.length, "byte")}, read from ${format}.`));
+  for (const note of notes) lines.push(block(`Note: ${note}`));
+  let text = `${lines.join("\n")}\n`;
+  for (const [i, { start, end, verdicts }] of frames.entries()) {
+    text += `\n${style("gray", `${i + 1}. Bytes 0x${start.toString(16)} to 0x${end.toString(16)}`)}\n${verdictLines(verdicts[0]!).join("\n")}\n`;
+    if (options.tree) text += treeOf(catalog, verdicts[0]!, options);
+  }
+  if (options.tree && frames.length === 0) text += treeOf(catalog, first!, options);
+  return text;
+}
+
+function verdictLines(verdict: Verdict): string[] {
+  const { faults, fix, why, advice } = verdict;
+  return [
+    headOf(verdict),
+    ...faults.map(block),
+    ...(fix ? [block(`${style("green", "Fix:")} ${fix.text}.`)] : []),
+    ...[...why, ...advice].map(block),
+  ];
+}
+
+function block(text: string): string {
+  return `  ${prose(text)}`;
+}
+
+function treeOf(catalog: Catalog, { decoded, reading }: Verdict, options: ExplainOptions): string {
+  if (!decoded) return "";
+  const direction = reading?.kind === "frame" ? reading.direction : "body";
+  const grid = options.hex
+    ? `${renderHexGrid(decoded.bytes, regionLeaves(decoded.root, direction), paintRegion)}\n`
+    : "";
+  return `\n${grid}${treeText(decoded.root, { catalog, isBare: !options.descriptions })}`;
+}
+
+/** Deprecated keys that scripts may still read, like `dress`. */
+function formerKeys({ title, fix, reading }: Verdict): object {
+  const edits = fix?.edits.map((edit) => ({ ...edit, insert: toHex(edit.insert) }));
+  return {
+    repairs: fix ? [{ what: fix.text, fitsAs: title, edits }] : [],
+    reading: reading?.kind === "frame" ? { ...reading, lead: 0 } : reading,
+  };
+}
+
+function jsonOf({ format, notes, bytes, verdicts, frames }: Explanation): unknown {
+  const verdict = ({ decoded, fix, ...rest }: Verdict): unknown => ({
+    ...rest,
+    ...formerKeys({ ...rest, fix }),
+    ...(fix ? { fix: { ...fix, edits: fix.edits.map((edit) => ({ ...edit, insert: toHex(edit.insert) })) } } : {}),
+    ...(decoded?.error
+      ? { error: { message: decoded.error.message, byteOffset: decoded.error.byteOffset, path: decoded.error.path } }
+      : {}),
+  });
+  return {
+    format,
+    dress: format,
+    notes,
+    ...(bytes ? { hex: toHex(bytes) } : {}),
+    verdicts: verdicts.map(verdict),
+    ...(frames.length > 0
+      ? { frames: frames.map((frame) => ({ ...frame, verdicts: frame.verdicts.map(verdict) })) }
+      : {}),
+  };
+}

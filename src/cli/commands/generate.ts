@@ -1,0 +1,139 @@
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { type Command, InvalidArgumentError, Option } from "commander";
+import { defaultCatalog } from "../../core/catalog/index.ts";
+import { KwireError } from "../../core/error/index.ts";
+import {
+  chooseMessages,
+  generateTs,
+  generateWireshark,
+  parseVersions,
+  type VersionChoice,
+} from "../../generate/index.ts";
+import { counted } from "../../inspect/render/index.ts";
+import type { Terminal } from "../io/terminal.ts";
+import { type CatalogOptions, openCatalog, RELEASE_OPTION, SCHEMAS_OPTION, usage } from "./arguments.ts";
+
+interface GenerateOptions extends CatalogOptions {
+  out: string;
+  messages?: string[];
+  versions: VersionChoice;
+  int64: "bigint" | "number";
+  extension: "js" | "ts";
+  check?: boolean;
+}
+
+const EXAMPLES = `
+Each message becomes a module with an interface and a codec for each version. index.ts exports them all. They import only
+kafka-wire/wire, and bundlers keep only the versions that you use.
+
+Examples:
+  kwire generate ts --out src/kafka --messages ApiVersions:3,Metadata:12,Fetch:12
+  kwire generate ts --out src/kafka --messages ApiVersions:3,Metadata:12,Fetch:12 --check    exit code 1 if a file is out of date
+  kwire generate ts --out src/kafka --messages FetchRequest --versions 12-17 --int64 number
+  kwire generate ts --out src/kafka --schemas my/schemas --versions latest`;
+
+const WIRESHARK_EXAMPLES = `
+Wireshark loads the file from its folder for Lua plugins (Help > About Wireshark > Folders):
+  Linux and macOS    ~/.local/lib/wireshark/plugins
+  Windows            %APPDATA%\\Wireshark\\plugins
+
+Examples:
+  kwire generate wireshark --out ~/.local/lib/wireshark/plugins/kwire.lua
+  tshark -r capture.pcap -Y 'kwire.topic == "orders"'            the messages about a topic
+  tshark -r capture.pcap -Y 'kwire.error_code !== 0'             responses with an error
+  tshark -r capture.pcap -Y 'kwire.latency > 0.1'                responses that took longer than 100 ms`;
+
+/** Adds `kwire generate`. */
+export function addGenerate(program: Command, terminal: Terminal): void {
+  const generate = program
+    .command("generate")
+    .description("Write source code for messages: TypeScript, or a Wireshark plugin.");
+  generate
+    .command("ts")
+    .description("Write TypeScript: an interface for each message, a codec for each version.")
+    .requiredOption("--out <directory>", "where to write the files; created if it is missing")
+    .option("--messages <names>", "messages or APIs: Fetch,Vote:1-2; all by default", addNames)
+    .addOption(
+      new Option("--versions <range>", "versions of each message: all, latest, 12, 4-12 or 12+")
+        .argParser(versionsOf)
+        .default("all"),
+    )
+    .addOption(new Option("--int64 <type>", "the type of int64 values").choices(["bigint", "number"]).default("bigint"))
+    .addOption(
+      new Option("--extension <name>", "the file extension of imports: js for compilers, ts for Node's type stripping")
+        .choices(["js", "ts"])
+        .default("js"),
+    )
+    .option("--check", "write nothing; list the files that are out of date")
+    .addOption(SCHEMAS_OPTION)
+    .addOption(RELEASE_OPTION)
+    .addHelpText("after", EXAMPLES)
+    .action((options) => generateFiles(terminal, options));
+  generate
+    .command("wireshark")
+    .description("Write a Wireshark plugin that shows every message, in one Lua file.")
+    .option("--out <file>", "where to write it; standard output by default")
+    .addHelpText("after", WIRESHARK_EXAMPLES)
+    .action(({ out }: { out?: string }) => writePlugin(terminal, out));
+}
+
+async function writePlugin(terminal: Terminal, out: string | undefined): Promise<void> {
+  const text = generateWireshark(defaultCatalog());
+  if (out === undefined) return terminal.write(text);
+  inFiles(out, () => {
+    mkdirSync(dirname(out), { recursive: true });
+    writeFileSync(out, text);
+  });
+  terminal.note(`${out} written. Restart Wireshark, or press Ctrl+Shift+L.`);
+}
+
+async function generateFiles(terminal: Terminal, options: GenerateOptions): Promise<void> {
+  const { int64, extension } = options;
+  const catalog = await openCatalog(terminal, options);
+  const messages = chooseMessages(catalog, options.messages ?? [], options.versions);
+  if (messages.length === 0) throw usage("generate ts", `no message has versions ${options.versions}`);
+  let files = 0;
+  let bytes = 0;
+  const changed: string[] = [];
+  if (!options.check) inFiles(options.out, () => mkdirSync(options.out, { recursive: true }));
+  for (const { path, text } of generateTs(catalog, { messages, int64, extension })) {
+    const target = join(options.out, path);
+    files++;
+    bytes += Buffer.byteLength(text);
+    // Leave unchanged files alone, so that build tools don't process them again.
+    if (existsSync(target) && inFiles(target, () => readFileSync(target, "utf8")) === text) continue;
+    changed.push(target);
+    if (!options.check) inFiles(target, () => writeFileSync(target, text));
+  }
+  const versions = messages.reduce((sum, { versions }) => sum + versions.length, 0);
+  const what = `${counted(messages.length, "message")} in ${counted(versions, "version")}, ${files} files, ${Math.ceil(bytes / 1024)} KB`;
+  if (options.check && changed.length > 0) {
+    for (const path of changed) terminal.note(`${path} is out of date`);
+    terminal.exitCode = 1;
+  }
+  terminal.note(`${what}; ${changed.length} ${options.check ? "would change" : "changed"}`);
+}
+
+/** Reads or writes a file or directory. Errors name it. */
+function inFiles<T>(path: string, act: () => T): T {
+  try {
+    return act();
+  } catch (error) {
+    const reason = `can't be written: ${(error as Error).message}`;
+    throw new KwireError(reason, { code: "file", location: path, cause: error });
+  }
+}
+
+/** Collects the values of an option that can be repeated. */
+function addNames(text: string, before: readonly string[] = []): string[] {
+  const names = text.split(",").map((name) => name.trim());
+  if (names.every((name) => name === "")) throw new InvalidArgumentError("expected names: Fetch,Vote");
+  return [...before, ...names.filter(Boolean)];
+}
+
+function versionsOf(text: string): VersionChoice {
+  const choice = parseVersions(text);
+  if (!choice) throw new InvalidArgumentError("expected all, latest, 12, 4-12 or 12+");
+  return choice;
+}

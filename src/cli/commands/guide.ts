@@ -1,0 +1,39 @@
+import type { ApiError, ApiGuide } from "../../core/catalog/index.ts";
+import { guideFacts, limitsText } from "../../inspect/render/index.ts";
+import { style } from "../io/style.ts";
+import { table } from "../io/table.ts";
+import { prose } from "../io/wrap.ts";
+
+const LABEL = 14;
+
+/** Returns an API's guide: when and where to send the request, what to send, and what comes next. Ends with a newline. */
+export function guideText(guide: ApiGuide): string {
+  const parts = guideFacts(guide).map(({ label, value, states }) => {
+    const text = labelled(label, value);
+    return states ? `${text}\n${statesText(states)}\n` : text;
+  });
+  return parts.join("");
+}
+
+/** Returns a label and its text, wrapped. */
+export function labelled(label: string, text: string): string {
+  return `${label.padEnd(LABEL)}${prose(text)}\n`;
+}
+
+function statesText({ columns, rows }: NonNullable<ApiGuide["states"]>): string {
+  const plain = (cell: string | undefined): string => (cell ?? "").replaceAll("`", "");
+  const named = rows.map((row) => Object.fromEntries(columns.map((column, i) => [plain(column), plain(row[i])])));
+  return table(named).replace(/^(?=.)/gm, "  ");
+}
+
+/** Returns errors with their causes and what to do, a paragraph each. */
+export function errorsText(errors: readonly ApiError[]): string {
+  return errors
+    .map((entry) => {
+      const { code, name, retriable } = entry.error;
+      const facts = [`${style("bold", name)} (${code})`, retriable ? "retriable" : "", limitsText(entry)];
+      const lines = [entry.cause, entry.action].filter(Boolean).map(prose);
+      return `${facts.filter(Boolean).join(", ")}\n${lines.map((line) => `  ${line}\n`).join("")}`;
+    })
+    .join("\n");
+}

@@ -1,0 +1,87 @@
+import type { Catalog } from "../../../core/catalog/index.ts";
+import { formatJson } from "../../../core/codec/index.ts";
+import { formatTime } from "../../../traffic/analysis/index.ts";
+import type { SegmentBatch } from "../../../traffic/dissect/index.ts";
+import type { OutputBuffer } from "../../io/output-buffer.ts";
+import { readRecords, writeRecord, writeRecords } from "../../io/record-json.ts";
+import { style } from "../../io/style.ts";
+import { wrap } from "../../io/wrap.ts";
+import type { RecordDecoder } from "./log-decoder.ts";
+
+/** A way to print the batches of a segment. */
+export interface BatchOutput {
+  /** @returns why some of its records couldn't be read */
+  add(batch: SegmentBatch, bytes: Uint8Array): string | undefined;
+  end?(): void;
+}
+
+const HEAD = "  Position  Offsets               Records  Time                        Bytes  Format";
+/** In a narrow terminal, times have no milliseconds. */
+const NARROW_HEAD = "  Position  Offsets          Records  Time (UTC)             Bytes  Format";
+const WIDE = 120;
+
+/** Prints a row for each batch. With a decoder, a line for each record follows. */
+export function batchRows(
+  out: OutputBuffer,
+  columns: number | undefined,
+  catalog: Catalog,
+  decode?: RecordDecoder,
+): BatchOutput {
+  const isNarrow = (columns || WIDE) < WIDE;
+  let head = `${style("bold", isNarrow ? NARROW_HEAD : HEAD)}\n`;
+  return {
+    add(batch, bytes) {
+      let control = "";
+      if (batch.control) readRecords(catalog, bytes, (record) => (control ||= record.control?.type ?? ""));
+      out.text(wrap(head + batchRow(batch, control, isNarrow), columns));
+      head = "";
+      if (!decode) return undefined;
+      return readRecords(catalog, bytes, (record) => {
+        out.ascii("            ");
+        writeRecord(out, record, decode(record));
+        out.ascii("\n");
+      });
+    },
+  };
+}
+
+/** Prints a line of JSON for each batch. With a decoder, it has the records. */
+export function batchLines(out: OutputBuffer, catalog: Catalog, file: string, decode?: RecordDecoder): BatchOutput {
+  return {
+    add(batch, bytes) {
+      out.text(formatJson({ file, ...batch }).slice(0, -1));
+      if (decode) out.ascii(',"records":');
+      const error = decode && writeRecords(out, catalog, bytes, decode);
+      out.ascii("}\n");
+      return error;
+    },
+  };
+}
+
+/** @param control the type of its first control record, such as ABORT */
+function batchRow(batch: SegmentBatch, control: string, isNarrow: boolean): string {
+  const { position, baseOffset, lastOffset, count, maxTimestamp, sizeInBytes, producerId, producerEpoch } = batch;
+  let format = batch.compression === "none" ? "uncompressed" : batch.compression;
+  if (batch.magic < 2) format += `, magic ${batch.magic}`;
+  if (producerId >= 0n) format += `, producer ${producerId} epoch ${producerEpoch}`;
+  if (batch.transactional) format += ", transactional";
+  if (batch.control) format += `, control ${control}`.trimEnd();
+  for (const problem of batch.problems) format += `, ${style(problem === "gap" ? "yellow" : "red", problem)}`;
+  const cells = [
+    String(position).padStart(10),
+    `${baseOffset}-${lastOffset}`.padEnd(isNarrow ? 15 : 20),
+    String(count).padStart(7),
+    isNarrow
+      ? timeOf(maxTimestamp)
+          .replace(/\.\d+Z/, "")
+          .padEnd(19)
+      : timeOf(maxTimestamp).padEnd(24),
+    String(sizeInBytes).padStart(7),
+    format,
+  ];
+  return `${cells.join("  ")}\n`;
+}
+
+function timeOf(ms: bigint): string {
+  return ms >= 0n && ms < 8_640_000_000_000_000n ? `${formatTime(Number(ms))}Z` : String(ms);
+}

@@ -1,0 +1,145 @@
+import { type Command, Option } from "commander";
+import type { Catalog } from "../../core/catalog/index.ts";
+import { formatJson } from "../../core/codec/index.ts";
+import { frameSpecimen, type Specimen } from "../../core/protocol/index.ts";
+import { gotchasOf } from "../../inspect/gotchas/index.ts";
+import {
+  apiFacts,
+  caption,
+  type Fact,
+  gridTitle,
+  messageFacts,
+  openingParagraph,
+  REGIONS,
+  regionLeaves,
+  renderHexGrid,
+  renderSchemaJson,
+  renderTree,
+} from "../../inspect/render/index.ts";
+import { paintRegion, style } from "../io/style.ts";
+import { widest } from "../io/table.ts";
+import type { Terminal } from "../io/terminal.ts";
+import { prose } from "../io/wrap.ts";
+import { type CatalogOptions, openCatalog, parseVersion, RELEASE_OPTION, SCHEMAS_OPTION } from "./arguments.ts";
+import { gotchaText } from "./gotchas.ts";
+import { errorsText, guideText } from "./guide.ts";
+import { type DirectionOptions, findSubject, messageNames, type Subject, specimensOf } from "./subject.ts";
+
+interface ShowOptions extends CatalogOptions, DirectionOptions {
+  tree?: boolean;
+  hex?: boolean;
+  json?: boolean;
+  schema?: boolean;
+  bytes?: boolean;
+  gotchas?: boolean;
+}
+
+const EXAMPLES = `
+The default is the newest version, request and response.
+
+Examples:
+  kwire show Vote 2
+  kwire show Vote 2 --request --tree
+  kwire show Fetch --response --hex
+  kwire show RegisterBrokerRecord 3 --json
+  kwire show ApiVersions 4 --gotchas
+  kwire show ApiVersions 4 --request --bytes | xxd`;
+
+/** Adds `kwire show`. */
+export function addShow(program: Command, terminal: Terminal): void {
+  const part = (flags: string, text: string, others: string[]): Option => new Option(flags, text).conflicts(others);
+  const parts = ["tree", "hex", "json", "schema", "bytes", "gotchas"];
+  const others = (own: string): string[] => parts.filter((name) => name !== own);
+  program
+    .command("show")
+    .description("Print the reference page of an API or message: its versions, its bytes, and what each byte is.")
+    .argument("<name>", "an API by name or key (Vote, 52), or a message (VoteRequest, RegisterBrokerRecord)")
+    .argument("[version]", "its version: 2 or v2", parseVersion)
+    .addOption(part("--request", "only the request", ["response"]))
+    .addOption(part("--response", "only the response", ["request"]))
+    .addOption(part("--tree", "only the tree", others("tree")))
+    .addOption(part("--hex", "only the bytes, in rows of hex", others("hex")))
+    .addOption(part("--json", "only the value, as Kafka's JSON", others("json")))
+    .addOption(part("--schema", "only the message schema", others("schema")))
+    .addOption(part("--bytes", "only the bytes, raw", others("bytes")))
+    .addOption(part("--gotchas", "only the common mistakes", others("gotchas")))
+    .addOption(SCHEMAS_OPTION)
+    .addOption(RELEASE_OPTION)
+    .addHelpText("after", EXAMPLES)
+    .action((name, version, options) => show(terminal, name, version, options));
+}
+
+async function show(
+  terminal: Terminal,
+  name: string,
+  version: number | undefined,
+  options: ShowOptions,
+): Promise<void> {
+  const subject = findSubject(await openCatalog(terminal, options), name, options);
+  const { catalog, api } = subject;
+  const at = version ?? catalog.newestVersion(messageNames(subject)[0]!);
+  const specimens = specimensOf(subject, at);
+  if (options.bytes) {
+    for (const { bytes } of specimens) await terminal.write(bytes);
+    return;
+  }
+  const part = partOf(catalog, specimens, options);
+  if (part !== undefined) return options.json || options.schema ? terminal.write(part) : terminal.print(part);
+  await terminal.print(openingOf(subject, specimens, at));
+  for (const specimen of specimens) {
+    const legend = [...new Set(leavesOf(specimen).map(({ region }) => region))];
+    const names = legend.map((region) => paintRegion(REGIONS[region].name, region)).join(" · ");
+    await terminal.print(`\n${style("bold", caption(specimen))}\n\n${gridTitle(specimen.bytes.length)}   ${names}\n\n`);
+    await terminal.print(`${hexOf(specimen)}\n${treeOf(catalog, specimen)}`);
+  }
+  const errors = api ? catalog.errorsOf(api.name, at) : [];
+  if (errors.length > 0) await terminal.print(`\n${style("bold", "Errors")}\n\n${errorsText(errors)}`);
+}
+
+function openingOf(subject: Subject, specimens: readonly Specimen[], version: number): string {
+  const { catalog, api, message } = subject;
+  const { flexible } = specimens[0]!.layout;
+  const guide = api && catalog.guideOf(api.name);
+  const about = guide?.purpose ?? (api?.request ?? message!).about ?? "";
+  const facts = factsOf(subject, specimens, version);
+  const width = widest(facts.map(({ label }) => label));
+  const opening = [
+    style("bold", subject.name),
+    prose(about),
+    guide ? guideText(guide).trimEnd() : "",
+    prose(openingParagraph(flexible, version, api !== undefined)),
+    facts.map(({ label, value }) => `${label.padEnd(width)}  ${value}`).join("\n"),
+  ];
+  return `${opening.filter(Boolean).join("\n\n")}\n`;
+}
+
+function factsOf({ catalog, api }: Subject, specimens: readonly Specimen[], version: number): Fact[] {
+  if (!api) return messageFacts(catalog, specimens[0]!);
+  const request = frameSpecimen(catalog, api, "request", version);
+  return apiFacts(catalog, api, request, frameSpecimen(catalog, api, "response", version));
+}
+
+/** Returns the one part of the page that the options ask for, as text. */
+function partOf(catalog: Catalog, specimens: readonly Specimen[], options: ShowOptions): string | undefined {
+  const joined = (textOf: (specimen: Specimen) => string): string => specimens.map(textOf).join("\n");
+  if (options.gotchas) return gotchasOf(specimens).map(gotchaText).join("\n");
+  // One document, as a broker's request log has it: requestHeader, request, responseHeader, response.
+  if (options.json)
+    return `${formatJson(Object.fromEntries(specimens.flatMap(({ json }) => Object.entries(json as object))), 2)}\n`;
+  if (options.tree) return joined((specimen) => treeOf(catalog, specimen));
+  if (options.hex) return joined(hexOf);
+  if (options.schema) return joined(({ layout: { schema } }) => schema.source.text || renderSchemaJson(schema));
+  return undefined;
+}
+
+function treeOf(catalog: Catalog, { root }: Specimen): string {
+  return renderTree(root, { catalog, isSample: true });
+}
+
+function leavesOf({ root, direction }: Specimen) {
+  return regionLeaves(root, direction ?? "body");
+}
+
+function hexOf(specimen: Specimen): string {
+  return renderHexGrid(specimen.bytes, leavesOf(specimen), paintRegion);
+}

@@ -1,0 +1,107 @@
+import { existsSync } from "node:fs";
+import type { Catalog } from "../../core/catalog/index.ts";
+import { KwireError } from "../../core/error/index.ts";
+import { decodeText, readInput as readFormat } from "../../inspect/input/index.ts";
+import { usage, versionOf } from "../commands/arguments.ts";
+import { expectKind, type FileKind } from "./file-kind.ts";
+import { readBounded } from "./read-bounded.ts";
+import type { Terminal } from "./terminal.ts";
+
+/** Name of standard input in errors. */
+export const STANDARD_INPUT = "standard input";
+
+/** Maximum length of an array of bytes on every platform. */
+const MAX_INPUT_BYTES = 2 ** 31 - 1;
+
+/**
+ * Reads a whole file.
+ * @throws KwireError `file` if it can't be read, `limit` if it is too long
+ */
+export function readFile(path: string, maxBytes: number = MAX_INPUT_BYTES): Uint8Array {
+  try {
+    return readBounded(path, maxBytes);
+  } catch (error) {
+    if (error instanceof KwireError) throw error;
+    throw fileError(path, error as Error);
+  }
+}
+
+/** Returns the error for a file that the system can't read. */
+export function fileError(path: string, cause: Error & { code?: unknown }): KwireError {
+  const { code, message } = cause;
+  const reason = code === "ENOENT" ? "no such file" : code === "EISDIR" ? "it is a directory" : message;
+  return new KwireError(reason, { code: "file", location: path, cause });
+}
+
+/**
+ * Returns the text of a file of this kind, or with `-` of standard input.
+ * @throws KwireError if it is for another command, or isn't UTF-8 or UTF-16
+ */
+export function textOfFile(bytes: Uint8Array, file: string, kind: FileKind): string {
+  expectKind(bytes, file, [kind]);
+  return inFile(file, () => decodeText(bytes));
+}
+
+/**
+ * Interprets the arguments `[name] [version] [file]` of a command. A name that isn't in the catalogue is a file.
+ * @throws KwireError `unknown-message` if there is no such file either, `usage` if the version isn't a number
+ */
+export function findInput(
+  catalog: Catalog,
+  command: string,
+  [first, second, third]: readonly (string | undefined)[],
+): { name?: string; version?: number; file: string } {
+  if (first === undefined || first === "-") return { file: "-" };
+  if (catalog.findApi(first) ?? catalog.findMessage(first)) {
+    const version = second === undefined ? {} : { version: versionOf(command, second) };
+    return { name: first, ...version, file: third ?? "-" };
+  }
+  // Names have no dots or slashes. For other text, the catalogue's error lists similar names.
+  const isFile = /[./\\]/.test(first) || existsSync(first);
+  if (!isFile) catalog.api(first);
+  if (second !== undefined) throw usage(command, `${first}: the file comes last, after the name and version`);
+  return { file: first };
+}
+
+/** Reads a whole file, or with `-` standard input. */
+export async function readInput(terminal: Terminal, file: string, what: string): Promise<Uint8Array> {
+  return file === "-" ? terminal.read(what) : readFile(file);
+}
+
+/**
+ * Reads the content of a file, or of standard input. Errors say which.
+ * @param advice the hint for errors without one
+ */
+export function inFile<T>(file: string, read: () => T, advice?: string): T {
+  try {
+    return read();
+  } catch (error) {
+    if (!(error instanceof KwireError)) throw error;
+    const { reason, code, hint = advice, location } = error;
+    const place = [file === "-" ? STANDARD_INPUT : file, location].filter(Boolean).join(", ");
+    throw new KwireError(reason, { code, hint, location: place, cause: error });
+  }
+}
+
+/**
+ * Returns the pieces of bytes in an input, in any format. Notes about them go to standard error.
+ * @param file where the input is from, `-` for standard input
+ * @throws KwireError `syntax` if it has no bytes or has a mistake in them, `truncated` if it is empty
+ */
+export function piecesOf(terminal: Terminal, input: Uint8Array, file: string): Uint8Array[] {
+  const location = file === "-" ? STANDARD_INPUT : file;
+  if (input.length === 0) throw new KwireError("expected bytes, got nothing", { code: "truncated", location });
+  const reading = readFormat(input);
+  const isJson = reading.kind === "json";
+  if (reading.kind !== "bytes")
+    throw new KwireError(`no bytes found in this text: ${isJson ? "it is JSON" : reading.reason}`, {
+      code: "syntax",
+      location,
+      hint: isJson ? "kwire encode writes bytes from JSON" : "kwire explain reads logs and other texts",
+    });
+  if (reading.error) throw new KwireError(reading.error.message, { code: "syntax", location });
+  for (const note of reading.notes) terminal.note(`${location}: ${note}`);
+  for (const { format } of reading.others)
+    terminal.note(`${location}: read as ${reading.format}; it could also be ${format}`);
+  return [reading.bytes, ...reading.more];
+}

@@ -1,0 +1,73 @@
+import { formatJson, type JsonObject } from "../../core/codec/index.ts";
+import { checkSpelling, KwireError } from "../../core/error/index.ts";
+import { decodeText, encodingOf, type TextEncoding } from "../../inspect/input/index.ts";
+import { parseObject } from "./json-documents.ts";
+import type { Terminal } from "./terminal.ts";
+
+/**
+ * Responds to each JSON line of standard input with a line, in order, as soon as it arrives. Empty lines are skipped. An
+ * error only affects the response to its own line.
+ * @param keys the keys of a line
+ */
+export async function answerLines(
+  terminal: Terminal,
+  keys: readonly string[],
+  answer: (question: JsonObject) => JsonObject,
+): Promise<void> {
+  let [line, failures, firstFailure] = [0, 0, 0];
+  let hasWarned = false;
+  for await (const { bytes, encoding } of linesOf(terminal.chunks("JSON lines"))) {
+    line++;
+    let reply: JsonObject;
+    try {
+      const text = decodeText(bytes, encoding);
+      if (text.trim() === "") continue;
+      const question = parseObject(text, line);
+      checkSpelling(question, keys);
+      // Programs add keys of their own, such as an ID.
+      const extra = Object.keys(question).filter((key) => !keys.includes(key));
+      if (extra.length > 0 && !hasWarned) terminal.warn(`line ${line}: ignoring unknown keys: ${extra.join(", ")}`);
+      hasWarned ||= extra.length > 0;
+      reply = answer(question);
+    } catch (error) {
+      reply = { error: errorText(error) };
+    }
+    if (reply.error !== undefined && failures++ === 0) firstFailure = line;
+    await terminal.write(`${formatJson(reply)}\n`);
+  }
+  if (failures === 1) terminal.note(`1 line failed: line ${firstFailure}`);
+  if (failures > 1) terminal.note(`${failures} lines failed, the first is line ${firstFailure}`);
+}
+
+function errorText(error: unknown): string {
+  if (!(error instanceof KwireError)) return `kwire failed. This is a bug in kwire: ${error}`;
+  return error.hint ? `${error.message} (${error.hint})` : error.message;
+}
+
+const LINE_FEEDS = { "utf-8": "\n", "utf-16le": "\n\0", "utf-16be": "\0\n", "utf-32": "\n" };
+
+/** Splits bytes at line feeds, so that an invalid character only spoils its own line. */
+async function* linesOf(
+  chunks: AsyncIterable<Uint8Array>,
+): AsyncGenerator<{ bytes: Uint8Array; encoding?: TextEncoding | undefined }> {
+  let encoding: TextEncoding | undefined;
+  let pending: Buffer[] = [];
+  let rest = Buffer.alloc(0);
+  for await (const chunk of chunks) {
+    rest = Buffer.concat([rest, chunk]);
+    if (!encoding && rest.length < 2) continue;
+    encoding ??= encodingOf(rest);
+    const feed = LINE_FEEDS[encoding];
+    let start = 0;
+    for (let at = rest.indexOf(feed); at >= 0; at = rest.indexOf(feed, at + 1)) {
+      if (at % feed.length !== 0) continue;
+      yield { bytes: Buffer.concat([...pending, rest.subarray(start, at)]), encoding };
+      pending = [];
+      start = at + feed.length;
+    }
+    const whole = rest.length - (rest.length % feed.length);
+    pending.push(rest.subarray(start, whole));
+    rest = rest.subarray(whole);
+  }
+  yield { bytes: Buffer.concat([...pending, rest]), encoding };
+}

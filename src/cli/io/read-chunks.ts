@@ -1,0 +1,71 @@
+import { closeSync, fstatSync, openSync, readSync, statSync } from "node:fs";
+import { KwireError } from "../../core/error/index.ts";
+import { allocate, plainBytes } from "../../core/wire/index.ts";
+import type { Chunks } from "../../traffic/dissect/index.ts";
+import { fileError } from "./input.ts";
+import type { Terminal } from "./terminal.ts";
+
+const CHUNK_BYTES = 1 << 19;
+/** A shorter run can't fill much memory, and changing V8's settings takes time. */
+const LONG_RUN_S = 0.25;
+
+let isHeapLimited = false;
+
+/**
+ * Reads a file, or with `-` standard input, piece by piece. The next piece can use the same memory.
+ * @param start position in a file
+ * @throws KwireError `file` if it can't be read
+ */
+export function readChunks(terminal: Terminal, path: string, what: string, start = 0): Chunks {
+  return path === "-" ? readPipe(terminal, what) : readFromFile(terminal, path, start);
+}
+
+/** Returns the size of a file that you have started to read; 0 for a pipe. */
+export function sizeOfInput(path: string): number {
+  const stats = path === "-" ? undefined : statSync(path, { throwIfNoEntry: false });
+  return stats?.isFile() ? stats.size : 0;
+}
+
+/** In a long run, V8 would grow its space for new objects to more than 100 MB, and let garbage pile up. */
+function limitHeap(): void {
+  if (isHeapLimited || process.uptime() < LONG_RUN_S) return;
+  isHeapLimited = true;
+  process.getBuiltinModule("node:v8").setFlagsFromString("--semi-space-growth-factor=1 --heap-growing-percent=50");
+}
+
+function* readFromFile(terminal: Terminal, path: string, start: number): Iterable<Uint8Array> {
+  const buffer = allocate(CHUNK_BYTES);
+  let file: number | undefined;
+  try {
+    file = openSync(path, "r");
+    const { size } = fstatSync(file);
+    let total = start;
+    // A named pipe has no positions.
+    const next = (): number => readSync(file!, buffer, 0, buffer.length, start === 0 ? null : total);
+    for (let read = next(); read > 0; read = next()) {
+      total += read;
+      yield read === buffer.length ? buffer : buffer.subarray(0, read);
+      terminal.showProgress(total, size);
+      limitHeap();
+    }
+  } catch (error) {
+    if (error instanceof KwireError || !(error instanceof Error && "code" in error)) throw error;
+    throw fileError(path, error as NodeJS.ErrnoException);
+  } finally {
+    if (file !== undefined) closeSync(file);
+  }
+}
+
+/** Ctrl-C also stops the program that writes. So the first one is ignored: the pipe ends, and the output is complete. */
+async function* readPipe(terminal: Terminal, what: string): AsyncIterable<Uint8Array> {
+  const onInterrupt = (): void => terminal.note("Waiting for the end of the input. Press Ctrl-C again to quit.");
+  if (!terminal.isInteractive) process.once("SIGINT", onInterrupt);
+  try {
+    for await (const chunk of terminal.chunks(what)) {
+      yield plainBytes(chunk);
+      limitHeap();
+    }
+  } finally {
+    process.off("SIGINT", onInterrupt);
+  }
+}

@@ -1,0 +1,144 @@
+import type { Readable } from "node:stream";
+import { joinBytes } from "../../core/wire/index.ts";
+import { OutputBuffer } from "./output-buffer.ts";
+import { style, toPrintable } from "./style.ts";
+import { wrap } from "./wrap.ts";
+
+/** A pipe that is silent for this long counts as idle. */
+const SILENCE_MS = 2000;
+
+/** Shorter files are read too quickly to show progress. */
+const LONG_FILE = 1 << 26;
+
+/** Standard output or standard error. Only a terminal may keep the bytes after `write` has returned. */
+export interface Output {
+  write(content: string | Uint8Array, done?: (error?: Error | null) => void): void;
+  /** Number of bytes that aren't written yet. */
+  writableLength?: number;
+  isTTY?: boolean;
+  columns?: number;
+}
+
+/** The streams that a run of the command reads and writes. */
+export interface Streams {
+  readonly stdin: Readable & { isTTY?: boolean };
+  readonly stdout: Output;
+  readonly stderr: Output;
+  /** Whether outputs that are terminals get colours. */
+  readonly colours: boolean;
+}
+
+/** Input, output and exit code of one run of the command. */
+export class Terminal {
+  /** The exit code of the run. */
+  exitCode = 0;
+  #percent = 0;
+  #hasRows = false;
+  readonly #streams: Streams;
+
+  constructor(streams: Streams) {
+    this.#streams = streams;
+  }
+
+  /** The width of the terminal; undefined if standard output is a pipe or a file. */
+  get columns(): number | undefined {
+    return this.#streams.stdout.columns;
+  }
+
+  /** Writes to standard output and waits until that is done. Bytes are written as they are. */
+  write(content: string | Uint8Array): Promise<void> {
+    const { stdout } = this.#streams;
+    const output = typeof content === "string" ? this.#printable(content, stdout) : content;
+    return new Promise((resolve, reject) => {
+      stdout.write(output, (error) => (error ? reject(error) : resolve()));
+    });
+  }
+
+  /** Writes text for people, wrapped to the terminal. Use {@link write} for JSON, hex and code. */
+  print(text: string): Promise<void> {
+    return this.write(wrap(text, this.columns));
+  }
+
+  /** Returns a buffer for long output. Flush it before you write anything else. */
+  buffered(): OutputBuffer {
+    const { stdout, colours } = this.#streams;
+    const isTerminal = stdout.isTTY === true;
+    const write = (bytes: Uint8Array): void => {
+      this.#hasRows = isTerminal;
+      stdout.write(isTerminal ? Buffer.from(bytes) : bytes);
+    };
+    return new OutputBuffer(write, colours && isTerminal);
+  }
+
+  /** Writes a value as JSON. */
+  writeJson(value: unknown): Promise<void> {
+    return this.write(`${JSON.stringify(value, null, 2)}\n`);
+  }
+
+  /** Writes a line to standard error. */
+  note(line: string): void {
+    const { stderr } = this.#streams;
+    stderr.write(`${this.#printable(wrap(line, stderr.columns), stderr)}\n`);
+  }
+
+  /** Shows how much of a long file is read, until output appears on the same terminal. */
+  showProgress(done: number, total: number): void {
+    const { stderr } = this.#streams;
+    if (!stderr.isTTY || this.#hasRows || total < LONG_FILE) return;
+    const percent = Math.floor((100 * done) / total);
+    if (percent === this.#percent) return;
+    this.#percent = percent;
+    stderr.write(done < total ? `${percent} %\r` : "     \r");
+  }
+
+  /** Writes a warning to standard error. */
+  warn(text: string): void {
+    this.note(`${style("yellow", "warning")}: ${text}`);
+  }
+
+  #printable(text: string, output: Output): string {
+    return toPrintable(text, this.#streams.colours && output.isTTY === true);
+  }
+
+  /** Standard input, piece by piece. On a terminal, prints what it waits for. */
+  chunks(what: string): AsyncIterable<Uint8Array> {
+    const { stdin } = this.#streams;
+    if (this.isInteractive) this.note(`Waiting for ${what} on standard input (end with Ctrl-D) …`);
+    return stdin;
+  }
+
+  /** Whether standard input is a terminal. */
+  get isInteractive(): boolean {
+    return this.#streams.stdin.isTTY === true;
+  }
+
+  /**
+   * All of standard input if something is piped in, otherwise nothing. Doesn't wait for a silent pipe, because programs that
+   * start others may leave one open and never write to it.
+   */
+  async readIfPiped(): Promise<Uint8Array> {
+    const { stdin } = this.#streams;
+    if (this.isInteractive) return new Uint8Array(0);
+    const isSilent = await new Promise<boolean>((resolve, reject) => {
+      const timer = setTimeout(resolve, SILENCE_MS, true);
+      stdin.once("error", reject);
+      // This event also occurs at the end of input.
+      stdin.once("readable", () => {
+        clearTimeout(timer);
+        resolve(false);
+      });
+    });
+    if (!isSilent) return this.read("");
+    stdin.destroy();
+    this.note(`No JSON on standard input after ${SILENCE_MS / 1000} s: starting with the defaults.`);
+    this.note("  --json - waits longer; </dev/null doesn't wait");
+    return new Uint8Array(0);
+  }
+
+  /** All of standard input. */
+  async read(what: string): Promise<Uint8Array> {
+    const chunks: Uint8Array[] = [];
+    for await (const chunk of this.chunks(what)) chunks.push(chunk);
+    return joinBytes(chunks);
+  }
+}

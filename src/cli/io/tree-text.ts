@@ -1,0 +1,22 @@
+import type { Node } from "../../core/trace/index.ts";
+import { eachLine, type TreeOptions } from "../../inspect/render/index.ts";
+import { style } from "./style.ts";
+
+/**
+ * Returns a trace as text with colours, one line per node.
+ * @param options `isBare` leaves out descriptions, except on lines with a problem
+ */
+export function treeText(root: Node, options: TreeOptions & { isBare?: boolean }): string {
+  let text = "";
+  eachLine(root, options, ({ node, branch, range, name, type, value, remarks }) => {
+    const words = options.isBare && !node.notes ? "" : remarks.replaceAll("`", "");
+    const parts = [
+      style("bold", name),
+      type && style("gray", type),
+      value === undefined ? "" : `= ${style("cyan", value)}`,
+    ];
+    const remark = words && (node.notes?.error ? style("red", words) : words);
+    text += `${style("gray", branch)}${[...parts, style("gray", range), remark].filter(Boolean).join(" ")}\n`;
+  });
+  return text;
+}

@@ -1,0 +1,174 @@
+import { Writer } from "../../core/wire/index.ts";
+import { slip } from "./position.ts";
+import { MAX_PARTS, type Spelled } from "./reading.ts";
+
+/** A word between separators. `\x0012` and `%00%12` are pairs. */
+const WORD = /\\x\w+|\\|[^\s\\%,;:|_'"`+()[\]{}<>./-]+|\.{3,}/g;
+const DIGITS = /^(?:[0\\]?x)?([0-9a-f]+)$/i;
+const CUT = /^(?:\.{3,}|…)$/;
+/** Before a row: a name for the bytes, a comment sign or a bullet. */
+const LEAD = /^\s*(?:(?:hex|bytes?|data|payload)\s?[:=]|(?:\/\/|#|--|;|\*|-)\s)/i;
+const REMARK = /\s(?:#|\/\/|\/\*|--|;|<-|=>|->|←|→|=)/;
+const HEADING = /^\s*(?:#|\/\/|;|--|\*\S*\s*\S|\[|\]|=)/;
+const TIME = /^\s*\d{4}-\d\d-\d\d[ T]\d\d:\d\d/;
+/** Hex among words: a run that starts as sizes and offsets do, or is too long for an ID; or eight bytes in pairs. */
+const RUN =
+  /(?<![\w.-])(?:0x)?(?:00[0-9a-f]{14,}|[0-9a-f]{96,})(?![\w-])|(?<![\w.:-])(?:[0-9a-f]{2} ){7,}[0-9a-f]{2}(?![\w-])/i;
+const REPEATED =
+  "expected an offset after *: the number of repeated rows is unknown (hexdump and od print all rows with -v)";
+
+/** A word, or its hex digits, and where it is in the text. */
+interface Piece {
+  text: string;
+  at: number;
+}
+
+interface Row {
+  line: string;
+  /** Index in the text where the line starts. */
+  at: number;
+  hex: Piece[];
+  words: Piece[];
+  /** Whether a remark or other words around the hex were left out. */
+  hasRemark: boolean;
+  hasCut: boolean;
+  isBlank: boolean;
+  /** Whether it starts another piece of bytes. */
+  isStart: boolean;
+}
+
+/** Reads text that is hex and nothing else, with any separators. */
+export function readHex(text: string): Spelled | undefined {
+  if (TIME.test(text)) return undefined;
+  const rows: Row[] = [];
+  for (const row of rowsOf(text)) {
+    if (row.words.length > 0 || row.hasRemark) return undefined;
+    rows.push(row);
+  }
+  const hex = rows.flatMap((row) => row.hex);
+  // `\x00ab` is a byte and two letters.
+  if (/\\x/i.test(text) && hex.length > 1 && hex.some((piece) => piece.text.length !== 2)) return undefined;
+  const read = joined(text, rows);
+  return read?.error && !isMeantAsHex(hex) ? undefined : read;
+}
+
+/** Whether a text that lacks a digit is hex at all, not a number or words such as `face`. */
+function isMeantAsHex(hex: readonly Piece[]): boolean {
+  const all = hex.map(({ text }) => text).join("");
+  const even = hex.filter(({ text }) => text.length % 2 === 0).length;
+  return all.length > 4 && /\d/.test(all) && (hex.length === 1 ? /[a-f]|^0/i.test(all) : even * 2 >= hex.length);
+}
+
+/** Reads hex with remarks after its rows, with one word in it that isn't hex, or in lines among others. */
+export function readHexAmongWords(text: string): Spelled | undefined {
+  if (!/[0-9a-f]{2}/i.test(text)) return undefined;
+  const rows = [...rowsOf(text)];
+  const [bad, ...more] = rows
+    .filter(({ words }) => words.length > 0)
+    .slice(0, MAX_PARTS)
+    .flatMap(({ words }) => words);
+  if (!bad) {
+    const read = rows.some(({ hasRemark }) => hasRemark) && digitsIn(rows) >= 8 ? joined(text, rows) : undefined;
+    return read && !read.error ? { ...read, notes: [...read.notes!, "skipped the remarks after the hex"] } : undefined;
+  }
+  return withSlip(text, rows, bad, more) ?? inLines(text, rows);
+}
+
+/** Hex with one word in it that isn't: the bytes before it are kept. */
+function withSlip(text: string, rows: readonly Row[], bad: Piece, more: readonly Piece[]): Spelled | undefined {
+  const isStar = bad.text === "*" && more.every((word) => word.text === "*");
+  const count = rows.reduce((sum, { hex }) => sum + hex.length, 0);
+  if (!isStar && (more.length > 0 || count < 4 || bad.text.length > 8)) return undefined;
+  const before = rows.map((row) => ({ ...row, hex: row.hex.filter(({ at }) => at < bad.at) }));
+  const read = joined(text, before);
+  if (!read || read.error) return undefined;
+  return { ...read, error: slip(text, bad.at, isStar ? REPEATED : `expected hex, got ${bad.text}`) };
+}
+
+/** Lines of hex among lines of words, or long runs of it within them. */
+function inLines(text: string, rows: readonly Row[]): Spelled | undefined {
+  const found = rows.map((row): Row => {
+    const isRow = row.words.length === 0 && (digitsIn([row]) >= 16 || /^\s*(?:0x|\\x)[0-9a-f]{8}/i.test(row.line));
+    if (isRow || row.isBlank) return row;
+    const run = RUN.exec(row.line);
+    // 32 digits are an ID.
+    const inner = run && run[0].length !== 32 ? rowOf(run[0], row.at + run.index) : undefined;
+    return inner ? { ...inner, isStart: true } : { ...row, hex: [], isBlank: !HEADING.test(row.line) };
+  });
+  const read = joined(text, found);
+  if (!read || read.error) return undefined;
+  const first = found.findIndex(({ hex }) => hex.length > 0) + 1;
+  return { ...read, notes: [...read.notes!, `found hex in line ${first} and skipped the words around it`] };
+}
+
+function digitsIn(rows: readonly Row[]): number {
+  return rows.reduce((sum, { hex }) => sum + hex.reduce((own, { text }) => own + text.length, 0), 0);
+}
+
+function* rowsOf(text: string): Generator<Row> {
+  let at = 0;
+  for (const line of text.split("\n")) {
+    yield rowOf(line, at);
+    at += line.length + 1;
+  }
+}
+
+function rowOf(line: string, at: number): Row {
+  const isBlank = line.trim() === "";
+  const row: Row = { line, at, hex: [], words: [], hasRemark: false, hasCut: false, isBlank, isStart: false };
+  if (isBlank) return row;
+  const lead = LEAD.exec(line)?.[0].length ?? 0;
+  const remark = line.slice(lead).search(REMARK);
+  const end = remark < 0 ? line.length : lead + remark;
+  row.hasRemark = end < line.length;
+  const content = line.slice(0, end);
+  WORD.lastIndex = lead;
+  for (let match = WORD.exec(content); match; match = WORD.exec(content)) {
+    const digits = DIGITS.exec(match[0])?.[1];
+    if (CUT.test(match[0])) row.hasCut = true;
+    else if (digits !== undefined) row.hex.push({ text: digits, at: at + match.index });
+    else if (row.hex.length > 0 && /\s{2}|\t/.test(content.slice(Math.max(match.index - 2, 0), match.index))) {
+      row.hasRemark = true;
+      break;
+    } else row.words.push({ text: match[0], at: at + match.index });
+  }
+  // A heading between rows doesn't separate them.
+  if (row.hex.length === 0 && HEADING.test(line)) return { ...row, words: [], hasRemark: true };
+  return row;
+}
+
+/** The bytes of the rows: a blank line starts another piece, unless every second line is blank. */
+function joined(text: string, rows: readonly Row[]): Spelled | undefined {
+  const filled = rows.filter(({ hex }) => hex.length > 0);
+  const blank = rows.slice(rows.indexOf(filled[0]!), rows.indexOf(filled.at(-1)!)).filter(({ isBlank }) => isBlank);
+  const isDoubleSpaced = filled.length > 2 && blank.length >= filled.length - 1;
+  const pieces: Piece[][] = [];
+  let isOpen = false;
+  for (const { hex, isBlank, isStart } of rows) {
+    if (isBlank && !isDoubleSpaced) isOpen = false;
+    if (hex.length === 0) continue;
+    if (!isOpen || isStart) pieces.push([]);
+    for (const piece of hex) pieces.at(-1)!.push(piece);
+    isOpen = true;
+  }
+  const isRun = filled.every(({ hex }) => hex.length === 1);
+  const [first, ...more] = pieces.slice(0, MAX_PARTS + 1).map((piece) => bytesOf(text, piece, isRun));
+  if (!first) return undefined;
+  const notes = rows.some(({ hasCut }) => hasCut) ? ["bytes are missing where the text has …"] : [];
+  return { ...first, format: "hex", notes, more: more.map(({ bytes }) => bytes) };
+}
+
+/** @param isRun whether lines are one run of digits, which may be wrapped in the middle of a byte */
+function bytesOf(text: string, hex: readonly Piece[], isRun: boolean): Pick<Spelled, "bytes" | "error"> {
+  const sink = new Writer(hex.length);
+  const words = isRun ? [{ text: hex.map((piece) => piece.text).join(""), at: hex[0]!.at }] : hex;
+  for (const { text: digits, at } of words) {
+    for (let i = 0; i + 1 < digits.length; i += 2) sink.int8(Number.parseInt(digits.slice(i, i + 2), 16));
+    if (digits.length % 2 === 0) continue;
+    return {
+      bytes: sink.finish(),
+      error: slip(text, at, `expected an even number of hex digits, got ${digits.length}`),
+    };
+  }
+  return { bytes: sink.finish() };
+}

@@ -1,0 +1,46 @@
+import type { Catalog } from "../../core/catalog/index.ts";
+import { hasOwnSize } from "../../core/protocol/index.ts";
+import type { NodeBudget } from "../../core/trace/index.ts";
+import { findCandidates, type Hint, MARGIN } from "./candidates.ts";
+import type { Verdict } from "./explanation.ts";
+import { foreignVerdict, unknownBytes } from "./foreign.ts";
+import { messageAnswers } from "./message-answer.ts";
+import { modelOf } from "./model.ts";
+import { explainFewBytes } from "./numbers.ts";
+import { otherAnswers } from "./other-answers.ts";
+import { PricedBytes } from "./priced-bytes.ts";
+
+/** The work that is left for an explanation: nodes of trees, and steps of the search. */
+export interface Budget extends NodeBudget {
+  steps: number;
+}
+
+/** An answer is likely if the next one costs this many bits more. With {@link MARGIN} more, it is certain. */
+const LIKELY = 3;
+const SHOWN = 3;
+/** Price of bytes that aren't Kafka's. An exact size raises it. Otherwise it falls, because long inputs fit more by chance. */
+const NOT_KAFKA = 21;
+/** Only the first bytes of a larger input are measured. */
+const MAX_MEASURED = 2 << 20;
+
+/** Explains bytes that are one thing: a frame, a body, record batches. The likeliest verdict comes first. */
+export function explainBytes(catalog: Catalog, bytes: Uint8Array, budget: Budget, hint: Hint): Verdict[] {
+  const isSized = hasOwnSize(bytes);
+  const isTold = hint.name !== undefined && hint.trust === 1;
+  const plain = isTold ? undefined : (explainFewBytes(catalog, bytes) ?? (isSized ? undefined : foreignVerdict(bytes)));
+  if (plain) return [plain];
+  const priced = new PricedBytes(modelOf(catalog).prices, bytes.subarray(0, MAX_MEASURED));
+  const unexplained = NOT_KAFKA + (isSized ? MARGIN : -1.5 * Math.log2(1 + priced.size)) + priced.rawBits();
+  const answers = [
+    ...messageAnswers(catalog, findCandidates(catalog, priced, isSized, hint, budget), bytes, budget),
+    ...(isTold ? [] : otherAnswers(catalog, priced, bytes, budget)),
+  ].sort((a, b) => a.bits - b.bits);
+  const best = answers[0]?.bits ?? Infinity;
+  if (best >= unexplained) return [unknownBytes(bytes)];
+  const gap = Math.min(answers[1]?.bits ?? Infinity, unexplained) - best;
+  const certainty = gap >= MARGIN ? "certain" : gap >= LIKELY ? "likely" : "possible";
+  return answers
+    .slice(0, SHOWN)
+    .filter(({ bits }) => bits < best + MARGIN)
+    .map(({ bits, describe }, i) => ({ ...describe(i === 0 ? certainty : "possible"), bits }));
+}

@@ -1,0 +1,119 @@
+import type { Direction } from "../../core/catalog/index.ts";
+import type { CompressionType } from "../../core/compression/index.ts";
+import type { WireError } from "../../core/error/index.ts";
+import type { Found, Node } from "../../core/trace/index.ts";
+import type { ByteEdit } from "../../core/wire/index.ts";
+
+/** Kind of input. */
+export type VerdictKind =
+  | "request"
+  | "response"
+  | "message"
+  | "records"
+  | "frames"
+  | "sasl"
+  | "foreign"
+  | "number"
+  | "log-line"
+  | "unknown";
+
+/**
+ * How sure a verdict is. `certain`: take it as a fact. `likely`: no other reading is close. `possible`: others are nearly as
+ * good, and follow it. `unknown`: nothing fits.
+ */
+export type Certainty = "certain" | "likely" | "possible" | "unknown";
+
+/** How to read bytes. It has the form of the editor's `Subject`, so the editor can open it as it is. */
+export type Reading =
+  | { kind: "frame"; api: string; direction: Direction; version: number; sizePrefix: boolean; headerVersion: number }
+  /** A message without a header: a body such as `FetchResponse`, or what a log holds. */
+  | { kind: "message"; name: string; version: number; stored: boolean }
+  | { kind: "records" };
+
+/** A correction of the bytes. */
+export interface Fix {
+  /** `Remove 00 at 0x8`. */
+  text: string;
+  /** Each edit applies to the bytes that the one before it left. */
+  edits: readonly ByteEdit[];
+}
+
+/** Bytes and their decoded form. */
+export interface DecodedBytes {
+  bytes: Uint8Array;
+  root: Node;
+  /** The faults in them, with their paths. */
+  findings: readonly Found[];
+  error: WireError | undefined;
+  /** Compression types in the records that aren't loaded. */
+  missing?: ReadonlySet<CompressionType>;
+}
+
+/** One thing that the input may be. */
+export interface Verdict {
+  kind: VerdictKind;
+  certainty: Certainty;
+  /** The answer: `Fetch response v12`, `Heartbeat, AddOffsetsToTxn or EndTxn response`, `TLS ClientHello`. */
+  title: string;
+  /** The faults and their places, the main one first. */
+  faults: readonly string[];
+  /** Meaning and evidence. */
+  why: readonly string[];
+  /** Steps that solve the problem. */
+  advice: readonly string[];
+  /** Correction of the bytes. */
+  fix?: Fix | undefined;
+  /** Message, version and framing that the bytes were decoded with. */
+  reading?: Reading | undefined;
+  /** The APIs or messages with this layout, the likeliest first. The reading has the first one. */
+  names?: readonly string[];
+  /** The versions of the first one that have this layout. */
+  versions?: readonly number[];
+  /** The bits that it takes to explain the bytes like this. The fewer, the likelier. */
+  bits?: number;
+  /** The tree of the bytes, if they have one. */
+  decoded?: DecodedBytes | undefined;
+}
+
+/** Explanation of an input. */
+export interface Explanation {
+  /** How the bytes were written: `xxd output`. Undefined if the input has none. */
+  format: string | undefined;
+  notes: readonly string[];
+  /** The bytes that the verdicts are about. If there are several frames, the bytes of all. */
+  bytes: Uint8Array | undefined;
+  /** The likeliest one comes first. */
+  verdicts: readonly Verdict[];
+  /** If there are several frames: each one with its own verdicts, in order. */
+  frames: readonly { start: number; end: number; verdicts: readonly Verdict[] }[];
+}
+
+/** The message that somebody expects in the bytes. */
+export interface Expected {
+  /** The name of an API, or of a message: `Fetch`, `FetchResponse`, `GroupMetadataValue`. */
+  name?: string | undefined;
+  version?: number | undefined;
+  direction?: Direction | undefined;
+}
+
+/** Options of `explain`. */
+export interface ExplainOptions {
+  as?: Expected | undefined;
+}
+
+/** One thing that bytes may be, and its price. Only the cheapest ones are decoded and described. */
+export interface Answer {
+  bits: number;
+  describe: (certainty: Certainty) => Verdict;
+}
+
+/** Returns a verdict without faults. */
+export function verdictOf(
+  kind: VerdictKind,
+  certainty: Certainty,
+  title: string,
+  why: readonly string[] = [],
+  advice: readonly string[] = [],
+): Verdict {
+  return { kind, certainty, title, faults: [], why, advice };
+}

@@ -1,0 +1,45 @@
+import { recognizeForeign } from "../../core/conversation/index.ts";
+import { decodeUtf8, Reader, toHex } from "../../core/wire/index.ts";
+import { counted } from "../render/index.ts";
+import { type Verdict, verdictOf } from "./explanation.ts";
+import { quote } from "./quote.ts";
+
+const CAPTURE = "Run kwire capture FILE to see the Kafka messages in it.";
+const UNPACK = "If it is a packet capture, run kwire capture FILE. Otherwise decompress it.";
+
+/** Files by their first four bytes. */
+const FILES: readonly (readonly [start: RegExp, title: string, advice: string])[] = [
+  [/^(?:d4c3|4d3c)b2a1|^a1b2(?:c3d4|3c4d)/, "Packet capture (pcap)", CAPTURE],
+  [/^0a0d0d0a/, "Packet capture (pcapng)", CAPTURE],
+  [/^1f8b08/, "gzip data", UNPACK],
+  [/^28b52ffd/, "zstd data", UNPACK],
+];
+/** A shorter run of zeros can be a valid message. */
+const MANY_ZEROS = 32;
+
+/** Recognizes bytes that can't be a Kafka message: a known kind of file, another protocol, zeros. */
+export function foreignVerdict(bytes: Uint8Array): Verdict | undefined {
+  const [, title, advice] = FILES.find(([start]) => start.test(toHex(bytes.subarray(0, 4)))) ?? [];
+  if (title) return verdictOf("foreign", "certain", title, [], [advice!]);
+  if (bytes.length >= MANY_ZEROS && bytes.every((byte) => byte === 0))
+    return verdictOf("foreign", "certain", `${bytes.length} zero bytes`, [
+      "A preallocated index or segment ends like this.",
+    ]);
+  const found = recognizeForeign(bytes);
+  return (
+    found &&
+    verdictOf("foreign", "certain", found.what.replace(/^an? /, ""), [`Not Kafka: ${found.why}.`], [found.advice])
+  );
+}
+
+/** Describes bytes that nothing explains. */
+export function unknownBytes(bytes: Uint8Array): Verdict {
+  const { text, broken } = decodeUtf8(bytes.subarray(0, 1000));
+  if (!broken && /^[\P{Cc}\s]+$/u.test(text))
+    return verdictOf("foreign", "certain", "Plain text", [`Not Kafka: ${quote(text)}`]);
+  const why = ["These bytes don't match any Kafka message or record batch."];
+  const id = bytes.length > 6 && bytes[0] === 0 ? new Reader(bytes, 1).int32() : 0;
+  if (id > 0 && id < 1_000_000) why.push(`It may be a record value in Schema Registry format, with schema ID ${id}.`);
+  const advice = 'To find the wrong byte, name the message you expected: kwire explain --as "Fetch 12 response"';
+  return verdictOf("unknown", "unknown", counted(bytes.length, "unknown byte"), why, [advice]);
+}

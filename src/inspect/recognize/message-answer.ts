@@ -1,0 +1,128 @@
+import { type Catalog, headerVersionOf } from "../../core/catalog/index.ts";
+import { type Node, type NodeBudget, walk } from "../../core/trace/index.ts";
+import { Reader } from "../../core/wire/index.ts";
+import type { Candidate } from "./candidates.ts";
+import { decodeReading } from "./decode-reading.ts";
+import { type Answer, type Certainty, type Reading, type Verdict, verdictOf } from "./explanation.ts";
+import { faultsOf } from "./faults.ts";
+import { applyFix, fixOf } from "./fix.ts";
+import { modelOf } from "./model.ts";
+
+/** Versions that cost this many bits more than the likeliest one aren't named. */
+const FAR = 8;
+const MAX_NAMES = 3;
+
+/** Returns an answer for each message. Candidates with the same layout are one answer, and so are those with the same name. */
+export function messageAnswers(
+  catalog: Catalog,
+  candidates: readonly Candidate[],
+  bytes: Uint8Array,
+  budget: NodeBudget,
+): Answer[] {
+  const groups: Candidate[][] = [];
+  for (const candidate of candidates) {
+    const { name, type, layout } = candidate.pattern;
+    const isAlike = (first: Candidate): boolean =>
+      first.pattern.type === type &&
+      (first.pattern.name === name || (first.pattern.layout === layout && !namesItself(first)));
+    const group = groups.find(([first]) => isAlike(first!));
+    if (group) group.push(candidate);
+    else groups.push([candidate]);
+  }
+  return groups.map((group) => {
+    const least = group[0]!.bits;
+    const bits = least - Math.log2(group.reduce((sum, other) => sum + 2 ** (least - other.bits), 0));
+    return { bits, describe: (certainty) => messageVerdict(catalog, group, bytes, budget, certainty) };
+  });
+}
+
+function namesItself({ pattern, framing }: Candidate): boolean {
+  return pattern.type === "request" && framing !== "body";
+}
+
+function messageVerdict(
+  catalog: Catalog,
+  group: readonly Candidate[],
+  bytes: Uint8Array,
+  budget: NodeBudget,
+  certainty: Certainty,
+): Verdict {
+  const best = group[0]!;
+  const { type, layout } = best.pattern;
+  const near = [...new Set(group.map(({ pattern }) => pattern.name))];
+  const alike = namesItself(best) ? [] : modelOf(catalog).patterns.filter((pattern) => pattern.layout === layout);
+  const names = [...new Set([...near, ...alike.map(({ name }) => name)])];
+  const [version, least] = best.versions.reduce((a, b) => (b[1] < a[1] ? b : a));
+  const versions = group
+    .filter(({ pattern, framing }) => pattern.name === near[0] && pattern.layout === layout && framing === best.framing)
+    .flatMap((own) => own.versions.flatMap(([version, bits]) => (bits < least + FAR ? version : [])))
+    .sort((a, b) => a - b);
+  const reading = readingOf(catalog, best, version);
+  // With a wrong size, the tree would end too early.
+  const sized = best.faults.size && best.faults.size !== "truncated" && fixOf(bytes, undefined, true);
+  const decoded = { ...decodeReading(catalog, reading, sized ? applyFix(bytes, sized) : bytes, budget), bytes };
+  if (sized) decoded.root.children[0]!.children[0]!.value = new Reader(bytes).int32();
+  const title = [
+    listed(near),
+    (type !== "message" || near.length > MAX_NAMES) && type,
+    near.length === 1 && versionsText(versions),
+  ]
+    .filter(Boolean)
+    .join(" ");
+  // After a fault, the values aren't what the writer meant.
+  const why = factsOf(catalog, decoded.root, best.faults.edit?.at ?? Infinity);
+  if (best.framing === "body") why.push("This is a body without size and header.");
+  if (reading.kind === "frame" && !reading.sizePrefix) why.push("It has no size in front.");
+  const isGuess = best.faults.rest === undefined && !namesItself(best);
+  const { faults, fix } = faultsOf(catalog, best, reading, decoded, budget);
+  return {
+    ...verdictOf(type, isGuess ? "possible" : certainty, title, why),
+    faults,
+    fix,
+    reading,
+    names,
+    versions,
+    decoded,
+  };
+}
+
+function readingOf(catalog: Catalog, { pattern: { name, type }, framing }: Candidate, version: number): Reading {
+  if (type === "message") return { kind: "message", name, version, stored: framing !== "body" };
+  const api = catalog.api(name);
+  if (framing === "body") return { kind: "message", name: api[type].name, version, stored: false };
+  const headerVersion = headerVersionOf(catalog, api, type, version);
+  return { kind: "frame", api: name, direction: type, version, sizePrefix: framing !== "header", headerVersion };
+}
+
+/** Returns the IDs in the header and the first error of a message, up to a position. */
+function factsOf(catalog: Catalog, root: Node, before: number): string[] {
+  const values: Record<string, unknown> = {};
+  walk(root, ({ of, value, end }, above) => {
+    if (
+      of.kind === "field" &&
+      end <= before &&
+      (of.name === "ErrorCode" || (above.length === 2 && above[1]!.of.kind === "header"))
+    )
+      values[of.key] ||= value;
+  });
+  const { correlationId, clientId, errorCode } = values;
+  const error = errorCode ? catalog.findError(Number(errorCode)) : undefined;
+  const client = clientId === undefined ? "" : `, client ID ${JSON.stringify(clientId)}`;
+  const facts = error ? [`It has the error ${error.name} (${error.code}). ${error.about}`] : [];
+  return correlationId === undefined ? facts : [...facts, `Correlation ID ${correlationId}${client}.`];
+}
+
+/** `Heartbeat, AddOffsetsToTxn or EndTxn`. */
+function listed(names: readonly string[]): string {
+  if (names.length === 1) return names[0]!;
+  const isLong = names.length > MAX_NAMES;
+  const last = isLong ? "a similar" : names.at(-1);
+  return `${names.slice(0, isLong ? MAX_NAMES - 1 : -1).join(", ")} or ${last}`;
+}
+
+/** `v3`, `v0 to v3`, `v0, v2`. */
+function versionsText(versions: readonly number[]): string {
+  const isRun = versions.every((version, i) => i === 0 || version === versions[i - 1]! + 1);
+  if (isRun && versions.length > 2) return `v${versions[0]} to v${versions.at(-1)}`;
+  return versions.map((version) => `v${version}`).join(", ");
+}

@@ -1,0 +1,86 @@
+import type { Catalog } from "../../core/catalog/index.ts";
+import { FRAME_SIZE, hasOwnSize, readSaslToken, traceRequestHeader } from "../../core/protocol/index.ts";
+import { createNode, formatPart, isFault, type NodeBudget } from "../../core/trace/index.ts";
+import { formatUuid } from "../../core/wire/index.ts";
+import { findingText } from "../render/index.ts";
+import { decodeReading } from "./decode-reading.ts";
+import { type Answer, type Certainty, type Verdict, verdictOf } from "./explanation.ts";
+import { decodingFaults } from "./faults.ts";
+import { keyReasons } from "./numbers.ts";
+import type { PricedBytes } from "./priced-bytes.ts";
+
+/** Prices in bits. Those of the bytes are added. */
+const UNKNOWN_API = 15;
+const ONLY_HEADER = 5;
+const ONLY_UUID = 10;
+
+/** Returns what bytes may be besides a known message: records, a SASL token, a header, a UUID. */
+export function otherAnswers(catalog: Catalog, priced: PricedBytes, bytes: Uint8Array, budget: NodeBudget): Answer[] {
+  const answers: Answer[] = [];
+  const add = (bits: number, describe: Answer["describe"]): unknown => answers.push({ bits, describe });
+  const batch = priced.batchBits(0, priced.size);
+  if (batch < 0) add(batch + priced.rawBits(), (certainty) => recordsVerdict(catalog, bytes, budget, certainty));
+  const start = bytes.length > 4 && hasOwnSize(bytes) ? 4 : 0;
+  const token = saslVerdict(bytes, start);
+  if (token) add(priced.rawBits(start), (certainty) => ({ ...token, certainty }));
+  const [key, version, clientEnd] = [priced.int(4, 2), priced.int(6, 2), 14 + priced.int(12, 2)];
+  if (start > 0 && !catalog.findApi(key) && version >= 0 && clientEnd > 14 && clientEnd <= bytes.length)
+    add(
+      UNKNOWN_API + priced.rawBits(6, 12) + priced.textBits(14, clientEnd) + priced.rawBits(clientEnd),
+      (certainty) => ({
+        ...verdictOf("message", certainty, `Request with unknown API key ${key}, v${version}`, keyReasons(key)),
+        decoded: { bytes, root: traceRequestHeader(catalog, bytes), findings: [], error: undefined },
+      }),
+    );
+  if (bytes.length === 8 && [0, 4, 8].includes(priced.int(0, 4)))
+    add(ONLY_HEADER + priced.rawBits(4), (certainty) =>
+      verdictOf("message", certainty, "Response header without a body", [
+        `Size ${priced.int(0, 4)}, correlation ID ${priced.int(4, 4)}.`,
+      ]),
+    );
+  if (bytes.length === 16)
+    add(ONLY_UUID + priced.uuidBits(0), (certainty) =>
+      verdictOf("number", certainty, "UUID", [`Kafka prints it as ${formatUuid(bytes)}.`]),
+    );
+  return answers;
+}
+
+function recordsVerdict(catalog: Catalog, bytes: Uint8Array, budget: NodeBudget, certainty: Certainty): Verdict {
+  const reading = { kind: "records" } as const;
+  const decoded = decodeReading(catalog, reading, bytes, budget);
+  const count = Number(decoded.root.value);
+  const batches = count > 1 ? `${count} record batches` : "Record batch";
+  const remarks =
+    decoded.root.children
+      .at(-1)
+      ?.notes?.findings.filter((finding) => !isFault(finding))
+      .map(findingText) ?? [];
+  // Brokers truncate the last batch of a response, but never the only one.
+  const why = count > 0 ? remarks.map((text) => `At the end: ${text}, which is normal.`) : [];
+  const cut = count > 0 ? [] : remarks.map((text) => `The input is ${text}. Or the length at byte 0x8 is too high.`);
+  const title = bytes[16] === 2 ? batches : `Message set of magic ${bytes[16]}`;
+  return {
+    ...verdictOf("records", certainty, title, why),
+    faults: [...cut, ...decodingFaults(decoded)],
+    reading,
+    decoded,
+  };
+}
+
+/** A SASL token on its own, or after an int32 length, as brokers before ApiVersions had it. */
+function saslVerdict(bytes: Uint8Array, start: number): Verdict | undefined {
+  const token = readSaslToken({ bytes, start, end: bytes.length });
+  if (!token) return undefined;
+  const facts = token.nodes
+    .flatMap(({ of, value }) => ("secret" in of && !of.secret && value ? [`${of.name}=${String(value)}`] : []))
+    .join(" ");
+  const title = `SASL/${token.mechanism} token`;
+  const root = createNode(formatPart("bytes", title, ""), 0, bytes.length);
+  root.children = [...(start > 0 ? [createNode(FRAME_SIZE, 0, 4, bytes.length - 4)] : []), ...token.nodes];
+  const why = `It has ${start > 0 ? "an int32 length" : "no length"} and no Kafka header${facts ? `: ${facts}` : ""}.`;
+  const advice = "Send it inside a SaslAuthenticate request. Brokers only read a bare token after SaslHandshake v0.";
+  return {
+    ...verdictOf("sasl", "possible", title, [why], [advice]),
+    decoded: { bytes, root, findings: [], error: undefined },
+  };
+}

@@ -1,0 +1,106 @@
+import {
+  type Api,
+  type Catalog,
+  formatVersions,
+  prefixOfMessage,
+  type VersionReleases,
+} from "../../core/catalog/index.ts";
+import type { Specimen } from "../../core/protocol/index.ts";
+import { type MessageSchema, VersionRange } from "../../core/schema/index.ts";
+import { counted } from "./words/index.ts";
+
+/** A fact on a page: its label and value. */
+export interface Fact {
+  label: string;
+  value: string;
+}
+
+/** Returns the facts on an API's page, in order. */
+export function apiFacts(catalog: Catalog, api: Api, request: Specimen, response: Specimen): Fact[] {
+  const { schema, version } = request.layout;
+  return [
+    { label: "API key", value: String(api.apiKey) },
+    { label: "Encoded at", value: `v${version}` },
+    { label: "Flexible versions", value: String(schema.flexibleVersions) },
+    { label: "Headers", value: `req v${request.headerVersion}, resp v${response.headerVersion}` },
+    { label: "Request versions", value: versionsText(catalog, api.request) },
+    { label: "Response versions", value: versionsText(catalog, api.response) },
+    { label: "Request size", value: counted(request.bytes.length, "byte") },
+    { label: "Response size", value: counted(response.bytes.length, "byte") },
+    ...(schema.listeners.length > 0 ? [{ label: "Listeners", value: schema.listeners.join(", ") }] : []),
+    ...releaseFacts(catalog, schema.name, version),
+  ];
+}
+
+/** Returns the facts on the page of any other message. */
+export function messageFacts(catalog: Catalog, { layout, bytes }: Specimen): Fact[] {
+  const { schema, version } = layout;
+  const artifact = catalog.artifactOf(schema.name);
+  const key = schema.apiKey === undefined ? [] : [{ label: keyLabel(schema), value: String(schema.apiKey) }];
+  const prefix = prefixOfMessage(schema, version);
+  return [
+    { label: "Kind", value: schema.type },
+    ...key,
+    { label: "Encoded at", value: `v${version}` },
+    { label: "Flexible versions", value: String(schema.flexibleVersions) },
+    { label: "Versions", value: versionsText(catalog, schema) },
+    { label: "Size", value: counted(bytes.length, "byte") },
+    ...(prefix.length > 0
+      ? [{ label: "Comes after", value: prefix.map(([name, type]) => `${name} ${type}`).join(", ") }]
+      : []),
+    ...(artifact ? [{ label: "Comes with", value: artifact }] : []),
+    ...releaseFacts(catalog, schema.name, version),
+  ];
+}
+
+/** `4-18; 0-3 removed`. */
+function versionsText(catalog: Catalog, { name }: MessageSchema): string {
+  const now = catalog.messages.get(name)?.validVersions ?? VersionRange.none;
+  const removed = catalog.versions(name).filter((version) => !now.contains(version));
+  if (removed.length === 0) return String(now);
+  return `${now.isEmpty ? "" : `${now}; `}${formatVersions(removed)} removed`;
+}
+
+function releaseFacts(catalog: Catalog, name: string, version: number): Fact[] {
+  const releases = catalog.releasesOf(name, version);
+  return releases ? [{ label: "Kafka releases", value: formatReleases(releases) }] : [];
+}
+
+/** `2.7 and later`, `0.8.0 to 3.9, removed in 4.0`, `3.9 and later, stable since 4.0`. */
+export function formatReleases({ first, last, removedIn, stableFrom }: VersionReleases): string {
+  const span = removedIn === undefined ? `${first} and later` : first === last ? first : `${first} to ${last}`;
+  const stable =
+    stableFrom === undefined ? ", never stable" : stableFrom === first ? "" : `, stable since ${stableFrom}`;
+  return `${span}${stable}${removedIn === undefined ? "" : `, removed in ${removedIn}`}`;
+}
+
+function keyLabel(schema: MessageSchema): string {
+  return schema.type === "metadata"
+    ? "Record type"
+    : schema.type.startsWith("coordinator")
+      ? "Coordinator type"
+      : "API key";
+}
+
+/** Returns the first paragraph of a page. It describes the sample, and how the version affects its bytes. */
+export function openingParagraph(flexible: boolean, version: number, framed: boolean): string {
+  const subject = framed ? "the request and the response" : "the message";
+  const sample =
+    `This page encodes the smallest legal instance of ${subject}: numeric fields are zero, strings and byte arrays are ` +
+    "empty, every array carries exactly one sample element, and any records field holds one empty 61-byte RecordBatch v2.";
+  const meaning = flexible
+    ? `Version ${version} is a flexible version, so every struct is terminated by a uvarint tagged-field count and strings ` +
+      "and arrays carry compact length-plus-one prefixes."
+    : `Version ${version} isn't a flexible version, so strings carry int16 lengths, byte arrays and arrays carry int32 ` +
+      "lengths, and there are no tagged fields.";
+  const size = framed ? " Sizes below include the leading int32 size prefix." : "";
+  return `${sample} ${meaning}${size}`;
+}
+
+/** Returns the title of a message's bytes: `VoteRequest v2, request header v2, 83 bytes on the wire`. */
+export function caption(specimen: Specimen): string {
+  const { layout, direction, headerVersion, bytes } = specimen;
+  const size = counted(bytes.length, "byte");
+  if (direction === undefined) return `${layout.name} v${layout.version}, ${size}`;
+  return `${layout.name} v${layout.version}, ${direction} header v${headerVersion}, ${size} on the wire`;
+}

@@ -1,0 +1,166 @@
+import { counted, grouped } from "../../core/error/index.ts";
+import type { Dissection, ExchangeRow, Loss, TrafficEvent } from "../dissect/index.ts";
+import { formatMicroseconds } from "./format-time.ts";
+import { flawText, someOf } from "./row-text.ts";
+import { isUnread } from "./verdict.ts";
+
+/** A part of the traffic that couldn't be read: what, why, and what to do. */
+export interface Blindspot {
+  /** Such as `tls`, `lost-bytes` or `topic-ids`. */
+  kind: string;
+  text: string;
+  /** The first places. */
+  details: string[];
+  /** False if every capture of this kind has it, such as the exchanges that began before it. */
+  isFault: boolean;
+}
+
+/** Further places are only counted. */
+const MAX_LISTED = 5;
+const MAX_NAMES = 10_000;
+
+/** Keeps track of what couldn't be read, so that nothing is lost silently. */
+export class Coverage {
+  exchanges = 0;
+  /** Fetches whose session began before the capture, and has named no topic since. */
+  fetchesWithoutTopic = 0;
+  #responses = 0;
+  #notCaptured = 0;
+  #withUnnamed = 0;
+  #damaged = 0;
+  #hasUnknown = false;
+  #refusals = 0;
+  readonly #unnamed = new Set<string>();
+  readonly #refusing = new Set<string>();
+  readonly #listed: string[] = [];
+
+  add(event: TrafficEvent): void {
+    if (event.kind === "refused" && event.how === "reset" && ++this.#refusals < MAX_NAMES)
+      this.#refusing.add(event.connection.broker.text);
+    if (event.kind !== "exchange") return;
+    const row = event.exchange;
+    this.exchanges++;
+    if (row.outcome === "response") this.#responses++;
+    if (row.outcome === "not-captured") this.#notCaptured++;
+    if (row.sessionTopics?.length === 0 && !row.connection.hasStart) this.fetchesWithoutTopic++;
+    if (row.unnamedTopics.length > 0) {
+      this.#withUnnamed++;
+      for (const id of row.unnamedTopics) if (this.#unnamed.size < MAX_NAMES) this.#unnamed.add(id);
+    }
+    if (row.flaws.length === 0) return;
+    for (const flaw of row.flaws.filter((flaw) => isUnread(row, flaw))) {
+      this.#hasUnknown ||= flaw.kind === "unknown";
+      this.addDamage(row, flawText(flaw));
+    }
+  }
+
+  /** Reports that a part of an exchange couldn't be read or written. */
+  addDamage({ number }: ExchangeRow, reason: string): void {
+    if (++this.#damaged <= MAX_LISTED) this.#listed.push(`exchange ${number}: ${reason}`);
+  }
+
+  /** Accounts for every packet and byte. */
+  sum({ capture, counts }: Dissection): string {
+    const { packets, otherPackets } = capture.counts;
+    const parts = [`${grouped(counts.frames)} in Kafka messages`, `${grouped(counts.notRead)} not read`];
+    for (const [what, count] of counts.foreign) parts.push(`${grouped(count)} in ${what}`);
+    const others = otherPackets > 0 ? ` (${otherPackets} without a TCP segment)` : "";
+    const found = `${counted(this.exchanges, "exchange")} in ${counted(packets, "packet")}${others}`;
+    return `${found}. TCP data: ${grouped(counts.total)} bytes = ${parts.join(" + ")}.`;
+  }
+
+  /** Lists what couldn't be read, the faults first. */
+  blindspots(dissection: Dissection): Blindspot[] {
+    const found = [...inPackets(dissection), ...this.#inExchanges(dissection)];
+    return found.sort((a, b) => Number(b.isFault) - Number(a.isFault));
+  }
+
+  *#inExchanges({ counts }: Dissection): Generator<Blindspot> {
+    if (this.#damaged > 0) {
+      const more = this.#damaged > MAX_LISTED ? [`and ${this.#damaged - MAX_LISTED} more`] : [];
+      yield fault(
+        "damaged",
+        `${counted(this.#damaged, "message")} couldn't be read completely. Use --tree NUMBER to see why:`,
+        [...this.#listed, ...more],
+      );
+    }
+    if (this.#hasUnknown)
+      yield note("newer-kafka", "To read the messages of a newer Kafka or a fork, pass its schemas with --schemas.");
+    if (this.#notCaptured > 0 && counts.missing + counts.droppedConnections === 0) {
+      const what =
+        this.#responses === 0
+          ? "No request has a response."
+          : `The capture lacks ${counted(this.#notCaptured, "response")}.`;
+      yield fault("one-direction", `${what} Check that your capture filter includes both directions.`);
+    }
+    if (this.#withUnnamed > 0)
+      yield note(
+        "topic-ids",
+        `${counted(this.#unnamed.size, "topic ID")} had no name, in ${counted(this.#withUnnamed, "exchange")}. Filter by the ID, or capture for 5 minutes into a file: clients ask for names that often.`,
+        [someOf([...this.#unnamed], MAX_LISTED)],
+      );
+    if (this.#refusals > 0)
+      yield note(
+        "refused",
+        `${counted(this.#refusals, "attempt")} to connect got a reset, at ${someOf([...this.#refusing], MAX_LISTED)}.`,
+      );
+    else if (this.exchanges === 0 && counts.total === 0)
+      yield note("empty", "The capture has no TCP data. Check its interface and its filter.");
+  }
+}
+
+function* inPackets({ capture, counts }: Dissection): Generator<Blindspot> {
+  const { losses, unread, missing, atEdges, unidentified, largestUnidentified, droppedConnections } = counts;
+  if (losses.length > 0) {
+    const rest = losses.reduce((left, loss) => left - loss.unread - loss.missing, unread + missing);
+    const cause =
+      missing > 0
+        ? `The capture is missing ${grouped(missing)} bytes: packets were dropped or truncated.`
+        : "Some bytes weren't read: they aren't Kafka messages, or no request waits for them.";
+    yield fault("lost-bytes", cause, [
+      ...losses.map(lossText),
+      ...(rest > 0 ? [`and ${grouped(rest)} bytes in other connections`] : []),
+    ]);
+    if (missing > 0)
+      yield note("lost-bytes", "To lose less, run tcpdump with -s 0 -B 65536 and a filter for the broker's port.");
+  }
+  for (const link of capture.counts.unknownLinks)
+    yield fault("link-type", `Packets of link type ${link} can't be read.`);
+  if (droppedConnections > 0)
+    yield fault(
+      "limit",
+      `${counted(droppedConnections, "connection")} didn't fit into memory, so exchanges may be missing. Split the capture by host.`,
+    );
+  if (counts.foreign.has("TLS"))
+    yield note("tls", "TLS connections are encrypted. To read them, use kwire's Wireshark plugin with a key log.");
+  if (atEdges > 0)
+    yield note(
+      "edges",
+      `${grouped(atEdges)} bytes belong to exchanges that began before the capture or end after it. That is normal.`,
+    );
+  if (largestUnidentified) {
+    const [from, to] = largestUnidentified.info.endpoints;
+    yield note(
+      "unidentified",
+      `${grouped(unidentified)} bytes are on connections that were already open and show no Kafka request. They use another protocol, or the capture is too short.`,
+      [`${from.text} and ${to.text}: ${grouped(largestUnidentified.bytes)} bytes`],
+    );
+  }
+}
+
+function lossText({ from, to, time, unread, missing }: Loss): string {
+  const amounts = [
+    missing > 0 && `${grouped(missing)} bytes missing`,
+    unread > 0 && `${grouped(unread)} bytes not read`,
+  ];
+  const since = Number.isNaN(time) ? "" : `, first at ${formatMicroseconds(time)}`;
+  return `${from.text} > ${to.text}: ${amounts.filter(Boolean).join(", ")}${since}`;
+}
+
+function fault(kind: string, text: string, details: string[] = []): Blindspot {
+  return { kind, text, details, isFault: true };
+}
+
+function note(kind: string, text: string, details: string[] = []): Blindspot {
+  return { kind, text, details, isFault: false };
+}

@@ -1,0 +1,98 @@
+import { type Catalog, defaultCatalog } from "../../core/catalog/index.ts";
+import { KwireError } from "../../core/error/index.ts";
+import type { ApiName } from "../../core/messages/index.ts";
+import {
+  type Bodies,
+  bodiesOf,
+  CaptureFiles,
+  type Dissector,
+  type Exchange,
+  type ExchangeFacts,
+  rowOf,
+  type TopicPartition,
+} from "../dissect/index.ts";
+import { type Blindspot, Coverage } from "./coverage.ts";
+import { type Filter, matcherOf } from "./filter.ts";
+import { warningsOf } from "./row-text.ts";
+import { openSource, type Source } from "./source.ts";
+
+/** A request with its response. It stays valid after the loop has moved on. */
+export interface CapturedExchange extends ExchangeFacts {
+  /** The partitions in both messages. */
+  readonly partitions: TopicPartition[];
+  /** Problems without an error code, such as `malformed request`. */
+  warnings: readonly string[];
+  /** Whether it has this API. The compiler then knows the fields of `decode()`. */
+  is<Api extends ApiName>(api: Api): this is { apiName: Api };
+  /** Returns the values of both messages. Nothing in them is hidden, so they can have passwords. */
+  decode<Api extends string | null>(this: { apiName: Api }): [Api] extends [ApiName]
+    ? Bodies<Api>
+    : Record<"request" | "response", object | undefined>;
+}
+
+/** Options for reading a capture. */
+export interface CaptureOptions {
+  /** Only exchanges that match. */
+  filter?: Filter | undefined;
+  /** The messages of a newer Kafka or a fork. */
+  catalog?: Catalog | undefined;
+}
+
+/** The exchanges of a capture. */
+export interface Capture extends AsyncIterable<CapturedExchange> {
+  /** After the loop: what couldn't be read, such as lost packets and TLS without keys. */
+  readonly notRead: readonly Blindspot[];
+}
+
+/**
+ * Reads the Kafka traffic in pcap or pcapng files, also in gzip or zstd. Memory doesn't grow with their size. Several
+ * files are read in the order of their first packets.
+ * @throws KwireError in the loop if a file is damaged or isn't a capture, after all exchanges that can be read
+ */
+export function readCapture(sources: Source | readonly Source[], options: CaptureOptions = {}): Capture {
+  const { filter = {}, catalog = defaultCatalog() } = options;
+  const isWanted = matcherOf({ ...filter, api: filter.api?.map((name) => catalog.api(name).name) });
+  const capture = {
+    notRead: [] as Blindspot[],
+    async *[Symbol.asyncIterator](): AsyncGenerator<CapturedExchange> {
+      const ready: Exchange[] = [];
+      const errors: KwireError[] = [];
+      const coverage = new Coverage();
+      const traffic = new CaptureFiles(await Promise.all([sources].flat().map(openSource)), {
+        catalog,
+        bytes: "owned",
+        findsNames: true,
+        onError: (error, { name }) => errors.push(inFile(error, name)),
+        onEvent(event) {
+          coverage.add(event);
+          if (event.kind === "exchange" && isWanted(event.exchange)) ready.push(event.exchange);
+        },
+      });
+      for await (const _ of traffic.read())
+        for (const exchange of ready.splice(0)) yield publish(exchange, traffic.dissection.dissector);
+      capture.notRead = coverage.blindspots(traffic.dissection);
+      if (errors.length > 0) throw errors[0];
+    },
+  };
+  return capture;
+}
+
+/** Puts the name of a file in front of its error. */
+export function inFile(error: KwireError, name: string): KwireError {
+  if (error.location === name) return error;
+  return new KwireError(`${name}, ${error.message}`, { code: error.code, hint: error.hint, cause: error });
+}
+
+/** Keeps only what programs can rely on. */
+function publish(exchange: Exchange, { facts }: Dissector): CapturedExchange {
+  const { sessionTopics, unnamedTopics, maxWaitMs, queuedMs, flaws, ...promised } = rowOf(exchange);
+  return {
+    ...promised,
+    get partitions() {
+      return facts.partitionsOf(exchange);
+    },
+    warnings: [...warningsOf(exchange)],
+    is: (api: ApiName) => api === exchange.apiName,
+    decode: () => bodiesOf(exchange, exchange.apiName as ApiName),
+  } as object as CapturedExchange;
+}

@@ -1,0 +1,154 @@
+import { type InflateStream, inflateStream } from "../../core/compression/index.ts";
+import { KwireError } from "../../core/error/index.ts";
+import type { ConnectionInfo, ConnectionReader } from "./connection.ts";
+import { Connections } from "./connections.ts";
+import { formatOf, HEAD_SIZE } from "./file-format.ts";
+import { IpLayer } from "./ip-layer.ts";
+import { findIp, isKnownLink } from "./link-layer.ts";
+import type { OnPacket } from "./packet.ts";
+import { RecordCutter } from "./record-cutter.ts";
+
+/** Counts of everything in a capture besides the data of connections. */
+export interface CaptureCounts {
+  packets: number;
+  /** Packets without a TCP segment: other protocols, or too little of a packet. */
+  otherPackets: number;
+  /** Link types that can't be read. */
+  unknownLinks: Set<number>;
+  /** The times of the first and the last packet, in microseconds since 1970. NaN if unknown. */
+  start: number;
+  end: number;
+}
+
+/** Reads capture files piece by piece: pcap or pcapng, also in gzip or zstd. */
+export class CaptureReader {
+  readonly counts: CaptureCounts = {
+    packets: 0,
+    otherPackets: 0,
+    unknownLinks: new Set(),
+    start: Number.NaN,
+    end: Number.NaN,
+  };
+  /** Why the rest of the file can't be read. */
+  #error: KwireError | undefined;
+  readonly #connections: Connections;
+  readonly #ip = new IpLayer();
+  #head: Uint8Array = new Uint8Array(0);
+  #cutter: RecordCutter | undefined;
+  #inflater: InflateStream | undefined;
+  #isInflated = false;
+  #fileBytes = 0;
+
+  /** @param open is called for each TCP connection, and returns what reads it */
+  constructor(open: (info: ConnectionInfo) => ConnectionReader) {
+    this.#connections = new Connections(open);
+  }
+
+  /** Reads the next bytes of the file. Their memory can be used again afterwards. */
+  push(chunk: Uint8Array): void {
+    this.#fileBytes += chunk.length;
+    this.#attempt(() => {
+      if (this.#inflater) this.#inflater.push(chunk);
+      else if (this.#cutter) this.#cutter.push(chunk);
+      else this.#begin(chunk);
+    });
+  }
+
+  /**
+   * Ends a file. Connections go on in the next one, because tcpdump can start a new file at any packet.
+   * @returns why the rest of the file couldn't be read
+   */
+  endFile(): KwireError | undefined {
+    this.#attempt(() => {
+      if (!this.#inflater && !this.#cutter) throw unknownFormat(this.#head);
+      this.#inflater?.end();
+    });
+    this.#attempt(() => {
+      const missing = this.#cutter?.end();
+      if (missing !== undefined)
+        throw new KwireError(`the file ends inside a packet: ${missing} bytes are missing`, { code: "truncated" });
+    });
+    const error = this.#error && this.#located(this.#error);
+    this.#head = new Uint8Array(0);
+    this.#fileBytes = 0;
+    this.#error = undefined;
+    this.#cutter = undefined;
+    this.#inflater = undefined;
+    this.#isInflated = false;
+    return error;
+  }
+
+  /** Ends all connections. */
+  end(): void {
+    this.#connections.end();
+  }
+
+  /** Keeps the first error of the file. Other errors are bugs, or come from writing the output. */
+  #attempt(read: () => void): void {
+    if (this.#error) return;
+    try {
+      read();
+    } catch (error) {
+      if (!(error instanceof KwireError) || error.code === "file") throw error;
+      this.#error = error;
+    }
+  }
+
+  /** Adds where reading stopped, and how much is left. */
+  #located(error: KwireError): KwireError {
+    const { reason, code, hint } = error;
+    const at = this.#cutter?.byteOffset;
+    if (at === undefined) return new KwireError(reason, { code, hint, cause: error });
+    const rest = this.#isInflated
+      ? "the rest of the file wasn't read"
+      : `the last ${this.#fileBytes - at} bytes of the file weren't read`;
+    const location = `byte 0x${at.toString(16)}`;
+    return new KwireError(reason, { code, hint: code === "truncated" ? hint : rest, location, cause: error });
+  }
+
+  /** Finds out the format of the file, or of what is compressed in it. */
+  #begin(chunk: Uint8Array): void {
+    const head = new Uint8Array(this.#head.length + chunk.length);
+    head.set(this.#head);
+    head.set(chunk, this.#head.length);
+    this.#head = head;
+    if (head.length < HEAD_SIZE) return;
+    this.#head = new Uint8Array(0);
+    const format = formatOf(head, this.#onPacket);
+    if (format) {
+      this.#cutter = new RecordCutter(format);
+      this.#cutter.push(head);
+      return;
+    }
+    // Only one layer of compression is read, because a small file could have thousands.
+    this.#inflater = this.#isInflated ? undefined : inflateStream(head, (bytes) => this.#pushInflated(bytes));
+    if (!this.#inflater) throw unknownFormat(head);
+    this.#isInflated = true;
+    this.#inflater.push(head);
+  }
+
+  #pushInflated(bytes: Uint8Array): void {
+    if (this.#cutter) this.#cutter.push(bytes);
+    else this.#begin(bytes);
+  }
+
+  readonly #onPacket: OnPacket = (bytes, view, start, end, linkType, time) => {
+    if (this.counts.packets++ === 0) this.counts.start = time;
+    this.counts.end = time;
+    const at = findIp(view, start, end, linkType);
+    const segment = at < 0 ? undefined : this.#ip.read(bytes, view, at, end);
+    if (segment) this.#connections.add(segment, time);
+    else {
+      this.counts.otherPackets++;
+      if (at < 0 && !isKnownLink(linkType)) this.counts.unknownLinks.add(linkType);
+    }
+  };
+}
+
+function unknownFormat(head: Uint8Array): KwireError {
+  const hex = Array.from(head.subarray(0, HEAD_SIZE), (byte) => byte.toString(16).padStart(2, "0")).join("");
+  return new KwireError(`expected a capture, which begins with a1b2c3d4 or 0a0d0d0a, got ${hex || "nothing"}`, {
+    code: "malformed",
+    hint: "write captures with tcpdump -w, dumpcap or Wireshark",
+  });
+}

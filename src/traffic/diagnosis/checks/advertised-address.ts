@@ -1,0 +1,90 @@
+import { counted } from "../../../core/error/index.ts";
+import type { Check } from "../finding.ts";
+import type { Broker } from "../model/brokers.ts";
+import type { Client } from "../model/clients.ts";
+import type { Occurrences } from "../model/occurrences.ts";
+import { countPicture } from "../picture.ts";
+import { listed, who } from "../words.ts";
+
+interface Facts {
+  address: string;
+  via: Broker;
+  /** The clients that got no further. */
+  clients: Client[];
+  refusals: Occurrences | undefined;
+  asked: Occurrences | undefined;
+  /** Whether it could be a broker that has just stopped, or a tool that only polls Metadata. */
+  isDoubtful: boolean;
+}
+
+const MIN_ASKS = 5;
+/** A client that can't connect pauses at least this long. It's the default of `reconnect.backoff.ms`. */
+const FAST_ASKS_SECONDS = 0.05;
+/** A client that can't connect asks again at least this often. It's twice the default of `reconnect.backoff.max.ms`. */
+const SLOW_ASKS_SECONDS = 2;
+/** A stopped broker stays in Metadata this long. It's the default of `broker.session.timeout.ms`. */
+const FENCING_SECONDS = 9;
+
+/** A broker tells clients an address that they can't reach. */
+export const advertisedAddress: Check<Facts> = {
+  id: "advertised-address",
+  *find({ brokers }) {
+    const all = [...brokers.all.values()];
+    const seen = new Set<string>();
+    for (const via of all) {
+      const idle = [...via.askers].filter(([client]) => !client.hasWorked);
+      const addresses = via.metadata?.addresses ?? [];
+      for (const address of addresses.filter((address) => !seen.has(address))) {
+        const targets = all.filter((broker) => mayBe(address, broker.address));
+        const refusals = targets.some(({ lastResponse }) => lastResponse > 0)
+          ? undefined
+          : targets.find(({ refusals }) => refusals.count > 0)?.refusals;
+        // A name that doesn't resolve leaves no packets, and neither does a port that the capture's filter lacks.
+        const asked =
+          via.hasWorked ||
+          all.some((broker) =>
+            addresses.some((own) => own === broker.address || (broker.hasWorked && mayBe(own, broker.address))),
+          )
+            ? undefined
+            : idle.find(([, { count, seconds }]) => count >= MIN_ASKS && seconds >= FAST_ASKS_SECONDS * count)?.[1];
+        if (!refusals && !asked) continue;
+        seen.add(address);
+        yield {
+          address,
+          via,
+          clients: idle.map(([client]) => client),
+          refusals,
+          asked,
+          isDoubtful: refusals
+            ? via.hasWorked && idle.length === 0 && via.metadata!.time < refusals.first + FENCING_SECONDS
+            : targets.includes(via) && asked!.seconds > SLOW_ASKS_SECONDS * asked!.count,
+        };
+        if (!refusals) break;
+      }
+    }
+  },
+  describe: ({ address, via, clients, refusals, asked, isDoubtful }) => ({
+    isNote: isDoubtful,
+    subjects: [address, ...clients.map(({ name }) => name)],
+    summary: `Clients ${refusals ? "can't" : "may not be able to"} reach ${address}, which a broker advertises`,
+    details: [
+      `Metadata from ${via.address} names this address.`,
+      refusals
+        ? `${counted(refusals.count, "attempt")} to connect to it failed.`
+        : "The capture has no request that follows from that.",
+      clients.length > 0 && `${listed(clients.map(who))} asked for Metadata, but never produced or fetched.`,
+    ],
+    fix: "Set advertised.listeners on that broker to an address that the clients can reach, and check that the broker is running.",
+    evidence: [via.metadata!.exchange],
+    picture: refusals
+      ? countPicture("Failed attempts to connect", address, refusals)
+      : countPicture("Metadata requests", via.address, asked!, "host"),
+  }),
+};
+
+/** A capture has no host names, so a name can be any address with its port. */
+function mayBe(advertised: string, address: string): boolean {
+  if (/^(?:[\d.]+|\[.*\]):\d+$/.test(advertised)) return advertised === address;
+  if (advertised.startsWith("localhost:") && !/^(?:127\.|\[::1\])/.test(address)) return false;
+  return address.endsWith(advertised.slice(advertised.lastIndexOf(":")));
+}

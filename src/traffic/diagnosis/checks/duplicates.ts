@@ -1,0 +1,61 @@
+import { counted } from "../../../core/error/index.ts";
+import { type Check, groupsOf } from "../finding.ts";
+import type { Resend } from "../model/resends.ts";
+import type { Point } from "../model/series.ts";
+import { listed, setting, who } from "../words.ts";
+
+/** A producer without idempotence sends a batch again that may already be stored. */
+export const duplicates: Check<[Resend, ...Resend[]]> = {
+  id: "duplicates",
+  find({ producers }) {
+    const stored = producers.resends.all.filter(
+      ({ attempts: [first, ...retries] }) =>
+        first!.result !== "unknown" && retries.some(({ result }) => result === "stored"),
+    );
+    return groupsOf(
+      stored.sort((a, b) => b.offsets.size - a.offsets.size),
+      ({ client, attempts }) => `${attempts[0]!.partition.topic} ${client.name}`,
+    );
+  },
+  describe(resends) {
+    const [{ client, attempts, offsets }] = resends;
+    const { partition } = attempts[0]!;
+    const proven = resends.filter((resend) => resend.offsets.size > 1);
+    const records = (some: Resend[]): string =>
+      counted(
+        some.reduce((sum, resend) => sum + resend.attempts[0]!.batch.count, 0),
+        "record",
+      );
+    const copies = [...offsets]
+      .sort(([a], [b]) => a - b)
+      .map(([offset, exchange], i): Point => [(attempts[i] ?? attempts.at(-1)!).time, offset, exchange]);
+    return {
+      // A broker that shuts down usually hasn't read the request.
+      isNote: proven.length === 0 && resends.every((resend) => resend.attempts[0]!.result === "cut-off"),
+      subjects: [partition.topic, client.name],
+      summary:
+        proven.length > 0
+          ? `${client.name} wrote ${records(proven)} to ${partition.topic} more than once`
+          : `${client.name} may have written duplicates to ${partition.topic}`,
+      details: [
+        `${who(client)} sent ${records(resends)} again without a producer ID, because the first try wasn't confirmed in time.`,
+        proven.length > 0 &&
+          `${partition.name} has the same batch at the offsets ${listed(copies.map(([, offset]) => offset))}.`,
+      ],
+      fix:
+        client.library === "franz-go"
+          ? `Remove DisableIdempotentWrite in ${client.name}.`
+          : `Set ${setting(client, "enable.idempotence=true")} in ${client.name}.`,
+      evidence: [...attempts.map(({ exchange }) => exchange), ...offsets.values()],
+      picture: {
+        title: `Offsets of ${partition.name}`,
+        unit: "offset",
+        lines: [
+          { label: "End", points: partition.end.points, fields: ["highWatermark", "baseOffset"] },
+          { label: "Copies of one batch", points: copies, fields: ["baseOffset", "records"] },
+        ],
+        partition: { topic: partition.topic, index: partition.index },
+      },
+    };
+  },
+};

@@ -1,0 +1,46 @@
+import { defaultCatalog } from "../../core/catalog/index.ts";
+import type { KwireError } from "../../core/error/index.ts";
+import { type CaptureOptions, Coverage, inFile, openSource, type Source } from "../analysis/index.ts";
+import { type CaptureFile, CaptureFiles, TopicNames } from "../dissect/index.ts";
+import { Model } from "./model/model.ts";
+import { type Diagnosis, type Report, reportOf, toDiagnosis } from "./report.ts";
+
+/**
+ * Says what is wrong in the Kafka traffic of captures, who causes it, and how to fix it. A damaged file is read as far as
+ * it goes, and `notChecked` says where it ends.
+ * @throws KwireError if no file is a capture
+ */
+export async function diagnose(
+  sources: Source | readonly Source[],
+  options: Omit<CaptureOptions, "filter"> = {},
+): Promise<Diagnosis> {
+  return toDiagnosis(await diagnoseFiles(await Promise.all([sources].flat().map(openSource)), options));
+}
+
+/** Like {@link diagnose}, with pictures. `isDamaged` says whether a part of the traffic is missing or malformed. */
+export async function diagnoseFiles(
+  files: readonly CaptureFile[],
+  { catalog = defaultCatalog(), ...options }: Omit<CaptureOptions, "filter">,
+): Promise<Report & { isDamaged: boolean }> {
+  const [names, coverage] = [new TopicNames(), new Coverage()];
+  const model = new Model(catalog, names);
+  const errors: KwireError[] = [];
+  const traffic = new CaptureFiles(files, {
+    ...options,
+    catalog,
+    names,
+    findsNames: true,
+    onError: (error, { name }) => errors.push(inFile(error, name)),
+    onEvent(event) {
+      coverage.add(event);
+      model.add(event);
+    },
+  });
+  for await (const _ of traffic.read());
+  if (errors.length > 0 && traffic.dissection.capture.counts.packets === 0) throw errors[0];
+  const notRead = [
+    ...errors.map(({ message }) => ({ kind: "file", text: `${message}.`, details: [], isFault: true })),
+    ...coverage.blindspots(traffic.dissection),
+  ];
+  return { ...reportOf(model, notRead), isDamaged: notRead.some(({ isFault }) => isFault) };
+}

@@ -1,0 +1,118 @@
+import type { Catalog } from "../../../core/catalog/index.ts";
+import { BoundedMap } from "../../analysis/index.ts";
+import { type EntryError, type Exchange, type TopicNames, visitEntries } from "../../dissect/index.ts";
+import type { Client } from "./clients.ts";
+import type { Connection } from "./connections.ts";
+import { Occurrences, timeOf } from "./occurrences.ts";
+
+/** Counts as an error: the broker closed the connection instead of responding. */
+export const CLOSED = "a closed connection";
+
+/** An error that one client got from one API, for one topic, partition or group. */
+export interface Failure extends Omit<EntryError, "code"> {
+  client: Client;
+  api: string;
+  broker: string;
+  transactionalId: string | undefined;
+  mechanism: string | undefined;
+  /** Whether the capture has all bytes of the first such exchange. */
+  isWhole: boolean;
+  responses: Occurrences;
+  /** The errors since the last success. Undefined if the last attempt succeeded. */
+  run: { start: number; count: number } | undefined;
+  /** The length of the longest run of at least three errors. */
+  longestSeconds: number;
+}
+
+/** Failures with the same cause. */
+export type Failed = [Failure, ...Failure[]];
+
+const MAX_FAILURES = 10_000;
+/** Clients retry sooner. After a longer pause, the client may have succeeded at a broker that isn't in the capture. */
+const MAX_PAUSE_SECONDS = 60;
+
+/** The errors of each client, and whether they went away. */
+export class Failures {
+  readonly all: BoundedMap<string, Failure> = new BoundedMap(MAX_FAILURES);
+  /** For each client, the failures that still last, by API and place. */
+  readonly #lasting = new Map<string, Map<string, Set<Failure>>>();
+  readonly #catalog: Catalog;
+  readonly #names: TopicNames;
+
+  constructor(catalog: Catalog, names: TopicNames) {
+    this.#catalog = catalog;
+    this.#names = names;
+  }
+
+  /** Returns the failures whose error has a matching name. */
+  named(pattern: RegExp): Failure[] {
+    return [...this.all.values()].filter(({ name }) => pattern.test(name));
+  }
+
+  add(exchange: Exchange, client: Client, connection: Connection): void {
+    if (exchange.received?.isComplete && this.#lasting.get(client.key)?.size) this.#recover(exchange, client);
+    for (const error of exchange.errors) this.#fail(exchange, client, connection, error);
+    if (
+      exchange.outcome === "closed-by-broker" &&
+      exchange.connection.foreign.broker === exchange.connection.foreign.client
+    )
+      this.#fail(exchange, client, connection, {
+        name: CLOSED,
+        topic: undefined,
+        partition: undefined,
+        group: undefined,
+      });
+  }
+
+  #fail(exchange: Exchange, client: Client, { mechanism }: Connection, error: Omit<EntryError, "code">): void {
+    const [api, time] = [exchange.apiName ?? `API ${exchange.apiKey}`, timeOf(exchange)];
+    const place = placeOf(api, error);
+    const key = `${client.key} ${error.name} ${place}`;
+    const transactionalId =
+      (exchange.flaws.length === 0 && (exchange.sent.value.transactionalId as string | null)) || undefined;
+    const failure = this.all.at(key, () => ({
+      ...error,
+      client,
+      api,
+      broker: exchange.broker,
+      transactionalId,
+      mechanism,
+      isWhole: exchange.flaws.length === 0,
+      responses: new Occurrences(),
+      run: undefined,
+      longestSeconds: 0,
+    }));
+    if (!this.all.has(key)) return;
+    if (!failure.run || time - failure.responses.last > MAX_PAUSE_SECONDS) failure.run = { start: time, count: 0 };
+    if (++failure.run.count >= 3) failure.longestSeconds = Math.max(failure.longestSeconds, time - failure.run.start);
+    failure.responses.add(exchange);
+    const lasting = this.#lasting.get(client.key) ?? new Map<string, Set<Failure>>();
+    this.#lasting.set(client.key, lasting.set(place, (lasting.get(place) ?? new Set()).add(failure)));
+  }
+
+  /** Ends the runs of all places that a response has without an error. */
+  #recover({ apiName, errors, groups, received }: Exchange, client: Client): void {
+    const lasting = this.#lasting.get(client.key)!;
+    const failed = new Set(errors.map((error) => placeOf(apiName, error)));
+    const succeed = (entry: Partial<EntryError>): void => {
+      const place = placeOf(apiName, entry);
+      if (failed.has(place)) return;
+      for (const failure of lasting.get(place) ?? []) failure.run = undefined;
+      lasting.delete(place);
+    };
+    succeed({});
+    for (const group of groups) succeed({ group });
+    visitEntries(this.#catalog, received!.layout!.struct, received!.value, {
+      topic: (name, id) => {
+        const topic = name ?? this.#names.find(id!) ?? id;
+        succeed({ topic });
+        return topic;
+      },
+      partition: (topic, partition) => succeed({ topic, partition }),
+    });
+  }
+}
+
+function placeOf(api: string | null, { topic, partition, group }: Partial<EntryError>): string {
+  return topic === undefined ? `${api} group ${group}` : `${api} ${partition} ${topic}`;
+}

@@ -1,0 +1,107 @@
+import { counted } from "../../core/error/index.ts";
+import type { Blindspot } from "../analysis/index.ts";
+import { CHECKS } from "./checks/all.ts";
+import type { Check, Description, Finding, ShownFinding } from "./finding.ts";
+import type { Model } from "./model/model.ts";
+import { amount, duration, listed } from "./words.ts";
+
+/** What is wrong in some traffic. */
+export interface Diagnosis {
+  /** The problems, then the notes. */
+  findings: Finding[];
+  /** What couldn't be checked, and why. */
+  notChecked: string[];
+}
+
+/** A diagnosis with what people see of it. */
+export interface Report extends Diagnosis {
+  /** `1 problem in 42 s of traffic from 4 clients`. */
+  headline: string;
+  findings: ShownFinding[];
+  /** The times of the traffic, in seconds since 1970. */
+  start: number;
+  end: number;
+}
+
+const [MAX_FINDINGS_EACH, MAX_SUBJECTS, MAX_EVIDENCE] = [20, 50, 5];
+/** Lag needs a few commits to show. With default settings, a slow consumer only leaves its group after 5 minutes. */
+const [TREND_SECONDS, REBALANCE_SECONDS] = [15, 600];
+
+/** Runs all checks. It doesn't change the model, so you can call it again after more traffic. */
+export function reportOf(model: Model, notRead: readonly Blindspot[] = []): Report {
+  const notChecked = [...unreadTexts(notRead), ...missingIn(model)];
+  const found = CHECKS.flatMap((check) => {
+    const all = [...check.find(model)];
+    if (all.length > MAX_FINDINGS_EACH)
+      notChecked.push(`${amount(all.length - MAX_FINDINGS_EACH)} more cases of ${check.id} aren't listed.`);
+    return all.slice(0, MAX_FINDINGS_EACH).map((facts) => ({ check, ...check.describe(facts) }));
+  });
+  const findings = underTheirCauses(found)
+    .map(toFinding)
+    .sort((a, b) => Number(a.severity === "note") - Number(b.severity === "note"));
+  return { headline: headlineOf(model, findings), findings, notChecked, start: model.start, end: model.end };
+}
+
+/** Leaves out what is only for people. */
+export function toDiagnosis({ findings, notChecked }: Report): Diagnosis {
+  return { findings: findings.map(({ picture: _, ...finding }) => finding), notChecked };
+}
+
+type Found = Description & { check: Check };
+
+function underTheirCauses(found: readonly Found[]): Found[] {
+  const names = new Map(found.map((one) => [one, new Set((one.affects ?? one.subjects).filter(Boolean))]));
+  const rootOf = (effect: Found): Found => {
+    const cause = found.find(
+      (one) =>
+        !one.isNote &&
+        effect.check.causes?.includes(one.check.id) &&
+        [...names.get(effect)!].some((name) => names.get(one)!.has(name)),
+    );
+    return cause ? rootOf(cause) : effect;
+  };
+  for (const one of found) if (rootOf(one) !== one) rootOf(one).details.push(`As a result: ${one.summary}.`);
+  return found.filter((one) => rootOf(one) === one);
+}
+
+function toFinding({ check, isNote, subjects, summary, details, fix, evidence, picture }: Found): ShownFinding {
+  const present = <Item>(items: (Item | false | undefined)[]): Item[] => [...new Set(items.filter(Boolean) as Item[])];
+  return {
+    id: check.id,
+    severity: isNote ? "note" : "problem",
+    subjects: present(subjects).slice(0, MAX_SUBJECTS),
+    summary,
+    details: present(details),
+    fix,
+    evidence: present(evidence).slice(0, MAX_EVIDENCE),
+    picture,
+  };
+}
+
+function headlineOf({ exchanges, start, end, clients }: Model, findings: readonly Finding[]): string {
+  const problems = findings.filter(({ severity }) => severity === "problem").length;
+  if (exchanges === 0)
+    return problems > 0
+      ? `${counted(problems, "problem")}, and no Kafka request`
+      : "Nothing was checked: no Kafka request could be read";
+  const senders = `${clients.all.isFull ? "more than " : ""}${counted(clients.all.size, "client")}`;
+  return `${problems === 0 ? "No problems found" : counted(problems, "problem")} in ${duration(end - start)} of traffic from ${senders}`;
+}
+
+function unreadTexts(notRead: readonly Blindspot[]): string[] {
+  const relevant = notRead.filter(({ kind }) => kind !== "edges");
+  return relevant.map(({ text, details }) => (details.length > 0 ? `${text} (${details[0]})` : text));
+}
+
+function* missingIn({ exchanges, start, end, consumers, producers, groups, overflows }: Model): Generator<string> {
+  if (exchanges === 0) return;
+  if (overflows.length > 0)
+    yield `There were too many ${listed(overflows)} to follow them all, so later ones were left out. Capture fewer hosts.`;
+  if (end - start < TREND_SECONDS)
+    yield `Lag, open transactions and lasting errors: the capture is too short. Record at least ${TREND_SECONDS} s.`;
+  if (producers.all.size === 0) yield "Batches and duplicates: the capture has no producer whose batches can be read.";
+  if (consumers.all.size === 0) yield "Lag, offsets and open transactions: the capture has no consumer.";
+  else if (groups.all.size === 0)
+    yield "Rebalances and commits: the capture has no traffic with a group's coordinator.";
+  else if (end - start < REBALANCE_SECONDS) yield "Rare rebalances: with default timeouts, two rounds take 10 minutes.";
+}

@@ -1,0 +1,146 @@
+import type { Direction } from "../../core/catalog/index.ts";
+import {
+  Conversation,
+  KERBEROS_TOKEN,
+  type MemoryPool,
+  type Piece,
+  recognizeForeign,
+} from "../../core/conversation/index.ts";
+import type { ConnectionEnd, ConnectionInfo, ConnectionReader, SideIndex } from "../capture/index.ts";
+import type { ByteCounts } from "./byte-counts.ts";
+import type { Dissector } from "./dissector.ts";
+import { isPlausible } from "./is-plausible.ts";
+import type { KafkaConnection } from "./kafka-connection.ts";
+
+/** What the connections of a capture share. */
+export interface Sharing {
+  dissector: Dissector;
+  pool: MemoryPool;
+  counts: ByteCounts;
+}
+
+/** Clients accept responses of any size. This is five times the default of `fetch.max.bytes`. */
+const MAX_RESPONSE_BYTES = 1 << 28;
+
+/** Reads a TCP connection whose client is known, and accounts for each of its bytes. */
+export class CapturedConnection implements ConnectionReader {
+  readonly #sharing: Sharing;
+  readonly #info: ConnectionInfo;
+  readonly #clientSide: SideIndex;
+  readonly #conversation: Conversation;
+  readonly #kafka: KafkaConnection;
+  /** The other protocol that the connection began with. */
+  #foreign: string | undefined;
+  /** Whether the broker's bytes may still belong to requests from before the capture. */
+  #isCatchingUp: boolean;
+  /** The time of the last bytes. Messages that are incomplete at the end get it. */
+  #lastTime = Number.NaN;
+
+  /** @param conversation may have read requests before: pass them to {@link take} */
+  constructor(sharing: Sharing, info: ConnectionInfo, clientSide: SideIndex, conversation: Conversation) {
+    const { endpoints, time, hasStart } = info;
+    this.#sharing = sharing;
+    this.#info = info;
+    this.#clientSide = clientSide;
+    this.#conversation = conversation;
+    this.#isCatchingUp = !hasStart;
+    this.#kafka = sharing.dissector.open(endpoints[clientSide], endpoints[1 - clientSide]!, time, hasStart);
+    this.#kafka.onGiveUp = (request) => conversation.pending.remove(request);
+  }
+
+  get heldBytes(): number {
+    return this.#conversation.queuedBytes + this.#kafka.heldBytes;
+  }
+
+  data(side: SideIndex, bytes: Uint8Array, time: number): void {
+    const conversation = this.#conversation;
+    const direction = this.#directionOf(side);
+    const { sentBytes } = this.#kafka.connection;
+    if (sentBytes.client === 0 || sentBytes.broker === 0) this.#recognize(side, bytes);
+    if (direction === "request") sentBytes.client += bytes.length;
+    else sentBytes.broker += bytes.length;
+    this.#lastTime = time;
+    if (this.#foreign !== undefined) return this.#sharing.counts.addForeign(this.#foreign, bytes.length);
+    if (this.#isCatchingUp && direction === "response" && this.#isAwaited(bytes)) {
+      for (const piece of conversation.restart(direction)) this.take(piece, time);
+      this.#isCatchingUp = false;
+    }
+    conversation.add(direction, bytes);
+    for (let piece = conversation.next(direction); piece; piece = conversation.next(direction)) this.take(piece, time);
+  }
+
+  gap(side: SideIndex, size: number, time: number): void {
+    this.#sharing.counts.addLoss("missing", size, this.#info, side, time);
+    this.#kafka.connection.missingBytes += size;
+    for (const piece of this.#conversation.gap(this.#directionOf(side), size)) this.take(piece, time);
+    if (side !== this.#clientSide) this.#kafka.missResponses();
+  }
+
+  end({ how, by, time, isOneWay }: ConnectionEnd): void {
+    for (const direction of ["request", "response"] as const) {
+      const isCutOff = how === "capture-ended" && !this.#conversation.isSearching(direction);
+      const pieces = this.#conversation.end(direction);
+      for (const piece of pieces) this.take(piece, this.#lastTime, isCutOff && piece === pieces.at(-1));
+    }
+    if (isOneWay) this.#kafka.missResponses();
+    if (how === "dropped") this.#sharing.counts.droppedConnections++;
+    this.#kafka.close({ how, by: by === undefined ? undefined : this.#partyOf(by), time });
+  }
+
+  /** @param isCutOff whether the capture ends inside the piece */
+  take(piece: Piece, time: number, isCutOff = false): void {
+    const { counts } = this.#sharing;
+    const { kind, direction, bytes } = piece;
+    this.#lastTime = time;
+    if (kind === "response") this.#isCatchingUp = false;
+    if (this.#kafka.take(piece, time, isCutOff)) counts.frames += bytes.length;
+    else if (isCutOff || (this.#isCatchingUp && direction === "response")) counts.atEdges += bytes.length;
+    else counts.addLoss("unread", bytes.length, this.#info, this.#directionOf(0) === direction ? 0 : 1, time);
+  }
+
+  /** Whether a packet is the response to a request in the capture, even if its body is malformed. */
+  #isAwaited({ buffer, byteOffset, length }: Uint8Array): boolean {
+    const view = new DataView(buffer, byteOffset, length);
+    return (
+      length >= 8 && view.getInt32(0) === length - 4 && this.#conversation.pending.find(view.getInt32(4)) !== undefined
+    );
+  }
+
+  /** Looks at the first bytes of a side. In the middle of a connection, they could be the value of a record. */
+  #recognize(side: SideIndex, bytes: Uint8Array): void {
+    const { foreign, sentBytes, hasStart, missingBytes } = this.#kafka.connection;
+    const party = this.#partyOf(side);
+    if (!hasStart || missingBytes > 0 || sentBytes[party] > 0) return;
+    foreign[party] = foreignProtocol(bytes);
+    if (foreign.client !== KERBEROS_TOKEN) this.#foreign ??= foreign[party];
+    else this.#conversation.expectTokens(this.#directionOf(side), true);
+  }
+
+  #directionOf(side: SideIndex): Direction {
+    return side === this.#clientSide ? "request" : "response";
+  }
+
+  #partyOf(side: SideIndex): "client" | "broker" {
+    return side === this.#clientSide ? "client" : "broker";
+  }
+}
+
+/** Reads the frames of a capture, which may have gaps. */
+export function newConversation({ dissector, pool }: Sharing): Conversation {
+  const { catalog } = dissector.options;
+  return new Conversation({
+    apis: catalog,
+    onFault: "search",
+    maxResponseBytes: MAX_RESPONSE_BYTES,
+    pool,
+    isPlausible: (frame) => isPlausible(catalog, frame, dissector.decoder.decode(frame, true)),
+  });
+}
+
+/** Names the protocol of a connection's first bytes, if it is known and isn't Kafka. */
+export function foreignProtocol(bytes: Uint8Array): string | undefined {
+  if (bytes.length < 3) return undefined;
+  // A TLS record: its type, then version 3.
+  if (bytes[0]! >= 0x14 && bytes[0]! <= 0x17 && bytes[1] === 3 && bytes[2]! <= 4) return "TLS";
+  return recognizeForeign(bytes)?.what;
+}

@@ -1,0 +1,19 @@
+import { MemoryPool } from "../../core/conversation/index.ts";
+import { CaptureReader } from "../capture/index.ts";
+import { ByteCounts } from "./byte-counts.ts";
+import { ClientFinder } from "./client-finder.ts";
+import { type DissectOptions, Dissector } from "./dissector.ts";
+
+/** A capture that is being read: push the bytes of its files into `capture`. */
+export interface Dissection {
+  capture: CaptureReader;
+  counts: ByteCounts;
+  dissector: Dissector;
+}
+
+/** Connects the layers from the bytes of capture files to events. */
+export function dissectCapture(options: DissectOptions): Dissection {
+  const sharing = { dissector: new Dissector(options), pool: new MemoryPool(), counts: new ByteCounts() };
+  const capture = new CaptureReader((info) => new ClientFinder(sharing, info));
+  return { capture, counts: sharing.counts, dissector: sharing.dissector };
+}

@@ -1,0 +1,70 @@
+import type { Catalog } from "../../core/catalog/index.ts";
+import { MemoryPool } from "../../core/conversation/index.ts";
+import type { Endpoint } from "../capture/index.ts";
+import type { ClientConnection, TrafficEvent } from "./exchange.ts";
+import { FactFinder } from "./fact-finder.ts";
+import { KafkaConnection } from "./kafka-connection.ts";
+import { MessageDecoder } from "./message-decoder.ts";
+import { TopicNames } from "./topic-names.ts";
+
+/** Options for turning frames into events. */
+export interface DissectOptions {
+  catalog: Catalog;
+  /**
+   * Whether exchanges have their frames. `borrowed` ones are valid during the event, and cost a copy of each request.
+   * `owned` ones stay valid, and cost a copy of each message.
+   */
+  bytes?: "borrowed" | "owned" | undefined;
+  /** Names that are already known. It gets the new ones too. */
+  names?: TopicNames | undefined;
+  onEvent: (event: TrafficEvent) => void;
+}
+
+/** Turns the frames of many connections into one stream of events. The frames can come from a file or from sockets. */
+export class Dissector {
+  readonly options: DissectOptions;
+  readonly names: TopicNames;
+  readonly decoder: MessageDecoder;
+  readonly facts: FactFinder;
+  /** Memory for the borrowed bytes of requests that wait. */
+  readonly copies: MemoryPool = new MemoryPool();
+  /** The memory of all requests that wait for a response. */
+  waitingBytes = 0;
+  exchangeCount = 0;
+  /** While true, frames are only searched for the names of topic IDs. The events are incomplete from then on. */
+  wantsOnlyNames = false;
+  #connectionCount = 0;
+
+  constructor(options: DissectOptions) {
+    this.options = options;
+    this.names = options.names ?? new TopicNames();
+    this.decoder = new MessageDecoder(options.catalog);
+    this.facts = new FactFinder(options.catalog, this.names);
+  }
+
+  /** Reports a new connection. Give its pieces to the result, and close that at the end. */
+  open(client: Endpoint, broker: Endpoint, time: number, hasStart = true): KafkaConnection {
+    const connection = this.#connectionOf(client, broker, hasStart);
+    this.options.onEvent({ kind: "opened", connection, time });
+    return new KafkaConnection(this, connection);
+  }
+
+  /** Reports that a client couldn't connect. */
+  refuse(client: Endpoint, broker: Endpoint, time: number, how: "reset" | "silence"): void {
+    this.options.onEvent({ kind: "refused", connection: this.#connectionOf(client, broker, true), time, how });
+  }
+
+  #connectionOf(client: Endpoint, broker: Endpoint, hasStart: boolean): ClientConnection {
+    const id = ++this.#connectionCount;
+    return {
+      id,
+      client,
+      broker,
+      hasStart,
+      software: "",
+      foreign: {},
+      sentBytes: { client: 0, broker: 0 },
+      missingBytes: 0,
+    };
+  }
+}

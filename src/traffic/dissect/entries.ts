@@ -1,0 +1,126 @@
+import type { Catalog } from "../../core/catalog/index.ts";
+import {
+  type FieldLayout,
+  presentFields,
+  type StructLayout,
+  type StructValue,
+  structOf,
+} from "../../core/layout/index.ts";
+import { readConsumerMember, roleOf } from "../../core/protocol/index.ts";
+import { ZERO_UUID } from "../../core/wire/index.ts";
+
+/** Gets what the entries of a message are about. */
+export interface EntryVisitor {
+  /** Gets a name, an ID or both, and returns what to call the topic. */
+  topic(name: string | undefined, id: string | undefined): string | undefined;
+  /** Returns what to call the group. */
+  group?(id: string): string | undefined;
+  partition?(topic: string, partition: number): void;
+  error?(code: number, topic: string | undefined, partition: number | undefined, group: string | undefined): void;
+}
+
+/** The keys of the fields that say what a struct is about. */
+interface Plan {
+  topic: string | undefined;
+  hasTopicId: boolean;
+  /** Configurations and ACLs name a topic or a group by `resourceName` and `resourceType`. */
+  resourceTypes: { topic: number; group: number } | undefined;
+  partition: string | undefined;
+  group: string | undefined;
+  topicLists: string[];
+  groupLists: string[];
+  partitionLists: string[];
+  errors: string[];
+  members: FieldLayout[];
+  structs: { key: string; plan: Plan }[];
+}
+
+const plans = new WeakMap<StructLayout, Plan>();
+
+/** Tells a visitor the topics, partitions, groups and errors in a value. The value may be incomplete. */
+export function visitEntries(catalog: Catalog, struct: StructLayout, value: StructValue, visitor: EntryVisitor): void {
+  visit(catalog, planOf(struct), value, visitor, undefined, undefined, undefined);
+}
+
+/** Whether a message can have both the name and the ID of a topic. */
+export function namesTopicIds(struct: StructLayout): boolean {
+  const names = ({ topic, hasTopicId, structs }: Plan): boolean =>
+    (hasTopicId && topic !== undefined) || structs.some(({ plan }) => names(plan));
+  return names(planOf(struct));
+}
+
+/** An entry belongs to the topic, partition and group of the entry around it, unless it names its own. */
+function visit(
+  catalog: Catalog,
+  plan: Plan,
+  value: StructValue,
+  visitor: EntryVisitor,
+  topic: string | undefined,
+  partition: number | undefined,
+  group: string | undefined,
+): void {
+  const name = textAt(value, plan.topic) ?? resourceIn(value, plan.resourceTypes?.topic);
+  const id = plan.hasTopicId && value.topicId !== ZERO_UUID ? textAt(value, "topicId") : undefined;
+  if (name !== undefined || id !== undefined) topic = visitor.topic(name, id);
+  const groupId = textAt(value, plan.group) ?? resourceIn(value, plan.resourceTypes?.group);
+  if (groupId !== undefined) group = visitor.group?.(groupId);
+  if (plan.partition !== undefined) partition = value[plan.partition] as number | undefined;
+  if (topic !== undefined && visitor.partition) {
+    if (plan.partition !== undefined && partition !== undefined) visitor.partition(topic, partition);
+    for (const key of plan.partitionLists) for (const one of listAt<number>(value, key)) visitor.partition(topic, one);
+  }
+  for (const key of plan.topicLists)
+    for (const one of listAt<string>(value, key)) if (one) visitor.topic(one, undefined);
+  for (const key of plan.groupLists) for (const one of listAt<string>(value, key)) if (one) visitor.group?.(one);
+  for (const key of plan.errors) if (value[key]) visitor.error?.(value[key] as number, topic, partition, group);
+  for (const { key, message, schemaPath } of plan.members) {
+    const bytes = value[key];
+    const member = bytes instanceof Uint8Array && readConsumerMember(catalog, roleOf(message, schemaPath)!, bytes);
+    if (member) visitEntries(catalog, member.layout.struct, member.value, visitor);
+  }
+  for (const { key, plan: inner } of plan.structs)
+    for (const one of listAt<StructValue>(value, key)) visit(catalog, inner, one, visitor, topic, partition, group);
+}
+
+function textAt(value: StructValue, key: string | undefined): string | undefined {
+  return (key !== undefined && (value[key] as string | null | undefined)) || undefined;
+}
+
+function listAt<Element>(value: StructValue, key: string): Element[] {
+  const list = value[key] ?? [];
+  return (Array.isArray(list) ? list : [list]) as Element[];
+}
+
+function resourceIn(value: StructValue, type: number | undefined): string | undefined {
+  if (type === undefined || (value.resourceType ?? value.resourceTypeFilter) !== type) return undefined;
+  return textAt(value, "resourceName") ?? textAt(value, "resourceNameFilter");
+}
+
+function planOf(struct: StructLayout): Plan {
+  const known = plans.get(struct);
+  if (known) return known;
+  const fields = presentFields(struct);
+  const keys = (typeName: string, pattern: RegExp): string[] =>
+    fields
+      .filter((field) => field.typeName === typeName && pattern.test(field.schema.entityType ?? field.key))
+      .map(({ key }) => key);
+  const resource = fields.find(({ key }) => key.startsWith("resourceName"));
+  const plan: Plan = {
+    topic: keys("string", /^topicName$/)[0],
+    hasTopicId: keys("uuid", /^topicId$/).length > 0,
+    // @source Kafka 4.4.0, `ResourceType` and `ConfigResource.Type`
+    resourceTypes: resource && { topic: 2, group: resource.message.includes("Acls") ? 3 : 32 },
+    partition: keys("int32", /^(?:index|partition(?:Index|Id)?)$/)[0],
+    group: keys("string", /^groupId$/)[0],
+    topicLists: keys("[]string", /^(?:topicName|topics)$/),
+    groupLists: keys("[]string", /^groupId$/),
+    partitionLists: keys("[]int32", /^partition(?:s|Indexes)$/),
+    errors: keys("int16", /errorCode$/i),
+    members: fields.filter(({ message, schemaPath }) => roleOf(message, schemaPath)),
+    structs: fields
+      .flatMap(({ key, type }) => (structOf(type) ? [{ key, plan: planOf(structOf(type)!) }] : []))
+      .filter(({ plan }) => Object.values(plan).some((part) => (Array.isArray(part) ? part.length > 0 : part))),
+  };
+  plans.set(struct, plan);
+  return plan;
+}

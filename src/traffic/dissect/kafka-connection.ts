@@ -1,0 +1,157 @@
+import { API_KEYS } from "../../core/catalog/index.ts";
+import type { Piece, RequestPiece, ResponsePiece, SentRequest } from "../../core/conversation/index.ts";
+import type { Dissector } from "./dissector.ts";
+import type { ClientConnection, Closing, Exchange, Outcome } from "./exchange.ts";
+import { FetchSession } from "./fetch-session.ts";
+import { type CapturedMessage, type DissectedMessage, isDamaged, sizeOnWire } from "./message.ts";
+import { addFlaws, newExchange } from "./new-exchange.ts";
+
+/** If more bytes of requests wait for responses, the oldest don't wait any longer. A capture of one direction has none. */
+const MAX_WAITING_BYTES = 1 << 25;
+/** The memory of a request that waits, and of each of its elements, apart from its bytes. */
+const [EXCHANGE_BYTES, ELEMENT_BYTES] = [2048, 128];
+/** Each connection can always have this many pending requests. It's the default of `max.in.flight.requests.per.connection`. */
+const IN_FLIGHT = 5;
+/** The default of the Java client's `request.timeout.ms`. */
+const REQUEST_TIMEOUT_MS = 30_000;
+
+/** Pairs the requests and responses of one connection, and reports them as events. */
+export class KafkaConnection {
+  readonly connection: ClientConnection;
+  /** Gets each request that doesn't wait any longer because too many do. */
+  onGiveUp: ((request: SentRequest) => void) | undefined;
+  readonly #dissector: Dissector;
+  /** Requests that wait for their response, the oldest first. */
+  readonly #waiting = new Map<SentRequest, Exchange>();
+  #session: FetchSession | undefined;
+  /** When the last long poll got its response. A broker works on one request of a connection at a time. */
+  #pollEnd = Number.NEGATIVE_INFINITY;
+  /** How many requests there were, and how many of them came before the last gap in the responses. */
+  #requestCount = 0;
+  #beforeGap = 0;
+
+  constructor(dissector: Dissector, connection: ClientConnection) {
+    this.#dissector = dissector;
+    this.connection = connection;
+  }
+
+  get heldBytes(): number {
+    let bytes = (this.#session?.size ?? 0) * ELEMENT_BYTES;
+    for (const exchange of this.#waiting.values()) bytes += memoryOf(exchange);
+    return bytes;
+  }
+
+  /**
+   * Reads a piece of the conversation.
+   * @param isCutOff whether the capture ends inside it
+   * @returns false if it is neither a message nor a token
+   */
+  take(piece: Piece, time: number, isCutOff = false): boolean {
+    if (piece.kind === "unknown" || piece.kind === "token") return piece.kind === "token";
+    const { wantsOnlyNames, decoder, facts } = this.#dissector;
+    if (wantsOnlyNames) {
+      if (decoder.namesTopicIds(piece)) facts.learnNames(decoder.decode(piece));
+    } else if (piece.kind === "request") this.#takeRequest(piece, time, isCutOff);
+    else if (this.#waiting.has(piece.request)) this.#takeResponse(piece, time, isCutOff);
+    else return false;
+    return true;
+  }
+
+  /** Says that bytes of the broker are missing. They may have had the response to any request that waits. */
+  missResponses(): void {
+    this.#beforeGap = this.#requestCount;
+  }
+
+  /** Ends the requests that wait, and reports the end of the connection. */
+  close(closing: Closing): void {
+    let allowedMs = REQUEST_TIMEOUT_MS;
+    for (const [request, exchange] of this.#waiting) {
+      allowedMs += exchange.maxWaitMs;
+      const isLate =
+        (closing.time - exchange.time) / 1000 > Math.max(allowedMs, Number(exchange.sent.value.timeoutMs ?? 0));
+      this.#giveUp(
+        request,
+        closing.by
+          ? `closed-by-${closing.by}`
+          : closing.how !== "capture-ended"
+            ? "not-captured"
+            : isLate
+              ? "no-response"
+              : "waiting",
+      );
+    }
+    this.#dissector.options.onEvent({ kind: "closed", connection: this.connection, ...closing });
+  }
+
+  #takeRequest(piece: RequestPiece, time: number, isCutOff: boolean): void {
+    const dissector = this.#dissector;
+    const sent = this.#decode(piece);
+    const exchange = newExchange(dissector.options.catalog, this.connection, piece, sent, time);
+    // Until it ends, an exchange has its number on the connection.
+    exchange.number = ++this.#requestCount;
+    addFlaws(exchange, "request", sent, isCutOff);
+    dissector.facts.add(exchange, sent);
+    this.#waiting.set(piece.request, exchange);
+    dissector.waitingBytes += memoryOf(exchange);
+    dissector.options.onEvent({ kind: "request", exchange });
+    if (!piece.hasResponse) return this.#finish(piece.request, exchange, "acks-0");
+    if (dissector.waitingBytes <= MAX_WAITING_BYTES) return;
+    for (const oldest of this.#waiting.keys()) {
+      if (dissector.waitingBytes <= MAX_WAITING_BYTES / 2 || this.#waiting.size <= IN_FLIGHT) return;
+      this.onGiveUp?.(oldest);
+      this.#giveUp(oldest, this.connection.sentBytes.broker === 0 ? "not-captured" : "no-response");
+    }
+  }
+
+  #takeResponse(piece: ResponsePiece, time: number, isCutOff: boolean): void {
+    const exchange = this.#waiting.get(piece.request)!;
+    const received = this.#decode(piece);
+    if (!Number.isNaN(time - exchange.time)) {
+      exchange.latencyMs = Math.max(time - exchange.time, 0) / 1000;
+      exchange.queuedMs = Math.max(Math.min(this.#pollEnd, time) - exchange.time, 0) / 1000;
+      if (exchange.maxWaitMs > 0) this.#pollEnd = time;
+    }
+    exchange.responseBytes = sizeOnWire(piece);
+    exchange.received = received;
+    exchange.throttleMs = isDamaged(received) ? 0 : Number(received.value.throttleTimeMs ?? 0);
+    addFlaws(exchange, "response", received, isCutOff);
+    this.#dissector.facts.add(exchange, received);
+    this.#finish(piece.request, exchange, "response");
+  }
+
+  #decode(piece: CapturedMessage): DissectedMessage {
+    const { options, copies, decoder } = this.#dissector;
+    let frame = piece;
+    if (options.bytes === "owned") frame = { ...piece, bytes: new Uint8Array(piece.bytes) };
+    else if (options.bytes && piece.kind === "request") frame = { ...piece, bytes: copies.copy(piece.bytes) };
+    const message = decoder.decode(frame);
+    if (options.bytes) message.frame = frame;
+    return message;
+  }
+
+  #giveUp(request: SentRequest, outcome: Outcome): void {
+    const exchange = this.#waiting.get(request)!;
+    this.#finish(request, exchange, exchange.number <= this.#beforeGap ? "not-captured" : outcome);
+  }
+
+  #finish(request: SentRequest, exchange: Exchange, outcome: Outcome): void {
+    const dissector = this.#dissector;
+    this.#waiting.delete(request);
+    dissector.waitingBytes -= memoryOf(exchange);
+    exchange.number = ++dissector.exchangeCount;
+    exchange.outcome = outcome;
+    if (exchange.unnamedTopics.length > 0) dissector.facts.rename(exchange);
+    if (exchange.apiKey === API_KEYS.Fetch) {
+      this.#session ??= new FetchSession();
+      this.#session.follow(exchange, dissector.names);
+    }
+    dissector.options.onEvent({ kind: "exchange", exchange });
+    if (dissector.options.bytes === "borrowed") dissector.copies.giveBack(exchange.sent.frame!.bytes);
+  }
+}
+
+/** The size field of a truncated request may be wrong. */
+function memoryOf({ sent, requestBytes }: Exchange): number {
+  const bytes = sent.isTruncated ? Math.min(requestBytes, MAX_WAITING_BYTES / 32) : requestBytes;
+  return EXCHANGE_BYTES + sent.elementCount * ELEMENT_BYTES + bytes;
+}

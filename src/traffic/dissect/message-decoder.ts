@@ -1,0 +1,79 @@
+import type { Catalog } from "../../core/catalog/index.ts";
+import { type Codec, compile, decode } from "../../core/codec/index.ts";
+import type { MessageLayout, StructValue } from "../../core/layout/index.ts";
+import { Cursor } from "./cursor.ts";
+import { namesTopicIds } from "./entries.ts";
+import { bodyVersionOf, type CapturedMessage, type DissectedMessage } from "./message.ts";
+import { skimmerOf } from "./skim.ts";
+
+/** One byte can become an object of 100 bytes. Metadata for 200,000 partitions with three replicas still fits. */
+const MAX_ELEMENTS = 1_500_000;
+
+/** How to read one version of a message. */
+interface Readers {
+  layout: MessageLayout;
+  skim: () => boolean;
+  namesTopicIds: boolean;
+  codec?: Codec;
+}
+
+/** Decodes the bodies of frames in bounded memory. Broken ones are read as far as they go. */
+export class MessageDecoder {
+  readonly #catalog: Catalog;
+  readonly #cursor = new Cursor();
+  readonly #readers = new Map<number, Readers>();
+
+  constructor(catalog: Catalog) {
+    this.#catalog = catalog;
+  }
+
+  /** @param skipsMalformed saves the time for the values of a malformed message */
+  decode(frame: CapturedMessage, skipsMalformed = false): DissectedMessage {
+    const { bytes, bodyStart, isTruncated } = frame;
+    const cursor = this.#cursor;
+    const readers = this.#readersOf(frame);
+    cursor.open(bytes, bodyStart, bytes.length);
+    const isComplete = readers?.skim() ?? false;
+    const isUnknown = frame.headerVersion === undefined;
+    const isMalformed = readers !== undefined && !isComplete && !isTruncated;
+    const isTooLarge = cursor.elementCount > MAX_ELEMENTS;
+    return {
+      layout: readers?.layout,
+      value: !readers || isTooLarge || (isMalformed && skipsMalformed) ? {} : valueIn(frame, readers, isComplete),
+      elementCount: cursor.elementCount,
+      // The body of an unknown version is longer than that of the one it is read as.
+      leftoverBytes: isComplete && !isUnknown ? cursor.end - cursor.at : 0,
+      isComplete,
+      isMalformed,
+      isTruncated,
+      isUnknown,
+      isTooLarge,
+      frame: undefined,
+    };
+  }
+
+  /** Whether a frame can have both the name and the ID of a topic. */
+  namesTopicIds(frame: CapturedMessage): boolean {
+    return this.#readersOf(frame)?.namesTopicIds ?? false;
+  }
+
+  #readersOf(frame: CapturedMessage): Readers | undefined {
+    const { request, direction } = frame;
+    const version = bodyVersionOf(frame);
+    if (version === undefined) return undefined;
+    const key = (request.apiKey * 0x1_0000 + version) * 2 + (direction === "request" ? 0 : 1);
+    let readers = this.#readers.get(key);
+    if (!readers && this.#catalog.findHeaderVersion(direction, request.apiKey, version) !== undefined) {
+      const layout = this.#catalog.bodyLayout(this.#catalog.api(request.apiKey), direction, version);
+      readers = { layout, skim: skimmerOf(this.#cursor, layout.struct), namesTopicIds: namesTopicIds(layout.struct) };
+      this.#readers.set(key, readers);
+    }
+    return readers;
+  }
+}
+
+function valueIn({ bytes, bodyStart }: CapturedMessage, readers: Readers, isComplete: boolean): StructValue {
+  if (!isComplete) return decode(readers.layout, bytes, { start: bodyStart, trace: false }).value;
+  readers.codec ??= compile(readers.layout);
+  return readers.codec.decodeAt(bytes, bodyStart, bytes.length).value;
+}

@@ -1,0 +1,64 @@
+import { API_KEYS, type Catalog } from "../../core/catalog/index.ts";
+import type { RequestPiece, ResponsePiece } from "../../core/conversation/index.ts";
+import type { MessageLayout, StructValue } from "../../core/layout/index.ts";
+import { type Subject, secretsIn } from "../../core/protocol/index.ts";
+
+/** The frame of a request or a response. */
+export type CapturedMessage = RequestPiece | ResponsePiece;
+
+/** A request or a response, as far as it can be read. */
+export interface DissectedMessage {
+  /** Undefined if the catalogue doesn't have its API or version. */
+  layout: MessageLayout | undefined;
+  /** The fields that could be read. Bytes and records in it are only valid as long as `frame` is. */
+  value: StructValue;
+  /** How many elements its arrays have. */
+  elementCount: number;
+  /** How many bytes are left after the message. */
+  leftoverBytes: number;
+  /** Whether all fields can be read. */
+  isComplete: boolean;
+  isMalformed: boolean;
+  /** Whether the capture lacks a part of it. */
+  isTruncated: boolean;
+  /** Whether the catalogue doesn't have its API or version. */
+  isUnknown: boolean;
+  /** Whether it has too many elements to decode. `value` is empty then. */
+  isTooLarge: boolean;
+  /** Only if you asked for bytes. */
+  frame: CapturedMessage | undefined;
+}
+
+/** Whether fields may have the bytes of other fields. */
+export function isDamaged({ isMalformed, leftoverBytes }: DissectedMessage): boolean {
+  return isMalformed || leftoverBytes > 0;
+}
+
+/** Whether a request has a secret that an error message could quote. If a part of it is unknown, it may have. */
+export function hasSecret(catalog: Catalog, request: DissectedMessage): boolean {
+  if (!request.isComplete || request.isTooLarge || isDamaged(request)) return true;
+  return !secretsIn(catalog, request.layout!.struct, request.value).next().done;
+}
+
+/** The size of a message on the wire, also if the capture doesn't have all of it. */
+export function sizeOnWire({ bytes, isTruncated }: CapturedMessage): number {
+  return isTruncated ? 4 + new DataView(bytes.buffer, bytes.byteOffset).getInt32(0) : bytes.length;
+}
+
+/**
+ * The version of a message's body; undefined if it is unknown.
+ * @source KIP-511: brokers read an ApiVersions request of an unknown version as v0
+ */
+export function bodyVersionOf(message: CapturedMessage): number | undefined {
+  const { request, headerVersion } = message;
+  if (headerVersion !== undefined) return message.kind === "request" ? request.apiVersion : message.apiVersion;
+  return message.kind === "request" && request.apiKey === API_KEYS.ApiVersions ? 0 : undefined;
+}
+
+/** Returns how to decode a message; undefined if its API or version is unknown. */
+export function subjectOf(catalog: Catalog, message: CapturedMessage): Subject | undefined {
+  const { direction, request, headerVersion } = message;
+  const api = catalog.findApi(request.apiKey);
+  if (!api || headerVersion === undefined) return undefined;
+  return { kind: "frame", api: api.name, direction, version: bodyVersionOf(message)!, sizePrefix: true };
+}

@@ -1,0 +1,97 @@
+import { KwireError } from "../../core/error/index.ts";
+import { BATCH, BATCH_HEADER_SIZE, LOG_OVERHEAD, SMALLEST_MESSAGE } from "../../core/records/index.ts";
+import { RecordCutter, type RecordFormat } from "../capture/index.ts";
+import { readBatchHeader, readMessageHeader, type SegmentBatch } from "./segment-batch.ts";
+
+/** Gets the batches of a segment in order. The bytes are valid until the call returns. */
+export type OnBatch = (batch: SegmentBatch, bytes: Uint8Array) => void;
+
+/** A batch has at most `max.message.bytes`, which is an int32 and never this large. */
+const MAX_BATCH_BYTES = 1 << 30;
+
+/**
+ * Reads the batches of a log segment or a KRaft snapshot piece by piece, in the memory of the largest batch. It reads
+ * headers and checks CRCs. Zeros at the end aren't an error: brokers with `log.preallocate` write them.
+ */
+export class SegmentReader implements RecordFormat {
+  readonly headSize: number = BATCH.magic.at + 1;
+  readonly #onBatch: OnBatch;
+  readonly #cutter = new RecordCutter(this);
+  #nextOffset: bigint | undefined;
+  /** Positions after the last byte so far, and after the last one that isn't 0. */
+  #end: number;
+  #dataEnd = 0;
+  /** Why there is no next batch. It doesn't matter if only zeros follow. */
+  #fault: KwireError | undefined;
+
+  /**
+   * @param position of the first byte in the file
+   * @param nextOffset the offset that the first batch should have, if you know it
+   */
+  constructor(onBatch: OnBatch, position = 0, nextOffset?: bigint) {
+    this.#onBatch = onBatch;
+    this.#cutter.byteOffset = position;
+    this.#end = position;
+    this.#nextOffset = nextOffset;
+  }
+
+  /** Position after the last whole batch. */
+  get position(): number {
+    return this.#cutter.byteOffset;
+  }
+
+  /** Reads the next bytes of the file. @throws KwireError `malformed` if they aren't batches */
+  push(chunk: Uint8Array): void {
+    let size = chunk.length;
+    while (size > 0 && chunk[size - 1] === 0) size--;
+    if (size > 0) this.#dataEnd = this.#end + size;
+    this.#end += chunk.length;
+    try {
+      if (!this.#fault) this.#cutter.push(chunk);
+    } catch (error) {
+      if (error !== this.#fault) throw error;
+    }
+    if (this.#fault && this.#dataEnd > this.position) throw this.#fault;
+  }
+
+  /**
+   * @returns the number of zeros after the last batch
+   * @throws KwireError `truncated` if the last batch isn't complete
+   */
+  end(): number {
+    const left = this.#end - this.position;
+    // Batches begin with zeros too, so a few of them are an incomplete batch.
+    if (left === 0 || (left >= this.headSize && this.#dataEnd <= this.position)) return left;
+    const size = left < this.headSize ? `at least ${LOG_OVERHEAD + SMALLEST_MESSAGE}` : left + this.#cutter.end()!;
+    throw this.#error(`expected a batch of ${size} bytes, but the file ends after ${left}`, "truncated");
+  }
+
+  sizeAt(view: DataView, at: number): number {
+    const length = view.getInt32(at + BATCH.batchLength.at);
+    const magic = view.getUint8(at + BATCH.magic.at);
+    const smallest = magic === 2 ? BATCH_HEADER_SIZE - LOG_OVERHEAD : SMALLEST_MESSAGE;
+    if (magic <= 2 && length >= smallest && length <= MAX_BATCH_BYTES) return LOG_OVERHEAD + length;
+    this.#fault = this.#error(
+      magic > 2
+        ? `expected magic 0, 1 or 2, got ${magic}`
+        : `expected a batch length of ${smallest} to ${MAX_BATCH_BYTES}, got ${length}`,
+    );
+    throw this.#fault;
+  }
+
+  read(chunk: Uint8Array, view: DataView, at: number, end: number): void {
+    if (end - at < this.sizeAt(view, at)) return;
+    const bytes = chunk.subarray(at, end);
+    const read = bytes[BATCH.magic.at] === 2 ? readBatchHeader : readMessageHeader;
+    const batch = read(bytes, view, at, this.position);
+    const next = this.#nextOffset;
+    if (next !== undefined && batch.baseOffset !== next)
+      batch.problems.unshift(batch.baseOffset > next ? "gap" : "overlap");
+    this.#nextOffset = batch.lastOffset + 1n;
+    this.#onBatch(batch, bytes);
+  }
+
+  #error(reason: string, code: "malformed" | "truncated" = "malformed"): KwireError {
+    return new KwireError(reason, { code, location: `byte 0x${this.#cutter.byteOffset.toString(16)}` });
+  }
+}
