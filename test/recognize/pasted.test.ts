@@ -3,6 +3,7 @@ import { beforeAll, expect, test } from "vitest";
 import { defaultCatalog } from "../../src/core/catalog/index.ts";
 import { loadCodecs } from "../../src/core/compression/index.ts";
 import { explain } from "../../src/inspect/recognize/index.ts";
+import { renderTree } from "../../src/inspect/render/index.ts";
 
 const catalog = defaultCatalog();
 
@@ -25,4 +26,24 @@ test.each(CASES)("$title", ({ text, first, more }) => {
     ...verdicts.flatMap(({ title, faults, why, advice }) => [title, ...faults, ...why, ...advice]),
   ].join("\n");
   for (const line of more) expect(words).toContain(line);
+});
+
+test("the reads in strace's output are joined by file descriptor", () => {
+  const lines = readFileSync(new URL("data/strace.txt", import.meta.url), "utf8").split("\n");
+  const other = String.raw`27409 write(4, "\1", 1) = 1`;
+  const { frames } = explain(catalog, lines.toSpliced(2, 0, other).join("\n"));
+  expect(frames.map(({ verdicts: [first] }) => [first!.kind, first!.names![0], first!.faults])).toEqual(
+    ["ApiVersions", "Metadata", "Produce"].flatMap((api) => [
+      ["request", api, []],
+      ["response", api, []],
+    ]),
+  );
+});
+
+test("a tree names the schema ID of a record's value", () => {
+  const [first] = explain(catalog, readFileSync(new URL("data/schema-id.log", import.meta.url))).verdicts;
+  expect(renderTree(first!.decoded!.root, { catalog }).match(/schema ID \d+/g)).toEqual([
+    "schema ID 100042",
+    "schema ID 7",
+  ]);
 });

@@ -40,4 +40,5 @@ export type { LazyRecord } from "./lazy-record.ts";
 export { iterateBatches, iterateRecords, type LazyRecordsOptions } from "./lazy-records.ts";
 export { type ByteSlice, MAX_INFLATED_BYTES, type OpenedRecord, type RecordsOptions } from "./options.ts";
 export { type Batches, readBatches } from "./read-batches.ts";
+export { readSchemaEnvelope } from "./schema-envelope.ts";
 export type { NewRecord } from "./write-records.ts";

@@ -11,9 +11,9 @@ const LEAD = /^\s*(?:(?:hex|bytes?|data|payload)\s?[:=]|(?:\/\/|#|--|;|\*|-)\s)/
 const REMARK = /\s(?:#|\/\/|\/\*|--|;|<-|=>|->|←|→|=)/;
 const HEADING = /^\s*(?:#|\/\/|;|--|\*\S*\s*\S|\[|\]|=)/;
 const TIME = /^\s*\d{4}-\d\d-\d\d[ T]\d\d:\d\d/;
-/** Hex among words: a run that starts as sizes and offsets do, or is too long for an ID; or eight bytes in pairs. */
+/** Hex among words: a run that starts as sizes and offsets do, or is too long for an ID; or eight bytes in pairs. A file name isn't hex. */
 const RUN =
-  /(?<![\w.-])(?:0x)?(?:00[0-9a-f]{14,}|[0-9a-f]{96,})(?![\w-])|(?<![\w.:-])(?:[0-9a-f]{2} ){7,}[0-9a-f]{2}(?![\w-])/i;
+  /(?<![\w.-])(?:0x)?(?:00[0-9a-f]{14,}|[0-9a-f]{96,})(?![\w-]|\.[a-z])|(?<![\w.:-])(?:[0-9a-f]{2} ){7,}[0-9a-f]{2}(?![\w-])/i;
 const REPEATED =
   "expected an offset after *: the number of repeated rows is unknown (hexdump and od print all rows with -v)";
 

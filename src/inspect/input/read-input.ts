@@ -12,6 +12,7 @@ import { withoutPacketHeaders } from "./packet.ts";
 import { type BytesReading, type InputReading, MAX_BYTES, MAX_PARTS, type Spelled } from "./reading.ts";
 import { scan, type Token } from "./scan.ts";
 import { readBareEscapes, readStrings } from "./strings.ts";
+import { readSystemCalls } from "./system-calls.ts";
 
 /**
  * Reads bytes as people have them: hex, dumps, lists and literals of programming languages, base64, binary. If a dump has a
@@ -43,6 +44,7 @@ export function readInput(input: string | Uint8Array): InputReading {
 /** Readers in the order in which they are believed. */
 const READERS: readonly ((text: string, tokens: readonly Token[]) => Spelled | undefined)[] = [
   readDump,
+  readSystemCalls,
   readEncodedLiteral,
   readStrings,
   readByteList,

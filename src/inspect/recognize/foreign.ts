@@ -1,5 +1,5 @@
 import { recognizeForeign } from "../../core/conversation/index.ts";
-import { decodeUtf8, Reader, toHex } from "../../core/wire/index.ts";
+import { decodeUtf8, toHex } from "../../core/wire/index.ts";
 import { counted } from "../render/index.ts";
 import { type Verdict, verdictOf } from "./explanation.ts";
 import { quote } from "./quote.ts";
@@ -38,8 +38,6 @@ export function unknownBytes(bytes: Uint8Array): Verdict {
   if (!broken && /^[\P{Cc}\s]+$/u.test(text))
     return verdictOf("foreign", "certain", "Plain text", [`Not Kafka: ${quote(text)}`]);
   const why = ["These bytes don't match any Kafka message or record batch."];
-  const id = bytes.length > 6 && bytes[0] === 0 ? new Reader(bytes, 1).int32() : 0;
-  if (id > 0 && id < 1_000_000) why.push(`It may be a record value in Schema Registry format, with schema ID ${id}.`);
   const advice = 'To find the wrong byte, name the message you expected: kwire explain --as "Fetch 12 response"';
   return verdictOf("unknown", "unknown", counted(bytes.length, "unknown byte"), why, [advice]);
 }

@@ -158,7 +158,46 @@ export const LOG_RULES: readonly LogRule[] = [
     ],
   },
   {
-    pattern: /Unknown magic byte!|Error deserializing (?:Avro|Protobuf|JSON) message for id/i,
+    pattern: /Error deserializing (Avro|Protobuf|JSON) message for id (\d{1,10})/i,
+    title: ([, format, id]) =>
+      `${/^a/i.test(format!) ? "An" : "A"} ${format} value with schema ID ${id} could not be read`,
+    why: ([, format]) => [
+      "The zero byte and the schema ID are there.",
+      /^p/i.test(format!)
+        ? "The message indexes after the ID may be missing or wrong. For the first message of a schema, they are one zero byte."
+        : "The bytes after the ID don't fit that schema, or the schema couldn't be fetched.",
+    ],
+    advice: ["Check that producer and consumer use the same registry. Paste the value to see what it is."],
+  },
+  {
+    pattern: /Corrupt (?:time )?index found|Found a corrupted index file/i,
+    title: "A broker found a damaged index",
+    why: "That is common after an unclean stop. The broker rebuilds the index from its segment.",
+    advice: ["If it happens again, check the disk. kwire log FOLDER checks all indexes and segments."],
+  },
+  {
+    pattern: /Malformed line in checkpoint file/i,
+    title: "A checkpoint file is damaged",
+    why: "It has a version, a count, and a line for each entry. A full disk or a crash can leave something else.",
+    advice: ["kwire log FILE finds the line."],
+  },
+  {
+    pattern:
+      /CommitFailedException|ommit cannot be completed since|poll timeout has expired|maximum poll interval \(\d+ms\) exceeded/i,
+    title: "The consumer was removed from its group",
+    why: "It usually took longer than max.poll.interval.ms between two polls. Another member now gets its records again.",
+    advice: ["Raise max.poll.interval.ms, or lower max.poll.records."],
+  },
+  {
+    pattern: /Expiring \d+ record|Local: Message timed out/i,
+    title: "The producer gave up on records",
+    why: "No broker confirmed them within delivery.timeout.ms. That includes the time in the producer's own queue.",
+    advice: [
+      "Check that the partition's leader can be reached. If the producer is only faster than the broker, raise delivery.timeout.ms.",
+    ],
+  },
+  {
+    pattern: /Unknown magic byte!|Error deserializing (?:Avro|Protobuf|JSON) message for id -1/i,
     title: "A value was not written by a Schema Registry serializer",
     why: "Such values start with a zero byte and the schema ID, an int32. This is not the magic of record batches.",
     advice: ["Use the deserializer that matches the producer. Paste the value to see what it is."],
@@ -207,8 +246,7 @@ export const LOG_RULES: readonly LogRule[] = [
     advice: ["Paste the batch to see its attributes and its key."],
   },
   {
-    pattern:
-      /Expiring \d+ record|not present in metadata after|Timed out waiting for a node|Local: (?:Message )?timed out/i,
+    pattern: /not present in metadata after|Timed out waiting for a node|Local: timed out/i,
     title: "The client timed out",
     why: "The Java client throws the same exception for a broker's REQUEST_TIMED_OUT.",
     advice: ["Check that the topic exists, and that the client can reach the addresses in advertised.listeners."],

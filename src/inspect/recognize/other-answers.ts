@@ -4,6 +4,7 @@ import { createNode, formatPart, isFault, type NodeBudget } from "../../core/tra
 import { formatUuid } from "../../core/wire/index.ts";
 import { findingText } from "../render/index.ts";
 import { decodeReading } from "./decode-reading.ts";
+import { envelopeAnswers } from "./envelope-answers.ts";
 import { type Answer, type Certainty, type Verdict, verdictOf } from "./explanation.ts";
 import { decodingFaults } from "./faults.ts";
 import { keyReasons } from "./numbers.ts";
@@ -14,7 +15,7 @@ const UNKNOWN_API = 15;
 const ONLY_HEADER = 5;
 const ONLY_UUID = 10;
 
-/** Returns what bytes may be besides a known message: records, a SASL token, a header, a UUID. */
+/** Returns what bytes may be besides a known message: records, a SASL token, a header, a UUID, a value with a schema ID. */
 export function otherAnswers(catalog: Catalog, priced: PricedBytes, bytes: Uint8Array, budget: NodeBudget): Answer[] {
   const answers: Answer[] = [];
   const add = (bits: number, describe: Answer["describe"]): unknown => answers.push({ bits, describe });
@@ -42,7 +43,7 @@ export function otherAnswers(catalog: Catalog, priced: PricedBytes, bytes: Uint8
     add(ONLY_UUID + priced.uuidBits(0), (certainty) =>
       verdictOf("number", certainty, "UUID", [`Kafka prints it as ${formatUuid(bytes)}.`]),
     );
-  return answers;
+  return [...answers, ...envelopeAnswers(priced, bytes)];
 }
 
 function recordsVerdict(catalog: Catalog, bytes: Uint8Array, budget: NodeBudget, certainty: Certainty): Verdict {

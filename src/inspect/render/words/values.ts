@@ -1,7 +1,14 @@
 import type { Catalog } from "../../../core/catalog/index.ts";
 import { counted } from "../../../core/error/index.ts";
 import { labelOf } from "../../../core/protocol/index.ts";
-import { attributeNames, BATCH, MESSAGE, RECORD, RECORD_HEADER } from "../../../core/records/index.ts";
+import {
+  attributeNames,
+  BATCH,
+  MESSAGE,
+  RECORD,
+  RECORD_HEADER,
+  readSchemaEnvelope,
+} from "../../../core/records/index.ts";
 import { kindOf, type Node, type NodeValue, type Part, prefixOf, type RecordFacts } from "../../../core/trace/index.ts";
 import { formatUtcTime, formatUuidHex, hex32, parseUuid, spacedHex, ZERO_UUID } from "../../../core/wire/index.ts";
 import { typeOf } from "./names.ts";
@@ -97,14 +104,23 @@ const RECORD_LABELS: ReadonlyMap<Part, RecordLabel> = new Map<Part, RecordLabel>
   [MESSAGE.crc, crcText],
   [MESSAGE.attributes, ({ value }, parent) => attributeNames(Number(value), magicOf(parent))],
   [MESSAGE.timestamp, timeText],
-  [MESSAGE.key, contentText],
-  [MESSAGE.value, contentText],
+  [MESSAGE.key, envelopeOrText],
+  [MESSAGE.value, envelopeOrText],
   [RECORD.timestampDelta, (_, parent) => formatUtcTime((parent?.value as RecordFacts | undefined)?.timestamp ?? -1n)],
   [RECORD.offsetDelta, (_, parent) => offsetText(parent?.value as RecordFacts | undefined)],
-  [RECORD.key, contentText],
-  [RECORD.value, contentText],
+  [RECORD.key, envelopeOrText],
+  [RECORD.value, envelopeOrText],
   [RECORD_HEADER.value, contentText],
 ]);
+
+/** A key or value of 8 bytes is more likely an int64. */
+function envelopeOrText(node: Node): string | undefined {
+  const { value, children } = node;
+  const envelope =
+    value instanceof Uint8Array && value.length !== 8 && children.length === 0 && readSchemaEnvelope(value);
+  if (!envelope) return contentText(node);
+  return `looks like ${envelope.registry}, schema ${"id" in envelope ? `ID ${envelope.id}` : `version ${envelope.version}`}`;
+}
 
 function crcText({ value }: Node): string {
   return hex32(Number(value));
