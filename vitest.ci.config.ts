@@ -23,6 +23,7 @@ export default defineConfig({
       project("live-analytics"),
       project("browser"),
       project("million"),
+      project("outside"),
       project("python"),
       project("wireshark"),
     ],

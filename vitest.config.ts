@@ -21,7 +21,9 @@ export default defineConfig({
           testTimeout: 60_000,
           hookTimeout: 60_000,
           include: ["test/**/*.test.ts"],
-          exclude: ["test/{browser,live-analytics,live-broker,live-oracle,million,package,python,wireshark}/**"],
+          exclude: [
+            "test/{browser,live-analytics,live-broker,live-oracle,million,outside,package,python,wireshark}/**",
+          ],
         },
       },
     ],

@@ -11,7 +11,7 @@ import { explain } from "../src/inspect/recognize/index.ts";
 import { type CapturedMessage, dissectCapture, messagesOf } from "../src/traffic/dissect/index.ts";
 import { bodyVersionOf } from "../src/traffic/dissect/message.ts";
 import { randomOf } from "../test/random.ts";
-import { isMeant, readCases } from "../test/recognize/cases.ts";
+import { isMeant, readOutsideCases, readOwnCases } from "../test/recognize/cases.ts";
 import { damaged, isRight, type Recorded, readRecorded } from "../test/recognize/faults.ts";
 
 const OTHER_FAULTS = ["two bytes are missing", "a byte is another", "the size is little-endian", "a field is missing"];
@@ -49,7 +49,7 @@ for (const key of ["group", "certainty"] as const)
     );
 print(
   "cases",
-  readCases().map((item) =>
+  (readOutsideCases() ?? readOwnCases()).map((item) =>
     explain(catalog, item.fullHex ?? item.hex)
       .verdicts.slice(0, 3)
       .findIndex((verdict) => isMeant(verdict, item)),

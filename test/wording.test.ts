@@ -78,8 +78,8 @@ const files = [
 ];
 
 describe("texts use plain English", () => {
-  test.each(files)("%s", (file) => {
-    expect(findRuledOut(file, readText(file))).toEqual([]);
+  test("in every file", () => {
+    expect(files.flatMap((file) => findRuledOut(file, readText(file)))).toEqual([]);
   });
 
   test.each([

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { type Catalog, defaultCatalog } from "../../src/core/catalog/index.ts";
-import { decode, encode, formatJson, toJson } from "../../src/core/codec/index.ts";
+import { decode, encode } from "../../src/core/codec/index.ts";
 import { loadCodecs } from "../../src/core/compression/index.ts";
 import { KwireError } from "../../src/core/error/index.ts";
 import { encodeBatch, encodeMessageSet, RECORD, readBatches } from "../../src/core/records/index.ts";
@@ -71,6 +71,7 @@ describe("edits make the bytes that Kafka's code writes", () => {
 
   test("the minimal instance becomes the one with nulls, field by field", { timeout: 120_000 }, () => {
     let done = 0;
+    const different: string[] = [];
     for (const [id, minimal] of vectors) {
       if (minimal.case !== "minimal") continue;
       const wanted = vectors.get(id.replace(/minimal$/, "null"))!;
@@ -83,29 +84,17 @@ describe("edits make the bytes that Kafka's code writes", () => {
         if (!place) break;
         view = edit(view, { kind: "null", id: idOf(place) });
       }
-      // A tagged field that is null by default is absent, so these bytes differ.
-      const json = formatJson(
-        toJson(
-          catalog.layout(minimal.schema, minimal.version),
-          decode(catalog.layout(minimal.schema, minimal.version), view.doc.bytes).value,
-        ).json,
-      );
-      const theirs = formatJson(
-        toJson(
-          catalog.layout(minimal.schema, minimal.version),
-          decode(catalog.layout(minimal.schema, minimal.version), fromHex(wanted.body)!).value,
-        ).json,
-      );
-      const tagged =
-        catalog.layout(minimal.schema, minimal.version).struct.taggedFields.length > 0 || /tag\(/.test(wanted.body);
-      if (view.doc.bytes.length === wanted.body.length / 2 || !tagged) {
-        if (json === theirs) {
-          expect(toHex(view.doc.bytes), id).toBe(wanted.body);
-          done++;
-        }
-      }
+      if (toHex(view.doc.bytes) === wanted.body) done++;
+      else different.push(id);
     }
-    expect(done).toBeGreaterThan(500);
+    expect(done).toBe(751);
+    // These have nullable tagged fields. Absent and null are different bytes there.
+    expect(different.map((id) => id.split("/")[0])).toEqual([
+      "ConsumerGroupCurrentMemberAssignmentValue",
+      "ConsumerGroupMemberMetadataValue",
+      "StreamsGroupCurrentMemberAssignmentValue",
+      "StreamsGroupMetadataValue",
+    ]);
   });
 });
 

@@ -62,7 +62,7 @@ describe("codecs that were generated", () => {
       versions.map((version) => codecOf(name, version).subject === `${name} v${version}`),
     );
     expect(versions.every(Boolean)).toBe(true);
-    expect(versions.length).toBeGreaterThan(700);
+    expect(versions.length).toBe(755);
   });
 
   test("read and write every vector of the release as Kafka's code does", { timeout: 120_000 }, () => {
@@ -78,7 +78,7 @@ describe("codecs that were generated", () => {
       expect(toHex(codec.encode(value)), vector.id).toBe(written);
       count++;
     }
-    expect(count).toBeGreaterThan(6_000);
+    expect(count).toBe(6040);
   });
 
   test("of requests and responses know their key, version and header, as Kafka wrote them", () => {
@@ -90,7 +90,7 @@ describe("codecs that were generated", () => {
       expect([key, apiVersion, header], id).toEqual(wanted);
       count++;
     }
-    expect(count).toBeGreaterThan(6_000);
+    expect(count).toBe(6040);
   });
 
   test("write and read frames as Kafka's code does", { timeout: 120_000 }, () => {
@@ -104,7 +104,7 @@ describe("codecs that were generated", () => {
       if (!headerUnknownTags) expect(toHex(codec.encodeFrame(read.header, read.body)), id).toBe(frame);
       count++;
     }
-    expect(count).toBeGreaterThan(4_000);
+    expect(count).toBe(4944);
   });
 
   test("refuse truncated bytes, with a place inside them", { timeout: 120_000 }, () => {
@@ -126,7 +126,7 @@ describe("codecs that were generated", () => {
         count++;
       }
     }
-    expect(count).toBeGreaterThan(3_000);
+    expect(count).toBe(3001);
   });
 
   test.each<[string, string, number, string]>([

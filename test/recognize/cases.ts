@@ -1,13 +1,10 @@
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import type { JsonValue } from "../../src/core/codec/index.ts";
 import { parseJson } from "../../src/core/codec/index.ts";
 import type { Verdict } from "../../src/inspect/recognize/index.ts";
 
-/**
- * Bytes from the tests of other projects, from captures, and from public reports, with what Kafka's own code found in
- * them.
- */
+/** Bytes, with what Kafka's own code found in them. */
 export interface ByteCase {
   id: string;
   kind: "request" | "response" | "record-batch" | "message-set" | "data" | "sasl-raw";
@@ -35,9 +32,18 @@ export interface ByteCase {
   };
 }
 
-/** Reads all cases. */
-export function readCases(): ByteCase[] {
-  const text = gunzipSync(readFileSync(new URL("data/bytes.jsonl.gz", import.meta.url))).toString("utf8");
+/** Cases that we wrote, most of them after a public report. */
+export function readOwnCases(): ByteCase[] {
+  return parse(gunzipSync(readFileSync(new URL("data/written.jsonl.gz", import.meta.url))).toString());
+}
+
+/** Cases from the tests of other projects. They don't belong in this repository, so they may be missing. */
+export function readOutsideCases(): ByteCase[] | undefined {
+  const path = new URL("../../../shared/cases/bytes.jsonl", import.meta.url);
+  return existsSync(path) ? parse(readFileSync(path, "utf8")) : undefined;
+}
+
+function parse(text: string): ByteCase[] {
   return text
     .trim()
     .split("\n")
