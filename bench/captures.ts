@@ -1,55 +1,73 @@
-// `node bench/captures.ts KIND FILE… [--port N] [--pairs N]`: `kwire capture` next to tshark, and `kwire log` next to Kafka's
-// dump tool. KIND is a name in COMPARISONS. It compares elapsed time and CPU time in pairs of runs. They differ, because V8
-// compiles on another core. Use files of 100 MB or more. You need the built package, GNU time,
-// and for logs Kafka's jars in CLASSPATH.
+// `node bench/captures.ts [KIND [INPUT…]] [--megabytes N] [--pairs N] [--port N] [--command PATH]`: kwire next to tshark and
+// to Kafka's dump tool, by CPU time in pairs of runs. KIND is a name in COMPARISONS. INPUT is a name in `capture-inputs.ts`,
+// which makes the file, or a file of your own. You need the built package, GNU time and tshark; for logs, Java and Maven.
 import { basename } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
+import { inputFile, WORK } from "./capture-inputs.ts";
 import { cpuTime } from "./cpu-time.ts";
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
-  options: { port: { type: "string", default: "9092" }, pairs: { type: "string", default: "5" } },
+  options: {
+    port: { type: "string", default: "9092" },
+    pairs: { type: "string", default: "3" },
+    megabytes: { type: "string", default: "1000" },
+    command: { type: "string", default: fileURLToPath(new URL("../dist/bin/kwire.cjs", import.meta.url)) },
+  },
 });
-const COMMAND = fileURLToPath(new URL("../dist/bin/kwire.cjs", import.meta.url));
 const TSHARK = `tshark -d tcp.port==${values.port},kafka`;
 const FIELDS = `${TSHARK} -Y kafka -T fields -e frame.number -e kafka.correlation_id`;
-const DUMP = "java org.apache.kafka.tools.DumpLogSegments";
+const FIVE_FIELDS = `${FIELDS} -e kafka.api_key -e kafka.client_id -e kafka.topic_name -r`.split(" ");
+// Without this, the script would turn off the optimizing compiler.
+process.env.KAFKA_JVM = "";
+const DUMP = [
+  fileURLToPath(new URL("../test/live-broker/broker.sh", import.meta.url)),
+  "java",
+  "org.apache.kafka.tools.DumpLogSegments",
+];
 
-/** Our arguments, and the other command. The file follows both. */
-const COMPARISONS: Record<string, [own: string, other: string]> = {
-  table: ["capture", `${FIELDS} -e kafka.api_key -e kafka.client_id -e kafka.topic_name -r`],
-  // tshark 4.0 only decodes the records of older clients, such as Java 2.1.
-  records: ["capture --ndjson --records", `${FIELDS} -e kafka.offset -e kafka.message_key -e kafka.message_value -r`],
-  // tshark's JSON has the network layers too.
-  json: ["capture --ndjson", `${TSHARK} -T json -r`],
-  "json-records": ["capture --ndjson --records", `${TSHARK} -T json -r`],
-  log: ["log", `${DUMP} --files`],
-  "log-records": ["log --records", `${DUMP} --print-data-log --files`],
+/** Our arguments, the other command, and the inputs by default. The file follows both commands. */
+const COMPARISONS: Record<string, [own: string[], other: string[] | undefined, inputs: string[]]> = {
+  table: [["capture"], FIVE_FIELDS, ["batches", "batches-1448", "requests"]],
+  // tshark 4.0 only decodes the records of older versions.
+  records: [
+    ["capture", "--ndjson", "--records"],
+    `${FIELDS} -e kafka.offset -e kafka.message_key -e kafka.message_value -r`.split(" "),
+    ["old"],
+  ],
+  diagnose: [["diagnose"], FIVE_FIELDS, ["requests"]],
+  "diagnose-memory": [["diagnose"], undefined, ["partitions", "clients"]],
+  parquet: [["capture", "--parquet", `${WORK}/tables`], undefined, ["requests"]],
+  log: [["log"], [...DUMP, "--files"], ["segment"]],
+  "log-records": [["log", "--records"], [...DUMP, "--print-data-log", "--files"], []],
 };
 
-const [kind = "", ...files] = positionals;
-const comparison = COMPARISONS[kind];
-if (!comparison) throw new Error(`expected one of ${Object.keys(COMPARISONS).join(", ")}, got "${kind}"`);
+const [wanted, ...given] = positionals;
+if (wanted && !COMPARISONS[wanted])
+  throw new Error(`expected one of ${Object.keys(COMPARISONS).join(", ")}, got "${wanted}"`);
+for (const [kind, [own, other, inputs]] of Object.entries(COMPARISONS))
+  if (kind === (wanted ?? kind))
+    for (const input of given.length > 0 ? given : inputs) {
+      const file = inputFile(input, Number(values.megabytes));
+      const command = [process.execPath, values.command, ...own, file];
+      console.log(`${kind}, ${basename(input)}: ${other ? compare(command, [...other, file]) : measure(command).text}`);
+    }
 
-for (const file of files) {
+function compare(ownCommand: string[], otherCommand: string[]): string {
   const pairs = Array.from({ length: Number(values.pairs) }, () => ({
-    own: measure([process.execPath, COMMAND, ...comparison[0].split(" "), file]),
-    other: measure([...comparison[1].split(" "), file]),
+    own: measure(ownCommand),
+    other: measure(otherCommand),
   }));
-  const ratioOf = (time: "elapsed" | "seconds"): string => {
-    const ratios = pairs.map(({ own, other }) => other[time] / own[time]).sort((a, b) => a - b);
-    return `${ratios[(ratios.length - 1) >> 1]!.toFixed(1)} × (${ratios[0]!.toFixed(1)} to ${ratios.at(-1)!.toFixed(1)})`;
-  };
-  const { own, other } = pairs.at(-1)!;
-  console.log(`${kind}, ${basename(file)}: ${ratioOf("elapsed")}, by CPU time ${ratioOf("seconds")}`);
-  console.log(`  last pair: kwire ${own.text}; other ${other.text}`);
+  const ratios = pairs.map(({ own, other }) => other.seconds / own.seconds).sort((a, b) => a - b);
+  const [median, lowest, highest] = [(ratios.length - 1) >> 1, 0, -1].map((i) => ratios.at(i)!.toFixed(1));
+  return `${median} × (${lowest} to ${highest})\n  last pair: kwire ${pairs.at(-1)!.own.text}; other ${pairs.at(-1)!.other.text}`;
 }
 
 /** Runs a program whose output goes through a pipe. GNU time reports its memory. */
-function measure(command: readonly string[]): { seconds: number; elapsed: number; text: string } {
-  const { seconds, elapsed, stdout, stderr } = cpuTime(["env", "time", "-f", "%M", ...command], "", "| wc -c");
+function measure(command: readonly string[]): { seconds: number; text: string } {
+  const { seconds, stdout, stderr } = cpuTime(["env", "time", "-f", "%M", ...command], "", "| wc -c");
   const kibibytes = Number(stderr.split("\n").at(-1));
   const [memory, output] = [kibibytes * 1024, Number(stdout)].map((bytes) => (bytes / 1e6).toFixed(0));
-  return { seconds, elapsed, text: `${elapsed.toFixed(3)} s, ${memory} MB of memory, ${output} MB of output` };
+  return { seconds, text: `${seconds.toFixed(2)} s, ${memory} MB of memory, ${output} MB of output` };
 }

@@ -1,14 +1,15 @@
-// `node bench/compression.ts [--peers DIR]`: the compression types on 1 MB and on 1 kB of records, with what Node has, with
+// `node bench/compression.ts`: the compression types on 1 MB and on 1 kB of records, with what Node has, with
 // what browsers get, and by the packages of a directory.
+
 import { codecOf, loadCodecs } from "../src/core/compression/index.ts";
 import { BATCH_HEADER_SIZE, encodeBatch } from "../src/core/records/index.ts";
 import { encodeUtf8 } from "../src/core/wire/index.ts";
-import { type Candidate, peers, sideBySide } from "./side-by-side.ts";
+import type { loadPeer } from "./peers/install.ts";
+import { type Candidate, peer, sideBySide } from "./side-by-side.ts";
 
 type Bytes = (bytes: Uint8Array) => unknown;
 
 await loadCodecs();
-const peer = peers();
 
 /** Records of 100 bytes whose values are alike but not the same. */
 function records(count: number): Uint8Array {
@@ -55,7 +56,7 @@ for (const raw of [records(10_000), records(10)]) {
       read.push(withoutZlib("kwire in a browser", () => codec.inflate(deflated, options)));
       write.push(withoutZlib("kwire in a browser", () => codec.deflate(raw)));
     }
-    const both = (name: string, of: (load: NodeJS.Require) => { read: Bytes; write?: Bytes }): void => {
+    const both = (name: string, of: (load: typeof loadPeer) => { read: Bytes; write?: Bytes }): void => {
       read.push(...peer(name, (load) => bound(of(load).read, deflated)));
       write.push(...peer(name, (load) => bound(of(load).write, raw)));
     };

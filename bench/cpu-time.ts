@@ -12,7 +12,8 @@ export function cpuTime(
 ): { seconds: number; elapsed: number; stdout: string; stderr: string } {
   const script = `set -o pipefail; TIMEFORMAT="%U %S %R"; { time "$@"; } ${output}`;
   const { status, stdout, stderr } = spawnSync("bash", ["-c", script, "bash", ...command], { input, encoding: "utf8" });
-  if (status !== 0) throw new Error(`${command.join(" ")} failed:\n${stderr}`);
+  // 3 means that a check has found something.
+  if (status !== 0 && status !== 3) throw new Error(`${command.join(" ")} failed:\n${stderr}`);
   const lines = stderr.trim().split("\n");
   const [user, system, elapsed] = lines.pop()!.split(" ");
   return { seconds: Number(user) + Number(system), elapsed: Number(elapsed), stdout, stderr: lines.join("\n") };

@@ -1,14 +1,13 @@
-// `node bench/crc.ts [--peers DIR]`: CRC-32C by tables in JavaScript, by WebAssembly, and as the package has it.
+// `node bench/crc.ts`: CRC-32C by tables in JavaScript, by WebAssembly, and as the package has it.
 import { slicedCrc32c } from "../src/core/wire/crc32c.ts";
 import { foldingCrc32c } from "../src/core/wire/crc32c-fold.ts";
 import { crc32c } from "../src/core/wire/index.ts";
-import { peers, sideBySide } from "./side-by-side.ts";
+import { peer, sideBySide } from "./side-by-side.ts";
 
 type Crc = (bytes: Uint8Array) => number;
 
 const SIZES = [16, 100, 640, 1_000, 5_000, 16_000, 64_000, 1_000_000, 8_000_000];
 const folding = foldingCrc32c(slicedCrc32c)!;
-const peer = peers();
 
 for (const size of SIZES) {
   const bytes = Uint8Array.from({ length: size }, (_, i) => Math.imul(i, 0x9e3779b1) >>> 13);

@@ -1,10 +1,10 @@
-// `node bench/peers.ts --peers DIR`: how many times as fast kwire is as Java's own code, kafkajs and @platformatic/kafka, on the
-// same bytes in one run. DIR is a checkout of the benchmark that `peers-codec.mjs` is a plug-in of. Needs the built package.
+// `node bench/peers.ts`: how many times as fast kwire is as Java's own code, kafkajs and @platformatic/kafka, on the same
+// bytes in one run. Kafka's code writes those bytes. Needs the built package, Java 17 and Maven.
 import { execFileSync } from "node:child_process";
-import { cpSync, existsSync, readFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
+import { javaClassPath, WORK as work } from "./peers/install.ts";
 
 /** Times as fast as Java. */
 const GOALS: Readonly<Record<string, number>> = {
@@ -20,9 +20,8 @@ const GOALS: Readonly<Record<string, number>> = {
   "records-zstd/iterate": 0.4,
 };
 
-const USAGE = `usage: node bench/peers.ts --peers DIR [options]
+const USAGE = `usage: node bench/peers.ts [options]
 
-  --peers DIR    the checkout of the benchmark
   --only REGEX   workloads, such as 'metadata|heartbeat-v4/encode'; by default those that have a goal
   --node PATH    a Node to measure with, this one by default; you can give several
   --runs N       processes for each codec and workload, 3 by default
@@ -32,7 +31,6 @@ With two Nodes, it takes about 6 minutes.`;
 
 const { values } = parseArgs({
   options: {
-    peers: { type: "string" },
     only: { type: "string" },
     node: { type: "string", multiple: true, default: [process.execPath] },
     runs: { type: "string", default: "3" },
@@ -40,21 +38,18 @@ const { values } = parseArgs({
     help: { type: "boolean" },
   },
 });
-if (values.help || !values.peers || !existsSync(join(values.peers, "run.sh"))) {
-  console.error(USAGE);
-  process.exit(values.help ? 0 : 2);
+if (values.help) {
+  console.log(USAGE);
+  process.exit(0);
 }
 
-// The benchmark writes into its own folder. Without a workload, it only installs and compiles.
-const work = join(tmpdir(), "kwire-peers");
-if (!existsSync(work)) cpSync(values.peers, work, { recursive: true });
-execFileSync("bash", [join(work, "run.sh"), "--only", "^$", "js"], { stdio: ["ignore", "ignore", "inherit"] });
-
+const classPath = javaClassPath();
+const pathOf = (name: string): string => join(import.meta.dirname, "peers", `${name}.mjs`);
 const CODECS = {
-  kwire: join(import.meta.dirname, "peers-codec.mjs"),
-  limit: join(import.meta.dirname, "peers-limit.mjs"),
-  kafkajs: join(work, "js/codecs/kafkajs.mjs"),
-  platformatic: join(work, "js/codecs/platformatic.mjs"),
+  kwire: pathOf("kwire"),
+  limit: pathOf("limit"),
+  kafkajs: pathOf("kafkajs"),
+  platformatic: pathOf("platformatic"),
 };
 
 /** The CPU time of one operation in ns, for each run. */
@@ -63,7 +58,7 @@ type Times = Record<keyof typeof CODECS, number[]>;
 const workloads = new Map<string, string[]>();
 for (const path of Object.values(CODECS)) workloads.set(path, await workloadsOf(path));
 
-console.log("Times as fast, by CPU time: median (lowest-highest) of the runs. The limit is bench/peers-limit.mjs.\n");
+console.log("Times as fast, by CPU time: median (lowest-highest) of the runs. The limit is bench/peers/limit.mjs.\n");
 printRow(
   "workload",
   "Node",
@@ -104,7 +99,7 @@ async function workloadsOf(path: string): Promise<string[]> {
 
 /** Returns NaN if the codec needs a newer Node for a compression type. */
 function timeCodec(node: string, path: string, key: string): number {
-  const child = ["js/bench.mjs", path, "--child", key, ...(values.polluted ? ["--pollute"] : [])];
+  const child = [pathOf("measure"), path, key, ...(values.polluted ? ["--pollute"] : [])];
   try {
     return JSON.parse(onOneCore(node, ["--expose-gc", "--single-threaded-gc", ...child])).avg;
   } catch (error) {
@@ -117,10 +112,9 @@ function timeCodec(node: string, path: string, key: string): number {
 function timeJava(key: string): number {
   // Java has only one way to read records.
   const name = key.replace("/iterate", "/decode");
-  const classPath = `java/target/classes:${readFileSync(join(work, "java/target/cp.txt"), "utf8")}`;
   const options = ["-XX:+UseSerialGC", "-Xms1g", "-Xmx1g", "-Dwarm=2", "-Druns=3", "-Drun=0.3", "-cp", classPath];
-  onOneCore("java", [...options, "Peers", "bench", "data", "results/last.json", `^${name}$`]);
-  return JSON.parse(readFileSync(join(work, "results/last.json"), "utf8"))[name]?.median ?? Number.NaN;
+  onOneCore("java", [...options, "Peers", "bench", "data", "java.json", `^${name}$`]);
+  return JSON.parse(readFileSync(join(work, "java.json"), "utf8"))[name]?.median ?? Number.NaN;
 }
 
 function onOneCore(command: string, args: string[]): string {

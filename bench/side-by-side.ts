@@ -1,6 +1,4 @@
-import { createRequire } from "node:module";
-import { resolve } from "node:path";
-import { parseArgs } from "node:util";
+import { loadPeer } from "./peers/install.ts";
 
 /** What is measured: all candidates of a table do the same with the same bytes. */
 export interface Candidate {
@@ -38,20 +36,12 @@ function speed(run: () => unknown, bytes: number): number {
   return (bytes * runs) / elapsed / 1e3;
 }
 
-/**
- * The packages to compare with, where `--peers DIR` names a directory that has them in its `node_modules`.
- * @returns what makes candidates of a package, or none where it is not there
- */
-export function peers(): (name: string, of: (load: NodeJS.Require) => () => unknown) => Candidate[] {
-  const { values } = parseArgs({ options: { peers: { type: "string" } } });
-  if (values.peers === undefined) return () => [];
-  const load = createRequire(resolve(values.peers, "package.json"));
-  return (name, of) => {
-    try {
-      return [{ name, run: of(load) }];
-    } catch (error) {
-      console.log(`${name} is left out: ${(error as Error).message.split("\n")[0]}`);
-      return [];
-    }
-  };
+/** Makes a candidate of a package to compare with. Returns none if it doesn't load on this machine. */
+export function peer(name: string, of: (load: typeof loadPeer) => () => unknown): Candidate[] {
+  try {
+    return [{ name, run: of(loadPeer) }];
+  } catch (error) {
+    console.log(`${name} is left out: ${(error as Error).message.split("\n")[0]}`);
+    return [];
+  }
 }

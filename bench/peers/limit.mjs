@@ -1,7 +1,7 @@
 // @ts-nocheck: values of every message pass through here.
 // The limit of V8, as a column of `peers.ts`: the smallest programs that make the same values as kwire. They only
 // handle the benchmark's input and check nothing, so they aren't codecs.
-import { workloads as kwire } from "./peers-codec.mjs";
+import { workloads as kwire } from "./kwire.mjs";
 
 let view;
 

@@ -1,0 +1,54 @@
+import { execFileSync } from "node:child_process";
+import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import { delimiter, join } from "node:path";
+import { pathToFileURL } from "node:url";
+
+/** The folder with the other codecs, and with the bytes that all of them get. */
+export const WORK: string = join(import.meta.dirname, "../../.cache/peers");
+
+const dependencies = {
+  "@node-rs/crc32": "1.10.8",
+  "@platformatic/kafka": "2.12.1",
+  "@platformatic/wasm-utils": "0.2.1",
+  fzstd: "0.1.1",
+  kafkajs: "2.2.4",
+  "kafkajs-snappy": "1.1.0",
+  "lz4-napi": "2.10.0",
+  lz4js: "0.2.0",
+  pako: "3.0.3",
+};
+
+/** Loads a package to compare with. The first call installs them all. */
+export function loadPeer(name: string): ReturnType<NodeJS.Require> {
+  return installed()(name);
+}
+
+/** Like {@link loadPeer}, for an ES module. */
+export function importPeer(name: string): Promise<unknown> {
+  return import(pathToFileURL(installed().resolve(name)).href);
+}
+
+/** Compiles the Java side, and lets it write the bytes of the workloads. */
+export function javaClassPath(): string {
+  cpSync(join(import.meta.dirname, "Peers.java"), join(WORK, "java/Peers.java"));
+  cpSync(join(import.meta.dirname, "pom.xml"), join(WORK, "pom.xml"));
+  mkdirSync(join(WORK, "data"), { recursive: true });
+  run("mvn", "-q", "compile", "dependency:build-classpath", "-Dmdep.outputFile=class-path.txt");
+  const classPath = `target/classes${delimiter}${readFileSync(join(WORK, "class-path.txt"), "utf8")}`;
+  run("java", "-cp", classPath, "Peers", "gen", "data");
+  return classPath;
+}
+
+function installed(): NodeJS.Require {
+  if (!existsSync(join(WORK, "node_modules/.package-lock.json"))) {
+    mkdirSync(WORK, { recursive: true });
+    writeFileSync(join(WORK, "package.json"), JSON.stringify({ private: true, dependencies }));
+    run("npm", "install", "--ignore-scripts", "--no-audit", "--no-fund");
+  }
+  return createRequire(join(WORK, "package.json"));
+}
+
+function run(command: string, ...args: string[]): void {
+  execFileSync(command, args, { cwd: WORK, encoding: "utf8", stdio: "pipe" });
+}

@@ -1,0 +1,18 @@
+// `npm run bench [-- NAME ARGUMENTS]`: installs what is missing, builds, and runs `bench/NAME.ts`, or the main comparisons.
+// Runs on Node 20 with nothing installed.
+import { existsSync } from "node:fs";
+import { ensureInstalled } from "./lib/install.mjs";
+import { NODE, ROOT } from "./lib/repository.mjs";
+import { run } from "./lib/run.mjs";
+
+const [wanted, ...options] = process.argv.slice(2);
+if (wanted !== undefined && !existsSync(`${ROOT}bench/${wanted}.ts`)) {
+  console.error(`npm run bench: there is no bench/${wanted}.ts. docs/performance.md lists the benchmarks.`);
+  process.exit(2);
+}
+await ensureInstalled();
+const names = wanted === undefined ? ["captures", "peers"] : [wanted];
+for (const args of [["scripts/build.ts"], ...names.map((name) => [`bench/${name}.ts`, ...options])]) {
+  const { code } = await run(NODE, args);
+  if (code !== 0) process.exit(code);
+}
