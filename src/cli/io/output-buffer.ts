@@ -51,6 +51,17 @@ export class OutputBuffer implements JsonSink {
     this.#write(Buffer.from(printable));
   }
 
+  /** Returns the bytes of a text that you will add many times, with {@link raw}. */
+  prepare(text: string): Uint8Array {
+    return Buffer.from(toPrintable(text, this.#colours));
+  }
+
+  raw(prepared: Uint8Array): void {
+    if (prepared.length <= ROOM) return this.#add(prepared);
+    this.flush();
+    this.#write(prepared);
+  }
+
   /** Adds a few ASCII characters that aren't from the input. */
   ascii(text: string): void {
     const bytes = this.#bytes;

@@ -3,7 +3,7 @@
  * @module
  */
 
-export { type Codec, type CompileOptions, compile } from "./compile/compile.ts";
+export { type Codec, type CompileOptions, compile, compileDecoder } from "./compile/compile.ts";
 export { emitReader, type Int64As, type ReaderSourceOptions } from "./compile/emit-reader.ts";
 export { emitWriter, type WriterSourceOptions } from "./compile/emit-writer.ts";
 export { identifier, type SourceTypes, tagsElsewhere } from "./compile/source.ts";

@@ -32,6 +32,8 @@ interface Plan {
   partitionLists: string[];
   errors: string[];
   members: FieldLayout[];
+  /** Whether it has lists of topics or groups, or members. Few structs do. */
+  hasLists: boolean;
   structs: { key: string; plan: Plan }[];
 }
 
@@ -69,17 +71,27 @@ function visit(
     if (plan.partition !== undefined && partition !== undefined) visitor.partition(topic, partition);
     for (const key of plan.partitionLists) for (const one of listAt<number>(value, key)) visitor.partition(topic, one);
   }
+  if (plan.hasLists) visitLists(catalog, plan, value, visitor);
+  const { errors, structs } = plan;
+  for (let i = 0; i < errors.length; i++) {
+    const code = value[errors[i]!] as number | undefined;
+    if (code) visitor.error?.(code, topic, partition, group);
+  }
+  for (let i = 0; i < structs.length; i++) {
+    const list = listAt<StructValue>(value, structs[i]!.key);
+    for (let k = 0; k < list.length; k++) visit(catalog, structs[i]!.plan, list[k]!, visitor, topic, partition, group);
+  }
+}
+
+function visitLists(catalog: Catalog, plan: Plan, value: StructValue, visitor: EntryVisitor): void {
   for (const key of plan.topicLists)
     for (const one of listAt<string>(value, key)) if (one) visitor.topic(one, undefined);
   for (const key of plan.groupLists) for (const one of listAt<string>(value, key)) if (one) visitor.group?.(one);
-  for (const key of plan.errors) if (value[key]) visitor.error?.(value[key] as number, topic, partition, group);
   for (const { key, message, schemaPath } of plan.members) {
     const bytes = value[key];
     const member = bytes instanceof Uint8Array && readConsumerMember(catalog, roleOf(message, schemaPath)!, bytes);
     if (member) visitEntries(catalog, member.layout.struct, member.value, visitor);
   }
-  for (const { key, plan: inner } of plan.structs)
-    for (const one of listAt<StructValue>(value, key)) visit(catalog, inner, one, visitor, topic, partition, group);
 }
 
 function textAt(value: StructValue, key: string | undefined): string | undefined {
@@ -117,10 +129,12 @@ function planOf(struct: StructLayout): Plan {
     partitionLists: keys("[]int32", /^partition(?:s|Indexes)$/),
     errors: keys("int16", /errorCode$/i),
     members: fields.filter(({ message, schemaPath }) => roleOf(message, schemaPath)),
+    hasLists: false,
     structs: fields
       .flatMap(({ key, type }) => (structOf(type) ? [{ key, plan: planOf(structOf(type)!) }] : []))
       .filter(({ plan }) => Object.values(plan).some((part) => (Array.isArray(part) ? part.length > 0 : part))),
   };
+  plan.hasLists = plan.topicLists.length + plan.groupLists.length + plan.members.length > 0;
   plans.set(struct, plan);
   return plan;
 }

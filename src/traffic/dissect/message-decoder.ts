@@ -1,5 +1,5 @@
 import type { Catalog } from "../../core/catalog/index.ts";
-import { type Codec, compile, decode } from "../../core/codec/index.ts";
+import { type Codec, compileDecoder, decode } from "../../core/codec/index.ts";
 import type { MessageLayout, StructValue } from "../../core/layout/index.ts";
 import { Cursor } from "./cursor.ts";
 import { namesTopicIds } from "./entries.ts";
@@ -14,7 +14,7 @@ interface Readers {
   layout: MessageLayout;
   skim: () => boolean;
   namesTopicIds: boolean;
-  codec?: Codec;
+  decodeAt?: Codec["decodeAt"];
 }
 
 /** Decodes the bodies of frames in bounded memory. Broken ones are read as far as they go. */
@@ -74,6 +74,6 @@ export class MessageDecoder {
 
 function valueIn({ bytes, bodyStart }: CapturedMessage, readers: Readers, isComplete: boolean): StructValue {
   if (!isComplete) return decode(readers.layout, bytes, { start: bodyStart, trace: false }).value;
-  readers.codec ??= compile(readers.layout);
-  return readers.codec.decodeAt(bytes, bodyStart, bytes.length).value;
+  readers.decodeAt ??= compileDecoder(readers.layout);
+  return readers.decodeAt(bytes, bodyStart, bytes.length).value;
 }

@@ -1,8 +1,7 @@
 import {
   apiTitle,
   delayText,
-  formatMs,
-  formatTime,
+  formatSecond,
   hasFailed,
   problemsOf,
   shownTopics,
@@ -19,6 +18,8 @@ import type { CaptureOutput } from "./capture-output.ts";
 const WIDE = 120;
 /** Further brokers appear with their address. */
 const MAX_LABELS = 99;
+/** The columns for the number, the time, the latency and the size. */
+const NUMBERS_WIDTH = 31;
 
 /** Prints a row for each exchange as soon as it is complete. A terminal gets short names, and a program whole ones. */
 export class TableOutput implements CaptureOutput {
@@ -28,8 +29,9 @@ export class TableOutput implements CaptureOutput {
   readonly #apiWidth: number;
   /** On a terminal, brokers are called b1, b2 and so on. */
   readonly #labels = new Map<string, string>();
-  /** A request is usually of the same kind as the one before, so their columns have the same text. */
-  #last: { row: ExchangeRow; names: string } | undefined;
+  /** A row usually has the same names as the one before. Then only its numbers are new. */
+  #last: { row: ExchangeRow; names: Uint8Array; details: Uint8Array } | undefined;
+  #second = { value: Number.NaN, text: "" };
 
   constructor(terminal: Terminal) {
     const isWide = (terminal.columns ?? WIDE) >= WIDE;
@@ -40,23 +42,15 @@ export class TableOutput implements CaptureOutput {
   }
 
   add(row: ExchangeRow): void {
-    const { number, time, latencyMs, requestBytes, responseBytes } = row;
-    if (!this.#last) {
-      const head = cells("#", "Time", "ms", this.#names("Client", "API"), "Bytes");
-      this.#out.text(
-        `${style("bold", `${head} ${this.#columns ? "To" : "Broker".padEnd(row.broker.length)} Topic, error`)}\n`,
-      );
-    }
-    const start = cells(
-      String(number),
-      Number.isNaN(time) ? "" : formatTime(time / 1000).slice(11),
-      latencyMs === null ? "" : formatMs(latencyMs),
-      this.#namesOf(row),
-      String(requestBytes + (responseBytes ?? 0)),
-    );
-    const phrases = [start, this.#columns ? this.#labelOf(row.broker) : row.broker];
-    addDetails(phrases, row);
-    this.#out.text(`${this.#columns ? fill(phrases, this.#columns, 6) : phrases.join(" ")}\n`);
+    const out = this.#out;
+    if (!this.#last) this.#printHead(row);
+    if (!this.#last || !looksAlike(row, this.#last.row)) this.#last = { row, ...this.#textsOf(row) };
+    writeRight(out, row.number, 5);
+    this.#printTime(row.time);
+    writeMs(out, row.latencyMs);
+    out.raw(this.#last.names);
+    writeRight(out, row.requestBytes + (row.responseBytes ?? 0), 7);
+    out.raw(this.#last.details);
   }
 
   flush(): void {
@@ -67,15 +61,34 @@ export class TableOutput implements CaptureOutput {
     this.flush();
   }
 
-  #namesOf(row: ExchangeRow): string {
-    const last = this.#last?.row;
-    if (last?.clientId === row.clientId && last.apiKey === row.apiKey && last.apiVersion === row.apiVersion)
-      return this.#last!.names;
+  #printHead({ broker }: ExchangeRow): void {
+    const numbers = `    # Time            ms ${this.#names("Client", "API")}   Bytes`;
+    this.#out.text(
+      `${style("bold", `${numbers} ${this.#columns ? "To" : "Broker".padEnd(broker.length)} Topic, error`)}\n`,
+    );
+  }
+
+  #printTime(time: number): void {
+    if (Number.isNaN(time)) return this.#out.ascii(" ".repeat(14));
+    const value = Math.floor(time / 1e6);
+    if (value !== this.#second.value) this.#second = { value, text: ` ${formatSecond(value).slice(-9)}` };
+    this.#out.ascii(this.#second.text);
+    this.#out.digits(((time - value * 1e6) / 1000) | 0, 3);
+    this.#out.ascii(" ");
+  }
+
+  #textsOf(row: ExchangeRow): { names: Uint8Array; details: Uint8Array } {
     const version = ` v${row.apiVersion}`;
     const clipped = (text: string, width: number): string => (this.#columns ? clip(text, width) : text);
     const api = clipped(apiTitle(row), this.#apiWidth - version.length) + version;
-    this.#last = { row, names: this.#names(clipped(oneLine(row.clientId ?? ""), this.#clientWidth), api) };
-    return this.#last.names;
+    const names = ` ${this.#names(clipped(oneLine(row.clientId ?? ""), this.#clientWidth), api)} `;
+    const start = this.#columns
+      ? " ".repeat(NUMBERS_WIDTH + names.length + Math.max(String(row.number).length - 5, 0))
+      : "";
+    const phrases = [start, this.#columns ? this.#labelOf(row.broker) : row.broker];
+    addDetails(phrases, row);
+    const details = this.#columns ? fill(phrases, this.#columns, 6).slice(start.length) : phrases.join(" ");
+    return { names: this.#out.prepare(names), details: this.#out.prepare(`${details}\n`) };
   }
 
   #names(client: string, api: string): string {
@@ -92,8 +105,41 @@ export class TableOutput implements CaptureOutput {
   }
 }
 
-function cells(number: string, time: string, ms: string, names: string, bytes: string): string {
-  return `${number.padStart(5)} ${time.padEnd(12)} ${ms.padStart(5)} ${names} ${bytes.padStart(7)}`;
+function looksAlike(a: ExchangeRow, b: ExchangeRow): boolean {
+  return (
+    a.clientId === b.clientId &&
+    a.apiKey === b.apiKey &&
+    a.apiVersion === b.apiVersion &&
+    a.broker === b.broker &&
+    a.outcome === b.outcome &&
+    a.topics[0] === b.topics[0] &&
+    isPlain(a) &&
+    isPlain(b)
+  );
+}
+
+function isPlain(row: ExchangeRow): boolean {
+  return (
+    row.topics.length === 1 && row.groups.length + row.errors.length + row.flaws.length === 0 && delayText(row) === ""
+  );
+}
+
+/** Writes a number at the right edge of its column. */
+function writeRight(out: OutputBuffer, value: number, width: number): void {
+  for (let limit = 10, digits = 1; digits < width; limit *= 10, digits++) if (value < limit) out.ascii(" ");
+  out.integer(value);
+}
+
+/** Writes three digits, like `formatMs`, in five columns. */
+function writeMs(out: OutputBuffer, ms: number | null): void {
+  if (ms === null) return out.ascii("     ");
+  if (ms >= 10) return writeRight(out, Math.round(ms), 5);
+  const decimals = ms < 1 ? 2 : 1;
+  const scale = ms < 1 ? 100 : 10;
+  const scaled = Math.round(ms * scale);
+  writeRight(out, (scaled / scale) | 0, 4 - decimals);
+  out.ascii(".");
+  out.digits(scaled, decimals);
 }
 
 function addDetails(phrases: string[], row: ExchangeRow): void {

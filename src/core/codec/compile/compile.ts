@@ -60,17 +60,29 @@ export function compile(layout: MessageLayout, options: CompileOptions = {}): Co
   return { ...codec, layout, compiled: false, writeTo };
 }
 
+/** Compiles only a decoder, which takes a fraction of the time. Its int64 values are bigints. */
+export function compileDecoder(layout: MessageLayout): Codec["decodeAt"] {
+  return makeCodec<StructValue>(layout.name, {
+    read: build(layout, "bigint", false)?.read ?? refuse,
+    write: refuse,
+    readRefused: (bytes, start, end) => decodeSlowly(layout, bytes, start, end, "bigint"),
+  }).decodeAt;
+}
+
 function refuse(reader: FastReader | FastWriter): never {
   return reader.refuse();
 }
 
-function build(layout: MessageLayout, int64: Int64As): Functions | undefined {
+function build(layout: MessageLayout, int64: Int64As, writes = true): Functions | undefined {
   const names = namedStructs(layout.struct);
   const name = names.get(layout.struct);
   const source = [
     '"use strict";',
-    ...[...names.keys()].flatMap((struct) => [emitReader(struct, names, { int64 }), emitWriter(struct, names, {})]),
-    `return { read: read${name}, write: write${name} };`,
+    ...[...names.keys()].flatMap((struct) => [
+      emitReader(struct, names, { int64 }),
+      writes ? emitWriter(struct, names, {}) : "",
+    ]),
+    `return { read: read${name}, write: ${writes ? `write${name}` : "undefined"} };`,
   ].join("\n");
   try {
     return new Function(source)() as Functions;
