@@ -126,6 +126,16 @@ function* inPackets({ capture, counts }: Dissection): Generator<Blindspot> {
   }
   for (const link of capture.counts.unknownLinks)
     yield fault("link-type", `Packets of link type ${link} can't be read.`);
+  if (capture.tooDeep > 0)
+    yield fault(
+      "limit",
+      `${counted(capture.tooDeep, "packet")} had too many nested tunnels. Capture closer to the broker.`,
+    );
+  if (capture.copies > 0)
+    yield note(
+      "nat",
+      `${counted(capture.copies, "connection")} appeared again with other addresses (NAT). Each counts once, with the addresses seen first.`,
+    );
   if (droppedConnections > 0)
     yield fault(
       "limit",

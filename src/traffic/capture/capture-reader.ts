@@ -78,6 +78,16 @@ export class CaptureReader {
     return error;
   }
 
+  /** How often a connection appeared again with other addresses, because of NAT. */
+  get copies(): number {
+    return this.#connections.copies;
+  }
+
+  /** Packets that weren't read because they are in too many tunnels. */
+  get tooDeep(): number {
+    return this.#ip.tooDeep;
+  }
+
   /** Ends all connections. */
   end(): void {
     this.#connections.end();

@@ -13,6 +13,8 @@ export interface ConnectionInfo {
   /** The side that opened the connection is the first one, if the capture has the start. */
   endpoints: readonly [Endpoint, Endpoint];
   hasStart: boolean;
+  /** The header that came before the first bytes that the reader gets. */
+  proxyHeader?: { name: string; size: number } | undefined;
   /** The time of its first packet. */
   time: number;
 }

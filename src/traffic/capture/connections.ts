@@ -1,5 +1,7 @@
 import { Connection, type ConnectionInfo, type ConnectionReader, type Endpoint, type SideIndex } from "./connection.ts";
+import { endpointOf, formatAddress } from "./endpoint.ts";
 import type { Segment } from "./ip-layer.ts";
+import { RecentSegments } from "./recent-segments.ts";
 import type { Backlog, TcpSide } from "./tcp-side.ts";
 
 /** Limits memory. The connection that was silent for the longest time ends first. */
@@ -25,6 +27,9 @@ interface Entry {
   key: string;
   connection: Connection;
   lowSide: SideIndex;
+  endpoints: ConnectionInfo["endpoints"];
+  /** Whether an earlier entry has the same connection, on the other side of NAT. */
+  isCopy: boolean;
 }
 
 /** What the segments of one direction have in common. */
@@ -39,6 +44,9 @@ interface Recent {
 
 /** Assigns TCP segments to connections. */
 export class Connections {
+  /** How often a connection appeared again with other addresses. */
+  copies = 0;
+  readonly #segments = new RecentSegments<Recent>();
   readonly #open: (info: ConnectionInfo) => ConnectionReader;
   /** By addresses and ports. The one that was used last comes last. */
   readonly #entries = new Map<string, Entry>();
@@ -62,7 +70,8 @@ export class Connections {
     this.#time = time;
     const flags = bytes[start + 13]!;
     const sequence = view.getInt32(start + 4);
-    const { entry, side } = this.#findRecent(segment) ?? this.#find(segment, flags);
+    const recent = this.#findRecent(segment) ?? this.#find(segment, flags);
+    const { entry, side } = recent;
     const { connection } = entry;
     const sender = connection.sides[side];
     const first = flags & SYN ? (sequence + 1) | 0 : sequence;
@@ -72,6 +81,7 @@ export class Connections {
       this.#remove(entry, "closed");
       return this.add(segment, time);
     }
+    this.#segments.add(segment, recent);
     sender.isSeen = true;
     if (flags & SYN) {
       sender.initial = sequence;
@@ -105,7 +115,7 @@ export class Connections {
 
   #end(entry: Entry): void {
     const { key } = entry;
-    if (entry.connection.isEnded) return;
+    if (this.#ended.get(key) === entry) return;
     entry.connection.end("closed", this.#time);
     this.#ended.delete(key);
     this.#ended.set(key, entry);
@@ -162,7 +172,7 @@ export class Connections {
   #limitHeldBytes(): void {
     this.#uncheckedBytes = 0;
     const entries = [...this.#entries.values()];
-    const sizes = entries.map(({ connection }) => connection.heldBytes);
+    const sizes = entries.map(({ connection, isCopy }) => (isCopy ? 0 : connection.heldBytes));
     const largest = sizes.reduce((most, size) => Math.max(most, size), 0);
     let excess = sizes.reduce((sum, size) => sum + size, 0) - largest - MAX_HELD_BYTES;
     for (let i = 0; excess > 0; i++) {
@@ -182,6 +192,19 @@ export class Connections {
   #begin(key: string, segment: Segment, isFromLow: boolean, flags: number): Entry {
     if (this.#entries.size === MAX_CONNECTIONS) this.#endOldest();
     const ends = endpointsOf(segment);
+    const original = this.#segments.find(segment);
+    if (original && isTranslated(original, ends)) {
+      // Both entries feed one connection, which takes the copies for segments that were sent again.
+      const copy: Entry = {
+        ...original.entry,
+        key,
+        lowSide: isFromLow === (original.side === 0) ? 0 : 1,
+        isCopy: true,
+      };
+      this.#entries.set(key, copy);
+      this.copies++;
+      return copy;
+    }
     // The side that confirms a SYN didn't open the connection.
     const isOpener = (flags & (SYN | ACK)) !== (SYN | ACK);
     const info: ConnectionInfo = {
@@ -191,10 +214,24 @@ export class Connections {
       time: this.#time,
     };
     const connection = new Connection(this.#open(info), this.#backlog);
-    const entry: Entry = { key, connection, lowSide: isOpener === isFromLow ? 0 : 1 };
+    const entry: Entry = {
+      key,
+      connection,
+      lowSide: isOpener === isFromLow ? 0 : 1,
+      endpoints: info.endpoints,
+      isCopy: false,
+    };
     this.#entries.set(key, entry);
     return entry;
   }
+}
+
+function isTranslated({ entry, side }: Recent, [source, target]: readonly [Endpoint, Endpoint]): boolean {
+  const { endpoints, connection } = entry;
+  return (
+    !connection.isEnded &&
+    (endpoints[side].address !== source.address || endpoints[1 - side]!.address !== target.address)
+  );
 }
 
 function isMatch(recent: Recent | undefined, ports: number, source: number, target: number): boolean {
@@ -234,20 +271,7 @@ function endpointsOf({ view, start, addressView, addresses, addressSize }: Segme
   const endAt = (index: number): Endpoint => {
     const address = formatAddress(addressView, addresses + index * addressSize, addressSize);
     const port = view.getUint16(start + 2 * index);
-    return { address, port, text: [addressSize === 4 ? address : `[${address}]`, port].join(":") };
+    return endpointOf(address, port);
   };
   return [endAt(0), endAt(1)];
-}
-
-/** Writes an IP address. @source RFC 5952 for IPv6 */
-function formatAddress(view: DataView, at: number, size: number): string {
-  if (size === 4) return [0, 1, 2, 3].map((i) => view.getUint8(at + i)).join(".");
-  const groups = Array.from({ length: 8 }, (_, i) => view.getUint16(at + 2 * i).toString(16));
-  const text = groups.join(":");
-  // The longest run of zeros becomes "::". Of several with the same length it is the first.
-  const runs = [...text.matchAll(/\b0(?::0)+\b/g)].sort((a, b) => b[0].length - a[0].length);
-  const [run] = runs;
-  if (!run) return text;
-  const [before, after] = [text.slice(0, run.index), text.slice(run.index + run[0].length)];
-  return `${before.replace(/:$/, "")}::${after.replace(/^:/, "")}`;
 }

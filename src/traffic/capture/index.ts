@@ -5,4 +5,5 @@ export type { ConnectionEnd, ConnectionInfo, ConnectionReader, Endpoint, SideInd
 export { isCapture } from "./file-format.ts";
 export { IpLayer } from "./ip-layer.ts";
 export { findIp } from "./link-layer.ts";
+export { ProxyReader } from "./proxy-reader.ts";
 export { RecordCutter, type RecordFormat } from "./record-cutter.ts";

@@ -82,6 +82,14 @@ export class CapturedConnection implements ConnectionReader {
       const pieces = this.#conversation.end(direction);
       for (const piece of pieces) this.take(piece, this.#lastTime, isCutOff && piece === pieces.at(-1));
     }
+    const { proxyHeader } = this.#info;
+    if (proxyHeader) {
+      const { foreign, sentBytes } = this.#kafka.connection;
+      this.#sharing.counts.addForeign(proxyHeader.name, proxyHeader.size);
+      sentBytes.client += proxyHeader.size;
+      // A broker that doesn't expect the header closes the connection without a response.
+      if (by === 1 && sentBytes.broker === 0) foreign.client = proxyHeader.name;
+    }
     if (isOneWay) this.#kafka.missResponses();
     if (how === "dropped") this.#sharing.counts.droppedConnections++;
     this.#kafka.close({ how, by: by === undefined ? undefined : this.#partyOf(by), time });

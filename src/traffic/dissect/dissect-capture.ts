@@ -1,5 +1,5 @@
 import { MemoryPool } from "../../core/conversation/index.ts";
-import { CaptureReader } from "../capture/index.ts";
+import { CaptureReader, type ConnectionInfo, ProxyReader } from "../capture/index.ts";
 import { ByteCounts } from "./byte-counts.ts";
 import { ClientFinder } from "./client-finder.ts";
 import { type DissectOptions, Dissector } from "./dissector.ts";
@@ -14,6 +14,7 @@ export interface Dissection {
 /** Connects the layers from the bytes of capture files to events. */
 export function dissectCapture(options: DissectOptions): Dissection {
   const sharing = { dissector: new Dissector(options), pool: new MemoryPool(), counts: new ByteCounts() };
-  const capture = new CaptureReader((info) => new ClientFinder(sharing, info));
+  const open = (info: ConnectionInfo): ClientFinder => new ClientFinder(sharing, info);
+  const capture = new CaptureReader((info) => (info.hasStart ? new ProxyReader(info, open) : open(info)));
   return { capture, counts: sharing.counts, dissector: sharing.dissector };
 }
