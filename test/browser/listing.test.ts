@@ -80,7 +80,7 @@ test("an index isn't mistaken for a message", async () => {
 });
 
 test("a capture of TLS says why it has no exchanges", async () => {
-  await shows(await dropped(readData("kcat-tls.pcap")), ".warnings", "TLS connections are encrypted");
+  await shows(await dropped(readData("kcat-tls.pcap")), ".warnings", "Some TLS traffic wasn't read");
 });
 
 test("a segment opens at the batch with a wrong CRC", async () => {

@@ -30,7 +30,10 @@ test("the last lines say where the bytes went", async () => {
     "71 exchanges in 302 packets. TCP data: 31,556 bytes = 31,556 in Kafka messages + 0 not read.\n",
   );
   expect((await kwire(["capture", capture("java-tls")])).stderr).toBe(
-    "0 exchanges in 276 packets. TCP data: 46,641 bytes = 0 in Kafka messages + 0 not read + 46,641 in TLS.\nTLS connections are encrypted. To read them, use kwire's Wireshark plugin with a key log.\n",
+    "0 exchanges in 276 packets. TCP data: 46,641 bytes = 0 in Kafka messages + 0 not read + 46,641 in TLS.\nSome TLS traffic wasn't read. Capture from before the client connects, and pass its keys with --keylog.\n" +
+      [58944, 58938, 58960, 58958, 58982, 58976, 58992, 59012, 59004]
+        .map((port) => `  127.0.0.1:${port} > 127.0.0.1:19094: TLS 1.3, no keys\n`)
+        .join(""),
   );
 });
 

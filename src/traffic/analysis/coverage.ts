@@ -109,7 +109,7 @@ export class Coverage {
   }
 }
 
-function* inPackets({ capture, counts }: Dissection): Generator<Blindspot> {
+function* inPackets({ capture, keys, counts }: Dissection): Generator<Blindspot> {
   const { losses, unread, missing, atEdges, unidentified, largestUnidentified, droppedConnections } = counts;
   if (losses.length > 0) {
     const rest = losses.reduce((left, loss) => left - loss.unread - loss.missing, unread + missing);
@@ -141,8 +141,13 @@ function* inPackets({ capture, counts }: Dissection): Generator<Blindspot> {
       "limit",
       `${counted(droppedConnections, "connection")} didn't fit into memory, so exchanges may be missing. Split the capture by host.`,
     );
-  if (counts.foreign.has("TLS"))
-    yield note("tls", "TLS connections are encrypted. To read them, use kwire's Wireshark plugin with a key log.");
+  if (counts.foreign.has("TLS")) {
+    const { count, reasons } = counts.unreadTls;
+    const more = count > reasons.length ? [`and ${count - reasons.length} more`] : [];
+    const text =
+      "Some TLS traffic wasn't read. Capture from before the client connects, and pass its keys with --keylog.";
+    yield { kind: "tls", text, details: [...reasons, ...more], isFault: !keys.isEmpty };
+  }
   if (atEdges > 0)
     yield note(
       "edges",

@@ -34,6 +34,8 @@ export interface CapturedExchange extends ExchangeFacts {
 export interface CaptureOptions {
   /** Only exchanges that match. */
   filter?: Filter | undefined;
+  /** The content of a TLS key log. */
+  keylog?: string | Uint8Array | undefined;
   /** The messages of a newer Kafka or a fork. */
   catalog?: Catalog | undefined;
 }
@@ -60,6 +62,7 @@ export function readCapture(sources: Source | readonly Source[], options: Captur
       const coverage = new Coverage();
       const traffic = new CaptureFiles(await Promise.all([sources].flat().map(openSource)), {
         catalog,
+        keylog: options.keylog,
         bytes: "owned",
         findsNames: true,
         onError: (error, { name }) => errors.push(inFile(error, name)),

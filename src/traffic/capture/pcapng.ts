@@ -7,6 +7,8 @@ const INTERFACE = 1;
 const OBSOLETE_PACKET = 2;
 const SIMPLE_PACKET = 3;
 const PACKET = 6;
+const SECRETS = 10;
+const TLS_KEY_LOG = 0x544c534b;
 const BYTE_ORDER = 0x1a2b3c4d;
 
 /** Type, length, and the length again at the end. */
@@ -31,6 +33,8 @@ interface Interface {
  */
 export class Pcapng implements RecordFormat {
   readonly headSize: number = SMALLEST_BLOCK;
+  /** Gets each TLS key log in the file. */
+  onKeys: ((log: Uint8Array) => void) | undefined;
   readonly #onPacket: OnPacket;
   #isLittleEndian = true;
   #interfaces: Interface[] = [];
@@ -78,6 +82,10 @@ export class Pcapng implements RecordFormat {
         return this.#readPacket(bytes, view, body, end, body + 2 <= end ? view.getUint16(body, little) : -1);
       case SIMPLE_PACKET:
         return this.#readSimplePacket(bytes, view, body, end);
+      case SECRETS:
+        if (body + 8 <= end && view.getUint32(body, little) === TLS_KEY_LOG)
+          this.onKeys?.(bytes.subarray(body + 8, Math.min(end, body + 8 + view.getUint32(body + 4, little))));
+        return;
       default:
     }
   }

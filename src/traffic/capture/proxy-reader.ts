@@ -69,7 +69,7 @@ function readHeader(head: Uint8Array): Header | "incomplete" | undefined {
   const fits = (byte: number, i: number): boolean => i >= head.length || head[i] === byte;
   if (V2.every(fits)) return readVersion2(new DataView(head.buffer, head.byteOffset, head.length));
   if (!V1.every(fits)) return undefined;
-  const [line, address, port] = V1_LINE.exec(String.fromCharCode(...head.subarray(0, MAX_V1_BYTES))) ?? [];
+  const [line, address, port] = V1_LINE.exec(new TextDecoder().decode(head.subarray(0, MAX_V1_BYTES))) ?? [];
   if (!line) return head.length < MAX_V1_BYTES ? "incomplete" : undefined;
   return { version: 1, size: line.length, client: address ? endpointOf(address, Number(port)) : undefined };
 }

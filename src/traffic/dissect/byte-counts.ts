@@ -1,4 +1,5 @@
 import type { ConnectionInfo, Endpoint, SideIndex } from "../capture/index.ts";
+import type { TlsOutcome } from "../tls/index.ts";
 
 /** Bytes of one direction of a connection that weren't read, or that the capture lacks. */
 export interface Loss {
@@ -33,6 +34,8 @@ export class ByteCounts {
   missing = 0;
   /** The first places with unread or missing bytes. */
   readonly losses: Loss[] = [];
+  /** TLS connections that weren't read to their end, and the reasons of the first ones. */
+  readonly unreadTls: { count: number; reasons: string[] } = { count: 0, reasons: [] };
 
   get notRead(): number {
     return this.unread + this.atEdges + this.unidentified;
@@ -62,6 +65,12 @@ export class ByteCounts {
   addUnidentified(bytes: number, info: ConnectionInfo): void {
     this.unidentified += bytes;
     if (bytes > (this.largestUnidentified?.bytes ?? 0)) this.largestUnidentified = { info, bytes };
+  }
+
+  addTls({ problem, keptBytes }: TlsOutcome, { endpoints: [from, to] }: ConnectionInfo): void {
+    if (keptBytes > 0) this.addForeign(problem ? "TLS" : "TLS overhead", keptBytes);
+    if (problem && ++this.unreadTls.count <= MAX_LOSSES)
+      this.unreadTls.reasons.push(`${from.text} > ${to.text}: ${problem}`);
   }
 
   addForeign(what: string, count: number): void {

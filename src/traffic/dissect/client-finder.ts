@@ -53,6 +53,11 @@ export class ClientFinder implements ConnectionReader {
       this.#look(side, this.#candidates[side]?.end("request") ?? [], this.#lastTime, ending.how === "capture-ended");
     const found = this.#found ?? this.#fromStart();
     if (found) found.end(ending);
+    else if (this.#foreign === "TLS")
+      counts.addTls(
+        { problem: "TLS, the capture lacks the start of the connection", keptBytes: this.#skippedBytes },
+        this.#info,
+      );
     else if (this.#foreign !== undefined) counts.addForeign(this.#foreign, this.#skippedBytes);
     else counts.addUnidentified(this.#skippedBytes, this.#info);
   }

@@ -15,6 +15,8 @@ export interface DissectOptions {
    * `owned` ones stay valid, and cost a copy of each message.
    */
   bytes?: "borrowed" | "owned" | undefined;
+  /** The content of a TLS key log. */
+  keylog?: string | Uint8Array | undefined;
   /** Names that are already known. It gets the new ones too. */
   names?: TopicNames | undefined;
   onEvent: (event: TrafficEvent) => void;

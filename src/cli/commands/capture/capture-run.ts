@@ -10,6 +10,7 @@ import { captureFile } from "./capture-input.ts";
 import type { CaptureOutput, OnDamage } from "./capture-output.ts";
 import { SummaryOutput } from "./capture-summary.ts";
 import { TableOutput } from "./capture-table.ts";
+import { readKeyLog } from "./key-log-option.ts";
 
 /** The options of `kwire capture`. */
 export interface CaptureCommandOptions extends Filter, CatalogOptions {
@@ -21,6 +22,7 @@ export interface CaptureCommandOptions extends Filter, CatalogOptions {
   showSecrets?: boolean;
   parquet?: string;
   upgradeTo?: string;
+  keylog?: string;
   check?: boolean;
 }
 
@@ -36,6 +38,7 @@ export async function runCapture(
   const isWanted = matcherOf(
     options.tree === undefined ? { ...options, api: options.api?.map((name) => catalog.api(name).name) } : {},
   );
+  const keylog = readKeyLog(options.keylog);
   const coverage = new Coverage();
   const output = await openOutput(terminal, catalog, paths[0]!, options, (row, reason) =>
     coverage.addDamage(row, reason),
@@ -45,6 +48,7 @@ export async function runCapture(
   const traffic: CaptureFiles = new CaptureFiles(files, {
     catalog,
     bytes: output.needsBytes ? "borrowed" : undefined,
+    keylog,
     findsNames: options.tree === undefined,
     onError(error, { name }) {
       output.flush?.();

@@ -3,9 +3,10 @@ import type { Terminal } from "../../io/terminal.ts";
 import { SCHEMAS_OPTION, usage } from "../arguments.ts";
 import { type CaptureCommandOptions, runCapture } from "./capture-run.ts";
 import { addFilterOptions, parseNumber } from "./filter-options.ts";
+import { KEY_LOG_OPTION } from "./key-log-option.ts";
 
 const EXAMPLES = `
-FILE    pcap or pcapng, also in gzip or zstd; - is standard input. Files are read in the order of their first packets, and a connection can continue in the next one. Kafka is found on any port. TLS can't be read.
+FILE    pcap or pcapng, also in gzip or zstd; - is standard input. Files are read in the order of their first packets, and a connection can continue in the next one. Kafka is found on any port. TLS needs --keylog, or keys inside the pcapng file.
 
 To watch live traffic: sudo tcpdump -i any -U -w - port 9092 | kwire capture -
 Ctrl-C stops tcpdump, and kwire then finishes its output.
@@ -62,6 +63,7 @@ export function addCapture(program: Command, terminal: Terminal): void {
     )
     .option("--check", "with --upgrade-to: exit with 3 if a client breaks")
     .option("--json", "with --summary or --upgrade-to: print JSON")
+    .addOption(KEY_LOG_OPTION)
     .addOption(SCHEMAS_OPTION)
     .addHelpText("after", EXAMPLES)
     .action((files, options) => {

@@ -4,9 +4,11 @@ import { BAD_INPUT, CHECK_FAILED } from "../../io/report.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { type CatalogOptions, openCatalog, SCHEMAS_OPTION } from "../arguments.ts";
 import { captureFile } from "../capture/capture-input.ts";
+import { KEY_LOG_OPTION, readKeyLog } from "../capture/key-log-option.ts";
 import { reportText } from "./diagnose-text.ts";
 
 interface DiagnoseOptions extends CatalogOptions {
+  keylog?: string;
   json?: boolean;
 }
 
@@ -26,14 +28,19 @@ export function addDiagnose(program: Command, terminal: Terminal): void {
     .description("Say what is wrong in a capture, who causes it, and how to fix it.")
     .argument("<file...>", "captures of tcpdump, dumpcap or Wireshark")
     .option("--json", "print the findings as JSON")
+    .addOption(KEY_LOG_OPTION)
     .addOption(SCHEMAS_OPTION)
     .addHelpText("after", EXAMPLES)
     .action(async (paths: string[], options: DiagnoseOptions) => {
       const files = paths.map((path) => captureFile(terminal, path));
-      const report = await diagnoseFiles(files, { catalog: await openCatalog(terminal, options) });
+      const report = await diagnoseFiles(files, {
+        catalog: await openCatalog(terminal, options),
+        keylog: readKeyLog(options.keylog),
+      });
       if (report.findings.some(({ severity }) => severity === "problem")) terminal.exitCode = CHECK_FAILED;
       else if (report.isDamaged) terminal.exitCode = BAD_INPUT;
       const input = [...paths, ...(options.schemas === undefined ? [] : ["--schemas", options.schemas])];
+      if (options.keylog !== undefined) input.push("--keylog", options.keylog);
       await (options.json ? terminal.writeJson(toDiagnosis(report)) : terminal.print(reportText(report, input)));
     });
 }

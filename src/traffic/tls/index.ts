@@ -1,0 +1,4 @@
+/** Decrypts TLS connections with a key log. Knows nothing about Kafka. @module */
+
+export { KeyLog, MAX_KEY_LOG_BYTES } from "./key-log.ts";
+export { type TlsOutcome, TlsReader } from "./tls-reader.ts";

@@ -1,0 +1,53 @@
+import { Unreadable } from "./unreadable.ts";
+
+/** Limits memory. A chain of certificates fits. */
+const MAX_BYTES = 1 << 18;
+
+/** Reads a big-endian number. Bytes after the end count as 0. */
+export function uintAt(bytes: Uint8Array, at: number, size: number): number {
+  let value = 0;
+  for (let i = 0; i < size; i++) value = value * 256 + (bytes[at + i] ?? 0);
+  return value;
+}
+
+/** Cuts a stream into records or handshake messages. Both have a header that ends with a length. */
+export class Units {
+  readonly #headSize: number;
+  readonly #lengthSize: number;
+  #buffer = new Uint8Array(8);
+  #filled = 0;
+
+  constructor(headSize: number, lengthSize: number) {
+    this.#headSize = headSize;
+    this.#lengthSize = lengthSize;
+  }
+
+  get heldBytes(): number {
+    return this.#buffer.length;
+  }
+
+  /** Each unit is valid until the next one. */
+  *push(bytes: Uint8Array): Generator<Uint8Array> {
+    for (let at = 0; at < bytes.length; ) {
+      const part = bytes.subarray(at, at + this.#size() - this.#filled);
+      if (this.#filled + part.length > this.#buffer.length) {
+        const larger = new Uint8Array(Math.min(this.#size(), 2 * (this.#filled + part.length)));
+        larger.set(this.#buffer);
+        this.#buffer = larger;
+      }
+      this.#buffer.set(part, this.#filled);
+      this.#filled += part.length;
+      at += part.length;
+      if (this.#filled < this.#size()) continue;
+      yield this.#buffer.subarray(0, this.#filled);
+      this.#filled = 0;
+    }
+  }
+
+  #size(): number {
+    if (this.#filled < this.#headSize) return this.#headSize;
+    const length = uintAt(this.#buffer, this.#headSize - this.#lengthSize, this.#lengthSize);
+    if (length > MAX_BYTES) throw new Unreadable(`expected a message of at most ${MAX_BYTES} bytes, got ${length}`);
+    return this.#headSize + length;
+  }
+}

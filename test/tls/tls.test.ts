@@ -1,0 +1,53 @@
+import { readFileSync } from "node:fs";
+import { gunzipSync } from "node:zlib";
+import { expect, test } from "vitest";
+import { readCapture } from "../../src/traffic/analysis/index.ts";
+import { KeyLog, MAX_KEY_LOG_BYTES } from "../../src/traffic/tls/index.ts";
+import { kwire } from "../cli/run.ts";
+
+const path = (name: string): string => `test/tls/data/${name}`;
+/** The counts come from tshark, and equal those in the broker's request log. */
+const CASES: { file: string; keylog: string | null; requests: number }[] = readFileSync(path("index.jsonl"), "utf8")
+  .trim()
+  .split("\n")
+  .map((line) => JSON.parse(line));
+
+test.each(CASES)("$file has $requests requests", async ({ file, keylog, requests }) => {
+  const { stderr, code } = await kwire(["capture", path(file), ...(keylog ? ["--keylog", path(keylog)] : [])]);
+  expect(stderr).toMatch(new RegExp(`^${requests} exchanges .* 0 not read`));
+  expect(code, stderr).toBe(0);
+});
+
+test.each([
+  ["the key log has no CLIENT_RANDOM", ""],
+  ["the key is wrong", `$1 ${"ab".repeat(48)}`],
+])("other connections are read if %s", async (reason, line) => {
+  const keylog = readFileSync(path("tls12-aes128.keylog"), "utf8").replace(/(CLIENT_RANDOM \w+) \w+/, line);
+  const capture = readCapture(path("tls12-aes128.pcap.gz"), { keylog });
+  const clients = new Set<string>();
+  for await (const { client } of capture) clients.add(client);
+  expect(clients.size).toBe(2);
+  expect(capture.notRead).toMatchObject([{ kind: "tls", isFault: true, details: [expect.stringContaining(reason)] }]);
+});
+
+test("a changed byte never crashes diagnose", async () => {
+  const name = path("tls13-kcat-broker-keys");
+  const whole = gunzipSync(readFileSync(`${name}.pcap.gz`));
+  for (let at = 24; at < whole.length; at += 211) {
+    const { code, stderr } = await kwire(["diagnose", "-", "--keylog", `${name}.keylog`], whole.with(at, ~whole[at]!));
+    expect([0, 1, 3], stderr).toContain(code);
+  }
+});
+
+test.each([
+  ["no-such.keylog", "can't read the key log"],
+  ["index.jsonl", "expected TLS secrets"],
+])("--keylog %s is an error", async (name, text) => {
+  const { code, stderr } = await kwire(["capture", path("tls12-aes128.pcap.gz"), "--keylog", path(name)]);
+  expect(stderr).toContain(text);
+  expect(code).toBe(1);
+});
+
+test("a key log has a limit", () => {
+  expect(() => new KeyLog().add(new Uint8Array(MAX_KEY_LOG_BYTES + 1))).toThrow("bytes of TLS keys");
+});
