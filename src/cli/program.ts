@@ -34,6 +34,7 @@ const COMMANDS: Readonly<Record<string, () => Promise<Adder>>> = {
   decode: async () => (await import("./commands/decode/decode.ts")).addDecode,
   capture: async () => (await import("./commands/capture/capture.ts")).addCapture,
   diagnose: async () => (await import("./commands/diagnose/diagnose.ts")).addDiagnose,
+  tap: async () => (await import("./commands/tap/tap.ts")).addTap,
   log: async () => (await import("./commands/log/log.ts")).addLog,
   explain: async () => (await import("./commands/explain.ts")).addExplain,
   errors: async () => (await import("./commands/errors.ts")).addErrors,

@@ -1,8 +1,9 @@
 import { createRequire } from "node:module";
 import { join } from "node:path";
-import { type Command, InvalidArgumentError } from "commander";
+import type { Command } from "commander";
 import type { Terminal } from "../io/terminal.ts";
 import { startLocalServer } from "../server/local-server.ts";
+import { parsePort } from "../server/parse-port.ts";
 import { FILE_ROUTE, serveFile } from "../server/served-file.ts";
 import { readSiteArchive } from "../server/site-archive.ts";
 import { siteListener } from "../server/site-listener.ts";
@@ -57,10 +58,4 @@ async function openBrowser(link: string): Promise<void> {
   const { default: open } = await import("open");
   const browser = await open(link).catch(() => undefined);
   browser?.on("error", () => {});
-}
-
-function parsePort(text: string): number {
-  if (!/^\d{1,5}$/.test(text) || Number(text) > 65535)
-    throw new InvalidArgumentError("expected a port from 0 to 65535");
-  return Number(text);
 }

@@ -13,6 +13,8 @@ export interface PortOptions {
   port: number;
   /** Whether to try the next ports if this one is in use. By default, that's an error. */
   nextFree?: boolean;
+  /** The flag that chooses the port: `--port` by default. */
+  flag?: string;
 }
 
 /** A running server. */
@@ -49,7 +51,7 @@ export function refuse(response: ServerResponse, status: number, reason: string)
   response.writeHead(status, { "Content-Type": "text/plain; charset=utf-8" }).end(`${reason}\n`);
 }
 
-async function listen(server: Server, { port: first, nextFree }: PortOptions): Promise<void> {
+async function listen(server: Server, { port: first, nextFree, flag = "--port" }: PortOptions): Promise<void> {
   const last = nextFree ? first + PORTS_TRIED - 1 : first;
   for (let port = first; ; port++) {
     try {
@@ -59,7 +61,7 @@ async function listen(server: Server, { port: first, nextFree }: PortOptions): P
       if (port < last) continue;
       const { code } = cause as NodeJS.ErrnoException;
       const problem = code === "EADDRINUSE" ? "is in use" : `isn't allowed (${code})`;
-      const reason = `port ${port} ${problem}. Choose another with --port N, or any free one with --port 0.`;
+      const reason = `port ${port} ${problem}. Choose another with ${flag} N, or any free one with ${flag} 0.`;
       throw new KwireError(reason, { code: "invalid-value", cause });
     }
   }

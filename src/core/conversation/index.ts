@@ -3,7 +3,7 @@
  * @module
  */
 
-export type { KnownApis } from "./connection.ts";
+export { Connection, type KnownApis } from "./connection.ts";
 export { Conversation, type ConversationOptions, type OnFault } from "./conversation.ts";
 export { type Foreign, KERBEROS_TOKEN, recognizeForeign } from "./foreign.ts";
 export { MemoryPool } from "./memory-pool.ts";

@@ -2,6 +2,7 @@
 
 export { type CaptureCounts, CaptureReader } from "./capture-reader.ts";
 export type { ConnectionEnd, ConnectionInfo, ConnectionReader, Endpoint, SideIndex } from "./connection.ts";
+export { endpointOf } from "./endpoint.ts";
 export { isCapture } from "./file-format.ts";
 export { IpLayer } from "./ip-layer.ts";
 export { findIp } from "./link-layer.ts";

@@ -23,6 +23,7 @@ export { type JsonSink, JsonWriter } from "./json-writer.ts";
 export { type Literal, toLiteral } from "./literal.ts";
 export { INDEX_FORMATS, type IndexEntry, readIndex } from "./log-index.ts";
 export { type CapturedMessage, type DissectedMessage, hasSecret, subjectOf } from "./message.ts";
+export { MessageDecoder } from "./message-decoder.ts";
 export { type Chunks, readSegment, type SeekableFile } from "./read-segment.ts";
 export type { BatchProblem, SegmentBatch } from "./segment-batch.ts";
 export { TopicNames } from "./topic-names.ts";

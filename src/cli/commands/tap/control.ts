@@ -1,0 +1,75 @@
+import type { IncomingMessage, RequestListener } from "node:http";
+import type { Fault, Faults } from "../../../live/index.ts";
+import { hasToken } from "../../server/guards.ts";
+
+const MAX_BODY_CHARACTERS = 16_384;
+const ROUTES = "GET, POST or DELETE /faults, GET or DELETE /faults/ID, or GET /faults/ID/wait";
+
+type Reply = [status: number, body: object];
+
+/** Lets tests in any language change the rules over HTTP. The server must check the Host header. */
+export function controlListener(faults: Faults, token: string): RequestListener {
+  return async (request, response) => {
+    const [status, body] = await replyTo(request, faults, token).catch(
+      (error: Error): Reply => [400, { error: error.message }],
+    );
+    response.writeHead(status, { "Content-Type": "application/json", "Cache-Control": "no-store" });
+    response.end(`${JSON.stringify(body)}\n`);
+  };
+}
+
+async function replyTo(request: IncomingMessage, faults: Faults, token: string): Promise<Reply> {
+  const { origin, host } = request.headers;
+  if (origin !== undefined && origin !== `http://${host}`)
+    return [403, { error: "other sites may not control the tap" }];
+  if (!hasToken(request, token)) return [401, { error: "expected the header Authorization: Bearer TOKEN" }];
+  const { pathname, searchParams } = new URL(request.url!, "http://localhost");
+  const id = /^\/faults\/(\d+)/.exec(pathname)?.[1];
+  const all = faults.list();
+  const fault = all.find((one) => String(one.id) === id);
+  if (id && !fault) return [404, { error: `no rule has the ID ${id}` }];
+  switch (`${request.method} ${id ? pathname.replace(id, "{id}") : pathname}`) {
+    case "GET /faults":
+      return [200, { faults: all.map(jsonOf) }];
+    case "POST /faults":
+      return [201, jsonOf(faults.add(await readRule(request)))];
+    case "DELETE /faults":
+      faults.reset();
+      return [200, { faults: all.map(jsonOf) }];
+    case "GET /faults/{id}":
+      return [200, jsonOf(fault!)];
+    case "DELETE /faults/{id}":
+      fault!.remove();
+      return [200, jsonOf(fault!)];
+    case "GET /faults/{id}/wait":
+      return waitFor(fault!, searchParams);
+    default:
+      return [404, { error: `expected ${ROUTES}` }];
+  }
+}
+
+function waitFor(fault: Fault, query: URLSearchParams): Promise<Reply> {
+  for (const [name, value] of query)
+    if (!/^(?:hits|timeoutMs)=\d+$/.test(`${name}=${value}`))
+      throw new Error(`expected hits=N or timeoutMs=N, got ${name}=${value}`);
+  const options = query.has("timeoutMs") ? { timeoutMs: Number(query.get("timeoutMs")) } : {};
+  return fault.waitForHits(Number(query.get("hits") ?? 1), options).then(
+    () => [200, jsonOf(fault)],
+    (error: Error) => [408, { error: error.message }],
+  );
+}
+
+/** Reads a rule as text, or as `{"rule": "…"}`. */
+async function readRule(request: IncomingMessage): Promise<string> {
+  let text = "";
+  for await (const chunk of request.setEncoding("utf8")) if (text.length <= MAX_BODY_CHARACTERS) text += chunk;
+  if (text.length > MAX_BODY_CHARACTERS) throw new Error(`expected at most ${MAX_BODY_CHARACTERS} characters`);
+  if (!text.trimStart().startsWith("{")) return text;
+  const { rule, ...others } = JSON.parse(text);
+  if (typeof rule === "string" && Object.keys(others).length === 0) return rule;
+  throw new Error('expected only a rule, such as {"rule": "Produce disconnect times=1"}');
+}
+
+function jsonOf({ id, rule, hits }: Fault): object {
+  return { id, rule, hits };
+}

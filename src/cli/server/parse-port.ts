@@ -1,0 +1,8 @@
+import { InvalidArgumentError } from "commander";
+
+/** Reads the value of a flag for a port. */
+export function parsePort(text: string): number {
+  if (!/^\d{1,5}$/.test(text) || Number(text) > 65535)
+    throw new InvalidArgumentError("expected a port from 0 to 65535");
+  return Number(text);
+}

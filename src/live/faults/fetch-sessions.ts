@@ -1,0 +1,62 @@
+import type { StructValue } from "../../core/layout/index.ts";
+import { entriesAt } from "./split-entries.ts";
+
+/** Beyond about this many partitions, the sessions that were idle longest are forgotten. */
+const MAX_WEIGHT = 1_000_000;
+
+/** The partitions of a fetch session, by the name or ID that the client uses. */
+export type SessionTopics = Map<string, Set<number>>;
+
+/** Tracks the partitions of fetch sessions, because incremental requests and responses leave out idle ones. */
+export class FetchSessions {
+  readonly #sessions = new Map<string, { topics: SessionTopics; weight: number }>();
+  #weight = 0;
+
+  /** Takes out a request's session and applies its changes. */
+  update(broker: string, request: StructValue): SessionTopics {
+    const known = this.#take(`${broker} ${request.sessionId}`);
+    const topics: SessionTopics = (Number(request.sessionEpoch) > 0 && known) || new Map();
+    for (const entry of entriesAt(request, "topics")) {
+      const partitions = topics.get(keyOf(entry)) ?? new Set();
+      for (const { partition } of entriesAt(entry, "partitions")) partitions.add(partition as number);
+      topics.set(keyOf(entry), partitions);
+    }
+    for (const entry of entriesAt(request, "forgottenTopicsData")) {
+      for (const partition of entry.partitions as number[]) topics.get(keyOf(entry))?.delete(partition);
+      if (topics.get(keyOf(entry))?.size === 0) topics.delete(keyOf(entry));
+    }
+    if (topics === known) this.keep(broker, request.sessionId as number, topics);
+    return topics;
+  }
+
+  /** Stores a session under the ID that the broker gave it. */
+  keep(broker: string, sessionId: number, topics: SessionTopics): void {
+    if (sessionId === 0) return;
+    let weight = 20;
+    for (const [name, partitions] of topics) weight += 10 + (name.length >> 4) + partitions.size;
+    this.#take(`${broker} ${sessionId}`);
+    this.#sessions.set(`${broker} ${sessionId}`, { topics, weight });
+    this.#weight += weight;
+    while (this.#weight > MAX_WEIGHT) this.#take(this.#sessions.keys().next().value!);
+  }
+
+  #take(key: string): SessionTopics | undefined {
+    const session = this.#sessions.get(key);
+    this.#sessions.delete(key);
+    this.#weight -= session?.weight ?? 0;
+    return session?.topics;
+  }
+}
+
+/** Returns a Fetch request that names all partitions of its session. */
+export function fullFetch(request: StructValue, version: number, session: SessionTopics): StructValue {
+  const topics = [...session].map(([key, partitions]) => ({
+    [version >= 13 ? "topicId" : "topic"]: key,
+    partitions: [...partitions].map((partition) => ({ partition })),
+  }));
+  return { sessionId: request.sessionId, topics };
+}
+
+function keyOf({ topic, topicId }: StructValue): string {
+  return (topic ?? topicId) as string;
+}

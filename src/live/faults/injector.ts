@@ -1,0 +1,136 @@
+import { defaultCatalog } from "../../core/catalog/index.ts";
+import type { SentRequest } from "../../core/conversation/index.ts";
+import type { StructValue } from "../../core/layout/index.ts";
+import { apiKeys, errorCodes } from "../../core/messages/index.ts";
+import { TopicNames } from "../../traffic/dissect/index.ts";
+import { errorResponse, mergeErrors } from "./error-response.ts";
+import type { FaultPlan, Target } from "./fault-plan.ts";
+import { FetchSessions, fullFetch } from "./fetch-sessions.ts";
+import type { Rule } from "./parse-rule.ts";
+import { hasBatch, partitionRecords, spoilCrc } from "./partition-records.ts";
+import { planError } from "./plan-error.ts";
+import { type ArmedRule, RuleBook } from "./rule-book.ts";
+import { type Origin, select } from "./select.ts";
+import { SequenceGuard } from "./sequence-guard.ts";
+import { type Chooser, chooserOf, splitEntries } from "./split-entries.ts";
+
+/** Decides which requests fail. All connections share it, because producers and fetch sessions outlive them. */
+export class Injector {
+  readonly rules: RuleBook = new RuleBook();
+  readonly names: TopicNames = new TopicNames();
+  /** Requests that a rule for a topic couldn't check, because no Metadata response had named their topic ID. */
+  unnamedCount = 0;
+  readonly #guard = new SequenceGuard();
+  readonly #sessions = new FetchSessions();
+
+  /** Whether `plan` must see the requests of an API. Sessions are always tracked, because rules can be added later. */
+  wants(apiKey: number): boolean {
+    if (apiKey === apiKeys.Fetch || (apiKey === apiKeys.Produce && !this.#guard.isEmpty)) return true;
+    return this.rules.activeFor(apiKey).length > 0;
+  }
+
+  /** Plans a request of a known version. */
+  plan({ apiKey, apiVersion: version }: SentRequest, body: StructValue, origin: Origin): FaultPlan {
+    const catalog = defaultCatalog();
+    const api = catalog.api(apiKey);
+    const { struct } = catalog.layout(api.request.name, version);
+    const responseStruct = catalog.layout(api.response.name, version).struct;
+    const target: Target = { api, version, struct, responseStruct, body, names: this.names };
+    const rules = this.rules.activeFor(apiKey);
+    if (apiKey === apiKeys.Produce) return this.#planProduce(rules, target, origin);
+    if (apiKey === apiKeys.Metadata) return this.#planRead(rules, target, origin);
+    if (apiKey !== apiKeys.Fetch) return this.#firstHit(rules, target, origin);
+    const session = this.#sessions.update(origin.broker, body);
+    const plan =
+      rules.length > 0 ? this.#planRead(rules, { ...target, body: fullFetch(body, version, session) }, origin) : {};
+    if (body.sessionEpoch === 0) plan.onSession = (id) => this.#sessions.keep(origin.broker, id, session);
+    return plan;
+  }
+
+  /** Batches after a gap get the error of a broker that knows the producer. Rules only see the other batches. */
+  #planProduce(rules: ArmedRule[], target: Target, origin: Origin): FaultPlan {
+    const { api, version, struct, responseStruct, body, names } = target;
+    const held = this.#guard.isEmpty ? [] : partitionRecords(body, names).filter((write) => !this.#guard.admit(write));
+    if (held.length === 0) return this.#firstHit(rules, target, origin);
+    const keys = new Set(held.map(({ topic, partition }) => `${partition} ${topic}`));
+    const isHeld: Chooser = ({ topic, partition }) =>
+      partition === undefined ? undefined : keys.has(`${partition} ${topic}`);
+    const { chosen = body, rest = null } = splitEntries(struct, body, isHeld, names);
+    const errors = errorResponse(api, version, chosen, errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER, "entry")!;
+    const plan = rest ? this.#firstHit(rules, { ...target, body: rest }, origin) : {};
+    const edit = (response: StructValue): StructValue =>
+      mergeErrors(responseStruct, plan.edit?.(response) ?? response, errors);
+    return { rule: "sequence guard", forward: rest, ...plan, edit };
+  }
+
+  /** Errors and CRCs go into the broker's response: Fetch must keep its session's epoch, and Metadata its brokers. */
+  #planRead(rules: ArmedRule[], target: Target, origin: Origin): FaultPlan {
+    const late = rules.filter(({ parsed }) => parsed.kind === "error" || parsed.kind === "wrong-crc");
+    const plan = this.#firstHit(
+      rules.filter((rule) => !late.includes(rule)),
+      target,
+      origin,
+    );
+    const isFetch = target.api.apiKey === apiKeys.Fetch;
+    const candidates = isFetch ? this.#matching(late, target, origin) : late;
+    if (plan.rule || candidates.length === 0) return plan;
+    plan.edit = (response) => {
+      if (response.errorCode) return undefined;
+      // A Metadata request for all topics doesn't name them.
+      const asked = isFetch ? target : { ...target, body: { topics: response.topics } };
+      for (const rule of isFetch ? candidates : this.#matching(late, asked, origin)) {
+        const edited = editRead(rule, asked, response);
+        if (!edited) continue;
+        plan.rule = rule.rule;
+        return edited;
+      }
+      return undefined;
+    };
+    return plan;
+  }
+
+  #matching(rules: ArmedRule[], target: Target, origin: Origin): ArmedRule[] {
+    if (rules.length === 0) return rules;
+    const { matching, hasUnnamed } = select(rules, target, origin);
+    if (hasUnnamed && rules.some((rule) => rule.parsed.filter.topic && !matching.includes(rule))) this.unnamedCount++;
+    return matching;
+  }
+
+  #firstHit(rules: ArmedRule[], target: Target, origin: Origin): FaultPlan {
+    for (const rule of this.#matching(rules, target, origin)) {
+      const plan = rule.offer(() => this.#planOf(rule.parsed, target));
+      if (plan) return { ...plan, rule: rule.rule };
+    }
+    return {};
+  }
+
+  #planOf(rule: Rule, target: Target): FaultPlan | undefined {
+    const { kind, amount: ms } = rule;
+    const { api, body, names, responseStruct } = target;
+    if (kind === "error") {
+      const plan = planError(rule, target);
+      if (api.apiKey !== apiKeys.Produce || plan?.forward === undefined) return plan;
+      const writes = partitionRecords(body, names);
+      for (const write of plan.forward ? writes.filter(chooserOf(rule)) : writes) this.#guard.fail(write);
+      return plan;
+    }
+    if (kind === "wrong-crc") {
+      const writes = partitionRecords(body, names).filter(chooserOf(rule)).filter(hasBatch);
+      for (const write of writes) this.#guard.fail(write);
+      writes.forEach(spoilCrc);
+      return writes.length > 0 ? { forward: body } : undefined;
+    }
+    if (kind !== "throttle")
+      return { transport: { kind, ms, when: rule.when ?? (kind === "truncate" ? "after" : "before") } };
+    if (body.acks === 0 || !responseStruct.fields.some(({ key }) => key === "throttleTimeMs")) return undefined;
+    return { transport: { kind, ms, when: "after" }, edit: (response) => ({ ...response, throttleTimeMs: ms }) };
+  }
+}
+
+function editRead(rule: ArmedRule, target: Target, response: StructValue): StructValue | undefined {
+  if (rule.parsed.kind === "error") return rule.offer(() => planError(rule.parsed, target)?.edit?.(response));
+  const batches = partitionRecords(response, target.names).filter(chooserOf(rule.parsed)).filter(hasBatch);
+  if (batches.length === 0 || !rule.offer(() => true)) return undefined;
+  batches.forEach(spoilCrc);
+  return response;
+}

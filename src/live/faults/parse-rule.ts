@@ -1,0 +1,137 @@
+import { type Api, closestNames, defaultCatalog } from "../../core/catalog/index.ts";
+import { didYouMean, KwireError } from "../../core/error/index.ts";
+import { type Filter, matcherOf, parseFilter } from "../../traffic/analysis/index.ts";
+
+const KINDS = ["error", "delay", "throttle", "disconnect", "silence", "truncate", "wrong-crc"] as const;
+const FLAGS = ["disconnect", "silence", "truncate", "wrong-crc", "before", "after"];
+const SETTINGS = ["error", "delay", "throttle", "partition", "level", "skip", "times", "every"];
+const WORDS = [...FLAGS, ...SETTINGS, "api", "topic", "group", "client-id", "address", "since", "until"];
+/** The limit of an int32, and of a timer. */
+const MAX_NUMBER = 2 ** 31 - 1;
+
+/** Which requests fail, how, and how often. */
+export interface Rule {
+  text: string;
+  /** Undefined means all APIs. */
+  apis: readonly Api[] | undefined;
+  filter: Filter;
+  matches: ReturnType<typeof matcherOf>;
+  partitions: readonly number[] | undefined;
+  kind: (typeof KINDS)[number];
+  /** The error code, or milliseconds. */
+  amount: number;
+  when: "before" | "after" | undefined;
+  level: "top" | "entry" | undefined;
+  skip: number;
+  times: number;
+  every: number;
+}
+
+/**
+ * Reads a rule such as `Produce topic=orders error=NOT_LEADER_OR_FOLLOWER times=3`.
+ * @throws KwireError `usage`, with a suggestion
+ */
+export function parseRule(text: string): Rule {
+  try {
+    return checked(readRule(text.trim()));
+  } catch (cause) {
+    if (!(cause instanceof KwireError)) throw cause;
+    const reason = cause.hint ? `${cause.reason} (${cause.hint})` : cause.reason;
+    throw new KwireError(reason, { code: "usage", location: `rule ${JSON.stringify(text.slice(0, 200))}`, cause });
+  }
+}
+
+function readRule(text: string): Rule {
+  if (text.split('"').length % 2 === 0) refuse("expected a closing quote");
+  const words = (text.match(/(?:[^\s"]|"[^"]*")+/g) ?? []).map((word) => word.replaceAll('"', ""));
+  if (words[0] === "*") words.shift();
+  else if (words[0] && !words[0].includes("=") && !WORDS.includes(words[0])) words[0] = `api=${words[0]}`;
+  const { filter, rest } = parseFilter(words);
+  const apis = filter.api?.map((name) => defaultCatalog().api(name));
+  const { given, partitions } = readSettings(rest);
+  const kinds = KINDS.filter((kind) => given.has(kind));
+  if (kinds.length !== 1) refuse(`expected one of ${KINDS.join(", ")}, got ${kinds.join(" and ") || "none"}`);
+  if (given.has("before") && given.has("after")) refuse("expected before or after, got both");
+  const kind = kinds[0]!;
+  const level = given.get("level");
+  if (level !== undefined && level !== "top" && level !== "entry")
+    refuse(`level: expected top or entry, got "${level}"`);
+  const count = (name: string, lowest: number, otherwise: number): number =>
+    given.has(name) ? integerOf(name, given.get(name)!, lowest) : otherwise;
+  return {
+    text,
+    apis,
+    filter,
+    matches: matcherOf(filter),
+    partitions: partitions.length > 0 ? partitions : undefined,
+    kind,
+    amount: FLAGS.includes(kind) ? 0 : (kind === "error" ? errorCodeOf : durationOf)(given.get(kind)!),
+    when: (["before", "after"] as const).find((word) => given.has(word)),
+    level,
+    skip: count("skip", 0, 0),
+    times: count("times", 1, Number.POSITIVE_INFINITY),
+    every: count("every", 1, 1),
+  };
+}
+
+function readSettings(words: readonly string[]): { given: Map<string, string>; partitions: number[] } {
+  const given = new Map<string, string>();
+  const partitions: number[] = [];
+  for (const word of words) {
+    const name = word.split("=", 1)[0]!;
+    const value = word.slice(name.length + 1);
+    if (!WORDS.includes(name))
+      refuse(`unknown word "${name}"${didYouMean(name, WORDS) || `; expected ${WORDS.join(", ")}`}`);
+    if (FLAGS.includes(name) ? word !== name : !value)
+      refuse(`expected ${name}${FLAGS.includes(name) ? "" : "=VALUE"}, got "${word}"`);
+    if (given.has(name)) refuse(`expected ${name} once, got it twice`);
+    if (name === "partition") partitions.push(integerOf(name, value, 0));
+    else given.set(name, value);
+  }
+  return { given, partitions };
+}
+
+/** Refuses a rule that can't do what it says. */
+function checked(rule: Rule): Rule {
+  const { kind, apis, filter, when } = rule;
+  if (filter.slow !== undefined) refuse("slow= needs a response, but rules select requests");
+  const topic = filter.topic?.find((name) => !/^[\w.-]+$/.test(name));
+  if (topic !== undefined) refuse(`expected a topic name, got "${topic}". Repeat topic= for several`);
+  if (rule.level && kind !== "error") refuse("level= needs error=");
+  if (kind === "throttle" && when === "before") refuse("throttle changes the response: leave out before");
+  if (kind !== "wrong-crc") return rule;
+  for (const { name } of apis ?? [{ name: "all APIs" }]) {
+    if (name !== "Produce" && name !== "Fetch") refuse(`wrong-crc: expected Produce or Fetch, got ${name}`);
+    if (when === (name === "Produce" ? "after" : "before"))
+      refuse(`${name} has no records ${when} the broker acts: leave out ${when}`);
+  }
+  return rule;
+}
+
+function integerOf(name: string, text: string, lowest: number): number {
+  if (/^\d+$/.test(text) && Number(text) >= lowest && Number(text) <= MAX_NUMBER) return Number(text);
+  return refuse(`${name}: expected an integer from ${lowest} to ${MAX_NUMBER}, got "${text}"`);
+}
+
+function durationOf(text: string): number {
+  const [, number, unit] = /^(\d+(?:\.\d+)?)(ms|s)?$/.exec(text) ?? [];
+  const ms = Math.round(Number(number) * (unit === "s" ? 1000 : 1));
+  return ms <= MAX_NUMBER ? ms : refuse(`expected a time such as 500ms or 2s, got "${text}"`);
+}
+
+/** Unknown numbers are allowed: clients meet them when brokers are newer. */
+function errorCodeOf(text: string): number {
+  const catalog = defaultCatalog();
+  const code = /^-?\d+$/.test(text) ? Number(text) : catalog.findError(text)?.code;
+  if (code && Math.abs(code) <= 32767) return code;
+  if (code !== undefined) refuse(`expected an int16 other than 0 as the error, got ${code}`);
+  const [similar] = closestNames(
+    text,
+    catalog.errors.map(({ name }) => name),
+  );
+  return refuse(`unknown error "${text}" (${similar ? `did you mean "${similar}"?` : "see kwire errors"})`);
+}
+
+function refuse(reason: string): never {
+  throw new KwireError(reason, { code: "usage" });
+}

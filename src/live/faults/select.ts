@@ -1,0 +1,50 @@
+import { defaultCatalog } from "../../core/catalog/index.ts";
+import { type ExchangeRow, visitEntries } from "../../traffic/dissect/index.ts";
+import type { Target } from "./fault-plan.ts";
+import type { ArmedRule } from "./rule-book.ts";
+import { chooserOf, coordinatedGroups, splitEntries } from "./split-entries.ts";
+
+/** Who sent a request, where and when. */
+export type Origin = Pick<ExchangeRow, "client" | "broker" | "clientId" | "time">;
+
+/** Returns the rules that match a request, and whether it has a topic ID without a known name. */
+export function select(
+  rules: readonly ArmedRule[],
+  target: Target,
+  origin: Origin,
+): { matching: ArmedRule[]; hasUnnamed: boolean } {
+  const { api, struct, body, names } = target;
+  const topics: string[] = [];
+  const groups = coordinatedGroups(struct, body);
+  let hasUnnamed = false;
+  visitEntries(defaultCatalog(), struct, body, {
+    topic: (name, id) => {
+      const topic = name ?? names.find(id!);
+      hasUnnamed ||= topic === undefined;
+      topics.push(topic ?? id!);
+      return topic;
+    },
+    group: (id) => {
+      groups.push(id);
+      return id;
+    },
+  });
+  const { client, broker, clientId, time } = origin;
+  // Rules can't have the filters that read the rest of a row.
+  const row: Partial<ExchangeRow> = {
+    client,
+    broker,
+    clientId,
+    time,
+    apiKey: api.apiKey,
+    apiName: api.name,
+    topics,
+    groups,
+  };
+  const matching = rules.filter(
+    ({ parsed }) =>
+      parsed.matches(row as ExchangeRow) &&
+      (!parsed.partitions || splitEntries(struct, body, chooserOf(parsed), names).chosen),
+  );
+  return { matching, hasUnnamed };
+}

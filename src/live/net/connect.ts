@@ -1,0 +1,51 @@
+import { once } from "node:events";
+import { connect as connectTcp, isIP, type Socket } from "node:net";
+import { checkServerIdentity, connect as connectTls } from "node:tls";
+import { KwireError } from "../../core/error/index.ts";
+import type { Endpoint } from "../../traffic/capture/index.ts";
+import { describeSocketError } from "./socket-error.ts";
+import { contextOf, type TlsSettings } from "./tls-settings.ts";
+
+const TIMEOUT_MS = 10_000;
+
+/** How to reach a broker. */
+export interface ConnectOptions {
+  tls?: TlsSettings | undefined;
+  /** Address to dial instead. TLS still uses the broker's name. */
+  via?: Endpoint | undefined;
+  /** Cancels the attempt. */
+  signal?: AbortSignal | undefined;
+}
+
+/**
+ * Connects to a broker. Add a listener for errors to the result.
+ * @throws KwireError `invalid-value` with the cause in one line
+ */
+export async function connect(broker: Endpoint, { tls, via = broker, signal }: ConnectOptions = {}): Promise<Socket> {
+  const name = tls?.serverName ?? broker.address;
+  const socket = tls
+    ? connectTls({
+        host: via.address,
+        port: via.port,
+        secureContext: contextOf(tls),
+        servername: isIP(name) ? "" : name,
+        rejectUnauthorized: !tls.insecure,
+        checkServerIdentity: (_, certificate) => checkServerIdentity(name, certificate),
+      })
+    : connectTcp(via.port, via.address);
+  const timer = setTimeout(() => socket.destroy(new Error("timed out")), TIMEOUT_MS);
+  try {
+    await once(socket, tls ? "secureConnect" : "connect", { signal });
+    return socket.setNoDelay();
+  } catch (cause) {
+    socket.destroy();
+    // A plaintext broker reads a ClientHello as a huge size, and closes the connection.
+    const reason =
+      tls && (cause as NodeJS.ErrnoException).code === "ECONNRESET"
+        ? "it closed the connection during the TLS handshake. If this is a plaintext port, leave out --tls"
+        : describeSocketError(cause);
+    throw new KwireError(`cannot connect to ${via.text}: ${reason}`, { code: "invalid-value", cause });
+  } finally {
+    clearTimeout(timer);
+  }
+}

@@ -1,0 +1,56 @@
+import { once } from "node:events";
+import { type AddressInfo, createServer, type Socket } from "node:net";
+import { createServer as createTlsServer } from "node:tls";
+import { KwireError } from "../../core/error/index.ts";
+import type { Endpoint } from "../../traffic/capture/index.ts";
+import { describeSocketError } from "./socket-error.ts";
+
+const MAX_CONNECTIONS = 10_000;
+
+/** What a port does with its clients. */
+export interface ListenOptions {
+  tls?: { cert: string; key: string } | undefined;
+  /** Gets each client, after the TLS handshake if there is one. */
+  accept(socket: Socket): void;
+  warn(text: string): void;
+}
+
+/** An open port. */
+export interface OpenPort {
+  port: number;
+  /** Closes the port and its connections. */
+  close(): Promise<void>;
+}
+
+/**
+ * Opens a port. 0 means any free one.
+ * @throws KwireError `invalid-value` with the cause in one line
+ */
+export async function listen(at: Endpoint, { tls, accept, warn }: ListenOptions): Promise<OpenPort> {
+  const sockets = new Set<Socket>();
+  const server = tls ? createTlsServer(tls, accept) : createServer(accept);
+  server.maxConnections = MAX_CONNECTIONS;
+  server.on("connection", (socket: Socket) => {
+    sockets.add(socket.setNoDelay().on("close", () => sockets.delete(socket)));
+  });
+  server.on("drop", () => warn(`refused a client: the port already has ${MAX_CONNECTIONS} connections`));
+  server.on("tlsClientError", (error: Error, socket: Socket) => {
+    if (server.listening) warn(`TLS handshake with a client failed: ${describeSocketError(error)}`);
+    socket.destroy();
+  });
+  try {
+    await once(server.listen({ port: at.port, host: at.address, backlog: 4096 }), "listening");
+  } catch (cause) {
+    throw new KwireError(`cannot listen on ${at.text}: ${describeSocketError(cause)}`, {
+      code: "invalid-value",
+      cause,
+    });
+  }
+  server.on("error", (error) => warn(`cannot accept a client: ${describeSocketError(error)}`));
+  const close = (): Promise<void> =>
+    new Promise((resolve) => {
+      server.close(() => resolve());
+      for (const socket of sockets) socket.destroy();
+    });
+  return { port: (server.address() as AddressInfo).port, close };
+}

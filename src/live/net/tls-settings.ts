@@ -1,0 +1,36 @@
+import { createSecureContext, type SecureContext } from "node:tls";
+import { KwireError } from "../../core/error/index.ts";
+import { describeSocketError } from "./socket-error.ts";
+
+/** TLS to a broker. Certificates and keys are PEM text. */
+export interface TlsSettings {
+  /** Certificates to trust instead of Node's. */
+  ca?: string | undefined;
+  /** Client certificate. */
+  cert?: string | undefined;
+  /** Private key of the client certificate. */
+  key?: string | undefined;
+  /** Name to send as SNI and to verify. By default, each broker's own host. */
+  serverName?: string | undefined;
+  /** Whether to accept any certificate. */
+  insecure?: boolean | undefined;
+}
+
+const contexts = new WeakMap<TlsSettings, SecureContext>();
+
+/**
+ * Loads the certificates, once for each object.
+ * @throws KwireError `invalid-value`
+ */
+export function contextOf(settings: TlsSettings): SecureContext {
+  const { ca, cert, key } = settings;
+  try {
+    // Node accepts both mistakes, and then each handshake fails.
+    if (ca !== undefined && !ca.includes("CERTIFICATE-----")) throw new Error("expected a CA in PEM format");
+    if (!cert !== !key) throw new Error("expected both a certificate and its key");
+    if (!contexts.has(settings)) contexts.set(settings, createSecureContext({ ca, cert, key }));
+    return contexts.get(settings)!;
+  } catch (cause) {
+    throw new KwireError(`cannot load the TLS files: ${describeSocketError(cause)}`, { code: "invalid-value", cause });
+  }
+}

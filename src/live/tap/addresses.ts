@@ -1,0 +1,65 @@
+import { defaultCatalog } from "../../core/catalog/index.ts";
+import type { SentRequest } from "../../core/conversation/index.ts";
+import type { StructValue } from "../../core/layout/index.ts";
+import { apiKeys } from "../../core/messages/index.ts";
+import { entriesAt } from "../faults/split-entries.ts";
+
+/** The responses that tell clients where brokers are, each with its list and its first version that has addresses. */
+export const ADDRESS_LISTS: ReadonlyMap<number, { key: string; since: number }> = new Map([
+  [apiKeys.Metadata, { key: "brokers", since: 0 }],
+  [apiKeys.DescribeCluster, { key: "brokers", since: 0 }],
+  [apiKeys.FindCoordinator, { key: "coordinators", since: 0 }],
+  [apiKeys.Produce, { key: "nodeEndpoints", since: 10 }],
+  [apiKeys.Fetch, { key: "nodeEndpoints", since: 16 }],
+  [apiKeys.ShareFetch, { key: "nodeEndpoints", since: 0 }],
+  [apiKeys.ShareAcknowledge, { key: "nodeEndpoints", since: 0 }],
+]);
+
+/** A server that a response names. */
+export interface ClusterNode {
+  /** `broker 1` or `controller 1`. One node ID can be both, on different ports. */
+  name: string;
+  /** The entry in the response. Change it to send clients elsewhere. */
+  entry: { host: string; port: number };
+}
+
+/**
+ * Whether a response must be decoded for its addresses. In Produce and Fetch they are the last tagged field, which ends
+ * with a port, a rack and 00. That makes three zeros only for a null rack and a port such as 00 00 24 00.
+ * @param tail the last bytes of the frame
+ */
+export function mayHaveAddresses({ apiKey, apiVersion }: SentRequest, tail: Uint8Array): boolean {
+  const list = ADDRESS_LISTS.get(apiKey);
+  if (!list || apiVersion < list.since) return false;
+  const end = tail.length;
+  if (list.since === 0 || end < 6 || tail[end - 1] || tail[end - 2] || tail[end - 3]) return true;
+  return tail[end - 4] !== 0 && tail[end - 5] === 0 && tail[end - 6] === 0;
+}
+
+/** Lists the servers in a response. Entries with an error have no valid port. */
+export function nodesIn(apiKey: number, body: StructValue): ClusterNode[] {
+  const list = ADDRESS_LISTS.get(apiKey);
+  if (!list) return [];
+  return [body, ...entriesAt(body, list.key)]
+    .filter(({ port }) => Number(port) > 0 && Number(port) <= 65535)
+    .map((entry) => ({
+      name: `${body.endpointType === 2 ? "controller" : "broker"} ${entry.nodeId ?? entry.brokerId}`,
+      entry: entry as ClusterNode["entry"],
+    }));
+}
+
+/** Removes versions from an ApiVersions response whose addresses the tap couldn't find. Returns a line for each API. */
+export function capVersions(body: StructValue): string[] {
+  const lines: string[] = [];
+  body.apiKeys = entriesAt(body, "apiKeys").filter((entry) => {
+    if (!ADDRESS_LISTS.has(entry.apiKey as number)) return true;
+    const { name, versions } = defaultCatalog().api(entry.apiKey as number);
+    if (Number(entry.maxVersion) <= versions.highest) return true;
+    lines.push(
+      `the broker has ${name} v${entry.maxVersion}, but clients get at most v${versions.highest}, the newest that kwire knows`,
+    );
+    entry.maxVersion = versions.highest;
+    return Number(entry.minVersion) <= versions.highest;
+  });
+  return lines;
+}

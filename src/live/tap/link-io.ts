@@ -1,0 +1,26 @@
+import type { ClusterNode } from "./addresses.ts";
+import type { ConnectionObserver } from "./observer.ts";
+
+/** One end of a connection through the tap. */
+export type Peer = "client" | "broker";
+
+/** Everything that a link needs from sockets and clocks. Callbacks must run later, not during the call. */
+export interface LinkIo {
+  /** The addresses of both ends, as text. */
+  readonly addresses: Readonly<Record<Peer, string>>;
+  readonly observer: ConnectionObserver | undefined;
+  send(to: Peer, parts: readonly Uint8Array[]): void;
+  /** Tells the broker that no more requests come. */
+  endRequests(): void;
+  /** Closes both ends, after the bytes that were sent. */
+  close(): void;
+  wait(ms: number, then: () => void): void;
+  /** Writes the tap's addresses into the entries. */
+  route(nodes: readonly ClusterNode[], then: () => void): void;
+  /** Microseconds since 1970. */
+  now(): number;
+  /** Reports a problem of this connection. */
+  warn(line: string): void;
+  /** Reports something that needs saying only once. */
+  readonly notice: (line: string) => void;
+}

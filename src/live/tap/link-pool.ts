@@ -1,0 +1,40 @@
+import type { SocketLink } from "./socket-link.ts";
+
+const MAX_MIB = 512;
+const TICK_MS = 5000;
+
+type Member = Pick<SocketLink, "heldBytes" | "tick" | "destroy">;
+
+/** The open connections of a tap. It bounds their memory together, and finds the stalled ones. */
+export class LinkPool {
+  readonly #links = new Set<Member>();
+  readonly #timer = setInterval(() => {
+    for (const link of this.#links) link.tick(TICK_MS);
+  }, TICK_MS).unref();
+  #heldBytes = 0;
+
+  add(link: Member): void {
+    this.#links.add(link);
+  }
+
+  remove(link: Member): void {
+    if (this.#links.delete(link)) this.#heldBytes -= link.heldBytes;
+  }
+
+  /** Notes how much a connection holds. Beyond the limit, the one that holds most is closed. */
+  hold(link: Member, bytes: number): void {
+    this.#heldBytes += bytes - link.heldBytes;
+    link.heldBytes = bytes;
+    if (this.#heldBytes <= MAX_MIB << 20) return;
+    const largest = [...this.#links].reduce((a, b) => (b.heldBytes > a.heldBytes ? b : a));
+    largest.destroy(
+      "reset",
+      `closed, because the tap holds more than ${MAX_MIB} MiB and this connection has the largest part`,
+    );
+  }
+
+  close(): void {
+    clearInterval(this.#timer);
+    for (const link of this.#links) link.destroy("capture-ended");
+  }
+}

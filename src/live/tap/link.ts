@@ -1,0 +1,240 @@
+import type { Direction } from "../../core/catalog/index.ts";
+import type { RequestPiece } from "../../core/conversation/index.ts";
+import { counted } from "../../core/error/index.ts";
+import { apiKeys } from "../../core/messages/index.ts";
+import type { FaultPlan } from "../faults/fault-plan.ts";
+import type { Injector } from "../faults/injector.ts";
+import { type ChunkedFrame, FrameCutter } from "./frame-cutter.ts";
+import {
+  badFrame,
+  checkHead,
+  createHeaders,
+  decodeBody,
+  type Framed,
+  firstHalf,
+  readHead,
+  responseTo,
+  withBody,
+} from "./frames.ts";
+import type { LinkIo, Peer } from "./link-io.ts";
+import { reviseResponse } from "./revise-response.ts";
+
+/** About the memory of a turn without its frames. */
+const TURN_BYTES = 512;
+const NO_PLAN: FaultPlan = Object.freeze({});
+
+/** A request on its way through the tap. */
+interface Turn {
+  plan: FaultPlan;
+  /** Undefined if the broker won't respond. */
+  correlationId: number | undefined;
+  request: ChunkedFrame | undefined;
+  response: Framed | undefined;
+  /** How many things must happen before the response's turn: forwarding, the response, open ports, a delay. */
+  waits: number;
+}
+
+/** The state machine of one connection. It has no sockets or clocks. Both directions keep their order. */
+export class Link {
+  /** The memory of whole frames that wait, by their sender. */
+  readonly queuedBytes: Record<Peer, number> = { client: 0, broker: 0 };
+  readonly #io: LinkIo;
+  readonly #injector: Injector;
+  readonly #headers = createHeaders();
+  readonly #cutters: Record<Peer, FrameCutter>;
+  readonly #offsets: Record<Direction, number> = { request: 0, response: 0 };
+  readonly #hasEnded: Record<Peer, boolean> = { client: false, broker: false };
+  /** All turns. The next two lists have those that wait to be forwarded, and those that wait for the broker. */
+  readonly #turns: Turn[] = [];
+  readonly #unsent: Turn[] = [];
+  readonly #sent: Turn[] = [];
+  #pauses = 0;
+  #delayed: Turn | undefined;
+  /** After a fault that ends the conversation, a later request could overtake the failed one. */
+  #dropsRequests = false;
+  #isClosed = false;
+
+  constructor(io: LinkIo, injector: Injector) {
+    this.#io = io;
+    this.#injector = injector;
+    this.#cutters = {
+      client: new FrameCutter(
+        (head) => checkHead(this.#headers, "request", head),
+        (frame) => this.#takeRequest(frame),
+      ),
+      broker: new FrameCutter(
+        (head) => checkHead(this.#headers, "response", head),
+        (frame) => this.#takeResponse(frame),
+      ),
+    };
+  }
+
+  /** The memory of a peer's incomplete frame. */
+  partialBytes(peer: Peer): number {
+    return this.#cutters[peer].heldBytes;
+  }
+
+  /** @throws KwireError if the bytes aren't Kafka. Close the connection then. */
+  push(from: Peer, chunk: Buffer): void {
+    if (!this.#isClosed) this.#cutters[from].push(chunk);
+  }
+
+  /** A peer sends no more. Its whole frames are still delivered. */
+  end(peer: Peer): void {
+    if (this.#isClosed) return;
+    if (this.partialBytes(peer) > 0) this.#io.warn(`the ${peer} closed the connection in the middle of a frame`);
+    else if (peer === "broker" && !this.#hasEnded.client)
+      this.#io.warn(`the broker closed the connection, with ${counted(this.#sent.length, "request")} waiting`);
+    this.#hasEnded[peer] = true;
+    this.#advance();
+  }
+
+  #takeRequest(frame: ChunkedFrame): void {
+    if (this.#isClosed) return;
+    const piece = readHead(this.#headers, "request", frame);
+    const plan = piece.kind === "request" && !this.#dropsRequests ? this.#planOf({ piece, frame }) : NO_PLAN;
+    this.#observe({ piece, frame }, plan.rule);
+    if (piece.kind === "request" && (this.#dropsRequests || plan.forward === null))
+      this.#headers.pending.remove(piece.request);
+    if (this.#dropsRequests) return;
+    const turn: Turn = { plan, correlationId: undefined, request: frame, response: undefined, waits: 1 };
+    if (piece.kind === "request") this.#prepare(turn, piece);
+    const kind = plan.transport?.kind;
+    this.#dropsRequests = kind === "disconnect" || kind === "silence" || kind === "truncate";
+    if (this.#dropsRequests && plan.transport!.when === "before") {
+      turn.request = kind === "truncate" ? firstHalf(frame) : undefined;
+      turn.correlationId = undefined;
+      this.#setResponse(turn, undefined);
+    }
+    this.queuedBytes.client += TURN_BYTES + (turn.request?.size ?? 0);
+    this.#turns.push(turn);
+    this.#unsent.push(turn);
+    this.#advance();
+  }
+
+  #planOf(framed: Framed<RequestPiece>): FaultPlan {
+    const { request, clientId } = framed.piece;
+    const mechanism = request.apiKey === apiKeys.SaslHandshake && decodeBody(framed)?.mechanism;
+    if (mechanism === "GSSAPI" || mechanism === "AWS_MSK_IAM")
+      this.#io.notice(
+        `${mechanism} uses the host name that the client dialed, so the broker may reject logins through the tap`,
+      );
+    const body = this.#injector.wants(request.apiKey) && decodeBody(framed);
+    if (!body) return NO_PLAN;
+    const { client, broker } = this.#io.addresses;
+    return this.#injector.plan(request, body, { client, broker, clientId, time: this.#io.now() });
+  }
+
+  #prepare(turn: Turn, piece: RequestPiece): void {
+    const { forward, edit } = turn.plan;
+    if (forward !== undefined) turn.request = forward ? withBody(piece, forward) : undefined;
+    if (!piece.hasResponse) {
+      // With acks=0, a broker reports an error by closing the connection.
+      if (edit) turn.plan.transport = { kind: "disconnect", when: "after", ms: 0 };
+    } else if (forward === null) this.#setResponse(turn, responseTo(piece.request, edit!({})!));
+    else turn.correlationId = piece.request.correlationId;
+  }
+
+  #takeResponse(frame: ChunkedFrame): void {
+    if (this.#isClosed) return;
+    const piece = readHead(this.#headers, "response", frame);
+    if (piece.kind !== "response") {
+      const response = { piece, frame };
+      this.queuedBytes.client += TURN_BYTES;
+      this.queuedBytes.broker += frame.size;
+      this.#turns.push({ plan: NO_PLAN, correlationId: undefined, request: undefined, response, waits: 0 });
+      return this.#advance();
+    }
+    const turn = this.#sent.shift();
+    const { correlationId } = piece.request;
+    if (turn?.correlationId !== correlationId)
+      throw badFrame(
+        "response",
+        `expected ${turn ? `correlation ID ${turn.correlationId}` : "none"}, got ${correlationId}`,
+      );
+    this.#setResponse(turn, { piece, frame });
+    const revision = reviseResponse({ piece, frame }, turn.plan, this.#injector.names, this.#io.notice);
+    const { transport } = turn.plan;
+    if (transport?.kind === "delay" && transport.when === "after") {
+      turn.waits++;
+      this.#io.wait(transport.ms, () => this.#release(turn));
+    }
+    if (!revision) return this.#release(turn);
+    const { body, nodes, isInjected } = revision;
+    const encode = (): void => {
+      this.#setResponse(turn, isInjected ? responseTo(piece.request, body) : { piece, frame: withBody(piece, body) });
+      this.#release(turn);
+    };
+    if (nodes.length > 0) this.#io.route(nodes, encode);
+    else encode();
+  }
+
+  #setResponse(turn: Turn, response: Framed | undefined): void {
+    this.queuedBytes.broker += (response?.frame.size ?? 0) - (turn.response?.frame.size ?? 0);
+    turn.response = response;
+  }
+
+  #release(turn: Turn): void {
+    turn.waits--;
+    this.#advance();
+  }
+
+  #pause(ms: number): void {
+    this.#pauses++;
+    this.#io.wait(ms, () => {
+      this.#pauses--;
+      this.#advance();
+    });
+  }
+
+  /** Sends everything whose turn has come. */
+  #advance(): void {
+    while (!this.#isClosed && !this.#hasEnded.broker && this.#pauses === 0 && this.#unsent.length > 0) this.#forward();
+    while (!this.#isClosed && this.#turns[0]?.waits === 0) this.#respond(this.#turns.shift()!);
+    if (this.#isClosed) return;
+    if (this.#hasEnded.broker && (!this.#turns[0]?.response || this.#turns[0] === this.#unsent[0])) this.#close();
+    else if (this.#hasEnded.client && this.#unsent.length === 0) this.#io.endRequests();
+  }
+
+  #forward(): void {
+    const turn = this.#unsent[0]!;
+    const { transport } = turn.plan;
+    if (transport?.kind === "delay" && transport.when === "before" && this.#delayed !== turn) {
+      this.#delayed = turn;
+      return this.#pause(transport.ms);
+    }
+    this.#unsent.shift();
+    if (turn.request) this.#io.send("broker", turn.request.parts);
+    this.queuedBytes.client -= turn.request?.size ?? 0;
+    turn.request = this.#delayed = undefined;
+    if (turn.correlationId === undefined) turn.waits--;
+    else this.#sent.push(turn);
+  }
+
+  #respond(turn: Turn): void {
+    const { response, plan } = turn;
+    const kind = plan.transport?.kind;
+    this.queuedBytes.client -= TURN_BYTES;
+    this.#setResponse(turn, undefined);
+    if (response && kind !== "silence" && kind !== "disconnect") {
+      if (kind === "truncate") response.frame = firstHalf(response.frame);
+      this.#io.send("client", response.frame.parts);
+      this.#observe(response, plan.rule, kind === "truncate");
+    }
+    if (kind === "throttle") this.#pause(plan.transport!.ms);
+    if (kind === "disconnect" || kind === "truncate") this.#close();
+  }
+
+  #observe({ piece, frame }: Framed, rule: string | undefined, isTruncated = false): void {
+    const { observer } = this.#io;
+    if (!observer) return;
+    const seen = { ...piece, bytes: frame.whole(), byteOffset: this.#offsets[piece.direction], isTruncated };
+    this.#offsets[piece.direction] += frame.size;
+    observer.frame(seen, this.#io.now(), rule);
+  }
+
+  #close(): void {
+    this.#isClosed = true;
+    this.#io.close();
+  }
+}

@@ -1,0 +1,25 @@
+import type { RequestPiece, ResponsePiece, TokenPiece } from "../../core/conversation/index.ts";
+import type { Endpoint } from "../../traffic/capture/index.ts";
+
+/** Watches a tap from the clients' side. A `Dissector` takes the same arguments. Times are in microseconds since 1970. */
+export interface TapObserver {
+  /** @param broker the address that the cluster advertises, which can be a host name */
+  open(client: Endpoint, broker: Endpoint, time: number): ConnectionObserver;
+  /** The tap couldn't reach the broker. */
+  refuse(client: Endpoint, broker: Endpoint, time: number, how: "reset" | "silence"): void;
+}
+
+/** Watches one connection. If it throws, the connection is closed. */
+export interface ConnectionObserver {
+  /**
+   * Gets each frame as the client sent or got it. The bytes stay valid. Don't change them.
+   * @param rule the rule that hit the exchange, or `sequence guard`. For Fetch and Metadata, only the response may have it.
+   */
+  frame(piece: RequestPiece | ResponsePiece | TokenPiece, time: number, rule: string | undefined): void;
+  /** If the tap closes a connection, that counts as the broker. */
+  close(closing: {
+    how: "closed" | "reset" | "capture-ended";
+    by: "client" | "broker" | undefined;
+    time: number;
+  }): void;
+}

@@ -1,0 +1,30 @@
+/** Settings of a tap. Addresses are `host:port`. Certificates and keys are PEM text. */
+export interface TapOptions {
+  /** A broker of the cluster. With several, separated by commas, the tap moves on when one can't be reached. */
+  to: string;
+  /** Address for clients to bootstrap from. By default, a free port of 127.0.0.1. */
+  listen?: string | undefined;
+  /** Host that clients get for all brokers. By default, the one that the tap listens on. */
+  advertise?: string | undefined;
+  /** Fixed ports by node ID. Other brokers get free ports. */
+  brokerPorts?: Readonly<Record<number, number>> | undefined;
+  /** Addresses to dial, by the address that a broker advertises. */
+  dial?: Readonly<Record<string, string>> | undefined;
+  /** TLS to the brokers. It verifies their certificates, unless `insecure` is set. `cert` and `key` are the tap's own. */
+  tls?:
+    | boolean
+    | {
+        ca?: string | undefined;
+        cert?: string | undefined;
+        key?: string | undefined;
+        serverName?: string | undefined;
+        insecure?: boolean | undefined;
+      }
+    | undefined;
+  /** TLS from clients. */
+  listenTls?: { cert: string; key: string } | undefined;
+  /** Rules to start with. */
+  faults?: readonly string[] | undefined;
+  /** Gets a line for each problem, such as a broker that can't be reached. `console.warn` by default. */
+  onWarning?: ((line: string) => void) | undefined;
+}

@@ -1,0 +1,123 @@
+import { expect, test } from "vitest";
+import { defaultCatalog } from "../../src/core/catalog/index.ts";
+import { type StructLayout, structOf } from "../../src/core/layout/index.ts";
+import { encodeToken, requests, responses } from "../../src/core/messages/index.ts";
+import { ADDRESS_LISTS } from "../../src/live/tap/addresses.ts";
+import { codecOf } from "../../src/live/tap/frames.ts";
+import { LinkPool } from "../../src/live/tap/link-pool.ts";
+import { readVectors } from "../conformance/vectors.ts";
+import { batch, outcome, produce, produced, scriptedLink } from "./scripted-link.ts";
+
+const header = { correlationId: 1 };
+
+test.each([1, 3, 13, 600, 70_000])("bytes pass unchanged in chunks of %i, also acks=0 after long IDs", (size) => {
+  const { link, got } = scriptedLink();
+  const silent = ([3, 9] as const).flatMap((version) => [
+    requests.Produce(version).encodeFrame({ correlationId: 2, clientId: "c".repeat(900) }, { acks: 0 }),
+    requests.Produce(version).encodeFrame({ correlationId: 2 }, { acks: 0, transactionalId: "t".repeat(900) }),
+  ]);
+  const sent = {
+    client: Buffer.concat([produce(1, [batch(0, 0, 3000)]), ...silent, produce(3)]),
+    broker: Buffer.concat([produced(1), produced(3)]),
+  };
+  for (const peer of ["client", "broker"] as const)
+    for (let at = 0; at < sent[peer].length; at += size) link.push(peer, sent[peer].subarray(at, at + size));
+  expect([Buffer.concat(got.broker), Buffer.concat(got.client)]).toEqual([sent.client, sent.broker]);
+});
+
+test("no request that Kafka wrote makes a rule throw", () => {
+  const failures: string[] = [];
+  const rules = ["partition=0 error=6", "error=3", "error=41", "throttle=1"];
+  for (const { id, frame } of [...readVectors()].filter(({ schema, frame }) => frame && schema.endsWith("Request")))
+    for (const rule of rules)
+      try {
+        scriptedLink([rule]).client(Buffer.from(frame!, "hex"));
+      } catch (error) {
+        failures.push(`${id}, ${rule}: ${error}`);
+      }
+  expect(failures).toEqual([]);
+});
+
+test.each([...ADDRESS_LISTS])("API %i gets the tap's address in every version", (apiKey, { key, since }) => {
+  // The second port ends with a zero byte, like a response without addresses.
+  for (const version of [...defaultCatalog().api(apiKey).versions].filter((one) => one >= since))
+    for (const port of [9092, 0x2400]) {
+      const { client, broker, got } = scriptedLink();
+      const bodyOf = (node: object): object => (key === "coordinators" && version < 4 ? node : { [key]: [node] });
+      const codec = codecOf(apiKey, "response", version);
+      client(codecOf(apiKey, "request", version).encodeFrame(header, (apiKey === 0 ? { acks: 1 } : {}) as never));
+      broker(codec.encodeFrame(header, bodyOf({ host: "kafka", port }) as never));
+      expect(codec.decodeFrame(got.client[0]!).body).toMatchObject(bodyOf({ host: "tap", port: 1 }));
+    }
+});
+
+test("all other hosts in responses are for servers, or aren't brokers", () => {
+  const hasHost = (struct: StructLayout | undefined): boolean =>
+    struct?.allFields.some(({ name, type }) => /host/i.test(name) || hasHost(structOf(type))) ?? false;
+  const others = defaultCatalog().liveApis.filter(
+    ({ apiKey, response, versions }) =>
+      !ADDRESS_LISTS.has(apiKey) && hasHost(defaultCatalog().layout(response.name, versions.highest).struct),
+  );
+  const forServers = "Vote BeginQuorumEpoch EndQuorumEpoch DescribeQuorum FetchSnapshot UpdateRaftVoter";
+  const notBrokers =
+    "DescribeAcls DeleteAcls DescribeGroups ConsumerGroupDescribe ShareGroupDescribe StreamsGroupHeartbeat StreamsGroupDescribe";
+  expect(others.map(({ name }) => name).sort()).toEqual(`${forServers} ${notBrokers}`.split(" ").sort());
+});
+
+test("only APIs with addresses are capped", () => {
+  const { client, broker, got, events } = scriptedLink();
+  client(requests.ApiVersions(3).encodeFrame(header, {}));
+  broker(
+    responses
+      .ApiVersions(3)
+      .encodeFrame(header, { apiKeys: [3, 12, 999].map((apiKey) => ({ apiKey, maxVersion: 99 })) }),
+  );
+  expect(
+    responses
+      .ApiVersions(3)
+      .decodeFrame(got.client[0]!)
+      .body.apiKeys.map((one) => one.maxVersion),
+  ).toEqual([13, 99, 99]);
+  expect(events).toEqual([expect.stringContaining("Metadata v99")]);
+});
+
+test("tokens pass after SaslHandshake v0, and GSSAPI gets a warning", () => {
+  const { client, broker, got, events } = scriptedLink(["Produce error=6"]);
+  const [token, empty] = [Buffer.from("\0alice\0alice-secret"), Buffer.alloc(0)].map((one) =>
+    Buffer.from(encodeToken(one)),
+  );
+  client(requests.SaslHandshake(0).encodeFrame(header, { mechanism: "GSSAPI" }));
+  broker(responses.SaslHandshake(0).encodeFrame(header, {}));
+  client(token!);
+  broker(empty!);
+  client(produce(2));
+  expect([got.broker[1], got.client[1], outcome(got.client[2]!)]).toEqual([token, empty, "2: 0=6"]);
+  expect(events).toEqual([expect.stringContaining("GSSAPI uses the host name")]);
+});
+
+test.each([
+  ["client", "7fffffff", "expected a frame of at most 104857600 bytes"],
+  ["client", "ffffffff", "expected the size of a frame"],
+  ["client", "00000000", "expected at least 8 bytes"],
+  ["client", "160301020001", "add --listen-cert"],
+  ["broker", "15030300020250", "add --tls"],
+  ["broker", "0000000400000005", "no request waits"],
+] as const)("a %s that sends %s is refused", (peer, hex, message) => {
+  expect(() => scriptedLink()[peer](Buffer.from(hex, "hex"))).toThrow(message);
+});
+
+test("beyond the total limit, only the largest connection is closed", () => {
+  const pool = new LinkPool();
+  const closed: number[] = [];
+  for (const mib of [200, 250, 100, 150]) {
+    const destroy = (): void => {
+      closed.push(mib);
+      pool.remove(link);
+    };
+    const link = { heldBytes: 0, tick: () => {}, destroy };
+    pool.add(link);
+    pool.hold(link, mib << 20);
+  }
+  expect(closed).toEqual([250]);
+  pool.close();
+});
