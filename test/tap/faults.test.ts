@@ -179,6 +179,7 @@ test.each([
   ["Produce silence times=0", "times: expected an integer from 1"],
   ["Produce silence slow=5", "rules select requests"],
   ["Produce silence topic=a,b", "Repeat topic="],
+  ["Metadata partition=0 error=5", "have no partitions"],
   ["Heartbeat wrong-crc", "expected Produce or Fetch"],
   ['silence client-id="a', "closing quote"],
 ])("the rule %s is refused", (rule, message) => {

@@ -123,6 +123,11 @@ test("stalled clients get a line each, and others go on", async () => {
   for (const socket of [deaf, slow]) socket.destroy();
 });
 
+test("a client gets a reset if its broker is down", async () => {
+  await using tap = await startTap({ to: `${await freePort()}`, onWarning: () => {} });
+  expect(await once(dial(tap.address).resume(), "error")).toMatchObject([{ code: "ECONNRESET" }]);
+});
+
 test("a tap doesn't dial itself", async () => {
   const lines: string[] = [];
   const listen = `127.0.0.1:${await freePort()}`;

@@ -1,5 +1,6 @@
 import { type Api, closestNames, defaultCatalog } from "../../core/catalog/index.ts";
 import { didYouMean, KwireError } from "../../core/error/index.ts";
+import { type StructLayout, structOf } from "../../core/layout/index.ts";
 import { type Filter, matcherOf, parseFilter } from "../../traffic/analysis/index.ts";
 
 const KINDS = ["error", "delay", "throttle", "disconnect", "silence", "truncate", "wrong-crc"] as const;
@@ -97,6 +98,10 @@ function checked(rule: Rule): Rule {
   if (filter.slow !== undefined) refuse("slow= needs a response, but rules select requests");
   const topic = filter.topic?.find((name) => !/^[\w.-]+$/.test(name));
   if (topic !== undefined) refuse(`expected a topic name, got "${topic}". Repeat topic= for several`);
+  for (const { name, request } of (rule.partitions && apis) ?? []) {
+    const { struct } = defaultCatalog().layout(request.name, defaultCatalog().newestVersion(request.name));
+    if (!hasPartitions(struct)) refuse(`${name} requests have no partitions: leave out partition=`);
+  }
   if (rule.level && kind !== "error") refuse("level= needs error=");
   if (kind === "throttle" && when === "before") refuse("throttle changes the response: leave out before");
   if (kind !== "wrong-crc") return rule;
@@ -106,6 +111,10 @@ function checked(rule: Rule): Rule {
       refuse(`${name} has no records ${when} the broker acts: leave out ${when}`);
   }
   return rule;
+}
+
+function hasPartitions(struct: StructLayout | undefined): boolean {
+  return struct?.allFields.some(({ key, type }) => /partition/i.test(key) || hasPartitions(structOf(type))) ?? false;
 }
 
 function integerOf(name: string, text: string, lowest: number): number {

@@ -113,7 +113,9 @@ export class TapServer {
       });
       return;
     }
-    client.destroy();
+    // franz-go takes a plain close for wrong TLS settings, and fails its records. Node can't reset a TLS socket.
+    if (this.#options.listenTls) client.destroy();
+    else client.resetAndDestroy();
   }
 
   async #connect(from: Endpoint, to: Endpoint, host: string): Promise<Socket | undefined> {
