@@ -20,6 +20,7 @@ export default defineConfig({
       project("package"),
       project("live-oracle"),
       project("live-broker"),
+      project("live-tap"),
       project("live-analytics"),
       project("browser"),
       project("million"),

@@ -7,6 +7,7 @@ import { encode } from "../src/core/codec/index.ts";
 import type { StructLayout, StructValue, TypeLayout, Value } from "../src/core/layout/index.ts";
 import { errorCodes } from "../src/core/messages/index.ts";
 import { toHex } from "../src/core/wire/index.ts";
+import { BROKER_SCRIPT } from "../test/live-tap/cluster.ts";
 
 let count = 0;
 
@@ -38,7 +39,7 @@ const lines = defaultCatalog().liveApis.flatMap(({ apiKey, request, versions }) 
     return `${apiKey} ${version} ${errorCodes.REQUEST_TIMED_OUT} ${toHex(encode(layout, fillStruct(layout.struct)))}\n`;
   }),
 );
-const output = execFileSync("test/live-broker/broker.sh", ["java", "oracle/errors/ErrorResponses.java"], {
+const output = execFileSync(BROKER_SCRIPT, ["java", "oracle/errors/ErrorResponses.java"], {
   input: lines.join(""),
 });
 writeFileSync("test/tap/data/error-responses.txt.gz", gzipSync(output));
