@@ -5,7 +5,7 @@ import type { Check, Description, Finding, ShownFinding } from "./finding.ts";
 import type { Model } from "./model/model.ts";
 import { amount, duration, listed } from "./words.ts";
 
-/** What is wrong in some traffic. */
+/** The problems in some traffic. */
 export interface Diagnosis {
   /** The problems, then the notes. */
   findings: Finding[];
