@@ -1,4 +1,4 @@
-import { existsSync, readdirSync } from "node:fs";
+import { existsSync, readdirSync, statSync } from "node:fs";
 import { posix } from "node:path";
 import { expect, test } from "vitest";
 import { readText } from "./source-file.ts";
@@ -22,4 +22,12 @@ test.each(documents)("the links of %s lead to files that have what their text na
     return !existsSync(file) || (name !== undefined && !new RegExp(`\\b${name}\\b`).test(readText(file)));
   });
   expect(broken.map(([link]) => link)).toEqual([]);
+});
+
+test("the manual links to no folder, because the site publishes only files", () => {
+  const targets = documents
+    .filter((document) => document.startsWith("docs/"))
+    .flatMap((document) => Array.from(readText(document).matchAll(/\]\((\.\.\/[^)#\s]+)/g), ([, path]) => path!));
+  expect(targets).toContain("../examples/broker.pcap.gz");
+  expect(targets.filter((path) => statSync(posix.join("docs", path)).isDirectory())).toEqual([]);
 });
