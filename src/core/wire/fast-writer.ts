@@ -321,8 +321,7 @@ export class FastWriter {
   nullableString(value: unknown): void {
     if (value !== null) return this.string(value);
     this.need(2);
-    this.view.setInt16(this.#position, -1);
-    this.#position += 2;
+    this.int16(-1);
   }
 
   compactString(value: unknown): void {
@@ -361,8 +360,7 @@ export class FastWriter {
   nullableBytes(value: unknown): void {
     if (value !== null) return this.bytesField(value);
     this.need(4);
-    this.view.setInt32(this.#position, -1);
-    this.#position += 4;
+    this.int32(-1);
   }
 
   compactBytes(value: unknown): void {
