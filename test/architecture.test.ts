@@ -67,6 +67,7 @@ const PACKAGES: Record<string, readonly string[]> = {
   error: ["fastest-levenshtein"],
   catalog: ["fastest-levenshtein"],
   edit: ["fflate"],
+  tls: ["@noble/ciphers/aes.js", "@noble/ciphers/chacha.js", "@noble/hashes/hmac.js", "@noble/hashes/sha2.js"],
   cli: ["commander", "fflate", "mrmime", "open"],
 };
 

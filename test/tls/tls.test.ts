@@ -4,13 +4,7 @@ import { expect, test } from "vitest";
 import { readCapture } from "../../src/traffic/analysis/index.ts";
 import { KeyLog, MAX_KEY_LOG_BYTES } from "../../src/traffic/tls/index.ts";
 import { kwire } from "../cli/run.ts";
-
-const path = (name: string): string => `test/tls/data/${name}`;
-/** The counts come from tshark, and equal those in the broker's request log. */
-const CASES: { file: string; keylog: string | null; requests: number }[] = readFileSync(path("index.jsonl"), "utf8")
-  .trim()
-  .split("\n")
-  .map((line) => JSON.parse(line));
+import { CASES, path } from "./cases.ts";
 
 test.each(CASES)("$file has $requests requests", async ({ file, keylog, requests }) => {
   const { stderr, code } = await kwire(["capture", path(file), ...(keylog ? ["--keylog", path(keylog)] : [])]);

@@ -1,5 +1,6 @@
 import { KwireError } from "../../core/error/index.ts";
 import { CaptureReader } from "../capture/index.ts";
+import { loadCiphers } from "../tls/index.ts";
 import { type Dissection, dissectCapture } from "./dissect-capture.ts";
 import type { DissectOptions } from "./dissector.ts";
 import type { TrafficEvent } from "./exchange.ts";
@@ -55,6 +56,8 @@ export class CaptureFiles {
 
   /** Reads the files. It yields after each chunk, so that you can pass output on, or stop. */
   async *read(): AsyncGenerator<void, void> {
+    // A pcapng file can bring its keys at any place.
+    await loadCiphers();
     const files = await inOrder(this.#files);
     let budget = CHEAP_SHARE * files.reduce((sum, file) => sum + file.size(), 0);
     if (files.some((file) => file.isPipe)) this.#maySearch = false;

@@ -1,5 +1,6 @@
 import type { SideIndex } from "../capture/index.ts";
-import { decrypt, hmac, type Suite, TAG_SIZE } from "./ciphers.ts";
+import { decrypt, hmac, type Suite } from "./ciphers.ts";
+import { TAG_SIZE } from "./node-ciphers.ts";
 import { Unreadable } from "./unreadable.ts";
 
 /** Decrypts the records of one side, in order. */
