@@ -12,6 +12,7 @@ Examples:
   kwire decode 00000000000000000000.log     the batches and records of a log segment
   kwire capture broker.pcap                 the requests and responses in a packet capture
   kwire diagnose broker.pcap                what is wrong in it, and how to fix it
+  kwire send Metadata --to localhost:9092   what a real broker responds
   kwire explain 369295617                   a number, a dump or an error message
   kwire diff Fetch 12 13                    what changed between two versions
   kwire errors 35                           what an error code means, and which APIs return it
@@ -35,6 +36,7 @@ const COMMANDS: Readonly<Record<string, () => Promise<Adder>>> = {
   capture: async () => (await import("./commands/capture/capture.ts")).addCapture,
   diagnose: async () => (await import("./commands/diagnose/diagnose.ts")).addDiagnose,
   tap: async () => (await import("./commands/tap/tap.ts")).addTap,
+  send: async () => (await import("./commands/send/send.ts")).addSend,
   log: async () => (await import("./commands/log/log.ts")).addLog,
   explain: async () => (await import("./commands/explain.ts")).addExplain,
   errors: async () => (await import("./commands/errors.ts")).addErrors,

@@ -175,7 +175,12 @@ async function startingJson(
 }
 
 /** Adds the name and version from the arguments to JSON. */
-function withName(catalog: Catalog, json: JsonObject, named: NamedMessage, { frame, body }: EncodeOptions): JsonObject {
+export function withName(
+  catalog: Catalog,
+  json: JsonObject,
+  named: NamedMessage,
+  { frame, body }: EncodeOptions,
+): JsonObject {
   // An API's name means its request, unless the JSON is a response.
   const isResponse = named.byApi && json.request === undefined && json.response !== undefined;
   const layout = isResponse ? catalog.layout(named.api!.response.name, named.layout.version) : named.layout;
@@ -187,14 +192,16 @@ function withName(catalog: Catalog, json: JsonObject, named: NamedMessage, { fra
   return document;
 }
 
-function editOf(assignments: readonly string[] | undefined): ((parts: MessageParts) => void) | undefined {
+/** Returns the change that `--set` options make. */
+export function editOf(assignments: readonly string[] | undefined): ((parts: MessageParts) => void) | undefined {
   if (!assignments) return undefined;
   return ({ layout, body }) => {
     for (const assignment of assignments) assign(assignment, (path, json) => setPath(layout, body, path, json));
   };
 }
 
-function startOf(catalog: Catalog, layout: MessageLayout, { sample, preset }: EncodeOptions): StructValue {
+/** Returns the value that a message starts with, if there is no JSON. */
+export function startOf(catalog: Catalog, layout: MessageLayout, { sample, preset }: EncodeOptions): StructValue {
   if (preset) return presetValue(catalog, layout, preset);
   return sample ? sampleValue(layout) : defaultStruct(layout.struct);
 }

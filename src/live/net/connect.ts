@@ -15,13 +15,16 @@ export interface ConnectOptions {
   via?: Endpoint | undefined;
   /** Cancels the attempt. */
   signal?: AbortSignal | undefined;
+  /** 10,000 by default. */
+  timeoutMs?: number | undefined;
 }
 
 /**
  * Connects to a broker. Add a listener for errors to the result.
  * @throws KwireError `invalid-value` with the cause in one line
  */
-export async function connect(broker: Endpoint, { tls, via = broker, signal }: ConnectOptions = {}): Promise<Socket> {
+export async function connect(broker: Endpoint, options: ConnectOptions = {}): Promise<Socket> {
+  const { tls, via = broker, signal, timeoutMs = TIMEOUT_MS } = options;
   const name = tls?.serverName ?? broker.address;
   const socket = tls
     ? connectTls({
@@ -30,10 +33,10 @@ export async function connect(broker: Endpoint, { tls, via = broker, signal }: C
         secureContext: contextOf(tls),
         servername: isIP(name) ? "" : name,
         rejectUnauthorized: !tls.insecure,
-        checkServerIdentity: (_, certificate) => checkServerIdentity(name, certificate),
+        checkServerIdentity: (_, certificate) => (tls.anyHost ? undefined : checkServerIdentity(name, certificate)),
       })
     : connectTcp(via.port, via.address);
-  const timer = setTimeout(() => socket.destroy(new Error("timed out")), TIMEOUT_MS);
+  const timer = setTimeout(() => socket.destroy(new Error("timed out")), timeoutMs);
   try {
     await once(socket, tls ? "secureConnect" : "connect", { signal });
     return socket.setNoDelay();

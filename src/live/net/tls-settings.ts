@@ -10,6 +10,12 @@ export interface TlsSettings {
   cert?: string | undefined;
   /** Private key of the client certificate. */
   key?: string | undefined;
+  /** Client certificate and key as a PKCS #12 store, instead of `cert` and `key`. */
+  pfx?: Uint8Array | undefined;
+  /** Password of `key` or `pfx`. */
+  passphrase?: string | undefined;
+  /** Whether to accept a trusted certificate of another host. */
+  anyHost?: boolean | undefined;
   /** Name to send as SNI and to verify. By default, each broker's own host. */
   serverName?: string | undefined;
   /** Whether to accept any certificate. */
@@ -23,12 +29,13 @@ const contexts = new WeakMap<TlsSettings, SecureContext>();
  * @throws KwireError `invalid-value`
  */
 export function contextOf(settings: TlsSettings): SecureContext {
-  const { ca, cert, key } = settings;
+  const { ca, cert, key, pfx, passphrase } = settings;
   try {
     // Node accepts both mistakes, and then each handshake fails.
     if (ca !== undefined && !ca.includes("CERTIFICATE-----")) throw new Error("expected a CA in PEM format");
     if (!cert !== !key) throw new Error("expected both a certificate and its key");
-    if (!contexts.has(settings)) contexts.set(settings, createSecureContext({ ca, cert, key }));
+    if (!contexts.has(settings))
+      contexts.set(settings, createSecureContext({ ca, cert, key, pfx: pfx && Buffer.from(pfx), passphrase }));
     return contexts.get(settings)!;
   } catch (cause) {
     throw new KwireError(`cannot load the TLS files: ${describeSocketError(cause)}`, { code: "invalid-value", cause });

@@ -24,10 +24,12 @@ import { inFile, readInput } from "../../io/input.ts";
 import { style } from "../../io/style.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { usage } from "../arguments.ts";
+import { addBrokerFlags, type BrokerFlags, givenBrokerFlags } from "../send/broker-flags.ts";
+import type { LiveFacts } from "./compat-live.ts";
 import { matrixText } from "./compat-matrix.ts";
 import { guessJson, negotiationJson, negotiationText } from "./compat-report.ts";
 
-interface CompatOptions {
+interface CompatOptions extends BrokerFlags {
   response?: string;
   client?: string;
   listener?: Listener;
@@ -46,12 +48,15 @@ const EXAMPLES = `
 No release     the versions of every API in every release
 Two releases   the version that a client and a broker use for each API: the highest that both support
 --response     the same for the server that sent this ApiVersions response, and its probable release
+--to HOST:PORT the same for a live broker, with its features, and whether its advertised addresses can be reached.
+               If one can't, the exit code is 3
 
 Examples:
   kwire compat --from 3.7                       the newer releases
   kwire compat --release 2.8,3.9,4.4 --ranges
   kwire compat 2.8 4.4                          an old client and a new broker
   kwire compat 3.9 4.4 --listener controller
+  kwire compat --to localhost:9092              a live broker
   kwire compat --response api-versions.bin      bytes, hex, or JSON from kwire decode or Kafka's request log
   kwire compat --response - --client 3.5 --json < api-versions.hex`;
 
@@ -59,7 +64,7 @@ const MATRIX_ONLY = ["release", "from", "to", "ranges"] as const;
 
 /** Adds `kwire compat`. */
 export function addCompat(program: Command, terminal: Terminal): void {
-  program
+  const command = program
     .command("compat")
     .description("Show which versions each Kafka release supports, and which ones a client and a broker use together.")
     .argument("[client]", "the client's release: 2.8")
@@ -70,7 +75,7 @@ export function addCompat(program: Command, terminal: Terminal): void {
         ...["listener", "unstable"],
       ]),
     )
-    .option("--client <release>", "with --response: the client's release; the newest by default")
+    .option("--client <release>", "with --response or a live broker: the client's release; the newest by default")
     .addOption(
       new Option("--listener <name>", "only the APIs of this server; zkBroker is a broker that uses ZooKeeper").choices(
         ["broker", "controller", "zkBroker"],
@@ -79,11 +84,17 @@ export function addCompat(program: Command, terminal: Terminal): void {
     .option("--unstable", "include unstable versions")
     .addOption(new Option("--release <releases>", "only these columns: 2.8,3.9,4.4").conflicts(["from", "to"]))
     .option("--from <release>", "only columns from this release on")
-    .option("--to <release>", "only columns up to this release")
+    .option("--to <release|host:port>", "only columns up to this release, or the live broker to ask")
     .option("--ranges", "show the lowest and the highest version")
-    .option("--json", "print JSON")
+    .option("--json", "print JSON");
+  addBrokerFlags(command)
     .addHelpText("after", EXAMPLES)
-    .action((client, broker, options) => compatCommand(terminal, client, broker, options));
+    .action((client, broker, options) => {
+      const [connectionFlag] = givenBrokerFlags(command);
+      if (options.to?.includes(":") ?? options.config !== undefined) return meetBroker(terminal, client, options);
+      if (connectionFlag) throw usage("compat", `${connectionFlag} needs --to HOST:PORT`);
+      return compatCommand(terminal, client, broker, options);
+    });
 }
 
 async function compatCommand(
@@ -96,9 +107,10 @@ async function compatCommand(
   if (options.response !== undefined) {
     if (client !== undefined)
       throw usage("compat", "--response can't be used with releases: name the client with --client");
-    return meetResponse(terminal, history, options.response, options);
+    const release = clientRelease(history, options);
+    return meetResponse(terminal, history, release, await readResponse(terminal, options.response), options);
   }
-  if (options.client !== undefined) throw usage("compat", "--client needs --response");
+  if (options.client !== undefined) throw usage("compat", "--client needs --response or --to HOST:PORT");
   if (client === undefined) return showMatrix(terminal, history, options);
   if (broker === undefined) throw usage("compat", "expected two releases: the client's, then the broker's");
   const stray = MATRIX_ONLY.find((name) => options[name] !== undefined);
@@ -154,19 +166,41 @@ async function meetRelease(
   await terminal.print(negotiationText(title, rows, { serverName, listenersAt }));
 }
 
-async function meetResponse(
-  terminal: Terminal,
-  history: ApiHistory,
-  file: string,
-  options: CompatOptions,
-): Promise<void> {
-  const release = options.client === undefined ? history.releases.at(-1)! : findRelease(history, options.client);
+function clientRelease(history: ApiHistory, { client }: CompatOptions): string {
+  return client === undefined ? history.releases.at(-1)! : findRelease(history, client);
+}
+
+async function meetBroker(terminal: Terminal, client: string | undefined, options: CompatOptions): Promise<void> {
+  const stray = (["response", "listener", "unstable", "release", "from", "ranges"] as const).find(
+    (name) => options[name],
+  );
+  if (stray) throw usage("compat", `--${stray} can't be used with a live broker`);
+  if (client !== undefined)
+    throw usage("compat", "a live broker can't be used with releases: name the client with --client");
+  const history = apiHistory(defaultCatalog().history!);
+  const release = clientRelease(history, options);
+  const live = await (await import("./compat-live.ts")).askBroker(terminal, options.to, options);
+  const response = readApiVersions(defaultCatalog().message("ApiVersionsResponse"), live.bytes);
+  return meetResponse(terminal, history, release, response, options, live);
+}
+
+async function readResponse(terminal: Terminal, file: string): Promise<AdvertisedApis> {
   const schema = defaultCatalog().message("ApiVersionsResponse");
   const bytes = await readInput(terminal, file, "an ApiVersions response (bytes, hex or JSON)");
   // A response without its size can look like a segment.
   expectKind(bytes, file, ["frame", "segment", "hex", "json"]);
   const text = textOfBytes(bytes);
-  const response = inFile(file, () => readApiVersions(schema, text === undefined ? bytes : encodeUtf8(text)));
+  return inFile(file, () => readApiVersions(schema, text === undefined ? bytes : encodeUtf8(text)));
+}
+
+async function meetResponse(
+  terminal: Terminal,
+  history: ApiHistory,
+  release: string,
+  response: AdvertisedApis,
+  options: CompatOptions,
+  live?: LiveFacts,
+): Promise<void> {
   const rows = negotiate(history, clientVersions(history, release), response.versions);
   const { errorCode } = response;
   const warnings = [...response.warnings, ...cautions(rows)];
@@ -177,18 +211,22 @@ async function meetResponse(
     const json = {
       response: { versions: responseVersions, form, otherForms, errorCode, warnings },
       looksLike: guessJson(guesses),
+      ...live?.json,
       client: { release },
       apis: negotiationJson(rows),
     };
     return terminal.writeJson(json);
   }
-  await terminal.print(`${responseTitle(response)}\n`);
+  await terminal.print(
+    `${live ? `${live.address} has ${counted(response.versions.size, "API")}` : responseTitle(response)}\n`,
+  );
   for (const { title, details } of describeGuesses(history, guesses))
     await terminal.print(`${[style("bold", title), ...details.map((detail) => `  ${detail}`)].join("\n")}\n`);
   if (errorCode !== 0) {
     const name = defaultCatalog().findError(errorCode)?.name ?? "an unknown error";
     await terminal.print(`The response has an error, ${name} (${errorCode}), so the release is unknown.\n`);
   }
+  if (live) await terminal.print(live.text);
   const [guess] = guesses;
   const listenersAt = (apiKey: number): readonly string[] =>
     guess?.distance === 0 ? listenersOf(history, apiKey, guess.release) : [];

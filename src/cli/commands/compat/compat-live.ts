@@ -1,0 +1,74 @@
+import {
+  type ApiVersionsBody,
+  askVersions,
+  explainClose,
+  openChannel,
+  type Reached,
+  surveyBrokers,
+} from "../../../live/client/index.ts";
+import { CHECK_FAILED, report } from "../../io/report.ts";
+import { oneLine, style } from "../../io/style.ts";
+import { table } from "../../io/table.ts";
+import type { Terminal } from "../../io/terminal.ts";
+import type { BrokerFlags } from "../send/broker-flags.ts";
+import { targetOfFlags } from "../send/flag-target.ts";
+
+const ADVICE =
+  "Clients connect to these addresses after their first request. Correct advertised.listeners, or the network.";
+
+/** What `kwire compat --to` adds to the versions of a broker. */
+export interface LiveFacts {
+  /** The ApiVersions response. */
+  bytes: Uint8Array;
+  address: string;
+  json: object;
+  text: string;
+}
+
+/** Asks a broker for its versions, features and addresses. If only the addresses fail, it reports that and goes on. */
+export async function askBroker(terminal: Terminal, to: string | undefined, flags: BrokerFlags): Promise<LiveFacts> {
+  const target = targetOfFlags(to, flags);
+  const channel = await openChannel(target);
+  try {
+    const { body, bytes } = await askVersions(channel);
+    const brokers = await surveyBrokers(target, channel, body).catch(async (error): Promise<Reached[]> => {
+      report(terminal, await explainClose(target, error));
+      return [];
+    });
+    const hasProblem = brokers.some(({ problem }) => problem);
+    if (hasProblem) terminal.exitCode = CHECK_FAILED;
+    const features = featuresOf(body);
+    const sections = [
+      section(
+        "Advertised addresses",
+        brokers.map(({ nodeId, address, problem }) => ({
+          node: nodeId,
+          address: oneLine(address),
+          reachable: problem ? `no: ${oneLine(problem)}` : "yes",
+        })),
+      ),
+      hasProblem ? `${ADVICE}\n` : "",
+      section(
+        "Features",
+        features.map(({ name, level, supported }) => ({ name: oneLine(name), level, supported: supported ?? "" })),
+      ),
+    ];
+    const reached = brokers.map(({ problem = null, ...broker }) => ({ ...broker, reachable: !problem, problem }));
+    return { bytes, address: channel.address, json: { features, brokers: reached }, text: sections.join("") };
+  } finally {
+    channel.close();
+  }
+}
+
+function section(title: string, rows: Record<string, string | number>[]): string {
+  return rows.length === 0 ? "" : `\n${style("bold", title)}\n${table(rows)}`;
+}
+
+/** A feature that isn't finalized has level 0. */
+function featuresOf(body: ApiVersionsBody): { name: string; level: number; supported: string | null }[] {
+  const ranges = new Map(body.supportedFeatures?.map((one) => [one.name, `${one.minVersion}-${one.maxVersion}`]));
+  const levels = new Map(body.finalizedFeatures?.map((one) => [one.name, one.maxVersionLevel]));
+  return [...new Set([...ranges.keys(), ...levels.keys()])]
+    .sort()
+    .map((name) => ({ name, level: levels.get(name) ?? 0, supported: ranges.get(name) ?? null }));
+}

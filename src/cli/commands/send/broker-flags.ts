@@ -1,0 +1,60 @@
+import { type Command, InvalidArgumentError } from "commander";
+
+/** The flags that say how to reach a broker. */
+export interface BrokerFlags {
+  config?: string;
+  tls?: boolean;
+  tlsCa?: string;
+  tlsCert?: string;
+  tlsKey?: string;
+  tlsServerName?: string;
+  tlsInsecure?: boolean;
+  sasl?: string;
+  user?: string;
+  passwordFile?: string;
+  tokenFile?: string;
+  clientId?: string;
+  timeout?: number;
+  write?: boolean;
+}
+
+const FLAGS = [
+  ["--config <file>", "Java's client.properties or a kcat file; flags replace its settings"],
+  ["--tls", "use TLS; each --tls-… implies it"],
+  ["--tls-ca <pem>", "the certificates to trust"],
+  ["--tls-cert <pem>", "your client certificate"],
+  ["--tls-key <pem>", "its private key"],
+  ["--tls-server-name <name>", "the name to send and verify"],
+  ["--tls-insecure", "accept any certificate"],
+  ["--sasl <mechanism>", "PLAIN, SCRAM-SHA-256, SCRAM-SHA-512 or OAUTHBEARER"],
+  ["--user <name>", "the user name"],
+  ["--password-file <file>", "a file with the password; or set KWIRE_PASSWORD"],
+  ["--token-file <file>", "a file with the OAUTHBEARER token; or set KWIRE_OAUTH_TOKEN"],
+  ["--client-id <id>", "kwire by default"],
+] as const;
+
+const GROUP = "Connection:";
+
+/** Adds the flags for TLS, the login and the timeout. */
+export function addBrokerFlags(command: Command): Command {
+  command.optionsGroup(GROUP);
+  for (const [flags, description] of FLAGS) command.option(flags, description);
+  return command
+    .option("--timeout <seconds>", "how long to wait for each response; 10 by default", parseSeconds)
+    .optionsGroup("Options:");
+}
+
+/** Returns the connection flags that a command got, as arguments. None of them is a secret. */
+export function givenBrokerFlags(command: Command): string[] {
+  return command.options.flatMap((option) => {
+    const value = option.helpGroupHeading === GROUP ? command.getOptionValue(option.attributeName()) : undefined;
+    if (value === undefined) return [];
+    return value === true ? [option.long!] : [option.long!, String(value)];
+  });
+}
+
+function parseSeconds(text: string): number {
+  const seconds = Number(text.replace(/s$/, ""));
+  if (seconds >= 0.001 && seconds <= 86_400) return seconds;
+  throw new InvalidArgumentError("expected seconds, such as 30 or 0.5");
+}

@@ -1,0 +1,104 @@
+import { type Api, defaultCatalog } from "../../../core/catalog/index.ts";
+import { isObject, type JsonObject } from "../../../core/codec/index.ts";
+import { KwireError } from "../../../core/error/index.ts";
+import { encodeJson, encodeParts, type MessageParts } from "../../../core/protocol/index.ts";
+import { encodeUtf8, joinBytes } from "../../../core/wire/index.ts";
+import type { Preset } from "../../../inspect/edit/index.ts";
+import { textOfBytes } from "../../../inspect/input/index.ts";
+import { SOFTWARE } from "../../../live/client/index.ts";
+import { inFile, piecesOf, readInput, textOfFile } from "../../io/input.ts";
+import { parseDocuments } from "../../io/json-documents.ts";
+import type { Terminal } from "../../io/terminal.ts";
+import { findNamedMessage, usage, versionOf } from "../arguments.ts";
+import { editOf, startOf, withName } from "../encode.ts";
+
+/** The flags of `kwire send` that make the request. */
+export interface RequestFlags {
+  set?: string[];
+  sample?: boolean;
+  preset?: Preset;
+  bytes?: string;
+}
+
+/** The frames to send, or a way to write them once the version is known. */
+export type RequestSource = Uint8Array | { api: Api; encode(version: number): Uint8Array };
+
+/** Reads the arguments `[api] [version] [file]`, and the input that they name. */
+export async function readRequestSource(
+  terminal: Terminal,
+  args: readonly string[],
+  flags: RequestFlags,
+  clientId: string,
+): Promise<RequestSource> {
+  const catalog = defaultCatalog();
+  const [name, ...rest] = args;
+  const isFile = name === undefined || name === "-" || /[./\\]/.test(name);
+  if (flags.bytes !== undefined && name !== undefined) throw usage("send", "--bytes needs no API or file");
+  if (isFile && rest.length > 0) throw usage("send", `${name}: the file comes last, after the API and version`);
+  if (isFile) return readUnnamed(terminal, name, flags, clientId);
+  const api = catalog.apis.find(({ request }) => request === catalog.findMessage(name)) ?? catalog.api(name);
+  const version = rest.length === 2 || /^v?\d+$/i.test(rest[0] ?? "") ? versionOf("send", rest.shift()!) : undefined;
+  const [file] = rest;
+  const isReadyMade = flags.sample ?? flags.preset;
+  if (file !== undefined && isReadyMade) throw usage("send", "a file can't be used with --sample or --preset");
+  const input = file ? await readInput(terminal, file, "JSON") : isReadyMade ? undefined : await terminal.readIfPiped();
+  const text = input ? textOfFile(input, file ?? "-", "json") : "";
+  const documents = text.trim() === "" && !file ? undefined : inFile(file ?? "-", () => parseDocuments(text));
+  const encode = (version: number): Uint8Array => {
+    const named = findNamedMessage(catalog, "send", api.request.name, version);
+    if (documents)
+      return encodeAll(
+        documents.map((json) => withName(catalog, json, named, {})),
+        flags,
+        clientId,
+      );
+    const { layout } = named;
+    const software = api.name === "ApiVersions" && !isReadyMade ? SOFTWARE : {};
+    const body = { ...startOf(catalog, layout, flags), ...software };
+    const parts: MessageParts = {
+      layout,
+      header: { correlationId: 1, clientId },
+      body,
+      sizePrefix: true,
+      stored: true,
+    };
+    editOf(flags.set)?.(parts);
+    return encodeParts(catalog, parts);
+  };
+  return version === undefined ? { api, encode } : encode(version);
+}
+
+/** Reads bytes in any format, or JSON that names its message. */
+async function readUnnamed(
+  terminal: Terminal,
+  file: string | undefined,
+  flags: RequestFlags,
+  clientId: string,
+): Promise<Uint8Array> {
+  if (flags.sample ?? flags.preset) throw usage("send", "--sample and --preset need an API");
+  if (file === undefined && flags.bytes === undefined && terminal.isInteractive)
+    throw usage("send", "name an API, or pipe in a request");
+  const place = flags.bytes === undefined ? (file ?? "-") : "--bytes";
+  const input = flags.bytes === undefined ? await readInput(terminal, place, "a request") : encodeUtf8(flags.bytes);
+  const text = textOfBytes(input);
+  if (text?.trimStart().startsWith("{"))
+    return encodeAll(
+      inFile(place, () => parseDocuments(text)),
+      flags,
+      clientId,
+    );
+  if (flags.set) throw usage("send", "--set needs an API or JSON, not bytes");
+  return joinBytes(piecesOf(terminal, input, place));
+}
+
+function encodeAll(documents: Iterable<JsonObject>, { set }: RequestFlags, clientId: string): Uint8Array {
+  const catalog = defaultCatalog();
+  const frames = Array.from(documents, (json, i) => {
+    const schema = typeof json.message === "string" ? catalog.message(json.message) : undefined;
+    if (schema && schema.type !== "request")
+      throw new KwireError(`expected a request, got ${schema.name}`, { code: "invalid-value" });
+    const requestHeader = isObject(json.requestHeader) ? json.requestHeader : { correlationId: i + 1, clientId };
+    return encodeJson(catalog, { ...json, requestHeader, sizePrefix: true }, editOf(set));
+  });
+  return joinBytes(frames);
+}

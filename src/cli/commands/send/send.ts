@@ -1,0 +1,135 @@
+import { type Command, InvalidArgumentError, Option } from "commander";
+import { defaultCatalog } from "../../../core/catalog/index.ts";
+import { loadCodecs } from "../../../core/compression/index.ts";
+import { KwireError } from "../../../core/error/index.ts";
+import { toHex } from "../../../core/wire/index.ts";
+import { PRESETS } from "../../../inspect/edit/index.ts";
+import {
+  askVersions,
+  type Channel,
+  checkCorrelation,
+  checkReadOnly,
+  commonVersions,
+  decodeResponse,
+  explainClose,
+  type Outgoing,
+  openChannel,
+  splitRequests,
+} from "../../../live/client/index.ts";
+import type { Terminal } from "../../io/terminal.ts";
+import { collect } from "../arguments.ts";
+import { type OutputForm, printMessages } from "../decode/print-messages.ts";
+import { addBrokerFlags, type BrokerFlags } from "./broker-flags.ts";
+import { targetOfFlags } from "./flag-target.ts";
+import { type RequestFlags, type RequestSource, readRequestSource } from "./request-source.ts";
+
+interface SendFlags extends BrokerFlags, RequestFlags, OutputForm {
+  to?: string;
+  split?: number;
+  binary?: boolean;
+}
+
+const EXAMPLES = `
+The request starts with its defaults, with --sample or --preset, or with JSON from FILE or a pipe, as in kwire encode.
+Without an API, the input is whole frames in any format that kwire decode reads.
+
+Without --write, kwire only sends requests that can't change the cluster. An error code in the response isn't an error
+of the command.
+
+Examples:
+  kwire send ApiVersions --to localhost:9092
+  kwire send Metadata 12 --to localhost:9092 --set topics=null --json
+  kwire send ListGroups --config client.properties
+  kwire send DescribeCluster --to broker:9093 --tls --sasl SCRAM-SHA-512 --user alice --password-file secret.txt
+  kwire send DeleteGroups --to localhost:9092 --set 'groupsNames[0]=test' --write
+  kwire send request.bin --to localhost:9092`;
+
+/** Adds `kwire send`. */
+export function addSend(program: Command, terminal: Terminal): void {
+  const command = program
+    .command("send")
+    .description("Send a request to a real broker, and print what each byte of the response is.")
+    .argument("[api]", "an API; not needed for bytes, or for JSON that names it")
+    .argument("[version]", "by default, the highest that the broker has and your values fit")
+    .argument("[file]", "a file with JSON or bytes; standard input by default")
+    .option("--to <host:port>", "the broker; by default, the first one in --config")
+    .option("--write", "also send requests that can change the cluster")
+    .option("--set <path=value>", "set a field: topics[0].name=orders; can be repeated", collect)
+    .option("--sample", "start with the smallest valid message")
+    .addOption(new Option("--preset <preset>", "start with a ready-made message").choices(PRESETS).conflicts("sample"))
+    .option("--bytes <hex>", "send these bytes as they are")
+    .option("--split <bytes>", "send pieces of this size, with pauses", parseSize)
+    .addOption(new Option("--json", "print JSON, as kwire decode does").conflicts(["kafkaJson", "hex"]))
+    .addOption(new Option("--kafka-json", "print Kafka's own JSON, which omits records").conflicts("hex"))
+    .option("--hex", "print the bytes above the tree")
+    .addOption(new Option("--binary", "write the response's bytes raw").conflicts(["json", "kafkaJson", "hex"]));
+  addBrokerFlags(command)
+    .addHelpText("after", EXAMPLES)
+    .action(() => sendCommand(terminal, command.args, command.opts()));
+}
+
+function parseSize(text: string): number {
+  if (/^[1-9]\d{0,8}$/.test(text)) return Number(text);
+  throw new InvalidArgumentError("expected a number of bytes, 1 or more");
+}
+
+async function sendCommand(terminal: Terminal, args: readonly string[], flags: SendFlags): Promise<void> {
+  const target = targetOfFlags(flags.to, flags);
+  await loadCodecs();
+  const source = await readRequestSource(terminal, args, flags, target.clientId);
+  let channel: Channel | undefined;
+  try {
+    if (!(source instanceof Uint8Array)) channel = await openChannel(target);
+    const bytes = source instanceof Uint8Array ? source : await negotiated(channel!, source);
+    const requests = splitRequests(bytes);
+    if (!target.write) checkReadOnly(requests, "add --write");
+    channel ??= await openChannel(target);
+    await channel.write(bytes, flags.split);
+    for (const request of requests) {
+      if (request.hasResponse) await printResponse(terminal, request, await channel.read(), channel.address, flags);
+      else {
+        await channel.flush();
+        terminal.note("Sent. A Produce request with acks=0 has no response.");
+      }
+    }
+  } catch (error) {
+    throw await explainClose(target, error);
+  } finally {
+    channel?.close();
+  }
+}
+
+/** Writes the request in the highest version that fits. The newest ones may need topic IDs instead of names. */
+async function negotiated(channel: Channel, { api, encode }: Exclude<RequestSource, Uint8Array>): Promise<Uint8Array> {
+  const versions = commonVersions(api, (await askVersions(channel)).body);
+  let first: unknown;
+  for (const version of versions.reverse()) {
+    try {
+      return encode(version);
+    } catch (error) {
+      first ??= error;
+    }
+  }
+  const reason = `the broker advertises no known version of ${api.name}. To send it anyway, name a version`;
+  throw first ?? new KwireError(reason, { code: "unknown-version", location: channel.address });
+}
+
+async function printResponse(
+  terminal: Terminal,
+  request: Outgoing,
+  bytes: Uint8Array,
+  address: string,
+  flags: SendFlags,
+): Promise<void> {
+  const frame = decodeResponse(request, bytes);
+  if (flags.binary) await terminal.write(bytes);
+  else if (frame) {
+    const printing = { terminal, catalog: defaultCatalog(), options: { ...flags, sizePrefix: true } };
+    await printMessages(printing, { split: () => [bytes], read: () => ({ frame }) }, bytes);
+  } else {
+    terminal.note("kwire doesn't know this API or version, so it can't decode the response.");
+    if (flags.json || flags.kafkaJson) await terminal.writeJson({ raw: Buffer.from(bytes).toString("base64") });
+    else await terminal.write(`${toHex(bytes)}\n`);
+  }
+  checkCorrelation(request, bytes, address);
+}

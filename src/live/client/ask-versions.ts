@@ -1,0 +1,58 @@
+import { type Api, defaultCatalog } from "../../core/catalog/index.ts";
+import { KwireError } from "../../core/error/index.ts";
+import { type Message, requests, responses } from "../../core/messages/index.ts";
+import type { Channel } from "./channel.ts";
+import { isFallback } from "./outgoing.ts";
+
+/** The body of an ApiVersions response. Before v3, it has no features. */
+export type ApiVersionsBody = Message<"ApiVersionsResponse", 0> & Partial<Message<"ApiVersionsResponse", 4>>;
+
+/** v4 is the first with all features. */
+const VERSIONS = [4, 3, 0] as const;
+
+/** Brokers reject an ApiVersions request without these. */
+export const SOFTWARE: { clientSoftwareName: string; clientSoftwareVersion: string } = {
+  clientSoftwareName: "kwire",
+  clientSoftwareVersion: "0",
+};
+
+/**
+ * Asks a broker for its versions and features.
+ * @returns the response, also as bytes
+ */
+export async function askVersions(
+  channel: Channel,
+  versions: readonly (0 | 3 | 4)[] = VERSIONS,
+): Promise<{ body: ApiVersionsBody; bytes: Uint8Array }> {
+  for (const version of versions) {
+    const header = channel.nextHeader();
+    await channel.write(requests.ApiVersions(version).encodeFrame(header, version === 0 ? {} : SOFTWARE));
+    const bytes = await channel.read();
+    if (isFallback(bytes)) continue;
+    const body: ApiVersionsBody = channel.decode(responses.ApiVersions(version), header.correlationId, bytes);
+    if (body.errorCode === 0) return { body, bytes };
+    throw brokerError(channel, "ApiVersions failed", body);
+  }
+  throw new KwireError("the broker rejects every version of ApiVersions", {
+    code: "unknown-version",
+    location: channel.address,
+  });
+}
+
+/** Returns the versions of an API that kwire and a broker have, from the lowest to the highest. */
+export function commonVersions(api: Api, { apiKeys }: ApiVersionsBody): number[] {
+  const range = apiKeys.find(({ apiKey }) => apiKey === api.apiKey);
+  const known = defaultCatalog().versions(api.request.name);
+  return range ? known.filter((version) => version >= range.minVersion && version <= range.maxVersion) : [];
+}
+
+/** Returns the error for a response with an error code. */
+export function brokerError(
+  { address }: Channel,
+  what: string,
+  { errorCode, errorMessage }: { errorCode: number; errorMessage?: string | null },
+): KwireError {
+  const name = defaultCatalog().findError(errorCode)?.name ?? `error ${errorCode}`;
+  const details = errorMessage ? ` (${errorMessage.slice(0, 300).replace(/\s+/g, " ")})` : "";
+  return new KwireError(`${what}: ${name}${details}`, { code: "invalid-value", location: address });
+}

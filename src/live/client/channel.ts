@@ -1,0 +1,150 @@
+import type { Socket } from "node:net";
+import { setTimeout as sleep } from "node:timers/promises";
+import { recognizeForeign } from "../../core/conversation/index.ts";
+import { counted, KwireError } from "../../core/error/index.ts";
+import type { FrameCodec, Input, RequestCodec } from "../../core/messages/index.ts";
+import { describeSocketError } from "../net/socket-error.ts";
+
+const MAX_RESPONSE_BYTES = 100 << 20;
+/** Long enough for the peer to read a piece before the next one comes. */
+const PAUSE_MS = 2;
+
+/** A response that didn't come, or isn't a frame. The connection is closed after it. */
+export class ChannelError extends KwireError {
+  /** `closed` and `silent` mean that no byte of the response came. */
+  readonly kind: "closed" | "silent" | "broken";
+  /** The start of the response. */
+  readonly received: Uint8Array;
+
+  constructor(kind: ChannelError["kind"], reason: string, location: string, received: Uint8Array) {
+    super(reason, { code: kind === "broken" ? "malformed" : "truncated", location });
+    this.kind = kind;
+    this.received = received;
+  }
+}
+
+/** Writes bytes to a broker and reads frames. It reads only on demand, so a peer can't fill the memory. */
+export class Channel {
+  readonly address: string;
+  readonly #socket: Socket;
+  readonly #chunks: AsyncIterator<Buffer>;
+  readonly #timeoutMs: number;
+  readonly #clientId: string;
+  #held: Buffer[] = [];
+  #heldBytes = 0;
+  #correlationId = 0;
+
+  constructor(socket: Socket, address: string, { timeoutMs, clientId }: { timeoutMs: number; clientId: string }) {
+    // The next read reports the error.
+    this.#socket = socket.on("error", () => {});
+    this.#chunks = socket[Symbol.asyncIterator]();
+    this.address = address;
+    this.#timeoutMs = timeoutMs;
+    this.#clientId = clientId;
+  }
+
+  /** Returns the header for a new request. */
+  nextHeader(): { correlationId: number; clientId: string } {
+    return { correlationId: ++this.#correlationId, clientId: this.#clientId };
+  }
+
+  /** Writes bytes at once, or in pieces of this size with pauses between them. */
+  async write(bytes: Uint8Array, pieceSize: number = bytes.length): Promise<void> {
+    for (let start = 0; start < bytes.length && !this.#socket.destroyed; start += pieceSize) {
+      if (start > 0) await sleep(PAUSE_MS);
+      this.#socket.write(bytes.subarray(start, start + pieceSize));
+    }
+  }
+
+  /** Waits until the system has all written bytes. Closing would drop them otherwise. */
+  async flush(): Promise<void> {
+    const timer = setTimeout(() => this.#socket.destroy(new Error("timed out")), this.#timeoutMs);
+    const error = await new Promise((resolve) => this.#socket.write("", resolve));
+    clearTimeout(timer);
+    if (error) throw this.#fail("closed", `cannot send the request: ${describeSocketError(error)}`);
+  }
+
+  /**
+   * Reads the next frame, with its size. The timeout is for the whole frame.
+   * @throws ChannelError
+   */
+  async read(timeoutMs: number = this.#timeoutMs): Promise<Uint8Array> {
+    let isLate = false;
+    const timer = setTimeout(() => {
+      isLate = true;
+      this.#socket.destroy();
+    }, timeoutMs);
+    let size = 4;
+    try {
+      await this.#fill(size);
+      size += this.#announcedSize();
+      await this.#fill(size);
+    } catch (cause) {
+      if (cause instanceof ChannelError) throw cause;
+      const wait = `${timeoutMs / 1000} s`;
+      const reason = describeSocketError(cause);
+      const end = /^(?:end|connection reset)$/.test(reason) ? "the broker closed the connection" : reason;
+      if (this.#heldBytes === 0)
+        throw isLate ? this.#fail("silent", `no response within ${wait}`) : this.#fail("closed", `no response: ${end}`);
+      const got = `expected ${size === 4 ? "a response" : counted(size, "byte")}, got ${counted(this.#heldBytes, "byte")}`;
+      throw this.#fail("broken", isLate ? `${got} within ${wait}` : `${got}, then ${end}`);
+    } finally {
+      clearTimeout(timer);
+    }
+    const all = this.#joined();
+    this.#held = [all.subarray(size)];
+    this.#heldBytes -= size;
+    return all.subarray(0, size);
+  }
+
+  /** Sends a request, and decodes its response. It doesn't check that the request is read-only. */
+  async ask<Request, Response>(codec: RequestCodec<Request, Response>, body: Input<Request>): Promise<Response> {
+    const header = this.nextHeader();
+    await this.write(codec.encodeFrame(header, body));
+    return this.decode(codec.response, header.correlationId, await this.read());
+  }
+
+  /** Decodes a response. Errors name the broker. */
+  decode<Response>(codec: FrameCodec<Response>, correlationId: number, bytes: Uint8Array): Response {
+    try {
+      const { header, body } = codec.decodeFrame(bytes);
+      if (header.correlationId === correlationId) return body;
+      throw new Error(`expected correlation ID ${correlationId}, got ${header.correlationId}`);
+    } catch (cause) {
+      throw this.#fail("broken", (cause as Error).message);
+    }
+  }
+
+  close(): void {
+    this.#socket.destroy();
+  }
+
+  async #fill(count: number): Promise<void> {
+    while (this.#heldBytes < count) {
+      const { done, value } = await this.#chunks.next();
+      if (done) throw new Error("end");
+      this.#held.push(value);
+      this.#heldBytes += value.length;
+    }
+  }
+
+  #joined(): Buffer {
+    if (this.#held.length !== 1) this.#held = [Buffer.concat(this.#held)];
+    return this.#held[0]!;
+  }
+
+  #announcedSize(): number {
+    const start = this.#joined();
+    const size = start.readInt32BE();
+    if (size >= 4 && size <= MAX_RESPONSE_BYTES) return size;
+    const what = recognizeForeign(start)?.what;
+    if (!what) throw this.#fail("broken", `expected a size from 4 bytes to 100 MiB, got ${size}`);
+    const advice = what.includes("TLS") ? "This port needs TLS: add --tls" : "Check the port";
+    throw this.#fail("broken", `expected a Kafka response, got ${what}. ${advice}`);
+  }
+
+  #fail(kind: ChannelError["kind"], reason: string): ChannelError {
+    this.#socket.destroy();
+    return new ChannelError(kind, reason, this.address, this.#joined());
+  }
+}

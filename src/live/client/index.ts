@@ -1,0 +1,11 @@
+/** One connection to a real broker: TLS, login, versions, and which requests may be sent. @module */
+
+export { parseAddress } from "../net/address.ts";
+export { type ApiVersionsBody, askVersions, commonVersions, SOFTWARE } from "./ask-versions.ts";
+export { Channel, ChannelError } from "./channel.ts";
+export { type BrokerConnection, connect } from "./connect.ts";
+export { checkCorrelation, decodeResponse, type Outgoing, outgoingOf, splitRequests } from "./outgoing.ts";
+export { checkReadOnly } from "./read-only.ts";
+export { readPem, readText } from "./small-files.ts";
+export { type Reached, surveyBrokers } from "./survey.ts";
+export { type BrokerOptions, explainClose, openChannel, type Target, targetOf } from "./target.ts";

@@ -1,0 +1,48 @@
+import { defaultCatalog } from "../../core/catalog/index.ts";
+import { KwireError } from "../../core/error/index.ts";
+import { requests } from "../../core/messages/index.ts";
+import { endpointOf } from "../../traffic/capture/index.ts";
+import { type ApiVersionsBody, askVersions, commonVersions } from "./ask-versions.ts";
+import type { Channel } from "./channel.ts";
+import { openChannel, type Target } from "./target.ts";
+
+const MAX_BROKERS = 256;
+
+/** An advertised address, and why it can't be reached. */
+export interface Reached {
+  nodeId: number;
+  address: string;
+  problem: string | undefined;
+}
+
+/** Asks for the brokers of a cluster, and tries each address. It doesn't send the login to them. */
+export async function surveyBrokers(target: Target, channel: Channel, versions: ApiVersionsBody): Promise<Reached[]> {
+  const version = commonVersions(defaultCatalog().api("Metadata"), versions).at(-1);
+  if (version === undefined) return [];
+  const { brokers } = await channel.ask(requests.Metadata(version as 0), { topics: [] });
+  if (brokers.length > MAX_BROKERS)
+    throw new KwireError(`expected at most ${MAX_BROKERS} brokers, got ${brokers.length}`, {
+      code: "limit",
+      location: channel.address,
+    });
+  const reach = async ({ nodeId, host, port }: (typeof brokers)[number]): Promise<Reached> => {
+    const endpoint = endpointOf(host, port);
+    const problem = host && port > 0 && port < 65536 ? await problemOf({ ...target, endpoint }) : "invalid address";
+    return { nodeId, address: endpoint.text, problem };
+  };
+  return Promise.all(brokers.toSorted((a, b) => a.nodeId - b.nodeId).map(reach));
+}
+
+async function problemOf(target: Target): Promise<string | undefined> {
+  let channel: Channel | undefined;
+  try {
+    channel = await openChannel({ ...target, login: undefined });
+    await askVersions(channel);
+    return undefined;
+  } catch (error) {
+    if (!(error instanceof KwireError)) throw error;
+    return error.reason.replace(`cannot connect to ${target.endpoint.text}: `, "");
+  } finally {
+    channel?.close();
+  }
+}
