@@ -8,6 +8,7 @@ import { message, requests, responses } from "../../src/core/messages/index.ts";
 import { blankSecrets, openDoc } from "../../src/inspect/edit/index.ts";
 import { readParquet } from "../parquet/read-parquet.ts";
 import { damaged, randomOf, SEED } from "../random.ts";
+import { type Chunk, record } from "../tap/record.ts";
 import { writePcap } from "../wireshark/pcap.ts";
 import { kwire } from "./run.ts";
 
@@ -129,6 +130,9 @@ test.each(Object.entries(EXCHANGES))(
             Buffer.from(blankSecrets(catalog, openDoc(catalog, { subject, bytes, locks: [] })).doc.bytes).toString(),
           );
     }
+    const chunks = variants.map((frames) => frames.map((bytes, i): Chunk => [i ? "response" : "request", bytes]));
+    expect(leaksIn(record(chunks, { showSecrets: true }).toString())).not.toEqual([]);
+    outputs.push(record(chunks).toString());
     expect(outputs.flatMap(leaksIn), `seed ${SEED}`).toEqual([]);
   },
 );

@@ -1,36 +1,22 @@
-import { type ChildProcess, spawn } from "node:child_process";
+import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { get } from "node:http";
-import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
-import { defaultCatalog } from "../../src/core/catalog/index.ts";
+import { beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { requests } from "../../src/core/messages/index.ts";
-import { startObservedTap, startTap } from "../../src/live/index.ts";
-import { Dissector } from "../../src/traffic/dissect/index.ts";
+import { startTap } from "../../src/live/index.ts";
 import { kwire } from "../cli/run.ts";
+import { startExample } from "../client/brokers.ts";
 import { posixTest } from "../posix.ts";
 import { batch, produce } from "./scripted-link.ts";
 import { ask, dial, freePort } from "./sockets.ts";
 
 const POLL = { timeout: 30_000 };
-/** Lets the example import the source, because the package may not be built. */
-const FROM_SOURCE = `import { registerHooks } from "node:module";
-registerHooks({ resolve: (name, context, next) => next(name.replace(/^kafka-wire.(.*)/, "../src/public/$1.ts"), context) });`;
-
-let broker: ChildProcess;
 let to: string;
-
 beforeAll(async () => {
-  const port = await freePort();
-  to = `127.0.0.1:${port}`;
-  broker = spawn(process.execPath, [
-    "--import",
-    `data:text/javascript,${encodeURIComponent(FROM_SOURCE)}`,
-    "examples/mock-broker.ts",
-    `${port}`,
-  ]);
-  await once(broker.stdout!, "data");
+  const broker = await startExample();
+  to = broker.to;
+  return () => broker[Symbol.dispose]();
 });
-afterAll(() => void broker.kill());
 
 const metadata = (address: string) => ask(address, requests.Metadata(12), { topics: [{ name: "orders" }] });
 
@@ -61,35 +47,6 @@ test("the addresses to listen on, to advertise and to dial are separate", async 
   });
   expect((await metadata(tap.address)).brokers).toMatchObject([{ host: "tap", port }]);
   expect(await write(`127.0.0.1:${port}`)).toBe(0);
-});
-
-test("an observer can feed a Dissector", async () => {
-  const seen: unknown[] = [];
-  const dissector = new Dissector({
-    catalog: defaultCatalog(),
-    onEvent: (event) => seen.push(event.kind === "exchange" ? event.exchange.errors[0]?.name : event.kind),
-  });
-  const rules: unknown[] = [];
-  const tap = await startObservedTap(
-    { to: `${await freePort()},${to}`, faults: ["error=6"], onWarning: () => {} },
-    {
-      refuse: dissector.refuse.bind(dissector),
-      open(client, broker, time) {
-        const connection = dissector.open(client, broker, time);
-        return {
-          frame(piece, time, rule) {
-            rules.push(rule);
-            connection.take(piece, time);
-          },
-          close: (closing) => connection.close(closing),
-        };
-      },
-    },
-  );
-  await write(tap.address, 200_000);
-  await tap.close();
-  expect(seen).toEqual(["refused", "opened", "request", "NOT_LEADER_OR_FOLLOWER", "closed"]);
-  expect(rules).toEqual(["error=6", "error=6"]);
 });
 
 test.each([

@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { readStreams } from "../conversation/streams.ts";
+import { type Chunk, record } from "../tap/record.ts";
 import { type Sent, writePcap } from "./pcap.ts";
 import { recordTls } from "./record-tls.ts";
 import { runTshark, TSHARKS } from "./tshark.ts";
@@ -43,6 +44,20 @@ test.for(TSHARKS)(
   "every message of real clients is found and paired, on any port, by the %s tshark",
   async (tshark) => {
     for (const port of [9092, 19_092]) expect(await framesOf(tshark, writePcap(SENT, port), [])).toEqual(EXPECTED);
+  },
+);
+
+test.for(TSHARKS)(
+  "a recording of the tap has every message, its marks and its host, in the %s tshark",
+  async (tshark) => {
+    const connections = STREAMS.map(({ chunks }) => [...chunks] as Chunk[]);
+    connections[0]![1] = ["response", connections[0]![1]![1], "delay=1s"];
+    const recording = record(connections, { broker: "kafka.example" });
+    expect(await framesOf(tshark, recording, [])).toEqual(EXPECTED);
+    const fields = ["-N", "n", "-T", "fields", "-e", "ip.src_host", "-e", "frame.comment"];
+    expect(await runTshark(tshark, recording, ["-Y", "frame.comment || tcp.analysis.flags", ...fields])).toBe(
+      "kafka.example\tinjected by kwire tap: delay=1s\n",
+    );
   },
 );
 

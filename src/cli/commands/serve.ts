@@ -1,12 +1,9 @@
-import { createRequire } from "node:module";
-import { join } from "node:path";
 import type { Command } from "commander";
 import type { Terminal } from "../io/terminal.ts";
 import { startLocalServer } from "../server/local-server.ts";
+import { openBrowser, packagedSite } from "../server/packaged-site.ts";
 import { parsePort } from "../server/parse-port.ts";
 import { FILE_ROUTE, serveFile } from "../server/served-file.ts";
-import { readSiteArchive } from "../server/site-archive.ts";
-import { siteListener } from "../server/site-listener.ts";
 
 const DEFAULT_PORT = 4321;
 
@@ -38,8 +35,7 @@ export function addServe(program: Command, terminal: Terminal): void {
 
 async function serveCommand(terminal: Terminal, path: string | undefined, { port, open }: ServeOptions): Promise<void> {
   const file = path === undefined ? undefined : serveFile(path);
-  const manifest = createRequire(import.meta.url).resolve("kafka-wire/package.json");
-  const site = siteListener(readSiteArchive(join(manifest, "../dist/site.bin")));
+  const site = packagedSite();
   const { url, close } = await startLocalServer(
     (request, response) => (file && request.url === FILE_ROUTE ? file.listener : site)(request, response),
     { port: port ?? DEFAULT_PORT, nextFree: port === undefined },
@@ -51,11 +47,4 @@ async function serveCommand(terminal: Terminal, path: string | undefined, { port
   if (open && terminal.columns !== undefined) void openBrowser(link);
   await stopped;
   await close();
-}
-
-/** A machine without a browser isn't an error: the link is on the screen. */
-async function openBrowser(link: string): Promise<void> {
-  const { default: open } = await import("open");
-  const browser = await open(link).catch(() => undefined);
-  browser?.on("error", () => {});
 }

@@ -7,6 +7,7 @@ import type { Output } from "./terminal.ts";
  */
 export function blockingOutput(file: number, onError: (error: NodeJS.ErrnoException) => void): Output {
   return {
+    fd: file,
     write(content, done) {
       const bytes = typeof content === "string" ? Buffer.from(content) : content;
       try {

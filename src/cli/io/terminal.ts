@@ -1,6 +1,7 @@
 import type { Readable } from "node:stream";
 import { joinBytes } from "../../core/wire/index.ts";
 import { OutputBuffer } from "./output-buffer.ts";
+import { QueuedOutput } from "./queued-output.ts";
 import { style, toPrintable } from "./style.ts";
 import { wrap } from "./wrap.ts";
 
@@ -15,8 +16,9 @@ export interface Output {
   write(content: string | Uint8Array, done?: (error?: Error | null) => void): void;
   /** Number of bytes that aren't written yet. */
   writableLength?: number;
-  isTTY?: boolean;
-  columns?: number;
+  isTTY?: boolean | undefined;
+  columns?: number | undefined;
+  fd?: number;
 }
 
 /** The streams that a run of the command reads and writes. */
@@ -68,6 +70,16 @@ export class Terminal {
       stdout.write(isTerminal ? Buffer.from(bytes) : bytes);
     };
     return new OutputBuffer(write, colours && isTerminal);
+  }
+
+  /** Returns a terminal that never waits for its readers, and the queues of its outputs. Bound what you write to them. */
+  queued(
+    onError: (error: NodeJS.ErrnoException) => void,
+  ): { terminal: Terminal } & Record<"stdout" | "stderr", QueuedOutput> {
+    const streams = this.#streams;
+    const [stdout, stderr] = [new QueuedOutput(streams.stdout, onError), new QueuedOutput(streams.stderr, () => {})];
+    const terminal = new Terminal(Object.create(streams, { stdout: { value: stdout }, stderr: { value: stderr } }));
+    return { terminal, stdout, stderr };
   }
 
   /** Writes a value as JSON. */

@@ -9,6 +9,11 @@ export function hasOwnHost({ headers }: IncomingMessage): boolean {
   return OWN_NAMES.test(headers.host ?? "");
 }
 
+/** Whether a request comes from this server's own page, or from no page at all. */
+export function hasOwnOrigin({ headers: { origin, host } }: IncomingMessage): boolean {
+  return origin === undefined || origin === `http://${host}`;
+}
+
 /** Returns a secret for a link. Other users of this machine can reach the port, but don't have the link. */
 export function createToken(): string {
   return randomBytes(16).toString("hex");

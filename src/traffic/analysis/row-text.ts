@@ -45,8 +45,9 @@ export function problemsOf(row: ExchangeRow): readonly string[] {
 }
 
 /** The problems of an exchange that have no error code. */
-export function warningsOf({ flaws, outcome }: ExchangeRow): readonly string[] {
-  return flaws.length === 0 ? OUTCOMES[outcome] : [...flaws.map(flawText), ...OUTCOMES[outcome]];
+export function warningsOf({ flaws, outcome, injected }: ExchangeRow): readonly string[] {
+  const found = flaws.length === 0 ? OUTCOMES[outcome] : [...flaws.map(flawText), ...OUTCOMES[outcome]];
+  return injected === undefined ? found : [...found, `injected (${injected})`];
 }
 
 /** Says why an exchange took long, or why the client pauses after it. Empty if there is no such reason. */

@@ -6,7 +6,7 @@ import { formatOf, HEAD_SIZE } from "./file-format.ts";
 import { IpLayer } from "./ip-layer.ts";
 import { findIp, isKnownLink } from "./link-layer.ts";
 import type { OnPacket } from "./packet.ts";
-import { Pcapng } from "./pcapng.ts";
+import { Pcapng, type PcapngNotes } from "./pcapng.ts";
 import { RecordCutter } from "./record-cutter.ts";
 
 /** Counts of everything in a capture besides the data of connections. */
@@ -30,8 +30,7 @@ export class CaptureReader {
     start: Number.NaN,
     end: Number.NaN,
   };
-  /** Gets each TLS key log in the files. */
-  onKeys: ((log: Uint8Array) => void) | undefined;
+  notes: PcapngNotes | undefined;
   /** Why the rest of the file can't be read. */
   #error: KwireError | undefined;
   readonly #connections: Connections;
@@ -128,7 +127,7 @@ export class CaptureReader {
     if (head.length < HEAD_SIZE) return;
     this.#head = new Uint8Array(0);
     const format = formatOf(head, this.#onPacket);
-    if (format instanceof Pcapng) format.onKeys = this.onKeys;
+    if (format instanceof Pcapng) format.notes = this.notes;
     if (format) {
       this.#cutter = new RecordCutter(format);
       this.#cutter.push(head);

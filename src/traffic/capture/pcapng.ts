@@ -15,8 +15,17 @@ const BYTE_ORDER = 0x1a2b3c4d;
 const SMALLEST_BLOCK = 12;
 /** Limits memory. */
 const MAX_INTERFACES = 1 << 16;
+const COMMENT = 1;
+const MAX_COMMENT = 1000;
 const TIME_RESOLUTION = 9;
 const TIME_OFFSET = 14;
+
+/** Gets what a pcapng file has besides packets. */
+export interface PcapngNotes {
+  onKeys(log: Uint8Array): void;
+  /** Gets the comment of a packet before the packet, and undefined after it. */
+  onComment(comment: string | undefined): void;
+}
 
 /** Where packets come from, and how their times count. */
 interface Interface {
@@ -33,8 +42,7 @@ interface Interface {
  */
 export class Pcapng implements RecordFormat {
   readonly headSize: number = SMALLEST_BLOCK;
-  /** Gets each TLS key log in the file. */
-  onKeys: ((log: Uint8Array) => void) | undefined;
+  notes: PcapngNotes | undefined;
   readonly #onPacket: OnPacket;
   #isLittleEndian = true;
   #interfaces: Interface[] = [];
@@ -84,7 +92,7 @@ export class Pcapng implements RecordFormat {
         return this.#readSimplePacket(bytes, view, body, end);
       case SECRETS:
         if (body + 8 <= end && view.getUint32(body, little) === TLS_KEY_LOG)
-          this.onKeys?.(bytes.subarray(body + 8, Math.min(end, body + 8 + view.getUint32(body + 4, little))));
+          this.notes?.onKeys(bytes.subarray(body + 8, Math.min(end, body + 8 + view.getUint32(body + 4, little))));
         return;
       default:
     }
@@ -99,7 +107,14 @@ export class Pcapng implements RecordFormat {
     const length = view.getUint32(at + 12, this.#isLittleEndian);
     const time = timeOf(from, high, low);
     const isDate = time >= 0 && time <= Number.MAX_SAFE_INTEGER;
+    const option = start + length + (-length & 3);
+    const hasComment = option + 8 <= end && view.getUint16(option, this.#isLittleEndian) === COMMENT;
+    if (hasComment) {
+      const size = Math.min(view.getUint16(option + 2, this.#isLittleEndian), MAX_COMMENT, end - option - 8);
+      this.notes?.onComment(new TextDecoder().decode(bytes.subarray(option + 4, option + 4 + size)));
+    }
     this.#onPacket(bytes, view, start, Math.min(start + length, end), from.linkType, isDate ? time : Number.NaN);
+    if (hasComment) this.notes?.onComment(undefined);
   }
 
   #readSimplePacket(bytes: Uint8Array, view: DataView, at: number, end: number): void {

@@ -6,6 +6,9 @@ import { ByteCounts } from "./byte-counts.ts";
 import { ClientFinder } from "./client-finder.ts";
 import { type DissectOptions, Dissector } from "./dissector.ts";
 
+/** In a recording of the tap, this comment and a rule mark the last packet of a frame that the rule hit. */
+export const INJECTED = "injected by kwire tap: ";
+
 /** A capture that is being read: push the bytes of its files into `capture`. */
 export interface Dissection {
   capture: CaptureReader;
@@ -29,6 +32,11 @@ export function dissectCapture(options: DissectOptions): Dissection {
   const capture = new CaptureReader((info) =>
     info.hasStart ? new ProxyReader(info, open) : new ClientFinder(sharing, info),
   );
-  capture.onKeys = (log) => keys.add(log);
+  capture.notes = {
+    onKeys: (log) => keys.add(log),
+    onComment(comment) {
+      sharing.dissector.injected = comment?.startsWith(INJECTED) ? comment.slice(INJECTED.length) : undefined;
+    },
+  };
   return { capture, keys, counts: sharing.counts, dissector: sharing.dissector };
 }

@@ -12,9 +12,9 @@ export interface DissectOptions {
   catalog: Catalog;
   /**
    * Whether exchanges have their frames. `borrowed` ones are valid during the event, and cost a copy of each request.
-   * `owned` ones stay valid, and cost a copy of each message.
+   * `owned` ones stay valid, and cost a copy of each message. `given` ones are the pieces themselves.
    */
-  bytes?: "borrowed" | "owned" | undefined;
+  bytes?: "borrowed" | "owned" | "given" | undefined;
   /** The content of a TLS key log. */
   keylog?: string | Uint8Array | undefined;
   /** Names that are already known. It gets the new ones too. */
@@ -35,6 +35,8 @@ export class Dissector {
   exchangeCount = 0;
   /** While true, frames are only searched for the names of topic IDs. The events are incomplete from then on. */
   wantsOnlyNames = false;
+  /** The tap's rule that hit the frames that are being read. */
+  injected: string | undefined;
   #connectionCount = 0;
 
   constructor(options: DissectOptions) {

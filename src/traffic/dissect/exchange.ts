@@ -91,6 +91,8 @@ export interface ExchangeRow extends ExchangeFacts {
   queuedMs: number;
   /** Faults in the bytes of the messages. */
   flaws: readonly Flaw[];
+  /** The rule with which the tap changed it. */
+  injected: string | undefined;
 }
 
 /** A fault in the bytes of a message. `cut-off` is a message in which the capture ends. */

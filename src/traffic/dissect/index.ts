@@ -3,11 +3,12 @@
 export { type Bodies, bodiesOf } from "./bodies.ts";
 export type { ByteCounts, Loss } from "./byte-counts.ts";
 export { type CaptureFile, CaptureFiles } from "./capture-files.ts";
-export { type Dissection, dissectCapture } from "./dissect-capture.ts";
+export { type Dissection, dissectCapture, INJECTED } from "./dissect-capture.ts";
 export { type DissectOptions, Dissector } from "./dissector.ts";
 export { visitEntries } from "./entries.ts";
 export {
   type ClientConnection,
+  type Closing,
   type EntryError,
   type Exchange,
   type ExchangeFacts,

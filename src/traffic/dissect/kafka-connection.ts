@@ -89,6 +89,7 @@ export class KafkaConnection {
     const exchange = newExchange(dissector.options.catalog, this.connection, piece, sent, time);
     // Until it ends, an exchange has its number on the connection.
     exchange.number = ++this.#requestCount;
+    exchange.injected = dissector.injected;
     addFlaws(exchange, "request", sent, isCutOff);
     dissector.facts.add(exchange, sent);
     this.#waiting.set(piece.request, exchange);
@@ -113,6 +114,7 @@ export class KafkaConnection {
     }
     exchange.responseBytes = sizeOnWire(piece);
     exchange.received = received;
+    exchange.injected ??= this.#dissector.injected;
     exchange.throttleMs = isDamaged(received) ? 0 : Number(received.value.throttleTimeMs ?? 0);
     addFlaws(exchange, "response", received, isCutOff);
     this.#dissector.facts.add(exchange, received);
@@ -123,7 +125,8 @@ export class KafkaConnection {
     const { options, copies, decoder } = this.#dissector;
     let frame = piece;
     if (options.bytes === "owned") frame = { ...piece, bytes: new Uint8Array(piece.bytes) };
-    else if (options.bytes && piece.kind === "request") frame = { ...piece, bytes: copies.copy(piece.bytes) };
+    else if (options.bytes === "borrowed" && piece.kind === "request")
+      frame = { ...piece, bytes: copies.copy(piece.bytes) };
     const message = decoder.decode(frame);
     if (options.bytes) message.frame = frame;
     return message;

@@ -119,9 +119,8 @@ function looksAlike(a: ExchangeRow, b: ExchangeRow): boolean {
 }
 
 function isPlain(row: ExchangeRow): boolean {
-  return (
-    row.topics.length === 1 && row.groups.length + row.errors.length + row.flaws.length === 0 && delayText(row) === ""
-  );
+  const { topics, groups, errors, flaws, injected } = row;
+  return topics.length === 1 && groups.length + errors.length + flaws.length === 0 && !injected && !delayText(row);
 }
 
 /** Writes a number at the right edge of its column. */
@@ -147,7 +146,9 @@ function addDetails(phrases: string[], row: ExchangeRow): void {
   if (topics.length > 0) phrases.push(oneLine(someOf(topics, 1)));
   if (row.groups.length > 0) phrases.push(`group ${oneLine(someOf(row.groups, 1))}`);
   for (let i = 0; i < problems.length; i++)
-    for (const word of oneLine(i + 1 < problems.length ? `${problems[i]},` : problems[i]!).split(/(?<=,) | (?=\()/))
+    for (const word of oneLine(i + 1 < problems.length ? `${problems[i]},` : problems[i]!).split(
+      /(?<=,) | (?=\(|\S+=)/,
+    ))
       phrases.push(style(hasFailed(row) ? "red" : "yellow", word));
   if (delay !== "") phrases.push(style(row.throttleMs > 0 ? "yellow" : "dim", `(${delay})`));
 }

@@ -1,6 +1,6 @@
 import type { IncomingMessage, RequestListener } from "node:http";
 import type { Fault, Faults } from "../../../live/index.ts";
-import { hasToken } from "../../server/guards.ts";
+import { hasOwnOrigin, hasToken } from "../../server/guards.ts";
 
 const MAX_BODY_CHARACTERS = 16_384;
 const ROUTES = "GET, POST or DELETE /faults, GET or DELETE /faults/ID, or GET /faults/ID/wait";
@@ -19,9 +19,7 @@ export function controlListener(faults: Faults, token: string): RequestListener 
 }
 
 async function replyTo(request: IncomingMessage, faults: Faults, token: string): Promise<Reply> {
-  const { origin, host } = request.headers;
-  if (origin !== undefined && origin !== `http://${host}`)
-    return [403, { error: "other sites may not control the tap" }];
+  if (!hasOwnOrigin(request)) return [403, { error: "other sites may not control the tap" }];
   if (!hasToken(request, token)) return [401, { error: "expected the header Authorization: Bearer TOKEN" }];
   const { pathname, searchParams } = new URL(request.url!, "http://localhost");
   const id = /^\/faults\/(\d+)/.exec(pathname)?.[1];

@@ -1,11 +1,12 @@
 import { readFileSync, statSync } from "node:fs";
 import { KwireError } from "../../../core/error/index.ts";
 import type { TapOptions } from "../../../live/index.ts";
+import type { Filter } from "../../../traffic/analysis/index.ts";
 
 const MAX_PEM_BYTES = 4 << 20;
 
-/** The flags of `kwire tap` that set up the proxy. */
-export interface TapFlags {
+/** The flags of `kwire tap`. */
+export interface TapFlags extends Filter {
   to: string;
   listen: string;
   advertise?: string;
@@ -22,6 +23,11 @@ export interface TapFlags {
   listenCert?: string;
   listenKey?: string;
   quiet?: boolean;
+  ndjson?: boolean;
+  ui?: number | true;
+  open: boolean;
+  write?: string;
+  showSecrets?: boolean;
 }
 
 /** Reads the files and pairs that the flags name. */

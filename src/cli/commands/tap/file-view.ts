@@ -1,0 +1,49 @@
+import { closeSync, openSync } from "node:fs";
+import { counted, KwireError } from "../../../core/error/index.ts";
+import { Recording } from "../../../live/index.ts";
+import { QueuedOutput } from "../../io/queued-output.ts";
+import { BAD_INPUT } from "../../io/report.ts";
+import type { Terminal } from "../../io/terminal.ts";
+import type { TapView } from "./tap-view.ts";
+
+/** With more bytes waiting for the disk, frames are left out. */
+const MAX_QUEUED_BYTES = 1 << 25;
+
+/**
+ * Records the traffic into a file that only its owner can read.
+ * @throws KwireError `file` if it can't be created
+ */
+export function fileView(terminal: Terminal, path: string, showSecrets: boolean): TapView {
+  const fd = create(path);
+  let failure: string | undefined;
+  const file = new QueuedOutput({ fd, write() {} }, ({ code }) => {
+    failure = code === "ENOSPC" ? "the disk is full" : `the file can't be written (${code})`;
+    terminal.warn(`${path}: ${failure}. The recording has stopped, and the traffic goes on.`);
+  });
+  const isFull = (): boolean => failure !== undefined || file.writableLength > MAX_QUEUED_BYTES;
+  const recording = new Recording({ write: (bytes) => file.keep(bytes), isFull }, showSecrets);
+  return {
+    add: (event) => recording.add(event),
+    addToken: (connection, token, time) => recording.addToken(connection, token, time),
+    async end() {
+      await file.drained();
+      closeSync(fd);
+      const { droppedCount, hosts } = recording;
+      if (failure !== undefined || droppedCount > 0) terminal.exitCode = BAD_INPUT;
+      if (failure !== undefined) terminal.warn(`${path} is incomplete: ${failure}`);
+      else if (droppedCount > 0)
+        terminal.warn(`${path} lacks ${counted(droppedCount, "message")}: the disk was too slow`);
+      else terminal.note(`Wrote ${path}.`);
+      for (const [name, address] of [...hosts].slice(0, 20)) terminal.note(`  In the file, ${address} is ${name}.`);
+    },
+  };
+}
+
+function create(path: string): number {
+  try {
+    return openSync(path, "w", 0o600);
+  } catch (cause) {
+    const reason = `the file can't be created (${(cause as NodeJS.ErrnoException).code}). Check its folder and permissions.`;
+    throw new KwireError(reason, { code: "file", location: path, cause });
+  }
+}

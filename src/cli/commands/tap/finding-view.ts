@@ -1,0 +1,50 @@
+import { defaultCatalog } from "../../../core/catalog/index.ts";
+import { BoundedMap } from "../../../traffic/analysis/index.ts";
+import { type Finding, Model, type Report, reportOf } from "../../../traffic/diagnosis/index.ts";
+import type { TopicNames, TrafficEvent } from "../../../traffic/dissect/index.ts";
+import type { TapView } from "./tap-view.ts";
+
+const CHECK_MS = 2000;
+/** The checks block the traffic, so they get at most this share of the time. */
+const CHECK_SHARE = 0.01;
+const MAX_NAMES = 10_000;
+
+/** Runs the checks of `kwire diagnose` every few seconds, and reports each finding once. */
+export class FindingView implements TapView {
+  report: Report;
+  readonly #model: Model;
+  readonly #onFinding: (finding: Finding) => void;
+  /** The subjects that were reported, with the ID of their finding. */
+  readonly #reported = new BoundedMap<string, true>(MAX_NAMES);
+  #checking: NodeJS.Timeout | undefined;
+  #pauseMs = CHECK_MS;
+
+  constructor(names: TopicNames, onFinding: (finding: Finding) => void) {
+    this.#model = new Model(defaultCatalog(), names);
+    this.#onFinding = onFinding;
+    this.report = reportOf(this.#model);
+  }
+
+  add(event: TrafficEvent): void {
+    this.#model.add(event);
+    this.#checking ??= setTimeout(() => this.#check(), this.#pauseMs);
+  }
+
+  end(): void {
+    clearTimeout(this.#checking);
+    this.#check();
+  }
+
+  #check(): void {
+    const start = performance.now();
+    this.#checking = undefined;
+    this.report = reportOf(this.#model);
+    this.#pauseMs = Math.max(CHECK_MS, (performance.now() - start) / CHECK_SHARE);
+    for (const finding of this.report.findings) {
+      const key = `${finding.id} ${finding.subjects[0]}`;
+      if (this.#reported.has(key) || this.#reported.isFull) continue;
+      this.#reported.at(key, () => true);
+      this.#onFinding(finding);
+    }
+  }
+}

@@ -1,0 +1,49 @@
+import { counted } from "../../../core/error/index.ts";
+import type { ExchangeRow, TrafficEvent } from "../../../traffic/dissect/index.ts";
+import type { QueuedOutput } from "../../io/queued-output.ts";
+import type { Terminal } from "../../io/terminal.ts";
+import type { CaptureOutput } from "../capture/capture-output.ts";
+import type { TapView } from "./tap-view.ts";
+
+/** With more output waiting for its reader, rows are dropped. */
+const MAX_QUEUED_BYTES = 1 << 20;
+const FLUSH_MS = 100;
+
+/** Prints exchanges like `kwire capture`, and drops those that the reader has no time for. */
+export class RowView implements TapView {
+  readonly #terminal: Terminal;
+  readonly #queue: QueuedOutput;
+  readonly #output: CaptureOutput;
+  readonly #isWanted: (row: ExchangeRow) => boolean;
+  #flushing: NodeJS.Timeout | undefined;
+  #droppedCount = 0;
+
+  constructor(terminal: Terminal, queue: QueuedOutput, output: CaptureOutput, isWanted: (row: ExchangeRow) => boolean) {
+    this.#terminal = terminal;
+    this.#queue = queue;
+    this.#output = output;
+    this.#isWanted = isWanted;
+  }
+
+  add(event: TrafficEvent): void {
+    if (event.kind !== "exchange" || !this.#isWanted(event.exchange)) return;
+    if (this.#queue.writableLength > MAX_QUEUED_BYTES) {
+      if (this.#droppedCount++ === 0) this.#terminal.warn("the output is read too slowly, so the tap drops rows");
+      return;
+    }
+    this.#output.add(event.exchange);
+    this.#flushing ??= setTimeout(() => this.flush(), FLUSH_MS);
+  }
+
+  flush(): void {
+    clearTimeout(this.#flushing);
+    this.#flushing = undefined;
+    this.#output.flush?.();
+  }
+
+  end(): void {
+    this.flush();
+    if (this.#droppedCount > 0)
+      this.#terminal.warn(`dropped ${counted(this.#droppedCount, "row")}. Add a filter, or record with --write.`);
+  }
+}

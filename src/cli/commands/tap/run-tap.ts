@@ -1,0 +1,107 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { counted } from "../../../core/error/index.ts";
+import { observeEvents, startObservedTap, type Tap } from "../../../live/index.ts";
+import { BoundedMap } from "../../../traffic/analysis/index.ts";
+import { TopicNames } from "../../../traffic/dissect/index.ts";
+import type { QueuedOutput } from "../../io/queued-output.ts";
+import type { Terminal } from "../../io/terminal.ts";
+import { createToken } from "../../server/guards.ts";
+import { type LocalServer, startLocalServer } from "../../server/local-server.ts";
+import { openBrowser, packagedSite } from "../../server/packaged-site.ts";
+import { controlListener } from "./control.ts";
+import { fileView } from "./file-view.ts";
+import { printedViews } from "./printed-views.ts";
+import { RecentExchanges } from "./recent-exchanges.ts";
+import { type TapFlags, tapOptionsOf } from "./tap-flags.ts";
+import type { TapView } from "./tap-view.ts";
+import { uiListener } from "./ui-listener.ts";
+
+/** At the end, a reader that takes nothing for this long is given up. */
+const PATIENCE_MS = 3000;
+
+/** Runs a tap with its views and servers until a signal comes. */
+export async function runTap(blocking: Terminal, flags: TapFlags): Promise<void> {
+  const { terminal, stdout, stderr } = blocking.queued(({ code }) =>
+    terminal.warn(`can't write to standard output (${code}). The traffic goes on.`),
+  );
+  const { showSecrets = false } = flags;
+  const names = new TopicNames();
+  const { rows, findings } = printedViews(terminal, stdout, names, flags);
+  const views: TapView[] = [rows, findings].filter((view) => view !== undefined);
+  const site = flags.ui === undefined ? undefined : packagedSite();
+  const observer = views.length > 0 || flags.write !== undefined ? observeEvents(views, names) : undefined;
+  const tap = await startObservedTap({ ...tapOptionsOf(flags), onWarning: sparseWarnings(terminal) }, observer);
+  const token = process.env.KWIRE_TOKEN || createToken();
+  let control: LocalServer | undefined;
+  let ui: LocalServer | undefined;
+  let signal: NodeJS.Signals;
+  let hits: string[];
+  try {
+    if (site) {
+      const recent = new RecentExchanges();
+      views.push({ add: (event) => event.kind === "exchange" && recent.add(event.exchange), end() {} });
+      const source = { to: flags.to, recent, faults: tap.faults, findings: findings!, showSecrets };
+      const port = flags.ui === true ? 0 : flags.ui!;
+      ui = await startLocalServer(uiListener(source, token, site), { port, flag: "--ui" });
+    }
+    if (flags.control !== undefined)
+      control = await startLocalServer(controlListener(tap.faults, token), { port: flags.control, flag: "--control" });
+    // The file comes last, so that a wrong flag doesn't replace an old recording.
+    if (flags.write !== undefined) views.push(fileView(terminal, flags.write, showSecrets));
+    const stopped = untilStopped();
+    terminal.note(`Listening on ${tap.address} for ${flags.to}. Press Ctrl-C to stop.`);
+    if (control) terminal.note(`Control: ${control.url}faults${process.env.KWIRE_TOKEN ? "" : ` token ${token}`}`);
+    if (ui) {
+      const link = `${ui.url}workbench/#tap=${encodeURIComponent(token)}`;
+      terminal.note(`Workbench:\n${link}`);
+      if (flags.open && terminal.columns !== undefined) void openBrowser(link);
+    }
+    signal = await stopped;
+    hits = hitLines(tap);
+  } finally {
+    await tap.close();
+    await control?.close();
+    await ui?.close();
+    for (const view of views) await view.end();
+  }
+  for (const line of hits) terminal.note(line);
+  blocking.exitCode = terminal.exitCode;
+  // A write that blocks would keep the process alive.
+  if ((await Promise.all([isRead(stdout), isRead(stderr)])).includes(false)) process.kill(process.pid, signal);
+}
+
+function hitLines({ faults }: Tap): string[] {
+  return faults.list().map(({ hits, rule }) => `${counted(hits, "hit")}: ${rule}`);
+}
+
+/** A second signal ends the process at once. */
+function untilStopped(): Promise<NodeJS.Signals> {
+  return new Promise((resolve) => {
+    const stop = (signal: NodeJS.Signals): void => {
+      process.off("SIGINT", stop).off("SIGTERM", stop);
+      resolve(signal);
+    };
+    process.on("SIGINT", stop).on("SIGTERM", stop);
+  });
+}
+
+/** Waits while the reader of an output takes bytes, and returns whether it got all. */
+async function isRead(output: QueuedOutput): Promise<boolean> {
+  for (let before = Number.POSITIVE_INFINITY; output.writableLength > 0 && output.writableLength < before; ) {
+    before = output.writableLength;
+    await Promise.race([output.drained(), sleep(PATIENCE_MS, undefined, { ref: false })]);
+  }
+  return output.writableLength === 0;
+}
+
+/** Clients retry many times a second. After 10 similar lines, only the 100th, the 1,000th and so on are printed. */
+function sparseWarnings(terminal: Terminal): (line: string) => void {
+  const kinds = new BoundedMap<string, { count: number }>(1000);
+  const others = { count: 0 };
+  return (line) => {
+    const count = ++kinds.at(line.replace(/\d+/g, ""), () => (kinds.isFull ? others : { count: 0 })).count;
+    if (count < 10) terminal.warn(line);
+    else if (/^10+$/.test(String(count)))
+      terminal.warn(`${line} (${count} like this; the next line comes at ${count * 10})`);
+  };
+}

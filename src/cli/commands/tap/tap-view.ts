@@ -1,0 +1,7 @@
+import type { TapListener } from "../../../live/index.ts";
+
+/** A way to show the traffic of a tap. It must never make the traffic wait. */
+export interface TapView extends TapListener {
+  /** Finishes its output after the last connection has closed. */
+  end(): Promise<void> | void;
+}

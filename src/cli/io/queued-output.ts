@@ -1,0 +1,91 @@
+import { write } from "node:fs";
+import type { Output } from "./terminal.ts";
+
+const RETRY_MS = 10;
+/** Small pieces are joined up to this size. */
+const BATCH_BYTES = 1 << 18;
+
+/**
+ * Writes in the background, so that a full pipe, a stopped terminal or a slow disk can't block the event loop. The queue
+ * has no limit of its own: check `writableLength` before you write.
+ */
+export class QueuedOutput implements Output {
+  writableLength = 0;
+  readonly #target: Output;
+  readonly #onError: (error: NodeJS.ErrnoException) => void;
+  #queue: Uint8Array[] = [];
+  #writing: Promise<void> | undefined;
+  #hasFailed = false;
+
+  /** @param onError gets the first error. Later output is discarded. */
+  constructor(target: Output, onError: (error: NodeJS.ErrnoException) => void) {
+    this.#target = target;
+    this.#onError = onError;
+  }
+
+  get isTTY(): boolean | undefined {
+    return this.#target.isTTY;
+  }
+
+  get columns(): number | undefined {
+    return this.#target.columns;
+  }
+
+  write(content: string | Uint8Array, done?: () => void): void {
+    this.keep(Buffer.from(content));
+    done?.();
+  }
+
+  /** Like `write`, for bytes that won't change. */
+  keep(bytes: Uint8Array): void {
+    if (this.#hasFailed) return;
+    this.#queue.push(bytes);
+    this.writableLength += bytes.length;
+    this.#writing ??= this.#drain();
+  }
+
+  /** Resolves when everything is written. */
+  async drained(): Promise<void> {
+    await this.#writing;
+  }
+
+  async #drain(): Promise<void> {
+    try {
+      do {
+        const bytes = this.#nextBatch();
+        for (let at = 0; at < bytes.length; ) {
+          const count = await this.#writeSome(bytes.subarray(at));
+          at += count;
+          this.writableLength -= count;
+        }
+      } while (this.#queue.length > 0);
+    } catch (error) {
+      this.#hasFailed = true;
+      this.#queue = [];
+      this.writableLength = 0;
+      this.#onError(error as NodeJS.ErrnoException);
+    }
+    this.#writing = undefined;
+  }
+
+  #nextBatch(): Uint8Array {
+    let [count, size] = [0, 0];
+    while (count < this.#queue.length && size < BATCH_BYTES) size += this.#queue[count++]!.length;
+    const parts = this.#queue.splice(0, count);
+    return count === 1 ? parts[0]! : Buffer.concat(parts);
+  }
+
+  #writeSome(bytes: Uint8Array): Promise<number> {
+    const { fd, isTTY } = this.#target;
+    return new Promise((resolve, reject) => {
+      // Only Node's stream gives a Windows console its own encoding, and there it doesn't block.
+      if (fd === undefined || (isTTY && process.platform === "win32"))
+        return this.#target.write(bytes, (error) => (error ? reject(error) : resolve(bytes.length)));
+      write(fd, bytes, (error, count) => {
+        if (!error) resolve(count);
+        else if (error.code === "EAGAIN") setTimeout(resolve, RETRY_MS, 0);
+        else reject(error);
+      });
+    });
+  }
+}
