@@ -171,8 +171,8 @@ function writeChanged(target: URL, text: string): void {
 }
 
 // In this order, because each file uses the local variables of those before it.
-const lua = ["layouts", "values", "reader", "skim", "inflate", "records", "messages", "dissector"].map((name) =>
-  readFileSync(new URL(`../src/generate/wireshark/lua/${name}.lua`, import.meta.url), "utf8"),
+const lua = ["layouts", "values", "reader", "skim", "inflate", "records", "messages", "proxy", "dissector"].map(
+  (name) => readFileSync(new URL(`../src/generate/wireshark/lua/${name}.lua`, import.meta.url), "utf8"),
 );
 writeChanged(
   new URL("../src/generate/wireshark/lua-code.ts", import.meta.url),

@@ -92,3 +92,30 @@ test.for(TSHARKS)("a capture may start with a response that looks like a request
   const list = await runTshark(tshark, capture, ["-c", "3"]);
   expect(list.match(/Produce v\d+ \w+/g)).toEqual(["Produce v7 request", "Produce v7 response"]);
 });
+
+const V2 = "0d0a0d0a000d0a515549540a";
+/** Written by hand from HAProxy's proxy-protocol.txt. */
+const PROXY_HEADERS: [Buffer, string][] = [
+  [Buffer.from("PROXY TCP4 203.0.113.7 10.0.0.1 50000 9092\r\n"), "203.0.113.7:50000"],
+  [Buffer.from("PROXY TCP6 2001:db8::7 ::1 5 9092\r\n"), "[2001:db8::7]:5"],
+  [Buffer.from("PROXY UNKNOWN\r\n"), ""],
+  [Buffer.from(`${V2}2111000ccb0071080a000001c3502384`, "hex"), "203.0.113.8:50000"],
+  [Buffer.from(`${V2}2121002420010db8${"0".repeat(20)}0100${"0".repeat(31)}100052384`, "hex"), "[2001:db8::100]:5"],
+  [Buffer.from(`${V2}20000000`, "hex"), ""],
+];
+
+test.for(TSHARKS)("messages after a PROXY header have the real client, in the %s tshark", async (tshark) => {
+  const [request, response] = FIRST as [Sent, Sent];
+  const sent = PROXY_HEADERS.flatMap(([header], i): Sent[] => [
+    { ...request, stream: 2 * i, bytes: header },
+    { ...request, stream: 2 * i },
+    { ...response, stream: 2 * i },
+    { ...request, stream: 2 * i + 1, bytes: Buffer.concat([header, request.bytes]) },
+    { ...response, stream: 2 * i + 1 },
+  ]);
+  const fields = ["-Y", "kwire.api", "-T", "fields", "-e", "kwire.api", "-e", "kwire.real_client"];
+  for (const port of [9092, 19_092])
+    expect(await runTshark(tshark, writePcap(sent, port), fields)).toBe(
+      PROXY_HEADERS.map(([, client]) => `ApiVersions\t${client}\n`.repeat(4)).join(""),
+    );
+});

@@ -17,8 +17,12 @@ local referenced, length_of = TreeItem.referenced, Tvb.len
 local streams = {}
 -- The request that a message is or responds to, for later passes. The key is its place: frame number and correlation ID.
 local seen = {}
+-- The clients that PROXY headers named, by the load balancer's end of the connection.
+local real_clients = {}
 
-function kwire.init() streams, seen, topic_names = {}, {}, {} end
+function kwire.init() streams, seen, real_clients, topic_names = {}, {}, {}, {} end
+
+local function sender_of(pinfo) return tostring(pinfo.src) .. " " .. pinfo.src_port .. " " .. pinfo.dst_port end
 
 local FIELDS
 
@@ -92,6 +96,7 @@ local function find_request(requests, id, kind, number, pinfo, is_complete)
   elseif not request or request.kind ~= kind then
     -- "seconds" is the request's time until the response arrives, then its latency. A fifth field would double the memory.
     request = { kind = kind, number = number, seconds = pinfo.abs_ts, response = false }
+    if next(real_clients) then request.client = real_clients[sender_of(pinfo)] end
     if is_complete then requests[id] = request end
     -- After version 0 of SaslHandshake, tokens have a size but no header.
     if kind.key == 17 and kind.version == 0 then requests.has_tokens = true end
@@ -121,11 +126,14 @@ local function dissect(packet, pinfo, tree)
     stop = left < HEAD_SIZE and left or HEAD_SIZE
     bytes = raw(packet, at, stop)
     local size, id, kind = read_head(is_from_client)
+    local proxy_size, client
+    if not id and at == 0 and is_from_client then proxy_size, client = read_proxy_header() end
+    size = proxy_size or size
     local is_whole = size and size <= left
     local can_wait = not is_whole and (size or 0) <= MAX_SIZE and pinfo.can_desegment > 0
     local request = id and find_request(stream.requests, id, kind, number, pinfo, not can_wait)
     -- 15 bytes tell whether a message starts here.
-    if can_wait and (request or left < 15) then
+    if can_wait and (request or proxy_size or left < 15) then
       pinfo.desegment_offset, pinfo.desegment_len = at, size and size - left or DESEGMENT_ONE_MORE_SEGMENT
       break
     end
@@ -136,6 +144,9 @@ local function dissect(packet, pinfo, tree)
       tvb = length == total and packet or range_of(packet, at, length):tvb()
       local root = shown == NOTHING and add(tree, kwire) or add(tree, kwire, range_of(packet, at, length))
       text = dissect_message(request, is_from_client, root, not is_whole)
+    elseif proxy_size then
+      real_clients[sender_of(pinfo)], text = client, client and "PROXY header for " .. client or "PROXY header"
+      add(tree, kwire, range_of(packet, at, length), "Kafka: " .. text)
     elseif at == 0 and byte(bytes, 1) == 22 and byte(bytes, 2) == 3 then
       -- TLS: Wireshark recognizes it if nobody else wants it, and then asks again with the decrypted bytes.
       return 0
@@ -152,10 +163,16 @@ local function dissect(packet, pinfo, tree)
 end
 
 -- On other ports, a connection is Kafka's once it has a known request with a client ID. ApiVersions, which comes first, needs none.
-local function starts_with_request(packet)
-  stop = math.min(length_of(packet), HEAD_SIZE)
+local function starts_with_request(packet, pinfo, at)
+  stop = math.min(length_of(packet) - at, HEAD_SIZE)
   if stop < 8 then return false end
-  bytes = raw(packet, 0, stop)
+  bytes = raw(packet, at, stop)
+  -- Any protocol can follow a PROXY header, so one that is alone in its packet is only remembered.
+  local proxy_size, client = read_proxy_header()
+  if proxy_size and at == 0 then
+    real_clients[sender_of(pinfo)] = client
+    return starts_with_request(packet, pinfo, proxy_size)
+  end
   local size, key = read_int32(0) + 4, read_int16(4)
   if size < 14 or size > MAX_SIZE or not apis[key] then return false end
   local _, _, kind = read_head(true)
@@ -171,7 +188,7 @@ local function is_response()
 end
 
 local function is_kafka(packet, pinfo, tree)
-  if not starts_with_request(packet) then return false end
+  if not starts_with_request(packet, pinfo, 0) then return false end
   if not find_stream(pinfo) then open_stream(pinfo, pinfo.src_port > pinfo.dst_port or not is_response()) end
   pinfo.conversation = kwire
   dissect(packet, pinfo, tree)
@@ -180,7 +197,7 @@ end
 
 -- TLS asks for each packet, so a known connection is enough.
 local function is_kafka_in_tls(packet, pinfo, tree)
-  if not find_stream(pinfo) and not starts_with_request(packet) then return false end
+  if not find_stream(pinfo) and not starts_with_request(packet, pinfo, 0) then return false end
   dissect(packet, pinfo, tree)
   -- TCP keeps the text for the next message of the packet, but TLS doesn't.
   pinfo.cols.info:fence()

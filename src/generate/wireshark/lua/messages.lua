@@ -7,6 +7,7 @@ local API_VERSION = field("ApiVersion", "int16")
 local CORRELATION_ID = field("CorrelationId", "int32")
 local CLIENT_ID = { name = "ClientId", field = field("ClientId", "string"), type = "string" }
 local LENGTH = field("Length", "int32")
+local REAL_CLIENT = field("RealClient", "string")
 fields.latency = ProtoField.relative_time("kwire.latency", "Latency")
 fields.request_in = ProtoField.framenum("kwire.request_in", "Request in", base.NONE, frametype.REQUEST)
 fields.response_in = ProtoField.framenum("kwire.response_in", "Response in", base.NONE, frametype.RESPONSE)
@@ -72,6 +73,7 @@ local function add_header(request, is_from_client, tree)
   local key, latency = request.kind.key, request.seconds
   if shown[LENGTH] then add(tree, LENGTH, range_of(tvb, 0, 4)) end
   add_generated(tree, API, apis[key] and apis[key].name)
+  add_generated(tree, REAL_CLIENT, request.client)
   if is_from_client then
     if shown[API_KEY] then add(tree, API_KEY, range_of(tvb, 4, 2)) end
     if shown[API_VERSION] then add(tree, API_VERSION, range_of(tvb, 6, 2)) end
