@@ -45,3 +45,14 @@ test.each([
 test("a key log has a limit", () => {
   expect(() => new KeyLog().add(new Uint8Array(MAX_KEY_LOG_BYTES + 1))).toThrow("bytes of TLS keys");
 });
+
+// tshark 4.0 wrote these with -U "OSI layer 7". It exports the first part of a long message twice.
+test.each(["tls13-aes128", "tls13-java-agent"])("the export of %s has the same messages", async (name) => {
+  const rowsOf = async (...args: string[]) => {
+    const { stdout, code } = await kwire(["capture", "--ndjson", "--records", ...args]);
+    return { code, rows: stdout.trim().split("\n") };
+  };
+  const exported = await rowsOf(path(`${name}-exported.pcap.gz`));
+  expect(exported.rows).toHaveLength(CASES.find(({ file }) => file === `${name}.pcap.gz`)!.requests);
+  expect(exported).toEqual(await rowsOf(path(`${name}.pcap.gz`), "--keylog", path(`${name}.keylog`)));
+});

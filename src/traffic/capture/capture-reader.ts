@@ -2,6 +2,7 @@ import { type InflateStream, inflateStream } from "../../core/compression/index.
 import { KwireError } from "../../core/error/index.ts";
 import type { ConnectionInfo, ConnectionReader } from "./connection.ts";
 import { Connections } from "./connections.ts";
+import { EXPORTED_PDU, ExportedPdus } from "./exported-pdu.ts";
 import { formatOf, HEAD_SIZE } from "./file-format.ts";
 import { IpLayer } from "./ip-layer.ts";
 import { findIp, isKnownLink } from "./link-layer.ts";
@@ -35,6 +36,7 @@ export class CaptureReader {
   #error: KwireError | undefined;
   readonly #connections: Connections;
   readonly #ip = new IpLayer();
+  readonly #pdus = new ExportedPdus();
   #head: Uint8Array = new Uint8Array(0);
   #cutter: RecordCutter | undefined;
   #inflater: InflateStream | undefined;
@@ -150,11 +152,11 @@ export class CaptureReader {
     this.counts.end = time;
     const at = findIp(view, start, end, linkType);
     const segment = at < 0 ? undefined : this.#ip.read(bytes, view, at, end);
-    if (segment) this.#connections.add(segment, time);
-    else {
-      this.counts.otherPackets++;
-      if (at < 0 && !isKnownLink(linkType)) this.counts.unknownLinks.add(linkType);
-    }
+    if (segment) return this.#connections.add(segment, time);
+    const exported = linkType === EXPORTED_PDU ? this.#pdus.read(bytes.subarray(start, end)) : undefined;
+    if (exported) return this.#connections.addNext(exported, time);
+    this.counts.otherPackets++;
+    if (linkType !== EXPORTED_PDU && !isKnownLink(linkType)) this.counts.unknownLinks.add(linkType);
   };
 }
 

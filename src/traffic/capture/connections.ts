@@ -107,6 +107,14 @@ export class Connections {
     if (this.#uncheckedBytes > CHECK_BYTES) this.#limitHeldBytes();
   }
 
+  /** Adds a segment without a sequence number, as the next one of its direction. */
+  addNext(segment: Segment, time: number): void {
+    this.#time = time;
+    const { entry, side } = this.#findRecent(segment) ?? this.#find(segment, 0);
+    segment.view.setInt32(segment.start + 4, entry.connection.sides[side].next ?? 0);
+    this.add(segment, time);
+  }
+
   /** Ends all connections. */
   end(): void {
     for (const { connection } of this.#entries.values()) connection.end("capture-ended", this.#time);
