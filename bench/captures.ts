@@ -6,6 +6,7 @@ import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { inputFile, WORK } from "./capture-inputs.ts";
 import { cpuTime } from "./cpu-time.ts";
+import { KEY_LOG, tlsInput } from "./tls-input.ts";
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -36,6 +37,18 @@ const COMPARISONS: Record<string, [own: string[], other: string[] | undefined, i
     `${FIELDS} -e kafka.offset -e kafka.message_key -e kafka.message_value -r`.split(" "),
     ["old"],
   ],
+  tls: [
+    ["capture", "--keylog", KEY_LOG],
+    [
+      ...FIVE_FIELDS.slice(0, -1).with(2, `tcp.port==${values.port},tls`),
+      "-d",
+      `tls.port==${values.port},kafka`,
+      "-o",
+      `tls.keylog_file:${KEY_LOG}`,
+      "-r",
+    ],
+    ["tls"],
+  ],
   diagnose: [["diagnose"], FIVE_FIELDS, ["requests"]],
   "diagnose-memory": [["diagnose"], undefined, ["partitions", "clients"]],
   parquet: [["capture", "--parquet", `${WORK}/tables`], undefined, ["requests"]],
@@ -49,7 +62,7 @@ if (wanted && !COMPARISONS[wanted])
 for (const [kind, [own, other, inputs]] of Object.entries(COMPARISONS))
   if (kind === (wanted ?? kind))
     for (const input of given.length > 0 ? given : inputs) {
-      const file = inputFile(input, Number(values.megabytes));
+      const file = await (input === "tls" ? tlsInput : inputFile)(input, Number(values.megabytes));
       const command = [process.execPath, values.command, ...own, file];
       console.log(`${kind}, ${basename(input)}: ${other ? compare(command, [...other, file]) : measure(command).text}`);
     }

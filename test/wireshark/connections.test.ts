@@ -82,7 +82,8 @@ test.for(TSHARKS)("clients with the same port are kept apart, also in two passes
 });
 
 test.for(TSHARKS)("messages are found inside TLS if there is a key log, by the %s tshark", async (tshark) => {
-  const { encrypted, keyLog } = await recordTls(inPieces(FIRST, 100));
+  const encrypted: Sent[] = [];
+  const keyLog = await recordTls(inPieces(FIRST, 100), "1.2", (sent) => encrypted.push(sent));
   for (const port of [9092, 9093])
     expect(await framesOf(tshark, writePcap(encrypted, port), [], keyLog)).toEqual([EXPECTED[0]]);
 });
