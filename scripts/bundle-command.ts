@@ -63,8 +63,8 @@ const lazyGzip: Plugin = {
   },
 };
 
-/** Packages that most sub-commands load. The others aren't bundled. */
-const BUNDLED = ["commander", "fastest-levenshtein", "lossless-json"];
+/** Packages that most sub-commands load, and those that only the command uses and that aren't installed with it. */
+const BUNDLED = ["commander", "fastest-levenshtein", "lossless-json", "hyparquet-writer", "hyparquet"];
 const { dependencies } = JSON.parse(readFileSync(`${ROOT}package.json`, "utf8"));
 
 const bundle = await rolldown({

@@ -14,7 +14,6 @@ const LAYERS: Record<string, readonly string[]> = {
   layout: ["schema"],
   codec: ["wire", "trace", "layout"],
   compression: ["wire"],
-  parquet: ["wire", "compression"],
   records: ["wire", "trace", "compression"],
   catalog: ["wire", "schema", "layout"],
   conversation: ["wire", "catalog"],
@@ -68,7 +67,7 @@ const PACKAGES: Record<string, readonly string[]> = {
   catalog: ["fastest-levenshtein"],
   edit: ["fflate"],
   tls: ["@noble/ciphers/aes.js", "@noble/ciphers/chacha.js", "@noble/hashes/hmac.js", "@noble/hashes/sha2.js"],
-  cli: ["commander", "fflate", "mrmime", "open"],
+  cli: ["commander", "fflate", "hyparquet-writer", "mrmime", "open"],
 };
 
 /** The folders that run in Node alone. The rest runs in browsers too. */
@@ -173,9 +172,8 @@ describe("the layers of src/", () => {
 test("a group imports only the groups that ARCHITECTURE.md lists above it", () => {
   const groups: string[] = readText("ARCHITECTURE.md").match(/(?<=^\| `src\/)\w+/gm)!;
   const rankOf = (file: string): number => groups.indexOf(file.split("/")[1]!);
-  const own = files.filter((file) => layerOf(file) !== "parquet");
   expect(
-    own.filter((file) => rankOf(file) < 0 || relativeImports(file).some((target) => rankOf(target) > rankOf(file))),
+    files.filter((file) => rankOf(file) < 0 || relativeImports(file).some((target) => rankOf(target) > rankOf(file))),
   ).toEqual([]);
 });
 

@@ -9,6 +9,8 @@ import sys
 
 import duckdb
 
+# Hours are in UTC, wherever you run this.
+duckdb.sql("SET TimeZone = 'UTC'")
 exchanges = duckdb.read_parquet(f"{sys.argv[1]}/*.parquet")
 
 SLOWEST_TOPICS = """

@@ -1,5 +1,5 @@
 import { execFileSync, spawnSync } from "node:child_process";
-import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
+import { copyFileSync, cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -19,15 +19,26 @@ beforeAll(() => {
   const data = `${ROOT}test/dissect/data/`;
   for (const file of readdirSync(data)) if (file.endsWith(".pcap.gz")) copyFileSync(data + file, join(captures, file));
   const install = ["-m", "pip", "install", "--quiet", "--target", packages];
-  execFileSync("python3", [...install, "duckdb==2.0.1", "pyspark==4.3.0"], { stdio: ["ignore", "ignore", "inherit"] });
+  execFileSync("python3", [...install, "duckdb==2.0.1", "pyarrow==27.0.0", "pyspark==4.3.0"], {
+    stdio: ["ignore", "ignore", "inherit"],
+  });
 });
 afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
-/** Runs the program in a folder of `examples/`, and returns its lines. */
-function run(program: string, ...args: string[]): string[] {
-  const env = { ...process.env, PYTHONPATH: packages, KWIRE: COMMAND.join(" "), SPARK_LOCAL_IP: "127.0.0.1" };
-  const script = `${ROOT}examples/${program}/questions.py`;
-  return execFileSync("python3", [script, ...args], { env, encoding: "utf8", stdio: ["ignore", "pipe", "ignore"] })
+/** Runs a Python program in a time zone that isn't UTC, and returns its lines. */
+function run(script: string, ...args: string[]): string[] {
+  const env = {
+    ...process.env,
+    PYTHONPATH: packages,
+    KWIRE: COMMAND.join(" "),
+    SPARK_LOCAL_IP: "127.0.0.1",
+    TZ: "America/New_York",
+  };
+  return execFileSync("python3", [ROOT + script, ...args], {
+    env,
+    encoding: "utf8",
+    stdio: ["ignore", "pipe", "ignore"],
+  })
     .trimEnd()
     .split("\n");
 }
@@ -36,8 +47,24 @@ test("DuckDB and Spark give the same answers about the same captures", () => {
   for (const file of readdirSync(captures))
     spawnSync(COMMAND[0]!, [COMMAND[1]!, "capture", join(captures, file), "--parquet", tables], { stdio: "ignore" });
   expect(readdirSync(tables)).toHaveLength(68);
-  const answers = run("duckdb", tables);
+  const answers = run("examples/duckdb/questions.py", tables);
   // The broker's request log has 34 client IDs. One is its own connection to the controller, which is older than the captures.
   expect(answers).toContain('{"software": "apache-kafka-java 4.4.0", "clients": 33}');
-  expect(run("spark", captures, join(directory, "table"))).toEqual(answers);
+  expect(run("examples/spark/questions.py", captures, join(directory, "table"))).toEqual(answers);
+}, 600_000);
+
+test("a folder with tables of release e8d0598 and of today is one table in DuckDB, pyarrow and Spark", () => {
+  const data = `${ROOT}test/releases/data/`;
+  const [exchanges, records] = [join(directory, "exchanges"), join(directory, "records")];
+  for (const name of ["exchanges", "records"])
+    cpSync(`${data}e8d0598/${name}`, join(directory, name), { recursive: true });
+  const kwire = (...args: string[]) => execFileSync(COMMAND[0]!, [COMMAND[1]!, ...args], { stdio: "ignore" });
+  // Readers take the types from the first file. That is a new one for the exchanges, and an old one for the records.
+  copyFileSync(`${data}inputs/broker.pcap.gz`, join(directory, "a.pcap.gz"));
+  kwire("capture", join(directory, "a.pcap.gz"), "--parquet", exchanges);
+  kwire("log", `${data}inputs/logs/__consumer_offsets-0`, "--parquet", records);
+  const lines = run("test/live-analytics/count.py", exchanges, "time", records, "timestamp");
+  // pyarrow gives these figures for the old files alone, one by one. The capture is there twice now.
+  const expected = ["142 71 1796074337728255", "39 22 1796076753391000"];
+  expect(lines).toEqual(expected.flatMap((text) => ["DuckDB", "pyarrow", "Spark"].map((name) => `${name} ${text}`)));
 }, 600_000);

@@ -43,11 +43,14 @@ function tablesIn(folder: string): string[] {
   const files = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((file) => file.endsWith(".parquet"));
   return files.flatMap((file) => {
     const { children } = parquetSchema(parquetMetadata(new Uint8Array(readFileSync(join(folder, file))).buffer));
-    return children.flatMap(columnsOf).map((column) => `${file.replaceAll("\\", "/")} ${column}`);
+    // docs/upgrading.md explains the prefix.
+    const table = file.replaceAll("\\", "/").replace(/^table-(?=_)/, "");
+    return children.flatMap(columnsOf).map((column) => `${table} ${column}`);
   });
 }
 
 function columnsOf({ path, element, children }: SchemaTree): string[] {
-  const type = [element.type, element.converted_type, JSON.stringify(element.logical_type)].filter(Boolean);
-  return [`${path.join(".")}: ${type.join(" ")}`, ...children.flatMap(columnsOf)];
+  const column = `${path.join(".")}: ${[element.type, element.converted_type].filter(Boolean).join(" ")}`;
+  const logical = element.logical_type ? [`${column} ${JSON.stringify(element.logical_type)}`] : [];
+  return [column, ...logical, ...children.flatMap(columnsOf)];
 }

@@ -1,18 +1,55 @@
-import { closeSync, mkdirSync, openSync, renameSync, writeSync } from "node:fs";
+import { closeSync, mkdirSync, openSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { codecOf } from "../../core/compression/index.ts";
-import { ParquetWriter, type TableSchema } from "../../parquet/index.ts";
+import { gzipSync } from "node:zlib";
+import { ByteWriter, ParquetWriter, type SchemaElement } from "hyparquet-writer";
 import { fileError } from "./input.ts";
+
+const UTF8 = { type: "BYTE_ARRAY", converted_type: "UTF8" } as const;
+
+/** A `text` is a long string. It gets no dictionary and no statistics, which would stay in memory until the end. */
+const TYPES = {
+  int32: { type: "INT32" },
+  int64: { type: "INT64" },
+  double: { type: "DOUBLE" },
+  string: UTF8,
+  text: UTF8,
+  strings: { converted_type: "LIST", repetition_type: "REQUIRED", num_children: 1 },
+  timestamp: {
+    type: "INT64",
+    converted_type: "TIMESTAMP_MICROS",
+    logical_type: { type: "TIMESTAMP", unit: "MICROS", isAdjustedToUTC: true },
+  },
+} as const;
+
+const LIST_PARTS: SchemaElement[] = [
+  { name: "list", repetition_type: "REPEATED", num_children: 1 },
+  { name: "element", repetition_type: "REQUIRED", ...UTF8 },
+];
+
+/** Rows are written when they take about this much memory. Each value counts with its length and a fixed part. */
+const GROUP_BYTES = 1 << 23;
+const VALUE_BYTES = 24;
+
+/** The types of a table's columns by name, in order. */
+export type TableSchema = Readonly<Record<string, keyof typeof TYPES>>;
+
+/** A timestamp counts microseconds since 1970. A text can be its UTF-8 bytes, which must not change later. */
+type Cell = number | bigint | string | Uint8Array | null | readonly string[];
 
 /** A Parquet file that is being written. */
 export interface ParquetFile<Schema extends TableSchema> {
-  writer: ParquetWriter<Schema>;
+  add(row: { readonly [Name in keyof Schema]: Cell }): void;
   /** Writes the rest, and gives the file its name. */
   end(): void;
 }
 
+/** Returns the name of a table's file. Spark and pyarrow skip names that begin with `_` or a dot. */
+export function parquetName(name: string): string {
+  return `${/^[_.]/.test(name) ? "table-" : ""}${name}.parquet`;
+}
+
 /**
- * Creates a Parquet file in a folder, which is created too if it is missing. Call `loadCodecs` first.
+ * Creates a Parquet file in a folder, which is created too if it is missing.
  * @throws KwireError `file`
  */
 export function createParquet<Schema extends TableSchema>(
@@ -20,7 +57,7 @@ export function createParquet<Schema extends TableSchema>(
   name: string,
   schema: Schema,
 ): ParquetFile<Schema> {
-  const path = join(folder, `${name}.parquet`);
+  const path = join(folder, parquetName(name));
   // Queries skip this name, so they never see half a table.
   const draft = join(folder, `.${name}.part`);
   const attempt = <T>(run: () => T): T => {
@@ -30,20 +67,64 @@ export function createParquet<Schema extends TableSchema>(
       throw fileError(path, error as Error);
     }
   };
-  const file = attempt(() => {
-    mkdirSync(folder, { recursive: true });
-    return openSync(draft, "w");
-  });
-  const write = (bytes: Uint8Array): void => {
-    for (let at = 0; at < bytes.length; ) at += attempt(() => writeSync(file, bytes, at));
+  attempt(() => mkdirSync(folder, { recursive: true }));
+  const file = attempt(() => openSync(draft, "w"));
+  const bytes = new ByteWriter();
+  const flush = (): void => {
+    attempt(() => writeFileSync(file, bytes.getBytes()));
+    bytes.index = 0;
   };
-  const writer = new ParquetWriter(schema, codecOf("gzip")!, write);
+  const writer = new ParquetWriter({
+    writer: Object.assign(bytes, { flush, finish: flush }),
+    schema: elementsOf(schema),
+    codec: "GZIP",
+    compressors: { GZIP: (page) => gzipSync(page) },
+    createdBy: "kwire",
+  });
+  const columnData = Object.entries(schema).map(([name, type]) => ({
+    name,
+    type,
+    data: [] as Cell[],
+    ...(type === "text" && ({ statistics: false, encoding: "PLAIN" } as const)),
+  }));
+  let size = 0;
+  const endGroup = (): void => {
+    writer.write({ columnData: columnData.map(({ type, ...column }) => column), rowGroupSize: GROUP_BYTES });
+    for (const column of columnData) column.data = [];
+    size = 0;
+  };
   return {
-    writer,
+    add(row) {
+      for (const { name, type, data } of columnData) {
+        let cell = row[name] as Cell;
+        if (type === "int64" && typeof cell === "number") cell = BigInt(cell);
+        else if (type === "text" && typeof cell === "string") cell = Buffer.from(cell);
+        data.push(cell);
+        size += sizeOf(cell);
+      }
+      if (size >= GROUP_BYTES) endGroup();
+    },
     end() {
-      writer.end();
+      endGroup();
+      writer.finish();
       closeSync(file);
+      // Release 0.1.0 wrote the table under its plain name. A query would count both.
+      if (parquetName(name) !== `${name}.parquet`)
+        attempt(() => rmSync(join(folder, `${name}.parquet`), { force: true }));
       attempt(() => renameSync(draft, path));
     },
   };
+}
+
+function elementsOf(schema: TableSchema): SchemaElement[] {
+  const columns = Object.entries(schema).flatMap(([name, type]): SchemaElement[] => [
+    { name, repetition_type: "OPTIONAL", ...TYPES[type] },
+    ...(type === "strings" ? LIST_PARTS : []),
+  ]);
+  return [{ name: "schema", num_children: Object.keys(schema).length }, ...columns];
+}
+
+function sizeOf(cell: Cell): number {
+  if (Array.isArray(cell)) return cell.reduce((sum, text) => sum + sizeOf(text), VALUE_BYTES);
+  return VALUE_BYTES + (typeof cell === "string" || cell instanceof Uint8Array ? cell.length : 0);
 }

@@ -25,8 +25,8 @@ const COLUMNS = {
   warnings: "strings",
   requestBytes: "int32",
   responseBytes: "int32",
-  request: "string",
-  response: "string",
+  request: "text",
+  response: "text",
 } as const;
 
 /** The JSON of a message has to fit into memory, however well its records were compressed. */
@@ -56,7 +56,7 @@ export class ParquetOutput implements CaptureOutput {
 
   add(exchange: Exchange): void {
     const { time, sent, received } = exchange;
-    this.#file().writer.add(
+    this.#file().add(
       Object.assign(columnsOf(exchange), {
         time: Number.isNaN(time) ? null : Math.floor(time),
         request: this.#textOf(exchange, sent),
@@ -69,14 +69,14 @@ export class ParquetOutput implements CaptureOutput {
     this.#file().end();
   }
 
-  #textOf(exchange: Exchange, message: DissectedMessage | undefined): string | null {
+  #textOf(exchange: Exchange, message: DissectedMessage | undefined): Uint8Array | null {
     if (!message?.isComplete) return null;
     this.#parts = [];
     this.#size = 0;
     const error = this.#write(message, exchange.sent);
     this.#out.flush();
     if (error !== undefined) this.#onDamage(exchange, error);
-    if (this.#size <= MAX_JSON_BYTES) return Buffer.concat(this.#parts).toString();
+    if (this.#size <= MAX_JSON_BYTES) return Buffer.concat(this.#parts);
     this.#onDamage(exchange, `expected at most ${MAX_JSON_BYTES} bytes of JSON, got ${this.#size}. Use --ndjson`);
     return null;
   }

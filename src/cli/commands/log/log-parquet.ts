@@ -16,13 +16,16 @@ const COLUMNS = {
   producerId: "int64",
   sequence: "int32",
   control: "string",
-  key: "string",
-  value: "string",
-  headers: "string",
+  key: "text",
+  value: "text",
+  headers: "text",
 } as const;
 
-/** Later timestamps don't fit into an int64 as microseconds. */
-const MAX_TIMESTAMP = 2n ** 53n;
+/** The end of the year 9999. Python can't read later times. */
+const MAX_TIMESTAMP = 253_402_300_799_999n;
+
+/** The form of bytes that aren't UTF-8. Text that has this form itself is wrapped too, so no two values give the same cell. */
+const WRAPPED = /^\{"base64":"[\w+/=]*"\}$/;
 
 /** The name of a segment's table, without `.parquet`. */
 export function tableName({ partition, path }: LogFile): string {
@@ -31,30 +34,37 @@ export function tableName({ partition, path }: LogFile): string {
 
 /** Writes the records of a segment as a table in a folder. */
 export function recordTable(folder: string, catalog: Catalog, segment: LogFile, decode: RecordDecoder): BatchOutput {
-  const { writer, end } = createParquet(folder, tableName(segment), COLUMNS);
+  const table = createParquet(folder, tableName(segment), COLUMNS);
   const add: BatchOutput["add"] = ({ producerId }, bytes) =>
     readRecords(catalog, bytes, (record) => {
       const { offset, timestamp, sequence, control, headers } = record;
       const decoded = control ? { key: null, value: control.value } : decode(record);
-      writer.add({
+      table.add({
         partition: segment.partition,
         offset,
         timestamp: timestamp < 0n || timestamp > MAX_TIMESTAMP ? null : timestamp * 1000n,
         producerId,
         sequence,
         control: control?.type ?? null,
-        key: textOf(decoded ? decoded.key : bytesJson(record.key)),
-        value: textOf(decoded ? decoded.value : bytesJson(record.value)),
+        key: decoded ? textOf(decoded.key) : cellOf(record.key),
+        value: decoded ? textOf(decoded.value) : cellOf(record.value),
         headers: JSON.stringify(headers.map(({ key, value }) => ({ key, value: bytesJson(value) }))),
       });
     });
-  return { add, end };
+  return { add, end: table.end };
 }
 
 function bytesJson(bytes: Uint8Array | null): unknown {
   if (bytes === null) return null;
   const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
   return isUtf8(bytes) ? buffer.toString() : { base64: buffer.toString("base64") };
+}
+
+function cellOf(bytes: Uint8Array | null): Uint8Array | string | null {
+  if (bytes === null) return null;
+  const copy = Buffer.from(bytes);
+  const isText = isUtf8(copy) && !(copy[2] === 0x62 && WRAPPED.test(copy.toString()));
+  return isText ? copy : `{"base64":"${copy.toString("base64")}"}`;
 }
 
 function textOf(json: unknown): string | null {
