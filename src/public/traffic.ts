@@ -12,3 +12,4 @@ export {
   type Source,
 } from "../traffic/analysis/index.ts";
 export { type Diagnosis, diagnose, type Finding } from "../traffic/diagnosis/index.ts";
+export { type LogBatch, readLog } from "../traffic/log/index.ts";

@@ -35,6 +35,7 @@ export {
   SASL,
   UNKNOWN_REQUEST,
 } from "./parts.ts";
+export { type AnyRecord, readRecords } from "./read-records.ts";
 export { recordsAsJson, splitBatches } from "./records-json.ts";
 export { sampleOf, sampleValue } from "./sample.ts";
 export {

@@ -1,7 +1,7 @@
 import { isObject, type JsonObject, type JsonValue, type RecordsAsJson } from "../codec/index.ts";
 import { checkKeys, WireError } from "../error/index.ts";
 import {
-  BATCH,
+  batchEnd,
   encodeBatch,
   encodeMessageSet,
   LOG_OVERHEAD,
@@ -64,8 +64,8 @@ export function recordsAsJson({
 export function* splitBatches(records: Uint8Array): Iterable<Uint8Array> {
   const view = new DataView(records.buffer, records.byteOffset, records.length);
   for (let start = 0; start < records.length; ) {
-    const length = start + LOG_OVERHEAD <= records.length ? view.getInt32(start + BATCH.batchLength.at) : 0;
-    const end = length > 0 ? Math.min(start + LOG_OVERHEAD + length, records.length) : records.length;
+    const own = start + LOG_OVERHEAD <= records.length ? batchEnd(view, start) : 0;
+    const end = own > start + LOG_OVERHEAD ? Math.min(own, records.length) : records.length;
     yield records.subarray(start, end);
     start = end;
   }

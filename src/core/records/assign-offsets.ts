@@ -1,7 +1,8 @@
 import { WireError } from "../error/index.ts";
 import { checkBytes } from "../wire/index.ts";
+import { batchEnd } from "./batch-end.ts";
 import { checkInt, exactInt64, invalid } from "./check-fields.ts";
-import { BATCH, BATCH_HEADER_SIZE, LOG_OVERHEAD } from "./format.ts";
+import { BATCH, BATCH_HEADER_SIZE } from "./format.ts";
 
 /** A batch with its new offsets. */
 export interface PlacedBatch {
@@ -34,7 +35,7 @@ export function assignOffsets(
   const magic = view.getInt8(BATCH.magic.at);
   if (magic !== 2)
     throw malformed(`expected magic 2, got ${magic}`, BATCH.magic.at, "older messages have their offsets inside");
-  const size = view.getInt32(BATCH.batchLength.at) + LOG_OVERHEAD;
+  const size = batchEnd(view, 0);
   if (size !== copy.length)
     throw malformed(`expected one batch of ${size} bytes, got ${copy.length} bytes`, BATCH.batchLength.at);
   const { at } = BATCH.lastOffsetDelta;

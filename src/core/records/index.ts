@@ -9,6 +9,7 @@ export type {
   RecordValue,
   TimestampType,
 } from "./batch.ts";
+export { batchEnd } from "./batch-end.ts";
 export { batchesJson, type RecordsJson } from "./batches-json.ts";
 export { CONTROL_TYPES } from "./control.ts";
 export { emptyBatch } from "./empty-batch.ts";

@@ -3,8 +3,9 @@ import { type KwireError, WireError } from "../error/index.ts";
 import { crc32c } from "../wire/index.ts";
 import { type BatchAttributes, readAttributes } from "./attributes.ts";
 import type { TimestampType } from "./batch.ts";
+import { batchEnd } from "./batch-end.ts";
 import { notLoaded } from "./encode-batch.ts";
-import { BATCH, BATCH_HEADER_SIZE, LOG_OVERHEAD } from "./format.ts";
+import { BATCH, BATCH_HEADER_SIZE } from "./format.ts";
 import type { LazyRecord } from "./lazy-record.ts";
 import { makePrintable } from "./printable.ts";
 import { readBatches } from "./read-batches.ts";
@@ -182,7 +183,7 @@ export function failureOf(
   index: number,
   otherwise: WireError = new WireError("the batch can't be read", { code: "malformed", byteOffset: start }),
 ): KwireError {
-  const size = view.getInt32(start + BATCH.batchLength.at) + LOG_OVERHEAD;
+  const size = batchEnd(view, start) - start;
   const end = size < BATCH_HEADER_SIZE ? bytes.length : Math.min(start + size, bytes.length);
   const { error, missing } = readBatches(bytes, start, end, { maxInflatedBytes });
   const [type] = missing;

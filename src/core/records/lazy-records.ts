@@ -1,6 +1,7 @@
 import { WireError } from "../error/index.ts";
 import { checkBytes } from "../wire/index.ts";
-import { BATCH, BATCH_HEADER_SIZE, LOG_OVERHEAD } from "./format.ts";
+import { batchEnd } from "./batch-end.ts";
+import { BATCH, BATCH_HEADER_SIZE } from "./format.ts";
 import { type BatchSource, failureOf, type LazyBatch, PlacedLazyBatch } from "./lazy-batch.ts";
 import type { LazyRecord } from "./lazy-record.ts";
 import { MAX_INFLATED_BYTES } from "./options.ts";
@@ -60,7 +61,7 @@ function* generateBatches(source: BatchSource, checkCrc: boolean): Generator<Pla
       const reason = "use readBatches for messages of magic 0 and 1";
       throw failureOf(source, start, index, new WireError(reason, { code: "unsupported-field", byteOffset: start }));
     }
-    const end = start + view.getInt32(start + BATCH.batchLength.at) + LOG_OVERHEAD;
+    const end = batchEnd(view, start);
     if (end > bytes.length) return;
     if (end - start < BATCH_HEADER_SIZE) throw failureOf(source, start, index);
     const batch = new PlacedLazyBatch(source, start, end, index);

@@ -1,4 +1,4 @@
-import { BATCH, LOG_OVERHEAD, MESSAGE, MESSAGE_BATCH, SMALLEST_MESSAGE } from "../../core/records/index.ts";
+import { BATCH, batchEnd, LOG_OVERHEAD, MESSAGE, MESSAGE_BATCH, SMALLEST_MESSAGE } from "../../core/records/index.ts";
 import { kindOf, type Node, walk } from "../../core/trace/index.ts";
 import { crc32, crc32c } from "../../core/wire/index.ts";
 import type { View } from "./doc.ts";
@@ -49,9 +49,8 @@ export function fixInnerCrcs(
   if (wrapped.node.of !== MESSAGE.value) return;
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   for (let at = 0, i = 0; at + LOG_OVERHEAD + SMALLEST_MESSAGE <= bytes.length; i++) {
-    const size = view.getInt32(at + MESSAGE.messageSize.at);
-    const end = at + LOG_OVERHEAD + size;
-    if (size < SMALLEST_MESSAGE || end > bytes.length) return;
+    const end = batchEnd(view, at);
+    if (end < at + LOG_OVERHEAD + SMALLEST_MESSAGE || end > bytes.length) return;
     const crc = at + MESSAGE.crc.at;
     const isOurs = changes.some((change) => isInside(change, at, end));
     const isKept = locks.includes(`${pathAt(wrapped)}~[${i}].crc`) || changes.some((change) => isTyped(change, crc));

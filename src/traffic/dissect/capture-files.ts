@@ -4,8 +4,17 @@ import { loadCiphers } from "../tls/index.ts";
 import { type Dissection, dissectCapture } from "./dissect-capture.ts";
 import type { DissectOptions } from "./dissector.ts";
 import type { TrafficEvent } from "./exchange.ts";
-import type { SeekableFile } from "./read-segment.ts";
 import { TopicNames } from "./topic-names.ts";
+
+/** The bytes of a file, piece by piece. */
+export type Chunks = Iterable<Uint8Array> | AsyncIterable<Uint8Array>;
+
+/** A file that can be read from any position. */
+export interface SeekableFile {
+  /** Returns 0 for a pipe, which is only read once. */
+  size(): number;
+  chunks(start: number): Chunks;
+}
 
 /** A capture file or a pipe. */
 export interface CaptureFile extends SeekableFile {

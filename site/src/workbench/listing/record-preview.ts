@@ -1,5 +1,5 @@
-import type { SegmentBatch } from "kafka-wire/internal/dissect";
 import { KwireError } from "kafka-wire/internal/error";
+import type { SegmentBatch } from "kafka-wire/internal/log";
 import { iterateRecords, type RecordValue, readBatches } from "kafka-wire/internal/records";
 import { many } from "../../lib/many.ts";
 

@@ -1,34 +1,32 @@
-import { readSegment, type SegmentBatch } from "kafka-wire/internal/dissect";
+import { readSegment, type SegmentBatch, SegmentTotals } from "kafka-wire/internal/log";
 import { many } from "../../lib/many.ts";
 import type { Entry, Source } from "./listing.ts";
 import { createPreview } from "./record-preview.ts";
 
 /** Reads the batches of a log segment or a KRaft snapshot. */
 export const segmentSource: Source = async (reading) => {
-  const counts = { batches: 0, records: 0, inBatches: 0 };
+  const totals = new SegmentTotals();
   const preview = createPreview();
   const warnings: string[] = [];
   // Other bytes can look like a batch by chance, but they don't have its CRC.
   let isSegment = /^\d{20}\b/.test(reading.name);
   // Don't search other files: a Produce request contains batches too.
   const size = (): number => (isSegment ? reading.size() : 0);
-  await readSegment({ size, chunks: reading.chunks }, undefined, {
-    onBatch(batch, bytes) {
-      isSegment ||= !batch.problems.includes("wrong-crc");
-      const message = { label: "Batch", subject: { kind: "records" }, bytes: bytes.slice() } as const;
-      reading.found(entryOf(batch, counts.batches + 1, preview(batch, bytes)), [message]);
-      if (reading.hasEnough) return;
-      counts.batches++;
-      counts.records += batch.count;
-      counts.inBatches += bytes.length;
-    },
-    onDamage(error, unreadBytes) {
-      if (!reading.hasEnough) warnings.push(`Skipped ${many(unreadBytes, "byte")} at ${error.message}.`);
-    },
-  });
+  for await (const pieces of readSegment({ size, chunks: reading.chunks }))
+    for (const piece of pieces) {
+      if (piece.kind === "batch") {
+        const { batch, bytes } = piece;
+        isSegment ||= !batch.problems.includes("wrong-crc");
+        const message = { label: "Batch", subject: { kind: "records" }, bytes: bytes.slice() } as const;
+        reading.found(entryOf(batch, totals.batches + 1, preview(batch, bytes)), [message]);
+      }
+      if (reading.hasEnough) break;
+      totals.add(piece);
+      if (piece.kind === "damage") warnings.push(`Skipped ${many(piece.size, "byte")} at ${piece.error.message}.`);
+    }
   if (!isSegment) return undefined;
-  const facts = [{ text: many(counts.batches, "batch") }, { text: many(counts.records, "record") }];
-  const sum = `${many(counts.inBatches, "byte")} in batches.`;
+  const facts = [{ text: many(totals.batches, "batch") }, { text: many(totals.records, "record") }];
+  const sum = `${many(totals.bytes, "byte")} in batches.`;
   return (entries) => ({ kind: "segment", entries, facts, warnings, sum });
 };
 

@@ -2,7 +2,7 @@ import { closeSync, constants, fstatSync, openSync, readSync } from "node:fs";
 import { basename } from "node:path";
 import { KwireError } from "../../../core/error/index.ts";
 import { BATCH, LOG_OVERHEAD, SMALLEST_MESSAGE } from "../../../core/records/index.ts";
-import type { IndexEntry } from "../../../traffic/dissect/index.ts";
+import type { IndexEntry } from "../../../traffic/log/index.ts";
 import { fileError } from "../../io/input.ts";
 
 /**

@@ -1,12 +1,12 @@
 import type { Catalog } from "../../../core/catalog/index.ts";
 import { formatJson } from "../../../core/codec/index.ts";
+import { readRecords } from "../../../core/protocol/index.ts";
 import { formatTime } from "../../../traffic/analysis/index.ts";
-import type { SegmentBatch } from "../../../traffic/dissect/index.ts";
+import type { RecordDecoder, SegmentBatch } from "../../../traffic/log/index.ts";
 import type { OutputBuffer } from "../../io/output-buffer.ts";
-import { readRecords, writeRecord, writeRecords } from "../../io/record-json.ts";
+import { writeRecord, writeRecords } from "../../io/record-json.ts";
 import { style } from "../../io/style.ts";
 import { wrap } from "../../io/wrap.ts";
-import type { RecordDecoder } from "./log-decoder.ts";
 
 /** A way to print the batches of a segment. */
 export interface BatchOutput {
@@ -40,7 +40,7 @@ export function batchRows(
         out.ascii("            ");
         writeRecord(out, record, decode(record));
         out.ascii("\n");
-      });
+      })?.reason;
     },
   };
 }

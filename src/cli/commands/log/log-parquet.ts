@@ -2,10 +2,10 @@ import { isUtf8 } from "node:buffer";
 import { basename } from "node:path";
 import type { Catalog } from "../../../core/catalog/index.ts";
 import { formatJson } from "../../../core/codec/index.ts";
+import { readRecords } from "../../../core/protocol/index.ts";
+import type { RecordDecoder } from "../../../traffic/log/index.ts";
 import { createParquet } from "../../io/parquet-file.ts";
-import { readRecords } from "../../io/record-json.ts";
 import type { BatchOutput } from "./log-batches.ts";
-import type { RecordDecoder } from "./log-decoder.ts";
 import type { LogFile } from "./log-paths.ts";
 
 /** A row is a record. docs/tables.md describes the columns. */
@@ -50,7 +50,7 @@ export function recordTable(folder: string, catalog: Catalog, segment: LogFile, 
         value: decoded ? textOf(decoded.value) : cellOf(record.value),
         headers: JSON.stringify(headers.map(({ key, value }) => ({ key, value: bytesJson(value) }))),
       });
-    });
+    })?.reason;
   return { add, end: table.end };
 }
 

@@ -1,31 +1,15 @@
 import { readdirSync, realpathSync, statSync } from "node:fs";
-import { basename, dirname, join, resolve } from "node:path";
+import { join, resolve } from "node:path";
 import { KwireError } from "../../../core/error/index.ts";
+import { type LogName, parseLogName } from "../../../traffic/log/index.ts";
 import { fileError } from "../../io/input.ts";
-import { METADATA_TOPIC } from "./log-decoder.ts";
 
 /** A file of a broker's log folder. */
-export interface LogFile {
+export interface LogFile extends LogName {
   path: string;
-  kind: "segment" | "index" | "producers" | "checkpoint" | "properties";
-  /** The name of its folder: `orders-0`. */
-  partition: string;
-  /** Undefined if the file isn't in the folder of a partition. */
-  topic: string | undefined;
   /** Whether a folder was named, and not the file. */
   isInFolder: boolean;
 }
-
-/** A broker adds these endings to files that aren't part of the log any longer, or not yet. */
-export const TRANSIENT: RegExp = /\.(?:deleted|cleaned|swap|part)$/;
-
-const KINDS: readonly [name: RegExp, kind: LogFile["kind"]][] = [
-  [/^\d{20}(?:\.log|-\d{10}\.checkpoint)$|^bootstrap\.checkpoint$/, "segment"],
-  [/\.(?:time|txn)?index$/, "index"],
-  [/\.snapshot$/, "producers"],
-  [/-checkpoint$/, "checkpoint"],
-  [/^(?:meta\.properties|partition\.metadata|quorum-state)$/, "properties"],
-];
 
 /**
  * Lists the log files in a folder and below it, in order. A file that you name counts as a segment if its name is unknown.
@@ -33,11 +17,11 @@ const KINDS: readonly [name: RegExp, kind: LogFile["kind"]][] = [
  */
 export function logFilesIn(path: string): LogFile[] {
   const names = namesIn(path);
-  if (!names) return [logFile(path, kindOf(path.replace(TRANSIENT, "")) ?? "segment", false)];
-  const files = names.sort().flatMap((name) => {
-    const kind = kindOf(name);
-    return kind ? [logFile(join(path, name), kind, true)] : [];
-  });
+  if (!names) return [logFile(path, false)];
+  const files = names
+    .sort()
+    .map((name) => logFile(join(path, name), true))
+    .filter(({ kind, isTransient }) => kind && !isTransient);
   if (files.length > 0) return files;
   const hint = "pass a folder from the broker's log.dirs";
   throw new KwireError("no Kafka log files in this folder", { code: "file", location: path, hint });
@@ -65,14 +49,6 @@ function* walk(root: string, folder: string, seen: Set<string>): Iterable<string
   }
 }
 
-function kindOf(path: string): LogFile["kind"] | undefined {
-  return KINDS.find(([name]) => name.test(basename(path)))?.[1];
-}
-
-function logFile(path: string, kind: LogFile["kind"], isInFolder: boolean): LogFile {
-  const partition = basename(dirname(resolve(path)));
-  const topic = path.replace(TRANSIENT, "").endsWith(".checkpoint")
-    ? METADATA_TOPIC
-    : /^(.+)-\d{1,10}(?:\.\w{32}-(?:delete|future|stray))?$/.exec(partition)?.[1];
-  return { path, kind, partition, topic, isInFolder };
+function logFile(path: string, isInFolder: boolean): LogFile {
+  return { ...parseLogName(resolve(path)), path, isInFolder };
 }

@@ -3,9 +3,10 @@ import { defaultCatalog } from "../../../core/catalog/index.ts";
 import { formatJson } from "../../../core/codec/index.ts";
 import { KwireError } from "../../../core/error/index.ts";
 import { counted } from "../../../inspect/render/index.ts";
-import { type IndexEntry, readSegment, type SeekableFile } from "../../../traffic/dissect/index.ts";
+import type { SeekableFile } from "../../../traffic/dissect/index.ts";
+import { type IndexEntry, readEntries, readSegment, recordDecoder, SegmentTotals } from "../../../traffic/log/index.ts";
 import { expectKind } from "../../io/file-kind.ts";
-import { STANDARD_INPUT } from "../../io/input.ts";
+import { readFile, STANDARD_INPUT } from "../../io/input.ts";
 import type { OutputBuffer } from "../../io/output-buffer.ts";
 import { readChunks, sizeOfInput } from "../../io/read-chunks.ts";
 import { BAD_INPUT, report } from "../../io/report.ts";
@@ -13,11 +14,9 @@ import type { Terminal } from "../../io/terminal.ts";
 import { wrap } from "../../io/wrap.ts";
 import { checkIndex } from "./check-index.ts";
 import { type BatchOutput, batchLines, batchRows } from "./log-batches.ts";
-import { recordDecoder } from "./log-decoder.ts";
-import { readEntries } from "./log-entries.ts";
 import { recordTable, tableName } from "./log-parquet.ts";
 import { type LogFile, logFilesIn } from "./log-paths.ts";
-import { SegmentTotals } from "./log-totals.ts";
+import { totalsText } from "./log-text.ts";
 import { batchTree } from "./log-tree.ts";
 
 /** The options of `kwire log`. */
@@ -54,7 +53,7 @@ export class LogPrinter {
       const files = logFilesIn(path);
       for (const file of files)
         await this.#attempt(file.path, () =>
-          file.kind === "segment" ? this.#printSegment(file) : this.#printEntries(file),
+          (file.kind ?? "segment") === "segment" ? this.#printSegment(file) : this.#printEntries(file),
         );
       if (!files[0]!.isInFolder) return;
       const list = Array.from(this.#damaged, (file) => `\n  ${file}`).join("");
@@ -92,9 +91,11 @@ export class LogPrinter {
   #printEntries(file: LogFile): void {
     const { path, isInFolder } = file;
     const { ndjson } = this.#options;
-    if (isInFolder && path.endsWith(".index")) return checkIndex(path, readEntries(file) as Iterable<IndexEntry>);
+    // An index of a full segment has 10 MB by default.
+    const entries = readEntries(file, readFile(path, 1 << 26));
+    if (isInFolder && path.endsWith(".index")) return checkIndex(path, entries as Iterable<IndexEntry>);
     if (!ndjson && !isInFolder) this.#out.text(`${path}\n`);
-    for (const entry of readEntries(file))
+    for (const entry of entries)
       if (!isInFolder)
         this.#out.text(`${ndjson ? formatJson({ file: path, ...entry }) : this.#wrap(entryText(entry))}\n`);
   }
@@ -110,26 +111,23 @@ export class LogPrinter {
       chunks: (start) => this.#chunksOf(path, start),
     };
     try {
-      totals.zeros = await readSegment(segment, this.#nextOffsets.get(log), {
-        onBatch: (batch, bytes) => {
-          totals.add(batch);
-          const reason = output?.add(batch, bytes);
-          if (reason === undefined) return;
-          const location = `batch at position ${batch.position}`;
+      for await (const pieces of readSegment(segment, this.#nextOffsets.get(log)))
+        for (const piece of pieces) {
+          totals.add(piece);
+          if (piece.kind === "damage") this.#report(path, piece.error);
+          if (piece.kind === "damage" && path === "-")
+            this.#terminal.note(
+              "The rest of standard input wasn't read. Pass a file to find the batches after damage.",
+            );
+          if (piece.kind !== "batch") continue;
+          const reason = output?.add(piece.batch, piece.bytes);
+          if (reason === undefined) continue;
+          const location = `batch at position ${piece.batch.position}`;
           this.#report(
             path,
             new KwireError(reason, { code: "malformed", location, hint: "its remaining records weren't read" }),
           );
-        },
-        onDamage: (error, unreadBytes) => {
-          totals.unreadBytes += unreadBytes;
-          this.#report(path, error);
-          if (path === "-")
-            this.#terminal.note(
-              "The rest of standard input wasn't read. Pass a file to find the batches after damage.",
-            );
-        },
-      });
+        }
     } finally {
       output?.end?.();
     }
@@ -139,8 +137,8 @@ export class LogPrinter {
       this.#terminal.exitCode = BAD_INPUT;
     }
     this.#out.flush();
-    if (output) this.#terminal.note(`${path}: ${totals}`);
-    else this.#out.text(this.#wrap(`${path}: ${totals}\n`));
+    if (output) this.#terminal.note(`${path}: ${totalsText(totals)}`);
+    else this.#out.text(this.#wrap(`${path}: ${totalsText(totals)}\n`));
   }
 
   async *#chunksOf(path: string, start: number): AsyncIterable<Uint8Array> {

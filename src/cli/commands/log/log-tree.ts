@@ -1,7 +1,7 @@
 import type { Catalog } from "../../../core/catalog/index.ts";
 import { decodeRecords } from "../../../core/protocol/index.ts";
 import { renderTree } from "../../../inspect/render/index.ts";
-import { METADATA_TOPIC, recordDecoder } from "./log-decoder.ts";
+import { METADATA_TOPIC, recordDecoder } from "../../../traffic/log/index.ts";
 
 /** Describes every byte of a batch of a topic, unless that would show what `--records` hides. */
 export function batchTree(

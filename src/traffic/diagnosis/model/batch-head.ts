@@ -1,4 +1,4 @@
-import { BATCH, BATCH_HEADER_SIZE, LOG_OVERHEAD } from "../../../core/records/index.ts";
+import { BATCH, BATCH_HEADER_SIZE, batchEnd } from "../../../core/records/index.ts";
 import { crc32c, wholeView } from "../../../core/wire/index.ts";
 
 /** What the header of a record batch says. */
@@ -17,7 +17,7 @@ const FINGERPRINT_BYTES = 1024;
 export function batchHeadAt(records: Uint8Array | null, start = 0): BatchHead | undefined {
   if (!records || start + BATCH_HEADER_SIZE > records.length || records[start + BATCH.magic.at] !== 2) return undefined;
   const [view, at] = [wholeView(records.buffer), records.byteOffset + start];
-  const size = LOG_OVERHEAD + view.getInt32(at + BATCH.batchLength.at);
+  const size = batchEnd(view, at) - at;
   if (size < BATCH_HEADER_SIZE || start + size > records.length) return undefined;
   const int64At = (offset: number): number => view.getInt32(at + offset) * 2 ** 32 + view.getUint32(at + offset + 4);
   const isCompressed = (view.getInt16(at + BATCH.attributes.at) & 7) !== 0;

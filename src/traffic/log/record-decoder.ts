@@ -1,7 +1,6 @@
-import type { Catalog } from "../../../core/catalog/index.ts";
-import type { StructValue } from "../../../core/layout/index.ts";
-import { HIDDEN, logRecordJson, secretsIn } from "../../../core/protocol/index.ts";
-import type { AnyRecord } from "../../io/record-json.ts";
+import type { Catalog } from "../../core/catalog/index.ts";
+import type { StructValue } from "../../core/layout/index.ts";
+import { type AnyRecord, HIDDEN, logRecordJson, secretsIn } from "../../core/protocol/index.ts";
 
 /** Returns the key and value of a record by their schemas; undefined if they have none. */
 export type RecordDecoder = (record: AnyRecord) => { key: unknown; value: unknown } | undefined;

@@ -1,10 +1,13 @@
 import { KwireError } from "../../core/error/index.ts";
-import { BATCH, BATCH_HEADER_SIZE, LOG_OVERHEAD, SMALLEST_MESSAGE } from "../../core/records/index.ts";
+import { BATCH, BATCH_HEADER_SIZE, batchEnd, LOG_OVERHEAD, SMALLEST_MESSAGE } from "../../core/records/index.ts";
 import { RecordCutter, type RecordFormat } from "../capture/index.ts";
 import { readBatchHeader, readMessageHeader, type SegmentBatch } from "./segment-batch.ts";
 
-/** Gets the batches of a segment in order. The bytes are valid until the call returns. */
-export type OnBatch = (batch: SegmentBatch, bytes: Uint8Array) => void;
+/** A part of a segment. The bytes of a batch are valid until the next chunk is read. */
+export type Piece =
+  | { kind: "batch"; batch: SegmentBatch; bytes: Uint8Array }
+  | { kind: "damage"; error: KwireError; size: number }
+  | { kind: "zeros"; size: number };
 
 /** A batch has at most `max.message.bytes`, which is an int32 and never this large. */
 const MAX_BATCH_BYTES = 1 << 30;
@@ -15,7 +18,9 @@ const MAX_BATCH_BYTES = 1 << 30;
  */
 export class SegmentReader implements RecordFormat {
   readonly headSize: number = BATCH.magic.at + 1;
-  readonly #onBatch: OnBatch;
+  last: SegmentBatch | undefined;
+  readonly #pieces: Piece[] = [];
+  #chunk: Uint8Array | undefined;
   readonly #cutter = new RecordCutter(this);
   #nextOffset: bigint | undefined;
   /** Positions after the last byte so far, and after the last one that isn't 0. */
@@ -28,8 +33,7 @@ export class SegmentReader implements RecordFormat {
    * @param position of the first byte in the file
    * @param nextOffset the offset that the first batch should have, if you know it
    */
-  constructor(onBatch: OnBatch, position = 0, nextOffset?: bigint) {
-    this.#onBatch = onBatch;
+  constructor(position: number, nextOffset: bigint | undefined) {
     this.#cutter.byteOffset = position;
     this.#end = position;
     this.#nextOffset = nextOffset;
@@ -41,7 +45,8 @@ export class SegmentReader implements RecordFormat {
   }
 
   /** Reads the next bytes of the file. @throws KwireError `malformed` if they aren't batches */
-  push(chunk: Uint8Array): void {
+  push(chunk: Uint8Array): Piece[] {
+    this.#chunk = chunk;
     let size = chunk.length;
     while (size > 0 && chunk[size - 1] === 0) size--;
     if (size > 0) this.#dataEnd = this.#end + size;
@@ -52,22 +57,25 @@ export class SegmentReader implements RecordFormat {
       if (error !== this.#fault) throw error;
     }
     if (this.#fault && this.#dataEnd > this.position) throw this.#fault;
+    return this.take();
   }
 
-  /**
-   * @returns the number of zeros after the last batch
-   * @throws KwireError `truncated` if the last batch isn't complete
-   */
-  end(): number {
+  /** Returns the batches that no call has returned yet. */
+  take(): Piece[] {
+    return this.#pieces.splice(0);
+  }
+
+  /** @throws KwireError `truncated` if the last batch isn't complete */
+  end(): Piece[] {
     const left = this.#end - this.position;
     // Batches begin with zeros too, so a few of them are an incomplete batch.
-    if (left === 0 || (left >= this.headSize && this.#dataEnd <= this.position)) return left;
+    if (left === 0 || (left >= this.headSize && this.#dataEnd <= this.position)) return [{ kind: "zeros", size: left }];
     const size = left < this.headSize ? `at least ${LOG_OVERHEAD + SMALLEST_MESSAGE}` : left + this.#cutter.end()!;
     throw this.#error(`expected a batch of ${size} bytes, but the file ends after ${left}`, "truncated");
   }
 
   sizeAt(view: DataView, at: number): number {
-    const length = view.getInt32(at + BATCH.batchLength.at);
+    const length = batchEnd(view, at) - at - LOG_OVERHEAD;
     const magic = view.getUint8(at + BATCH.magic.at);
     const smallest = magic === 2 ? BATCH_HEADER_SIZE - LOG_OVERHEAD : SMALLEST_MESSAGE;
     if (magic <= 2 && length >= smallest && length <= MAX_BATCH_BYTES) return LOG_OVERHEAD + length;
@@ -81,14 +89,16 @@ export class SegmentReader implements RecordFormat {
 
   read(chunk: Uint8Array, view: DataView, at: number, end: number): void {
     if (end - at < this.sizeAt(view, at)) return;
-    const bytes = chunk.subarray(at, end);
+    // The cutter puts a batch from several chunks together in memory that it uses again at once.
+    const bytes = chunk === this.#chunk ? chunk.subarray(at, end) : chunk.slice(at, end);
     const read = bytes[BATCH.magic.at] === 2 ? readBatchHeader : readMessageHeader;
     const batch = read(bytes, view, at, this.position);
     const next = this.#nextOffset;
     if (next !== undefined && batch.baseOffset !== next)
       batch.problems.unshift(batch.baseOffset > next ? "gap" : "overlap");
     this.#nextOffset = batch.lastOffset + 1n;
-    this.#onBatch(batch, bytes);
+    this.last = batch;
+    this.#pieces.push({ kind: "batch", batch, bytes });
   }
 
   #error(reason: string, code: "malformed" | "truncated" = "malformed"): KwireError {

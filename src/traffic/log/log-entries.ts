@@ -1,32 +1,23 @@
-import { basename, extname } from "node:path";
-import { defaultCatalog } from "../../../core/catalog/index.ts";
-import { decode, toJson } from "../../../core/codec/index.ts";
-import { KwireError } from "../../../core/error/index.ts";
-import { crc32c } from "../../../core/wire/index.ts";
-import { decodeText } from "../../../inspect/input/index.ts";
-import { INDEX_FORMATS, readIndex } from "../../../traffic/dissect/index.ts";
-import { readFile } from "../../io/input.ts";
-import { parseObject } from "../../io/json-documents.ts";
-import { type LogFile, TRANSIENT } from "./log-paths.ts";
-
-/** An index of a full segment has 10 MB by default. */
-const MAX_BYTES = 1 << 26;
+import { defaultCatalog } from "../../core/catalog/index.ts";
+import { decode, parseJson, toJson } from "../../core/codec/index.ts";
+import { KwireError } from "../../core/error/index.ts";
+import { crc32c } from "../../core/wire/index.ts";
+import type { LogName } from "./log-file.ts";
+import { INDEX_FORMATS, readIndex } from "./log-index.ts";
 
 /**
  * Reads the entries of a file that isn't a segment.
  * @throws KwireError after the entries that could be read
  */
-export function readEntries({ path, kind }: LogFile): Iterable<object> {
-  const name = basename(path).replace(TRANSIENT, "");
-  const bytes = readFile(path, MAX_BYTES);
+export function readEntries({ base, kind }: LogName, bytes: Uint8Array): Iterable<object> {
   if (kind === "index")
-    return readIndex(INDEX_FORMATS[extname(name).slice(1)]!, bytes, BigInt(/\d{20}/.exec(name)?.[0] ?? 0));
+    return readIndex(INDEX_FORMATS[base.split(".").at(-1)!]!, bytes, BigInt(/\d{20}/.exec(base)?.[0] ?? 0));
   if (kind === "producers") return readProducers(bytes);
-  const text = decodeText(bytes);
-  if (kind === "properties") return [text.startsWith("{") ? parseObject(text) : readProperties(text)];
+  const text = new TextDecoder().decode(bytes);
+  if (kind === "properties") return [text.startsWith("{") ? (parseJson(text) as object) : readProperties(text)];
   return readCheckpoint(
     text,
-    name === "leader-epoch-checkpoint" ? ["epoch", "startOffset"] : ["topic", "partition", "offset"],
+    base === "leader-epoch-checkpoint" ? ["epoch", "startOffset"] : ["topic", "partition", "offset"],
   );
 }
 

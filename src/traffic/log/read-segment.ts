@@ -1,59 +1,36 @@
 import { KwireError } from "../../core/error/index.ts";
-import { BATCH, BATCH_HEADER_SIZE, LOG_OVERHEAD } from "../../core/records/index.ts";
+import { BATCH, BATCH_HEADER_SIZE, batchEnd } from "../../core/records/index.ts";
 import { joinBytes } from "../../core/wire/index.ts";
-import { SegmentReader } from "./segment.ts";
-import type { SegmentBatch } from "./segment-batch.ts";
+import type { SeekableFile } from "../dissect/index.ts";
+import { type Piece, SegmentReader } from "./segment-reader.ts";
 
 /** Each search can make us read the rest of the file again. */
 const MAX_SEARCHES = 20;
 
-/** The bytes of a file, piece by piece. */
-export type Chunks = Iterable<Uint8Array> | AsyncIterable<Uint8Array>;
-
-/** A file that can be read from any position. */
-export interface SeekableFile {
-  /** Returns 0 for a pipe, which is only read once. */
-  size(): number;
-  chunks(start: number): Chunks;
-}
-
-/** Receives the batches and errors of a segment, in order. */
-export interface SegmentListener {
-  onBatch(batch: SegmentBatch, bytes: Uint8Array): void;
-  /** Gets the reason why some bytes aren't batches. */
-  onDamage(error: KwireError, unreadBytes: number): void;
-}
-
 /**
- * Reads the batches of a file. After damage, it goes on with the next batch of magic 2.
+ * Reads the pieces of a segment, a chunk at a time. After damage, it goes on with the next batch of magic 2.
  * @param nextOffset the offset that the first batch should have, if you know it
- * @returns the number of zeros at the end
  * @throws KwireError `file`
  */
-export async function readSegment(
-  file: SeekableFile,
-  nextOffset: bigint | undefined,
-  listener: SegmentListener,
-): Promise<number> {
-  let last: SegmentBatch | undefined;
-  const onBatch = (batch: SegmentBatch, bytes: Uint8Array): void => {
-    last = batch;
-    listener.onBatch(batch, bytes);
-  };
+export async function* readSegment(file: SeekableFile, nextOffset?: bigint): AsyncGenerator<Piece[]> {
+  let expected = nextOffset;
   for (let start = 0, searches = 0; ; searches++) {
-    const reader = new SegmentReader(onBatch, start, last ? last.lastOffset + 1n : nextOffset);
+    const reader = new SegmentReader(start, expected);
     try {
-      for await (const chunk of file.chunks(start)) reader.push(chunk);
-      return reader.end();
+      for await (const chunk of file.chunks(start)) yield reader.push(chunk);
+      return yield reader.end();
     } catch (error) {
       if (!(error instanceof KwireError) || error.code === "file") throw error;
+      yield reader.take();
+      const { last, position } = reader;
       const size = file.size();
       // If the length of the last batch is too large, the next one begins inside it.
-      const from = Math.max(last?.problems.includes("wrong-crc") ? last.position : reader.position, start) + 1;
+      const from = (last?.problems.includes("wrong-crc") ? last.position : position) + 1;
       const next = searches < MAX_SEARCHES && from < size ? await findBatch(file, from, size) : undefined;
-      listener.onDamage(error, Math.max((next ?? size) - reader.position, 0));
-      if (next === undefined) return 0;
+      yield [{ kind: "damage", error, size: Math.max((next ?? size) - position, 0) }];
+      if (next === undefined) return;
       start = next;
+      if (last) expected = last.lastOffset + 1n;
     }
   }
 }
@@ -76,7 +53,7 @@ async function findBatch(file: SeekableFile, from: number, size: number): Promis
 /** Whether a broker could have written this header. Offsets and timestamps don't use their first two bytes. */
 function isHeader(view: DataView, at: number, left: number): boolean {
   if (view.getUint8(at + BATCH.magic.at) !== 2 || view.getUint8(at + BATCH.attributes.at) !== 0) return false;
-  const size = LOG_OVERHEAD + view.getUint32(at + BATCH.batchLength.at);
+  const size = batchEnd(view, at) - at;
   return (
     size >= BATCH_HEADER_SIZE &&
     size <= left &&
