@@ -121,12 +121,12 @@ test("prints the batches of a segment", async () => {
   const { stdout, stderr, code } = await kwire(["log", segment]);
   expect(stdout).toBe(`  Position  Offsets               Records  Time                        Bytes  Format
          0  2-2                         1  2026-11-30T22:12:02.139Z       78  uncompressed, producer 8 epoch 1, transactional, control COMMIT
-        78  3-4                         2  2023-11-14T22:13:20.002Z      229  uncompressed, producer 8 epoch 1, transactional
+        78  3-4                         2  2023-11-14T22:13:20.002Z      229  uncompressed, producer 8 epoch 1, transactional, aborted
        307  5-5                         1  2026-11-30T22:12:02.198Z       78  uncompressed, producer 8 epoch 2, transactional, control ABORT
        385  6-7                         2  2026-11-30T22:12:02.356Z      183  uncompressed, producer 8 epoch 2, transactional
        568  8-8                         1  2026-11-30T22:12:02.487Z       78  uncompressed, producer 8 epoch 3, transactional, control COMMIT
 `);
-  expect(stderr).toBe(`${segment}: 5 batches, 7 records, offsets 2 to 8, 646 bytes\n`);
+  expect(stderr).toBe(`${segment}: 5 batches, 7 records, offsets 2 to 8, 646 bytes, 1 aborted transaction\n`);
   expect(code).toBe(0);
 });
 
@@ -139,8 +139,8 @@ function newFolder(): string {
 describe("damage", () => {
   const bytes = readFileSync(segment);
   const withByte = (at: number, byte: number): Buffer => Buffer.from(bytes).fill(byte, at, at + 1);
-  const WHOLE = "FILE: 5 batches, 7 records, offsets 2 to 8, 646 bytes";
-  const WITHOUT_SECOND = "FILE: 4 batches, 5 records, offsets 2 to 8, 417 bytes";
+  const WHOLE = "FILE: 5 batches, 7 records, offsets 2 to 8, 646 bytes, 1 aborted transaction";
+  const WITHOUT_SECOND = "FILE: 4 batches, 5 records, offsets 2 to 8, 417 bytes, 1 aborted transaction";
 
   test.each([
     [
@@ -149,7 +149,7 @@ describe("damage", () => {
       1,
       [
         "FILE, byte 0x238: expected a batch of 78 bytes, but the file ends after 32",
-        "FILE: 4 batches, 6 records, offsets 2 to 7, 568 bytes; 32 bytes not read",
+        "FILE: 4 batches, 6 records, offsets 2 to 7, 568 bytes, 1 aborted transaction; 32 bytes not read",
       ],
     ],
     ["a wrong CRC", withByte(200, 0xff), 1, [`${WHOLE}; 1 wrong CRC at position 78 (offset 3)`]],
@@ -163,7 +163,9 @@ describe("damage", () => {
       "an overlap",
       Buffer.concat([bytes, bytes.subarray(568)]),
       1,
-      ["FILE: 6 batches, 8 records, offsets 2 to 8, 724 bytes; 1 offset overlap at position 646 (offset 8)"],
+      [
+        "FILE: 6 batches, 8 records, offsets 2 to 8, 724 bytes, 1 aborted transaction; 1 offset overlap at position 646 (offset 8)",
+      ],
     ],
     [
       "a preallocated file is normal",
@@ -285,7 +287,10 @@ posixTest("a folder with a named pipe and a loop of links is read once", async (
   writeFileSync(join(folder, "00000000000000000002.log"), readFileSync(segment));
   execFileSync("mkfifo", [join(folder, "00000000000000000009.log")]);
   symlinkSync(".", join(folder, "loop"));
-  expect(await kwire(["log", folder])).toMatchObject({ stderr: `${folder}: 1 file, 0 with errors\n`, code: 0 });
+  expect(await kwire(["log", folder])).toMatchObject({
+    stderr: `Records were checked by their CRCs. --deep also decodes each one.\n${folder}: 1 file, 0 with errors\n`,
+    code: 0,
+  });
 });
 
 test("damage in standard input says that the rest wasn't read", async () => {
@@ -296,7 +301,11 @@ test("damage in standard input says that the rest wasn't read", async () => {
 test.each([
   ["missing", (path: string) => rmSync(path), "2.log: no such file"],
   ["empty", (path: string) => writeFileSync(path, ""), "2.log, but it has 0 bytes"],
-  ["shifted", (path: string) => writeFileSync(path, readFileSync(path).subarray(78)), "2.log, got other bytes"],
+  [
+    "shifted",
+    (path: string) => writeFileSync(path, readFileSync(path).subarray(78)),
+    "2.log, got one with other offsets",
+  ],
 ])("the index shows that its segment is %s", async (_, damage, reason) => {
   const folder = newFolder();
   cpSync(join(LOGS, "java-txn-0"), folder, { recursive: true });

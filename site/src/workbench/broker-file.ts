@@ -11,6 +11,10 @@ const FILES: readonly (readonly [name: RegExp, title: string])[] = [
 
 /** Identifies a file in a broker's data folder that has no messages or batches. */
 export function brokerFileVerdict(name: string): VerdictText | undefined {
+  if (/^\d+-\d+-v\d\.log$/.test(name)) {
+    const sentences = ["Its format isn't Kafka's, so kwire doesn't read it. Read the records with a consumer."];
+    return { state: "unsure", title: "Log segment of Redpanda", sentences, hasMessage: false };
+  }
   const title = FILES.find(([pattern]) => pattern.test(name))?.[1];
   if (title === undefined) return undefined;
   const sentences = [`To read it, run \`kwire log ${name}\`. To see records here, open a \`.log\` file.`];

@@ -1,4 +1,4 @@
-import { closeSync, fstatSync, openSync, readSync, statSync } from "node:fs";
+import { closeSync, fstatSync, openSync, readSync } from "node:fs";
 import { KwireError } from "../../core/error/index.ts";
 import { allocate, plainBytes } from "../../core/wire/index.ts";
 import type { Chunks } from "../../traffic/dissect/index.ts";
@@ -18,12 +18,6 @@ let isHeapLimited = false;
  */
 export function readChunks(terminal: Terminal, path: string, what: string, start = 0): Chunks {
   return path === "-" ? readPipe(terminal, what) : readFromFile(terminal, path, start);
-}
-
-/** Returns the size of a file that you have started to read; 0 for a pipe. */
-export function sizeOfInput(path: string): number {
-  const stats = path === "-" ? undefined : statSync(path, { throwIfNoEntry: false });
-  return stats?.isFile() ? stats.size : 0;
 }
 
 /** In a long run, V8 would grow its space for new objects to more than 100 MB, and let garbage pile up. */

@@ -53,10 +53,12 @@ export function writeRecords(
   catalog: Catalog,
   bytes: Uint8Array,
   decode?: (record: AnyRecord) => object | undefined,
+  isWanted?: (record: AnyRecord) => boolean,
 ): string | undefined {
   let comma = "";
   out.ascii("[");
   const error = readRecords(catalog, bytes, (record) => {
+    if (isWanted?.(record) === false) return;
     out.ascii(comma);
     writeRecord(out, record, decode?.(record));
     comma = ",";

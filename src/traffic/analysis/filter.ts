@@ -66,8 +66,8 @@ function addressMatcher(text: string): (endpoint: string) => boolean {
   return (endpoint) => endpoint === wanted || endpoint.startsWith(`${wanted}:`) || endpoint.startsWith(`[${wanted}]:`);
 }
 
-/** `until` is the first time that doesn't match. Two times of day can have midnight between them. */
-function timeMatcher({ since, until }: Filter): (time: number) => boolean {
+/** Tests microseconds since 1970. `until` is the first time that doesn't match. Two times of day can have midnight between them. */
+export function timeMatcher({ since, until }: Filter): (time: number) => boolean {
   if (since === undefined && until === undefined) return () => true;
   const [start, end] = [since === undefined ? 0 : parseTime(since), until === undefined ? DAY * 1e6 : parseTime(until)];
   const hasReached = (time: number, limit: number): boolean => (limit < DAY ? time % DAY : time) >= limit;

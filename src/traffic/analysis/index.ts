@@ -2,7 +2,7 @@
 
 export { BoundedMap } from "./bounded-map.ts";
 export { type Blindspot, Coverage } from "./coverage.ts";
-export { type Filter, matcherOf, parseFilter } from "./filter.ts";
+export { type Filter, matcherOf, parseFilter, timeMatcher } from "./filter.ts";
 export { formatMicroseconds, formatMs, formatSecond, formatTime } from "./format-time.ts";
 export { Latencies, type Percentiles } from "./latencies.ts";
 export { type Capture, type CapturedExchange, type CaptureOptions, inFile, readCapture } from "./read-capture.ts";

@@ -1,9 +1,58 @@
 import { COMPRESSION_TYPES } from "../../core/compression/index.ts";
-import { BATCH, MESSAGE, readAttributes, readBatches } from "../../core/records/index.ts";
+import { KwireError } from "../../core/error/index.ts";
+import {
+  BATCH,
+  type Batches,
+  CONTROL_TYPES,
+  iterateRecords,
+  MESSAGE,
+  readAttributes,
+  readBatches,
+} from "../../core/records/index.ts";
+import { faultsIn } from "../../core/trace/index.ts";
 import { crc32, crc32c } from "../../core/wire/index.ts";
 
-/** A fault in a batch. The first two compare it with the batch before it. */
-export type BatchProblem = "gap" | "overlap" | "wrong-crc";
+/** A fault in a batch. The first two compare it with the batch before it, and `out-of-range` with the file's name. */
+export type BatchProblem = "gap" | "overlap" | "out-of-range" | "wrong-crc" | "unreadable";
+
+/** The names of the problems, for people. */
+export const PROBLEM_NAMES: Readonly<Record<BatchProblem, string>> = {
+  gap: "offset gap",
+  overlap: "offset overlap",
+  "out-of-range": "out-of-range offset",
+  "wrong-crc": "wrong CRC",
+  unreadable: "unreadable record",
+};
+
+/** How a transaction ends. It is `open` if the segments have no marker for it, and `unknown` if they can't be searched. */
+export type TransactionOutcome = "committed" | "aborted" | "open" | "unknown";
+
+/** A part of a segment. The bytes of a batch are valid until the next chunk is read. */
+export type Piece =
+  | { kind: "batch"; batch: SegmentBatch; bytes: Uint8Array }
+  | { kind: "damage"; error: KwireError; size: number; isAtEnd: boolean }
+  | { kind: "zeros"; size: number };
+
+/** Whether a piece can't be trusted. A gap is normal. */
+export function isDamaged(piece: Piece): boolean {
+  return piece.kind === "batch" ? (piece.batch.problems.at(-1) ?? "gap") !== "gap" : piece.kind === "damage";
+}
+
+/** Returns the type of a control batch, such as ABORT. It is empty if compaction left no record, and undefined if it can't be read. */
+export function markerOf(bytes: Uint8Array): string | undefined {
+  try {
+    for (const { key, value } of iterateRecords(bytes, { checkCrc: false, maxInflatedBytes: 1 << 20 })) {
+      // Key: version int16, type int16. Value of a transaction's marker: version int16, coordinator epoch int32.
+      const type = key && key.length >= 4 && key[0]! < 0x80 ? (key[2]! << 8) | key[3]! : undefined;
+      if (type === undefined || (type < 2 && (!value || value.length < 6 || value[0]! >= 0x80))) return undefined;
+      return CONTROL_TYPES[type] ?? "UNKNOWN";
+    }
+    return "";
+  } catch (error) {
+    if (!(error instanceof KwireError)) throw error;
+    return undefined;
+  }
+}
 
 /** The header of a record batch in a log segment. A message of magic 0 or 1 counts as a batch. */
 export interface SegmentBatch {
@@ -25,6 +74,8 @@ export interface SegmentBatch {
   producerId: bigint;
   producerEpoch: number;
   baseSequence: number;
+  /** Null for control batches and outside of transactions. */
+  transaction: TransactionOutcome | null;
   problems: BatchProblem[];
 }
 
@@ -36,7 +87,7 @@ export function readBatchHeader(bytes: Uint8Array, view: DataView, at: number, p
   const baseOffset = view.getBigInt64(at);
   const attributes = readAttributes(view.getInt16(at + BATCH.attributes.at), 2);
   const crc = view.getUint32(at + BATCH.crc.at);
-  return {
+  const batch: SegmentBatch = {
     position,
     sizeInBytes: bytes.length,
     baseOffset,
@@ -54,8 +105,14 @@ export function readBatchHeader(bytes: Uint8Array, view: DataView, at: number, p
     producerId: view.getBigInt64(at + BATCH.producerId.at),
     producerEpoch: view.getInt16(at + BATCH.producerEpoch.at),
     baseSequence: view.getInt32(at + BATCH.baseSequence.at),
-    problems: crc32c(bytes.subarray(BATCH.attributes.at)) === crc ? [] : ["wrong-crc"],
+    transaction: attributes.transactional && !attributes.control ? "unknown" : null,
+    problems: [],
   };
+  const isPossible =
+    batch.count >= 0 && batch.lastOffset >= baseOffset - 1n && attributes.compressionId < COMPRESSION_TYPES.length;
+  if (crc32c(bytes.subarray(BATCH.attributes.at)) !== crc) batch.problems.push("wrong-crc");
+  else if (!isPossible || (batch.control && markerOf(bytes) === undefined)) batch.problems.push("unreadable");
+  return batch;
 }
 
 /**
@@ -67,7 +124,9 @@ export function readMessageHeader(bytes: Uint8Array, view: DataView, at: number,
   const { compressionId, timestampType } = readAttributes(view.getInt8(at + MESSAGE.attributes.at), magic);
   const lastOffset = view.getBigInt64(at);
   const crc = view.getUint32(at + MESSAGE.crc.at);
-  const inner = compressionId === 0 ? undefined : (readBatches(bytes).batches[0]?.records ?? []);
+  const read = compressionId === 0 ? undefined : readBatches(bytes);
+  const inner = read && (read.batches[0]?.records ?? []);
+  const hasWrongCrc = crc32(bytes.subarray(MESSAGE.magic.at)) !== crc || (read && wrongMessageIn(read) !== undefined);
   return {
     position,
     sizeInBytes: bytes.length,
@@ -86,8 +145,16 @@ export function readMessageHeader(bytes: Uint8Array, view: DataView, at: number,
     producerId: -1n,
     producerEpoch: -1,
     baseSequence: -1,
-    problems: crc32(bytes.subarray(MESSAGE.magic.at)) === crc ? [] : ["wrong-crc"],
+    transaction: null,
+    problems: hasWrongCrc ? ["wrong-crc"] : read?.error ? ["unreadable"] : [],
   };
+}
+
+/** Returns the offset of the first message with a wrong CRC inside a compressed one of magic 0 or 1. */
+export function wrongMessageIn({ nodes, batches }: Batches): bigint | undefined {
+  const inner = nodes[0]?.children.find(({ notes }) => notes?.inner)?.notes?.inner?.root.children[0]?.children ?? [];
+  const index = inner.findIndex((node) => faultsIn(node).some(({ finding }) => finding.code === "wrong-crc"));
+  return index < 0 ? undefined : batches[0]?.records?.[index]?.offset;
 }
 
 function compressionName(id: number): string {

@@ -1,13 +1,20 @@
 import { KwireError } from "../../core/error/index.ts";
 import { BATCH, BATCH_HEADER_SIZE, batchEnd, LOG_OVERHEAD, SMALLEST_MESSAGE } from "../../core/records/index.ts";
 import { RecordCutter, type RecordFormat } from "../capture/index.ts";
-import { readBatchHeader, readMessageHeader, type SegmentBatch } from "./segment-batch.ts";
+import { type Piece, readBatchHeader, readMessageHeader, type SegmentBatch } from "./segment-batch.ts";
 
-/** A part of a segment. The bytes of a batch are valid until the next chunk is read. */
-export type Piece =
-  | { kind: "batch"; batch: SegmentBatch; bytes: Uint8Array }
-  | { kind: "damage"; error: KwireError; size: number }
-  | { kind: "zeros"; size: number };
+/** Where reading begins, and which offsets to expect there. */
+export interface SegmentStart {
+  /** A position in the file. */
+  start?: number;
+  /** The offset that the first batch should have. */
+  nextOffset?: bigint | undefined;
+  /** The number in the file's name. */
+  baseOffset?: bigint | undefined;
+}
+
+/** Indexes store an offset as an int32 above the number in the file's name. */
+const OFFSET_RANGE = 2n ** 31n;
 
 /** A batch has at most `max.message.bytes`, which is an int32 and never this large. */
 const MAX_BATCH_BYTES = 1 << 30;
@@ -22,6 +29,9 @@ export class SegmentReader implements RecordFormat {
   readonly #pieces: Piece[] = [];
   #chunk: Uint8Array | undefined;
   readonly #cutter = new RecordCutter(this);
+  /** The size of the batch that is being read. */
+  size = 0;
+  readonly #range: readonly [first: bigint, end: bigint] | undefined;
   #nextOffset: bigint | undefined;
   /** Positions after the last byte so far, and after the last one that isn't 0. */
   #end: number;
@@ -29,14 +39,11 @@ export class SegmentReader implements RecordFormat {
   /** Why there is no next batch. It doesn't matter if only zeros follow. */
   #fault: KwireError | undefined;
 
-  /**
-   * @param position of the first byte in the file
-   * @param nextOffset the offset that the first batch should have, if you know it
-   */
-  constructor(position: number, nextOffset: bigint | undefined) {
-    this.#cutter.byteOffset = position;
-    this.#end = position;
+  constructor({ start = 0, nextOffset, baseOffset }: SegmentStart) {
+    this.#cutter.byteOffset = start;
+    this.#end = start;
     this.#nextOffset = nextOffset;
+    this.#range = baseOffset === undefined ? undefined : [baseOffset, baseOffset + OFFSET_RANGE];
   }
 
   /** Position after the last whole batch. */
@@ -78,7 +85,8 @@ export class SegmentReader implements RecordFormat {
     const length = batchEnd(view, at) - at - LOG_OVERHEAD;
     const magic = view.getUint8(at + BATCH.magic.at);
     const smallest = magic === 2 ? BATCH_HEADER_SIZE - LOG_OVERHEAD : SMALLEST_MESSAGE;
-    if (magic <= 2 && length >= smallest && length <= MAX_BATCH_BYTES) return LOG_OVERHEAD + length;
+    this.size = LOG_OVERHEAD + length;
+    if (magic <= 2 && length >= smallest && length <= MAX_BATCH_BYTES) return this.size;
     this.#fault = this.#error(
       magic > 2
         ? `expected magic 0, 1 or 2, got ${magic}`
@@ -93,10 +101,15 @@ export class SegmentReader implements RecordFormat {
     const bytes = chunk === this.#chunk ? chunk.subarray(at, end) : chunk.slice(at, end);
     const read = bytes[BATCH.magic.at] === 2 ? readBatchHeader : readMessageHeader;
     const batch = read(bytes, view, at, this.position);
-    const next = this.#nextOffset;
-    if (next !== undefined && batch.baseOffset !== next)
+    const [next, range] = [this.#nextOffset, this.#range];
+    // Old brokers named a segment after the last offset of its first compressed message.
+    const lowest = batch.magic === 2 ? batch.baseOffset : batch.lastOffset;
+    const isOutside = lowest < (range?.[0] ?? 0n) || (range !== undefined && batch.lastOffset >= range[1]);
+    if (isOutside) batch.problems.unshift("out-of-range");
+    else if (next !== undefined && batch.baseOffset !== next)
       batch.problems.unshift(batch.baseOffset > next ? "gap" : "overlap");
-    this.#nextOffset = batch.lastOffset + 1n;
+    this.#nextOffset = isOutside ? undefined : batch.lastOffset + 1n;
+    this.size = 0;
     this.last = batch;
     this.#pieces.push({ kind: "batch", batch, bytes });
   }

@@ -1,21 +1,21 @@
-import type { BatchProblem, SegmentBatch } from "./segment-batch.ts";
-import type { Piece } from "./segment-reader.ts";
+import type { BatchProblem, Piece, SegmentBatch } from "./segment-batch.ts";
 
 /** Counts the batches, records and problems of a segment. */
 export class SegmentTotals {
-  unreadBytes = 0;
-  /** Preallocated bytes at the end. */
-  zeros = 0;
-  lastOffset: bigint | undefined;
-  firstOffset: bigint | undefined;
   batches = 0;
   records = 0;
   bytes = 0;
+  unreadBytes = 0;
+  /** Preallocated bytes at the end. */
+  zeros = 0;
+  abortedTransactions = 0;
+  firstOffset: bigint | undefined;
+  lastOffset: bigint | undefined;
   readonly problems: Map<BatchProblem, { count: number; first: SegmentBatch }> = new Map();
 
   /** Gaps aren't damage, because compaction leaves them. */
   get hasDamagedBatch(): boolean {
-    return this.problems.has("wrong-crc") || this.problems.has("overlap");
+    return this.problems.size > Number(this.problems.has("gap"));
   }
 
   add(piece: Piece): void {

@@ -1,28 +1,47 @@
-import { readSegment, type SegmentBatch, SegmentTotals } from "kafka-wire/internal/log";
+import { defaultCatalog } from "kafka-wire/internal/catalog";
+import { noteText, PROBLEM_NAMES, parseLogName, readPartition, type SegmentBatch } from "kafka-wire/internal/log";
 import { many } from "../../lib/many.ts";
 import type { Entry, Source } from "./listing.ts";
 import { createPreview } from "./record-preview.ts";
 
 /** Reads the batches of a log segment or a KRaft snapshot. */
 export const segmentSource: Source = async (reading) => {
-  const totals = new SegmentTotals();
+  const totals = { batches: 0, records: 0, bytes: 0 };
   const preview = createPreview();
   const warnings: string[] = [];
   // Other bytes can look like a batch by chance, but they don't have its CRC.
   let isSegment = /^\d{20}\b/.test(reading.name);
   // Don't search other files: a Produce request contains batches too.
   const size = (): number => (isSegment ? reading.size() : 0);
-  for await (const pieces of readSegment({ size, chunks: reading.chunks }))
-    for (const piece of pieces) {
-      if (piece.kind === "batch") {
-        const { batch, bytes } = piece;
+  // Browsers add " (1)" and the like to a name, and then its number says nothing.
+  const named = parseLogName(/^[\d-]{20,31}\.(?:log|checkpoint)$/.test(reading.name) ? reading.name : "");
+  const file = { ...named, name: reading.name, isPipe: false, size, chunks: reading.chunks, stamp: () => "" };
+  for await (const events of readPartition([file], { catalog: defaultCatalog(), findsOutcomes: true }))
+    for (const event of events) {
+      if (event.kind === "batch") {
+        const { batch, bytes } = event;
         isSegment ||= !batch.problems.includes("wrong-crc");
         const message = { label: "Batch", subject: { kind: "records" }, bytes: bytes.slice() } as const;
         reading.found(entryOf(batch, totals.batches + 1, preview(batch, bytes)), [message]);
+        if (reading.hasEnough) continue;
+        totals.batches++;
+        totals.records += batch.count;
+        totals.bytes += bytes.length;
+      } else if (reading.hasEnough) continue;
+      else if (event.kind === "note")
+        warnings.push(
+          event.note.kind === "open-transaction"
+            ? `${noteText(event.note)} It may end in a later segment.`
+            : noteText(event.note),
+        );
+      else if (event.kind === "damage") {
+        const { unreadBytes, error } = event;
+        warnings.push(
+          unreadBytes === undefined
+            ? `Damaged: ${error.message}.`
+            : `Skipped ${many(unreadBytes, "byte")} at ${error.message}.`,
+        );
       }
-      if (reading.hasEnough) break;
-      totals.add(piece);
-      if (piece.kind === "damage") warnings.push(`Skipped ${many(piece.size, "byte")} at ${piece.error.message}.`);
     }
   if (!isSegment) return undefined;
   const facts = [{ text: many(totals.batches, "batch") }, { text: many(totals.records, "record") }];
@@ -36,7 +55,9 @@ function entryOf(batch: SegmentBatch, number: number, records: string): Entry {
   const lane = producerId < 0n ? "no producer ID" : `producer ${producerId}`;
   const time: string | null = batch.maxTimestamp < 0n ? null : new Date(Number(batch.maxTimestamp)).toJSON();
   const kind = batch.control ? "control" : batch.transactional && "transactional";
-  const format = [kind, compression !== "none" && compression].filter(Boolean).join(", ");
+  const format = [kind, batch.transaction === "aborted" && "aborted", compression !== "none" && compression]
+    .filter(Boolean)
+    .join(", ");
   const gap = batch.problems.includes("gap") ? " Offsets before it are missing, which is normal after compaction." : "";
   return {
     number,
@@ -54,6 +75,8 @@ function entryOf(batch: SegmentBatch, number: number, records: string): Entry {
       records,
     ],
     about: `This batch starts at byte ${position} of the file. It has ${many(count, "record")}.${gap}`,
-    problems: batch.problems.map((problem) => (problem === "wrong-crc" ? "wrong CRC" : problem)),
+    problems: batch.problems.map((problem) =>
+      problem === "gap" || problem === "overlap" ? problem : PROBLEM_NAMES[problem],
+    ),
   };
 }

@@ -2,11 +2,14 @@ import type { Catalog } from "../../../core/catalog/index.ts";
 import { formatJson } from "../../../core/codec/index.ts";
 import { readRecords } from "../../../core/protocol/index.ts";
 import { formatTime } from "../../../traffic/analysis/index.ts";
-import type { RecordDecoder, SegmentBatch } from "../../../traffic/log/index.ts";
+import { type LogEvent, markerOf, type SegmentBatch } from "../../../traffic/log/index.ts";
 import type { OutputBuffer } from "../../io/output-buffer.ts";
 import { writeRecord, writeRecords } from "../../io/record-json.ts";
 import { style } from "../../io/style.ts";
 import { wrap } from "../../io/wrap.ts";
+
+/** A segment that is being read. */
+export type Segment = Extract<LogEvent, { kind: "begin" }>;
 
 /** A way to print the batches of a segment. */
 export interface BatchOutput {
@@ -20,38 +23,47 @@ const HEAD = "  Position  Offsets               Records  Time                   
 const NARROW_HEAD = "  Position  Offsets          Records  Time (UTC)             Bytes  Format";
 const WIDE = 120;
 
-/** Prints a row for each batch. With a decoder, a line for each record follows. */
+/** Prints a row for each batch. A line for each record can follow. */
 export function batchRows(
   out: OutputBuffer,
   columns: number | undefined,
   catalog: Catalog,
-  decode?: RecordDecoder,
+  { decoder, matcher }: Segment,
+  hasRecords: boolean | undefined,
+  title: string,
 ): BatchOutput {
   const isNarrow = (columns || WIDE) < WIDE;
-  let head = `${style("bold", isNarrow ? NARROW_HEAD : HEAD)}\n`;
+  let head = `${title}${style("bold", isNarrow ? NARROW_HEAD : HEAD)}\n`;
   return {
     add(batch, bytes) {
-      let control = "";
-      if (batch.control) readRecords(catalog, bytes, (record) => (control ||= record.control?.type ?? ""));
+      const control = (batch.control && markerOf(bytes)) || "";
       out.text(wrap(head + batchRow(batch, control, isNarrow), columns));
       head = "";
-      if (!decode) return undefined;
+      if (!hasRecords) return undefined;
       return readRecords(catalog, bytes, (record) => {
+        if (!matcher.record(record)) return;
         out.ascii("            ");
-        writeRecord(out, record, decode(record));
+        writeRecord(out, record, decoder.decode(record));
         out.ascii("\n");
       })?.reason;
     },
   };
 }
 
-/** Prints a line of JSON for each batch. With a decoder, it has the records. */
-export function batchLines(out: OutputBuffer, catalog: Catalog, file: string, decode?: RecordDecoder): BatchOutput {
+/** Prints a line of JSON for each batch. It can have the records. */
+export function batchLines(
+  out: OutputBuffer,
+  catalog: Catalog,
+  { file, decoder, matcher }: Segment,
+  hasRecords = false,
+): BatchOutput {
   return {
     add(batch, bytes) {
-      out.text(formatJson({ file, ...batch }).slice(0, -1));
-      if (decode) out.ascii(',"records":');
-      const error = decode && writeRecords(out, catalog, bytes, decode);
+      out.text(formatJson({ file: file.name, ...batch }).slice(0, -1));
+      if (hasRecords) out.ascii(',"records":');
+      const error = hasRecords
+        ? writeRecords(out, catalog, bytes, (record) => decoder.decode(record), matcher.record)
+        : undefined;
       out.ascii("}\n");
       return error;
     },
@@ -65,6 +77,9 @@ function batchRow(batch: SegmentBatch, control: string, isNarrow: boolean): stri
   if (batch.magic < 2) format += `, magic ${batch.magic}`;
   if (producerId >= 0n) format += `, producer ${producerId} epoch ${producerEpoch}`;
   if (batch.transactional) format += ", transactional";
+  if (batch.transaction === "unknown") format += ", outcome unknown";
+  else if (batch.transaction === "aborted" || batch.transaction === "open")
+    format += `, ${style("yellow", batch.transaction)}`;
   if (batch.control) format += `, control ${control}`.trimEnd();
   for (const problem of batch.problems) format += `, ${style(problem === "gap" ? "yellow" : "red", problem)}`;
   const cells = [

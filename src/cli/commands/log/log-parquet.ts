@@ -1,12 +1,9 @@
 import { isUtf8 } from "node:buffer";
-import { basename } from "node:path";
 import type { Catalog } from "../../../core/catalog/index.ts";
 import { formatJson } from "../../../core/codec/index.ts";
 import { readRecords } from "../../../core/protocol/index.ts";
-import type { RecordDecoder } from "../../../traffic/log/index.ts";
 import { createParquet } from "../../io/parquet-file.ts";
-import type { BatchOutput } from "./log-batches.ts";
-import type { LogFile } from "./log-paths.ts";
+import type { BatchOutput, Segment } from "./log-batches.ts";
 
 /** A row is a record. docs/tables.md describes the columns. */
 const COLUMNS = {
@@ -27,20 +24,21 @@ const MAX_TIMESTAMP = 253_402_300_799_999n;
 /** The form of bytes that aren't UTF-8. Text that has this form itself is wrapped too, so no two values give the same cell. */
 const WRAPPED = /^\{"base64":"[\w+/=]*"\}$/;
 
-/** The name of a segment's table, without `.parquet`. */
-export function tableName({ partition, path }: LogFile): string {
-  return `${partition}.${basename(path)}`;
-}
-
 /** Writes the records of a segment as a table in a folder. */
-export function recordTable(folder: string, catalog: Catalog, segment: LogFile, decode: RecordDecoder): BatchOutput {
-  const table = createParquet(folder, tableName(segment), COLUMNS);
+export function recordTable(
+  folder: string,
+  name: string,
+  catalog: Catalog,
+  { file, decoder, matcher }: Segment,
+): BatchOutput {
+  const table = createParquet(folder, name, COLUMNS);
   const add: BatchOutput["add"] = ({ producerId }, bytes) =>
     readRecords(catalog, bytes, (record) => {
+      if (!matcher.record(record)) return;
       const { offset, timestamp, sequence, control, headers } = record;
-      const decoded = control ? { key: null, value: control.value } : decode(record);
+      const decoded = control ? { key: null, value: control.value } : decoder.decode(record);
       table.add({
-        partition: segment.partition,
+        partition: file.partition,
         offset,
         timestamp: timestamp < 0n || timestamp > MAX_TIMESTAMP ? null : timestamp * 1000n,
         producerId,

@@ -1,54 +1,114 @@
-import { readdirSync, realpathSync, statSync } from "node:fs";
-import { join, resolve } from "node:path";
-import { KwireError } from "../../../core/error/index.ts";
-import { type LogName, parseLogName } from "../../../traffic/log/index.ts";
+import { type Dirent, lstatSync, readdirSync, realpathSync, type Stats, statSync } from "node:fs";
+import { dirname, join, resolve } from "node:path";
+import type { KwireError } from "../../../core/error/index.ts";
+import { checkFolderName, type LogFile, parseLogName, TRANSIENT } from "../../../traffic/log/index.ts";
+import { expectKind } from "../../io/file-kind.ts";
 import { fileError } from "../../io/input.ts";
+import { readChunks } from "../../io/read-chunks.ts";
+import type { Terminal } from "../../io/terminal.ts";
 
-/** A file of a broker's log folder. */
-export interface LogFile extends LogName {
-  path: string;
-  /** Whether a folder was named, and not the file. */
-  isInFolder: boolean;
+/** The files of one folder, or why it can't be used. */
+export type Listed = { path: string; files: LogFile[] } | { path: string; error: KwireError };
+
+/** Whether a path is a folder. */
+export function isFolder(path: string): boolean {
+  return statsOf(path)?.isDirectory() ?? false;
 }
 
 /**
- * Lists the log files in a folder and below it, in order. A file that you name counts as a segment if its name is unknown.
- * @throws KwireError `file` if there are none
+ * Lists a folder and those below it, each only when it is needed, because a running broker keeps changing them.
+ * @throws KwireError `file` for a folder of Redpanda
  */
-export function logFilesIn(path: string): LogFile[] {
-  const names = namesIn(path);
-  if (!names) return [logFile(path, false)];
-  const files = names
-    .sort()
-    .map((name) => logFile(join(path, name), true))
-    .filter(({ kind, isTransient }) => kind && !isTransient);
-  if (files.length > 0) return files;
-  const hint = "pass a folder from the broker's log.dirs";
-  throw new KwireError("no Kafka log files in this folder", { code: "file", location: path, hint });
-}
-
-function namesIn(path: string): string[] | undefined {
+export function* walk(terminal: Terminal, path: string, seen: Set<string> = new Set()): Iterable<Listed> {
+  let entries: Dirent[];
   try {
-    if (path === "-" || !statSync(path).isDirectory()) return undefined;
-    return [...walk(path, "", new Set())];
+    // Links can form a loop.
+    if (seen.size === seen.add(realpathSync(path)).size) return;
+    entries = entriesIn(path);
   } catch (error) {
-    throw fileError(path, error as Error);
+    if (statsOf(path) !== undefined) yield { path, error: fileError(path, error as Error) };
+    return;
+  }
+  const files = filesOf(terminal, path, entries);
+  yield { path, files };
+  for (const entry of entries) {
+    const folder = join(path, entry.name);
+    if (!targetOf(path, entry)?.isDirectory()) continue;
+    const error = files.some(({ kind }) => kind === "node") ? checkFolderName(entry.name) : undefined;
+    if (error) yield { path: folder, error };
+    yield* walk(terminal, folder, seen);
   }
 }
 
-/** Lists each folder once, because links can form a loop. Skips pipes and devices, which may never end. */
-function* walk(root: string, folder: string, seen: Set<string>): Iterable<string> {
-  const path = realpathSync(join(root, folder));
-  if (seen.has(path)) return;
-  seen.add(path);
-  for (const entry of readdirSync(path, { withFileTypes: true })) {
-    const name = join(folder, entry.name);
-    const target = entry.isSymbolicLink() ? statSync(join(root, name), { throwIfNoEntry: false }) : entry;
-    if (target?.isDirectory()) yield* walk(root, name, seen);
-    else if (!target || target.isFile()) yield name;
+/** Lists the segments next to a file, if its folder can be listed. */
+export function segmentsNextTo(terminal: Terminal, { name, baseOffset }: LogFile): LogFile[] {
+  try {
+    const entries = baseOffset === undefined ? [] : entriesIn(dirname(name));
+    return filesOf(
+      terminal,
+      dirname(name),
+      entries.filter((entry) => /^\d{20}\.log$/.test(entry.name)),
+    );
+  } catch {
+    return [];
   }
 }
 
-function logFile(path: string, isInFolder: boolean): LogFile {
-  return { ...parseLogName(resolve(path)), path, isInFolder };
+/** Describes a path, or `-`, for reading. A file that can't be opened fails when it is read. */
+export function logFile(terminal: Terminal, path: string): LogFile {
+  const named = parseLogName(resolve(path));
+  const isPipe = path === "-" || statsOf(path)?.isFIFO() === true;
+  return {
+    ...named,
+    name: path,
+    isPipe,
+    size: () => (isPipe ? 0 : (statsOf(path)?.size ?? 0)),
+    stamp() {
+      const stats = statsOf(path);
+      if (isPipe || stats === null) return "";
+      return stats && `${stats.ino} ${stats.size} ${stats.mtimeMs}`;
+    },
+    sibling(ending) {
+      const file = logFile(terminal, path.replace(TRANSIENT, "").replace(/\w+$/, ending));
+      // Opening a named pipe would wait forever.
+      return file.isPipe ? { ...file, stamp: () => undefined, chunks: () => [] } : file;
+    },
+    async *chunks(start) {
+      let isUnknown = start === 0 && named.kind === undefined;
+      for await (const chunk of readChunks(terminal, path, "a log segment", start)) {
+        if (isUnknown) expectKind(chunk, path, ["segment"]);
+        isUnknown = false;
+        yield chunk;
+      }
+    },
+  };
+}
+
+function entriesIn(path: string): Dirent[] {
+  return readdirSync(path, { withFileTypes: true }).sort((a, b) => (a.name < b.name ? -1 : 1));
+}
+
+/** Leaves out pipes and devices, which may never end, and the broker's own temporary files. */
+function filesOf(terminal: Terminal, path: string, entries: readonly Dirent[]): LogFile[] {
+  return entries.flatMap((entry) => {
+    const target = targetOf(path, entry);
+    const isFile = !target || target.isFile() || target.isSymbolicLink();
+    return isFile && entry.name !== ".lock" && !TRANSIENT.test(entry.name)
+      ? [logFile(terminal, join(path, entry.name))]
+      : [];
+  });
+}
+
+function targetOf(folder: string, entry: Dirent): Dirent | Stats | null | undefined {
+  return entry.isSymbolicLink() ? statsOf(join(folder, entry.name)) : entry;
+}
+
+/** A broken link is described itself. Returns undefined if nothing is there, and null if the system doesn't say. */
+function statsOf(path: string): Stats | null | undefined {
+  if (path === "-") return undefined;
+  try {
+    return statSync(path, { throwIfNoEntry: false }) ?? lstatSync(path, { throwIfNoEntry: false });
+  } catch {
+    return null;
+  }
 }

@@ -1,192 +1,217 @@
-import { dirname } from "node:path";
-import { defaultCatalog } from "../../../core/catalog/index.ts";
+import { basename } from "node:path";
+import type { Catalog } from "../../../core/catalog/index.ts";
 import { formatJson } from "../../../core/codec/index.ts";
-import { KwireError } from "../../../core/error/index.ts";
-import { counted } from "../../../inspect/render/index.ts";
-import type { SeekableFile } from "../../../traffic/dissect/index.ts";
-import { type IndexEntry, readEntries, readSegment, recordDecoder, SegmentTotals } from "../../../traffic/log/index.ts";
-import { expectKind } from "../../io/file-kind.ts";
-import { readFile, STANDARD_INPUT } from "../../io/input.ts";
+import { counted, KwireError } from "../../../core/error/index.ts";
+import {
+  isFiltering,
+  type LogEvent,
+  type LogFilter,
+  type LogNote,
+  noteText,
+  type LogOptions as ReadOptions,
+  readFile,
+  readFolder,
+  recordsError,
+} from "../../../traffic/log/index.ts";
+import { STANDARD_INPUT } from "../../io/input.ts";
 import type { OutputBuffer } from "../../io/output-buffer.ts";
-import { readChunks, sizeOfInput } from "../../io/read-chunks.ts";
 import { BAD_INPUT, report } from "../../io/report.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { wrap } from "../../io/wrap.ts";
-import { checkIndex } from "./check-index.ts";
-import { type BatchOutput, batchLines, batchRows } from "./log-batches.ts";
-import { recordTable, tableName } from "./log-parquet.ts";
-import { type LogFile, logFilesIn } from "./log-paths.ts";
-import { totalsText } from "./log-text.ts";
+import { type BatchOutput, batchLines, batchRows, type Segment } from "./log-batches.ts";
+import { isFolder, logFile, segmentsNextTo, walk } from "./log-paths.ts";
+import { entryText, totalsText } from "./log-text.ts";
 import { batchTree } from "./log-tree.ts";
 
 /** The options of `kwire log`. */
-export interface LogOptions {
+export interface LogOptions extends LogFilter {
   records?: boolean;
+  deep?: boolean;
   ndjson?: boolean;
   parquet?: string;
   tree?: bigint;
   showSecrets?: boolean;
 }
 
+/** A folder can have thousands of these notes, so only the first of each kind is printed, at the end. */
+const ROUTINE: readonly LogNote["kind"][] = ["gone", "skipped", "remote-index", "unfinished-index", "unusual-index"];
+
 /** Prints log files and folders. An error in one file doesn't hide the others. */
 export class LogPrinter {
   readonly #terminal: Terminal;
   readonly #options: LogOptions;
+  readonly #reading: ReadOptions;
+  readonly #isFiltering: boolean;
   readonly #out: OutputBuffer;
   readonly #damaged = new Set<string>();
   readonly #tables = new Set<string>();
-  /** For each folder, the offset that its next segment should begin with. */
-  readonly #nextOffsets = new Map<string, bigint>();
-  #hasTree = false;
+  readonly #routine = new Map<string, { text: string; others: number }>();
+  #isFolder = false;
+  #output: BatchOutput | undefined;
+  #batches = 0;
 
-  constructor(terminal: Terminal, options: LogOptions) {
+  constructor(terminal: Terminal, catalog: Catalog, options: LogOptions) {
+    const { tree, deep, records, parquet, showSecrets } = options;
+    const filter = tree === undefined ? options : { offset: { first: tree, last: tree } };
     this.#terminal = terminal;
     this.#options = options;
+    this.#isFiltering = isFiltering(filter);
+    // Outputs with records decode them themselves.
+    this.#reading = { catalog, filter, showSecrets, isDeep: deep && !records && parquet === undefined };
     this.#out = terminal.buffered();
   }
 
   /** Prints a file, or the segments of a folder. The folder's other files are only checked. */
-  print(path: string): Promise<void> {
+  async print(path: string): Promise<void> {
+    const { tree, parquet } = this.#options;
+    this.#isFolder = isFolder(path);
+    this.#reading.findsOutcomes = this.#showsBatches && tree === undefined && parquet === undefined;
     this.#damaged.clear();
-    this.#nextOffsets.clear();
-    return this.#attempt(path, async () => {
-      const files = logFilesIn(path);
-      for (const file of files)
-        await this.#attempt(file.path, () =>
-          (file.kind ?? "segment") === "segment" ? this.#printSegment(file) : this.#printEntries(file),
-        );
-      if (!files[0]!.isInFolder) return;
-      const list = Array.from(this.#damaged, (file) => `\n  ${file}`).join("");
-      this.#terminal.note(`${path}: ${counted(files.length, "file")}, ${this.#damaged.size} with errors${list}`);
-    });
+    this.#routine.clear();
+    try {
+      if (this.#isFolder) return await this.#printFolder(path);
+      const file = logFile(this.#terminal, path);
+      const hasEntries = file.kind !== undefined && file.kind !== "segment" && file.kind !== "snapshot";
+      if (hasEntries && !this.#options.ndjson && file.stamp() !== undefined) this.#out.text(`${path}\n`);
+      await this.#printEvents(readFile(file, hasEntries ? [] : segmentsNextTo(this.#terminal, file), this.#reading));
+    } catch (error) {
+      this.#report(path, error);
+    }
   }
 
   /** @throws KwireError `invalid-value` if `--tree` found no batch */
   end(): void {
     const { tree } = this.#options;
-    if (tree !== undefined && !this.#hasTree)
+    if (tree !== undefined && this.#batches === 0)
       throw new KwireError(`no batch has offset ${tree}`, { code: "invalid-value" });
+    if (tree !== undefined || !this.#isFiltering) return;
+    const matches = ["No batch matches", "1 batch matches"][this.#batches] ?? `${this.#batches} batches match`;
+    this.#terminal.note(`${matches} the filters. To check all files, run without filters.`);
   }
 
-  async #attempt(path: string, print: () => Promise<void> | void): Promise<void> {
-    try {
-      await print();
+  get #showsBatches(): boolean {
+    const { records, ndjson, parquet } = this.#options;
+    return !this.#isFolder || this.#isFiltering || Boolean(records || ndjson) || parquet !== undefined;
+  }
+
+  async #printFolder(path: string): Promise<void> {
+    let count = 0;
+    for (const folder of walk(this.#terminal, path))
+      if ("error" in folder) this.#report(folder.path, folder.error);
+      else {
+        count += folder.files.filter(({ kind }) => kind !== undefined).length;
+        await this.#printEvents(readFolder(folder.files, this.#reading));
+      }
+    if (count === 0 && this.#damaged.size === 0)
+      throw new KwireError("no Kafka log files in this folder", {
+        code: "file",
+        location: path,
+        hint: "pass a folder from the broker's log.dirs",
+      });
+    for (const { text, others } of this.#routine.values())
+      this.#terminal.note(others === 0 ? text : `${text} The same goes for ${counted(others, "other file")}.`);
+    if (this.#isFiltering) return;
+    const { deep, records, parquet } = this.#options;
+    if (!deep && !records && parquet === undefined)
+      this.#terminal.note("Records were checked by their CRCs. --deep also decodes each one.");
+    const list = Array.from(this.#damaged, (file) => `\n  ${file}`).join("");
+    this.#terminal.note(`${path}: ${counted(count, "file")}, ${this.#damaged.size} with errors${list}`);
+  }
+
+  async #printEvents(source: AsyncIterable<LogEvent[]>): Promise<void> {
+    for await (const events of source)
+      for (const event of events)
+        try {
+          if (event.kind === "begin") this.#output = await this.#outputFor(event);
+          else this.#printEvent(event);
+        } catch (error) {
+          this.#output = undefined;
+          this.#report(event.file.name, error);
+        }
+    this.#out.flush();
+  }
+
+  #printEvent(event: Exclude<LogEvent, Segment>): void {
+    const path = event.file.name;
+    if (event.kind === "batch") {
+      this.#batches++;
+      const reason = this.#output?.add(event.batch, event.bytes);
+      if (reason !== undefined) this.#report(path, recordsError(event.batch, reason));
+    } else if (event.kind === "entry") {
+      const { entry } = event;
+      this.#out.text(this.#options.ndjson ? `${formatJson({ file: path, ...entry })}\n` : this.#wrap(entryText(entry)));
+    } else if (event.kind === "damage") {
+      this.#report(path, event.error);
+      if (event.file.isPipe && event.unreadBytes !== undefined)
+        this.#terminal.note(
+          `The rest of ${path === "-" ? STANDARD_INPUT : path} wasn't read. Pass a file to find the batches after damage.`,
+        );
+    } else if (event.kind === "note") this.#note(path, event.note);
+    else {
+      const { totals } = event;
+      this.#output?.end?.();
+      if (totals.hasDamagedBatch) this.#fail(path);
       this.#out.flush();
-    } catch (error) {
-      if (!(error instanceof KwireError)) throw error;
-      this.#report(path, error);
+      if (!this.#showsBatches) this.#out.text(this.#wrap(`${path}: ${totalsText(totals)}\n`));
+      else if (!this.#isFiltering) this.#terminal.note(`${path}: ${totalsText(totals)}`);
+      else if (totals.hasDamagedBatch) this.#terminal.note(`${path}, in the part that was read: ${totalsText(totals)}`);
     }
+  }
+
+  #note(path: string, note: LogNote): void {
+    const known = this.#routine.get(note.kind);
+    if (known) return void known.others++;
+    const text = `${path}: ${noteText(note)}`;
+    if (this.#isFolder && ROUTINE.includes(note.kind)) return void this.#routine.set(note.kind, { text, others: 0 });
+    this.#out.flush();
+    this.#terminal.note(text);
+  }
+
+  #report(path: string, error: unknown): void {
+    if (!(error instanceof KwireError) || error.code === "usage") throw error;
+    this.#out.flush();
+    this.#fail(path);
+    const hasPath = error.location?.startsWith(path === "-" ? STANDARD_INPUT : path);
+    if (error.location) return report(this.#terminal, error, hasPath ? undefined : path);
+    report(this.#terminal, new KwireError(error.reason, { code: error.code, hint: error.hint, location: path }));
+  }
+
+  #fail(path: string): void {
+    this.#damaged.add(path);
+    this.#terminal.exitCode = BAD_INPUT;
   }
 
   #wrap(text: string): string {
     return wrap(text, this.#terminal.columns);
   }
 
-  #report(path: string, error: KwireError): void {
-    this.#out.flush();
-    this.#damaged.add(path);
-    report(this.#terminal, error, error.location?.startsWith(path === "-" ? STANDARD_INPUT : path) ? undefined : path);
-  }
-
-  #printEntries(file: LogFile): void {
-    const { path, isInFolder } = file;
-    const { ndjson } = this.#options;
-    // An index of a full segment has 10 MB by default.
-    const entries = readEntries(file, readFile(path, 1 << 26));
-    if (isInFolder && path.endsWith(".index")) return checkIndex(path, entries as Iterable<IndexEntry>);
-    if (!ndjson && !isInFolder) this.#out.text(`${path}\n`);
-    for (const entry of entries)
-      if (!isInFolder)
-        this.#out.text(`${ndjson ? formatJson({ file: path, ...entry }) : this.#wrap(entryText(entry))}\n`);
-  }
-
-  async #printSegment(file: LogFile): Promise<void> {
-    const { path } = file;
-    const output = this.#outputFor(file);
-    const totals = new SegmentTotals();
-    // Each KRaft snapshot begins at offset 0.
-    const log = path.endsWith(".log") ? dirname(path) : path;
-    const segment: SeekableFile = {
-      size: () => sizeOfInput(path),
-      chunks: (start) => this.#chunksOf(path, start),
-    };
-    try {
-      for await (const pieces of readSegment(segment, this.#nextOffsets.get(log)))
-        for (const piece of pieces) {
-          totals.add(piece);
-          if (piece.kind === "damage") this.#report(path, piece.error);
-          if (piece.kind === "damage" && path === "-")
-            this.#terminal.note(
-              "The rest of standard input wasn't read. Pass a file to find the batches after damage.",
-            );
-          if (piece.kind !== "batch") continue;
-          const reason = output?.add(piece.batch, piece.bytes);
-          if (reason === undefined) continue;
-          const location = `batch at position ${piece.batch.position}`;
-          this.#report(
-            path,
-            new KwireError(reason, { code: "malformed", location, hint: "its remaining records weren't read" }),
-          );
-        }
-    } finally {
-      output?.end?.();
-    }
-    if (totals.lastOffset !== undefined) this.#nextOffsets.set(log, totals.lastOffset + 1n);
-    if (totals.hasDamagedBatch) {
-      this.#damaged.add(path);
-      this.#terminal.exitCode = BAD_INPUT;
-    }
-    this.#out.flush();
-    if (output) this.#terminal.note(`${path}: ${totalsText(totals)}`);
-    else this.#out.text(this.#wrap(`${path}: ${totalsText(totals)}\n`));
-  }
-
-  async *#chunksOf(path: string, start: number): AsyncIterable<Uint8Array> {
-    let isFirst = start === 0;
-    for await (const chunk of readChunks(this.#terminal, path, "a log segment", start)) {
-      if (isFirst) expectKind(chunk, path, ["segment"]);
-      isFirst = false;
-      yield chunk;
-    }
-  }
-
   /** Returns undefined if a line with the totals is all that is printed. */
-  #outputFor(file: LogFile): BatchOutput | undefined {
+  async #outputFor(segment: Segment): Promise<BatchOutput | undefined> {
     const { records, ndjson, parquet, tree, showSecrets } = this.#options;
-    if (tree !== undefined) return this.#treeOutput(file, tree);
-    const catalog = defaultCatalog();
-    const decode = recordDecoder(catalog, file.topic, showSecrets);
-    if (ndjson) return batchLines(this.#out, catalog, file.path, records ? decode : undefined);
-    if (parquet === undefined)
-      return file.isInFolder && !records
-        ? undefined
-        : batchRows(this.#out, this.#terminal.columns, catalog, records ? decode : undefined);
-    const name = tableName(file);
-    if (this.#tables.has(name))
-      throw new KwireError(`another segment was already written to ${name}.parquet`, {
+    const { catalog } = this.#reading;
+    const { name, topic, partition } = segment.file;
+    if (!this.#showsBatches) return undefined;
+    if (tree !== undefined)
+      return {
+        add: ({ position }, bytes) => {
+          const { text, error } = batchTree(catalog, topic, bytes, showSecrets);
+          this.#out.text(`${name}, batch at position ${position}\n${this.#wrap(text)}`);
+          return error;
+        },
+      };
+    if (ndjson) return batchLines(this.#out, catalog, segment, records);
+    const title = this.#isFolder && this.#isFiltering ? `${name}\n` : "";
+    if (parquet === undefined) return batchRows(this.#out, this.#terminal.columns, catalog, segment, records, title);
+    const [{ recordTable }, { parquetName }] = await Promise.all([
+      import("./log-parquet.ts"),
+      import("../../io/parquet-file.ts"),
+    ]);
+    const table = `${partition}.${basename(name)}`;
+    if (this.#tables.size === this.#tables.add(parquetName(table)).size)
+      throw new KwireError(`another segment was already written to ${parquetName(table)}`, {
         code: "file",
         hint: "use a --parquet folder for each broker",
       });
-    this.#tables.add(name);
-    return recordTable(parquet, catalog, file, decode);
+    return recordTable(parquet, table, catalog, segment);
   }
-
-  #treeOutput({ path, topic }: LogFile, offset: bigint): BatchOutput {
-    return {
-      add: ({ baseOffset, lastOffset, position }, bytes) => {
-        if (offset < baseOffset || offset > lastOffset) return undefined;
-        const { text, error } = batchTree(defaultCatalog(), topic, bytes, this.#options.showSecrets);
-        this.#out.text(`${path}, batch at position ${position}\n${this.#wrap(text)}`);
-        this.#hasTree = true;
-        return error;
-      },
-    };
-  }
-}
-
-function entryText(entry: object): string {
-  const words = Object.entries(entry).map(
-    ([name, value]) => `${name} ${typeof value === "string" ? value : formatJson(value)}`,
-  );
-  return `  ${words.join(", ")}`;
 }

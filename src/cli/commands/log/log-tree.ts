@@ -1,7 +1,7 @@
 import type { Catalog } from "../../../core/catalog/index.ts";
 import { decodeRecords } from "../../../core/protocol/index.ts";
 import { renderTree } from "../../../inspect/render/index.ts";
-import { METADATA_TOPIC, recordDecoder } from "../../../traffic/log/index.ts";
+import { METADATA_TOPIC, RecordDecoder } from "../../../traffic/log/index.ts";
 
 /** Describes every byte of a batch of a topic, unless that would show what `--records` hides. */
 export function batchTree(
@@ -11,14 +11,11 @@ export function batchTree(
   showSecrets = false,
 ): { text: string; error: string | undefined } {
   const { nodes, batches, error } = decodeRecords(catalog, bytes, 0, bytes.length, {}, topic);
-  let hasSecret = false;
-  const decode = recordDecoder(catalog, topic, false, () => {
-    hasSecret = true;
-  });
-  const decoded = (batches[0]?.records ?? []).flatMap((record) => decode(record) ?? []);
+  const decoder = new RecordDecoder(catalog, topic);
+  const decoded = (batches[0]?.records ?? []).flatMap((record) => decoder.decode(record) ?? []);
   // Of Kafka's own records, only metadata has no key.
   const isMetadata = topic === METADATA_TOPIC || decoded.some(({ key }) => key === null);
-  const isHidden = isMetadata && !showSecrets && (error !== undefined || hasSecret);
+  const isHidden = isMetadata && !showSecrets && (error !== undefined || decoder.hasHidden);
   const text = isHidden
     ? "This batch may contain secrets. Add --show-secrets to see it."
     : renderTree(nodes[0]!, { catalog });

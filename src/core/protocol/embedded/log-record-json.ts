@@ -1,7 +1,7 @@
-import type { Catalog } from "../../catalog/index.ts";
+import { type Catalog, formatVersions } from "../../catalog/index.ts";
 import { decode, type JsonObject, toJson } from "../../codec/index.ts";
 import type { MessageSchema } from "../../schema/index.ts";
-import { fromBase64, Reader } from "../../wire/index.ts";
+import { fromBase64, Reader, toBase64 } from "../../wire/index.ts";
 import { logTopic } from "./log-topics.ts";
 import { logSchema } from "./whole-message.ts";
 
@@ -11,7 +11,7 @@ export interface LogRecordJson {
   value: JsonObject | null;
 }
 
-/** Writes the key and value of a record as JSON. Returns undefined if the topic isn't Kafka's own, or if they don't fit. */
+/** Writes the key and value of a record as JSON. Returns undefined if the topic isn't Kafka's own, or if the key or the metadata doesn't fit. A value that doesn't fit its key is `{ error, base64 }`. */
 export function logRecordJson(
   catalog: Catalog,
   topic: string,
@@ -31,7 +31,14 @@ export function logRecordJson(
     const data = schema && bodyJson(catalog, schema, version, value, 2);
     if (data?.protocolType === "consumer" && Array.isArray(data.members))
       for (const member of data.members) openMember(catalog, member as JsonObject);
-    return data && { key: own, value: { version, data } };
+    if (data) return { key: own, value: { version, data } };
+    const known = schema ? catalog.versions(schema.name) : [];
+    const name = found.schema.name.replace(/Key$/, "Value");
+    const error =
+      known.includes(version) || value.length < 2
+        ? `expected a whole ${name}, got ${value.length} bytes that don't fit`
+        : `expected ${name} ${formatVersions(known)}, got v${version}`;
+    return { key: own, value: { error, base64: toBase64(value) } };
   }
   if (format?.kind !== "metadata" || !value || value.length < 3) return undefined;
   // The version of the framing, the type and the version are below 128, so they take a byte each.

@@ -71,8 +71,15 @@ export function logSchema(
   return index.get(`${artifact} ${kind} ${number}`);
 }
 
+/** Schemas from `--schemas` don't say which jar they are from. */
+function artifactByName({ name, type }: MessageSchema): string {
+  if (type === "metadata") return name.startsWith("Remote") ? "kafka-storage" : "kafka-metadata";
+  if (name.startsWith("Transaction")) return "kafka-transaction-coordinator";
+  return /^Share(?!Group)/.test(name) ? "kafka-share-coordinator" : "kafka-group-coordinator";
+}
+
 function entriesOf(catalog: Catalog, schema: MessageSchema): [string, LogSchema][] {
-  const artifact = catalog.artifactOf(schema.name);
+  const artifact = catalog.artifactOf(schema.name) ?? artifactByName(schema);
   if (schema.type === "metadata" || schema.type === "coordinator-key")
     return [[`${artifact} ${schema.type} ${schema.apiKey}`, { schema, version: undefined }]];
   if (schema.type !== "data" || !schema.name.endsWith("Key")) return [];

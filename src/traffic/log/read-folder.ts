@@ -1,0 +1,76 @@
+import { readEntries } from "./log-entries.ts";
+import type { LogEvent } from "./log-event.ts";
+import { asDamage, damageAt, type LogFile, REMOTE_CACHE, readWhole } from "./log-file.ts";
+import { isFiltering } from "./log-filter.ts";
+import { type LogOptions, readPartition } from "./read-partition.ts";
+
+/** Entries are passed on in lists of this length. */
+const MAX_EVENTS = 1000;
+
+/** Reads the segments and snapshots of one folder, and checks its other files. With a filter, it only reads batches. */
+export async function* readFolder(files: readonly LogFile[], options: LogOptions): AsyncGenerator<LogEvent[]> {
+  const isChecking = !isFiltering(options.filter ?? {});
+  const segments = files.filter(({ kind, baseOffset }) => kind === "segment" && baseOffset !== undefined);
+  const numbers = new Set(segments.map(({ baseOffset }) => baseOffset));
+  for (const file of files) {
+    if (file === segments[0]) yield* readPartition(segments, { ...options, isFolder: true });
+    else if (file.kind === "snapshot") yield* readPartition([file], { ...options, isFolder: true });
+    // The indexes of a segment are checked with it.
+    else if (isChecking && !(numbers.has(file.baseOffset) && /^\d{20}\.(?:log|\w*index)$/.test(file.base)))
+      yield await checkFile(file, segments.length > 0);
+  }
+}
+
+/**
+ * Reads one file. It counts as a segment if its name is unknown.
+ * @param others the files of its folder, where its transactions may end
+ */
+export async function* readFile(
+  file: LogFile,
+  others: readonly LogFile[],
+  options: LogOptions,
+): AsyncGenerator<LogEvent[]> {
+  if (file.kind === undefined || file.kind === "segment" || file.kind === "snapshot") {
+    const later = others.filter(
+      ({ kind, baseOffset = -1n }) => kind === "segment" && baseOffset > (file.baseOffset ?? baseOffset),
+    );
+    return yield* readPartition([file], { ...options, later });
+  }
+  const events: LogEvent[] = [];
+  try {
+    for (const entry of readEntries(file, await readWhole(file)))
+      if (events.push({ kind: "entry", file, entry }) === MAX_EVENTS) yield events.splice(0);
+  } catch (error) {
+    events.push({ kind: "damage", file, error: asDamage(error) });
+  }
+  yield events;
+}
+
+async function checkFile(file: LogFile, hasSegments: boolean): Promise<LogEvent[]> {
+  const stamp = file.stamp();
+  try {
+    if (file.kind === undefined || file.kind === "segment") {
+      if (!hasSegments || !file.base.endsWith(".log")) return [{ kind: "note", file, note: { kind: "skipped" } }];
+      throw damageAt(
+        undefined,
+        "expected the name of a segment to be an offset of 20 digits",
+        "a broker may not start with this file. Move it. To read it, name it",
+      );
+    }
+    for (const _ of readEntries(file, await readWhole(file)));
+    if (!file.kind.endsWith("index")) return [];
+    if (file.partition === REMOTE_CACHE || /^\d+_/.test(file.base))
+      return [{ kind: "note", file, note: { kind: "remote-index" } }];
+    const segment = file.sibling!("log");
+    if (segment.stamp() !== undefined) return [{ kind: "note", file, note: { kind: "skipped" } }];
+    throw damageAt(
+      segment.base,
+      "no such file",
+      "the records of this segment are lost, unless another broker has them",
+    );
+  } catch (thrown) {
+    const [error, now] = [asDamage(thrown), file.stamp()];
+    if (now !== undefined && now === stamp) return [{ kind: "damage", file, error }];
+    return [{ kind: "note", file, note: now === undefined ? { kind: "gone" } : { kind: "changed", error } }];
+  }
+}

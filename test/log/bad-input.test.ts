@@ -1,0 +1,93 @@
+import { spawnSync } from "node:child_process";
+import { readFileSync, truncateSync } from "node:fs";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { describe, expect, test } from "vitest";
+import { encodeBatch } from "../../src/core/records/index.ts";
+import { crc32c } from "../../src/core/wire/index.ts";
+import { SEED } from "../random.ts";
+import { LOGS } from "./damage.ts";
+import { folderWith, log } from "./folders.ts";
+import { fuzzOnce } from "./fuzz.ts";
+
+test("damaged files never crash a reader", async () => {
+  for (let i = 0; i < 150; i++) expect(await fuzzOnce(SEED + i)).toBeUndefined();
+});
+
+const MAIN = fileURLToPath(new URL("../../src/cli/main.ts", import.meta.url));
+const FIRST = "orders-0/00000000000000000000";
+const DATA = Buffer.from(
+  encodeBatch({
+    transactional: true,
+    producerId: 0n,
+    producerEpoch: 0,
+    baseSequence: 0,
+    records: [{ key: null, value: null }],
+  }),
+);
+const COMMIT = readFileSync(join(LOGS, "java-txn-0/00000000000000000002.log")).subarray(0, 78);
+
+/** Puts batches at consecutive offsets, and gives them producers. */
+function segmentOf(length: number, batchAt: (i: number) => [batch: Buffer, producer: number]): Buffer {
+  return Buffer.concat(
+    Array.from({ length }, (_, i) => {
+      const [model, producer] = batchAt(i);
+      const batch = Buffer.from(model);
+      batch.writeBigInt64BE(BigInt(i), 0);
+      batch.writeBigInt64BE(BigInt(producer), 43);
+      batch.writeUInt32BE(crc32c(batch.subarray(21)), 17);
+      return batch;
+    }),
+  );
+}
+
+describe("with a heap of 128 MiB, and less than 400 MB in all", () => {
+  function capped(...args: string[]): string {
+    const peak = "data:text/javascript,process.on('exit',()=>console.error(process.resourceUsage().maxRSS))";
+    const { stdout, stderr } = spawnSync(
+      process.execPath,
+      ["--max-old-space-size=128", "--import", peak, MAIN, "log", ...args],
+      { encoding: "utf8" },
+    );
+    expect(Number(stderr.trimEnd().split("\n").at(-1)) * 1024, stderr).toBeLessThan(400e6);
+    return stdout + stderr;
+  }
+
+  test("100,000 open transactions are followed", () => {
+    const text = capped(folderWith({ 0: segmentOf(100_001, (i) => [DATA, i]) }));
+    expect(text).toContain("Only 100000 open transactions were followed.");
+    expect(text).toContain("Producer 0 has a transaction open since offset 0, and 99999 later ones too.");
+  });
+
+  test("the search for a marker ends after 100,000 other transactions", () => {
+    const segment = segmentOf(220_000, (i) => [i % 2 || i === 0 ? DATA : COMMIT, i === 0 ? 7 : 8]);
+    expect(capped(folderWith({ 0: segment }), "--offset", "0-1")).toMatch(
+      /producer 7 .*outcome unknown\n.*producer 8 epoch 0, transactional\n/,
+    );
+  });
+
+  test("a wrong length of 512 MiB isn't read into memory", () => {
+    const folder = folderWith({ 0: segmentOf(3, () => [DATA, 0]).fill(0x20, 8, 9) });
+    truncateSync(join(folder, `${FIRST}.log`), 2 ** 29 - 1);
+    expect(capped(folder, "--offset", "0")).toContain(
+      "expected a batch of 536870980 bytes, but the file ends after 536870911",
+    );
+  });
+
+  test("other files are read up to 64 MiB", () => {
+    const folder = folderWith({ 0: DATA, "0.index": "" });
+    truncateSync(join(folder, `${FIRST}.index`), 2 ** 26 + 8);
+    expect(capped(folder)).toContain("expected at most 67108864 bytes, so it wasn't checked");
+  });
+});
+
+test("a batch of more than 16 MiB is read if a batch follows it, and is damage if other bytes do", async () => {
+  const large = encodeBatch({ records: [{ key: null, value: new Uint8Array(17 << 20) }] });
+  const next = encodeBatch({ baseOffset: 1n, records: [{ key: null, value: null }] });
+  expect(await log(folderWith({ 0: Buffer.concat([large, next]) }))).toEqual({
+    code: 0,
+    text: expect.stringContaining("2 batches"),
+  });
+  const { text } = await log(folderWith({ 0: Buffer.concat([large, Buffer.alloc(99, 9)]) }));
+  expect(text).toContain("expected a batch after this one of");
+});
