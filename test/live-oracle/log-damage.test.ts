@@ -64,13 +64,25 @@ test("kwire misses no damage that Kafka's recovery, its readers or its dump tool
   expect(misses).toEqual([]);
 });
 
-test("the verdicts by kind of file", () => {
+// With KWIRE_FUZZ_SEED, only this test should fail.
+test("the verdicts by kind of file, which docs/log-files.md sums up", () => {
   const rows = ENDINGS.map((ending) => {
     const own = cases.filter(({ name, way }) => way && name.endsWith(ending));
     const count = (isFound: boolean, verdict: Case["own"]) =>
       own.filter((one) => Boolean(one.kafka) === isFound && one.own === verdict).length;
     return `${ending}: both ${count(true, "damage")}, Kafka and a note ${count(true, "note")}, only kwire ${count(false, "damage")}`;
   });
-  if (process.env.DUMP) require("node:fs").writeFileSync(process.env.DUMP, JSON.stringify(cases));
-  expect(rows).toEqual([]);
+  expect(rows).toEqual([
+    ".log: both 197, Kafka and a note 24, only kwire 19",
+    ".index: both 195, Kafka and a note 16, only kwire 36",
+    ".timeindex: both 202, Kafka and a note 12, only kwire 41",
+    ".txnindex: both 94, Kafka and a note 0, only kwire 185",
+    ".snapshot: both 300, Kafka and a note 0, only kwire 0",
+    ".checkpoint: both 219, Kafka and a note 6, only kwire 27",
+    "leader-epoch-checkpoint: both 266, Kafka and a note 0, only kwire 16",
+    "replication-offset-checkpoint: both 234, Kafka and a note 0, only kwire 13",
+    "partition.metadata: both 256, Kafka and a note 0, only kwire 33",
+    "meta.properties: both 75, Kafka and a note 0, only kwire 153",
+    "quorum-state: both 251, Kafka and a note 0, only kwire 44",
+  ]);
 });

@@ -91,3 +91,11 @@ test("a batch of more than 16 MiB is read if a batch follows it, and is damage i
   const { text } = await log(folderWith({ 0: Buffer.concat([large, Buffer.alloc(99, 9)]) }));
   expect(text).toContain("expected a batch after this one of");
 });
+
+test("after 20 searches for the next batch, the rest counts as not read", async () => {
+  const segment = segmentOf(60, () => [DATA, 0]);
+  for (let i = 1; i < 60; i += 2) segment[i * DATA.length + 16] = 9;
+  expect((await log(folderWith({ 0: segment }))).text).toContain(
+    `21 batches, 21 records, offsets 0 to 40, 1428 bytes; ${39 * 68} bytes not read`,
+  );
+});

@@ -2,8 +2,8 @@
 
 export { type Bodies, bodiesOf } from "./bodies.ts";
 export type { ByteCounts, Loss } from "./byte-counts.ts";
-export { type Dissection, dissectCapture, INJECTED } from "./dissect-capture.ts";
 export { type CaptureFile, CaptureFiles, type Chunks, type SeekableFile } from "./capture-files.ts";
+export { type Dissection, dissectCapture, INJECTED } from "./dissect-capture.ts";
 export { type DissectOptions, Dissector } from "./dissector.ts";
 export { visitEntries } from "./entries.ts";
 export {

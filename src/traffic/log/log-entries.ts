@@ -12,6 +12,7 @@ const INT64: Form = ["an int64", integer(64, /^-?\d{1,19}$/)];
 const COUNT: Form = ["an int32 of 0 or more", integer(32, /^\d{1,10}$/)];
 const OFFSET: Form = ["an int64 of 0 or more", integer(64, /^\d{1,19}$/)];
 const NAME: Form = ["a name", (text) => /^[\w.-]+$/.test(text)];
+const TEXT: Form = ["a text", (text) => text !== ""];
 const UUID: Form = ["an ID of 22 characters", (text) => /^(?!A{21}[A-P])[\w-]{22}$/.test(text)];
 const VERSION: Form = ["0 or 1", (text) => /^[01]$/.test(text)];
 
@@ -45,7 +46,7 @@ function requiredIn(kind: LogName["kind"], values: object): Record<string, Form>
     return { data_version: VERSION, leaderId: INT32, leaderEpoch: INT32, votedId: INT32, ...key };
   }
   const isKraft = "version" in values && values.version === "1";
-  const ids = isKraft ? { "node.id": INT32, "cluster.id": NAME } : optional("broker.id", INT32);
+  const ids = isKraft ? { "node.id": INT32, "cluster.id": TEXT } : optional("broker.id", INT32);
   return { version: VERSION, ...ids, ...optional("directory.id", UUID) };
 }
 
@@ -85,7 +86,7 @@ function readProperties(text: string, kind: "node" | "topic"): Record<string, st
   const entries = Array.from(linesOf(text)).flatMap((line, i) => {
     if (kind === "node" && /^\s*(?:[#!]|$)/.test(line)) return [];
     const start = ["version: ", "topic_id: "][i];
-    const [, name, value] = /^([\w.]+) ?[=:] ?([\w.-]*)$/.exec(line) ?? [];
+    const [, name, value] = /^([\w.]+) ?[=:] ?([ -~]*)$/.exec(line) ?? [];
     if (name !== undefined && (kind === "node" || !start || line.startsWith(start))) return [[name, value]];
     throw damageAt(`line ${i + 1}`, kind === "topic" && start ? `expected "${start}…"` : "expected NAME=VALUE");
   });

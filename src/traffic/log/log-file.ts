@@ -3,10 +3,25 @@ import { joinBytes } from "../../core/wire/index.ts";
 import type { CaptureFile } from "../dissect/index.ts";
 import { METADATA_TOPIC } from "./record-decoder.ts";
 
+/** The files of a broker. {@link KINDS} has their names. */
+type LogKind =
+  | "segment"
+  | "snapshot"
+  | "index"
+  | "timeindex"
+  | "txnindex"
+  | "producers"
+  | "epochs"
+  | "offsets"
+  | "node"
+  | "topic"
+  | "quorum"
+  | "shutdown";
+
 /** What the name of a file in a broker's log folder says about it. */
 export interface LogName {
   /** Undefined if no broker writes a file with this name. A `snapshot` is KRaft's. */
-  kind: (typeof KINDS)[number][1] | undefined;
+  kind: LogKind | undefined;
   /** The name without its folder, and without an ending such as `.deleted`. */
   base: string;
   /** The lowest offset that a segment and its indexes may have. */
@@ -25,7 +40,7 @@ export interface LogFile extends LogName, CaptureFile {
   sibling?(ending: string): LogFile;
 }
 
-const KINDS = [
+const KINDS: readonly [name: RegExp, kind: LogKind][] = [
   [/^\d+\.log$/, "segment"],
   [/^(?:\d{20}-\d{10}|bootstrap)\.checkpoint$/, "snapshot"],
   [/\.index$/, "index"],
@@ -38,7 +53,7 @@ const KINDS = [
   [/^partition\.metadata$/, "topic"],
   [/^quorum-state$/, "quorum"],
   [/^\.kafka_cleanshutdown$/, "shutdown"],
-] as const;
+];
 
 /** A broker adds these endings to files that aren't part of the log any longer, or not yet. */
 export const TRANSIENT: RegExp = /\.(?:deleted|cleaned|swap|part|tmp)$/;

@@ -194,6 +194,6 @@ function* findingsOf({ topic, malformed, unknownOffset }: RecordDecoder, file: L
   if (unknownOffset !== undefined)
     yield { kind: "note", file, note: { kind: "unknown-record", offset: unknownOffset } };
   if (!malformed) return;
-  const hint = "Kafka 4.4 can't load this record either. If it is from a newer Kafka, pass that Kafka's --schemas";
+  const hint = "if it is from a newer Kafka, pass that Kafka's --schemas";
   yield { kind: "damage", file, error: damageAt(`value at offset ${malformed.offset}`, malformed.reason, hint) };
 }

@@ -69,7 +69,7 @@ export function logFile(terminal: Terminal, path: string): LogFile {
       return stats && `${stats.ino} ${stats.size} ${stats.mtimeMs}`;
     },
     sibling(ending) {
-      const file = logFile(terminal, path.replace(TRANSIENT, "").replace(/\w+$/, ending));
+      const file = logFile(terminal, path.replace(TRANSIENT, "").replace(/\.\w{1,9}$/, `.${ending}`));
       // Opening a named pipe would wait forever.
       return file.isPipe ? { ...file, stamp: () => undefined, chunks: () => [] } : file;
     },
