@@ -19,6 +19,10 @@ export interface Finding {
 /** A finding with what the workbench shows of it. */
 export interface ShownFinding extends Finding {
   picture: Picture;
+  /** The keys of the fields that prove it in the evidence, the likeliest first. */
+  fields: string[];
+  /** The page that explains it, from the site's root. */
+  page: string;
 }
 
 /** What a check says about its facts. */
@@ -27,6 +31,10 @@ export interface Description extends Pick<ShownFinding, "summary" | "fix" | "evi
   isNote?: boolean;
   subjects: (string | undefined | false)[];
   details: (string | undefined | false)[];
+  /** By default, those of the picture's first line. */
+  fields?: string[];
+  /** By default, the page of the check's ID under "Troubleshoot". */
+  page?: string;
   /** The names that connect it to its cause or its consequences. By default, its subjects. */
   affects?: (string | undefined)[];
 }

@@ -1,6 +1,7 @@
 import type { Reader } from "./model/consumers.ts";
 import type { Failure } from "./model/failures.ts";
 import type { Occurrences } from "./model/occurrences.ts";
+import type { Partition } from "./model/partitions.ts";
 import type { Point } from "./model/series.ts";
 
 /** The data of a chart over time. */
@@ -10,7 +11,9 @@ export interface Picture {
   unit: "offset" | "ms" | "count" | "generation";
   lines: Line[];
   /** The entry of the messages that the values come from. */
-  partition?: { topic: string; index: number };
+  partition?: Pick<Partition, "topic" | "topicId" | "index">;
+  /** The error that the points count. */
+  errorCode?: number;
 }
 
 /** One value over time. */
@@ -35,7 +38,7 @@ export function failurePicture(failures: readonly Failure[]): Picture {
     points: responses.series.points,
     fields: ["errorCode"],
   }));
-  return { title: `Responses with ${failures[0]!.name}`, unit: "count", lines };
+  return { title: `Responses with ${failures[0]!.name}`, unit: "count", lines, errorCode: failures[0]!.code };
 }
 
 /** The end of a partition, and where a consumer is in it. */
@@ -46,11 +49,15 @@ export function offsetPicture({ partition, fetched, committed }: Reader): Pictur
     { label: "Fetched", points: fetched.points, fields: ["fetchOffset"] },
     { label: "Committed", points: committed.points, fields: ["committedOffset"] },
   ];
-  const { name, topic, index } = partition;
+  return partitionPicture(partition, lines);
+}
+
+/** Offsets in a partition. Lines without points are left out. */
+export function partitionPicture({ name, topic, topicId, index }: Partition, lines: readonly Line[]): Picture {
   return {
     title: `Offsets of ${name}`,
     unit: "offset",
     lines: lines.filter(({ points }) => points.length > 0),
-    partition: { topic, index },
+    partition: { topic, topicId, index },
   };
 }

@@ -44,7 +44,7 @@ export function reportOf(model: Model, notRead: readonly Blindspot[] = []): Repo
 
 /** Leaves out what is only for people. */
 export function toDiagnosis({ findings, notChecked }: Report): Diagnosis {
-  return { findings: findings.map(({ picture: _, ...finding }) => finding), notChecked };
+  return { findings: findings.map(({ picture: _, fields: _fields, page: _page, ...finding }) => finding), notChecked };
 }
 
 type Found = Description & { check: Check };
@@ -64,7 +64,8 @@ function underTheirCauses(found: readonly Found[]): Found[] {
   return found.filter((one) => rootOf(one) === one);
 }
 
-function toFinding({ check, isNote, subjects, summary, details, fix, evidence, picture }: Found): ShownFinding {
+function toFinding(found: Found): ShownFinding {
+  const { check, isNote, subjects, summary, details, fix, evidence, picture, fields, page } = found;
   const present = <Item>(items: (Item | false | undefined)[]): Item[] => [...new Set(items.filter(Boolean) as Item[])];
   return {
     id: check.id,
@@ -75,6 +76,8 @@ function toFinding({ check, isNote, subjects, summary, details, fix, evidence, p
     fix,
     evidence: present(evidence).slice(0, MAX_EVIDENCE),
     picture,
+    fields: fields ?? picture.lines[0]?.fields ?? [],
+    page: page ?? `troubleshoot/${check.id}/`,
   };
 }
 

@@ -7,6 +7,7 @@ const SETTINGS = {
   "security.protocol": { kafkajs: "ssl", "franz-go": "DialTLSConfig", sarama: "Net.TLS.Enable", platformatic: "tls" },
   "sasl.jaas.config": {
     librdkafka: "sasl.username and sasl.password",
+    python: "sasl_plain_username and sasl_plain_password",
     kafkajs: "sasl",
     "franz-go": "SASL",
     sarama: "Net.SASL",
@@ -45,6 +46,7 @@ const SETTINGS = {
     platformatic: "fallbackMode",
   },
   "enable.idempotence=true": {
+    python: "enable_idempotence=True",
     kafkajs: "idempotent: true",
     sarama: "Producer.Idempotent",
     platformatic: "idempotent: true",
@@ -54,7 +56,8 @@ const SETTINGS = {
 /** Returns the name of a setting in a client's library, with its value if the traffic has it. */
 export function setting(client: Client | undefined, name: keyof typeof SETTINGS, value?: number): string {
   const names: Partial<Record<Library, string>> = SETTINGS[name];
-  return (names[client?.library ?? "java"] ?? name) + (value === undefined ? "" : ` (now ${amount(value)})`);
+  const usual = client?.library === "python" ? name.replaceAll(".", "_") : name;
+  return (names[client?.library ?? "java"] ?? usual) + (value === undefined ? "" : ` (now ${amount(value)})`);
 }
 
 /** `worker-3 (192.0.2.7)`. */

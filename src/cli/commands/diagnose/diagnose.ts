@@ -1,15 +1,20 @@
+import { statSync, writeFileSync } from "node:fs";
+import { basename } from "node:path";
 import type { Command } from "commander";
 import { diagnoseFiles, toDiagnosis } from "../../../traffic/diagnosis/index.ts";
+import { fileError } from "../../io/input.ts";
 import { BAD_INPUT, CHECK_FAILED } from "../../io/report.ts";
 import type { Terminal } from "../../io/terminal.ts";
-import { type CatalogOptions, openCatalog, SCHEMAS_OPTION } from "../arguments.ts";
+import { type CatalogOptions, openCatalog, SCHEMAS_OPTION, usage } from "../arguments.ts";
 import { captureFile } from "../capture/capture-input.ts";
 import { KEY_LOG_OPTION, readKeyLog } from "../capture/key-log-option.ts";
+import { reportHtml } from "./diagnose-html.ts";
 import { reportText } from "./diagnose-text.ts";
 
 interface DiagnoseOptions extends CatalogOptions {
   keylog?: string;
   json?: boolean;
+  html?: string;
 }
 
 const EXAMPLES = `
@@ -19,7 +24,8 @@ The exit code is 3 if there is a problem. Otherwise it is 1 if a part of the tra
 
 Examples:
   kwire diagnose broker.pcap
-  kwire diagnose broker.pcap --json`;
+  kwire diagnose broker.pcap --json
+  kwire diagnose broker.pcap --html report.html    with pictures, for a ticket`;
 
 /** Adds `kwire diagnose`. */
 export function addDiagnose(program: Command, terminal: Terminal): void {
@@ -28,10 +34,14 @@ export function addDiagnose(program: Command, terminal: Terminal): void {
     .description("Say what is wrong in a capture, who causes it, and how to fix it.")
     .argument("<file...>", "captures of tcpdump, dumpcap or Wireshark")
     .option("--json", "print the findings as JSON")
+    .option("--html <file>", "also write the findings and their pictures as one page")
     .addOption(KEY_LOG_OPTION)
     .addOption(SCHEMAS_OPTION)
     .addHelpText("after", EXAMPLES)
     .action(async (paths: string[], options: DiagnoseOptions) => {
+      // "--html *.pcap" would take the first capture as the page.
+      if (options.html !== undefined && !mayReplace(options.html))
+        throw usage("diagnose", `--html: expected a new file or one that ends in .html, got "${options.html}"`);
       const files = paths.map((path) => captureFile(terminal, path));
       const report = await diagnoseFiles(files, {
         catalog: await openCatalog(terminal, options),
@@ -42,5 +52,26 @@ export function addDiagnose(program: Command, terminal: Terminal): void {
       const input = [...paths, ...(options.schemas === undefined ? [] : ["--schemas", options.schemas])];
       if (options.keylog !== undefined) input.push("--keylog", options.keylog);
       await (options.json ? terminal.writeJson(toDiagnosis(report)) : terminal.print(reportText(report, input)));
+      if (options.html === undefined) return;
+      const names = files.map(({ name }) => basename(name));
+      writePage(options.html, reportHtml(report, names));
+      terminal.note(`${options.html} written.`);
     });
+}
+
+function mayReplace(path: string): boolean {
+  if (path === "-") return false;
+  try {
+    return /\.html?$/i.test(path) || statSync(path).size === 0;
+  } catch {
+    return true;
+  }
+}
+
+function writePage(path: string, html: string): void {
+  try {
+    writeFileSync(path, html);
+  } catch (error) {
+    throw fileError(path, error as Error);
+  }
 }

@@ -76,6 +76,7 @@ export const advertisedAddress: Check<Facts> = {
     ],
     fix: "Set advertised.listeners on that broker to an address that the clients can reach, and check that the broker is running.",
     evidence: [via.metadata!.exchange],
+    fields: ["host"],
     picture: refusals
       ? countPicture("Failed attempts to connect", address, refusals)
       : countPicture("Metadata requests", via.address, asked!, "host"),

@@ -30,7 +30,9 @@ export const brokerStalled: Check<Facts> = {
         const start = overdue.reduce((first, { due }) => Math.min(first, due), end);
         // One connection can hang for reasons of its own, and so can requests that wait for other brokers.
         const isGeneral =
-          overdue.some((a) => overdue.some((b) => a !== b && a.due <= b.due && b.due < (a.gaveUp ?? end))) &&
+          overdue.some((a) =>
+            overdue.some((b) => a !== b && a.due <= b.due && b.due + limit / 4 <= (a.gaveUp ?? end)),
+          ) &&
           overdue.some((own) => own.isEstablished) &&
           overdue.some((own) => !own.needsOthers);
         return isGeneral && end - start >= limit

@@ -16,6 +16,7 @@ export const brokerUnreachable: Check<Broker> = {
     details: [`${counted(refusals.count, "attempt")} from ${listed([...refusedHosts])} failed.`],
     fix: "If it isn't just restarting, read its log and start it again.",
     evidence: [],
+    page: "troubleshoot/",
     picture: countPicture("Failed attempts to connect", address, refusals),
   }),
 };

@@ -48,6 +48,7 @@ export const consumerLag: Check<[Lag, ...Lag[]]> = {
       ],
       fix: "Handle records faster, or add consumers, and partitions if each has only one.",
       evidence: [last[2], first[2]],
+      fields: ["committedOffset", "fetchOffset"],
       picture: offsetPicture(reader),
     };
   },

@@ -2,6 +2,7 @@ import { counted } from "../../../core/error/index.ts";
 import { type Check, groupsOf } from "../finding.ts";
 import type { Resend } from "../model/resends.ts";
 import type { Point } from "../model/series.ts";
+import { partitionPicture } from "../picture.ts";
 import { listed, setting, who } from "../words.ts";
 
 /** A producer without idempotence sends a batch again that may already be stored. */
@@ -47,15 +48,11 @@ export const duplicates: Check<[Resend, ...Resend[]]> = {
           ? `Remove DisableIdempotentWrite in ${client.name}.`
           : `Set ${setting(client, "enable.idempotence=true")} in ${client.name}.`,
       evidence: [...attempts.map(({ exchange }) => exchange), ...offsets.values()],
-      picture: {
-        title: `Offsets of ${partition.name}`,
-        unit: "offset",
-        lines: [
-          { label: "End", points: partition.end.points, fields: ["highWatermark", "baseOffset"] },
-          { label: "Copies of one batch", points: copies, fields: ["baseOffset", "records"] },
-        ],
-        partition: { topic: partition.topic, index: partition.index },
-      },
+      fields: ["producerId", "baseOffset"],
+      picture: partitionPicture(partition, [
+        { label: "End", points: partition.end.points, fields: ["highWatermark", "baseOffset"] },
+        { label: "Copies of one batch", points: copies, fields: ["baseOffset", "records"] },
+      ]),
     };
   },
 };

@@ -34,6 +34,7 @@ export const notEnoughReplicas: Check<Facts> = {
       ],
       fix: `Bring ${behind ? `broker ${behind}` : "the missing replicas"} back. Keep the replication factor above min.insync.replicas.`,
       evidence: [...failures[0].responses.evidence, ...(isr ? [isr.exchange] : [])],
+      fields: ["errorCode", "isrNodes"],
       picture: failurePicture(failures),
     };
   },

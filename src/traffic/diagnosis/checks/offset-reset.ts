@@ -28,6 +28,7 @@ export const offsetReset: Check<[Reader, ...Reader[]]> = {
       ],
       fix: `Raise retention.ms of the topic above the consumer's longest pause. Choose ${setting(client, "auto.offset.reset")} on purpose.`,
       evidence,
+      fields: ["errorCode", "fetchOffset"],
       picture: offsetPicture(readers[0]),
     };
   },

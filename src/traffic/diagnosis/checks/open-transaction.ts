@@ -42,6 +42,7 @@ export const openTransaction: Check<Facts> = {
       ],
       fix: `Commit or abort the transaction. Lower ${setting(start?.client, "transaction.timeout.ms", start?.transaction.timeoutMs)} so that the broker aborts it sooner.`,
       evidence: [held!.evidence[1], start?.exchange ?? held!.evidence[0]],
+      fields: ["lastStableOffset", "transactionalId"],
       picture: offsetPicture(reader),
     };
   },

@@ -75,6 +75,7 @@ function describe({ failures, catalog }: Facts): Description {
     details: [failureText(failures), advice?.cause.replaceAll("`", "")],
     fix: fix.replaceAll("`", ""),
     evidence: responses.evidence,
+    page: error ? `errors/#${error.name}` : "troubleshoot/",
     picture: failurePicture(failures),
   };
 }

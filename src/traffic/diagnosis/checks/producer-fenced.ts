@@ -44,6 +44,7 @@ export const producerFenced: Check<Facts> = {
     ],
     fix: `Give each instance its own ${setting(client, "transactional.id")}.${rival ? "" : ` If they have, raise ${setting(client, "transaction.timeout.ms", transaction?.timeoutMs)}.`}`,
     evidence: [...responses.evidence, ...(rival ? [rival.exchange] : [])],
+    fields: ["errorCode", "transactionalId"],
     picture: failurePicture(failures),
   }),
 };

@@ -1,5 +1,6 @@
 import type { Check } from "../finding.ts";
 import type { Group, Member } from "../model/groups.ts";
+import type { Point } from "../model/series.ts";
 import { duration, listed, setting, times, who } from "../words.ts";
 
 interface Facts {
@@ -41,8 +42,10 @@ export const rebalanceStorm: Check<Facts> = {
       .slice(0, 8)
       .map(({ client, generations }) => ({
         label: client.name,
-        points: generations.points,
-        fields: ["memberEpoch", "generationId", "reason", "errorCode"],
+        // The last state holds as long as the client sends anything.
+        points:
+          generations.last === undefined ? [] : [...generations.points, [client.last, generations.last, 0] as Point],
+        fields: ["errorCode", "reason", "memberEpoch", "generationId"],
       }));
     return {
       isNote: kind === "once",
@@ -54,6 +57,7 @@ export const rebalanceStorm: Check<Facts> = {
       ],
       fix: fixOf(culprits[0]!),
       evidence: culprits[0]!.departures.evidence,
+      fields: ["errorCode", "reason", "memberEpoch", "members"],
       picture: { title: `Members and generations of ${group.id}`, unit: "generation", lines },
     };
   },

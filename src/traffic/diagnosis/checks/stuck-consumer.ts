@@ -29,6 +29,7 @@ export const stuckConsumer: Check<[Reader, ...Reader[]]> = {
       ],
       fix: "Look for the error in the consumer's log. Handle or skip the record, for example with a dead-letter topic.",
       evidence: fetches.evidence,
+      fields: ["fetchOffset"],
       picture: offsetPicture(readers[0]),
     };
   },

@@ -4,7 +4,7 @@ import { Occurrences, timeOf } from "./occurrences.ts";
 import { Series } from "./series.ts";
 
 /** The libraries whose settings have names of their own. */
-export type Library = "java" | "librdkafka" | "kafkajs" | "franz-go" | "sarama" | "platformatic";
+export type Library = "java" | "librdkafka" | "kafkajs" | "franz-go" | "sarama" | "platformatic" | "python";
 
 /** A client ID on a host. */
 export interface Client {
@@ -36,6 +36,7 @@ const LIBRARIES: readonly [RegExp, Library][] = [
   [/^kgo\b/, "franz-go"],
   [/^sarama/, "sarama"],
   [/platformatic/, "platformatic"],
+  [/^kafka-python|^aiokafka/, "python"],
 ];
 
 /** A client can send these to any broker. */

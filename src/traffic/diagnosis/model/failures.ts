@@ -9,7 +9,7 @@ import { Occurrences, timeOf } from "./occurrences.ts";
 export const CLOSED = "a closed connection";
 
 /** An error that one client got from one API, for one topic, partition or group. */
-export interface Failure extends Omit<EntryError, "code"> {
+export interface Failure extends EntryError {
   client: Client;
   api: string;
   broker: string;
@@ -57,6 +57,7 @@ export class Failures {
       exchange.connection.foreign.broker === exchange.connection.foreign.client
     )
       this.#fail(exchange, client, connection, {
+        code: 0,
         name: CLOSED,
         topic: undefined,
         partition: undefined,
@@ -64,7 +65,7 @@ export class Failures {
       });
   }
 
-  #fail(exchange: Exchange, client: Client, { mechanism }: Connection, error: Omit<EntryError, "code">): void {
+  #fail(exchange: Exchange, client: Client, { mechanism }: Connection, error: EntryError): void {
     const [api, time] = [exchange.apiName ?? `API ${exchange.apiKey}`, timeOf(exchange)];
     const place = placeOf(api, error);
     const key = `${client.key} ${error.name} ${place}`;

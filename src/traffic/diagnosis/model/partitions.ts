@@ -10,6 +10,8 @@ export interface Partition {
   /** The topic's name, or its ID if `hasName` is false. */
   topic: string;
   hasName: boolean;
+  /** Empty until a message has it. */
+  topicId: string;
   index: number;
   /** The offset after its last record. */
   end: Series;
@@ -46,16 +48,19 @@ export class Partitions {
   at({ name, topic = name ?? undefined, topicId = "" }: TopicEntry, index: number): Partition {
     const known = topic ?? this.#names.find(topicId);
     const key = `${known ?? topicId}-${index}`;
-    return this.all.at(key, () => ({
+    const partition = this.all.at(key, () => ({
       name: key,
       topic: known ?? topicId,
       hasName: known !== undefined,
+      topicId,
       index,
       end: new Series(),
       stable: undefined,
       held: undefined,
       longestHeldSeconds: 0,
     }));
+    partition.topicId ||= topicId;
+    return partition;
   }
 
   addMetadata(exchange: Exchange): void {

@@ -48,8 +48,11 @@ export class Silences {
   }
 
   closed(connection: number, time: number): void {
-    const witness = this.#current.witnesses.get(connection);
-    if (witness) witness.gaveUp = time;
+    // The event comes when both sides have closed, which can be after the silence.
+    for (const { witnesses } of this.all) {
+      const witness = witnesses.get(connection);
+      if (witness) witness.gaveUp = time;
+    }
   }
 
   end(exchange: Exchange): void {

@@ -1,0 +1,68 @@
+import { formatTime } from "../../../traffic/analysis/index.ts";
+import { escapeMarkup, plotHtml, plotOf, type Report, type ShownFinding } from "../../../traffic/diagnosis/index.ts";
+import { toPrintable } from "../../io/style.ts";
+import { SERVED_SITE } from "./diagnose-text.ts";
+
+const STYLE = `
+:root { color-scheme: light dark; background: light-dark(#fdfdfc, #131416); color: light-dark(#1a1b1d, #ededea); }
+body { max-width: 760px; margin: 32px auto; padding: 0 16px; font: 16px/1.5 system-ui, sans-serif; overflow-wrap: anywhere; }
+h1 { margin: 0; font-size: 26px; line-height: 1.25; }
+h2 { margin: 0; font-size: 19px; line-height: 1.35; }
+p { margin: 6px 0; }
+a { color: inherit; }
+section { margin-top: 24px; padding-top: 20px; border-top: 1px solid #8885; break-inside: avoid; }
+.problem h2 { color: light-dark(#b3261e, #ff8f83); }
+.soft, figure { color: light-dark(#5b5f64, #a2a6ab); font-size: 14px; }
+figure { margin: 16px 0; }
+figure ul { display: flex; flex-wrap: wrap; gap: 0 20px; margin: 4px 0; padding: 0; list-style: none; }
+`;
+
+/**
+ * Writes a diagnosis as one page without scripts, which loads nothing. The model keeps no records and no secrets.
+ * @param names those of the capture files
+ */
+export function reportHtml(report: Report, names: readonly string[]): string {
+  const { headline, findings, notChecked, start } = report;
+  const since =
+    start > 0
+      ? `, from ${formatTime(start * 1000)
+          .slice(0, 19)
+          .replace("T", " ")} UTC`
+      : "";
+  const page = `<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
+<title>${escapeMarkup(headline)} – kwire</title>
+<style>${STYLE}</style>
+</head>
+<body><main>
+<h1>${escapeMarkup(headline)}</h1>
+<p class="soft">${escapeMarkup(names.join(", "))}${since}. Written by kwire diagnose.</p>
+${findings.map((finding) => findingHtml(finding, report)).join("\n")}
+${notChecked.length > 0 ? `<section><h2>Not checked</h2>${paragraphs(notChecked)}</section>` : ""}
+</main></body>
+</html>
+`;
+  return toPrintable(page, false);
+}
+
+function findingHtml(
+  { severity, summary, details, fix, evidence, picture, page }: ShownFinding,
+  report: Report,
+): string {
+  const proof = `Evidence: ${evidence.length > 1 ? "exchanges" : "exchange"} ${evidence.join(", ")}. To see one, run <code>kwire capture FILE --tree ${evidence[0]}</code>. `;
+  return `<section class="${severity}">
+<h2>${severity === "note" ? "Note: " : ""}${escapeMarkup(summary)}</h2>
+${paragraphs(details)}
+<p><b>Fix:</b> ${escapeMarkup(fix)}</p>
+${plotHtml(plotOf(picture, report))}
+<p class="soft">${evidence.length > 0 ? proof : ""}<a href="${escapeMarkup(SERVED_SITE + page)}">More about this</a> (run <code>kwire serve</code> first).</p>
+</section>`;
+}
+
+function paragraphs(texts: readonly string[]): string {
+  return texts.map((text) => `<p>${escapeMarkup(text)}</p>`).join("\n");
+}

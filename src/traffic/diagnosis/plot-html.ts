@@ -1,0 +1,50 @@
+import { type Dot, type Plot, roundNumbers } from "./plot.ts";
+
+/** In pixels. */
+const [HEIGHT, TOP, BOTTOM] = [220, 20, 26];
+/** In percent, so that the picture fits any width and its text keeps its size. */
+const [LEFT, WIDTH] = [2, 96];
+const MAX_LABEL = 40;
+const TEXT = 'fill="currentColor" stroke="none" font-size="12"';
+
+/** Makes text safe as the content or a quoted attribute of an element. */
+export function escapeMarkup(text: string): string {
+  return text.replace(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`);
+}
+
+/** Draws a plot as a `<figure>` that needs no script and no stylesheet. */
+export function plotHtml({ title, seconds, range: [low, high], ticks, hasSteps, hasLanes, lines }: Plot): string {
+  const xOf = (x: number): string => (LEFT + (WIDTH * x) / seconds).toFixed(2);
+  const yOf = (y: number): number => Math.round(HEIGHT - BOTTOM - ((HEIGHT - TOP - BOTTOM) * (y - low)) / (high - low));
+  const grid = (place: string): string => `<line ${place} stroke="currentColor" stroke-width="1" opacity=".15"/>`;
+  const rows = ticks.map(
+    ({ y, text }) =>
+      `${hasLanes ? "" : grid(`x2="100%" y1="${yOf(y)}" y2="${yOf(y)}"`)}<text y="${yOf(y) + (hasLanes ? 16 : -5)}" ${TEXT}>${escapeMarkup(text.slice(0, MAX_LABEL))}</text>`,
+  );
+  const columns = roundNumbers(0, seconds, 0.001)
+    .filter((x) => x < 0.95 * seconds)
+    .map(
+      (x) =>
+        `${grid(`x1="${xOf(x)}%" x2="${xOf(x)}%" y2="${HEIGHT}"`)}<text x="${xOf(x)}%" dx="4" y="${HEIGHT - 4}" ${TEXT}>${Number(x.toFixed(3))} s</text>`,
+    );
+  const stroke = ({ colour, dash }: Plot["lines"][number]): string =>
+    `fill="none" stroke="${colour}" stroke-width="2" stroke-dasharray="${dash.join(" ") || "none"}" vector-effect="non-scaling-stroke"`;
+  const step = ({ x, y }: Dot, i: number): string =>
+    i > 0 && hasSteps ? `H${xOf(x)}V${yOf(y)}` : `${i > 0 ? "L" : "M"}${xOf(x)} ${yOf(y)}`;
+  const paths = lines.map((line) => `<path d="${line.dots.map(step).join("")}" ${stroke(line)}/>`);
+  const dots = lines.flatMap(({ dots, colour }) =>
+    dots.map(({ x, y, text, tag, exchange }) => {
+      const about = `<title>${text}${exchange > 0 ? `, exchange ${exchange}` : ""}</title>`;
+      const above = tag && `<text x="${xOf(x)}%" y="${yOf(y) - 6}" text-anchor="middle" ${TEXT}>${tag}</text>`;
+      return `<circle cx="${xOf(x)}%" cy="${yOf(y)}" r="2.5" fill="${colour}" stroke="none">${about}</circle>${above}`;
+    }),
+  );
+  const legend = lines.map(
+    (line) =>
+      `<li><svg width="24" height="10" aria-hidden="true"><path d="M0 5h24" ${stroke(line)}/></svg> ${escapeMarkup(line.label)}</li>`,
+  );
+  return `<figure class="plot"><figcaption>${escapeMarkup(title)}</figcaption>
+<svg width="100%" height="${HEIGHT}" role="img" aria-label="${escapeMarkup(title)}">${columns.join("")}
+<svg viewBox="0 0 100 ${HEIGHT}" preserveAspectRatio="none">${paths.join("")}</svg>${dots.join("")}${rows.join("")}</svg>
+${hasLanes ? "" : `<ul>${legend.join("")}</ul>`}</figure>`;
+}

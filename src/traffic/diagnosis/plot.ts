@@ -1,0 +1,99 @@
+import type { Line, Picture } from "./picture.ts";
+import { amount } from "./words.ts";
+
+/** A picture with its scales and colours, ready to be drawn. */
+export interface Plot {
+  title: string;
+  /** The length of the time axis. */
+  seconds: number;
+  /** The lowest and the highest `y`. */
+  range: [number, number];
+  ticks: { y: number; text: string }[];
+  /** Whether a value holds until the next one. */
+  hasSteps: boolean;
+  /** Whether each line has a lane of its own, which its tick names. */
+  hasLanes: boolean;
+  lines: (Pick<Line, "label" | "fields"> & { colour: string; dash: number[]; dots: Dot[] })[];
+}
+
+/** A point of a plot. */
+export interface Dot {
+  /** Seconds since the start of the traffic. */
+  x: number;
+  y: number;
+  value: number;
+  /** The value in words: `generation 7`. */
+  text: string;
+  /** A few characters to draw above it. Usually empty. */
+  tag: string;
+  /** 0 if there is none. */
+  exchange: number;
+}
+
+/** Each has a contrast of 3:1 or more on the light and on the dark background. */
+const COLOURS = ["#d9480f", "#3b7ddd", "#2b9348", "#b058c9", "#0c8f9c", "#a87b00", "#d6457f", "#7d838c"];
+/** Lines often have the same values. Dashes keep the lower ones visible. */
+const DASHES = [[], [8, 4], [2, 4], [10, 4, 2, 4]];
+/** A member's line is this high in its lane while it's in the group. */
+const IN_GROUP = 0.45;
+/** Tags need this share of the time axis, also on a phone. */
+const TAG_SHARE = 1 / 14;
+
+/** Lays out a picture. `start` and `end` are the times of the traffic. */
+export function plotOf({ title, unit, lines: all }: Picture, { start, end }: { start: number; end: number }): Plot {
+  const [seconds, hasLanes] = [Math.max(end - start, 0.001), unit === "generation"];
+  const drawn = all.filter(({ points }) => points.length > 0);
+  const lines = drawn.map(({ label, fields, points }, i) => {
+    const lane = drawn.length - 1 - i;
+    let free = 0;
+    const dots = points.map(([time, value, exchange]): Dot => {
+      const x = Math.min(Math.max(time - start, 0), seconds);
+      const hasTag = hasLanes && value >= 0 && exchange > 0 && x >= free;
+      if (hasTag) free = x + TAG_SHARE * seconds;
+      const y = hasLanes ? lane + (value < 0 ? 0 : IN_GROUP) : value;
+      return { x, y, value, text: textOf(unit, value), tag: hasTag ? String(value) : "", exchange };
+    });
+    return {
+      label,
+      fields,
+      dots,
+      colour: COLOURS[i % COLOURS.length]!,
+      dash: hasLanes ? [] : DASHES[i % DASHES.length]!,
+    };
+  });
+  const values = lines.flatMap(({ dots }) => dots.map(({ y }) => y));
+  const [least, most] = [
+    values.reduce((a, b) => Math.min(a, b), values[0] ?? 0),
+    values.reduce((a, b) => Math.max(a, b), 0),
+  ];
+  const ticks = hasLanes
+    ? lines.map(({ label }, i) => ({ y: lines.length - 1 - i + IN_GROUP, text: label }))
+    : roundNumbers(unit === "offset" ? least : 0, most, 1).map((y) => ({
+        y,
+        text: unit === "ms" ? textOf(unit, y) : amount(y),
+      }));
+  return {
+    title: hasLanes ? `${title}. A line drops while its member is out.` : title,
+    seconds,
+    range: hasLanes ? [-0.2, lines.length - 0.3] : [ticks[0]!.y, ticks.at(-1)!.y],
+    ticks,
+    hasSteps: hasLanes || unit === "count",
+    hasLanes,
+    lines,
+  };
+}
+
+/** Returns two to six round numbers that span a range. */
+export function roundNumbers(least: number, most: number, minStep: number): number[] {
+  // Beyond 2^53, neighbours would be the same number.
+  const rough = Math.max((most - least) / 4, minStep, most / 2 ** 50);
+  const power = 10 ** Math.floor(Math.log10(rough));
+  const step = power * ([1, 2, 5].find((factor) => factor * power >= rough) ?? 10);
+  const first = Math.floor(least / step);
+  return Array.from({ length: Math.max(Math.ceil(most / step) - first, 1) + 1 }, (_, i) => (first + i) * step);
+}
+
+function textOf(unit: Picture["unit"], value: number): string {
+  if (unit === "generation") return value < 0 ? "out of the group" : `generation ${value}`;
+  return { offset: `offset ${amount(value)}`, ms: `${amount(value)} ms`, count: `${amount(value)} so far` }[unit];
+}
