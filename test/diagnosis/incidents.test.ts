@@ -9,13 +9,11 @@ import { packetsOf, writePcap } from "../wireshark/pcap.ts";
 
 const DATA = "test/diagnosis/data";
 /** Each incident was caused on a real broker. `cause` says how. */
-const CASES: { file: string; finding: string | null; also: string[]; subject: string }[] = readFileSync(
-  `${DATA}/index.jsonl`,
-  "utf8",
-)
-  .trimEnd()
-  .split("\n")
-  .map((line) => JSON.parse(line));
+const CASES: { file: string; finding: string | null; also: string[]; notes?: string[]; subject: string }[] =
+  readFileSync(`${DATA}/index.jsonl`, "utf8")
+    .trimEnd()
+    .split("\n")
+    .map((line) => JSON.parse(line));
 const read = (file: string) => gunzipSync(readFileSync(`${DATA}/${file}`));
 const problemsIn = async (bytes: Uint8Array) =>
   (await diagnose(bytes)).findings.filter(({ severity }) => severity === "problem");
@@ -33,13 +31,14 @@ test.each(CASES.filter(({ finding }) => finding))(
   },
 );
 
-describe.each(CASES.filter(({ finding }) => !finding))("$file", ({ file }) => {
+describe.each(CASES.filter(({ finding }) => !finding))("$file", ({ file, notes = [] }) => {
   const bytes = read(file);
   const packets = packetsOf(bytes);
   const only = (keep: (packet: Buffer, i: number) => boolean) =>
     problemsIn(Buffer.concat([bytes.subarray(0, 24), ...packets.filter(keep)]));
 
-  test("has no finding", async () => expect((await diagnose(bytes)).findings).toEqual([]));
+  test("has no problem, and only the notes that are true", async () =>
+    expect((await diagnose(bytes)).findings).toMatchObject(notes.map((id) => ({ id, severity: "note" }))));
 
   test("has no problem if the capture loses packets", async () => {
     const random = randomOf(SEED);

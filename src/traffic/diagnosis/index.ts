@@ -4,6 +4,6 @@ export { diagnose, diagnoseFiles } from "./diagnose.ts";
 export type { Finding, ShownFinding } from "./finding.ts";
 export { Model } from "./model/model.ts";
 export type { Line, Picture } from "./picture.ts";
-export { type Dot, type Plot, plotOf } from "./plot.ts";
+export { type Dot, type Plot, plotOf, withTags } from "./plot.ts";
 export { escapeMarkup, plotHtml } from "./plot-html.ts";
 export { type Diagnosis, type Report, reportOf, toDiagnosis } from "./report.ts";

@@ -1,10 +1,11 @@
-import { type Dot, type Plot, roundNumbers } from "./plot.ts";
+import { type Dot, type Plot, roundNumbers, withTags } from "./plot.ts";
 
 /** In pixels. */
 const [HEIGHT, TOP, BOTTOM] = [220, 20, 26];
 /** In percent, so that the picture fits any width and its text keeps its size. */
 const [LEFT, WIDTH] = [2, 96];
-const MAX_LABEL = 40;
+/** Two digits take this share of the width on a phone. */
+const TAG_SHARE = 1 / 26;
 const TEXT = 'fill="currentColor" stroke="none" font-size="12"';
 
 /** Makes text safe as the content or a quoted attribute of an element. */
@@ -17,9 +18,10 @@ export function plotHtml({ title, seconds, range: [low, high], ticks, hasSteps, 
   const xOf = (x: number): string => (LEFT + (WIDTH * x) / seconds).toFixed(2);
   const yOf = (y: number): number => Math.round(HEIGHT - BOTTOM - ((HEIGHT - TOP - BOTTOM) * (y - low)) / (high - low));
   const grid = (place: string): string => `<line ${place} stroke="currentColor" stroke-width="1" opacity=".15"/>`;
-  const rows = ticks.map(
+  // The legend names the lanes, because their names would cover the lines.
+  const rows = (hasLanes ? [] : ticks).map(
     ({ y, text }) =>
-      `${hasLanes ? "" : grid(`x2="100%" y1="${yOf(y)}" y2="${yOf(y)}"`)}<text y="${yOf(y) + (hasLanes ? 16 : -5)}" ${TEXT}>${escapeMarkup(text.slice(0, MAX_LABEL))}</text>`,
+      `${grid(`x2="100%" y1="${yOf(y)}" y2="${yOf(y)}"`)}${y === 0 ? "" : `<text y="${yOf(y) - 5}" ${TEXT}>${escapeMarkup(text)}</text>`}`,
   );
   const columns = roundNumbers(0, seconds, 0.001)
     .filter((x) => x < 0.95 * seconds)
@@ -29,22 +31,24 @@ export function plotHtml({ title, seconds, range: [low, high], ticks, hasSteps, 
     );
   const stroke = ({ colour, dash }: Plot["lines"][number]): string =>
     `fill="none" stroke="${colour}" stroke-width="2" stroke-dasharray="${dash.join(" ") || "none"}" vector-effect="non-scaling-stroke"`;
-  const step = ({ x, y }: Dot, i: number): string =>
+  const step = ({ x, y }: Pick<Dot, "x" | "y">, i: number): string =>
     i > 0 && hasSteps ? `H${xOf(x)}V${yOf(y)}` : `${i > 0 ? "L" : "M"}${xOf(x)} ${yOf(y)}`;
-  const paths = lines.map((line) => `<path d="${line.dots.map(step).join("")}" ${stroke(line)}/>`);
+  const paths = lines.map((line) => `<path d="${line.path.map(step).join("")}" ${stroke(line)}/>`);
   const dots = lines.flatMap(({ dots, colour }) =>
-    dots.map(({ x, y, text, tag, exchange }) => {
+    dots.map(({ x, y, text, exchange }) => {
       const about = `<title>${text}${exchange > 0 ? `, exchange ${exchange}` : ""}</title>`;
-      const above = tag && `<text x="${xOf(x)}%" y="${yOf(y) - 6}" text-anchor="middle" ${TEXT}>${tag}</text>`;
-      return `<circle cx="${xOf(x)}%" cy="${yOf(y)}" r="2.5" fill="${colour}" stroke="none">${about}</circle>${above}`;
+      return `<circle cx="${xOf(x)}%" cy="${yOf(y)}" r="2.5" fill="${colour}" stroke="none">${about}</circle>`;
     }),
   );
+  const tags = lines
+    .flatMap(({ dots }) => withTags(dots, TAG_SHARE * seconds))
+    .map(({ x, y, tag }) => `<text x="${xOf(x)}%" y="${yOf(y) - 6}" text-anchor="middle" ${TEXT}>${tag}</text>`);
   const legend = lines.map(
     (line) =>
       `<li><svg width="24" height="10" aria-hidden="true"><path d="M0 5h24" ${stroke(line)}/></svg> ${escapeMarkup(line.label)}</li>`,
   );
   return `<figure class="plot"><figcaption>${escapeMarkup(title)}</figcaption>
 <svg width="100%" height="${HEIGHT}" role="img" aria-label="${escapeMarkup(title)}">${columns.join("")}
-<svg viewBox="0 0 100 ${HEIGHT}" preserveAspectRatio="none">${paths.join("")}</svg>${dots.join("")}${rows.join("")}</svg>
-${hasLanes ? "" : `<ul>${legend.join("")}</ul>`}</figure>`;
+<svg viewBox="0 0 100 ${HEIGHT}" preserveAspectRatio="none">${paths.join("")}</svg>${[...dots, ...tags].join("")}${rows.join("")}</svg>
+<ul>${legend.join("")}</ul></figure>`;
 }

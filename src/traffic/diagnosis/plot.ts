@@ -13,7 +13,12 @@ export interface Plot {
   hasSteps: boolean;
   /** Whether each line has a lane of its own, which its tick names. */
   hasLanes: boolean;
-  lines: (Pick<Line, "label" | "fields"> & { colour: string; dash: number[]; dots: Dot[] })[];
+  lines: (Pick<Line, "label" | "fields"> & {
+    colour: string;
+    dash: number[];
+    dots: Dot[];
+    path: Pick<Dot, "x" | "y">[];
+  })[];
 }
 
 /** A point of a plot. */
@@ -36,8 +41,6 @@ const COLOURS = ["#d9480f", "#3b7ddd", "#2b9348", "#b058c9", "#0c8f9c", "#a87b00
 const DASHES = [[], [8, 4], [2, 4], [10, 4, 2, 4]];
 /** A member's line is this high in its lane while it's in the group. */
 const IN_GROUP = 0.45;
-/** Tags need this share of the time axis, also on a phone. */
-const TAG_SHARE = 1 / 14;
 
 /** Lays out a picture. `start` and `end` are the times of the traffic. */
 export function plotOf({ title, unit, lines: all }: Picture, { start, end }: { start: number; end: number }): Plot {
@@ -45,18 +48,18 @@ export function plotOf({ title, unit, lines: all }: Picture, { start, end }: { s
   const drawn = all.filter(({ points }) => points.length > 0);
   const lines = drawn.map(({ label, fields, points }, i) => {
     const lane = drawn.length - 1 - i;
-    let free = 0;
     const dots = points.map(([time, value, exchange]): Dot => {
       const x = Math.min(Math.max(time - start, 0), seconds);
-      const hasTag = hasLanes && value >= 0 && exchange > 0 && x >= free;
-      if (hasTag) free = x + TAG_SHARE * seconds;
+      const hasTag = hasLanes && value >= 0;
       const y = hasLanes ? lane + (value < 0 ? 0 : IN_GROUP) : value;
       return { x, y, value, text: textOf(unit, value), tag: hasTag ? String(value) : "", exchange };
     });
     return {
       label,
       fields,
-      dots,
+      // The last point of a member only says how long its line is.
+      dots: hasLanes ? dots.filter(({ exchange }) => exchange > 0) : dots,
+      path: unit === "count" ? [{ x: 0, y: 0 }, ...dots, { x: seconds, y: dots.at(-1)!.y }] : dots,
       colour: COLOURS[i % COLOURS.length]!,
       dash: hasLanes ? [] : DASHES[i % DASHES.length]!,
     };
@@ -81,6 +84,13 @@ export function plotOf({ title, unit, lines: all }: Picture, { start, end }: { s
     hasLanes,
     lines,
   };
+}
+
+/** Returns the points of a line whose tags have room, if a tag is so many seconds wide. */
+export function withTags(dots: readonly Dot[], width: number): Dot[] {
+  const chosen: Dot[] = [];
+  for (const dot of dots) if (dot.tag && dot.x >= (chosen.at(-1)?.x ?? -width) + width) chosen.push(dot);
+  return chosen;
 }
 
 /** Returns two to six round numbers that span a range. */

@@ -92,7 +92,8 @@ function headlineOf({ exchanges, start, end, clients }: Model, findings: readonl
 }
 
 function unreadTexts(notRead: readonly Blindspot[]): string[] {
-  const relevant = notRead.filter(({ kind }) => kind !== "edges");
+  // TLS without a connection to name is an alert to a plain client. No key would help.
+  const relevant = notRead.filter(({ kind, details }) => kind !== "edges" && (kind !== "tls" || details.length > 0));
   return relevant.map(({ text, details }) => (details.length > 0 ? `${text} (${details[0]})` : text));
 }
 

@@ -1,6 +1,6 @@
 import { defaultCatalog } from "../../../core/catalog/index.ts";
 import { BoundedMap } from "../../../traffic/analysis/index.ts";
-import { type Finding, Model, type Report, reportOf } from "../../../traffic/diagnosis/index.ts";
+import { Model, type Report, reportOf, type ShownFinding } from "../../../traffic/diagnosis/index.ts";
 import type { TopicNames, TrafficEvent } from "../../../traffic/dissect/index.ts";
 import type { TapView } from "./tap-view.ts";
 
@@ -13,13 +13,13 @@ const MAX_NAMES = 10_000;
 export class FindingView implements TapView {
   report: Report;
   readonly #model: Model;
-  readonly #onFinding: (finding: Finding) => void;
+  readonly #onFinding: (finding: ShownFinding) => void;
   /** The subjects that were reported, with the ID of their finding. */
   readonly #reported = new BoundedMap<string, true>(MAX_NAMES);
   #checking: NodeJS.Timeout | undefined;
   #pauseMs = CHECK_MS;
 
-  constructor(names: TopicNames, onFinding: (finding: Finding) => void) {
+  constructor(names: TopicNames, onFinding: (finding: ShownFinding) => void) {
     this.#model = new Model(defaultCatalog(), names);
     this.#onFinding = onFinding;
     this.report = reportOf(this.#model);

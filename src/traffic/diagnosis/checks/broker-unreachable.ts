@@ -2,19 +2,23 @@ import { counted } from "../../../core/error/index.ts";
 import type { Check } from "../finding.ts";
 import type { Broker } from "../model/brokers.ts";
 import { countPicture } from "../picture.ts";
-import { listed } from "../words.ts";
+import { duration, listed } from "../words.ts";
 
-/** A broker that was working doesn't accept connections anymore. That is normal while it restarts. */
-export const brokerUnreachable: Check<Broker> = {
+/** A broker that was working refused the last attempts to connect. That is normal while it restarts. */
+export const brokerUnreachable: Check<{ broker: Broker; end: number }> = {
   id: "broker-unreachable",
-  find: ({ brokers }) =>
-    [...brokers.all.values()].filter(({ lastResponse, refusals }) => lastResponse > 0 && refusals.last > lastResponse),
-  describe: ({ address, refusals, refusedHosts }) => ({
+  find: ({ brokers, end }) =>
+    [...brokers.all.values()]
+      .filter(({ lastResponse, refusals }) => lastResponse > 0 && refusals.last > lastResponse)
+      .map((broker) => ({ broker, end })),
+  describe: ({ broker: { address, refusals, refusedHosts }, end }) => ({
     isNote: true,
     subjects: [address],
-    summary: `Broker ${address} has stopped accepting connections`,
-    details: [`${counted(refusals.count, "attempt")} from ${listed([...refusedHosts])} failed.`],
-    fix: "If it isn't just restarting, read its log and start it again.",
+    summary: `Broker ${address} stopped accepting connections, and may still be down`,
+    details: [
+      `${counted(refusals.count, "attempt")} from ${listed([...refusedHosts])} failed, the last one ${duration(Math.max(end - refusals.last, 0))} before the capture ends.`,
+    ],
+    fix: "If it wasn't just restarting, read its log and start it again.",
     evidence: [],
     page: "troubleshoot/",
     picture: countPicture("Failed attempts to connect", address, refusals),

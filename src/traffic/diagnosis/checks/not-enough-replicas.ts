@@ -5,6 +5,7 @@ import { failureText, listed } from "../words.ts";
 
 interface Facts {
   failures: Failed;
+  isOver: boolean;
   isr: { replicas: number[]; inSync: number[]; exchange: number } | undefined;
 }
 
@@ -16,14 +17,17 @@ const BRIEF_SECONDS = 5;
 export const notEnoughReplicas: Check<Facts> = {
   id: "not-enough-replicas",
   explains: ERRORS,
-  find: ({ failures, partitions }) =>
+  find: ({ failures, partitions, end }) =>
     groupsOf(failures.named(ERRORS), ({ topic }) => topic).map((own) => ({
       failures: own,
+      // If the errors stop, the capture may have lost the write that succeeded.
+      isOver: own.every(
+        ({ run, client, responses }) => !run || (client.hasGaps && end - responses.last > BRIEF_SECONDS),
+      ),
       isr: own.map(({ topic, partition }) => partitions.shrunk.get(`${topic}-${partition}`)).find(Boolean),
     })),
-  describe({ failures, failures: [{ topic }], isr }) {
+  describe({ failures, failures: [{ topic }], isOver, isr }) {
     const behind = isr && listed(isr.replicas.filter((replica) => !isr.inSync.includes(replica)));
-    const isOver = failures.every(({ run }) => !run);
     return {
       isNote: isOver && failures.every(({ longestSeconds }) => longestSeconds < BRIEF_SECONDS),
       subjects: [topic],
@@ -32,7 +36,7 @@ export const notEnoughReplicas: Check<Facts> = {
         failureText(failures),
         isr && `Of the replicas [${isr.replicas.join(", ")}], only [${isr.inSync.join(", ")}] were in sync.`,
       ],
-      fix: `Bring ${behind ? `broker ${behind}` : "the missing replicas"} back. Keep the replication factor above min.insync.replicas.`,
+      fix: `${isOver ? "Restart one broker at a time" : `Bring ${behind ? `broker ${behind}` : "the missing replicas"} back`}. Keep the replication factor above min.insync.replicas.`,
       evidence: [...failures[0].responses.evidence, ...(isr ? [isr.exchange] : [])],
       fields: ["errorCode", "isrNodes"],
       picture: failurePicture(failures),

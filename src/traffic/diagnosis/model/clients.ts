@@ -20,6 +20,8 @@ export interface Client {
   last: number;
   /** Whether it has sent more than it needs to find the brokers. */
   hasWorked: boolean;
+  /** Whether the capture lacks some of its bytes. */
+  hasGaps: boolean;
   metadataVersion: number;
   throttles:
     | { responses: Occurrences; series: Series; totalMs: number; maxMs: number; until: number; api: string }
@@ -69,6 +71,7 @@ export class Clients {
       first: time,
       last: time,
       hasWorked: false,
+      hasGaps: false,
       metadataVersion: -1,
       throttles: undefined,
     }));
@@ -80,6 +83,7 @@ export class Clients {
     const time = timeOf(exchange);
     client.last = Math.max(client.last, time);
     client.hasWorked ||= !BOOTSTRAP_APIS.has(apiName);
+    client.hasGaps ||= exchange.connection.missingBytes > 0 || exchange.outcome === "not-captured";
     if (apiName === "ApiVersions") client.library ??= libraryOf(exchange);
     if (apiName === "Metadata") client.metadataVersion = apiVersion;
     // kafkajs doesn't tell its name, but this mix of versions is its own.

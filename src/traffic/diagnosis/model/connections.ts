@@ -10,6 +10,8 @@ export interface Connection {
   firstExchange: number;
   hasResponse: boolean;
   hasFailure: boolean;
+  /** Whether a request has ended because the broker closed it. */
+  isCutOff: boolean;
   /** Produce and Fetch requests. */
   dataRequests: number;
   /** Until when a long poll, a rebalance or a quota keeps the broker from responding. */
@@ -49,6 +51,7 @@ export class Connections {
         firstExchange: 0,
         hasResponse: false,
         hasFailure: false,
+        isCutOff: false,
         dataRequests: 0,
         busyUntil: 0,
         mechanism: undefined,

@@ -12,6 +12,8 @@ export interface Reader {
   partition: Partition;
   /** The offset that it asks for. Requests in a session leave it out while it stays the same. */
   offset: number | undefined;
+  /** The last exchange whose request had the offset. */
+  askedIn: number;
   fetched: Series;
   committed: Series;
   isReadCommitted: boolean;
@@ -82,6 +84,7 @@ export class Consumers {
       for (const { partition, fetchOffset } of topic.partitions) {
         const reader = this.#at(client, this.#partitions.at(topic, partition));
         reader.offset = Number(fetchOffset);
+        reader.askedIn = exchange.number;
         if (!reader.reset || reader.reset.to !== undefined || reader.offset === reader.reset.from) continue;
         reader.reset.to = reader.offset;
         reader.reset.evidence.push(exchange.number);
@@ -89,7 +92,9 @@ export class Consumers {
     for (const topic of response?.responses ?? [])
       for (const { partitionIndex, errorCode, highWatermark, lastStableOffset = -1, records } of topic.partitions) {
         const reader = this.#at(client, this.#partitions.at(topic, partitionIndex));
-        const { partition, offset } = reader;
+        const { partition } = reader;
+        // In a session, a lost request can hide that the offset has moved.
+        const offset = client.hasGaps && reader.askedIn !== exchange.number ? undefined : reader.offset;
         reader.isReadCommitted = request.isolationLevel === 1;
         reader.maxWaitMs = request.maxWaitMs;
         if (offset !== undefined) reader.fetched.add(timeOf(exchange), offset, exchange.number);
@@ -122,6 +127,7 @@ export class Consumers {
       client,
       partition,
       offset: undefined,
+      askedIn: 0,
       fetched: new Series(),
       committed: new Series(),
       isReadCommitted: false,
@@ -137,12 +143,8 @@ export class Consumers {
 
 function deliver(reader: Reader, offset: number, exchange: Exchange): void {
   const { delivered } = reader;
-  const { id, missingBytes } = exchange.connection;
-  // In a session, a lost request can hide that the offset has moved.
-  if (
-    offset <= delivered.offset &&
-    (missingBytes === 0 || exchange.sessionTopics === undefined || offset < delivered.offset)
-  ) {
+  const { id } = exchange.connection;
+  if (offset <= delivered.offset) {
     if (reader.rewind?.offset !== offset) reader.rewind = { offset, fetches: new Occurrences(), onSameConnection: 0 };
     reader.rewind.fetches.add(exchange);
     if (id === delivered.connection) reader.rewind.onSameConnection++;

@@ -52,10 +52,11 @@ export class Failures {
   add(exchange: Exchange, client: Client, connection: Connection): void {
     if (exchange.received?.isComplete && this.#lasting.get(client.key)?.size) this.#recover(exchange, client);
     for (const error of exchange.errors) this.#fail(exchange, client, connection, error);
-    if (
-      exchange.outcome === "closed-by-broker" &&
-      exchange.connection.foreign.broker === exchange.connection.foreign.client
-    )
+    if (exchange.outcome !== "closed-by-broker" || connection.isCutOff) return;
+    // A connection counts once. If the capture lost its responses, many requests end with it.
+    connection.isCutOff = true;
+    const { foreign, missingBytes } = exchange.connection;
+    if (foreign.broker === foreign.client && missingBytes === 0)
       this.#fail(exchange, client, connection, {
         code: 0,
         name: CLOSED,

@@ -57,8 +57,8 @@ export class Silences {
 
   end(exchange: Exchange): void {
     const current = this.#current;
-    confirm(current, exchange);
-    for (const silence of this.#past) confirm(silence, exchange);
+    confirm(current, exchange, false);
+    for (const silence of this.#past) confirm(silence, exchange, true);
     if (exchange.outcome !== "response") return;
     const time = timeOf(exchange);
     // After a lost packet, a response is read later than those of other connections.
@@ -72,10 +72,13 @@ export class Silences {
   }
 }
 
-function confirm({ witnesses }: Silence, { connection, correlationId, outcome, number, flaws }: Exchange): void {
+function confirm({ witnesses }: Silence, exchange: Exchange, isOver: boolean): void {
+  const { connection, correlationId, outcome, number, flaws } = exchange;
   const witness = witnesses.get(connection.id);
   if (witness?.correlationId !== correlationId) return;
-  const isUnanswered = outcome === "waiting" || outcome === "no-response" || outcome === "closed-by-client";
+  // A broker that goes on responds or closes the connection. If the capture has neither, it has lost packets.
+  const isUnanswered =
+    outcome === "closed-by-client" || (!isOver && (outcome === "waiting" || outcome === "no-response"));
   if (flaws.length === 0 && (outcome === "response" || (isUnanswered && connection.missingBytes === 0)))
     witness.exchange = number;
   else witnesses.delete(connection.id);
