@@ -53,7 +53,7 @@ test("keys, filters and the time line select an exchange", async () => {
 test("the number of problems leads to their rows", async () => {
   const page = await dropped(readData("raw-unknown.pcap"));
   await page.fill(".filters > input", "zebra");
-  await page.click('button:text-is("3 problems")');
+  await page.click('button:text-is("3 exchanges with problems")');
   expect(await page.locator(".entries [aria-selected]").count()).toBe(3);
 });
 

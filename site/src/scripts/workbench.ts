@@ -72,6 +72,7 @@ let opened: Uint8Array | undefined;
 let fixed: Uint8Array | undefined;
 /** The open capture or segment. */
 let listing: ListingView | undefined;
+let listed: File | undefined;
 let listingId = 0;
 let reading: AbortController | undefined;
 
@@ -92,8 +93,7 @@ document.addEventListener("paste", (event) => {
   decode({ input: text });
 });
 file.addEventListener("change", () => {
-  const chosen = file.files?.[0];
-  if (chosen) openOwnFile(chosen);
+  if (file.files?.length) openOwnFiles(file.files);
   file.value = "";
 });
 byId("example-capture").addEventListener("click", () => openCapture("broker.pcap.gz"));
@@ -102,8 +102,7 @@ addEventListener("dragover", (event) => event.preventDefault());
 addEventListener("drop", (event) => {
   event.preventDefault();
   const text = event.dataTransfer?.getData("text");
-  const dropped = event.dataTransfer?.files[0];
-  if (dropped) openOwnFile(dropped);
+  if (event.dataTransfer?.files.length) openOwnFiles(event.dataTransfer.files);
   else if (text?.trim()) decode({ input: text });
 });
 for (const example of document.querySelectorAll<HTMLButtonElement>("[data-example]"))
@@ -146,7 +145,7 @@ function fillVersions(): void {
   version.replaceChildren(...versions.toReversed().map((number) => new Option(`v${number}`, String(number))));
 }
 
-/** Opens a served file, a guide's capture, a share link, what was pasted on another page, or the message that the tab had. */
+/** Opens a served file, a capture of the site, a share link, what was pasted on another page, or the message that the tab had. */
 function restore(): void {
   const given = sessionStorage.getItem(PASTED);
   sessionStorage.removeItem(PASTED);
@@ -156,6 +155,8 @@ function restore(): void {
   if (token !== undefined) return void fetchServedFile(root, token).then(({ name, file }) => openFile(name, file));
   const guide = /^#guide=([a-z-]+)$/.exec(location.hash)?.[1];
   if (guide) return openCapture(`${guide}.pcap`, "guides/");
+  const incident = /^#incident=([a-z-]+)$/.exec(location.hash)?.[1];
+  if (incident) return openCapture(`${incident}.pcap.gz`, "troubleshoot/");
   try {
     const shared = readShare(location.hash, MAX_LARGE_LINK_BYTES);
     if (shared) return openShared(shared);
@@ -194,13 +195,14 @@ function openShared({ doc, expected, select }: Shared): void {
   });
 }
 
-function openOwnFile(own: File): void {
+function openOwnFiles([first, ...more]: FileList): void {
   history.replaceState(null, "", page);
-  void openFile(own.name, own);
+  void openFile(first!.name, first!, more);
 }
 
-/** Opens a capture or a segment as a list, and any other file like a paste. */
-async function openFile(name: string, source: File | Promise<File>): Promise<void> {
+/** Opens a capture or a segment as a list, and any other file like a paste. A key log opens the list again with its keys. */
+async function openFile(name: string, source: File | Promise<File>, more: File[] = []): Promise<void> {
+  const previous = listing && listed;
   clear();
   reading = new AbortController();
   const { signal } = reading;
@@ -212,18 +214,32 @@ async function openFile(name: string, source: File | Promise<File>): Promise<voi
   if (other) return tell(other);
   progress("Reading the file");
   try {
-    const [given, { openListing }] = await Promise.all([source, import("../workbench/listing/open-listing.ts")]);
+    const [first, { openListing, takeKeyLogs }] = await Promise.all([
+      source,
+      import("../workbench/listing/open-listing.ts"),
+    ]);
+    const [given = previous, ...skipped] = await takeKeyLogs([first, ...more]);
+    signal.throwIfAborted();
+    if (!given)
+      return tell({
+        state: "fits",
+        title: "TLS key log",
+        sentences: ["Now drop the capture on this page, or choose New to open it."],
+      });
+    listed = given;
     listing = await openListing(given, {
       signal,
+      skipped,
       progress,
       show: () => showOnly("listing"),
       open: ({ subject, bytes }, selected) =>
         subject ? openDoc({ subject, bytes, locks: [] }, {}, selected) : decode({ input: bytes }),
       close: () => byId("new-input").click(),
+      chooseFile: () => file.click(),
     });
     byId("back").hidden = !listing;
     listingId = Date.now();
-    if (listing) return history.replaceState({ listing: listingId, name } satisfies Visit, "");
+    if (listing) return history.replaceState({ listing: listingId, name: given.name } satisfies Visit, "");
     if (given.size === 0) return tell({ state: "unsure", title: "This file is empty", sentences: [] });
     const input = await pastedFile(given);
     if (!signal.aborted) decode(input);

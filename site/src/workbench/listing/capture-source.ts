@@ -1,5 +1,6 @@
 import {
   apiTitle,
+  type Blindspot,
   Coverage,
   delayText,
   formatMs,
@@ -10,6 +11,7 @@ import {
   shownTopics,
 } from "kafka-wire/internal/analysis";
 import { defaultCatalog } from "kafka-wire/internal/catalog";
+import { Model, reportOf } from "kafka-wire/internal/diagnosis";
 import {
   CaptureFiles,
   type DissectedMessage,
@@ -17,6 +19,7 @@ import {
   messagesOf,
   rowOf,
   subjectOf,
+  TopicNames,
 } from "kafka-wire/internal/dissect";
 import { many } from "../../lib/many.ts";
 import type { Entry, EntryMessage, Listing, Source } from "./listing.ts";
@@ -24,19 +27,24 @@ import type { Entry, EntryMessage, Listing, Source } from "./listing.ts";
 /** Names come from the file, and one can have 32 KB. */
 const MAX_CELL = 300;
 
-/** Reads the exchanges of a packet capture. */
+/** Reads the exchanges of a packet capture, and diagnoses them. */
 export const captureSource: Source = async (reading) => {
   const [coverage, summarizer] = [new Coverage(), new Summarizer()];
+  const names = new TopicNames();
+  const model = new Model(defaultCatalog(), names);
   const warnings: string[] = [];
   const traffic = new CaptureFiles([{ ...reading, isPipe: false }], {
     catalog: defaultCatalog(),
     bytes: "owned",
+    keylog: reading.keylog,
+    names,
     findsNames: true,
     onError: ({ message }) => warnings.push(`Reading stopped at ${message}.`),
     onEvent(event) {
       if (event.kind === "exchange") reading.found(entryOf(event.exchange), messagesOf(event.exchange).map(messageOf));
       if (reading.hasEnough) return;
       coverage.add(event);
+      model.add(event);
       if (event.kind === "exchange") summarizer.add(event.exchange);
     },
   });
@@ -45,15 +53,25 @@ export const captureSource: Source = async (reading) => {
     if (reading.hasEnough) break;
   }
   const { dissection } = traffic;
-  if (coverage.exchanges === 0)
+  if (coverage.exchanges === 0 && !dissection.counts.foreign.has("TLS"))
     warnings.push(`No Kafka requests found in ${many(dissection.capture.counts.packets, "packet")}.`);
   let sum = coverage.sum(dissection);
-  for (const { kind, text, details } of coverage.blindspots(dissection)) {
+  let unreadTls: string[] | undefined;
+  const notes: Blindspot[] = [];
+  for (const blindspot of coverage.blindspots(dissection)) {
+    const { kind, text, details, isFault } = blindspot;
     if (kind === "edges") sum += ` ${text}`;
+    else if (kind === "tls") unreadTls = details;
+    else if (!isFault && coverage.exchanges > 0) notes.push(blindspot);
     // Each damaged message has a row that says so.
     else if (kind !== "damaged") warnings.push(details.length > 0 ? `${text} (${details[0]})` : text);
   }
-  return (entries) => ({ kind: "capture", entries, facts: factsOf(entries, summarizer.summary), warnings, sum });
+  return (entries) => {
+    const report = reportOf(model, notes);
+    if (reading.hasEnough)
+      report.notChecked.unshift("The traffic after the end of the list. kwire diagnose reads the whole file.");
+    return { kind: "capture", entries, facts: factsOf(entries, summarizer.summary), warnings, sum, report, unreadTls };
+  };
 };
 
 function messageOf({ frame }: DissectedMessage): EntryMessage {

@@ -1,5 +1,5 @@
 import { defaultCatalog } from "kafka-wire/internal/catalog";
-import { idOf, placesIn, rootOf, type View } from "kafka-wire/internal/edit";
+import { idOf, openDoc, placesIn, rootOf, type View } from "kafka-wire/internal/edit";
 import { RECORD } from "kafka-wire/internal/records";
 import { nameOf } from "kafka-wire/internal/render";
 import { many } from "../../lib/many.ts";
@@ -7,6 +7,7 @@ import { button, make, switchOf, withCode } from "../dom.ts";
 import { Editor } from "../editor.ts";
 import { pageOf } from "../subjects.ts";
 import { exportTools } from "../tools.ts";
+import { findField, type WantedField } from "./find-field.ts";
 import type { Entry, EntryMessage } from "./listing.ts";
 
 /** Opens a message in the full editor. */
@@ -35,9 +36,19 @@ export class EntryPane {
     this.tools.replaceChildren();
   }
 
-  /** Shows an entry. After an error, the response comes first and its error code is selected. */
-  show(entry: Entry, messages: readonly EntryMessage[]): void {
-    const first = Math.min(entry.faultyMessage ?? this.#chosen, messages.length - 1);
+  /** Shows an entry. The wanted field is selected, or else the error code of the response. */
+  show(entry: Entry, messages: readonly EntryMessage[], wanted?: WantedField): void {
+    const found =
+      wanted &&
+      findField(
+        messages.map(({ subject, bytes }) => subject && openDoc(catalog, { subject, bytes, locks: [] })),
+        wanted,
+      );
+    const first = found?.message ?? Math.min(entry.faultyMessage ?? this.#chosen, messages.length - 1);
+    const showMessage = (index: number): void =>
+      this.#showMessage(box, messages[index]!, (view) =>
+        index === found?.message ? idOf(found.place) : firstField(view, entry.errorCode),
+      );
     const { subject } = messages[0]!;
     const page = subject && pageOf(catalog, subject);
     const title = make("h2", {}, page ? make("a", { href: root + page, target }, entry.title) : entry.title);
@@ -46,14 +57,14 @@ export class EntryPane {
     const labels = messages.map(({ label, bytes }) => `${label}, ${many(bytes.length, "byte")}`);
     const choose = (index: number): void => {
       this.#chosen = index;
-      this.#showMessage(box, messages[index]!, entry.errorCode);
+      showMessage(index);
     };
     if (messages.length > 1) head.append(switchOf("Message", labels, first, choose));
     this.element.replaceChildren(head, make("p", { className: "soft" }, entry.about), problemText(entry), box);
-    this.#showMessage(box, messages[first]!, entry.errorCode);
+    showMessage(first);
   }
 
-  #showMessage(box: HTMLElement, message: EntryMessage, errorCode: number | undefined): void {
+  #showMessage(box: HTMLElement, message: EntryMessage, select: (view: View) => string | undefined): void {
     const { subject, bytes } = message;
     if (!subject) {
       const identify = button("Identify these bytes", () => this.#open(message), { className: "link" });
@@ -62,7 +73,7 @@ export class EntryPane {
       return;
     }
     const doc = { subject, bytes, locks: [] };
-    const editor = new Editor(catalog, doc, { changed() {} }, (view) => firstField(view, errorCode));
+    const editor = new Editor(catalog, doc, { changed() {} }, select);
     box.replaceChildren(editor.element);
     editor.show();
     const said = make("output");

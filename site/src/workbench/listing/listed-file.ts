@@ -14,6 +14,8 @@ const CHUNK_BYTES = 4 << 20;
 
 /** A capture or a segment of any size. It keeps some messages in memory, and reads the file again for the others. */
 export class ListedFile {
+  /** TLS secrets, in the format of a key log. Set them before you list the file. */
+  keylog: string | undefined;
   readonly #file: File;
   readonly #limits: Limits;
   readonly #progress: (share: number) => void;
@@ -86,6 +88,7 @@ export class ListedFile {
     const progress = this.#progress;
     const reading: ListingInput = {
       name: file.name,
+      keylog: this.keylog,
       hasEnough: false,
       size: () => file.size,
       async *chunks(start) {

@@ -3,8 +3,11 @@ import { button, make, switchOf, withCode } from "../dom.ts";
 import { EntryList } from "./entry-list.ts";
 import { EntryPane, type OpenMessage } from "./entry-pane.ts";
 import { findEntries } from "./find-entries.ts";
+import type { WantedField } from "./find-field.ts";
+import { FindingsPanel, proofOf } from "./findings-panel.ts";
 import { Lanes } from "./lanes.ts";
 import type { Entry, EntryMessage, Listing } from "./listing.ts";
+import { tlsNotice } from "./tls-notice.ts";
 
 /** Callbacks from a listing to its page. */
 export interface ListingEvents {
@@ -12,7 +15,12 @@ export interface ListingEvents {
   load(number: number): void;
   open: OpenMessage;
   close(): void;
+  /** Asks for another file, such as a key log. */
+  chooseFile?: () => void;
 }
+
+/** A field to mark, and whether to scroll to its message. */
+type Marked = { field: WantedField; scrolls: boolean };
 
 const hasProblem = ({ problems, isNormal }: Entry): boolean => problems.length > 0 && !isNormal;
 
@@ -42,9 +50,10 @@ const KINDS = {
   },
 };
 
-/** A capture or a segment: its totals, a time line, a list with filters, and the selected entry. */
+/** A capture or a segment: its totals and findings, a time line, a list with filters, and the selected entry. */
 export class ListingView {
   readonly pane: EntryPane;
+  readonly findings: FindingsPanel = new FindingsPanel((number, field) => this.#showField(number, field));
   readonly #listing: Listing;
   readonly #events: ListingEvents;
   readonly #list: EntryList;
@@ -54,10 +63,12 @@ export class ListingView {
   readonly #switch: HTMLElement;
   #shown: Entry[] = [];
   #selected: Entry | undefined;
+  /** The field to mark when the messages of the selected entry arrive. */
+  #marked: Marked | undefined;
 
-  /** Draws a listing into a visible element, and selects the first error. */
+  /** Draws a listing into a visible element, and selects the first evidence or error. */
   constructor(box: HTMLElement, name: string, listing: Listing, events: ListingEvents) {
-    const { kind, entries, warnings, sum } = listing;
+    const { kind, entries, warnings, sum, report, unreadTls } = listing;
     const { columns, placeholder, filters, tickText } = KINDS[kind];
     this.#listing = listing;
     this.#events = events;
@@ -72,10 +83,19 @@ export class ListingView {
     box.replaceChildren(this.#heading(name));
     if (warnings.length > 0)
       box.append(make("p", { className: "warnings", role: "alert" }, ...withCode(warnings.join(" "))));
+    if (unreadTls?.length) box.append(tlsNotice(unreadTls, events.chooseFile));
+    if (report && entries.length + report.findings.length > 0) {
+      box.append(this.findings.element);
+      this.findings.show(report);
+    }
     if (entries.length > 0) box.append(this.#lanes.element, both);
     box.append(make("div", { className: "tools" }, this.pane.tools, make("span", { className: "soft" }, sum)));
     const withCodes = entries.filter(({ errorCode }) => errorCode !== undefined);
-    this.#filter(withCodes.find(hasProblem) ?? entries.find(hasProblem) ?? withCodes[0]);
+    const finding = report?.findings[0];
+    const evidence =
+      finding?.severity === "problem" ? entries.find(({ number }) => number === finding.evidence[0]) : undefined;
+    const first = evidence ?? withCodes.find(hasProblem) ?? entries.find(hasProblem) ?? withCodes[0];
+    this.#filter(first, evidence && { field: proofOf(finding!), scrolls: false });
     this.focus();
   }
 
@@ -87,40 +107,57 @@ export class ListingView {
 
   /** Shows the messages of an entry, if it's still selected. */
   showMessages(number: number, messages: readonly EntryMessage[]): void {
-    if (number === this.#selected?.number) this.pane.show(this.#selected, messages);
+    if (number !== this.#selected?.number) return;
+    this.pane.show(this.#selected, messages, this.#marked?.field);
+    if (this.#marked?.scrolls) this.pane.element.scrollIntoView({ block: "nearest" });
+  }
+
+  #showField(number: number, field: WantedField): void {
+    const entry = this.#listing.entries.find((own) => own.number === number);
+    if (!entry) return this.pane.say(`Exchange ${number} isn't in the list.`);
+    if (!this.#shown.includes(entry)) this.#showOnly(0, entry);
+    // The same entry has to be drawn again with another field.
+    this.#selected = undefined;
+    this.#select(entry, { field, scrolls: true });
+  }
+
+  /** Clears the query, and chooses a filter. */
+  #showOnly(filterIndex: number, entry?: Entry): void {
+    this.#query.value = "";
+    this.#switch.querySelectorAll("input")[filterIndex]!.checked = true;
+    this.#filter(entry);
   }
 
   #heading(name: string): HTMLElement {
     const facts = make("p");
-    const link = (text: string, filterIndex: number, entry?: Entry): HTMLElement => {
-      const show = (): void => {
-        this.#query.value = "";
-        this.#switch.querySelectorAll("input")[filterIndex]!.checked = true;
-        this.#filter(entry);
-      };
-      return button(text, show, { className: "link" });
-    };
+    const link = (text: string, filterIndex: number, entry?: Entry): HTMLElement =>
+      button(text, () => this.#showOnly(filterIndex, entry), { className: "link" });
     for (const { text, entry } of this.#listing.facts)
       facts.append(entry ? link(text, 0, entry) : make("span", {}, text));
     const failed = this.#listing.entries.filter(hasProblem).length;
-    if (failed > 0) facts.append(link(many(failed, "problem"), 1));
+    if (failed > 0)
+      facts.append(
+        link(this.#listing.report ? `${many(failed, "exchange")} with problems` : many(failed, "problem"), 1),
+      );
     const close = button("New", this.#events.close, { className: "button" });
     return make("div", { className: "paste" }, make("h1", {}, name), facts, close);
   }
 
-  #filter(wanted = this.#selected): void {
+  #filter(wanted = this.#selected, marked?: Marked): void {
     const { filters, noun } = KINDS[this.#listing.kind];
     const chosen = [...this.#switch.querySelectorAll("input")].findIndex(({ checked }) => checked);
     const passes = Object.values(filters)[chosen]!;
     this.#shown = findEntries(this.#listing, this.#query.value).filter(passes);
     this.#count.textContent = many(this.#shown.length, noun);
     this.#lanes.show(this.#shown);
-    this.#select(wanted && this.#shown.includes(wanted) ? wanted : this.#shown[0]);
+    this.#select(wanted && this.#shown.includes(wanted) ? wanted : this.#shown[0], marked);
   }
 
-  #select(entry: Entry | undefined): void {
-    if (entry && entry !== this.#selected) this.#events.load(entry.number);
+  #select(entry: Entry | undefined, marked?: Marked): void {
+    const isNew = entry !== this.#selected;
     this.#selected = entry;
+    if (isNew) this.#marked = marked;
+    if (entry && isNew) this.#events.load(entry.number);
     this.#list.show(this.#shown, entry);
     if (entry) this.#lanes.mark(entry);
     else this.pane.say("No results. Clear the filter to see all rows.");

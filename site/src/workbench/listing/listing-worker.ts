@@ -2,7 +2,10 @@
 import { ListedFile } from "./listed-file.ts";
 import type { EntryMessage, Listing } from "./listing.ts";
 
-/** A reply to the page. The page sends a file first, then numbers of entries. */
+/** The page sends a file first, then numbers of entries. */
+export type Request = { file: File; keylog: string | undefined } | number;
+
+/** A reply to the page. */
 export type Reply =
   | { progress: number }
   | { listing: Listing | undefined }
@@ -11,17 +14,18 @@ export type Reply =
 
 const reply: (message: Reply) => void = (message) => postMessage(message);
 let file: ListedFile;
-let newest: File | number;
+let newest: Request;
 let queue = Promise.resolve();
 
-addEventListener("message", ({ data }: MessageEvent<File | number>) => {
+addEventListener("message", ({ data }: MessageEvent<Request>) => {
   newest = data;
   queue = queue.then(() => handle(data)).catch((error: Error) => reply({ error: error.message }));
 });
 
-async function handle(request: File | number): Promise<void> {
+async function handle(request: Request): Promise<void> {
   if (request !== newest) return;
   if (typeof request === "number") return reply({ number: request, messages: await file.messagesOf(request) });
-  file = new ListedFile(request, (progress) => reply({ progress }));
+  file = new ListedFile(request.file, (progress) => reply({ progress }));
+  file.keylog = request.keylog;
   reply({ listing: await file.list() });
 }

@@ -1,3 +1,4 @@
+import type { Report } from "kafka-wire/internal/diagnosis";
 import type { ExchangeRow, SeekableFile } from "kafka-wire/internal/dissect";
 import type { Subject } from "kafka-wire/internal/edit";
 
@@ -12,6 +13,10 @@ export interface Listing {
   warnings: string[];
   /** Accounts for every byte. */
   sum: string;
+  /** The diagnosis of a capture. */
+  report?: Report;
+  /** The TLS connections that weren't read, each with its reason. */
+  unreadTls?: string[] | undefined;
 }
 
 /** An exchange of a capture, or a batch of a segment. */
@@ -49,6 +54,8 @@ export interface EntryMessage {
 /** A file that is being listed. Its chunks end early when there are enough entries. */
 export interface ListingInput extends SeekableFile {
   name: string;
+  /** TLS secrets, in the format of a key log. */
+  keylog: string | undefined;
   hasEnough: boolean;
   /** Gets each entry, and may keep its messages. */
   found(entry: Entry, messages: EntryMessage[]): void;

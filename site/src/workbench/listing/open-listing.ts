@@ -1,12 +1,18 @@
 import { loadCodecs } from "kafka-wire/internal/compression";
 import { loadWords } from "../words.ts";
+import { loadFindingStyles } from "./finding-styles.ts";
+import { allKeys } from "./key-logs.ts";
 import { type ListingEvents, ListingView } from "./listing-view.ts";
-import type { Reply } from "./listing-worker.ts";
+import type { Reply, Request } from "./listing-worker.ts";
+
+export { takeKeyLogs } from "./key-logs.ts";
 
 /** The page around a listing. */
 export interface ListingHost extends Omit<ListingEvents, "load"> {
   /** Stops reading and releases the file. */
   signal: AbortSignal;
+  /** Files that came with this one, and aren't read. */
+  skipped: readonly File[];
   progress(text: string): void;
   /** Shows the element for the listing, and returns it. */
   show(): HTMLElement;
@@ -17,7 +23,7 @@ export interface ListingHost extends Omit<ListingEvents, "load"> {
  * @throws Error if the browser can't read the file
  */
 export async function openListing(file: File, host: ListingHost): Promise<ListingView | undefined> {
-  await Promise.all([loadWords(), loadCodecs()]);
+  await Promise.all([loadWords(), loadCodecs(), loadFindingStyles()]);
   host.signal.throwIfAborted();
   const { promise, resolve, reject } = Promise.withResolvers<ListingView | undefined>();
   const worker = new Worker(new URL("./listing-worker.ts", import.meta.url), { type: "module" });
@@ -27,6 +33,10 @@ export async function openListing(file: File, host: ListingHost): Promise<Listin
   worker.onmessage = ({ data: reply }: MessageEvent<Reply>) => {
     if ("messages" in reply) view?.showMessages(reply.number, reply.messages);
     else if ("listing" in reply) {
+      if (host.skipped.length > 0)
+        reply.listing?.warnings.push(
+          "Only this file was read. To read several as one, run `kwire diagnose FILE…` or `kwire capture FILE…`.",
+        );
       view = reply.listing && new ListingView(host.show(), file.name, reply.listing, { ...host, load });
       resolve(view);
     } else if ("error" in reply) {
@@ -41,8 +51,9 @@ export async function openListing(file: File, host: ListingHost): Promise<Listin
   host.signal.addEventListener("abort", () => {
     worker.onmessage = null;
     worker.terminate();
+    view?.findings.destroy();
     reject(host.signal.reason);
   });
-  worker.postMessage(file);
+  worker.postMessage({ file, keylog: allKeys() } satisfies Request);
   return promise;
 }
