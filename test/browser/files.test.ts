@@ -56,7 +56,9 @@ test("every link has a target", () => {
       const file = link === "" ? join(DIST, page) : /(^|\/)(\.\.?)?$/.test(link!) ? join(target, "index.html") : target;
       // A message for the workbench is in the address itself.
       const guide = hash?.startsWith("guide=") && existsSync(join(DIST, `guides/${hash.slice(6)}.pcap`));
-      const isThere = !hash || guide || (hash.startsWith("m=") ? readShare(hash) !== undefined : idsOf(file).has(hash));
+      const incident = hash?.startsWith("incident=") && existsSync(join(DIST, `troubleshoot/${hash.slice(9)}.pcap.gz`));
+      const isThere =
+        !hash || guide || incident || (hash.startsWith("m=") ? readShare(hash) !== undefined : idsOf(file).has(hash));
       if (!existsSync(file) || !isThere) broken.push(`${page}: ${link}#${hash ?? ""}`);
     }
   }

@@ -19,7 +19,7 @@ export const ROOT = "../../";
 const inline = (text: string): string => inlineHtml(text, ROOT);
 
 /** The content of a guide's page. */
-export function guideHtml(guide: Guide): string {
+export function guideHtml(guide: Pick<Guide, "parts" | "ends">): string {
   let number = 0;
   return guide.parts
     .map((part) => {

@@ -13,6 +13,7 @@ import { entries as entryPoints } from "../lib/library/entries.ts";
 import { summaryOf } from "../lib/library/export-html.ts";
 import { types } from "../lib/types.ts";
 import { type ManualPage, manual } from "../manual/pages.ts";
+import { incidents } from "../troubleshoot/incidents.ts";
 import type { Entry } from "./entry.ts";
 
 const MAX_ABOUT = 90;
@@ -74,6 +75,17 @@ export const searchEntries: readonly Entry[] = [
       fact: "",
       url: `gotchas/#${id}`,
       words: text.replaceAll("`", ""),
+    }),
+  ),
+  ...incidents.map(
+    ({ id, title, lead, aliases, logs, symptom, fixes }): Entry => ({
+      kind: "Troubleshoot",
+      title,
+      about: firstSentence(lead),
+      fact: "",
+      url: `troubleshoot/${id}/`,
+      aliases: [id, ...aliases],
+      words: [...logs.map(([, line]) => line), codeIn([lead, symptom, ...fixes].join(" "))].join(" "),
     }),
   ),
   ...kips.map(
@@ -159,6 +171,10 @@ function pageEntries(): Entry[] {
       "pcapng",
       "capture",
       "tcpdump",
+    ]),
+    page("Troubleshoot", "Common incidents: symptom, bytes and fix.", "troubleshoot/", [
+      "troubleshooting",
+      "incidents",
     ]),
     page("Gotchas", "Common mistakes with the protocol.", "gotchas/", ["pitfalls", "mistakes"]),
     page("Named values", "Enumerations and bit fields.", "values/", ["enums", "constants"]),

@@ -12,7 +12,7 @@ export function opinionVerdict(
   { notes, opinions, frames }: Recognized,
   choose: (other: Opinion) => void,
 ): VerdictText {
-  const { title, certainty, faults, why, advice, fix, message } = opinion;
+  const { title, certainty, faults, why, advice, fix, page, message } = opinion;
   const isSure = certainty === "certain" || certainty === "likely";
   const verdict: VerdictText = {
     state: faults.length > 0 || fix ? "wrong" : isSure ? "fits" : "unsure",
@@ -20,6 +20,7 @@ export function opinionVerdict(
     sentences: [...faults.slice(0, 1), ...notes, ...why, ...advice, ...faults.slice(1, 4)],
     hasMessage: message !== undefined,
   };
+  if (page) verdict.page = { href: `../${page}`, text: "Troubleshoot this" };
   const choice = (other: Opinion, about: string): Choice => ({
     title: other.title,
     about,

@@ -4,6 +4,8 @@ import { explain, type Verdict } from "kafka-wire/internal/recognize";
 
 /** One thing that the input may be, as data that can be sent between threads. */
 export interface Opinion extends Pick<Verdict, "title" | "certainty" | "faults" | "why" | "advice" | "fix"> {
+  /** The page on the incident that it's a symptom of, from the site's root. */
+  page: string | undefined;
   /** The message, if the input has one. */
   message: { subject: Subject; bytes: Uint8Array } | undefined;
 }
@@ -38,12 +40,14 @@ export function recognize(input: string | Uint8Array, expected: Expected): Recog
 }
 
 function opinionOf({ title, certainty, faults, why, advice, fix, reading, decoded }: Verdict): Opinion {
+  const page = /troubleshoot\/[\w-]+\/$/.exec(advice.at(-1) ?? "")?.[0];
   return {
     title,
     certainty,
     faults,
     why,
-    advice,
+    advice: page ? advice.slice(0, -1) : advice,
+    page,
     fix,
     message: reading && decoded && { subject: reading, bytes: decoded.bytes },
   };

@@ -1,7 +1,7 @@
 import type { Catalog } from "../../core/catalog/index.ts";
 import { errorsIn } from "./error-texts.ts";
 import { type Verdict, verdictOf } from "./explanation.ts";
-import { incidentAdvice } from "./incidents.ts";
+import { withIncidents } from "./incidents.ts";
 import { LOG_RULES, WRONG_SIZE } from "./log-rules.ts";
 import { bytesText, explainSize } from "./numbers.ts";
 
@@ -29,7 +29,7 @@ export function explainText(catalog: Catalog, text: string): Verdict[] {
   const verdicts = [...sizes, ...rules, ...codes.map((code) => errorVerdict(catalog, code))]
     .filter(({ title }, i, all) => all.findIndex((other) => other.title === title) === i)
     .slice(0, MAX_VERDICTS);
-  return verdicts.map((verdict) => ({ ...verdict, advice: [...verdict.advice, ...incidentAdvice(verdict, text)] }));
+  return withIncidents(verdicts, text);
 }
 
 function numbersIn(text: string, pattern: RegExp): number[] {

@@ -1,0 +1,162 @@
+import type { Incident } from "./incident.ts";
+
+/** Incidents that keep a client from using a broker at all. */
+export const CONNECTION_INCIDENTS: readonly Incident[] = [
+  {
+    id: "advertised-address",
+    title: "Clients can't reach the advertised address",
+    lead: "The first connection works, but all later ones fail. A client only uses your bootstrap address to ask for the brokers. Then it connects to the addresses in the response.",
+    aliases: ["advertised.listeners", "connection refused", "docker", "broker may not be available"],
+    logs: [
+      ["Java", "Connection to node 1 (localhost/127.0.0.1:9092) could not be established."],
+      ["franz-go", "unable to open connection to broker; addr: 127.0.0.1:21415 … connection refused"],
+    ],
+    symptom: "The log has an address that you never configured. That is common with Docker, Kubernetes and NAT.",
+    capture: "advertised-address-franz",
+    proofs: [
+      {
+        title: "Metadata names another port",
+        evidence: 0,
+        direction: "response",
+        fields: ["nodeId", "host", "port"],
+        text: "The client asked at port 21414. The broker says that it is at port 21415, where nothing listens. No response has an error code.",
+      },
+    ],
+    fixes: [
+      "Set `advertised.listeners` on the broker to a host and port that the client can reach.",
+      "If clients are in two networks, such as inside and outside Docker, give each network its own listener.",
+    ],
+    normal: "The bootstrap address often differs from the advertised one. That is fine if the client can reach both.",
+  },
+  {
+    id: "tls-mismatch",
+    title: "Only one side uses TLS",
+    lead: "A client with TLS connects to a plain listener, or the other way around. Each side reads the other's first bytes as its own protocol, and closes the connection.",
+    aliases: ["security.protocol", "ssl mismatch", "wrong port"],
+    logs: [
+      ["Broker", "Invalid receive (size = 369295617 larger than 104857600)"],
+      ["franz-go", "invalid large response size 352518912 > limit 104857600"],
+      ["librdkafka", "Disconnected while requesting ApiVersion"],
+    ],
+    symptom:
+      "The huge size is the start of a TLS record: `16 03 01 01` is a ClientHello, and `15 03 03 00` is an alert.",
+    capture: "tls-mismatch-kcat",
+    proofs: [
+      {
+        title: "A plain request at a TLS port",
+        evidence: 0,
+        direction: "request",
+        fields: ["size", "requestApiKey", "clientId"],
+        text: "The broker expects a ClientHello, and gets an ApiVersions request. It replies with the TLS alert `15 03 03 00 02 02 50`.",
+      },
+    ],
+    fixes: [
+      "Set `security.protocol` in the client to the protocol of the listener: `PLAINTEXT`, `SSL`, `SASL_PLAINTEXT` or `SASL_SSL`.",
+      "Or use the port of the other listener. `listener.security.protocol.map` on the broker says which has TLS.",
+    ],
+    normal:
+      "A health check may connect and send nothing. If the handshake completes, both sides use TLS: [read it with a key log](docs/tls/).",
+  },
+  {
+    id: "auth-failed",
+    title: "A client can't log in",
+    lead: "The broker rejects the SASL login and closes the connection. The client usually tries again with the same credentials.",
+    aliases: ["wrong password", "invalid credentials", "login failed"],
+    logs: [
+      ["Java", "Connection to node -1 (localhost/127.0.0.1:9093) failed authentication due to: …"],
+      ["franz-go", "unable to initialize sasl; broker: seed_0, err: SASL_AUTHENTICATION_FAILED"],
+    ],
+    symptom: "The broker doesn't say whether the user or the password is wrong.",
+    capture: "auth-failed-franz",
+    proofs: [
+      {
+        title: "SaslAuthenticate fails",
+        evidence: 0,
+        direction: "response",
+        fields: ["errorCode"],
+        text: "Error 58 is SASL_AUTHENTICATION_FAILED. With SCRAM, a wrong password passes the first step and fails in the second.",
+      },
+    ],
+    fixes: [
+      "Correct the user and the password: `sasl.jaas.config` in Java, `sasl.username` and `sasl.password` in librdkafka.",
+      "Check `sasl.mechanism`. A user for SCRAM-SHA-256 doesn't exist for SCRAM-SHA-512.",
+    ],
+    normal:
+      "SCRAM always needs two SaslAuthenticate requests. The guide on [authentication](guides/authentication/) shows both.",
+  },
+  {
+    id: "not-authorized",
+    title: "A client lacks an ACL",
+    lead: "The login works, but the user may not use a topic, a group or a transactional ID. The client often fails before it sends a record.",
+    aliases: ["not authorized", "permission denied", "missing acl"],
+    logs: [["franz-go", "TOPIC_AUTHORIZATION_FAILED: Not authorized to access topics"]],
+    symptom:
+      "You get this error for a topic that doesn't exist too, because the broker doesn't tell you which topics it has.",
+    capture: "not-authorized-franz",
+    proofs: [
+      {
+        title: "Metadata refuses the topic",
+        evidence: 0,
+        direction: "response",
+        fields: ["topics[0].errorCode", "topics[0].name"],
+        text: "Error 29 is TOPIC_AUTHORIZATION_FAILED. The client gets no partitions, so no Produce request follows.",
+      },
+    ],
+    fixes: [
+      "For a producer, run `kafka-acls.sh --add --allow-principal User:NAME --producer --topic TOPIC`.",
+      "For a consumer, use `--consumer --topic TOPIC --group GROUP`. Transactions also need `--transactional-id`.",
+    ],
+    normal: "Admin tools try what they may describe or list, and hide the rest.",
+  },
+  {
+    id: "unknown-topic",
+    title: "A topic doesn't exist",
+    lead: "A client waits for a topic that the cluster doesn't have. The error can be retried, so a wrong name looks like a timeout.",
+    aliases: ["topic not found", "not present in metadata"],
+    logs: [
+      ["Java", "Topic user-event not present in metadata after 60000 ms."],
+      ["franz-go", "UNKNOWN_TOPIC_OR_PARTITION: This server does not host this topic-partition."],
+    ],
+    symptom: "In Java, `send()` blocks for `max.block.ms`. A consumer gets no records.",
+    capture: "unknown-topic-franz",
+    proofs: [
+      {
+        title: "Metadata doesn't know the name",
+        evidence: 0,
+        direction: "response",
+        fields: ["topics[0].errorCode", "topics[0].name"],
+        text: "Error 3 is UNKNOWN_TOPIC_OR_PARTITION. Another client in this capture reads `user-events`, with an s.",
+      },
+    ],
+    fixes: [
+      "Compare the name with `kafka-topics.sh --list`, and check that the client uses the right cluster.",
+      "If the name is right, run `kafka-topics.sh --create --topic TOPIC`.",
+    ],
+    normal: "A topic that is created on first use gives the same error for a moment.",
+  },
+  {
+    id: "broker-stalled",
+    title: "A broker responds to nobody",
+    lead: "All clients of one broker time out at the same moment. Then the responses arrive together, and everything works again.",
+    aliases: ["gc pause", "slow broker", "latency spike", "broker hangs"],
+    logs: [["Java", "Disconnecting from node 1 due to request timeout."]],
+    symptom:
+      "Clients with longer timeouts log nothing. A stall can cause [duplicates](troubleshoot/duplicates/) and rebalances.",
+    capture: "broker-stalled-franz",
+    proofs: [
+      {
+        title: "A normal response, seconds late",
+        evidence: 0,
+        direction: "response",
+        fields: ["correlationId", "throttleTimeMs"],
+        text: "The throttle time is 0, so no quota caused the delay. Only the times in the capture show the stall.",
+      },
+    ],
+    fixes: [
+      "Look for a pause at that time in the broker's GC log. Then check its disk, its swap and the CPU limit of its container.",
+      "To rule out the network, capture on the broker's host.",
+    ],
+    normal:
+      "Fetch waits for records up to `maxWaitMs`, and JoinGroup waits for the other members. Produce with acks=0 gets no response.",
+  },
+];

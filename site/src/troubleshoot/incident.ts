@@ -1,0 +1,30 @@
+/** A page under "Troubleshoot". Its texts have the same marks as those of a guide. */
+export interface Incident {
+  /** The ID of its check in `kwire diagnose`. */
+  id: string;
+  title: string;
+  /** What goes wrong. The first sentence is for lists. */
+  lead: string;
+  /** What people search for. */
+  aliases: readonly string[];
+  /** What programs log, and then what else you notice. */
+  logs: readonly (readonly [program: string, line: string])[];
+  symptom: string;
+  /** A recording of a real broker in `test/diagnosis/data/`, without its extension. */
+  capture: string;
+  proofs: readonly Proof[];
+  fixes: readonly string[];
+  /** Healthy traffic that looks alike. */
+  normal: string;
+}
+
+/** A message of the capture that shows the incident. */
+interface Proof {
+  title: string;
+  /** Its index in the evidence of the finding. */
+  evidence: number;
+  direction: "request" | "response";
+  /** The ends of the paths of the fields to show. */
+  fields: readonly string[];
+  text: string;
+}

@@ -1,0 +1,51 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { openSource } from "kafka-wire/internal/analysis";
+import { diagnoseFiles, plotHtml, plotOf, type ShownFinding } from "kafka-wire/internal/diagnosis";
+import { CaptureFiles, type Exchange } from "kafka-wire/internal/dissect";
+import { type Excerpt, excerpt } from "../guides/guide.ts";
+import { catalog, frameOf } from "../guides/message.ts";
+import { ROOT } from "../lib/library/module.ts";
+import type { Incident } from "./incident.ts";
+
+/** What an incident's page takes from its capture. */
+interface Recording {
+  finding: ShownFinding;
+  /** As HTML. */
+  picture: string;
+  excerpts: Excerpt[];
+}
+
+/** Returns the capture of an incident, as gzip. */
+export function captureOf({ capture }: Incident): Uint8Array<ArrayBuffer> {
+  return readFileSync(join(ROOT, `test/diagnosis/data/${capture}.pcap.gz`));
+}
+
+/**
+ * Diagnoses the capture of an incident, and finds the messages that its page shows.
+ * @throws Error if the capture doesn't have the incident
+ */
+export async function recordingOf(incident: Incident): Promise<Recording> {
+  const file = await openSource(captureOf(incident));
+  const report = await diagnoseFiles([file], { catalog });
+  const finding = report.findings.find(({ id }) => id === incident.id);
+  if (!finding) throw new Error(`${incident.capture}: expected ${incident.id}, got "${report.headline}"`);
+  const exchanges = new Map<number, Exchange>();
+  const traffic = new CaptureFiles([file], {
+    catalog,
+    bytes: "owned",
+    findsNames: false,
+    onError(error) {
+      throw error;
+    },
+    onEvent: (event) => event.kind === "exchange" && exchanges.set(event.exchange.number, event.exchange),
+  });
+  for await (const _ of traffic.read());
+  const excerpts = incident.proofs.map(({ title, evidence, direction, fields, text }, i) => {
+    const { apiName, apiVersion, clientId, sent, received } = exchanges.get(finding.evidence[evidence]!)!;
+    const { bytes } = (direction === "request" ? sent : received)!.frame!;
+    const message = frameOf(apiName!, direction, apiVersion, bytes);
+    return excerpt(`proof-${i + 1}`, title, message, fields, [text], [clientId!, "broker"]);
+  });
+  return { finding, picture: plotHtml(plotOf(finding.picture, report)), excerpts };
+}
