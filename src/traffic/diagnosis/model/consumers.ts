@@ -97,7 +97,7 @@ export class Consumers {
         const offset = client.hasGaps && reader.askedIn !== exchange.number ? undefined : reader.offset;
         reader.isReadCommitted = request.isolationLevel === 1;
         reader.maxWaitMs = request.maxWaitMs;
-        if (offset !== undefined) reader.fetched.add(timeOf(exchange), offset, exchange.number);
+        if (offset !== undefined) reader.fetched.advance(timeOf(exchange), offset, exchange.number);
         if (errorCode === errorCodes.OFFSET_OUT_OF_RANGE && offset !== undefined)
           reader.reset ??= { from: offset, to: undefined, evidence: [exchange.number] };
         if (errorCode !== 0) continue;
@@ -118,7 +118,7 @@ export class Consumers {
         reader.group ??= request.groupId;
         reader.isMixed ||= reader.group !== request.groupId;
         if (committedOffset >= 0n && reader.group === request.groupId)
-          reader.committed.add(timeOf(exchange), Number(committedOffset), exchange.number);
+          reader.committed.advance(timeOf(exchange), Number(committedOffset), exchange.number);
       }
   }
 

@@ -34,6 +34,11 @@ export class Series {
     if (numbers.length > 3 * this.#limit) this.#thin(keepsPeaks);
   }
 
+  /** Like `add`, unless the point is older than the last one. After a lost packet, an exchange can be read much later. */
+  advance(time: number, value: number, exchange: number): void {
+    if (time >= (this.#numbers.at(-3) ?? 0)) this.add(time, value, exchange);
+  }
+
   /** Estimates the value at a time from the points around it. NaN if there are none. */
   at(time: number): number {
     const numbers = this.#numbers;
