@@ -20,7 +20,6 @@ import { KwireError } from "kafka-wire/internal/error";
 import type { Fix } from "kafka-wire/internal/recognize";
 import { foundText } from "kafka-wire/internal/render";
 import { editedBytes } from "kafka-wire/internal/wire";
-import { brokerFileVerdict } from "../workbench/broker-file.ts";
 import { Editor } from "../workbench/editor.ts";
 import { ExpectedFields } from "../workbench/expected-fields.ts";
 import type { ListingView } from "../workbench/listing/listing-view.ts";
@@ -210,22 +209,17 @@ async function openFile(name: string, source: File | Promise<File>, more: File[]
   showOnly("bench");
   byId("input-is").textContent = name;
   byId("input-text").textContent = "";
-  const other = brokerFileVerdict(name);
-  if (other) return tell(other);
   progress("Reading the file");
   try {
-    const [first, { openListing, takeKeyLogs }] = await Promise.all([
+    const [first, { brokerFileVerdict, KEY_LOG_VERDICT, openListing, takeKeyLogs }] = await Promise.all([
       source,
       import("../workbench/listing/open-listing.ts"),
     ]);
     const [given = previous, ...skipped] = await takeKeyLogs([first, ...more]);
     signal.throwIfAborted();
-    if (!given)
-      return tell({
-        state: "fits",
-        title: "TLS key log",
-        sentences: ["Now drop the capture on this page, or choose New to open it."],
-      });
+    if (!given) return tell(KEY_LOG_VERDICT);
+    const other = brokerFileVerdict(given.name);
+    if (other) return tell(other);
     listed = given;
     listing = await openListing(given, {
       signal,

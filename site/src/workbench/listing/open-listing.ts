@@ -5,7 +5,8 @@ import { allKeys } from "./key-logs.ts";
 import { type ListingEvents, ListingView } from "./listing-view.ts";
 import type { Reply, Request } from "./listing-worker.ts";
 
-export { takeKeyLogs } from "./key-logs.ts";
+export { brokerFileVerdict } from "../broker-file.ts";
+export { KEY_LOG_VERDICT, takeKeyLogs } from "./key-logs.ts";
 
 /** The page around a listing. */
 export interface ListingHost extends Omit<ListingEvents, "load"> {
