@@ -2,7 +2,7 @@ import { LITERALS } from "kafka-wire/internal/render";
 import { fromHex } from "kafka-wire/internal/wire";
 import { button, make } from "../workbench/dom.ts";
 
-/** Adds buttons that copy the bytes of a message: as hex, or in the form that somebody needs for code. */
+/** Adds buttons that copy the bytes of a message: as hex, or in the form that somebody needs for code. A request also gets "Send". */
 export function addCopying(): void {
   for (const actions of document.querySelectorAll<HTMLElement>(".actions[data-for]")) {
     const said = make("output");
@@ -18,14 +18,23 @@ export function addCopying(): void {
       form.value = "";
     });
     actions.querySelector("a[download]")?.before(hex, form);
+    if (actions.dataset.for === "request") actions.prepend(button("Send", send));
     actions.append(said);
   }
 }
 
+async function send(): Promise<void> {
+  (await import("../send/send-dialog.ts")).openSendDialog(fromHex(shownSample("request").dataset.hex!)!);
+}
+
+function shownSample(id: string): HTMLElement {
+  const own = [...document.querySelectorAll<HTMLElement>("[data-hex]")];
+  return own.find((box) => box.offsetParent !== null && box.dataset.m!.endsWith(id))!;
+}
+
 /** The bytes of the sample that is shown. */
 function textOf(id: string, form: string): string {
-  const own = [...document.querySelectorAll<HTMLElement>("[data-hex]")];
-  const { dataset } = own.find((box) => box.offsetParent !== null && box.dataset.m!.endsWith(id))!;
+  const { dataset } = shownSample(id);
   const write = LITERALS[form as keyof typeof LITERALS];
   return write ? write(fromHex(dataset.hex!)!) : `echo ${dataset.hex} | ${dataset.command}`;
 }

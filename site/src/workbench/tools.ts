@@ -32,6 +32,11 @@ export function toolsOf(catalog: Catalog, editor: Editor, about: About): HTMLEle
   const said = make("output");
   const { subject } = editor.doc;
   const tools = exportTools(catalog, editor, said, about);
+  if (subject.kind === "frame" && subject.direction === "request") {
+    const send = async (): Promise<void> =>
+      (await import("../send/send-dialog.ts")).openSendDialog(editor.doc.bytes, subject.sizePrefix);
+    tools.push(button("Send", send, { className: "link" }));
+  }
   if (subject.kind !== "records") {
     const name = subject.kind === "message" ? subject.name : catalog.api(subject.api)[subject.direction].name;
     const versions = catalog.versions(name).map((version) => [String(version), `v${version}`] as const);

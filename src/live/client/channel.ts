@@ -43,6 +43,11 @@ export class Channel {
     this.#clientId = clientId;
   }
 
+  /** Whether bytes came after the last response that was read. */
+  get hasUnreadBytes(): boolean {
+    return this.#heldBytes > 0;
+  }
+
   /** Returns the header for a new request. */
   nextHeader(): { correlationId: number; clientId: string } {
     return { correlationId: ++this.#correlationId, clientId: this.#clientId };

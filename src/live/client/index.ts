@@ -5,7 +5,7 @@ export { type ApiVersionsBody, askVersions, commonVersions, SOFTWARE } from "./a
 export { Channel, ChannelError } from "./channel.ts";
 export { type BrokerConnection, connect } from "./connect.ts";
 export { checkCorrelation, decodeResponse, type Outgoing, outgoingOf, splitRequests } from "./outgoing.ts";
-export { checkReadOnly } from "./read-only.ts";
+export { checkReadOnly, effectOf } from "./read-only.ts";
 export { readPem, readText } from "./small-files.ts";
 export { type Reached, surveyBrokers } from "./survey.ts";
 export { type BrokerOptions, explainClose, openChannel, type Target, targetOf } from "./target.ts";

@@ -1,0 +1,93 @@
+import type { IncomingMessage, RequestListener, ServerResponse } from "node:http";
+import { KwireError } from "../../core/error/index.ts";
+import {
+  decodeResponse,
+  effectOf,
+  explainClose,
+  openChannel,
+  splitRequests,
+  type Target,
+} from "../../live/client/index.ts";
+import { createToken, hasOwnOrigin, hasToken } from "./guards.ts";
+import { refuse } from "./local-server.ts";
+
+const MAX_REQUEST_BYTES = 16 << 20;
+
+/**
+ * The link opens this page, which stores the token for all pages of the site and goes on. Browsers keep that storage
+ * apart for each port, unlike cookies.
+ */
+const ENTRY_PAGE = `<!doctype html><title>kwire</title><script>
+const [, token, page] = /^#(\\w*)\\/?(.*)/.exec(location.hash) ?? ["", "", ""];
+if (token) localStorage.setItem("broker-token", token);
+location.replace(location.origin + "/" + page);
+</script>`;
+
+/** Lets the site's pages send requests to one broker. */
+export interface BrokerRelay {
+  /** The start of the link, from the site's root. The page to open follows it. */
+  entry: string;
+  /** Whether a request is for this relay. The site has no folder of that name, so its service worker stays out. */
+  handles(request: IncomingMessage): boolean;
+  listener: RequestListener;
+}
+
+/** Relays requests of those who have the link. Nothing in them can change the target, or permit writes. */
+export function relayTo(target: Target): BrokerRelay {
+  const token = createToken();
+  const listener: RequestListener = (request, response) => {
+    response.setHeader("Cache-Control", "no-store");
+    const route = `${request.method} ${request.url}`;
+    if (route === "GET /broker/open")
+      return void response.writeHead(200, { "Content-Type": "text/html" }).end(ENTRY_PAGE);
+    if (!hasOwnOrigin(request)) return refuse(response, 403, "Other sites may not send requests.");
+    if (!hasToken(request, token)) return refuse(response, 401, "Open the link that kwire serve printed.");
+    if (route !== "POST /broker/send" && route !== "POST /broker/send?confirmed")
+      return refuse(response, 404, "Expected POST /broker/send.");
+    response.setHeader("Kwire-Broker", target.endpoint.text);
+    relay(target, request, response).catch(async (error) => {
+      refuse(response, 502, ((await explainClose(target, error)) as Error).message);
+    });
+  };
+  return { entry: `broker/open#${token}/`, handles: ({ url }) => url!.startsWith("/broker/"), listener };
+}
+
+async function relay(target: Target, request: IncomingMessage, response: ServerResponse): Promise<void> {
+  const bytes = await bodyOf(request);
+  if (!bytes?.length) return refuse(response, 400, "Expected a request of at most 16 MiB.");
+  const frames = splitRequests(bytes);
+  const effect = frames.map(effectOf).find(Boolean);
+  if (effect && !target.write) return refuse(response, 403, `${effect}. To send it, start kwire serve with --write.`);
+  // The page asks first, because the bytes can come from a share link.
+  if (effect && !request.url!.endsWith("?confirmed")) return refuse(response, 409, `${effect}.`);
+  const channel = await openChannel(target);
+  try {
+    await channel.write(bytes);
+    const first = frames.find(({ hasResponse }) => hasResponse);
+    if (!first) {
+      await channel.flush();
+      return void response.writeHead(204).end();
+    }
+    const reply = await channel.read();
+    const frame = decodeResponse(first, reply);
+    if (!frame)
+      throw new KwireError("it responded, but kwire doesn't know this API or version", {
+        code: "unknown-version",
+        location: channel.address,
+      });
+    const message = { "Kwire-Api": frame.api.name, "Kwire-Version": frame.version };
+    response.writeHead(200, { "Content-Type": "application/octet-stream", ...message }).end(reply);
+  } finally {
+    channel.close();
+  }
+}
+
+async function bodyOf(request: IncomingMessage): Promise<Uint8Array | undefined> {
+  const chunks: Buffer[] = [];
+  let size = 0;
+  for await (const chunk of request) {
+    size += chunk.length;
+    if (size <= MAX_REQUEST_BYTES) chunks.push(chunk);
+  }
+  return size <= MAX_REQUEST_BYTES ? Buffer.concat(chunks) : undefined;
+}

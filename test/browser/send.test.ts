@@ -1,0 +1,81 @@
+/// <reference lib="dom" />
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import type { Browser, Page } from "playwright-core";
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { serveDirectory } from "../../scripts/lib/serve-directory.ts";
+import { startExample, startServer, type TestBroker } from "../client/brokers.ts";
+import { dial } from "../tap/sockets.ts";
+import { launchBrowser } from "./open-site.ts";
+
+const KWIRE = new URL("../../dist/bin/kwire.cjs", import.meta.url).pathname;
+const POLL = { timeout: 30_000 };
+
+let browser: Browser;
+let mock: TestBroker;
+let broker: TestBroker;
+let connections = 0;
+
+beforeAll(async () => {
+  [browser, mock] = await Promise.all([launchBrowser(), startExample()]);
+  broker = await startServer((socket) => {
+    connections++;
+    socket.pipe(dial(mock.to)).pipe(socket);
+  });
+});
+afterAll(async () => {
+  await browser?.close();
+  for (const server of [broker, mock]) server?.[Symbol.dispose]();
+});
+
+/** Runs `kwire serve`, opens its link, and goes to a page. */
+async function visit(path: string, ...flags: string[]): Promise<Page> {
+  const server = spawn(process.execPath, [KWIRE, "serve", "--port", "0", "--no-open", ...flags]);
+  const page = await browser.newPage();
+  onTestFinished(async () => {
+    server.kill();
+    await page.close();
+  });
+  page.on("pageerror", (error) => expect.fail(String(error)));
+  const link = String((await once(server.stdout, "data"))[0]).trim();
+  await page.goto(link);
+  await page.waitForURL(new URL("/", link).href);
+  await page.goto(new URL(`/${path}`, link).href);
+  return page;
+}
+
+const press = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).click();
+const dialogOf = (page: Page) => () => page.getByRole("dialog", { name: "Send" }).textContent();
+
+test("a reference page shows the broker's response, and refuses a write", async () => {
+  const page = await visit("Metadata/v12/", "--to", broker.to);
+  await press(page, "Send");
+  await expect.poll(dialogOf(page), POLL).toMatch(/Response from 127[\s\S]*bytes fit[\s\S]*Host[\s\S]*"127\.0\.0\.1"/);
+  await page.goto(new URL("/DeleteGroups/v2/", page.url()).href);
+  await press(page, "Send");
+  await expect.poll(dialogOf(page), POLL).toContain("start kwire serve with --write");
+});
+
+test("a share link sends nothing until you press Send and confirm", async () => {
+  const page = await visit("DeleteGroups/v2/", "--to", broker.to, "--write");
+  const before = connections;
+  await page.getByRole("link", { name: "Edit these bytes" }).first().click();
+  await page.waitForURL(/workbench/);
+  await press(page, "Send");
+  await expect.poll(dialogOf(page), POLL).toContain("DeleteGroups can change the cluster");
+  expect(connections).toBe(before);
+  await press(page, "Send anyway");
+  await expect.poll(dialogOf(page), POLL).toContain("GROUP_ID_NOT_FOUND");
+  expect(connections).toBe(before + 1);
+});
+
+test("without --to, the page offers the command", async () => {
+  const site = await serveDirectory(new URL("../../site/dist", import.meta.url).pathname, { port: 0 });
+  onTestFinished(site.close);
+  const page = await browser.newPage();
+  await page.goto(`${site.url}ListGroups/v0/`);
+  await press(page, "Send");
+  expect(await page.getByRole("textbox", { name: "Command" }).inputValue()).toBe(
+    "echo 0000000a00100000000000000000 | kwire send --to localhost:9092",
+  );
+});
