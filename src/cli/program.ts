@@ -37,6 +37,7 @@ const COMMANDS: Readonly<Record<string, () => Promise<Adder>>> = {
   diagnose: async () => (await import("./commands/diagnose/diagnose.ts")).addDiagnose,
   tap: async () => (await import("./commands/tap/tap.ts")).addTap,
   send: async () => (await import("./commands/send/send.ts")).addSend,
+  conformance: async () => (await import("./commands/conformance/conformance.ts")).addConformance,
   log: async () => (await import("./commands/log/log.ts")).addLog,
   explain: async () => (await import("./commands/explain.ts")).addExplain,
   errors: async () => (await import("./commands/errors.ts")).addErrors,

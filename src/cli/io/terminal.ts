@@ -103,6 +103,14 @@ export class Terminal {
     stderr.write(done < total ? `${percent} %\r` : "     \r");
   }
 
+  /** Shows a line that the next one replaces; an empty one removes it. Returns false if that needs a terminal. */
+  showStatus(line: string): boolean {
+    const { stderr } = this.#streams;
+    const width = (stderr.columns || 80) - 1;
+    if (stderr.isTTY) stderr.write(`${toPrintable(line, false).slice(0, width).padEnd(width)}\r`);
+    return stderr.isTTY === true;
+  }
+
   /** Writes a warning to standard error. */
   warn(text: string): void {
     this.note(`${style("yellow", "warning")}: ${text}`);

@@ -1,0 +1,71 @@
+// Records the responses of real Kafka brokers that `kwire conformance` expects. Needs Java 17 and Maven.
+// Run: node scripts/record-conformance.ts
+import { execFileSync } from "node:child_process";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { type Target, targetOf } from "../src/live/client/index.ts";
+import type { Expectations, Recording } from "../src/live/conformance/expectations.ts";
+import { runConformance } from "../src/live/conformance/index.ts";
+
+const RELEASES = ["3.9.2", "4.4.0"];
+const BROKER = join(import.meta.dirname, "../test/live-broker/broker.sh");
+const FILE = join(import.meta.dirname, "../src/live/conformance/recorded.json");
+/** At the level `bytes`, the rows are only shown. */
+const SHOWN_ROWS = 16;
+
+const recordings = new Map<string, Recording>();
+const problems: string[] = [];
+const scenarioOf = (id: string): string => id.slice(0, id.lastIndexOf("/"));
+
+/** Runs the checks again and again, each time one version lower, until no version is new. */
+async function record(release: string, target: Target): Promise<void> {
+  const first = new Map<string, string>();
+  let unfinished = new Set<string>();
+  const expectations: Expectations = (id, version, seen) => {
+    const isBytes = id.startsWith("bytes/");
+    const rows = isBytes ? Object.fromEntries(Object.entries(seen).slice(0, SHOWN_ROWS)) : seen;
+    const key = `${id} ${JSON.stringify(rows)}`;
+    const earlier = first.get(`${id} ${version}`);
+    if (earlier === undefined) {
+      first.set(`${id} ${version}`, key);
+      const recording = recordings.get(key) ?? { id, versions: {}, rows };
+      recording.versions[release] = [version, ...(recording.versions[release] ?? [])];
+      recordings.set(key, recording);
+      if (!isBytes) unfinished.add(scenarioOf(id));
+    } else if (earlier !== key)
+      problems.push(`v${version} of ${release} varies, so it needs a mask:\n${earlier}\n${key}`);
+    return [{ release, rows: seen }];
+  };
+  // Cold coordinators return other errors.
+  await runConformance(target, {
+    expectations: (_id, _version, rows) => [{ release, rows }],
+    isWanted: (id) => id.startsWith("bytes/"),
+  });
+  for (let versionsBack = 0; versionsBack === 0 || unfinished.size > 0; versionsBack++) {
+    const wanted = unfinished;
+    unfinished = new Set();
+    const isWanted = (id: string): boolean => versionsBack === 0 || wanted.has(scenarioOf(id));
+    const { checks, error, leftovers } = await runConformance(target, { expectations, versionsBack, isWanted });
+    if (error) throw error;
+    for (const { id, result, reason } of checks) if (result === "fail") problems.push(`${id}: ${reason}`);
+    for (const left of leftovers) problems.push(`could not remove ${left}`);
+    console.log(`Kafka ${release}, round ${versionsBack + 1}: ${checks.length} checks`);
+  }
+}
+
+for (const release of RELEASES) {
+  const directory = mkdtempSync(join(tmpdir(), "kwire-record-"));
+  const env = { ...process.env, KAFKA_VERSION: release, KAFKA_HEAP: "512m", KAFKA_REQUEST_LOG: "0" };
+  try {
+    const ready = execFileSync(BROKER, ["start", directory, "--port", "0"], { env, encoding: "utf8" });
+    const to = /PLAINTEXT=(\S+)/.exec(ready)![1];
+    await record(release.replace(/\.\d+$/, ""), targetOf({ to, write: true, timeoutMs: 30_000 }));
+  } finally {
+    execFileSync(BROKER, ["stop", directory], { env });
+    rmSync(directory, { recursive: true, force: true });
+  }
+}
+const lines = [...recordings.values()].map((recording) => JSON.stringify(recording)).sort();
+writeFileSync(FILE, `[\n${lines.join(",\n")}\n]\n`);
+if (problems.length > 0) throw new Error(problems.join("\n"));

@@ -1,0 +1,52 @@
+import { toHex } from "../../../core/wire/index.ts";
+import type { Failure } from "../../../live/conformance/index.ts";
+import { oneLine, style } from "../../io/style.ts";
+import { widest } from "../../io/table.ts";
+import type { Check } from "./outcome.ts";
+
+const ROWS_AROUND = 4;
+const BYTES_AROUND = 8;
+
+/** Says in one line where a check failed, and why. */
+export function failureLine({ api, version, reason, failure }: Check): string {
+  const { byteOffset, field } = failure!;
+  const place = [api && `${api} v${version}`, byteOffset !== undefined && `byte 0x${byteOffset.toString(16)}`, field];
+  return oneLine([place.filter(Boolean).join(", "), reason].filter(Boolean).join(": "));
+}
+
+/** Returns the lines that show a failure: its bytes, and Kafka's response next to the broker's. */
+export function failureDetails(failure: Failure, width: number): string[] {
+  return [...bytesAround(failure), ...sideBySide(failure, width)];
+}
+
+function bytesAround({ response, byteOffset }: Failure): string[] {
+  if (!response || byteOffset === undefined) return [];
+  const start = Math.max(0, byteOffset - BYTES_AROUND);
+  const cells = Array.from(response.subarray(start, byteOffset + BYTES_AROUND), (byte) => toHex(Uint8Array.of(byte)));
+  cells[byteOffset - start] = style("red", `[${cells[byteOffset - start] ?? "end"}]`);
+  return [`${style("gray", `0x${start.toString(16).padStart(4, "0")}`)}  ${cells.join(" ")}`];
+}
+
+function sideBySide({ kafka, rows, row }: Failure, width: number): string[] {
+  if (!kafka) return [];
+  const keys = [...new Set([...Object.keys(kafka.rows), ...Object.keys(rows)])];
+  const first = Math.max(0, keys.indexOf(row!) - ROWS_AROUND);
+  const shown = keys.slice(first, first + 2 * ROWS_AROUND + 1);
+  const valueWidth = Math.max(12, Math.floor(width * 0.35));
+  const cell = (text = "-"): string => {
+    const line = oneLine(text);
+    return line.length > valueWidth ? `${line.slice(0, valueWidth - 1)}…` : line;
+  };
+  const lines = [
+    ["", `Kafka ${kafka.release}`, "yours"],
+    ...shown.map((key) => [key, cell(kafka.rows[key]), cell(rows[key])]),
+  ];
+  const [keyWidth = 0, left = 0, right = 0] = [0, 1, 2].map((i) => widest(lines.map((line) => line[i]!)));
+  const room = Math.max(12, Math.min(keyWidth, width - left - right - 6));
+  return lines.map(([key = "", theirs = "", ours], i) => {
+    const isIt = i > 0 && key === row;
+    const name = key.length > room ? `…${key.slice(1 - room)}` : key;
+    const text = `${isIt ? ">" : " "} ${name.padEnd(room)}  ${theirs.padEnd(left)}  ${ours}`;
+    return isIt ? style("red", text) : i === 0 ? style("bold", text) : text;
+  });
+}

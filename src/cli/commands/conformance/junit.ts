@@ -1,0 +1,37 @@
+import { toPrintable } from "../../io/style.ts";
+import { failureDetails, failureLine } from "./failure-text.ts";
+import type { Check, Outcome } from "./outcome.ts";
+
+/** Returns the results as JUnit XML. Absent checks and known failures count as skipped. */
+export function junitOf({ address, checks, error }: Outcome): string {
+  const failures = checks.filter(({ result, isKnown }) => result === "fail" && !isKnown).length;
+  const skipped = checks.filter(({ result }) => result !== "pass").length - failures;
+  const cases = checks.map((check) => testCase(check.id, contentOf(check)));
+  if (error) cases.push(testCase("run", `<error message="${escaped(error.message)}"/>`));
+  const counts = `tests="${cases.length}" failures="${failures}" errors="${error ? 1 : 0}" skipped="${skipped}"`;
+  return [
+    '<?xml version="1.0" encoding="UTF-8"?>',
+    `<testsuites><testsuite name="kwire conformance ${escaped(address)}" ${counts}>`,
+    ...cases,
+    "</testsuite></testsuites>\n",
+  ].join("\n");
+}
+
+function testCase(id: string, content: string): string {
+  return `<testcase classname="${id.split("/")[0]}" name="${id}">${content}</testcase>`;
+}
+
+function contentOf(check: Check): string {
+  const { result, reason, failure, isKnown, command } = check;
+  if (result === "pass") return "";
+  if (!failure || isKnown) return `<skipped message="${escaped(`${failure ? "known failure" : result}: ${reason}`)}"/>`;
+  const details = [...failureDetails(failure, 160), command].join("\n");
+  return `<failure message="${escaped(failureLine(check))}">${escaped(details)}</failure>`;
+}
+
+/** XML can't have control characters, U+FFFE or U+FFFF in any form. */
+function escaped(text: string): string {
+  return toPrintable(text, false)
+    .replace(/[\ufffe\uffff]/g, "\ufffd")
+    .replace(/[<>&"]/g, (character) => `&#${character.charCodeAt(0)};`);
+}

@@ -1,0 +1,21 @@
+import type { CheckResult } from "../../../live/conformance/index.ts";
+import type { Terminal } from "../../io/terminal.ts";
+
+/** Where standard error isn't a terminal, a line is printed this often. */
+const LINE_EVERY_MS = 5000;
+
+/** Shows how many checks are done. */
+export function progressOf(terminal: Terminal): { add(result: CheckResult, total: number): void; end(): void } {
+  let [done, failed, printed] = [0, 0, Date.now()];
+  return {
+    add({ id, result }, total) {
+      done++;
+      if (result === "fail") failed++;
+      const line = `${done} of ${total} checks, ${failed} failed: ${id}`;
+      if (terminal.showStatus(line) || Date.now() < printed + LINE_EVERY_MS) return;
+      printed = Date.now();
+      terminal.note(line);
+    },
+    end: () => void terminal.showStatus(""),
+  };
+}

@@ -1,0 +1,105 @@
+import { type Body, type Scenario, type State, type Step, step } from "../scenario.ts";
+import * as to from "./bodies.ts";
+
+const vital = true;
+const READ_COMMITTED = { isolationLevel: 1 };
+const keep = ({ producerId, producerEpoch }: Body): Partial<State> => ({ producerId, producerEpoch });
+
+function numbered(s: State, baseSequence: number, { newer = 0, transactional = false } = {}): Body {
+  const producer = { producerId: s.producerId, producerEpoch: s.producerEpoch + newer, baseSequence, transactional };
+  const batch = to.batchOf(s, [`record ${baseSequence}`, `record ${baseSequence + 1}`], producer);
+  return to.produce(s, batch, { transactionalId: transactional ? s.name : null });
+}
+
+const withoutId = (): Body => ({ transactionalId: null, transactionTimeoutMs: 60_000 });
+const withId = (s: State): Body => ({ transactionalId: s.name, transactionTimeoutMs: 60_000 });
+
+// The later versions of these APIs belong to the second transaction protocol.
+const init = step("init", "InitProducerId", withId, { vital, keep, versions: [0, 5] });
+const add = step("add-partition", "AddPartitionsToTxn", to.addPartition, { vital, versions: [0, 3] });
+const write = step("produce", "Produce", (s) => numbered(s, 0, { transactional: true }), { vital, versions: [3, 11] });
+const end = (committed: boolean): Step =>
+  step(committed ? "commit" : "abort", "EndTxn", (s) => ({ ...to.producerOf(s), committed }), {
+    vital,
+    versions: [0, 4],
+  });
+const readEnded = step("fetch-after-end", "Fetch", (s) => to.fetchFrom(s, 0, READ_COMMITTED), {
+  until: (response) => to.fetched(response)?.lastStableOffset > 2n,
+});
+
+/** Idempotence and transactions. */
+export const PRODUCERS: readonly Scenario[] = [
+  {
+    id: "behaviour/idempotence",
+    topic: "needed",
+    steps: [
+      step("init", "InitProducerId", withoutId, { vital, keep, versions: [0, 5] }),
+      step("another-producer", "InitProducerId", withoutId, {
+        versions: [0, 5],
+        facts: ({ producerId }, s) => ({ "(has its own ID)": String(producerId !== s.producerId) }),
+      }),
+      step("first-batch", "Produce", (s) => numbered(s, 0), { vital }),
+      step("retry", "Produce", (s) => numbered(s, 0), { vital }),
+      step("second-batch", "Produce", (s) => numbered(s, 2), { vital }),
+      step("retry-of-earlier-batch", "Produce", (s) => numbered(s, 0), { vital }),
+      step("stored-once", "Fetch", (s) => to.fetchFrom(s, 0)),
+      step("describe", "DescribeProducers", ({ name }) => ({ topics: [{ name, partitionIndexes: [0] }] })),
+      step("gap-in-sequence", "Produce", (s) => numbered(s, 9), { vital }),
+      step("new-epoch", "Produce", (s) => numbered(s, 0, { newer: 1 }), { vital }),
+      step("old-epoch", "Produce", (s) => numbered(s, 4)),
+    ],
+  },
+  {
+    id: "behaviour/transaction-commit",
+    topic: "needed",
+    steps: [
+      step("find-coordinator", "FindCoordinator", (s) => to.findCoordinator(s, 1), { versions: [1] }),
+      init,
+      add,
+      write,
+      step("hidden-while-open", "Fetch", (s) => to.fetchFrom(s, 0, READ_COMMITTED)),
+      step("visible-uncommitted", "Fetch", (s) => to.fetchFrom(s, 0)),
+      step("stable-offset", "ListOffsets", (s) => to.listOffsets(s, -1, READ_COMMITTED), { versions: [2] }),
+      step("describe", "DescribeTransactions", (s) => ({ transactionalIds: [s.name] })),
+      step("list", "ListTransactions", (s) => ({ producerIdFilters: [s.producerId] })),
+      end(true),
+      readEnded,
+    ],
+  },
+  {
+    id: "behaviour/transaction-abort",
+    topic: "needed",
+    steps: [
+      init,
+      add,
+      write,
+      end(false),
+      readEnded,
+      step("init-again", "InitProducerId", withId, { vital, versions: [0, 5] }),
+      step("old-producer-is-fenced", "AddPartitionsToTxn", to.addPartition, { versions: [0, 3] }),
+    ],
+  },
+  {
+    id: "behaviour/transaction-offsets",
+    topic: "needed",
+    steps: [
+      init,
+      step("add-offsets", "AddOffsetsToTxn", (s) => ({ ...to.producerOf(s), groupId: s.name }), { vital }),
+      step("commit-offset", "TxnOffsetCommit", (s) => ({ ...to.commit(s, 7), ...to.producerOf(s) }), {
+        vital,
+        versions: [0, 4],
+      }),
+      step("unstable-while-open", "OffsetFetch", (s) => to.fetchOffsets(s, { requireStable: true }), { versions: [7] }),
+      end(true),
+      step("offset-after-end", "OffsetFetch", (s) => to.fetchOffsets(s), {
+        until: (response) => (response.groups?.[0] ?? response).topics?.[0]?.partitions[0]?.committedOffset >= 0n,
+      }),
+    ],
+  },
+  {
+    id: "behaviour/transaction-v2",
+    topic: "needed",
+    feature: ["transaction.version", 2],
+    steps: [init, { ...write, versions: [12] }, { ...end(true), versions: [5] }, readEnded],
+  },
+];

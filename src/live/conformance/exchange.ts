@@ -1,0 +1,68 @@
+import { defaultCatalog } from "../../core/catalog/index.ts";
+import { WireError } from "../../core/error/index.ts";
+import { type DecodedFrame, decodeFrame } from "../../core/protocol/index.ts";
+import { Reader } from "../../core/wire/index.ts";
+import { foundText } from "../../inspect/render/index.ts";
+import { type Channel, ChannelError, decodeResponse, type Outgoing } from "../client/index.ts";
+
+/** Bytes that no client can read. */
+export interface Fault {
+  reason: string;
+  field: string | undefined;
+  byteOffset: number | undefined;
+}
+
+/** What came back for some requests. */
+export interface Reply {
+  /** The last response, or the first with a fault. */
+  bytes: Uint8Array | undefined;
+  frame: DecodedFrame | undefined;
+  /** Why a response didn't come. */
+  missing: ChannelError | undefined;
+  fault: Fault | undefined;
+}
+
+/** Writes requests at once, and reads their responses until one is missing or has a fault. */
+export async function exchange(channel: Channel, requests: readonly Outgoing[], split?: number): Promise<Reply> {
+  const none: Reply = { bytes: undefined, frame: undefined, missing: undefined, fault: undefined };
+  let reply = none;
+  await channel.write(Buffer.concat(requests.map(({ bytes }) => bytes)), split);
+  for (const request of requests.filter(({ hasResponse }) => hasResponse)) {
+    try {
+      const bytes = await channel.read();
+      const frame = decodeResponse(request, bytes) ?? fallbackOf(request, bytes);
+      reply = { ...none, bytes, frame, fault: faultOf(request, bytes, frame) };
+    } catch (error) {
+      if (!(error instanceof ChannelError)) throw error;
+      if (error.kind !== "broken") return { ...none, missing: error };
+      reply = { ...none, bytes: error.received, fault: { reason: error.reason, field: "size", byteOffset: 0 } };
+    }
+    if (reply.fault) break;
+  }
+  return reply;
+}
+
+/** No broker has the ApiVersions version of a probe, so its response must be v0. */
+function fallbackOf({ apiKey }: Outgoing, bytes: Uint8Array): DecodedFrame | undefined {
+  const api = defaultCatalog().api("ApiVersions");
+  return apiKey === api.apiKey ? decodeFrame(defaultCatalog(), api, "response", 0, bytes) : undefined;
+}
+
+function faultOf({ correlationId }: Outgoing, bytes: Uint8Array, frame: DecodedFrame | undefined): Fault | undefined {
+  const got = new Reader(bytes, 4).int32();
+  if (got !== correlationId)
+    return { reason: `expected ${correlationId}, got ${got}`, field: "correlationId", byteOffset: 4 };
+  if (frame?.error) {
+    const { reason, path, byteOffset } = frame.error;
+    return { reason, field: path || undefined, byteOffset };
+  }
+  // Kafka's clients accept the other findings, such as a varint that is too long.
+  const found = frame?.findings.find(({ finding }) => finding.code === "error" || finding.code === "wrong-crc");
+  if (!found) return undefined;
+  const { path, finding } = found;
+  const reason =
+    finding.code === "error" && finding.error instanceof WireError
+      ? finding.error.reason
+      : foundText({ path: "", finding });
+  return { reason, field: path, byteOffset: undefined };
+}

@@ -1,0 +1,30 @@
+import type { Rows } from "./observe.ts";
+
+/** A response of Kafka. */
+export interface Expected {
+  release: string;
+  rows: Rows;
+}
+
+/** Returns Kafka's responses to a check, the newest release first. Only a recorder uses `seen`. */
+export type Expectations = (id: string, version: number, seen: Rows) => readonly Expected[];
+
+/** A response, and the versions in which each release gave it. */
+export interface Recording {
+  id: string;
+  versions: Record<string, number[]>;
+  rows: Rows;
+}
+
+/** Loads what `scripts/record-conformance.ts` wrote. */
+export async function recordedExpectations(): Promise<Expectations> {
+  const { default: file } = await import("./recorded.json", { with: { type: "json" } });
+  const recordings = file as unknown as Recording[];
+  return (wanted, version) =>
+    recordings
+      .filter(({ id }) => id === wanted)
+      .flatMap(({ versions, rows }) =>
+        Object.keys(versions).flatMap((release) => (versions[release]!.includes(version) ? { release, rows } : [])),
+      )
+      .sort((a, b) => b.release.localeCompare(a.release, "en", { numeric: true }));
+}

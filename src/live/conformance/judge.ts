@@ -1,0 +1,77 @@
+import { pathOf, walk } from "../../core/trace/index.ts";
+import type { Reply } from "./exchange.ts";
+import type { Expected } from "./expectations.ts";
+import type { Observation, Rows } from "./observe.ts";
+
+/** The row that says whether a response came. */
+export const OUTCOME = "(outcome)";
+/** Its value if one did. */
+export const RESPONDED = "a response";
+
+/** The outcome of a check. */
+export interface CheckResult {
+  id: string;
+  result: "pass" | "fail" | "absent" | "skipped";
+  api?: string;
+  version?: number;
+  /** Why it didn't pass. */
+  reason?: string;
+  failure?: Failure;
+}
+
+/** Where a check failed. */
+export interface Failure extends Difference {
+  address: string;
+  /** All frames that were sent. */
+  request: Uint8Array;
+  split: number | undefined;
+  response: Uint8Array | undefined;
+  kafka: Expected | undefined;
+  rows: Rows;
+}
+
+/** The first thing that is wrong in a reply. */
+export interface Difference {
+  reason: string;
+  field: string | undefined;
+  byteOffset: number | undefined;
+  /** The key of its row. */
+  row: string | undefined;
+}
+
+/** Compares a reply with Kafka's. A field may have its value from any release, because releases between them mix both. */
+export function differenceOf(
+  reply: Reply,
+  { rows, paths }: Observation,
+  expected: readonly Rows[],
+): Difference | undefined {
+  if (reply.fault) {
+    const { reason, field, byteOffset = byteOf(reply, field) } = reply.fault;
+    return { reason, field, byteOffset, row: field };
+  }
+  // Missing rows come last, because a wrong length or error code explains them better.
+  const missing = Object.keys(expected[0] ?? {}).filter((row) => !(row in rows) && expected.every((one) => row in one));
+  for (const row of [...Object.keys(rows), ...missing]) {
+    const got = rows[row] ?? "no such field";
+    const values = [...new Set(expected.flatMap((one) => one[row] ?? []))];
+    if (values.length === 0 || values.includes(got)) continue;
+    const field = paths.get(row);
+    const unit = row.endsWith(".length") ? "a length of " : "";
+    const place = field || row === OUTCOME ? "" : `${row}: `;
+    const reason = `${place}expected ${unit}${values.join(" or ")}, got ${got}`;
+    return { reason, field, byteOffset: byteOf(reply, field), row };
+  }
+  return undefined;
+}
+
+/** Finds the first byte of a field. For one that has no bytes of its own, it finds the nearest field around it. */
+function byteOf({ frame }: Reply, field: string | undefined): number | undefined {
+  if (!frame || !field) return undefined;
+  let best: { length: number; start: number } | undefined;
+  walk(frame.root, (node, above) => {
+    const path = pathOf(above, node);
+    const isAround = field.startsWith(path) && /^[.[]?$/.test(field.charAt(path.length));
+    if (isAround && path.length > (best?.length ?? 0)) best = { length: path.length, start: node.start };
+  });
+  return best?.start;
+}

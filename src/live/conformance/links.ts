@@ -1,0 +1,115 @@
+import { defaultCatalog } from "../../core/catalog/index.ts";
+import { KwireError } from "../../core/error/index.ts";
+import type { ApiName } from "../../core/messages/index.ts";
+import type { Endpoint } from "../../traffic/capture/index.ts";
+import {
+  type ApiVersionsBody,
+  type Channel,
+  checkReadOnly,
+  commonVersions,
+  type Outgoing,
+  openChannel,
+  outgoingOf,
+  SOFTWARE,
+  type Target,
+} from "../client/index.ts";
+import { exchange, type Reply } from "./exchange.ts";
+import { requestFrame } from "./request-frame.ts";
+import type { Body } from "./scenario.ts";
+
+/** The connections of a run, one for each broker. */
+export class Links {
+  readonly target: Target;
+  advertised: ApiVersionsBody = { errorCode: 0, apiKeys: [] };
+  readonly #channels = new Map<string, Channel>();
+  /** The versions that `ask` no longer tries. */
+  readonly #broken = new Set<string>();
+  #correlationId = 0;
+
+  constructor(target: Target) {
+    this.target = target;
+  }
+
+  /** Asks for the versions. It takes any ApiVersions version that works, because the checks find the others. */
+  async start(): Promise<void> {
+    const body = await this.ask("ApiVersions", SOFTWARE, this.target.endpoint, [0, 3, 4]);
+    if (body.errorCode !== 0)
+      throw new KwireError(`ApiVersions failed with error ${body.errorCode}`, {
+        code: "invalid-value",
+        location: this.target.endpoint.text,
+      });
+    this.advertised = body as ApiVersionsBody;
+  }
+
+  /** The versions that the broker and kwire have, from the lowest to the highest. */
+  versionsOf(api: ApiName): number[] {
+    return commonVersions(defaultCatalog().api(api), this.advertised);
+  }
+
+  nextHeader(): Body {
+    return { correlationId: ++this.#correlationId, clientId: this.target.clientId };
+  }
+
+  /** Opens a connection that nothing else uses. */
+  open(endpoint: Endpoint, { login }: { login?: false } = {}): Promise<Channel> {
+    return openChannel({ ...this.target, endpoint, login: login === false ? undefined : this.target.login });
+  }
+
+  /** Sends requests on the broker's shared connection. After a problem, it is out of step and gets replaced. */
+  async send(endpoint: Endpoint, requests: readonly Outgoing[]): Promise<Reply> {
+    const channel = this.#channels.get(endpoint.text) ?? (await this.open(endpoint));
+    this.#channels.set(endpoint.text, channel);
+    const reply = await exchange(channel, requests);
+    if (reply.fault || reply.missing || channel.hasUnreadBytes) {
+      channel.close();
+      this.#channels.delete(endpoint.text);
+    }
+    return reply;
+  }
+
+  /**
+   * Sends a request that isn't a check, in the highest version whose response can be read.
+   * @throws KwireError if there is none
+   */
+  async ask(
+    api: ApiName,
+    body: Body,
+    endpoint: Endpoint = this.target.endpoint,
+    versions: readonly number[] = this.versionsOf(api).reverse(),
+  ): Promise<Body> {
+    const location = endpoint.text;
+    let error = new KwireError(`the broker has no version of ${api} that works`, { code: "unknown-version", location });
+    for (const version of versions.filter((one) => !this.#broken.has(`${api} ${one}`))) {
+      const request = outgoingOf(requestFrame(api, version, this.nextHeader(), body));
+      if (!this.target.write) checkReadOnly([request], "add --write");
+      const { frame, fault, missing } = await this.send(endpoint, [request]);
+      // Bytes after the end leave the values whole.
+      if (frame?.version === version && (!fault || frame.error?.code === "leftover")) return frame.body;
+      if (missing?.kind === "silent" || fault?.field === "size")
+        throw missing ?? new KwireError(fault!.reason, { code: "malformed", location });
+      if (fault) this.#broken.add(`${api} ${version}`);
+      error = missing ?? (fault ? new KwireError(`${api}: ${fault.reason}`, { code: "malformed", location }) : error);
+    }
+    throw error;
+  }
+
+  /** Returns why a broker doesn't respond on a new connection, or undefined if it does. */
+  async deathOf(endpoint: Endpoint): Promise<string | undefined> {
+    let channel: Channel | undefined;
+    try {
+      channel = await this.open(endpoint, { login: false });
+      const version = this.versionsOf("ApiVersions")[0] ?? 0;
+      const request = outgoingOf(requestFrame("ApiVersions", version, this.nextHeader(), SOFTWARE));
+      return (await exchange(channel, [request])).missing?.reason;
+    } catch (error) {
+      if (!(error instanceof KwireError)) throw error;
+      return error.reason.replace(`cannot connect to ${endpoint.text}: `, "");
+    } finally {
+      channel?.close();
+    }
+  }
+
+  close(): void {
+    for (const channel of this.#channels.values()) channel.close();
+  }
+}

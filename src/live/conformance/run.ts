@@ -1,0 +1,130 @@
+import { randomBytes } from "node:crypto";
+import { loadCodecs } from "../../core/compression/index.ts";
+import { KwireError } from "../../core/error/index.ts";
+import { explainClose, type Target } from "../client/index.ts";
+import { ADMIN } from "./checks/admin.ts";
+import { bytesScenario } from "./checks/bytes.ts";
+import { GROUPS } from "./checks/groups.ts";
+import { MANNERS } from "./checks/manners.ts";
+import { PRODUCERS } from "./checks/producers.ts";
+import { RECORDS } from "./checks/records.ts";
+import { cleanUp } from "./clean-up.ts";
+import { Cluster } from "./cluster.ts";
+import type { Expectations } from "./expectations.ts";
+import type { CheckResult } from "./judge.ts";
+import { Links } from "./links.ts";
+import type { Scenario, Step } from "./scenario.ts";
+import { ScenarioRun, type Shared } from "./scenario-run.ts";
+
+const BANNED = { result: "skipped", reason: "left out with --skip" } as const;
+
+/** Options of a run. */
+export interface RunOptions {
+  expectations: Expectations;
+  /** Chooses checks by their ID. Steps that they depend on run too, but aren't reported. */
+  isWanted?: ((id: string) => boolean) | undefined;
+  /** Chooses checks that are skipped, even if others depend on them. */
+  isBanned?: ((id: string) => boolean) | undefined;
+  /** Whether to leave the topics and groups. */
+  keep?: boolean | undefined;
+  /** How many versions to go below the highest of each API. */
+  versionsBack?: number;
+  /** Ends the run after the current check. It still cleans up. */
+  signal?: AbortSignal;
+  onResult?(result: CheckResult, total: number): void;
+}
+
+/** The results of a run. */
+export interface Report {
+  checks: CheckResult[];
+  /** The start of the names of its topics and groups. */
+  prefix: string;
+  /** What it couldn't remove. */
+  leftovers: string[];
+  /** Why it ended early. The checks after that are skipped. */
+  error: KwireError | undefined;
+}
+
+/**
+ * Runs the checks against a broker.
+ * @throws KwireError if it can't connect, log in or learn the versions
+ */
+export async function runConformance(target: Target, options: RunOptions): Promise<Report> {
+  await loadCodecs();
+  const links = new Links(target);
+  try {
+    await links.start();
+    const cluster = new Cluster(links, options.signal);
+    await cluster.describe().catch(async (error) => {
+      // The checks will say what is wrong with Metadata, unless the reason is a missing login.
+      const better = await explainClose(target, error);
+      if (better !== error || !(error instanceof KwireError)) throw better;
+    });
+    const { expectations, versionsBack = 0 } = options;
+    const scenarios = [bytesScenario(links.advertised), ...MANNERS, ...RECORDS, ...PRODUCERS, ...GROUPS, ...ADMIN];
+    return await runAll({ links, cluster, expectations, versionsBack, silences: new Map() }, scenarios, options);
+  } finally {
+    links.close();
+  }
+}
+
+async function runAll(shared: Shared, scenarios: readonly Scenario[], options: RunOptions): Promise<Report> {
+  const { links, cluster } = shared;
+  const { isWanted = () => true, signal } = options;
+  const isReported = ({ id }: Scenario, step: Step): boolean => !step.background && isWanted(`${id}/${step.name}`);
+  const total = scenarios.flatMap((scenario) => scenario.steps.filter((step) => isReported(scenario, step))).length;
+  const prefix = `kwire-conformance-${randomBytes(4).toString("hex")}`;
+  const checks: CheckResult[] = [];
+  const runs: ScenarioRun[] = [];
+  let leftovers: string[] = [];
+  const isOver = (): boolean => {
+    if (signal?.aborted) shared.death ??= new KwireError("interrupted", { code: "invalid-value" });
+    return shared.death !== undefined;
+  };
+  /** A broker that can't be reached ends the run. */
+  const attempt = <Result>(work: () => Promise<Result>): Promise<Result | undefined> | undefined =>
+    isOver()
+      ? undefined
+      : work().catch((error) => {
+          if (!(error instanceof KwireError)) throw error;
+          shared.death = error;
+          return undefined;
+        });
+  try {
+    for (const [i, scenario] of scenarios.entries()) {
+      const steps = neededSteps(scenario, (step) => isReported(scenario, step)).map((step) =>
+        options.isBanned?.(`${scenario.id}/${step.name}`) ? { ...step, outcome: BANNED } : step,
+      );
+      if (steps.length === 0) continue;
+      const run = new ScenarioRun(shared, { ...scenario, steps }, `${prefix}-${i}`);
+      runs.push(run);
+      await attempt(() => run.prepare());
+      for (const step of steps) {
+        const id = `${scenario.id}/${step.name}`;
+        const result = (await attempt(() => run.run(step))) ?? {
+          id,
+          result: "skipped",
+          reason: "the run ended early. If a check crashes the broker, leave it out with --skip",
+        };
+        // A check that was asked for mustn't be skipped silently because of one that wasn't.
+        if (!isReported(scenario, step) && !(step.vital && result.result === "fail")) continue;
+        checks.push(result);
+        options.onResult?.(result, total);
+      }
+    }
+  } finally {
+    for (const run of runs) run.close();
+    if (links.target.write && !options.keep)
+      leftovers = await cleanUp(
+        links,
+        cluster,
+        runs.map(({ traces }) => traces),
+      );
+  }
+  return { checks, prefix, leftovers, error: shared.death };
+}
+
+/** The steps of a behaviour depend on those before them. */
+function neededSteps({ id, steps }: Scenario, isReported: (step: Step) => boolean): readonly Step[] {
+  return id.startsWith("behaviour") ? steps.slice(0, steps.findLastIndex(isReported) + 1) : steps.filter(isReported);
+}

@@ -1,0 +1,83 @@
+import type { ApiName } from "../../core/messages/index.ts";
+import type { Rows } from "./observe.ts";
+
+// biome-ignore lint/suspicious/noExplicitAny: a step covers many versions, and the encoder checks its fields
+type AnyValue = any;
+
+/** The values of a request or response, in any version. */
+export type Body = Record<string, AnyValue>;
+
+/** What the steps of a scenario share. */
+export interface State {
+  /** The name of its topic, group and transactional ID. */
+  readonly name: string;
+  /** A topic and a group that don't exist. */
+  readonly missing: string;
+  /** Returns another name for a topic. It is removed afterwards. */
+  named(suffix: string): string;
+  /** The timestamp of the first record. */
+  readonly time: number;
+  readonly mayWrite: boolean;
+  topicId: string;
+  memberId: string;
+  secondMemberId: string;
+  /** The generation, or the member's epoch. */
+  generation: number;
+  producerId: bigint;
+  producerEpoch: number;
+}
+
+/** Writes a request with its own correlation ID. By default, it is the step's. */
+export type MakeFrame = (change?: { api?: ApiName; version?: number; body?: Body; header?: Body }) => Uint8Array;
+
+/** One check: a request, whose response is compared with Kafka's. */
+export interface Step {
+  name: string;
+  api: ApiName;
+  /** Has the fields of all versions. Those that a version lacks are dropped. */
+  body(state: State, version: number): Body;
+  /** The first and last version that the step makes sense in. */
+  versions?: readonly [first: number, last?: number];
+  /** Sends these frames on a new connection instead. The last response is compared. */
+  frames?(make: MakeFrame): Uint8Array[];
+  /** Sends pieces of this size. */
+  split?: number;
+  /** Whether the frames change nothing, although kwire doesn't know all their bytes. */
+  isProbe?: boolean;
+  /** Whether later steps make no sense if this one fails. */
+  vital?: boolean;
+  /** Whether the step only starts something. It doesn't wait for the response, and isn't a check. */
+  background?: boolean;
+  /** Repeats the request for a while until this is true, because Kafka does some work after it has responded. */
+  until?(response: Body): boolean;
+  /** Returns what later steps need. */
+  keep?(response: Body): Partial<State>;
+  /** Reduces the response before it is compared. */
+  select?(response: Body, state: State): Body;
+  /** Returns facts to compare besides the fields. */
+  facts?(response: Body, state: State): Rows;
+  /** Compares only the fields whose paths match. */
+  only?: RegExp;
+  /** Ends the check before it starts. */
+  outcome?: { result: "absent" | "skipped"; reason: string };
+}
+
+/** Steps that run in order. */
+export interface Scenario {
+  /** The start of the ID of each check. */
+  id: string;
+  steps: readonly Step[];
+  /** Whether it needs a topic with a partition 0. With `wanted`, it also runs without one. */
+  topic?: "needed" | "wanted";
+  /** Whether it takes the lowest version of each API, not the highest. */
+  oldest?: boolean;
+  /** A feature that must have at least this level. */
+  feature?: readonly [name: string, level: number];
+  /** Whether Kafka can turn it off, and then returns UNSUPPORTED_VERSION. */
+  optional?: boolean;
+}
+
+/** Returns a step. */
+export function step(name: string, api: ApiName, body: Step["body"], more: Partial<Step> = {}): Step {
+  return { name, api, body, ...more };
+}

@@ -1,0 +1,103 @@
+// `kwire send` and `kwire conformance` against a real Kafka 4.4.
+import { execFileSync } from "node:child_process";
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { requests } from "../../src/core/messages/index.ts";
+import { connect } from "../../src/public/live.ts";
+import { kwire } from "../cli/run.ts";
+import { Cluster } from "../live-tap/cluster.ts";
+
+const cluster = new Cluster();
+const inBroker = (file: string): string => join(cluster.directory, "1", file);
+beforeAll(async () => {
+  await cluster.start(1);
+  await cluster.createTopic();
+});
+afterAll(() => cluster[Symbol.asyncDispose]());
+
+function fileOf(name: string, text: string): string {
+  writeFileSync(inBroker(name), text);
+  return inBroker(name);
+}
+
+const send = (listener: "plain" | "sasl" | "tls", ...flags: string[]) =>
+  kwire(["send", "Metadata", "--set", "topics=null", "--to", cluster.address(listener), ...flags]);
+
+/** The topics, groups, ACLs and settings of the cluster. */
+async function snapshot() {
+  await using broker = await connect({ to: cluster.address() });
+  const names = (await broker.send(requests.Metadata(12), { topics: null })).topics.map(({ name }) => name!).sort();
+  const resources = [
+    { resourceType: 4, resourceName: "1", configurationKeys: null },
+    { resourceType: 2, resourceName: "orders-1", configurationKeys: null },
+  ];
+  const anyAcl = { resourceTypeFilter: 1, patternTypeFilter: 1, operation: 1, permissionType: 1 };
+  const nulls = { resourceNameFilter: null, principalFilter: null, hostFilter: null };
+  return {
+    topics: names,
+    groups: (await broker.send(requests.ListGroups(5), {})).groups,
+    acls: (await broker.send(requests.DescribeAcls(3), { ...anyAcl, ...nulls })).resources,
+    settings: (await broker.send(requests.DescribeConfigs(4), { resources })).results,
+  };
+}
+
+test("send works with TLS, PLAIN, SCRAM and a token", async () => {
+  const part = (json: object): string => Buffer.from(JSON.stringify(json)).toString("base64url");
+  const now = Math.floor(Date.now() / 1000);
+  const token = fileOf("token", `${part({ alg: "none" })}.${part({ sub: "alice", iat: now - 9, exp: now + 900 })}.`);
+  for (const run of [
+    await send("tls", "--config", inBroker("client-tls.properties")),
+    await send("sasl", "--config", inBroker("client-plain.properties")),
+    await send("sasl", "--config", inBroker("client-scram256.properties")),
+    await send("sasl", "--token-file", token),
+  ])
+    expect(run).toMatchObject({ code: 0, stderr: "", stdout: expect.stringContaining('"orders-1"') });
+});
+
+test("the advice for a trust store works", async () => {
+  const store = inBroker("tls/broker.p12");
+  const config = fileOf("store.properties", `security.protocol=SSL\nssl.truststore.location=${store}`);
+  expect((await send("tls", "--config", config)).stderr).toContain("keytool -list -rfc -keystore STORE > ca.pem");
+  const pem = execFileSync("keytool", ["-list", "-rfc", "-keystore", store, "-storepass", "changeit"]);
+  expect((await send("tls", "--config", config, "--tls-ca", fileOf("converted.pem", String(pem)))).code).toBe(0);
+});
+
+test("a wrong connection gets one line with the cause", async () => {
+  const wrong = ["--user", "alice", "--password-file", fileOf("wrong", "wrong")];
+  for (const [run, cause] of [
+    [await send("tls"), "needs TLS"],
+    [await send("tls", "--tls"), "isn't trusted"],
+    [await send("plain", "--tls"), "leave out --tls"],
+    [await send("plain", ...wrong), "doesn't use SASL"],
+    [await send("sasl", ...wrong), "SASL_AUTHENTICATION_FAILED"],
+    [await send("sasl", ...wrong, "--sasl", "SCRAM-SHA-256"), "SASL_AUTHENTICATION_FAILED"],
+    [await send("sasl", "--token-file", inBroker("wrong")), "login failed"],
+    [await kwire(["conformance", cluster.address("sasl")]), "needs a login"],
+  ] as const)
+    expect([run.code, run.stderr.split("\n")]).toEqual([1, [expect.stringContaining(cause), ""]]);
+});
+
+test("compat names the release", async () => {
+  const { looksLike, brokers } = JSON.parse((await kwire(["compat", "--to", cluster.address(), "--json"])).stdout);
+  expect([looksLike[0].release, brokers[0].reachable]).toEqual(["4.4", true]);
+});
+
+test("Kafka passes, and only --write changes it: by its internal topics", async () => {
+  const conformance = async (...flags: string[]) => {
+    const { checks, counts, leftovers } = JSON.parse(
+      (await kwire(["conformance", cluster.address(), "--json", ...flags])).stdout,
+    );
+    expect([checks.filter(({ result }: { result: string }) => result === "fail"), leftovers]).toEqual([[], []]);
+    return counts.pass;
+  };
+  const before = await snapshot();
+  expect(await conformance()).toBeGreaterThan(100);
+  expect(await snapshot()).toEqual(before);
+  expect(await conformance("--write")).toBeGreaterThan(400);
+  const withoutInternal = async () => {
+    const after = await snapshot();
+    return { ...after, topics: after.topics.filter((name) => !name.startsWith("__")) };
+  };
+  await expect.poll(withoutInternal, { timeout: 30_000 }).toEqual(before);
+}, 300_000);
