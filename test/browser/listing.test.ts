@@ -122,6 +122,13 @@ test("a segment's list shows keys and values, and the filter finds them", async 
     readFileSync(new URL("../cli/logdir/java-txn-0/00000000000000000002.log", import.meta.url)),
   );
   await shows(page, "#entry-2", "key-2: value 2");
-  await page.fill(".filters > input", "abort");
+  await page.fill(".filters > input", "aborted");
+  await shows(page, ".entry h2", "Offsets 3 to 4");
+  await page.fill(".filters > input", "control abort");
   await shows(page, ".entry h2", "Offset 5");
+});
+
+test("a segment's list points out an open transaction", async () => {
+  const page = await dropped(segment("java-txn-0"));
+  await shows(page, "#listing", "The transaction of producer 8 from offset 0 doesn't end in what was read.");
 });

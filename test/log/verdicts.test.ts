@@ -39,6 +39,11 @@ test.each([
     0,
     "Producer 0 has a transaction open since offset 4. Consumers with read_committed stop there.",
   ],
+  [
+    "open-transaction/payments-0/00000000000000000000.log",
+    0,
+    "from offset 4 doesn't end in what was read. Unless a later segment",
+  ],
   ["microseconds", 0, "The timestamp at offset 1 is in the year 57425, so it is probably in microseconds."],
   ["schema-id --tree 0", 0, "looks like Schema Registry, schema ID 100042"],
   ["schema-id --tree 0", 0, "looks like Schema Registry, schema ID 7"],

@@ -31,7 +31,7 @@ export type LogNote =
   | { kind: "changed"; error: KwireError }
   | { kind: "unusual-index" | "unknown-record"; offset: bigint }
   | { kind: "assumed-topic"; topic: string }
-  | { kind: "open-transaction"; producerId: bigint; offset: bigint; others: number }
+  | { kind: "open-transaction"; producerId: bigint; offset: bigint; others: number; isFolder: boolean }
   | { kind: "future-timestamp"; offset: bigint; timestamp: bigint };
 
 const YEAR_MS = 31_556_952_000n;
@@ -63,6 +63,8 @@ export function noteText(note: LogNote): string {
       return `Decoded as ${note.topic}, because its first record fits that topic.`;
     case "open-transaction": {
       const others = note.others > 0 ? `, and ${counted(note.others, "later one")} too` : "";
+      if (!note.isFolder)
+        return `The transaction of producer ${note.producerId} from offset ${note.offset} doesn't end in what was read${others && ", like later ones"}. Unless a later segment ends it, consumers with read_committed stop there.`;
       return `Producer ${note.producerId} has a transaction open since offset ${note.offset}${others}. Consumers with read_committed stop there. If it stays open, run kafka-transactions.sh find-hanging.`;
     }
     case "future-timestamp": {

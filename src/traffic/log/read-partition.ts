@@ -49,7 +49,7 @@ class PartitionReader {
   }
 
   async *read(): AsyncGenerator<LogEvent[]> {
-    const { isFolder, later } = this.#options;
+    const { isFolder = false, later } = this.#options;
     const range = isFolder ? this.#filter.offset : undefined;
     try {
       for (const [i, file] of this.#files.entries()) {
@@ -70,7 +70,7 @@ class PartitionReader {
     if (later?.length || isFiltering(this.#filter)) return;
     for (const [producerId, offset] of open)
       return yield [
-        { kind: "note", file, note: { kind: "open-transaction", producerId, offset, others: open.size - 1 } },
+        { kind: "note", file, note: { kind: "open-transaction", producerId, offset, others: open.size - 1, isFolder } },
       ];
   }
 

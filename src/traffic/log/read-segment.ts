@@ -7,6 +7,7 @@ import { SegmentReader, type SegmentStart } from "./segment-reader.ts";
 
 /** Each search can make us read the rest of the file again. */
 const MAX_SEARCHES = 20;
+const SMALL_STEP = 1 << 14;
 const LARGE_BATCH = 1 << 24;
 
 /**
@@ -20,7 +21,9 @@ export async function* readSegment(file: SeekableFile, first: SegmentStart): Asy
     let checked = -1;
     try {
       for await (const chunk of file.chunks(start)) {
-        yield reader.push(chunk);
+        // Thousands of small batches at once would outlive V8's young generation, which triples the time.
+        const step = (reader.last?.sizeInBytes ?? 0) < SMALL_STEP / 16 ? SMALL_STEP : chunk.length;
+        for (let at = 0; at < chunk.length; at += step) yield reader.push(chunk.subarray(at, at + step));
         if (reader.size <= LARGE_BATCH || checked === reader.position) continue;
         checked = reader.position;
         await checkLength(file, checked, reader.size);

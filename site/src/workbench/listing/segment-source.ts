@@ -28,12 +28,7 @@ export const segmentSource: Source = async (reading) => {
         totals.records += batch.count;
         totals.bytes += bytes.length;
       } else if (reading.hasEnough) continue;
-      else if (event.kind === "note")
-        warnings.push(
-          event.note.kind === "open-transaction"
-            ? `${noteText(event.note)} It may end in a later segment.`
-            : noteText(event.note),
-        );
+      else if (event.kind === "note") warnings.push(noteText(event.note));
       else if (event.kind === "damage") {
         const { unreadBytes, error } = event;
         warnings.push(
