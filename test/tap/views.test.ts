@@ -62,7 +62,7 @@ posixTest("rows and findings appear while the tap runs, and name the rule", asyn
         /^ +3 .* MESSAGE_TOO_LARGE \(orders-0\), injected \(Produce error=MESSAGE_TOO_LARGE skip=1\)$/,
       ),
     ]);
-  await expect.poll(() => tap.output.stderr, POLL).toMatch(/orders.*\n(.*\n)* +Fix: /);
+  await expect.poll(() => tap.output.stderr, POLL).toMatch(/injected a fault here: Produce error=MESS.*\n +Fix: /);
   expect(await tap.stop()).toBe(0);
   expect(tap.output.stderr.match(/Fix: /g)).toHaveLength(1);
 });

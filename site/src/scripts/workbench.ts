@@ -23,6 +23,7 @@ import { editedBytes } from "kafka-wire/internal/wire";
 import { Editor } from "../workbench/editor.ts";
 import { ExpectedFields } from "../workbench/expected-fields.ts";
 import type { ListingView } from "../workbench/listing/listing-view.ts";
+import type { ListingHost } from "../workbench/listing/open-listing.ts";
 import { opinionVerdict } from "../workbench/opinion-verdict.ts";
 import { type Pasted, pastedFile, summaryOf, textOf } from "../workbench/pasted.ts";
 import type { Opinion, Recognized } from "../workbench/recognition.ts";
@@ -74,6 +75,13 @@ let listing: ListingView | undefined;
 let listed: File | undefined;
 let listingId = 0;
 let reading: AbortController | undefined;
+
+const LISTING_HOST: Pick<ListingHost, "show" | "open" | "close"> = {
+  show: () => showOnly("listing"),
+  open: ({ subject, bytes }, selected) =>
+    subject ? openDoc({ subject, bytes, locks: [] }, {}, selected) : decode({ input: bytes }),
+  close: () => byId("new-input").click(),
+};
 
 byId("ask-form").addEventListener("submit", (event) => {
   event.preventDefault();
@@ -144,7 +152,7 @@ function fillVersions(): void {
   version.replaceChildren(...versions.toReversed().map((number) => new Option(`v${number}`, String(number))));
 }
 
-/** Opens a served file, a capture of the site, a share link, what was pasted on another page, or the message that the tab had. */
+/** Opens a served file, a tap, a capture of the site, a share link, what was pasted on another page, or the message that the tab had. */
 function restore(): void {
   const given = sessionStorage.getItem(PASTED);
   sessionStorage.removeItem(PASTED);
@@ -152,6 +160,8 @@ function restore(): void {
   if (listing && visit?.listing === listingId) return showListing(listing);
   const token = /^#file=(\w*)$/.exec(location.hash)?.[1];
   if (token !== undefined) return void fetchServedFile(root, token).then(({ name, file }) => openFile(name, file));
+  const tap = /^#tap=(.+)$/.exec(location.hash)?.[1];
+  if (tap) return void openLive(tap);
   const guide = /^#guide=([a-z-]+)$/.exec(location.hash)?.[1];
   if (guide) return openCapture(`${guide}.pcap`, "guides/");
   const incident = /^#incident=([a-z-]+)$/.exec(location.hash)?.[1];
@@ -222,18 +232,13 @@ async function openFile(name: string, source: File | Promise<File>, more: File[]
     if (other) return tell(other);
     listed = given;
     listing = await openListing(given, {
+      ...LISTING_HOST,
       signal,
       skipped,
       progress,
-      show: () => showOnly("listing"),
-      open: ({ subject, bytes }, selected) =>
-        subject ? openDoc({ subject, bytes, locks: [] }, {}, selected) : decode({ input: bytes }),
-      close: () => byId("new-input").click(),
       chooseFile: () => file.click(),
     });
-    byId("back").hidden = !listing;
-    listingId = Date.now();
-    if (listing) return history.replaceState({ listing: listingId, name: given.name } satisfies Visit, "");
+    if (listing) return rememberListing(given.name);
     if (given.size === 0) return tell({ state: "unsure", title: "This file is empty", sentences: [] });
     const input = await pastedFile(given);
     if (!signal.aborted) decode(input);
@@ -241,6 +246,28 @@ async function openFile(name: string, source: File | Promise<File>, more: File[]
     if (!signal.aborted)
       tell({ state: "wrong", title: "This file can't be read", sentences: [(error as Error).message] });
   }
+}
+
+/** Opens the traffic of `kwire tap --ui`. */
+async function openLive(token: string): Promise<void> {
+  clear();
+  listed = undefined;
+  reading = new AbortController();
+  showOnly("bench");
+  try {
+    const { openTap } = await import("../workbench/listing/open-tap.ts");
+    listing = await openTap(decodeURIComponent(token), { ...LISTING_HOST, signal: reading.signal });
+    rememberListing("the tap");
+  } catch (error) {
+    tell({ state: "wrong", title: "This tap can't be reached", sentences: [(error as Error).message] });
+  }
+}
+
+/** Lets the browser's Back button return to the list. */
+function rememberListing(name: string): void {
+  byId("back").hidden = false;
+  listingId = Date.now();
+  history.replaceState({ listing: listingId, name } satisfies Visit, "");
 }
 
 /** Opens a capture that is part of the site. */

@@ -37,7 +37,7 @@ export function reportOf(model: Model, notRead: readonly Blindspot[] = []): Repo
     return all.slice(0, MAX_FINDINGS_EACH).map((facts) => ({ check, ...check.describe(facts) }));
   });
   const findings = underTheirCauses(found)
-    .map(toFinding)
+    .map((one) => toFinding(one, model))
     .sort((a, b) => Number(a.severity === "note") - Number(b.severity === "note"));
   return { headline: headlineOf(model, findings), findings, notChecked, start: model.start, end: model.end };
 }
@@ -64,15 +64,18 @@ function underTheirCauses(found: readonly Found[]): Found[] {
   return found.filter((one) => rootOf(one) === one);
 }
 
-function toFinding(found: Found): ShownFinding {
+function toFinding(found: Found, { injected }: Model): ShownFinding {
   const { check, isNote, subjects, summary, details, fix, evidence, picture, fields, page } = found;
   const present = <Item>(items: (Item | false | undefined)[]): Item[] => [...new Set(items.filter(Boolean) as Item[])];
+  const rule = present(evidence)
+    .map((number) => injected.get(number))
+    .find(Boolean);
   return {
     id: check.id,
     severity: isNote ? "note" : "problem",
     subjects: present(subjects).slice(0, MAX_SUBJECTS),
     summary,
-    details: present(details),
+    details: present([...details, rule !== undefined && `kwire tap injected a fault here: ${rule}`]),
     fix,
     evidence: present(evidence).slice(0, MAX_EVIDENCE),
     picture,

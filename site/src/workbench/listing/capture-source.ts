@@ -1,31 +1,17 @@
-import {
-  apiTitle,
-  type Blindspot,
-  Coverage,
-  delayText,
-  formatMs,
-  hasFailed,
-  problemsOf,
-  Summarizer,
-  type Summary,
-  shownTopics,
-} from "kafka-wire/internal/analysis";
+import { type Blindspot, Coverage, formatMs, Summarizer, type Summary } from "kafka-wire/internal/analysis";
 import { defaultCatalog } from "kafka-wire/internal/catalog";
 import { Model, reportOf } from "kafka-wire/internal/diagnosis";
 import {
   CaptureFiles,
   type DissectedMessage,
-  type Exchange,
   messagesOf,
   rowOf,
   subjectOf,
   TopicNames,
 } from "kafka-wire/internal/dissect";
 import { many } from "../../lib/many.ts";
+import { entryOf } from "./exchange-entry.ts";
 import type { Entry, EntryMessage, Listing, Source } from "./listing.ts";
-
-/** Names come from the file, and one can have 32 KB. */
-const MAX_CELL = 300;
 
 /** Reads the exchanges of a packet capture, and diagnoses them. */
 export const captureSource: Source = async (reading) => {
@@ -41,7 +27,8 @@ export const captureSource: Source = async (reading) => {
     findsNames: true,
     onError: ({ message }) => warnings.push(`Reading stopped at ${message}.`),
     onEvent(event) {
-      if (event.kind === "exchange") reading.found(entryOf(event.exchange), messagesOf(event.exchange).map(messageOf));
+      if (event.kind === "exchange")
+        reading.found(entryOf(rowOf(event.exchange)), messagesOf(event.exchange).map(messageOf));
       if (reading.hasEnough) return;
       coverage.add(event);
       model.add(event);
@@ -78,54 +65,6 @@ function messageOf({ frame }: DissectedMessage): EntryMessage {
   const { kind, bytes } = frame!;
   const subject = subjectOf(defaultCatalog(), frame!);
   return { label: kind === "request" ? "Request" : "Response", subject, bytes };
-}
-
-function entryOf(exchange: Exchange): Entry {
-  const {
-    number,
-    time,
-    latencyMs,
-    client,
-    broker,
-    clientSoftware,
-    groups,
-    errors,
-    flaws,
-    requestBytes,
-    responseBytes,
-  } = exchange;
-  const lane = clipped(exchange.clientId || exchange.connection.client.address);
-  const title = `${apiTitle(exchange)} v${exchange.apiVersion}`;
-  const latency = latencyMs === null ? "" : formatMs(latencyMs);
-  const topics = clipped([...shownTopics(exchange), ...groups.map((group) => `group ${group}`)].join(", "));
-  const library = clientSoftware ? ` (${clipped(clientSoftware)})` : "";
-  const sentAt: string | null = new Date(time / 1000).toJSON();
-  const about = [`${lane}${library}, from ${client} to ${broker}.`];
-  const delay = delayText(exchange);
-  if (sentAt) about.push(`Sent ${sentAt.replace("T", " at ").replace("Z", " UTC")}.`);
-  if (latency) about.push(`Response after ${latency} ms${delay && ` (${delay})`}.`);
-  if (exchange.outcome === "acks-0") about.push("With acks=0, the broker doesn't respond.");
-  const faulty = errors.length > 0 ? "response" : flaws.at(-1)?.direction;
-  return {
-    number,
-    lane,
-    start: sentAt ? time / 1000 : 0,
-    length: Math.max(latencyMs ?? 0, 0),
-    title,
-    cells: [latency, lane, title, topics, String(requestBytes + (responseBytes ?? 0))],
-    about: about.join(" "),
-    problems: problemsOf(exchange).slice(0, 8).map(clipped),
-    isNormal:
-      !hasFailed(exchange) && exchange.outcome !== "not-captured" && flaws.every(({ kind }) => kind === "cut-off"),
-    row: { ...rowOf(exchange), errors: errors.slice(0, 8) },
-    faultyMessage: faulty && Number(faulty === "response"),
-    errorCode: errors[0]?.code,
-  };
-}
-
-/** Copies the start of a long text, because a slice would keep all of it in memory. */
-function clipped(text: string): string {
-  return text.length <= MAX_CELL ? text : [...text.slice(0, MAX_CELL), "…"].join("");
 }
 
 /** Also puts the entries in the order of time, and makes their times relative to the first. */

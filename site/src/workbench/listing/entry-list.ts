@@ -10,21 +10,24 @@ const TAIL = 7;
 export class EntryList {
   readonly element: HTMLElement = make("div", { className: "entries", role: "grid", tabIndex: 0 });
   readonly #body = make("div", { role: "rowgroup" });
-  readonly #longest: number;
+  #longest: number;
   #entries: readonly Entry[] = [];
   #selected: Entry | undefined;
+  /** Where the list scrolled last to follow new entries. */
+  #followedTop: number | undefined;
 
   /** @param all every entry that the list may show */
   constructor(label: string, columns: readonly string[], all: readonly Entry[], select: (entry: Entry) => void) {
     const { element } = this;
-    this.#longest = all.reduce((most, { length }) => Math.max(most, length), 1);
+    this.#longest = longestOf(all);
     const head = make("div", { role: "row", ariaRowIndex: "1" });
     for (const text of columns) head.append(make("span", { role: "columnheader" }, text));
     element.ariaLabel = label;
     element.append(head, this.#body);
     element.addEventListener("scroll", () => this.#draw(), { passive: true });
     new ResizeObserver(() => this.#draw()).observe(element);
-    this.#body.addEventListener("click", ({ target }) => {
+    // A live list may draw the row again before the button is released.
+    this.#body.addEventListener("mousedown", ({ target }) => {
       const row = (target as HTMLElement).closest("[role=row]");
       if (row) select(this.#entries[Number(row.ariaRowIndex) - 2]!);
     });
@@ -50,6 +53,24 @@ export class EntryList {
     const top = entries.indexOf(selected!) * height;
     const nearest = Math.max(Math.min(element.scrollTop, top), top - room);
     element.scrollTop = Math.abs(nearest - element.scrollTop) > height ? top - room / 2 : nearest;
+    this.#draw();
+  }
+
+  /** Shows entries that have grown at their end. The list follows them, unless you have scrolled up. */
+  extend(entries: readonly Entry[]): void {
+    const { element } = this;
+    const height = this.#rowHeight;
+    const { scrollTop, scrollHeight, clientHeight } = element;
+    // The list also leaves its end if it gets less room, but then it hasn't moved.
+    const isAtEnd = scrollHeight - scrollTop - clientHeight < height || scrollTop === this.#followedTop;
+    const index = Math.floor(scrollTop / height);
+    const moved = Math.max(entries.indexOf(this.#entries[index]!), 0) - index;
+    this.#entries = entries;
+    this.#longest = longestOf(entries);
+    element.ariaRowCount = String(entries.length + 1);
+    this.#draw();
+    element.scrollTop = isAtEnd ? element.scrollHeight : scrollTop + moved * height;
+    this.#followedTop = isAtEnd ? element.scrollTop : undefined;
     this.#draw();
   }
 
@@ -87,4 +108,8 @@ export class EntryList {
       );
     return row;
   }
+}
+
+function longestOf(entries: readonly Entry[]): number {
+  return entries.reduce((most, { length }) => Math.max(most, length), 1);
 }

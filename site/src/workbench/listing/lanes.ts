@@ -49,7 +49,9 @@ export class Lanes {
 
   /** Marks the selected entry. */
   mark({ lane, start, length }: Entry): void {
-    const track = this.#tracks.get(lane)!;
+    const track = this.#tracks.get(lane);
+    // A live list can drop the selected entry.
+    if (!track) return;
     this.#mark.style.left = `${this.#shareAt(start) * 100}%`;
     this.#mark.style.width = `${(length / this.#length) * 100}%`;
     track.append(this.#mark);

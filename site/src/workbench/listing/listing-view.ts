@@ -17,6 +17,8 @@ export interface ListingEvents {
   close(): void;
   /** Asks for another file, such as a key log. */
   chooseFile?: () => void;
+  /** Goes into the heading of a live list. */
+  control?: HTMLElement;
 }
 
 /** A field to mark, and whether to scroll to its message. */
@@ -54,13 +56,16 @@ const KINDS = {
 export class ListingView {
   readonly pane: EntryPane;
   readonly findings: FindingsPanel = new FindingsPanel((number, field) => this.#showField(number, field));
-  readonly #listing: Listing;
   readonly #events: ListingEvents;
   readonly #list: EntryList;
-  readonly #lanes: Lanes;
+  readonly #facts = make("p");
+  readonly #warnings = make("p", { className: "warnings", role: "alert" });
+  readonly #sum = make("span", { className: "soft" });
   readonly #query = make("input", { type: "search", ariaLabel: "Filter", spellcheck: false });
   readonly #count = make("output");
   readonly #switch: HTMLElement;
+  #listing: Listing;
+  #lanes: Lanes;
   #shown: Entry[] = [];
   #selected: Entry | undefined;
   /** The field to mark when the messages of the selected entry arrive. */
@@ -68,28 +73,31 @@ export class ListingView {
 
   /** Draws a listing into a visible element, and selects the first evidence or error. */
   constructor(box: HTMLElement, name: string, listing: Listing, events: ListingEvents) {
-    const { kind, entries, warnings, sum, report, unreadTls } = listing;
-    const { columns, placeholder, filters, tickText } = KINDS[kind];
+    const { kind, entries, report, unreadTls } = listing;
+    const { columns, placeholder, filters } = KINDS[kind];
+    const isLive = events.control !== undefined;
     this.#listing = listing;
     this.#events = events;
     this.pane = new EntryPane(events.open);
     this.#list = new EntryList(name, columns, entries, (entry) => this.#select(entry));
-    this.#lanes = new Lanes(entries, tickText, (entry) => this.#select(entry));
+    this.#lanes = this.#lanesOf(listing);
     this.#query.placeholder = placeholder;
     this.#query.addEventListener("input", () => this.#filter());
     this.#switch = switchOf("Show", Object.keys(filters), 0, () => this.#filter());
     const controls = make("div", { className: "filters" }, this.#query, this.#switch, this.#count);
     const both = make("div", { className: `both ${kind}` }, controls, this.#list.element, this.pane.element);
-    box.replaceChildren(this.#heading(name));
-    if (warnings.length > 0)
-      box.append(make("p", { className: "warnings", role: "alert" }, ...withCode(warnings.join(" "))));
+    const close = button("New", events.close, { className: "button" });
+    box.replaceChildren(
+      make("div", { className: "paste" }, make("h1", {}, name), this.#facts, events.control ?? close),
+    );
+    this.#showTotals();
     if (unreadTls?.length) box.append(tlsNotice(unreadTls, events.chooseFile));
-    if (report && entries.length + report.findings.length > 0) {
+    if (report && (isLive || entries.length + report.findings.length > 0)) {
       box.append(this.findings.element);
       this.findings.show(report);
     }
-    if (entries.length > 0) box.append(this.#lanes.element, both);
-    box.append(make("div", { className: "tools" }, this.pane.tools, make("span", { className: "soft" }, sum)));
+    if (isLive || entries.length > 0) box.append(this.#lanes.element, both);
+    box.append(make("div", { className: "tools" }, this.pane.tools, this.#sum));
     const withCodes = entries.filter(({ errorCode }) => errorCode !== undefined);
     const finding = report?.findings[0];
     const evidence =
@@ -97,6 +105,21 @@ export class ListingView {
     const first = evidence ?? withCodes.find(hasProblem) ?? entries.find(hasProblem) ?? withCodes[0];
     this.#filter(first, evidence && { field: proofOf(finding!), scrolls: false });
     this.focus();
+  }
+
+  /** Shows a later state of a live list. The filter and the selection stay. */
+  update(listing: Listing): void {
+    const before = this.#listing;
+    const lanes = this.#lanesOf(listing);
+    this.#listing = listing;
+    this.#lanes.element.replaceWith(lanes.element);
+    this.#lanes = lanes;
+    this.#showTotals();
+    if (listing.report && listing.report !== before.report) this.findings.show(listing.report);
+    if (!this.#selected) return this.#filter();
+    this.#findShown();
+    this.#list.extend(this.#shown);
+    lanes.mark(this.#selected);
   }
 
   /** Moves the focus to the selected row. */
@@ -128,8 +151,14 @@ export class ListingView {
     this.#filter(entry);
   }
 
-  #heading(name: string): HTMLElement {
-    const facts = make("p");
+  #lanesOf({ kind, entries }: Listing): Lanes {
+    return new Lanes(entries, KINDS[kind].tickText, (entry) => this.#select(entry));
+  }
+
+  #showTotals(): void {
+    const facts = this.#facts;
+    const { warnings, sum } = this.#listing;
+    facts.replaceChildren();
     const link = (text: string, filterIndex: number, entry?: Entry): HTMLElement =>
       button(text, () => this.#showOnly(filterIndex, entry), { className: "link" });
     for (const { text, entry } of this.#listing.facts)
@@ -139,18 +168,23 @@ export class ListingView {
       facts.append(
         link(this.#listing.report ? `${many(failed, "exchange")} with problems` : many(failed, "problem"), 1),
       );
-    const close = button("New", this.#events.close, { className: "button" });
-    return make("div", { className: "paste" }, make("h1", {}, name), facts, close);
+    this.#warnings.replaceChildren(...withCode(warnings.join(" ")));
+    if (warnings.length > 0) facts.parentElement!.after(this.#warnings);
+    this.#sum.textContent = sum;
   }
 
   #filter(wanted = this.#selected, marked?: Marked): void {
+    this.#findShown();
+    this.#select(wanted && this.#shown.includes(wanted) ? wanted : this.#shown[0], marked);
+  }
+
+  #findShown(): void {
     const { filters, noun } = KINDS[this.#listing.kind];
     const chosen = [...this.#switch.querySelectorAll("input")].findIndex(({ checked }) => checked);
     const passes = Object.values(filters)[chosen]!;
     this.#shown = findEntries(this.#listing, this.#query.value).filter(passes);
     this.#count.textContent = many(this.#shown.length, noun);
     this.#lanes.show(this.#shown);
-    this.#select(wanted && this.#shown.includes(wanted) ? wanted : this.#shown[0], marked);
   }
 
   #select(entry: Entry | undefined, marked?: Marked): void {
@@ -160,6 +194,7 @@ export class ListingView {
     if (entry && isNew) this.#events.load(entry.number);
     this.#list.show(this.#shown, entry);
     if (entry) this.#lanes.mark(entry);
+    else if (this.#listing.entries.length === 0) this.pane.say("No traffic yet. Point a client at the tap.");
     else this.pane.say("No results. Clear the filter to see all rows.");
   }
 }

@@ -1,4 +1,5 @@
 import type { Catalog } from "../../../core/catalog/index.ts";
+import { BoundedMap } from "../../analysis/index.ts";
 import type { Exchange, TopicNames, TrafficEvent } from "../../dissect/index.ts";
 import { Brokers } from "./brokers.ts";
 import { Clients } from "./clients.ts";
@@ -30,6 +31,8 @@ export class Model {
   readonly partitions: Partitions;
   readonly consumers: Consumers;
   readonly producers: Producers;
+  /** The rules with which the tap changed exchanges, by their number. */
+  readonly injected: BoundedMap<number, string> = new BoundedMap(20_000);
   exchanges = 0;
   start = 0;
   end = 0;
@@ -82,10 +85,11 @@ export class Model {
   }
 
   #addExchange(exchange: Exchange): void {
-    const { apiName } = exchange;
+    const { apiName, injected } = exchange;
     const client = this.clients.of(exchange);
     const connection = this.connections.of(exchange, client);
     this.exchanges++;
+    if (injected !== undefined) this.injected.at(exchange.number, () => injected);
     this.clients.add(exchange, client);
     this.connections.add(exchange, connection);
     this.brokers.add(exchange, client);

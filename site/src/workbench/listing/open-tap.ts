@@ -1,0 +1,123 @@
+import { loadCodecs } from "kafka-wire/internal/compression";
+import type { Report } from "kafka-wire/internal/diagnosis";
+import type { ExchangeRow } from "kafka-wire/internal/dissect";
+import { fromBase64 } from "kafka-wire/internal/wire";
+import { many } from "../../lib/many.ts";
+import { button } from "../dom.ts";
+import { loadWords } from "../words.ts";
+import { entryOf } from "./exchange-entry.ts";
+import { loadFindingStyles } from "./finding-styles.ts";
+import type { Entry, EntryMessage, Listing } from "./listing.ts";
+import { ListingView } from "./listing-view.ts";
+import type { ListingHost } from "./open-listing.ts";
+
+const POLL_MS = 500;
+/** Pictures that are drawn again all the time can't be read. A new finding comes at once. */
+const REDRAW_MS = 10_000;
+/** The tap keeps as many. */
+const MAX_ROWS = 10_000;
+const STOPPED = "The tap has stopped. The rows stay, but their bytes are gone.";
+
+/** What has happened since the page last asked. */
+interface News {
+  to: string;
+  /** The number of the newest exchange. */
+  last: number;
+  rows: ExchangeRow[];
+  rules: { rule: string; hits: number }[];
+  report: Report;
+}
+
+/**
+ * Shows the traffic of `kwire tap --ui` as it comes.
+ * @throws Error if the tap refuses the token
+ */
+export async function openTap(token: string, host: Omit<ListingHost, "skipped" | "progress">): Promise<ListingView> {
+  const ask = <Body>(path: string): Promise<Body> => askTap(path, token, host.signal);
+  const [first] = await Promise.all([ask<News>("rows-after/0"), loadWords(), loadCodecs(), loadFindingStyles()]);
+  host.signal.throwIfAborted();
+  const rows = new LiveRows();
+  let isPaused = false;
+  const pause = button(
+    "Pause",
+    () => {
+      isPaused = !isPaused;
+      pause.textContent = isPaused ? "Resume" : "Pause";
+    },
+    { className: "button" },
+  );
+  const load = (number: number): void =>
+    void ask<(Pick<EntryMessage, "subject"> & { base64: string })[]>(`exchange/${number}`).then(
+      (messages) =>
+        view.showMessages(
+          number,
+          messages.map(({ subject, base64 }, i) => ({
+            label: i ? "Response" : "Request",
+            subject,
+            bytes: fromBase64(base64)!,
+          })),
+        ),
+      (error: Error) => view.pane.say(error.message),
+    );
+  const view = new ListingView(host.show(), `Tap for ${first.to}`, rows.add(first), { ...host, load, control: pause });
+  host.signal.addEventListener("abort", () => view.findings.destroy());
+  const follow = async (): Promise<void> => {
+    for (let known = ""; ; ) {
+      await new Promise((resolve) => setTimeout(resolve, POLL_MS));
+      host.signal.throwIfAborted();
+      const news = isPaused ? undefined : await ask<News>(`rows-after/${rows.last}`);
+      const state = news && JSON.stringify([news.last, news.rules, news.report.end]);
+      if (!news || isPaused || (state === known && news.report.end === rows.listing.report?.end)) continue;
+      known = state!;
+      view.update(rows.add(news));
+    }
+  };
+  follow().catch((error: Error) => {
+    pause.hidden = true;
+    if (!host.signal.aborted) view.update({ ...rows.listing, warnings: [error.message] });
+  });
+  return view;
+}
+
+async function askTap<Body>(path: string, token: string, signal: AbortSignal): Promise<Body> {
+  const headers = { Authorization: `Bearer ${token}` };
+  const response = await fetch(`${document.body.dataset.root}live-tap/${path}`, { headers, signal }).catch(
+    () => undefined,
+  );
+  if (!response || response.status === 404) throw new Error(STOPPED);
+  if (!response.ok) throw new Error((await response.text()).trim());
+  return response.json();
+}
+
+/** The newest rows of a tap. */
+class LiveRows {
+  last = 0;
+  listing: Listing = { kind: "capture", entries: [], facts: [], warnings: [], sum: "" };
+  /** The time of the first row, in milliseconds since 1970. */
+  #origin: number | undefined;
+  #missedCount = 0;
+  #reportAt = 0;
+
+  add({ last, rows, rules, report: newest }: News): Listing {
+    const shown = this.listing.report;
+    const isDue = shown?.findings.length !== newest.findings.length || Date.now() - this.#reportAt > REDRAW_MS;
+    const report = isDue || shown.end === 0 ? newest : shown;
+    if (report === newest) this.#reportAt = Date.now();
+    this.#missedCount += last - this.last - rows.length;
+    this.last = last;
+    const entries = [...this.listing.entries, ...rows.map((row) => this.#entryOf(row))].slice(-MAX_ROWS);
+    const facts = [many(last, "exchange"), ...rules.map(({ rule, hits }) => `${many(hits, "hit")}: ${rule}`)];
+    const missed = this.#missedCount > 0 ? ` This page missed ${many(this.#missedCount, "older row")}.` : "";
+    const sum = last > entries.length ? `The list has the newest ${many(entries.length, "exchange")}.${missed}` : "";
+    this.listing = { kind: "capture", entries, facts: facts.map((text) => ({ text })), warnings: [], sum, report };
+    return this.listing;
+  }
+
+  #entryOf(row: ExchangeRow): Entry {
+    const entry = entryOf(row);
+    this.#origin ??= entry.start;
+    entry.start = Math.max(entry.start - this.#origin, 0);
+    entry.cells.unshift((entry.start / 1000).toFixed(3));
+    return entry;
+  }
+}

@@ -1,0 +1,109 @@
+/// <reference lib="dom" />
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { get } from "node:http";
+import type { Browser, Page } from "playwright-core";
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { requests } from "../../src/core/messages/index.ts";
+import { startExample, type TestBroker } from "../client/brokers.ts";
+import { batch } from "../tap/scripted-link.ts";
+import { ask, dial } from "../tap/sockets.ts";
+import { axeViolations } from "./axe.ts";
+import { launchBrowser } from "./open-site.ts";
+
+const POLL = { timeout: 30_000 };
+let broker: TestBroker;
+let browser: Browser;
+beforeAll(async () => {
+  [broker, browser] = await Promise.all([startExample(), launchBrowser()]);
+});
+afterAll(async () => {
+  broker[Symbol.dispose]();
+  await browser.close();
+});
+
+async function startUi(...flags: string[]) {
+  const args = ["dist/bin/kwire.cjs", "tap", "--to", broker.to, "--listen", "0", "--quiet", "--ui", ...flags];
+  const child = spawn(process.execPath, args);
+  onTestFinished(() => void child.kill());
+  let stderr = "";
+  child.stderr.on("data", (chunk) => (stderr += chunk));
+  await expect.poll(() => stderr, POLL).toMatch(/#tap=\w+\n/);
+  const [, address, link] = /Listening on (\S+).*\n(http\S+)/s.exec(stderr)!;
+  return { address: address!, link: link!, child };
+}
+
+async function open(link: string): Promise<Page> {
+  const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
+  const faults: string[] = [];
+  page.on("pageerror", (error) => faults.push(error.message));
+  onTestFinished(async () => {
+    await page.close();
+    expect(faults).toEqual([]);
+  });
+  await page.goto(link);
+  return page;
+}
+
+const shows = (page: Page, selector: string, text: string | RegExp) =>
+  expect.poll(() => page.textContent(selector), POLL).toMatch(text);
+const metadata = (address: string) => ask(address, requests.Metadata(12), { topics: [{ name: "orders" }] });
+const write = (address: string) =>
+  ask(address, requests.Produce(9), {
+    acks: 1,
+    topicData: [{ name: "orders", partitionData: [{ records: batch() }] }],
+  });
+
+test("the workbench shows rows, bytes and findings as they come, and can pause", async () => {
+  const { address, link, child } = await startUi("--fault", "Produce error=MESSAGE_TOO_LARGE skip=1");
+  const page = await open(link);
+  await shows(page, ".entry", "No traffic yet");
+  await metadata(address);
+  await shows(page, ".entry .tree", /orders/);
+  await page.click("text=Pause");
+  await write(address);
+  await write(address);
+  // A second page gets what the first one doesn't ask for.
+  await shows(await open(link), "#listing .paste", "3 exchanges");
+  expect(await page.textContent("#listing .paste")).toContain("1 exchange");
+  await page.bringToFront();
+  await page.click("text=Resume");
+  await shows(page, "#listing .paste", /3 exchanges.*1 hit: Produce error=MESSAGE_TOO_LARGE/);
+  expect(await page.getAttribute(".entries [aria-selected=true]", "id")).toBe("entry-1");
+  await shows(page, ".findings", "kwire tap injected a fault here");
+  await page.fill(".filters > input", "injected");
+  await shows(page, ".entry .tree .lit", /ErrorCode.*10/);
+  await metadata(address);
+  await shows(page, "#listing .paste", "4 exchanges");
+  expect(await page.textContent(".filters > output")).toBe("1 exchange");
+  expect(await axeViolations(page)).toEqual([]);
+  await page.fill(".filters > input", "");
+  await page.click("#entry-1");
+  for (let i = 0; i < 60; i++) await metadata(address);
+  await page.waitForSelector("#entry-64", { state: "attached" });
+  const { top, room } = await page.$eval(".entries", (list) => ({
+    top: list.scrollTop,
+    room: list.scrollHeight - list.clientHeight,
+  }));
+  expect([top > 0, Math.round(room - top)]).toEqual([true, 0]);
+  child.kill();
+  await shows(page, ".warnings", "The tap has stopped");
+});
+
+test("only the link gets the traffic, and passwords are overwritten", async () => {
+  const { address, link } = await startUi("--fault", "SaslAuthenticate disconnect");
+  const login = requests
+    .SaslAuthenticate(1)
+    .encodeFrame({ correlationId: 1 }, { authBytes: Buffer.from("\0al\0hunter2") });
+  await once(dial(address).end(login).resume(), "close");
+  const url = new URL("/live-tap/exchange/1", link);
+  const authorization = `Bearer ${link.split("=")[1]}`;
+  const refused = [{}, { authorization, origin: "http://other.test" }, { authorization, host: "other.test" }];
+  const statuses = refused.map(
+    async (headers) => (await once(get(url, { headers }), "response"))[0].resume().statusCode,
+  );
+  expect(await Promise.all(statuses)).toEqual([403, 403, 421]);
+  const [{ base64 }] = await (await fetch(url, { headers: { authorization } })).json();
+  expect(Buffer.from(base64, "base64").subarray(-11).toString()).toBe("xxxxxxxxxxx");
+  await shows(await open(link.replace(/=.*/, "=0")), "#verdict", "This link has expired");
+});
