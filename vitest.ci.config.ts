@@ -16,6 +16,8 @@ function project(name: string) {
 
 export default defineConfig({
   test: {
+    // By default, one core would stay idle: on CI, that is half of them.
+    maxWorkers: "100%",
     projects: [
       project("package"),
       project("live-oracle"),

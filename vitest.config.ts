@@ -4,6 +4,8 @@ import manifest from "./package.json" with { type: "json" };
 // `npm test`: needs nothing but what is installed. The rest is in vitest.ci.config.ts.
 export default defineConfig({
   test: {
+    // By default, one core would stay idle: on CI, that is half of them.
+    maxWorkers: "100%",
     projects: [
       {
         // The site imports the built package. Tests read its source.
