@@ -67,6 +67,19 @@ test("a fix has the settings of the client's library", async () => {
   );
 });
 
+test("a Python client gets its own names of settings", async () => {
+  const capture = read("auth-failed-franz.pcap.gz")
+    .toString("latin1")
+    .replaceAll("\x04kgo\x08v1.22.3", "\x09aiokafka\x0312");
+  expect((await problemsIn(Buffer.from(capture, "latin1")))[0]!.fix).toContain("sasl_plain_password");
+});
+
+test("a client that gives up on one request after the other doesn't prove a stall", async () => {
+  // The broker never responds to AddPartitionsToTxn v4 and v5 here. Nobody else sends anything meanwhile.
+  const problems = await problemsIn(readFileSync("test/dissect/data/sweep-min.pcap.gz"));
+  expect(problems.map(({ id }) => id)).toEqual(["auth-failed"]);
+});
+
 test.each([
   [3, []],
   [12, ["persistent-error"]],
