@@ -16,6 +16,7 @@ import { Links } from "./links.ts";
 import type { Scenario, Step } from "./scenario.ts";
 import { ScenarioRun, type Shared } from "./scenario-run.ts";
 
+const AFTER_DEATH = "the broker is gone. If a check crashes it, leave that out with --skip";
 const BANNED = { result: "skipped", reason: "left out with --skip" } as const;
 
 /** Options of a run. */
@@ -104,7 +105,7 @@ async function runAll(shared: Shared, scenarios: readonly Scenario[], options: R
         const result = (await attempt(() => run.run(step))) ?? {
           id,
           result: "skipped",
-          reason: "the run ended early. If a check crashes the broker, leave it out with --skip",
+          reason: signal?.aborted ? "interrupted" : AFTER_DEATH,
         };
         // A check that was asked for mustn't be skipped silently because of one that wasn't.
         if (!isReported(scenario, step) && !(step.vital && result.result === "fail")) continue;

@@ -38,6 +38,9 @@ export function contextOf(settings: TlsSettings): SecureContext {
       contexts.set(settings, createSecureContext({ ca, cert, key, pfx: pfx && Buffer.from(pfx), passphrase }));
     return contexts.get(settings)!;
   } catch (cause) {
-    throw new KwireError(`cannot load the TLS files: ${describeSocketError(cause)}`, { code: "invalid-value", cause });
+    const reason = describeSocketError(cause).replace(/^(?:mac verify failure|bad decrypt)$/, "wrong password");
+    const hint =
+      pfx && "If the password is right, convert the store: openssl pkcs12 -legacy -in STORE -nodes -out client.pem";
+    throw new KwireError(`cannot load the TLS files: ${reason}`, { code: "invalid-value", hint, cause });
   }
 }

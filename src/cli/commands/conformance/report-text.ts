@@ -8,7 +8,7 @@ import { type Check, countsOf, type Outcome } from "./outcome.ts";
 const PIPE_WIDTH = 120;
 
 /** Returns the report for people: the verdict, each new failure, and the counts. */
-export function reportText({ address, checks }: Outcome, columns: number | undefined): string {
+export function reportText({ address, checks, error }: Outcome, columns: number | undefined): string {
   const wrapped = (text: string): string => wrap(text, columns);
   const { pass, fail } = countsOf(checks);
   const failed = checks.filter(({ result, isKnown }) => result === "fail" && !isKnown);
@@ -16,7 +16,7 @@ export function reportText({ address, checks }: Outcome, columns: number | undef
   const verdict =
     failed.length > 0
       ? style("red", `${counted(failed.length, "check")} failed, ${pass} passed${known}`)
-      : style("green", `${counted(pass, "check")} passed, none failed${known}`);
+      : style(error ? "yellow" : "green", `${counted(pass, "check")} passed, none failed${known}`);
   const failures = [...grouped(failed, causeOf).values()].map((same) => {
     const [first, ...others] = same as [Check, ...Check[]];
     const also =
@@ -39,7 +39,12 @@ export function reportText({ address, checks }: Outcome, columns: number | undef
     ({ reason }) => reason!,
   );
   const reasons = [...skips].map(([reason, { length }]) => wrapped(prose(`${length} skipped: ${oneLine(reason)}`)));
-  const parts = [`${address}: ${verdict}`, ...failures, table(levels).trimEnd(), reasons.join("\n")];
+  const parts = [
+    `${address}: ${error ? "the run ended early. " : ""}${verdict}`,
+    ...failures,
+    table(levels).trimEnd(),
+    reasons.join("\n"),
+  ];
   return `${parts.filter(Boolean).join("\n\n")}\n`;
 }
 
