@@ -73,7 +73,7 @@ test("the verdicts by kind of file, which docs/log-files.md sums up", () => {
     return `${ending}: both ${count(true, "damage")}, Kafka and a note ${count(true, "note")}, only kwire ${count(false, "damage")}`;
   });
   expect(rows).toEqual([
-    ".log: both 197, Kafka and a note 24, only kwire 19",
+    ".log: both 197, Kafka and a note 24, only kwire 25",
     ".index: both 195, Kafka and a note 16, only kwire 36",
     ".timeindex: both 202, Kafka and a note 12, only kwire 41",
     ".txnindex: both 94, Kafka and a note 0, only kwire 185",

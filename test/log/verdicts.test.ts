@@ -207,8 +207,12 @@ test("an aborted transaction must be in its index", async () => {
   expect(await log(folder)).toEqual({ code: 1, text });
 });
 
-test("only --deep finds a broken record under a correct CRC", async () => {
-  const batch = Buffer.from(batchAt(0)).fill(0x7e, 61, 62);
+test.each([
+  ["length", 61],
+  ["timestamp", 63],
+  ["offset", 64],
+])("only --deep finds a record's wrong %s under a correct CRC", async (_, at) => {
+  const batch = Buffer.from(batchAt(0)).fill(0x7e, at, at + 1);
   batch.writeUInt32BE(crc32c(batch.subarray(21)), 17);
   const folder = folderWith({ 0: batch });
   expect([(await log(folder)).code, (await log(folder, "--deep")).code]).toEqual([0, 1]);

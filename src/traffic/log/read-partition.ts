@@ -1,13 +1,12 @@
 import type { Catalog } from "../../core/catalog/index.ts";
-import type { KwireError } from "../../core/error/index.ts";
-import { readRecords } from "../../core/protocol/index.ts";
+import { checkRecords } from "./check-records.ts";
 import type { LogEvent } from "./log-event.ts";
 import { asDamage, damageAt, type LogFile, readWhole } from "./log-file.ts";
 import { isFiltering, type LogFilter, logMatcher } from "./log-filter.ts";
 import { lookUp } from "./log-index.ts";
 import { readSegment } from "./read-segment.ts";
-import { METADATA_TOPIC, RecordDecoder } from "./record-decoder.ts";
-import { isDamaged, type Piece, type SegmentBatch } from "./segment-batch.ts";
+import { RecordDecoder } from "./record-decoder.ts";
+import { isDamaged, type Piece } from "./segment-batch.ts";
 import { SegmentCheck } from "./segment-check.ts";
 import { Outcomes, Transactions } from "./transactions.ts";
 
@@ -147,31 +146,6 @@ class PartitionReader {
     for (const firstOffset of this.#transactions.open.values()) this.#outcomes?.known.delete(firstOffset);
     this.#transactions.open.clear();
   }
-}
-
-/** Returns the error for a batch whose records can't all be read. */
-export function recordsError({ position }: SegmentBatch, reason: string): KwireError {
-  return damageAt(`batch at position ${position}`, reason, "its remaining records weren't read");
-}
-
-function checkRecords(
-  catalog: Catalog,
-  decoder: RecordDecoder,
-  batch: SegmentBatch,
-  bytes: Uint8Array,
-): KwireError | undefined {
-  let hasOneTime = true;
-  const error = readRecords(catalog, bytes, (record) => {
-    decoder.decode(record);
-    hasOneTime &&= record.timestamp === batch.maxTimestamp;
-  });
-  if (error) return recordsError(batch, error.reason);
-  // KRaft's reader rejects a record with a timestamp of its own.
-  if (hasOneTime || decoder.topic !== METADATA_TOPIC) return undefined;
-  return damageAt(
-    `batch at position ${batch.position}`,
-    "expected all metadata records to have the timestamp of their batch",
-  );
 }
 
 /** Returns the position from which a segment has an offset. The index is only trusted if an intact batch is there. */

@@ -51,13 +51,12 @@ export class LogPrinter {
   #batches = 0;
 
   constructor(terminal: Terminal, catalog: Catalog, options: LogOptions) {
-    const { tree, deep, records, parquet, showSecrets } = options;
+    const { tree, deep, showSecrets } = options;
     const filter = tree === undefined ? options : { offset: { first: tree, last: tree } };
     this.#terminal = terminal;
     this.#options = options;
     this.#isFiltering = isFiltering(filter);
-    // Outputs with records decode them themselves.
-    this.#reading = { catalog, filter, showSecrets, isDeep: deep && !records && parquet === undefined };
+    this.#reading = { catalog, filter, showSecrets, isDeep: deep };
     this.#out = terminal.buffered();
   }
 
@@ -136,7 +135,8 @@ export class LogPrinter {
     if (event.kind === "batch") {
       this.#batches++;
       const reason = this.#output?.add(event.batch, event.bytes);
-      if (reason !== undefined) this.#report(path, recordsError(event.batch, reason));
+      // --deep reports it itself.
+      if (reason !== undefined && !this.#options.deep) this.#report(path, recordsError(event.batch, reason));
     } else if (event.kind === "entry") {
       const { entry } = event;
       this.#out.text(this.#options.ndjson ? `${formatJson({ file: path, ...entry })}\n` : this.#wrap(entryText(entry)));

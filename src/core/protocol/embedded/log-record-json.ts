@@ -40,7 +40,7 @@ export function logRecordJson(
         : `expected ${name} ${formatVersions(known)}, got v${version}`;
     return { key: own, value: { error, base64: toBase64(value) } };
   }
-  if (format?.kind !== "metadata" || !value || value.length < 3) return undefined;
+  if (format?.kind !== "metadata" || value?.[0] !== 1 || value.length < 3) return undefined;
   // The version of the framing, the type and the version are below 128, so they take a byte each.
   const [, type, version] = value as unknown as [number, number, number];
   const found = logSchema(catalog, format.artifact, format.kind, type);
