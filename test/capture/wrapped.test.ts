@@ -49,3 +49,17 @@ test.each([
     expect(seen).toBe(`${client} rest`);
   }
 });
+
+// RFC 8200 counts the length of options in units of 8 bytes, and RFC 4302 that of authentication in units of 4.
+test.each([
+  ["destination options", "3c", 16],
+  ["an authentication header", "33", 12],
+])("TCP is found after %s in IPv6", (_, type, size) => {
+  const bytes = Buffer.from(
+    `600000000000${type}40${"00".repeat(32)}${"0601".padEnd(2 * size, "0")}${"50".repeat(20)}`,
+    "hex",
+  );
+  expect(new IpLayer().read(bytes, new DataView(bytes.buffer, bytes.byteOffset), 0, bytes.length)?.start).toBe(
+    40 + size,
+  );
+});

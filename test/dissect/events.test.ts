@@ -61,6 +61,15 @@ test.each([
   ]);
 });
 
+test("a reset counts after a long gap, if the receiver has confirmed the gap", () => {
+  const tcp = new TcpScript({ sequence: 1e9 });
+  const start = [...tcp.handshake(), ...tcp.send("client", REQUEST)];
+  // The capture loses these.
+  tcp.send("broker", new Uint8Array(200_000));
+  const events = eventsOf([...start, tcp.packet("client", ACK), tcp.packet("broker", RST)]);
+  expect(events.at(-1)).toMatchObject({ kind: "closed", how: "reset", by: "broker" });
+});
+
 test("a SYN that gets a reset, or nothing, is refused", () => {
   const tcp = new TcpScript();
   const syn = tcp.packet("client", SYN);

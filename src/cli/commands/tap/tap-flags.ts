@@ -1,9 +1,7 @@
-import { readFileSync, statSync } from "node:fs";
 import { KwireError } from "../../../core/error/index.ts";
+import { readPem } from "../../../live/client/index.ts";
 import type { TapOptions } from "../../../live/index.ts";
 import type { Filter } from "../../../traffic/analysis/index.ts";
-
-const MAX_PEM_BYTES = 4 << 20;
 
 /** The flags of `kwire tap`. */
 export interface TapFlags extends Filter {
@@ -32,14 +30,15 @@ export interface TapFlags extends Filter {
 
 /** Reads the files and pairs that the flags name. */
 export function tapOptionsOf(flags: TapFlags): TapOptions {
+  const identity = (path: string | undefined): string | undefined => path && readPem(path, "identity");
   const tls = {
-    ca: readPem(flags.tlsCa),
-    cert: readPem(flags.tlsCert),
-    key: readPem(flags.tlsKey),
+    ca: flags.tlsCa && readPem(flags.tlsCa, "trust"),
+    cert: identity(flags.tlsCert),
+    key: identity(flags.tlsKey),
     serverName: flags.tlsServerName,
     insecure: flags.tlsInsecure,
   };
-  const [cert = "", key = ""] = [readPem(flags.listenCert), readPem(flags.listenKey)];
+  const [cert = "", key = ""] = [identity(flags.listenCert), identity(flags.listenKey)];
   const ports = pairsOf(flags.brokerPort, /^(\d+)=(\d+)$/, "--broker-port", "NODE_ID=PORT");
   return {
     to: flags.to,
@@ -59,21 +58,4 @@ function pairsOf(texts: string[] | undefined, pattern: RegExp, location: string,
     if (key && value) return [key, value];
     throw new KwireError(`expected ${form}, got ${JSON.stringify(text)}`, { code: "usage", location });
   });
-}
-
-function readPem(path: string | undefined): string | undefined {
-  if (path === undefined) return undefined;
-  let text = "";
-  try {
-    const stats = statSync(path);
-    if (stats.size <= MAX_PEM_BYTES && !stats.isCharacterDevice()) text = readFileSync(path, "utf8");
-  } catch (cause) {
-    throw new KwireError(`cannot read the file (${(cause as NodeJS.ErrnoException).code})`, {
-      code: "file",
-      location: path,
-      cause,
-    });
-  }
-  if (text.includes("-----BEGIN ")) return text;
-  throw new KwireError("expected a certificate or key in PEM format", { code: "file", location: path });
 }
