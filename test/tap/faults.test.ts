@@ -185,3 +185,7 @@ test.each([
 ])("the rule %s is refused", (rule, message) => {
   expect(() => parseRule(rule)).toThrow(message);
 });
+
+test("the start of an error's name suggests that error", () => {
+  expect(() => scriptedLink(["error=NOT_LEADER"])).toThrow('did you mean "NOT_LEADER_OR_FOLLOWER"?');
+});

@@ -54,6 +54,9 @@ test("records stay as they are, also in a frame of several packets", async () =>
 test("only the exchange that a rule hit is marked", async () => {
   const capture = record([[...exchange(1), ...exchange(2, 10, "Produce delay=1s"), ...exchange(3)]]);
   expect((await rowsOf(capture)).map(({ warnings }) => warnings)).toEqual([[], ["injected (Produce delay=1s)"], []]);
+  expect((await kwire(["capture", "-", "--summary"], capture)).stderr).toContain(
+    "(1 with a fault that the tap injected)",
+  );
   expect((await kwire(["capture", "-"], capture)).stdout.match(/injected/g)).toHaveLength(1);
 });
 

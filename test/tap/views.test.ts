@@ -130,12 +130,11 @@ test.skipIf(!existsSync("/dev/full"))("a full disk stops the recording, not the 
   expect(tap.output.stderr).toContain("/dev/full: the disk is full. The recording has stopped");
 });
 
-test("a wrong flag doesn't replace an old recording, and a wrong path gets one line", async () => {
+test("an old recording isn't replaced, and a wrong path gets one line", async () => {
   const file = join(folder, "old.pcapng");
   writeFileSync(file, "old");
   const run = async (...flags: string[]) => kwire(["tap", "--to", `${await freePort()}`, "--listen", "0", ...flags]);
-  expect((await run("--write", file, "--fault", "Produce silense")).stderr).toContain('"silence"?');
-  expect((await run("--write", file, "--control", broker.to.split(":")[1]!)).stderr).toContain("is in use");
+  expect((await run("--write", file)).stderr).toContain("the file exists");
   expect(readFileSync(file, "utf8")).toBe("old");
   expect((await run("--write", join(file, "new"))).stderr).toMatch(/^[^\n]*the file can't be created[^\n]*\n$/);
 });

@@ -56,3 +56,8 @@ test.each(["tls13-aes128", "tls13-java-agent"])("the export of %s has the same m
   expect(exported.rows).toHaveLength(CASES.find(({ file }) => file === `${name}.pcap.gz`)!.requests);
   expect(exported).toEqual(await rowsOf(path(`${name}.pcap.gz`), "--keylog", path(`${name}.keylog`)));
 });
+
+test("a key log in the place of a capture names the option", async () => {
+  const { stderr } = await kwire(["capture", path("tls13-aes128.keylog")]);
+  expect(stderr).toContain(`run kwire capture CAPTURE --keylog ${path("tls13-aes128.keylog")}`);
+});

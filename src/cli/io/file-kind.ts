@@ -12,6 +12,7 @@ const KINDS = {
   frame: ["a Kafka message", "explain"],
   hex: ["hex text", "explain"],
   schema: ["a message schema", "schema check"],
+  keys: ["a TLS key log", "capture CAPTURE --keylog"],
   json: ["a message as JSON", "encode"],
 } as const;
 
@@ -58,6 +59,7 @@ function kindOf(head: Uint8Array): FileKind | undefined {
   if (isLogSegment(head)) return "segment";
   if (head.length >= 12 && new Reader(head).int32() === head.length - 4) return "frame";
   const text = textOfBytes(head.subarray(0, HEAD_BYTES))?.trimStart() ?? "";
+  if (/^(?:CLIENT|SERVER|EXPORTER)_\w{1,40} [\da-f]{64} /im.test(text)) return "keys";
   if (/^[{/]/.test(text) && /"validVersions"\s*:/.test(text)) return "schema";
   if (/^\{\s*"(?:message"\s*:\s*"\w+",\s*"version|baseOffset)"/.test(text)) return "json";
   return /^[\da-f\s:]{16}/i.test(text) ? "hex" : undefined;

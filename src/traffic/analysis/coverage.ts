@@ -27,6 +27,7 @@ export class Coverage {
   #responses = 0;
   #notCaptured = 0;
   #withUnnamed = 0;
+  #injected = 0;
   #damaged = 0;
   #hasUnknown = false;
   #refusals = 0;
@@ -40,6 +41,7 @@ export class Coverage {
     if (event.kind !== "exchange") return;
     const row = event.exchange;
     this.exchanges++;
+    if (row.injected !== undefined) this.#injected++;
     if (row.outcome === "response") this.#responses++;
     if (row.outcome === "not-captured") this.#notCaptured++;
     if (row.sessionTopics?.length === 0 && !row.connection.hasStart) this.fetchesWithoutTopic++;
@@ -65,7 +67,8 @@ export class Coverage {
     const parts = [`${grouped(counts.frames)} in Kafka messages`, `${grouped(counts.notRead)} not read`];
     for (const [what, count] of counts.foreign) parts.push(`${grouped(count)} in ${what}`);
     const others = otherPackets > 0 ? ` (${otherPackets} without a TCP segment)` : "";
-    const found = `${counted(this.exchanges, "exchange")} in ${counted(packets, "packet")}${others}`;
+    const injected = this.#injected > 0 ? ` (${this.#injected} with a fault that the tap injected)` : "";
+    const found = `${counted(this.exchanges, "exchange")}${injected} in ${counted(packets, "packet")}${others}`;
     return `${found}. TCP data: ${grouped(counts.total)} bytes = ${parts.join(" + ")}.`;
   }
 
@@ -144,8 +147,8 @@ function* inPackets({ capture, keys, counts }: Dissection): Generator<Blindspot>
   if (counts.foreign.has("TLS")) {
     const { count, reasons } = counts.unreadTls;
     const more = count > reasons.length ? [`and ${count - reasons.length} more`] : [];
-    const text =
-      "Some TLS traffic wasn't read. Capture from before the client connects, and pass its keys with --keylog.";
+    const advice = keys.isEmpty ? "pass its keys with --keylog" : "check that the keys are from the same run";
+    const text = `Some TLS traffic wasn't read. Capture from before the client connects, and ${advice}.`;
     yield { kind: "tls", text, details: [...reasons, ...more], isFault: !keys.isEmpty };
   }
   if (atEdges > 0)

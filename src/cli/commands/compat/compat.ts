@@ -220,8 +220,11 @@ async function meetResponse(
   await terminal.print(
     `${live ? `${live.address} has ${counted(response.versions.size, "API")}` : responseTitle(response)}\n`,
   );
-  for (const { title, details } of describeGuesses(history, guesses))
-    await terminal.print(`${[style("bold", title), ...details.map((detail) => `  ${detail}`)].join("\n")}\n`);
+  for (const [i, { title, details }] of describeGuesses(history, guesses).entries()) {
+    // Nearly equal lists would push a live broker's addresses off the screen.
+    const shown = live && i > 0 ? [] : details;
+    await terminal.print(`${[style("bold", title), ...shown.map((detail) => `  ${detail}`)].join("\n")}\n`);
+  }
   if (errorCode !== 0) {
     const name = defaultCatalog().findError(errorCode)?.name ?? "an unknown error";
     await terminal.print(`The response has an error, ${name} (${errorCode}), so the release is unknown.\n`);

@@ -1,4 +1,4 @@
-import { closeSync, openSync } from "node:fs";
+import { closeSync, openSync, statSync } from "node:fs";
 import { counted, KwireError } from "../../../core/error/index.ts";
 import { Recording } from "../../../live/index.ts";
 import { QueuedOutput } from "../../io/queued-output.ts";
@@ -11,7 +11,7 @@ const MAX_QUEUED_BYTES = 1 << 25;
 
 /**
  * Records the traffic into a file that only its owner can read.
- * @throws KwireError `file` if it can't be created
+ * @throws KwireError `file` if it exists, or can't be created
  */
 export function fileView(terminal: Terminal, path: string, showSecrets: boolean): TapView {
   const fd = create(path);
@@ -41,9 +41,15 @@ export function fileView(terminal: Terminal, path: string, showSecrets: boolean)
 
 function create(path: string): number {
   try {
-    return openSync(path, "w", 0o600);
+    // A pipe or a device has nothing to lose.
+    const old = statSync(path, { throwIfNoEntry: false });
+    return openSync(path, old?.isFile() && old.size > 0 ? "wx" : "w", 0o600);
   } catch (cause) {
-    const reason = `the file can't be created (${(cause as NodeJS.ErrnoException).code}). Check its folder and permissions.`;
+    const { code } = cause as NodeJS.ErrnoException;
+    const reason =
+      code === "EEXIST"
+        ? "the file exists. Choose another name, or delete it."
+        : `the file can't be created (${code}). Check its folder and permissions.`;
     throw new KwireError(reason, { code: "file", location: path, cause });
   }
 }

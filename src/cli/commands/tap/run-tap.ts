@@ -46,7 +46,7 @@ export async function runTap(blocking: Terminal, flags: TapFlags): Promise<void>
     }
     if (flags.control !== undefined)
       control = await startLocalServer(controlListener(tap.faults, token), { port: flags.control, flag: "--control" });
-    // The file comes last, so that a wrong flag doesn't replace an old recording.
+    // The file comes last, so that a wrong flag leaves none behind.
     if (flags.write !== undefined) views.push(fileView(terminal, flags.write, showSecrets));
     const stopped = untilStopped();
     terminal.note(`Listening on ${tap.address} for ${flags.to}. Press Ctrl-C to stop.`);
