@@ -9,7 +9,9 @@ function project(name: string) {
       name,
       include: [`test/${name}/**/*.test.ts`],
       testTimeout: 2 * MINUTE_MS,
-      hookTimeout: 5 * MINUTE_MS,
+      hookTimeout: 10 * MINUTE_MS,
+      // The default of one second would test how busy the machine is.
+      expect: { poll: { timeout: MINUTE_MS / 2 } },
     },
   };
 }

@@ -1,4 +1,5 @@
 /// <reference lib="dom" />
+import { existsSync } from "node:fs";
 import { type Browser, type BrowserContextOptions, chromium, type Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, expect } from "vitest";
 import { serveDirectory } from "../../scripts/lib/serve-directory.ts";
@@ -6,6 +7,8 @@ import type { LocalServer } from "../../src/cli/server/local-server.ts";
 
 const ROOT = new URL("../../", import.meta.url);
 const FLAGS = ["--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking"];
+/** The whole browser draws a window of its own for each test, which takes most of the time. */
+const CHROMIUM = ["/usr/bin/chromium-headless-shell", "/usr/bin/chromium"].find(existsSync) ?? "chromium";
 
 let browser: Browser;
 let site: LocalServer;
@@ -30,7 +33,7 @@ export function useSite(directory: string = new URL("site/dist", ROOT).pathname)
 
 /** Starts the system's Chromium, or the browser that `BROWSER_CHANNEL` names: `chrome`. */
 export function launchBrowser(): Promise<Browser> {
-  const { BROWSER_CHANNEL: channel, CHROMIUM: executablePath = "/usr/bin/chromium" } = process.env;
+  const { BROWSER_CHANNEL: channel, CHROMIUM: executablePath = CHROMIUM } = process.env;
   const args = [...FLAGS, "--disable-component-update", "--disable-sync"];
   return chromium.launch(channel ? { channel, args } : { executablePath, args });
 }
