@@ -70,7 +70,8 @@ export async function tryMutation(samples: readonly Sample[], seed: number): Pro
   const random = randomOf(Math.imul(seed, 0x9e3779b1) << 1);
   const sample = samples[seed % samples.length]!;
   const bytes = mutated(sample, samples, random);
-  const keylog = sample.keylog && random() < 0.1 ? damaged(Buffer.from(sample.keylog), random) : sample.keylog;
+  const keylog =
+    sample.keylog && random() < 0.1 ? damaged(new TextEncoder().encode(sample.keylog), random) : sample.keylog;
   const results: unknown[] = [];
   let count = 0;
   try {
