@@ -57,7 +57,7 @@ test("a log line leads to an accessible page on its incident", async () => {
 });
 
 test("a healthy capture says what wasn't checked, and loads no chart", async () => {
-  const page = await opened(incident("healthy-quiet"), { serviceWorkers: "block" });
+  const page = await opened(incident("healthy-quiet"));
   await shows(page, ".findings", /^No problems found.*Not checked/);
   const loaded = await page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name));
   expect(loaded.filter((name) => name.includes("/chart."))).toEqual([]);

@@ -15,7 +15,8 @@ test.each([
     const page = await open(path, { colorScheme, viewport: { width, height: 900 }, bypassCSP: true });
     expect(await axeViolations(page)).toEqual([]);
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);
-    expect(await page.locator(".top nav a:visible").count()).toBe(5);
+    // A narrow bar leaves out Troubleshoot.
+    expect(await page.locator(".top nav a:visible").count()).toBe(width > 900 ? 6 : 5);
     expect(await page.$eval(".top nav", (nav) => nav.scrollWidth - nav.clientWidth)).toBe(0);
   },
 );

@@ -156,7 +156,7 @@ test("a page loads nothing from other hosts", async () => {
 });
 
 test("after the first visit, the site works without a network", async () => {
-  const page = await open("Vote/v2/");
+  const page = await open("Vote/v2/", { serviceWorkers: "allow" });
   await page.evaluate(async () => {
     await navigator.serviceWorker.ready;
   });

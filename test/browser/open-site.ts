@@ -40,7 +40,8 @@ export function launchBrowser(): Promise<Browser> {
 
 /** Opens a page of the site. The test fails if a script of the page throws. */
 export async function open(path: string, options: BrowserContextOptions = {}): Promise<Page> {
-  const page = await (await browser.newContext(options)).newPage();
+  // In each new context, the service worker would download a hundred files.
+  const page = await (await browser.newContext({ serviceWorkers: "block", ...options })).newPage();
   page.on("pageerror", (error) => expect.fail(`${path}: ${error}`));
   await page.goto(site.url + path, { waitUntil: "load" });
   return page;

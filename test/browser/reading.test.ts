@@ -60,8 +60,9 @@ test("axe finds nothing in the search and in a realistic sample", async () => {
 test.each([...PAGES, "StreamsGroupDescribe/v1/", "Fetch/", "StreamsGroupDescribe/diff/0-1/", "library/schema/"])(
   "/%s fits its screen",
   async (path) => {
+    const page = await open(path);
     for (const width of [320, 390, 700, 1024, 1280, 1440]) {
-      const page = await open(path, { viewport: { width, height: 800 } });
+      await page.setViewportSize({ width, height: 800 });
       const over = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
       expect(over, `${width} px`).toBeLessThanOrEqual(0);
     }

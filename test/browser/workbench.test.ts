@@ -104,7 +104,7 @@ describe("pasting", () => {
   });
 
   test("ends a search that takes too long", async () => {
-    const page = await open("workbench/", { serviceWorkers: "block" });
+    const page = await open("workbench/");
     let isStuck = true;
     await page.route("**/recognition-worker*", (route) =>
       isStuck
@@ -379,7 +379,7 @@ describe("sharing", () => {
 });
 
 test("it works without a network after the first visit", async () => {
-  const page = await open("workbench/");
+  const page = await open("workbench/", { serviceWorkers: "allow" });
   await page.waitForFunction(() => navigator.serviceWorker.controller !== null, undefined, { timeout: 20_000 });
   await page.waitForTimeout(1500);
   await page.context().setOffline(true);
