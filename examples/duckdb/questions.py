@@ -14,7 +14,7 @@ duckdb.sql("SET TimeZone = 'UTC'")
 exchanges = duckdb.read_parquet(f"{sys.argv[1]}/*.parquet")
 
 SLOWEST_TOPICS = """
-    SELECT topic, count(*) AS exchanges, round(quantile_cont(latencyMs, 0.95), 3) AS p95_ms
+    SELECT topic, count(*) AS exchanges, round(quantile_cont(latencyMs, 0.95), 1) AS p95_ms
     FROM (SELECT unnest(topics) AS topic, latencyMs FROM exchanges)
     GROUP BY topic ORDER BY p95_ms DESC NULLS LAST, topic LIMIT 10"""
 

@@ -41,7 +41,7 @@ exchanges.write.mode("overwrite").partitionBy("day").parquet(table)
 spark.read.parquet(table).createOrReplaceTempView("exchanges")
 
 SLOWEST_TOPICS = """
-    SELECT topic, count(*) AS exchanges, round(percentile(latencyMs, 0.95), 3) AS p95_ms
+    SELECT topic, count(*) AS exchanges, round(percentile(latencyMs, 0.95), 1) AS p95_ms
     FROM (SELECT explode(topics) AS topic, latencyMs FROM exchanges)
     GROUP BY topic ORDER BY p95_ms DESC NULLS LAST, topic LIMIT 10"""
 
