@@ -3,8 +3,8 @@ import { inWorker } from "../compression/in-worker.ts";
 import type { Tally } from "../compression/inflate-worker.ts";
 import { SEED } from "../random.ts";
 
-/** Of each type. `KWIRE_FUZZ_COUNT` sets 20 times as many. */
-const COUNT = Number(process.env.KWIRE_FUZZ_COUNT ?? 1_000_000) / 20;
+/** Of each type: a twentieth of `KWIRE_FUZZ_COUNT`. */
+const COUNT = Number(process.env.KWIRE_FUZZ_COUNT ?? 200_000) / 20;
 
 test.each(["gzip", "snappy", "lz4", "zstd"] as const)(
   `${COUNT} damaged streams of %s end in an answer (seed ${SEED})`,
