@@ -90,7 +90,7 @@ class Topic {
   }
 
   /** Finds the first record from a time on. -1 asks for the end, -2 for the start, -3 for the latest time. */
-  offsetAt(time: bigint): { offset: bigint; timestamp?: bigint } {
+  offsetAt(time: bigint): { offset: bigint; timestamp?: bigint | undefined } {
     if (time === -1n) return { offset: this.nextOffset };
     if (time === -2n) return { offset: 0n };
     const records = this.#log.flatMap(({ batch }) => batch.records ?? []);

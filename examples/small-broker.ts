@@ -15,16 +15,16 @@ const server = createServer(async (socket) => {
     for await (const chunk of socket)
       for (const request of reader.push(chunk)) {
         if (request.kind !== "request") continue;
-        if (request.is("ApiVersions", 0, 5)) {
-          const codec = responses.ApiVersions(request.apiVersion);
-          socket.write(codec.encodeFrame(request, { apiKeys: supported }));
-        } else if (request.api === "ApiVersions") {
+        if (request.api === "ApiVersions" && request.apiVersion > 5) {
           // A newer client reads this response, and tries again with an older version.
           const refusal = {
             errorCode: errorCodes.UNSUPPORTED_VERSION,
             apiKeys: supported,
           };
           socket.write(responses.ApiVersions(0).encodeFrame(request, refusal));
+        } else if (request.is("ApiVersions")) {
+          const codec = responses.ApiVersions(request.apiVersion);
+          socket.write(codec.encodeFrame(request, { apiKeys: supported }));
         } else if (request.is("Metadata", 0, 12)) {
           const topics = request.decode().topics?.map(({ name }) => {
             return { name, errorCode: errorCodes.UNKNOWN_TOPIC_OR_PARTITION };

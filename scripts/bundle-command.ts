@@ -70,7 +70,8 @@ const { dependencies } = JSON.parse(readFileSync(`${ROOT}package.json`, "utf8"))
 const bundle = await rolldown({
   input: { kwire: `${ROOT}src/cli/main.ts` },
   platform: "node",
-  external: Object.keys(dependencies).filter((name) => !BUNDLED.includes(name) && name !== "fflate"),
+  // Node never loads @noble.
+  external: [/^@noble\//, ...Object.keys(dependencies).filter((name) => !BUNDLED.includes(name) && name !== "fflate")],
   plugins: [withoutPrograms, jsonAsFiles, lazyGzip, ascii],
 });
 const { output } = await bundle.write({

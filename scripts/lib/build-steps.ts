@@ -13,6 +13,7 @@ export async function buildPackage(): Promise<boolean> {
   if (!(await runStep("package", { command: "tsc", args: ["-p", "tsconfig.build.json"] }))) return false;
   if (!(await runStep("codecs", { command: NODE, args: ["scripts/write-codecs.ts"] }))) return false;
   if (!(await runStep("codecs, compiled", { command: "tsc", args: ["-p", ".cache/codecs"] }))) return false;
+  if (!(await runStep("package, trimmed", { command: NODE, args: ["scripts/trim-package.ts"] }))) return false;
   return runStep("command", { command: NODE, args: ["scripts/bundle-command.ts"] });
 }
 

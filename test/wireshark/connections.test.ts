@@ -115,8 +115,11 @@ test.for(TSHARKS)("messages after a PROXY header have the real client, in the %s
     { ...response, stream: 2 * i + 1 },
   ]);
   const fields = ["-Y", "kwire.api", "-T", "fields", "-e", "kwire.api", "-e", "kwire.real_client"];
-  for (const port of [9092, 19_092])
-    expect(await runTshark(tshark, writePcap(sent, port), fields)).toBe(
-      PROXY_HEADERS.map(([, client]) => `ApiVersions\t${client}\n`.repeat(4)).join(""),
-    );
+  expect(await runTshark(tshark, writePcap(sent), fields)).toBe(
+    PROXY_HEADERS.map(([, client]) => `ApiVersions\t${client}\n`.repeat(4)).join(""),
+  );
+  // On other ports, Wireshark's own PROXY dissector may take the header first. The messages must still be found.
+  expect(await runTshark(tshark, writePcap(sent, 19_092), fields.slice(0, -2))).toBe(
+    "ApiVersions\n".repeat(4 * PROXY_HEADERS.length),
+  );
 });

@@ -34,6 +34,7 @@ export class Channel {
   #heldBytes = 0;
   #correlationId = 0;
 
+  /** @internal Its type needs @types/node. */
   constructor(socket: Socket, address: string, { timeoutMs, clientId }: { timeoutMs: number; clientId: string }) {
     // The next read reports the error.
     this.#socket = socket.on("error", () => {});

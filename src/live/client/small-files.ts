@@ -7,6 +7,7 @@ const MAX_BYTES = 4 << 20;
 /**
  * Reads settings, a key or a password.
  * @throws KwireError `file`
+ * @internal Its type needs @types/node.
  */
 export function readSmallFile(location: string): Buffer {
   try {

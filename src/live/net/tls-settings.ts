@@ -27,6 +27,7 @@ const contexts = new WeakMap<TlsSettings, SecureContext>();
 /**
  * Loads the certificates, once for each object.
  * @throws KwireError `invalid-value`
+ * @internal Its type needs @types/node.
  */
 export function contextOf(settings: TlsSettings): SecureContext {
   const { ca, cert, key, pfx, passphrase } = settings;
