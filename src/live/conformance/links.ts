@@ -69,7 +69,7 @@ export class Links {
 
   /**
    * Sends a request that isn't a check, in the highest version whose response can be read.
-   * @throws KwireError if there is none
+   * @throws KwireError if no version works
    */
   async ask(
     api: ApiName,

@@ -31,7 +31,7 @@ export interface Dot {
   text: string;
   /** A few characters to draw above it. Usually empty. */
   tag: string;
-  /** 0 if there is none. */
+  /** Number of the point's exchange. 0 means that it has no exchange. */
   exchange: number;
 }
 

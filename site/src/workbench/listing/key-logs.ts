@@ -14,7 +14,7 @@ const HEAD_BYTES = 1 << 16;
 /** The key logs that this tab was given, the newest first. They are only kept in memory. */
 let logs: string[] = [];
 
-/** Returns all key logs as one; undefined if there is none. */
+/** Joins the key logs that were dropped on the page. Returns undefined before the first one. */
 export function allKeys(): string | undefined {
   return logs.join("") || undefined;
 }

@@ -1,14 +1,9 @@
 import { type Command, InvalidArgumentError } from "commander";
+import type { TlsFlags } from "../tls-flags.ts";
 
 /** The flags that say how to reach a broker. */
-export interface BrokerFlags {
+export interface BrokerFlags extends TlsFlags {
   config?: string;
-  tls?: boolean;
-  tlsCa?: string;
-  tlsCert?: string;
-  tlsKey?: string;
-  tlsServerName?: string;
-  tlsInsecure?: boolean;
   sasl?: string;
   user?: string;
   passwordFile?: string;

@@ -1,15 +1,10 @@
-import { readPem, readText, type Target, targetOf } from "../../../live/client/index.ts";
+import { readText, type Target, targetOf } from "../../../live/client/index.ts";
+import { tlsSettingsOf } from "../tls-flags.ts";
 import type { BrokerFlags } from "./broker-flags.ts";
 
 /** Reads the files that the flags name, and the secrets in the environment. */
 export function targetOfFlags(to: string | undefined, flags: BrokerFlags): Target {
-  const tls = {
-    ca: flags.tlsCa && readPem(flags.tlsCa, "trust"),
-    cert: flags.tlsCert && readPem(flags.tlsCert, "identity"),
-    key: flags.tlsKey && readPem(flags.tlsKey, "identity"),
-    serverName: flags.tlsServerName,
-    insecure: flags.tlsInsecure,
-  };
+  const tls = tlsSettingsOf(flags);
   const sasl = {
     mechanism: flags.sasl,
     username: flags.user,

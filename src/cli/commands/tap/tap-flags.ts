@@ -2,9 +2,10 @@ import { KwireError } from "../../../core/error/index.ts";
 import { readPem } from "../../../live/client/index.ts";
 import type { TapOptions } from "../../../live/index.ts";
 import type { Filter } from "../../../traffic/analysis/index.ts";
+import { type TlsFlags, tlsSettingsOf } from "../tls-flags.ts";
 
 /** The flags of `kwire tap`. */
-export interface TapFlags extends Filter {
+export interface TapFlags extends Filter, TlsFlags {
   to: string;
   listen: string;
   advertise?: string;
@@ -12,12 +13,6 @@ export interface TapFlags extends Filter {
   dial?: string[];
   fault?: string[];
   control?: number;
-  tls?: boolean;
-  tlsCa?: string;
-  tlsCert?: string;
-  tlsKey?: string;
-  tlsServerName?: string;
-  tlsInsecure?: boolean;
   listenCert?: string;
   listenKey?: string;
   quiet?: boolean;
@@ -30,15 +25,8 @@ export interface TapFlags extends Filter {
 
 /** Reads the files and pairs that the flags name. */
 export function tapOptionsOf(flags: TapFlags): TapOptions {
-  const identity = (path: string | undefined): string | undefined => path && readPem(path, "identity");
-  const tls = {
-    ca: flags.tlsCa && readPem(flags.tlsCa, "trust"),
-    cert: identity(flags.tlsCert),
-    key: identity(flags.tlsKey),
-    serverName: flags.tlsServerName,
-    insecure: flags.tlsInsecure,
-  };
-  const [cert = "", key = ""] = [identity(flags.listenCert), identity(flags.listenKey)];
+  const tls = tlsSettingsOf(flags);
+  const [cert = "", key = ""] = [flags.listenCert, flags.listenKey].map((path) => path && readPem(path, "identity"));
   const ports = pairsOf(flags.brokerPort, /^(\d+)=(\d+)$/, "--broker-port", "NODE_ID=PORT");
   return {
     to: flags.to,
