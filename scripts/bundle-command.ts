@@ -65,6 +65,7 @@ const lazyGzip: Plugin = {
 
 /** Packages that most sub-commands load, and those that only the command uses and that aren't installed with it. */
 const BUNDLED = ["commander", "fastest-levenshtein", "lossless-json", "hyparquet-writer", "hyparquet"];
+const NETWORK = /src[\\/]live[\\/]|(?:tls-flags|flag-target)\.ts$/;
 const { dependencies } = JSON.parse(readFileSync(`${ROOT}package.json`, "utf8"));
 
 const bundle = await rolldown({
@@ -85,8 +86,8 @@ const { output } = await bundle.write({
   footer: "module.exports = Object.create({ ...exports });",
   // Keep names for the stack traces in bug reports.
   minify: { compress: false, mangle: false, codegen: true },
-  // Code that several sub-commands need goes into one file.
-  codeSplitting: { groups: [{ name: "core", minShareCount: 4 }] },
+  // Code that several sub-commands need goes into one file, but not if it loads Node's slow modules for networks.
+  codeSplitting: { groups: [{ name: "core", minShareCount: 4, test: (id) => !NETWORK.test(id) }] },
 });
 
 chmodSync(`${TARGET}kwire.cjs`, 0o755);

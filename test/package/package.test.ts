@@ -63,6 +63,12 @@ describe("the packed package", () => {
     expect(bytesBelow(join(consumer, "node_modules"))).toBeLessThanOrEqual(15e6);
   });
 
+  test("loads Node's slow modules only in the commands that need them", () => {
+    const shared = readFileSync(join(consumer, "node_modules/kafka-wire/dist/bin/core.cjs"), "utf8");
+    expect(shared).toContain('require("node:fs")');
+    expect(shared).not.toMatch(/require\("node:(?:tls|net|crypto|http)"\)/);
+  });
+
   test("has types that a strict program compiles against", async () => {
     const imports = modules.map((module, i) => `import * as m${i} from "${module}";\nconsole.log(m${i});\n`);
     writeFileSync(join(consumer, "types.mts"), imports.join(""));
