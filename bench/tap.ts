@@ -141,8 +141,8 @@ async function measureCpu(): Promise<void> {
   }
 }
 
-async function measureMemory(): Promise<void> {
-  const { pid, port } = await start("tap", tap("--quiet"));
+async function measureMemory(name: string, ...flags: string[]): Promise<void> {
+  const { pid, port } = await start(name, tap(...flags));
   const sockets = await Promise.all(Array.from({ length: 2000 }, () => connectTo(port)));
   const megabytes = (key: string): number =>
     Math.round(Number.parseInt(readFileSync(`/proc/${pid}/status`, "utf8").split(`${key}:`)[1]!, 10) * 0.001024);
@@ -151,9 +151,12 @@ async function measureMemory(): Promise<void> {
     await Promise.all(sockets.map((socket) => exchange(socket, SMALL, 50, 1)));
     sizes.push(megabytes("VmRSS"));
   }
-  console.log(`2,000 connections, MB after each 100,000 requests: ${sizes.join(" ")}; peak ${megabytes("VmHWM")}`);
+  console.log(`${name}, MB after each 100,000 requests: ${sizes.join(" ")}; peak ${megabytes("VmHWM")}`);
 }
 
 if (only !== "memory") await measureCpu();
-if (only !== "cpu") await measureMemory();
+if (only !== "cpu") {
+  await measureMemory("tap --quiet", "--quiet");
+  await measureMemory("tap, its view");
+}
 process.exit();

@@ -6,6 +6,7 @@ import { ADDRESS_LISTS } from "../../src/live/tap/addresses.ts";
 import { codecOf } from "../../src/live/tap/frames.ts";
 import { LinkPool } from "../../src/live/tap/link-pool.ts";
 import { readVectors } from "../conformance/vectors.ts";
+import { randomOf } from "../random.ts";
 import { batch, outcome, produce, produced, scriptedLink } from "./scripted-link.ts";
 
 const header = { correlationId: 1 };
@@ -23,6 +24,28 @@ test.each([1, 3, 13, 600, 70_000])("bytes pass unchanged in chunks of %i, also a
   for (const peer of ["client", "broker"] as const)
     for (let at = 0; at < sent[peer].length; at += size) link.push(peer, sent[peer].subarray(at, at + size));
   expect([Buffer.concat(got.broker), Buffer.concat(got.client)]).toEqual([sent.client, sent.broker]);
+});
+
+test.each([1, 3, 5, 7, 9, 11])("chunks are freed, but only after their last frame is written: seed %i", (seed) => {
+  const random = randomOf(seed);
+  const seen: Buffer[] = [];
+  const observer = { frame: ({ bytes }: { bytes: Uint8Array }) => seen.push(Buffer.from(bytes)), close() {} };
+  // Delayed frames share chunks with later ones, which the observer joins.
+  const { link, got, wake, events } = scriptedLink(["Produce delay=5 every=3"], undefined, observer);
+  const sent = Buffer.concat(
+    Array.from({ length: 30 }, (_, i) => produce(i, [batch(-1, 0, Math.floor(random() ** 3 * 200_000))])),
+  );
+  const chunks: Buffer[] = [];
+  for (let at = 0; at < sent.length; ) {
+    const chunk = Buffer.from(new Uint8Array(sent.subarray(at, at + 1 + Math.floor(random() * 65_536))).buffer);
+    at += chunk.length;
+    if (chunk.length > 20_000) chunks.push(chunk);
+    link.push("client", chunk);
+    if (random() < 0.3 && events.shift()) wake();
+  }
+  while (events.shift()) wake();
+  expect([Buffer.concat(got.broker).equals(sent), Buffer.concat(seen).equals(sent)]).toEqual([true, true]);
+  expect(chunks.filter(({ length }) => length === 0).length).toBeGreaterThan(0.9 * chunks.length);
 });
 
 test("no request that Kafka wrote makes a rule throw", () => {

@@ -2,10 +2,11 @@ import { requests, responses } from "../../src/core/messages/index.ts";
 import { Injector } from "../../src/live/faults/injector.ts";
 import { Link } from "../../src/live/tap/link.ts";
 import type { Peer } from "../../src/live/tap/link-io.ts";
+import type { ConnectionObserver } from "../../src/live/tap/observer.ts";
 import { encodeBatch } from "../../src/public/records.ts";
 
 /** A link whose peers and clock are the test. Each node gets the address `tap:1`. */
-export function scriptedLink(rules: string[] = [], injector = new Injector()) {
+export function scriptedLink(rules: string[] = [], injector = new Injector(), observer?: ConnectionObserver) {
   const faults = rules.map((rule) => injector.rules.add(rule));
   const got: Record<Peer, Buffer[]> = { client: [], broker: [] };
   const events: string[] = [];
@@ -14,8 +15,11 @@ export function scriptedLink(rules: string[] = [], injector = new Injector()) {
   const link = new Link(
     {
       addresses: { client: "127.0.0.1:5000", broker: "kafka:9092" },
-      observer: undefined,
-      send: (to, parts) => got[to].push(Buffer.concat(parts)),
+      observer,
+      send: (to, frame) => {
+        got[to].push(Buffer.concat(frame.parts));
+        frame.free();
+      },
       endRequests: () => events.push("end"),
       close: () => events.push("close"),
       wait: (ms, then) => {

@@ -3,13 +3,12 @@ import { KwireError } from "../../core/error/index.ts";
 import { allocate, plainBytes } from "../../core/wire/index.ts";
 import type { Chunks } from "../../traffic/dissect/index.ts";
 import { fileError } from "./input.ts";
+import { limitHeap } from "./limit-heap.ts";
 import type { Terminal } from "./terminal.ts";
 
 const CHUNK_BYTES = 1 << 19;
 /** A shorter run can't fill much memory, and changing V8's settings takes time. */
 const LONG_RUN_S = 0.25;
-
-let isHeapLimited = false;
 
 /**
  * Reads a file, or with `-` standard input, piece by piece. The next piece can use the same memory.
@@ -18,13 +17,6 @@ let isHeapLimited = false;
  */
 export function readChunks(terminal: Terminal, path: string, what: string, start = 0): Chunks {
   return path === "-" ? readPipe(terminal, what) : readFromFile(terminal, path, start);
-}
-
-/** In a long run, V8 would grow its space for new objects to more than 100 MB, and let garbage pile up. */
-function limitHeap(): void {
-  if (isHeapLimited || process.uptime() < LONG_RUN_S) return;
-  isHeapLimited = true;
-  process.getBuiltinModule("node:v8").setFlagsFromString("--semi-space-growth-factor=1 --heap-growing-percent=50");
 }
 
 function* readFromFile(terminal: Terminal, path: string, start: number): Iterable<Uint8Array> {
@@ -40,7 +32,7 @@ function* readFromFile(terminal: Terminal, path: string, start: number): Iterabl
       total += read;
       yield read === buffer.length ? buffer : buffer.subarray(0, read);
       terminal.showProgress(total, size);
-      limitHeap();
+      if (process.uptime() > LONG_RUN_S) limitHeap();
     }
   } catch (error) {
     if (error instanceof KwireError || !(error instanceof Error && "code" in error)) throw error;
@@ -57,7 +49,7 @@ async function* readPipe(terminal: Terminal, what: string): AsyncIterable<Uint8A
   try {
     for await (const chunk of terminal.chunks(what)) {
       yield plainBytes(chunk);
-      limitHeap();
+      if (process.uptime() > LONG_RUN_S) limitHeap();
     }
   } finally {
     process.off("SIGINT", onInterrupt);

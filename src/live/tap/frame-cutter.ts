@@ -1,29 +1,9 @@
+import { ChunkedFrame } from "./chunked-frame.ts";
+
 /** The memory of a chunk besides its bytes. A peer can send one byte at a time. */
 const CHUNK_COST = 256;
 /** Enough to check the start of a frame. */
 const CHECKED_BYTES = 14;
-
-/** A frame in the chunks that it came in. Joining them would cost as much as forwarding them. */
-export class ChunkedFrame {
-  parts: Uint8Array[];
-  readonly size: number;
-
-  constructor(parts: Uint8Array[], size: number = parts[0]!.length) {
-    this.parts = parts;
-    this.size = size;
-  }
-
-  /** Returns at least this many bytes from the start, if the frame has them. */
-  head(count: number): Uint8Array {
-    const length = Math.min(count, this.size);
-    return this.parts[0]!.length >= length ? this.parts[0]! : Buffer.concat(this.parts, length);
-  }
-
-  whole(): Uint8Array {
-    if (this.parts.length > 1) this.parts = [Buffer.concat(this.parts)];
-    return this.parts[0]!;
-  }
-}
 
 /** Cuts one direction into frames without copying them. */
 export class FrameCutter {
@@ -31,6 +11,7 @@ export class FrameCutter {
   readonly #take: (frame: ChunkedFrame) => void;
   #start: Buffer | undefined;
   #parts: Uint8Array[] = [];
+  #ended: Uint8Array[] = [];
   #size = 0;
   #missing = 0;
 
@@ -45,20 +26,25 @@ export class FrameCutter {
     return this.#start?.length ?? this.#size - this.#missing + this.#parts.length * CHUNK_COST;
   }
 
-  push(chunk: Buffer): void {
-    let rest = this.#start ? Buffer.concat([this.#start, chunk]) : chunk;
+  /** The frames take over the memory of the bytes. */
+  push(bytes: Buffer): void {
+    const chunk = this.#start ? Buffer.concat([this.#start, bytes]) : bytes;
+    let rest = chunk;
     this.#start = undefined;
     for (;;) {
       if (this.#missing === 0 && !this.#begin(rest)) return;
       const count = Math.min(this.#missing, rest.length);
-      this.#parts.push(count === rest.length ? rest : rest.subarray(0, count));
+      const endsChunk = count === rest.length;
+      this.#parts.push(endsChunk ? rest : rest.subarray(0, count));
+      if (endsChunk) this.#ended.push(chunk);
       this.#missing -= count;
       if (this.#missing > 0) return;
-      const frame = new ChunkedFrame(this.#parts, this.#size);
+      const frame = new ChunkedFrame(this.#parts, this.#size, this.#ended);
       this.#parts = [];
+      this.#ended = [];
       this.#size = 0;
       this.#take(frame);
-      if (count === rest.length) return;
+      if (endsChunk) return;
       rest = rest.subarray(count);
     }
   }

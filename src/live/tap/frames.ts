@@ -12,7 +12,7 @@ import type { StructValue } from "../../core/layout/index.ts";
 import { apiKeys, errorCodes, requests, responses } from "../../core/messages/index.ts";
 import type { FrameCodec } from "../../core/wire/index.ts";
 import { MessageDecoder } from "../../traffic/dissect/index.ts";
-import { ChunkedFrame } from "./frame-cutter.ts";
+import { ChunkedFrame } from "./chunked-frame.ts";
 
 /** A frame and what its header says. The piece may have only the first bytes. */
 export interface Framed<Kind = RequestPiece | ResponsePiece | TokenPiece> {

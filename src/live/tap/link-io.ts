@@ -1,4 +1,5 @@
 import type { ClusterNode } from "./addresses.ts";
+import type { ChunkedFrame } from "./chunked-frame.ts";
 import type { ConnectionObserver } from "./observer.ts";
 
 /** One end of a connection through the tap. */
@@ -9,7 +10,8 @@ export interface LinkIo {
   /** The addresses of both ends, as text. */
   readonly addresses: Readonly<Record<Peer, string>>;
   readonly observer: ConnectionObserver | undefined;
-  send(to: Peer, parts: readonly Uint8Array[]): void;
+  /** Writes a frame, and then frees it. */
+  send(to: Peer, frame: ChunkedFrame): void;
   /** Tells the broker that no more requests come. */
   endRequests(): void;
   /** Closes both ends, after the bytes that were sent. */

@@ -4,7 +4,8 @@ import { counted } from "../../core/error/index.ts";
 import { apiKeys } from "../../core/messages/index.ts";
 import type { FaultPlan } from "../faults/fault-plan.ts";
 import type { Injector } from "../faults/injector.ts";
-import { type ChunkedFrame, FrameCutter } from "./frame-cutter.ts";
+import type { ChunkedFrame } from "./chunked-frame.ts";
+import { FrameCutter } from "./frame-cutter.ts";
 import {
   badFrame,
   checkHead,
@@ -74,7 +75,10 @@ export class Link {
     return this.#cutters[peer].heldBytes;
   }
 
-  /** @throws KwireError if the bytes aren't Kafka. Close the connection then. */
+  /**
+   * Takes over a chunk, and may free its memory.
+   * @throws KwireError if the bytes aren't Kafka. Close the connection then.
+   */
   push(from: Peer, chunk: Buffer): void {
     if (!this.#isClosed) this.#cutters[from].push(chunk);
   }
@@ -204,7 +208,7 @@ export class Link {
       return this.#pause(transport.ms);
     }
     this.#unsent.shift();
-    if (turn.request) this.#io.send("broker", turn.request.parts);
+    if (turn.request) this.#io.send("broker", turn.request);
     this.queuedBytes.client -= turn.request?.size ?? 0;
     turn.request = this.#delayed = undefined;
     if (turn.correlationId === undefined) turn.waits--;
@@ -218,8 +222,8 @@ export class Link {
     this.#setResponse(turn, undefined);
     if (response && kind !== "silence" && kind !== "disconnect") {
       if (kind === "truncate") response.frame = firstHalf(response.frame);
-      this.#io.send("client", response.frame.parts);
       this.#observe(response, plan.rule, kind === "truncate");
+      this.#io.send("client", response.frame);
     }
     if (kind === "throttle") this.#pause(plan.transport!.ms);
     if (kind === "disconnect" || kind === "truncate") this.#close();

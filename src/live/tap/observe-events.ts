@@ -4,7 +4,7 @@ import { plainBytes } from "../../core/wire/index.ts";
 import { type ClientConnection, Dissector, type TopicNames, type TrafficEvent } from "../../traffic/dissect/index.ts";
 import type { TapObserver } from "./observer.ts";
 
-/** Gets the traffic of a tap as the events of a capture. The frames in them stay valid. Don't change them. */
+/** Gets the traffic of a tap as the events of a capture. Their frames are valid during the event. Don't change them. */
 export interface TapListener {
   add(event: TrafficEvent): void;
   /** Gets the SASL tokens that follow SaslHandshake v0. They aren't messages. */
@@ -15,7 +15,7 @@ export interface TapListener {
 export function observeEvents(listeners: readonly TapListener[], names: TopicNames): TapObserver {
   const dissector = new Dissector({
     catalog: defaultCatalog(),
-    bytes: "given",
+    bytes: "borrowed",
     names,
     onEvent(event) {
       for (const listener of listeners) listener.add(event);

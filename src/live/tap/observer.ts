@@ -12,7 +12,7 @@ export interface TapObserver {
 /** Watches one connection. If it throws, the connection is closed. */
 export interface ConnectionObserver {
   /**
-   * Gets each frame as the client sent or got it. The bytes stay valid. Don't change them.
+   * Gets each frame as the client sent or got it. The bytes are valid during the call. Don't change them.
    * @param rule the rule that hit the exchange, or `sequence guard`. For Fetch and Metadata, only the response may have it.
    */
   frame(piece: RequestPiece | ResponsePiece | TokenPiece, time: number, rule: string | undefined): void;

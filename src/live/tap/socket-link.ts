@@ -2,6 +2,7 @@ import type { Socket } from "node:net";
 import type { Injector } from "../faults/injector.ts";
 import { describeSocketError } from "../net/socket-error.ts";
 import type { ClusterNode } from "./addresses.ts";
+import type { ChunkedFrame } from "./chunked-frame.ts";
 import { Link } from "./link.ts";
 import type { LinkIo, Peer } from "./link-io.ts";
 import type { LinkPool } from "./link-pool.ts";
@@ -79,10 +80,12 @@ export class SocketLink implements LinkIo {
     });
   }
 
-  send(to: Peer, parts: readonly Uint8Array[]): void {
+  send(to: Peer, frame: ChunkedFrame): void {
     const socket = this.#sockets[to];
+    const { parts } = frame;
     if (parts.length > 1) socket.cork();
-    for (const part of parts) socket.write(part);
+    for (let i = 0; i < parts.length - 1; i++) socket.write(parts[i]!);
+    socket.write(parts.at(-1)!, frame.hasMemory ? (error) => error || frame.free() : undefined);
     if (parts.length > 1) socket.uncork();
   }
 

@@ -12,9 +12,9 @@ export interface DissectOptions {
   catalog: Catalog;
   /**
    * Whether exchanges have their frames. `borrowed` ones are valid during the event, and cost a copy of each request.
-   * `owned` ones stay valid, and cost a copy of each message. `given` ones are the pieces themselves.
+   * `owned` ones stay valid, and cost a copy of each message.
    */
-  bytes?: "borrowed" | "owned" | "given" | undefined;
+  bytes?: "borrowed" | "owned" | undefined;
   /** The content of a TLS key log. */
   keylog?: string | Uint8Array | undefined;
   /** Names that are already known. It gets the new ones too. */

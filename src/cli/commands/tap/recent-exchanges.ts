@@ -31,7 +31,7 @@ export class RecentExchanges {
   #size = 0;
 
   add(exchange: Exchange): void {
-    const frames = messagesOf(exchange).map(({ frame }) => frame!);
+    const frames = messagesOf(exchange).map(({ frame }) => ({ ...frame!, bytes: frame!.bytes.slice() }));
     this.last = exchange.number;
     this.#kept.set(this.last, { row: shortRow(exchange), frames });
     this.#size += sizeOf(frames);

@@ -3,6 +3,7 @@ import { counted } from "../../../core/error/index.ts";
 import { observeEvents, startObservedTap, type Tap } from "../../../live/index.ts";
 import { BoundedMap } from "../../../traffic/analysis/index.ts";
 import { TopicNames } from "../../../traffic/dissect/index.ts";
+import { limitHeap } from "../../io/limit-heap.ts";
 import type { QueuedOutput } from "../../io/queued-output.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { createToken } from "../../server/guards.ts";
@@ -48,6 +49,7 @@ export async function runTap(blocking: Terminal, flags: TapFlags): Promise<void>
       control = await startLocalServer(controlListener(tap.faults, token), { port: flags.control, flag: "--control" });
     // The file comes last, so that a wrong flag leaves none behind.
     if (flags.write !== undefined) views.push(fileView(terminal, flags.write, showSecrets));
+    limitHeap();
     const stopped = untilStopped();
     terminal.note(`Listening on ${tap.address} for ${flags.to}. Press Ctrl-C to stop.`);
     if (control) terminal.note(`Control: ${control.url}faults${process.env.KWIRE_TOKEN ? "" : ` token ${token}`}`);
