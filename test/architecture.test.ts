@@ -9,7 +9,7 @@ const LAYERS: Record<string, readonly string[]> = {
   trace: ["wire", "layout"],
   schema: [],
   capture: ["compression"],
-  tls: ["capture"],
+  tls: ["wire", "capture"],
   input: ["wire", "capture"],
   layout: ["schema"],
   codec: ["wire", "trace", "layout"],

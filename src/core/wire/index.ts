@@ -15,6 +15,7 @@ export { readText } from "./fast-text.ts";
 export { readUuid } from "./fast-uuid.ts";
 export { FastWriter } from "./fast-writer.ts";
 export { type ApiFacts, type FrameCodec, type FrameHeader, makeFrameCodec } from "./frame-codec.ts";
+export { canFree, freeMemory } from "./free-memory.ts";
 export { fromHex, hex32, spacedHex, toHex } from "./hex.ts";
 export { INTEGER_RANGES, type IntegerType } from "./integer-ranges.ts";
 export { joinBytes } from "./join-bytes.ts";

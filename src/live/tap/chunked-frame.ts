@@ -1,5 +1,4 @@
-/** For smaller memory, the garbage collector is cheaper. Node's pool of small buffers must never be freed. */
-const SMALLEST_FREED = 1 << 14;
+import { canFree, freeMemory } from "../../core/wire/index.ts";
 
 /** A frame in the chunks that it came in. Joining them would cost as much as forwarding them. */
 export class ChunkedFrame {
@@ -30,26 +29,14 @@ export class ChunkedFrame {
     if (this.parts.length === 1) return this.parts[0]!;
     const joined = Buffer.concat(this.parts);
     // The first chunk may have the end of a frame that still waits.
-    this.#last.splice(1).forEach(free);
+    this.#last.splice(1).forEach(freeMemory);
     this.#last.push(joined);
     this.parts = [joined];
     return joined;
   }
 
-  /**
-   * Frees the memory after the frame is written. Node allocates a chunk for each read. Left to the garbage collector,
-   * they cause a full collection every few dozen megabytes.
-   */
+  /** Frees the memory after the frame is written. Node allocates a chunk for each read. */
   free(): void {
-    this.#last.splice(0).forEach(free);
+    this.#last.splice(0).forEach(freeMemory);
   }
-}
-
-function canFree({ buffer, length }: Uint8Array): boolean {
-  // Node 20 has no `transfer`.
-  return length >= SMALLEST_FREED && length === buffer.byteLength && "transfer" in buffer;
-}
-
-function free(chunk: Uint8Array): void {
-  if (canFree(chunk)) (chunk.buffer as ArrayBuffer).transfer(0);
 }

@@ -3,8 +3,8 @@ import { decrypt, hmac, type Suite } from "./ciphers.ts";
 import { TAG_SIZE } from "./node-ciphers.ts";
 import { Unreadable } from "./unreadable.ts";
 
-/** Decrypts the records of one side, in order. */
-export type OpenRecord = (record: Uint8Array) => { type: number; content: Uint8Array };
+/** Decrypts the records of one side, in order. The content is a part of `plain`, which is new memory. */
+export type OpenRecord = (record: Uint8Array) => { type: number; content: Uint8Array; plain?: Uint8Array };
 
 const ascii = (text: string): Uint8Array => new TextEncoder().encode(text);
 
@@ -23,7 +23,7 @@ export function keys13(suite: Suite, secret: Uint8Array): OpenRecord {
     const plain = decrypt(suite, key, mixed(iv, sequence++), record.subarray(0, 5), sealedFrom(record, 5));
     const end = plain.findLastIndex((byte) => byte !== 0);
     if (end < 0) throw new Unreadable("a record has no type");
-    return { type: plain[end]!, content: plain.subarray(0, end) };
+    return { type: plain[end]!, content: plain.subarray(0, end), plain };
   };
 }
 
@@ -48,7 +48,8 @@ export function keys12(suite: Suite, master: Uint8Array, randoms: readonly numbe
     const size = sealed.length - TAG_SIZE;
     const nonce = isGcm ? new Uint8Array([...iv, ...record.subarray(5, 13)]) : mixed(iv, sequence);
     const header = new Uint8Array([...mixed(new Uint8Array(8), sequence++), ...record.subarray(0, 3), size >> 8, size]);
-    return { type: record[0]!, content: decrypt(suite, key, nonce, header, sealed) };
+    const plain = decrypt(suite, key, nonce, header, sealed);
+    return { type: record[0]!, content: plain, plain };
   };
 }
 

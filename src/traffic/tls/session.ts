@@ -1,3 +1,4 @@
+import { freeMemory } from "../../core/wire/index.ts";
 import type { SideIndex } from "../capture/index.ts";
 import { suiteOf } from "./ciphers.ts";
 import type { KeyLog } from "./key-log.ts";
@@ -54,11 +55,11 @@ export class Session {
     return this.#serverName ? `${version} for ${this.#serverName}` : version;
   }
 
-  /** Yields the decrypted data. @throws Unreadable */
+  /** Yields the decrypted data. Each part is valid until the next one. @throws Unreadable */
   *push(side: SideIndex, bytes: Uint8Array): Generator<Uint8Array> {
     const sender = this.#senders[side];
     for (const record of sender.records.push(bytes)) {
-      const { type, content } = this.#open(side, record);
+      const { type, content, plain } = this.#open(side, record);
       if (type === RECORD.data && sender.open) yield content;
       else if (type === RECORD.handshake)
         for (const message of sender.messages.push(content)) this.#readMessage(side, message);
@@ -68,6 +69,7 @@ export class Session {
         throw new Unreadable(
           `the ${side === 0 ? "client" : "broker"} sent the alert ${ALERTS[content[1]!] ?? content[1]}`,
         );
+      if (plain) freeMemory(plain);
     }
   }
 

@@ -29,6 +29,12 @@ export class Units {
   /** Each unit is valid until the next one. */
   *push(bytes: Uint8Array): Generator<Uint8Array> {
     for (let at = 0; at < bytes.length; ) {
+      const size = this.#filled === 0 ? this.#sizeAt(bytes, at, bytes.length) : Number.POSITIVE_INFINITY;
+      if (at + size <= bytes.length) {
+        yield bytes.subarray(at, at + size);
+        at += size;
+        continue;
+      }
       const part = bytes.subarray(at, at + this.#size() - this.#filled);
       if (this.#filled + part.length > this.#buffer.length) {
         const larger = new Uint8Array(Math.min(this.#size(), 2 * (this.#filled + part.length)));
@@ -45,8 +51,13 @@ export class Units {
   }
 
   #size(): number {
-    if (this.#filled < this.#headSize) return this.#headSize;
-    const length = uintAt(this.#buffer, this.#headSize - this.#lengthSize, this.#lengthSize);
+    return this.#sizeAt(this.#buffer, 0, this.#filled);
+  }
+
+  /** Returns the size of a unit, or of its header while that is incomplete. */
+  #sizeAt(bytes: Uint8Array, at: number, end: number): number {
+    if (end - at < this.#headSize) return this.#headSize;
+    const length = uintAt(bytes, at + this.#headSize - this.#lengthSize, this.#lengthSize);
     if (length > MAX_BYTES) throw new Unreadable(`expected a message of at most ${MAX_BYTES} bytes, got ${length}`);
     return this.#headSize + length;
   }

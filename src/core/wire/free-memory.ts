@@ -1,0 +1,16 @@
+/** For less memory, the garbage collector is cheaper. Node's pool of small buffers must never be freed. */
+const SMALLEST_FREED = 1 << 14;
+
+/** Whether {@link freeMemory} would do something: the bytes are many, and share their memory with no others. */
+export function canFree({ buffer, length }: Uint8Array): boolean {
+  // Node 20 has no `transfer`.
+  return length >= SMALLEST_FREED && length === buffer.byteLength && "transfer" in buffer;
+}
+
+/**
+ * Frees bytes that nobody uses any more. All views of them become empty. Left to the garbage collector, such memory
+ * causes a full collection every few dozen megabytes.
+ */
+export function freeMemory(bytes: Uint8Array): void {
+  if (canFree(bytes)) (bytes.buffer as ArrayBuffer).transfer(0);
+}
