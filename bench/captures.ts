@@ -1,6 +1,7 @@
-// `node bench/captures.ts [KIND [INPUT…]] [--megabytes N] [--pairs N] [--port N] [--command PATH]`: kwire next to tshark and
-// to Kafka's dump tool, by CPU time in pairs of runs. KIND is a name in COMPARISONS. INPUT is a name in `capture-inputs.ts`,
-// which makes the file, or a file of your own. You need the built package, GNU time and tshark; for logs, Java and Maven.
+// `node bench/captures.ts [KIND [INPUT…]] [--megabytes N] [--pairs N] [--port N] [--against PATH|tenth]`: kwire next to tshark and
+// to Kafka's dump tool, by CPU time in pairs of runs. `--against` compares with another `kwire.cjs`, or with a tenth of the input.
+// KIND is a name in COMPARISONS. INPUT is a name in `capture-inputs.ts`, which makes the file, or a file of your own.
+// You need the built package, GNU time and tshark; for logs, Java and Maven.
 import { basename } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
@@ -14,9 +15,10 @@ const { values, positionals } = parseArgs({
     port: { type: "string", default: "9092" },
     pairs: { type: "string", default: "3" },
     megabytes: { type: "string", default: "1000" },
-    command: { type: "string", default: fileURLToPath(new URL("../dist/bin/kwire.cjs", import.meta.url)) },
+    against: { type: "string" },
   },
 });
+const KWIRE = fileURLToPath(new URL("../dist/bin/kwire.cjs", import.meta.url));
 const TSHARK = `tshark -d tcp.port==${values.port},kafka`;
 const FIELDS = `${TSHARK} -Y kafka -T fields -e frame.number -e kafka.correlation_id`;
 const FIVE_FIELDS = `${FIELDS} -e kafka.api_key -e kafka.client_id -e kafka.topic_name -r`.split(" ");
@@ -62,9 +64,14 @@ if (wanted && !COMPARISONS[wanted])
 for (const [kind, [own, other, inputs]] of Object.entries(COMPARISONS))
   if (kind === (wanted ?? kind))
     for (const input of given.length > 0 ? given : inputs) {
-      const file = await (input === "tls" ? tlsInput : inputFile)(input, Number(values.megabytes));
-      const command = [process.execPath, values.command, ...own, file];
-      console.log(`${kind}, ${basename(input)}: ${other ? compare(command, [...other, file]) : measure(command).text}`);
+      const fileOf = (share: number) =>
+        (input === "tls" ? tlsInput : inputFile)(input, Number(values.megabytes) * share);
+      const file = await fileOf(1);
+      const command = [process.execPath, KWIRE, ...own, file];
+      let rival = other && [...other, file];
+      if (values.against === "tenth") rival = command.with(-1, await fileOf(0.1));
+      else if (values.against !== undefined) rival = command.with(1, values.against);
+      console.log(`${kind}, ${basename(input)}: ${rival ? compare(command, rival) : measure(command).text}`);
     }
 
 function compare(ownCommand: string[], otherCommand: string[]): string {
@@ -73,7 +80,7 @@ function compare(ownCommand: string[], otherCommand: string[]): string {
     other: measure(otherCommand),
   }));
   const ratios = pairs.map(({ own, other }) => other.seconds / own.seconds).sort((a, b) => a - b);
-  const [median, lowest, highest] = [(ratios.length - 1) >> 1, 0, -1].map((i) => ratios.at(i)!.toFixed(1));
+  const [median, lowest, highest] = [(ratios.length - 1) >> 1, 0, -1].map((i) => ratios.at(i)!.toPrecision(3));
   return `${median} × (${lowest} to ${highest})\n  last pair: kwire ${pairs.at(-1)!.own.text}; other ${pairs.at(-1)!.other.text}`;
 }
 
