@@ -24,6 +24,17 @@ test.each([
   expect(capture.notRead).toMatchObject([{ kind: "tls", isFault: true, details: [expect.stringContaining(reason)] }]);
 });
 
+test.each([
+  [0x80, "expected a length of at most 18432"],
+  [0x20, "the connection ends inside a record"],
+])("a record's length with the wrong bit %i doesn't hide the rest", async (bit, reason) => {
+  const file = gunzipSync(readFileSync(path("tls13-aes128.pcap.gz")));
+  // The high byte of the length in a broker's third last record.
+  file[130958]! |= bit;
+  const { code, stderr } = await kwire(["capture", "-", "--keylog", path("tls13-aes128.keylog")], file);
+  expect([code, stderr]).toEqual([1, expect.stringContaining(reason)]);
+});
+
 test("a changed byte never crashes diagnose", async () => {
   const name = path("tls13-kcat-broker-keys");
   const whole = gunzipSync(readFileSync(`${name}.pcap.gz`));

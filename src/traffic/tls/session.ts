@@ -10,6 +10,10 @@ const RECORD = { changeCipherSpec: 20, alert: 21, handshake: 22, data: 23 };
 const MESSAGE = { clientHello: 1, serverHello: 2, finished: 20, keyUpdate: 24 };
 const EXTENSION = { serverName: 0, supportedVersions: 43 };
 const TLS_1_3 = 0x304;
+/** @source RFC 5246, 6.2.3 */
+const MAX_RECORD = (1 << 14) + 2048;
+/** Limits memory. A chain of certificates fits. */
+const MAX_MESSAGE = 1 << 18;
 /** close_notify and user_canceled. */
 const NORMAL_ALERTS = [0, 90];
 const ALERTS: Readonly<Record<number, string>> = {
@@ -23,8 +27,8 @@ const ALERTS: Readonly<Record<number, string>> = {
 };
 
 class Sender {
-  readonly records = new Units(5, 2);
-  readonly messages = new Units(4, 3);
+  readonly records = new Units(5, 2, MAX_RECORD);
+  readonly messages = new Units(4, 3, MAX_MESSAGE);
   random: Uint8Array = new Uint8Array(0);
   /** The TLS 1.3 secret for data. */
   secret: Uint8Array | undefined;
@@ -47,6 +51,10 @@ export class Session {
 
   get heldBytes(): number {
     return this.#senders.reduce((sum, { records, messages }) => sum + records.heldBytes + messages.heldBytes, 0);
+  }
+
+  get isInsideRecord(): boolean {
+    return this.#senders.some(({ records }) => records.isInside);
   }
 
   /** The version and the server name, as far as they are known. */

@@ -59,6 +59,9 @@ export class TlsReader implements ConnectionReader {
   end(ending: ConnectionEnd): void {
     if (this.#state instanceof Session && !this.#state.hasDecrypted)
       this.#giveUp("the handshake is incomplete", ending.time);
+    // A wrong length makes all later bytes look like the start of one record.
+    if (this.#state instanceof Session && this.#state.isInsideRecord && ending.how !== "capture-ended")
+      this.#giveUp("the connection ends inside a record", ending.time);
     if (this.#state !== "stopped") this.#next.end(ending);
     this.#onEnd(this.#outcome);
   }

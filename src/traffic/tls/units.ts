@@ -1,8 +1,5 @@
 import { Unreadable } from "./unreadable.ts";
 
-/** Limits memory. A chain of certificates fits. */
-const MAX_BYTES = 1 << 18;
-
 /** Reads a big-endian number. Bytes after the end count as 0. */
 export function uintAt(bytes: Uint8Array, at: number, size: number): number {
   let value = 0;
@@ -14,16 +11,23 @@ export function uintAt(bytes: Uint8Array, at: number, size: number): number {
 export class Units {
   readonly #headSize: number;
   readonly #lengthSize: number;
+  readonly #maxLength: number;
   #buffer = new Uint8Array(8);
   #filled = 0;
 
-  constructor(headSize: number, lengthSize: number) {
+  constructor(headSize: number, lengthSize: number, maxLength: number) {
     this.#headSize = headSize;
     this.#lengthSize = lengthSize;
+    this.#maxLength = maxLength;
   }
 
   get heldBytes(): number {
     return this.#buffer.length;
+  }
+
+  /** Whether a unit has begun, but isn't complete. */
+  get isInside(): boolean {
+    return this.#filled > 0;
   }
 
   /** Each unit is valid until the next one. */
@@ -58,7 +62,8 @@ export class Units {
   #sizeAt(bytes: Uint8Array, at: number, end: number): number {
     if (end - at < this.#headSize) return this.#headSize;
     const length = uintAt(bytes, at + this.#headSize - this.#lengthSize, this.#lengthSize);
-    if (length > MAX_BYTES) throw new Unreadable(`expected a message of at most ${MAX_BYTES} bytes, got ${length}`);
+    if (length > this.#maxLength)
+      throw new Unreadable(`expected a length of at most ${this.#maxLength}, got ${length}`);
     return this.#headSize + length;
   }
 }
