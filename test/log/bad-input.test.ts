@@ -74,6 +74,12 @@ describe("with a heap of 128 MiB, and less than 400 MB in all", () => {
     );
   });
 
+  test("a wrong length of 512 MiB isn't read if it ends in zeros either", () => {
+    const folder = folderWith({ 0: segmentOf(3, () => [DATA, 0]).fill(0x20, 8, 9) });
+    truncateSync(join(folder, `${FIRST}.log`), 2 ** 29 + 1000);
+    expect(capped(folder, "--offset", "0-1")).toContain("wrong CRC in a batch of 536870980 bytes");
+  });
+
   test("other files are read up to 64 MiB", () => {
     const folder = folderWith({ 0: DATA, "0.index": "" });
     truncateSync(join(folder, `${FIRST}.index`), 2 ** 26 + 8);
@@ -81,15 +87,23 @@ describe("with a heap of 128 MiB, and less than 400 MB in all", () => {
   });
 });
 
-test("a batch of more than 16 MiB is read if a batch follows it, and is damage if other bytes do", async () => {
+test("a batch of more than 16 MiB is read if its CRC is right", async () => {
   const large = encodeBatch({ records: [{ key: null, value: new Uint8Array(17 << 20) }] });
   const next = encodeBatch({ baseOffset: 1n, records: [{ key: null, value: null }] });
   expect(await log(folderWith({ 0: Buffer.concat([large, next]) }))).toEqual({
     code: 0,
     text: expect.stringContaining("2 batches"),
   });
-  const { text } = await log(folderWith({ 0: Buffer.concat([large, Buffer.alloc(99, 9)]) }));
-  expect(text).toContain("expected a batch after this one of");
+  const { text } = await log(folderWith({ 0: Buffer.concat([large.with(5000, 1), next]) }));
+  expect(text).toMatch(/1 batch, 1 record, offsets 1 to 1.*wrong CRC in a batch of \d+ bytes/s);
+});
+
+test.each([1 << 20, 17 << 20])("the batches inside a wrong length of %i are found before zeros", async (length) => {
+  const segment = Buffer.concat([segmentOf(6, () => [DATA, 0]), Buffer.alloc(18 << 20)]);
+  segment.writeInt32BE(length, 2 * DATA.length + 8);
+  const { text, code } = await log(folderWith({ 0: segment }), "--ndjson");
+  expect(text).toMatch(/"baseOffset":3,.*"baseOffset":4,.*"baseOffset":5,/s);
+  expect(code).toBe(1);
 });
 
 test("after 20 searches for the next batch, the rest counts as not read", async () => {

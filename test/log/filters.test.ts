@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { encodeBatch } from "../../src/core/records/index.ts";
+import { crc32c } from "../../src/core/wire/index.ts";
 import { kwire } from "../cli/run.ts";
 import { readParquet } from "../parquet/read-parquet.ts";
 import { LOGS } from "./damage.ts";
@@ -58,12 +59,38 @@ test("rows and tables are filtered too", async () => {
   expect(await readParquet(readFileSync(join(tables, readdirSync(tables)[0]!)))).toMatchObject([{ offset: 4n }]);
 });
 
-test.each(["--offset=5-3", "--offset=x", "--producer=a", "--since=yesterday"])(
-  "%s is a usage error",
-  async (option) => {
-    expect((await log(TXN, option)).code).toBe(2);
-  },
-);
+test.each([
+  "--offset=5-3",
+  "--offset=x",
+  "--producer=a",
+  "--since=yesterday",
+  "--since=2026-02-31",
+  "--until=14:00.1.5",
+])("%s is a usage error", async (option) => {
+  expect((await log(TXN, option)).code).toBe(2);
+});
+
+describe("a filter doesn't hide damage:", () => {
+  const batchAt = (offset: number, timestamp = 1000n) =>
+    Buffer.from(encodeBatch({ baseOffset: BigInt(offset), records: [{ key: null, value: null, timestamp }] }));
+  const broken = batchAt(0).fill(0x7e, 61, 62);
+  broken.writeUInt32BE(crc32c(broken.subarray(21)), 17);
+
+  test.each<[string, Record<string, Uint8Array>, string, string]>([
+    ["a record", { 0: broken }, "--key=a", "expected a record of 63 bytes"],
+    ["an offset", { 0: Buffer.concat([0, 1000, 2, 3].map((n) => batchAt(n))) }, "--offset=1", "1 offset overlap"],
+    ["zeros", { 0: Buffer.concat([batchAt(0), Buffer.alloc(68)]), 2: batchAt(2) }, "--offset=1", "68 zero bytes"],
+    ["a name", { "orders-0/0.log": batchAt(0) }, "--key=a", "an offset of 20 digits"],
+  ])("%s", async (_, files, option, text) => {
+    expect(await log(folderWith(files), option)).toEqual({ code: 1, text: expect.stringContaining(text) });
+  });
+
+  test("a timestamp in microseconds", async () => {
+    expect(await offsetsOf(folderWith({ 0: batchAt(0, 1_790_000_000_000_000n) }), "--since", "2026-01-01")).toEqual([
+      0,
+    ]);
+  });
+});
 
 describe("one offset", () => {
   const batches = Array.from({ length: 10 }, (_, i) =>
@@ -122,6 +149,11 @@ describe("the outcome of a transaction", () => {
     [
       "is unknown if damage may hide the marker",
       () => [folderWith({ 0: first, 2: Buffer.from(second).fill(9, 16, 17) })],
+      ["unknown", "aborted", "committed"],
+    ],
+    [
+      "is unknown if zeros may have replaced the marker",
+      () => [folderWith({ 0: Buffer.concat([first, Buffer.alloc(78)]), 2: second })],
       ["unknown", "aborted", "committed"],
     ],
   ])("%s", async (_, args, outcomes) => {

@@ -55,6 +55,13 @@ test.each([
   expect(await log(DATA + path, ...args)).toEqual({ code, text: expect.stringContaining(text) });
 });
 
+test("--tree hides metadata that a wrong bit has made a control batch", async () => {
+  const value = Buffer.from("\x01\x04\0\x04\x021\x11ssl.key.password\x08hunter2\0");
+  const batch = encodeBatch({ records: [{ key: null, value }] }).with(22, 0x20);
+  const { text } = await log(folderWith({ [`__cluster_metadata-0/${"0".repeat(20)}.log`]: batch }), "--tree", "0");
+  expect(text).toContain("This batch may contain secrets.");
+});
+
 test("a Redpanda folder has no damaged files", async () => {
   expect((await log(`${DATA}other-broker`)).text).not.toContain("tx.snapshot");
 });

@@ -69,7 +69,7 @@ function addressMatcher(text: string): (endpoint: string) => boolean {
 /** Tests microseconds since 1970. `until` is the first time that doesn't match. Two times of day can have midnight between them. */
 export function timeMatcher({ since, until }: Filter): (time: number) => boolean {
   if (since === undefined && until === undefined) return () => true;
-  const [start, end] = [since === undefined ? 0 : parseTime(since), until === undefined ? DAY * 1e6 : parseTime(until)];
+  const [start, end] = [since === undefined ? 0 : parseTime(since), until === undefined ? Infinity : parseTime(until)];
   const hasReached = (time: number, limit: number): boolean => (limit < DAY ? time % DAY : time) >= limit;
   if (end < start && start < DAY) return (time) => hasReached(time, start) || time % DAY < end;
   return (time) => hasReached(time, start) && !hasReached(time, end);
@@ -81,9 +81,12 @@ function parseTime(text: string): number {
     /^(\d{4}-\d\d-\d\d)(?:[T ]([\d:.]+)(Z|[+-]\d\d:\d\d)?)?$/.exec(
       /^[\d:.]+$/.test(text) ? `1970-01-01T${text}` : text,
     ) ?? [];
-  const [clock, fraction = ""] = time.replace(/^\d:/, "0$&").split(".");
+  const [clock, fraction = "", extra] = time.replace(/^\d:/, "0$&").split(".");
   const microseconds = Date.parse(`${date}T${clock}${zone}`) * 1000 + Math.round(Number(`0.${fraction}0`) * 1e6);
-  if (!date || Number.isNaN(microseconds)) throw invalid("a time such as 14:05:30 or 2026-12-17T14:05:30Z", text);
+  // Date.parse takes February 31 for a day in March.
+  const isDay = new Date(`${date}`).toJSON()?.startsWith(date!);
+  if (!isDay || extra !== undefined || Number.isNaN(microseconds))
+    throw invalid("a time such as 14:05:30 or 2026-12-17T14:05:30Z", text);
   return microseconds;
 }
 

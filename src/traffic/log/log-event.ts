@@ -9,7 +9,7 @@ import { MAX_TRANSACTIONS } from "./transactions.ts";
 /** What reading a file brings. The bytes of a batch are valid until you ask for the next events. */
 export type LogEvent = { file: LogFile } & (
   | { kind: "begin"; decoder: RecordDecoder; matcher: LogMatcher }
-  | { kind: "batch"; batch: SegmentBatch; bytes: Uint8Array }
+  | { kind: "batch"; batch: SegmentBatch; bytes: Uint8Array; filterError: KwireError | undefined }
   | { kind: "end"; totals: SegmentTotals }
   | { kind: "entry"; entry: object }
   | { kind: "damage"; error: KwireError; unreadBytes?: number }

@@ -1,4 +1,5 @@
 import type { Catalog } from "../../core/catalog/index.ts";
+import type { KwireError } from "../../core/error/index.ts";
 import { type AnyRecord, readRecords } from "../../core/protocol/index.ts";
 import { encodeUtf8 } from "../../core/wire/index.ts";
 import { timeMatcher } from "../analysis/index.ts";
@@ -19,8 +20,8 @@ export interface LogFilter {
 
 /** Applies a filter to the batches and records of a segment. */
 export interface LogMatcher {
-  /** Whether a batch has a record that matches. A batch whose records can't be read matches too, so its error shows. */
-  batch(batch: SegmentBatch, bytes: Uint8Array): boolean;
+  /** Whether a batch has a record that matches. Returns an error if its records can't be read. */
+  batch(batch: SegmentBatch, bytes: Uint8Array): boolean | KwireError;
   record(record: AnyRecord): boolean;
 }
 
@@ -52,7 +53,7 @@ export function logMatcher(filter: LogFilter, catalog: Catalog, decoder: RecordD
       if (producer && !producer.includes(producerId)) return false;
       if (!isInTime && !keys) return true;
       let hasMatch = false;
-      return readRecords(catalog, bytes, (own) => (hasMatch ||= record(own))) !== undefined || hasMatch;
+      return readRecords(catalog, bytes, (own) => (hasMatch ||= record(own))) ?? hasMatch;
     },
   };
 }

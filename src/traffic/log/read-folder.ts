@@ -15,6 +15,7 @@ export async function* readFolder(files: readonly LogFile[], options: LogOptions
   for (const file of files) {
     if (file === segments[0]) yield* readPartition(segments, { ...options, isFolder: true });
     else if (file.kind === "snapshot") yield* readPartition([file], { ...options, isFolder: true });
+    else if (file.kind === "segment" && file.baseOffset === undefined) yield await checkFile(file, true);
     // The indexes of a segment are checked with it.
     else if (isChecking && !(numbers.has(file.baseOffset) && /^\d{20}\.(?:log|\w*index)$/.test(file.base)))
       yield await checkFile(file, segments.length > 0);

@@ -6,7 +6,7 @@ import { isFiltering, type LogFilter, logMatcher } from "./log-filter.ts";
 import { lookUp } from "./log-index.ts";
 import { readSegment } from "./read-segment.ts";
 import { RecordDecoder } from "./record-decoder.ts";
-import { isDamaged, type Piece } from "./segment-batch.ts";
+import { hasZeros, isDamaged, type Piece } from "./segment-batch.ts";
 import { SegmentCheck } from "./segment-check.ts";
 import { Outcomes, Transactions } from "./transactions.ts";
 
@@ -81,6 +81,7 @@ class PartitionReader {
     const { events, totals } = check;
     const range = this.#filter.offset;
     let hasBegun = false;
+    let isPast = false;
     try {
       if (isFolder && file.kind === "segment" && !isFiltering(this.#filter)) await check.loadIndexes();
       const start = range ? await seek(file, range.first, check) : 0;
@@ -89,14 +90,9 @@ class PartitionReader {
         if (!hasBegun) events.push({ kind: "begin", file, decoder, matcher });
         hasBegun = true;
         for (const piece of pieces) {
-          // No CRC covers an offset, so a single batch after the range doesn't end the search.
-          if (
-            range &&
-            piece.kind === "batch" &&
-            piece.batch.baseOffset > range.last &&
-            (totals.lastOffset ?? -1n) >= range.last
-          )
-            break reading;
+          isPast = range !== undefined && isAfter(piece, totals.lastOffset, range.last);
+          if (isPast) break reading;
+          if (hasZeros(piece) && (isClosed || this.#options.later?.length)) this.#forget();
           const firstOffset = this.#follow(piece, file);
           check.add(piece, firstOffset);
           if (piece.kind !== "batch") continue;
@@ -104,14 +100,15 @@ class PartitionReader {
           if (findsOutcomes && firstOffset !== undefined && !batch.control)
             batch.transaction =
               this.#outcomes!.known.get(firstOffset) ?? (await this.#outcomes!.find(batch.producerId, firstOffset));
-          if (!matcher.batch(batch, bytes)) continue;
-          events.push({ kind: "batch", file, batch, bytes });
+          const match = matcher.batch(batch, bytes);
+          if (!match) continue;
+          events.push({ kind: "batch", file, batch, bytes, filterError: match === true ? undefined : match });
           const error = isDeep && checkRecords(catalog, decoder, batch, bytes);
           if (error) events.push({ kind: "damage", file, error });
         }
         yield events.splice(0);
       }
-      if (!range) check.end(this.#nextOffset);
+      if (!isPast) check.end(this.#nextOffset);
       this.#nextOffset = totals.lastOffset === undefined ? this.#nextOffset : totals.lastOffset + 1n;
     } catch (error) {
       check.blame(asDamage(error));
@@ -146,6 +143,13 @@ class PartitionReader {
     for (const firstOffset of this.#transactions.open.values()) this.#outcomes?.known.delete(firstOffset);
     this.#transactions.open.clear();
   }
+}
+
+/** Whether no later piece can have an offset. No CRC covers offsets, so it takes two batches that agree. */
+function isAfter(piece: Piece, lastBefore: bigint | undefined, offset: bigint): boolean {
+  return (
+    piece.kind === "batch" && piece.batch.baseOffset > offset && (lastBefore ?? -1n) >= offset && !isDamaged(piece)
+  );
 }
 
 /** Returns the position from which a segment has an offset. The index is only trusted if an intact batch is there. */

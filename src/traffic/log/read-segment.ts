@@ -1,14 +1,16 @@
 import { KwireError } from "../../core/error/index.ts";
 import { BATCH, BATCH_HEADER_SIZE, batchEnd } from "../../core/records/index.ts";
-import { joinBytes } from "../../core/wire/index.ts";
+import { joinBytes, slicedCrc32c } from "../../core/wire/index.ts";
 import type { SeekableFile } from "../dissect/index.ts";
-import type { Piece } from "./segment-batch.ts";
+import { hasZeros, type Piece } from "./segment-batch.ts";
 import { SegmentReader, type SegmentStart } from "./segment-reader.ts";
 
 /** Each search can make us read the rest of the file again. */
 const MAX_SEARCHES = 20;
 const SMALL_STEP = 1 << 14;
 const LARGE_BATCH = 1 << 24;
+/** Above the default of `socket.request.max.bytes`. */
+const MAX_UNCHECKED = 1 << 27;
 
 /**
  * Reads the pieces of a segment, a chunk at a time. After damage, it goes on with the next batch of magic 2.
@@ -26,9 +28,17 @@ export async function* readSegment(file: SeekableFile, first: SegmentStart): Asy
         for (let at = 0; at < chunk.length; at += step) yield reader.push(chunk.subarray(at, at + step));
         if (reader.size <= LARGE_BATCH || checked === reader.position) continue;
         checked = reader.position;
-        await checkLength(file, checked, reader.size);
+        await checkLarge(file, checked, reader.size);
       }
-      return yield reader.end();
+      const end = reader.end();
+      // In a preallocated segment, a length that is too large ends in the zeros.
+      const { last } = reader;
+      const maySearch = searches < MAX_SEARCHES && file.size() > 0 && end.some(hasZeros);
+      const next =
+        maySearch && last?.problems.includes("wrong-crc") && (await findBatch(file, last.position + 1, file.size()));
+      if (!next) return yield end;
+      start = next;
+      nextOffset = last!.lastOffset + 1n;
     } catch (error) {
       if (!(error instanceof KwireError) || error.code === "file") throw error;
       yield reader.take();
@@ -47,24 +57,31 @@ export async function* readSegment(file: SeekableFile, first: SegmentStart): Asy
   }
 }
 
-/** Looks at the end of a large batch before it fills the memory: a wrong bit in a length can add a gigabyte. */
-async function checkLength(file: SeekableFile, position: number, length: number): Promise<void> {
-  const [size, location] = [file.size(), `byte 0x${position.toString(16)}`];
-  if (size === 0) return;
-  if (position + length > size)
-    throw new KwireError(`expected a batch of ${length} bytes, but the file ends after ${size - position}`, {
-      code: "truncated",
-      location,
-    });
-  for await (const next of file.chunks(position + length)) {
-    const view = new DataView(next.buffer, next.byteOffset, next.length);
-    const isOld = next[BATCH.magic.at]! < 2 && next[0] === 0 && next[1] === 0 && next[2] === 0;
-    if (next.length < BATCH_HEADER_SIZE || isOld || isHeader(view, 0, Infinity)) return;
-    throw new KwireError(`expected a batch after this one of ${length} bytes, got other bytes`, {
-      code: "malformed",
-      location,
-    });
+/** Checks a large batch before it fills the memory: a wrong bit in a length can add a gigabyte. */
+async function checkLarge(file: SeekableFile, position: number, length: number): Promise<void> {
+  const size = file.size();
+  const fail = (reason: string, code: "malformed" | "truncated" = "malformed"): never => {
+    throw new KwireError(reason, { code, location: `byte 0x${position.toString(16)}` });
+  };
+  if (size > 0 && position + length > size)
+    fail(`expected a batch of ${length} bytes, but the file ends after ${size - position}`, "truncated");
+  const isIntact = size > 0 ? await hasRightCrc(file, position, length) : undefined;
+  if (isIntact === false) fail(`wrong CRC in a batch of ${length} bytes, so its length may be wrong`);
+  if (!isIntact && length > MAX_UNCHECKED)
+    fail(`expected at most ${MAX_UNCHECKED} bytes for a batch in a pipe or of an old magic, got ${length}`);
+}
+
+/** Returns undefined for a message of magic 0 or 1. */
+async function hasRightCrc(file: SeekableFile, position: number, length: number): Promise<boolean | undefined> {
+  const head = new Uint8Array(BATCH.attributes.at);
+  let [crc, done] = [-1, 0];
+  for await (const chunk of file.chunks(position)) {
+    if (done < head.length) head.set(chunk.subarray(0, head.length - done), done);
+    crc = slicedCrc32c(crc, chunk, Math.max(head.length - done, 0), Math.min(chunk.length, length - done));
+    done += chunk.length;
+    if (done >= length) break;
   }
+  return head[BATCH.magic.at] === 2 ? new DataView(head.buffer).getInt32(BATCH.crc.at) === ~crc : undefined;
 }
 
 async function findBatch(file: SeekableFile, from: number, size: number): Promise<number | undefined> {

@@ -38,6 +38,11 @@ export function isDamaged(piece: Piece): boolean {
   return piece.kind === "batch" ? (piece.batch.problems.at(-1) ?? "gap") !== "gap" : piece.kind === "damage";
 }
 
+/** Whether a segment ends with zeros. Unless it is the newest, they have replaced batches. */
+export function hasZeros(piece: Piece): boolean {
+  return piece.kind === "zeros" && piece.size > 0;
+}
+
 /** Returns the type of a control batch, such as ABORT. It is empty if compaction left no record, and undefined if it can't be read. */
 export function markerOf(bytes: Uint8Array): string | undefined {
   try {

@@ -1,6 +1,6 @@
 import { asDamage, type LogFile } from "./log-file.ts";
 import { readSegment } from "./read-segment.ts";
-import { isDamaged, markerOf, type SegmentBatch, type TransactionOutcome } from "./segment-batch.ts";
+import { hasZeros, isDamaged, markerOf, type SegmentBatch, type TransactionOutcome } from "./segment-batch.ts";
 
 /** The most open transactions of a partition that are tracked, and the most outcomes that are kept ahead. */
 export const MAX_TRANSACTIONS = 100_000;
@@ -53,7 +53,7 @@ export class Outcomes {
         if (file.isPipe) return this.#lose();
         for await (const pieces of readSegment(file, { start: i === 0 ? start : 0, baseOffset: file.baseOffset })) {
           for (const piece of pieces)
-            if (isDamaged(piece)) this.#lose();
+            if (isDamaged(piece) || (hasZeros(piece) && i + 1 < files.length)) this.#lose();
             else if (piece.kind === "batch") this.#add(piece.batch, piece.bytes);
           yield;
         }

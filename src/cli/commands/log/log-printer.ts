@@ -134,7 +134,7 @@ export class LogPrinter {
     const path = event.file.name;
     if (event.kind === "batch") {
       this.#batches++;
-      const reason = this.#output?.add(event.batch, event.bytes);
+      const reason = this.#output?.add(event.batch, event.bytes) ?? event.filterError?.reason;
       // --deep reports it itself.
       if (reason !== undefined && !this.#options.deep) this.#report(path, recordsError(event.batch, reason));
     } else if (event.kind === "entry") {

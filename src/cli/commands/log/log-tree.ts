@@ -1,5 +1,6 @@
 import type { Catalog } from "../../../core/catalog/index.ts";
 import { decodeRecords } from "../../../core/protocol/index.ts";
+import { faultsIn } from "../../../core/trace/index.ts";
 import { renderTree } from "../../../inspect/render/index.ts";
 import { METADATA_TOPIC, RecordDecoder } from "../../../traffic/log/index.ts";
 
@@ -15,7 +16,8 @@ export function batchTree(
   const decoded = (batches[0]?.records ?? []).flatMap((record) => decoder.decode(record) ?? []);
   // Of Kafka's own records, only metadata has no key.
   const isMetadata = topic === METADATA_TOPIC || decoded.some(({ key }) => key === null);
-  const isHidden = isMetadata && !showSecrets && (error !== undefined || decoder.hasHidden);
+  const isUnsure = error !== undefined || decoder.unknownOffset !== undefined || faultsIn(nodes[0]!).length > 0;
+  const isHidden = isMetadata && !showSecrets && (isUnsure || decoder.hasHidden);
   const text = isHidden
     ? "This batch may contain secrets. Add --show-secrets to see it."
     : renderTree(nodes[0]!, { catalog });
