@@ -136,9 +136,10 @@ describe("the command", () => {
       stdout: expect.stringMatching(/^No problems found.*too short/s),
       code: 0,
     });
-    expect((await kwire(["diagnose", "test/dissect/data/kcat-tls.pcap.gz"])).stdout).toMatch(
-      /^Nothing was checked.*TLS/s,
-    );
+    expect(await kwire(["diagnose", "test/dissect/data/kcat-tls.pcap.gz"])).toMatchObject({
+      stdout: expect.stringMatching(/^Nothing was checked.*TLS/s),
+      code: 1,
+    });
   });
 
   test("prints JSON, also for a pipe", async () => {

@@ -17,7 +17,7 @@ export async function diagnose(
   return toDiagnosis(await diagnoseFiles(await Promise.all([sources].flat().map(openSource)), options));
 }
 
-/** Like {@link diagnose}, with pictures. `isDamaged` says whether a part of the traffic is missing or malformed. */
+/** Like {@link diagnose}, with pictures. `isDamaged` says whether a part of the traffic is missing or malformed, or nothing could be read. */
 export async function diagnoseFiles(
   files: readonly CaptureFile[],
   { catalog = defaultCatalog(), ...options }: Omit<CaptureOptions, "filter">,
@@ -42,5 +42,5 @@ export async function diagnoseFiles(
     ...errors.map(({ message }) => ({ kind: "file", text: `${message}.`, details: [], isFault: true })),
     ...coverage.blindspots(traffic.dissection),
   ];
-  return { ...reportOf(model, notRead), isDamaged: notRead.some(({ isFault }) => isFault) };
+  return { ...reportOf(model, notRead), isDamaged: model.exchanges === 0 || notRead.some(({ isFault }) => isFault) };
 }

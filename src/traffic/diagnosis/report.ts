@@ -105,7 +105,7 @@ function* missingIn({ exchanges, start, end, consumers, producers, groups, overf
   if (overflows.length > 0)
     yield `There were too many ${listed(overflows)} to follow them all, so later ones were left out. Capture fewer hosts.`;
   if (end - start < TREND_SECONDS)
-    yield `Lag, open transactions and lasting errors: the capture is too short. Record at least ${TREND_SECONDS} s.`;
+    yield `Lag, open transactions and lasting errors: the capture is too short. Record more than ${TREND_SECONDS} s.`;
   if (producers.all.size === 0) yield "Batches and duplicates: the capture has no producer whose batches can be read.";
   if (consumers.all.size === 0) yield "Lag, offsets and open transactions: the capture has no consumer.";
   else if (groups.all.size === 0)

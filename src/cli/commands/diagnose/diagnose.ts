@@ -20,7 +20,7 @@ interface DiagnoseOptions extends CatalogOptions {
 const EXAMPLES = `
 FILE    pcap or pcapng, also in gzip or zstd; - is standard input. Record a minute or more while the problem occurs.
 
-The exit code is 3 if there is a problem. Otherwise it is 1 if a part of the traffic is missing or malformed.
+The exit code is 3 if there is a problem. Otherwise it is 1 if a part of the traffic is missing or malformed, or nothing could be read.
 
 Examples:
   kwire diagnose broker.pcap
