@@ -1,5 +1,12 @@
 import { expect, test } from "vitest";
+import { type Direction, defaultCatalog } from "../../src/core/catalog/index.ts";
+import { Conversation } from "../../src/core/conversation/index.ts";
+import { requests } from "../../src/core/messages/index.ts";
+import { encodeBatch } from "../../src/core/records/index.ts";
+import { observeEvents, Recording } from "../../src/live/index.ts";
 import { readCapture } from "../../src/traffic/analysis/index.ts";
+import { endpointOf } from "../../src/traffic/capture/index.ts";
+import { TopicNames, type TrafficEvent } from "../../src/traffic/dissect/index.ts";
 import { PCAP_HEAD, TcpScript } from "../capture/tcp-script.ts";
 import { kwire } from "../cli/run.ts";
 import { readStreams } from "../conversation/streams.ts";
@@ -49,6 +56,60 @@ test("records stay as they are, also in a frame of several packets", async () =>
   const [row] = await rowsOf(record([exchange(1, 200_000)]));
   expect(JSON.stringify(row.request)).toContain("\\u0000".repeat(200_000));
   expect(row).toMatchObject({ latencyMs: 1, time: "2023-11-14T22:13:20.001000Z", warnings: [] });
+});
+
+test.each([10, 5000])("%i configurations lose their secrets, and keep the rest", async (length) => {
+  const codec = requests.DescribeConfigs(4);
+  const configs = Array.from({ length }, (_, i) =>
+    i % 2 ? { name: "ssl.key.password", value: "hünter2" } : { name: "retention.ms", value: "77" },
+  );
+  const capture = record([
+    [
+      ["request", codec.encodeFrame({ correlationId: 1 }, {})],
+      ["response", codec.response.encodeFrame({ correlationId: 1 }, { results: [{ configs }] })],
+    ],
+  ]);
+  const [{ response }] = await rowsOf(capture, "--show-secrets");
+  expect(response.results[0].configs.slice(-2)).toMatchObject([{ value: "77" }, { value: "xxxxxxxx" }]);
+  expect(capture.includes("nter2")).toBe(false);
+});
+
+test("unknown tags are blanked in headers and bodies, and the records next to them stay", () => {
+  const unknownTaggedFields = [{ tag: 7, data: Buffer.from("hunter2") }];
+  const records = encodeBatch({ records: [{ key: null, value: Buffer.from("an order") }] });
+  const body = { acks: 1, topicData: [{ name: "orders", partitionData: [{ records }] }] };
+  const frame = Buffer.from(requests.Produce(9).encodeFrame({ correlationId: 1, clientId: "c" }, body));
+  const inHeader = Buffer.concat([frame.subarray(0, 15), Buffer.from("\x01\x07\x07hunter2"), frame.subarray(16)]);
+  inHeader.writeInt32BE(inHeader.length - 4);
+  for (const bytes of [
+    inHeader,
+    requests.Produce(9).encodeFrame({ correlationId: 1 }, { ...body, unknownTaggedFields }),
+  ])
+    expect(["hunter2", "xxxxxxx", "an order"].map((text) => record([[["request", bytes]]]).includes(text))).toEqual([
+      false,
+      true,
+      true,
+    ]);
+});
+
+test("the views keep at most 128 MiB of requests that wait, and count the responses that they miss", () => {
+  const recording = new Recording({ write() {}, isFull: () => false }, true);
+  const outcomes: string[] = [];
+  const rows = { add: (event: TrafficEvent) => event.kind === "exchange" && outcomes.push(event.exchange.outcome) };
+  const observer = observeEvents([rows, recording], new TopicNames());
+  const request = produce(1, [batch(-1, 0, 10 << 20)]);
+  const senders = Array.from({ length: 13 }, (_, port) => {
+    const conversation = new Conversation({ apis: defaultCatalog(), onFault: "pass" });
+    const connection = observer.open(endpointOf("127.0.0.1", port), endpointOf("127.0.0.2", 9092), 0);
+    return (direction: Direction, bytes: Uint8Array) => {
+      for (const piece of conversation.push(direction, bytes))
+        if (piece.kind !== "unknown") connection.frame(piece, 0, undefined);
+    };
+  });
+  for (const send of senders) send("request", request);
+  for (const send of senders) send("response", produced(1));
+  expect(outcomes).toEqual([...Array(7).fill("not-captured"), ...Array(6).fill("response")]);
+  expect(recording.droppedCount).toBe(7);
 });
 
 test("only the exchange that a rule hit is marked", async () => {

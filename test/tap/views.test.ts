@@ -1,6 +1,16 @@
-import { spawn } from "node:child_process";
+import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import {
+  closeSync,
+  constants,
+  existsSync,
+  mkdtempSync,
+  openSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
@@ -37,8 +47,8 @@ async function startCommand(...flags: string[]) {
   return { address: /Listening on (\S+)/.exec(output.stderr)![1]!, child, output, read, stop };
 }
 
-async function write(address: string): Promise<number> {
-  const topicData = [{ name: "orders", partitionData: [{ records: batch() }] }];
+async function write(address: string, size = 10): Promise<number> {
+  const topicData = [{ name: "orders", partitionData: [{ records: batch(-1, 0, size) }] }];
   const { responses } = await ask(address, requests.Produce(9), { acks: 1, topicData });
   return responses[0]!.partitionResponses[0]!.errorCode;
 }
@@ -128,6 +138,24 @@ test.skipIf(!existsSync("/dev/full"))("a full disk stops the recording, not the 
   await createTopic(tap.address);
   expect([await write(tap.address), await tap.stop()]).toEqual([0, 1]);
   expect(tap.output.stderr).toContain("/dev/full: the disk is full. The recording has stopped");
+});
+
+posixTest("a recording that nobody reads doesn't keep the tap from ending", async () => {
+  const fifo = join(folder, "fifo");
+  execFileSync("mkfifo", [fifo]);
+  const reader = openSync(fifo, constants.O_RDONLY | constants.O_NONBLOCK);
+  onTestFinished(() => closeSync(reader));
+  const tap = await startCommand("--quiet", "--write", fifo, "--fault", "Fetch silence");
+  await write(tap.address, 1 << 20);
+  await tap.stop("SIGTERM");
+  expect(tap.output.stderr).toMatch(/fifo is incomplete.*0 hits/s);
+});
+
+posixTest("only its owner can read a recording, also if the file was there and empty", async () => {
+  const file = join(folder, "empty.pcapng");
+  writeFileSync(file, "", { mode: 0o644 });
+  await (await startCommand("--quiet", "--write", file)).stop();
+  expect(statSync(file).mode & 0o777).toBe(0o600);
 });
 
 test("an old recording isn't replaced, and a wrong path gets one line", async () => {

@@ -1,8 +1,11 @@
 import { write } from "node:fs";
+import { setTimeout as sleep } from "node:timers/promises";
 import type { Output } from "./terminal.ts";
 
 const RETRY_MS = 10;
-/** Small pieces are joined up to this size. */
+/** At the end, a reader that takes nothing for this long is given up. A long write gets more time. */
+const [PATIENCE_MS, BYTES_PER_MS] = [3000, 1000];
+/** Small pieces are joined up to this size. A long queue goes in halves, because a busy event loop allows few writes. */
 const BATCH_BYTES = 1 << 18;
 
 /**
@@ -44,9 +47,13 @@ export class QueuedOutput implements Output {
     this.#writing ??= this.#drain();
   }
 
-  /** Resolves when everything is written. */
-  async drained(): Promise<void> {
-    await this.#writing;
+  /** Waits while the reader takes bytes, and returns whether it got all. If not, a write keeps the process alive. */
+  async isRead(): Promise<boolean> {
+    for (let before = Number.POSITIVE_INFINITY; this.writableLength > 0 && this.writableLength < before; ) {
+      before = this.writableLength;
+      await Promise.race([this.#writing, sleep(PATIENCE_MS + before / BYTES_PER_MS, undefined, { ref: false })]);
+    }
+    return this.writableLength === 0;
   }
 
   async #drain(): Promise<void> {
@@ -70,7 +77,8 @@ export class QueuedOutput implements Output {
 
   #nextBatch(): Uint8Array {
     let [count, size] = [0, 0];
-    while (count < this.#queue.length && size < BATCH_BYTES) size += this.#queue[count++]!.length;
+    while (count < this.#queue.length && size < Math.max(BATCH_BYTES, this.writableLength / 2))
+      size += this.#queue[count++]!.length;
     const parts = this.#queue.splice(0, count);
     return count === 1 ? parts[0]! : Buffer.concat(parts);
   }

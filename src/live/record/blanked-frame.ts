@@ -1,10 +1,24 @@
 import { defaultCatalog } from "../../core/catalog/index.ts";
-import { HIDDEN } from "../../core/protocol/index.ts";
+import { KwireError } from "../../core/error/index.ts";
+import type { StructValue } from "../../core/layout/index.ts";
+import { HIDDEN, secretsIn } from "../../core/protocol/index.ts";
+import { encodeUtf8, Reader, type UnknownTag } from "../../core/wire/index.ts";
 import { blankSecrets, openDoc } from "../../inspect/edit/index.ts";
-import { type DissectedMessage, type Exchange, hasSecret, subjectOf } from "../../traffic/dissect/index.ts";
+import {
+  type CapturedMessage,
+  type DissectedMessage,
+  type Exchange,
+  hasSecret,
+  isDamaged,
+  subjectOf,
+} from "../../traffic/dissect/index.ts";
+import { codecOf } from "../tap/frames.ts";
 
 /** Size, API key, version, correlation ID, and the length of the client ID. */
 const BEFORE_CLIENT_ID = 14;
+/** A tree keeps more of a message, such as the topics of a subscription. For a large one, traffic would wait for seconds. */
+const MAX_TREE_BYTES = 1 << 15;
+const X = 0x78;
 
 /** Returns the frame of a message with its secrets overwritten. The records of an intact message stay as they are. */
 export function blankedFrame(
@@ -14,19 +28,70 @@ export function blankedFrame(
   const catalog = defaultCatalog();
   const frame = message.frame!;
   const subject = subjectOf(catalog, frame);
-  if (!subject)
-    return blankedFrom(frame.bytes, message === sent && clientId === HIDDEN ? BEFORE_CLIENT_ID : frame.bodyStart);
-  if (!hasSecret(catalog, message) && !hasUnknownTags(message.value)) return frame.bytes;
-  const view = openDoc(catalog, { subject, bytes: frame.bytes, locks: [] });
-  return blankSecrets(catalog, view, hasSecret(catalog, sent)).doc.bytes;
+  const bodyStart = message === sent && clientId === HIDDEN ? BEFORE_CLIENT_ID : frame.bodyStart;
+  if (!subject) return blankedFrom(frame.bytes, bodyStart);
+  const isSecret = hasSecret(catalog, message);
+  if (isSecret && frame.bytes.length <= MAX_TREE_BYTES) {
+    const view = openDoc(catalog, { subject, bytes: frame.bytes, locks: [] });
+    return blankSecrets(catalog, view, hasSecret(catalog, sent)).doc.bytes;
+  }
+  if (!isSecret && unknownTagsIn(message.value).next().done) return withBlankHeader(frame, frame.bytes);
+  return withBlankHeader(frame, withBlankValues(message) ?? blankedFrom(frame.bytes, bodyStart));
 }
 
 /** Returns a copy that has x from a position on. */
 export function blankedFrom(bytes: Uint8Array, start: number): Uint8Array {
-  return new Uint8Array(bytes).fill(0x78, start);
+  return new Uint8Array(bytes).fill(X, start);
 }
 
-function hasUnknownTags(value: unknown): boolean {
-  if (typeof value !== "object" || value === null || value instanceof Uint8Array) return false;
-  return "unknownTaggedFields" in value || Object.values(value).some(hasUnknownTags);
+/** Encodes a message again without its secrets. Returns undefined unless it is intact and keeps its size. */
+function withBlankValues(message: DissectedMessage): Uint8Array | undefined {
+  if (!message.isComplete || message.isTooLarge || isDamaged(message)) return undefined;
+  const { request, direction, bodyStart } = message.frame!;
+  const bytes = new Uint8Array(message.frame!.bytes);
+  const codec = codecOf(request.apiKey, direction, message.layout!.version);
+  const value = codec.decode(bytes.subarray(bodyStart)) as StructValue;
+  for (const { data } of unknownTagsIn(value)) data.fill(X);
+  for (const { holder, key } of secretsIn(defaultCatalog(), message.layout!.struct, value))
+    holder[key] = blanked(holder[key]) as StructValue[string];
+  try {
+    const body = codec.encode(value as never);
+    if (bodyStart + body.length !== bytes.length) return undefined;
+    bytes.set(body, bodyStart);
+    return bytes;
+  } catch (error) {
+    // The encoder is stricter than the decoder.
+    if (error instanceof KwireError) return undefined;
+    throw error;
+  }
+}
+
+function blanked(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(blanked);
+  return typeof value === "string" ? "x".repeat(encodeUtf8(value).length) : blankedFrom(value as Uint8Array, 0);
+}
+
+/** Kafka defines no tagged fields for headers, so nothing is known about their content. */
+function withBlankHeader(frame: CapturedMessage, bytes: Uint8Array): Uint8Array {
+  const isRequest = frame.direction === "request";
+  if (frame.headerVersion !== (isRequest ? 2 : 1) || frame.bodyStart >= bytes.length) return bytes;
+  const idLength = isRequest ? new DataView(frame.bytes.buffer, frame.bytes.byteOffset).getInt16(12) : 0;
+  const start = isRequest ? BEFORE_CLIENT_ID + Math.max(idLength, 0) : 8;
+  if (frame.bodyStart <= start + 1) return bytes;
+  const copy = new Uint8Array(bytes);
+  const reader = new Reader(frame.bytes, start, frame.bodyStart);
+  for (let count = reader.unsignedVarint(); count > 0; count--) {
+    reader.unsignedVarint();
+    const size = reader.unsignedVarint();
+    copy.fill(X, reader.position, reader.position + size);
+    reader.position += size;
+  }
+  return copy;
+}
+
+function* unknownTagsIn(value: unknown): Generator<UnknownTag> {
+  if (typeof value !== "object" || value === null || value instanceof Uint8Array) return;
+  for (const [key, inner] of Object.entries(value))
+    if (key === "unknownTaggedFields") yield* inner as UnknownTag[];
+    else if (typeof inner === "object") yield* unknownTagsIn(inner);
 }

@@ -67,6 +67,11 @@ export class Recording implements TapListener {
     this.#frame(connection, from, time, bytes.length, () => (this.#showSecrets ? bytes : blankedFrom(bytes, 4)));
   }
 
+  skipResponse(connection: ClientConnection, size: number): void {
+    this.droppedCount++;
+    this.#streamOf(connection).skip("broker", size);
+  }
+
   #message(exchange: Exchange, message: DissectedMessage, from: Peer, time: number): void {
     const { connection, injected } = exchange;
     const { bytes } = message.frame!;

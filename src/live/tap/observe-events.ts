@@ -1,7 +1,13 @@
 import { defaultCatalog } from "../../core/catalog/index.ts";
 import type { TokenPiece } from "../../core/conversation/index.ts";
 import { plainBytes } from "../../core/wire/index.ts";
-import { type ClientConnection, Dissector, type TopicNames, type TrafficEvent } from "../../traffic/dissect/index.ts";
+import {
+  type ClientConnection,
+  Dissector,
+  type KafkaConnection,
+  type TopicNames,
+  type TrafficEvent,
+} from "../../traffic/dissect/index.ts";
 import type { TapObserver } from "./observer.ts";
 
 /** Gets the traffic of a tap as the events of a capture. Their frames are valid during the event. Don't change them. */
@@ -9,7 +15,12 @@ export interface TapListener {
   add(event: TrafficEvent): void;
   /** Gets the SASL tokens that follow SaslHandshake v0. They aren't messages. */
   addToken?(connection: ClientConnection, token: TokenPiece, time: number): void;
+  /** Gets the size of a response that has no event, because its request took too much memory while it waited. */
+  skipResponse?(connection: ClientConnection, size: number): void;
 }
+
+/** Limits the copies of requests that wait for their response, in all connections together. */
+const MAX_WAITING_BYTES = 1 << 27;
 
 /** Returns an observer that passes events to the listeners. You can add listeners later. */
 export function observeEvents(listeners: readonly TapListener[], names: TopicNames): TapObserver {
@@ -21,20 +32,31 @@ export function observeEvents(listeners: readonly TapListener[], names: TopicNam
       for (const listener of listeners) listener.add(event);
     },
   });
+  const open = new Set<KafkaConnection>();
+  const limitMemory = (): void => {
+    for (const kafka of [...open].sort((a, b) => b.heldBytes - a.heldBytes))
+      if (dissector.waitingBytes > MAX_WAITING_BYTES / 2) kafka.dropWaiting();
+  };
   return {
     refuse: dissector.refuse.bind(dissector),
     open(client, broker, opened) {
       const kafka = dissector.open(client, broker, opened);
       const { connection } = kafka;
+      open.add(kafka);
       return {
         frame(piece, time, rule) {
           connection.sentBytes[piece.direction === "request" ? "client" : "broker"] += piece.bytes.length;
           if (piece.kind === "token") for (const listener of listeners) listener.addToken?.(connection, piece, time);
           dissector.injected = rule;
           // The `slice` of a Buffer doesn't copy, so a listener could change the traffic by mistake.
-          kafka.take({ ...piece, bytes: plainBytes(piece.bytes) }, time);
+          if (!kafka.take({ ...piece, bytes: plainBytes(piece.bytes) }, time))
+            for (const listener of listeners) listener.skipResponse?.(connection, piece.bytes.length);
+          if (dissector.waitingBytes > MAX_WAITING_BYTES) limitMemory();
         },
-        close: (closing) => kafka.close(closing),
+        close(closing) {
+          open.delete(kafka);
+          kafka.close(closing);
+        },
       };
     },
   };

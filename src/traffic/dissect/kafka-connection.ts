@@ -62,6 +62,11 @@ export class KafkaConnection {
     this.#beforeGap = this.#requestCount;
   }
 
+  /** Frees the memory of the requests that wait. Their responses won't be taken. */
+  dropWaiting(): void {
+    for (const request of this.#waiting.keys()) this.#giveUp(request, "not-captured");
+  }
+
   /** Ends the requests that wait, and reports the end of the connection. */
   close(closing: Closing): void {
     let allowedMs = REQUEST_TIMEOUT_MS;

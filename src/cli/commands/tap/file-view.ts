@@ -1,4 +1,4 @@
-import { closeSync, openSync, statSync } from "node:fs";
+import { closeSync, fchmodSync, openSync, statSync } from "node:fs";
 import { counted, KwireError } from "../../../core/error/index.ts";
 import { Recording } from "../../../live/index.ts";
 import { QueuedOutput } from "../../io/queued-output.ts";
@@ -25,14 +25,18 @@ export function fileView(terminal: Terminal, path: string, showSecrets: boolean)
   return {
     add: (event) => recording.add(event),
     addToken: (connection, token, time) => recording.addToken(connection, token, time),
+    skipResponse: (connection, size) => recording.skipResponse(connection, size),
     async end() {
-      await file.drained();
-      closeSync(fd);
+      this.isStuck = !(await file.isRead());
+      if (this.isStuck) failure = "its disk or its reader has stopped";
+      else closeSync(fd);
       const { droppedCount, hosts } = recording;
       if (failure !== undefined || droppedCount > 0) terminal.exitCode = BAD_INPUT;
       if (failure !== undefined) terminal.warn(`${path} is incomplete: ${failure}`);
       else if (droppedCount > 0)
-        terminal.warn(`${path} lacks ${counted(droppedCount, "message")}: the disk was too slow`);
+        terminal.warn(
+          `${path} lacks ${counted(droppedCount, "message")}: the recording couldn't keep up with the traffic`,
+        );
       else terminal.note(`Wrote ${path}.`);
       for (const [name, address] of [...hosts].slice(0, 20)) terminal.note(`  In the file, ${address} is ${name}.`);
     },
@@ -43,7 +47,9 @@ function create(path: string): number {
   try {
     // A pipe or a device has nothing to lose.
     const old = statSync(path, { throwIfNoEntry: false });
-    return openSync(path, old?.isFile() && old.size > 0 ? "wx" : "w", 0o600);
+    const fd = openSync(path, old?.isFile() && old.size > 0 ? "wx" : "w", 0o600);
+    if (old?.isFile()) fchmodSync(fd, 0o600);
+    return fd;
   } catch (cause) {
     const { code } = cause as NodeJS.ErrnoException;
     const reason =

@@ -1,10 +1,8 @@
-import { setTimeout as sleep } from "node:timers/promises";
 import { counted } from "../../../core/error/index.ts";
 import { observeEvents, startObservedTap, type Tap } from "../../../live/index.ts";
 import { BoundedMap } from "../../../traffic/analysis/index.ts";
 import { TopicNames } from "../../../traffic/dissect/index.ts";
 import { limitHeap } from "../../io/limit-heap.ts";
-import type { QueuedOutput } from "../../io/queued-output.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { createToken } from "../../server/guards.ts";
 import { type LocalServer, startLocalServer } from "../../server/local-server.ts";
@@ -16,9 +14,6 @@ import { RecentExchanges } from "./recent-exchanges.ts";
 import { type TapFlags, tapOptionsOf } from "./tap-flags.ts";
 import type { TapView } from "./tap-view.ts";
 import { uiListener } from "./ui-listener.ts";
-
-/** At the end, a reader that takes nothing for this long is given up. */
-const PATIENCE_MS = 3000;
 
 /** Runs a tap with its views and servers until a signal comes. */
 export async function runTap(blocking: Terminal, flags: TapFlags): Promise<void> {
@@ -69,7 +64,8 @@ export async function runTap(blocking: Terminal, flags: TapFlags): Promise<void>
   for (const line of hits) terminal.note(line);
   blocking.exitCode = terminal.exitCode;
   // A write that blocks would keep the process alive.
-  if ((await Promise.all([isRead(stdout), isRead(stderr)])).includes(false)) process.kill(process.pid, signal);
+  const isRead = await Promise.all([stdout.isRead(), stderr.isRead()]);
+  if (isRead.includes(false) || views.some(({ isStuck }) => isStuck)) process.kill(process.pid, signal);
 }
 
 function hitLines({ faults }: Tap): string[] {
@@ -85,15 +81,6 @@ function untilStopped(): Promise<NodeJS.Signals> {
     };
     process.on("SIGINT", stop).on("SIGTERM", stop);
   });
-}
-
-/** Waits while the reader of an output takes bytes, and returns whether it got all. */
-async function isRead(output: QueuedOutput): Promise<boolean> {
-  for (let before = Number.POSITIVE_INFINITY; output.writableLength > 0 && output.writableLength < before; ) {
-    before = output.writableLength;
-    await Promise.race([output.drained(), sleep(PATIENCE_MS, undefined, { ref: false })]);
-  }
-  return output.writableLength === 0;
 }
 
 /** Clients retry many times a second. After 10 similar lines, only the 100th, the 1,000th and so on are printed. */
