@@ -32,6 +32,20 @@ describe("Produce", () => {
     expect(idsOf(got.broker)).toEqual(forwarded);
   });
 
+  test.each(["disconnect", "silence", "truncate before"])("a resent batch that %s drops leaves the gap", (fault) => {
+    const first = scriptedLink(["Produce error=6 times=1", `Produce ${fault} times=1`]);
+    first.client(produce(1, [batch(0)]), produce(2, [batch(0)]));
+    const { client, got } = scriptedLink([], first.injector);
+    client(produce(3, [batch(1)]), produce(4, [batch(0)]));
+    expect(idsOf(got.broker)).toEqual([4]);
+  });
+
+  test("without a response, a delay after it isn't a hit", () => {
+    const { client, faults } = scriptedLink(["Produce delay=2s after"]);
+    client(produce(1, [batch()], 0));
+    expect(faults[0]!.hits).toBe(0);
+  });
+
   test("one partition fails, and the broker gets the other", () => {
     const { client, broker, got } = scriptedLink(["Produce topic=orders partition=1 error=6 times=1"]);
     client(produce(1, [batch(0), batch(0)]), produce(2, [batch(1), batch(1)]));
@@ -106,6 +120,25 @@ test.each([1, 13])("a Metadata v%i error keeps the brokers and the other topics"
       { name: "b", errorCode: 5 },
     ],
   });
+});
+
+test.each([
+  ["client-id=shop", 1],
+  ["client-id=other", 0],
+  ["address=:9092", 1],
+  ["address=10.0.0.7", 0],
+  ["since=2026-01-01", 0],
+  ["until=2026-01-01", 1],
+  ["group=A topic=x", 1],
+  ["group=A topic=y", 0],
+])("a rule with %s has %i hits", (words, hits) => {
+  const { client, faults } = scriptedLink([`OffsetFetch ${words} error=UNKNOWN_TOPIC_OR_PARTITION`]);
+  const groups = Object.entries({ A: "x", B: "y" }).map(([groupId, name]) => ({
+    groupId,
+    topics: [{ name, partitionIndexes: [0] }],
+  }));
+  client(requests.OffsetFetch(8).encodeFrame({ ...header, clientId: "shop" }, { groups }));
+  expect(faults[0]!.hits).toBe(hits);
 });
 
 test("one group of a list fails", () => {

@@ -62,7 +62,7 @@ test("no request that Kafka wrote makes a rule throw", () => {
 });
 
 test.each([...ADDRESS_LISTS])("API %i gets the tap's address in every version", (apiKey, { key, since }) => {
-  // The second port ends with a zero byte, like a response without addresses.
+  // With the second port, the response ends with the same bytes as one without addresses.
   for (const version of [...defaultCatalog().api(apiKey).versions].filter((one) => one >= since))
     for (const port of [9092, 0x2400]) {
       const { client, broker, got } = scriptedLink();
@@ -102,6 +102,55 @@ test("only APIs with addresses are capped", () => {
       .body.apiKeys.map((one) => one.maxVersion),
   ).toEqual([13, 99, 99]);
   expect(events).toEqual([expect.stringContaining("Metadata v99")]);
+});
+
+test("an ApiVersions request that is too new gets the newest version that the tap can read", () => {
+  const { client, got } = scriptedLink();
+  const { highest } = defaultCatalog().api(18).versions;
+  client(
+    requests
+      .ApiVersions(3)
+      .encodeFrame(header, {})
+      .with(7, highest + 2),
+  );
+  expect([got.broker, responses.ApiVersions(0).decodeFrame(got.client[0]!).body]).toEqual([
+    [],
+    { errorCode: 35, apiKeys: [{ apiKey: 18, minVersion: 0, maxVersion: highest }] },
+  ]);
+});
+
+test("an unknown tag after the addresses doesn't hide them", () => {
+  const { client, broker, got } = scriptedLink();
+  const codec = requests.Produce(10);
+  const unknownTaggedFields = [{ tag: 1, data: new Uint8Array(8) }];
+  client(codec.encodeFrame(header, { acks: 1 }));
+  broker(codec.response.encodeFrame(header, { nodeEndpoints: [{ host: "kafka", port: 9092 }], unknownTaggedFields }));
+  expect(codec.response.decodeFrame(got.client[0]!).body).toMatchObject({
+    nodeEndpoints: [{ host: "tap" }],
+    unknownTaggedFields,
+  });
+});
+
+test("a client that repeats its correlation ID stays with the tap after a fault", () => {
+  const { client, broker, got } = scriptedLink(["Produce error=6 skip=1"]);
+  client(produce(1), produce(1));
+  broker(produced(1));
+  client(requests.Metadata(12).encodeFrame(header, {}));
+  broker(responses.Metadata(12).encodeFrame(header, { brokers: [{ host: "kafka", port: 9092 }] }));
+  expect(responses.Metadata(12).decodeFrame(got.client[2]!).body.brokers).toMatchObject([{ host: "tap" }]);
+});
+
+test("AWS_MSK_IAM gets a warning", () => {
+  const { client, events } = scriptedLink();
+  client(requests.SaslHandshake(1).encodeFrame(header, { mechanism: "AWS_MSK_IAM" }));
+  expect(events).toEqual([expect.stringContaining("AWS_MSK_IAM uses the host name")]);
+});
+
+test("a broker that goes away gets one line", () => {
+  const { client, link, events } = scriptedLink();
+  client(produce(1));
+  link.end("broker");
+  expect(events).toEqual(["the broker closed the connection, with 1 request waiting", "close"]);
 });
 
 test("tokens pass after SaslHandshake v0, and GSSAPI gets a warning", () => {

@@ -2,10 +2,10 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { get } from "node:http";
 import { beforeAll, expect, onTestFinished, test, vi } from "vitest";
-import { requests } from "../../src/core/messages/index.ts";
+import { newTopicId, requests } from "../../src/core/messages/index.ts";
 import { startTap } from "../../src/live/index.ts";
 import { kwire } from "../cli/run.ts";
-import { startExample } from "../client/brokers.ts";
+import { startExample, startServer } from "../client/brokers.ts";
 import { posixTest } from "../posix.ts";
 import { batch, produce } from "./scripted-link.ts";
 import { ask, dial, freePort } from "./sockets.ts";
@@ -78,6 +78,28 @@ test("stalled clients get a line each, and others go on", async () => {
     );
   expect(await write(tap.address)).toBe(0);
   for (const socket of [deaf, slow]) socket.destroy();
+});
+
+test("a half-open broker gets a line, and is closed after 10 minutes", async () => {
+  vi.useFakeTimers({ toFake: ["setInterval", "clearInterval"] });
+  onTestFinished(() => void vi.useRealTimers());
+  using broker = await startServer((socket) => Object.assign(socket, { allowHalfOpen: true }).resume());
+  const lines: string[] = [];
+  await using tap = await startTap({ to: broker.to, onWarning: (line) => lines.push(line) });
+  const closed = once(dial(tap.address).end().resume(), "close");
+  await expect
+    .poll(() => vi.advanceTimersByTime(10_000) && lines, { ...POLL, interval: 300 })
+    .toEqual([expect.stringContaining("the client has closed the connection, but the other side keeps it open")]);
+  vi.advanceTimersByTime(600_000);
+  await closed;
+});
+
+test("at its end, the tap counts the requests that topic= couldn't check", async () => {
+  const lines: string[] = [];
+  const tap = await startTap({ to, faults: ["Produce topic=orders error=6"], onWarning: (line) => lines.push(line) });
+  await ask(tap.address, requests.Produce(13), { acks: 1, topicData: [{ topicId: newTopicId() }] }).catch(() => {});
+  await tap.close();
+  expect(lines.at(-1)).toContain("topic= couldn't check 1 request");
 });
 
 test("a client gets a reset if its broker is down", async () => {

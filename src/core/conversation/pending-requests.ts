@@ -32,13 +32,15 @@ export class PendingRequests {
     this.#count++;
   }
 
-  /** Removes a request, if it is the oldest with its correlation ID. */
+  /** Removes a request, if it is the oldest or the newest with its correlation ID. */
   remove(request: SentRequest): void {
     const { correlationId } = request;
-    const requests = this.#byId.get(correlationId);
-    if (requests?.[0] !== request) return;
-    if (requests.length === 1) this.#byId.delete(correlationId);
-    else requests.shift();
+    const requests = this.#byId.get(correlationId) ?? [];
+    // A response removes the oldest one, and a proxy that drops a request the newest.
+    if (requests[0] === request) requests.shift();
+    else if (requests.at(-1) === request) requests.pop();
+    else return;
+    if (requests.length === 0) this.#byId.delete(correlationId);
     this.#count--;
   }
 }

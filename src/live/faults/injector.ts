@@ -37,13 +37,22 @@ export class Injector {
     const responseStruct = catalog.layout(api.response.name, version).struct;
     const target: Target = { api, version, struct, responseStruct, body, names: this.names };
     const rules = this.rules.activeFor(apiKey);
-    if (apiKey === apiKeys.Produce) return this.#planProduce(rules, target, origin);
+    if (apiKey === apiKeys.Produce) return this.#planGuarded(rules, target, origin);
     if (apiKey === apiKeys.Metadata) return this.#planRead(rules, target, origin);
     if (apiKey !== apiKeys.Fetch) return this.#firstHit(rules, target, origin);
     const session = this.#sessions.update(origin.broker, body);
     const plan =
       rules.length > 0 ? this.#planRead(rules, { ...target, body: fullFetch(body, version, session) }, origin) : {};
     if (body.sessionEpoch === 0) plan.onSession = (id) => this.#sessions.keep(origin.broker, id, session);
+    return plan;
+  }
+
+  /** A resent batch closes its gap. If a rule drops it with its connection, the gap is open again. */
+  #planGuarded(rules: ArmedRule[], target: Target, origin: Origin): FaultPlan {
+    const hadGaps = !this.#guard.isEmpty;
+    const plan = this.#planProduce(rules, target, origin);
+    if (hadGaps && plan.transport?.when === "before" && plan.transport.kind !== "delay")
+      for (const write of partitionRecords(plan.forward ?? target.body, this.names)) this.#guard.fail(write);
     return plan;
   }
 
@@ -120,6 +129,7 @@ export class Injector {
       writes.forEach(spoilCrc);
       return writes.length > 0 ? { forward: body } : undefined;
     }
+    if (kind === "delay" && rule.when === "after" && body.acks === 0) return undefined;
     if (kind !== "throttle")
       return { transport: { kind, ms, when: rule.when ?? (kind === "truncate" ? "after" : "before") } };
     if (body.acks === 0 || !responseStruct.fields.some(({ key }) => key === "throttleTimeMs")) return undefined;

@@ -44,7 +44,9 @@ export function select(
   const matching = rules.filter(
     ({ parsed }) =>
       parsed.matches(row as ExchangeRow) &&
-      (!parsed.partitions || splitEntries(struct, body, chooserOf(parsed), names).chosen),
+      // Otherwise the topic could be that of another group.
+      (!(parsed.partitions || (groups.length > 1 && parsed.filter.topic)) ||
+        splitEntries(struct, body, chooserOf(parsed), names).chosen),
   );
   return { matching, hasUnnamed };
 }

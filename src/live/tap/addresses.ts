@@ -23,17 +23,9 @@ export interface ClusterNode {
   entry: { host: string; port: number };
 }
 
-/**
- * Whether a response must be decoded for its addresses. In Produce and Fetch they are the last tagged field, which ends
- * with a port, a rack and 00. That makes three zeros only for a null rack and a port such as 00 00 24 00.
- * @param tail the last bytes of the frame
- */
-export function mayHaveAddresses({ apiKey, apiVersion }: SentRequest, tail: Uint8Array): boolean {
-  const list = ADDRESS_LISTS.get(apiKey);
-  if (!list || apiVersion < list.since) return false;
-  const end = tail.length;
-  if (list.since === 0 || end < 6 || tail[end - 1] || tail[end - 2] || tail[end - 3]) return true;
-  return tail[end - 4] !== 0 && tail[end - 5] === 0 && tail[end - 6] === 0;
+/** Whether a response must be decoded for its addresses. */
+export function mayHaveAddresses({ apiKey, apiVersion }: SentRequest): boolean {
+  return apiVersion >= (ADDRESS_LISTS.get(apiKey)?.since ?? Number.POSITIVE_INFINITY);
 }
 
 /** Lists the servers in a response. Entries with an error have no valid port. */

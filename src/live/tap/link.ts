@@ -1,7 +1,7 @@
 import type { Direction } from "../../core/catalog/index.ts";
 import type { RequestPiece } from "../../core/conversation/index.ts";
 import { counted } from "../../core/error/index.ts";
-import { apiKeys } from "../../core/messages/index.ts";
+import { apiKeys, errorCodes } from "../../core/messages/index.ts";
 import type { FaultPlan } from "../faults/fault-plan.ts";
 import type { Injector } from "../faults/injector.ts";
 import type { ChunkedFrame } from "./chunked-frame.ts";
@@ -118,6 +118,13 @@ export class Link {
 
   #planOf(framed: Framed<RequestPiece>): FaultPlan {
     const { request, clientId } = framed.piece;
+    if (request.apiKey === apiKeys.ApiVersions && framed.piece.headerVersion === undefined) {
+      // The tap couldn't cap the versions in the broker's response. Clients try again with an older version.
+      this.#io.notice(
+        `a client sent ApiVersions v${request.apiVersion}, so the tap asks it for a version that kwire knows`,
+      );
+      return { forward: null, edit: () => ({ errorCode: errorCodes.UNSUPPORTED_VERSION }) };
+    }
     const mechanism = request.apiKey === apiKeys.SaslHandshake && decodeBody(framed)?.mechanism;
     if (mechanism === "GSSAPI" || mechanism === "AWS_MSK_IAM")
       this.#io.notice(

@@ -31,7 +31,7 @@ export function reviseResponse(
   // The session ID follows the throttle time and the error code.
   if (plan.onSession && bytes.length >= bodyStart + 10)
     plan.onSession(new DataView(bytes.buffer, bytes.byteOffset).getInt32(bodyStart + 6));
-  const isNeeded = plan.edit !== undefined || mayHaveAddresses(request, response.frame.parts.at(-1)!);
+  const isNeeded = plan.edit !== undefined || mayHaveAddresses(request);
   if (!isNeeded && apiKey !== apiKeys.ApiVersions) return undefined;
   const body = decodeBody(response);
   if (!body) {

@@ -14,6 +14,7 @@ import type { TapOptions } from "./tap-options.ts";
 
 const BOOTSTRAP = "bootstrap";
 const MAX_NOTICES = 100;
+const MAX_REMEMBERED = 1000;
 
 /** Accepts clients, and connects each to the broker that its port stands for. */
 export class TapServer {
@@ -29,6 +30,8 @@ export class TapServer {
   readonly #pool: LinkPool;
   readonly #stop = new AbortController();
   readonly #notices = new Set<string>();
+  /** Brokers whose address has worked. */
+  readonly #reached = new Set<string>();
 
   /** @throws KwireError if an option is wrong */
   constructor(options: TapOptions, observer: TapObserver | undefined) {
@@ -108,7 +111,9 @@ export class TapServer {
         route: async (nodes) => {
           await this.#ports.route(nodes, host);
           // Now the port's own broker is known, and the client must connect again to reach it.
-          if (!target && (this.#ports.targets.get(name) ?? to).text !== to.text) link.destroy("closed");
+          const own = this.#ports.targets.get(name) ?? to;
+          if (!target && this.#dialed(own).text !== this.#dialed(to).text)
+            link.destroy("closed", `closed, so that the client connects again and reaches ${name} at ${own.text}`);
         },
       });
       return;
@@ -120,21 +125,29 @@ export class TapServer {
 
   async #connect(from: Endpoint, to: Endpoint, host: string): Promise<Socket | undefined> {
     const { signal } = this.#stop;
-    const via = this.#dial.get(to.text) ?? to;
+    const via = this.#dialed(to);
     try {
       if (this.#ports.isOwn(via, host)) throw new Error(`${via.text} is the tap's own address`);
-      return await connect(to, { tls: this.#tls, via, signal });
+      const socket = await connect(to, { tls: this.#tls, via, signal });
+      if (this.#reached.size < MAX_REMEMBERED) this.#reached.add(to.text);
+      return socket;
     } catch (error) {
       if (signal.aborted) return undefined;
       const isSeed = this.#seeds.includes(to);
       if (to === this.#seeds[0]) this.#seeds.push(this.#seeds.shift()!);
       const { message } = error as Error;
       const advice =
-        isSeed || via !== to ? "" : `. If the broker has another address from here, add --dial ${to.text}=HOST:PORT`;
+        isSeed || via !== to || this.#reached.has(to.text)
+          ? ""
+          : `. If the broker has another address from here, add --dial ${to.text}=HOST:PORT`;
       this.#warn(message + advice);
       this.#observer?.refuse(from, to, microseconds(), message.endsWith("timed out") ? "silence" : "reset");
       return undefined;
     }
+  }
+
+  #dialed(broker: Endpoint): Endpoint {
+    return this.#dial.get(broker.text) ?? broker;
   }
 
   #notice(line: string): void {
