@@ -32,7 +32,7 @@ const RISING = { index: ["offset", "position"], timeindex: ["timestamp", "offset
 
 /** What to do about a damaged index. */
 export const REBUILD =
-  "stop the broker, and delete this file and the segment's .index. The broker rebuilds them when it starts";
+  "stop the broker, and delete the segment's .index, .timeindex and .txnindex. The broker rebuilds them when it starts";
 
 /**
  * Reads the entries of an index, and checks their order.
