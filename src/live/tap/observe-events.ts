@@ -22,11 +22,14 @@ export interface TapListener {
 /** Limits the copies of requests that wait for their response, in all connections together. */
 const MAX_WAITING_BYTES = 1 << 27;
 
-/** Returns an observer that passes events to the listeners. You can add listeners later. */
-export function observeEvents(listeners: readonly TapListener[], names: TopicNames): TapObserver {
+/**
+ * Returns an observer that passes events to the listeners. You can add listeners later.
+ * @param hasFrames false saves a copy of each request, if no listener reads frames
+ */
+export function observeEvents(listeners: readonly TapListener[], names: TopicNames, hasFrames = true): TapObserver {
   const dissector = new Dissector({
     catalog: defaultCatalog(),
-    bytes: "borrowed",
+    bytes: hasFrames ? "borrowed" : undefined,
     names,
     onEvent(event) {
       for (const listener of listeners) listener.add(event);

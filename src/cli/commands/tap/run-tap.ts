@@ -25,7 +25,8 @@ export async function runTap(blocking: Terminal, flags: TapFlags): Promise<void>
   const { rows, findings } = printedViews(terminal, stdout, names, flags);
   const views: TapView[] = [rows, findings].filter((view) => view !== undefined);
   const site = flags.ui === undefined ? undefined : packagedSite();
-  const observer = views.length > 0 || flags.write !== undefined ? observeEvents(views, names) : undefined;
+  const needsFrames = Boolean(flags.ndjson) || site !== undefined || flags.write !== undefined;
+  const observer = views.length > 0 || needsFrames ? observeEvents(views, names, needsFrames) : undefined;
   const tap = await startObservedTap({ ...tapOptionsOf(flags), onWarning: sparseWarnings(terminal) }, observer);
   const token = process.env.KWIRE_TOKEN || createToken();
   let control: LocalServer | undefined;
