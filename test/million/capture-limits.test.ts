@@ -61,7 +61,9 @@ test("a key log at its limit, and one above it", async () => {
 
 test("600 MB in TLS handshakes that never end", async () => {
   const start = Buffer.alloc(60_000, "x");
-  start.write("160301ffff0100fff0", "hex");
+  // Four records of 15,000 bytes have the start of one ClientHello.
+  for (let at = 0; at < start.length; at += 15_000) start.write("1603013a93", at, "hex");
+  start.write("0100fff0", 5, "hex");
   expect(await diagnosed(times(10_000, (i) => opened(i, start)))).toMatch(/connections didn't fit into memory/);
 });
 
