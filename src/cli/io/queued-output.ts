@@ -1,11 +1,10 @@
 import { write } from "node:fs";
-import { setTimeout as sleep } from "node:timers/promises";
 import type { Output } from "./terminal.ts";
 
 const RETRY_MS = 10;
-/** At the end, a reader that takes nothing for this long is given up. A long write gets more time. */
+/** How long to wait at the end for a reader that takes nothing. Each queued megabyte adds a second. */
 const [PATIENCE_MS, BYTES_PER_MS] = [3000, 1000];
-/** Small pieces are joined up to this size. A long queue goes in halves, because a busy event loop allows few writes. */
+/** Small pieces are joined up to this size. Half of a longer queue is written at once, to keep up with a busy event loop. */
 const BATCH_BYTES = 1 << 18;
 
 /**
@@ -47,11 +46,12 @@ export class QueuedOutput implements Output {
     this.#writing ??= this.#drain();
   }
 
-  /** Waits while the reader takes bytes, and returns whether it got all. If not, a write keeps the process alive. */
+  /** Waits as long as the reader takes bytes. Returns false if it stopped early: a blocked write then keeps the process alive. */
   async isRead(): Promise<boolean> {
     for (let before = Number.POSITIVE_INFINITY; this.writableLength > 0 && this.writableLength < before; ) {
       before = this.writableLength;
-      await Promise.race([this.#writing, sleep(PATIENCE_MS + before / BYTES_PER_MS, undefined, { ref: false })]);
+      const ms = PATIENCE_MS + before / BYTES_PER_MS;
+      await Promise.race([this.#writing, new Promise((resolve) => setTimeout(resolve, ms).unref())]);
     }
     return this.writableLength === 0;
   }

@@ -36,7 +36,7 @@ export class PendingRequests {
   remove(request: SentRequest): void {
     const { correlationId } = request;
     const requests = this.#byId.get(correlationId) ?? [];
-    // A response removes the oldest one, and a proxy that drops a request the newest.
+    // A response removes the oldest one. A proxy that drops a request removes the newest.
     if (requests[0] === request) requests.shift();
     else if (requests.at(-1) === request) requests.pop();
     else return;

@@ -1,7 +1,7 @@
-/** For less memory, the garbage collector is cheaper. Node's pool of small buffers must never be freed. */
+/** Smaller buffers are left to the garbage collector. They could be in Node's pool, which must never be freed. */
 const SMALLEST_FREED = 1 << 14;
 
-/** Whether {@link freeMemory} would do something: the bytes are many, and share their memory with no others. */
+/** Whether the bytes are large enough to free, and fill their whole buffer. */
 export function canFree({ buffer, length }: Uint8Array): boolean {
   // Node 20 has no `transfer`.
   return length >= SMALLEST_FREED && length === buffer.byteLength && "transfer" in buffer;

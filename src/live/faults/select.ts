@@ -44,7 +44,7 @@ export function select(
   const matching = rules.filter(
     ({ parsed }) =>
       parsed.matches(row as ExchangeRow) &&
-      // Otherwise the topic could be that of another group.
+      // One entry must match as a whole. In a request for several groups, the topic could belong to another group.
       (!(parsed.partitions || (groups.length > 1 && parsed.filter.topic)) ||
         splitEntries(struct, body, chooserOf(parsed), names).chosen),
   );

@@ -9,14 +9,14 @@ import {
   type DissectedMessage,
   type Exchange,
   hasSecret,
-  isDamaged,
+  isWhole,
   subjectOf,
 } from "../../traffic/dissect/index.ts";
 import { codecOf } from "../tap/frames.ts";
 
 /** Size, API key, version, correlation ID, and the length of the client ID. */
 const BEFORE_CLIENT_ID = 14;
-/** A tree keeps more of a message, such as the topics of a subscription. For a large one, traffic would wait for seconds. */
+/** Blanking through a tree keeps more, such as the topics of a subscription. For a large message, it takes seconds. */
 const MAX_TREE_BYTES = 1 << 15;
 const X = 0x78;
 
@@ -46,7 +46,7 @@ export function blankedFrom(bytes: Uint8Array, start: number): Uint8Array {
 
 /** Encodes a message again without its secrets. Returns undefined unless it is intact and keeps its size. */
 function withBlankValues(message: DissectedMessage): Uint8Array | undefined {
-  if (!message.isComplete || message.isTooLarge || isDamaged(message)) return undefined;
+  if (!isWhole(message)) return undefined;
   const { request, direction, bodyStart } = message.frame!;
   const bytes = new Uint8Array(message.frame!.bytes);
   const codec = codecOf(request.apiKey, direction, message.layout!.version);

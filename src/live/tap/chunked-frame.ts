@@ -6,14 +6,14 @@ export class ChunkedFrame {
   readonly size: number;
   #last: Uint8Array[];
 
-  /** @param last the chunks that end in this frame. Frames are written in order, so it is their last user. */
+  /** @param last the chunks that end in this frame. Frames are written in order, so no other frame needs them after it. */
   constructor(parts: Uint8Array[], size: number = parts[0]!.length, last: Uint8Array[] = []) {
     this.parts = parts;
     this.size = size;
     this.#last = last;
   }
 
-  /** Whether {@link free} has something to do. */
+  /** Whether it has chunks that are large enough to free. */
   get hasMemory(): boolean {
     return this.#last.some(canFree);
   }

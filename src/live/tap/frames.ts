@@ -101,8 +101,10 @@ export function responseTo(request: SentRequest, body: StructValue): Framed<Resp
   const { apiKey, correlationId } = request;
   // KIP-511: this error comes as v0, with the versions to try instead.
   const isFallback = apiKey === apiKeys.ApiVersions && body.errorCode === errorCodes.UNSUPPORTED_VERSION;
-  const maxVersion = Math.min(Math.max(0, request.apiVersion - 1), defaultCatalog().api(apiKey).versions.highest);
-  if (isFallback) body.apiKeys = [{ apiKey, minVersion: 0, maxVersion }];
+  if (isFallback) {
+    const { highest } = defaultCatalog().api(apiKey).versions;
+    body.apiKeys = [{ apiKey, minVersion: 0, maxVersion: Math.min(Math.max(0, request.apiVersion - 1), highest) }];
+  }
   const codec = codecOf(apiKey, "response", isFallback ? 0 : request.apiVersion);
   const bytes = codec.encodeFrame({ correlationId }, body as never);
   const { apiVersion, headerVersion } = codec;

@@ -15,7 +15,7 @@ export interface TapListener {
   add(event: TrafficEvent): void;
   /** Gets the SASL tokens that follow SaslHandshake v0. They aren't messages. */
   addToken?(connection: ClientConnection, token: TokenPiece, time: number): void;
-  /** Gets the size of a response that has no event, because its request took too much memory while it waited. */
+  /** Gets the size of a response without an event. Its request was dropped to save memory. */
   skipResponse?(connection: ClientConnection, size: number): void;
 }
 
@@ -24,7 +24,7 @@ const MAX_WAITING_BYTES = 1 << 27;
 
 /**
  * Returns an observer that passes events to the listeners. You can add listeners later.
- * @param hasFrames false saves a copy of each request, if no listener reads frames
+ * @param hasFrames pass false if no listener reads frames, so that requests aren't copied
  */
 export function observeEvents(listeners: readonly TapListener[], names: TopicNames, hasFrames = true): TapObserver {
   const dissector = new Dissector({

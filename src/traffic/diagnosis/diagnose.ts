@@ -17,7 +17,7 @@ export async function diagnose(
   return toDiagnosis(await diagnoseFiles(await Promise.all([sources].flat().map(openSource)), options));
 }
 
-/** Like {@link diagnose}, with pictures. `isDamaged` says whether a part of the traffic is missing or malformed, or nothing could be read. */
+/** Like {@link diagnose}, with pictures. `isDamaged` means that traffic is missing or malformed, or that none could be read. */
 export async function diagnoseFiles(
   files: readonly CaptureFile[],
   { catalog = defaultCatalog(), ...options }: Omit<CaptureOptions, "filter">,

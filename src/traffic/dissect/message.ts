@@ -34,9 +34,14 @@ export function isDamaged({ isMalformed, leftoverBytes }: DissectedMessage): boo
   return isMalformed || leftoverBytes > 0;
 }
 
+/** Whether `value` has the whole message. */
+export function isWhole(message: DissectedMessage): boolean {
+  return message.isComplete && !message.isTooLarge && !isDamaged(message);
+}
+
 /** Whether a request has a secret that an error message could quote. If a part of it is unknown, it may have. */
 export function hasSecret(catalog: Catalog, request: DissectedMessage): boolean {
-  if (!request.isComplete || request.isTooLarge || isDamaged(request)) return true;
+  if (!isWhole(request)) return true;
   return !secretsIn(catalog, request.layout!.struct, request.value).next().done;
 }
 

@@ -73,7 +73,7 @@ export function parseLogName(path: string): LogName {
   if (/^\d+-\d+-v\d\.log$/.test(name))
     throw new KwireError(`${name} is a segment of Redpanda, whose files have another format than Kafka's`, {
       code: "file",
-      hint: "kwire stops here, and doesn't read them. Read the records with a consumer, or use Redpanda's own tools",
+      hint: "kwire can't read them, and stops here. Read the records with a consumer, or use Redpanda's own tools",
     });
   const base = name.replace(TRANSIENT, "");
   const kind = KINDS.find(([pattern]) => pattern.test(base))?.[1];

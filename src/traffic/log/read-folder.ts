@@ -15,10 +15,10 @@ export async function* readFolder(files: readonly LogFile[], options: LogOptions
   for (const file of files) {
     if (file === segments[0]) yield* readPartition(segments, { ...options, isFolder: true });
     else if (file.kind === "snapshot") yield* readPartition([file], { ...options, isFolder: true });
-    else if (file.kind === "segment" && file.baseOffset === undefined) yield await checkFile(file, true);
     // The indexes of a segment are checked with it.
-    else if (isChecking && !(numbers.has(file.baseOffset) && /^\d{20}\.(?:log|\w*index)$/.test(file.base)))
-      yield await checkFile(file, segments.length > 0);
+    else if (numbers.has(file.baseOffset) && /^\d{20}\.(?:log|\w*index)$/.test(file.base)) continue;
+    // A segment with a wrong name could have records that match the filter.
+    else if (isChecking || file.kind === "segment") yield await checkFile(file, segments.length > 0);
   }
 }
 
@@ -51,7 +51,8 @@ async function checkFile(file: LogFile, hasSegments: boolean): Promise<LogEvent[
   const stamp = file.stamp();
   try {
     if (file.kind === undefined || file.kind === "segment") {
-      if (!hasSegments || !file.base.endsWith(".log")) return [{ kind: "note", file, note: { kind: "skipped" } }];
+      const isMisnamed = file.kind === "segment" || (hasSegments && file.base.endsWith(".log"));
+      if (!isMisnamed) return [{ kind: "note", file, note: { kind: "skipped" } }];
       throw damageAt(
         undefined,
         "expected the name of a segment to be an offset of 20 digits",

@@ -145,7 +145,7 @@ class PartitionReader {
   }
 }
 
-/** Whether no later piece can have an offset. No CRC covers offsets, so it takes two batches that agree. */
+/** Whether the search for an offset can stop. No CRC covers offsets, so two batches in a row must have reached it. */
 function isAfter(piece: Piece, lastBefore: bigint | undefined, offset: bigint): boolean {
   return (
     piece.kind === "batch" && piece.batch.baseOffset > offset && (lastBefore ?? -1n) >= offset && !isDamaged(piece)

@@ -9,7 +9,7 @@ import { SegmentReader, type SegmentStart } from "./segment-reader.ts";
 const MAX_SEARCHES = 20;
 const SMALL_STEP = 1 << 14;
 const LARGE_BATCH = 1 << 24;
-/** Above the default of `socket.request.max.bytes`. */
+/** Limit for a batch whose CRC can't be checked first. It is above the default of `socket.request.max.bytes`. */
 const MAX_UNCHECKED = 1 << 27;
 
 /**
@@ -68,7 +68,7 @@ async function checkLarge(file: SeekableFile, position: number, length: number):
   const isIntact = size > 0 ? await hasRightCrc(file, position, length) : undefined;
   if (isIntact === false) fail(`wrong CRC in a batch of ${length} bytes, so its length may be wrong`);
   if (!isIntact && length > MAX_UNCHECKED)
-    fail(`expected at most ${MAX_UNCHECKED} bytes for a batch in a pipe or of an old magic, got ${length}`);
+    fail(`expected at most ${MAX_UNCHECKED} bytes for a batch in a pipe, or with magic 0 or 1, got ${length}`);
 }
 
 /** Returns undefined for a message of magic 0 or 1. */
