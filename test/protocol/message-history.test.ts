@@ -15,7 +15,7 @@ describe("which releases have a version", () => {
     ["FetchResponse", 0, { first: "0.8.0", last: "3.9" }],
     ["FetchRequest", 3, { first: "0.10.1" }],
     ["ProduceRequest", 3, { first: "0.11.0", removedIn: undefined }],
-    ["ElectPreferredLeadersRequest", 0, { first: "2.2", last: "2.3", removedIn: "2.4" }],
+    ["ElectPreferredLeadersRequest", 0, { first: "2.2", removedIn: undefined }],
     ["ConsumerGroupMetadataKey", 3, { first: "3.5", last: "4.0", removedIn: "4.1" }],
     ["ConsumerGroupMetadataKey", 0, { first: "4.1", removedIn: undefined }],
     ["ShareFetchRequest", 0, { first: "3.9", last: "4.0", removedIn: "4.1", stableFrom: undefined }],

@@ -1,6 +1,7 @@
 import { type Command, Option } from "commander";
 import { type Catalog, formatVersions } from "../../core/catalog/index.ts";
-import { type MessageSchema, VersionRange } from "../../core/schema/index.ts";
+import type { MessageSchema } from "../../core/schema/index.ts";
+import { currentVersions, renameOfApi } from "../../inspect/render/index.ts";
 import { table } from "../io/table.ts";
 import type { Terminal } from "../io/terminal.ts";
 import { type CatalogOptions, openCatalog, RELEASE_OPTION, SCHEMAS_OPTION } from "./arguments.ts";
@@ -23,7 +24,7 @@ export function addList(program: Command, terminal: Terminal): void {
         .choices(["broker", "controller", "zkBroker"])
         .conflicts("messages"),
     )
-    .option("--removed", "include removed versions, and the release that removed them")
+    .option("--removed", "include removed versions and old names, with the release that ended them")
     .option("--json", "print JSON")
     .addOption(SCHEMAS_OPTION)
     .addOption(RELEASE_OPTION)
@@ -40,44 +41,53 @@ export function addList(program: Command, terminal: Terminal): void {
     });
 }
 
-function apiRows(catalog: Catalog, listener: string | undefined, removed = false) {
-  return (removed ? [...catalog.apis, ...catalog.pastApis] : catalog.liveApis)
+function apiRows(catalog: Catalog, listener: string | undefined, withPast = false) {
+  return (withPast ? [...catalog.apis, ...catalog.pastApis] : catalog.liveApis)
     .filter((api) => listener === undefined || api.listeners.includes(listener))
-    .map(({ apiKey, name, versions, request, listeners }) => ({
-      key: apiKey,
-      name,
-      ...versionColumns(catalog, request, versions, removed),
-      flexible: flexibleVersions(catalog, request),
-      listeners: listeners.join(","),
-    }));
+    .map((api) => {
+      const rename = renameOfApi(catalog, api);
+      return {
+        key: api.apiKey,
+        name: api.name,
+        ...versionColumns(catalog, api.request, withPast),
+        flexible: flexibleVersions(catalog, api.request),
+        listeners: api.listeners.join(","),
+        ...(withPast && { renamed: rename ? `${rename.api.name} in ${rename.release}` : "" }),
+      };
+    });
 }
 
-function messageRows(catalog: Catalog, removed = false) {
-  const gone = removed ? catalog.pastMessages : [];
-  return [...catalog.messages.values(), ...gone].map((schema) => ({
-    name: schema.name,
-    type: schema.type,
-    key: schema.apiKey ?? "",
-    ...versionColumns(catalog, schema, schema.validVersions, removed),
-    flexible: flexibleVersions(catalog, schema),
-  }));
+function messageRows(catalog: Catalog, withPast = false) {
+  const past = withPast ? catalog.pastMessages : [];
+  return [...catalog.messages.values(), ...past].map((schema) => {
+    const rename = catalog.history?.renameOf(schema.name);
+    return {
+      name: schema.name,
+      type: schema.type,
+      key: schema.apiKey ?? "",
+      ...versionColumns(catalog, schema, withPast),
+      flexible: flexibleVersions(catalog, schema),
+      ...(withPast && { renamed: rename ? `${rename.name} in ${rename.release}` : "" }),
+    };
+  });
 }
 
-/** Returns the flexible versions of the newest version, because a schema without current versions has none. */
-function flexibleVersions(catalog: Catalog, { name }: MessageSchema): string {
-  return String(catalog.schema(name, catalog.newestVersion(name)).flexibleVersions);
+/** Kafka empties the schema of a removed API. So this takes the last one with versions, if the catalogue has it. */
+function flexibleVersions(catalog: Catalog, schema: MessageSchema): string {
+  const newest = catalog.versions(schema.name).at(-1);
+  const isEmptied = schema.validVersions.isEmpty && newest !== undefined;
+  return String((isEmptied ? catalog.schema(schema.name, newest) : schema).flexibleVersions);
 }
 
 /** Returns the current versions and, if requested, the removed ones with the release that removed them. */
-function versionColumns(catalog: Catalog, { name }: MessageSchema, versions: VersionRange, removed: boolean) {
-  const isGone = !catalog.messages.has(name);
-  const now = isGone ? VersionRange.none : versions;
-  if (!removed) return { versions: String(now) };
+function versionColumns(catalog: Catalog, { name }: MessageSchema, withPast: boolean) {
+  const versions = String(currentVersions(catalog, name));
+  if (!withPast) return { versions };
   const byRelease = new Map<string, number[]>();
   for (const version of catalog.versions(name)) {
     const release = catalog.releasesOf(name, version)?.removedIn;
     if (release !== undefined) byRelease.set(release, [...(byRelease.get(release) ?? []), version]);
   }
-  const lost = [...byRelease].map(([release, versions]) => `${formatVersions(versions)} in ${release}`);
-  return { versions: String(now), removed: lost.join("; ") };
+  const lost = [...byRelease].map(([release, removed]) => `${formatVersions(removed)} in ${release}`);
+  return { versions, removed: lost.join("; ") };
 }

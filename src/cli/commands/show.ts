@@ -12,6 +12,7 @@ import {
   openingParagraph,
   REGIONS,
   regionLeaves,
+  renameText,
   renderHexGrid,
   renderSchemaJson,
   renderTree,
@@ -105,6 +106,7 @@ function openingOf(subject: Subject, specimens: readonly Specimen[], version: nu
   const width = widest(facts.map(({ label }) => label));
   const opening = [
     style("bold", subject.name),
+    api && renameText(catalog, api),
     prose(about),
     guide ? guideText(guide).trimEnd() : "",
     prose(openingParagraph(flexible, version, api !== undefined)),

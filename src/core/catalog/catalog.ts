@@ -361,7 +361,8 @@ export class Catalog {
 
   /** Returns the address of a version's schema in Kafka's repository; undefined if the schemas aren't Kafka's. */
   schemaUrl(messageName: string, version: number): string | undefined {
-    const release = this.releasesOf(messageName, version)?.last ?? this.release;
+    const form = this.history?.forms(messageName).findLast(({ schema }) => schema.validVersions.contains(version));
+    const release = form?.last ?? this.release;
     return release === undefined ? undefined : this.#facts.schemaUrl?.(messageName, release);
   }
 

@@ -9,7 +9,7 @@ export interface SchemaForm {
   readonly schema: MessageSchema;
 }
 
-/** The releases that have a version of a message. */
+/** The releases that have a version of a message. If its API was renamed, releases with either name count. */
 export interface VersionReleases {
   /** The first release that has it. */
   first: string;
@@ -129,10 +129,24 @@ export class MessageHistory {
     return this.names.find((other) => this.formerName(other) === name);
   }
 
+  /** Returns the next name of a request or response, and the release that introduced it. */
+  renameOf(name: string): { name: string; release: string } | undefined {
+    const later = this.laterName(name);
+    return later === undefined ? undefined : { name: later, release: this.forms(later)[0]!.first };
+  }
+
   #findVersions(name: string): Map<number, VersionReleases> {
+    const found = this.#versionsUntilRename(name);
+    const later = this.laterName(name);
+    if (later === undefined) return found;
+    for (const [version, releases] of this.versions(later)) if (found.has(version)) found.set(version, releases);
+    return found;
+  }
+
+  #versionsUntilRename(name: string): Map<number, VersionReleases> {
     const found = new Map<number, VersionReleases>();
     const former = this.formerName(name);
-    const older = former === undefined ? this.#earlySpans(name) : this.versions(former);
+    const older = former === undefined ? this.#earlySpans(name) : this.#versionsUntilRename(former);
     for (const { first, last, schema } of this.forms(name)) {
       for (const version of schema.validVersions) {
         const known = found.get(version) ?? older.get(version);

@@ -41,9 +41,11 @@ function messageObject(catalog: Catalog, schema: MessageSchema): Record<string, 
   const { name } = schema;
   const forms = catalog.history?.forms(name) ?? [];
   const former = catalog.history?.formerName(name);
+  const later = catalog.history?.laterName(name);
   return {
     name,
     ...(former === undefined ? {} : { formerName: former }),
+    ...(later === undefined ? {} : { laterName: later }),
     artifact: catalog.artifactOf(name),
     url: catalog.schemaUrl(name, catalog.newestVersion(name)),
     versions: Object.fromEntries(

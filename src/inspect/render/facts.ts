@@ -13,6 +13,8 @@ import { counted } from "./words/index.ts";
 export interface Fact {
   label: string;
   value: string;
+  /** The value without removed versions, for a page that shows them elsewhere. */
+  short?: string;
 }
 
 /** Returns the facts on an API's page, in order. */
@@ -23,8 +25,8 @@ export function apiFacts(catalog: Catalog, api: Api, request: Specimen, response
     { label: "Encoded at", value: `v${version}` },
     { label: "Flexible versions", value: String(schema.flexibleVersions) },
     { label: "Headers", value: `req v${request.headerVersion}, resp v${response.headerVersion}` },
-    { label: "Request versions", value: versionsText(catalog, api.request) },
-    { label: "Response versions", value: versionsText(catalog, api.response) },
+    versionsFact("Request versions", catalog, api.request),
+    versionsFact("Response versions", catalog, api.response),
     { label: "Request size", value: counted(request.bytes.length, "byte") },
     { label: "Response size", value: counted(response.bytes.length, "byte") },
     ...(schema.listeners.length > 0 ? [{ label: "Listeners", value: schema.listeners.join(", ") }] : []),
@@ -43,7 +45,7 @@ export function messageFacts(catalog: Catalog, { layout, bytes }: Specimen): Fac
     ...key,
     { label: "Encoded at", value: `v${version}` },
     { label: "Flexible versions", value: String(schema.flexibleVersions) },
-    { label: "Versions", value: versionsText(catalog, schema) },
+    versionsFact("Versions", catalog, schema),
     { label: "Size", value: counted(bytes.length, "byte") },
     ...(prefix.length > 0
       ? [{ label: "Comes after", value: prefix.map(([name, type]) => `${name} ${type}`).join(", ") }]
@@ -54,11 +56,33 @@ export function messageFacts(catalog: Catalog, { layout, bytes }: Specimen): Fac
 }
 
 /** `4-18; 0-3 removed`. */
-function versionsText(catalog: Catalog, { name }: MessageSchema): string {
-  const now = catalog.messages.get(name)?.validVersions ?? VersionRange.none;
-  const removed = catalog.versions(name).filter((version) => !now.contains(version));
-  if (removed.length === 0) return String(now);
-  return `${now.isEmpty ? "" : `${now}; `}${formatVersions(removed)} removed`;
+function versionsFact(label: string, catalog: Catalog, { name }: MessageSchema): Fact {
+  const current = currentVersions(catalog, name);
+  const removed = catalog.versions(name).filter((version) => !current.contains(version));
+  if (removed.length === 0) return { label, value: String(current) };
+  const lost = `${formatVersions(removed)} removed`;
+  return current.isEmpty ? { label, value: lost } : { label, value: `${current}; ${lost}`, short: String(current) };
+}
+
+/** Returns the versions of a message that the catalogue's release has, also under a later name. */
+export function currentVersions(catalog: Catalog, messageName: string): VersionRange {
+  const own = catalog.messages.get(messageName);
+  if (own) return own.validVersions;
+  const isLeft = (version: number): boolean => catalog.releasesOf(messageName, version)?.removedIn === undefined;
+  const left = catalog.versions(messageName).filter(isLeft);
+  return left.length === 0 ? VersionRange.none : VersionRange.of(left[0]!, left.at(-1)!);
+}
+
+/** Returns the next name of an API, and the release that introduced it; undefined if it still has this name. */
+export function renameOfApi(catalog: Catalog, { request }: Api): { api: Api; release: string } | undefined {
+  const rename = catalog.history?.renameOf(request.name);
+  return rename && { api: catalog.apiOf(catalog.message(rename.name))!, release: rename.release };
+}
+
+/** `Kafka 2.8 renamed this API to ListOffsets.` Undefined if it still has this name. */
+export function renameText(catalog: Catalog, api: Api): string | undefined {
+  const rename = renameOfApi(catalog, api);
+  return rename && `Kafka ${rename.release} renamed this API to ${rename.api.name}.`;
 }
 
 function releaseFacts(catalog: Catalog, name: string, version: number): Fact[] {
