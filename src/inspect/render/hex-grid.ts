@@ -1,6 +1,13 @@
-import type { Region, RegionLeaf } from "./regions.ts";
+import type { Node } from "../../core/trace/index.ts";
+import { type Region, type RegionLeaf, regionLeaves } from "./regions.ts";
 import { formatOffset, offsetDigits } from "./tree.ts";
 import { counted } from "./words/index.ts";
+
+const TEXT_WIDTH = 16;
+/** The leaves of this many bytes are in memory at once. */
+const SLICE_BYTES = 4096 * TEXT_WIDTH;
+
+type Paint = (text: string, region: Region | undefined) => string;
 
 /** Consecutive bytes of one leaf in a row. */
 export interface GridRun {
@@ -20,10 +27,19 @@ export interface GridRow {
 
 /** Arranges bytes in rows. Each row is split where one leaf ends and the next begins. */
 export function gridRows(bytes: Uint8Array, leaves: readonly RegionLeaf[], width = 16): GridRow[] {
+  return [...rowsIn(bytes, leaves, width, 0, bytes.length)];
+}
+
+function* rowsIn(
+  bytes: Uint8Array,
+  leaves: readonly RegionLeaf[],
+  width: number,
+  from: number,
+  to: number,
+): Generator<GridRow> {
   const digits = offsetDigits(bytes.length);
-  const rows: GridRow[] = [];
   let next = 0;
-  for (let start = 0; start < bytes.length; start += width) {
+  for (let start = from; start < to; start += width) {
     const runs: GridRun[] = [];
     const end = Math.min(start + width, bytes.length);
     for (let at = start; at < end; ) {
@@ -35,9 +51,8 @@ export function gridRows(bytes: Uint8Array, leaves: readonly RegionLeaf[], width
       runs.push({ leaf: covers ? leaf : undefined, start: at, cells });
       at = stop;
     }
-    rows.push({ label: formatOffset(start, digits), runs });
+    yield { label: formatOffset(start, digits), runs };
   }
-  return rows;
 }
 
 /** Returns the title of a grid: `byte layout (83 bytes, 16 bytes per row)`. */
@@ -49,18 +64,37 @@ export function gridTitle(size: number, width = 16): string {
  * Returns bytes as text, 16 per row, with column titles and row labels.
  * @param paint colours text by its region; by default, there are no colours
  */
-export function renderHexGrid(
+export function renderHexGrid(bytes: Uint8Array, leaves: readonly RegionLeaf[], paint: Paint = (text) => text): string {
+  return (
+    headLine(bytes) +
+    gridRows(bytes, leaves, TEXT_WIDTH)
+      .map((row) => rowLine(row, paint))
+      .join("")
+  );
+}
+
+/** Returns the text of {@link renderHexGrid} line by line, so that a large one needn't fit into memory. */
+export function* hexGridLines(
   bytes: Uint8Array,
-  leaves: readonly RegionLeaf[],
-  paint: (text: string, region: Region | undefined) => string = (text) => text,
-): string {
-  const width = 16;
-  const indent = " ".repeat(offsetDigits(bytes.length));
-  const heads = Array.from({ length: width }, (_, i) => ` ${i.toString(16).toUpperCase()}`).join(" ");
-  let text = `${indent}  ${heads}\n`;
-  for (const { label, runs } of gridRows(bytes, leaves, width)) {
-    const painted = runs.map(({ cells, leaf }) => paint(cells.join(" "), leaf?.region));
-    text += `${label}  ${painted.join(" ")}\n`;
+  root: Node,
+  body: "request" | "response" | "body",
+  paint: Paint,
+): Generator<string> {
+  yield headLine(bytes);
+  for (let start = 0; start < bytes.length; start += SLICE_BYTES) {
+    const end = Math.min(start + SLICE_BYTES, bytes.length);
+    const leaves = regionLeaves(root, body, { start, end });
+    for (const row of rowsIn(bytes, leaves, TEXT_WIDTH, start, end)) yield rowLine(row, paint);
   }
-  return text;
+}
+
+function headLine(bytes: Uint8Array): string {
+  const indent = " ".repeat(offsetDigits(bytes.length));
+  const heads = Array.from({ length: TEXT_WIDTH }, (_, i) => ` ${i.toString(16).toUpperCase()}`).join(" ");
+  return `${indent}  ${heads}\n`;
+}
+
+function rowLine({ label, runs }: GridRow, paint: Paint): string {
+  const painted = runs.map(({ cells, leaf }) => paint(cells.join(" "), leaf?.region));
+  return `${label}  ${painted.join(" ")}\n`;
 }

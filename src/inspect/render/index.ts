@@ -13,9 +13,20 @@ export {
 export { apiErrorObject, catalogObject } from "./catalog-json.ts";
 export { type PaintDiff, renderByteDiff, renderChanges } from "./diff-listing.ts";
 export { type ChangeLine, changeLines, changeNotes, type DiffMark } from "./diff-words.ts";
-export { apiFacts, caption, type Fact, formatReleases, messageFacts, openingParagraph } from "./facts.ts";
+export { type ErrorCodes, errorCodesOf, errorCodesText } from "./error-codes.ts";
+export {
+  apiFacts,
+  caption,
+  currentVersions,
+  type Fact,
+  formatReleases,
+  messageFacts,
+  openingParagraph,
+  renameOfApi,
+  renameText,
+} from "./facts.ts";
 export { type FieldFacts, fieldFacts, fieldFactsText } from "./field-facts.ts";
-export { type GridRow, type GridRun, gridRows, gridTitle, renderHexGrid } from "./hex-grid.ts";
+export { type GridRow, type GridRun, gridRows, gridTitle, hexGridLines, renderHexGrid } from "./hex-grid.ts";
 export { diffLayouts, type FieldChange, type LayoutDiff } from "./layout-diff.ts";
 export { fieldsOf } from "./layout-fields.ts";
 export { LITERALS } from "./literals.ts";
@@ -34,6 +45,7 @@ export {
   renderTree,
   type TreeLine,
   type TreeOptions,
+  treeTextLines,
   wordsOf,
 } from "./tree.ts";
 export { valuePaths } from "./value-paths.ts";

@@ -72,29 +72,43 @@ interface Place {
   plus: string;
 }
 
-/** Visits the lines of a trace, parents first. */
-export function eachLine(root: Node, options: TreeOptions, visit: (line: TreeLine) => void): void {
-  const step = (node: Node, parent: Node | undefined, { branch, indent, digits, plus }: Place): void => {
+/** Returns the lines of a trace, parents first. */
+function* linesOf(root: Node, options: TreeOptions): Generator<TreeLine> {
+  function* step(node: Node, parent: Node | undefined, { branch, indent, digits, plus }: Place): Generator<TreeLine> {
     const range = `[${plus}0x${formatOffset(node.start, digits)}, ${node.end - node.start}B]`;
-    visit({ ...wordsOf(node, parent, options), node, branch, range });
+    const { name, type, value, remarks } = wordsOf(node, parent, options);
+    yield { name, type, value, remarks, node, branch, range };
     const { children, notes } = node;
-    const below = { branch: `${indent}+-- `, digits, plus };
+    const below = `${indent}+-- `;
     for (const [i, child] of children.entries())
-      step(child, node, { ...below, indent: `${indent}${i === children.length - 1 ? "    " : "|   "}` });
+      yield* step(child, node, {
+        branch: below,
+        indent: `${indent}${i === children.length - 1 ? "    " : "|   "}`,
+        digits,
+        plus,
+      });
     if (!notes?.inner) return;
     const { root: inner } = notes.inner;
-    step(inner, node, { ...below, indent: `${indent}    `, digits: offsetDigits(inner.end), plus: "+" });
-  };
-  step(root, undefined, { branch: "", indent: "", digits: offsetDigits(root.end), plus: "" });
+    yield* step(inner, node, { branch: below, indent: `${indent}    `, digits: offsetDigits(inner.end), plus: "+" });
+  }
+  yield* step(root, undefined, { branch: "", indent: "", digits: offsetDigits(root.end), plus: "" });
+}
+
+/** Visits the lines of a trace, parents first. */
+export function eachLine(root: Node, options: TreeOptions, visit: (line: TreeLine) => void): void {
+  for (const line of linesOf(root, options)) visit(line);
+}
+
+/** Returns the text of a trace line by line, so that a large one needn't fit into memory. */
+export function* treeTextLines(root: Node, options: TreeOptions = {}): Generator<string> {
+  for (const line of linesOf(root, options)) {
+    // Only pages show code in another font.
+    const remarks = line.remarks && ` ${line.remarks.replaceAll("`", "")}`;
+    yield `${line.branch}${headText(line)} ${line.range}${remarks}\n`;
+  }
 }
 
 /** Returns a trace as text, one line per node, with a newline at the end. */
 export function renderTree(root: Node, options: TreeOptions = {}): string {
-  let text = "";
-  eachLine(root, options, (line) => {
-    // Only pages show code in another font.
-    const remarks = line.remarks && ` ${line.remarks.replaceAll("`", "")}`;
-    text += `${line.branch}${headText(line)} ${line.range}${remarks}\n`;
-  });
-  return text;
+  return [...treeTextLines(root, options)].join("");
 }

@@ -7,7 +7,7 @@ import type { Terminal } from "../../io/terminal.ts";
 import { type CatalogOptions, openCatalog, RELEASE_OPTION, SCHEMAS_OPTION, usage } from "../arguments.ts";
 import { decodeLine, LINE_KEYS } from "../json-lines.ts";
 import { type Framing, messageReader } from "./message-reader.ts";
-import { type OutputForm, printMessages } from "./print-messages.ts";
+import { limitHeapFor, type OutputForm, printMessages } from "./print-messages.ts";
 import { printRecords } from "./print-records.ts";
 
 interface DecodeOptions extends CatalogOptions, Framing, OutputForm {
@@ -89,6 +89,7 @@ async function decodeCommand(
   // A body can begin with any bytes.
   if (!options.body) expectKind(input, file, ["segment", "frame", "hex"]);
   for (const bytes of piecesOf(terminal, input, file)) {
+    limitHeapFor(bytes);
     const isRecords = options.records ?? (name === undefined && isLogSegment(bytes));
     await (isRecords ? printRecords(printing, bytes) : printMessages(printing, reader, bytes));
   }

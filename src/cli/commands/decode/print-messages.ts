@@ -11,12 +11,18 @@ import {
   messageToJson,
   traceRequestHeader,
 } from "../../../core/protocol/index.ts";
+import { MAX_NODES } from "../../../core/trace/index.ts";
 import { toBase64 } from "../../../core/wire/index.ts";
-import { foundText, regionLeaves, renderHexGrid, renderTree } from "../../../inspect/render/index.ts";
+import { foundText, renderTree } from "../../../inspect/render/index.ts";
+import { limitHeap } from "../../io/limit-heap.ts";
 import { report } from "../../io/report.ts";
-import { paintRegion, style } from "../../io/style.ts";
+import { style } from "../../io/style.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import type { Framing, MessageReader, Reading } from "./message-reader.ts";
+import { printHex, printJson, printTree } from "./print-pieces.ts";
+
+/** From this size on, the garbage of printing matters. */
+const LARGE_BYTES = 1 << 20;
 
 /** Output of `kwire decode`: a tree, with the bytes above it, or JSON. */
 export interface OutputForm {
@@ -30,6 +36,11 @@ export interface Printing {
   terminal: Terminal;
   catalog: Catalog;
   options: Framing & OutputForm;
+}
+
+/** Call it before you decode bytes to print them. */
+export function limitHeapFor(bytes: Uint8Array): void {
+  if (bytes.length >= LARGE_BYTES) limitHeap();
 }
 
 /** Prints the messages of an input one after the other. An error doesn't hide the messages after it. */
@@ -80,20 +91,33 @@ async function printMessage(
 ): Promise<void> {
   const { frame, message } = reading;
   const { root, findings, error } = frame ?? message;
+  if (error?.code === "limit") return refuseTooLarge({ terminal, catalog, options }, error);
   if (options.json || options.kafkaJson) {
+    // JSON needs only the values, and the trace takes most of the memory.
+    root.children = [];
     const json = options.json ? jsonOf(catalog, bytes, reading, options) : kafkaJsonOf(catalog, reading);
-    await terminal.write(`${formatJson(json, 2)}\n`);
+    await printJson(terminal, json);
   } else {
-    if (options.hex)
-      await terminal.write(`${renderHexGrid(bytes, regionLeaves(root, frame?.direction ?? "body"), paintRegion)}\n`);
+    if (options.hex) await printHex(terminal, bytes, root, frame?.direction ?? "body");
     const isSample = frame && isSampleFrame(catalog, frame, bytes);
-    await terminal.print(renderTree(root, { catalog, isSample }));
+    await printTree(terminal, root, { catalog, isSample });
   }
   const place = part === undefined ? "" : `${part}, `;
   for (const found of findings) terminal.warn(`${place}${foundText(found)}`);
   if (!error) return;
   const { reason, code, location } = error;
   const hint = frame ? await repairOf(catalog, bytes, frame) : prefixHint(catalog, bytes, message, options);
+  throw new KwireError(reason, { code, location, hint });
+}
+
+/** The start of such a message would be millions of lines, and still not the answer. */
+async function refuseTooLarge(
+  { terminal, options }: Printing,
+  { message, reason, code, location }: KwireError,
+): Promise<never> {
+  if (options.json) await terminal.writeJson({ error: message });
+  const limit = MAX_NODES.toLocaleString("en");
+  const hint = `kwire prints at most ${limit} fields of a message. The codecs of the library can decode larger ones`;
   throw new KwireError(reason, { code, location, hint });
 }
 

@@ -2,19 +2,19 @@ import { formatJson, type JsonObject } from "../../../core/codec/index.ts";
 import { loadCodecs } from "../../../core/compression/index.ts";
 import { KwireError } from "../../../core/error/index.ts";
 import { recordsAsJson, splitBatches, traceRecords } from "../../../core/protocol/index.ts";
-import { foundText, regionLeaves, renderHexGrid, renderTree } from "../../../inspect/render/index.ts";
+import { foundText } from "../../../inspect/render/index.ts";
 import { report } from "../../io/report.ts";
-import { paintRegion } from "../../io/style.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import type { Printing } from "./print-messages.ts";
+import { printHex, printTree } from "./print-pieces.ts";
 
 /** Prints record batches: one tree, or JSON for each. */
 export async function printRecords({ terminal, catalog, options }: Printing, bytes: Uint8Array): Promise<void> {
   await loadCodecs();
   if (options.json) return printJson(terminal, bytes);
   const { root, findings, error } = traceRecords(catalog, bytes);
-  if (options.hex) await terminal.write(`${renderHexGrid(bytes, regionLeaves(root, "body"), paintRegion)}\n`);
-  await terminal.print(renderTree(root, { catalog }));
+  if (options.hex) await printHex(terminal, bytes, root, "body");
+  await printTree(terminal, root, { catalog });
   for (const found of findings) terminal.warn(foundText(found));
   if (error) throw error;
 }
