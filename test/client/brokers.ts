@@ -2,6 +2,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { type AddressInfo, createServer, type Socket } from "node:net";
+import { KwireError } from "../../src/core/error/index.ts";
 import { createFrameReader, type RequestFrame } from "../../src/core/messages/index.ts";
 import { freePort } from "../tap/sockets.ts";
 
@@ -51,10 +52,15 @@ export function startScripted(respond: (request: RequestFrame) => Uint8Array | u
   return startServer((socket) => {
     const reader = createFrameReader("server");
     socket.on("data", (chunk: Buffer) => {
-      for (const frame of reader.push(chunk)) {
-        const response = frame.kind === "request" && respond(frame);
-        if (response) socket.write(response);
-        else socket.end();
+      try {
+        for (const frame of reader.push(chunk)) {
+          const response = frame.kind === "request" && respond(frame);
+          if (response) socket.write(response);
+          else socket.end();
+        }
+      } catch (error) {
+        if (!(error instanceof KwireError) || error.code !== "unknown-message") throw error;
+        socket.end();
       }
     });
   });

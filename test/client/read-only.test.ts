@@ -13,8 +13,8 @@ const READS = words(`
   ConsumerGroupDescribe ShareGroupDescribe StreamsGroupDescribe ReadShareGroupStateSummary DescribeProducers
   DescribeTransactions ListTransactions DescribeAcls DescribeConfigs ListConfigResources DescribeLogDirs
   DescribeDelegationToken ListPartitionReassignments DescribeClientQuotas DescribeQuorum DescribeUserScramCredentials
-  DescribeCluster DescribeTopicPartitions FetchSnapshot`);
-const BY_VALUE = ["Metadata", "Fetch"];
+  DescribeCluster DescribeTopicPartitions`);
+const BY_VALUE = ["Metadata", "Fetch", "FetchSnapshot"];
 const WRITES = words(`
   Produce LeaderAndIsr StopReplica UpdateMetadata ControlledShutdown OffsetCommit FindCoordinator JoinGroup Heartbeat
   LeaveGroup SyncGroup CreateTopics DeleteTopics DeleteRecords InitProducerId AddPartitionsToTxn AddOffsetsToTxn EndTxn
@@ -62,6 +62,12 @@ test("Fetch only reads as a consumer without a session", () => {
   expect(reads(requests.Fetch(12).encodeFrame(header, { replicaId: 0 }))).toBe(false);
   expect(reads(requests.Fetch(17).encodeFrame(header, { replicaState: { replicaId: 2 } }))).toBe(false);
   expect(reads(requests.Fetch(12).encodeFrame(header, { sessionId: 7 }))).toBe(false);
+  expect(reads(requests.Fetch(12).encodeFrame(header, { sessionEpoch: 0 }))).toBe(false);
+});
+
+test.each([0, 1] as const)("FetchSnapshot v%i only reads if it isn't from a replica", (version) => {
+  expect(reads(requests.FetchSnapshot(version).encodeFrame(header, { replicaId: -1 }))).toBe(true);
+  expect(reads(requests.FetchSnapshot(version).encodeFrame(header, { replicaId: 1 }))).toBe(false);
 });
 
 test.each([

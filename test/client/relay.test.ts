@@ -31,7 +31,7 @@ async function start(write: boolean) {
         resolve([response.statusCode!, Buffer.concat(await response.toArray())]),
       ).end(Buffer.from(hex, "hex"));
     });
-  return { post, received, broker };
+  return { post, received, broker, url, token: /#(\w+)/.exec(entry)![1] };
 }
 
 test("a request gets the broker's bytes, or the reason why not", async () => {
@@ -47,6 +47,13 @@ test("a request needs the token, and the server's own host and origin", async ()
   expect((await post(LIST_GROUPS, { headers: { origin: "http://other.example" } }))[0]).toBe(403);
   expect((await post(LIST_GROUPS, { headers: { host: "other.example" } }))[0]).toBe(421);
   expect(received).toEqual([]);
+});
+
+test("only the token reveals the broker's address", async () => {
+  const { url, token, broker } = await start(false);
+  const get = (given: unknown) => fetch(`${url}broker/address`, { headers: { authorization: `Bearer ${given}` } });
+  expect(await (await get(token)).text()).toBe(broker.to);
+  expect((await get(0)).status).toBe(401);
 });
 
 test("only the command line permits writes", async () => {

@@ -3,7 +3,7 @@ import { KwireError } from "../../core/error/index.ts";
 import {
   decodeResponse,
   effectOf,
-  explainClose,
+  explainMissing,
   openChannel,
   splitRequests,
   type Target,
@@ -42,12 +42,12 @@ export function relayTo(target: Target): BrokerRelay {
       return void response.writeHead(200, { "Content-Type": "text/html" }).end(ENTRY_PAGE);
     if (!hasOwnOrigin(request)) return refuse(response, 403, "Other sites may not send requests.");
     if (!hasToken(request, token)) return refuse(response, 401, "Open the link that kwire serve printed.");
+    if (route === "GET /broker/address")
+      return void response.writeHead(200, { "Content-Type": "text/plain; charset=utf-8" }).end(target.endpoint.text);
     if (route !== "POST /broker/send" && route !== "POST /broker/send?confirmed")
       return refuse(response, 404, "Expected POST /broker/send.");
     response.setHeader("Kwire-Broker", target.endpoint.text);
-    relay(target, request, response).catch(async (error) => {
-      refuse(response, 502, ((await explainClose(target, error)) as Error).message);
-    });
+    relay(target, request, response).catch((error: Error) => refuse(response, 502, error.message));
   };
   return { entry: `broker/open#${token}/`, handles: ({ url }) => url!.startsWith("/broker/"), listener };
 }
@@ -61,9 +61,10 @@ async function relay(target: Target, request: IncomingMessage, response: ServerR
   // The page asks first, because the bytes can come from a share link.
   if (effect && !request.url!.endsWith("?confirmed")) return refuse(response, 409, `${effect}.`);
   const channel = await openChannel(target);
+  const first = frames.find(({ hasResponse }) => hasResponse);
+  response.setHeader("Kwire-Sent", "true");
   try {
     await channel.write(bytes);
-    const first = frames.find(({ hasResponse }) => hasResponse);
     if (!first) {
       await channel.flush();
       return void response.writeHead(204).end();
@@ -77,6 +78,8 @@ async function relay(target: Target, request: IncomingMessage, response: ServerR
       });
     const message = { "Kwire-Api": frame.api.name, "Kwire-Version": frame.version };
     response.writeHead(200, { "Content-Type": "application/octet-stream", ...message }).end(reply);
+  } catch (error) {
+    throw await explainMissing(target, first, error);
   } finally {
     channel.close();
   }

@@ -1,5 +1,5 @@
 import { defaultCatalog } from "../../core/catalog/index.ts";
-import { KwireError } from "../../core/error/index.ts";
+import { counted, KwireError } from "../../core/error/index.ts";
 import { errorCodes } from "../../core/messages/index.ts";
 import { type DecodedFrame, decodeFrame, decodeRequest } from "../../core/protocol/index.ts";
 import { Reader } from "../../core/wire/index.ts";
@@ -13,6 +13,7 @@ export interface Outgoing {
   /** Undefined if the API or its version is unknown. */
   frame: DecodedFrame | undefined;
   apiKey: number | undefined;
+  apiVersion: number | undefined;
   correlationId: number | undefined;
   /** False for a Produce request with acks=0. */
   hasResponse: boolean;
@@ -31,9 +32,17 @@ export function outgoingOf(bytes: Uint8Array): Outgoing {
     bytes,
     frame,
     apiKey: hasHeader ? new Reader(bytes, 4).int16() : undefined,
+    apiVersion: hasHeader ? new Reader(bytes, 6).int16() : undefined,
     correlationId: hasHeader ? new Reader(bytes, 8).int32() : undefined,
     hasResponse: !(frame?.api.name === "Produce" && frame.body.acks === 0),
   };
+}
+
+/** Names a request by its header: `Metadata v12`, `API key 9999`. */
+export function requestName({ apiKey, apiVersion, bytes }: Outgoing): string {
+  if (apiKey === undefined) return counted(bytes.length, "byte");
+  const api = defaultCatalog().findApi(apiKey);
+  return api ? `${api.name} v${apiVersion}` : `API key ${apiKey}`;
 }
 
 /** Splits bytes where a broker would. Bytes that aren't a whole frame are the last request. */

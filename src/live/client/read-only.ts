@@ -15,7 +15,7 @@ const READ_ONLY: readonly ApiName[] = [
   ...(["StreamsGroupDescribe", "ReadShareGroupStateSummary", "DescribeProducers", "DescribeTransactions"] as const),
   ...(["ListTransactions", "DescribeAcls", "DescribeConfigs", "ListConfigResources", "DescribeLogDirs"] as const),
   ...(["DescribeDelegationToken", "ListPartitionReassignments", "DescribeClientQuotas", "DescribeQuorum"] as const),
-  ...(["DescribeUserScramCredentials", "DescribeCluster", "DescribeTopicPartitions", "FetchSnapshot"] as const),
+  ...(["DescribeUserScramCredentials", "DescribeCluster", "DescribeTopicPartitions"] as const),
 ];
 
 /** Requests that look as if they only read. */
@@ -24,11 +24,14 @@ const EFFECTS: Readonly<Partial<Record<ApiName, Effect>>> = {
     (topics as unknown[] | null)?.length && allowAutoTopicCreation !== false
       ? "can create the topics that it names, unless allowAutoTopicCreation is false (v4 and later)"
       : undefined,
-  Fetch: ({ replicaId = -1, replicaState, sessionId = 0 }) => {
+  Fetch: ({ replicaId = -1, replicaState, sessionId = 0, sessionEpoch = -1 }) => {
     if (replicaId !== -1 || ((replicaState as StructValue | undefined)?.replicaId ?? -1) !== -1)
       return "can move the high watermark, unless replicaId is -1";
-    return sessionId === 0 ? undefined : "can change another client's session, unless sessionId is 0";
+    if (sessionId !== 0) return "can change another client's session, unless sessionId is 0";
+    return sessionEpoch === -1 ? undefined : "can open a session and evict another one, unless sessionEpoch is -1";
   },
+  FetchSnapshot: ({ replicaId }) =>
+    replicaId === -1 ? undefined : "can count as a voter's sign of life, unless replicaId is -1",
   FindCoordinator: () => "can create an internal topic",
   DescribeShareGroupOffsets: () => "can create an internal topic",
   ReadShareGroupState: () => "can store a leader epoch",

@@ -2,8 +2,9 @@ import { type Command, InvalidArgumentError, Option } from "commander";
 import { defaultCatalog } from "../../../core/catalog/index.ts";
 import { loadCodecs } from "../../../core/compression/index.ts";
 import { KwireError } from "../../../core/error/index.ts";
-import { toHex } from "../../../core/wire/index.ts";
+import { Reader, toHex } from "../../../core/wire/index.ts";
 import { PRESETS } from "../../../inspect/edit/index.ts";
+import { errorCodesOf, errorCodesText } from "../../../inspect/render/index.ts";
 import {
   askVersions,
   type Channel,
@@ -11,14 +12,15 @@ import {
   checkReadOnly,
   commonVersions,
   decodeResponse,
-  explainClose,
+  explainMissing,
   type Outgoing,
   openChannel,
+  requestName,
   splitRequests,
 } from "../../../live/client/index.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { collect } from "../arguments.ts";
-import { type OutputForm, printMessages } from "../decode/print-messages.ts";
+import { limitHeapFor, type OutputForm, printMessages } from "../decode/print-messages.ts";
 import { addBrokerFlags, type BrokerFlags } from "./broker-flags.ts";
 import { targetOfFlags } from "./flag-target.ts";
 import { type RequestFlags, type RequestSource, readRequestSource } from "./request-source.ts";
@@ -78,6 +80,7 @@ async function sendCommand(terminal: Terminal, args: readonly string[], flags: S
   await loadCodecs();
   const source = await readRequestSource(terminal, args, flags, target.clientId);
   let channel: Channel | undefined;
+  let awaited: Outgoing | undefined;
   try {
     if (!(source instanceof Uint8Array)) channel = await openChannel(target);
     const bytes = source instanceof Uint8Array ? source : await negotiated(channel!, source);
@@ -86,14 +89,20 @@ async function sendCommand(terminal: Terminal, args: readonly string[], flags: S
     channel ??= await openChannel(target);
     await channel.write(bytes, flags.split);
     for (const request of requests) {
-      if (request.hasResponse) await printResponse(terminal, request, await channel.read(), channel.address, flags);
-      else {
+      if (!request.hasResponse) {
         await channel.flush();
         terminal.note("Sent. A Produce request with acks=0 has no response.");
+        continue;
       }
+      awaited = request;
+      const response = await channel.read();
+      const owner = request.correlationId === undefined ? request : ownerOf(response, request, requests);
+      await printResponse(terminal, owner, response, flags);
+      if (owner !== request) throw orderError(request, owner, channel.address);
+      checkCorrelation(request, response, channel.address);
     }
   } catch (error) {
-    throw await explainClose(target, error);
+    throw await explainMissing(target, awaited, error);
   } finally {
     channel?.close();
   }
@@ -114,22 +123,40 @@ async function negotiated(channel: Channel, { api, encode }: Exclude<RequestSour
   throw first ?? new KwireError(reason, { code: "unknown-version", location: channel.address });
 }
 
+/** Returns the request with a response's correlation ID, or the expected one if there is none. */
+function ownerOf(response: Uint8Array, expected: Outgoing, requests: readonly Outgoing[]): Outgoing {
+  const id = new Reader(response, 4).int32();
+  return [expected, ...requests].find(({ correlationId }) => correlationId === id) ?? expected;
+}
+
+function orderError(expected: Outgoing, owner: Outgoing, location: string): KwireError {
+  const ids = `expected correlation ID ${expected.correlationId}, got ${owner.correlationId}`;
+  const fault = owner.hasResponse ? "out of order" : "with acks=0, which must not get a response";
+  return new KwireError(`${ids}: the broker responded to ${requestName(owner)} ${fault}`, {
+    code: "malformed",
+    location,
+  });
+}
+
 async function printResponse(
   terminal: Terminal,
   request: Outgoing,
   bytes: Uint8Array,
-  address: string,
   flags: SendFlags,
 ): Promise<void> {
+  if (flags.binary) return terminal.write(bytes);
+  limitHeapFor(bytes);
   const frame = decodeResponse(request, bytes);
-  if (flags.binary) await terminal.write(bytes);
-  else if (frame) {
+  if (frame) {
+    const isTree = !flags.json && !flags.kafkaJson;
+    const errors = isTree && !frame.error ? errorCodesOf(frame.root) : undefined;
     const printing = { terminal, catalog: defaultCatalog(), options: { ...flags, sizePrefix: true } };
     await printMessages(printing, { split: () => [bytes], read: () => ({ frame }) }, bytes);
+    // It comes last, so that it is still on the screen after a long tree.
+    if (errors) terminal.note(`The broker returned ${errorCodesText(defaultCatalog(), errors)}.`);
   } else {
     terminal.note("kwire doesn't know this API or version, so it can't decode the response.");
     if (flags.json || flags.kafkaJson) await terminal.writeJson({ raw: Buffer.from(bytes).toString("base64") });
     else await terminal.write(`${toHex(bytes)}\n`);
   }
-  checkCorrelation(request, bytes, address);
 }
