@@ -51,9 +51,21 @@ test("a reference page shows the broker's response, and refuses a write", async 
   const page = await visit("Metadata/v12/", "--to", broker.to);
   await press(page, "Send");
   await expect.poll(dialogOf(page), POLL).toMatch(/Response from 127[\s\S]*bytes fit[\s\S]*Host[\s\S]*"127\.0\.0\.1"/);
+  expect(await dialogOf(page)()).toContain("this request has topics=null");
+  expect(await page.locator(".top .broker").textContent()).toBe(`Broker ${broker.to}`);
   await page.goto(new URL("/DeleteGroups/v2/", page.url()).href);
   await press(page, "Send");
-  await expect.poll(dialogOf(page), POLL).toContain("start kwire serve with --write");
+  await expect.poll(dialogOf(page), POLL).toMatch(/^Not sent.*start kwire serve with --write/);
+});
+
+test("the broker's error is in the first line, and its field is selected", async () => {
+  const page = await visit("Metadata/v12/", "--to", broker.to);
+  await press(page, "Send");
+  await expect.poll(dialogOf(page), POLL).toContain("bytes fit");
+  await press(page, "Use the sample as it is");
+  const firstLine = page.locator(".sent [role=status] > p").first();
+  await expect.poll(() => firstLine.textContent(), POLL).toMatch(/^[A-Z_]+ \(\d+\) in topics\[0\]\.errorCode\. \w/);
+  expect(await page.locator(".sent .n.lit").textContent()).toContain("ErrorCode");
 });
 
 test("a share link sends nothing until you press Send and confirm", async () => {

@@ -25,7 +25,7 @@ const named = (names: string): Subject[] => names.split(" ").flatMap((name) => b
 /** The APIs to begin with. */
 export const firstApis: readonly Subject[] = named(FIRST);
 
-/** All APIs by what they are for. What no group names is the cluster's own business, or removed. */
+/** All APIs by what they are for. The APIs that no group names are the cluster's own, renamed or removed. */
 export const apiGroups: readonly { title: string; apis: readonly Subject[] }[] = grouped();
 
 function grouped(): { title: string; apis: Subject[] }[] {
@@ -38,6 +38,7 @@ function grouped(): { title: string; apis: Subject[] }[] {
   return [
     ...groups,
     { title: "Cluster and KRaft", apis: left.filter(({ isLive }) => isLive) },
-    { title: "Removed", apis: left.filter(({ isLive }) => !isLive) },
+    { title: "Old names", apis: left.filter(({ rename }) => rename) },
+    { title: "Removed", apis: left.filter(({ isLive, rename }) => !isLive && !rename) },
   ].filter((group) => group.apis.length > 0);
 }

@@ -1,5 +1,6 @@
 import { type Api, type Catalog, defaultCatalog } from "kafka-wire/internal/catalog";
 import { readCatalog } from "kafka-wire/internal/files";
+import { renameOfApi } from "kafka-wire/internal/render";
 import type { MessageSchema } from "kafka-wire/internal/schema";
 
 /** The messages that the site is about: the shipped ones, or those at the path in `KWIRE_SCHEMAS`. */
@@ -25,8 +26,10 @@ export interface Subject {
   versions: readonly number[];
   /** The newest current version. If all were removed, the newest removed one. */
   newest: number;
-  /** Whether a version is left. */
+  /** Whether a version is left under this name. */
   isLive: boolean;
+  /** The next name of an API, and the release that introduced it. */
+  rename: { api: Api; release: string } | undefined;
 }
 
 function subject(name: string, api: Api | undefined, ...schemas: MessageSchema[]): Subject {
@@ -40,6 +43,7 @@ function subject(name: string, api: Api | undefined, ...schemas: MessageSchema[]
     versions: catalog.versions(messageName),
     newest: catalog.newestVersion(messageName),
     isLive: live !== undefined && !live.validVersions.isEmpty,
+    rename: api && renameOfApi(catalog, api),
   };
 }
 

@@ -1,10 +1,18 @@
 import type { ApiError, ApiGuide } from "kafka-wire/internal/catalog";
 import { type Gotcha, gotchasOf } from "kafka-wire/internal/gotchas";
 import { frameSpecimen, messageSpecimen, type Specimen } from "kafka-wire/internal/protocol";
-import { apiFacts, type Fact, messageFacts, openingParagraph, type VersionStep } from "kafka-wire/internal/render";
+import {
+  apiFacts,
+  type Fact,
+  messageFacts,
+  openingParagraph,
+  renameText,
+  type VersionStep,
+} from "kafka-wire/internal/render";
 import { catalog, type Subject, subjects } from "./catalog.ts";
 import { historyOf } from "./history.ts";
 import { type MessageView, messageView } from "./message-view.ts";
+import { type WorkingRequest, workingRequest } from "./working-request.ts";
 
 /** All that a reference page shows. */
 export interface PageModel {
@@ -19,6 +27,8 @@ export interface PageModel {
   facts: Fact[];
   messages: MessageView[];
   specimens: Specimen[];
+  /** What the button "Send" sends instead of the smallest sample. */
+  working: WorkingRequest | undefined;
   history: VersionStep[];
   flexible: readonly number[];
   /** Versions that the newest release lacks. */
@@ -46,10 +56,11 @@ export function pageOf(subject: Subject, version: number): PageModel {
     opening: openingParagraph(first.layout.flexible, version, api !== undefined),
     facts: (api ? apiFacts(catalog, api, first, second) : messageFacts(catalog, first))
       // The groups of the navigation say it of the others.
-      .filter(({ label, value }) => label !== "Listeners" || !value.includes("broker"))
-      .map(withoutRemoved),
+      .filter(({ label }) => label !== "Listeners" || !first.layout.schema.listeners.includes("broker"))
+      .map(({ label, value, short }) => ({ label, value: short ?? value })),
     messages: specimens.map(messageView),
     specimens,
+    working: api && workingRequest(catalog, api, version),
     history: historyOf(subject),
     flexible: flexibleOf(subject),
     removed: versions.filter((other) => removedIn(subject, other) !== undefined),
@@ -58,11 +69,6 @@ export function pageOf(subject: Subject, version: number): PageModel {
     errors: api ? catalog.errorsOf(name, version) : [],
     gotchas: gotchasOf(specimens),
   };
-}
-
-/** The row of versions shows which ones were removed. */
-function withoutRemoved({ label, value }: Fact): Fact {
-  return { label, value: value.replace(/(?<=\d); \S+ removed$/, "") };
 }
 
 /** The samples of a subject's messages at a version: of an API those of request and response. */
@@ -85,9 +91,9 @@ function notesOf(subject: Subject, version: number): string[] {
   const { api } = subject;
   const notes: string[] = [];
   const removed = removedIn(subject, version);
-  const successor = catalog.apis.find(({ apiKey }) => apiKey === api?.apiKey);
-  const renamed = successor && successor !== api ? ` The API is now called ${successor.name}.` : "";
-  if (removed !== undefined) notes.push(`Kafka ${removed} removed this version.${renamed}`);
+  const renamed = api && renameText(catalog, api);
+  if (renamed) notes.push(renamed);
+  if (removed !== undefined) notes.push(`Kafka ${removed} removed this version.`);
   if (!api) return notes;
   if (api.latestVersionUnstable && version === api.versions.highest)
     notes.push(`Version ${version} is unstable: brokers offer it only if you enable unstable versions.`);

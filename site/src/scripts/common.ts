@@ -1,4 +1,5 @@
 // The theme, the search and copying bytes: on every page.
+import { showBroker } from "../send/show-broker.ts";
 import { keepOffline } from "./offline.ts";
 import { showSearch } from "./search.ts";
 import { lettersAreKeys, onKey, setLettersAreKeys, store } from "./shortcuts.ts";
@@ -58,6 +59,8 @@ document.addEventListener("copy", (event) => {
   event.clipboardData?.setData("text/plain", selection.toString().replace(/\s+/g, " ").trim());
   event.preventDefault();
 });
+
+void showBroker();
 
 // After everything that the page itself needs.
 addEventListener("load", () => setTimeout(() => void keepOffline(), 3000));

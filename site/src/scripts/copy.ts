@@ -18,13 +18,18 @@ export function addCopying(): void {
       form.value = "";
     });
     actions.querySelector("a[download]")?.before(hex, form);
-    if (actions.dataset.for === "request") actions.prepend(button("Send", send));
+    if (actions.dataset.for === "request") actions.prepend(button("Send", () => void send(actions)));
     actions.append(said);
   }
 }
 
-async function send(): Promise<void> {
-  (await import("../send/send-dialog.ts")).openSendDialog(fromHex(shownSample("request").dataset.hex!)!);
+async function send({ dataset: { workingHex, workingChange } }: HTMLElement): Promise<void> {
+  const { openSendDialog } = await import("../send/send-dialog.ts");
+  const shown = shownSample("request");
+  const sample = fromHex(shown.dataset.hex!)!;
+  const hasPlaceholders = workingHex !== undefined && shown.classList.contains("smallest");
+  if (hasPlaceholders) openSendDialog(fromHex(workingHex)!, true, { change: workingChange!, sample });
+  else openSendDialog(sample);
 }
 
 function shownSample(id: string): HTMLElement {

@@ -125,14 +125,16 @@ export const searchEntries: readonly Entry[] = [
   ),
 ];
 
-function subjectEntry({ name, api, about, newest, versions, isLive, schemas }: Subject): Entry {
+function subjectEntry({ name, api, about, newest, versions, isLive, rename, schemas }: Subject): Entry {
+  const fate = rename ? `, now ${rename.api.name}` : ", removed";
   return {
     kind: api ? "APIs" : "Messages",
     title: name,
     about: firstSentence(about),
-    fact: api ? `key ${api.apiKey}${isLive ? "" : ", removed"}` : schemas[0]!.type,
+    fact: api ? `key ${api.apiKey}${isLive ? "" : fate}` : schemas[0]!.type,
     url: `${name}/v${newest}/`,
     ...(api ? { number: api.apiKey } : {}),
+    ...(api && !isLive ? { isPast: true } : {}),
     versions,
   };
 }

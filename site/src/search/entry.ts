@@ -35,6 +35,8 @@ export interface Entry {
   words?: string;
   /** The key of an API or the code of an error. */
   number?: number;
+  /** Whether an API was removed or renamed. */
+  isPast?: boolean;
   /** The first version that has a field. */
   since?: number;
   /** The versions of an API or message that have pages. */

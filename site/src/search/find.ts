@@ -125,11 +125,11 @@ function singular(term: string): string {
 
 /** Ranks fields, exports and chapters low, because they match often and are rarely what people want. */
 function weightOf(entry: Entry): number {
-  const { kind, fact } = entry;
+  const { kind, isPast } = entry;
   if (kind === "Docs") return 0.2;
   if (isChapter(entry)) return 0.4;
   if (kind === "Fields" || kind === "Library") return 0.25;
-  if (kind === "APIs") return fact.includes("removed") ? 0.6 : 2;
+  if (kind === "APIs") return isPast ? 0.6 : 2;
   if (kind === "Errors") return 1.6;
   if (kind === "Guides" || kind === "Gotchas") return 1.4;
   return kind === "Values" || kind === "Releases" ? 0.6 : 1;
@@ -144,7 +144,7 @@ function byNumber(entries: readonly Entry[], text: string): Entry[] {
   const [, word = "", digits = ""] = match;
   const number = Number(digits);
   const isApi = /api|key/i.test(word) || (word === "" && /^0x/i.test(digits));
-  const found = entries.filter((entry) => entry.number === number && !entry.fact.includes("removed"));
+  const found = entries.filter((entry) => entry.number === number && !entry.isPast);
   const wanted = found.filter(({ kind }) => (kind === "APIs") === isApi);
   return word === "" ? [...wanted, ...found.filter((entry) => !wanted.includes(entry))] : wanted;
 }

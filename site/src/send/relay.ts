@@ -1,7 +1,5 @@
 import type { Doc } from "kafka-wire/internal/edit";
-
-/** The link of `kwire serve --to` stores it. */
-const TOKEN = "broker-token";
+import { authorization, forgetToken } from "./token.ts";
 
 /** What came of a request. */
 export type Relayed =
@@ -9,27 +7,30 @@ export type Relayed =
   | { kind: "no-broker"; why: string }
   | { kind: "response"; broker: string; doc: Doc }
   /** `confirm` means that the request can change the cluster, and wasn't sent yet. */
-  | { kind: "confirm" | "failed" | "no-response"; broker: string; text: string };
+  | { kind: "confirm" | "not-sent" | "failed" | "no-response"; broker: string; text: string };
 
 /** Sends a frame to the broker of `kwire serve --to`. Without its link, nothing leaves the browser. */
 export async function relay(frame: Uint8Array, isConfirmed: boolean): Promise<Relayed> {
-  const token = storedToken();
-  if (!token) return { kind: "no-broker", why: "" };
+  const permit = authorization();
+  if (!permit) return { kind: "no-broker", why: "" };
   try {
     const response = await fetch(`/broker/send${isConfirmed ? "?confirmed" : ""}`, {
       method: "POST",
-      headers: { Authorization: `Bearer ${token}` },
+      headers: permit,
       body: frame.slice(),
     });
     const { headers, status } = response;
     const broker = headers.get("Kwire-Broker");
     if (!broker) {
-      localStorage.removeItem(TOKEN);
+      forgetToken();
       return { kind: "no-broker", why: "Your link to the broker has expired. " };
     }
     if (status === 204) return { kind: "no-response", broker, text: "A Produce request with acks=0 has no response." };
-    if (status !== 200) return { kind: status === 409 ? "confirm" : "failed", broker, text: await response.text() };
-    const [api, version] = [headers.get("Kwire-Api")!, Number(headers.get("Kwire-Version"))];
+    if (status === 409) return { kind: "confirm", broker, text: await response.text() };
+    if (status !== 200)
+      return { kind: headers.has("Kwire-Sent") ? "failed" : "not-sent", broker, text: await response.text() };
+    const api = headers.get("Kwire-Api")!;
+    const version = Number(headers.get("Kwire-Version"));
     const subject = { kind: "frame", api, version, direction: "response", sizePrefix: true } as const;
     return {
       kind: "response",
@@ -38,13 +39,5 @@ export async function relay(frame: Uint8Array, isConfirmed: boolean): Promise<Re
     };
   } catch {
     return { kind: "no-broker", why: "The server has stopped. " };
-  }
-}
-
-function storedToken(): string | null {
-  try {
-    return localStorage.getItem(TOKEN);
-  } catch {
-    return null;
   }
 }

@@ -1,13 +1,21 @@
 import { button, make, withCode } from "../workbench/dom.ts";
 import { relay } from "./relay.ts";
 
+/** A page's sample that was changed, because its placeholders make a broker return an error. */
+interface Replaced {
+  /** What was changed, with code in backticks. */
+  change: string;
+  sample: Uint8Array;
+}
+
 /** Sends a request and shows the response in a dialog. Without a broker, it shows the command that does the same. */
-export function openSendDialog(bytes: Uint8Array, hasSize = true): void {
+export function openSendDialog(bytes: Uint8Array, hasSize = true, replaced?: Replaced): void {
   const frame = hasSize ? bytes : withSize(bytes);
   const dialog = make("dialog", { className: "share", ariaLabel: "Send" });
   const close = button("Close", () => dialog.close(), { className: "button" });
+  const notes = replaced ? [replacedNote(replaced, dialog)] : [];
   const show = (title: string, parts: readonly Node[], action?: HTMLElement): void => {
-    dialog.replaceChildren(make("h2", {}, title), ...parts, make("p", {}, action ?? "", " ", close));
+    dialog.replaceChildren(make("h2", {}, title), ...parts, ...notes, make("p", {}, action ?? "", " ", close));
     close.focus();
   };
   const said = (text: string): HTMLElement => make("p", { role: "status" }, text);
@@ -20,14 +28,25 @@ export function openSendDialog(bytes: Uint8Array, hasSize = true): void {
     }
     if (result.kind === "response") {
       const { responseView } = await import("./response-view.ts");
-      const { summary, editor } = responseView(result.doc);
-      dialog.classList.add("sent");
+      const { summary, editor } = await responseView(result.doc);
+      dialog.classList.add("sent", "bench");
       // The button comes first, because the tree can be long.
-      dialog.replaceChildren(close, make("h2", {}, `Response from ${result.broker}`), said(summary), editor.element);
+      dialog.replaceChildren(
+        close,
+        make("h2", {}, `Response from ${result.broker}`),
+        summary,
+        ...notes,
+        editor.element,
+      );
       close.focus();
       return editor.show();
     }
-    const titles = { confirm: `Send to ${result.broker}?`, failed: "No response", "no-response": "Sent" };
+    const titles = {
+      confirm: `Send to ${result.broker}?`,
+      "not-sent": "Not sent",
+      failed: "No response",
+      "no-response": "Sent",
+    };
     const confirm = button("Send anyway", () => void send(true), { className: "button main" });
     show(titles[result.kind], [said(result.text)], result.kind === "confirm" ? confirm : undefined);
   };
@@ -35,6 +54,20 @@ export function openSendDialog(bytes: Uint8Array, hasSize = true): void {
   document.body.append(dialog);
   dialog.showModal();
   void send(false);
+}
+
+function replacedNote({ change, sample }: Replaced, dialog: HTMLDialogElement): HTMLElement {
+  const sendSample = (): void => {
+    dialog.close();
+    openSendDialog(sample);
+  };
+  const text = withCode(`The page's sample has placeholders, so this request has ${change}. `);
+  return make(
+    "p",
+    { className: "soft" },
+    ...text,
+    button("Use the sample as it is", sendSample, { className: "link" }),
+  );
 }
 
 function withSize(bytes: Uint8Array): Uint8Array {
