@@ -102,7 +102,7 @@ describe("a failure", () => {
     const { code, stdout } = await kwire(["conformance", server.to, ...ONLY], "", { columns: 80 });
     expect(code).toBe(3);
     expect(stdout).toMatch(
-      /: 2 checks failed, 1 passed\n\nFAIL bytes\/ListGroups\/v1\n {2}ListGroups v1, byte 0xe, groups: /,
+      /: 2 checks failed, 1 passed\n\nFAIL bytes\/ListGroups\/v1\n {2}Sent ListGroups v1\. Kafka responds to each version [^.]*\.\n {2}ListGroups v1, byte 0xe, groups: /,
     );
     expect(stdout).toMatch(/00 \[end\]\n +Kafka 4\.4 +yours\n/);
     expect(stdout).toContain("The same in bytes/ListGroups/v2");
@@ -119,7 +119,7 @@ describe("a failure", () => {
     expect([code, byId["bytes/ListGroups/v1"].known, byId["bytes/ListGroups/v2"].known]).toEqual([3, true, false]);
     expect(errors).toEqual([`warning: bytes/ListGroups/v0 passes: remove it from ${known}`]);
     expect(readFileSync(junit, "utf8")).toMatch(
-      /tests="3" failures="1" errors="0" skipped="1">\n.*v0"><\/testcase>\n.*<skipped message="known failure.*\n.*<failure message="ListGroups v2/,
+      /tests="3" failures="1" errors="0" skipped="1">\n.*v0"><\/testcase>\n.*<skipped message="known failure.*\n.*<failure message="Sent ListGroups v2\. Kafka .* ListGroups v2, byte 0xe/,
     );
     writeFileSync(known, "bytes/*/v1\nbytes/ListGroups/v2");
     expect((await check(server.to, ...flags)).code).toBe(0);

@@ -3,6 +3,8 @@ import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { workingRequest } from "../../site/src/lib/working-request.ts";
+import { defaultCatalog } from "../../src/core/catalog/index.ts";
 import { requests } from "../../src/core/messages/index.ts";
 import { connect } from "../../src/public/live.ts";
 import { kwire } from "../cli/run.ts";
@@ -78,6 +80,19 @@ test("a wrong connection gets one line with the cause", async () => {
     expect([run.code, run.stderr.split("\n")]).toEqual([1, [expect.stringContaining(cause), ""]]);
 });
 
+test("the requests that the site sends instead of its samples succeed, without --write", async () => {
+  const catalog = defaultCatalog();
+  const all = catalog.liveApis.flatMap((api) =>
+    [...api.versions].flatMap((version) => workingRequest(catalog, api, version) ?? []),
+  );
+  expect(all).toHaveLength(41);
+  for (const { hex } of all)
+    expect(await kwire(["send", "--to", cluster.address(), "--bytes", hex]), hex).toMatchObject({
+      code: 0,
+      stderr: "",
+    });
+});
+
 test("compat names the release", async () => {
   const { looksLike, brokers } = JSON.parse((await kwire(["compat", "--to", cluster.address(), "--json"])).stdout);
   expect([looksLike[0].release, brokers[0].reachable]).toEqual(["4.4", true]);
@@ -85,16 +100,16 @@ test("compat names the release", async () => {
 
 test("Kafka passes, and only --write changes it: by its internal topics", async () => {
   const conformance = async (...flags: string[]) => {
-    const { checks, counts, leftovers } = JSON.parse(
-      (await kwire(["conformance", cluster.address(), "--json", ...flags])).stdout,
-    );
+    const { code, stdout } = await kwire(["conformance", "--to", cluster.address(), "--json", ...flags]);
+    const { checks, counts, leftovers } = JSON.parse(stdout);
     expect([checks.filter(({ result }: { result: string }) => result === "fail"), leftovers]).toEqual([[], []]);
+    expect(code).toBe(0);
     return counts.pass;
   };
   const before = await snapshot();
   expect(await conformance()).toBeGreaterThan(100);
   expect(await snapshot()).toEqual(before);
-  expect(await conformance("--write")).toBeGreaterThan(400);
+  expect(await conformance("--write", "--strict")).toBeGreaterThan(400);
   const withoutInternal = async () => {
     const after = await snapshot();
     return { ...after, topics: after.topics.filter((name) => !name.startsWith("__")) };

@@ -3,10 +3,12 @@ import { WireError } from "../../core/error/index.ts";
 import { type DecodedFrame, decodeFrame } from "../../core/protocol/index.ts";
 import { Reader } from "../../core/wire/index.ts";
 import { foundText } from "../../inspect/render/index.ts";
-import { type Channel, ChannelError, decodeResponse, type Outgoing } from "../client/index.ts";
+import { type Channel, ChannelError, decodeResponse, type Outgoing, requestName } from "../client/index.ts";
 
 /** Bytes that no client can read. */
 export interface Fault {
+  /** `order` is the response to another request. After a fault in `content`, such as a CRC, all fields are still read. */
+  kind: "order" | "layout" | "content";
   reason: string;
   field: string | undefined;
   byteOffset: number | undefined;
@@ -31,11 +33,15 @@ export async function exchange(channel: Channel, requests: readonly Outgoing[], 
     try {
       const bytes = await channel.read();
       const frame = decodeResponse(request, bytes) ?? fallbackOf(request, bytes);
-      reply = { ...none, bytes, frame, fault: faultOf(request, bytes, frame) };
+      reply = { ...none, bytes, frame, fault: orderFault(request, requests, bytes) ?? faultOf(frame) };
     } catch (error) {
       if (!(error instanceof ChannelError)) throw error;
       if (error.kind !== "broken") return { ...none, missing: error };
-      reply = { ...none, bytes: error.received, fault: { reason: error.reason, field: "size", byteOffset: 0 } };
+      reply = {
+        ...none,
+        bytes: error.received,
+        fault: { kind: "layout", reason: error.reason, field: "size", byteOffset: 0 },
+      };
     }
     if (reply.fault) break;
   }
@@ -48,13 +54,23 @@ function fallbackOf({ apiKey }: Outgoing, bytes: Uint8Array): DecodedFrame | und
   return apiKey === api.apiKey ? decodeFrame(defaultCatalog(), api, "response", 0, bytes) : undefined;
 }
 
-function faultOf({ correlationId }: Outgoing, bytes: Uint8Array, frame: DecodedFrame | undefined): Fault | undefined {
+function orderFault({ correlationId }: Outgoing, all: readonly Outgoing[], bytes: Uint8Array): Fault | undefined {
   const got = new Reader(bytes, 4).int32();
-  if (got !== correlationId)
-    return { reason: `expected ${correlationId}, got ${got}`, field: "correlationId", byteOffset: 4 };
+  if (got === correlationId) return undefined;
+  const other = all.find((one) => one.correlationId === got);
+  const owner = other ? `, the ID of request ${all.indexOf(other) + 1} (${requestName(other)})` : "";
+  return {
+    kind: "order",
+    reason: `expected ${correlationId}, got ${got}${owner}`,
+    field: "correlationId",
+    byteOffset: 4,
+  };
+}
+
+function faultOf(frame: DecodedFrame | undefined): Fault | undefined {
   if (frame?.error) {
     const { reason, path, byteOffset } = frame.error;
-    return { reason, field: path || undefined, byteOffset };
+    return { kind: "layout", reason, field: path || undefined, byteOffset };
   }
   // Kafka's clients accept the other findings, such as a varint that is too long.
   const found = frame?.findings.find(({ finding }) => finding.code === "error" || finding.code === "wrong-crc");
@@ -64,5 +80,5 @@ function faultOf({ correlationId }: Outgoing, bytes: Uint8Array, frame: DecodedF
     finding.code === "error" && finding.error instanceof WireError
       ? finding.error.reason
       : foundText({ path: "", finding });
-  return { reason, field: path, byteOffset: undefined };
+  return { kind: "content", reason, field: path, byteOffset: undefined };
 }

@@ -1,5 +1,6 @@
 import { pathOf, walk } from "../../core/trace/index.ts";
-import type { Reply } from "./exchange.ts";
+import type { Rule } from "./checks/rules.ts";
+import type { Fault, Reply } from "./exchange.ts";
 import type { Expected } from "./expectations.ts";
 import type { Observation, Rows } from "./observe.ts";
 
@@ -16,11 +17,16 @@ export interface CheckResult {
   version?: number;
   /** Why it didn't pass. */
   reason?: string;
+  /** Whether it is skipped on purpose: by you, or because kwire never sends it. */
+  isIntended?: boolean;
   failure?: Failure;
 }
 
 /** Where a check failed. */
 export interface Failure extends Difference {
+  /** The requests in words. */
+  sent: string;
+  rule: Rule;
   address: string;
   /** All frames that were sent. */
   request: Uint8Array;
@@ -37,18 +43,21 @@ export interface Difference {
   byteOffset: number | undefined;
   /** The key of its row. */
   row: string | undefined;
+  /** Undefined if the response can be read, but has another value. */
+  fault: Fault["kind"] | undefined;
 }
 
 /** Compares a reply with Kafka's. A field may have its value from any release, because releases between them mix both. */
-export function differenceOf(
-  reply: Reply,
-  { rows, paths }: Observation,
-  expected: readonly Rows[],
-): Difference | undefined {
-  if (reply.fault) {
-    const { reason, field, byteOffset = byteOf(reply, field) } = reply.fault;
-    return { reason, field, byteOffset, row: field };
-  }
+export function differenceOf(reply: Reply, seen: Observation, expected: readonly Rows[]): Difference | undefined {
+  if (!reply.fault) return wrongValue(reply, seen, expected);
+  const { kind, reason, field, byteOffset = byteOf(reply, field) } = reply.fault;
+  const value = kind === "content" ? wrongValue(reply, seen, expected) : undefined;
+  // If Kafka returns an error, it doesn't matter what is wrong with the records.
+  if (value && /errorCode$/i.test(value.row!)) return value;
+  return { reason, field, byteOffset, row: field, fault: kind };
+}
+
+function wrongValue(reply: Reply, { rows, paths }: Observation, expected: readonly Rows[]): Difference | undefined {
   // Missing rows come last, because a wrong length or error code explains them better.
   const missing = Object.keys(expected[0] ?? {}).filter((row) => !(row in rows) && expected.every((one) => row in one));
   for (const row of [...Object.keys(rows), ...missing]) {
@@ -59,7 +68,7 @@ export function differenceOf(
     const unit = row.endsWith(".length") ? "a length of " : "";
     const place = field || row === OUTCOME ? "" : `${row}: `;
     const reason = `${place}expected ${unit}${values.join(" or ")}, got ${got}`;
-    return { reason, field, byteOffset: byteOf(reply, field), row };
+    return { reason, field, byteOffset: byteOf(reply, field), row, fault: undefined };
   }
   return undefined;
 }

@@ -13,6 +13,8 @@ import {
   SOFTWARE,
   type Target,
 } from "../client/index.ts";
+import { describeSocketError } from "../net/socket-error.ts";
+import { CrashError } from "./crash-error.ts";
 import { exchange, type Reply } from "./exchange.ts";
 import { requestFrame } from "./request-frame.ts";
 import type { Body } from "./scenario.ts";
@@ -24,6 +26,8 @@ export class Links {
   readonly #channels = new Map<string, Channel>();
   /** The versions that `ask` no longer tries. */
   readonly #broken = new Set<string>();
+  /** For each broker, the first request that it closed a connection on since its last response. */
+  readonly #unanswered = new Map<string, Outgoing>();
   #correlationId = 0;
 
   constructor(target: Target) {
@@ -50,8 +54,20 @@ export class Links {
     return { correlationId: ++this.#correlationId, clientId: this.target.clientId };
   }
 
-  /** Opens a connection that nothing else uses. */
-  open(endpoint: Endpoint, { login }: { login?: false } = {}): Promise<Channel> {
+  /**
+   * Opens a connection that nothing else uses.
+   * @throws CrashError if the broker is gone since a request
+   */
+  async open(endpoint: Endpoint, options: { login?: false } = {}): Promise<Channel> {
+    try {
+      return await this.#connect(endpoint, options);
+    } catch (error) {
+      const request = this.#unanswered.get(endpoint.text);
+      throw request && isRefusal(error) ? new CrashError(endpoint.text, request, error) : error;
+    }
+  }
+
+  #connect(endpoint: Endpoint, { login }: { login?: false }): Promise<Channel> {
     return openChannel({ ...this.target, endpoint, login: login === false ? undefined : this.target.login });
   }
 
@@ -60,6 +76,8 @@ export class Links {
     const channel = this.#channels.get(endpoint.text) ?? (await this.open(endpoint));
     this.#channels.set(endpoint.text, channel);
     const reply = await exchange(channel, requests);
+    if (reply.missing?.kind !== "closed") this.#unanswered.delete(endpoint.text);
+    else if (!this.#unanswered.has(endpoint.text)) this.#unanswered.set(endpoint.text, requests[0]!);
     if (reply.fault || reply.missing || channel.hasUnreadBytes) {
       channel.close();
       this.#channels.delete(endpoint.text);
@@ -97,13 +115,15 @@ export class Links {
   async deathOf(endpoint: Endpoint): Promise<string | undefined> {
     let channel: Channel | undefined;
     try {
-      channel = await this.open(endpoint, { login: false });
+      channel = await this.#connect(endpoint, { login: false });
       const version = this.versionsOf("ApiVersions")[0] ?? 0;
       const request = outgoingOf(requestFrame("ApiVersions", version, this.nextHeader(), SOFTWARE));
-      return (await exchange(channel, [request])).missing?.reason;
+      const { missing } = await exchange(channel, [request]);
+      if (!missing) this.#unanswered.delete(endpoint.text);
+      return missing?.reason;
     } catch (error) {
       if (!(error instanceof KwireError)) throw error;
-      return error.reason.replace(`cannot connect to ${endpoint.text}: `, "");
+      return isRefusal(error) ? describeSocketError(error.cause) : error.reason;
     } finally {
       channel?.close();
     }
@@ -112,4 +132,10 @@ export class Links {
   close(): void {
     for (const channel of this.#channels.values()) channel.close();
   }
+}
+
+/** Whether nothing listens on the port. While a process ends, the system resets the connections that wait for it. */
+function isRefusal(error: unknown): boolean {
+  const code = ((error as Error).cause as NodeJS.ErrnoException | undefined)?.code;
+  return code === "ECONNREFUSED" || code === "ECONNRESET";
 }

@@ -2,12 +2,7 @@ import { randomBytes } from "node:crypto";
 import { loadCodecs } from "../../core/compression/index.ts";
 import { KwireError } from "../../core/error/index.ts";
 import { explainClose, type Target } from "../client/index.ts";
-import { ADMIN } from "./checks/admin.ts";
-import { bytesScenario } from "./checks/bytes.ts";
-import { GROUPS } from "./checks/groups.ts";
-import { MANNERS } from "./checks/manners.ts";
-import { PRODUCERS } from "./checks/producers.ts";
-import { RECORDS } from "./checks/records.ts";
+import { scenariosFor } from "./checks/all.ts";
 import { cleanUp } from "./clean-up.ts";
 import { Cluster } from "./cluster.ts";
 import type { Expectations } from "./expectations.ts";
@@ -17,7 +12,7 @@ import type { Scenario, Step } from "./scenario.ts";
 import { ScenarioRun, type Shared } from "./scenario-run.ts";
 
 const AFTER_DEATH = "the broker is gone. If a check crashes it, leave that out with --skip";
-const BANNED = { result: "skipped", reason: "left out with --skip" } as const;
+const BANNED = { result: "skipped", reason: "left out with --skip", isIntended: true } as const;
 
 /** Options of a run. */
 export interface RunOptions {
@@ -62,7 +57,7 @@ export async function runConformance(target: Target, options: RunOptions): Promi
       if (better !== error || !(error instanceof KwireError)) throw better;
     });
     const { expectations, versionsBack = 0 } = options;
-    const scenarios = [bytesScenario(links.advertised), ...MANNERS, ...RECORDS, ...PRODUCERS, ...GROUPS, ...ADMIN];
+    const scenarios = scenariosFor(links.advertised);
     return await runAll({ links, cluster, expectations, versionsBack, silences: new Map() }, scenarios, options);
   } finally {
     links.close();

@@ -4,6 +4,7 @@ import { type ApiName, errorCodes, newTopicId } from "../../core/messages/index.
 import { ZERO_UUID } from "../../core/wire/index.ts";
 import type { Endpoint } from "../../traffic/capture/index.ts";
 import { type Channel, effectOf, type Outgoing, outgoingOf } from "../client/index.ts";
+import { BYTES_RULE, ruleOf } from "./checks/rules.ts";
 import { noteSuccess, type Traces } from "./clean-up.ts";
 import { type Cluster, denialIn, isCold, roleOf } from "./cluster.ts";
 import { exchange, type Reply } from "./exchange.ts";
@@ -13,6 +14,7 @@ import type { Links } from "./links.ts";
 import { errorCodesIn, type Observation, observe } from "./observe.ts";
 import { needsTopicId, requestFrame } from "./request-frame.ts";
 import type { Body, MakeFrame, Scenario, State, Step } from "./scenario.ts";
+import { sentText } from "./sent-text.ts";
 
 /** Kafka 4 has removed the versions below these. Only the level `bytes` sends them. */
 const FIRST_VERSIONS: Partial<Record<ApiName, number>> = {
@@ -50,6 +52,8 @@ export class ScenarioRun {
   readonly #waiting: Channel[] = [];
   /** The result of all remaining steps. */
   #rest: Verdict | undefined;
+  /** The result of the steps that need the topic, if it can't be created. */
+  #withoutTopic: Verdict | undefined;
   #hasIds = true;
 
   constructor(shared: Shared, scenario: Scenario, name: string) {
@@ -61,10 +65,18 @@ export class ScenarioRun {
       return `${name}-${suffix}`;
     };
     this.#state = {
-      ...{ name, named, missing: named("missing"), topicId: newTopicId(), mayWrite: shared.links.target.write },
+      name,
+      named,
+      missing: named("missing"),
+      topicId: newTopicId(),
+      mayWrite: shared.links.target.write,
       // Earlier than any timestamp of the broker, but too recent for retention.
       time: Date.now() - 60_000,
-      ...{ memberId: "", secondMemberId: "", generation: -1, producerId: -1n, producerEpoch: -1 },
+      memberId: "",
+      secondMemberId: "",
+      generation: -1,
+      producerId: -1n,
+      producerEpoch: -1,
     };
     this.traces = { state: this.#state, apis: new Set(), topics, created: new Set(), hasGroup: false };
   }
@@ -82,7 +94,7 @@ export class ScenarioRun {
     } else if (topic && steps.some((step) => !step.outcome && this.#versionOf(step) !== undefined)) {
       if (!this.#shared.noTopics) await this.#createTopic();
       if (this.#shared.noTopics && topic === "needed")
-        this.#rest = { result: "skipped", reason: this.#shared.noTopics };
+        this.#withoutTopic = { result: "skipped", reason: this.#shared.noTopics };
     }
   }
 
@@ -99,11 +111,13 @@ export class ScenarioRun {
     }
   }
 
-  async run(step: Step): Promise<CheckResult> {
+  async run(usual: Step): Promise<CheckResult> {
+    const step = [usual, ...(usual.alternatives ?? [])].find((one) => this.#versionOf(one) !== undefined) ?? usual;
     const id = `${this.#scenario.id}/${step.name}`;
     const version = this.#versionOf(step);
     if (version === undefined) return { id, ...(step.outcome ?? absent(step)), api: step.api };
-    const verdict = step.outcome ?? this.#rest ?? (await this.#check(id, step, version));
+    const withoutTopic = step.needsNoTopic ? undefined : this.#withoutTopic;
+    const verdict = step.outcome ?? this.#rest ?? withoutTopic ?? (await this.#check(id, step, version));
     if (step.vital && verdict.result !== "pass")
       this.#rest ??= verdict.result === "fail" ? { result: "skipped", reason: `${id} failed` } : verdict;
     return { id, ...(!step.frames && !step.outcome && { api: step.api, version }), ...verdict };
@@ -161,7 +175,8 @@ export class ScenarioRun {
     if (response && errorCodesIn(response).length === 0) noteSuccess(this.traces, step.api, body);
     if (response) Object.assign(this.#state, step.keep?.(response));
     const seen = this.#observe(step, reply, body);
-    const recorded = expectations(id, version, seen.rows);
+    const [recordedId, recordedVersion] = step.recordedAs ?? [id, version];
+    const recorded = expectations(recordedId, recordedVersion, seen.rows);
     // At the level `bytes`, any response is right, even in a version that neither recorded release has.
     const outcomes = [RESPONDED, ...recorded.map(({ rows }) => rows[OUTCOME]!)].map((one) => ({ [OUTCOME]: one }));
     const expected = isBytes ? outcomes : recorded.map(({ rows }) => rows);
@@ -171,18 +186,31 @@ export class ScenarioRun {
       const reason = `the broker stopped responding after ${id}: ${death}`;
       this.#shared.death = new KwireError(reason, { code: "invalid-value", location: endpoint.text });
       seen.rows[OUTCOME] = "no broker";
-      difference = { reason: "the broker stopped responding", field: undefined, byteOffset: undefined, row: OUTCOME };
+      difference = {
+        reason: "the broker stopped responding",
+        field: undefined,
+        byteOffset: undefined,
+        row: OUTCOME,
+        fault: undefined,
+      };
     }
     if (!difference)
       return expected.length > 0
         ? { result: "pass" }
         : { result: "skipped", reason: "no response of Kafka is recorded" };
-    const sent = {
+    // Only the checks with their own frames are about the order of responses.
+    const isUnreadable = difference.fault === "layout" || (difference.fault === "order" && !step.frames);
+    const failure = {
+      ...difference,
+      sent: sentText(requests, step.split),
+      rule: isUnreadable ? BYTES_RULE : ruleOf(this.#scenario.id, step.name),
       address: endpoint.text,
       request: Buffer.concat(requests.map(({ bytes }) => bytes)),
       split: step.split,
+      response: reply.bytes,
+      kafka: recorded[0],
+      rows: seen.rows,
     };
-    const failure = { ...difference, ...sent, response: reply.bytes, kafka: recorded[0], rows: seen.rows };
     const message = reply.frame && { api: reply.frame.api.name, version: reply.frame.version };
     return { result: "fail", reason: difference.reason, failure, ...message };
   }

@@ -59,7 +59,13 @@ export interface Step {
   /** Compares only the fields whose paths match. */
   only?: RegExp;
   /** Ends the check before it starts. */
-  outcome?: { result: "absent" | "skipped"; reason: string };
+  outcome?: { result: "absent" | "skipped"; reason: string; isIntended?: boolean };
+  /** Whether it also runs if the scenario's topic can't be created. */
+  needsNoTopic?: boolean;
+  /** The same check with other APIs, for a broker that lacks this one. The first one that it has runs. */
+  alternatives?: readonly Step[];
+  /** The check and version whose recorded response is right here. Kafka has every API, so no alternative is recorded. */
+  recordedAs?: readonly [id: string, version: number];
 }
 
 /** Steps that run in order. */

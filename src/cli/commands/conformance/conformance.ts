@@ -1,19 +1,26 @@
-import { closeSync, openSync, writeFileSync } from "node:fs";
+import { existsSync, statSync, writeFileSync } from "node:fs";
 import type { Command } from "commander";
-import { readText } from "../../../live/client/index.ts";
-import { recordedExpectations, runConformance } from "../../../live/conformance/index.ts";
+import { KwireError } from "../../../core/error/index.ts";
+import type { Target } from "../../../live/client/index.ts";
+import { type CheckResult, recordedExpectations, runConformance } from "../../../live/conformance/index.ts";
 import { fileError } from "../../io/input.ts";
 import { CHECK_FAILED } from "../../io/report.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { collect, usage } from "../arguments.ts";
 import { addBrokerFlags, type BrokerFlags, givenBrokerFlags } from "../send/broker-flags.ts";
 import { targetOfFlags } from "../send/flag-target.ts";
+import { printChecks } from "./check-list.ts";
+import { ForcedStop, interruptible } from "./interruptible.ts";
 import { junitOf } from "./junit.ts";
-import { jsonOf, matches, outcomeOf } from "./outcome.ts";
+import { type Ending, jsonOf, type Outcome, outcomeOf, type Settings } from "./outcome.ts";
+import { matches, noMatchError, patternsOf, readPatterns, unknownPatterns } from "./patterns.ts";
 import { progressOf } from "./progress.ts";
 import { reportText } from "./report-text.ts";
 
 interface ConformanceFlags extends BrokerFlags {
+  to?: string;
+  list?: boolean;
+  strict?: boolean;
   only?: string[];
   skip?: string[];
   knownFailures?: string;
@@ -34,8 +41,9 @@ Without --write, checks that can change the cluster are skipped. With it, kwire 
 with kwire-conformance-, and removes them. Exit code 3 means that a check failed.
 
 Examples:
+  kwire conformance --list --only manners
   kwire conformance localhost:9092
-  kwire conformance localhost:9092 --write --junit results.xml --known-failures known.txt
+  kwire conformance localhost:9092 --write --strict --junit results.xml --known-failures known.txt
   kwire conformance localhost:9092 --write --only behaviour/idempotence --only 'bytes/*/v0'`;
 
 /** Adds `kwire conformance`. */
@@ -43,7 +51,10 @@ export function addConformance(program: Command, terminal: Terminal): void {
   const command = program
     .command("conformance")
     .description("Check whether a broker under test responds like Kafka.")
-    .argument("[host:port]", "the broker; by default, the first one in --config")
+    .argument("[host:port]", "the broker; the same as --to")
+    .option("--to <host:port,…>", "the broker, or a list to try in turn; by default, those in --config")
+    .option("--list", "print the checks and their rules, without a broker")
+    .option("--strict", "also fail if checks were skipped, for example for lack of a permission")
     .option("--write", "also run the checks that create topics and groups")
     .option("--only <id>", "only this check, or those below it; * is any text; can be repeated", collect)
     .option("--skip <id>", "leave out these checks, in the same form", collect)
@@ -58,57 +69,115 @@ export function addConformance(program: Command, terminal: Terminal): void {
 
 async function conformanceCommand(
   terminal: Terminal,
-  to: string | undefined,
+  argument: string | undefined,
   flags: ConformanceFlags,
   connectionFlags: readonly string[],
 ): Promise<void> {
-  const target = targetOfFlags(to, flags);
-  const known = flags.knownFailures === undefined ? [] : readKnown(flags.knownFailures);
-  const [only, skip] = [flags.only, flags.skip].map((texts) => texts?.flatMap((text) => text.split(",")));
-  // A path that can't be written should fail now, not after the run.
-  if (flags.junit !== undefined) writing(flags.junit, (path) => closeSync(openSync(path, "a")));
-  const interrupt = new AbortController();
-  const stop = (): void => interrupt.abort();
-  process.once("SIGINT", stop).once("SIGTERM", stop);
-  const progress = progressOf(terminal);
-  const report = await runConformance(target, {
-    expectations: await recordedExpectations(),
-    isWanted: (id) => only?.some((pattern) => matches(pattern, id)) ?? true,
-    isBanned: (id) => skip?.some((pattern) => matches(pattern, id)) ?? false,
-    keep: flags.keep,
-    signal: interrupt.signal,
-    onResult: progress.add,
-  }).finally(() => {
-    process.off("SIGINT", stop).off("SIGTERM", stop);
-    progress.end();
-  });
-  const outcome = outcomeOf(report, { address: target.endpoint.text, known, connectionFlags });
-  if (flags.junit !== undefined) writing(flags.junit, (path) => writeFileSync(path, junitOf(outcome)));
-  if (flags.json) await terminal.writeJson(jsonOf(outcome));
-  else await terminal.write(reportText(outcome, terminal.columns));
-  for (const pattern of outcome.fixed) terminal.warn(`${pattern} passes: remove it from ${flags.knownFailures}`);
-  if (report.leftovers.length > 0)
-    terminal.warn(
-      `could not remove ${report.leftovers.length} of the topics and groups that start with ${report.prefix}`,
-    );
-  if (flags.keep && target.write) terminal.note(`Kept the topics and groups that start with ${report.prefix}.`);
-  if (report.error) throw report.error;
-  const unused = only?.find((pattern) => !report.checks.some(({ id }) => matches(pattern, id)));
-  if (unused !== undefined) throw usage("conformance", `--only: no check matches ${JSON.stringify(unused)}`);
-  if (outcome.checks.some(({ result, isKnown }) => result === "fail" && !isKnown)) terminal.exitCode = CHECK_FAILED;
+  if (flags.list) return printChecks(terminal, flags.only && patternsOf(flags.only), flags.json === true);
+  const outcome = await runToAnyEnd(terminal, argument, flags, connectionFlags);
+  const junitError = flags.junit === undefined ? undefined : writeJunit(flags.junit, outcome);
+  const error = outcome.error ?? junitError;
+  if (flags.json) await terminal.writeJson(jsonOf({ ...outcome, error }));
+  else if (outcome.checks.length > 0) await terminal.write(reportText(outcome, terminal.columns));
+  printNotes(terminal, outcome, flags);
+  if (error instanceof ForcedStop) process.kill(process.pid, error.signal);
+  if (error instanceof KwireError && outcome.crashCommand) {
+    const { reason, code, location } = error;
+    throw new KwireError(reason, {
+      code,
+      location,
+      hint: `Restart it, then repeat the request: ${outcome.crashCommand}`,
+    });
+  }
+  if (error) throw error;
+  if (outcome.checks.some(({ isProblem }) => isProblem)) terminal.exitCode = CHECK_FAILED;
 }
 
-function readKnown(path: string): string[] {
-  return readText(path)
-    .split("\n")
-    .map((line) => line.split("#")[0]!.trim())
-    .filter(Boolean);
-}
-
-function writing(path: string, write: (path: string) => void): void {
+/** Never throws: any error is a part of the outcome, with the results before it. */
+async function runToAnyEnd(
+  terminal: Terminal,
+  argument: string | undefined,
+  flags: ConformanceFlags,
+  connectionFlags: readonly string[],
+): Promise<Outcome> {
+  const to = flags.to ?? argument;
+  const settings: Settings = {
+    address: to,
+    known: [],
+    connectionFlags,
+    write: flags.write === true,
+    strict: flags.strict === true,
+  };
+  const checks: CheckResult[] = [];
+  const endedBy = (error: Error): Outcome => outcomeOf({ checks, prefix: undefined, leftovers: [], error }, settings);
+  // If the process is killed, the file mustn't keep the results of an earlier run.
+  const junitError = isReplaceable(flags.junit) && writeJunit(flags.junit, endedBy(new Error("the run didn't finish")));
+  if (junitError) return endedBy(junitError);
   try {
-    write(path);
+    if (argument !== undefined && flags.to !== undefined)
+      throw usage("conformance", "name the broker only once: as an argument, or with --to");
+    const target = targetOfFlags(to, flags);
+    settings.address = target.endpoint.text;
+    if (flags.knownFailures !== undefined) settings.known = readPatterns(flags.knownFailures);
+    for (const pattern of unknownPatterns(settings.known))
+      terminal.warn(`${flags.knownFailures}: no check matches ${JSON.stringify(pattern)}`);
+    return outcomeOf(await runChecks(terminal, target, flags, checks), settings);
   } catch (error) {
-    throw fileError(path, error as Error);
+    return endedBy(error as Error);
+  }
+}
+
+/** @param soFar gets each result as it comes */
+async function runChecks(
+  terminal: Terminal,
+  target: Target,
+  flags: ConformanceFlags,
+  soFar: CheckResult[],
+): Promise<Ending> {
+  const only = flags.only && patternsOf(flags.only);
+  const skip = patternsOf(flags.skip ?? []).filter(Boolean);
+  // With a wrong ID, the check that crashes the broker would run.
+  const [unknown] = unknownPatterns(skip);
+  if (unknown !== undefined) throw noMatchError("--skip", unknown);
+  const progress = progressOf(terminal);
+  const report = await interruptible(async (signal) =>
+    runConformance(target, {
+      expectations: await recordedExpectations(),
+      isWanted: (id) => only?.some((pattern) => matches(pattern, id)) ?? true,
+      isBanned: (id) => skip.some((pattern) => matches(pattern, id)),
+      keep: flags.keep,
+      signal,
+      onResult(result, total) {
+        soFar.push(result);
+        progress.add(result, total);
+      },
+    }),
+  ).finally(progress.end);
+  const unused = only?.find((pattern) => !report.checks.some(({ id }) => matches(pattern, id)));
+  return report.error || unused === undefined ? report : { ...report, error: noMatchError("--only", unused) };
+}
+
+function printNotes(terminal: Terminal, { fixed, leftovers, prefix }: Outcome, flags: ConformanceFlags): void {
+  for (const pattern of fixed) terminal.warn(`${pattern} passes: remove it from ${flags.knownFailures}`);
+  if (leftovers.length > 0)
+    terminal.warn(`could not remove ${leftovers.length} of the topics and groups that start with ${prefix}`);
+  if (prefix && flags.keep && flags.write) terminal.note(`Kept the topics and groups that start with ${prefix}.`);
+}
+
+/** A pipe or a terminal would get two documents. */
+function isReplaceable(path: string | undefined): path is string {
+  if (path === undefined) return false;
+  if (!existsSync(path)) return true;
+  const file = statSync(path);
+  return file.isFile() || file.isDirectory();
+}
+
+/** Returns the error if the file can't be written. */
+function writeJunit(path: string, outcome: Outcome): KwireError | undefined {
+  try {
+    writeFileSync(path, junitOf(outcome));
+    return undefined;
+  } catch (error) {
+    return fileError(path, error as Error);
   }
 }

@@ -7,6 +7,11 @@ import type { Check } from "./outcome.ts";
 const ROWS_AROUND = 4;
 const BYTES_AROUND = 8;
 
+/** Says what was sent, and which rule is broken. */
+export function ruleLine({ sent, rule }: Failure): string {
+  return `Sent ${sent}. ${rule.text}`;
+}
+
 /** Says in one line where a check failed, and why. */
 export function failureLine({ api, version, reason, failure }: Check): string {
   const { byteOffset, field } = failure!;
@@ -27,8 +32,9 @@ function bytesAround({ response, byteOffset }: Failure): string[] {
   return [`${style("gray", `0x${start.toString(16).padStart(4, "0")}`)}  ${cells.join(" ")}`];
 }
 
-function sideBySide({ kafka, rows, row }: Failure, width: number): string[] {
-  if (!kafka) return [];
+function sideBySide({ kafka, rows, row, fault }: Failure, width: number): string[] {
+  // The values of a response to another request mean nothing.
+  if (!kafka || fault === "order") return [];
   const keys = [...new Set([...Object.keys(kafka.rows), ...Object.keys(rows)])];
   const first = Math.max(0, keys.indexOf(row!) - ROWS_AROUND);
   const shown = keys.slice(first, first + 2 * ROWS_AROUND + 1);

@@ -1,13 +1,14 @@
 import { toPrintable } from "../../io/style.ts";
-import { failureDetails, failureLine } from "./failure-text.ts";
+import { failureDetails, failureLine, ruleLine } from "./failure-text.ts";
 import type { Check, Outcome } from "./outcome.ts";
 
-/** Returns the results as JUnit XML. Absent checks and known failures count as skipped. */
-export function junitOf({ address, checks, error }: Outcome): string {
-  const failures = checks.filter(({ result, isKnown }) => result === "fail" && !isKnown).length;
+/** Returns the results as JUnit XML. Absent checks and known failures count as skipped. With `--strict`, skipped checks fail. */
+export function junitOf({ address = "", checks, error, crashCommand }: Outcome): string {
+  const failures = checks.filter(({ isProblem }) => isProblem).length;
   const skipped = checks.filter(({ result }) => result !== "pass").length - failures;
   const cases = checks.map((check) => testCase(check.id, contentOf(check)));
-  if (error) cases.push(testCase("run", `<error message="${escaped(error.message)}"/>`));
+  if (error)
+    cases.push(testCase("run", `<error message="${escaped(error.message)}">${escaped(crashCommand ?? "")}</error>`));
   const counts = `tests="${cases.length}" failures="${failures}" errors="${error ? 1 : 0}" skipped="${skipped}"`;
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',
@@ -22,11 +23,13 @@ function testCase(id: string, content: string): string {
 }
 
 function contentOf(check: Check): string {
-  const { result, reason, failure, isKnown, command } = check;
+  const { result, reason, failure, isProblem, command } = check;
   if (result === "pass") return "";
-  if (!failure || isKnown) return `<skipped message="${escaped(`${failure ? "known failure" : result}: ${reason}`)}"/>`;
-  const details = [...failureDetails(failure, 160), command].join("\n");
-  return `<failure message="${escaped(failureLine(check))}">${escaped(details)}</failure>`;
+  if (!isProblem) return `<skipped message="${escaped(`${failure ? "known failure" : result}: ${reason}`)}"/>`;
+  if (!failure) return `<failure message="${escaped(`skipped with --strict: ${reason}`)}"/>`;
+  const lines = [ruleLine(failure), failureLine(check)];
+  const details = [...lines, ...failureDetails(failure, 160), command].join("\n");
+  return `<failure message="${escaped(lines.join(" "))}">${escaped(details)}</failure>`;
 }
 
 /** XML can't have control characters, U+FFFE or U+FFFF in any form. */

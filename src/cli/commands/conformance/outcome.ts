@@ -1,6 +1,7 @@
 import { toHex } from "../../../core/wire/index.ts";
-import { effectOf, splitRequests } from "../../../live/client/index.ts";
-import type { CheckResult, Failure, Report } from "../../../live/conformance/index.ts";
+import { type CheckResult, CrashError, type Failure, type Report } from "../../../live/conformance/index.ts";
+import { matches } from "./patterns.ts";
+import { checkCommand, sendCommand } from "./repeat-command.ts";
 
 /** Reports have at most this much of a response. */
 const SHOWN_BYTES = 4096;
@@ -9,60 +10,64 @@ const SHOWN_BYTES = 4096;
 export interface Check extends CheckResult {
   /** Whether it is in the file of known failures. */
   isKnown: boolean;
+  /** Whether it makes the command exit with 3. */
+  isProblem: boolean;
   /** Repeats a failed request. */
   command: string | undefined;
+  /** Repeats a failed check. */
+  checkCommand: string | undefined;
+}
+
+/** How a run ended. It may not have started. */
+export interface Ending extends Omit<Report, "error" | "prefix"> {
+  prefix: string | undefined;
+  error: Error | undefined;
+}
+
+/** What the command knows besides the results. */
+export interface Settings {
+  /** Undefined if the flags name no broker. */
+  address: string | undefined;
+  known: readonly string[];
+  connectionFlags: readonly string[];
+  write: boolean;
+  strict: boolean;
 }
 
 /** A report, as all outputs need it. */
-export interface Outcome extends Report {
-  address: string;
+export interface Outcome extends Ending {
+  address: string | undefined;
   checks: Check[];
   /** Known failures whose checks all pass. */
   fixed: string[];
-}
-
-/** Whether an ID is this one or below it. `*` is any text. */
-export function matches(pattern: string, id: string): boolean {
-  const [first, ...others] = `${pattern.replace(/\/$/, "")}/`.toLowerCase().split("*");
-  const text = `${id}/`.toLowerCase();
-  let at = text.startsWith(first!) ? first!.length : -1;
-  for (const part of others) {
-    const found = at < 0 ? -1 : text.indexOf(part, at);
-    at = found < 0 ? -1 : found + part.length;
-  }
-  return at >= 0;
+  /** Repeats the request that crashed the broker, if it wasn't a check's. */
+  crashCommand: string | undefined;
 }
 
 /** Marks the known failures, and adds the commands. */
-export function outcomeOf(
-  report: Report,
-  {
-    address,
-    known,
-    connectionFlags,
-  }: { address: string; known: readonly string[]; connectionFlags: readonly string[] },
-): Outcome {
-  const checks = report.checks.map((check) => ({
-    ...check,
-    isKnown: known.some((pattern) => matches(pattern, check.id)),
-    command: check.failure && commandOf(check.failure, connectionFlags),
-  }));
+export function outcomeOf(ending: Ending, settings: Settings): Outcome {
+  const { address, known, connectionFlags } = settings;
+  const checks = ending.checks.map((check) => checkOf(check, settings));
   const fixed = known.filter((pattern) => {
     const own = checks.filter(({ id }) => matches(pattern, id));
     return own.length > 0 && own.every(({ result }) => result === "pass");
   });
-  return { ...report, address, checks, fixed };
+  const crashCommand = ending.error instanceof CrashError ? sendCommand(ending.error, connectionFlags) : undefined;
+  return { ...ending, address, checks, fixed, crashCommand };
 }
 
-function commandOf({ address, request, split }: Failure, connectionFlags: readonly string[]): string {
-  const words = [
-    ...["kwire", "send", "--to", address, ...connectionFlags],
-    ...(splitRequests(request).some(effectOf) ? ["--write"] : []),
-    ...(split ? ["--split", String(split)] : []),
-    ...["--bytes", toHex(request)],
-  ];
-  // The address can come from the broker.
-  return words.map((word) => (/^[\w./:=-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`)).join(" ");
+function checkOf(check: CheckResult, { address, known, connectionFlags, write, strict }: Settings): Check {
+  const { id, result, failure, isIntended } = check;
+  const isKnown = known.some((pattern) => matches(pattern, id));
+  const isMissed = strict && result === "skipped" && !isIntended;
+  const flags = write ? [...connectionFlags, "--write"] : connectionFlags;
+  return {
+    ...check,
+    isKnown,
+    isProblem: !isKnown && (result === "fail" || isMissed),
+    command: failure && sendCommand(failure, connectionFlags),
+    checkCommand: failure && checkCommand(address!, id, flags),
+  };
 }
 
 /** Counts the checks by their result. */
@@ -73,22 +78,30 @@ export function countsOf(checks: readonly CheckResult[]): Record<CheckResult["re
 }
 
 /** Returns the output of `--json`. */
-export function jsonOf({ address, checks, prefix, leftovers, error }: Outcome): object {
-  const detailsOf = ({ field, byteOffset, kafka, rows, response }: Failure): object => ({
+export function jsonOf({ address, checks, prefix, leftovers, error, crashCommand }: Outcome): object {
+  const detailsOf = ({ sent, rule, field, byteOffset, kafka, rows, response }: Failure): object => ({
+    sent,
+    rule: rule.text,
+    page: rule.page,
     field: field ?? null,
     byteOffset: byteOffset ?? null,
     kafka: kafka ? { release: kafka.release, values: kafka.rows } : null,
     yours: { values: rows, hex: response ? toHex(response.subarray(0, SHOWN_BYTES)) : null },
   });
   return {
-    broker: address,
+    broker: address ?? null,
     counts: countsOf(checks),
     checks: checks.map(({ id, result, api, version, reason, failure, isKnown, command }) => ({
-      ...{ id, result, api, version, reason },
+      id,
+      result,
+      api,
+      version,
+      reason,
       ...(failure && { known: isKnown, ...detailsOf(failure), command }),
     })),
-    prefix,
+    prefix: prefix ?? null,
     leftovers,
     error: error?.message ?? null,
+    command: crashCommand,
   };
 }

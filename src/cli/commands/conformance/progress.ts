@@ -6,7 +6,9 @@ const LINE_EVERY_MS = 5000;
 
 /** Shows how many checks are done. */
 export function progressOf(terminal: Terminal): { add(result: CheckResult, total: number): void; end(): void } {
-  let [done, failed, printed] = [0, 0, Date.now()];
+  let done = 0;
+  let failed = 0;
+  let printed = Date.now();
   return {
     add({ id, result }, total) {
       done++;

@@ -2,10 +2,13 @@ import { counted } from "../../../core/error/index.ts";
 import { oneLine, style } from "../../io/style.ts";
 import { table } from "../../io/table.ts";
 import { prose, wrap } from "../../io/wrap.ts";
-import { failureDetails, failureLine } from "./failure-text.ts";
+import { SERVED_SITE } from "../diagnose/diagnose-text.ts";
+import { failureDetails, failureLine, ruleLine } from "./failure-text.ts";
 import { type Check, countsOf, type Outcome } from "./outcome.ts";
 
 const PIPE_WIDTH = 120;
+/** A longer `kwire send` command is only in the JSON and in the JUnit file. */
+const LONGEST_COMMAND = 160;
 
 /** Returns the report for people: the verdict, each new failure, and the counts. */
 export function reportText({ address, checks, error }: Outcome, columns: number | undefined): string {
@@ -13,23 +16,13 @@ export function reportText({ address, checks, error }: Outcome, columns: number 
   const { pass, fail } = countsOf(checks);
   const failed = checks.filter(({ result, isKnown }) => result === "fail" && !isKnown);
   const known = fail > failed.length ? `, ${counted(fail - failed.length, "known failure")}` : "";
+  const missed = checks.filter(({ result, isProblem }) => result === "skipped" && isProblem).length;
+  const strict = missed > 0 ? style("red", `. --strict fails, because kwire skipped ${counted(missed, "check")}`) : "";
   const verdict =
     failed.length > 0
       ? style("red", `${counted(failed.length, "check")} failed, ${pass} passed${known}`)
-      : style(error ? "yellow" : "green", `${counted(pass, "check")} passed, none failed${known}`);
-  const failures = [...grouped(failed, causeOf).values()].map((same) => {
-    const [first, ...others] = same as [Check, ...Check[]];
-    const also =
-      others.length > 0 ? [wrapped(`  ${prose(`The same in ${others.map(({ id }) => id).join(", ")}`)}`)] : [];
-    return [
-      `${style("red", "FAIL")} ${style("bold", first.id)}`,
-      wrapped(`  ${prose(failureLine(first))}`),
-      ...failureDetails(first.failure!, (columns ?? PIPE_WIDTH) - 2).map((line) => `  ${line}`),
-      // It stays on one line, so that you can copy it.
-      `  ${style("gray", oneLine(first.command!))}`,
-      ...also,
-    ].join("\n");
-  });
+      : style(error || missed > 0 ? "yellow" : "green", `${counted(pass, "check")} passed, none failed${known}`);
+  const failures = [...grouped(failed, causeOf).values()].map((same) => failureText(same, columns));
   const levels = [...grouped(checks, ({ id }) => id.split("/")[0]!)].map(([level, own]) => ({
     level,
     ...countsOf(own),
@@ -40,7 +33,7 @@ export function reportText({ address, checks, error }: Outcome, columns: number 
   );
   const reasons = [...skips].map(([reason, { length }]) => wrapped(prose(`${length} skipped: ${oneLine(reason)}`)));
   const parts = [
-    `${address}: ${error ? "the run ended early. " : ""}${verdict}`,
+    wrapped(prose(`${address}: ${error ? "the run ended early. " : ""}${verdict}${strict}`)),
     ...failures,
     table(levels).trimEnd(),
     reasons.join("\n"),
@@ -48,9 +41,27 @@ export function reportText({ address, checks, error }: Outcome, columns: number 
   return `${parts.filter(Boolean).join("\n\n")}\n`;
 }
 
+/** Checks with the same mistake are printed once. */
+function failureText([first, ...others]: readonly Check[], columns: number | undefined): string {
+  const { id, failure, command, checkCommand } = first!;
+  const paragraph = (text: string): string => wrap(`  ${prose(text)}`, columns);
+  // Commands and links stay on one line, so that you can copy them.
+  const toCopy = (text: string): string => `  ${style("gray", oneLine(text))}`;
+  const lines = [
+    `${style("red", "FAIL")} ${style("bold", id)}`,
+    paragraph(ruleLine(failure!)),
+    paragraph(failureLine(first!)),
+    ...failureDetails(failure!, (columns ?? PIPE_WIDTH) - 2).map((line) => `  ${line}`),
+    toCopy(command!.length <= LONGEST_COMMAND ? command! : checkCommand!),
+    toCopy(`Guide (run kwire serve): ${SERVED_SITE}${failure!.rule.page}`),
+  ];
+  if (others.length > 0) lines.push(paragraph(`The same in ${others.map((other) => other.id).join(", ")}`));
+  return lines.join("\n");
+}
+
 /** One mistake often fails every version of an API. */
 function causeOf({ api, failure, reason }: Check): string {
-  return `${api} ${failure!.field} ${reason}`;
+  return `${api} ${failure!.field} ${reason} ${failure!.rule.text}`;
 }
 
 function grouped(checks: readonly Check[], keyOf: (check: Check) => string): Map<string, Check[]> {

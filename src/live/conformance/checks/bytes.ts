@@ -10,7 +10,7 @@ export function bytesScenario(advertised: ApiVersionsBody): Scenario {
     const api = known.name as ApiName;
     const body = REALISTIC[api];
     const ended = (name: string, result: "absent" | "skipped", reason: string): Step =>
-      step(name, api, () => ({}), { outcome: { result, reason } });
+      step(name, api, () => ({}), { outcome: { result, reason, isIntended: result === "skipped" } });
     const range = advertised.apiKeys.find(({ apiKey }) => apiKey === known.apiKey);
     if (!range) return body ? [ended(api, "absent", `the broker doesn't advertise ${api}`)] : [];
     if (!body) return [ended(api, "skipped", "never sent: it would change brokers, voters, features or credentials")];

@@ -2,6 +2,7 @@ import { apiKeys } from "../../../core/messages/index.ts";
 import { SOFTWARE } from "../../client/index.ts";
 import { type Body, type MakeFrame, type Scenario, type Step, step } from "../scenario.ts";
 import { batchOf, fetchFrom, NO_PARTITION, produce } from "./bodies.ts";
+import { REALISTIC } from "./realistic.ts";
 
 const API_KEY_BYTE = 4;
 const VERSION_BYTE = 6;
@@ -25,13 +26,30 @@ const viaVersions = (name: string, frames: Step["frames"] & {}, more: Partial<St
 const viaMetadata = (name: string, frames: Step["frames"] & {}, more: Partial<Step> = {}): Step =>
   step(name, "Metadata", () => ({ topics: [] }), { frames, only, ...more });
 
+/** The recording of an ApiVersions request that succeeds. */
+const ANSWERED = ["manners/split-frame", 0] as const;
+/** APIs that only read, and that small brokers have. */
+const OTHER_APIS = ["DescribeTopicPartitions", "Fetch", "ListOffsets", "DescribeCluster", "ListGroups"] as const;
+
+/** A check that takes ApiVersions if the broker lacks Metadata. */
+function viaEither(name: string, frames: Step["frames"] & {}): Step {
+  return viaMetadata(name, frames, { alternatives: [viaVersions(name, frames, { recordedAs: ANSWERED })] });
+}
+
+/** A check that needs any API but ApiVersions. */
+function viaAnyOther(name: string, frames: Step["frames"] & {}, more: Partial<Step> = {}): Step {
+  const recordedAs = [`manners/${name}`, 0] as const;
+  const alternatives = OTHER_APIS.map((api) => step(name, api, REALISTIC[api]!, { frames, only, recordedAs, ...more }));
+  return viaMetadata(name, frames, { alternatives, ...more });
+}
+
 /** How a broker treats its connections. */
 export const MANNERS: readonly Scenario[] = [
   {
     id: "manners",
     steps: [
       viaVersions("unknown-api-key", (make) => [withUnknown(API_KEY_BYTE, make())], { isProbe: true }),
-      viaMetadata("version-too-high", (make) => [withUnknown(VERSION_BYTE, make())], { isProbe: true }),
+      viaAnyOther("version-too-high", (make) => [withUnknown(VERSION_BYTE, make())], { isProbe: true }),
       viaVersions("api-versions-fallback", (make) => [tooNew(make)], {
         isProbe: true,
         facts: (response) => ({
@@ -39,16 +57,14 @@ export const MANNERS: readonly Scenario[] = [
         }),
       }),
       viaVersions("api-versions-retry", (make) => [tooNew(make), make()], { isProbe: true }),
-      viaMetadata("no-api-versions-first", (make) => [make()]),
-      viaMetadata("null-client-id", (make) => [make({ header: { clientId: null } })]),
-      viaMetadata("empty-client-id", (make) => [make({ header: { clientId: "" } })]),
-      viaMetadata("long-client-id", (make) => [make({ header: { clientId: "é".repeat(200) } })]),
+      viaAnyOther("no-api-versions-first", (make) => [make()]),
+      viaEither("null-client-id", (make) => [make({ header: { clientId: null } })]),
+      viaEither("empty-client-id", (make) => [make({ header: { clientId: "" } })]),
+      viaEither("long-client-id", (make) => [make({ header: { clientId: "é".repeat(200) } })]),
       viaVersions("any-correlation-id", (make) =>
         [2 ** 31 - 1, -(2 ** 31), 0, -1].map((correlationId) => make({ header: { correlationId } })),
       ),
-      viaMetadata("pipelining", (make) =>
-        Array.from({ length: 20 }, (_, i) => (i % 2 ? make() : versionsRequest(make))),
-      ),
+      viaEither("pipelining", (make) => Array.from({ length: 20 }, (_, i) => (i % 2 ? make() : versionsRequest(make)))),
       viaVersions("split-frame", (make) => [make()], { split: 1 }),
       viaVersions("split-across-frames", (make) => [make(), make(), make()], { split: 13 }),
       viaVersions("unknown-tag-in-header", (make) => [make({ header: { unknownTaggedFields } })], {
@@ -58,6 +74,13 @@ export const MANNERS: readonly Scenario[] = [
       viaMetadata("unknown-tag-in-body", (make) => [make({ body: { topics: [], unknownTaggedFields } })], {
         versions: [9],
         isProbe: true,
+        alternatives: [
+          viaVersions("unknown-tag-in-body", (make) => [make({ body: { ...SOFTWARE, unknownTaggedFields } })], {
+            versions: [3],
+            isProbe: true,
+            recordedAs: ANSWERED,
+          }),
+        ],
       }),
     ],
   },

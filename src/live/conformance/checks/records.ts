@@ -5,6 +5,7 @@ import { type Scenario, type State, type Step, step } from "../scenario.ts";
 import { batchOf, fetchFrom, listOffsets, missingOf, NO_PARTITION, produce, timeoutMs } from "./bodies.ts";
 
 const vital = true;
+const needsNoTopic = true;
 const [LATEST, EARLIEST, MAX_TIMESTAMP] = [-1, -2, -3];
 
 /** Null and empty keys and values, and headers. */
@@ -68,9 +69,12 @@ export const RECORDS: readonly Scenario[] = [
       step("nothing-stored", "ListOffsets", (s) => listOffsets(s, LATEST)),
       step("fetch-unknown-partition", "Fetch", (s) => fetchFrom(s, 0, {}, { partition: NO_PARTITION })),
       step("offset-of-unknown-partition", "ListOffsets", (s) => listOffsets(s, LATEST, {}, NO_PARTITION)),
-      step("fetch-unknown-topic", "Fetch", (s) => fetchFrom(missingOf(s), 0), { versions: [4, 12] }),
-      step("fetch-unknown-topic-id", "Fetch", (s) => fetchFrom(missingOf(s), 0), { versions: [13] }),
-      step("produce-unknown-topic", "Produce", (s) => produce(missingOf(s), batchOf(s, ["a"])), { versions: [3, 12] }),
+      step("fetch-unknown-topic", "Fetch", (s) => fetchFrom(missingOf(s), 0), { versions: [4, 12], needsNoTopic }),
+      step("fetch-unknown-topic-id", "Fetch", (s) => fetchFrom(missingOf(s), 0), { versions: [13], needsNoTopic }),
+      step("produce-unknown-topic", "Produce", (s) => produce(missingOf(s), batchOf(s, ["a"])), {
+        versions: [3, 12],
+        needsNoTopic,
+      }),
     ],
   },
   ...COMPRESSION_TYPES.map((compression): Scenario => {

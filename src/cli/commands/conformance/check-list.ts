@@ -1,0 +1,21 @@
+import { type ListedCheck, listChecks } from "../../../live/conformance/index.ts";
+import type { Terminal } from "../../io/terminal.ts";
+import { prose } from "../../io/wrap.ts";
+import { matches, noMatchError } from "./patterns.ts";
+
+/** Prints the checks that match, each with its rule. */
+export function printChecks(terminal: Terminal, only: readonly string[] | undefined, isJson: boolean): Promise<void> {
+  const all = listChecks();
+  const unused = only?.find((pattern) => !all.some(({ id }) => matches(pattern, id)));
+  if (unused !== undefined) throw noMatchError("--only", unused);
+  const checks = all.filter(({ id }) => only?.some((pattern) => matches(pattern, id)) ?? true);
+  if (isJson) return terminal.writeJson(checks.map(({ id, rule }) => ({ id, rule: rule.text, page: rule.page })));
+  // A pipe gets one line for each check, so that grep finds whole ones.
+  const lines = terminal.columns ? checks.map(withRuleBelow) : checks.map(({ id, rule }) => `${id}  ${rule.text}\n`);
+  return terminal.print(lines.join(""));
+}
+
+/** Checks in a row with the same rule have it once, below the last one. */
+function withRuleBelow({ id, rule }: ListedCheck, i: number, all: readonly ListedCheck[]): string {
+  return all[i + 1]?.rule.text === rule.text ? `${id}\n` : `${id}\n  ${prose(rule.text)}\n`;
+}

@@ -1,0 +1,39 @@
+import { defaultCatalog } from "../../../core/catalog/index.ts";
+import type { ApiVersionsBody } from "../../client/index.ts";
+import type { Scenario } from "../scenario.ts";
+import { ADMIN } from "./admin.ts";
+import { bytesScenario } from "./bytes.ts";
+import { GROUPS } from "./groups.ts";
+import { MANNERS } from "./manners.ts";
+import { PRODUCERS } from "./producers.ts";
+import { RECORDS } from "./records.ts";
+import { type Rule, ruleOf } from "./rules.ts";
+
+/** A check, without a broker to run it on. */
+export interface ListedCheck {
+  id: string;
+  rule: Rule;
+}
+
+/** Returns the scenarios for a broker, in the order in which they run. */
+export function scenariosFor(advertised: ApiVersionsBody): Scenario[] {
+  return [bytesScenario(advertised), ...MANNERS, ...RECORDS, ...PRODUCERS, ...GROUPS, ...ADMIN];
+}
+
+/** Returns the checks for a broker that has every version of every API. */
+export function listChecks(): ListedCheck[] {
+  const catalog = defaultCatalog();
+  const apiKeys = catalog.apis.map(({ apiKey, request }) => ({
+    apiKey,
+    minVersion: 0,
+    maxVersion: catalog.newestVersion(request.name),
+  }));
+  return scenariosFor({ errorCode: 0, apiKeys }).flatMap(({ id, steps }) =>
+    steps
+      .filter(({ background }) => !background)
+      .map(({ name, outcome }) => {
+        const rule = ruleOf(id, name);
+        return { id: `${id}/${name}`, rule: outcome ? { ...rule, text: outcome.reason } : rule };
+      }),
+  );
+}
