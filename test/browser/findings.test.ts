@@ -21,6 +21,15 @@ function shows(page: Page, selector: string, text: string | RegExp): Promise<voi
   return expect.poll(() => page.textContent(selector), { timeout: 20_000 }).toMatch(text);
 }
 
+test("a button copies a whole command", async () => {
+  const page = await open("troubleshoot/unknown-topic/", { permissions: ["clipboard-read", "clipboard-write"] });
+  await page.click(".command button");
+  await shows(page, ".command button", "Copied");
+  expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(
+    "kafka-topics.sh --bootstrap-server HOST:PORT --list",
+  );
+});
+
 test("a capture opens at the evidence, and a point leads to the bytes of its value", async () => {
   const page = await open("troubleshoot/open-transaction/", { viewport: { width: 1440, height: 900 } });
   await page.click("text=Open the capture in the workbench");

@@ -19,7 +19,7 @@ test("the page has each finding with its picture and its link, and loads nothing
   const html = await pageOf(read("duplicates-java"));
   expect(html.match(/(?<=<h2>)[^<]*/g)).toEqual([
     "support wrote 10 records to refunds more than once",
-    "Broker 127.0.0.1:21480 responded to nobody for 5.3 s",
+    "Broker 127.0.0.1:21480 stopped responding for 5.3 s",
     "Not checked",
   ]);
   expect(html).toContain("<title>offset 88, exchange 101</title>");

@@ -146,7 +146,7 @@ describe("the command", () => {
     const json = JSON.parse((await kwire(["diagnose", "-", "--json"], read("throttled-java.pcap.gz"))).stdout);
     expect([Object.keys(json), Object.keys(json.findings[0])]).toEqual([
       ["findings", "notChecked"],
-      ["id", "severity", "subjects", "summary", "details", "fix", "evidence"],
+      ["id", "severity", "subjects", "summary", "details", "fix", "commands", "evidence"],
     ]);
   });
 });

@@ -14,6 +14,7 @@ import { summaryOf } from "../lib/library/export-html.ts";
 import { types } from "../lib/types.ts";
 import { type ManualPage, manual } from "../manual/pages.ts";
 import { incidents } from "../troubleshoot/incidents.ts";
+import { searchedText } from "../troubleshoot/settings.ts";
 import type { Entry } from "./entry.ts";
 
 const MAX_ABOUT = 90;
@@ -85,7 +86,7 @@ export const searchEntries: readonly Entry[] = [
       fact: "",
       url: `troubleshoot/${id}/`,
       aliases: [id, ...aliases],
-      words: [...logs.map(([, line]) => line), codeIn([lead, symptom, ...fixes].join(" "))].join(" "),
+      words: [...logs.map(([, line]) => line), codeIn([lead, symptom, ...fixes.map(searchedText)].join(" "))].join(" "),
     }),
   ),
   ...kips.map(

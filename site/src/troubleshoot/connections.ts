@@ -1,3 +1,4 @@
+import { command } from "kafka-wire/internal/diagnosis";
 import type { Incident } from "./incident.ts";
 
 /** Incidents that keep a client from using a broker at all. */
@@ -23,8 +24,10 @@ export const CONNECTION_INCIDENTS: readonly Incident[] = [
       },
     ],
     fixes: [
-      "Set `advertised.listeners` on the broker to a host and port that the client can reach.",
-      "If clients are in two networks, such as inside and outside Docker, give each network its own listener.",
+      { text: "Set `advertised.listeners` on the broker to a host and port that the client can reach." },
+      {
+        text: "If clients are in two networks, such as inside and outside Docker, give each network its own listener.",
+      },
     ],
     normal: "The bootstrap address often differs from the advertised one. That is fine if the client can reach both.",
   },
@@ -51,8 +54,13 @@ export const CONNECTION_INCIDENTS: readonly Incident[] = [
       },
     ],
     fixes: [
-      "Set `security.protocol` in the client to the protocol of the listener: `PLAINTEXT`, `SSL`, `SASL_PLAINTEXT` or `SASL_SSL`.",
-      "Or use the port of the other listener. `listener.security.protocol.map` on the broker says which has TLS.",
+      {
+        text: "Turn TLS on or off in the client, as the listener expects. These settings turn it on. With a login, the protocol is `SASL_SSL` instead of `SSL`.",
+        setting: "security.protocol",
+      },
+      {
+        text: "Or use the port of the other listener. `listener.security.protocol.map` on the broker says which has TLS.",
+      },
     ],
     normal:
       "A health check may connect and send nothing. If the handshake completes, both sides use TLS: [read it with a key log](docs/tls/).",
@@ -78,8 +86,9 @@ export const CONNECTION_INCIDENTS: readonly Incident[] = [
       },
     ],
     fixes: [
-      "Correct the user and the password: `sasl.jaas.config` in Java, `sasl.username` and `sasl.password` in librdkafka.",
-      "Check `sasl.mechanism`. A user for SCRAM-SHA-256 doesn't exist for SCRAM-SHA-512.",
+      { text: "Correct the user and the password. These examples are for PLAIN.", setting: "sasl.jaas.config" },
+      { text: "Check the mechanism. Each SCRAM mechanism has its own credentials." },
+      { text: "OAUTHBEARER has a token instead of a password. Check its expiry, issuer, audience and scope." },
     ],
     normal:
       "SCRAM always needs two SaslAuthenticate requests. The guide on [authentication](guides/authentication/) shows both.",
@@ -103,15 +112,28 @@ export const CONNECTION_INCIDENTS: readonly Incident[] = [
       },
     ],
     fixes: [
-      "For a producer, run `kafka-acls.sh --add --allow-principal User:NAME --producer --topic TOPIC`.",
-      "For a consumer, use `--consumer --topic TOPIC --group GROUP`. Transactions also need `--transactional-id`.",
+      {
+        text: "A producer needs Write on the topic. `admin.properties` has the login of a user who may change ACLs.",
+        commands: [command("allowTopic", { isSecured: true, operation: "Write" })],
+      },
+      {
+        text: "A consumer needs Read on the topic and on its group.",
+        commands: [
+          command("allowTopic", { isSecured: true, operation: "Read" }),
+          command("allowGroup", { isSecured: true, operation: "Read" }),
+        ],
+      },
+      {
+        text: "Transactions also need Write on the transactional ID.",
+        commands: [command("allowTransactionalId", { isSecured: true, operation: "Write" })],
+      },
     ],
-    normal: "Admin tools try what they may describe or list, and hide the rest.",
+    normal: "Admin tools often get this error while they check their permissions.",
   },
   {
     id: "unknown-topic",
     title: "A topic doesn't exist",
-    lead: "A client waits for a topic that the cluster doesn't have. The error can be retried, so a wrong name looks like a timeout.",
+    lead: "A client waits for a topic that the cluster doesn't have. Clients keep retrying, so you only see a timeout.",
     aliases: ["topic not found", "not present in metadata"],
     logs: [
       ["Java", "Topic user-event not present in metadata after 60000 ms."],
@@ -129,14 +151,17 @@ export const CONNECTION_INCIDENTS: readonly Incident[] = [
       },
     ],
     fixes: [
-      "Compare the name with `kafka-topics.sh --list`, and check that the client uses the right cluster.",
-      "If the name is right, run `kafka-topics.sh --create --topic TOPIC`.",
+      {
+        text: "Compare the name with the list of topics, and check that the client uses the right cluster.",
+        commands: [command("listTopics", {})],
+      },
+      { text: "If the name is right, create the topic.", commands: [command("createTopic", {})] },
     ],
     normal: "A topic that is created on first use gives the same error for a moment.",
   },
   {
     id: "broker-stalled",
-    title: "A broker responds to nobody",
+    title: "A broker stops responding",
     lead: "All clients of one broker time out at the same moment. Then the responses arrive together, and everything works again.",
     aliases: ["gc pause", "slow broker", "latency spike", "broker hangs"],
     logs: [["Java", "Disconnecting from node 1 due to request timeout."]],
@@ -153,8 +178,10 @@ export const CONNECTION_INCIDENTS: readonly Incident[] = [
       },
     ],
     fixes: [
-      "Look for a pause at that time in the broker's GC log. Then check its disk, its swap and the CPU limit of its container.",
-      "To rule out the network, capture on the broker's host.",
+      {
+        text: "Look for a pause at that time in the broker's GC log. Then check its disk, its swap and the CPU limit of its container.",
+      },
+      { text: "To rule out the network, capture on the broker's host." },
     ],
     normal:
       "Fetch waits for records up to `maxWaitMs`, and JoinGroup waits for the other members. Produce with acks=0 gets no response.",

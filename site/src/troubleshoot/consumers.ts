@@ -1,11 +1,13 @@
+import { command } from "kafka-wire/internal/diagnosis";
 import type { Incident } from "./incident.ts";
+import { example } from "./settings.ts";
 
 /** Incidents of clients that read. */
 export const CONSUMER_INCIDENTS: readonly Incident[] = [
   {
     id: "rebalance-storm",
     title: "A group keeps rebalancing",
-    lead: "One member keeps leaving and joining, and all others have to rebalance each time. It usually takes too long between two polls.",
+    lead: "One member keeps leaving and joining, and all others have to rebalance each time. It usually waits too long between polls.",
     aliases: ["rebalance storm", "rebalance loop", "poll timeout"],
     logs: [
       ["Java", "Consumer poll timeout has expired."],
@@ -25,9 +27,13 @@ export const CONSUMER_INCIDENTS: readonly Incident[] = [
       },
     ],
     fixes: [
-      "Raise `max.poll.interval.ms` or lower `max.poll.records` in that member.",
-      "In kafkajs, raise `sessionTimeout`, or call `heartbeat()` while you handle a record.",
-      "If the member restarts each time, find out why it crashes or closes its consumer.",
+      { text: "Give that member more time between polls.", setting: "max.poll.interval.ms" },
+      { text: "Or let it take fewer records from each poll.", setting: "max.poll.records" },
+      {
+        text: "If the broker removes the member, raise its session timeout. In kafkajs, you can also call `heartbeat()` while you handle a record.",
+        setting: "session.timeout.ms",
+      },
+      { text: "If the member restarts each time, find out why it crashes or closes its consumer." },
     ],
     normal:
       "A group rebalances when a member starts or stops. See the guide on [consumer groups](guides/consumer-groups/).",
@@ -38,8 +44,7 @@ export const CONSUMER_INCIDENTS: readonly Incident[] = [
     lead: "Records arrive faster than the group handles them. Its offsets advance, but their distance from the end keeps growing.",
     aliases: ["consumer lag", "lag", "slow consumer"],
     logs: [],
-    symptom:
-      "Clients log nothing. The column `LAG` of `kafka-consumer-groups.sh --describe` grows, and results come later and later.",
+    symptom: "Clients log nothing. The lag of the group grows, and results come later and later.",
     capture: "consumer-lag-franz",
     proofs: [
       {
@@ -51,8 +56,11 @@ export const CONSUMER_INCIDENTS: readonly Incident[] = [
       },
     ],
     fixes: [
-      "Handle records faster, for example with one database write for many records.",
-      "Add consumers. Each needs a partition of its own, so you may have to add partitions too.",
+      { text: "Find the partitions that fall behind, in the column `LAG`.", commands: [command("describeGroup", {})] },
+      { text: "Handle records faster, for example with one database write for many records." },
+      {
+        text: "Add consumers. Each needs its own partition. If you add partitions, keys move to other partitions, and their records can get out of order.",
+      },
     ],
     normal: "A large lag that shrinks is a consumer that catches up. Automatic commits trail by up to 5 s.",
   },
@@ -74,8 +82,11 @@ export const CONSUMER_INCIDENTS: readonly Incident[] = [
       },
     ],
     fixes: [
-      "Limit the retries. Then skip the record, or write it to a dead-letter topic.",
-      "To skip it now, stop the group and run `kafka-consumer-groups.sh --reset-offsets --topic TOPIC:PARTITION --to-offset NEXT --execute`.",
+      { text: "Limit the retries. Then skip the record, or write it to a dead-letter topic." },
+      {
+        text: "To skip it now, stop all members of the group. Then move the group to the offset after the record.",
+        commands: [command("moveOffset", {})],
+      },
     ],
     normal: "An idle consumer repeats its offset too, but gets no records.",
   },
@@ -97,8 +108,15 @@ export const CONSUMER_INCIDENTS: readonly Incident[] = [
       },
     ],
     fixes: [
-      "Commit or abort on every path of your code, also after an error. `kafka-transactions.sh describe-producers` names the producer.",
-      "Lower `transaction.timeout.ms`, so that the broker aborts such a transaction sooner.",
+      {
+        text: "Find the producer. The first command shows the producer ID of each open transaction. The second shows the transactional ID for that number.",
+        commands: [command("listProducers", {}), command("listTransactions", {})],
+      },
+      { text: "Commit or abort on every path of your code, also after an error." },
+      {
+        text: "Lower the transaction timeout, so that the broker aborts such a transaction sooner.",
+        setting: "transaction.timeout.ms",
+      },
     ],
     normal: "The two offsets differ for a moment in every [transaction](guides/transactions/).",
   },
@@ -130,8 +148,14 @@ export const CONSUMER_INCIDENTS: readonly Incident[] = [
       },
     ],
     fixes: [
-      "Raise `retention.ms` and `retention.bytes` of the topic, so that records outlast the consumer's longest pause.",
-      "Choose `auto.offset.reset` on purpose. `earliest` loses the fewest records. With `none`, the Java client throws an exception.",
+      {
+        text: "Keep records for longer than the consumer's longest pause. This command sets 14 days. `retention.bytes` can still delete them sooner.",
+        commands: [command("setTopicSetting", example("retention.ms"))],
+      },
+      {
+        text: "Choose where the consumer restarts. With the start of the partition, it loses the fewest records.",
+        setting: "auto.offset.reset",
+      },
     ],
     normal: "A new group has no committed offset. It asks ListOffsets where to start, without this error.",
   },

@@ -1,3 +1,5 @@
+import type { ClientSettingName } from "kafka-wire/internal/diagnosis";
+
 /** A page under "Troubleshoot". Its texts have the same marks as those of a guide. */
 export interface Incident {
   /** The ID of its check in `kwire diagnose`. */
@@ -13,9 +15,17 @@ export interface Incident {
   /** A recording of a real broker in `test/diagnosis/data/`, without its extension. */
   capture: string;
   proofs: readonly Proof[];
-  fixes: readonly string[];
+  fixes: readonly Fix[];
   /** Healthy traffic that looks alike. */
   normal: string;
+}
+
+/** One thing to do. */
+export interface Fix {
+  text: string;
+  /** A client setting, which the page shows for each library. */
+  setting?: ClientSettingName;
+  commands?: readonly string[];
 }
 
 /** A message of the capture that shows the incident. */

@@ -1,4 +1,6 @@
+import { command } from "kafka-wire/internal/diagnosis";
 import type { Incident } from "./incident.ts";
+import { example } from "./settings.ts";
 
 /** Incidents of clients that write. */
 export const PRODUCER_INCIDENTS: readonly Incident[] = [
@@ -20,8 +22,15 @@ export const PRODUCER_INCIDENTS: readonly Incident[] = [
       },
     ],
     fixes: [
-      "Find the quota with `kafka-configs.sh --describe --entity-type clients`, or `users`. Raise `producer_byte_rate` or `consumer_byte_rate`.",
-      "Or send less. Quotas count compressed bytes, so `compression.type` helps.",
+      {
+        text: "Find the quota. It belongs to a client ID or to a user.",
+        commands: [command("listClientQuotas", {}), command("listUserQuotas", {})],
+      },
+      {
+        text: "Raise it. This command allows 10 MiB a second on each broker. For a consumer, use `consumer_byte_rate`.",
+        commands: [command("setClientQuota", example("producer_byte_rate"))],
+      },
+      { text: "Or send less. Quotas count compressed bytes, so compression helps." },
     ],
     normal: "One short pause after a burst is what quotas are for.",
   },
@@ -43,8 +52,10 @@ export const PRODUCER_INCIDENTS: readonly Incident[] = [
       },
     ],
     fixes: [
-      "Don't wait for each record. Use a callback, and flush at the end. In kafkajs, pass many messages to one `send()`.",
-      "Raise `linger.ms`, so that the client waits for more records.",
+      {
+        text: "Don't wait for each record. Use a callback, and flush at the end. In kafkajs and platformatic, pass many messages to one `send()`.",
+      },
+      { text: "Let the client wait for more records.", setting: "linger.ms" },
     ],
     normal: "A producer with a record every few seconds has nothing to batch.",
   },
@@ -66,8 +77,8 @@ export const PRODUCER_INCIDENTS: readonly Incident[] = [
       },
     ],
     fixes: [
-      "Create one producer when the application starts, and share it between threads.",
-      "In a serverless function, create it outside the handler.",
+      { text: "Create one producer when the application starts, and share it between threads." },
+      { text: "In a serverless function, create it outside the handler." },
     ],
     normal: "One client has a few connections to each broker. Command-line tools connect once for each run.",
   },
@@ -90,8 +101,12 @@ export const PRODUCER_INCIDENTS: readonly Incident[] = [
       },
     ],
     fixes: [
-      "Raise `max.message.bytes` of the topic, and `max.request.size` of the producer.",
-      "Or compress the records, or store large values elsewhere and send a reference.",
+      {
+        text: "Raise the topic's limit. This command allows 2 MiB. If the error is RECORD_LIST_TOO_LARGE, the limit is `segment.bytes` instead.",
+        commands: [command("setTopicSetting", example("max.message.bytes"))],
+      },
+      { text: "Raise the producer's own limit too.", setting: "max.request.size" },
+      { text: "Or compress the records, or store large values elsewhere and send a reference." },
     ],
     normal: "The Java client splits a batch of several records after this error, and sends the parts.",
   },
@@ -125,8 +140,13 @@ export const PRODUCER_INCIDENTS: readonly Incident[] = [
       },
     ],
     fixes: [
-      "Start the missing broker, or find out why it falls behind. `kafka-topics.sh --describe --under-min-isr-partitions` lists the partitions.",
-      "Keep the replication factor above `min.insync.replicas`, such as 3 and 2. Then one broker can restart.",
+      {
+        text: "List the partitions. Then start the missing broker, or find out why it falls behind.",
+        commands: [command("listUnderMinIsr", {})],
+      },
+      {
+        text: "Keep one more replica than writes need, so that a broker can restart. For example, use 3 replicas and `min.insync.replicas=2`.",
+      },
     ],
     normal: "A few of these errors can occur in a rolling restart. Retries bridge them.",
   },
@@ -158,8 +178,13 @@ export const PRODUCER_INCIDENTS: readonly Incident[] = [
       },
     ],
     fixes: [
-      "Give each instance its own `transactional.id`, which stays the same after a restart.",
-      "If there is only one instance, its transaction timed out. Commit sooner, or raise `transaction.timeout.ms`.",
+      {
+        text: "Give each instance its own transactional ID, which stays the same after a restart.",
+        setting: "transactional.id",
+      },
+      {
+        text: "If there is only one instance, its transaction timed out. Commit sooner, or raise the [transaction timeout](troubleshoot/open-transaction/#fix), up to the broker's `transaction.max.timeout.ms`.",
+      },
     ],
     normal:
       "A clean restart raises the epoch too, and so does every commit with EndTxn v5. See the guide on [transactions](guides/transactions/).",
@@ -183,8 +208,13 @@ export const PRODUCER_INCIDENTS: readonly Incident[] = [
       },
     ],
     fixes: [
-      "Set `enable.idempotence=true`. It needs `acks=all`. It's the default in Java since 3.0, but not in librdkafka or kafkajs.",
-      "Find the cause of the timeout too. In this capture, [the broker stalled](troubleshoot/broker-stalled/).",
+      {
+        text: "Turn idempotence on, with the settings that it needs. It's the default in franz-go, and in Java since 3.0.1 and 3.1.1. Java silently turns it off if you set `acks=1`.",
+        setting: "enable.idempotence",
+      },
+      {
+        text: "Find the cause of the timeout too. In this capture, [the broker stalled](troubleshoot/broker-stalled/).",
+      },
     ],
     normal:
       "An idempotent producer retries too, and gets the offset of its first try. A consumer that restarts reads records again, at the same offsets.",

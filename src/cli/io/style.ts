@@ -22,6 +22,9 @@ const MARK = `\u001b${Math.random().toString(36).slice(2)}`;
 /** Marks where a paragraph begins. As a style, it selects the default font, so it is never visible. */
 export const PROSE: string = `${MARK}[10m`;
 
+/** Marks a line that is never wrapped, such as a command. It is as invisible as {@link PROSE}. */
+export const UNBROKEN: string = `${MARK}[010m`;
+
 /** Marks text with a style. {@link toPrintable} makes it a colour, or drops it. */
 export function style(format: Style, text: string): string {
   const [on, off] = inspect.colors[format]!;

@@ -1,4 +1,4 @@
-import { PROSE, style, toPrintable } from "./style.ts";
+import { PROSE, style, toPrintable, UNBROKEN } from "./style.ts";
 import { widest } from "./table.ts";
 
 /** Longer lines of prose are hard to read, also in a wide terminal or a file. */
@@ -21,8 +21,9 @@ export function prose(text: string): string {
  * @param columns width of the terminal. Without it, only prose is wrapped, so that grep finds whole rows
  */
 export function wrap(text: string, columns: number | undefined): string {
-  if (!columns && !text.includes(PROSE)) return text;
+  if (!columns && !text.includes(PROSE) && !text.includes(UNBROKEN)) return text;
   const wrapped = text.split("\n").map((line) => {
+    if (line.includes(UNBROKEN)) return line.replace(UNBROKEN, "");
     const width = line.includes(PROSE) ? Math.min(columns || PROSE_COLUMNS, PROSE_COLUMNS) : columns;
     return width && widthOf(line) > width ? wrapLine(line, width) : line;
   });

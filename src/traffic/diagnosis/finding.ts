@@ -12,12 +12,15 @@ export interface Finding {
   /** What the traffic shows, and what followed from it. */
   details: string[];
   fix: string;
+  /** Commands for Kafka's tools that belong to the fix, for a POSIX shell. Replace the words in capitals. */
+  commands?: string[];
   /** Numbers of exchanges. Empty if the evidence isn't a Kafka message, as with a TLS handshake. */
   evidence: number[];
 }
 
 /** A finding with what the workbench shows of it. */
 export interface ShownFinding extends Finding {
+  commands: string[];
   picture: Picture;
   /** The keys of the fields that prove it in the evidence, the likeliest first. */
   fields: string[];
@@ -29,6 +32,7 @@ export interface ShownFinding extends Finding {
 export interface Description extends Pick<ShownFinding, "summary" | "fix" | "evidence" | "picture"> {
   /** A problem by default. */
   isNote?: boolean;
+  commands?: (string | undefined | false)[];
   subjects: (string | undefined | false)[];
   details: (string | undefined | false)[];
   /** By default, those of the picture's first line. */
@@ -47,7 +51,7 @@ export interface Check<Facts = unknown> {
   /** The errors that this check accounts for. */
   explains?: RegExp;
   find(model: Model): Iterable<Facts>;
-  describe(facts: Facts): Description;
+  describe(facts: Facts, model: Model): Description;
 }
 
 /** Groups items by a key. `Map.groupBy` needs Node 21. */

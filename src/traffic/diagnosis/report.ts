@@ -34,7 +34,7 @@ export function reportOf(model: Model, notRead: readonly Blindspot[] = []): Repo
     const all = [...check.find(model)];
     if (all.length > MAX_FINDINGS_EACH)
       notChecked.push(`${amount(all.length - MAX_FINDINGS_EACH)} more cases of ${check.id} aren't listed.`);
-    return all.slice(0, MAX_FINDINGS_EACH).map((facts) => ({ check, ...check.describe(facts) }));
+    return all.slice(0, MAX_FINDINGS_EACH).map((facts) => ({ check, ...check.describe(facts, model) }));
   });
   const findings = underTheirCauses(found)
     .map((one) => toFinding(one, model))
@@ -65,7 +65,7 @@ function underTheirCauses(found: readonly Found[]): Found[] {
 }
 
 function toFinding(found: Found, { injected }: Model): ShownFinding {
-  const { check, isNote, subjects, summary, details, fix, evidence, picture, fields, page } = found;
+  const { check, isNote, subjects, summary, details, fix, commands = [], evidence, picture, fields, page } = found;
   const present = <Item>(items: (Item | false | undefined)[]): Item[] => [...new Set(items.filter(Boolean) as Item[])];
   const rule = present(evidence)
     .map((number) => injected.get(number))
@@ -77,6 +77,7 @@ function toFinding(found: Found, { injected }: Model): ShownFinding {
     summary,
     details: present([...details, rule !== undefined && `kwire tap injected a fault here: ${rule}`]),
     fix,
+    commands: present(commands),
     evidence: present(evidence).slice(0, MAX_EVIDENCE),
     picture,
     fields: fields ?? picture.lines[0]?.fields ?? [],
@@ -110,5 +111,5 @@ function* missingIn({ exchanges, start, end, consumers, producers, groups, overf
   if (consumers.all.size === 0) yield "Lag, offsets and open transactions: the capture has no consumer.";
   else if (groups.all.size === 0)
     yield "Rebalances and commits: the capture has no traffic with a group's coordinator.";
-  else if (end - start < REBALANCE_SECONDS) yield "Rare rebalances: with default timeouts, two rounds take 10 minutes.";
+  else if (end - start < REBALANCE_SECONDS) yield "Record 10 minutes to find slow rebalance loops.";
 }

@@ -1,63 +1,12 @@
 import { grouped } from "../../core/error/index.ts";
-import type { Client, Library } from "./model/clients.ts";
+import type { Client } from "./model/clients.ts";
 import type { Failure } from "./model/failures.ts";
 
-/** The Java client's settings, and what other libraries call them. */
-const SETTINGS = {
-  "security.protocol": { kafkajs: "ssl", "franz-go": "DialTLSConfig", sarama: "Net.TLS.Enable", platformatic: "tls" },
-  "sasl.jaas.config": {
-    librdkafka: "sasl.username and sasl.password",
-    python: "sasl_plain_username and sasl_plain_password",
-    kafkajs: "sasl",
-    "franz-go": "SASL",
-    sarama: "Net.SASL",
-    platformatic: "sasl",
-  },
-  "sasl.mechanism": { "franz-go": "SASL", sarama: "Net.SASL.Mechanism" },
-  "max.poll.interval.ms": {
-    kafkajs: "rebalanceTimeout",
-    "franz-go": "RebalanceTimeout",
-    sarama: "Consumer.Group.Rebalance.Timeout",
-    platformatic: "rebalanceTimeout",
-  },
-  "session.timeout.ms": {
-    kafkajs: "sessionTimeout",
-    "franz-go": "SessionTimeout",
-    sarama: "Consumer.Group.Session.Timeout",
-    platformatic: "sessionTimeout",
-  },
-  "linger.ms": { "franz-go": "ProducerLinger", sarama: "Producer.Flush.Frequency" },
-  "transactional.id": {
-    kafkajs: "transactionalId",
-    "franz-go": "TransactionalID",
-    sarama: "Producer.Transaction.ID",
-    platformatic: "transactionalId",
-  },
-  "transaction.timeout.ms": {
-    kafkajs: "transactionTimeout",
-    "franz-go": "TransactionTimeout",
-    sarama: "Producer.Transaction.Timeout",
-    platformatic: "timeout",
-  },
-  "auto.offset.reset": {
-    kafkajs: "fromBeginning",
-    "franz-go": "ConsumeResetOffset",
-    sarama: "Consumer.Offsets.Initial",
-    platformatic: "fallbackMode",
-  },
-  "enable.idempotence=true": {
-    python: "enable_idempotence=True",
-    kafkajs: "idempotent: true",
-    sarama: "Producer.Idempotent",
-    platformatic: "idempotent: true",
-  },
-} as const;
+export { setting } from "./advice/setting-text.ts";
 
-/** Returns the name of a setting in a client's library, with its value if the traffic has it. */
-export function setting(client: Client | undefined, name: keyof typeof SETTINGS, value?: number): string {
-  const names: Partial<Record<Library, string>> = SETTINGS[name];
-  const usual = client?.library === "python" ? name.replaceAll(".", "_") : name;
-  return (names[client?.library ?? "java"] ?? usual) + (value === undefined ? "" : ` (now ${amount(value)})`);
+/** `the client "worker-3"`. */
+export function theClient({ name, host }: Client): string {
+  return name === host ? `the client at ${host}` : `the client ${JSON.stringify(name)}`;
 }
 
 /** `worker-3 (192.0.2.7)`. */

@@ -1,4 +1,6 @@
 import { plotOf, type Report, type ShownFinding } from "kafka-wire/internal/diagnosis";
+import { wordsOf } from "../../troubleshoot/command-words.ts";
+import { withCopyButton } from "../../troubleshoot/copy-button.ts";
 import { button, make } from "../dom.ts";
 import type { Chart } from "./chart.ts";
 import type { WantedField } from "./find-field.ts";
@@ -11,6 +13,11 @@ const root = document.body.dataset.root ?? "";
 /** Returns the field that proves a finding in its evidence. */
 export function proofOf({ fields, picture }: ShownFinding): WantedField {
   return { ...picture, fields };
+}
+
+function commandBlock(command: string): HTMLElement {
+  const words = wordsOf(command).map((word) => make("span", {}, word));
+  return withCopyButton(make("div", { className: "command" }, make("code", {}, ...words)));
 }
 
 /** The findings of a diagnosis, each with its picture. It needs `loadFindingStyles`. */
@@ -47,7 +54,7 @@ export class FindingsPanel {
   }
 
   #findingOf(finding: ShownFinding, report: Report, isFirst: boolean): HTMLElement {
-    const { id, severity, subjects, summary, details, fix, evidence, picture, page } = finding;
+    const { id, severity, subjects, summary, details, fix, commands, evidence, picture, page } = finding;
     const links = evidence.map((number) =>
       button(String(number), () => this.#showField(number, proofOf(finding)), {
         className: "link",
@@ -61,6 +68,7 @@ export class FindingsPanel {
       {},
       ...details.map((detail) => make("p", {}, detail)),
       make("p", {}, make("b", {}, "Fix: "), fix),
+      ...commands.map(commandBlock),
       make(
         "p",
         { className: "evidence" },

@@ -9,6 +9,7 @@ body { max-width: 760px; margin: 32px auto; padding: 0 16px; font: 16px/1.5 syst
 h1 { margin: 0; font-size: 26px; line-height: 1.25; }
 h2 { margin: 0; font-size: 19px; line-height: 1.35; }
 p { margin: 6px 0; }
+pre { margin: 6px 0; padding: 8px 12px; border-radius: 6px; background: #8882; font-size: 13px; white-space: pre-wrap; }
 a { color: inherit; }
 section { margin-top: 24px; padding-top: 20px; border-top: 1px solid #8885; break-inside: avoid; }
 .problem h2 { color: light-dark(#b3261e, #ff8f83); }
@@ -50,7 +51,7 @@ ${notChecked.length > 0 ? `<section><h2>Not checked</h2>${paragraphs(notChecked)
 }
 
 function findingHtml(
-  { severity, summary, details, fix, evidence, picture, page }: ShownFinding,
+  { severity, summary, details, fix, commands, evidence, picture, page }: ShownFinding,
   report: Report,
 ): string {
   const proof = `Evidence: ${evidence.length > 1 ? "exchanges" : "exchange"} ${evidence.join(", ")}. To see one, run <code>kwire capture FILE --tree ${evidence[0]}</code>. `;
@@ -58,6 +59,7 @@ function findingHtml(
 <h2>${severity === "note" ? "Note: " : ""}${escapeMarkup(summary)}</h2>
 ${paragraphs(details)}
 <p><b>Fix:</b> ${escapeMarkup(fix)}</p>
+${commands.map((line) => `<pre>${escapeMarkup(line)}</pre>`).join("\n")}
 ${plotHtml(plotOf(picture, report))}
 <p class="soft">${evidence.length > 0 ? proof : ""}<a href="${escapeMarkup(SERVED_SITE + page)}">More about this</a> (run <code>kwire serve</code> first).</p>
 </section>`;

@@ -1,5 +1,5 @@
 import type { Report, ShownFinding } from "../../../traffic/diagnosis/index.ts";
-import { oneLine, style } from "../../io/style.ts";
+import { oneLine, style, UNBROKEN } from "../../io/style.ts";
 
 /** The address of `kwire serve`, unless its port is taken. */
 export const SERVED_SITE = "http://127.0.0.1:4321/";
@@ -17,13 +17,14 @@ export function reportText({ headline, findings, notChecked }: Report, input: re
 
 /** Writes a finding. With a command, the evidence is a line that you can run. */
 export function findingText(
-  { severity, summary, details, fix, evidence, page }: ShownFinding,
+  { severity, summary, details, fix, commands, evidence, page }: ShownFinding,
   command?: string,
 ): string {
   const lines = [
     severity === "problem" ? style("red", summary) : style("yellow", `Note: ${summary}`),
     ...details,
     `${style("bold", "Fix:")} ${fix}`,
+    ...commands.map((line) => `${UNBROKEN}  ${line}`),
   ];
   if (evidence.length > 0) lines.push(`Evidence: ${command ?? "exchange"} ${evidence[0]}`);
   lines.push(style("gray", `More (run kwire serve): ${SERVED_SITE}${page}`));

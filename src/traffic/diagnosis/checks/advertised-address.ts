@@ -1,4 +1,5 @@
 import { counted } from "../../../core/error/index.ts";
+import { serverSetting } from "../advice/setting-text.ts";
 import type { Check } from "../finding.ts";
 import type { Broker } from "../model/brokers.ts";
 import type { Client } from "../model/clients.ts";
@@ -74,7 +75,7 @@ export const advertisedAddress: Check<Facts> = {
         : "The capture has no request that follows from that.",
       clients.length > 0 && `${listed(clients.map(who))} asked for Metadata, but never produced or fetched.`,
     ],
-    fix: "Set advertised.listeners on that broker to an address that the clients can reach, and check that the broker is running.",
+    fix: `Set ${serverSetting("advertised.listeners")} on that broker to an address that the clients can reach, and check that the broker is running.`,
     evidence: [via.metadata!.exchange],
     fields: ["host"],
     picture: refusals

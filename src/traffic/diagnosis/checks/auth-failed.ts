@@ -1,7 +1,8 @@
+import { findSetting, setting } from "../advice/setting-text.ts";
 import { type Check, groupsOf } from "../finding.ts";
-import type { Failed } from "../model/failures.ts";
+import type { Failed, Failure } from "../model/failures.ts";
 import { failurePicture } from "../picture.ts";
-import { failureText, setting } from "../words.ts";
+import { failureText, listed } from "../words.ts";
 
 const ERRORS = /^(?:SASL_AUTHENTICATION_FAILED|UNSUPPORTED_SASL_MECHANISM|ILLEGAL_SASL_STATE)$/;
 
@@ -16,20 +17,29 @@ export const authFailed: Check<Failed> = {
       ({ client }) => client.name,
     ),
   describe(failures) {
-    const [{ client, broker, mechanism, name }] = failures;
-    const fixes: Record<string, string> = {
-      UNSUPPORTED_SASL_MECHANISM: `Set ${setting(client, "sasl.mechanism")} to one of the mechanisms in the response.`,
-      ILLEGAL_SASL_STATE: "Use the port of a listener with SASL, or turn SASL off in the client.",
-    };
+    const [{ client, broker, mechanism }] = failures;
     return {
       subjects: [client.name],
       summary: `${client.name} can't log in at ${broker}${mechanism ? ` with ${mechanism}` : ""}`,
       details: [failureText(failures)],
-      fix:
-        fixes[name] ??
-        `Correct the credentials (${setting(client, "sasl.jaas.config")}), and check that the user exists for this mechanism.`,
+      fix: fixOf(failures[0]),
       evidence: failures[0].responses.evidence,
       picture: failurePicture(failures),
     };
   },
 };
+
+function fixOf({ client, name, mechanism }: Failure): string {
+  if (name === "ILLEGAL_SASL_STATE") return "Use the port of a listener with SASL, or turn SASL off in the client.";
+  if (name === "UNSUPPORTED_SASL_MECHANISM")
+    return `Choose one of the mechanisms in the response, with ${setting(client, "sasl.mechanism")}.`;
+  if (mechanism === "OAUTHBEARER")
+    return `Check the token's expiry, issuer, audience and scope. The client usually gets it through ${setting(client, "sasl.oauthbearer.token.endpoint.url")}.`;
+  if (mechanism === "GSSAPI")
+    return "Check the Kerberos principal, its keytab or ticket, and the broker's service name.";
+  const hasPassword = mechanism === "PLAIN" || mechanism?.startsWith("SCRAM-");
+  if (!hasPassword) return "Correct the credentials. The broker's log says why it rejects them.";
+  const others = findSetting(client, "sasl.jaas.config")?.requires ?? [];
+  const names = listed([...others.map((other) => other.name), setting(client, "sasl.jaas.config")]);
+  return `Correct the user and the password in ${names}. Check that the user exists for this mechanism.`;
+}

@@ -16,7 +16,7 @@ const MIN_FACTOR = 20;
 /** Every consumer misses a heartbeat in this time. It's the default of `heartbeat.interval.ms`. */
 const MIN_SECONDS = 3;
 
-/** A broker responds to nobody for a while. */
+/** A broker stops responding for a while. */
 export const brokerStalled: Check<Facts> = {
   id: "broker-stalled",
   *find({ brokers }) {
@@ -55,7 +55,7 @@ export const brokerStalled: Check<Facts> = {
       .map(({ address, slowest }) => ({ label: address, points: slowest.points, fields: [] }));
     return {
       subjects: [broker.address],
-      summary: `Broker ${broker.address} responded to nobody for ${duration(seconds)}`,
+      summary: `Broker ${broker.address} stopped responding for ${duration(seconds)}`,
       details: [
         `From ${formatTime(start * 1000).slice(11, 19)} UTC on, requests waited on ${evidence.length} connections. It usually responds in ${formatMs(usualMs)} ms.`,
         stalls.length > 1 && `That happened at least ${times(stalls.length)}.`,

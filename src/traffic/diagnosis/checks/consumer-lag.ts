@@ -1,4 +1,5 @@
 import { counted } from "../../../core/error/index.ts";
+import { command } from "../advice/commands.ts";
 import { type Check, groupsOf } from "../finding.ts";
 import type { Reader } from "../model/consumers.ts";
 import type { Point, Series } from "../model/series.ts";
@@ -46,7 +47,8 @@ export const consumerLag: Check<[Lag, ...Lag[]]> = {
         `The lag grew from ${sum((lag) => lag.first[1])} to ${sum((lag) => lag.last[1])} records in ${duration(last[0] - first[0])}, on ${counted(lags.length, "partition")}.`,
         `${sum((lag) => lag.written)} records arrive per second, and ${listed(names)} handled ${sum((lag) => lag.read)}.`,
       ],
-      fix: "Handle records faster, or add consumers, and partitions if each has only one.",
+      fix: "Handle records faster, or add consumers. Each consumer needs its own partition. If you add partitions, keys move to other partitions, and their records can get out of order.",
+      commands: [group && command("describeGroup", { ...client, group })],
       evidence: [last[2], first[2]],
       fields: ["committedOffset", "fetchOffset"],
       picture: offsetPicture(reader),

@@ -1,9 +1,11 @@
 import { counted } from "../../../core/error/index.ts";
+import { assignment, findSetting } from "../advice/setting-text.ts";
 import { type Check, groupsOf } from "../finding.ts";
+import type { Client } from "../model/clients.ts";
 import type { Resend } from "../model/resends.ts";
 import type { Point } from "../model/series.ts";
 import { partitionPicture } from "../picture.ts";
-import { listed, setting, who } from "../words.ts";
+import { listed, theClient, who } from "../words.ts";
 
 /** A producer without idempotence sends a batch again that may already be stored. */
 export const duplicates: Check<[Resend, ...Resend[]]> = {
@@ -43,10 +45,7 @@ export const duplicates: Check<[Resend, ...Resend[]]> = {
         proven.length > 0 &&
           `${partition.name} has the same batch at the offsets ${listed(copies.map(([, offset]) => offset))}.`,
       ],
-      fix:
-        client.library === "franz-go"
-          ? `Remove DisableIdempotentWrite in ${client.name}.`
-          : `Set ${setting(client, "enable.idempotence=true")} in ${client.name}.`,
+      fix: fixOf(client),
       evidence: [...attempts.map(({ exchange }) => exchange), ...offsets.values()],
       fields: ["producerId", "baseOffset"],
       picture: partitionPicture(partition, [
@@ -56,3 +55,14 @@ export const duplicates: Check<[Resend, ...Resend[]]> = {
     };
   },
 };
+
+function fixOf(client: Client): string {
+  const { library } = client;
+  const own = findSetting(client, "enable.idempotence");
+  if (!library || !own) return `Turn idempotence on in ${theClient(client)}, if its library has it. It needs acks=all.`;
+  const change = own.value === undefined ? `Remove ${own.name}` : `Set ${assignment(library, own)}`;
+  const needs = own.requires?.map((other) =>
+    other.value === undefined ? `no ${other.name}` : assignment(library, other) + (other.isMaximum ? " or less" : ""),
+  );
+  return `${change} in ${theClient(client)}.${needs ? ` Idempotence needs ${listed(needs)}.` : ""}`;
+}

@@ -1,3 +1,5 @@
+import { command } from "../advice/commands.ts";
+import { serverSetting } from "../advice/setting-text.ts";
 import { type Check, groupsOf } from "../finding.ts";
 import type { Failed } from "../model/failures.ts";
 import { failurePicture } from "../picture.ts";
@@ -26,7 +28,7 @@ export const notEnoughReplicas: Check<Facts> = {
       ),
       isr: own.map(({ topic, partition }) => partitions.shrunk.get(`${topic}-${partition}`)).find(Boolean),
     })),
-  describe({ failures, failures: [{ topic }], isOver, isr }) {
+  describe({ failures, failures: [{ topic, client }], isOver, isr }) {
     const behind = isr && listed(isr.replicas.filter((replica) => !isr.inSync.includes(replica)));
     return {
       isNote: isOver && failures.every(({ longestSeconds }) => longestSeconds < BRIEF_SECONDS),
@@ -36,7 +38,8 @@ export const notEnoughReplicas: Check<Facts> = {
         failureText(failures),
         isr && `Of the replicas [${isr.replicas.join(", ")}], only [${isr.inSync.join(", ")}] were in sync.`,
       ],
-      fix: `${isOver ? "Restart one broker at a time" : `Bring ${behind ? `broker ${behind}` : "the missing replicas"} back`}. Keep the replication factor above min.insync.replicas.`,
+      fix: `${isOver ? "Restart one broker at a time" : `Bring ${behind ? `broker ${behind}` : "the missing replicas"} back`}. Keep the replication factor above ${serverSetting("min.insync.replicas")}.`,
+      commands: [!isOver && command("listUnderMinIsr", client)],
       evidence: [...failures[0].responses.evidence, ...(isr ? [isr.exchange] : [])],
       fields: ["errorCode", "isrNodes"],
       picture: failurePicture(failures),

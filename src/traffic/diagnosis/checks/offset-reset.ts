@@ -1,7 +1,8 @@
+import { serverSetting, setting } from "../advice/setting-text.ts";
 import { type Check, groupsOf } from "../finding.ts";
 import type { Reader } from "../model/consumers.ts";
 import { offsetPicture } from "../picture.ts";
-import { amount, setting, who } from "../words.ts";
+import { amount, who } from "../words.ts";
 
 /** A consumer's offset isn't in the log, so it skips or repeats records. */
 export const offsetReset: Check<[Reader, ...Reader[]]> = {
@@ -26,7 +27,7 @@ export const offsetReset: Check<[Reader, ...Reader[]]> = {
           ? "The topic may have been created again, or its log truncated."
           : "The records may have been deleted before it read them.",
       ],
-      fix: `Raise retention.ms of the topic above the consumer's longest pause. Choose ${setting(client, "auto.offset.reset")} on purpose.`,
+      fix: `Raise ${serverSetting("retention.ms")} of the topic above the consumer's longest pause. Choose ${setting(client, "auto.offset.reset")} on purpose.`,
       evidence,
       fields: ["errorCode", "fetchOffset"],
       picture: offsetPicture(readers[0]),

@@ -1,8 +1,10 @@
+import { command } from "../advice/commands.ts";
+import { setting } from "../advice/setting-text.ts";
 import { type Check, groupsOf } from "../finding.ts";
 import type { Reader } from "../model/consumers.ts";
 import type { TransactionStart } from "../model/producers.ts";
 import { offsetPicture } from "../picture.ts";
-import { amount, duration, listed, setting, who } from "../words.ts";
+import { amount, duration, listed, who } from "../words.ts";
 
 interface Facts {
   readers: [Reader, ...Reader[]];
@@ -27,8 +29,12 @@ export const openTransaction: Check<Facts> = {
       yield { readers, start: readers.map(startOf).find(Boolean) };
   },
   describe({ readers, readers: [reader], start }) {
-    const { name, topic, held, end } = reader.partition;
+    const { name, topic, hasName, index, held, end } = reader.partition;
+    const target = { ...reader.client, topic: hasName ? topic : undefined, partition: index };
     const waiting = readers.map(({ client }) => client.name);
+    const search = start
+      ? ""
+      : " The first command shows its producer ID, and the second the transactional ID for that.";
     return {
       subjects: [topic, ...(start ? [start.transaction.id, start.client.name] : waiting)],
       affects: waiting,
@@ -37,10 +43,11 @@ export const openTransaction: Check<Facts> = {
         `The last stable offset of ${name} stayed at ${amount(held!.offset)} for ${duration(secondsHeld(reader))}, while the end is at ${amount(end.last!)}.`,
         start
           ? `${who(start.client)} began the transaction and sent no EndTxn.`
-          : "The capture doesn't have its start. kafka-transactions.sh describe-producers names the producer.",
+          : "The capture doesn't have its start.",
         `With read_committed, ${listed(waiting)} can't read past it. The producer may hang, or commit rarely on purpose.`,
       ],
-      fix: `Commit or abort the transaction. Lower ${setting(start?.client, "transaction.timeout.ms", start?.transaction.timeoutMs)} so that the broker aborts it sooner.`,
+      fix: `Commit or abort the transaction.${search} Lower ${setting(start?.client, "transaction.timeout.ms", start?.transaction.timeoutMs)} so that the broker aborts it sooner.`,
+      commands: start ? [] : [command("listProducers", target), command("listTransactions", target)],
       evidence: [held!.evidence[1], start?.exchange ?? held!.evidence[0]],
       fields: ["lastStableOffset", "transactionalId"],
       picture: offsetPicture(reader),

@@ -1,4 +1,7 @@
+import { CLIENT_SETTINGS, type ClientSettingName } from "../advice/client-settings.ts";
+import { setting } from "../advice/setting-text.ts";
 import { type Check, type Description, groupsOf } from "../finding.ts";
+import type { Client } from "../model/clients.ts";
 import type { Failed, Failure } from "../model/failures.ts";
 import type { Model } from "../model/model.ts";
 import { failurePicture } from "../picture.ts";
@@ -54,7 +57,7 @@ function persists({ name, api, run, longestSeconds, responses }: Failure, isRetr
 }
 
 function describe({ failures, catalog }: Facts): Description {
-  const [{ name, api, broker, responses }] = failures;
+  const [{ name, api, broker, client, responses }] = failures;
   const places = failures.flatMap(({ topic, group, transactionalId }) => topic ?? group ?? transactionalId ?? []);
   const clients = failures.map(({ client }) => client.name);
   const error = catalog.findError(name);
@@ -73,9 +76,16 @@ function describe({ failures, catalog }: Facts): Description {
         : clients,
     summary: `${api} keeps failing with ${name} ${places.length > 0 ? `for ${listed(places)}` : `at ${broker}`}`,
     details: [failureText(failures), advice?.cause.replaceAll("`", "")],
-    fix: fix.replaceAll("`", ""),
+    fix: withOwnNames(fix, client),
     evidence: responses.evidence,
     page: error ? `errors/#${error.name}` : "troubleshoot/",
     picture: failurePicture(failures),
   };
+}
+
+/** The catalogue has Java's names for settings, in backticks. */
+function withOwnNames(advice: string, client: Client): string {
+  return advice.replace(/`([^`]*)`/g, (_, code: string) =>
+    Object.hasOwn(CLIENT_SETTINGS, code) ? setting(client, code as ClientSettingName) : code,
+  );
 }

@@ -1,8 +1,9 @@
+import { serverSetting, setting } from "../advice/setting-text.ts";
 import { type Check, groupsOf } from "../finding.ts";
 import type { Failed } from "../model/failures.ts";
 import type { Transaction } from "../model/producers.ts";
 import { failurePicture } from "../picture.ts";
-import { failureText, setting, who } from "../words.ts";
+import { failureText, who } from "../words.ts";
 
 interface Facts {
   failures: Failed;
@@ -42,7 +43,7 @@ export const producerFenced: Check<Facts> = {
         : "Another producer may have the same ID, or the transaction may have timed out.",
       failureText(failures),
     ],
-    fix: `Give each instance its own ${setting(client, "transactional.id")}.${rival ? "" : ` If they have, raise ${setting(client, "transaction.timeout.ms", transaction?.timeoutMs)}.`}`,
+    fix: `Give each instance its own value for ${setting(client, "transactional.id")}.${rival ? "" : ` If each has one, raise ${setting(client, "transaction.timeout.ms", transaction?.timeoutMs)}, up to the broker's ${serverSetting("transaction.max.timeout.ms")}.`}`,
     evidence: [...responses.evidence, ...(rival ? [rival.exchange] : [])],
     fields: ["errorCode", "transactionalId"],
     picture: failurePicture(failures),

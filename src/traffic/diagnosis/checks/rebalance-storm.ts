@@ -1,7 +1,9 @@
+import { CLIENT_SETTINGS } from "../advice/client-settings.ts";
+import { findSetting, serverSetting, setting } from "../advice/setting-text.ts";
 import type { Check } from "../finding.ts";
 import type { Group, Member } from "../model/groups.ts";
 import type { Point } from "../model/series.ts";
-import { duration, listed, setting, times, who } from "../words.ts";
+import { duration, listed, theClient, times, who } from "../words.ts";
 
 interface Facts {
   group: Group;
@@ -69,16 +71,23 @@ function departureText({ client, departures, removed, reason }: Member): string 
   return `${who(client)} left ${times(departures.count)}${reason ? `: ${JSON.stringify(reason)}` : "."}`;
 }
 
-function fixOf({ client, departures, forced, removed, reason, sessionTimeoutMs, rebalanceTimeoutMs }: Member): string {
-  const { name, library } = client;
-  const [session, poll] = [
-    setting(client, "session.timeout.ms", sessionTimeoutMs),
-    setting(client, "max.poll.interval.ms", rebalanceTimeoutMs),
-  ];
+function fixOf(member: Member): string {
+  const { client, departures, forced, removed, reason, rebalanceTimeoutMs } = member;
+  const name = theClient(client);
+  const session = sessionSetting(member);
+  const poll = setting(client, "max.poll.interval.ms", rebalanceTimeoutMs);
   if (forced === 0) return `Find out why ${name} restarts or closes its consumer, and keep one consumer open.`;
-  if (library === "kafkajs") return `Raise ${session} in ${name}, or call heartbeat() while it handles a record.`;
+  if (client.library === "kafkajs")
+    return `Raise ${session} in ${name}, or call heartbeat() while it handles a record.`;
   if (2 * removed >= departures.count)
-    return `${name} may pause or crash. If it's only slow, raise ${session} and ${poll}.`;
-  const less = (library ?? "java") === "java" ? "lower max.poll.records" : "handle fewer records between polls";
-  return `${reason ? "" : "It may take too long between polls. "}Raise ${poll} or ${less} in ${name}.`;
+    return `Find out whether ${name} pauses or crashes. If it's only slow, raise ${poll} and ${session}.`;
+  const records = findSetting(client, "max.poll.records");
+  const fewer = records ? `lower ${records.name}` : "handle fewer records between polls";
+  const guess = reason ? "" : "The consumer probably waits too long between polls. ";
+  return `${guess}Raise ${poll} or ${fewer} in ${name}.`;
+}
+
+function sessionSetting({ client, hasConsumerProtocol, sessionTimeoutMs }: Member): string {
+  const instead = hasConsumerProtocol && CLIENT_SETTINGS["session.timeout.ms"].withConsumerProtocol;
+  return instead ? `the broker's ${serverSetting(instead)}` : setting(client, "session.timeout.ms", sessionTimeoutMs);
 }

@@ -24,7 +24,7 @@ export const stuckConsumer: Check<[Reader, ...Reader[]]> = {
       summary: `${client.name} is stuck at offset ${amount(offset)} of ${partition.name}`,
       details: [
         `${who(client)} fetched this offset again ${times(fetches.count)} in ${duration(fetches.seconds)}, and got records each time.`,
-        "It may fail on one of these records, and try again without end.",
+        "It probably fails on one of these records and retries forever.",
         readers.length > 1 && `It repeats ${listed(readers.slice(1).map((own) => own.partition.name))} too.`,
       ],
       fix: "Look for the error in the consumer's log. Handle or skip the record, for example with a dead-letter topic.",

@@ -1,3 +1,5 @@
+import { command } from "../advice/commands.ts";
+import type { ServerSettingName } from "../advice/server-settings.ts";
 import type { Check } from "../finding.ts";
 import type { Client } from "../model/clients.ts";
 import { amount, duration, times, who } from "../words.ts";
@@ -5,10 +7,13 @@ import { amount, duration, times, who } from "../words.ts";
 /** Brokers measure rates in windows of this length. It's the default of `quota.window.size.seconds`. */
 const MIN_PAUSE_MS = 1000;
 const MIN_SHARE = 0.1;
-const QUOTAS: Record<string, string> = {
+const QUOTAS: Record<string, ServerSettingName> = {
   Produce: "producer_byte_rate",
   Fetch: "consumer_byte_rate",
+  ShareFetch: "consumer_byte_rate",
   CreateTopics: "controller_mutation_rate",
+  CreatePartitions: "controller_mutation_rate",
+  DeleteTopics: "controller_mutation_rate",
 };
 
 /** A quota slows a client down. */
@@ -19,6 +24,7 @@ export const throttled: Check<Client> = {
   describe(client) {
     const { responses, series, totalMs, maxMs, until, api } = client.throttles!;
     const seconds = until - responses.first;
+    const quota: ServerSettingName = QUOTAS[api] ?? "request_percentage";
     return {
       // One burst is what quotas are for.
       isNote: responses.count < 2 || totalMs < 1.5 * maxMs || totalMs / 1000 < MIN_SHARE * seconds,
@@ -28,7 +34,8 @@ export const throttled: Check<Client> = {
         `${who(client)} was throttled ${times(responses.count)}, for up to ${amount(maxMs)} ms.`,
         `It had to pause for ${duration(totalMs / 1000)} out of ${duration(seconds)}.`,
       ],
-      fix: `Raise the quota of this client ID or its user (probably ${QUOTAS[api] ?? "request_percentage"}), or let it transfer less.`,
+      fix: `Raise the quota of this client ID or its user (probably ${quota}), or reduce its load.`,
+      commands: [command("listClientQuotas", client), command("listUserQuotas", client)],
       evidence: responses.evidence,
       picture: {
         title: "Throttle time",

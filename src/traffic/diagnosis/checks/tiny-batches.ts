@@ -1,7 +1,9 @@
+import { findSetting, setting } from "../advice/setting-text.ts";
 import type { Check } from "../finding.ts";
+import type { Client } from "../model/clients.ts";
 import type { Producer } from "../model/producers.ts";
 import { countPicture } from "../picture.ts";
-import { amount, duration, setting, who } from "../words.ts";
+import { amount, duration, who } from "../words.ts";
 
 const MIN_REQUESTS = 100;
 /** Requests per second. From here on, waiting 100 ms for more records would halve them. */
@@ -29,8 +31,14 @@ export const tinyBatches: Check<Producer> = {
       `${who(client)} sent ${amount(records)} records in ${amount(requests.count)} requests, in ${duration(requests.seconds)}.`,
       `A request has ${amount(bytes / requests.count)} bytes of records on average.`,
     ],
-    fix: `Don't wait for each record. ${client.library === "kafkajs" || client.library === "platformatic" ? "Pass many messages to one send()." : `Send asynchronously, and raise ${setting(client, "linger.ms")}.`}`,
+    fix: `Don't wait for each record. ${batchingOf(client)}`,
     evidence: requests.evidence,
     picture: countPicture("Produce requests", client.name, requests, "records"),
   }),
 };
+
+function batchingOf(client: Client): string {
+  if (!client.library) return "Send many records in one call, or let the client collect them.";
+  if (!findSetting(client, "linger.ms")) return "Pass many messages to one send().";
+  return `Send asynchronously, and raise ${setting(client, "linger.ms")}.`;
+}

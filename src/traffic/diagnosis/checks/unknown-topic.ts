@@ -1,4 +1,5 @@
 import { closestNames } from "../../../core/catalog/index.ts";
+import { command } from "../advice/commands.ts";
 import { type Check, groupsOf } from "../finding.ts";
 import type { Failed } from "../model/failures.ts";
 import { failurePicture } from "../picture.ts";
@@ -34,6 +35,7 @@ export const unknownTopic: Check<Facts> = {
   },
   describe({ failures, used, isLasting }) {
     const topic = failures[0].topic!;
+    const { client } = failures[0];
     const similar = closestNames(topic, [...used]).find((name) => name !== topic);
     return {
       isNote: !isLasting,
@@ -47,6 +49,7 @@ export const unknownTopic: Check<Facts> = {
           : similar && `The name may be a mistake: there is a topic ${similar}.`,
       ],
       fix: "Correct the name, or create the topic.",
+      commands: [command("listTopics", client), command("createTopic", { ...client, topic })],
       evidence: failures[0].responses.evidence,
       picture: failurePicture(failures),
     };

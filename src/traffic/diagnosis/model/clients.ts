@@ -1,10 +1,8 @@
 import { BoundedMap } from "../../analysis/index.ts";
 import type { Exchange } from "../../dissect/index.ts";
+import { type Library, libraryNamed } from "../advice/libraries.ts";
 import { Occurrences, timeOf } from "./occurrences.ts";
 import { Series } from "./series.ts";
-
-/** The libraries whose settings have names of their own. */
-export type Library = "java" | "librdkafka" | "kafkajs" | "franz-go" | "sarama" | "platformatic" | "python";
 
 /** A client ID on a host. */
 export interface Client {
@@ -13,6 +11,10 @@ export interface Client {
   name: string;
   host: string;
   library: Library | undefined;
+  /** The address of the broker that last responded to it. */
+  broker: string | undefined;
+  /** Whether it logs in with SASL. */
+  isSecured: boolean;
   /** The group that it last worked in. */
   group: string | undefined;
   /** The times of its first and last exchange, in seconds since 1970. */
@@ -22,6 +24,7 @@ export interface Client {
   hasWorked: boolean;
   /** Whether the capture lacks some of its bytes. */
   hasGaps: boolean;
+  apiVersionsVersion: number;
   metadataVersion: number;
   throttles:
     | { responses: Occurrences; series: Series; totalMs: number; maxMs: number; until: number; api: string }
@@ -29,17 +32,6 @@ export interface Client {
 }
 
 const MAX_CLIENTS = 20_000;
-
-/** Matches the name of the software, or the default client ID. */
-const LIBRARIES: readonly [RegExp, Library][] = [
-  [/^apache-kafka-java/, "java"],
-  [/rdkafka|^confluent-kafka/, "librdkafka"],
-  [/^kafkajs/, "kafkajs"],
-  [/^kgo\b/, "franz-go"],
-  [/^sarama/, "sarama"],
-  [/platformatic/, "platformatic"],
-  [/^kafka-python|^aiokafka/, "python"],
-];
 
 /** A client can send these to any broker. */
 export const BOOTSTRAP_APIS: ReadonlySet<string | null> = new Set([
@@ -66,12 +58,15 @@ export class Clients {
       key,
       name,
       host,
-      library: libraryOf(exchange),
+      library: libraryNamed(exchange.clientSoftware, exchange.clientId),
+      broker: undefined,
+      isSecured: false,
       group: undefined,
       first: time,
       last: time,
       hasWorked: false,
       hasGaps: false,
+      apiVersionsVersion: -1,
       metadataVersion: -1,
       throttles: undefined,
     }));
@@ -79,16 +74,14 @@ export class Clients {
   }
 
   add(exchange: Exchange, client: Client): void {
-    const { apiName, apiVersion, throttleMs } = exchange;
+    const { apiName, throttleMs } = exchange;
     const time = timeOf(exchange);
     client.last = Math.max(client.last, time);
     client.hasWorked ||= !BOOTSTRAP_APIS.has(apiName);
     client.hasGaps ||= exchange.connection.missingBytes > 0 || exchange.outcome === "not-captured";
-    if (apiName === "ApiVersions") client.library ??= libraryOf(exchange);
-    if (apiName === "Metadata") client.metadataVersion = apiVersion;
-    // kafkajs doesn't tell its name, but this mix of versions is its own.
-    const isNewer = apiName === "Produce" ? apiVersion === 7 : apiName === "Fetch" && apiVersion === 11;
-    if (isNewer && client.metadataVersion === 6 && exchange.clientSoftware === null) client.library ??= "kafkajs";
+    client.isSecured ||= apiName === "SaslHandshake";
+    if (exchange.received) client.broker = exchange.broker;
+    identify(client, exchange);
     if (throttleMs <= 0) return;
     client.throttles ??= {
       responses: new Occurrences(),
@@ -109,6 +102,15 @@ export class Clients {
   }
 }
 
-function libraryOf({ clientSoftware, clientId }: Exchange): Library | undefined {
-  return LIBRARIES.find(([pattern]) => pattern.test(clientSoftware ?? clientId ?? ""))?.[1];
+function identify(client: Client, { apiName, apiVersion, clientSoftware }: Exchange): void {
+  if (apiName === "ApiVersions") client.apiVersionsVersion = Math.max(client.apiVersionsVersion, apiVersion);
+  if (apiName === "Metadata") client.metadataVersion = apiVersion;
+  if (clientSoftware !== null) {
+    if (apiName === "ApiVersions") client.library = libraryNamed(clientSoftware, null);
+    return;
+  }
+  // kafkajs doesn't tell its name, but this mix of versions is its own. kafka-go differs only in ApiVersions.
+  const startsLikeKafkajs = client.apiVersionsVersion === 2 && client.metadataVersion === 6;
+  const worksLikeKafkajs = (apiName === "Produce" && apiVersion === 7) || (apiName === "Fetch" && apiVersion === 11);
+  if (startsLikeKafkajs && worksLikeKafkajs) client.library ??= "kafkajs";
 }

@@ -37,6 +37,8 @@ export interface Member {
   away: { memberId: string; connection: number; isForced: boolean } | undefined;
   sessionTimeoutMs: number | undefined;
   rebalanceTimeoutMs: number | undefined;
+  /** Whether it uses the group protocol of KIP-848. */
+  hasConsumerProtocol: boolean;
 }
 
 const MAX_ENTRIES = 20_000;
@@ -69,6 +71,7 @@ export class Groups {
     const leave = bodiesOf(exchange, "LeaveGroup").request;
     const heartbeat = bodiesOf(exchange, "Heartbeat").request;
     const { request, response } = bodiesOf(exchange, "ConsumerGroupHeartbeat");
+    if (request || heartbeat) member.hasConsumerProtocol = !heartbeat;
     if (request && request.rebalanceTimeoutMs > 0) member.rebalanceTimeoutMs = request.rebalanceTimeoutMs;
     if (leave)
       for (const own of leave.members ?? [{ memberId, reason: null }])
@@ -148,6 +151,7 @@ export class Groups {
       away: undefined,
       sessionTimeoutMs: undefined,
       rebalanceTimeoutMs: undefined,
+      hasConsumerProtocol: false,
     }));
     if (this.members.size > size) group.members.push(member);
     return this.members.get(key);

@@ -63,6 +63,12 @@ export class Partitions {
     return partition;
   }
 
+  /** Returns a topic's name, or undefined if it is only an ID. */
+  nameOf(topic: string | undefined): string | undefined {
+    const isId = [...this.all.values()].some((partition) => partition.topic === topic && !partition.hasName);
+    return isId ? undefined : topic;
+  }
+
   addMetadata(exchange: Exchange): void {
     for (const { name, errorCode, partitions } of bodiesOf(exchange, "Metadata").response?.topics ?? []) {
       if (!name || errorCode !== 0) continue;

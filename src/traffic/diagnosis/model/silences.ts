@@ -27,7 +27,7 @@ const [MAX_SILENCES, MAX_WITNESSES] = [10, 20];
 /** Shorter silences aren't kept. */
 const MIN_SECONDS = 1;
 
-/** Finds the longest times in which requests were due and a broker responded to nobody. */
+/** Finds the longest times in which requests were due and a broker sent no response. */
 export class Silences {
   #past: (Silence & { start: number })[] = [];
   /** Since the last response. It ends with the last request, because the capture of this broker may have ended there. */

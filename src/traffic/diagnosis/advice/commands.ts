@@ -1,0 +1,90 @@
+import type { ServerSettingName } from "./server-settings.ts";
+
+/** What a command is about. A value that is missing becomes a placeholder in capitals. */
+export interface Target {
+  /** `host:port`. */
+  broker?: string | undefined;
+  /** Whether the listener needs TLS or a login. */
+  isSecured?: boolean | undefined;
+  topic?: string | undefined;
+  partition?: number | undefined;
+  offset?: number | undefined;
+  group?: string | undefined;
+  transactionalId?: string | undefined;
+  clientId?: string | undefined;
+  user?: string | undefined;
+  /** The operation of an ACL, such as `Read`. */
+  operation?: string | undefined;
+  setting?: ServerSettingName | undefined;
+  value?: string | undefined;
+}
+
+/** The name of a command for one of Kafka's tools. */
+export type CommandName =
+  | "listTopics"
+  | "createTopic"
+  | "listUnderMinIsr"
+  | "setTopicSetting"
+  | "listClientQuotas"
+  | "listUserQuotas"
+  | "setClientQuota"
+  | "describeGroup"
+  | "moveOffset"
+  | "listProducers"
+  | "listTransactions"
+  | "allowTopic"
+  | "allowGroup"
+  | "allowTransactionalId"
+  | "allowCluster";
+
+const ALLOW = "--add --allow-principal User:{user} --operation {operation}";
+const ALTER = "--alter --add-config {setting}={value}";
+
+/** Each tool with its arguments. `{topic}` is a key of {@link Target}. `test/live-advice` runs them all. */
+export const COMMANDS: Readonly<Record<CommandName, readonly [tool: string, args: string]>> = {
+  listTopics: ["kafka-topics.sh", "--list"],
+  createTopic: ["kafka-topics.sh", "--create --topic {topic}"],
+  listUnderMinIsr: ["kafka-topics.sh", "--describe --under-min-isr-partitions"],
+  setTopicSetting: ["kafka-configs.sh", `${ALTER} --entity-type topics --entity-name {topic}`],
+  listClientQuotas: ["kafka-configs.sh", "--describe --entity-type clients"],
+  listUserQuotas: ["kafka-configs.sh", "--describe --entity-type users"],
+  setClientQuota: ["kafka-configs.sh", `${ALTER} --entity-type clients --entity-name {clientId}`],
+  describeGroup: ["kafka-consumer-groups.sh", "--describe --group {group}"],
+  moveOffset: [
+    "kafka-consumer-groups.sh",
+    "--reset-offsets --group {group} --topic {topic}:{partition} --to-offset {offset} --execute",
+  ],
+  listProducers: ["kafka-transactions.sh", "describe-producers --topic {topic} --partition {partition}"],
+  listTransactions: ["kafka-transactions.sh", "list"],
+  allowTopic: ["kafka-acls.sh", `${ALLOW} --topic {topic}`],
+  allowGroup: ["kafka-acls.sh", `${ALLOW} --group {group}`],
+  allowTransactionalId: ["kafka-acls.sh", `${ALLOW} --transactional-id {transactionalId}`],
+  allowCluster: ["kafka-acls.sh", `${ALLOW} --cluster`],
+};
+
+/** Invisible characters can't be copied, the tools trim spaces, and `*` in an ACL means everything. */
+const UNUSABLE = /^\*?$|\p{C}|[^\S ]|^ | $/u;
+
+/** Writes a whole command for a POSIX shell. */
+export function command(name: CommandName, target: Target): string {
+  const [tool, args] = COMMANDS[name];
+  const login = target.isSecured ? " --command-config admin.properties" : "";
+  let line = tool;
+  for (const template of `--bootstrap-server {broker}${login} ${args}`.split(" ")) {
+    const word = template.replace(/\{(\w+)\}/g, (_, key: keyof Target) => filledIn(target, key));
+    // As a word of its own, such a name would be read as an option.
+    const looksLikeOption = word !== template && word.startsWith("-");
+    line += (looksLikeOption ? "=" : " ") + quoted(word);
+  }
+  return line;
+}
+
+function filledIn(target: Target, key: keyof Target): string {
+  const value = String(target[key] ?? "");
+  if (!UNUSABLE.test(value)) return value;
+  return key === "broker" ? "HOST:PORT" : key.replace(/[A-Z]/, "_$&").toUpperCase();
+}
+
+function quoted(word: string): string {
+  return /^[\w.:-][\w.:=-]*$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
+}

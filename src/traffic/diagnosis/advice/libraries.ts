@@ -1,0 +1,32 @@
+/** The libraries whose settings kwire knows. */
+export const LIBRARIES = [
+  "Java",
+  "librdkafka",
+  "kafka-python",
+  "aiokafka",
+  "kafkajs",
+  "platformatic",
+  "franz-go",
+  "Sarama",
+] as const;
+
+/** A library whose settings kwire knows. */
+export type Library = (typeof LIBRARIES)[number];
+
+/** How a library calls itself in ApiVersions, and its default client ID. */
+const SIGNS: Record<Library, { software: RegExp; clientId?: RegExp }> = {
+  Java: { software: /^apache-kafka-java/ },
+  librdkafka: { software: /rdkafka|^confluent-kafka/, clientId: /^rdkafka$/ },
+  "kafka-python": { software: /^kafka-python/, clientId: /^kafka-python-(?:producer-)?\d/ },
+  aiokafka: { software: /^aiokafka/, clientId: /^aiokafka-(?:producer-)?\d/ },
+  kafkajs: { software: /^kafkajs/, clientId: /^kafkajs$/ },
+  platformatic: { software: /platformatic/ },
+  "franz-go": { software: /^kgo\b/, clientId: /^kgo$/ },
+  Sarama: { software: /^sarama/, clientId: /^sarama$/ },
+};
+
+/** Returns the library that a client names. The client ID only counts if the client doesn't name its software. */
+export function libraryNamed(software: string | null, clientId: string | null): Library | undefined {
+  if (software !== null) return LIBRARIES.find((library) => SIGNS[library].software.test(software));
+  return LIBRARIES.find((library) => SIGNS[library].clientId?.test(clientId ?? ""));
+}
