@@ -1,10 +1,12 @@
 import { defineConfig } from "vitest/config";
+import { SOURCE_ALIASES } from "./vitest.config.ts";
 
 // `.ci/run`: needs a built package and site, and Java, Python, Chromium, tshark and the network.
 const MINUTE_MS = 60_000;
 
 function project(name: string) {
   return {
+    resolve: { alias: name === "live-advice" ? SOURCE_ALIASES : [] },
     test: {
       name,
       include: [`test/${name}/**/*.test.ts`],
@@ -25,6 +27,7 @@ export default defineConfig({
       project("live-oracle"),
       project("live-broker"),
       project("live-tap"),
+      project("live-advice"),
       project("live-analytics"),
       project("browser"),
       project("million"),

@@ -1,6 +1,14 @@
 import { defineConfig } from "vitest/config";
 import manifest from "./package.json" with { type: "json" };
 
+/** The site imports the built package. Tests read its source. */
+export const SOURCE_ALIASES = Object.entries(manifest.exports)
+  .filter(([name]) => name.startsWith("./internal/"))
+  .map(([name, file]) => ({
+    find: name.replace(".", "kafka-wire"),
+    replacement: import.meta.dirname + file.replace("./dist", "/src").replace(/js$/, "ts"),
+  }));
+
 // `npm test`: needs nothing but what is installed. The rest is in vitest.ci.config.ts.
 export default defineConfig({
   test: {
@@ -8,15 +16,7 @@ export default defineConfig({
     maxWorkers: "100%",
     projects: [
       {
-        // The site imports the built package. Tests read its source.
-        resolve: {
-          alias: Object.entries(manifest.exports)
-            .filter(([name]) => name.startsWith("./internal/"))
-            .map(([name, file]) => ({
-              find: name.replace(".", "kafka-wire"),
-              replacement: import.meta.dirname + file.replace("./dist", "/src").replace(/js$/, "ts"),
-            })),
-        },
+        resolve: { alias: SOURCE_ALIASES },
         test: {
           name: "unit",
           // A busy machine takes its time.
@@ -24,7 +24,7 @@ export default defineConfig({
           hookTimeout: 60_000,
           include: ["test/**/*.test.ts"],
           exclude: [
-            "test/{browser,live-analytics,live-broker,live-oracle,live-tap,million,outside,package,python,wireshark}/**",
+            "test/{browser,live-advice,live-analytics,live-broker,live-oracle,live-tap,million,outside,package,python,wireshark}/**",
           ],
         },
       },

@@ -33,8 +33,8 @@ export class Cluster implements AsyncDisposable {
     return `127.0.0.1:${this.#ports.get(node)! + LISTENERS[listener]}`;
   }
 
-  /** Starts a node, or starts it again. Node 1 must be first. */
-  async start(node: number): Promise<void> {
+  /** Starts a node, or starts it again. Node 1 must be first. `settings` are more lines for its properties. */
+  async start(node: number, settings: readonly string[] = []): Promise<void> {
     const port = node === 1 ? 0 : this.#ports.get(1)! + 4 * node;
     const extra = join(this.directory, `${node}.properties`);
     const oauth = "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule required";
@@ -50,7 +50,7 @@ export class Cluster implements AsyncDisposable {
             `listeners=PLAINTEXT://127.0.0.1:${port}`,
             `controller.quorum.bootstrap.servers=${this.address("controller")}`,
           ];
-    writeFileSync(extra, lines.join("\n"));
+    writeFileSync(extra, [...lines, ...settings].join("\n"));
     const env = {
       ...process.env,
       KAFKA_EXTRA: extra,

@@ -1,0 +1,214 @@
+// Gives every setting that kwire suggests to its library or to a broker, and runs every command that it prints.
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { requests } from "../../src/core/messages/index.ts";
+import { CLIENT_SETTINGS } from "../../src/traffic/diagnosis/advice/client-settings.ts";
+import { COMMANDS, type CommandName, command } from "../../src/traffic/diagnosis/advice/commands.ts";
+import { LIBRARIES } from "../../src/traffic/diagnosis/advice/libraries.ts";
+import { SERVER_SETTINGS, type ServerSettingName } from "../../src/traffic/diagnosis/advice/server-settings.ts";
+import { findingCommands, pageCommands, wordsOf, writtenCommands } from "../diagnosis/printed-commands.ts";
+import { Cluster, until } from "../live-tap/cluster.ts";
+import { filesBelow, readText } from "../source-file.ts";
+import { ask } from "../tap/sockets.ts";
+import { install, verdictsOf } from "./libraries.ts";
+import { startTools, type Tools } from "./tools.ts";
+import { type Trial, trialsOf } from "./trials.ts";
+
+const cluster = new Cluster();
+const RESOURCE_TYPES = { topic: 2, broker: 4, group: 32 };
+const serverSettings = Object.entries(SERVER_SETTINGS).map(([name, own]) => ({
+  ...own,
+  name: name as ServerSettingName,
+}));
+const brokerValues = serverSettings
+  .filter(({ of, value }) => of === "broker" && value)
+  .flatMap(({ name, value, atMost }) => [name, ...(atMost ? [atMost] : [])].map((key) => `${key}=${value}`));
+let tools: Tools;
+
+beforeAll(async () => {
+  await Promise.all([install(), cluster.start(1, brokerValues)]);
+  writeFileSync(join(cluster.directory, "admin.properties"), "security.protocol=PLAINTEXT\n");
+  tools = startTools(cluster.directory);
+  await createTopic("settings");
+});
+
+afterAll(async () => {
+  tools?.[Symbol.dispose]();
+  await cluster[Symbol.asyncDispose]();
+});
+
+describe.each(LIBRARIES)("%s", { timeout: 600_000 }, (library) => {
+  test("accepts each setting as it is advised, and refuses it without what it needs", async () => {
+    const trials = trialsOf(library);
+    const verdicts = await verdictsOf(library, trials, cluster);
+    expect(verdicts.map((verdict, i) => `${trials[i]?.title}: ${verdict}`)).toEqual(
+      trials.map(({ title, isValid }) =>
+        isValid ? `${title}: ok` : expect.not.stringMatching(/: ok$|unknown setting/),
+      ),
+    );
+  });
+
+  test("a wrong name would fail", async () => {
+    const values = { Misspelled: "1" };
+    const trial: Trial = { title: "", role: "producer", listener: "plain", values, isValid: false };
+    expect(await verdictsOf(library, [trial], cluster).catch(({ stderr }) => [stderr])).toEqual([
+      expect.stringContaining("Misspelled"),
+    ]);
+  });
+});
+
+test("with the group protocol of KIP-848, Java refuses exactly the settings that the broker's replace", async () => {
+  const trials = trialsOf("Java")
+    .filter(({ role }) => role === "consumer")
+    .map((trial) => ({ ...trial, values: { ...trial.values, "group.protocol": "consumer" } }));
+  const verdicts = await verdictsOf("Java", trials, cluster);
+  const replaced = Object.entries(CLIENT_SETTINGS).filter(([, own]) => own.withConsumerProtocol);
+  expect(trials.filter((_, i) => verdicts[i] !== "ok").map(({ title }) => title)).toEqual(
+    replaced.map(([name]) => `${name}: as advised`),
+  );
+});
+
+describe("the cluster's settings", () => {
+  test("a broker knows its settings, and starts with their values", async () => {
+    const known = await settingsOf("broker", "1");
+    const own = serverSettings.filter(({ of }) => of === "broker");
+    expect(own.filter(({ name }) => !known.get(name))).toEqual([]);
+    expect([...known].map(([name, value]) => `${name}=${value}`)).toEqual(expect.arrayContaining(brokerValues));
+  });
+
+  test.each(serverSettings.filter(({ of }) => of === "topic"))("a topic takes $name", async ({ name, value }) => {
+    const topic = await cluster.createTopic();
+    await succeed(command("setTopicSetting", { broker: cluster.address(), topic, setting: name, value }));
+    await expect.poll(async () => (await settingsOf("topic", topic)).get(name)).toBe(value);
+  });
+
+  test.each(serverSettings.filter(({ of }) => of === "quota"))("a client takes $name", async ({ name, value }) => {
+    const target = { broker: cluster.address(), clientId: "limited", setting: name, value };
+    await succeed(command("setClientQuota", target));
+    await expect.poll(() => succeed(command("listClientQuotas", target))).toContain(`${name}=`);
+  });
+
+  test("the broker or the Java client knows each setting that a page or the catalogue's advice names", async () => {
+    const files = [
+      ...filesBelow("catalog", /error-notes|apis\/.*json$/),
+      ...filesBelow("site/src/troubleshoot", /\.ts$/),
+    ];
+    const named = new Set(files.flatMap((file) => readText(file).match(/(?<=`)[a-z]+(?:\.[a-z\d]+)+(?=[`=])/g) ?? []));
+    const ofCluster = [
+      await settingsOf("broker", "1"),
+      await settingsOf("topic", "settings"),
+      await settingsOf("group", "any"),
+    ];
+    const others = [...named].filter((name) => !ofCluster.some((known) => known.has(name)));
+    const trials = others.flatMap((name) =>
+      (["producer", "consumer"] as const).map(
+        (role): Trial => ({ title: name, role, listener: "plain", values: { [name]: "1" }, isValid: true }),
+      ),
+    );
+    const verdicts = await verdictsOf("Java", trials, cluster);
+    const isUnknown = (name: string) =>
+      verdicts.filter((line) => line.includes(`unknown setting ${name} `)).length === 2;
+    // Files, features, and a setting each of the admin client and of Kafka 3.
+    expect(others.filter(isUnknown).sort()).toEqual([
+      "admin.properties",
+      "bootstrap.controllers",
+      "inter.broker.protocol.version",
+      "kraft.version",
+      "meta.properties",
+      "metadata.version",
+      "share.version",
+      "streams.version",
+      "transaction.version",
+    ]);
+  });
+});
+
+describe("commands", () => {
+  const PLACEHOLDERS = {
+    USER: "carol",
+    OPERATION: "Describe",
+    PARTITION: "0",
+    OFFSET: "0",
+    VALUE: "8388608",
+  };
+
+  /** Fills in what a reader would, and makes the topic and the group that the command is about. */
+  async function prepared(printed: string): Promise<string> {
+    let line = printed.replace(/(?<=--bootstrap-server )\S+/, cluster.address());
+    for (const [word, value] of Object.entries(PLACEHOLDERS)) line = line.replace(new RegExp(`\\b${word}\\b`), value);
+    const words = wordsOf(line);
+    const argument = (flag: string) => (words.includes(flag) ? words[words.indexOf(flag) + 1] : undefined);
+    const topic = words.includes("topics") ? argument("--entity-name") : argument("--topic")?.split(":")[0];
+    if (words.includes("--create")) return line.replace(/(?<=--topic )\S+/, `new-${crypto.randomUUID()}`);
+    if (topic) await createTopic(topic);
+    if (argument("--group")) await commit(argument("--group")!);
+    return line;
+  }
+
+  test("every command of the table, the pages, the findings and all other texts runs", {
+    timeout: 600_000,
+  }, async () => {
+    const table = (Object.keys(COMMANDS) as CommandName[]).map((name) =>
+      command(name, { setting: name === "setClientQuota" ? "producer_byte_rate" : "retention.ms" }),
+    );
+    const whole = writtenCommands().filter((line) => line.includes("--bootstrap-server"));
+    for (const line of new Set([...table, ...pageCommands(), ...(await findingCommands()), ...whole]))
+      await succeed(await prepared(line));
+  });
+
+  test.each(['it\'s $(a) `b`; c & "d" \\e', "--help"])("the tools get the group %j as it is", async (group) => {
+    await commit(group);
+    await succeed(
+      command("moveOffset", { broker: cluster.address(), group, topic: "settings", partition: 0, offset: 1 }),
+    );
+    const { topics } = await ask(cluster.address(), requests.OffsetFetch(7), {
+      groupId: group,
+      topics: [{ name: "settings", partitionIndexes: [0] }],
+    });
+    expect(topics[0]!.partitions[0]!.committedOffset).toBe(1n);
+  });
+
+  test.each([
+    "kafka-consumer-groups.sh --reset-offsets --topic settings:0 --to-offset 0 --execute",
+    "kafka-consumer-groups.sh --describe --group unknown",
+    "kafka-acls.sh --add --allow-principal",
+    "kafka-transactions.sh describe-producers",
+    "kafka-configs.sh --alter --add-config misspelled=1 --entity-type topics --entity-name settings",
+  ])("a wrong command would fail: %s", async (line) => {
+    await expect(succeed(line.replace(" ", ` --bootstrap-server ${cluster.address()} `))).rejects.toThrow("failed:");
+  });
+});
+
+/** Runs a command and returns its output. Some tools print an error and still exit with 0. */
+async function succeed(line: string): Promise<string> {
+  const { code, output } = await tools.run(line);
+  if (code !== 0 || /error|exception/i.test(output)) throw new Error(`${line} failed: ${output}`);
+  return output;
+}
+
+async function settingsOf(
+  kind: keyof typeof RESOURCE_TYPES,
+  resourceName: string,
+): Promise<Map<string, string | null>> {
+  const resources = [{ resourceType: RESOURCE_TYPES[kind], resourceName, configurationKeys: null }];
+  const { results } = await ask(cluster.address(), requests.DescribeConfigs(4), { resources });
+  return new Map(results[0]!.configs.map(({ name, value }) => [name, value]));
+}
+
+async function createTopic(name: string): Promise<void> {
+  await ask(cluster.address(), requests.CreateTopics(7), {
+    topics: [{ name, numPartitions: 2, replicationFactor: 1 }],
+  });
+  await cluster.read(name);
+}
+
+/** Makes a group without members, which is at offset 0 of a topic. */
+async function commit(groupId: string): Promise<void> {
+  const topics = [{ name: "settings", partitions: [{ partitionIndex: 0, committedOffset: 0n }] }];
+  await until(`the coordinator of ${groupId}`, async () => {
+    await ask(cluster.address(), requests.FindCoordinator(3), { key: groupId });
+    const response = await ask(cluster.address(), requests.OffsetCommit(8), { groupId, topics });
+    return response.topics[0]!.partitions[0]!.errorCode === 0;
+  });
+}

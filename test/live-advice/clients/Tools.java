@@ -1,0 +1,54 @@
+// Runs Kafka's tools in one JVM. Each line of input has the words of a command as JSON, and gets a line with the result.
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.*;
+import java.lang.reflect.InvocationTargetException;
+import java.nio.charset.StandardCharsets;
+import java.util.*;
+import org.apache.kafka.common.utils.internals.Exit;
+
+public class Tools {
+  static final Map<String, String> CLASSES = Map.of(
+      "kafka-acls.sh", "org.apache.kafka.tools.AclCommand",
+      "kafka-configs.sh", "org.apache.kafka.tools.ConfigCommand",
+      "kafka-consumer-groups.sh", "org.apache.kafka.tools.consumer.group.ConsumerGroupCommand",
+      "kafka-topics.sh", "org.apache.kafka.tools.TopicCommand",
+      "kafka-transactions.sh", "org.apache.kafka.tools.TransactionsCommand");
+
+  static final ByteArrayOutputStream printed = new ByteArrayOutputStream();
+  static Map<String, Object> result;
+
+  public static void main(String[] args) throws Exception {
+    PrintStream results = new PrintStream(System.out, true, StandardCharsets.UTF_8);
+    System.setOut(new PrintStream(printed, true, StandardCharsets.UTF_8));
+    System.setErr(System.out);
+    Exit.setExitProcedure((code, message) -> {
+      end(code);
+      throw new Error("exit");
+    });
+    ObjectMapper json = new ObjectMapper();
+    BufferedReader lines = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+    for (String line; (line = lines.readLine()) != null; ) {
+      printed.reset();
+      result = null;
+      run(json.readValue(line, String[].class));
+      results.println(json.writeValueAsString(result));
+    }
+    System.exit(0);
+  }
+
+  static void run(String[] words) throws Exception {
+    Object args = Arrays.copyOfRange(words, 1, words.length);
+    try {
+      Class.forName(CLASSES.get(words[0])).getMethod("main", String[].class).invoke(null, args);
+      end(0);
+    } catch (InvocationTargetException error) {
+      System.out.println(error.getCause());
+      end(1);
+    }
+  }
+
+  /** Only the first end counts: a tool may catch the error that replaces its exit, and go on. */
+  static void end(int code) {
+    if (result == null) result = Map.of("code", code, "output", printed.toString(StandardCharsets.UTF_8));
+  }
+}

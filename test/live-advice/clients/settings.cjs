@@ -1,0 +1,68 @@
+// @ts-nocheck: the packages are only installed where this runs.
+// Gives settings to a Node client, which then writes a record or joins a group: node settings.cjs FOLDER LIBRARY JOBS
+// Both libraries ignore names that they don't know, so this program checks them.
+const { createRequire } = require("node:module");
+
+const [folder, library, jobs] = process.argv.slice(2);
+const load = createRequire(`${folder}/`);
+const base64 = (value) => Buffer.from(JSON.stringify(value)).toString("base64url");
+const TOKEN = `${base64({ alg: "none" })}.${base64({ sub: "alice", exp: Math.floor(Date.now() / 1000) + 3600 })}.`;
+const topic = "settings";
+
+function evaluated(values, provider) {
+  const evaluate = (code) => new Function("provider", `return (${code})`)(provider);
+  return Object.fromEntries(Object.entries(values).map(([name, code]) => [name, evaluate(code)]));
+}
+
+async function kafkajs({ role, address, values }, groupId) {
+  const { Kafka } = load("kafkajs");
+  const settings = evaluated(values, async () => ({ value: TOKEN }));
+  const unread = new Set(Object.keys(settings));
+  const watched = (others) =>
+    new Proxy(others, {
+      get(_, name) {
+        unread.delete(name);
+        return settings[name] ?? others[name];
+      },
+    });
+  const kafka = new Kafka(watched({ brokers: [address], logLevel: 0 }));
+  const client = role === "producer" ? kafka.producer(watched({})) : kafka.consumer(watched({ groupId }));
+  try {
+    await client.connect();
+    if (role === "producer") await client.send(watched({ topic, messages: [{ value: "a" }] }));
+    else await client.subscribe(watched({ topic }));
+  } finally {
+    await client.disconnect();
+  }
+  if (unread.size > 0) throw new Error(`unknown setting ${[...unread]}`);
+}
+
+async function platformatic({ role, address, values }, groupId) {
+  const own = load("@platformatic/kafka");
+  const settings = evaluated(values, async () => TOKEN);
+  const schemas = [own.baseOptionsSchema, role === "producer" ? own.produceOptionsSchema : own.consumeOptionsSchema];
+  for (const name of Object.keys(settings))
+    if (!schemas.some(({ properties }) => name in properties)) throw new Error(`unknown setting ${name}`);
+  const options = { ...settings, clientId: groupId, bootstrapBrokers: [address], strict: true };
+  const client = role === "producer" ? new own.Producer(options) : new own.Consumer({ ...options, groupId });
+  // These two belong to a call.
+  const { acks, fallbackMode } = settings;
+  try {
+    if (role === "producer") await client.send({ acks, messages: [{ topic, value: Buffer.from("a") }] });
+    else await client.consume({ fallbackMode, topics: [topic], maxWaitTime: 100 });
+  } finally {
+    await (role === "producer" ? client.close() : client.close(true));
+  }
+}
+
+(async () => {
+  const start = { kafkajs, platformatic }[library];
+  for (const [i, job] of JSON.parse(jobs).entries())
+    console.log(
+      await start(job, `${library}-${i}`).then(
+        () => "ok",
+        (error) => JSON.stringify(error.message),
+      ),
+    );
+  process.exit();
+})();
