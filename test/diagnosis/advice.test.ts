@@ -69,7 +69,7 @@ describe("settings", () => {
   const header = { correlationId: 1, clientId: "rdkafka" };
 
   test.each([
-    ["PLAIN", "in sasl.username and sasl.password."],
+    ["PLAIN", "(sasl.username and sasl.password)"],
     ["OAUTHBEARER", "Check the token's expiry"],
     ["GSSAPI", "Check the Kerberos principal"],
     ["AWS_MSK_IAM", "Correct the credentials."],
@@ -102,7 +102,8 @@ describe("settings", () => {
 describe("commands", () => {
   test("a command has the broker and the names of the capture", async () => {
     expect((await findingIn(recorded("not-authorized-franz"))).commands).toEqual([
-      "kafka-acls.sh --bootstrap-server 127.0.0.1:21471 --command-config admin.properties --add --allow-principal User:USER --operation Describe --topic salaries",
+      "kafka-acls.sh --bootstrap-server 127.0.0.1:21471 --command-config admin.properties --add --allow-principal User:USER --operation Write --topic salaries",
+      "kafka-acls.sh --bootstrap-server 127.0.0.1:21471 --command-config admin.properties --add --allow-principal User:USER --operation Read --topic salaries",
     ]);
   });
 

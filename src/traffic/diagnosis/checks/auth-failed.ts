@@ -41,5 +41,5 @@ function fixOf({ client, name, mechanism }: Failure): string {
   if (!hasPassword) return "Correct the credentials. The broker's log says why it rejects them.";
   const others = findSetting(client, "sasl.jaas.config")?.requires ?? [];
   const names = listed([...others.map((other) => other.name), setting(client, "sasl.jaas.config")]);
-  return `Correct the user and the password in ${names}. Check that the user exists for this mechanism.`;
+  return `Correct the user and the password (${names}). Check that the user exists for this mechanism.`;
 }

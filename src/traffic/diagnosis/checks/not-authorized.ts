@@ -1,4 +1,4 @@
-import { type CommandName, command } from "../advice/commands.ts";
+import { type CommandName, command, type Target } from "../advice/commands.ts";
 import { type Check, groupsOf } from "../finding.ts";
 import type { Failed } from "../model/failures.ts";
 import { failurePicture } from "../picture.ts";
@@ -10,7 +10,7 @@ interface Resource {
   kind: string;
   key?: "topic" | "group" | "transactionalId";
   allow?: CommandName;
-  /** The operations that APIs need on it. Read and Write include Describe. */
+  /** The operations that APIs need on it. Producers and consumers both send Metadata, so it is under two. */
   operations?: Record<string, RegExp>;
 }
 
@@ -20,9 +20,8 @@ const RESOURCES: Record<string, Resource> = {
     key: "topic",
     allow: "allowTopic",
     operations: {
-      Write: /^(?:Produce|AddPartitionsToTxn)$/,
-      Read: /^(?:(?:Share)?Fetch|(?:Txn)?OffsetCommit|OffsetFetch)$/,
-      Describe: /^(?:Metadata|ListOffsets)$/,
+      Write: /^(?:Metadata|Produce|AddPartitionsToTxn)$/,
+      Read: /^(?:Metadata|ListOffsets|(?:Share)?Fetch|(?:Txn)?OffsetCommit|OffsetFetch)$/,
     },
   },
   GROUP: {
@@ -44,7 +43,7 @@ const CLUSTER: Resource = {
   allow: "allowCluster",
   operations: { IdempotentWrite: /^InitProducerId$/ },
 };
-const MAX_COMMANDS = 4;
+const MAX_ACLS = 4;
 
 /** A client lacks an ACL. */
 export const notAuthorized: Check<Failed> = {
@@ -56,18 +55,12 @@ export const notAuthorized: Check<Failed> = {
     const { kind, key, allow, operations = {} } = RESOURCES[name.replace(ERRORS, "")] ?? CLUSTER;
     const names = failures.flatMap((failure) => (key && failure[key]) ?? []);
     const resource = names.length > 0 ? `${kind} ${listed(names)}` : `the ${kind}`;
-    const acls = failures.slice(0, MAX_COMMANDS).map(({ api, broker, topic, group, transactionalId }) => ({
-      broker,
-      isSecured: true,
-      topic: partitions.nameOf(topic),
-      group,
-      transactionalId,
-      operation: Object.keys(operations).find((operation) => operations[operation]!.test(api)),
+    const acls = failures.slice(0, MAX_ACLS).map(({ api, broker, topic, group, transactionalId }) => ({
+      target: { broker, isSecured: true, topic: partitions.nameOf(topic), group, transactionalId },
+      choices: Object.keys(operations).filter((operation) => operations[operation]!.test(api)),
     }));
-    const onlyDescribes = acls.some(({ operation }) => operation === "Describe");
-    const more = onlyDescribes
-      ? " A producer needs the operation Write instead of Describe, and a consumer needs Read."
-      : "";
+    const hasChoice = acls.some(({ choices }) => choices.length > 1);
+    const more = hasChoice ? " Use the command with Write for a producer, or the one with Read for a consumer." : "";
     return {
       // Admin tools often get this error while they check their permissions.
       isNote: !failures.some(({ run, api }) => run && !/^(?:Describe|List(?!Offsets))/.test(api)),
@@ -75,9 +68,15 @@ export const notAuthorized: Check<Failed> = {
       summary: `${client.name} isn't allowed to use ${resource}`,
       details: [failureText(failures), failures.every(({ run }) => !run) && "It was allowed later."],
       fix: `Add an ACL on the ${kind} for the user that ${theClient(client)} logs in as.${more}`,
-      commands: allow ? acls.map((acl) => command(allow, acl)) : [],
+      commands: allow ? acls.flatMap(({ target, choices }) => commandsFor(allow, target, choices)) : [],
       evidence: failures[0].responses.evidence,
       picture: failurePicture(failures),
     };
   },
 };
+
+/** Without a known operation, the command has a placeholder for it. */
+function commandsFor(allow: CommandName, target: Target, operations: readonly string[]): string[] {
+  if (operations.length === 0) return [command(allow, target)];
+  return operations.map((operation) => command(allow, { ...target, operation }));
+}
