@@ -80,6 +80,7 @@ const PACKAGES: Record<string, readonly string[]> = {
   catalog: ["fastest-levenshtein"],
   edit: ["fflate"],
   tls: ["@noble/ciphers/aes.js", "@noble/ciphers/chacha.js", "@noble/hashes/hmac.js", "@noble/hashes/sha2.js"],
+  live: ["dot-properties", "jks-js", "node-forge"],
   cli: ["commander", "fflate", "hyparquet-writer", "mrmime", "open"],
 };
 

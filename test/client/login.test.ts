@@ -1,23 +1,12 @@
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { afterAll, afterEach, expect, test, vi } from "vitest";
+import { afterEach, expect, test, vi } from "vitest";
 import { responses } from "../../src/core/messages/index.ts";
-import { readConfigFile } from "../../src/live/client/config-file.ts";
 import { scram } from "../../src/live/client/scram.ts";
 import { kwire } from "../cli/run.ts";
 import { startScripted } from "./brokers.ts";
+import { temporaryFiles } from "./temporary-files.ts";
 
-const directory = mkdtempSync(join(tmpdir(), "kwire-login-"));
-afterAll(() => rmSync(directory, { recursive: true }));
+const { file } = temporaryFiles();
 afterEach(() => void vi.unstubAllEnvs());
-
-let files = 0;
-function file(content: string | Uint8Array): string {
-  const path = join(directory, `${++files}`);
-  writeFileSync(path, content);
-  return path;
-}
 
 /** A broker that only responds to ListGroups after one of these tokens. */
 function startGuarded(...tokens: string[]) {
@@ -87,39 +76,48 @@ test("SCRAM matches the example of RFC 7677, and checks the server", async () =>
   await expect(run(challenge.replace("rOpr", "x"))).rejects.toThrow("our nonce");
 });
 
-test("client.properties has escapes, continued lines and JAAS", () => {
-  const text = String.raw`! a comment \
-bootstrap.servers : SASL_SSL://broker\:9093
-security.protocol SASL_SSL
-sasl.mechanism=SCRAM-SHA-512
-sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required \
-    username='alice' \
-    password="a\\"b;c=d";
-ssl.endpoint.identification.algorithm=
-ssl.truststore.certificates=-----BEGIN CERTIFICATE----- \
-  AAAA \
-  BBBB -----END CERTIFICATE-----`;
-  expect(readConfigFile(file(text))).toMatchObject({
-    to: "broker:9093",
-    sasl: { mechanism: "SCRAM-SHA-512", username: "alice", password: 'a"b;c=d' },
-    tls: { anyHost: true, insecure: false, ca: "-----BEGIN CERTIFICATE-----\nAAAABBBB\n-----END CERTIFICATE-----" },
-  });
+test.each(["se cret \n\n", "se cret \r", "\r\nse cret \r\n\r\n"])(
+  "line ends aren't part of the password: %j",
+  async (text) => {
+    using broker = await startGuarded("\0alice\0se cret ");
+    expect((await send("--to", broker.to, "--user", "alice", "--password-file", file(text))).code).toBe(0);
+  },
+);
+
+test.each(["Bearer a.b.c", '"a.b.c"', '{"access_token":"a.b.c"}'])("a wrapped token isn't sent: %s", async (text) => {
+  const { code, stderr } = await send("--to", "127.0.0.1:1", "--token-file", file(text));
+  expect(code).toBe(1);
+  expect(stderr).toMatch(/^expected a token of letters/);
+  expect(stderr).not.toContain("a.b.c");
 });
 
-test("a kcat file has no escapes, and certificates are verified by default", () => {
-  const text = "bootstrap.servers=broker\nsecurity.protocol=SASL_SSL\nsasl.password=a\\nb\\\nsasl.username=bob";
-  expect(readConfigFile(file(text))).toMatchObject({
-    to: "broker:9092",
-    sasl: { username: "bob", password: "a\\nb\\" },
-    tls: { anyHost: false, insecure: false },
-  });
+test("an empty token file is named", async () => {
+  const path = file("\n");
+  expect((await send("--to", "127.0.0.1:1", "--token-file", path)).stderr).toBe(
+    `${path}: expected a token, got an empty file\n`,
+  );
 });
 
-test("settings that kwire can't use get the way out, and no line is quoted", async () => {
-  const jks = file(Buffer.from("feedfeed00000002", "hex")).replaceAll("\\", "/");
-  const errorOf = async (text: string) => (await send("--to", "127.0.0.1:1", "--config", file(text))).stderr;
-  expect(await errorOf(`security.protocol=SSL\nssl.truststore.location=${jks}`)).toContain("keytool -list -rfc");
-  expect(await errorOf(`security.protocol=SSL\nssl.keystore.location=${jks}`)).toContain("keytool -importkeystore");
-  expect(await errorOf("security.protocol=SASL_SSL")).toContain("got GSSAPI");
-  expect(await errorOf('\n"secret"')).toMatch(/, line 2: expected key=value\n$/);
+test.each([[["--user", "alice"]], [[]]])("a broker can't add a line to an error: %j", async (args) => {
+  using broker = await startScripted((request) =>
+    request.is("SaslHandshake")
+      ? responses.SaslHandshake(1).encodeFrame(request, { errorCode: 33, mechanisms: ["A\r\nB\x85C"] })
+      : undefined,
+  );
+  vi.stubEnv("KWIRE_PASSWORD", "secret");
+  expect((await send("--to", broker.to, ...args)).stderr).toMatch(/^.* A B C.*\n$/);
+});
+
+test("a delegation token is announced in SCRAM's first message", async () => {
+  const sent: string[] = [];
+  using broker = await startScripted((request) => {
+    if (request.is("SaslHandshake")) return responses.SaslHandshake(1).encodeFrame(request, {});
+    if (request.is("SaslAuthenticate")) sent.push(Buffer.from(request.decode().authBytes).toString());
+    return undefined;
+  });
+  const module = "org.apache.kafka.common.security.scram.ScramLoginModule";
+  const settings = `security.protocol=SASL_PLAINTEXT\nsasl.mechanism=SCRAM-SHA-256
+sasl.jaas.config=${module} required username="id" password="hmac" tokenauth="True";`;
+  await send("--to", broker.to, "--config", file(settings));
+  expect(sent).toEqual([expect.stringMatching(/^n,,n=id,r=\w+,tokenauth=true$/)]);
 });

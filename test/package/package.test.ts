@@ -58,9 +58,9 @@ describe("the packed package", () => {
       expect(files).toContain(file);
   });
 
-  test("has at most 5 MB, and 15 MB installed with its dependencies", () => {
-    expect(statSync(tarball).size).toBeLessThanOrEqual(5e6);
-    expect(bytesBelow(join(consumer, "node_modules"))).toBeLessThanOrEqual(15e6);
+  test("has at most 8 MB, and 25 MB installed with its dependencies", () => {
+    expect(statSync(tarball).size).toBeLessThanOrEqual(8e6);
+    expect(bytesBelow(join(consumer, "node_modules"))).toBeLessThanOrEqual(25e6);
   });
 
   test("loads Node's slow modules only in the commands that need them", () => {

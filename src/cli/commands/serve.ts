@@ -34,7 +34,7 @@ export function addServe(program: Command, terminal: Terminal): void {
     .argument("[file]", "a capture, log segment or message to open in the workbench")
     .option("--port <number>", `the first free one from ${DEFAULT_PORT} by default; 0 is any free one`, parsePort)
     .option("--no-open", "don't open the browser")
-    .option("--to <host:port>", 'the broker that the button "Send" sends to')
+    .option("--to <host:port>", 'the broker that the button "Send" sends to, or several with commas')
     .option("--write", "also send requests that can change the cluster");
   addBrokerFlags(command)
     .addHelpText("after", EXAMPLES)
@@ -47,11 +47,13 @@ async function relayOf(command: Command, options: ServeOptions): Promise<BrokerR
     if (stray) throw usage("serve", `${stray} needs --to HOST:PORT`);
     return undefined;
   }
-  const [{ relayTo }, { targetOfFlags }] = await Promise.all([
+  const [{ relayTo }, { targetOfFlags }, { pinTarget }] = await Promise.all([
     import("../server/broker-relay.ts"),
     import("./send/flag-target.ts"),
+    import("../../live/client/index.ts"),
   ]);
-  return relayTo(targetOfFlags(options.to, options));
+  // The page names the broker before it sends, so the broker must not change.
+  return relayTo(await pinTarget(targetOfFlags(options.to, options)));
 }
 
 async function serveCommand(

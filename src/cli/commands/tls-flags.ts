@@ -1,5 +1,4 @@
-import { readPem } from "../../live/client/index.ts";
-import type { TapOptions } from "../../live/index.ts";
+import { type BrokerOptions, readPem, readTrust } from "../../live/client/index.ts";
 
 /** The flags for TLS to a broker. */
 export interface TlsFlags {
@@ -11,13 +10,14 @@ export interface TlsFlags {
   tlsInsecure?: boolean;
 }
 
-/** Reads the certificates and the key that the flags name. */
-export function tlsSettingsOf(flags: TlsFlags): Extract<TapOptions["tls"], object> {
-  return {
-    ca: flags.tlsCa && readPem(flags.tlsCa, "trust"),
-    cert: flags.tlsCert && readPem(flags.tlsCert, "identity"),
-    key: flags.tlsKey && readPem(flags.tlsKey, "identity"),
+/** Reads the certificates and the key that the flags name. Returns undefined if no flag asks for TLS. */
+export function tlsSettingsOf(flags: TlsFlags): BrokerOptions["tls"] {
+  const settings = {
+    ca: flags.tlsCa && readTrust(flags.tlsCa),
+    cert: flags.tlsCert && readPem(flags.tlsCert, "certificate"),
+    key: flags.tlsKey && readPem(flags.tlsKey, "private key"),
     serverName: flags.tlsServerName,
     insecure: flags.tlsInsecure,
   };
+  return flags.tls || Object.values(settings).some((value) => value !== undefined) ? settings : undefined;
 }

@@ -1,6 +1,7 @@
 import { type Api, defaultCatalog } from "../../core/catalog/index.ts";
 import { KwireError } from "../../core/error/index.ts";
 import { type Message, requests, responses } from "../../core/messages/index.ts";
+import { readSmall } from "./ask-small.ts";
 import type { Channel } from "./channel.ts";
 import { isFallback } from "./outgoing.ts";
 
@@ -27,7 +28,7 @@ export async function askVersions(
   for (const version of versions) {
     const header = channel.nextHeader();
     await channel.write(requests.ApiVersions(version).encodeFrame(header, version === 0 ? {} : SOFTWARE));
-    const bytes = await channel.read();
+    const bytes = await readSmall(channel, "an ApiVersions response");
     if (isFallback(bytes)) continue;
     const body: ApiVersionsBody = channel.decode(responses.ApiVersions(version), header.correlationId, bytes);
     if (body.errorCode === 0) return { body, bytes };
@@ -46,6 +47,11 @@ export function commonVersions(api: Api, { apiKeys }: ApiVersionsBody): number[]
   return range ? known.filter((version) => version >= range.minVersion && version <= range.maxVersion) : [];
 }
 
+/** Shortens a broker's text, and keeps it from adding a line to an error. */
+export function inOneLine(text: string): string {
+  return text.slice(0, 300).replace(/[\s\p{Cc}]+/gu, " ");
+}
+
 /** Returns the error for a response with an error code. */
 export function brokerError(
   { address }: Channel,
@@ -53,6 +59,6 @@ export function brokerError(
   { errorCode, errorMessage }: { errorCode: number; errorMessage?: string | null },
 ): KwireError {
   const name = defaultCatalog().findError(errorCode)?.name ?? `error ${errorCode}`;
-  const details = errorMessage ? ` (${errorMessage.slice(0, 300).replace(/\s+/g, " ")})` : "";
+  const details = errorMessage ? ` (${inOneLine(errorMessage)})` : "";
   return new KwireError(`${what}: ${name}${details}`, { code: "invalid-value", location: address });
 }

@@ -1,24 +1,42 @@
-import { readFileSync, statSync } from "node:fs";
+import { closeSync, openSync, readSync, statSync } from "node:fs";
 import { KwireError } from "../../core/error/index.ts";
-import { decodeText } from "../../inspect/input/index.ts";
+import { decodeText, encodingOf } from "../../inspect/input/index.ts";
 
-const MAX_BYTES = 4 << 20;
+/** The size limit of settings, keys and passwords. */
+export const MAX_SMALL_BYTES: number = 4 << 20;
 
 /**
- * Reads settings, a key or a password.
+ * Reads settings, a key or a password. The file can be a pipe.
  * @throws KwireError `file`
- * @internal Its type needs @types/node.
  */
-export function readSmallFile(location: string): Buffer {
+export function readSmallFile(location: string): Uint8Array {
+  let bytes: Uint8Array | undefined;
   try {
-    const stats = statSync(location);
-    if (stats.size <= MAX_BYTES && !stats.isCharacterDevice()) return readFileSync(location);
+    // A terminal would wait for input.
+    if (!statSync(location).isCharacterDevice()) bytes = readStart(location, MAX_SMALL_BYTES + 1);
   } catch (cause) {
     const { code } = cause as NodeJS.ErrnoException;
     const reason = code === "ENOENT" ? "no such file" : `cannot read the file (${code})`;
     throw new KwireError(reason, { code: "file", location, cause });
   }
+  if (bytes && bytes.length <= MAX_SMALL_BYTES) return bytes;
   throw new KwireError("expected a file of at most 4 MiB", { code: "file", location });
+}
+
+function readStart(path: string, maxBytes: number): Uint8Array {
+  const buffer = Buffer.allocUnsafe(maxBytes);
+  const file = openSync(path, "r");
+  try {
+    let size = 0;
+    let count: number;
+    do {
+      count = readSync(file, buffer, size, maxBytes - size, null);
+      size += count;
+    } while (count > 0 && size < maxBytes);
+    return new Uint8Array(buffer.subarray(0, size));
+  } finally {
+    closeSync(file);
+  }
 }
 
 /** Reads a small text file, without the line end after its last line. */
@@ -31,17 +49,22 @@ export function readText(location: string): string {
   }
 }
 
-/**
- * Reads certificates or a key.
- * @throws KwireError `file`, which says how to convert a store of Java
- */
-export function readPem(location: string, holds: "trust" | "identity"): string {
-  const text = readSmallFile(location).toString();
-  if (text.includes("-----BEGIN ")) return text;
-  const hint =
-    holds === "trust"
-      ? "Convert a trust store with: keytool -list -rfc -keystore STORE > ca.pem\n  Then add --tls-ca ca.pem."
-      : "Convert a key store with: keytool -importkeystore -srckeystore STORE -destkeystore client.p12 -deststoretype PKCS12\n" +
-        "  Then: openssl pkcs12 -in client.p12 -nodes -out client.pem\n  Then add --tls-cert client.pem --tls-key client.pem.";
-  throw new KwireError("expected a certificate or key in PEM format", { code: "file", location, hint });
+/** Decodes UTF-8 or UTF-16, and takes any other bytes for ISO-8859-1. */
+export function decodeLeniently(bytes: Uint8Array): string {
+  try {
+    return decodeText(bytes);
+  } catch {
+    return decodeLatin1(bytes);
+  }
+}
+
+/** Decodes ISO-8859-1, without the byte order mark of UTF-8. */
+export function decodeLatin1(bytes: Uint8Array): string {
+  const text = Buffer.from(bytes).toString("latin1");
+  return text.replace(/^\xef\xbb\xbf/, "");
+}
+
+/** Whether a text has more than one byte for each character. */
+export function isWideText(bytes: Uint8Array): boolean {
+  return encodingOf(bytes) !== "utf-8";
 }

@@ -2,11 +2,16 @@ import { defaultCatalog } from "../../core/catalog/index.ts";
 import { KwireError } from "../../core/error/index.ts";
 import { requests } from "../../core/messages/index.ts";
 import { endpointOf } from "../../traffic/capture/index.ts";
+import { askSmall } from "./ask-small.ts";
 import { type ApiVersionsBody, askVersions, commonVersions } from "./ask-versions.ts";
 import type { Channel } from "./channel.ts";
 import { openChannel, type Target } from "./target.ts";
 
 const MAX_BROKERS = 256;
+/** All brokers respond at the same time. */
+const MAX_MIB_EACH = 1;
+/** In v0, the response has all topics. */
+const MAX_METADATA_MIB = 16;
 
 /** An advertised address, and why it can't be reached. */
 export interface Reached {
@@ -19,7 +24,7 @@ export interface Reached {
 export async function surveyBrokers(target: Target, channel: Channel, versions: ApiVersionsBody): Promise<Reached[]> {
   const version = commonVersions(defaultCatalog().api("Metadata"), versions).at(-1);
   if (version === undefined) return [];
-  const { brokers } = await channel.ask(requests.Metadata(version as 0), { topics: [] });
+  const { brokers } = await askSmall(channel, requests.Metadata(version as 0), { topics: [] }, MAX_METADATA_MIB);
   if (brokers.length > MAX_BROKERS)
     throw new KwireError(`expected at most ${MAX_BROKERS} brokers, got ${brokers.length}`, {
       code: "limit",
@@ -36,7 +41,7 @@ export async function surveyBrokers(target: Target, channel: Channel, versions: 
 async function problemOf(target: Target): Promise<string | undefined> {
   let channel: Channel | undefined;
   try {
-    channel = await openChannel({ ...target, login: undefined });
+    channel = await openChannel({ ...target, login: undefined }, MAX_MIB_EACH);
     await askVersions(channel);
     return undefined;
   } catch (error) {

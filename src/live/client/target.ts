@@ -1,15 +1,22 @@
 import { KwireError } from "../../core/error/index.ts";
 import type { Endpoint } from "../../traffic/capture/index.ts";
-import { parseAddress } from "../net/address.ts";
+import { parseAddresses } from "../net/address.ts";
 import { connect } from "../net/connect.ts";
 import { contextOf, type TlsSettings } from "../net/tls-settings.ts";
+import { findLiveBroker } from "./bootstrap.ts";
 import { Channel, ChannelError } from "./channel.ts";
-import { readConfigFile } from "./config-file.ts";
+import { ConfigFile } from "./config/config-file.ts";
+import { loginOfConfig } from "./config/config-login.ts";
 import { type Login, type LoginParts, logIn, loginOf, offeredMechanisms } from "./login.ts";
+import { merged } from "./merged.ts";
+import { routeOf } from "./route.ts";
+
+/** Limits time: each address can take the whole timeout. */
+const MAX_BOOTSTRAP = 256;
 
 /** How to reach a broker, and what you may send to it. */
 export interface BrokerOptions {
-  /** `HOST:PORT`. By default, the first bootstrap server of `configFile`. */
+  /** `HOST:PORT`, or several with commas: the first that responds is used. By default, the servers of `configFile`. */
   to?: string | undefined;
   /** Path of Java's client.properties, or of a kcat file. The other options replace its settings. */
   configFile?: string | undefined;
@@ -28,6 +35,8 @@ export interface BrokerOptions {
 /** Options with their files read and their defaults filled in. */
 export interface Target {
   endpoint: Endpoint;
+  /** The addresses that were given. While `endpoint` is the first of them, `openChannel` tries each in turn. */
+  bootstrap: readonly Endpoint[];
   tls: TlsSettings | undefined;
   login: Login | undefined;
   write: boolean;
@@ -41,37 +50,56 @@ export interface Target {
  * @throws KwireError `usage`, `file` or `invalid-value`
  */
 export function targetOf(options: BrokerOptions, secrets: LoginParts = {}): Target {
-  const file = options.configFile === undefined ? undefined : readConfigFile(options.configFile, options.tls);
-  const to = options.to ?? file?.to;
+  const file = options.configFile === undefined ? undefined : new ConfigFile(options.configFile);
+  const { to, tls } = routeOf({ to: options.to, tls: options.tls }, file);
   if (!to) throw new KwireError("expected a broker: name its HOST:PORT", { code: "usage" });
-  const tls = merged(file?.tls, options.tls);
   if (tls) contextOf(tls);
-  const sasl = merged(file?.sasl, options.sasl);
+  const sasl = merged(file && loginOfConfig(file, options.sasl), options.sasl);
   const mechanism = sasl?.token ? "OAUTHBEARER" : "PLAIN";
+  const bootstrap = [...new Map(parseAddresses(to, "broker").map((endpoint) => [endpoint.text, endpoint])).values()];
+  if (bootstrap.length > MAX_BOOTSTRAP)
+    throw new KwireError(`expected at most ${MAX_BOOTSTRAP} addresses, got ${bootstrap.length}`, { code: "limit" });
   return {
-    endpoint: parseAddress(to, "broker"),
+    endpoint: bootstrap[0]!,
+    bootstrap,
     tls,
     login: sasl && loginOf(merged({ mechanism, ...secrets }, sasl)!),
     write: options.write === true,
-    clientId: options.clientId ?? file?.clientId ?? "kwire",
+    clientId: options.clientId ?? file?.get("client.id") ?? "kwire",
     timeoutMs: options.timeoutMs ?? 10_000,
   };
 }
 
-function merged<Settings extends object>(base: Settings | undefined, over: Settings | undefined): Settings | undefined {
-  if (!base || !over) return over ?? base;
-  return { ...base, ...Object.fromEntries(Object.entries(over).filter(([, value]) => value !== undefined)) };
+/** Returns a target that stays with one live broker of its list. If there is none, `openChannel` says why. */
+export async function pinTarget(target: Target): Promise<Target> {
+  const endpoint = await endpointToDial(target).catch(() => undefined);
+  return endpoint ? { ...target, endpoint, bootstrap: [endpoint] } : target;
+}
+
+async function endpointToDial(target: Target): Promise<Endpoint> {
+  const { endpoint, bootstrap } = target;
+  const hasChoice = endpoint === bootstrap[0] && bootstrap.length > 1;
+  return hasChoice ? findLiveBroker(bootstrap, (candidate) => dial(target, candidate)) : endpoint;
+}
+
+async function dial(target: Target, endpoint: Endpoint, maxMiB?: number): Promise<Channel> {
+  const socket = await connect(endpoint, target);
+  if (maxMiB !== undefined)
+    socket.on("readable", () => {
+      if (socket.bytesRead > maxMiB << 20) socket.destroy(new Error(`the broker sent more than ${maxMiB} MiB`));
+    });
+  return new Channel(socket, endpoint.text, target);
 }
 
 /**
  * Connects and logs in.
+ * @param maxMiB closes the connection when the broker has sent this much in all
  * @throws KwireError with the cause in one line
  */
-export async function openChannel(target: Target): Promise<Channel> {
-  const { endpoint, tls, login, timeoutMs } = target;
-  const channel = new Channel(await connect(endpoint, { tls, timeoutMs }), endpoint.text, target);
+export async function openChannel(target: Target, maxMiB?: number): Promise<Channel> {
+  const channel = await dial(target, await endpointToDial(target), maxMiB);
   try {
-    if (login) await logIn(channel, login);
+    if (target.login) await logIn(channel, target.login);
     return channel;
   } catch (error) {
     channel.close();

@@ -11,6 +11,11 @@ export function parseAddress(text: string, location: string): Endpoint {
   throw new KwireError(`expected HOST:PORT, got ${JSON.stringify(text)}`, { code: "usage", location });
 }
 
+/** Reads addresses with commas between them. */
+export function parseAddresses(text: string, location: string): Endpoint[] {
+  return text.split(",").map((address) => parseAddress(address.trim(), location));
+}
+
 /** Whether only this machine can reach a host. */
 export function isLoopback(host: string): boolean {
   return /^(?:localhost|::1|127(?:\.\d+){3})$/i.test(host);

@@ -3,7 +3,7 @@ import { type AddressInfo, createServer, type Socket } from "node:net";
 import { createServer as createTlsServer } from "node:tls";
 import { KwireError } from "../../core/error/index.ts";
 import type { Endpoint } from "../../traffic/capture/index.ts";
-import { describeSocketError } from "./socket-error.ts";
+import { describeClientError, describeSocketError } from "./socket-error.ts";
 
 const MAX_CONNECTIONS = 10_000;
 
@@ -35,7 +35,7 @@ export async function listen(at: Endpoint, { tls, accept, warn }: ListenOptions)
   });
   server.on("drop", () => warn(`refused a client: the port already has ${MAX_CONNECTIONS} connections`));
   server.on("tlsClientError", (error: Error, socket: Socket) => {
-    if (server.listening) warn(`TLS handshake with a client failed: ${describeSocketError(error)}`);
+    if (server.listening) warn(`TLS handshake with a client failed: ${describeClientError(error)}`);
     socket.destroy();
   });
   try {

@@ -1,3 +1,5 @@
+const CERTIFICATE_ALERT = /ALERT_(?:BAD_CERTIFICATE|CERTIFICATE_UNKNOWN|UNKNOWN_CA)$/;
+
 const CAUSES: readonly (readonly [code: RegExp, cause: string])[] = [
   [/^ECONNREFUSED$/, "connection refused"],
   [/^(?:ECONNRESET|EPIPE)$/, "connection reset"],
@@ -11,10 +13,19 @@ const CAUSES: readonly (readonly [code: RegExp, cause: string])[] = [
   [/SELF_SIGNED|^UNABLE_TO_(?:VERIFY|GET_ISSUER)/, "the certificate isn't trusted. Name its CA with --tls-ca"],
   [/WRONG_VERSION_NUMBER|PACKET_LENGTH_TOO_LONG|UNKNOWN_PROTOCOL|HTTP_REQUEST/, "expected TLS, got plaintext"],
   [/CERTIFICATE_REQUIRED/, "expected a client certificate. Add --tls-cert and --tls-key"],
+  // Java sends these for a missing certificate too.
+  [CERTIFICATE_ALERT, "expected a client certificate that the broker trusts. Name one with --tls-cert and --tls-key"],
+  [/^UNABLE_TO_GET_CRL$/, "expected a revocation list for each CA of the broker in ssl.crl.location"],
 ];
 
 /** Says in one line why a socket or TLS failed. */
 export function describeSocketError(error: unknown): string {
   const { code = "", reason, message } = error as { code?: string; reason?: string; message: string };
   return CAUSES.find(([pattern]) => pattern.test(code))?.[1] ?? (reason || message || code).split("\n")[0]!;
+}
+
+/** Says in one line why a client's TLS handshake with one of our ports failed. */
+export function describeClientError(error: Error & { code?: string }): string {
+  const isRejected = CERTIFICATE_ALERT.test(error.code ?? "");
+  return isRejected ? "it doesn't trust the certificate of --listen-cert" : describeSocketError(error);
 }

@@ -2,7 +2,7 @@ import { KwireError } from "../../core/error/index.ts";
 
 /** Limits memory, for all key logs of a capture together. */
 export const MAX_KEY_LOG_BYTES: number = 1 << 24;
-const LINE = /^\uFEFF?(\w{1,40} [\da-f]{64}) ((?:[\da-f]{2}){32,48})[ \t]*$/gim;
+const LINE = /^[ \t\uFEFF\uFFFD]*(\w{1,40} [\da-f]{64}) ((?:[\da-f]{2}){32,48})[ \t]*$/gim;
 
 /** TLS secrets, by their label and the random bytes of the ClientHello. @source draft-ietf-tls-keylogfile */
 export class KeyLog {
@@ -21,7 +21,9 @@ export class KeyLog {
         code: "limit",
       });
     const text = typeof log === "string" ? log : new TextDecoder().decode(log);
-    for (const [, name, secret] of text.matchAll(LINE)) this.#secrets.set(name!.toLowerCase(), secret!);
+    // The lines are ASCII. In UTF-16, they only gain zeros and a byte order mark.
+    const ascii = text.replaceAll("\0", "");
+    for (const [, name, secret] of ascii.matchAll(LINE)) this.#secrets.set(name!.toLowerCase(), secret!);
   }
 
   find(label: string, clientRandom: Uint8Array): Uint8Array | undefined {

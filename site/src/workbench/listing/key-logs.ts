@@ -39,7 +39,8 @@ export async function takeKeyLogs(files: readonly File[]): Promise<File[]> {
 async function isKeyLog(file: File): Promise<boolean> {
   const head = new Uint8Array(await file.slice(0, HEAD_BYTES).arrayBuffer());
   // A pcapng file can have the same lines.
-  if (head.includes(0)) return false;
+  const isUtf16 = head[0] === 0xff && head[1] === 0xfe;
+  if (head.includes(0) && !isUtf16) return false;
   const keys = new KeyLog();
   keys.add(head);
   return !keys.isEmpty;

@@ -84,7 +84,10 @@ export function addCompat(program: Command, terminal: Terminal): void {
     .option("--unstable", "include unstable versions")
     .addOption(new Option("--release <releases>", "only these columns: 2.8,3.9,4.4").conflicts(["from", "to"]))
     .option("--from <release>", "only columns from this release on")
-    .option("--to <release|host:port>", "only columns up to this release, or the live broker to ask")
+    .option(
+      "--to <release|host:port>",
+      "only columns up to this release, or the live broker to ask; several with commas",
+    )
     .option("--ranges", "show the lowest and the highest version")
     .option("--json", "print JSON");
   addBrokerFlags(command)

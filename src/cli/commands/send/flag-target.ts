@@ -1,25 +1,35 @@
+import { KwireError } from "../../../core/error/index.ts";
 import { readText, type Target, targetOf } from "../../../live/client/index.ts";
 import { tlsSettingsOf } from "../tls-flags.ts";
 import type { BrokerFlags } from "./broker-flags.ts";
 
 /** Reads the files that the flags name, and the secrets in the environment. */
 export function targetOfFlags(to: string | undefined, flags: BrokerFlags): Target {
-  const tls = tlsSettingsOf(flags);
   const sasl = {
     mechanism: flags.sasl,
     username: flags.user,
-    password: flags.passwordFile && readText(flags.passwordFile),
-    token: flags.tokenFile && readText(flags.tokenFile).trim(),
+    password: flags.passwordFile && readPassword(flags.passwordFile),
+    token: flags.tokenFile && readToken(flags.tokenFile),
   };
-  const isGiven = (settings: object): boolean => Object.values(settings).some((value) => value !== undefined);
   const options = {
     to,
     configFile: flags.config,
-    tls: flags.tls || isGiven(tls) ? tls : undefined,
-    sasl: isGiven(sasl) ? sasl : undefined,
+    tls: tlsSettingsOf(flags),
+    sasl: Object.values(sasl).some((value) => value !== undefined) ? sasl : undefined,
     write: flags.write,
     clientId: flags.clientId,
     timeoutMs: flags.timeout && Math.round(flags.timeout * 1000),
   };
-  return targetOf(options, { password: process.env.KWIRE_PASSWORD, token: process.env.KWIRE_OAUTH_TOKEN });
+  return targetOf(options, { password: process.env.KWIRE_PASSWORD, token: process.env.KWIRE_OAUTH_TOKEN?.trim() });
+}
+
+/** Drops the line ends around a password. Spaces can be part of it. */
+function readPassword(path: string): string {
+  return readText(path).replace(/^[\r\n]+|(?<![\r\n])[\r\n]+$/g, "");
+}
+
+function readToken(location: string): string {
+  const token = readText(location).trim();
+  if (token) return token;
+  throw new KwireError("expected a token, got an empty file", { code: "usage", location });
 }

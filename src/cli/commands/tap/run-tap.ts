@@ -27,7 +27,8 @@ export async function runTap(blocking: Terminal, flags: TapFlags): Promise<void>
   const site = flags.ui === undefined ? undefined : packagedSite();
   const needsFrames = Boolean(flags.ndjson) || site !== undefined || flags.write !== undefined;
   const observer = views.length > 0 || needsFrames ? observeEvents(views, names, needsFrames) : undefined;
-  const tap = await startObservedTap({ ...tapOptionsOf(flags), onWarning: sparseWarnings(terminal) }, observer);
+  const options = tapOptionsOf(flags);
+  const tap = await startObservedTap({ ...options, onWarning: sparseWarnings(terminal) }, observer);
   const token = process.env.KWIRE_TOKEN || createToken();
   let control: LocalServer | undefined;
   let ui: LocalServer | undefined;
@@ -37,7 +38,7 @@ export async function runTap(blocking: Terminal, flags: TapFlags): Promise<void>
     if (site) {
       const recent = new RecentExchanges();
       views.push({ add: (event) => event.kind === "exchange" && recent.add(event.exchange), end() {} });
-      const source = { to: flags.to, recent, faults: tap.faults, findings: findings!, showSecrets };
+      const source = { to: options.to, recent, faults: tap.faults, findings: findings!, showSecrets };
       const port = flags.ui === true ? 0 : flags.ui!;
       ui = await startLocalServer(uiListener(source, token, site), { port, flag: "--ui" });
     }
@@ -47,7 +48,7 @@ export async function runTap(blocking: Terminal, flags: TapFlags): Promise<void>
     if (flags.write !== undefined) views.push(fileView(terminal, flags.write, showSecrets));
     limitHeap();
     const stopped = untilStopped();
-    terminal.note(`Listening on ${tap.address} for ${flags.to}. Press Ctrl-C to stop.`);
+    terminal.note(`Listening on ${tap.address} for ${options.to}. Press Ctrl-C to stop.`);
     if (control) terminal.note(`Control: ${control.url}faults${process.env.KWIRE_TOKEN ? "" : ` token ${token}`}`);
     if (ui) {
       const link = `${ui.url}workbench/#tap=${encodeURIComponent(token)}`;

@@ -1,12 +1,14 @@
 import { KwireError } from "../../../core/error/index.ts";
-import { readPem } from "../../../live/client/index.ts";
+import { readPem, routeOf } from "../../../live/client/index.ts";
 import type { TapOptions } from "../../../live/index.ts";
 import type { Filter } from "../../../traffic/analysis/index.ts";
+import { usage } from "../arguments.ts";
 import { type TlsFlags, tlsSettingsOf } from "../tls-flags.ts";
 
 /** The flags of `kwire tap`. */
 export interface TapFlags extends Filter, TlsFlags {
-  to: string;
+  to?: string;
+  config?: string;
   listen: string;
   advertise?: string;
   brokerPort?: string[];
@@ -25,16 +27,18 @@ export interface TapFlags extends Filter, TlsFlags {
 
 /** Reads the files and pairs that the flags name. */
 export function tapOptionsOf(flags: TapFlags): TapOptions {
-  const tls = tlsSettingsOf(flags);
-  const [cert = "", key = ""] = [flags.listenCert, flags.listenKey].map((path) => path && readPem(path, "identity"));
+  const { to, tls } = routeOf({ to: flags.to, tls: tlsSettingsOf(flags) }, flags.config);
+  if (to === undefined) throw usage("tap", "expected a broker: add --to HOST:PORT, or --config with bootstrap.servers");
+  const cert = flags.listenCert ? readPem(flags.listenCert, "certificate") : "";
+  const key = flags.listenKey ? readPem(flags.listenKey, "private key") : "";
   const ports = pairsOf(flags.brokerPort, /^(\d+)=(\d+)$/, "--broker-port", "NODE_ID=PORT");
   return {
-    to: flags.to,
+    to,
     listen: flags.listen,
     advertise: flags.advertise,
     brokerPorts: Object.fromEntries(ports.map(([id, port]) => [Number(id), Number(port)])),
     dial: Object.fromEntries(pairsOf(flags.dial, /^([^=]+)=([^=]+)$/, "--dial", "HOST:PORT=HOST:PORT")),
-    tls: flags.tls || Object.values(tls).some(Boolean) ? tls : undefined,
+    tls,
     listenTls: cert || key ? { cert, key } : undefined,
     faults: flags.fault,
   };

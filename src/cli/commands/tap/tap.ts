@@ -18,14 +18,16 @@ Examples:
   kwire tap --to broker:9092 --fault 'Produce error=NOT_ENOUGH_REPLICAS times=3'
   kwire tap --to broker:9092 --fault 'Fetch topic=orders delay=2s every=5'
   kwire tap --to broker:9092 --ui --write traffic.pcapng
-  kwire tap --to broker:9093 --tls-ca ca.pem --control 8474`;
+  kwire tap --to broker:9093 --tls-ca ca.pem --control 8474
+  kwire tap --config client.properties`;
 
 /** Adds `kwire tap`. */
 export function addTap(program: Command, terminal: Terminal): void {
   const command = program
     .command("tap")
     .description("Watch the traffic of a live cluster, and inject faults.")
-    .requiredOption("--to <host:port>", "a broker of the cluster, or several with commas")
+    .option("--to <host:port>", "a broker of the cluster, or several with commas")
+    .option("--config <file>", "take the brokers and TLS from Java's client.properties or a kcat file")
     .option("--listen <host:port>", "the bootstrap address for clients; port 0 is any free one", "127.0.0.1:19092")
     .option("--fault <rule>", "inject a fault; can be repeated", collect)
     .option("--control <port>", "change rules over HTTP; 0 is any free port", parsePort)

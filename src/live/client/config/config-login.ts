@@ -1,0 +1,66 @@
+import type { LoginParts } from "../login.ts";
+import type { ConfigFile } from "./config-file.ts";
+import { protocolOf } from "./config-servers.ts";
+import { parseJaas } from "./jaas.ts";
+
+const JAAS = "sasl.jaas.config";
+/** Confluent's prefix, and Kafka's own. */
+const EXTENSION = /^(?:extension|unsecuredLoginExtension)_(?=.)/;
+
+/** Returns the login of a file, if it has one. The given parts replace its own, which then may be broken. */
+export function loginOfConfig(file: ConfigFile, given: LoginParts = {}): LoginParts | undefined {
+  if (!protocolOf(file).hasLogin) return undefined;
+  const jaas = jaasOf(file, given);
+  const secretOf = (name: "username" | "password"): string | undefined =>
+    given[name] ?? jaas.option(name) ?? file.get(`sasl.${name}`);
+  const extensionNames = jaas.names.filter((name) => EXTENSION.test(name));
+  const extensions = extensionNames.map((name) => [name.replace(EXTENSION, ""), jaas.option(name)!]);
+  for (const pair of file.get("sasl.oauthbearer.extensions")?.split(",") ?? []) {
+    const [name, ...value] = pair.split("=");
+    if (name) extensions.push([name, value.join("=")]);
+  }
+  const isScram = jaas.module?.endsWith(".ScramLoginModule") === true;
+  return {
+    mechanism: given.mechanism ?? mechanismOf(file),
+    username: secretOf("username"),
+    password: secretOf("password"),
+    extensions: Object.fromEntries(extensions),
+    isDelegationToken: isScram && jaas.option("tokenauth")?.toLowerCase() === "true",
+  };
+}
+
+function mechanismOf(file: ConfigFile): string {
+  const key = file.later("sasl.mechanism", "sasl.mechanisms");
+  // Both clients use Kerberos by default.
+  const mechanism = file.get(key) ?? "GSSAPI";
+  if (/^[\w-]{1,20}$/.test(mechanism)) return mechanism;
+  throw file.error(key, "expected PLAIN, SCRAM-SHA-256, SCRAM-SHA-512 or OAUTHBEARER");
+}
+
+interface Jaas {
+  module: string | undefined;
+  names: string[];
+  /** @throws KwireError if the option has a variable without a value */
+  option(name: string): string | undefined;
+}
+
+function jaasOf(file: ConfigFile, given: LoginParts): Jaas {
+  const none: Jaas = { module: undefined, names: [], option: () => undefined };
+  const { text, failures } = file.resolve(JAAS) ?? { text: "", failures: [] };
+  if (!text) return none;
+  try {
+    const { name: module, options } = file.at(JAAS, () => parseJaas(text));
+    const option = (name: string): string | undefined => {
+      const value = options.get(name);
+      // Backslashes in a variable are gone from the value.
+      const failure = failures.find(({ variable }) => value?.includes(variable.split("\\")[0]!));
+      if (failure) throw file.error(JAAS, failure.reason);
+      return value;
+    };
+    return { module, names: [...options.keys()], option };
+  } catch (error) {
+    const isReplaced = given.token || (given.username && given.password);
+    if (isReplaced) return none;
+    throw failures[0] ? file.error(JAAS, failures[0].reason) : error;
+  }
+}

@@ -1,0 +1,33 @@
+import { isIPv6 } from "node:net";
+import { parseAddress } from "../../net/address.ts";
+import type { ConfigFile } from "./config-file.ts";
+
+/** Returns the bootstrap servers of a file as `HOST:PORT`, with commas between them. */
+export function serversOf(file: ConfigFile): string | undefined {
+  const key = file.later("bootstrap.servers", "metadata.broker.list");
+  const servers = file.get(key)?.match(/[^\s,]+/g);
+  const addresses = servers?.map((server, index) => {
+    try {
+      return parseAddress(withPort(server.replace(/^[\w.-]+:\/\//, "")), key).text;
+    } catch {
+      throw file.error(key, `expected HOST:PORT as address ${index + 1}`);
+    }
+  });
+  return addresses?.join(",");
+}
+
+/** librdkafka needs no port, and Java no brackets around an IPv6 address. */
+function withPort(server: string): string {
+  if (!/:\d+$/.test(server)) return `${server}:9092`;
+  const colon = server.lastIndexOf(":");
+  const host = server.slice(0, colon);
+  return isIPv6(host) ? `[${host}]${server.slice(colon)}` : server;
+}
+
+/** Returns what `security.protocol` asks for. */
+export function protocolOf(file: ConfigFile): { hasTls: boolean; hasLogin: boolean } {
+  const protocol = file.get("security.protocol")?.toUpperCase() ?? "PLAINTEXT";
+  if (!/^(?:SASL_)?(?:PLAINTEXT|SSL)$/.test(protocol))
+    throw file.error("security.protocol", "expected PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL");
+  return { hasTls: protocol.endsWith("SSL"), hasLogin: protocol.startsWith("SASL") };
+}
