@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { connect } from "../../src/live/client/index.ts";
 import { kwire } from "../cli/run.ts";
@@ -19,6 +20,14 @@ test("each command goes on to the first address that responds", async () => {
   }
   await using connection = await connect({ to });
   expect(connection.apiVersions.errorCode).toBe(0);
+});
+
+test("conformance checks the broker that responds", async () => {
+  using broker = await startExample();
+  const junit = file("");
+  await kwire(["conformance", "--to", `127.0.0.1:1,${broker.to}`, "--only", "bytes/Metadata", "--junit", junit]);
+  expect(readFileSync(junit, "utf8")).toContain(`name="kwire conformance ${broker.to}"`);
+  expect(readFileSync(junit, "utf8")).toContain("bytes/Metadata");
 });
 
 test("if no address works, the error names each", async () => {

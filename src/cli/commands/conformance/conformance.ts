@@ -1,7 +1,7 @@
 import { existsSync, statSync, writeFileSync } from "node:fs";
 import type { Command } from "commander";
 import { KwireError } from "../../../core/error/index.ts";
-import type { Target } from "../../../live/client/index.ts";
+import { pinTarget, type Target } from "../../../live/client/index.ts";
 import { type CheckResult, recordedExpectations, runConformance } from "../../../live/conformance/index.ts";
 import { fileError } from "../../io/input.ts";
 import { CHECK_FAILED } from "../../io/report.ts";
@@ -116,7 +116,7 @@ async function runToAnyEnd(
   try {
     if (argument !== undefined && flags.to !== undefined)
       throw usage("conformance", "name the broker only once: as an argument, or with --to");
-    const target = targetOfFlags(to, flags);
+    const target = await pinTarget(targetOfFlags(to, flags));
     settings.address = target.endpoint.text;
     if (flags.knownFailures !== undefined) settings.known = readPatterns(flags.knownFailures);
     for (const pattern of unknownPatterns(settings.known))
