@@ -64,6 +64,13 @@ test.each([
   [["--tls-ca", `${STORES}/trust.p12`], "ssl.truststore.password"],
   [["--tls-cert", `${STORES}/client.p12`], "ssl.keystore.location"],
   [["--tls-cert", `${STORES}/client.pem`, "--tls-key", `${STORES}/client-locked.key`], "ssl.key.password"],
+  [["--tls-cert", `${STORES}/client.pem`, "--tls-key", `${STORES}/broker.key`], "doesn't belong to the certificate"],
+  [
+    config(
+      `ssl.certificate.location=${STORES}/client.pem\nssl.key.location=${STORES}/client-locked.key\nssl.key.password=x`,
+    ),
+    "wrong password for the key",
+  ],
   [config(keyStore("two-keys.jks")), "expected one private key in the store, got 2"],
   [config(keyStore("client.jks")), "wrong password for the key"],
   [config(keyStore("client.p12", "wrong")), "wrong password for the store"],

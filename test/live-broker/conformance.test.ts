@@ -1,5 +1,4 @@
 // `kwire send` and `kwire conformance` against a real Kafka 4.4.
-import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -57,12 +56,12 @@ test("send works with TLS, PLAIN, SCRAM and a token", async () => {
     expect(run).toMatchObject({ code: 0, stderr: "", stdout: expect.stringContaining('"orders-1"') });
 });
 
-test("the advice for a trust store works", async () => {
-  const store = inBroker("tls/broker.p12");
-  const config = fileOf("store.properties", `security.protocol=SSL\nssl.truststore.location=${store}`);
-  expect((await send("tls", "--config", config)).stderr).toContain("keytool -list -rfc -keystore STORE > ca.pem");
-  const pem = execFileSync("keytool", ["-list", "-rfc", "-keystore", store, "-storepass", "changeit"]);
-  expect((await send("tls", "--config", config, "--tls-ca", fileOf("converted.pem", String(pem)))).code).toBe(0);
+test("a trust store of keytool works, and the error names the setting for its password", async () => {
+  const settings = `security.protocol=SSL\nssl.truststore.location=${inBroker("tls/broker.p12")}`;
+  const locked = fileOf("locked.properties", settings);
+  const config = fileOf("store.properties", `${settings}\nssl.truststore.password=changeit`);
+  expect((await send("tls", "--config", locked)).stderr).toContain("ssl.truststore.password");
+  expect((await send("tls", "--config", config)).code).toBe(0);
 });
 
 test("a wrong connection gets one line with the cause", async () => {

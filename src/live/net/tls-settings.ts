@@ -1,3 +1,4 @@
+import { createPrivateKey, X509Certificate } from "node:crypto";
 import { createSecureContext, type SecureContext, type SecureContextOptions } from "node:tls";
 import { KwireError } from "../../core/error/index.ts";
 import { cleanPem } from "./pem.ts";
@@ -48,23 +49,31 @@ export function contextOf(settings: TlsSettings): SecureContext {
   }
 }
 
-/** Node accepts broken certificates and half an identity, and then each handshake fails. */
+/** Checks what Node would accept, only to fail at each handshake. */
 function optionsOf(settings: TlsSettings): SecureContextOptions {
   const { ca, crl, needsRoot, pfx, passphrase } = settings;
   const { cert, key } = pfx ? identityOfStore(pfx, passphrase) : settings;
   if (!cert !== !key) throw new Error("expected both a certificate and its key");
+  const chain = cert && cleanPem(cert, "certificate");
   const privateKey = key && cleanPem(key, "private key");
   if (privateKey && ENCRYPTED.test(privateKey) && passphrase === undefined)
     throw new KwireError("the key is encrypted, and has no password", {
       code: "invalid-value",
       hint: "Set ssl.key.password in the file of --config, or decrypt the key: openssl pkey -in KEY -out plain.key",
     });
+  // With a key of another type, OpenSSL would connect without the certificate.
+  if (
+    chain &&
+    privateKey &&
+    !new X509Certificate(chain).checkPrivateKey(createPrivateKey({ key: privateKey, passphrase }))
+  )
+    throw new Error("the key doesn't belong to the certificate");
   return {
     ca: ca === undefined ? undefined : cleanPem(ca, "certificate"),
     allowPartialTrustChain: ca !== undefined && !needsRoot,
     // Node reads only the first list of a string.
     crl: crl && cleanPem(crl, "revocation list").split(/(?=-----BEGIN)/),
-    cert: cert && cleanPem(cert, "certificate"),
+    cert: chain,
     key: privateKey,
     passphrase,
   };

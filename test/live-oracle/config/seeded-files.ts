@@ -88,7 +88,9 @@ export function javaFiles(seed: number, count: number, variables: string[]): Buf
     oneOf(`config.providers=env,file\n${provider("env", "EnvVar")}${provider("file", "File")}`),
   );
   const text = lines.chain((all) => fc.shuffledSubarray(all, { minLength: all.length })).map((all) => all.join(""));
-  const bytes = fc.tuple(text, oneOf("utf8", "latin1")).map(([all, encoding]) => Buffer.from(all, encoding));
+  const bytes = fc
+    .tuple(text, oneOf<BufferEncoding>("utf8", "latin1"))
+    .map(([all, encoding]) => Buffer.from(all, encoding));
   return fc.sample(bytes, { seed, numRuns: count, unbiased: true });
 }
 
