@@ -193,3 +193,14 @@ test("beyond the total limit, only the largest connection is closed", () => {
   expect(closed).toEqual([250]);
   pool.close();
 });
+
+test("a token keeps its place among responses, also among those of the tap", () => {
+  const { client, broker, got } = scriptedLink(["Produce error=6 skip=1"]);
+  const empty = Buffer.from("00000000", "hex");
+  const handshake = requests.SaslHandshake(0).encodeFrame(header, { mechanism: "PLAIN" });
+  client(handshake, encodeToken(Buffer.from("\0alice\0alice-secret")), produce(2), produce(3));
+  broker(responses.SaslHandshake(0).encodeFrame(header, {}));
+  expect(got.client).toHaveLength(1);
+  broker(empty, produced(2));
+  expect([got.client[1], ...got.client.slice(2).map(outcome)]).toEqual([empty, "2: 0=0", "3: 0=6"]);
+});

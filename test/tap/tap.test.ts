@@ -7,6 +7,7 @@ import { startTap } from "../../src/live/index.ts";
 import { kwire } from "../cli/run.ts";
 import { startExample, startServer } from "../client/brokers.ts";
 import { posixTest } from "../posix.ts";
+import { aftermathOf, CLOSING_FAULTS } from "./after-close.ts";
 import { batch, produce } from "./scripted-link.ts";
 import { ask, dial, freePort } from "./sockets.ts";
 
@@ -151,4 +152,10 @@ posixTest("the command takes rules over HTTP, and lists their hits at SIGTERM", 
   child.kill();
   expect(await once(child, "close")).toEqual([0, null]);
   expect(stderr).toContain("1 hit: error=6\n0 hits: disconnect\n");
+});
+
+// test/live-tap/closing.test.ts gets the same result from Kafka.
+posixTest.each(CLOSING_FAULTS)("after %s with acks=%i, the client's second write fails", async (rule, acks) => {
+  await using tap = await startTap({ to, faults: [rule], onWarning: () => {} });
+  expect(await aftermathOf(tap.address, produce(1, [batch()], acks))).toEqual({ reading: "end", writes: 1 });
 });

@@ -14,7 +14,7 @@ export interface LinkIo {
   send(to: Peer, frame: ChunkedFrame): void;
   /** Tells the broker that no more requests come. */
   endRequests(): void;
-  /** Closes both ends, after the bytes that were sent. */
+  /** Closes both ends, after the bytes that were sent. What the client sends after that gets a reset. */
   close(): void;
   wait(ms: number, then: () => void): void;
   /** Writes the tap's addresses into the entries. */

@@ -27,8 +27,8 @@ const NO_PLAN: FaultPlan = Object.freeze({});
 /** A request on its way through the tap. */
 interface Turn {
   plan: FaultPlan;
-  /** Undefined if the broker won't respond. */
-  correlationId: number | undefined;
+  /** The correlation ID of the broker's response, or that a SASL token will come. Undefined if it won't respond. */
+  expects: number | "token" | undefined;
   request: ChunkedFrame | undefined;
   response: Framed | undefined;
   /** How many things must happen before the response's turn: forwarding, the response, open ports, a delay. */
@@ -53,6 +53,10 @@ export class Link {
   #delayed: Turn | undefined;
   /** After a fault that ends the conversation, a later request could overtake the failed one. */
   #dropsRequests = false;
+  /** Whether the client sent more after that fault. */
+  #hasDropped = false;
+  /** Kerberos is the only mechanism in which a token may get no response. */
+  #isKerberos = false;
   #isClosed = false;
 
   constructor(io: LinkIo, injector: Injector) {
@@ -83,6 +87,13 @@ export class Link {
     if (!this.#isClosed) this.#cutters[from].push(chunk);
   }
 
+  /** Whether the client has sent bytes that a broker would have left in its socket when it closed. */
+  get hasUnreadRequests(): boolean {
+    // A broker reads one request at a time.
+    const waitingCount = this.#unsent.length + Math.max(this.#sent.length - 1, 0);
+    return this.#hasDropped || waitingCount > 0 || this.partialBytes("client") > 0;
+  }
+
   /** A peer sends no more. Its whole frames are still delivered. */
   end(peer: Peer): void {
     if (this.#isClosed) return;
@@ -94,6 +105,7 @@ export class Link {
   }
 
   #takeRequest(frame: ChunkedFrame): void {
+    this.#hasDropped ||= this.#dropsRequests;
     if (this.#isClosed) return;
     const piece = readHead(this.#headers, "request", frame);
     const plan = piece.kind === "request" && !this.#dropsRequests ? this.#planOf({ piece, frame }) : NO_PLAN;
@@ -101,13 +113,14 @@ export class Link {
     if (piece.kind === "request" && (this.#dropsRequests || plan.forward === null))
       this.#headers.pending.remove(piece.request);
     if (this.#dropsRequests) return;
-    const turn: Turn = { plan, correlationId: undefined, request: frame, response: undefined, waits: 1 };
+    const turn: Turn = { plan, expects: undefined, request: frame, response: undefined, waits: 1 };
     if (piece.kind === "request") this.#prepare(turn, piece);
+    else if (!this.#isKerberos) turn.expects = "token";
     const kind = plan.transport?.kind;
     this.#dropsRequests = kind === "disconnect" || kind === "silence" || kind === "truncate";
     if (this.#dropsRequests && plan.transport!.when === "before") {
       turn.request = kind === "truncate" ? firstHalf(frame) : undefined;
-      turn.correlationId = undefined;
+      turn.expects = undefined;
       this.#setResponse(turn, undefined);
     }
     this.queuedBytes.client += TURN_BYTES + (turn.request?.size ?? 0);
@@ -126,6 +139,7 @@ export class Link {
       return { forward: null, edit: () => ({ errorCode: errorCodes.UNSUPPORTED_VERSION }) };
     }
     const mechanism = request.apiKey === apiKeys.SaslHandshake && decodeBody(framed)?.mechanism;
+    if (mechanism) this.#isKerberos = mechanism === "GSSAPI";
     if (mechanism === "GSSAPI" || mechanism === "AWS_MSK_IAM")
       this.#io.notice(
         `${mechanism} uses the host name that the client dialed, so the broker may reject logins through the tap`,
@@ -143,26 +157,18 @@ export class Link {
       // With acks=0, a broker reports an error by closing the connection.
       if (edit) turn.plan.transport = { kind: "disconnect", when: "after", ms: 0 };
     } else if (forward === null) this.#setResponse(turn, responseTo(piece.request, edit!({})!));
-    else turn.correlationId = piece.request.correlationId;
+    else turn.expects = piece.request.correlationId;
   }
 
   #takeResponse(frame: ChunkedFrame): void {
     if (this.#isClosed) return;
     const piece = readHead(this.#headers, "response", frame);
-    if (piece.kind !== "response") {
-      const response = { piece, frame };
-      this.queuedBytes.client += TURN_BYTES;
-      this.queuedBytes.broker += frame.size;
-      this.#turns.push({ plan: NO_PLAN, correlationId: undefined, request: undefined, response, waits: 0 });
-      return this.#advance();
-    }
+    if (piece.kind !== "response") return this.#takeToken({ piece, frame });
+    while (this.#sent[0]?.expects === "token") this.#sent.shift()!.waits--;
     const turn = this.#sent.shift();
     const { correlationId } = piece.request;
-    if (turn?.correlationId !== correlationId)
-      throw badFrame(
-        "response",
-        `expected ${turn ? `correlation ID ${turn.correlationId}` : "none"}, got ${correlationId}`,
-      );
+    if (turn?.expects !== correlationId)
+      throw badFrame("response", `expected ${turn ? `correlation ID ${turn.expects}` : "none"}, got ${correlationId}`);
     this.#setResponse(turn, { piece, frame });
     const revision = reviseResponse({ piece, frame }, turn.plan, this.#injector.names, this.#io.notice);
     const { transport } = turn.plan;
@@ -178,6 +184,19 @@ export class Link {
     };
     if (nodes.length > 0) this.#io.route(nodes, encode);
     else encode();
+  }
+
+  #takeToken(token: Framed): void {
+    const turn = this.#sent[0]?.expects === "token" ? this.#sent.shift()! : this.#addTurnForToken();
+    this.#setResponse(turn, token);
+    this.#release(turn);
+  }
+
+  #addTurnForToken(): Turn {
+    const turn: Turn = { plan: NO_PLAN, expects: "token", request: undefined, response: undefined, waits: 1 };
+    this.queuedBytes.client += TURN_BYTES;
+    this.#turns.push(turn);
+    return turn;
   }
 
   #setResponse(turn: Turn, response: Framed | undefined): void {
@@ -218,7 +237,7 @@ export class Link {
     if (turn.request) this.#io.send("broker", turn.request);
     this.queuedBytes.client -= turn.request?.size ?? 0;
     turn.request = this.#delayed = undefined;
-    if (turn.correlationId === undefined) turn.waits--;
+    if (turn.expects === undefined) turn.waits--;
     else this.#sent.push(turn);
   }
 

@@ -3,6 +3,7 @@ import type { Injector } from "../faults/injector.ts";
 import { describeSocketError } from "../net/socket-error.ts";
 import type { ClusterNode } from "./addresses.ts";
 import type { ChunkedFrame } from "./chunked-frame.ts";
+import { hangUp } from "./hang-up.ts";
 import { Link } from "./link.ts";
 import type { LinkIo, Peer } from "./link-io.ts";
 import type { LinkPool } from "./link-pool.ts";
@@ -96,8 +97,10 @@ export class SocketLink implements LinkIo {
   close(): void {
     this.#endedBy ??= "broker";
     this.#report("closed");
-    // Closing with unread bytes would send a reset, which can discard what was sent.
-    for (const peer of PEERS) this.#sockets[peer].end().resume();
+    const { client, broker } = this.#sockets;
+    // Closing with unread bytes would send a reset, which can discard the last request.
+    broker.end().resume();
+    hangUp(client, () => this.#link.hasUnreadRequests);
   }
 
   wait(ms: number, then: () => void): void {
