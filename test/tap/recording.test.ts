@@ -140,3 +140,15 @@ test("frames that a slow disk loses show as a gap", async () => {
   expect(outcomes).toEqual(["response", "not-captured", "response"]);
   expect(capture.notRead[0]).toMatchObject({ kind: "lost-bytes", isFault: true });
 });
+
+// kafka-go writes version 1, and then the fields of version 0: the topic "refunds" and user data.
+test.each([1, 2000])(
+  "%i subscriptions with the fields of an older version lose only their user data",
+  async (length) => {
+    const metadata = Buffer.from("\0\x01\0\0\0\x01\0\x07refunds\0\0\0\x07hunter2");
+    const protocols = Array.from({ length }, () => ({ name: "range", metadata }));
+    const frame = requests.JoinGroup(2).encodeFrame({ correlationId: 1 }, { protocolType: "consumer", protocols });
+    const [{ request }] = await rowsOf(record([[["request", frame]]]), "--show-secrets");
+    expect(request.protocols.at(-1).metadataDecoded).toEqual({ topics: ["refunds"], userData: btoa("xxxxxxx") });
+  },
+);

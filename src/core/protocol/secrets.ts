@@ -85,7 +85,7 @@ export function* secretsIn(
   catalog: Catalog,
   { allFields }: StructLayout,
   holder: StructValue,
-): Generator<{ holder: StructValue; key: string }> {
+): Generator<{ holder: StructValue; field: FieldLayout }> {
   const around = { isDamaged: false, name: String(holder.name ?? holder.key) };
   for (const field of allFields) {
     const { key, type } = field;
@@ -94,7 +94,7 @@ export function* secretsIn(
     for (const value of [holder[key] ?? []].flat()) {
       if (struct) yield* secretsIn(catalog, struct, value as StructValue);
       else if (typeof value !== "string" && !(value instanceof Uint8Array)) continue;
-      else if (!mayShow(catalog, field, value, around)) yield { holder, key };
+      else if (!mayShow(catalog, field, value, around)) yield { holder, field };
     }
   }
 }

@@ -41,6 +41,8 @@ export type Finding =
   | { code: "not-loaded"; compression: string }
   /** A version newer than all known ones, read as the newest known. */
   | { code: "newer-version"; readAs: number }
+  /** The bytes have only the fields of an older version. */
+  | { code: "older-fields"; readAs: number }
   /** Bytes that the version doesn't have. */
   | { code: "more-than-version"; version: number }
   /** The type of these bytes isn't known, but all of them fit this topic or protocol. */
@@ -62,6 +64,7 @@ const REMARKS: ReadonlySet<Finding["code"]> = new Set([
   "nested-envelope",
   "not-loaded",
   "newer-version",
+  "older-fields",
   "more-than-version",
   "assumed",
   "truncated-batch",

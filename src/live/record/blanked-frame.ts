@@ -1,7 +1,7 @@
 import { defaultCatalog } from "../../core/catalog/index.ts";
 import { KwireError } from "../../core/error/index.ts";
-import type { StructValue } from "../../core/layout/index.ts";
-import { HIDDEN, secretsIn } from "../../core/protocol/index.ts";
+import type { FieldLayout, StructValue } from "../../core/layout/index.ts";
+import { HIDDEN, readConsumerMember, roleOf, secretsIn } from "../../core/protocol/index.ts";
 import { encodeUtf8, Reader, type UnknownTag } from "../../core/wire/index.ts";
 import { blankSecrets, openDoc } from "../../inspect/edit/index.ts";
 import {
@@ -16,7 +16,7 @@ import { codecOf } from "../tap/frames.ts";
 
 /** Size, API key, version, correlation ID, and the length of the client ID. */
 const BEFORE_CLIENT_ID = 14;
-/** Blanking through a tree keeps more, such as the topics of a subscription. For a large message, it takes seconds. */
+/** Blanking through a tree keeps more, such as the numbers in a damaged message. For a large message, it takes seconds. */
 const MAX_TREE_BYTES = 1 << 15;
 const X = 0x78;
 
@@ -52,8 +52,8 @@ function withBlankValues(message: DissectedMessage): Uint8Array | undefined {
   const codec = codecOf(request.apiKey, direction, message.layout!.version);
   const value = codec.decode(bytes.subarray(bodyStart)) as StructValue;
   for (const { data } of unknownTagsIn(value)) data.fill(X);
-  for (const { holder, key } of secretsIn(defaultCatalog(), message.layout!.struct, value))
-    holder[key] = blanked(holder[key]) as StructValue[string];
+  for (const { holder, field } of secretsIn(defaultCatalog(), message.layout!.struct, value))
+    holder[field.key] = (blankedMember(field, holder[field.key]) ?? blanked(holder[field.key])) as StructValue[string];
   try {
     const body = codec.encode(value as never);
     if (bodyStart + body.length !== bytes.length) return undefined;
@@ -64,6 +64,21 @@ function withBlankValues(message: DissectedMessage): Uint8Array | undefined {
     if (error instanceof KwireError) return undefined;
     throw error;
   }
+}
+
+/** Returns a subscription or an assignment without its user data. Returns undefined for anything else. */
+function blankedMember({ message, schemaPath }: FieldLayout, value: unknown): Uint8Array | undefined {
+  const catalog = defaultCatalog();
+  const role = roleOf(message, schemaPath);
+  const member = role && readConsumerMember(catalog, role, value as Uint8Array);
+  if (!member) return undefined;
+  for (const { holder, field } of secretsIn(catalog, member.layout.struct, member.value)) {
+    // Decoded bytes are views, so this changes the value.
+    const secret = holder[field.key];
+    if (!(secret instanceof Uint8Array)) return undefined;
+    secret.fill(X);
+  }
+  return value as Uint8Array;
 }
 
 function blanked(value: unknown): unknown {

@@ -50,8 +50,8 @@ export class RecordDecoder {
     this.hasHidden ||= !json;
     if (!json) return { key: null, value: HIDDEN };
     const { name, version, data } = json.value as { name: string; version: number; data: StructValue };
-    for (const { holder, key } of secretsIn(this.#catalog, this.#catalog.layout(name, version).struct, data)) {
-      holder[key] = HIDDEN;
+    for (const { holder, field } of secretsIn(this.#catalog, this.#catalog.layout(name, version).struct, data)) {
+      holder[field.key] = HIDDEN;
       this.hasHidden = true;
     }
     return json;

@@ -26,6 +26,7 @@ export interface ConsumerProtocol {
  * the newest known one is used, and the remaining bytes are skipped.
  * @param message `ConsumerProtocolSubscription` or `ConsumerProtocolAssignment`
  * @param protocol the assignor, because it determines the format of the user data
+ * @param fitting an older version whose fields the bytes have, whatever they say
  * @source Kafka 4.4.0, `ConsumerProtocol`
  */
 export function openConsumerProtocol(
@@ -33,14 +34,16 @@ export function openConsumerProtocol(
   message: string,
   slice: EmbeddedPlace,
   protocol?: string,
+  fitting?: number,
 ): ConsumerProtocol {
   const first = readInt16(slice, slice.start, EMBEDDED_VERSION);
   const nothing = { nodes: [], value: {}, version: -1, hasRest: false };
   if (!first) return { ...nothing, misfit: { kind: "too-short" } };
   const { lowest, highest } = catalog.message(message).validVersions;
   if (first.value < lowest) return { ...nothing, misfit: { kind: "version", version: first.value } };
-  const version = Math.min(first.value, highest);
-  if (version < first.value) note(first, { code: "newer-version", readAs: version });
+  const version = fitting ?? Math.min(first.value, highest);
+  if (version < first.value)
+    note(first, { code: fitting === undefined ? "newer-version" : "older-fields", readAs: version });
   const open = (place: FieldPlace): Node[] | undefined =>
     place.field.name === "UserData" && protocol === STREAMS ? openStreams(catalog, message, place) : undefined;
   const layout = catalog.layout(message, version);

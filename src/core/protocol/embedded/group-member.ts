@@ -45,7 +45,10 @@ export function openGroupMember(catalog: Catalog, messageName: string, place: Fi
     return openConnectProtocol(role === "Assignment" ? "ConnectAssignment" : "ConnectMetadata", place);
   const message = `ConsumerProtocol${role}`;
   if ((type !== undefined && type !== "consumer") || !catalog.messages.has(message)) return undefined;
-  const opened = openConsumerProtocol(catalog, message, place, textIn(place.structs, PROTOCOL_KEYS));
+  const protocol = textIn(place.structs, PROTOCOL_KEYS);
+  let opened = openConsumerProtocol(catalog, message, place, protocol);
+  const older = opened.misfit && readConsumerMember(catalog, role, place.bytes.subarray(place.start, place.end));
+  if (older) opened = openConsumerProtocol(catalog, message, place, protocol, older.layout.version);
   const { nodes, hasRest, misfit } = opened;
   if (type !== undefined) return misfit ? notOpened(place, [], message, misfit) : nodes;
   if (misfit || hasRest) return undefined;

@@ -44,6 +44,8 @@ export function findingText(finding: Finding): string {
       return `compressed with ${finding.compression}, which is not loaded`;
     case "newer-version":
       return `read as version ${finding.readAs}, the newest known`;
+    case "older-fields":
+      return `only the fields of version ${finding.readAs} follow, so Kafka's Java code can't read it`;
     case "more-than-version":
       return `not in version ${finding.version}`;
     case "assumed":
