@@ -45,6 +45,7 @@ test.each([
     "from offset 4 doesn't end in what was read. Unless a later segment",
   ],
   ["microseconds", 0, "The timestamp at offset 1 is in the year 57425, so it is probably in microseconds."],
+  ["damaged-microseconds", 1, "11 batches, 11 records, offsets 0 to 11"],
   ["schema-id --tree 0", 0, "looks like Schema Registry, schema ID 100042"],
   ["schema-id --tree 0", 0, "looks like Schema Registry, schema ID 7"],
   ["newer-records --deep", 1, "value at offset 1: expected OffsetCommitValue 0-4, got v5"],

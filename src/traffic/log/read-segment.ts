@@ -100,7 +100,7 @@ async function findBatch(file: SeekableFile, from: number, size: number): Promis
   return undefined;
 }
 
-/** Whether a broker could have written this header. Offsets and timestamps don't use their first two bytes. */
+/** Whether a broker could have written this header. Offsets don't use their first two bytes. A timestamp can be anything. */
 function isHeader(view: DataView, at: number, left: number): boolean {
   if (view.getUint8(at + BATCH.magic.at) !== 2 || view.getUint8(at + BATCH.attributes.at) !== 0) return false;
   const size = batchEnd(view, at) - at;
@@ -108,7 +108,7 @@ function isHeader(view: DataView, at: number, left: number): boolean {
     size >= BATCH_HEADER_SIZE &&
     size <= left &&
     view.getInt16(at + BATCH.baseOffset.at) === 0 &&
-    [0, -1].includes(view.getInt16(at + BATCH.maxTimestamp.at)) &&
+    view.getInt32(at + BATCH.partitionLeaderEpoch.at) >= -1 &&
     view.getUint32(at + BATCH.recordsCount.at) <= view.getInt32(at + BATCH.lastOffsetDelta.at) + 1
   );
 }
