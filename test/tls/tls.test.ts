@@ -3,7 +3,9 @@ import { gunzipSync } from "node:zlib";
 import { expect, test } from "vitest";
 import { readCapture } from "../../src/traffic/analysis/index.ts";
 import { KeyLog, MAX_KEY_LOG_BYTES } from "../../src/traffic/tls/index.ts";
+import { FIN } from "../capture/tcp-script.ts";
 import { kwire } from "../cli/run.ts";
+import { packetsOf } from "../wireshark/pcap.ts";
 import { CASES, path } from "./cases.ts";
 
 test.each(CASES)("$file has $requests requests", async ({ file, keylog, requests }) => {
@@ -71,4 +73,32 @@ test.each(["tls13-aes128", "tls13-java-agent"])("the export of %s has the same m
 test("a key log in the place of a capture names the option", async () => {
   const { stderr } = await kwire(["capture", path("tls13-aes128.keylog")]);
   expect(stderr).toContain(`run kwire capture CAPTURE --keylog ${path("tls13-aes128.keylog")}`);
+});
+
+test("a client that rejects the certificate isn't blamed on the key log", async () => {
+  const args = [path("handshake-ends.pcap.gz"), "--keylog", path("handshake-ends.keylog")];
+  const { stderr } = await kwire(["capture", ...args]);
+  // tshark shows the same three alerts.
+  expect(stderr.match(/the client sent the alert unknown_ca/g)).toHaveLength(3);
+  expect(stderr).toContain("3 TLS handshakes failed");
+  expect(stderr).not.toContain("key");
+});
+
+test.each(["tls12-aes128", "tls13-aes128"])("a hang-up inside a record of %s isn't damage", async (name) => {
+  const file = gunzipSync(readFileSync(path(`${name}.pcap.gz`)));
+  const packets = packetsOf(file);
+  // After the pcap, Ethernet and IP headers, brokers have the lower port.
+  const at = packets.findLastIndex(
+    (packet) => packet.length > 2000 && packet.readUInt16BE(50) < packet.readUInt16BE(52),
+  );
+  const last = Buffer.from(packets[at]!.subarray(0, -100));
+  for (const length of [8, 12]) last.writeUInt32LE(last.length - 16, length);
+  last.writeUInt16BE(last.length - 30, 32);
+  last[63]! |= FIN;
+  const capture = Buffer.concat([file.subarray(0, 24), ...packets.slice(0, at), last]);
+  const { stdout, stderr, code } = await kwire(
+    ["capture", "-", "--ndjson", "--keylog", path(`${name}.keylog`)],
+    capture,
+  );
+  expect([code, stdout.match(/closed-by-broker/g)?.length], stderr).toEqual([0, 1]);
 });

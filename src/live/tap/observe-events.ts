@@ -51,8 +51,9 @@ export function observeEvents(listeners: readonly TapListener[], names: TopicNam
           connection.sentBytes[piece.direction === "request" ? "client" : "broker"] += piece.bytes.length;
           if (piece.kind === "token") for (const listener of listeners) listener.addToken?.(connection, piece, time);
           dissector.injected = rule;
+          const cutOff = piece.kind === "response" && piece.isTruncated ? "broker" : undefined;
           // The `slice` of a Buffer doesn't copy, so a listener could change the traffic by mistake.
-          if (!kafka.take({ ...piece, bytes: plainBytes(piece.bytes) }, time))
+          if (!kafka.take({ ...piece, bytes: plainBytes(piece.bytes) }, time, cutOff))
             for (const listener of listeners) listener.skipResponse?.(connection, piece.bytes.length);
           if (dissector.waitingBytes > MAX_WAITING_BYTES) limitMemory();
         },

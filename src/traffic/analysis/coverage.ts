@@ -1,5 +1,5 @@
 import { counted, grouped } from "../../core/error/index.ts";
-import type { Dissection, ExchangeRow, Loss, TrafficEvent } from "../dissect/index.ts";
+import type { Dissection, ExchangeRow, Loss, TlsFailures, TrafficEvent } from "../dissect/index.ts";
 import { formatMicroseconds } from "./format-time.ts";
 import { flawText, someOf } from "./row-text.ts";
 import { isUnread } from "./verdict.ts";
@@ -144,17 +144,20 @@ function* inPackets({ capture, keys, counts }: Dissection): Generator<Blindspot>
       "limit",
       `${counted(droppedConnections, "connection")} didn't fit into memory, so exchanges may be missing. Split the capture by host.`,
     );
-  if (counts.foreign.has("TLS")) {
-    const { count, reasons } = counts.unreadTls;
-    const more = count > reasons.length ? [`and ${count - reasons.length} more`] : [];
+  const { unreadTls, refusedTls } = counts;
+  if (refusedTls.count > 0) {
+    const text = `${counted(refusedTls.count, "TLS handshake")} failed, so these connections have no Kafka traffic.`;
+    yield { kind: "tls", text, details: reasonsOf(refusedTls), isFault: !keys.isEmpty };
+  }
+  if (unreadTls.count > 0 || (counts.foreign.has("TLS") && refusedTls.count === 0)) {
     const advice = keys.isEmpty ? "pass its keys with --keylog" : "check that the keys are from the same run";
     const text = `Some TLS traffic wasn't read. Capture from before the client connects, and ${advice}.`;
-    yield { kind: "tls", text, details: [...reasons, ...more], isFault: !keys.isEmpty };
+    yield { kind: "tls", text, details: reasonsOf(unreadTls), isFault: !keys.isEmpty };
   }
   if (atEdges > 0)
     yield note(
       "edges",
-      `${grouped(atEdges)} bytes belong to exchanges that began before the capture or end after it. That is normal.`,
+      `${grouped(atEdges)} bytes belong to exchanges that began before the capture or didn't finish in it. That is normal.`,
     );
   if (largestUnidentified) {
     const [from, to] = largestUnidentified.info.endpoints;
@@ -164,6 +167,10 @@ function* inPackets({ capture, keys, counts }: Dissection): Generator<Blindspot>
       [`${from.text} and ${to.text}: ${grouped(largestUnidentified.bytes)} bytes`],
     );
   }
+}
+
+function reasonsOf({ count, reasons }: TlsFailures): string[] {
+  return count > reasons.length ? [...reasons, `and ${count - reasons.length} more`] : reasons;
 }
 
 function lossText({ from, to, time, unread, missing }: Loss): string {

@@ -1,14 +1,15 @@
 import { counted } from "../../core/error/index.ts";
 import type { ExchangeRow, Flaw, Outcome } from "../dissect/index.ts";
 
+const NO_RESPONSE = "no response";
 const OUTCOMES: Readonly<Record<Outcome, readonly string[]>> = {
   response: [],
   "acks-0": [],
   waiting: ["still waiting when the capture ends"],
-  "closed-by-broker": ["no response", "closed by the broker"],
-  "closed-by-client": ["no response", "closed by the client"],
+  "closed-by-broker": [NO_RESPONSE, "closed by the broker"],
+  "closed-by-client": [NO_RESPONSE, "closed by the client"],
   "not-captured": ["response not captured"],
-  "no-response": ["no response"],
+  "no-response": [NO_RESPONSE],
 };
 
 /** Further places of an error are only counted. */
@@ -45,8 +46,12 @@ export function problemsOf(row: ExchangeRow): readonly string[] {
 }
 
 /** The problems of an exchange that have no error code. */
-export function warningsOf({ flaws, outcome, injected }: ExchangeRow): readonly string[] {
-  const found = flaws.length === 0 ? OUTCOMES[outcome] : [...flaws.map(flawText), ...OUTCOMES[outcome]];
+export function warningsOf({ flaws, outcome, injected, responseBytes }: ExchangeRow): readonly string[] {
+  let found = OUTCOMES[outcome];
+  if (flaws.length > 0) {
+    const ending = responseBytes === null ? found : found.filter((text) => text !== NO_RESPONSE);
+    found = [...flaws.map(flawText), ...ending];
+  }
   return injected === undefined ? found : [...found, `injected (${injected})`];
 }
 

@@ -30,6 +30,10 @@ export interface ConnectionEnd {
   isRefused: boolean;
   /** Whether the capture has no packet of one side, although the other one confirmed its bytes. */
   isOneWay: boolean;
+  /** Whether a side has ended it, and the capture lacks nothing that was sent just before. */
+  isHangUp: boolean;
+  /** The TLS alert with which a side refused the handshake. */
+  tlsAlert?: { by: SideIndex; name: string } | undefined;
 }
 
 /** Index of an endpoint. Its bytes are those that it sent. */
@@ -123,6 +127,7 @@ export class Connection {
       ...(this.closing ?? { how, by: undefined, time }),
       isRefused: opener.initial !== undefined && other.next === undefined && other.confirmed === undefined,
       isOneWay: this.sides.some((side) => !side.isSeen && side.confirmed !== side.firstConfirmed),
+      isHangUp: this.closing !== undefined && !this.sides.some((side) => side.lacksLastBytes),
     });
     this.#reader = NO_READER;
   }

@@ -101,6 +101,7 @@ export class Connections {
     }
     if (confirmed !== undefined) connection.confirm(side === 0 ? 1 : 0, confirmed);
     if (flags & FIN) sender.final = (first + dataEnd - dataStart) | 0;
+    if (flags & RST) sender.reset = sequence;
     if (flags & (FIN | RST)) connection.closing ??= { how: flags & RST ? "reset" : "closed", by: side, time };
     if (flags & RST || (connection.sides[0].isComplete && connection.sides[1].isComplete)) this.#end(entry);
     this.#uncheckedBytes += end - start;

@@ -33,6 +33,8 @@ export class TcpSide {
   initial: number | undefined;
   /** Sequence number of the FIN. */
   final: number | undefined;
+  /** Sequence number of the RST. */
+  reset: number | undefined;
   /** The receiver has confirmed all bytes before this sequence number. */
   confirmed: number | undefined;
   firstConfirmed: number | undefined;
@@ -53,6 +55,11 @@ export class TcpSide {
   /** Whether all bytes up to the FIN are there. */
   get isComplete(): boolean {
     return this.final !== undefined && this.next === this.final;
+  }
+
+  /** Whether its FIN or RST shows that more was sent than delivered. */
+  get lacksLastBytes(): boolean {
+    return this.distanceTo(this.final) > 0 || this.isBehind(this.reset);
   }
 
   /** Whether bytes are missing before the first segment that waits. */

@@ -11,6 +11,12 @@ export interface Loss {
   missing: number;
 }
 
+/** Some TLS connections, and what happened to the first ones. */
+export interface TlsFailures {
+  count: number;
+  reasons: string[];
+}
+
 /** Further losses are only counted. */
 const MAX_LOSSES = 10;
 
@@ -20,7 +26,7 @@ export class ByteCounts {
   frames = 0;
   /** Between frames. */
   unread = 0;
-  /** In exchanges that began before the capture, or in a header in which it ends. */
+  /** In exchanges that began before the capture, or in a header in which it or the connection ends. */
   atEdges = 0;
   /** On connections that began before the capture and have no request in it. */
   unidentified = 0;
@@ -34,8 +40,10 @@ export class ByteCounts {
   missing = 0;
   /** The first places with unread or missing bytes. */
   readonly losses: Loss[] = [];
-  /** TLS connections that weren't read to their end, and the reasons of the first ones. */
-  readonly unreadTls: { count: number; reasons: string[] } = { count: 0, reasons: [] };
+  /** TLS connections that weren't read to their end. */
+  readonly unreadTls: TlsFailures = { count: 0, reasons: [] };
+  /** TLS connections whose handshake ended with an alert. */
+  readonly refusedTls: TlsFailures = { count: 0, reasons: [] };
 
   get notRead(): number {
     return this.unread + this.atEdges + this.unidentified;
@@ -67,10 +75,10 @@ export class ByteCounts {
     if (bytes > (this.largestUnidentified?.bytes ?? 0)) this.largestUnidentified = { info, bytes };
   }
 
-  addTls({ problem, keptBytes }: TlsOutcome, { endpoints: [from, to] }: ConnectionInfo): void {
+  addTls({ problem, keptBytes, alert }: TlsOutcome, { endpoints: [from, to] }: ConnectionInfo): void {
     if (keptBytes > 0) this.addForeign(problem ? "TLS" : "TLS overhead", keptBytes);
-    if (problem && ++this.unreadTls.count <= MAX_LOSSES)
-      this.unreadTls.reasons.push(`${from.text} > ${to.text}: ${problem}`);
+    const failures = alert ? this.refusedTls : this.unreadTls;
+    if (problem && ++failures.count <= MAX_LOSSES) failures.reasons.push(`${from.text} > ${to.text}: ${problem}`);
   }
 
   addForeign(what: string, count: number): void {

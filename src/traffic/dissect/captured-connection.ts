@@ -10,7 +10,7 @@ import type { ConnectionEnd, ConnectionInfo, ConnectionReader, SideIndex } from 
 import type { ByteCounts } from "./byte-counts.ts";
 import type { Dissector } from "./dissector.ts";
 import { isPlausible } from "./is-plausible.ts";
-import type { KafkaConnection } from "./kafka-connection.ts";
+import type { CutOff, KafkaConnection } from "./kafka-connection.ts";
 
 /** What the connections of a capture share. */
 export interface Sharing {
@@ -76,11 +76,15 @@ export class CapturedConnection implements ConnectionReader {
     if (side !== this.#clientSide) this.#kafka.missResponses();
   }
 
-  end({ how, by, time, isOneWay }: ConnectionEnd): void {
+  end(ending: ConnectionEnd): void {
+    const { how, by, time, isOneWay, tlsAlert } = ending;
     for (const direction of ["request", "response"] as const) {
-      const isCutOff = how === "capture-ended" && !this.#conversation.isSearching(direction);
+      const isInStep = !this.#conversation.isSearching(direction);
       const pieces = this.#conversation.end(direction);
-      for (const piece of pieces) this.take(piece, this.#lastTime, isCutOff && piece === pieces.at(-1));
+      for (const piece of pieces) {
+        const isLast = isInStep && piece === pieces.at(-1);
+        this.take(piece, this.#lastTime, isLast ? this.#cutOffBy(ending, piece) : undefined);
+      }
     }
     const { proxyHeader } = this.#info;
     if (proxyHeader) {
@@ -92,17 +96,25 @@ export class CapturedConnection implements ConnectionReader {
     }
     if (isOneWay) this.#kafka.missResponses();
     if (how === "dropped") this.#sharing.counts.droppedConnections++;
+    if (tlsAlert) this.#kafka.connection.tlsAlert = { by: this.#partyOf(tlsAlert.by), name: tlsAlert.name };
     this.#kafka.close({ how, by: by === undefined ? undefined : this.#partyOf(by), time });
   }
 
-  /** @param isCutOff whether the capture ends inside the piece */
-  take(piece: Piece, time: number, isCutOff = false): void {
+  /** Returns what explains that the last piece of a direction is incomplete. */
+  #cutOffBy({ how, by, isHangUp }: ConnectionEnd, piece: Piece): CutOff | undefined {
+    if (how === "capture-ended") return "capture";
+    // A few bytes without a whole header are only the start of a message if one was expected.
+    const isAwaited = piece.direction === "response" && this.#conversation.pending.count > 0;
+    return isHangUp && (piece.kind !== "unknown" || isAwaited) ? this.#partyOf(by!) : undefined;
+  }
+
+  take(piece: Piece, time: number, cutOff?: CutOff): void {
     const { counts } = this.#sharing;
     const { kind, direction, bytes } = piece;
     this.#lastTime = time;
     if (kind === "response") this.#isCatchingUp = false;
-    if (this.#kafka.take(piece, time, isCutOff)) counts.frames += bytes.length;
-    else if (isCutOff || (this.#isCatchingUp && direction === "response")) counts.atEdges += bytes.length;
+    if (this.#kafka.take(piece, time, cutOff)) counts.frames += bytes.length;
+    else if (cutOff || (this.#isCatchingUp && direction === "response")) counts.atEdges += bytes.length;
     else counts.addLoss("unread", bytes.length, this.#info, this.#directionOf(0) === direction ? 0 : 1, time);
   }
 

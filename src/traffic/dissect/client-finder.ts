@@ -88,7 +88,7 @@ export class ClientFinder implements ConnectionReader {
         this.#found = new CapturedConnection(this.#sharing, this.#info, side, this.#candidateAt(side));
         this.#candidates = [];
       }
-      if (this.#found) this.#found.take(piece, time, isCutOff && piece === pieces.at(-1));
+      if (this.#found) this.#found.take(piece, time, isCutOff && piece === pieces.at(-1) ? "capture" : undefined);
       else this.#skippedBytes += piece.bytes.length;
     }
   }

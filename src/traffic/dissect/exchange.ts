@@ -13,6 +13,8 @@ export interface ClientConnection {
   software: string;
   /** What each side began with, if that is known and isn't Kafka: `TLS`, `an HTTP request`. */
   foreign: { client?: string | undefined; broker?: string | undefined };
+  /** The alert with which a side refused the TLS handshake, such as `unknown_ca`. It is set when the connection ends. */
+  tlsAlert?: { by: "client" | "broker"; name: string } | undefined;
   /** The bytes that each side has sent so far, as far as they were seen. */
   sentBytes: { client: number; broker: number };
   /** How many more bytes were sent, but are missing in the capture. */
@@ -25,7 +27,7 @@ export interface ClientConnection {
  * - `response`: it got one.
  * - `acks-0`: a Produce request that gets none.
  * - `waiting`: the capture ends while it waits, and its time isn't up.
- * - `closed-by-broker`, `closed-by-client`: the connection ended first.
+ * - `closed-by-broker`, `closed-by-client`: the connection ended first, or in the middle of the response.
  * - `not-captured`: the capture lacks bytes that the broker sent.
  * - `no-response`: none came in time, or none could be read.
  */
@@ -95,7 +97,7 @@ export interface ExchangeRow extends ExchangeFacts {
   injected: string | undefined;
 }
 
-/** A fault in the bytes of a message. `cut-off` is a message in which the capture ends. */
+/** A fault in the bytes of a message. `cut-off` is a message in which the capture or the connection ends. */
 export interface Flaw {
   kind: "unknown" | "malformed" | "truncated" | "cut-off" | "leftover" | "too-large";
   direction: "request" | "response";

@@ -1,7 +1,7 @@
 /** Turns the frames of files and sockets into one stream of events: connections, requests and exchanges. @module */
 
 export { type Bodies, bodiesOf } from "./bodies.ts";
-export type { ByteCounts, Loss } from "./byte-counts.ts";
+export type { ByteCounts, Loss, TlsFailures } from "./byte-counts.ts";
 export { type CaptureFile, CaptureFiles, type Chunks, type SeekableFile } from "./capture-files.ts";
 export { type Dissection, dissectCapture, INJECTED } from "./dissect-capture.ts";
 export { type DissectOptions, Dissector } from "./dissector.ts";

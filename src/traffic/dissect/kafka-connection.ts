@@ -15,6 +15,9 @@ const IN_FLIGHT = 5;
 /** The default of the Java client's `request.timeout.ms`. */
 const REQUEST_TIMEOUT_MS = 30_000;
 
+/** What ended a message early, although no packet is missing: the end of the capture, or the side that hung up. */
+export type CutOff = "capture" | "client" | "broker";
+
 /** Pairs the requests and responses of one connection, and reports them as events. */
 export class KafkaConnection {
   readonly connection: ClientConnection;
@@ -43,16 +46,15 @@ export class KafkaConnection {
 
   /**
    * Reads a piece of the conversation.
-   * @param isCutOff whether the capture ends inside it
    * @returns false if it is neither a message nor a token
    */
-  take(piece: Piece, time: number, isCutOff = false): boolean {
+  take(piece: Piece, time: number, cutOff?: CutOff): boolean {
     if (piece.kind === "unknown" || piece.kind === "token") return piece.kind === "token";
     const { wantsOnlyNames, decoder, facts } = this.#dissector;
     if (wantsOnlyNames) {
       if (decoder.namesTopicIds(piece)) facts.learnNames(decoder.decode(piece));
-    } else if (piece.kind === "request") this.#takeRequest(piece, time, isCutOff);
-    else if (this.#waiting.has(piece.request)) this.#takeResponse(piece, time, isCutOff);
+    } else if (piece.kind === "request") this.#takeRequest(piece, time, cutOff !== undefined);
+    else if (this.#waiting.has(piece.request)) this.#takeResponse(piece, time, cutOff);
     else return false;
     return true;
   }
@@ -109,7 +111,7 @@ export class KafkaConnection {
     }
   }
 
-  #takeResponse(piece: ResponsePiece, time: number, isCutOff: boolean): void {
+  #takeResponse(piece: ResponsePiece, time: number, cutOff: CutOff | undefined): void {
     const exchange = this.#waiting.get(piece.request)!;
     const received = this.#decode(piece);
     if (!Number.isNaN(time - exchange.time)) {
@@ -121,9 +123,11 @@ export class KafkaConnection {
     exchange.received = received;
     exchange.injected ??= this.#dissector.injected;
     exchange.throttleMs = isDamaged(received) ? 0 : Number(received.value.throttleTimeMs ?? 0);
-    addFlaws(exchange, "response", received, isCutOff);
+    addFlaws(exchange, "response", received, cutOff !== undefined);
     this.#dissector.facts.add(exchange, received);
-    this.#finish(piece.request, exchange, "response");
+    // If all fields are there, the size is wrong, and the hang-up only followed from that.
+    const isHangUp = cutOff !== undefined && cutOff !== "capture" && received.isTruncated && !received.isComplete;
+    this.#finish(piece.request, exchange, isHangUp ? `closed-by-${cutOff}` : "response");
   }
 
   #decode(piece: CapturedMessage): DissectedMessage {

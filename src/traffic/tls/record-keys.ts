@@ -3,7 +3,10 @@ import { decrypt, hmac, type Suite } from "./ciphers.ts";
 import { TAG_SIZE } from "./node-ciphers.ts";
 import { Unreadable } from "./unreadable.ts";
 
-/** Decrypts the records of one side, in order. The content is a part of `plain`, which is new memory. */
+/**
+ * Decrypts the records of one side, in order. The content is a part of `plain`, which is new memory.
+ * @throws Unreadable, and then still expects the same record
+ */
 export type OpenRecord = (record: Uint8Array) => { type: number; content: Uint8Array; plain?: Uint8Array };
 
 const ascii = (text: string): Uint8Array => new TextEncoder().encode(text);
@@ -20,7 +23,8 @@ export function keys13(suite: Suite, secret: Uint8Array): OpenRecord {
   const iv = expand(suite, secret, "iv", 12);
   let sequence = 0;
   return (record) => {
-    const plain = decrypt(suite, key, mixed(iv, sequence++), record.subarray(0, 5), sealedFrom(record, 5));
+    const plain = decrypt(suite, key, mixed(iv, sequence), record.subarray(0, 5), sealedFrom(record, 5));
+    sequence++;
     const end = plain.findLastIndex((byte) => byte !== 0);
     if (end < 0) throw new Unreadable("a record has no type");
     return { type: plain[end]!, content: plain.subarray(0, end), plain };
@@ -47,8 +51,9 @@ export function keys12(suite: Suite, master: Uint8Array, randoms: readonly numbe
     const sealed = sealedFrom(record, isGcm ? 13 : 5);
     const size = sealed.length - TAG_SIZE;
     const nonce = isGcm ? new Uint8Array([...iv, ...record.subarray(5, 13)]) : mixed(iv, sequence);
-    const header = new Uint8Array([...mixed(new Uint8Array(8), sequence++), ...record.subarray(0, 3), size >> 8, size]);
+    const header = new Uint8Array([...mixed(new Uint8Array(8), sequence), ...record.subarray(0, 3), size >> 8, size]);
     const plain = decrypt(suite, key, nonce, header, sealed);
+    sequence++;
     return { type: record[0]!, content: plain, plain };
   };
 }

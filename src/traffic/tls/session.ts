@@ -1,6 +1,8 @@
 import { freeMemory } from "../../core/wire/index.ts";
 import type { SideIndex } from "../capture/index.ts";
+import { Alert, isNormalAlert } from "./alert.ts";
 import { suiteOf } from "./ciphers.ts";
+import { hasWrongLength } from "./has-wrong-length.ts";
 import type { KeyLog } from "./key-log.ts";
 import { expand, keys12, keys13, type OpenRecord } from "./record-keys.ts";
 import { Units, uintAt } from "./units.ts";
@@ -14,23 +16,14 @@ const TLS_1_3 = 0x304;
 const MAX_RECORD = (1 << 14) + 2048;
 /** Limits memory. A chain of certificates fits. */
 const MAX_MESSAGE = 1 << 18;
-/** close_notify and user_canceled. */
-const NORMAL_ALERTS = [0, 90];
-const ALERTS: Readonly<Record<number, string>> = {
-  40: "handshake_failure",
-  42: "bad_certificate",
-  45: "certificate_expired",
-  46: "certificate_unknown",
-  48: "unknown_ca",
-  70: "protocol_version",
-  116: "certificate_required",
-};
 
 class Sender {
   readonly records = new Units(5, 2, MAX_RECORD);
   readonly messages = new Units(4, 3, MAX_MESSAGE);
   random: Uint8Array = new Uint8Array(0);
-  /** The TLS 1.3 secret for data. */
+  /** Whether it has sent Finished in TLS 1.3. */
+  hasFinished = false;
+  /** The TLS 1.3 secret for data, once it was needed. */
   secret: Uint8Array | undefined;
   open: OpenRecord | undefined;
 }
@@ -54,7 +47,14 @@ export class Session {
   }
 
   get isInsideRecord(): boolean {
-    return this.#senders.some(({ records }) => records.isInside);
+    return this.#senders.some(({ records }) => records.rest.length > 0);
+  }
+
+  /** Whether a record only looks incomplete, because its length is wrong. Ask only at the end. */
+  findWrongLength(): boolean {
+    return this.#senders.some(({ records }, side) =>
+      hasWrongLength(records.rest, (record) => this.#open(side as SideIndex, record).plain !== undefined),
+    );
   }
 
   /** The version and the server name, as far as they are known. */
@@ -73,10 +73,7 @@ export class Session {
         for (const message of sender.messages.push(content)) this.#readMessage(side, message);
       else if (type === RECORD.changeCipherSpec) this.#changeCipher(side);
       else if (type !== RECORD.alert) throw new Unreadable(`unexpected record of type ${type}`);
-      else if (!NORMAL_ALERTS.includes(content[1]!))
-        throw new Unreadable(
-          `the ${side === 0 ? "client" : "broker"} sent the alert ${ALERTS[content[1]!] ?? content[1]}`,
-        );
+      else if (!isNormalAlert(content)) throw new Alert(side, content);
       if (plain) freeMemory(plain);
     }
   }
@@ -85,7 +82,9 @@ export class Session {
     const sender = this.#senders[side];
     const isEncrypted = this.#version === TLS_1_3 ? record[0] === RECORD.data : sender.open !== undefined;
     if (!isEncrypted) return { type: record[0]!, content: record.subarray(5) };
-    sender.open ??= keys13(suiteOf(this.#suite), this.#secret(side, "HANDSHAKE_TRAFFIC_SECRET"));
+    // A client that rejects the certificate logs no secret for data, so ask for it only when a record needs it.
+    if (sender.hasFinished) sender.secret ??= this.#secret(side, "TRAFFIC_SECRET_0");
+    sender.open ??= keys13(suiteOf(this.#suite), sender.secret ?? this.#secret(side, "HANDSHAKE_TRAFFIC_SECRET"));
     const opened = sender.open(record);
     this.hasDecrypted = true;
     return opened;
@@ -107,12 +106,11 @@ export class Session {
     if (type === MESSAGE.clientHello || type === MESSAGE.serverHello) return this.#readHello(side, message);
     if (this.#version !== TLS_1_3) return;
     const sender = this.#senders[side];
-    const suite = suiteOf(this.#suite);
-    if (type === MESSAGE.finished && !sender.secret) sender.secret = this.#secret(side, "TRAFFIC_SECRET_0");
+    if (type === MESSAGE.finished && !sender.hasFinished) sender.hasFinished = true;
     else if (type === MESSAGE.keyUpdate && sender.secret)
-      sender.secret = expand(suite, sender.secret, "traffic upd", sender.secret.length);
+      sender.secret = expand(suiteOf(this.#suite), sender.secret, "traffic upd", sender.secret.length);
     else return;
-    sender.open = keys13(suite, sender.secret);
+    sender.open = undefined;
   }
 
   /** A HelloRetryRequest is a ServerHello that the next one replaces. @source RFC 8446, 4.1 */

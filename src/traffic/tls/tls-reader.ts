@@ -1,4 +1,5 @@
 import type { ConnectionEnd, ConnectionReader, SideIndex } from "../capture/index.ts";
+import { Alert } from "./alert.ts";
 import type { KeyLog } from "./key-log.ts";
 import { Session } from "./session.ts";
 import { Unreadable } from "./unreadable.ts";
@@ -9,11 +10,20 @@ export interface TlsOutcome {
   problem: string | undefined;
   /** Bytes that the next reader didn't get: the handshake, headers, tags, and everything after a problem. */
   keptBytes: number;
+  /** The alert that ended it before the broker had sent data. */
+  alert?: ConnectionEnd["tlsAlert"];
 }
 
 /** Limits what is held until a key fits. Each packet counts with its bookkeeping. */
 const MAX_HANDSHAKE_BYTES = 1 << 20;
 const PACKET_COST = 256;
+const UNKNOWN_END = {
+  how: "capture-ended",
+  by: undefined,
+  isRefused: false,
+  isOneWay: false,
+  isHangUp: false,
+} as const;
 
 /** Decrypts a connection from its start. If it isn't TLS or no key fits, the next reader gets the original bytes. */
 export class TlsReader implements ConnectionReader {
@@ -24,6 +34,7 @@ export class TlsReader implements ConnectionReader {
   #state: Session | "new" | "passing" | "stopped" = "new";
   #held: Parameters<ConnectionReader["data"]>[] = [];
   #heldBytes = 0;
+  #hasBrokerData = false;
 
   constructor(keys: KeyLog, next: ConnectionReader, onEnd: (outcome: TlsOutcome) => void) {
     this.#keys = keys;
@@ -45,6 +56,7 @@ export class TlsReader implements ConnectionReader {
       this.#decrypt(this.#state, side, bytes, time);
     } catch (error) {
       if (!(error instanceof Unreadable)) throw error;
+      if (error instanceof Alert && !this.#hasBrokerData) this.#outcome.alert = { by: error.by, name: error.alert };
       this.#giveUp(error.message, time);
     }
   }
@@ -59,10 +71,12 @@ export class TlsReader implements ConnectionReader {
   end(ending: ConnectionEnd): void {
     if (this.#state instanceof Session && !this.#state.hasDecrypted)
       this.#giveUp("the handshake is incomplete", ending.time);
-    // A wrong length makes all later bytes look like the start of one record.
-    if (this.#state instanceof Session && this.#state.isInsideRecord && ending.how !== "capture-ended")
-      this.#giveUp("the connection ends inside a record", ending.time);
-    if (this.#state !== "stopped") this.#next.end(ending);
+    if (this.#state instanceof Session && this.#state.isInsideRecord && ending.how !== "capture-ended") {
+      // A wrong length makes all later bytes look like the start of one record.
+      const isExplained = ending.isHangUp && !this.#state.findWrongLength();
+      if (!isExplained) this.#giveUp("the connection ends inside a record", ending.time);
+    }
+    if (this.#state !== "stopped") this.#next.end({ ...ending, tlsAlert: this.#outcome.alert });
     this.#onEnd(this.#outcome);
   }
 
@@ -74,6 +88,7 @@ export class TlsReader implements ConnectionReader {
     } else if (this.#heldBytes > 0) this.#release();
     for (const plain of session.push(side, bytes)) {
       this.#outcome.keptBytes -= plain.length;
+      this.#hasBrokerData ||= side === 1;
       if (plain.length > 0) this.#next.data(side, plain, time);
     }
   }
@@ -84,8 +99,7 @@ export class TlsReader implements ConnectionReader {
     this.#outcome.problem = `${session.description}, ${reason}`;
     this.#state = session.hasDecrypted ? "stopped" : "passing";
     // Nothing is known about the rest, so the broker mustn't get the blame for requests that still wait.
-    if (session.hasDecrypted)
-      this.#next.end({ how: "capture-ended", by: undefined, time, isRefused: false, isOneWay: false });
+    if (session.hasDecrypted) this.#next.end({ ...UNKNOWN_END, time, tlsAlert: this.#outcome.alert });
     else {
       for (const [side, bytes, sentAt] of this.#held) this.#next.data(side, bytes, sentAt);
       this.#outcome.keptBytes = 0;

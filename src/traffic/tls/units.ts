@@ -25,9 +25,9 @@ export class Units {
     return this.#buffer.length;
   }
 
-  /** Whether a unit has begun, but isn't complete. */
-  get isInside(): boolean {
-    return this.#filled > 0;
+  /** The start of a unit that isn't complete. */
+  get rest(): Uint8Array {
+    return this.#buffer.subarray(0, this.#filled);
   }
 
   /** Each unit is valid until the next one. */

@@ -17,7 +17,7 @@ A Fetch waits for new records on purpose: it is a long poll. A broker works on o
 
 You can repeat --api, --client-id, --topic, --group and --address.
 
-The exit code is 1 if a part of the traffic is missing or malformed. Standard error says where. A capture that begins or ends in the middle of a connection is normal.
+The exit code is 1 if a part of the traffic is missing or malformed. Standard error says where. A capture that begins or ends in the middle of a connection is normal, and so is a peer that hangs up.
 
 Examples:
   kwire capture broker.pcap
