@@ -76,6 +76,9 @@ test.each([
   [{ Message: "VoteRequest", version: 2 }, 'mean "message"'],
   [{ ...vote, response: {} }, 'unknown key "response"'],
   [{ ...vote, request: {}, body: {} }, "got both"],
+  [{ ...vote, request: {}, sizePrefx: false }, 'mean "sizePrefix"'],
+  [{ ...vote, request: {}, voterId: 3 }, 'unknown key "voterId"'],
+  [{ ...vote, fields: { voterId: 3 } }, 'unknown key "fields"'],
   [{ ...vote, sizePrefix: "false" }, "sizePrefix: expected true or false"],
   [{ ...vote, requestHeader: { client_id: "a" } }, 'mean "clientId"'],
   [{ ...vote, body: { topics: [{ name: "a" }] } }, 'mean "topicName"'],
@@ -89,6 +92,18 @@ test.each([
     code: 1,
   });
 });
+
+test.each(["0000000b00120000000000070001 63", "0000000c00120000000000070001 63 ff"])(
+  "a key of your own in the JSON of %s gets a warning, and changes no byte",
+  async (hex) => {
+    const json = JSON.parse((await kwire(["decode", "--json"], hex)).stdout);
+    expect(await kwire(["encode"], JSON.stringify({ ...json, note: "from staging" }))).toEqual({
+      stdout: `${hex.replaceAll(" ", "")}\n`,
+      stderr: 'warning: ignoring unknown keys: "note"\n',
+      code: 0,
+    });
+  },
+);
 
 test("a syntax error names its line in the whole input", async () => {
   const input = read("lines-error-in-line-2.jsonl");

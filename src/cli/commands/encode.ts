@@ -148,10 +148,20 @@ async function encodeDocuments(
   const advice = isPiped ? "kwire encode reads JSON from standard input; use </dev/null to prevent that" : undefined;
   const documents = inFile(options.json ?? "-", () => parseDocuments(text), advice);
   await loadCodecs();
+  const onExtraKeys = extraKeyWarner(terminal);
   for (const json of documents) {
     const document = named ? withName(catalog, json, named, options) : json;
-    await writeBytes(terminal, encodeJson(catalog, document, editOf(options.set)), options);
+    await writeBytes(terminal, encodeJson(catalog, document, editOf(options.set), onExtraKeys), options);
   }
+}
+
+/** Returns a function that warns about the first keys that are ignored. */
+export function extraKeyWarner(terminal: Terminal): (keys: string[]) => void {
+  let hasWarned = false;
+  return (keys) => {
+    if (!hasWarned) terminal.warn(`ignoring unknown keys: ${keys.map((key) => JSON.stringify(key)).join(", ")}`);
+    hasWarned = true;
+  };
 }
 
 function writeBytes(terminal: Terminal, bytes: Uint8Array, { binary }: EncodeOptions): Promise<void> {

@@ -2,7 +2,7 @@ import { distance } from "fastest-levenshtein";
 import { WireError } from "./wire-error.ts";
 
 /** Returns the known key that a mistyped one probably means: `voterId` for `voter_id`, `requestHeader` for `header`. */
-function similarKey(key: string, known: readonly string[]): string | undefined {
+export function similarKey(key: string, known: readonly string[]): string | undefined {
   const typed = key.slice(0, 100).toLowerCase().replace(/[-_ ]/g, "");
   const allowed = Math.min(2, Math.floor((typed.length + 1) / 3));
   return known

@@ -1,7 +1,8 @@
 import { type Catalog, type Direction, prefixOfMessage } from "../catalog/index.ts";
 import { fromJson, isObject, type JsonObject, type JsonValue, toJson } from "../codec/index.ts";
-import { checkKeys, checkSpelling, KwireError } from "../error/index.ts";
+import { checkSpelling, KwireError } from "../error/index.ts";
 import type { MessageLayout, StructValue } from "../layout/index.ts";
+import { checkEnvelope, extraKeysOf } from "./envelope-keys.ts";
 import { decodeFrame, encodeFrame, type FrameValue, headerLayout } from "./frame.ts";
 import { rawOf, withRaw } from "./raw-bytes.ts";
 import { recordsAsJson } from "./records-json.ts";
@@ -56,9 +57,15 @@ export function messageToJson(
 /**
  * Encodes JSON from {@link messageToJson}, or a batch from {@link recordsAsJson}.
  * @param edit changes the message before it is encoded
+ * @param onExtraKeys gets the keys that are ignored, such as a `note` next to the body
  * @throws KwireError `syntax` if the JSON doesn't have the message's name and version; WireError if a value doesn't fit
  */
-export function encodeJson(catalog: Catalog, json: JsonObject, edit?: (parts: MessageParts) => void): Uint8Array {
+export function encodeJson(
+  catalog: Catalog,
+  json: JsonObject,
+  edit?: (parts: MessageParts) => void,
+  onExtraKeys?: (keys: string[]) => void,
+): Uint8Array {
   if (
     json.magic !== undefined ||
     json.baseOffset !== undefined ||
@@ -66,8 +73,11 @@ export function encodeJson(catalog: Catalog, json: JsonObject, edit?: (parts: Me
   )
     return recordsAsJson().read([json], "");
   const parts = partsFromJson(catalog, json);
+  const extra = extraKeysOf(json, parts.layout);
+  if (extra.length > 0) onExtraKeys?.(extra);
+  const own = Object.fromEntries(Object.entries(json).filter(([key]) => !extra.includes(key)));
   const readAgain = (raw: Uint8Array): JsonObject => partsToJson(catalog, decodeParts(catalog, parts, raw));
-  const raw = edit ? undefined : rawOf(json, "", readAgain);
+  const raw = edit ? undefined : rawOf(own, "", readAgain);
   edit?.(parts);
   return raw ?? encodeParts(catalog, parts);
 }
@@ -85,22 +95,6 @@ function partsToJson(catalog: Catalog, { layout, header, body, sizePrefix, store
   return json;
 }
 
-/** The keys next to the header and the body. */
-const KEYS = ["message", "version", "prefix", "sizePrefix", "body", "error", "raw"];
-
-/** Rejects what would otherwise be ignored, and replaced by defaults. */
-function checkEnvelope(json: JsonObject, type: string): void {
-  // `kwire show --json` and a broker's request log have both directions. The log adds times and addresses.
-  const isExchange = json.request !== undefined && json.response !== undefined;
-  const parts = (isExchange ? ["request", "response"] : [type]).flatMap((part) => [part, `${part}Header`]);
-  if (!isExchange || json.totalTimeMs === undefined) checkKeys(json, [...KEYS, ...parts]);
-  if (json[type] !== undefined && json.body !== undefined)
-    throw new KwireError(`expected "${type}" or "body", got both`, { code: "invalid-value" });
-  for (const key of ["prefix", "sizePrefix"])
-    if (typeof (json[key] ?? true) !== "boolean")
-      throw new KwireError("expected true or false", { code: "invalid-value", location: key });
-}
-
 function partsFromJson(catalog: Catalog, json: JsonObject): MessageParts {
   const { message, version, sizePrefix = true, prefix = true } = json;
   if (typeof message !== "string" || typeof version !== "number") {
@@ -112,7 +106,7 @@ function partsFromJson(catalog: Catalog, json: JsonObject): MessageParts {
   const read = (own: MessageLayout, value: JsonValue = {}): StructValue => fromJson(own, value, {}, records);
   const framing = { layout, sizePrefix: sizePrefix !== false, stored: prefix !== false };
   const { type } = layout.schema;
-  checkEnvelope(json, type);
+  checkEnvelope(json, layout);
   const header = json[`${type}Header`];
   const given = json[type] ?? json.body ?? {};
   const value = read(layout, given);

@@ -10,7 +10,7 @@ import { inFile, piecesOf, readInput, textOfFile } from "../../io/input.ts";
 import { parseDocuments } from "../../io/json-documents.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { findNamedMessage, usage, versionOf } from "../arguments.ts";
-import { editOf, startOf, withName } from "../encode.ts";
+import { editOf, extraKeyWarner, startOf, withName } from "../encode.ts";
 
 /** The flags of `kwire send` that make the request. */
 export interface RequestFlags {
@@ -48,6 +48,7 @@ export async function readRequestSource(
     const named = findNamedMessage(catalog, "send", api.request.name, version);
     if (documents)
       return encodeAll(
+        terminal,
         documents.map((json) => withName(catalog, json, named, {})),
         flags,
         clientId,
@@ -83,6 +84,7 @@ async function readUnnamed(
   const text = textOfBytes(input);
   if (text?.trimStart().startsWith("{"))
     return encodeAll(
+      terminal,
       inFile(place, () => parseDocuments(text)),
       flags,
       clientId,
@@ -91,14 +93,20 @@ async function readUnnamed(
   return joinBytes(piecesOf(terminal, input, place));
 }
 
-function encodeAll(documents: Iterable<JsonObject>, { set }: RequestFlags, clientId: string): Uint8Array {
+function encodeAll(
+  terminal: Terminal,
+  documents: Iterable<JsonObject>,
+  { set }: RequestFlags,
+  clientId: string,
+): Uint8Array {
   const catalog = defaultCatalog();
+  const onExtraKeys = extraKeyWarner(terminal);
   const frames = Array.from(documents, (json, i) => {
     const schema = typeof json.message === "string" ? catalog.message(json.message) : undefined;
     if (schema && schema.type !== "request")
       throw new KwireError(`expected a request, got ${schema.name}`, { code: "invalid-value" });
     const requestHeader = isObject(json.requestHeader) ? json.requestHeader : { correlationId: i + 1, clientId };
-    return encodeJson(catalog, { ...json, requestHeader, sizePrefix: true }, editOf(set));
+    return encodeJson(catalog, { ...json, requestHeader, sizePrefix: true }, editOf(set), onExtraKeys);
   });
   return joinBytes(frames);
 }
