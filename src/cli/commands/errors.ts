@@ -51,7 +51,8 @@ async function errorsCommand(terminal: Terminal, name: string | undefined, optio
   }
   if (options.api !== undefined) {
     const errors = catalog.errorsOf(catalog.api(options.api).name);
-    return options.json ? terminal.writeJson(errors.map(apiErrorObject)) : terminal.print(errorsText(errors));
+    if (options.json) return terminal.writeJson(errors.map((entry) => ({ ...apiErrorObject(entry), ...entry.error })));
+    return terminal.print(errorsText(errors));
   }
   if (options.json) return terminal.writeJson(catalog.errors);
   const rows = catalog.errors.map(({ code, name, retriable }) => ({ code, name, retriable: retriable ? "yes" : "no" }));

@@ -25,8 +25,7 @@ export function addGotchas(program: Command, terminal: Terminal): void {
           code: "unknown-message",
           hint: "kwire gotchas lists them",
         });
-      // `more` is deprecated: `text` has everything.
-      if (json) return terminal.writeJson(wanted.map((gotcha) => ({ ...gotchaObject(gotcha), more: "" })));
+      if (json) return terminal.writeJson(wanted.map(gotchaObject));
       await terminal.print(id === undefined ? gotchaList(all) : `${gotchaText(wanted[0]!)}${exampleText(wanted[0]!)}`);
     });
 }
@@ -54,5 +53,7 @@ function exampleText({ examples, pages }: Gotcha): string {
 }
 
 function gotchaObject({ applies: _, examples, ...facts }: Gotcha): object {
-  return { ...facts, examples: examples?.() ?? [] };
+  // Deprecated: `text` has it too, after the sentence with the rule.
+  const more = facts.text.slice(facts.text.indexOf(". ") + 1).trim();
+  return { ...facts, examples: examples?.() ?? [], more };
 }

@@ -42,6 +42,15 @@ export interface LazyBatch {
   records(): IterableIterator<LazyRecord>;
 }
 
+/** @deprecated Use the `offset`, `timestamp`, `key` and `value` of a record. */
+export interface BatchFacts {
+  readonly logAppendTime: bigint | undefined;
+  offsetAt(delta: number): bigint;
+  timestampAt(delta: number | bigint): bigint;
+  /** Returns a part of `bytes`; null for a negative size. */
+  viewOf(at: number, size: number): Uint8Array | null;
+}
+
 /** Where batches are read from. */
 export interface BatchSource {
   readonly bytes: Uint8Array;
@@ -50,7 +59,7 @@ export interface BatchSource {
 }
 
 /** A batch in its place among others. */
-export class PlacedLazyBatch implements LazyBatch {
+export class PlacedLazyBatch implements LazyBatch, BatchFacts {
   readonly #source: BatchSource;
   readonly #start: number;
   readonly #end: number;
@@ -73,7 +82,7 @@ export class PlacedLazyBatch implements LazyBatch {
     return this.#int64(BATCH.baseOffset);
   }
   get lastOffset(): bigint {
-    return BigInt.asIntN(64, this.baseOffset + BigInt(this.#int32(BATCH.lastOffsetDelta)));
+    return this.offsetAt(this.#int32(BATCH.lastOffsetDelta));
   }
   get count(): number {
     return this.#int32(BATCH.recordsCount);
@@ -110,6 +119,22 @@ export class PlacedLazyBatch implements LazyBatch {
   }
   get control(): boolean {
     return this.#attributes.control;
+  }
+
+  get logAppendTime(): bigint | undefined {
+    return this.timestampType === "LogAppendTime" ? this.maxTimestamp : undefined;
+  }
+
+  offsetAt(delta: number): bigint {
+    return BigInt.asIntN(64, this.baseOffset + BigInt(delta));
+  }
+
+  timestampAt(delta: number | bigint): bigint {
+    return this.logAppendTime ?? BigInt.asIntN(64, this.baseTimestamp + BigInt(delta));
+  }
+
+  viewOf(at: number, size: number): Uint8Array | null {
+    return size < 0 ? null : this.bytes.subarray(at, at + size);
   }
 
   records(): IterableIterator<LazyRecord> {

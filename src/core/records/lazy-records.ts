@@ -2,7 +2,7 @@ import { WireError } from "../error/index.ts";
 import { checkBytes } from "../wire/index.ts";
 import { batchEnd } from "./batch-end.ts";
 import { BATCH, BATCH_HEADER_SIZE } from "./format.ts";
-import { type BatchSource, failureOf, type LazyBatch, PlacedLazyBatch } from "./lazy-batch.ts";
+import { type BatchFacts, type BatchSource, failureOf, type LazyBatch, PlacedLazyBatch } from "./lazy-batch.ts";
 import type { LazyRecord } from "./lazy-record.ts";
 import { MAX_INFLATED_BYTES } from "./options.ts";
 import { RecordIterator } from "./record-iterator.ts";
@@ -25,8 +25,8 @@ export interface LazyRecordsOptions {
 export function iterateRecords(
   bytes: Uint8Array | null,
   options: LazyRecordsOptions = {},
-): IterableIterator<LazyRecord> {
-  return new RecordIterator(placedBatches(bytes, options));
+): IterableIterator<LazyRecord & { batch: BatchFacts }> {
+  return new RecordIterator(placedBatches(bytes, options)) as IterableIterator<LazyRecord & { batch: BatchFacts }>;
 }
 
 /**

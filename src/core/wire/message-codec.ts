@@ -77,7 +77,10 @@ function reading<T>(
   ): { value: T; end: number } => {
     if (!isRefusal(error)) throw error;
     if (readRefused) return readRefused(bytes, start, end);
-    throw misread(error, reader, bytes.byteOffset, subject);
+    throw (
+      errorWithPath(read, bytes, start, end)?.at({ message: subject }) ??
+      misread(error, reader, bytes.byteOffset, subject)
+    );
   };
 
   return {
@@ -107,6 +110,21 @@ function reading<T>(
       throw leftoverError(reader.limit - reader.position, reader.position - bytes.byteOffset, subject);
     },
   };
+}
+
+/** Generated code of the first form names the field, if it reads from memory that ends with the bytes. */
+function errorWithPath(
+  read: CodecParts<unknown>["read"],
+  bytes: Uint8Array,
+  start: number,
+  end: number,
+): WireError | undefined {
+  try {
+    read(new FastReader(new Uint8Array(bytes.subarray(0, end)), start));
+  } catch (error) {
+    if (error instanceof WireError && error.path !== undefined) return error;
+  }
+  return undefined;
 }
 
 /**

@@ -85,7 +85,8 @@ export type DecodedMessage = today.DecodedMessage & Traced;
 /** Options of `decodeFrame` and `decodeRequest`. */
 export type DecodeFrameOptions = today.DecodeFrameOptions & SpanOptions;
 /** @deprecated Use `Batches` of `kafka-wire/records`. */
-export type DecodedBatches = Batches & Traced;
+export type DecodedBatches = Batches & Spans & Traced;
+type Spans = { spans: Span[]; spansLeft: number };
 /** @deprecated Use `RecordsOptions` of `kafka-wire/records`. */
 export type RecordLimits = today.RecordLimits & SpanOptions;
 /** @deprecated See docs/upgrading.md. */
@@ -137,7 +138,7 @@ export function decodeRecords(
   end?: number,
   limits: RecordLimits = {},
   topic?: string,
-): Batches {
+): Batches & Spans {
   return withSpans(catalog, today.decodeRecords(catalog, bytes, start, end, withLimits(limits), topic));
 }
 
@@ -146,8 +147,9 @@ export function traceRecords(catalog: Catalog, bytes: Uint8Array, limits: Record
   return traced(withSpans(catalog, today.traceRecords(catalog, bytes, withLimits(limits))), { catalog });
 }
 
-function withSpans<T extends NodeBatches>(catalog: Catalog, read: T): T & Batches {
-  return { ...read, spans: read.nodes.map((node) => describedSpan(node, { catalog })), spansLeft: read.nodesLeft };
+function withSpans<T extends NodeBatches>(catalog: Catalog, read: T): T & Batches & Spans {
+  const spans = read.nodes.map((node) => describedSpan(node, { catalog }));
+  return { ...read, spans, spansLeft: read.nodesLeft } as T & Batches & Spans;
 }
 
 /** @deprecated Use `kwire show`. */

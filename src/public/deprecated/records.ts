@@ -25,6 +25,15 @@ export const LazyRecord: abstract new (...args: never[]) => LazyRecord = PlacedL
 
 /** The batches in some bytes, with their trees. */
 export interface Batches extends today.Batches {
+  // Patterns let one program read these two, and another leave them out of a literal. Optional members allow only the second.
+  /** @deprecated Use `nodes`. */
+  [spans: `${string}spans`]: Span[];
+  /** @deprecated Use `nodesLeft`. */
+  [spansLeft: `${string}spansLeft`]: number;
+}
+
+/** What `readBatches` returns. */
+interface BatchesWithSpans extends Batches {
   /** @deprecated Use `nodes`. */
   spans: Span[];
   /** @deprecated Use `nodesLeft`. */
@@ -45,7 +54,12 @@ export interface RecordsOptions extends Omit<today.RecordsOptions, "openRecord" 
 }
 
 /** Reads record batches and message sets, with a tree of their bytes. For bad bytes, the result has an `error`. */
-export function readBatches(bytes: Uint8Array, start?: number, end?: number, options: RecordsOptions = {}): Batches {
+export function readBatches(
+  bytes: Uint8Array,
+  start?: number,
+  end?: number,
+  options: RecordsOptions = {},
+): BatchesWithSpans {
   const [openRecord, openControl] = [options.openRecord, options.openControl].map(
     (open) =>
       open &&
@@ -54,7 +68,8 @@ export function readBatches(bytes: Uint8Array, start?: number, end?: number, opt
   );
   const own = { maxNodes: options.maxSpans, ...options, openRecord, openControl } as today.RecordsOptions;
   const batches = today.readBatches(bytes, start, end, own);
-  return withLazy(batches, { spans: () => batches.nodes.map(spanOf), spansLeft: () => batches.nodesLeft });
+  const lazy = { spans: () => batches.nodes.map(spanOf), spansLeft: () => batches.nodesLeft };
+  return withLazy(batches, lazy) as BatchesWithSpans;
 }
 
 function withNodes(opened: OpenedRecord | undefined): today.OpenedRecord | undefined {

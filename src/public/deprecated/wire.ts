@@ -39,28 +39,19 @@ export type ReadSteps = readonly (readonly [key: string, read: string | ((reader
 /** @deprecated Run `kwire generate ts` again. */
 export type WriteSteps = readonly (readonly [string, string | ((writer: FastWriter, value: never) => void)])[];
 
-/** The reader that reads bad bytes a second time, to find the field. Errors of other readers pass unchanged. */
-let searcher: FastReader | undefined;
+/** Whether reading fails at the first byte after the end. `makeCodec` reads bad bytes again with such a reader. */
+function isExact(reader: FastReader): boolean {
+  return reader.limit === reader.view.byteLength;
+}
 
 /** @deprecated Run `kwire generate ts` again. */
 export function makeApiCodec<T>(subject: string, parts: CodecParts<T>, facts: ApiFacts): ApiCodec<T> {
-  const readRefused = (bytes: Uint8Array, start: number, end: number): { value: T; end: number } => {
-    // In a copy, reading fails at the first byte after the end.
-    searcher = new FastReader(new Uint8Array(bytes.subarray(0, end)), start);
-    try {
-      return { value: parts.read(searcher), end: searcher.end() };
-    } catch (error) {
-      throw within(error, "", searcher.position).at({ message: subject });
-    } finally {
-      searcher = undefined;
-    }
-  };
-  return { ...makeCodec(subject, { readRefused, ...parts }), ...facts };
+  return { ...makeCodec(subject, parts), ...facts };
 }
 
 /** @deprecated Run `kwire generate ts` again. */
 export function readLocated(reader: FastReader, error: unknown, start: number, steps: ReadSteps): unknown {
-  if (reader !== searcher) return error;
+  if (!isExact(reader)) return error;
   const again = new FastReader(reader.bytes, start);
   for (const [key, read] of steps) {
     const { position } = again;
@@ -76,7 +67,7 @@ export function readLocated(reader: FastReader, error: unknown, start: number, s
 
 /** @deprecated Run `kwire generate ts` again. */
 export function elementLocated(error: unknown, index: number, reader?: FastReader): unknown {
-  return reader && reader === searcher ? within(error, `[${index}]`, reader.position) : error;
+  return reader && isExact(reader) ? within(error, `[${index}]`, reader.position) : error;
 }
 
 /** @deprecated Run `kwire generate ts` again. */
@@ -86,7 +77,7 @@ export function tagLocated(
   tag: number,
   keys: Readonly<Record<number, string>>,
 ): unknown {
-  return reader === searcher && !Number.isNaN(tag) ? within(error, keys[tag] ?? `tag(${tag})`, reader.position) : error;
+  return isExact(reader) && !Number.isNaN(tag) ? within(error, keys[tag] ?? `tag(${tag})`, reader.position) : error;
 }
 
 /** @deprecated Run `kwire generate ts` again. `makeCodec` finds the field that can't be written. */
