@@ -24,6 +24,12 @@ export function hasFailed(row: ExchangeRow): boolean {
   );
 }
 
+/** Whether an exchange has any error code, no response, or a message that can't be read. It needn't have failed. */
+export function hasAnyError({ outcome, errors, flaws }: ExchangeRow): boolean {
+  const lacksResponse = outcome !== "response" && outcome !== "acks-0";
+  return lacksResponse || errors.length > 0 || flaws.some(({ kind }) => kind === "unknown" || kind === "malformed");
+}
+
 /** Whether a flaw hides a part of the traffic. A client may try any version of ApiVersions, and its response can be read. */
 export function isUnread({ apiName }: ExchangeRow, { kind }: Flaw): boolean {
   return kind === "unknown" ? apiName !== "ApiVersions" : kind !== "leftover" && kind !== "cut-off";

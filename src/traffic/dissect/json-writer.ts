@@ -38,6 +38,8 @@ export interface JsonSink {
 export interface JsonOptions {
   /** Whether to write values that may be secrets: passwords, tokens, configurations, bytes. */
   showSecrets?: boolean | undefined;
+  /** Whether to hide subscriptions, assignments, reasons, and the error messages of each API that can have a secret. */
+  hideDetails?: boolean | undefined;
   /** Writes the content of a records field. Without this, only its size is written. */
   records?: ((bytes: Uint8Array) => void) | undefined;
 }
@@ -189,12 +191,15 @@ export class JsonWriter {
   #string(field: FieldLayout, type: SizedTypeLayout): Write {
     const [cursor, out, around] = [this.#cursor, this.#out, this.#around];
     const isName = field.key === "name" || field.key === "key";
-    const mayQuote = /errorMessage$/i.test(field.key);
+    const { hideDetails } = this.#options;
+    const mayQuote = /errorMessage$/i.test(field.key) && !hideDetails;
+    const isHiddenDetail = hideDetails && field.key === "reason";
     return () => {
       const size = cursor.length(type);
       if (size < 0) return out.ascii("null");
       const text = cursor.text(size);
       if (isName) around.name = text;
+      if (isHiddenDetail && size > 0) return out.string(HIDDEN);
       if (mayQuote && this.#request) around.requestHasSecret ??= hasSecret(this.#catalog, this.#request);
       out.string(this.#options.showSecrets || mayShow(this.#catalog, field, text, around) ? text : HIDDEN);
     };
@@ -203,7 +208,7 @@ export class JsonWriter {
   /** A subscription or an assignment is followed by its fields, under a key that ends in `Decoded`. */
   #bytes(field: FieldLayout, type: SizedTypeLayout): Write {
     const [cursor, out, catalog] = [this.#cursor, this.#out, this.#catalog];
-    const role = roleOf(field.message, field.schemaPath);
+    const role = this.#options.hideDetails ? undefined : roleOf(field.message, field.schemaPath);
     return () => {
       const size = cursor.length(type);
       if (size < 0) return out.ascii("null");

@@ -7,6 +7,7 @@ import { writeRecords } from "../../io/record-json.ts";
 export interface MessageOptions {
   records?: boolean;
   showSecrets?: boolean;
+  hideDetails?: boolean;
 }
 
 /** Writes a message as JSON, and returns why some of its records couldn't be read. */
@@ -18,8 +19,12 @@ export function messageWriter(catalog: Catalog, out: OutputBuffer, options: Mess
   const records = (bytes: Uint8Array): void => {
     error = writeRecords(out, catalog, bytes) ?? error;
   };
-  const { showSecrets } = options;
-  const writer = new JsonWriter(catalog, out, { showSecrets, records: options.records ? records : undefined });
+  const { showSecrets, hideDetails } = options;
+  const writer = new JsonWriter(catalog, out, {
+    showSecrets,
+    hideDetails,
+    records: options.records ? records : undefined,
+  });
   return (message, request) => {
     error = undefined;
     writer.write(message, request);

@@ -35,6 +35,7 @@ export function addCapture(program: Command, terminal: Terminal): void {
     .description("Show the Kafka traffic in packet captures.")
     .argument("<file...>", "captures of tcpdump, dumpcap or Wireshark");
   addFilterOptions(command)
+    .option("--any-error", "only exchanges with an error code or without a response, also if that is normal")
     .addOption(
       new Option("--summary", "print totals by API, broker, host, error, group and client").conflicts(
         others("summary"),
@@ -55,6 +56,12 @@ export function addCapture(program: Command, terminal: Terminal): void {
     )
     .option("--records", "with --ndjson or --parquet: print records too, not only their size")
     .option("--show-secrets", "print passwords, tokens and other values that are hidden by default")
+    .addOption(
+      new Option(
+        "--hide-details",
+        "with --ndjson or --parquet: also hide subscriptions, assignments, reasons and more error messages",
+      ).conflicts("showSecrets"),
+    )
     .addOption(
       new Option(
         "--upgrade-to <release>",
@@ -79,8 +86,11 @@ function others(output: string): string[] {
   return OUTPUTS.filter((other) => other !== output);
 }
 
-function checkOptions({ records, ndjson, parquet, json, summary, upgradeTo, check }: CaptureCommandOptions): void {
-  if (records && !ndjson && parquet === undefined) throw usage("capture", "--records needs --ndjson or --parquet");
+function checkOptions(options: CaptureCommandOptions): void {
+  const { records, hideDetails, ndjson, parquet, json, summary, upgradeTo, check } = options;
+  const hasMessages = ndjson || parquet !== undefined;
+  if (records && !hasMessages) throw usage("capture", "--records needs --ndjson or --parquet");
+  if (hideDetails && !hasMessages) throw usage("capture", "--hide-details needs --ndjson or --parquet");
   if (json && !summary && upgradeTo === undefined)
     throw usage("capture", "--json needs --summary or --upgrade-to. For exchanges, use --ndjson");
   if (check && upgradeTo === undefined) throw usage("capture", "--check needs --upgrade-to");
