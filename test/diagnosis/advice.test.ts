@@ -140,9 +140,7 @@ describe("commands", () => {
   });
 
   // test/live-advice runs the whole ones.
-  test("no text has a command without --bootstrap-server, except for one note of kwire log", () => {
-    expect(writtenCommands().filter((line) => !line.includes("--bootstrap-server"))).toEqual([
-      "kafka-transactions.sh find-hanging",
-    ]);
+  test("no text has a command without --bootstrap-server", () => {
+    expect(writtenCommands().filter((line) => !line.includes("--bootstrap-server"))).toEqual([]);
   });
 });

@@ -150,3 +150,9 @@ describe("the command", () => {
     ]);
   });
 });
+
+test("a share consumer isn't called no consumer", async () => {
+  const notChecked = (await diagnose("test/dissect/data/java-share.pcap.gz")).notChecked.join("\n");
+  expect(notChecked).toContain("Share groups");
+  expect(notChecked).not.toContain("has no consumer");
+});

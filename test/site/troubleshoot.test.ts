@@ -6,7 +6,7 @@ import { recognize } from "../../site/src/workbench/recognition.ts";
 import { CHECKS } from "../../src/traffic/diagnosis/checks/all.ts";
 
 test("each check has a page, except for the two general ones", () => {
-  expect(new Set([...incidents.map(({ id }) => id), "persistent-error", "broker-unreachable"])).toEqual(
+  expect(new Set([...incidents.map(({ id }) => id), "persistent-error", "broker-unreachable", "tls-rejected"])).toEqual(
     new Set(CHECKS.map(({ id }) => id)),
   );
 });

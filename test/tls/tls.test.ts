@@ -102,3 +102,16 @@ test.each(["tls12-aes128", "tls13-aes128"])("a hang-up inside a record of %s isn
   );
   expect([code, stdout.match(/closed-by-broker/g)?.length], stderr).toEqual([0, 1]);
 });
+
+test("diagnose says who rejects the handshakes, and why", async () => {
+  const args = [path("handshake-ends.pcap.gz"), "--keylog", path("handshake-ends.keylog"), "--json"];
+  const { stdout, code } = await kwire(["diagnose", ...args]);
+  expect(JSON.parse(stdout).findings).toMatchObject([
+    {
+      id: "tls-rejected",
+      subjects: ["127.0.0.1:23404", "127.0.0.1"],
+      details: ["The client sent the alert unknown_ca 3 times."],
+    },
+  ]);
+  expect(code).toBe(3);
+});

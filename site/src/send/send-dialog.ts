@@ -3,7 +3,7 @@ import { relay } from "./relay.ts";
 
 /** A page's sample that was changed, because its placeholders make a broker return an error. */
 interface Replaced {
-  /** What was changed, with code in backticks. */
+  /** A sentence about the change, with code in backticks. */
   change: string;
   sample: Uint8Array;
 }

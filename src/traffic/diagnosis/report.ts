@@ -101,14 +101,17 @@ function unreadTexts(notRead: readonly Blindspot[]): string[] {
   return relevant.map(({ text, details }) => (details.length > 0 ? `${text} (${details[0]})` : text));
 }
 
-function* missingIn({ exchanges, start, end, consumers, producers, groups, overflows }: Model): Generator<string> {
+function* missingIn(model: Model): Generator<string> {
+  const { exchanges, start, end, consumers, producers, groups, overflows, hasShareFetch } = model;
   if (exchanges === 0) return;
   if (overflows.length > 0)
     yield `There were too many ${listed(overflows)} to follow them all, so later ones were left out. Capture fewer hosts.`;
   if (end - start < TREND_SECONDS)
     yield `Lag, open transactions and lasting errors: the capture is too short. Record more than ${TREND_SECONDS} s.`;
   if (producers.all.size === 0) yield "Batches and duplicates: the capture has no producer whose batches can be read.";
-  if (consumers.all.size === 0) yield "Lag, offsets and open transactions: the capture has no consumer.";
+  if (hasShareFetch) yield "Share groups: kwire doesn't check their lag or their members.";
+  if (consumers.all.size === 0)
+    yield `Lag, offsets and open transactions: the capture has no ${hasShareFetch ? "other kind of " : ""}consumer.`;
   else if (groups.all.size === 0)
     yield "Rebalances and commits: the capture has no traffic with a group's coordinator.";
   else if (end - start < REBALANCE_SECONDS) yield "Record 10 minutes to find slow rebalance loops.";

@@ -2,8 +2,6 @@ import { grouped } from "../../core/error/index.ts";
 import type { Client } from "./model/clients.ts";
 import type { Failure } from "./model/failures.ts";
 
-export { setting } from "./advice/setting-text.ts";
-
 /** `the client "worker-3"`. */
 export function theClient({ name, host }: Client): string {
   return name === host ? `the client at ${host}` : `the client ${JSON.stringify(name)}`;

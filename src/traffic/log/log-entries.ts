@@ -41,7 +41,7 @@ function requiredIn(kind: LogName["kind"], values: object): Record<string, Form>
   if (kind === "topic") return { version: COUNT, topic_id: UUID };
   if (kind === "shutdown") return { version: COUNT, brokerEpoch: INT64 };
   if (kind === "quorum") {
-    const key =
+    const key: Record<string, Form> =
       "currentVoters" in values ? {} : { votedDirectoryId: ["an ID", (text) => /^[\w-]{22}$/.test(text)] as Form };
     return { data_version: VERSION, leaderId: INT32, leaderEpoch: INT32, votedId: INT32, ...key };
   }

@@ -18,11 +18,13 @@ import { stuckConsumer } from "./stuck-consumer.ts";
 import { throttled } from "./throttled.ts";
 import { tinyBatches } from "./tiny-batches.ts";
 import { tlsMismatch } from "./tls-mismatch.ts";
+import { tlsRejected } from "./tls-rejected.ts";
 import { unknownTopic } from "./unknown-topic.ts";
 
 const SPECIFIC: readonly Check[] = [
   advertisedAddress,
   tlsMismatch,
+  tlsRejected,
   authFailed,
   notAuthorized,
   unknownTopic,

@@ -1,9 +1,10 @@
+import { setting } from "../advice/setting-text.ts";
 import type { Check } from "../finding.ts";
 import type { Broker } from "../model/brokers.ts";
 import type { Client } from "../model/clients.ts";
 import type { Occurrences } from "../model/occurrences.ts";
 import { countPicture } from "../picture.ts";
-import { setting, times, who } from "../words.ts";
+import { times, who } from "../words.ts";
 
 interface Facts {
   broker: Broker;

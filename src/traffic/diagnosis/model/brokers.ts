@@ -1,5 +1,5 @@
 import { BoundedMap, Latencies } from "../../analysis/index.ts";
-import { bodiesOf, type Exchange, type TrafficEvent } from "../../dissect/index.ts";
+import { bodiesOf, type ClientConnection, type Exchange, type TrafficEvent } from "../../dissect/index.ts";
 import { BOOTSTRAP_APIS, type Client } from "./clients.ts";
 import { Occurrences, timeOf } from "./occurrences.ts";
 import { Series } from "./series.ts";
@@ -22,10 +22,21 @@ export interface Broker {
   /** TLS handshakes that it closed without a reply, and plain requests that it replied to with TLS. */
   mismatches: Record<"tls-client" | "plain-client", { attempts: Occurrences; who: string } | undefined>;
   speaksTls: boolean;
+  /** TLS handshakes that ended with an alert, by its sender and its name. */
+  rejections: BoundedMap<string, Rejection>;
   /** Its last Metadata response. */
   metadata: { addresses: string[]; exchange: number; time: number } | undefined;
   /** The clients that asked it for the brokers of a topic, and got them. */
   askers: BoundedMap<Client, Occurrences>;
+}
+
+/** TLS handshakes that one side ended with the same alert. */
+export interface Rejection {
+  by: "client" | "broker";
+  alert: string;
+  attempts: Occurrences;
+  /** The addresses of the first clients. */
+  hosts: Set<string>;
 }
 
 const MAX_BROKERS = 500;
@@ -49,6 +60,7 @@ export class Brokers {
       refusedHosts: new Set(),
       mismatches: { "tls-client": undefined, "plain-client": undefined },
       speaksTls: false,
+      rejections: new BoundedMap(MAX_NAMED),
       metadata: undefined,
       askers: new BoundedMap(MAX_NAMED),
     }));
@@ -88,11 +100,20 @@ export class Brokers {
   closed({ connection, by, time }: TrafficEvent & { kind: "closed" }): void {
     const { foreign, sentBytes, missingBytes, client } = connection;
     this.all.get(connection.broker.text)?.silences.closed(connection.id, time / 1e6);
+    if (connection.tlsAlert) this.#addRejection(connection, time / 1e6 || 0);
     const broker = foreign.client === "TLS" ? this.#unproven(connection.broker.text) : undefined;
     if (!broker) return;
     if (foreign.broker === "TLS") broker.speaksTls = true;
     else if (by === "broker" && sentBytes.broker + missingBytes === 0)
       addMismatch(broker, "tls-client", client.address, time / 1e6 || 0, 0);
+  }
+
+  #addRejection({ broker, client, tlsAlert }: ClientConnection, time: number): void {
+    const { by, name: alert } = tlsAlert!;
+    const create = (): Rejection => ({ by, alert, attempts: new Occurrences(), hosts: new Set() });
+    const rejection = this.#unproven(broker.text)?.rejections.at(`${by} ${alert}`, create);
+    rejection?.attempts.addAt(time);
+    if (rejection && rejection.hosts.size < MAX_NAMED) rejection.hosts.add(client.address);
   }
 
   /** Addresses that may not be Kafka leave room for those that are. */

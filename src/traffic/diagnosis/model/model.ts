@@ -34,6 +34,7 @@ export class Model {
   /** The rules with which the tap changed exchanges, by their number. */
   readonly injected: BoundedMap<number, string> = new BoundedMap(20_000);
   exchanges = 0;
+  hasShareFetch = false;
   start = 0;
   end = 0;
 
@@ -89,6 +90,7 @@ export class Model {
     const client = this.clients.of(exchange);
     const connection = this.connections.of(exchange, client);
     this.exchanges++;
+    this.hasShareFetch ||= apiName === "ShareFetch";
     if (injected !== undefined) this.injected.at(exchange.number, () => injected);
     this.clients.add(exchange, client);
     this.connections.add(exchange, connection);
