@@ -68,3 +68,44 @@ test("a folder with tables of release e8d0598 and of today is one table in DuckD
   const expected = ["142 71 1796074337728255", "39 22 1796076753391000"];
   expect(lines).toEqual(expected.flatMap((text) => ["DuckDB", "pyarrow", "Spark"].map((name) => `${name} ${text}`)));
 }, 600_000);
+
+const RELEASES = `${ROOT}test/releases/data/`;
+
+/** Writes today's tables of a release test's inputs, in a zone that isn't UTC. */
+function writeTables(folder: string, capture: string): void {
+  const options = { stdio: "ignore", env: { ...process.env, TZ: "Europe/Berlin" } } as const;
+  for (const [command, input] of [
+    ["capture", capture],
+    ["log", "logs"],
+  ])
+    execFileSync(COMMAND[0]!, [COMMAND[1]!, command!, `${RELEASES}inputs/${input}`, "--parquet", folder], options);
+}
+
+test("queries in another zone get the same rows from the tables of release 0.2.0 and of today", () => {
+  const today = join(directory, "since-0.2.0");
+  writeTables(today, "kafkajs-group.pcap.gz");
+  const queries = [
+    "SELECT count(*) FROM 'kafkajs*' WHERE time >= '2026-11-30 21:00Z' AND time < '2026-11-30 22:00Z'",
+    "SELECT count(*) FROM 'kafkajs*' WHERE time >= '2026-11-30 16:00' AND time < '2026-11-30 17:00'",
+    "SELECT number, time::varchar, apiName, topics, errors, warnings, latencyMs FROM 'kafkajs*' ORDER BY number",
+    "SELECT apiName, sum(requestBytes), sum(responseBytes) FROM 'kafkajs*' GROUP BY ALL ORDER BY ALL",
+    "SELECT request->>'groupId', count(*) FROM 'kafkajs*' GROUP BY ALL ORDER BY ALL",
+    `SELECT "offset", timestamp::varchar, control, key, value FROM 'java-txn*' ORDER BY ALL`,
+    "SELECT key, value FROM 'table-__consumer_offsets*' ORDER BY ALL",
+  ].map((query) => query.replace("*' ", "*.parquet' "));
+  const stored = run("test/live-analytics/query.py", `${RELEASES}0.2.0/tables`, ...queries);
+  // 21:00 UTC is 16:00 in New York.
+  expect(stored.slice(0, 2)).toEqual(["[(58,)]", "[(58,)]"]);
+  expect(run("test/live-analytics/query.py", today, ...queries)).toEqual(stored);
+});
+
+test("the statements of docs/upgrading.md give the rows of release e8d0598", () => {
+  const today = join(directory, "since-e8d0598");
+  writeTables(today, "broker.pcap.gz");
+  const hour = "SELECT count(*) FROM 'broker*.parquet' WHERE time >= '2026-11-30 21:00' AND time < '2026-11-30 22:00'";
+  const offsets = "SELECT count(*) FROM '*__consumer_offsets*.parquet'";
+  const query = (folder: string, ...statements: string[]) => run("test/live-analytics/query.py", folder, ...statements);
+  const stored = [query(`${RELEASES}e8d0598/exchanges`, hour), query(`${RELEASES}e8d0598/records`, offsets)].flat();
+  expect(stored).toEqual(["[(71,)]", "[(32,)]"]);
+  expect(query(today, "SET TimeZone = 'UTC'", hour, offsets).slice(1)).toEqual(stored);
+});

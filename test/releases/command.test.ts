@@ -22,8 +22,8 @@ const program = await createProgram(
   undefined,
 );
 
-test("the first two releases are recorded", () => {
-  expect(readReleases().map(([name]) => name)).toEqual(expect.arrayContaining(["995ee40", "e8d0598"]));
+test("the first three releases are recorded", () => {
+  expect(readReleases().map(([name]) => name)).toEqual(expect.arrayContaining(["995ee40", "e8d0598", "0.2.0"]));
 });
 
 describe.each(readReleases())("release %s", (name, release) => {

@@ -32,6 +32,8 @@ export const DIFFERENCES: Record<string, Differences> = {
     facts: {
       "readme-1.out": TREE,
       "trace-tree.out": TREE,
+      // Bytes 10 to 17 are inside an element. Elsewhere, the count of an array may already be too large.
+      "error-paths.out": /^1[0-7] .*|^\d+|assignedPartitions|userData/gm,
       "generate-typescript.out": /^ *[\w}].*/gm,
       "explain-bytes.out": /^\w+(?: request v\d)?|\((?:told|almost)(?:, read from)?|00 at 0x11/gm,
     },

@@ -1,5 +1,6 @@
-// `npm run record-release -- NAME [CHECKOUT]`: records what a release offers in `data/NAME.json.gz`. The tests in this
-// folder then hold every later version to it. Run `npm run build` in the checkout first.
+// `npm run record-release -- NAME [CHECKOUT]`: records what a release offers in `data/NAME.json.gz`, and its results
+// in `data/NAME/results.json.gz`. The tests in this folder then hold every later version to it.
+// Run `npm run build` in the checkout first.
 // Programs in `data/NAME/` are recorded with the examples.
 import { execFileSync, spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from "node:fs";
@@ -8,12 +9,13 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { declaredExports } from "./declared-exports.ts";
 import { LINKS, MESSAGES, SHAPES, USES_GENERATED } from "./probes.ts";
-import { type Release, writeProject, writeRelease } from "./release.ts";
+import { recordResults } from "./record-results.ts";
+import { type Release, recordOnce, writeProject } from "./release.ts";
 import { shapeOf } from "./shapes.ts";
 
 const [name, checkout = "."] = process.argv.slice(2);
 const root = resolve(checkout);
-if (name === undefined || !existsSync(join(root, "site/dist"))) {
+if (name === undefined || !existsSync(join(root, "dist"))) {
   console.error("Usage: npm run build, then npm run record-release -- NAME [CHECKOUT]");
   process.exit(2);
 }
@@ -61,7 +63,8 @@ function recordExports(): Release["exports"] {
 async function recordFlags(path: string[]): Promise<Release["flags"]> {
   const help = await kwire([...path, "--help"]);
   const section = (title: string): string => help.split(`\n${title}:\n`)[1]?.split("\n\n")[0] ?? "";
-  const options = [...section("Options").matchAll(/^ {2}(?:-\w, )?(--(?!help)[\w-]+)( <)?/gm)];
+  // Options can be in groups with other titles.
+  const options = [...help.matchAll(/^ {2}(?:-\w, )?(--(?!help)[\w-]+)( <)?/gm)];
   const flags = { [path.join(" ")]: options.map(([, flag, value]) => flag + (value ? "=" : "")) };
   for (const [, child] of section("Commands").matchAll(/^ {2}(?!help)([\w-]+)/gm))
     Object.assign(flags, await recordFlags([...path, child!]));
@@ -91,9 +94,9 @@ async function recordPrograms(folder: string): Promise<Release["programs"]> {
   const read = (from: string, ending: RegExp): Release["programs"] =>
     Object.fromEntries(filesIn(from, ending).map((file) => [file, readFileSync(join(from, file), "utf8")]));
   await kwire([..."generate ts --messages MetadataResponse:12 --extension ts --out".split(" "), `${folder}/generated`]);
-  const programs = { ...read(folder, /\.ts$/), ...read(join(root, "examples"), /\.ts$/) };
+  const programs = { ...read(folder, /\.ts$/), ...read(join(root, "examples"), /(?<!\.test)\.ts$/) };
   const own = join(import.meta.dirname, "data", name!);
-  if (existsSync(own)) Object.assign(programs, read(own, /\.ts$/));
+  if (existsSync(own)) Object.assign(programs, read(own, /^[^/]*\.ts$/));
   programs["uses-generated.ts"] = USES_GENERATED;
   const pages = [readFileSync(join(root, "README.md"), "utf8"), read(join(root, "docs"), /\.md$/)["library.md"]];
   const blocks = [...pages.join("\n").matchAll(/^```ts\n(.*?)^```/gms)];
@@ -109,21 +112,25 @@ async function recordPrograms(folder: string): Promise<Release["programs"]> {
   return programs;
 }
 
-const folder = mkdtempSync(join(tmpdir(), "kwire-record-"));
-try {
-  const shapes = await Promise.all(SHAPES.map((line) => ifOffered(async () => [line, await shapeOf(kwire, line)])));
-  const messages = (await Promise.all(MESSAGES.map((both) => ifOffered(() => recordMessage(...both))))).flat();
-  writeRelease(name, {
-    packageName: manifest.name,
-    exports: recordExports(),
-    flags: await recordFlags([]),
-    shapes: Object.fromEntries(shapes.flat()),
-    messages,
-    links: recordLinks(messages),
-    programs: await recordPrograms(folder),
-    routes: filesIn(join(root, "site/dist"), /^(?!_\/).*\.(html|json|md|txt|lua)$/),
-  });
-  console.log(`Recorded test/releases/data/${name}.json.gz`);
-} finally {
-  rmSync(folder, { recursive: true });
+async function recordRelease(): Promise<Release> {
+  const folder = mkdtempSync(join(tmpdir(), "kwire-record-"));
+  try {
+    const shapes = await Promise.all(SHAPES.map((line) => ifOffered(async () => [line, await shapeOf(kwire, line)])));
+    const messages = (await Promise.all(MESSAGES.map((both) => ifOffered(() => recordMessage(...both))))).flat();
+    return {
+      packageName: manifest.name,
+      exports: recordExports(),
+      flags: await recordFlags([]),
+      shapes: Object.fromEntries(shapes.flat()),
+      messages,
+      links: recordLinks(messages),
+      programs: await recordPrograms(folder),
+      routes: filesIn(join(root, "site/dist"), /^(?!_\/).*\.(html|json|md|txt|lua)$/),
+    };
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
 }
+
+await recordOnce(name, recordRelease);
+await recordOnce(`${name}/results`, () => recordResults(join(root, manifest.bin.kwire)));

@@ -1,4 +1,4 @@
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { gunzipSync, gzipSync } from "node:zlib";
 
@@ -20,6 +20,12 @@ export interface Release {
   routes: string[];
 }
 
+/** What a release gave, by command line or by what was done with its tap. */
+export interface Results {
+  lines: Record<string, unknown>;
+  live: Record<string, unknown>;
+}
+
 /** An exported name. */
 export interface Export {
   isType: boolean;
@@ -33,22 +39,40 @@ const ENDING = ".json.gz";
 /** The files that the recorded commands read. They must never change. */
 export const INPUTS: string = join(DATA, "inputs");
 
-/** Reads all recordings, with their names. */
+/** The time zone in which results are recorded and compared. It isn't UTC, so that a local time shows. */
+export const ZONE = "Europe/Berlin";
+
+/** Reads all recordings, with their names. The files in `data/NAME/programs/` are added to a release's programs. */
 export function readReleases(): [string, Release][] {
-  return readdirSync(DATA)
-    .filter((file) => file.endsWith(ENDING))
-    .map((file) => [file.slice(0, -ENDING.length), JSON.parse(gunzipSync(readFileSync(join(DATA, file))).toString())]);
+  const names = readdirSync(DATA).flatMap((file) => (file.endsWith(ENDING) ? [file.slice(0, -ENDING.length)] : []));
+  return names.map((name) => {
+    const release = readRecording<Release>(name);
+    const folder = join(DATA, name, "programs");
+    for (const file of existsSync(folder) ? readdirSync(folder) : [])
+      release.programs[file] = readFileSync(join(folder, file), "utf8");
+    return [name, release];
+  });
 }
 
-/** Writes a recording. Fails if it exists, because a promise isn't rewritten. */
-export function writeRelease(name: string, release: Release): void {
-  writeFileSync(join(DATA, name + ENDING), gzipSync(JSON.stringify(release, null, 1), { level: 9 }), { flag: "wx" });
+/** Reads `NAME` or `NAME/results`. */
+export function readRecording<Content extends Release | Results>(name: string): Content {
+  return JSON.parse(gunzipSync(readFileSync(join(DATA, name + ENDING))).toString());
 }
 
-/** Writes a user's project: the files, and a package.json. */
+/** Writes a recording unless it exists, because a promise isn't rewritten. */
+export async function recordOnce(name: string, record: () => Promise<Release | Results>): Promise<void> {
+  const file = join(DATA, name + ENDING);
+  if (existsSync(file)) return console.log(`Kept test/releases/data/${name}${ENDING}`);
+  mkdirSync(dirname(file), { recursive: true });
+  writeFileSync(file, gzipSync(JSON.stringify(await record(), null, 1), { level: 9 }));
+  console.log(`Recorded test/releases/data/${name}${ENDING}`);
+}
+
+/** Writes a user's project: the files, a package.json, and the capture that examples read. */
 export function writeProject(folder: string, files: Record<string, string>): void {
   for (const [path, text] of Object.entries({ "package.json": '{"type": "module"}', ...files })) {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
     writeFileSync(join(folder, path), text);
   }
+  copyFileSync(join(INPUTS, "broker.pcap.gz"), join(folder, "broker.pcap.gz"));
 }

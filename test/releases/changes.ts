@@ -1,0 +1,225 @@
+// Every stored result that is different today, and why. docs/upgrading.md shows each entry.
+
+/** A change to the results of earlier releases. */
+interface Change {
+  /** The release that has it first. */
+  since: string;
+  /** The differences that it explains, as `LINE: PATH: OLD → NEW`. Empty if no stored result shows it. */
+  covers: RegExp[];
+}
+
+/** A result that was wrong. */
+interface Correction extends Change {
+  now: string;
+  reason: string;
+}
+
+/** Two releases gave different results, and the later one holds. */
+interface Contradiction extends Change {
+  /** What docs/upgrading.md offers for the old result. */
+  remedy: string;
+}
+
+/** The oldest first. The last one is the next release. */
+export const RELEASE_ORDER: string[] = ["995ee40", "e8d0598", "0.2.0", "0.3.0"];
+
+export const CORRECTIONS: Correction[] = [
+  {
+    since: "0.3.0",
+    now: "A JAAS setting is read as Java reads it. One that Java refuses gives exit code 1.",
+    reason: "A comment or a similar option could change the user or the password.",
+    covers: [],
+  },
+  {
+    since: "0.3.0",
+    now: "A Java config file is ISO-8859-1 and has escapes. In a kcat file, the later of two aliases wins.",
+    reason: "Java and kcat read them that way.",
+    covers: [],
+  },
+  {
+    since: "0.3.0",
+    now: "Placeholders of the providers `env` and `file` are resolved, or give exit code 1.",
+    reason: "The placeholder was sent as the password.",
+    covers: [],
+  },
+  {
+    since: "0.3.0",
+    now: "The CAs in a key store or in `pfx` aren't trusted. Name them as a trust store or in `ca`.",
+    reason: "The CA of your own certificate could pose as the broker.",
+    covers: [],
+  },
+  {
+    since: "0.3.0",
+    now: "A trust store may have only an intermediate CA. `ssl.crl.location` and each value of `enable.ssl.certificate.verification` count.",
+    reason: "Java or kcat trusts the same.",
+    covers: [],
+  },
+  {
+    since: "0.3.0",
+    now: "Line ends after a password are dropped.",
+    reason: "They were sent with it.",
+    covers: [],
+  },
+  {
+    since: "0.3.0",
+    now: "A broken certificate, a key that doesn't match, several keys in a store, a malformed token, a bad address in a list, and ApiVersions above 1 MiB give exit code 1.",
+    reason: "They were skipped, or failed later without their cause.",
+    covers: [],
+  },
+  {
+    since: "0.3.0",
+    now: "A peer that closes in the middle of a message gives `closed-by-…` and exit code 0, not `response` and 1.",
+    reason: "No packet is missing. A restart does this, and so does the tap's `truncate`.",
+    covers: [
+      /^capture IN\/tap-faults.*: \.code: 1 → 0$/,
+      /^capture IN\/tap-faults.*\[49\]\.outcome: "response" → "closed-by-broker"$/,
+      /^capture IN\/tap-faults.*\[49\]\.warnings: .* → \["truncated response","closed by the broker",/,
+      /^capture IN\/tap-faults.pcapng.gz --errors \| rows: .*,47,53,.* → .*,47,50,53,/,
+    ],
+  },
+  {
+    since: "0.3.0",
+    now: "After the tap closes a connection, the client's writes fail.",
+    reason: "They succeeded and were lost, which no broker does.",
+    covers: [],
+  },
+  {
+    since: "0.3.0",
+    now: "The tap keeps a SASL token in its place among the responses.",
+    reason: "After SaslHandshake v0, a later response could overtake it.",
+    covers: [],
+  },
+  {
+    since: "0.3.0",
+    now: "Trees and recordings have the topics of kafka-go's subscriptions.",
+    reason: "They say version 1 but have the fields of version 0, and were overwritten as unreadable.",
+    covers: [],
+  },
+  {
+    since: "0.3.0",
+    now: "`diagnose` has the finding `tls-rejected`, with exit code 3, if TLS handshakes end with an alert.",
+    reason: "It found no problem, or blamed the key log.",
+    covers: [/^diagnose IN\/handshake-ends.*: (?:\.code: 1 → 3|\.output\[0\]\.findings: 0 elements → 1 elements)$/],
+  },
+  {
+    since: "0.3.0",
+    now: "Several fixes of `diagnose` name other settings, and those that they need.",
+    reason: "They stopped the client from starting, or named the wrong limit, quota or library.",
+    covers: [],
+  },
+  {
+    since: "0.3.0",
+    now: "ListOffset, AlterIsr, ElectPreferredLeaders and ListClientMetricsResources have the releases of their new names too.",
+    reason: "They were renamed, not removed.",
+    covers: [/^list --removed --json: \.output\[0\]\[9[5-8]\]\.(?:versions|removed): /],
+  },
+  {
+    since: "0.3.0",
+    now: "`list --messages --schemas` exits with 0 if a schema has no versions.",
+    reason: "Kafka's own jar has such schemas.",
+    covers: [],
+  },
+  {
+    since: "0.3.0",
+    now: "A Fetch that opens a session, and a FetchSnapshot with a replica's ID, need `--write`.",
+    reason: "They can evict another client's session, or count as a voter's sign of life.",
+    covers: [],
+  },
+  {
+    since: "0.3.0",
+    now: "`send` decodes a response with another request's correlation ID as the response to that request.",
+    reason: "It was read with the wrong layout.",
+    covers: [],
+  },
+  {
+    since: "0.3.0",
+    now: "`decode` and `send` print only an error for a message with more than 2,000,000 fields. The exit code stays 1.",
+    reason: "Printing a part took gigabytes.",
+    covers: [],
+  },
+  {
+    since: "0.3.0",
+    now: "`conformance --skip` exits with 2 if no check has the ID.",
+    reason: "The check that you meant still ran.",
+    covers: [],
+  },
+  {
+    since: "0.3.0",
+    now: "`conformance` runs ten more checks on a broker that lacks Metadata or a topic, and they can fail.",
+    reason: "They were absent or skipped, although they need neither.",
+    covers: [],
+  },
+  {
+    since: "0.3.0",
+    now: "`conformance` names a wrong error code as the `field` before a wrong CRC, and reads known failures with CR line ends.",
+    reason: "The code is the cause, and such a file counted as one line.",
+    covers: [],
+  },
+  {
+    since: "0.3.0",
+    now: "After damage, `log` also finds the batches whose timestamps are in microseconds.",
+    reason: "They were skipped.",
+    covers: [/^log IN\/microseconds.log \| rows: \.output: \[0,70\] → \[0,70,210,280,350,420,490,560,630,700,771\]$/],
+  },
+  {
+    since: "0.3.0",
+    now: "`encode` warns about a key of your own next to the body, and exits with 0.",
+    reason: "The first `kafka-wire` accepted such keys. A near miss of a real key is still an error.",
+    covers: [/"note":"from staging"}' \| encode: (?:\.code: 1 → 0|\.output: "" → "00000000030100\\n")$/],
+  },
+  {
+    since: "0.3.0",
+    now: "`more` of `gotchas --json` repeats the end of `text`.",
+    reason: "It was empty, but programs for `kwire` read it.",
+    covers: [/^gotchas .*\.more: "" → /],
+  },
+  {
+    since: "0.2.0",
+    now: "A capture that begins in the middle of a connection exits with 0.",
+    reason: "That is normal, and no packet is missing.",
+    covers: [/^capture IN\/consumer-lag-java-late.*: \.code: 1 → 0$/],
+  },
+  {
+    since: "0.2.0",
+    now: "`topics` and `--topic` include the topics of subscriptions, assignments, configurations and fetch sessions.",
+    reason: "These exchanges are about the topic too.",
+    covers: [/\]\.topics: \[\] → \["[\w-]+"\]$/, /--topic (?:java-txn|kafkajs-group) \| rows: \.output: /],
+  },
+  {
+    since: "0.2.0",
+    now: "`warnings` also says which side closed the connection, and which fault the tap injected. Faults in the bytes come first.",
+    reason: "That is why the exchange failed.",
+    covers: [
+      /\.warnings: \[(.*)\] → \[\1(?:,?"(?:closed by the \w+|injected \(.*\))")+\]$/,
+      /\.warnings: \["no response","malformed request"\] → \["malformed request","no response","closed by the broker"\]$/,
+    ],
+  },
+  {
+    since: "0.2.0",
+    now: "`encode` refuses a file in Windows-1252.",
+    reason: "Its letters were replaced silently. Save it as UTF-8.",
+    covers: [],
+  },
+];
+
+export const CONTRADICTIONS: Contradiction[] = [
+  { since: "0.2.0", remedy: "`--any-error`", covers: [/^capture .* --errors.*: \.output: /] },
+  { since: "0.2.0", remedy: "SET TimeZone = 'UTC'", covers: [/\.hasZone: false → true$/] },
+  {
+    since: "0.2.0",
+    remedy: '"still waiting when the capture ends"',
+    covers: [/\.warnings\[0\]: "no response" → "still waiting when the capture ends"$/],
+  },
+  { since: "0.2.0", remedy: "*__consumer_offsets*.parquet", covers: [/\.name: "(__.*)" → "table-\1"$/] },
+  { since: "0.2.0", remedy: "<(cat ", covers: [/^capture \S+ \S+ --tree 1 \| tree: \.output: /] },
+  {
+    since: "0.2.0",
+    remedy: "`--hide-details`",
+    covers: [/\.(?:metadata|assignment|reason): "\[hidden\]" → /],
+  },
+  { since: "e8d0598", remedy: "Read `.apis[].api`.", covers: [/^errors \w+ --json: \.output\[0\]\.apis\b/] },
+  { since: "e8d0598", remedy: "sort_by(.code)", covers: [/^errors --api Heartbeat --json: \.output\[0\]\[/] },
+  { since: "e8d0598", remedy: "Store the bytes", covers: [/--preset realistic.*: \.output/] },
+  { since: "e8d0598", remedy: "to `decode --lines`", covers: [/decode --records --json: \.output: 1 elements → 5 /] },
+  { since: "e8d0598", remedy: "Instead of `almost`", covers: [/\.certainty: "told" → "certain"$/] },
+];

@@ -1,0 +1,11 @@
+// Reads a recording of the tap in which a producer writes a batch twice.
+import { diagnose, readCapture } from "kafka-wire/traffic";
+
+const bytes = Buffer.from("H4sIAAAAAAACA+1XTWwbRRSeXddxMMR1QikltNQGQgNpTFIilaCmSiCmP0matHVCE6c/G3vjXduxo103EVKlIDggQXqoDKX0J1KTunLogXJFqNlDpfbQG1EPqAckJHroAW7kZt7M29jr9S8UCYE61uabefPme2/m7by3sdfV2bcSQgb2tDRygBm9URkdb4JHJNhovwaefn08F6gh39Z/rO2EPn28DLpJNyjNwXL6pGN+qee9vmNU/xSfyVDkLBZH/9/g8kvpWN+dX64A3+iphkKu/SauZug3I1dzCb9GgW9hyIlc+3WeMwae35Y/18ahP44842V5tiAPtDbSQKysZ5uQo1E5FiINwrQQkMTWiDAZEVrDwoxQ0+Hp8LSxI2c2qe17lpztlc557QaM6eMllhslzmMB7J/N2bbMIR5if+toGDeAN4SHztMwjcJaGNsJeQqEAHa0DtMgIc8AbGBadA8OhI2o4sRRPb4eDTh6Fshs9P3gqMpzhBojm3HueegD2RYcvYDUjTh6ERaA5lak3gYj8O4lhO0ILuY+cSPny7jgFQBY/ioKmwjb1Wu4YAeqNCO8jsI3UKUFF+xE51sRPHhcb64HjgnbEXah8C2E3bi8E2EPQhfOdSP0ILyLc73I4kU4iNCHKv3Qh9EAwiF0dxBhCDUPo+ZRBB/CMM6N4OgDHB1DGEUYQ/CjyjjCcYQTZL1ZyDWu1hFS4qenPTOiosrxGFvniCjCZCJPVD8lJoSgkBCyUhtExKFKgiIaFHniVBOKKEypeas3JRQhpgqBBAjytN1iVA7JE1HRExWFoKh4FHE6KgeE/OVcLfprfZsvdJgrdJiJ8l3j4Ve4Bzf8ChzmSjnMV+UwCya9w+Y8cuvAOY3GZQzzyFiJPHK2785DtyGPeCBMdewYsnmEJ6Zmiyvgi8rSdTaP3DbYjtw/py1BfwltLxXPIw/dYH/FYHtWLwHsVSacvX3Xbk8b/OBu+FW42D3FGn1nOT7r1LXjq92TC70jN3uC6kXfg1mD91yWmf3hyEfrM7eL1Ibt7cmytSE54pcaH/0xVk2dqcTll5Ij0r6vrgKfv1KdoVzl6ozulx/4Fs115gsDz0+fJTUF+gryKGV5cjF6X68zlsp1pky8dF/M9ee7VLJC/WHntAh+pUz1x/Kk/jypP/+z+tP5X6s/Ti53l38nX2pp6Kcxv6RL5JeUtO9SkyG/nMHbClcgm19YbK0PeHNqZ5n9oKEuddEPW77jXssP2ZS/eNP56ffrmMlrdHozqzOSGI3GsULsJXIsLAYSYtA18aErMisroishTL/jGlLiwdMB0SUqSlzpOuI9POw96jvpOzDg7T05OOxzJeQpUe1qR7P0HOh5rBry7c8z57Uw9MN4HuHiue1SU+OjNeN57GVnUXzvxJYp0ThiqHr/zJ5W9Xx917CnE+cvVBHjtSbYV6hIjK3/Rozv6vuYN+xj8McL1cQmBHtJmWJjLRWbrHsGX3KfIdjmi9T31K9fV1Hf1+i9WR6qz6/vf4VH39MycF1/HB7dn+vA9Y35e8PI88m2i9X8f7wC34WXy/lTiUf/trwMXNrj8Oj+aMB1xbivPwFDWTMQwBAAAA==", "base64");
+for (const filter of [{}, { errors: true }, { api: ["metadata"] }, { topic: ["no-such"] }]) {
+  const numbers: string[] = [];
+  for await (const { number, apiName, outcome, errors } of readCapture(bytes, { filter }))
+    numbers.push([number, apiName, outcome, ...errors.map(({ name }) => name)].join(" "));
+  console.log(JSON.stringify(filter), numbers.join("; "));
+}
+for (const { id, severity, subjects, evidence } of (await diagnose(bytes)).findings) console.log(id, severity, subjects, evidence);

@@ -1,0 +1,25 @@
+import { spawnSync } from "node:child_process";
+import { liveResults } from "./live-results.ts";
+import { type Results, ZONE } from "./release.ts";
+import { type Run, resultOf } from "./result.ts";
+import { RESULT_LINES } from "./result-lines.ts";
+
+/** Returns what the command of a release gives. Lines with a command or a flag that it lacks are left out. */
+export async function recordResults(main: string): Promise<Results> {
+  let isOffered = true;
+  const run: Run = async (args, input) => {
+    const options = { input, encoding: "utf8", maxBuffer: 1e8, env: { ...process.env, TZ: ZONE } } as const;
+    const { status, stdout, stderr } = spawnSync(process.execPath, [main, ...args], options);
+    if (status === 2 && /unknown (?:option|command) '(?!no-such)/.test(stderr)) isOffered = false;
+    return { code: status, stdout };
+  };
+  const lines: Results["lines"] = {};
+  for (const line of RESULT_LINES) {
+    isOffered = true;
+    const result = await resultOf(run, line);
+    if (isOffered) lines[line] = result;
+    else console.log(`Not in this release: ${line}`);
+  }
+  const hasTap = /^ {2}tap /m.test((await run(["--help"], "")).stdout);
+  return { lines, live: hasTap ? await liveResults(main, run) : {} };
+}
