@@ -1,7 +1,7 @@
 import { defineConfig } from "vitest/config";
 import { SOURCE_ALIASES } from "./vitest.config.ts";
 
-// `.ci/run`: needs a built package and site, and Java, Python, Chromium, tshark and the network.
+// `.ci/run`: needs a built package and site, and Java, Python, Chromium, tshark, Wine and the network.
 const MINUTE_MS = 60_000;
 
 function project(name: string) {
@@ -33,6 +33,7 @@ export default defineConfig({
       project("million"),
       project("outside"),
       project("python"),
+      project("wine"),
       project("wireshark"),
     ],
   },
