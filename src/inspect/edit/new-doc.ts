@@ -64,7 +64,7 @@ function decoded(catalog: Catalog, { subject, bytes }: Doc): { header: StructVal
   if (subject.kind === "records") return { header: {}, value: {} };
   if (subject.kind === "frame") {
     // A size that is wrong on purpose would hide what follows.
-    const whole = bytes.slice();
+    const whole = new Uint8Array(bytes);
     if (subject.sizePrefix && whole.length >= 4) new DataView(whole.buffer).setInt32(0, whole.length - 4);
     const { api, direction, version } = subject;
     const { header, body } = decodeFrame(catalog, catalog.api(api), direction, version, whole, subject);

@@ -38,7 +38,7 @@ export function blankSecrets(
   requestHasSecret?: boolean,
 ): { doc: Doc; blanked: Blanked[] } {
   const { doc } = view;
-  const bytes = doc.bytes.slice();
+  const bytes = new Uint8Array(doc.bytes);
   const counts = new Map<string, number>();
   const count = (place: Place, size: number): void => {
     const path = (pathAt(place) || idOf(place)).replace(/\[\d+\]/g, "[]");
