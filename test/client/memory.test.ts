@@ -30,9 +30,12 @@ function startHuge() {
   return startScripted(() => frame);
 }
 
-test("an ApiVersions response of 98 MB is refused", async () => {
+test.each([
+  ["compat", "1 MiB"],
+  ["conformance", "64 KiB"],
+])("%s refuses an ApiVersions response of 98 MB", async (command, limit) => {
   using huge = await startHuge();
-  await expectRefusal([...CAPPED, "compat", "--to", huge.to], 1, "expected an ApiVersions response of at most 1 MiB");
+  await expectRefusal([...CAPPED, command, "--to", huge.to], 1, `expected an ApiVersions response of at most ${limit}`);
 });
 
 test("so are 20 of them at once, from advertised addresses", async () => {

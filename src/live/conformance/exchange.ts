@@ -1,9 +1,12 @@
-import { defaultCatalog } from "../../core/catalog/index.ts";
-import { WireError } from "../../core/error/index.ts";
+import { API_KEYS, defaultCatalog } from "../../core/catalog/index.ts";
+import { KwireError, WireError } from "../../core/error/index.ts";
 import { type DecodedFrame, decodeFrame } from "../../core/protocol/index.ts";
 import { Reader } from "../../core/wire/index.ts";
 import { foundText } from "../../inspect/render/index.ts";
 import { type Channel, ChannelError, decodeResponse, type Outgoing, requestName } from "../client/index.ts";
+
+/** Kafka's has about 1 KiB. Many checks ask for it, and each makes a tree of it. */
+const MAX_VERSIONS_KIB = 64;
 
 /** Bytes that no client can read. */
 export interface Fault {
@@ -32,6 +35,7 @@ export async function exchange(channel: Channel, requests: readonly Outgoing[], 
   for (const request of requests.filter(({ hasResponse }) => hasResponse)) {
     try {
       const bytes = await channel.read();
+      if (request.apiKey === API_KEYS.ApiVersions) checkVersionsSize(bytes, channel.address);
       const frame = decodeResponse(request, bytes) ?? fallbackOf(request, bytes);
       reply = { ...none, bytes, frame, fault: orderFault(request, requests, bytes) ?? faultOf(frame) };
     } catch (error) {
@@ -46,6 +50,12 @@ export async function exchange(channel: Channel, requests: readonly Outgoing[], 
     if (reply.fault) break;
   }
   return reply;
+}
+
+function checkVersionsSize({ length }: Uint8Array, location: string): void {
+  if (length <= MAX_VERSIONS_KIB << 10) return;
+  const reason = `expected an ApiVersions response of at most ${MAX_VERSIONS_KIB} KiB, got ${length} bytes`;
+  throw new KwireError(reason, { code: "limit", location });
 }
 
 /** No broker has the ApiVersions version of a probe, so its response must be v0. */
