@@ -50,6 +50,15 @@ test("a client that dies in the middle of a request does no damage", async () =>
   expect(result).toMatchObject({ outcome: "closed-by-client", codes: [0, 0] });
 });
 
+test.each(["fffffffb", "7fffffff"])("the count %s is damage, although the broker hangs up after it", async (count) => {
+  const result = await read((tcp) => [
+    ...tcp.send("client", REQUEST),
+    ...tcp.send("broker", hex(`0000000c 00000007 ${count}`)),
+    tcp.packet("broker", FIN | ACK),
+  ]);
+  expect(result).toEqual({ outcome: "response", warnings: ["truncated response"], codes: [1, 1] });
+});
+
 test("a size that is too large is damage, although the client hangs up", async () => {
   const result = await read((tcp) => [
     ...tcp.send("client", REQUEST),

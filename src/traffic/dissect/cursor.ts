@@ -14,6 +14,8 @@ export class Cursor {
   end = 0;
   /** How many elements and tagged fields were read. */
   elementCount = 0;
+  /** After a failure: the end that the bytes would need at least. Infinity if more bytes wouldn't help. */
+  neededEnd: number = Number.POSITIVE_INFINITY;
   /** How many more elements may take no bytes. Without a limit, few bytes could keep us busy for hours. */
   #emptyLeft = 0;
 
@@ -26,6 +28,12 @@ export class Cursor {
     this.end = end;
     this.#emptyLeft = end - start;
     this.elementCount = 0;
+    this.neededEnd = Number.POSITIVE_INFINITY;
+  }
+
+  #runOut(neededEnd: number): never {
+    this.neededEnd = neededEnd;
+    throw MALFORMED;
   }
 
   /** Reads the elements of an array. */
@@ -41,7 +49,8 @@ export class Cursor {
   /** Passes over bytes and returns where they begin. */
   skip(size: number): number {
     const start = this.at;
-    if (size < 0 || start + size > this.end) throw MALFORMED;
+    if (size < 0) throw MALFORMED;
+    if (start + size > this.end) this.#runOut(start + size);
     this.at = start + size;
     return start;
   }
@@ -104,7 +113,8 @@ export class Cursor {
     const length =
       encoding === "uvarint" ? (this.uvarint() - 1) | 0 : encoding === "int16" ? this.int16() : this.int32();
     if (length < 0 && nullable) return -1;
-    if (length < 0 || length > this.end - this.at || (length > 0x7fff && kind === "string")) throw MALFORMED;
+    if (length < 0 || (length > 0x7fff && kind === "string")) throw MALFORMED;
+    if (length > this.end - this.at) this.#runOut(this.at + length);
     return length;
   }
 

@@ -53,7 +53,7 @@ export class KafkaConnection {
     const { wantsOnlyNames, decoder, facts } = this.#dissector;
     if (wantsOnlyNames) {
       if (decoder.namesTopicIds(piece)) facts.learnNames(decoder.decode(piece));
-    } else if (piece.kind === "request") this.#takeRequest(piece, time, cutOff !== undefined);
+    } else if (piece.kind === "request") this.#takeRequest(piece, time, cutOff);
     else if (this.#waiting.has(piece.request)) this.#takeResponse(piece, time, cutOff);
     else return false;
     return true;
@@ -90,14 +90,14 @@ export class KafkaConnection {
     this.#dissector.options.onEvent({ kind: "closed", connection: this.connection, ...closing });
   }
 
-  #takeRequest(piece: RequestPiece, time: number, isCutOff: boolean): void {
+  #takeRequest(piece: RequestPiece, time: number, cutOff: CutOff | undefined): void {
     const dissector = this.#dissector;
     const sent = this.#decode(piece);
     const exchange = newExchange(dissector.options.catalog, this.connection, piece, sent, time);
     // Until it ends, an exchange has its number on the connection.
     exchange.number = ++this.#requestCount;
     exchange.injected = dissector.injected;
-    addFlaws(exchange, "request", sent, isCutOff);
+    addFlaws(exchange, "request", sent, explains(cutOff, sent));
     dissector.facts.add(exchange, sent);
     this.#waiting.set(piece.request, exchange);
     dissector.waitingBytes += memoryOf(exchange);
@@ -123,10 +123,9 @@ export class KafkaConnection {
     exchange.received = received;
     exchange.injected ??= this.#dissector.injected;
     exchange.throttleMs = isDamaged(received) ? 0 : Number(received.value.throttleTimeMs ?? 0);
-    addFlaws(exchange, "response", received, cutOff !== undefined);
+    addFlaws(exchange, "response", received, explains(cutOff, received));
     this.#dissector.facts.add(exchange, received);
-    // If all fields are there, the size is wrong, and the hang-up only followed from that.
-    const isHangUp = cutOff !== undefined && cutOff !== "capture" && received.isTruncated && !received.isComplete;
+    const isHangUp = cutOff !== undefined && cutOff !== "capture" && explains(cutOff, received);
     this.#finish(piece.request, exchange, isHangUp ? `closed-by-${cutOff}` : "response");
   }
 
@@ -160,6 +159,11 @@ export class KafkaConnection {
     dissector.options.onEvent({ kind: "exchange", exchange });
     if (dissector.options.bytes === "borrowed") dissector.copies.giveBack(exchange.sent.frame!.bytes);
   }
+}
+
+/** If all fields are there or one of them is wrong, a hang-up only followed from that. */
+function explains(cutOff: CutOff | undefined, { isComplete, isValidStart }: DissectedMessage): boolean {
+  return cutOff === "capture" ? !isComplete : cutOff !== undefined && isValidStart;
 }
 
 /** The size field of a truncated request may be wrong. */

@@ -3,7 +3,7 @@ import { type Codec, compileDecoder, decode } from "../../core/codec/index.ts";
 import type { MessageLayout, StructValue } from "../../core/layout/index.ts";
 import { Cursor } from "./cursor.ts";
 import { namesTopicIds } from "./entries.ts";
-import { bodyVersionOf, type CapturedMessage, type DissectedMessage } from "./message.ts";
+import { bodyVersionOf, type CapturedMessage, type DissectedMessage, sizeOnWire } from "./message.ts";
 import { skimmerOf } from "./skim.ts";
 
 /** One byte can become an object of 100 bytes. Metadata for 200,000 partitions with three replicas still fits. */
@@ -46,6 +46,7 @@ export class MessageDecoder {
       isComplete,
       isMalformed,
       isTruncated,
+      isValidStart: isTruncated && !isComplete && (!readers || cursor.neededEnd <= sizeOnWire(frame)),
       isUnknown,
       isTooLarge,
       frame: undefined,

@@ -21,6 +21,8 @@ export interface DissectedMessage {
   isMalformed: boolean;
   /** Whether the capture lacks a part of it. */
   isTruncated: boolean;
+  /** Whether it is truncated, and nothing shows that the rest wouldn't fit. */
+  isValidStart: boolean;
   /** Whether the catalogue doesn't have its API or version. */
   isUnknown: boolean;
   /** Whether it has too many elements to decode. `value` is empty then. */

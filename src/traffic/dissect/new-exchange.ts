@@ -64,7 +64,7 @@ export function addFlaws(exchange: Exchange, direction: Direction, message: Diss
   const kinds: (Flaw["kind"] | false)[] = [
     isUnknown && direction === "request" && "unknown",
     isMalformed && "malformed",
-    isTruncated && (isCutOff && !message.isComplete ? "cut-off" : "truncated"),
+    isTruncated && (isCutOff ? "cut-off" : "truncated"),
     leftoverBytes > 0 && "leftover",
     isTooLarge && "too-large",
   ];
