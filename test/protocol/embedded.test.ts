@@ -69,9 +69,15 @@ describe("what group members agree on", () => {
   });
 
   test("one that cannot be read says why, and the request is whole all the same", () => {
-    expect(renderTree(joinTree(cut, "consumer"))).toMatch(
+    expect(renderTree(joinTree(whole.subarray(0, -1), "consumer"))).toMatch(
       /not a readable ConsumerProtocolSubscription: .*ownedPartitions/,
     );
+  });
+
+  test("one with the fields of an older version opens, and says that Java can't read it", () => {
+    const tree = renderTree(joinTree(cut, "consumer"));
+    expect(tree).toContain("only the fields of version 0 follow, so Kafka's Java code can't read it");
+    expect(tree).toContain('"testtopic"');
   });
 
   test("of another kind of group it stays bytes", () => {

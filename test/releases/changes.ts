@@ -26,7 +26,7 @@ export const RELEASE_ORDER: string[] = ["995ee40", "e8d0598", "0.2.0", "0.3.0"];
 export const CORRECTIONS: Correction[] = [
   {
     since: "0.3.0",
-    now: "A JAAS setting is read as Java reads it. One that Java refuses gives exit code 1.",
+    now: "A JAAS setting is read as Java reads it. One that neither Java nor kcat accepts gives exit code 1.",
     reason: "A comment or a similar option could change the user or the password.",
     covers: [],
   },
@@ -44,7 +44,7 @@ export const CORRECTIONS: Correction[] = [
   },
   {
     since: "0.3.0",
-    now: "The CAs in a key store or in `pfx` aren't trusted. Name them as a trust store or in `ca`.",
+    now: "The CAs in a key store aren't trusted, nor those in `tls.pfx` of `connect()`. Add them to the trust store, or to `tls.ca`.",
     reason: "The CA of your own certificate could pose as the broker.",
     covers: [],
   },
@@ -62,7 +62,7 @@ export const CORRECTIONS: Correction[] = [
   },
   {
     since: "0.3.0",
-    now: "A broken certificate, a key that doesn't match, several keys in a store, a malformed token, a bad address in a list, and ApiVersions above 1 MiB give exit code 1.",
+    now: "A broken certificate, a key that doesn't match, several keys in a store, a malformed token, a bad address in a list, and an oversized ApiVersions response give exit code 1.",
     reason: "They were skipped, or failed later without their cause.",
     covers: [],
   },
@@ -153,6 +153,12 @@ export const CORRECTIONS: Correction[] = [
     since: "0.3.0",
     now: "`conformance` names a wrong error code as the `field` before a wrong CRC, and reads known failures with CR line ends.",
     reason: "The code is the cause, and such a file counted as one line.",
+    covers: [],
+  },
+  {
+    since: "0.3.0",
+    now: "Reading a batch with a wrong CRC leaves your Buffer as it is.",
+    reason: "Its CRC was overwritten with zeros, and `conformance` showed those.",
     covers: [],
   },
   {

@@ -21,11 +21,15 @@ const SENTENCES = new Set([
   "why",
 ]);
 
+/** The paths of values that a Kafka message has. */
+const IN_MESSAGE = /\.(?:request|response|body|json|records)[.[]/;
+
 /**
  * Lists how today's value differs from a stored one, as `PATH: OLD → NEW`. New keys and new sentences don't count.
  */
 export function differencesOf(stored: unknown, today: unknown, path = "", key = ""): string[] {
-  if (isSentence(key, stored) && isSentence(key, today)) return [];
+  const isFromWire = IN_MESSAGE.test(path) && key !== "error";
+  if (!isFromWire && isSentence(key, stored) && isSentence(key, today)) return [];
   if (Array.isArray(stored) && Array.isArray(today)) {
     if (stored.length === today.length)
       return stored.flatMap((element, i) => differencesOf(element, today[i], `${path}[${i}]`, key));

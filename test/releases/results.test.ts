@@ -91,6 +91,7 @@ test.each([
   [{ a: 1 }, { a: "1" }, ['.a: 1 → "1"']],
   [{ a: null }, {}, [".a: null → undefined"]],
   [{ message: "VoteRequest" }, { message: "Vote" }, ['.message: "VoteRequest" → "Vote"']],
+  [{ request: { reason: "a b" } }, { request: { reason: "a c" } }, ['.request.reason: "a b" → "a c"']],
   [{ summary: "one sentence" }, { summary: "another sentence", newKey: 1 }, []],
 ])("the comparison of %j with %j finds %j", (old, now, differences) => {
   expect(differencesOf(old, now)).toEqual(differences);

@@ -36,7 +36,8 @@ export const tlsRejected: Check<Rejection & { address: string }> = {
 };
 
 function fixOf(by: Rejection["by"], alert: string): string {
-  if (alert === "certificate_expired") return `Renew the ${by === "client" ? "broker" : "client"}'s certificate.`;
+  const isInvalid = alert === "certificate_expired" || alert === "certificate_revoked";
+  if (isInvalid) return `Replace the ${by === "client" ? "broker" : "client"}'s certificate.`;
   if (!ABOUT_CERTIFICATE.test(alert))
     return `Check that both sides share a TLS version and a cipher, and have the certificates that they need. The ${by}'s log has the reason.`;
   return by === "client"
