@@ -3,6 +3,7 @@ import { existsSync, readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { KwireError } from "../../core/error/index.ts";
 import { cleanPem, type PemKind } from "../net/pem.ts";
+import type { Identity } from "../net/stores/key-store.ts";
 import { identityOfStore, isStore, trustOfStore } from "../net/stores/open-store.ts";
 import { decodeLeniently, readSmallFile } from "./small-files.ts";
 
@@ -23,14 +24,15 @@ export function readTrust(path: string, password?: string): string {
 
 /**
  * Reads a client certificate and its key from one file: PEM, or a JKS or PKCS #12 store.
+ * A store without a key gives neither, and Java then connects without a certificate.
  * @throws KwireError `file`
  */
-export function readIdentity(path: string, password?: string, keyPassword?: string): { cert: string; key: string } {
+export function readIdentity(path: string, password?: string, keyPassword?: string): Partial<Identity> {
   const bytes = readSmallFile(path);
   if (!isStore(bytes))
     return inFile(path, () => ({ cert: pemOf(bytes, "certificate"), key: pemOf(bytes, "private key") }));
   const hint = "Check ssl.keystore.password and ssl.key.password.";
-  return inFile(path, () => identityOfStore(bytes, password, keyPassword), hint);
+  return inFile(path, () => identityOfStore(bytes, password, keyPassword) ?? {}, hint);
 }
 
 /**

@@ -49,32 +49,42 @@ export function contextOf(settings: TlsSettings): SecureContext {
   }
 }
 
-/** Checks what Node would accept, only to fail at each handshake. */
 function optionsOf(settings: TlsSettings): SecureContextOptions {
-  const { ca, crl, needsRoot, pfx, passphrase } = settings;
-  const { cert, key } = pfx ? identityOfStore(pfx, passphrase) : settings;
-  if (!cert !== !key) throw new Error("expected both a certificate and its key");
-  const chain = cert && cleanPem(cert, "certificate");
-  const privateKey = key && cleanPem(key, "private key");
-  if (privateKey && ENCRYPTED.test(privateKey) && passphrase === undefined)
+  const { ca, crl, needsRoot } = settings;
+  return {
+    ...identityOf(settings),
+    ca: ca === undefined ? undefined : cleanPem(textOf(ca), "certificate"),
+    allowPartialTrustChain: ca !== undefined && !needsRoot,
+    // Node reads only the first list of a string.
+    crl: crl && cleanPem(textOf(crl), "revocation list").split(/(?=-----BEGIN)/),
+  };
+}
+
+/** Checks what Node would accept, only to fail at each handshake. */
+function identityOf(settings: TlsSettings): SecureContextOptions {
+  const { pfx, passphrase } = settings;
+  const identity = pfx ? identityOfStore(pfx, passphrase) : settings;
+  if (!identity) throw new Error("expected one private key in the store, got 0");
+  const { cert, key } = identity;
+  if (!cert && !key) return {};
+  if (!cert || !key) throw new Error("expected both a certificate and its key");
+  // Arrays can have an identity for each type of key, and Node pairs them.
+  if (Array.isArray(cert) || Array.isArray(key)) return { cert, key, passphrase };
+  const chain = cleanPem(textOf(cert), "certificate");
+  const privateKey = cleanPem(textOf(key), "private key");
+  if (ENCRYPTED.test(privateKey) && passphrase === undefined)
     throw new KwireError("the key is encrypted, and has no password", {
       code: "invalid-value",
       hint: "Set ssl.key.password in the file of --config, or decrypt the key: openssl pkey -in KEY -out plain.key",
     });
   // With a key of another type, OpenSSL would connect without the certificate.
-  if (
-    chain &&
-    privateKey &&
-    !new X509Certificate(chain).checkPrivateKey(createPrivateKey({ key: privateKey, passphrase }))
-  )
-    throw new Error("the key doesn't belong to the certificate");
-  return {
-    ca: ca === undefined ? undefined : cleanPem(ca, "certificate"),
-    allowPartialTrustChain: ca !== undefined && !needsRoot,
-    // Node reads only the first list of a string.
-    crl: crl && cleanPem(crl, "revocation list").split(/(?=-----BEGIN)/),
-    cert: chain,
-    key: privateKey,
-    passphrase,
-  };
+  const isPair = new X509Certificate(chain).checkPrivateKey(createPrivateKey({ key: privateKey, passphrase }));
+  if (!isPair) throw new Error("the key doesn't belong to the certificate");
+  return { cert: chain, key: privateKey, passphrase };
+}
+
+/** JavaScript programs also pass what Node's `tls` takes: bytes, and arrays. */
+function textOf(pem: string | Uint8Array | (string | Uint8Array)[]): string {
+  if (Array.isArray(pem)) return pem.map(textOf).join("\n");
+  return typeof pem === "string" ? pem : new TextDecoder().decode(pem);
 }

@@ -29,17 +29,22 @@ export function trustOfStore(bytes: Uint8Array, password: string | undefined): s
 }
 
 /**
- * Returns the one private key of a store, with its chain.
+ * Returns the one private key of a store, with its chain. Returns undefined if the store has no key.
  * @param keyPassword tried before the store's password
  * @throws KwireError
  */
-export function identityOfStore(bytes: Uint8Array, password: string | undefined, keyPassword?: string): Identity {
+export function identityOfStore(
+  bytes: Uint8Array,
+  password: string | undefined,
+  keyPassword?: string,
+): Identity | undefined {
   const { keys } = withClearErrors(() => openStore(bytes, password));
+  if (keys.length === 0) return undefined;
   // Java chooses a key during the handshake, and Node can't. A guess could log in as another user.
-  if (keys.length !== 1)
+  if (keys.length > 1)
     throw new KwireError(`expected one private key in the store, got ${keys.length}`, {
       code: "file",
-      hint: keys.length > 1 ? `Copy one to a new store with: ${CONVERT} -srcalias ALIAS` : undefined,
+      hint: `Copy one to a new store with: ${CONVERT} -srcalias ALIAS`,
     });
   const unlock = (secret = ""): Identity => withClearErrors(() => keys[0]!(secret));
   try {
