@@ -118,6 +118,13 @@ test.each([
   [`${SASL}sasl.mechanism=PLAIN\\\nssl.keystore.password=hunter2`, 4],
   ["\nbootstrap.servers=a:1,\\\nssl.keystore.password=hunter2", 2],
   ["security.protocol=hunter2", 1],
+  ["bootstrap.servers=a:1\nsecurity.protocol=SSL\nssl.truststore.location: /a\\\nssl.truststore.password: hunter2", 3],
+  ["bootstrap.servers=a:1\nsecurity.protocol=SSL\nssl.truststore.location /a\\\nssl.truststore.password hunter2", 3],
+  ["bootstrap.servers=a:1,\\\nssl.truststore.password hunter2", 1],
+  ["bootstrap.servers=a:1,\\\nhunter2.password:1234", 1],
+  [`${SASL}sasl.mechanism=\\\nhunter2`, 4],
+  [`${SASL}sasl.mechanism=${variable("secrets:/a\\\npassword hunter2:x")}${PROVIDERS}`, 4],
+  [`${SASL}sasl.mechanism=${variable(`secrets:${file("name=\\\nhunter2")}:name`)}${PROVIDERS}`, 4],
   ["bootstrap.servers=a:1\nsecurity.protocol=SSL\nssl.keystore.location=a\\\nssl.keystore.password=hunter2", 3],
   [
     `bootstrap.servers=a:1\nsecurity.protocol=SSL\nssl.keystore.location=${STORES}/client.jks\nssl.keystore.password=hunter2`,
@@ -130,6 +137,18 @@ test.each([
   expect(code).toBe(1);
   expect(stderr).toContain(`${path}, line ${line}: `);
   expect(stderr).not.toMatch(/hunter2/i);
+});
+
+test("only a file that kcat accepts turns off the host check with none", () => {
+  const text = "bootstrap.servers=a:1\nsecurity.protocol=SSL\nssl.endpoint.identification.algorithm=none";
+  expect(read(text).tls).toMatchObject({ anyHost: true });
+  expect(read(`${text}\nssl.truststore.type=PEM`).tls).toMatchObject({ anyHost: false });
+});
+
+test("another user doesn't log in as the file's delegation token", () => {
+  const text = `${SASL}sasl.jaas.config=a.ScramLoginModule required username="id" password="hmac" tokenauth="true";`;
+  expect(read(text, { sasl: { username: "bob", password: "b" } }).login).toMatchObject({ isDelegationToken: false });
+  expect(read(text, { sasl: { username: "id", password: "b" } }).login).toMatchObject({ isDelegationToken: true });
 });
 
 test("Kerberos is the default, and is refused by name", () => {

@@ -24,8 +24,26 @@ const CA = `ssl.ca.location=${STORES}/root-a.pem`;
 /** Settings, and who the broker sees with them. Undefined means no connection. CI checks each with the real client. */
 export type TrustCase = [settings: string, user: "client" | "nobody" | undefined];
 
+const PLAIN = "sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required";
+const UNVERIFIED = "enable.ssl.certificate.verification=0";
+
+/** Lines that Java accepts and kcat refuses. */
+export const JAVA_LINES: string[] = [
+  `${PLAIN} \\\n  username="alice" \\\n  password="secret";`,
+  `${PLAIN} password="secret" username="alice";`,
+  "client.id=a\\\n  b",
+  "client.id: a",
+  "client.id = a",
+  "! comment",
+  "ssl.protocol=TLSv1.3",
+  "max.poll.records=1",
+];
+
 /** Cases for Java. */
 export const JAVA_CASES: TrustCase[] = [
+  ...JAVA_LINES.map((line): TrustCase => [`${line}\n${UNVERIFIED}`, undefined]),
+  [`${ROOT}\n${keyStore("trust.p12")}`, "nobody"],
+  [`${ROOT}\n${keyStore("trust.jks")}`, "nobody"],
   [ROOT, "nobody"],
   [trustStore("middle.pem"), "nobody"],
   [trustStore("broker.pem"), "nobody"],
@@ -56,6 +74,8 @@ export const JAVA_CASES: TrustCase[] = [
 /** Cases for kcat. */
 export const KCAT_CASES: TrustCase[] = [
   [CA, "nobody"],
+  [`${PLAIN} username="alice" password="secret";\n# comment\ntopic.acks=1\n${UNVERIFIED}`, "nobody"],
+  [`${CA}\n${keyStore("client-backslash.p12", "a\\bc")}`, "client"],
   [`ssl.ca.location=${STORES}/middle.pem`, undefined],
   [`ssl.ca.location=${STORES}/root-b.pem\nenable.ssl.certificate.verification=0`, "nobody"],
   [`ssl.ca.location=${STORES}/root-b.pem\nenable.ssl.certificate.verification=False`, "nobody"],

@@ -29,6 +29,42 @@ test.each([...JAVA_CASES, ...KCAT_CASES])(
   },
 );
 
+test.each([
+  ["Buffers", (name: string) => Buffer.from(stored(name))],
+  ["arrays of text", (name: string) => [stored(name)]],
+  ["arrays of Buffers", (name: string) => [Buffer.from(stored(name))]],
+])("certificates and keys can be %s, as in Node", async (_, load) => {
+  const pem = (name: string): string => load(name) as unknown as string;
+  using server = await startTlsServer();
+  await using tap = await startTap({
+    to: server.to,
+    tls: { ca: pem("root-a.pem"), cert: pem("client.pem"), key: pem("client.key") },
+    listenTls: { cert: pem("broker.pem"), key: pem("broker.key") },
+    onWarning() {},
+  });
+  const args = ["send", "ListGroups", "0", "--to", tap.address, "--tls-ca", `${STORES}/middle.pem`];
+  expect((await kwire(args)).code).toBe(0);
+  expect(server.users).toEqual(["client"]);
+});
+
+const WITH_ROOT = ["--tls-ca", `${STORES}/root-a.pem`];
+
+test.each([
+  [keyStore("client-backslash.p12", "a\\bc")],
+  [keyStore("client-backslash.p12", "a\\\\bc")],
+  [`ssl.keystore.location=${folder}/in\\users.p12\nssl.keystore.password=store-secret`],
+])("a file for both tools gets the reading that opens its store: %#", async (settings) => {
+  mkdirSync(`${folder}/in`, { recursive: true });
+  file(readFileSync(`${STORES}/client.p12`), "in\\users.p12");
+  expect(await send(...config(settings), ...WITH_ROOT)).toMatchObject({ code: 0, user: "client" });
+});
+
+test("--tls-ca replaces only the CA of a file", async () => {
+  const withList = (name: string): string[] => config(`ssl.ca.location=missing\nssl.crl.location=${STORES}/${name}`);
+  expect(await send(...withList("none-revoked.crl"), ...WITH_ROOT)).toMatchObject({ code: 0 });
+  expect((await send(...withList("broker-revoked.crl"), ...WITH_ROOT)).stderr).toContain("revoked");
+});
+
 test("the option pfx adds no trust", async () => {
   using server = await startTlsServer();
   const tls = { ca: stored("root-b.pem"), pfx: readFileSync(`${STORES}/client.p12`), passphrase: "store-secret" };
@@ -71,6 +107,7 @@ test.each([
     ),
     "wrong password for the key",
   ],
+  [config(`${keyStore("client-backslash.p12", "a\\bc")}\nssl.keystore.type=PKCS12`), "a backslash starts an escape"],
   [config(keyStore("two-keys.jks")), "expected one private key in the store, got 2"],
   [config(keyStore("client.jks")), "wrong password for the key"],
   [config(keyStore("client.p12", "wrong")), "wrong password for the store"],

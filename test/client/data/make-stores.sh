@@ -39,6 +39,7 @@ export_store() { # STORE NAME PASSWORD [OPTION]
 }
 export_store client-openssl.p12 client store-secret -certfile chain.pem
 export_store client-umlaut.p12 client 'größe' -certfile chain.pem
+export_store client-backslash.p12 client 'a\bc' -certfile chain.pem
 export_store client-empty.p12 client '' -certfile chain.pem
 export_store other.p12 other store-secret -certfile root-b.pem
 copy() { # FROM TO TYPE [OPTION]

@@ -6,7 +6,7 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { KwireError } from "../../../src/core/error/index.ts";
 import { targetOf } from "../../../src/live/client/index.ts";
 import { temporaryFiles } from "../../client/temporary-files.ts";
-import { JAVA_CASES, KCAT_CASES, startTlsServer } from "../../client/trust-cases.ts";
+import { JAVA_CASES, JAVA_LINES, KCAT_CASES, startTlsServer } from "../../client/trust-cases.ts";
 import { javaFiles, kcatFiles } from "./seeded-files.ts";
 
 const SEED = Number(process.env.KWIRE_SEED ?? 1);
@@ -70,6 +70,10 @@ test("100 seeded files give the same login as in kcat", async () => {
     const expected = keys.map((key) => lines.find((line) => line.startsWith(`${key} = `))?.slice(key.length + 3));
     expect(readWithKwire(path), text).toEqual(expected);
   }
+});
+
+test.each(JAVA_LINES)("kcat refuses %j", async (line) => {
+  await expect(run("kcat", ["-F", file(`${line}\n`), "-X", "dump"])).rejects.toThrow("ERROR");
 });
 
 test.each(KCAT_CASES)("kcat has the trust and the user that the tests of kwire expect: %#", async (settings, user) => {

@@ -1,15 +1,10 @@
 import { existsSync } from "node:fs";
 import { KwireError } from "../../../core/error/index.ts";
-import { decodeLatin1, decodeLeniently, isWideText, readSmallFile } from "../small-files.ts";
-import { linesOf, type Property, parseJavaProperties, parseKcatProperties } from "./properties.ts";
+import type { Property } from "./properties.ts";
 import { type Resolved, resolveVariables } from "./providers.ts";
+import { type Readings, readingsOf } from "./readings.ts";
 
-/** Keys that kcat refuses. */
-const JAVA_KEY = /^(?:ssl\.truststore\.|ssl\.keystore\.(?:type|key|certificate)|config\.providers)/;
-/** Keys that Java ignores. */
-const KCAT_KEY =
-  /^(?:metadata\.broker\.list|sasl\.(?:mechanisms|username|password|oauthbearer\.(?:config|extensions|method))|ssl\.(?:ca|certificate|crl)\.\w+|ssl\.key\.(?:location|pem)|enable\.ssl\.certificate\.verification)$/;
-const JAAS = "sasl.jaas.config";
+const BACKSLASH_HINT = "In Java's files, a backslash starts an escape or continues the line. Write it as \\\\.";
 
 /** Java's client.properties, or a file of kcat and librdkafka. Errors name a line and never quote it: it may have a password. */
 export class ConfigFile {
@@ -17,29 +12,39 @@ export class ConfigFile {
   readonly isOnlyForJava: boolean;
   readonly #path: string;
   readonly #properties: ReadonlyMap<string, Property>;
+  readonly #readings: Readings;
 
   /** @throws KwireError `file` */
-  constructor(path: string) {
-    const bytes = readSmallFile(path);
-    const lines = linesOf(decodeLeniently(bytes), path);
-    const binary = lines.findIndex((line) => line.includes("\0"));
-    if (binary >= 0)
-      throw new KwireError("expected key=value, got binary data", {
-        code: "file",
-        location: `${path}, line ${binary + 1}`,
-      });
-    let properties = parseJavaProperties(lines);
-    const keys = properties.map(({ key }) => key);
-    this.isOnlyForJava = keys.some((key) => JAVA_KEY.test(key));
-    if (this.isOnlyForJava || keys.includes(JAAS)) {
-      // Kafka's tools read ISO-8859-1, so UTF-8 would give another user name and password than theirs.
-      if (!isWideText(bytes)) properties = parseJavaProperties(linesOf(decodeLatin1(bytes), path));
-    } else if (!hasContinuedLine(lines)) {
-      const forKcat = parseKcatProperties(lines);
-      if (forKcat.some(({ key }) => KCAT_KEY.test(key))) properties = forKcat;
-    }
+  constructor(path: string, readings: Readings = readingsOf(path)) {
+    this.isOnlyForJava = readings.isOnlyForJava;
     this.#path = path;
-    this.#properties = new Map(properties.map((property) => [property.key, property]));
+    this.#properties = new Map(readings.likely.map((property) => [property.key, property]));
+    this.#readings = readings;
+  }
+
+  /** Runs a function that can tell a wrong value. If it fails, it gets the values as the other tool reads them. */
+  inEitherReading<Result>(read: (file: ConfigFile) => Result): Result {
+    const { isOnlyForJava, likely, other } = this.#readings;
+    try {
+      return read(this);
+    } catch (error) {
+      if (!other) throw error;
+      try {
+        // A setting that the other tool doesn't see stays, so a broken store is never just left out.
+        return read(new ConfigFile(this.#path, { isOnlyForJava, likely: [...likely, ...other] }));
+      } catch {
+        throw error;
+      }
+    }
+  }
+
+  /** Whether a value is written on one line. A continued line or a variable can bring a password into any other. */
+  isQuotable(key: string): boolean {
+    const property = this.#properties.get(key);
+    if (!property) return true;
+    const isContinued = (property.written?.length ?? 1) > 1;
+    const hasVariable = this.get(key) !== trimmed(property.value);
+    return !isContinued && !hasVariable;
   }
 
   /** Of a key and its alias, returns the one that comes later in the file. */
@@ -62,7 +67,12 @@ export class ConfigFile {
     if (property.problem) throw this.error(key, property.problem);
     const get = (other: string): string | undefined => this.#properties.get(other)?.value;
     const { text, failures } = this.at(key, () => resolveVariables(property.value, get));
-    return { text: trimmed(text), failures };
+    const { written = [] } = property;
+    const quotable = failures.map(({ variable, reason }) => {
+      const mayBeSplit = written.length > 1 && !written.some((line) => line.includes(variable));
+      return { variable, reason: mayBeSplit ? "a variable in the continued lines has no value" : reason };
+    });
+    return { text: trimmed(text), failures: quotable };
   }
 
   /** Reads the file that a key names, if the key has a value. */
@@ -72,9 +82,15 @@ export class ConfigFile {
     const asUtf8 = Buffer.from(value, "latin1").toString();
     const isMisread = !/[^\0-\xff]/.test(value) && !existsSync(value) && existsSync(asUtf8);
     const path = isMisread ? asUtf8 : value;
-    // A key in the place of its path, or a line that runs into the next one, would end up in the error.
-    if (!existsSync(path) && /=|-----/.test(path)) throw this.error(key, "expected the path of a file");
-    return this.at(key, () => read(path));
+    try {
+      return read(path);
+    } catch (error) {
+      if (!this.#lacksLine(error)) throw error;
+      // A private key can be in the place of its path.
+      const isPlainPath = this.isQuotable(key) && !/=|-----/.test(path);
+      const hints = [error.hint, this.#hasBackslashNear(key) ? BACKSLASH_HINT : undefined];
+      throw this.error(key, isPlainPath ? error.message : error.reason, hints.filter(Boolean).join(" ") || undefined);
+    }
   }
 
   /** Adds the line of a key to the errors of a function. */
@@ -82,9 +98,20 @@ export class ConfigFile {
     try {
       return read();
     } catch (error) {
-      const isNew = error instanceof KwireError && !error.location?.startsWith(`${this.#path}, line `);
-      throw isNew ? this.error(key, error.message, error.hint) : error;
+      throw this.#lacksLine(error) ? this.error(key, error.message, error.hint) : error;
     }
+  }
+
+  #lacksLine(error: unknown): error is KwireError {
+    return error instanceof KwireError && !error.location?.startsWith(`${this.#path}, line `);
+  }
+
+  /** Whether Java drops a backslash from the path of a store, or from its passwords. */
+  #hasBackslashNear(location: string): boolean {
+    const keys = [location, location.replace(/location$/, "password")];
+    if (location === "ssl.keystore.location") keys.push("ssl.key.password");
+    const lines = keys.flatMap((key) => this.#properties.get(key)?.written ?? []);
+    return lines.some((line) => line.replaceAll("\\\\", "").includes("\\"));
   }
 
   /** Returns an error for the line of a key. */
@@ -92,11 +119,6 @@ export class ConfigFile {
     const location = `${this.#path}, line ${this.#properties.get(key)!.line}`;
     return new KwireError(`${key}: ${reason}`, { code: "file", location, hint });
   }
-}
-
-/** Whether a backslash is followed by a line that kcat would refuse. */
-function hasContinuedLine(lines: readonly string[]): boolean {
-  return lines.some((line, index) => line.endsWith("\\") && /^\s*[^\s#=][^=]*$/.test(lines[index + 1] ?? ""));
 }
 
 /** Unlike `trim`, it keeps spaces that aren't ASCII. */

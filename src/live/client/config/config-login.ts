@@ -6,6 +6,7 @@ import { parseJaas } from "./jaas.ts";
 const JAAS = "sasl.jaas.config";
 /** Confluent's prefix, and Kafka's own. */
 const EXTENSION = /^(?:extension|unsecuredLoginExtension)_(?=.)/;
+const KNOWN_MECHANISM = /^(?:PLAIN|SCRAM-SHA-(?:256|512)|OAUTHBEARER|GSSAPI)$/i;
 
 /** Returns the login of a file, if it has one. The given parts replace its own, which then may be broken. */
 export function loginOfConfig(file: ConfigFile, given: LoginParts = {}): LoginParts | undefined {
@@ -13,19 +14,20 @@ export function loginOfConfig(file: ConfigFile, given: LoginParts = {}): LoginPa
   const jaas = jaasOf(file, given);
   const secretOf = (name: "username" | "password"): string | undefined =>
     given[name] ?? jaas.option(name) ?? file.get(`sasl.${name}`);
-  const extensionNames = jaas.names.filter((name) => EXTENSION.test(name));
+  const extensionNames = [...jaas.written.keys()].filter((name) => EXTENSION.test(name));
   const extensions = extensionNames.map((name) => [name.replace(EXTENSION, ""), jaas.option(name)!]);
   for (const pair of file.get("sasl.oauthbearer.extensions")?.split(",") ?? []) {
     const [name, ...value] = pair.split("=");
     if (name) extensions.push([name, value.join("=")]);
   }
   const isScram = jaas.module?.endsWith(".ScramLoginModule") === true;
+  const isSameUser = given.username === undefined || given.username === jaas.written.get("username");
   return {
     mechanism: given.mechanism ?? mechanismOf(file),
     username: secretOf("username"),
     password: secretOf("password"),
     extensions: Object.fromEntries(extensions),
-    isDelegationToken: isScram && jaas.option("tokenauth")?.toLowerCase() === "true",
+    isDelegationToken: isScram && isSameUser && jaas.option("tokenauth")?.toLowerCase() === "true",
   };
 }
 
@@ -33,19 +35,22 @@ function mechanismOf(file: ConfigFile): string {
   const key = file.later("sasl.mechanism", "sasl.mechanisms");
   // Both clients use Kerberos by default.
   const mechanism = file.get(key) ?? "GSSAPI";
-  if (/^[\w-]{1,20}$/.test(mechanism)) return mechanism;
+  // The error for an unsupported mechanism quotes it.
+  const isQuotable = file.isQuotable(key) && /^[\w-]{1,20}$/.test(mechanism);
+  if (isQuotable || KNOWN_MECHANISM.test(mechanism)) return mechanism;
   throw file.error(key, "expected PLAIN, SCRAM-SHA-256, SCRAM-SHA-512 or OAUTHBEARER");
 }
 
 interface Jaas {
   module: string | undefined;
-  names: string[];
+  /** The options, with any variables that have no value. */
+  written: ReadonlyMap<string, string>;
   /** @throws KwireError if the option has a variable without a value */
   option(name: string): string | undefined;
 }
 
 function jaasOf(file: ConfigFile, given: LoginParts): Jaas {
-  const none: Jaas = { module: undefined, names: [], option: () => undefined };
+  const none: Jaas = { module: undefined, written: new Map(), option: () => undefined };
   const { text, failures } = file.resolve(JAAS) ?? { text: "", failures: [] };
   if (!text) return none;
   try {
@@ -57,7 +62,7 @@ function jaasOf(file: ConfigFile, given: LoginParts): Jaas {
       if (failure) throw file.error(JAAS, failure.reason);
       return value;
     };
-    return { module, names: [...options.keys()], option };
+    return { module, written: options, option };
   } catch (error) {
     const isReplaced = given.token || (given.username && given.password);
     if (isReplaced) return none;

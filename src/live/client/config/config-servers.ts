@@ -2,18 +2,32 @@ import { isIPv6 } from "node:net";
 import { parseAddress } from "../../net/address.ts";
 import type { ConfigFile } from "./config-file.ts";
 
+/** `ssl.key.password:1234` has the form of an address. */
+const SECRET_SETTING = /[._-](?:password|passphrase|secret|token|key|pin):\d+$/i;
+
 /** Returns the bootstrap servers of a file as `HOST:PORT`, with commas between them. */
 export function serversOf(file: ConfigFile): string | undefined {
   const key = file.later("bootstrap.servers", "metadata.broker.list");
-  const servers = file.get(key)?.match(/[^\s,]+/g);
+  // Errors quote addresses. So a list that may have run into the next setting must be as strict as Java needs it.
+  const isStrict = !file.isQuotable(key);
+  const servers = file.get(key)?.match(isStrict ? /[^\s,][^,]*/g : /[^\s,]+/g);
   const addresses = servers?.map((server, index) => {
-    try {
-      return parseAddress(withPort(server.replace(/^[\w.-]+:\/\//, "")), key).text;
-    } catch {
-      throw file.error(key, `expected HOST:PORT as address ${index + 1}`);
-    }
+    const address = addressOf(server.trim(), isStrict);
+    if (address === undefined) throw file.error(key, `expected HOST:PORT as address ${index + 1}`);
+    return address;
   });
   return addresses?.join(",");
+}
+
+function addressOf(server: string, isStrict: boolean): string | undefined {
+  const hasPort = /:\d+$/.test(server);
+  const mayBeSetting = !hasPort || SECRET_SETTING.test(server);
+  if (isStrict && mayBeSetting) return undefined;
+  try {
+    return parseAddress(withPort(server.replace(/^[\w.-]+:\/\//, "")), "address").text;
+  } catch {
+    return undefined;
+  }
 }
 
 /** librdkafka needs no port, and Java no brackets around an IPv6 address. */

@@ -1,5 +1,5 @@
 import { cleanPem, type PemKind } from "../../net/pem.ts";
-import type { TlsSettings } from "../../net/tls-settings.ts";
+import { contextOf, type TlsSettings } from "../../net/tls-settings.ts";
 import { merged } from "../merged.ts";
 import { readIdentity, readPem, readTrust } from "../tls-files.ts";
 import type { ConfigFile } from "./config-file.ts";
@@ -9,13 +9,30 @@ const VERIFICATION = "enable.ssl.certificate.verification";
 
 /** Returns the TLS settings of a file. The given ones replace its own, whose stores then aren't read. */
 export function tlsOfConfig(file: ConfigFile, given: TlsSettings | undefined): TlsSettings | undefined {
-  const passphrase = given?.key ? file.get("ssl.key.password") : undefined;
-  if (!protocolOf(file).hasTls) return given && merged({ passphrase }, given);
+  if (!protocolOf(file).hasTls) return given && merged(passphraseFor(file, given), given);
   const insecure = given?.insecure ?? !isVerified(file);
-  const trust = insecure || given?.ca !== undefined ? {} : trustOf(file);
-  const identity = given?.cert || given?.pfx ? { passphrase } : identityOf(file);
-  const anyHost = /^(?:none)?$/i.test(file.get("ssl.endpoint.identification.algorithm") ?? "https");
-  return merged<TlsSettings>({ ...trust, ...identity, anyHost, insecure }, given);
+  const trust = insecure ? {} : trustOf(file, given?.ca);
+  const isIdentityGiven = given?.cert || given?.pfx;
+  const identity = isIdentityGiven ? passphraseFor(file, given) : file.inEitherReading(identityOf);
+  return merged<TlsSettings>({ ...trust, ...identity, anyHost: acceptsAnyHost(file), insecure }, given);
+}
+
+/** Returns the file's password for a key that is given. */
+function passphraseFor(file: ConfigFile, given: TlsSettings): TlsSettings {
+  const { cert, key } = given;
+  if (!key || given.passphrase !== undefined) return {};
+  return file.inEitherReading((reading) => {
+    const passphrase = reading.get("ssl.key.password");
+    if (cert) contextOf({ cert, key, passphrase });
+    return { passphrase };
+  });
+}
+
+function acceptsAnyHost(file: ConfigFile): boolean {
+  const algorithm = file.get("ssl.endpoint.identification.algorithm")?.toLowerCase();
+  // Only librdkafka has `none`. Java fails the handshake with it.
+  const isNone = algorithm === "none" && !file.isOnlyForJava;
+  return algorithm === "" || isNone;
 }
 
 function isVerified(file: ConfigFile): boolean {
@@ -26,19 +43,30 @@ function isVerified(file: ConfigFile): boolean {
   throw file.error(VERIFICATION, "expected true or false");
 }
 
-function trustOf(file: ConfigFile): TlsSettings {
-  const ofJava =
+/** A given CA replaces only the file's CA, which then isn't read. */
+function trustOf(file: ConfigFile, givenCa: string | undefined): TlsSettings {
+  const isSet = (key: string): boolean => Boolean(file.resolve(key)?.text);
+  const hasTrustStore = isSet("ssl.truststore.certificates") || isSet("ssl.truststore.location");
+  if (hasTrustStore) return { ca: givenCa ?? caOfJava(file) };
+  return {
+    ca: givenCa ?? caOfKcat(file),
+    needsRoot: isSet("ssl.ca.location") || isSet("ssl.ca.pem"),
+    crl: file.readFile("ssl.crl.location", (path) => readPem(path, "revocation list")),
+  };
+}
+
+function caOfJava(file: ConfigFile): string | undefined {
+  return (
     inlinePem(file, "ssl.truststore.certificates", "certificate") ??
-    file.readFile("ssl.truststore.location", (path) => readTrust(path, file.get("ssl.truststore.password")));
-  if (ofJava) return { ca: ofJava };
+    file.readFile("ssl.truststore.location", (path) => readTrust(path, file.get("ssl.truststore.password")))
+  );
+}
+
+function caOfKcat(file: ConfigFile): string | undefined {
   const isSystem = file.get("ssl.ca.location") === "probe";
   const located = isSystem ? undefined : file.readFile("ssl.ca.location", readTrust);
   const inline = inlinePem(file, "ssl.ca.pem", "certificate");
-  return {
-    ca: [located, inline].join("") || undefined,
-    needsRoot: true,
-    crl: file.readFile("ssl.crl.location", (path) => readPem(path, "revocation list")),
-  };
+  return [located, inline].join("") || undefined;
 }
 
 function identityOf(file: ConfigFile): TlsSettings {

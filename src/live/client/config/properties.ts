@@ -13,6 +13,8 @@ export interface Property {
   value: string;
   /** The line where it begins, from 1. */
   line: number;
+  /** Its lines as they are written. Only Java's settings have them, because kcat has no continued lines. */
+  written?: readonly string[] | undefined;
   /** Why the value can't be used. That only matters if kwire needs it. */
   problem?: string | undefined;
 }
@@ -46,7 +48,8 @@ export function parseJavaProperties(lines: readonly string[]): Property[] {
     const [pair] = parseLines(joined);
     const hasBadEscape = /\\u(?![\da-fA-F]{4})/.test(joined.replaceAll("\\\\", "/"));
     const problem = hasBadEscape ? "expected four hex digits after \\u. Write a backslash as \\\\" : undefined;
-    if (Array.isArray(pair)) properties.push({ key: pair[0]!, value: pair[1]!, line, problem });
+    const written = lines.slice(line - 1, index + 1);
+    if (Array.isArray(pair)) properties.push({ key: pair[0]!, value: pair[1]!, line, written, problem });
     joined = "";
   }
   return properties;
