@@ -47,11 +47,20 @@ test.each([
     ["--user", "alice", "--sasl", "scram-sha-256"],
     "login failed: the broker doesn't offer SCRAM-SHA-256, only PLAIN, OAUTHBEARER",
   ],
-  [[], "the broker needs a login with PLAIN or OAUTHBEARER. Add --sasl or --config"],
+  [
+    [],
+    "the broker needs a login with PLAIN or OAUTHBEARER. Add --sasl or --config, with security.protocol=SASL_SSL or SASL_PLAINTEXT",
+  ],
 ])("a failed login gets one line: %j", async (args, line) => {
   using broker = await startGuarded();
   vi.stubEnv("KWIRE_PASSWORD", "wrong");
   expect(await send("--to", broker.to, ...args)).toEqual({ code: 1, stdout: "", stderr: `${broker.to}: ${line}\n` });
+});
+
+test("a variable that no provider replaces is named as the cause", async () => {
+  using broker = await startGuarded();
+  vi.stubEnv("KWIRE_PASSWORD", "\u0024{env:PASSWORD}");
+  expect((await send("--to", broker.to, "--user", "alice")).stderr).toContain("Declare it in config.providers");
 });
 
 test("SCRAM matches the example of RFC 7677, and checks the server", async () => {

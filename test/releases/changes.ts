@@ -38,7 +38,7 @@ export const CORRECTIONS: Correction[] = [
   },
   {
     since: "0.3.0",
-    now: "Placeholders of the providers `env` and `file` are resolved, or give exit code 1.",
+    now: "Placeholders of the providers `env` and `file` are resolved, or give exit code 1. An address from one, or from a continued line, needs its port.",
     reason: "The placeholder was sent as the password.",
     covers: [],
   },
@@ -52,6 +52,12 @@ export const CORRECTIONS: Correction[] = [
     since: "0.3.0",
     now: "A trust store may have only an intermediate CA. `ssl.crl.location` and each value of `enable.ssl.certificate.verification` count.",
     reason: "Java or kcat trusts the same.",
+    covers: [],
+  },
+  {
+    since: "0.3.0",
+    now: "In a file that kcat refuses, kcat's settings can't turn off the check of certificates or host names. Use `--tls-insecure`.",
+    reason: "Java ignores them, and verifies.",
     covers: [],
   },
   {

@@ -145,7 +145,9 @@ export class Channel {
     if (size >= 4 && size <= MAX_RESPONSE_BYTES) return size;
     const what = recognizeForeign(start)?.what;
     if (!what) throw this.#fail("broken", `expected a size from 4 bytes to 100 MiB, got ${size}`);
-    const advice = what.includes("TLS") ? "This port needs TLS: add --tls" : "Check the port";
+    const advice = what.includes("TLS")
+      ? "This port needs TLS: add --tls, or change security.protocol in --config"
+      : "Check the port";
     throw this.#fail("broken", `expected a Kafka response, got ${what}. ${advice}`);
   }
 

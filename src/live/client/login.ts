@@ -44,7 +44,9 @@ export function loginOf(parts: LoginParts): Login {
     return { mechanism, token, extensions };
   }
   if (mechanism !== "PLAIN" && mechanism !== "SCRAM-SHA-256" && mechanism !== "SCRAM-SHA-512")
-    throw fail(`expected the SASL mechanism PLAIN, SCRAM-SHA-256, SCRAM-SHA-512 or OAUTHBEARER, got ${mechanism}`);
+    throw fail(
+      `expected the SASL mechanism PLAIN, SCRAM-SHA-256, SCRAM-SHA-512 or OAUTHBEARER, got ${mechanism}${mechanism === "GSSAPI" ? ", the default of sasl.mechanism" : ""}`,
+    );
   if (!username) throw fail(`${mechanism} needs a user name: use --user`);
   if (!password) throw fail(`${mechanism} needs a password: use --password-file or KWIRE_PASSWORD`);
   return { mechanism, username, password, isDelegationToken };
@@ -59,7 +61,7 @@ export async function logIn(channel: Channel, login: Login): Promise<void> {
     new KwireError(`login failed: ${reason}`, { code: "invalid-value", location: channel.address });
   const exchange = async (text: string): Promise<string> => {
     const response = await askSmall(channel, requests.SaslAuthenticate(0), { authBytes: Buffer.from(text) });
-    if (response.errorCode !== 0) throw brokerError(channel, "login failed", response);
+    if (response.errorCode !== 0) throw brokerError(channel, failureOf(login), response);
     return Buffer.from(response.authBytes).toString();
   };
   try {
@@ -80,6 +82,12 @@ export async function logIn(channel: Channel, login: Login): Promise<void> {
   } catch (error) {
     throw error instanceof ChannelError && error.kind === "closed" ? fail(error.reason) : error;
   }
+}
+
+/** Java, too, sends a variable as it is if its provider isn't declared. */
+function failureOf(login: Login): string {
+  const hasVariable = "password" in login && /^\$\{\w+:.*\}$/.test(login.password);
+  return hasVariable ? "login failed with a variable as the password. Declare it in config.providers" : "login failed";
 }
 
 /** Returns the SASL mechanisms of a port that needs a login, on a new connection. Empty if it needs none. */

@@ -114,6 +114,6 @@ export async function explainClose(target: Target, error: unknown): Promise<unkn
   const mechanisms = (await (channel && offeredMechanisms(channel).catch(() => undefined))) ?? [];
   channel?.close();
   if (mechanisms.length === 0) return error;
-  const reason = `the broker needs a login with ${mechanisms.join(" or ")}. Add --sasl or --config`;
+  const reason = `the broker needs a login with ${mechanisms.join(" or ")}. Add --sasl or --config, with security.protocol=SASL_SSL or SASL_PLAINTEXT`;
   return new KwireError(reason, { code: "invalid-value", location: error.location, cause: error });
 }

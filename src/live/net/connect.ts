@@ -45,7 +45,7 @@ export async function connect(broker: Endpoint, options: ConnectOptions = {}): P
     // A plaintext broker reads a ClientHello as a huge size, and closes the connection.
     const reason =
       tls && (cause as NodeJS.ErrnoException).code === "ECONNRESET"
-        ? "it closed the connection during the TLS handshake. If this is a plaintext port, leave out --tls"
+        ? "it closed the connection during the TLS handshake. If this is a plaintext port, leave out --tls, or change security.protocol in --config"
         : describeSocketError(cause);
     throw new KwireError(`cannot connect to ${via.text}: ${reason}`, { code: "invalid-value", cause });
   } finally {

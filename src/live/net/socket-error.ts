@@ -10,7 +10,10 @@ const CAUSES: readonly (readonly [code: RegExp, cause: string])[] = [
   [/^EADDRNOTAVAIL$/, "this machine doesn't have the address"],
   [/^EACCES$/, "permission denied"],
   [/^EMFILE$/, "too many open files. Raise `ulimit -n`"],
-  [/SELF_SIGNED|^UNABLE_TO_(?:VERIFY|GET_ISSUER)/, "the certificate isn't trusted. Name its CA with --tls-ca"],
+  [
+    /SELF_SIGNED|^UNABLE_TO_(?:VERIFY|GET_ISSUER)/,
+    "the certificate isn't trusted. Name its CA with --tls-ca, or add it to the trust store of --config",
+  ],
   [/WRONG_VERSION_NUMBER|PACKET_LENGTH_TOO_LONG|UNKNOWN_PROTOCOL|HTTP_REQUEST/, "expected TLS, got plaintext"],
   [/CERTIFICATE_REQUIRED/, "expected a client certificate. Add --tls-cert and --tls-key"],
   // Java sends these for a missing certificate too.

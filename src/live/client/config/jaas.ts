@@ -51,7 +51,10 @@ export function parseJaas(config: string): LoginModule {
   if (next < tokens.length - 1) throw fail("one login module, and nothing after its semicolon");
   // kcat needs no semicolon. But after a value without quotes, a slash may have hidden the rest of the value.
   const isEnded = next < tokens.length || tokens.at(-1)!.isClosedString;
-  if (!isEnded) throw fail("values in quotes, and a semicolon at the end. To continue a line, end it with a backslash");
+  if (!isEnded)
+    throw fail(
+      "values in quotes, and a semicolon at the end. To continue a line, end it with a backslash, and no space after that",
+    );
   return { name: module!.text, options };
 }
 
