@@ -3,8 +3,8 @@ import { appendFileSync, existsSync, mkdirSync, renameSync, writeFileSync } from
 import { dirname, join } from "node:path";
 import { requests, responses } from "../src/core/messages/index.ts";
 import { encodeBatch } from "../src/core/records/index.ts";
-import { PCAP_HEAD, TcpScript } from "../test/capture/tcp-script.ts";
 import { randomOf } from "../test/random.ts";
+import { PCAP_HEAD, TcpScript } from "../test/traffic/capture/tcp-script.ts";
 
 /** The folder of the inputs. They stay there for the next run. */
 export const WORK: string = join(import.meta.dirname, "../.cache/bench");

@@ -10,9 +10,9 @@ import { toHex } from "../src/core/wire/index.ts";
 import { explain } from "../src/inspect/recognize/index.ts";
 import { type CapturedMessage, dissectCapture, messagesOf } from "../src/traffic/dissect/index.ts";
 import { bodyVersionOf } from "../src/traffic/dissect/message.ts";
+import { isMeant, readOutsideCases, readOwnCases } from "../test/inspect/recognize/cases.ts";
+import { damaged, isRight, type Recorded, readRecorded } from "../test/inspect/recognize/faults.ts";
 import { randomOf } from "../test/random.ts";
-import { isMeant, readOutsideCases, readOwnCases } from "../test/recognize/cases.ts";
-import { damaged, isRight, type Recorded, readRecorded } from "../test/recognize/faults.ts";
 
 const OTHER_FAULTS = ["two bytes are missing", "a byte is another", "the size is little-endian", "a field is missing"];
 /** Larger frames are mostly records. */

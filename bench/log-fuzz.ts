@@ -1,6 +1,6 @@
 // `nice node --max-old-space-size=256 bench/log-fuzz.ts [MINUTES [FIRST_SEED]]`: feeds mutated log files to `kwire log` and
 // `readLog`, for 10 minutes by default. It prints each crash with its seed, the slowest input and the peak of memory.
-import { fuzzOnce } from "../test/log/fuzz.ts";
+import { fuzzOnce } from "../test/traffic/log/fuzz.ts";
 
 const [minutes = 10, first = 1] = process.argv.slice(2).map(Number);
 const end = Date.now() + minutes * 60_000;

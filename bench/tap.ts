@@ -7,8 +7,8 @@ import { type AddressInfo, createServer, type Socket } from "node:net";
 import { resolve } from "node:path";
 import { newTopicId, requests, responses } from "../src/public/messages.ts";
 import { encodeBatch } from "../src/public/records.ts";
+import { dial, freePort } from "../test/live/tap/sockets.ts";
 import { until } from "../test/live-tap/cluster.ts";
-import { dial, freePort } from "../test/tap/sockets.ts";
 
 const [only, rounds = "5"] = process.argv.slice(2);
 const [topicId, header] = [newTopicId(), { correlationId: 0, clientId: "bench" }];

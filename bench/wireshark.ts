@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { defaultCatalog } from "../src/core/catalog/index.ts";
 import { generateWireshark } from "../src/generate/index.ts";
-import { readData } from "../test/dissect/data.ts";
+import { readData } from "../test/traffic/dissect/data.ts";
 import { joinCaptures, packetsOf } from "../test/wireshark/pcap.ts";
 import { cpuTime } from "./cpu-time.ts";
 

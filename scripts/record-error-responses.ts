@@ -1,4 +1,4 @@
-// Records Kafka's own error response to a request of every API and version, for test/tap. Needs Java and Maven.
+// Records Kafka's own error response to a request of every API and version, for test/live/faults. Needs Java and Maven.
 import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
@@ -42,4 +42,4 @@ const lines = defaultCatalog().liveApis.flatMap(({ apiKey, request, versions }) 
 const output = execFileSync(BROKER_SCRIPT, ["java", "oracle/errors/ErrorResponses.java"], {
   input: lines.join(""),
 });
-writeFileSync("test/tap/data/error-responses.txt.gz", gzipSync(output));
+writeFileSync("test/live/faults/data/error-responses.txt.gz", gzipSync(output));

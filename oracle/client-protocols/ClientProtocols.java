@@ -11,7 +11,7 @@ import org.apache.kafka.streams.state.HostInfo;
 /**
  * What Connect's workers and Streams' instances tell their groups, as their own code writes it: NAME, version and hex on a line.
  * Run once by hand, with the jars of kafka-clients, kafka-streams, connect-runtime and slf4j-api on the class path:
- * {@code java -cp JARS ClientProtocols.java > ../../test/protocol/data/client-protocols.txt}
+ * {@code java -cp JARS ClientProtocols.java > ../../test/core/protocol/data/client-protocols.txt}
  */
 public final class ClientProtocols {
     public static void main(String[] args) {

@@ -1,7 +1,7 @@
 /// <reference lib="dom" />
 import type { Page } from "playwright-core";
 import { describe, expect, test } from "vitest";
-import { responses } from "../protocol/api-versions-data.ts";
+import { responses } from "../core/protocol/api-versions-data.ts";
 import { axeViolations } from "./axe.ts";
 import { open, useSite } from "./open-site.ts";
 

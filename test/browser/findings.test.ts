@@ -8,8 +8,8 @@ import { open, useSite } from "./open-site.ts";
 
 useSite();
 
-const incident = (name: string): string => `test/diagnosis/data/${name}.pcap.gz`;
-const [TLS, KEYS] = ["test/tls/data/tls13-aes128.pcap.gz", "test/tls/data/tls13-aes128.keylog"];
+const incident = (name: string): string => `test/traffic/diagnosis/data/${name}.pcap.gz`;
+const [TLS, KEYS] = ["test/traffic/tls/data/tls13-aes128.pcap.gz", "test/traffic/tls/data/tls13-aes128.keylog"];
 
 async function opened(files: Parameters<Page["setInputFiles"]>[1], options: BrowserContextOptions = {}): Promise<Page> {
   const page = await open("workbench/", { viewport: { width: 1440, height: 900 }, ...options });
@@ -110,8 +110,8 @@ test("keys can come before the capture, with it, or inside it, and aren't shown 
   ).not.toContain(secret);
   for (const [files, name] of [
     [[TLS], "tls13-aes128"],
-    [["test/tls/data/tls12-chacha20.keylog", "test/tls/data/tls12-chacha20.pcap.gz"], "tls12-chacha20"],
-    [["test/tls/data/tls13-aes256-embedded.pcapng.gz"], "tls13-aes256-embedded"],
+    [["test/traffic/tls/data/tls12-chacha20.keylog", "test/traffic/tls/data/tls12-chacha20.pcap.gz"], "tls12-chacha20"],
+    [["test/traffic/tls/data/tls13-aes256-embedded.pcapng.gz"], "tls13-aes256-embedded"],
   ] as const) {
     await page.setInputFiles("#file", [...files]);
     await shows(page, "#listing h1", name);

@@ -4,8 +4,8 @@ import { once } from "node:events";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { serveDirectory } from "../../scripts/lib/serve-directory.ts";
-import { startExample, startServer, type TestBroker } from "../client/brokers.ts";
-import { dial } from "../tap/sockets.ts";
+import { startExample, startServer, type TestBroker } from "../live/client/brokers.ts";
+import { dial } from "../live/tap/sockets.ts";
 import { launchBrowser } from "./open-site.ts";
 
 const KWIRE = new URL("../../dist/bin/kwire.cjs", import.meta.url).pathname;

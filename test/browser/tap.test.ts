@@ -5,9 +5,9 @@ import { get } from "node:http";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { requests } from "../../src/core/messages/index.ts";
-import { startExample, type TestBroker } from "../client/brokers.ts";
-import { batch } from "../tap/scripted-link.ts";
-import { ask, dial } from "../tap/sockets.ts";
+import { startExample, type TestBroker } from "../live/client/brokers.ts";
+import { batch } from "../live/tap/scripted-link.ts";
+import { ask, dial } from "../live/tap/sockets.ts";
 import { axeViolations } from "./axe.ts";
 import { launchBrowser } from "./open-site.ts";
 

@@ -5,7 +5,7 @@ import { defaultCatalog } from "../../src/core/catalog/index.ts";
 import { encodeFrame } from "../../src/core/protocol/index.ts";
 import { fromHex } from "../../src/core/wire/index.ts";
 import { shareFragment } from "../../src/inspect/edit/index.ts";
-import { readRecordsVectors } from "../records/vectors.ts";
+import { readRecordsVectors } from "../core/records/vectors.ts";
 import { axeViolations } from "./axe.ts";
 import { open, useSite } from "./open-site.ts";
 

@@ -5,7 +5,7 @@ import { damaged, randomOf, SEED } from "../random.ts";
 import { writePcap } from "../wireshark/pcap.ts";
 import { kwire } from "./run.ts";
 
-const variant = (name: string): Buffer => gunzipSync(readFileSync(`test/capture/data/${name}.gz`));
+const variant = (name: string): Buffer => gunzipSync(readFileSync(`test/traffic/capture/data/${name}.gz`));
 const hex = (text: string): Buffer => Buffer.from(text.replaceAll(" ", ""), "hex");
 const captureOf = (...frames: Buffer[]): Buffer =>
   writePcap(frames.map((bytes) => ({ stream: 0, isFromClient: true, bytes })));
@@ -108,7 +108,7 @@ test("a topic ID without a name doesn't get the name of the topic before it", as
 });
 
 test("an unknown API or version is an error in its row", async () => {
-  const { stdout, stderr } = await kwire(["capture", "test/dissect/data/raw-unknown.pcap.gz", "--errors"]);
+  const { stdout, stderr } = await kwire(["capture", "test/traffic/dissect/data/raw-unknown.pcap.gz", "--errors"]);
   expect(stdout).toMatch(
     /Produce v99 +37 \S+ unknown API or version\n.*API 999 v0 +17 \S+ unknown API or version, no response/,
   );

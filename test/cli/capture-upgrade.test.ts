@@ -47,6 +47,6 @@ test.each([
   ["requests to a controller break no client", "sweep-controller-min", /^0 of /],
   ["says that TLS hides clients", "java-tls", /Clients that use TLS weren't checked/],
 ])("%s", async (_, name, expected) => {
-  const { stdout } = await kwire(["capture", `test/dissect/data/${name}.pcap.gz`, "--upgrade-to", "4.4"]);
+  const { stdout } = await kwire(["capture", `test/traffic/dissect/data/${name}.pcap.gz`, "--upgrade-to", "4.4"]);
   expect(stdout).toMatch(expected);
 });

@@ -4,10 +4,11 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { gunzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
-import { documentedColumns, readParquet } from "../parquet/read-parquet.ts";
+import { documentedColumns, readParquet } from "./parquet/read-parquet.ts";
 import { kwire } from "./run.ts";
 
-const capture = (name: string): string => fileURLToPath(new URL(`../dissect/data/${name}.pcap.gz`, import.meta.url));
+const capture = (name: string): string =>
+  fileURLToPath(new URL(`../traffic/dissect/data/${name}.pcap.gz`, import.meta.url));
 const golden = (name: string): string => readFileSync(new URL(`golden/${name}`, import.meta.url), "utf8");
 
 describe("whole output", () => {
@@ -198,7 +199,7 @@ test("a repeated filter lets each of its values through", async () => {
 });
 
 test("a capture of one direction says so", async () => {
-  const { stderr } = await kwire(["capture", "test/capture/data/one-direction.pcap.gz", "--slow", "100"]);
+  const { stderr } = await kwire(["capture", "test/traffic/capture/data/one-direction.pcap.gz", "--slow", "100"]);
   expect(stderr).toContain("No request has a response.");
 });
 

@@ -3,12 +3,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { strToU8, zipSync } from "fflate";
 import { afterAll, describe, expect, test } from "vitest";
-import { readVectors } from "../conformance/vectors.ts";
+import { readVectors } from "../core/vectors/vectors.ts";
 import { posixTest } from "../posix.ts";
 import { kwire } from "./run.ts";
 
 const golden = (name: string): string => readFileSync(new URL(`golden/${name}`, import.meta.url), "utf8");
-const tree = (name: string): string => readFileSync(new URL(`../page/data/${name}`, import.meta.url), "utf8");
+const tree = (name: string): string => readFileSync(new URL(`../inspect/page/data/${name}`, import.meta.url), "utf8");
 const directory = mkdtempSync(join(tmpdir(), "kwire-cli-"));
 afterAll(() => rmSync(directory, { recursive: true, force: true }));
 

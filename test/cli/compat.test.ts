@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { responses } from "../protocol/api-versions-data.ts";
+import { responses } from "../core/protocol/api-versions-data.ts";
 import { kwire } from "./run.ts";
 
 const lines = async (args: string[], input = ""): Promise<string[]> =>

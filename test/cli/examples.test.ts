@@ -4,9 +4,9 @@ import { dirname, join } from "node:path";
 import { strToU8, zipSync } from "fflate";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { fromHex } from "../../src/core/wire/index.ts";
-import { readData } from "../dissect/data.ts";
-import { responses } from "../protocol/api-versions-data.ts";
-import { readRecordsVectors } from "../records/vectors.ts";
+import { responses } from "../core/protocol/api-versions-data.ts";
+import { readRecordsVectors } from "../core/records/vectors.ts";
+import { readData } from "../traffic/dissect/data.ts";
 import { runPipeline } from "./pipeline.ts";
 import { kwire, kwireBytes } from "./run.ts";
 
@@ -58,7 +58,7 @@ afterAll(() => {
 
 describe("every example of the help works", () => {
   test.each(COMMANDS)("kwire %s", async (command) => {
-    // The server needs a built site, and doesn't end. test/package runs it. test/client has the commands that need a broker.
+    // The server needs a built site, and doesn't end. test/package runs it. test/live/client has the commands that need a broker.
     const examples = (await examplesOf(command)).filter((example) => !/^kwire serve$|--to \S+:\d/.test(example));
     expect(examples.length).toBeGreaterThan(0);
     for (const example of examples) expect(await runPipeline(example).catch(String), example).not.toMatch(/^Error/);

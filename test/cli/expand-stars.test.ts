@@ -3,8 +3,8 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { matchingPaths } from "../../src/cli/io/expand-stars.ts";
-import { readData } from "../dissect/data.ts";
 import { posixTest } from "../posix.ts";
+import { readData } from "../traffic/dissect/data.ts";
 import { kwire } from "./run.ts";
 
 const start = process.cwd();

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
-import { readRecordsVectors } from "../records/vectors.ts";
+import { readRecordsVectors } from "../core/records/vectors.ts";
 import { kwire } from "./run.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "kwire-input-"));

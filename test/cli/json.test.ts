@@ -2,7 +2,7 @@ import { beforeAll, describe, expect, test } from "vitest";
 import { loadCodecs } from "../../src/core/compression/index.ts";
 import { encodeBatch } from "../../src/core/records/index.ts";
 import { toHex } from "../../src/core/wire/index.ts";
-import { readRecordsVectors } from "../records/vectors.ts";
+import { readRecordsVectors } from "../core/records/vectors.ts";
 import { kwire } from "./run.ts";
 
 const text = (value: string): Uint8Array => new TextEncoder().encode(value);

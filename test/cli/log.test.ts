@@ -7,8 +7,8 @@ import { gunzipSync } from "node:zlib";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { encodeBatch } from "../../src/core/records/index.ts";
 import { crc32c, encodeUtf8 } from "../../src/core/wire/index.ts";
-import { documentedColumns, readParquet } from "../parquet/read-parquet.ts";
 import { posixTest } from "../posix.ts";
+import { documentedColumns, readParquet } from "./parquet/read-parquet.ts";
 import { kwire } from "./run.ts";
 
 /** Files of a broker's log folder. Next to each is what Kafka's own dump tool prints for it. */

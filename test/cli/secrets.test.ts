@@ -6,10 +6,10 @@ import { ListedFile } from "../../site/src/workbench/listing/listed-file.ts";
 import { defaultCatalog } from "../../src/core/catalog/index.ts";
 import { message, requests, responses } from "../../src/core/messages/index.ts";
 import { blankSecrets, openDoc } from "../../src/inspect/edit/index.ts";
-import { readParquet } from "../parquet/read-parquet.ts";
+import { type Chunk, record } from "../live/tap/record.ts";
 import { damaged, randomOf, SEED } from "../random.ts";
-import { type Chunk, record } from "../tap/record.ts";
 import { writePcap } from "../wireshark/pcap.ts";
+import { readParquet } from "./parquet/read-parquet.ts";
 import { kwire } from "./run.ts";
 
 const PASSWORD = "hunter2-Tr0ub4dor.horse";
@@ -139,7 +139,7 @@ test.each(Object.entries(EXCHANGES))(
 
 describe.each([[["--ndjson"]], [["--tree", "2"]]])("%j", (options) => {
   test("a name that has run into a password is hidden", async () => {
-    const text = await printed(readFileSync("test/analysis/data/secret.pcap.gz"), ...options);
+    const text = await printed(readFileSync("test/traffic/analysis/data/secret.pcap.gz"), ...options);
     expect(text).toContain("AlterConfigs");
     expect(text).not.toContain("hunter2");
   });

@@ -11,7 +11,7 @@ import {
   traceRequestHeader,
 } from "../../src/core/protocol/index.ts";
 import { fromHex } from "../../src/core/wire/index.ts";
-import { readVectors } from "../conformance/vectors.ts";
+import { readVectors } from "../core/vectors/vectors.ts";
 import { randomOf, SEED } from "../random.ts";
 import { tilingProblems } from "../trace.ts";
 

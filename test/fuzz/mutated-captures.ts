@@ -22,10 +22,10 @@ interface Sample {
 /** Reads the captures that are mutated. */
 export function samplesOf(kind: keyof typeof FOLDERS): Sample[] {
   return FOLDERS[kind].flatMap((folder) =>
-    readdirSync(`test/${folder}`)
+    readdirSync(`test/traffic/${folder}`)
       .filter((name) => /\.pcap(ng)?(\.gz)?$/.test(name))
       .map((name) => {
-        const [path, keys] = [name, name.replace(/\..*/, ".keylog")].map((file) => `test/${folder}/${file}`);
+        const [path, keys] = [name, name.replace(/\..*/, ".keylog")].map((file) => `test/traffic/${folder}/${file}`);
         const bytes = name.endsWith(".gz") ? gunzipSync(readFileSync(path!)) : readFileSync(path!);
         return { name, parts: partsOf(bytes), keylog: existsSync(keys!) ? readFileSync(keys!, "utf8") : undefined };
       }),

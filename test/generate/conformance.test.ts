@@ -13,7 +13,7 @@ import {
   toHex,
 } from "../../src/core/wire/index.ts";
 import { chooseMessages, generateTs } from "../../src/generate/index.ts";
-import { readVectors, type Vector } from "../conformance/vectors.ts";
+import { readVectors, type Vector } from "../core/vectors/vectors.ts";
 
 const catalog = defaultCatalog();
 const directory = new URL(`../../.cache/generated-${process.pid}/`, import.meta.url);

@@ -7,10 +7,10 @@ import { CLIENT_SETTINGS } from "../../src/traffic/diagnosis/advice/client-setti
 import { COMMANDS, type CommandName, command } from "../../src/traffic/diagnosis/advice/commands.ts";
 import { LIBRARIES } from "../../src/traffic/diagnosis/advice/libraries.ts";
 import { SERVER_SETTINGS, type ServerSettingName } from "../../src/traffic/diagnosis/advice/server-settings.ts";
-import { findingCommands, pageCommands, wordsOf, writtenCommands } from "../diagnosis/printed-commands.ts";
+import { ask } from "../live/tap/sockets.ts";
 import { Cluster, until } from "../live-tap/cluster.ts";
 import { filesBelow, readText } from "../source-file.ts";
-import { ask } from "../tap/sockets.ts";
+import { findingCommands, pageCommands, wordsOf, writtenCommands } from "../traffic/diagnosis/printed-commands.ts";
 import { install, verdictsOf } from "./libraries.ts";
 import { startTools, type Tools } from "./tools.ts";
 import { type Trial, trialsOf } from "./trials.ts";

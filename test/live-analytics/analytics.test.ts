@@ -16,7 +16,7 @@ const [packages, captures, tables] = ["packages", "captures", "tables"].map((nam
 
 beforeAll(() => {
   mkdirSync(captures);
-  const data = `${ROOT}test/dissect/data/`;
+  const data = `${ROOT}test/traffic/dissect/data/`;
   for (const file of readdirSync(data)) if (file.endsWith(".pcap.gz")) copyFileSync(data + file, join(captures, file));
   const install = ["-m", "pip", "install", "--quiet", "--target", packages];
   execFileSync("python3", [...install, "duckdb==2.0.1", "pyarrow==27.0.0", "pyspark==4.3.0"], {

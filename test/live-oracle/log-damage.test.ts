@@ -6,8 +6,8 @@ import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { kwire } from "../cli/run.ts";
-import { damage, ENDINGS, filesOf, LOGS, writeCase } from "../log/damage.ts";
 import { randomOf } from "../random.ts";
+import { damage, ENDINGS, filesOf, LOGS, writeCase } from "../traffic/log/damage.ts";
 
 const ROOT = fileURLToPath(new URL("../../", import.meta.url));
 const CASES_EACH = 300;

@@ -3,7 +3,7 @@ import { defaultCatalog } from "../../src/core/catalog/index.ts";
 import { formatJson } from "../../src/core/codec/index.ts";
 import { fromHex, toHex } from "../../src/core/wire/index.ts";
 import { decodeLine } from "../cli/decode-line.ts";
-import { readVectors } from "../conformance/vectors.ts";
+import { readVectors } from "../core/vectors/vectors.ts";
 import { startDecoder, versionsOf } from "../oracle/client.ts";
 import { randomOf, SEED } from "../random.ts";
 

@@ -8,7 +8,7 @@ import { pipeline } from "node:stream/promises";
 import { afterAll, expect, test } from "vitest";
 import { requests } from "../../src/core/messages/index.ts";
 import { MAX_KEY_LOG_BYTES } from "../../src/traffic/tls/index.ts";
-import { ACK, PCAP_HEAD, TcpScript } from "../capture/tcp-script.ts";
+import { ACK, PCAP_HEAD, TcpScript } from "../traffic/capture/tcp-script.ts";
 
 /** SECURITY.md has this cap. */
 const CAP_MB = 600;

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { inWorker } from "../compression/in-worker.ts";
-import type { Tally } from "../compression/inflate-worker.ts";
+import { inWorker } from "../core/compression/in-worker.ts";
+import type { Tally } from "../core/compression/inflate-worker.ts";
 import { SEED } from "../random.ts";
 
 /** Of each type: a twentieth of `KWIRE_FUZZ_COUNT`. */

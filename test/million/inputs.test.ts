@@ -7,9 +7,9 @@ import { encodeBatch, encodeMessageSet } from "../../src/core/records/index.ts";
 import { fromHex } from "../../src/core/wire/index.ts";
 import { readInput } from "../../src/inspect/input/index.ts";
 import { explain } from "../../src/inspect/recognize/index.ts";
-import { readVectors } from "../conformance/vectors.ts";
+import { readRecordsVectors } from "../core/records/vectors.ts";
+import { readVectors } from "../core/vectors/vectors.ts";
 import { damaged, randomOf, SEED } from "../random.ts";
-import { readRecordsVectors } from "../records/vectors.ts";
 import { tilingProblems } from "../trace.ts";
 
 /** A million takes too long for CI: set `KWIRE_FUZZ_COUNT` for that. */

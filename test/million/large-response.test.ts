@@ -1,7 +1,7 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { expect, test } from "vitest";
-import { startServer } from "../client/brokers.ts";
+import { startServer } from "../live/client/brokers.ts";
 
 /** SECURITY.md has this cap. */
 const CAP_MB = 600;

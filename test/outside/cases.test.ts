@@ -1,6 +1,6 @@
 import { test } from "vitest";
-import { readOutsideCases } from "../recognize/cases.ts";
-import { testCases } from "../recognize/test-cases.ts";
+import { readOutsideCases } from "../inspect/recognize/cases.ts";
+import { testCases } from "../inspect/recognize/test-cases.ts";
 
 const cases = readOutsideCases();
 if (cases) testCases(cases, { all: 432, whole: 383, rules: 52 });

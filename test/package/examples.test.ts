@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { readVectors } from "../conformance/vectors.ts";
+import { readVectors } from "../core/vectors/vectors.ts";
 import { outputOf, packPackage, ROOT } from "./packed.ts";
 
 const FOLDER = join(ROOT, "examples");
@@ -116,8 +116,8 @@ async function replyOf(port: number, bytes: Uint8Array): Promise<string> {
 
 test("the bytes in them were written by Kafka", () => {
   const frames = readFileSync(new URL("data/kafka-frames.jsonl", import.meta.url), "utf8");
-  const records = gunzipSync(readFileSync(join(ROOT, "test/records/data/records.jsonl.gz"))).toString();
-  const written = readFileSync(join(ROOT, "test/messages/data/written.txt"), "utf8");
+  const records = gunzipSync(readFileSync(join(ROOT, "test/core/records/data/records.jsonl.gz"))).toString();
+  const written = readFileSync(join(ROOT, "test/core/messages/data/written.txt"), "utf8");
   const known = [frames, records, written, ...Array.from(readVectors(), ({ frame, body }) => frame ?? body)].join("\n");
   const without: string[] = [];
   const strange = programs.flatMap((program) => {

@@ -7,8 +7,8 @@ import { pathToFileURL } from "node:url";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { launchBrowser } from "../browser/open-site.ts";
-import { readData } from "../dissect/data.ts";
 import { posixTest } from "../posix.ts";
+import { readData } from "../traffic/dissect/data.ts";
 import { commitAll, outputOf, ROOT } from "./packed.ts";
 import { startServing } from "./serving.ts";
 

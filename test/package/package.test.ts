@@ -7,7 +7,7 @@ import { rolldown } from "rolldown";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { defaultCatalog } from "../../src/core/catalog/index.ts";
 import { generateWireshark } from "../../src/generate/index.ts";
-import { readVectors, type Vector } from "../conformance/vectors.ts";
+import { readVectors, type Vector } from "../core/vectors/vectors.ts";
 import { bytesBelow, outputOf, packPackage, ROOT } from "./packed.ts";
 import { startServing } from "./serving.ts";
 

@@ -2,8 +2,8 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { createInterface } from "node:readline";
-import { startExample } from "../client/brokers.ts";
-import { dial, freePort } from "../tap/sockets.ts";
+import { startExample } from "../live/client/brokers.ts";
+import { dial, freePort } from "../live/tap/sockets.ts";
 import { type Run, resultOf } from "./result.ts";
 
 const TOKEN = "release-test";

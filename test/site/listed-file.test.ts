@@ -3,8 +3,8 @@ import { expect, test } from "vitest";
 import { findEntries } from "../../site/src/workbench/listing/find-entries.ts";
 import { type Limits, ListedFile } from "../../site/src/workbench/listing/listed-file.ts";
 import { fromHex } from "../../src/core/wire/index.ts";
-import { readData } from "../dissect/data.ts";
 import { randomOf, SEED } from "../random.ts";
+import { readData } from "../traffic/dissect/data.ts";
 
 const CAPTURE = readData("java-txn.pcap");
 const SEGMENT = readFileSync(new URL("../cli/logdir/java-txn-0/00000000000000000002.log", import.meta.url));

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, test } from "vitest";
 import type { JsonObject } from "../../src/core/codec/index.ts";
-import { linesBy, readData } from "../dissect/data.ts";
+import { linesBy, readData } from "../traffic/dissect/data.ts";
 import { compareBody } from "./compare-body.ts";
 import { joinCaptures, packetsOf } from "./pcap.ts";
 import { type Item, readPdml } from "./pdml.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { defaultCatalog } from "../../src/core/catalog/index.ts";
 import type { JsonObject } from "../../src/core/codec/index.ts";
-import { catalogOf, readVectors, type Vector } from "../conformance/vectors.ts";
+import { catalogOf, readVectors, type Vector } from "../core/vectors/vectors.ts";
 import { compareBody } from "./compare-body.ts";
 import { type Sent, writePcap } from "./pcap.ts";
 import { type Item, readPdml } from "./pdml.ts";

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { readStreams } from "../conversation/streams.ts";
-import { type Chunk, record } from "../tap/record.ts";
+import { readStreams } from "../core/conversation/streams.ts";
+import { type Chunk, record } from "../live/tap/record.ts";
 import { type Sent, writePcap } from "./pcap.ts";
 import { recordTls } from "./record-tls.ts";
 import { runTshark, TSHARKS } from "./tshark.ts";
@@ -89,7 +89,7 @@ test.for(TSHARKS)("messages are found inside TLS if there is a key log, by the %
 });
 
 test.for(TSHARKS)("a capture may start with a response that looks like a request, in the %s tshark", async (tshark) => {
-  const capture = readFileSync(new URL("../capture/data/midstream.pcap.gz", import.meta.url));
+  const capture = readFileSync(new URL("../traffic/capture/data/midstream.pcap.gz", import.meta.url));
   const list = await runTshark(tshark, capture, ["-c", "3"]);
   expect(list.match(/Produce v\d+ \w+/g)).toEqual(["Produce v7 request", "Produce v7 response"]);
 });

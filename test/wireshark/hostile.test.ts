@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { readVectors } from "../conformance/vectors.ts";
+import { readRecordsVectors } from "../core/records/vectors.ts";
+import { readVectors } from "../core/vectors/vectors.ts";
 import { damaged, randomOf, SEED } from "../random.ts";
-import { readRecordsVectors } from "../records/vectors.ts";
 import { type Sent, writePcap } from "./pcap.ts";
 import { produceRequest } from "./produce-request.ts";
 import { runTshark, TSHARKS } from "./tshark.ts";

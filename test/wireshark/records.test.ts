@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { readRecordsVectors } from "../records/vectors.ts";
+import { readRecordsVectors } from "../core/records/vectors.ts";
 import { writePcap } from "./pcap.ts";
 import { type Item, readPdml } from "./pdml.ts";
 import { produceRequest } from "./produce-request.ts";

@@ -12,7 +12,7 @@ export interface Incident {
   /** What programs log, and then what else you notice. */
   logs: readonly (readonly [program: string, line: string])[];
   symptom: string;
-  /** A recording of a real broker in `test/diagnosis/data/`, without its extension. */
+  /** A recording of a real broker in `test/traffic/diagnosis/data/`, without its extension. */
   capture: string;
   proofs: readonly Proof[];
   fixes: readonly Fix[];

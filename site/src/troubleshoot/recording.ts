@@ -18,7 +18,7 @@ interface Recording {
 
 /** Returns the capture of an incident, as gzip. */
 export function captureOf({ capture }: Incident): Uint8Array<ArrayBuffer> {
-  return readFileSync(join(ROOT, `test/diagnosis/data/${capture}.pcap.gz`));
+  return readFileSync(join(ROOT, `test/traffic/diagnosis/data/${capture}.pcap.gz`));
 }
 
 /**

@@ -5,8 +5,8 @@ import { promisify } from "node:util";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { KwireError } from "../../../src/core/error/index.ts";
 import { targetOf } from "../../../src/live/client/index.ts";
-import { temporaryFiles } from "../../client/temporary-files.ts";
-import { JAVA_CASES, JAVA_LINES, KCAT_CASES, startTlsServer } from "../../client/trust-cases.ts";
+import { temporaryFiles } from "../../live/client/temporary-files.ts";
+import { JAVA_CASES, JAVA_LINES, KCAT_CASES, startTlsServer } from "../../live/client/trust-cases.ts";
 import { javaFiles, kcatFiles } from "./seeded-files.ts";
 
 const SEED = Number(process.env.KWIRE_SEED ?? 1);

@@ -1,0 +1,17 @@
+import { gunzipSync } from "node:zlib";
+import { parquetReadObjects } from "hyparquet";
+import { readText } from "../../source-file.ts";
+
+/** Reads the rows of a Parquet file with a library that isn't ours. */
+export function readParquet(file: Uint8Array): Promise<Record<string, unknown>[]> {
+  const { buffer } = Uint8Array.from(file);
+  return parquetReadObjects({ file: buffer, compressors: { GZIP: (input) => Uint8Array.from(gunzipSync(input)) } });
+}
+
+/** The columns that a section of docs/tables.md lists. */
+export function documentedColumns(title: string): string[] {
+  const section = readText("docs/tables.md")
+    .split("\n## ")
+    .find((text) => text.startsWith(title))!;
+  return Array.from(section.matchAll(/^\| `(\w+)`/gm), ([, name]) => name!);
+}

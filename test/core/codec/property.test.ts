@@ -1,0 +1,21 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { decode, encode } from "../../../src/core/codec/index.ts";
+import { faultsIn } from "../../../src/core/trace/index.ts";
+import { tilingProblems } from "../../trace.ts";
+import { messages } from "./arbitrary.ts";
+
+test("decode gives back what encode wrote, and the trace tiles it", { timeout: 60_000 }, () => {
+  fc.assert(
+    fc.property(messages, ({ layout, value }) => {
+      const bytes = encode(layout, value as never);
+      const decoded = decode(layout, bytes);
+      expect(decoded.error).toBeUndefined();
+      expect(decoded.end).toBe(bytes.length);
+      expect(decoded.value).toEqual(value);
+      expect(faultsIn(decoded.root)).toEqual([]);
+      expect(tilingProblems(decoded.root)).toEqual([]);
+    }),
+    { numRuns: 1_000 },
+  );
+});

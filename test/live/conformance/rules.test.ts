@@ -1,0 +1,95 @@
+// What `kwire conformance` says about its checks, and which ones a first broker gets.
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { type RequestFrame, responses } from "../../../src/core/messages/index.ts";
+import { encodeBatch } from "../../../src/core/records/index.ts";
+import recorded from "../../../src/live/conformance/recorded.json" with { type: "json" };
+import { kwire } from "../../cli/run.ts";
+import { startExample, startScripted } from "../client/brokers.ts";
+
+interface Listed {
+  id: string;
+  page: string;
+}
+
+const listed = async (): Promise<Listed[]> => JSON.parse((await kwire(["conformance", "--list", "--json"])).stdout);
+
+test("--list has every check that was recorded, once", async () => {
+  const ids = (await listed()).map(({ id }) => id);
+  expect(recorded.map(({ id }) => id).filter((id) => !ids.includes(id))).toEqual([]);
+  expect(new Set(ids).size).toBe(ids.length);
+  expect((await kwire(["conformance", "--list", "--only", "manners/null*"])).stdout).toBe(
+    "manners/null-client-id  Kafka accepts a client ID that is null.\n",
+  );
+});
+
+test("each rule links to a chapter of a guide", async () => {
+  for (const page of new Set((await listed()).map((check) => check.page))) {
+    const [, slug, chapter] = /^guides\/([\w-]+)\/(?:#(.+))?$/.exec(page)!;
+    const guide = readFileSync(new URL(`../../../site/src/guides/texts/${slug}.ts`, import.meta.url), "utf8");
+    expect(guide, page).toContain(`chapter("${chapter ?? ""}`);
+  }
+});
+
+test("a response to acks=0 is named as that, by the check and by its commands", async () => {
+  using broker = await startExample("mock-broker", (source) => source.replaceAll("acks !== 0", "true"));
+  const args = ["conformance", broker.to, "--write", "--only", "manners/acks-0-has-no-response"];
+  const { stdout } = await kwire(args);
+  expect(stdout).toMatch(
+    /FAIL \S+\n {2}Sent Produce v9 with acks=0, then ApiVersions v0\. Kafka doesn't respond to Produce/,
+  );
+  expect(stdout).toMatch(/expected \d+, got \d+, the ID of request 1 \(Produce v9\)/);
+  expect(stdout).toContain(`\n  kwire ${args.join(" ")}\n`);
+  expect(stdout).not.toContain("yours");
+  const { command } = JSON.parse((await kwire([...args, "--json"])).stdout).checks[0];
+  const again = await kwire(command.split(" ").slice(1));
+  expect(again.stderr).toMatch(/the broker responded to Produce v9 with acks=0, which must not get a response\n$/);
+});
+
+/** A broker with only ApiVersions v0 to v4 and Fetch v16, which gives each partition this result. */
+function startFirstBroker(partition: { errorCode: number; records?: Uint8Array }) {
+  const apiKeys = [
+    { apiKey: 18, maxVersion: 4 },
+    { apiKey: 1, minVersion: 16, maxVersion: 16 },
+  ];
+  return startScripted((request: RequestFrame) => {
+    if (request.is("Fetch", 16)) {
+      const topics = request.decode().topics.map(({ topicId }) => ({ topicId, partitions: [partition] }));
+      return responses.Fetch(16).encodeFrame(request, { responses: topics });
+    }
+    if (request.api !== "ApiVersions") return undefined;
+    if (request.apiVersion > 4) return responses.ApiVersions(0).encodeFrame(request, { errorCode: 35, apiKeys });
+    return responses.ApiVersions(request.apiVersion as 0).encodeFrame(request, { apiKeys });
+  });
+}
+
+async function checksOf(to: string, only: string): Promise<Record<string, string>[]> {
+  return JSON.parse((await kwire(["conformance", to, "--write", "--json", "--only", only])).stdout).checks;
+}
+
+test("a broker without Metadata or topics gets the checks that don't need them", async () => {
+  using broker = await startFirstBroker({ errorCode: 100 });
+  const checks = await checksOf(broker.to, "manners,behaviour");
+  const idsWith = (result: string) => checks.filter((check) => check.result === result).map(({ id }) => id);
+  expect(idsWith("fail")).toEqual([]);
+  expect(idsWith("absent").filter((id) => id!.startsWith("manners/"))).toEqual([
+    "manners/acks-0-has-no-response",
+    "manners/acks-0-error-closes",
+  ]);
+  expect(idsWith("pass")).toHaveLength(15);
+  expect(idsWith("pass").at(-1)).toBe("behaviour/record-errors/fetch-unknown-topic-id");
+});
+
+test("a missing error code comes before a fault in the records", async () => {
+  const records = encodeBatch({ records: [{ key: null, value: Uint8Array.of(1) }] });
+  records[records.length - 2]! ^= 1;
+  using broker = await startFirstBroker({ errorCode: 0, records });
+  expect(await checksOf(broker.to, "*/fetch-unknown-topic-id")).toMatchObject([
+    {
+      sent: "Fetch v16",
+      rule: "Kafka returns an error for each partition of an unknown topic ID.",
+      field: "responses[0].partitions[0].errorCode",
+      reason: "expected UNKNOWN_TOPIC_ID (100), got NONE (0)",
+    },
+  ]);
+});

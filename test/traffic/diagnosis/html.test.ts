@@ -1,0 +1,52 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { gunzipSync } from "node:zlib";
+import { afterAll, expect, test } from "vitest";
+import { kwire } from "../../cli/run.ts";
+
+const folder = mkdtempSync(join(tmpdir(), "kwire-html-"));
+afterAll(() => rmSync(folder, { recursive: true }));
+const read = (name: string) => gunzipSync(readFileSync(`test/traffic/diagnosis/data/${name}.pcap.gz`));
+
+async function pageOf(capture: Uint8Array, ...options: string[]): Promise<string> {
+  const path = join(folder, "report.html");
+  expect((await kwire(["diagnose", "-", "--html", path, ...options], capture)).stderr).toBe(`${path} written.\n`);
+  return readFileSync(path, "utf8");
+}
+
+test("the page has each finding with its picture and its link, and loads nothing", async () => {
+  const html = await pageOf(read("duplicates-java"));
+  expect(html.match(/(?<=<h2>)[^<]*/g)).toEqual([
+    "support wrote 10 records to refunds more than once",
+    "Broker 127.0.0.1:21480 stopped responding for 5.3 s",
+    "Not checked",
+  ]);
+  expect(html).toContain("<title>offset 88, exchange 101</title>");
+  expect(html).toContain('/troubleshoot/broker-stalled/"');
+  expect(html).not.toMatch(/<script|<link|src=|url\(|NaN|undefined/);
+});
+
+test("names from the wire stay text", async () => {
+  const capture = read("rebalance-storm-java").toString("latin1").replaceAll("dispatch-2", '"><img \u001b&x');
+  const html = await pageOf(Buffer.from(capture, "latin1"));
+  expect(html).toContain("&#34;&#62;&#60;img \\u001b&#38;x");
+  expect([html.includes("<img"), html.includes("\u001b")]).toEqual([false, false]);
+});
+
+test.each([
+  ["not-authorized-kafkajs", "bob-secret"],
+  ["stuck-consumer-java", "xxxxxxxx"],
+  ["duplicates-java", "xxxxxxxx"],
+])("the page of %s lacks %s, which the capture has", async (name, secret) => {
+  expect(read(name).includes(secret)).toBe(true);
+  expect(await pageOf(read(name))).not.toContain(secret);
+});
+
+test("--html doesn't replace a capture", async () => {
+  const path = join(folder, "a.pcap");
+  writeFileSync(path, read("tls-mismatch-kcat"));
+  const { code, stderr } = await kwire(["diagnose", "--html", path, path]);
+  expect([code, stderr]).toEqual([2, expect.stringContaining("ends in .html")]);
+  expect(readFileSync(path).equals(read("tls-mismatch-kcat"))).toBe(true);
+});
