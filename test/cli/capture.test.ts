@@ -184,7 +184,7 @@ describe("errors", () => {
     [
       ["capture", capture("java-txn"), "--slow", "x"],
       2,
-      "error: option '--slow <ms>' argument 'x' is invalid. expected a number",
+      "error: option '--slow <ms>' argument 'x' is invalid. expected a number of milliseconds, or a time such as 2s",
     ],
   ])("%j", async (args, exitCode, message) => {
     const { stderr, code } = await kwire(args);

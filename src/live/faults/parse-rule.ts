@@ -1,12 +1,20 @@
 import { type Api, closestNames, defaultCatalog } from "../../core/catalog/index.ts";
 import { didYouMean, KwireError } from "../../core/error/index.ts";
 import { type StructLayout, structOf } from "../../core/layout/index.ts";
-import { type Filter, matcherOf, parseFilter } from "../../traffic/analysis/index.ts";
+import {
+  FILTERS,
+  type Filter,
+  parseDuration,
+  parseFilter,
+  type RequestRow,
+  requestMatcherOf,
+} from "../../traffic/analysis/index.ts";
 
 const KINDS = ["error", "delay", "throttle", "disconnect", "silence", "truncate", "wrong-crc"] as const;
 const FLAGS = ["disconnect", "silence", "truncate", "wrong-crc", "before", "after"];
 const SETTINGS = ["error", "delay", "throttle", "partition", "level", "skip", "times", "every"];
-const WORDS = [...FLAGS, ...SETTINGS, "api", "topic", "group", "client-id", "address", "since", "until"];
+const SELECTORS = FILTERS.filter(({ reads, form }) => reads === "request" && form !== "switch").map(({ word }) => word);
+const WORDS = FLAGS.concat(SETTINGS, SELECTORS);
 /** The limit of an int32, and of a timer. */
 const MAX_NUMBER = 2 ** 31 - 1;
 
@@ -16,7 +24,7 @@ export interface Rule {
   /** Undefined means all APIs. */
   apis: readonly Api[] | undefined;
   filter: Filter;
-  matches: ReturnType<typeof matcherOf>;
+  matches: (row: RequestRow) => boolean;
   partitions: readonly number[] | undefined;
   kind: (typeof KINDS)[number];
   /** The error code, or milliseconds. */
@@ -63,7 +71,7 @@ function readRule(text: string): Rule {
     text,
     apis,
     filter,
-    matches: matcherOf(filter),
+    matches: requestMatcherOf(filter),
     partitions: partitions.length > 0 ? partitions : undefined,
     kind,
     amount: FLAGS.includes(kind) ? 0 : (kind === "error" ? errorCodeOf : durationOf)(given.get(kind)!),
@@ -95,7 +103,6 @@ function readSettings(words: readonly string[]): { given: Map<string, string>; p
 /** Refuses a rule that can't do what it says. */
 function checked(rule: Rule): Rule {
   const { kind, apis, filter, when } = rule;
-  if (filter.slow !== undefined) refuse("slow= needs a response, but rules select requests");
   const topic = filter.topic?.find((name) => !/^[\w.-]+$/.test(name));
   if (topic !== undefined) refuse(`expected a topic name, got "${topic}". Repeat topic= for several`);
   for (const { name, request } of (rule.partitions && apis) ?? []) {
@@ -123,8 +130,7 @@ function integerOf(name: string, text: string, lowest: number): number {
 }
 
 function durationOf(text: string): number {
-  const [, number, unit] = /^(\d+(?:\.\d+)?)(ms|s)?$/.exec(text) ?? [];
-  const ms = Math.round(Number(number) * (unit === "s" ? 1000 : 1));
+  const ms = Math.round(parseDuration(text) ?? Number.NaN);
   return ms <= MAX_NUMBER ? ms : refuse(`expected a time such as 500ms or 2s, got "${text}"`);
 }
 

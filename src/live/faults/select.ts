@@ -1,11 +1,12 @@
 import { defaultCatalog } from "../../core/catalog/index.ts";
-import { type ExchangeRow, visitEntries } from "../../traffic/dissect/index.ts";
+import type { RequestRow } from "../../traffic/analysis/index.ts";
+import { visitEntries } from "../../traffic/dissect/index.ts";
 import type { Target } from "./fault-plan.ts";
 import type { ArmedRule } from "./rule-book.ts";
 import { chooserOf, coordinatedGroups, splitEntries } from "./split-entries.ts";
 
 /** Who sent a request, where and when. */
-export type Origin = Pick<ExchangeRow, "client" | "broker" | "clientId" | "time">;
+export type Origin = Pick<RequestRow, "client" | "broker" | "clientId" | "time">;
 
 /** Returns the rules that match a request, and whether it has a topic ID without a known name. */
 export function select(
@@ -30,8 +31,7 @@ export function select(
     },
   });
   const { client, broker, clientId, time } = origin;
-  // Rules can't have the filters that read the rest of a row.
-  const row: Partial<ExchangeRow> = {
+  const row: RequestRow = {
     client,
     broker,
     clientId,
@@ -39,11 +39,12 @@ export function select(
     apiKey: api.apiKey,
     apiName: api.name,
     topics,
+    sessionTopics: undefined,
     groups,
   };
   const matching = rules.filter(
     ({ parsed }) =>
-      parsed.matches(row as ExchangeRow) &&
+      parsed.matches(row) &&
       // One entry must match as a whole. In a request for several groups, the topic could belong to another group.
       (!(parsed.partitions || (groups.length > 1 && parsed.filter.topic)) ||
         splitEntries(struct, body, chooserOf(parsed), names).chosen),

@@ -2,12 +2,15 @@
 
 export { BoundedMap } from "./bounded-map.ts";
 export { type Blindspot, Coverage } from "./coverage.ts";
-export { type Filter, matcherOf, parseFilter, timeMatcher } from "./filter.ts";
+export { FILTERS, matcherOf, parseFilter, requestMatcherOf } from "./filter.ts";
+export type { CommandFilter, Filter, RequestRow } from "./filter-kinds.ts";
 export { formatMicroseconds, formatMs, formatSecond, formatTime } from "./format-time.ts";
 export { Latencies, type Percentiles } from "./latencies.ts";
+export { timeMatcher } from "./matchers.ts";
+export { parseDuration } from "./parse-duration.ts";
 export { type Capture, type CapturedExchange, type CaptureOptions, inFile, readCapture } from "./read-capture.ts";
 export { apiTitle, delayText, problemsOf, shownTopics, someOf, warningsOf } from "./row-text.ts";
 export { openSource, type Source } from "./source.ts";
 export { type Figures, Summarizer, type Summary } from "./summary.ts";
 export { type CheckedClient, UpgradeCheck, type UpgradeReport } from "./upgrade-check.ts";
-export { hasAnyError, hasFailed } from "./verdict.ts";
+export { hasFailed } from "./verdict.ts";

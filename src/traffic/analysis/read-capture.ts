@@ -12,7 +12,8 @@ import {
   type TopicPartition,
 } from "../dissect/index.ts";
 import { type Blindspot, Coverage } from "./coverage.ts";
-import { type Filter, matcherOf } from "./filter.ts";
+import { matcherOf } from "./filter.ts";
+import type { Filter } from "./filter-kinds.ts";
 import { warningsOf } from "./row-text.ts";
 import { openSource, type Source } from "./source.ts";
 
@@ -53,7 +54,7 @@ export interface Capture extends AsyncIterable<CapturedExchange> {
  */
 export function readCapture(sources: Source | readonly Source[], options: CaptureOptions = {}): Capture {
   const { filter = {}, catalog = defaultCatalog() } = options;
-  const isWanted = matcherOf({ ...filter, api: filter.api?.map((name) => catalog.api(name).name) });
+  const isWanted = matcherOf(filter, catalog);
   const capture = {
     notRead: [] as Blindspot[],
     async *[Symbol.asyncIterator](): AsyncGenerator<CapturedExchange> {

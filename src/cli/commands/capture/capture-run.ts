@@ -1,8 +1,8 @@
 import type { Catalog } from "../../../core/catalog/index.ts";
 import { loadCodecs } from "../../../core/compression/index.ts";
 import { counted } from "../../../core/error/index.ts";
-import { Coverage, type Filter, hasAnyError, inFile, matcherOf } from "../../../traffic/analysis/index.ts";
-import { CaptureFiles, type ExchangeRow } from "../../../traffic/dissect/index.ts";
+import { type CommandFilter, Coverage, inFile, matcherOf } from "../../../traffic/analysis/index.ts";
+import { CaptureFiles } from "../../../traffic/dissect/index.ts";
 import { BAD_INPUT, report } from "../../io/report.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { type CatalogOptions, openCatalog } from "../arguments.ts";
@@ -13,7 +13,7 @@ import { TableOutput } from "./capture-table.ts";
 import { readKeyLog } from "./key-log-option.ts";
 
 /** The options of `kwire capture`. */
-export interface CaptureCommandOptions extends Filter, CatalogOptions {
+export interface CaptureCommandOptions extends CommandFilter, CatalogOptions {
   summary?: boolean;
   tree?: number;
   ndjson?: boolean;
@@ -21,7 +21,6 @@ export interface CaptureCommandOptions extends Filter, CatalogOptions {
   records?: boolean;
   showSecrets?: boolean;
   hideDetails?: boolean;
-  anyError?: boolean;
   parquet?: string;
   upgradeTo?: string;
   keylog?: string;
@@ -37,11 +36,7 @@ export async function runCapture(
   const catalog = await openCatalog(terminal, options);
   if (options.records || options.parquet !== undefined) await loadCodecs();
   // The number of an exchange doesn't depend on the filters.
-  const matches = matcherOf(
-    options.tree === undefined ? { ...options, api: options.api?.map((name) => catalog.api(name).name) } : {},
-  );
-  const needsError = options.anyError && options.tree === undefined;
-  const isWanted = (row: ExchangeRow): boolean => matches(row) && (!needsError || hasAnyError(row));
+  const isWanted = matcherOf(options.tree === undefined ? options : {}, catalog);
   const keylog = readKeyLog(options.keylog);
   const coverage = new Coverage();
   const output = await openOutput(terminal, catalog, paths[0]!, options, (row, reason) =>

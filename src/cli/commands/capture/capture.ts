@@ -1,8 +1,8 @@
-import { type Command, Option } from "commander";
+import { type Command, InvalidArgumentError, Option } from "commander";
 import type { Terminal } from "../../io/terminal.ts";
 import { SCHEMAS_OPTION, usage } from "../arguments.ts";
 import { type CaptureCommandOptions, runCapture } from "./capture-run.ts";
-import { addFilterOptions, parseNumber } from "./filter-options.ts";
+import { addFilterOptions } from "./filter-options.ts";
 import { KEY_LOG_OPTION } from "./key-log-option.ts";
 
 const EXAMPLES = `
@@ -35,7 +35,6 @@ export function addCapture(program: Command, terminal: Terminal): void {
     .description("Show the Kafka traffic in packet captures.")
     .argument("<file...>", "captures of tcpdump, dumpcap or Wireshark");
   addFilterOptions(command)
-    .option("--any-error", "only exchanges with an error code or without a response, also if that is normal")
     .addOption(
       new Option("--summary", "print totals by API, broker, host, error, group and client").conflicts(
         others("summary"),
@@ -77,6 +76,12 @@ export function addCapture(program: Command, terminal: Terminal): void {
       checkOptions(options);
       return runCapture(terminal, files, options);
     });
+}
+
+function parseNumber(text: string): number {
+  const number = Number(text);
+  if (text.trim() === "" || !(number >= 0)) throw new InvalidArgumentError("expected a number");
+  return number;
 }
 
 /** Options that choose the output. They exclude each other. */

@@ -1,4 +1,5 @@
 import { type Command, InvalidArgumentError } from "commander";
+import { parseDuration } from "../../../traffic/analysis/index.ts";
 import type { TlsFlags } from "../tls-flags.ts";
 
 /** The flags that say how to reach a broker. */
@@ -49,7 +50,7 @@ export function givenBrokerFlags(command: Command): string[] {
 }
 
 function parseSeconds(text: string): number {
-  const seconds = Number(text.replace(/s$/, ""));
+  const seconds = (parseDuration(text, "s") ?? 0) / 1000;
   if (seconds >= 0.001 && seconds <= 86_400) return seconds;
-  throw new InvalidArgumentError("expected seconds, such as 30 or 0.5");
+  throw new InvalidArgumentError("expected seconds, such as 30 or 0.5, or a time such as 500ms");
 }

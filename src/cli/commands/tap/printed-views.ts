@@ -20,7 +20,7 @@ export function printedViews(
   if (flags.quiet)
     return { rows: undefined, findings: flags.ui === undefined ? undefined : new FindingView(names, () => {}) };
   const catalog = defaultCatalog();
-  const isWanted = matcherOf({ ...flags, api: flags.api?.map((name) => catalog.api(name).name) });
+  const isWanted = matcherOf(flags, catalog);
   // Only records can't be written, and the tap prints none.
   const output = flags.ndjson ? new NdjsonOutput(terminal, catalog, flags, () => {}) : new TableOutput(terminal);
   const rows = new RowView(terminal, stdout, output, isWanted);
