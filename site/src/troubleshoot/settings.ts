@@ -2,13 +2,13 @@ import {
   assignment,
   CLIENT_SETTINGS,
   type ClientSettingName,
+  type CommandTarget,
   LIBRARIES,
   limitsOf,
   type Requirement,
   SERVER_SETTINGS,
   type ServerSettingName,
   type Setting,
-  type Target,
 } from "kafka-wire/internal/diagnosis";
 import type { Fix } from "./incident.ts";
 
@@ -45,7 +45,7 @@ function remarkOn(setting: Setting & Requirement): string {
 }
 
 /** Returns a setting of the cluster with a value that works, for a command. */
-export function example(setting: ServerSettingName): Target {
+export function example(setting: ServerSettingName): CommandTarget {
   return { setting, value: SERVER_SETTINGS[setting].value };
 }
 

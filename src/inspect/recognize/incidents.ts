@@ -10,7 +10,7 @@ interface Symptom {
 }
 
 /** The errors and log lines that point to an incident of `kwire diagnose`, by its ID. */
-const SYMPTOMS: Readonly<Record<string, Symptom>> = {
+export const SYMPTOMS: Readonly<Record<string, Symptom>> = {
   "tls-mismatch": {
     title: /^TLS (?:ClientHello|alert)/,
     line: /unrecognized SSL message|wrong version number|\b(?:36929561\d|352518912)\b|Disconnected while requesting ApiVersion/,

@@ -2,8 +2,8 @@ import { defaultCatalog } from "../../core/catalog/index.ts";
 import type { KwireError } from "../../core/error/index.ts";
 import { type CaptureOptions, Coverage, inFile, openSource, type Source } from "../analysis/index.ts";
 import { type CaptureFile, CaptureFiles, TopicNames } from "../dissect/index.ts";
-import { Model } from "./model/model.ts";
-import { type Diagnosis, type Report, reportOf, toDiagnosis } from "./report.ts";
+import { TrafficModel } from "./model/model.ts";
+import { type Diagnosis, type DiagnosisReport, reportOf, toDiagnosis } from "./report.ts";
 
 /**
  * Says what is wrong in the Kafka traffic of captures, who causes it, and how to fix it. A damaged file is read as far as
@@ -21,9 +21,9 @@ export async function diagnose(
 export async function diagnoseFiles(
   files: readonly CaptureFile[],
   { catalog = defaultCatalog(), ...options }: Omit<CaptureOptions, "filter">,
-): Promise<Report & { isDamaged: boolean }> {
+): Promise<DiagnosisReport & { isDamaged: boolean }> {
   const [names, coverage] = [new TopicNames(), new Coverage()];
-  const model = new Model(catalog, names);
+  const model = new TrafficModel(catalog, names);
   const errors: KwireError[] = [];
   const traffic = new CaptureFiles(files, {
     ...options,

@@ -1,4 +1,4 @@
-import type { Model } from "./model/model.ts";
+import type { TrafficModel } from "./model/model.ts";
 import type { Picture } from "./picture.ts";
 
 /** Something that is wrong, or worth knowing. */
@@ -44,14 +44,14 @@ export interface Description extends Pick<ShownFinding, "summary" | "fix" | "evi
 }
 
 /** Looks for one kind of incident. */
-export interface Check<Facts = unknown> {
+export interface IncidentCheck<Facts = unknown> {
   id: string;
   /** Incidents that can lead to this one. If both affect the same client or group, this one is listed under its cause. */
-  causes?: readonly string[];
+  causes?: readonly IncidentCheck[];
   /** The errors that this check accounts for. */
   explains?: RegExp;
-  find(model: Model): Iterable<Facts>;
-  describe(facts: Facts, model: Model): Description;
+  find(model: TrafficModel): Iterable<Facts>;
+  describe(facts: Facts, model: TrafficModel): Description;
 }
 
 /** Groups items by a key. `Map.groupBy` needs Node 21. */

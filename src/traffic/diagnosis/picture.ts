@@ -1,5 +1,5 @@
-import type { Reader } from "./model/consumers.ts";
-import type { Failure } from "./model/failures.ts";
+import type { PartitionReader } from "./model/consumers.ts";
+import type { ClientFailure } from "./model/failures.ts";
 import type { Occurrences } from "./model/occurrences.ts";
 import type { Partition } from "./model/partitions.ts";
 import type { Point } from "./model/series.ts";
@@ -9,7 +9,7 @@ export interface Picture {
   title: string;
   /** What the values are. A generation of -1 means that the member is out of its group. */
   unit: "offset" | "ms" | "count" | "generation";
-  lines: Line[];
+  lines: PictureLine[];
   /** The entry of the messages that the values come from. */
   partition?: Pick<Partition, "topic" | "topicId" | "index">;
   /** The error that the points count. */
@@ -17,7 +17,7 @@ export interface Picture {
 }
 
 /** One value over time. */
-export interface Line {
+export interface PictureLine {
   label: string;
   points: Point[];
   /** The keys of the fields that can have the value in a point's exchange, the likeliest first. */
@@ -32,7 +32,7 @@ export function countPicture(title: string, label: string, { series }: Occurrenc
 }
 
 /** How many errors each client has had so far. */
-export function failurePicture(failures: readonly Failure[]): Picture {
+export function failurePicture(failures: readonly ClientFailure[]): Picture {
   const lines = failures.slice(0, MAX_LINES).map(({ client, api, partition, responses }) => ({
     label: `${client.name}: ${api}${partition === undefined ? "" : `, partition ${partition}`}`,
     points: responses.series.points,
@@ -42,7 +42,7 @@ export function failurePicture(failures: readonly Failure[]): Picture {
 }
 
 /** The end of a partition, and where a consumer is in it. */
-export function offsetPicture({ partition, fetched, committed }: Reader): Picture {
+export function offsetPicture({ partition, fetched, committed }: PartitionReader): Picture {
   const lines = [
     { label: "End", points: partition.end.points, fields: ["highWatermark", "baseOffset"] },
     { label: "Last stable", points: partition.stable?.points ?? [], fields: ["lastStableOffset"] },
@@ -53,7 +53,7 @@ export function offsetPicture({ partition, fetched, committed }: Reader): Pictur
 }
 
 /** Offsets in a partition. Lines without points are left out. */
-export function partitionPicture({ name, topic, topicId, index }: Partition, lines: readonly Line[]): Picture {
+export function partitionPicture({ name, topic, topicId, index }: Partition, lines: readonly PictureLine[]): Picture {
   return {
     title: `Offsets of ${name}`,
     unit: "offset",

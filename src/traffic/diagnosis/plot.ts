@@ -1,4 +1,4 @@
-import type { Line, Picture } from "./picture.ts";
+import type { Picture, PictureLine } from "./picture.ts";
 import { amount } from "./words.ts";
 
 /** A picture with its scales and colours, ready to be drawn. */
@@ -13,7 +13,7 @@ export interface Plot {
   hasSteps: boolean;
   /** Whether each line has a lane of its own, which its tick names. */
   hasLanes: boolean;
-  lines: (Pick<Line, "label" | "fields"> & {
+  lines: (Pick<PictureLine, "label" | "fields"> & {
     colour: string;
     dash: number[];
     dots: Dot[];

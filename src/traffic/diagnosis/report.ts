@@ -1,8 +1,8 @@
 import { counted } from "../../core/error/index.ts";
 import type { Blindspot } from "../analysis/index.ts";
 import { CHECKS } from "./checks/all.ts";
-import type { Check, Description, Finding, ShownFinding } from "./finding.ts";
-import type { Model } from "./model/model.ts";
+import type { Description, Finding, IncidentCheck, ShownFinding } from "./finding.ts";
+import type { TrafficModel } from "./model/model.ts";
 import { amount, duration, listed } from "./words.ts";
 
 /** The problems in some traffic. */
@@ -14,7 +14,7 @@ export interface Diagnosis {
 }
 
 /** A diagnosis with what people see of it. */
-export interface Report extends Diagnosis {
+export interface DiagnosisReport extends Diagnosis {
   /** `1 problem in 42 s of traffic from 4 clients`. */
   headline: string;
   findings: ShownFinding[];
@@ -28,7 +28,7 @@ const [MAX_FINDINGS_EACH, MAX_SUBJECTS, MAX_EVIDENCE] = [20, 50, 5];
 const [TREND_SECONDS, REBALANCE_SECONDS] = [15, 600];
 
 /** Runs all checks. It doesn't change the model, so you can call it again after more traffic. */
-export function reportOf(model: Model, notRead: readonly Blindspot[] = []): Report {
+export function reportOf(model: TrafficModel, notRead: readonly Blindspot[] = []): DiagnosisReport {
   const notChecked = [...unreadTexts(notRead), ...missingIn(model)];
   const found = CHECKS.flatMap((check) => {
     const all = [...check.find(model)];
@@ -43,19 +43,19 @@ export function reportOf(model: Model, notRead: readonly Blindspot[] = []): Repo
 }
 
 /** Leaves out what is only for people. */
-export function toDiagnosis({ findings, notChecked }: Report): Diagnosis {
+export function toDiagnosis({ findings, notChecked }: DiagnosisReport): Diagnosis {
   return { findings: findings.map(({ picture: _, fields: _fields, page: _page, ...finding }) => finding), notChecked };
 }
 
-type Found = Description & { check: Check };
+type DescribedIncident = Description & { check: IncidentCheck };
 
-function underTheirCauses(found: readonly Found[]): Found[] {
+function underTheirCauses(found: readonly DescribedIncident[]): DescribedIncident[] {
   const names = new Map(found.map((one) => [one, new Set((one.affects ?? one.subjects).filter(Boolean))]));
-  const rootOf = (effect: Found): Found => {
+  const rootOf = (effect: DescribedIncident): DescribedIncident => {
     const cause = found.find(
       (one) =>
         !one.isNote &&
-        effect.check.causes?.includes(one.check.id) &&
+        effect.check.causes?.includes(one.check) &&
         [...names.get(effect)!].some((name) => names.get(one)!.has(name)),
     );
     return cause ? rootOf(cause) : effect;
@@ -64,7 +64,7 @@ function underTheirCauses(found: readonly Found[]): Found[] {
   return found.filter((one) => rootOf(one) === one);
 }
 
-function toFinding(found: Found, { injected }: Model): ShownFinding {
+function toFinding(found: DescribedIncident, { injected }: TrafficModel): ShownFinding {
   const { check, isNote, subjects, summary, details, fix, commands = [], evidence, picture, fields, page } = found;
   const present = <Item>(items: (Item | false | undefined)[]): Item[] => [...new Set(items.filter(Boolean) as Item[])];
   const rule = present(evidence)
@@ -85,7 +85,7 @@ function toFinding(found: Found, { injected }: Model): ShownFinding {
   };
 }
 
-function headlineOf({ exchanges, start, end, clients }: Model, findings: readonly Finding[]): string {
+function headlineOf({ exchanges, start, end, clients }: TrafficModel, findings: readonly Finding[]): string {
   const problems = findings.filter(({ severity }) => severity === "problem").length;
   if (exchanges === 0)
     return problems > 0
@@ -101,7 +101,7 @@ function unreadTexts(notRead: readonly Blindspot[]): string[] {
   return relevant.map(({ text, details }) => (details.length > 0 ? `${text} (${details[0]})` : text));
 }
 
-function* missingIn(model: Model): Generator<string> {
+function* missingIn(model: TrafficModel): Generator<string> {
   const { exchanges, start, end, consumers, producers, groups, overflows, hasShareFetch } = model;
   if (exchanges === 0) return;
   if (overflows.length > 0)

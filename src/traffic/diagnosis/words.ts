@@ -1,14 +1,14 @@
 import { grouped } from "../../core/error/index.ts";
-import type { Client } from "./model/clients.ts";
-import type { Failure } from "./model/failures.ts";
+import type { SeenClient } from "./model/clients.ts";
+import type { ClientFailure } from "./model/failures.ts";
 
 /** `the client "worker-3"`. */
-export function theClient({ name, host }: Client): string {
+export function theClient({ name, host }: SeenClient): string {
   return name === host ? `the client at ${host}` : `the client ${JSON.stringify(name)}`;
 }
 
 /** `worker-3 (192.0.2.7)`. */
-export function who({ name, host }: Client): string {
+export function who({ name, host }: SeenClient): string {
   return name === host ? `The client at ${host}` : `${name} (${host})`;
 }
 
@@ -39,7 +39,7 @@ export function listed(all: readonly (string | number | undefined)[]): string {
 }
 
 /** Says who got an error, how often and for how long. */
-export function failureText(failures: readonly Failure[]): string {
+export function failureText(failures: readonly ClientFailure[]): string {
   const { client, name, api, responses } = failures.reduce((a, b) => (b.responses.count > a.responses.count ? b : a));
   const others = new Set(failures.map((failure) => failure.client)).size - 1;
   const span = responses.seconds >= 1 ? ` in ${duration(responses.seconds)}` : "";

@@ -2,7 +2,7 @@ import { gcm } from "@noble/ciphers/aes.js";
 import { chacha20poly1305 } from "@noble/ciphers/chacha.js";
 import { hmac } from "@noble/hashes/hmac.js";
 import { sha256, sha384 } from "@noble/hashes/sha2.js";
-import type { Ciphers } from "./ciphers.ts";
+import type { Ciphers } from "./suite.ts";
 
 /** The ciphers for browsers. */
 export const nobleCiphers: Ciphers = {

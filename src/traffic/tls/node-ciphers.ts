@@ -1,7 +1,4 @@
-import type { Ciphers } from "./ciphers.ts";
-
-/** Size of the authentication tag at the end of a record. */
-export const TAG_SIZE = 16;
+import { type Ciphers, TAG_SIZE } from "./suite.ts";
 
 /** Returns the ciphers of `node:crypto`. It isn't imported, so that bundlers for browsers don't look for it. */
 export function nodeCiphers(): Ciphers {

@@ -1,6 +1,6 @@
 import type { SideIndex } from "../capture/index.ts";
-import { decrypt, hmac, type Suite } from "./ciphers.ts";
-import { TAG_SIZE } from "./node-ciphers.ts";
+import { decrypt, hmac } from "./ciphers.ts";
+import { type Suite, TAG_SIZE } from "./suite.ts";
 import { Unreadable } from "./unreadable.ts";
 
 /**

@@ -1,6 +1,6 @@
 import { type Blindspot, Coverage, formatMs, Summarizer, type Summary } from "kafka-wire/internal/analysis";
 import { defaultCatalog } from "kafka-wire/internal/catalog";
-import { Model, reportOf } from "kafka-wire/internal/diagnosis";
+import { reportOf, TrafficModel } from "kafka-wire/internal/diagnosis";
 import {
   CaptureFiles,
   type DissectedMessage,
@@ -17,7 +17,7 @@ import type { Entry, EntryMessage, Listing, Source } from "./listing.ts";
 export const captureSource: Source = async (reading) => {
   const [coverage, summarizer] = [new Coverage(), new Summarizer()];
   const names = new TopicNames();
-  const model = new Model(defaultCatalog(), names);
+  const model = new TrafficModel(defaultCatalog(), names);
   const warnings: string[] = [];
   const traffic = new CaptureFiles([{ ...reading, isPipe: false }], {
     catalog: defaultCatalog(),

@@ -1,4 +1,4 @@
-import { plotOf, type Report, type ShownFinding } from "kafka-wire/internal/diagnosis";
+import { type DiagnosisReport, plotOf, type ShownFinding } from "kafka-wire/internal/diagnosis";
 import { wordsOf } from "../../troubleshoot/command-words.ts";
 import { withCopyButton } from "../../troubleshoot/copy-button.ts";
 import { button, make } from "../dom.ts";
@@ -33,7 +33,7 @@ export class FindingsPanel {
   }
 
   /** Shows a report instead of the last one. Open findings stay open. */
-  show(report: Report): void {
+  show(report: DiagnosisReport): void {
     const { headline, findings, notChecked } = report;
     const focused = this.element.querySelector<HTMLElement>("details:focus-within")?.dataset.key;
     const title = make("h2", {}, headline);
@@ -53,7 +53,7 @@ export class FindingsPanel {
     for (const chart of this.#charts.splice(0)) chart.destroy();
   }
 
-  #findingOf(finding: ShownFinding, report: Report, isFirst: boolean): HTMLElement {
+  #findingOf(finding: ShownFinding, report: DiagnosisReport, isFirst: boolean): HTMLElement {
     const { id, severity, subjects, summary, details, fix, commands, evidence, picture, page } = finding;
     const links = evidence.map((number) =>
       button(String(number), () => this.#showField(number, proofOf(finding)), {

@@ -1,4 +1,4 @@
-import type { Report } from "kafka-wire/internal/diagnosis";
+import type { DiagnosisReport } from "kafka-wire/internal/diagnosis";
 import type { ExchangeRow, SeekableFile } from "kafka-wire/internal/dissect";
 import type { Subject } from "kafka-wire/internal/edit";
 
@@ -14,7 +14,7 @@ export interface Listing {
   /** Accounts for every byte. */
   sum: string;
   /** The diagnosis of a capture. */
-  report?: Report;
+  report?: DiagnosisReport;
   /** The TLS connections that weren't read, each with its reason. */
   unreadTls?: string[] | undefined;
 }

@@ -1,5 +1,5 @@
 import { loadCodecs } from "kafka-wire/internal/compression";
-import type { Report } from "kafka-wire/internal/diagnosis";
+import type { DiagnosisReport } from "kafka-wire/internal/diagnosis";
 import type { ExchangeRow } from "kafka-wire/internal/dissect";
 import { fromBase64 } from "kafka-wire/internal/wire";
 import { many } from "../../lib/many.ts";
@@ -25,7 +25,7 @@ interface News {
   last: number;
   rows: ExchangeRow[];
   rules: { rule: string; hits: number }[];
-  report: Report;
+  report: DiagnosisReport;
 }
 
 /**

@@ -1,5 +1,11 @@
 import { formatTime } from "../../../traffic/analysis/index.ts";
-import { escapeMarkup, plotHtml, plotOf, type Report, type ShownFinding } from "../../../traffic/diagnosis/index.ts";
+import {
+  type DiagnosisReport,
+  escapeMarkup,
+  plotHtml,
+  plotOf,
+  type ShownFinding,
+} from "../../../traffic/diagnosis/index.ts";
 import { toPrintable } from "../../io/style.ts";
 import { SERVED_SITE } from "./diagnose-text.ts";
 
@@ -22,7 +28,7 @@ figure ul { display: flex; flex-wrap: wrap; gap: 0 20px; margin: 4px 0; padding:
  * Writes a diagnosis as one page without scripts, which loads nothing. The model keeps no records and no secrets.
  * @param names those of the capture files
  */
-export function reportHtml(report: Report, names: readonly string[]): string {
+export function reportHtml(report: DiagnosisReport, names: readonly string[]): string {
   const { headline, findings, notChecked, start } = report;
   const since =
     start > 0
@@ -52,7 +58,7 @@ ${notChecked.length > 0 ? `<section><h2>Not checked</h2>${paragraphs(notChecked)
 
 function findingHtml(
   { severity, summary, details, fix, commands, evidence, picture, page }: ShownFinding,
-  report: Report,
+  report: DiagnosisReport,
 ): string {
   const proof = `Evidence: ${evidence.length > 1 ? "exchanges" : "exchange"} ${evidence.join(", ")}. To see one, run <code>kwire capture FILE --tree ${evidence[0]}</code>. `;
   return `<section class="${severity}">

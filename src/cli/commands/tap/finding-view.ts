@@ -1,6 +1,6 @@
 import { defaultCatalog } from "../../../core/catalog/index.ts";
 import { BoundedMap } from "../../../traffic/analysis/index.ts";
-import { Model, type Report, reportOf, type ShownFinding } from "../../../traffic/diagnosis/index.ts";
+import { type DiagnosisReport, reportOf, type ShownFinding, TrafficModel } from "../../../traffic/diagnosis/index.ts";
 import type { TopicNames, TrafficEvent } from "../../../traffic/dissect/index.ts";
 import type { TapView } from "./tap-view.ts";
 
@@ -11,8 +11,8 @@ const MAX_NAMES = 10_000;
 
 /** Runs the checks of `kwire diagnose` every few seconds, and reports each finding once. */
 export class FindingView implements TapView {
-  report: Report;
-  readonly #model: Model;
+  report: DiagnosisReport;
+  readonly #model: TrafficModel;
   readonly #onFinding: (finding: ShownFinding) => void;
   /** The subjects that were reported, with the ID of their finding. */
   readonly #reported = new BoundedMap<string, true>(MAX_NAMES);
@@ -20,7 +20,7 @@ export class FindingView implements TapView {
   #pauseMs = CHECK_MS;
 
   constructor(names: TopicNames, onFinding: (finding: ShownFinding) => void) {
-    this.#model = new Model(defaultCatalog(), names);
+    this.#model = new TrafficModel(defaultCatalog(), names);
     this.#onFinding = onFinding;
     this.report = reportOf(this.#model);
   }

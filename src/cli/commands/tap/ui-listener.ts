@@ -1,6 +1,6 @@
 import type { RequestListener } from "node:http";
 import type { Faults } from "../../../live/index.ts";
-import type { Report } from "../../../traffic/diagnosis/index.ts";
+import type { DiagnosisReport } from "../../../traffic/diagnosis/index.ts";
 import { hasOwnOrigin, hasToken } from "../../server/guards.ts";
 import { refuse } from "../../server/local-server.ts";
 import type { RecentExchanges } from "./recent-exchanges.ts";
@@ -13,7 +13,7 @@ export interface UiSource {
   to: string;
   recent: RecentExchanges;
   faults: Faults;
-  findings: { readonly report: Report };
+  findings: { readonly report: DiagnosisReport };
   showSecrets: boolean;
 }
 

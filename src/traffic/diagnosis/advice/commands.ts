@@ -1,7 +1,7 @@
 import type { ServerSettingName } from "./server-settings.ts";
 
 /** What a command is about. A value that is missing becomes a placeholder in capitals. */
-export interface Target {
+export interface CommandTarget {
   /** `host:port`. */
   broker?: string | undefined;
   /** Whether the listener needs TLS or a login. */
@@ -40,7 +40,7 @@ export type CommandName =
 const ALLOW = "--add --allow-principal User:{user} --operation {operation}";
 const ALTER = "--alter --add-config {setting}={value}";
 
-/** Each tool with its arguments. `{topic}` is a key of {@link Target}. `test/live-advice` runs them all. */
+/** Each tool with its arguments. `{topic}` is a key of {@link CommandTarget}. `test/live-advice` runs them all. */
 export const COMMANDS: Readonly<Record<CommandName, readonly [tool: string, args: string]>> = {
   listTopics: ["kafka-topics.sh", "--list"],
   createTopic: ["kafka-topics.sh", "--create --topic {topic}"],
@@ -66,12 +66,12 @@ export const COMMANDS: Readonly<Record<CommandName, readonly [tool: string, args
 const UNUSABLE = /^\*?$|\p{C}|[^\S ]|^ | $/u;
 
 /** Writes a whole command for a POSIX shell. */
-export function command(name: CommandName, target: Target): string {
+export function command(name: CommandName, target: CommandTarget): string {
   const [tool, args] = COMMANDS[name];
   const login = target.isSecured ? " --command-config admin.properties" : "";
   let line = tool;
   for (const template of `--bootstrap-server {broker}${login} ${args}`.split(" ")) {
-    const word = template.replace(/\{(\w+)\}/g, (_, key: keyof Target) => filledIn(target, key));
+    const word = template.replace(/\{(\w+)\}/g, (_, key: keyof CommandTarget) => filledIn(target, key));
     // As a word of its own, such a name would be read as an option.
     const looksLikeOption = word !== template && word.startsWith("-");
     line += (looksLikeOption ? "=" : " ") + quoted(word);
@@ -79,7 +79,7 @@ export function command(name: CommandName, target: Target): string {
   return line;
 }
 
-function filledIn(target: Target, key: keyof Target): string {
+function filledIn(target: CommandTarget, key: keyof CommandTarget): string {
   const value = String(target[key] ?? "");
   if (!UNUSABLE.test(value)) return value;
   return key === "broker" ? "HOST:PORT" : key.replace(/[A-Z]/, "_$&").toUpperCase();

@@ -1,17 +1,17 @@
 import { counted } from "../../../core/error/index.ts";
 import { serverSetting } from "../advice/setting-text.ts";
-import type { Check } from "../finding.ts";
+import type { IncidentCheck } from "../finding.ts";
 import type { Broker } from "../model/brokers.ts";
-import type { Client } from "../model/clients.ts";
+import type { SeenClient } from "../model/clients.ts";
 import type { Occurrences } from "../model/occurrences.ts";
 import { countPicture } from "../picture.ts";
 import { listed, who } from "../words.ts";
 
-interface Facts {
+interface AdvertisedAddressFacts {
   address: string;
   via: Broker;
   /** The clients that got no further. */
-  clients: Client[];
+  clients: SeenClient[];
   refusals: Occurrences | undefined;
   asked: Occurrences | undefined;
   /** Whether it could be a broker that has just stopped, or a tool that only polls Metadata. */
@@ -27,7 +27,7 @@ const SLOW_ASKS_SECONDS = 2;
 const FENCING_SECONDS = 9;
 
 /** A broker tells clients an address that they can't reach. */
-export const advertisedAddress: Check<Facts> = {
+export const advertisedAddress: IncidentCheck<AdvertisedAddressFacts> = {
   id: "advertised-address",
   *find({ brokers }) {
     const all = [...brokers.all.values()];

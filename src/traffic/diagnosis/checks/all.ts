@@ -1,4 +1,4 @@
-import type { Check } from "../finding.ts";
+import type { IncidentCheck } from "../finding.ts";
 import { advertisedAddress } from "./advertised-address.ts";
 import { authFailed } from "./auth-failed.ts";
 import { brokerStalled } from "./broker-stalled.ts";
@@ -21,7 +21,7 @@ import { tlsMismatch } from "./tls-mismatch.ts";
 import { tlsRejected } from "./tls-rejected.ts";
 import { unknownTopic } from "./unknown-topic.ts";
 
-const SPECIFIC: readonly Check[] = [
+const SPECIFIC: readonly IncidentCheck[] = [
   advertisedAddress,
   tlsMismatch,
   tlsRejected,
@@ -45,4 +45,4 @@ const SPECIFIC: readonly Check[] = [
 ];
 
 /** All checks, in the order of their findings. */
-export const CHECKS: readonly Check[] = [...SPECIFIC, persistentError(SPECIFIC)];
+export const CHECKS: readonly IncidentCheck[] = [...SPECIFIC, persistentError(SPECIFIC)];

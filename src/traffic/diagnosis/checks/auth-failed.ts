@@ -1,13 +1,13 @@
 import { findSetting, setting } from "../advice/setting-text.ts";
-import { type Check, groupsOf } from "../finding.ts";
-import type { Failed, Failure } from "../model/failures.ts";
+import { groupsOf, type IncidentCheck } from "../finding.ts";
+import type { ClientFailure, Failed } from "../model/failures.ts";
 import { failurePicture } from "../picture.ts";
 import { failureText, listed } from "../words.ts";
 
 const ERRORS = /^(?:SASL_AUTHENTICATION_FAILED|UNSUPPORTED_SASL_MECHANISM|ILLEGAL_SASL_STATE)$/;
 
 /** A client can't log in. */
-export const authFailed: Check<Failed> = {
+export const authFailed: IncidentCheck<Failed> = {
   id: "auth-failed",
   explains: ERRORS,
   // A client may try several mechanisms. With SCRAM, a wrong password passes the first step.
@@ -29,7 +29,7 @@ export const authFailed: Check<Failed> = {
   },
 };
 
-function fixOf({ client, name, mechanism }: Failure): string {
+function fixOf({ client, name, mechanism }: ClientFailure): string {
   if (name === "ILLEGAL_SASL_STATE") return "Use the port of a listener with SASL, or turn SASL off in the client.";
   if (name === "UNSUPPORTED_SASL_MECHANISM")
     return `Choose one of the mechanisms in the response, with ${setting(client, "sasl.mechanism")}.`;

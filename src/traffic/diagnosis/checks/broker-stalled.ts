@@ -1,9 +1,9 @@
 import { formatMs, formatTime } from "../../analysis/index.ts";
-import type { Check } from "../finding.ts";
+import type { IncidentCheck } from "../finding.ts";
 import type { Broker } from "../model/brokers.ts";
 import { duration, times } from "../words.ts";
 
-interface Facts {
+interface BrokerStalledFacts {
   broker: Broker;
   others: Broker[];
   usualMs: number;
@@ -17,7 +17,7 @@ const MIN_FACTOR = 20;
 const MIN_SECONDS = 3;
 
 /** A broker stops responding for a while. */
-export const brokerStalled: Check<Facts> = {
+export const brokerStalled: IncidentCheck<BrokerStalledFacts> = {
   id: "broker-stalled",
   *find({ brokers }) {
     for (const broker of brokers.all.values()) {

@@ -1,11 +1,11 @@
 import { counted } from "../../../core/error/index.ts";
-import type { Check } from "../finding.ts";
+import type { IncidentCheck } from "../finding.ts";
 import type { Broker } from "../model/brokers.ts";
 import { countPicture } from "../picture.ts";
 import { duration, listed } from "../words.ts";
 
 /** A broker that was working refused the last attempts to connect. That is normal while it restarts. */
-export const brokerUnreachable: Check<{ broker: Broker; end: number }> = {
+export const brokerUnreachable: IncidentCheck<{ broker: Broker; end: number }> = {
   id: "broker-unreachable",
   find: ({ brokers, end }) =>
     [...brokers.all.values()]

@@ -1,16 +1,18 @@
-import type { Check } from "../finding.ts";
+import type { IncidentCheck } from "../finding.ts";
 import type { Family } from "../model/connections.ts";
 import { countPicture } from "../picture.ts";
 import { amount, duration, who } from "../words.ts";
+import { rebalanceStorm } from "./rebalance-storm.ts";
+import { stuckConsumer } from "./stuck-consumer.ts";
 
 const MIN_ROUNDS = 10;
 /** A job or a health check that runs less often does no harm. */
 const MAX_SECONDS_EACH = 5;
 
 /** An application makes a new client for each piece of work. */
-export const connectionChurn: Check<Family> = {
+export const connectionChurn: IncidentCheck<Family> = {
   id: "connection-churn",
-  causes: ["stuck-consumer", "rebalance-storm"],
+  causes: [stuckConsumer, rebalanceStorm],
   find: ({ connections }) =>
     [...connections.families.values()].filter(
       ({ rounds, brief }) => rounds >= MIN_ROUNDS && brief.seconds <= MAX_SECONDS_EACH * brief.count,

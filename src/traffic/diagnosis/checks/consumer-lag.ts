@@ -1,14 +1,18 @@
 import { counted } from "../../../core/error/index.ts";
 import { command } from "../advice/commands.ts";
-import { type Check, groupsOf } from "../finding.ts";
-import type { Reader } from "../model/consumers.ts";
+import { groupsOf, type IncidentCheck } from "../finding.ts";
+import type { PartitionReader } from "../model/consumers.ts";
 import type { Point, Series } from "../model/series.ts";
 import { offsetPicture } from "../picture.ts";
 import { amount, duration, listed } from "../words.ts";
+import { openTransaction } from "./open-transaction.ts";
+import { rebalanceStorm } from "./rebalance-storm.ts";
+import { stuckConsumer } from "./stuck-consumer.ts";
+import { throttled } from "./throttled.ts";
 
 /** The lag at two times, and the records per second between them. */
 interface Lag {
-  reader: Reader;
+  reader: PartitionReader;
   first: Point;
   last: Point;
   written: number;
@@ -20,9 +24,9 @@ const MIN_GROWTH_SECONDS = 5;
 const MIN_GROWTH = 20;
 
 /** A consumer is slower than the producers. */
-export const consumerLag: Check<[Lag, ...Lag[]]> = {
+export const consumerLag: IncidentCheck<[Lag, ...Lag[]]> = {
   id: "consumer-lag",
-  causes: ["open-transaction", "stuck-consumer", "rebalance-storm", "throttled"],
+  causes: [openTransaction, stuckConsumer, rebalanceStorm, throttled],
   find({ consumers }) {
     // A client that fetches ahead shows its lag only in its commits.
     const lags = consumers.readers.flatMap(
@@ -57,7 +61,7 @@ export const consumerLag: Check<[Lag, ...Lag[]]> = {
 };
 
 /** A burst makes the lag jump and then shrink. So its lowest value must rise in each third of the points, up to the end. */
-function growingLag(reader: Reader, position: Series): Lag | undefined {
+function growingLag(reader: PartitionReader, position: Series): Lag | undefined {
   const { end, longestHeldSeconds } = reader.partition;
   const lags = position.points.map(
     ([time, offset, exchange]): Point => [time, Math.max(end.at(time) - offset, 0), exchange],

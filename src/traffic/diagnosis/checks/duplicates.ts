@@ -1,14 +1,14 @@
 import { counted } from "../../../core/error/index.ts";
 import { assignment, findSetting } from "../advice/setting-text.ts";
-import { type Check, groupsOf } from "../finding.ts";
-import type { Client } from "../model/clients.ts";
+import { groupsOf, type IncidentCheck } from "../finding.ts";
+import type { SeenClient } from "../model/clients.ts";
 import type { Resend } from "../model/resends.ts";
 import type { Point } from "../model/series.ts";
 import { partitionPicture } from "../picture.ts";
 import { listed, theClient, who } from "../words.ts";
 
 /** A producer without idempotence sends a batch again that may already be stored. */
-export const duplicates: Check<[Resend, ...Resend[]]> = {
+export const duplicates: IncidentCheck<[Resend, ...Resend[]]> = {
   id: "duplicates",
   find({ producers }) {
     const stored = producers.resends.all.filter(
@@ -56,7 +56,7 @@ export const duplicates: Check<[Resend, ...Resend[]]> = {
   },
 };
 
-function fixOf(client: Client): string {
+function fixOf(client: SeenClient): string {
   const { library } = client;
   const own = findSetting(client, "enable.idempotence");
   if (!library || !own) return `Turn idempotence on in ${theClient(client)}, if its library has it. It needs acks=all.`;

@@ -1,5 +1,5 @@
-import { type CommandName, command, type Target } from "../advice/commands.ts";
-import { type Check, groupsOf } from "../finding.ts";
+import { type CommandName, type CommandTarget, command } from "../advice/commands.ts";
+import { groupsOf, type IncidentCheck } from "../finding.ts";
 import type { Failed } from "../model/failures.ts";
 import { failurePicture } from "../picture.ts";
 import { failureText, listed, theClient } from "../words.ts";
@@ -46,7 +46,7 @@ const CLUSTER: Resource = {
 const MAX_ACLS = 4;
 
 /** A client lacks an ACL. */
-export const notAuthorized: Check<Failed> = {
+export const notAuthorized: IncidentCheck<Failed> = {
   id: "not-authorized",
   explains: ERRORS,
   find: ({ failures }) => groupsOf(failures.named(ERRORS), ({ client, name }) => `${name} ${client.name}`),
@@ -76,7 +76,7 @@ export const notAuthorized: Check<Failed> = {
 };
 
 /** Without a known operation, the command has a placeholder for it. */
-function commandsFor(allow: CommandName, target: Target, operations: readonly string[]): string[] {
+function commandsFor(allow: CommandName, target: CommandTarget, operations: readonly string[]): string[] {
   if (operations.length === 0) return [command(allow, target)];
   return operations.map((operation) => command(allow, { ...target, operation }));
 }

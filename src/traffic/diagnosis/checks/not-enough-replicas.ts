@@ -1,11 +1,11 @@
 import { command } from "../advice/commands.ts";
 import { serverSetting } from "../advice/setting-text.ts";
-import { type Check, groupsOf } from "../finding.ts";
+import { groupsOf, type IncidentCheck } from "../finding.ts";
 import type { Failed } from "../model/failures.ts";
 import { failurePicture } from "../picture.ts";
 import { failureText, listed } from "../words.ts";
 
-interface Facts {
+interface NotEnoughReplicasFacts {
   failures: Failed;
   isOver: boolean;
   isr: { replicas: number[]; inSync: number[]; exchange: number } | undefined;
@@ -16,7 +16,7 @@ const ERRORS = /^NOT_ENOUGH_REPLICAS/;
 const BRIEF_SECONDS = 5;
 
 /** Too few replicas are in sync to accept writes with acks=all. */
-export const notEnoughReplicas: Check<Facts> = {
+export const notEnoughReplicas: IncidentCheck<NotEnoughReplicasFacts> = {
   id: "not-enough-replicas",
   explains: ERRORS,
   find: ({ failures, partitions, end }) =>

@@ -1,11 +1,11 @@
 import { serverSetting, setting } from "../advice/setting-text.ts";
-import { type Check, groupsOf } from "../finding.ts";
-import type { Reader } from "../model/consumers.ts";
+import { groupsOf, type IncidentCheck } from "../finding.ts";
+import type { PartitionReader } from "../model/consumers.ts";
 import { offsetPicture } from "../picture.ts";
 import { amount, who } from "../words.ts";
 
 /** A consumer's offset isn't in the log, so it skips or repeats records. */
-export const offsetReset: Check<[Reader, ...Reader[]]> = {
+export const offsetReset: IncidentCheck<[PartitionReader, ...PartitionReader[]]> = {
   id: "offset-reset",
   find: ({ consumers }) =>
     groupsOf(

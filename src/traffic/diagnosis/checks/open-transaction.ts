@@ -1,13 +1,13 @@
 import { command } from "../advice/commands.ts";
 import { setting } from "../advice/setting-text.ts";
-import { type Check, groupsOf } from "../finding.ts";
-import type { Reader } from "../model/consumers.ts";
+import { groupsOf, type IncidentCheck } from "../finding.ts";
+import type { PartitionReader } from "../model/consumers.ts";
 import type { TransactionStart } from "../model/producers.ts";
 import { offsetPicture } from "../picture.ts";
 import { amount, duration, listed, who } from "../words.ts";
 
-interface Facts {
-  readers: [Reader, ...Reader[]];
+interface OpenTransactionFacts {
+  readers: [PartitionReader, ...PartitionReader[]];
   start: TransactionStart | undefined;
 }
 
@@ -16,14 +16,14 @@ const [MIN_POLLS, MIN_FACTOR] = [2, 3];
 const MIN_SECONDS = 10;
 
 /** A transaction doesn't end, so read_committed consumers can't go on. */
-export const openTransaction: Check<Facts> = {
+export const openTransaction: IncidentCheck<OpenTransactionFacts> = {
   id: "open-transaction",
   *find({ consumers, producers }) {
     const open = [...producers.transactionStarts.values()].filter(
       ({ number, transaction }) => number === transaction.ended,
     );
     const starts = new Map(open.map((start) => [`${start.partition.name} ${start.offset}`, start]));
-    const startOf = ({ partition }: Reader): TransactionStart | undefined =>
+    const startOf = ({ partition }: PartitionReader): TransactionStart | undefined =>
       starts.get(`${partition.name} ${partition.held!.offset}`);
     for (const readers of groupsOf(consumers.readers.filter(isBlocked), ({ partition }) => partition.topic))
       yield { readers, start: readers.map(startOf).find(Boolean) };
@@ -55,7 +55,7 @@ export const openTransaction: Check<Facts> = {
   },
 };
 
-function isBlocked(reader: Reader): boolean {
+function isBlocked(reader: PartitionReader): boolean {
   const { isReadCommitted, maxWaitMs, partition, offset } = reader;
   if (!isReadCommitted || !partition.held || (offset ?? Number.POSITIVE_INFINITY) < partition.held.offset) return false;
   return (
@@ -64,6 +64,6 @@ function isBlocked(reader: Reader): boolean {
   );
 }
 
-function secondsHeld({ partition: { held } }: Reader): number {
+function secondsHeld({ partition: { held } }: PartitionReader): number {
   return held!.last - held!.since;
 }

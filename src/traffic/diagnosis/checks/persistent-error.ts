@@ -1,15 +1,22 @@
 import { CLIENT_SETTINGS, type ClientSettingName } from "../advice/client-settings.ts";
 import { setting } from "../advice/setting-text.ts";
-import { type Check, type Description, groupsOf } from "../finding.ts";
-import type { Client } from "../model/clients.ts";
-import type { Failed, Failure } from "../model/failures.ts";
-import type { Model } from "../model/model.ts";
+import { type Description, groupsOf, type IncidentCheck } from "../finding.ts";
+import type { SeenClient } from "../model/clients.ts";
+import type { ClientFailure, Failed } from "../model/failures.ts";
+import type { TrafficModel } from "../model/model.ts";
 import { failurePicture } from "../picture.ts";
 import { failureText, listed } from "../words.ts";
+import { authFailed } from "./auth-failed.ts";
+import { notAuthorized } from "./not-authorized.ts";
+import { notEnoughReplicas } from "./not-enough-replicas.ts";
+import { offsetReset } from "./offset-reset.ts";
+import { producerFenced } from "./producer-fenced.ts";
+import { rebalanceStorm } from "./rebalance-storm.ts";
+import { unknownTopic } from "./unknown-topic.ts";
 
-interface Facts {
+interface PersistentErrorFacts {
   failures: Failed;
-  catalog: Model["catalog"];
+  catalog: TrafficModel["catalog"];
 }
 
 /** An error persists if it lasts this long and hasn't ended. A cluster notices a dead broker within 9 s by default. */
@@ -23,18 +30,10 @@ const HARMLESS =
 const SEQUENCE_ERRORS = /SEQUENCE_NUMBER|UNKNOWN_PRODUCER_ID/;
 
 /** Makes the check for all errors that persist and that no other check explains. Its advice is the catalogue's. */
-export function persistentError(others: readonly Check[]): Check<Facts> {
+export function persistentError(others: readonly IncidentCheck[]): IncidentCheck<PersistentErrorFacts> {
   return {
     id: "persistent-error",
-    causes: [
-      "unknown-topic",
-      "offset-reset",
-      "rebalance-storm",
-      "producer-fenced",
-      "auth-failed",
-      "not-authorized",
-      "not-enough-replicas",
-    ],
+    causes: [unknownTopic, offsetReset, rebalanceStorm, producerFenced, authFailed, notAuthorized, notEnoughReplicas],
     find({ failures, catalog }) {
       const open = [...failures.all.values()].filter(
         ({ name }) => !HARMLESS.test(name) && !others.some(({ explains }) => explains?.test(name)),
@@ -46,7 +45,7 @@ export function persistentError(others: readonly Check[]): Check<Facts> {
   };
 }
 
-function persists({ name, api, run, longestSeconds, responses }: Failure, isRetriable: boolean): boolean {
+function persists({ name, api, run, longestSeconds, responses }: ClientFailure, isRetriable: boolean): boolean {
   if (api === "Metadata" && name === "UNKNOWN_TOPIC_OR_PARTITION") return false;
   if (api === "ApiVersions" && name === "UNSUPPORTED_VERSION") return false;
   if (longestSeconds >= ENDED_SECONDS || (run && run.count >= 3 && responses.last - run.start >= LASTING_SECONDS))
@@ -56,7 +55,7 @@ function persists({ name, api, run, longestSeconds, responses }: Failure, isRetr
   return (run?.count ?? 0) >= 3 || (api === "Produce" && !SEQUENCE_ERRORS.test(name));
 }
 
-function describe({ failures, catalog }: Facts): Description {
+function describe({ failures, catalog }: PersistentErrorFacts): Description {
   const [{ name, api, broker, client, responses }] = failures;
   const places = failures.flatMap(({ topic, group, transactionalId }) => topic ?? group ?? transactionalId ?? []);
   const clients = failures.map(({ client }) => client.name);
@@ -84,7 +83,7 @@ function describe({ failures, catalog }: Facts): Description {
 }
 
 /** The catalogue has Java's names for settings, in backticks. */
-function withOwnNames(advice: string, client: Client): string {
+function withOwnNames(advice: string, client: SeenClient): string {
   return advice.replace(/`([^`]*)`/g, (_, code: string) =>
     Object.hasOwn(CLIENT_SETTINGS, code) ? setting(client, code as ClientSettingName) : code,
   );

@@ -1,11 +1,11 @@
 import { serverSetting, setting } from "../advice/setting-text.ts";
-import { type Check, groupsOf } from "../finding.ts";
+import { groupsOf, type IncidentCheck } from "../finding.ts";
 import type { Failed } from "../model/failures.ts";
 import type { Transaction } from "../model/producers.ts";
 import { failurePicture } from "../picture.ts";
 import { failureText, who } from "../words.ts";
 
-interface Facts {
+interface ProducerFencedFacts {
   failures: Failed;
   transaction: Transaction | undefined;
   rival: Transaction["starts"][number] | undefined;
@@ -14,7 +14,7 @@ interface Facts {
 const ERRORS = /^(?:PRODUCER_FENCED|INVALID_PRODUCER_EPOCH)$/;
 
 /** A producer has lost its transactional ID to another one, or to a timeout. */
-export const producerFenced: Check<Facts> = {
+export const producerFenced: IncidentCheck<ProducerFencedFacts> = {
   id: "producer-fenced",
   explains: ERRORS,
   *find({ failures, producers }) {

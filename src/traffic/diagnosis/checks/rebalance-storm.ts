@@ -1,20 +1,21 @@
 import { CLIENT_SETTINGS } from "../advice/client-settings.ts";
 import { findSetting, serverSetting, setting } from "../advice/setting-text.ts";
-import type { Check } from "../finding.ts";
-import type { Group, Member } from "../model/groups.ts";
+import type { IncidentCheck } from "../finding.ts";
+import type { ConsumerGroup, GroupMember } from "../model/groups.ts";
 import type { Point } from "../model/series.ts";
 import { duration, listed, theClient, times, who } from "../words.ts";
+import { stuckConsumer } from "./stuck-consumer.ts";
 
-interface Facts {
-  group: Group;
-  culprits: Member[];
+interface RebalanceStormFacts {
+  group: ConsumerGroup;
+  culprits: GroupMember[];
   kind: "repeats" | "turnover" | "once";
 }
 
 /** A member keeps leaving its group, and all members have to rebalance. */
-export const rebalanceStorm: Check<Facts> = {
+export const rebalanceStorm: IncidentCheck<RebalanceStormFacts> = {
   id: "rebalance-storm",
-  causes: ["stuck-consumer"],
+  causes: [stuckConsumer],
   *find({ groups }) {
     for (const group of groups.all.values()) {
       const left = group.members
@@ -65,13 +66,13 @@ export const rebalanceStorm: Check<Facts> = {
   },
 };
 
-function departureText({ client, departures, removed, reason }: Member): string {
+function departureText({ client, departures, removed, reason }: GroupMember): string {
   if (2 * removed >= departures.count)
     return `${who(client)} didn't report in time, and the broker removed it ${times(removed)}.`;
   return `${who(client)} left ${times(departures.count)}${reason ? `: ${JSON.stringify(reason)}` : "."}`;
 }
 
-function fixOf(member: Member): string {
+function fixOf(member: GroupMember): string {
   const { client, departures, forced, removed, reason, rebalanceTimeoutMs } = member;
   const name = theClient(client);
   const session = sessionSetting(member);
@@ -87,7 +88,7 @@ function fixOf(member: Member): string {
   return `${guess}Raise ${poll} or ${fewer} in ${name}.`;
 }
 
-function sessionSetting({ client, hasConsumerProtocol, sessionTimeoutMs }: Member): string {
+function sessionSetting({ client, hasConsumerProtocol, sessionTimeoutMs }: GroupMember): string {
   const instead = hasConsumerProtocol && CLIENT_SETTINGS["session.timeout.ms"].withConsumerProtocol;
   return instead ? `the broker's ${serverSetting(instead)}` : setting(client, "session.timeout.ms", sessionTimeoutMs);
 }

@@ -1,7 +1,7 @@
 import { command } from "../advice/commands.ts";
 import type { ServerSettingName } from "../advice/server-settings.ts";
 import { serverSetting } from "../advice/setting-text.ts";
-import { type Check, groupsOf } from "../finding.ts";
+import { groupsOf, type IncidentCheck } from "../finding.ts";
 import type { Failed } from "../model/failures.ts";
 import { failurePicture } from "../picture.ts";
 import { amount, failureText, listed } from "../words.ts";
@@ -17,7 +17,7 @@ const LIMITS: Record<string, ServerSettingName> = {
 };
 
 /** A broker rejects batches because of their size. */
-export const recordTooLarge: Check<{ failures: Failed; largest: number }> = {
+export const recordTooLarge: IncidentCheck<{ failures: Failed; largest: number }> = {
   id: "record-too-large",
   explains: ERRORS,
   *find({ failures, producers }) {

@@ -1,6 +1,6 @@
-import { type Check, groupsOf } from "../finding.ts";
-import type { Reader } from "../model/consumers.ts";
-import type { Member } from "../model/groups.ts";
+import { groupsOf, type IncidentCheck } from "../finding.ts";
+import type { PartitionReader } from "../model/consumers.ts";
+import type { GroupMember } from "../model/groups.ts";
 import { offsetPicture } from "../picture.ts";
 import { amount, duration, listed, times, who } from "../words.ts";
 
@@ -8,7 +8,7 @@ import { amount, duration, listed, times, who } from "../words.ts";
 const [MIN_REPEATS, MIN_SECONDS] = [4, 3];
 
 /** A consumer gets the same records again and again. */
-export const stuckConsumer: Check<[Reader, ...Reader[]]> = {
+export const stuckConsumer: IncidentCheck<[PartitionReader, ...PartitionReader[]]> = {
   id: "stuck-consumer",
   find({ consumers, groups }) {
     const stuck = consumers.readers.filter((reader) =>
@@ -35,7 +35,7 @@ export const stuckConsumer: Check<[Reader, ...Reader[]]> = {
   },
 };
 
-function isStuck({ rewind, committed, fetched }: Reader, member: Member | undefined): boolean {
+function isStuck({ rewind, committed, fetched }: PartitionReader, member: GroupMember | undefined): boolean {
   if (!rewind || (committed.last ?? -1) > rewind.offset) return false;
   const { count, seconds, last } = rewind.fetches;
   // A tool that is run again repeats records too, and so does a member that has timed out before it could commit.

@@ -1,7 +1,7 @@
 import { command } from "../advice/commands.ts";
 import type { ServerSettingName } from "../advice/server-settings.ts";
-import type { Check } from "../finding.ts";
-import type { Client } from "../model/clients.ts";
+import type { IncidentCheck } from "../finding.ts";
+import type { SeenClient } from "../model/clients.ts";
 import { amount, duration, times, who } from "../words.ts";
 
 /** Brokers measure rates in windows of this length. It's the default of `quota.window.size.seconds`. */
@@ -17,7 +17,7 @@ const QUOTAS: Record<string, ServerSettingName> = {
 };
 
 /** A quota slows a client down. */
-export const throttled: Check<Client> = {
+export const throttled: IncidentCheck<SeenClient> = {
   id: "throttled",
   find: ({ clients }) =>
     [...clients.all.values()].filter(({ throttles }) => throttles && throttles.totalMs >= MIN_PAUSE_MS),

@@ -1,9 +1,10 @@
 import { findSetting, setting } from "../advice/setting-text.ts";
-import type { Check } from "../finding.ts";
-import type { Client } from "../model/clients.ts";
+import type { IncidentCheck } from "../finding.ts";
+import type { SeenClient } from "../model/clients.ts";
 import type { Producer } from "../model/producers.ts";
 import { countPicture } from "../picture.ts";
 import { amount, duration, who } from "../words.ts";
+import { connectionChurn } from "./connection-churn.ts";
 
 const MIN_REQUESTS = 100;
 /** Requests per second. From here on, waiting 100 ms for more records would halve them. */
@@ -12,9 +13,9 @@ const MIN_RATE = 20;
 const SMALL_BYTES = 2048;
 
 /** A producer sends a request for each small record. */
-export const tinyBatches: Check<Producer> = {
+export const tinyBatches: IncidentCheck<Producer> = {
   id: "tiny-batches",
-  causes: ["connection-churn"],
+  causes: [connectionChurn],
   find: ({ producers }) =>
     [...producers.all.values()].filter(
       ({ requests: { count, seconds }, records, bytes }) =>
@@ -37,7 +38,7 @@ export const tinyBatches: Check<Producer> = {
   }),
 };
 
-function batchingOf(client: Client): string {
+function batchingOf(client: SeenClient): string {
   if (!client.library) return "Send many records in one call, or let the client collect them.";
   if (!findSetting(client, "linger.ms")) return "Pass many messages to one send().";
   return `Send asynchronously, and raise ${setting(client, "linger.ms")}.`;

@@ -1,21 +1,21 @@
 import { setting } from "../advice/setting-text.ts";
-import type { Check } from "../finding.ts";
+import type { IncidentCheck } from "../finding.ts";
 import type { Broker } from "../model/brokers.ts";
-import type { Client } from "../model/clients.ts";
+import type { SeenClient } from "../model/clients.ts";
 import type { Occurrences } from "../model/occurrences.ts";
 import { countPicture } from "../picture.ts";
 import { times, who } from "../words.ts";
 
-interface Facts {
+interface TlsMismatchFacts {
   broker: Broker;
   attempts: Occurrences;
   who: string;
   /** Undefined if the client uses TLS, which hides its ID. */
-  client: Client | undefined;
+  client: SeenClient | undefined;
 }
 
 /** One side of a connection uses TLS, and the other doesn't. */
-export const tlsMismatch: Check<Facts> = {
+export const tlsMismatch: IncidentCheck<TlsMismatchFacts> = {
   id: "tls-mismatch",
   *find({ brokers, clients }) {
     for (const broker of brokers.all.values()) {

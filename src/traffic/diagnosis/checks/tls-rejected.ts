@@ -1,4 +1,4 @@
-import type { Check } from "../finding.ts";
+import type { IncidentCheck } from "../finding.ts";
 import type { Rejection } from "../model/brokers.ts";
 import { countPicture } from "../picture.ts";
 import { listed, times } from "../words.ts";
@@ -7,7 +7,7 @@ import { listed, times } from "../words.ts";
 const ABOUT_CERTIFICATE = /certificate|unknown_ca/;
 
 /** A TLS handshake ends with an alert. */
-export const tlsRejected: Check<Rejection & { address: string }> = {
+export const tlsRejected: IncidentCheck<Rejection & { address: string }> = {
   id: "tls-rejected",
   *find({ brokers }) {
     for (const { address, rejections } of brokers.all.values())

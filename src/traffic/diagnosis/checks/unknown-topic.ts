@@ -1,11 +1,11 @@
 import { closestNames } from "../../../core/catalog/index.ts";
 import { command } from "../advice/commands.ts";
-import { type Check, groupsOf } from "../finding.ts";
+import { groupsOf, type IncidentCheck } from "../finding.ts";
 import type { Failed } from "../model/failures.ts";
 import { failurePicture } from "../picture.ts";
 import { failureText } from "../words.ts";
 
-interface Facts {
+interface UnknownTopicFacts {
   failures: Failed;
   /** The topics that have existed. */
   used: ReadonlySet<string>;
@@ -16,7 +16,7 @@ interface Facts {
 const CREATION_SECONDS = 3;
 
 /** Clients ask for a topic that doesn't exist. */
-export const unknownTopic: Check<Facts> = {
+export const unknownTopic: IncidentCheck<UnknownTopicFacts> = {
   id: "unknown-topic",
   *find({ failures, partitions, end }) {
     const lasting = failures

@@ -1,6 +1,6 @@
 import { BoundedMap, Latencies } from "../../analysis/index.ts";
 import { bodiesOf, type ClientConnection, type Exchange, type TrafficEvent } from "../../dissect/index.ts";
-import { BOOTSTRAP_APIS, type Client } from "./clients.ts";
+import { BOOTSTRAP_APIS, type SeenClient } from "./clients.ts";
 import { Occurrences, timeOf } from "./occurrences.ts";
 import { Series } from "./series.ts";
 import { Silences } from "./silences.ts";
@@ -27,7 +27,7 @@ export interface Broker {
   /** Its last Metadata response. */
   metadata: { addresses: string[]; exchange: number; time: number } | undefined;
   /** The clients that asked it for the brokers of a topic, and got them. */
-  askers: BoundedMap<Client, Occurrences>;
+  askers: BoundedMap<SeenClient, Occurrences>;
 }
 
 /** TLS handshakes that one side ended with the same alert. */
@@ -66,7 +66,7 @@ export class Brokers {
     }));
   }
 
-  add(exchange: Exchange, client: Client): void {
+  add(exchange: Exchange, client: SeenClient): void {
     const { latencyMs, maxWaitMs, queuedMs, number, connection } = exchange;
     const [broker, time] = [this.at(exchange.broker), timeOf(exchange)];
     broker.hasWorked ||= !BOOTSTRAP_APIS.has(exchange.apiName);

@@ -5,7 +5,7 @@ import { Occurrences, timeOf } from "./occurrences.ts";
 import { Series } from "./series.ts";
 
 /** A client ID on a host. */
-export interface Client {
+export interface SeenClient {
   key: string;
   /** The client ID, or the host if it has none. */
   name: string;
@@ -46,10 +46,10 @@ export const BOOTSTRAP_APIS: ReadonlySet<string | null> = new Set([
 
 /** The clients, with their libraries and quotas. */
 export class Clients {
-  readonly all: BoundedMap<string, Client> = new BoundedMap(MAX_CLIENTS);
-  #recent: Client | undefined;
+  readonly all: BoundedMap<string, SeenClient> = new BoundedMap(MAX_CLIENTS);
+  #recent: SeenClient | undefined;
 
-  of(exchange: Exchange): Client {
+  of(exchange: Exchange): SeenClient {
     const host = exchange.connection.client.address;
     const name = exchange.clientId || host;
     if (this.#recent?.name === name && this.#recent.host === host) return this.#recent;
@@ -73,7 +73,7 @@ export class Clients {
     return this.#recent;
   }
 
-  add(exchange: Exchange, client: Client): void {
+  add(exchange: Exchange, client: SeenClient): void {
     const { apiName, throttleMs } = exchange;
     const time = timeOf(exchange);
     client.last = Math.max(client.last, time);
@@ -102,7 +102,7 @@ export class Clients {
   }
 }
 
-function identify(client: Client, { apiName, apiVersion, clientSoftware }: Exchange): void {
+function identify(client: SeenClient, { apiName, apiVersion, clientSoftware }: Exchange): void {
   if (apiName === "ApiVersions") client.apiVersionsVersion = Math.max(client.apiVersionsVersion, apiVersion);
   if (apiName === "Metadata") client.metadataVersion = apiVersion;
   if (clientSoftware !== null) {

@@ -1,11 +1,11 @@
 import { BoundedMap } from "../../analysis/index.ts";
 import type { Exchange, TrafficEvent } from "../../dissect/index.ts";
-import type { Client } from "./clients.ts";
+import type { SeenClient } from "./clients.ts";
 import { Occurrences, timeOf } from "./occurrences.ts";
 
 /** An open connection. */
-export interface Connection {
-  client: Client;
+export interface OpenConnection {
+  client: SeenClient;
   opened: number;
   firstExchange: number;
   hasResponse: boolean;
@@ -22,7 +22,7 @@ export interface Connection {
 
 /** Clients on one host whose IDs differ only in their numbers: `producer-1`, `producer-2`. */
 export interface Family {
-  client: Client;
+  client: SeenClient;
   /** Whether there is more than one ID. */
   isSeveral: boolean;
   opened: number;
@@ -38,11 +38,11 @@ const MAX_ENTRIES = 20_000;
 const FEW_REQUESTS = 5;
 
 /** The open connections, and how long clients keep theirs. */
-export class Connections {
-  readonly open: BoundedMap<number, Connection> = new BoundedMap(MAX_ENTRIES);
+export class OpenConnections {
+  readonly open: BoundedMap<number, OpenConnection> = new BoundedMap(MAX_ENTRIES);
   readonly families: BoundedMap<string, Family> = new BoundedMap(MAX_ENTRIES);
 
-  of(exchange: Exchange, client: Client): Connection {
+  of(exchange: Exchange, client: SeenClient): OpenConnection {
     return this.open.at(exchange.connection.id, () => {
       if (exchange.connection.hasStart) this.#familyOf(client).opened++;
       return {
@@ -60,7 +60,7 @@ export class Connections {
   }
 
   /** Returns when the response to a request is due. */
-  request(exchange: Exchange, connection: Connection): number {
+  request(exchange: Exchange, connection: OpenConnection): number {
     // SyncGroup waits for the group's leader, without a limit of its own.
     const waitMs = exchange.apiName === "SyncGroup" ? Number.POSITIVE_INFINITY : exchange.maxWaitMs;
     const due = Math.max(timeOf(exchange), connection.busyUntil) + waitMs / 1000;
@@ -68,7 +68,7 @@ export class Connections {
     return due;
   }
 
-  add(exchange: Exchange, connection: Connection): void {
+  add(exchange: Exchange, connection: OpenConnection): void {
     const { apiName, outcome, throttleMs, maxWaitMs } = exchange;
     connection.firstExchange ||= exchange.number;
     connection.hasResponse ||= outcome === "response";
@@ -96,7 +96,7 @@ export class Connections {
     family.brief.addAt(time / 1e6 || 0, connection.firstExchange);
   }
 
-  #familyOf(client: Client): Family {
+  #familyOf(client: SeenClient): Family {
     const key = `${client.host} ${client.name.replace(/[\da-f-]{8,}|\d+/g, "#")}`;
     const family = this.families.at(key, () => ({
       client,

@@ -1,14 +1,14 @@
 import { errorCodes } from "../../../core/messages/index.ts";
 import { BoundedMap } from "../../analysis/index.ts";
 import { bodiesOf, type Exchange } from "../../dissect/index.ts";
-import type { Client } from "./clients.ts";
+import type { SeenClient } from "./clients.ts";
 import { Occurrences, timeOf } from "./occurrences.ts";
 import { addEnd, addStable, type Partition, type Partitions } from "./partitions.ts";
 import { Series } from "./series.ts";
 
 /** A client that reads a partition. */
-export interface Reader {
-  client: Client;
+export interface PartitionReader {
+  client: SeenClient;
   partition: Partition;
   /** The offset that it asks for. Requests in a session leave it out while it stays the same. */
   offset: number | undefined;
@@ -33,7 +33,7 @@ const MAX_READERS = 20_000;
 
 /** The offsets that consumers fetch and commit. */
 export class Consumers {
-  readonly all: BoundedMap<string, Reader> = new BoundedMap(MAX_READERS);
+  readonly all: BoundedMap<string, PartitionReader> = new BoundedMap(MAX_READERS);
   readonly #partitions: Partitions;
   readonly #onRecords: (partition: Partition, records: Uint8Array, exchange: Exchange) => void;
 
@@ -49,8 +49,8 @@ export class Consumers {
    * Returns the readers that fetch. If a client fetches one topic by an ID without a name, and commits one other topic,
    * those are the same.
    */
-  get readers(): Reader[] {
-    const byClient = new Map<Client, Reader[]>();
+  get readers(): PartitionReader[] {
+    const byClient = new Map<SeenClient, PartitionReader[]>();
     for (const reader of this.all.values())
       if (!byClient.get(reader.client)?.push(reader)) byClient.set(reader.client, [reader]);
     return [...byClient.values()].flatMap((own) => {
@@ -77,7 +77,7 @@ export class Consumers {
     });
   }
 
-  addFetch(exchange: Exchange, client: Client): void {
+  addFetch(exchange: Exchange, client: SeenClient): void {
     const { request, response } = bodiesOf(exchange, "Fetch");
     if (!request || (request.replicaId ?? request.replicaState?.replicaId ?? -1) >= 0) return;
     for (const topic of request.topics)
@@ -109,7 +109,7 @@ export class Consumers {
       }
   }
 
-  addCommit(exchange: Exchange, client: Client): void {
+  addCommit(exchange: Exchange, client: SeenClient): void {
     const { request } = bodiesOf(exchange, "OffsetCommit");
     if (!request || !exchange.received || exchange.errors.length > 0) return;
     for (const topic of request.topics)
@@ -122,7 +122,7 @@ export class Consumers {
       }
   }
 
-  #at(client: Client, partition: Partition): Reader {
+  #at(client: SeenClient, partition: Partition): PartitionReader {
     return this.all.at(`${client.key} ${partition.name}`, () => ({
       client,
       partition,
@@ -141,7 +141,7 @@ export class Consumers {
   }
 }
 
-function deliver(reader: Reader, offset: number, exchange: Exchange): void {
+function deliver(reader: PartitionReader, offset: number, exchange: Exchange): void {
   const { delivered } = reader;
   const { id } = exchange.connection;
   if (offset <= delivered.offset) {

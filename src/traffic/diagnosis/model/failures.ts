@@ -1,16 +1,16 @@
 import type { Catalog } from "../../../core/catalog/index.ts";
 import { BoundedMap } from "../../analysis/index.ts";
 import { type EntryError, type Exchange, type TopicNames, visitEntries } from "../../dissect/index.ts";
-import type { Client } from "./clients.ts";
-import type { Connection } from "./connections.ts";
+import type { SeenClient } from "./clients.ts";
+import type { OpenConnection } from "./connections.ts";
 import { Occurrences, timeOf } from "./occurrences.ts";
 
 /** Counts as an error: the broker closed the connection instead of responding. */
 export const CLOSED = "a closed connection";
 
 /** An error that one client got from one API, for one topic, partition or group. */
-export interface Failure extends EntryError {
-  client: Client;
+export interface ClientFailure extends EntryError {
+  client: SeenClient;
   api: string;
   broker: string;
   transactionalId: string | undefined;
@@ -25,7 +25,7 @@ export interface Failure extends EntryError {
 }
 
 /** Failures with the same cause. */
-export type Failed = [Failure, ...Failure[]];
+export type Failed = [ClientFailure, ...ClientFailure[]];
 
 const MAX_FAILURES = 10_000;
 /** Clients retry sooner. After a longer pause, the client may have succeeded at a broker that isn't in the capture. */
@@ -33,9 +33,9 @@ const MAX_PAUSE_SECONDS = 60;
 
 /** The errors of each client, and whether they went away. */
 export class Failures {
-  readonly all: BoundedMap<string, Failure> = new BoundedMap(MAX_FAILURES);
+  readonly all: BoundedMap<string, ClientFailure> = new BoundedMap(MAX_FAILURES);
   /** For each client, the failures that still last, by API and place. */
-  readonly #lasting = new Map<string, Map<string, Set<Failure>>>();
+  readonly #lasting = new Map<string, Map<string, Set<ClientFailure>>>();
   readonly #catalog: Catalog;
   readonly #names: TopicNames;
 
@@ -45,11 +45,11 @@ export class Failures {
   }
 
   /** Returns the failures whose error has a matching name. */
-  named(pattern: RegExp): Failure[] {
+  named(pattern: RegExp): ClientFailure[] {
     return [...this.all.values()].filter(({ name }) => pattern.test(name));
   }
 
-  add(exchange: Exchange, client: Client, connection: Connection): void {
+  add(exchange: Exchange, client: SeenClient, connection: OpenConnection): void {
     if (exchange.received?.isComplete && this.#lasting.get(client.key)?.size) this.#recover(exchange, client);
     for (const error of exchange.errors) this.#fail(exchange, client, connection, error);
     if (exchange.outcome !== "closed-by-broker" || connection.isCutOff) return;
@@ -66,7 +66,7 @@ export class Failures {
       });
   }
 
-  #fail(exchange: Exchange, client: Client, { mechanism }: Connection, error: EntryError): void {
+  #fail(exchange: Exchange, client: SeenClient, { mechanism }: OpenConnection, error: EntryError): void {
     const [api, time] = [exchange.apiName ?? `API ${exchange.apiKey}`, timeOf(exchange)];
     const place = placeOf(api, error);
     const key = `${client.key} ${error.name} ${place}`;
@@ -88,12 +88,12 @@ export class Failures {
     if (!failure.run || time - failure.responses.last > MAX_PAUSE_SECONDS) failure.run = { start: time, count: 0 };
     if (++failure.run.count >= 3) failure.longestSeconds = Math.max(failure.longestSeconds, time - failure.run.start);
     failure.responses.add(exchange);
-    const lasting = this.#lasting.get(client.key) ?? new Map<string, Set<Failure>>();
+    const lasting = this.#lasting.get(client.key) ?? new Map<string, Set<ClientFailure>>();
     this.#lasting.set(client.key, lasting.set(place, (lasting.get(place) ?? new Set()).add(failure)));
   }
 
   /** Ends the runs of all places that a response has without an error. */
-  #recover({ apiName, errors, groups, received }: Exchange, client: Client): void {
+  #recover({ apiName, errors, groups, received }: Exchange, client: SeenClient): void {
     const lasting = this.#lasting.get(client.key)!;
     const failed = new Set(errors.map((error) => placeOf(apiName, error)));
     const succeed = (entry: Partial<EntryError>): void => {

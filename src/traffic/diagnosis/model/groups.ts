@@ -1,11 +1,11 @@
 import { BoundedMap } from "../../analysis/index.ts";
 import { bodiesOf, type Exchange } from "../../dissect/index.ts";
-import type { Client } from "./clients.ts";
+import type { SeenClient } from "./clients.ts";
 import { Occurrences, timeOf } from "./occurrences.ts";
 import { Series } from "./series.ts";
 
 /** A consumer group, with either protocol. */
-export interface Group {
+export interface ConsumerGroup {
   id: string;
   /** The generation, or the highest member epoch. */
   generation: number;
@@ -13,15 +13,15 @@ export interface Group {
   /** The time in which a member waited for JoinGroup. */
   joiningSeconds: number;
   joiningUntil: number;
-  members: Member[];
+  members: GroupMember[];
   /** The members that are in the group now, by member ID. */
-  present: Map<string, { member: Member; since: number }>;
+  present: Map<string, { member: GroupMember; since: number }>;
   largestSize: number;
 }
 
 /** A client in a group. It can have one member ID after the other. */
-export interface Member {
-  client: Client;
+export interface GroupMember {
+  client: SeenClient;
   /** Its generation over time; -1 while it is out of the group. */
   generations: Series;
   departures: Occurrences;
@@ -46,12 +46,12 @@ const MAX_REASON = 200;
 
 /** Follows who joins and leaves each group. */
 export class Groups {
-  readonly all: BoundedMap<string, Group> = new BoundedMap(MAX_ENTRIES);
-  readonly members: BoundedMap<string, Member> = new BoundedMap(MAX_ENTRIES);
+  readonly all: BoundedMap<string, ConsumerGroup> = new BoundedMap(MAX_ENTRIES);
+  readonly members: BoundedMap<string, GroupMember> = new BoundedMap(MAX_ENTRIES);
   #presentCount = 0;
 
   /** Takes an exchange that a member has with its coordinator. */
-  add(exchange: Exchange, client: Client): void {
+  add(exchange: Exchange, client: SeenClient): void {
     const [id] = exchange.groups;
     if (id === undefined) return;
     client.group = id;
@@ -85,7 +85,7 @@ export class Groups {
     else this.#join(group, member, exchange);
   }
 
-  #join(group: Group, member: Member, exchange: Exchange): void {
+  #join(group: ConsumerGroup, member: GroupMember, exchange: Exchange): void {
     const { request, response } = bodiesOf(exchange, "JoinGroup");
     if (!request || !response) return;
     member.sessionTimeoutMs = request.sessionTimeoutMs;
@@ -102,7 +102,7 @@ export class Groups {
     this.#stay(group, member, response.memberId, response.generationId, exchange);
   }
 
-  #stay(group: Group, member: Member, memberId: string, generation: number, exchange: Exchange): void {
+  #stay(group: ConsumerGroup, member: GroupMember, memberId: string, generation: number, exchange: Exchange): void {
     if (generation > group.generation) {
       if (group.generation > 0) group.rebalances.add(exchange);
       group.generation = generation;
@@ -120,7 +120,13 @@ export class Groups {
   }
 
   /** @param reason undefined if the broker removed the member */
-  #leave(group: Group, sender: Member, memberId: string, exchange: Exchange, reason: string | undefined): void {
+  #leave(
+    group: ConsumerGroup,
+    sender: GroupMember,
+    memberId: string,
+    exchange: Exchange,
+    reason: string | undefined,
+  ): void {
     const known = group.present.get(memberId);
     // A member learns of its removal several times. At the start of a capture, its ID isn't known yet.
     if (!known && sender.generations.last !== undefined) return;
@@ -136,7 +142,7 @@ export class Groups {
     member.away = { memberId, connection: exchange.connection.id, isForced };
   }
 
-  #memberOf(group: Group, client: Client): Member | undefined {
+  #memberOf(group: ConsumerGroup, client: SeenClient): GroupMember | undefined {
     const key = `${client.key} ${group.id}`;
     const { size } = this.members;
     const member = this.members.at(key, () => ({

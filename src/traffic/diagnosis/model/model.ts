@@ -3,7 +3,7 @@ import { BoundedMap } from "../../analysis/index.ts";
 import type { Exchange, TopicNames, TrafficEvent } from "../../dissect/index.ts";
 import { Brokers } from "./brokers.ts";
 import { Clients } from "./clients.ts";
-import { Connections } from "./connections.ts";
+import { OpenConnections } from "./connections.ts";
 import { Consumers } from "./consumers.ts";
 import { Failures } from "./failures.ts";
 import { Groups } from "./groups.ts";
@@ -21,10 +21,10 @@ const GROUP_APIS: ReadonlySet<string | null> = new Set([
 ]);
 
 /** What one pass over the events remembers, in bounded memory. Checks read it. All times are in seconds since 1970. */
-export class Model {
+export class TrafficModel {
   readonly catalog: Catalog;
   readonly clients: Clients = new Clients();
-  readonly connections: Connections = new Connections();
+  readonly connections: OpenConnections = new OpenConnections();
   readonly brokers: Brokers = new Brokers();
   readonly groups: Groups = new Groups();
   readonly failures: Failures;

@@ -2,14 +2,14 @@ import { errorCodes } from "../../../core/messages/index.ts";
 import { BoundedMap } from "../../analysis/index.ts";
 import { bodiesOf, type Exchange } from "../../dissect/index.ts";
 import { batchHeadAt } from "./batch-head.ts";
-import type { Client } from "./clients.ts";
+import type { SeenClient } from "./clients.ts";
 import { Occurrences, timeOf } from "./occurrences.ts";
 import { addEnd, type Partition, type Partitions } from "./partitions.ts";
 import { type Attempt, Resends } from "./resends.ts";
 
 /** What a client has written. */
 export interface Producer {
-  client: Client;
+  client: SeenClient;
   /** The requests without an error. */
   requests: Occurrences;
   records: number;
@@ -23,7 +23,7 @@ export interface Producer {
 export interface Transaction {
   id: string;
   /** The latest InitProducerId requests of new producers. */
-  starts: { client: Client; time: number; exchange: number }[];
+  starts: { client: SeenClient; time: number; exchange: number }[];
   timeoutMs: number | undefined;
   /** How many of its transactions have ended. */
   ended: number;
@@ -34,7 +34,7 @@ export interface TransactionStart {
   transaction: Transaction;
   /** Equal to the transaction's `ended` while it is open. */
   number: number;
-  client: Client;
+  client: SeenClient;
   partition: Partition;
   offset: number;
   exchange: number;
@@ -59,7 +59,7 @@ export class Producers {
   }
 
   /** Reads the batches of a Produce request, while its bytes are valid. */
-  request(exchange: Exchange, client: Client): void {
+  request(exchange: Exchange, client: SeenClient): void {
     const attempts: Attempt[] = [];
     for (const topic of bodiesOf(exchange, "Produce").request?.topicData ?? [])
       for (const { index, records } of topic.partitionData) {
@@ -79,7 +79,7 @@ export class Producers {
     this.#waiting.set(keyOf(exchange), attempts);
   }
 
-  addProduce(exchange: Exchange, client: Client): void {
+  addProduce(exchange: Exchange, client: SeenClient): void {
     const { request, response } = bodiesOf(exchange, "Produce");
     const attempts = this.#waiting.get(keyOf(exchange));
     this.#waiting.delete(keyOf(exchange));
@@ -110,7 +110,7 @@ export class Producers {
   }
 
   /** Takes InitProducerId and EndTxn. Both end the open transaction. */
-  addTransaction(exchange: Exchange, client: Client): void {
+  addTransaction(exchange: Exchange, client: SeenClient): void {
     const init = bodiesOf(exchange, "InitProducerId").request;
     const id = (init ?? bodiesOf(exchange, "EndTxn").request)?.transactionalId;
     if (!id) return;
@@ -125,7 +125,7 @@ export class Producers {
     ];
   }
 
-  #addStart(id: string, client: Client, { partition, exchange }: Attempt, offset: number): void {
+  #addStart(id: string, client: SeenClient, { partition, exchange }: Attempt, offset: number): void {
     const transaction = this.#transaction(id);
     const start = { transaction, number: transaction.ended, client, partition, offset, exchange };
     const known = this.transactionStarts.at(`${partition.name} ${id}`, () => start);

@@ -1,6 +1,6 @@
 import type { Exchange } from "../../dissect/index.ts";
 import { type BatchHead, batchHeadAt } from "./batch-head.ts";
-import type { Client } from "./clients.ts";
+import type { SeenClient } from "./clients.ts";
 import type { Partition } from "./partitions.ts";
 
 /** One try to write a batch. */
@@ -18,7 +18,7 @@ export interface Attempt {
 
 /** A batch without a producer ID, and all tries to write it. */
 export interface Resend {
-  client: Client;
+  client: SeenClient;
   attempts: Attempt[];
   /** The offsets at which it was seen, each with the exchange that shows it. */
   offsets: Map<number, number>;
@@ -41,7 +41,7 @@ export class Resends {
     return [...this.#open.values()].flatMap((own) => [...own.values()].filter(({ attempts }) => attempts.length > 1));
   }
 
-  begin(attempt: Attempt, client: Client): void {
+  begin(attempt: Attempt, client: SeenClient): void {
     const { partition, batch, connection } = attempt;
     if (batch.fingerprint === undefined) return;
     const known = this.#find(partition, batch);
