@@ -1,9 +1,12 @@
 import { type Dot, type Plot, roundNumbers, withTags } from "./plot.ts";
 
-/** In pixels. */
-const [HEIGHT, TOP, BOTTOM] = [220, 20, 26];
-/** In percent, so that the picture fits any width and its text keeps its size. */
-const [LEFT, WIDTH] = [2, 96];
+// In pixels.
+const HEIGHT = 220;
+const TOP = 20;
+const BOTTOM = 26;
+// In percent, so that the picture fits any width and its text keeps its size.
+const LEFT = 2;
+const WIDTH = 96;
 /** Two digits take this share of the width on a phone. */
 const TAG_SHARE = 1 / 26;
 const TEXT = 'fill="currentColor" stroke="none" font-size="12"';

@@ -44,7 +44,8 @@ const IN_GROUP = 0.45;
 
 /** Lays out a picture. `start` and `end` are the times of the traffic. */
 export function plotOf({ title, unit, lines: all }: Picture, { start, end }: { start: number; end: number }): Plot {
-  const [seconds, hasLanes] = [Math.max(end - start, 0.001), unit === "generation"];
+  const seconds = Math.max(end - start, 0.001);
+  const hasLanes = unit === "generation";
   const drawn = all.filter(({ points }) => points.length > 0);
   const lines = drawn.map(({ label, fields, points }, i) => {
     const lane = drawn.length - 1 - i;
@@ -65,10 +66,8 @@ export function plotOf({ title, unit, lines: all }: Picture, { start, end }: { s
     };
   });
   const values = lines.flatMap(({ dots }) => dots.map(({ y }) => y));
-  const [least, most] = [
-    values.reduce((a, b) => Math.min(a, b), values[0] ?? 0),
-    values.reduce((a, b) => Math.max(a, b), 0),
-  ];
+  const least = values.reduce((a, b) => Math.min(a, b), values[0] ?? 0);
+  const most = values.reduce((a, b) => Math.max(a, b), 0);
   const ticks = hasLanes
     ? lines.map(({ label }, i) => ({ y: lines.length - 1 - i + IN_GROUP, text: label }))
     : roundNumbers(unit === "offset" ? least : 0, most, 1).map((y) => ({

@@ -23,17 +23,22 @@ export interface DiagnosisReport extends Diagnosis {
   end: number;
 }
 
-const [MAX_FINDINGS_EACH, MAX_SUBJECTS, MAX_EVIDENCE] = [20, 50, 5];
-/** Lag needs a few commits to show. With default settings, a slow consumer only leaves its group after 5 minutes. */
-const [TREND_SECONDS, REBALANCE_SECONDS] = [15, 600];
+const MAX_FINDINGS_EACH = 20;
+const MAX_SUBJECTS = 50;
+const MAX_EVIDENCE = 5;
+/** Lag needs a few commits to show. */
+const TREND_SECONDS = 15;
+/** With default settings, a slow consumer only leaves its group after 5 minutes. */
+const REBALANCE_SECONDS = 600;
 
 /** Runs all checks. It doesn't change the model, so you can call it again after more traffic. */
 export function reportOf(model: TrafficModel, notRead: readonly Blindspot[] = []): DiagnosisReport {
   const notChecked = [...unreadTexts(notRead), ...missingIn(model)];
   const found = CHECKS.flatMap((check) => {
     const all = [...check.find(model)];
-    if (all.length > MAX_FINDINGS_EACH)
-      notChecked.push(`${amount(all.length - MAX_FINDINGS_EACH)} more cases of ${check.id} aren't listed.`);
+    const more = all.length - MAX_FINDINGS_EACH;
+    if (more === 1) notChecked.push(`1 more case of ${check.id} isn't listed.`);
+    if (more > 1) notChecked.push(`${amount(more)} more cases of ${check.id} aren't listed.`);
     return all.slice(0, MAX_FINDINGS_EACH).map((facts) => ({ check, ...check.describe(facts, model) }));
   });
   const findings = underTheirCauses(found)

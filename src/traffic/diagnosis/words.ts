@@ -1,4 +1,4 @@
-import { grouped } from "../../core/error/index.ts";
+import { counted, grouped } from "../../core/error/index.ts";
 import type { SeenClient } from "./model/clients.ts";
 import type { ClientFailure } from "./model/failures.ts";
 
@@ -15,6 +15,11 @@ export function who({ name, host }: SeenClient): string {
 /** `12,400`. */
 export function amount(value: number): string {
   return grouped(Math.round(value));
+}
+
+/** `1 record`, `12,400 records`. */
+export function amountOf(value: number, noun: string): string {
+  return `${amount(value)} ${noun}${Math.round(value) === 1 ? "" : "s"}`;
 }
 
 /** `once`, `3 times`. */
@@ -40,8 +45,24 @@ export function listed(all: readonly (string | number | undefined)[]): string {
 
 /** Says who got an error, how often and for how long. */
 export function failureText(failures: readonly ClientFailure[]): string {
-  const { client, name, api, responses } = failures.reduce((a, b) => (b.responses.count > a.responses.count ? b : a));
-  const others = new Set(failures.map((failure) => failure.client)).size - 1;
+  const worst = failures.reduce((a, b) => (b.responses.count > a.responses.count ? b : a));
+  const { client, name, api, responses } = worst;
   const span = responses.seconds >= 1 ? ` in ${duration(responses.seconds)}` : "";
-  return `${who(client)} got ${name} from ${api} ${times(responses.count)}${span}.${others > 0 ? ` ${others} more ${others === 1 ? "client" : "clients"} got it too.` : ""}`;
+  // Errors are counted for each place, and one response can have several. So the counts can't be added up.
+  const elsewhere = failures
+    .filter((other) => other !== worst && other.client === client && other.name === name && other.api === api)
+    .flatMap((other) => placeText(other) ?? []);
+  const place = elsewhere.length > 0 ? placeText(worst) : undefined;
+  const others = new Set(failures.map((failure) => failure.client)).size - 1;
+  const sentences = [
+    `${who(client)} got ${name} from ${api} ${times(responses.count)}${span}${place ? ` for ${place}` : ""}.`,
+  ];
+  if (elsewhere.length > 0) sentences.push(`It also got it for ${listed(elsewhere)}.`);
+  if (others > 0) sentences.push(`${counted(others, "more client")} got it too.`);
+  return sentences.join(" ");
+}
+
+function placeText({ topic, partition, group }: ClientFailure): string | undefined {
+  if (topic === undefined) return group;
+  return partition === undefined ? topic : `${topic}-${partition}`;
 }

@@ -37,29 +37,17 @@ export const advertisedAddress: IncidentCheck<AdvertisedAddressFacts> = {
       const addresses = via.metadata?.addresses ?? [];
       for (const address of addresses.filter((address) => !seen.has(address))) {
         const targets = all.filter((broker) => mayBe(address, broker.address));
-        const refusals = targets.some(({ lastResponse }) => lastResponse > 0)
-          ? undefined
-          : targets.find(({ refusals }) => refusals.count > 0)?.refusals;
+        const hasResponded = targets.some(({ lastResponse }) => lastResponse > 0);
+        const refusals = hasResponded ? undefined : targets.find(({ refusals }) => refusals.count > 0)?.refusals;
         // A name that doesn't resolve leaves no packets, and neither does a port that the capture's filter lacks.
-        const asked =
-          via.hasWorked ||
-          all.some((broker) =>
-            addresses.some((own) => own === broker.address || (broker.hasWorked && mayBe(own, broker.address))),
-          )
-            ? undefined
-            : idle.find(([, { count, seconds }]) => count >= MIN_ASKS && seconds >= FAST_ASKS_SECONDS * count)?.[1];
+        const gotFurther = via.hasWorked || all.some((broker) => isAmong(addresses, broker));
+        const asked = gotFurther ? undefined : idle.map(([, asks]) => asks).find(looksLikeRetries);
         if (!refusals && !asked) continue;
         seen.add(address);
-        yield {
-          address,
-          via,
-          clients: idle.map(([client]) => client),
-          refusals,
-          asked,
-          isDoubtful: refusals
-            ? via.hasWorked && idle.length === 0 && via.metadata!.time < refusals.first + FENCING_SECONDS
-            : targets.includes(via) && asked!.seconds > SLOW_ASKS_SECONDS * asked!.count,
-        };
+        const isDoubtful = refusals
+          ? idle.length === 0 && mayHaveJustStopped(via, refusals)
+          : targets.includes(via) && asked!.seconds > SLOW_ASKS_SECONDS * asked!.count;
+        yield { address, via, clients: idle.map(([client]) => client), refusals, asked, isDoubtful };
         if (!refusals) break;
       }
     }
@@ -83,6 +71,18 @@ export const advertisedAddress: IncidentCheck<AdvertisedAddressFacts> = {
       : countPicture("Metadata requests", via.address, asked!, "host"),
   }),
 };
+
+function isAmong(advertised: readonly string[], { address, hasWorked }: Broker): boolean {
+  return advertised.some((own) => own === address || (hasWorked && mayBe(own, address)));
+}
+
+function looksLikeRetries({ count, seconds }: Occurrences): boolean {
+  return count >= MIN_ASKS && seconds >= FAST_ASKS_SECONDS * count;
+}
+
+function mayHaveJustStopped(via: Broker, refusals: Occurrences): boolean {
+  return via.hasWorked && via.metadata!.time < refusals.first + FENCING_SECONDS;
+}
 
 /** A capture has no host names, so a name can be any address with its port. */
 function mayBe(advertised: string, address: string): boolean {

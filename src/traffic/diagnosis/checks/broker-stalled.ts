@@ -1,6 +1,7 @@
 import { formatMs, formatTime } from "../../analysis/index.ts";
 import type { IncidentCheck } from "../finding.ts";
 import type { Broker } from "../model/brokers.ts";
+import type { Silence, Witness } from "../model/silences.ts";
 import { duration, times } from "../words.ts";
 
 interface BrokerStalledFacts {
@@ -8,7 +9,13 @@ interface BrokerStalledFacts {
   others: Broker[];
   usualMs: number;
   /** The longest first. */
-  stalls: { start: number; seconds: number; evidence: number[] }[];
+  stalls: Stall[];
+}
+
+interface Stall {
+  start: number;
+  seconds: number;
+  evidence: number[];
 }
 
 /** A stall is this many times as long as the broker's usual latency. */
@@ -23,22 +30,7 @@ export const brokerStalled: IncidentCheck<BrokerStalledFacts> = {
     for (const broker of brokers.all.values()) {
       const usualMs = broker.latencies.percentile(0.5);
       const limit = Math.max(MIN_SECONDS, (MIN_FACTOR * usualMs) / 1000);
-      const stalls = broker.silences.all.flatMap(({ end, witnesses }) => {
-        const overdue = [...witnesses.values()].filter(
-          ({ exchange, due, gaveUp = end }) => exchange && Math.min(gaveUp, end) - due >= limit / 4,
-        );
-        const start = overdue.reduce((first, { due }) => Math.min(first, due), end);
-        // One connection can hang for reasons of its own, and so can requests that wait for other brokers.
-        const isGeneral =
-          overdue.some((a) =>
-            overdue.some((b) => a !== b && a.due <= b.due && b.due + limit / 4 <= (a.gaveUp ?? end)),
-          ) &&
-          overdue.some((own) => own.isEstablished) &&
-          overdue.some((own) => !own.needsOthers);
-        return isGeneral && end - start >= limit
-          ? [{ start, seconds: end - start, evidence: overdue.map(({ exchange }) => exchange!) }]
-          : [];
-      });
+      const stalls = broker.silences.all.flatMap((silence) => stallIn(silence, limit) ?? []);
       if (stalls.length > 0)
         yield {
           broker,
@@ -66,3 +58,19 @@ export const brokerStalled: IncidentCheck<BrokerStalledFacts> = {
     };
   },
 };
+
+/** @param limit how long a stall lasts at least, in seconds */
+function stallIn({ end, witnesses }: Silence, limit: number): Stall | undefined {
+  const minWait = limit / 4;
+  const isOverdue = ({ due, gaveUp = end }: Witness): boolean => Math.min(gaveUp, end) - due >= minWait;
+  const overdue = [...witnesses.values()].filter((witness) => witness.exchange && isOverdue(witness));
+  const start = overdue.reduce((first, { due }) => Math.min(first, due), end);
+  const waitTogether = (earlier: Witness, later: Witness): boolean =>
+    earlier.due <= later.due && later.due + minWait <= (earlier.gaveUp ?? end);
+  // One connection can hang for reasons of its own, and so can requests that wait for other brokers.
+  const hitsSeveral = overdue.some((one) => overdue.some((other) => one !== other && waitTogether(one, other)));
+  const hadStarted = overdue.some(({ isEstablished }) => isEstablished);
+  const isOwnFault = overdue.some(({ needsOthers }) => !needsOthers);
+  const isStall = hitsSeveral && hadStarted && isOwnFault && end - start >= limit;
+  return isStall ? { start, seconds: end - start, evidence: overdue.map(({ exchange }) => exchange!) } : undefined;
+}

@@ -17,11 +17,11 @@ export const connectionChurn: IncidentCheck<Family> = {
     [...connections.families.values()].filter(
       ({ rounds, brief }) => rounds >= MIN_ROUNDS && brief.seconds <= MAX_SECONDS_EACH * brief.count,
     ),
-  describe: ({ client, isSeveral, opened, producerIds, brief }) => ({
+  describe: ({ client, isSeveral, opened, firstOpened, lastOpened, producerIds, brief }) => ({
     subjects: [client.name],
     summary: `${client.name} connects again for every few requests`,
     details: [
-      `${who(client)}${isSeveral ? " and clients with similar IDs" : ""} opened ${amount(opened)} connections in ${duration(brief.seconds)}.`,
+      `${who(client)}${isSeveral ? " and clients with similar IDs" : ""} opened ${amount(opened)} connections in ${duration(lastOpened - firstOpened)}.`,
       producerIds > 1 && `That took ${amount(producerIds)} producer IDs, and brokers keep state for each.`,
     ],
     fix: "Create one client when the application starts, and reuse it.",

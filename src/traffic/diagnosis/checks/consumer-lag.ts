@@ -1,10 +1,9 @@
-import { counted } from "../../../core/error/index.ts";
 import { command } from "../advice/commands.ts";
 import { groupsOf, type IncidentCheck } from "../finding.ts";
 import type { PartitionReader } from "../model/consumers.ts";
 import type { Point, Series } from "../model/series.ts";
 import { offsetPicture } from "../picture.ts";
-import { amount, duration, listed } from "../words.ts";
+import { amount, amountOf, duration, listed } from "../words.ts";
 import { openTransaction } from "./open-transaction.ts";
 import { rebalanceStorm } from "./rebalance-storm.ts";
 import { stuckConsumer } from "./stuck-consumer.ts";
@@ -42,14 +41,18 @@ export const consumerLag: IncidentCheck<[Lag, ...Lag[]]> = {
     const [{ reader, first, last }] = lags;
     const { partition, client, group = client.group } = reader;
     const names = lags.map((lag) => lag.reader.client.name);
-    const sum = (of: (lag: Lag) => number): string => amount(lags.reduce((total, lag) => total + of(lag), 0));
+    const sum = (of: (lag: Lag) => number): number => lags.reduce((total, lag) => total + of(lag), 0);
+    const before = sum((lag) => lag.first[1]);
+    const after = sum((lag) => lag.last[1]);
+    const written = sum((lag) => lag.written);
+    const read = sum((lag) => lag.read);
     return {
       subjects: [partition.topic, group, ...names],
       affects: [group, ...names],
       summary: `${group ? `Group ${group}` : client.name} falls behind on ${partition.topic}`,
       details: [
-        `The lag grew from ${sum((lag) => lag.first[1])} to ${sum((lag) => lag.last[1])} records in ${duration(last[0] - first[0])}, on ${counted(lags.length, "partition")}.`,
-        `${sum((lag) => lag.written)} records arrive per second, and ${listed(names)} handled ${sum((lag) => lag.read)}.`,
+        `The lag grew from ${amount(before)} to ${amount(after)} records in ${duration(last[0] - first[0])}, on ${amountOf(lags.length, "partition")}.`,
+        `Producers wrote ${amountOf(written, "record")} per second, and ${listed(names)} handled ${amount(read)}.`,
       ],
       fix: "Handle records faster, or add consumers. Each consumer needs its own partition. If you add partitions, keys move to other partitions, and their records can get out of order.",
       commands: [group && command("describeGroup", { ...client, group })],
@@ -60,24 +63,33 @@ export const consumerLag: IncidentCheck<[Lag, ...Lag[]]> = {
   },
 };
 
-/** A burst makes the lag jump and then shrink. So its lowest value must rise in each third of the points, up to the end. */
 function growingLag(reader: PartitionReader, position: Series): Lag | undefined {
   const { end, longestHeldSeconds } = reader.partition;
   const lags = position.points.map(
     ([time, offset, exchange]): Point => [time, Math.max(end.at(time) - offset, 0), exchange],
   );
   if (lags.length < 3) return undefined;
-  const [first, last] = [lags[0]!, lags.at(-1)!];
-  const [early = 0, middle = 0, late = 0] = [0, 1, 2].map((i) =>
-    lags
-      .slice(Math.round((i * lags.length) / 3), Math.round(((i + 1) * lags.length) / 3))
-      .reduce((least, [, lag]) => Math.min(least, lag), Number.POSITIVE_INFINITY),
-  );
-  const [seconds, growth] = [last[0] - first[0], last[1] - first[1]];
+  const first = lags[0]!;
+  const last = lags.at(-1)!;
+  const seconds = last[0] - first[0];
+  const growth = last[1] - first[1];
   const written = (end.at(last[0]) - end.at(first[0])) / seconds;
-  const isRising = late > Math.max(early, middle) && last[1] >= late && lags.every(([, lag]) => 0.9 * lag <= last[1]);
-  const allowed = written * Math.max(MIN_GROWTH_SECONDS, 2 * longestHeldSeconds, (2 * reader.maxWaitMs) / 1000);
-  if (!isRising || written <= 0 || growth < Math.max(allowed, MIN_GROWTH) || late - early < growth / 10)
-    return undefined;
+  // A transaction or a long poll holds records back, although the consumer keeps up.
+  const allowedSeconds = Math.max(MIN_GROWTH_SECONDS, 2 * longestHeldSeconds, (2 * reader.maxWaitMs) / 1000);
+  const isSmall = written <= 0 || growth < Math.max(written * allowedSeconds, MIN_GROWTH);
+  if (isSmall || !keepsRising(lags.map(([, lag]) => lag))) return undefined;
   return { reader, first, last, written, read: Math.max(written - growth / seconds, 0) };
+}
+
+/** A burst makes the lag jump and then shrink. So its lowest value must be highest in the last third of the points. */
+function keepsRising(lags: readonly number[]): boolean {
+  const lowestIn = (third: number): number =>
+    Math.min(...lags.slice(Math.round((third * lags.length) / 3), Math.round(((third + 1) * lags.length) / 3)));
+  const early = lowestIn(0);
+  const late = lowestIn(2);
+  const last = lags.at(-1)!;
+  const isHighestLate = late > Math.max(early, lowestIn(1));
+  const endsNearItsPeak = lags.every((lag) => 0.9 * lag <= last);
+  const isOneJump = late - early < (last - lags[0]!) / 10;
+  return isHighestLate && endsNearItsPeak && !isOneJump;
 }

@@ -1,11 +1,10 @@
-import { counted } from "../../../core/error/index.ts";
 import { assignment, findSetting } from "../advice/setting-text.ts";
 import { groupsOf, type IncidentCheck } from "../finding.ts";
 import type { SeenClient } from "../model/clients.ts";
 import type { Resend } from "../model/resends.ts";
 import type { Point } from "../model/series.ts";
 import { partitionPicture } from "../picture.ts";
-import { listed, theClient, who } from "../words.ts";
+import { amountOf, listed, theClient, who } from "../words.ts";
 
 /** A producer without idempotence sends a batch again that may already be stored. */
 export const duplicates: IncidentCheck<[Resend, ...Resend[]]> = {
@@ -25,7 +24,7 @@ export const duplicates: IncidentCheck<[Resend, ...Resend[]]> = {
     const { partition } = attempts[0]!;
     const proven = resends.filter((resend) => resend.offsets.size > 1);
     const records = (some: Resend[]): string =>
-      counted(
+      amountOf(
         some.reduce((sum, resend) => sum + resend.attempts[0]!.batch.count, 0),
         "record",
       );

@@ -29,18 +29,20 @@ export const notEnoughReplicas: IncidentCheck<NotEnoughReplicasFacts> = {
       isr: own.map(({ topic, partition }) => partitions.shrunk.get(`${topic}-${partition}`)).find(Boolean),
     })),
   describe({ failures, failures: [{ topic, client }], isOver, isr }) {
-    const behind = isr && listed(isr.replicas.filter((replica) => !isr.inSync.includes(replica)));
+    const behind = isr?.replicas.filter((replica) => !isr.inSync.includes(replica));
+    const missing = behind ? `${behind.length === 1 ? "broker" : "brokers"} ${listed(behind)}` : "the missing replicas";
     return {
       isNote: isOver && failures.every(({ longestSeconds }) => longestSeconds < BRIEF_SECONDS),
       subjects: [topic],
       summary: `Topic ${topic} ${isOver ? "rejected writes because too few replicas were" : "rejects writes because too few replicas are"} in sync`,
       details: [
         failureText(failures),
-        isr && `Of the replicas [${isr.replicas.join(", ")}], only [${isr.inSync.join(", ")}] were in sync.`,
+        isr &&
+          `Of the replicas [${isr.replicas.join(", ")}], only [${isr.inSync.join(", ")}] ${isr.inSync.length === 1 ? "was" : "were"} in sync.`,
       ],
-      fix: `${isOver ? "Restart one broker at a time" : `Bring ${behind ? `broker ${behind}` : "the missing replicas"} back`}. Keep the replication factor above ${serverSetting("min.insync.replicas")}.`,
+      fix: `${isOver ? "Restart one broker at a time" : `Bring ${missing} back`}. Keep the replication factor above ${serverSetting("min.insync.replicas")}.`,
       commands: [!isOver && command("listUnderMinIsr", client)],
-      evidence: [...failures[0].responses.evidence, ...(isr ? [isr.exchange] : [])],
+      evidence: failures[0].responses.evidence.concat(isr?.exchange ?? []),
       fields: ["errorCode", "isrNodes"],
       picture: failurePicture(failures),
     };

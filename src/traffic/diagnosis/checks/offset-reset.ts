@@ -2,7 +2,7 @@ import { serverSetting, setting } from "../advice/setting-text.ts";
 import { groupsOf, type IncidentCheck } from "../finding.ts";
 import type { PartitionReader } from "../model/consumers.ts";
 import { offsetPicture } from "../picture.ts";
-import { amount, who } from "../words.ts";
+import { amount, amountOf, who } from "../words.ts";
 
 /** A consumer's offset isn't in the log, so it skips or repeats records. */
 export const offsetReset: IncidentCheck<[PartitionReader, ...PartitionReader[]]> = {
@@ -17,7 +17,7 @@ export const offsetReset: IncidentCheck<[PartitionReader, ...PartitionReader[]]>
     const { from, to, evidence } = reset!;
     const moved = readers.reduce((sum, { reset }) => sum + Math.abs((reset!.to ?? reset!.from) - reset!.from), 0);
     const effect =
-      to === undefined ? "can't read" : `${to > from ? "skipped" : "went back"} ${amount(moved)} offsets of`;
+      to === undefined ? "can't read" : `${to > from ? "skipped" : "went back"} ${amountOf(moved, "offset")} of`;
     return {
       subjects: [partition.topic, client.group, client.name],
       summary: `${client.name} ${effect} ${partition.topic} because its offset was out of range`,

@@ -11,8 +11,10 @@ interface OpenTransactionFacts {
   start: TransactionStart | undefined;
 }
 
-/** A transaction counts as stuck after this many long polls, and this many times as long as any other one. */
-const [MIN_POLLS, MIN_FACTOR] = [2, 3];
+/** A transaction counts as stuck after this many long polls. */
+const MIN_POLLS = 2;
+/** It also has to last this many times as long as any other one. */
+const MIN_FACTOR = 3;
 const MIN_SECONDS = 10;
 
 /** A transaction doesn't end, so read_committed consumers can't go on. */
@@ -36,7 +38,7 @@ export const openTransaction: IncidentCheck<OpenTransactionFacts> = {
       ? ""
       : " The first command shows its producer ID, and the second the transactional ID for that.";
     return {
-      subjects: [topic, ...(start ? [start.transaction.id, start.client.name] : waiting)],
+      subjects: start ? [topic, start.transaction.id, start.client.name] : [topic, ...waiting],
       affects: waiting,
       summary: `An open transaction${start ? ` of ${start.transaction.id}` : ""} blocks the consumers of ${topic}`,
       details: [
@@ -57,11 +59,10 @@ export const openTransaction: IncidentCheck<OpenTransactionFacts> = {
 
 function isBlocked(reader: PartitionReader): boolean {
   const { isReadCommitted, maxWaitMs, partition, offset } = reader;
-  if (!isReadCommitted || !partition.held || (offset ?? Number.POSITIVE_INFINITY) < partition.held.offset) return false;
-  return (
-    secondsHeld(reader) >=
-    Math.max(MIN_SECONDS, (MIN_POLLS * maxWaitMs) / 1000, MIN_FACTOR * partition.longestHeldSeconds)
-  );
+  if (!isReadCommitted || !partition.held) return false;
+  const hasEarlierRecords = offset !== undefined && offset < partition.held.offset;
+  const limit = Math.max(MIN_SECONDS, (MIN_POLLS * maxWaitMs) / 1000, MIN_FACTOR * partition.longestHeldSeconds);
+  return !hasEarlierRecords && secondsHeld(reader) >= limit;
 }
 
 function secondsHeld({ partition: { held } }: PartitionReader): number {

@@ -48,11 +48,14 @@ export function persistentError(others: readonly IncidentCheck[]): IncidentCheck
 function persists({ name, api, run, longestSeconds, responses }: ClientFailure, isRetriable: boolean): boolean {
   if (api === "Metadata" && name === "UNKNOWN_TOPIC_OR_PARTITION") return false;
   if (api === "ApiVersions" && name === "UNSUPPORTED_VERSION") return false;
-  if (longestSeconds >= ENDED_SECONDS || (run && run.count >= 3 && responses.last - run.start >= LASTING_SECONDS))
-    return true;
-  if (isRetriable || responses.count < 3 || responses.seconds < 1) return false;
+  const isInRun = run !== undefined && run.count >= 3;
+  const isLasting = isInRun && responses.last - run.start >= LASTING_SECONDS;
+  if (isLasting || longestSeconds >= ENDED_SECONDS) return true;
+  const isRepeated = responses.count >= 3 && responses.seconds >= 1;
+  if (isRetriable || !isRepeated) return false;
   // Each rejected batch is lost, also if others get through.
-  return (run?.count ?? 0) >= 3 || (api === "Produce" && !SEQUENCE_ERRORS.test(name));
+  const losesRecords = api === "Produce" && !SEQUENCE_ERRORS.test(name);
+  return isInRun || losesRecords;
 }
 
 function describe({ failures, catalog }: PersistentErrorFacts): Description {
@@ -68,7 +71,7 @@ function describe({ failures, catalog }: PersistentErrorFacts): Description {
       ? `Run kwire errors ${error.code}.`
       : "Read the broker's log. It closes a connection if the client hasn't logged in, or if a request is malformed, too large or of an unknown version.");
   return {
-    subjects: [...(places.length > 0 ? places : [broker]), ...clients],
+    subjects: (places.length > 0 ? places : [broker]).concat(clients),
     affects:
       places.length > 0
         ? [...places, ...failures.flatMap(({ group, transactionalId }) => [group, transactionalId])]

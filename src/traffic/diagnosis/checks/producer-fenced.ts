@@ -44,7 +44,7 @@ export const producerFenced: IncidentCheck<ProducerFencedFacts> = {
       failureText(failures),
     ],
     fix: `Give each instance its own value for ${setting(client, "transactional.id")}.${rival ? "" : ` If each has one, raise ${setting(client, "transaction.timeout.ms", transaction?.timeoutMs)}, up to the broker's ${serverSetting("transaction.max.timeout.ms")}.`}`,
-    evidence: [...responses.evidence, ...(rival ? [rival.exchange] : [])],
+    evidence: responses.evidence.concat(rival?.exchange ?? []),
     fields: ["errorCode", "transactionalId"],
     picture: failurePicture(failures),
   }),

@@ -21,16 +21,12 @@ export const rebalanceStorm: IncidentCheck<RebalanceStormFacts> = {
       const left = group.members
         .filter(({ departures }) => departures.count > 0)
         .sort((a, b) => b.departures.count - a.departures.count);
-      // In a rolling restart, each member leaves once. It may leave again when the application stops.
-      const repeating = left.filter(
-        ({ relapses, forced, returns }) =>
-          (relapses > 0 && forced >= 2) || (relapses >= 2 && returns > group.largestSize / group.members.length),
-      );
-      const timedOut = left.filter(({ reason }) => reason?.includes("timeout"));
-      if (repeating.length > 0) yield { group, culprits: repeating, kind: "repeats" };
+      const repeating = left.filter((member) => keepsLeaving(member, group));
+      const timedOut = left.filter(({ hasTimedOut }) => hasTimedOut);
       // Members that get a new client ID at each start.
-      else if (Math.min(left.length, group.rebalances.count) >= 2 * group.largestSize + 2)
-        yield { group, culprits: left, kind: "turnover" };
+      const hasTurnover = Math.min(left.length, group.rebalances.count) >= 2 * group.largestSize + 2;
+      if (repeating.length > 0) yield { group, culprits: repeating, kind: "repeats" };
+      else if (hasTurnover) yield { group, culprits: left, kind: "turnover" };
       else if (timedOut.length > 0) yield { group, culprits: timedOut, kind: "once" };
     }
   },
@@ -66,21 +62,35 @@ export const rebalanceStorm: IncidentCheck<RebalanceStormFacts> = {
   },
 };
 
-function departureText({ client, departures, removed, reason }: GroupMember): string {
-  if (2 * removed >= departures.count)
+/** In a rolling restart, each member leaves once. It may leave again when the application stops. */
+function keepsLeaving({ relapses, forced, returns }: GroupMember, group: ConsumerGroup): boolean {
+  const keepsTimingOut = relapses > 0 && forced >= 2;
+  // Consumers that share a client ID count as one member, and each of them may restart once.
+  const consumersPerMember = group.largestSize / group.members.length;
+  const keepsRestarting = relapses >= 2 && returns > consumersPerMember;
+  return keepsTimingOut || keepsRestarting;
+}
+
+function isMostlyRemoved({ removed, departures }: GroupMember): boolean {
+  return 2 * removed >= departures.count;
+}
+
+function departureText(member: GroupMember): string {
+  const { client, departures, removed, reason } = member;
+  if (isMostlyRemoved(member))
     return `${who(client)} didn't report in time, and the broker removed it ${times(removed)}.`;
   return `${who(client)} left ${times(departures.count)}${reason ? `: ${JSON.stringify(reason)}` : "."}`;
 }
 
 function fixOf(member: GroupMember): string {
-  const { client, departures, forced, removed, reason, rebalanceTimeoutMs } = member;
+  const { client, forced, reason, rebalanceTimeoutMs } = member;
   const name = theClient(client);
   const session = sessionSetting(member);
   const poll = setting(client, "max.poll.interval.ms", rebalanceTimeoutMs);
   if (forced === 0) return `Find out why ${name} restarts or closes its consumer, and keep one consumer open.`;
   if (client.library === "kafkajs")
     return `Raise ${session} in ${name}, or call heartbeat() while it handles a record.`;
-  if (2 * removed >= departures.count)
+  if (isMostlyRemoved(member))
     return `Find out whether ${name} pauses or crashes. If it's only slow, raise ${poll} and ${session}.`;
   const records = findSetting(client, "max.poll.records");
   const fewer = records ? `lower ${records.name}` : "handle fewer records between polls";

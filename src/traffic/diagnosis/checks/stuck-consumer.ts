@@ -4,8 +4,10 @@ import type { GroupMember } from "../model/groups.ts";
 import { offsetPicture } from "../picture.ts";
 import { amount, duration, listed, times, who } from "../words.ts";
 
-/** An application may retry a few times, and consumers with the same client ID read a new record at the same moment. */
-const [MIN_REPEATS, MIN_SECONDS] = [4, 3];
+/** An application may retry a few times. */
+const MIN_REPEATS = 4;
+/** Consumers with the same client ID read a new record at the same moment. */
+const MIN_SECONDS = 3;
 
 /** A consumer gets the same records again and again. */
 export const stuckConsumer: IncidentCheck<[PartitionReader, ...PartitionReader[]]> = {
@@ -40,5 +42,6 @@ function isStuck({ rewind, committed, fetched }: PartitionReader, member: GroupM
   const { count, seconds, last } = rewind.fetches;
   // A tool that is run again repeats records too, and so does a member that has timed out before it could commit.
   const repeats = member ? count - 2 * member.forced : rewind.onSameConnection;
-  return repeats >= MIN_REPEATS && seconds >= MIN_SECONDS && fetched.points.at(-1)![0] - last <= seconds;
+  const isRecent = fetched.points.at(-1)![0] - last <= seconds;
+  return repeats >= MIN_REPEATS && seconds >= MIN_SECONDS && isRecent;
 }

@@ -25,9 +25,11 @@ export const throttled: IncidentCheck<SeenClient> = {
     const { responses, series, totalMs, maxMs, until, api } = client.throttles!;
     const seconds = until - responses.first;
     const quota: ServerSettingName = QUOTAS[api] ?? "request_percentage";
+    // One burst is what quotas are for.
+    const isOneBurst = responses.count < 2 || totalMs < 1.5 * maxMs;
+    const isRare = totalMs / 1000 < MIN_SHARE * seconds;
     return {
-      // One burst is what quotas are for.
-      isNote: responses.count < 2 || totalMs < 1.5 * maxMs || totalMs / 1000 < MIN_SHARE * seconds,
+      isNote: isOneBurst || isRare,
       subjects: [client.name],
       summary: `${client.name} exceeds its quota, so the broker slows it down`,
       details: [

@@ -16,15 +16,7 @@ const SMALL_BYTES = 2048;
 export const tinyBatches: IncidentCheck<Producer> = {
   id: "tiny-batches",
   causes: [connectionChurn],
-  find: ({ producers }) =>
-    [...producers.all.values()].filter(
-      ({ requests: { count, seconds }, records, bytes }) =>
-        count >= MIN_REQUESTS &&
-        seconds > 0 &&
-        count / seconds >= MIN_RATE &&
-        records < 1.5 * count &&
-        bytes < SMALL_BYTES * count,
-    ),
+  find: ({ producers }) => [...producers.all.values()].filter(sendsTinyBatches),
   describe: ({ client, requests, records, bytes }) => ({
     subjects: [client.name],
     summary: `${client.name} sends a request for ${records > requests.count ? "nearly " : ""}every record`,
@@ -37,6 +29,13 @@ export const tinyBatches: IncidentCheck<Producer> = {
     picture: countPicture("Produce requests", client.name, requests, "records"),
   }),
 };
+
+function sendsTinyBatches({ requests: { count, seconds }, records, bytes }: Producer): boolean {
+  const isFrequent = count >= MIN_REQUESTS && seconds > 0 && count / seconds >= MIN_RATE;
+  const mostHaveOneRecord = records < 1.5 * count;
+  const areSmall = bytes < SMALL_BYTES * count;
+  return isFrequent && mostHaveOneRecord && areSmall;
+}
 
 function batchingOf(client: SeenClient): string {
   if (!client.library) return "Send many records in one call, or let the client collect them.";

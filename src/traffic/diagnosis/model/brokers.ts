@@ -68,7 +68,8 @@ export class Brokers {
 
   add(exchange: Exchange, client: SeenClient): void {
     const { latencyMs, maxWaitMs, queuedMs, number, connection } = exchange;
-    const [broker, time] = [this.at(exchange.broker), timeOf(exchange)];
+    const broker = this.at(exchange.broker);
+    const time = timeOf(exchange);
     broker.hasWorked ||= !BOOTSTRAP_APIS.has(exchange.apiName);
     broker.silences.end(exchange);
     if (connection.foreign.broker === "TLS" && connection.foreign.client === undefined)

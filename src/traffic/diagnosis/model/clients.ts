@@ -53,7 +53,8 @@ export class Clients {
     const host = exchange.connection.client.address;
     const name = exchange.clientId || host;
     if (this.#recent?.name === name && this.#recent.host === host) return this.#recent;
-    const [key, time] = [`${host} ${name}`, timeOf(exchange)];
+    const key = `${host} ${name}`;
+    const time = timeOf(exchange);
     this.#recent = this.all.at(key, () => ({
       key,
       name,
@@ -98,7 +99,10 @@ export class Clients {
     // Pauses on several connections overlap.
     throttles.totalMs += 1000 * (until - Math.max(throttles.until, time));
     throttles.until = until;
-    if (throttleMs > throttles.maxMs) [throttles.maxMs, throttles.api] = [throttleMs, apiName ?? ""];
+    if (throttleMs > throttles.maxMs) {
+      throttles.maxMs = throttleMs;
+      throttles.api = apiName ?? "";
+    }
   }
 }
 

@@ -26,6 +26,9 @@ export interface Family {
   /** Whether there is more than one ID. */
   isSeveral: boolean;
   opened: number;
+  /** The times of the first requests on its first and its last connection. */
+  firstOpened: number;
+  lastOpened: number;
   producerIds: number;
   /** The connections that the client closed after a few Produce or Fetch requests, although nothing failed. */
   brief: Occurrences;
@@ -44,7 +47,7 @@ export class OpenConnections {
 
   of(exchange: Exchange, client: SeenClient): OpenConnection {
     return this.open.at(exchange.connection.id, () => {
-      if (exchange.connection.hasStart) this.#familyOf(client).opened++;
+      if (exchange.connection.hasStart) addOpening(this.#familyOf(client), timeOf(exchange));
       return {
         client,
         opened: timeOf(exchange),
@@ -102,6 +105,8 @@ export class OpenConnections {
       client,
       isSeveral: false,
       opened: 0,
+      firstOpened: 0,
+      lastOpened: 0,
       producerIds: 0,
       brief: new Occurrences(),
       rounds: 0,
@@ -110,4 +115,9 @@ export class OpenConnections {
     family.isSeveral ||= family.client.name !== client.name;
     return family;
   }
+}
+
+function addOpening(family: Family, time: number): void {
+  if (family.opened++ === 0) family.firstOpened = time;
+  family.lastOpened = Math.max(family.lastOpened, time);
 }

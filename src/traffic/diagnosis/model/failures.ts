@@ -67,7 +67,8 @@ export class Failures {
   }
 
   #fail(exchange: Exchange, client: SeenClient, { mechanism }: OpenConnection, error: EntryError): void {
-    const [api, time] = [exchange.apiName ?? `API ${exchange.apiKey}`, timeOf(exchange)];
+    const api = exchange.apiName ?? `API ${exchange.apiKey}`;
+    const time = timeOf(exchange);
     const place = placeOf(api, error);
     const key = `${client.key} ${error.name} ${place}`;
     const transactionalId =

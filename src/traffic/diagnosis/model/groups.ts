@@ -10,9 +10,10 @@ export interface ConsumerGroup {
   /** The generation, or the highest member epoch. */
   generation: number;
   rebalances: Occurrences;
-  /** The time in which a member waited for JoinGroup. */
+  /** The longest wait for JoinGroup in each rebalance, added up. */
   joiningSeconds: number;
-  joiningUntil: number;
+  /** The longest wait for the current generation. */
+  longestJoinSeconds: number;
   members: GroupMember[];
   /** The members that are in the group now, by member ID. */
   present: Map<string, { member: GroupMember; since: number }>;
@@ -32,7 +33,10 @@ export interface GroupMember {
   /** How often it came back and left again. */
   relapses: number;
   returns: number;
+  /** Why it left, in the client's own words. */
   reason: string | undefined;
+  /** Whether the client gave a timeout as that reason. */
+  hasTimedOut: boolean;
   /** Its last departure, until it comes back. */
   away: { memberId: string; connection: number; isForced: boolean } | undefined;
   sessionTimeoutMs: number | undefined;
@@ -43,6 +47,7 @@ export interface GroupMember {
 
 const MAX_ENTRIES = 20_000;
 const MAX_REASON = 200;
+const MAX_MEMBER_ID = 300;
 
 /** Follows who joins and leaves each group. */
 export class Groups {
@@ -60,7 +65,7 @@ export class Groups {
       generation: 0,
       rebalances: new Occurrences(),
       joiningSeconds: 0,
-      joiningUntil: 0,
+      longestJoinSeconds: 0,
       members: [],
       present: new Map(),
       largestSize: 0,
@@ -90,8 +95,6 @@ export class Groups {
     if (!request || !response) return;
     member.sessionTimeoutMs = request.sessionTimeoutMs;
     member.rebalanceTimeoutMs = request.rebalanceTimeoutMs;
-    group.joiningSeconds += Math.max(timeOf(exchange) - Math.max(exchange.time / 1e6, group.joiningUntil), 0) || 0;
-    group.joiningUntil = timeOf(exchange);
     // Only the leader gets the list. A member that it lacks has timed out, unless a restart gave a static member a new ID.
     const listed = new Set(response.members.map(({ memberId }) => memberId));
     for (const [memberId, other] of listed.size > 0 ? group.present : []) {
@@ -100,22 +103,30 @@ export class Groups {
       else if (group.present.delete(memberId)) this.#presentCount--;
     }
     this.#stay(group, member, response.memberId, response.generationId, exchange);
+    // The first generation of a capture doesn't count as a rebalance.
+    if (group.rebalances.count === 0 || response.generationId !== group.generation) return;
+    const longest = Math.max((exchange.latencyMs ?? 0) / 1000 || 0, group.longestJoinSeconds);
+    group.joiningSeconds += longest - group.longestJoinSeconds;
+    group.longestJoinSeconds = longest;
   }
 
   #stay(group: ConsumerGroup, member: GroupMember, memberId: string, generation: number, exchange: Exchange): void {
     if (generation > group.generation) {
       if (group.generation > 0) group.rebalances.add(exchange);
       group.generation = generation;
+      group.longestJoinSeconds = 0;
     }
     if (member.generations.last !== generation) member.generations.add(timeOf(exchange), generation, exchange.number);
-    if (group.present.has(memberId) || memberId.length > 300 || this.#presentCount >= 2 * MAX_ENTRIES) return;
+    const hasRoom = memberId.length <= MAX_MEMBER_ID && this.#presentCount < 2 * MAX_ENTRIES;
+    if (group.present.has(memberId) || !hasRoom) return;
     this.#presentCount++;
     group.present.set(memberId, { member, since: timeOf(exchange) });
     group.largestSize = Math.max(group.largestSize, group.present.size);
     const { away } = member;
     if (!away) return;
     member.returns++;
-    if (!away.isForced && (away.memberId === memberId || away.connection === exchange.connection.id)) member.forced++;
+    const hasRestarted = away.memberId !== memberId && away.connection !== exchange.connection.id;
+    if (!away.isForced && !hasRestarted) member.forced++;
     member.away = undefined;
   }
 
@@ -132,13 +143,18 @@ export class Groups {
     if (!known && sender.generations.last !== undefined) return;
     if (group.present.delete(memberId)) this.#presentCount--;
     const member = known?.member ?? sender;
+    // LeaveGroup has no code for its reason, so only the client's words can tell.
     const isForced = reason === undefined || /timeout|exceeded/i.test(reason);
     if (known && member.departures.count > 0 && known.since >= member.departures.first) member.relapses++;
     member.departures.add(exchange);
     member.generations.add(timeOf(exchange), -1, exchange.number);
     member.forced += Number(isForced);
     member.removed += Number(reason === undefined);
-    if (reason && (isForced || !member.reason)) member.reason = [...reason.slice(0, MAX_REASON)].join("");
+    if (reason && (isForced || !member.reason)) {
+      // A slice would keep the whole string in memory.
+      member.reason = [...reason.slice(0, MAX_REASON)].join("");
+      member.hasTimedOut = member.reason.includes("timeout");
+    }
     member.away = { memberId, connection: exchange.connection.id, isForced };
   }
 
@@ -154,6 +170,7 @@ export class Groups {
       relapses: 0,
       returns: 0,
       reason: undefined,
+      hasTimedOut: false,
       away: undefined,
       sessionTimeoutMs: undefined,
       rebalanceTimeoutMs: undefined,

@@ -67,7 +67,10 @@ export class TrafficModel {
 
   add(event: TrafficEvent): void {
     const time = "exchange" in event ? timeOf(event.exchange) : event.time / 1e6;
-    if (time > 0) [this.start, this.end] = [Math.min(this.start || time, time), Math.max(this.end, time)];
+    if (time > 0) {
+      this.start = Math.min(this.start || time, time);
+      this.end = Math.max(this.end, time);
+    }
     if (event.kind === "request") this.#addRequest(event.exchange);
     else if (event.kind === "exchange") this.#addExchange(event.exchange);
     else if (event.kind === "refused") this.brokers.refused(event, this.end);

@@ -91,12 +91,14 @@ export function addEnd({ end }: Partition, offset: number, exchange: Exchange): 
 
 /** Notes the last stable offset and the high watermark of a Fetch response. */
 export function addStable(partition: Partition, offset: number, end: number, exchange: Exchange): void {
-  const [{ held }, time] = [partition, timeOf(exchange)];
+  const { held } = partition;
+  const time = timeOf(exchange);
   if (offset < 0 || (held && offset < held.offset)) return;
   if (offset < end) partition.stable ??= new Series();
   partition.stable?.add(time, offset, exchange.number);
   if (held?.offset === offset) {
-    [held.last, held.evidence[1]] = [time, exchange.number];
+    held.last = time;
+    held.evidence[1] = exchange.number;
     return;
   }
   if (held) partition.longestHeldSeconds = Math.max(partition.longestHeldSeconds, time - held.since);

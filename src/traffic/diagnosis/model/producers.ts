@@ -40,7 +40,8 @@ export interface TransactionStart {
   exchange: number;
 }
 
-const [MAX_ENTRIES, MAX_TOO_LARGE] = [20_000, 10];
+const MAX_ENTRIES = 20_000;
+const MAX_TOO_LARGE = 10;
 /** No common client gives up on a request sooner. */
 const MIN_TIMEOUT_MS = 1000;
 

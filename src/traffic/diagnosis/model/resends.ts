@@ -24,7 +24,8 @@ export interface Resend {
   offsets: Map<number, number>;
 }
 
-const [MAX_BATCHES, MAX_ATTEMPTS] = [10_000, 5];
+const MAX_BATCHES = 10_000;
+const MAX_ATTEMPTS = 5;
 
 /** Finds batches without a producer ID that were sent again, although the first try may have been stored. */
 export class Resends {
@@ -68,13 +69,8 @@ export class Resends {
     const known = this.#find(partition, batch);
     if (!known?.attempts.includes(attempt)) return;
     if (result === "stored") known.offsets.set(offset, exchange);
-    if (
-      attempt !== known.attempts[0] ||
-      result === "timed-out" ||
-      result === "cut-off" ||
-      (result === "stored" && isLate)
-    )
-      return;
+    const mayBeSentAgain = result === "timed-out" || result === "cut-off" || (result === "stored" && isLate);
+    if (attempt !== known.attempts[0] || mayBeSentAgain) return;
     const own = this.#open.get(partition)!;
     own.delete(batch.fingerprint!);
     if (own.size === 0) this.#open.delete(partition);

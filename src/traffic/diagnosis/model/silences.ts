@@ -23,7 +23,8 @@ export interface Silence {
   witnesses: Map<number, Witness>;
 }
 
-const [MAX_SILENCES, MAX_WITNESSES] = [10, 20];
+const MAX_SILENCES = 10;
+const MAX_WITNESSES = 20;
 /** Shorter silences aren't kept. */
 const MIN_SECONDS = 1;
 
