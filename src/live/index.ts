@@ -1,5 +1,6 @@
 /** Live traffic, only in Node: sockets, faults, and the tap between clients and a cluster. @module */
 
+export { faultExamples } from "./faults/fault-kinds.ts";
 export type { Fault, Faults } from "./faults/faults.ts";
 export { blankedFrame } from "./record/blanked-frame.ts";
 export { Recording } from "./record/recording.ts";

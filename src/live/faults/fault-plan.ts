@@ -23,9 +23,28 @@ export interface FaultPlan {
   /** Gets the ID of a new fetch session. */
   onSession?: (sessionId: number) => void;
   /** A fault of the connection. */
-  transport?: {
-    kind: "delay" | "throttle" | "disconnect" | "silence" | "truncate";
-    when: "before" | "after";
-    ms: number;
-  };
+  transport?: (Pause | Cut) & { when: Moment; ms: number };
+}
+
+/** A plan that changes the request, the response or both. */
+export type BodyPlan = FaultPlan & (Required<Pick<FaultPlan, "forward">> | Required<Pick<FaultPlan, "edit">>);
+
+/** `before` the broker acts, a fault hits the request. `after` it, the response. */
+export type Moment = "before" | "after";
+
+/** Makes traffic wait. */
+export interface Pause {
+  /** `message` is the one that the fault hits. `next-request` waits from the response on. */
+  holds: "message" | "next-request";
+  sends?: undefined;
+  ends?: undefined;
+}
+
+/** Ends the conversation. Later requests are dropped. */
+export interface Cut {
+  /** How much arrives of the message that the fault hits. */
+  sends: "half" | "nothing";
+  /** With `silence`, the connection stays open. */
+  ends: "close" | "silence";
+  holds?: undefined;
 }

@@ -6,13 +6,13 @@ import { TopicNames } from "../../traffic/dissect/index.ts";
 import { errorResponse, mergeErrors } from "./error-response.ts";
 import type { FaultPlan, Target } from "./fault-plan.ts";
 import { FetchSessions, fullFetch } from "./fetch-sessions.ts";
-import type { Rule } from "./parse-rule.ts";
-import { hasBatch, partitionRecords, spoilCrc } from "./partition-records.ts";
-import { planError } from "./plan-error.ts";
+import { partitionRecords } from "./partition-records.ts";
+import { planLink } from "./plan-link.ts";
+import type { Rule } from "./rule.ts";
 import { type ArmedRule, RuleBook } from "./rule-book.ts";
 import { type Origin, select } from "./select.ts";
 import { SequenceGuard } from "./sequence-guard.ts";
-import { type Chooser, chooserOf, splitEntries } from "./split-entries.ts";
+import { type Chooser, splitEntries } from "./split-entries.ts";
 
 /** Decides which requests fail. All connections share it, because producers and fetch sessions outlive them. */
 export class Injector {
@@ -51,7 +51,8 @@ export class Injector {
   #planGuarded(rules: ArmedRule[], target: Target, origin: Origin): FaultPlan {
     const hadGaps = !this.#guard.isEmpty;
     const plan = this.#planProduce(rules, target, origin);
-    if (hadGaps && plan.transport?.when === "before" && plan.transport.kind !== "delay")
+    const isDropped = plan.transport?.when === "before" && plan.transport.ends !== undefined;
+    if (hadGaps && isDropped)
       for (const write of partitionRecords(plan.forward ?? target.body, this.names)) this.#guard.fail(write);
     return plan;
   }
@@ -74,7 +75,7 @@ export class Injector {
 
   /** Errors and CRCs go into the broker's response: Fetch must keep its session's epoch, and Metadata its brokers. */
   #planRead(rules: ArmedRule[], target: Target, origin: Origin): FaultPlan {
-    const late = rules.filter(({ parsed }) => parsed.kind === "error" || parsed.kind === "wrong-crc");
+    const late = rules.filter(({ parsed }) => !parsed.kind.link);
     const plan = this.#firstHit(
       rules.filter((rule) => !late.includes(rule)),
       target,
@@ -114,33 +115,13 @@ export class Injector {
   }
 
   #planOf(rule: Rule, target: Target): FaultPlan | undefined {
-    const { kind, amount: ms } = rule;
-    const { api, body, names, responseStruct } = target;
-    if (kind === "error") {
-      const plan = planError(rule, target);
-      if (api.apiKey !== apiKeys.Produce || plan?.forward === undefined) return plan;
-      const writes = partitionRecords(body, names);
-      for (const write of plan.forward ? writes.filter(chooserOf(rule)) : writes) this.#guard.fail(write);
-      return plan;
-    }
-    if (kind === "wrong-crc") {
-      const writes = partitionRecords(body, names).filter(chooserOf(rule)).filter(hasBatch);
-      for (const write of writes) this.#guard.fail(write);
-      writes.forEach(spoilCrc);
-      return writes.length > 0 ? { forward: body } : undefined;
-    }
-    if (kind === "delay" && rule.when === "after" && body.acks === 0) return undefined;
-    if (kind !== "throttle")
-      return { transport: { kind, ms, when: rule.when ?? (kind === "truncate" ? "after" : "before") } };
-    if (body.acks === 0 || !responseStruct.fields.some(({ key }) => key === "throttleTimeMs")) return undefined;
-    return { transport: { kind, ms, when: "after" }, edit: (response) => ({ ...response, throttleTimeMs: ms }) };
+    const { kind } = rule;
+    return kind.link ? planLink(kind, rule, target) : kind.plan(rule, target, this.#guard);
   }
 }
 
 function editRead(rule: ArmedRule, target: Target, response: StructValue): StructValue | undefined {
-  if (rule.parsed.kind === "error") return rule.offer(() => planError(rule.parsed, target)?.edit?.(response));
-  const batches = partitionRecords(response, target.names).filter(chooserOf(rule.parsed)).filter(hasBatch);
-  if (batches.length === 0 || !rule.offer(() => true)) return undefined;
-  batches.forEach(spoilCrc);
-  return response;
+  const { kind } = rule.parsed;
+  const edit = kind.link ? undefined : kind.planRead(rule.parsed, target, response);
+  return edit && rule.offer(edit);
 }

@@ -1,40 +1,25 @@
-import { type Api, closestNames, defaultCatalog } from "../../core/catalog/index.ts";
+import { closestNames, defaultCatalog } from "../../core/catalog/index.ts";
 import { didYouMean, KwireError } from "../../core/error/index.ts";
 import { type StructLayout, structOf } from "../../core/layout/index.ts";
-import {
-  FILTERS,
-  type Filter,
-  parseDuration,
-  parseFilter,
-  type RequestRow,
-  requestMatcherOf,
-} from "../../traffic/analysis/index.ts";
+import { FILTERS, parseDuration, parseFilter, requestMatcherOf } from "../../traffic/analysis/index.ts";
+import { FAULT_KINDS } from "./fault-kinds.ts";
+import type { FaultKind, Rule } from "./rule.ts";
 
-const KINDS = ["error", "delay", "throttle", "disconnect", "silence", "truncate", "wrong-crc"] as const;
-const FLAGS = ["disconnect", "silence", "truncate", "wrong-crc", "before", "after"];
-const SETTINGS = ["error", "delay", "throttle", "partition", "level", "skip", "times", "every"];
+const KINDS = Object.keys(FAULT_KINDS);
+const KINDS_WITHOUT_VALUE = KINDS.filter((word) => FAULT_KINDS[word]!.value === "none");
+const KINDS_WITH_VALUE = KINDS.filter((word) => FAULT_KINDS[word]!.value !== "none");
+const FLAGS = KINDS_WITHOUT_VALUE.concat("before", "after");
+const SETTINGS = KINDS_WITH_VALUE.concat("partition", "level", "skip", "times", "every");
 const SELECTORS = FILTERS.filter(({ reads, form }) => reads === "request" && form !== "switch").map(({ word }) => word);
 const WORDS = FLAGS.concat(SETTINGS, SELECTORS);
 /** The limit of an int32, and of a timer. */
 const MAX_NUMBER = 2 ** 31 - 1;
 
-/** Which requests fail, how, and how often. */
-export interface Rule {
-  text: string;
-  /** Undefined means all APIs. */
-  apis: readonly Api[] | undefined;
-  filter: Filter;
-  matches: (row: RequestRow) => boolean;
-  partitions: readonly number[] | undefined;
-  kind: (typeof KINDS)[number];
-  /** The error code, or milliseconds. */
-  amount: number;
-  when: "before" | "after" | undefined;
-  level: "top" | "entry" | undefined;
-  skip: number;
-  times: number;
-  every: number;
-}
+const AMOUNT_READERS: Readonly<Record<FaultKind["value"], (text: string) => number>> = {
+  none: () => 0,
+  duration: durationOf,
+  error: errorCodeOf,
+};
 
 /**
  * Reads a rule such as `Produce topic=orders error=NOT_LEADER_OR_FOLLOWER times=3`.
@@ -61,7 +46,8 @@ function readRule(text: string): Rule {
   const kinds = KINDS.filter((kind) => given.has(kind));
   if (kinds.length !== 1) refuse(`expected one of ${KINDS.join(", ")}, got ${kinds.join(" and ") || "none"}`);
   if (given.has("before") && given.has("after")) refuse("expected before or after, got both");
-  const kind = kinds[0]!;
+  const word = kinds[0]!;
+  const kind = FAULT_KINDS[word]!;
   const level = given.get("level");
   if (level !== undefined && level !== "top" && level !== "entry")
     refuse(`level: expected top or entry, got "${level}"`);
@@ -74,7 +60,7 @@ function readRule(text: string): Rule {
     matches: requestMatcherOf(filter),
     partitions: partitions.length > 0 ? partitions : undefined,
     kind,
-    amount: FLAGS.includes(kind) ? 0 : (kind === "error" ? errorCodeOf : durationOf)(given.get(kind)!),
+    amount: AMOUNT_READERS[kind.value](given.get(word)!),
     when: (["before", "after"] as const).find((word) => given.has(word)),
     level,
     skip: count("skip", 0, 0),
@@ -102,21 +88,16 @@ function readSettings(words: readonly string[]): { given: Map<string, string>; p
 
 /** Refuses a rule that can't do what it says. */
 function checked(rule: Rule): Rule {
-  const { kind, apis, filter, when } = rule;
+  const { kind, apis, filter } = rule;
   const topic = filter.topic?.find((name) => !/^[\w.-]+$/.test(name));
   if (topic !== undefined) refuse(`expected a topic name, got "${topic}". Repeat topic= for several`);
   for (const { name, request } of (rule.partitions && apis) ?? []) {
     const { struct } = defaultCatalog().layout(request.name, defaultCatalog().newestVersion(request.name));
     if (!hasPartitions(struct)) refuse(`${name} requests have no partitions: leave out partition=`);
   }
-  if (rule.level && kind !== "error") refuse("level= needs error=");
-  if (kind === "throttle" && when === "before") refuse("throttle changes the response: leave out before");
-  if (kind !== "wrong-crc") return rule;
-  for (const { name } of apis ?? [{ name: "all APIs" }]) {
-    if (name !== "Produce" && name !== "Fetch") refuse(`wrong-crc: expected Produce or Fetch, got ${name}`);
-    if (when === (name === "Produce" ? "after" : "before"))
-      refuse(`${name} has no records ${when} the broker acts: leave out ${when}`);
-  }
+  if (rule.level && kind.value !== "error") refuse("level= needs error=");
+  const objection = kind.objection?.(rule);
+  if (objection) refuse(objection);
   return rule;
 }
 

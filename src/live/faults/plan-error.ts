@@ -1,7 +1,10 @@
 import { defaultCatalog } from "../../core/catalog/index.ts";
+import type { StructValue } from "../../core/layout/index.ts";
 import { canMerge, errorResponse, mergeErrors } from "./error-response.ts";
-import type { FaultPlan, Target } from "./fault-plan.ts";
-import type { Rule } from "./parse-rule.ts";
+import type { BodyPlan, Target } from "./fault-plan.ts";
+import { partitionRecords } from "./partition-records.ts";
+import type { Rule } from "./rule.ts";
+import type { SequenceGuard } from "./sequence-guard.ts";
 import { chooserOf, splitEntries } from "./split-entries.ts";
 
 /** A broker that returns these errors may have done the work. */
@@ -10,7 +13,20 @@ const AFTER_WORK = ["REQUEST_TIMED_OUT", "NOT_ENOUGH_REPLICAS_AFTER_APPEND"];
 const SHARE_SESSION = ["ShareFetch", "ShareAcknowledge"];
 
 /** Fails the entries that a rule names, and keeps the others. Returns undefined if the error has no place. */
-export function planError(rule: Rule, target: Target): FaultPlan | undefined {
+export function planError(rule: Rule, target: Target, guard: SequenceGuard): BodyPlan | undefined {
+  const plan = failEntries(rule, target);
+  if (target.api.name !== "Produce" || plan?.forward === undefined) return plan;
+  const writes = partitionRecords(target.body, target.names);
+  for (const write of plan.forward ? writes.filter(chooserOf(rule)) : writes) guard.fail(write);
+  return plan;
+}
+
+/** Returns the function that puts a rule's error into the broker's response. */
+export function planReadError(rule: Rule, target: Target, response: StructValue): () => StructValue | undefined {
+  return () => failEntries(rule, target)?.edit?.(response);
+}
+
+function failEntries(rule: Rule, target: Target): BodyPlan | undefined {
   const { api, version, struct, responseStruct, body, names } = target;
   const name = defaultCatalog().findError(rule.amount)?.name ?? "";
   const isAfter = rule.when ? rule.when === "after" : AFTER_WORK.includes(name) || SHARE_SESSION.includes(api.name);
@@ -18,12 +34,13 @@ export function planError(rule: Rule, target: Target): FaultPlan | undefined {
   const { chosen, rest = null } = splitEntries(struct, body, chooserOf(rule), names);
   const part = chosen && rule.level !== "top" && errorResponse(api, version, chosen, rule.amount, level);
   if (part && canMerge(responseStruct, part)) {
-    const edit: FaultPlan["edit"] = (response) => mergeErrors(responseStruct, response, part);
+    const edit = (response: StructValue): StructValue => mergeErrors(responseStruct, response, part);
     return isAfter ? { edit } : { edit, forward: rest };
   }
   const whole = errorResponse(api, version, body, rule.amount, "top");
   // A request without topics has no place for a topic's error.
-  if (!whole || (level === "entry" && (api.name === "Fetch" || api.name === "Metadata"))) return undefined;
+  const needsTopic = level === "entry" && (api.name === "Fetch" || api.name === "Metadata");
+  if (!whole || needsTopic) return undefined;
   return isAfter ? { edit: () => whole } : { edit: () => whole, forward: null };
 }
 

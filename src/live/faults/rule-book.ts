@@ -1,6 +1,7 @@
 import { counted, KwireError } from "../../core/error/index.ts";
 import type { Fault, Faults } from "./faults.ts";
-import { parseRule, type Rule } from "./parse-rule.ts";
+import { parseRule } from "./parse-rule.ts";
+import type { Rule } from "./rule.ts";
 
 const MAX_RULES = 1000;
 

@@ -1,7 +1,7 @@
 import { defaultCatalog } from "../../core/catalog/index.ts";
 import { presentFields, type StructLayout, type StructValue, structOf, type Value } from "../../core/layout/index.ts";
 import { type TopicNames, visitEntries } from "../../traffic/dissect/index.ts";
-import type { Rule } from "./parse-rule.ts";
+import type { Rule } from "./rule.ts";
 
 /** The names that schemas give to a partition number. */
 export const PARTITION_KEY: RegExp = /^(?:index|partition(?:Index|Id)?)$/;
@@ -60,8 +60,10 @@ export function splitEntries(
   const place = placeOf(struct, scalars, names, outer);
   const verdict = choose(place);
   if (verdict !== undefined) return verdict ? { chosen: value } : { rest: value };
-  const [chosen, rest] = [{ ...value }, { ...value }];
-  let [hasChosen, hasRest] = [false, false];
+  const chosen = { ...value };
+  const rest = { ...value };
+  let hasChosen = false;
+  let hasRest = false;
   for (const { key, type } of presentFields(struct).filter((field) => field.type.kind === "array")) {
     const inner = structOf(type);
     const splits = entriesAt(value, key).map((entry): Split => {
@@ -73,7 +75,8 @@ export function splitEntries(
     const partOf = (part: keyof Split): Value[] =>
       splits.map((split) => split[part]).filter((one) => one !== undefined);
     if (partOf("chosen").length === 0) continue;
-    [chosen[key], rest[key]] = [partOf("chosen"), partOf("rest")];
+    chosen[key] = partOf("chosen");
+    rest[key] = partOf("rest");
     hasChosen = true;
     hasRest ||= partOf("rest").length > 0;
   }

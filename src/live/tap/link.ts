@@ -116,10 +116,10 @@ export class Link {
     const turn: Turn = { plan, expects: undefined, request: frame, response: undefined, waits: 1 };
     if (piece.kind === "request") this.#prepare(turn, piece);
     else if (!this.#isKerberos) turn.expects = "token";
-    const kind = plan.transport?.kind;
-    this.#dropsRequests = kind === "disconnect" || kind === "silence" || kind === "truncate";
-    if (this.#dropsRequests && plan.transport!.when === "before") {
-      turn.request = kind === "truncate" ? firstHalf(frame) : undefined;
+    const { transport } = plan;
+    this.#dropsRequests = transport?.ends !== undefined;
+    if (transport?.ends && transport.when === "before") {
+      turn.request = transport.sends === "half" ? firstHalf(frame) : undefined;
       turn.expects = undefined;
       this.#setResponse(turn, undefined);
     }
@@ -155,7 +155,7 @@ export class Link {
     if (forward !== undefined) turn.request = forward ? withBody(piece, forward) : undefined;
     if (!piece.hasResponse) {
       // With acks=0, a broker reports an error by closing the connection.
-      if (edit) turn.plan.transport = { kind: "disconnect", when: "after", ms: 0 };
+      if (edit) turn.plan.transport = { sends: "nothing", ends: "close", when: "after", ms: 0 };
     } else if (forward === null) this.#setResponse(turn, responseTo(piece.request, edit!({})!));
     else turn.expects = piece.request.correlationId;
   }
@@ -172,7 +172,7 @@ export class Link {
     this.#setResponse(turn, { piece, frame });
     const revision = reviseResponse({ piece, frame }, turn.plan, this.#injector.names, this.#io.notice);
     const { transport } = turn.plan;
-    if (transport?.kind === "delay" && transport.when === "after") {
+    if (transport?.holds === "message" && transport.when === "after") {
       turn.waits++;
       this.#io.wait(transport.ms, () => this.#release(turn));
     }
@@ -219,17 +219,28 @@ export class Link {
 
   /** Sends everything whose turn has come. */
   #advance(): void {
-    while (!this.#isClosed && !this.#hasEnded.broker && this.#pauses === 0 && this.#unsent.length > 0) this.#forward();
+    while (this.#unsent.length > 0 && this.#mayForward) this.#forward();
     while (!this.#isClosed && this.#turns[0]?.waits === 0) this.#respond(this.#turns.shift()!);
     if (this.#isClosed) return;
-    if (this.#hasEnded.broker && (!this.#turns[0]?.response || this.#turns[0] === this.#unsent[0])) this.#close();
+    if (this.#hasEnded.broker && !this.#hasResponseToDeliver) this.#close();
     else if (this.#hasEnded.client && this.#unsent.length === 0) this.#io.endRequests();
+  }
+
+  get #mayForward(): boolean {
+    return !this.#isClosed && !this.#hasEnded.broker && this.#pauses === 0;
+  }
+
+  /** The tap's own response doesn't count while its request waits to be forwarded. */
+  get #hasResponseToDeliver(): boolean {
+    const next = this.#turns[0];
+    return next?.response !== undefined && next !== this.#unsent[0];
   }
 
   #forward(): void {
     const turn = this.#unsent[0]!;
     const { transport } = turn.plan;
-    if (transport?.kind === "delay" && transport.when === "before" && this.#delayed !== turn) {
+    const isHeld = transport?.holds === "message" && transport.when === "before";
+    if (isHeld && this.#delayed !== turn) {
       this.#delayed = turn;
       return this.#pause(transport.ms);
     }
@@ -243,16 +254,17 @@ export class Link {
 
   #respond(turn: Turn): void {
     const { response, plan } = turn;
-    const kind = plan.transport?.kind;
+    const { transport } = plan;
     this.queuedBytes.client -= TURN_BYTES;
     this.#setResponse(turn, undefined);
-    if (response && kind !== "silence" && kind !== "disconnect") {
-      if (kind === "truncate") response.frame = firstHalf(response.frame);
-      this.#observe(response, plan.rule, kind === "truncate");
+    if (response && transport?.sends !== "nothing") {
+      const isTruncated = transport?.sends === "half";
+      if (isTruncated) response.frame = firstHalf(response.frame);
+      this.#observe(response, plan.rule, isTruncated);
       this.#io.send("client", response.frame);
     }
-    if (kind === "throttle") this.#pause(plan.transport!.ms);
-    if (kind === "disconnect" || kind === "truncate") this.#close();
+    if (transport?.holds === "next-request") this.#pause(transport.ms);
+    if (transport?.ends === "close") this.#close();
   }
 
   #observe({ piece, frame }: Framed, rule: string | undefined, isTruncated = false): void {

@@ -1,15 +1,21 @@
 import { type Command, Option } from "commander";
+import { faultExamples } from "../../../live/index.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { parsePort } from "../../server/parse-port.ts";
 import { collect } from "../arguments.ts";
 import { addFilterOptions } from "../capture/filter-options.ts";
 import { runTap } from "./run-tap.ts";
 
+/** Lines of at most 54 characters, indented to the second column. */
+const FAULT_LINES = faultExamples()
+  .join(" ")
+  .replace(/(.{1,54})(?: |$)/g, `$1\n${" ".repeat(12)}`)
+  .trimEnd();
+
 const EXAMPLES = `
 A rule is an API, followed by words:
   select    topic= partition= group= client-id= address=
-  fault     error=NAME delay=2s throttle=2s disconnect silence
-            truncate wrong-crc
+  fault     ${FAULT_LINES}
   when      before or after the broker acts
   trigger   skip=N times=N every=N
 

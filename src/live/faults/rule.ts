@@ -1,0 +1,61 @@
+import type { Api } from "../../core/catalog/index.ts";
+import type { StructValue } from "../../core/layout/index.ts";
+import type { Filter, RequestRow } from "../../traffic/analysis/index.ts";
+import type { BodyPlan, Cut, Moment, Pause, Target } from "./fault-plan.ts";
+import type { SequenceGuard } from "./sequence-guard.ts";
+
+/** Which requests fail, how, and how often. */
+export interface Rule {
+  text: string;
+  /** Undefined means all APIs. */
+  apis: readonly Api[] | undefined;
+  filter: Filter;
+  matches: (row: RequestRow) => boolean;
+  partitions: readonly number[] | undefined;
+  kind: FaultKind;
+  /** The error code, or milliseconds. */
+  amount: number;
+  when: Moment | undefined;
+  level: "top" | "entry" | undefined;
+  skip: number;
+  times: number;
+  every: number;
+}
+
+/** What a word of a rule does. Each form has an effect, so a kind that does nothing doesn't compile. */
+export type FaultKind = BodyKind | LinkKind;
+
+/** A kind that `Link` carries out. */
+export type LinkKind = PauseKind | CutKind;
+
+interface AnyKind {
+  /** What follows the word and its `=`. */
+  value: "none" | "duration" | "error";
+  /** Returns why a rule of this kind can't do what it says. */
+  objection?(rule: Rule): string | undefined;
+}
+
+/** Changes the body of a request or response. */
+export interface BodyKind extends AnyKind {
+  link?: undefined;
+  /** Returns undefined if the request has no place for the fault. Tells the guard of batches that the broker won't write. */
+  plan(rule: Rule, target: Target, guard: SequenceGuard): BodyPlan | undefined;
+  /** Returns the function that changes a Fetch or Metadata response, or undefined if the response doesn't match. */
+  planRead(rule: Rule, target: Target, response: StructValue): (() => StructValue | undefined) | undefined;
+}
+
+interface PauseKind extends AnyKind {
+  value: "duration";
+  link: Pause;
+  /** Applies if the rule has neither `before` nor `after`. */
+  when: Moment;
+  /** The field of the response that gets the duration. Responses without it aren't hit. */
+  reportsIn?: "throttleTimeMs";
+}
+
+interface CutKind extends AnyKind {
+  link: Cut;
+  /** Applies if the rule has neither `before` nor `after`. */
+  when: Moment;
+  reportsIn?: undefined;
+}
