@@ -3,7 +3,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { recognizeForeign } from "../../core/conversation/index.ts";
 import { counted, KwireError } from "../../core/error/index.ts";
 import type { FrameCodec, Input, RequestCodec } from "../../core/messages/index.ts";
-import { describeSocketError } from "../net/socket-error.ts";
+import { describeSocketError, socketFailureOf, timeoutError } from "../net/socket-error.ts";
+import { startsLikeTls } from "../net/starts-like-tls.ts";
 
 const MAX_RESPONSE_BYTES = 100 << 20;
 /** Long enough for the peer to read a piece before the next one comes. */
@@ -22,6 +23,8 @@ export class ChannelError extends KwireError {
     this.received = received;
   }
 }
+
+class EndOfStream extends Error {}
 
 /** Writes bytes to a broker and reads frames. It reads only on demand, so a peer can't fill the memory. */
 export class Channel {
@@ -64,7 +67,7 @@ export class Channel {
 
   /** Waits until the system has all written bytes. Closing would drop them otherwise. */
   async flush(): Promise<void> {
-    const timer = setTimeout(() => this.#socket.destroy(new Error("timed out")), this.#timeoutMs);
+    const timer = setTimeout(() => this.#socket.destroy(timeoutError()), this.#timeoutMs);
     const error = await new Promise((resolve) => this.#socket.write("", resolve));
     clearTimeout(timer);
     if (error) throw this.#fail("closed", `cannot send the request: ${describeSocketError(error)}`);
@@ -88,8 +91,8 @@ export class Channel {
     } catch (cause) {
       if (cause instanceof ChannelError) throw cause;
       const wait = `${timeoutMs / 1000} s`;
-      const reason = describeSocketError(cause);
-      const end = /^(?:end|connection reset)$/.test(reason) ? "the broker closed the connection" : reason;
+      const isClosed = cause instanceof EndOfStream || socketFailureOf(cause) === "reset";
+      const end = isClosed ? "the broker closed the connection" : describeSocketError(cause);
       if (this.#heldBytes === 0)
         throw isLate ? this.#fail("silent", `no response within ${wait}`) : this.#fail("closed", `no response: ${end}`);
       const got = `expected ${size === 4 ? "a response" : counted(size, "byte")}, got ${counted(this.#heldBytes, "byte")}`;
@@ -128,7 +131,7 @@ export class Channel {
   async #fill(count: number): Promise<void> {
     while (this.#heldBytes < count) {
       const { done, value } = await this.#chunks.next();
-      if (done) throw new Error("end");
+      if (done) throw new EndOfStream();
       this.#held.push(value);
       this.#heldBytes += value.length;
     }
@@ -145,7 +148,7 @@ export class Channel {
     if (size >= 4 && size <= MAX_RESPONSE_BYTES) return size;
     const what = recognizeForeign(start)?.what;
     if (!what) throw this.#fail("broken", `expected a size from 4 bytes to 100 MiB, got ${size}`);
-    const advice = what.includes("TLS")
+    const advice = startsLikeTls(start)
       ? "This port needs TLS: add --tls, or change security.protocol in --config"
       : "Check the port";
     throw this.#fail("broken", `expected a Kafka response, got ${what}. ${advice}`);

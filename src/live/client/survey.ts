@@ -2,6 +2,7 @@ import { defaultCatalog } from "../../core/catalog/index.ts";
 import { KwireError } from "../../core/error/index.ts";
 import { requests } from "../../core/messages/index.ts";
 import { endpointOf } from "../../traffic/capture/index.ts";
+import { ConnectError } from "../net/connect-error.ts";
 import { askSmall } from "./ask-small.ts";
 import { type ApiVersionsBody, askVersions, commonVersions } from "./ask-versions.ts";
 import type { Channel } from "./channel.ts";
@@ -46,7 +47,7 @@ async function problemOf(target: Target): Promise<string | undefined> {
     return undefined;
   } catch (error) {
     if (!(error instanceof KwireError)) throw error;
-    return error.reason.replace(`cannot connect to ${target.endpoint.text}: `, "");
+    return error instanceof ConnectError ? error.problem : error.reason;
   } finally {
     channel?.close();
   }

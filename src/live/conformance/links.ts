@@ -13,6 +13,7 @@ import {
   SOFTWARE,
   type Target,
 } from "../client/index.ts";
+import { ConnectError } from "../net/connect-error.ts";
 import { describeSocketError } from "../net/socket-error.ts";
 import { CrashError } from "./crash-error.ts";
 import { exchange, type Reply } from "./exchange.ts";
@@ -136,6 +137,5 @@ export class Links {
 
 /** Whether nothing listens on the port. While a process ends, the system resets the connections that wait for it. */
 function isRefusal(error: unknown): boolean {
-  const code = ((error as Error).cause as NodeJS.ErrnoException | undefined)?.code;
-  return code === "ECONNREFUSED" || code === "ECONNRESET";
+  return error instanceof ConnectError && (error.failure === "refused" || error.failure === "reset");
 }

@@ -1,9 +1,9 @@
 import { once } from "node:events";
 import { connect as connectTcp, isIP, type Socket } from "node:net";
 import { checkServerIdentity, connect as connectTls } from "node:tls";
-import { KwireError } from "../../core/error/index.ts";
 import type { Endpoint } from "../../traffic/capture/index.ts";
-import { describeSocketError } from "./socket-error.ts";
+import { ConnectError } from "./connect-error.ts";
+import { describeSocketError, timeoutError } from "./socket-error.ts";
 import { contextOf, type TlsSettings } from "./tls-settings.ts";
 
 const TIMEOUT_MS = 10_000;
@@ -21,7 +21,7 @@ export interface ConnectOptions {
 
 /**
  * Connects to a broker. Add a listener for errors to the result.
- * @throws KwireError `invalid-value` with the cause in one line
+ * @throws ConnectError
  */
 export async function connect(broker: Endpoint, options: ConnectOptions = {}): Promise<Socket> {
   const { tls, via = broker, signal, timeoutMs = TIMEOUT_MS } = options;
@@ -36,7 +36,7 @@ export async function connect(broker: Endpoint, options: ConnectOptions = {}): P
         checkServerIdentity: (_, certificate) => (tls.anyHost ? undefined : checkServerIdentity(name, certificate)),
       })
     : connectTcp(via.port, via.address);
-  const timer = setTimeout(() => socket.destroy(new Error("timed out")), timeoutMs);
+  const timer = setTimeout(() => socket.destroy(timeoutError()), timeoutMs);
   try {
     await once(socket, tls ? "secureConnect" : "connect", { signal });
     return socket.setNoDelay();
@@ -47,7 +47,7 @@ export async function connect(broker: Endpoint, options: ConnectOptions = {}): P
       tls && (cause as NodeJS.ErrnoException).code === "ECONNRESET"
         ? "it closed the connection during the TLS handshake. If this is a plaintext port, leave out --tls, or change security.protocol in --config"
         : describeSocketError(cause);
-    throw new KwireError(`cannot connect to ${via.text}: ${reason}`, { code: "invalid-value", cause });
+    throw new ConnectError(via.text, reason, cause);
   } finally {
     clearTimeout(timer);
   }

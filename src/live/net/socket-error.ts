@@ -18,8 +18,29 @@ const CAUSES: readonly (readonly [code: RegExp, cause: string])[] = [
   [/CERTIFICATE_REQUIRED/, "expected a client certificate. Add --tls-cert and --tls-key"],
   // Java sends these for a missing certificate too.
   [CERTIFICATE_ALERT, "expected a client certificate that the broker trusts. Name one with --tls-cert and --tls-key"],
+  [/^ERR_OSSL_(?:EVP_)?BAD_DECRYPT$/, "wrong password for the key"],
   [/^UNABLE_TO_GET_CRL$/, "expected a revocation list for each CA of the broker in ssl.crl.location"],
 ];
+
+/** How a socket failed, for code that treats these cases differently. */
+export type SocketFailure = "refused" | "reset" | "timeout" | "other";
+
+const FAILURES: Readonly<Record<string, SocketFailure>> = {
+  ECONNREFUSED: "refused",
+  ECONNRESET: "reset",
+  EPIPE: "reset",
+  ETIMEDOUT: "timeout",
+};
+
+/** Tells from an error's code how its socket failed. */
+export function socketFailureOf(error: unknown): SocketFailure {
+  return FAILURES[(error as { code?: string }).code ?? ""] ?? "other";
+}
+
+/** Makes the error for a timeout of ours. It has the code of the system's. */
+export function timeoutError(): Error {
+  return Object.assign(new Error("timed out"), { code: "ETIMEDOUT" });
+}
 
 /** Says in one line why a socket or TLS failed. */
 export function describeSocketError(error: unknown): string {

@@ -43,7 +43,7 @@ export function contextOf(settings: TlsSettings): SecureContext {
     if (!contexts.has(settings)) contexts.set(settings, createSecureContext(optionsOf(settings)));
     return contexts.get(settings)!;
   } catch (cause) {
-    const reason = describeSocketError(cause).replace(/^bad decrypt$/, "wrong password for the key");
+    const reason = describeSocketError(cause);
     const hint = cause instanceof KwireError ? cause.hint : undefined;
     throw new KwireError(`cannot load the TLS files: ${reason}`, { code: "invalid-value", hint, cause });
   }

@@ -12,6 +12,7 @@ import type { StructValue } from "../../core/layout/index.ts";
 import { apiKeys, errorCodes, requests, responses } from "../../core/messages/index.ts";
 import type { FrameCodec } from "../../core/wire/index.ts";
 import { MessageDecoder } from "../../traffic/dissect/index.ts";
+import { startsLikeTls } from "../net/starts-like-tls.ts";
 import { ChunkedFrame } from "./chunked-frame.ts";
 
 /** A frame and what its header says. The piece may have only the first bytes. */
@@ -50,7 +51,7 @@ export function checkHead(headers: Connection, direction: Direction, head: Uint8
   if (!refusal) return;
   const foreign = recognizeForeign(head);
   if (!foreign) throw badFrame(direction, refusal.reason);
-  const advice = foreign.what.includes("TLS") ? TLS_ADVICE[direction] : foreign.advice;
+  const advice = startsLikeTls(head) ? TLS_ADVICE[direction] : foreign.advice;
   throw badFrame(direction, `expected Kafka, got ${foreign.what}. ${advice}`);
 }
 

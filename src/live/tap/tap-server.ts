@@ -3,8 +3,9 @@ import { isIP, type Socket } from "node:net";
 import { counted, KwireError } from "../../core/error/index.ts";
 import { type Endpoint, endpointOf } from "../../traffic/capture/index.ts";
 import { Injector } from "../faults/injector.ts";
-import { isLoopback, isWildcard, parseAddress, plainAddress } from "../net/address.ts";
+import { isLoopback, isWildcard, parseAddress, parseAddresses, plainAddress } from "../net/address.ts";
 import { connect } from "../net/connect.ts";
+import { ConnectError } from "../net/connect-error.ts";
 import { contextOf, type TlsSettings } from "../net/tls-settings.ts";
 import { LinkPool } from "./link-pool.ts";
 import type { TapObserver } from "./observer.ts";
@@ -38,9 +39,7 @@ export class TapServer {
     const { to = "", listen = "0", advertise, dial = {}, tls, listenTls, faults = [] } = options;
     this.#options = options;
     this.#observer = observer;
-    this.#seeds = String(to)
-      .split(",")
-      .map((text) => parseAddress(text.trim(), "to"));
+    this.#seeds = parseAddresses(String(to), "to");
     this.#listen = parseAddress(listen, "listen");
     this.#dial = new Map(
       Object.entries(dial).map(([from, via]) => [parseAddress(from, "dial").text, parseAddress(via, "dial")]),
@@ -136,12 +135,11 @@ export class TapServer {
       const isSeed = this.#seeds.includes(to);
       if (to === this.#seeds[0]) this.#seeds.push(this.#seeds.shift()!);
       const { message } = error as Error;
-      const advice =
-        isSeed || via !== to || this.#reached.has(to.text)
-          ? ""
-          : `. If the broker has another address from here, add --dial ${to.text}=HOST:PORT`;
-      this.#warn(message + advice);
-      this.#observer?.refuse(from, to, microseconds(), message.endsWith("timed out") ? "silence" : "reset");
+      const isKnownAddress = isSeed || via !== to || this.#reached.has(to.text);
+      const advice = `. If the broker has another address from here, add --dial ${to.text}=HOST:PORT`;
+      this.#warn(isKnownAddress ? message : message + advice);
+      const isTimeout = error instanceof ConnectError && error.failure === "timeout";
+      this.#observer?.refuse(from, to, microseconds(), isTimeout ? "silence" : "reset");
       return undefined;
     }
   }
