@@ -65,7 +65,18 @@ const LAYERS: Record<string, readonly string[]> = {
   render: ["wire", "trace", "schema", "layout", "codec", "records", "catalog", "protocol"],
   gotchas: ["wire", "layout", "codec", "records", "catalog", "protocol", "render"],
 };
-LAYERS.live = Object.keys(LAYERS);
+const PORTABLE = Object.keys(LAYERS);
+
+/** The folders of `src/live`, and the others of them that each may import. All may import the folders above. */
+const LIVE: Record<string, readonly string[]> = {
+  net: [],
+  faults: [],
+  tap: ["net", "faults"],
+  record: ["tap"],
+  client: ["net"],
+  conformance: ["net", "client"],
+};
+for (const [layer, others] of Object.entries(LIVE)) LAYERS[layer] = PORTABLE.concat(others);
 const ALL = Object.keys(LAYERS);
 
 /** Besides the folders: the command, and the package's entry points. */
@@ -80,12 +91,13 @@ const PACKAGES: Record<string, readonly string[]> = {
   catalog: ["fastest-levenshtein"],
   edit: ["fflate"],
   tls: ["@noble/ciphers/aes.js", "@noble/ciphers/chacha.js", "@noble/hashes/hmac.js", "@noble/hashes/sha2.js"],
-  live: ["dot-properties", "jks-js", "node-forge"],
+  net: ["jks-js", "node-forge"],
+  client: ["dot-properties"],
   cli: ["commander", "fflate", "hyparquet-writer", "mrmime", "open"],
 };
 
 /** The folders that run in Node alone. The rest runs in browsers too. */
-const NODE_ONLY = ["cli", "live"];
+const NODE_ONLY = Object.keys(LIVE).concat("cli");
 
 const files = filesBelow("src", /\.ts$/);
 /** Earlier releases exported what is now inside the layers, so their adapters may import any file. */
@@ -94,7 +106,7 @@ const requests = new Map(files.map((file) => [file, requestsOf(file)]));
 
 function layerOf(file: string): string {
   const [, group, folder] = file.split("/");
-  return ["core", "traffic", "inspect"].includes(group!) ? folder! : group!;
+  return ["core", "traffic", "inspect", "live"].includes(group!) ? folder! : group!;
 }
 
 function relativeImports(file: string, { types }: { types: boolean } = { types: true }): string[] {

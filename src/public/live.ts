@@ -4,4 +4,5 @@
  */
 
 export { type BrokerConnection, type BrokerOptions, connect } from "../live/client/index.ts";
-export { type Fault, type Faults, startTap, type Tap, type TapOptions } from "../live/index.ts";
+export type { Fault, Faults } from "../live/faults/index.ts";
+export { startTap, type Tap, type TapOptions } from "../live/tap/index.ts";

@@ -1,5 +1,5 @@
 import { apiKeys, requests } from "../../src/core/messages/index.ts";
-import { type ConnectionObserver, startObservedTap, type Tap } from "../../src/live/index.ts";
+import { type ConnectionObserver, startObservedTap, type Tap } from "../../src/live/tap/index.ts";
 import { CLIENT_NAMES, type ClientName, type Clients, RECORD_COUNT } from "./clients.ts";
 import { type Cluster, numbersIn, until } from "./cluster.ts";
 

@@ -3,8 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { recognizeForeign } from "../../core/conversation/index.ts";
 import { counted, KwireError } from "../../core/error/index.ts";
 import type { FrameCodec, Input, RequestCodec } from "../../core/messages/index.ts";
-import { describeSocketError, socketFailureOf, timeoutError } from "../net/socket-error.ts";
-import { startsLikeTls } from "../net/starts-like-tls.ts";
+import { describeSocketError, socketFailureOf, startsLikeTls, timeoutError } from "../net/index.ts";
 
 const MAX_RESPONSE_BYTES = 100 << 20;
 /** Long enough for the peer to read a piece before the next one comes. */

@@ -1,6 +1,6 @@
 /** One connection to a real broker: TLS, login, versions, and which requests may be sent. @module */
 
-export { parseAddress } from "../net/address.ts";
+export { parseAddress } from "../net/index.ts";
 export { type ApiVersionsBody, askVersions, commonVersions, SOFTWARE } from "./ask-versions.ts";
 export { Channel, ChannelError } from "./channel.ts";
 export { type BrokerConnection, connect } from "./connect.ts";

@@ -1,4 +1,4 @@
-import type { TlsSettings } from "../net/tls-settings.ts";
+import type { TlsSettings } from "../net/index.ts";
 import { ConfigFile } from "./config/config-file.ts";
 import { serversOf } from "./config/config-servers.ts";
 import { tlsOfConfig } from "./config/config-tls.ts";

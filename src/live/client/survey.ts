@@ -2,7 +2,7 @@ import { defaultCatalog } from "../../core/catalog/index.ts";
 import { KwireError } from "../../core/error/index.ts";
 import { requests } from "../../core/messages/index.ts";
 import { endpointOf } from "../../traffic/capture/index.ts";
-import { ConnectError } from "../net/connect-error.ts";
+import { ConnectError } from "../net/index.ts";
 import { askSmall } from "./ask-small.ts";
 import { type ApiVersionsBody, askVersions, commonVersions } from "./ask-versions.ts";
 import type { Channel } from "./channel.ts";

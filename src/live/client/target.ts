@@ -1,8 +1,6 @@
 import { KwireError } from "../../core/error/index.ts";
 import type { Endpoint } from "../../traffic/capture/index.ts";
-import { parseAddresses } from "../net/address.ts";
-import { connect } from "../net/connect.ts";
-import { contextOf, type TlsSettings } from "../net/tls-settings.ts";
+import { connect, contextOf, parseAddresses, type TlsSettings } from "../net/index.ts";
 import { findLiveBroker } from "./bootstrap.ts";
 import { Channel, ChannelError } from "./channel.ts";
 import { ConfigFile } from "./config/config-file.ts";

@@ -2,9 +2,7 @@ import { X509Certificate } from "node:crypto";
 import { existsSync, readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { KwireError } from "../../core/error/index.ts";
-import { cleanPem, type PemKind } from "../net/pem.ts";
-import type { Identity } from "../net/stores/key-store.ts";
-import { identityOfStore, isStore, trustOfStore } from "../net/stores/open-store.ts";
+import { cleanPem, type Identity, identityOfStore, isStore, type PemKind, trustOfStore } from "../net/index.ts";
 import { decodeLeniently, readSmallFile } from "./small-files.ts";
 
 /** In a folder, OpenSSL only finds certificates that are named after the hash of their subject. */

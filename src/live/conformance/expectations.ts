@@ -1,4 +1,4 @@
-import type { Rows } from "./observe.ts";
+import type { Rows } from "./scenario.ts";
 
 /** A response of Kafka. */
 export interface Expected {

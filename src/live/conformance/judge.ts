@@ -2,7 +2,8 @@ import { pathOf, walk } from "../../core/trace/index.ts";
 import type { Rule } from "./checks/rules.ts";
 import type { Fault, Reply } from "./exchange.ts";
 import type { Expected } from "./expectations.ts";
-import type { Observation, Rows } from "./observe.ts";
+import type { Observation } from "./observe.ts";
+import type { Rows } from "./scenario.ts";
 
 /** The row that says whether a response came. */
 export const OUTCOME = "(outcome)";

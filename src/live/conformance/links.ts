@@ -13,8 +13,7 @@ import {
   SOFTWARE,
   type Target,
 } from "../client/index.ts";
-import { ConnectError } from "../net/connect-error.ts";
-import { describeSocketError } from "../net/socket-error.ts";
+import { ConnectError, describeSocketError } from "../net/index.ts";
 import { CrashError } from "./crash-error.ts";
 import { exchange, type Reply } from "./exchange.ts";
 import { requestFrame } from "./request-frame.ts";

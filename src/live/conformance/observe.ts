@@ -3,10 +3,7 @@ import { presentFields, type StructLayout, structOf, type TypeLayout } from "../
 import { readBatches } from "../../core/records/index.ts";
 import { joinPath } from "../../core/trace/index.ts";
 import { decodeUtf8, toHex, ZERO_UUID } from "../../core/wire/index.ts";
-import type { Body, State } from "./scenario.ts";
-
-/** The values of a response as text, by their paths. Values that vary are masked. */
-export type Rows = Record<string, string>;
+import type { Body, Rows, State } from "./scenario.ts";
 
 /** A response as it is compared. */
 export interface Observation {

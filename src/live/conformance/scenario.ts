@@ -1,11 +1,13 @@
 import type { ApiName } from "../../core/messages/index.ts";
-import type { Rows } from "./observe.ts";
 
 // biome-ignore lint/suspicious/noExplicitAny: a step covers many versions, and the encoder checks its fields
 type AnyValue = any;
 
 /** The values of a request or response, in any version. */
 export type Body = Record<string, AnyValue>;
+
+/** The values of a response as text, by their paths. Values that vary are masked. */
+export type Rows = Record<string, string>;
 
 /** What the steps of a scenario share. */
 export interface State {

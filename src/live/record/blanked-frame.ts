@@ -12,7 +12,7 @@ import {
   isWhole,
   subjectOf,
 } from "../../traffic/dissect/index.ts";
-import { codecOf } from "../tap/frames.ts";
+import { codecOf } from "../tap/index.ts";
 
 /** Size, API key, version, correlation ID, and the length of the client ID. */
 const BEFORE_CLIENT_ID = 14;

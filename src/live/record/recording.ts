@@ -9,8 +9,7 @@ import {
   INJECTED,
   type TrafficEvent,
 } from "../../traffic/dissect/index.ts";
-import type { Peer } from "../tap/link-io.ts";
-import type { TapListener } from "../tap/observe-events.ts";
+import type { Peer, TapListener } from "../tap/index.ts";
 import { blankedFrame, blankedFrom } from "./blanked-frame.ts";
 import { fileHead, nameBlock, packetBlock } from "./pcapng-blocks.ts";
 import { addressBytes, type End, MAX_SEGMENT, TCP, TcpStream } from "./tcp-stream.ts";

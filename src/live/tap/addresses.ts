@@ -2,7 +2,7 @@ import { defaultCatalog } from "../../core/catalog/index.ts";
 import type { SentRequest } from "../../core/conversation/index.ts";
 import type { StructValue } from "../../core/layout/index.ts";
 import { apiKeys } from "../../core/messages/index.ts";
-import { entriesAt } from "../faults/split-entries.ts";
+import { entriesAt } from "../faults/index.ts";
 
 /** The responses that tell clients where brokers are, each with its list and its first version that has addresses. */
 export const ADDRESS_LISTS: ReadonlyMap<number, { key: string; since: number }> = new Map([

@@ -12,7 +12,7 @@ import type { StructValue } from "../../core/layout/index.ts";
 import { apiKeys, errorCodes, requests, responses } from "../../core/messages/index.ts";
 import type { FrameCodec } from "../../core/wire/index.ts";
 import { MessageDecoder } from "../../traffic/dissect/index.ts";
-import { startsLikeTls } from "../net/starts-like-tls.ts";
+import { startsLikeTls } from "../net/index.ts";
 import { ChunkedFrame } from "./chunked-frame.ts";
 
 /** A frame and what its header says. The piece may have only the first bytes. */

@@ -1,28 +1,31 @@
-import type { SocketLink } from "./socket-link.ts";
-
 const MAX_MIB = 512;
 const TICK_MS = 5000;
 
-type Member = Pick<SocketLink, "heldBytes" | "tick" | "destroy">;
+/** What the pool needs of a connection. */
+interface PooledLink {
+  heldBytes: number;
+  tick(ms: number): void;
+  destroy(how: "reset" | "capture-ended", cause?: string): void;
+}
 
 /** The open connections of a tap. It bounds their memory together, and finds the stalled ones. */
 export class LinkPool {
-  readonly #links = new Set<Member>();
+  readonly #links = new Set<PooledLink>();
   readonly #timer = setInterval(() => {
     for (const link of this.#links) link.tick(TICK_MS);
   }, TICK_MS).unref();
   #heldBytes = 0;
 
-  add(link: Member): void {
+  add(link: PooledLink): void {
     this.#links.add(link);
   }
 
-  remove(link: Member): void {
+  remove(link: PooledLink): void {
     if (this.#links.delete(link)) this.#heldBytes -= link.heldBytes;
   }
 
   /** Notes how much a connection holds. Beyond the limit, the one that holds most is closed. */
-  hold(link: Member, bytes: number): void {
+  hold(link: PooledLink, bytes: number): void {
     this.#heldBytes += bytes - link.heldBytes;
     link.heldBytes = bytes;
     if (this.#heldBytes <= MAX_MIB << 20) return;

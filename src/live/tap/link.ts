@@ -2,8 +2,7 @@ import type { Direction } from "../../core/catalog/index.ts";
 import type { RequestPiece } from "../../core/conversation/index.ts";
 import { counted } from "../../core/error/index.ts";
 import { apiKeys, errorCodes } from "../../core/messages/index.ts";
-import type { FaultPlan } from "../faults/fault-plan.ts";
-import type { Injector } from "../faults/injector.ts";
+import type { FaultPlan, Injector } from "../faults/index.ts";
 import type { ChunkedFrame } from "./chunked-frame.ts";
 import { FrameCutter } from "./frame-cutter.ts";
 import {

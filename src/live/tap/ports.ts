@@ -1,8 +1,7 @@
 import type { Socket } from "node:net";
 import { KwireError } from "../../core/error/index.ts";
 import { type Endpoint, endpointOf } from "../../traffic/capture/index.ts";
-import { isLoopback, isWildcard } from "../net/address.ts";
-import { type ListenOptions, listen, type OpenPort } from "../net/listen.ts";
+import { isLoopback, isWildcard, type ListenOptions, listen, type OpenPort } from "../net/index.ts";
 import type { ClusterNode } from "./addresses.ts";
 
 const MAX_PORTS = 1000;

@@ -4,8 +4,7 @@ import type { StructValue } from "../../core/layout/index.ts";
 import { apiKeys } from "../../core/messages/index.ts";
 import { ZERO_UUID } from "../../core/wire/index.ts";
 import type { TopicNames } from "../../traffic/dissect/index.ts";
-import type { FaultPlan } from "../faults/fault-plan.ts";
-import { entriesAt } from "../faults/split-entries.ts";
+import { entriesAt, type FaultPlan } from "../faults/index.ts";
 import { type ClusterNode, capVersions, mayHaveAddresses, nodesIn } from "./addresses.ts";
 import { badFrame, decodeBody, type Framed } from "./frames.ts";
 

@@ -1,6 +1,6 @@
 import type { Socket } from "node:net";
-import type { Injector } from "../faults/injector.ts";
-import { describeSocketError } from "../net/socket-error.ts";
+import type { Injector } from "../faults/index.ts";
+import { describeSocketError } from "../net/index.ts";
 import type { ClusterNode } from "./addresses.ts";
 import type { ChunkedFrame } from "./chunked-frame.ts";
 import { hangUp } from "./hang-up.ts";

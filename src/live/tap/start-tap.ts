@@ -1,6 +1,6 @@
 /// <reference lib="esnext.disposable" preserve="true" />
 import { checkKeys } from "../../core/error/index.ts";
-import type { Faults } from "../faults/faults.ts";
+import type { Faults } from "../faults/index.ts";
 import type { TapObserver } from "./observer.ts";
 import type { TapOptions } from "./tap-options.ts";
 import { TapServer } from "./tap-server.ts";

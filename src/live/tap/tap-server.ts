@@ -2,11 +2,18 @@ import { setMaxListeners } from "node:events";
 import { isIP, type Socket } from "node:net";
 import { counted, KwireError } from "../../core/error/index.ts";
 import { type Endpoint, endpointOf } from "../../traffic/capture/index.ts";
-import { Injector } from "../faults/injector.ts";
-import { isLoopback, isWildcard, parseAddress, parseAddresses, plainAddress } from "../net/address.ts";
-import { connect } from "../net/connect.ts";
-import { ConnectError } from "../net/connect-error.ts";
-import { contextOf, type TlsSettings } from "../net/tls-settings.ts";
+import { Injector } from "../faults/index.ts";
+import {
+  ConnectError,
+  connect,
+  contextOf,
+  isLoopback,
+  isWildcard,
+  parseAddress,
+  parseAddresses,
+  plainAddress,
+  type TlsSettings,
+} from "../net/index.ts";
 import { LinkPool } from "./link-pool.ts";
 import type { TapObserver } from "./observer.ts";
 import { Ports } from "./ports.ts";

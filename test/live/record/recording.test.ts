@@ -3,7 +3,8 @@ import { type Direction, defaultCatalog } from "../../../src/core/catalog/index.
 import { Conversation } from "../../../src/core/conversation/index.ts";
 import { requests } from "../../../src/core/messages/index.ts";
 import { encodeBatch } from "../../../src/core/records/index.ts";
-import { observeEvents, Recording } from "../../../src/live/index.ts";
+import { Recording } from "../../../src/live/record/index.ts";
+import { observeEvents } from "../../../src/live/tap/index.ts";
 import { readCapture } from "../../../src/traffic/analysis/index.ts";
 import { endpointOf } from "../../../src/traffic/capture/index.ts";
 import { TopicNames, type TrafficEvent } from "../../../src/traffic/dissect/index.ts";

@@ -1,6 +1,7 @@
 import { type Direction, defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { Conversation } from "../../../src/core/conversation/index.ts";
-import { observeEvents, Recording } from "../../../src/live/index.ts";
+import { Recording } from "../../../src/live/record/index.ts";
+import { observeEvents } from "../../../src/live/tap/index.ts";
 import { endpointOf } from "../../../src/traffic/capture/index.ts";
 import { TopicNames } from "../../../src/traffic/dissect/index.ts";
 

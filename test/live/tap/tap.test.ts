@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { get } from "node:http";
 import { beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { newTopicId, requests } from "../../../src/core/messages/index.ts";
-import { startTap } from "../../../src/live/index.ts";
+import { startTap } from "../../../src/live/tap/index.ts";
 import { kwire } from "../../cli/run.ts";
 import { posixTest } from "../../posix.ts";
 import { startExample, startServer } from "../client/brokers.ts";

@@ -1,5 +1,5 @@
 import type { IncomingMessage, RequestListener } from "node:http";
-import type { Fault, Faults } from "../../../live/index.ts";
+import type { Fault, Faults } from "../../../live/faults/index.ts";
 import { hasOwnOrigin, hasToken } from "../../server/guards.ts";
 
 const MAX_BODY_CHARACTERS = 16_384;

@@ -1,6 +1,6 @@
 import { closeSync, fchmodSync, openSync, statSync } from "node:fs";
 import { counted, KwireError } from "../../../core/error/index.ts";
-import { Recording } from "../../../live/index.ts";
+import { Recording } from "../../../live/record/index.ts";
 import { QueuedOutput } from "../../io/queued-output.ts";
 import { BAD_INPUT } from "../../io/report.ts";
 import type { Terminal } from "../../io/terminal.ts";

@@ -1,6 +1,6 @@
 import { defaultCatalog } from "../../../core/catalog/index.ts";
 import type { Subject } from "../../../core/protocol/index.ts";
-import { blankedFrame } from "../../../live/index.ts";
+import { blankedFrame } from "../../../live/record/index.ts";
 import {
   type CapturedMessage,
   type Exchange,

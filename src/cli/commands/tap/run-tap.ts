@@ -1,5 +1,5 @@
 import { counted } from "../../../core/error/index.ts";
-import { observeEvents, startObservedTap, type Tap } from "../../../live/index.ts";
+import { observeEvents, startObservedTap, type Tap } from "../../../live/tap/index.ts";
 import { BoundedMap } from "../../../traffic/analysis/index.ts";
 import { TopicNames } from "../../../traffic/dissect/index.ts";
 import { limitHeap } from "../../io/limit-heap.ts";

@@ -1,6 +1,6 @@
 import { KwireError } from "../../../core/error/index.ts";
 import { readPem, routeOf } from "../../../live/client/index.ts";
-import type { TapOptions } from "../../../live/index.ts";
+import type { TapOptions } from "../../../live/tap/index.ts";
 import type { Filter } from "../../../traffic/analysis/index.ts";
 import { usage } from "../arguments.ts";
 import { type TlsFlags, tlsSettingsOf } from "../tls-flags.ts";

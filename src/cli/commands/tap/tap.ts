@@ -1,5 +1,5 @@
 import { type Command, Option } from "commander";
-import { faultExamples } from "../../../live/index.ts";
+import { faultExamples } from "../../../live/faults/index.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { parsePort } from "../../server/parse-port.ts";
 import { collect } from "../arguments.ts";

@@ -1,5 +1,5 @@
 import type { RequestListener } from "node:http";
-import type { Faults } from "../../../live/index.ts";
+import type { Faults } from "../../../live/faults/index.ts";
 import type { DiagnosisReport } from "../../../traffic/diagnosis/index.ts";
 import { hasOwnOrigin, hasToken } from "../../server/guards.ts";
 import { refuse } from "../../server/local-server.ts";

@@ -1,5 +1,5 @@
 import { isIPv6 } from "node:net";
-import { parseAddress } from "../../net/address.ts";
+import { parseAddress } from "../../net/index.ts";
 import type { ConfigFile } from "./config-file.ts";
 
 /** `ssl.key.password:1234` has the form of an address. */

@@ -1,5 +1,4 @@
-import { cleanPem, type PemKind } from "../../net/pem.ts";
-import { contextOf, type TlsSettings } from "../../net/tls-settings.ts";
+import { cleanPem, contextOf, type PemKind, type TlsSettings } from "../../net/index.ts";
 import { merged } from "../merged.ts";
 import { readIdentity, readPem, readTrust } from "../tls-files.ts";
 import type { ConfigFile } from "./config-file.ts";

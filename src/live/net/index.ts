@@ -1,0 +1,16 @@
+/** Sockets and TLS: addresses, connecting, listening, certificates and key stores. @module */
+
+export { isLoopback, isWildcard, parseAddress, parseAddresses, plainAddress } from "./address.ts";
+/** @internal Its type needs @types/node. */
+export { connect } from "./connect.ts";
+export { ConnectError } from "./connect-error.ts";
+/** @internal Their types need @types/node. */
+export { type ListenOptions, listen, type OpenPort } from "./listen.ts";
+export { cleanPem, type PemKind } from "./pem.ts";
+export { describeSocketError, socketFailureOf, timeoutError } from "./socket-error.ts";
+export { startsLikeTls } from "./starts-like-tls.ts";
+export type { Identity } from "./stores/key-store.ts";
+export { identityOfStore, isStore, trustOfStore } from "./stores/open-store.ts";
+export type { TlsSettings } from "./tls-settings.ts";
+/** @internal Its type needs @types/node. */
+export { contextOf } from "./tls-settings.ts";

@@ -1,0 +1,7 @@
+/** The proxy between clients and a cluster. @module */
+
+export { codecOf } from "./frames.ts";
+export type { Peer } from "./link-io.ts";
+export { observeEvents, type TapListener } from "./observe-events.ts";
+export { startObservedTap, startTap, type Tap } from "./start-tap.ts";
+export type { TapOptions } from "./tap-options.ts";
