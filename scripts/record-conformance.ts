@@ -4,8 +4,8 @@ import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { type Target, targetOf } from "../src/live/client/index.ts";
-import type { Expectations, Recording } from "../src/live/conformance/expectations.ts";
+import { type BrokerTarget, targetOf } from "../src/live/client/index.ts";
+import type { Expectations, StoredResponse } from "../src/live/conformance/expectations.ts";
 import { runConformance } from "../src/live/conformance/index.ts";
 
 const RELEASES = ["3.9.2", "4.4.0"];
@@ -14,12 +14,12 @@ const FILE = join(import.meta.dirname, "../src/live/conformance/recorded.json");
 /** At the level `bytes`, the rows are only shown. */
 const SHOWN_ROWS = 16;
 
-const recordings = new Map<string, Recording>();
+const recordings = new Map<string, StoredResponse>();
 const problems: string[] = [];
 const scenarioOf = (id: string): string => id.slice(0, id.lastIndexOf("/"));
 
 /** Runs the checks again and again, each time one version lower, until no version is new. */
-async function record(release: string, target: Target): Promise<void> {
+async function record(release: string, target: BrokerTarget): Promise<void> {
   const first = new Map<string, string>();
   let unfinished = new Set<string>();
   const expectations: Expectations = (id, version, seen) => {

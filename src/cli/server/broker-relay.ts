@@ -1,12 +1,12 @@
 import type { IncomingMessage, RequestListener, ServerResponse } from "node:http";
 import { KwireError } from "../../core/error/index.ts";
 import {
+  type BrokerTarget,
   decodeResponse,
   effectOf,
   explainMissing,
   openChannel,
   splitRequests,
-  type Target,
 } from "../../live/client/index.ts";
 import { createToken, hasOwnOrigin, hasToken } from "./guards.ts";
 import { refuse } from "./local-server.ts";
@@ -33,7 +33,7 @@ export interface BrokerRelay {
 }
 
 /** Relays requests of those who have the link. Nothing in them can change the target, or permit writes. */
-export function relayTo(target: Target): BrokerRelay {
+export function relayTo(target: BrokerTarget): BrokerRelay {
   const token = createToken();
   const listener: RequestListener = (request, response) => {
     response.setHeader("Cache-Control", "no-store");
@@ -52,7 +52,7 @@ export function relayTo(target: Target): BrokerRelay {
   return { entry: `broker/open#${token}/`, handles: ({ url }) => url!.startsWith("/broker/"), listener };
 }
 
-async function relay(target: Target, request: IncomingMessage, response: ServerResponse): Promise<void> {
+async function relay(target: BrokerTarget, request: IncomingMessage, response: ServerResponse): Promise<void> {
   const bytes = await bodyOf(request);
   if (!bytes?.length) return refuse(response, 400, "Expected a request of at most 16 MiB.");
   const frames = splitRequests(bytes);

@@ -2,13 +2,17 @@ import { KwireError } from "../../core/error/index.ts";
 import { type ApiVersionsBody, askVersions } from "./ask-versions.ts";
 import { ChannelError } from "./channel.ts";
 import { type Outgoing, requestName } from "./outgoing.ts";
-import { explainClose, openChannel, type Target } from "./target.ts";
+import { type BrokerTarget, explainClose, openChannel } from "./target.ts";
 
 /**
  * Returns a better error if a broker closed the connection because it needs a login, or lacks the request's API or
  * version. Otherwise, the same error.
  */
-export async function explainMissing(target: Target, request: Outgoing | undefined, error: unknown): Promise<unknown> {
+export async function explainMissing(
+  target: BrokerTarget,
+  request: Outgoing | undefined,
+  error: unknown,
+): Promise<unknown> {
   const better = await explainClose(target, error);
   const isClosed = error instanceof ChannelError && error.kind === "closed";
   if (better !== error || !isClosed || !request) return better;

@@ -10,5 +10,5 @@ export { checkReadOnly, effectOf } from "./read-only.ts";
 export { routeOf } from "./route.ts";
 export { readText } from "./small-files.ts";
 export { type Reached, surveyBrokers } from "./survey.ts";
-export { type BrokerOptions, explainClose, openChannel, pinTarget, type Target, targetOf } from "./target.ts";
+export { type BrokerOptions, type BrokerTarget, explainClose, openChannel, pinTarget, targetOf } from "./target.ts";
 export { readPem, readTrust } from "./tls-files.ts";

@@ -10,12 +10,32 @@ import type { Outgoing } from "./outgoing.ts";
 type Effect = (body: StructValue) => string | undefined;
 
 const READ_ONLY: readonly ApiName[] = [
-  ...(["ApiVersions", "SaslHandshake", "SaslAuthenticate", "ListOffsets", "OffsetForLeaderEpoch"] as const),
-  ...(["OffsetFetch", "ListGroups", "DescribeGroups", "ConsumerGroupDescribe", "ShareGroupDescribe"] as const),
-  ...(["StreamsGroupDescribe", "ReadShareGroupStateSummary", "DescribeProducers", "DescribeTransactions"] as const),
-  ...(["ListTransactions", "DescribeAcls", "DescribeConfigs", "ListConfigResources", "DescribeLogDirs"] as const),
-  ...(["DescribeDelegationToken", "ListPartitionReassignments", "DescribeClientQuotas", "DescribeQuorum"] as const),
-  ...(["DescribeUserScramCredentials", "DescribeCluster", "DescribeTopicPartitions"] as const),
+  "ApiVersions",
+  "SaslHandshake",
+  "SaslAuthenticate",
+  "ListOffsets",
+  "OffsetForLeaderEpoch",
+  "OffsetFetch",
+  "ListGroups",
+  "DescribeGroups",
+  "ConsumerGroupDescribe",
+  "ShareGroupDescribe",
+  "StreamsGroupDescribe",
+  "ReadShareGroupStateSummary",
+  "DescribeProducers",
+  "DescribeTransactions",
+  "ListTransactions",
+  "DescribeAcls",
+  "DescribeConfigs",
+  "ListConfigResources",
+  "DescribeLogDirs",
+  "DescribeDelegationToken",
+  "ListPartitionReassignments",
+  "DescribeClientQuotas",
+  "DescribeQuorum",
+  "DescribeUserScramCredentials",
+  "DescribeCluster",
+  "DescribeTopicPartitions",
 ];
 
 /** Requests that look as if they only read. */

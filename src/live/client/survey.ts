@@ -6,7 +6,7 @@ import { ConnectError } from "../net/index.ts";
 import { askSmall } from "./ask-small.ts";
 import { type ApiVersionsBody, askVersions, commonVersions } from "./ask-versions.ts";
 import type { Channel } from "./channel.ts";
-import { openChannel, type Target } from "./target.ts";
+import { type BrokerTarget, openChannel } from "./target.ts";
 
 const MAX_BROKERS = 256;
 /** All brokers respond at the same time. */
@@ -22,7 +22,11 @@ export interface Reached {
 }
 
 /** Asks for the brokers of a cluster, and tries each address. It doesn't send the login to them. */
-export async function surveyBrokers(target: Target, channel: Channel, versions: ApiVersionsBody): Promise<Reached[]> {
+export async function surveyBrokers(
+  target: BrokerTarget,
+  channel: Channel,
+  versions: ApiVersionsBody,
+): Promise<Reached[]> {
   const version = commonVersions(defaultCatalog().api("Metadata"), versions).at(-1);
   if (version === undefined) return [];
   const { brokers } = await askSmall(channel, requests.Metadata(version as 0), { topics: [] }, MAX_METADATA_MIB);
@@ -39,7 +43,7 @@ export async function surveyBrokers(target: Target, channel: Channel, versions: 
   return Promise.all(brokers.toSorted((a, b) => a.nodeId - b.nodeId).map(reach));
 }
 
-async function problemOf(target: Target): Promise<string | undefined> {
+async function problemOf(target: BrokerTarget): Promise<string | undefined> {
   let channel: Channel | undefined;
   try {
     channel = await openChannel({ ...target, login: undefined }, MAX_MIB_EACH);

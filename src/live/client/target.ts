@@ -31,7 +31,7 @@ export interface BrokerOptions {
 }
 
 /** Options with their files read and their defaults filled in. */
-export interface Target {
+export interface BrokerTarget {
   endpoint: Endpoint;
   /** The addresses that were given. While `endpoint` is the first of them, `openChannel` tries each in turn. */
   bootstrap: readonly Endpoint[];
@@ -47,7 +47,7 @@ export interface Target {
  * @param secrets used if the login lacks them
  * @throws KwireError `usage`, `file` or `invalid-value`
  */
-export function targetOf(options: BrokerOptions, secrets: LoginParts = {}): Target {
+export function targetOf(options: BrokerOptions, secrets: LoginParts = {}): BrokerTarget {
   const file = options.configFile === undefined ? undefined : new ConfigFile(options.configFile);
   const { to, tls } = routeOf({ to: options.to, tls: options.tls }, file);
   if (!to) throw new KwireError("expected a broker: name its HOST:PORT", { code: "usage" });
@@ -69,18 +69,18 @@ export function targetOf(options: BrokerOptions, secrets: LoginParts = {}): Targ
 }
 
 /** Returns a target that stays with one live broker of its list. If there is none, `openChannel` says why. */
-export async function pinTarget(target: Target): Promise<Target> {
+export async function pinTarget(target: BrokerTarget): Promise<BrokerTarget> {
   const endpoint = await endpointToDial(target).catch(() => undefined);
   return endpoint ? { ...target, endpoint, bootstrap: [endpoint] } : target;
 }
 
-async function endpointToDial(target: Target): Promise<Endpoint> {
+async function endpointToDial(target: BrokerTarget): Promise<Endpoint> {
   const { endpoint, bootstrap } = target;
   const hasChoice = endpoint === bootstrap[0] && bootstrap.length > 1;
   return hasChoice ? findLiveBroker(bootstrap, (candidate) => dial(target, candidate)) : endpoint;
 }
 
-async function dial(target: Target, endpoint: Endpoint, maxMiB?: number): Promise<Channel> {
+async function dial(target: BrokerTarget, endpoint: Endpoint, maxMiB?: number): Promise<Channel> {
   const socket = await connect(endpoint, target);
   if (maxMiB !== undefined)
     socket.on("readable", () => {
@@ -94,7 +94,7 @@ async function dial(target: Target, endpoint: Endpoint, maxMiB?: number): Promis
  * @param maxMiB closes the connection when the broker has sent this much in all
  * @throws KwireError with the cause in one line
  */
-export async function openChannel(target: Target, maxMiB?: number): Promise<Channel> {
+export async function openChannel(target: BrokerTarget, maxMiB?: number): Promise<Channel> {
   const channel = await dial(target, await endpointToDial(target), maxMiB);
   try {
     if (target.login) await logIn(channel, target.login);
@@ -106,7 +106,7 @@ export async function openChannel(target: Target, maxMiB?: number): Promise<Chan
 }
 
 /** Returns a better error if a broker closed the connection because it needs a login. Otherwise, the same error. */
-export async function explainClose(target: Target, error: unknown): Promise<unknown> {
+export async function explainClose(target: BrokerTarget, error: unknown): Promise<unknown> {
   if (target.login || !(error instanceof ChannelError) || error.kind !== "closed") return error;
   const channel = await openChannel(target).catch(() => undefined);
   const mechanisms = (await (channel && offeredMechanisms(channel).catch(() => undefined))) ?? [];

@@ -4,14 +4,14 @@ import { aclFilter, timeoutMs } from "./checks/bodies.ts";
 import { type Cluster, isCold, roleOf } from "./cluster.ts";
 import type { Links } from "./links.ts";
 import { errorCodesIn } from "./observe.ts";
-import type { Body, State } from "./scenario.ts";
+import type { Body, ScenarioState } from "./scenario.ts";
 
 const MAKES_GROUP: readonly ApiName[] = ["JoinGroup", "ConsumerGroupHeartbeat", "OffsetCommit", "TxnOffsetCommit"];
 const GONE: readonly number[] = [errorCodes.UNKNOWN_TOPIC_OR_PARTITION, errorCodes.GROUP_ID_NOT_FOUND];
 
 /** What a scenario may have left in the cluster. */
 export interface Traces {
-  state: State;
+  state: ScenarioState;
   apis: Set<ApiName>;
   /** Every topic name that it has used. */
   topics: Set<string>;

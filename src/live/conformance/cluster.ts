@@ -35,10 +35,10 @@ function errorNamesIn(response: Body): string[] {
 }
 
 /** The broker that handles a request. */
-export type Role = "group" | "transaction" | "controller" | "leader";
+export type BrokerRole = "group" | "transaction" | "controller" | "leader";
 
 /** Returns which broker handles an API. */
-export function roleOf(api: ApiName, body: Body): Role {
+export function roleOf(api: ApiName, body: Body): BrokerRole {
   if (/^(?:Add\w+ToTxn|EndTxn|DescribeTransactions|ListTransactions)$/.test(api)) return "transaction";
   if (api === "InitProducerId") return body.transactionalId ? "transaction" : "leader";
   if (/^(?:Create|Delete)(?:Topics|Partitions)$|^ElectLeaders|Reassignments$/.test(api)) return "controller";
@@ -90,7 +90,7 @@ export class Cluster {
   }
 
   /** Returns the broker for a topic, group or transactional ID. Without `--write`, that is always the first one. */
-  async find(role: Role, name: string): Promise<Endpoint> {
+  async find(role: BrokerRole, name: string): Promise<Endpoint> {
     const { endpoint, write } = this.#links.target;
     if (!write) return endpoint;
     if (role === "controller") return this.#node(this.#controllerId);
@@ -115,12 +115,12 @@ export class Cluster {
       if (error) throw fail(`CreateTopics returns ${error}`);
     }
     const isLed = (entry: Body | undefined): boolean => entry?.errorCode === 0 && this.#leaders.has(name);
-    const isSettled = (entry: Body | undefined): boolean =>
-      isLed(entry) ||
-      !entry ||
-      !!denialIn(entry) ||
-      (versions.length === 0 && entry.errorCode !== 0 && !isCold(entry) && ++misses > 5);
     let misses = 0;
+    const isSettled = (entry: Body | undefined): boolean => {
+      if (!entry || isLed(entry) || denialIn(entry)) return true;
+      const isNotAutoCreated = versions.length === 0 && entry.errorCode !== 0 && !isCold(entry);
+      return isNotAutoCreated && ++misses > 5;
+    };
     const entry = await this.patiently(() => this.describe(name, undefined, versions.length === 0), isSettled);
     if (!isLed(entry)) throw fail(`Metadata returns ${errorNamesIn(entry ?? {})[0] ?? "no leader"}`);
     if (this.#brokers.size > 1)
@@ -134,7 +134,7 @@ export class Cluster {
     return finalizedFeatures.find(({ name }: Body) => name === feature)?.maxVersionLevel ?? 0;
   }
 
-  async #coordinator(role: Role, key: string): Promise<Endpoint> {
+  async #coordinator(role: BrokerRole, key: string): Promise<Endpoint> {
     const body = { key, coordinatorKeys: [key], keyType: role === "group" ? 0 : 1 };
     const ask = (): Promise<Body> => this.#links.ask("FindCoordinator", body).catch(() => ({}));
     const response = await this.patiently(ask, (one) => !isCold(one));

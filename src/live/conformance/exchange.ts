@@ -9,7 +9,7 @@ import { type Channel, ChannelError, decodeResponse, type Outgoing, requestName 
 const MAX_VERSIONS_KIB = 64;
 
 /** Bytes that no client can read. */
-export interface Fault {
+export interface ReplyFault {
   /** `order` is the response to another request. After a fault in `content`, such as a CRC, all fields are still read. */
   kind: "order" | "layout" | "content";
   reason: string;
@@ -18,18 +18,18 @@ export interface Fault {
 }
 
 /** What came back for some requests. */
-export interface Reply {
+export interface BrokerReply {
   /** The last response, or the first with a fault. */
   bytes: Uint8Array | undefined;
   frame: DecodedFrame | undefined;
   /** Why a response didn't come. */
   missing: ChannelError | undefined;
-  fault: Fault | undefined;
+  fault: ReplyFault | undefined;
 }
 
 /** Writes requests at once, and reads their responses until one is missing or has a fault. */
-export async function exchange(channel: Channel, requests: readonly Outgoing[], split?: number): Promise<Reply> {
-  const none: Reply = { bytes: undefined, frame: undefined, missing: undefined, fault: undefined };
+export async function exchange(channel: Channel, requests: readonly Outgoing[], split?: number): Promise<BrokerReply> {
+  const none: BrokerReply = { bytes: undefined, frame: undefined, missing: undefined, fault: undefined };
   let reply = none;
   await channel.write(Buffer.concat(requests.map(({ bytes }) => bytes)), split);
   for (const request of requests.filter(({ hasResponse }) => hasResponse)) {
@@ -64,7 +64,7 @@ function fallbackOf({ apiKey }: Outgoing, bytes: Uint8Array): DecodedFrame | und
   return apiKey === api.apiKey ? decodeFrame(defaultCatalog(), api, "response", 0, bytes) : undefined;
 }
 
-function orderFault({ correlationId }: Outgoing, all: readonly Outgoing[], bytes: Uint8Array): Fault | undefined {
+function orderFault({ correlationId }: Outgoing, all: readonly Outgoing[], bytes: Uint8Array): ReplyFault | undefined {
   const got = new Reader(bytes, 4).int32();
   if (got === correlationId) return undefined;
   const other = all.find((one) => one.correlationId === got);
@@ -77,7 +77,7 @@ function orderFault({ correlationId }: Outgoing, all: readonly Outgoing[], bytes
   };
 }
 
-function faultOf(frame: DecodedFrame | undefined): Fault | undefined {
+function faultOf(frame: DecodedFrame | undefined): ReplyFault | undefined {
   if (frame?.error) {
     const { reason, path, byteOffset } = frame.error;
     return { kind: "layout", reason, field: path || undefined, byteOffset };

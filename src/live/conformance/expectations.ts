@@ -1,16 +1,16 @@
 import type { Rows } from "./scenario.ts";
 
 /** A response of Kafka. */
-export interface Expected {
+export interface KafkaResponse {
   release: string;
   rows: Rows;
 }
 
 /** Returns Kafka's responses to a check, the newest release first. Only a recorder uses `seen`. */
-export type Expectations = (id: string, version: number, seen: Rows) => readonly Expected[];
+export type Expectations = (id: string, version: number, seen: Rows) => readonly KafkaResponse[];
 
 /** A response, and the versions in which each release gave it. */
-export interface Recording {
+export interface StoredResponse {
   id: string;
   versions: Record<string, number[]>;
   rows: Rows;
@@ -19,7 +19,7 @@ export interface Recording {
 /** Loads what `scripts/record-conformance.ts` wrote. */
 export async function recordedExpectations(): Promise<Expectations> {
   const { default: file } = await import("./recorded.json", { with: { type: "json" } });
-  const recordings = file as unknown as Recording[];
+  const recordings = file as unknown as StoredResponse[];
   return (wanted, version) =>
     recordings
       .filter(({ id }) => id === wanted)

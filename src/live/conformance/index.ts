@@ -3,5 +3,5 @@
 export { type ListedCheck, listChecks } from "./checks/all.ts";
 export { CrashError } from "./crash-error.ts";
 export { recordedExpectations } from "./expectations.ts";
-export type { CheckResult, Failure } from "./judge.ts";
-export { type Report, runConformance } from "./run.ts";
+export type { CheckFailure, CheckResult } from "./judge.ts";
+export { type ConformanceReport, runConformance } from "./run.ts";

@@ -1,7 +1,7 @@
 import { pathOf, walk } from "../../core/trace/index.ts";
-import type { Rule } from "./checks/rules.ts";
-import type { Fault, Reply } from "./exchange.ts";
-import type { Expected } from "./expectations.ts";
+import type { CheckRule } from "./checks/rules.ts";
+import type { BrokerReply, ReplyFault } from "./exchange.ts";
+import type { KafkaResponse } from "./expectations.ts";
 import type { Observation } from "./observe.ts";
 import type { Rows } from "./scenario.ts";
 
@@ -20,20 +20,20 @@ export interface CheckResult {
   reason?: string;
   /** Whether it is skipped on purpose: by you, or because kwire never sends it. */
   isIntended?: boolean;
-  failure?: Failure;
+  failure?: CheckFailure;
 }
 
 /** Where a check failed. */
-export interface Failure extends Difference {
+export interface CheckFailure extends Difference {
   /** The requests in words. */
   sent: string;
-  rule: Rule;
+  rule: CheckRule;
   address: string;
   /** All frames that were sent. */
   request: Uint8Array;
   split: number | undefined;
   response: Uint8Array | undefined;
-  kafka: Expected | undefined;
+  kafka: KafkaResponse | undefined;
   rows: Rows;
 }
 
@@ -45,11 +45,11 @@ export interface Difference {
   /** The key of its row. */
   row: string | undefined;
   /** Undefined if the response can be read, but has another value. */
-  fault: Fault["kind"] | undefined;
+  fault: ReplyFault["kind"] | undefined;
 }
 
 /** Compares a reply with Kafka's. A field may have its value from any release, because releases between them mix both. */
-export function differenceOf(reply: Reply, seen: Observation, expected: readonly Rows[]): Difference | undefined {
+export function differenceOf(reply: BrokerReply, seen: Observation, expected: readonly Rows[]): Difference | undefined {
   if (!reply.fault) return wrongValue(reply, seen, expected);
   const { kind, reason, field, byteOffset = byteOf(reply, field) } = reply.fault;
   const value = kind === "content" ? wrongValue(reply, seen, expected) : undefined;
@@ -58,7 +58,11 @@ export function differenceOf(reply: Reply, seen: Observation, expected: readonly
   return { reason, field, byteOffset, row: field, fault: kind };
 }
 
-function wrongValue(reply: Reply, { rows, paths }: Observation, expected: readonly Rows[]): Difference | undefined {
+function wrongValue(
+  reply: BrokerReply,
+  { rows, paths }: Observation,
+  expected: readonly Rows[],
+): Difference | undefined {
   // Missing rows come last, because a wrong length or error code explains them better.
   const missing = Object.keys(expected[0] ?? {}).filter((row) => !(row in rows) && expected.every((one) => row in one));
   for (const row of [...Object.keys(rows), ...missing]) {
@@ -75,7 +79,7 @@ function wrongValue(reply: Reply, { rows, paths }: Observation, expected: readon
 }
 
 /** Finds the first byte of a field. For one that has no bytes of its own, it finds the nearest field around it. */
-function byteOf({ frame }: Reply, field: string | undefined): number | undefined {
+function byteOf({ frame }: BrokerReply, field: string | undefined): number | undefined {
   if (!frame || !field) return undefined;
   let best: { length: number; start: number } | undefined;
   walk(frame.root, (node, above) => {

@@ -4,6 +4,7 @@ import type { ApiName } from "../../core/messages/index.ts";
 import type { Endpoint } from "../../traffic/capture/index.ts";
 import {
   type ApiVersionsBody,
+  type BrokerTarget,
   type Channel,
   checkReadOnly,
   commonVersions,
@@ -11,17 +12,16 @@ import {
   openChannel,
   outgoingOf,
   SOFTWARE,
-  type Target,
 } from "../client/index.ts";
 import { ConnectError, describeSocketError } from "../net/index.ts";
 import { CrashError } from "./crash-error.ts";
-import { exchange, type Reply } from "./exchange.ts";
+import { type BrokerReply, exchange } from "./exchange.ts";
 import { requestFrame } from "./request-frame.ts";
 import type { Body } from "./scenario.ts";
 
 /** The connections of a run, one for each broker. */
 export class Links {
-  readonly target: Target;
+  readonly target: BrokerTarget;
   advertised: ApiVersionsBody = { errorCode: 0, apiKeys: [] };
   readonly #channels = new Map<string, Channel>();
   /** The versions that `ask` no longer tries. */
@@ -30,7 +30,7 @@ export class Links {
   readonly #unanswered = new Map<string, Outgoing>();
   #correlationId = 0;
 
-  constructor(target: Target) {
+  constructor(target: BrokerTarget) {
     this.target = target;
   }
 
@@ -72,7 +72,7 @@ export class Links {
   }
 
   /** Sends requests on the broker's shared connection. After a problem, it is out of step and gets replaced. */
-  async send(endpoint: Endpoint, requests: readonly Outgoing[]): Promise<Reply> {
+  async send(endpoint: Endpoint, requests: readonly Outgoing[]): Promise<BrokerReply> {
     const channel = this.#channels.get(endpoint.text) ?? (await this.open(endpoint));
     this.#channels.set(endpoint.text, channel);
     const reply = await exchange(channel, requests);

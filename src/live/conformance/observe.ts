@@ -3,7 +3,7 @@ import { presentFields, type StructLayout, structOf, type TypeLayout } from "../
 import { readBatches } from "../../core/records/index.ts";
 import { joinPath } from "../../core/trace/index.ts";
 import { decodeUtf8, toHex, ZERO_UUID } from "../../core/wire/index.ts";
-import type { Body, Rows, State } from "./scenario.ts";
+import type { Body, Rows, ScenarioState } from "./scenario.ts";
 
 /** A response as it is compared. */
 export interface Observation {
@@ -33,7 +33,7 @@ const OWN_TIMES_MS = 10_000;
  * Flattens a response, which may be incomplete. Null counts as empty, except in records.
  * @param firstOffset records before it are dropped, as a consumer does
  */
-export function observe(struct: StructLayout, body: Body, state: State, firstOffset = 0n): Observation {
+export function observe(struct: StructLayout, body: Body, state: ScenarioState, firstOffset = 0n): Observation {
   const seen: Observation = { rows: {}, paths: new Map() };
   const add = (key: string, path: string, text: string): void => {
     seen.rows[key] = text;
@@ -81,13 +81,13 @@ export function observe(struct: StructLayout, body: Body, state: State, firstOff
   return seen;
 }
 
-function sortKey(element: unknown, state: State): string {
+function sortKey(element: unknown, state: ScenarioState): string {
   if (typeof element !== "object" || element === null) return masked("", element, state);
   const parts = [...IDENTIFYING, "memberId"].slice(1).map((name) => masked(name, (element as Body)[name], state));
   return parts.join();
 }
 
-function masked(name: string, value: unknown, state: State): string {
+function masked(name: string, value: unknown, state: ScenarioState): string {
   if (value instanceof Uint8Array) {
     if (value.length === 0) return '""';
     const { text } = decodeUtf8(value.subarray(0, LONGEST_TEXT));

@@ -23,7 +23,8 @@ export function needsTopicId(name: ApiName, version: number): boolean {
 function fitted(layout: StructLayout, values: Body): Body {
   const body: Body = { unknownTaggedFields: values.unknownTaggedFields };
   for (const { key, type } of presentFields(layout)) {
-    const [struct, value] = [structOf(type), values[key]];
+    const struct = structOf(type);
+    const value = values[key];
     if (!struct || !value) body[key] = value;
     else body[key] = Array.isArray(value) ? value.map((one) => fitted(struct, one)) : fitted(struct, value);
   }

@@ -1,15 +1,15 @@
 import { randomBytes } from "node:crypto";
 import { loadCodecs } from "../../core/compression/index.ts";
 import { KwireError } from "../../core/error/index.ts";
-import { explainClose, type Target } from "../client/index.ts";
+import { type BrokerTarget, explainClose } from "../client/index.ts";
 import { scenariosFor } from "./checks/all.ts";
 import { cleanUp } from "./clean-up.ts";
 import { Cluster } from "./cluster.ts";
 import type { Expectations } from "./expectations.ts";
 import type { CheckResult } from "./judge.ts";
 import { Links } from "./links.ts";
-import type { Scenario, Step } from "./scenario.ts";
-import { ScenarioRun, type Shared } from "./scenario-run.ts";
+import type { CheckStep, Scenario } from "./scenario.ts";
+import { type RunContext, ScenarioRun } from "./scenario-run.ts";
 
 const AFTER_DEATH = "the broker is gone. If a check crashes it, leave that out with --skip";
 const BANNED = { result: "skipped", reason: "left out with --skip", isIntended: true } as const;
@@ -31,7 +31,7 @@ export interface RunOptions {
 }
 
 /** The results of a run. */
-export interface Report {
+export interface ConformanceReport {
   checks: CheckResult[];
   /** The start of the names of its topics and groups. */
   prefix: string;
@@ -45,7 +45,7 @@ export interface Report {
  * Runs the checks against a broker.
  * @throws KwireError if it can't connect, log in or learn the versions
  */
-export async function runConformance(target: Target, options: RunOptions): Promise<Report> {
+export async function runConformance(target: BrokerTarget, options: RunOptions): Promise<ConformanceReport> {
   await loadCodecs();
   const links = new Links(target);
   try {
@@ -64,10 +64,14 @@ export async function runConformance(target: Target, options: RunOptions): Promi
   }
 }
 
-async function runAll(shared: Shared, scenarios: readonly Scenario[], options: RunOptions): Promise<Report> {
+async function runAll(
+  shared: RunContext,
+  scenarios: readonly Scenario[],
+  options: RunOptions,
+): Promise<ConformanceReport> {
   const { links, cluster } = shared;
   const { isWanted = () => true, signal } = options;
-  const isReported = ({ id }: Scenario, step: Step): boolean => !step.background && isWanted(`${id}/${step.name}`);
+  const isReported = ({ id }: Scenario, step: CheckStep): boolean => !step.background && isWanted(`${id}/${step.name}`);
   const total = scenarios.flatMap((scenario) => scenario.steps.filter((step) => isReported(scenario, step))).length;
   const prefix = `kwire-conformance-${randomBytes(4).toString("hex")}`;
   const checks: CheckResult[] = [];
@@ -121,6 +125,6 @@ async function runAll(shared: Shared, scenarios: readonly Scenario[], options: R
 }
 
 /** The steps of a behaviour depend on those before them. */
-function neededSteps({ id, steps }: Scenario, isReported: (step: Step) => boolean): readonly Step[] {
+function neededSteps({ id, steps }: Scenario, isReported: (step: CheckStep) => boolean): readonly CheckStep[] {
   return id.startsWith("behaviour") ? steps.slice(0, steps.findLastIndex(isReported) + 1) : steps.filter(isReported);
 }

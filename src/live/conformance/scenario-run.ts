@@ -7,13 +7,13 @@ import { type Channel, effectOf, type Outgoing, outgoingOf } from "../client/ind
 import { BYTES_RULE, ruleOf } from "./checks/rules.ts";
 import { noteSuccess, type Traces } from "./clean-up.ts";
 import { type Cluster, denialIn, isCold, roleOf } from "./cluster.ts";
-import { exchange, type Reply } from "./exchange.ts";
-import type { Expectations } from "./expectations.ts";
-import { type CheckResult, differenceOf, OUTCOME, RESPONDED } from "./judge.ts";
+import { type BrokerReply, exchange } from "./exchange.ts";
+import type { Expectations, KafkaResponse } from "./expectations.ts";
+import { type CheckResult, type Difference, differenceOf, OUTCOME, RESPONDED } from "./judge.ts";
 import type { Links } from "./links.ts";
 import { errorCodesIn, type Observation, observe } from "./observe.ts";
 import { needsTopicId, requestFrame } from "./request-frame.ts";
-import type { Body, MakeFrame, Scenario, State, Step } from "./scenario.ts";
+import type { Body, CheckStep, MakeFrame, Rows, Scenario, ScenarioState } from "./scenario.ts";
 import { sentText } from "./sent-text.ts";
 
 /** Kafka 4 has removed the versions below these. Only the level `bytes` sends them. */
@@ -24,11 +24,13 @@ const FIRST_VERSIONS: Partial<Record<ApiName, number>> = {
   OffsetCommit: 2,
   OffsetFetch: 1,
 };
+/** At the level `bytes`, any error code is fine. A run only waits for these APIs, which should succeed. */
+const SUCCEED_AS_BYTES: readonly ApiName[] = ["Produce", "InitProducerId", "OffsetCommit", "OffsetFetch"];
 /** After this many timeouts, the other checks of an API are skipped. */
 const MAX_SILENCES = 2;
 
 /** What the scenarios of a run share. */
-export interface Shared {
+export interface RunContext {
   links: Links;
   cluster: Cluster;
   expectations: Expectations;
@@ -41,22 +43,33 @@ export interface Shared {
   death?: KwireError;
 }
 
-type Verdict = Omit<CheckResult, "id">;
+type CheckVerdict = Omit<CheckResult, "id">;
+
+/** The requests of a check, and what came back. */
+interface CheckAttempt {
+  id: string;
+  step: CheckStep;
+  version: number;
+  body: Body;
+  requests: readonly Outgoing[];
+  endpoint: Endpoint;
+  reply: BrokerReply;
+}
 
 /** Runs the steps of one scenario. */
 export class ScenarioRun {
   readonly traces: Traces;
-  readonly #shared: Shared;
+  readonly #shared: RunContext;
   readonly #scenario: Scenario;
-  readonly #state: State;
+  readonly #state: ScenarioState;
   readonly #waiting: Channel[] = [];
   /** The result of all remaining steps. */
-  #rest: Verdict | undefined;
+  #rest: CheckVerdict | undefined;
   /** The result of the steps that need the topic, if it can't be created. */
-  #withoutTopic: Verdict | undefined;
+  #withoutTopic: CheckVerdict | undefined;
   #hasIds = true;
 
-  constructor(shared: Shared, scenario: Scenario, name: string) {
+  constructor(shared: RunContext, scenario: Scenario, name: string) {
     this.#shared = shared;
     this.#scenario = scenario;
     const topics = new Set([name]);
@@ -111,7 +124,7 @@ export class ScenarioRun {
     }
   }
 
-  async run(usual: Step): Promise<CheckResult> {
+  async run(usual: CheckStep): Promise<CheckResult> {
     const step = [usual, ...(usual.alternatives ?? [])].find((one) => this.#versionOf(one) !== undefined) ?? usual;
     const id = `${this.#scenario.id}/${step.name}`;
     const version = this.#versionOf(step);
@@ -128,76 +141,113 @@ export class ScenarioRun {
     for (const channel of this.#waiting) channel.close();
   }
 
-  #versionOf({ api, versions: [first, last = Infinity] = [FIRST_VERSIONS[api] ?? 0] }: Step): number | undefined {
+  #versionOf({ api, versions: [first, last = Infinity] = [FIRST_VERSIONS[api] ?? 0] }: CheckStep): number | undefined {
     const versions = this.#shared.links
       .versionsOf(api)
       .filter((version) => version >= first && version <= last && (this.#hasIds || !needsTopicId(api, version)));
     return versions[this.#scenario.oldest ? 0 : Math.max(0, versions.length - 1 - this.#shared.versionsBack)];
   }
 
-  async #check(id: string, step: Step, version: number): Promise<Verdict> {
-    const { links, cluster, silences, expectations } = this.#shared;
+  async #check(id: string, step: CheckStep, version: number): Promise<CheckVerdict> {
     const body = step.body(this.#state, version);
+    const requests = this.#requestsOf(step, version, body);
+    const skipped = this.#skipOf(step, requests);
+    if (skipped) return skipped;
+    this.traces.apis.add(step.api);
+    const { endpoint, reply } = await this.#sendUntilSettled(step, body, requests);
+    if (!reply) return { result: "pass" };
+    const attempt: CheckAttempt = { id, step, version, body, requests, endpoint, reply };
+    const declined = this.#declineIn(attempt);
+    if (declined) return declined;
+    this.#learnFrom(attempt);
+    return this.#judge(attempt);
+  }
+
+  #requestsOf(step: CheckStep, version: number, body: Body): Outgoing[] {
+    const { links } = this.#shared;
     const make: MakeFrame = ({ api = step.api, header, ...own } = {}) => {
       const usual = api === step.api ? version : (links.versionsOf(api)[0] ?? 0);
       return requestFrame(api, own.version ?? usual, { ...links.nextHeader(), ...header }, own.body ?? body);
     };
-    const requests = (step.frames?.(make) ?? [make()]).map(outgoingOf);
-    if (!links.target.write && !step.isProbe && requests.some(effectOf)) return NEEDS_WRITE;
-    if (!step.frames && (silences.get(step.api) ?? 0) >= MAX_SILENCES)
+    return (step.frames?.(make) ?? [make()]).map(outgoingOf);
+  }
+
+  /** Returns the result of a check whose requests must not be sent. */
+  #skipOf(step: CheckStep, requests: readonly Outgoing[]): CheckVerdict | undefined {
+    const { links, silences } = this.#shared;
+    const mayChangeCluster = links.target.write || step.isProbe;
+    if (!mayChangeCluster && requests.some(effectOf)) return NEEDS_WRITE;
+    const isApiSilent = (silences.get(step.api) ?? 0) >= MAX_SILENCES;
+    if (isApiSilent && !step.frames)
       return { result: "skipped", reason: `the broker didn't respond to earlier ${step.api} requests` };
-    this.traces.apis.add(step.api);
+    return undefined;
+  }
+
+  /** Repeats the requests while the broker isn't ready for them. A background step has no reply. */
+  #sendUntilSettled(
+    step: CheckStep,
+    body: Body,
+    requests: readonly Outgoing[],
+  ): Promise<{ endpoint: Endpoint; reply: BrokerReply | undefined }> {
+    const { links, cluster } = this.#shared;
     const role = roleOf(step.api, body);
-    const isBytes = this.#scenario.id === "bytes";
-    // At the level `bytes`, any error code is fine. It only waits for the APIs that should succeed.
-    const waits =
-      links.target.write && (!isBytes || /^(?:Produce|InitProducerId|Offset(?:Commit|Fetch))$/.test(step.api));
-    let endpoint = links.target.endpoint;
-    const reply = await cluster.patiently(
+    const shouldSucceed = this.#scenario.id !== "bytes" || SUCCEED_AS_BYTES.includes(step.api);
+    const waits = links.target.write && shouldSucceed;
+    return cluster.patiently(
       async () => {
-        endpoint = await cluster.find(role, this.#state.name);
-        return this.#send(step, endpoint, requests);
+        const endpoint = await cluster.find(role, this.#state.name);
+        return { endpoint, reply: await this.#send(step, endpoint, requests) };
       },
-      (one) =>
-        !waits ||
-        !one?.frame ||
-        !!one.fault ||
-        !!denialIn(one.frame.body) ||
-        (!isCold(one.frame.body) && (step.until?.(one.frame.body) ?? true)),
+      ({ reply }) => !waits || isSettled(step, reply),
     );
-    if (!reply) return { result: "pass" };
-    if (reply.missing?.kind === "silent" && !step.frames) silences.set(step.api, (silences.get(step.api) ?? 0) + 1);
-    const response = reply.fault ? undefined : reply.frame?.body;
+  }
+
+  /** Returns the result of a check that the broker isn't set up for. */
+  #declineIn({ step, reply }: CheckAttempt): CheckVerdict | undefined {
+    const response = bodyOf(reply);
     const denial = response && denialIn(response);
     if (denial) return { result: "skipped", reason: `no permission: ${denial}` };
-    if (this.#scenario.optional && response?.errorCode === errorCodes.UNSUPPORTED_VERSION)
-      return { result: "absent", reason: `${step.api} is turned off` };
-    if (response && errorCodesIn(response).length === 0) noteSuccess(this.traces, step.api, body);
-    if (response) Object.assign(this.#state, step.keep?.(response));
+    const isTurnedOff = this.#scenario.optional && response?.errorCode === errorCodes.UNSUPPORTED_VERSION;
+    return isTurnedOff ? { result: "absent", reason: `${step.api} is turned off` } : undefined;
+  }
+
+  /** Notes what later steps and the clean-up need. */
+  #learnFrom({ step, body, reply }: CheckAttempt): void {
+    const { silences } = this.#shared;
+    if (reply.missing?.kind === "silent" && !step.frames) silences.set(step.api, (silences.get(step.api) ?? 0) + 1);
+    const response = bodyOf(reply);
+    if (!response) return;
+    if (errorCodesIn(response).length === 0) noteSuccess(this.traces, step.api, body);
+    Object.assign(this.#state, step.keep?.(response));
+  }
+
+  /** Compares a reply with the recorded responses of Kafka. */
+  async #judge(attempt: CheckAttempt): Promise<CheckVerdict> {
+    const { id, step, version, body, reply } = attempt;
     const seen = this.#observe(step, reply, body);
     const [recordedId, recordedVersion] = step.recordedAs ?? [id, version];
-    const recorded = expectations(recordedId, recordedVersion, seen.rows);
+    const recorded = this.#shared.expectations(recordedId, recordedVersion, seen.rows);
+    if (await this.#hasKilledBroker(attempt))
+      return this.#failure(attempt, BROKER_GONE, { ...seen.rows, [OUTCOME]: "no broker" }, recorded[0]);
     // At the level `bytes`, any response is right, even in a version that neither recorded release has.
     const outcomes = [RESPONDED, ...recorded.map(({ rows }) => rows[OUTCOME]!)].map((one) => ({ [OUTCOME]: one }));
-    const expected = isBytes ? outcomes : recorded.map(({ rows }) => rows);
-    let difference = differenceOf(reply, seen, expected);
-    const death = reply.frame ? undefined : await links.deathOf(endpoint);
-    if (death) {
-      const reason = `the broker stopped responding after ${id}: ${death}`;
-      this.#shared.death = new KwireError(reason, { code: "invalid-value", location: endpoint.text });
-      seen.rows[OUTCOME] = "no broker";
-      difference = {
-        reason: "the broker stopped responding",
-        field: undefined,
-        byteOffset: undefined,
-        row: OUTCOME,
-        fault: undefined,
-      };
-    }
-    if (!difference)
-      return expected.length > 0
-        ? { result: "pass" }
-        : { result: "skipped", reason: "no response of Kafka is recorded" };
+    const expected = this.#scenario.id === "bytes" ? outcomes : recorded.map(({ rows }) => rows);
+    const difference = differenceOf(reply, seen, expected);
+    if (difference) return this.#failure(attempt, difference, seen.rows, recorded[0]);
+    return expected.length > 0 ? { result: "pass" } : { result: "skipped", reason: "no response of Kafka is recorded" };
+  }
+
+  /** After a missing response, it tries a new connection. If that fails too, the run ends. */
+  async #hasKilledBroker({ id, endpoint, reply }: CheckAttempt): Promise<boolean> {
+    const death = reply.frame ? undefined : await this.#shared.links.deathOf(endpoint);
+    if (!death) return false;
+    const reason = `the broker stopped responding after ${id}: ${death}`;
+    this.#shared.death = new KwireError(reason, { code: "invalid-value", location: endpoint.text });
+    return true;
+  }
+
+  #failure(attempt: CheckAttempt, difference: Difference, rows: Rows, kafka: KafkaResponse | undefined): CheckVerdict {
+    const { step, requests, endpoint, reply } = attempt;
     // Only the checks with their own frames are about the order of responses.
     const isUnreadable = difference.fault === "layout" || (difference.fault === "order" && !step.frames);
     const failure = {
@@ -208,14 +258,14 @@ export class ScenarioRun {
       request: Buffer.concat(requests.map(({ bytes }) => bytes)),
       split: step.split,
       response: reply.bytes,
-      kafka: recorded[0],
-      rows: seen.rows,
+      kafka,
+      rows,
     };
     const message = reply.frame && { api: reply.frame.api.name, version: reply.frame.version };
     return { result: "fail", reason: difference.reason, failure, ...message };
   }
 
-  async #send(step: Step, endpoint: Endpoint, requests: readonly Outgoing[]): Promise<Reply | undefined> {
+  async #send(step: CheckStep, endpoint: Endpoint, requests: readonly Outgoing[]): Promise<BrokerReply | undefined> {
     const { links } = this.#shared;
     if (!step.frames && !step.background) return links.send(endpoint, requests);
     // After a login, SaslHandshake would start another one.
@@ -226,7 +276,7 @@ export class ScenarioRun {
     return undefined;
   }
 
-  #observe({ select, facts, only }: Step, { frame, missing, fault }: Reply, request: Body): Observation {
+  #observe({ select, facts, only }: CheckStep, { frame, missing, fault }: BrokerReply, request: Body): Observation {
     const outcome = missing ? (missing.kind === "closed" ? "a closed connection" : "silence") : RESPONDED;
     if (!frame) return { rows: { [OUTCOME]: outcome }, paths: new Map() };
     const { struct } = defaultCatalog().layout(frame.api.response.name, frame.version);
@@ -238,9 +288,29 @@ export class ScenarioRun {
   }
 }
 
-const NEEDS_WRITE: Verdict = { result: "skipped", reason: "needs --write" };
+const NEEDS_WRITE: CheckVerdict = { result: "skipped", reason: "needs --write" };
 
-function absent({ api, versions }: Step): Verdict {
+const BROKER_GONE: Difference = {
+  reason: "the broker stopped responding",
+  field: undefined,
+  byteOffset: undefined,
+  row: OUTCOME,
+  fault: undefined,
+};
+
+/** Returns the body of a response that can be read. */
+function bodyOf({ fault, frame }: BrokerReply): Body | undefined {
+  return fault ? undefined : frame?.body;
+}
+
+/** Whether sending the requests again wouldn't help. */
+function isSettled(step: CheckStep, reply: BrokerReply | undefined): boolean {
+  const response = reply && bodyOf(reply);
+  if (!response || denialIn(response)) return true;
+  return !isCold(response) && (step.until?.(response) ?? true);
+}
+
+function absent({ api, versions }: CheckStep): CheckVerdict {
   const range = versions ? ` v${versions[0]}${versions[1] === undefined ? " or later" : ` to v${versions[1]}`}` : "";
   return { result: "absent", reason: `the broker doesn't advertise ${api}${range}` };
 }

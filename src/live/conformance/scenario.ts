@@ -10,7 +10,7 @@ export type Body = Record<string, AnyValue>;
 export type Rows = Record<string, string>;
 
 /** What the steps of a scenario share. */
-export interface State {
+export interface ScenarioState {
   /** The name of its topic, group and transactional ID. */
   readonly name: string;
   /** A topic and a group that don't exist. */
@@ -33,11 +33,11 @@ export interface State {
 export type MakeFrame = (change?: { api?: ApiName; version?: number; body?: Body; header?: Body }) => Uint8Array;
 
 /** One check: a request, whose response is compared with Kafka's. */
-export interface Step {
+export interface CheckStep {
   name: string;
   api: ApiName;
   /** Has the fields of all versions. Those that a version lacks are dropped. */
-  body(state: State, version: number): Body;
+  body(state: ScenarioState, version: number): Body;
   /** The first and last version that the step makes sense in. */
   versions?: readonly [first: number, last?: number];
   /** Sends these frames on a new connection instead. The last response is compared. */
@@ -53,11 +53,11 @@ export interface Step {
   /** Repeats the request for a while until this is true, because Kafka does some work after it has responded. */
   until?(response: Body): boolean;
   /** Returns what later steps need. */
-  keep?(response: Body): Partial<State>;
+  keep?(response: Body): Partial<ScenarioState>;
   /** Reduces the response before it is compared. */
-  select?(response: Body, state: State): Body;
+  select?(response: Body, state: ScenarioState): Body;
   /** Returns facts to compare besides the fields. */
-  facts?(response: Body, state: State): Rows;
+  facts?(response: Body, state: ScenarioState): Rows;
   /** Compares only the fields whose paths match. */
   only?: RegExp;
   /** Ends the check before it starts. */
@@ -65,7 +65,7 @@ export interface Step {
   /** Whether it also runs if the scenario's topic can't be created. */
   needsNoTopic?: boolean;
   /** The same check with other APIs, for a broker that lacks this one. The first one that it has runs. */
-  alternatives?: readonly Step[];
+  alternatives?: readonly CheckStep[];
   /** The check and version whose recorded response is right here. Kafka has every API, so no alternative is recorded. */
   recordedAs?: readonly [id: string, version: number];
 }
@@ -74,7 +74,7 @@ export interface Step {
 export interface Scenario {
   /** The start of the ID of each check. */
   id: string;
-  steps: readonly Step[];
+  steps: readonly CheckStep[];
   /** Whether it needs a topic with a partition 0. With `wanted`, it also runs without one. */
   topic?: "needed" | "wanted";
   /** Whether it takes the lowest version of each API, not the highest. */
@@ -86,6 +86,6 @@ export interface Scenario {
 }
 
 /** Returns a step. */
-export function step(name: string, api: ApiName, body: Step["body"], more: Partial<Step> = {}): Step {
+export function step(name: string, api: ApiName, body: CheckStep["body"], more: Partial<CheckStep> = {}): CheckStep {
   return { name, api, body, ...more };
 }

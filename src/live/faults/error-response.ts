@@ -79,7 +79,8 @@ export function errorResponse(
     for (const field of !error || goesDeeper ? fields.filter(isArray).filter(leadsToError) : []) {
       const source = arrays.find(({ key }) => key === field.key) ?? arrays[0];
       if (!source) continue;
-      const [inner, given] = [structOf(field.type)!, structOf(source.type)];
+      const inner = structOf(field.type)!;
+      const given = structOf(source.type);
       out[field.key] = entriesAt(value as StructValue, source.key).map((entry) =>
         fill(keysOf(inner, given, entry), inner, given, entry),
       );

@@ -3,7 +3,7 @@ import type { StructLayout, StructValue } from "../../core/layout/index.ts";
 import type { TopicNames } from "../../traffic/dissect/index.ts";
 
 /** A request that rules look at. */
-export interface Target {
+export interface RuledRequest {
   api: Api;
   version: number;
   struct: StructLayout;

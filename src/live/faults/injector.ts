@@ -4,7 +4,7 @@ import type { StructValue } from "../../core/layout/index.ts";
 import { apiKeys, errorCodes } from "../../core/messages/index.ts";
 import { TopicNames } from "../../traffic/dissect/index.ts";
 import { errorResponse, mergeErrors } from "./error-response.ts";
-import type { FaultPlan, Target } from "./fault-plan.ts";
+import type { FaultPlan, RuledRequest } from "./fault-plan.ts";
 import { FetchSessions, fullFetch } from "./fetch-sessions.ts";
 import { partitionRecords } from "./partition-records.ts";
 import { planLink } from "./plan-link.ts";
@@ -35,7 +35,7 @@ export class Injector {
     const api = catalog.api(apiKey);
     const { struct } = catalog.layout(api.request.name, version);
     const responseStruct = catalog.layout(api.response.name, version).struct;
-    const target: Target = { api, version, struct, responseStruct, body, names: this.names };
+    const target: RuledRequest = { api, version, struct, responseStruct, body, names: this.names };
     const rules = this.rules.activeFor(apiKey);
     if (apiKey === apiKeys.Produce) return this.#planGuarded(rules, target, origin);
     if (apiKey === apiKeys.Metadata) return this.#planRead(rules, target, origin);
@@ -48,7 +48,7 @@ export class Injector {
   }
 
   /** A resent batch closes its gap. If a rule drops it with its connection, the gap is open again. */
-  #planGuarded(rules: ArmedRule[], target: Target, origin: Origin): FaultPlan {
+  #planGuarded(rules: ArmedRule[], target: RuledRequest, origin: Origin): FaultPlan {
     const hadGaps = !this.#guard.isEmpty;
     const plan = this.#planProduce(rules, target, origin);
     const isDropped = plan.transport?.when === "before" && plan.transport.ends !== undefined;
@@ -58,7 +58,7 @@ export class Injector {
   }
 
   /** Batches after a gap get the error of a broker that knows the producer. Rules only see the other batches. */
-  #planProduce(rules: ArmedRule[], target: Target, origin: Origin): FaultPlan {
+  #planProduce(rules: ArmedRule[], target: RuledRequest, origin: Origin): FaultPlan {
     const { api, version, struct, responseStruct, body, names } = target;
     const held = this.#guard.isEmpty ? [] : partitionRecords(body, names).filter((write) => !this.#guard.admit(write));
     if (held.length === 0) return this.#firstHit(rules, target, origin);
@@ -74,7 +74,7 @@ export class Injector {
   }
 
   /** Errors and CRCs go into the broker's response: Fetch must keep its session's epoch, and Metadata its brokers. */
-  #planRead(rules: ArmedRule[], target: Target, origin: Origin): FaultPlan {
+  #planRead(rules: ArmedRule[], target: RuledRequest, origin: Origin): FaultPlan {
     const late = rules.filter(({ parsed }) => !parsed.kind.link);
     const plan = this.#firstHit(
       rules.filter((rule) => !late.includes(rule)),
@@ -99,14 +99,14 @@ export class Injector {
     return plan;
   }
 
-  #matching(rules: ArmedRule[], target: Target, origin: Origin): ArmedRule[] {
+  #matching(rules: ArmedRule[], target: RuledRequest, origin: Origin): ArmedRule[] {
     if (rules.length === 0) return rules;
     const { matching, hasUnnamed } = select(rules, target, origin);
     if (hasUnnamed && rules.some((rule) => rule.parsed.filter.topic && !matching.includes(rule))) this.unnamedCount++;
     return matching;
   }
 
-  #firstHit(rules: ArmedRule[], target: Target, origin: Origin): FaultPlan {
+  #firstHit(rules: ArmedRule[], target: RuledRequest, origin: Origin): FaultPlan {
     for (const rule of this.#matching(rules, target, origin)) {
       const plan = rule.offer(() => this.#planOf(rule.parsed, target));
       if (plan) return { ...plan, rule: rule.rule };
@@ -114,13 +114,13 @@ export class Injector {
     return {};
   }
 
-  #planOf(rule: Rule, target: Target): FaultPlan | undefined {
+  #planOf(rule: Rule, target: RuledRequest): FaultPlan | undefined {
     const { kind } = rule;
     return kind.link ? planLink(kind, rule, target) : kind.plan(rule, target, this.#guard);
   }
 }
 
-function editRead(rule: ArmedRule, target: Target, response: StructValue): StructValue | undefined {
+function editRead(rule: ArmedRule, target: RuledRequest, response: StructValue): StructValue | undefined {
   const { kind } = rule.parsed;
   const edit = kind.link ? undefined : kind.planRead(rule.parsed, target, response);
   return edit && rule.offer(edit);

@@ -1,4 +1,5 @@
 import type { StructValue } from "../../core/layout/index.ts";
+import { BATCH, batchEnd, MESSAGE } from "../../core/records/index.ts";
 import type { TopicNames } from "../../traffic/dissect/index.ts";
 import type { PartitionWrite } from "./sequence-guard.ts";
 import { entriesAt, topicOf } from "./split-entries.ts";
@@ -23,14 +24,15 @@ export function partitionRecords(body: StructValue, names: TopicNames): Partitio
 
 /** Whether there is a whole batch. A Fetch response can end with a part of one. */
 export function hasBatch({ records }: PartitionRecords): boolean {
-  if (!records || records.length < 21) return false;
-  return new DataView(records.buffer, records.byteOffset).getInt32(8) + 12 <= records.length;
+  if (!records || records.length < BATCH.attributes.at) return false;
+  return batchEnd(new DataView(records.buffer, records.byteOffset), 0) <= records.length;
 }
 
 /** Gives the entry a copy of its records, with a wrong CRC in the first batch. */
 export function spoilCrc({ records, entry }: PartitionRecords): void {
   const copy = new Uint8Array(records!);
   // The magic byte tells a record batch from an old message set.
-  copy[copy[16] === 2 ? 17 : 12]! ^= 0xff;
+  const { crc } = copy[BATCH.magic.at] === 2 ? BATCH : MESSAGE;
+  copy[crc.at]! ^= 0xff;
   entry.records = copy;
 }

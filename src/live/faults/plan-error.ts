@@ -1,7 +1,7 @@
 import { defaultCatalog } from "../../core/catalog/index.ts";
 import type { StructValue } from "../../core/layout/index.ts";
 import { canMerge, errorResponse, mergeErrors } from "./error-response.ts";
-import type { BodyPlan, Target } from "./fault-plan.ts";
+import type { BodyPlan, RuledRequest } from "./fault-plan.ts";
 import { partitionRecords } from "./partition-records.ts";
 import type { Rule } from "./rule.ts";
 import type { SequenceGuard } from "./sequence-guard.ts";
@@ -13,7 +13,7 @@ const AFTER_WORK = ["REQUEST_TIMED_OUT", "NOT_ENOUGH_REPLICAS_AFTER_APPEND"];
 const SHARE_SESSION = ["ShareFetch", "ShareAcknowledge"];
 
 /** Fails the entries that a rule names, and keeps the others. Returns undefined if the error has no place. */
-export function planError(rule: Rule, target: Target, guard: SequenceGuard): BodyPlan | undefined {
+export function planError(rule: Rule, target: RuledRequest, guard: SequenceGuard): BodyPlan | undefined {
   const plan = failEntries(rule, target);
   if (target.api.name !== "Produce" || plan?.forward === undefined) return plan;
   const writes = partitionRecords(target.body, target.names);
@@ -22,11 +22,11 @@ export function planError(rule: Rule, target: Target, guard: SequenceGuard): Bod
 }
 
 /** Returns the function that puts a rule's error into the broker's response. */
-export function planReadError(rule: Rule, target: Target, response: StructValue): () => StructValue | undefined {
+export function planReadError(rule: Rule, target: RuledRequest, response: StructValue): () => StructValue | undefined {
   return () => failEntries(rule, target)?.edit?.(response);
 }
 
-function failEntries(rule: Rule, target: Target): BodyPlan | undefined {
+function failEntries(rule: Rule, target: RuledRequest): BodyPlan | undefined {
   const { api, version, struct, responseStruct, body, names } = target;
   const name = defaultCatalog().findError(rule.amount)?.name ?? "";
   const isAfter = rule.when ? rule.when === "after" : AFTER_WORK.includes(name) || SHARE_SESSION.includes(api.name);

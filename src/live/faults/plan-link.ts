@@ -1,8 +1,8 @@
-import type { FaultPlan, Target } from "./fault-plan.ts";
+import type { FaultPlan, RuledRequest } from "./fault-plan.ts";
 import type { LinkKind, Rule } from "./rule.ts";
 
 /** Plans a fault of the connection. Returns undefined if it would have no effect on this request. */
-export function planLink(kind: LinkKind, rule: Rule, { body, responseStruct }: Target): FaultPlan | undefined {
+export function planLink(kind: LinkKind, rule: Rule, { body, responseStruct }: RuledRequest): FaultPlan | undefined {
   const { link, reportsIn } = kind;
   const transport = { ...link, when: rule.when ?? kind.when, ms: rule.amount };
   const needsResponse = link.holds !== undefined && transport.when === "after";

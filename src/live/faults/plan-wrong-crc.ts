@@ -1,12 +1,12 @@
 import type { StructValue } from "../../core/layout/index.ts";
-import type { BodyPlan, Target } from "./fault-plan.ts";
+import type { BodyPlan, RuledRequest } from "./fault-plan.ts";
 import { hasBatch, partitionRecords, spoilCrc } from "./partition-records.ts";
 import type { Rule } from "./rule.ts";
 import type { SequenceGuard } from "./sequence-guard.ts";
 import { chooserOf } from "./split-entries.ts";
 
 /** Spoils the batches of a Produce request that a rule names. Returns undefined if there are none. */
-export function planWrongCrc(rule: Rule, { body, names }: Target, guard: SequenceGuard): BodyPlan | undefined {
+export function planWrongCrc(rule: Rule, { body, names }: RuledRequest, guard: SequenceGuard): BodyPlan | undefined {
   const writes = partitionRecords(body, names).filter(chooserOf(rule)).filter(hasBatch);
   for (const write of writes) guard.fail(write);
   writes.forEach(spoilCrc);
@@ -16,7 +16,7 @@ export function planWrongCrc(rule: Rule, { body, names }: Target, guard: Sequenc
 /** Returns the function that spoils the batches of a Fetch response, or undefined if the rule names none of them. */
 export function planReadWrongCrc(
   rule: Rule,
-  { names }: Target,
+  { names }: RuledRequest,
   response: StructValue,
 ): (() => StructValue) | undefined {
   const batches = partitionRecords(response, names).filter(chooserOf(rule)).filter(hasBatch);

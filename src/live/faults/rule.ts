@@ -1,7 +1,7 @@
 import type { Api } from "../../core/catalog/index.ts";
 import type { StructValue } from "../../core/layout/index.ts";
 import type { Filter, RequestRow } from "../../traffic/analysis/index.ts";
-import type { BodyPlan, Cut, Moment, Pause, Target } from "./fault-plan.ts";
+import type { BodyPlan, Cut, Moment, Pause, RuledRequest } from "./fault-plan.ts";
 import type { SequenceGuard } from "./sequence-guard.ts";
 
 /** Which requests fail, how, and how often. */
@@ -39,9 +39,9 @@ interface AnyKind {
 export interface BodyKind extends AnyKind {
   link?: undefined;
   /** Returns undefined if the request has no place for the fault. Tells the guard of batches that the broker won't write. */
-  plan(rule: Rule, target: Target, guard: SequenceGuard): BodyPlan | undefined;
+  plan(rule: Rule, target: RuledRequest, guard: SequenceGuard): BodyPlan | undefined;
   /** Returns the function that changes a Fetch or Metadata response, or undefined if the response doesn't match. */
-  planRead(rule: Rule, target: Target, response: StructValue): (() => StructValue | undefined) | undefined;
+  planRead(rule: Rule, target: RuledRequest, response: StructValue): (() => StructValue | undefined) | undefined;
 }
 
 interface PauseKind extends AnyKind {

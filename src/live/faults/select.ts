@@ -1,7 +1,7 @@
 import { defaultCatalog } from "../../core/catalog/index.ts";
 import type { RequestRow } from "../../traffic/analysis/index.ts";
 import { visitEntries } from "../../traffic/dissect/index.ts";
-import type { Target } from "./fault-plan.ts";
+import type { RuledRequest } from "./fault-plan.ts";
 import type { ArmedRule } from "./rule-book.ts";
 import { chooserOf, coordinatedGroups, splitEntries } from "./split-entries.ts";
 
@@ -11,7 +11,7 @@ export type Origin = Pick<RequestRow, "client" | "broker" | "clientId" | "time">
 /** Returns the rules that match a request, and whether it has a topic ID without a known name. */
 export function select(
   rules: readonly ArmedRule[],
-  target: Target,
+  target: RuledRequest,
   origin: Origin,
 ): { matching: ArmedRule[]; hasUnnamed: boolean } {
   const { api, struct, body, names } = target;

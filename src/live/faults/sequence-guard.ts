@@ -1,3 +1,5 @@
+import { BATCH, BATCH_HEADER_SIZE } from "../../core/records/index.ts";
+
 const MAX_GAPS = 100_000;
 
 /** The records of a Produce request for one partition. */
@@ -47,9 +49,11 @@ export class SequenceGuard {
 
 /** Reads producer ID, epoch and base sequence. Returns undefined unless the producer is idempotent. */
 function positionOf({ topic, partition, records }: PartitionWrite): BatchPosition | undefined {
-  if (!records || records.length < 61 || records[16] !== 2) return undefined;
+  if (!records || records.length < BATCH_HEADER_SIZE || records[BATCH.magic.at] !== 2) return undefined;
   const view = new DataView(records.buffer, records.byteOffset);
-  const [producerId, epoch, sequence] = [view.getBigInt64(43), view.getInt16(51), view.getInt32(53)];
+  const producerId = view.getBigInt64(BATCH.producerId.at);
+  const epoch = view.getInt16(BATCH.producerEpoch.at);
+  const sequence = view.getInt32(BATCH.baseSequence.at);
   if (producerId < 0n || sequence < 0 || topic.length > 249) return undefined;
   return { key: `${producerId} ${partition} ${topic}`, epoch, sequence };
 }

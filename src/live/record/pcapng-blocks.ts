@@ -1,6 +1,9 @@
 /** Packets begin with their IP header. */
 const RAW_IP = 101;
-const [SECTION, INTERFACE, NAMES, PACKET] = [0x0a0d0d0a, 1, 4, 6];
+const SECTION = 0x0a0d0d0a;
+const INTERFACE = 1;
+const NAMES = 4;
+const PACKET = 6;
 /** The code of a packet's comment, and of an IPv4 address among names. */
 const FIRST_OPTION = 1;
 

@@ -28,7 +28,8 @@ export class TcpStream {
   /** Returns the headers of the next segment. */
   segment(from: Peer, flags: number, dataSize = 0): Uint8Array {
     const to = from === "client" ? "broker" : "client";
-    const [source, target] = [this.#ends[from], this.#ends[to]];
+    const source = this.#ends[from];
+    const target = this.#ends[to];
     const options = flags & TCP.syn ? SYN_OPTIONS : [];
     const at = source.address.length === 4 ? 20 : 40;
     const head = Buffer.alloc(at + 20 + options.length);

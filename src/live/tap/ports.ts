@@ -57,10 +57,9 @@ export class Ports {
     const { host } = this.#options;
     const same = (other: string): boolean =>
       other.replace(/^localhost$/, "127.0.0.1") === address.replace(/^localhost$/, "127.0.0.1");
-    return (
-      this.#numbers.has(port) &&
-      (same(host) || same(advertised) || isWildcard(address) || (isWildcard(host) && isLoopback(address)))
-    );
+    const isThisMachine = isWildcard(address) || (isWildcard(host) && isLoopback(address));
+    const isOwnHost = same(host) || same(advertised) || isThisMachine;
+    return isOwnHost && this.#numbers.has(port);
   }
 
   async close(): Promise<void> {

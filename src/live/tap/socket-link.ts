@@ -176,13 +176,12 @@ export class SocketLink implements LinkIo {
     const link = this.#link;
     const up = link.queuedBytes.client + broker.writableLength;
     const down = link.queuedBytes.broker + client.writableLength;
+    const hasLongQueues = link.queuedBytes.client + link.queuedBytes.broker > MAX_WAITING;
     // The tap responds to some requests itself, so a client that doesn't read must not send either.
-    setPaused(
-      client,
-      isFull(broker) || isFull(client) || link.queuedBytes.client + link.queuedBytes.broker > MAX_WAITING,
-    );
+    setPaused(client, isFull(broker) || isFull(client) || hasLongQueues);
     // Without a timer, queued responses wait for the broker's next one.
-    setPaused(broker, isFull(client) || (link.queuedBytes.broker > MAX_WAITING && this.#timers.size > 0));
+    const hasManyDelayed = link.queuedBytes.broker > MAX_WAITING && this.#timers.size > 0;
+    setPaused(broker, isFull(client) || hasManyDelayed);
     this.#options.pool.hold(this, up + down + link.partialBytes("client") + link.partialBytes("broker"));
   }
 }

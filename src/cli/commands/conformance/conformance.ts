@@ -1,7 +1,7 @@
 import { existsSync, statSync, writeFileSync } from "node:fs";
 import type { Command } from "commander";
 import { KwireError } from "../../../core/error/index.ts";
-import { pinTarget, type Target } from "../../../live/client/index.ts";
+import { type BrokerTarget, pinTarget } from "../../../live/client/index.ts";
 import { type CheckResult, recordedExpectations, runConformance } from "../../../live/conformance/index.ts";
 import { fileError } from "../../io/input.ts";
 import { CHECK_FAILED } from "../../io/report.ts";
@@ -130,7 +130,7 @@ async function runToAnyEnd(
 /** @param soFar gets each result as it comes */
 async function runChecks(
   terminal: Terminal,
-  target: Target,
+  target: BrokerTarget,
   flags: ConformanceFlags,
   soFar: CheckResult[],
 ): Promise<Ending> {

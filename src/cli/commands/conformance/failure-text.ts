@@ -1,5 +1,5 @@
 import { toHex } from "../../../core/wire/index.ts";
-import type { Failure } from "../../../live/conformance/index.ts";
+import type { CheckFailure } from "../../../live/conformance/index.ts";
 import { oneLine, style } from "../../io/style.ts";
 import { widest } from "../../io/table.ts";
 import type { Check } from "./outcome.ts";
@@ -8,7 +8,7 @@ const ROWS_AROUND = 4;
 const BYTES_AROUND = 8;
 
 /** Says what was sent, and which rule is broken. */
-export function ruleLine({ sent, rule }: Failure): string {
+export function ruleLine({ sent, rule }: CheckFailure): string {
   return `Sent ${sent}. ${rule.text}`;
 }
 
@@ -20,11 +20,11 @@ export function failureLine({ api, version, reason, failure }: Check): string {
 }
 
 /** Returns the lines that show a failure: its bytes, and Kafka's response next to the broker's. */
-export function failureDetails(failure: Failure, width: number): string[] {
+export function failureDetails(failure: CheckFailure, width: number): string[] {
   return [...bytesAround(failure), ...sideBySide(failure, width)];
 }
 
-function bytesAround({ response, byteOffset }: Failure): string[] {
+function bytesAround({ response, byteOffset }: CheckFailure): string[] {
   if (!response || byteOffset === undefined) return [];
   const start = Math.max(0, byteOffset - BYTES_AROUND);
   const cells = Array.from(response.subarray(start, byteOffset + BYTES_AROUND), (byte) => toHex(Uint8Array.of(byte)));
@@ -32,7 +32,7 @@ function bytesAround({ response, byteOffset }: Failure): string[] {
   return [`${style("gray", `0x${start.toString(16).padStart(4, "0")}`)}  ${cells.join(" ")}`];
 }
 
-function sideBySide({ kafka, rows, row, fault }: Failure, width: number): string[] {
+function sideBySide({ kafka, rows, row, fault }: CheckFailure, width: number): string[] {
   // The values of a response to another request mean nothing.
   if (!kafka || fault === "order") return [];
   const keys = [...new Set([...Object.keys(kafka.rows), ...Object.keys(rows)])];

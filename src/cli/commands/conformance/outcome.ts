@@ -1,5 +1,10 @@
 import { toHex } from "../../../core/wire/index.ts";
-import { type CheckResult, CrashError, type Failure, type Report } from "../../../live/conformance/index.ts";
+import {
+  type CheckFailure,
+  type CheckResult,
+  type ConformanceReport,
+  CrashError,
+} from "../../../live/conformance/index.ts";
 import { matches } from "./patterns.ts";
 import { checkCommand, sendCommand } from "./repeat-command.ts";
 
@@ -19,7 +24,7 @@ export interface Check extends CheckResult {
 }
 
 /** How a run ended. It may not have started. */
-export interface Ending extends Omit<Report, "error" | "prefix"> {
+export interface Ending extends Omit<ConformanceReport, "error" | "prefix"> {
   prefix: string | undefined;
   error: Error | undefined;
 }
@@ -79,7 +84,7 @@ export function countsOf(checks: readonly CheckResult[]): Record<CheckResult["re
 
 /** Returns the output of `--json`. */
 export function jsonOf({ address, checks, prefix, leftovers, error, crashCommand }: Outcome): object {
-  const detailsOf = ({ sent, rule, field, byteOffset, kafka, rows, response }: Failure): object => ({
+  const detailsOf = ({ sent, rule, field, byteOffset, kafka, rows, response }: CheckFailure): object => ({
     sent,
     rule: rule.text,
     page: rule.page,

@@ -1,10 +1,10 @@
 import { KwireError } from "../../../core/error/index.ts";
-import { readText, type Target, targetOf } from "../../../live/client/index.ts";
+import { type BrokerTarget, readText, targetOf } from "../../../live/client/index.ts";
 import { tlsSettingsOf } from "../tls-flags.ts";
 import type { BrokerFlags } from "./broker-flags.ts";
 
 /** Reads the files that the flags name, and the secrets in the environment. */
-export function targetOfFlags(to: string | undefined, flags: BrokerFlags): Target {
+export function targetOfFlags(to: string | undefined, flags: BrokerFlags): BrokerTarget {
   const sasl = {
     mechanism: flags.sasl,
     username: flags.user,

@@ -15,7 +15,7 @@ const TOKEN = new RegExp(
   "g",
 );
 
-interface Token {
+interface JaasToken {
   /** The token as it is written. */
   source: string;
   /** The content of a word or a string. Numbers and symbols have none. */
@@ -58,7 +58,7 @@ export function parseJaas(config: string): LoginModule {
   return { name: module!.text, options };
 }
 
-function tokensOf(config: string): Token[] {
+function tokensOf(config: string): JaasToken[] {
   return [...config.matchAll(TOKEN)].flatMap(({ 0: source, groups }) => {
     const { skipped, quoted, closed, word } = groups!;
     if (skipped !== undefined) return [];

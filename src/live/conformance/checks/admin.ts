@@ -1,4 +1,4 @@
-import { type Body, type Scenario, type State, step } from "../scenario.ts";
+import { type Body, type Scenario, type ScenarioState, step } from "../scenario.ts";
 import * as to from "./bodies.ts";
 
 const vital = true;
@@ -12,10 +12,13 @@ const grow = (name: string, count: number): Body => ({
   topics: [{ name, count, assignments: null }],
   timeoutMs: to.timeoutMs,
 });
-const byId = ({ topicId }: State): Body => ({ topics: [{ topicId, name: null }], allowAutoTopicCreation: false });
+const byId = ({ topicId }: ScenarioState): Body => ({
+  topics: [{ topicId, name: null }],
+  allowAutoTopicCreation: false,
+});
 /** The settings of a new topic are the cluster's defaults. */
 const only = /^\w+(?:\.length|\[0\]\.(?:name|errorCode|numPartitions))$/;
-const keep = ({ topics }: Body): Partial<State> => (topics[0]?.topicId ? { topicId: topics[0].topicId } : {});
+const keep = ({ topics }: Body): Partial<ScenarioState> => (topics[0]?.topicId ? { topicId: topics[0].topicId } : {});
 
 /** Topics and their settings. */
 export const ADMIN: readonly Scenario[] = [

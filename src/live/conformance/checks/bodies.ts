@@ -1,7 +1,7 @@
 import { message } from "../../../core/messages/index.ts";
 import { encodeBatch, type NewBatch } from "../../../core/records/index.ts";
 import { encodeUtf8 } from "../../../core/wire/index.ts";
-import type { Body, State } from "../scenario.ts";
+import type { Body, ScenarioState } from "../scenario.ts";
 
 /** No topic of a run has this partition. */
 export const NO_PARTITION = 9999;
@@ -11,18 +11,18 @@ export const timeoutMs = 10_000;
 export const TOPIC = 2;
 
 /** A topic by its name and its ID. A version has one of them. */
-export function topicOf({ name, topicId }: State): Body {
+export function topicOf({ name, topicId }: ScenarioState): Body {
   return { name, topicId };
 }
 
 /** The same scenario, but about a topic and a group that don't exist. */
-export function missingOf(state: State): State {
+export function missingOf(state: ScenarioState): ScenarioState {
   return { ...state, name: state.missing, topicId: "bWlzc2luZy10b3BpYy1pZA" };
 }
 
 /** A batch with a record for each value. They are 10 ms apart. */
 export function batchOf(
-  { time }: State,
+  { time }: ScenarioState,
   values: readonly string[],
   more: Partial<NewBatch> = {},
   afterMs = 0,
@@ -36,12 +36,17 @@ export function batchOf(
 }
 
 /** A Produce request. */
-export function produce(state: State, records: Uint8Array, more: Body = {}, index = 0): Body {
+export function produce(state: ScenarioState, records: Uint8Array, more: Body = {}, index = 0): Body {
   return { acks: -1, timeoutMs, topicData: [{ ...topicOf(state), partitionData: [{ index, records }] }], ...more };
 }
 
 /** A Fetch request that doesn't wait. */
-export function fetchFrom({ name, topicId }: State, fetchOffset: number, more: Body = {}, partition: Body = {}): Body {
+export function fetchFrom(
+  { name, topicId }: ScenarioState,
+  fetchOffset: number,
+  more: Body = {},
+  partition: Body = {},
+): Body {
   const partitions = [{ partition: 0, fetchOffset, partitionMaxBytes: 1 << 20, ...partition }];
   return { maxWaitMs: 0, minBytes: 1, maxBytes: 1 << 20, topics: [{ topic: name, topicId, partitions }], ...more };
 }
@@ -52,7 +57,7 @@ export function fetched(response: Body): Body | undefined {
 }
 
 /** A ListOffsets request. */
-export function listOffsets({ name }: State, timestamp: number, more: Body = {}, partitionIndex = 0): Body {
+export function listOffsets({ name }: ScenarioState, timestamp: number, more: Body = {}, partitionIndex = 0): Body {
   return { replicaId: -1, timeoutMs, topics: [{ name, partitions: [{ partitionIndex, timestamp }] }], ...more };
 }
 
@@ -72,17 +77,17 @@ export function deleteTopic(name: string): Body {
 }
 
 /** A FindCoordinator request. */
-export function findCoordinator({ name }: State, keyType = 0): Body {
+export function findCoordinator({ name }: ScenarioState, keyType = 0): Body {
   return { key: name, coordinatorKeys: [name], keyType };
 }
 
 /** The fields that identify a member of a classic group. */
-export function memberOf({ name, memberId, generation }: State): Body {
+export function memberOf({ name, memberId, generation }: ScenarioState): Body {
   return { groupId: name, memberId, generationId: generation };
 }
 
 /** A JoinGroup request. Its subscription doesn't have the scenario's name, so that its bytes are always the same. */
-export function joinGroup({ name, memberId }: State, more: Body = {}): Body {
+export function joinGroup({ name, memberId }: ScenarioState, more: Body = {}): Body {
   const metadata = message("ConsumerProtocolSubscription", 0).encode({ topics: ["kwire-conformance"] });
   const timeouts = { sessionTimeoutMs: 30_000, rebalanceTimeoutMs: 30_000 };
   return {
@@ -96,31 +101,34 @@ export function joinGroup({ name, memberId }: State, more: Body = {}): Body {
 }
 
 /** A LeaveGroup request. */
-export function leaveGroup({ name, memberId }: State): Body {
+export function leaveGroup({ name, memberId }: ScenarioState): Body {
   return { groupId: name, memberId, members: [{ memberId }] };
 }
 
 /** An OffsetCommit or TxnOffsetCommit request. */
-export function commit(state: State, committedOffset: number, partition: Body = {}): Body {
+export function commit(state: ScenarioState, committedOffset: number, partition: Body = {}): Body {
   const { name, memberId, generation } = state;
   const topics = [{ ...topicOf(state), partitions: [{ partitionIndex: 0, committedOffset, ...partition }] }];
   return { groupId: name, memberId, generationIdOrMemberEpoch: generation, topics };
 }
 
 /** An OffsetFetch request for partition 0, or with `all` for every topic. */
-export function fetchOffsets(state: State, { all, requireStable }: { all?: true; requireStable?: true } = {}): Body {
+export function fetchOffsets(
+  state: ScenarioState,
+  { all, requireStable }: { all?: true; requireStable?: true } = {},
+): Body {
   const groupId = state.name;
   const topics = all ? null : [{ ...topicOf(state), partitionIndexes: [0] }];
   return { groupId, topics, groups: [{ groupId, topics }], requireStable };
 }
 
 /** The fields that identify a transactional producer. */
-export function producerOf({ name, producerId, producerEpoch }: State): Body {
+export function producerOf({ name, producerId, producerEpoch }: ScenarioState): Body {
   return { transactionalId: name, producerId, producerEpoch };
 }
 
 /** An AddPartitionsToTxn request. From v4 on, only brokers send it. */
-export function addPartition(state: State): Body {
+export function addPartition(state: ScenarioState): Body {
   const topics = [{ name: state.name, partitions: [0] }];
   return {
     transactions: [{ ...producerOf(state), verifyOnly: true, topics }],
@@ -132,14 +140,14 @@ export function addPartition(state: State): Body {
 }
 
 /** A request that changes or describes the topic's `retention.ms`. */
-export function retention({ name }: State, value?: string): Body {
+export function retention({ name }: ScenarioState, value?: string): Body {
   const setting =
     value === undefined ? { configurationKeys: ["retention.ms"] } : { configs: [{ name: "retention.ms", value }] };
   return { resources: [{ resourceType: TOPIC, resourceName: name, ...setting }] };
 }
 
 /** Matches the ACLs of the topic that doesn't exist, and no others. */
-export function aclFilter({ missing }: State): Body {
+export function aclFilter({ missing }: ScenarioState): Body {
   const anyone = { principalFilter: null, hostFilter: null, operation: 1, permissionType: 1 };
   return { resourceTypeFilter: TOPIC, resourceNameFilter: missing, patternTypeFilter: 3, ...anyone };
 }

@@ -1,5 +1,5 @@
 import { errorCodes, message } from "../../../core/messages/index.ts";
-import { type Body, type Scenario, type State, type Step, step } from "../scenario.ts";
+import { type Body, type CheckStep, type Scenario, type ScenarioState, step } from "../scenario.ts";
 import * as to from "./bodies.ts";
 
 const vital = true;
@@ -25,11 +25,11 @@ const sync = step(
   },
   { vital },
 );
-const describe = (name: string): Step => step(name, "DescribeGroups", (s) => ({ groups: [s.name] }));
-const remove = (name: string): Step => step(name, "DeleteGroups", (s) => ({ groupsNames: [s.name] }));
-const stale = (s: State): State => ({ ...s, generation: s.generation + 5 });
+const describe = (name: string): CheckStep => step(name, "DescribeGroups", (s) => ({ groups: [s.name] }));
+const remove = (name: string): CheckStep => step(name, "DeleteGroups", (s) => ({ groupsNames: [s.name] }));
+const stale = (s: ScenarioState): ScenarioState => ({ ...s, generation: s.generation + 5 });
 
-const CLASSIC: readonly Step[] = [
+const CLASSIC: readonly CheckStep[] = [
   step("find-coordinator", "FindCoordinator", (s) => to.findCoordinator(s)),
   askId,
   join,
@@ -54,17 +54,17 @@ const CLASSIC: readonly Step[] = [
   remove("delete"),
 ];
 
-const subscribe = (s: State): Body => ({
+const subscribe = (s: ScenarioState): Body => ({
   ...{ groupId: s.name, memberId: NEW_MEMBER, memberEpoch: 0, rebalanceTimeoutMs: 30_000 },
   ...{ subscribedTopicNames: [s.name], topicPartitions: [] },
 });
-const beat = (s: State, more: Body = {}): Body => ({
+const beat = (s: ScenarioState, more: Body = {}): Body => ({
   groupId: s.name,
   memberId: s.memberId,
   memberEpoch: s.generation,
   ...more,
 });
-const keepEpoch = ({ errorCode, memberId, memberEpoch }: Body): Partial<State> =>
+const keepEpoch = ({ errorCode, memberId, memberEpoch }: Body): Partial<ScenarioState> =>
   errorCode === 0 ? { generation: memberEpoch, ...(memberId && { memberId }) } : {};
 
 /** Committed offsets, and both protocols of consumer groups. */

@@ -1,6 +1,6 @@
 import { apiKeys } from "../../../core/messages/index.ts";
 import { SOFTWARE } from "../../client/index.ts";
-import { type Body, type MakeFrame, type Scenario, type Step, step } from "../scenario.ts";
+import { type Body, type CheckStep, type MakeFrame, type Scenario, step } from "../scenario.ts";
 import { batchOf, fetchFrom, NO_PARTITION, produce } from "./bodies.ts";
 import { REALISTIC } from "./realistic.ts";
 
@@ -21,9 +21,9 @@ const tooNew = (make: MakeFrame): Uint8Array => withUnknown(VERSION_BYTE, make({
 const versionsRequest = (make: MakeFrame): Uint8Array => make({ api: "ApiVersions", body: SOFTWARE });
 
 const only = /^errorCode$/;
-const viaVersions = (name: string, frames: Step["frames"] & {}, more: Partial<Step> = {}): Step =>
+const viaVersions = (name: string, frames: CheckStep["frames"] & {}, more: Partial<CheckStep> = {}): CheckStep =>
   step(name, "ApiVersions", () => SOFTWARE, { frames, only, ...more });
-const viaMetadata = (name: string, frames: Step["frames"] & {}, more: Partial<Step> = {}): Step =>
+const viaMetadata = (name: string, frames: CheckStep["frames"] & {}, more: Partial<CheckStep> = {}): CheckStep =>
   step(name, "Metadata", () => ({ topics: [] }), { frames, only, ...more });
 
 /** The recording of an ApiVersions request that succeeds. */
@@ -32,12 +32,12 @@ const ANSWERED = ["manners/split-frame", 0] as const;
 const OTHER_APIS = ["DescribeTopicPartitions", "Fetch", "ListOffsets", "DescribeCluster", "ListGroups"] as const;
 
 /** A check that takes ApiVersions if the broker lacks Metadata. */
-function viaEither(name: string, frames: Step["frames"] & {}): Step {
+function viaEither(name: string, frames: CheckStep["frames"] & {}): CheckStep {
   return viaMetadata(name, frames, { alternatives: [viaVersions(name, frames, { recordedAs: ANSWERED })] });
 }
 
 /** A check that needs any API but ApiVersions. */
-function viaAnyOther(name: string, frames: Step["frames"] & {}, more: Partial<Step> = {}): Step {
+function viaAnyOther(name: string, frames: CheckStep["frames"] & {}, more: Partial<CheckStep> = {}): CheckStep {
   const recordedAs = [`manners/${name}`, 0] as const;
   const alternatives = OTHER_APIS.map((api) => step(name, api, REALISTIC[api]!, { frames, only, recordedAs, ...more }));
   return viaMetadata(name, frames, { alternatives, ...more });

@@ -1,24 +1,24 @@
-import { type Body, type Scenario, type State, type Step, step } from "../scenario.ts";
+import { type Body, type CheckStep, type Scenario, type ScenarioState, step } from "../scenario.ts";
 import * as to from "./bodies.ts";
 
 const vital = true;
 const READ_COMMITTED = { isolationLevel: 1 };
-const keep = ({ producerId, producerEpoch }: Body): Partial<State> => ({ producerId, producerEpoch });
+const keep = ({ producerId, producerEpoch }: Body): Partial<ScenarioState> => ({ producerId, producerEpoch });
 
-function numbered(s: State, baseSequence: number, { newer = 0, transactional = false } = {}): Body {
+function numbered(s: ScenarioState, baseSequence: number, { newer = 0, transactional = false } = {}): Body {
   const producer = { producerId: s.producerId, producerEpoch: s.producerEpoch + newer, baseSequence, transactional };
   const batch = to.batchOf(s, [`record ${baseSequence}`, `record ${baseSequence + 1}`], producer);
   return to.produce(s, batch, { transactionalId: transactional ? s.name : null });
 }
 
 const withoutId = (): Body => ({ transactionalId: null, transactionTimeoutMs: 60_000 });
-const withId = (s: State): Body => ({ transactionalId: s.name, transactionTimeoutMs: 60_000 });
+const withId = (s: ScenarioState): Body => ({ transactionalId: s.name, transactionTimeoutMs: 60_000 });
 
 // The later versions of these APIs belong to the second transaction protocol.
 const init = step("init", "InitProducerId", withId, { vital, keep, versions: [0, 5] });
 const add = step("add-partition", "AddPartitionsToTxn", to.addPartition, { vital, versions: [0, 3] });
 const write = step("produce", "Produce", (s) => numbered(s, 0, { transactional: true }), { vital, versions: [3, 11] });
-const end = (committed: boolean): Step =>
+const end = (committed: boolean): CheckStep =>
   step(committed ? "commit" : "abort", "EndTxn", (s) => ({ ...to.producerOf(s), committed }), {
     vital,
     versions: [0, 4],

@@ -2,37 +2,37 @@ import type { ApiName } from "../../../core/messages/index.ts";
 import { encodeMessageSet } from "../../../core/records/index.ts";
 import { encodeUtf8 } from "../../../core/wire/index.ts";
 import { SOFTWARE } from "../../client/index.ts";
-import type { Body, State, Step } from "../scenario.ts";
+import type { Body, CheckStep, ScenarioState } from "../scenario.ts";
 import * as to from "./bodies.ts";
 import { timeoutMs } from "./bodies.ts";
 
 /** A member and a producer that the broker doesn't know. Real ones belong to the level `behaviour`. */
-const stranger = (state: State): State => ({
+const stranger = (state: ScenarioState): ScenarioState => ({
   ...state,
   memberId: "a3dpcmUtc3RyYW5nZXItMQ",
   generation: 1,
   producerId: 1n << 62n,
   producerEpoch: 0,
 });
-const heartbeat = (s: State): Body => ({ groupId: s.missing, memberId: stranger(s).memberId, memberEpoch: 1 });
-const share = (s: State): Body => ({
+const heartbeat = (s: ScenarioState): Body => ({ groupId: s.missing, memberId: stranger(s).memberId, memberEpoch: 1 });
+const share = (s: ScenarioState): Body => ({
   groupId: s.missing,
   memberId: stranger(s).memberId,
   shareSessionEpoch: 1,
   topics: [{ topicId: s.topicId, partitions: [{ partitionIndex: 0 }] }],
 });
-const shareState = (s: State): Body => ({
+const shareState = (s: ScenarioState): Body => ({
   groupId: s.missing,
   topics: [{ topicId: to.missingOf(s).topicId, partitions: [{ partition: 0 }] }],
 });
-const groups = (s: State): Body => ({ groupIds: [s.name] });
+const groups = (s: ScenarioState): Body => ({ groupIds: [s.name] });
 const hmac = encodeUtf8("not a token");
 
 /**
  * A request for each API that is safe to send. It names only the run's own topics and groups. APIs that change brokers,
  * voters or features, or that create credentials, have none.
  */
-export const REALISTIC: Readonly<Partial<Record<ApiName, Step["body"]>>> = {
+export const REALISTIC: Readonly<Partial<Record<ApiName, CheckStep["body"]>>> = {
   Produce: (s, version) => {
     const records = [{ key: null, value: encodeUtf8("old"), timestamp: s.time }];
     return to.produce(

@@ -1,7 +1,7 @@
 import { COMPRESSION_TYPES } from "../../../core/compression/index.ts";
 import { encodeBatch } from "../../../core/records/index.ts";
 import { encodeUtf8 } from "../../../core/wire/index.ts";
-import { type Scenario, type State, type Step, step } from "../scenario.ts";
+import { type CheckStep, type Scenario, type ScenarioState, step } from "../scenario.ts";
 import { batchOf, fetchFrom, listOffsets, missingOf, NO_PARTITION, produce, timeoutMs } from "./bodies.ts";
 
 const vital = true;
@@ -9,7 +9,7 @@ const needsNoTopic = true;
 const [LATEST, EARLIEST, MAX_TIMESTAMP] = [-1, -2, -3];
 
 /** Null and empty keys and values, and headers. */
-function varied({ time }: State): Uint8Array {
+function varied({ time }: ScenarioState): Uint8Array {
   const headers = [
     { key: "trace", value: encodeUtf8("1") },
     { key: "trace", value: null },
@@ -23,13 +23,13 @@ function varied({ time }: State): Uint8Array {
   });
 }
 
-function damaged(state: State): Uint8Array {
+function damaged(state: ScenarioState): Uint8Array {
   const batch = Uint8Array.from(batchOf(state, ["damaged"]));
   batch[batch.length - 2]! ^= 1;
   return batch;
 }
 
-const WRITE_AND_READ: readonly Step[] = [
+const WRITE_AND_READ: readonly CheckStep[] = [
   step("first-batch", "Produce", (s) => produce(s, varied(s)), { vital }),
   step("second-batch", "Produce", (s) => produce(s, batchOf(s, ["d", "e"], {}, 100)), { vital }),
   step("fetch-all", "Fetch", (s) => fetchFrom(s, 0)),

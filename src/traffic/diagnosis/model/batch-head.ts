@@ -16,7 +16,8 @@ const FINGERPRINT_BYTES = 1024;
 /** Reads the header of a batch of magic 2; undefined if there is no whole batch at the position. */
 export function batchHeadAt(records: Uint8Array | null, start = 0): BatchHead | undefined {
   if (!records || start + BATCH_HEADER_SIZE > records.length || records[start + BATCH.magic.at] !== 2) return undefined;
-  const [view, at] = [wholeView(records.buffer), records.byteOffset + start];
+  const view = wholeView(records.buffer);
+  const at = records.byteOffset + start;
   const size = batchEnd(view, at) - at;
   if (size < BATCH_HEADER_SIZE || start + size > records.length) return undefined;
   const int64At = (offset: number): number => view.getInt32(at + offset) * 2 ** 32 + view.getUint32(at + offset + 4);
