@@ -6,6 +6,9 @@ import { type Readings, readingsOf } from "./readings.ts";
 
 const BACKSLASH_HINT = "In Java's files, a backslash starts an escape or continues the line. Write it as \\\\.";
 
+/** An error that names the line of a setting. */
+class SettingError extends KwireError {}
+
 /** Java's client.properties, or a file of kcat and librdkafka. Errors name a line and never quote it: it may have a password. */
 export class ConfigFile {
   /** Whether kcat would refuse the file. */
@@ -85,7 +88,7 @@ export class ConfigFile {
     try {
       return read(path);
     } catch (error) {
-      if (!this.#lacksLine(error)) throw error;
+      if (!lacksLine(error)) throw error;
       // A private key can be in the place of its path.
       const isPlainPath = this.isQuotable(key) && !/=|-----/.test(path);
       const hints = [error.hint, this.#hasBackslashNear(key) ? BACKSLASH_HINT : undefined];
@@ -98,12 +101,8 @@ export class ConfigFile {
     try {
       return read();
     } catch (error) {
-      throw this.#lacksLine(error) ? this.error(key, error.message, error.hint) : error;
+      throw lacksLine(error) ? this.error(key, error.message, error.hint) : error;
     }
-  }
-
-  #lacksLine(error: unknown): error is KwireError {
-    return error instanceof KwireError && !error.location?.startsWith(`${this.#path}, line `);
   }
 
   /** Whether Java drops a backslash from the path of a store, or from its passwords. */
@@ -117,8 +116,12 @@ export class ConfigFile {
   /** Returns an error for the line of a key. */
   error(key: string, reason: string, hint?: string): KwireError {
     const location = `${this.#path}, line ${this.#properties.get(key)!.line}`;
-    return new KwireError(`${key}: ${reason}`, { code: "file", location, hint });
+    return new SettingError(`${key}: ${reason}`, { code: "file", location, hint });
   }
+}
+
+function lacksLine(error: unknown): error is KwireError {
+  return error instanceof KwireError && !(error instanceof SettingError);
 }
 
 /** Unlike `trim`, it keeps spaces that aren't ASCII. */
