@@ -3,5 +3,6 @@
 export { codecOf } from "./frames.ts";
 export type { Peer } from "./link-io.ts";
 export { observeEvents, type TapListener } from "./observe-events.ts";
+export type { ConnectionObserver } from "./observer.ts";
 export { startObservedTap, startTap, type Tap } from "./start-tap.ts";
 export type { TapOptions } from "./tap-options.ts";
