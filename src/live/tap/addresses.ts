@@ -5,7 +5,7 @@ import { apiKeys } from "../../core/messages/index.ts";
 import { entriesAt } from "../faults/index.ts";
 
 /** The responses that tell clients where brokers are, each with its list and its first version that has addresses. */
-export const ADDRESS_LISTS: ReadonlyMap<number, { key: string; since: number }> = new Map([
+const ADDRESS_LISTS: ReadonlyMap<number, { key: string; since: number }> = new Map([
   [apiKeys.Metadata, { key: "brokers", since: 0 }],
   [apiKeys.DescribeCluster, { key: "brokers", since: 0 }],
   [apiKeys.FindCoordinator, { key: "coordinators", since: 0 }],

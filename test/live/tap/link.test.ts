@@ -1,8 +1,7 @@
 import { expect, test } from "vitest";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
-import { type StructLayout, structOf } from "../../../src/core/layout/index.ts";
+import { presentFields, type StructLayout, structOf } from "../../../src/core/layout/index.ts";
 import { encodeToken, requests, responses } from "../../../src/core/messages/index.ts";
-import { ADDRESS_LISTS } from "../../../src/live/tap/addresses.ts";
 import { codecOf } from "../../../src/live/tap/frames.ts";
 import { LinkPool } from "../../../src/live/tap/link-pool.ts";
 import { readVectors } from "../../core/vectors/vectors.ts";
@@ -61,16 +60,39 @@ test("no request that Kafka wrote makes a rule throw", () => {
   expect(failures).toEqual([]);
 });
 
-test.each([...ADDRESS_LISTS])("API %i gets the tap's address in every version", (apiKey, { key, since }) => {
+const WITH_ADDRESSES = [
+  "Metadata",
+  "DescribeCluster",
+  "FindCoordinator",
+  "Produce",
+  "Fetch",
+  "ShareFetch",
+  "ShareAcknowledge",
+];
+
+/** Returns a body with the node in the place where the schema has a host, if it has one. */
+function bodyWith(struct: StructLayout, node: object): object | undefined {
+  const hasHost = (one: StructLayout | undefined) => one && presentFields(one).some(({ key }) => key === "host");
+  if (hasHost(struct)) return node;
+  const list = presentFields(struct).find(({ type }) => hasHost(structOf(type)));
+  return list && { [list.key]: [node] };
+}
+
+test.each(WITH_ADDRESSES)("%s gets the tap's address in every version that has one", (name) => {
+  const { apiKey, response } = defaultCatalog().api(name);
+  const layouts = defaultCatalog()
+    .versions(response.name)
+    .map((version) => defaultCatalog().layout(response.name, version))
+    .filter(({ struct }) => bodyWith(struct, {}));
+  expect(layouts).not.toEqual([]);
   // With the second port, the response ends with the same bytes as one without addresses.
-  for (const version of [...defaultCatalog().api(apiKey).versions].filter((one) => one >= since))
-    for (const port of [9092, 0x2400]) {
+  for (const { version, struct } of layouts)
+    for (const port of [9092, 0x2400, 1, 65535]) {
       const { client, broker, got } = scriptedLink();
-      const bodyOf = (node: object): object => (key === "coordinators" && version < 4 ? node : { [key]: [node] });
       const codec = codecOf(apiKey, "response", version);
       client(codecOf(apiKey, "request", version).encodeFrame(header, (apiKey === 0 ? { acks: 1 } : {}) as never));
-      broker(codec.encodeFrame(header, bodyOf({ host: "kafka", port }) as never));
-      expect(codec.decodeFrame(got.client[0]!).body).toMatchObject(bodyOf({ host: "tap", port: 1 }));
+      broker(codec.encodeFrame(header, bodyWith(struct, { host: "kafka", port }) as never));
+      expect(codec.decodeFrame(got.client[0]!).body).toMatchObject(bodyWith(struct, { host: "tap", port: 1 })!);
     }
 });
 
@@ -78,8 +100,8 @@ test("all other hosts in responses are for servers, or aren't brokers", () => {
   const hasHost = (struct: StructLayout | undefined): boolean =>
     struct?.allFields.some(({ name, type }) => /host/i.test(name) || hasHost(structOf(type))) ?? false;
   const others = defaultCatalog().liveApis.filter(
-    ({ apiKey, response, versions }) =>
-      !ADDRESS_LISTS.has(apiKey) && hasHost(defaultCatalog().layout(response.name, versions.highest).struct),
+    ({ name, response, versions }) =>
+      !WITH_ADDRESSES.includes(name) && hasHost(defaultCatalog().layout(response.name, versions.highest).struct),
   );
   const forServers = "Vote BeginQuorumEpoch EndQuorumEpoch DescribeQuorum FetchSnapshot UpdateRaftVoter";
   const notBrokers =
