@@ -7,7 +7,10 @@ export interface Identity {
   key: string;
 }
 
-/** The content of a JKS or PKCS #12 file. */
+/**
+ * The content of a JKS or PKCS #12 file.
+ * @internal Its type needs @types/node.
+ */
 export interface KeyStore {
   /** The certificates that Java trusts if this is its trust store. */
   trusted: X509Certificate[];
