@@ -65,7 +65,7 @@ export function noteText(note: LogNote): string {
       const others = note.others > 0 ? `, and ${counted(note.others, "later one")} too` : "";
       if (!note.isFolder)
         return `The transaction of producer ${note.producerId} from offset ${note.offset} doesn't end in what was read${others && ", like later ones"}. Unless a later segment ends it, consumers with read_committed stop there.`;
-      return `Producer ${note.producerId} has a transaction open since offset ${note.offset}${others}. Consumers with read_committed stop there. If it stays open, run \`kafka-transactions.sh --bootstrap-server HOST:PORT find-hanging --broker-id 1\` with this broker's ID.`;
+      return `Producer ${note.producerId} has a transaction open since offset ${note.offset}${others}. Consumers with read_committed stop there. If it stays open, run this with your broker's ID: kafka-transactions.sh --bootstrap-server HOST:PORT find-hanging --broker-id 1`;
     }
     case "future-timestamp": {
       const year = 1970n + note.timestamp / YEAR_MS;
