@@ -3,10 +3,9 @@
 import { existsSync, readdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { basename } from "node:path";
 import { gzipSync } from "node:zlib";
-import type { ApiGuide } from "../src/core/catalog/api-guide.ts";
+import type { ApiGuide, PackedApiError } from "../src/core/catalog/api-guide.ts";
 import {
   type CatalogTexts,
-  type PackedApiError,
   type PackedCatalog,
   type PackedError,
   type PackedFacts,

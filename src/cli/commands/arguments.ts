@@ -12,7 +12,7 @@ import type { MessageLayout } from "../../core/layout/index.ts";
 import type { Terminal } from "../io/terminal.ts";
 
 /** The options that choose the message schemas of a command. */
-export interface CatalogOptions {
+export interface CatalogFlags {
   schemas?: string;
   release?: string;
 }
@@ -30,7 +30,7 @@ export const RELEASE_OPTION: Option = new Option("--release <release>", "use the
  * Opens the catalogue: kwire's own, that of a release, or the one at `--schemas PATH`. Its warnings go to standard
  * error.
  */
-export async function openCatalog(terminal: Terminal, options: CatalogOptions): Promise<Catalog> {
+export async function openCatalog(terminal: Terminal, options: CatalogFlags): Promise<Catalog> {
   if (options.release !== undefined) return releaseCatalog(options.release);
   if (options.schemas === undefined) return defaultCatalog();
   const { readCatalog } = await import("../io/schemas-path.ts");

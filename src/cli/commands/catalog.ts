@@ -2,9 +2,9 @@ import type { Command } from "commander";
 import type { Catalog } from "../../core/catalog/index.ts";
 import { catalogObject } from "../../inspect/render/index.ts";
 import type { Terminal } from "../io/terminal.ts";
-import { type CatalogOptions, openCatalog, RELEASE_OPTION, SCHEMAS_OPTION } from "./arguments.ts";
+import { type CatalogFlags, openCatalog, RELEASE_OPTION, SCHEMAS_OPTION } from "./arguments.ts";
 
-interface CatalogCommandOptions extends CatalogOptions {
+interface CatalogCommandOptions extends CatalogFlags {
   json?: boolean;
 }
 

@@ -19,7 +19,7 @@ import { parseDocuments } from "../io/json-documents.ts";
 import { answerLines } from "../io/lines.ts";
 import type { Terminal } from "../io/terminal.ts";
 import {
-  type CatalogOptions,
+  type CatalogFlags,
   collect,
   findNamedMessage,
   type NamedMessage,
@@ -30,7 +30,7 @@ import {
 } from "./arguments.ts";
 import { encodeLine, LINE_KEYS } from "./json-lines.ts";
 
-interface EncodeOptions extends CatalogOptions {
+interface EncodeOptions extends CatalogFlags {
   json?: string;
   set?: string[];
   sample?: boolean;

@@ -14,9 +14,9 @@ import { paintRegion, style } from "../io/style.ts";
 import type { Terminal } from "../io/terminal.ts";
 import { treeText } from "../io/tree-text.ts";
 import { prose } from "../io/wrap.ts";
-import { type CatalogOptions, openCatalog, parseVersion, RELEASE_OPTION, SCHEMAS_OPTION, usage } from "./arguments.ts";
+import { type CatalogFlags, openCatalog, parseVersion, RELEASE_OPTION, SCHEMAS_OPTION, usage } from "./arguments.ts";
 
-interface ExplainOptions extends CatalogOptions {
+interface ExplainOptions extends CatalogFlags {
   as?: string;
   json?: boolean;
   lines?: boolean;

@@ -12,9 +12,9 @@ import {
 } from "../../generate/index.ts";
 import { counted } from "../../inspect/render/index.ts";
 import type { Terminal } from "../io/terminal.ts";
-import { type CatalogOptions, openCatalog, RELEASE_OPTION, SCHEMAS_OPTION, usage } from "./arguments.ts";
+import { type CatalogFlags, openCatalog, RELEASE_OPTION, SCHEMAS_OPTION, usage } from "./arguments.ts";
 
-interface GenerateOptions extends CatalogOptions {
+interface GenerateOptions extends CatalogFlags {
   out: string;
   messages?: string[];
   versions: VersionChoice;

@@ -4,9 +4,9 @@ import type { MessageSchema } from "../../core/schema/index.ts";
 import { currentVersions, renameOfApi } from "../../inspect/render/index.ts";
 import { table } from "../io/table.ts";
 import type { Terminal } from "../io/terminal.ts";
-import { type CatalogOptions, openCatalog, RELEASE_OPTION, SCHEMAS_OPTION } from "./arguments.ts";
+import { type CatalogFlags, openCatalog, RELEASE_OPTION, SCHEMAS_OPTION } from "./arguments.ts";
 
-interface ListOptions extends CatalogOptions {
+interface ListOptions extends CatalogFlags {
   listener?: string;
   messages?: boolean;
   removed?: boolean;

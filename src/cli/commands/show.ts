@@ -21,12 +21,12 @@ import { paintRegion, style } from "../io/style.ts";
 import { widest } from "../io/table.ts";
 import type { Terminal } from "../io/terminal.ts";
 import { prose } from "../io/wrap.ts";
-import { type CatalogOptions, openCatalog, parseVersion, RELEASE_OPTION, SCHEMAS_OPTION } from "./arguments.ts";
+import { type CatalogFlags, openCatalog, parseVersion, RELEASE_OPTION, SCHEMAS_OPTION } from "./arguments.ts";
 import { gotchaText } from "./gotchas.ts";
 import { errorsText, guideText } from "./guide.ts";
-import { type DirectionOptions, findSubject, messageNames, type Subject, specimensOf } from "./subject.ts";
+import { type DirectionOptions, findSubject, messageNames, type NamedSubject, specimensOf } from "./subject.ts";
 
-interface ShowOptions extends CatalogOptions, DirectionOptions {
+interface ShowOptions extends CatalogFlags, DirectionOptions {
   tree?: boolean;
   hex?: boolean;
   json?: boolean;
@@ -97,7 +97,7 @@ async function show(
   if (errors.length > 0) await terminal.print(`\n${style("bold", "Errors")}\n\n${errorsText(errors)}`);
 }
 
-function openingOf(subject: Subject, specimens: readonly Specimen[], version: number): string {
+function openingOf(subject: NamedSubject, specimens: readonly Specimen[], version: number): string {
   const { catalog, api, message } = subject;
   const { flexible } = specimens[0]!.layout;
   const guide = api && catalog.guideOf(api.name);
@@ -115,7 +115,7 @@ function openingOf(subject: Subject, specimens: readonly Specimen[], version: nu
   return `${opening.filter(Boolean).join("\n\n")}\n`;
 }
 
-function factsOf({ catalog, api }: Subject, specimens: readonly Specimen[], version: number): Fact[] {
+function factsOf({ catalog, api }: NamedSubject, specimens: readonly Specimen[], version: number): Fact[] {
   if (!api) return messageFacts(catalog, specimens[0]!);
   const request = frameSpecimen(catalog, api, "request", version);
   return apiFacts(catalog, api, request, frameSpecimen(catalog, api, "response", version));

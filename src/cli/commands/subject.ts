@@ -9,7 +9,7 @@ export interface DirectionOptions {
 }
 
 /** The API or message that an argument NAME selects. */
-export interface Subject {
+export interface NamedSubject {
   name: string;
   catalog: Catalog;
   /** The API itself, or the message's API. */
@@ -24,7 +24,7 @@ export interface Subject {
  * Looks up an API by name or key, or a message. A message's name means only that message, unless the options say otherwise.
  * @throws KwireError that lists similar names if there is no such API or message
  */
-export function findSubject(catalog: Catalog, name: string, options: DirectionOptions): Subject {
+export function findSubject(catalog: Catalog, name: string, options: DirectionOptions): NamedSubject {
   const named = catalog.findApi(name);
   const message = named ? undefined : catalog.findMessage(name);
   // Neither an API nor a message: the catalogue says what is close.
@@ -37,7 +37,7 @@ export function findSubject(catalog: Catalog, name: string, options: DirectionOp
 }
 
 /** Returns the names of the messages that a subject is about. */
-export function messageNames({ api, message, directions }: Subject): string[] {
+export function messageNames({ api, message, directions }: NamedSubject): string[] {
   return api ? directions.map((direction) => api[direction].name) : [message!.name];
 }
 
@@ -45,7 +45,7 @@ export function messageNames({ api, message, directions }: Subject): string[] {
  * Their samples at a version.
  * @throws KwireError `unknown-version`
  */
-export function specimensOf({ catalog, api, message, directions }: Subject, version: number): Specimen[] {
+export function specimensOf({ catalog, api, message, directions }: NamedSubject, version: number): Specimen[] {
   if (!api) return [messageSpecimen(catalog, message!.name, version)];
   return directions.map((direction) => frameSpecimen(catalog, api, direction, version));
 }

@@ -1,11 +1,11 @@
 import { writeSync } from "node:fs";
-import type { Output } from "./terminal.ts";
+import type { OutputStream } from "./output-stream.ts";
 
 /**
  * Writes to a pipe or file, and returns when the bytes are written. Node's own streams would keep everything in memory
  * that a slow reader hasn't taken yet.
  */
-export function blockingOutput(file: number, onError: (error: NodeJS.ErrnoException) => void): Output {
+export function blockingOutput(file: number, onError: (error: NodeJS.ErrnoException) => void): OutputStream {
   return {
     fd: file,
     write(content, done) {

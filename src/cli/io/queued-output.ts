@@ -1,5 +1,5 @@
 import { write } from "node:fs";
-import type { Output } from "./terminal.ts";
+import type { OutputStream } from "./output-stream.ts";
 
 const RETRY_MS = 10;
 /** How long to wait at the end for a reader that takes nothing. Each queued megabyte adds a second. */
@@ -11,16 +11,16 @@ const BATCH_BYTES = 1 << 18;
  * Writes in the background, so that a full pipe, a stopped terminal or a slow disk can't block the event loop. The queue
  * has no limit of its own: check `writableLength` before you write.
  */
-export class QueuedOutput implements Output {
+export class QueuedOutput implements OutputStream {
   writableLength = 0;
-  readonly #target: Output;
+  readonly #target: OutputStream;
   readonly #onError: (error: NodeJS.ErrnoException) => void;
   #queue: Uint8Array[] = [];
   #writing: Promise<void> | undefined;
   #hasFailed = false;
 
   /** @param onError gets the first error. Later output is discarded. */
-  constructor(target: Output, onError: (error: NodeJS.ErrnoException) => void) {
+  constructor(target: OutputStream, onError: (error: NodeJS.ErrnoException) => void) {
     this.#target = target;
     this.#onError = onError;
   }

@@ -1,6 +1,7 @@
 import type { Readable } from "node:stream";
 import { joinBytes } from "../../core/wire/index.ts";
 import { OutputBuffer } from "./output-buffer.ts";
+import type { OutputStream } from "./output-stream.ts";
 import { QueuedOutput } from "./queued-output.ts";
 import { style, toPrintable } from "./style.ts";
 import { wrap } from "./wrap.ts";
@@ -11,21 +12,11 @@ const SILENCE_MS = 2000;
 /** Shorter files are read too quickly to show progress. */
 const LONG_FILE = 1 << 26;
 
-/** Standard output or standard error. Only a terminal may keep the bytes after `write` has returned. */
-export interface Output {
-  write(content: string | Uint8Array, done?: (error?: Error | null) => void): void;
-  /** Number of bytes that aren't written yet. */
-  writableLength?: number;
-  isTTY?: boolean | undefined;
-  columns?: number | undefined;
-  fd?: number;
-}
-
 /** The streams that a run of the command reads and writes. */
 export interface Streams {
   readonly stdin: Readable & { isTTY?: boolean };
-  readonly stdout: Output;
-  readonly stderr: Output;
+  readonly stdout: OutputStream;
+  readonly stderr: OutputStream;
   /** Whether outputs that are terminals get colours. */
   readonly colours: boolean;
 }
@@ -116,7 +107,7 @@ export class Terminal {
     this.note(`${style("yellow", "warning")}: ${text}`);
   }
 
-  #printable(text: string, output: Output): string {
+  #printable(text: string, output: OutputStream): string {
     return toPrintable(text, this.#streams.colours && output.isTTY === true);
   }
 

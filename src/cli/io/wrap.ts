@@ -34,19 +34,19 @@ function wrapLine(line: string, width: number): string {
   const paragraph = line.indexOf(PROSE);
   const plain = toPrintable(line, false);
   const margin = /^[ |]*/.exec(plain)![0];
-  if (paragraph < 0 && plain.startsWith("+-- ", margin.length)) return fill(line, `${margin}|     `, width);
+  if (paragraph < 0 && plain.startsWith("+-- ", margin.length)) return breakLine(line, `${margin}|     `, width);
   const gap = line.trimEnd().lastIndexOf("  ");
   const start = paragraph >= 0 ? paragraph : gap < 0 ? 0 : gap + 2;
   const column = widthOf(line.slice(0, start));
-  if (paragraph < 0 && column <= margin.length) return fill(line, `${margin}  `, width);
+  if (paragraph < 0 && column <= margin.length) return breakLine(line, `${margin}  `, width);
   const needed = paragraph < 0 ? widest(plain.slice(column).split(" ")) : 0;
   if (width - column >= Math.max(MIN_ROOM, needed) || column <= margin.length)
-    return fill(line, " ".repeat(column), width);
+    return breakLine(line, " ".repeat(column), width);
   const indent = " ".repeat(margin.length > 4 ? 12 : 6);
-  return `${fill(line.slice(0, start), indent, width)}\n${fill(indent + line.slice(start), indent, width)}`;
+  return `${breakLine(line.slice(0, start), indent, width)}\n${breakLine(indent + line.slice(start), indent, width)}`;
 }
 
-function fill(line: string, indent: string, width: number): string {
+function breakLine(line: string, indent: string, width: number): string {
   let [text, used] = ["", 0];
   for (const [word] of line.trimEnd().matchAll(WORD)) {
     const isFull = used > indent.length && used + widthOf(word) > width;

@@ -1,6 +1,5 @@
 import { VersionRange } from "../schema/index.ts";
-import type { ErrorCodeFact } from "./catalog.ts";
-import type { PackedApiError } from "./packed-catalog.ts";
+import type { ErrorCodeFact } from "./error-code-fact.ts";
 
 /** Purpose and usage of an API. Configuration names and literal values are in backticks. */
 export interface ApiGuide {
@@ -36,6 +35,12 @@ export interface ReleaseRange {
   first?: string;
   last?: string;
 }
+
+/**
+ * An error that an API can return. If only some versions (`9+`) or releases (`to 3.9`, `since 4.0`) return it, it lists
+ * those.
+ */
+export type PackedApiError = [name: string, versions?: string, releases?: string];
 
 /** Reads the versions and releases of an error from the packed catalogue. */
 export function parseLimits([, versions, releases]: PackedApiError): Pick<ApiError, "versions" | "releases"> {

@@ -1,13 +1,21 @@
 import { KwireError } from "../error/index.ts";
 import { type MessageLayout, resolveLayout } from "../layout/index.ts";
 import { type MessageSchema, VersionRange } from "../schema/index.ts";
-import { type ApiError, type ApiGuide, overlap, parseLimits, type ReleaseRange } from "./api-guide.ts";
+import {
+  type ApiError,
+  type ApiGuide,
+  overlap,
+  type PackedApiError,
+  parseLimits,
+  type ReleaseRange,
+} from "./api-guide.ts";
 import { closestNames } from "./closest-names.ts";
+import type { ErrorCodeFact } from "./error-code-fact.ts";
 import { requestHeaderVersion, responseHeaderVersion } from "./header-version.ts";
 import { type Kip, kipUrl } from "./links.ts";
 import type { MessageHistory, VersionReleases } from "./message-history.ts";
 import type { NamedValues } from "./named-values.ts";
-import type { CatalogTexts, PackedApiError } from "./packed-catalog.ts";
+import type { CatalogTexts } from "./packed-catalog.ts";
 
 /** One of an API's two messages. */
 export type Direction = "request" | "response";
@@ -24,22 +32,6 @@ export interface Api {
   /** The servers that support it: `broker`, `controller`. */
   listeners: readonly string[];
   latestVersionUnstable: boolean;
-}
-
-/** One of Kafka's error codes. */
-export interface ErrorCodeFact {
-  code: number;
-  name: string;
-  /** Whether clients can retry. */
-  retriable: boolean;
-  /** Explains the error, then says what to do. Configuration names are in backticks. */
-  about: string;
-  /** The first release that has it; undefined if that isn't known. */
-  since: string | undefined;
-  /** The last release that sent it; undefined if the newest one does. */
-  lastSent: string | undefined;
-  /** Earlier names, each with the last release that used it: `NOT_LEADER_FOR_PARTITION` until 2.5. */
-  formerNames: readonly { name: string; until: string }[];
 }
 
 /** Everything in a catalogue except its schemas. */
@@ -448,4 +440,13 @@ function pairApis(schemas: readonly MessageSchema[]): Api[] {
     });
   }
   return apis.sort((a, b) => a.apiKey - b.apiKey);
+}
+
+/**
+ * Returns the header version of a request or response.
+ * @throws KwireError `unknown-version`
+ */
+export function headerVersionOf(catalog: Catalog, api: Api, direction: Direction, version: number): number {
+  const layout = catalog.bodyLayout(api, direction, version);
+  return direction === "request" ? requestHeaderVersion(layout) : responseHeaderVersion(layout);
 }

@@ -1,18 +1,8 @@
 import type { MessageLayout } from "../layout/index.ts";
 import { API_KEYS } from "./api-keys.ts";
-import type { Api, Catalog, Direction } from "./catalog.ts";
 
 /** The facts that determine the header version. */
 type Versioned = Pick<MessageLayout, "schema" | "version" | "flexible">;
-
-/**
- * Returns the header version of a request or response.
- * @throws KwireError `unknown-version`
- */
-export function headerVersionOf(catalog: Catalog, api: Api, direction: Direction, version: number): number {
-  const layout = catalog.bodyLayout(api, direction, version);
-  return direction === "request" ? requestHeaderVersion(layout) : responseHeaderVersion(layout);
-}
 
 /**
  * Returns the header version of a request: 2 if the request is flexible, otherwise 1. ControlledShutdown v0, which

@@ -1,6 +1,6 @@
 /** Kafka's messages, APIs, errors and releases, and the versions that a client and a server have in common. @module */
 
-export type { ApiError, ApiGuide, ReleaseRange } from "./api-guide.ts";
+export type { ApiError, ApiGuide, PackedApiError, ReleaseRange } from "./api-guide.ts";
 export { API_KEYS } from "./api-keys.ts";
 export {
   type Api,
@@ -8,16 +8,17 @@ export {
   type CatalogFacts,
   type CatalogOptions,
   type Direction,
-  type ErrorCodeFact,
   formatVersions,
+  headerVersionOf,
 } from "./catalog.ts";
 export { closestNames } from "./closest-names.ts";
-export { headerVersionOf, requestHeaderVersion, responseHeaderVersion } from "./header-version.ts";
+export type { ErrorCodeFact } from "./error-code-fact.ts";
+export { requestHeaderVersion, responseHeaderVersion } from "./header-version.ts";
 export type { Kip } from "./links.ts";
 export { defaultCatalog, provideWords, releaseCatalog } from "./load-schemas.ts";
 export { type HistoryFacts, MessageHistory, type SchemaForm, type VersionReleases } from "./message-history.ts";
 export { type NamedValue, type NamedValues, nameOfValue } from "./named-values.ts";
-export type { CatalogTexts, PackedApiError, PackedField, PackedSchema } from "./packed-catalog.ts";
+export type { CatalogTexts, PackedField, PackedSchema } from "./packed-catalog.ts";
 export { type ApiHistory, type ApiPast, type ApiSpan, apiHistory, type Listener } from "./releases/api-history.ts";
 export {
   guessRelease,

@@ -1,8 +1,9 @@
 import { KwireError } from "../error/index.ts";
 import type { MessageSchema } from "../schema/index.ts";
-import { Catalog, type CatalogFacts, type CatalogOptions, type ErrorCodeFact } from "./catalog.ts";
+import { Catalog, type CatalogFacts, type CatalogOptions } from "./catalog.ts";
 import { catalogData, catalogParts } from "./catalog-data.ts";
 import { catalogWords } from "./catalog-words.ts";
+import type { ErrorCodeFact } from "./error-code-fact.ts";
 import { schemaUrl } from "./links.ts";
 import { MessageHistory, type SchemaForm } from "./message-history.ts";
 import type { NamedValues } from "./named-values.ts";

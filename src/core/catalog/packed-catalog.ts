@@ -1,5 +1,5 @@
 import type { MessageType } from "../schema/index.ts";
-import type { ApiGuide } from "./api-guide.ts";
+import type { ApiGuide, PackedApiError } from "./api-guide.ts";
 
 /** A field in the catalogue. It has Kafka's own properties, as written by `npm run catalog`. */
 export interface PackedField {
@@ -93,12 +93,6 @@ export interface PackedFacts {
   /** Dotted paths of the fields that contain times, by message. */
   timeFields: Record<string, string[]>;
 }
-
-/**
- * An error that an API can return. If only some versions (`9+`) or releases (`to 3.9`, `since 4.0`) return it, it lists
- * those.
- */
-export type PackedApiError = [name: string, versions?: string, releases?: string];
 
 /** The texts about APIs, versions and KIPs. */
 export interface CatalogTexts {

@@ -3,8 +3,8 @@ import type { CompressionCodec } from "./codec.ts";
 import { type InflateSync, nodeZlib, tryInflate } from "./node-zlib.ts";
 import { corrupt, inflateInto, type Output } from "./output.ts";
 import { readFrame } from "./zstd/frame.ts";
-import { type FrameHeader, MAGIC, MAX_BLOCK, readFrameHeader } from "./zstd/header.ts";
-import { type Input, inputOf } from "./zstd/input.ts";
+import { MAGIC, MAX_BLOCK, readFrameHeader, type ZstdFrameHeader } from "./zstd/header.ts";
+import { inputOf, type ZstdInput } from "./zstd/input.ts";
 
 /** A guess of how many times longer than the input the output is. */
 const USUAL_RATIO = 8;
@@ -24,8 +24,8 @@ export const zstd: CompressionCodec = {
 };
 
 function read(bytes: Uint8Array, output: Output, zlib: InflateSync | undefined): void {
-  let input: Input | undefined;
-  const readByOurs = (header: FrameHeader): number => {
+  let input: ZstdInput | undefined;
+  const readByOurs = (header: ZstdFrameHeader): number => {
     input ??= inputOf(bytes);
     return readFrame(input, header, output);
   };

@@ -36,9 +36,8 @@ export {
   TRUNCATED_BATCH,
   TRUNCATED_MESSAGE,
 } from "./format.ts";
-export type { LazyBatch } from "./lazy-batch.ts";
-export type { LazyRecord } from "./lazy-record.ts";
 export { iterateBatches, iterateRecords, type LazyRecordsOptions } from "./lazy-records.ts";
+export type { LazyBatch, LazyRecord } from "./lazy-types.ts";
 export { type ByteSlice, MAX_INFLATED_BYTES, type OpenedRecord, type RecordsOptions } from "./options.ts";
 export { type Batches, readBatches } from "./read-batches.ts";
 export { readSchemaEnvelope } from "./schema-envelope.ts";

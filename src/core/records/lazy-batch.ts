@@ -6,50 +6,11 @@ import type { TimestampType } from "./batch.ts";
 import { batchEnd } from "./batch-end.ts";
 import { notLoaded } from "./encode-batch.ts";
 import { BATCH, BATCH_HEADER_SIZE } from "./format.ts";
-import type { LazyRecord } from "./lazy-record.ts";
+import type { BatchFacts, LazyBatch, LazyRecord } from "./lazy-types.ts";
 import { makePrintable } from "./printable.ts";
 import { readBatches } from "./read-batches.ts";
 import { sequenceAt } from "./record.ts";
 import { RecordIterator } from "./record-iterator.ts";
-
-/** A record batch of magic 2. Its records are read when you ask for them. */
-export interface LazyBatch {
-  /** The whole batch, as a view. {@link assignOffsets} gives it other offsets. */
-  readonly bytes: Uint8Array;
-  readonly baseOffset: bigint;
-  readonly lastOffset: bigint;
-  /** Number of records, or 0 if compaction has removed them all. */
-  readonly count: number;
-  readonly partitionLeaderEpoch: number;
-  readonly compression: CompressionType;
-  readonly timestampType: TimestampType;
-  /** In ms. */
-  readonly baseTimestamp: bigint;
-  /** In ms. */
-  readonly maxTimestamp: bigint;
-  /** -1 without an idempotent producer. */
-  readonly producerId: bigint;
-  readonly producerEpoch: number;
-  readonly baseSequence: number;
-  readonly lastSequence: number;
-  readonly transactional: boolean;
-  /** Whether it has control records, such as the end of a transaction. Consumers skip them. */
-  readonly control: boolean;
-  /**
-   * Iterates over the records. The compression type must be loaded.
-   * @throws WireError with the place if they can't be read; KwireError `unsupported-field` if the compression type isn't loaded
-   */
-  records(): IterableIterator<LazyRecord>;
-}
-
-/** @deprecated Use the `offset`, `timestamp`, `key` and `value` of a record. */
-export interface BatchFacts {
-  readonly logAppendTime: bigint | undefined;
-  offsetAt(delta: number): bigint;
-  timestampAt(delta: number | bigint): bigint;
-  /** Returns a part of `bytes`; null for a negative size. */
-  viewOf(at: number, size: number): Uint8Array | null;
-}
 
 /** Where batches are read from. */
 export interface BatchSource {

@@ -1,27 +1,9 @@
 import { plainBytes } from "../wire/index.ts";
 import type { RecordHeader } from "./batch.ts";
-import type { LazyBatch } from "./lazy-batch.ts";
+import type { LazyBatch, LazyRecord } from "./lazy-types.ts";
 import { makePrintable } from "./printable.ts";
 import { sequenceAt } from "./record.ts";
 import { type RecordParts, readHeaders } from "./record-parts.ts";
-
-/**
- * A record whose parts are created when you use them. Its key, value and header values are views, not copies.
- * `console.log` and `JSON.stringify` show the parts, but `{ ...record }` doesn't copy them.
- */
-export interface LazyRecord {
-  /** The batch that it is in. */
-  readonly batch: LazyBatch;
-  /** Its offset in the log. */
-  readonly offset: bigint;
-  /** Timestamp in ms. With LogAppendTime, all records of a batch have the same one. */
-  readonly timestamp: bigint;
-  /** -1 without an idempotent producer. */
-  readonly sequence: number;
-  readonly key: Uint8Array | null;
-  readonly value: Uint8Array | null;
-  readonly headers: RecordHeader[];
-}
 
 /** The record bytes of a batch, with its base offset and timestamp. They are read once per batch. */
 export interface BatchContent {

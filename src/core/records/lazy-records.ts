@@ -2,8 +2,8 @@ import { WireError } from "../error/index.ts";
 import { checkBytes } from "../wire/index.ts";
 import { batchEnd } from "./batch-end.ts";
 import { BATCH, BATCH_HEADER_SIZE } from "./format.ts";
-import { type BatchFacts, type BatchSource, failureOf, type LazyBatch, PlacedLazyBatch } from "./lazy-batch.ts";
-import type { LazyRecord } from "./lazy-record.ts";
+import { type BatchSource, failureOf, PlacedLazyBatch } from "./lazy-batch.ts";
+import type { BatchFacts, LazyBatch, LazyRecord } from "./lazy-types.ts";
 import { MAX_INFLATED_BYTES } from "./options.ts";
 import { RecordIterator } from "./record-iterator.ts";
 

@@ -1,18 +1,25 @@
-import type { PlacedLazyBatch } from "./lazy-batch.ts";
-import { type BatchContent, contentOf, type LazyRecord, PlacedLazyRecord } from "./lazy-record.ts";
+import type { KwireError } from "../error/index.ts";
+import { type BatchContent, contentOf, PlacedLazyRecord } from "./lazy-record.ts";
+import type { LazyBatch, LazyRecord } from "./lazy-types.ts";
 import { readParts } from "./record-parts.ts";
+
+/** A batch that gives the bytes of its records, and the error if they can't be read. */
+interface OpenableBatch extends LazyBatch {
+  content(): { bytes: Uint8Array; start: number; end: number };
+  failure(): KwireError;
+}
 
 /** Iterates over the records of batches. Not a generator, because that would be slower for a million records. */
 export class RecordIterator implements IterableIterator<LazyRecord> {
-  readonly #batches: Iterator<PlacedLazyBatch, undefined>;
-  #batch: PlacedLazyBatch | undefined;
+  readonly #batches: Iterator<OpenableBatch, undefined>;
+  #batch: OpenableBatch | undefined;
   #content: BatchContent | undefined;
   #position = 0;
   #end = 0;
   /** Remaining records in the batch. */
   #left = 0;
 
-  constructor(batches: Iterator<PlacedLazyBatch, undefined>) {
+  constructor(batches: Iterator<OpenableBatch, undefined>) {
     this.#batches = batches;
   }
 

@@ -1,5 +1,5 @@
 import { judgeDefault } from "./default-rules.ts";
-import type { FieldNode } from "./field.ts";
+import type { FieldNode } from "./field-node.ts";
 import { structNameOf } from "./field-type.ts";
 import type { MessageNode } from "./message.ts";
 import type { MessageSchema } from "./message-schema.ts";

@@ -1,4 +1,4 @@
-import type { FieldNode } from "./field.ts";
+import type { FieldNode } from "./field-node.ts";
 import type { FieldSchema } from "./message-schema.ts";
 import type { Properties } from "./properties.ts";
 import type { ReadContext } from "./read-context.ts";

@@ -1,4 +1,5 @@
 import { judgeDefault } from "./default-rules.ts";
+import type { FieldNode } from "./field-node.ts";
 import { checkFieldType, readFieldFlexibleVersions, readFieldName, readFieldType } from "./field-properties.ts";
 import { checkFieldTags, checkTagNumbers } from "./field-tags.ts";
 import { type FieldType, formatFieldType, structNameOf } from "./field-type.ts";
@@ -8,13 +9,6 @@ import { type ListItem, Properties } from "./properties.ts";
 import type { ReadContext } from "./read-context.ts";
 import { ENTITY_TYPES, FIELD_PROPERTIES } from "./schema-words.ts";
 import { VersionRange } from "./version-range.ts";
-
-/** A field that was read, the positions of its properties, and the fields of its struct. */
-export interface FieldNode {
-  field: FieldSchema;
-  properties: Properties;
-  fields: readonly FieldNode[];
-}
 
 const INT32 = 2 ** 31;
 /** Replaces an invalid type, so that the rest of the field can be read. */

@@ -1,10 +1,10 @@
 import type { TextRange } from "./message-schema.ts";
 
 /** A JSON value and its position in the text. */
-export type JsonNode = JsonObject | JsonArray | JsonScalar;
+export type JsonNode = JsonObjectNode | JsonArray | JsonScalar;
 
 /** An object. It can have duplicate names. */
-export interface JsonObject {
+export interface JsonObjectNode {
   kind: "object";
   members: readonly JsonMember[];
   range: TextRange;

@@ -17,10 +17,10 @@ export interface JsonFault {
 }
 
 /** A JSON value and any fault after it, or only a fault. */
-export type JsonReading = { node: JsonNode; rest?: JsonFault; fault?: never } | { node?: never; fault: JsonFault };
+export type ParsedJson = { node: JsonNode; rest?: JsonFault; fault?: never } | { node?: never; fault: JsonFault };
 
 /** Parses JSON with comments (`//` and `/* *\/`), as in Kafka's schema files. Only the first fault is reported. */
-export function readJson(text: string): JsonReading {
+export function readJson(text: string): ParsedJson {
   try {
     return new Reader(text).document();
   } catch (error) {
@@ -50,7 +50,7 @@ class Reader {
     this.#tokens = significantTokens(text);
   }
 
-  document(): JsonReading {
+  document(): ParsedJson {
     if (this.#tokens.length === 0) throw this.#fault("unexpected end of input: expected a JSON object");
     const node = this.#value();
     const rest = this.#tokens[this.#next];

@@ -2,7 +2,9 @@ import { quote, trimJava } from "./java-text.ts";
 import type { JsonNode } from "./json-node.ts";
 
 /** The value of a JSON node that should be text, a number or a boolean, or the reason why it isn't. */
-export type Reading<T> = { value: T | undefined; doubt?: string; fault?: never } | { value?: never; fault: string };
+export type ValueReading<T> =
+  | { value: T | undefined; doubt?: string; fault?: never }
+  | { value?: never; fault: string };
 
 /**
  * Limits texts, because they are repeated: a name in every path below it, a description on every line of a page that
@@ -14,7 +16,7 @@ const MAX_TEXT_LENGTH = 10_000;
  * Reads a text: a string, or a number or boolean as written in the file. JSON null counts as missing.
  * @source Jackson 2.19, `StringDeserializer`
  */
-export function readText(node: JsonNode): Reading<string> {
+export function readText(node: JsonNode): ValueReading<string> {
   if (node.kind === "null") return { value: undefined };
   if (node.kind === "object" || node.kind === "array") return { fault: `expected text, got ${describe(node)}` };
   if (node.value.length > MAX_TEXT_LENGTH)
@@ -27,7 +29,7 @@ export function readText(node: JsonNode): Reading<string> {
  * as missing.
  * @source Jackson 2.19, `NumberDeserializers`
  */
-export function readInteger(node: JsonNode, lowest: number, highest: number): Reading<number> {
+export function readInteger(node: JsonNode, lowest: number, highest: number): ValueReading<number> {
   const expected = `expected an integer from ${lowest} to ${highest}`;
   if (node.kind === "null") return { value: undefined };
   if (node.kind !== "number" && node.kind !== "string") return { fault: `${expected}, got ${describe(node)}` };
@@ -45,7 +47,7 @@ export function readInteger(node: JsonNode, lowest: number, highest: number): Re
  * Null is false.
  * @source Jackson 2.19, `StdDeserializer._parseBooleanPrimitive`
  */
-export function readFlag(node: JsonNode): Reading<boolean> {
+export function readFlag(node: JsonNode): ValueReading<boolean> {
   if (node.kind === "boolean") return { value: node.value === "true" };
   if (node.kind === "null") return { value: false };
   if (node.kind === "number" && /^-?\d+$/.test(node.value)) {
@@ -65,7 +67,7 @@ export function readFlag(node: JsonNode): Reading<boolean> {
  * @param open whether to accept other words with a warning
  * @source Jackson 2.19, `EnumDeserializer`
  */
-export function readWord(node: JsonNode, words: readonly string[], open = false): Reading<string> {
+export function readWord(node: JsonNode, words: readonly string[], open = false): ValueReading<string> {
   if (node.kind === "null") return { value: undefined };
   if (node.kind === "string" || node.kind === "number") {
     const text = trimJava(node.value);

@@ -1,7 +1,7 @@
 import { didYouMean } from "../error/index.ts";
 import { quote, trimJava } from "./java-text.ts";
-import { childPath, type JsonNode, type JsonObject } from "./json-node.ts";
-import { type Reading, readFlag, readInteger, readText, readWord } from "./json-values.ts";
+import { childPath, type JsonNode, type JsonObjectNode } from "./json-node.ts";
+import { readFlag, readInteger, readText, readWord, type ValueReading } from "./json-values.ts";
 import type { SchemaPlace } from "./problem-list.ts";
 import type { ReadContext } from "./read-context.ts";
 import { VersionRange } from "./version-range.ts";
@@ -23,7 +23,7 @@ export class Properties implements SchemaPlace {
   readonly #broken = new Set<string>();
 
   /** @param what name of the object in problems: `a field` */
-  constructor(context: ReadContext, object: JsonObject, path: string, what: string, known: readonly string[]) {
+  constructor(context: ReadContext, object: JsonObjectNode, path: string, what: string, known: readonly string[]) {
     this.#context = context;
     this.range = object.range;
     this.path = path;
@@ -107,7 +107,7 @@ export class Properties implements SchemaPlace {
     });
   }
 
-  #read<T>(name: string, read: (node: JsonNode) => Reading<T>): T | undefined {
+  #read<T>(name: string, read: (node: JsonNode) => ValueReading<T>): T | undefined {
     let value: T | undefined;
     for (const node of this.#nodes.get(name) ?? []) {
       const reading = read(node);
@@ -121,9 +121,9 @@ export class Properties implements SchemaPlace {
   }
 }
 
-function readVersions(node: JsonNode): Reading<VersionRange> {
+function readVersions(node: JsonNode): ValueReading<VersionRange> {
   const reading = readText(node);
-  if (reading.value === undefined) return reading as Reading<VersionRange>;
+  if (reading.value === undefined) return reading as ValueReading<VersionRange>;
   if (trimJava(reading.value) === "") return { value: undefined };
   const value = VersionRange.parse(reading.value);
   if (value) return { value };

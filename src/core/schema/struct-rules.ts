@@ -1,4 +1,4 @@
-import type { FieldNode } from "./field.ts";
+import type { FieldNode } from "./field-node.ts";
 import { isStructName, structNameOf } from "./field-type.ts";
 import { quote } from "./java-text.ts";
 import type { MessageNode } from "./message.ts";

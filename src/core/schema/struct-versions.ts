@@ -1,4 +1,4 @@
-import type { FieldNode } from "./field.ts";
+import type { FieldNode } from "./field-node.ts";
 import { structNameOf } from "./field-type.ts";
 import type { MessageNode } from "./message.ts";
 import type { ReadContext } from "./read-context.ts";

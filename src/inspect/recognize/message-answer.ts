@@ -63,7 +63,7 @@ function messageVerdict(
   const decoded = { ...decodeReading(catalog, reading, sized ? applyFix(bytes, sized) : bytes, budget), bytes };
   if (sized) decoded.root.children[0]!.children[0]!.value = new Reader(bytes).int32();
   const title = [
-    listed(near),
+    eitherOf(near),
     (type !== "message" || near.length > MAX_NAMES) && type,
     near.length === 1 && versionsText(versions),
   ]
@@ -113,7 +113,7 @@ function factsOf(catalog: Catalog, root: Node, before: number): string[] {
 }
 
 /** `Heartbeat, AddOffsetsToTxn or EndTxn`. */
-function listed(names: readonly string[]): string {
+function eitherOf(names: readonly string[]): string {
   if (names.length === 1) return names[0]!;
   const isLong = names.length > MAX_NAMES;
   const last = isLong ? "a similar" : names.at(-1);

@@ -1,6 +1,6 @@
 import { classOf, classOf64, openBits } from "./classes.ts";
 import type { Pattern } from "./make-patterns.ts";
-import type { Model } from "./model.ts";
+import type { PriceModel } from "./model.ts";
 import type { PricedBytes } from "./priced-bytes.ts";
 import type { Step } from "./steps.ts";
 
@@ -32,13 +32,13 @@ const START_STEPS = 10;
 
 /** Measures how many bits it takes to explain bytes as a pattern. It creates no values and no trace. */
 export class Meter {
-  readonly #model: Model;
+  readonly #model: PriceModel;
   readonly #bytes: PricedBytes;
   readonly #budget: { steps: number };
   /** The lowest price that any pattern is expected to reach, as a share of that of unexplained bytes. */
   leastShare: number = 0.1;
 
-  constructor(model: Model, bytes: PricedBytes, budget: { steps: number }) {
+  constructor(model: PriceModel, bytes: PricedBytes, budget: { steps: number }) {
     this.#model = model;
     this.#bytes = bytes;
     this.#budget = budget;

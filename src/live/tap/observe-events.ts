@@ -4,7 +4,7 @@ import { plainBytes } from "../../core/wire/index.ts";
 import {
   type ClientConnection,
   Dissector,
-  type KafkaConnection,
+  KafkaConnection,
   type TopicNames,
   type TrafficEvent,
 } from "../../traffic/dissect/index.ts";
@@ -43,8 +43,8 @@ export function observeEvents(listeners: readonly TapListener[], names: TopicNam
   return {
     refuse: dissector.refuse.bind(dissector),
     open(client, broker, opened) {
-      const kafka = dissector.open(client, broker, opened);
-      const { connection } = kafka;
+      const connection = dissector.open(client, broker, opened);
+      const kafka = new KafkaConnection(dissector, connection);
       open.add(kafka);
       return {
         frame(piece, time, rule) {

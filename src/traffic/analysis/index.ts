@@ -2,6 +2,7 @@
 
 export { BoundedMap } from "./bounded-map.ts";
 export { type Blindspot, Coverage } from "./coverage.ts";
+export { CoveredFiles } from "./covered-files.ts";
 export { FILTERS, matcherOf, parseFilter, requestMatcherOf } from "./filter.ts";
 export type { CommandFilter, Filter, RequestRow } from "./filter-kinds.ts";
 export { formatMicroseconds, formatMs, formatSecond, formatTime } from "./format-time.ts";

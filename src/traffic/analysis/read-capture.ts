@@ -4,14 +4,14 @@ import type { ApiName } from "../../core/messages/index.ts";
 import {
   type Bodies,
   bodiesOf,
-  CaptureFiles,
   type Dissector,
   type Exchange,
   type ExchangeFacts,
   rowOf,
   type TopicPartition,
 } from "../dissect/index.ts";
-import { type Blindspot, Coverage } from "./coverage.ts";
+import type { Blindspot } from "./coverage.ts";
+import { CoveredFiles } from "./covered-files.ts";
 import { matcherOf } from "./filter.ts";
 import type { Filter } from "./filter-kinds.ts";
 import { warningsOf } from "./row-text.ts";
@@ -60,21 +60,19 @@ export function readCapture(sources: Source | readonly Source[], options: Captur
     async *[Symbol.asyncIterator](): AsyncGenerator<CapturedExchange> {
       const ready: Exchange[] = [];
       const errors: KwireError[] = [];
-      const coverage = new Coverage();
-      const traffic = new CaptureFiles(await Promise.all([sources].flat().map(openSource)), {
+      const traffic = new CoveredFiles(await Promise.all([sources].flat().map(openSource)), {
         catalog,
         keylog: options.keylog,
         bytes: "owned",
         findsNames: true,
         onError: (error, { name }) => errors.push(inFile(error, name)),
         onEvent(event) {
-          coverage.add(event);
           if (event.kind === "exchange" && isWanted(event.exchange)) ready.push(event.exchange);
         },
       });
       for await (const _ of traffic.read())
         for (const exchange of ready.splice(0)) yield publish(exchange, traffic.dissection.dissector);
-      capture.notRead = coverage.blindspots(traffic.dissection);
+      capture.notRead = traffic.blindspots();
       if (errors.length > 0) throw errors[0];
     },
   };

@@ -1,7 +1,7 @@
 import { type InflateStream, inflateStream } from "../../core/compression/index.ts";
 import { KwireError } from "../../core/error/index.ts";
 import type { ConnectionInfo, ConnectionReader } from "./connection.ts";
-import { Connections } from "./connections.ts";
+import { TcpConnections } from "./connections.ts";
 import { EXPORTED_PDU, ExportedPdus } from "./exported-pdu.ts";
 import { formatOf, HEAD_SIZE } from "./file-format.ts";
 import { IpLayer } from "./ip-layer.ts";
@@ -34,7 +34,7 @@ export class CaptureReader {
   notes: PcapngNotes | undefined;
   /** Why the rest of the file can't be read. */
   #error: KwireError | undefined;
-  readonly #connections: Connections;
+  readonly #connections: TcpConnections;
   readonly #ip = new IpLayer();
   readonly #pdus = new ExportedPdus();
   #head: Uint8Array = new Uint8Array(0);
@@ -45,7 +45,7 @@ export class CaptureReader {
 
   /** @param open is called for each TCP connection, and returns what reads it */
   constructor(open: (info: ConnectionInfo) => ConnectionReader) {
-    this.#connections = new Connections(open);
+    this.#connections = new TcpConnections(open);
   }
 
   /** Reads the next bytes of the file. Their memory can be used again afterwards. */

@@ -63,7 +63,7 @@ const LATE_PACKETS = 32;
  * Puts the segments of a connection in order for its reader. A segment also waits for the bytes that it confirms. So a
  * response comes after its request, even if the request has to wait for a lost packet.
  */
-export class Connection {
+export class TcpConnection {
   readonly sides: readonly [TcpSide, TcpSide];
   readonly #backlog: Backlog;
   #reader: ConnectionReader;

@@ -1,4 +1,10 @@
-import { Connection, type ConnectionInfo, type ConnectionReader, type Endpoint, type SideIndex } from "./connection.ts";
+import {
+  type ConnectionInfo,
+  type ConnectionReader,
+  type Endpoint,
+  type SideIndex,
+  TcpConnection,
+} from "./connection.ts";
 import { endpointOf, formatAddress } from "./endpoint.ts";
 import type { Segment } from "./ip-layer.ts";
 import { RecentSegments } from "./recent-segments.ts";
@@ -25,7 +31,7 @@ const MAX_JUMP = 1 << 30;
 /** An open connection, and which end has the lower port, or the lower address if the ports are the same. */
 interface Entry {
   key: string;
-  connection: Connection;
+  connection: TcpConnection;
   lowSide: SideIndex;
   endpoints: ConnectionInfo["endpoints"];
   /** Whether an earlier entry has the same connection, on the other side of NAT. */
@@ -43,7 +49,7 @@ interface Recent {
 }
 
 /** Assigns TCP segments to connections. */
-export class Connections {
+export class TcpConnections {
   /** How often a connection appeared again with other addresses. */
   copies = 0;
   readonly #segments = new RecentSegments<Recent>();
@@ -222,7 +228,7 @@ export class Connections {
       hasStart: isOpener && (flags & SYN) !== 0,
       time: this.#time,
     };
-    const connection = new Connection(this.#open(info), this.#backlog);
+    const connection = new TcpConnection(this.#open(info), this.#backlog);
     const entry: Entry = {
       key,
       connection,
@@ -248,7 +254,7 @@ function isMatch(recent: Recent | undefined, ports: number, source: number, targ
 }
 
 /** Whether a segment belongs to another connection with the same addresses and ports. */
-function isOther({ isEnded }: Connection, sender: TcpSide, flags: number, sequence: number, size: number): boolean {
+function isOther({ isEnded }: TcpConnection, sender: TcpSide, flags: number, sequence: number, size: number): boolean {
   const { next, initial } = sender;
   if (flags & SYN) return next !== undefined && initial !== sequence;
   if (next === undefined || size === 0) return false;

@@ -1,7 +1,7 @@
 import { defaultCatalog } from "../../core/catalog/index.ts";
 import type { KwireError } from "../../core/error/index.ts";
-import { type CaptureOptions, Coverage, inFile, openSource, type Source } from "../analysis/index.ts";
-import { type CaptureFile, CaptureFiles, TopicNames } from "../dissect/index.ts";
+import { type CaptureOptions, CoveredFiles, inFile, openSource, type Source } from "../analysis/index.ts";
+import { type CaptureFile, TopicNames } from "../dissect/index.ts";
 import { TrafficModel } from "./model/model.ts";
 import { type Diagnosis, type DiagnosisReport, reportOf, toDiagnosis } from "./report.ts";
 
@@ -22,25 +22,22 @@ export async function diagnoseFiles(
   files: readonly CaptureFile[],
   { catalog = defaultCatalog(), ...options }: Omit<CaptureOptions, "filter">,
 ): Promise<DiagnosisReport & { isDamaged: boolean }> {
-  const [names, coverage] = [new TopicNames(), new Coverage()];
+  const names = new TopicNames();
   const model = new TrafficModel(catalog, names);
   const errors: KwireError[] = [];
-  const traffic = new CaptureFiles(files, {
+  const traffic = new CoveredFiles(files, {
     ...options,
     catalog,
     names,
     findsNames: true,
     onError: (error, { name }) => errors.push(inFile(error, name)),
-    onEvent(event) {
-      coverage.add(event);
-      model.add(event);
-    },
+    onEvent: (event) => model.add(event),
   });
   for await (const _ of traffic.read());
-  if (errors.length > 0 && traffic.dissection.capture.counts.packets === 0) throw errors[0];
+  if (errors.length > 0 && !traffic.hasPackets) throw errors[0];
   const notRead = [
     ...errors.map(({ message }) => ({ kind: "file", text: `${message}.`, details: [], isFault: true })),
-    ...coverage.blindspots(traffic.dissection),
+    ...traffic.blindspots(),
   ];
   return { ...reportOf(model, notRead), isDamaged: model.exchanges === 0 || notRead.some(({ isFault }) => isFault) };
 }

@@ -11,5 +11,5 @@ export type { Finding, ShownFinding } from "./finding.ts";
 export { TrafficModel } from "./model/model.ts";
 export type { Picture, PictureLine } from "./picture.ts";
 export { type Dot, type Plot, plotOf, withTags } from "./plot.ts";
-export { escapeMarkup, plotHtml } from "./plot-html.ts";
+export { plotHtml } from "./plot-html.ts";
 export { type Diagnosis, type DiagnosisReport, reportOf, toDiagnosis } from "./report.ts";

@@ -1,3 +1,4 @@
+import { escapeMarkup } from "../../core/error/index.ts";
 import { type Dot, type Plot, roundNumbers, withTags } from "./plot.ts";
 
 // In pixels.
@@ -10,11 +11,6 @@ const WIDTH = 96;
 /** Two digits take this share of the width on a phone. */
 const TAG_SHARE = 1 / 26;
 const TEXT = 'fill="currentColor" stroke="none" font-size="12"';
-
-/** Makes text safe as the content or a quoted attribute of an element. */
-export function escapeMarkup(text: string): string {
-  return text.replace(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`);
-}
 
 /** Draws a plot as a `<figure>` that needs no script and no stylesheet. */
 export function plotHtml({ title, seconds, range: [low, high], ticks, hasSteps, hasLanes, lines }: Plot): string {

@@ -10,7 +10,7 @@ import type { ConnectionEnd, ConnectionInfo, ConnectionReader, SideIndex } from 
 import type { ByteCounts } from "./byte-counts.ts";
 import type { Dissector } from "./dissector.ts";
 import { isPlausible } from "./is-plausible.ts";
-import type { CutOff, KafkaConnection } from "./kafka-connection.ts";
+import { type CutOff, KafkaConnection } from "./kafka-connection.ts";
 
 /** What the connections of a capture share. */
 export interface Sharing {
@@ -44,7 +44,8 @@ export class CapturedConnection implements ConnectionReader {
     this.#clientSide = clientSide;
     this.#conversation = conversation;
     this.#isCatchingUp = !hasStart;
-    this.#kafka = sharing.dissector.open(endpoints[clientSide], endpoints[1 - clientSide]!, time, hasStart);
+    const connection = sharing.dissector.open(endpoints[clientSide], endpoints[1 - clientSide]!, time, hasStart);
+    this.#kafka = new KafkaConnection(sharing.dissector, connection);
     this.#kafka.onGiveUp = (request) => conversation.pending.remove(request);
   }
 

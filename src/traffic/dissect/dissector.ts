@@ -3,7 +3,6 @@ import { MemoryPool } from "../../core/conversation/index.ts";
 import type { Endpoint } from "../capture/index.ts";
 import type { ClientConnection, TrafficEvent } from "./exchange.ts";
 import { FactFinder } from "./fact-finder.ts";
-import { KafkaConnection } from "./kafka-connection.ts";
 import { MessageDecoder } from "./message-decoder.ts";
 import { TopicNames } from "./topic-names.ts";
 
@@ -46,11 +45,11 @@ export class Dissector {
     this.facts = new FactFinder(options.catalog, this.names);
   }
 
-  /** Reports a new connection. Give its pieces to the result, and close that at the end. */
-  open(client: Endpoint, broker: Endpoint, time: number, hasStart = true): KafkaConnection {
+  /** Reports a new connection. Make a `KafkaConnection` of it for its pieces. */
+  open(client: Endpoint, broker: Endpoint, time: number, hasStart = true): ClientConnection {
     const connection = this.#connectionOf(client, broker, hasStart);
     this.options.onEvent({ kind: "opened", connection, time });
-    return new KafkaConnection(this, connection);
+    return connection;
   }
 
   /** Reports that a client couldn't connect. */

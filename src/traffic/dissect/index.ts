@@ -2,7 +2,13 @@
 
 export { type Bodies, bodiesOf } from "./bodies.ts";
 export type { ByteCounts, Loss, TlsFailures } from "./byte-counts.ts";
-export { type CaptureFile, CaptureFiles, type Chunks, type SeekableFile } from "./capture-files.ts";
+export {
+  type CaptureFile,
+  CaptureFiles,
+  type CaptureFilesOptions,
+  type Chunks,
+  type SeekableFile,
+} from "./capture-files.ts";
 export { type Dissection, dissectCapture, INJECTED } from "./dissect-capture.ts";
 export { type DissectOptions, Dissector } from "./dissector.ts";
 export { visitEntries } from "./entries.ts";
@@ -21,7 +27,7 @@ export {
 } from "./exchange.ts";
 export type { TopicPartition } from "./fact-finder.ts";
 export { type JsonSink, JsonWriter } from "./json-writer.ts";
-export type { KafkaConnection } from "./kafka-connection.ts";
+export { KafkaConnection } from "./kafka-connection.ts";
 export { type Literal, toLiteral } from "./literal.ts";
 export { type CapturedMessage, type DissectedMessage, hasSecret, isWhole, subjectOf } from "./message.ts";
 export { MessageDecoder } from "./message-decoder.ts";

@@ -6,7 +6,7 @@ import { isFiltering, type LogFilter, logMatcher } from "./log-filter.ts";
 import { lookUp } from "./log-index.ts";
 import { readSegment } from "./read-segment.ts";
 import { RecordDecoder } from "./record-decoder.ts";
-import { hasZeros, isDamaged, type Piece } from "./segment-batch.ts";
+import { hasZeros, isDamaged, type SegmentPiece } from "./segment-batch.ts";
 import { SegmentCheck } from "./segment-check.ts";
 import { Outcomes, Transactions } from "./transactions.ts";
 
@@ -120,7 +120,7 @@ class PartitionReader {
   }
 
   /** Returns the first offset of a batch's transaction. */
-  #follow(piece: Piece, file: LogFile): bigint | undefined {
+  #follow(piece: SegmentPiece, file: LogFile): bigint | undefined {
     if (isDamaged(piece)) this.#forget();
     if (piece.kind !== "batch" || isDamaged(piece)) return undefined;
     const firstOffset = this.#transactions.add(piece.batch);
@@ -146,7 +146,7 @@ class PartitionReader {
 }
 
 /** Whether the search for an offset can stop. No CRC covers offsets, so two batches in a row must have reached it. */
-function isAfter(piece: Piece, lastBefore: bigint | undefined, offset: bigint): boolean {
+function isAfter(piece: SegmentPiece, lastBefore: bigint | undefined, offset: bigint): boolean {
   return (
     piece.kind === "batch" && piece.batch.baseOffset > offset && (lastBefore ?? -1n) >= offset && !isDamaged(piece)
   );

@@ -2,7 +2,7 @@ import { KwireError } from "../../core/error/index.ts";
 import { BATCH, BATCH_HEADER_SIZE, batchEnd } from "../../core/records/index.ts";
 import { joinBytes, slicedCrc32c } from "../../core/wire/index.ts";
 import type { SeekableFile } from "../dissect/index.ts";
-import { hasZeros, type Piece } from "./segment-batch.ts";
+import { hasZeros, type SegmentPiece } from "./segment-batch.ts";
 import { SegmentReader, type SegmentStart } from "./segment-reader.ts";
 
 /** Each search can make us read the rest of the file again. */
@@ -16,7 +16,7 @@ const MAX_UNCHECKED = 1 << 27;
  * Reads the pieces of a segment, a chunk at a time. After damage, it goes on with the next batch of magic 2.
  * @throws KwireError `file`
  */
-export async function* readSegment(file: SeekableFile, first: SegmentStart): AsyncGenerator<Piece[]> {
+export async function* readSegment(file: SeekableFile, first: SegmentStart): AsyncGenerator<SegmentPiece[]> {
   let { start = 0, nextOffset } = first;
   for (let searches = 0; ; searches++) {
     const reader = new SegmentReader({ ...first, start, nextOffset });

@@ -28,18 +28,18 @@ export const PROBLEM_NAMES: Readonly<Record<BatchProblem, string>> = {
 export type TransactionOutcome = "committed" | "aborted" | "open" | "unknown";
 
 /** A part of a segment. The bytes of a batch are valid until the next chunk is read. */
-export type Piece =
+export type SegmentPiece =
   | { kind: "batch"; batch: SegmentBatch; bytes: Uint8Array }
   | { kind: "damage"; error: KwireError; size: number; isAtEnd: boolean }
   | { kind: "zeros"; size: number };
 
 /** Whether a piece can't be trusted. A gap is normal. */
-export function isDamaged(piece: Piece): boolean {
+export function isDamaged(piece: SegmentPiece): boolean {
   return piece.kind === "batch" ? (piece.batch.problems.at(-1) ?? "gap") !== "gap" : piece.kind === "damage";
 }
 
 /** Whether a segment ends with zeros. Unless it is the newest, they have replaced batches. */
-export function hasZeros(piece: Piece): boolean {
+export function hasZeros(piece: SegmentPiece): boolean {
   return piece.kind === "zeros" && piece.size > 0;
 }
 

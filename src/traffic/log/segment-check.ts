@@ -5,7 +5,7 @@ import { readBatches } from "../../core/records/index.ts";
 import { IndexCheck } from "./index-check.ts";
 import type { LogEvent, LogNote } from "./log-event.ts";
 import { asDamage, damageAt, type LogFile, readWhole } from "./log-file.ts";
-import { isDamaged, markerOf, type Piece, type SegmentBatch, wrongMessageIn } from "./segment-batch.ts";
+import { isDamaged, markerOf, type SegmentBatch, type SegmentPiece, wrongMessageIn } from "./segment-batch.ts";
 import { SegmentTotals } from "./segment-totals.ts";
 
 /** Kafka 4 rejects timestamps that are further ahead, unless you configure it otherwise. */
@@ -51,7 +51,7 @@ export class SegmentCheck {
   }
 
   /** @param firstOffset the first batch of a batch's transaction */
-  add(piece: Piece, firstOffset: bigint | undefined): void {
+  add(piece: SegmentPiece, firstOffset: bigint | undefined): void {
     const file = this.#file;
     this.totals.add(piece);
     if (isDamaged(piece)) {

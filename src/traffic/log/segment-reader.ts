@@ -1,7 +1,7 @@
 import { KwireError } from "../../core/error/index.ts";
 import { BATCH, BATCH_HEADER_SIZE, batchEnd, LOG_OVERHEAD, SMALLEST_MESSAGE } from "../../core/records/index.ts";
 import { RecordCutter, type RecordFormat } from "../capture/index.ts";
-import { type Piece, readBatchHeader, readMessageHeader, type SegmentBatch } from "./segment-batch.ts";
+import { readBatchHeader, readMessageHeader, type SegmentBatch, type SegmentPiece } from "./segment-batch.ts";
 
 /** Where reading begins, and which offsets to expect there. */
 export interface SegmentStart {
@@ -26,7 +26,7 @@ const MAX_BATCH_BYTES = 1 << 30;
 export class SegmentReader implements RecordFormat {
   readonly headSize: number = BATCH.magic.at + 1;
   last: SegmentBatch | undefined;
-  readonly #pieces: Piece[] = [];
+  readonly #pieces: SegmentPiece[] = [];
   #chunk: Uint8Array | undefined;
   readonly #cutter = new RecordCutter(this);
   /** The size of the batch that is being read. */
@@ -52,7 +52,7 @@ export class SegmentReader implements RecordFormat {
   }
 
   /** Reads the next bytes of the file. @throws KwireError `malformed` if they aren't batches */
-  push(chunk: Uint8Array): Piece[] {
+  push(chunk: Uint8Array): SegmentPiece[] {
     this.#chunk = chunk;
     let size = chunk.length;
     while (size > 0 && chunk[size - 1] === 0) size--;
@@ -68,12 +68,12 @@ export class SegmentReader implements RecordFormat {
   }
 
   /** Returns the batches that no call has returned yet. */
-  take(): Piece[] {
+  take(): SegmentPiece[] {
     return this.#pieces.splice(0);
   }
 
   /** @throws KwireError `truncated` if the last batch isn't complete */
-  end(): Piece[] {
+  end(): SegmentPiece[] {
     const left = this.#end - this.position;
     // Batches begin with zeros too, so a few of them are an incomplete batch.
     if (left === 0 || (left >= this.headSize && this.#dataEnd <= this.position)) return [{ kind: "zeros", size: left }];

@@ -1,4 +1,4 @@
-import type { BatchProblem, Piece, SegmentBatch } from "./segment-batch.ts";
+import type { BatchProblem, SegmentBatch, SegmentPiece } from "./segment-batch.ts";
 
 /** Counts the batches, records and problems of a segment. */
 export class SegmentTotals {
@@ -18,7 +18,7 @@ export class SegmentTotals {
     return this.problems.size > Number(this.problems.has("gap"));
   }
 
-  add(piece: Piece): void {
+  add(piece: SegmentPiece): void {
     if (piece.kind === "zeros") this.zeros = piece.size;
     if (piece.kind === "damage") this.unreadBytes += piece.size;
     if (piece.kind !== "batch") return;

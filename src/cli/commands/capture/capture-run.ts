@@ -1,11 +1,10 @@
 import type { Catalog } from "../../../core/catalog/index.ts";
 import { loadCodecs } from "../../../core/compression/index.ts";
 import { counted } from "../../../core/error/index.ts";
-import { type CommandFilter, Coverage, inFile, matcherOf } from "../../../traffic/analysis/index.ts";
-import { CaptureFiles } from "../../../traffic/dissect/index.ts";
+import { type CommandFilter, CoveredFiles, inFile, matcherOf } from "../../../traffic/analysis/index.ts";
 import { BAD_INPUT, report } from "../../io/report.ts";
 import type { Terminal } from "../../io/terminal.ts";
-import { type CatalogOptions, openCatalog } from "../arguments.ts";
+import { type CatalogFlags, openCatalog } from "../arguments.ts";
 import { captureFile } from "./capture-input.ts";
 import type { CaptureOutput, OnDamage } from "./capture-output.ts";
 import { SummaryOutput } from "./capture-summary.ts";
@@ -13,7 +12,7 @@ import { TableOutput } from "./capture-table.ts";
 import { readKeyLog } from "./key-log-option.ts";
 
 /** The options of `kwire capture`. */
-export interface CaptureCommandOptions extends CommandFilter, CatalogOptions {
+export interface CaptureCommandOptions extends CommandFilter, CatalogFlags {
   summary?: boolean;
   tree?: number;
   ndjson?: boolean;
@@ -38,13 +37,12 @@ export async function runCapture(
   // The number of an exchange doesn't depend on the filters.
   const isWanted = matcherOf(options.tree === undefined ? options : {}, catalog);
   const keylog = readKeyLog(options.keylog);
-  const coverage = new Coverage();
   const output = await openOutput(terminal, catalog, paths[0]!, options, (row, reason) =>
-    coverage.addDamage(row, reason),
+    traffic.coverage.addDamage(row, reason),
   );
   const files = paths.map((path) => captureFile(terminal, path));
   let hasMatch = false;
-  const traffic: CaptureFiles = new CaptureFiles(files, {
+  const traffic: CoveredFiles = new CoveredFiles(files, {
     catalog,
     bytes: output.needsBytes ? "borrowed" : undefined,
     keylog,
@@ -52,11 +50,10 @@ export async function runCapture(
     onError(error, { name }) {
       output.flush?.();
       // The table is named after the first file, so stop if that file can't be read.
-      if (options.parquet !== undefined && traffic.dissection.capture.counts.packets === 0) throw inFile(error, name);
+      if (options.parquet !== undefined && !traffic.hasPackets) throw inFile(error, name);
       report(terminal, inFile(error, name));
     },
     onEvent(event) {
-      coverage.add(event);
       if (event.kind !== "exchange") return;
       output.observe?.(event.exchange);
       if (!isWanted(event.exchange)) return;
@@ -70,8 +67,9 @@ export async function runCapture(
     if (isLive) output.flush?.();
   }
   // An empty result would look like an answer.
-  if (traffic.dissection.capture.counts.packets === 0 && terminal.exitCode !== 0) return;
-  const notRead = coverage.blindspots(traffic.dissection);
+  if (!traffic.hasPackets && terminal.exitCode !== 0) return;
+  const { coverage } = traffic;
+  const notRead = traffic.blindspots();
   if (notRead.some(({ isFault }) => isFault)) terminal.exitCode = BAD_INPUT;
   await output.end(notRead);
   if (coverage.exchanges > 0 && !hasMatch) terminal.note("No exchange matches the filters.");

@@ -12,7 +12,7 @@ import { targetOfFlags } from "../send/flag-target.ts";
 import { printChecks } from "./check-list.ts";
 import { ForcedStop, interruptible } from "./interruptible.ts";
 import { junitOf } from "./junit.ts";
-import { type Ending, jsonOf, type Outcome, outcomeOf, type Settings } from "./outcome.ts";
+import { type Ending, jsonOf, outcomeOf, type RunOutcome, type Settings } from "./outcome.ts";
 import { matches, noMatchError, patternsOf, readPatterns, unknownPatterns } from "./patterns.ts";
 import { progressOf } from "./progress.ts";
 import { reportText } from "./report-text.ts";
@@ -99,7 +99,7 @@ async function runToAnyEnd(
   argument: string | undefined,
   flags: ConformanceFlags,
   connectionFlags: readonly string[],
-): Promise<Outcome> {
+): Promise<RunOutcome> {
   const to = flags.to ?? argument;
   const settings: Settings = {
     address: to,
@@ -109,7 +109,8 @@ async function runToAnyEnd(
     strict: flags.strict === true,
   };
   const checks: CheckResult[] = [];
-  const endedBy = (error: Error): Outcome => outcomeOf({ checks, prefix: undefined, leftovers: [], error }, settings);
+  const endedBy = (error: Error): RunOutcome =>
+    outcomeOf({ checks, prefix: undefined, leftovers: [], error }, settings);
   // If the process is killed, the file mustn't keep the results of an earlier run.
   const junitError = isReplaceable(flags.junit) && writeJunit(flags.junit, endedBy(new Error("the run didn't finish")));
   if (junitError) return endedBy(junitError);
@@ -157,7 +158,7 @@ async function runChecks(
   return report.error || unused === undefined ? report : { ...report, error: noMatchError("--only", unused) };
 }
 
-function printNotes(terminal: Terminal, { fixed, leftovers, prefix }: Outcome, flags: ConformanceFlags): void {
+function printNotes(terminal: Terminal, { fixed, leftovers, prefix }: RunOutcome, flags: ConformanceFlags): void {
   for (const pattern of fixed) terminal.warn(`${pattern} passes: remove it from ${flags.knownFailures}`);
   if (leftovers.length > 0)
     terminal.warn(`could not remove ${leftovers.length} of the topics and groups that start with ${prefix}`);
@@ -173,7 +174,7 @@ function isReplaceable(path: string | undefined): path is string {
 }
 
 /** Returns the error if the file can't be written. */
-function writeJunit(path: string, outcome: Outcome): KwireError | undefined {
+function writeJunit(path: string, outcome: RunOutcome): KwireError | undefined {
   try {
     writeFileSync(path, junitOf(outcome));
     return undefined;

@@ -2,7 +2,7 @@ import { toHex } from "../../../core/wire/index.ts";
 import type { CheckFailure } from "../../../live/conformance/index.ts";
 import { oneLine, style } from "../../io/style.ts";
 import { widest } from "../../io/table.ts";
-import type { Check } from "./outcome.ts";
+import type { ShownCheck } from "./outcome.ts";
 
 const ROWS_AROUND = 4;
 const BYTES_AROUND = 8;
@@ -13,7 +13,7 @@ export function ruleLine({ sent, rule }: CheckFailure): string {
 }
 
 /** Says in one line where a check failed, and why. */
-export function failureLine({ api, version, reason, failure }: Check): string {
+export function failureLine({ api, version, reason, failure }: ShownCheck): string {
   const { byteOffset, field } = failure!;
   const place = [api && `${api} v${version}`, byteOffset !== undefined && `byte 0x${byteOffset.toString(16)}`, field];
   return oneLine([place.filter(Boolean).join(", "), reason].filter(Boolean).join(": "));

@@ -1,9 +1,10 @@
+import { escapeMarkup } from "../../../core/error/index.ts";
 import { toPrintable } from "../../io/style.ts";
 import { failureDetails, failureLine, ruleLine } from "./failure-text.ts";
-import type { Check, Outcome } from "./outcome.ts";
+import type { RunOutcome, ShownCheck } from "./outcome.ts";
 
 /** Returns the results as JUnit XML. Absent checks and known failures count as skipped. With `--strict`, skipped checks fail. */
-export function junitOf({ address = "", checks, error, crashCommand }: Outcome): string {
+export function junitOf({ address = "", checks, error, crashCommand }: RunOutcome): string {
   const failures = checks.filter(({ isProblem }) => isProblem).length;
   const skipped = checks.filter(({ result }) => result !== "pass").length - failures;
   const cases = checks.map((check) => testCase(check.id, contentOf(check)));
@@ -22,7 +23,7 @@ function testCase(id: string, content: string): string {
   return `<testcase classname="${id.split("/")[0]}" name="${id}">${content}</testcase>`;
 }
 
-function contentOf(check: Check): string {
+function contentOf(check: ShownCheck): string {
   const { result, reason, failure, isProblem, command } = check;
   if (result === "pass") return "";
   if (!isProblem) return `<skipped message="${escaped(`${failure ? "known failure" : result}: ${reason}`)}"/>`;
@@ -34,7 +35,5 @@ function contentOf(check: Check): string {
 
 /** XML can't have control characters, U+FFFE or U+FFFF in any form. */
 function escaped(text: string): string {
-  return toPrintable(text, false)
-    .replace(/[\ufffe\uffff]/g, "\ufffd")
-    .replace(/[<>&"]/g, (character) => `&#${character.charCodeAt(0)};`);
+  return escapeMarkup(toPrintable(text, false).replace(/[\ufffe\uffff]/g, "\ufffd"));
 }

@@ -12,7 +12,7 @@ import { checkCommand, sendCommand } from "./repeat-command.ts";
 const SHOWN_BYTES = 4096;
 
 /** A result with what the command adds. */
-export interface Check extends CheckResult {
+export interface ShownCheck extends CheckResult {
   /** Whether it is in the file of known failures. */
   isKnown: boolean;
   /** Whether it makes the command exit with 3. */
@@ -40,9 +40,9 @@ export interface Settings {
 }
 
 /** A report, as all outputs need it. */
-export interface Outcome extends Ending {
+export interface RunOutcome extends Ending {
   address: string | undefined;
-  checks: Check[];
+  checks: ShownCheck[];
   /** Known failures whose checks all pass. */
   fixed: string[];
   /** Repeats the request that crashed the broker, if it wasn't a check's. */
@@ -50,7 +50,7 @@ export interface Outcome extends Ending {
 }
 
 /** Marks the known failures, and adds the commands. */
-export function outcomeOf(ending: Ending, settings: Settings): Outcome {
+export function outcomeOf(ending: Ending, settings: Settings): RunOutcome {
   const { address, known, connectionFlags } = settings;
   const checks = ending.checks.map((check) => checkOf(check, settings));
   const fixed = known.filter((pattern) => {
@@ -61,7 +61,7 @@ export function outcomeOf(ending: Ending, settings: Settings): Outcome {
   return { ...ending, address, checks, fixed, crashCommand };
 }
 
-function checkOf(check: CheckResult, { address, known, connectionFlags, write, strict }: Settings): Check {
+function checkOf(check: CheckResult, { address, known, connectionFlags, write, strict }: Settings): ShownCheck {
   const { id, result, failure, isIntended } = check;
   const isKnown = known.some((pattern) => matches(pattern, id));
   const isMissed = strict && result === "skipped" && !isIntended;
@@ -83,7 +83,7 @@ export function countsOf(checks: readonly CheckResult[]): Record<CheckResult["re
 }
 
 /** Returns the output of `--json`. */
-export function jsonOf({ address, checks, prefix, leftovers, error, crashCommand }: Outcome): object {
+export function jsonOf({ address, checks, prefix, leftovers, error, crashCommand }: RunOutcome): object {
   const detailsOf = ({ sent, rule, field, byteOffset, kafka, rows, response }: CheckFailure): object => ({
     sent,
     rule: rule.text,

@@ -4,14 +4,14 @@ import { table } from "../../io/table.ts";
 import { prose, wrap } from "../../io/wrap.ts";
 import { SERVED_SITE } from "../diagnose/diagnose-text.ts";
 import { failureDetails, failureLine, ruleLine } from "./failure-text.ts";
-import { type Check, countsOf, type Outcome } from "./outcome.ts";
+import { countsOf, type RunOutcome, type ShownCheck } from "./outcome.ts";
 
 const PIPE_WIDTH = 120;
 /** A longer `kwire send` command is only in the JSON and in the JUnit file. */
 const LONGEST_COMMAND = 160;
 
 /** Returns the report for people: the verdict, each new failure, and the counts. */
-export function reportText({ address, checks, error }: Outcome, columns: number | undefined): string {
+export function reportText({ address, checks, error }: RunOutcome, columns: number | undefined): string {
   const wrapped = (text: string): string => wrap(text, columns);
   const { pass, fail } = countsOf(checks);
   const failed = checks.filter(({ result, isKnown }) => result === "fail" && !isKnown);
@@ -42,7 +42,7 @@ export function reportText({ address, checks, error }: Outcome, columns: number 
 }
 
 /** Checks with the same mistake are printed once. */
-function failureText([first, ...others]: readonly Check[], columns: number | undefined): string {
+function failureText([first, ...others]: readonly ShownCheck[], columns: number | undefined): string {
   const { id, failure, command, checkCommand } = first!;
   const paragraph = (text: string): string => wrap(`  ${prose(text)}`, columns);
   // Commands and links stay on one line, so that you can copy them.
@@ -60,12 +60,12 @@ function failureText([first, ...others]: readonly Check[], columns: number | und
 }
 
 /** One mistake often fails every version of an API. */
-function causeOf({ api, failure, reason }: Check): string {
+function causeOf({ api, failure, reason }: ShownCheck): string {
   return `${api} ${failure!.field} ${reason} ${failure!.rule.text}`;
 }
 
-function grouped(checks: readonly Check[], keyOf: (check: Check) => string): Map<string, Check[]> {
-  const groups = new Map<string, Check[]>();
+function grouped(checks: readonly ShownCheck[], keyOf: (check: ShownCheck) => string): Map<string, ShownCheck[]> {
+  const groups = new Map<string, ShownCheck[]>();
   for (const check of checks) groups.set(keyOf(check), [...(groups.get(keyOf(check)) ?? []), check]);
   return groups;
 }

@@ -1,16 +1,22 @@
 import { type Command, Option } from "commander";
+import { formatJson, type JsonObject } from "../../../core/codec/index.ts";
 import { loadCodecs } from "../../../core/compression/index.ts";
+import { KwireError } from "../../../core/error/index.ts";
+import { recordsAsJson, splitBatches, traceRecords } from "../../../core/protocol/index.ts";
+import { foundText } from "../../../inspect/render/index.ts";
 import { expectKind, isLogSegment } from "../../io/file-kind.ts";
 import { findInput, piecesOf, readInput } from "../../io/input.ts";
 import { answerLines } from "../../io/lines.ts";
+import { report } from "../../io/report.ts";
 import type { Terminal } from "../../io/terminal.ts";
-import { type CatalogOptions, openCatalog, RELEASE_OPTION, SCHEMAS_OPTION, usage } from "../arguments.ts";
+import { type CatalogFlags, openCatalog, RELEASE_OPTION, SCHEMAS_OPTION, usage } from "../arguments.ts";
 import { decodeLine, LINE_KEYS } from "../json-lines.ts";
 import { type Framing, messageReader } from "./message-reader.ts";
+import type { Printing } from "./print-messages.ts";
 import { limitHeapFor, type OutputForm, printMessages } from "./print-messages.ts";
-import { printRecords } from "./print-records.ts";
+import { printHex, printTree } from "./print-pieces.ts";
 
-interface DecodeOptions extends CatalogOptions, Framing, OutputForm {
+interface DecodeOptions extends CatalogFlags, Framing, OutputForm {
   records?: boolean;
   lines?: boolean;
 }
@@ -92,5 +98,29 @@ async function decodeCommand(
     limitHeapFor(bytes);
     const isRecords = options.records ?? (name === undefined && isLogSegment(bytes));
     await (isRecords ? printRecords(printing, bytes) : printMessages(printing, reader, bytes));
+  }
+}
+
+/** Prints record batches: one tree, or JSON for each. */
+async function printRecords({ terminal, catalog, options }: Printing, bytes: Uint8Array): Promise<void> {
+  await loadCodecs();
+  if (options.json) return printJson(terminal, bytes);
+  const { root, findings, error } = traceRecords(catalog, bytes);
+  if (options.hex) await printHex(terminal, bytes, root, "body");
+  await printTree(terminal, root, { catalog });
+  for (const found of findings) terminal.warn(foundText(found));
+  if (error) throw error;
+}
+
+/** Decodes each batch separately, so that a segment only takes the memory of its largest batch. */
+async function printJson(terminal: Terminal, bytes: Uint8Array): Promise<void> {
+  let start = 0;
+  for (const batch of splitBatches(bytes)) {
+    const [json] = recordsAsJson().write(batch) as [JsonObject];
+    await terminal.write(`${formatJson(json, 2)}\n`);
+    const location = `batch at byte 0x${start.toString(16)}`;
+    if (json.valid === false) terminal.warn(`${location}: the CRC is wrong`);
+    if (typeof json.error === "string") report(terminal, new KwireError(json.error, { code: "malformed", location }));
+    start += batch.length;
   }
 }

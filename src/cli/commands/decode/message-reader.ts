@@ -18,13 +18,13 @@ export interface Framing {
 }
 
 /** A message that was read: a frame with its header, or a body. */
-export type Reading = { frame: DecodedFrame; message?: undefined } | { message: DecodedMessage; frame?: undefined };
+export type ReadMessage = { frame: DecodedFrame; message?: undefined } | { message: DecodedMessage; frame?: undefined };
 
 /** Reads the messages of an input. */
 export interface MessageReader {
   split(input: Uint8Array): Uint8Array[];
   /** @throws KwireError if the API or version isn't in the catalogue */
-  read(bytes: Uint8Array): Reading;
+  read(bytes: Uint8Array): ReadMessage;
 }
 
 /**
@@ -45,11 +45,11 @@ export function messageReader(
     return { split: splitSized, read: conversationReader(catalog, sizePrefix) };
   }
   const { layout, api, direction, byApi } = findNamedMessage(catalog, "decode", name, version, options.response);
-  const readBody = (bytes: Uint8Array): Reading => ({
+  const readBody = (bytes: Uint8Array): ReadMessage => ({
     message: decodeMessage(catalog, layout, bytes, { stored: !options.body }),
   });
   if (!api || options.body) return { split: (input) => [input], read: readBody };
-  const readFrame = (bytes: Uint8Array): Reading => ({
+  const readFrame = (bytes: Uint8Array): ReadMessage => ({
     frame: decodeFrame(catalog, api, direction, layout.version, bytes, { sizePrefix }),
   });
   if (byApi || !sizePrefix) return { split: splitSized, read: readFrame };

@@ -18,7 +18,7 @@ import { limitHeap } from "../../io/limit-heap.ts";
 import { report } from "../../io/report.ts";
 import { style } from "../../io/style.ts";
 import type { Terminal } from "../../io/terminal.ts";
-import type { Framing, MessageReader, Reading } from "./message-reader.ts";
+import type { Framing, MessageReader, ReadMessage } from "./message-reader.ts";
 import { printHex, printJson, printTree } from "./print-pieces.ts";
 
 /** From this size on, the garbage of printing matters. */
@@ -65,7 +65,7 @@ export async function printMessages(printing: Printing, reader: MessageReader, i
 }
 
 /** Reads a message. If its records need codecs that aren't loaded, loads them and reads it again. */
-async function readMessage(printing: Printing, reader: MessageReader, bytes: Uint8Array): Promise<Reading> {
+async function readMessage(printing: Printing, reader: MessageReader, bytes: Uint8Array): Promise<ReadMessage> {
   const { terminal, catalog, options } = printing;
   try {
     const reading = reader.read(bytes);
@@ -85,7 +85,7 @@ async function readMessage(printing: Printing, reader: MessageReader, bytes: Uin
 
 async function printMessage(
   { terminal, catalog, options }: Printing,
-  reading: Reading,
+  reading: ReadMessage,
   bytes: Uint8Array,
   part: string | undefined,
 ): Promise<void> {
@@ -121,7 +121,7 @@ async function refuseTooLarge(
   throw new KwireError(reason, { code, location, hint });
 }
 
-function jsonOf(catalog: Catalog, bytes: Uint8Array, { frame, message }: Reading, framing: Framing): JsonValue {
+function jsonOf(catalog: Catalog, bytes: Uint8Array, { frame, message }: ReadMessage, framing: Framing): JsonValue {
   const { sizePrefix, body: isBody = false } = framing;
   const stored = !isBody;
   if (message) {
@@ -133,7 +133,7 @@ function jsonOf(catalog: Catalog, bytes: Uint8Array, { frame, message }: Reading
   return messageToJson(catalog, bytes, { layout, header, body, sizePrefix, stored }, error);
 }
 
-function kafkaJsonOf(catalog: Catalog, { frame, message }: Reading): JsonValue {
+function kafkaJsonOf(catalog: Catalog, { frame, message }: ReadMessage): JsonValue {
   return frame ? frameJson(catalog, frame) : toJson(message.layout, message.value).json;
 }
 

@@ -1,7 +1,7 @@
+import { escapeMarkup } from "../../../core/error/index.ts";
 import { formatTime } from "../../../traffic/analysis/index.ts";
 import {
   type DiagnosisReport,
-  escapeMarkup,
   plotHtml,
   plotOf,
   type ShownFinding,

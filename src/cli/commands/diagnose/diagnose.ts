@@ -5,13 +5,13 @@ import { diagnoseFiles, toDiagnosis } from "../../../traffic/diagnosis/index.ts"
 import { fileError } from "../../io/input.ts";
 import { BAD_INPUT, CHECK_FAILED } from "../../io/report.ts";
 import type { Terminal } from "../../io/terminal.ts";
-import { type CatalogOptions, openCatalog, SCHEMAS_OPTION, usage } from "../arguments.ts";
+import { type CatalogFlags, openCatalog, SCHEMAS_OPTION, usage } from "../arguments.ts";
 import { captureFile } from "../capture/capture-input.ts";
 import { KEY_LOG_OPTION, readKeyLog } from "../capture/key-log-option.ts";
 import { reportHtml } from "./diagnose-html.ts";
 import { reportText } from "./diagnose-text.ts";
 
-interface DiagnoseOptions extends CatalogOptions {
+interface DiagnoseOptions extends CatalogFlags {
   keylog?: string;
   json?: boolean;
   html?: string;

@@ -11,14 +11,14 @@ import { diffBytes, renderByteDiff } from "../../../inspect/render/index.ts";
 import { piecesOf, readFile } from "../../io/input.ts";
 import { paintMark, style } from "../../io/style.ts";
 import type { Terminal } from "../../io/terminal.ts";
-import { type CatalogOptions, openCatalog, usage } from "../arguments.ts";
+import { type CatalogFlags, openCatalog, usage } from "../arguments.ts";
 
 /** Compares two messages, leaf by leaf. Sets the exit code to 1 if they differ. */
 export async function diffOfBytes(
   terminal: Terminal,
   first: string,
   rest: readonly string[],
-  options: CatalogOptions & { as?: string; json?: boolean },
+  options: CatalogFlags & { as?: string; json?: boolean },
 ): Promise<void> {
   const [second, ...more] = rest;
   if (second === undefined || more.length > 0) throw usage("diff", "--bytes needs two files, or two texts with bytes");

@@ -15,11 +15,11 @@ import {
 import { paintMark, style } from "../../io/style.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { prose } from "../../io/wrap.ts";
-import { type CatalogOptions, openCatalog, RELEASE_OPTION, SCHEMAS_OPTION, usage, versionOf } from "../arguments.ts";
-import { type DirectionOptions, findSubject, messageNames, type Subject, specimensOf } from "../subject.ts";
+import { type CatalogFlags, openCatalog, RELEASE_OPTION, SCHEMAS_OPTION, usage, versionOf } from "../arguments.ts";
+import { type DirectionOptions, findSubject, messageNames, type NamedSubject, specimensOf } from "../subject.ts";
 import { diffOfBytes } from "./diff-bytes.ts";
 
-interface DiffOptions extends CatalogOptions, DirectionOptions {
+interface DiffOptions extends CatalogFlags, DirectionOptions {
   toRelease?: string;
   fields?: boolean;
   json?: boolean;
@@ -99,13 +99,22 @@ function twice<T>(item: T): [T, T] {
 }
 
 /** Returns a subject in two releases. If an API was renamed between them, it is found by its key. */
-function inBoth(older: Catalog, newer: Catalog, name: string, options: DiffOptions): [older: Subject, newer: Subject] {
+function inBoth(
+  older: Catalog,
+  newer: Catalog,
+  name: string,
+  options: DiffOptions,
+): [older: NamedSubject, newer: NamedSubject] {
   const api = older.findApi(name) ?? newer.findApi(name);
   const nameIn = (catalog: Catalog): string => (api && !catalog.findApi(name) ? String(api.apiKey) : name);
   return [findSubject(older, nameIn(older), options), findSubject(newer, nameIn(newer), options)];
 }
 
-function twoVersions(subject: Subject, version: number, other: number | undefined): [older: number, newer: number] {
+function twoVersions(
+  subject: NamedSubject,
+  version: number,
+  other: number | undefined,
+): [older: number, newer: number] {
   if (other !== undefined) return [version, other];
   const versions = subject.catalog.versions(messageNames(subject)[0]!);
   const before = versions[versions.indexOf(version) - 1];
@@ -116,21 +125,21 @@ function twoVersions(subject: Subject, version: number, other: number | undefine
 }
 
 function twoReleases(
-  from: Subject,
-  to: Subject,
+  from: NamedSubject,
+  to: NamedSubject,
   version: number | undefined,
   other: number | undefined,
 ): [older: number, newer: number] {
-  const newest = (subject: Subject): number => subject.catalog.newestVersion(messageNames(subject)[0]!);
+  const newest = (subject: NamedSubject): number => subject.catalog.newestVersion(messageNames(subject)[0]!);
   return [version ?? newest(from), other ?? version ?? newest(to)];
 }
 
-function inRelease({ catalog }: Subject, version: number): string {
+function inRelease({ catalog }: NamedSubject, version: number): string {
   return `v${version} in ${catalog.release ?? "your schemas"}`;
 }
 
 /** Returns the notes and KIPs of each version after the older one, up to the newer one. */
-function reasons(subject: Subject, older: number, newer: number): string {
+function reasons(subject: NamedSubject, older: number, newer: number): string {
   const [low, high] = [Math.min(older, newer), Math.max(older, newer)];
   const steps = versionSteps(subject.catalog, messageNames(subject));
   return steps
@@ -149,7 +158,7 @@ function printed(catalog: Catalog, diff: MessageDiff, labels: Labels, { fields }
   return `${changes}\n  ${sizeChange(diff)}\n${renderByteDiff(diff.bytes, labels, catalog, paintMark)}`;
 }
 
-async function printSteps(terminal: Terminal, subject: Subject, { json }: DiffOptions): Promise<void> {
+async function printSteps(terminal: Terminal, subject: NamedSubject, { json }: DiffOptions): Promise<void> {
   const names = messageNames(subject);
   const steps = versionSteps(subject.catalog, names);
   if (json) return terminal.writeJson(steps);

@@ -9,7 +9,7 @@ import { style } from "../../io/style.ts";
 import { wrap } from "../../io/wrap.ts";
 
 /** A segment that is being read. */
-export type Segment = Extract<LogEvent, { kind: "begin" }>;
+export type ShownSegment = Extract<LogEvent, { kind: "begin" }>;
 
 /** A way to print the batches of a segment. */
 export interface BatchOutput {
@@ -28,7 +28,7 @@ export function batchRows(
   out: OutputBuffer,
   columns: number | undefined,
   catalog: Catalog,
-  { decoder, matcher }: Segment,
+  { decoder, matcher }: ShownSegment,
   hasRecords: boolean | undefined,
   title: string,
 ): BatchOutput {
@@ -54,7 +54,7 @@ export function batchRows(
 export function batchLines(
   out: OutputBuffer,
   catalog: Catalog,
-  { file, decoder, matcher }: Segment,
+  { file, decoder, matcher }: ShownSegment,
   hasRecords = false,
 ): BatchOutput {
   return {

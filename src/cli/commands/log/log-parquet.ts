@@ -3,7 +3,7 @@ import type { Catalog } from "../../../core/catalog/index.ts";
 import { formatJson } from "../../../core/codec/index.ts";
 import { readRecords } from "../../../core/protocol/index.ts";
 import { createParquet } from "../../io/parquet-file.ts";
-import type { BatchOutput, Segment } from "./log-batches.ts";
+import type { BatchOutput, ShownSegment } from "./log-batches.ts";
 
 /** A row is a record. docs/tables.md describes the columns. */
 const COLUMNS = {
@@ -29,7 +29,7 @@ export function recordTable(
   folder: string,
   name: string,
   catalog: Catalog,
-  { file, decoder, matcher }: Segment,
+  { file, decoder, matcher }: ShownSegment,
 ): BatchOutput {
   const table = createParquet(folder, name, COLUMNS);
   const add: BatchOutput["add"] = ({ producerId }, bytes) =>

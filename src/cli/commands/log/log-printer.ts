@@ -2,13 +2,18 @@ import { basename } from "node:path";
 import type { Catalog } from "../../../core/catalog/index.ts";
 import { formatJson } from "../../../core/codec/index.ts";
 import { counted, KwireError } from "../../../core/error/index.ts";
+import { decodeRecords } from "../../../core/protocol/index.ts";
+import { faultsIn } from "../../../core/trace/index.ts";
+import { renderTree } from "../../../inspect/render/index.ts";
 import {
   isFiltering,
   type LogEvent,
   type LogFilter,
   type LogNote,
+  METADATA_TOPIC,
   noteText,
   type LogOptions as ReadOptions,
+  RecordDecoder,
   readFile,
   readFolder,
   recordsError,
@@ -18,13 +23,12 @@ import type { OutputBuffer } from "../../io/output-buffer.ts";
 import { BAD_INPUT, report } from "../../io/report.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { wrap } from "../../io/wrap.ts";
-import { type BatchOutput, batchLines, batchRows, type Segment } from "./log-batches.ts";
+import { type BatchOutput, batchLines, batchRows, type ShownSegment } from "./log-batches.ts";
 import { isFolder, logFile, segmentsNextTo, walk } from "./log-paths.ts";
 import { entryText, totalsText } from "./log-text.ts";
-import { batchTree } from "./log-tree.ts";
 
 /** The options of `kwire log`. */
-export interface LogOptions extends LogFilter {
+export interface LogFlags extends LogFilter {
   records?: boolean;
   deep?: boolean;
   ndjson?: boolean;
@@ -39,7 +43,7 @@ const ROUTINE: readonly LogNote["kind"][] = ["gone", "skipped", "remote-index", 
 /** Prints log files and folders. An error in one file doesn't hide the others. */
 export class LogPrinter {
   readonly #terminal: Terminal;
-  readonly #options: LogOptions;
+  readonly #options: LogFlags;
   readonly #reading: ReadOptions;
   readonly #isFiltering: boolean;
   readonly #out: OutputBuffer;
@@ -50,7 +54,7 @@ export class LogPrinter {
   #output: BatchOutput | undefined;
   #batches = 0;
 
-  constructor(terminal: Terminal, catalog: Catalog, options: LogOptions) {
+  constructor(terminal: Terminal, catalog: Catalog, options: LogFlags) {
     const { tree, deep, showSecrets } = options;
     const filter = tree === undefined ? options : { offset: { first: tree, last: tree } };
     this.#terminal = terminal;
@@ -130,7 +134,7 @@ export class LogPrinter {
     this.#out.flush();
   }
 
-  #printEvent(event: Exclude<LogEvent, Segment>): void {
+  #printEvent(event: Exclude<LogEvent, ShownSegment>): void {
     const path = event.file.name;
     if (event.kind === "batch") {
       this.#batches++;
@@ -186,7 +190,7 @@ export class LogPrinter {
   }
 
   /** Returns undefined if a line with the totals is all that is printed. */
-  async #outputFor(segment: Segment): Promise<BatchOutput | undefined> {
+  async #outputFor(segment: ShownSegment): Promise<BatchOutput | undefined> {
     const { records, ndjson, parquet, tree, showSecrets } = this.#options;
     const { catalog } = this.#reading;
     const { name, topic, partition } = segment.file;
@@ -214,4 +218,24 @@ export class LogPrinter {
       });
     return recordTable(parquet, table, catalog, segment);
   }
+}
+
+/** Describes every byte of a batch of a topic, unless that would show what `--records` hides. */
+function batchTree(
+  catalog: Catalog,
+  topic: string | undefined,
+  bytes: Uint8Array,
+  showSecrets = false,
+): { text: string; error: string | undefined } {
+  const { nodes, batches, error } = decodeRecords(catalog, bytes, 0, bytes.length, {}, topic);
+  const decoder = new RecordDecoder(catalog, topic);
+  const decoded = (batches[0]?.records ?? []).flatMap((record) => decoder.decode(record) ?? []);
+  // Of Kafka's own records, only metadata has no key.
+  const isMetadata = topic === METADATA_TOPIC || decoded.some(({ key }) => key === null);
+  const isUnsure = error !== undefined || decoder.unknownOffset !== undefined || faultsIn(nodes[0]!).length > 0;
+  const isHidden = isMetadata && !showSecrets && (isUnsure || decoder.hasHidden);
+  const text = isHidden
+    ? "This batch may contain secrets. Add --show-secrets to see it."
+    : renderTree(nodes[0]!, { catalog });
+  return { text: `${text}\n`, error: error?.reason };
 }

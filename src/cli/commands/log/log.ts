@@ -1,8 +1,8 @@
 import { type Command, InvalidArgumentError, Option } from "commander";
 import { loadCodecs } from "../../../core/compression/index.ts";
 import type { Terminal } from "../../io/terminal.ts";
-import { type CatalogOptions, collect, openCatalog, SCHEMAS_OPTION } from "../arguments.ts";
-import { type LogOptions, LogPrinter } from "./log-printer.ts";
+import { type CatalogFlags, collect, openCatalog, SCHEMAS_OPTION } from "../arguments.ts";
+import { type LogFlags, LogPrinter } from "./log-printer.ts";
 
 const EXAMPLES = `
 PATH    A file of a broker's log folder, or a folder with all that is in it: segments (.log), KRaft snapshots
@@ -53,7 +53,7 @@ export function addLog(program: Command, terminal: Terminal): void {
     .option("--show-secrets", "print SCRAM keys, passwords and other values that are hidden by default")
     .addOption(SCHEMAS_OPTION)
     .addHelpText("after", EXAMPLES)
-    .action(async (paths: string[], options: LogOptions & CatalogOptions) => {
+    .action(async (paths: string[], options: LogFlags & CatalogFlags) => {
       await loadCodecs();
       const printer = new LogPrinter(terminal, await openCatalog(terminal, options), options);
       for (const path of paths) await printer.print(path);
@@ -66,7 +66,7 @@ function parseOffset(text: string): bigint {
   return BigInt(text);
 }
 
-function parseRange(text: string): LogOptions["offset"] {
+function parseRange(text: string): LogFlags["offset"] {
   const [, first, last = first] = /^(\d+)(?:-(\d*))?$/.exec(text) ?? [];
   const range = first === undefined ? undefined : { first: BigInt(first), last: last ? BigInt(last) : 2n ** 63n };
   if (range && range.first <= range.last) return range;

@@ -1,11 +1,11 @@
 import type { Output } from "../output.ts";
 import type { FseTable } from "./fse.ts";
 import type { HuffmanTable } from "./huffman.ts";
-import type { Input } from "./input.ts";
+import type { ZstdInput } from "./input.ts";
 
 /** State that the blocks of a frame share. */
 export interface FrameState {
-  input: Input;
+  input: ZstdInput;
   output: Output;
   /** Start of the frame's content in the output. Copies can't go further back. */
   start: number;

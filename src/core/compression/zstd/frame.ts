@@ -1,9 +1,9 @@
 import { hex32 } from "../../wire/index.ts";
 import { corrupt, type Output } from "../output.ts";
 import type { FrameState } from "./frame-state.ts";
-import { type FrameHeader, MAX_BLOCK } from "./header.ts";
+import { MAX_BLOCK, type ZstdFrameHeader } from "./header.ts";
 import { newHuffmanTable } from "./huffman.ts";
-import type { Input } from "./input.ts";
+import type { ZstdInput } from "./input.ts";
 import { readLiterals } from "./literals.ts";
 import { newDescribedTables, readSequences } from "./sequences.ts";
 import { xxhash64 } from "./xxhash64.ts";
@@ -16,7 +16,7 @@ const described = newDescribedTables();
  * @returns where the frame ends
  * @throws WireError `malformed`; `limit` if the output has no room
  */
-export function readFrame(input: Input, header: FrameHeader, output: Output): number {
+export function readFrame(input: ZstdInput, header: ZstdFrameHeader, output: Output): number {
   const { window, contentSize, hasChecksum } = header;
   const start = output.length;
   huffman.log = 0;
@@ -64,6 +64,6 @@ export function readBlock(state: FrameState, start: number, type: number, size: 
   return end;
 }
 
-function expectBytes({ end }: Input, at: number, count: number): void {
+function expectBytes({ end }: ZstdInput, at: number, count: number): void {
   if (at + count > end) throw corrupt(`zstd: expected ${count} bytes, got ${end - at}`, at);
 }

@@ -1,5 +1,5 @@
 import { corrupt } from "../output.ts";
-import { bitsAt, type Input } from "./input.ts";
+import { bitsAt, type ZstdInput } from "./input.ts";
 
 const SMALLEST_LOG = 5;
 const MAX_SYMBOLS = 64;
@@ -31,7 +31,7 @@ const nextStates = new Uint16Array(MAX_SYMBOLS);
  * @throws WireError `malformed`
  */
 export function readFseTable(
-  input: Input,
+  input: ZstdInput,
   start: number,
   end: number,
   maxLog: number,

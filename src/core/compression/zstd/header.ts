@@ -15,7 +15,7 @@ export const MAX_BLOCK: number = 2 ** 17;
 export const LARGEST_HEADER = 18;
 
 /** The header of a frame. */
-export interface FrameHeader {
+export interface ZstdFrameHeader {
   /** Start of the first block, or of the next frame if this one can be skipped. */
   end: number;
   isSkippable: boolean;
@@ -30,7 +30,7 @@ export interface FrameHeader {
  * Reads the header of a frame.
  * @throws WireError `malformed`; `limit` if the window is too large
  */
-export function readFrameHeader(bytes: Uint8Array, start: number): FrameHeader {
+export function readFrameHeader(bytes: Uint8Array, start: number): ZstdFrameHeader {
   const magic = littleEndian(bytes, start, 4);
   if (magic >>> 4 === SKIPPABLE_MAGIC) {
     const end = start + 8 + littleEndian(bytes, start + 4, 4);

@@ -1,6 +1,6 @@
 import { corrupt } from "../output.ts";
 import { newFseTable, readFseTable } from "./fse.ts";
-import { bitsAt, countBits, type Input } from "./input.ts";
+import { bitsAt, countBits, type ZstdInput } from "./input.ts";
 
 const MAX_LOG = 11;
 const MAX_SYMBOLS = 256;
@@ -29,7 +29,7 @@ const weightTable = newFseTable(MAX_WEIGHT_LOG);
  * @returns where the description ends
  * @throws WireError `malformed`
  */
-export function readHuffmanTable(input: Input, start: number, end: number, table: HuffmanTable): number {
+export function readHuffmanTable(input: ZstdInput, start: number, end: number, table: HuffmanTable): number {
   const header = input.bytes[start]!;
   const isPlain = header >= 128;
   const next = start + 1 + (isPlain ? (header - 126) >> 1 : header);
@@ -39,13 +39,13 @@ export function readHuffmanTable(input: Input, start: number, end: number, table
   return next;
 }
 
-function readPlainWeights({ bytes }: Input, start: number, count: number): number {
+function readPlainWeights({ bytes }: ZstdInput, start: number, count: number): number {
   for (let i = 0; i < count; i++) weights[i] = (bytes[start + (i >> 1)]! >> (i & 1 ? 0 : 4)) & 15;
   return count;
 }
 
 /** Reads weights with two states that take turns. When there are no bits left, the other state has the last weight. */
-function readWeights(input: Input, start: number, end: number): number {
+function readWeights(input: ZstdInput, start: number, end: number): number {
   const from = readFseTable(input, start, end, MAX_WEIGHT_LOG, WEIGHTS, weightTable);
   const { log, cells } = weightTable;
   let left = countBits(input, from, end) - 2 * log;
@@ -106,7 +106,7 @@ function buildTable(count: number, start: number, table: HuffmanTable): void {
  * @throws WireError `malformed`
  */
 export function readHuffmanStream(
-  input: Input,
+  input: ZstdInput,
   start: number,
   end: number,
   { log, cells }: HuffmanTable,

@@ -1,7 +1,7 @@
 import { corrupt } from "../output.ts";
 
 /** Compressed bytes with room after them, so that a read can run past their end. */
-export interface Input {
+export interface ZstdInput {
   bytes: Uint8Array;
   view: DataView;
   /** End of the compressed bytes. */
@@ -11,14 +11,14 @@ export interface Input {
 const SLACK = 16;
 
 /** Copies compressed bytes to memory with room after them. */
-export function inputOf(bytes: Uint8Array): Input {
+export function inputOf(bytes: Uint8Array): ZstdInput {
   const copy = new Uint8Array(bytes.length + SLACK);
   copy.set(bytes);
   return { bytes: copy, view: new DataView(copy.buffer), end: bytes.length };
 }
 
 /** Reads up to 25 bits. Their place is counted in bits from `start`, the lowest bit of a byte first. */
-export function bitsAt({ view }: Input, start: number, place: number, count: number): number {
+export function bitsAt({ view }: ZstdInput, start: number, place: number, count: number): number {
   return (view.getInt32(start + (place >> 3), true) >>> (place & 7)) & ((1 << count) - 1);
 }
 
@@ -26,7 +26,7 @@ export function bitsAt({ view }: Input, start: number, place: number, count: num
  * Counts the bits of a stream that is read backward. The highest bit that is set in the last byte marks its end.
  * @throws WireError `malformed` if no bit is set
  */
-export function countBits({ bytes }: Input, start: number, end: number): number {
+export function countBits({ bytes }: ZstdInput, start: number, end: number): number {
   const last = end > start ? bytes[end - 1]! : 0;
   if (last === 0) throw corrupt("zstd: expected a bit stream that ends with a byte other than 0", start);
   return (end - start) * 8 - (Math.clz32(last) - 23);

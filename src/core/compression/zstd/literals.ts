@@ -3,7 +3,7 @@ import { corrupt } from "../output.ts";
 import type { FrameState } from "./frame-state.ts";
 import { MAX_BLOCK } from "./header.ts";
 import { type HuffmanTable, readHuffmanStream, readHuffmanTable } from "./huffman.ts";
-import { bitsAt, type Input } from "./input.ts";
+import { bitsAt, type ZstdInput } from "./input.ts";
 
 /** The sizes of three streams, and a byte for each of the four. */
 const SMALLEST_FOUR_STREAMS = 10;
@@ -52,7 +52,7 @@ export function readLiterals({ input, maxBlock, huffman }: FrameState, start: nu
 }
 
 /** Reads literals in four parts. The sizes of the first three streams come first. */
-function readFourStreams(input: Input, start: number, end: number, table: HuffmanTable, count: number): void {
+function readFourStreams(input: ZstdInput, start: number, end: number, table: HuffmanTable, count: number): void {
   if (count < LEAST_FOR_FOUR_STREAMS || end - start < SMALLEST_FOUR_STREAMS)
     throw corrupt(`zstd: ${count} literals in ${end - start} bytes are too few for four streams`, start);
   const quarter = (count + 3) >> 2;

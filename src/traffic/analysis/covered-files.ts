@@ -1,0 +1,29 @@
+import { type CaptureFile, CaptureFiles, type CaptureFilesOptions } from "../dissect/index.ts";
+import { type Blindspot, Coverage } from "./coverage.ts";
+
+/** Capture files that account for what can't be read. */
+export class CoveredFiles extends CaptureFiles {
+  readonly coverage: Coverage;
+
+  constructor(files: readonly CaptureFile[], options: CaptureFilesOptions) {
+    const coverage = new Coverage();
+    super(files, {
+      ...options,
+      onEvent(event) {
+        coverage.add(event);
+        options.onEvent(event);
+      },
+    });
+    this.coverage = coverage;
+  }
+
+  /** Whether any file has had a packet so far. */
+  get hasPackets(): boolean {
+    return this.dissection.capture.counts.packets > 0;
+  }
+
+  /** Lists what couldn't be read so far, the faults first. */
+  blindspots(): Blindspot[] {
+    return this.coverage.blindspots(this.dissection);
+  }
+}
