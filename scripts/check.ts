@@ -1,4 +1,5 @@
 // Runs the checks and tests of `npm test` after the installation. Arguments are passed to vitest.
+// `--check-only` leaves out the tests.
 import { bundleCatalog } from "./lib/build-steps.ts";
 import { runStep } from "./lib/step.ts";
 import { formatTally, sumTallies, type Tally, tallyStep } from "./lib/tally.ts";
@@ -10,9 +11,11 @@ tallies.push(tallyStep(await runStep("types", { command: "tsc", args: ["-p", "ts
 // The package is compiled with different settings.
 const build = ["-p", "tsconfig.build.json", "--noEmit"];
 tallies.push(tallyStep(await runStep("types of the package", { command: "tsc", args: build })));
+for (const folder of ["site", "examples"])
+  tallies.push(tallyStep(await runStep(`types in ${folder}/`, { command: "tsc", args: ["-p", folder] })));
 tallies.push(tallyStep(await runStep("lint and format", { command: "biome", args: ["check", "."] })));
 tallies.push(tallyStep(await runStep("unused code", { command: "knip", args: [] })));
-tallies.push(await runVitest(process.argv.slice(2)));
+if (!process.argv.includes("--check-only")) tallies.push(await runVitest(process.argv.slice(2)));
 
 const sum = sumTallies(tallies);
 console.log(formatTally(sum));

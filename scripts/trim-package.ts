@@ -1,4 +1,4 @@
-// Makes `dist/` smaller, so that the installed package stays below 15 MB.
+// Makes `dist/` smaller.
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { rolldown } from "rolldown";
 import { ROOT } from "./lib/repository.mjs";

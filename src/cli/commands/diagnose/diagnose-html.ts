@@ -1,11 +1,6 @@
 import { escapeMarkup } from "../../../core/error/index.ts";
 import { formatTime } from "../../../traffic/analysis/index.ts";
-import {
-  type DiagnosisReport,
-  plotHtml,
-  plotOf,
-  type ShownFinding,
-} from "../../../traffic/diagnosis/index.ts";
+import { type DiagnosisReport, plotHtml, plotOf, type ShownFinding } from "../../../traffic/diagnosis/index.ts";
 import { toPrintable } from "../../io/style.ts";
 import { SERVED_SITE } from "./diagnose-text.ts";
 
