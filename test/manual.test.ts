@@ -7,6 +7,7 @@ import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { runPipeline } from "./cli/pipeline.ts";
 import { kwire } from "./cli/run.ts";
+import { startExample } from "./live/client/brokers.ts";
 import { posixTest } from "./posix.ts";
 
 const ROOT = fileURLToPath(new URL("../", import.meta.url));
@@ -19,6 +20,12 @@ const directory = mkdtempSync(join(tmpdir(), "kwire-manual-"));
 
 function blocks(language: string, text = manual): string[] {
   return [...text.matchAll(new RegExp(`\`\`\`${language}\\n([\\s\\S]*?)\`\`\``, "g"))].map(([, block]) => block!);
+}
+
+/** A line `…` in a block stands for any lines. Returns the block if the output fits it, and otherwise the output. */
+function elided(output: string, block: string): string {
+  const parts = block.split(/^…\n/m).map((part) => part.replace(/[^\w\s]/g, "\\$&"));
+  return new RegExp(`^${parts.join("(?:.*\\n)+")}$`).test(output) ? block : output;
 }
 
 beforeAll(() => {
@@ -52,13 +59,33 @@ test.each(blocks("sh").flatMap((block) => block.trim().split("\n")))("%s", async
 test.each(blocks("console").map((block) => /^\$ (.*)\n([\s\S]*)$/.exec(block)!.slice(1)))(
   "%s prints what the manual shows",
   async (command, output) => {
-    expect(await runPipeline(command!)).toBe(output);
+    expect(elided(await runPipeline(command!), output!)).toBe(output);
   },
 );
 
 posixTest("the first command works in a shell", () => {
   const [, command, output] = /^\$ (.*)\n([\s\S]*)$/.exec(blocks("console")[0]!)!;
-  expect(execFileSync("bash", ["-o", "pipefail", "-c", command!], { cwd: ROOT, encoding: "utf8" })).toBe(output);
+  const script = `PATH="$PWD:$PATH"; ${command}`;
+  const printed = execFileSync("bash", ["-o", "pipefail", "-c", script], { cwd: ROOT, encoding: "utf8" });
+  expect(elided(printed, output!)).toBe(output);
+});
+
+test("the only other block of output is a failure that conformance really prints", async () => {
+  using broker = await startExample("mock-broker", (source) => source.replace("producerId !== -1n", "false"));
+  const args = ["conformance", broker.to, "--write", "--only", "behaviour/idempotence/retry"];
+  const printed = (await kwire(args)).stdout.replaceAll(broker.to, "127.0.0.1:9092");
+  expect(blocks("text")).toHaveLength(1);
+  expect(printed).toContain(blocks("text")[0]);
+  expect(new Set(manual.match(/(?<=^```)\w+/gm))).toEqual(new Set(["console", "sh", "shell", "text", "ts"]));
+});
+
+test("the README's figures are those of docs/performance.md", () => {
+  const rows = [...read("docs/performance.md").matchAll(/^\| `table`, [^|]+\| ([\d.]+) .*\| (\d+) MB \|$/gm)];
+  const ratios = rows.map(([, ratio]) => Number(ratio));
+  const memory = Math.max(...rows.map(([, , megabytes]) => Number(megabytes)));
+  expect(read("README.md")).toContain(
+    `${Math.min(...ratios)} to ${Math.max(...ratios)} times as fast as tshark, in at most ${memory} MB`,
+  );
 });
 
 test("the benchmarks that the manual names exist", () => {

@@ -10,7 +10,7 @@ const PROGRAMS: Record<string, (args: string[]) => string> = {
 
 /**
  * Runs a shell pipeline in this process, without a shell, and returns its output.
- * @throws Error if a command fails, with what it wrote to standard error
+ * @throws Error if a command fails, which a finding doesn't count as, with what it wrote to standard error
  */
 export async function runPipeline(pipeline: string): Promise<string> {
   let bytes: Buffer = Buffer.alloc(0);
@@ -24,7 +24,8 @@ export async function runPipeline(pipeline: string): Promise<string> {
     if (args.at(-2) === "<") bytes = readFileSync(args.splice(-2)[1]!);
     if (/^(\.\/)?kwire$/.test(program)) {
       const { stdout, stderr, code } = await kwireBytes(args, bytes);
-      if (code !== 0) throw new Error(`${command.trim()}: exit code ${code}\n${stderr}`);
+      const isFinding = args[0] === "diagnose" && code === 3;
+      if (code !== 0 && !isFinding) throw new Error(`${command.trim()}: exit code ${code}\n${stderr}`);
       bytes = stdout;
     } else if (PROGRAMS[program]) bytes = Buffer.from(PROGRAMS[program](args));
     else throw new Error(`${command.trim()}: expected kwire, echo or xxd`);

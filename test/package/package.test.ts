@@ -46,12 +46,13 @@ describe("the packed package", () => {
       .split("\n")
       .map((file) => file.replace(/^package\//, ""));
     const known =
-      /^(package\.json|README\.md|CHANGELOG\.md|LICENSE|dist\/site\.bin|examples\/[\w-]+\.ts|dist\/.+\.(js|d\.ts)|dist\/bin\/(.+\.cjs|catalog\w+\.txt|\w+Data\.txt|licenses\.txt))$/;
+      /^(package\.json|README\.md|CHANGELOG\.md|LICENSE|dist\/site\.bin|examples\/[\w-]+\.(ts|pcap\.gz)|dist\/.+\.(js|d\.ts)|dist\/bin\/(.+\.cjs|catalog\w+\.txt|\w+Data\.txt|licenses\.txt))$/;
     expect(files.filter((file) => !known.test(file))).toEqual([]);
     for (const file of [
       "LICENSE",
       "README.md",
       "examples/mock-broker.ts",
+      "examples/rebalances.pcap.gz",
       "dist/bin/kwire.cjs",
       "dist/public/index.d.ts",
     ])
