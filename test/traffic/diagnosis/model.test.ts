@@ -21,9 +21,8 @@ describe("incomplete traffic", () => {
       const other = script.connect("app").ask(0, "ApiVersions", {}, isLost ? null : {});
       if (isLost) other.send(0, "broker", ACK, new Uint8Array(20), true);
       other.ask(0.1, "ApiVersions", {}, {}).close(0.2);
-      // The lost bytes could still come, so the gap only counts much later.
-      app.fetch(200, { offset: 0, end: 9, records: batch() });
-      for (const at of spread(5, 206, 202)) app.ask(at, "Fetch", {}, { responses: [{ topic: "orders", partitions }] });
+      app.fetch(1, { offset: 0, end: 9, records: batch() });
+      for (const at of spread(5, 6, 2)) app.ask(at, "Fetch", {}, { responses: [{ topic: "orders", partitions }] });
     });
     expect(await script.verdict()).toBe(verdict);
   });
@@ -83,6 +82,32 @@ describe("incomplete traffic", () => {
       for (const at of range(10)) script.connect("app", { at }).produce(at, { acks: 0, latency: null }).close(at);
     });
     expect(await script.verdict()).toBe("problem connection-churn");
+  });
+});
+
+describe("latencies", () => {
+  test("leave out long polls and the wait behind them, and keep their peaks", async () => {
+    const script = scriptOf((app, script) => {
+      const other = script.connect("other");
+      for (const at of range(5)) app.ask(at, "Fetch", { maxWaitMs: 900 }, {}, 0.8).ask(at, "ListOffsets", {}, {}, 0.81);
+      for (const peer of [app, other]) peer.ask(6, "ListOffsets", {}, {}, 0.01).produce(7, { latency: 4 });
+      for (const at of spread(300, 900, 11.1)) other.ask(at, "ListOffsets", {}, {}, 0.01);
+    });
+    const { details, picture } = await script.finding();
+    expect(details).toEqual(["From 22:13:27 UTC on, requests waited on 2 connections. It usually responds in 10 ms."]);
+    expect(new Set(picture.lines[0]!.points.map(([, ms]) => Math.round(ms)))).toEqual(new Set([10, 4000]));
+  });
+
+  test.each([
+    [4.1, "problem broker-stalled"],
+    [3.9, "nothing"],
+  ])("a broker that never responds again, with a last request at %f s: %s", async (last, verdict) => {
+    const script = scriptOf((app, script) => {
+      for (const peer of [app, script.connect("other")]) peer.produce(0).produce(1, { latency: null });
+      app.produce(last, { latency: null });
+      script.until(60);
+    });
+    expect(await script.verdict()).toBe(verdict);
   });
 });
 

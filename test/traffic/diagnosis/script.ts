@@ -51,7 +51,10 @@ export class Script {
         const packet = tcp.packet(from, flags, data);
         packet[31] = from === "client" ? host : broker;
         packet[35] = from === "client" ? broker : host;
-        return isLost ? Buffer.alloc(0) : packet;
+        if (!isLost) return packet;
+        // The capture keeps only the headers, so the gap is certain at once.
+        packet.writeUInt32LE(40, 8);
+        return packet.subarray(0, 16 + 40);
       };
       this.#packets.push({ at, write });
     };
