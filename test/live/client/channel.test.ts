@@ -1,8 +1,10 @@
 import type { Socket } from "node:net";
 import { Duplex } from "node:stream";
 import { expect, test } from "vitest";
+import { KwireError } from "../../../src/core/error/index.ts";
 import { responses } from "../../../src/core/messages/index.ts";
 import { readSmall } from "../../../src/live/client/ask-small.ts";
+import { findLiveBroker } from "../../../src/live/client/bootstrap.ts";
 import {
   askVersions,
   Channel,
@@ -12,6 +14,7 @@ import {
   surveyBrokers,
   targetOf,
 } from "../../../src/live/client/index.ts";
+import { endpointOf } from "../../../src/traffic/capture/index.ts";
 import { freePort } from "../tap/sockets.ts";
 import { startScripted } from "./brokers.ts";
 
@@ -111,4 +114,22 @@ test("a survey sorts the brokers, sends them no login, and takes at most 256", a
   brokers.push(at(0, 256));
   await expect(survey()).rejects.toThrow("at most 256 brokers");
   channel.close();
+});
+
+test("if no address responds, the first that accepts a connection is taken", async () => {
+  const endpoints = [1, 2, 3].map((port) => endpointOf("b", port));
+  const open = async ({ port }: { port: number }): Promise<Channel> => {
+    if (port === 1) throw new KwireError("refused", { code: "invalid-value" });
+    return channelOf().channel;
+  };
+  expect((await findLiveBroker(endpoints, open)).port).toBe(2);
+});
+
+test.each([
+  [5, "0; 1; 2; 3; 4"],
+  [7, "0; 1; 2; 3; 4; 2 more failed"],
+])("the error for %i dead addresses is: %s", async (length, reason) => {
+  const endpoints = Array.from({ length }, (_, port) => endpointOf("b", port));
+  const open = ({ port }: { port: number }) => Promise.reject(new KwireError(`${port}`, { code: "invalid-value" }));
+  await expect(findLiveBroker(endpoints, open)).rejects.toMatchObject({ reason });
 });

@@ -5,7 +5,7 @@ import { resolveVariables } from "../../../src/live/client/config/providers.ts";
 import { type BrokerOptions, openChannel, readText, targetOf } from "../../../src/live/client/index.ts";
 import { scram } from "../../../src/live/client/scram.ts";
 import { startScripted } from "./brokers.ts";
-import { temporaryFiles } from "./temporary-files.ts";
+import { STORES, temporaryFiles } from "./temporary-files.ts";
 
 const { file, folder } = temporaryFiles();
 const read = (text: string, options: BrokerOptions = {}) =>
@@ -139,4 +139,49 @@ test("a value has at most 32 variables, from the allowed folders", () => {
   expect(() => resolve(33)).toThrow("at most 32 variables");
   settings.set("config.providers.f.param.allowed.paths", `${folder}/val`);
   expect(resolve(1).failures[0]!.reason).toContain("allowed.paths doesn't allow");
+});
+
+test("a given login replaces a broken JAAS line only if it is whole", () => {
+  const text = "security.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\nsasl.jaas.config=M wanted;";
+  expect(read(text, { sasl: { username: "u", password: "p" } }).login).toMatchObject({ username: "u", password: "p" });
+  expect(() => read(text, { sasl: { username: "u" } })).toThrow("line 4: sasl.jaas.config: expected a login module");
+});
+
+test("JAAS options with a prefix are extensions", () => {
+  const jaas = 'M required extension_a="1" unsecuredLoginExtension_b="2" extension_="3" c="4";';
+  const text = `security.protocol=SASL_PLAINTEXT\nsasl.mechanism=OAUTHBEARER\nsasl.jaas.config=${jaas}`;
+  expect(read(text, { sasl: { token: "t" } }).login).toEqual({
+    mechanism: "OAUTHBEARER",
+    token: "t",
+    extensions: { a: "1", b: "2" },
+  });
+});
+
+test.each([
+  ["security.protocol=TLS", "expected PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL"],
+  ["security.protocol=SSL\nenable.ssl.certificate.verification=no", "expected true or false"],
+  ["bootstrap.servers=a:1,b:65536", "expected HOST:PORT as address 2"],
+])("the setting %j is refused", (text, message) => {
+  expect(() => read(text)).toThrow(message);
+});
+
+test("certificates can be in the file, and a key store can be PEM", () => {
+  const pem = (name: string): string => readText(`${STORES}/${name}`);
+  const inline = (name: string): string => pem(name).replaceAll("\n", "\\n");
+  const stored = file(`${pem("broker.key")}\n${pem("broker.pem")}`);
+  const ca = `ssl.truststore.certificates=${inline("root-b.pem")}`;
+  const expected = { ca: `${pem("root-b.pem")}\n`, cert: `${pem("broker.pem")}\n`, key: `${pem("broker.key")}\n` };
+  const identity = `ssl.keystore.certificate.chain=${inline("broker.pem")}\nssl.keystore.key=${inline("broker.key")}`;
+  expect(read(`security.protocol=SSL\n${ca}\n${identity}`).tls).toMatchObject(expected);
+  expect(read(`security.protocol=SSL\n${ca}\nssl.keystore.location=${stored}`).tls).toMatchObject(expected);
+});
+
+test("a directory provider reads no file outside its folder", () => {
+  const settings = new Map([
+    ["config.providers", "d"],
+    ["config.providers.d.class", "org.apache.kafka.common.config.provider.DirectoryConfigProvider"],
+  ]);
+  file("value", "outside");
+  const { failures } = resolveVariables(`\${d:${folder}/inner:../outside}`, (key) => settings.get(key));
+  expect(failures.map(({ reason }) => reason)).toEqual([`provider d: ${folder}/inner has no file with this name`]);
 });

@@ -1,11 +1,13 @@
 import { expect, onTestFinished, test } from "vitest";
 import { type RequestFrame, responses } from "../../../src/core/messages/index.ts";
-import { targetOf } from "../../../src/live/client/index.ts";
+import { outgoingOf, targetOf } from "../../../src/live/client/index.ts";
 import { Cluster } from "../../../src/live/conformance/cluster.ts";
-import { recordedExpectations } from "../../../src/live/conformance/index.ts";
+import { recordedExpectations, runConformance } from "../../../src/live/conformance/index.ts";
 import { Links } from "../../../src/live/conformance/links.ts";
+import { needsTopicId } from "../../../src/live/conformance/request-frame.ts";
 import { type CheckStep, type Scenario, step } from "../../../src/live/conformance/scenario.ts";
 import { ScenarioRun } from "../../../src/live/conformance/scenario-run.ts";
+import { sentText } from "../../../src/live/conformance/sent-text.ts";
 import { startScripted } from "../client/brokers.ts";
 
 type Respond = (request: RequestFrame) => Uint8Array | undefined;
@@ -123,4 +125,42 @@ test("recorded responses are those of the version, the newest release first", as
   const expectations = await recordedExpectations();
   const releases = (version: number) => expectations("bytes/Metadata/v1", version, {}).map(({ release }) => release[0]);
   expect([releases(1), releases(2)]).toEqual([["4", "3"], []]);
+});
+
+test("an interrupted run skips the remaining checks", async () => {
+  const { target } = await linksTo(withCodes(), false);
+  const stop = new AbortController();
+  const { checks, error } = await runConformance(target, {
+    expectations: () => [],
+    isWanted: (id) => id.startsWith("bytes/ApiVersions/"),
+    signal: stop.signal,
+    onResult: () => stop.abort(),
+  });
+  expect(checks.map(({ reason }) => reason)).toEqual([undefined, "interrupted", "interrupted", "interrupted"]);
+  expect(error?.reason).toBe("interrupted");
+});
+
+test.each([
+  ["Fetch", 12, false],
+  ["Fetch", 13, true],
+  ["Produce", 13, true],
+  ["Metadata", 12, false],
+] as const)("%s v%i needs a topic ID: %s", (api, version, isNeeded) => {
+  expect(needsTopicId(api, version)).toBe(isNeeded);
+});
+
+test.each([
+  [[0, 1, 2], undefined, "Heartbeat v0, then Heartbeat v1, then Heartbeat v2"],
+  [[0, 0], 1, "2 requests (Heartbeat v0) in pieces of 1 byte"],
+])("the versions %j in pieces of %s are named: %s", (versions, split, text) => {
+  const frames = versions.map((version) => outgoingOf(Buffer.from(`00000008000c000${version}00000001`, "hex")));
+  expect(sentText(frames, split)).toBe(text);
+});
+
+test("an ApiVersions response of more than 64 KiB ends the run", async () => {
+  const apiKeys = Array.from({ length: 11_000 }, (_, apiKey) => ({ apiKey }));
+  using broker = await startScripted((request) => responses.ApiVersions(0).encodeFrame(request, { apiKeys }));
+  await expect(runConformance(targetOf({ to: broker.to }), { expectations: () => [] })).rejects.toThrow(
+    "at most 64 KiB",
+  );
 });
