@@ -121,6 +121,19 @@ function packageImports(file: string): string[] {
   return modules.filter((module) => module[0] !== ".");
 }
 
+function cyclesAmong(among: readonly string[], options: { types: boolean }): string[] {
+  const cycles: string[] = [];
+  const left = new Set(among);
+  const visit = (file: string, path: readonly string[]): void => {
+    if (path.includes(file)) cycles.push([...path.slice(path.indexOf(file)), file].join(" → "));
+    if (path.includes(file) || !left.has(file)) return;
+    for (const target of relativeImports(file, options)) visit(target, [...path, file]);
+    left.delete(file);
+  };
+  for (const file of among) visit(file, []);
+  return cycles;
+}
+
 function mayImport(from: string, to: string): boolean {
   return from === to || to === "error" || (LAYERS[from] ?? ABOVE[from] ?? []).includes(to);
 }
@@ -154,16 +167,12 @@ describe("the layers of src/", () => {
 
   // Types are not there at run time, and may refer to each other.
   test("no file imports itself, however far around", () => {
-    const cycles: string[] = [];
-    const done = new Set<string>();
-    const visit = (file: string, path: readonly string[]): void => {
-      if (path.includes(file)) cycles.push([...path.slice(path.indexOf(file)), file].join(" → "));
-      if (path.includes(file) || done.has(file) || !requests.has(file)) return;
-      for (const target of relativeImports(file, { types: false })) visit(target, [...path, file]);
-      done.add(file);
-    };
-    for (const file of files) visit(file, []);
-    expect(cycles).toEqual([]);
+    expect(cyclesAmong(files, { types: false })).toEqual([]);
+  });
+
+  test("in live, types have no circles either", () => {
+    const live = files.filter((file) => file.startsWith("src/live/"));
+    expect(cyclesAmong(live, { types: true })).toEqual([]);
   });
 
   // Types cost nothing at run time. The catalogue's values would cost a program that reads headers only 0.1 s.
