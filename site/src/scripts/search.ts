@@ -1,13 +1,9 @@
 // The search above the page. Its index is fetched when somebody first opens it.
-import type { Entry, Kind } from "../search/entry.ts";
-import type { Find } from "../search/find.ts";
-
-const SHOWN = 10;
-/** Of one kind, so that other kinds are seen too. */
-const SHOWN_ALIKE = 4;
+import type { Entry } from "../search/entry.ts";
+import type { Search } from "../search/results.ts";
 
 let dialog: HTMLDialogElement | undefined;
-let loaded: Promise<{ find: Find; isToDecode: (text: string) => boolean }> | undefined;
+let loaded: Promise<Search> | undefined;
 
 /** Opens the search, with a text if there is one. */
 export function showSearch(root: string, text = ""): void {
@@ -29,11 +25,11 @@ export function decodeLongPastes(root: string, input: HTMLInputElement): void {
   });
 }
 
-function load(root: string): NonNullable<typeof loaded> {
+function load(root: string): Promise<Search> {
   loaded ??= Promise.all([
-    import("../search/find.ts"),
+    import("../search/results.ts"),
     fetch(`${root}search.json`).then((answer) => answer.json()),
-  ]).then(([{ createFind, isToDecode }, entries]) => ({ find: createFind(entries as Entry[]), isToDecode }));
+  ]).then(([{ createSearch }, entries]) => createSearch(entries as Entry[]));
   return loaded;
 }
 
@@ -68,13 +64,11 @@ function createDialog(root: string): HTMLDialogElement {
 
   input.addEventListener("input", async () => {
     const text = input.value;
-    const { find, isToDecode } = await load(root);
+    const search = await load(root);
     if (input.value !== text) return;
-    const decodes = isToDecode(text);
-    const found = decodes ? [] : find(text);
-    results.replaceChildren(...groupsOf(varied(found), text));
-    if (decodes || (found.length === 0 && text.trim() !== "")) results.append(decodeOption(decodes, text));
-    said.textContent = text.trim() === "" || decodes ? "" : countText(found.length);
+    const { groups, count } = search(text);
+    results.replaceChildren(...groups);
+    said.textContent = count;
     select(options()[0]);
   });
   decodeLongPastes(root, input);
@@ -93,84 +87,6 @@ function createDialog(root: string): HTMLDialogElement {
   own.querySelector("form")!.addEventListener("submit", (event) => event.preventDefault());
   document.body.append(own);
   return own;
-}
-
-function varied(found: readonly Entry[]): Entry[] {
-  const counts = new Map<Kind, number>();
-  const shown = found.filter(({ kind }) => {
-    counts.set(kind, (counts.get(kind) ?? 0) + 1);
-    return counts.get(kind)! <= SHOWN_ALIKE;
-  });
-  return shown.slice(0, SHOWN);
-}
-
-function countText(count: number): string {
-  return `${count} ${count === 1 ? "result" : "results"}`;
-}
-
-/** Results by kind. The kind of the best one comes first. */
-function groupsOf(found: readonly Entry[], text: string): HTMLElement[] {
-  const groups = new Map<Kind, Entry[]>();
-  for (const entry of found) groups.set(entry.kind, [...(groups.get(entry.kind) ?? []), entry]);
-  let id = 0;
-  return [...groups].map(([kind, entries]) => {
-    const list = document.createElement("ul");
-    list.role = "presentation";
-    list.append(...entries.map((entry) => optionOf(entry, text, `result-${id++}`)));
-    return group(kind, list);
-  });
-}
-
-function group(name: string, list: HTMLElement): HTMLElement {
-  const box = document.createElement("div");
-  box.role = "group";
-  box.ariaLabel = name;
-  const title = document.createElement("div");
-  title.textContent = name;
-  title.ariaHidden = "true";
-  box.append(title, list);
-  return box;
-}
-
-function optionOf({ title, about, fact, url, kind }: Entry, text: string, id: string): HTMLElement {
-  const option = document.createElement("li");
-  option.role = "option";
-  option.id = id;
-  option.dataset.url = url;
-  const name = document.createElement("b");
-  if (!title.includes(" ") && kind !== "Guides") name.className = "mono";
-  name.append(...marked(title, text));
-  const [words, small] = [document.createElement("span"), document.createElement("small")];
-  words.textContent = about;
-  small.textContent = fact;
-  option.append(name, words, small);
-  return option;
-}
-
-/** A title with the words that were searched for marked. */
-function marked(title: string, text: string): (string | HTMLElement)[] {
-  const words = text.split(/[^\p{L}\p{N}]+/u).filter((word) => word.length > 1);
-  if (words.length === 0) return [title];
-  return title.split(new RegExp(`(${words.join("|")})`, "i")).map((part, i) => {
-    if (i % 2 === 0) return part;
-    const mark = document.createElement("mark");
-    mark.textContent = part;
-    return mark;
-  });
-}
-
-function decodeOption(isSure: boolean, text: string): HTMLElement {
-  const list = document.createElement("ul");
-  list.role = "presentation";
-  const entry: Entry = {
-    kind: "Types",
-    title: isSure ? "Decode this" : "Decode this text",
-    about: text.length > 60 ? `${text.slice(0, 60)}…` : text,
-    fact: "",
-    url: "",
-  };
-  list.append(optionOf(entry, "", "result-decode"));
-  return group(isSure ? "Workbench" : `No results`, list);
 }
 
 /** The workbench reads the text from the tab's own store, because bytes don't belong in an address. */

@@ -20,7 +20,7 @@ function commandBlock(command: string): HTMLElement {
   return withCopyButton(make("div", { className: "command" }, make("code", {}, ...words)));
 }
 
-/** The findings of a diagnosis, each with its picture. It needs `loadFindingStyles`. */
+/** The findings of a diagnosis, each with its picture. It needs `loadListingStyles`. */
 export class FindingsPanel {
   readonly element: HTMLElement = make("section", { className: "findings", ariaLabel: "Findings" });
   readonly #showField: ShowField;

@@ -6,8 +6,8 @@ import { many } from "../../lib/many.ts";
 import { button } from "../dom.ts";
 import { loadWords } from "../words.ts";
 import { entryOf } from "./exchange-entry.ts";
-import { loadFindingStyles } from "./finding-styles.ts";
 import type { Entry, EntryMessage, Listing } from "./listing.ts";
+import { loadListingStyles } from "./listing-styles.ts";
 import { ListingView } from "./listing-view.ts";
 import type { ListingHost } from "./open-listing.ts";
 
@@ -34,7 +34,7 @@ interface News {
  */
 export async function openTap(token: string, host: Omit<ListingHost, "skipped" | "progress">): Promise<ListingView> {
   const ask = <Body>(path: string): Promise<Body> => askTap(path, token, host.signal);
-  const [first] = await Promise.all([ask<News>("rows-after/0"), loadWords(), loadCodecs(), loadFindingStyles()]);
+  const [first] = await Promise.all([ask<News>("rows-after/0"), loadWords(), loadCodecs(), loadListingStyles()]);
   host.signal.throwIfAborted();
   const rows = new LiveRows();
   let isPaused = false;

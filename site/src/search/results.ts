@@ -1,0 +1,100 @@
+import type { Entry, Kind } from "./entry.ts";
+import { createFind, isToDecode } from "./find.ts";
+
+const SHOWN = 10;
+/** Of one kind, so that other kinds are seen too. */
+const SHOWN_ALIKE = 4;
+
+/** Returns the groups of options for a text, and their number in words. */
+export type Search = (text: string) => { groups: HTMLElement[]; count: string };
+
+/** Prepares the results of the search dialog. */
+export function createSearch(entries: readonly Entry[]): Search {
+  const find = createFind(entries);
+  return (text) => {
+    if (text.trim() === "") return { groups: [], count: "" };
+    if (isToDecode(text)) return { groups: [decodeOption(true, text)], count: "" };
+    const found = find(text);
+    const groups = found.length > 0 ? groupsOf(varied(found), text) : [decodeOption(false, text)];
+    return { groups, count: countText(found.length) };
+  };
+}
+
+function varied(found: readonly Entry[]): Entry[] {
+  const counts = new Map<Kind, number>();
+  const shown = found.filter(({ kind }) => {
+    counts.set(kind, (counts.get(kind) ?? 0) + 1);
+    return counts.get(kind)! <= SHOWN_ALIKE;
+  });
+  return shown.slice(0, SHOWN);
+}
+
+function countText(count: number): string {
+  return `${count} ${count === 1 ? "result" : "results"}`;
+}
+
+/** Results by kind. The kind of the best one comes first. */
+function groupsOf(found: readonly Entry[], text: string): HTMLElement[] {
+  const groups = new Map<Kind, Entry[]>();
+  for (const entry of found) groups.set(entry.kind, [...(groups.get(entry.kind) ?? []), entry]);
+  let id = 0;
+  return [...groups].map(([kind, entries]) => {
+    const list = document.createElement("ul");
+    list.role = "presentation";
+    list.append(...entries.map((entry) => optionOf(entry, text, `result-${id++}`)));
+    return group(kind, list);
+  });
+}
+
+function group(name: string, list: HTMLElement): HTMLElement {
+  const box = document.createElement("div");
+  box.role = "group";
+  box.ariaLabel = name;
+  const title = document.createElement("div");
+  title.textContent = name;
+  title.ariaHidden = "true";
+  box.append(title, list);
+  return box;
+}
+
+function optionOf({ title, about, fact, url, kind }: Entry, text: string, id: string): HTMLElement {
+  const option = document.createElement("li");
+  option.role = "option";
+  option.id = id;
+  option.dataset.url = url;
+  const name = document.createElement("b");
+  if (!title.includes(" ") && kind !== "Guides") name.className = "mono";
+  name.append(...marked(title, text));
+  const words = document.createElement("span");
+  const small = document.createElement("small");
+  words.textContent = about;
+  small.textContent = fact;
+  option.append(name, words, small);
+  return option;
+}
+
+/** A title with the words that were searched for marked. */
+function marked(title: string, text: string): (string | HTMLElement)[] {
+  const words = text.split(/[^\p{L}\p{N}]+/u).filter((word) => word.length > 1);
+  if (words.length === 0) return [title];
+  return title.split(new RegExp(`(${words.join("|")})`, "i")).map((part, i) => {
+    if (i % 2 === 0) return part;
+    const mark = document.createElement("mark");
+    mark.textContent = part;
+    return mark;
+  });
+}
+
+function decodeOption(isSure: boolean, text: string): HTMLElement {
+  const list = document.createElement("ul");
+  list.role = "presentation";
+  const entry: Entry = {
+    kind: "Types",
+    title: isSure ? "Decode this" : "Decode this text",
+    about: text.length > 60 ? `${text.slice(0, 60)}…` : text,
+    fact: "",
+    url: "",
+  };
+  list.append(optionOf(entry, "", "result-decode"));
+  return group(isSure ? "Workbench" : `No results`, list);
+}
