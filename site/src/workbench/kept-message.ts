@@ -1,0 +1,34 @@
+// The open message survives a reload of the tab. It never leaves the browser.
+import { readShare, type Shared, shareFragment } from "kafka-wire/internal/edit";
+import { resetAddress } from "./page.ts";
+
+const STORE = "workbench";
+const MAX_KEPT_BYTES = 16 << 20;
+
+/** Keeps a message for a reload of the tab. */
+export function keepMessage(message: Shared): void {
+  let fragment = "";
+  try {
+    fragment = shareFragment(message, MAX_KEPT_BYTES);
+    sessionStorage.setItem(STORE, fragment);
+  } catch {
+    // The tab's storage is full or disabled. A reload then starts empty.
+  }
+  // The address of a share link is for the message that it brought.
+  const isOtherLink = location.hash.includes("=") && location.hash !== `#${fragment}`;
+  if (isOtherLink) resetAddress();
+}
+
+/**
+ * Returns the message that the tab had before a reload.
+ * @throws KwireError if it can't be read
+ */
+export function keptMessage(): Shared | undefined {
+  const stored = sessionStorage.getItem(STORE);
+  return stored === null ? undefined : readShare(stored, MAX_KEPT_BYTES);
+}
+
+/** Lets a reload start empty. */
+export function forgetMessage(): void {
+  sessionStorage.removeItem(STORE);
+}

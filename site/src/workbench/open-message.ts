@@ -1,0 +1,175 @@
+import type { Catalog } from "kafka-wire/internal/catalog";
+import { type Doc, openDoc, repaired, type Subject } from "kafka-wire/internal/edit";
+import { KwireError } from "kafka-wire/internal/error";
+import type { Fix } from "kafka-wire/internal/recognize";
+import { foundText } from "kafka-wire/internal/render";
+import { editedBytes } from "kafka-wire/internal/wire";
+import { Editor } from "./editor.ts";
+import type { ExpectedFields } from "./expected-fields.ts";
+import { keepMessage } from "./kept-message.ts";
+import { opinionVerdict } from "./opinion-verdict.ts";
+import { byId } from "./page.ts";
+import type { Opinion, Recognized } from "./recognition.ts";
+import type { Recognizer } from "./recognizer.ts";
+import { isSameSubject, titleOf } from "./subjects.ts";
+import { toolsOf } from "./tools.ts";
+import type { VerdictText } from "./verdict.ts";
+
+const KEEP_AFTER_MS = 400;
+
+/** One opinion, and everything that was recognized in its input. */
+export interface ChosenOpinion {
+  opinion: Opinion;
+  recognized: Recognized;
+}
+
+/** The page around a message. */
+export interface MessageHost {
+  readonly catalog: Catalog;
+  readonly recognizer: Recognizer;
+  readonly expecting: ExpectedFields;
+  /** The message on the screen. */
+  readonly message: OpenMessage | undefined;
+  tell(verdict: VerdictText): void;
+  showInput(): void;
+  openOpinion(recognized: Recognized, opinion: Opinion): void;
+}
+
+/** A message in the editor, with its tools and its verdict. */
+export class OpenMessage {
+  readonly editor: Editor;
+  readonly #host: MessageHost;
+  /** The last opinion. It only holds while the editor has these bytes. */
+  #judged: (ChosenOpinion & { bytes: Uint8Array }) | undefined;
+  /** The bytes that the verdict's button made. */
+  #fixed: Uint8Array | undefined;
+  /** What the tools and the verdict are about. */
+  #shown: Doc;
+  #keeping: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(host: MessageHost, doc: Doc, selected?: string, chosen?: ChosenOpinion) {
+    this.#host = host;
+    this.editor = new Editor(host.catalog, doc, { changed: () => this.#changed() }, selected, chosen?.opinion.fix);
+    this.#shown = this.editor.doc;
+    this.#judged = chosen && { ...chosen, bytes: this.editor.doc.bytes };
+  }
+
+  /** The opinion about the bytes that the editor has now. */
+  get chosen(): ChosenOpinion | undefined {
+    return this.#judged?.bytes === this.editor.doc.bytes ? this.#judged : undefined;
+  }
+
+  /** Puts the message on the page. */
+  show(): void {
+    byId("editor").replaceChildren(this.editor.element);
+    this.#showTools();
+    this.#showVerdict();
+    this.#keep();
+    this.editor.show();
+  }
+
+  get #isOpen(): boolean {
+    return this.#host.message === this;
+  }
+
+  #changed(): void {
+    if (!this.#isOpen) return;
+    const before = this.#shown;
+    this.#shown = this.editor.doc;
+    if (this.#shown.subject !== before.subject) this.#showTools();
+    if (this.#shown.bytes !== before.bytes) this.#showVerdict();
+    this.#keep();
+  }
+
+  #keep(): void {
+    const { editor } = this;
+    clearTimeout(this.#keeping);
+    this.#keeping = setTimeout(() => {
+      if (!this.#isOpen) return;
+      keepMessage({ doc: editor.doc, select: editor.selected, expected: this.#host.expecting.expected });
+    }, KEEP_AFTER_MS);
+  }
+
+  #showTools(): void {
+    const { catalog, expecting } = this.#host;
+    const tools = toolsOf(catalog, this.editor, () => {
+      const fix = this.chosen?.opinion.fix;
+      return { expected: expecting.expected, fixed: fix && this.#withFix(fix) };
+    });
+    byId("tools").replaceChildren(...tools);
+  }
+
+  /** Says what the message is and whether it fits. */
+  #showVerdict(): void {
+    if (this.chosen) return this.#tellOpinion(this.chosen);
+    this.#host.showInput();
+    const { doc, view } = this.editor;
+    const [finding] = view.findings;
+    const wrong = view.error?.message ?? (finding && foundText(finding));
+    const verdict: VerdictText = {
+      state: wrong ? "wrong" : "fits",
+      title: titleOf(doc.subject),
+      sentences: [wrong ?? `All ${doc.bytes.length.toLocaleString("en")} bytes fit.`],
+      hasMessage: true,
+    };
+    if (doc.bytes === this.#fixed) verdict.action = { text: "Undo", isMain: false, run: () => this.editor.undo() };
+    else if (wrong && doc.subject.kind === "frame") this.#diagnose(doc.subject, verdict);
+    else if (wrong) verdict.action = this.#repairAction();
+    this.#host.tell(verdict);
+  }
+
+  /**
+   * Finds out more about a message with a mistake.
+   * @param verdict what is known already
+   */
+  #diagnose(subject: Extract<Subject, { kind: "frame" }>, verdict: VerdictText): void {
+    const { bytes } = this.editor.doc;
+    const { api, version, direction } = subject;
+    const expected = this.#host.expecting.expected ?? { name: api, version, direction };
+    this.#host.recognizer.ask(bytes, expected, (answer) => {
+      const isOutdated = !this.#isOpen || this.editor.doc.bytes !== bytes;
+      if (isOutdated) return;
+      const recognized = "recognized" in answer ? answer.recognized : undefined;
+      const opinion = recognized?.opinions[0];
+      const isSameMessage = opinion?.message !== undefined && isSameSubject(opinion.message.subject, subject);
+      if (!recognized || !isSameMessage) return this.#host.tell({ ...verdict, action: this.#repairAction() });
+      this.#judged = { opinion, recognized, bytes };
+      this.#showVerdict();
+      if (opinion.fix) this.editor.diagnose(opinion.fix);
+    });
+  }
+
+  /** Says what an opinion means, with a button that corrects the message. */
+  #tellOpinion({ opinion, recognized }: ChosenOpinion): void {
+    const verdict = opinionVerdict(opinion, recognized, (other) => this.#host.openOpinion(recognized, other));
+    const { fix } = opinion;
+    if (fix) verdict.action = { text: fix.text, isMain: true, run: () => this.#correct(this.#withFix(fix), "fix") };
+    else if (verdict.state === "wrong") verdict.action = this.#repairAction();
+    this.#host.tell(verdict);
+  }
+
+  /** Corrects sizes, lengths, counts and CRCs, if that is all that's wrong. */
+  #repairAction(): VerdictText["action"] {
+    const { catalog } = this.#host;
+    try {
+      const better = repaired(catalog, this.editor.doc);
+      const { error, findings } = openDoc(catalog, better);
+      const isStillBroken = error !== undefined || findings.length > 0;
+      if (isStillBroken) return undefined;
+      return { text: "Correct lengths and CRCs", isMain: true, run: () => this.#correct(better, "repair") };
+    } catch (error) {
+      if (!(error instanceof KwireError)) throw error;
+      return undefined;
+    }
+  }
+
+  #withFix({ edits }: Fix): Doc {
+    const { doc } = this.editor;
+    return { ...doc, bytes: editedBytes(doc.bytes, edits) };
+  }
+
+  #correct(doc: Doc, step: "fix" | "repair"): void {
+    this.#fixed = doc.bytes;
+    this.editor.replace(doc, step, "");
+  }
+}

@@ -1,0 +1,23 @@
+/** The parts of the workbench. One of them is visible. */
+const VIEWS = ["begin", "bench", "listing"] as const;
+
+/** The workbench's address, without a share link. */
+export const PAGE_ADDRESS: string = location.href.replace(/[?#].*$/, "");
+/** The way to the site's root. */
+export const SITE_ROOT: string = document.body.dataset.root ?? "";
+
+/** Returns an element that the page always has. */
+export function byId<T extends HTMLElement>(id: string): T {
+  return document.getElementById(id) as T;
+}
+
+/** Shows one part of the workbench, and returns it. */
+export function showOnly(shown: (typeof VIEWS)[number]): HTMLElement {
+  for (const id of VIEWS) byId(id).hidden = id !== shown;
+  return byId(shown);
+}
+
+/** Removes a share link or an open list from the current entry of the tab's history. */
+export function resetAddress(): void {
+  history.replaceState(null, "", PAGE_ADDRESS);
+}

@@ -1,0 +1,49 @@
+import { MAX_LARGE_LINK_BYTES, readShare } from "kafka-wire/internal/edit";
+import { KwireError } from "kafka-wire/internal/error";
+import type { Bench } from "./bench.ts";
+import { keptMessage } from "./kept-message.ts";
+import { byId, SITE_ROOT } from "./page.ts";
+import { fetchServedFile } from "./served-file.ts";
+import type { Sources, Visit } from "./sources.ts";
+
+/** Where other pages put what was pasted there. */
+const PASTED = "pasted";
+
+/** Opens what the address names, what was pasted on another page, or the message that the tab had. */
+export function restore(bench: Bench, sources: Sources, showStart: () => void): void {
+  const pasted = sessionStorage.getItem(PASTED);
+  sessionStorage.removeItem(PASTED);
+  const visit = history.state as Visit | null;
+  if (visit && sources.returnTo(visit)) return;
+  if (openLinkedSource(sources, location.hash)) return;
+  try {
+    const shared = readShare(location.hash, MAX_LARGE_LINK_BYTES);
+    if (shared) return bench.openShared(shared);
+    if (pasted !== null) return bench.decode({ input: pasted });
+    if (visit) {
+      showStart();
+      byId("file-note").textContent = `Open ${visit.name} again. kwire doesn't store your files.`;
+      return;
+    }
+    const kept = keptMessage();
+    if (kept) bench.openDoc(kept.doc, kept.expected, kept.select);
+  } catch (error) {
+    if (!(error instanceof KwireError)) throw error;
+    bench.rejectLink(error.message);
+  }
+}
+
+/** Opens a served file, a tap or a capture of the site. Returns false if the fragment names none of them. */
+function openLinkedSource(sources: Sources, fragment: string): boolean {
+  const token = /^#file=(\w*)$/.exec(fragment)?.[1];
+  const tap = /^#tap=(.+)$/.exec(fragment)?.[1];
+  const guide = /^#guide=([a-z-]+)$/.exec(fragment)?.[1];
+  const incident = /^#incident=([a-z-]+)$/.exec(fragment)?.[1];
+  if (token !== undefined)
+    void fetchServedFile(SITE_ROOT, token).then(({ name, file }) => sources.openFile(name, file));
+  else if (tap) void sources.openTap(tap);
+  else if (guide) sources.openCapture(`${guide}.pcap`, "guides/");
+  else if (incident) sources.openCapture(`${incident}.pcap.gz`, "troubleshoot/");
+  else return false;
+  return true;
+}
