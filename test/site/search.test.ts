@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { searchEntries } from "../../site/src/search/entries.ts";
 import { createFind, isToDecode } from "../../site/src/search/find.ts";
+import { incidents } from "../../site/src/troubleshoot/incidents.ts";
 
 const find = createFind(searchEntries);
 const queries = readFileSync(new URL("queries.txt", import.meta.url), "utf8")
@@ -14,6 +15,23 @@ test("every query finds what people mean first", () => {
   expect(queries.map(([query]) => `${query} | ${find(query)[0]?.url}`)).toEqual(
     queries.map((query) => query.join(" | ")),
   );
+});
+
+test("the name of an API, an error or a field never finds a symptom first", () => {
+  const named = searchEntries.filter(({ kind }) => ["APIs", "Errors", "Fields"].includes(kind));
+  const names = [...new Set(named.map(({ title }) => title))];
+  expect(names).toEqual(expect.arrayContaining(["Fetch", "DUPLICATE_VOTER", "Lag"]));
+  expect(names.filter((name) => find(name)[0]!.kind === "Troubleshoot")).toEqual([]);
+});
+
+test("every symptom finds its own page first", () => {
+  const symptoms = searchEntries.flatMap(({ symptoms = [], url }) => symptoms.map((text) => ({ text, url })));
+  expect(new Set(symptoms.map(({ url }) => url)).size).toBe(incidents.length);
+  expect(symptoms.map(({ text }) => ({ text, url: find(text)[0]?.url }))).toEqual(symptoms);
+});
+
+test("the guide of the same name follows a symptom's page", () => {
+  expect(find("rebalance")[1]!.url).toBe("guides/consumer-groups/");
 });
 
 test.each([

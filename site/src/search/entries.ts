@@ -86,6 +86,7 @@ export const searchEntries: readonly Entry[] = [
       fact: "",
       url: `troubleshoot/${id}/`,
       aliases: [id, ...aliases],
+      symptoms: [...aliases, ...exceptionsIn([symptom, ...logs.map(([, line]) => line)].join(" "))],
       words: [...logs.map(([, line]) => line), codeIn([lead, symptom, ...fixes.map(searchedText)].join(" "))].join(" "),
     }),
   ),
@@ -217,6 +218,11 @@ function chapterEntries(guide: Guide): Entry[] {
         words: [...new Set(html.replace(/<[^<>]*>/g, " ").match(/[a-z]\w{2,}/gi))].join(" "),
       };
     });
+}
+
+/** Returns the names of Java exceptions in a text. */
+function exceptionsIn(text: string): string[] {
+  return text.match(/\b\w+Exception\b/g) ?? [];
 }
 
 /** Returns the names of settings and other code in a description. */

@@ -31,6 +31,8 @@ export interface Entry {
   url: string;
   /** Other names of it. What matches one exactly comes first. */
   aliases?: readonly string[];
+  /** What you notice when you have this problem: `slow consumer`. A query that has all words of one finds it first. */
+  symptoms?: readonly string[];
   /** More text to search in. */
   words?: string;
   /** The key of an API or the code of an error. */

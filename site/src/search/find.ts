@@ -1,5 +1,6 @@
 import MiniSearch from "minisearch";
 import { type Entry, KINDS } from "./entry.ts";
+import { createSymptomSearch } from "./symptoms.ts";
 
 const FILLER = new Set(
   "a an and are changed changes can do does for how i in is it my of on start the to use what when where which why with".split(
@@ -78,9 +79,7 @@ export function createFind(entries: readonly Entry[]): Find {
     return unique([...exact, ...byText(withoutNoise(text))]);
   };
 
-  return (query) => {
-    const text = query.trim();
-    if (text === "") return [];
+  const byWords = (text: string): Entry[] => {
     // A question can have words that no page has.
     const words = text.split(/\s+/).filter((word) => !FILLER.has(word.toLowerCase()));
     const names = words.filter((word) => !/^v?\d+$/i.test(word));
@@ -92,6 +91,28 @@ export function createFind(entries: readonly Entry[]): Find {
     }
     return chapters;
   };
+
+  const symptomsIn = createSymptomSearch(entries);
+  return (query) => {
+    const text = query.trim();
+    if (text === "") return [];
+    const found = byWords(text);
+    const symptoms = symptomsIn(text);
+    const incidents = symptoms.map(({ entry }) => entry);
+    // A name comes before a symptom. If a word is both, its spelling decides: `Lag` is a field, and `lag` a symptom.
+    const isOnlySymptom = symptoms.some(({ isWhole }) => isWhole);
+    const [best] = found;
+    const isName = best !== undefined && (isOnlySymptom ? best.title === text : isNamedBy(best, text));
+    return unique([...(isName ? [best] : []), ...incidents, ...found]);
+  };
+}
+
+/** Whether a text is the start of an entry's name, or names a message and its field: `duplicate seq`, `Vote prevote`. */
+function isNamedBy(entry: Entry, text: string): boolean {
+  if (isChapter(entry)) return false;
+  const name = compact(entry.title);
+  const isFieldOfMessage = entry.kind === "Fields" && compact(text).startsWith(compact(entry.url.split("/")[0]!));
+  return name.startsWith(compact(text)) || (isFieldOfMessage && compact(text).endsWith(name));
 }
 
 /** Chapters have so many words that they match most questions. */

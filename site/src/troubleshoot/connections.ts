@@ -7,7 +7,14 @@ export const CONNECTION_INCIDENTS: readonly Incident[] = [
     id: "advertised-address",
     title: "Clients can't reach the advertised address",
     lead: "The first connection works, but all later ones fail. A client only uses your bootstrap address to ask for the brokers. Then it connects to the addresses in the response.",
-    aliases: ["advertised.listeners", "connection refused", "docker", "broker may not be available"],
+    aliases: [
+      "advertised.listeners",
+      "can't connect",
+      "broker unreachable",
+      "connection refused",
+      "docker",
+      "broker may not be available",
+    ],
     logs: [
       ["Java", "Connection to node 1 (localhost/127.0.0.1:9092) could not be established."],
       ["franz-go", "unable to open connection to broker; addr: 127.0.0.1:21415 … connection refused"],
@@ -69,7 +76,7 @@ export const CONNECTION_INCIDENTS: readonly Incident[] = [
     id: "auth-failed",
     title: "A client can't log in",
     lead: "The broker rejects the SASL login and closes the connection. The client usually tries again with the same credentials.",
-    aliases: ["wrong password", "invalid credentials", "login failed"],
+    aliases: ["wrong password", "can't log in", "can't authenticate", "invalid credentials", "login failed"],
     logs: [
       ["Java", "Connection to node -1 (localhost/127.0.0.1:9093) failed authentication due to: …"],
       ["franz-go", "unable to initialize sasl; broker: seed_0, err: SASL_AUTHENTICATION_FAILED"],
@@ -97,8 +104,12 @@ export const CONNECTION_INCIDENTS: readonly Incident[] = [
     id: "not-authorized",
     title: "A client lacks an ACL",
     lead: "The login works, but the user may not use a topic, a group or a transactional ID. The client often fails before it sends a record.",
-    aliases: ["not authorized", "permission denied", "missing acl"],
-    logs: [["franz-go", "TOPIC_AUTHORIZATION_FAILED: Not authorized to access topics"]],
+    aliases: ["not authorized", "access denied", "permission denied", "missing acl"],
+    logs: [
+      ["Java", "TopicAuthorizationException: Not authorized to access topics: [salaries]"],
+      ["Java", "GroupAuthorizationException: Not authorized to access group: payroll"],
+      ["franz-go", "TOPIC_AUTHORIZATION_FAILED: Not authorized to access topics"],
+    ],
     symptom:
       "You get this error for a topic that doesn't exist too, because the broker doesn't tell you which topics it has.",
     capture: "not-authorized-franz",

@@ -8,7 +8,7 @@ export const CONSUMER_INCIDENTS: readonly Incident[] = [
     id: "rebalance-storm",
     title: "A group keeps rebalancing",
     lead: "One member keeps leaving and joining, and all others have to rebalance each time. It usually waits too long between polls.",
-    aliases: ["rebalance storm", "rebalance loop", "poll timeout"],
+    aliases: ["rebalance storm", "rebalance", "rebalance loop", "poll timeout"],
     logs: [
       ["Java", "Consumer poll timeout has expired."],
       ["librdkafka", "Application maximum poll interval (300000ms) exceeded by 255ms"],
@@ -42,7 +42,7 @@ export const CONSUMER_INCIDENTS: readonly Incident[] = [
     id: "consumer-lag",
     title: "A consumer falls behind",
     lead: "Records arrive faster than the group handles them. Its offsets advance, but their distance from the end keeps growing.",
-    aliases: ["consumer lag", "lag", "slow consumer"],
+    aliases: ["consumer lag", "lag", "slow consumer", "consumer behind"],
     logs: [],
     symptom: "Clients log nothing. The lag of the group grows, and results come later and later.",
     capture: "consumer-lag-franz",
@@ -124,7 +124,7 @@ export const CONSUMER_INCIDENTS: readonly Incident[] = [
     id: "offset-reset",
     title: "A consumer's offset is out of range",
     lead: "The records at the committed offset were deleted before the consumer read them. It jumps to the start or the end of the partition, and goes on.",
-    aliases: ["skipped messages", "lost messages", "offset reset"],
+    aliases: ["skipped messages", "missing messages", "missing records", "lost messages", "offset reset"],
     logs: [
       ["Java", "Fetch position … is out of range for partition samples-0"],
       ["franz-go", "fetch had inner topic errors from broker 1: OFFSET_OUT_OF_RANGE{samples[0]}"],

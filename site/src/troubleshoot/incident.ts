@@ -7,7 +7,7 @@ export interface Incident {
   title: string;
   /** What goes wrong. The first sentence is for lists. */
   lead: string;
-  /** What people search for. */
+  /** What people search for. A query that has all words of one of them finds this page first. */
   aliases: readonly string[];
   /** What programs log, and then what else you notice. */
   logs: readonly (readonly [program: string, line: string])[];

@@ -193,7 +193,7 @@ export const PRODUCER_INCIDENTS: readonly Incident[] = [
     id: "duplicates",
     title: "A retry writes records twice",
     lead: "A producer without idempotence times out and sends its batch again. The broker stores both, because it can't tell that they are the same.",
-    aliases: ["duplicate messages", "duplicate records"],
+    aliases: ["duplicate messages", "duplicate", "duplicated", "messages twice", "duplicate records"],
     logs: [],
     symptom:
       "The producer logs a timeout at most, and then reports success. Consumers get the same records at two offsets.",
