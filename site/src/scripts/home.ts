@@ -1,4 +1,5 @@
-// The first request lights up under the pointer. The field opens the search.
+// The first request lights up under the pointer. The field opens the search. Commands can be copied.
+import { withCopyButton } from "../troubleshoot/copy-button.ts";
 import { messagesOf } from "./fields.ts";
 import { decodeLongPastes, showSearch } from "./search.ts";
 
@@ -7,3 +8,5 @@ messagesOf(document);
 const ask = document.querySelector<HTMLInputElement>("#ask")!;
 decodeLongPastes("", ask);
 ask.addEventListener("input", () => showSearch("", ask.value));
+
+for (const block of document.querySelectorAll<HTMLElement>(".command")) withCopyButton(block);

@@ -8,17 +8,33 @@ import { catalog, frameOf } from "../guides/message.ts";
 import { ROOT } from "../lib/library/module.ts";
 import type { Incident } from "./incident.ts";
 
-/** What an incident's page takes from its capture. */
-interface Recording {
+/** A finding in a capture. */
+interface Diagnosis {
   finding: ShownFinding;
   /** As HTML. */
   picture: string;
+}
+
+/** What an incident's page takes from its capture. */
+interface Recording extends Diagnosis {
   excerpts: Excerpt[];
 }
 
 /** Returns the capture of an incident, as gzip. */
-export function captureOf({ capture }: Incident): Uint8Array<ArrayBuffer> {
+export function captureOf({ capture }: Pick<Incident, "capture">): Uint8Array<ArrayBuffer> {
   return readFileSync(join(ROOT, `test/traffic/diagnosis/data/${capture}.pcap.gz`));
+}
+
+/**
+ * Returns the finding of one check in a capture.
+ * @throws Error if the capture doesn't have that finding
+ */
+export async function diagnosisOf(incident: Pick<Incident, "id" | "capture">): Promise<Diagnosis> {
+  const file = await openSource(captureOf(incident));
+  const report = await diagnoseFiles([file], { catalog });
+  const finding = report.findings.find(({ id }) => id === incident.id);
+  if (!finding) throw new Error(`${incident.capture}: expected ${incident.id}, got "${report.headline}"`);
+  return { finding, picture: plotHtml(plotOf(finding.picture, report)) };
 }
 
 /**
@@ -26,10 +42,8 @@ export function captureOf({ capture }: Incident): Uint8Array<ArrayBuffer> {
  * @throws Error if the capture doesn't have the incident
  */
 export async function recordingOf(incident: Incident): Promise<Recording> {
+  const { finding, picture } = await diagnosisOf(incident);
   const file = await openSource(captureOf(incident));
-  const report = await diagnoseFiles([file], { catalog });
-  const finding = report.findings.find(({ id }) => id === incident.id);
-  if (!finding) throw new Error(`${incident.capture}: expected ${incident.id}, got "${report.headline}"`);
   const exchanges = new Map<number, Exchange>();
   const traffic = new CaptureFiles([file], {
     catalog,
@@ -47,5 +61,5 @@ export async function recordingOf(incident: Incident): Promise<Recording> {
     const message = frameOf(apiName!, direction, apiVersion, bytes);
     return excerpt(`proof-${i + 1}`, title, message, fields, [text], [clientId!, "broker"]);
   });
-  return { finding, picture: plotHtml(plotOf(finding.picture, report)), excerpts };
+  return { finding, picture, excerpts };
 }

@@ -1,0 +1,32 @@
+import { execFileSync } from "node:child_process";
+import { expect, test } from "vitest";
+import { open, useSite } from "./open-site.ts";
+
+const ROOT = new URL("../../", import.meta.url).pathname;
+
+useSite();
+
+test("the home page shows three jobs, each with a command to copy", async () => {
+  const page = await open("", { permissions: ["clipboard-read", "clipboard-write"] });
+  const jobs: Record<string, string> = {};
+  for (const job of await page.locator(".jobs section").all()) {
+    await job.getByRole("button", { name: "Copy" }).click();
+    await job.getByRole("button", { name: "Copied" }).waitFor();
+    jobs[(await job.locator("h3").textContent())!] = await page.evaluate(() => navigator.clipboard.readText());
+  }
+  expect(jobs).toEqual({
+    "See what each byte is": "echo 0000000e 0012 0000 00000001 0004 64656d6f | kwire decode",
+    "Find out what is wrong": "kwire diagnose examples/rebalances.pcap.gz",
+    "Break Kafka on purpose": "kwire tap --to broker:9092 --fault 'Produce error=NOT_LEADER_OR_FOLLOWER times=3'",
+  });
+});
+
+test("the home page's finding is what the command prints, and has its picture", async () => {
+  const capture = "test/traffic/diagnosis/data/rebalance-storm-java.pcap.gz";
+  const output = execFileSync("./kwire", ["diagnose", capture], { cwd: ROOT, encoding: "utf8" });
+  const page = await open("", { javaScriptEnabled: false });
+  const lines = await page.locator(".jobs blockquote > :not(:has(a))").allTextContents();
+  expect(lines[0]).toBe("Group dispatch rebalanced 14 times because dispatch-2 keeps leaving it");
+  expect(output.replace(/\s+/g, " ")).toContain(`${lines.join(" ")} Evidence:`);
+  expect(await page.locator(".jobs .plot [role=img]").isVisible()).toBe(true);
+});
