@@ -6,6 +6,8 @@ useSite();
 
 test.each([
   ["docs/", "light", 700],
+  ["docs/", "light", 320],
+  ["docs/", "dark", 601],
   ["docs/command/", "light", 1440],
   ["docs/tables/", "dark", 390],
   ["wireshark/", "dark", 390],
@@ -15,8 +17,7 @@ test.each([
     const page = await open(path, { colorScheme, viewport: { width, height: 900 }, bypassCSP: true });
     expect(await axeViolations(page)).toEqual([]);
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);
-    // A narrow bar leaves out Troubleshoot.
-    expect(await page.locator(".top nav a:visible").count()).toBe(width > 900 ? 6 : 5);
+    expect(await page.locator(".top nav a:visible").count()).toBe(6);
     expect(await page.$eval(".top nav", (nav) => nav.scrollWidth - nav.clientWidth)).toBe(0);
   },
 );

@@ -77,10 +77,21 @@ test("a phone shows eight bytes a row", async () => {
   expect(first!.x + first!.width).toBeLessThanOrEqual(390);
 });
 
-test.each([390, 1440])("no reading covers another one at %i px", async (width) => {
-  for (const path of ["Fetch/v18/", "Metadata/v13/", "ConsumerGroupHeartbeat/v1/", "LeaderAndIsr/v7/"]) {
+test.each([
+  [390, "Smallest"],
+  [390, "Realistic"],
+  [1440, "Smallest"],
+  [1440, "Realistic"],
+])("no reading covers another one at %i px in the sample %s", async (width, sample) => {
+  for (const path of [
+    "Fetch/v18/",
+    "Metadata/v13/",
+    "ConsumerGroupHeartbeat/v1/",
+    "LeaderAndIsr/v7/",
+    "DescribeGroups/v6/",
+  ]) {
     const page = await open(`${path}#realistic-response`, { viewport: { width, height: 900 } });
-    await page.locator("label", { hasText: "Realistic" }).click();
+    await page.locator("label", { hasText: sample }).click();
     const covered = await page.locator(".layout .r").evaluateAll((readings) => {
       const texts = readings.flatMap((reading) => {
         const range = document.createRange();

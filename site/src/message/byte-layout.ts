@@ -122,7 +122,15 @@ function readingHtml([name, value]: Reading, wide?: ReadingPlace, narrow?: Readi
   if (wide?.isRight) classes.push("rt");
   if (narrow && narrow.line > 1) classes.push(`m${narrow.line}`);
   if (narrow?.isRight) classes.push("mr");
-  return `<i class="${classes.join(" ")}">${escapeHtml(name)} <b>${escapeHtml(value)}</b></i>`;
+  return `<i class="${classes.join(" ")}">${nameHtml(name, wide?.letters, narrow?.letters)}<b>${escapeHtml(value)}</b></i>`;
+}
+
+/** A name and the space after it. The stylesheet replaces the letters that have no room with an ellipsis. */
+function nameHtml(name: string, wideLetters = name.length, narrowLetters = name.length): string {
+  const letters = Math.min(wideLetters, narrowLetters);
+  if (name.length <= letters) return `${escapeHtml(name)} `;
+  const where = name.length > wideLetters ? "tail" : "mtail";
+  return `${escapeHtml(name.slice(0, letters))}<span class="${where}">${escapeHtml(name.slice(letters))} </span>`;
 }
 
 /** The bytes of each leaf in each half row. One run of a leaf has its reading. */

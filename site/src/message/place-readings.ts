@@ -12,6 +12,8 @@ export interface Hanging {
 export interface ReadingPlace {
   line: number;
   isRight: boolean;
+  /** How many letters of its name have room. An ellipsis follows if the name has more. */
+  letters: number;
 }
 
 /** The measures of a row in pixels, as the stylesheet has them. */
@@ -19,6 +21,7 @@ export interface RowMeasures {
   cell: number;
   /** The gap between the two halves. */
   gap: number;
+  /** The stylesheet has as many lines for readings as a row has bytes. */
   bytes: 8 | 16;
   /** How far a reading may reach past the last byte. */
   beyond: number;
@@ -32,7 +35,7 @@ export const NARROW: RowMeasures = { cell: 36, gap: 0, bytes: 8, beyond: 12 };
 export const INSET = 4;
 const MIN_GAP = 3;
 const LEADER = 5;
-export const MAX_LINES = 8;
+const MIN_LETTERS = 3;
 
 interface Item {
   hanging: Hanging;
@@ -43,17 +46,42 @@ interface Item {
   line: number;
 }
 
+interface Arrangement {
+  items: Item[];
+  lines: number;
+  cost: number;
+}
+
 /**
  * Puts each reading on the highest line where it touches no other. On a lower line it hangs on a leader, which crosses
- * nothing. Near the right end of a row, readings may end at their bytes' right edge instead.
+ * nothing. Near the right end of a row, readings may end at their bytes' right edge instead. If a row has
+ * no room for that, its longest names are shortened.
  */
 export function placeReadings(
   hangings: readonly Hanging[],
   measures: RowMeasures,
 ): { lines: number; places: Map<Hanging, ReadingPlace> } {
-  const items = hangings.map((hanging) => itemOf(hanging, measures));
+  const longest = Math.max(MIN_LETTERS, ...hangings.map(({ reading: [name] }) => name.length));
+  const places = new Map<Hanging, ReadingPlace>();
+  for (let letters = longest; letters >= MIN_LETTERS; letters--) {
+    const items = hangings.map((hanging) => itemOf(hanging, measures, letters));
+    const best = bestArrangement(items, measures);
+    if (!best) continue;
+    for (const { hanging, line, isRight } of best.items) places.set(hanging, { line, isRight, letters });
+    return { lines: best.lines, places };
+  }
+  return { lines: 1, places };
+}
+
+/** Returns a name as its place shows it. */
+export function shortName(name: string, letters: number): string {
+  return name.length > letters ? `${name.slice(0, letters)}…` : name;
+}
+
+/** Tries both sides for the last readings of a row. Returns undefined if they fit in no way. */
+function bestArrangement(items: readonly Item[], measures: RowMeasures): Arrangement | undefined {
   const end = measures.bytes * measures.cell + measures.gap + measures.beyond;
-  let best: { items: Item[]; lines: number; cost: number } | undefined;
+  let best: Arrangement | undefined;
   const free = Math.min(items.length, 4);
   for (let sides = 0; sides < 1 << free; sides++) {
     const placed = items.map((item, i) => ({
@@ -61,34 +89,34 @@ export function placeReadings(
       isRight: ((sides >> (items.length - 1 - i)) & 1) === 1 && items.length - i <= free,
     }));
     if (placed.some((item) => (item.isRight ? item.to - item.width < 0 : item.from + item.width > end))) continue;
-    const lines = arrange(placed);
+    const lines = arrange(placed, measures.bytes);
     const cost = lines * 100 + placed.reduce((sum, item) => sum + item.line * 3 + (item.isRight ? 400 : 0), 0);
-    if (lines <= MAX_LINES && (!best || cost < best.cost)) best = { items: placed, lines, cost };
+    const isBetter = !best || cost < best.cost;
+    if (lines <= measures.bytes && isBetter) best = { items: placed, lines, cost };
     // Nothing is better than all readings directly below their bytes.
     if (sides === 0 && lines === 1) break;
   }
-  const places = new Map<Hanging, ReadingPlace>();
-  for (const { hanging, line, isRight } of best?.items ?? []) places.set(hanging, { line, isRight });
-  return { lines: best?.lines ?? 1, places };
+  return best;
 }
 
-function itemOf(hanging: Hanging, { cell, gap, bytes }: RowMeasures): Item {
+function itemOf(hanging: Hanging, { cell, gap, bytes }: RowMeasures, letters: number): Item {
+  const [name, value] = hanging.reading;
   const x = (at: number): number => (at % bytes) * cell + (at % bytes >= 8 ? gap : 0);
   return {
     hanging,
     from: x(hanging.start) + INSET,
     to: x(hanging.end - 1) + cell - INSET,
-    width: readingWidth(hanging.reading),
+    width: readingWidth([shortName(name, letters), value]),
     isRight: false,
     line: 0,
   };
 }
 
 /** Gives each reading its line, the highest first, and returns their number. A reading goes below every leader it spans. */
-function arrange(items: readonly Item[]): number {
+function arrange(items: readonly Item[], maxLines: number): number {
   let left = items.length;
   for (let line = 1; left > 0; line++) {
-    if (line > MAX_LINES) return MAX_LINES + 1;
+    if (line > maxLines) return maxLines + 1;
     for (let next = free(items, line); next; next = free(items, line)) {
       next.line = line;
       left--;

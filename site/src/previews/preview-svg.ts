@@ -2,7 +2,7 @@ import { formatOffset, type Region } from "kafka-wire/internal/render";
 import { kindOf } from "kafka-wire/internal/trace";
 import { escapeHtml } from "../lib/html.ts";
 import { placed, type Run, runsOf } from "../message/byte-layout.ts";
-import { type Hanging, WIDE } from "../message/place-readings.ts";
+import { type Hanging, type ReadingPlace, shortName, WIDE } from "../message/place-readings.ts";
 import type { Traced } from "../message/traced.ts";
 
 /** The size that services show for shared links. */
@@ -71,14 +71,10 @@ function fieldSvg(message: Traced, { leaf, start, end }: Run, x: (at: number) =>
   return `<rect x="${x(start)}" y="${y}" width="${width}" height="54" fill="${tint}"/><rect x="${x(start)}" y="${y + 52}" width="${width}" height="3" fill="${line}"/>${digits.join("")}`;
 }
 
-function readingSvg(
-  run: Run,
-  place: { line: number; isRight: boolean } | undefined,
-  x: (at: number) => number,
-  y: number,
-): string {
+function readingSvg(run: Run, place: ReadingPlace | undefined, x: (at: number) => number, y: number): string {
   if (!run.reading || !place) return "";
-  const [name, value] = run.reading;
+  const name = shortName(run.reading[0], place.letters);
+  const value = run.reading[1];
   const at = place.isRight ? x(run.end - 1) + SCALE * (WIDE.cell - 4) : x(run.start) + SCALE * 4;
   const baseline = y + SCALE * (30 + place.line * LINE) - 6;
   const leader = place.line > 1 ? `<path d="M${at} ${y + 58}V${baseline}" stroke="#8b8e92"/>` : "";
