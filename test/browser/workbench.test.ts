@@ -52,8 +52,13 @@ async function started(api: string, direction: string, preset = "smallest", vers
 
 /** Says that an ApiVersions response of v4 was expected, and waits for the fix. */
 async function expectResponse(page: Page): Promise<void> {
-  for (const [i, value] of ["ApiVersions", "4", "response"].entries())
+  for (const [i, value] of ["ApiVersions", "4", "response"].entries()) {
+    // The previous verdict stays for a moment, and may have a button too.
+    const previous = await page.waitForSelector("#verdict h1");
     await page.locator("#expected select").nth(i).selectOption(value);
+    await previous.waitForElementState("hidden");
+    await page.waitForSelector("#verdict h1:not(:has(.busy))");
+  }
   await page.waitForSelector("#verdict .do .main");
 }
 
