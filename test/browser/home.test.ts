@@ -23,7 +23,10 @@ test("the home page shows three jobs, each with a command to copy", async () => 
 
 test("the home page's finding is what the command prints, and has its picture", async () => {
   const capture = "test/traffic/diagnosis/data/rebalance-storm-java.pcap.gz";
-  const output = execFileSync("./kwire", ["diagnose", capture], { cwd: ROOT, encoding: "utf8" });
+  const output = execFileSync(process.execPath, ["dist/bin/kwire.cjs", "diagnose", capture], {
+    cwd: ROOT,
+    encoding: "utf8",
+  });
   const page = await open("", { javaScriptEnabled: false });
   const lines = await page.locator(".jobs blockquote > :not(:has(a))").allTextContents();
   expect(lines[0]).toBe("Group dispatch rebalanced 14 times because dispatch-2 keeps leaving it");
