@@ -1,4 +1,4 @@
-import { execFileSync } from "node:child_process";
+import { spawnSync } from "node:child_process";
 import { expect, test } from "vitest";
 import { open, useSite } from "./open-site.ts";
 
@@ -23,13 +23,13 @@ test("the home page shows three jobs, each with a command to copy", async () => 
 
 test("the home page's finding is what the command prints, and has its picture", async () => {
   const capture = "test/traffic/diagnosis/data/rebalance-storm-java.pcap.gz";
-  const output = execFileSync(process.execPath, ["dist/bin/kwire.cjs", "diagnose", capture], {
+  const { stdout } = spawnSync(process.execPath, ["dist/bin/kwire.cjs", "diagnose", capture], {
     cwd: ROOT,
     encoding: "utf8",
   });
   const page = await open("", { javaScriptEnabled: false });
   const lines = await page.locator(".jobs blockquote > :not(:has(a))").allTextContents();
   expect(lines[0]).toBe("Group dispatch rebalanced 14 times because dispatch-2 keeps leaving it");
-  expect(output.replace(/\s+/g, " ")).toContain(`${lines.join(" ")} Evidence:`);
+  expect(stdout.replace(/\s+/g, " ")).toContain(`${lines.join(" ")} Evidence:`);
   expect(await page.locator(".jobs .plot [role=img]").isVisible()).toBe(true);
 });

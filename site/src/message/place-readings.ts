@@ -34,6 +34,8 @@ export const NARROW: RowMeasures = { cell: 36, gap: 0, bytes: 8, beyond: 12 };
 /** Between the edge of a field and its reading. */
 export const INSET = 4;
 const MIN_GAP = 3;
+/** Browsers can draw a text a few pixels wider. Between readings that grow toward each other, that adds up. */
+const FACING_GAP = 10;
 const LEADER = 5;
 const MIN_LETTERS = 3;
 
@@ -139,7 +141,9 @@ function fits(item: Item, line: number, items: readonly Item[]): boolean {
     if (other.line === 0) return true;
     const box = boxOf(other, other.line);
     if (anchor > box.from - MIN_GAP && anchor < box.to + MIN_GAP) return line < other.line;
-    return line !== other.line || own.from >= box.to + MIN_GAP || box.from >= own.to + MIN_GAP;
+    const gap = item.isRight === other.isRight ? MIN_GAP : FACING_GAP;
+    const isApart = own.from >= box.to + gap || box.from >= own.to + gap;
+    return line !== other.line || isApart;
   });
 }
 
