@@ -121,13 +121,13 @@ function packageImports(file: string): string[] {
   return modules.filter((module) => module[0] !== ".");
 }
 
-function cyclesAmong(among: readonly string[], options: { types: boolean }): string[] {
+function cyclesAmong(among: readonly string[]): string[] {
   const cycles: string[] = [];
   const left = new Set(among);
   const visit = (file: string, path: readonly string[]): void => {
     if (path.includes(file)) cycles.push([...path.slice(path.indexOf(file)), file].join(" → "));
     if (path.includes(file) || !left.has(file)) return;
-    for (const target of relativeImports(file, options)) visit(target, [...path, file]);
+    for (const target of relativeImports(file)) visit(target, [...path, file]);
     left.delete(file);
   };
   for (const file of among) visit(file, []);
@@ -165,14 +165,13 @@ describe("the layers of src/", () => {
     expect(faults).toEqual([]);
   });
 
-  // Types are not there at run time, and may refer to each other.
-  test("no file imports itself, however far around", () => {
-    expect(cyclesAmong(files, { types: false })).toEqual([]);
+  test("no file imports itself, however far around, not even for types", () => {
+    expect(cyclesAmong(files)).toEqual([]);
   });
 
-  test("in live, types have no circles either", () => {
-    const live = files.filter((file) => file.startsWith("src/live/"));
-    expect(cyclesAmong(live, { types: true })).toEqual([]);
+  test("two types don't share a name, unless both are released", () => {
+    const names = layered.flatMap((file) => readText(file).match(/(?<=^export (?:interface|type|class) )\w+/gm) ?? []);
+    expect(names.filter((name, i) => names.indexOf(name) !== i)).toEqual(["Finding"]);
   });
 
   // Types cost nothing at run time. The catalogue's values would cost a program that reads headers only 0.1 s.

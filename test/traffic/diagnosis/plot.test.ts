@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
+import { escapeMarkup } from "../../../src/core/error/index.ts";
 import {
   type Dot,
-  escapeMarkup,
   type Picture,
   plotHtml,
   plotOf,
