@@ -115,6 +115,12 @@ export const CORRECTIONS: Correction[] = [
   },
   {
     since: "0.3.0",
+    now: "The texts of `diagnose` have other figures for the wait in rebalances, the time of a churn, and errors in several partitions.",
+    reason: "They counted the first join, began at the first close, or counted one partition.",
+    covers: [],
+  },
+  {
+    since: "0.3.0",
     now: "ListOffset, AlterIsr, ElectPreferredLeaders and ListClientMetricsResources have the releases of their new names too.",
     reason: "They were renamed, not removed.",
     covers: [/^list --removed --json: \.output\[0\]\[9[5-8]\]\.(?:versions|removed): /],
