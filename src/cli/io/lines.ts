@@ -14,7 +14,9 @@ export async function answerLines(
   keys: readonly string[],
   answer: (question: JsonObject) => JsonObject,
 ): Promise<void> {
-  let [line, failures, firstFailure] = [0, 0, 0];
+  let line = 0;
+  let failures = 0;
+  let firstFailure = 0;
   let hasWarned = false;
   for await (const { bytes, encoding } of linesOf(terminal.chunks("JSON lines"))) {
     line++;

@@ -3,7 +3,8 @@ import type { OutputStream } from "./output-stream.ts";
 
 const RETRY_MS = 10;
 /** How long to wait at the end for a reader that takes nothing. Each queued megabyte adds a second. */
-const [PATIENCE_MS, BYTES_PER_MS] = [3000, 1000];
+const PATIENCE_MS = 3000;
+const BYTES_PER_MS = 1000;
 /** Small pieces are joined up to this size. Half of a longer queue is written at once, to keep up with a busy event loop. */
 const BATCH_BYTES = 1 << 18;
 
@@ -76,7 +77,8 @@ export class QueuedOutput implements OutputStream {
   }
 
   #nextBatch(): Uint8Array {
-    let [count, size] = [0, 0];
+    let count = 0;
+    let size = 0;
     while (count < this.#queue.length && size < Math.max(BATCH_BYTES, this.writableLength / 2))
       size += this.#queue[count++]!.length;
     const parts = this.#queue.splice(0, count);

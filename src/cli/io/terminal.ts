@@ -68,7 +68,8 @@ export class Terminal {
     onError: (error: NodeJS.ErrnoException) => void,
   ): { terminal: Terminal } & Record<"stdout" | "stderr", QueuedOutput> {
     const streams = this.#streams;
-    const [stdout, stderr] = [new QueuedOutput(streams.stdout, onError), new QueuedOutput(streams.stderr, () => {})];
+    const stdout = new QueuedOutput(streams.stdout, onError);
+    const stderr = new QueuedOutput(streams.stderr, () => {});
     const terminal = new Terminal(Object.create(streams, { stdout: { value: stdout }, stderr: { value: stderr } }));
     return { terminal, stdout, stderr };
   }

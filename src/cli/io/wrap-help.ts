@@ -9,7 +9,8 @@ const LABEL = /^\S.{0,20}? {2,}/;
 /** Wraps the paragraphs and examples that follow the options of a command. */
 export function wrapHelp(text: string, columns: number): string {
   const lines: string[] = [];
-  let [inExamples, isContinued] = [false, false];
+  let inExamples = false;
+  let isContinued = false;
   for (const line of text.split("\n")) {
     const label = LABEL.exec(line)?.[0] ?? "";
     if (line === "" || inExamples) lines.push(line);

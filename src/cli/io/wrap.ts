@@ -47,7 +47,8 @@ function wrapLine(line: string, width: number): string {
 }
 
 function breakLine(line: string, indent: string, width: number): string {
-  let [text, used] = ["", 0];
+  let text = "";
+  let used = 0;
   for (const [word] of line.trimEnd().matchAll(WORD)) {
     const isFull = used > indent.length && used + widthOf(word) > width;
     const piece = isFull ? indent + word.trimStart() : word;

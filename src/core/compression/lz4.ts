@@ -66,7 +66,8 @@ interface Flags {
 function readHeader(view: DataView, bytes: Uint8Array, magic: number): { flags: Flags; maxBlock: number; end: number } {
   if (bytes.length < 7) throw corrupt("lz4: truncated frame header", bytes.length);
   if (view.getUint32(0, true) !== MAGIC) throw corrupt("lz4: expected an lz4 frame", 0);
-  const [flg, bd] = [bytes[4]!, bytes[5]!];
+  const flg = bytes[4]!;
+  const bd = bytes[5]!;
   if (flg >> 6 !== 1) throw corrupt(`lz4: expected frame version 1, got ${flg >> 6}`, 4);
   if ((flg & 0x20) === 0) throw corrupt("lz4: Kafka doesn't support blocks that depend on each other", 4);
   if (flg & 0x03) throw corrupt("lz4: Kafka doesn't support dictionaries or reserved bits", 4);

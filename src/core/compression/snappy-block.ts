@@ -7,7 +7,8 @@ const MAX_RATIO = 24;
 const MAX_COPY = 64;
 const MAX_DISTANCE = 0xffff;
 /** Copies with at most this length and distance take two bytes instead of three. */
-const [SHORT_COPY, NEAR] = [11, 2048];
+const SHORT_COPY = 11;
+const NEAR = 2048;
 
 /**
  * Reads the raw snappy block from `start` to `end`.

@@ -11,7 +11,8 @@ const USUAL_RATIO = 8;
 /** Node's zlib reads one frame per call, and a call takes as long as some kilobytes. */
 const MAX_CALLS = 16;
 /** zlib allocates the window first. For a large one that takes milliseconds, too long for few bytes. */
-const [LARGE_WINDOW, FEW_BYTES] = [2 ** 26, 2 ** 16];
+const LARGE_WINDOW = 2 ** 26;
+const FEW_BYTES = 2 ** 16;
 
 /** zstd frames, one after the other. Node's zlib reads them if it has zstd, else our own decoder. */
 export const zstd: CompressionCodec = {

@@ -141,7 +141,8 @@ export class Connection {
   }
 
   #isKnownRequest(bytes: Uint8Array, start: number, size: number, allowsBlankId: boolean): boolean {
-    const [apiKey, apiVersion] = [int16At(bytes, start + 4), int16At(bytes, start + 6)];
+    const apiKey = int16At(bytes, start + 4);
+    const apiVersion = int16At(bytes, start + 6);
     return (
       this.#hasClientId(bytes, start, size, allowsBlankId) &&
       this.#options.apis.findHeaderVersion("request", apiKey, apiVersion) !== undefined

@@ -34,7 +34,8 @@ function sameJson(a: JsonValue | undefined, b: JsonValue | undefined): boolean {
   if (isNumber(a) && isNumber(b)) return typeof a === typeof b ? Object.is(a, b) : Number(a) === Number(b);
   if (typeof a !== "object" || typeof b !== "object" || a === null || b === null) return a === b;
   if (Array.isArray(a) !== Array.isArray(b)) return false;
-  const [left, right] = [a as JsonObject, b as JsonObject];
+  const left = a as JsonObject;
+  const right = b as JsonObject;
   const keys = new Set([...Object.keys(left), ...Object.keys(right)]);
   keys.delete("error");
   return [...keys].every((key) => sameJson(left[key], right[key]));

@@ -25,7 +25,8 @@ export function readRecords(
   bytes: Uint8Array,
   onRecord: (record: AnyRecord) => void,
 ): KwireError | undefined {
-  const [view, origin] = [wholeView(bytes.buffer), bytes.byteOffset];
+  const view = wholeView(bytes.buffer);
+  const origin = bytes.byteOffset;
   const endOf = (at: number): number => Math.max(batchEnd(view, origin + at) - origin, at + LOG_OVERHEAD);
   const isPlain = (at: number): boolean =>
     at + BATCH_HEADER_SIZE <= bytes.length &&

@@ -17,7 +17,8 @@ export function crcMistake(stored: number, batch: Uint8Array): CrcMistake | unde
 
 /** Returns the bytes from a field on: without those of the CRC, with zeros in their place, and as they are. */
 function rangesFrom(batch: Uint8Array, from: number): Uint8Array[] {
-  const [start, end] = [BATCH.crc.at - from, BATCH.attributes.at - from];
+  const start = BATCH.crc.at - from;
+  const end = BATCH.attributes.at - from;
   // The `slice` of a Buffer doesn't copy.
   const zeroed = new Uint8Array(batch.subarray(from)).fill(0, start, end);
   const without = new Uint8Array(zeroed.length - (end - start));

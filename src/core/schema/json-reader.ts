@@ -24,13 +24,13 @@ export function readJson(text: string): ParsedJson {
   try {
     return new Reader(text).document();
   } catch (error) {
-    if (error instanceof Fault) return { fault: { range: error.range, text: error.message } };
+    if (error instanceof SyntaxStop) return { fault: { range: error.range, text: error.message } };
     throw error;
   }
 }
 
 /** Stops the recursion in this file. It is always caught here. */
-class Fault extends Error {
+class SyntaxStop extends Error {
   readonly range: TextRange;
 
   constructor(range: TextRange, message: string) {
@@ -142,7 +142,7 @@ class Reader {
     this.#next++;
   }
 
-  #unexpected(wanted: string): Fault {
+  #unexpected(wanted: string): SyntaxStop {
     const token = this.#tokens[this.#next];
     if (!token) return this.#fault(`unexpected end of input: expected ${wanted}`);
     if (this.#tokens[this.#next - 1]?.type === "Comma" && (token.type === "RBrace" || token.type === "RBracket")) {
@@ -151,9 +151,9 @@ class Reader {
     return this.#fault(`expected ${wanted}, got ${quote(this.#textOf(token))}`);
   }
 
-  #fault(message: string): Fault {
+  #fault(message: string): SyntaxStop {
     const token = this.#tokens[this.#next];
-    return new Fault(token ? rangeOf(token) : { start: this.#text.length, end: this.#text.length }, message);
+    return new SyntaxStop(token ? rangeOf(token) : { start: this.#text.length, end: this.#text.length }, message);
   }
 }
 
@@ -172,8 +172,8 @@ function significantTokens(text: string): Token[] {
 const STRING_CONTROL = "strings can't contain control characters; write line breaks and tabs as \\n and \\t";
 const COMMENT_CONTROL = "comments can't contain control characters";
 
-function controlFault(start: number, text: string): Fault {
-  return new Fault({ start, end: start + 1 }, text);
+function controlFault(start: number, text: string): SyntaxStop {
+  return new SyntaxStop({ start, end: start + 1 }, text);
 }
 
 function allTokens(text: string): Token[] {
@@ -183,7 +183,7 @@ function allTokens(text: string): Token[] {
     const offset = (error as { offset?: unknown }).offset;
     if (typeof offset !== "number") throw error;
     const start = Math.max(0, Math.min(offset, text.length));
-    throw new Fault({ start, end: start + 1 }, lexicalFault(text, start));
+    throw new SyntaxStop({ start, end: start + 1 }, lexicalFault(text, start));
   }
 }
 

@@ -17,7 +17,8 @@ const STEP = 16;
 const PAGE = 0x1_0000;
 /** Number of bytes that are copied to the memory at once. */
 const CHUNK = PAGE;
-const [FAR, NEAR] = [FOLD_DISTANCES.far[2], FOLD_DISTANCES.near[4]];
+const FAR = FOLD_DISTANCES.far[2];
+const NEAR = FOLD_DISTANCES.near[4];
 /** The folded bytes come after the chunk and a gap of zeros, so anything that reaches back before them reads zeros. */
 const FOLDED = CHUNK + STEP + FAR;
 const PAGES = Math.ceil((FOLDED + CHUNK + FAR + STEP) / PAGE);
@@ -69,7 +70,9 @@ export function foldingCrc32c(rest: Crc): Crc | undefined {
  * of 16 bytes and stores it elsewhere, because later groups read it. Then it updates the bytes after them in place.
  */
 function fold(name: string, distances: readonly number[]): WasmFunction {
-  const [start, size, at] = [0, 1, 2];
+  const start = 0;
+  const size = 1;
+  const at = 2;
   const reach = distances.at(-1)!;
   const pass = (isAside: boolean, end: number[]): number[] =>
     wasm.loopWhile([

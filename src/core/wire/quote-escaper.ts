@@ -1,10 +1,17 @@
 import { instantiate, type WasmFunction, wasm } from "./wasm-code.ts";
 
-const [SPACE, QUOTE, BACKSLASH] = [0x20, 0x22, 0x5c];
+const SPACE = 0x20;
+const QUOTE = 0x22;
+const BACKSLASH = 0x5c;
 /** A vector has 16 bytes. Escaping can double the text, so each half is escaped separately. */
-const [STEP, HALF] = [16, 8];
+const STEP = 16;
+const HALF = 8;
 /** Places in the memory. The results are two int32: the size of the output, and whether a byte was refused. */
-const [RESULTS, SHUFFLES, REPEATED, INPUT, OUTPUT] = [0, 0x1000, 0x2000, 0x3000, 0x7800];
+const RESULTS = 0;
+const SHUFFLES = 0x1000;
+const REPEATED = 0x2000;
+const INPUT = 0x3000;
+const OUTPUT = 0x7800;
 
 interface EscapeModule {
   memory: { buffer: ArrayBuffer };
@@ -50,7 +57,12 @@ function writeShuffles(memory: Uint8Array): void {
 }
 
 function escapeFunction(refusedBytes: readonly number[]): WasmFunction {
-  const [size, from, to, mask, half, refused] = [0, 1, 2, 3, 4, 5];
+  const size = 0;
+  const from = 1;
+  const to = 2;
+  const mask = 3;
+  const half = 4;
+  const refused = 5;
   const { get, set, i32, add } = wasm;
   // A byte 16 times. V8 loads that from memory faster than it builds a constant.
   const bytes128 = (byte: number): number[] => [i32(0), wasm.load128(REPEATED + 16 * byte)].flat();

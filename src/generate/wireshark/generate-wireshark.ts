@@ -44,6 +44,7 @@ function messageText(catalog: Catalog, { name, apiKey, type }: MessageSchema): s
 }
 
 function rangeText(layouts: readonly MessageLayout[], word = ""): string {
-  const [first, last] = [layouts[0], layouts.at(-1)];
+  const first = layouts[0];
+  const last = layouts.at(-1);
   return first && last ? `${word} ${first.version}-${last.version}`.trim() : "";
 }

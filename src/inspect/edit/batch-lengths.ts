@@ -34,7 +34,8 @@ export function setLengths(bytes: Uint8Array, batch: Node, set: SetNumber): void
   // Only edits change compressed content.
   if (inner) return;
   for (const record of list.children) {
-    const [length, headers] = [childOf(record, RECORD.length), childOf(record, RECORD.headers)];
+    const length = childOf(record, RECORD.length);
+    const headers = childOf(record, RECORD.headers);
     if (!length || !headers || headers.notes?.error || Number(length.value) === headers.end - length.end) continue;
     return set(length, headers.end - length.end);
   }

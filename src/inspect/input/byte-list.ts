@@ -118,7 +118,10 @@ function cutNote(after: string | undefined): string {
 
 function numbersIn(text: string, elements: readonly Token[], isHex: boolean, hasStrings: boolean): List | undefined {
   const sink = new Writer(elements.length);
-  let [count, hex, negative, high] = [0, 0, 0, 0];
+  let count = 0;
+  let hex = 0;
+  let negative = 0;
+  let high = 0;
   let error: KwireError | undefined;
   for (const { kind, text: word, at, from = 0, quote } of elements) {
     if (kind === "string") {

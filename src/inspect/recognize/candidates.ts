@@ -32,7 +32,7 @@ const LARGEST_FRAME = 1 << 27;
 const SMALLEST_FRAME = 8;
 
 /** The mistakes in a message. */
-interface Faults {
+interface CandidateFaults {
   size?: keyof typeof SIZE | undefined;
   /** The change that corrects the bytes. */
   edit?: ByteEdit | undefined;
@@ -50,7 +50,7 @@ export interface Candidate {
   start: State;
   /** The lowest price so far, and the faults that it includes. */
   bits: number;
-  faults: Faults;
+  faults: CandidateFaults;
   /** The price if reading stops at the best place and the rest is unexplained. */
   broken: number;
 }
@@ -220,7 +220,7 @@ class Search {
   }
 
   /** Describes a wrong size. It is right if it matches the bytes before or after the correction. */
-  #sizeFault(added: number): Faults["size"] {
+  #sizeFault(added: number): CandidateFaults["size"] {
     const sizes = [this.#bytes.size, this.#bytes.size + added];
     if (sizes.includes(this.#claimed)) return undefined;
     if (sizes.includes(this.#claimed - 4)) return "counts itself";
@@ -230,7 +230,7 @@ class Search {
   }
 
   /** Keeps a reading if it is the candidate's cheapest. Adds the price of its size. */
-  #offer(candidate: Candidate, price: number, faults: Faults): void {
+  #offer(candidate: Candidate, price: number, faults: CandidateFaults): void {
     let bits = price + (faults.size ? SIZE[faults.size] : 0);
     if (faults.size === "is wrong") bits += Math.log2(1 + Math.abs(this.#claimed - this.#bytes.size));
     if (bits >= candidate.bits) return;

@@ -17,7 +17,8 @@ export function envelopeAnswers(priced: PricedBytes, bytes: Uint8Array): Answer[
   const why = [
     `It is the key or value of a record. You need the schema to read the other ${counted(bytes.length - envelope.size, "byte")}.`,
   ];
-  let [title, bits] = [`${envelope.registry} value with schema `, RECORD_VALUE + priced.rawBits(envelope.size)];
+  let title = `${envelope.registry} value with schema `;
+  let bits = RECORD_VALUE + priced.rawBits(envelope.size);
   if ("id" in envelope) {
     title += `ID ${envelope.id}`;
     bits += 4 + Math.log2(envelope.id) + REPEATED_ZERO * zeros;

@@ -23,7 +23,8 @@ export function faultsOf(
   const { size, rest = Number.NaN, edit = endOf(decoded.bytes, rest) } = candidate.faults;
   const { bytes } = decoded;
   const faults = otherVersion(catalog, reading, bytes);
-  const [said, own] = [size && new Reader(bytes).int32(), bytes.length - 4];
+  const said = size && new Reader(bytes).int32();
+  const own = bytes.length - 4;
   if (size === "truncated" && said !== own) {
     faults.push(`Truncated: the size is ${said}, but only ${counted(own, "byte")} follow.`);
     return { faults: [...faults, ...decodingFaults({ ...decoded, error: undefined })] };

@@ -24,7 +24,9 @@ export function otherAnswers(catalog: Catalog, priced: PricedBytes, bytes: Uint8
   const start = bytes.length > 4 && hasOwnSize(bytes) ? 4 : 0;
   const token = saslVerdict(bytes, start);
   if (token) add(priced.rawBits(start), (certainty) => ({ ...token, certainty }));
-  const [key, version, clientEnd] = [priced.int(4, 2), priced.int(6, 2), 14 + priced.int(12, 2)];
+  const key = priced.int(4, 2);
+  const version = priced.int(6, 2);
+  const clientEnd = 14 + priced.int(12, 2);
   if (start > 0 && !catalog.findApi(key) && version >= 0 && clientEnd > 14 && clientEnd <= bytes.length)
     add(
       UNKNOWN_API + priced.rawBits(6, 12) + priced.textBits(14, clientEnd) + priced.rawBits(clientEnd),

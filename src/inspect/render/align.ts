@@ -11,7 +11,8 @@ export interface Aligned<T> {
  */
 export function align<T>(older: readonly T[], newer: readonly T[], keyOf: (item: T) => string): Aligned<T>[] {
   const rows: Aligned<T>[] = [];
-  let [i, j] = [0, 0];
+  let i = 0;
+  let j = 0;
   const alone = (untilOlder: number, untilNewer: number): void => {
     while (i < untilOlder) rows.push({ older: older[i++], newer: undefined });
     while (j < untilNewer) rows.push({ older: undefined, newer: newer[j++] });
@@ -53,7 +54,8 @@ function longestChain(pairs: readonly Pair[]): Pair[] {
   const starts: number[] = [];
   for (let n = pairs.length - 1; n >= 0; n--) {
     const [inOlder] = pairs[n]!;
-    let [low, high] = [0, starts.length];
+    let low = 0;
+    let high = starts.length;
     while (low < high) {
       const middle = (low + high) >> 1;
       if (starts[middle]! > inOlder) low = middle + 1;

@@ -37,7 +37,8 @@ export function changeNotes({ flexible, header, fields }: LayoutDiff): string[] 
       .filter((change) => change.kind === kind)
       .map(({ path }) => path)
       .join(", ");
-  const [added, removed] = [paths("added"), paths("removed")];
+  const added = paths("added");
+  const removed = paths("removed");
   const texts = [
     ...wholeTexts({ flexible, header }),
     added && `adds ${added}`,

@@ -104,7 +104,8 @@ function diffField(before: FieldLayout, after: FieldLayout, path: string, at: St
   if (former.tag !== now.tag) changes.push({ kind: "tagged", path, from: former.tag, to: now.tag });
   if (!retyped && former.default !== now.default)
     changes.push({ kind: "default", path, from: former.default, to: now.default });
-  const [from, to] = [lengthOf(before.type), lengthOf(after.type)];
+  const from = lengthOf(before.type);
+  const to = lengthOf(after.type);
   const differs = (from === "uvarint") !== (to === "uvarint");
   if (!retyped && from && to && differs !== (at.messages.older.flexible !== at.messages.newer.flexible))
     changes.push({ kind: "length", path, from, to });

@@ -21,7 +21,8 @@ export function diffMessages(older: Specimen, newer: Specimen): MessageDiff {
 
 /** Returns the sizes of both samples as text: `83 bytes, then 85: 2 more`. */
 export function sizeChange({ older, newer }: MessageDiff): string {
-  const [from, to] = [older.bytes.length, newer.bytes.length];
+  const from = older.bytes.length;
+  const to = newer.bytes.length;
   if (from === to) return `${counted(to, "byte")} in both`;
   return `${counted(from, "byte")} → ${counted(to, "byte")}, ${Math.abs(to - from)} ${to > from ? "more" : "fewer"}`;
 }

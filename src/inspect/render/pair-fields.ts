@@ -76,7 +76,8 @@ function isHalf(pair: FieldPair | undefined): boolean {
  */
 function isRenamed(before: FieldLayout, after: FieldLayout, { older, newer, messages }: StructPair): boolean {
   if (before.tag !== after.tag || wireForm(before.type) !== wireForm(after.type)) return false;
-  const [from, to] = [messages.older.version, messages.newer.version];
+  const from = messages.older.version;
+  const to = messages.newer.version;
   const [late, early, version] = to >= from ? [after, older, from] : [before, newer, to];
   return late.schema.versions.contains(version) && !early.allFields.some(({ name }) => name === late.name);
 }

@@ -83,7 +83,8 @@ class Tally {
   }
 
   get figures(): Figures {
-    const [latencyMs, longPollMs] = [this.#latencies.percentiles(), this.#longPolls.percentiles()];
+    const latencyMs = this.#latencies.percentiles();
+    const longPollMs = this.#longPolls.percentiles();
     return { exchanges: this.exchanges, failed: this.#failed, bytes: this.#bytes, latencyMs, longPollMs };
   }
 }
@@ -104,7 +105,8 @@ export class Summarizer {
 
   add(exchange: Exchange): void {
     const { time, outcome } = exchange;
-    const [failed, bytes] = [Number(hasFailed(exchange)), exchange.requestBytes + (exchange.responseBytes ?? 0)];
+    const failed = Number(hasFailed(exchange));
+    const bytes = exchange.requestBytes + (exchange.responseBytes ?? 0);
     if (time < this.#start) this.#start = time;
     if (time > this.#end) this.#end = time;
     this.#outcomes[outcome] = (this.#outcomes[outcome] ?? 0) + 1;

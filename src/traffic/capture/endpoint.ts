@@ -14,6 +14,7 @@ export function formatAddress(view: DataView, at: number, size: number): string 
   const runs = [...text.matchAll(/\b0(?::0)+\b/g)].sort((a, b) => b[0].length - a[0].length);
   const [run] = runs;
   if (!run) return text;
-  const [before, after] = [text.slice(0, run.index), text.slice(run.index + run[0].length)];
+  const before = text.slice(0, run.index);
+  const after = text.slice(run.index + run[0].length);
   return `${before.replace(/:$/, "")}::${after.replace(/^:/, "")}`;
 }

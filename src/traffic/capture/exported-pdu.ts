@@ -3,10 +3,16 @@ import type { Segment } from "./ip-layer.ts";
 /** The link type of what `tshark -U "OSI layer 7"` writes: the content of TLS records, without packets. */
 export const EXPORTED_PDU = 252;
 
-const [END, SOURCE_IPV4, TARGET_IPV6, PORT_TYPE, SOURCE_PORT, TARGET_PORT] = [0, 20, 23, 24, 25, 26];
+const END = 0;
+const SOURCE_IPV4 = 20;
+const TARGET_IPV6 = 23;
+const PORT_TYPE = 24;
+const SOURCE_PORT = 25;
+const TARGET_PORT = 26;
 const TCP = 2;
 /** The segment that is made up has both addresses, then a TCP header without options. */
-const [START, DATA_START] = [32, 52];
+const START = 32;
+const DATA_START = 52;
 const MAX_INCOMPLETE = 1 << 14;
 const COMPARED_BYTES = 32;
 
@@ -39,9 +45,11 @@ function segmentOf(packet: Uint8Array): Segment | undefined {
   const tags = new DataView(packet.buffer, packet.byteOffset, packet.length);
   const bytes = new Uint8Array(DATA_START + packet.length);
   const view = new DataView(bytes.buffer);
-  let [addressSize, portType] = [4, 0];
+  let addressSize = 4;
+  let portType = 0;
   for (let at = 4; at <= packet.length; ) {
-    const [tag, size] = [tags.getUint16(at - 4), tags.getUint16(at - 2)];
+    const tag = tags.getUint16(at - 4);
+    const size = tags.getUint16(at - 2);
     const value = packet.subarray(at, at + size);
     if (tag === END) {
       const end = DATA_START + Math.max(packet.length - at - size, 0);

@@ -82,7 +82,8 @@ export class TcpSide {
   keep(segment: SegmentData): void {
     const { waiting } = this;
     this.#backlog.bytes += segment.bytes.length + SEGMENT_COST;
-    let [low, high] = [0, waiting.length];
+    let low = 0;
+    let high = waiting.length;
     while (low < high) {
       const middle = (low + high) >> 1;
       if (((waiting[middle]!.sequence - segment.sequence) | 0) > 0) high = middle;

@@ -90,7 +90,8 @@ export class JsonWriter {
 
   #struct(struct: StructLayout): Write {
     const { fields, flexible } = struct;
-    const [cursor, out] = [this.#cursor, this.#out];
+    const cursor = this.#cursor;
+    const out = this.#out;
     const keys = fields.map((field, i) => keyOf(field, i === 0 ? "{" : ","));
     const values = fields.map((field) => this.#value(field, field.type));
     const writeTags = this.#tags(struct);
@@ -108,7 +109,8 @@ export class JsonWriter {
 
   /** Kafka leaves out a tagged field with its default value, also if it is on the wire. */
   #tags({ fields, taggedFields }: StructLayout): (count: number) => void {
-    const [cursor, out] = [this.#cursor, this.#out];
+    const cursor = this.#cursor;
+    const out = this.#out;
     const known = taggedFields.map((field) => ({
       tag: field.tag,
       key: keyOf(field, ""),
@@ -119,7 +121,8 @@ export class JsonWriter {
       let comma = fields.length > 0 ? "," : "";
       const written = new Set<number>();
       for (let i = 0; i < count; i++) {
-        const [tag, size] = [cursor.uvarint(), cursor.uvarint()];
+        const tag = cursor.uvarint();
+        const size = cursor.uvarint();
         const field = known.find((field) => field.tag === tag);
         // If a tag is repeated, its last value counts.
         if (
@@ -139,7 +142,8 @@ export class JsonWriter {
   }
 
   #value(field: FieldLayout, type: TypeLayout): Write {
-    const [cursor, out] = [this.#cursor, this.#out];
+    const cursor = this.#cursor;
+    const out = this.#out;
     switch (type.kind) {
       case "array":
         return this.#array(type, this.#value(field, type.element));
@@ -154,7 +158,9 @@ export class JsonWriter {
       case "bytes":
         return this.#bytes(field, type);
       default: {
-        const [write, size, around] = [this.#fixed(type.kind), FIXED_SIZES[type.kind]!, this.#around];
+        const write = this.#fixed(type.kind);
+        const size = FIXED_SIZES[type.kind]!;
+        const around = this.#around;
         return size <= LONGEST_NUMBER
           ? write
           : () => (around.isDamaged && this.#skipText(size) ? out.ascii("null") : write());
@@ -163,7 +169,8 @@ export class JsonWriter {
   }
 
   #array(type: ArrayLayout, write: Write): Write {
-    const [cursor, out] = [this.#cursor, this.#out];
+    const cursor = this.#cursor;
+    const out = this.#out;
     return () => {
       const count = cursor.length(type);
       for (let i = 0; i < count; i++) {
@@ -176,7 +183,8 @@ export class JsonWriter {
 
   /** Writes the end of the key too, because it can be `records` or `recordsSizeInBytes`. */
   #records(type: SizedTypeLayout): Write {
-    const [cursor, out] = [this.#cursor, this.#out];
+    const cursor = this.#cursor;
+    const out = this.#out;
     const { records } = this.#options;
     return () => {
       const size = cursor.length(type);
@@ -189,7 +197,9 @@ export class JsonWriter {
   }
 
   #string(field: FieldLayout, type: SizedTypeLayout): Write {
-    const [cursor, out, around] = [this.#cursor, this.#out, this.#around];
+    const cursor = this.#cursor;
+    const out = this.#out;
+    const around = this.#around;
     const isName = field.key === "name" || field.key === "key";
     const { hideDetails } = this.#options;
     const mayQuote = /errorMessage$/i.test(field.key) && !hideDetails;
@@ -207,7 +217,9 @@ export class JsonWriter {
 
   /** A subscription or an assignment is followed by its fields, under a key that ends in `Decoded`. */
   #bytes(field: FieldLayout, type: SizedTypeLayout): Write {
-    const [cursor, out, catalog] = [this.#cursor, this.#out, this.#catalog];
+    const cursor = this.#cursor;
+    const out = this.#out;
+    const catalog = this.#catalog;
     const role = this.#options.hideDetails ? undefined : roleOf(field.message, field.schemaPath);
     return () => {
       const size = cursor.length(type);
@@ -236,7 +248,8 @@ export class JsonWriter {
   }
 
   #fixed(kind: FixedType): Write {
-    const [cursor, out] = [this.#cursor, this.#out];
+    const cursor = this.#cursor;
+    const out = this.#out;
     switch (kind) {
       case "bool":
         return () => out.ascii(cursor.int8() === 0 ? "false" : "true");

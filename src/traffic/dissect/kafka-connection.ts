@@ -9,7 +9,8 @@ import { addFlaws, newExchange } from "./new-exchange.ts";
 /** If more bytes of requests wait for responses, the oldest don't wait any longer. A capture of one direction has none. */
 const MAX_WAITING_BYTES = 1 << 25;
 /** The memory of a request that waits, and of each of its elements, apart from its bytes. */
-const [EXCHANGE_BYTES, ELEMENT_BYTES] = [2048, 128];
+const EXCHANGE_BYTES = 2048;
+const ELEMENT_BYTES = 128;
 /** Each connection can always have this many pending requests. It's the default of `max.in.flight.requests.per.connection`. */
 const IN_FLIGHT = 5;
 /** The default of the Java client's `request.timeout.ms`. */

@@ -52,7 +52,8 @@ function tagsPart(cursor: Cursor, struct: StructLayout): Step {
   const parts = new Map(struct.taggedFields.map(({ tag, type }) => [tag, valuePart(cursor, type)]));
   const rejected = tagsElsewhere(struct);
   const readTag = (): void => {
-    const [tag, size] = [cursor.uvarint(), cursor.uvarint()];
+    const tag = cursor.uvarint();
+    const size = cursor.uvarint();
     if (rejected.includes(tag)) throw MALFORMED;
     run(cursor, parts.get(tag) ?? size);
   };

@@ -67,13 +67,15 @@ function* linesOf(text: string): Generator<string, undefined> {
  */
 function* readCheckpoint(text: string, forms: Record<string, Form>): Iterable<object> {
   if (text === "") return;
-  const [lines, columns] = [linesOf(text), Object.entries(forms)];
+  const lines = linesOf(text);
+  const columns = Object.entries(forms);
   if (lines.next().value !== "0") throw damageAt("line 1", "expected a checkpoint of version 0");
   const expected = lines.next().value;
   expectForm("line 2", "the number of entries", COUNT, expected);
   let count = 0;
   for (const line of lines) {
-    const [place, cells] = [`line ${++count + 2}`, line.split(" ", 4)];
+    const place = `line ${++count + 2}`;
+    const cells = line.split(" ", 4);
     if (cells.length !== columns.length) throw damageAt(place, `expected ${Object.keys(forms).join(", ")}`);
     for (const [i, [name, form]] of columns.entries()) expectForm(place, name, form, cells[i]);
     yield Object.fromEntries(columns.map(([name, form], i) => [name, form === NAME ? cells[i] : BigInt(cells[i]!)]));

@@ -85,7 +85,9 @@ export function* readProducers(bytes: Uint8Array): Iterable<IndexEntry> {
   if (bytes.length < 10 || bytes[0] !== 0 || bytes[1] !== 1)
     throw damageAt("byte 0x0", "expected a producer snapshot of version 1", hint);
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
-  const [crc, computed, size] = [view.getUint32(2), crc32c(bytes.subarray(6)), 10 + 46 * view.getInt32(6)];
+  const crc = view.getUint32(2);
+  const computed = crc32c(bytes.subarray(6));
+  const size = 10 + 46 * view.getInt32(6);
   if (size !== bytes.length) throw damageAt("byte 0x6", `expected ${size} bytes, got ${bytes.length}`, hint);
   yield* readFixed(FIELDS.producers, bytes, 10, size);
   if (crc !== computed) throw damageAt("byte 0x2", `expected the CRC ${computed}, got ${crc}`, hint);

@@ -71,7 +71,8 @@ async function checkFile(file: LogFile, hasSegments: boolean): Promise<LogEvent[
       "the records of this segment are lost, unless another broker has them",
     );
   } catch (thrown) {
-    const [error, now] = [asDamage(thrown), file.stamp()];
+    const error = asDamage(thrown);
+    const now = file.stamp();
     if (now !== undefined && now === stamp) return [{ kind: "damage", file, error }];
     return [{ kind: "note", file, note: now === undefined ? { kind: "gone" } : { kind: "changed", error } }];
   }

@@ -52,7 +52,8 @@ class PartitionReader {
     const range = isFolder ? this.#filter.offset : undefined;
     try {
       for (const [i, file] of this.#files.entries()) {
-        const [first, next] = [file.baseOffset, this.#files[i + 1]?.baseOffset];
+        const first = file.baseOffset;
+        const next = this.#files[i + 1]?.baseOffset;
         if (range && ((first ?? 0n) > range.last || (next !== undefined && next <= range.first))) continue;
         if (!isFolder || file.stamp() !== undefined) yield* this.#readFile(file, i + 1 < this.#files.length);
         else {
@@ -63,7 +64,8 @@ class PartitionReader {
     } finally {
       await this.#outcomes?.end();
     }
-    const [file, { open, isFull }] = [this.#files.at(-1), this.#transactions];
+    const file = this.#files.at(-1);
+    const { open, isFull } = this.#transactions;
     if (!file) return;
     if (isFull) yield [{ kind: "note", file, note: { kind: "many-transactions" } }];
     if (later?.length || isFiltering(this.#filter)) return;

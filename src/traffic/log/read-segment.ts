@@ -74,7 +74,8 @@ async function checkLarge(file: SeekableFile, position: number, length: number):
 /** Returns undefined for a message of magic 0 or 1. */
 async function hasRightCrc(file: SeekableFile, position: number, length: number): Promise<boolean | undefined> {
   const head = new Uint8Array(BATCH.attributes.at);
-  let [crc, done] = [-1, 0];
+  let crc = -1;
+  let done = 0;
   for await (const chunk of file.chunks(position)) {
     if (done < head.length) head.set(chunk.subarray(0, head.length - done), done);
     crc = slicedCrc32c(crc, chunk, Math.max(head.length - done, 0), Math.min(chunk.length, length - done));

@@ -101,7 +101,8 @@ export class SegmentReader implements RecordFormat {
     const bytes = chunk === this.#chunk ? chunk.subarray(at, end) : chunk.slice(at, end);
     const read = bytes[BATCH.magic.at] === 2 ? readBatchHeader : readMessageHeader;
     const batch = read(bytes, view, at, this.position);
-    const [next, range] = [this.#nextOffset, this.#range];
+    const next = this.#nextOffset;
+    const range = this.#range;
     // Old brokers named a segment after the last offset of its first compressed message.
     const lowest = batch.magic === 2 ? batch.baseOffset : batch.lastOffset;
     const isOutside = lowest < (range?.[0] ?? 0n) || (range !== undefined && batch.lastOffset >= range[1]);

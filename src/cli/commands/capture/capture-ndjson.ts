@@ -7,9 +7,13 @@ import { type Columns, columnsOf } from "./capture-columns.ts";
 import { type MessageOptions, messageWriter, type WriteMessage } from "./capture-json.ts";
 import type { CaptureOutput, OnDamage } from "./capture-output.ts";
 
-const [TIME, REQUEST, RESPONSE] = [toLiteral('{"time":'), toLiteral(',"request":'), toLiteral(',"response":')];
-const [OUTCOME, GROUPS] = [toLiteral(',"outcome":'), toLiteral(',"groups":')];
-const [THROTTLE, ENTRIES] = [toLiteral(',"throttleMs":'), toLiteral(',"errorEntries":')];
+const TIME = toLiteral('{"time":');
+const REQUEST = toLiteral(',"request":');
+const RESPONSE = toLiteral(',"response":');
+const OUTCOME = toLiteral(',"outcome":');
+const GROUPS = toLiteral(',"groups":');
+const THROTTLE = toLiteral(',"throttleMs":');
+const ENTRIES = toLiteral(',"errorEntries":');
 
 /** Prints a line of JSON for each exchange. */
 export class NdjsonOutput implements CaptureOutput {

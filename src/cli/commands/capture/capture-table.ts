@@ -142,7 +142,9 @@ function writeMs(out: OutputBuffer, ms: number | null): void {
 }
 
 function addDetails(phrases: string[], row: ExchangeRow): void {
-  const [topics, problems, delay] = [shownTopics(row), problemsOf(row), delayText(row)];
+  const topics = shownTopics(row);
+  const problems = problemsOf(row);
+  const delay = delayText(row);
   if (topics.length > 0) phrases.push(oneLine(someOf(topics, 1)));
   if (row.groups.length > 0) phrases.push(`group ${oneLine(someOf(row.groups, 1))}`);
   for (let i = 0; i < problems.length; i++)

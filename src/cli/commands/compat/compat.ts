@@ -153,7 +153,8 @@ async function meetRelease(
   broker: string,
   options: CompatOptions,
 ): Promise<void> {
-  const [ours, theirs] = [findRelease(history, client), findRelease(history, broker)];
+  const ours = findRelease(history, client);
+  const theirs = findRelease(history, broker);
   const { listener, unstable = false } = options;
   const listeners = listener === undefined ? BROKERS : [listener];
   const server = supportedVersions(history, theirs, { listeners, unstable });

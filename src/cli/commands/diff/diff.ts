@@ -140,7 +140,8 @@ function inRelease({ catalog }: NamedSubject, version: number): string {
 
 /** Returns the notes and KIPs of each version after the older one, up to the newer one. */
 function reasons(subject: NamedSubject, older: number, newer: number): string {
-  const [low, high] = [Math.min(older, newer), Math.max(older, newer)];
+  const low = Math.min(older, newer);
+  const high = Math.max(older, newer);
   const steps = versionSteps(subject.catalog, messageNames(subject));
   return steps
     .filter(({ version }) => version > low && version <= high)

@@ -69,9 +69,11 @@ export function nearestGuesses(guesses: readonly ReleaseGuess[]): ReleaseGuess[]
 function compare(names: ReadonlyMap<number, string>, advertised: ApiVersionRanges, release: ApiVersionRanges) {
   const differences: VersionDifference[] = [];
   const unset: string[] = [];
-  let [distance, sameCount] = [0, 0];
+  let distance = 0;
+  let sameCount = 0;
   for (const apiKey of [...new Set([...advertised.keys(), ...release.keys()])].sort((a, b) => a - b)) {
-    const [said, expected] = [advertised.get(apiKey), release.get(apiKey)];
+    const said = advertised.get(apiKey);
+    const expected = release.get(apiKey);
     const name = names.get(apiKey);
     if (said && expected?.equals(said)) sameCount++;
     else if (!said && TELEMETRY.includes(apiKey)) unset.push(name!);

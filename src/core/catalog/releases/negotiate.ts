@@ -24,7 +24,8 @@ export function negotiate(history: ApiHistory, client: ApiVersionRanges, server:
   const names = new Map(history.apis.map(({ apiKey, name }) => [apiKey, name]));
   const keys = [...new Set([...client.keys(), ...server.keys()])].sort((a, b) => a - b);
   return keys.map((apiKey) => {
-    const [ours, theirs] = [client.get(apiKey), server.get(apiKey)];
+    const ours = client.get(apiKey);
+    const theirs = server.get(apiKey);
     const common = ours && theirs && ours.intersect(theirs);
     const version = common && !common.isEmpty ? common.highest : undefined;
     const reason = version === undefined ? reasonOf(ours, theirs) : undefined;

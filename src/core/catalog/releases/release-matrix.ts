@@ -33,7 +33,8 @@ export function releaseMatrix(
       apiKey,
       name,
       cells: columns.map((column, i) => {
-        const [range, before] = [column.get(apiKey), columns[i - 1]?.get(apiKey)];
+        const range = column.get(apiKey);
+        const before = columns[i - 1]?.get(apiKey);
         return { range, isNew: i > 0 && range !== undefined && !before?.equals(range) };
       }),
     }));

@@ -59,16 +59,21 @@ function xor(a: Uint64, b: Uint64): Uint64 {
 }
 
 function rotate(a: Uint64, bits: number): Uint64 {
-  const [high, low] = [a[0]!, a[1]!];
+  const high = a[0]!;
+  const low = a[1]!;
   a[0] = (high << bits) | (low >>> (32 - bits));
   a[1] = (low << bits) | (high >>> (32 - bits));
   return a;
 }
 
 function multiply(a: Uint64, b: Uint64): Uint64 {
-  const [low, other] = [a[1]!, b[1]!];
+  const low = a[1]!;
+  const other = b[1]!;
   // The upper half of the product of two lower halves, by 16 bits each.
-  const [x0, x1, y0, y1] = [low & 0xffff, low >>> 16, other & 0xffff, other >>> 16];
+  const x0 = low & 0xffff;
+  const x1 = low >>> 16;
+  const y0 = other & 0xffff;
+  const y1 = other >>> 16;
   const middle = x1 * y0 + ((x0 * y0) >>> 16);
   const carry = x1 * y1 + (middle >>> 16) + ((x0 * y1 + (middle & 0xffff)) >>> 16);
   a[0] = carry + Math.imul(a[0]!, other) + Math.imul(low, b[0]!);

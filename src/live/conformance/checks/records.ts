@@ -6,7 +6,9 @@ import { batchOf, fetchFrom, listOffsets, missingOf, NO_PARTITION, produce, time
 
 const vital = true;
 const needsNoTopic = true;
-const [LATEST, EARLIEST, MAX_TIMESTAMP] = [-1, -2, -3];
+const LATEST = -1;
+const EARLIEST = -2;
+const MAX_TIMESTAMP = -3;
 
 /** Null and empty keys and values, and headers. */
 function varied({ time }: ScenarioState): Uint8Array {
