@@ -1,5 +1,5 @@
 import type { Catalog } from "kafka-wire/internal/catalog";
-import { type Doc, type Expected, MAX_LINK_BYTES, type Shared } from "kafka-wire/internal/edit";
+import { type Doc, type ExpectedMessage, MAX_LINK_BYTES, type Shared } from "kafka-wire/internal/edit";
 import { ExpectedFields } from "./expected-fields.ts";
 import { forgetMessage } from "./kept-message.ts";
 import { type MessageHost, OpenMessage } from "./open-message.ts";
@@ -56,7 +56,7 @@ export class Bench implements MessageHost {
   }
 
   /** Recognizes an input and opens the likeliest message. The page stays usable meanwhile. */
-  decode(pasted: Pasted, expected: Expected = {}): void {
+  decode(pasted: Pasted, expected: ExpectedMessage = {}): void {
     this.#begin();
     const timer = setTimeout(() => this.#showOnlyVerdict(pasted, DECODING), PATIENCE_MS);
     this.#setState({ kind: "decoding", pasted, previous: this.message, timer });
@@ -67,7 +67,7 @@ export class Bench implements MessageHost {
   }
 
   /** Opens a message that is known. */
-  openDoc(doc: Doc, expected: Expected = {}, selected?: string): void {
+  openDoc(doc: Doc, expected: ExpectedMessage = {}, selected?: string): void {
     this.#begin();
     this.#showMessage({ input: doc.bytes }, new OpenMessage(this, doc, selected), expected);
   }
@@ -94,7 +94,7 @@ export class Bench implements MessageHost {
   }
 
   /** Shows one opinion about the input, with its message if it has one. */
-  openOpinion(recognized: Recognized, opinion: Opinion | undefined, expected?: Expected): void {
+  openOpinion(recognized: Recognized, opinion: Opinion | undefined, expected?: ExpectedMessage): void {
     const { pasted } = this.#state;
     const wanted = expected ?? this.expecting.expected ?? {};
     if (opinion?.message) {
@@ -145,7 +145,7 @@ export class Bench implements MessageHost {
     this.#state = next;
   }
 
-  #openAnswer(answer: Answer, expected: Expected): void {
+  #openAnswer(answer: Answer, expected: ExpectedMessage): void {
     if ("error" in answer) {
       const verdict: BenchVerdict = { state: "wrong", title: "This can't be read", sentences: [answer.error] };
       return this.#showOnlyVerdict(this.#state.pasted, verdict);
@@ -160,7 +160,7 @@ export class Bench implements MessageHost {
     if (document.activeElement === document.body) this.message?.editor.focus();
   }
 
-  #showMessage(pasted: Pasted, message: OpenMessage, expected: Expected): void {
+  #showMessage(pasted: Pasted, message: OpenMessage, expected: ExpectedMessage): void {
     this.#setState({ kind: "message", pasted, message });
     this.expecting.show(expected, message.editor.doc.subject);
     message.show();

@@ -1,5 +1,5 @@
 import type { Catalog, Direction } from "kafka-wire/internal/catalog";
-import type { Expected, Subject } from "kafka-wire/internal/edit";
+import type { ExpectedMessage, Subject } from "kafka-wire/internal/edit";
 
 /** The line "I expected [API] [version] [direction]". What the reader didn't choose shows how the bytes are read. */
 export class ExpectedFields {
@@ -8,10 +8,10 @@ export class ExpectedFields {
   readonly #name: HTMLSelectElement;
   readonly #version: HTMLSelectElement;
   readonly #direction: HTMLSelectElement;
-  #expected: Expected = {};
+  #expected: ExpectedMessage = {};
 
   /** @param changed is called with what the reader expects now */
-  constructor(catalog: Catalog, box: HTMLElement, changed: (expected: Expected) => void) {
+  constructor(catalog: Catalog, box: HTMLElement, changed: (expected: ExpectedMessage) => void) {
     this.#catalog = catalog;
     this.#box = box;
     const [name, version, direction] = box.querySelectorAll("select");
@@ -38,14 +38,14 @@ export class ExpectedFields {
   }
 
   /** Undefined if the reader expects nothing. */
-  get expected(): Expected | undefined {
+  get expected(): ExpectedMessage | undefined {
     return Object.values(this.#expected).some((part) => part !== undefined) ? this.#expected : undefined;
   }
 
   /** Shows what is expected and, for the rest, how the bytes are read. */
-  show(expected: Expected, subject: Subject | undefined): void {
+  show(expected: ExpectedMessage, subject: Subject | undefined): void {
     this.#expected = expected;
-    const read: Expected = subject?.kind === "frame" ? { ...subject, name: subject.api } : {};
+    const read: ExpectedMessage = subject?.kind === "frame" ? { ...subject, name: subject.api } : {};
     if (subject?.kind === "message") {
       const api = this.#catalog.apiOf(this.#catalog.message(subject.name));
       Object.assign(read, { name: api?.name, version: subject.version });

@@ -1,12 +1,12 @@
 // Recognizes an input apart from the page, which stays usable meanwhile.
-import type { Expected } from "kafka-wire/internal/edit";
+import type { ExpectedMessage } from "kafka-wire/internal/edit";
 import { KwireError } from "kafka-wire/internal/error";
 import { type Recognized, recognize } from "./recognition.ts";
 
 /** What the page sends. */
 export interface Question {
   input: string | Uint8Array;
-  expected: Expected;
+  expected: ExpectedMessage;
 }
 
 /** What the page gets back: what the input is, or why it can't be read. */

@@ -1,5 +1,5 @@
 import { defaultCatalog } from "kafka-wire/internal/catalog";
-import type { Expected, Subject } from "kafka-wire/internal/edit";
+import type { ExpectedMessage, Subject } from "kafka-wire/internal/edit";
 import { explain, type Verdict } from "kafka-wire/internal/recognize";
 
 /** One thing that the input may be, as data that can be sent between threads. */
@@ -26,7 +26,7 @@ const MAX_OPINIONS = 4;
 const MAX_FRAMES = 200;
 
 /** Tells what an input is. */
-export function recognize(input: string | Uint8Array, expected: Expected): Recognized {
+export function recognize(input: string | Uint8Array, expected: ExpectedMessage): Recognized {
   const { format, notes, bytes, verdicts, frames } = explain(defaultCatalog(), input, { as: expected });
   return {
     format,

@@ -1,4 +1,4 @@
-import type { Expected } from "kafka-wire/internal/edit";
+import type { ExpectedMessage } from "kafka-wire/internal/edit";
 import type { Answer, Question } from "./recognition-worker.ts";
 
 /** Recognizes one input at a time in a worker. The next input ends the search for the one before it. */
@@ -20,7 +20,7 @@ export class Recognizer {
   }
 
   /** Calls back once, unless another search starts first. */
-  ask(input: string | Uint8Array, expected: Expected, answered: (answer: Answer) => void): void {
+  ask(input: string | Uint8Array, expected: ExpectedMessage, answered: (answer: Answer) => void): void {
     this.stop();
     this.prepare();
     const worker = this.#worker!;

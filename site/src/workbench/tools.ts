@@ -1,5 +1,5 @@
 import type { Catalog } from "kafka-wire/internal/catalog";
-import { atVersion, type Doc, type Expected, PRESETS, type Preset } from "kafka-wire/internal/edit";
+import { atVersion, type Doc, type ExpectedMessage, PRESETS, type Preset } from "kafka-wire/internal/edit";
 import { KwireError } from "kafka-wire/internal/error";
 import { LITERALS } from "kafka-wire/internal/render";
 import { toHex } from "kafka-wire/internal/wire";
@@ -7,7 +7,7 @@ import { button, choice, make } from "./dom.ts";
 import type { Editor } from "./editor.ts";
 
 /** Returns what is known about the message now. */
-type About = () => { expected?: Expected | undefined; fixed?: Doc | undefined };
+type About = () => { expected?: ExpectedMessage | undefined; fixed?: Doc | undefined };
 
 /**
  * Creates the controls that copy, download and share a message.

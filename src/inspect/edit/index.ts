@@ -18,6 +18,13 @@ export { presetDoc } from "./preset-doc.ts";
 export { presetValue } from "./presets.ts";
 export { repaired } from "./repair.ts";
 export { type Blanked, blankSecrets } from "./secrets.ts";
-export { type Expected, MAX_LARGE_LINK_BYTES, MAX_LINK_BYTES, readShare, type Shared, shareFragment } from "./share.ts";
+export {
+  type ExpectedMessage,
+  MAX_LARGE_LINK_BYTES,
+  MAX_LINK_BYTES,
+  readShare,
+  type Shared,
+  shareFragment,
+} from "./share.ts";
 export type { Change } from "./splice.ts";
 export type { Typed } from "./typed-value.ts";

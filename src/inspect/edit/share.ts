@@ -14,7 +14,7 @@ export const MAX_LARGE_LINK_BYTES: number = 16 << 20;
 const MAX_RATIO = 1032;
 
 /** The message that somebody expects in the bytes. */
-export interface Expected {
+export interface ExpectedMessage {
   /** The name of an API or of a message. */
   name?: string | undefined;
   version?: number | undefined;
@@ -26,7 +26,7 @@ export interface Shared {
   doc: Doc;
   /** ID of the selected node. */
   select: string | undefined;
-  expected?: Expected | undefined;
+  expected?: ExpectedMessage | undefined;
 }
 
 /**
@@ -77,11 +77,11 @@ export function readShare(fragment: string, maxBytes: number = MAX_LINK_BYTES): 
 }
 
 /** `ApiVersions 4 response`, with a `-` for what isn't known. */
-function expectedText({ name, version, direction }: Expected): string {
+function expectedText({ name, version, direction }: ExpectedMessage): string {
   return [name ?? "-", version ?? "-", direction ?? "-"].join(" ");
 }
 
-function expectedOf(text: string): Expected | undefined {
+function expectedOf(text: string): ExpectedMessage | undefined {
   const parts = /^(\w+|-) (\d+|-) (request|response|-)$/.exec(text);
   if (!parts) return undefined;
   const [name, version, direction] = parts.slice(1).map((part) => (part === "-" ? undefined : part));

@@ -104,7 +104,7 @@ test.each([
   onTestFinished(() => void child.kill("SIGKILL"));
   const [chunks] = await Promise.all([child.stdout.toArray(), once(child, "close")]);
   const printed = Buffer.concat(chunks).toString();
-  expect(readFileSync(junit, "utf8")).toContain(`<error message="${error}">`);
+  expect(readFileSync(junit, "utf8")).toContain(`<error message="${error.replace("'", "&#39;")}">`);
   expect(printed && JSON.parse(printed).error).toBe(signals[0] === "SIGKILL" ? "" : error);
 });
 
