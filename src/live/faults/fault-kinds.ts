@@ -1,6 +1,13 @@
+import type { Filter } from "../../traffic/analysis/index.ts";
 import { planError, planReadError } from "./plan-error.ts";
 import { objectionToWrongCrc, planReadWrongCrc, planWrongCrc } from "./plan-wrong-crc.ts";
 import type { FaultKind } from "./rule.ts";
+
+/** The other words of a rule, apart from the filters. */
+export const MOMENT_WORDS = ["before", "after"] as const;
+/** These have a value. */
+export const SETTING_WORDS = ["partition", "level", "skip", "times", "every"] as const;
+type OtherWord = (typeof MOMENT_WORDS | typeof SETTING_WORDS)[number] | keyof Filter;
 
 /** The kinds of faults, by their word in a rule. The parser, the injector, `Link` and the help read these rows. */
 export const FAULT_KINDS: Readonly<Record<string, FaultKind>> = {
@@ -17,7 +24,7 @@ export const FAULT_KINDS: Readonly<Record<string, FaultKind>> = {
   silence: { value: "none", when: "before", link: { sends: "nothing", ends: "silence" } },
   truncate: { value: "none", when: "after", link: { sends: "half", ends: "close" } },
   "wrong-crc": { value: "none", plan: planWrongCrc, planRead: planReadWrongCrc, objection: objectionToWrongCrc },
-};
+} satisfies Record<string, FaultKind> & { [Word in OtherWord]?: never };
 
 const EXAMPLE_VALUES: Readonly<Record<FaultKind["value"], string>> = { none: "", duration: "=2s", error: "=NAME" };
 

@@ -2,15 +2,18 @@ import { closestNames, defaultCatalog } from "../../core/catalog/index.ts";
 import { didYouMean, KwireError } from "../../core/error/index.ts";
 import { type StructLayout, structOf } from "../../core/layout/index.ts";
 import { FILTERS, parseDuration, parseFilter, requestMatcherOf } from "../../traffic/analysis/index.ts";
-import { FAULT_KINDS } from "./fault-kinds.ts";
+import { FAULT_KINDS, MOMENT_WORDS, SETTING_WORDS } from "./fault-kinds.ts";
 import type { FaultKind, Rule } from "./rule.ts";
 
 const KINDS = Object.keys(FAULT_KINDS);
 const KINDS_WITHOUT_VALUE = KINDS.filter((word) => FAULT_KINDS[word]!.value === "none");
 const KINDS_WITH_VALUE = KINDS.filter((word) => FAULT_KINDS[word]!.value !== "none");
-const FLAGS = KINDS_WITHOUT_VALUE.concat("before", "after");
-const SETTINGS = KINDS_WITH_VALUE.concat("partition", "level", "skip", "times", "every");
-const SELECTORS = FILTERS.filter(({ reads, form }) => reads === "request" && form !== "switch").map(({ word }) => word);
+const FLAGS = KINDS_WITHOUT_VALUE.concat(MOMENT_WORDS);
+const SETTINGS = KINDS_WITH_VALUE.concat(SETTING_WORDS);
+/** The words of the filters that a rule can have. */
+export const SELECTORS: readonly string[] = FILTERS.filter(
+  ({ reads, form }) => reads === "request" && form !== "switch",
+).map(({ word }) => word);
 const WORDS = FLAGS.concat(SETTINGS, SELECTORS);
 /** The limit of an int32, and of a timer. */
 const MAX_NUMBER = 2 ** 31 - 1;

@@ -54,6 +54,7 @@ interface PauseKind extends AnyKind {
 }
 
 interface CutKind extends AnyKind {
+  value: "none";
   link: Cut;
   /** Applies if the rule has neither `before` nor `after`. */
   when: Moment;

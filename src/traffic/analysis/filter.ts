@@ -35,7 +35,10 @@ export function requestMatcherOf(filter: CommandFilter): (row: RequestRow) => bo
 }
 
 function usedIn(filter: CommandFilter): typeof FILTERS {
-  return FILTERS.filter(({ key }) => (filter[key] ?? false) !== false);
+  // A duration can be 0, and an empty time must get its error.
+  return FILTERS.filter(({ key, form }) =>
+    form === "duration" || form === "text" ? filter[key] !== undefined : filter[key],
+  );
 }
 
 /** Takes the words such as `topic=orders` and `client-id=shop` out of a list. */
@@ -45,9 +48,11 @@ export function parseFilter(words: readonly string[]): { filter: CommandFilter; 
   for (const text of words) {
     const [, name, value = ""] = /^([\w-]+)=(.*)$/s.exec(text) ?? [];
     const kind = FILTERS.find(({ word, key }) => name === word || name === key);
+    // The list shouldn't go empty while you type `slow=100`.
+    const duration = parseDuration(value || "0");
     if (kind?.form === "list") values[kind.key] = [values[kind.key] ?? [], value].flat();
     else if (kind?.form === "text") values[kind.key] = value;
-    else if (kind?.form === "duration" && parseDuration(value) !== undefined) values[kind.key] = parseDuration(value);
+    else if (kind?.form === "duration" && duration !== undefined) values[kind.key] = duration;
     else rest.push(text);
   }
   return { filter: values as CommandFilter, rest };

@@ -21,6 +21,7 @@ test("flags, words and rules take the same durations", async () => {
   expect((await slow("0.1s")).stdout).toContain("Fetch");
   expect(await slow("0.1s")).toEqual(await slow("100"));
   expect(parseFilter(["slow=2s"]).filter).toEqual({ slow: 2000 });
+  expect(parseFilter(["slow="]).filter).toEqual({ slow: 0 });
   expect(() => parseRule("Produce delay=2h")).toThrow("expected a time such as 500ms or 2s");
   // Without a broker, only the missing address is left to complain about.
   expect((await kwire(["send", "Metadata", "--timeout", "500ms"])).stderr).toContain("expected a broker");

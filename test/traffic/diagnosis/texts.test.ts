@@ -1,7 +1,9 @@
 // What findings say in cases that no recorded capture has.
+
 import { describe, expect, test } from "vitest";
 import { errorCodes } from "../../../src/core/messages/index.ts";
 import { amountOf, duration, listed, times } from "../../../src/traffic/diagnosis/words.ts";
+import { kwire } from "../../cli/run.ts";
 import { ACK } from "../capture/tcp-script.ts";
 import { batch, type Peer, range, Script, START, spread } from "./script.ts";
 
@@ -417,4 +419,9 @@ describe("brokers", () => {
     });
     expect(summary).toBe("A client uses TLS with 10.0.0.1:9092, which may expect plain text");
   });
+});
+
+test("a narrow terminal doesn't break the command for the evidence", async () => {
+  const { stdout } = await kwire(["diagnose", "examples/rebalances.pcap.gz"], "", { columns: 40 });
+  expect(stdout).toContain("  Evidence: kwire capture examples/rebalances.pcap.gz --tree 148\n");
 });

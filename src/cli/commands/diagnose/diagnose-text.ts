@@ -26,7 +26,7 @@ export function findingText(
     `${style("bold", "Fix:")} ${fix}`,
     ...commands.map((line) => `${UNBROKEN}  ${line}`),
   ];
-  if (evidence.length > 0) lines.push(`Evidence: ${command ?? "exchange"} ${evidence[0]}`);
+  if (evidence.length > 0) lines.push(`${UNBROKEN}Evidence: ${command ?? "exchange"} ${evidence[0]}`);
   lines.push(style("gray", `More (run kwire serve): ${SERVED_SITE}${page}`));
   return lines.map(oneLine).join("\n  ");
 }

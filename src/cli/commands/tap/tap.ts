@@ -1,5 +1,5 @@
 import { type Command, Option } from "commander";
-import { faultExamples } from "../../../live/faults/index.ts";
+import { faultExamples, SELECTORS } from "../../../live/faults/index.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { parsePort } from "../../server/parse-port.ts";
 import { collect } from "../arguments.ts";
@@ -7,15 +7,17 @@ import { addFilterOptions } from "../capture/filter-options.ts";
 import { runTap } from "./run-tap.ts";
 
 /** Lines of at most 54 characters, indented to the second column. */
-const FAULT_LINES = faultExamples()
-  .join(" ")
-  .replace(/(.{1,54})(?: |$)/g, `$1\n${" ".repeat(12)}`)
-  .trimEnd();
+function linesOf(words: readonly string[]): string {
+  return words
+    .join(" ")
+    .replace(/(.{1,54})(?: |$)/g, `$1\n${" ".repeat(12)}`)
+    .trimEnd();
+}
 
 const EXAMPLES = `
 A rule is an API, followed by words:
-  select    topic= partition= group= client-id= address=
-  fault     ${FAULT_LINES}
+  select    ${linesOf(SELECTORS.concat("partition").map((word) => `${word}=`))}
+  fault     ${linesOf(faultExamples())}
   when      before or after the broker acts
   trigger   skip=N times=N every=N
 
