@@ -34,6 +34,13 @@ describe("client.properties", () => {
     expect(read(JAAS + options).login).toMatchObject({ username: "alice", password: "secret" });
   });
 
+  test("an escaped backslash at the end of a line doesn't continue it", () => {
+    expect(read(`client.id=a\\\\\n${JAAS}username=alice password=secret;`)).toMatchObject({
+      clientId: "a\\",
+      endpoint: { text: "a:1" },
+    });
+  });
+
   test.each([
     ["bootstrap.servers=a\\:1", ["a:1"]],
     ["! \\\nbootstrap.servers : \\\n  SSL://a:1,\\\n  b:2,", ["a:1", "b:2"]],

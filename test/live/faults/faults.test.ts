@@ -86,25 +86,28 @@ describe("Produce", () => {
   });
 });
 
-test("a rule that is added later reaches an idle partition of a fetch session, by its topic ID", () => {
-  const { client, broker, got, injector } = scriptedLink();
-  const topicId = newTopicId();
-  const fetch = (body: object) => {
-    client(requests.Fetch(17).encodeFrame(header, body));
-    broker(responses.Fetch(17).encodeFrame(header, { sessionId: 9 }));
-    return responses.Fetch(17).decodeFrame(got.client.at(-1)!).body.responses;
-  };
-  fetch({ sessionEpoch: 0, topics: [{ topicId, partitions: [{ partition: 0 }, { partition: 1 }] }] });
-  const fault = injector.rules.add("Fetch topic=orders partition=1 error=6");
-  expect([fetch({ sessionId: 9, sessionEpoch: 1 }), injector.unnamedCount]).toEqual([[], 1]);
-  client(requests.Metadata(12).encodeFrame(header, {}));
-  broker(responses.Metadata(12).encodeFrame(header, { topics: [{ name: "orders", topicId }] }));
-  expect(fetch({ sessionId: 9, sessionEpoch: 2 })).toMatchObject([
-    { topicId, partitions: [{ partitionIndex: 1, errorCode: 6, highWatermark: -1n }] },
-  ]);
-  expect(fetch({ sessionId: 9, sessionEpoch: 3, forgottenTopicsData: [{ topicId, partitions: [1] }] })).toEqual([]);
-  expect(fault.hits).toBe(1);
-});
+test.each([13, 17] as const)(
+  "a rule that is added later reaches an idle partition of a v%i session, by its topic ID",
+  (version) => {
+    const { client, broker, got, injector } = scriptedLink();
+    const topicId = newTopicId();
+    const fetch = (body: object) => {
+      client(requests.Fetch(version).encodeFrame(header, body));
+      broker(responses.Fetch(version).encodeFrame(header, { sessionId: 9 }));
+      return responses.Fetch(version).decodeFrame(got.client.at(-1)!).body.responses;
+    };
+    fetch({ sessionEpoch: 0, topics: [{ topicId, partitions: [{ partition: 0 }, { partition: 1 }] }] });
+    const fault = injector.rules.add("Fetch topic=orders partition=1 error=6");
+    expect([fetch({ sessionId: 9, sessionEpoch: 1 }), injector.unnamedCount]).toEqual([[], 1]);
+    client(requests.Metadata(12).encodeFrame(header, {}));
+    broker(responses.Metadata(12).encodeFrame(header, { topics: [{ name: "orders", topicId }] }));
+    expect(fetch({ sessionId: 9, sessionEpoch: 2 })).toMatchObject([
+      { topicId, partitions: [{ partitionIndex: 1, errorCode: 6, highWatermark: -1n }] },
+    ]);
+    expect(fetch({ sessionId: 9, sessionEpoch: 3, forgottenTopicsData: [{ topicId, partitions: [1] }] })).toEqual([]);
+    expect(fault.hits).toBe(1);
+  },
+);
 
 test.each([1, 13])("a Metadata v%i error keeps the brokers and the other topics", (version) => {
   const { client, broker, got } = scriptedLink(["Metadata topic=b error=LEADER_NOT_AVAILABLE"]);

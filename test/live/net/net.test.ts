@@ -10,6 +10,7 @@ import {
   startsLikeTls,
 } from "../../../src/live/net/index.ts";
 import { startServer } from "../client/brokers.ts";
+import { startTlsServer, stored } from "../client/trust-cases.ts";
 import { freePort } from "../tap/sockets.ts";
 
 test.each([
@@ -64,4 +65,16 @@ test("PEM gets lines of 64 characters, and keeps the headers of an encrypted key
   const joined = `${begin}\\n${headers.join(" ")} ${"z".repeat(65)} ${end}`;
   expect(cleanPem(joined, "private key").split("\n")).toEqual([begin, ...headers, "", "z".repeat(64), "z", end, ""]);
   expect(() => cleanPem(joined.slice(0, -1), "private key")).toThrow("private key 1 is truncated");
+});
+
+test("PEM text may have its line ends as escapes, also those of Windows", () => {
+  const escaped = String.raw`-----BEGIN PRIVATE KEY-----\r\nYWJj\r\nZGVm\r\n-----END PRIVATE KEY-----`;
+  expect(cleanPem(escaped, "private key")).toBe("-----BEGIN PRIVATE KEY-----\nYWJjZGVm\n-----END PRIVATE KEY-----\n");
+});
+
+test("TLS verifies the broker's name, not the address that is dialed", async () => {
+  using server = await startTlsServer();
+  const options = { tls: { ca: stored("root-a.pem") }, via: parseAddress(server.to, "to") };
+  (await connect(parseAddress("localhost:9093", "to"), options)).on("error", () => {}).destroy();
+  await expect(connect(parseAddress("other.test:9093", "to"), options)).rejects.toThrow("other.test");
 });

@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
+import { split } from "shlex";
 import { describe, expect, test } from "vitest";
 import { findingText } from "../../../src/cli/commands/diagnose/diagnose-text.ts";
 import { wrap } from "../../../src/cli/io/wrap.ts";
@@ -123,6 +124,10 @@ describe("commands", () => {
 
   test("a name doesn't become an option", () => {
     expect(command("describeGroup", { group: "--delete" })).toMatch(/ --describe --group=--delete$/);
+  });
+
+  test("each apostrophe in a name is quoted", () => {
+    expect(split(command("describeGroup", { group: "it's Bob's" })).at(-1)).toBe("it's Bob's");
   });
 
   test.each(["*", "", "a\nb", "a\u001b[0m", "a\u202eb", " a"])("the name %j is left to the reader", (group) => {

@@ -49,6 +49,13 @@ describe("a plot", () => {
     expect(lines[0]!.dots.map(({ text }) => text)).toEqual(["1 so far", "2 so far"]);
   });
 
+  test("of generations has no lane for a member without points", () => {
+    expect(plot("generation", "101 0 1", "", "103 7 3").lines.map(({ path }) => places(path))).toEqual([
+      "1 1.45",
+      "3 0.45",
+    ]);
+  });
+
   test("of generations has a lane for each member, the first one at the top", () => {
     const { lines, ...scales } = plot("generation", "101 0 1, 102 -1 2, 109 -1 0", "103 7 3");
     expect(scales).toEqual({
