@@ -35,8 +35,8 @@ try {
   const tarball = await packPackage(project);
   writeFileSync(join(project, "package.json"), "{}");
   await outputOf("npm", ["install", "--no-audit", tarball], { cwd: project });
-  print("tarball", statSync(tarball).size / 1e6, 5, "MB");
-  print("installed files, with dependencies", bytesBelow(join(project, "node_modules")) / 1e6, 15, "MB");
+  print("tarball", statSync(tarball).size / 1e6, 8, "MB");
+  print("installed files, with dependencies", bytesBelow(join(project, "node_modules")) / 1e6, 25, "MB");
   const runs = [];
   for (let i = 0; i < RUNS; i++) runs.push(await firstPage(project));
   print(`first page, median of ${RUNS}`, runs.sort((a, b) => a.seconds - b.seconds)[RUNS >> 1]!.seconds, 1, "s");

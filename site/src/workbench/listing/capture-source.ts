@@ -15,7 +15,8 @@ import type { Entry, EntryMessage, Listing, Source } from "./listing.ts";
 
 /** Reads the exchanges of a packet capture, and diagnoses them. */
 export const captureSource: Source = async (reading) => {
-  const [coverage, summarizer] = [new Coverage(), new Summarizer()];
+  const coverage = new Coverage();
+  const summarizer = new Summarizer();
   const names = new TopicNames();
   const model = new TrafficModel(defaultCatalog(), names);
   const warnings: string[] = [];
