@@ -11,8 +11,8 @@ tallies.push(tallyStep(await runStep("types", { command: "tsc", args: ["-p", "ts
 // The package is compiled with different settings.
 const build = ["-p", "tsconfig.build.json", "--noEmit"];
 tallies.push(tallyStep(await runStep("types of the package", { command: "tsc", args: build })));
-for (const folder of ["site", "examples"])
-  tallies.push(tallyStep(await runStep(`types in ${folder}/`, { command: "tsc", args: ["-p", folder] })));
+const users = ["-p", "tsconfig.users.json"];
+tallies.push(tallyStep(await runStep("types of the site and the examples", { command: "tsc", args: users })));
 tallies.push(tallyStep(await runStep("lint and format", { command: "biome", args: ["check", "."] })));
 tallies.push(tallyStep(await runStep("unused code", { command: "knip", args: [] })));
 if (!process.argv.includes("--check-only")) tallies.push(await runVitest(process.argv.slice(2)));

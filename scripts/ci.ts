@@ -7,6 +7,7 @@ import { runVitest } from "./lib/vitest.ts";
 const tallies: Tally[] = [];
 tallies.push(tallyStep(await bundleCatalog()));
 tallies.push(tallyStep(await buildPackage()));
+tallies.push(tallyStep(await runStep("types of the site", { command: "tsc", args: ["-p", "site"] })));
 tallies.push(tallyStep(await buildSite()));
 // The first call compiles it, so that no test has to wait for Maven.
 tallies.push(tallyStep(await runStep("oracle", { command: "oracle/oracle", args: ["versions"] })));
