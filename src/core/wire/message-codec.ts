@@ -70,17 +70,33 @@ function reading<T>(
 ): Pick<MessageCodec<T>, "decode" | "decodeAt"> {
   const refused = (
     error: unknown,
-    reader: FastReader,
+    { position, limit }: FastReader,
     bytes: Uint8Array,
     start: number,
     end: number,
   ): { value: T; end: number } => {
     if (!isRefusal(error)) throw error;
     if (readRefused) return readRefused(bytes, start, end);
-    throw (
-      errorWithPath(read, bytes, start, end)?.at({ message: subject }) ??
-      misread(error, reader, bytes.byteOffset, subject)
-    );
+    try {
+      // Generated code of the first form names the field, if it reads from memory that ends with the bytes.
+      read(new FastReader(new Uint8Array(bytes.subarray(0, end)), start));
+    } catch (again) {
+      if ((again as WireError).path) throw (again as WireError).at({ message: subject });
+    }
+    // The reader notices the end only after passing it, so any error beyond it means that the input is too short.
+    const isInside = error instanceof WireError && position <= limit;
+    const {
+      code,
+      reason,
+      byteOffset = position,
+    } = isInside ? error : { code: "truncated" as const, reason: "unexpected end of input", byteOffset: limit };
+    throw new WireError(reason, {
+      code,
+      // The reader's positions start with the buffer.
+      byteOffset: byteOffset - bytes.byteOffset,
+      message: subject,
+      hint: "run `kwire decode` to see every field up to there",
+    });
   };
 
   return {
@@ -110,39 +126,6 @@ function reading<T>(
       throw leftoverError(reader.limit - reader.position, reader.position - bytes.byteOffset, subject);
     },
   };
-}
-
-/** Generated code of the first form names the field, if it reads from memory that ends with the bytes. */
-function errorWithPath(
-  read: CodecParts<unknown>["read"],
-  bytes: Uint8Array,
-  start: number,
-  end: number,
-): WireError | undefined {
-  try {
-    read(new FastReader(new Uint8Array(bytes.subarray(0, end)), start));
-  } catch (error) {
-    if (error instanceof WireError && error.path !== undefined) return error;
-  }
-  return undefined;
-}
-
-/**
- * Returns the error for bytes that can't be decoded.
- * @param origin start of the bytes in their buffer, because the reader's positions start there
- */
-function misread(error: Error, { position, limit }: FastReader, origin: number, subject: string): WireError {
-  const hint = "run `kwire decode` to see every field up to there";
-  // The reader notices the end only after passing it, so any error beyond it means that the input is too short.
-  if (!(error instanceof WireError) || position > limit)
-    return new WireError("unexpected end of input", {
-      code: "truncated",
-      byteOffset: limit - origin,
-      message: subject,
-      hint,
-    });
-  const { code, reason, byteOffset = position } = error;
-  return new WireError(reason, { code, byteOffset: byteOffset - origin, message: subject, hint });
 }
 
 function writing<T>(
