@@ -76,7 +76,9 @@ test("the only other block of output is a failure that conformance really prints
   const printed = (await kwire(args)).stdout.replaceAll(broker.to, "127.0.0.1:9092");
   expect(blocks("text")).toHaveLength(1);
   expect(printed).toContain(blocks("text")[0]);
-  expect(new Set(manual.match(/(?<=^```)\w+/gm))).toEqual(new Set(["console", "sh", "shell", "text", "ts"]));
+  expect(new Set(manual.match(/(?<=^```)\w+/gm))).toEqual(
+    new Set(["console", "properties", "sh", "shell", "text", "ts"]),
+  );
 });
 
 test("the README's figures are those of docs/performance.md", () => {

@@ -63,7 +63,7 @@ export function placeReadings(
   hangings: readonly Hanging[],
   measures: RowMeasures,
 ): { lines: number; places: Map<Hanging, ReadingPlace> } {
-  const longest = Math.max(MIN_LETTERS, ...hangings.map(({ reading: [name] }) => name.length));
+  const longest = hangings.reduce((most, { reading: [name] }) => Math.max(most, name.length), MIN_LETTERS);
   const places = new Map<Hanging, ReadingPlace>();
   for (let letters = longest; letters >= MIN_LETTERS; letters--) {
     const items = hangings.map((hanging) => itemOf(hanging, measures, letters));

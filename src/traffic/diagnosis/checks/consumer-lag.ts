@@ -83,8 +83,11 @@ function growingLag(reader: PartitionReader, position: Series): Lag | undefined 
 
 /** A burst makes the lag jump and then shrink. So its lowest value must be highest in the last third of the points. */
 function keepsRising(lags: readonly number[]): boolean {
+  const startOf = (third: number): number => Math.round((third * lags.length) / 3);
   const lowestIn = (third: number): number =>
-    Math.min(...lags.slice(Math.round((third * lags.length) / 3), Math.round(((third + 1) * lags.length) / 3)));
+    lags
+      .slice(startOf(third), startOf(third + 1))
+      .reduce((lowest, lag) => Math.min(lowest, lag), Number.POSITIVE_INFINITY);
   const early = lowestIn(0);
   const late = lowestIn(2);
   const last = lags.at(-1)!;
