@@ -78,7 +78,7 @@ function reading<T>(
     if (!isRefusal(error)) throw error;
     if (readRefused) return readRefused(bytes, start, end);
     try {
-      // Generated code of the first form names the field, if it reads from memory that ends with the bytes.
+      // Code that the first release generated can name the field, but only if its buffer ends where the bytes do.
       read(new FastReader(new Uint8Array(bytes.subarray(0, end)), start));
     } catch (again) {
       if ((again as WireError).path) throw (again as WireError).at({ message: subject });

@@ -68,7 +68,7 @@ export function targetOf(options: BrokerOptions, secrets: LoginParts = {}): Brok
   };
 }
 
-/** Returns a target that stays with one live broker of its list. If there is none, `openChannel` says why. */
+/** Picks one live broker from the list and sticks to it. If no broker responds, `openChannel` says why. */
 export async function pinTarget(target: BrokerTarget): Promise<BrokerTarget> {
   const endpoint = await endpointToDial(target).catch(() => undefined);
   return endpoint ? { ...target, endpoint, bootstrap: [endpoint] } : target;

@@ -15,7 +15,7 @@ const HEADERS = /^\s*(Proc-Type: 4,ENCRYPTED)\s+(DEK-Info: [\w-]+,[\dA-F]+)/;
 
 /**
  * Returns the blocks of one kind as OpenSSL needs them, however their lines were indented, joined or ended.
- * @throws KwireError `invalid-value` if there is none, or one is broken
+ * @throws KwireError `invalid-value` if the text has no such block, or a block is broken
  */
 export function cleanPem(text: string, kind: PemKind): string {
   const blocks: string[] = [];

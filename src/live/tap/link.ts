@@ -26,7 +26,7 @@ const NO_PLAN: FaultPlan = Object.freeze({});
 /** A request on its way through the tap. */
 interface Turn {
   plan: FaultPlan;
-  /** The correlation ID of the broker's response, or that a SASL token will come. Undefined if it won't respond. */
+  /** The correlation ID that the broker will respond with, or `token` for a SASL token. Undefined if it stays silent. */
   expects: number | "token" | undefined;
   request: ChunkedFrame | undefined;
   response: Framed | undefined;

@@ -20,7 +20,7 @@ export interface Filter {
   slow?: number | undefined;
 }
 
-/** The filters of the command, which has more than the library. */
+/** The filters of the library, plus those that only the command has. */
 export interface CommandFilter extends Filter {
   anyError?: boolean | undefined;
 }
@@ -113,7 +113,7 @@ export const FILTER_KINDS: FilterKinds = {
   },
 };
 
-/** Each end needs the other, because midnight can be between them. */
+/** Tests `since` and `until` together, because the range can cross midnight. */
 function inTimeRange(_end: string, filter: Filter): (row: RequestRow) => boolean {
   const isInTime = timeMatcher(filter);
   return ({ time }) => isInTime(time);

@@ -61,7 +61,7 @@ test.each([
   expect(ports.isOwn(endpointOf(address, port), "tap")).toBe(isOwn);
 });
 
-test("brokers and controllers are different nodes, and an entry without a valid port is none", () => {
+test("brokers and controllers are different nodes, and an entry without a valid port is skipped", () => {
   const brokers = [-1, 0, 1, 65535, 65536].map((port, brokerId) => ({ brokerId, host: "k", port }));
   const namesIn = (endpointType: number) => nodesIn(60, { endpointType, brokers }).map(({ name }) => name);
   expect([namesIn(1), namesIn(2)]).toEqual([

@@ -155,7 +155,7 @@ export class Peer {
     this.send = send;
   }
 
-  /** @param response null if there is none */
+  /** @param response null if the broker never responds */
   ask(at: number, api: keyof typeof VERSIONS, request: object, response: object | null, latency = 0): this {
     const correlationId = this.#correlationId++;
     const frame = (codecs: unknown, header: object, body: object): Uint8Array =>

@@ -123,7 +123,7 @@ async function negotiated(channel: Channel, { api, encode }: Exclude<RequestSour
   throw first ?? new KwireError(reason, { code: "unknown-version", location: channel.address });
 }
 
-/** Returns the request with a response's correlation ID, or the expected one if there is none. */
+/** Returns the request that has the response's correlation ID. If none has it, returns the expected request. */
 function ownerOf(response: Uint8Array, expected: Outgoing, requests: readonly Outgoing[]): Outgoing {
   const id = new Reader(response, 4).int32();
   return [expected, ...requests].find(({ correlationId }) => correlationId === id) ?? expected;

@@ -26,7 +26,7 @@ export interface ConsumerProtocol {
  * the newest known one is used, and the remaining bytes are skipped.
  * @param message `ConsumerProtocolSubscription` or `ConsumerProtocolAssignment`
  * @param protocol the assignor, because it determines the format of the user data
- * @param fitting an older version whose fields the bytes have, whatever they say
+ * @param fitting read the bytes as this older version, even though they name a newer one
  * @source Kafka 4.4.0, `ConsumerProtocol`
  */
 export function openConsumerProtocol(
