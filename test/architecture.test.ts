@@ -92,7 +92,8 @@ const PORTABLE = Object.keys(LAYERS);
 const LIVE: Record<string, readonly string[]> = {
   net: [],
   faults: [],
-  tap: ["net", "faults"],
+  verdict: ["faults"],
+  tap: ["net", "faults", "verdict"],
   record: ["tap"],
   client: ["net"],
   conformance: ["net", "client"],
@@ -116,7 +117,7 @@ const PACKAGES: Record<string, readonly string[]> = {
   tls: ["@noble/ciphers/aes.js", "@noble/ciphers/chacha.js", "@noble/hashes/hmac.js", "@noble/hashes/sha2.js"],
   net: ["jks-js", "node-forge"],
   client: ["dot-properties"],
-  cli: ["@bomb.sh/tab", "commander", "fflate", "hyparquet-writer", "mrmime", "open"],
+  cli: ["@bomb.sh/tab", "commander", "cross-spawn", "fflate", "hyparquet-writer", "mrmime", "open"],
 };
 
 /** The folders that run in Node alone. The rest runs in browsers too. */

@@ -6,3 +6,4 @@
 export { type BrokerConnection, type BrokerOptions, connect } from "../live/client/index.ts";
 export type { Fault, Faults } from "../live/faults/index.ts";
 export { startTap, type Tap, type TapOptions } from "../live/tap/index.ts";
+export type { TapReport } from "../live/verdict/index.ts";

@@ -6,7 +6,7 @@ export function similarKey(key: string, known: readonly string[]): string | unde
   const typed = key.slice(0, 100).toLowerCase().replace(/[-_ ]/g, "");
   const allowed = Math.min(2, Math.floor((typed.length + 1) / 3));
   return known
-    .map((name) => ({ name, edits: distance(typed, name.toLowerCase()) }))
+    .map((name) => ({ name, edits: distance(typed, name.toLowerCase().replaceAll("-", "")) }))
     .filter(({ name, edits }) => edits <= allowed || (typed.length > 3 && name.toLowerCase().includes(typed)))
     .sort((a, b) => a.edits - b.edits)[0]?.name;
 }

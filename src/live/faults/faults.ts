@@ -4,7 +4,7 @@ export interface Fault {
   readonly id: number;
   /** The rule's text. */
   readonly rule: string;
-  /** Number of requests that the rule has changed. */
+  /** Number of requests that the rule has changed. For `down`, of connections that it has ended. */
   readonly hits: number;
   /** Waits until the rule has this many hits: 1 by default. Rejects after 30 seconds by default, or if the rule is removed. */
   waitForHits(count?: number, options?: { timeoutMs?: number }): Promise<void>;

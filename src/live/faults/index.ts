@@ -1,8 +1,9 @@
-/** Rules that make requests fail, and the plan for each request. It has no sockets or clocks. @module */
+/** Rules that make requests fail, and the plan for each request. It has no sockets or timers of its own. @module */
 
-export { faultExamples } from "./fault-kinds.ts";
 export type { FaultPlan } from "./fault-plan.ts";
 export type { Fault, Faults } from "./faults.ts";
 export { Injector } from "./injector.ts";
-export { SELECTORS } from "./parse-rule.ts";
+export { type ArmedRule, RuleBook } from "./rule-book.ts";
+export { RULE_WORDS, type RuleWord } from "./rule-words.ts";
+export { readScenario, scenarioNames } from "./scenario.ts";
 export { entriesAt } from "./split-entries.ts";

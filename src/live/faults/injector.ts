@@ -16,12 +16,16 @@ import { type Chooser, splitEntries } from "./split-entries.ts";
 
 /** Decides which requests fail. All connections share it, because producers and fetch sessions outlive them. */
 export class Injector {
-  readonly rules: RuleBook = new RuleBook();
+  readonly rules: RuleBook;
   readonly names: TopicNames = new TopicNames();
   /** Requests that a rule for a topic couldn't check, because no Metadata response had named their topic ID. */
   unnamedCount = 0;
   readonly #guard = new SequenceGuard();
   readonly #sessions = new FetchSessions();
+
+  constructor(rules: RuleBook = new RuleBook()) {
+    this.rules = rules;
+  }
 
   /** Whether `plan` must see the requests of an API. Sessions are always tracked, because rules can be added later. */
   wants(apiKey: number): boolean {
@@ -108,7 +112,7 @@ export class Injector {
 
   #firstHit(rules: ArmedRule[], target: RuledRequest, origin: Origin): FaultPlan {
     for (const rule of this.#matching(rules, target, origin)) {
-      const plan = rule.offer(() => this.#planOf(rule.parsed, target));
+      const plan = rule.offer((due) => this.#planOf(due, target));
       if (plan) return { ...plan, rule: rule.rule };
     }
     return {};
@@ -116,12 +120,12 @@ export class Injector {
 
   #planOf(rule: Rule, target: RuledRequest): FaultPlan | undefined {
     const { kind } = rule;
-    return kind.link ? planLink(kind, rule, target) : kind.plan(rule, target, this.#guard);
+    return kind.link ? planLink(kind, rule, target) : kind.plan?.(rule, target, this.#guard);
   }
 }
 
 function editRead(rule: ArmedRule, target: RuledRequest, response: StructValue): StructValue | undefined {
   const { kind } = rule.parsed;
-  const edit = kind.link ? undefined : kind.planRead(rule.parsed, target, response);
+  const edit = kind.link ? undefined : kind.planRead?.(rule.parsed, target, response);
   return edit && rule.offer(edit);
 }

@@ -1,92 +1,120 @@
 import { closestNames, defaultCatalog } from "../../core/catalog/index.ts";
 import { didYouMean, KwireError } from "../../core/error/index.ts";
 import { type StructLayout, structOf } from "../../core/layout/index.ts";
-import { FILTERS, parseDuration, parseFilter, requestMatcherOf } from "../../traffic/analysis/index.ts";
-import { FAULT_KINDS, MOMENT_WORDS, SETTING_WORDS } from "./fault-kinds.ts";
+import { parseFilter, requestMatcherOf } from "../../traffic/analysis/index.ts";
+import { FAULT_KINDS } from "./fault-kinds.ts";
 import type { FaultKind, Rule } from "./rule.ts";
+import { rangeOf, refuse, timeTestOf } from "./rule-time.ts";
+import { RULE_WORDS } from "./rule-words.ts";
 
 const KINDS = Object.keys(FAULT_KINDS);
-const KINDS_WITHOUT_VALUE = KINDS.filter((word) => FAULT_KINDS[word]!.value === "none");
-const KINDS_WITH_VALUE = KINDS.filter((word) => FAULT_KINDS[word]!.value !== "none");
-const FLAGS = KINDS_WITHOUT_VALUE.concat(MOMENT_WORDS);
-const SETTINGS = KINDS_WITH_VALUE.concat(SETTING_WORDS);
-/** The words of the filters that a rule can have. */
-export const SELECTORS: readonly string[] = FILTERS.filter(
-  ({ reads, form }) => reads === "request" && form !== "switch",
-).map(({ word }) => word);
-const WORDS = FLAGS.concat(SETTINGS, SELECTORS);
-/** The limit of an int32, and of a timer. */
+const WORDS = RULE_WORDS.map(({ word }) => word);
+const FLAGS = RULE_WORDS.filter(({ value }) => value === undefined).map(({ word }) => word);
+/** The limit of an int32. */
 const MAX_NUMBER = 2 ** 31 - 1;
 
-const AMOUNT_READERS: Readonly<Record<FaultKind["value"], (text: string) => number>> = {
-  none: () => 0,
-  duration: durationOf,
-  error: errorCodeOf,
+/** Each returns the lowest and the highest amount. */
+const AMOUNT_READERS: Readonly<Record<FaultKind["value"], (text: string) => [number, number]>> = {
+  none: () => [0, 0],
+  duration: rangeOf,
+  error: (text) => [errorCodeOf(text), errorCodeOf(text)],
 };
 
 /**
  * Reads a rule such as `Produce topic=orders error=NOT_LEADER_OR_FOLLOWER times=3`.
+ * @param location says where the rule is, in an error
  * @throws KwireError `usage`, with a suggestion
  */
-export function parseRule(text: string): Rule {
+export function parseRule(text: string, location = `rule ${JSON.stringify(text.slice(0, 200))}`): Rule {
   try {
     return checked(readRule(text.trim()));
   } catch (cause) {
     if (!(cause instanceof KwireError)) throw cause;
     const reason = cause.hint ? `${cause.reason} (${cause.hint})` : cause.reason;
-    throw new KwireError(reason, { code: "usage", location: `rule ${JSON.stringify(text.slice(0, 200))}`, cause });
+    throw new KwireError(reason, { code: "usage", location, cause });
   }
 }
 
 function readRule(text: string): Rule {
-  if (text.split('"').length % 2 === 0) refuse("expected a closing quote");
-  const words = (text.match(/(?:[^\s"]|"[^"]*")+/g) ?? []).map((word) => word.replaceAll('"', ""));
-  if (words[0] === "*") words.shift();
-  else if (words[0] && !words[0].includes("=") && !WORDS.includes(words[0])) words[0] = `api=${words[0]}`;
-  const { filter, rest } = parseFilter(words);
+  const words = wordsOf(text);
+  const {
+    filter: { since, until, ...filter },
+    rest,
+  } = parseFilter(words);
   const apis = filter.api?.map((name) => defaultCatalog().api(name));
-  const { given, partitions } = readSettings(rest);
-  const kinds = KINDS.filter((kind) => given.has(kind));
-  if (kinds.length !== 1) refuse(`expected one of ${KINDS.join(", ")}, got ${kinds.join(" and ") || "none"}`);
-  if (given.has("before") && given.has("after")) refuse("expected before or after, got both");
-  const word = kinds[0]!;
+  const { given, lists } = readSettings(rest);
+  const word = kindIn(given, words);
   const kind = FAULT_KINDS[word]!;
+  if (given.has("before") && given.has("after")) refuse("expected before or after, got both");
   const level = given.get("level");
   if (level !== undefined && level !== "top" && level !== "entry")
     refuse(`level: expected top or entry, got "${level}"`);
   const count = (name: string, lowest: number, otherwise: number): number =>
     given.has(name) ? integerOf(name, given.get(name)!, lowest) : otherwise;
+  const [amount, maxAmount] = AMOUNT_READERS[kind.value](given.get(word)!);
   return {
     text,
     apis,
     filter,
     matches: requestMatcherOf(filter),
-    partitions: partitions.length > 0 ? partitions : undefined,
+    isInTime: timeTestOf({ since, until, for: given.get("for") }),
+    brokers: lists.get("broker"),
+    partitions: lists.get("partition"),
     kind,
-    amount: AMOUNT_READERS[kind.value](given.get(word)!),
+    amount,
+    maxAmount,
     when: (["before", "after"] as const).find((word) => given.has(word)),
     level,
     skip: count("skip", 0, 0),
     times: count("times", 1, Number.POSITIVE_INFINITY),
     every: count("every", 1, 1),
+    chance: chanceOf(given.get("chance") ?? "100%"),
   };
 }
 
-function readSettings(words: readonly string[]): { given: Map<string, string>; partitions: number[] } {
+/** Splits a rule, and writes the API at its start as `api=NAME`. */
+function wordsOf(text: string): string[] {
+  if (text.split('"').length % 2 === 0) refuse("expected a closing quote");
+  const words = (text.match(/(?:[^\s"]|"[^"]*")+/g) ?? []).map((word) => word.replaceAll('"', ""));
+  const [first] = words;
+  if (first === "*") return words.slice(1);
+  if (!first || first.includes("=") || WORDS.includes(first)) return words;
+  const isMisspelled = !defaultCatalog().findApi(first) && didYouMean(first, FLAGS) !== "";
+  return isMisspelled ? words : words.with(0, `api=${first}`);
+}
+
+function nameOf(word: string): string {
+  return word.split("=", 1)[0]!;
+}
+
+/** Reads the words that aren't filters of captures. Those that select by a number can be repeated. */
+function readSettings(words: readonly string[]): { given: Map<string, string>; lists: Map<string, number[]> } {
   const given = new Map<string, string>();
-  const partitions: number[] = [];
+  const lists = new Map<string, number[]>();
   for (const word of words) {
-    const name = word.split("=", 1)[0]!;
+    const name = nameOf(word);
     const value = word.slice(name.length + 1);
     if (!WORDS.includes(name))
       refuse(`unknown word "${name}"${didYouMean(name, WORDS) || `; expected ${WORDS.join(", ")}`}`);
     if (FLAGS.includes(name) ? word !== name : !value)
       refuse(`expected ${name}${FLAGS.includes(name) ? "" : "=VALUE"}, got "${word}"`);
     if (given.has(name)) refuse(`expected ${name} once, got it twice`);
-    if (name === "partition") partitions.push(integerOf(name, value, 0));
+    if (name === "partition" || name === "broker")
+      lists.set(name, [...(lists.get(name) ?? []), integerOf(name, value, 0)]);
     else given.set(name, value);
   }
-  return { given, partitions };
+  return { given, lists };
+}
+
+/** Returns the word of a rule's one fault. */
+function kindIn(given: ReadonlyMap<string, string>, words: readonly string[]): string {
+  const kinds = KINDS.filter((kind) => given.has(kind));
+  if (kinds.length !== 1) refuse(`expected one of ${KINDS.join(", ")}, got ${kinds.join(" and ") || "none"}`);
+  const kind = kinds[0]!;
+  const { onlyWith } = FAULT_KINDS[kind]!;
+  const other = onlyWith && words.find((word) => word !== kind && !onlyWith.includes(nameOf(word)));
+  if (other) refuse(`${kind} can only have ${onlyWith.join("=, ")}=, got "${other}". To hit requests, use disconnect`);
+  return kind;
 }
 
 /** Refuses a rule that can't do what it says. */
@@ -113,9 +141,10 @@ function integerOf(name: string, text: string, lowest: number): number {
   return refuse(`${name}: expected an integer from ${lowest} to ${MAX_NUMBER}, got "${text}"`);
 }
 
-function durationOf(text: string): number {
-  const ms = Math.round(parseDuration(text) ?? Number.NaN);
-  return ms <= MAX_NUMBER ? ms : refuse(`expected a time such as 500ms or 2s, got "${text}"`);
+function chanceOf(text: string): number {
+  const percent = text.endsWith("%") ? Number(text.slice(0, -1)) : Number.NaN;
+  if (percent > 0 && percent <= 100) return percent / 100;
+  return refuse(`chance: expected a percentage above 0 and up to 100, such as 10%, got "${text}"`);
 }
 
 /** Unknown numbers are allowed: clients meet them when brokers are newer. */
@@ -129,8 +158,4 @@ function errorCodeOf(text: string): number {
     catalog.errors.map(({ name }) => name),
   );
   return refuse(`unknown error "${text}" (${similar ? `did you mean "${similar}"?` : "see kwire errors"})`);
-}
-
-function refuse(reason: string): never {
-  throw new KwireError(reason, { code: "usage" });
 }

@@ -1,49 +1,92 @@
+import { createHash, randomInt } from "node:crypto";
 import { counted, KwireError } from "../../core/error/index.ts";
 import type { Fault, Faults } from "./faults.ts";
 import { parseRule } from "./parse-rule.ts";
 import type { Rule } from "./rule.ts";
 
 const MAX_RULES = 1000;
+/** Short enough to type. */
+const MAX_OWN_SEED = 100_000;
+
+/** What a rule needs of its book. */
+interface Shelf {
+  readonly seed: number;
+  has(rule: ArmedRule): boolean;
+  remove(rule: ArmedRule): void;
+}
 
 /** A rule with its counters. */
 export class ArmedRule implements Fault {
   readonly id: number;
   readonly rule: string;
   hits = 0;
+  /** The time that `since=+5s` and `for=` count from, in microseconds since 1970. Infinite until it is known. */
+  start: number = Number.POSITIVE_INFINITY;
   readonly #parsed: Rule;
-  readonly #book: Set<ArmedRule>;
+  readonly #shelf: Shelf;
   readonly #waiters = new Set<() => void>();
   #matches = 0;
 
-  constructor(id: number, parsed: Rule, book: Set<ArmedRule>) {
+  constructor(id: number, parsed: Rule, shelf: Shelf) {
     this.id = id;
     this.rule = parsed.text;
     this.#parsed = parsed;
-    this.#book = book;
+    this.#shelf = shelf;
   }
 
   get parsed(): Rule {
     return this.#parsed;
   }
 
+  /** How many requests it could have hit. */
+  get matches(): number {
+    return this.#matches;
+  }
+
   get isActive(): boolean {
-    return this.hits < this.#parsed.times && this.#book.has(this);
+    return this.hits < this.#parsed.times && this.#shelf.has(this);
+  }
+
+  /** Whether its hits or their amounts depend on the seed. */
+  get isRandom(): boolean {
+    const { chance, amount, maxAmount } = this.#parsed;
+    return chance < 1 || amount < maxAmount;
+  }
+
+  /** Whether it selects a broker at a time. `nodeId` is undefined if the tap doesn't know it. */
+  selects(nodeId: number | undefined, time: number): boolean {
+    const { brokers, isInTime } = this.#parsed;
+    return (!brokers || brokers.some((id) => id === nodeId)) && isInTime(time, this.start);
   }
 
   /**
    * Counts a request that matches, and makes its fault if one is due.
-   * @param make returns undefined if the request has no place for the fault. It doesn't count then.
+   * @param make gets the rule with this hit's amount. It returns undefined if the request has no place for the fault,
+   * which doesn't count then.
    */
-  offer<Result>(make: () => Result | undefined): Result | undefined {
+  offer<Result>(make: (rule: Rule) => Result | undefined): Result | undefined {
     if (!this.isActive) return undefined;
     const position = this.#matches + 1 - this.#parsed.skip;
-    const isDue = position > 0 && position % this.#parsed.every === 0;
-    const result = isDue ? make() : undefined;
-    if (!isDue || result) this.#matches++;
-    if (!result) return undefined;
+    const due = position > 0 && position % this.#parsed.every === 0 ? this.#drawn() : undefined;
+    const result = due && make(due);
+    if (!due || result) this.#matches++;
+    if (result) this.countHit();
+    return result;
+  }
+
+  countHit(): void {
     this.hits++;
     for (const check of this.#waiters) check();
-    return result;
+  }
+
+  /** The draw for a match depends only on the seed, the rule and the match's number, so other rules don't shift it. */
+  #drawn(): Rule | undefined {
+    const rule = this.#parsed;
+    if (!this.isRandom) return rule;
+    const bytes = createHash("sha256").update(`${this.#shelf.seed} ${this.#matches} ${this.rule}`).digest();
+    const fraction = (at: number): number => bytes.readUInt32BE(at) / 2 ** 32;
+    if (fraction(0) >= rule.chance) return undefined;
+    return { ...rule, amount: rule.amount + Math.floor(fraction(4) * (rule.maxAmount - rule.amount + 1)) };
   }
 
   waitForHits(count = 1, { timeoutMs = 30_000 }: { timeoutMs?: number } = {}): Promise<void> {
@@ -65,26 +108,52 @@ export class ArmedRule implements Fault {
   }
 
   remove(): void {
-    this.#book.delete(this);
+    this.#shelf.remove(this);
     for (const check of this.#waiters) check();
   }
 }
 
 /** Keeps rules in the order in which they were added. */
 export class RuleBook implements Faults {
+  readonly seed: number;
+  /** Runs after a rule was added or removed. */
+  onChange: () => void = () => {};
   readonly #rules = new Set<ArmedRule>();
+  readonly #shelf: Shelf;
+  #now: (() => number) | undefined;
   #lastId = 0;
+
+  /** @throws KwireError `usage` if the seed is wrong */
+  constructor(seed: number = randomInt(MAX_OWN_SEED)) {
+    if (!Number.isSafeInteger(seed) || seed < 0)
+      throw new KwireError(`expected an integer from 0, got ${seed}`, { code: "usage", location: "seed" });
+    this.seed = seed;
+    this.#shelf = {
+      seed,
+      has: (rule) => this.#rules.has(rule),
+      remove: (rule) => this.#rules.delete(rule) && this.onChange(),
+    };
+  }
+
+  /** Starts the time of the rules. That of a later rule starts when it is added. Only the first call counts. */
+  startClock(now: () => number): void {
+    if (this.#now) return;
+    this.#now = now;
+    for (const rule of this.#rules) rule.start = now();
+  }
 
   add(text: string): Fault {
     const parsed = parseRule(text);
     if (this.#rules.size >= MAX_RULES)
       throw new KwireError(`expected at most ${MAX_RULES} rules: remove some first`, { code: "limit" });
-    const rule = new ArmedRule(++this.#lastId, parsed, this.#rules);
+    const rule = new ArmedRule(++this.#lastId, parsed, this.#shelf);
+    rule.start = this.#now?.() ?? rule.start;
     this.#rules.add(rule);
+    this.onChange();
     return rule;
   }
 
-  list(): Fault[] {
+  list(): ArmedRule[] {
     return [...this.#rules];
   }
 
@@ -95,7 +164,8 @@ export class RuleBook implements Faults {
   /** Returns the rules that can still hit a request of an API. */
   activeFor(apiKey: number): ArmedRule[] {
     return [...this.#rules].filter(
-      ({ isActive, parsed }) => isActive && (parsed.apis?.some((api) => api.apiKey === apiKey) ?? true),
+      ({ isActive, parsed: { kind, apis } }) =>
+        isActive && !kind.isOutage && (apis?.some((api) => api.apiKey === apiKey) ?? true),
     );
   }
 }

@@ -2,6 +2,7 @@ import type { Api } from "../../core/catalog/index.ts";
 import type { StructValue } from "../../core/layout/index.ts";
 import type { Filter, RequestRow } from "../../traffic/analysis/index.ts";
 import type { BodyPlan, Cut, Moment, Pause, RuledRequest } from "./fault-plan.ts";
+import type { TimeTest } from "./rule-time.ts";
 import type { SequenceGuard } from "./sequence-guard.ts";
 
 /** Which requests fail, how, and how often. */
@@ -11,24 +12,35 @@ export interface Rule {
   apis: readonly Api[] | undefined;
   filter: Filter;
   matches: (row: RequestRow) => boolean;
+  isInTime: TimeTest;
+  /** Node IDs. */
+  brokers: readonly number[] | undefined;
   partitions: readonly number[] | undefined;
   kind: FaultKind;
   /** The error code, or milliseconds. */
   amount: number;
+  /** Each hit gets a random amount up to this one. */
+  maxAmount: number;
   when: Moment | undefined;
   level: "top" | "entry" | undefined;
   skip: number;
   times: number;
   every: number;
+  /** From 0 to 1. */
+  chance: number;
 }
 
 /** What a word of a rule does. Each form has an effect, so a kind that does nothing doesn't compile. */
-export type FaultKind = BodyKind | LinkKind;
+export type FaultKind = BodyKind | LinkKind | OutageKind;
 
 /** A kind that `Link` carries out. */
 export type LinkKind = PauseKind | CutKind;
 
 interface AnyKind {
+  help: string;
+  isOutage?: true;
+  /** The only other words that its rule can have. */
+  onlyWith?: readonly string[];
   /** What follows the word and its `=`. */
   value: "none" | "duration" | "error";
   /** Returns why a rule of this kind can't do what it says. */
@@ -42,6 +54,15 @@ export interface BodyKind extends AnyKind {
   plan(rule: Rule, target: RuledRequest, guard: SequenceGuard): BodyPlan | undefined;
   /** Returns the function that changes a Fetch or Metadata response, or undefined if the response doesn't match. */
   planRead(rule: Rule, target: RuledRequest, response: StructValue): (() => StructValue | undefined) | undefined;
+}
+
+/** Hits connections, not requests. The tap's server carries it out. */
+interface OutageKind extends AnyKind {
+  value: "none";
+  isOutage: true;
+  link?: undefined;
+  plan?: undefined;
+  planRead?: undefined;
 }
 
 interface PauseKind extends AnyKind {

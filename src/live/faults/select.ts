@@ -6,7 +6,7 @@ import type { ArmedRule } from "./rule-book.ts";
 import { chooserOf, coordinatedGroups, splitEntries } from "./split-entries.ts";
 
 /** Who sent a request, where and when. */
-export type Origin = Pick<RequestRow, "client" | "broker" | "clientId" | "time">;
+export type Origin = Pick<RequestRow, "client" | "broker" | "clientId" | "time"> & { nodeId: number | undefined };
 
 /** Returns the rules that match a request, and whether it has a topic ID without a known name. */
 export function select(
@@ -30,7 +30,7 @@ export function select(
       return id;
     },
   });
-  const { client, broker, clientId, time } = origin;
+  const { client, broker, clientId, time, nodeId } = origin;
   const row: RequestRow = {
     client,
     broker,
@@ -42,12 +42,14 @@ export function select(
     sessionTopics: undefined,
     groups,
   };
-  const matching = rules.filter(
-    ({ parsed }) =>
-      parsed.matches(row) &&
-      // One entry must match as a whole. In a request for several groups, the topic could belong to another group.
-      (!(parsed.partitions || (groups.length > 1 && parsed.filter.topic)) ||
-        splitEntries(struct, body, chooserOf(parsed), names).chosen),
-  );
+  const matching = rules
+    .filter((rule) => rule.selects(nodeId, time))
+    .filter(
+      ({ parsed }) =>
+        parsed.matches(row) &&
+        // One entry must match as a whole. In a request for several groups, the topic could belong to another group.
+        (!(parsed.partitions || (groups.length > 1 && parsed.filter.topic)) ||
+          splitEntries(struct, body, chooserOf(parsed), names).chosen),
+    );
   return { matching, hasUnnamed };
 }

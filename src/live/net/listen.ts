@@ -6,6 +6,7 @@ import type { Endpoint } from "../../traffic/capture/index.ts";
 import { describeClientError, describeSocketError } from "./socket-error.ts";
 
 const MAX_CONNECTIONS = 10_000;
+const BACKLOG = 4096;
 
 /** What a port does with its clients. */
 export interface ListenOptions {
@@ -18,6 +19,8 @@ export interface ListenOptions {
 /** An open port. */
 export interface OpenPort {
   port: number;
+  /** Stops listening, or listens again. If that fails, it warns once, and you can try again. */
+  setAccepting(accepts: boolean): void;
   /** Closes the port and its connections. */
   close(): Promise<void>;
 }
@@ -39,18 +42,39 @@ export async function listen(at: Endpoint, { tls, accept, warn }: ListenOptions)
     socket.destroy();
   });
   try {
-    await once(server.listen({ port: at.port, host: at.address, backlog: 4096 }), "listening");
+    await once(server.listen({ port: at.port, host: at.address, backlog: BACKLOG }), "listening");
   } catch (cause) {
     throw new KwireError(`cannot listen on ${at.text}: ${describeSocketError(cause)}`, {
       code: "invalid-value",
       cause,
     });
   }
-  server.on("error", (error) => warn(`cannot accept a client: ${describeSocketError(error)}`));
+  const { port, address } = server.address() as AddressInfo;
+  let state: "open" | "suspended" | "opening" = "open";
+  let hasWarned = false;
+  server.on("listening", () => {
+    state = "open";
+    hasWarned = false;
+  });
+  server.on("error", (error) => {
+    if (state === "open") return warn(`cannot accept a client: ${describeSocketError(error)}`);
+    if (!hasWarned) warn(`cannot open port ${port} again: ${describeSocketError(error)}`);
+    state = "suspended";
+    hasWarned = true;
+  });
+  const setAccepting = (accepts: boolean): void => {
+    if (accepts && state === "suspended") {
+      state = "opening";
+      server.listen({ port, host: address, backlog: BACKLOG });
+    } else if (!accepts && state === "open") {
+      state = "suspended";
+      server.close();
+    }
+  };
   const close = (): Promise<void> =>
     new Promise((resolve) => {
       server.close(() => resolve());
       for (const socket of sockets) socket.destroy();
     });
-  return { port: (server.address() as AddressInfo).port, close };
+  return { port, setAccepting, close };
 }

@@ -23,6 +23,11 @@ export interface ClusterNode {
   entry: { host: string; port: number };
 }
 
+/** Returns the ID in a node's name. Undefined unless it is a broker. */
+export function nodeIdOf(name: string): number | undefined {
+  return name.startsWith("broker ") ? Number(name.slice("broker ".length)) : undefined;
+}
+
 /** Whether a response must be decoded for its addresses. */
 export function mayHaveAddresses({ apiKey, apiVersion }: SentRequest): boolean {
   return apiVersion >= (ADDRESS_LISTS.get(apiKey)?.since ?? Number.POSITIVE_INFINITY);

@@ -3,6 +3,7 @@
 export { codecOf } from "./frames.ts";
 export type { Peer } from "./link-io.ts";
 export { observeEvents, type TapListener } from "./observe-events.ts";
+export { type ObservedTap, startObservedTap } from "./observed-tap.ts";
 export type { ConnectionObserver } from "./observer.ts";
-export { startObservedTap, startTap, type Tap } from "./start-tap.ts";
+export { startTap, type Tap } from "./start-tap.ts";
 export type { TapOptions } from "./tap-options.ts";

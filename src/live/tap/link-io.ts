@@ -10,6 +10,8 @@ export interface LinkIo {
   /** The addresses of both ends, as text. */
   readonly addresses: Readonly<Record<Peer, string>>;
   readonly observer: ConnectionObserver | undefined;
+  /** The broker's node ID, if the tap knows it. */
+  nodeId(): number | undefined;
   /** Writes a frame, and then frees it. */
   send(to: Peer, frame: ChunkedFrame): void;
   /** Tells the broker that no more requests come. */

@@ -3,6 +3,7 @@ import type { RequestPiece } from "../../core/conversation/index.ts";
 import { counted } from "../../core/error/index.ts";
 import { apiKeys, errorCodes } from "../../core/messages/index.ts";
 import type { FaultPlan, Injector } from "../faults/index.ts";
+import { WRITE_APIS, type WriteObserver } from "../verdict/index.ts";
 import type { ChunkedFrame } from "./chunked-frame.ts";
 import { FrameCutter } from "./frame-cutter.ts";
 import {
@@ -28,6 +29,8 @@ interface Turn {
   plan: FaultPlan;
   /** The correlation ID that the broker will respond with, or `token` for a SASL token. Undefined if it stays silent. */
   expects: number | "token" | undefined;
+  /** Its correlation ID, if it is a write that the observer follows to the broker. */
+  write?: number | undefined;
   request: ChunkedFrame | undefined;
   response: Framed | undefined;
   /** How many things must happen before the response's turn: forwarding, the response, open ports, a delay. */
@@ -40,6 +43,7 @@ export class Link {
   readonly queuedBytes: Record<Peer, number> = { client: 0, broker: 0 };
   readonly #io: LinkIo;
   readonly #injector: Injector;
+  readonly #writes: WriteObserver | undefined;
   readonly #headers = createHeaders();
   readonly #cutters: Record<Peer, FrameCutter>;
   readonly #offsets: Record<Direction, number> = { request: 0, response: 0 };
@@ -57,10 +61,12 @@ export class Link {
   /** Kerberos is the only mechanism in which a token may get no response. */
   #isKerberos = false;
   #isClosed = false;
+  #isAbandoned = false;
 
   constructor(io: LinkIo, injector: Injector) {
     this.#io = io;
     this.#injector = injector;
+    this.#writes = io.observer?.writes;
     this.#cutters = {
       client: new FrameCutter(
         (head) => checkHead(this.#headers, "request", head),
@@ -83,7 +89,17 @@ export class Link {
    * @throws KwireError if the bytes aren't Kafka. Close the connection then.
    */
   push(from: Peer, chunk: Buffer): void {
-    if (!this.#isClosed) this.#cutters[from].push(chunk);
+    if (!this.#isClosed || (this.#isAbandoned && from === "broker")) this.#cutters[from].push(chunk);
+  }
+
+  /** Sends nothing more to either side. From now on, it only reads what the broker did with the writes that it has. */
+  abandon(): void {
+    this.#isClosed = this.#isAbandoned = true;
+  }
+
+  /** Whether the observer waits for the broker's response to a write. */
+  get awaitsWrite(): boolean {
+    return this.#sent.some(({ write }) => write !== undefined);
   }
 
   /** Whether the client has sent bytes that a broker would have left in its socket when it closed. */
@@ -100,6 +116,7 @@ export class Link {
     else if (peer === "broker" && !this.#hasEnded.client)
       this.#io.warn(`the broker closed the connection, with ${counted(this.#sent.length, "request")} waiting`);
     this.#hasEnded[peer] = true;
+    if (peer === "client") this.#writes?.clientEnded();
     this.#advance();
   }
 
@@ -111,8 +128,10 @@ export class Link {
     this.#observe({ piece, frame }, plan.rule);
     if (piece.kind === "request" && (this.#dropsRequests || plan.forward === null))
       this.#headers.pending.remove(piece.request);
-    if (this.#dropsRequests) return;
-    const turn: Turn = { plan, expects: undefined, request: frame, response: undefined, waits: 1 };
+    const isWrite = this.#writes && piece.kind === "request" && WRITE_APIS.has(piece.request.apiKey);
+    const write = isWrite ? piece.request.correlationId : undefined;
+    if (this.#dropsRequests) return this.#reportWrite(write, undefined);
+    const turn: Turn = { plan, expects: undefined, write, request: frame, response: undefined, waits: 1 };
     if (piece.kind === "request") this.#prepare(turn, piece);
     else if (!this.#isKerberos) turn.expects = "token";
     const { transport } = plan;
@@ -146,7 +165,13 @@ export class Link {
     const body = this.#injector.wants(request.apiKey) && decodeBody(framed);
     if (!body) return NO_PLAN;
     const { client, broker } = this.#io.addresses;
-    return this.#injector.plan(request, body, { client, broker, clientId, time: this.#io.now() });
+    return this.#injector.plan(request, body, {
+      client,
+      broker,
+      clientId,
+      time: this.#io.now(),
+      nodeId: this.#io.nodeId(),
+    });
   }
 
   #prepare(turn: Turn, piece: RequestPiece): void {
@@ -160,7 +185,7 @@ export class Link {
   }
 
   #takeResponse(frame: ChunkedFrame): void {
-    if (this.#isClosed) return;
+    if (this.#isClosed && !this.#isAbandoned) return;
     const piece = readHead(this.#headers, "response", frame);
     if (piece.kind !== "response") return this.#takeToken({ piece, frame });
     while (this.#sent[0]?.expects === "token") this.#sent.shift()!.waits--;
@@ -168,6 +193,8 @@ export class Link {
     const { correlationId } = piece.request;
     if (turn?.expects !== correlationId)
       throw badFrame("response", `expected ${turn ? `correlation ID ${turn.expects}` : "none"}, got ${correlationId}`);
+    if (turn.write !== undefined) this.#writes!.responded(turn.write, decodeBody({ piece, frame }));
+    if (this.#isAbandoned) return;
     this.#setResponse(turn, { piece, frame });
     const revision = reviseResponse({ piece, frame }, turn.plan, this.#injector.names, this.#io.notice);
     const { transport } = turn.plan;
@@ -245,10 +272,19 @@ export class Link {
     }
     this.#unsent.shift();
     if (turn.request) this.#io.send("broker", turn.request);
+    const isCut = transport?.ends !== undefined && transport.when === "before";
+    this.#reportWrite(turn.write, turn.request && !isCut ? turn.plan : undefined);
     this.queuedBytes.client -= turn.request?.size ?? 0;
     turn.request = this.#delayed = undefined;
     if (turn.expects === undefined) turn.waits--;
     else this.#sent.push(turn);
+  }
+
+  /** @param plan undefined if the broker doesn't get the request */
+  #reportWrite(correlationId: number | undefined, plan: FaultPlan | undefined): void {
+    if (correlationId === undefined) return;
+    if (plan) this.#writes!.forwarded(correlationId, plan.forward ?? undefined);
+    else this.#writes!.dropped(correlationId);
   }
 
   #respond(turn: Turn): void {

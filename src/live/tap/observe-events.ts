@@ -8,6 +8,7 @@ import {
   type TopicNames,
   type TrafficEvent,
 } from "../../traffic/dissect/index.ts";
+import type { WriteObserver } from "../verdict/index.ts";
 import type { TapObserver } from "./observer.ts";
 
 /** Gets the traffic of a tap as the events of a capture. Their frames are valid during the event. Don't change them. */
@@ -17,6 +18,9 @@ export interface TapListener {
   addToken?(connection: ClientConnection, token: TokenPiece, time: number): void;
   /** Gets the size of a response without an event. Its request was dropped to save memory. */
   skipResponse?(connection: ClientConnection, size: number): void;
+  /** Returns what watches the broker's side of a new connection. Only one listener can have it. */
+  watchWrites?(connection: ClientConnection): WriteObserver;
+  addOutage?(time: number): void;
 }
 
 /** Limits the copies of requests that wait for their response, in all connections together. */
@@ -42,11 +46,15 @@ export function observeEvents(listeners: readonly TapListener[], names: TopicNam
   };
   return {
     refuse: dissector.refuse.bind(dissector),
+    outage(time) {
+      for (const listener of listeners) listener.addOutage?.(time);
+    },
     open(client, broker, opened) {
       const connection = dissector.open(client, broker, opened);
       const kafka = new KafkaConnection(dissector, connection);
       open.add(kafka);
       return {
+        writes: listeners.find(({ watchWrites }) => watchWrites)?.watchWrites?.(connection),
         frame(piece, time, rule) {
           connection.sentBytes[piece.direction === "request" ? "client" : "broker"] += piece.bytes.length;
           if (piece.kind === "token") for (const listener of listeners) listener.addToken?.(connection, piece, time);

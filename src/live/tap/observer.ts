@@ -1,5 +1,6 @@
 import type { RequestPiece, ResponsePiece, TokenPiece } from "../../core/conversation/index.ts";
 import type { Endpoint } from "../../traffic/capture/index.ts";
+import type { WriteObserver } from "../verdict/index.ts";
 
 /** Watches a tap from the clients' side. A `Dissector` takes the same arguments. Times are in microseconds since 1970. */
 export interface TapObserver {
@@ -7,10 +8,14 @@ export interface TapObserver {
   open(client: Endpoint, broker: Endpoint, time: number): ConnectionObserver;
   /** The tap couldn't reach the broker. */
   refuse(client: Endpoint, broker: Endpoint, time: number, how: "reset" | "silence"): void;
+  /** A rule keeps a port closed, so the tap doesn't see who tries to connect. It comes again and again. */
+  outage?(time: number): void;
 }
 
 /** Watches one connection. If it throws, the connection is closed. */
 export interface ConnectionObserver {
+  /** Can get calls after `close`. */
+  writes?: WriteObserver | undefined;
   /**
    * Gets each frame as the client sent or got it. The bytes are valid during the call. Don't change them.
    * @param rule the rule that hit the exchange, or `sequence guard`. For Fetch and Metadata, only the response may have it.

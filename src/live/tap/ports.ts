@@ -19,7 +19,7 @@ export class Ports {
   readonly targets: Map<string, Endpoint> = new Map();
   readonly #options: PortsOptions;
   readonly #ports = new Map<string, Promise<OpenPort>>();
-  readonly #numbers = new Set<number>();
+  readonly #opened = new Map<string, OpenPort>();
 
   constructor(options: PortsOptions) {
     this.#options = options;
@@ -35,9 +35,14 @@ export class Ports {
       this.#ports.set(name, opening);
       opening.catch(() => this.#ports.delete(name));
     }
-    const { port } = await this.#ports.get(name)!;
-    this.#numbers.add(port);
-    return port;
+    const opened = await this.#ports.get(name)!;
+    this.#opened.set(name, opened);
+    return opened.port;
+  }
+
+  /** Lets each port take new clients or refuse them. Its connections stay. */
+  setAccepting(accepts: (name: string) => boolean): void {
+    for (const [name, port] of this.#opened) port.setAccepting(accepts(name));
   }
 
   /** Remembers where the nodes are, and replaces their addresses with the tap's. */
@@ -59,7 +64,7 @@ export class Ports {
       other.replace(/^localhost$/, "127.0.0.1") === address.replace(/^localhost$/, "127.0.0.1");
     const isThisMachine = isWildcard(address) || (isWildcard(host) && isLoopback(address));
     const isOwnHost = same(host) || same(advertised) || isThisMachine;
-    return isOwnHost && this.#numbers.has(port);
+    return isOwnHost && [...this.#opened.values()].some((own) => own.port === port);
   }
 
   async close(): Promise<void> {

@@ -16,14 +16,17 @@ const STALL_WARNING_MS = 10_000;
 /** The default of a broker's `connections.max.idle.ms`. */
 const STALL_LIMIT_MS = 600_000;
 const KEEPALIVE_MS = 30_000;
+/** How long a broker gets for the writes of a client that is gone. */
+const DRAIN_MS = 30_000;
 
 /** What a connection gets from its tap. */
 export interface SocketLinkOptions {
   sockets: Record<Peer, Socket>;
   addresses: Record<Peer, string>;
+  nodeId(): number | undefined;
   observer: ConnectionObserver | undefined;
   injector: Injector;
-  pool: LinkPool;
+  pool: LinkPool<SocketLink>;
   route(nodes: readonly ClusterNode[]): Promise<void>;
   warn(line: string): void;
   notice(line: string): void;
@@ -39,13 +42,15 @@ export class SocketLink implements LinkIo {
   readonly addresses: Record<Peer, string>;
   readonly observer: ConnectionObserver | undefined;
   readonly notice: (line: string) => void;
+  readonly nodeId: () => number | undefined;
   readonly now: () => number = microseconds;
   heldBytes = 0;
   readonly #options: SocketLinkOptions;
   readonly #sockets: Record<Peer, Socket>;
   readonly #link: Link;
   readonly #timers = new Set<NodeJS.Timeout>();
-  #state: "open" | "closing" | "closed" = "open";
+  /** While `draining`, the client is gone, but the broker has writes whose result the observer needs. */
+  #state: "open" | "draining" | "closing" | "closed" = "open";
   #endedBy: Peer | undefined;
   #idleMs = 0;
 
@@ -55,6 +60,7 @@ export class SocketLink implements LinkIo {
     this.addresses = options.addresses;
     this.observer = options.observer;
     this.notice = options.notice;
+    this.nodeId = options.nodeId;
     this.#link = new Link(this, options.injector);
     options.pool.add(this);
     for (const peer of PEERS) this.#attach(peer, this.#sockets[peer]);
@@ -67,14 +73,17 @@ export class SocketLink implements LinkIo {
     socket.on("drain", () => this.#run(() => {}));
     const end = (): void => {
       this.#endedBy ??= peer;
-      this.#run(() => this.#link.end(peer));
+      if (this.#state === "draining" && peer === "broker") this.destroy("closed");
+      else this.#run(() => this.#link.end(peer));
     };
     if (socket.readableEnded) queueMicrotask(end);
     else socket.on("end", end);
     socket.on("error", (error) => {
       const isNews = this.#endedBy === undefined;
       this.#endedBy ??= peer;
-      this.destroy("reset", isNews ? `lost the ${peer}: ${describeSocketError(error)}` : undefined);
+      if (isNews && this.#state !== "closed") this.warn(`lost the ${peer}: ${describeSocketError(error)}`);
+      if (peer === "client" && this.#link.awaitsWrite) this.#drain("reset");
+      else this.destroy("reset");
     });
     socket.on("close", () => {
       if (PEERS.every((one) => this.#sockets[one].destroyed)) this.destroy("closed");
@@ -101,6 +110,27 @@ export class SocketLink implements LinkIo {
     // Closing with unread bytes would send a reset, which can discard the last request.
     broker.end().resume();
     hangUp(client, () => this.#link.hasUnreadRequests);
+  }
+
+  get isOpen(): boolean {
+    return this.#state === "open";
+  }
+
+  /** Closes the client's side now, as a broker that stops does. */
+  cut(): void {
+    this.#endedBy ??= "broker";
+    this.#drain("closed");
+    hangUp(this.#sockets.client, () => this.#link.hasUnreadRequests);
+  }
+
+  #drain(how: "closed" | "reset"): void {
+    if (this.#state !== "open") return;
+    this.#report(how);
+    this.#state = "draining";
+    this.#link.abandon();
+    this.wait(DRAIN_MS, () => this.destroy(how));
+    this.#sockets.broker.resume();
+    this.#balance();
   }
 
   wait(ms: number, then: () => void): void {
@@ -131,6 +161,7 @@ export class SocketLink implements LinkIo {
     for (const timer of this.#timers) clearTimeout(timer);
     for (const peer of PEERS) this.#sockets[peer].destroy();
     this.#options.pool.remove(this);
+    this.observer?.writes?.ended();
   }
 
   /** Lets time pass. A stalled connection gets a warning, and is closed much later: its peer may be in a debugger. */
@@ -160,12 +191,16 @@ export class SocketLink implements LinkIo {
     });
   }
 
+  get #isReading(): boolean {
+    return this.#state === "open" || this.#state === "draining";
+  }
+
   #run(step: () => void): void {
-    if (this.#state !== "open") return;
+    if (!this.#isReading) return;
     this.#idleMs = 0;
     try {
       step();
-      if (this.#state === "open") this.#balance();
+      if (this.#isReading) this.#balance();
     } catch (error) {
       this.destroy("reset", (error as Error).message);
     }
@@ -174,6 +209,7 @@ export class SocketLink implements LinkIo {
   #balance(): void {
     const { client, broker } = this.#sockets;
     const link = this.#link;
+    if (this.#state === "draining") return void (link.awaitsWrite || broker.destroy());
     const up = link.queuedBytes.client + broker.writableLength;
     const down = link.queuedBytes.broker + client.writableLength;
     const hasLongQueues = link.queuedBytes.client + link.queuedBytes.broker > MAX_WAITING;

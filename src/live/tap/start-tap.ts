@@ -1,11 +1,18 @@
 /// <reference lib="esnext.disposable" preserve="true" />
-import { checkKeys } from "../../core/error/index.ts";
+import { loadCodecs } from "../../core/compression/index.ts";
+import { checkKeys, KwireError } from "../../core/error/index.ts";
+import type { CapturedExchange, Filter } from "../../traffic/analysis/index.ts";
+import { TopicNames } from "../../traffic/dissect/index.ts";
 import type { Faults } from "../faults/index.ts";
-import type { TapObserver } from "./observer.ts";
+import { RecentExchanges, type TapReport, TapWatch } from "../verdict/index.ts";
+import { observeEvents } from "./observe-events.ts";
+import { startObservedTap } from "./observed-tap.ts";
 import type { TapOptions } from "./tap-options.ts";
-import { TapServer } from "./tap-server.ts";
 
-const OPTIONS = ["to", "listen", "advertise", "brokerPorts", "dial", "tls", "listenTls", "faults", "onWarning"];
+const OPTIONS = [
+  ...["to", "listen", "advertise", "brokerPorts", "dial", "tls", "listenTls"],
+  ...["faults", "scenario", "seed", "watch", "onWarning"],
+];
 
 /** A running tap. `await using` closes it. */
 export interface Tap extends AsyncDisposable {
@@ -13,7 +20,17 @@ export interface Tap extends AsyncDisposable {
   readonly address: string;
   /** The rules. You can change them at any time. */
   readonly faults: Faults;
-  /** Closes all ports and connections, and removes the rules. */
+  /** The seed of `chance=` and of random delays. Pass it to another tap to get the same draws. */
+  readonly seed: number;
+  /** Says what has become of the records, and what is wrong. Call it after your producers have finished. */
+  report(): TapReport;
+  /**
+   * Returns the exchanges that match, the oldest first. The tap keeps the last 10,000 of all, or 64 MiB.
+   * `injected` is the rule that hit an exchange.
+   * @throws KwireError if the filter is wrong
+   */
+  exchanges(filter?: Filter): (CapturedExchange & { injected: string | undefined })[];
+  /** Closes all ports and connections, and removes the rules. `report()` and `exchanges()` still work. */
   close(): Promise<void>;
 }
 
@@ -21,19 +38,25 @@ export interface Tap extends AsyncDisposable {
  * Starts a proxy for a cluster. It rewrites the brokers' addresses, so clients stay with it.
  * @throws KwireError if an option or a rule is wrong, or a port is in use
  */
-export function startTap(options: TapOptions): Promise<Tap> {
-  return startObservedTap(options, undefined);
-}
-
-/** Like {@link startTap}, with an observer of the traffic. */
-export async function startObservedTap(options: TapOptions, observer: TapObserver | undefined): Promise<Tap> {
+export async function startTap(options: TapOptions): Promise<Tap> {
   checkKeys(options, OPTIONS);
-  const server = new TapServer(options, observer);
-  const close = (): Promise<void> => server.close();
-  try {
-    return { address: await server.start(), faults: server.injector.rules, close, [Symbol.asyncDispose]: close };
-  } catch (error) {
-    await close();
-    throw error;
-  }
+  const names = new TopicNames();
+  const views =
+    options.watch === false ? undefined : { watch: new TapWatch(names), recent: new RecentExchanges(names) };
+  if (views) await loadCodecs();
+  const tap = await startObservedTap(options, views && observeEvents([views.watch, views.recent], names));
+  const watched = (): NonNullable<typeof views> => {
+    if (views) return views;
+    throw new KwireError("this tap doesn't watch its traffic: leave out watch: false", { code: "usage" });
+  };
+  const close = (): Promise<void> => tap.close();
+  return {
+    address: tap.address,
+    faults: tap.faults,
+    seed: tap.seed,
+    report: () => watched().watch.report(tap),
+    exchanges: (filter = {}) => watched().recent.published(filter),
+    close,
+    [Symbol.asyncDispose]: close,
+  };
 }

@@ -25,6 +25,12 @@ export interface TapOptions {
   listenTls?: { cert: string; key: string } | undefined;
   /** Rules to start with. */
   faults?: readonly string[] | undefined;
+  /** More rules to start with: the name of a scenario such as `flaky-network`, or a file with a rule in each line. */
+  scenario?: string | undefined;
+  /** The seed of `chance=` and of random delays. By default, a random one. */
+  seed?: number | undefined;
+  /** With false, the tap needs less time and memory, but has no `report()` and no `exchanges()`. */
+  watch?: boolean | undefined;
   /** Gets a line for each problem, such as a broker that can't be reached. `console.warn` by default. */
   onWarning?: ((line: string) => void) | undefined;
 }

@@ -1,64 +1,62 @@
+/// <reference lib="esnext.disposable" preserve="true" />
 import { setMaxListeners } from "node:events";
 import { isIP, type Socket } from "node:net";
 import { counted, KwireError } from "../../core/error/index.ts";
 import { type Endpoint, endpointOf } from "../../traffic/capture/index.ts";
-import { Injector } from "../faults/index.ts";
-import {
-  ConnectError,
-  connect,
-  contextOf,
-  isLoopback,
-  isWildcard,
-  parseAddress,
-  parseAddresses,
-  plainAddress,
-  type TlsSettings,
-} from "../net/index.ts";
+import { type ArmedRule, Injector, RuleBook, readScenario } from "../faults/index.ts";
+import { ConnectError, contextOf, isLoopback, isWildcard, parseAddress, plainAddress } from "../net/index.ts";
+import { nodeIdOf } from "./addresses.ts";
 import { LinkPool } from "./link-pool.ts";
 import type { TapObserver } from "./observer.ts";
+import { Outages } from "./outages.ts";
 import { Ports } from "./ports.ts";
 import { microseconds, SocketLink } from "./socket-link.ts";
 import type { TapOptions } from "./tap-options.ts";
+import { Upstream } from "./upstream.ts";
 
 const BOOTSTRAP = "bootstrap";
 const MAX_NOTICES = 100;
-const MAX_REMEMBERED = 1000;
+
+/** The options that only the command has. */
+export interface ProgramOptions {
+  /** Whether the time of the rules starts with the first client. A program's slow start then doesn't use it up. */
+  waitsForClient?: boolean;
+}
 
 /** Accepts clients, and connects each to the broker that its port stands for. */
 export class TapServer {
-  readonly injector: Injector = new Injector();
-  readonly #options: TapOptions;
+  /** Set by `start`. */
+  address = "";
+  readonly faults: RuleBook;
+  readonly #injector: Injector;
+  readonly #options: TapOptions & ProgramOptions;
   readonly #observer: TapObserver | undefined;
-  readonly #seeds: Endpoint[];
+  readonly #upstream: Upstream;
   readonly #listen: Endpoint;
-  readonly #dial: ReadonlyMap<string, Endpoint>;
-  readonly #tls: TlsSettings | undefined;
   readonly #warn: (line: string) => void;
   readonly #ports: Ports;
-  readonly #pool: LinkPool;
+  readonly #pool: LinkPool<SocketLink>;
+  readonly #outages: Outages;
   readonly #stop = new AbortController();
   readonly #notices = new Set<string>();
-  /** Brokers whose address has worked. */
-  readonly #reached = new Set<string>();
+  #lastRules: ArmedRule[] | undefined;
 
   /** @throws KwireError if an option is wrong */
-  constructor(options: TapOptions, observer: TapObserver | undefined) {
-    const { to = "", listen = "0", advertise, dial = {}, tls, listenTls, faults = [] } = options;
+  constructor(options: TapOptions & ProgramOptions, observer: TapObserver | undefined) {
+    const { listen = "0", advertise, listenTls, faults = [], scenario, seed } = options;
     this.#options = options;
     this.#observer = observer;
-    this.#seeds = parseAddresses(String(to), "to");
+    this.#upstream = new Upstream(options);
     this.#listen = parseAddress(listen, "listen");
-    this.#dial = new Map(
-      Object.entries(dial).map(([from, via]) => [parseAddress(from, "dial").text, parseAddress(via, "dial")]),
-    );
     if (advertise !== undefined && !isIP(advertise) && !/^[\w.-]+$/.test(advertise))
       throw new KwireError(`expected a host without a port, got "${advertise}"`, {
         code: "usage",
         location: "advertise",
       });
-    this.#tls = tls === true ? {} : tls || undefined;
-    for (const settings of [this.#tls, listenTls]) if (settings) contextOf(settings);
-    for (const rule of faults) this.injector.rules.add(rule);
+    if (listenTls) contextOf(listenTls);
+    this.faults = new RuleBook(seed);
+    this.#injector = new Injector(this.faults);
+    for (const rule of [...(scenario === undefined ? [] : readScenario(scenario)), ...faults]) this.faults.add(rule);
     this.#warn = options.onWarning ?? ((line) => console.warn(`kwire tap: ${line.replace(/\p{Cc}/gu, "?")}`));
     this.#ports = new Ports({
       host: this.#listen.address,
@@ -67,50 +65,85 @@ export class TapServer {
       accept: (client, name) => void this.#accept(client, name),
     });
     this.#pool = new LinkPool();
+    this.#outages = new Outages({
+      rules: this.faults,
+      ports: this.#ports,
+      links: () => this.#pool.links,
+      nodeIdsOf: (name) => this.#targetsOf(name).map((to) => this.#nodeIdAt(name, to)),
+      onOutage: (time) => observer?.outage?.(time),
+    });
     setMaxListeners(0, this.#stop.signal);
   }
 
-  /** Opens the fixed ports and the bootstrap port, and returns the address of that one. */
-  async start(): Promise<string> {
+  get seed(): number {
+    return this.faults.seed;
+  }
+
+  /** After `close`, those that it had then. */
+  get rules(): ArmedRule[] {
+    return this.#lastRules ?? this.faults.list();
+  }
+
+  get nodeIds(): number[] {
+    return [...this.#ports.targets.keys()].flatMap((name) => nodeIdOf(name) ?? []).sort((a, b) => a - b);
+  }
+
+  /** Opens the fixed ports and the bootstrap port. */
+  async start(): Promise<void> {
     const { address, port } = this.#listen;
     for (const [id, fixed] of Object.entries(this.#options.brokerPorts ?? {}))
       await this.#ports.open(`broker ${id}`, fixed);
-    const opened = await this.#ports.open(BOOTSTRAP, port);
-    if (this.#tls?.cert && !isLoopback(address))
+    this.address = endpointOf(address, await this.#ports.open(BOOTSTRAP, port)).text;
+    if (this.#upstream.tls?.cert && !isLoopback(address))
       this.#warn(`anyone who can reach ${address} uses the cluster with the tap's client certificate`);
-    return endpointOf(address, opened).text;
+    if (!this.#options.waitsForClient) this.faults.startClock(microseconds);
+    this.faults.onChange = () => this.#outages.update();
+    this.#outages.update();
+  }
+
+  probe(): Promise<string | undefined> {
+    return this.#upstream.probe(this.#stop.signal);
   }
 
   async close(): Promise<void> {
-    const { unnamedCount, rules } = this.injector;
+    const { unnamedCount } = this.#injector;
     if (unnamedCount > 0 && !this.#stop.signal.aborted)
       this.#warn(
         `topic= couldn't check ${counted(unnamedCount, "request")} with unknown topic IDs. Start the tap before its clients.`,
       );
     this.#stop.abort();
+    this.#outages.close();
     this.#pool.close();
-    rules.reset();
+    this.#lastRules = this.rules;
+    this.faults.onChange = () => {};
+    this.faults.reset();
     await this.#ports.close();
   }
 
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
   async #accept(client: Socket, name: string): Promise<void> {
+    this.faults.startClock(microseconds);
     client.allowHalfOpen = true;
     // A client that fails during the dial is noticed after it.
     client.on("error", () => {});
     const from = endpointOf(plainAddress(client.remoteAddress), client.remotePort ?? 0);
     const { address } = this.#listen;
     const host = this.#options.advertise ?? (isWildcard(address) ? plainAddress(client.localAddress) : address);
-    // A client of an earlier tap can come to a fixed port first. Any broker can give it Metadata.
-    const target = this.#ports.targets.get(name);
-    for (const to of target ? [target] : [...this.#seeds]) {
-      const broker = await this.#connect(from, to, host);
+    const isGuess = !this.#ports.targets.has(name);
+    for (const to of this.#targetsOf(name)) {
+      const broker = await this.#connect(from, name, to, host);
       if (client.destroyed || this.#stop.signal.aborted) return void broker?.destroy();
       if (!broker) continue;
+      let nodeId: number | undefined;
       const link: SocketLink = new SocketLink({
         sockets: { client, broker },
         addresses: { client: from.text, broker: to.text },
+        nodeId: () => (nodeId ??= this.#nodeIdAt(name, to)),
         observer: this.#observer?.open(from, to, microseconds()),
-        injector: this.injector,
+        injector: this.#injector,
         pool: this.#pool,
         warn: this.#warn,
         notice: (line) => this.#notice(line),
@@ -118,7 +151,7 @@ export class TapServer {
           await this.#ports.route(nodes, host);
           // Now the port's own broker is known, and the client must connect again to reach it.
           const own = this.#ports.targets.get(name) ?? to;
-          if (!target && this.#dialed(own).text !== this.#dialed(to).text)
+          if (isGuess && !this.#upstream.isSame(own, to))
             link.destroy("closed", `closed, so that the client connects again and reaches ${name} at ${own.text}`);
         },
       });
@@ -129,30 +162,34 @@ export class TapServer {
     else client.resetAndDestroy();
   }
 
-  async #connect(from: Endpoint, to: Endpoint, host: string): Promise<Socket | undefined> {
+  /** A client of an earlier tap can come to a fixed port first. Any broker can give it Metadata. */
+  #targetsOf(name: string): Endpoint[] {
+    const target = this.#ports.targets.get(name);
+    return target ? [target] : [...this.#upstream.seeds];
+  }
+
+  /** Behind the bootstrap port, the tap only knows a broker if the cluster advertises the same address. */
+  #nodeIdAt(name: string, to: Endpoint): number | undefined {
+    if (name !== BOOTSTRAP) return nodeIdOf(name);
+    const [own] = [...this.#ports.targets].find(([, target]) => this.#upstream.isSame(target, to)) ?? [];
+    return own === undefined ? undefined : nodeIdOf(own);
+  }
+
+  async #connect(from: Endpoint, name: string, to: Endpoint, host: string): Promise<Socket | undefined> {
     const { signal } = this.#stop;
-    const via = this.#dialed(to);
+    if (this.#outages.refuses(this.#nodeIdAt(name, to)))
+      return void this.#observer?.refuse(from, to, microseconds(), "reset");
     try {
+      const via = this.#upstream.dialed(to);
       if (this.#ports.isOwn(via, host)) throw new Error(`${via.text} is the tap's own address`);
-      const socket = await connect(to, { tls: this.#tls, via, signal });
-      if (this.#reached.size < MAX_REMEMBERED) this.#reached.add(to.text);
-      return socket;
+      return await this.#upstream.connect(to, signal);
     } catch (error) {
       if (signal.aborted) return undefined;
-      const isSeed = this.#seeds.includes(to);
-      if (to === this.#seeds[0]) this.#seeds.push(this.#seeds.shift()!);
-      const { message } = error as Error;
-      const isKnownAddress = isSeed || via !== to || this.#reached.has(to.text);
-      const advice = `. If the broker has another address from here, add --dial ${to.text}=HOST:PORT`;
-      this.#warn(isKnownAddress ? message : message + advice);
+      this.#warn(this.#upstream.fail(to, error as Error));
       const isTimeout = error instanceof ConnectError && error.failure === "timeout";
       this.#observer?.refuse(from, to, microseconds(), isTimeout ? "silence" : "reset");
       return undefined;
     }
-  }
-
-  #dialed(broker: Endpoint): Endpoint {
-    return this.#dial.get(broker.text) ?? broker;
   }
 
   #notice(line: string): void {

@@ -1,5 +1,5 @@
 import type { Catalog } from "../../core/catalog/index.ts";
-import { KwireError } from "../../core/error/index.ts";
+import { checkKeys, KwireError } from "../../core/error/index.ts";
 import type { ExchangeRow } from "../dissect/index.ts";
 import { type CommandFilter, FILTER_KINDS, type RequestRow } from "./filter-kinds.ts";
 import { parseDuration } from "./parse-duration.ts";
@@ -32,6 +32,16 @@ export function requestMatcherOf(filter: CommandFilter): (row: RequestRow) => bo
     throw new KwireError(`${kind.word}= needs a response, but rules select requests`, { code: "usage" });
   });
   return (row) => tests.every((test) => test(row));
+}
+
+/**
+ * Checks a filter from a program without types. A list can be a single text.
+ * @throws KwireError if it has an unknown key
+ */
+export function checkedFilter(filter: CommandFilter): CommandFilter {
+  checkKeys(filter, Object.keys(FILTER_KINDS));
+  const lists = usedIn(filter).filter(({ form }) => form === "list");
+  return { ...filter, ...Object.fromEntries(lists.map(({ key }) => [key, [filter[key]].flat().map(String)])) };
 }
 
 function usedIn(filter: CommandFilter): typeof FILTERS {

@@ -3,7 +3,7 @@
 export { BoundedMap } from "./bounded-map.ts";
 export { type Blindspot, Coverage } from "./coverage.ts";
 export { CoveredFiles } from "./covered-files.ts";
-export { FILTERS, matcherOf, parseFilter, requestMatcherOf } from "./filter.ts";
+export { checkedFilter, FILTERS, matcherOf, parseFilter, requestMatcherOf } from "./filter.ts";
 export type { CommandFilter, Filter, RequestRow } from "./filter-kinds.ts";
 export { formatMicroseconds, formatMs, formatSecond, formatTime } from "./format-time.ts";
 export { Latencies, type Percentiles } from "./latencies.ts";
@@ -11,7 +11,14 @@ export { type ListedRow, listedRowOf } from "./listed-row.ts";
 export { timeMatcher } from "./matchers.ts";
 export { NearNames } from "./near-names.ts";
 export { parseDuration } from "./parse-duration.ts";
-export { type Capture, type CapturedExchange, type CaptureOptions, inFile, readCapture } from "./read-capture.ts";
+export {
+  type Capture,
+  type CapturedExchange,
+  type CaptureOptions,
+  inFile,
+  publish,
+  readCapture,
+} from "./read-capture.ts";
 export { summaryOf } from "./row-summary.ts";
 export { apiTitle, delayText, problemsOf, shownTopics, someOf, warningsOf } from "./row-text.ts";
 export { openSource, type Source } from "./source.ts";

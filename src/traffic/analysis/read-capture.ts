@@ -4,9 +4,9 @@ import type { ApiName } from "../../core/messages/index.ts";
 import {
   type Bodies,
   bodiesOf,
-  type Dissector,
   type Exchange,
   type ExchangeFacts,
+  type FactFinder,
   rowOf,
   type TopicPartition,
 } from "../dissect/index.ts";
@@ -71,7 +71,7 @@ export function readCapture(sources: Source | readonly Source[], options: Captur
         },
       });
       for await (const _ of traffic.read())
-        for (const exchange of ready.splice(0)) yield publish(exchange, traffic.dissection.dissector);
+        for (const exchange of ready.splice(0)) yield publish(exchange, traffic.dissection.dissector.facts);
       capture.notRead = traffic.blindspots();
       if (errors.length > 0) throw errors[0];
     },
@@ -86,7 +86,7 @@ export function inFile(error: KwireError, name: string): KwireError {
 }
 
 /** Keeps only what programs can rely on. */
-function publish(exchange: Exchange, { facts }: Dissector): CapturedExchange {
+export function publish(exchange: Exchange, facts: FactFinder): CapturedExchange {
   const { sessionTopics, unnamedTopics, maxWaitMs, queuedMs, flaws, mistakes, injected, ...promised } = rowOf(exchange);
   return {
     ...promised,

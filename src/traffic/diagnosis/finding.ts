@@ -19,14 +19,18 @@ export interface Finding {
   evidence: number[];
 }
 
-/** A finding with what the workbench shows of it. */
-export interface ShownFinding extends Finding {
+/** A finding with what the command prints of it. */
+export interface WrittenFinding extends Finding {
   commands: string[];
+  /** The page that explains it, from the site's root. */
+  page: string;
+}
+
+/** A finding with what the workbench shows of it. */
+export interface ShownFinding extends WrittenFinding {
   picture: Picture;
   /** The keys of the fields that prove it in the evidence, the likeliest first. */
   fields: string[];
-  /** The page that explains it, from the site's root. */
-  page: string;
   /** Its subjects, and the names of its causes and consequences. Filters look at them. */
   related: string[];
   /** Its start and end, in seconds since 1970. */

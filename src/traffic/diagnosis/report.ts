@@ -2,7 +2,7 @@ import { counted } from "../../core/error/index.ts";
 import type { Blindspot, Filter } from "../analysis/index.ts";
 import { flowsOf, groupsOf, type Ledger, selectFlows, type TopicFlow, topicFlowsOf } from "../ledger/index.ts";
 import { copyLimitsOf } from "./filtered-copy.ts";
-import type { Finding, ShownFinding } from "./finding.ts";
+import type { Finding, ShownFinding, WrittenFinding } from "./finding.ts";
 import { notCheckedIn } from "./not-checked.ts";
 import type { Described } from "./rule.ts";
 import { CHECKS } from "./rules/all.ts";
@@ -89,7 +89,9 @@ export function reportOf(ledger: Ledger, notRead: readonly Blindspot[] = [], cho
 }
 
 /** Leaves out what is only for people. */
-export function toDiagnosis({ findings, notChecked, flows }: DiagnosisReport): Diagnosis {
+export function toDiagnosis(report: Required<Diagnosis> & { findings: WrittenFinding[] }): Required<Diagnosis> {
+  const { notChecked, flows } = report;
+  const findings: WrittenFinding[] = report.findings;
   const plain = findings.map(({ id, severity, subjects, summary, details, fix, commands, evidence }) => ({
     id,
     severity,

@@ -26,7 +26,7 @@ export {
   rowOf,
   type TrafficEvent,
 } from "./exchange.ts";
-export type { TopicPartition } from "./fact-finder.ts";
+export { FactFinder, type TopicPartition } from "./fact-finder.ts";
 export { type JsonSink, JsonWriter } from "./json-writer.ts";
 export { KafkaConnection } from "./kafka-connection.ts";
 export { type Literal, toLiteral } from "./literal.ts";

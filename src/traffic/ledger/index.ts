@@ -1,6 +1,6 @@
 /** What became of records and requests: sent, confirmed, fetched and committed, by whom and when. @module */
 
-export { type BatchHead, batchHeadAt, isOldFormatAt } from "./batch-head.ts";
+export { type BatchHead, batchHeadAt, isOldFormatAt, visitRecords } from "./batch-head.ts";
 export type { Broker, Rejection } from "./brokers.ts";
 export type { Call, Hang, SeenMistake, SlowResponses } from "./calls.ts";
 export type { SeenClient } from "./clients.ts";

@@ -5,6 +5,7 @@ import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { openSource } from "../../../src/traffic/analysis/index.ts";
 import { diagnose, type ShownFinding } from "../../../src/traffic/diagnosis/index.ts";
 import { CaptureFiles, TopicNames } from "../../../src/traffic/dissect/index.ts";
+import { Ledger } from "../../../src/traffic/ledger/index.ts";
 
 /** Recordings of `kwire tap --write` in front of Kafka 4.4.0. */
 const recorded = (name: string) => readFileSync(new URL(`data/${name}.pcapng.gz`, import.meta.url));
@@ -16,14 +17,16 @@ async function replay(path: string): Promise<{ printed: ShownFinding[]; found: S
   onTestFinished(() => void vi.useRealTimers());
   const [printed, found]: [ShownFinding[], ShownFinding[]] = [[], []];
   const names = new TopicNames();
-  const view = new FindingView(names, (finding) => printed.push(finding));
+  const ledger = new Ledger(defaultCatalog(), names);
+  const view = new FindingView(ledger, (finding) => printed.push(finding));
   const traffic = new CaptureFiles([file], {
     catalog: defaultCatalog(),
     names,
     findsNames: false,
     onError: (error) => expect.fail(error.message),
     onEvent(event) {
-      view.add(event);
+      ledger.add(event);
+      view.add();
       if (event.kind !== "exchange" || event.exchange.apiName !== "Metadata") return;
       vi.runOnlyPendingTimers();
       found.push(...view.report.findings);

@@ -15,6 +15,7 @@ export function scriptedLink(rules: string[] = [], injector = new Injector(), ob
   const link = new Link(
     {
       addresses: { client: "127.0.0.1:5000", broker: "kafka:9092" },
+      nodeId: () => 1,
       observer,
       send: (to, frame) => {
         got[to].push(Buffer.concat(frame.parts));

@@ -42,7 +42,7 @@ function connected(rule?: string, route = async (): Promise<void> => {}) {
   const client = new FakeSocket();
   const broker = new FakeSocket();
   const injector = new Injector();
-  const pool = new LinkPool();
+  const pool = new LinkPool<SocketLink>();
   const lines: string[] = [];
   const closings: string[] = [];
   if (rule) injector.rules.add(rule);
@@ -50,6 +50,7 @@ function connected(rule?: string, route = async (): Promise<void> => {}) {
     sockets: { client: client as unknown as Socket, broker: broker as unknown as Socket },
     addresses: { client: "c:1", broker: "b:2" },
     observer: { frame() {}, close: ({ how, by }) => closings.push(`${how} by ${by}`) },
+    nodeId: () => 1,
     injector,
     pool,
     route,

@@ -2,7 +2,6 @@ import type { Catalog } from "../../../core/catalog/index.ts";
 import { formatSecond } from "../../../traffic/analysis/index.ts";
 import { type Exchange, type Literal, toLiteral } from "../../../traffic/dissect/index.ts";
 import type { OutputBuffer } from "../../io/output-buffer.ts";
-import type { Terminal } from "../../io/terminal.ts";
 import { type Columns, columnsOf } from "./capture-columns.ts";
 import { type MessageOptions, messageWriter, type WriteMessage } from "./capture-json.ts";
 import type { CaptureOutput, OnDamage } from "./capture-output.ts";
@@ -24,8 +23,8 @@ export class NdjsonOutput implements CaptureOutput {
   /** All rows have the same keys, in the same order. */
   #keys: Literal[] | undefined;
 
-  constructor(terminal: Terminal, catalog: Catalog, options: MessageOptions, onDamage: OnDamage) {
-    this.#out = terminal.buffered();
+  constructor(out: OutputBuffer, catalog: Catalog, options: MessageOptions, onDamage: OnDamage) {
+    this.#out = out;
     this.#write = messageWriter(catalog, this.#out, options);
     this.#onDamage = onDamage;
   }

@@ -67,7 +67,7 @@ export async function openOutput(
   }
   if (ndjson) {
     const { NdjsonOutput } = await import("./capture-ndjson.ts");
-    return new NdjsonOutput(terminal, catalog, messages, onDamage);
+    return new NdjsonOutput(terminal.buffered(), catalog, messages, onDamage);
   }
   if (parquet !== undefined) {
     const { ParquetOutput } = await import("./capture-parquet.ts");

@@ -1,4 +1,4 @@
-import type { DiagnosisReport, ShownFinding } from "../../../traffic/diagnosis/index.ts";
+import type { DiagnosisReport, WrittenFinding } from "../../../traffic/diagnosis/index.ts";
 import { SERVED_SITE } from "../../io/served-site.ts";
 import { oneLine, style, UNBROKEN } from "../../io/style.ts";
 import { flowsText } from "../capture/flow-text.ts";
@@ -26,7 +26,7 @@ export function reportText(
 
 /** Writes a finding. With a command, the evidence is a line that you can run. */
 export function findingText(
-  { severity, summary, details, fix, commands, evidence, page }: ShownFinding,
+  { severity, summary, details, fix, commands, evidence, page }: WrittenFinding,
   command?: string,
 ): string {
   const lines = [

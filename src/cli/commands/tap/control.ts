@@ -1,73 +1,41 @@
 import type { IncomingMessage, RequestListener } from "node:http";
-import type { Fault, Faults } from "../../../live/faults/index.ts";
+import type { ObservedTap } from "../../../live/tap/index.ts";
+import type { RecentExchanges, TapWatch } from "../../../live/verdict/index.ts";
 import { hasOwnOrigin, hasToken } from "../../server/guards.ts";
+import { exchangesJson } from "./exchange-route.ts";
+import { type JsonReply, replyToFaults } from "./fault-routes.ts";
 
-const MAX_BODY_CHARACTERS = 16_384;
-const ROUTES = "GET, POST or DELETE /faults, GET or DELETE /faults/ID, or GET /faults/ID/wait";
+/** What a test can change and see of a running tap. */
+export interface ControlSource {
+  tap: ObservedTap;
+  watch: TapWatch;
+  recent: RecentExchanges;
+  showSecrets: boolean;
+}
 
-type Reply = [status: number, body: object];
-
-/** Lets tests in any language change the rules over HTTP. The server must check the Host header. */
-export function controlListener(faults: Faults, token: string): RequestListener {
+/** Lets tests in any language change the rules and see the traffic over HTTP. The server must check the Host header. */
+export function controlListener(source: ControlSource, token: string): RequestListener {
   return async (request, response) => {
-    const [status, body] = await replyTo(request, faults, token).catch(
-      (error: Error): Reply => [400, { error: error.message }],
+    const [status, body] = await replyTo(request, source, token).catch(
+      (error: Error): JsonReply => [400, { error: error.message }],
     );
     response.writeHead(status, { "Content-Type": "application/json", "Cache-Control": "no-store" });
-    response.end(`${JSON.stringify(body)}\n`);
+    response.end(body instanceof Uint8Array ? body : `${JSON.stringify(body)}\n`);
   };
 }
 
-async function replyTo(request: IncomingMessage, faults: Faults, token: string): Promise<Reply> {
+async function replyTo(request: IncomingMessage, source: ControlSource, token: string): Promise<JsonReply> {
   if (!hasOwnOrigin(request)) return [403, { error: "other sites may not control the tap" }];
   if (!hasToken(request, token)) return [401, { error: "expected the header Authorization: Bearer TOKEN" }];
-  const { pathname, searchParams } = new URL(request.url!, "http://localhost");
-  const id = /^\/faults\/(\d+)/.exec(pathname)?.[1];
-  const all = faults.list();
-  const fault = all.find((one) => String(one.id) === id);
-  if (id && !fault) return [404, { error: `no rule has the ID ${id}` }];
-  switch (`${request.method} ${id ? pathname.replace(id, "{id}") : pathname}`) {
-    case "GET /faults":
-      return [200, { faults: all.map(jsonOf) }];
-    case "POST /faults":
-      return [201, jsonOf(faults.add(await readRule(request)))];
-    case "DELETE /faults":
-      faults.reset();
-      return [200, { faults: all.map(jsonOf) }];
-    case "GET /faults/{id}":
-      return [200, jsonOf(fault!)];
-    case "DELETE /faults/{id}":
-      fault!.remove();
-      return [200, jsonOf(fault!)];
-    case "GET /faults/{id}/wait":
-      return waitFor(fault!, searchParams);
+  const { tap, watch, recent, showSecrets } = source;
+  const url = new URL(request.url!, "http://localhost");
+  if (url.pathname.startsWith("/faults")) return replyToFaults(request, url, tap.faults);
+  switch (`${request.method} ${url.pathname}`) {
+    case "GET /report":
+      return [200, watch.report(tap)];
+    case "GET /exchanges":
+      return [200, exchangesJson(recent, url.searchParams, showSecrets)];
     default:
-      return [404, { error: `expected ${ROUTES}` }];
+      return [404, { error: "expected /faults, GET /report or GET /exchanges" }];
   }
-}
-
-function waitFor(fault: Fault, query: URLSearchParams): Promise<Reply> {
-  for (const [name, value] of query)
-    if (!/^(?:hits|timeoutMs)=\d+$/.test(`${name}=${value}`))
-      throw new Error(`expected hits=N or timeoutMs=N, got ${name}=${value}`);
-  const options = query.has("timeoutMs") ? { timeoutMs: Number(query.get("timeoutMs")) } : {};
-  return fault.waitForHits(Number(query.get("hits") ?? 1), options).then(
-    () => [200, jsonOf(fault)],
-    (error: Error) => [408, { error: error.message }],
-  );
-}
-
-/** Reads a rule as text, or as `{"rule": "…"}`. */
-async function readRule(request: IncomingMessage): Promise<string> {
-  let text = "";
-  for await (const chunk of request.setEncoding("utf8")) if (text.length <= MAX_BODY_CHARACTERS) text += chunk;
-  if (text.length > MAX_BODY_CHARACTERS) throw new Error(`expected at most ${MAX_BODY_CHARACTERS} characters`);
-  if (!text.trimStart().startsWith("{")) return text;
-  const { rule, ...others } = JSON.parse(text);
-  if (typeof rule === "string" && Object.keys(others).length === 0) return rule;
-  throw new Error('expected only a rule, such as {"rule": "Produce disconnect times=1"}');
-}
-
-function jsonOf({ id, rule, hits }: Fault): object {
-  return { id, rule, hits };
 }

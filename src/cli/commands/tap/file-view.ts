@@ -9,12 +9,13 @@ import type { TapView } from "./tap-view.ts";
 /** With more bytes waiting for the disk, frames are left out. */
 const MAX_QUEUED_BYTES = 1 << 25;
 
-/**
- * Records the traffic into a file that only its owner can read.
- * @throws KwireError `file` if it exists, or can't be created
- */
-export function fileView(terminal: Terminal, path: string, showSecrets: boolean): TapView {
-  const fd = create(path);
+interface RecordingFile {
+  path: string;
+  fd: number;
+}
+
+/** Records the traffic into a file. */
+export function fileView(terminal: Terminal, { path, fd }: RecordingFile, showSecrets: boolean): TapView {
   let failure: string | undefined;
   const file = new QueuedOutput({ fd, write() {} }, ({ code }) => {
     failure = code === "ENOSPC" ? "the disk is full" : `the file can't be written (${code})`;
@@ -43,13 +44,17 @@ export function fileView(terminal: Terminal, path: string, showSecrets: boolean)
   };
 }
 
-function create(path: string): number {
+/**
+ * Creates a file that only its owner can read.
+ * @throws KwireError `file` if it exists, or can't be created
+ */
+export function createRecordingFile(path: string): RecordingFile {
   try {
     // A pipe or a device has nothing to lose.
     const old = statSync(path, { throwIfNoEntry: false });
     const fd = openSync(path, old?.isFile() && old.size > 0 ? "wx" : "w", 0o600);
     if (old?.isFile()) fchmodSync(fd, 0o600);
-    return fd;
+    return { path, fd };
   } catch (cause) {
     const { code } = cause as NodeJS.ErrnoException;
     const reason =

@@ -1,8 +1,6 @@
-import { defaultCatalog } from "../../../core/catalog/index.ts";
 import { BoundedMap } from "../../../traffic/analysis/index.ts";
 import { type DiagnosisReport, reportOf, type ShownFinding } from "../../../traffic/diagnosis/index.ts";
-import type { TopicNames, TrafficEvent } from "../../../traffic/dissect/index.ts";
-import { type FlowOverview, flowOverviewOf, Ledger } from "../../../traffic/ledger/index.ts";
+import { type FlowOverview, flowOverviewOf, type Ledger } from "../../../traffic/ledger/index.ts";
 import type { TapView } from "./tap-view.ts";
 
 const CHECK_MS = 2000;
@@ -20,8 +18,9 @@ export class FindingView implements TapView {
   #checking: NodeJS.Timeout | undefined;
   #pauseMs = CHECK_MS;
 
-  constructor(names: TopicNames, onFinding: (finding: ShownFinding) => void) {
-    this.#ledger = new Ledger(defaultCatalog(), names);
+  /** @param ledger must get each event first */
+  constructor(ledger: Ledger, onFinding: (finding: ShownFinding) => void) {
+    this.#ledger = ledger;
     this.#onFinding = onFinding;
     this.report = reportOf(this.#ledger);
   }
@@ -31,8 +30,7 @@ export class FindingView implements TapView {
     return flowOverviewOf(this.#ledger);
   }
 
-  add(event: TrafficEvent): void {
-    this.#ledger.add(event);
+  add(): void {
     this.#checking ??= setTimeout(() => this.#check(), this.#pauseMs);
   }
 

@@ -1,9 +1,9 @@
 import { setImmediate } from "node:timers/promises";
 import type { Registry } from "../../../live/registry/index.ts";
+import type { RecentExchanges } from "../../../live/verdict/index.ts";
 import { inCaptureOrder, type RecordFinder, type RecordStory } from "../../../traffic/story/index.ts";
 import { jsonWithBytes } from "./bytes-json.ts";
 import { newSchemaIdsIn } from "./new-schema-ids.ts";
-import type { RecentExchanges } from "./recent-exchanges.ts";
 
 /** A search works this long before the traffic gets its turn. */
 const SLICE_MS = 2;

@@ -1,111 +1,118 @@
-import { loadCodecs } from "../../../core/compression/index.ts";
-import { counted } from "../../../core/error/index.ts";
-import { observeEvents, startObservedTap, type Tap } from "../../../live/tap/index.ts";
-import { BoundedMap } from "../../../traffic/analysis/index.ts";
+import { setTimeout as sleep } from "node:timers/promises";
+import { KwireError } from "../../../core/error/index.ts";
+import { type ObservedTap, observeEvents, startObservedTap } from "../../../live/tap/index.ts";
+import type { TapReport, TapWatch } from "../../../live/verdict/index.ts";
 import { TopicNames } from "../../../traffic/dissect/index.ts";
-import type { TopicFlow } from "../../../traffic/ledger/index.ts";
 import { limitHeap } from "../../io/limit-heap.ts";
-import { UNBROKEN } from "../../io/style.ts";
+import { BAD_INPUT, CHECK_FAILED } from "../../io/report.ts";
 import type { Terminal } from "../../io/terminal.ts";
-import { createToken } from "../../server/guards.ts";
-import { type LocalServer, startLocalServer } from "../../server/local-server.ts";
-import { openBrowser, packagedSite } from "../../server/packaged-site.ts";
-import { flowsText } from "../capture/flow-text.ts";
 import { openPayloads } from "../payloads/payload-options.ts";
-import { controlListener } from "./control.ts";
-import { fileView } from "./file-view.ts";
-import { printedViews } from "./printed-views.ts";
-import { RecentExchanges } from "./recent-exchanges.ts";
-import { type TapFlags, tapOptionsOf } from "./tap-flags.ts";
-import type { TapView } from "./tap-view.ts";
-import { uiListener } from "./ui-listener.ts";
+import { createRecordingFile, fileView } from "./file-view.ts";
+import { startProgram } from "./program.ts";
+import { checkReportFile, writeReportFile } from "./report-file.ts";
+import { sparseWarnings } from "./sparse-warnings.ts";
+import { bootstrapOf, type TapFlags, tapOptionsOf } from "./tap-flags.ts";
+import { TapServers } from "./tap-servers.ts";
+import { type Views, viewsOf } from "./tap-views.ts";
+import { flowTable, hitsText, verdictText } from "./verdict-text.ts";
 
-/** Runs a tap with its views and servers until a signal comes. */
-export async function runTap(blocking: Terminal, flags: TapFlags): Promise<void> {
+const EXIT_CODES: Readonly<Record<TapReport["verdict"], number>> = {
+  passed: 0,
+  failed: CHECK_FAILED,
+  unknown: BAD_INPUT,
+};
+/** How long brokers get for the writes that a program has left behind. */
+const LAST_WRITES_MS = 5000;
+const POLL_MS = 20;
+
+/** Why a tap has stopped. */
+interface Stop {
+  programCode?: number;
+  signal?: NodeJS.Signals;
+}
+
+/**
+ * Runs a tap with its views and servers until its program ends, or a signal comes.
+ * @param command the program and its arguments; empty if there is none
+ */
+export async function runTap(blocking: Terminal, flags: TapFlags, command: readonly string[]): Promise<void> {
   const { terminal, stdout, stderr } = blocking.queued(({ code }) =>
     terminal.warn(`can't write to standard output (${code}). The traffic goes on.`),
   );
-  const { showSecrets = false } = flags;
+  const hasProgram = command.length > 0;
+  const hasVerdict = hasProgram || flags.report !== undefined;
   const names = new TopicNames();
-  const payloads = await openPayloads(terminal, "tap", flags);
-  const { rows, findings } = printedViews(terminal, stdout, names, payloads, flags);
-  const views: TapView[] = [rows, findings].filter((view) => view !== undefined);
-  // The ledger samples the keys of compressed batches.
-  if (findings) await loadCodecs();
-  const site = flags.ui === undefined ? undefined : packagedSite();
-  const needsFrames = Boolean(flags.ndjson || flags.records) || site !== undefined || flags.write !== undefined;
-  const observer = views.length > 0 || needsFrames ? observeEvents(views, names, needsFrames) : undefined;
-  const options = tapOptionsOf(flags);
-  const tap = await startObservedTap({ ...options, onWarning: sparseWarnings(terminal) }, observer);
-  const token = process.env.KWIRE_TOKEN || createToken();
-  let control: LocalServer | undefined;
-  let ui: LocalServer | undefined;
-  let signal: NodeJS.Signals;
-  let hits: string[];
+  const context = { terminal, stdout, names, payloads: await openPayloads(terminal, "tap", flags) };
+  const views = await viewsOf(context, flags, hasVerdict);
+  const servers = new TapServers(context, flags);
+  const { all, needsFrames } = views;
+  const observer = all.length > 0 || needsFrames ? observeEvents(all, names, needsFrames) : undefined;
+  const options = { ...tapOptionsOf(flags), waitsForClient: hasProgram, onWarning: sparseWarnings(terminal) };
+  if (flags.report !== undefined) checkReportFile(flags.report);
+  const tap = await startObservedTap(options, observer);
+  let stop: Stop;
   try {
-    if (site) {
-      const recent = new RecentExchanges(names);
-      views.push({ add: (event) => event.kind === "exchange" && recent.add(event.exchange), end() {} });
-      const source = { to: options.to, recent, faults: tap.faults, findings: findings!, payloads, showSecrets };
-      const port = flags.ui === true ? 0 : flags.ui!;
-      ui = await startLocalServer(uiListener(source, token, site), { port, flag: "--ui" });
-    }
-    if (flags.control !== undefined)
-      control = await startLocalServer(controlListener(tap.faults, token), { port: flags.control, flag: "--control" });
+    await servers.start(tap, options.to, views);
+    const problem = hasProgram ? await tap.probe() : undefined;
+    if (problem) throw new KwireError(problem, { code: "invalid-value" });
     // The file comes last, so that a wrong flag leaves none behind.
-    if (flags.write !== undefined) views.push(fileView(terminal, flags.write, showSecrets));
+    const file = flags.write === undefined ? undefined : createRecordingFile(flags.write);
     limitHeap();
-    const stopped = untilStopped();
-    terminal.note(`Listening on ${tap.address} for ${options.to}. Press Ctrl-C to stop.`);
-    if (control) terminal.note(`Control: ${control.url}faults${process.env.KWIRE_TOKEN ? "" : ` token ${token}`}`);
-    if (ui) {
-      const link = `${ui.url}workbench/#tap=${encodeURIComponent(token)}`;
-      terminal.note(`Workbench:\n${link}`);
-      if (flags.open && terminal.columns !== undefined) void openBrowser(link);
-    }
-    signal = await stopped;
-    hits = hitLines(tap);
+    const env = { KWIRE_BOOTSTRAP: bootstrapOf(tap.address, flags), ...servers.env };
+    const program = hasProgram ? await startProgram(command, env) : undefined;
+    // If the program is missing, the file stays empty, and the next run can use it.
+    if (file) all.push(fileView(terminal, file, flags.showSecrets ?? false));
+    const stopped = program?.exitCode.then((programCode) => ({ programCode })) ?? untilSignal();
+    terminal.note(`Listening on ${tap.address} for ${options.to}.${program ? "" : " Press Ctrl-C to stop."}`);
+    servers.announce();
+    if (usesSeed(tap, flags)) terminal.note(`Seed: ${tap.seed}`);
+    if (!program) void tap.probe().then((line) => line && terminal.warn(line));
+    stop = await stopped;
+    if (program) await lastWrites(views.watch!);
   } finally {
     await tap.close();
-    await control?.close();
-    await ui?.close();
-    for (const view of views) await view.end();
+    await servers.close();
+    for (const view of all) await view.end?.();
   }
-  if (findings && !flags.quiet) printFlows(terminal, findings.report.flows);
-  for (const line of hits) terminal.note(line);
+  if (hasVerdict) giveVerdict(terminal, tap, views.watch!, stop);
+  else printTotals(terminal, tap, flags.quiet ? undefined : views.findings);
+  if (flags.report !== undefined) writeReportFile(flags.report, views.watch!.report(tap));
   blocking.exitCode = terminal.exitCode;
-  // A write that blocks would keep the process alive.
   const isRead = await Promise.all([stdout.isRead(), stderr.isRead()]);
-  if (isRead.includes(false) || views.some(({ isStuck }) => isStuck)) process.kill(process.pid, signal);
+  // A write that blocks would keep the process alive.
+  if (isRead.includes(false) || all.some(({ isStuck }) => isStuck)) process.kill(process.pid, stop.signal ?? "SIGTERM");
 }
 
-function printFlows(terminal: Terminal, flows: readonly TopicFlow[]): void {
-  if (flows.length > 0) terminal.note(`\n${flowsText(flows).trimEnd().replace(/^/gm, UNBROKEN)}\n`);
+/** With `--control` and `--ui`, a random rule can come later. */
+function usesSeed({ rules }: ObservedTap, { seed, scenario, control, ui }: TapFlags): boolean {
+  return rules.some(({ isRandom }) => isRandom) || [seed, scenario, control, ui].some((flag) => flag !== undefined);
 }
 
-function hitLines({ faults }: Tap): string[] {
-  return faults.list().map(({ hits, rule }) => `${counted(hits, "hit")}: ${rule}`);
+/** The last bytes of a program can arrive after its exit. */
+async function lastWrites(watch: TapWatch): Promise<void> {
+  await sleep(POLL_MS);
+  for (let waited = 0; waited < LAST_WRITES_MS && watch.writes.isWaiting; waited += POLL_MS) await sleep(POLL_MS);
+}
+
+function giveVerdict(terminal: Terminal, tap: ObservedTap, watch: TapWatch, { programCode }: Stop): void {
+  const judgement = watch.judge(tap);
+  terminal.note(verdictText(judgement, tap, programCode));
+  terminal.exitCode = programCode || EXIT_CODES[judgement.verdict] || terminal.exitCode;
+}
+
+function printTotals(terminal: Terminal, tap: ObservedTap, findings: Views["findings"]): void {
+  const table = flowTable(findings?.report.flows);
+  if (table) terminal.note(`\n${table}\n`);
+  if (tap.rules.length > 0) terminal.note(hitsText(tap));
 }
 
 /** A second signal ends the process at once. */
-function untilStopped(): Promise<NodeJS.Signals> {
+function untilSignal(): Promise<Stop> {
   return new Promise((resolve) => {
     const stop = (signal: NodeJS.Signals): void => {
       process.off("SIGINT", stop).off("SIGTERM", stop);
-      resolve(signal);
+      resolve({ signal });
     };
     process.on("SIGINT", stop).on("SIGTERM", stop);
   });
-}
-
-/** Clients retry many times a second. After 10 similar lines, only the 100th, the 1,000th and so on are printed. */
-function sparseWarnings(terminal: Terminal): (line: string) => void {
-  const kinds = new BoundedMap<string, { count: number }>(1000);
-  const others = { count: 0 };
-  return (line) => {
-    const count = ++kinds.at(line.replace(/\d+/g, ""), () => (kinds.isFull ? others : { count: 0 })).count;
-    if (count < 10) terminal.warn(line);
-    else if (/^10+$/.test(String(count)))
-      terminal.warn(`${line} (${count} like this; the next line comes at ${count * 10})`);
-  };
 }

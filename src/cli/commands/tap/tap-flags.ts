@@ -1,7 +1,9 @@
 import { KwireError } from "../../../core/error/index.ts";
 import { readPem, routeOf } from "../../../live/client/index.ts";
+import { isWildcard, parseAddress } from "../../../live/net/index.ts";
 import type { TapOptions } from "../../../live/tap/index.ts";
 import type { Filter } from "../../../traffic/analysis/index.ts";
+import { endpointOf } from "../../../traffic/capture/index.ts";
 import type { RecordSearch } from "../../../traffic/story/index.ts";
 import { usage } from "../arguments.ts";
 import type { PayloadFlags } from "../payloads/payload-options.ts";
@@ -16,6 +18,9 @@ export interface TapFlags extends Filter, TlsFlags, PayloadFlags, RecordSearch {
   brokerPort?: string[];
   dial?: string[];
   fault?: string[];
+  scenario?: string;
+  seed?: number;
+  report?: string;
   control?: number;
   listenCert?: string;
   listenKey?: string;
@@ -45,7 +50,15 @@ export function tapOptionsOf(flags: TapFlags): TapOptions {
     tls,
     listenTls: cert || key ? { cert, key } : undefined,
     faults: flags.fault,
+    scenario: flags.scenario,
+    seed: flags.seed,
   };
+}
+
+/** Returns the address at which a program reaches a tap that listens at `address`. */
+export function bootstrapOf(address: string, { advertise }: TapFlags): string {
+  const { address: host, port } = parseAddress(address, "listen");
+  return endpointOf(advertise ?? (isWildcard(host) ? "127.0.0.1" : host), port).text;
 }
 
 function pairsOf(texts: string[] | undefined, pattern: RegExp, location: string, form: string): [string, string][] {

@@ -5,5 +5,5 @@ export interface TapView extends TapListener {
   /** Whether it has ended with a write that still blocks. */
   isStuck?: boolean;
   /** Finishes its output after the last connection has closed. */
-  end(): Promise<void> | void;
+  end?(): Promise<void> | void;
 }

@@ -1,8 +1,8 @@
-import { type Command, Option } from "commander";
-import { faultExamples, SELECTORS } from "../../../live/faults/index.ts";
+import { type Command, InvalidArgumentError, Option } from "commander";
+import { RULE_WORDS, type RuleWord, scenarioNames } from "../../../live/faults/index.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { parsePort } from "../../server/parse-port.ts";
-import { collect } from "../arguments.ts";
+import { collect, usage } from "../arguments.ts";
 import { addFilterOptions } from "../capture/filter-options.ts";
 import { addPayloadOptions } from "../payloads/payload-options.ts";
 import { runTap } from "./run-tap.ts";
@@ -15,17 +15,34 @@ function linesOf(words: readonly string[]): string {
     .trimEnd();
 }
 
-const EXAMPLES = `
+function wordsOf(wanted: RuleWord["group"]): string {
+  const words = RULE_WORDS.filter(({ group }) => group === wanted);
+  return linesOf(words.map(({ word, value }) => (value ? `${word}=${value}` : word)));
+}
+
+const afterHelp = (): string => `
 A rule is an API, followed by words:
-  select    ${linesOf(SELECTORS.concat("partition").map((word) => `${word}=`))}
-  fault     ${linesOf(faultExamples())}
+  select    ${wordsOf("select")}
+  fault     ${wordsOf("fault")}
   when      before or after the broker acts
-  trigger   skip=N times=N every=N
+  trigger   ${wordsOf("trigger")}
+
+A scenario is a file with a rule in each line, or one of these:
+  name      ${linesOf(scenarioNames())}
+
+A command after -- gets the tap's address in KWIRE_BOOTSTRAP.
+The exit code is the command's if that fails. Otherwise it is:
+  0         passed
+  3         records were lost, given up, written twice or
+            reordered, or a rule never hit
+  1         the tap can't tell
 
 Examples:
   kwire tap --to broker:9092
   kwire tap --to broker:9092 --fault 'Produce error=NOT_ENOUGH_REPLICAS times=3'
   kwire tap --to broker:9092 --fault 'Fetch topic=orders delay=2s every=5'
+  kwire tap --to broker:9092 --scenario flaky-network --quiet -- npm test
+  kwire tap --to broker:9092 --fault 'broker=2 down since=+5s for=10s'
   kwire tap --to broker:9092 --records --registry http://localhost:8081
   kwire tap --to broker:9092 --ui --write traffic.pcapng
   kwire tap --to broker:9093 --tls-ca ca.pem --control 8474
@@ -35,16 +52,38 @@ function searchOption(flags: string, help: string): Option {
   return new Option(flags, help).implies({ records: true }).conflicts(["ndjson", "quiet"]);
 }
 
+function parseSeed(text: string): number {
+  if (/^\d{1,15}$/.test(text)) return Number(text);
+  throw new InvalidArgumentError("expected an integer from 0, such as 7");
+}
+
+/** Commander drops the `--`. Without it, the words are a mistake, and must not run. */
+function programOf(command: Command): string[] {
+  const { rawArgs } = command.parent as Command & { rawArgs: string[] };
+  const words = command.args;
+  const at = rawArgs.indexOf("--");
+  const expected = at < 0 ? 0 : rawArgs.length - at - 1;
+  if (words.length > expected)
+    throw usage("tap", `unexpected ${JSON.stringify(words[0])}. To run a program, put -- before it`);
+  if (at >= 0 && expected === 0) throw usage("tap", "expected a program after --");
+  return words;
+}
+
 /** Adds `kwire tap`. */
 export function addTap(program: Command, terminal: Terminal): void {
   const command = program
     .command("tap")
     .description("Watch the traffic of a live cluster, and inject faults.")
+    .usage("[options] [-- command...]")
+    .argument("[command...]", "a program to run and to judge, with its arguments")
     .option("--to <host:port>", "a broker of the cluster, or several with commas")
     .option("--config <file>", "take the brokers and TLS from Java's client.properties or a kcat file")
     .option("--listen <host:port>", "the bootstrap address for clients; port 0 is any free one", "127.0.0.1:19092")
     .option("--fault <rule>", "inject a fault; can be repeated", collect)
-    .option("--control <port>", "change rules over HTTP; 0 is any free port", parsePort)
+    .option("--scenario <file>", "inject the faults of a scenario: its name, or a file of rules")
+    .option("--seed <number>", "the seed of chance= and of random delays", parseSeed)
+    .option("--report <json>", "write the verdict to this file when the tap stops")
+    .option("--control <port>", "change rules and get reports over HTTP; 0 is any free port", parsePort)
     .optionsGroup("Views:")
     .option("--describe", "in a pipe too, say what happened in each row")
     .option("--records", "print keys and values: as a list, or with --ndjson in the messages")
@@ -72,6 +111,11 @@ export function addTap(program: Command, terminal: Terminal): void {
     .option("--listen-cert <pem>", "expect TLS from clients, with this certificate")
     .option("--listen-key <pem>", "its private key");
   addPayloadOptions(command)
-    .addHelpText("after", EXAMPLES)
-    .action((flags) => runTap(terminal, flags));
+    .addHelpText("after", afterHelp)
+    .action((_words, flags) => {
+      const program = programOf(command);
+      // Several runs can then share a machine.
+      const hasFreePort = program.length > 0 && command.getOptionValueSource("listen") === "default";
+      return runTap(terminal, hasFreePort ? { ...flags, listen: "0" } : flags, program);
+    });
 }

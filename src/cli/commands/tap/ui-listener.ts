@@ -2,7 +2,8 @@ import type { RequestListener, ServerResponse } from "node:http";
 import { pipeline } from "node:stream";
 import { defaultCatalog } from "../../../core/catalog/index.ts";
 import type { SchemaSource } from "../../../core/payload/index.ts";
-import type { Faults } from "../../../live/faults/index.ts";
+import type { ObservedTap } from "../../../live/tap/index.ts";
+import type { RecentExchanges, TapWatch } from "../../../live/verdict/index.ts";
 import type { DiagnosisReport } from "../../../traffic/diagnosis/index.ts";
 import type { FlowOverview } from "../../../traffic/ledger/index.ts";
 import { RecordFinder, type RecordQuery } from "../../../traffic/story/index.ts";
@@ -10,7 +11,7 @@ import { hasOwnOrigin, hasToken } from "../../server/guards.ts";
 import { refuse } from "../../server/local-server.ts";
 import type { Payloads } from "../payloads/payload-options.ts";
 import { jsonWithBytes } from "./bytes-json.ts";
-import type { RecentExchanges } from "./recent-exchanges.ts";
+import { framesOf, rowsAfter } from "./listed-exchanges.ts";
 import { searchLines } from "./record-search.ts";
 
 /** The site has no folder of this name, so its service worker doesn't store the responses. */
@@ -22,7 +23,8 @@ const SEARCH_LIMITS = { limit: 2000, maxBytes: 16 << 20 };
 export interface UiSource {
   to: string;
   recent: RecentExchanges;
-  faults: Faults;
+  tap: ObservedTap;
+  watch: TapWatch;
   findings: { readonly report: DiagnosisReport; readonly overview: FlowOverview };
   payloads: Payloads;
   showSecrets: boolean;
@@ -59,17 +61,19 @@ export function uiListener(source: UiSource, token: string, site: RequestListene
 }
 
 /** @param figuresAfter the end of the report that came with the page's figures */
-function newsOf({ to, recent, faults, findings }: UiSource, after: number, figuresAfter: number): object {
+function newsOf({ to, recent, tap, watch, findings }: UiSource, after: number, figuresAfter: number): object {
   const { report } = findings;
-  const rules = faults.list().map(({ rule, hits }) => ({ rule, hits }));
-  const figures = report.end > figuresAfter ? { ...findings.overview, clients: recent.clients } : undefined;
-  return { to, last: recent.last, rows: recent.rowsAfter(after), rules, report, figures };
+  const rules = tap.faults.list().map(({ rule, hits }) => ({ rule, hits }));
+  const figures =
+    report.end > figuresAfter ? { ...findings.overview, clients: watch.summarizer.summary.clients } : undefined;
+  return { to, last: recent.last, rows: rowsAfter(recent, after), rules, report, figures };
 }
 
 function messagesOf({ recent, showSecrets }: UiSource, number: number): object | undefined {
-  return recent
-    .messagesOf(number, showSecrets)
-    ?.map(({ subject, bytes }) => ({ subject, base64: Buffer.from(bytes).toString("base64") }));
+  return framesOf(recent, number, showSecrets)?.map(({ subject, bytes }) => ({
+    subject,
+    base64: Buffer.from(bytes).toString("base64"),
+  }));
 }
 
 /** Returns a schema of the tap's registry, or null if it can't give it. */

@@ -4,38 +4,25 @@ import type { TopicNames } from "../../../traffic/dissect/index.ts";
 import { recordMatcher } from "../../../traffic/story/index.ts";
 import type { QueuedOutput } from "../../io/queued-output.ts";
 import type { Terminal } from "../../io/terminal.ts";
-import { usage } from "../arguments.ts";
 import { NdjsonOutput } from "../capture/capture-ndjson.ts";
 import type { CaptureOutput, OnDamage } from "../capture/capture-output.ts";
 import { RecordsOutput } from "../capture/capture-records.ts";
 import { rowsOutput } from "../capture/capture-rows.ts";
-import { findingText } from "../diagnose/diagnose-text.ts";
 import type { Payloads } from "../payloads/payload-options.ts";
-import { FindingView } from "./finding-view.ts";
 import { RowView } from "./row-view.ts";
 import type { TapFlags } from "./tap-flags.ts";
 import { WaitingRows } from "./waiting-rows.ts";
 
-/** Returns the views that print rows and findings. `--quiet` has no rows, and prints no findings. */
-export function printedViews(
+/** Returns the view that prints a row for each exchange or record. */
+export function printedRows(
   terminal: Terminal,
   stdout: QueuedOutput,
   names: TopicNames,
   payloads: Payloads,
   flags: TapFlags,
-): { rows: RowView | undefined; findings: FindingView | undefined } {
-  if (!flags.records && flags.ui === undefined && payloads.named)
-    throw usage("tap", "schemas for records need --records or --ui");
-  if (flags.quiet)
-    return { rows: undefined, findings: flags.ui === undefined ? undefined : new FindingView(names, () => {}) };
+): RowView {
   const isWanted = matcherOf(flags, defaultCatalog());
-  const output = outputOf(terminal, names, payloads, flags);
-  const rows = new RowView(terminal, stdout, output, isWanted);
-  const findings = new FindingView(names, (finding) => {
-    rows.flush();
-    terminal.note(`\n${findingText(finding)}\n`);
-  });
-  return { rows, findings };
+  return new RowView(terminal, stdout, outputOf(terminal, names, payloads, flags), isWanted);
 }
 
 function outputOf(
@@ -49,7 +36,12 @@ function outputOf(
   const catalog = defaultCatalog();
   const onDamage = damageWarning(terminal);
   const output = ndjson
-    ? new NdjsonOutput(terminal, catalog, { showSecrets, records: records ? { schemas } : undefined }, onDamage)
+    ? new NdjsonOutput(
+        terminal.buffered(),
+        catalog,
+        { showSecrets, records: records ? { schemas } : undefined },
+        onDamage,
+      )
     : new RecordsOutput(terminal, {
         catalog,
         names,

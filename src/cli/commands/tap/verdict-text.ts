@@ -1,0 +1,47 @@
+import { counted } from "../../../core/error/index.ts";
+import type { Judgement, Trial } from "../../../live/verdict/index.ts";
+import { amountOf } from "../../../traffic/diagnosis/index.ts";
+import type { TopicFlow } from "../../../traffic/ledger/index.ts";
+import { oneLine, style, UNBROKEN } from "../../io/style.ts";
+import { flowsText } from "../capture/flow-text.ts";
+import { findingText } from "../diagnose/diagnose-text.ts";
+
+const COLOURS = { passed: "green", failed: "red", unknown: "yellow" } as const;
+
+/**
+ * Writes the verdict, and then its evidence. The last line has the result again, because findings can be long.
+ * @param programCode the exit code of the program, if the tap ran one
+ */
+export function verdictText(judgement: Judgement, trial: Trial, programCode = 0): string {
+  const { verdict, reasons, findings, flows, limits } = judgement;
+  const result = programCode === 0 ? verdict : "failed";
+  const sentences = programCode === 0 ? [] : [`The program ended with exit code ${programCode}.`];
+  const lines = [...sentences, ...(verdict === "passed" ? [passedText(judgement)] : reasons)].map(oneLine);
+  const title = style(COLOURS[result], `Verdict: ${result}`);
+  const repeat = trial.rules.some(({ isRandom }) => isRandom) ? `. For the same draws, add --seed ${trial.seed}` : "";
+  const parts = [
+    [title, ...lines].join("\n  "),
+    hitsText(trial),
+    flowTable(flows),
+    ...findings.map((finding) => findingText(finding)),
+    limits.length > 0 && ["Not checked", ...limits.map(oneLine)].join("\n  "),
+    (findings.length > 0 || repeat) && title + repeat,
+  ];
+  return `\n${parts.filter(Boolean).join("\n\n")}`;
+}
+
+/** Writes a line for each rule. */
+export function hitsText({ rules }: Trial): string {
+  return rules.map(({ hits, rule }) => `${counted(hits, "hit")}: ${rule}`).join("\n");
+}
+
+/** Writes the flows as lines that a terminal doesn't wrap. Empty without flows. */
+export function flowTable(flows: readonly TopicFlow[] = []): string {
+  return flows.length > 0 ? flowsText(flows).trimEnd().replace(/^/gm, UNBROKEN) : "";
+}
+
+function passedText({ records: { sent, stored } }: Judgement): string {
+  if (sent === 0) return "No record was produced through the tap, so none was checked.";
+  const aborted = sent > stored ? ` The program aborted ${amountOf(sent - stored, "record")} itself.` : "";
+  return `${amountOf(stored, "record")} ${stored === 1 ? "is" : "are"} stored once and in order.${aborted}`;
+}

@@ -1,0 +1,63 @@
+import { readdirSync, readFileSync, statSync } from "node:fs";
+import { createRequire } from "node:module";
+import { dirname, join } from "node:path";
+import { didYouMean, KwireError } from "../../core/error/index.ts";
+import { parseRule } from "./parse-rule.ts";
+
+const EXTENSION = ".rules";
+const MAX_BYTES = 1 << 20;
+/** Everything up to a `#` that starts a word and isn't in quotes. */
+const BEFORE_COMMENT = /^(?:"[^"]*"|(?<=\S)#|[^#])*/;
+
+/** The names of the scenarios that come with kwire. */
+export function scenarioNames(): string[] {
+  return readdirSync(shippedFolder())
+    .filter((file) => file.endsWith(EXTENSION))
+    .map((file) => file.slice(0, -EXTENSION.length))
+    .sort();
+}
+
+/**
+ * Returns the rules of a scenario: one of kwire's, or a text file with a rule in each line.
+ * @throws KwireError `usage` with the line of the first wrong rule; `file` if the file can't be read
+ */
+export function readScenario(nameOrPath: string): string[] {
+  const isShipped = scenarioNames().includes(nameOrPath);
+  const text = readText(isShipped ? join(shippedFolder(), nameOrPath + EXTENSION) : nameOrPath);
+  const rules = text.split(/\r\n?|\n/).flatMap((line, i) => {
+    const rule = BEFORE_COMMENT.exec(line)![0].trim();
+    return rule ? parseRule(rule, `${nameOrPath}, line ${i + 1}`).text : [];
+  });
+  if (rules.length > 0) return rules;
+  throw new KwireError('expected a rule such as "Produce disconnect after times=1", got none', {
+    code: "usage",
+    location: nameOrPath,
+  });
+}
+
+function shippedFolder(): string {
+  return join(dirname(createRequire(import.meta.url).resolve("kafka-wire/package.json")), "scenarios");
+}
+
+function readText(path: string): string {
+  let bytes: Buffer | undefined;
+  try {
+    const file = statSync(path);
+    // A device may never end.
+    if (file.size <= MAX_BYTES && !file.isCharacterDevice()) bytes = readFileSync(path);
+  } catch (cause) {
+    throw unreadable(path, cause);
+  }
+  if (!bytes) throw new KwireError("expected a text file of at most 1 MiB", { code: "file", location: path });
+  // PowerShell writes UTF-16.
+  const encoding = { fffe: "utf-16le", feff: "utf-16be" }[bytes.toString("hex", 0, 2)];
+  return new TextDecoder(encoding).decode(bytes);
+}
+
+function unreadable(path: string, cause: unknown): KwireError {
+  const { code } = cause as NodeJS.ErrnoException;
+  if (code !== "ENOENT") return new KwireError(`the file can't be read (${code})`, { code: "file", location: path });
+  const names = scenarioNames();
+  const advice = didYouMean(path, names) || `; expected a file, or one of ${names.join(", ")}`;
+  return new KwireError(`unknown scenario ${JSON.stringify(path)}${advice}`, { code: "usage", cause });
+}

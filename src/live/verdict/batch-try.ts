@@ -1,0 +1,71 @@
+// What the tap knows of a write: it sees both the broker's side and the client's.
+import type { BatchHead, Partition, SeenClient } from "../../traffic/ledger/index.ts";
+
+/** One try to write a batch. Times are in seconds since 1970. */
+export interface BatchTry {
+  /** Counts the tries in the order in which they were sent. */
+  number: number;
+  client: SeenClient;
+  partition: Partition;
+  head: BatchHead;
+  /** A copy of the batch, until its records are read. */
+  bytes: Uint8Array | undefined;
+  connection: number;
+  /** Whether it has acks=0, so that the client counts it as written at once. */
+  isUnasked: boolean;
+  transaction: SeenTransaction | undefined;
+  sentAt: number;
+  /** When the client got its response. Infinite without one. */
+  endedAt: number;
+  /** The number of its exchange, or 0 while that is open. */
+  exchange: number;
+  /** What the broker did. It is `maybe` from when the broker gets the batch until its response says more. */
+  fate: "not-stored" | "maybe" | "stored";
+  offset: number | undefined;
+  /** Whether the client got a response without an error for it. */
+  isConfirmed: boolean;
+  /** The error that the client got, or 0. */
+  errorCode: number;
+  /** Whether its request also had a batch that failed. Some clients then send all of them again. */
+  hasFailedSibling: boolean;
+  /** Whether something went wrong at about its time, so that the client may send it again despite a confirmation. */
+  isNearTrouble: boolean;
+}
+
+/** A transaction of a producer. */
+export interface SeenTransaction {
+  /** What the coordinator did. `maybe` means that it got a commit, but hasn't responded. */
+  state: "open" | "maybe" | "committed" | "aborted";
+  /** Whether the client knows that it is committed. */
+  isConfirmed: boolean;
+  /** Whether something went wrong while it was open. Otherwise an abort is the application's own choice. */
+  hadTrouble: boolean;
+}
+
+/** A record in a try. */
+export interface RecordTry {
+  batch: BatchTry;
+  /** Its place in the batch. */
+  index: number;
+  /** A hash of its key and value. */
+  content: number;
+  timestamp: number;
+  /** The lowest offset among the records that its producer sent after it. */
+  overtakenAt: number;
+}
+
+/** Whether the producer counts a try as written. */
+export function isConfirmed({ batch }: RecordTry): boolean {
+  return batch.transaction ? batch.transaction.isConfirmed && batch.isConfirmed : batch.isConfirmed;
+}
+
+/** Whether a consumer of committed records would get this try. */
+export function fateOfTry({ batch: { fate, transaction } }: RecordTry): BatchTry["fate"] {
+  if (!transaction || transaction.state === "committed" || fate === "not-stored") return fate;
+  return transaction.state === "maybe" ? "maybe" : "not-stored";
+}
+
+/** Undefined unless a response has it. */
+export function offsetOfTry({ batch: { offset }, index }: RecordTry): number | undefined {
+  return offset === undefined ? undefined : offset + index;
+}

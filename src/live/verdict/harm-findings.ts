@@ -1,0 +1,145 @@
+import { change } from "../../core/advice/index.ts";
+import {
+  amount,
+  amountOf,
+  capital,
+  idempotenceFix,
+  listed,
+  named,
+  RULES_PAGE,
+  theClient,
+  type WrittenFinding,
+} from "../../traffic/diagnosis/index.ts";
+import type { Ledger } from "../../traffic/ledger/index.ts";
+import { type BatchTry, offsetOfTry } from "./batch-try.ts";
+import type { SentRecord } from "./join-retries.ts";
+import { firstOffsetOf } from "./overtaking.ts";
+import { type CaseGroup, copiesOf, type RecordCase, type Tally } from "./tally.ts";
+
+/** The words for a group of records. */
+interface Phrases {
+  client: string;
+  records: string;
+  topic: string;
+  /** What the client got for a try: `the error NOT_LEADER_OR_FOLLOWER`, or `no response`. */
+  resultOf(batch: BatchTry): string;
+}
+
+type Description = Pick<WrittenFinding, "id" | "summary" | "details" | "fix"> & { isNote?: boolean };
+
+/** A capture shows only one side, so these findings of the ledger are guesses. The tap's own replace them. */
+export const REPLACED_FINDINGS: readonly string[] = ["duplicates", "dropped-writes", "reordered-writes"];
+
+const MAX_FINDINGS = 20;
+
+const DESCRIPTIONS: Partial<Record<RecordCase, (example: SentRecord, phrases: Phrases) => Description>> = {
+  lost({ tries, swallowed }, { client, records, topic }) {
+    const { batch } = tries.at(-1)!;
+    return {
+      id: "lost-writes",
+      summary: `${capital(client)} lost ${records} for ${topic}`,
+      ...(swallowed
+        ? {
+            details: [
+              "It used the sequence numbers of an earlier batch again. The broker took the records for a retry, and confirmed them without storing them.",
+            ],
+            fix: "After a send has failed, close the producer and create a new one.",
+          }
+        : {
+            details: [
+              "With acks=0, a producer counts a record as written when it's sent. The broker didn't get these.",
+            ],
+            fix: `${capital(change(batch.client, "acks"))} in ${client}, so that it notices a failure.`,
+          }),
+    };
+  },
+  givenUp({ tries }, { client, records, topic, resultOf }) {
+    const { batch } = tries.at(-1)!;
+    const isInTransaction = batch.transaction !== undefined;
+    return {
+      id: "dropped-writes",
+      summary: `${capital(client)} gave up ${records} for ${topic}`,
+      details: [
+        isInTransaction
+          ? "Their transaction wasn't committed, and no later one had them."
+          : `Its last try got ${resultOf(batch)}. The broker didn't store the records, and they weren't sent again.`,
+      ],
+      fix: isInTransaction
+        ? "After you abort a transaction because of an error, send its records again in a new one."
+        : `Let ${client} retry, and flush it before the program ends. If a record still fails, handle the error that the producer reports.`,
+    };
+  },
+  writtenTwice(record, { client, records, topic, resultOf }) {
+    const copies = copiesOf(record);
+    const { batch } = copies[0]!;
+    const places = copies.map((copy) => `offset ${amount(offsetOfTry(copy) ?? -1)} of ${copy.batch.partition.name}`);
+    return {
+      id: "duplicates",
+      summary: `${capital(client)} wrote ${records} to ${topic} more than once`,
+      details: [
+        batch.isConfirmed
+          ? "The broker had stored and confirmed them. But a response was late or another write failed, and they were sent again."
+          : `The broker had stored them, but the client got ${resultOf(batch)} and sent them again.`,
+        `The first of them is at ${listed(places)}.`,
+      ],
+      fix: retryFix(batch, client),
+    };
+  },
+  reordered(record, { client, records, topic, resultOf }) {
+    const [{ batch, overtakenAt }] = record.tries;
+    return {
+      id: "reordered-writes",
+      summary: `${capital(client)} wrote ${records} to ${topic} out of order`,
+      details: [
+        `Their first try got ${resultOf(batch)}, and later records were stored first.`,
+        `The first of them is at offset ${amount(firstOffsetOf(record))} of ${batch.partition.name}, after a later record at offset ${amount(overtakenAt)}.`,
+      ],
+      fix: retryFix(batch, client),
+    };
+  },
+  unconfirmed: ({ tries }, { client, records, topic, resultOf }) => ({
+    id: "unconfirmed-writes",
+    isNote: true,
+    summary: `${capital(client)} got no confirmation for ${records} that ${topic} has`,
+    details: [`Its last try got ${resultOf(tries.at(-1)!.batch)}, so your application may think that they failed.`],
+    fix: `Let ${client} retry with idempotence. If your application sends them again itself, they are stored twice.`,
+  }),
+};
+
+/** Describes each group of records that came to harm. */
+export function harmFindingsOf(tally: Tally, ledger: Ledger): WrittenFinding[] {
+  return tally.groups.flatMap((group) => findingOf(group, ledger) ?? []).slice(0, MAX_FINDINGS);
+}
+
+function findingOf({ kind, count, example }: CaseGroup, { catalog, injected }: Ledger): WrittenFinding | undefined {
+  const { client, partition } = example.tries[0].batch;
+  const description = DESCRIPTIONS[kind]?.(example, {
+    client: theClient(client),
+    records: amountOf(count, "record"),
+    topic: named("topic", partition.topic),
+    resultOf: ({ errorCode, isConfirmed }) => {
+      if (errorCode) return `the error ${catalog.findError(errorCode)?.name ?? errorCode}`;
+      return isConfirmed ? "no confirmation of the commit" : "no response";
+    },
+  });
+  if (!description) return undefined;
+  const { id, isNote, summary, details, fix } = description;
+  const evidence = [...new Set(example.tries.map(({ batch }) => batch.exchange))].filter(Boolean).slice(0, 5);
+  const rule = evidence.map((number) => injected.get(number)).find(Boolean);
+  return {
+    id,
+    severity: isNote ? "note" : "problem",
+    subjects: [partition.topic, client.name],
+    summary,
+    details: rule === undefined ? details : [...details, `kwire tap injected a fault here: ${rule}`],
+    fix,
+    commands: [],
+    evidence,
+    page: id === "duplicates" ? `troubleshoot/${id}/` : RULES_PAGE,
+  };
+}
+
+function retryFix({ head, client }: BatchTry, name: string): string {
+  if (head.producerId < 0) return idempotenceFix(client);
+  return `Idempotence only covers the retries of one producer. Give ${name} more time to retry, and don't send a record again yourself.`;
+}

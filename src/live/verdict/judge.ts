@@ -1,0 +1,122 @@
+import {
+  amountOf,
+  type DiagnosisReport,
+  listed,
+  theClient,
+  type WrittenFinding,
+} from "../../traffic/diagnosis/index.ts";
+import { flowsOf, type Ledger, sumOf } from "../../traffic/ledger/index.ts";
+import type { ArmedRule } from "../faults/index.ts";
+import { harmFindingsOf, REPLACED_FINDINGS } from "./harm-findings.ts";
+import type { Tally } from "./tally.ts";
+import type { TapReport } from "./tap-report.ts";
+import type { WriteLog } from "./write-log.ts";
+
+/** A verdict, with what only people see of it. */
+export interface Judgement extends Pick<TapReport, "verdict" | "reasons" | "records" | "notChecked" | "flows"> {
+  findings: WrittenFinding[];
+  /** The part of `notChecked` that limits the verdict. */
+  limits: string[];
+}
+
+/** What the tap itself knows. */
+export interface Trial {
+  readonly rules: readonly ArmedRule[];
+  readonly seed: number;
+  /** Of the brokers that clients were told about. */
+  readonly nodeIds: readonly number[];
+}
+
+/** The ledger's own list of troubled batches doesn't matter: the tap has the records. */
+const HARMLESS_OVERFLOW = "unanswered batches";
+
+/** Says whether the records have survived the faults. */
+export function judge(writes: WriteLog, ledger: Ledger, diagnosis: DiagnosisReport, trial: Trial): Judgement {
+  const tally = writes.tally();
+  const truncated = sumOf(flowsOf(ledger), ({ lost }) => lost?.value ?? 0);
+  const records: TapReport["records"] = {
+    sent: tally.sent,
+    stored: Math.max(tally.stored - truncated, 0),
+    lost: tally.countOf("lost") + truncated,
+    givenUp: tally.countOf("givenUp"),
+    writtenTwice: tally.countOf("writtenTwice"),
+    reordered: tally.countOf("reordered"),
+    unconfirmed: tally.countOf("unconfirmed"),
+  };
+  const failures = [...harmIn(records), ...trial.rules.flatMap((rule) => (rule.hits > 0 ? [] : missOf(rule, trial)))];
+  const gaps = [...gapsIn(writes, ledger)];
+  const doubts = [...doubtsIn(writes, tally, diagnosis, records)];
+  // With a gap, even harm is unsure: the retry may be what is missing.
+  const verdict = gaps.length > 0 || (failures.length === 0 && doubts.length > 0) ? "unknown" : verdictOf(failures);
+  const limits = [...(verdict === "failed" ? doubts : []), ...limitsOf(writes, tally, ledger)];
+  return {
+    verdict,
+    reasons: verdict === "unknown" ? [...gaps, ...doubts, ...failures] : failures,
+    records,
+    findings: [
+      ...harmFindingsOf(tally, ledger),
+      ...diagnosis.findings.filter(({ id }) => !REPLACED_FINDINGS.includes(id)),
+    ],
+    limits,
+    notChecked: [...limits, ...diagnosis.notChecked],
+    flows: diagnosis.flows,
+  };
+}
+
+function verdictOf(failures: readonly string[]): "passed" | "failed" {
+  return failures.length > 0 ? "failed" : "passed";
+}
+
+function recordsWere(count: number): string {
+  return `${amountOf(count, "record")} ${count === 1 ? "was" : "were"}`;
+}
+
+function harmIn({ lost, givenUp, writtenTwice, reordered }: TapReport["records"]): string[] {
+  return Object.entries({ lost, "given up": givenUp, "written twice": writtenTwice, reordered })
+    .filter(([, count]) => count > 0)
+    .map(([harm, count]) => `${recordsWere(count)} ${harm}.`);
+}
+
+/** A test whose fault didn't happen has shown nothing. */
+function missOf({ rule, matches, parsed: { brokers, kind } }: ArmedRule, { nodeIds }: Trial): string {
+  const start = `The rule \`${rule}\` never hit`;
+  if (nodeIds.length > 0 && brokers?.every((id) => !nodeIds.includes(id)))
+    return `${start}: the cluster only has the node ${nodeIds.length === 1 ? "ID" : "IDs"} ${listed(nodeIds)}.`;
+  if (kind.isOutage) return `${start}: no client used the broker at that time.`;
+  if (matches === 0) return `${start}: no request matched it.`;
+  return `${start}: only ${amountOf(matches, "request")} matched it.`;
+}
+
+function* gapsIn(writes: WriteLog, { overflows }: Ledger): Generator<string> {
+  const kinds = overflows.filter((kind) => kind !== HARMLESS_OVERFLOW);
+  if (kinds.length > 0) yield `There were too many ${listed(kinds)} to follow them all. Run a smaller test.`;
+  if (writes.hasGaps) yield "The tap had to drop events, or couldn't read a write. Run a smaller test.";
+  if (writes.hasUnreadable)
+    yield "Some records can't be read: they are damaged, have a format before Kafka 0.11, or their batch is larger than 8 MiB.";
+}
+
+function* doubtsIn(
+  { cutOff }: WriteLog,
+  tally: Tally,
+  { findings }: DiagnosisReport,
+  { lost }: TapReport["records"],
+): Generator<string> {
+  const unanswered = tally.countOf("unanswered");
+  const ambiguous = tally.countOf("ambiguous");
+  if (unanswered > 0)
+    yield `A broker got ${amountOf(unanswered, "record")}, and didn't say whether it stored them. With idempotence, the retry shows that.`;
+  if (ambiguous > 0)
+    yield `The tap can't tell ${amountOf(ambiguous, "record")} from others with the same key and value. Make each record unique.`;
+  for (const client of cutOff)
+    yield `A connection of ${theClient(client)} was closed. With acks=0, records in a closed connection are lost without a trace.`;
+  if (lost === 0 && findings.some(({ id }) => id === "lost-writes"))
+    yield "A broker gave out the offsets of confirmed records again. They may be lost.";
+}
+
+function* limitsOf(writes: WriteLog, tally: Tally, { exchanges }: Ledger): Generator<string> {
+  if (exchanges === 0) yield "Everything: no client sent a request to the tap.";
+  else if (writes.hadOutage)
+    yield "Records that a producer gave up before it could send them. Let your program fail if a send fails.";
+  if (tally.countOf("repeated") > 0)
+    yield "Whether your application sent a record again itself: some records have the same key and value.";
+}

@@ -1,0 +1,48 @@
+import { groupsOf, type Some } from "../../traffic/ledger/index.ts";
+import { fateOfTry, offsetOfTry, type RecordTry } from "./batch-try.ts";
+import type { SentRecord } from "./join-retries.ts";
+
+/** The tries of a record that a consumer would get. */
+export function storedTriesOf({ tries, swallowed }: SentRecord): RecordTry[] {
+  return tries.filter((one) => fateOfTry(one) === "stored" && !swallowed?.includes(one));
+}
+
+/** The lowest offset of a record in the partition of its first try. Infinite if none is known. */
+export function firstOffsetOf(record: SentRecord): number {
+  const { partition } = record.tries[0].batch;
+  return storedTriesOf(record).reduce(
+    (lowest, one) => (one.batch.partition === partition ? Math.min(lowest, offsetOfTry(one) ?? lowest) : lowest),
+    Number.POSITIVE_INFINITY,
+  );
+}
+
+/**
+ * Sets `overtakenAt` in the first try of each record. It stays valid when the later records are forgotten.
+ * @param records those of a topic must be in the order of sending
+ */
+export function markOvertaking(records: readonly SentRecord[]): void {
+  for (const ofPartition of groupsOf(records, ({ tries }) => tries[0].batch.partition))
+    for (const ofClient of groupsOf(ofPartition, ({ tries }) => tries[0].batch.client))
+      for (const own of byProducer(ofClient)) {
+        let lowest = Number.POSITIVE_INFINITY;
+        for (const record of own.toReversed()) {
+          const [first] = record.tries;
+          first.overtakenAt = Math.min(first.overtakenAt, lowest);
+          lowest = Math.min(lowest, firstOffsetOf(record));
+        }
+      }
+}
+
+/** Producers that share a client ID have no order among each other. One producer never returns to an older connection. */
+function byProducer(records: Some<SentRecord>): Some<SentRecord>[] {
+  const batchOf = ({ tries }: SentRecord): RecordTry["batch"] => tries[0].batch;
+  const left = new Set<number>();
+  let current = batchOf(records[0]).connection;
+  for (const record of records) {
+    const { connection } = batchOf(record);
+    if (left.has(connection)) return groupsOf(records, (one) => batchOf(one).connection);
+    if (connection !== current) left.add(current);
+    current = connection;
+  }
+  return [records];
+}

@@ -1,0 +1,81 @@
+import { defaultCatalog } from "../../core/catalog/index.ts";
+import { type CapturedExchange, checkedFilter, type Filter, matcherOf, publish } from "../../traffic/analysis/index.ts";
+import {
+  type CapturedMessage,
+  type ClientConnection,
+  type Exchange,
+  type ExchangeRow,
+  FactFinder,
+  MessageDecoder,
+  messagesOf,
+  rowOf,
+  type TopicNames,
+  type TrafficEvent,
+} from "../../traffic/dissect/index.ts";
+
+const MAX_EXCHANGES = 10_000;
+const MAX_BYTES = 1 << 26;
+/** About the memory of a topic, a group or an error in a row. */
+const NAME_BYTES = 48;
+
+interface Kept {
+  row: ExchangeRow;
+  connection: ClientConnection;
+  frames: CapturedMessage[];
+  size: number;
+}
+
+/** The newest exchanges of a tap, with their bytes. */
+export class RecentExchanges {
+  /** The numbers of the oldest one and the newest one. */
+  first = 1;
+  last = 0;
+  readonly names: TopicNames;
+  readonly #kept = new Map<number, Kept>();
+  readonly #decoder = new MessageDecoder(defaultCatalog());
+  #size = 0;
+
+  constructor(names: TopicNames) {
+    this.names = names;
+  }
+
+  add(event: TrafficEvent): void {
+    if (event.kind !== "exchange") return;
+    const { exchange } = event;
+    const frames = messagesOf(exchange).map(({ frame }) => ({ ...frame!, bytes: frame!.bytes.slice() }));
+    const { topics, sessionTopics = [], groups, errors } = exchange;
+    const nameCount = topics.length + sessionTopics.length + groups.length + errors.length;
+    const size = frames.reduce((sum, { bytes }) => sum + bytes.length, NAME_BYTES * nameCount);
+    this.last = exchange.number;
+    this.#kept.set(this.last, { row: rowOf(exchange), connection: exchange.connection, frames, size });
+    this.#size += size;
+    while (this.#kept.size > MAX_EXCHANGES || (this.#size > MAX_BYTES && this.#kept.size > 1)) {
+      this.#size -= this.#kept.get(this.first)!.size;
+      this.#kept.delete(this.first++);
+    }
+  }
+
+  /** Decodes an exchange again. Undefined if it's gone. */
+  exchangeOf(number: number): Exchange | undefined {
+    const kept = this.#kept.get(number);
+    if (!kept) return undefined;
+    const [sent, received] = kept.frames.map((frame) => ({ ...this.#decoder.decode(frame), frame }));
+    return { ...kept.row, connection: kept.connection, sent: sent!, received };
+  }
+
+  /** Decodes the exchanges that pass a test, the oldest first. */
+  *where(isWanted: (row: ExchangeRow) => boolean): Generator<Exchange> {
+    for (const [number, { row }] of this.#kept) if (isWanted(row)) yield this.exchangeOf(number)!;
+  }
+
+  /**
+   * Returns the exchanges that match a filter, as programs get them.
+   * @throws KwireError if the filter is wrong
+   */
+  published(filter: Filter): (CapturedExchange & Pick<Exchange, "injected">)[] {
+    const facts = new FactFinder(defaultCatalog(), this.names);
+    return Array.from(this.where(matcherOf(checkedFilter(filter), defaultCatalog())), (exchange) =>
+      Object.assign(publish(exchange, facts), { injected: exchange.injected }),
+    );
+  }
+}

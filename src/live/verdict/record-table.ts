@@ -1,0 +1,99 @@
+import { crc32 } from "node:zlib";
+import type { LazyRecord } from "../../core/records/index.ts";
+import { crc32c } from "../../core/wire/index.ts";
+import { groupsOf, visitRecords } from "../../traffic/ledger/index.ts";
+import { type BatchTry, isConfirmed, type RecordTry } from "./batch-try.ts";
+import { joinRetries, RESEND_SECONDS, type SentRecord, type TopicHabits } from "./join-retries.ts";
+import { markOvertaking } from "./overtaking.ts";
+import { isChosenAbort, Tally } from "./tally.ts";
+
+/** With this many tries, those of finished records are counted and forgotten. */
+const SWEEP_AT = 100_000;
+/** If more are left after that, the table is full. */
+const MAX_TRIES = 300_000;
+/** A batch takes as much memory as this many of its records. */
+const BATCH_COST = 5;
+const EMPTY = new Uint8Array(0);
+
+/** The records that may still be sent again, with their tries, in bounded memory. */
+export class RecordTable {
+  /** Whether it has forgotten records that weren't finished. */
+  isFull = false;
+  hasUnreadable = false;
+  #tries: RecordTry[] = [];
+  #room = SWEEP_AT;
+  readonly #finished = new Tally();
+  readonly #habits = new Map<string, TopicHabits>();
+
+  /** Counts records that were stored at their first try, without reading them. */
+  countUnread(count: number): void {
+    this.#finished.sent += count;
+    this.#finished.stored += count;
+  }
+
+  /** Reads the records of a batch, unless that is done. */
+  read(batch: BatchTry): void {
+    const { bytes } = batch;
+    if (!bytes) return;
+    batch.bytes = undefined;
+    let index = 0;
+    const isRead = visitRecords(bytes, (record) => {
+      const timestamp = Number(record.timestamp);
+      this.#tries.push({ batch, index, content: contentOf(record), timestamp, overtakenAt: Number.POSITIVE_INFINITY });
+      return ++index < MAX_TRIES;
+    });
+    this.hasUnreadable ||= !isRead || index < batch.head.count;
+    this.#room -= index + BATCH_COST;
+    if (this.#room < 0) this.#sweep(batch.sentAt);
+  }
+
+  /** Says what has become of all records so far. */
+  tally(): Tally {
+    const tally = this.#finished.copy();
+    for (const record of this.#records()) tally.add(record);
+    return tally;
+  }
+
+  #records(): SentRecord[] {
+    this.#tries.sort((a, b) => a.batch.number - b.batch.number || a.index - b.index);
+    const records = groupsOf(this.#tries, ({ batch }) => batch.partition.topic).flatMap((tries) => {
+      const { topic } = tries[0].batch.partition;
+      const habits = this.#habits.get(topic) ?? { repeated: new Set(), distinctCount: 0, hasRepeats: false };
+      this.#habits.set(topic, habits);
+      return joinRetries(tries, habits);
+    });
+    markOvertaking(records);
+    return records;
+  }
+
+  #sweep(now: number): void {
+    const records = this.#records();
+    const open = records.filter((record) => !isFinished(record, now));
+    this.#tries = open.flatMap(({ tries }) => tries);
+    const cost = this.#tries.length + BATCH_COST * new Set(this.#tries.map(({ batch }) => batch)).size;
+    const isCrowded = cost > MAX_TRIES - SWEEP_AT;
+    // A confirmed record is only kept in case its client sends it again, so those go first.
+    const kept = new Set(isCrowded ? open.filter((record) => !isFinished(record, Number.POSITIVE_INFINITY)) : open);
+    this.#tries = [...kept].flatMap(({ tries }) => tries);
+    if (this.#tries.length > MAX_TRIES - SWEEP_AT) {
+      this.isFull = true;
+      this.#tries = [];
+    }
+    for (const record of records) if (!kept.has(record)) this.#finished.add(record);
+    this.#room = SWEEP_AT;
+  }
+}
+
+function isFinished({ tries }: SentRecord, now: number): boolean {
+  const { batch } = tries.at(-1)!;
+  if (!isConfirmed(tries.at(-1)!)) return isChosenAbort(tries);
+  return !batch.isNearTrouble || now - batch.endedAt > RESEND_SECONDS;
+}
+
+/** Hashes the key and the value to 53 bits. Headers are left out, because tracing changes them in each try. */
+function contentOf(record: LazyRecord): number {
+  const key = record.key ?? EMPTY;
+  const value = record.value ?? EMPTY;
+  const low = crc32c(value) ^ Math.imul(crc32c(key) + key.length, 31);
+  return crc32(value, crc32(key)) * 2 ** 21 + (low >>> 11);
+}

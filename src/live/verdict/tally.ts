@@ -1,0 +1,114 @@
+import { fateOfTry, isConfirmed, offsetOfTry, type RecordTry } from "./batch-try.ts";
+import { isTraceable, type SentRecord, sequenceOf } from "./join-retries.ts";
+import { firstOffsetOf, storedTriesOf } from "./overtaking.ts";
+
+/**
+ * What can be special about a record.
+ *
+ * - `lost`, `givenUp`, `writtenTwice` and `reordered` are harm.
+ * - `unconfirmed`: it is stored, but its producer doesn't know.
+ * - `unanswered`: a broker got it, and didn't say whether it stored it.
+ * - `ambiguous`: it can't be told from an equal record.
+ * - `repeated`: it equals another record, and counts as a new one.
+ */
+export type RecordCase =
+  | "lost"
+  | "givenUp"
+  | "writtenTwice"
+  | "reordered"
+  | "unconfirmed"
+  | "unanswered"
+  | "ambiguous"
+  | "repeated";
+
+/** The records of one client and topic that have the same case. */
+export interface CaseGroup {
+  kind: RecordCase;
+  count: number;
+  example: SentRecord;
+}
+
+const MAX_GROUPS = 1000;
+
+/** Counts what became of records. */
+export class Tally {
+  /** A record counts once, however often it was sent. */
+  sent = 0;
+  stored = 0;
+  readonly #groups = new Map<string, CaseGroup>();
+
+  get groups(): CaseGroup[] {
+    return [...this.#groups.values()];
+  }
+
+  countOf(kind: RecordCase): number {
+    return this.groups.reduce((sum, group) => sum + (group.kind === kind ? group.count : 0), 0);
+  }
+
+  copy(): Tally {
+    const copy = Object.assign(new Tally(), this);
+    for (const [key, group] of this.#groups) copy.#groups.set(key, { ...group });
+    return copy;
+  }
+
+  add(record: SentRecord): void {
+    const copies = copiesOf(record);
+    this.sent++;
+    if (copies.length > 0) this.stored++;
+    for (const kind of casesOf(record, copies)) {
+      const { client, partition } = record.tries[0].batch;
+      const own = `${kind} ${partition.topic} ${client.key}`;
+      const key = this.#groups.has(own) || this.#groups.size < MAX_GROUPS ? own : kind;
+      const group = this.#groups.get(key) ?? { kind, count: 0, example: record };
+      group.count++;
+      this.#groups.set(key, group);
+    }
+  }
+}
+
+/** Returns a try for each copy of a record in the log. A broker stores a sequence number once. */
+export function copiesOf(record: SentRecord): RecordTry[] {
+  const stored = storedTriesOf(record);
+  return stored.filter((one, i) => !stored.slice(0, i).some((earlier) => isSameCopy(earlier, one)));
+}
+
+/** Whether the application itself has aborted the transaction of a record. */
+export function isChosenAbort(tries: readonly RecordTry[]): boolean {
+  const { transaction } = tries.at(-1)!.batch;
+  return transaction?.state === "aborted" && !transaction.hadTrouble;
+}
+
+function isSameCopy(one: RecordTry, other: RecordTry): boolean {
+  const [offset, otherOffset] = [offsetOfTry(one), offsetOfTry(other)];
+  if (offset === undefined || otherOffset === undefined) return hasSameSequence(one, other);
+  return offset === otherOffset && one.batch.partition === other.batch.partition;
+}
+
+function hasSameSequence(one: RecordTry, other: RecordTry): boolean {
+  return one.batch.head.producerId >= 0 && sequenceOf(one) === sequenceOf(other);
+}
+
+function casesOf(record: SentRecord, copies: readonly RecordTry[]): RecordCase[] {
+  const { tries, hasTwins, mayBeRetry } = record;
+  const cases: RecordCase[] = [];
+  const wasConfirmed = tries.some(isConfirmed);
+  // A later try with the same sequence number settles an earlier one.
+  const isOpen = (one: RecordTry): boolean =>
+    fateOfTry(one) === "maybe" && !copies.some((copy) => hasSameSequence(one, copy));
+  if (copies.length > 1) cases.push("writtenTwice");
+  if (copies.length > 0 && isOvertaken(record)) cases.push("reordered");
+  if (copies.length < 2 && tries.some(isOpen)) cases.push("unanswered");
+  else if (mayBeRetry || (hasTwins && !wasConfirmed && !isTraceable(record) && !isChosenAbort(tries)))
+    cases.push("ambiguous");
+  else if (copies.length > 0 && !wasConfirmed) cases.push("unconfirmed");
+  else if (copies.length === 0 && !isChosenAbort(tries)) cases.push(wasConfirmed ? "lost" : "givenUp");
+  if (hasTwins) cases.push("repeated");
+  return cases;
+}
+
+/** Only a failure can change the order in which one producer's records are stored. */
+function isOvertaken(record: SentRecord): boolean {
+  const [first] = record.tries;
+  const offset = firstOffsetOf(record);
+  return !isConfirmed(first) && Number.isFinite(offset) && first.overtakenAt < offset;
+}

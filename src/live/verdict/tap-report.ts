@@ -1,0 +1,34 @@
+import type { Summary } from "../../traffic/analysis/index.ts";
+import type { Diagnosis } from "../../traffic/diagnosis/index.ts";
+
+/** Whether the records that passed a tap have survived its faults. It is plain data. */
+export interface TapReport extends Required<Diagnosis> {
+  /**
+   * `failed` if records were lost, given up, written twice or reordered, or if a rule never hit.
+   * `unknown` if the tap can't tell.
+   */
+  verdict: "passed" | "failed" | "unknown";
+  /** Why it hasn't passed. Empty if it has. */
+  reasons: string[];
+  /** A record counts once, however often it was sent. */
+  records: {
+    /** All that reached the tap. */
+    sent: number;
+    stored: number;
+    /** The producer counts them as written, but the log lacks them. */
+    lost: number;
+    /** They failed, and haven't been sent again. */
+    givenUp: number;
+    writtenTwice: number;
+    /** They are stored after a record that their producer sent later. */
+    reordered: number;
+    /** They are stored, but the producer doesn't know. That does no harm by itself. */
+    unconfirmed: number;
+  };
+  /** The rules that weren't removed. */
+  faults: { id: number; rule: string; hits: number }[];
+  /** The seed of `chance=` and of random delays. */
+  seed: number;
+  /** The totals of all exchanges, as in `kwire capture --summary --json`. */
+  summary: Summary;
+}

@@ -1,0 +1,193 @@
+import { BoundedMap } from "../../traffic/analysis/index.ts";
+import { bodiesOf, type ClientConnection, type Exchange, type TrafficEvent } from "../../traffic/dissect/index.ts";
+import { batchHeadAt, type Ledger, type SeenClient, startOf, timeOf } from "../../traffic/ledger/index.ts";
+import type { BatchTry, SeenTransaction } from "./batch-try.ts";
+import { ConnectionWrites, placeOf, type Write } from "./connection-writes.ts";
+import { RecordTable } from "./record-table.ts";
+import type { Tally } from "./tally.ts";
+import { WRITE_APIS, type WriteObserver } from "./write-observer.ts";
+
+/** Trouble reaches the batches that are this close to it. */
+const NEAR_SECONDS = 1;
+/** No common client gives up on a request sooner. */
+const LATE_MS = 1000;
+const MAX_RECENT = 2000;
+const MAX_RECENT_BYTES = 1 << 22;
+const MAX_TRANSACTIONS = 20_000;
+
+/**
+ * Follows each batch on both sides of the tap. While nothing goes wrong, it only counts. From the first trouble on, it
+ * reads the records too, because a client may put them into other batches when it sends them again.
+ */
+export class WriteLog {
+  /** Whether it has missed or forgotten something. */
+  hasGaps = false;
+  /** Whether a broker has stopped or closed a connection. Records can then fail before they are sent. */
+  hadOutage = false;
+  /** The clients with acks=0 whose connection was closed. They may have written more into it. */
+  readonly cutOff: Set<SeenClient> = new Set();
+  readonly #ledger: Ledger;
+  readonly #table = new RecordTable();
+  readonly #connections = new Map<number, ConnectionWrites>();
+  readonly #transactions = new BoundedMap<string, { latest: SeenTransaction | undefined }>(MAX_TRANSACTIONS);
+  /** The batches that have just ended without trouble, the oldest first. */
+  #recent: BatchTry[] = [];
+  #recentBytes = 0;
+  #count = 0;
+  #troubleUntil = Number.NEGATIVE_INFINITY;
+  #readsRecords = false;
+  #hasUnreadable = false;
+
+  /** @param ledger must get each event first */
+  constructor(ledger: Ledger) {
+    this.#ledger = ledger;
+  }
+
+  /** Whether a broker has a batch to which it hasn't responded. */
+  get isWaiting(): boolean {
+    return this.#openBatches().some(({ fate }) => fate === "maybe");
+  }
+
+  /** Whether a batch can't be read, although something went wrong. */
+  get hasUnreadable(): boolean {
+    return this.#troubleUntil > 0 && (this.#hasUnreadable || this.#table.hasUnreadable);
+  }
+
+  /** Says what has become of the records so far. */
+  tally(): Tally {
+    for (const batch of this.#openBatches()) this.#table.read(batch);
+    this.hasGaps ||= this.#table.isFull || this.#transactions.isFull;
+    return this.#table.tally();
+  }
+
+  /** Returns the observer of a new connection. */
+  watch({ id }: ClientConnection): WriteObserver {
+    const writes = new ConnectionWrites(
+      (write) => this.#settle(write),
+      () => this.#connections.delete(id),
+    );
+    this.#connections.set(id, writes);
+    return writes;
+  }
+
+  add(event: TrafficEvent): void {
+    if (event.kind === "request") this.#addRequest(event.exchange);
+    else if (event.kind === "exchange") this.#addExchange(event.exchange);
+    else if (event.kind === "refused") this.addOutage(event.time / 1e6);
+    else if (event.kind === "closed" && event.by === "broker") {
+      const unasked = this.#connections.get(event.connection.id)?.unasked;
+      if (unasked) this.cutOff.add(unasked.client);
+      this.addOutage(event.time / 1e6);
+    }
+  }
+
+  /** Notes that a broker can't be reached at a time. */
+  addOutage(time: number): void {
+    this.hadOutage = true;
+    this.#addTrouble(time, time);
+  }
+
+  #addRequest(exchange: Exchange): void {
+    if (!WRITE_APIS.has(exchange.apiKey)) return;
+    if (!exchange.sent.isComplete || exchange.sent.isTooLarge) this.hasGaps = true;
+    const { connection, correlationId, apiName } = exchange;
+    const writes = this.#connections.get(connection.id)!;
+    if (apiName === "Produce") return writes.begin({ correlationId, batches: this.#batchesOf(exchange, writes) });
+    // A new producer with the same transactional ID aborts the open transaction.
+    const { transactionalId, committed } = exchange.sent.value;
+    const transaction = this.#transactions.get(transactionalId as string)?.latest;
+    const state = committed ? "committed" : "aborted";
+    if (transaction) writes.begin({ correlationId, batches: new Map(), ending: { transaction, state } });
+  }
+
+  #batchesOf(exchange: Exchange, writes: ConnectionWrites): Write["batches"] {
+    const { clients, connections, partitions } = this.#ledger;
+    const { request } = bodiesOf(exchange, "Produce");
+    const client = clients.of(exchange, connections.open.get(exchange.connection.id)?.client);
+    const isUnasked = request?.acks === 0;
+    const batches: Write["batches"] = new Map();
+    for (const topic of request?.topicData ?? [])
+      for (const { index, records } of topic.partitionData) {
+        const head = batchHeadAt(records);
+        if (records?.length && head?.size !== records.length) this.#hasUnreadable = true;
+        if (!records || !head) continue;
+        const batch: BatchTry = {
+          number: ++this.#count,
+          client,
+          partition: partitions.at(topic, index),
+          head,
+          bytes: Buffer.from(records),
+          connection: exchange.connection.id,
+          isUnasked,
+          transaction: head.isTransactional ? this.#transactionOf(request!.transactionalId ?? "") : undefined,
+          sentAt: startOf(exchange),
+          endedAt: Number.POSITIVE_INFINITY,
+          exchange: 0,
+          fate: "not-stored",
+          offset: undefined,
+          isConfirmed: isUnasked,
+          errorCode: 0,
+          hasFailedSibling: false,
+          isNearTrouble: false,
+        };
+        if (isUnasked) writes.unasked = batch;
+        batches.set(placeOf(topic, index), batch);
+      }
+    return batches;
+  }
+
+  #transactionOf(id: string): SeenTransaction {
+    const slot = this.#transactions.at(id, () => ({ latest: undefined }));
+    if (slot.latest?.state !== "open") slot.latest = { state: "open", isConfirmed: false, hadTrouble: false };
+    return slot.latest;
+  }
+
+  #addExchange(exchange: Exchange): void {
+    const { apiKey, outcome, injected, errors, latencyMs } = exchange;
+    if (outcome === "not-captured") this.hasGaps = true;
+    const isWrite = WRITE_APIS.has(apiKey);
+    const isSlow = isWrite && (latencyMs ?? 0) >= LATE_MS;
+    const isFailedEnd = exchange.apiName === "EndTxn" && errors.length > 0;
+    if (injected !== undefined || isSlow || isFailedEnd) this.#addTrouble(startOf(exchange), timeOf(exchange));
+    if (isWrite) this.#connections.get(exchange.connection.id)?.heard(exchange);
+  }
+
+  #settle({ batches }: Write): void {
+    for (const batch of batches.values()) {
+      if (!batch.isConfirmed || batch.fate !== "stored") this.#addTrouble(batch.sentAt, this.#ledger.end);
+      batch.isNearTrouble ||= batch.sentAt <= this.#troubleUntil;
+      // An abort can undo a batch at any later time.
+      if (this.#readsRecords || batch.transaction) this.#table.read(batch);
+      else if (batch.bytes) this.#table.countUnread(batch.head.count);
+      if (!batch.isNearTrouble) this.#keep(batch);
+    }
+  }
+
+  #keep(batch: BatchTry): void {
+    this.#recent.push(batch);
+    this.#recentBytes += batch.head.size;
+    if (this.#recent.length < 2 * MAX_RECENT && this.#recentBytes < 2 * MAX_RECENT_BYTES) return;
+    this.#recent = this.#recent.slice(this.#recent.length >> 1);
+    this.#recentBytes = this.#recent.reduce((sum, { head }) => sum + head.size, 0);
+  }
+
+  #addTrouble(since: number, until: number): void {
+    this.#troubleUntil = Math.max(this.#troubleUntil, until + NEAR_SECONDS);
+    if (!this.#readsRecords)
+      for (const batch of this.#recent) {
+        if (batch.bytes) this.#table.countUnread(-batch.head.count);
+        this.#table.read(batch);
+      }
+    this.#readsRecords = true;
+    while (this.#recent.length > 0 && this.#recent.at(-1)!.endedAt >= since - NEAR_SECONDS) {
+      const batch = this.#recent.pop()!;
+      this.#recentBytes -= batch.head.size;
+      batch.isNearTrouble = true;
+    }
+    for (const { latest } of this.#transactions.values()) if (latest?.state === "open") latest.hadTrouble = true;
+  }
+
+  #openBatches(): BatchTry[] {
+    return [...this.#connections.values()].flatMap(({ open }) => open.flatMap(({ batches }) => [...batches.values()]));
+  }
+}

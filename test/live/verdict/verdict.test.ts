@@ -1,0 +1,254 @@
+import { beforeAll, describe, expect, test } from "vitest";
+import { loadCodecs } from "../../../src/core/compression/index.ts";
+import type { TapReport } from "../../../src/live/verdict/index.ts";
+import { scene } from "./scene.ts";
+
+beforeAll(() => loadCodecs());
+
+/** The verdict, and the counts that aren't 0. */
+function resultOf({ verdict, records }: TapReport) {
+  return { verdict, ...Object.fromEntries(Object.entries(records).filter(([, count]) => count > 0)) };
+}
+const numbered = (count: number, prefix = "n") => Array.from({ length: count }, (_, i) => `${prefix}${i}`);
+
+test("healthy traffic passes, also with equal records", () => {
+  const { connect, report } = scene();
+  connect().send(["a", "a"]).send(["a"]);
+  expect(resultOf(report())).toEqual({ verdict: "passed", sent: 3, stored: 3 });
+});
+
+test("an error that the client handles is no problem", () => {
+  const { connect, report } = scene(["Produce error=NOT_LEADER_OR_FOLLOWER times=2"]);
+  connect().send(["a", "b"]).send(["a", "b"]).send(["a"]).send(["b", "c"]);
+  expect(resultOf(report())).toEqual({ verdict: "passed", sent: 3, stored: 3 });
+});
+
+describe("after a failure that the client can't tell apart", () => {
+  test.each([
+    ["disconnect before", 0],
+    ["truncate before", 0],
+    ["silence before", 0],
+    ["error=REQUEST_TIMED_OUT before", 0],
+    ["disconnect after", 2],
+    ["truncate after", 2],
+    ["silence after", 2],
+    ["error=REQUEST_TIMED_OUT after", 2],
+  ])("a retry after `%s` writes %i records twice", (rule, count) => {
+    const { connect, report, broker } = scene([`Produce ${rule} times=1`]);
+    connect().send(["a", "b"], { compression: "gzip" }).close("client");
+    connect().send(["a", "b", "c"], { compression: "gzip" });
+    expect([broker.logs[0]!.length - 3, report().records.writtenTwice]).toEqual([count, count]);
+    expect(report().verdict).toBe(count ? "failed" : "passed");
+    expect(report().findings.filter(({ id }) => id === "duplicates")).toHaveLength(count ? 1 : 0);
+  });
+
+  test("a retry in another partition is a duplicate too", () => {
+    const { connect, report } = scene(["Produce disconnect after times=1"]);
+    connect().send(["a"]);
+    connect().send(["a"], { partition: 1 });
+    expect(report().findings[0]).toMatchObject({
+      summary: "Client `shop` wrote 1 record to topic `orders` more than once",
+      details: expect.arrayContaining(["The first of them is at offset 0 of orders-0 and offset 0 of orders-1."]),
+      evidence: [1, 2],
+    });
+  });
+
+  test("an idempotent retry is stored once", () => {
+    const { connect, report } = scene(["Produce disconnect after times=1"]);
+    connect().send(["a", "b"], { sequence: 0 });
+    connect().send(["a", "b"], { sequence: 0 });
+    expect(resultOf(report())).toEqual({ verdict: "passed", sent: 2, stored: 2 });
+  });
+
+  test("idempotence doesn't cover a record that the application sends again", () => {
+    const { connect, report } = scene(["Produce disconnect after times=1"]);
+    connect().send(["a"], { sequence: 0 });
+    connect().send(["a"], { sequence: 0, epoch: 1 });
+    expect(resultOf(report())).toEqual({ verdict: "failed", sent: 1, stored: 1, writtenTwice: 1 });
+  });
+
+  test("other records with the same sequence number are lost", () => {
+    const { connect, report, broker } = scene(["Produce disconnect after times=1"]);
+    connect().send(["a"], { sequence: 0 });
+    connect().send(["b"], { sequence: 0 });
+    expect(broker.logs[0]).toEqual(["a"]);
+    expect(resultOf(report())).toEqual({ verdict: "failed", sent: 2, stored: 1, lost: 1, unconfirmed: 1 });
+  });
+
+  test.each([
+    ["before", { verdict: "failed", sent: 2, stored: 1, givenUp: 1 }],
+    ["after", { verdict: "passed", sent: 2, stored: 2, unconfirmed: 1 }],
+  ])("without a retry, `disconnect %s` decides whether the record is given up", (when, result) => {
+    const { connect, report } = scene([`Produce disconnect ${when} times=1`]);
+    connect().send(["a"]);
+    connect().send(["b"]);
+    expect(resultOf(report())).toEqual(result);
+  });
+});
+
+test("a record that is given up is known at once, and a later retry takes that back", () => {
+  const { connect, report } = scene(["Produce error=NOT_ENOUGH_REPLICAS times=1"]);
+  const shop = connect().send(["a"]);
+  expect(report().reasons).toEqual(["1 record was given up."]);
+  shop.send(["a"]);
+  expect(report().reasons).toEqual([]);
+});
+
+test("a client that sends a whole request again writes its stored part twice", () => {
+  const { connect, report } = scene(["Produce partition=0 error=NOT_LEADER_OR_FOLLOWER times=1"]);
+  connect()
+    .send(["a"], { also: ["b"] })
+    .send(["a"], { also: ["b"] });
+  expect(resultOf(report())).toEqual({ verdict: "failed", sent: 2, stored: 2, writtenTwice: 1 });
+});
+
+test("a client that times out and keeps its connection writes twice", () => {
+  const { connect, report, pass } = scene(["Produce delay=2s after times=1"]);
+  const shop = connect().send(["a"]);
+  pass(1000);
+  shop.send(["a"]);
+  pass(2000);
+  expect(resultOf(report())).toEqual({ verdict: "failed", sent: 1, stored: 1, writtenTwice: 1 });
+});
+
+test("the broker's response counts after the client is gone", () => {
+  const { connect, report, pass } = scene();
+  const first = connect();
+  first.write(["a"]);
+  first.close("client");
+  pass();
+  connect().send(["a"]);
+  expect(resultOf(report())).toEqual({ verdict: "failed", sent: 1, stored: 1, writtenTwice: 1 });
+});
+
+describe("order", () => {
+  const RULE = "Produce error=NOT_ENOUGH_REPLICAS times=1";
+
+  test("a retry after a later batch is out of order", () => {
+    const { connect, report } = scene([RULE]);
+    connect().send(["a", "b"]).send(["c"]).send(["a", "b"]);
+    expect(resultOf(report())).toEqual({ verdict: "failed", sent: 3, stored: 3, reordered: 2 });
+  });
+
+  test("other partitions and other producers have their own", () => {
+    const { connect, report } = scene([`${RULE} skip=1`]);
+    const [shop, twin] = [connect(), connect()];
+    twin.send(["w"]);
+    shop.send(["a"]).send(["p"], { partition: 1 });
+    twin.send(["b"]);
+    connect("till").send(["c"]);
+    shop.send(["a"]);
+    expect(resultOf(report())).toEqual({ verdict: "passed", sent: 5, stored: 5 });
+  });
+});
+
+describe("with acks=0", () => {
+  test("a dropped record is lost", () => {
+    const { connect, report } = scene(["Produce disconnect skip=1 times=1"]);
+    connect().send(["a"], { acks: 0 }).send(["b"], { acks: 0 });
+    expect(resultOf(report())).toEqual({ verdict: "failed", sent: 2, stored: 1, lost: 1 });
+  });
+
+  test("a closed connection can hide a loss", () => {
+    const { connect, report } = scene();
+    const shop = connect().send(["a"], { acks: 0 });
+    expect(report().verdict).toBe("passed");
+    shop.close("broker");
+    expect(report()).toMatchObject({ verdict: "unknown", reasons: [expect.stringContaining("acks=0")] });
+  });
+});
+
+describe("transactions", () => {
+  const inTransaction = (sequence: number, epoch = 0) => ({ isTransactional: true, sequence, epoch });
+
+  test("records that are sent again after an abort are stored once", () => {
+    const { connect, report } = scene(["Produce error=INVALID_RECORD skip=1 times=1"]);
+    const shop = connect().send(["a"], inTransaction(0)).send(["b"], inTransaction(1)).end(false);
+    expect(resultOf(report())).toEqual({ verdict: "failed", sent: 2, givenUp: 2 });
+    shop.send(["a", "b"], inTransaction(0, 1)).end(true);
+    expect(resultOf(report())).toEqual({ verdict: "passed", sent: 2, stored: 2 });
+  });
+
+  test("an abort without trouble is the application's choice", () => {
+    const { connect, report } = scene();
+    connect().send(["a"], inTransaction(0)).end(false).send(["b"], inTransaction(1)).end(true);
+    expect(resultOf(report())).toEqual({ verdict: "passed", sent: 2, stored: 1 });
+  });
+
+  test("a commit whose response is lost has happened", () => {
+    const { connect, report } = scene(["EndTxn disconnect after times=1"]);
+    connect().send(["a"], inTransaction(0)).end(true);
+    connect().send(["a"], inTransaction(0, 1)).end(true);
+    expect(resultOf(report())).toEqual({ verdict: "failed", sent: 1, stored: 1, writtenTwice: 1 });
+  });
+});
+
+describe("equal records", () => {
+  test("aren't duplicates of each other", () => {
+    const { connect, report, clock } = scene(["Produce disconnect before skip=1 times=1"]);
+    const timestamp = clock.ms;
+    connect("rdkafka").send(["a", "a"], { timestamp }).send(["a", "a"], { timestamp });
+    connect("rdkafka").send(["a", "a"], { timestamp }).send(["a"], { timestamp });
+    expect(resultOf(report())).toEqual({ verdict: "passed", sent: 5, stored: 5 });
+  });
+
+  test("give no pass if a retry has other timestamps", () => {
+    const { connect, report } = scene(["Produce disconnect after times=1"]);
+    connect().send(["a", "a"]);
+    connect().send(["a", "a"]);
+    expect(report()).toMatchObject({
+      verdict: "unknown",
+      reasons: [expect.stringContaining("Make each record unique")],
+    });
+  });
+
+  test("are one record after trouble, if all others are unique", () => {
+    const { connect, report } = scene(["Produce partition=1 error=NOT_LEADER_OR_FOLLOWER times=1"]);
+    const sendAll = () => connect().send(numbered(20)).send(["b"], { partition: 1 });
+    sendAll();
+    sendAll();
+    expect(resultOf(report())).toEqual({ verdict: "failed", sent: 21, stored: 21, writtenTwice: 20 });
+  });
+});
+
+describe("the verdict is unknown", () => {
+  test("if the broker itself doesn't say what it stored, unless the retry is idempotent", () => {
+    const verdicts = [-1, 0].map((sequence) => {
+      const { connect, report, broker } = scene();
+      broker.errorCode = 7;
+      const shop = connect().send(["a"], { sequence });
+      broker.errorCode = 0;
+      shop.send(["a"], { sequence });
+      return report().verdict;
+    });
+    expect(verdicts).toEqual(["unknown", "passed"]);
+  });
+
+  test("if too many records are given up to keep them all", () => {
+    const { connect, report } = scene(["Produce error=NOT_ENOUGH_REPLICAS times=40"]);
+    const shop = connect();
+    for (let i = 0; i < 40; i++) shop.send(numbered(10_000, `${i}-`));
+    expect(report()).toMatchObject({
+      verdict: "unknown",
+      reasons: expect.arrayContaining([expect.stringContaining("drop events")]),
+    });
+  });
+});
+
+test("harm is still counted after the tap has forgotten its records", () => {
+  const { connect, report } = scene(["Produce error=NOT_ENOUGH_REPLICAS times=1"]);
+  const shop = connect().send(["a"]);
+  for (let i = 0; i < 50; i++) shop.send(numbered(i === 20 ? 0 : 10_000, `${i}-`).concat(i === 20 ? "a" : []));
+  expect(resultOf(report())).toEqual({ verdict: "failed", sent: 490_001, stored: 490_001, reordered: 1 });
+});
+
+test.each([
+  ["Fetch error=1", "no request matched it."],
+  ["Produce disconnect skip=5", "only 1 request matched it."],
+  ["broker=2 down", "the cluster only has the node ID 1."],
+  ["broker=1 down since=+9s", "no client used the broker at that time."],
+])("the rule `%s` fails the verdict without a hit", (rule, cause) => {
+  const { connect, report } = scene([rule]);
+  connect().send(["a"]);
+  expect(report()).toMatchObject({ verdict: "failed", reasons: [`The rule \`${rule}\` never hit: ${cause}`] });
+});
