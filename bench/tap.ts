@@ -29,6 +29,9 @@ const LOADS = [
   { name: "Fetch, s/GB", frame: FETCH, count: 400, inFlight: 1, units: FETCHED.length },
   { name: "small Produce, µs", frame: SMALL, count: 10_000, inFlight: 1, units: 1000 },
 ];
+const PROGRAM = ["--", "sleep", "3600"];
+/** From the first fault on, the verdict reads each record. */
+const ONE_FAULT = ["--fault", "Produce delay=1 times=1"];
 
 /** Emits `frame` with the first 12 bytes of each complete frame. */
 function framed(socket: Socket): Socket {
@@ -123,6 +126,9 @@ async function measureCpu(): Promise<void> {
     // The rule matches every request, but is never due.
     await start("tap, a rule", tap("--quiet", "--fault", "error=NOT_LEADER_OR_FOLLOWER skip=2000000000")),
     await start("tap, its view", tap()),
+    await start("tap -- COMMAND", tap("--quiet", ...PROGRAM)),
+    await start("tap --control", tap("--quiet", "--control", "0")),
+    await start("after a fault", tap("--quiet", ...ONE_FAULT, ...PROGRAM)),
   ];
   for (let round = 0; round <= Number(rounds); round++)
     for (const [i, { frame, count, inFlight, units }] of LOADS.entries())
@@ -158,5 +164,8 @@ if (only !== "memory") await measureCpu();
 if (only !== "cpu") {
   await measureMemory("tap --quiet", "--quiet");
   await measureMemory("tap, its view");
+  await measureMemory("tap -- COMMAND", "--quiet", ...PROGRAM);
+  await measureMemory("tap --control", "--quiet", "--control", "0");
+  await measureMemory("after a fault", "--quiet", ...ONE_FAULT, ...PROGRAM);
 }
 process.exit();

@@ -6,6 +6,7 @@ export interface BatchTry {
   /** Counts the tries in the order in which they were sent. */
   number: number;
   client: SeenClient;
+  sender: Sender;
   partition: Partition;
   head: BatchHead;
   /** A copy of the batch, until its records are read. */
@@ -30,6 +31,14 @@ export interface BatchTry {
   hasFailedSibling: boolean;
   /** Whether something went wrong at about its time, so that the client may send it again despite a confirmation. */
   isNearTrouble: boolean;
+}
+
+/** The producers that have one client ID. */
+export interface Sender {
+  /** Whether there are several at once. They have no order among each other. */
+  isShared: boolean;
+  /** The connection that it last wrote to, by broker. */
+  connections: Map<string, { hasClient: boolean }>;
 }
 
 /** A transaction of a producer. */

@@ -37,10 +37,11 @@ export function placeOf(topic: { name?: string; topicId?: string }, index: numbe
 export class ConnectionWrites implements WriteObserver {
   /** A batch that it has sent with acks=0. */
   unasked: BatchTry | undefined;
+  /** Whether the client can still send and hear. */
+  hasClient = true;
   readonly #open: OpenWrite[] = [];
   readonly #onSettled: (write: Write) => void;
   readonly #onEnded: () => void;
-  #hasClientEnded = false;
 
   constructor(onSettled: (write: Write) => void, onEnded: () => void) {
     this.#onSettled = onSettled;
@@ -50,6 +51,11 @@ export class ConnectionWrites implements WriteObserver {
   /** The writes that lack a result. */
   get open(): Write[] {
     return this.#open.map(({ write }) => write);
+  }
+
+  /** Whether a write is on its way to the broker, or more can come. */
+  get isBusy(): boolean {
+    return this.hasClient || this.#open.some(({ awaitsBroker }) => awaitsBroker);
   }
 
   begin(write: Write): void {
@@ -94,8 +100,8 @@ export class ConnectionWrites implements WriteObserver {
     const open = this.#find(exchange.correlationId, "awaitsClient");
     if (!open) return;
     const { batches, ending } = open.write;
-    const hasArrived = exchange.outcome === "response" && !this.#hasClientEnded;
-    if (ending?.state === "committed" && hasArrived && exchange.errors.length === 0)
+    const hasArrived = exchange.outcome === "response" && this.hasClient;
+    if (ending?.transaction.state === "committed" && hasArrived && exchange.errors.length === 0)
       ending.transaction.isConfirmed = true;
     for (const topic of (hasArrived && bodiesOf(exchange, "Produce").response?.responses) || [])
       for (const { index, errorCode } of topic.partitionResponses) {
@@ -114,7 +120,7 @@ export class ConnectionWrites implements WriteObserver {
   }
 
   clientEnded(): void {
-    this.#hasClientEnded = true;
+    this.hasClient = false;
   }
 
   ended(): void {
@@ -144,5 +150,7 @@ function isSuccess(errorCode: number): boolean {
 
 function endTransaction({ transaction, state }: NonNullable<Write["ending"]>, errorCode: number): void {
   if (transaction.state === "committed" || transaction.state === "aborted" || UNSURE_ERRORS.includes(errorCode)) return;
+  // An abort says nothing about an earlier commit that got no response.
+  if (transaction.state === "maybe" && state === "aborted") return;
   transaction.state = errorCode === 0 ? state : "open";
 }

@@ -6,7 +6,6 @@ import {
   idempotenceFix,
   listed,
   named,
-  RULES_PAGE,
   theClient,
   type WrittenFinding,
 } from "../../traffic/diagnosis/index.ts";
@@ -30,6 +29,7 @@ type Description = Pick<WrittenFinding, "id" | "summary" | "details" | "fix"> & 
 /** A capture shows only one side, so these findings of the ledger are guesses. The tap's own replace them. */
 export const REPLACED_FINDINGS: readonly string[] = ["duplicates", "dropped-writes", "reordered-writes"];
 
+const REPORT_PAGE = "docs/verdict/#the-report";
 const MAX_FINDINGS = 20;
 
 const DESCRIPTIONS: Partial<Record<RecordCase, (example: SentRecord, phrases: Phrases) => Description>> = {
@@ -135,7 +135,7 @@ function findingOf({ kind, count, example }: CaseGroup, { catalog, injected }: L
     fix,
     commands: [],
     evidence,
-    page: id === "duplicates" ? `troubleshoot/${id}/` : RULES_PAGE,
+    page: id === "duplicates" ? `troubleshoot/${id}/` : REPORT_PAGE,
   };
 }
 

@@ -33,16 +33,8 @@ export function markOvertaking(records: readonly SentRecord[]): void {
       }
 }
 
-/** Producers that share a client ID have no order among each other. One producer never returns to an older connection. */
+/** If producers share a client ID, only a shared connection shows that two records have the same one. */
 function byProducer(records: Some<SentRecord>): Some<SentRecord>[] {
-  const batchOf = ({ tries }: SentRecord): RecordTry["batch"] => tries[0].batch;
-  const left = new Set<number>();
-  let current = batchOf(records[0]).connection;
-  for (const record of records) {
-    const { connection } = batchOf(record);
-    if (left.has(connection)) return groupsOf(records, (one) => batchOf(one).connection);
-    if (connection !== current) left.add(current);
-    current = connection;
-  }
-  return [records];
+  if (!records[0].tries[0].batch.sender.isShared) return [records];
+  return [0, -1].flatMap((end) => groupsOf(records, ({ tries }) => tries.at(end)!.batch.connection));
 }

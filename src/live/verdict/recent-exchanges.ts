@@ -1,4 +1,5 @@
 import { defaultCatalog } from "../../core/catalog/index.ts";
+import { MemoryPool } from "../../core/conversation/index.ts";
 import { type CapturedExchange, checkedFilter, type Filter, matcherOf, publish } from "../../traffic/analysis/index.ts";
 import {
   type CapturedMessage,
@@ -33,6 +34,7 @@ export class RecentExchanges {
   readonly names: TopicNames;
   readonly #kept = new Map<number, Kept>();
   readonly #decoder = new MessageDecoder(defaultCatalog());
+  readonly #copies = new MemoryPool();
   #size = 0;
 
   constructor(names: TopicNames) {
@@ -42,24 +44,30 @@ export class RecentExchanges {
   add(event: TrafficEvent): void {
     if (event.kind !== "exchange") return;
     const { exchange } = event;
-    const frames = messagesOf(exchange).map(({ frame }) => ({ ...frame!, bytes: frame!.bytes.slice() }));
+    const frames = messagesOf(exchange).map(({ frame }) => ({ ...frame!, bytes: this.#copies.copy(frame!.bytes) }));
     const { topics, sessionTopics = [], groups, errors } = exchange;
     const nameCount = topics.length + sessionTopics.length + groups.length + errors.length;
     const size = frames.reduce((sum, { bytes }) => sum + bytes.length, NAME_BYTES * nameCount);
     this.last = exchange.number;
     this.#kept.set(this.last, { row: rowOf(exchange), connection: exchange.connection, frames, size });
     this.#size += size;
-    while (this.#kept.size > MAX_EXCHANGES || (this.#size > MAX_BYTES && this.#kept.size > 1)) {
-      this.#size -= this.#kept.get(this.first)!.size;
-      this.#kept.delete(this.first++);
-    }
+    while (this.#kept.size > MAX_EXCHANGES || (this.#size > MAX_BYTES && this.#kept.size > 1)) this.#dropOldest();
   }
 
-  /** Decodes an exchange again. Undefined if it's gone. */
+  #dropOldest(): void {
+    const { size, frames } = this.#kept.get(this.first)!;
+    this.#kept.delete(this.first++);
+    this.#size -= size;
+    for (const { bytes } of frames) this.#copies.giveBack(bytes);
+  }
+
+  /** Decodes an exchange again, from bytes that stay valid. Undefined if it's gone. */
   exchangeOf(number: number): Exchange | undefined {
     const kept = this.#kept.get(number);
     if (!kept) return undefined;
-    const [sent, received] = kept.frames.map((frame) => ({ ...this.#decoder.decode(frame), frame }));
+    const [sent, received] = kept.frames
+      .map((frame) => ({ ...frame, bytes: frame.bytes.slice() }))
+      .map((frame) => ({ ...this.#decoder.decode(frame), frame }));
     return { ...kept.row, connection: kept.connection, sent: sent!, received };
   }
 

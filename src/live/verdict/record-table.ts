@@ -31,11 +31,8 @@ export class RecordTable {
     this.#finished.stored += count;
   }
 
-  /** Reads the records of a batch, unless that is done. */
-  read(batch: BatchTry): void {
-    const { bytes } = batch;
-    if (!bytes) return;
-    batch.bytes = undefined;
+  /** Reads the records of a batch. */
+  read(batch: BatchTry, bytes: Uint8Array): void {
     let index = 0;
     const isRead = visitRecords(bytes, (record) => {
       const timestamp = Number(record.timestamp);

@@ -44,6 +44,16 @@ export class TapWatch {
     const { seed } = trial;
     const faults = trial.rules.map(({ id, rule, hits }) => ({ id, rule, hits }));
     const { findings, notChecked, flows } = toDiagnosis(diagnosis);
-    return { verdict, reasons, records, faults, seed, findings, notChecked, flows, summary: this.summarizer.summary };
+    return {
+      verdict,
+      reasons,
+      records,
+      faults,
+      seed,
+      findings,
+      notChecked,
+      flows,
+      summary: structuredClone(this.summarizer.summary),
+    };
   }
 }

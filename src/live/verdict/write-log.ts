@@ -1,7 +1,14 @@
+import { MemoryPool } from "../../core/conversation/index.ts";
 import { BoundedMap } from "../../traffic/analysis/index.ts";
-import { bodiesOf, type ClientConnection, type Exchange, type TrafficEvent } from "../../traffic/dissect/index.ts";
+import {
+  bodiesOf,
+  type ClientConnection,
+  type Closing,
+  type Exchange,
+  type TrafficEvent,
+} from "../../traffic/dissect/index.ts";
 import { batchHeadAt, type Ledger, type SeenClient, startOf, timeOf } from "../../traffic/ledger/index.ts";
-import type { BatchTry, SeenTransaction } from "./batch-try.ts";
+import type { BatchTry, SeenTransaction, Sender } from "./batch-try.ts";
 import { ConnectionWrites, placeOf, type Write } from "./connection-writes.ts";
 import { RecordTable } from "./record-table.ts";
 import type { Tally } from "./tally.ts";
@@ -11,7 +18,7 @@ import { WRITE_APIS, type WriteObserver } from "./write-observer.ts";
 const NEAR_SECONDS = 1;
 /** No common client gives up on a request sooner. */
 const LATE_MS = 1000;
-const MAX_RECENT = 2000;
+const MAX_RECENT = 500;
 const MAX_RECENT_BYTES = 1 << 22;
 const MAX_TRANSACTIONS = 20_000;
 
@@ -29,9 +36,11 @@ export class WriteLog {
   readonly #ledger: Ledger;
   readonly #table = new RecordTable();
   readonly #connections = new Map<number, ConnectionWrites>();
+  readonly #senders = new WeakMap<SeenClient, Sender>();
   readonly #transactions = new BoundedMap<string, { latest: SeenTransaction | undefined }>(MAX_TRANSACTIONS);
   /** The batches that have just ended without trouble, the oldest first. */
-  #recent: BatchTry[] = [];
+  readonly #recent: BatchTry[] = [];
+  readonly #copies = new MemoryPool();
   #recentBytes = 0;
   #count = 0;
   #troubleUntil = Number.NEGATIVE_INFINITY;
@@ -43,19 +52,18 @@ export class WriteLog {
     this.#ledger = ledger;
   }
 
-  /** Whether a broker has a batch to which it hasn't responded. */
-  get isWaiting(): boolean {
-    return this.#openBatches().some(({ fate }) => fate === "maybe");
+  /** Whether a client is still connected, or one of its writes is on its way. */
+  get isBusy(): boolean {
+    return [...this.#connections.values()].some(({ isBusy }) => isBusy);
   }
 
-  /** Whether a batch can't be read, although something went wrong. */
   get hasUnreadable(): boolean {
-    return this.#troubleUntil > 0 && (this.#hasUnreadable || this.#table.hasUnreadable);
+    return this.#hasUnreadable || this.#table.hasUnreadable;
   }
 
   /** Says what has become of the records so far. */
   tally(): Tally {
-    for (const batch of this.#openBatches()) this.#table.read(batch);
+    for (const batch of this.#openBatches()) this.#readCopy(batch);
     this.hasGaps ||= this.#table.isFull || this.#transactions.isFull;
     return this.#table.tally();
   }
@@ -74,11 +82,14 @@ export class WriteLog {
     if (event.kind === "request") this.#addRequest(event.exchange);
     else if (event.kind === "exchange") this.#addExchange(event.exchange);
     else if (event.kind === "refused") this.addOutage(event.time / 1e6);
-    else if (event.kind === "closed" && event.by === "broker") {
-      const unasked = this.#connections.get(event.connection.id)?.unasked;
-      if (unasked) this.cutOff.add(unasked.client);
-      this.addOutage(event.time / 1e6);
-    }
+    else if (event.kind === "closed") this.#addClosing(event, this.#connections.get(event.connection.id)!);
+  }
+
+  #addClosing({ by, time }: Closing, writes: ConnectionWrites): void {
+    writes.clientEnded();
+    if (by !== "broker") return;
+    if (writes.unasked) this.cutOff.add(writes.unasked.client);
+    this.addOutage(time / 1e6);
   }
 
   /** Notes that a broker can't be reached at a time. */
@@ -104,6 +115,7 @@ export class WriteLog {
     const { clients, connections, partitions } = this.#ledger;
     const { request } = bodiesOf(exchange, "Produce");
     const client = clients.of(exchange, connections.open.get(exchange.connection.id)?.client);
+    const sender = this.#senderOf(client, exchange.broker, writes);
     const isUnasked = request?.acks === 0;
     const batches: Write["batches"] = new Map();
     for (const topic of request?.topicData ?? [])
@@ -114,9 +126,10 @@ export class WriteLog {
         const batch: BatchTry = {
           number: ++this.#count,
           client,
+          sender,
           partition: partitions.at(topic, index),
           head,
-          bytes: Buffer.from(records),
+          bytes: undefined,
           connection: exchange.connection.id,
           isUnasked,
           transaction: head.isTransactional ? this.#transactionOf(request!.transactionalId ?? "") : undefined,
@@ -130,10 +143,24 @@ export class WriteLog {
           hasFailedSibling: false,
           isNearTrouble: false,
         };
+        // An abort can undo a batch at any later time.
+        if (this.#readsRecords || batch.transaction) this.#table.read(batch, records);
+        else batch.bytes = this.#copies.copy(records);
         if (isUnasked) writes.unasked = batch;
         batches.set(placeOf(topic, index), batch);
       }
     return batches;
+  }
+
+  /** A producer writes to a broker through one connection at a time. */
+  #senderOf(client: SeenClient, broker: string, writes: ConnectionWrites): Sender {
+    const sender: Sender = this.#senders.get(client) ?? { isShared: false, connections: new Map() };
+    const last = sender.connections.get(broker);
+    if (last === writes) return sender;
+    sender.isShared ||= last?.hasClient ?? false;
+    sender.connections.set(broker, writes);
+    this.#senders.set(client, sender);
+    return sender;
   }
 
   #transactionOf(id: string): SeenTransaction {
@@ -156,8 +183,7 @@ export class WriteLog {
     for (const batch of batches.values()) {
       if (!batch.isConfirmed || batch.fate !== "stored") this.#addTrouble(batch.sentAt, this.#ledger.end);
       batch.isNearTrouble ||= batch.sentAt <= this.#troubleUntil;
-      // An abort can undo a batch at any later time.
-      if (this.#readsRecords || batch.transaction) this.#table.read(batch);
+      if (this.#readsRecords) this.#readCopy(batch);
       else if (batch.bytes) this.#table.countUnread(batch.head.count);
       if (!batch.isNearTrouble) this.#keep(batch);
     }
@@ -166,9 +192,21 @@ export class WriteLog {
   #keep(batch: BatchTry): void {
     this.#recent.push(batch);
     this.#recentBytes += batch.head.size;
-    if (this.#recent.length < 2 * MAX_RECENT && this.#recentBytes < 2 * MAX_RECENT_BYTES) return;
-    this.#recent = this.#recent.slice(this.#recent.length >> 1);
-    this.#recentBytes = this.#recent.reduce((sum, { head }) => sum + head.size, 0);
+    while (this.#recent.length > MAX_RECENT || this.#recentBytes > MAX_RECENT_BYTES) {
+      const oldest = this.#recent.shift()!;
+      this.#recentBytes -= oldest.head.size;
+      this.#freeCopy(oldest);
+    }
+  }
+
+  #readCopy(batch: BatchTry): void {
+    if (batch.bytes) this.#table.read(batch, batch.bytes);
+    this.#freeCopy(batch);
+  }
+
+  #freeCopy(batch: BatchTry): void {
+    if (batch.bytes) this.#copies.giveBack(batch.bytes);
+    batch.bytes = undefined;
   }
 
   #addTrouble(since: number, until: number): void {
@@ -176,7 +214,7 @@ export class WriteLog {
     if (!this.#readsRecords)
       for (const batch of this.#recent) {
         if (batch.bytes) this.#table.countUnread(-batch.head.count);
-        this.#table.read(batch);
+        this.#readCopy(batch);
       }
     this.#readsRecords = true;
     while (this.#recent.length > 0 && this.#recent.at(-1)!.endedAt >= since - NEAR_SECONDS) {

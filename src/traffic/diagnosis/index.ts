@@ -6,6 +6,5 @@ export type { Picture, PictureLine } from "./picture.ts";
 export { type Dot, type Plot, plotOf, withTags } from "./plot.ts";
 export { plotHtml } from "./plot-html.ts";
 export { type Diagnosis, type DiagnosisReport, reportOf, toDiagnosis } from "./report.ts";
-export { RULES_PAGE } from "./rule.ts";
 export { idempotenceFix } from "./rules/writes/duplicates.ts";
 export { amount, amountOf, capital, delay, listed, named, theBroker, theClient, times } from "./words.ts";

@@ -130,6 +130,14 @@ describe("order", () => {
     expect(resultOf(report())).toEqual({ verdict: "failed", sent: 3, stored: 3, reordered: 2 });
   });
 
+  test("a producer keeps its order over several connections", () => {
+    const { connect, report } = scene(["Produce disconnect times=1"]);
+    connect().send(["a"]);
+    connect().send(["b"]).close("client");
+    connect().send(["a"]);
+    expect(report().records.reordered).toBe(1);
+  });
+
   test("other partitions and other producers have their own", () => {
     const { connect, report } = scene([`${RULE} skip=1`]);
     const [shop, twin] = [connect(), connect()];
@@ -173,6 +181,12 @@ describe("transactions", () => {
     const { connect, report } = scene();
     connect().send(["a"], inTransaction(0)).end(false).send(["b"], inTransaction(1)).end(true);
     expect(resultOf(report())).toEqual({ verdict: "passed", sent: 2, stored: 1 });
+  });
+
+  test("an empty commit doesn't confirm an earlier transaction", () => {
+    const { connect, report } = scene(["Produce delay=1"]);
+    connect().send(["a"], inTransaction(0)).end(false).end(true);
+    expect(resultOf(report())).toEqual({ verdict: "failed", sent: 1, givenUp: 1 });
   });
 
   test("a commit whose response is lost has happened", () => {

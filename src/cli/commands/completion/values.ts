@@ -34,6 +34,7 @@ export async function valuesAt(
     const { allGotchas } = await import("../../../inspect/gotchas/index.ts");
     return allGotchas().map(({ id }) => id);
   }
+  if (name.startsWith("--scenario ")) return (await import("../../../live/faults/index.ts")).scenarioNames();
   if (/^(?:api|--api .*|--messages .*)$/.test(name)) return apiNames(defaultCatalog());
   if (/^(?:name|--as message)$/.test(name)) return messageNames(defaultCatalog(), typed);
   if (name === "error") return defaultCatalog().errors.map((error) => error.name);

@@ -90,8 +90,7 @@ function usesSeed({ rules }: ObservedTap, { seed, scenario, control, ui }: TapFl
 
 /** The last bytes of a program can arrive after its exit. */
 async function lastWrites(watch: TapWatch): Promise<void> {
-  await sleep(POLL_MS);
-  for (let waited = 0; waited < LAST_WRITES_MS && watch.writes.isWaiting; waited += POLL_MS) await sleep(POLL_MS);
+  for (let waited = 0; waited < LAST_WRITES_MS && watch.writes.isBusy; waited += POLL_MS) await sleep(POLL_MS);
 }
 
 function giveVerdict(terminal: Terminal, tap: ObservedTap, watch: TapWatch, { programCode }: Stop): void {

@@ -82,7 +82,7 @@ export function addTap(program: Command, terminal: Terminal): void {
     .option("--fault <rule>", "inject a fault; can be repeated", collect)
     .option("--scenario <file>", "inject the faults of a scenario: its name, or a file of rules")
     .option("--seed <number>", "the seed of chance= and of random delays", parseSeed)
-    .option("--report <json>", "write the verdict to this file when the tap stops")
+    .option("--report <file>", "write the verdict as JSON when the tap stops")
     .option("--control <port>", "change rules and get reports over HTTP; 0 is any free port", parsePort)
     .optionsGroup("Views:")
     .option("--describe", "in a pipe too, say what happened in each row")
