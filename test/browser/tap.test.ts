@@ -1,60 +1,15 @@
 /// <reference lib="dom" />
-import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { get } from "node:http";
-import type { Browser, Page } from "playwright-core";
-import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { expect, test } from "vitest";
 import { requests } from "../../src/core/messages/index.ts";
 import { encodeBatch } from "../../src/core/records/index.ts";
-import { startExample, type TestBroker } from "../live/client/brokers.ts";
 import { startRegistry } from "../live/registry/stub-registry.ts";
-import { batch } from "../live/tap/scripted-link.ts";
-import { ask, dial } from "../live/tap/sockets.ts";
+import { dial } from "../live/tap/sockets.ts";
 import { axeViolations } from "./axe.ts";
-import { launchBrowser } from "./open-site.ts";
+import { metadata, open, shows, startUi, useBrokerAndBrowser, write } from "./tap-ui.ts";
 
-const POLL = { timeout: 30_000 };
-let broker: TestBroker;
-let browser: Browser;
-beforeAll(async () => {
-  [broker, browser] = await Promise.all([startExample(), launchBrowser()]);
-});
-afterAll(async () => {
-  broker[Symbol.dispose]();
-  await browser.close();
-});
-
-async function startUi(...flags: string[]) {
-  const args = ["dist/bin/kwire.cjs", "tap", "--to", broker.to, "--listen", "0", "--quiet", "--ui", ...flags];
-  const child = spawn(process.execPath, args);
-  onTestFinished(() => void child.kill());
-  let stderr = "";
-  child.stderr.on("data", (chunk) => (stderr += chunk));
-  await expect.poll(() => stderr, POLL).toMatch(/#tap=\w+\n/);
-  const [, address, link] = /Listening on (\S+).*\n(http\S+)/s.exec(stderr)!;
-  return { address: address!, link: link!, child };
-}
-
-async function open(link: string): Promise<Page> {
-  const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
-  const faults: string[] = [];
-  page.on("pageerror", (error) => faults.push(error.message));
-  onTestFinished(async () => {
-    await page.close();
-    expect(faults).toEqual([]);
-  });
-  await page.goto(link);
-  return page;
-}
-
-const shows = (page: Page, selector: string, text: string | RegExp) =>
-  expect.poll(() => page.textContent(selector), POLL).toMatch(text);
-const metadata = (address: string) => ask(address, requests.Metadata(12), { topics: [{ name: "orders" }] });
-const write = (address: string, records = batch()) =>
-  ask(address, requests.Produce(9), {
-    acks: 1,
-    topicData: [{ name: "orders", partitionData: [{ records }] }],
-  });
+useBrokerAndBrowser();
 
 test("the workbench shows rows, bytes and findings as they come, and can pause", async () => {
   const { address, link, child } = await startUi("--fault", "Produce error=MESSAGE_TOO_LARGE skip=1");
@@ -71,7 +26,7 @@ test("the workbench shows rows, bytes and findings as they come, and can pause",
   await page.bringToFront();
   await page.click("text=Resume");
   await shows(page, "#listing .paste", "3 exchanges");
-  await shows(page, ".rules", "1 hit: Produce error=MESSAGE_TOO_LARGE");
+  await shows(page, ".rules", "1 hit Produce error=MESSAGE_TOO_LARGE");
   expect(await page.getAttribute(".entries [aria-selected=true]", "id")).toBe("entry-1");
   await page.click("#overview-tab");
   await shows(page, ".findings", "kwire tap injected a fault here");

@@ -3,6 +3,7 @@
 import { defaultCatalog } from "kafka-wire/internal/catalog";
 import { loadCodecs } from "kafka-wire/internal/compression";
 import { Bench } from "../workbench/bench.ts";
+import { offerKeptTap } from "../workbench/kept-tap.ts";
 import { byId, PAGE_ADDRESS, resetAddress, showOnly } from "../workbench/page.ts";
 import { textOf } from "../workbench/pasted.ts";
 import { setUpPresetForm } from "../workbench/preset-form.ts";
@@ -73,6 +74,7 @@ addEventListener("load", () => {
 
 setUpPresetForm(catalog, (doc) => bench.openDoc(doc));
 restore(bench, sources, showStart);
+offerKeptTap();
 document.documentElement.classList.remove("restores");
 
 function showBench(): void {
@@ -87,4 +89,5 @@ function showStart(): void {
   resetAddress();
   showOnly("begin");
   ask.focus();
+  offerKeptTap();
 }

@@ -1,4 +1,5 @@
 import type { Bench } from "./bench.ts";
+import { keepTap } from "./kept-tap.ts";
 import type { TabName } from "./listing/capture-tabs.ts";
 import type { ListingView } from "./listing/listing-view.ts";
 import type { ListingHost } from "./listing/open-listing.ts";
@@ -89,6 +90,7 @@ export class Sources {
     try {
       const { openTap } = await import("./listing/open-tap.ts");
       this.#keepList(await openTap(decodeURIComponent(token), this.#hostFor(reading.signal)), reading);
+      keepTap(token);
     } catch (error) {
       this.#bench.tell({ state: "wrong", title: "This tap can't be reached", sentences: [(error as Error).message] });
     }

@@ -4,16 +4,18 @@ import overview from "../../styles/overview.css?url";
 import records from "../../styles/records.css?url";
 import { make } from "../dom.ts";
 
-let loading: Promise<unknown> | undefined;
+const loading = new Map<string, Promise<unknown>>();
 
 /** Loads the styles of lists and findings, which the workbench's first load has no room for. It never rejects. */
 export function loadListingStyles(): Promise<unknown> {
-  loading ??= Promise.all([listing, findings, overview, records].map(loadStylesheet));
-  return loading;
+  return Promise.all([listing, findings, overview, records].map(loadStylesheet));
 }
 
-function loadStylesheet(href: string): Promise<unknown> {
-  return new Promise((done) =>
-    document.head.append(make("link", { rel: "stylesheet", href, onload: done, onerror: done })),
-  );
+/** Adds a stylesheet to the page, once. It never rejects. */
+export function loadStylesheet(href: string): Promise<unknown> {
+  const loaded =
+    loading.get(href) ??
+    new Promise((done) => document.head.append(make("link", { rel: "stylesheet", href, onload: done, onerror: done })));
+  loading.set(href, loaded);
+  return loaded;
 }

@@ -12,6 +12,8 @@ export interface ListingEvents extends CaptureEvents {
   chooseFile?: () => void;
   /** Goes into the heading of a live list. */
   control?: HTMLElement;
+  /** Goes below the heading of a live list. */
+  panel?: HTMLElement;
 }
 
 const SCHEMA_HINT = "Decode Avro and Protobuf with files such as 1.avsc or 2.proto. You can also drop them here.";
@@ -20,7 +22,6 @@ const SCHEMA_HINT = "Decode Avro and Protobuf with files such as 1.avsc or 2.pro
 export class ListingView {
   readonly #heading: HTMLElement;
   readonly #facts = make("p");
-  readonly #rules = make("p", { className: "rules" });
   readonly #warnings = make("p", { className: "warnings", role: "alert" });
   readonly #tabs: CaptureTabs | undefined;
   readonly #entries: EntriesTab;
@@ -35,7 +36,7 @@ export class ListingView {
     this.#heading = make("div", { className: "paste" }, make("h1", { title: name }, name), ...(tabs?.controls ?? []));
     const addSchemas = button("Add schemas", chooseSchemas, { className: "button", title: SCHEMA_HINT });
     this.#heading.append(this.#facts, addSchemas, events.control ?? close);
-    box.replaceChildren(this.#heading, this.#rules);
+    box.replaceChildren(this.#heading, events.panel ?? "");
     this.#showTotals(listing);
     if (unreadTls?.length) box.append(tlsNotice(unreadTls, events.chooseFile));
     if (tabs) {
@@ -79,11 +80,10 @@ export class ListingView {
     this.#tabs?.destroy();
   }
 
-  #showTotals({ kind, facts, rules = [], warnings, sum }: Listing): void {
+  #showTotals({ kind, facts, warnings, sum }: Listing): void {
     // A capture has its sum in the overview.
     const texts = kind === "segment" ? [...facts, sum] : facts;
     this.#facts.replaceChildren(...texts.map((text) => make("span", { title: text }, text)));
-    this.#rules.replaceChildren(...rules.map((text) => make("span", {}, text)));
     this.#warnings.replaceChildren(...withCode(warnings.join(" ")));
     if (warnings.length > 0) this.#heading.after(this.#warnings);
   }

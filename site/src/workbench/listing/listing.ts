@@ -11,8 +11,6 @@ export interface Listing {
   entries: Entry[];
   /** Totals for the heading. */
   facts: string[];
-  /** The fault rules of a tap, each with its hits. */
-  rules?: string[];
   /** Says which parts of the file couldn't be read. */
   warnings: string[];
   /** Accounts for every byte. */

@@ -2,16 +2,19 @@ import type { ListedRow } from "kafka-wire/internal/analysis";
 import type { DiagnosisReport } from "kafka-wire/internal/diagnosis";
 import { fromBase64 } from "kafka-wire/internal/wire";
 import { many } from "../../lib/many.ts";
+import tapStyles from "../../styles/tap.css?url";
 import { button } from "../dom.ts";
 import { loadSchemas } from "../schemas/load-schemas.ts";
 import { loadWords } from "../words.ts";
 import { loadAvailableCodecs } from "./available-codecs.ts";
 import { entryOf } from "./exchange-entry.ts";
 import type { Entry, EntryMessage, Figures, Listing } from "./listing.ts";
-import { loadListingStyles } from "./listing-styles.ts";
+import { loadListingStyles, loadStylesheet } from "./listing-styles.ts";
 import { ListingView } from "./listing-view.ts";
 import type { ListingHost } from "./open-listing.ts";
 import { tapSearch } from "./records/search-tap.ts";
+import { RulesClient } from "./rules/rules-client.ts";
+import { RulesPanel } from "./rules/rules-panel.ts";
 import { askTap } from "./tap-client.ts";
 import { useTapSchemas } from "./tap-schemas.ts";
 
@@ -20,7 +23,6 @@ const POLL_MS = 500;
 const REDRAW_MS = 10_000;
 /** The tap keeps as many. */
 const MAX_ROWS = 10_000;
-const NO_TRAFFIC = "No traffic yet. Point a client at the tap.";
 
 /** What has happened since the page last asked. */
 interface News {
@@ -28,26 +30,30 @@ interface News {
   /** The number of the newest exchange. */
   last: number;
   rows: ListedRow[];
-  rules: { rule: string; hits: number }[];
   report: DiagnosisReport;
   /** Only if they are newer than those that the page has. */
   figures?: Figures;
 }
 
 /**
- * Shows the traffic of `kwire tap --ui` as it comes.
+ * Shows the traffic of `kwire tap --ui` as it comes, with the controls for its rules.
  * @throws Error if the tap refuses the token
  */
 export async function openTap(token: string, host: Omit<ListingHost, "skipped" | "progress">): Promise<ListingView> {
   const ask = async <Body>(path: string): Promise<Body> => (await askTap(path, token, host.signal)).json();
-  const [first] = await Promise.all([
+  const rulesClient = new RulesClient(token, host.signal);
+  const [first, setup] = await Promise.all([
     ask<News>("rows-after/0"),
+    rulesClient.setup(),
     loadWords(),
     loadSchemas(),
     useTapSchemas(token, host.signal, () => view.refresh()),
     loadAvailableCodecs(),
     loadListingStyles(),
+    loadStylesheet(tapStyles),
   ]);
+  const rules = new RulesPanel(rulesClient, setup);
+  await rules.refresh();
   host.signal.throwIfAborted();
   const rows = new LiveRows();
   let isPaused = false;
@@ -77,7 +83,8 @@ export async function openTap(token: string, host: Omit<ListingHost, "skipped" |
     load,
     search: tapSearch(token),
     control: pause,
-    emptyText: NO_TRAFFIC,
+    panel: rules.element,
+    emptyText: `No traffic yet. Give your client ${setup.address} as its bootstrap server.`,
     firstTab: "Exchanges",
   });
   host.signal.addEventListener("abort", () => view.destroy());
@@ -85,8 +92,9 @@ export async function openTap(token: string, host: Omit<ListingHost, "skipped" |
     for (let known = ""; ; ) {
       await new Promise((resolve) => setTimeout(resolve, POLL_MS));
       host.signal.throwIfAborted();
+      await rules.refresh();
       const news = isPaused ? undefined : await ask<News>(`rows-after/${rows.last}?figures-after=${rows.figuresEnd}`);
-      const state = news && JSON.stringify([news.last, news.rules, news.report.end]);
+      const state = news && JSON.stringify([news.last, news.report.end]);
       if (!news || isPaused || (state === known && news.report.end === rows.listing.report?.end)) continue;
       known = state!;
       view.update(rows.add(news));
@@ -94,6 +102,7 @@ export async function openTap(token: string, host: Omit<ListingHost, "skipped" |
   };
   follow().catch((error: Error) => {
     pause.hidden = true;
+    rules.stop();
     if (!host.signal.aborted) view.update({ ...rows.listing, warnings: [error.message] });
   });
   return view;
@@ -110,7 +119,7 @@ class LiveRows {
   #missedCount = 0;
   #reportAt = 0;
 
-  add({ last, rows, rules, report: newest, figures = this.listing.figures }: News): Listing {
+  add({ last, rows, report: newest, figures = this.listing.figures }: News): Listing {
     const shown = this.listing.report;
     const isDue = shown?.findings.length !== newest.findings.length || Date.now() - this.#reportAt > REDRAW_MS;
     const report = isDue || shown.end === 0 ? newest : shown;
@@ -120,10 +129,9 @@ class LiveRows {
     this.figuresEnd = newest.end;
     const entries = [...this.listing.entries, ...rows.map((row) => this.#entryOf(row))].slice(-MAX_ROWS);
     const facts = [many(last, "exchange")];
-    const hits = rules.map(({ rule, hits }) => `${many(hits, "hit")}: ${rule}`);
     const missed = this.#missedCount > 0 ? ` This page missed ${many(this.#missedCount, "older row")}.` : "";
     const sum = last > entries.length ? `The list has the newest ${many(entries.length, "exchange")}.${missed}` : "";
-    this.listing = { kind: "capture", entries, facts, rules: hits, warnings: [], sum, report, figures };
+    this.listing = { kind: "capture", entries, facts, warnings: [], sum, report, figures };
     return this.listing;
   }
 

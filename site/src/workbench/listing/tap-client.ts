@@ -8,11 +8,20 @@ const STOPPED = "The tap has stopped. The rows stay, but their bytes are gone.";
  * @throws Error with a sentence for the page, if the tap refuses it or has stopped
  */
 export async function askTap(path: string, token: string, signal: AbortSignal): Promise<Response> {
-  const headers = { Authorization: `Bearer ${token}` };
-  const response = await fetch(`${SITE_ROOT}live-tap/${path}`, { headers, signal }).catch(() => undefined);
-  if (!response || response.status === 404) throw new Error(STOPPED);
-  if (!response.ok) throw new Error((await response.text()).trim());
+  const response = await sendToTap(path, token, { signal });
+  if (!response.ok) throw new Error((await response.json()).error);
   return response;
+}
+
+/**
+ * Like `askTap`, but with any method. It also returns the errors that come as JSON, such as that of a wrong rule.
+ * @throws Error with a sentence for the page, if the tap refuses the request or has stopped
+ */
+export async function sendToTap(path: string, token: string, init: RequestInit): Promise<Response> {
+  const headers = { Authorization: `Bearer ${token}` };
+  const response = await fetch(`${SITE_ROOT}live-tap/${path}`, { ...init, headers }).catch(() => undefined);
+  if (response?.ok || response?.headers.get("Content-Type") === "application/json") return response;
+  throw new Error(!response || response.status === 404 ? STOPPED : (await response.text()).trim());
 }
 
 /** Parses JSON from the tap, in which bytes are `{"base64": "…"}`. */

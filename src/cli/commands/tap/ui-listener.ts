@@ -1,7 +1,8 @@
-import type { RequestListener, ServerResponse } from "node:http";
+import type { IncomingMessage, RequestListener, ServerResponse } from "node:http";
 import { pipeline } from "node:stream";
 import { defaultCatalog } from "../../../core/catalog/index.ts";
 import type { SchemaSource } from "../../../core/payload/index.ts";
+import { RULE_WORDS, readScenario, scenarioNames } from "../../../live/faults/index.ts";
 import type { ObservedTap } from "../../../live/tap/index.ts";
 import type { RecentExchanges, TapWatch } from "../../../live/verdict/index.ts";
 import type { DiagnosisReport } from "../../../traffic/diagnosis/index.ts";
@@ -11,11 +12,14 @@ import { hasOwnOrigin, hasToken } from "../../server/guards.ts";
 import { refuse } from "../../server/local-server.ts";
 import type { Payloads } from "../payloads/payload-options.ts";
 import { jsonWithBytes } from "./bytes-json.ts";
+import { type JsonReply, replyToFaults } from "./fault-routes.ts";
 import { framesOf, rowsAfter } from "./listed-exchanges.ts";
 import { searchLines } from "./record-search.ts";
+import { seenValues } from "./seen-values.ts";
 
 /** The site has no folder of this name, so its service worker doesn't store the responses. */
-const ROUTE = /^\/live-tap\/(rows-after|exchange|records|schema-files|schema)(?:\/([\da-f-]{1,36}))?(?:\?(.*))?$/;
+const ROUTE =
+  /^\/live-tap\/(rows-after|exchange|records|schema-files|schema|setup|seen|faults)(?:\/([\da-f-]{1,36}))?(?:\?(.*))?$/;
 /** A search shares the memory of the tap, so it keeps less than one in a file. */
 const SEARCH_LIMITS = { limit: 2000, maxBytes: 16 << 20 };
 
@@ -30,8 +34,12 @@ export interface UiSource {
   showSecrets: boolean;
 }
 
-/** Gives the workbench the traffic of a tap when it asks, so a slow page costs nothing. Other requests go to the site. */
+/**
+ * Gives the workbench the traffic of a tap when it asks, so a slow page costs nothing, and lets it change the rules.
+ * Other requests go to the site.
+ */
 export function uiListener(source: UiSource, token: string, site: RequestListener): RequestListener {
+  const setup = JSON.stringify(setupOf(source));
   /** Only one search runs at a time, which bounds their memory. */
   let searching: ServerResponse | undefined;
   return (request, response) => {
@@ -45,6 +53,12 @@ export function uiListener(source: UiSource, token: string, site: RequestListene
     switch (what) {
       case "rows-after":
         return send(JSON.stringify(newsOf(source, Number(name), Number(parameters.get("figures-after") ?? -1))));
+      case "setup":
+        return send(setup);
+      case "seen":
+        return send(JSON.stringify(seenBy(source)));
+      case "faults":
+        return void serveRules(source, request, response);
       case "schema-files":
         return send(jsonWithBytes(source.payloads.schemas.files));
       case "schema":
@@ -61,12 +75,30 @@ export function uiListener(source: UiSource, token: string, site: RequestListene
 }
 
 /** @param figuresAfter the end of the report that came with the page's figures */
-function newsOf({ to, recent, tap, watch, findings }: UiSource, after: number, figuresAfter: number): object {
+function newsOf({ to, recent, watch, findings }: UiSource, after: number, figuresAfter: number): object {
   const { report } = findings;
-  const rules = tap.faults.list().map(({ rule, hits }) => ({ rule, hits }));
   const figures =
     report.end > figuresAfter ? { ...findings.overview, clients: watch.summarizer.summary.clients } : undefined;
-  return { to, last: recent.last, rows: rowsAfter(recent, after), rules, report, figures };
+  return { to, last: recent.last, rows: rowsAfter(recent, after), report, figures };
+}
+
+/** The page gets the rules of each scenario and adds them one by one, so it never names a file. */
+function setupOf({ tap: { address, seed } }: UiSource): object {
+  const scenarios = scenarioNames().map((name) => ({ name, rules: readScenario(name) }));
+  return { address, seed, words: RULE_WORDS, scenarios };
+}
+
+function seenBy({ tap, watch, findings }: UiSource): object {
+  return seenValues(watch.summarizer.summary, findings.report.flows, tap.nodeIds);
+}
+
+/** Lists, adds and removes rules, as `--control` does. */
+async function serveRules({ tap }: UiSource, request: IncomingMessage, response: ServerResponse): Promise<void> {
+  const url = new URL(request.url!.slice("/live-tap".length), "http://localhost");
+  const [status, body] = await replyToFaults(request, url, tap.faults).catch(
+    (error: Error): JsonReply => [400, { error: error.message }],
+  );
+  response.writeHead(status, { "Content-Type": "application/json" }).end(JSON.stringify(body));
 }
 
 function messagesOf({ recent, showSecrets }: UiSource, number: number): object | undefined {

@@ -1,0 +1,40 @@
+import { askTap, sendToTap } from "../tap-client.ts";
+import type { SeenValues, TapRule, TapSetup } from "./rule-terms.ts";
+
+/** Reads and changes the rules of `kwire tap --ui`. Each method rejects with a sentence for the page. */
+export class RulesClient {
+  readonly #token: string;
+  readonly #signal: AbortSignal;
+
+  constructor(token: string, signal: AbortSignal) {
+    this.#token = token;
+    this.#signal = signal;
+  }
+
+  setup(): Promise<TapSetup> {
+    return this.#get("setup");
+  }
+
+  seen(): Promise<SeenValues> {
+    return this.#get("seen");
+  }
+
+  async list(): Promise<TapRule[]> {
+    return (await this.#get<{ faults: TapRule[] }>("faults")).faults;
+  }
+
+  async add(rule: string): Promise<void> {
+    const body = JSON.stringify({ rule });
+    const response = await sendToTap("faults", this.#token, { method: "POST", body, signal: this.#signal });
+    if (!response.ok) throw new Error((await response.json()).error);
+  }
+
+  /** It isn't an error if another page or a test has already removed the rule. */
+  async remove(id: number): Promise<void> {
+    await sendToTap(`faults/${id}`, this.#token, { method: "DELETE", signal: this.#signal });
+  }
+
+  async #get<Body>(path: string): Promise<Body> {
+    return (await askTap(path, this.#token, this.#signal)).json();
+  }
+}
