@@ -1,10 +1,11 @@
 // Runs the `sh` and `console` blocks of the manual. Commands that need a network, root or a browser are in `shell` blocks.
-import { execFileSync } from "node:child_process";
+import { execFileSync, spawnSync } from "node:child_process";
 import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { readScenario } from "../src/live/faults/index.ts";
 import { runPipeline } from "./cli/pipeline.ts";
 import { kwire } from "./cli/run.ts";
 import { startExample } from "./live/client/brokers.ts";
@@ -70,12 +71,26 @@ posixTest("the first command works in a shell", () => {
   expect(elided(printed, output!)).toBe(output);
 });
 
-test("the only other block of output is a failure that conformance really prints", async () => {
+test("conformance really prints the failure in its block of text", async () => {
   using broker = await startExample("mock-broker", (source) => source.replace("producerId !== -1n", "false"));
   const args = ["conformance", broker.to, "--write", "--only", "behaviour/idempotence/retry"];
   const printed = (await kwire(args)).stdout.replaceAll(broker.to, "127.0.0.1:9092");
-  expect(blocks("text")).toHaveLength(1);
-  expect(printed).toContain(blocks("text")[0]);
+  expect(printed).toContain(blocks("text", read("docs/conformance.md"))[0]);
+});
+
+test("the tap really prints its verdict, and reads its scenario", async () => {
+  using broker = await startExample();
+  const [verdict, scenario] = blocks("text", read("docs/verdict.md"));
+  const producer = [process.execPath, `${ROOT}test/live/tap/producer.ts`];
+  const args = ["tap", "--to", broker.to, "--scenario", "lost-responses", "--quiet", "--", ...producer];
+  const { stderr } = spawnSync(process.execPath, [`${ROOT}src/cli/main.ts`, ...args], { encoding: "utf8" });
+  expect(elided(stderr, verdict!)).toBe(verdict);
+  writeFileSync(join(directory, "own.rules"), scenario!);
+  expect(readScenario(join(directory, "own.rules"))).toHaveLength(3);
+});
+
+test("the manual has no other blocks", () => {
+  expect(blocks("text")).toHaveLength(3);
   expect(new Set(manual.match(/(?<=^```)\w+/gm))).toEqual(
     new Set(["console", "properties", "sh", "shell", "text", "ts"]),
   );

@@ -16,9 +16,15 @@ test("an order is written once although the leader moves", {
   const kafka = new Kafka({ brokers: [tap.address], logLevel: logLevel.NOTHING });
   const producer = kafka.producer({ idempotent: true });
   await producer.connect();
-  const [written] = await producer.send({ topic, messages: [{ value: "order 1" }] });
+  await producer.send({ topic, messages: [{ value: "order 1" }] });
   await producer.disconnect();
 
   expect(fault.hits).toBe(2);
-  expect(written?.baseOffset).toBe("0");
+  expect(tap.report()).toMatchObject({
+    verdict: "passed",
+    reasons: [],
+    records: { stored: 1 },
+  });
+  for (const exchange of tap.exchanges({ topic: [topic] }))
+    if (exchange.is("Produce")) expect(exchange.decode().request?.acks).toBe(-1);
 });

@@ -22,7 +22,7 @@ class Tap:
     url: str
     token: str
 
-    def call(self, method: str, path: str = "", rule: str = "") -> dict:
+    def call(self, method: str, path: str, rule: str = "") -> dict:
         headers = {"Authorization": f"Bearer {self.token}"}
         with urlopen(Request(self.url + path, rule.encode(), headers, method=method)) as response:
             return json.load(response)
@@ -36,7 +36,7 @@ def tap() -> Iterator[Tap]:
     env = {**os.environ, "KWIRE_TOKEN": token}
     with subprocess.Popen(command, env=env, stderr=subprocess.PIPE, text=True) as process:
         output = ""
-        while not (ready := re.search(r"Listening on (\S+).*Control: (\S+)", output, re.DOTALL)):
+        while not (ready := re.search(r"Listening on (\S+).*Control: (\S+)/faults", output, re.DOTALL)):
             line = process.stderr.readline()
             assert line, output
             output += line
@@ -47,12 +47,15 @@ def tap() -> Iterator[Tap]:
 
 def test_order_is_written_once(tap: Tap) -> None:
     topic = f"orders-{uuid.uuid4()}"
-    fault = tap.call("POST", rule=f"Produce topic={topic} error=NOT_LEADER_OR_FOLLOWER times=2")
+    fault = tap.call("POST", "/faults", f"Produce topic={topic} error=NOT_LEADER_OR_FOLLOWER times=2")
 
-    results = []
     producer = Producer({"bootstrap.servers": tap.address, "enable.idempotence": True})
-    producer.produce(topic, "order 1", on_delivery=lambda error, record: results.append((error, record.offset())))
+    producer.produce(topic, "order 1")
     producer.flush(60)
 
-    assert tap.call("GET", f"/{fault['id']}/wait?hits=2")["hits"] == 2
-    assert results == [(None, 0)]
+    assert tap.call("GET", f"/faults/{fault['id']}")["hits"] == 2
+    report = tap.call("GET", "/report")
+    assert report["verdict"] == "passed", report["reasons"]
+    assert report["records"]["stored"] == 1
+    exchanges = tap.call("GET", "/exchanges?api=Produce")["exchanges"]
+    assert {exchange["request"]["acks"] for exchange in exchanges} == {-1}

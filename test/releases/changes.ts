@@ -26,6 +26,12 @@ export const RELEASE_ORDER: string[] = ["995ee40", "e8d0598", "0.2.0", "0.3.0"];
 export const CORRECTIONS: Correction[] = [
   {
     since: "0.3.0",
+    now: "`explain` looks for bytes in a log only up to 4 MiB, and up to 1 MiB if it has a known error. With `--as`, it still reads a larger one as bytes.",
+    reason: "It answers a log with its errors, and reads it as a stream.",
+    covers: [],
+  },
+  {
+    since: "0.3.0",
     now: "`explain` gives an error's situation, and a text's verdicts have the likely root first. It leaves out wrappers and error codes that the root explains. A match of everyday words is `possible`, and a timestamp isn't hex.",
     reason: "It blamed `advertised.listeners` for a wrong bootstrap address, and a broker for a client's own timeout.",
     covers: [],

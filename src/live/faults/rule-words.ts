@@ -6,7 +6,7 @@ export interface RuleWord {
   word: string;
   /** `select` chooses requests, `when` is relative to the broker's work, and `trigger` chooses among the matches. */
   group: "select" | "fault" | "when" | "trigger";
-  /** A value as the help shows it: a placeholder in capitals, or an example. Undefined if the word stands alone. */
+  /** A value as the help shows it: a placeholder in capitals, or an example. Undefined if the word takes none. */
   value: string | undefined;
   help: string;
 }
@@ -38,7 +38,7 @@ export const RULE_WORDS: readonly RuleWord[] = [
   ...FILTERS.flatMap((kind): RuleWord | [] => {
     if (kind.reads !== "request" || kind.form === "switch") return [];
     const { word, placeholder, help } = kind;
-    return { word, group: "select", value: placeholder.toUpperCase(), help, ...TIME_WORDS[word] };
+    return { word, group: "select", ...(TIME_WORDS[word] ?? { value: placeholder.toUpperCase(), help }) };
   }),
   ...Object.entries(FAULT_KINDS).map(
     ([word, { value, help }]): RuleWord => ({ word, group: "fault", value: EXAMPLE_VALUES[value], help }),

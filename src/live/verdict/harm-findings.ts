@@ -9,7 +9,7 @@ import {
   theClient,
   type WrittenFinding,
 } from "../../traffic/diagnosis/index.ts";
-import type { Ledger } from "../../traffic/ledger/index.ts";
+import { groupsOf, type Ledger } from "../../traffic/ledger/index.ts";
 import { type BatchTry, offsetOfTry } from "./batch-try.ts";
 import type { SentRecord } from "./join-retries.ts";
 import { firstOffsetOf } from "./overtaking.ts";
@@ -20,20 +20,21 @@ interface Phrases {
   client: string;
   records: string;
   topic: string;
+  /** `it` or `them`. */
+  them: string;
+  /** Begins a sentence about the example. */
+  first: string;
   /** What the client got for a try: `the error NOT_LEADER_OR_FOLLOWER`, or `no response`. */
   resultOf(batch: BatchTry): string;
 }
 
 type Description = Pick<WrittenFinding, "id" | "summary" | "details" | "fix"> & { isNote?: boolean };
 
-/** A capture shows only one side, so these findings of the ledger are guesses. The tap's own replace them. */
-export const REPLACED_FINDINGS: readonly string[] = ["duplicates", "dropped-writes", "reordered-writes"];
-
 const REPORT_PAGE = "docs/verdict/#the-report";
 const MAX_FINDINGS = 20;
 
 const DESCRIPTIONS: Partial<Record<RecordCase, (example: SentRecord, phrases: Phrases) => Description>> = {
-  lost({ tries, swallowed }, { client, records, topic }) {
+  lost({ tries, swallowed }, { client, records, topic, them }) {
     const { batch } = tries.at(-1)!;
     return {
       id: "lost-writes",
@@ -47,13 +48,13 @@ const DESCRIPTIONS: Partial<Record<RecordCase, (example: SentRecord, phrases: Ph
           }
         : {
             details: [
-              "With acks=0, a producer counts a record as written when it's sent. The broker didn't get these.",
+              `With acks=0, a producer counts a record as written when it's sent. The broker didn't get ${them}.`,
             ],
             fix: `${capital(change(batch.client, "acks"))} in ${client}, so that it notices a failure.`,
           }),
     };
   },
-  givenUp({ tries }, { client, records, topic, resultOf }) {
+  givenUp({ tries }, { client, records, topic, them, resultOf }) {
     const { batch } = tries.at(-1)!;
     const isInTransaction = batch.transaction !== undefined;
     return {
@@ -61,48 +62,53 @@ const DESCRIPTIONS: Partial<Record<RecordCase, (example: SentRecord, phrases: Ph
       summary: `${capital(client)} gave up ${records} for ${topic}`,
       details: [
         isInTransaction
-          ? "Their transaction wasn't committed, and no later one had them."
-          : `Its last try got ${resultOf(batch)}. The broker didn't store the records, and they weren't sent again.`,
+          ? `The transaction wasn't committed, and no later one had ${them}.`
+          : `The last try got ${resultOf(batch)}. The broker didn't store ${them}, and the client didn't send ${them} again.`,
       ],
       fix: isInTransaction
         ? "After you abort a transaction because of an error, send its records again in a new one."
         : `Let ${client} retry, and flush it before the program ends. If a record still fails, handle the error that the producer reports.`,
     };
   },
-  writtenTwice(record, { client, records, topic, resultOf }) {
+  writtenTwice(record, { client, records, topic, them, first, resultOf }) {
     const copies = copiesOf(record);
     const { batch } = copies[0]!;
-    const places = copies.map((copy) => `offset ${amount(offsetOfTry(copy) ?? -1)} of ${copy.batch.partition.name}`);
+    const places = groupsOf(copies, (copy) => copy.batch.partition).map((own) => {
+      const offsets = own.map((copy) => amount(offsetOfTry(copy) ?? -1));
+      return `${own.length > 1 ? "the offsets" : "offset"} ${listed(offsets)} of ${own[0].batch.partition.name}`;
+    });
     return {
       id: "duplicates",
       summary: `${capital(client)} wrote ${records} to ${topic} more than once`,
       details: [
         batch.isConfirmed
-          ? "The broker had stored and confirmed them. But a response was late or another write failed, and they were sent again."
-          : `The broker had stored them, but the client got ${resultOf(batch)} and sent them again.`,
-        `The first of them is at ${listed(places)}.`,
+          ? `The broker had stored and confirmed ${them}. But a response was late or another write failed, and the client sent ${them} again.`
+          : `The broker had stored ${them}, but the client got ${resultOf(batch)} and sent ${them} again.`,
+        `${first} is at ${listed(places)}.`,
       ],
       fix: retryFix(batch, client),
     };
   },
-  reordered(record, { client, records, topic, resultOf }) {
+  reordered(record, { client, records, topic, first, resultOf }) {
     const [{ batch, overtakenAt }] = record.tries;
     return {
       id: "reordered-writes",
       summary: `${capital(client)} wrote ${records} to ${topic} out of order`,
       details: [
-        `Their first try got ${resultOf(batch)}, and later records were stored first.`,
-        `The first of them is at offset ${amount(firstOffsetOf(record))} of ${batch.partition.name}, after a later record at offset ${amount(overtakenAt)}.`,
+        `The first try got ${resultOf(batch)}, and later records were stored first.`,
+        `${first} is at offset ${amount(firstOffsetOf(record))} of ${batch.partition.name}, after a later record at offset ${amount(overtakenAt)}.`,
       ],
       fix: retryFix(batch, client),
     };
   },
-  unconfirmed: ({ tries }, { client, records, topic, resultOf }) => ({
+  unconfirmed: ({ tries }, { client, records, topic, them, resultOf }) => ({
     id: "unconfirmed-writes",
     isNote: true,
     summary: `${capital(client)} got no confirmation for ${records} that ${topic} has`,
-    details: [`Its last try got ${resultOf(tries.at(-1)!.batch)}, so your application may think that they failed.`],
-    fix: `Let ${client} retry with idempotence. If your application sends them again itself, they are stored twice.`,
+    details: [
+      `The last try got ${resultOf(tries.at(-1)!.batch)}, so your application may think that the write failed.`,
+    ],
+    fix: `Let ${client} retry with idempotence. If your application sends ${them} again itself, you get duplicates.`,
   }),
 };
 
@@ -117,6 +123,8 @@ function findingOf({ kind, count, example }: CaseGroup, { catalog, injected }: L
     client: theClient(client),
     records: amountOf(count, "record"),
     topic: named("topic", partition.topic),
+    them: count === 1 ? "it" : "them",
+    first: count === 1 ? "It" : "The first of them",
     resultOf: ({ errorCode, isConfirmed }) => {
       if (errorCode) return `the error ${catalog.findError(errorCode)?.name ?? errorCode}`;
       return isConfirmed ? "no confirmation of the commit" : "no response";

@@ -7,7 +7,7 @@ import {
 } from "../../traffic/diagnosis/index.ts";
 import { flowsOf, type Ledger, sumOf } from "../../traffic/ledger/index.ts";
 import type { ArmedRule } from "../faults/index.ts";
-import { harmFindingsOf, REPLACED_FINDINGS } from "./harm-findings.ts";
+import { harmFindingsOf } from "./harm-findings.ts";
 import type { Tally } from "./tally.ts";
 import type { TapReport } from "./tap-report.ts";
 import type { WriteLog } from "./write-log.ts";
@@ -27,6 +27,8 @@ export interface Trial {
   readonly nodeIds: readonly number[];
 }
 
+/** A capture shows only one side, so these findings of the ledger are guesses. The tap's own replace them. */
+const REPLACED_FINDINGS: readonly string[] = ["duplicates", "dropped-writes", "reordered-writes"];
 /** The ledger's own list of troubled batches doesn't matter: the tap has the records. */
 const HARMLESS_OVERFLOW = "unanswered batches";
 
@@ -43,7 +45,10 @@ export function judge(writes: WriteLog, ledger: Ledger, diagnosis: DiagnosisRepo
     reordered: tally.countOf("reordered"),
     unconfirmed: tally.countOf("unconfirmed"),
   };
-  const failures = [...harmIn(records), ...trial.rules.flatMap((rule) => (rule.hits > 0 ? [] : missOf(rule, trial)))];
+  const failures = [
+    ...harmIn(records),
+    ...trial.rules.flatMap((rule) => (rule.hits > 0 ? [] : missOf(rule, trial, ledger))),
+  ];
   const gaps = [...gapsIn(writes, ledger)];
   const doubts = [...doubtsIn(writes, tally, diagnosis, records)];
   // With a gap, even harm is unsure: the retry may be what is missing.
@@ -55,12 +60,18 @@ export function judge(writes: WriteLog, ledger: Ledger, diagnosis: DiagnosisRepo
     records,
     findings: [
       ...harmFindingsOf(tally, ledger),
-      ...diagnosis.findings.filter(({ id }) => !REPLACED_FINDINGS.includes(id)),
+      ...diagnosis.findings.filter((finding) => !isLeftOut(finding, ledger)),
     ],
     limits,
     notChecked: [...limits, ...diagnosis.notChecked],
     flows: diagnosis.flows,
   };
+}
+
+/** An error from which the client recovered isn't news if the tap injected it. */
+function isLeftOut({ id, severity, evidence }: WrittenFinding, { injected }: Ledger): boolean {
+  if (id === "persistent-error") return severity === "note" && evidence.every((number) => injected.has(number));
+  return REPLACED_FINDINGS.includes(id);
 }
 
 function verdictOf(failures: readonly string[]): "passed" | "failed" {
@@ -78,8 +89,9 @@ function harmIn({ lost, givenUp, writtenTwice, reordered }: TapReport["records"]
 }
 
 /** A test whose fault didn't happen has shown nothing. */
-function missOf({ rule, matches, parsed: { brokers, kind } }: ArmedRule, { nodeIds }: Trial): string {
+function missOf({ rule, matches, parsed: { brokers, kind } }: ArmedRule, { nodeIds }: Trial, ledger: Ledger): string {
   const start = `The rule \`${rule}\` never hit`;
+  if (ledger.exchanges === 0) return `${start}: no client used the tap.`;
   if (nodeIds.length > 0 && brokers?.every((id) => !nodeIds.includes(id)))
     return `${start}: the cluster only has the node ${nodeIds.length === 1 ? "ID" : "IDs"} ${listed(nodeIds)}.`;
   if (kind.isOutage) return `${start}: no client used the broker at that time.`;
@@ -114,7 +126,8 @@ function* doubtsIn(
 }
 
 function* limitsOf(writes: WriteLog, tally: Tally, { exchanges }: Ledger): Generator<string> {
-  if (exchanges === 0) yield "Everything: no client sent a request to the tap.";
+  if (exchanges === 0)
+    yield "Everything: no client used the tap. Give yours the tap's address as its bootstrap server.";
   else if (writes.hadOutage)
     yield "Records that a producer gave up before it could send them. Let your program fail if a send fails.";
   if (tally.countOf("repeated") > 0)

@@ -70,7 +70,7 @@ test("a rule that never hits fails, but the program's own failure comes first", 
     [0, 9].map((code) => run("--fault", "silence", ...script(`process.exit(${code})`))),
   );
   expect(results.map(({ code }) => code)).toEqual([3, 9]);
-  expect(results[1]!.stderr).toContain("exit code 9.\n  The rule `silence` never hit: no request matched it.");
+  expect(results[1]!.stderr).toContain("exit code 9.\n  The rule `silence` never hit: no client used the tap.");
 });
 
 test("the program gets its arguments as they are, the address, and standard input", async () => {
