@@ -1,5 +1,5 @@
 import { apiKeys, requests } from "../../src/core/messages/index.ts";
-import { type ConnectionObserver, startObservedTap, type Tap } from "../../src/live/tap/index.ts";
+import { type ConnectionObserver, type ObservedTap, startObservedTap } from "../../src/live/tap/index.ts";
 import { CLIENT_NAMES, type ClientName, type Clients, RECORD_COUNT } from "./clients.ts";
 import { type Cluster, numbersIn, until } from "./cluster.ts";
 
@@ -26,7 +26,7 @@ function judge(count: number, acknowledged: number[], log: number[][]): typeof I
 }
 
 /** Starts a tap that adds the number of each record that a client sends to `sent`. */
-function countingTap(cluster: Cluster, sent: number[]): Promise<Tap> {
+function countingTap(cluster: Cluster, sent: number[]): Promise<ObservedTap> {
   const frame: ConnectionObserver["frame"] = (piece) => {
     if (piece.kind !== "request" || piece.request.apiKey !== apiKeys.Produce) return;
     const { topicData } = requests.Produce(piece.request.apiVersion as 9).decodeFrame(piece.bytes).body;

@@ -14,7 +14,7 @@ vi.mock("../../../src/live/net/listen.ts", { spy: true });
 /** Ports that count from 1 and open no socket. */
 function fakePorts(host = "127.0.0.1"): Ports {
   let port = 0;
-  vi.mocked(listen).mockImplementation(async () => ({ port: ++port, close: async () => {} }));
+  vi.mocked(listen).mockImplementation(async () => ({ port: ++port, setAccepting() {}, close: async () => {} }));
   onTestFinished(() => void vi.mocked(listen).mockReset());
   return new Ports({ host, accept() {}, warn() {} });
 }

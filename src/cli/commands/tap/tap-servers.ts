@@ -4,7 +4,7 @@ import { createToken } from "../../server/guards.ts";
 import { type LocalServer, startLocalServer } from "../../server/local-server.ts";
 import { openBrowser, packagedSite } from "../../server/packaged-site.ts";
 import { controlListener } from "./control.ts";
-import type { TapFlags } from "./tap-flags.ts";
+import { bootstrapOf, type TapFlags } from "./tap-flags.ts";
 import type { ViewContext, Views } from "./tap-views.ts";
 import { uiListener } from "./ui-listener.ts";
 
@@ -35,7 +35,8 @@ export class TapServers {
     if (!watch || !recent) return;
     const source = { tap, to, watch, recent, payloads: this.#context.payloads, showSecrets };
     if (this.#site) {
-      const listener = uiListener({ ...source, findings: findings! }, this.#token, this.#site);
+      const address = bootstrapOf(tap.address, this.#flags);
+      const listener = uiListener({ ...source, address, findings: findings! }, this.#token, this.#site);
       this.#ui = await startLocalServer(listener, { port: ui === true ? 0 : ui!, flag: "--ui" });
     }
     if (control !== undefined)

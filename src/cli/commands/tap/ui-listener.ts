@@ -26,6 +26,8 @@ const SEARCH_LIMITS = { limit: 2000, maxBytes: 16 << 20 };
 /** What the workbench shows of a running tap. */
 export interface UiSource {
   to: string;
+  /** The address to give a client. */
+  address: string;
   recent: RecentExchanges;
   tap: ObservedTap;
   watch: TapWatch;
@@ -83,7 +85,7 @@ function newsOf({ to, recent, watch, findings }: UiSource, after: number, figure
 }
 
 /** The page gets the rules of each scenario and adds them one by one, so it never names a file. */
-function setupOf({ tap: { address, seed } }: UiSource): object {
+function setupOf({ address, tap: { seed } }: UiSource): object {
   const scenarios = scenarioNames().map((name) => ({ name, rules: readScenario(name) }));
   return { address, seed, words: RULE_WORDS, scenarios };
 }
