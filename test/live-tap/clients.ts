@@ -1,7 +1,7 @@
 // Each client is one process that runs jobs side by side. A job is a line with tabs: action, address, topic, count, pause,
 // idempotence, settings. The result is a line with the topic and the numbers that were acknowledged or read.
 import { execFile, spawn } from "node:child_process";
-import { existsSync, mkdirSync } from "node:fs";
+import { existsSync, mkdirSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { promisify } from "node:util";
@@ -13,6 +13,7 @@ export type ClientName = keyof typeof VERSIONS;
 export const CLIENT_NAMES = Object.keys(VERSIONS) as ClientName[];
 export const RECORD_COUNT = 300;
 
+const execute = promisify(execFile);
 const SOURCES = join(import.meta.dirname, "clients");
 const JOB_TIMEOUT_MS = 150_000;
 /** The folder with the installed clients. */
@@ -46,25 +47,22 @@ export interface Clients extends Disposable {
   run(name: ClientName, job: Job): Promise<number[]>;
 }
 
-async function install(): Promise<void> {
-  const run = promisify(execFile);
-  const { PYTHONPATH, NODE_PATH } = CLIENT_ENV;
-  mkdirSync(INSTALLED, { recursive: true });
+/** Installs the libraries for Python and Node. Two test files can do that at the same time. */
+export async function installLibraries(): Promise<void> {
+  if (existsSync(INSTALLED)) return;
+  const partial = `${INSTALLED}.${process.pid}`;
+  const packages = [`confluent-kafka==${VERSIONS.librdkafka}`, "pytest==8.4.2"];
+  mkdirSync(partial, { recursive: true });
   await Promise.all([
-    run("go", ["build", "-buildvcs=false", "-o", join(INSTALLED, "franz-go")], { cwd: SOURCES }),
-    existsSync(NODE_PATH) ||
-      run("npm", ["install", "--no-audit", "--prefix", INSTALLED, `kafkajs@${VERSIONS.kafkajs}`]),
-    existsSync(PYTHONPATH) ||
-      run("python3", [
-        "-m",
-        "pip",
-        "install",
-        "--target",
-        PYTHONPATH,
-        `confluent-kafka==${VERSIONS.librdkafka}`,
-        "pytest==8.4.2",
-      ]),
+    execute("npm", ["install", "--no-audit", "--prefix", partial, `kafkajs@${VERSIONS.kafkajs}`]),
+    execute("python3", ["-m", "pip", "install", "--target", join(partial, "python"), ...packages]),
   ]);
+  try {
+    renameSync(partial, INSTALLED);
+  } catch (error) {
+    if (!existsSync(INSTALLED)) throw error;
+    rmSync(partial, { recursive: true });
+  }
 }
 
 function startClient(command: string, ...args: string[]) {
@@ -86,7 +84,8 @@ function startClient(command: string, ...args: string[]) {
 
 /** Installs and starts the four clients. */
 export async function startClients(): Promise<Clients> {
-  await install();
+  await installLibraries();
+  await execute("go", ["build", "-buildvcs=false", "-o", join(INSTALLED, "franz-go")], { cwd: SOURCES });
   const clients = {
     Java: startClient(BROKER_SCRIPT, "java", "Client.java"),
     librdkafka: startClient("python3", "client.py"),
