@@ -26,6 +26,12 @@ export const RELEASE_ORDER: string[] = ["995ee40", "e8d0598", "0.2.0", "0.3.0"];
 export const CORRECTIONS: Correction[] = [
   {
     since: "0.3.0",
+    now: "After the tap injects `NOT_LEADER_OR_FOLLOWER`, the idempotent batches in flight get the same error, not `OUT_OF_ORDER_SEQUENCE_NUMBER`.",
+    reason: "An old leader refuses them all. The other error made librdkafka abort its transaction.",
+    covers: [],
+  },
+  {
+    since: "0.3.0",
     now: "`explain` looks for bytes in a log only up to 4 MiB, and up to 1 MiB if it has a known error. With `--as`, it still reads a larger one as bytes.",
     reason: "It answers a log with its errors, and reads it as a stream.",
     covers: [],

@@ -1,7 +1,7 @@
 import { defaultCatalog } from "../../core/catalog/index.ts";
 import type { SentRequest } from "../../core/conversation/index.ts";
 import type { StructValue } from "../../core/layout/index.ts";
-import { apiKeys, errorCodes } from "../../core/messages/index.ts";
+import { apiKeys } from "../../core/messages/index.ts";
 import { TopicNames } from "../../traffic/dissect/index.ts";
 import { errorResponse, mergeErrors } from "./error-response.ts";
 import type { FaultPlan, RuledRequest } from "./fault-plan.ts";
@@ -61,7 +61,7 @@ export class Injector {
     return plan;
   }
 
-  /** Batches after a gap get the error of a broker that knows the producer. Rules only see the other batches. */
+  /** Batches after a gap get the error that a broker would give them. Rules only see the other batches. */
   #planProduce(rules: ArmedRule[], target: RuledRequest, origin: Origin): FaultPlan {
     const { api, version, struct, responseStruct, body, names } = target;
     const held = this.#guard.isEmpty ? [] : partitionRecords(body, names).filter((write) => !this.#guard.admit(write));
@@ -70,7 +70,7 @@ export class Injector {
     const isHeld: Chooser = ({ topic, partition }) =>
       partition === undefined ? undefined : keys.has(`${partition} ${topic}`);
     const { chosen = body, rest = null } = splitEntries(struct, body, isHeld, names);
-    const errors = errorResponse(api, version, chosen, errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER, "entry")!;
+    const errors = errorResponse(api, version, chosen, this.#guard.errorFor(held), "entry")!;
     const plan = rest ? this.#firstHit(rules, { ...target, body: rest }, origin) : {};
     const edit = (response: StructValue): StructValue =>
       mergeErrors(responseStruct, plan.edit?.(response) ?? response, errors);

@@ -17,7 +17,7 @@ export function planError(rule: Rule, target: RuledRequest, guard: SequenceGuard
   const plan = failEntries(rule, target);
   if (target.api.name !== "Produce" || plan?.forward === undefined) return plan;
   const writes = partitionRecords(target.body, target.names);
-  for (const write of plan.forward ? writes.filter(chooserOf(rule)) : writes) guard.fail(write);
+  for (const write of plan.forward ? writes.filter(chooserOf(rule)) : writes) guard.fail(write, rule.amount);
   return plan;
 }
 

@@ -128,8 +128,8 @@ function* doubtsIn(
 function* limitsOf(writes: WriteLog, tally: Tally, { exchanges }: Ledger): Generator<string> {
   if (exchanges === 0)
     yield "Everything: no client used the tap. Give yours the tap's address as its bootstrap server.";
-  else if (writes.hadOutage)
-    yield "Records that a producer gave up before it could send them. Let your program fail if a send fails.";
+  else if (writes.hadTrouble)
+    yield "What happened inside a producer. It can give up or reorder records that it hasn't sent yet, so let your program fail if a send fails.";
   if (tally.countOf("repeated") > 0)
     yield "Whether your application sent a record again itself: some records have the same key and value.";
 }

@@ -29,8 +29,6 @@ const MAX_TRANSACTIONS = 20_000;
 export class WriteLog {
   /** Whether it has missed or forgotten something. */
   hasGaps = false;
-  /** Whether a broker has stopped or closed a connection. Records can then fail before they are sent. */
-  hadOutage = false;
   /** The clients with acks=0 whose connection was closed. They may have written more into it. */
   readonly cutOff: Set<SeenClient> = new Set();
   readonly #ledger: Ledger;
@@ -55,6 +53,11 @@ export class WriteLog {
   /** Whether a client is still connected, or one of its writes is on its way. */
   get isBusy(): boolean {
     return [...this.#connections.values()].some(({ isBusy }) => isBusy);
+  }
+
+  /** Whether anything has gone wrong. */
+  get hadTrouble(): boolean {
+    return this.#readsRecords;
   }
 
   get hasUnreadable(): boolean {
@@ -94,7 +97,6 @@ export class WriteLog {
 
   /** Notes that a broker can't be reached at a time. */
   addOutage(time: number): void {
-    this.hadOutage = true;
     this.#addTrouble(time, time);
   }
 

@@ -11,7 +11,7 @@ describe("Produce", () => {
     const first = scriptedLink(["Produce error=NOT_LEADER_OR_FOLLOWER times=2"]);
     first.client(produce(1, [batch(0)]), produce(2, [batch(1)]));
     expect([first.got.client.map(outcome), first.got.broker, first.faults[0]!.hits]).toEqual([
-      ["1: 0=6", "2: 0=45"],
+      ["1: 0=6", "2: 0=6"],
       [],
       1,
     ]);
@@ -46,12 +46,21 @@ describe("Produce", () => {
     expect(faults[0]!.hits).toBe(0);
   });
 
+  test.each([
+    ["NOT_LEADER_OR_FOLLOWER", ["1: 0=6", "2: 0=6", "3: 0=45"]],
+    ["NOT_ENOUGH_REPLICAS", ["1: 0=19", "2: 0=45", "3: 0=45"]],
+  ])("after %s, a later batch that comes again alone finds the gap", (error, expected) => {
+    const { client, got } = scriptedLink([`Produce error=${error} times=1`]);
+    client(produce(1, [batch(0)]), produce(2, [batch(1)]), produce(3, [batch(1)]));
+    expect([got.client.map(outcome), got.broker]).toEqual([expected, []]);
+  });
+
   test("one partition fails, and the broker gets the other", () => {
     const { client, broker, got } = scriptedLink(["Produce topic=orders partition=1 error=6 times=1"]);
     client(produce(1, [batch(0), batch(0)]), produce(2, [batch(1), batch(1)]));
     expect(got.broker).toEqual([produce(1, [batch(0)]), produce(2, [batch(1)])].map((one) => Buffer.from(one)));
     broker(produced(1), produced(2));
-    expect(got.client.map(outcome)).toEqual(["1: 0=0,1=6", "2: 0=0,1=45"]);
+    expect(got.client.map(outcome)).toEqual(["1: 0=0,1=6", "2: 0=0,1=6"]);
   });
 
   test.each(["error=7 after", "error=REQUEST_TIMED_OUT"])("%s writes the batch", (words) => {

@@ -1,6 +1,6 @@
 import { counted } from "../../../core/error/index.ts";
 import type { Judgement, Trial } from "../../../live/verdict/index.ts";
-import { amountOf } from "../../../traffic/diagnosis/index.ts";
+import { amount, amountOf } from "../../../traffic/diagnosis/index.ts";
 import type { TopicFlow } from "../../../traffic/ledger/index.ts";
 import { oneLine, style, UNBROKEN } from "../../io/style.ts";
 import { flowsText } from "../capture/flow-text.ts";
@@ -42,6 +42,8 @@ export function flowTable(flows: readonly TopicFlow[] = []): string {
 
 function passedText({ records: { sent, stored } }: Judgement): string {
   if (sent === 0) return "No record was produced through the tap, so none was checked.";
-  const aborted = sent > stored ? ` The program aborted ${amountOf(sent - stored, "record")} itself.` : "";
-  return `${amountOf(stored, "record")} ${stored === 1 ? "is" : "are"} stored once and in order.${aborted}`;
+  const reached = `${amountOf(sent, "record")} reached the tap.`;
+  if (sent === 1 && stored === 1) return `${reached} It is stored once.`;
+  if (sent === stored) return `${reached} All are stored once and in order.`;
+  return `${reached} The program aborted ${amount(sent - stored)} itself. The others are stored once and in order.`;
 }
