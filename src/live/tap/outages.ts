@@ -46,7 +46,8 @@ export class Outages {
   update(): void {
     this.#rules = this.#options.rules.list().filter(({ parsed }) => parsed.kind.isOutage);
     // It outlives the rules, because a port may need several tries to open again.
-    if (this.#rules.length > 0) this.#timer ??= setInterval(() => this.#check(), CHECK_MS).unref();
+    // While all ports are closed, it keeps the process alive.
+    if (this.#rules.length > 0) this.#timer ??= setInterval(() => this.#check(), CHECK_MS);
     if (this.#timer) this.#check();
   }
 

@@ -1,5 +1,9 @@
 // What the tap knows of a write: it sees both the broker's side and the client's.
 import type { BatchHead, Partition, SeenClient } from "../../traffic/ledger/index.ts";
+import type { SeenTransaction } from "./transactions.ts";
+
+/** The shortest request timeout that people use. */
+export const TIMEOUT_SECONDS = 0.1;
 
 /** One try to write a batch. Times are in seconds since 1970. */
 export interface BatchTry {
@@ -20,17 +24,19 @@ export interface BatchTry {
   endedAt: number;
   /** The number of its exchange, or 0 while that is open. */
   exchange: number;
-  /** What the broker did. It is `maybe` from when the broker gets the batch until its response says more. */
+  /** What the broker did. It is `maybe` until its response says more, or the tap drops the batch. */
   fate: "not-stored" | "maybe" | "stored";
   offset: number | undefined;
   /** Whether the client got a response without an error for it. */
   isConfirmed: boolean;
   /** The error that the client got, or 0. */
   errorCode: number;
+  /** Whether nothing more will be known of it. */
+  isSettled: boolean;
   /** Whether its request also had a batch that failed. Some clients then send all of them again. */
   hasFailedSibling: boolean;
-  /** Whether something went wrong at about its time, so that the client may send it again despite a confirmation. */
-  isNearTrouble: boolean;
+  /** Whether something failed or was late at about its time, so that the client may send it again despite a confirmation. */
+  isNearFailure: boolean;
 }
 
 /** The producers that have one client ID. */
@@ -39,16 +45,6 @@ export interface Sender {
   isShared: boolean;
   /** The connection that it last wrote to, by broker. */
   connections: Map<string, { hasClient: boolean }>;
-}
-
-/** A transaction of a producer. */
-export interface SeenTransaction {
-  /** What the coordinator did. `maybe` means that it got a commit, but hasn't responded. */
-  state: "open" | "maybe" | "committed" | "aborted";
-  /** Whether the client knows that it is committed. */
-  isConfirmed: boolean;
-  /** Whether something went wrong while it was open. Otherwise an abort is the application's own choice. */
-  hadTrouble: boolean;
 }
 
 /** A record in a try. */
@@ -72,6 +68,11 @@ export function isConfirmed({ batch }: RecordTry): boolean {
 export function fateOfTry({ batch: { fate, transaction } }: RecordTry): BatchTry["fate"] {
   if (!transaction || transaction.state === "committed" || fate === "not-stored") return fate;
   return transaction.state === "maybe" ? "maybe" : "not-stored";
+}
+
+/** Names a batch in its transaction. A retry has the same name. */
+export function stepOf({ partition, head }: BatchTry): string {
+  return `${partition.name} ${head.baseSequence}`;
 }
 
 /** Undefined unless a response has it. */

@@ -2,12 +2,13 @@ import type { StructValue } from "../../core/layout/index.ts";
 import { errorCodes } from "../../core/messages/index.ts";
 import { type Bodies, bodiesOf, type Exchange } from "../../traffic/dissect/index.ts";
 import { timeOf } from "../../traffic/ledger/index.ts";
-import type { BatchTry, SeenTransaction } from "./batch-try.ts";
+import { type BatchTry, stepOf } from "./batch-try.ts";
+import type { SeenTransaction } from "./transactions.ts";
 import type { WriteObserver } from "./write-observer.ts";
 
 type Produce = Bodies<"Produce">;
 
-/** With these errors, a broker may have stored the batch. */
+/** With these errors, a broker may have done the work. */
 const UNSURE_ERRORS: readonly number[] = [
   errorCodes.REQUEST_TIMED_OUT,
   errorCodes.NOT_ENOUGH_REPLICAS_AFTER_APPEND,
@@ -17,13 +18,25 @@ const UNSURE_ERRORS: readonly number[] = [
 /** A request that writes batches, or ends a transaction. */
 export interface Write {
   correlationId: number;
+  /** In seconds since 1970. */
+  sentAt: number;
   /** By {@link placeOf}. */
   batches: Map<string, BatchTry>;
   ending?: { transaction: SeenTransaction; state: "committed" | "aborted" };
 }
 
+/** Gets the news of a connection. */
+export interface WriteListener {
+  /** Both the broker's result and the client's are known, or never will be. */
+  settle(write: Write): void;
+  /** The client has left without the response to a write. */
+  abandon(write: Write): void;
+  end(): void;
+}
+
 interface OpenWrite {
   write: Write;
+  isForwarded: boolean;
   awaitsBroker: boolean;
   awaitsClient: boolean;
 }
@@ -40,12 +53,10 @@ export class ConnectionWrites implements WriteObserver {
   /** Whether the client can still send and hear. */
   hasClient = true;
   readonly #open: OpenWrite[] = [];
-  readonly #onSettled: (write: Write) => void;
-  readonly #onEnded: () => void;
+  readonly #listener: WriteListener;
 
-  constructor(onSettled: (write: Write) => void, onEnded: () => void) {
-    this.#onSettled = onSettled;
-    this.#onEnded = onEnded;
+  constructor(listener: WriteListener) {
+    this.#listener = listener;
   }
 
   /** The writes that lack a result. */
@@ -53,30 +64,43 @@ export class ConnectionWrites implements WriteObserver {
     return this.#open.map(({ write }) => write);
   }
 
-  /** Whether a write is on its way to the broker, or more can come. */
-  get isBusy(): boolean {
-    return this.hasClient || this.#open.some(({ awaitsBroker }) => awaitsBroker);
+  /** When the oldest of them was sent. Infinite without one. */
+  get waitsSince(): number {
+    return this.#open[0]?.write.sentAt ?? Number.POSITIVE_INFINITY;
+  }
+
+  /** How many writes are on their way to the broker, or wait for its response. */
+  get underwayCount(): number {
+    return this.#open.filter(({ awaitsBroker }) => awaitsBroker).length;
   }
 
   begin(write: Write): void {
-    this.#open.push({ write, awaitsBroker: true, awaitsClient: true });
+    this.#open.push({ write, isForwarded: false, awaitsBroker: true, awaitsClient: true });
   }
 
   forwarded(correlationId: number, body: StructValue | undefined): void {
     const open = this.#find(correlationId, "awaitsBroker");
     if (!open) return;
+    open.isForwarded = true;
     const { batches, ending } = open.write;
     if (ending?.state === "committed" && ending.transaction.state === "open") ending.transaction.state = "maybe";
     const places = body && placesIn(body as Produce["request"]);
     for (const [place, batch] of batches) {
-      if (places?.has(place) ?? true) batch.fate = batch.isUnasked ? "stored" : "maybe";
+      if (places && !places.has(place)) batch.fate = "not-stored";
+      else if (batch.isUnasked) batch.fate = "stored";
       if (batch.isUnasked) open.awaitsBroker = false;
     }
     this.#settle(open);
   }
 
   dropped(correlationId: number): void {
-    this.responded(correlationId, undefined);
+    const open = this.#find(correlationId, "awaitsBroker");
+    if (open) this.#drop(open);
+  }
+
+  /** Drops the writes that the tap still holds, because their connection has ended. */
+  dropHeld(): void {
+    for (const open of this.#open.filter(({ isForwarded }) => !isForwarded)) this.#drop(open);
   }
 
   responded(correlationId: number, body: StructValue | undefined): void {
@@ -87,8 +111,8 @@ export class ConnectionWrites implements WriteObserver {
     for (const topic of (body as Produce["response"])?.responses ?? [])
       for (const { index, errorCode, baseOffset } of topic.partitionResponses) {
         const batch = batches.get(placeOf(topic, index));
-        if (!batch || UNSURE_ERRORS.includes(errorCode)) continue;
-        batch.fate = isSuccess(errorCode) ? "stored" : "not-stored";
+        if (!batch) continue;
+        batch.fate = fateAfter(errorCode, baseOffset);
         if (errorCode === 0 && baseOffset >= 0n) batch.offset = Number(baseOffset);
       }
     open.awaitsBroker = false;
@@ -109,6 +133,7 @@ export class ConnectionWrites implements WriteObserver {
         if (!batch) continue;
         batch.isConfirmed = isSuccess(errorCode);
         batch.errorCode = errorCode;
+        if (batch.isConfirmed) batch.transaction?.pending.delete(stepOf(batch));
       }
     for (const batch of batches.values()) {
       batch.exchange = exchange.number;
@@ -120,22 +145,30 @@ export class ConnectionWrites implements WriteObserver {
   }
 
   clientEnded(): void {
+    const unanswered = this.hasClient && this.#open.find(({ awaitsClient }) => awaitsClient);
     this.hasClient = false;
+    if (unanswered) this.#listener.abandon(unanswered.write);
   }
 
   ended(): void {
-    for (const { write } of this.#open.splice(0)) this.#onSettled(write);
-    this.#onEnded();
+    for (const { write } of this.#open.splice(0)) this.#listener.settle(write);
+    this.#listener.end();
   }
 
   #find(correlationId: number, side: "awaitsBroker" | "awaitsClient"): OpenWrite | undefined {
     return this.#open.find((open) => open.write.correlationId === correlationId && open[side]);
   }
 
+  #drop(open: OpenWrite): void {
+    for (const batch of open.write.batches.values()) batch.fate = "not-stored";
+    open.awaitsBroker = false;
+    this.#settle(open);
+  }
+
   #settle(open: OpenWrite): void {
     if (open.awaitsBroker || open.awaitsClient) return;
     this.#open.splice(this.#open.indexOf(open), 1);
-    this.#onSettled(open.write);
+    this.#listener.settle(open.write);
   }
 }
 
@@ -146,6 +179,15 @@ function placesIn(request: Produce["request"]): Set<string> {
 /** A duplicate sequence number means that the log already has the batch. */
 function isSuccess(errorCode: number): boolean {
   return errorCode === 0 || errorCode === errorCodes.DUPLICATE_SEQUENCE_NUMBER;
+}
+
+/**
+ * A leader that loses its partition after the append responds with an error and the offset. The new one may keep the batch.
+ * @source DelayedProduce
+ */
+function fateAfter(errorCode: number, baseOffset: bigint): BatchTry["fate"] {
+  if (isSuccess(errorCode)) return "stored";
+  return baseOffset >= 0n || UNSURE_ERRORS.includes(errorCode) ? "maybe" : "not-stored";
 }
 
 function endTransaction({ transaction, state }: NonNullable<Write["ending"]>, errorCode: number): void {

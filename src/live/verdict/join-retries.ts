@@ -1,6 +1,6 @@
 // Tells a retry from a new record. A record has no ID, so the evidence is its content, its timestamp and its sequence number.
 import { groupsOf, type Some } from "../../traffic/ledger/index.ts";
-import { isConfirmed, offsetOfTry, type RecordTry } from "./batch-try.ts";
+import { isConfirmed, offsetOfTry, type RecordTry, TIMEOUT_SECONDS } from "./batch-try.ts";
 
 /** A record, with each try to write it. */
 export interface SentRecord {
@@ -11,6 +11,11 @@ export interface SentRecord {
   mayBeRetry: boolean;
   /** The tries that a broker confirmed with the offset of another record, because they had its sequence number. */
   swallowed?: RecordTry[];
+}
+
+interface FailedTry {
+  failed: RecordTry;
+  record: SentRecord;
 }
 
 /** What the earlier records of a topic show about its producers. */
@@ -26,8 +31,8 @@ export interface TopicHabits {
 export const RESEND_SECONDS = 30;
 /** After this many records without a repeat, equal content means the same record. */
 const ENOUGH_DISTINCT = 20;
-/** The shortest request timeout that people use. */
-const TIMEOUT_SECONDS = 0.1;
+/** If it comes this soon, the failure was the cause. */
+const PROMPT_SECONDS = 5;
 const MAX_REPEATED = 10_000;
 /** These libraries keep the timestamp of a record when they send it again. */
 const KEEPS_TIMESTAMPS: readonly unknown[] = ["Java", "librdkafka", "franz-go"];
@@ -58,30 +63,29 @@ function joinExact(tries: readonly RecordTry[]): SentRecord[] {
   if (tries.length === 1) return [recordOf(tries[0]!)];
   const records: SentRecord[] = [];
   const bySequence = new Map<string | undefined, SentRecord>();
-  const byTimestamp = new Map<number, Set<SentRecord>>();
+  const queues = new Map<string, FailedTry[]>();
   for (const next of tries) {
     const sequence = sequenceOf(next);
-    const candidates = byTimestamp.get(next.timestamp) ?? new Set();
-    byTimestamp.set(next.timestamp, candidates);
-    const known = bySequence.get(sequence) ?? firstRetried(candidates, next);
+    const key = `${next.timestamp} ${next.batch.partition.name} ${next.batch.client.key}`;
+    const queue = queues.get(key) ?? [];
+    const known = bySequence.get(sequence) ?? takeRetried(queue, next);
     const record = known ?? recordOf(next);
     if (known) known.tries.push(next);
     else records.push(record);
     if (sequence) bySequence.set(sequence, record);
-    candidates.delete(record);
-    if (!isConfirmed(next)) candidates.add(record);
+    if (isConfirmed(next)) continue;
+    queue.push({ failed: next, record });
+    queues.set(key, queue);
   }
   return records;
 }
 
-/** Returns the first of some failed records whose producer knew of the failure when it sent a try. */
-function firstRetried(failed: ReadonlySet<SentRecord>, { batch }: RecordTry): SentRecord | undefined {
-  for (const record of failed) {
-    const last = record.tries.at(-1)!.batch;
-    const isOver = last.connection !== batch.connection || last.endedAt <= batch.sentAt;
-    if (isOver && last.client === batch.client && last.partition === batch.partition) return record;
-  }
-  return undefined;
+/** Takes the oldest failed record out of a queue, if its producer knew of the failure when it sent a try. */
+function takeRetried(queue: FailedTry[], { batch }: RecordTry): SentRecord | undefined {
+  while (queue[0] && queue[0].record.tries.at(-1) !== queue[0].failed) queue.shift();
+  const last = queue[0]?.failed.batch;
+  const isOver = last && (last.connection !== batch.connection || last.endedAt <= batch.sentAt);
+  return isOver ? queue.shift()!.record : undefined;
 }
 
 /** Whether a content was sent again although nothing could have made the producer retry. */
@@ -93,8 +97,9 @@ function isRepeatedOnPurpose(records: readonly SentRecord[]): boolean {
     // The next one was already on its way.
     if (last.batch.number >= next.batch.number || last.batch.sentAt === next.batch.sentAt) return true;
     if (!isConfirmed(last)) return false;
-    const isSettled = !last.batch.isNearTrouble || next.batch.sentAt - last.batch.endedAt > RESEND_SECONDS;
-    return isSettled || last.batch.isUnasked;
+    const isSettled = !last.batch.isNearFailure || next.batch.sentAt - last.batch.endedAt > RESEND_SECONDS;
+    const isInNewTopic = last.batch.partition.isFormer && last.batch.partition !== next.batch.partition;
+    return isSettled || isInNewTopic || last.batch.isUnasked;
   });
 }
 
@@ -103,7 +108,9 @@ function joinSimilar(records: readonly SentRecord[], isUnique: boolean): SentRec
   const joined = records.slice(0, 1);
   for (const record of records.slice(1)) {
     const { tries } = joined.at(-1)!;
-    if (isUnique || hasFailedBefore(tries.at(-1)!, record.tries[0])) for (const one of record.tries) tries.push(one);
+    const [last, next] = [tries.at(-1)!, record.tries[0]];
+    const isPrompt = last.batch.client === next.batch.client && next.batch.sentAt - last.batch.endedAt < PROMPT_SECONDS;
+    if ((isUnique && isPrompt) || hasFailedBefore(last, next)) for (const one of record.tries) tries.push(one);
     else joined.push({ ...record, mayBeRetry: true });
   }
   return joined;
@@ -112,7 +119,9 @@ function joinSimilar(records: readonly SentRecord[], isUnique: boolean): SentRec
 /** Whether a try has failed, as far as its client knew when it sent the next one. */
 function hasFailedBefore(last: RecordTry, next: RecordTry): boolean {
   const { client, hasFailedSibling, sentAt, endedAt, connection } = last.batch;
-  if (!isConfirmed(last) || hasFailedSibling) return true;
+  if (!isConfirmed(last)) return true;
+  if (client !== next.batch.client) return false;
+  if (hasFailedSibling) return true;
   // The response was on its way when the client closed the connection.
   if (next.timestamp === last.timestamp && next.batch.connection !== connection) return true;
   const hasTimedOut = next.batch.sentAt < endedAt && next.batch.sentAt - sentAt >= TIMEOUT_SECONDS;

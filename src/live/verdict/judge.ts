@@ -114,9 +114,12 @@ function* doubtsIn(
   { lost }: TapReport["records"],
 ): Generator<string> {
   const unanswered = tally.countOf("unanswered");
+  const aborted = tally.countOf("aborted");
   const ambiguous = tally.countOf("ambiguous");
   if (unanswered > 0)
-    yield `A broker got ${amountOf(unanswered, "record")}, and didn't say whether it stored them. With idempotence, the retry shows that.`;
+    yield `No broker has said whether it stored ${amountOf(unanswered, "record")}. With idempotence, the retry shows that.`;
+  if (aborted > 0)
+    yield `A transaction with ${amountOf(aborted, "record")} was aborted after a connection failed. The tap can't tell whether that was on purpose.`;
   if (ambiguous > 0)
     yield `The tap can't tell ${amountOf(ambiguous, "record")} from others with the same key and value. Make each record unique.`;
   for (const client of cutOff)
@@ -130,6 +133,9 @@ function* limitsOf(writes: WriteLog, tally: Tally, { exchanges }: Ledger): Gener
     yield "Everything: no client used the tap. Give yours the tap's address as its bootstrap server.";
   else if (writes.hadTrouble)
     yield "What happened inside a producer. It can give up or reorder records that it hasn't sent yet, so let your program fail if a send fails.";
+  if (writes.hasUnasked) yield "Whether a broker stored what it got with acks=0: it doesn't respond.";
+  if (writes.table.wasCrowded)
+    yield "Whether a producer sent confirmed records again: there were too many to remember for long.";
   if (tally.countOf("repeated") > 0)
     yield "Whether your application sent a record again itself: some records have the same key and value.";
 }

@@ -5,7 +5,7 @@ import { groupsOf, visitRecords } from "../../traffic/ledger/index.ts";
 import { type BatchTry, isConfirmed, type RecordTry } from "./batch-try.ts";
 import { joinRetries, RESEND_SECONDS, type SentRecord, type TopicHabits } from "./join-retries.ts";
 import { markOvertaking } from "./overtaking.ts";
-import { isChosenAbort, Tally } from "./tally.ts";
+import { isHarmlessAbort, Tally } from "./tally.ts";
 
 /** With this many tries, those of finished records are counted and forgotten. */
 const SWEEP_AT = 100_000;
@@ -19,6 +19,8 @@ const EMPTY = new Uint8Array(0);
 export class RecordTable {
   /** Whether it has forgotten records that weren't finished. */
   isFull = false;
+  /** Whether it has forgotten confirmed records that their client might still send again. */
+  wasCrowded = false;
   hasUnreadable = false;
   #tries: RecordTry[] = [];
   #room = SWEEP_AT;
@@ -69,6 +71,7 @@ export class RecordTable {
     this.#tries = open.flatMap(({ tries }) => tries);
     const cost = this.#tries.length + BATCH_COST * new Set(this.#tries.map(({ batch }) => batch)).size;
     const isCrowded = cost > MAX_TRIES - SWEEP_AT;
+    this.wasCrowded ||= isCrowded;
     // A confirmed record is only kept in case its client sends it again, so those go first.
     const kept = new Set(isCrowded ? open.filter((record) => !isFinished(record, Number.POSITIVE_INFINITY)) : open);
     this.#tries = [...kept].flatMap(({ tries }) => tries);
@@ -83,8 +86,9 @@ export class RecordTable {
 
 function isFinished({ tries }: SentRecord, now: number): boolean {
   const { batch } = tries.at(-1)!;
-  if (!isConfirmed(tries.at(-1)!)) return isChosenAbort(tries);
-  return !batch.isNearTrouble || now - batch.endedAt > RESEND_SECONDS;
+  if (!tries.every((one) => one.batch.isSettled)) return false;
+  if (!isConfirmed(tries.at(-1)!)) return batch.transaction?.state === "aborted" && isHarmlessAbort(tries);
+  return !batch.isNearFailure || now - batch.endedAt > RESEND_SECONDS;
 }
 
 /** Hashes the key and the value to 53 bits. Headers are left out, because tracing changes them in each try. */

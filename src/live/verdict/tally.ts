@@ -7,8 +7,9 @@ import { firstOffsetOf, storedTriesOf } from "./overtaking.ts";
  *
  * - `lost`, `givenUp`, `writtenTwice` and `reordered` are harm.
  * - `unconfirmed`: it is stored, but its producer doesn't know.
- * - `unanswered`: a broker got it, and didn't say whether it stored it.
+ * - `unanswered`: it went to a broker, which didn't say whether it stored it.
  * - `ambiguous`: it can't be told from an equal record.
+ * - `aborted`: its transaction was aborted after an outage, perhaps on purpose.
  * - `repeated`: it equals another record, and counts as a new one.
  */
 export type RecordCase =
@@ -19,6 +20,7 @@ export type RecordCase =
   | "unconfirmed"
   | "unanswered"
   | "ambiguous"
+  | "aborted"
   | "repeated";
 
 /** The records of one client and topic that have the same case. */
@@ -72,10 +74,11 @@ export function copiesOf(record: SentRecord): RecordTry[] {
   return stored.filter((one, i) => !stored.slice(0, i).some((earlier) => isSameCopy(earlier, one)));
 }
 
-/** Whether the application itself has aborted the transaction of a record. */
-export function isChosenAbort(tries: readonly RecordTry[]): boolean {
+/** Whether a record isn't committed because the application chose so, or will be made again from its input. */
+export function isHarmlessAbort(tries: readonly RecordTry[]): boolean {
   const { transaction } = tries.at(-1)!.batch;
-  return transaction?.state === "aborted" && !transaction.hadTrouble;
+  if (!transaction || transaction.state === "committed") return false;
+  return transaction.abort === "chosen" || transaction.owner.commitsOffsets;
 }
 
 function isSameCopy(one: RecordTry, other: RecordTry): boolean {
@@ -98,17 +101,19 @@ function casesOf(record: SentRecord, copies: readonly RecordTry[]): RecordCase[]
   if (copies.length > 1) cases.push("writtenTwice");
   if (copies.length > 0 && isOvertaken(record)) cases.push("reordered");
   if (copies.length < 2 && tries.some(isOpen)) cases.push("unanswered");
-  else if (mayBeRetry || (hasTwins && !wasConfirmed && !isTraceable(record) && !isChosenAbort(tries)))
-    cases.push("ambiguous");
-  else if (copies.length > 0 && !wasConfirmed) cases.push("unconfirmed");
-  else if (copies.length === 0 && !isChosenAbort(tries)) cases.push(wasConfirmed ? "lost" : "givenUp");
+  else if (copies.length === 0 && isHarmlessAbort(tries)) return cases;
+  else if (copies.length === 0 && tries.at(-1)!.batch.transaction?.abort === "unclear") cases.push("aborted");
+  else if (mayBeRetry || (hasTwins && !wasConfirmed && !isTraceable(record))) cases.push("ambiguous");
+  else if (copies.length === 0) cases.push(wasConfirmed ? "lost" : "givenUp");
+  else if (!wasConfirmed) cases.push("unconfirmed");
   if (hasTwins) cases.push("repeated");
   return cases;
 }
 
-/** Only a failure can change the order in which one producer's records are stored. */
+/** Only a retry can change the order of one producer's records. After an abort, the application chooses a new one. */
 function isOvertaken(record: SentRecord): boolean {
   const [first] = record.tries;
+  if (isConfirmed(first) || first.batch.transaction?.state === "aborted") return false;
   const offset = firstOffsetOf(record);
-  return !isConfirmed(first) && Number.isFinite(offset) && first.overtakenAt < offset;
+  return Number.isFinite(offset) && first.overtakenAt < offset;
 }

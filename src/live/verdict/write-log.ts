@@ -1,5 +1,3 @@
-import { MemoryPool } from "../../core/conversation/index.ts";
-import { BoundedMap } from "../../traffic/analysis/index.ts";
 import {
   bodiesOf,
   type ClientConnection,
@@ -7,42 +5,31 @@ import {
   type Exchange,
   type TrafficEvent,
 } from "../../traffic/dissect/index.ts";
-import { batchHeadAt, type Ledger, type SeenClient, startOf, timeOf } from "../../traffic/ledger/index.ts";
-import type { BatchTry, SeenTransaction, Sender } from "./batch-try.ts";
+import { batchHeadAt, type Ledger, type SeenClient, startOf, sumOf, timeOf } from "../../traffic/ledger/index.ts";
+import { type BatchTry, type Sender, stepOf, TIMEOUT_SECONDS } from "./batch-try.ts";
 import { ConnectionWrites, placeOf, type Write } from "./connection-writes.ts";
+import { RecentBatches } from "./recent-batches.ts";
 import { RecordTable } from "./record-table.ts";
 import type { Tally } from "./tally.ts";
+import { LatestTransactions } from "./transactions.ts";
 import { WRITE_APIS, type WriteObserver } from "./write-observer.ts";
 
-/** Trouble reaches the batches that are this close to it. */
-const NEAR_SECONDS = 1;
-/** No common client gives up on a request sooner. */
-const LATE_MS = 1000;
-const MAX_RECENT = 500;
-const MAX_RECENT_BYTES = 1 << 22;
-const MAX_TRANSACTIONS = 20_000;
+/** Without a fault, a write counts as late after this time. */
+const LATE_SECONDS = 1;
 
-/**
- * Follows each batch on both sides of the tap. While nothing goes wrong, it only counts. From the first trouble on, it
- * reads the records too, because a client may put them into other batches when it sends them again.
- */
+/** Follows each batch on both sides of the tap, and notes when something goes wrong. */
 export class WriteLog {
-  /** Whether it has missed or forgotten something. */
-  hasGaps = false;
   /** The clients with acks=0 whose connection was closed. They may have written more into it. */
   readonly cutOff: Set<SeenClient> = new Set();
+  hasUnasked = false;
+  readonly table: RecordTable = new RecordTable();
   readonly #ledger: Ledger;
-  readonly #table = new RecordTable();
+  readonly #recent = new RecentBatches(this.table);
+  readonly #transactions = new LatestTransactions();
   readonly #connections = new Map<number, ConnectionWrites>();
   readonly #senders = new WeakMap<SeenClient, Sender>();
-  readonly #transactions = new BoundedMap<string, { latest: SeenTransaction | undefined }>(MAX_TRANSACTIONS);
-  /** The batches that have just ended without trouble, the oldest first. */
-  readonly #recent: BatchTry[] = [];
-  readonly #copies = new MemoryPool();
-  #recentBytes = 0;
   #count = 0;
-  #troubleUntil = Number.NEGATIVE_INFINITY;
-  #readsRecords = false;
+  #hasMissed = false;
   #hasUnreadable = false;
 
   /** @param ledger must get each event first */
@@ -50,33 +37,42 @@ export class WriteLog {
     this.#ledger = ledger;
   }
 
-  /** Whether a client is still connected, or one of its writes is on its way. */
-  get isBusy(): boolean {
-    return [...this.#connections.values()].some(({ isBusy }) => isBusy);
+  get hasClients(): boolean {
+    return [...this.#connections.values()].some(({ hasClient }) => hasClient);
   }
 
-  /** Whether anything has gone wrong. */
+  /** How many writes of clients that have left are still on their way. */
+  get leftBehindCount(): number {
+    return sumOf([...this.#connections.values()], (own) => (own.hasClient ? 0 : own.underwayCount));
+  }
+
+  /** Whether anything has gone wrong, or a rule has hit. */
   get hadTrouble(): boolean {
-    return this.#readsRecords;
+    return this.#recent.readsAll;
+  }
+
+  /** Whether it has missed or forgotten something. */
+  get hasGaps(): boolean {
+    return this.#hasMissed || this.table.isFull || this.#transactions.isFull;
   }
 
   get hasUnreadable(): boolean {
-    return this.#hasUnreadable || this.#table.hasUnreadable;
+    return this.#hasUnreadable || this.table.hasUnreadable;
   }
 
   /** Says what has become of the records so far. */
   tally(): Tally {
-    for (const batch of this.#openBatches()) this.#readCopy(batch);
-    this.hasGaps ||= this.#table.isFull || this.#transactions.isFull;
-    return this.#table.tally();
+    this.#readOpenBatches();
+    return this.table.tally();
   }
 
   /** Returns the observer of a new connection. */
   watch({ id }: ClientConnection): WriteObserver {
-    const writes = new ConnectionWrites(
-      (write) => this.#settle(write),
-      () => this.#connections.delete(id),
-    );
+    const writes = new ConnectionWrites({
+      settle: (write) => this.#settle(write),
+      abandon: ({ sentAt }) => this.#addFailure(sentAt),
+      end: () => this.#connections.delete(id),
+    });
     this.#connections.set(id, writes);
     return writes;
   }
@@ -88,29 +84,37 @@ export class WriteLog {
     else if (event.kind === "closed") this.#addClosing(event, this.#connections.get(event.connection.id)!);
   }
 
-  #addClosing({ by, time }: Closing, writes: ConnectionWrites): void {
+  /** Notes that a broker can't be reached at a time. */
+  addOutage(time: number): void {
+    this.#transactions.addOutage();
+    this.#addFailure(time, time);
+  }
+
+  #addClosing({ by, how, time }: Closing, writes: ConnectionWrites): void {
     writes.clientEnded();
+    // If only the tap's own end stops a write, it has no result.
+    if (how !== "capture-ended") writes.dropHeld();
     if (by !== "broker") return;
     if (writes.unasked) this.cutOff.add(writes.unasked.client);
     this.addOutage(time / 1e6);
   }
 
-  /** Notes that a broker can't be reached at a time. */
-  addOutage(time: number): void {
-    this.#addTrouble(time, time);
-  }
-
   #addRequest(exchange: Exchange): void {
-    if (!WRITE_APIS.has(exchange.apiKey)) return;
-    if (!exchange.sent.isComplete || exchange.sent.isTooLarge) this.hasGaps = true;
-    const { connection, correlationId, apiName } = exchange;
+    const { connection, correlationId, apiKey, apiName, sent, injected } = exchange;
+    if (injected !== undefined) this.#addTrouble();
+    this.#transactions.addRequest(exchange);
+    if (!WRITE_APIS.has(apiKey)) return;
+    if (!sent.isComplete || sent.isTooLarge) this.#hasMissed = true;
     const writes = this.#connections.get(connection.id)!;
-    if (apiName === "Produce") return writes.begin({ correlationId, batches: this.#batchesOf(exchange, writes) });
+    const sentAt = startOf(exchange);
+    // This may be the retry of a client that has timed out, and keeps its connection.
+    if (sentAt - writes.waitsSince >= LATE_SECONDS) this.#addFailure(writes.waitsSince);
+    if (apiName === "Produce")
+      return writes.begin({ correlationId, sentAt, batches: this.#batchesOf(exchange, writes) });
     // A new producer with the same transactional ID aborts the open transaction.
-    const { transactionalId, committed } = exchange.sent.value;
-    const transaction = this.#transactions.get(transactionalId as string)?.latest;
-    const state = committed ? "committed" : "aborted";
-    if (transaction) writes.begin({ correlationId, batches: new Map(), ending: { transaction, state } });
+    const transaction = this.#transactions.latestFor(exchange);
+    const state = sent.value.committed ? "committed" : "aborted";
+    if (transaction) writes.begin({ correlationId, sentAt, batches: new Map(), ending: { transaction, state } });
   }
 
   #batchesOf(exchange: Exchange, writes: ConnectionWrites): Write["batches"] {
@@ -120,6 +124,7 @@ export class WriteLog {
     const sender = this.#senderOf(client, exchange.broker, writes);
     const isUnasked = request?.acks === 0;
     const batches: Write["batches"] = new Map();
+    this.hasUnasked ||= isUnasked;
     for (const topic of request?.topicData ?? [])
       for (const { index, records } of topic.partitionData) {
         const head = batchHeadAt(records);
@@ -134,21 +139,21 @@ export class WriteLog {
           bytes: undefined,
           connection: exchange.connection.id,
           isUnasked,
-          transaction: head.isTransactional ? this.#transactionOf(request!.transactionalId ?? "") : undefined,
+          transaction: head.isTransactional ? this.#transactions.openFor(request!.transactionalId ?? "") : undefined,
           sentAt: startOf(exchange),
           endedAt: Number.POSITIVE_INFINITY,
           exchange: 0,
-          fate: "not-stored",
+          fate: "maybe",
           offset: undefined,
           isConfirmed: isUnasked,
           errorCode: 0,
+          isSettled: false,
           hasFailedSibling: false,
-          isNearTrouble: false,
+          isNearFailure: false,
         };
-        // An abort can undo a batch at any later time.
-        if (this.#readsRecords || batch.transaction) this.#table.read(batch, records);
-        else batch.bytes = this.#copies.copy(records);
+        batch.transaction?.pending.add(stepOf(batch));
         if (isUnasked) writes.unasked = batch;
+        this.#recent.begin(batch, records);
         batches.set(placeOf(topic, index), batch);
       }
     return batches;
@@ -165,69 +170,38 @@ export class WriteLog {
     return sender;
   }
 
-  #transactionOf(id: string): SeenTransaction {
-    const slot = this.#transactions.at(id, () => ({ latest: undefined }));
-    if (slot.latest?.state !== "open") slot.latest = { state: "open", isConfirmed: false, hadTrouble: false };
-    return slot.latest;
-  }
-
   #addExchange(exchange: Exchange): void {
-    const { apiKey, outcome, injected, errors, latencyMs } = exchange;
-    if (outcome === "not-captured") this.hasGaps = true;
-    const isWrite = WRITE_APIS.has(apiKey);
-    const isSlow = isWrite && (latencyMs ?? 0) >= LATE_MS;
-    const isFailedEnd = exchange.apiName === "EndTxn" && errors.length > 0;
-    if (injected !== undefined || isSlow || isFailedEnd) this.#addTrouble(startOf(exchange), timeOf(exchange));
-    if (isWrite) this.#connections.get(exchange.connection.id)?.heard(exchange);
+    const { apiKey, outcome, injected } = exchange;
+    if (outcome === "not-captured") this.#hasMissed = true;
+    if (injected !== undefined) this.#addTrouble();
+    this.#transactions.addExchange(exchange);
+    if (!WRITE_APIS.has(apiKey)) return;
+    const seconds = timeOf(exchange) - startOf(exchange);
+    if (seconds >= (injected === undefined ? LATE_SECONDS : TIMEOUT_SECONDS)) this.#addFailure(startOf(exchange));
+    this.#connections.get(exchange.connection.id)?.heard(exchange);
   }
 
   #settle({ batches }: Write): void {
     for (const batch of batches.values()) {
-      if (!batch.isConfirmed || batch.fate !== "stored") this.#addTrouble(batch.sentAt, this.#ledger.end);
-      batch.isNearTrouble ||= batch.sentAt <= this.#troubleUntil;
-      if (this.#readsRecords) this.#readCopy(batch);
-      else if (batch.bytes) this.#table.countUnread(batch.head.count);
-      if (!batch.isNearTrouble) this.#keep(batch);
+      if (!batch.isConfirmed || batch.fate !== "stored") this.#addFailure(batch.sentAt);
+      this.#recent.settle(batch);
     }
   }
 
-  #keep(batch: BatchTry): void {
-    this.#recent.push(batch);
-    this.#recentBytes += batch.head.size;
-    while (this.#recent.length > MAX_RECENT || this.#recentBytes > MAX_RECENT_BYTES) {
-      const oldest = this.#recent.shift()!;
-      this.#recentBytes -= oldest.head.size;
-      this.#freeCopy(oldest);
-    }
+  /** Notes a time in which a client may have seen a failure. */
+  #addFailure(since: number, until: number = this.#ledger.end): void {
+    this.#addTrouble();
+    this.#recent.markFailure(since, until);
   }
 
-  #readCopy(batch: BatchTry): void {
-    if (batch.bytes) this.#table.read(batch, batch.bytes);
-    this.#freeCopy(batch);
+  #addTrouble(): void {
+    if (this.#recent.readsAll) return;
+    this.#recent.startReading();
+    this.#readOpenBatches();
   }
 
-  #freeCopy(batch: BatchTry): void {
-    if (batch.bytes) this.#copies.giveBack(batch.bytes);
-    batch.bytes = undefined;
-  }
-
-  #addTrouble(since: number, until: number): void {
-    this.#troubleUntil = Math.max(this.#troubleUntil, until + NEAR_SECONDS);
-    if (!this.#readsRecords)
-      for (const batch of this.#recent) {
-        if (batch.bytes) this.#table.countUnread(-batch.head.count);
-        this.#readCopy(batch);
-      }
-    this.#readsRecords = true;
-    while (this.#recent.length > 0 && this.#recent.at(-1)!.endedAt >= since - NEAR_SECONDS) {
-      const batch = this.#recent.pop()!;
-      this.#recentBytes -= batch.head.size;
-      batch.isNearTrouble = true;
-    }
-    for (const { latest } of this.#transactions.values()) if (latest?.state === "open") latest.hadTrouble = true;
-  }
-
-  #openBatches(): BatchTry[] {
-    return [...this.#connections.values()].flatMap(({ open }) => open.flatMap(({ batches }) => [...batches.values()]));
+  #readOpenBatches(): void {
+    for (const { open } of this.#connections.values())
+      for (const { batches } of open) for (const batch of batches.values()) this.#recent.read(batch);
   }
 }

@@ -4,10 +4,11 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { requests } from "../../../src/core/messages/index.ts";
 import { kwire } from "../../cli/run.ts";
 import { posixTest } from "../../posix.ts";
 import { startExample, type TestBroker } from "../client/brokers.ts";
-import { freePort } from "./sockets.ts";
+import { ask, freePort } from "./sockets.ts";
 
 const POLL = { timeout: 40_000 };
 const PRODUCER = [process.execPath, join(import.meta.dirname, "producer.ts")];
@@ -101,6 +102,14 @@ test("with --control, the program can read the report and the exchanges", async 
 test("the time of the rules starts with the program's first connection", async () => {
   const code = `setTimeout(() => net.connect(process.env.KWIRE_BOOTSTRAP.split(":")[1]).on("error", () => {}), 1200)`;
   expect((await run("--fault", "down for=1s", ...script(code))).stderr).toContain("1 hit: down for=1s");
+});
+
+test("the tap goes on while all its ports are closed", async () => {
+  const tap = start("--listen", "0", "--fault", "down for=3s");
+  await expect.poll(() => tap.output.stderr, POLL).toContain("Listening");
+  const address = /Listening on (\S+)/.exec(tap.output.stderr)![1]!;
+  const isUp = () => ask(address, requests.Metadata(12), {}).then(Boolean, () => false);
+  await expect.poll(isUp, POLL).toBe(true);
 });
 
 test("a missing program and a broker that can't be reached get one line", async () => {

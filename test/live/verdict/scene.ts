@@ -21,6 +21,20 @@ export interface Sending {
   also?: string[];
 }
 
+interface Connection {
+  isOpen: boolean;
+  /** The error codes of each response, by correlation ID. */
+  results: Map<number, number[]>;
+  close(by: "client" | "broker"): void;
+  /** Sends a batch, and returns the correlation ID. */
+  write(values: string[], sending?: Sending): number;
+  /** Sends a batch, and waits 10 ms. */
+  send(values: string[], sending?: Sending): Connection;
+  end(committed: boolean): Connection;
+  commitOffsets(): Connection;
+  restart(): Connection;
+}
+
 const START_MS = 1_800_000_000_000;
 
 function batchOf(values: string[], now: number, sending: Sending): Uint8Array {
@@ -44,15 +58,23 @@ class Broker {
   readonly logs: string[][] = [[], []];
   /** With this error, it stores a batch and doesn't tell its offset. */
   errorCode = 0;
+  /** Whether it tells the offset all the same. */
+  tellsOffset = false;
   readonly #offsets = new Map<string, number>();
 
   respond(frame: Buffer): Uint8Array | undefined {
     const header = { correlationId: frame.readInt32BE(8) };
     if (frame.readInt16BE(4) === 26) return responses.EndTxn(3).encodeFrame(header, {});
+    if (frame.readInt16BE(4) === 22) return responses.InitProducerId(3).encodeFrame(header, {});
+    if (frame.readInt16BE(4) === 28) return responses.TxnOffsetCommit(3).encodeFrame(header, {});
     const { acks, topicData } = requests.Produce(9).decodeFrame(frame).body;
     const partitionResponses = topicData[0]!.partitionData.map(({ index, records }) => {
       const offset = this.#append(index, records!);
-      return { index, errorCode: this.errorCode, baseOffset: BigInt(this.errorCode ? -1 : offset) };
+      return {
+        index,
+        errorCode: this.errorCode,
+        baseOffset: BigInt(this.errorCode && !this.tellsOffset ? -1 : offset),
+      };
     });
     if (acks === 0) return undefined;
     return responses.Produce(9).encodeFrame(header, { responses: [{ name: "orders", partitionResponses }] });
@@ -99,7 +121,6 @@ export function scene(rules: string[] = [], seed = 1) {
   function connect(clientId = "shop") {
     const seen = observer.open(endpointOf("127.0.0.1", ++port), endpointOf("127.0.0.1", 9092), now());
     const wait = (ms: number, then: () => void) => void timers.push({ at: clock.ms + ms, then });
-    /** The error codes of each response, by correlation ID. */
     const results = new Map<number, number[]>();
     let correlationId = 0;
     const close = (by: "client" | "broker"): void => {
@@ -117,7 +138,10 @@ export function scene(rules: string[] = [], seed = 1) {
         send(to, { parts }) {
           const frame = Buffer.concat(parts);
           if (frame.length < 4 + frame.readInt32BE()) return;
-          if (to === "client") return void results.set(frame.readInt32BE(4), errorsIn(frame));
+          if (to === "client") {
+            const id = frame.readInt32BE(4);
+            return void results.set(id, steps.has(id) ? [] : errorsIn(frame));
+          }
           const response = broker.respond(frame);
           if (response) wait(1, () => link.push("broker", Buffer.from(response)));
         },
@@ -131,11 +155,22 @@ export function scene(rules: string[] = [], seed = 1) {
       },
       injector,
     );
-    const connection = {
+    const steps = new Set<number>();
+    /** Sends another request of a transaction, and waits 10 ms. */
+    function step(codec: { encodeFrame(header: never, body: never): Uint8Array }, body: object): Connection {
+      steps.add(++correlationId);
+      const frame = codec.encodeFrame(
+        { correlationId, clientId } as never,
+        { transactionalId: "payments", ...body } as never,
+      );
+      link.push("client", Buffer.from(frame));
+      pass();
+      return connection;
+    }
+    const connection: Connection = {
       isOpen: true,
       results,
       close,
-      /** Sends a batch, and returns the correlation ID. */
       write(values: string[], sending: Sending = {}): number {
         const { partition = 0, acks = -1, also, isTransactional } = sending;
         const partitionData = [{ index: partition, records: batchOf(values, clock.ms, sending) }];
@@ -146,21 +181,14 @@ export function scene(rules: string[] = [], seed = 1) {
         link.push("client", Buffer.from(frame));
         return correlationId;
       },
-      /** Sends a batch, and waits 10 ms. */
       send(values: string[], sending: Sending = {}) {
         connection.write(values, sending);
         pass();
         return connection;
       },
-      end(committed: boolean) {
-        const header = { correlationId: ++correlationId, clientId };
-        link.push(
-          "client",
-          Buffer.from(requests.EndTxn(3).encodeFrame(header, { transactionalId: "payments", committed })),
-        );
-        pass();
-        return connection;
-      },
+      end: (committed: boolean) => step(requests.EndTxn(3), { committed }),
+      commitOffsets: () => step(requests.TxnOffsetCommit(3), {}),
+      restart: () => step(requests.InitProducerId(3), {}),
     };
     return connection;
   }
@@ -170,8 +198,6 @@ export function scene(rules: string[] = [], seed = 1) {
 }
 
 function errorsIn(frame: Buffer): number[] {
-  // EndTxn's response is shorter than any of Produce.
-  if (frame.length < 20) return [];
   const { body } = responses.Produce(9).decodeFrame(frame);
   return body.responses.flatMap((topic) => topic.partitionResponses.map(({ errorCode }) => errorCode));
 }

@@ -121,6 +121,16 @@ test("the broker's response counts after the client is gone", () => {
   expect(resultOf(report())).toEqual({ verdict: "failed", sent: 1, stored: 1, writtenTwice: 1 });
 });
 
+test.each(["before", "after"])("a retry is found in busy traffic while its first try is held %s", (when) => {
+  const { connect, report, pass } = scene([`Produce delay=20s ${when} times=1`]);
+  const slow = connect().send(["a"]);
+  pass(1000);
+  const shop = connect().send(["a"]);
+  for (let i = 0; i < 600; i++) shop.send([`${i}`]);
+  pass(20_000);
+  expect([slow.results.size, report().records.writtenTwice]).toEqual([1, 1]);
+});
+
 describe("order", () => {
   const RULE = "Produce error=NOT_ENOUGH_REPLICAS times=1";
 
@@ -184,9 +194,46 @@ describe("transactions", () => {
   });
 
   test("an empty commit doesn't confirm an earlier transaction", () => {
-    const { connect, report } = scene(["Produce delay=1"]);
-    connect().send(["a"], inTransaction(0)).end(false).end(true);
-    expect(resultOf(report())).toEqual({ verdict: "failed", sent: 1, givenUp: 1 });
+    const { connect, report } = scene(["Produce error=INVALID_RECORD skip=1"]);
+    connect().send(["a"], inTransaction(0)).send(["b"], inTransaction(1)).end(false).end(true);
+    expect(resultOf(report())).toEqual({ verdict: "failed", sent: 2, givenUp: 2 });
+  });
+
+  test("an abort after a timeout gives up, and so does a restart", () => {
+    const late = scene(["Produce delay=5s"]);
+    late.connect().send(["a"], inTransaction(0));
+    late.connect().end(false);
+    late.pass(6000);
+    const crashed = scene();
+    crashed.connect().send(["a"], inTransaction(0)).close("client");
+    crashed.connect().restart();
+    for (const { report } of [late, crashed])
+      expect(resultOf(report())).toEqual({ verdict: "failed", sent: 1, givenUp: 1 });
+  });
+
+  test("an abort after an error that the client handled is still its choice, and so is the new order", () => {
+    const { connect, report } = scene(["Produce error=NOT_LEADER_OR_FOLLOWER times=1"]);
+    const shop = connect().send(["a", "x"], inTransaction(0)).send(["a", "x"], inTransaction(0)).end(false);
+    shop.send(["b"], inTransaction(2)).end(true).send(["a"], inTransaction(3)).end(true);
+    expect(resultOf(report())).toEqual({ verdict: "passed", sent: 3, stored: 2 });
+  });
+
+  test("an abort after an outage may be either", () => {
+    const { connect, report } = scene();
+    connect().send(["a"], inTransaction(0)).close("broker");
+    connect().end(false);
+    expect(report()).toMatchObject({ verdict: "unknown", reasons: [expect.stringContaining("on purpose")] });
+  });
+
+  test("a producer that commits offsets can make other records from the same input", () => {
+    const { connect, report } = scene(["Produce error=INVALID_RECORD times=1"]);
+    connect()
+      .send(["count=3"], inTransaction(0))
+      .end(false)
+      .send(["count=7"], inTransaction(0, 1))
+      .commitOffsets()
+      .end(true);
+    expect(resultOf(report())).toEqual({ verdict: "passed", sent: 2, stored: 1 });
   });
 
   test("a commit whose response is lost has happened", () => {
@@ -216,6 +263,18 @@ describe("equal records", () => {
     });
   });
 
+  test.each([
+    ["a short delay", "Produce delay=1 times=1", "shop", "passed"],
+    ["a failure long before", "Produce delay=2s times=1", "shop", "unknown"],
+    ["a failure of another client", "Produce delay=2s times=1", "till", "unknown"],
+  ])("don't fail because of %s", (_, rule, clientId, verdict) => {
+    const { connect, report, pass } = scene([rule]);
+    connect().send(numbered(20));
+    pass(clientId === "shop" ? 20_000 : 2500);
+    connect(clientId).send(["n0"]);
+    expect(report().verdict).toBe(verdict);
+  });
+
   test("are one record after trouble, if all others are unique", () => {
     const { connect, report } = scene(["Produce partition=1 error=NOT_LEADER_OR_FOLLOWER times=1"]);
     const sendAll = () => connect().send(numbered(20)).send(["b"], { partition: 1 });
@@ -236,6 +295,21 @@ describe("the verdict is unknown", () => {
       return report().verdict;
     });
     expect(verdicts).toEqual(["unknown", "passed"]);
+  });
+
+  test("if a leader has lost its partition after the append", () => {
+    const { connect, report, broker } = scene();
+    Object.assign(broker, { errorCode: 6, tellsOffset: true });
+    const shop = connect().send(["a"]);
+    broker.errorCode = 0;
+    shop.send(["a"]);
+    expect(report().verdict).toBe("unknown");
+  });
+
+  test("if a rule still holds a record", () => {
+    const { connect, report } = scene(["Produce delay=9s"]);
+    connect().send(["a"], { acks: 0 });
+    expect(resultOf(report())).toEqual({ verdict: "unknown", sent: 1 });
   });
 
   test("if too many records are given up to keep them all", () => {

@@ -1,22 +1,18 @@
-import { accessSync, constants, statSync, writeFileSync } from "node:fs";
-import { dirname } from "node:path";
+import { statSync, writeFileSync } from "node:fs";
 import { KwireError } from "../../../core/error/index.ts";
 import type { TapReport } from "../../../live/verdict/index.ts";
 
 /**
- * Checks before the run that its report can be written.
+ * Empties the file before the run. So a wrong path fails early, and a run that fails to start leaves no old verdict.
  * @throws KwireError `file`
  */
-export function checkReportFile(path: string): void {
-  withFile(path, () => {
-    const old = statSync(path, { throwIfNoEntry: false });
-    if (old?.isDirectory()) throw Object.assign(new Error(), { code: "EISDIR" });
-    accessSync(old ? path : dirname(path), constants.W_OK);
-  });
+export function prepareReportFile(path: string): void {
+  // Opening a pipe would block, and closing it would end its reader.
+  withFile(path, () => statSync(path, { throwIfNoEntry: false })?.isFIFO() || writeFileSync(path, ""));
 }
 
 /**
- * Writes a report as JSON. It replaces that of an earlier run.
+ * Writes a report as JSON.
  * @throws KwireError `file`
  */
 export function writeReportFile(path: string, report: TapReport): void {

@@ -9,7 +9,7 @@ import type { Terminal } from "../../io/terminal.ts";
 import { openPayloads } from "../payloads/payload-options.ts";
 import { createRecordingFile, fileView } from "./file-view.ts";
 import { startProgram } from "./program.ts";
-import { checkReportFile, writeReportFile } from "./report-file.ts";
+import { prepareReportFile, writeReportFile } from "./report-file.ts";
 import { sparseWarnings } from "./sparse-warnings.ts";
 import { bootstrapOf, type TapFlags, tapOptionsOf } from "./tap-flags.ts";
 import { TapServers } from "./tap-servers.ts";
@@ -21,7 +21,7 @@ const EXIT_CODES: Readonly<Record<TapReport["verdict"], number>> = {
   failed: CHECK_FAILED,
   unknown: BAD_INPUT,
 };
-/** How long brokers get for the writes that a program has left behind. */
+/** How long brokers get for each write that a program has left behind. */
 const LAST_WRITES_MS = 5000;
 const POLL_MS = 20;
 
@@ -47,8 +47,8 @@ export async function runTap(blocking: Terminal, flags: TapFlags, command: reado
   const servers = new TapServers(context, flags);
   const { all, needsFrames } = views;
   const observer = all.length > 0 || needsFrames ? observeEvents(all, names, needsFrames) : undefined;
+  if (flags.report !== undefined) prepareReportFile(flags.report);
   const options = { ...tapOptionsOf(flags), waitsForClient: hasProgram, onWarning: sparseWarnings(terminal) };
-  if (flags.report !== undefined) checkReportFile(flags.report);
   const tap = await startObservedTap(options, observer);
   let stop: Stop;
   try {
@@ -78,8 +78,8 @@ export async function runTap(blocking: Terminal, flags: TapFlags, command: reado
   else printTotals(terminal, tap, flags.quiet ? undefined : views.findings);
   if (flags.report !== undefined) writeReportFile(flags.report, views.watch!.report(tap));
   blocking.exitCode = terminal.exitCode;
-  const isRead = await Promise.all([stdout.isRead(), stderr.isRead()]);
-  // A write that blocks would keep the process alive.
+  // A write that blocks would keep the process alive. After a program, the reader may take its time for the verdict.
+  const isRead = hasProgram ? [] : await Promise.all([stdout.isRead(), stderr.isRead()]);
   if (isRead.includes(false) || all.some(({ isStuck }) => isStuck)) process.kill(process.pid, stop.signal ?? "SIGTERM");
 }
 
@@ -88,9 +88,14 @@ function usesSeed({ rules }: ObservedTap, { seed, scenario, control, ui }: TapFl
   return rules.some(({ isRandom }) => isRandom) || [seed, scenario, control, ui].some((flag) => flag !== undefined);
 }
 
-/** The last bytes of a program can arrive after its exit. */
-async function lastWrites(watch: TapWatch): Promise<void> {
-  for (let waited = 0; waited < LAST_WRITES_MS && watch.writes.isBusy; waited += POLL_MS) await sleep(POLL_MS);
+/** The last bytes of a program can arrive after its exit, and a rule can hold them. Waits as long as they get on. */
+async function lastWrites({ writes }: TapWatch): Promise<void> {
+  let idleMs = 0;
+  while (idleMs < LAST_WRITES_MS && (writes.hasClients || writes.leftBehindCount > 0)) {
+    const before = writes.leftBehindCount;
+    await sleep(POLL_MS);
+    idleMs = writes.leftBehindCount < before && !writes.hasClients ? 0 : idleMs + POLL_MS;
+  }
 }
 
 function giveVerdict(terminal: Terminal, tap: ObservedTap, watch: TapWatch, { programCode }: Stop): void {

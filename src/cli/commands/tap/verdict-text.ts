@@ -43,7 +43,8 @@ export function flowTable(flows: readonly TopicFlow[] = []): string {
 function passedText({ records: { sent, stored } }: Judgement): string {
   if (sent === 0) return "No record was produced through the tap, so none was checked.";
   const reached = `${amountOf(sent, "record")} reached the tap.`;
+  const intact = "no retry has duplicated or reordered one";
   if (sent === 1 && stored === 1) return `${reached} It is stored once.`;
-  if (sent === stored) return `${reached} All are stored once and in order.`;
-  return `${reached} The program aborted ${amount(sent - stored)} itself. The others are stored once and in order.`;
+  if (sent === stored) return `${reached} All are stored, and ${intact}.`;
+  return `${reached} The program aborted ${amount(sent - stored)}. The others are stored, and ${intact}.`;
 }
