@@ -1,6 +1,7 @@
 """Tests that a producer survives a leader change.
 
 Run: pip install pytest confluent-kafka, then KAFKA=127.0.0.1:9092 pytest
+The kwire command must be in your PATH.
 """
 
 import json

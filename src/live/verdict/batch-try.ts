@@ -1,5 +1,5 @@
 // What the tap knows of a write: it sees both the broker's side and the client's.
-import type { BatchHead, Partition, SeenClient } from "../../traffic/ledger/index.ts";
+import type { BatchHead, Partition, SeenClient, Some } from "../../traffic/ledger/index.ts";
 import type { SeenTransaction } from "./transactions.ts";
 
 /** The shortest request timeout that people use. */
@@ -35,8 +35,6 @@ export interface BatchTry {
   isSettled: boolean;
   /** Whether its request also had a batch that failed. Some clients then send all of them again. */
   hasFailedSibling: boolean;
-  /** Whether something failed or was late at about its time, so that the client may send it again despite a confirmation. */
-  isNearFailure: boolean;
 }
 
 /** The producers that have one client ID. */
@@ -59,6 +57,17 @@ export interface RecordTry {
   overtakenAt: number;
 }
 
+/** A record, with each try to write it. */
+export interface SentRecord {
+  tries: Some<RecordTry>;
+  /** Whether another record has the same content, so that a retry of this one may have been missed. */
+  hasTwins: boolean;
+  /** Whether it equals a confirmed record, and may be a retry of it. */
+  mayBeRetry: boolean;
+  /** The tries that a broker confirmed with the offset of another record, because they had its sequence number. */
+  swallowed?: RecordTry[];
+}
+
 /** Whether the producer counts a try as written. */
 export function isConfirmed({ batch }: RecordTry): boolean {
   return batch.transaction ? batch.transaction.isConfirmed && batch.isConfirmed : batch.isConfirmed;
@@ -78,4 +87,15 @@ export function stepOf({ partition, head }: BatchTry): string {
 /** Undefined unless a response has it. */
 export function offsetOfTry({ batch: { offset }, index }: RecordTry): number | undefined {
   return offset === undefined ? undefined : offset + index;
+}
+
+/** Undefined without idempotence. */
+export function sequenceOf({ batch: { head, partition }, index }: RecordTry): string | undefined {
+  if (head.producerId < 0) return undefined;
+  return `${head.producerId} ${head.producerEpoch} ${partition.name} ${head.baseSequence + index}`;
+}
+
+/** Whether the library of a try keeps the timestamp of a record when it sends it again. */
+export function keepsTimestamps({ batch: { client } }: RecordTry): boolean {
+  return client.library === "Java" || client.library === "librdkafka" || client.library === "franz-go";
 }

@@ -10,8 +10,7 @@ import {
   type WrittenFinding,
 } from "../../traffic/diagnosis/index.ts";
 import { groupsOf, type Ledger } from "../../traffic/ledger/index.ts";
-import { type BatchTry, offsetOfTry } from "./batch-try.ts";
-import type { SentRecord } from "./join-retries.ts";
+import { type BatchTry, keepsTimestamps, offsetOfTry, type RecordTry, type SentRecord } from "./batch-try.ts";
 import { firstOffsetOf } from "./overtaking.ts";
 import { type CaseGroup, copiesOf, type RecordCase, type Tally } from "./tally.ts";
 
@@ -31,6 +30,9 @@ interface Phrases {
 type Description = Pick<WrittenFinding, "id" | "summary" | "details" | "fix"> & { isNote?: boolean };
 
 const REPORT_PAGE = "docs/verdict/#the-report";
+const AWAIT_SENDS = "Await each send() before the next one: kafkajs can't retry overlapping sends safely.";
+const RESEND_FIX =
+  "Wait for the producer's own result before you send a record again. If you write what you consume, commit its offsets in a transaction.";
 const MAX_FINDINGS = 20;
 
 const DESCRIPTIONS: Partial<Record<RecordCase, (example: SentRecord, phrases: Phrases) => Description>> = {
@@ -44,7 +46,10 @@ const DESCRIPTIONS: Partial<Record<RecordCase, (example: SentRecord, phrases: Ph
             details: [
               "It used the sequence numbers of an earlier batch again. The broker took the records for a retry, and confirmed them without storing them.",
             ],
-            fix: "After a send has failed, close the producer and create a new one.",
+            fix:
+              batch.client.library === "kafkajs"
+                ? AWAIT_SENDS
+                : "After a send has failed, close the producer and create a new one.",
           }
         : {
             details: [
@@ -82,11 +87,11 @@ const DESCRIPTIONS: Partial<Record<RecordCase, (example: SentRecord, phrases: Ph
       summary: `${capital(client)} wrote ${records} to ${topic} more than once`,
       details: [
         batch.isConfirmed
-          ? `The broker had stored and confirmed ${them}. But a response was late or another write failed, and the client sent ${them} again.`
+          ? `The broker had confirmed ${them}, but the same key and value came again after a failure. If that is on purpose, make each record unique.`
           : `The broker had stored ${them}, but the client got ${resultOf(batch)} and sent ${them} again.`,
         `${first} is at ${listed(places)}.`,
       ],
-      fix: retryFix(batch, client),
+      fix: isResentByLibrary(copies) ? retryFix(batch, client) : RESEND_FIX,
     };
   },
   reordered(record, { client, records, topic, first, resultOf }) {
@@ -147,7 +152,17 @@ function findingOf({ kind, count, example }: CaseGroup, { catalog, injected }: L
   };
 }
 
+/** Otherwise the application has sent a record again that its library had got confirmed. */
+function isResentByLibrary([first, second]: readonly RecordTry[]): boolean {
+  const { isConfirmed, hasFailedSibling, endedAt, head } = first!.batch;
+  if (!isConfirmed || hasFailedSibling) return true;
+  const isOwnTimeout = second!.batch.sentAt < endedAt && !keepsTimestamps(first!);
+  return head.producerId < 0 && (isOwnTimeout || first!.timestamp === second!.timestamp);
+}
+
 function retryFix({ head, client }: BatchTry, name: string): string {
-  if (head.producerId < 0) return idempotenceFix(client);
+  const isKafkajs = client.library === "kafkajs";
+  if (head.producerId < 0) return idempotenceFix(client) + (isKafkajs ? ` ${AWAIT_SENDS}` : "");
+  if (isKafkajs) return `${AWAIT_SENDS} If a send has several partitions, it can still repeat one that didn't fail.`;
   return `Idempotence only covers the retries of one producer. Give ${name} more time to retry, and don't send a record again yourself.`;
 }

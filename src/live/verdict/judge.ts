@@ -47,6 +47,7 @@ export function judge(writes: WriteLog, ledger: Ledger, diagnosis: DiagnosisRepo
   };
   const failures = [
     ...harmIn(records),
+    ...skipsIn(diagnosis, ledger),
     ...trial.rules.flatMap((rule) => (rule.hits > 0 ? [] : missOf(rule, trial, ledger))),
   ];
   const gaps = [...gapsIn(writes, ledger)];
@@ -88,13 +89,21 @@ function harmIn({ lost, givenUp, writtenTwice, reordered }: TapReport["records"]
     .map(([harm, count]) => `${recordsWere(count)} ${harm}.`);
 }
 
+/** Records that a consumer jumps over because of a fault are lost to it. Without a fault, the jump may be on purpose. */
+function skipsIn({ findings }: DiagnosisReport, { injected }: Ledger): string[] {
+  return findings
+    .filter(({ id, severity }) => severity === "problem" && (id === "skipped-records" || id === "offset-reset"))
+    .filter(({ evidence }) => evidence.some((number) => injected.has(number)))
+    .map(({ summary }) => `${summary}.`);
+}
+
 /** A test whose fault didn't happen has shown nothing. */
 function missOf({ rule, matches, parsed: { brokers, kind } }: ArmedRule, { nodeIds }: Trial, ledger: Ledger): string {
   const start = `The rule \`${rule}\` never hit`;
   if (ledger.exchanges === 0) return `${start}: no client used the tap.`;
   if (nodeIds.length > 0 && brokers?.every((id) => !nodeIds.includes(id)))
     return `${start}: the cluster only has the node ${nodeIds.length === 1 ? "ID" : "IDs"} ${listed(nodeIds)}.`;
-  if (kind.isOutage) return `${start}: no client used the broker at that time.`;
+  if (kind.isOutage) return `${start}: no client used the broker at that time. Let your program run for longer.`;
   if (matches === 0) return `${start}: no request matched it.`;
   return `${start}: only ${amountOf(matches, "request")} matched it.`;
 }
@@ -121,7 +130,7 @@ function* doubtsIn(
   if (aborted > 0)
     yield `A transaction with ${amountOf(aborted, "record")} was aborted after a connection failed. The tap can't tell whether that was on purpose.`;
   if (ambiguous > 0)
-    yield `The tap can't tell ${amountOf(ambiguous, "record")} from others with the same key and value. Make each record unique.`;
+    yield `After a failure, ${amountOf(ambiguous, "record")} had the key and value of another one. If your records are unique, those are duplicates. Otherwise make each record unique.`;
   for (const client of cutOff)
     yield `A connection of ${theClient(client)} was closed. With acks=0, records in a closed connection are lost without a trace.`;
   if (lost === 0 && findings.some(({ id }) => id === "lost-writes"))
@@ -131,11 +140,12 @@ function* doubtsIn(
 function* limitsOf(writes: WriteLog, tally: Tally, { exchanges }: Ledger): Generator<string> {
   if (exchanges === 0)
     yield "Everything: no client used the tap. Give yours the tap's address as its bootstrap server.";
-  else if (writes.hadTrouble)
-    yield "What happened inside a producer. It can give up or reorder records that it hasn't sent yet, so let your program fail if a send fails.";
+  else if (writes.hadTrouble && tally.sent > 0)
+    yield "Records that a producer gave up or reordered before it sent them. Let your program fail if a send fails.";
   if (writes.hasUnasked) yield "Whether a broker stored what it got with acks=0: it doesn't respond.";
   if (writes.table.wasCrowded)
     yield "Whether a producer sent confirmed records again: there were too many to remember for long.";
-  if (tally.countOf("repeated") > 0)
-    yield "Whether your application sent a record again itself: some records have the same key and value.";
+  const repeated = tally.countOf("repeated");
+  if (repeated > 0)
+    yield `Whether your application sent a record again itself: ${amountOf(repeated, "record")} with equal keys and values count as different ones.`;
 }

@@ -1,6 +1,5 @@
 import { groupsOf, type Some } from "../../traffic/ledger/index.ts";
-import { fateOfTry, offsetOfTry, type RecordTry } from "./batch-try.ts";
-import type { SentRecord } from "./join-retries.ts";
+import { fateOfTry, offsetOfTry, type RecordTry, type SentRecord } from "./batch-try.ts";
 
 /** The tries of a record that a consumer would get. */
 export function storedTriesOf({ tries, swallowed }: SentRecord): RecordTry[] {

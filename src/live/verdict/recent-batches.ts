@@ -2,8 +2,6 @@ import { MemoryPool } from "../../core/conversation/index.ts";
 import type { BatchTry } from "./batch-try.ts";
 import type { RecordTable } from "./record-table.ts";
 
-/** A failure reaches the batches that are this close to it. */
-const NEAR_SECONDS = 1;
 const MAX_BATCHES = 500;
 const MAX_BYTES = 1 << 22;
 
@@ -14,11 +12,10 @@ const MAX_BYTES = 1 << 22;
 export class RecentBatches {
   readsAll = false;
   readonly #table: RecordTable;
-  /** Those that have just ended far from any failure, the oldest first. */
-  readonly #calm: BatchTry[] = [];
+  /** Those that were counted, and still have their copy. The oldest is first. */
+  readonly #counted: BatchTry[] = [];
   readonly #copies = new MemoryPool();
   #bytes = 0;
-  #failureUntil = Number.NEGATIVE_INFINITY;
 
   constructor(table: RecordTable) {
     this.#table = table;
@@ -34,14 +31,13 @@ export class RecentBatches {
   /** Takes a batch whose result is known. */
   settle(batch: BatchTry): void {
     batch.isSettled = true;
-    batch.isNearFailure = batch.sentAt <= this.#failureUntil;
     if (this.readsAll) this.read(batch);
-    else if (batch.bytes) this.#table.countUnread(batch.head.count);
-    if (batch.isNearFailure) return;
-    this.#calm.push(batch);
+    if (!batch.bytes) return;
+    this.#table.countUnread(batch.head.count);
+    this.#counted.push(batch);
     this.#bytes += batch.head.size;
-    while (this.#calm.length > MAX_BATCHES || this.#bytes > MAX_BYTES) {
-      const oldest = this.#calm.shift()!;
+    while (this.#counted.length > MAX_BATCHES || this.#bytes > MAX_BYTES) {
+      const oldest = this.#counted.shift()!;
       this.#bytes -= oldest.head.size;
       this.#free(oldest);
     }
@@ -53,22 +49,12 @@ export class RecentBatches {
     this.#free(batch);
   }
 
-  /** Reads the copies, and all batches that follow. */
+  /** Reads the batches that were counted, and all that follow. Read those that are open too. */
   startReading(): void {
     this.readsAll = true;
-    for (const batch of this.#calm) {
-      if (batch.bytes) this.#table.countUnread(-batch.head.count);
+    for (const batch of this.#counted.splice(0)) {
+      this.#table.countUnread(-batch.head.count);
       this.read(batch);
-    }
-  }
-
-  /** Marks the batches around a failure. Call `startReading` first. */
-  markFailure(since: number, until: number): void {
-    this.#failureUntil = Math.max(this.#failureUntil, until + NEAR_SECONDS);
-    while (this.#calm.length > 0 && this.#calm.at(-1)!.endedAt >= since - NEAR_SECONDS) {
-      const batch = this.#calm.pop()!;
-      this.#bytes -= batch.head.size;
-      batch.isNearFailure = true;
     }
   }
 

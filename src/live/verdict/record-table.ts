@@ -2,8 +2,10 @@ import { crc32 } from "node:zlib";
 import type { LazyRecord } from "../../core/records/index.ts";
 import { crc32c } from "../../core/wire/index.ts";
 import { groupsOf, visitRecords } from "../../traffic/ledger/index.ts";
-import { type BatchTry, isConfirmed, type RecordTry } from "./batch-try.ts";
-import { joinRetries, RESEND_SECONDS, type SentRecord, type TopicHabits } from "./join-retries.ts";
+import { type BatchTry, isConfirmed, type RecordTry, type SentRecord } from "./batch-try.ts";
+import { NEAR_SECONDS, RESEND_SECONDS, type TopicHabits } from "./equal-records.ts";
+import { FailureTimes } from "./failure-times.ts";
+import { joinRetries } from "./join-retries.ts";
 import { markOvertaking } from "./overtaking.ts";
 import { isHarmlessAbort, Tally } from "./tally.ts";
 
@@ -22,6 +24,7 @@ export class RecordTable {
   /** Whether it has forgotten confirmed records that their client might still send again. */
   wasCrowded = false;
   hasUnreadable = false;
+  readonly failures: FailureTimes = new FailureTimes();
   #tries: RecordTry[] = [];
   #room = SWEEP_AT;
   readonly #finished = new Tally();
@@ -57,9 +60,9 @@ export class RecordTable {
     this.#tries.sort((a, b) => a.batch.number - b.batch.number || a.index - b.index);
     const records = groupsOf(this.#tries, ({ batch }) => batch.partition.topic).flatMap((tries) => {
       const { topic } = tries[0].batch.partition;
-      const habits = this.#habits.get(topic) ?? { repeated: new Set(), distinctCount: 0, hasRepeats: false };
+      const habits = this.#habits.get(topic) ?? { repeated: new Set(), distinctCount: 0 };
       this.#habits.set(topic, habits);
-      return joinRetries(tries, habits);
+      return joinRetries(tries, habits, this.failures);
     });
     markOvertaking(records);
     return records;
@@ -67,13 +70,13 @@ export class RecordTable {
 
   #sweep(now: number): void {
     const records = this.#records();
-    const open = records.filter((record) => !isFinished(record, now));
+    const open = records.filter((record) => !isFinished(record) || this.#mayComeAgain(record, now));
     this.#tries = open.flatMap(({ tries }) => tries);
     const cost = this.#tries.length + BATCH_COST * new Set(this.#tries.map(({ batch }) => batch)).size;
     const isCrowded = cost > MAX_TRIES - SWEEP_AT;
     this.wasCrowded ||= isCrowded;
     // A confirmed record is only kept in case its client sends it again, so those go first.
-    const kept = new Set(isCrowded ? open.filter((record) => !isFinished(record, Number.POSITIVE_INFINITY)) : open);
+    const kept = new Set(isCrowded ? open.filter((record) => !isFinished(record)) : open);
     this.#tries = [...kept].flatMap(({ tries }) => tries);
     if (this.#tries.length > MAX_TRIES - SWEEP_AT) {
       this.isFull = true;
@@ -82,13 +85,17 @@ export class RecordTable {
     for (const record of records) if (!kept.has(record)) this.#finished.add(record);
     this.#room = SWEEP_AT;
   }
+
+  #mayComeAgain({ tries }: SentRecord, now: number): boolean {
+    const { sentAt, endedAt } = tries.at(-1)!.batch;
+    return now - endedAt < RESEND_SECONDS && this.failures.hasBetween(sentAt - NEAR_SECONDS, endedAt + NEAR_SECONDS);
+  }
 }
 
-function isFinished({ tries }: SentRecord, now: number): boolean {
-  const { batch } = tries.at(-1)!;
-  if (!tries.every((one) => one.batch.isSettled)) return false;
-  if (!isConfirmed(tries.at(-1)!)) return batch.transaction?.state === "aborted" && isHarmlessAbort(tries);
-  return !batch.isNearFailure || now - batch.endedAt > RESEND_SECONDS;
+function isFinished({ tries }: SentRecord): boolean {
+  const last = tries.at(-1)!;
+  if (!tries.every(({ batch }) => batch.isSettled)) return false;
+  return isConfirmed(last) || (last.batch.transaction?.state === "aborted" && isHarmlessAbort(tries));
 }
 
 /** Hashes the key and the value to 53 bits. Headers are left out, because tracing changes them in each try. */

@@ -1,5 +1,12 @@
-import { fateOfTry, isConfirmed, offsetOfTry, type RecordTry } from "./batch-try.ts";
-import { isTraceable, type SentRecord, sequenceOf } from "./join-retries.ts";
+import {
+  fateOfTry,
+  isConfirmed,
+  keepsTimestamps,
+  offsetOfTry,
+  type RecordTry,
+  type SentRecord,
+  sequenceOf,
+} from "./batch-try.ts";
 import { firstOffsetOf, storedTriesOf } from "./overtaking.ts";
 
 /**
@@ -103,7 +110,7 @@ function casesOf(record: SentRecord, copies: readonly RecordTry[]): RecordCase[]
   if (copies.length < 2 && tries.some(isOpen)) cases.push("unanswered");
   else if (copies.length === 0 && isHarmlessAbort(tries)) return cases;
   else if (copies.length === 0 && tries.at(-1)!.batch.transaction?.abort === "unclear") cases.push("aborted");
-  else if (mayBeRetry || (hasTwins && !wasConfirmed && !isTraceable(record))) cases.push("ambiguous");
+  else if (mayBeRetry || (hasTwins && !wasConfirmed && !keepsTimestamps(tries[0]))) cases.push("ambiguous");
   else if (copies.length === 0) cases.push(wasConfirmed ? "lost" : "givenUp");
   else if (!wasConfirmed) cases.push("unconfirmed");
   if (hasTwins) cases.push("repeated");

@@ -5,7 +5,7 @@ import {
   type Exchange,
   type TrafficEvent,
 } from "../../traffic/dissect/index.ts";
-import { batchHeadAt, type Ledger, type SeenClient, startOf, sumOf, timeOf } from "../../traffic/ledger/index.ts";
+import { batchHeadAt, type Ledger, type SeenClient, startOf, sumOf } from "../../traffic/ledger/index.ts";
 import { type BatchTry, type Sender, stepOf, TIMEOUT_SECONDS } from "./batch-try.ts";
 import { ConnectionWrites, placeOf, type Write } from "./connection-writes.ts";
 import { RecentBatches } from "./recent-batches.ts";
@@ -149,7 +149,6 @@ export class WriteLog {
           errorCode: 0,
           isSettled: false,
           hasFailedSibling: false,
-          isNearFailure: false,
         };
         batch.transaction?.pending.add(stepOf(batch));
         if (isUnasked) writes.unasked = batch;
@@ -174,11 +173,9 @@ export class WriteLog {
     const { apiKey, outcome, injected } = exchange;
     if (outcome === "not-captured") this.#hasMissed = true;
     if (injected !== undefined) this.#addTrouble();
+    if (isFailure(exchange)) this.#addFailure(startOf(exchange));
     this.#transactions.addExchange(exchange);
-    if (!WRITE_APIS.has(apiKey)) return;
-    const seconds = timeOf(exchange) - startOf(exchange);
-    if (seconds >= (injected === undefined ? LATE_SECONDS : TIMEOUT_SECONDS)) this.#addFailure(startOf(exchange));
-    this.#connections.get(exchange.connection.id)?.heard(exchange);
+    if (WRITE_APIS.has(apiKey)) this.#connections.get(exchange.connection.id)?.heard(exchange);
   }
 
   #settle({ batches }: Write): void {
@@ -191,7 +188,7 @@ export class WriteLog {
   /** Notes a time in which a client may have seen a failure. */
   #addFailure(since: number, until: number = this.#ledger.end): void {
     this.#addTrouble();
-    this.#recent.markFailure(since, until);
+    this.table.failures.add(since, until);
   }
 
   #addTrouble(): void {
@@ -204,4 +201,11 @@ export class WriteLog {
     for (const { open } of this.#connections.values())
       for (const { batches } of open) for (const batch of batches.values()) this.#recent.read(batch);
   }
+}
+
+/** Whether a fault has made an exchange fail or late, or a write is late by itself. */
+function isFailure({ apiKey, injected, outcome, errors, latencyMs, maxWaitMs }: Exchange): boolean {
+  const seconds = ((latencyMs ?? 0) - maxWaitMs) / 1000;
+  if (injected === undefined) return WRITE_APIS.has(apiKey) && seconds >= LATE_SECONDS;
+  return errors.length > 0 || (outcome !== "response" && outcome !== "acks-0") || seconds >= TIMEOUT_SECONDS;
 }

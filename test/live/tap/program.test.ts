@@ -74,6 +74,21 @@ test("a rule that never hits fails, but the program's own failure comes first", 
   expect(results[1]!.stderr).toContain("exit code 9.\n  The rule `silence` never hit: no client used the tap.");
 });
 
+test("scenarios add up, and the report has the program's failure", async () => {
+  const file = join(folder, "failed.json");
+  await run(
+    "--scenario",
+    "lost-responses",
+    "--scenario",
+    "leader-change",
+    "--report",
+    file,
+    ...script("process.exit(9)"),
+  );
+  const { verdict, reasons, faults } = JSON.parse(readFileSync(file, "utf8"));
+  expect([verdict, reasons[0], faults.length]).toEqual(["failed", "The program ended with exit code 9.", 2]);
+});
+
 test("the program gets its arguments as they are, the address, and standard input", async () => {
   const code = `console.log(process.env.KWIRE_BOOTSTRAP, process.argv.slice(1), fs.readFileSync(0, "utf8"))`;
   const tap = start(...script(code), "--", "$HOME; *", "--to");

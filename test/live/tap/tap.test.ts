@@ -37,6 +37,17 @@ test("a client that follows Metadata stays with the tap", async () => {
   await expect(fault.waitForHits(2)).rejects.toThrow("expected 2 hits, got 1");
 });
 
+test("a consumer that jumps over records after a fault fails the verdict", async () => {
+  await using tap = await startTap({ to, faults: ["Fetch error=OFFSET_OUT_OF_RANGE times=1"] });
+  const topic = "skipped";
+  await ask(tap.address, requests.Metadata(12), { topics: [{ name: topic }] });
+  const topicData = [{ name: topic, partitionData: [{ records: batch() }] }];
+  for (let i = 0; i < 3; i++) await ask(tap.address, requests.Produce(9), { acks: 1, topicData });
+  for (const fetchOffset of [1n, 3n])
+    await ask(tap.address, requests.Fetch(12), { topics: [{ topic, partitions: [{ fetchOffset }] }] });
+  expect(tap.report()).toMatchObject({ verdict: "failed", reasons: [expect.stringContaining("skipped 2 offsets")] });
+});
+
 test("the addresses to listen on, to advertise and to dial are separate", async () => {
   const { nodeId } = (await metadata(to)).brokers[0]!;
   const [port, unused] = [await freePort(), `127.0.0.1:${await freePort()}`];

@@ -259,20 +259,42 @@ describe("equal records", () => {
     connect().send(["a", "a"]);
     expect(report()).toMatchObject({
       verdict: "unknown",
-      reasons: [expect.stringContaining("Make each record unique")],
+      reasons: [expect.stringContaining("make each record unique")],
     });
   });
 
   test.each([
-    ["a short delay", "Produce delay=1 times=1", "shop", "passed"],
-    ["a failure long before", "Produce delay=2s times=1", "shop", "unknown"],
-    ["a failure of another client", "Produce delay=2s times=1", "till", "unknown"],
-  ])("don't fail because of %s", (_, rule, clientId, verdict) => {
+    ["a short delay", "Produce delay=1 times=1", 20, { verdict: "passed", sent: 21, stored: 21 }],
+    ["a failure, among few records", "Produce delay=2s times=1", 5, { verdict: "unknown", sent: 6, stored: 6 }],
+    ["a failure", "Produce delay=2s times=1", 20, { verdict: "failed", sent: 20, stored: 20, writtenTwice: 1 }],
+    ["a failed commit", "TxnOffsetCommit disconnect", 20, { verdict: "failed", sent: 20, stored: 20, writtenTwice: 1 }],
+  ])("that another client sends after %s", (_, rule, count, result) => {
     const { connect, report, pass } = scene([rule]);
+    connect().send(numbered(count)).commitOffsets();
+    pass(20_000);
+    connect("till").send(["n0"]);
+    expect(resultOf(report())).toEqual(result);
+  });
+
+  test("are duplicates if the application made them while its producer couldn't send", () => {
+    const { connect, report, pass, clock, watch } = scene();
     connect().send(numbered(20));
-    pass(clientId === "shop" ? 20_000 : 2500);
-    connect(clientId).send(["n0"]);
-    expect(report().verdict).toBe(verdict);
+    const start = clock.ms;
+    for (; clock.ms < start + 4000; pass(20)) watch.addOutage(clock.ms * 1000);
+    const shop = connect();
+    for (const [sequence, ms] of [100, 1600, 3100].entries()) shop.send(["a"], { sequence, timestamp: start + ms });
+    expect(resultOf(report())).toEqual({ verdict: "failed", sent: 21, stored: 21, writtenTwice: 1 });
+    expect(report().findings[0]!.fix).toContain("Wait for the producer's own result");
+  });
+
+  test("aren't duplicates if a program picks its values from a list", () => {
+    const { connect, report, pass, clock } = scene(["Produce error=NOT_ENOUGH_REPLICAS chance=10%"]);
+    const shop = connect("rdkafka");
+    for (let i = 0; i < 200; i++, pass(50)) {
+      const [values, timestamp] = [[`${(i * i + 7 * i) % 101}`], clock.ms];
+      for (let id = 0; shop.results.get(id)?.[0] !== 0; pass()) id = shop.write(values, { timestamp });
+    }
+    expect(report().records).toMatchObject({ writtenTwice: 0, givenUp: 0, reordered: 0 });
   });
 
   test("are one record after trouble, if all others are unique", () => {
@@ -334,7 +356,7 @@ test.each([
   ["Fetch error=1", "no request matched it."],
   ["Produce disconnect skip=5", "only 1 request matched it."],
   ["broker=2 down", "the cluster only has the node ID 1."],
-  ["broker=1 down since=+9s", "no client used the broker at that time."],
+  ["broker=1 down since=+9s", "no client used the broker at that time. Let your program run for longer."],
 ])("the rule `%s` fails the verdict without a hit", (rule, cause) => {
   const { connect, report } = scene([rule]);
   connect().send(["a"]);

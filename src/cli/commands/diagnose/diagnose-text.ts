@@ -16,12 +16,17 @@ export function reportText(
   input: readonly string[],
   isTimed = false,
 ): string {
-  const command = input.includes("-") ? undefined : `kwire capture ${input.map(quoted).join(" ")} --tree`;
+  const command = input.includes("-") ? undefined : treeCommand(input);
   const parts = [style("bold", headline), ...findings.map((finding) => findingText(finding, command))];
   if (flows.length > 0)
     parts.push(flowsText(flows).trimEnd().replace(/^/gm, UNBROKEN) + (isTimed ? `\n${WHOLE_TIME}` : ""));
   if (notChecked.length > 0) parts.push(["Not checked", ...notChecked.map(oneLine)].join("\n  "));
   return `${parts.join("\n\n")}\n`;
+}
+
+/** Returns the command that prints an exchange of a capture, without its number. */
+export function treeCommand(input: readonly string[]): string {
+  return `kwire capture ${input.map(quoted).join(" ")} --tree`;
 }
 
 /** Writes a finding. With a command, the evidence is a line that you can run. */

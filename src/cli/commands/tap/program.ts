@@ -28,6 +28,7 @@ export interface RunningProgram {
 export async function startProgram(
   [command, ...args]: readonly string[],
   env: NodeJS.ProcessEnv,
+  note: (line: string) => void,
 ): Promise<RunningProgram> {
   let child: ChildProcess;
   try {
@@ -36,7 +37,7 @@ export async function startProgram(
   } catch (cause) {
     throw new KwireError(reasonOf(command!, cause), { code: "file", location: JSON.stringify(command), cause });
   }
-  return { exitCode: supervise(child) };
+  return { exitCode: supervise(child, note) };
 }
 
 function reasonOf(command: string, cause: unknown): string {
@@ -47,9 +48,9 @@ function reasonOf(command: string, cause: unknown): string {
   return `no such program${isShellText ? ". The tap uses no shell: put sh -c in front, or env for a variable" : ""}`;
 }
 
-async function supervise(child: ChildProcess): Promise<number> {
+async function supervise(child: ChildProcess, note: (line: string) => void): Promise<number> {
   const pid = child.pid!;
-  const stopForwarding = forwardSignals(pid);
+  const stopForwarding = forwardSignals(pid, note);
   const guard = IS_WINDOWS ? undefined : startGuard(pid);
   const [code, signal] = (await once(child, "exit")) as [number | null, NodeJS.Signals | null];
   if (!IS_WINDOWS) await endGroup(pid);
@@ -59,7 +60,7 @@ async function supervise(child: ChildProcess): Promise<number> {
 }
 
 /** Returns the function that stops it. */
-function forwardSignals(pid: number): () => void {
+function forwardSignals(pid: number, note: (line: string) => void): () => void {
   let firstEnding: number | undefined;
   const forward = (signal: NodeJS.Signals): void => {
     if (signal === "SIGTSTP") {
@@ -70,6 +71,7 @@ function forwardSignals(pid: number): () => void {
     else if (firstEnding === undefined) {
       firstEnding = performance.now();
       signalGroup(pid, signal);
+      note(`\nThe program got ${signal}. A second one kills it.`);
     } else if (performance.now() - firstEnding > ECHO_MS) signalGroup(pid, "SIGKILL");
   };
   const signals = IS_WINDOWS ? ENDING_SIGNALS : [...ENDING_SIGNALS, ...OTHER_SIGNALS];

@@ -14,7 +14,7 @@ import { sparseWarnings } from "./sparse-warnings.ts";
 import { bootstrapOf, type TapFlags, tapOptionsOf } from "./tap-flags.ts";
 import { TapServers } from "./tap-servers.ts";
 import { type Views, viewsOf } from "./tap-views.ts";
-import { flowTable, hitsText, verdictText } from "./verdict-text.ts";
+import { flowTable, hitsText, verdictText, withProgram } from "./verdict-text.ts";
 
 const EXIT_CODES: Readonly<Record<TapReport["verdict"], number>> = {
   passed: 0,
@@ -59,7 +59,7 @@ export async function runTap(blocking: Terminal, flags: TapFlags, command: reado
     const file = flags.write === undefined ? undefined : createRecordingFile(flags.write);
     limitHeap();
     const env = { KWIRE_BOOTSTRAP: bootstrapOf(tap.address, flags), ...servers.env };
-    const program = hasProgram ? await startProgram(command, env) : undefined;
+    const program = hasProgram ? await startProgram(command, env, (line) => terminal.note(line)) : undefined;
     // If the program is missing, the file stays empty, and the next run can use it.
     if (file) all.push(fileView(terminal, file, flags.showSecrets ?? false));
     const stopped = program?.exitCode.then((programCode) => ({ programCode })) ?? untilSignal();
@@ -74,9 +74,9 @@ export async function runTap(blocking: Terminal, flags: TapFlags, command: reado
     await servers.close();
     for (const view of all) await view.end?.();
   }
-  if (hasVerdict) giveVerdict(terminal, tap, views.watch!, stop);
+  if (hasVerdict) giveVerdict(terminal, tap, views.watch!, flags, stop);
   else printTotals(terminal, tap, flags.quiet ? undefined : views.findings);
-  if (flags.report !== undefined) writeReportFile(flags.report, views.watch!.report(tap));
+  if (!hasVerdict && flags.scenario) terminal.note("For a verdict, run your program after --, or add --report FILE.");
   blocking.exitCode = terminal.exitCode;
   // A write that blocks would keep the process alive. After a program, the reader may take its time for the verdict.
   const isRead = hasProgram ? [] : await Promise.all([stdout.isRead(), stderr.isRead()]);
@@ -98,9 +98,16 @@ async function lastWrites({ writes }: TapWatch): Promise<void> {
   }
 }
 
-function giveVerdict(terminal: Terminal, tap: ObservedTap, watch: TapWatch, { programCode }: Stop): void {
-  const judgement = watch.judge(tap);
-  terminal.note(verdictText(judgement, tap, programCode));
+function giveVerdict(
+  terminal: Terminal,
+  tap: ObservedTap,
+  watch: TapWatch,
+  flags: TapFlags,
+  { programCode }: Stop,
+): void {
+  const judgement = withProgram(watch.judge(tap), programCode);
+  terminal.note(verdictText(judgement, tap, flags.write));
+  if (flags.report !== undefined) writeReportFile(flags.report, withProgram(watch.report(tap), programCode));
   terminal.exitCode = programCode || EXIT_CODES[judgement.verdict] || terminal.exitCode;
 }
 

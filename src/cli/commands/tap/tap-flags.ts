@@ -1,5 +1,6 @@
 import { KwireError } from "../../../core/error/index.ts";
 import { readPem, routeOf } from "../../../live/client/index.ts";
+import { readScenario } from "../../../live/faults/index.ts";
 import { isWildcard, parseAddress } from "../../../live/net/index.ts";
 import type { TapOptions } from "../../../live/tap/index.ts";
 import type { Filter } from "../../../traffic/analysis/index.ts";
@@ -18,7 +19,7 @@ export interface TapFlags extends Filter, TlsFlags, PayloadFlags, RecordSearch {
   brokerPort?: string[];
   dial?: string[];
   fault?: string[];
-  scenario?: string;
+  scenario?: string[];
   seed?: number;
   report?: string;
   control?: number;
@@ -49,8 +50,7 @@ export function tapOptionsOf(flags: TapFlags): TapOptions {
     dial: Object.fromEntries(pairsOf(flags.dial, /^([^=]+)=([^=]+)$/, "--dial", "HOST:PORT=HOST:PORT")),
     tls,
     listenTls: cert || key ? { cert, key } : undefined,
-    faults: flags.fault,
-    scenario: flags.scenario,
+    faults: [...(flags.scenario ?? []).flatMap(readScenario), ...(flags.fault ?? [])],
     seed: flags.seed,
   };
 }

@@ -31,6 +31,7 @@ A scenario is a file with a rule in each line, or one of these:
   name      ${linesOf(scenarioNames())}
 
 A command after -- gets the tap's address in KWIRE_BOOTSTRAP.
+Without --listen, the tap then takes any free port.
 The exit code is the command's if that fails. Otherwise it is:
   0         passed
   3         records were lost, given up, written twice or
@@ -80,7 +81,7 @@ export function addTap(program: Command, terminal: Terminal): void {
     .option("--config <file>", "take the brokers and TLS from Java's client.properties or a kcat file")
     .option("--listen <host:port>", "the bootstrap address for clients; port 0 is any free one", "127.0.0.1:19092")
     .option("--fault <rule>", "inject a fault; can be repeated", collect)
-    .option("--scenario <file>", "inject the faults of a scenario: its name, or a file of rules")
+    .option("--scenario <name|file>", "inject the faults of a scenario; can be repeated", collect)
     .option("--seed <number>", "the seed of chance= and of random delays", parseSeed)
     .option("--report <file>", "write the verdict as JSON when the tap stops")
     .option("--control <port>", "change rules and get reports over HTTP; 0 is any free port", parsePort)

@@ -4,26 +4,40 @@ import { amount, amountOf } from "../../../traffic/diagnosis/index.ts";
 import type { TopicFlow } from "../../../traffic/ledger/index.ts";
 import { oneLine, style, UNBROKEN } from "../../io/style.ts";
 import { flowsText } from "../capture/flow-text.ts";
-import { findingText } from "../diagnose/diagnose-text.ts";
+import { findingText, treeCommand } from "../diagnose/diagnose-text.ts";
 
 const COLOURS = { passed: "green", failed: "red", unknown: "yellow" } as const;
 
+/** A program that fails, fails the verdict. */
+export function withProgram<Result extends Pick<Judgement, "verdict" | "reasons">>(
+  result: Result,
+  exitCode = 0,
+): Result {
+  if (exitCode === 0) return result;
+  return {
+    ...result,
+    verdict: "failed",
+    reasons: [`The program ended with exit code ${exitCode}.`, ...result.reasons],
+  };
+}
+
 /**
  * Writes the verdict, and then its evidence. The last line has the result again, because findings can be long.
- * @param programCode the exit code of the program, if the tap ran one
+ * @param recording the file of `--write`
  */
-export function verdictText(judgement: Judgement, trial: Trial, programCode = 0): string {
+export function verdictText(judgement: Judgement, trial: Trial, recording: string | undefined): string {
   const { verdict, reasons, findings, flows, limits } = judgement;
-  const result = programCode === 0 ? verdict : "failed";
-  const sentences = programCode === 0 ? [] : [`The program ended with exit code ${programCode}.`];
-  const lines = [...sentences, ...(verdict === "passed" ? [passedText(judgement)] : reasons)].map(oneLine);
-  const title = style(COLOURS[result], `Verdict: ${result}`);
-  const repeat = trial.rules.some(({ isRandom }) => isRandom) ? `. For the same draws, add --seed ${trial.seed}` : "";
+  const lines = (verdict === "passed" ? [passedText(judgement)] : reasons).map(oneLine);
+  const title = style(COLOURS[verdict], `Verdict: ${verdict}`);
+  const command = recording === undefined ? undefined : treeCommand([recording]);
+  const repeat = trial.rules.some(({ isRandom }) => isRandom)
+    ? `. To get the same faults again, add --seed ${trial.seed}`
+    : "";
   const parts = [
     [title, ...lines].join("\n  "),
     hitsText(trial),
     flowTable(flows),
-    ...findings.map((finding) => findingText(finding)),
+    ...findings.map((finding) => findingText(finding, command)),
     limits.length > 0 && ["Not checked", ...limits.map(oneLine)].join("\n  "),
     (findings.length > 0 || repeat) && title + repeat,
   ];
@@ -43,7 +57,7 @@ export function flowTable(flows: readonly TopicFlow[] = []): string {
 function passedText({ records: { sent, stored } }: Judgement): string {
   if (sent === 0) return "No record was produced through the tap, so none was checked.";
   const reached = `${amountOf(sent, "record")} reached the tap.`;
-  const intact = "no retry has duplicated or reordered one";
+  const intact = "no failure has duplicated or reordered one";
   if (sent === 1 && stored === 1) return `${reached} It is stored once.`;
   if (sent === stored) return `${reached} All are stored, and ${intact}.`;
   return `${reached} The program aborted ${amount(sent - stored)}. The others are stored, and ${intact}.`;

@@ -1,0 +1,99 @@
+// Judges records with the same key and value that nothing else connects. kafkajs and applications make a record again
+// for a retry, with a new timestamp. But a program can also send equal records on purpose.
+import { sumOf } from "../../traffic/ledger/index.ts";
+import { isConfirmed, keepsTimestamps, type RecordTry, type SentRecord, TIMEOUT_SECONDS } from "./batch-try.ts";
+import type { FailureTimes } from "./failure-times.ts";
+
+/** What the earlier records of a topic show about its producers. */
+export interface TopicHabits {
+  /** The contents that are sent several times on purpose. */
+  repeated: Set<number>;
+  /** How many different contents were seen at once. */
+  distinctCount: number;
+}
+
+/** A failure reaches the records that are this close to it. */
+export const NEAR_SECONDS = 1;
+/** A client that has stopped waiting sends a record again within this time. */
+export const RESEND_SECONDS = 30;
+/** A consumer repeats its work within this time. A rebalance can take a session timeout. */
+const REPLAY_SECONDS = 120;
+/** With this many different records, and none repeated on purpose, equal content means the same record. */
+const ENOUGH_DISTINCT = 20;
+const MAX_RECORDS_PER_CONTENT = 3;
+const MAX_REPEATED = 10_000;
+
+/**
+ * Joins the records of a topic that are one.
+ * @param contents the records of each content, in the order of sending
+ */
+export function joinEqual(
+  contents: readonly SentRecord[][],
+  habits: TopicHabits,
+  failures: FailureTimes,
+): SentRecord[] {
+  const isOnPurpose = (records: SentRecord[]): boolean =>
+    habits.repeated.has(records[0]!.tries[0].content) ||
+    records.some((record, i) => i > 0 && !followsFailure(records[i - 1]!, record.tries[0], failures));
+  const twins = new Set(contents.filter(isOnPurpose));
+  for (const [record] of twins) if (habits.repeated.size < MAX_REPEATED) habits.repeated.add(record!.tries[0].content);
+  habits.distinctCount = Math.max(habits.distinctCount, contents.length);
+  const isUnique =
+    habits.repeated.size === 0 &&
+    habits.distinctCount >= ENOUGH_DISTINCT &&
+    sumOf(contents, ({ length }) => length) <= MAX_RECORDS_PER_CONTENT * habits.distinctCount;
+  // If most repeats have no failure behind them, the others are no cause for doubt.
+  const isRepetitive = 2 * twins.size > contents.filter(({ length }) => length > 1).length;
+  return contents.flatMap((records) => {
+    if (!twins.has(records)) return joinRun(records, isUnique ? "retry" : isRepetitive ? "twin" : "doubt");
+    for (const record of records) record.hasTwins = true;
+    return records;
+  });
+}
+
+/** @param otherwise what a record is if the earlier one may not have failed */
+function joinRun(records: readonly SentRecord[], otherwise: "retry" | "twin" | "doubt"): SentRecord[] {
+  const joined = records.slice(0, 1);
+  for (const record of records.slice(1)) {
+    const { tries } = joined.at(-1)!;
+    if (otherwise === "retry" || hasFailedBefore(tries.at(-1)!, record.tries[0]))
+      for (const one of record.tries) tries.push(one);
+    else joined.push({ ...record, hasTwins: otherwise === "twin", mayBeRetry: otherwise === "doubt" });
+  }
+  return joined;
+}
+
+/** Whether something could have made a producer send a record again. */
+function followsFailure({ tries }: SentRecord, next: RecordTry, failures: FailureTimes): boolean {
+  const [first] = tries;
+  const last = tries.at(-1)!;
+  const { isUnasked, partition, sentAt, endedAt } = last.batch;
+  const isInNewTopic = partition.isFormer && partition !== next.batch.partition;
+  if (isUnasked || isInNewTopic) return false;
+  if (!isConfirmed(last)) return sentAt < next.batch.sentAt;
+  // A program can copy the timestamp from its input.
+  const [since, until] =
+    first.timestamp === next.timestamp ? [first.batch.sentAt, next.batch.sentAt] : [createdAt(first), createdAt(next)];
+  if (until <= since || until - since > REPLAY_SECONDS) return false;
+  const wasWaiting = until - since >= TIMEOUT_SECONDS && until < endedAt;
+  const reach = wasWaiting ? RESEND_SECONDS : until >= sentAt ? NEAR_SECONDS : 0;
+  return failures.hasBetween(since - reach, until);
+}
+
+/** When the application gave a record to its producer. Its timestamp says so, unless that is a time of its own. */
+function createdAt({ timestamp, batch: { sentAt } }: RecordTry): number {
+  const age = sentAt - timestamp / 1000;
+  return age >= 0 && age < REPLAY_SECONDS ? timestamp / 1000 : sentAt;
+}
+
+/** Whether a try has failed, as far as its client knew when it sent the next one. */
+function hasFailedBefore(last: RecordTry, next: RecordTry): boolean {
+  const { client, hasFailedSibling, sentAt, endedAt, connection } = last.batch;
+  if (!isConfirmed(last)) return true;
+  if (client !== next.batch.client) return false;
+  if (hasFailedSibling) return true;
+  // The response was on its way when the client closed the connection.
+  if (next.timestamp === last.timestamp && next.batch.connection !== connection) return true;
+  const hasTimedOut = next.batch.sentAt < endedAt && next.batch.sentAt - sentAt >= TIMEOUT_SECONDS;
+  return hasTimedOut && !keepsTimestamps(last);
+}
