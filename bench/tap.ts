@@ -1,6 +1,6 @@
 // CPU time of `kwire tap` next to a Node pipe and toxiproxy, and its memory with many connections. Needs Linux, Go and a build.
 // This process is the client, and a broker with fixed responses. Run: node bench/tap.ts [cpu|memory] [ROUNDS]
-import { execFileSync, spawn } from "node:child_process";
+import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { type AddressInfo, createServer, type Socket } from "node:net";
@@ -81,11 +81,16 @@ async function connectTo(port: number): Promise<Socket> {
   });
 }
 
+const children: ChildProcess[] = [];
+process.on("exit", () => {
+  for (const child of children) child.kill();
+});
+
 async function start(name: string, commandOf: (port: number) => string[]) {
   const port = await freePort();
   const [command, ...args] = commandOf(port);
   const child = spawn(command!, args, { stdio: "ignore" });
-  process.on("exit", () => child.kill());
+  children.push(child);
   const socket = await until(name, () => connectTo(port).catch(() => undefined));
   return { name, port, pid: child.pid!, socket, costs: LOADS.map((): number[] => []) };
 }

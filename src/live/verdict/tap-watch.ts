@@ -14,7 +14,11 @@ export class TapWatch {
   readonly writes: WriteLog;
   readonly summarizer: Summarizer = new Summarizer();
 
-  constructor(names: TopicNames) {
+  readonly #hasSummary: boolean;
+
+  /** @param hasSummary pass false to save time, if you don't call `report` */
+  constructor(names: TopicNames, hasSummary = true) {
+    this.#hasSummary = hasSummary;
     this.ledger = new Ledger(defaultCatalog(), names);
     this.writes = new WriteLog(this.ledger);
   }
@@ -22,7 +26,7 @@ export class TapWatch {
   add(event: TrafficEvent): void {
     this.ledger.add(event);
     this.writes.add(event);
-    if (event.kind === "exchange") this.summarizer.add(event.exchange);
+    if (this.#hasSummary && event.kind === "exchange") this.summarizer.add(event.exchange);
   }
 
   watchWrites(connection: ClientConnection): WriteObserver {
