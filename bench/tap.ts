@@ -163,6 +163,8 @@ async function measureMemory(name: string, ...flags: string[]): Promise<void> {
     sizes.push(megabytes("VmRSS"));
   }
   console.log(`${name}, MB after each 100,000 requests: ${sizes.join(" ")}; peak ${megabytes("VmHWM")}`);
+  // Otherwise the runs together would use up this process's file descriptors.
+  for (const socket of sockets) socket.removeAllListeners("close").destroy();
 }
 
 if (only !== "memory") await measureCpu();

@@ -1,3 +1,4 @@
+import { groupsOf } from "../../traffic/ledger/index.ts";
 import {
   fateOfTry,
   isConfirmed,
@@ -78,7 +79,14 @@ export class Tally {
 /** Returns a try for each copy of a record in the log. A broker stores a sequence number once. */
 export function copiesOf(record: SentRecord): RecordTry[] {
   const stored = storedTriesOf(record);
-  return stored.filter((one, i) => !stored.slice(0, i).some((earlier) => isSameCopy(earlier, one)));
+  if (stored.length < 2) return stored;
+  const placed = stored.filter((one) => offsetOfTry(one) !== undefined);
+  const sequences = new Set(placed.map(sequenceOf));
+  const unplaced = stored.filter((one) => offsetOfTry(one) === undefined && !sequences.has(sequenceOf(one) ?? ""));
+  return [
+    ...groupsOf(placed, (one) => `${offsetOfTry(one)} ${one.batch.partition.name}`),
+    ...groupsOf(unplaced, (one) => sequenceOf(one) ?? one),
+  ].map(([first]) => first);
 }
 
 /** Whether a record isn't committed because the application chose so, or will be made again from its input. */
@@ -86,12 +94,6 @@ export function isHarmlessAbort(tries: readonly RecordTry[]): boolean {
   const { transaction } = tries.at(-1)!.batch;
   if (!transaction || transaction.state === "committed") return false;
   return transaction.abort === "chosen" || transaction.owner.commitsOffsets;
-}
-
-function isSameCopy(one: RecordTry, other: RecordTry): boolean {
-  const [offset, otherOffset] = [offsetOfTry(one), offsetOfTry(other)];
-  if (offset === undefined || otherOffset === undefined) return hasSameSequence(one, other);
-  return offset === otherOffset && one.batch.partition === other.batch.partition;
 }
 
 function hasSameSequence(one: RecordTry, other: RecordTry): boolean {

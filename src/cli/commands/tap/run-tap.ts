@@ -79,7 +79,7 @@ export async function runTap(blocking: Terminal, flags: TapFlags, command: reado
   if (!hasVerdict && flags.scenario) terminal.note("For a verdict, run your program after --, or add --report FILE.");
   blocking.exitCode = terminal.exitCode;
   // A write that blocks would keep the process alive. After a program, the reader may take its time for the verdict.
-  const isRead = hasProgram ? [] : await Promise.all([stdout.isRead(), stderr.isRead()]);
+  const isRead: boolean[] = hasProgram ? [] : await Promise.all([stdout.isRead(), stderr.isRead()]);
   if (isRead.includes(false) || all.some(({ isStuck }) => isStuck)) process.kill(process.pid, stop.signal ?? "SIGTERM");
 }
 
