@@ -16,8 +16,8 @@ export interface TopicHabits {
 export const NEAR_SECONDS = 1;
 /** A client that has stopped waiting sends a record again within this time. */
 export const RESEND_SECONDS = 30;
-/** A consumer repeats its work within this time. A rebalance can take a session timeout. */
-const REPLAY_SECONDS = 120;
+/** A consumer repeats its work within this time. A rebalance can take `max.poll.interval.ms`, which is 5 minutes. */
+const REPLAY_SECONDS = 600;
 /** With this many different records, and none repeated on purpose, equal content means the same record. */
 const ENOUGH_DISTINCT = 20;
 const MAX_RECORDS_PER_CONTENT = 3;
@@ -67,9 +67,9 @@ function joinRun(records: readonly SentRecord[], otherwise: "retry" | "twin" | "
 function followsFailure({ tries }: SentRecord, next: RecordTry, failures: FailureTimes): boolean {
   const [first] = tries;
   const last = tries.at(-1)!;
-  const { isUnasked, partition, sentAt, endedAt } = last.batch;
+  const { isUnasked, fate, partition, sentAt, endedAt } = last.batch;
   const isInNewTopic = partition.isFormer && partition !== next.batch.partition;
-  if (isUnasked || isInNewTopic) return false;
+  if ((isUnasked && fate !== "stored") || isInNewTopic) return false;
   if (!isConfirmed(last)) return sentAt < next.batch.sentAt;
   // A program can copy the timestamp from its input.
   const [since, until] =
@@ -88,10 +88,11 @@ function createdAt({ timestamp, batch: { sentAt } }: RecordTry): number {
 
 /** Whether a try has failed, as far as its client knew when it sent the next one. */
 function hasFailedBefore(last: RecordTry, next: RecordTry): boolean {
-  const { client, hasFailedSibling, sentAt, endedAt, connection } = last.batch;
+  const { client, hasFailedSibling, sentAt, endedAt, connection, partition } = last.batch;
   if (!isConfirmed(last)) return true;
   if (client !== next.batch.client) return false;
   if (hasFailedSibling) return true;
+  if (partition !== next.batch.partition && next.timestamp === last.timestamp) return false;
   // The response was on its way when the client closed the connection.
   if (next.timestamp === last.timestamp && next.batch.connection !== connection) return true;
   const hasTimedOut = next.batch.sentAt < endedAt && next.batch.sentAt - sentAt >= TIMEOUT_SECONDS;

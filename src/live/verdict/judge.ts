@@ -128,7 +128,7 @@ function* doubtsIn(
   if (unanswered > 0)
     yield `No broker has said whether it stored ${amountOf(unanswered, "record")}. With idempotence, the retry shows that.`;
   if (aborted > 0)
-    yield `A transaction with ${amountOf(aborted, "record")} was aborted after a connection failed. The tap can't tell whether that was on purpose.`;
+    yield `A transaction with ${amountOf(aborted, "record")} was aborted after an outage or a late response. The tap can't tell whether that was on purpose.`;
   if (ambiguous > 0)
     yield `After a failure, ${amountOf(ambiguous, "record")} had the key and value of another one. If your records are unique, those are duplicates. Otherwise make each record unique.`;
   for (const client of cutOff)

@@ -16,6 +16,7 @@ export class RecentBatches {
   readonly #counted: BatchTry[] = [];
   readonly #copies = new MemoryPool();
   #bytes = 0;
+  #hasForgotten = false;
 
   constructor(table: RecordTable) {
     this.#table = table;
@@ -39,6 +40,7 @@ export class RecentBatches {
     while (this.#counted.length > MAX_BATCHES || this.#bytes > MAX_BYTES) {
       const oldest = this.#counted.shift()!;
       this.#bytes -= oldest.head.size;
+      this.#hasForgotten = true;
       this.#free(oldest);
     }
   }
@@ -52,6 +54,7 @@ export class RecentBatches {
   /** Reads the batches that were counted, and all that follow. Read those that are open too. */
   startReading(): void {
     this.readsAll = true;
+    this.#table.wasCrowded ||= this.#hasForgotten;
     for (const batch of this.#counted.splice(0)) {
       this.#table.countUnread(-batch.head.count);
       this.read(batch);

@@ -49,19 +49,19 @@ export class RecordTable {
     if (this.#room < 0) this.#sweep(batch.sentAt);
   }
 
-  /** Says what has become of all records so far. */
+  /** Says what has become of all records so far. It learns no habits, because later traffic can still explain a repeat. */
   tally(): Tally {
     const tally = this.#finished.copy();
-    for (const record of this.#records()) tally.add(record);
+    for (const record of this.#records(structuredClone(this.#habits))) tally.add(record);
     return tally;
   }
 
-  #records(): SentRecord[] {
+  #records(allHabits: Map<string, TopicHabits>): SentRecord[] {
     this.#tries.sort((a, b) => a.batch.number - b.batch.number || a.index - b.index);
     const records = groupsOf(this.#tries, ({ batch }) => batch.partition.topic).flatMap((tries) => {
       const { topic } = tries[0].batch.partition;
-      const habits = this.#habits.get(topic) ?? { repeated: new Set(), distinctCount: 0 };
-      this.#habits.set(topic, habits);
+      const habits = allHabits.get(topic) ?? { repeated: new Set(), distinctCount: 0 };
+      allHabits.set(topic, habits);
       return joinRetries(tries, habits, this.failures);
     });
     markOvertaking(records);
@@ -69,7 +69,7 @@ export class RecordTable {
   }
 
   #sweep(now: number): void {
-    const records = this.#records();
+    const records = this.#records(this.#habits);
     const open = records.filter((record) => !isFinished(record) || this.#mayComeAgain(record, now));
     this.#tries = open.flatMap(({ tries }) => tries);
     const cost = this.#tries.length + BATCH_COST * new Set(this.#tries.map(({ batch }) => batch)).size;

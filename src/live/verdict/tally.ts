@@ -17,7 +17,7 @@ import { firstOffsetOf, storedTriesOf } from "./overtaking.ts";
  * - `unconfirmed`: it is stored, but its producer doesn't know.
  * - `unanswered`: it went to a broker, which didn't say whether it stored it.
  * - `ambiguous`: it can't be told from an equal record.
- * - `aborted`: its transaction was aborted after an outage, perhaps on purpose.
+ * - `aborted`: its transaction was aborted after an outage or a late response, perhaps on purpose.
  * - `repeated`: it equals another record, and counts as a new one.
  */
 export type RecordCase =
@@ -93,7 +93,8 @@ export function copiesOf(record: SentRecord): RecordTry[] {
 export function isHarmlessAbort(tries: readonly RecordTry[]): boolean {
   const { transaction } = tries.at(-1)!.batch;
   if (!transaction || transaction.state === "committed") return false;
-  return transaction.abort === "chosen" || transaction.owner.commitsOffsets;
+  const isChosen = transaction.abort === "chosen" && tries.some(({ batch }) => batch.isConfirmed);
+  return isChosen || transaction.owner.commitsOffsets;
 }
 
 function hasSameSequence(one: RecordTry, other: RecordTry): boolean {

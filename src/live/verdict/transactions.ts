@@ -9,9 +9,9 @@ export interface SeenTransaction {
   isConfirmed: boolean;
   /** The batches and requests in it that haven't succeeded yet. */
   pending: Set<string>;
-  /** Why the client asked for an abort: without a failure it is `chosen`. An outage can fail records that the tap never saw. */
+  /** Why the client asked for an abort: without a failure it is `chosen`. After a hold-up, the application may have timed out. */
   abort: "chosen" | "unclear" | "forced" | undefined;
-  hadOutage: boolean;
+  wasHeldUp: boolean;
   owner: Owner;
 }
 
@@ -43,7 +43,7 @@ export class LatestTransactions {
         isConfirmed: false,
         pending: new Set(),
         abort: undefined,
-        hadOutage: false,
+        wasHeldUp: false,
         owner,
       };
     return owner.latest;
@@ -70,8 +70,9 @@ export class LatestTransactions {
       this.latestFor(exchange)?.pending.delete(apiName!);
   }
 
-  addOutage(): void {
-    for (const { latest } of this.#owners.values()) if (latest?.state === "open") latest.hadOutage = true;
+  /** Notes an outage or a late response. */
+  addHoldUp(): void {
+    for (const { latest } of this.#owners.values()) if (latest?.state === "open") latest.wasHeldUp = true;
   }
 
   #ownerOf(id: string): Owner {
@@ -83,7 +84,7 @@ function idIn({ sent: { value } }: Exchange): string {
   return String(value.transactionalId ?? value.v3AndBelowTransactionalId ?? "");
 }
 
-function causeOfAbort({ pending, hadOutage }: SeenTransaction): SeenTransaction["abort"] {
+function causeOfAbort({ pending, wasHeldUp }: SeenTransaction): SeenTransaction["abort"] {
   if (pending.size > 0) return "forced";
-  return hadOutage ? "unclear" : "chosen";
+  return wasHeldUp ? "unclear" : "chosen";
 }

@@ -8,6 +8,7 @@ import {
 import { batchHeadAt, type Ledger, type SeenClient, startOf, sumOf } from "../../traffic/ledger/index.ts";
 import { type BatchTry, type Sender, stepOf, TIMEOUT_SECONDS } from "./batch-try.ts";
 import { ConnectionWrites, placeOf, type Write } from "./connection-writes.ts";
+import { RESEND_SECONDS } from "./equal-records.ts";
 import { RecentBatches } from "./recent-batches.ts";
 import { RecordTable } from "./record-table.ts";
 import type { Tally } from "./tally.ts";
@@ -86,7 +87,7 @@ export class WriteLog {
 
   /** Notes that a broker can't be reached at a time. */
   addOutage(time: number): void {
-    this.#transactions.addOutage();
+    this.#transactions.addHoldUp();
     this.#addFailure(time, time);
   }
 
@@ -173,9 +174,16 @@ export class WriteLog {
     const { apiKey, outcome, injected } = exchange;
     if (outcome === "not-captured") this.#hasMissed = true;
     if (injected !== undefined) this.#addTrouble();
-    if (isFailure(exchange)) this.#addFailure(startOf(exchange));
+    if (isFailure(exchange)) this.#addFailedExchange(exchange);
     this.#transactions.addExchange(exchange);
     if (WRITE_APIS.has(apiKey)) this.#connections.get(exchange.connection.id)?.heard(exchange);
+  }
+
+  #addFailedExchange(exchange: Exchange): void {
+    const { apiKey, errors, groups } = exchange;
+    if (WRITE_APIS.has(apiKey) && errors.length === 0) this.#transactions.addHoldUp();
+    // A consumer that has lost its partitions goes on for a while, and another one then repeats that work.
+    this.#addFailure(startOf(exchange), this.#ledger.end + (groups.length > 0 ? RESEND_SECONDS : 0));
   }
 
   #settle({ batches }: Write): void {

@@ -187,7 +187,7 @@ export function scene(rules: string[] = [], seed = 1) {
         return connection;
       },
       end: (committed: boolean) => step(requests.EndTxn(3), { committed }),
-      commitOffsets: () => step(requests.TxnOffsetCommit(3), {}),
+      commitOffsets: () => step(requests.TxnOffsetCommit(3), { groupId: "billing" }),
       restart: () => step(requests.InitProducerId(3), {}),
     };
     return connection;

@@ -218,6 +218,20 @@ describe("transactions", () => {
     expect(resultOf(report())).toEqual({ verdict: "passed", sent: 3, stored: 2 });
   });
 
+  test("an abort after a late response may be a timeout", () => {
+    const { connect, report, pass } = scene(["Produce delay=5s after"]);
+    const shop = connect().send(["a"], inTransaction(0));
+    pass(5000);
+    shop.end(false);
+    expect(report().verdict).toBe("unknown");
+  });
+
+  test("a record that failed is given up, also if the next one takes its sequence number", () => {
+    const { connect, report } = scene(["Produce error=INVALID_RECORD times=1"]);
+    connect().send(["a"], inTransaction(0)).send(["b"], inTransaction(0)).end(false);
+    expect(resultOf(report())).toEqual({ verdict: "failed", sent: 2, givenUp: 1 });
+  });
+
   test("an abort after an outage may be either", () => {
     const { connect, report } = scene();
     connect().send(["a"], inTransaction(0)).close("broker");
@@ -295,6 +309,41 @@ describe("equal records", () => {
       for (let id = 0; shop.results.get(id)?.[0] !== 0; pass()) id = shop.write(values, { timestamp });
     }
     expect(report().records).toMatchObject({ writtenTwice: 0, givenUp: 0, reordered: 0 });
+  });
+
+  test.each([-1, 0])("are duplicates if a consumer repeats what it did long after its fault, with acks=%i", (acks) => {
+    const { connect, report, pass } = scene(["TxnOffsetCommit disconnect"]);
+    connect().commitOffsets();
+    pass(5000);
+    connect().send(numbered(20), { acks });
+    pass(200_000);
+    connect("till").send(numbered(20), { acks });
+    expect(report().records.writtenTwice).toBe(20);
+  });
+
+  test("get the same verdict after an early report", () => {
+    const { connect, report, pass } = scene(["TxnOffsetCommit delay=10s"]);
+    connect().send(numbered(20)).commitOffsets();
+    connect("till").send(numbered(20));
+    report();
+    pass(11_000);
+    expect(report().records.writtenTwice).toBe(20);
+  });
+
+  test("aren't duplicates if they go to all partitions at once", () => {
+    const { connect, report, clock } = scene(["Produce error=NOT_LEADER_OR_FOLLOWER times=1"]);
+    const shop = connect().send(["a"]).send(["a"]);
+    const timestamp = clock.ms;
+    shop.send(["EOF"], { timestamp });
+    connect().send(["EOF"], { timestamp, partition: 1 });
+    expect(report().records.writtenTwice).toBe(0);
+  });
+
+  test("aren't checked long before the first fault, and the report says so", () => {
+    const { connect, report } = scene(["Produce delay=1 skip=600"]);
+    const shop = connect();
+    for (let i = 0; i <= 600; i++) shop.send([`${i}`]);
+    expect(report().notChecked).toContainEqual(expect.stringContaining("sent confirmed records again"));
   });
 
   test("are one record after trouble, if all others are unique", () => {
