@@ -135,7 +135,7 @@ export class RuleBook implements Faults {
     };
   }
 
-  /** Starts the time of the rules. That of a later rule starts when it is added. Only the first call counts. */
+  /** Starts the rules' clocks. A later rule's clock starts when it's added. Only the first call counts. */
   startClock(now: () => number): void {
     if (this.#now) return;
     this.#now = now;

@@ -11,7 +11,7 @@ interface TimeWords {
   for: string | undefined;
 }
 
-/** Tests a time, given that of the rule's start. Both are in microseconds since 1970. */
+/** Whether a rule applies at a time. `time` and the rule's `start` are in microseconds since 1970. */
 export type TimeTest = (time: number, start: number) => boolean;
 
 /**

@@ -8,7 +8,7 @@ export interface TapObserver {
   open(client: Endpoint, broker: Endpoint, time: number): ConnectionObserver;
   /** The tap couldn't reach the broker. */
   refuse(client: Endpoint, broker: Endpoint, time: number, how: "reset" | "silence"): void;
-  /** A rule keeps a port closed, so the tap doesn't see who tries to connect. It comes again and again. */
+  /** A rule keeps a port closed, so the tap doesn't see who tries to connect. Called repeatedly during the outage. */
   outage?(time: number): void;
 }
 

@@ -20,12 +20,12 @@ export interface Tap extends AsyncDisposable {
   readonly address: string;
   /** The rules. You can change them at any time. */
   readonly faults: Faults;
-  /** The seed of `chance=` and of random delays. Pass it to another tap to get the same draws. */
+  /** The seed of `chance=` and of random delays. Pass it to another tap to get the same faults. */
   readonly seed: number;
   /** Says what has become of the records, and what is wrong. Call it after your producers have finished. */
   report(): TapReport;
   /**
-   * Returns the exchanges that match, the oldest first. The tap keeps the last 10,000 of all, or 64 MiB.
+   * Returns the exchanges that match, the oldest first. The tap keeps only the last 10,000 exchanges, or 64 MiB.
    * `injected` is the rule that hit an exchange.
    * @throws KwireError if the filter is wrong
    */

@@ -79,7 +79,7 @@ export class TapServer {
     return this.faults.seed;
   }
 
-  /** After `close`, those that it had then. */
+  /** The current rules. After `close`, the last ones that it had. */
   get rules(): ArmedRule[] {
     return this.#lastRules ?? this.faults.list();
   }
@@ -168,7 +168,7 @@ export class TapServer {
     return target ? [target] : [...this.#upstream.seeds];
   }
 
-  /** Behind the bootstrap port, the tap only knows a broker if the cluster advertises the same address. */
+  /** For the bootstrap port, the tap only knows the node ID if the cluster advertises the same address. */
   #nodeIdAt(name: string, to: Endpoint): number | undefined {
     if (name !== BOOTSTRAP) return nodeIdOf(name);
     const [own] = [...this.#ports.targets].find(([, target]) => this.#upstream.isSame(target, to)) ?? [];

@@ -5,7 +5,7 @@ import type { TapOptions } from "./tap-options.ts";
 
 const MAX_REMEMBERED = 1000;
 
-/** The way from the tap to the brokers. */
+/** Connects the tap to the brokers. */
 export class Upstream {
   /** The addresses to bootstrap from. One that fails goes to the end. */
   readonly seeds: Endpoint[];

@@ -25,7 +25,7 @@ export interface Write {
   ending?: { transaction: SeenTransaction; state: "committed" | "aborted" };
 }
 
-/** Gets the news of a connection. */
+/** Gets the results of a connection's writes. */
 export interface WriteListener {
   /** Both the broker's result and the client's are known, or never will be. */
   settle(write: Write): void;

@@ -24,7 +24,7 @@ const MAX_RECORDS_PER_CONTENT = 3;
 const MAX_REPEATED = 10_000;
 
 /**
- * Joins the records of a topic that are one.
+ * Joins the equal records of a topic that are really retries.
  * @param contents the records of each content, in the order of sending
  */
 export function joinEqual(
@@ -42,7 +42,7 @@ export function joinEqual(
     habits.repeated.size === 0 &&
     habits.distinctCount >= ENOUGH_DISTINCT &&
     sumOf(contents, ({ length }) => length) <= MAX_RECORDS_PER_CONTENT * habits.distinctCount;
-  // If most repeats have no failure behind them, the others are no cause for doubt.
+  // If most repeats follow no failure, the others are probably on purpose too.
   const isRepetitive = 2 * twins.size > contents.filter(({ length }) => length > 1).length;
   return contents.flatMap((records) => {
     if (!twins.has(records)) return joinRun(records, isUnique ? "retry" : isRepetitive ? "twin" : "doubt");
@@ -80,7 +80,7 @@ function followsFailure({ tries }: SentRecord, next: RecordTry, failures: Failur
   return failures.hasBetween(since - reach, until);
 }
 
-/** When the application gave a record to its producer. Its timestamp says so, unless that is a time of its own. */
+/** When the application gave a record to its producer. Its timestamp says so, unless the application set another time. */
 function createdAt({ timestamp, batch: { sentAt } }: RecordTry): number {
   const age = sentAt - timestamp / 1000;
   return age >= 0 && age < REPLAY_SECONDS ? timestamp / 1000 : sentAt;

@@ -117,7 +117,7 @@ const DESCRIPTIONS: Partial<Record<RecordCase, (example: SentRecord, phrases: Ph
   }),
 };
 
-/** Describes each group of records that came to harm. */
+/** Returns a finding for each group of harmed records. */
 export function harmFindingsOf(tally: Tally, ledger: Ledger): WrittenFinding[] {
   return tally.groups.flatMap((group) => findingOf(group, ledger) ?? []).slice(0, MAX_FINDINGS);
 }
@@ -152,7 +152,7 @@ function findingOf({ kind, count, example }: CaseGroup, { catalog, injected }: L
   };
 }
 
-/** Otherwise the application has sent a record again that its library had got confirmed. */
+/** Whether the client library sent the second copy, rather than the application. */
 function isResentByLibrary([first, second]: readonly RecordTry[]): boolean {
   const { isConfirmed, hasFailedSibling, endedAt, head } = first!.batch;
   if (!isConfirmed || hasFailedSibling) return true;

@@ -12,7 +12,7 @@ import type { Tally } from "./tally.ts";
 import type { TapReport } from "./tap-report.ts";
 import type { WriteLog } from "./write-log.ts";
 
-/** A verdict, with what only people see of it. */
+/** A verdict, with the details that the command prints. */
 export interface Judgement extends Pick<TapReport, "verdict" | "reasons" | "records" | "notChecked" | "flows"> {
   findings: WrittenFinding[];
   /** The part of `notChecked` that limits the verdict. */
@@ -23,7 +23,7 @@ export interface Judgement extends Pick<TapReport, "verdict" | "reasons" | "reco
 export interface Trial {
   readonly rules: readonly ArmedRule[];
   readonly seed: number;
-  /** Of the brokers that clients were told about. */
+  /** The node IDs of the brokers that clients were told about. */
   readonly nodeIds: readonly number[];
 }
 
@@ -52,7 +52,7 @@ export function judge(writes: WriteLog, ledger: Ledger, diagnosis: DiagnosisRepo
   ];
   const gaps = [...gapsIn(writes, ledger)];
   const doubts = [...doubtsIn(writes, tally, diagnosis, records)];
-  // With a gap, even harm is unsure: the retry may be what is missing.
+  // With a gap, even harm is uncertain, because the gap may hide a retry.
   const verdict = gaps.length > 0 || (failures.length === 0 && doubts.length > 0) ? "unknown" : verdictOf(failures);
   const limits = [...(verdict === "failed" ? doubts : []), ...limitsOf(writes, tally, ledger)];
   return {

@@ -71,8 +71,8 @@ export class RecordTable {
   #sweep(now: number): void {
     const records = this.#records(this.#habits);
     const open = records.filter((record) => !isFinished(record) || this.#mayComeAgain(record, now));
-    this.#tries = open.flatMap(({ tries }) => tries);
-    const cost = this.#tries.length + BATCH_COST * new Set(this.#tries.map(({ batch }) => batch)).size;
+    const openTries = open.flatMap(({ tries }) => tries);
+    const cost = openTries.length + BATCH_COST * new Set(openTries.map(({ batch }) => batch)).size;
     const isCrowded = cost > MAX_TRIES - SWEEP_AT;
     this.wasCrowded ||= isCrowded;
     // A confirmed record is only kept in case its client sends it again, so those go first.

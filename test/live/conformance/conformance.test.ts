@@ -1,23 +1,15 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { createFrameReader, requests, responses } from "../../../src/core/messages/index.ts";
 import { REALISTIC } from "../../../src/live/conformance/checks/realistic.ts";
 import { kwire } from "../../cli/run.ts";
-import { startExample, startScripted, startServer, type TestBroker } from "../client/brokers.ts";
+import { startExample, startScripted, startServer } from "../client/brokers.ts";
+import { exampleFixture } from "../client/example-fixture.ts";
 import { ask, dial, freePort } from "../tap/sockets.ts";
 
-const directory = mkdtempSync(join(tmpdir(), "kwire-conformance-"));
-let broker: TestBroker;
-beforeAll(async () => {
-  broker = await startExample();
-});
-afterAll(() => {
-  broker[Symbol.dispose]();
-  rmSync(directory, { recursive: true });
-});
+const { broker, folder: directory } = await exampleFixture();
 
 async function check(to: string, ...flags: string[]) {
   const { code, stdout, stderr } = await kwire(["conformance", to, "--json", ...flags]);

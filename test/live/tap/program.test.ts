@@ -1,26 +1,17 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { requests } from "../../../src/core/messages/index.ts";
 import { kwire } from "../../cli/run.ts";
 import { posixTest } from "../../posix.ts";
-import { startExample, type TestBroker } from "../client/brokers.ts";
+import { exampleFixture } from "../client/example-fixture.ts";
 import { ask, freePort } from "./sockets.ts";
 
 const POLL = { timeout: 40_000 };
 const PRODUCER = [process.execPath, join(import.meta.dirname, "producer.ts")];
-const folder = mkdtempSync(join(tmpdir(), "kwire-program-"));
-let broker: TestBroker;
-beforeAll(async () => {
-  broker = await startExample();
-});
-afterAll(() => {
-  broker[Symbol.dispose]();
-  rmSync(folder, { recursive: true });
-});
+const { broker, folder } = await exampleFixture();
 
 function start(...args: string[]) {
   const child = spawn(process.execPath, ["src/cli/main.ts", "tap", "--to", broker.to, "--quiet", ...args]);

@@ -1,38 +1,19 @@
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import {
-  closeSync,
-  constants,
-  existsSync,
-  mkdtempSync,
-  openSync,
-  readFileSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from "node:fs";
-import { tmpdir } from "node:os";
+import { closeSync, constants, existsSync, openSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { requests } from "../../../src/core/messages/index.ts";
 import { encodeBatch } from "../../../src/core/records/index.ts";
 import { kwire } from "../../cli/run.ts";
 import { posixTest } from "../../posix.ts";
-import { startExample, type TestBroker } from "../client/brokers.ts";
+import { exampleFixture } from "../client/example-fixture.ts";
 import { startRegistry } from "../registry/stub-registry.ts";
 import { batch } from "./scripted-link.ts";
 import { ask, dial, freePort } from "./sockets.ts";
 
 const POLL = { timeout: 40_000 };
-const folder = mkdtempSync(join(tmpdir(), "kwire-views-"));
-let broker: TestBroker;
-beforeAll(async () => {
-  broker = await startExample();
-});
-afterAll(() => {
-  broker[Symbol.dispose]();
-  rmSync(folder, { recursive: true });
-});
+const { broker, folder } = await exampleFixture();
 
 /** Nothing reads its standard output until `stop`. */
 async function startCommand(...flags: string[]) {

@@ -3,7 +3,8 @@ import type { ObservedTap } from "../../../live/tap/index.ts";
 import type { RecentExchanges, TapWatch } from "../../../live/verdict/index.ts";
 import { hasOwnOrigin, hasToken } from "../../server/guards.ts";
 import { exchangesJson } from "./exchange-route.ts";
-import { type JsonReply, replyToFaults } from "./fault-routes.ts";
+import { replyToFaults } from "./fault-routes.ts";
+import { type JsonReply, sendReply } from "./json-reply.ts";
 
 /** What a test can change and see of a running tap. */
 export interface ControlSource {
@@ -15,13 +16,7 @@ export interface ControlSource {
 
 /** Lets tests in any language change the rules and see the traffic over HTTP. The server must check the Host header. */
 export function controlListener(source: ControlSource, token: string): RequestListener {
-  return async (request, response) => {
-    const [status, body] = await replyTo(request, source, token).catch(
-      (error: Error): JsonReply => [400, { error: error.message }],
-    );
-    response.writeHead(status, { "Content-Type": "application/json", "Cache-Control": "no-store" });
-    response.end(body instanceof Uint8Array ? body : `${JSON.stringify(body)}\n`);
-  };
+  return (request, response) => sendReply(response, replyTo(request, source, token));
 }
 
 async function replyTo(request: IncomingMessage, source: ControlSource, token: string): Promise<JsonReply> {

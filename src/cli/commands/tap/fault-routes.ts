@@ -1,11 +1,9 @@
 import type { IncomingMessage } from "node:http";
 import type { Fault, Faults } from "../../../live/faults/index.ts";
+import type { JsonReply } from "./json-reply.ts";
 
 const MAX_BODY_CHARACTERS = 16_384;
 const ROUTES = "GET, POST or DELETE /faults, GET or DELETE /faults/ID, or GET /faults/ID/wait";
-
-/** The status of a response, and the value for its JSON. */
-export type JsonReply = [status: number, body: object];
 
 /**
  * Lists, adds and removes rules. Check the token and the origin first.

@@ -1,4 +1,4 @@
-// What the workbench gets of a tap's recent exchanges.
+// Prepares a tap's recent exchanges for the workbench.
 import { defaultCatalog } from "../../../core/catalog/index.ts";
 import type { Subject } from "../../../core/protocol/index.ts";
 import { blankedFrame } from "../../../live/record/index.ts";

@@ -11,13 +11,13 @@ const ENDING_SIGNALS: readonly NodeJS.Signals[] = ["SIGINT", "SIGTERM"];
 const OTHER_SIGNALS: readonly NodeJS.Signals[] = ["SIGHUP", "SIGQUIT", "SIGUSR2", "SIGWINCH", "SIGTSTP", "SIGCONT"];
 /** `npm run` passes on a Ctrl-C that the terminal has already sent, so the tap can get it twice at once. */
 const ECHO_MS = 500;
-/** What the program has left running gets this long to end. */
+/** How long leftover processes get before SIGKILL. */
 const GRACE_MS = 2000;
 const POLL_MS = 20;
 
 /** A program that runs under the tap. */
 export interface RunningProgram {
-  /** Its exit code, after it and all that it has started have ended. For a signal, it is 128 plus the number. */
+  /** Its exit code, once its whole process group has ended. For a signal, it is 128 plus the number. */
   exitCode: Promise<number>;
 }
 

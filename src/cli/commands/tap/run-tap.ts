@@ -33,7 +33,7 @@ interface Stop {
 
 /**
  * Runs a tap with its views and servers until its program ends, or a signal comes.
- * @param command the program and its arguments; empty if there is none
+ * @param command the program and its arguments. Empty if the tap runs without a program.
  */
 export async function runTap(blocking: Terminal, flags: TapFlags, command: readonly string[]): Promise<void> {
   const { terminal, stdout, stderr } = blocking.queued(({ code }) =>
@@ -88,7 +88,7 @@ function usesSeed({ rules }: ObservedTap, { seed, scenario, control, ui }: TapFl
   return rules.some(({ isRandom }) => isRandom) || [seed, scenario, control, ui].some((flag) => flag !== undefined);
 }
 
-/** The last bytes of a program can arrive after its exit, and a rule can hold them. Waits as long as they get on. */
+/** Waits for the writes that arrive after a program has exited, or that a rule holds. It stops if none makes progress. */
 async function lastWrites({ writes }: TapWatch): Promise<void> {
   let idleMs = 0;
   while (idleMs < LAST_WRITES_MS && (writes.hasClients || writes.leftBehindCount > 0)) {

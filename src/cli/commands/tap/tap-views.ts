@@ -13,7 +13,7 @@ import { printedRows } from "./printed-rows.ts";
 import type { TapFlags } from "./tap-flags.ts";
 import type { TapView } from "./tap-view.ts";
 
-/** The parts of the command that get the traffic. Each costs time, so only those exist that the flags need. */
+/** The parts of the command that get the traffic. Each costs time, so it only exists if a flag needs it. */
 export interface Views {
   /** In the order in which they get an event. You can add more. */
   all: TapView[];

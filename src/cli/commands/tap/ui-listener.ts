@@ -12,7 +12,8 @@ import { hasOwnOrigin, hasToken } from "../../server/guards.ts";
 import { refuse } from "../../server/local-server.ts";
 import type { Payloads } from "../payloads/payload-options.ts";
 import { jsonWithBytes } from "./bytes-json.ts";
-import { type JsonReply, replyToFaults } from "./fault-routes.ts";
+import { replyToFaults } from "./fault-routes.ts";
+import { sendReply } from "./json-reply.ts";
 import { framesOf, rowsAfter } from "./listed-exchanges.ts";
 import { searchLines } from "./record-search.ts";
 import { seenValues } from "./seen-values.ts";
@@ -97,10 +98,7 @@ function seenBy({ tap, watch, findings }: UiSource): object {
 /** Lists, adds and removes rules, as `--control` does. */
 async function serveRules({ tap }: UiSource, request: IncomingMessage, response: ServerResponse): Promise<void> {
   const url = new URL(request.url!.slice("/live-tap".length), "http://localhost");
-  const [status, body] = await replyToFaults(request, url, tap.faults).catch(
-    (error: Error): JsonReply => [400, { error: error.message }],
-  );
-  response.writeHead(status, { "Content-Type": "application/json" }).end(JSON.stringify(body));
+  await sendReply(response, replyToFaults(request, url, tap.faults));
 }
 
 function messagesOf({ recent, showSecrets }: UiSource, number: number): object | undefined {

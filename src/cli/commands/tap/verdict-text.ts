@@ -8,7 +8,7 @@ import { findingText, treeCommand } from "../diagnose/diagnose-text.ts";
 
 const COLOURS = { passed: "green", failed: "red", unknown: "yellow" } as const;
 
-/** A program that fails, fails the verdict. */
+/** Changes the verdict to `failed` if the program failed. */
 export function withProgram<Result extends Pick<Judgement, "verdict" | "reasons">>(
   result: Result,
   exitCode = 0,
