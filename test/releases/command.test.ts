@@ -22,8 +22,10 @@ const program = await createProgram(
   undefined,
 );
 
-test("the first three releases are recorded", () => {
-  expect(readReleases().map(([name]) => name)).toEqual(expect.arrayContaining(["995ee40", "e8d0598", "0.2.0"]));
+test("the first four releases are recorded", () => {
+  expect(readReleases().map(([name]) => name)).toEqual(
+    expect.arrayContaining(["995ee40", "e8d0598", "0.2.0", "0.3.0"]),
+  );
 });
 
 describe.each(readReleases())("release %s", (name, release) => {

@@ -4,6 +4,7 @@ import type { Result } from "./result.ts";
 const SENTENCES = new Set([
   "about",
   "advice",
+  "causes",
   "description",
   "details",
   "error",
@@ -14,9 +15,11 @@ const SENTENCES = new Set([
   "more",
   "notChecked",
   "reason",
+  "reasons",
   "summary",
   "text",
   "title",
+  "verdict",
   "what",
   "why",
 ]);

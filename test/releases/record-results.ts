@@ -3,6 +3,7 @@ import { liveResults } from "./live-results.ts";
 import { type Results, ZONE } from "./release.ts";
 import { type Run, resultOf } from "./result.ts";
 import { RESULT_LINES } from "./result-lines.ts";
+import { verdictResults } from "./verdict-results.ts";
 
 /** Returns what the command of a release gives. Lines with a command or a flag that it lacks are left out. */
 export async function recordResults(main: string): Promise<Results> {
@@ -20,6 +21,8 @@ export async function recordResults(main: string): Promise<Results> {
     if (isOffered) lines[line] = result;
     else console.log(`Not in this release: ${line}`);
   }
-  const hasTap = /^ {2}tap /m.test((await run(["--help"], "")).stdout);
-  return { lines, live: hasTap ? await liveResults(main, run) : {} };
+  const tapHelp = (await run(["tap", "--help"], "")).stdout;
+  const live = tapHelp.includes("--fault") ? await liveResults(main, run) : {};
+  const verdicts = tapHelp.includes("--scenario") ? await verdictResults(main) : {};
+  return { lines, live: { ...live, ...verdicts } };
 }

@@ -4,6 +4,7 @@ const REQUEST = "0000000e0012000000000001000464656d6f";
 const BROKER = "capture IN/broker.pcap.gz";
 const GROUP = "capture IN/kafkajs-group.pcap.gz";
 const LATE = "capture IN/consumer-lag-java-late.pcap.gz";
+const ORDERS = "capture IN/orders.pcap.gz";
 const SEGMENT = "IN/logs/java-txn-0/00000000000000000002";
 const TLS = "IN/tls13-kcat-broker-keys";
 const REFUSED = "IN/handshake-ends.pcap.gz --keylog IN/handshake-ends.keylog";
@@ -116,6 +117,25 @@ const CAPTURES = [
   `capture ${SEGMENT}.log`,
 ];
 
+const STORIES = [
+  "capture IN/tap-duplicates.pcapng.gz --contains hello --json",
+  "capture IN/duplicates-franz.pcap.gz --contains 10 --json",
+  `${GROUP} --contains e --json`,
+  `${ORDERS} --key k1 --json`,
+  `${ORDERS} --key 0x6b31 --registry IN/schemas --json`,
+  `${ORDERS} --key no-such-key --json`,
+  `${ORDERS} --key k1 --describe | rows`,
+  `${ORDERS} --contains Zürich --registry IN/schemas --ndjson --records`,
+  `${ORDERS} --ndjson --records`,
+];
+
+const ERRORS = [
+  "explain IN/consumer.log --json",
+  "explain producer-fenced --json",
+  "explain NOT_LEADER_OR_FOLLOWER --json",
+  "explain 'Local: Queue full' --json",
+];
+
 const DIAGNOSES = [
   "diagnose IN/healthy-quiet.pcap.gz --json",
   "diagnose IN/auth-failed-franz.pcap.gz --json",
@@ -126,6 +146,11 @@ const DIAGNOSES = [
   "diagnose IN/tap-duplicates.pcapng.gz --json",
   `diagnose ${TLS}.pcap.gz --json`,
   `diagnose ${REFUSED} --json`,
+  "diagnose IN/tap-faults.pcapng.gz --json",
+  "diagnose IN/consumer-lag-java-late.pcap.gz --client-id stats --json",
+  "diagnose IN/tap-duplicates.pcapng.gz --topic orders --json",
+  "diagnose IN/tap-duplicates.pcapng.gz --topic ordrs --json",
+  "diagnose IN/healthy-quiet.pcap.gz --errors --json",
 ];
 
 const LOGS = [
@@ -136,6 +161,7 @@ const LOGS = [
   `log ${SEGMENT}.log --ndjson`,
   `log ${SEGMENT}.log --ndjson --records`,
   `log ${SEGMENT}.log --offset 3-6 --ndjson --records`,
+  `log ${SEGMENT}.log --key key-1 --key key-2 --ndjson --records`,
   `log ${SEGMENT}.log --tree 3 | tree`,
   `log ${SEGMENT}.index --ndjson`,
   `log ${SEGMENT}.txnindex --ndjson`,
@@ -146,4 +172,4 @@ const LOGS = [
 ];
 
 /** Add lines for each new command and flag. Never change one, because its results are stored under its text. */
-export const RESULT_LINES: string[] = [REFERENCE, MESSAGES, CAPTURES, DIAGNOSES, LOGS].flat();
+export const RESULT_LINES: string[] = [REFERENCE, MESSAGES, ERRORS, CAPTURES, STORIES, DIAGNOSES, LOGS].flat();

@@ -56,7 +56,8 @@ export function valuesIn(text: string): unknown {
   if (!/^[{[]/.test(text)) return text;
   const exact = (_: string, value: unknown, context?: { source: string }): unknown =>
     Number.isInteger(value) && !Number.isSafeInteger(value) ? `${context!.source}n` : value;
-  return text.split(/\n(?=[{[])/).map((document) => JSON.parse(document, exact));
+  // Stories are one document with a line for each record.
+  return text.split(/(?<![[,])\n(?=[{[])/).map((document) => JSON.parse(document, exact));
 }
 
 async function tablesIn(folder: string): Promise<unknown> {

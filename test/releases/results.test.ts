@@ -8,6 +8,7 @@ import { ROOT } from "./library.ts";
 import { liveResults } from "./live-results.ts";
 import { type Results, readRecording, readReleases, ZONE } from "./release.ts";
 import { type Result, resultOf } from "./result.ts";
+import { verdictResults } from "./verdict-results.ts";
 
 const CHANGES = [...CORRECTIONS, ...CONTRADICTIONS];
 const stored = new Map(readReleases().map(([name]) => [name, readRecording<Results>(`${name}/results`)]));
@@ -17,7 +18,8 @@ beforeAll(async () => {
   vi.stubEnv("TZ", ZONE);
   for (const { lines } of stored.values())
     for (const line of Object.keys(lines)) today.lines[line] ??= await resultOf(kwire, line);
-  today.live = await liveResults(join(ROOT, "src/cli/main.ts"), kwire);
+  const main = join(ROOT, "src/cli/main.ts");
+  today.live = { ...(await liveResults(main, kwire)), ...(await verdictResults(main)) };
 }, 300_000);
 afterAll(() => vi.unstubAllEnvs());
 
