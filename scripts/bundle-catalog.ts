@@ -16,6 +16,8 @@ import {
   packedPaths,
 } from "../src/core/catalog/packed-catalog.ts";
 import { loadSchema, type MessageSchema } from "../src/core/schema/index.ts";
+import type { Situation } from "../src/core/situations/situation.ts";
+import { checked } from "./catalog/check-situation.ts";
 import { packSchema, wordsOf } from "./catalog/pack-schema.ts";
 import { RELEASES } from "./catalog/releases.ts";
 
@@ -181,7 +183,7 @@ writeChanged(
 const areas = Object.entries<string>(read("situation-areas.json")).map(([id, title]) => ({
   id,
   title,
-  situations: read(`situations/${id}.json`).map((situation: object) => ({ ...situation, area: id })),
+  situations: read(`situations/${id}.json`).map((situation: Situation) => ({ ...checked(situation), area: id })),
 }));
 writeModule("../situations/situation-data", "The situations, as JSON.", [
   ["situationData", "The areas with their situations.", JSON.stringify(areas)],

@@ -8,6 +8,7 @@ import { CLIENT_SETTINGS } from "../../src/core/advice/client-settings.ts";
 import { COMMANDS, type CommandName, command } from "../../src/core/advice/commands.ts";
 import { LIBRARIES } from "../../src/core/advice/libraries.ts";
 import { SERVER_SETTINGS, type ServerSettingName } from "../../src/core/advice/server-settings.ts";
+import { serverValue } from "../../src/core/advice/setting-lines.ts";
 import { requests } from "../../src/core/messages/index.ts";
 import { kwire } from "../cli/run.ts";
 import { ask } from "../live/tap/sockets.ts";
@@ -25,10 +26,11 @@ const RESOURCE_TYPES = { topic: 2, broker: 4, group: 32 };
 const serverSettings = Object.entries(SERVER_SETTINGS).map(([name, own]) => ({
   ...own,
   name: name as ServerSettingName,
+  value: serverValue(name as ServerSettingName, { direction: own.usual?.lower ? "lower" : "raise", isUndo: true }),
 }));
 const brokerValues = serverSettings
   .filter(({ of, value }) => of === "broker" && value)
-  .flatMap(({ name, value, atMost }) => [name, ...(atMost ? [atMost] : [])].map((key) => `${key}=${value}`));
+  .map(({ name, value }) => `${name}=${value}`);
 let tools: Tools;
 
 beforeAll(async () => {
@@ -79,10 +81,13 @@ test("with the group protocol of KIP-848, Java refuses exactly the settings that
     .filter(({ role, isValid }) => role === "consumer" && isValid)
     .map((trial) => ({ ...trial, values: { ...trial.values, "group.protocol": "consumer" } }));
   const verdicts = await verdictsOf("Java", trials, cluster);
-  const replaced = Object.entries(CLIENT_SETTINGS).filter(([, own]) => own.withConsumerProtocol);
-  expect(trials.filter((_, i) => verdicts[i] !== "ok").map(({ title }) => title)).toEqual(
-    replaced.map(([name]) => `${name}: as advised`),
+  const replaced = Object.entries(CLIENT_SETTINGS).filter(([, own]) => own.onBroker?.consumer);
+  expect(new Set(trials.filter((_, i) => verdicts[i] !== "ok").map(({ title }) => title))).toEqual(
+    new Set(replaced.map(([name]) => `${name}: as advised`)),
   );
+  expect(
+    trials.filter(({ title }, i) => verdicts[i] === "ok" && replaced.some(([name]) => title.startsWith(name))),
+  ).toEqual([]);
 });
 
 describe("the cluster's settings", () => {
@@ -93,14 +98,22 @@ describe("the cluster's settings", () => {
     expect([...known].map(([name, value]) => `${name}=${value}`)).toEqual(expect.arrayContaining(brokerValues));
   });
 
+  test("the defaults of brokers and topics are the ones that advice compares its values with", async () => {
+    const defaults = new Map([...(await defaultsOf("broker", "1")), ...(await defaultsOf("topic", "settings"))]);
+    const own = serverSettings.filter((setting) => /broker|topic/.test(setting.of) && setting.default !== undefined);
+    expect(own.map(({ name }) => `${name}=${defaults.get(name)}`)).toEqual(
+      own.map((setting) => `${setting.name}=${setting.default}`),
+    );
+  });
+
   test.each(serverSettings.filter(({ of }) => of === "topic"))("a topic takes $name", async ({ name, value }) => {
     const topic = await cluster.createTopic();
     await succeed(command("setTopicSetting", { broker: cluster.address(), topic, setting: name, value }));
     await expect.poll(async () => (await settingsOf("topic", topic)).get(name)).toBe(value);
   });
 
-  test.each(serverSettings.filter(({ of }) => of === "quota"))("a client takes $name", async ({ name, value }) => {
-    const target = { broker: cluster.address(), clientId: "limited", setting: name, value };
+  test.each(serverSettings.filter(({ of }) => of === "quota"))("a client takes $name", async ({ name }) => {
+    const target = { broker: cluster.address(), clientId: "limited", setting: name, value: "200" };
     await succeed(command("setClientQuota", target));
     await expect.poll(() => succeed(command("listClientQuotas", target))).toContain(`${name}=`);
   });
@@ -127,7 +140,7 @@ describe("the cluster's settings", () => {
       verdicts.filter((line) => line.includes(`unknown setting ${name} `)).length === 2;
     // This test has no Streams, Connect, Spring, Schema Registry or ZooKeeper to give their settings to.
     const OF_OTHER_PROGRAMS =
-      /^(?:spring\.json|zookeeper|basic\.auth|(?:key|value)\.converter)\b|^(?:application\.id|state\.dir|errors\.tolerance|offset\.flush\.timeout\.ms|plugin\.path|rest\.advertised\.host\.name|schemas\.enable|schema\.registry\.url|specific\.avro\.reader)$/;
+      /^(?:spring\.json|zookeeper|basic\.auth|(?:key|value)\.converter|(?:producer|consumer)\.override)\b|^(?:application\.id|state\.dir|errors\.tolerance|offset\.flush\.timeout\.ms|plugin\.path|replication\.factor|rest\.advertised\.host\.name|schemas\.enable|schema\.registry\.url|specific\.avro\.reader)$/;
     // Files, features, a system property, and settings of the admin client, of librdkafka and of Kafka 3.
     expect(others.filter((name) => isUnknown(name) && !OF_OTHER_PROGRAMS.test(name)).sort()).toEqual([
       "admin.properties",
@@ -139,6 +152,7 @@ describe("the cluster's settings", () => {
       "meta.properties",
       "metadata.version",
       "org.apache.kafka.sasl.oauthbearer.allowed.urls",
+      "receive.message.max.bytes",
       "share.version",
       "streams.version",
       "transaction.version",
@@ -172,7 +186,7 @@ describe("commands", () => {
     timeout: 600_000,
   }, async () => {
     const table = (Object.keys(COMMANDS) as CommandName[]).map((name) =>
-      command(name, { setting: name === "setClientQuota" ? "producer_byte_rate" : "retention.ms" }),
+      command(name, { setting: name.endsWith("Quota") ? "producer_byte_rate" : "retention.ms" }),
     );
     const whole = writtenCommands().filter((line) => line.includes("--bootstrap-server"));
     const lines = new Set([...table, ...pageCommands(), ...(await findingCommands()), ...whole]);
@@ -251,6 +265,16 @@ async function settingsOf(
   const resources = [{ resourceType: RESOURCE_TYPES[kind], resourceName, configurationKeys: null }];
   const { results } = await ask(cluster.address(), requests.DescribeConfigs(4), { resources });
   return new Map(results[0]!.configs.map(({ name, value }) => [name, value]));
+}
+
+/** The last synonym of a setting is its default. The retention's is in hours, so a topic's own value counts. */
+async function defaultsOf(kind: "broker" | "topic", resourceName: string): Promise<[string, unknown][]> {
+  const resources = [{ resourceType: RESOURCE_TYPES[kind], resourceName, configurationKeys: null }];
+  const { results } = await ask(cluster.address(), requests.DescribeConfigs(4), { resources, includeSynonyms: true });
+  return results[0]!.configs.map(({ name, value, synonyms }) => [
+    name,
+    kind === "topic" ? value : synonyms.at(-1)?.value,
+  ]);
 }
 
 async function createTopic(name: string, owner: Cluster = cluster): Promise<void> {

@@ -1,12 +1,10 @@
 import type { ClientSettingName } from "../../src/core/advice/client-settings.ts";
+import type { Role } from "../../src/core/advice/frameworks.ts";
 import type { Library } from "../../src/core/advice/libraries.ts";
 import type { TlsListener } from "./tls-broker.ts";
 
 /** Values by the name of their setting, in the library's language. */
 export type Values = Record<string, string>;
-
-/** The kind of client that gets a setting. */
-export type Role = "producer" | "consumer";
 
 /** The listener that a client connects to. */
 export type Listener = "plain" | "sasl" | "tls" | TlsListener;
@@ -27,7 +25,6 @@ const WITH_TLS = {
   librdkafka: { "security.protocol": "SSL" },
   "kafka-python": { security_protocol: '"SSL"' },
   aiokafka: { security_protocol: '"SSL"' },
-  Sarama: { "Net.TLS.Enable": "true" },
 };
 
 /** The scene of each setting. */
@@ -49,7 +46,11 @@ export const SCENES: Record<ClientSettingName, Scene> = {
   "sasl.mechanism": {
     role: "producer",
     listener: "sasl",
-    before: { "kafka-python": PYTHON_LOGIN, aiokafka: PYTHON_LOGIN },
+    before: {
+      "kafka-python": PYTHON_LOGIN,
+      aiokafka: PYTHON_LOGIN,
+      Sarama: { "Net.SASL.User": '"USER"', "Net.SASL.Password": '"PASSWORD"' },
+    },
   },
   "sasl.jaas.config": {
     role: "producer",
@@ -100,6 +101,7 @@ export const SCENES: Record<ClientSettingName, Scene> = {
   },
   acks: { role: "producer" },
   retries: { role: "producer", before: { "franz-go": { RecordRetries: "1" } } },
+  "produce.timeout.ms": { role: "producer" },
   "delivery.timeout.ms": { role: "producer" },
   "max.block.ms": { role: "producer" },
   "buffer.memory": { role: "producer" },

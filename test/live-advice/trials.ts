@@ -1,7 +1,9 @@
+import { amountText, chooseAmount, type Direction, USUAL, type Usual } from "../../src/core/advice/amounts.ts";
 import { CLIENT_SETTINGS, type ClientSettingName } from "../../src/core/advice/client-settings.ts";
+import type { Role } from "../../src/core/advice/frameworks.ts";
 import type { Library } from "../../src/core/advice/libraries.ts";
 import type { Setting } from "../../src/core/advice/setting.ts";
-import { type Listener, type Role, SCENES, type Values } from "./scenes.ts";
+import { type Listener, SCENES, type Values } from "./scenes.ts";
 
 /** Settings to make a client with. */
 export interface Trial {
@@ -15,8 +17,8 @@ export interface Trial {
 /** Returns each setting of a library as it is advised, and then without each thing that it is said to need. */
 export function trialsOf(library: Library): Trial[] {
   return (Object.keys(CLIENT_SETTINGS) as ClientSettingName[]).flatMap((name) => {
-    const own = CLIENT_SETTINGS[name].libraries[library];
-    if (!own) return [];
+    const setting = CLIENT_SETTINGS[name].libraries[library];
+    if (!setting) return [];
     const { role, listener = "plain", before } = SCENES[name];
     const trial = (remark: string, isValid: boolean, changes: readonly Setting[]): Trial => ({
       title: `${name}: ${remark}`,
@@ -25,18 +27,33 @@ export function trialsOf(library: Library): Trial[] {
       values: changed(before?.[library] ?? {}, changes),
       isValid,
     });
-    const { requires = [], atMost, atLeast, below, above } = own;
-    const trials = [trial("as advised", true, [own, ...requires])];
-    for (const missing of requires)
+    const { requires = [], inConsumer, alongWith, atMost, atLeast, below, above } = setting;
+    const advised = withValues(name, setting);
+    const own = advised[0]!;
+    const trials = advised.map((one) =>
+      trial("as advised", true, [one, ...requires, ...(alongWith ? [{ ...one, name: alongWith }] : [])]),
+    );
+    for (const missing of requires.filter(({ isSwitch }) => !isSwitch))
       trials.push(trial(`without ${missing.name}`, false, [own, ...requires.filter((other) => other !== missing)]));
-    if (own.inConsumer) trials.push({ ...trial("in a consumer", true, [own.inConsumer]), role: "consumer" });
+    for (const one of inConsumer ? withValues(name, inConsumer) : [])
+      trials.push({ ...trial("in a consumer", true, [one]), role: "consumer" });
     const bound = below ?? above;
     if (bound) trials.push(trial(`equal to ${bound}`, false, [own, { ...own, name: bound }]));
     const limit = atMost ?? atLeast;
     if (!limit) return trials;
     trials.push(trial(`equal to ${limit}`, true, [own, { ...own, name: limit }]));
-    trials.push(trial(`beyond ${limit}`, false, [own, { name: limit, value: shifted(own, atMost ? -1000 : 1000) }]));
+    trials.push(trial(`beyond ${limit}`, false, [own, { name: limit, value: shifted(own, atMost ? -500 : 500) }]));
     return trials;
+  });
+}
+
+/** Returns an amount with its value for each direction. If steps only name it, that is the usual one. */
+function withValues(name: ClientSettingName, setting: Setting): Setting[] {
+  const usual = (USUAL as Partial<Record<string, Usual>>)[name];
+  if (!usual) return [setting];
+  return (Object.keys(usual) as Direction[]).map((direction) => {
+    const amount = chooseAmount(setting, usual, { direction }) ?? usual[direction]!;
+    return { ...setting, value: amountText(setting, amount) };
   });
 }
 

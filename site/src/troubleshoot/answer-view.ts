@@ -45,7 +45,7 @@ function detailsOf({ faults, why, advice, situation, page }: Opinion): HTMLEleme
   return [
     ...what,
     ...listView("Likely causes", causes),
-    ...listView(situation.library ? `Fix for ${situation.library}` : "Fix", steps),
+    ...listView(situation.library ? `Fix for ${situation.framework ?? situation.library}` : "Fix", steps),
     ...(hasSettings && !situation.library ? [paragraph(JAVA_NAMES)] : []),
     make("p", {}, "More: ", make("a", { href: `../${page}` }, ...withCode(situation.title))),
   ];

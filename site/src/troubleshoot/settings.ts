@@ -1,53 +1,63 @@
 import {
-  assignment,
   CLIENT_SETTINGS,
-  type ClientSettingName,
+  clientLines,
+  FRAMEWORKS,
+  type Framework,
+  GROUP_PROTOCOLS,
   LIBRARIES,
   type Library,
-  limitsOf,
-  type Requirement,
+  onBroker,
   SERVER_SETTINGS,
-  type Setting,
+  type SettingLine,
+  serverLines,
 } from "kafka-wire/internal/advice";
-import { commandsOf, type SituationStep, withSettings } from "kafka-wire/internal/situations";
+import { commandsOf, type SituationStep, serverLinesOf, withSettings } from "kafka-wire/internal/situations";
 
 /** A setting in the libraries that write it the same way. */
 interface SettingRow {
   libraries: string[];
   /** The setting, then those that it needs. Empty if these libraries have no such setting. */
-  lines: { code: string; remark: string }[];
+  lines: SettingLine[];
 }
 
-/** Returns a setting for each library, and for the broker if that can take its place. */
-export function rowsOf(name: ClientSettingName, only: readonly Library[] = LIBRARIES): SettingRow[] {
-  const { libraries, withConsumerProtocol } = CLIENT_SETTINGS[name];
+const PLACES = { broker: "Broker", topic: "Topic", quota: "Quota", connector: "Connector", worker: "Connect worker" };
+
+/** Returns the settings of a step: for each library, and for the broker or Connect. */
+export function rowsOf(step: SituationStep): SettingRow[] {
+  // A page has no line that could exceed a limit, so it shows the setting for any case.
+  const always = { ...step, ifExceeded: false };
+  const [ofServer] = step.serverSettings ?? [];
+  if (!ofServer) return clientRows(always);
+  return [{ libraries: [PLACES[SERVER_SETTINGS[ofServer].of]], lines: serverLinesOf(always) }];
+}
+
+function clientRows(step: SituationStep): SettingRow[] {
+  const { setting, only = [...LIBRARIES, ...FRAMEWORKS] } = step;
+  if (!setting) return [];
   const rows = new Map<string, SettingRow>();
-  for (const library of only) {
-    const own = libraries[library];
-    const settings = own ? [own, ...(own.requires ?? [])] : [];
-    const lines = settings.map((setting) => ({ code: assignment(library, setting), remark: remarkOn(setting) }));
-    if (own?.inConsumer) lines.splice(1, 0, { code: assignment(library, own.inConsumer), remark: "in a consumer" });
+  for (const program of only) {
+    const client = isFramework(program) ? { library: "Java" as const, framework: program } : { library: program };
+    const lines = clientLines(client, setting, step);
     const key = JSON.stringify(lines);
     if (!rows.has(key)) rows.set(key, { libraries: [], lines });
-    rows.get(key)!.libraries.push(library);
+    rows.get(key)!.libraries.push(program);
   }
-  const all = [...rows.values()].sort((a, b) => Number(a.lines.length === 0) - Number(b.lines.length === 0));
-  if (!withConsumerProtocol) return all;
-  const instead = SERVER_SETTINGS[withConsumerProtocol];
-  const code = `${withConsumerProtocol}=${instead.value}`;
-  const remark = ["on the broker instead of the client", ...limitsOf(instead)].join(", ");
-  return [...all, { libraries: ["Any, with KIP-848"], lines: [{ code, remark }] }];
+  const ofClients = [...rows.values()].sort((a, b) => Number(a.lines.length === 0) - Number(b.lines.length === 0));
+  const ofBrokers = GROUP_PROTOCOLS.flatMap((protocol) => {
+    const name = onBroker(setting, protocol);
+    return name ? { libraries: [`Broker, for the ${protocol} protocol`], lines: serverLines(name, step) } : [];
+  });
+  return [...ofClients, ...ofBrokers];
 }
 
-function remarkOn(setting: Setting & Requirement): string {
-  if (setting.value === undefined) return "remove this option";
-  return setting.isMaximum ? "or less" : limitsOf(setting).join(", ");
+function isFramework(program: Library | Framework): program is Framework {
+  return FRAMEWORKS.some((framework) => framework === program);
 }
 
 /** Returns the text of a step, with the names of its settings and tools as code. */
 export function searchedText(step: SituationStep): string {
-  const { text, setting } = step;
+  const { text, setting, serverSettings = [] } = step;
   const settings = setting ? Object.values(CLIENT_SETTINGS[setting].libraries).map(({ name }) => name) : [];
-  const names = new Set([...settings, ...commandsOf(step).map((line) => line.split(" ")[0])]);
+  const names = new Set([...settings, ...serverSettings, ...commandsOf(step).map((line) => line.split(" ")[0])]);
   return [withSettings(text, "Java"), ...[...names].map((name) => `\`${name}\``)].join(" ");
 }

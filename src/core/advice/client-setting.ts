@@ -1,3 +1,4 @@
+import type { BrokerSideProtocol } from "./group-protocols.ts";
 import type { Library } from "./libraries.ts";
 import type { ServerSettingName } from "./server-settings.ts";
 import type { Setting } from "./setting.ts";
@@ -6,6 +7,6 @@ import type { Setting } from "./setting.ts";
 export interface ClientSetting {
   /** A library that is missing has no such setting. */
   libraries: Partial<Record<Library, Setting>>;
-  /** With the group protocol of KIP-848, the client's setting doesn't apply, and this one of the broker does. */
-  withConsumerProtocol?: ServerSettingName;
+  /** With these group protocols, the client's setting doesn't apply, and this one of the broker does. */
+  onBroker?: Partial<Record<BrokerSideProtocol, ServerSettingName>>;
 }

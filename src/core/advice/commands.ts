@@ -29,6 +29,7 @@ export type CommandName =
   | "listClientQuotas"
   | "listUserQuotas"
   | "setClientQuota"
+  | "setUserQuota"
   | "describeGroup"
   | "listMembers"
   | "moveOffset"
@@ -60,6 +61,7 @@ export const COMMANDS: Readonly<Record<CommandName, readonly [tool: string, args
   listClientQuotas: ["kafka-configs.sh", "--describe --entity-type clients"],
   listUserQuotas: ["kafka-configs.sh", "--describe --entity-type users"],
   setClientQuota: ["kafka-configs.sh", `${ALTER} --entity-type clients --entity-name {clientId}`],
+  setUserQuota: ["kafka-configs.sh", `${ALTER} --entity-type users --entity-name {user}`],
   describeGroup: ["kafka-consumer-groups.sh", "--describe --group {group}"],
   listMembers: ["kafka-consumer-groups.sh", "--describe --group {group} --members --verbose"],
   moveOffset: [

@@ -1,5 +1,5 @@
 import type { ClientSetting } from "./client-setting.ts";
-import type { Setting } from "./setting.ts";
+import { NO_LIMIT, type Requirement, type Setting } from "./setting.ts";
 
 /** Java's name for a setting of a connection. */
 export type ConnectionSettingName =
@@ -28,6 +28,8 @@ const KAFKA_GO_LOGIN: Setting = {
   value: GO_PLAIN,
   inConsumer: { name: "Dialer.SASLMechanism", value: GO_PLAIN },
 };
+const SARAMA_SASL: readonly Requirement[] = [{ name: "Net.SASL.Enable", value: "true", isSwitch: true }];
+const SARAMA_TLS: readonly Requirement[] = [{ name: "Net.TLS.Enable", value: "true", isSwitch: true }];
 const JS_AUTHORITY = '{ ca: readFileSync("ca.pem") }';
 const JS_CERTIFICATE = '{ cert: readFileSync("client.pem"), key: readFileSync("client.key") }';
 const GO_AUTHORITY = "&tls.Config{RootCAs: pool}";
@@ -53,46 +55,51 @@ export const CONNECTION_SETTINGS: Readonly<Record<ConnectionSettingName, ClientS
   },
   "socket.connection.setup.timeout.ms": {
     libraries: {
-      Java: { name: "socket.connection.setup.timeout.ms", value: "30000", unit: "ms" },
-      librdkafka: { name: "socket.connection.setup.timeout.ms", value: "60000", unit: "ms" },
-      kafkajs: { name: "connectionTimeout", value: "30000", unit: "ms" },
-      platformatic: { name: "connectTimeout", value: "30000", unit: "ms" },
-      "franz-go": { name: "DialTimeout", value: "30 * time.Second", unit: "duration" },
-      Sarama: { name: "Net.DialTimeout", value: "time.Minute", unit: "duration" },
+      Java: {
+        name: "socket.connection.setup.timeout.ms",
+        unit: "ms",
+        default: 10_000,
+        alongWith: "socket.connection.setup.timeout.max.ms",
+      },
+      librdkafka: { name: "socket.connection.setup.timeout.ms", unit: "ms", default: 30_000 },
+      kafkajs: { name: "connectionTimeout", unit: "ms", default: 1000 },
+      platformatic: { name: "connectTimeout", unit: "ms", default: 5000 },
+      "franz-go": { name: "DialTimeout", unit: "duration", default: 10_000 },
+      Sarama: { name: "Net.DialTimeout", unit: "duration", default: 30_000 },
       "kafka-go": {
         name: "Transport.DialTimeout",
-        value: "30 * time.Second",
         unit: "duration",
-        inConsumer: { name: "Dialer.Timeout", value: "30 * time.Second" },
+        default: 5000,
+        inConsumer: { name: "Dialer.Timeout", unit: "duration", default: 10_000 },
       },
     },
   },
   "request.timeout.ms": {
     libraries: {
-      Java: { name: "request.timeout.ms", value: "60000", unit: "ms" },
-      librdkafka: { name: "socket.timeout.ms", value: "120000", unit: "ms" },
-      "kafka-python": { name: "request_timeout_ms", value: "60000", unit: "ms", below: "connections_max_idle_ms" },
-      aiokafka: { name: "request_timeout_ms", value: "60000", unit: "ms" },
-      kafkajs: { name: "requestTimeout", value: "60000", unit: "ms" },
-      platformatic: { name: "requestTimeout", value: "60000", unit: "ms" },
-      "franz-go": { name: "RequestTimeoutOverhead", value: "time.Minute", unit: "duration" },
-      Sarama: { name: "Net.ReadTimeout", value: "time.Minute", unit: "duration" },
+      Java: { name: "request.timeout.ms", unit: "ms", default: 30_000 },
+      librdkafka: { name: "socket.timeout.ms", unit: "ms", default: 60_000, highest: 300_000 },
+      "kafka-python": { name: "request_timeout_ms", unit: "ms", default: 30_000, below: "connections_max_idle_ms" },
+      aiokafka: { name: "request_timeout_ms", unit: "ms", default: 40_000 },
+      kafkajs: { name: "requestTimeout", unit: "ms", default: 30_000 },
+      platformatic: { name: "requestTimeout", unit: "ms", default: 30_000 },
+      "franz-go": { name: "RequestTimeoutOverhead", unit: "duration", default: 10_000, highest: 900_000 },
+      Sarama: { name: "Net.ReadTimeout", unit: "duration", default: 30_000 },
       "kafka-go": {
         name: "Writer.WriteTimeout",
-        value: "time.Minute",
         unit: "duration",
-        inConsumer: { name: "ReaderConfig.ReadBatchTimeout", value: "time.Minute" },
+        default: 10_000,
+        inConsumer: { name: "ReaderConfig.ReadBatchTimeout", unit: "duration", default: 10_000 },
       },
     },
   },
   "connections.max.idle.ms": {
     libraries: {
-      Java: { name: "connections.max.idle.ms", value: "180000", unit: "ms" },
-      librdkafka: { name: "connections.max.idle.ms", value: "180000", unit: "ms" },
-      "kafka-python": { name: "connections_max_idle_ms", value: "180000", unit: "ms", above: "request_timeout_ms" },
-      aiokafka: { name: "connections_max_idle_ms", value: "180000", unit: "ms" },
-      "franz-go": { name: "ConnIdleTimeout", value: "3 * time.Minute", unit: "duration" },
-      "kafka-go": { name: "Transport.IdleTimeout", value: "3 * time.Minute", unit: "duration" },
+      Java: { name: "connections.max.idle.ms", unit: "ms", default: 540_000 },
+      librdkafka: { name: "connections.max.idle.ms", unit: "ms", default: NO_LIMIT },
+      "kafka-python": { name: "connections_max_idle_ms", unit: "ms", default: 540_000, above: "request_timeout_ms" },
+      aiokafka: { name: "connections_max_idle_ms", unit: "ms", default: 540_000 },
+      "franz-go": { name: "ConnIdleTimeout", unit: "duration", default: 30_000 },
+      "kafka-go": { name: "Transport.IdleTimeout", unit: "duration", default: 30_000 },
     },
   },
   "security.protocol": {
@@ -129,7 +136,7 @@ export const CONNECTION_SETTINGS: Readonly<Record<ConnectionSettingName, ClientS
       kafkajs: { name: "ssl", value: JS_AUTHORITY },
       platformatic: { name: "tls", value: JS_AUTHORITY },
       "franz-go": { name: "DialTLSConfig", value: GO_AUTHORITY },
-      Sarama: { name: "Net.TLS.Config", value: GO_AUTHORITY },
+      Sarama: { name: "Net.TLS.Config", value: GO_AUTHORITY, requires: SARAMA_TLS },
       "kafka-go": {
         name: "Transport.TLS",
         value: GO_AUTHORITY,
@@ -158,7 +165,7 @@ export const CONNECTION_SETTINGS: Readonly<Record<ConnectionSettingName, ClientS
       kafkajs: { name: "ssl", value: JS_CERTIFICATE },
       platformatic: { name: "tls", value: JS_CERTIFICATE },
       "franz-go": { name: "DialTLSConfig", value: GO_CERTIFICATE },
-      Sarama: { name: "Net.TLS.Config", value: GO_CERTIFICATE },
+      Sarama: { name: "Net.TLS.Config", value: GO_CERTIFICATE, requires: SARAMA_TLS },
       "kafka-go": {
         name: "Transport.TLS",
         value: GO_CERTIFICATE,
@@ -175,7 +182,7 @@ export const CONNECTION_SETTINGS: Readonly<Record<ConnectionSettingName, ClientS
       kafkajs: { name: "sasl", value: `{ mechanism: "plain", ${JS_LOGIN} }` },
       platformatic: { name: "sasl", value: `{ mechanism: "PLAIN", ${JS_LOGIN} }` },
       "franz-go": { name: "SASL", value: 'plain.Auth{User: "USER", Pass: "PASSWORD"}.AsMechanism()' },
-      Sarama: { name: "Net.SASL.Mechanism", value: "sarama.SASLTypePlaintext" },
+      Sarama: { name: "Net.SASL.Mechanism", value: "sarama.SASLTypePlaintext", requires: SARAMA_SASL },
       "kafka-go": KAFKA_GO_LOGIN,
     },
   },

@@ -1,4 +1,5 @@
 import type { ClientSetting } from "./client-setting.ts";
+import { MIB, NO_LIMIT } from "./setting.ts";
 
 /** Java's name for a setting of a consumer. */
 export type ConsumerSettingName =
@@ -16,6 +17,9 @@ export type ConsumerSettingName =
   | "fetch.max.wait.ms"
   | "max.partition.fetch.bytes"
   | "value.deserializer";
+
+/** It's the default of the broker's `group.max.session.timeout.ms`. */
+const MAX_SESSION_MS = 1_800_000;
 
 /** The settings of consumers. Sarama takes its group ID as an argument, not as a setting. */
 export const CONSUMER_SETTINGS: Readonly<Record<ConsumerSettingName, ClientSetting>> = {
@@ -43,7 +47,7 @@ export const CONSUMER_SETTINGS: Readonly<Record<ConsumerSettingName, ClientSetti
     },
   },
   "partition.assignment.strategy": {
-    withConsumerProtocol: "group.consumer.assignors",
+    onBroker: { consumer: "group.consumer.assignors" },
     libraries: {
       Java: { name: "partition.assignment.strategy", value: "org.apache.kafka.clients.consumer.RoundRobinAssignor" },
       librdkafka: { name: "partition.assignment.strategy", value: "roundrobin" },
@@ -63,56 +67,76 @@ export const CONSUMER_SETTINGS: Readonly<Record<ConsumerSettingName, ClientSetti
     },
   },
   "session.timeout.ms": {
-    withConsumerProtocol: "group.consumer.session.timeout.ms",
+    onBroker: {
+      consumer: "group.consumer.session.timeout.ms",
+      share: "group.share.session.timeout.ms",
+      streams: "group.streams.session.timeout.ms",
+    },
     libraries: {
-      Java: { name: "session.timeout.ms", value: "90000", unit: "ms" },
-      librdkafka: { name: "session.timeout.ms", value: "90000", unit: "ms", atMost: "max.poll.interval.ms" },
-      "kafka-python": { name: "session_timeout_ms", value: "90000", unit: "ms" },
-      aiokafka: { name: "session_timeout_ms", value: "90000", unit: "ms" },
-      kafkajs: { name: "sessionTimeout", value: "90000", unit: "ms" },
-      platformatic: { name: "sessionTimeout", value: "90000", unit: "ms", atMost: "rebalanceTimeout" },
-      "franz-go": { name: "SessionTimeout", value: "90 * time.Second", unit: "duration" },
-      Sarama: { name: "Consumer.Group.Session.Timeout", value: "90 * time.Second", unit: "duration" },
-      "kafka-go": { name: "ReaderConfig.SessionTimeout", value: "90 * time.Second", unit: "duration" },
+      Java: { name: "session.timeout.ms", unit: "ms", default: 45_000, highest: MAX_SESSION_MS },
+      librdkafka: {
+        name: "session.timeout.ms",
+        unit: "ms",
+        default: 45_000,
+        highest: MAX_SESSION_MS,
+        atMost: "max.poll.interval.ms",
+      },
+      "kafka-python": { name: "session_timeout_ms", unit: "ms", default: 45_000, highest: MAX_SESSION_MS },
+      aiokafka: { name: "session_timeout_ms", unit: "ms", default: 10_000, highest: MAX_SESSION_MS },
+      kafkajs: { name: "sessionTimeout", unit: "ms", default: 30_000, highest: MAX_SESSION_MS },
+      platformatic: {
+        name: "sessionTimeout",
+        unit: "ms",
+        default: 60_000,
+        highest: MAX_SESSION_MS,
+        atMost: "rebalanceTimeout",
+      },
+      "franz-go": { name: "SessionTimeout", unit: "duration", default: 45_000, highest: MAX_SESSION_MS },
+      Sarama: { name: "Consumer.Group.Session.Timeout", unit: "duration", default: 10_000, highest: MAX_SESSION_MS },
+      "kafka-go": { name: "ReaderConfig.SessionTimeout", unit: "duration", default: 30_000, highest: MAX_SESSION_MS },
     },
   },
   "heartbeat.interval.ms": {
-    withConsumerProtocol: "group.consumer.heartbeat.interval.ms",
+    onBroker: {
+      consumer: "group.consumer.heartbeat.interval.ms",
+      share: "group.share.heartbeat.interval.ms",
+      streams: "group.streams.heartbeat.interval.ms",
+    },
     libraries: {
-      Java: { name: "heartbeat.interval.ms", value: "3000", unit: "ms", below: "session.timeout.ms" },
-      librdkafka: { name: "heartbeat.interval.ms", value: "3000", unit: "ms" },
-      "kafka-python": { name: "heartbeat_interval_ms", value: "3000", unit: "ms", below: "session_timeout_ms" },
-      aiokafka: { name: "heartbeat_interval_ms", value: "3000", unit: "ms" },
-      kafkajs: { name: "heartbeatInterval", value: "3000", unit: "ms", below: "sessionTimeout" },
-      platformatic: { name: "heartbeatInterval", value: "3000", unit: "ms", below: "sessionTimeout" },
-      "franz-go": { name: "HeartbeatInterval", value: "3 * time.Second", unit: "duration", atMost: "SessionTimeout" },
+      Java: { name: "heartbeat.interval.ms", unit: "ms", default: 3000, below: "session.timeout.ms" },
+      librdkafka: { name: "heartbeat.interval.ms", unit: "ms", default: 3000 },
+      "kafka-python": { name: "heartbeat_interval_ms", unit: "ms", default: 3000, below: "session_timeout_ms" },
+      aiokafka: { name: "heartbeat_interval_ms", unit: "ms", default: 3000 },
+      kafkajs: { name: "heartbeatInterval", unit: "ms", default: 3000, below: "sessionTimeout" },
+      platformatic: { name: "heartbeatInterval", unit: "ms", default: 3000, below: "sessionTimeout" },
+      "franz-go": { name: "HeartbeatInterval", unit: "duration", default: 3000, atMost: "SessionTimeout" },
       Sarama: {
         name: "Consumer.Group.Heartbeat.Interval",
-        value: "3 * time.Second",
         unit: "duration",
+        default: 3000,
         below: "Consumer.Group.Session.Timeout",
       },
-      "kafka-go": { name: "ReaderConfig.HeartbeatInterval", value: "3 * time.Second", unit: "duration" },
+      "kafka-go": { name: "ReaderConfig.HeartbeatInterval", unit: "duration", default: 3000 },
     },
   },
   "max.poll.interval.ms": {
     libraries: {
-      Java: { name: "max.poll.interval.ms", value: "600000", unit: "ms" },
-      librdkafka: { name: "max.poll.interval.ms", value: "600000", unit: "ms" },
-      "kafka-python": { name: "max_poll_interval_ms", value: "600000", unit: "ms" },
-      aiokafka: { name: "max_poll_interval_ms", value: "600000", unit: "ms", isUnsent: true },
-      kafkajs: { name: "rebalanceTimeout", value: "600000", unit: "ms" },
-      platformatic: { name: "rebalanceTimeout", value: "600000", unit: "ms" },
-      "franz-go": { name: "RebalanceTimeout", value: "10 * time.Minute", unit: "duration" },
-      Sarama: { name: "Consumer.Group.Rebalance.Timeout", value: "10 * time.Minute", unit: "duration" },
-      "kafka-go": { name: "ReaderConfig.RebalanceTimeout", value: "10 * time.Minute", unit: "duration" },
+      Java: { name: "max.poll.interval.ms", unit: "ms", default: 300_000 },
+      librdkafka: { name: "max.poll.interval.ms", unit: "ms", default: 300_000, highest: 86_400_000 },
+      "kafka-python": { name: "max_poll_interval_ms", unit: "ms", default: 300_000 },
+      aiokafka: { name: "max_poll_interval_ms", unit: "ms", default: 300_000, isUnsent: true },
+      kafkajs: { name: "rebalanceTimeout", unit: "ms", default: 60_000 },
+      platformatic: { name: "rebalanceTimeout", unit: "ms", default: 102_000 },
+      "franz-go": { name: "RebalanceTimeout", unit: "duration", default: 60_000 },
+      Sarama: { name: "Consumer.Group.Rebalance.Timeout", unit: "duration", default: 60_000 },
+      "kafka-go": { name: "ReaderConfig.RebalanceTimeout", unit: "duration", default: 30_000 },
     },
   },
   "max.poll.records": {
     libraries: {
-      Java: { name: "max.poll.records", value: "50", unit: "records" },
-      "kafka-python": { name: "max_poll_records", value: "50", unit: "records" },
-      aiokafka: { name: "max_poll_records", value: "50", unit: "records" },
+      Java: { name: "max.poll.records", unit: "count", default: 500 },
+      "kafka-python": { name: "max_poll_records", unit: "count", default: 500 },
+      aiokafka: { name: "max_poll_records", unit: "count", default: NO_LIMIT },
     },
   },
   "auto.offset.reset": {
@@ -155,46 +179,46 @@ export const CONSUMER_SETTINGS: Readonly<Record<ConsumerSettingName, ClientSetti
   },
   "fetch.min.bytes": {
     libraries: {
-      Java: { name: "fetch.min.bytes", value: "1", unit: "bytes" },
-      librdkafka: { name: "fetch.min.bytes", value: "1", unit: "bytes" },
-      "kafka-python": { name: "fetch_min_bytes", value: "1", unit: "bytes" },
-      aiokafka: { name: "fetch_min_bytes", value: "1", unit: "bytes" },
-      kafkajs: { name: "minBytes", value: "1", unit: "bytes" },
-      platformatic: { name: "minBytes", value: "1", unit: "bytes" },
-      "franz-go": { name: "FetchMinBytes", value: "1", unit: "bytes" },
-      Sarama: { name: "Consumer.Fetch.Min", value: "1", unit: "bytes" },
+      Java: { name: "fetch.min.bytes", unit: "bytes", default: 1 },
+      librdkafka: { name: "fetch.min.bytes", unit: "bytes", default: 1 },
+      "kafka-python": { name: "fetch_min_bytes", unit: "bytes", default: 1 },
+      aiokafka: { name: "fetch_min_bytes", unit: "bytes", default: 1 },
+      kafkajs: { name: "minBytes", unit: "bytes", default: 1 },
+      platformatic: { name: "minBytes", unit: "bytes", default: 1 },
+      "franz-go": { name: "FetchMinBytes", unit: "bytes", default: 1 },
+      Sarama: { name: "Consumer.Fetch.Min", unit: "bytes", default: 1 },
       "kafka-go": {
         name: "ReaderConfig.MinBytes",
-        value: "1",
         unit: "bytes",
+        default: 1,
         requires: [{ name: "ReaderConfig.MaxBytes", value: "1000000" }],
       },
     },
   },
   "fetch.max.wait.ms": {
     libraries: {
-      Java: { name: "fetch.max.wait.ms", value: "500", unit: "ms" },
-      librdkafka: { name: "fetch.wait.max.ms", value: "500", unit: "ms" },
-      "kafka-python": { name: "fetch_max_wait_ms", value: "500", unit: "ms", below: "request_timeout_ms" },
-      aiokafka: { name: "fetch_max_wait_ms", value: "500", unit: "ms" },
-      kafkajs: { name: "maxWaitTimeInMs", value: "500", unit: "ms" },
-      platformatic: { name: "maxWaitTime", value: "500", unit: "ms" },
-      "franz-go": { name: "FetchMaxWait", value: "500 * time.Millisecond", unit: "duration" },
-      Sarama: { name: "Consumer.MaxWaitTime", value: "500 * time.Millisecond", unit: "duration" },
-      "kafka-go": { name: "ReaderConfig.MaxWait", value: "500 * time.Millisecond", unit: "duration" },
+      Java: { name: "fetch.max.wait.ms", unit: "ms", default: 500 },
+      librdkafka: { name: "fetch.wait.max.ms", unit: "ms", default: 500 },
+      "kafka-python": { name: "fetch_max_wait_ms", unit: "ms", default: 500, below: "request_timeout_ms" },
+      aiokafka: { name: "fetch_max_wait_ms", unit: "ms", default: 500 },
+      kafkajs: { name: "maxWaitTimeInMs", unit: "ms", default: 5000 },
+      platformatic: { name: "maxWaitTime", unit: "ms", default: 5000 },
+      "franz-go": { name: "FetchMaxWait", unit: "duration", default: 5000 },
+      Sarama: { name: "Consumer.MaxWaitTime", unit: "duration", default: 500 },
+      "kafka-go": { name: "ReaderConfig.MaxWait", unit: "duration", default: 10_000 },
     },
   },
   "max.partition.fetch.bytes": {
     libraries: {
-      Java: { name: "max.partition.fetch.bytes", value: "2097152", unit: "bytes" },
-      librdkafka: { name: "max.partition.fetch.bytes", value: "2097152", unit: "bytes" },
-      "kafka-python": { name: "max_partition_fetch_bytes", value: "2097152", unit: "bytes" },
-      aiokafka: { name: "max_partition_fetch_bytes", value: "2097152", unit: "bytes" },
-      kafkajs: { name: "maxBytesPerPartition", value: "2097152", unit: "bytes" },
-      platformatic: { name: "maxBytesPerPartition", value: "2097152", unit: "bytes" },
-      "franz-go": { name: "FetchMaxPartitionBytes", value: "2097152", unit: "bytes" },
-      Sarama: { name: "Consumer.Fetch.Default", value: "2097152", unit: "bytes" },
-      "kafka-go": { name: "ReaderConfig.MaxBytes", value: "2097152", unit: "bytes" },
+      Java: { name: "max.partition.fetch.bytes", unit: "bytes", default: MIB },
+      librdkafka: { name: "max.partition.fetch.bytes", unit: "bytes", default: MIB, highest: 1_000_000_000 },
+      "kafka-python": { name: "max_partition_fetch_bytes", unit: "bytes", default: MIB },
+      aiokafka: { name: "max_partition_fetch_bytes", unit: "bytes", default: MIB },
+      kafkajs: { name: "maxBytesPerPartition", unit: "bytes", default: MIB },
+      platformatic: { name: "maxBytesPerPartition", unit: "bytes", default: 50 * MIB },
+      "franz-go": { name: "FetchMaxPartitionBytes", unit: "bytes", default: MIB },
+      Sarama: { name: "Consumer.Fetch.Default", unit: "bytes", default: MIB },
+      "kafka-go": { name: "ReaderConfig.MaxBytes", unit: "bytes", default: 1_000_000 },
     },
   },
   "value.deserializer": {

@@ -1,8 +1,23 @@
 /** The settings and commands that kwire suggests, for each client library. @module */
 
+export type { Change } from "./amounts.ts";
 export { CLIENT_SETTINGS, type ClientSettingName } from "./client-settings.ts";
 export { type CommandName, type CommandTarget, command } from "./commands.ts";
+export { FRAMEWORKS, type Framework, type FrameworkUse, frameworkIn } from "./frameworks.ts";
+export { GROUP_PROTOCOLS, type GroupProtocol, protocolsIn, protocolsOf } from "./group-protocols.ts";
 export { LIBRARIES, type Library, libraryNamed } from "./libraries.ts";
-export { SERVER_SETTINGS, type ServerSettingName } from "./server-settings.ts";
-export type { Requirement, Setting } from "./setting.ts";
-export { assignment, change, findSetting, type LibraryUser, limitsOf, serverSetting, setting } from "./setting-text.ts";
+export { SAFE_MINIMUM, SERVER_SETTINGS, type ServerAmountName, type ServerSettingName } from "./server-settings.ts";
+export { clientLines, type Occasion, type SettingLine, serverLines, serverValue } from "./setting-lines.ts";
+export {
+  adjust,
+  adjustServer,
+  assignment,
+  change,
+  findSetting,
+  type LibraryUser,
+  limitsOf,
+  nameWithLimits,
+  onBroker,
+  serverSetting,
+  setting,
+} from "./setting-text.ts";

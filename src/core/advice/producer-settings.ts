@@ -1,11 +1,12 @@
 import type { ClientSetting } from "./client-setting.ts";
-import type { Setting } from "./setting.ts";
+import { MIB, NO_LIMIT, type Setting } from "./setting.ts";
 
-/** Java's name for a setting of a producer. */
+/** Java's name for a setting of a producer. Java has no `produce.timeout.ms`: it sends its `request.timeout.ms`. */
 export type ProducerSettingName =
   | "acks"
   | "enable.idempotence"
   | "retries"
+  | "produce.timeout.ms"
   | "delivery.timeout.ms"
   | "max.block.ms"
   | "buffer.memory"
@@ -16,6 +17,8 @@ export type ProducerSettingName =
   | "transactional.id"
   | "transaction.timeout.ms";
 
+/** It's the default of the broker's `transaction.max.timeout.ms`. */
+const MAX_TRANSACTION_MS = 900_000;
 const IDEMPOTENCE: Setting = {
   name: "enable.idempotence",
   value: "true",
@@ -83,51 +86,61 @@ export const PRODUCER_SETTINGS: Readonly<Record<ProducerSettingName, ClientSetti
       "kafka-go": { name: "Writer.MaxAttempts", value: "20" },
     },
   },
+  // How long a Produce request lets the broker wait for its followers, where that has a setting of its own.
+  "produce.timeout.ms": {
+    libraries: {
+      librdkafka: { name: "request.timeout.ms", unit: "ms", default: 30_000, highest: 900_000 },
+      kafkajs: { name: "timeout", unit: "ms", default: 30_000 },
+      platformatic: { name: "timeout", unit: "ms", default: 5000 },
+      "franz-go": { name: "ProduceRequestTimeout", unit: "duration", default: 10_000 },
+      Sarama: { name: "Producer.Timeout", unit: "duration", default: 10_000 },
+    },
+  },
   "delivery.timeout.ms": {
     libraries: {
-      Java: { name: "delivery.timeout.ms", value: "300000", unit: "ms", above: "request.timeout.ms" },
-      librdkafka: { name: "message.timeout.ms", value: "600000", unit: "ms" },
-      "kafka-python": { name: "delivery_timeout_ms", value: "300000", unit: "ms", atLeast: "request_timeout_ms" },
+      Java: { name: "delivery.timeout.ms", unit: "ms", default: 120_000, above: "request.timeout.ms" },
+      librdkafka: { name: "message.timeout.ms", unit: "ms", default: 300_000 },
+      "kafka-python": { name: "delivery_timeout_ms", unit: "ms", default: 120_000, atLeast: "request_timeout_ms" },
       // A batch expires after this time.
-      aiokafka: { name: "request_timeout_ms", value: "120000", unit: "ms" },
-      "franz-go": { name: "RecordDeliveryTimeout", value: "5 * time.Minute", unit: "duration" },
+      aiokafka: { name: "request_timeout_ms", unit: "ms", default: 40_000 },
+      "franz-go": { name: "RecordDeliveryTimeout", unit: "duration", default: NO_LIMIT },
     },
   },
   "max.block.ms": {
     libraries: {
-      Java: { name: "max.block.ms", value: "120000", unit: "ms" },
-      "kafka-python": { name: "max_block_ms", value: "120000", unit: "ms" },
+      Java: { name: "max.block.ms", unit: "ms", default: 60_000 },
+      "kafka-python": { name: "max_block_ms", unit: "ms", default: 60_000 },
       // send() waits this long for room in a batch.
-      aiokafka: { name: "request_timeout_ms", value: "120000", unit: "ms" },
+      aiokafka: { name: "request_timeout_ms", unit: "ms", default: 40_000 },
     },
   },
   "buffer.memory": {
     libraries: {
-      Java: { name: "buffer.memory", value: "67108864", unit: "bytes" },
-      librdkafka: { name: "queue.buffering.max.messages", value: "500000", unit: "records" },
-      "franz-go": { name: "MaxBufferedRecords", value: "100000", unit: "records" },
+      Java: { name: "buffer.memory", unit: "bytes", default: 32 * MIB },
+      librdkafka: { name: "queue.buffering.max.messages", unit: "count", default: 100_000 },
+      "franz-go": { name: "MaxBufferedRecords", unit: "count", default: 50_000 },
     },
   },
   "linger.ms": {
     libraries: {
-      Java: { name: "linger.ms", value: "100", unit: "ms" },
-      librdkafka: { name: "linger.ms", value: "100", unit: "ms" },
-      "kafka-python": { name: "linger_ms", value: "100", unit: "ms" },
-      aiokafka: { name: "linger_ms", value: "100", unit: "ms" },
-      "franz-go": { name: "ProducerLinger", value: "100 * time.Millisecond", unit: "duration" },
-      Sarama: { name: "Producer.Flush.Frequency", value: "100 * time.Millisecond", unit: "duration" },
-      "kafka-go": { name: "Writer.BatchTimeout", value: "100 * time.Millisecond", unit: "duration" },
+      Java: { name: "linger.ms", unit: "ms", default: 5 },
+      librdkafka: { name: "linger.ms", unit: "ms", default: 5 },
+      "kafka-python": { name: "linger_ms", unit: "ms", default: 0 },
+      aiokafka: { name: "linger_ms", unit: "ms", default: 0 },
+      "franz-go": { name: "ProducerLinger", unit: "duration", default: 10 },
+      Sarama: { name: "Producer.Flush.Frequency", unit: "duration", default: 0 },
+      "kafka-go": { name: "Writer.BatchTimeout", unit: "duration", default: 1000 },
     },
   },
   "max.request.size": {
     libraries: {
-      Java: { name: "max.request.size", value: "2097152", unit: "bytes" },
-      librdkafka: { name: "message.max.bytes", value: "2097152", unit: "bytes" },
-      "kafka-python": { name: "max_request_size", value: "2097152", unit: "bytes" },
-      aiokafka: { name: "max_request_size", value: "2097152", unit: "bytes" },
-      "franz-go": { name: "ProducerBatchMaxBytes", value: "2097152", unit: "bytes" },
-      Sarama: { name: "Producer.MaxMessageBytes", value: "2097152", unit: "bytes" },
-      "kafka-go": { name: "Writer.BatchBytes", value: "2097152", unit: "bytes" },
+      Java: { name: "max.request.size", unit: "bytes", default: MIB },
+      librdkafka: { name: "message.max.bytes", unit: "bytes", default: 1_000_000, highest: 1_000_000_000 },
+      "kafka-python": { name: "max_request_size", unit: "bytes", default: MIB },
+      aiokafka: { name: "max_request_size", unit: "bytes", default: MIB },
+      "franz-go": { name: "ProducerBatchMaxBytes", unit: "bytes", default: 1_000_012, highest: 100 * MIB },
+      Sarama: { name: "Producer.MaxMessageBytes", unit: "bytes", default: MIB, highest: 99 * MIB },
+      "kafka-go": { name: "Writer.BatchBytes", unit: "bytes", default: MIB },
     },
   },
   "compression.type": {
@@ -169,14 +182,20 @@ export const PRODUCER_SETTINGS: Readonly<Record<ProducerSettingName, ClientSetti
   },
   "transaction.timeout.ms": {
     libraries: {
-      Java: { name: "transaction.timeout.ms", value: "30000", unit: "ms" },
-      librdkafka: { name: "transaction.timeout.ms", value: "30000", unit: "ms", atLeast: "message.timeout.ms" },
-      "kafka-python": { name: "transaction_timeout_ms", value: "30000", unit: "ms" },
-      aiokafka: { name: "transaction_timeout_ms", value: "30000", unit: "ms" },
-      kafkajs: { name: "transactionTimeout", value: "30000", unit: "ms" },
-      platformatic: { name: "timeout", value: "30000", unit: "ms" },
-      "franz-go": { name: "TransactionTimeout", value: "30 * time.Second", unit: "duration" },
-      Sarama: { name: "Producer.Transaction.Timeout", value: "30 * time.Second", unit: "duration" },
+      Java: { name: "transaction.timeout.ms", unit: "ms", default: 60_000, highest: MAX_TRANSACTION_MS },
+      librdkafka: {
+        name: "transaction.timeout.ms",
+        unit: "ms",
+        default: 60_000,
+        highest: MAX_TRANSACTION_MS,
+        atLeast: "message.timeout.ms",
+      },
+      "kafka-python": { name: "transaction_timeout_ms", unit: "ms", default: 60_000, highest: MAX_TRANSACTION_MS },
+      aiokafka: { name: "transaction_timeout_ms", unit: "ms", default: 60_000, highest: MAX_TRANSACTION_MS },
+      kafkajs: { name: "transactionTimeout", unit: "ms", default: 60_000, highest: MAX_TRANSACTION_MS },
+      platformatic: { name: "timeout", unit: "ms", default: 5000, highest: MAX_TRANSACTION_MS },
+      "franz-go": { name: "TransactionTimeout", unit: "duration", default: 40_000, highest: MAX_TRANSACTION_MS },
+      Sarama: { name: "Producer.Transaction.Timeout", unit: "duration", default: 60_000, highest: MAX_TRANSACTION_MS },
     },
   },
 };

@@ -1,14 +1,20 @@
 /** A setting of one library, or of a broker. */
 export interface Setting {
   name: string;
-  /** A value that works, in the library's language. Without one, the advice is to remove the setting. */
+  /** A value that works, in the library's language. Without it and a `unit`, the advice is to remove the setting. */
   value?: string;
-  /** `duration` is Go's type, which has its unit in the value. */
-  unit?: "ms" | "duration" | "bytes" | "records";
+  /** Makes it an amount, whose value depends on the step. `duration` is Go's type: the numbers here are in ms. */
+  unit?: "ms" | "duration" | "bytes" | "count";
+  /** The default of an amount. `NO_LIMIT` if there is no limit by default. */
+  default?: number;
+  /** The highest amount that works without other changes. */
+  highest?: number;
   /** The setting to use in a consumer, if the library has another one there. */
-  inConsumer?: Pick<Setting, "name" | "value">;
+  inConsumer?: Setting;
   /** Other settings that it needs. */
   requires?: readonly Requirement[];
+  /** The name of a setting that needs the same amount. */
+  alongWith?: string;
   /** The name of a setting that it must not exceed. */
   atMost?: string;
   /** The name of a setting that must not exceed it. */
@@ -25,4 +31,12 @@ export interface Setting {
 export interface Requirement extends Pick<Setting, "name" | "value"> {
   /** Whether lower values work too. */
   isMaximum?: boolean;
+  /** Whether the library ignores the other setting without this one, instead of refusing it. */
+  isSwitch?: boolean;
 }
+
+/** The default of an amount that isn't limited until you set it. */
+export const NO_LIMIT: number = Number.POSITIVE_INFINITY;
+
+/** Bytes in a mebibyte. */
+export const MIB: number = 1024 * 1024;

@@ -1,14 +1,29 @@
 import {
-  assignment,
-  CLIENT_SETTINGS,
   type ClientSettingName,
   type CommandTarget,
+  clientLines,
   command,
+  type FrameworkUse,
+  findSetting,
+  type GroupProtocol,
   type Library,
-  limitsOf,
-  SERVER_SETTINGS,
+  onBroker,
+  protocolsOf,
+  type SettingLine,
+  serverLines,
+  serverValue,
 } from "../advice/index.ts";
 import type { Harmless, Situation, SituationStep } from "./situation.ts";
+
+/** What is known about the client that has a situation. */
+export interface Reader extends FrameworkUse {
+  /** Without it, settings have Java's names. */
+  library?: Library | undefined;
+  /** The group protocols that the client may be using. By default, all that its library has. */
+  protocols?: readonly GroupProtocol[] | undefined;
+  /** Its error. New sizes and times go beyond those in it. */
+  line?: string | undefined;
+}
 
 /** A situation in the words of one library. Code is in backticks. */
 export interface Advice {
@@ -31,26 +46,30 @@ const SETTING = /\{([a-z.]{1,60})\}/g;
 const LINK = /\[([^[\]]{1,100})\]\([\w/#-]{1,100}\)/g;
 
 /**
- * Writes a situation for the user of a library. It leaves out causes and steps about settings that the library lacks.
- * @param library without it, settings have Java's names
+ * Writes a situation for its reader. It leaves out causes and steps about settings that the library lacks.
  * @param target the broker, topic and group for the commands
  */
-export function advise(situation: Situation, library: Library | undefined, target: CommandTarget = {}): Advice {
-  const own = library ?? "Java";
-  const write = (text: string): string => withSettings(text, own).replace(LINK, "$1");
-  const applies = (text: string): boolean => settingsIn(text).every((name) => CLIENT_SETTINGS[name].libraries[own]);
-  const isForLibrary = ({ text, setting, only }: SituationStep): boolean =>
-    applies(text) &&
-    (setting === undefined || own in CLIENT_SETTINGS[setting].libraries) &&
-    (only === undefined || library === undefined || only.includes(library));
+export function advise(situation: Situation, reader: Reader, target: CommandTarget = {}): Advice {
+  const { library, framework, line } = reader;
+  const own = { ...reader, library: library ?? "Java" };
+  const protocols = situation.protocols ?? protocolsFor(reader);
+  const nameOf = (name: ClientSettingName): string | undefined =>
+    onBroker(name, protocols[0]) ?? findSetting(own, name)?.name;
+  const write = (text: string): string => withNames(text, nameOf).replace(LINK, "$1");
+  const applies = (text: string): boolean => settingsIn(text).every(nameOf);
+  const isForReader = ({ text, only }: SituationStep): boolean =>
+    applies(text) && (!only || !library || only.some((program) => program === library || program === framework));
+  const steps = situation.steps.filter(isForReader).flatMap((step) => {
+    const lines = [...settingLinesOf(step, own, protocols), ...serverLinesOf(step, line)];
+    if (lines.length === 0 && (step.setting || step.serverSettings)) return [];
+    const settings = lines.map(({ code, remarks }) => (remarks.length > 0 ? `${code}  (${remarks.join(", ")})` : code));
+    return { text: write(step.text), code: [...settings, ...commandsOf(step, target, line)] };
+  });
   return {
     happened: write(situation.happened),
     impact: `${HARMLESS_LABELS[situation.harmless]}. ${write(situation.impact)}`,
     causes: situation.causes.filter(applies).map(write),
-    steps: situation.steps.filter(isForLibrary).map((step) => ({
-      text: write(step.text),
-      code: [...(step.setting ? settingLines(step.setting, own) : []), ...commandsOf(step, target)],
-    })),
+    steps,
   };
 }
 
@@ -61,22 +80,50 @@ export function settingsIn(text: string): ClientSettingName[] {
 
 /** Gives the settings in a situation's text the names that they have in a library, or else Java's. */
 export function withSettings(text: string, library: Library): string {
-  const nameOf = (name: ClientSettingName): string => CLIENT_SETTINGS[name].libraries[library]?.name ?? name;
-  return text.replace(SETTING, (_, name: ClientSettingName) => `\`${nameOf(name)}\``);
+  return withNames(text, (name) => findSetting({ library }, name)?.name);
 }
 
-/** Writes the commands of a step. Values that the step has win over those of the target. */
-export function commandsOf({ commands = [] }: SituationStep, target: CommandTarget = {}): string[] {
-  return commands.map(({ name, ...own }) => {
-    const value = own.setting && SERVER_SETTINGS[own.setting].value;
+/**
+ * Writes the commands of a step. Values that the step has win over those of the target.
+ * @param line the reader's error
+ */
+export function commandsOf(step: SituationStep, target: CommandTarget = {}, line?: string): string[] {
+  return (step.commands ?? []).map(({ name, ...own }) => {
+    const value = own.setting && serverValue(own.setting, { ...step, line });
     return command(name, { ...target, value, ...own });
   });
 }
 
-function settingLines(name: ClientSettingName, library: Library): string[] {
-  const own = CLIENT_SETTINGS[name].libraries[library]!;
-  return [own, ...(own.requires ?? [])].map((setting) => {
-    const remarks = setting.value === undefined ? ["remove this option"] : setting === own ? limitsOf(own) : [];
-    return assignment(library, setting) + (remarks.length > 0 ? `  (${remarks.join(", ")})` : "");
+/** Writes the settings that a step has for brokers or for Connect. */
+export function serverLinesOf(step: SituationStep, line?: string): SettingLine[] {
+  return (step.serverSettings ?? []).flatMap((name) => serverLines(name, { ...step, line }));
+}
+
+function withNames(text: string, nameOf: (name: ClientSettingName) => string | undefined): string {
+  return text.replace(SETTING, (_, name: ClientSettingName) => `\`${nameOf(name) ?? name}\``);
+}
+
+/** The line wins if it shows a protocol that the library isn't known to have. */
+function protocolsFor({ library = "Java", framework, protocols }: Reader): readonly GroupProtocol[] {
+  const supported = protocolsOf(framework ?? library);
+  const both = protocols?.filter((protocol) => supported.includes(protocol)) ?? supported;
+  return both.length > 0 ? both : protocols!;
+}
+
+/** Writes a step's client setting, and the broker's for each group protocol in which that takes its place. */
+function settingLinesOf(
+  step: SituationStep,
+  reader: Reader & { library: Library },
+  protocols: readonly GroupProtocol[],
+): SettingLine[] {
+  const { setting } = step;
+  if (!setting) return [];
+  const occasion = { ...step, line: reader.line };
+  const ofBrokers = protocols.flatMap((protocol) => {
+    const name = onBroker(setting, protocol);
+    const where = `on the broker, for the ${protocol} protocol`;
+    return name ? serverLines(name, occasion).map(({ code, remarks }) => ({ code, remarks: [where, ...remarks] })) : [];
   });
+  const isOnClient = protocols.some((protocol) => !onBroker(setting, protocol));
+  return [...(isOnClient ? clientLines(reader, setting, occasion) : []), ...ofBrokers];
 }

@@ -1,5 +1,5 @@
 /** What happens to clients and brokers, what to do about it, and the messages that tell of it. @module */
 
-export { type Advice, advise, commandsOf, HARMLESS_LABELS, withSettings } from "./advise.ts";
+export { type Advice, advise, commandsOf, HARMLESS_LABELS, serverLinesOf, withSettings } from "./advise.ts";
 export type { Area, Harmless, Program, Situation, SituationStep } from "./situation.ts";
 export { allSituations, findSituation, follows, situationAreas, situationOfError } from "./situations.ts";

@@ -1,7 +1,16 @@
-import type { ClientSettingName, CommandName, CommandTarget, Library } from "../advice/index.ts";
+import type {
+  ClientSettingName,
+  CommandName,
+  CommandTarget,
+  Framework,
+  GroupProtocol,
+  Library,
+  Occasion,
+  ServerSettingName,
+} from "../advice/index.ts";
 
 /** A program that prints a message. `any` has the words of systems and languages, which programs without Kafka print too. */
-export type Program = Library | "broker" | "Streams" | "Connect" | "Spring" | "other" | "any";
+export type Program = Library | Framework | "broker" | "other" | "any";
 
 /** Whether you can ignore a situation. `often` depends on a condition, which its `impact` names. */
 export type Harmless = "yes" | "often" | "no";
@@ -33,20 +42,24 @@ export interface Situation {
   atBootstrap?: string;
   /** The situation that it is if the address is from the cluster's Metadata. */
   atAdvertised?: string;
+  /** The group protocols in which it happens. All by default. */
+  protocols?: readonly GroupProtocol[];
   /** The names of the error codes that mean it. */
   errors?: readonly string[];
   /** Each is a phrase, or several with ` … ` between them. Only the words count: not case, punctuation or numbers. */
   messages?: Partial<Record<Program, readonly string[]>>;
 }
 
-/** One thing to do. */
-export interface SituationStep {
+/** One thing to do. If it changes an amount, it has a `direction`, and its text has that word. */
+export interface SituationStep extends Omit<Occasion, "line"> {
   text: string;
   /** A setting to show with a value that works. */
   setting?: ClientSettingName;
+  /** Settings of brokers or of Connect to show in the same way. */
+  serverSettings?: readonly ServerSettingName[];
   commands?: readonly (CommandTarget & { name: CommandName })[];
   /** The libraries that it applies to. All by default. */
-  only?: readonly Library[];
+  only?: readonly (Library | Framework)[];
 }
 
 /** Situations that belong together. */

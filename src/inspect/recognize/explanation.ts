@@ -82,6 +82,8 @@ export interface Verdict {
     harmless: "yes" | "often" | "no";
     /** The library whose settings the texts name. If it's unknown, they have Java's names. */
     library: string | undefined;
+    /** `Connect`, `Streams` or `Spring`, if that configures the Java client. The texts then have its names. */
+    framework?: string | undefined;
     /** The likeliest one first. */
     causes: readonly string[];
     /** `code` has settings with their values, and commands for a POSIX shell. */

@@ -1,11 +1,11 @@
-import { type Library, libraryNamed } from "../../core/advice/index.ts";
+import { type FrameworkUse, frameworkIn, type Library, libraryNamed } from "../../core/advice/index.ts";
 import { BoundedMap } from "../analysis/index.ts";
 import type { Exchange } from "../dissect/index.ts";
 import { Occurrences, startOf, timeOf } from "./occurrences.ts";
 import { Series } from "./series.ts";
 
 /** A client ID on a host. */
-export interface SeenClient {
+export interface SeenClient extends FrameworkUse {
   key: string;
   /** The client ID, or the host if it has none. */
   name: string;
@@ -70,6 +70,7 @@ export class Clients {
       name,
       host,
       library: libraryNamed(exchange.clientSoftware, exchange.clientId),
+      ...frameworkIn(name),
       broker: undefined,
       isSecured: false,
       group: undefined,

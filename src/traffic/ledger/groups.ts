@@ -1,3 +1,4 @@
+import { type GroupProtocol, protocolsIn } from "../../core/advice/index.ts";
 import { BoundedMap } from "../analysis/index.ts";
 import { type Bodies, bodiesOf, type Exchange } from "../dissect/index.ts";
 import type { SeenClient } from "./clients.ts";
@@ -51,8 +52,7 @@ export interface GroupMember {
   away: { memberId: string; connection: number; isForced: boolean } | undefined;
   sessionTimeoutMs: number | undefined;
   rebalanceTimeoutMs: number | undefined;
-  /** Whether it uses the group protocol of KIP-848. */
-  hasConsumerProtocol: boolean;
+  protocol: GroupProtocol;
 }
 
 const MAX_ENTRIES = 20_000;
@@ -87,7 +87,7 @@ export class Groups {
     const leave = bodiesOf(exchange, "LeaveGroup").request;
     const heartbeat = bodiesOf(exchange, "Heartbeat").request;
     const { request, response } = memberHeartbeatOf(exchange);
-    if (request || heartbeat) member.hasConsumerProtocol = !heartbeat;
+    if (request || heartbeat) member.protocol = protocolsIn(exchange.apiName!)![0]!;
     if (request && request.rebalanceTimeoutMs > 0) member.rebalanceTimeoutMs = request.rebalanceTimeoutMs;
     if (leave)
       for (const own of leave.members ?? [{ memberId, reason: null }])
@@ -184,7 +184,7 @@ export class Groups {
       away: undefined,
       sessionTimeoutMs: undefined,
       rebalanceTimeoutMs: undefined,
-      hasConsumerProtocol: false,
+      protocol: "classic",
     }));
     if (this.members.size > size) group.members.push(member);
     return this.members.get(key);

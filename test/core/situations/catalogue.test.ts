@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { CLIENT_SETTINGS, LIBRARIES, SERVER_SETTINGS } from "../../../src/core/advice/index.ts";
+import { CLIENT_SETTINGS, FRAMEWORKS, LIBRARIES, SERVER_SETTINGS } from "../../../src/core/advice/index.ts";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { settingsIn } from "../../../src/core/situations/advise.ts";
 import {
@@ -18,7 +18,7 @@ const catalog = defaultCatalog();
 const AREA_IDS = situationAreas().map(({ id }) => id);
 // `allSituations` would hide a repeated ID.
 const SITUATIONS = situationAreas().flatMap(({ situations }) => situations);
-const PROGRAMS: readonly string[] = [...LIBRARIES, "broker", "Streams", "Connect", "Spring", "other", "any"];
+const PROGRAMS: readonly string[] = [...LIBRARIES, ...FRAMEWORKS, "broker", "other", "any"];
 
 /** Returns the faults that a check finds, each after the ID of its situation. */
 function faultsOf(check: (situation: Situation) => readonly string[]): string[] {
@@ -61,7 +61,10 @@ test("settings exist, in steps and in placeholders", () => {
   const missing = faultsOf(({ happened, impact, causes, steps }) => {
     const texts = [happened, impact, ...causes, ...steps.map(({ text }) => text)];
     const ofClients = [...texts.flatMap(settingsIn), ...steps.flatMap(({ setting }) => setting ?? [])];
-    const ofServers = steps.flatMap(({ commands = [] }) => commands).flatMap(({ setting }) => setting ?? []);
+    const ofServers = steps.flatMap(({ commands = [], serverSettings = [] }) => [
+      ...serverSettings,
+      ...commands.flatMap(({ setting }) => setting ?? []),
+    ]);
     return [
       ...ofClients.filter((name) => !(name in CLIENT_SETTINGS)),
       ...ofServers.filter((name) => !(name in SERVER_SETTINGS)),
@@ -73,7 +76,7 @@ test("settings exist, in steps and in placeholders", () => {
 test("each step's commands can be written, and its libraries exist", () => {
   const faults = faultsOf(({ steps }) => [
     ...steps.flatMap((step) => commandsOf(step)).filter((line) => /undefined|\{[a-z]/.test(line)),
-    ...steps.flatMap(({ only = [] }) => only).filter((library) => !LIBRARIES.includes(library)),
+    ...steps.flatMap(({ only = [] }) => only).filter((own) => ![...LIBRARIES, ...FRAMEWORKS].includes(own)),
   ]);
   expect(faults).toEqual([]);
 });
@@ -100,7 +103,7 @@ test("each library that has a message for a situation gets a cause and a step", 
   const empty = faultsOf((situation) =>
     [undefined, ...LIBRARIES.filter((library) => situation.messages?.[library])]
       .filter((library) => {
-        const { causes, steps } = advise(situation, library);
+        const { causes, steps } = advise(situation, { library });
         return causes.length === 0 || steps.length === 0;
       })
       .map((library) => library ?? "an unknown library"),

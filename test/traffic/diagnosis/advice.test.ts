@@ -6,7 +6,7 @@ import { findingText } from "../../../src/cli/commands/diagnose/diagnose-text.ts
 import { wrap } from "../../../src/cli/io/wrap.ts";
 import { command } from "../../../src/core/advice/index.ts";
 import { libraryNamed } from "../../../src/core/advice/libraries.ts";
-import { setting } from "../../../src/core/advice/setting-text.ts";
+import { adjust } from "../../../src/core/advice/setting-text.ts";
 import { requests, responses } from "../../../src/core/messages/index.ts";
 import { diagnose, type Finding } from "../../../src/public/traffic.ts";
 import { openSource } from "../../../src/traffic/analysis/index.ts";
@@ -35,6 +35,10 @@ describe("settings", () => {
       "rebalance-kip848",
       "Find out whether client `ledger-1` pauses or crashes. If it's only slow, raise max.poll.interval.ms (now 300,000) and the broker's group.consumer.session.timeout.ms (at most group.consumer.max.session.timeout.ms).",
     ],
+    [
+      "streams-removed",
+      "Find out whether client `counter-StreamThread-1-consumer` pauses or crashes. If it's only slow, raise max.poll.interval.ms (now 300,000) and the broker's group.streams.session.timeout.ms (at most group.streams.max.session.timeout.ms).",
+    ],
     ["larger-than-segment", "Send smaller records, or raise segment.bytes of the topic."],
     [
       "rebalance-aiokafka",
@@ -55,8 +59,8 @@ describe("settings", () => {
   });
 
   test("an unknown library gets neither a name nor a value of its own", () => {
-    expect(setting({ library: undefined }, "max.poll.interval.ms", 10_000)).toBe(
-      "the equivalent of Java's max.poll.interval.ms",
+    expect(adjust("raise", { library: undefined }, "max.poll.interval.ms", 10_000)).toBe(
+      "raise the equivalent of Java's max.poll.interval.ms",
     );
   });
 

@@ -15,20 +15,20 @@ export function situationHead({ title, certainty, situation }: Verdict): string 
 /** Writes what happened, its causes and the next steps. */
 export function situationLines(
   verdict: Verdict,
-  { id, library, causes, steps }: NonNullable<Verdict["situation"]>,
+  { id, library, framework, causes, steps }: NonNullable<Verdict["situation"]>,
 ): string[] {
   const lines = [prose(situationHead(verdict)), ...verdict.why.map((text) => `  ${prose(text)}`)];
   if (causes.length > 0) lines.push("", style("bold", causes.length > 1 ? "Likely causes" : "Likely cause"));
   for (const [i, cause] of causes.entries()) lines.push(`  ${i + 1}. ${prose(cause)}`);
   const code = steps.flatMap((step) => step.code);
   const hasSettings = code.some((line) => !/^(?:kwire|kafka-\S+) /.test(line));
-  const names = library ? ` (for ${library})` : " (with Java's names)";
+  const names = library ? ` (for ${framework ?? library})` : " (with Java's names)";
   lines.push("", style("bold", "What to do") + (hasSettings ? names : ""));
   for (const [i, step] of steps.entries()) {
     lines.push(`  ${i + 1}. ${prose(step.text)}`);
     for (const line of step.code) lines.push(`${UNBROKEN}       ${style("cyan", line)}`);
   }
-  if (code.some((line) => /\b(?:HOST|TOPIC|GROUP|USER|FOLDER)\b/.test(line)))
+  if (code.some((line) => /\b(?:HOST|TOPIC|GROUP|USER|FOLDER|VALUE)\b/.test(line)))
     lines.push("  Replace the words in capitals.");
   return [...lines, "", style("gray", `${UNBROKEN}More (run kwire serve): ${SERVED_SITE}troubleshoot/${id}/`)];
 }

@@ -1,4 +1,4 @@
-import { LIBRARIES, type Library } from "../../../core/advice/index.ts";
+import { frameworkIn, LIBRARIES, type Library, protocolsIn } from "../../../core/advice/index.ts";
 import type { Catalog } from "../../../core/catalog/index.ts";
 import { advise, type Situation } from "../../../core/situations/index.ts";
 import { type Verdict, verdictOf } from "../explanation.ts";
@@ -33,9 +33,12 @@ export function matchVerdict(catalog: Catalog, match: Match, entry?: Entry, libr
   const target = targetIn(text);
   // Commands need an address that works for a new client. A broker's own log has those of its peers.
   const isUsable = source?.from === "bootstrap" || (source === undefined && situation.atBootstrap !== undefined);
-  const { happened, impact, causes, steps } = advise(situation, library, isUsable ? target : { ...target, broker: "" });
   const details = size ?? wireDetails(catalog, situation.id, text);
   const error = code === undefined ? undefined : catalog.findError(code);
+  const line = entry?.text ?? "";
+  const use = library === "Java" ? frameworkIn(line, program) : {};
+  const reader = { library, ...use, protocols: protocolsIn(`${line} ${error?.name}`), line };
+  const { happened, impact, causes, steps } = advise(situation, reader, isUsable ? target : { ...target, broker: "" });
   const root = entry?.root && entry.root.depth > match.depth ? [`The root cause is ${rootText(entry.root.text)}.`] : [];
   const allSteps = size ? size.advice.map((own) => ({ text: own, code: [] })) : steps;
   return {
@@ -53,6 +56,7 @@ export function matchVerdict(catalog: Catalog, match: Match, entry?: Entry, libr
       title: situation.title,
       harmless: situation.harmless,
       library,
+      framework: use.framework,
       causes: size ? [] : causes,
       steps: allSteps,
     },

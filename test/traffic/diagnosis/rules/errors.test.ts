@@ -250,7 +250,7 @@ describe("persistent-error: the cluster has no coordinator", () => {
           "FindCoordinator keeps failing with COORDINATOR_NOT_AVAILABLE for group `g`",
           "Client `app` (10.0.0.100) got COORDINATOR_NOT_AVAILABLE from FindCoordinator 3 times in 11 s.",
           "The cluster has 2 brokers. By default, the coordinator's internal topic needs 3.",
-          "Set the broker's offsets.topic.replication.factor to 2, or start more brokers.",
+          "Lower the broker's offsets.topic.replication.factor to 2, or start more brokers.",
         ],
       ],
       [{ nodes: [1, 2, 3] }, "problem persistent-error"],

@@ -244,7 +244,7 @@ describe("idle-drop and broker-blocked: TCP sends a request again", () => {
           "Client `app` loses its connections while they are idle",
           "Client `app` (10.0.0.100) sent ListOffsets after 5.1 s of silence. TCP sent it again twice, and got neither an ACK nor a reset.",
           "A new connection to broker 10.0.0.1:9092 worked. So a firewall, a NAT or a load balancer forgets connections within that time.",
-          "Set the equivalent of Java's connections.max.idle.ms in client `app` below the firewall's idle timeout.",
+          "Lower the equivalent of Java's connections.max.idle.ms in client `app` to less than the firewall's idle timeout.",
         ],
       ],
       [{ idle: 4.9 }, "note unanswered-requests"],
@@ -329,7 +329,7 @@ describe("idle-close", () => {
         [
           "Broker 10.0.0.1:9092 closes the connections of client `app` after 9.0 s without a request",
           "It did so twice. No request was waiting, so nothing is lost. The client may log it as an error.",
-          "You don't need to do anything. For a quiet log, set the equivalent of Java's connections.max.idle.ms in the client below that time.",
+          "You don't need to do anything. For a quiet log, lower the equivalent of Java's connections.max.idle.ms in the client to less than that time.",
         ],
       ],
       [{ idles: [9] }, "nothing"],

@@ -1,4 +1,4 @@
-import { setting } from "../../../../core/advice/index.ts";
+import { adjust, nameWithLimits } from "../../../../core/advice/index.ts";
 import { type PartitionReader, type PartitionReading, percentileOf, type Some } from "../../../ledger/index.ts";
 import { countPicture, timePicture } from "../../picture.ts";
 import { type Cause, type Description, RULES_PAGE, type TrafficRule } from "../../rule.ts";
@@ -67,7 +67,7 @@ export const fetchDelay: Cause<Delayed> = {
         `${who(client)} asks for at least ${amount(minBytes)} bytes. It got fewer ${times(waits.count)}, each time after the full wait.`,
         !Number.isNaN(median) && `A record usually waits ${delay(median)} in the broker.`,
       ],
-      fix: `Lower ${setting(client, "fetch.min.bytes", minBytes)} or ${client.library ? setting(client, "fetch.max.wait.ms", maxWaitMs) : "fetch.max.wait.ms"} in ${theClient(client)}.`,
+      fix: `${capital(adjust("lower", client, "fetch.min.bytes", minBytes))} or ${client.library ? nameWithLimits(client, "fetch.max.wait.ms", maxWaitMs) : "fetch.max.wait.ms"} in ${theClient(client)}.`,
       evidence: waits.evidence,
       fields: ["minBytes", "maxWaitMs"],
     };

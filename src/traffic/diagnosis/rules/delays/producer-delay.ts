@@ -1,4 +1,4 @@
-import { findSetting, setting } from "../../../../core/advice/index.ts";
+import { adjust, findSetting } from "../../../../core/advice/index.ts";
 import { type Producer, percentileOf } from "../../../ledger/index.ts";
 import { timePicture } from "../../picture.ts";
 import { type Cause, type Description, RULES_PAGE, type TrafficRule } from "../../rule.ts";
@@ -51,7 +51,7 @@ export const lingerDelay: Cause<Producer> = {
     const age = delay(percentileOf([ages], 0.5));
     const linger =
       findSetting(client, "linger.ms") || !client.library
-        ? setting(client, "linger.ms")
+        ? adjust("lower", client, "linger.ms")
         : "the time for which it collects records";
     return {
       ...factsOf(producer),
@@ -61,7 +61,7 @@ export const lingerDelay: Cause<Producer> = {
         `That is the usual age of the first record in its batches for ${named("topic", topic)}.`,
         `The broker then needs about ${delay((1000 * busySeconds) / requests.count)}.`,
       ],
-      fix: `If you need records sooner, lower ${linger} in ${theClient(client)}.`,
+      fix: `If you need records sooner, ${linger} in ${theClient(client)}.`,
     };
   },
 };

@@ -43,7 +43,7 @@ export const throttled: TrafficRule<SeenClient> = {
       picture: {
         title: "Throttle time",
         unit: "ms",
-        lines: [{ label: client.name, points: series.points, fields: ["throttleTimeMs"] }],
+        lines: [{ label: client.name, points: series.outline, fields: ["throttleTimeMs"] }],
       },
     };
   },

@@ -1,4 +1,4 @@
-import { command, serverSetting } from "../../../../core/advice/index.ts";
+import { command, SAFE_MINIMUM } from "../../../../core/advice/index.ts";
 import type { ClientFailure, Ledger, ReplicaState } from "../../../ledger/index.ts";
 import { failurePicture } from "../../picture.ts";
 import type { Cause } from "../../rule.ts";
@@ -36,10 +36,12 @@ export const notEnoughReplicas: Cause<ClientFailure> = {
       details: [
         failureText(failures),
         messageText(failures),
+        failures.some(({ name }) => name.endsWith("AFTER_APPEND")) &&
+          "After NOT_ENOUGH_REPLICAS_AFTER_APPEND, the batch is in the log. A retry without idempotence writes it twice.",
         isr &&
           `Of the replicas [${isr.replicas.join(", ")}], only [${isr.inSync.join(", ")}] ${isr.inSync.length === 1 ? "was" : "were"} in sync.`,
       ],
-      fix: `${isOver ? "Restart one broker at a time" : `Bring ${missing} back`}. Use 3 replicas and ${serverSetting("min.insync.replicas")}=2.`,
+      fix: `${isOver ? "Restart one broker at a time" : `Bring ${missing} back`}. Use 3 replicas and ${SAFE_MINIMUM}.`,
       commands: [!isOver && command("listUnderMinIsr", client)],
       evidence: responses.evidence.concat(isr?.exchange ?? []),
       fields: ["errorCode", "isrNodes"],

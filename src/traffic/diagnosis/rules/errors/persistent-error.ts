@@ -1,4 +1,10 @@
-import { CLIENT_SETTINGS, type ClientSettingName, setting } from "../../../../core/advice/index.ts";
+import {
+  CLIENT_SETTINGS,
+  type ClientSettingName,
+  type GroupProtocol,
+  nameWithLimits,
+  protocolsIn,
+} from "../../../../core/advice/index.ts";
 import { advise, situationOfError } from "../../../../core/situations/index.ts";
 import { isFallback } from "../../../analysis/index.ts";
 import { CLOSED, type ClientFailure, type Ledger, type SeenClient, type Some } from "../../../ledger/index.ts";
@@ -87,8 +93,9 @@ export const persistentError: TrafficRule<ClientFailure> = {
     const quote = messageText(failures);
     const reason = reasonOf(failure, ledger);
     const situation = situationOfError(name);
+    const protocols = protocolsIn(`${api} ${name}`);
     // Without evidence for one cause, the reader gets those that `explain` lists for this error.
-    const causes = situation && !reason && !quote ? advise(situation, client.library).causes : [];
+    const causes = situation && !reason && !quote ? advise(situation, { ...client, protocols }).causes : [];
     const ownFix =
       quote && harm === "loses"
         ? "Change the records or the topic, so that the broker's message no longer applies."
@@ -114,7 +121,7 @@ export const persistentError: TrafficRule<ClientFailure> = {
         causes.length > 0 ? `Likely causes: ${causes.join(" ").replaceAll("`", "")}` : undefined,
         SEQUELS[harm],
       ],
-      fix: ownFix ?? withOwnNames(error?.about || advice?.action || fixOf(failure), client),
+      fix: ownFix ?? withOwnNames(error?.about || advice?.action || fixOf(failure), client, protocols?.[0]),
       evidence: responses.evidence,
       page: situation ? `troubleshoot/${situation.id}/` : error ? `errors/#${error.name}` : RULES_PAGE,
       picture: failurePicture(failures),
@@ -169,8 +176,10 @@ function fixOf({ code, name }: ClientFailure): string {
 }
 
 /** The catalogue has Java's names for settings, in backticks. */
-function withOwnNames(advice: string, client: SeenClient): string {
+function withOwnNames(advice: string, client: SeenClient, protocol: GroupProtocol | undefined): string {
   return advice.replace(/`([^`]*)`/g, (_, code: string) =>
-    Object.hasOwn(CLIENT_SETTINGS, code) ? setting(client, code as ClientSettingName) : code,
+    Object.hasOwn(CLIENT_SETTINGS, code)
+      ? nameWithLimits(client, code as ClientSettingName, undefined, protocol)
+      : code,
   );
 }

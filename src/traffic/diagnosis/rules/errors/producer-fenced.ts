@@ -1,4 +1,4 @@
-import { serverSetting, setting } from "../../../../core/advice/index.ts";
+import { adjust, setting } from "../../../../core/advice/index.ts";
 import type { ClientFailure } from "../../../ledger/index.ts";
 import { failurePicture } from "../../picture.ts";
 import type { Cause } from "../../rule.ts";
@@ -24,7 +24,7 @@ export const producerFenced: Cause<ClientFailure> = {
     );
     const hasTimedOut = !rival && timeoutMs !== undefined && overdueSeconds !== undefined;
     const own = `Give each instance its own value for ${setting(client, "transactional.id")}.`;
-    const longer = `${setting(client, "transaction.timeout.ms", timeoutMs)}, up to the broker's ${serverSetting("transaction.max.timeout.ms")}.`;
+    const longer = `${adjust("raise", client, "transaction.timeout.ms", timeoutMs)}, up to the broker's transaction.max.timeout.ms.`;
     const [summary, reason, fix] = rival
       ? [
           `Two producers use ${named("transactional ID", id)}`,
@@ -35,12 +35,12 @@ export const producerFenced: Cause<ClientFailure> = {
         ? [
             `A transaction of ${theClient(client)} timed out`,
             `It had been open for ${duration(overdueSeconds)} with ${named("transactional ID", id)}. The broker aborts it after ${delay(timeoutMs)}.`,
-            `Commit sooner, or raise ${longer}`,
+            `Commit sooner, or ${longer}`,
           ]
         : [
             `${capital(theClient(client))} has lost ${named("transactional ID", id)}`,
             "Another producer may have the same ID, or the transaction may have timed out.",
-            `${own} If each has one, raise ${longer}`,
+            `${own} If each has one, ${longer}`,
           ];
     return {
       subjects: [id, rival?.client.name, client.name],

@@ -1,6 +1,6 @@
-import { serverSetting } from "../../../../core/advice/index.ts";
+import { adjustServer, serverSetting } from "../../../../core/advice/index.ts";
 import { CLOSED, type ClientFailure, type Ledger, mayBe } from "../../../ledger/index.ts";
-import { amount, duration, theClient } from "../../words.ts";
+import { amount, capital, duration, theClient } from "../../words.ts";
 
 /** What the rest of the capture shows about an error. */
 interface Reason {
@@ -32,7 +32,7 @@ function closingOf(failure: ClientFailure, { catalog, brokers }: Ledger): Reason
   if (isTooLarge(failure))
     return {
       text: `The broker closed the connection while a request of ${amount(requestBytes)} bytes was still arriving.`,
-      fix: `Send smaller requests, or raise the broker's ${serverSetting("socket.request.max.bytes")}. A proxy may have a limit too.`,
+      fix: `Send smaller requests, or ${adjustServer("raise", "socket.request.max.bytes")}. A proxy may have a limit too.`,
     };
   if (expiredSeconds !== undefined)
     return {
@@ -43,7 +43,7 @@ function closingOf(failure: ClientFailure, { catalog, brokers }: Ledger): Reason
   if (api === "ApiVersions" && servesOthers && client.broker === undefined)
     return {
       text: "It closes each new connection before its first response, and still responds on other connections.",
-      fix: `Check the broker's ${serverSetting("max.connections.per.ip")} and its log. A proxy may have a limit too.`,
+      fix: `Read the broker's log. If the host has too many connections, ${adjustServer("raise", "max.connections.per.ip")}. A proxy may have a limit too.`,
     };
   const lowest = catalog.findApi(api)?.request.validVersions.lowest ?? 0;
   if (apiVersion >= lowest) return undefined;
@@ -68,11 +68,14 @@ function leaderOf({ topic = "", partition = -1, broker }: ClientFailure, { clust
 function coordinatorOf({ transactionalId }: ClientFailure, { cluster }: Ledger): Reason | undefined {
   const { size } = cluster.nodes;
   if (size === 0 || size >= INTERNAL_REPLICAS) return undefined;
-  const name =
-    transactionalId === undefined ? "offsets.topic.replication.factor" : "transaction.state.log.replication.factor";
-  const minimum = transactionalId === undefined ? "" : ` and ${serverSetting("transaction.state.log.min.isr")}`;
+  // Two brokers are enough for the default of `transaction.state.log.min.isr`.
+  const minimum = size === 1 ? (["transaction.state.log.min.isr"] as const) : [];
+  const lower =
+    transactionalId === undefined
+      ? adjustServer("lower", "offsets.topic.replication.factor")
+      : adjustServer("lower", "transaction.state.log.replication.factor", ...minimum);
   return {
     text: `The cluster has ${size === 1 ? "1 broker" : `${size} brokers`}. By default, the coordinator's internal topic needs ${INTERNAL_REPLICAS}.`,
-    fix: `Set the broker's ${serverSetting(name)}${minimum} to ${size}, or start more brokers.`,
+    fix: `${capital(lower)} to ${size}, or start more brokers.`,
   };
 }

@@ -1,9 +1,9 @@
-import type { ServerSettingName } from "../../../../core/advice/index.ts";
-import { command, serverSetting } from "../../../../core/advice/index.ts";
+import type { ServerAmountName } from "../../../../core/advice/index.ts";
+import { adjustServer, command } from "../../../../core/advice/index.ts";
 import { type ClientFailure, highest } from "../../../ledger/index.ts";
 import { failurePicture } from "../../picture.ts";
 import type { Cause } from "../../rule.ts";
-import { amount, capital, failureText, listed, messageText, named, theClient } from "../../words.ts";
+import { amount, capital, failureText, messageText, named, theClient } from "../../words.ts";
 import { spanOf } from "./failure-span.ts";
 
 const ERRORS = /^(?:MESSAGE|RECORD_LIST)_TOO_LARGE$/;
@@ -11,7 +11,7 @@ const ERRORS = /^(?:MESSAGE|RECORD_LIST)_TOO_LARGE$/;
  * The setting that each error is about.
  * @source UnifiedLog.append
  */
-const LIMITS: Record<string, ServerSettingName> = {
+const LIMITS: Record<string, ServerAmountName> = {
   MESSAGE_TOO_LARGE: "max.message.bytes",
   RECORD_LIST_TOO_LARGE: "segment.bytes",
 };
@@ -40,7 +40,7 @@ export const recordTooLarge: Cause<ClientFailure> = {
         messageText(failures),
         `These records weren't stored.${largest > 0 ? ` One batch had ${amount(largest)} bytes.` : ""}`,
       ],
-      fix: `Send smaller records, or raise ${listed(limits.map(serverSetting))} of the topic.`,
+      fix: `Send smaller records, or ${adjustServer("raise", limits[0]!, ...limits.slice(1))} of the topic.`,
       commands: limits.map((setting) => topic && command("setTopicSetting", { ...target, setting })),
       evidence: failures[0].responses.evidence,
       picture: failurePicture(failures),

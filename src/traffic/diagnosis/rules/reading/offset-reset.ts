@@ -1,4 +1,4 @@
-import { serverSetting, setting } from "../../../../core/advice/index.ts";
+import { adjustServer, setting } from "../../../../core/advice/index.ts";
 import { type Ledger, type Partition, percentileOf, sumOf } from "../../../ledger/index.ts";
 import { offsetPicture } from "../../picture.ts";
 import type { Cause } from "../../rule.ts";
@@ -29,7 +29,7 @@ export const offsetReset: Cause<OffsetJump> = {
           : "The records may have been deleted before it read them.",
         !isBeyondEnd && oldTimestampsText(reading.partition, ledger),
       ],
-      fix: `Raise ${serverSetting("retention.ms")} of the topic above the consumer's longest pause. Choose ${setting(client, "auto.offset.reset")} on purpose.`,
+      fix: `${capital(adjustServer("raise", "retention.ms"))} of the topic above the consumer's longest pause. Choose ${setting(client, "auto.offset.reset")} on purpose.`,
       evidence,
       fields: ["errorCode", "fetchOffset"],
       picture: offsetPicture(reading),

@@ -1,9 +1,9 @@
-import { command, setting } from "../../../../core/advice/index.ts";
+import { adjust, command } from "../../../../core/advice/index.ts";
 import type { Ledger, Partition, PartitionReader, PartitionReading, TransactionStart } from "../../../ledger/index.ts";
 import { lookup } from "../../lookups.ts";
 import { offsetPicture } from "../../picture.ts";
 import type { TrafficRule } from "../../rule.ts";
-import { amount, duration, named, theClients, who } from "../../words.ts";
+import { amount, capital, duration, named, theClients, who } from "../../words.ts";
 
 /** A transaction counts as stuck after this many long polls. */
 const MIN_POLLS = 2;
@@ -48,7 +48,7 @@ export const openTransaction: TrafficRule<{ reading: PartitionReading; reader: P
           : "The capture doesn't have its start.",
         `With read_committed, ${theClients(clients)} can't read past it. The producer may hang, or commit rarely on purpose.`,
       ],
-      fix: `Commit or abort the transaction.${search} Lower ${setting(start?.client, "transaction.timeout.ms", start?.transaction.timeoutMs)} so that the broker aborts it sooner.`,
+      fix: `Commit or abort the transaction.${search} ${capital(adjust("lower", start?.client, "transaction.timeout.ms", start?.transaction.timeoutMs))} so that the broker aborts it sooner.`,
       commands: start ? [] : [command("listProducers", target), command("listTransactions", target)],
       evidence: [held!.evidence[1], start?.exchange ?? held!.evidence[0]],
       fields: ["lastStableOffset", "transactionalId"],

@@ -1,4 +1,4 @@
-import { findSetting, setting } from "../../../../core/advice/index.ts";
+import { adjust, findSetting } from "../../../../core/advice/index.ts";
 import { type Family, highest, type Point, sumOf } from "../../../ledger/index.ts";
 import type { TrafficRule } from "../../rule.ts";
 import { capital, duration, theBroker, theClients, times } from "../../words.ts";
@@ -42,7 +42,7 @@ export const idleClose: TrafficRule<{ family: Family; closes: IdleClose[] }> = {
       details: [
         `It did so ${times(sumOf(all, (own) => own.closes.length))}. No request was waiting, so nothing is lost. The client may log it as an error.`,
       ],
-      fix: `You don't need to do anything.${canClose ? ` For a quiet log, set ${setting(client, "connections.max.idle.ms")} in the client below that time.` : ""}`,
+      fix: `You don't need to do anything.${canClose ? ` For a quiet log, ${adjust("lower", client, "connections.max.idle.ms")} in the client to less than that time.` : ""}`,
       evidence: closes.map(({ exchange }) => exchange),
       picture: {
         title: "Idle time before the broker closed",

@@ -1,4 +1,4 @@
-import { findSetting, setting } from "../../../../core/advice/index.ts";
+import { adjust, findSetting } from "../../../../core/advice/index.ts";
 import { highest } from "../../../ledger/index.ts";
 import type { Cause } from "../../rule.ts";
 import { capital, duration, theBroker, theClient, times, who } from "../../words.ts";
@@ -18,7 +18,7 @@ export const idleDrop: Cause<Unanswered> = {
     const { client, broker, api } = call;
     const fix =
       findSetting(client, "connections.max.idle.ms") || !client.library
-        ? `Set ${setting(client, "connections.max.idle.ms")} in ${theClient(client)} below the firewall's idle timeout.`
+        ? `${capital(adjust("lower", client, "connections.max.idle.ms"))} in ${theClient(client)} to less than the firewall's idle timeout.`
         : "Raise the firewall's idle timeout, or turn TCP keep-alive on with a shorter time.";
     return {
       subjects: [client.name, broker],

@@ -1,4 +1,4 @@
-import { findSetting, serverSetting, setting } from "../../../../core/advice/index.ts";
+import { adjust, adjustServer, findSetting, setting } from "../../../../core/advice/index.ts";
 import {
   type Call,
   highest,
@@ -123,10 +123,11 @@ export function describeRejoin(join: LongJoin, ledger: Ledger): Description {
 
 function rejoinFix({ client, group, instanceId, sessionTimeoutMs }: Seat, { groups }: Ledger): string {
   const close = "Close the consumer when the application stops";
+  const protocol = groups.members.get(`${client.key} ${group}`)?.protocol ?? "classic";
   // With KIP-848, an instance ID doesn't help after a crash: the broker rejects it until the session ends.
-  if (groups.members.get(`${client.key} ${group}`)?.hasConsumerProtocol)
-    return `${close}, or lower the broker's ${serverSetting("group.consumer.min.session.timeout.ms")} and group.consumer.session.timeout.ms.`;
-  const fix = `${close}, or lower ${setting(client, "session.timeout.ms", sessionTimeoutMs)}.`;
+  if (protocol !== "classic")
+    return `${close}, or ${adjustServer("lower", `group.${protocol}.min.session.timeout.ms`, `group.${protocol}.session.timeout.ms`)}.`;
+  const fix = `${close}, or ${adjust("lower", client, "session.timeout.ms", sessionTimeoutMs)}.`;
   if (instanceId || !findSetting(client, "group.instance.id")) return fix;
   return `${fix} With a fixed ${setting(client, "group.instance.id")}, a restart doesn't wait at all.`;
 }

@@ -1,10 +1,11 @@
-import { setting } from "../../../../core/advice/index.ts";
+import { adjust } from "../../../../core/advice/index.ts";
 import type { Call, Hang, Ledger, Point, SeenClient, Some } from "../../../ledger/index.ts";
 import { callsOfClient } from "../../lookups.ts";
 import type { Picture } from "../../picture.ts";
 import { RULES_PAGE, type TrafficRule } from "../../rule.ts";
 import { amount, capital, clock, duration, theBroker, theClient, times, who } from "../../words.ts";
 import { lengthCountsItself } from "../errors/peer-mistakes.ts";
+import { strayBytes } from "../errors/stray-bytes.ts";
 
 /** A request without a response. */
 export interface Unanswered extends Hang {
@@ -27,7 +28,7 @@ const PACKET_BYTES = 1200;
 export const unansweredRequests: TrafficRule<Unanswered> = {
   id: "unanswered-requests",
   role: "symptom",
-  follows: [lengthCountsItself],
+  follows: [lengthCountsItself, strayBytes],
   find: (ledger) =>
     [...ledger.calls.all.values()].flatMap((call) =>
       call.hangs.map((hang) => ({ ...hang, call })).filter((own) => counts(own, ledger)),
@@ -70,13 +71,13 @@ export const unansweredRequests: TrafficRule<Unanswered> = {
 };
 
 function fixOf({ call: { client }, resends, begunBytes }: Unanswered, isImpatient: boolean): string {
-  const timeout = setting(client, "request.timeout.ms");
+  const raise = adjust("raise", client, "request.timeout.ms");
   if (resends >= MIN_RESENDS)
     return "Check whether the broker's host is up, and the firewalls, routes and MTU on the way to it.";
   if (begunBytes)
-    return `Check the bandwidth and the MTU of the network. Ask for fewer bytes in each request, or raise ${timeout}.`;
-  if (isImpatient) return `Raise ${timeout} above the time that the request allows.`;
-  return `Read the broker's log for that time. If the broker is only slow, raise ${timeout}.`;
+    return `Check the bandwidth and the MTU of the network. Ask for fewer bytes in each request, or ${raise}.`;
+  if (isImpatient) return `${capital(raise)} above the time that the request allows.`;
+  return `Read the broker's log for that time. If the broker is only slow, ${raise}.`;
 }
 
 function counts(hang: Unanswered, ledger: Ledger): boolean {

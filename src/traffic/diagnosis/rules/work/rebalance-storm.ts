@@ -1,4 +1,4 @@
-import { CLIENT_SETTINGS, findSetting, serverSetting, setting } from "../../../../core/advice/index.ts";
+import { adjust, findSetting, nameWithLimits } from "../../../../core/advice/index.ts";
 import type { ConsumerGroup, GroupMember, Ledger, Point } from "../../../ledger/index.ts";
 import { failuresOfClient, readingsOfGroup } from "../../lookups.ts";
 import type { TrafficRule } from "../../rule.ts";
@@ -48,7 +48,7 @@ export const rebalanceStorm: TrafficRule<RebalanceStormFacts> = {
         label: client.name,
         // The last state holds as long as the client sends anything.
         points:
-          generations.last === undefined ? [] : [...generations.points, [client.last, generations.last, 0] as Point],
+          generations.last === undefined ? [] : [...generations.outline, [client.last, generations.last, 0] as Point],
         fields: ["errorCode", "reason", "memberEpoch", "generationId"],
       }));
     return {
@@ -116,22 +116,17 @@ function departureText(member: GroupMember): string {
 }
 
 function fixOf(member: GroupMember): string {
-  const { client, forced, reason, rebalanceTimeoutMs } = member;
+  const { client, forced, reason, rebalanceTimeoutMs, sessionTimeoutMs, protocol } = member;
   const name = theClient(client);
-  const session = sessionSetting(member);
-  const poll = setting(client, "max.poll.interval.ms", rebalanceTimeoutMs);
+  const session = nameWithLimits(client, "session.timeout.ms", sessionTimeoutMs, protocol);
+  const poll = adjust("raise", client, "max.poll.interval.ms", rebalanceTimeoutMs);
   if (forced === 0) return `Find out why ${name} restarts or closes its consumer, and keep one consumer open.`;
   if (client.library === "kafkajs")
-    return `Raise ${session} in ${name}, or call heartbeat() while it handles a record.`;
+    return `${capital(adjust("raise", client, "session.timeout.ms", sessionTimeoutMs))} in ${name}, or call heartbeat() while it handles a record.`;
   if (isMostlyRemoved(member))
-    return `Find out whether ${name} pauses or crashes. If it's only slow, raise ${poll} and ${session}.`;
+    return `Find out whether ${name} pauses or crashes. If it's only slow, ${poll} and ${session}.`;
   const records = findSetting(client, "max.poll.records");
-  const fewer = records ? `lower ${records.name}` : "handle fewer records between polls";
+  const fewer = records ? adjust("lower", client, "max.poll.records") : "handle fewer records between polls";
   const guess = reason ? "" : "The consumer probably waits too long between polls. ";
-  return `${guess}Raise ${poll} or ${fewer} in ${name}.`;
-}
-
-function sessionSetting({ client, hasConsumerProtocol, sessionTimeoutMs }: GroupMember): string {
-  const instead = hasConsumerProtocol && CLIENT_SETTINGS["session.timeout.ms"].withConsumerProtocol;
-  return instead ? `the broker's ${serverSetting(instead)}` : setting(client, "session.timeout.ms", sessionTimeoutMs);
+  return `${guess}${capital(poll)} or ${fewer} in ${name}.`;
 }

@@ -1,4 +1,4 @@
-import { setting } from "../../../../core/advice/index.ts";
+import { adjust, nameWithLimits } from "../../../../core/advice/index.ts";
 import type { Call, Ledger } from "../../../ledger/index.ts";
 import { lookup } from "../../lookups.ts";
 import { countPicture } from "../../picture.ts";
@@ -75,7 +75,7 @@ function waitMsOf({ client }: Call, ledger: Ledger): number {
 function fixOf(call: Call): string {
   const { client, api } = call;
   if (isFetching(call))
-    return `Let the broker wait for records: raise ${setting(client, "fetch.max.wait.ms")}, and keep ${setting(client, "fetch.min.bytes")} at 1 or more.`;
+    return `Let the broker wait for records: ${adjust("raise", client, "fetch.max.wait.ms")}, and keep ${nameWithLimits(client, "fetch.min.bytes")} at 1 or more.`;
   if (api === "OffsetCommit")
     return "Commit after each batch of records or every few seconds, and not after each record.";
   return `Find the loop or the setting that makes ${theClient(client)} ask so often.`;

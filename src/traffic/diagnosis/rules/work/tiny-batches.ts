@@ -1,4 +1,4 @@
-import { findSetting, setting } from "../../../../core/advice/index.ts";
+import { adjust, findSetting } from "../../../../core/advice/index.ts";
 import type { Producer, SeenClient } from "../../../ledger/index.ts";
 import { countPicture } from "../../picture.ts";
 import type { TrafficRule } from "../../rule.ts";
@@ -50,5 +50,7 @@ function sendsTinyBatches({ requests: { count, seconds }, records, bytes }: Prod
 function batchingOf(client: SeenClient): string {
   if (!client.library) return "Send many records in one call, or let the client collect them.";
   if (!findSetting(client, "linger.ms")) return "Pass many messages to one send().";
-  return `Raise ${setting(client, "linger.ms")}.`;
+  // Its Writer already waits a second by default, but each call waits for its own records.
+  if (client.library === "kafka-go") return "Pass many messages to one WriteMessages call.";
+  return `${capital(adjust("raise", client, "linger.ms"))}.`;
 }

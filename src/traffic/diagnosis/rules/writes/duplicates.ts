@@ -1,3 +1,4 @@
+import { recordAt } from "../../lookups.ts";
 import { assignment, change, findSetting } from "../../../../core/advice/index.ts";
 import {
   type Attempt,
@@ -52,6 +53,7 @@ export const duplicates: TrafficRule<Delivery> = {
           `For the other ${amount(resent - proven)}, the capture doesn't show whether the first try was stored.`,
       ],
       fix: idempotenceFix(client),
+      record: copies[0] && recordAt(partition, copies[0][1]),
       evidence: [...attempts.map(({ exchange }) => exchange), ...offsets!.values()],
       fields: ["producerId", "baseOffset"],
       picture: partitionPicture(partition, [

@@ -1,4 +1,5 @@
-import { change, command, serverSetting } from "../../../../core/advice/index.ts";
+import { recordAt } from "../../lookups.ts";
+import { change, command, SAFE_MINIMUM, serverSetting, serverValue } from "../../../../core/advice/index.ts";
 import { fateOf, type Ledger, type OffsetReuse, sumOf } from "../../../ledger/index.ts";
 import { endLine, partitionPicture } from "../../picture.ts";
 import type { TrafficRule } from "../../rule.ts";
@@ -37,7 +38,15 @@ export const lostWrites: TrafficRule<Reuse> = {
         reuses.length > 1 && `That happened ${times(reuses.length)}, in ${named("partition", partitions)}.`,
       ],
       fix: fixOf(reuse),
-      commands: [isCertain && command("setTopicSetting", { ...target, setting: "min.insync.replicas", value: "2" })],
+      commands: [
+        isCertain &&
+          command("setTopicSetting", {
+            ...target,
+            setting: "min.insync.replicas",
+            value: serverValue("min.insync.replicas", { direction: "raise" }),
+          }),
+      ],
+      record: recordAt(partition, first.start),
       evidence: [successor.exchange, first.exchange, last.exchange],
       fields: ["baseOffset", "acks"],
       picture: partitionPicture(partition, [
@@ -70,7 +79,7 @@ function sequelOf({ first, successor, isFork, isCertain }: Reuse, ledger: Ledger
 
 function fixOf({ first: { client, acks }, isCertain }: Reuse): string {
   if (!isCertain) return "If nobody deleted the topic, look for a truncation in the brokers' logs.";
-  const topic = `${serverSetting("min.insync.replicas")}=2`;
+  const topic = SAFE_MINIMUM;
   if (acks >= 0)
     return `${capital(change(client, "acks"))} in ${theClient(client)}, and ${topic} on the topic. Use 3 replicas.`;
   return `Use 3 replicas, with ${topic} and ${serverSetting("unclean.leader.election.enable")}=false on the topic.`;

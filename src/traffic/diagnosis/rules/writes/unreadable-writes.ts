@@ -1,4 +1,4 @@
-import { change, serverSetting } from "../../../../core/advice/index.ts";
+import { change, SAFE_MINIMUM } from "../../../../core/advice/index.ts";
 import type { Ledger, Partition } from "../../../ledger/index.ts";
 import { endLine, partitionPicture } from "../../picture.ts";
 import type { Cause, Description, TrafficRule } from "../../rule.ts";
@@ -23,7 +23,7 @@ export const unreadableWrites: TrafficRule<Partition> = {
   keyOf: ({ topic }) => topic,
   describe([partition], ledger) {
     const { client, acks } = partition.stored.last!;
-    const topic = `${serverSetting("min.insync.replicas")}=2 on the topic`;
+    const topic = `${SAFE_MINIMUM} on the topic`;
     const facts = factsOf(partition, ledger);
     // A topic that was created again starts at 0 too. The capture may lack its first writes.
     const mayBeNew = partition.watermark!.offset === 0 || ledger.lastGap !== undefined;
