@@ -230,7 +230,7 @@ export class Conversation {
       }
       const piece = this.#cut(side);
       if (piece?.kind !== "refusal") return piece;
-      if (this.#onFault === "search") side.search = new FrameSearch(1);
+      if (this.#onFault === "search") side.refuse(piece);
       else if (this.#onFault === "stop") this.#stop(side, piece);
       else {
         this.#isPassing = true;

@@ -11,5 +11,5 @@ export { inVersion } from "./in-version.ts";
 export { Lenience } from "./lenience.ts";
 export { MemoryPool } from "./memory-pool.ts";
 export type { PendingRequests } from "./pending-requests.ts";
-export type { Piece, RequestPiece, ResponsePiece, SentRequest, TokenPiece, UnknownPiece } from "./pieces.ts";
+export type { Piece, Refused, RequestPiece, ResponsePiece, SentRequest, TokenPiece, UnknownPiece } from "./pieces.ts";
 export { ShortMap } from "./short-map.ts";

@@ -1,5 +1,5 @@
 import type { Direction } from "../catalog/index.ts";
-import type { WireError } from "../error/index.ts";
+import type { ErrorCode, WireError } from "../error/index.ts";
 
 /** A request, as its header names it. */
 export interface SentRequest {
@@ -58,6 +58,21 @@ export interface UnknownPiece extends Bytes {
   readonly kind: "unknown";
   /** Why a proxy passes everything on from here. Only the first such piece has it. */
   readonly error?: WireError;
+  /** Why a reader of captures searches for the next frame from here. Only the first such piece has it. */
+  readonly refused?: Refused | undefined;
+}
+
+/** Bytes that stood where a frame should begin, and why they aren't one. */
+export interface Refused {
+  direction: Direction;
+  code: ErrorCode;
+  reason: string;
+  /** The position of the wrong field in the frame: 0 is its size. */
+  at: number;
+  /** A copy of the first bytes. */
+  head: Uint8Array;
+  /** How many bytes had arrived. */
+  available: number;
 }
 
 /** A piece of a connection's bytes. */

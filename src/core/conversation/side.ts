@@ -1,9 +1,12 @@
 import type { Direction } from "../catalog/index.ts";
 import { ByteQueue } from "./byte-queue.ts";
-import { HEAD_SIZE } from "./connection.ts";
-import type { FrameSearch } from "./frame-search.ts";
+import { HEAD_SIZE, type Refusal } from "./connection.ts";
+import { FrameSearch } from "./frame-search.ts";
 import type { MemoryPool } from "./memory-pool.ts";
-import type { UnknownPiece } from "./pieces.ts";
+import type { Refused, UnknownPiece } from "./pieces.ts";
+
+/** Enough for a header with the start of its client ID. */
+const REFUSED_BYTES = 32;
 
 /** One direction of a connection. */
 export class Side {
@@ -22,6 +25,7 @@ export class Side {
   chunkBytes = 0;
   /** How many bytes of guessed frames may still be checked. */
   checkBudget = 0;
+  #refused: Refused | undefined;
 
   constructor(direction: Direction, pool: MemoryPool | undefined) {
     this.queue = new ByteQueue(pool);
@@ -42,8 +46,18 @@ export class Side {
     this.byteOffset += size;
   }
 
+  /** Gives up the frame at the front, and begins to search for the next one. */
+  refuse({ code, reason, at }: Refusal): void {
+    const { direction, queue } = this;
+    const head = new Uint8Array(queue.peek(REFUSED_BYTES));
+    this.#refused = { direction, code, reason, at, head, available: queue.length };
+    this.search = new FrameSearch(1);
+  }
+
   takeUnknown(size: number): UnknownPiece {
     const { direction, byteOffset } = this;
-    return { kind: "unknown", direction, byteOffset, bytes: this.take(size) };
+    const refused = this.#refused;
+    this.#refused = undefined;
+    return { kind: "unknown", direction, byteOffset, bytes: this.take(size), ...(refused && { refused }) };
   }
 }

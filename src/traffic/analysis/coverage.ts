@@ -187,13 +187,13 @@ function reasonsOf({ count, reasons }: TlsFailures): string[] {
   return count > reasons.length ? [...reasons, `and ${count - reasons.length} more`] : reasons;
 }
 
-function lossText({ from, to, time, unread, missing }: Loss): string {
+function lossText({ from, to, time, unread, missing, what }: Loss): string {
   const amounts = [
     missing > 0 && `${grouped(missing)} bytes missing`,
     unread > 0 && `${grouped(unread)} bytes not read`,
   ];
   const since = Number.isNaN(time) ? "" : `, first at ${formatMicroseconds(time)}`;
-  return `${from.text} > ${to.text}: ${amounts.filter(Boolean).join(", ")}${since}`;
+  return `${from.text} > ${to.text}: ${amounts.filter(Boolean).join(", ")}${since}${what === undefined ? "" : `: ${what}`}`;
 }
 
 function fault(kind: string, text: string, details: string[] = []): Blindspot {

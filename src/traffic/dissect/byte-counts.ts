@@ -9,6 +9,8 @@ export interface Loss {
   time: number;
   unread: number;
   missing: number;
+  /** What the first unread bytes are, if that is known. */
+  what?: string;
 }
 
 /** Some TLS connections, and what happened to the first ones. */
@@ -68,6 +70,12 @@ export class ByteCounts {
     if (known) known[kind] += count;
     else if (this.losses.length < MAX_LOSSES)
       this.losses.push({ from, to: endpoints[1 - side]!, time, unread: 0, missing: 0, [kind]: count });
+  }
+
+  /** Says what the unread bytes of a side are. */
+  explainLoss(from: Endpoint, what: string): void {
+    const loss = this.losses.find((own) => own.from === from);
+    if (loss) loss.what = what;
   }
 
   addUnidentified(bytes: number, info: ConnectionInfo): void {

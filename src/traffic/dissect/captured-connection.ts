@@ -13,6 +13,7 @@ import type { Dissector } from "./dissector.ts";
 import { isPlausible } from "./is-plausible.ts";
 import { type CutOff, KafkaConnection } from "./kafka-connection.ts";
 import { lateResponseOf } from "./late-response.ts";
+import { StrayWatch } from "./stray-watch.ts";
 
 /** What the connections of a capture share. */
 export interface Sharing {
@@ -32,6 +33,8 @@ export class CapturedConnection implements ConnectionReader {
   readonly #conversation: Conversation;
   readonly #lenience: Lenience;
   readonly #kafka: KafkaConnection;
+  /** Undefined if the capture lacks the start. */
+  readonly #strays: StrayWatch | undefined;
   /** The other protocol that the connection began with. */
   #foreign: string | undefined;
   /** Whether the broker's bytes may still belong to requests from before the capture. */
@@ -56,8 +59,13 @@ export class CapturedConnection implements ConnectionReader {
     this.#kafka = new KafkaConnection(sharing.dissector, connection);
     this.#kafka.onGiveUp = (request) => {
       conversation.pending.remove(request);
+      this.#strays?.stop();
       this.#loseStep();
     };
+    if (!hasStart) return;
+    const strays = new StrayWatch(conversation.pending, sharing.dissector.apis);
+    this.#strays = strays;
+    this.#kafka.onEnd = (exchange) => strays.addExchange(exchange);
   }
 
   get heldBytes(): number {
@@ -83,6 +91,7 @@ export class CapturedConnection implements ConnectionReader {
   gap(side: SideIndex, size: number, time: number): void {
     this.#sharing.counts.addLoss("missing", size, this.#info, side, time);
     this.#kafka.connection.missingBytes += size;
+    this.#strays?.stop();
     this.#loseStep();
     for (const piece of this.#conversation.gap(this.#directionOf(side), size)) this.take(piece, time);
     if (side !== this.#clientSide) this.#kafka.missResponses();
@@ -108,9 +117,19 @@ export class CapturedConnection implements ConnectionReader {
       if (by === 1 && sentBytes.broker === 0) foreign.client = proxyHeader.name;
     }
     if (isOneWay) this.#kafka.missResponses();
+    if (!isOneWay) this.#reportStrays(ending);
     if (how === "dropped") this.#sharing.counts.droppedConnections++;
     if (tlsAlert) this.#kafka.connection.tlsAlert = { by: this.#partyOf(tlsAlert.by), name: tlsAlert.name };
     this.#kafka.close({ how, by: by === undefined ? undefined : this.#partyOf(by), time });
+  }
+
+  #reportStrays({ how }: ConnectionEnd): void {
+    const { connection } = this.#kafka;
+    const strays = this.#strays?.proven(how === "capture-ended");
+    if (!strays) return;
+    connection.strays = strays;
+    for (const party of ["client", "broker"] as const)
+      if (strays[party]?.isKafka) this.#sharing.counts.explainLoss(connection[party], strays[party].text);
   }
 
   /** Returns what explains that the last piece of a direction is incomplete. */
@@ -126,10 +145,12 @@ export class CapturedConnection implements ConnectionReader {
     const { kind, direction, bytes } = piece;
     this.#lastTime = time;
     if (kind === "response") this.#isCatchingUp = false;
+    if (kind === "request") this.#strays?.addRequest(piece);
     if (this.#kafka.take(piece, time, cutOff)) counts.frames += bytes.length;
     else if (cutOff || (this.#isCatchingUp && direction === "response")) counts.atEdges += bytes.length;
     else {
       counts.addLoss("unread", bytes.length, this.#info, this.#directionOf(0) === direction ? 0 : 1, time);
+      this.#strays?.addUnread(piece, time);
       this.#loseStep();
     }
     if (kind === "request" && !piece.hasResponse) this.#lenience.unansweredApi = piece.request.apiKey;

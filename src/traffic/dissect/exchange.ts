@@ -1,6 +1,7 @@
 import type { Mistake } from "../../core/mistakes/index.ts";
 import type { ConnectionEnd, Endpoint, TcpSender } from "../capture/index.ts";
 import type { DissectedMessage } from "./message.ts";
+import type { StrayBytes } from "./stray-bytes.ts";
 
 /** A connection to a broker. */
 export interface ClientConnection {
@@ -16,6 +17,8 @@ export interface ClientConnection {
   foreign: { client?: string | undefined; broker?: string | undefined };
   /** The alert with which a side refused the TLS handshake, such as `unknown_ca`. It is set when the connection ends. */
   tlsAlert?: { by: "client" | "broker"; name: string } | undefined;
+  /** Bytes of a side that aren't messages, if the capture proves that. They are set when the connection ends. */
+  strays?: Partial<Record<"client" | "broker", StrayBytes>> | undefined;
   /** The bytes that each side has sent so far, as far as they were seen. */
   sentBytes: { client: number; broker: number };
   /** How many more bytes were sent, but are missing in the capture. */

@@ -1,5 +1,11 @@
 import { BoundedMap, Latencies } from "../analysis/index.ts";
-import { bodiesOf, type ClientConnection, type Exchange, type TrafficEvent } from "../dissect/index.ts";
+import {
+  bodiesOf,
+  type ClientConnection,
+  type Exchange,
+  type StrayBytes,
+  type TrafficEvent,
+} from "../dissect/index.ts";
 import { BOOTSTRAP_APIS, type SeenClient } from "./clients.ts";
 import { addressOf } from "./cluster.ts";
 import type { OpenConnection } from "./connections.ts";
@@ -34,6 +40,8 @@ export interface Broker {
   speaksTls: boolean;
   /** TLS handshakes that ended with an alert, by its sender and its name. */
   rejections: BoundedMap<string, Rejection>;
+  /** Bytes that aren't messages, by their sender and their kind. */
+  strays: BoundedMap<string, Strays>;
   /** Its last Metadata response. */
   metadata: { addresses: string[]; clusterId: string | undefined; exchange: number; time: number } | undefined;
   /** The clients that asked it for the brokers of a topic, and got them. */
@@ -47,6 +55,17 @@ export interface Rejection {
   attempts: Occurrences;
   /** The addresses of the first clients. */
   hosts: Set<string>;
+}
+
+/** Connections on which the same side sent the same kind of bytes that aren't messages. */
+export interface Strays {
+  by: "client" | "broker";
+  first: StrayBytes;
+  /** The client of the first connection, if it has sent a request, and its address. */
+  client: SeenClient | undefined;
+  host: string;
+  connections: Occurrences;
+  byteCount: number;
 }
 
 const MAX_BROKERS = 500;
@@ -79,6 +98,7 @@ export class Brokers {
       mismatches: { "tls-client": undefined, "plain-client": undefined },
       speaksTls: false,
       rejections: new BoundedMap(MAX_NAMED),
+      strays: new BoundedMap(MAX_NAMED),
       metadata: undefined,
       askers: new BoundedMap(MAX_NAMED),
     }));
@@ -134,6 +154,7 @@ export class Brokers {
     if (open && by === "broker" && open.waiting > 0 && missingBytes === 0 && !foreign.broker)
       addFailing(this.at(open.broker), time / 1e6, open.lastExchange);
     if (connection.tlsAlert) this.#addRejection(connection, time / 1e6 || 0);
+    if (connection.strays) this.#addStrays(connection, open?.client);
     const broker = foreign.client === "TLS" ? this.#unproven(connection.broker.text) : undefined;
     if (!broker) return;
     if (foreign.broker === "TLS") broker.speaksTls = true;
@@ -147,6 +168,19 @@ export class Brokers {
     const rejection = this.#unproven(broker.text)?.rejections.at(`${by} ${alert}`, create);
     rejection?.attempts.addAt(time);
     if (rejection && rejection.hosts.size < MAX_NAMED) rejection.hosts.add(client.address);
+  }
+
+  #addStrays({ broker, client: { address: host }, strays }: ClientConnection, client: SeenClient | undefined): void {
+    for (const by of ["client", "broker"] as const) {
+      const first = strays![by];
+      if (!first) continue;
+      const key = `${by === "client" ? (client?.key ?? host) : by} ${first.kind} ${first.isKafka}`;
+      const create = (): Strays => ({ by, first, client, host, connections: new Occurrences(), byteCount: 0 });
+      const seen = this.#unproven(broker.text)?.strays.at(key, create);
+      if (!seen) continue;
+      seen.connections.addAt(first.time / 1e6 || 0, first.exchange);
+      seen.byteCount += first.count;
+    }
   }
 
   /** Addresses that may not be Kafka leave room for those that are. */

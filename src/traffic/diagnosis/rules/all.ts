@@ -18,6 +18,7 @@ import { producerFenced } from "./errors/producer-fenced.ts";
 import { recordTooLarge } from "./errors/record-too-large.ts";
 import { replicaTimeouts } from "./errors/replica-timeouts.ts";
 import { sharedAddress } from "./errors/shared-address.ts";
+import { responseToAcks0, strayBytes } from "./errors/stray-bytes.ts";
 import { unknownTopic } from "./errors/unknown-topic.ts";
 import { hotPartition } from "./peers/hot-partition.ts";
 import { idleMembers, waitingForDeadMember } from "./peers/idle-members.ts";
@@ -74,6 +75,7 @@ export const CHECKS: readonly RuleCheck[] = [
   check(wrongCorrelationId),
   check(wrongResponseVersion),
   check(lengthCountsItself),
+  check(strayBytes, [responseToAcks0]),
   check(persistentError, [
     authFailed,
     notAuthorized,
