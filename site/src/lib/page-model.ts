@@ -12,6 +12,7 @@ import {
 import { catalog, type Subject, subjects } from "./catalog.ts";
 import { historyOf } from "./history.ts";
 import { type MessageView, messageView } from "./message-view.ts";
+import { realistic } from "./realistic.ts";
 import { type WorkingRequest, workingRequest } from "./working-request.ts";
 
 /** All that a reference page shows. */
@@ -25,6 +26,8 @@ export interface PageModel {
   about: string;
   opening: string;
   facts: Fact[];
+  /** What replaces the opening and the values of the facts, if the reader chooses the realistic sample. */
+  realistic: { opening: string; values: string[] };
   messages: MessageView[];
   specimens: Specimen[];
   /** What the button "Send" sends instead of the smallest sample. */
@@ -46,18 +49,19 @@ export interface PageModel {
 export function pageOf(subject: Subject, version: number): PageModel {
   const { name, api, about, versions } = subject;
   const specimens = specimensOf(subject, version);
-  const [first, second] = specimens as [Specimen, Specimen];
+  const { flexible } = specimens[0]!.layout;
   return {
     name,
     isApi: api !== undefined,
     version,
     versions,
     about,
-    opening: openingParagraph(first.layout.flexible, version, api !== undefined),
-    facts: (api ? apiFacts(catalog, api, first, second) : messageFacts(catalog, first))
-      // The groups of the navigation say it of the others.
-      .filter(({ label }) => label !== "Listeners" || !first.layout.schema.listeners.includes("broker"))
-      .map(({ label, value, short }) => ({ label, value: short ?? value })),
+    opening: openingParagraph(flexible, version, api !== undefined),
+    facts: factsOf(subject, specimens),
+    realistic: {
+      opening: openingParagraph(flexible, version, api !== undefined, true),
+      values: factsOf(subject, specimens.map(realistic)).map(({ value }) => value),
+    },
     messages: specimens.map(messageView),
     specimens,
     working: api && workingRequest(catalog, api, version),
@@ -69,6 +73,16 @@ export function pageOf(subject: Subject, version: number): PageModel {
     errors: api ? catalog.errorsOf(name, version) : [],
     gotchas: gotchasOf(specimens),
   };
+}
+
+function factsOf({ api }: Subject, specimens: readonly Specimen[]): Fact[] {
+  const [first, second] = specimens as [Specimen, Specimen];
+  const facts = api ? apiFacts(catalog, api, first, second) : messageFacts(catalog, first);
+  // The groups of the navigation say it of the others.
+  const hasListeners = !first.layout.schema.listeners.includes("broker");
+  return facts
+    .filter(({ label }) => label !== "Listeners" || hasListeners)
+    .map(({ label, value, short }) => ({ label, value: short ?? value }));
 }
 
 /** The samples of a subject's messages at a version: of an API those of request and response. */

@@ -107,11 +107,12 @@ function keyLabel(schema: MessageSchema): string {
 }
 
 /** Returns the first paragraph of a page. It describes the sample, and how the version affects its bytes. */
-export function openingParagraph(flexible: boolean, version: number, framed: boolean): string {
+export function openingParagraph(flexible: boolean, version: number, framed: boolean, isRealistic = false): string {
   const subject = framed ? "the request and the response" : "the message";
-  const sample =
-    `This page encodes the smallest legal instance of ${subject}: numeric fields are zero, strings and byte arrays are ` +
-    "empty, every array carries exactly one sample element, and any records field holds one empty 61-byte RecordBatch v2.";
+  const sample = isRealistic
+    ? `This page encodes a realistic instance of ${subject}, with values such as a cluster sends.`
+    : `This page encodes the smallest legal instance of ${subject}: numeric fields are zero, strings and byte arrays are ` +
+      "empty, every array carries exactly one sample element, and any records field holds one empty 61-byte RecordBatch v2.";
   const meaning = flexible
     ? `Version ${version} is a flexible version, so every struct is terminated by a uvarint tagged-field count and strings ` +
       "and arrays carry compact length-plus-one prefixes."
