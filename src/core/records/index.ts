@@ -11,6 +11,7 @@ export type {
 } from "./batch.ts";
 export { batchEnd } from "./batch-end.ts";
 export { batchesJson, type RecordsJson } from "./batches-json.ts";
+export { escapedText, sequenceLength, type TextFlaw, textFlawOf } from "./broken-text.ts";
 export { CONTROL_TYPES } from "./control.ts";
 export { emptyBatch } from "./empty-batch.ts";
 export { encodeBatch, type NewBatch } from "./encode-batch.ts";

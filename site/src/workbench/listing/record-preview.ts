@@ -1,6 +1,6 @@
 import { KwireError } from "kafka-wire/internal/error";
 import type { SegmentBatch } from "kafka-wire/internal/log";
-import { iterateRecords, type RecordValue, readBatches } from "kafka-wire/internal/records";
+import { escapedText, iterateRecords, type RecordValue, readBatches, textFlawOf } from "kafka-wire/internal/records";
 import { many } from "../../lib/many.ts";
 
 /** About as many characters as a row shows. */
@@ -51,5 +51,9 @@ function bytesText(bytes: Uint8Array | null, isKey = false): string {
   let text = decoder.decode(bytes.subarray(0, VALUE_BYTES)).replace(/[\t\r\n]/g, " ");
   if (bytes.length > VALUE_BYTES) text = `${text.replace(/\ufffd$/, "")}…`;
   if (!/[\p{Cc}\p{Bidi_Control}\ufffd]/u.test(text)) return text || '""';
+  if (textFlawOf(bytes)) {
+    const start = escapedText(bytes.subarray(0, VALUE_BYTES)).replace(/[\p{Cc}\p{Bidi_Control}]/gu, " ");
+    return bytes.length > VALUE_BYTES ? `${start}…` : start;
+  }
   return `(${[many(bytes.length, "byte"), ...((isKey && text.match(/[\w.-]{4,}/g)) || [])].join(", ")})`;
 }

@@ -4,10 +4,12 @@ import { labelOf } from "../../../core/protocol/index.ts";
 import {
   attributeNames,
   BATCH,
+  escapedText,
   MESSAGE,
   RECORD,
   RECORD_HEADER,
   readSchemaEnvelope,
+  textFlawOf,
 } from "../../../core/records/index.ts";
 import {
   kindOf,
@@ -154,8 +156,10 @@ const MAX_SHOWN = 80;
 const strict = new TextDecoder("utf-8", { fatal: true });
 
 /** Returns bytes as text in quotes, if they look like text. */
-function contentText({ value, notes }: Node): string | undefined {
+function contentText({ value, notes, children }: Node): string | undefined {
   if (!(value instanceof Uint8Array) || notes?.inner) return undefined;
+  const flaw = children.length === 0 ? textFlawOf(value) : undefined;
+  if (flaw) return `${textAround(value, flaw.byteOffset)}, ${flaw.text}`;
   if (value.length === 0 || value.length > MAX_TEXT_BYTES) return undefined;
   try {
     const text = strict.decode(value);
@@ -164,4 +168,15 @@ function contentText({ value, notes }: Node): string | undefined {
   } catch {
     return undefined;
   }
+}
+
+/** Returns the part of broken text that has the byte that fails, in quotes. It doesn't begin or end inside a character. */
+function textAround(bytes: Uint8Array, byteOffset: number): string {
+  const boundaryNear = (at: number): number =>
+    [at, at + 1, at + 2, at + 3].find((own) => ((bytes[own] ?? 0) & 0xc0) !== 0x80) ?? at;
+  const first = Math.min(byteOffset - MAX_SHOWN, bytes.length - 2 * MAX_SHOWN);
+  const start = first > 0 ? boundaryNear(first) : 0;
+  const end = boundaryNear(start + 2 * MAX_SHOWN);
+  const text = escapedText(bytes.subarray(start, end), (run) => quoted(run).slice(1, -1));
+  return `"${start > 0 ? "…" : ""}${text}${end < bytes.length ? "…" : ""}"`;
 }
