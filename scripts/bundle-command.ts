@@ -58,22 +58,15 @@ const lazyGzip: Plugin = {
     return isIn(from, "/compression/") ? "\0gzip" : { id: module, external: true };
   },
   load(id) {
-    const getters = ["Gunzip", "gzipSync"].map((name) => `get ${name}() { return require("fflate").${name}; }`);
+    const getters = ["Gunzip", "Inflate", "gzipSync"].map(
+      (name) => `get ${name}() { return require("fflate").${name}; }`,
+    );
     return id === "\0gzip" ? `module.exports = { ${getters.join(", ")} };` : null;
   },
 };
 
 /** Packages that most sub-commands load, and those that only the command uses and that aren't installed with it. */
-const BUNDLED = [
-  "@bomb.sh/tab",
-  "commander",
-  "fastest-levenshtein",
-  "lossless-json",
-  "hyparquet-writer",
-  "hyparquet",
-  "protobufjs",
-  "long",
-];
+const BUNDLED = ["@bomb.sh/tab", "commander", "fastest-levenshtein", "lossless-json", "hyparquet-writer", "hyparquet"];
 const NETWORK = /src[\\/]live[\\/]|(?:tls-flags|flag-target)\.ts$/;
 /** Large layers that several sub-commands need, but most never do. */
 const RARE =

@@ -19,8 +19,6 @@ async function inline(path: string, libraries: readonly string[]): Promise<void>
 
 // Only browsers use these libraries, and only a thirtieth of their 1.5 MB.
 await inline("traffic/tls/noble-ciphers.js", ["@noble/ciphers", "@noble/hashes"]);
-// Installed, protobuf.js would take 3 MB.
-await inline("core/payload/protobuf/parse-text.js", ["protobufjs", "long"]);
 
 // The compiler indents with four spaces. These files have no text that spans lines.
 for (const name of readdirSync(`${ROOT}dist`, { recursive: true, encoding: "utf8" })) {

@@ -133,7 +133,11 @@ export const BOMBS: Readonly<Record<string, Bomb>> = {
     value: () => prefixed(hex("00"), repeated("0a00", MIB)),
     outcome: /at most 500,000 values/,
   },
-  "a deep .proto": { files: proto(() => "message M {".repeat(100_000)), value: prefixed, outcome: /max depth/ },
+  "a deep .proto": {
+    files: proto(() => "message M {".repeat(100_000)),
+    value: prefixed,
+    outcome: /at most 100 levels/,
+  },
   "a .proto with 40,000 messages": {
     files: proto(() => times(40_000, (i) => `message M${i}{M${(i + 1) % 40_000} m=1;}`).join("")),
     value: () => prefixed(hex("00")),
@@ -141,19 +145,20 @@ export const BOMBS: Readonly<Record<string, Bomb>> = {
   },
   "a .proto with 90,000 fields": {
     files: proto(() => `message M {${times(90_000, (i) => `bool f${i}=${i + 20_000};`).join("")}}`),
-    value: prefixed,
-    outcome: /too many fields.*Use a descriptor/,
-  },
-  "a .proto with 20,000 extensions": {
-    files: proto(() => times(20_000, (i) => `extend X{bool f${i}=${i + 1};} message M${i}{}`).join("")),
-    value: prefixed,
-    outcome: /too many fields/,
-  },
-  "a .proto with 3,000 fields": {
-    files: proto(() => `message M {${times(3_000, (i) => `bool f${i}=${i + 1};`).join("")}}`),
     value: () => prefixed(hex("00")),
     outcome: /^protobuf/,
   },
+  "a .proto with 20,000 extensions": {
+    files: proto(() => times(20_000, (i) => `extend X{bool f${i}=${i + 1};} message M${i}{}`).join("")),
+    value: () => prefixed(hex("00")),
+    outcome: /^protobuf/,
+  },
+  "a .proto with an unclosed string": {
+    files: proto(() => `option a="${'\\"'.repeat(900_000)}`),
+    value: prefixed,
+    outcome: /expected the closing quote/,
+  },
+  "10 MiB of broken text": { value: () => repeated("61616161fc", 2 * MIB), outcome: /^text.*not UTF-8 at byte 4/ },
   "files that import each other": {
     files: () => ({
       "1.proto": 'import "a.proto"; message M {}',

@@ -5,6 +5,8 @@ import type { CompressionCodec, Inflated } from "./codec.ts";
 import { nodeZlib, tryInflate } from "./node-zlib.ts";
 import { corrupt, inflateInto, type Output } from "./output.ts";
 
+export { inflateRaw } from "./deflate.ts";
+
 /** Size of the chunks. They are small, so that the place of an error is known. */
 const SMALL_PIECE = 4096;
 const LARGE_PIECE = 0x1_0000;

@@ -8,4 +8,4 @@ export {
   type InflateOptions,
 } from "./codec.ts";
 export { type InflateStream, inflateStream } from "./inflate-stream.ts";
-export { codecOf, loadCodecs } from "./load.ts";
+export { codecOf, loadCodecs, rawDeflate } from "./load.ts";

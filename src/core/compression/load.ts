@@ -1,12 +1,18 @@
-import { COMPRESSION_TYPES, type CompressionCodec, type CompressionType } from "./codec.ts";
+import { COMPRESSION_TYPES, type CompressionCodec, type CompressionType, type Inflated } from "./codec.ts";
 
 /** Each module is loaded when first needed, so that a page without compressed batches loads no library. */
 const LOADERS: Record<Exclude<CompressionType, "none">, () => Promise<CompressionCodec>> = {
-  gzip: async () => (await import("./gzip.ts")).gzip,
+  gzip: async () => {
+    const module = await import("./gzip.ts");
+    inflateRaw = module.inflateRaw;
+    return module.gzip;
+  },
   snappy: async () => (await import("./snappy.ts")).snappy,
   lz4: async () => (await import("./lz4.ts")).lz4,
   zstd: async () => (await import("./zstd.ts")).zstd,
 };
+
+let inflateRaw: ((bytes: Uint8Array, maxBytes: number) => Inflated) | undefined;
 
 const loaded = new Map<CompressionType, CompressionCodec>([
   ["none", { inflate: (bytes) => ({ bytes, error: undefined }), deflate: (bytes) => bytes }],
@@ -25,4 +31,9 @@ export async function loadCodecs(types: Iterable<CompressionType> = COMPRESSION_
 /** Returns a compression type that was loaded; undefined if {@link loadCodecs} wasn't called for it. */
 export function codecOf(type: CompressionType): CompressionCodec | undefined {
   return loaded.get(type);
+}
+
+/** Returns the reader for deflate without gzip's framing; undefined if {@link loadCodecs} wasn't called for gzip. */
+export function rawDeflate(): typeof inflateRaw {
+  return inflateRaw;
 }

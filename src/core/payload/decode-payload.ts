@@ -1,3 +1,5 @@
+import { isAvroContainer } from "./avro/container.ts";
+import { fingerprintIn } from "./avro/fingerprint.ts";
 import { MAX_DEPTH } from "./limits.ts";
 import { type Payload, payloadOf } from "./payload.ts";
 import { isLikelyProtobuf } from "./protobuf/scan.ts";
@@ -27,7 +29,7 @@ export function decodeStructured(
   const bytes = record[side];
   if (bytes === null) return undefined;
   const hasSchema = schemaIdOf(record, side) !== undefined || (side === "value" && !!schemas.store.valueSchema);
-  if (hasSchema) return decodePayload(record, side, schemas);
+  if (hasSchema || isAvroContainer(bytes) || fingerprintIn(bytes)) return decodePayload(record, side, schemas);
   const isJson = startsLikeJson(bytes, 0);
   const json = isJson ? smallJsonLine(bytes) : undefined;
   if (json !== undefined) return { format: "json", schemaId: undefined, isGuess: false, error: undefined, json };

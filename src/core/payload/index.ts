@@ -4,6 +4,17 @@ export { decodePayload, decodeStructured } from "./decode-payload.ts";
 export { type PayloadLine, payloadLines } from "./lines.ts";
 export type { Payload } from "./payload.ts";
 export { loadPayloadReaders } from "./protobuf/load.ts";
-export { type RecordContent, type RecordSide as Side, type SchemaId, schemaIdOf } from "./schema-id.ts";
+export { type RegistryEntry, registryEntryOf, splitSubject, withReferences } from "./registry-entry.ts";
+export {
+  inTopic,
+  keyText,
+  type RecordContent,
+  type RecordSide as Side,
+  type SchemaId,
+  type SchemaKey,
+  schemaIdOf,
+  schemaKeyOf,
+} from "./schema-id.ts";
 export type { RegistrySchema as SchemaSource } from "./schema-source.ts";
 export { type PayloadSchemaFile, PayloadSchemas } from "./schemas.ts";
+export { topicIn } from "./topic-in.ts";

@@ -24,13 +24,15 @@ export const MAX_DECIMAL_DIGITS = 1_000;
 /** Maximum size of a schema with its imports, in bytes. */
 export const MAX_SCHEMA_SIZE: number = 2 << 20;
 
-/** Maximum number of steps for parsing `.proto` text. That is enough for a message with 3,000 fields. */
-export const MAX_PARSE_WORK = 5_000_000;
+/** Returns the maximum size of the records in an Avro container of `size` bytes, without compression. */
+export function maxInflatedSize(size: number): number {
+  return Math.max(size, Math.min((1 << 16) + 256 * size, 16 << 20));
+}
 
 /** Maximum length of a name in a schema, with its namespace. */
 export const MAX_NAME_LENGTH = 1_000;
 
-/** Maximum number of schema IDs that are looked up. */
+/** Maximum number of schema IDs that are looked up. An ID counts once for each subject. */
 export const MAX_SCHEMA_IDS = 10_000;
 
 /** Maximum size of all parsed schemas together, in bytes of their sources. */

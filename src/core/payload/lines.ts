@@ -1,11 +1,12 @@
 import { counted } from "../error/index.ts";
+import { escapedText } from "../records/index.ts";
 import { spacedHex } from "../wire/index.ts";
 import type { Item } from "./item.ts";
 import { type Payload, payloadOf } from "./payload.ts";
-import { mergedValue, readPayload } from "./read-payload.ts";
+import { flawOf, mergedValue, readPayload } from "./read-payload.ts";
 import type { RecordContent, RecordSide } from "./schema-id.ts";
 import type { PayloadSchemas } from "./schemas.ts";
-import { escapeUnsafe, quote, textAt } from "./text.ts";
+import { escapeUnsafe, quote } from "./text.ts";
 
 /** A line of an indented key or value, and the bytes that it stands for. */
 export interface PayloadLine {
@@ -22,20 +23,23 @@ const BYTES_PER_LINE = 16;
 
 /**
  * Decodes a key or value into lines: indented JSON, text or hex. After an error, the lines end where reading stopped.
- * Returns undefined for null.
+ * Broken text has escapes, and `flaw` says what is wrong with it. Returns undefined for null.
  */
 export function payloadLines(
   record: RecordContent,
   side: RecordSide,
   schemas?: PayloadSchemas,
-): (Payload & { lines: PayloadLine[] }) | undefined {
+): (Payload & { lines: PayloadLine[]; flaw: string | undefined }) | undefined {
   const reading = readPayload(record, side, schemas?.store);
   if (!reading) return undefined;
   const value = mergedValue(reading);
   const lines: PayloadLine[] = [];
-  if (value) addValue(lines, value, 0, "", "");
-  else if (!reading.error) addPlain(lines, record[side]!, reading.format === "text" ? textLine : hexLine);
-  return { ...payloadOf(reading), lines };
+  const bytes = record[side]!;
+  const flaw = flawOf(reading, bytes)?.text;
+  if (flaw !== undefined || reading.format === "text") addPlain(lines, bytes, reading.start, textLine);
+  else if (value) addValue(lines, value, 0, "", "");
+  else if (!reading.error) addPlain(lines, bytes, 0, hexLine);
+  return { ...payloadOf(reading), lines, flaw };
 }
 
 /** The lines with the brackets of an object or array stand for all of its bytes. */
@@ -67,9 +71,10 @@ function addValue(lines: PayloadLine[], item: Item, depth: number, label: string
 function addPlain(
   lines: PayloadLine[],
   bytes: Uint8Array,
+  first: number,
   lineAt: (bytes: Uint8Array, start: number) => PayloadLine,
 ): void {
-  for (let start = 0; start < bytes.length; start = lines.at(-1)!.end) {
+  for (let start = first; start < bytes.length; start = lines.at(-1)!.end) {
     if (lines.length < MAX_LINES) lines.push(lineAt(bytes, start));
     else lines.push({ depth: 0, text: `… ${counted(bytes.length - start, "more byte")}`, start, end: bytes.length });
   }
@@ -77,7 +82,7 @@ function addPlain(
 
 function textLine(bytes: Uint8Array, start: number): PayloadLine {
   const end = bytes.indexOf(0x0a, start) + 1 || bytes.length;
-  const text = textAt(bytes, start, end).replace(/\r?\n$/, "");
+  const text = escapedText(bytes.subarray(start, end)).replace(/\r?\n$/, "");
   return { depth: 0, text: escapeUnsafe(text).replaceAll("\r", "\\r"), start, end };
 }
 

@@ -1,10 +1,11 @@
 import { createNode, type FormatKind, type Node, type PayloadFacts, type PayloadPart } from "../trace/index.ts";
+import { fingerprintIn } from "./avro/fingerprint.ts";
 import { type Item, keysIn } from "./item.ts";
 import { errorText } from "./payload.ts";
 import { mergeFields } from "./protobuf/merge.ts";
 import { hasScalarForm } from "./protobuf/well-known.ts";
-import type { PayloadReading } from "./read-payload.ts";
-import { printableName, quote, textAt } from "./text.ts";
+import { flawOf, type PayloadReading } from "./read-payload.ts";
+import { printableName, quoteBytes } from "./text.ts";
 
 /** The line of a key or value shows text of up to this size itself. */
 const SHORT_TEXT = 80;
@@ -22,9 +23,17 @@ const KINDS: Readonly<Record<Item["kind"], FormatKind>> = {
 export function contentNodes(reading: PayloadReading, bytes: Uint8Array, offset: number): Node[] {
   const { format, start, root, error, reference, isGuess } = reading;
   const end = offset + bytes.length;
-  if (format === "text" && bytes.length > SHORT_TEXT)
-    return [payloadNode("value", "text", "", offset, end, { json: quote(textAt(bytes, 0, bytes.length)) })];
   const nodes = reference && reference.header === undefined ? referenceNodes(reading, offset) : [];
+  if (reading.envelope === "single-object") {
+    const json = fingerprintIn(bytes);
+    nodes.push(payloadNode("value", "marker", "", offset, offset + 2, { json: "c301" }));
+    nodes.push(payloadNode("value", "fingerprint", "CRC-64", offset + 2, offset + start, { json }));
+  }
+  const flaw = flawOf(reading, bytes)?.text;
+  if (format === "text" ? nodes.length > 0 || bytes.length > SHORT_TEXT : flaw !== undefined) {
+    const json = quoteBytes(bytes.subarray(start));
+    return [...nodes, payloadNode("value", "text", "", offset + start, end, { json, error: flaw })];
+  }
   if (format === "text" || format === "bytes") {
     if (nodes.length === 0 || start === bytes.length) return nodes;
     const content = payloadNode("value", "content", "bytes", offset + start, end, {});

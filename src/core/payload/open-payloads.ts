@@ -6,21 +6,25 @@ import { MAX_TREE_NODES } from "./limits.ts";
 import { contentNodes, referenceNodes, unreadNode } from "./nodes.ts";
 import { readPayload } from "./read-payload.ts";
 import type { SchemaStore } from "./schema-store.ts";
+import { topicIn } from "./topic-in.ts";
 
 const CHARACTERS_PER_NODE = 200;
 
 /**
  * Adds nodes to the keys and values of all records in a trace. They have a limit of their own, so they can't make a message
  * fail.
+ * @param topic topic of batches that aren't in a message
  */
-export function openPayloads(roots: readonly Node[], store: SchemaStore): void {
+export function openPayloads(roots: readonly Node[], store: SchemaStore, topic: string | undefined): void {
   const budget = { left: MAX_TREE_NODES };
-  const visit = (node: Node): void => {
-    if (node.of.kind === "record" || node.of.kind === "record-batch") openRecord(node, store, budget);
-    if (node.notes?.inner) visit(node.notes.inner.root);
-    if (node.of.kind !== "record") for (const child of node.children) if (budget.left >= 0) visit(child);
+  const visit = (node: Node, around: string | undefined): void => {
+    if (node.of.kind === "record" || node.of.kind === "record-batch") openRecord(node, around, store, budget);
+    if (node.notes?.inner) visit(node.notes.inner.root, around);
+    if (node.of.kind === "record") return;
+    const inside = topicIn(node, store.topicNameOf) ?? around;
+    for (const child of node.children) if (budget.left >= 0) visit(child, inside);
   };
-  for (const root of roots) visit(root);
+  for (const root of roots) visit(root, topic);
 }
 
 function childOf({ children }: Node, part: Part, other?: Part): Node | undefined {
@@ -31,13 +35,13 @@ function contentOf(node: Node | undefined): Uint8Array | null {
   return node?.value instanceof Uint8Array ? node.value : null;
 }
 
-function openRecord(node: Node, store: SchemaStore, budget: { left: number }): void {
+function openRecord(node: Node, topic: string | undefined, store: SchemaStore, budget: { left: number }): void {
   const sides = { key: childOf(node, RECORD.key, MESSAGE.key), value: childOf(node, RECORD.value, MESSAGE.value) };
   const { key, value } = sides;
   // Control records and those of Kafka's own topics have nodes already. The value of an old message can be compressed.
   if (!key || !value || key.children.length > 0 || value.children.length > 0 || isCompressed(node)) return;
   const headerNodes = childOf(node, RECORD.headers)?.children.filter(({ index }) => index >= 0) ?? [];
-  const record = { key: contentOf(key), value: contentOf(value), headers: headerNodes.map(headerOf) };
+  const record = { key: contentOf(key), value: contentOf(value), headers: headerNodes.map(headerOf), topic };
   for (const side of ["key", "value"] as const) {
     const reading = budget.left >= 0 ? readPayload(record, side, store) : undefined;
     if (!reading) continue;

@@ -1,25 +1,12 @@
-import { isNamedType } from "./avro/definitions.ts";
 import { parseAvroSchema } from "./avro/parse-schema.ts";
 import type { AvroType } from "./avro/types.ts";
 import { parseJsonSchema } from "./parse-json.ts";
-import type { MessageTree } from "./protobuf/link.ts";
 import { protobufParser } from "./protobuf/load.ts";
-import type { ProtoMessage } from "./protobuf/types.ts";
-import { brokenSchema, type RegistrySchema, type SchemaFiles } from "./schema-source.ts";
-import { printableName, quote } from "./text.ts";
+import type { ProtoSchema } from "./protobuf/types.ts";
+import type { RegistrySchema, SchemaFiles } from "./schema-source.ts";
 
-/** A schema that is ready for reading. For Protobuf, `message` is the one to read if no message indexes say otherwise. */
-export type PayloadSchema =
-  | { format: "json" }
-  | { format: "avro"; type: AvroType }
-  | { format: "protobuf"; messages: readonly MessageTree[]; message: ProtoMessage };
-
-/** Returns the format of a schema file by its extension. */
-export function formatOfFile(name: string): RegistrySchema["format"] | undefined {
-  if (/\.avsc$/i.test(name)) return "avro";
-  if (/\.json$/i.test(name)) return "json";
-  return /\.(?:proto|protoset|desc|binpb|pb)$/i.test(name) ? "protobuf" : undefined;
-}
+/** A schema that is ready for reading. `gap` says what it lacks to name all fields. */
+export type PayloadSchema = ({ format: "json" } | { format: "avro"; type: AvroType } | ProtoSchema) & { gap?: string };
 
 /**
  * Parses a schema.
@@ -31,30 +18,9 @@ export function parsePayloadSchema(
   files: SchemaFiles,
   messageName?: string,
 ): PayloadSchema {
-  if (format === "protobuf") {
-    const messages = protobufParser()(files);
-    return { format, messages, message: findMessage(files.main.name, messages, messageName) };
-  }
-  if (format === "json") {
-    files.admit(files.main);
-    // Avro schemas are often saved as .json. No JSON Schema has the type "record".
-    if (!isNamedType(parseJsonSchema(files.main))) return { format };
-  }
-  return { format: "avro", type: parseAvroSchema(files) };
-}
-
-function findMessage(file: string, trees: readonly MessageTree[], name: string | undefined): ProtoMessage {
-  const all = messagesIn(trees);
-  if (all.length === 0) throw brokenSchema(file, "", "expected a message, got a file without any");
-  if (name === undefined) return all[0]!;
-  const found =
-    all.find(({ fullName }) => fullName === name) ?? all.find(({ fullName }) => fullName.endsWith(`.${name}`));
-  if (found) return found;
-  const names = all.slice(0, 10).map(({ fullName }) => printableName(fullName));
-  const more = all.length > names.length ? ", …" : "";
-  throw brokenSchema(file, "", `expected one of the messages ${names.join(", ")}${more}, got ${quote(name)}`);
-}
-
-function messagesIn(trees: readonly MessageTree[]): ProtoMessage[] {
-  return trees.flatMap(({ message, nested }) => (message.isMapEntry ? [] : [message, ...messagesIn(nested)]));
+  if (format === "protobuf") return protobufParser()(files, messageName);
+  if (format === "avro") return { format, type: parseAvroSchema(files) };
+  files.admit(files.main);
+  parseJsonSchema(files.main);
+  return { format };
 }

@@ -1,3 +1,6 @@
+import { type TextFlaw, textFlawOf } from "../records/index.ts";
+import { isAvroContainer, readAvroContainer } from "./avro/container.ts";
+import { fingerprintIn, fingerprintOf, SINGLE_OBJECT_START } from "./avro/fingerprint.ts";
 import { readAvro, readRegisteredAvro } from "./avro/read.ts";
 import type { Item } from "./item.ts";
 import { ItemReader, type ReadItems } from "./item-reader.ts";
@@ -20,6 +23,8 @@ export interface PayloadReading extends ReadItems {
   format: PayloadFormat;
   /** Start of the content, after any prefix. */
   start: number;
+  /** Set for the forms of Avro that name their schema themselves. */
+  envelope: "container" | "single-object" | undefined;
   isGuess: boolean;
   reference: SchemaReference | undefined;
   /** Whether the reference names a schema that is missing or broken. */
@@ -42,10 +47,17 @@ export function readPayload(
   if (bytes === null) return undefined;
   const fallback = side === "value" ? store?.valueSchema : undefined;
   const reference = schemaReferenceOf(record, side);
-  if (!reference) return fallback ? readWith(fallback, bytes, undefined) : recognize(bytes, undefined);
-  const schema = store?.schemaOf(reference.id);
-  if (schema) return readWith(schema, bytes, reference);
-
+  if (!reference) return readWithoutId(bytes, fallback, store);
+  // Eight bytes that start with a zero can be an int64, so only a schema that fits makes them something else.
+  const mayBeNumber = reference.header === undefined && bytes.length === 8;
+  const schema = store?.schemaOf(reference);
+  if (schema) {
+    const reading = readWith(schema, bytes, reference);
+    if (mayBeNumber && !fitsFully(reading) && (reading.error || side === "key"))
+      return readingOf("bytes", 0, undefined);
+    store!.report(reference);
+    return reading;
+  }
   if (fallback) {
     // A value without an ID can start with zeros by chance.
     const whole = reference.header === undefined ? readWith(fallback, bytes, undefined) : undefined;
@@ -53,10 +65,56 @@ export function readPayload(
     const content = readWith(fallback, bytes, reference);
     if (!content.error) return { ...content, isGuess: true, lacksSchema: true };
   }
-  // Eight bytes that start with a zero are more likely an int64.
-  if (reference.header === undefined && bytes.length === 8) return readingOf("bytes", 0, undefined);
-  if (!isQuiet) store?.report(reference.id);
+  if (mayBeNumber) {
+    if (side === "value") store?.reportDoubt(reference);
+    return readingOf("bytes", 0, undefined);
+  }
+  if (!isQuiet) store?.report(reference);
   return { ...recognize(bytes, reference), lacksSchema: true };
+}
+
+/** Avro has two forms that name their schema themselves. Other values can start like them by chance. */
+function readWithoutId(bytes: Uint8Array, fallback: PayloadSchema | undefined, store?: SchemaStore): PayloadReading {
+  const own = isAvroContainer(bytes) ? readContainer(bytes, store) : readSingleObject(bytes, fallback, store);
+  if (own && !own.error) return own;
+  const plain = fallback && readWith(fallback, bytes, undefined);
+  return plain && !plain.error ? plain : (own ?? plain ?? recognize(bytes, undefined));
+}
+
+function readContainer(bytes: Uint8Array, store: SchemaStore | undefined): PayloadReading {
+  const items = readAvroContainer(bytes, () => {
+    if (store) store.needsCodecs = true;
+  });
+  return { ...readingOf("avro", 0, undefined, items), envelope: "container" };
+}
+
+/** Returns undefined if the bytes have no fingerprint, or if there is no Avro schema to compare it with. */
+function readSingleObject(
+  bytes: Uint8Array,
+  fallback: PayloadSchema | undefined,
+  store: SchemaStore | undefined,
+): PayloadReading | undefined {
+  const fingerprint = fingerprintIn(bytes);
+  if (fingerprint === undefined) return undefined;
+  const schema = store?.schemaWith(fingerprint);
+  const start = SINGLE_OBJECT_START;
+  const readingWith = (items: ReadItems): PayloadReading => ({
+    ...readingOf("avro", start, undefined, items),
+    envelope: "single-object",
+  });
+  if (schema?.format === "avro")
+    return readingWith(new ItemReader(bytes, start).run((reader) => readAvro(reader, schema.type)));
+  if (fallback?.format !== "avro") {
+    store?.reportFingerprint(fingerprint);
+    return undefined;
+  }
+  const reason = `expected the fingerprint ${fingerprintOf(fallback.type)}, got ${fingerprint}. Another schema wrote this value`;
+  return readingWith({ root: undefined, error: { byteOffset: 2, path: "", reason } });
+}
+
+/** Says what is wrong with text, or with JSON that doesn't fit its schema. */
+export function flawOf({ format, start, error }: PayloadReading, bytes: Uint8Array): TextFlaw | undefined {
+  return format === "text" || (format === "json" && error) ? textFlawOf(bytes, start) : undefined;
 }
 
 /** Returns the value that a program sees. In Protobuf, it differs from the order of the bytes. */
@@ -76,6 +134,7 @@ function readingOf(
     start,
     root,
     error,
+    envelope: undefined,
     isGuess: false,
     reference,
     lacksSchema: false,
@@ -111,8 +170,9 @@ function readWith(schema: PayloadSchema, bytes: Uint8Array, reference: SchemaRef
   return readingOf("protobuf", start, reference, { root: undefined, error: { byteOffset: start, path: "", reason } });
 }
 
-function fitsFully({ root, error }: PayloadReading): boolean {
-  return !error && root!.items.every(({ field }) => field !== undefined);
+/** Protobuf allows unknown fields, so many other bytes fit a message too. */
+function fitsFully({ format, root, error }: PayloadReading): boolean {
+  return !error && (format !== "protobuf" || root!.items.every(({ field }) => field !== undefined));
 }
 
 function readMessage(
@@ -143,5 +203,5 @@ function recognize(bytes: Uint8Array, reference: SchemaReference | undefined): P
     const guess = readMessage(bytes, reference, indexes, undefined);
     if (!guess.error) return guess;
   }
-  return readingOf("bytes", start, reference);
+  return readingOf(textFlawOf(bytes, start) ? "text" : "bytes", start, reference);
 }

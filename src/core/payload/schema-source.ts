@@ -25,6 +25,8 @@ export interface SchemaFiles {
   others: readonly NamedSchema[];
   /** Counts a file against the limits before it's parsed. */
   admit: (file: NamedSchema) => void;
+  /** Reads a file that a `.proto` file imports. It comes before `others`. */
+  readImport?: ((path: string) => NamedSchema | undefined) | undefined;
 }
 
 /** Returns the text of a schema file without a byte order mark. */

@@ -1,10 +1,10 @@
 import type { Node } from "../trace/index.ts";
 import { encodeUtf8, toHex } from "../wire/index.ts";
 import { openPayloads } from "./open-payloads.ts";
-import { formatOfFile } from "./parse-schema.ts";
 import { type Payload, payloadOf } from "./payload.ts";
 import { readPayload } from "./read-payload.ts";
-import { brokenSchema } from "./schema-source.ts";
+import { savedSchemasIn } from "./saved-schemas.ts";
+import { brokenSchema, type NamedSchema } from "./schema-source.ts";
 import { type PayloadSchemasOptions, SchemaStore } from "./schema-store.ts";
 
 /** A file with schemas. It is plain data. */
@@ -26,9 +26,19 @@ export class PayloadSchemas {
     this.store = new SchemaStore(options);
   }
 
+  /** Whether a value couldn't be read because `loadCodecs` wasn't called. */
+  get needsCodecs(): boolean {
+    return this.store.needsCodecs;
+  }
+
+  /** Returns the name of a topic ID, if it's known. */
+  topicNameOf(topicId: string): string | undefined {
+    return this.store.topicNameOf?.(topicId);
+  }
+
   /**
    * Adds a schema file, which is parsed when it's first needed. `ID.avsc`, `ID.proto` and `ID.json` are the schema with
-   * that number or GUID. Schemas can import a file with any other name, or use its Avro types.
+   * that number or GUID, and a saved response of a registry has its own. Schemas can import a file with any other name, or use its Avro types.
    */
   addFile(name: string, content: Uint8Array): void {
     this.store.addFile(name, inUtf8(content));
@@ -36,22 +46,42 @@ export class PayloadSchemas {
   }
 
   /**
-   * Sets the schema of values without an ID. Add the files that it imports first.
+   * Sets the schema of values without an ID.
    * @param message name of a Protobuf message, with or without its package. The first message by default.
+   * @param readImport returns a file that it imports. Without it, add those files first.
    * @throws KwireError `schema` with the place of the mistake
    */
-  setValueSchema(name: string, content: Uint8Array, message?: string): void {
-    const format = formatOfFile(name);
-    if (!format) throw brokenSchema(name, "", "expected a schema file that ends in .avsc, .proto, .desc or .json");
-    this.store.valueSchema = this.store.parse(name, { format, content: inUtf8(content) }, message);
+  setValueSchema(
+    name: string,
+    content: Uint8Array,
+    message?: string,
+    readImport?: (path: string) => Uint8Array | undefined,
+  ): void {
+    const [schema, ...more] = savedSchemasIn({ name, content: inUtf8(content) });
+    if (!schema) throw brokenSchema(name, "", "expected a schema file that ends in .avsc, .proto, .desc or .json");
+    if (more.length > 0)
+      throw brokenSchema(
+        name,
+        "",
+        `expected one schema, got a list of ${more.length + 1}. Pass its folder to --registry`,
+      );
+    const importOf = (path: string): NamedSchema | undefined => {
+      const imported = readImport?.(path);
+      if (!imported) return undefined;
+      this.files.push({ name: path, content: imported });
+      return { name: path, content: inUtf8(imported) };
+    };
+    this.store.valueSchema = this.store.parseFile({ ...schema, name }, message, importOf);
+    this.store.reportLine(this.store.valueSchema.gap);
     this.files.push({ name, content, forValues: { message } });
   }
 
   /**
    * Adds nodes to the keys and values of the records in a trace. Decoders call it, so that they needn't load this layer.
+   * @param topic topic of batches that aren't in a message
    */
-  openRecords(roots: readonly Node[]): void {
-    openPayloads(roots, this.store);
+  openRecords(roots: readonly Node[], topic?: string): void {
+    openPayloads(roots, this.store, topic);
   }
 
   /**
@@ -63,8 +93,9 @@ export class PayloadSchemas {
   }
 }
 
-/** PowerShell saves text as UTF-16. No descriptor begins with its byte order mark. */
+/** PowerShell saves text as UTF-16. Without a byte order mark, each other byte is zero. No descriptor begins like either. */
 function inUtf8(content: Uint8Array): Uint8Array {
-  const encoding = { fffe: "utf-16le", feff: "utf-16be" }[toHex(content.subarray(0, 2))];
+  const start = toHex(content.subarray(0, 4));
+  const encoding = /^(?:fffe|..00..00)/.test(start) ? "utf-16le" : /^(?:feff|00..00)/.test(start) ? "utf-16be" : "";
   return encoding ? encodeUtf8(new TextDecoder(encoding).decode(content)) : content;
 }

@@ -1,3 +1,4 @@
+import { escapedText, sequenceLength } from "../records/index.ts";
 import { readText } from "../wire/index.ts";
 
 /** Characters that JSON doesn't escape, but that control a terminal, end a line or reorder text. */
@@ -38,23 +39,20 @@ export function isText(bytes: Uint8Array, start: number, end: number): boolean {
   return firstInvalidByte(bytes, start, end) === undefined;
 }
 
-/**
- * Returns the position of the first sequence in a range that isn't UTF-8.
- * @source Unicode 16, table 3-7
- */
+/** Returns the position of the first sequence in a range that isn't UTF-8. */
 export function firstInvalidByte(bytes: Uint8Array, start: number, end: number): number | undefined {
   for (let at = start; at < end; at++) {
-    const first = bytes[at]!;
-    if (first < 0x80) continue;
-    const following = first >= 0xf0 ? 3 : first >= 0xe0 ? 2 : 1;
-    if (first < 0xc2 || first > 0xf4 || at + following >= end) return at;
-    const lowest = first === 0xe0 ? 0xa0 : first === 0xf0 ? 0x90 : 0x80;
-    const highest = first === 0xed ? 0x9f : first === 0xf4 ? 0x8f : 0xbf;
-    if (bytes[at + 1]! < lowest || bytes[at + 1]! > highest) return at;
-    for (let i = 2; i <= following; i++) if ((bytes[at + i]! & 0xc0) !== 0x80) return at;
-    at += following;
+    if (bytes[at]! < 0x80) continue;
+    const length = sequenceLength(bytes, at, end);
+    if (length === 0) return at;
+    at += length - 1;
   }
   return undefined;
+}
+
+/** Like {@link quote}, for bytes that may not be UTF-8. Those are written as `\xfc`. */
+export function quoteBytes(bytes: Uint8Array): string {
+  return `"${escapedText(bytes, (text) => quote(text).slice(1, -1))}"`;
 }
 
 const views = new WeakMap<ArrayBufferLike, DataView>();

@@ -38,7 +38,7 @@ export function decodeRecords(
     openControl: (key, value, budget) => openControlRecord(catalog, key, value, budget),
     openRecord: (key, value, budget) => openLogRecord(catalog, topic, key, value, budget),
   });
-  payloads?.openRecords(batches.nodes);
+  payloads?.openRecords(batches.nodes, topic);
   return batches;
 }
 

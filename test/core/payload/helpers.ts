@@ -30,7 +30,7 @@ export function withValueSchema(name: string, text: string, message?: string): P
 export function withSchema1(source: SchemaSource): { schemas: PayloadSchemas; problems: string[] } {
   const problems: string[] = [];
   const schemas = new PayloadSchemas({
-    find: (id) => (id === 1 ? source : undefined),
+    find: ({ id }) => (id === 1 ? source : undefined),
     onProblem: (line) => problems.push(line),
   });
   return { schemas, problems };

@@ -23,6 +23,7 @@ test.each([
   ["confluent.type.Decimal a = 1;", "0a09 0a03fe1dc0 1009 1802", '{"a":"-1234.56"}'],
   ["google.type.Date a = 1;", "0a07 08ea0f 1003 1801", '{"a":"2026-03-01"}'],
   ["google.type.Date a = 1;", "0a04 1003 1801", '{"a":{"month":3,"day":1}}'],
+  ["google.type.DayOfWeek a = 1;", "0802", '{"a":"TUESDAY"}'],
   ["google.type.TimeOfDay a = 1;", "0a04 0817 1005", '{"a":"23:05:00"}'],
   ["google.protobuf.Timestamp a = 1;", "0a00", '{"a":"1970-01-01T00:00:00Z"}'],
   ["google.protobuf.Timestamp a = 1;", "0a06 108094ebdc03", '{"a":{"nanos":1000000000}}'],
@@ -96,9 +97,41 @@ describe("a schema", () => {
     expect(decodeHex("0a020801", schemas).json).toBe('{"b":{"x":1}}');
   });
 
-  test("names a missing import if it lacks a type", () => {
-    expect(() => withValueSchema("a.proto", main)).toThrow(
-      'a.proto, A.b: unknown type "lib.B". Add the missing import: lib/b.proto',
+  test("names a missing import, and shows only the field of an unknown type by its numbers", () => {
+    const content = proto3('import "b.proto"; message A { B b = 1; repeated E e = 2; string city = 3; }');
+    const { schemas, problems } = withSchema1({ format: "protobuf", content });
+    expect(decodeHex("0000000001 00 0a020801 1002 1a0161", schemas).json).toBe('{"b":{"1":1},"e":[2],"city":"a"}');
+    expect(problems).toEqual([
+      'schema 1, A.b: unknown type "B", so this field is shown by its numbers. Add the missing import: b.proto',
+    ]);
+  });
+
+  test.each([
+    ['option a="\\"\\"', "line 1: invalid .proto: expected the closing quote of a string"],
+    ["\n/* open", 'line 2: invalid .proto: expected "*/" after a comment'],
+    ["option a = 1\nmessage A {}", 'line 2: invalid .proto: expected ";", got "{"'],
+    ["message A { reserved 1\nbool a = 2; }", 'line 2: invalid .proto: expected ";", got "="'],
+    ["message A { bool a = 1; bool b = 1; }", 'expected one field "1" in message A, got two'],
+    ["message A { bool a = 0; }", 'expected a field number from 1 to 536870911, got "0"'],
+    ["message A {} enum A { Z = 0; }", 'expected one type "A", got two'],
+    ["message A { bool a = 1;", 'expected "}", got the end of the file'],
+  ])("with %j is rejected", (text, error) => {
+    expect(() => withValueSchema("a.proto", text)).toThrow(error);
+  });
+
+  test("may have options, services, groups, extensions, and numbers in any base", () => {
+    const text = `edition = "2024"; option (a).b = { c: "}" d { e: [1, -2.5e+3] } }; // a "comment
+      service S { rpc R(A) returns (stream A) { option x = 'y'; } };
+      export message A {
+        reserved 2, 9 to max, "old"; extensions 5 to 6 [verification = UNVERIFIED];
+        repeated .p. /* between */ E e = 0x1 [packed = true, (o) = { a: "]" }];
+        optional group Leg = 010 { optional int32 option = 1; }
+      }
+      enum E { option allow_alias = true; MINUS = -1; reserved -5 to -3; }
+      extend A { optional bool more = 5; }
+      package p;`;
+    expect(decodeHex("08ffffffff0f 43 0801 44 2801", withValueSchema("a.proto", text)).json).toBe(
+      '{"e":["MINUS"],"leg":{"option":1},"[p.more]":true}',
     );
   });
 
@@ -110,7 +143,7 @@ describe("a schema", () => {
 
   test("has messages that you choose by name", () => {
     const text = proto3("package p; message A { message B { int32 b = 1; } }");
-    for (const name of ["p.A.B", "A.B", "B"])
+    for (const name of ["p.A.B", ".p.A.B", "A.B", "B"])
       expect(decodeHex("0801", withValueSchema("a.proto", text, name)).json).toBe('{"b":1}');
     expect(() => withValueSchema("a.proto", text, "C")).toThrow(
       'a.proto: expected one of the messages p.A, p.A.B, got "C"',
@@ -123,5 +156,7 @@ describe("a schema", () => {
     const schemas = new PayloadSchemas();
     schemas.setValueSchema("all.desc", hex(imported + own));
     expect(decodeHex("0a020801", schemas).json).toBe('{"b":{"x":1}}');
+    schemas.setValueSchema("all.desc", hex(imported + own), "B");
+    expect(decodeHex("0801", schemas).json).toBe('{"x":1}');
   });
 });

@@ -1,8 +1,16 @@
-import { describe, expect, test } from "vitest";
+import { beforeAll, describe, expect, test } from "vitest";
 import { KwireError } from "../../../src/core/error/index.ts";
-import { decodePayload, PayloadSchemas, type SchemaId, schemaIdOf } from "../../../src/core/payload/index.ts";
+import {
+  decodePayload,
+  loadPayloadReaders,
+  PayloadSchemas,
+  type SchemaId,
+  schemaIdOf,
+} from "../../../src/core/payload/index.ts";
 import { encodeUtf8 } from "../../../src/core/wire/index.ts";
 import { decodeHex, hex, recordOf, withSchema1, withValueSchema } from "./helpers.ts";
+
+beforeAll(loadPayloadReaders);
 
 const GUID = "0cbe1b86-cdec-49e3-afb4-59d6936f61ba";
 const guidHeader = (key: string) => ({ key, value: hex(`01${GUID.replaceAll("-", "")}`) });
@@ -42,7 +50,10 @@ describe("a schema that can't be used", () => {
   test("is looked up and reported once, and leaves bytes", () => {
     const asked: SchemaId[] = [];
     const problems: string[] = [];
-    const schemas = new PayloadSchemas({ find: (id) => void asked.push(id), onProblem: (line) => problems.push(line) });
+    const schemas = new PayloadSchemas({
+      find: ({ id }) => void asked.push(id),
+      onProblem: (line) => problems.push(line),
+    });
     for (let i = 0; i < 3; i++)
       expect(decodeHex("0000000002 02", schemas)).toMatchObject({ format: "bytes", schemaId: 2, error: undefined });
     expect(asked).toEqual([2]);
@@ -75,11 +86,17 @@ describe("a schema that can't be used", () => {
     expect(decodeHex("0000000001 02", schemas).json).toBe("1");
   });
 
-  test("makes eight bytes an int64 and no problem", () => {
+  test("makes eight bytes an int64, and only the first such value gets a line", () => {
     const { schemas, problems } = withSchema1({ format: "avro", content: '"string"' });
-    expect(decodeHex("0000019b76daa800", schemas)).toMatchObject({ format: "bytes", schemaId: undefined });
+    const number = { format: "bytes", schemaId: undefined };
+    expect(decodePayload({ key: hex("0000019b76daa800"), value: null, headers: [] }, "key", schemas)).toMatchObject(
+      number,
+    );
     expect(decodeHex("0000000001 046b30", schemas).json).toBe('"k0"');
     expect(problems).toEqual([]);
+    for (const bytes of ["0000000007 046869", "0000019b76daa800"])
+      expect(decodeHex(bytes, schemas)).toMatchObject(number);
+    expect(problems).toEqual([expect.stringMatching(/^schema 7 wasn't found.* may be an int64 instead$/)]);
   });
 
   test("has a limit for lookups and for lines", () => {
@@ -124,6 +141,15 @@ describe("the schema for values without an ID", () => {
       "a.txt: expected a schema file that ends in .avsc, .proto, .desc or .json",
     );
   });
+});
+
+test.each([
+  ["avro", '{"type": "record", "name": "R", "fields": [{"name": "sku", "type": "string"}]}', "0000000001 312d7b"],
+  ["protobuf", "message M { string sku = 1; }", "0000000001 00307b"],
+] as const)("a key of eight bytes that doesn't fit its %s schema is a number", (format, content, key) => {
+  const { schemas, problems } = withSchema1({ format, content });
+  const payload = decodePayload({ key: hex(key), value: null, headers: [] }, "key", schemas);
+  expect([payload, problems]).toMatchObject([{ format: "bytes", schemaId: undefined, error: undefined }, []]);
 });
 
 test("Confluent's serializers write a schema of only bytes without a length", () => {

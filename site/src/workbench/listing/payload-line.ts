@@ -20,19 +20,22 @@ export function payloadLine<Target>(
   const payload = payloadLines(record, side, pageSchemas.payloads);
   const whole = { target: targetOf(0, size), name: side };
   if (!payload || size === 0) return { ...whole, text: payload ? '""' : "null" };
-  const { format, schemaId, isGuess, error, lines } = payload;
+  const { schemaId, isGuess, lines, flaw } = payload;
+  // The flaw of broken text says more than the error of its JSON.
+  const { format, error } = flaw === undefined ? payload : ({ format: "text", error: undefined } as const);
+  const isWrong = (error ?? flaw) !== undefined;
   const only = lines.length === 1 && !error && lines[0]!.text.length <= MAX_LINE ? lines[0]!.text : undefined;
-  if (format === "text" && only !== undefined) return { ...whole, text: only };
+  if (format === "text" && only !== undefined && !isWrong) return { ...whole, text: only };
   const facts = [FORMAT_NAMES[format] + (isGuess ? " (a guess)" : ""), schemaId !== undefined && `schema ${schemaId}`];
-  const remark = [...facts.filter(Boolean), many(size, "byte")].join(", ");
-  if (only !== undefined) return { ...whole, text: only, remark };
+  const remark = [...facts.filter(Boolean), many(size, "byte"), ...(flaw ? [flaw] : [])].join(", ");
+  if (only !== undefined) return { ...whole, text: only, remark, isWrong };
   const parts = (): ValueLine<Target>[] => [
     ...lines.flatMap((line) => piecesOf(line, format !== "text", targetOf(line.start, line.end))),
     ...(error
       ? [{ target: targetOf(lines.at(-1)?.start ?? 0, size), text: `Doesn't fit at ${error}`, isWrong: true }]
       : []),
   ];
-  return { ...whole, text: "", remark, isWrong: error !== undefined, parts };
+  return { ...whole, text: "", remark, isWrong, parts };
 }
 
 /** Like `payloadLine`, for a header. */

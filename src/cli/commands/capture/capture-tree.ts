@@ -91,11 +91,8 @@ export class TreeOutput implements CaptureOutput {
       return;
     }
     const doc = { subject, bytes, locks: [] };
-    let view = openDoc(this.#catalog, doc);
-    if (view.missing.length > 0) {
-      await loadCodecs(view.missing);
-      view = openDoc(this.#catalog, doc);
-    }
+    await loadCodecs();
+    const view = openDoc(this.#catalog, doc);
     const { schemas: payloads, records, showSecrets } = this.#options;
     const isForRecords = hasUserRecords(exchange, direction) && !view.error;
     const isOpen = showSecrets || (records && isForRecords);

@@ -116,6 +116,8 @@ async function recordOpener(terminal: Terminal, flags: PayloadFlags): Promise<Pr
   return async (root) => {
     if (!hasRecords(root)) return;
     payloads ??= await openPayloads(terminal, "decode", flags);
+    // A value can be a compressed Avro container.
+    await loadCodecs();
     payloads.schemas.openRecords([root]);
   };
 }

@@ -115,8 +115,10 @@ async function explainWhole(
   const { schemas: payloads } = await openPayloads(terminal, "explain", options);
   const explanation = explain(catalog, input, { as, payloads });
   // Few inputs have compressed records, and the codecs take time to load.
-  if (![explanation, ...explanation.frames].some(({ verdicts }) => verdicts[0]!.decoded?.missing?.size))
-    return explanation;
+  const hasCompressed = [explanation, ...explanation.frames].some(
+    ({ verdicts }) => verdicts[0]!.decoded?.missing?.size,
+  );
+  if (!hasCompressed && !payloads.needsCodecs) return explanation;
   await loadCodecs();
   return explain(catalog, input, { as, payloads });
 }

@@ -1,7 +1,8 @@
 import { type Command, Option } from "commander";
 import { KwireError } from "../../../core/error/index.ts";
-import type { PayloadSchemas, SchemaId } from "../../../core/payload/index.ts";
+import type { PayloadSchemas, SchemaId, SchemaKey, SchemaSource } from "../../../core/payload/index.ts";
 import type { Registry } from "../../../live/registry/index.ts";
+import type { TopicNames } from "../../../traffic/dissect/index.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { usage } from "../arguments.ts";
 
@@ -46,23 +47,41 @@ export function addPayloadOptions(command: Command): Command {
 
 /**
  * Opens the schemas that the options name. Each one that is missing later gets a line on standard error.
+ * @param names gives the topics of messages that only have IDs
  * @throws KwireError if a folder, a file or the URL can't be used
  */
-export async function openPayloads(terminal: Terminal, command: string, flags: PayloadFlags): Promise<Payloads> {
+export async function openPayloads(
+  terminal: Terminal,
+  command: string,
+  flags: PayloadFlags,
+  names?: TopicNames,
+): Promise<Payloads> {
   const { registry: place, valueSchema, valueType } = flags;
   if (valueType !== undefined && valueSchema === undefined) throw usage(command, "--value-type needs --value-schema");
   const isUrl = /^https?:\/\//i.test(place ?? "");
   const registry = isUrl ? await openRegistry(flags) : undefined;
   const { loadPayloadReaders, PayloadSchemas } = await import("../../../core/payload/index.ts");
-  let isSilent = false;
+  const said = new Set<string>();
+  const sayOnce = (how: "note" | "warn", line: string): void => {
+    if (said.size < said.add(line).size) terminal[how](line);
+  };
+  const sayOutage = (): void => sayOnce("warn", `${registry!.outage}. Records are shown without their schemas.`);
+  const find = (key: SchemaKey): SchemaSource | undefined => {
+    if (!registry) return throwMissingFile(place!, key.id);
+    const source = registry.find(key);
+    if (registry.doubt) sayOnce("warn", registry.doubt);
+    if (!source && registry.outage) sayOutage();
+    return source;
+  };
   const schemas = new PayloadSchemas({
-    find: (id) => (place === undefined || registry ? registry?.find(id) : throwMissingFile(place, id)),
-    onProblem(line) {
-      if (isSilent) return;
-      // Without a source of schemas, one line says it all.
-      isSilent = place === undefined || registry?.outage !== undefined;
-      if (place === undefined) terminal.note("Some records name a schema. To decode them, add --registry FOLDER|URL.");
-      else terminal.warn(registry?.outage ? `${registry.outage}. Records are shown without their schemas.` : line);
+    find: place === undefined ? undefined : find,
+    topicNameOf: (topicId) => names?.find(topicId),
+    onProblem(line, isMissing) {
+      // Without a source of schemas, or after its failure, one line says it all.
+      if (isMissing && place === undefined)
+        sayOnce("note", "Some records name a schema. To decode them, add --registry FOLDER|URL.");
+      else if (isMissing && registry?.outage) sayOutage();
+      else terminal.warn(line);
     },
   });
   if (!namesSchemas(flags)) return { schemas, named: undefined, registry };
@@ -73,9 +92,9 @@ export async function openPayloads(terminal: Terminal, command: string, flags: P
 }
 
 async function openRegistry({ registry, config }: PayloadFlags): Promise<Registry> {
-  const { Registry, registryTargetOf } = await import("../../../live/registry/index.ts");
+  const { Registry, registryTargetsOf } = await import("../../../live/registry/index.ts");
   const { KWIRE_REGISTRY_LOGIN: login, KWIRE_REGISTRY_TOKEN: token } = process.env;
-  return new Registry(registryTargetOf(registry!, config, { login, token }));
+  return new Registry(registryTargetsOf(registry!, config, { login, token }));
 }
 
 function throwMissingFile(folder: string, id: SchemaId): never {

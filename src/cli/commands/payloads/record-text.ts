@@ -7,6 +7,7 @@ import {
   type RecordContent,
   type Side,
 } from "../../../core/payload/index.ts";
+import { escapedText, textFlawOf } from "../../../core/records/index.ts";
 import { decodeUtf8, spacedHex, toHex } from "../../../core/wire/index.ts";
 import { oneLine, style } from "../../io/style.ts";
 import { widthOf } from "../../io/wrap.ts";
@@ -19,6 +20,8 @@ const FORMATS: Readonly<Record<Payload["format"], string>> = {
   bytes: "bytes",
 };
 const LABEL_WIDTH = 7;
+/** Size of Confluent's prefix. */
+const PREFIX_SIZE = 5;
 /** The most bytes on one line. */
 const MAX_HEX_BYTES = 1 << 16;
 
@@ -28,13 +31,31 @@ const MAX_HEX_BYTES = 1 << 16;
  */
 export function recordText(record: RecordContent, schemas: PayloadSchemas, indent: string, columns?: number): string {
   const room = (columns || Number.POSITIVE_INFINITY) - indent.length - LABEL_WIDTH;
-  const field = (label: string, lines: readonly string[]): string =>
-    lines.map((line, i) => `${indent}${style("gray", (i === 0 ? label : "").padEnd(LABEL_WIDTH))}${line}\n`).join("");
+  const field = (label: string, lines: readonly string[]): string => fieldText(indent, label, lines);
   return [
     record.key === null ? "" : field("key", sideLines(record, "key", schemas, room)),
     ...record.headers.map(({ key, value }) => field("header", [`${oneLine(key)}: ${headerText(value)}`])),
     field("value", sideLines(record, "value", schemas, room)),
   ].join("");
+}
+
+/** Like {@link recordText}, but only for a key or value that is broken text. JSON can only show those as base64. */
+export function brokenSidesText(record: RecordContent, schemas: PayloadSchemas, indent: string): string {
+  let text = "";
+  for (const side of ["key", "value"] as const) {
+    const bytes = record[side];
+    // The first test is fast, and few values pass it.
+    const mayBeBroken = bytes !== null && textFlawOf(bytes, bytes[0] === 0 ? PREFIX_SIZE : 0) !== undefined;
+    if (mayBeBroken && payloadLines(record, side, schemas)!.flaw !== undefined)
+      text += fieldText(indent, side, sideLines(record, side, schemas, Number.POSITIVE_INFINITY));
+  }
+  return text;
+}
+
+function fieldText(indent: string, label: string, lines: readonly string[]): string {
+  return lines
+    .map((line, i) => `${indent}${style("gray", (i === 0 ? label : "").padEnd(LABEL_WIDTH))}${line}\n`)
+    .join("");
 }
 
 function sideLines(record: RecordContent, side: Side, schemas: PayloadSchemas, room: number): string[] {
@@ -43,14 +64,16 @@ function sideLines(record: RecordContent, side: Side, schemas: PayloadSchemas, r
   if (!payload || size === 0) return [style("gray", payload ? "(empty)" : "(null)")];
   const { format, json, error } = payload;
   const line = format === "bytes" && size! <= MAX_HEX_BYTES ? spacedHex(record[side]!) : json;
-  const lines =
-    line !== undefined && line.length <= room && (!Number.isFinite(room) || widthOf(line) <= room)
-      ? [line]
-      : payloadLines(record, side, schemas)!.lines.map(({ depth, text }) => "  ".repeat(depth) + oneLine(text));
+  const fits = line !== undefined && line.length <= room && (!Number.isFinite(room) || widthOf(line) <= room);
+  const long = fits ? undefined : payloadLines(record, side, schemas)!;
+  const lines = long ? long.lines.map(({ depth, text }) => "  ".repeat(depth) + oneLine(text)) : [line!];
   const about = aboutText(payload, size!);
   if (about !== undefined) lines.push(style("gray", `(${about})`));
+  if (long?.flaw !== undefined) return [...lines, style("red", `(${long.flaw})`)];
   if (error !== undefined) {
-    lines.push(style("red", `It doesn't fit its schema at ${oneLine(error)}`));
+    lines.push(
+      style("red", `${payload.envelope ? "It can't be read" : "It doesn't fit its schema"} at ${oneLine(error)}`),
+    );
     if (format === "protobuf" && payload.schemaId === undefined)
       lines.push("To use another message from that file, pass its name to --value-type.");
     lines.push(style("gray", hexText(record[side]!)));
@@ -59,14 +82,18 @@ function sideLines(record: RecordContent, side: Side, schemas: PayloadSchemas, r
 }
 
 /** Plain JSON and text speak for themselves. */
-function aboutText({ format, schemaId, isGuess }: Payload, size: number): string | undefined {
+function aboutText({ format, schemaId, envelope, isGuess }: Payload, size: number): string | undefined {
   if (schemaId === undefined && !isGuess && (format === "json" || format === "text")) return undefined;
   const kind = format === "bytes" ? `${grouped(size)} byte${size === 1 ? "" : "s"}` : FORMATS[format];
-  return [isGuess ? `a guess: ${kind}` : kind, ...(schemaId === undefined ? [] : [`schema ${schemaId}`])].join(", ");
+  return [isGuess ? `a guess: ${kind}` : kind, envelope, schemaId !== undefined && `schema ${schemaId}`]
+    .filter(Boolean)
+    .join(", ");
 }
 
 function headerText(value: Uint8Array | null): string {
   if (value === null) return style("gray", "(null)");
+  const flaw = textFlawOf(value);
+  if (flaw) return `${oneLine(escapedText(value))} ${style("red", `(${flaw.text})`)}`;
   const { text, broken } = decodeUtf8(value);
   return broken || /(?!\s)\p{Cc}/u.test(text) ? hexText(value) : oneLine(text);
 }

@@ -1,5 +1,5 @@
 import { existsSync, readdirSync, statSync } from "node:fs";
-import { dirname, join, relative } from "node:path";
+import { dirname, join, relative, resolve } from "node:path";
 import { KwireError } from "../../../core/error/index.ts";
 import type { PayloadSchemas } from "../../../core/payload/index.ts";
 import { readSmallFile } from "../../../live/client/index.ts";
@@ -7,7 +7,8 @@ import { readSmallFile } from "../../../live/client/index.ts";
 const SCHEMA_FILE = /\.(?:avsc|proto|json|protoset|desc|binpb)$/i;
 const MAX_ENTRIES = 50_000;
 const MAX_BYTES = 64 << 20;
-const MAX_IMPORTS = 200;
+const MAX_IMPORTS = 1_000;
+const IMPORT = /^[^\0]{1,300}\.proto$/;
 
 /**
  * Adds the schema files in a folder and below it.
@@ -26,27 +27,19 @@ export function addFolder(schemas: PayloadSchemas, folder: string): void {
 }
 
 /**
- * Sets the schema of values without an ID. A `.proto` file may import files below its own folder.
+ * Sets the schema of values without an ID. A `.proto` file may import files by their path from its own folder, or from one
+ * around it.
  * @throws KwireError `file` or `schema`
  */
 export function setValueSchema(schemas: PayloadSchemas, path: string, message: string | undefined): void {
-  const content = readSmallFile(path);
-  const imports = new Set(importsOf(content));
-  for (const name of imports) {
-    const imported = join(dirname(path), name);
-    if (imports.size > MAX_IMPORTS || name.includes("..") || !existsSync(imported)) continue;
-    const other = readSmallFile(imported);
-    schemas.addFile(name, other);
-    for (const next of importsOf(other)) imports.add(next);
-  }
-  schemas.setValueSchema(path, content, message);
-}
-
-function importsOf(content: Uint8Array): string[] {
-  const lines = new TextDecoder()
-    .decode(content)
-    .matchAll(/\bimport (?:public |weak )?["']([\w./-]{1,300}\.proto)["']/g);
-  return Array.from(lines, ([, name]) => name!);
+  const roots = [dirname(resolve(path))];
+  for (const root of roots) if (dirname(root) !== root) roots.push(dirname(root));
+  let importCount = 0;
+  schemas.setValueSchema(path, readSmallFile(path), message, (name) => {
+    if (!IMPORT.test(name) || name.includes("..") || ++importCount > MAX_IMPORTS) return undefined;
+    const imported = roots.map((root) => join(root, name)).find((candidate) => existsSync(candidate));
+    return imported === undefined ? undefined : readSmallFile(imported);
+  });
 }
 
 /** Files in the folder itself come last, so that their IDs win. Links to folders aren't followed. */

@@ -1,6 +1,6 @@
 import { KwireError } from "../../error/index.ts";
 import { MAX_DEPTH } from "../limits.ts";
-import { parseJsonSchema } from "../parse-json.ts";
+import { isObject, parseJsonSchema } from "../parse-json.ts";
 import { brokenSchema, checkedName, type NamedSchema, type SchemaFiles, textOf } from "../schema-source.ts";
 import { printableName } from "../text.ts";
 
@@ -10,11 +10,6 @@ export interface AvroDefinition {
   fullName: string;
   namespace: string;
   schema: Readonly<Record<string, unknown>>;
-}
-
-/** Whether JSON is an object. */
-export function isObject(json: unknown): json is Readonly<Record<string, unknown>> {
-  return typeof json === "object" && json !== null && !Array.isArray(json);
 }
 
 /** Whether JSON defines a named type. */
@@ -30,7 +25,7 @@ export function definitionOf(file: string, schema: Readonly<Record<string, unkno
   const { name, namespace = around } = schema;
   if (typeof name !== "string" || name === "") throw brokenSchema(file, "", `expected a name for each ${schema.type}`);
   const isFull = name.includes(".") || typeof namespace !== "string" || namespace === "";
-  const fullName = checkedName(file, isFull ? name : `${namespace}.${name}`);
+  const fullName = checkedName(file, isFull ? name.replace(/^\./, "") : `${namespace}.${name}`);
   return { file, fullName, namespace: fullName.slice(0, Math.max(fullName.lastIndexOf("."), 0)), schema };
 }
 
@@ -59,7 +54,7 @@ export class AvroDefinitions {
    * @throws KwireError `schema` if it comes from other files, and those disagree
    */
   find(name: string, namespace: string): AvroDefinition | undefined {
-    const fullName = name.includes(".") || namespace === "" ? name : `${namespace}.${name}`;
+    const fullName = name.includes(".") || namespace === "" ? name.replace(/^\./, "") : `${namespace}.${name}`;
     const known = (): AvroDefinition | undefined => this.#byName.get(fullName) ?? this.#byName.get(name);
     if (this.#own.has(known()?.fullName ?? "")) return known();
     for (const file of this.#unread) {

@@ -1,6 +1,7 @@
+import { isObject } from "../parse-json.ts";
 import { brokenSchema, checkedName, type SchemaFiles } from "../schema-source.ts";
 import { printableName, quote } from "../text.ts";
-import { type AvroDefinition, AvroDefinitions, definitionOf, isNamedType, isObject } from "./definitions.ts";
+import { type AvroDefinition, AvroDefinitions, definitionOf, isNamedType } from "./definitions.ts";
 import { isCount, withLogicalType } from "./logical-types.ts";
 import { type AvroRecord, type AvroType, PRIMITIVES } from "./types.ts";
 
@@ -76,14 +77,14 @@ class AvroParser {
     const { type, size, symbols } = schema;
     if (type === "fixed") {
       if (!isCount(size)) fail(scopeOf(definition), "a size of 0 or more", size);
-      return withLogicalType({ kind: "fixed", label, size }, schema);
+      return withLogicalType({ kind: "fixed", label, fullName, size }, schema);
     }
     if (type === "enum") {
       if (!Array.isArray(symbols) || symbols.some((symbol) => typeof symbol !== "string"))
         fail(scopeOf(definition), "a list of strings as symbols", symbols);
-      return { kind: "enum", label, symbolsAsJson: symbols.map(quote) };
+      return { kind: "enum", label, fullName, symbolsAsJson: symbols.map(quote) };
     }
-    const record: AvroRecord = { kind: "record", label, fields: [] };
+    const record: AvroRecord = { kind: "record", label, fullName, fields: [] };
     this.#records.push([record, definition]);
     return record;
   }

@@ -21,7 +21,8 @@ export function readAvro(reader: ItemReader, type: AvroType): void {
  * @source Confluent's `AbstractKafkaAvroSerializer`
  */
 export function readRegisteredAvro(reader: ItemReader, type: AvroType): void {
-  readAvro(reader, type.kind === "bytes" ? { ...type, kind: "fixed", size: reader.limit - reader.position } : type);
+  const size = reader.limit - reader.position;
+  readAvro(reader, type.kind === "bytes" ? { ...type, kind: "fixed", fullName: "", size } : type);
 }
 
 /** @param start in a map, the start of the entry's key */
@@ -90,7 +91,8 @@ function readMark(reader: ItemReader, name: string): number | bigint {
   return value;
 }
 
-function readLength(reader: ItemReader): number | bigint {
+/** Reads the length of a string or of bytes. */
+export function readLength(reader: ItemReader): number | bigint {
   const start = reader.position;
   const length = reader.zigzag();
   if (length < 0) reader.fail(`expected a length of 0 or more, got ${length}`, start);

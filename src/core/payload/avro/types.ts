@@ -11,6 +11,7 @@ export type BytesFormat = (bytes: Uint8Array) => string | undefined;
 export interface AvroRecord {
   kind: "record";
   label: string;
+  fullName: string;
   fields: { name: string; type: AvroType }[];
 }
 
@@ -19,8 +20,8 @@ export type AvroType =
   | { kind: "null" | "boolean" | "float" | "double" | "string"; label: string }
   | { kind: "int" | "long"; label: string; format?: NumberFormat }
   | { kind: "bytes"; label: string; format?: BytesFormat }
-  | { kind: "fixed"; label: string; size: number; format?: BytesFormat }
-  | { kind: "enum"; label: string; symbolsAsJson: string[] }
+  | { kind: "fixed"; label: string; fullName: string; size: number; format?: BytesFormat }
+  | { kind: "enum"; label: string; fullName: string; symbolsAsJson: string[] }
   | { kind: "array" | "map"; label: string; element: AvroType }
   | { kind: "union"; label: string; branches: AvroType[] }
   | AvroRecord;

@@ -8,40 +8,31 @@ export interface FieldDeclaration {
   oneof: string | undefined;
 }
 
+/** What a file or a message declares inside it. */
+export interface Scope {
+  /** In the order that message indexes count them. */
+  messages: MessageDeclaration[];
+  enums: EnumDeclaration[];
+  /** Fields that it adds to other messages. */
+  extensions: { extendee: string; field: FieldDeclaration }[];
+}
+
 /** A message as a file declares it. */
-export interface MessageDeclaration {
-  fullName: string;
+export interface MessageDeclaration extends Scope {
+  name: string;
   fields: FieldDeclaration[];
-  /** The messages in it, in the order that message indexes count them. */
-  nested: MessageDeclaration[];
   isMapEntry: boolean;
 }
 
 /** An enum as a file declares it. */
 export interface EnumDeclaration {
-  fullName: string;
+  name: string;
   values: { name: string; number: number }[];
 }
 
-/** A field that a file adds to another message. */
-export interface ExtensionDeclaration {
-  /** The package or message that has the declaration. */
-  scope: string;
-  extendee: string;
-  field: FieldDeclaration;
-}
-
 /** The declarations of `.proto` text or a descriptor. Names aren't resolved yet. */
-export interface ProtoFile {
+export interface ProtoFile extends Scope {
   name: string;
+  package: string;
   imports: string[];
-  messages: MessageDeclaration[];
-  /** Enums and extensions of all levels. */
-  enums: EnumDeclaration[];
-  extensions: ExtensionDeclaration[];
-}
-
-/** Returns the full name of a declaration in a package or a message. */
-export function nameIn(scope: string, name: string): string {
-  return scope === "" ? name : `${scope}.${name}`;
 }

@@ -1,120 +1,120 @@
 import { brokenSchema, checkedName } from "../schema-source.ts";
 import { printableName, quote } from "../text.ts";
+import type { EnumDeclaration, FieldDeclaration, MessageDeclaration, ProtoFile, Scope } from "./declarations.ts";
+import { NameTree } from "./name-tree.ts";
 import {
-  type EnumDeclaration,
-  type FieldDeclaration,
-  type MessageDeclaration,
-  nameIn,
-  type ProtoFile,
-} from "./declarations.ts";
-import { type ProtoField, type ProtoMessage, type ProtoType, SCALAR_WIRE_TYPES, type ScalarName } from "./types.ts";
-
-/** A message of a schema's own file, and the messages in it. Message indexes are a path through these. */
-export interface MessageTree {
-  message: ProtoMessage;
-  nested: MessageTree[];
-}
+  type MessageTree,
+  type ProtoEnum,
+  type ProtoField,
+  type ProtoMessage,
+  type ProtoType,
+  SCALAR_WIRE_TYPES,
+  type ScalarName,
+} from "./types.ts";
 
 /** A field, and the place that its type's name is relative to. */
 interface ScopedField {
   file: string;
-  scope: string;
+  scope: NameTree;
   field: FieldDeclaration;
 }
 
-/**
- * Resolves the names in the first file, and in the types that it uses. The first declaration of a name counts.
- * @param missing imports that weren't found. They only matter if a type is unknown.
- * @throws KwireError `schema`
- */
-export function link(files: readonly ProtoFile[], missing: readonly string[]): MessageTree[] {
-  return new Linker(files, missing).link(files[0]!.messages);
-}
-
-class Linker {
-  readonly #missing: readonly string[];
-  readonly #types = new Map<string, ProtoType>();
+/** Resolves the names in files. If several files declare a name, the first one counts. */
+export class Linker {
+  /** The messages of each file. They have no fields until {@link link} gets them. */
+  readonly trees: MessageTree[][];
+  /** The first field whose type no file declares. */
+  unknown: { file: string; place: string; typeName: string } | undefined;
   readonly #declared = new Map<ProtoMessage, ScopedField[]>();
-  readonly #used = new Set<ProtoMessage>();
+  readonly #extensions: (ScopedField & { extendee: string })[] = [];
 
-  constructor(files: readonly ProtoFile[], missing: readonly string[]) {
-    this.#missing = missing;
-    for (const file of files) {
-      for (const message of file.messages) this.#addMessage(file.name, message);
-      for (const declaration of file.enums) this.#addEnum(declaration);
+  /** @throws KwireError `schema` */
+  constructor(files: readonly ProtoFile[]) {
+    const root = new NameTree();
+    this.trees = files.map((file) => {
+      const parts = file.package === "" ? [] : file.package.split(".");
+      return this.#addAll(
+        file,
+        parts.reduce((scope, part) => scope.child(file.name, part), root),
+        file,
+      );
+    });
+    for (const { file, scope, extendee, field } of this.#extensions) {
+      const target = scope.find(extendee);
+      const name = `[${scope.nameOf(field.name)}]`;
+      if (target?.kind === "message") this.#declared.get(target)!.push({ file, scope, field: { ...field, name } });
     }
-    for (const { name: file, extensions } of files)
-      for (const { scope, extendee, field } of extensions) {
-        const target = this.#find(file, extendee, scope);
-        const name = `[${nameIn(scope, field.name)}]`;
-        if (target?.kind === "message") this.#declared.get(target)!.push({ file, scope, field: { ...field, name } });
+  }
+
+  /**
+   * Gives messages their fields, and so the messages that those use.
+   * @throws KwireError `schema`
+   */
+  link(messages: readonly ProtoMessage[]): void {
+    // The set grows while it's read, so a long chain of types needs no recursion.
+    const used = new Set(messages);
+    for (const message of used)
+      for (const declared of this.#declared.get(message)!) {
+        const field = this.#resolve(declared);
+        message.fields.set(field.number, field);
+        if (field.type.kind === "message") used.add(field.type);
       }
   }
 
-  link(messages: readonly MessageDeclaration[]): MessageTree[] {
-    const trees = messages.map((message) => this.#treeOf(message));
-    // The set grows while it's read, so a long chain of types needs no recursion.
-    for (const message of this.#used)
-      for (const declared of this.#declared.get(message)!)
-        message.fields.set(declared.field.number, this.#resolve(declared));
-    return trees;
+  #addAll(file: ProtoFile, scope: NameTree, { messages, enums, extensions }: Scope): MessageTree[] {
+    for (const declaration of enums) claim(file, scope.child(file.name, declaration.name), enumOf(declaration));
+    for (const extension of extensions) this.#extensions.push({ file: file.name, scope, ...extension });
+    return messages.map((message) => this.#addMessage(file, scope.child(file.name, message.name), message));
   }
 
-  #treeOf({ fullName, nested }: MessageDeclaration): MessageTree {
-    const message = this.#types.get(fullName) as ProtoMessage;
-    this.#used.add(message);
-    return { message, nested: nested.map((inner) => this.#treeOf(inner)) };
-  }
-
-  #addMessage(file: string, { fullName, fields, nested, isMapEntry }: MessageDeclaration): void {
-    for (const inner of nested) this.#addMessage(file, inner);
-    if (this.#types.has(fullName)) return;
+  #addMessage(file: ProtoFile, scope: NameTree, declaration: MessageDeclaration): MessageTree {
+    const { name, fields, isMapEntry } = declaration;
+    const { fullName } = scope;
     const message: ProtoMessage = {
       kind: "message",
-      label: labelOf(fullName),
+      label: printableName(name),
       fullName,
       fields: new Map(),
       isMapEntry,
     };
-    this.#types.set(fullName, message);
+    claim(file, scope, message);
     this.#declared.set(
       message,
-      fields.map((field) => ({ file, scope: fullName, field })),
+      fields.map((field) => ({ file: file.name, scope, field })),
     );
-  }
-
-  #addEnum({ fullName, values }: EnumDeclaration): void {
-    if (this.#types.has(fullName)) return;
-    // If two names have the same number, the first one counts.
-    const namesAsJson = new Map(values.toReversed().map(({ name, number }) => [number, quote(name)]));
-    const defaultJson = values[0] ? quote(values[0].name) : "0";
-    this.#types.set(fullName, { kind: "enum", label: labelOf(fullName), namesAsJson, defaultJson });
+    return { message, nested: this.#addAll(file, scope, declaration) };
   }
 
   #resolve({ file, scope, field }: ScopedField): ProtoField {
     const { name, number, typeName, isRepeated, oneof } = field;
     const type: ProtoType | undefined = Object.hasOwn(SCALAR_WIRE_TYPES, typeName)
       ? { kind: "scalar", label: typeName as ScalarName }
-      : this.#find(file, typeName, scope);
-    if (!type) {
-      const imports = this.#missing.slice(0, 3).map(printableName).join(", ");
-      const fix = imports === "" ? "" : `. Add the missing import: ${imports}`;
-      throw brokenSchema(file, printableName(nameIn(scope, name)), `unknown type ${quote(typeName)}${fix}`);
-    }
-    if (type.kind === "message") this.#used.add(type);
-    return { name: checkedName(file, name), number, type, isRepeated, oneof };
-  }
-
-  /** Looks for a name in a scope, then in the scopes around it. */
-  #find(file: string, name: string, scope: string): ProtoType | undefined {
-    if (checkedName(file, name).startsWith(".")) return this.#types.get(name.slice(1));
-    for (let around = scope; ; around = around.slice(0, Math.max(around.lastIndexOf("."), 0))) {
-      const type = this.#types.get(nameIn(around, name));
-      if (type || around === "") return type;
-    }
+      : scope.find(checkedName(file, typeName));
+    if (!type) this.unknown ??= { file, place: scope.nameOf(name), typeName };
+    return {
+      name: checkedName(file, name),
+      number,
+      type: type ?? { kind: "unknown", label: printableName(typeName) },
+      isRepeated,
+      oneof,
+    };
   }
 }
 
-function labelOf(fullName: string): string {
-  return printableName(fullName.slice(fullName.lastIndexOf(".") + 1));
+/** Gives a name its type, unless an earlier file has done so. */
+function claim(file: ProtoFile, name: NameTree, type: ProtoMessage | ProtoEnum): void {
+  if (name.file === file) throw brokenSchema(file.name, "", `expected one type ${quote(name.fullName)}, got two`);
+  name.type ??= type;
+  name.file ??= file;
+}
+
+function enumOf({ name, values }: EnumDeclaration): ProtoEnum {
+  // If two names have the same number, the first one counts.
+  const namesAsJson = new Map(values.toReversed().map(({ name, number }) => [number, quote(name)]));
+  return {
+    kind: "enum",
+    label: printableName(name),
+    namesAsJson,
+    defaultJson: values[0] ? quote(values[0].name) : "0",
+  };
 }

@@ -1,7 +1,7 @@
 import type { SchemaFiles } from "../schema-source.ts";
-import type { MessageTree } from "./link.ts";
+import type { ProtoSchema } from "./types.ts";
 
-type Parser = (files: SchemaFiles) => MessageTree[];
+type Parser = (files: SchemaFiles, messageName: string | undefined) => ProtoSchema;
 
 let parser: Parser | undefined;
 

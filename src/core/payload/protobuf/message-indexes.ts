@@ -1,6 +1,5 @@
 import { MAX_DEPTH } from "../limits.ts";
-import type { MessageTree } from "./link.ts";
-import type { ProtoMessage } from "./types.ts";
+import type { MessageTree, ProtoMessage } from "./types.ts";
 
 const MAX_CANDIDATES = 4;
 

@@ -1,15 +1,15 @@
 import { ItemReader } from "../item-reader.ts";
 import { jsonText } from "../json-text.ts";
-import { brokenSchema, checkedName } from "../schema-source.ts";
-import { type FieldDeclaration, type MessageDeclaration, nameIn, type ProtoFile } from "./declarations.ts";
-import { link } from "./link.ts";
+import { brokenSchema } from "../schema-source.ts";
+import type { FieldDeclaration, ProtoFile, Scope } from "./declarations.ts";
+import { Linker } from "./link.ts";
 import { mergeFields } from "./merge.ts";
 import { parseProtoText } from "./parse-text.ts";
 import { readProtobuf } from "./read.ts";
 import { scanFields } from "./scan.ts";
 
 /**
- * The fields of a descriptor that reading needs. protobuf.js would decode it with `eval`, so kwire's reader does.
+ * The fields of a descriptor that reading needs.
  * @source Protobuf's `descriptor.proto`
  */
 const DESCRIPTOR = `syntax = "proto3";
@@ -29,7 +29,9 @@ const DESCRIPTOR = `syntax = "proto3";
   }
   message Enum { string name = 1; repeated EnumValue values = 2; }
   message EnumValue { string name = 1; int32 number = 2; }`;
-const [FILE_SET, FILE] = link([parseProtoText("descriptor", DESCRIPTOR)], []);
+const LINKER = new Linker([parseProtoText("descriptor", DESCRIPTOR)]);
+const [FILE_SET, FILE] = LINKER.trees[0]!;
+LINKER.link([FILE_SET!.message]);
 
 const LABEL_REPEATED = 3;
 /** The scalar types by their number. Groups, messages and enums have a type name instead. */
@@ -73,26 +75,21 @@ export function parseDescriptor(name: string, bytes: Uint8Array): ProtoFile[] {
   const descriptors: Descriptor[] = isSet ? json.files : [json];
   return descriptors.map((descriptor) => {
     const { imports = [], name: ownName = name } = descriptor;
-    const file: ProtoFile = { name: isSet ? ownName : name, imports, messages: [], enums: [], extensions: [] };
-    file.messages = declareAll(file, descriptor, checkedName(name, descriptor.package ?? ""));
-    return file;
+    return { name: isSet ? ownName : name, package: descriptor.package ?? "", imports, ...scopeOf(descriptor) };
   });
 }
 
-/** Returns the messages in a file or a message, and adds its enums and extensions to the file. */
-function declareAll(file: ProtoFile, parent: Descriptor, scope: string): MessageDeclaration[] {
-  const { messages = [], enums = [], extensions = [] } = parent;
-  const fullNameOf = (name = ""): string => checkedName(file.name, nameIn(scope, name));
-  for (const { name, values = [] } of enums)
-    file.enums.push({ fullName: fullNameOf(name), values: values.map(declareField) });
-  for (const field of extensions)
-    file.extensions.push({ scope, extendee: field.extendee ?? "", field: declareField(field) });
-  return messages.map((message) => {
-    const fullName = fullNameOf(message.name);
-    const fields = (message.fields ?? []).map(declareField);
-    const isMapEntry = message.options?.isMapEntry === true;
-    return { fullName, fields, nested: declareAll(file, message, fullName), isMapEntry };
-  });
+function scopeOf({ messages = [], enums = [], extensions = [] }: Descriptor): Scope {
+  return {
+    messages: messages.map((message) => ({
+      name: message.name ?? "",
+      fields: (message.fields ?? []).map(declareField),
+      isMapEntry: message.options?.isMapEntry === true,
+      ...scopeOf(message),
+    })),
+    enums: enums.map(({ name = "", values = [] }) => ({ name, values: values.map(declareField) })),
+    extensions: extensions.map((field) => ({ extendee: field.extendee ?? "", field: declareField(field) })),
+  };
 }
 
 function declareField({ name = "", number = 0, label, type = 0, typeName, oneof }: FieldDescriptor): FieldDeclaration {

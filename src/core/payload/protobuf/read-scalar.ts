@@ -1,10 +1,10 @@
 import type { ItemReader } from "../item-reader.ts";
 import { bytesJson, doubleJson, floatJson } from "../scalars.ts";
 import { quote } from "../text.ts";
-import { type ProtoMessage, type ProtoType, WIRE } from "./types.ts";
+import { type ProtoType, WIRE } from "./types.ts";
 
 /** Reads a scalar or an enum as JSON. An enum value without a name stays a number. */
-export function readScalar(reader: ItemReader, type: Exclude<ProtoType, ProtoMessage>): string {
+export function readScalar(reader: ItemReader, type: Extract<ProtoType, { kind: "scalar" | "enum" }>): string {
   if (type.kind === "enum") {
     const number = low32(reader.varint()) | 0;
     return type.namesAsJson.get(number) ?? String(number);

@@ -40,7 +40,7 @@ function readFields(reader: ItemReader, message: ProtoMessage | undefined, group
     }
     const field = message?.fields.get(tag.number);
     if (field) readField(reader, tag, field);
-    else readUnknownField(reader, tag);
+    else readUnknownField(reader, tag, undefined);
   }
   if (group !== undefined) reader.fail(`expected the end of group ${group}, got the end of the data`);
 }
@@ -62,6 +62,10 @@ function markTag(reader: ItemReader, { start, end, number, wireType }: Tag): voi
 /** Packed or not, with a length or as a group: the tag decides, so the schema's options and edition don't matter. */
 function readField(reader: ItemReader, tag: Tag, field: ProtoField): void {
   const { name, type } = field;
+  if (type.kind === "unknown") {
+    readUnknownField(reader, tag, field);
+    return;
+  }
   const open = (kind: Item["kind"], label: string): void => {
     reader.open(kind, name, label, tag.start).field = field;
   };
@@ -117,28 +121,32 @@ function enter(reader: ItemReader, tag: Tag): number {
   return outerLimit;
 }
 
-/** Content with a length can be text, a message or bytes. It's shown as the first of these that fits. */
-function readUnknownField(reader: ItemReader, tag: Tag): void {
-  const name = String(tag.number);
+/**
+ * Content with a length can be text, a message or bytes. It's shown as the first of these that fits.
+ * @param field set if only its type is unknown. That is a message or an enum, so it can't be text.
+ */
+function readUnknownField(reader: ItemReader, tag: Tag, field: ProtoField | undefined): void {
+  const open = (kind: Item["kind"], label: string): Item =>
+    Object.assign(reader.open(kind, field?.name ?? String(tag.number), label, tag.start), { field });
   if (tag.wireType === WIRE.startGroup) {
-    reader.open("object", name, "group", tag.start);
+    open("object", "group");
     readNested(reader, tag, undefined);
     return;
   }
-  const item = reader.open("scalar", name, WIRE_NAMES[tag.wireType]!.toLowerCase(), tag.start);
+  const item = open("scalar", WIRE_NAMES[tag.wireType]!.toLowerCase());
   if (tag.wireType !== WIRE.len) {
     reader.close(readUnknownNumber(reader, tag.wireType));
     return;
   }
   const start = reader.skip(reader.varint());
   const { bytes, position: end } = reader;
-  const looksLikeText = isText(bytes, start, end);
+  const looksLikeText = !field && isText(bytes, start, end);
   // The tag of field 1 with a length is also a line feed.
   const mayBeMessage = (!looksLikeText || bytes[start] === 0x0a) && reader.depth < MAX_DEPTH;
-  if (mayBeMessage && scanFields(bytes, start, end)) {
+  if (mayBeMessage && ((field && start === end) || scanFields(bytes, start, end))) {
     reader.discard();
     reader.position = tag.end;
-    reader.open("object", name, "message", tag.start);
+    open("object", "message");
     readNested(reader, tag, undefined);
     return;
   }

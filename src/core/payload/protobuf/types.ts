@@ -48,8 +48,12 @@ export interface ProtoEnum {
   defaultJson: string;
 }
 
-/** The type of a field, ready for reading. `label` is its name in trees. */
-export type ProtoType = { kind: "scalar"; label: ScalarName } | ProtoEnum | ProtoMessage;
+/** The type of a field, ready for reading. `label` is its name in trees. It's unknown if its import is missing. */
+export type ProtoType =
+  | { kind: "scalar"; label: ScalarName }
+  | { kind: "unknown"; label: string }
+  | ProtoEnum
+  | ProtoMessage;
 
 /** A field of a message. */
 export interface ProtoField {
@@ -58,4 +62,21 @@ export interface ProtoField {
   type: ProtoType;
   isRepeated: boolean;
   oneof: string | undefined;
+}
+
+/** A message, and the messages in it. Message indexes are a path through these. */
+export interface MessageTree {
+  message: ProtoMessage;
+  nested: MessageTree[];
+}
+
+/** A schema that is ready for reading. */
+export interface ProtoSchema {
+  format: "protobuf";
+  /** The messages of its own file. */
+  messages: readonly MessageTree[];
+  /** The one to read if no message indexes say otherwise. */
+  message: ProtoMessage;
+  /** Names the first field with an unknown type. */
+  gap?: string;
 }
