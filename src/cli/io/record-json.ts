@@ -2,6 +2,7 @@ import type { Catalog } from "../../core/catalog/index.ts";
 import { formatJson } from "../../core/codec/index.ts";
 import {
   decodeStructured,
+  inTopic,
   type Payload,
   type PayloadSchemas,
   type RecordContent,
@@ -23,13 +24,14 @@ const SIDES: readonly Side[] = ["key", "value"];
 /** How records are written. */
 export interface RecordOptions {
   schemas: PayloadSchemas;
+  topic?: string | undefined;
   /** Returns what takes the place of a key and value. */
   decode?: (record: AnyRecord) => object | undefined;
-  isWanted?: ((record: AnyRecord) => boolean) | undefined;
+  isWanted?: ((record: AnyRecord, topic?: string) => boolean) | undefined;
 }
 
 /** Writes a record as a JSON object. */
-export function writeRecord(out: OutputBuffer, record: AnyRecord, { schemas, decode }: RecordOptions): void {
+export function writeRecord(out: OutputBuffer, record: AnyRecord, { schemas, topic, decode }: RecordOptions): void {
   const { control } = record;
   const content = control ? { control: control.type, value: control.value } : decode?.(record);
   out.literal(OFFSET);
@@ -41,18 +43,19 @@ export function writeRecord(out: OutputBuffer, record: AnyRecord, { schemas, dec
   if (content) {
     out.text(`,${formatJson(content).slice(1, -1)}`);
     writeHeaders(out, record.headers);
-  } else writeContent(out, record, schemas);
+  } else writeContent(out, inTopic(record, topic), schemas);
   out.ascii("}");
 }
 
 /** Writes the key, the value, the headers, and what they decode to. Each member begins with a comma. */
-export function writeContent(out: OutputBuffer, { key, value, headers }: RecordContent, schemas: PayloadSchemas): void {
+export function writeContent(out: OutputBuffer, record: RecordContent, schemas: PayloadSchemas): void {
+  const { key, value, headers } = record;
   out.literal(KEY);
   out.json(key);
   out.literal(VALUE);
   out.json(value);
   writeHeaders(out, headers);
-  for (const side of SIDES) writePayload(out, side, decodeStructured({ key, value, headers }, side, schemas));
+  for (const side of SIDES) writePayload(out, side, decodeStructured(record, side, schemas));
 }
 
 function writeHeaders(out: OutputBuffer, headers: RecordContent["headers"]): void {
@@ -89,7 +92,7 @@ export function writeRecords(
   let comma = "";
   out.ascii("[");
   const error = readRecords(catalog, bytes, (record) => {
-    if (options.isWanted?.(record) === false) return;
+    if (options.isWanted?.(record, options.topic) === false) return;
     out.ascii(comma);
     writeRecord(out, record, options);
     comma = ",";

@@ -4,6 +4,7 @@ export { parseAddress } from "../net/index.ts";
 export { type ApiVersionsBody, askVersions, commonVersions, SOFTWARE } from "./ask-versions.ts";
 export { Channel, ChannelError } from "./channel.ts";
 export { ConfigFile } from "./config/config-file.ts";
+export { saslUserOf } from "./config/config-login.ts";
 export { tlsOfSection } from "./config/config-tls.ts";
 export { type BrokerConnection, connect } from "./connect.ts";
 export { explainMissing } from "./explain-missing.ts";

@@ -1,4 +1,4 @@
 /** Gets the schemas of keys and values from a Schema Registry. @module */
 
 export { Registry } from "./registry.ts";
-export { registryTargetOf } from "./registry-target.ts";
+export { registryTargetsOf } from "./registry-target.ts";

@@ -1,62 +1,65 @@
 import { KwireError } from "../../core/error/index.ts";
-import type { SchemaId, SchemaSource } from "../../core/payload/index.ts";
+import {
+  type RegistryEntry,
+  registryEntryOf,
+  type SchemaKey,
+  type SchemaSource,
+  splitSubject,
+  withReferences,
+} from "../../core/payload/index.ts";
+import type { Asking, RegistryApi } from "./registry-api.ts";
 
-/** Asks for paths of the registry's API, and gets the JSON of each. A path that it doesn't have gives undefined. */
-export type Lookup = Generator<string, SchemaSource | undefined, unknown>;
-
-interface Reference {
-  name: string;
-  subject: string;
-  version: number;
+/** A schema with all that it refers to. */
+export interface FoundSchema {
+  source: SchemaSource;
+  /** False if another context may have the schema that was meant. */
+  isCertain: boolean;
 }
-
-const MAX_REFERENCES = 200;
-const MAX_CHARACTERS = 4 << 20;
-const FORMATS = new Map<unknown, SchemaSource["format"]>([
-  ["AVRO", "avro"],
-  ["PROTOBUF", "protobuf"],
-  ["JSON", "json"],
-]);
 
 /**
- * Looks up a schema with all that it refers to. It makes no request itself, so a caller can block or not.
+ * Looks up a schema as Confluent's deserializers do. With the subject, the registry searches all its contexts.
  * @throws KwireError `schema`
- * @source Confluent's Schema Registry API
+ * @source Confluent's `AbstractSchemaRegistry.getSchemaKeyUsingContexts`
  */
-export function* lookUp(id: SchemaId): Lookup {
-  const body = yield `schemas/${typeof id === "number" ? "ids" : "guids"}/${id}`;
+export function* lookUp(api: RegistryApi, { id, subject }: SchemaKey): Asking<FoundSchema | undefined> {
+  const path = `schemas/${typeof id === "number" ? "ids" : "guids"}/${id}`;
+  const query = subject === undefined ? "" : `?subject=${encoded(subject)}`;
+  const inSubject = query === "" ? undefined : yield* api.get(path + query);
+  // If the URL names a context, the registry only finds an ID that belongs to the subject. Not all subjects are named after topics.
+  const body = inSubject ?? (yield* api.get(path));
+  if (body === undefined && api.hasLogin) throw broken(`schema ${id} wasn't found, or your login may not read it`);
   if (body === undefined) return undefined;
-  const { format, content, wanted } = schemaIn(body);
-  const references = new Map<string, { name: string; content: string }>();
-  let size = content.length;
-  // JSON is read without its schema.
-  for (const { name, subject, version } of format === "json" ? [] : wanted) {
-    if (references.has(name)) continue;
-    if (references.size === MAX_REFERENCES || size > MAX_CHARACTERS)
-      throw broken(`expected at most ${MAX_REFERENCES} references and 4 MiB, got more`);
-    const other = yield `subjects/${encodeURIComponent(subject.toWellFormed())}/versions/${version}?deleted=true`;
-    if (other === undefined)
-      throw broken(`the registry lacks its reference, version ${version} of subject ${JSON.stringify(subject)}`);
-    const schema = schemaIn(other);
-    references.set(name, { name, content: schema.content });
-    size += schema.content.length;
-    for (const next of schema.wanted) wanted.push(next);
+  const entry = registryEntryOf(body);
+  if (inSubject !== undefined && entry.format !== "json" && entry.wanted.length > 0)
+    entry.subject ??= yield* subjectWithContext(api, `${path}/versions${query}`, subject!);
+  const isOfSubject = inSubject !== undefined && splitSubject(entry.subject ?? subject).name === subject;
+  return { source: yield* sourceOf(api, entry), isCertain: isOfSubject || typeof id === "string" };
+}
+
+/** References are in the context of their schema. Older registries only tell it in the list of the schema's versions. */
+function* subjectWithContext(api: RegistryApi, path: string, subject: string): Asking<string | undefined> {
+  const versions = yield* api.getOptional(path);
+  const subjects: unknown[] = Array.isArray(versions) ? versions.map((version) => version?.subject) : [];
+  return subjects.find((own): own is string => typeof own === "string" && splitSubject(own).name === subject);
+}
+
+function* sourceOf(api: RegistryApi, entry: RegistryEntry): Asking<SchemaSource> {
+  const collecting = withReferences(entry);
+  let step = collecting.next();
+  while (!step.done) {
+    const { subject, version } = step.value;
+    const body = yield* api.get(`subjects/${encoded(subject)}/versions/${version}?deleted=true`);
+    if (body === undefined) {
+      const reason = `the registry lacks its reference, version ${version} of subject ${JSON.stringify(subject)}`;
+      throw broken(api.hasLogin ? `${reason}, or your login may not read it` : reason);
+    }
+    step = collecting.next(registryEntryOf(body));
   }
-  return { format, content, references: [...references.values()].reverse() };
+  return step.value;
 }
 
-function schemaIn(body: unknown): { format: SchemaSource["format"]; content: string; wanted: Reference[] } {
-  const { schema, schemaType, references } = (body ?? {}) as Record<string, unknown>;
-  const format = FORMATS.get(schemaType ?? "AVRO");
-  const wanted = references ?? [];
-  if (typeof schema !== "string" || !Array.isArray(wanted) || !wanted.every(isReference))
-    throw broken("expected a schema in the registry's response, got other JSON");
-  if (!format) throw broken("expected the type AVRO, PROTOBUF or JSON in the registry's response");
-  return { format, content: schema, wanted };
-}
-
-function isReference(value: Partial<Reference> | null): value is Reference {
-  return typeof value?.name === "string" && typeof value.subject === "string" && Number.isInteger(value.version);
+function encoded(subject: string): string {
+  return encodeURIComponent(subject.toWellFormed());
 }
 
 function broken(reason: string): KwireError {

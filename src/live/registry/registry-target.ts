@@ -1,6 +1,7 @@
 import { KwireError } from "../../core/error/index.ts";
 import { ConfigFile, tlsOfSection } from "../client/index.ts";
 import { secureOptionsOf } from "../net/index.ts";
+import { loginIn, PREFIX, type RegistryLogin, RegistrySettings, splitUrls } from "./registry-settings.ts";
 
 /** Where a registry is, and how to log in. It is plain data. */
 export interface RegistryTarget {
@@ -12,22 +13,24 @@ export interface RegistryTarget {
   anyHost: boolean;
 }
 
-/** A login from the environment. */
-export interface RegistryLogin {
-  /** `USER:PASSWORD`. */
-  login: string | undefined;
-  token: string | undefined;
-}
-
-const PREFIX = "schema.registry.";
-
 /**
- * Reads the address of a registry and its login. The login in the address comes first, then that of the file, then that of
- * the environment.
+ * Reads the addresses of a registry's servers, and their logins. The login in an address comes first, then that of the
+ * file, then that of the environment.
+ * @param addresses one URL, or several with commas
  * @param config the path of a client's settings
  * @throws KwireError `usage` or `file`
  */
-export function registryTargetOf(address: string, config: string | undefined, given: RegistryLogin): RegistryTarget {
+export function registryTargetsOf(
+  addresses: string,
+  config: string | undefined,
+  given: RegistryLogin,
+): RegistryTarget[] {
+  const urls = splitUrls(addresses).map(urlOf);
+  const file = config === undefined ? undefined : new ConfigFile(config);
+  return urls.map((url) => targetOf(url, file && new RegistrySettings(file, url.origin), given));
+}
+
+function urlOf(address: string): URL {
   const url = URL.canParse(address) ? new URL(address) : undefined;
   // The address isn't quoted, because it may have a password.
   if (url?.search !== "" || url.hash !== "" || url.pathname.includes("@")) {
@@ -38,19 +41,20 @@ export function registryTargetOf(address: string, config: string | undefined, gi
       hint,
     });
   }
-  const file = config === undefined ? undefined : new ConfigFile(config);
-  const setting = (key: string): string | undefined => file?.get(PREFIX + key) || file?.get(key) || undefined;
-  const inUrl = url.username === "" ? undefined : `${decoded(url.username)}:${decoded(url.password)}`;
+  return url;
+}
+
+function targetOf(url: URL, settings: RegistrySettings | undefined, given: RegistryLogin): RegistryTarget {
   const headers = {
     Accept: "application/vnd.schemaregistry.v1+json, application/json",
     Authorization:
-      authorizationOf({ login: inUrl, token: undefined }) ??
-      authorizationOf({ login: setting("basic.auth.user.info"), token: setting("bearer.auth.token") }) ??
+      authorizationOf({ login: loginIn(url), token: undefined }) ??
+      (settings && authorizationOf(settings.login)) ??
       authorizationOf(given),
-    "target-sr-cluster": setting("bearer.auth.logical.cluster"),
-    "Confluent-Identity-Pool-Id": setting("bearer.auth.identity.pool.id"),
+    "target-sr-cluster": settings?.get("bearer.auth.logical.cluster"),
+    "Confluent-Identity-Pool-Id": settings?.get("bearer.auth.identity.pool.id"),
   };
-  const tls = file && url.protocol === "https:" ? tlsOfSection(file, PREFIX) : undefined;
+  const tls = settings && url.protocol === "https:" ? tlsOfSection(settings.section, PREFIX) : undefined;
   return {
     url: `${url.origin}${url.pathname.replace(/\/$/, "")}/`,
     headers: Object.fromEntries(Object.entries(headers).filter((entry): entry is [string, string] => !!entry[1])),
@@ -62,13 +66,4 @@ export function registryTargetOf(address: string, config: string | undefined, gi
 function authorizationOf({ login, token }: RegistryLogin): string | undefined {
   if (token) return `Bearer ${token.trim()}`;
   return login ? `Basic ${Buffer.from(login).toString("base64")}` : undefined;
-}
-
-/** People leave a lone percent sign in a password as it is. */
-function decoded(part: string): string {
-  try {
-    return decodeURIComponent(part);
-  } catch {
-    return part;
-  }
 }

@@ -1,101 +1,121 @@
 import { KwireError } from "../../core/error/index.ts";
-import type { SchemaId, SchemaSource } from "../../core/payload/index.ts";
-import { describeSocketError } from "../net/index.ts";
-import { HttpThread, type Reply } from "./http-thread.ts";
-import { type Lookup, lookUp } from "./lookup.ts";
+import { keyText, type SchemaKey, type SchemaSource } from "../../core/payload/index.ts";
+import { HttpThread } from "./http-thread.ts";
+import { lookUp } from "./lookup.ts";
+import { type Asking, Outage, PATIENCE, type Patience, RegistryApi, type RegistryState } from "./registry-api.ts";
 import type { RegistryTarget } from "./registry-target.ts";
 
 /** Other bytes can look like a schema ID. After this many unknown ones, they probably all do. */
 const MAX_MISSES = 200;
+/** Keys that are numbers must not use up the misses of all topics. */
+const MAX_MISSES_IN_SUBJECT = 20;
 const MAX_CHARACTERS = 32 << 20;
+/** About the memory of an entry, besides its text. */
+const ENTRY_SIZE = 1000;
 
-const LOGIN_HINT = "Set basic.auth.user.info in the file of --config, or KWIRE_REGISTRY_LOGIN=USER:PASSWORD";
-
-/** The registry as a whole can't be used. */
-class Outage extends Error {}
-
-/** A Schema Registry. It is asked once for each ID, and not at all after it has failed. */
+/** A Schema Registry. It is asked once for each ID and subject, and not at all after it has failed. */
 export class Registry {
   /** Says how the registry failed. Once this is set, kwire sends it no more requests. */
   outage: string | undefined;
-  readonly #url: string;
-  readonly #http: HttpThread;
-  readonly #found = new Map<SchemaId, SchemaSource | KwireError | undefined>();
+  /** Says that a schema may be from the wrong context. */
+  doubt: string | undefined;
+  readonly #state: RegistryState;
+  readonly #patience: Patience;
+  readonly #http = new HttpThread();
+  readonly #found = new Map<string, SchemaSource | KwireError | undefined>();
+  /** Each schema by its JSON, so that subjects share it. */
+  readonly #sources = new Map<string, SchemaSource>();
+  /** The number of misses of each subject. It's -Infinity once the subject has had a schema. */
+  readonly #misses = new Map<string | undefined, number>();
   #missCount = 0;
   #size = 0;
+  #slowMs = 0;
+  #hasAskedForContexts = false;
 
-  constructor(target: RegistryTarget) {
-    this.#url = target.url.slice(0, -1);
-    this.#http = new HttpThread(target);
+  /** @param targets the servers of one registry. The next one is asked if one fails. */
+  constructor(targets: readonly RegistryTarget[], patience: Patience = PATIENCE) {
+    this.#state = { targets, current: 0, hasWorked: false };
+    this.#patience = patience;
   }
 
   /** Whether {@link find} returns without a request. */
-  knows(id: SchemaId): boolean {
-    return this.outage !== undefined || this.#found.has(id);
+  knows(key: SchemaKey): boolean {
+    return this.outage !== undefined || this.#found.has(keyText(key)) || this.#hasGivenUp(key);
   }
 
   /**
-   * Returns a schema; undefined if the registry doesn't have it, or has failed. It blocks for a new ID.
+   * Returns a schema; undefined if the registry doesn't have it, or has failed. It blocks for a new key.
    * @throws KwireError `schema`
    */
-  find(id: SchemaId): SchemaSource | undefined {
-    const lookup = this.#lookUp(id);
+  find(key: SchemaKey): SchemaSource | undefined {
+    const lookup = this.#lookUp(key);
     for (let step = lookup.next(); !step.done; ) step = lookup.next(this.#http.getNow(step.value));
-    const found = this.#found.get(id);
+    const found = this.#found.get(keyText(key));
     if (found instanceof KwireError) throw found;
-    return found;
+    if (this.#found.has(keyText(key)) || !this.#hasGivenUp(key)) return found;
+    const reason = `the registry lacks ${MAX_MISSES_IN_SUBJECT} schemas of subject ${JSON.stringify(key.subject)}, so it isn't asked for more`;
+    throw new KwireError(reason, { code: "schema" });
   }
 
   /** Gets a schema for {@link find} without blocking. */
-  async load(id: SchemaId): Promise<void> {
-    const lookup = this.#lookUp(id);
+  async load(key: SchemaKey): Promise<void> {
+    const lookup = this.#lookUp(key);
     for (let step = lookup.next(); !step.done; ) step = lookup.next(await this.#http.get(step.value));
   }
 
-  *#lookUp(id: SchemaId): Generator<string, void, Reply> {
-    if (this.knows(id)) return;
-    const lookup: Lookup = lookUp(id);
+  get #name(): string {
+    return `the registry at ${this.#state.targets.map(({ url }) => url.slice(0, -1)).join(", ")}`;
+  }
+
+  #hasGivenUp({ subject }: SchemaKey): boolean {
+    return subject !== undefined && this.#misses.get(subject) === MAX_MISSES_IN_SUBJECT;
+  }
+
+  *#lookUp(key: SchemaKey): Asking<void> {
+    if (this.knows(key)) return;
+    const api = new RegistryApi(this.#state, this.#patience);
+    const start = performance.now();
     try {
-      let step = lookup.next();
-      while (!step.done) step = lookup.next(bodyOf(yield step.value));
-      this.#keep(id, step.value);
+      const found = yield* lookUp(api, key);
+      if (found && !found.isCertain) yield* this.#checkContexts(api, key);
+      this.#keep(key, found && this.#shared(found.source));
     } catch (error) {
-      if (error instanceof Outage) this.outage = `the registry at ${this.#url} can't be used: ${error.message}`;
-      else if (error instanceof KwireError) this.#keep(id, error);
+      if (error instanceof Outage) this.outage = `${this.#name} can't be used: ${error.message}`;
+      else if (error instanceof KwireError) this.#keep(key, error);
       else throw error;
     }
+    const { slowMs, totalMs } = this.#patience;
+    const tookMs = performance.now() - start;
+    if (tookMs > slowMs) this.#slowMs += tookMs;
+    if (this.#slowMs > totalMs)
+      this.outage ??= `${this.#name} is slow: it took more than ${totalMs / 1000} s in all, so it isn't asked for more`;
   }
 
-  #keep(id: SchemaId, found: SchemaSource | KwireError | undefined): void {
-    this.#found.set(id, found);
-    if (found === undefined || found instanceof KwireError) this.#missCount++;
-    else for (const { content } of [found, ...(found.references ?? [])]) this.#size += content.length + 1000;
-    if (this.#missCount === MAX_MISSES)
-      this.outage = `the registry at ${this.#url} lacks ${MAX_MISSES} schemas, so it isn't asked for more`;
-    if (this.#size > MAX_CHARACTERS)
-      this.outage = `the registry at ${this.#url} gave 32 MiB, so it isn't asked for more`;
+  *#checkContexts(api: RegistryApi, { id }: SchemaKey): Asking<void> {
+    const { url } = this.#state.targets[this.#state.current]!;
+    if (this.#hasAskedForContexts || url.includes("/contexts/")) return;
+    this.#hasAskedForContexts = true;
+    const contexts = yield* api.getOptional("contexts");
+    if (Array.isArray(contexts) && contexts.some((context) => context !== "."))
+      this.doubt = `schema ${id} may be the wrong one: the registry has several contexts, and no topic's subject chose one. kwire used the default context. For another, pass --registry ${url}contexts/.NAME`;
   }
-}
 
-/** Returns undefined for 404. Only our own words get into an error, because a response could quote the login. */
-function bodyOf(reply: Reply): unknown {
-  if ("failure" in reply) throw new Outage(failureText(reply.failure));
-  const { status, body } = reply;
-  if (status === 401) throw new Outage(`it refused the login (HTTP 401). ${LOGIN_HINT}`);
-  if (status === 403) throw new KwireError("the registry doesn't let you read it (HTTP 403)", { code: "schema" });
-  if (status >= 300 && status < 400) throw new Outage(`it redirects (HTTP ${status}). Name the final URL`);
-  if (status !== 200 && status !== 404) throw new Outage(`expected HTTP 200, got ${status}`);
-  try {
-    const json = JSON.parse(body);
-    return status === 200 ? json : undefined;
-  } catch {
-    throw new Outage(`expected JSON, got other text (HTTP ${status}). Check the URL`);
+  #shared(source: SchemaSource): SchemaSource {
+    const json = JSON.stringify(source);
+    if (!this.#sources.has(json)) {
+      this.#sources.set(json, source);
+      this.#size += json.length;
+    }
+    return this.#sources.get(json)!;
   }
-}
 
-function failureText(failure: { code: string | undefined; message: string }): string {
-  if (/SELF_SIGNED|^UNABLE_TO_(?:VERIFY|GET_ISSUER)/.test(failure.code ?? ""))
-    return "its certificate isn't trusted. Set schema.registry.ssl.ca.location in the file of --config";
-  if (failure.code === "EPROTO") return "the TLS handshake failed. If the port has no TLS, use http://";
-  return describeSocketError(failure);
+  #keep(key: SchemaKey, found: SchemaSource | KwireError | undefined): void {
+    const isMiss = found === undefined || found instanceof KwireError;
+    this.#found.set(keyText(key), found);
+    this.#misses.set(key.subject, isMiss ? (this.#misses.get(key.subject) ?? 0) + 1 : Number.NEGATIVE_INFINITY);
+    this.#size += ENTRY_SIZE;
+    if (isMiss && ++this.#missCount === MAX_MISSES)
+      this.outage = `${this.#name} lacks ${MAX_MISSES} schemas, so it isn't asked for more`;
+    if (this.#size > MAX_CHARACTERS) this.outage = `${this.#name} gave 32 MiB, so it isn't asked for more`;
+  }
 }

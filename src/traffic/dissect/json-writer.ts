@@ -34,6 +34,12 @@ export interface JsonSink {
   string(text: string): void;
 }
 
+/** The topic of a records field: its name, or in newer versions its ID. */
+export interface WrittenTopic {
+  name?: string;
+  topicId?: string;
+}
+
 /** Options for writing messages as JSON. */
 export interface JsonOptions {
   /** Whether to write values that may be secrets: passwords, tokens, configurations, bytes. */
@@ -41,7 +47,7 @@ export interface JsonOptions {
   /** Whether to hide subscriptions, assignments, reasons, and the error messages of each API that can have a secret. */
   hideDetails?: boolean | undefined;
   /** Writes the content of a records field. Without this, only its size is written. */
-  records?: ((bytes: Uint8Array) => void) | undefined;
+  records?: ((bytes: Uint8Array, topic: WrittenTopic) => void) | undefined;
 }
 
 /** Reads a value and writes it. */
@@ -60,6 +66,8 @@ export class JsonWriter {
   readonly #writers = new Map<StructLayout, Write>();
   readonly #around: Surroundings = { isDamaged: false, name: "", requestHasSecret: undefined };
   #request: DissectedMessage | undefined;
+  /** The last one that was written. */
+  #topic: WrittenTopic = {};
 
   constructor(catalog: Catalog, out: JsonSink, options: JsonOptions) {
     this.#catalog = catalog;
@@ -75,6 +83,7 @@ export class JsonWriter {
     if (!message?.isComplete) return this.#out.ascii("null");
     const { bytes, bodyStart } = message.frame!;
     this.#request = request;
+    this.#topic = {};
     this.#around.isDamaged = !this.#options.showSecrets && isDamaged(message);
     this.#around.name = "";
     this.#around.requestHasSecret = undefined;
@@ -158,7 +167,10 @@ export class JsonWriter {
       case "bytes":
         return this.#bytes(field, type);
       default: {
-        const write = this.#fixed(type.kind);
+        const write =
+          field.key === "topicId" && type.kind === "uuid" && this.#options.records
+            ? () => this.#topicId()
+            : this.#fixed(type.kind);
         const size = FIXED_SIZES[type.kind]!;
         const around = this.#around;
         return size <= LONGEST_NUMBER
@@ -191,7 +203,7 @@ export class JsonWriter {
       if (size < 0) return out.ascii('":null');
       const start = cursor.skip(size);
       out.ascii(records ? '":' : 'SizeInBytes":');
-      if (records) records(cursor.bytes.subarray(start, cursor.at));
+      if (records) records(cursor.bytes.subarray(start, cursor.at), this.#topic);
       else out.integer(size);
     };
   }
@@ -201,7 +213,8 @@ export class JsonWriter {
     const out = this.#out;
     const around = this.#around;
     const isName = field.key === "name" || field.key === "key";
-    const { hideDetails } = this.#options;
+    const { hideDetails, records } = this.#options;
+    const isTopic = records !== undefined && (field.key === "name" || field.key === "topic");
     const mayQuote = /errorMessage$/i.test(field.key) && !hideDetails;
     const isHiddenDetail = hideDetails && field.key === "reason";
     return () => {
@@ -209,6 +222,7 @@ export class JsonWriter {
       if (size < 0) return out.ascii("null");
       const text = cursor.text(size);
       if (isName) around.name = text;
+      if (isTopic) this.#topic = { name: text };
       if (isHiddenDetail && size > 0) return out.string(HIDDEN);
       if (mayQuote && this.#request) around.requestHasSecret ??= hasSecret(this.#catalog, this.#request);
       out.string(this.#options.showSecrets || mayShow(this.#catalog, field, text, around) ? text : HIDDEN);
@@ -236,6 +250,12 @@ export class JsonWriter {
       cursor.at = start + 2;
       this.#writerOf(member.layout.struct)();
     };
+  }
+
+  #topicId(): void {
+    const topicId = this.#cursor.uuid();
+    this.#topic = { topicId };
+    this.#out.string(topicId);
   }
 
   /** Passes over a number if its bytes may be a part of a text. */

@@ -30,18 +30,18 @@ export class BatchScanner {
   /** How many batches couldn't be read to their end. */
   unreadCount = 0;
   readonly #catalog: Catalog;
-  readonly #matches: ((record: AnyRecord) => boolean) | undefined;
+  readonly #matches: ((record: AnyRecord, topic: string) => boolean) | undefined;
   /** The sum of a batch's size and timestamp, by its CRC. */
   #misses = new Map<number, number>();
   #olderMisses = new Map<number, number>();
 
-  constructor(catalog: Catalog, matches: ((record: AnyRecord) => boolean) | undefined) {
+  constructor(catalog: Catalog, matches: ((record: AnyRecord, topic: string) => boolean) | undefined) {
     this.#catalog = catalog;
     this.#matches = matches;
   }
 
   /** Passes each record that matches to a function, with its position in the batch. */
-  scan({ bytes, head }: ScannedBatch, found: (record: AnyRecord, index: number) => void): void {
+  scan({ bytes, head }: ScannedBatch, topic: string, found: (record: AnyRecord, index: number) => void): void {
     if (head?.isControl) return;
     // A batch without a CRC can't be told from others.
     const crc = head ? new DataView(bytes.buffer, bytes.byteOffset).getInt32(BATCH.crc.at) >> 1 : 0;
@@ -51,7 +51,7 @@ export class BatchScanner {
     let index = 0;
     let hasMatch = false;
     const error = readRecords(this.#catalog, bytes, (record) => {
-      if (!record.control && (!matches || matches(record))) {
+      if (!record.control && (!matches || matches(record, topic))) {
         hasMatch = true;
         found(record, index);
       }

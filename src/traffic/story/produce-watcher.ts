@@ -34,7 +34,7 @@ export class ProduceWatcher {
     let base = errorCode === 0 && baseOffset >= 0n ? Number(baseOffset) : undefined;
     for (const scanned of batchesIn(cargo.bytes)) {
       let batch: SentBatch | undefined;
-      scanner.scan(scanned, (record, index) => {
+      scanner.scan(scanned, partition.topic, (record, index) => {
         batch ??= this.#batchOf(scanned.head, errorCode, partition, exchange, isSelected);
         const offset = base === undefined ? undefined : base + index;
         sightings.addSend(record, { batch, index, offset, timestamp: Number(record.timestamp) });

@@ -37,7 +37,10 @@ test("a URL gives what the folder gives, with one request for each ID or GUID", 
   expect((await registry.requests()).sort()).toEqual([
     "GET /schemas/guids/0cbe1b86-cdec-49e3-afb4-59d6936f61ba",
     "GET /schemas/guids/19b287b1-6147-447d-a0ca-490d4686ee04",
-    ...[1, 3, 4, 6].map((id) => `GET /schemas/ids/${id}`),
+    "GET /schemas/ids/1?subject=orders-avro-value",
+    "GET /schemas/ids/3?subject=orders-proto-value",
+    "GET /schemas/ids/4?subject=orders-proto-nested-value",
+    "GET /schemas/ids/6?subject=orders-json-schema-value",
   ]);
 });
 
@@ -61,6 +64,44 @@ test("a token comes from the file or the environment", async () => {
   expect((await list(url, ...config("bearer.auth.token=abc"))).stdout).toBe(expected);
   vi.stubEnv("KWIRE_REGISTRY_TOKEN", "abc\n");
   expect((await list(url)).stdout).toBe(expected);
+});
+
+const JAAS = 'sasl.jaas.config=a.PlainLoginModule required username="ann" password="s3:cr%t";';
+
+test.each([
+  ["SASL_INHERIT", ["basic.auth.credentials.source=SASL_INHERIT", JAAS]],
+  [
+    "USER_INFO",
+    ["basic.auth.credentials.source=USER_INFO", "basic.auth.user.info=ann:s3:cr%t", "bearer.auth.token=old"],
+  ],
+  ["URL", ["basic.auth.credentials.source=URL", "schema.registry.url=http://ann:s3%3Acr%25t@HOST"]],
+  ["Connect's prefix", ["key.converter.basic.auth.user.info=a:b", "value.converter.basic.auth.user.info=ann:s3:cr%t"]],
+  ["Spring's prefix", ["spring.kafka.properties.schema.registry.basic.auth.user.info=ann:s3:cr%t"]],
+  ["a prefix and SASL_INHERIT", ["value.converter.basic.auth.credentials.source=SASL_INHERIT", JAAS]],
+  [
+    "the prefix that has the registry's URL",
+    ["basic.auth.user.info=a:b", "b.schema.registry.url=http://HOST", "b.basic.auth.user.info=ann:s3:cr%t"],
+  ],
+])("the login of a file with %s is found", async (_, lines) => {
+  const { url } = await startRegistry({ schemas, authorization: BASIC });
+  const flags = config(...lines.map((line) => line.replace("HOST", new URL(url).host)));
+  expect(await list(url, ...flags)).toMatchObject({ warnings: [], stdout: expected });
+});
+
+test("with a login, a missing schema may be a missing permission", async () => {
+  const { url } = await startRegistry({ authorization: BASIC });
+  const { warnings } = await list(url, "--topic", "orders-avro", ...config("basic.auth.user.info=ann:s3:cr%t"));
+  expect(warnings).toEqual([expect.stringContaining("schema 1 wasn't found, or your login may not read it")]);
+});
+
+test("of several URLs, the next one is asked if one is dead", async () => {
+  const { url } = await startRegistry({ schemas });
+  expect(await list(`http://127.0.0.1:${await freePort()},${url}`)).toMatchObject({ warnings: [], stdout: expected });
+});
+
+test("a dead registry gets its line for a value of eight bytes too", async () => {
+  const { stderr } = await kwire(["explain", "0000000007046869", "--registry", `http://127.0.0.1:${await freePort()}`]);
+  expect(stderr.match(/^warning.*/gm)).toEqual([expect.stringContaining("connection refused")]);
 });
 
 test("a wrong login is tried once, and isn't printed", async () => {
@@ -89,10 +130,9 @@ test("a dead registry gets one line, and the records show as bytes", async () =>
 
 test.each([
   [{ fixed: { status: 200, body: "<html>" } }, "expected JSON"],
-  [{ fixed: { status: 503, body: "" } }, "expected HTTP 200, got 503"],
+  [{ fixed: { status: 400, body: "" } }, "expected HTTP 200, got 400"],
   [{ fixed: { status: 302, body: "", headers: { Location: "/elsewhere" } } }, "it redirects"],
   [{ fixed: { status: 200, body: " ".repeat(5 << 20) } }, "at most 4 MiB"],
-  [{ delayMs: 60_000 }, "timed out"],
 ])(
   "a server that isn't a working registry is asked once (%#)",
   async (options, text) => {
@@ -102,6 +142,11 @@ test.each([
   },
   30_000,
 );
+
+test("a wrong path isn't taken for a missing schema", async () => {
+  const { url } = await startRegistry({ fixed: { status: 404, body: '{"error_code":404}' } });
+  expect((await list(url)).warnings).toEqual([expect.stringContaining("For Apicurio, it ends in /apis/ccompat/")]);
+});
 
 test("a missing schema gets one line, and the others still work", async () => {
   const { url } = await startRegistry({ schemas: schemas.filter(({ id }) => id !== "1") });
@@ -115,5 +160,9 @@ test("references that form a circle are fetched once", async () => {
   const schema = { id: 3, subject: "a/b", schemaType: "PROTOBUF", schema: 'import "a.proto";', references };
   const registry = await startRegistry({ schemas: [schema] });
   expect((await list(registry.url, "--topic", "orders-proto")).warnings).toHaveLength(1);
-  expect(await registry.requests()).toEqual(["GET /schemas/ids/3", "GET /subjects/a%2Fb/versions/1?deleted=true"]);
+  expect(await registry.requests()).toEqual([
+    "GET /schemas/ids/3?subject=orders-proto-value",
+    "GET /subjects/a%2Fb/versions/1?deleted=true",
+    "GET /contexts",
+  ]);
 });

@@ -5,12 +5,16 @@ import { onTestFinished } from "vitest";
 
 /** What the stub has, and how it behaves. */
 export interface StubOptions {
-  /** A schema has `schema`, and may have `schemaType`, `references`, `id`, `guid`, `subject` and `version`. */
+  /** A schema has `schema`, and may have `schemaType`, `references`, `id`, `guid`, `subject` and `version`. A subject may have a context. */
   schemas?: Record<string, unknown>[];
   /** The header that it expects. */
   authorization?: string;
   tls?: { cert: string; key: string };
   delayMs?: number;
+  /** The statuses of the first responses. */
+  failures?: number[];
+  /** Whether it leaves out the subject of a schema that it finds by its ID, as older registries do. */
+  isOld?: boolean;
   /** The response to every request. */
   fixed?: { status: number; body: string; headers?: Record<string, string> };
 }

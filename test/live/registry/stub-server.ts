@@ -9,12 +9,28 @@ import { setTimeout } from "node:timers/promises";
 import type { StubOptions } from "./stub-registry.ts";
 
 const [options] = (await once(process, "message")) as [StubOptions];
-const { schemas = [], authorization, tls, delayMs = 0, fixed } = options;
+const { schemas = [], authorization, tls, delayMs = 0, failures = [], isOld, fixed } = options;
 const requests: string[] = [];
 
+const contextOf = ({ subject }: Record<string, unknown>): string => /^:(\.\w+):/.exec(String(subject))?.[1] ?? ".";
+
+/** Takes the subject in any context, or else the default context. Confluent's `getSchemaKeyUsingContexts` does the same. */
+function findById(id: string, subject: string | null): Record<string, unknown> | undefined {
+  const all = schemas.filter((schema) => String(schema.id) === id);
+  const own = all.find((schema) => String(schema.subject).replace(/^:.*:/, "") === subject);
+  return own ?? all.find((schema) => contextOf(schema) === ".");
+}
+
 async function find(request: IncomingMessage): Promise<object | undefined> {
-  const [root, name, kind, number] = request.url!.split("?")[0]!.split("/").slice(1).map(decodeURIComponent);
-  if (root === "schemas") return schemas.find(({ id, guid }) => String(name === "ids" ? id : guid) === kind);
+  const { pathname, searchParams } = new URL(request.url!, "http://stub");
+  const [root, name, kind, number] = pathname.split("/").slice(1).map(decodeURIComponent);
+  if (root === "contexts") return [...new Set(schemas.map(contextOf))];
+  if (root === "schemas" && name === "guids") return schemas.find(({ guid }) => guid === kind);
+  if (root === "schemas") {
+    const schema = findById(kind!, searchParams.get("subject"));
+    if (schema && number === "versions") return [{ subject: schema.subject, version: 1 }];
+    return schema && isOld ? { ...schema, subject: undefined } : schema;
+  }
   if (root !== "subjects") return undefined;
   const own = schemas.filter(({ subject }) => subject === name);
   if (request.method === "GET") return number === "latest" ? own.at(-1) : own[Number(number) - 1];
@@ -32,6 +48,7 @@ async function respond(request: IncomingMessage, response: ServerResponse): Prom
       .end(JSON.stringify(body));
   requests.push(`${request.method} ${request.url}`);
   await setTimeout(delayMs);
+  if (failures.length > 0) return send(failures.shift()!, {});
   if (fixed) return void response.writeHead(fixed.status, fixed.headers).end(fixed.body);
   if (request.headers.authorization !== authorization) return send(401, { error_code: 401, message: "Unauthorized" });
   const found = await find(request);

@@ -1,6 +1,6 @@
 import { defaultCatalog } from "kafka-wire/internal/catalog";
 import { type Place, partsOf, placeAt, rootOf, type View } from "kafka-wire/internal/edit";
-import type { RecordContent, Side } from "kafka-wire/internal/payload";
+import { type RecordContent, type Side, topicIn } from "kafka-wire/internal/payload";
 import { BATCH, MESSAGE, RECORD, RECORD_HEADER } from "kafka-wire/internal/records";
 import { labelText, nameOf } from "kafka-wire/internal/render";
 import { hasPayload, keyOf, kindOf, type Node, type Part } from "kafka-wire/internal/trace";
@@ -152,10 +152,17 @@ export class MessageLines {
     return { ...line, leadsToSelected: this.#path.has(place.node) };
   }
 
+  #topicOf(inner: Place): string | undefined {
+    let topic: string | undefined;
+    for (let place: Place | undefined = inner; place; place = place.parent ?? place.inside)
+      topic ??= topicIn(place.node, this.#topicNameOf);
+    return topic;
+  }
+
   #contentLine(place: Place): Line {
     const { node, parent } = place;
     const line = payloadLine(
-      contentOf(parent!.node),
+      { ...contentOf(parent!.node), topic: this.#topicOf(place) },
       SIDES.get(node.of)!,
       (start, end) => () => placeIn(place, start, end),
     );

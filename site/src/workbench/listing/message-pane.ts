@@ -29,6 +29,7 @@ export class MessagePane {
 
   constructor(open: OpenMessage, topicNameOf: TopicNameOf) {
     this.#topicNameOf = topicNameOf;
+    pageSchemas.topicNameOf = topicNameOf;
     this.#open = open;
   }
 

@@ -1,4 +1,4 @@
-import type { PayloadSchemaFile, SchemaId, SchemaSource } from "kafka-wire/internal/payload";
+import { keyText, type PayloadSchemaFile, type SchemaKey, type SchemaSource } from "kafka-wire/internal/payload";
 import { pageSchemas } from "../schemas/page-schemas.ts";
 import { askTap, parseWithBytes } from "./tap-client.ts";
 
@@ -13,19 +13,21 @@ export async function useTapSchemas(token: string, signal: AbortSignal, onArriva
   const ask = async <Body>(path: string): Promise<Body> =>
     parseWithBytes(await (await askTap(path, token, signal)).text());
   const files = await ask<PayloadSchemaFile[]>("schema-files");
-  const known = new Map<SchemaId, SchemaSource | undefined>();
-  const load = async (id: SchemaId): Promise<void> => {
-    const source = await ask<SchemaSource | null>(`schema/${id}`);
+  const known = new Map<string, SchemaSource | undefined>();
+  const load = async (key: SchemaKey): Promise<void> => {
+    const query = key.subject === undefined ? "" : `?${new URLSearchParams({ subject: key.subject })}`;
+    const source = await ask<SchemaSource | null>(`schema/${key.id}${query}`);
     if (!source) return;
-    known.set(id, source);
+    known.set(keyText(key), source);
     await pageSchemas.useTap([], find);
     onArrival();
   };
-  const find = (id: SchemaId): SchemaSource | undefined => {
+  const find = (key: SchemaKey): SchemaSource | undefined => {
+    const id = keyText(key);
     if (known.has(id) || known.size >= MAX_IDS) return known.get(id);
     known.set(id, undefined);
     // If the tap has stopped, the page says so, and the schema stays missing.
-    load(id).catch(() => {});
+    load(key).catch(() => {});
     return undefined;
   };
   await pageSchemas.useTap(files, find);

@@ -1,5 +1,11 @@
 import { placesIn, rootOf, type View } from "kafka-wire/internal/edit";
-import { type PayloadSchemaFile, PayloadSchemas, type SchemaId, type SchemaSource } from "kafka-wire/internal/payload";
+import {
+  type PayloadSchemaFile,
+  PayloadSchemas,
+  type SchemaId,
+  type SchemaKey,
+  type SchemaSource,
+} from "kafka-wire/internal/payload";
 import { payloadFactsOf } from "kafka-wire/internal/trace";
 import { many } from "../../lib/many.ts";
 import { button, make } from "../dom.ts";
@@ -16,7 +22,9 @@ export class PageSchemas {
   /** A line for each schema that was needed, and is missing or broken. */
   #problems: string[] = [];
   /** Gives the schemas that no file has. */
-  #find: ((id: SchemaId) => SchemaSource | undefined) | undefined;
+  #find: ((key: SchemaKey) => SchemaSource | undefined) | undefined;
+  /** Gives the names of topic IDs. The subject of a schema has the name. */
+  topicNameOf: ((topicId: string) => string | undefined) | undefined;
   payloads: PayloadSchemas = new PayloadSchemas({ onProblem: (line) => this.#problems.push(line) });
 
   /**
@@ -44,7 +52,7 @@ export class PageSchemas {
   }
 
   /** Takes the schemas of a tap. The reader's own files win. Call it again when `find` knows more. */
-  async useTap(files: readonly PayloadSchemaFile[], find: (id: SchemaId) => SchemaSource | undefined): Promise<void> {
+  async useTap(files: readonly PayloadSchemaFile[], find: (key: SchemaKey) => SchemaSource | undefined): Promise<void> {
     this.#find = find;
     await this.#use([...new Set([...files, ...this.files])]);
   }
@@ -75,7 +83,11 @@ export class PageSchemas {
 
   async #use(files: readonly PayloadSchemaFile[]): Promise<void> {
     const problems: string[] = [];
-    this.payloads = await payloadSchemasOf(files, { find: this.#find, onProblem: (line) => problems.push(line) });
+    this.payloads = await payloadSchemasOf(files, {
+      find: this.#find,
+      topicNameOf: (topicId) => this.topicNameOf?.(topicId),
+      onProblem: (line) => problems.push(line),
+    });
     this.#problems = problems;
     this.files = files;
   }

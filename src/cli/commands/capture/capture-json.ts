@@ -1,5 +1,5 @@
 import type { Catalog } from "../../../core/catalog/index.ts";
-import { type DissectedMessage, JsonWriter } from "../../../traffic/dissect/index.ts";
+import { type DissectedMessage, JsonWriter, type WrittenTopic } from "../../../traffic/dissect/index.ts";
 import type { OutputBuffer } from "../../io/output-buffer.ts";
 import { type RecordOptions, writeRecords } from "../../io/record-json.ts";
 
@@ -17,8 +17,9 @@ export type WriteMessage = (message: DissectedMessage | undefined, request?: Dis
 /** Returns the function that writes the messages of a capture to `out`. */
 export function messageWriter(catalog: Catalog, out: OutputBuffer, options: MessageOptions): WriteMessage {
   let error: string | undefined;
-  const records = (bytes: Uint8Array): void => {
-    error = writeRecords(out, catalog, bytes, options.records!) ?? error;
+  const records = (bytes: Uint8Array, { name, topicId }: WrittenTopic): void => {
+    const topic = topicId === undefined ? name : (options.records!.schemas.topicNameOf(topicId) ?? topicId);
+    error = writeRecords(out, catalog, bytes, { ...options.records!, topic }) ?? error;
   };
   const { showSecrets, hideDetails } = options;
   const writer = new JsonWriter(catalog, out, {

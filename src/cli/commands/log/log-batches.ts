@@ -1,6 +1,6 @@
 import type { Catalog } from "../../../core/catalog/index.ts";
 import { formatJson } from "../../../core/codec/index.ts";
-import type { PayloadSchemas } from "../../../core/payload/index.ts";
+import { inTopic, type PayloadSchemas } from "../../../core/payload/index.ts";
 import { readRecords } from "../../../core/protocol/index.ts";
 import { formatTime } from "../../../traffic/analysis/index.ts";
 import { type LogEvent, markerOf, type SegmentBatch } from "../../../traffic/log/index.ts";
@@ -8,6 +8,7 @@ import type { OutputBuffer } from "../../io/output-buffer.ts";
 import { writeRecord, writeRecords } from "../../io/record-json.ts";
 import { style } from "../../io/style.ts";
 import { wrap } from "../../io/wrap.ts";
+import { brokenSidesText } from "../payloads/record-text.ts";
 
 /** A segment that is being read. */
 export type ShownSegment = Extract<LogEvent, { kind: "begin" }>;
@@ -29,7 +30,7 @@ export function batchRows(
   out: OutputBuffer,
   columns: number | undefined,
   catalog: Catalog,
-  { decoder, matcher }: ShownSegment,
+  { file, decoder, matcher }: ShownSegment,
   schemas: PayloadSchemas | undefined,
   title: string,
 ): BatchOutput {
@@ -44,8 +45,11 @@ export function batchRows(
       return readRecords(catalog, bytes, (record) => {
         if (!matcher.record(record)) return;
         out.ascii("            ");
-        writeRecord(out, record, { schemas, decode: (own) => decoder.decode(own) });
+        const decoded = record.control ? undefined : decoder.decode(record);
+        writeRecord(out, record, { schemas, topic: file.topic, decode: () => decoded });
         out.ascii("\n");
+        if (!decoded && !record.control)
+          out.text(brokenSidesText(inTopic(record, file.topic), schemas, "              "));
       })?.reason;
     },
   };
@@ -65,6 +69,7 @@ export function batchLines(
       const error = schemas
         ? writeRecords(out, catalog, bytes, {
             schemas,
+            topic: file.topic,
             decode: (record) => decoder.decode(record),
             isWanted: matcher.record,
           })

@@ -27,7 +27,7 @@ export async function* searchLines(
     // New traffic can push an exchange out meanwhile.
     const exchange = recent.exchangeOf(number);
     if (!exchange) continue;
-    if (registry) for (const id of newSchemaIdsIn(exchange, registry)) await registry.load(id);
+    if (registry) for (const id of newSchemaIdsIn(exchange, recent.names, registry)) await registry.load(id);
     finder.add({ kind: "request", exchange });
     finder.add({ kind: "exchange", exchange });
     if (performance.now() < sliceEnd) continue;

@@ -42,7 +42,7 @@ export async function runTap(blocking: Terminal, flags: TapFlags, command: reado
   const hasProgram = command.length > 0;
   const hasVerdict = hasProgram || flags.report !== undefined;
   const names = new TopicNames();
-  const context = { terminal, stdout, names, payloads: await openPayloads(terminal, "tap", flags) };
+  const context = { terminal, stdout, names, payloads: await openPayloads(terminal, "tap", flags, names) };
   const views = await viewsOf(context, flags, hasVerdict);
   const servers = new TapServers(context, flags);
   const { all, needsFrames } = views;

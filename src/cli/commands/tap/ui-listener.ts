@@ -65,7 +65,9 @@ export function uiListener(source: UiSource, token: string, site: RequestListene
       case "schema-files":
         return send(jsonWithBytes(source.payloads.schemas.files));
       case "schema":
-        return void schemaOf(source, name).then((schema) => send(jsonWithBytes(schema)));
+        return void schemaOf(source, name, parameters.get("subject") ?? undefined).then((schema) =>
+          send(jsonWithBytes(schema)),
+        );
       case "records":
         if (!searching?.writableEnded) searching?.destroy();
         searching = response;
@@ -109,11 +111,15 @@ function messagesOf({ recent, showSecrets }: UiSource, number: number): object |
 }
 
 /** Returns a schema of the tap's registry, or null if it can't give it. */
-async function schemaOf({ payloads: { registry } }: UiSource, name: string): Promise<SchemaSource | null> {
-  const id = /^\d+$/.test(name) ? Number(name) : name;
+async function schemaOf(
+  { payloads: { registry } }: UiSource,
+  name: string,
+  subject: string | undefined,
+): Promise<SchemaSource | null> {
+  const key = { id: /^\d+$/.test(name) ? Number(name) : name, subject };
   try {
-    await registry?.load(id);
-    return registry?.find(id) ?? null;
+    await registry?.load(key);
+    return registry?.find(key) ?? null;
   } catch {
     // The page says that it's missing.
     return null;

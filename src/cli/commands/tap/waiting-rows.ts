@@ -1,7 +1,12 @@
 import { defaultCatalog } from "../../../core/catalog/index.ts";
-import type { SchemaId } from "../../../core/payload/index.ts";
+import type { SchemaKey } from "../../../core/payload/index.ts";
 import type { Registry } from "../../../live/registry/index.ts";
-import { type DissectedMessage, type Exchange, MessageDecoder } from "../../../traffic/dissect/index.ts";
+import {
+  type DissectedMessage,
+  type Exchange,
+  MessageDecoder,
+  type TopicNames,
+} from "../../../traffic/dissect/index.ts";
 import type { CaptureOutput } from "../capture/capture-output.ts";
 import { newSchemaIdsIn } from "./new-schema-ids.ts";
 
@@ -10,18 +15,20 @@ export class WaitingRows implements CaptureOutput {
   /** The size of the exchanges that wait. */
   heldBytes = 0;
   readonly #output: CaptureOutput;
+  readonly #names: TopicNames;
   readonly #registry: Registry;
   readonly #decoder = new MessageDecoder(defaultCatalog());
-  readonly #waiting: { exchange: Exchange; ids: SchemaId[] }[] = [];
+  readonly #waiting: { exchange: Exchange; ids: SchemaKey[] }[] = [];
   #drained: Promise<void> = Promise.resolve();
 
-  constructor(output: CaptureOutput, registry: Registry) {
+  constructor(output: CaptureOutput, names: TopicNames, registry: Registry) {
     this.#output = output;
+    this.#names = names;
     this.#registry = registry;
   }
 
   add(exchange: Exchange): void {
-    const ids = newSchemaIdsIn(exchange, this.#registry);
+    const ids = newSchemaIdsIn(exchange, this.#names, this.#registry);
     if (ids.length === 0 && this.#waiting.length === 0) return this.#output.add(exchange);
     const { sent, received } = exchange;
     const copy = { ...exchange, sent: this.#copyOf(sent), received: received && this.#copyOf(received) };

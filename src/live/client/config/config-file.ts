@@ -25,6 +25,11 @@ export class ConfigFile {
     this.#readings = readings;
   }
 
+  /** The keys of all settings. */
+  get keys(): string[] {
+    return [...this.#properties.keys()];
+  }
+
   /** Runs a function that can tell a wrong value. If it fails, it gets the values as the other tool reads them. */
   inEitherReading<Result>(read: (file: ConfigFile) => Result): Result {
     const { isOnlyForJava, likely, other } = this.#readings;

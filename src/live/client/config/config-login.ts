@@ -31,6 +31,13 @@ export function loginOfConfig(file: ConfigFile, given: LoginParts = {}): LoginPa
   };
 }
 
+/** Returns the `USER:PASSWORD` of a file's SASL login, whatever its protocol is. */
+export function saslUserOf(file: ConfigFile): string | undefined {
+  const jaas = jaasOf(file, {});
+  const [username, password] = ["username", "password"].map((name) => jaas.option(name) ?? file.get(`sasl.${name}`));
+  return username ? `${username}:${password ?? ""}` : undefined;
+}
+
 function mechanismOf(file: ConfigFile): string {
   const key = file.later("sasl.mechanism", "sasl.mechanisms");
   // Both clients use Kerberos by default.
