@@ -15,11 +15,13 @@ export interface Jar {
   version: string;
   /** Names another jar of the same artifact, such as `sources`. */
   classifier?: string;
+  /** Its extension, if that isn't `jar`. */
+  type?: string;
 }
 
 /** Returns the path of a downloaded jar. */
-export function jarPath({ artifact, version, classifier }: Jar): string {
-  return `${JAR_DIRECTORY}${[artifact, version, classifier].filter(Boolean).join("-")}.jar`;
+export function jarPath({ artifact, version, classifier, type = "jar" }: Jar): string {
+  return `${JAR_DIRECTORY}${[artifact, version, classifier].filter(Boolean).join("-")}.${type}`;
 }
 
 /**
@@ -47,8 +49,8 @@ export function fetchJars(jars: readonly Jar[]): void {
 
 function pomOf(jars: readonly Jar[]): string {
   const items = jars.map(
-    ({ group, artifact, version, classifier = "" }) =>
-      `<artifactItem><groupId>${group}</groupId><artifactId>${artifact}</artifactId><version>${version}</version><classifier>${classifier}</classifier></artifactItem>`,
+    ({ group, artifact, version, classifier = "", type = "jar" }) =>
+      `<artifactItem><groupId>${group}</groupId><artifactId>${artifact}</artifactId><version>${version}</version><classifier>${classifier}</classifier><type>${type}</type></artifactItem>`,
   );
   const [group, artifact, version] = PLUGIN.split(":");
   return `<project xmlns="http://maven.apache.org/POM/4.0.0">

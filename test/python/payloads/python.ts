@@ -6,10 +6,10 @@ const PACKAGES = [
   "fastavro==1.14.0",
   "protobuf==7.37.1",
   "grpcio-tools==1.86.0",
-  "confluent-kafka[avro,protobuf]==2.16.2",
+  "confluent-kafka[avro,json,protobuf]==2.16.2",
 ];
 const VERSIONS = PACKAGES.map((name) => /[\d.]+$/.exec(name)![0]);
-const INSTALLED = join(import.meta.dirname, "../../../.cache", `payloads-${VERSIONS.join("-")}`);
+const INSTALLED = join(import.meta.dirname, "../../../.cache", `serializers-${VERSIONS.join("-")}`);
 
 /** Installs fastavro, Google's protobuf with protoc, and Confluent's serializers. */
 export function installLibraries(): void {
