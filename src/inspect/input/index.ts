@@ -1,5 +1,12 @@
 /** Bytes in any format: hex, dumps, base64, byte lists and literals of programming languages. @module */
 
+export { damagedText, TextStream } from "./damaged-text.ts";
 export { decodeText, encodingOf, findMisencoding, type TextEncoding, textOfBytes } from "./decode-text.ts";
 export { readInput } from "./read-input.ts";
-export type { BytesReading, InputReading, JsonReading, TextReading } from "./reading.ts";
+export {
+  type BytesReading,
+  type InputReading,
+  type JsonReading,
+  MAX_BYTES as MAX_TEXT_LENGTH,
+  type TextReading,
+} from "./reading.ts";

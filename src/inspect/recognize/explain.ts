@@ -1,7 +1,7 @@
 import type { Catalog } from "../../core/catalog/index.ts";
 import { hasOwnSize, type PayloadOptions } from "../../core/protocol/index.ts";
 import { decodeUtf8, encodeUtf8, joinBytes } from "../../core/wire/index.ts";
-import { type BytesReading, readInput, textOfBytes } from "../input/index.ts";
+import { type BytesReading, damagedText, MAX_TEXT_LENGTH, readInput, textOfBytes } from "../input/index.ts";
 import type { Hint } from "./candidates.ts";
 import { explainBytes } from "./explain-bytes.ts";
 import { type Expected, type ExplainOptions, type Explanation, type Verdict, verdictOf } from "./explanation.ts";
@@ -11,7 +11,8 @@ import { explainNumber } from "./numbers.ts";
 import { addPayloads } from "./payloads.ts";
 import { printable } from "./quote.ts";
 import { explainRequestLog } from "./request-log.ts";
-import { isLog, LONG_TEXT, logExplanation } from "./text/explain-log.ts";
+import { isOnlyNoise, withoutSecretBytes } from "./text/bytes-in-text.ts";
+import { hasStamps, isLog, LONG_TEXT, logExplanation, MAX_LOG_WITH_BYTES } from "./text/explain-log.ts";
 import { explainText } from "./text/explain-text.ts";
 import type { LogResult } from "./text/log-reader.ts";
 import { withoutSecrets } from "./text/secrets.ts";
@@ -23,6 +24,8 @@ const MAX_STEPS = 4_000_000;
 const TRUST_IN_WORDS = 0.35;
 const FEW_BYTES = 16;
 const MAX_WORDS = 500;
+/** Another protocol shows in its first line. A secret in that can be long. */
+const SIGNATURE_LENGTH = 2_000;
 
 /**
  * Says what an input is: bytes in any format, a log line, a number, a line of a request log. The likeliest verdict comes
@@ -46,16 +49,20 @@ export function explain(
 }
 
 function explainInput(catalog: Catalog, input: string | Uint8Array, expected: Expected | undefined): Explanation {
-  const written = typeof input === "string" ? input : (textOfBytes(input) ?? damagedText(input));
+  const written = typeof input === "string" ? input : (textOfBytes(input) ?? damagedText(input) ?? "");
   let log: LogResult | undefined;
   const readLog = (): LogResult => (log ??= explainText(catalog, written));
   // Looking for bytes takes much longer than looking for errors.
   const isLongLog = !expected && written.length > LONG_TEXT && isLog(written);
-  if (isLongLog && readLog().verdicts.length > 0) return logExplanation(readLog());
-  const reading = readInput(input);
-  const isDamagedText = !expected && reading.text === undefined && written !== "";
-  if (isDamagedText && readLog().verdicts[0]?.certainty === "certain") return logExplanation(readLog());
-  const { text = "" } = reading;
+  if (isLongLog && written.length > MAX_LOG_WITH_BYTES) return logExplanation(readLog());
+  if ((isLongLog || written.length > MAX_TEXT_LENGTH) && readLog().verdicts.length > 0)
+    return logExplanation(readLog());
+  const found = readInput(input);
+  const isDamagedText = !expected && found.text === undefined && written !== "";
+  if (isDamagedText && (hasStamps(written) || readLog().verdicts[0]?.certainty === "certain"))
+    return logExplanation(readLog());
+  const { text = "" } = found;
+  const reading = expected ? found : withoutSecretBytes(found);
   const only = (verdicts: Verdict[]): Explanation => ({
     format: undefined,
     notes: [],
@@ -67,12 +74,13 @@ function explainInput(catalog: Catalog, input: string | Uint8Array, expected: Ex
   const isBytes = reading.kind === "bytes" && (expected || (reading.bytes.length > 5 && foreignVerdict(reading.bytes)));
   const number = isBytes ? undefined : explainNumber(catalog, text);
   if (number) return only([number]);
-  if (reading.kind !== "bytes" || (!expected && isOnlyInSecrets(reading))) {
+  if (reading.kind !== "bytes") {
     if (text.trim() === "") return only([verdictOf("unknown", "unknown", "No bytes", ["The input is empty."])]);
     const logged = explainRequestLog(catalog, text);
     if (logged) return only(logged);
     const result = readLog();
-    const foreign = result.verdicts.length === 0 && foreignVerdict(encodeUtf8(withoutSecrets(text.slice(0, 100))));
+    const foreign =
+      result.verdicts.length === 0 && foreignVerdict(encodeUtf8(withoutSecrets(text.slice(0, SIGNATURE_LENGTH))));
     return foreign ? only([foreign]) : logExplanation(result);
   }
   const { bytes, error, more } = reading;
@@ -90,25 +98,12 @@ function explainInput(catalog: Catalog, input: string | Uint8Array, expected: Ex
   const explanation = explainPieces(catalog, reading, hint);
   const hasWords = !expected && /[g-z]{3}/i.test(text);
   const lines = hasWords ? readLog().verdicts : [];
+  if (hasWords && isOnlyNoise(reading, explanation.verdicts[0]!, readLog())) return logExplanation(readLog());
   const sure = lines.filter(({ certainty }) => certainty !== "possible");
   // If a known log line has only a few bytes, they are a value that it quotes.
   const isQuoted = bytes.length < FEW_BYTES || explanation.verdicts[0]!.certainty !== "certain";
   const { verdicts } = explanation;
   return { ...explanation, verdicts: isQuoted ? [...sure, ...verdicts] : [...verdicts, ...sure] };
-}
-
-/** Decodes a log that has a few control characters or invalid bytes. Returns an empty string for binary data. */
-function damagedText(bytes: Uint8Array): string {
-  const head = bytes.subarray(0, 4096);
-  const oddCount = head.filter((byte) => byte > 0x7e || (byte < 0x20 && (byte < 0x09 || byte > 0x0d))).length;
-  return !head.subarray(0, FEW_BYTES).includes(0) && 20 * oddCount < head.length ? decodeUtf8(bytes).text : "";
-}
-
-/** Whether the bytes are a password or a key in pasted settings. Those look like base64 or hex, and must not be shown. */
-function isOnlyInSecrets({ text }: BytesReading): boolean {
-  if (text === undefined || /\\(?:x[\da-f]|\d|u00)/i.test(text)) return false;
-  const rest = withoutSecrets(text);
-  return rest !== text && readInput(rest).kind !== "bytes";
 }
 
 /** Explains one piece of bytes, or several frames or dumps. */

@@ -13,4 +13,4 @@ export type {
   VerdictKind,
 } from "./explanation.ts";
 export { applyFix } from "./fix.ts";
-export { explainLog, isLog, LONG_TEXT } from "./text/explain-log.ts";
+export { explainLog, hasStamps, isLog, LONG_TEXT, MAX_LOG_WITH_BYTES } from "./text/explain-log.ts";

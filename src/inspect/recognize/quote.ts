@@ -1,11 +1,13 @@
 import type { Explanation } from "./explanation.ts";
+import { withoutSecrets } from "./text/secrets.ts";
 
 /** Longer texts from the input are truncated. */
 const MAX_QUOTED = 200;
 const MAX_SENTENCE = 1_000;
 
-/** A text from the input in quotes; a long one is truncated. */
-export function quote(text: string): string {
+/** A text from the input in quotes, without what may be a secret. A long one is truncated. */
+export function quote(written: string): string {
+  const text = withoutSecrets(written);
   return `${JSON.stringify(text.slice(0, MAX_QUOTED))}${text.length > MAX_QUOTED ? "…" : ""}`;
 }
 

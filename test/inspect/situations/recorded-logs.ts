@@ -33,7 +33,7 @@ export function complaintsIn(text: string): string[] {
   for (const line of text.split("\n").filter(Boolean)) {
     const parts = partsOf(line);
     if (!entry?.takes(roleOf(parts[0]!))) {
-      entry = new Entry(1, line, searcher);
+      entry = new Entry({ number: 1, text: line, wrapping: "", source: "" }, 0, searcher);
       entries.push([]);
     }
     for (const part of parts) entry.add(part, roleOf(part));

@@ -1,65 +1,64 @@
-import { createReadStream, statSync } from "node:fs";
+import { statSync } from "node:fs";
 import type { Catalog } from "../../../core/catalog/index.ts";
-import { KwireError } from "../../../core/error/index.ts";
 import { joinBytes } from "../../../core/wire/index.ts";
-import { encodingOf } from "../../../inspect/input/index.ts";
-import { type Explanation, explainLog, isLog, LONG_TEXT } from "../../../inspect/recognize/index.ts";
-import { fileError, MAX_INPUT_BYTES, STANDARD_INPUT } from "../../io/input.ts";
+import { damagedText, MAX_TEXT_LENGTH, TextStream, textOfBytes } from "../../../inspect/input/index.ts";
+import {
+  type Explanation,
+  explainLog,
+  hasStamps,
+  isLog,
+  LONG_TEXT,
+  MAX_LOG_WITH_BYTES,
+} from "../../../inspect/recognize/index.ts";
 import type { Terminal } from "../../io/terminal.ts";
-
-/** A log up to this size is kept, so that kwire can look for bytes if it finds no known error. */
-const MAX_KEPT_BYTES = 1 << 22;
+import { PastedInput } from "./pasted-input.ts";
 
 /**
- * Reads a file, or standard input. A long log is explained while it's read, so it can have any size.
- * @returns the bytes, or the explanation of such a log
+ * Reads a file, or standard input. A long or compressed log is explained while it's read, so it can have any size.
+ * @returns the bytes, the text of a log with damaged bytes, or the explanation of a long log
  */
 export async function readPasted(
   terminal: Terminal,
   catalog: Catalog,
   file: string | undefined,
   mayBeLog: boolean,
-): Promise<Uint8Array | Explanation> {
+): Promise<Uint8Array | string | Explanation> {
   const size = file === undefined ? 0 : (statSync(file, { throwIfNoEntry: false })?.size ?? 0);
-  const source = file === undefined ? terminal.chunks("bytes or text") : chunksOf(file);
-  const chunks = source[Symbol.asyncIterator]();
-  let kept: Uint8Array[] = [];
-  let readBytes = 0;
-  const read = async (): Promise<Uint8Array | undefined> => {
-    const { value } = await chunks.next();
-    readBytes += value?.length ?? 0;
-    if (value) kept.push(value);
-    return value;
-  };
-  while (readBytes <= LONG_TEXT) if (!(await read())) return joinBytes(kept);
-
-  const head = joinBytes(kept);
-  const encoding = encodingOf(head);
-  const decoder = new TextDecoder(encoding === "utf-32" ? "utf-8" : encoding);
-  const start = decoder.decode(head, { stream: true });
-  if (!mayBeLog || !isLog(start)) {
-    while (readBytes <= MAX_INPUT_BYTES) if (!(await read())) return joinBytes(kept);
-    throw new KwireError(`expected at most ${MAX_INPUT_BYTES} bytes`, {
-      code: "limit",
-      location: file ?? STANDARD_INPUT,
-    });
+  const input = new PastedInput(terminal, file);
+  if (!mayBeLog) return input.whole();
+  const content = input.content();
+  const head: Uint8Array[] = [];
+  for (let length = 0; length <= LONG_TEXT; length += head.at(-1)!.length) {
+    const { value } = await content.next();
+    if (!value) break;
+    head.push(value);
   }
+  if (!input.isCompressed && input.length <= LONG_TEXT) {
+    const bytes = await input.whole();
+    const damaged = textOfBytes(bytes) === undefined ? damagedText(bytes) : undefined;
+    return damaged !== undefined && hasStamps(damaged) ? damaged : bytes;
+  }
+  const text = new TextStream();
+  const start = text.decode(joinBytes(head));
+  const seemsLog = isLog(start);
+  if (text.isBinary || (input.isCompressed && !seemsLog)) return input.whole();
+
+  let length = start.length;
   async function* pieces(): AsyncGenerator<string> {
     yield start;
-    for (let chunk = await read(); chunk; chunk = await read()) {
-      if (Math.max(size, readBytes) > MAX_KEPT_BYTES) kept = [];
-      terminal.showProgress(readBytes, size);
-      yield decoder.decode(chunk, { stream: true });
+    for await (const chunk of content) {
+      const piece = text.decode(chunk);
+      length += piece.length;
+      if (length > (seemsLog ? MAX_LOG_WITH_BYTES : MAX_TEXT_LENGTH)) input.forget();
+      terminal.showProgress(input.length, size);
+      yield piece;
     }
   }
   const explanation = await explainLog(catalog, pieces());
-  return explanation.verdicts[0]!.kind === "unknown" && kept.length > 0 ? joinBytes(kept) : explanation;
-}
-
-async function* chunksOf(file: string): AsyncGenerator<Uint8Array> {
-  try {
-    yield* createReadStream(file);
-  } catch (error) {
-    throw fileError(file, error as Error);
-  }
+  const isKnown = explanation.verdicts[0]!.kind !== "unknown";
+  // The text may spell bytes, and compressed data may be the value of a record.
+  const isOther = input.isCompressed ? !isKnown && !hasStamps(start) : !(isKnown && seemsLog);
+  if (isOther && input.isKept) return input.whole();
+  if (!isKnown && !seemsLog) throw input.tooLong(`a log, or at most ${MAX_TEXT_LENGTH} characters`);
+  return input.damage ? { ...explanation, notes: [...explanation.notes, input.damage] } : explanation;
 }

@@ -2,6 +2,7 @@ import type { Mention } from "./error-texts.ts";
 import type { LineRole } from "./line-roles.ts";
 import type { LineSearcher } from "./line-searcher.ts";
 import type { Phrase } from "./phrases.ts";
+import type { LogLine } from "./saved/log-line.ts";
 
 /** An entry keeps this much text for its facts, such as an address. */
 const MAX_KEPT_LINES = 24;
@@ -28,19 +29,24 @@ export class Entry {
   readonly sizes: Map<number, Depth> = new Map();
   /** The innermost exception. */
   root: { text: string; depth: Depth } | undefined;
-  readonly lineNumber: number;
-  /** Its first line, with the prefix. */
-  readonly head: string;
+  /** Its first line. */
+  readonly head: LogLine;
+  /** Grows from the top of the file to its bottom, also within one line. */
+  readonly place: number;
   readonly #searcher: LineSearcher;
   readonly #kept: string[] = [];
   #depth: Depth = 0;
   /** Whether Python's traceback hasn't reached its exception yet. */
   #isInTraceback = false;
 
-  constructor(lineNumber: number, head: string, searcher: LineSearcher) {
-    this.lineNumber = lineNumber;
+  constructor(head: LogLine, place: number, searcher: LineSearcher) {
     this.head = head;
+    this.place = place;
     this.#searcher = searcher;
+  }
+
+  get lineNumber(): number {
+    return this.head.number;
   }
 
   /** Its lines that matter, and the start of its stack trace. */

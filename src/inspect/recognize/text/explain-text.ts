@@ -6,6 +6,12 @@ import { matchVerdict } from "./match-verdict.ts";
 /** A mail or a terminal may have broken the lines of a text up to this length. */
 const MAX_WRAPPED = 4_000;
 const MAX_NAME = 100;
+/** Words with too many causes to count in a log. They are a guess for a short text that has nothing else. */
+const LAST_GUESSES: readonly (readonly [words: RegExp, situationId: string])[] = [
+  [/EOFException/, "unreadable-message"],
+  [/bytes remaining: \d/i, "bytes-left-over"],
+];
+const LAST_GUESS = "This is a guess. Only a few words match, and they can have other causes.";
 
 /** Explains a pasted error, a log, the name of an error code, or the ID of a situation. */
 export function explainText(catalog: Catalog, text: string): LogResult {
@@ -19,7 +25,11 @@ export function explainText(catalog: Catalog, text: string): LogResult {
   }
   if (result.verdicts.length > 0 || text.length > MAX_WRAPPED) return result;
   const joined = read(catalog, text.replaceAll("\n", " "));
-  return joined.verdicts.length > 0 ? joined : result;
+  if (joined.verdicts.length > 0) return joined;
+  const [, guessedId] = LAST_GUESSES.find(([words]) => words.test(text)) ?? [];
+  if (guessedId === undefined) return result;
+  const guess = matchVerdict(catalog, { situation: findSituation(guessedId), depth: 0, certainty: "likely" });
+  return { ...result, verdicts: [{ ...guess, certainty: "possible", why: [LAST_GUESS, ...guess.why] }], notes: [] };
 }
 
 function read(catalog: Catalog, text: string): LogResult {

@@ -1,4 +1,5 @@
 import type { CommandTarget, Library } from "../../../core/advice/index.ts";
+import { withoutMarkedSecrets } from "./secrets.ts";
 
 /** The words that give a library away. The first that fits wins, because some libraries wrap others. */
 const LIBRARY_SIGNS: readonly (readonly [Library, RegExp])[] = [
@@ -50,8 +51,6 @@ const GROUP = new RegExp(
   String.raw`(?:\bgroup_?[iI]d"?[=:] ?["']?|access group: (?!Group ))(?!null|None)${NAME}(?=[,\]"'}]| \W|\.?$)`,
   "m",
 );
-const TIMES =
-  /\b\d{2,4}[-/]\d\d[-/]\d\d[ T]\d\d:\d\d:\d\d|\b[A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d|(?<![\d:])\d\d:\d\d:\d\d(?![\d:])|(?<=^|\||"(?:ts|time|timestamp)":)1\d{9}(?=\.\d|\d{3}\b|\b)/;
 
 /** Where a client got an address from, if a line shows it. */
 export type AddressSource = { from: "bootstrap" } | { from: "metadata"; brokerId: number | undefined };
@@ -76,16 +75,11 @@ export function addressSourceIn(text: string): AddressSource | undefined {
   return { from: "metadata", brokerId: id !== undefined && id > MAX_INT32 / 2 ? MAX_INT32 - id : id };
 }
 
-/** Returns the broker, the topic and the group that a text names. */
-export function targetIn(text: string): Pick<CommandTarget, "broker" | "topic" | "group"> {
+/** Returns the broker, the topic and the group that a text names. It doesn't take them from a secret. */
+export function targetIn(written: string): Pick<CommandTarget, "broker" | "topic" | "group"> {
+  // A secret ends with its field of a JSON record, unless that field is only its name.
+  const text = withoutMarkedSecrets(written.replace(/(?<=[^\\]"),(?= ?"(?!value")[\w@.-]{1,40}":)/g, "\n"));
   const first = (patterns: readonly RegExp[]): RegExpExecArray | null | undefined =>
     patterns.map((pattern) => pattern.exec(text)).find(Boolean);
   return { broker: first(ADDRESSES)?.slice(1).join(":"), topic: first(TOPICS)?.[1], group: GROUP.exec(text)?.[1] };
-}
-
-/** Returns the time of a line as it is written. Seconds since 1970 become a time in UTC. */
-export function timeIn(line: string): string | undefined {
-  const time = TIMES.exec(line)?.[0];
-  const isEpoch = time !== undefined && !time.includes(":");
-  return (isEpoch ? new Date(1000 * Number(time)).toISOString().slice(0, 19) : time)?.replace(/(?<=\d)T/, " ");
 }

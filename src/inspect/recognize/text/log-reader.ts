@@ -1,30 +1,22 @@
 import type { Catalog } from "../../../core/catalog/index.ts";
-import { follows } from "../../../core/situations/index.ts";
 import type { Verdict } from "../explanation.ts";
 import { Entry } from "./entry.ts";
-import { libraryIn, timeIn } from "./facts.ts";
-import { partsOf, roleOf } from "./line-roles.ts";
+import { libraryIn } from "./facts.ts";
+import { isStamped, type LineRole, partsOf, roleOf } from "./line-roles.ts";
 import { LineSearcher } from "./line-searcher.ts";
-import { type Match, matchEntry } from "./match-entry.ts";
+import { matchEntry } from "./match-entry.ts";
 import { matchVerdict } from "./match-verdict.ts";
+import type { LogLine } from "./saved/log-line.ts";
+import { ReversedLines } from "./saved/reversed.ts";
+import { SavedLog } from "./saved/saved-log.ts";
+import { Tallies } from "./tallies.ts";
 import { unknownNote, unknownVerdict } from "./unknown-text.ts";
 
-/** A longer line is read in pieces. */
-const MAX_LINE = 1 << 16;
-/** Sizes and unknown error codes can have any number of values. Situations and known codes always count. */
-const MAX_ODD_TALLIES = 20;
 const LEVEL = /\b(?:WARN|WARNING|ERROR|FATAL|SEVERE)\b|%[0-4]\||level"?[=:] ?"?(?:warn|error|fatal)|^Exception in /;
-const CERTAINTIES = ["certain", "likely", "possible", "unknown"];
-
-/** All entries of a log that tell of one thing. */
-interface Tally {
-  /** The surest one, and of those the first. */
-  match: Match;
-  example: Entry;
-  count: number;
-  first: Entry;
-  last: Entry;
-}
+/** A field that a program has logged itself, next to its message. */
+const OWN_FIELD = /"(?:broker|topic|group_?[iI]d|logger\w{0,9})": ?"|\\n\S/;
+/** Entries of this many programs can be interleaved. */
+const MAX_SOURCES = 64;
 
 /** What a log tells of. */
 export interface LogResult {
@@ -41,127 +33,96 @@ const searchers = new WeakMap<Catalog, LineSearcher>();
 export class LogReader {
   readonly #catalog: Catalog;
   readonly #searcher: LineSearcher;
-  readonly #tallies = new Map<string, Tally>();
-  #oddCount = 0;
-  #rest = "";
-  #lineNumber = 1;
-  #entry: Entry | undefined;
+  readonly #tallies: Tallies;
+  readonly #saved = new SavedLog((lines, isLast) => this.#readLines(lines, isLast));
+  readonly #order = new ReversedLines();
+  /** The entry that each program is writing. */
+  readonly #open = new Map<string, Entry>();
+  #lastEntry: Entry | undefined;
   #firstEntry: Entry | undefined;
+  #lineCount = 0;
   /** Warnings and errors that match nothing. */
   #unknown: { count: number; first: Entry } | undefined;
 
   constructor(catalog: Catalog) {
     this.#catalog = catalog;
+    this.#tallies = new Tallies(catalog);
     if (!searchers.has(catalog)) searchers.set(catalog, new LineSearcher(catalog));
     this.#searcher = searchers.get(catalog)!;
   }
 
   /** Reads the next piece of the text. It can end anywhere. */
   push(piece: string): void {
-    const lines = (this.#rest + piece).split(
-      piece.includes("\r") || this.#rest.endsWith("\r") ? /\r?\n|\r(?!$)/ : "\n",
-    );
-    const rest = lines.pop()!;
-    for (const line of lines) {
-      this.#readLine(this.#readLongStart(line));
-      this.#lineNumber++;
-    }
-    this.#rest = this.#readLongStart(rest);
+    this.#saved.push(piece);
   }
 
   /** Ends the text, and says what it tells of. */
   end(): LogResult {
-    this.#readLine(this.#rest);
-    this.#endEntry();
-    const tallies = rootsFirst([...this.#tallies.values()]);
-    const library = tallies.map(({ example }) => libraryIn(example.text)).find(Boolean);
-    const verdicts = tallies.map(({ match, example, count, first, last }) => ({
-      ...matchVerdict(this.#catalog, match, example, library),
-      seen: {
-        count,
-        firstLine: first.lineNumber,
-        lastLine: last.lineNumber,
-        firstTime: timeIn(first.head),
-        lastTime: timeIn(last.head),
-      },
-    }));
+    this.#saved.end();
+    for (const entry of this.#open.values()) this.#count(entry);
+    const tallies = this.#tallies.sorted(this.#order.isReversed);
+    const library = tallies.map(({ entry }) => libraryIn(entry.text)).find(Boolean);
     const unknown = this.#unknown;
     return {
-      verdicts,
+      verdicts: tallies.map(({ match, entry, seen }) => ({
+        ...matchVerdict(this.#catalog, match, entry, library),
+        seen,
+      })),
       notes: unknown ? [unknownNote(unknown.count, unknown.first)] : [],
       unknown: unknownVerdict(unknown?.first ?? this.#firstEntry, unknown !== undefined),
     };
   }
 
-  /** Reads a long line up to its last piece, and returns that. Pieces end at a space, if there is one near. */
-  #readLongStart(line: string): string {
-    let start = 0;
-    while (line.length - start > MAX_LINE) {
-      const piece = line.slice(start, start + MAX_LINE);
-      const space = piece.lastIndexOf(" ");
-      const length = space > MAX_LINE / 2 ? space : MAX_LINE;
-      this.#readLine(piece.slice(0, length));
-      start += length;
-    }
-    return line.slice(start);
+  #readLines(block: LogLine[], isLast: boolean): void {
+    const lines = this.#order.read(block, isLast);
+    const { isReversed } = this.#order;
+    for (let i = 0; i < lines.length; i++)
+      this.#readLine(lines[i]!, this.#lineCount + (isReversed ? lines.length - 1 - i : i));
+    this.#lineCount += lines.length;
   }
 
-  #readLine(line: string): void {
-    if (line === "") return;
-    const parts = partsOf(line);
-    for (let i = 0; i < parts.length; i++) {
-      const role = roleOf(parts[i]!);
-      if (!this.#entry || (i === 0 && !this.#entry.takes(role))) {
-        this.#endEntry();
-        this.#entry = new Entry(this.#lineNumber, line, this.#searcher);
-        this.#firstEntry ??= this.#entry;
-      }
-      this.#entry.add(parts[i]!, role);
-    }
+  #readLine(line: LogLine, place: number): void {
+    const parts = partsOf(line.text);
+    const role = roleOf(parts[0]!);
+    const entry = this.#entryBefore(line, role) ?? this.#startEntry(line, place);
+    this.#lastEntry = entry;
+    for (let i = 0; i < parts.length; i++) entry.add(parts[i]!, i === 0 ? role : roleOf(parts[i]!));
+    if (role !== "frame" && this.#saysSomething(line.wrapping))
+      for (const part of partsOf(line.wrapping)) entry.add(part, roleOf(part));
   }
 
-  #endEntry(): void {
-    const entry = this.#entry;
-    if (!entry) return;
+  /** Returns the entry that a line goes on with, if there is one. */
+  #entryBefore({ source, text }: LogLine, role: LineRole): Entry | undefined {
+    // A prefix can have an ID that is new in each line.
+    const entry = this.#open.get(source) ?? (isStamped(text) ? undefined : this.#lastEntry);
+    return entry?.takes(role) ? entry : undefined;
+  }
+
+  #startEntry(line: LogLine, place: number): Entry {
+    const isFull = this.#open.size >= MAX_SOURCES && !this.#open.has(line.source);
+    const ending = isFull ? this.#open.keys().next().value! : line.source;
+    const ended = this.#open.get(ending);
+    if (ended) this.#count(ended);
+    if (this.#open.size > 1) this.#open.delete(ending);
+    const entry = new Entry(line, place, this.#searcher);
+    this.#open.set(line.source, entry);
+    this.#firstEntry ??= entry;
+    return entry;
+  }
+
+  /** Whether the wrapping of a line is more than a collector's data. That has names and addresses which would mislead. */
+  #saysSomething(wrapping: string): boolean {
+    if (wrapping === "") return false;
+    const { phrases, mentions } = this.#searcher.search(wrapping);
+    return phrases.length + mentions.length > 0 || OWN_FIELD.test(wrapping);
+  }
+
+  #count(entry: Entry): void {
     const matches = matchEntry(this.#catalog, entry);
-    for (const match of matches) this.#count(match, entry);
-    if (matches.length > 0 || !(entry.root || LEVEL.test(entry.head))) return;
+    for (const match of matches) this.#tallies.add(match, entry);
+    if (matches.length > 0 || !(entry.root || LEVEL.test(entry.head.text) || LEVEL.test(entry.head.wrapping))) return;
     this.#unknown ??= { count: 0, first: entry };
     this.#unknown.count++;
+    if (entry.place < this.#unknown.first.place) this.#unknown.first = entry;
   }
-
-  #count(match: Match, entry: Entry): void {
-    const key = match.size?.title ?? match.situation?.id ?? String(match.code);
-    const tally = this.#tallies.get(key);
-    if (tally) {
-      tally.count++;
-      tally.last = entry;
-      if (CERTAINTIES.indexOf(match.certainty) >= CERTAINTIES.indexOf(tally.match.certainty)) return;
-      tally.match = match;
-      tally.example = entry;
-      return;
-    }
-    const isOdd = match.size !== undefined || !(match.situation ?? this.#catalog.findError(match.code!));
-    if (isOdd && ++this.#oddCount > MAX_ODD_TALLIES) return;
-    this.#tallies.set(key, { match, example: entry, count: 1, first: entry, last: entry });
-  }
-}
-
-/** Sorts what a log has: harm before noise, and causes before their consequences. Otherwise the earlier one comes first. */
-function rootsFirst(tallies: readonly Tally[]): Tally[] {
-  const sure = tallies
-    .filter(({ match }) => match.certainty !== "possible")
-    .flatMap(({ match }) => match.situation ?? []);
-  const rankOf = ({ match: { situation, certainty } }: Tally): number => {
-    const leadsToHarm = situation && sure.some((other) => other.harmless === "no" && follows(other, situation));
-    if (certainty === "possible" && !leadsToHarm) return 6;
-    if (!situation) return 1;
-    if (situation.harmless === "yes") return 5;
-    if (situation.wraps) return 3;
-    if (sure.some((other) => other.harmless !== "yes" && follows(situation, other))) return 4;
-    if (situation.harmless === "often" && !leadsToHarm) return 2;
-    return situation.follows ? 1 : 0;
-  };
-  const ranks = new Map(tallies.map((tally) => [tally, rankOf(tally)]));
-  return tallies.toSorted((a, b) => ranks.get(a)! - ranks.get(b)!);
 }

@@ -6,7 +6,6 @@ import { bytesText } from "../numbers.ts";
 import type { Entry } from "./entry.ts";
 import { addressSourceIn, libraryIn, targetIn } from "./facts.ts";
 import type { Match } from "./match-entry.ts";
-import { withoutSecrets } from "./secrets.ts";
 import { rootText } from "./unknown-text.ts";
 import { wireDetails } from "./wire-details.ts";
 
@@ -26,7 +25,7 @@ export function matchVerdict(catalog: Catalog, match: Match, entry?: Entry, libr
     const verdict = codeVerdict(catalog, code!);
     return guess.length > 0 ? { ...verdict, certainty, why: [GUESS, ...verdict.why] } : verdict;
   }
-  const text = withoutSecrets(entry?.text ?? "");
+  const text = entry?.text ?? "";
   const ofProgram = IN_JAVA.includes(program) ? "Java" : LIBRARIES.find((own) => own === program);
   const library = libraryIn(text) ?? libraryOfLog ?? ofProgram;
   const source = addressSourceIn(text);

@@ -4,11 +4,10 @@ import { type Verdict, verdictOf } from "../explanation.ts";
 import { quote } from "../quote.ts";
 import type { Entry } from "./entry.ts";
 import { libraryIn, targetIn } from "./facts.ts";
-import { withoutSecrets } from "./secrets.ts";
 
 /** Quotes the innermost exception of an entry, without secrets. */
 export function rootText(text: string): string {
-  return quote(withoutSecrets(text.replace(/^\s*(?:Caused by:?|nested exception is|\[cause\]:|--->)/, "")).trim());
+  return quote(text.replace(/^\s*(?:Caused by:?|nested exception is|\[cause\]:|--->)/, "").trim());
 }
 
 /** Says how many warnings and errors of a log match nothing, so that nobody takes the list for complete. */
@@ -23,7 +22,7 @@ export function unknownNote(count: number, first: Entry): string {
  * @param isError whether the entry is a warning or an error
  */
 export function unknownVerdict(entry: Entry | undefined, isError: boolean): Verdict {
-  const text = withoutSecrets(entry?.text ?? "");
+  const text = entry?.text ?? "";
   const library = libraryIn(text);
   const target = targetIn(text);
   const facts = [

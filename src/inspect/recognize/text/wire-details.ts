@@ -74,7 +74,7 @@ const DETAILS: Readonly<Record<string, readonly Detail[]>> = {
   ],
   "unreadable-message": [
     {
-      pattern: /Error reading field '?[\w.]{1,100}'?:? ?(?:Error reading field '?[\w.]{1,100}'?:? ?){0,9}(.{0,200})/i,
+      pattern: /Error reading field '?[\w.]{1,100}'?:? ?(?:Error reading field '?[\w.]{1,100}'?:? ?){0,9}(.*)/i,
       title: ([text]) => `A message could not be read at ${text!.match(/(?<=field '?)[\w.]+/gi)!.join(".")}`,
       why: ([, rest = ""]) => {
         const length = /string (?:of )?length (-?\d{1,6})/i.exec(rest)?.[1];

@@ -1,0 +1,101 @@
+import { createReadStream } from "node:fs";
+import { inflateStream } from "../../../core/compression/index.ts";
+import { grouped, KwireError } from "../../../core/error/index.ts";
+import { joinBytes } from "../../../core/wire/index.ts";
+import { fileError, MAX_INPUT_BYTES, STANDARD_INPUT } from "../../io/input.ts";
+import type { Terminal } from "../../io/terminal.ts";
+
+/** So few compressed bytes are inflated at once that their content stays small. */
+const COMPRESSED_PIECE = 4096;
+
+/** A file or a pipe that is read once. It keeps its bytes until it's known to be a long log. */
+export class PastedInput {
+  /** The number of bytes so far. */
+  length = 0;
+  isCompressed = false;
+  isKept = true;
+  /** Says where a compressed file broke off. */
+  damage: string | undefined;
+  readonly #chunks: AsyncIterator<Uint8Array>;
+  readonly #location: string;
+  #kept: Uint8Array[] = [];
+  /** A log that was truncated in place can start with gigabytes of zeros. They are only counted. */
+  #zeroCount = 0;
+
+  constructor(terminal: Terminal, file: string | undefined) {
+    const source = file === undefined ? terminal.chunks("bytes or text") : chunksOf(file);
+    this.#chunks = source[Symbol.asyncIterator]();
+    this.#location = file ?? STANDARD_INPUT;
+  }
+
+  /** Returns the bytes piece by piece: inflated if they are gzip or zstd, and without whole pieces of zeros at the start. */
+  async *content(): AsyncGenerator<Uint8Array> {
+    let hasStarted = false;
+    for await (const chunk of this.#inflated()) {
+      hasStarted ||= !isZeros(chunk);
+      if (hasStarted) yield chunk;
+    }
+  }
+
+  /** Reads the rest, and returns all bytes as they are. */
+  async whole(): Promise<Uint8Array> {
+    while (this.length <= MAX_INPUT_BYTES)
+      if (!(await this.#read())) return joinBytes([new Uint8Array(this.#zeroCount), ...this.#kept]);
+    throw this.tooLong(`at most ${MAX_INPUT_BYTES} bytes`);
+  }
+
+  /** Stops keeping the bytes. */
+  forget(): void {
+    this.isKept = false;
+    this.#kept = [];
+  }
+
+  /** Returns the error for an input beyond a limit. */
+  tooLong(expected: string): KwireError {
+    return new KwireError(`expected ${expected}`, { code: "limit", location: this.#location });
+  }
+
+  async #read(): Promise<Uint8Array | undefined> {
+    const { value: chunk } = await this.#chunks.next();
+    if (!chunk) return undefined;
+    if (this.#zeroCount === this.length && isZeros(chunk)) this.#zeroCount += chunk.length;
+    else if (this.isKept) this.#kept.push(chunk);
+    this.length += chunk.length;
+    return chunk;
+  }
+
+  async *#inflated(): AsyncGenerator<Uint8Array> {
+    let chunk = await this.#read();
+    const output: Uint8Array[] = [];
+    const inflater = chunk && inflateStream(chunk, (bytes) => output.push(bytes.slice()));
+    this.isCompressed = inflater !== undefined;
+    if (!inflater) {
+      for (; chunk; chunk = await this.#read()) yield chunk;
+      return;
+    }
+    try {
+      for (; chunk; chunk = await this.#read())
+        for (let at = 0; at < chunk.length; at += COMPRESSED_PIECE) {
+          inflater.push(chunk.subarray(at, at + COMPRESSED_PIECE));
+          yield* output.splice(0);
+        }
+      inflater.end();
+    } catch (error) {
+      if (!(error instanceof KwireError) || error.code === "file") throw error;
+      this.damage = `The file is truncated or damaged within its first ${grouped(this.length)} bytes (${error.reason}). The rest of the log is missing.`;
+    }
+    yield* output;
+  }
+}
+
+function isZeros(bytes: Uint8Array): boolean {
+  return bytes.every((byte) => byte === 0);
+}
+
+async function* chunksOf(file: string): AsyncGenerator<Uint8Array> {
+  try {
+    yield* createReadStream(file);
+  } catch (error) {
+    throw fileError(file, error as Error);
+  }
+}
