@@ -3,6 +3,7 @@ import { decodeUtf8, toHex } from "../../core/wire/index.ts";
 import { counted } from "../render/index.ts";
 import { type Verdict, verdictOf } from "./explanation.ts";
 import { quote } from "./quote.ts";
+import { withoutSecrets } from "./text/secrets.ts";
 
 const CAPTURE = "Run kwire capture FILE to see the Kafka messages in it.";
 const UNPACK = "If it is a packet capture, run kwire capture FILE. Otherwise decompress it.";
@@ -26,10 +27,9 @@ export function foreignVerdict(bytes: Uint8Array): Verdict | undefined {
       "A preallocated index or segment ends like this.",
     ]);
   const found = recognizeForeign(bytes);
-  return (
-    found &&
-    verdictOf("foreign", "certain", found.what.replace(/^an? /, ""), [`Not Kafka: ${found.why}.`], [found.advice])
-  );
+  if (!found) return undefined;
+  const why = found.why.replace(/"(.*)"/, (_, line) => `"${withoutSecrets(line)}"`);
+  return verdictOf("foreign", "certain", found.what.replace(/^an? /, ""), [`Not Kafka: ${why}.`], [found.advice]);
 }
 
 /** Describes bytes that nothing explains. */
