@@ -78,7 +78,13 @@ export const CONNECTION_SETTINGS: Readonly<Record<ConnectionSettingName, ClientS
     libraries: {
       Java: { name: "request.timeout.ms", unit: "ms", default: 30_000 },
       librdkafka: { name: "socket.timeout.ms", unit: "ms", default: 60_000, highest: 300_000 },
-      "kafka-python": { name: "request_timeout_ms", unit: "ms", default: 30_000, below: "connections_max_idle_ms" },
+      "kafka-python": {
+        name: "request_timeout_ms",
+        unit: "ms",
+        default: 30_000,
+        highest: 480_000,
+        below: "connections_max_idle_ms",
+      },
       aiokafka: { name: "request_timeout_ms", unit: "ms", default: 40_000 },
       kafkajs: { name: "requestTimeout", unit: "ms", default: 30_000 },
       platformatic: { name: "requestTimeout", unit: "ms", default: 30_000 },

@@ -83,6 +83,7 @@ function rangeOf(setting: Setting): string[] {
   const { default: byDefault, highest } = setting;
   if (byDefault === undefined) return [];
   if (!Number.isFinite(byDefault)) return ["no limit by default"];
-  const limit = highest === undefined ? [] : [`above ${amountText(setting, highest)} other limits apply`];
+  // The name of the limit says more than its default.
+  const limit = highest === undefined || setting.atMost ? [] : [`the usual limit is ${amountText(setting, highest)}`];
   return [`the default is ${amountText(setting, byDefault)}`, ...limit];
 }
