@@ -1,6 +1,5 @@
 /** The settings and commands that kwire suggests, for each client library. @module */
 
-export type { Change } from "./amounts.ts";
 export { CLIENT_SETTINGS, type ClientSettingName } from "./client-settings.ts";
 export { type CommandName, type CommandTarget, command } from "./commands.ts";
 export { FRAMEWORKS, type Framework, type FrameworkUse, frameworkIn } from "./frameworks.ts";
