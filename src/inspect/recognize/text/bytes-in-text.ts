@@ -2,7 +2,7 @@ import { type BytesReading, type InputReading, readInput } from "../../input/ind
 import type { Verdict } from "../explanation.ts";
 import { hasStamps } from "./explain-log.ts";
 import type { LogResult } from "./log-reader.ts";
-import { hasMarkedSecret, withoutMarkedSecrets } from "./secrets.ts";
+import { HIDDEN, hasMarkedSecret, withoutMarkedSecrets, withoutSecrets } from "./secrets.ts";
 
 /** An escape for a byte that can't be typed. A text with it is a program's literal for bytes, whatever words it has. */
 const BINARY_ESCAPE = /\\(?:x[01][\da-f]|[0-3]|u000[0-8])/i;
@@ -19,8 +19,11 @@ export function withoutSecretBytes(reading: InputReading): InputReading {
 /** Whether the bytes in a log or an error are only an ID, a key or a string. Logs are full of those, and any of them may be a secret. */
 export function isOnlyNoise({ bytes, format, text = "" }: BytesReading, best: Verdict, log: LogResult): boolean {
   const isMessage = best.decoded !== undefined && best.certainty !== "possible" && best.faults.length === 0;
-  const isId = !isMessage && best.kind !== "foreign" && !startsWithSize(bytes) && /^(?:hex|base64)/.test(format);
+  const isEncoded = /^(?:hex|base64)/.test(format);
+  const isId = !isMessage && best.kind !== "foreign" && !startsWithSize(bytes) && isEncoded;
   if (!isId && best.title !== "Plain text") return false;
+  // A string with escapes is the text itself, so its bytes would show what its quote hides.
+  if (!isEncoded && withoutSecrets(text).includes(HIDDEN)) return true;
   return log.verdicts.length > 0 || log.notes.length > 0 || hasStamps(text);
 }
 

@@ -1,6 +1,7 @@
 import { withoutEscapes } from "./escapes.ts";
 
-const HIDDEN = "[hidden]";
+/** What is shown in the place of a secret. */
+export const HIDDEN = "[hidden]";
 
 /** Words that announce a secret, also as a part of a longer name. Kafka's own API keys are numbers or constants. */
 const SECRET_WORD = new RegExp(
@@ -31,7 +32,7 @@ const NAME_START = /[\w.$-]{0,250}$/;
 const LABEL = /(?:\b(?:topics?|partitions?|group|client)(?:[._ ]?id)?["']?[=: ]{1,2}[["'`]{0,2}|record\(s\) for )$/i;
 /** A secret can come before its word: "x7" is not a valid password. */
 const SUBJECT = /(?<!\S)(?:["'`]{1,8}[^"'`]{1,300}["'`]{1,8}|[A-Za-z]{1,50}\d[^\s.:/-]{0,50})(?= (?:is|was|as)\b)/g;
-const PORT = /^:\d{2,5}(?![\w@])/;
+const PORT = /^:\d{2,5}(?=$|[\s,;:./)\]}>"'`])/;
 const PEM = /(-----BEGIN [A-Z ]{1,40}-----)(?:[^-]|-(?!----END)){0,20000}/g;
 /** The login in an address. A password can have any character, so it goes up to the last `@`. */
 const LOGIN = new RegExp(

@@ -8,6 +8,10 @@ const WHOLE_LINE =
   /^(?:\[?\d{2,4}[-/]\d\d[-/]\d\d[ T]\d\d:\d\d.{0,99}?[A-Za-z]{4}.{0,99}? \S{0,99}[A-Za-z\x80-\uffff]{2}|%\d\|\d|\{")/;
 const SOURCE_NAME = /pod|container|host|stream|source|service|instance|task|unit|pid/i;
 const MAX_NAMES = 200;
+/** The first records all teach. Later, only some do, and those that may have the first line of a trace. */
+const FIRST_RECORDS = 2_000;
+const SAMPLE_STEP = 31;
+const TRACE_FIELD = /"(?:\\t| {0,8})(?:at \w|File \\"|Caused by)/;
 
 /** A string in a record. */
 interface Field {
@@ -24,27 +28,30 @@ interface Field {
  */
 export function recordLines(): Unwrap {
   const evidence = new Map<string, { whole: number; trace: number; other: number }>();
-  const parsed = new WeakMap<LogLine, Field[]>();
+  let recordCount = 0;
+  let hasLines = false;
   const weightOf = ({ key }: Field): number => {
-    const { whole = 0, trace = 0, other = 0 } = evidence.get(key) ?? {};
+    const counts = evidence.get(key);
     // A field that always has a frame says where the record was logged.
-    return whole + (whole + other > 0 ? trace : 0);
+    return counts && counts.whole + counts.other > 0 ? counts.whole + counts.trace : 0;
   };
   const learn = (lines: LogLine[]): void => {
-    for (const line of lines) {
-      if (!isRecord(line.text) || parsed.has(line)) continue;
-      const fields = fieldsOf(line.text);
-      parsed.set(line, fields);
-      for (const { key, value } of fields) {
-        if (!evidence.has(key) && evidence.size < MAX_NAMES) evidence.set(key, { whole: 0, trace: 0, other: 0 });
-        const counts = evidence.get(key);
-        if (counts) counts[value.includes(" ") || value.startsWith("{") ? kindOf(value) : "other"]++;
+    for (const { text } of lines) {
+      if (!isRecord(text)) continue;
+      const isSample = recordCount++ < FIRST_RECORDS || recordCount % SAMPLE_STEP === 0;
+      if (!isSample && (hasLines || !TRACE_FIELD.test(text))) continue;
+      for (const field of fieldsOf(text)) {
+        if (!evidence.has(field.key) && evidence.size < MAX_NAMES)
+          evidence.set(field.key, { whole: 0, trace: 0, other: 0 });
+        const counts = evidence.get(field.key);
+        if (counts) counts[kindOf(field.value)]++;
+        hasLines ||= weightOf(field) > 0;
       }
     }
   };
   const unwrap = (line: LogLine): LogLine | LogLine[] => {
-    const fields = parsed.get(line);
-    if (!fields?.length) return line;
+    const fields = (hasLines || line.text.startsWith('"')) && isRecord(line.text) ? fieldsOf(line.text) : [];
+    if (fields.length === 0) return line;
     const best = fields.reduce((most, field) => (weightOf(field) > weightOf(most) ? field : most));
     const isOnlyString = fields.length === 1 && line.text.startsWith('"');
     if (weightOf(best) === 0 && !isOnlyString) return line;
