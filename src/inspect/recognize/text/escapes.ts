@@ -29,6 +29,6 @@ export function withoutEscapes(text: string): string {
       return code < 0x20 ? " " : String.fromCharCode(code);
     });
   }
-  // CSV doubles the quotes in a cell.
-  return decoded.replace(/""(?=\w)|(?<=\w)""/g, '"');
+  // CSV doubles the quotes in a cell, and an export of an export does it again.
+  return decoded.replace(/"{2,16}(?=\w)|(?<=\w)"{2,16}/g, '"');
 }
