@@ -1,4 +1,4 @@
-import { amountText, chooseAmount, type Direction, USUAL, type Usual } from "../../src/core/advice/amounts.ts";
+import { amountText, chooseAmount, type SettingDirection, USUAL, type Usual } from "../../src/core/advice/amounts.ts";
 import { CLIENT_SETTINGS, type ClientSettingName } from "../../src/core/advice/client-settings.ts";
 import type { Role } from "../../src/core/advice/frameworks.ts";
 import type { Library } from "../../src/core/advice/libraries.ts";
@@ -51,7 +51,7 @@ export function trialsOf(library: Library): Trial[] {
 function withValues(name: ClientSettingName, setting: Setting): Setting[] {
   const usual = (USUAL as Partial<Record<string, Usual>>)[name];
   if (!usual) return [setting];
-  return (Object.keys(usual) as Direction[]).map((direction) => {
+  return (Object.keys(usual) as SettingDirection[]).map((direction) => {
     const amount = chooseAmount(setting, usual, { direction }) ?? usual[direction]!;
     return { ...setting, value: amountText(setting, amount) };
   });

@@ -1,17 +1,17 @@
 import { MIB, type Setting } from "./setting.ts";
 
 /** Which way a step changes an amount. */
-export type Direction = "raise" | "lower";
+export type SettingDirection = "raise" | "lower";
 
 /** How a step changes an amount. */
-export interface Change {
-  direction: Direction;
+export interface SettingChange {
+  direction: SettingDirection;
   /** Whether the reader has set the amount, and the step takes that back. Then the default is a right value too. */
   isUndo?: boolean | undefined;
 }
 
 /** The values that steps start from. A direction is missing if no step suggests a value for it. */
-export type Usual = Partial<Record<Direction, number>>;
+export type Usual = Partial<Record<SettingDirection, number>>;
 
 /** The client settings that are amounts. */
 export type AmountName =
@@ -65,7 +65,7 @@ const LOWEST_SHARE = 1 / 16;
  * Chooses a value that is beyond the default, and beyond the reader's own. Undefined if no value is known to be right.
  * @param seen the value that the reader's line shows
  */
-export function chooseAmount(setting: Setting, usual: Usual, change: Change, seen?: number): number | undefined {
+export function chooseAmount(setting: Setting, usual: Usual, change: SettingChange, seen?: number): number | undefined {
   const start = usual[change.direction];
   if (start === undefined || setting.default === undefined) return undefined;
   return change.direction === "raise"
@@ -73,7 +73,12 @@ export function chooseAmount(setting: Setting, usual: Usual, change: Change, see
     : lowered(setting.default, start, change, seen);
 }
 
-function raised(setting: Setting, start: number, { isUndo }: Change, seen: number | undefined): number | undefined {
+function raised(
+  setting: Setting,
+  start: number,
+  { isUndo }: SettingChange,
+  seen: number | undefined,
+): number | undefined {
   const { unit, highest = MAX_INT32 } = setting;
   const byDefault = setting.default!;
   const isLimited = Number.isFinite(byDefault);
@@ -85,7 +90,12 @@ function raised(setting: Setting, start: number, { isUndo }: Change, seen: numbe
   return Math.min(value, highest);
 }
 
-function lowered(byDefault: number, start: number, { isUndo }: Change, seen: number | undefined): number | undefined {
+function lowered(
+  byDefault: number,
+  start: number,
+  { isUndo }: SettingChange,
+  seen: number | undefined,
+): number | undefined {
   let value = Math.min(start, byDefault);
   if (seen === undefined) return value < byDefault || isUndo ? value : undefined;
   const isLowEnough = (): boolean => value * MARGINS.other <= seen && (value < byDefault || isUndo === true);

@@ -1,7 +1,6 @@
-import type { BrokerSideProtocol } from "./group-protocols.ts";
 import type { Library } from "./libraries.ts";
 import type { ServerSettingName } from "./server-settings.ts";
-import type { Setting } from "./setting.ts";
+import type { BrokerSideProtocol, Setting } from "./setting.ts";
 
 /** One setting in all libraries. */
 export interface ClientSetting {

@@ -1,8 +1,6 @@
 import type { Framework } from "./frameworks.ts";
 import type { Library } from "./libraries.ts";
-
-/** The group protocols in which the broker has the session timeout, and not the client. */
-export type BrokerSideProtocol = "consumer" | "share" | "streams";
+import type { BrokerSideProtocol } from "./setting.ts";
 
 /** How a member talks to its coordinator. */
 export type GroupProtocol = "classic" | BrokerSideProtocol;

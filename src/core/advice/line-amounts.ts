@@ -1,4 +1,4 @@
-import { type Direction, USUAL } from "./amounts.ts";
+import { type SettingDirection, USUAL } from "./amounts.ts";
 import type { Setting } from "./setting.ts";
 
 const NUMBER = String.raw`\d{1,15}(?:\.\d{1,9})?`;
@@ -31,7 +31,12 @@ const IDLE_TIME = /\b(\d{1,15}) ms (?:since last activity|in state UP)/g;
  * unless the line says that it belongs to another setting. To lower one, the line has to name it.
  * @param javaName Java's name for the setting, which lines of other libraries often have too
  */
-export function amountIn(line: string, setting: Setting, javaName: string, direction: Direction): number | undefined {
+export function amountIn(
+  line: string,
+  setting: Setting,
+  javaName: string,
+  direction: SettingDirection,
+): number | undefined {
   const text = inBaseUnits(line);
   const own = [setting.name, javaName].flatMap((name) => numbersIn(text, valueAfter(name)));
   if (direction === "lower") {

@@ -1,5 +1,5 @@
 import type { Usual } from "./amounts.ts";
-import type { BrokerSideProtocol } from "./group-protocols.ts";
+import type { BrokerSideProtocol } from "./setting.ts";
 import { MIB, type Setting } from "./setting.ts";
 
 /** The name of a setting of brokers, topics, quotas or Connect that isn't an amount. */

@@ -1,4 +1,4 @@
-import { amountText, type Change, chooseAmount, USUAL, type Usual } from "./amounts.ts";
+import { amountText, chooseAmount, type SettingChange, USUAL, type Usual } from "./amounts.ts";
 import type { ClientSettingName } from "./client-settings.ts";
 import type { FrameworkUse } from "./frameworks.ts";
 import type { Library } from "./libraries.ts";
@@ -14,7 +14,7 @@ export interface SettingLine {
 }
 
 /** What a step knows about the amount that it changes. */
-export interface Occasion extends Partial<Change> {
+export interface Occasion extends Partial<SettingChange> {
   /** The reader's error. A new amount goes beyond the one in it. */
   line?: string | undefined;
   /** Whether to leave the setting out, unless the line has an amount above its default. */

@@ -1,5 +1,5 @@
 import { grouped } from "../error/index.ts";
-import type { AmountName, Direction } from "./amounts.ts";
+import type { AmountName, SettingDirection } from "./amounts.ts";
 import { CLIENT_SETTINGS, type ClientSettingName } from "./client-settings.ts";
 import { type FrameworkUse, inFramework } from "./frameworks.ts";
 import type { GroupProtocol } from "./group-protocols.ts";
@@ -40,7 +40,7 @@ export function setting(client: LibraryUser, name: ChoiceName): string {
  * @param protocol the group protocol that the client uses
  */
 export function adjust(
-  direction: Direction,
+  direction: SettingDirection,
   client: LibraryUser,
   name: AmountName,
   sent?: number,
@@ -72,7 +72,11 @@ export function serverSetting(name: ServerChoiceName): string {
 }
 
 /** Says which way to change amounts of the cluster: `raise the broker's socket.request.max.bytes`. */
-export function adjustServer(direction: Direction, first: ServerAmountName, ...others: ServerAmountName[]): string {
+export function adjustServer(
+  direction: SettingDirection,
+  first: ServerAmountName,
+  ...others: ServerAmountName[]
+): string {
   return `${direction} ${[serverName(first), ...others].join(" and ")}`;
 }
 

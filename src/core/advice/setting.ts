@@ -40,3 +40,6 @@ export const NO_LIMIT: number = Number.POSITIVE_INFINITY;
 
 /** Bytes in a mebibyte. */
 export const MIB: number = 1024 * 1024;
+
+/** The group protocols in which the broker has the session timeout, and not the client. */
+export type BrokerSideProtocol = "consumer" | "share" | "streams";

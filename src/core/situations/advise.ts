@@ -16,7 +16,7 @@ import {
 import type { Harmless, Situation, SituationStep } from "./situation.ts";
 
 /** What is known about the client that has a situation. */
-export interface Reader extends FrameworkUse {
+export interface AdviceReader extends FrameworkUse {
   /** Without it, settings have Java's names. */
   library?: Library | undefined;
   /** The group protocols that the client may be using. By default, all that its library has. */
@@ -49,7 +49,7 @@ const LINK = /\[([^[\]]{1,100})\]\([\w/#-]{1,100}\)/g;
  * Writes a situation for its reader. It leaves out causes and steps about settings that the library lacks.
  * @param target the broker, topic and group for the commands
  */
-export function advise(situation: Situation, reader: Reader, target: CommandTarget = {}): Advice {
+export function advise(situation: Situation, reader: AdviceReader, target: CommandTarget = {}): Advice {
   const { library, framework, line } = reader;
   const own = { ...reader, library: library ?? "Java" };
   const protocols = situation.protocols ?? protocolsFor(reader);
@@ -104,7 +104,7 @@ function withNames(text: string, nameOf: (name: ClientSettingName) => string | u
 }
 
 /** The line wins if it shows a protocol that the library isn't known to have. */
-function protocolsFor({ library = "Java", framework, protocols }: Reader): readonly GroupProtocol[] {
+function protocolsFor({ library = "Java", framework, protocols }: AdviceReader): readonly GroupProtocol[] {
   const supported = protocolsOf(framework ?? library);
   const both = protocols?.filter((protocol) => supported.includes(protocol)) ?? supported;
   return both.length > 0 ? both : protocols!;
@@ -113,7 +113,7 @@ function protocolsFor({ library = "Java", framework, protocols }: Reader): reado
 /** Writes a step's client setting, and the broker's for each group protocol in which that takes its place. */
 function settingLinesOf(
   step: SituationStep,
-  reader: Reader & { library: Library },
+  reader: AdviceReader & { library: Library },
   protocols: readonly GroupProtocol[],
 ): SettingLine[] {
   const { setting } = step;

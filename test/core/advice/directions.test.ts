@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { checked } from "../../../scripts/catalog/check-situation.ts";
-import { type AmountName, type Direction, USUAL } from "../../../src/core/advice/amounts.ts";
+import { type AmountName, type SettingDirection, USUAL } from "../../../src/core/advice/amounts.ts";
 import {
   CLIENT_SETTINGS,
   type ClientSettingName,
@@ -54,7 +54,7 @@ function printedFor(reader: Reader, line?: string): Printed[] {
   );
 }
 
-function isBeyond(value: number, bound: number, direction: Direction | undefined): boolean {
+function isBeyond(value: number, bound: number, direction: SettingDirection | undefined): boolean {
   return direction === "raise" ? value > bound : direction === "lower" && value < bound;
 }
 
