@@ -3,7 +3,7 @@
 export { type AdvertisedApis, readApiVersions } from "./api-versions-response.ts";
 export { openConsumerProtocol } from "./embedded/consumer-protocol.ts";
 export { readConsumerMember, roleOf } from "./embedded/group-member.ts";
-export { type LogRecordJson, logRecordJson } from "./embedded/log-record-json.ts";
+export { coordinatorTopicOf, type LogRecordJson, logRecordJson } from "./embedded/log-record-json.ts";
 export { LOG_TOPICS } from "./embedded/log-topics.ts";
 export { readSaslToken, type SaslToken } from "./embedded/sasl-tokens.ts";
 export {

@@ -8,12 +8,16 @@ import { withoutSecrets } from "./text/secrets.ts";
 const CAPTURE = "Run kwire capture FILE to see the Kafka messages in it.";
 const UNPACK = "If it is a packet capture, run kwire capture FILE. Otherwise decompress it.";
 
+/** The title of a file or value in Avro's container format. */
+export const AVRO_CONTAINER = "Avro container file";
+
 /** Files by their first four bytes. */
 const FILES: readonly (readonly [start: RegExp, title: string, advice: string])[] = [
   [/^(?:d4c3|4d3c)b2a1|^a1b2(?:c3d4|3c4d)/, "Packet capture (pcap)", CAPTURE],
   [/^0a0d0d0a/, "Packet capture (pcapng)", CAPTURE],
   [/^1f8b08/, "gzip data", UNPACK],
   [/^28b52ffd/, "zstd data", UNPACK],
+  [/^4f626a01/, AVRO_CONTAINER, "It has its own schema. Run kwire explain FILE to see its records."],
 ];
 /** A shorter run of zeros can be a valid message. */
 const MANY_ZEROS = 32;

@@ -1,7 +1,7 @@
 import { closestNames, defaultCatalog } from "../../core/catalog/index.ts";
 import { didYouMean, KwireError } from "../../core/error/index.ts";
 import { type StructLayout, structOf } from "../../core/layout/index.ts";
-import { parseFilter, requestMatcherOf } from "../../traffic/analysis/index.ts";
+import { FILTERS, parseFilter, requestMatcherOf } from "../../traffic/analysis/index.ts";
 import { FAULT_KINDS } from "./fault-kinds.ts";
 import type { FaultKind, Rule } from "./rule.ts";
 import { rangeOf, refuse, timeTestOf } from "./rule-time.ts";
@@ -37,12 +37,15 @@ export function parseRule(text: string, location = `rule ${JSON.stringify(text.s
 
 function readRule(text: string): Rule {
   const words = wordsOf(text);
+  // In a rule, `partition=` chooses the entries that get the fault, not only the request.
+  const isOwn = (word: string): boolean =>
+    FILTERS.some((kind) => kind.reads === "places" && kind.word === nameOf(word));
   const {
     filter: { since, until, ...filter },
     rest,
-  } = parseFilter(words);
+  } = parseFilter(words.filter((word) => !isOwn(word)));
   const apis = filter.api?.map((name) => defaultCatalog().api(name));
-  const { given, lists } = readSettings(rest);
+  const { given, lists } = readSettings([...rest, ...words.filter(isOwn)]);
   const word = kindIn(given, words);
   const kind = FAULT_KINDS[word]!;
   if (given.has("before") && given.has("after")) refuse("expected before or after, got both");

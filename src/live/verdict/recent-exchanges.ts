@@ -1,6 +1,14 @@
 import { defaultCatalog } from "../../core/catalog/index.ts";
 import { MemoryPool } from "../../core/conversation/index.ts";
-import { type CapturedExchange, checkedFilter, type Filter, matcherOf, publish } from "../../traffic/analysis/index.ts";
+import {
+  type CapturedExchange,
+  type CommandFilter,
+  checkedFilter,
+  type Filter,
+  matcherOf,
+  placesOf,
+  publish,
+} from "../../traffic/analysis/index.ts";
 import {
   type CapturedMessage,
   type ClientConnection,
@@ -77,12 +85,21 @@ export class RecentExchanges {
   }
 
   /**
+   * Decodes the exchanges that match a filter, the oldest first.
+   * @throws KwireError if the filter is wrong
+   */
+  matching(filter: CommandFilter): Generator<Exchange> {
+    const catalog = defaultCatalog();
+    return this.where(matcherOf(filter, catalog, (row) => placesOf(catalog, this.names, this.exchangeOf(row.number)!)));
+  }
+
+  /**
    * Returns the exchanges that match a filter, as programs get them.
    * @throws KwireError if the filter is wrong
    */
   published(filter: Filter): (CapturedExchange & Pick<Exchange, "injected">)[] {
     const facts = new FactFinder(defaultCatalog(), this.names);
-    return Array.from(this.where(matcherOf(checkedFilter(filter), defaultCatalog())), (exchange) =>
+    return Array.from(this.matching(checkedFilter(filter)), (exchange) =>
       Object.assign(publish(exchange, facts), { injected: exchange.injected }),
     );
   }

@@ -1,5 +1,6 @@
 import type { ExchangeRow } from "../dissect/index.ts";
 import { addressMatcher, timeMatcher } from "./matchers.ts";
+import type { PlaceFilter } from "./place-matcher.ts";
 import { hasAnyError, hasFailed } from "./verdict.ts";
 
 /** Chooses exchanges. All properties must match. A list matches if one of its values does. */
@@ -21,7 +22,7 @@ export interface Filter {
 }
 
 /** The filters of the library, plus those that only the command has. */
-export interface CommandFilter extends Filter {
+export interface CommandFilter extends Filter, PlaceFilter {
   anyError?: boolean | undefined;
 }
 
@@ -36,10 +37,11 @@ type Form<Value> = Value extends boolean
   ? { form: "switch" }
   : { form: Value extends number ? "duration" : Value extends string ? "text" : "list"; placeholder: string };
 
-/** What a filter reads. Fault rules can only use those that read the request. */
+/** What a filter reads. Fault rules can only use those that read the request. Those that read places are tested together. */
 type Test<Value> =
   | { reads: "request"; matcher: (value: Value, filter: Filter) => (row: RequestRow) => boolean }
-  | { reads: "exchange"; matcher: (value: Value, filter: Filter) => (row: ExchangeRow) => boolean };
+  | { reads: "exchange"; matcher: (value: Value, filter: Filter) => (row: ExchangeRow) => boolean }
+  | { reads: "places" };
 
 type FilterKinds = {
   readonly [Key in keyof Required<CommandFilter>]: { help: string } & Form<NonNullable<CommandFilter[Key]>> &
@@ -71,6 +73,13 @@ export const FILTER_KINDS: FilterKinds = {
     help: "only this topic",
     reads: "request",
     matcher: (names) => (row) => names.some((name) => row.topics.includes(name) || row.sessionTopics?.includes(name)),
+  },
+  partition: { form: "list", placeholder: "number", help: "only this partition", reads: "places" },
+  offset: {
+    form: "list",
+    placeholder: "range",
+    help: "only these offsets: 17, 10-20, or 10- for all from 10 on",
+    reads: "places",
   },
   group: {
     form: "list",

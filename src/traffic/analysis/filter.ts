@@ -3,6 +3,8 @@ import { checkKeys, KwireError } from "../../core/error/index.ts";
 import type { ExchangeRow } from "../dissect/index.ts";
 import { type CommandFilter, FILTER_KINDS, type RequestRow } from "./filter-kinds.ts";
 import { parseDuration } from "./parse-duration.ts";
+import { placeMatcher } from "./place-matcher.ts";
+import type { ExchangePlace } from "./places.ts";
 
 type Key = keyof CommandFilter;
 
@@ -14,11 +16,22 @@ export const FILTERS: readonly ((typeof FILTER_KINDS)[Key] & { key: Key; word: s
 /**
  * Returns the function that applies a filter.
  * @param catalog checks the names of APIs
- * @throws KwireError `usage` if a time or an address can't be read; `unknown-message` for an unknown API
+ * @param placesIn is needed for the filters `partition` and `offset`. Only rows that pass all others get there.
+ * @throws KwireError `usage` if a value can't be read; `unknown-message` for an unknown API
  */
-export function matcherOf(filter: CommandFilter, catalog?: Catalog): (row: ExchangeRow) => boolean {
+export function matcherOf<Row extends ExchangeRow = ExchangeRow>(
+  filter: CommandFilter,
+  catalog?: Catalog,
+  placesIn?: (row: Row) => readonly ExchangePlace[],
+): (row: Row) => boolean {
   const own = catalog ? { ...filter, api: filter.api?.map((name) => catalog.api(name).name) } : filter;
-  const tests = usedIn(own).map(({ key, matcher }) => matcher(own[key] as never, own));
+  const tests: ((row: Row) => boolean)[] = usedIn(own).flatMap((kind) =>
+    kind.reads === "places" ? [] : kind.matcher(own[kind.key] as never, own),
+  );
+  if (placesIn && (own.partition ?? own.offset)) {
+    const { hasPlace } = placeMatcher(own);
+    tests.push((row) => placesIn(row).some(hasPlace));
+  }
   return (row) => tests.every((test) => test(row));
 }
 

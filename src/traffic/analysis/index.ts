@@ -1,16 +1,25 @@
 /** Questions about many exchanges: filters, totals, upgrades, and what couldn't be read. @module */
 
 export { BoundedMap } from "./bounded-map.ts";
+export { isSameBytes } from "./byte-search.ts";
 export { type Blindspot, Coverage } from "./coverage.ts";
 export { CoveredFiles } from "./covered-files.ts";
 export { checkedFilter, FILTERS, matcherOf, parseFilter, requestMatcherOf } from "./filter.ts";
-export type { CommandFilter, Filter, RequestRow } from "./filter-kinds.ts";
+export { type CommandFilter, FILTER_KINDS, type Filter, type RequestRow } from "./filter-kinds.ts";
 export { formatMicroseconds, formatMs, formatSecond, formatTime } from "./format-time.ts";
 export { Latencies, type Percentiles } from "./latencies.ts";
 export { type ListedRow, listedRowOf } from "./listed-row.ts";
 export { timeMatcher } from "./matchers.ts";
 export { NearNames } from "./near-names.ts";
 export { parseDuration } from "./parse-duration.ts";
+export {
+  type OffsetRange,
+  type PlaceFilter,
+  type PlaceMatcher,
+  parseOffsetRange,
+  placeMatcher,
+} from "./place-matcher.ts";
+export { placesOf } from "./places.ts";
 export {
   type Capture,
   type CapturedExchange,
@@ -19,6 +28,7 @@ export {
   publish,
   readCapture,
 } from "./read-capture.ts";
+export { type RecordSearch, recordMatcher } from "./record-matcher.ts";
 export { summaryOf } from "./row-summary.ts";
 export { apiTitle, delayText, problemsOf, shownTopics, someOf, warningsOf } from "./row-text.ts";
 export { openSource, type Source } from "./source.ts";

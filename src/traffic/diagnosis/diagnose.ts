@@ -9,8 +9,8 @@ import {
   openSource,
   type Source,
 } from "../analysis/index.ts";
-import { type CaptureFile, type ExchangeRow, TopicNames } from "../dissect/index.ts";
-import { followerIdOf, Ledger } from "../ledger/index.ts";
+import { type CaptureFile, type ExchangeRow, followerIdOf, TopicNames } from "../dissect/index.ts";
+import { Ledger } from "../ledger/index.ts";
 import { type Diagnosis, type DiagnosisReport, reportOf, toDiagnosis } from "./report.ts";
 import { FindingSelection } from "./selection.ts";
 
@@ -31,18 +31,19 @@ export async function diagnose(sources: Source | readonly Source[], options: Cap
   return toDiagnosis(await diagnoseFiles(await Promise.all([sources].flat().map(openSource)), options));
 }
 
-/** Like {@link diagnose}, with pictures. `isDamaged` means that traffic is missing or malformed, or that none could be read. */
+/** Like {@link diagnose}, with pictures. `isIncomplete` means that traffic is missing or malformed, or that nothing was checked. */
 export async function diagnoseFiles(
   files: readonly CaptureFile[],
   { catalog = defaultCatalog(), filter = {}, onExchange, names = new TopicNames(), ...options }: FileOptions,
-): Promise<DiagnosisReport & { isDamaged: boolean }> {
+): Promise<DiagnosisReport & { isIncomplete: boolean }> {
   const ledger = new Ledger(catalog, names);
-  const selection = new FindingSelection(filter, catalog);
+  const selection = new FindingSelection(filter, catalog, names);
   const errors: KwireError[] = [];
   const traffic = new CoveredFiles(files, {
     ...options,
     catalog,
     names,
+    bytes: filter.offset && "borrowed",
     findsNames: true,
     // Followers fetch internal topics that no client ever names. The search would read the whole capture twice.
     needsNames: (exchange) => followerIdOf(exchange) < 0,
@@ -61,8 +62,7 @@ export async function diagnoseFiles(
     ...errors.map(({ message }) => ({ kind: "file", text: `${message}.`, details: [], isFault: true })),
     ...traffic.blindspots(),
   ];
-  return {
-    ...reportOf(ledger, notRead, selection),
-    isDamaged: ledger.exchanges === 0 || notRead.some(({ isFault }) => isFault),
-  };
+  const report = reportOf(ledger, notRead, selection);
+  const isUnchecked = ledger.exchanges === 0 || (selection.matchesNothing && report.findings.length === 0);
+  return { ...report, isIncomplete: isUnchecked || notRead.some(({ isFault }) => isFault) };
 }

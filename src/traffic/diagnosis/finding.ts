@@ -24,6 +24,15 @@ export interface WrittenFinding extends Finding {
   commands: string[];
   /** The page that explains it, from the site's root. */
   page: string;
+  /** The first record that it is about. */
+  record?: RecordPlace | undefined;
+}
+
+/** Where a record is. The topic is its name, or its ID if no name is known. */
+export interface RecordPlace {
+  topic: string;
+  partition: number;
+  offset: number;
 }
 
 /** A finding with what the workbench shows of it. */

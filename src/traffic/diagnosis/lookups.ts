@@ -8,6 +8,12 @@ import {
   type Seat,
   type SeenClient,
 } from "../ledger/index.ts";
+import type { RecordPlace } from "./finding.ts";
+
+/** Points to a record, so that a finding leads there in one step. */
+export function recordAt({ topic, index }: Pick<Partition, "topic" | "index">, offset: number): RecordPlace {
+  return { topic, partition: index, offset };
+}
 
 /** Computes a value once for each state of a ledger. Rules use it so that they don't scan the ledger for each violation. */
 export function cached<Value>(compute: (ledger: Ledger) => Value): (ledger: Ledger) => Value {

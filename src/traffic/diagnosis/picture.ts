@@ -18,6 +18,8 @@ export interface PictureLine {
   points: Point[];
   /** The keys of the fields that can have the value in a point's exchange, the likeliest first. */
   fields: string[];
+  /** A commit holds until the next one, or until the traffic ends. Between it and the end of its partition lies the lag. */
+  role?: "end" | "commit";
 }
 
 const MAX_LINES = 8;
@@ -47,25 +49,25 @@ export function timePicture(
   return {
     title,
     unit: "ms",
-    lines: shown.map(([label, { points }]) => ({ label, points, fields: field ? [field] : [] })),
+    lines: shown.map(([label, { outline }]) => ({ label, points: outline, fields: field ? [field] : [] })),
   };
 }
 
 /** The end of a partition, and where a group is in it. */
 export function offsetPicture({ partition, named, readers, commit }: PartitionReading): Picture {
-  const fetched = readers.flatMap((reader) => reader.fetched.points).sort(([a], [b]) => a - b);
+  const fetched = readers.flatMap((reader) => reader.fetched.outline).sort(([a], [b]) => a - b);
   const lines = [
     endLine(partition),
-    { label: "Last stable", points: partition.stable?.points ?? [], fields: ["lastStableOffset"] },
+    { label: "Last stable", points: partition.stable?.outline ?? [], fields: ["lastStableOffset"] },
     { label: "Fetched", points: fetched, fields: ["fetchOffset"] },
-    { label: "Committed", points: commit?.offsets.points ?? [], fields: ["committedOffset"] },
+    { label: "Committed", points: commit?.offsets.outline ?? [], fields: ["committedOffset"], role: "commit" as const },
   ];
   return { ...partitionPicture(partition, lines), title: `Offsets of ${named.name}` };
 }
 
 /** The end of a partition over time. */
 export function endLine({ end }: Partition, label = "End"): PictureLine {
-  return { label, points: end.points, fields: ["highWatermark", "baseOffset"] };
+  return { label, points: end.outline, fields: ["highWatermark", "baseOffset"], role: "end" };
 }
 
 /** Offsets in a partition. Lines without points are left out. */

@@ -1,5 +1,5 @@
 import { escapeMarkup } from "../../core/error/index.ts";
-import { type Dot, type Plot, roundNumbers, withTags } from "./plot.ts";
+import { type Corner, LAG_OPACITY, type Plot, roundNumbers, withTags } from "./plot.ts";
 
 // In pixels.
 const HEIGHT = 220;
@@ -13,16 +13,7 @@ const TAG_SHARE = 1 / 26;
 const TEXT = 'fill="currentColor" stroke="none" font-size="12"';
 
 /** Draws a plot as a `<figure>` that needs no script and no stylesheet. */
-export function plotHtml({
-  title,
-  seconds,
-  range: [low, high],
-  ticks,
-  hasSteps,
-  isJoined,
-  hasLanes,
-  lines,
-}: Plot): string {
+export function plotHtml({ title, seconds, range: [low, high], ticks, lag, isJoined, hasLanes, lines }: Plot): string {
   const xOf = (x: number): string => (LEFT + (WIDTH * x) / seconds).toFixed(2);
   const yOf = (y: number): number => Math.round(HEIGHT - BOTTOM - ((HEIGHT - TOP - BOTTOM) * (y - low)) / (high - low));
   const grid = (place: string): string => `<line ${place} stroke="currentColor" stroke-width="1" opacity=".15"/>`;
@@ -39,9 +30,16 @@ export function plotHtml({
     );
   const stroke = ({ colour, dash }: Plot["lines"][number]): string =>
     `fill="none" stroke="${colour}" stroke-width="2" stroke-dasharray="${dash.join(" ") || "none"}" vector-effect="non-scaling-stroke"`;
-  const step = ({ x, y }: Pick<Dot, "x" | "y">, i: number): string =>
-    i > 0 && hasSteps ? `H${xOf(x)}V${yOf(y)}` : `${i > 0 ? "L" : "M"}${xOf(x)} ${yOf(y)}`;
-  const paths = (isJoined ? lines : []).map((line) => `<path d="${line.path.map(step).join("")}" ${stroke(line)}/>`);
+  const pathOf = (corners: readonly Corner[], hasSteps: boolean): string =>
+    corners
+      .map(({ x, y }, i) => (i > 0 && hasSteps ? `H${xOf(x)}V${yOf(y)}` : `${i > 0 ? "L" : "M"}${xOf(x)} ${yOf(y)}`))
+      .join("");
+  const paths = (isJoined ? lines : []).map(
+    (line) => `<path d="${pathOf(line.path, line.hasSteps)}" ${stroke(line)}/>`,
+  );
+  const shade = (path: string): string =>
+    `<path d="${path}Z" fill="${lag!.colour}" opacity="${LAG_OPACITY}" stroke="none"/>`;
+  if (lag) paths.unshift(shade(pathOf(lag.corners, false)));
   const dots = lines.flatMap(({ dots, colour }) =>
     dots.map(({ x, y, text, exchange }) => {
       const about = `<title>${text}${exchange > 0 ? `, exchange ${exchange}` : ""}</title>`;
@@ -57,6 +55,7 @@ export function plotHtml({
     (line) =>
       `<li><svg width="24" height="10" aria-hidden="true">${sample(line)}</svg> ${escapeMarkup(line.label)}</li>`,
   );
+  if (lag) legend.push(`<li><svg width="24" height="10" aria-hidden="true">${shade("M0 0h24v10H0")}</svg> Lag</li>`);
   return `<figure class="plot"><figcaption>${escapeMarkup(title)}</figcaption>
 <svg width="100%" height="${HEIGHT}" role="img" aria-label="${escapeMarkup(title)}">${columns.join("")}
 <svg viewBox="0 0 100 ${HEIGHT}" preserveAspectRatio="none">${paths.join("")}</svg>${[...dots, ...tags].join("")}${rows.join("")}</svg>

@@ -9,8 +9,6 @@ export interface Plot {
   /** The lowest and the highest `y`. */
   range: [number, number];
   ticks: { y: number; text: string }[];
-  /** Whether a value holds until the next one. */
-  hasSteps: boolean;
   /** Whether dots are joined. Times aren't: a stall would look like a slow rise. */
   isJoined: boolean;
   /** Whether each line has a lane of its own, which its tick names. */
@@ -18,10 +16,17 @@ export interface Plot {
   lines: (Pick<PictureLine, "label" | "fields"> & {
     colour: string;
     dash: number[];
+    /** Whether a value holds until the next one. */
+    hasSteps: boolean;
     dots: Dot[];
-    path: Pick<Dot, "x" | "y">[];
+    path: Corner[];
   })[];
+  /** The area between a group's commits and the end of the partition. */
+  lag: { colour: string; corners: Corner[] } | undefined;
 }
+
+/** A place in a plot. */
+export type Corner = Pick<Dot, "x" | "y">;
 
 /** A point of a plot. */
 export interface Dot {
@@ -41,6 +46,8 @@ export interface Dot {
 const COLOURS = ["#d9480f", "#3b7ddd", "#2b9348", "#b058c9", "#0c8f9c", "#a87b00", "#d6457f", "#7d838c"];
 /** Lines often have the same values. Dashes keep the lower ones visible. */
 const DASHES = [[], [8, 4], [2, 4], [10, 4, 2, 4]];
+/** Lines stay readable on the area of the lag. */
+export const LAG_OPACITY = 0.15;
 /** A member's line is this high in its lane while it's in the group. */
 const IN_GROUP = 0.45;
 
@@ -49,7 +56,7 @@ export function plotOf({ title, unit, lines: all }: Picture, { start, end }: { s
   const seconds = Math.max(end - start, 0.001);
   const hasLanes = unit === "generation";
   const drawn = all.filter(({ points }) => points.length > 0);
-  const lines = drawn.map(({ label, fields, points }, i) => {
+  const lines = drawn.map(({ label, fields, points, role }, i) => {
     const lane = drawn.length - 1 - i;
     const dots = points.map(([time, value, exchange]): Dot => {
       const x = Math.min(Math.max(time - start, 0), seconds);
@@ -57,12 +64,18 @@ export function plotOf({ title, unit, lines: all }: Picture, { start, end }: { s
       const y = hasLanes ? lane + (value < 0 ? 0 : IN_GROUP) : value;
       return { x, y, value, text: textOf(unit, value), tag: hasTag ? String(value) : "", exchange };
     });
+    const lasts = unit === "count" || role === "commit";
     return {
       label,
       fields,
+      hasSteps: hasLanes || lasts,
       // The last point of a member only says how long its line is.
       dots: hasLanes ? dots.filter(({ exchange }) => exchange > 0) : dots,
-      path: unit === "count" ? [{ x: 0, y: 0 }, ...dots, { x: seconds, y: dots.at(-1)!.y }] : dots,
+      path: [
+        ...(unit === "count" ? [{ x: 0, y: 0 }] : []),
+        ...dots,
+        ...(lasts ? [{ x: seconds, y: dots.at(-1)!.y }] : []),
+      ],
       colour: COLOURS[i % COLOURS.length]!,
       dash: hasLanes ? [] : DASHES[i % DASHES.length]!,
     };
@@ -76,16 +89,35 @@ export function plotOf({ title, unit, lines: all }: Picture, { start, end }: { s
         y,
         text: unit === "ms" ? textOf(unit, y) : amount(y),
       }));
+  const [ends, commits] = ["end", "commit"].map((role) => lines[drawn.findIndex((line) => line.role === role)]);
+  const corners = ends && commits ? areaBetween(ends.path, commits.path) : [];
   return {
     title: hasLanes ? `${title}. A line drops while its member is out.` : title,
     seconds,
     range: hasLanes ? [-0.2, lines.length - 0.3] : [ticks[0]!.y, ticks.at(-1)!.y],
     ticks,
-    hasSteps: hasLanes || unit === "count",
     isJoined: unit !== "ms",
     hasLanes,
     lines,
+    lag: corners.length > 0 ? { colour: commits!.colour, corners } : undefined,
   };
+}
+
+/** Returns the corners of the area below a line and above a line with steps, for the time in which both are known. */
+function areaBetween(upper: readonly Corner[], steps: readonly Corner[]): Corner[] {
+  const lowAt = (x: number): number => steps.findLast((step) => step.x <= x)!.y;
+  const top = upper.filter(({ x }) => x >= steps[0]!.x).map(({ x, y }) => ({ x, y: Math.max(y, lowAt(x)) }));
+  if (top.length < 2) return [];
+  const [from, to] = [top[0]!.x, top.at(-1)!.x];
+  const risers = steps.flatMap(({ x, y }, i) =>
+    x > from && x < to
+      ? [
+          { x, y: steps[i - 1]!.y },
+          { x, y },
+        ]
+      : [],
+  );
+  return [...top, { x: to, y: lowAt(to) }, ...risers.reverse(), { x: from, y: lowAt(from) }];
 }
 
 /** Returns the points of a line whose tags have room, if a tag is so many seconds wide. */

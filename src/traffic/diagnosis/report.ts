@@ -1,5 +1,5 @@
 import { counted } from "../../core/error/index.ts";
-import type { Blindspot, Filter } from "../analysis/index.ts";
+import type { Blindspot, CommandFilter } from "../analysis/index.ts";
 import { flowsOf, groupsOf, type Ledger, selectFlows, type TopicFlow, topicFlowsOf } from "../ledger/index.ts";
 import { copyLimitsOf } from "./filtered-copy.ts";
 import type { Finding, ShownFinding, WrittenFinding } from "./finding.ts";
@@ -32,7 +32,7 @@ export interface DiagnosisReport extends Diagnosis {
 
 /** Chooses what a report shows. */
 export interface ReportChoice {
-  filter: Filter;
+  filter: CommandFilter;
   matchesNothing: boolean;
   /** What names in the filter may have meant. */
   questions: readonly string[];
@@ -68,16 +68,19 @@ export function reportOf(ledger: Ledger, notRead: readonly Blindspot[] = [], cho
   const findings = unfiltered.filter(isChosen);
   const others = problemsIn(unfiltered) - problemsIn(findings);
   if (others > 0) notChecked.unshift(`The filters leave out ${counted(others, "problem")}.`);
-  if (choice?.matchesNothing && findings.length === 0)
-    notChecked.unshift(`A filter matches no exchange. ${choice.questions.join(" ") || "Check its spelling."}`);
+  const isOffTarget = choice?.matchesNothing && findings.length === 0 && ledger.exchanges > 0;
+  if (isOffTarget)
+    notChecked.unshift(`A filter matches no exchange. ${choice.questions.join(" ") || "Check its value."}`);
   const flows =
     limits?.hasFlows === false ? [] : topicFlowsOf(selectFlows(flowsOf(ledger, notRead), choice?.filter ?? {}));
-  const headline = headlineOf(
-    ledger,
-    problemsIn(findings),
-    others > 0,
-    notRead.some(({ isFault }) => isFault),
-  );
+  const headline = isOffTarget
+    ? "Nothing was checked: a filter matches no exchange"
+    : headlineOf(
+        ledger,
+        problemsIn(findings),
+        others > 0,
+        notRead.some(({ isFault }) => isFault),
+      );
   return {
     headline: limits ? `${headline}, in a filtered copy` : headline,
     findings,
@@ -120,6 +123,7 @@ function toFinding({ root, related }: Story, { injected, start, end }: Ledger): 
     fix,
     commands: present(commands),
     evidence: present(evidence).slice(0, MAX_EVIDENCE),
+    record: root.record,
     picture,
     fields: fields ?? picture.lines[0]?.fields ?? [],
     page: page ?? `troubleshoot/${kind.id}/`,

@@ -2,7 +2,7 @@ import { groupsOf, type Ledger, type Some } from "../ledger/index.ts";
 import type { ShownFinding } from "./finding.ts";
 
 /** What a rule or a cause says about violations. Lists can have entries that don't apply. */
-export interface Description extends Pick<ShownFinding, "summary" | "fix" | "evidence" | "picture"> {
+export interface Description extends Pick<ShownFinding, "summary" | "fix" | "evidence" | "picture" | "record"> {
   /** A problem by default. */
   isNote?: boolean;
   isEarly?: boolean;

@@ -1,6 +1,6 @@
 import type { Catalog } from "../../core/catalog/index.ts";
-import { type CommandFilter, FILTERS, matcherOf, NearNames, timeMatcher } from "../analysis/index.ts";
-import type { ExchangeRow } from "../dissect/index.ts";
+import { type CommandFilter, FILTERS, matcherOf, NearNames, placesOf, timeMatcher } from "../analysis/index.ts";
+import type { Exchange, TopicNames } from "../dissect/index.ts";
 import type { ShownFinding } from "./finding.ts";
 
 /** A long time is tested at this many points. */
@@ -8,7 +8,9 @@ const MAX_STEPS = 100_000;
 
 /** One filter, and the numbers of the exchanges that pass it as bits. */
 interface Test {
-  matches: (row: ExchangeRow) => boolean;
+  matches: (exchange: Exchange) => boolean;
+  /** Whether it says which traffic to look at. Healthy traffic can lack failed or slow exchanges, but not that. */
+  isScope: boolean;
   names: readonly string[];
   bits: Uint8Array;
 }
@@ -22,32 +24,41 @@ export class FindingSelection {
   readonly #tests: Test[];
   readonly #nearNames: NearNames;
   readonly #isInTime: ((time: number) => boolean) | undefined;
+  #hasTime = false;
 
   /** @throws KwireError if a filter can't be read */
-  constructor(filter: CommandFilter, catalog: Catalog) {
+  constructor(filter: CommandFilter, catalog: Catalog, names: TopicNames) {
     const used = FILTERS.filter(
       ({ key, form }) => form !== "text" && filter[key] !== undefined && filter[key] !== false,
     );
     this.filter = filter;
     this.#nearNames = new NearNames(filter);
-    this.#tests = used.map(({ key }) => ({
-      matches: matcherOf({ [key]: filter[key] }, catalog),
-      names: key !== "api" && Array.isArray(filter[key]) ? (filter[key] as string[]) : [],
-      bits: new Uint8Array(1024),
-    }));
+    const { topic, partition } = filter;
+    this.#tests = used.map(({ key, form, reads }) => {
+      // An offset means nothing without its partition, nor that without its topic.
+      const own = { ...(reads === "places" && { topic, partition }), [key]: filter[key] };
+      return {
+        matches: matcherOf(own, catalog, (exchange: Exchange) => placesOf(catalog, names, exchange)),
+        isScope: form === "list",
+        names: form === "list" && reads === "request" && key !== "api" ? [filter[key]].flat().map(String) : [],
+        bits: new Uint8Array(1024),
+      };
+    });
     this.#isInTime = (filter.since ?? filter.until) === undefined ? undefined : timeMatcher(filter);
   }
 
-  /** Whether a filter matches no exchange at all, as with a misspelled name. */
+  /** Whether the traffic has nothing with a name or a time that the filter asks for, as with a misspelled name. */
   get matchesNothing(): boolean {
-    return this.#tests.some(({ bits }) => bits.every((byte) => byte === 0));
+    const lacksTime = this.#isInTime !== undefined && !this.#hasTime;
+    return lacksTime || this.#tests.some(({ isScope, bits }) => isScope && bits.every((byte) => byte === 0));
   }
 
   get questions(): string[] {
     return this.#nearNames.questions();
   }
 
-  add(row: ExchangeRow): void {
+  add(row: Exchange): void {
+    this.#hasTime ||= this.#isInTime?.(row.time) === true;
     this.#nearNames.add(row);
     const at = Math.floor(row.number / 8);
     for (const test of this.#tests) {

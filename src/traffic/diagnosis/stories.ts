@@ -22,7 +22,7 @@ export function storiesOf(found: readonly Described[]): Story[] {
   for (const [one, root] of roots) {
     if (one === root) continue;
     for (const name of [...namesOf(one), ...one.subjects]) if (name) stories.get(root)!.related.add(name);
-    if (one.kind.id === root.kind.id) continue;
+    if (one.kind.id === root.kind.id || isToldBefore(one, roots)) continue;
     const link = isKnownCause(causes.get(one)!, one) ? "As a result" : "At the same time";
     root.details.push(`${link}: ${one.summary}.`);
   }
@@ -39,6 +39,16 @@ export function storiesOf(found: readonly Described[]): Story[] {
   return all
     .filter((story) => !forerunnerOf(story))
     .flatMap((story) => [story, ...followers.filter((follower) => forerunnerOf(follower) === story.root)]);
+}
+
+/** Whether another rule has found the same incident, and is listed under the same finding. */
+function isToldBefore(one: Described, roots: ReadonlyMap<Described, Described>): boolean {
+  for (const [other, root] of roots) {
+    if (other === one) break;
+    const isSame = other.kind.id === one.kind.id && other.kind !== one.kind && share(namesOf(other), namesOf(one));
+    if (isSame && root === roots.get(one)) return true;
+  }
+  return false;
 }
 
 /** Finds the likeliest cause of each finding. */

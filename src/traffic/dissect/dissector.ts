@@ -7,6 +7,7 @@ import { FactFinder } from "./fact-finder.ts";
 import { knownApisOf } from "./known-apis.ts";
 import { MessageDecoder } from "./message-decoder.ts";
 import { MistakeFinder } from "./mistake-finder.ts";
+import { OwnTopics } from "./own-topics.ts";
 import { TopicNames } from "./topic-names.ts";
 
 /** Options for turning frames into events. */
@@ -21,6 +22,8 @@ export interface DissectOptions {
   keylog?: string | Uint8Array | undefined;
   /** Names that are already known. It gets the new ones too. */
   names?: TopicNames | undefined;
+  /** Whether to name the IDs of Kafka's own topics by their records. Tables and filters of the command keep the IDs. */
+  namesOwnTopics?: boolean | undefined;
   onEvent: (event: TrafficEvent) => void;
 }
 
@@ -33,6 +36,7 @@ export class Dissector {
   readonly mistakes: MistakeFinder;
   readonly facts: FactFinder;
   readonly notes: CopyNotes;
+  readonly ownTopics: OwnTopics | undefined;
   /** Memory for the borrowed bytes of requests that wait. */
   readonly copies: MemoryPool = new MemoryPool();
   /** The memory of all requests that wait for a response. */
@@ -52,6 +56,7 @@ export class Dissector {
     this.mistakes = new MistakeFinder(options.catalog, this.decoder);
     this.facts = new FactFinder(options.catalog, this.names);
     this.notes = new CopyNotes(this.names);
+    this.ownTopics = options.namesOwnTopics ? new OwnTopics(options.catalog, this.names) : undefined;
   }
 
   /** Reports a new connection. Make a `KafkaConnection` of it for its pieces. */

@@ -27,10 +27,12 @@ export {
   type TrafficEvent,
 } from "./exchange.ts";
 export { FactFinder, type TopicPartition } from "./fact-finder.ts";
-export { type JsonSink, JsonWriter } from "./json-writer.ts";
+export { followerIdOf } from "./followers.ts";
+export { type JsonSink, JsonWriter, type WrittenTopic } from "./json-writer.ts";
 export { KafkaConnection } from "./kafka-connection.ts";
 export { type Literal, toLiteral } from "./literal.ts";
 export { type CapturedMessage, type DissectedMessage, hasSecret, isWhole, sizeOnWire, subjectOf } from "./message.ts";
 export { MessageDecoder } from "./message-decoder.ts";
-export { countRecords } from "./record-count.ts";
+export { countRecords, offsetsIn } from "./record-count.ts";
+export type { StrayBytes } from "./stray-bytes.ts";
 export { TopicNames } from "./topic-names.ts";

@@ -33,6 +33,8 @@ export class KafkaConnection {
   readonly connection: ClientConnection;
   /** Gets each request that doesn't wait any longer because too many do. */
   onGiveUp: ((request: SentRequest) => void) | undefined;
+  /** Gets each exchange that has ended. */
+  onEnd: ((exchange: Exchange) => void) | undefined;
   readonly #dissector: Dissector;
   /** Requests that wait for their response, the oldest first. */
   readonly #waiting = new ShortMap<SentRequest, Exchange>();
@@ -173,12 +175,16 @@ export class KafkaConnection {
     this.#addWaitingBytes(-memoryOf(exchange));
     exchange.number = ++dissector.exchangeCount;
     exchange.outcome = outcome;
-    if (exchange.unnamedTopics.length > 0) dissector.facts.rename(exchange);
+    if (exchange.unnamedTopics.length > 0) {
+      dissector.ownTopics?.add(exchange);
+      dissector.facts.rename(exchange);
+    }
     if (exchange.apiKey === API_KEYS.Fetch) {
       this.#session ??= new FetchSession();
       this.#session.follow(exchange, dissector.names);
       this.#sessionBytes = this.#session.size * ELEMENT_BYTES;
     }
+    this.onEnd?.(exchange);
     dissector.options.onEvent({ kind: "exchange", exchange });
     if (dissector.options.bytes === "borrowed") dissector.copies.giveBack(exchange.sent.frame!.bytes);
   }

@@ -1,6 +1,6 @@
 import type { KnownApis, PendingRequests, Piece, RequestPiece } from "../../core/conversation/index.ts";
 import type { ClientConnection, Exchange } from "./exchange.ts";
-import { StrayIdentifier } from "./stray-bytes.ts";
+import { type StrayBytes, StrayIdentifier } from "./stray-bytes.ts";
 
 type Strays = NonNullable<ClientConnection["strays"]>;
 
@@ -52,15 +52,17 @@ export class StrayWatch {
   }
 
   /**
-   * Returns what it has found, except what may be a real message that is too large to be read.
+   * Returns what it has found, except what has another explanation.
    * @param isOpen whether more bytes may have followed
    */
   proven(isOpen: boolean): Strays | undefined {
     if (!this.#found) return undefined;
-    const mayGoOn = isOpen || !this.#isWhole;
-    const proven = Object.entries(this.#found).filter(
-      ([, { largeSize, count }]) => largeSize === undefined || (!mayGoOn && count < largeSize),
-    );
+    const isProven = ({ kind, largeSize, count }: StrayBytes): boolean => {
+      // TCP may only show at the end that the capture lacks its request.
+      if (kind === "unrequested-response") return this.#isWhole;
+      return largeSize === undefined || (this.#isWhole && !isOpen && count < largeSize);
+    };
+    const proven = Object.entries(this.#found).filter(([, strays]) => isProven(strays));
     return proven.length > 0 ? Object.fromEntries(proven) : undefined;
   }
 }

@@ -1,5 +1,5 @@
 import { grouped } from "../../core/error/index.ts";
-import { type Filter, formatMs } from "../analysis/index.ts";
+import { type CommandFilter, formatMs, placeMatcher } from "../analysis/index.ts";
 import type { SeenClient } from "./clients.ts";
 import { type Amount, delayOf, type PartitionFlow, type ReaderFlow } from "./flows.ts";
 import { groupsOf, sumOf } from "./lists.ts";
@@ -35,8 +35,10 @@ export function legendOf(flows: readonly TopicFlow[]): string | undefined {
     : undefined;
 }
 
-/** Keeps the topics and readers that the filters for topics, groups and client IDs name. */
-export function selectFlows(flows: readonly PartitionFlow[], { topic, group, clientId }: Filter): PartitionFlow[] {
+/** Keeps the topics and readers that the filters for topics, partitions, groups and client IDs name. */
+export function selectFlows(flows: readonly PartitionFlow[], filter: CommandFilter): PartitionFlow[] {
+  const { topic, group, clientId } = filter;
+  const { hasPartition } = placeMatcher(filter);
   const hasClient = (clients: readonly SeenClient[]): boolean =>
     !clientId || clients.some(({ name }) => clientId.includes(name));
   const chosen = flows.map((flow) => {
@@ -52,7 +54,9 @@ export function selectFlows(flows: readonly PartitionFlow[], { topic, group, cli
   const topics = new Set(
     chosen.flatMap((flow) => (flow.readers.length > 0 || (!group && hasClient(flow.writers)) ? flow.topic : [])),
   );
-  return chosen.filter((flow) => topics.has(flow.topic) && (!topic || topic.includes(flow.topic)));
+  return chosen.filter(
+    (flow) => topics.has(flow.topic) && (!topic || topic.includes(flow.topic)) && hasPartition(flow.partition),
+  );
 }
 
 /** Writes a partition as plain data. */

@@ -1,10 +1,9 @@
 import { errorCodes } from "../../core/messages/index.ts";
 import { BoundedMap } from "../analysis/index.ts";
-import { type Bodies, bodiesOf, type Exchange } from "../dissect/index.ts";
+import { type Bodies, bodiesOf, type Exchange, followerIdOf } from "../dissect/index.ts";
 import type { SeenClient } from "./clients.ts";
 import type { Deliveries } from "./deliveries.ts";
 import { countFetched, type FetchedRecords, type WantedOffsets } from "./fetched-records.ts";
-import { followerIdOf } from "./followers.ts";
 import { isUnheard, Occurrences, timeOf } from "./occurrences.ts";
 import { PairMap } from "./pair-map.ts";
 import type { Partition } from "./partition.ts";

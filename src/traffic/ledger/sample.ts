@@ -1,4 +1,5 @@
-import type { Point } from "./series.ts";
+import { Extremes } from "./extremes.ts";
+import type { Point } from "./point.ts";
 
 const LIMIT = 32;
 
@@ -8,10 +9,18 @@ export class Sample {
   points: Point[] = [];
   /** One of this many measurements is kept. */
   #step = 1;
+  #extremes: Extremes | undefined;
+
+  /** The points for a picture: they also have the lowest and the highest value of each interval. */
+  get outline(): Point[] {
+    return this.#extremes?.with(this.points) ?? this.points;
+  }
 
   add(time: number, value: number, exchange: number): void {
+    this.#extremes?.add(time, value, exchange);
     if (this.count++ % this.#step !== 0) return;
     if (this.points.push([time, value, exchange]) < 2 * LIMIT) return;
+    this.#extremes ??= new Extremes(this.points);
     this.points = this.points.filter((_, i) => i % 2 === 0);
     this.#step *= 2;
   }

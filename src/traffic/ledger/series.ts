@@ -1,5 +1,5 @@
-/** A value at a time in seconds since 1970, and the number of the exchange that had it. 0 if there is no exchange. */
-export type Point = [time: number, value: number, exchange: number];
+import { Extremes } from "./extremes.ts";
+import type { Point } from "./point.ts";
 
 /** A value over time in bounded memory. It keeps the first and the last point, and thins out those between. */
 export class Series {
@@ -7,6 +7,8 @@ export class Series {
   #numbers: number[] = [];
   #step = 0;
   readonly #limit: number;
+  /** Only a value that has fallen can have dips and peaks between its points. */
+  #extremes: Extremes | undefined;
 
   constructor(limit = 32) {
     this.#limit = limit;
@@ -16,12 +18,23 @@ export class Series {
     return Array.from({ length: this.#numbers.length / 3 }, (_, i) => this.#numbers.slice(3 * i, 3 * i + 3) as Point);
   }
 
+  /** The points for a picture: they also have the lowest and the highest value of each interval. */
+  get outline(): Point[] {
+    return this.#extremes?.with(this.points) ?? this.points;
+  }
+
   get last(): number | undefined {
     return this.#numbers.at(-2);
   }
 
   /** @param keepsPeaks whether the higher of two close points stays, instead of the later one */
   add(time: number, value: number, exchange: number, keepsPeaks = false): void {
+    if (!keepsPeaks && value < (this.last ?? value)) this.#extremes ??= new Extremes(this.points);
+    this.#extremes?.add(time, value, exchange);
+    this.#keep(time, value, exchange, keepsPeaks);
+  }
+
+  #keep(time: number, value: number, exchange: number, keepsPeaks: boolean): void {
     const numbers = this.#numbers;
     let at = numbers.length;
     if (at >= 6 && Math.floor(numbers[at - 3]! / this.#step) >= Math.floor(time / this.#step) && this.#step > 0) {
@@ -58,6 +71,6 @@ export class Series {
     const { points } = this;
     this.#step = Math.max((points.at(-1)![0] - points[0]![0]) / (0.7 * this.#limit), 1.2 * this.#step, 0.001);
     this.#numbers = [];
-    for (const [time, value, exchange] of points) this.add(time, value, exchange, keepsPeaks);
+    for (const [time, value, exchange] of points) this.#keep(time, value, exchange, keepsPeaks);
   }
 }

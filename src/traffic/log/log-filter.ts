@@ -1,20 +1,19 @@
 import type { Catalog } from "../../core/catalog/index.ts";
 import type { KwireError } from "../../core/error/index.ts";
+import type { PayloadSchemas } from "../../core/payload/index.ts";
 import { type AnyRecord, readRecords } from "../../core/protocol/index.ts";
-import { encodeUtf8 } from "../../core/wire/index.ts";
-import { timeMatcher } from "../analysis/index.ts";
+import { type OffsetRange, type RecordSearch, recordMatcher, timeMatcher } from "../analysis/index.ts";
 import type { RecordDecoder } from "./record-decoder.ts";
 import type { SegmentBatch } from "./segment-batch.ts";
 
-/** Chooses records. All properties must match. A list matches if one of its values does. */
-export interface LogFilter {
-  /** Both ends are included. */
-  offset?: { first: bigint; last: bigint } | undefined;
+/** Chooses records. All properties must match. A list matches if one of its values does. In Kafka's own topics, a key can also be one of its fields. */
+export interface LogFilter extends RecordSearch {
+  offset?: readonly OffsetRange[] | undefined;
   /** As in the filter for captures. */
   since?: string | undefined;
   until?: string | undefined;
-  /** The whole key as text. In Kafka's own topics, one of its fields. */
-  key?: readonly string[] | undefined;
+  /** Lets the search look into decoded keys and values. */
+  payloads?: PayloadSchemas | undefined;
   producer?: readonly bigint[] | undefined;
 }
 
@@ -26,32 +25,42 @@ export interface LogMatcher {
 }
 
 /** Whether a filter leaves anything out. */
-export function isFiltering({ offset, since, until, key, producer }: LogFilter): boolean {
-  return (offset ?? since ?? until ?? key ?? producer) !== undefined;
+export function isFiltering({ offset, since, until, key, contains, producer }: LogFilter): boolean {
+  return (offset ?? since ?? until ?? key ?? contains ?? producer) !== undefined;
+}
+
+/** Returns the range from the lowest to the highest offset that a filter lets through. Undefined if it lets all through. */
+export function offsetSpanOf({ offset }: LogFilter): OffsetRange | undefined {
+  if (!offset) return undefined;
+  const ends = offset.flatMap(({ first, last }) => [first, last]).sort((a, b) => Number(a - b));
+  return { first: ends[0]!, last: ends.at(-1)! };
 }
 
 /** @throws KwireError `usage` if a time can't be read */
 export function logMatcher(filter: LogFilter, catalog: Catalog, decoder: RecordDecoder): LogMatcher {
-  const { offset, key, producer } = filter;
+  const { offset, key, contains, producer, payloads } = filter;
   const isInTime = (filter.since ?? filter.until) === undefined ? undefined : timeMatcher(filter);
-  const keys = key?.map((text) => encodeUtf8(text));
+  const overlaps = (first: bigint, last: bigint): boolean =>
+    !offset || offset.some((range) => first <= range.last && last >= range.first);
+  const isKey = recordMatcher({ key }, payloads);
+  const hasText = recordMatcher({ contains }, payloads);
   const hasKey = (record: AnyRecord): boolean => {
-    const bytes = record.key;
-    if (!bytes || record.control) return false;
-    if (keys!.some((own) => own.length === bytes.length && own.every((byte, i) => byte === bytes[i]))) return true;
+    if (!record.key || record.control) return false;
+    if (isKey!(record)) return true;
     const fields = (decoder.decode(record)?.key as { data?: object } | null | undefined)?.data ?? {};
     return Object.values(fields).some((value) => typeof value === "string" && key!.includes(value));
   };
   const record: LogMatcher["record"] = (own) =>
-    (!offset || (own.offset >= offset.first && own.offset <= offset.last)) &&
+    overlaps(own.offset, own.offset) &&
     (!isInTime || (own.timestamp >= 0n && isInTime(Number(own.timestamp) * 1000))) &&
-    (!keys || hasKey(own));
+    (!isKey || hasKey(own)) &&
+    (!hasText || (!own.control && hasText(own)));
   return {
     record,
     batch({ baseOffset, lastOffset, producerId }, bytes) {
-      if (offset && (lastOffset < offset.first || baseOffset > offset.last)) return false;
+      if (!overlaps(baseOffset, lastOffset)) return false;
       if (producer && !producer.includes(producerId)) return false;
-      if (!isInTime && !keys) return true;
+      if (!isInTime && !isKey && !hasText) return true;
       let hasMatch = false;
       return readRecords(catalog, bytes, (own) => (hasMatch ||= record(own))) ?? hasMatch;
     },

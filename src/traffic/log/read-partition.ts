@@ -2,7 +2,7 @@ import type { Catalog } from "../../core/catalog/index.ts";
 import { checkRecords } from "./check-records.ts";
 import type { LogEvent } from "./log-event.ts";
 import { asDamage, damageAt, type LogFile, readWhole } from "./log-file.ts";
-import { isFiltering, type LogFilter, logMatcher } from "./log-filter.ts";
+import { isFiltering, type LogFilter, logMatcher, offsetSpanOf } from "./log-filter.ts";
 import { lookUp } from "./log-index.ts";
 import { readSegment } from "./read-segment.ts";
 import { RecordDecoder } from "./record-decoder.ts";
@@ -49,7 +49,7 @@ class PartitionReader {
 
   async *read(): AsyncGenerator<LogEvent[]> {
     const { isFolder = false, later } = this.#options;
-    const range = isFolder ? this.#filter.offset : undefined;
+    const range = isFolder ? offsetSpanOf(this.#filter) : undefined;
     try {
       for (const [i, file] of this.#files.entries()) {
         const first = file.baseOffset;
@@ -81,7 +81,7 @@ class PartitionReader {
     const matcher = logMatcher(this.#filter, catalog, decoder);
     const check = new SegmentCheck(file, catalog, isClosed);
     const { events, totals } = check;
-    const range = this.#filter.offset;
+    const range = offsetSpanOf(this.#filter);
     let hasBegun = false;
     let isPast = false;
     try {

@@ -2,6 +2,7 @@ import type { Catalog } from "../../core/catalog/index.ts";
 import type { StructValue } from "../../core/layout/index.ts";
 import {
   type AnyRecord,
+  coordinatorTopicOf,
   HIDDEN,
   LOG_TOPICS,
   type LogRecordJson,
@@ -68,7 +69,6 @@ export class RecordDecoder {
     if (this.#named !== "" || key?.[0] !== 0) return this.#named;
     // A number as key, without a value, would fit by chance.
     if (value === null && key.length <= 8) return undefined;
-    const topics = Object.keys(LOG_TOPICS).filter((topic) => LOG_TOPICS[topic]!.kind !== "metadata" && fits(topic));
-    return topics.length === 1 ? topics[0] : "";
+    return coordinatorTopicOf(this.#catalog, key, value) ?? "";
   }
 }

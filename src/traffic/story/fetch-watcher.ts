@@ -1,6 +1,6 @@
 import { readAttributes } from "../../core/records/index.ts";
-import { bodiesOf, type Exchange } from "../dissect/index.ts";
-import { abortFinder, followerIdOf, isUnheard, type Partition, type SeenClient, timeOf } from "../ledger/index.ts";
+import { bodiesOf, type Exchange, followerIdOf } from "../dissect/index.ts";
+import { abortFinder, isUnheard, type Partition, type SeenClient, timeOf } from "../ledger/index.ts";
 import { batchesIn, type ScannedBatch } from "./batch-scanner.ts";
 import { type Cargo, takenIn } from "./cargo.ts";
 import type { Watch } from "./produce-watcher.ts";
@@ -31,7 +31,7 @@ export class FetchWatcher {
     const isTaken = this.#takenIn(cargo, partition, client, exchange);
     for (const batch of batchesIn(cargo.bytes)) {
       const kind = follower >= 0 ? "copied" : batch.head && isAborted?.(batch.head) ? "dropped" : "fetched";
-      scanner.scan(batch, (record) => {
+      scanner.scan(batch, partition.topic, (record) => {
         const offset = Number(record.offset);
         const place = sightings.addPlace(record, {
           partition,

@@ -4,5 +4,4 @@ export { type Cargo, cargoOf, isSecretTopic, takenIn, topicOf } from "./cargo.ts
 export { carrierMatcher } from "./carrier-matcher.ts";
 export { type ListedRecord, listRecords } from "./list-records.ts";
 export { type FinderOptions, RecordFinder, type RecordQuery } from "./record-finder.ts";
-export { type RecordSearch, recordMatcher } from "./record-matcher.ts";
 export { inCaptureOrder, type RecordStory, type StoryStep } from "./story.ts";

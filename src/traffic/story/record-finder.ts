@@ -1,7 +1,14 @@
 import type { Catalog } from "../../core/catalog/index.ts";
 import type { PayloadSchemas } from "../../core/payload/index.ts";
-import { type CommandFilter, matcherOf } from "../analysis/index.ts";
-import type { Exchange, ExchangeRow, TopicNames, TrafficEvent } from "../dissect/index.ts";
+import {
+  type CommandFilter,
+  matcherOf,
+  type PlaceMatcher,
+  placeMatcher,
+  type RecordSearch,
+  recordMatcher,
+} from "../analysis/index.ts";
+import { type Exchange, type ExchangeRow, followerIdOf, type TopicNames, type TrafficEvent } from "../dissect/index.ts";
 import { Ledger, type Partition } from "../ledger/index.ts";
 import { BatchScanner } from "./batch-scanner.ts";
 import { cargoOf, isSecretTopic } from "./cargo.ts";
@@ -9,18 +16,18 @@ import { CommitLog } from "./commit-log.ts";
 import { FetchWatcher } from "./fetch-watcher.ts";
 import { ProduceWatcher, type Watch } from "./produce-watcher.ts";
 import { ReadTeller } from "./read-steps.ts";
-import { type RecordSearch, recordMatcher } from "./record-matcher.ts";
 import { Sightings } from "./sightings.ts";
 import { inCaptureOrder, type RecordStory } from "./story.ts";
 import { storyOf } from "./tell.ts";
 import { TrailJoiner } from "./trails.ts";
 
 /**
- * Chooses records. `topic` and `partition` choose where they are, and `group` who reads them. For the other filters,
+ * Chooses records. `topic`, `partition` and `offset` choose where they are, and `group` who reads them. For the other filters,
  * one exchange that has the record must pass. Its story still has all steps.
  */
 export interface RecordQuery extends RecordSearch, CommandFilter {
-  partition?: number | undefined;
+  /** Leaves out the records that only followers get, such as those of Kafka's own topics. */
+  hidesReplication?: boolean | undefined;
 }
 
 /** Options for finding records. */
@@ -42,6 +49,7 @@ export class RecordFinder {
   readonly #query: RecordQuery;
   readonly #showSecrets: boolean;
   readonly #isWanted: (row: ExchangeRow) => boolean;
+  readonly #places: PlaceMatcher;
   readonly #watch: Watch;
   readonly #produced: ProduceWatcher;
   readonly #fetched: FetchWatcher;
@@ -56,11 +64,12 @@ export class RecordFinder {
     this.#query = query;
     this.#showSecrets = showSecrets;
     this.#isWanted = matcherOf({ ...query, topic: undefined, group: undefined }, catalog);
+    this.#places = placeMatcher(query);
     const matches = recordMatcher(query, payloads, () => {
       this.hasUndecoded = true;
     });
     const scanner = new BatchScanner(catalog, matches);
-    this.#watch = { ledger, commits, scanner, sightings: new Sightings(limit, maxBytes) };
+    this.#watch = { ledger, commits, scanner, sightings: new Sightings(limit, maxBytes, this.#places.hasOffset) };
     this.#produced = new ProduceWatcher(this.#watch);
     this.#fetched = new FetchWatcher(this.#watch);
   }
@@ -100,6 +109,7 @@ export class RecordFinder {
       for (const trail of joiner.trailsOf(twins)) {
         const { sends, places } = trail;
         if (!sends.some(({ batch }) => batch.isSelected) && !places.some((own) => own.isSelected)) continue;
+        if (![...sends, ...places].some(({ offset }) => this.#places.hasOffset(offset))) continue;
         const story = storyOf(twins.content, trail, ledger, reads);
         if (groups.length === 0 || story.steps.some(({ group }) => groups.includes(group!))) yield story;
       }
@@ -113,7 +123,7 @@ export class RecordFinder {
     this.#produced.addEnd(exchange);
     this.#fetched.addAcknowledgements(exchange);
     if (!all?.length) return;
-    const isSelected = this.#isWanted(exchange);
+    const isSelected = this.#isWanted(exchange) && !(this.#query.hidesReplication && followerIdOf(exchange) >= 0);
     const watcher = exchange.apiName === "Produce" ? this.#produced : this.#fetched;
     for (const cargo of all) {
       const partition = this.#watch.ledger.partitions.at(cargo.topic, cargo.partition);
@@ -122,8 +132,8 @@ export class RecordFinder {
   }
 
   #has({ topic, topicId, index }: Partition): boolean {
-    const { topic: topics = [], partition = index } = this.#query;
-    if (partition !== index || (isSecretTopic(topic) && !this.#showSecrets)) return false;
+    const { topic: topics = [] } = this.#query;
+    if (!this.#places.hasPartition(index) || (isSecretTopic(topic) && !this.#showSecrets)) return false;
     return topics.length === 0 || topics.includes(topic) || topics.includes(topicId);
   }
 }

@@ -1,8 +1,8 @@
 import type { RecordContent } from "../../core/payload/index.ts";
 import { crc32c, encodeUtf8 } from "../../core/wire/index.ts";
+import { isSameBytes } from "../analysis/index.ts";
 import type { ExchangeRow } from "../dissect/index.ts";
 import type { Attempt, BatchHead, Partition, SeenClient, Sighting } from "../ledger/index.ts";
-import { isSameBytes } from "./byte-search.ts";
 
 /** A batch in a Produce request, and what came of it. Times are in seconds since 1970. */
 export interface SentBatch extends Pick<ExchangeRow, "broker" | "outcome" | "injected"> {
@@ -73,6 +73,8 @@ export interface Twins {
   isSelected: boolean;
   /** An estimate of their memory. */
   size: number;
+  /** Whether a producer didn't learn the offset of a try. Only then can one record be at several offsets. */
+  isInDoubt: boolean;
 }
 
 /** An estimate for the objects of a content, a send or a place. */
@@ -93,10 +95,14 @@ export class Sightings {
   readonly #unselected = new Set<Twins>();
   readonly #limit: number;
   readonly #maxBytes: number;
+  readonly #hasOffset: (offset: number | undefined) => boolean;
   #selectedBytes = 0;
   #unselectedBytes = 0;
+  #hasDoubts = false;
 
-  constructor(limit: number, maxBytes: number) {
+  /** @param hasOffset chooses records by their offset. Sightings elsewhere are only kept if they may be of the same record. */
+  constructor(limit: number, maxBytes: number, hasOffset: (offset: number | undefined) => boolean) {
+    this.#hasOffset = hasOffset;
     this.#limit = limit;
     this.#maxBytes = maxBytes;
   }
@@ -106,7 +112,11 @@ export class Sightings {
   }
 
   addSend(record: RecordContent, send: Send): void {
-    const twins = this.#twinsOf(record, send.batch.isSelected);
+    const isHere = this.#hasOffset(send.offset);
+    const isInDoubt = send.offset === undefined || send.batch.isUnheard;
+    if (!isHere && !isInDoubt && !this.#isInDoubt(record)) return;
+    const twins = this.#twinsOf(record, send.batch.isSelected && isHere);
+    if (twins && isInDoubt) twins.isInDoubt = this.#hasDoubts = true;
     const last = twins?.sends.at(-1)?.batch;
     // The stories that have begun go on.
     const mayBeKnown = last ? last.result !== "stored" || last.isUnheard : twins?.places.size === 1;
@@ -115,7 +125,9 @@ export class Sightings {
 
   /** Returns the place that it keeps for the offset, if it has room. */
   addPlace(record: RecordContent, place: LogPlace): LogPlace | undefined {
-    const twins = this.#twinsOf(record, place.isSelected);
+    const isHere = this.#hasOffset(place.offset);
+    if (!isHere && !this.#isInDoubt(record)) return undefined;
+    const twins = this.#twinsOf(record, place.isSelected && isHere);
     if (!twins) return undefined;
     // A topic that is created again can get the same records at the same offsets.
     const key = `${place.partition.name} ${place.offset} ${place.timestamp}`;
@@ -129,10 +141,17 @@ export class Sightings {
     return place;
   }
 
+  #isInDoubt(record: RecordContent): boolean {
+    return this.#hasDoubts && this.#find(record, hashOf(record))?.isInDoubt === true;
+  }
+
+  #find(record: RecordContent, hash: number): Twins | undefined {
+    return this.#byHash.get(hash)?.find(({ content }) => isSameContent(content, record));
+  }
+
   #twinsOf(record: RecordContent, isSelected: boolean): Twins | undefined {
     const hash = hashOf(record);
-    const others = this.#byHash.get(hash);
-    const known = others?.find(({ content }) => isSameContent(content, record));
+    const known = this.#find(record, hash);
     if (known && (known.isSelected || !isSelected)) return known;
     if (this.#isAtLimit) {
       this.isFull ||= isSelected;
@@ -149,7 +168,15 @@ export class Sightings {
       value: copyOf(value),
       headers: headers.map((header) => ({ key: header.key, value: copyOf(header.value) })),
     };
-    const twins: Twins = { content, hash, sends: [], places: new Map(), isSelected: false, size: sizeOf(content) };
+    const twins: Twins = {
+      content,
+      hash,
+      sends: [],
+      places: new Map(),
+      isSelected: false,
+      size: sizeOf(content),
+      isInDoubt: false,
+    };
     for (const oldest of this.#unselected) {
       if (this.#unselectedBytes <= this.#maxBytes) break;
       this.#forget(oldest);

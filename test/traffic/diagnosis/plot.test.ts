@@ -3,7 +3,9 @@ import { escapeMarkup } from "../../../src/core/error/index.ts";
 import { type Dot, type Picture, plotHtml, plotOf, withTags } from "../../../src/traffic/diagnosis/index.ts";
 import { roundNumbers } from "../../../src/traffic/diagnosis/plot.ts";
 import { Occurrences } from "../../../src/traffic/ledger/occurrences.ts";
-import { type Point, Series } from "../../../src/traffic/ledger/series.ts";
+import type { Point } from "../../../src/traffic/ledger/point.ts";
+import { Sample } from "../../../src/traffic/ledger/sample.ts";
+import { Series } from "../../../src/traffic/ledger/series.ts";
 import { range } from "./script.ts";
 
 /** Plots lines over the seconds 100 to 110. A line is written as `time value exchange, …`. */
@@ -23,15 +25,27 @@ describe("a plot", () => {
       seconds: 10,
       range: [1200, 1400],
       ticks: [1200, 1250, 1300, 1350, 1400].map((y) => ({ y, text: `1,${y - 1000}` })),
-      hasSteps: false,
       isJoined: true,
       hasLanes: false,
     });
-    expect(lines.map(({ label, path }) => [label, places(path)])).toEqual([
-      ["line 0", "0 1210, 4 1300"],
-      ["line 2", "10 1390"],
+    expect(lines.map(({ label, path, hasSteps }) => [label, places(path), hasSteps])).toEqual([
+      ["line 0", "0 1210, 4 1300", false],
+      ["line 2", "10 1390", false],
     ]);
     expect(lines[1]!.dots).toEqual([{ x: 10, y: 1390, value: 1390, text: "offset 1,390", tag: "", exchange: 3 }]);
+  });
+
+  test("draws a commit up to the end of the traffic, and shades the lag", () => {
+    const line = (role: "end" | "commit", ...points: Point[]) => ({ label: role, fields: [], role, points });
+    const end = line("end", [100, 0, 1], [102, 20, 2], [109, 90, 3]);
+    const commit = line("commit", [101, 5, 4], [103, 23, 5]);
+    const drawn = plotOf({ title: "", unit: "offset", lines: [end, commit] }, { start: 100, end: 110 });
+    expect(drawn.lines.map(({ path, hasSteps }) => [places(path), hasSteps])).toEqual([
+      ["0 0, 2 20, 9 90", false],
+      ["1 5, 3 23, 10 23", true],
+    ]);
+    expect(places(drawn.lag!.corners)).toBe("2 20, 9 90, 9 23, 3 23, 3 5, 2 5");
+    expect(plotHtml(drawn)).toContain("</svg> Lag</li>");
   });
 
   test("of milliseconds starts at 0", () => {
@@ -41,8 +55,8 @@ describe("a plot", () => {
   });
 
   test("of a count has steps from 0 to the end of the traffic", () => {
-    const { lines, hasSteps, ticks } = plot("count", "102 1 0, 105 2 7");
-    expect([hasSteps, places(lines[0]!.path), ticks.map(({ y }) => y)]).toEqual([
+    const { lines, ticks } = plot("count", "102 1 0, 105 2 7");
+    expect([lines[0]!.hasSteps, places(lines[0]!.path), ticks.map(({ y }) => y)]).toEqual([
       true,
       "0 0, 2 1, 5 2, 10 2",
       [0, 1, 2],
@@ -67,13 +81,12 @@ describe("a plot", () => {
         { y: 1.45, text: "line 0" },
         { y: 0.45, text: "line 1" },
       ],
-      hasSteps: true,
       isJoined: true,
       hasLanes: true,
     });
-    expect(lines.map(({ path, dash }) => [places(path), dash])).toEqual([
-      ["1 1.45, 2 1, 9 1", []],
-      ["3 0.45", []],
+    expect(lines.map(({ path, dash, hasSteps }) => [places(path), dash, hasSteps])).toEqual([
+      ["1 1.45, 2 1, 9 1", [], true],
+      ["3 0.45", [], true],
     ]);
     expect(lines[0]!.dots.map(({ text, tag }) => [text, tag])).toEqual([
       ["generation 0", "0"],
@@ -188,6 +201,21 @@ describe("a series", () => {
   ])("with keepsPeaks %j, its highest value is %i", (keepsPeaks, highest) => {
     const { points } = seriesOf(1000, (i) => (i === 501 ? 9 : 1), keepsPeaks);
     expect(Math.max(...points.map(([, value]) => value))).toBe(highest);
+  });
+
+  test("has each of 25 short dips and peaks in its outline, in bounded memory", () => {
+    const valueAt = (i: number): number => (i % 400 === 150 ? 23 : i % 400 === 350 ? 50_000 + i : 100 + i);
+    const { outline } = seriesOf(10_000, valueAt);
+    expect(outline.filter(([, value]) => value === 23)).toHaveLength(25);
+    expect(outline.filter(([, value]) => value > 50_000)).toHaveLength(25);
+    expect(outline.length).toBeLessThanOrEqual(2 * 64 + 32);
+    expect(outline.every(([time, value]) => value === valueAt(time - 100))).toBe(true);
+  });
+
+  test("a sample has its lowest and its highest measurement in its outline", () => {
+    const sample = new Sample();
+    for (const i of range(10_000)) sample.add(i, { 4321: 900, 7777: 1 }[i] ?? 10, i);
+    expect(new Set(sample.outline.map(([, value]) => value))).toEqual(new Set([1, 10, 900]));
   });
 
   test("estimates between its points, and not beyond them", () => {

@@ -54,7 +54,10 @@ describe.each<[string, CommandFilter, string[]]>([
   test("sets the command's headline and exit code", async () => {
     const { stdout, code } = await kwire(["diagnose", "-", ...flags.split(" ").filter(Boolean)], CAPTURE);
     const headline = ["No matching problems found", "1 problem", "2 problems"][ids.length];
-    expect([stdout.split(" in ")[0], code]).toEqual([headline, ids.length > 0 ? 3 : 0]);
+    const matchesNothing = flags === "--address :9093" || flags === "--since 22:15:00";
+    expect([stdout.split(/ in |:/)[0], code]).toEqual(
+      matchesNothing ? ["Nothing was checked", 1] : [headline, ids.length > 0 ? 3 : 0],
+    );
     for (const remark of remarks) expect(stdout).toContain(remark);
   });
 });

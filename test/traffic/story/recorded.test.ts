@@ -29,7 +29,7 @@ test.each(recordings)("the stories of $file agree with the counts of its applica
 });
 
 test("a duplicate is one story with both tries, offsets, fetches and commits", async () => {
-  const { stories } = await search(capture("duplicates-java"), { key: "k60", topic: ["refunds"] });
+  const { stories } = await search(capture("duplicates-java"), { key: ["k60"], topic: ["refunds"] });
   expect(stories.map(({ verdict }) => verdict)).toEqual([
     "Written twice, at offsets 60 and 88. Fetched and committed by group `payouts`.",
   ]);
@@ -67,7 +67,7 @@ test("a share group acquires and accepts", async () => {
 });
 
 test("a filter chooses records, and their stories stay whole", async () => {
-  const { stories } = await search(capture("duplicates-java"), { key: "k60", clientId: ["bank"] });
+  const { stories } = await search(capture("duplicates-java"), { key: ["k60"], clientId: ["bank"] });
   expect(stories.map((story) => [story.topic, kindsOf(story)[0]])).toEqual([["refunds", "sent"]]);
 });
 

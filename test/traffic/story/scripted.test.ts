@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { errorCodes } from "../../../src/core/messages/index.ts";
 import { encodeUtf8, fromHex } from "../../../src/core/wire/index.ts";
-import { recordMatcher } from "../../../src/traffic/story/index.ts";
+import { recordMatcher } from "../../../src/traffic/analysis/index.ts";
 import { batch, range, Script, type Write } from "../diagnosis/script.ts";
 import { search } from "./find-stories.ts";
 
@@ -9,7 +9,7 @@ import { search } from "./find-stories.ts";
 const write = (keys: string[], more: Write = {}): Write => ({ keys, content: 0, ...more });
 
 async function verdicts(script: Script): Promise<string[]> {
-  return (await search(script.bytes(), { key: "a" })).stories.map(({ verdict }) => verdict);
+  return (await search(script.bytes(), { key: ["a"] })).stories.map(({ verdict }) => verdict);
 }
 
 test("equal records that are sent on purpose are separate stories", async () => {
@@ -27,7 +27,7 @@ test("a rejected batch that is split is retried in both parts", async () => {
   const script = new Script();
   const producer = script.connect("p").produce(1, write(["b", "a"], { errorCode: errorCodes.MESSAGE_TOO_LARGE }));
   producer.produce(2, write(["b"])).produce(3, write(["a"]));
-  const { stories } = await search(script.bytes(), { key: "a" });
+  const { stories } = await search(script.bytes(), { key: ["a"] });
   expect(stories.map(({ steps }) => steps.map(({ kind }) => kind))).toEqual([
     ["sent", "rejected", "sent", "confirmed"],
   ]);
@@ -53,7 +53,7 @@ test("a commit of the record's own offset doesn't cover it, nor does one that is
     .join(0, "m", 1)
     .fetch(1, { offset: 0, end: 2, records: batch(write(["b", "a"])) });
   consumer.commit(2, 1).commit(3, 2, { errorCode: errorCodes.REBALANCE_IN_PROGRESS });
-  const { stories } = await search(script.bytes(), { key: "a" });
+  const { stories } = await search(script.bytes(), { key: ["a"] });
   expect(stories[0]!.steps.at(-1)!.text).toBe(
     "The capture has no commit of group `g` that covers it. Its last offset is 1.",
   );
@@ -66,7 +66,7 @@ test("the first commit that covers a record is found among thousands", async () 
     consumer
       .fetch(i + 1, { offset: i, end: i + 1, records: batch(write([i === 1234 ? "a" : "b"], { offset: i })) })
       .commit(i + 1.5, i + 1);
-  const { stories } = await search(script.bytes(), { key: "a" });
+  const { stories } = await search(script.bytes(), { key: ["a"] });
   expect(stories[0]!.steps.at(-1)!.text).toBe("Group `g` committed offset 1,235, which covers it.");
 });
 
@@ -74,7 +74,7 @@ test("a retry with idempotence keeps its offset", async () => {
   const script = new Script();
   script.connect("p").produce(1, { keys: ["a"], offset: 5 });
   script.connect("p", { at: 2 }).produce(2, { keys: ["a"], offset: 5 });
-  const { stories } = await search(script.bytes(), { key: "a" });
+  const { stories } = await search(script.bytes(), { key: ["a"] });
   expect(stories.map(({ offsets, steps }) => [offsets, steps.at(-1)!.text])).toEqual([
     [[5], "The broker knew the retry, and confirmed offset 5 again."],
   ]);
@@ -83,7 +83,7 @@ test("a retry with idempotence keeps its offset", async () => {
 test("records that can't be read are counted", async () => {
   const script = new Script();
   script.connect("p").produce(1, { count: 3, content: 1 });
-  const { stories, finder } = await search(script.bytes(), { key: "a" });
+  const { stories, finder } = await search(script.bytes(), { key: ["a"] });
   expect([stories.length, finder.unreadCount]).toEqual([0, 1]);
 });
 
@@ -98,11 +98,11 @@ test.each([
   ["k1", "6b3130", false],
   ["", "", true],
 ])("the key %j matches the bytes %s: %s", (key, hex, isMatch) => {
-  expect(recordMatcher({ key })!({ key: fromHex(hex)!, value: null, headers: [] })).toBe(isMatch);
+  expect(recordMatcher({ key: [key] })!({ key: fromHex(hex)!, value: null, headers: [] })).toBe(isMatch);
 });
 
 test("text is found in values, in headers, and in JSON with escapes", () => {
-  const matches = recordMatcher({ contains: "Zürich" })!;
+  const matches = recordMatcher({ contains: ["Zürich"] })!;
   const record = { key: null, value: null, headers: [] };
   expect(matches({ ...record, value: encodeUtf8('{"city":"Z\\u00fcrich"}') })).toBe(true);
   expect(matches({ ...record, headers: [{ key: "city", value: encodeUtf8("in Zürich") }] })).toBe(true);
@@ -115,11 +115,13 @@ test.each([
   ["AT&T", "AT\\u0026T"],
   ["a/b", "a\\/b"],
 ])("%s is found in JSON as %s", (contains, escaped) => {
-  expect(recordMatcher({ contains })!({ key: null, value: encodeUtf8(`{"a":"${escaped}"}`), headers: [] })).toBe(true);
+  expect(
+    recordMatcher({ contains: [contains] })!({ key: null, value: encodeUtf8(`{"a":"${escaped}"}`), headers: [] }),
+  ).toBe(true);
 });
 
 test("a member is found as it is shown, whatever spaces the JSON has", () => {
-  const matches = recordMatcher({ contains: '"n": 60, "from": "web"' })!;
+  const matches = recordMatcher({ contains: ['"n": 60, "from": "web"'] })!;
   for (const json of ['{"n":60,"from":"web"}', '{ "n" : 60,\n"from" : "web" }'])
     expect(matches({ key: null, value: encodeUtf8(json), headers: [] })).toBe(true);
 });
@@ -135,6 +137,6 @@ test("a commit from before a record doesn't cover it", async () => {
 test("a search says if a key lacks its schema", async () => {
   const script = new Script();
   script.connect("p").produce(1, write(["\0\0\0\0\x01\x02a"]));
-  const { stories, finder } = await search(script.bytes(), { key: "a" });
+  const { stories, finder } = await search(script.bytes(), { key: ["a"] });
   expect([stories.length, finder.hasUndecoded]).toEqual([0, true]);
 });

@@ -27,6 +27,7 @@ export const captureSource: Source = async (reading) => {
     keylog: reading.keylog,
     names,
     findsNames: true,
+    namesOwnTopics: true,
     onError: ({ message }) => warnings.push(`Reading stopped at ${message}.`),
     onEvent(event) {
       if (event.kind === "exchange")

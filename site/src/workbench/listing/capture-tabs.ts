@@ -34,6 +34,11 @@ export class CaptureTabs {
     this.#firstTab = events.firstTab ?? "Overview";
     this.#overview = new OverviewTab({
       showExchange,
+      showRecord: ({ topic, partition, offset }) => {
+        this.#scope.set({});
+        this.#records.setQuery(`topic=${topic} partition=${partition} offset=${offset}`);
+        this.#show("Records");
+      },
       showProblems: () => this.#showProblems(),
       setScope: (scope) => this.#scope.set(scope),
     });
@@ -74,8 +79,10 @@ export class CaptureTabs {
     const finding = report?.findings.find(({ severity }) => severity === "problem");
     const evidence = entries.find(({ number }) => number === finding?.evidence[0]);
     // A client gets over a failure that the diagnosis doesn't mention.
-    const failure = finding && entries.find(({ hasFailed }) => hasFailed);
+    const failure = finding && entries.find(({ hasFailed, row }) => hasFailed && !row!.isReplication);
     this.#overview.update(this.#listing);
+    this.#offerReplication();
+    if (evidence?.row?.isReplication) this.#scope.showReplication();
     this.#showBadges();
     this.#tabs.show(this.#firstTab);
     this.exchanges.showEntry(evidence ?? failure, evidence && proofOf(finding!));
@@ -87,6 +94,7 @@ export class CaptureTabs {
     this.#listing = listing;
     this.#overview.update(listing);
     this.exchanges.update(listing);
+    this.#offerReplication();
     this.#showBadges();
   }
 
@@ -135,13 +143,25 @@ export class CaptureTabs {
     if (!entry) return exchanges.pane.say(`Exchange ${number} isn't in the list.`);
     if (!exchanges.has(entry)) exchanges.clearFilter();
     if (!exchanges.has(entry)) this.#scope.set({});
+    if (!exchanges.has(entry)) this.#scope.showReplication();
     exchanges.showEntry(entry, field);
   }
 
   #showProblems(): void {
     this.#scope.set({});
+    if (this.#listing.entries.some(({ hasFailed, row }) => hasFailed && row!.isReplication))
+      this.#scope.showReplication();
     this.#show("Exchanges");
     this.exchanges.clearFilter(true);
+  }
+
+  /** Replication is only in the way if an application produces or fetches too. */
+  #offerReplication(): void {
+    const rows = this.#listing.entries.map(({ row }) => row!);
+    const hasApplication = rows.some(
+      (row) => !row.isReplication && /^(?:Produce|(?:Share)?Fetch)$/.test(row.apiName ?? ""),
+    );
+    if (hasApplication && rows.some(({ isReplication }) => isReplication)) this.#scope.offerReplication();
   }
 
   #applyScope(wasRemoved: boolean): void {

@@ -1,4 +1,4 @@
-import { type CommandFilter, matcherOf, parseFilter } from "kafka-wire/internal/analysis";
+import { type CommandFilter, type ListedRow, matcherOf, parseFilter } from "kafka-wire/internal/analysis";
 import type { Entry, Listing } from "./listing.ts";
 import type { Scope } from "./scope.ts";
 
@@ -57,20 +57,24 @@ export class EntryFinder {
       }
       return found;
     } catch {
-      // A time or an address is incomplete while you type it.
+      // A time, an address or an offset is incomplete while you type it.
       return new Uint8Array(among.length);
     }
   }
 
   /** Chooses the exchanges in a scope. */
-  inScope({ clientId, topic, partition, group, connection }: Scope): Chosen {
+  inScope({ clientId, topic, partition, group, connection, hidesReplication }: Scope): Chosen {
     const tests: ((entry: Entry) => boolean)[] = [];
-    const partitionName = `${topic}-${partition}`;
     if (clientId !== undefined) tests.push(({ lane, row }) => (row!.clientId || lane) === clientId);
-    if (topic !== undefined) tests.push(rowTest({ topic: [topic] }));
-    if (partition !== undefined) tests.push(({ row }) => row!.partitions?.includes(partitionName) ?? true);
+    if (topic !== undefined)
+      tests.push(rowTest({ topic: [topic], partition: partition === undefined ? undefined : [`${partition}`] }));
     if (group !== undefined) tests.push(rowTest({ group: [group] }));
     if (connection) tests.push(({ row }) => row!.client === connection.client && row!.broker === connection.broker);
+    if (hidesReplication) {
+      // A follower has a connection of its own, with a few other requests.
+      const followers = new Set(this.#entries.flatMap(({ row }) => (row!.isReplication ? row!.client : [])));
+      tests.push(({ row }) => !followers.has(row!.client));
+    }
     return tests.reduce((among, test) => this.passing(test, among), this.all);
   }
 
@@ -121,6 +125,6 @@ export class EntryFinder {
 }
 
 function rowTest(filter: CommandFilter): (entry: Entry) => boolean {
-  const matches = matcherOf(filter);
+  const matches = matcherOf(filter, undefined, ({ places }: ListedRow) => places);
   return ({ row }) => matches(row!);
 }

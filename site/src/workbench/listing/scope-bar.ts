@@ -1,19 +1,33 @@
 import { make } from "../dom.ts";
 import { partsOf, type Scope } from "./scope.ts";
 
-/** Holds the scope, and shows a button for each of its parts that removes it. */
+const REPLICATION_HINT = "Show the requests with which brokers copy records from each other.";
+
+/** Holds the scope. It shows a button for each of its parts that removes it, and the switch for replication. */
 export class ScopeBar {
   readonly element: HTMLElement = make("div", { className: "scope", role: "group", ariaLabel: "Filters for all tabs" });
   readonly #changed: (wasRemoved: boolean) => void;
+  readonly #replication = make("input", { type: "checkbox", role: "switch" });
+  readonly #switch = make(
+    "label",
+    { className: "replication", title: REPLICATION_HINT },
+    this.#replication,
+    "Replication",
+  );
   #scope: Scope = {};
+  #hasSwitch = false;
 
   /** @param changed gets true if one of the buttons made the change, and is gone now */
   constructor(changed: (wasRemoved: boolean) => void) {
     this.#changed = changed;
+    this.#replication.addEventListener("change", () => changed(false));
   }
 
   get scope(): Scope {
-    return this.#scope;
+    const { clientId, connection } = this.#scope;
+    // If you choose a follower, you want to see it.
+    const isChosen = clientId !== undefined || connection !== undefined;
+    return { ...this.#scope, hidesReplication: this.#hasSwitch && !this.#replication.checked && !isChosen };
   }
 
   set(scope: Scope, wasRemoved = false): void {
@@ -29,7 +43,21 @@ export class ScopeBar {
           make("code", {}, name),
         );
       }),
+      ...(this.#hasSwitch ? [this.#switch] : []),
     );
     this.#changed(wasRemoved);
+  }
+
+  /** Adds the switch, and hides replication. */
+  offerReplication(): void {
+    if (this.#hasSwitch) return;
+    this.#hasSwitch = true;
+    this.set(this.#scope);
+  }
+
+  /** Turns the switch on. */
+  showReplication(): void {
+    this.#replication.checked = true;
+    this.#changed(false);
   }
 }

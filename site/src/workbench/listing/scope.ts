@@ -7,6 +7,8 @@ export interface Scope {
   group?: string | undefined;
   /** The addresses of both sides. */
   connection?: { client: string; broker: string } | undefined;
+  /** Leaves out the connections on which brokers copy records. */
+  hidesReplication?: boolean | undefined;
 }
 
 /** Whether two scopes choose the same. */

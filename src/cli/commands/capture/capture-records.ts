@@ -1,9 +1,8 @@
 import type { Catalog } from "../../../core/catalog/index.ts";
 import { counted, grouped } from "../../../core/error/index.ts";
-import type { PayloadSchemas, RecordContent } from "../../../core/payload/index.ts";
-import { formatTime } from "../../../traffic/analysis/index.ts";
-import type { Exchange, TopicNames } from "../../../traffic/dissect/index.ts";
-import { followerIdOf } from "../../../traffic/ledger/index.ts";
+import { inTopic, type PayloadSchemas, type RecordContent } from "../../../core/payload/index.ts";
+import { formatTime, type PlaceFilter, type PlaceMatcher, placeMatcher } from "../../../traffic/analysis/index.ts";
+import { type Exchange, followerIdOf, type TopicNames } from "../../../traffic/dissect/index.ts";
 import {
   type Cargo,
   cargoOf,
@@ -26,8 +25,8 @@ export interface RecordListOptions {
   names: TopicNames;
   schemas: PayloadSchemas;
   onDamage: OnDamage;
-  /** An exchange can have records of other topics too. */
-  topic?: readonly string[] | undefined;
+  /** An exchange can have records of other topics, partitions and offsets too. */
+  filter: PlaceFilter;
   matches?: ((record: RecordContent) => boolean) | undefined;
   showSecrets?: boolean | undefined;
 }
@@ -38,6 +37,7 @@ export class RecordsOutput implements CaptureOutput {
   readonly #terminal: Terminal;
   readonly #out: OutputBuffer;
   readonly #options: RecordListOptions;
+  readonly #places: PlaceMatcher;
   #exchangeCount = 0;
   #recordCount = 0;
   #hiddenCount = 0;
@@ -46,23 +46,27 @@ export class RecordsOutput implements CaptureOutput {
     this.#terminal = terminal;
     this.#out = terminal.buffered();
     this.#options = options;
+    this.#places = placeMatcher(options.filter);
   }
 
   add(exchange: Exchange): void {
-    const { catalog, names, topic: topics, matches, showSecrets, schemas, onDamage } = this.#options;
+    const { catalog, names, filter, matches, showSecrets, schemas, onDamage } = this.#options;
+    const { topic: topics } = filter;
     const { columns } = this.#terminal;
     this.#exchangeCount++;
     for (const cargo of cargoOf(exchange) ?? []) {
       const topic = topicOf(cargo, names);
       if (topics && !topics.includes(topic) && !topics.includes(cargo.topic.topicId!)) continue;
+      if (!this.#places.hasPartition(cargo.partition)) continue;
       const isTaken = takenIn(cargo, exchange);
       const error = listRecords(catalog, cargo, (listed) => {
-        if (matches?.(listed.record) === false) return;
+        const record = inTopic(listed.record, topic);
+        if (!this.#places.hasOffset(listed.offset) || matches?.(record) === false) return;
         if (isSecretTopic(topic) && !showSecrets) return void this.#hiddenCount++;
         this.#recordCount++;
         const title = titleOf(exchange, cargo, topic, listed);
         if (listed.offset !== undefined && !isTaken(listed.offset)) title.push(style("yellow", "not asked for"));
-        const content = recordText(listed.record, schemas, "  ", columns);
+        const content = recordText(record, schemas, "  ", columns);
         this.#out.text(`${fill(title, columns || Number.POSITIVE_INFINITY, 4)}\n${content}`);
       });
       if (error) onDamage(exchange, error.reason);
@@ -80,7 +84,11 @@ export class RecordsOutput implements CaptureOutput {
         `${counted(this.#hiddenCount, "record")} of the cluster's metadata may have secrets. Add --show-secrets to see them.`,
       );
     else if (this.#recordCount === 0 && this.#exchangeCount > 0)
-      this.#terminal.note(this.#options.matches ? "No record matches." : "These exchanges have no records.");
+      this.#terminal.note(
+        (this.#options.matches ?? this.#options.filter.offset)
+          ? "No record matches."
+          : "These exchanges have no records.",
+      );
   }
 }
 

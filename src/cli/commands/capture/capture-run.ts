@@ -2,9 +2,16 @@ import type { Catalog } from "../../../core/catalog/index.ts";
 import { loadCodecs } from "../../../core/compression/index.ts";
 import { counted } from "../../../core/error/index.ts";
 import type { RecordContent } from "../../../core/payload/index.ts";
-import { CoveredFiles, inFile, matcherOf, NearNames } from "../../../traffic/analysis/index.ts";
+import type { RecordSearch } from "../../../traffic/analysis/index.ts";
+import {
+  CoveredFiles,
+  inFile,
+  matcherOf,
+  NearNames,
+  placesOf,
+  recordMatcher,
+} from "../../../traffic/analysis/index.ts";
 import { type Exchange, TopicNames } from "../../../traffic/dissect/index.ts";
-import type { RecordSearch } from "../../../traffic/story/index.ts";
 import { BAD_INPUT, report } from "../../io/report.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { openCatalog } from "../arguments.ts";
@@ -20,13 +27,14 @@ export async function runCapture(
   options: CaptureCommandOptions,
 ): Promise<void> {
   const catalog = await openCatalog(terminal, options);
-  const payloads = await openPayloads(terminal, "capture", options);
-  const search = await searchOf(catalog, options, payloads);
-  if (options.records || options.parquet !== undefined || search) await loadCodecs();
-  // The number of an exchange doesn't depend on the filters.
-  const isWanted = matcherOf(options.tree === undefined ? options : {}, catalog);
-  const keylog = readKeyLog(options.keylog);
   const names = new TopicNames();
+  const payloads = await openPayloads(terminal, "capture", options, names);
+  const search = await searchOf(catalog, names, options, payloads);
+  if (options.records || options.parquet !== undefined || search || options.offset) await loadCodecs();
+  // The number of an exchange doesn't depend on the filters.
+  const filter = options.tree === undefined ? options : {};
+  const isWanted = matcherOf(filter, catalog, (exchange: Exchange) => placesOf(catalog, names, exchange));
+  const keylog = readKeyLog(options.keylog);
   const output = await openOutput(paths[0]!, options, {
     terminal,
     catalog,
@@ -43,10 +51,11 @@ export async function runCapture(
   const nearNames = new NearNames(options);
   const traffic: CoveredFiles = new CoveredFiles(files, {
     catalog,
-    bytes: output.needsBytes || search ? "borrowed" : undefined,
+    bytes: output.needsBytes || search || options.offset ? "borrowed" : undefined,
     keylog,
     names,
-    findsNames: options.tree === undefined,
+    // A registry needs the name of a topic to choose a context.
+    findsNames: options.tree === undefined || payloads.registry !== undefined,
     needsNames: options.topic ? undefined : output.needsNames,
     onError(error, { name }) {
       output.flush?.();
@@ -94,12 +103,17 @@ interface Search {
   hasUndecoded: boolean;
 }
 
-async function searchOf(catalog: Catalog, options: RecordSearch, { named }: Payloads): Promise<Search | undefined> {
+async function searchOf(
+  catalog: Catalog,
+  names: TopicNames,
+  options: RecordSearch,
+  { named }: Payloads,
+): Promise<Search | undefined> {
   if (options.key === undefined && options.contains === undefined) return undefined;
-  const { carrierMatcher, recordMatcher } = await import("../../../traffic/story/index.ts");
+  const { carrierMatcher } = await import("../../../traffic/story/index.ts");
   const matches = recordMatcher(options, named, () => {
     search.hasUndecoded = true;
   })!;
-  const search: Search = { matches, isCarrier: carrierMatcher(catalog, matches), hasUndecoded: false };
+  const search: Search = { matches, isCarrier: carrierMatcher(catalog, names, matches), hasUndecoded: false };
   return search;
 }

@@ -6,6 +6,7 @@ import { runCapture } from "./capture-run.ts";
 import { addFilterOptions } from "./filter-options.ts";
 import { KEY_LOG_OPTION } from "./key-log-option.ts";
 import { type CaptureCommandOptions, tellsStories } from "./open-output.ts";
+import { searchOptions } from "./search-options.ts";
 
 const EXAMPLES = `
 FILE    pcap or pcapng, also in gzip or zstd; - is standard input. Files are read in the order of their first packets, and a connection can continue in the next one. Kafka is found on any port. TLS needs --keylog, or keys inside the pcapng file.
@@ -17,9 +18,9 @@ Each row is a request with its response. Time is the end of the request, in UTC.
 
 A Fetch waits for new records on purpose: it is a long poll. A broker works on one request of a connection at a time, so the next request is slow too. Rows mark both, and --summary keeps them out of the latency.
 
---key and --contains tell the story of each record: who sent it, each try, its offset, who fetched it, and when it was committed. With --records, --describe, --ndjson, --parquet or --write, they choose the exchanges that have such a record.
+--key, --contains and --offset tell the story of each record: who sent it, each try, its offset, who fetched it, and when it was committed. With --records, --describe, --ndjson, --parquet or --write, they choose the exchanges that have such a record. --offset also chooses those that ask for that offset, or commit it.
 
-You can repeat --api, --client-id, --topic, --group and --address.
+You can repeat each filter that takes a name, a number or a text. One of its values must then match.
 
 The exit code is 1 if a part of the traffic is missing or malformed. Standard error says where. A capture that begins or ends in the middle of a connection is normal, and so is a peer that hangs up.
 
@@ -28,6 +29,7 @@ Examples:
   kwire capture broker.pcap --errors                  only what went wrong
   kwire capture broker.pcap --topic orders --slow 100
   kwire capture broker.pcap --key order-17            what became of it?
+  kwire capture broker.pcap --topic orders --partition 1 --offset 23
   kwire capture broker.pcap --records                 keys and values, decoded
   kwire capture broker.pcap --tree 12                 every byte of exchange 12
   kwire capture broker.pcap --summary                 latency, errors and clients
@@ -41,13 +43,9 @@ export function addCapture(program: Command, terminal: Terminal): void {
     .command("capture")
     .description("Show the Kafka traffic in packet captures.")
     .argument("<file...>", "captures of tcpdump, dumpcap or Wireshark");
-  addFilterOptions(command)
-    .addOption(new Option("--key <text>", "tell what became of the records with this key").conflicts(WITHOUT_SEARCH))
-    .addOption(
-      new Option("--contains <text>", "the same for records with this text in their key, value or headers").conflicts(
-        WITHOUT_SEARCH,
-      ),
-    )
+  addFilterOptions(command);
+  for (const option of searchOptions()) command.addOption(option.conflicts(WITHOUT_SEARCH));
+  command
     .addOption(
       new Option("--describe", "in a pipe too, say what happened in each row").conflicts([...OUTPUTS, "records"]),
     )
@@ -96,7 +94,7 @@ export function addCapture(program: Command, terminal: Terminal): void {
       ).conflicts(others("upgradeTo")),
     )
     .option("--check", "with --upgrade-to: exit with 3 if a client breaks")
-    .option("--json", "with --summary, --upgrade-to, --key or --contains: print JSON")
+    .option("--json", "with --summary, --upgrade-to, --key, --contains or --offset: print JSON")
     .addOption(KEY_LOG_OPTION)
     .addOption(SCHEMAS_OPTION);
   addPayloadOptions(command)
@@ -126,12 +124,18 @@ function others(output: string): string[] {
 function checkOptions(options: CaptureCommandOptions): void {
   const { hideDetails, ndjson, parquet, json, summary, upgradeTo, check } = options;
   const hasMessages = ndjson || parquet !== undefined;
-  if (options.contains === "") throw usage("capture", "--contains needs a text. To list all records, use --records");
-  const showsRecords = options.records || options.tree !== undefined || (options.key ?? options.contains) !== undefined;
+  const showsRecords =
+    options.records ||
+    options.tree !== undefined ||
+    (options.key ?? options.contains) !== undefined ||
+    tellsStories(options);
   if (!showsRecords && namesSchemas(options))
-    throw usage("capture", "schemas for records need --records, --key, --contains or --tree");
+    throw usage("capture", "schemas for records need --records, --key, --contains, --offset or --tree");
   if (hideDetails && !hasMessages) throw usage("capture", "--hide-details needs --ndjson or --parquet");
   if (json && !summary && upgradeTo === undefined && !tellsStories(options))
-    throw usage("capture", "--json needs --summary, --upgrade-to, --key or --contains. For exchanges, use --ndjson");
+    throw usage(
+      "capture",
+      "--json needs --summary, --upgrade-to, --key, --contains or --offset. For exchanges, use --ndjson",
+    );
   if (check && upgradeTo === undefined) throw usage("capture", "--check needs --upgrade-to");
 }

@@ -1,9 +1,8 @@
 import type { Catalog } from "../../../core/catalog/index.ts";
 import { loadCodecs } from "../../../core/compression/index.ts";
 import type { RecordContent } from "../../../core/payload/index.ts";
-import type { CommandFilter } from "../../../traffic/analysis/index.ts";
+import type { CommandFilter, RecordSearch } from "../../../traffic/analysis/index.ts";
 import type { TopicNames } from "../../../traffic/dissect/index.ts";
-import type { RecordSearch } from "../../../traffic/story/index.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import type { CatalogFlags } from "../arguments.ts";
 import type { PayloadFlags, Payloads } from "../payloads/payload-options.ts";
@@ -40,8 +39,10 @@ interface OutputContext {
 
 /** Whether the output is the stories of records. With another output, a search only chooses exchanges. */
 export function tellsStories(options: CaptureCommandOptions): boolean {
-  const { key, contains, records, describe, ndjson, parquet, write } = options;
-  return (key ?? contains) !== undefined && !records && !describe && !ndjson && (parquet ?? write) === undefined;
+  const { key, contains, offset, records, describe, ndjson, summary, parquet, write, tree, upgradeTo } = options;
+  const hasOtherOutput =
+    records || describe || ndjson || summary || (parquet ?? write ?? tree ?? upgradeTo) !== undefined;
+  return (key ?? contains ?? offset) !== undefined && !hasOtherOutput;
 }
 
 /**
@@ -89,7 +90,7 @@ export async function openOutput(
   }
   if (options.records) {
     const { RecordsOutput } = await import("./capture-records.ts");
-    return new RecordsOutput(terminal, { ...context, schemas, topic: options.topic, showSecrets });
+    return new RecordsOutput(terminal, { ...context, schemas, filter: options, showSecrets });
   }
   if (tellsStories(options)) {
     const [{ StoryOutput }, { RecordFinder }] = await Promise.all([

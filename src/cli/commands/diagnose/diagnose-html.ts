@@ -3,7 +3,7 @@ import { formatTime } from "../../../traffic/analysis/index.ts";
 import { type DiagnosisReport, plotHtml, plotOf, type ShownFinding } from "../../../traffic/diagnosis/index.ts";
 import { flowRowsOf, legendOf, type TopicFlow } from "../../../traffic/ledger/index.ts";
 import { toPrintable } from "../../io/style.ts";
-import { WHOLE_TIME } from "./diagnose-text.ts";
+import { recordFlags, WHOLE_TIME } from "./diagnose-text.ts";
 import { EVIDENCE_COLUMNS, type EvidenceRows } from "./evidence-rows.ts";
 
 const STYLE = `
@@ -69,12 +69,15 @@ ${notChecked.length > 0 ? `<section><h2>Not checked</h2>${paragraphs(notChecked)
 }
 
 function findingHtml(
-  { severity, summary, details, fix, commands, evidence, picture, page }: ShownFinding,
+  { severity, summary, details, fix, commands, record, evidence, picture, page }: ShownFinding,
   report: DiagnosisReport,
   rows: EvidenceRows,
 ): string {
   const table = evidence.map((number) => rows.get(number) ?? [String(number)]);
   const proof = `To see every byte of an exchange, run <code>kwire capture FILE --tree ${evidence[0]}</code>. `;
+  const lead = record
+    ? `To see the record, run <code>kwire capture FILE ${escapeMarkup(recordFlags(record))}</code>. `
+    : "";
   return `<section class="${severity}">
 <h2>${severity === "note" ? "Note: " : ""}${withCode(summary)}</h2>
 ${paragraphs(details)}
@@ -82,7 +85,7 @@ ${paragraphs(details)}
 ${commands.map((line) => `<pre>${escapeMarkup(line)}</pre>`).join("\n")}
 ${plotHtml(plotOf(picture, report))}
 ${evidence.length > 0 ? tableHtml("evidence", `Evidence: exchanges ${evidence.join(", ")}`, EVIDENCE_COLUMNS, table) : ""}
-<p class="soft">${evidence.length > 0 ? proof : ""}To read more, run <code>kwire serve</code> and open <code>/${escapeMarkup(page)}</code>.</p>
+<p class="soft">${lead}${evidence.length > 0 ? proof : ""}To read more, run <code>kwire serve</code> and open <code>/${escapeMarkup(page)}</code>.</p>
 </section>`;
 }
 

@@ -1,4 +1,4 @@
-import type { DiagnosisReport, WrittenFinding } from "../../../traffic/diagnosis/index.ts";
+import type { DiagnosisReport, RecordPlace, WrittenFinding } from "../../../traffic/diagnosis/index.ts";
 import { SERVED_SITE } from "../../io/served-site.ts";
 import { oneLine, style, UNBROKEN } from "../../io/style.ts";
 import { flowsText } from "../capture/flow-text.ts";
@@ -16,7 +16,7 @@ export function reportText(
   input: readonly string[],
   isTimed = false,
 ): string {
-  const command = input.includes("-") ? undefined : treeCommand(input);
+  const command = input.includes("-") ? undefined : captureCommand(input);
   const parts = [style("bold", headline), ...findings.map((finding) => findingText(finding, command))];
   if (flows.length > 0)
     parts.push(flowsText(flows).trimEnd().replace(/^/gm, UNBROKEN) + (isTimed ? `\n${WHOLE_TIME}` : ""));
@@ -24,14 +24,19 @@ export function reportText(
   return `${parts.join("\n\n")}\n`;
 }
 
-/** Returns the command that prints an exchange of a capture, without its number. */
-export function treeCommand(input: readonly string[]): string {
-  return `kwire capture ${input.map(quoted).join(" ")} --tree`;
+/** Returns the start of the commands that show a finding's evidence and its record. */
+export function captureCommand(input: readonly string[]): string {
+  return `kwire capture ${input.map(quoted).join(" ")}`;
 }
 
-/** Writes a finding. With a command, the evidence is a line that you can run. */
+/** Returns the flags that find a record. A topic that begins with a minus would be read as a flag. */
+export function recordFlags({ topic, partition, offset }: RecordPlace): string {
+  return `--topic${topic.startsWith("-") ? "=" : " "}${quoted(topic)} --partition ${partition} --offset ${offset}`;
+}
+
+/** Writes a finding. With a command, the record and the evidence are lines that you can run. */
 export function findingText(
-  { severity, summary, details, fix, commands, evidence, page }: WrittenFinding,
+  { severity, summary, details, fix, commands, record, evidence, page }: WrittenFinding,
   command?: string,
 ): string {
   const lines = [
@@ -40,8 +45,9 @@ export function findingText(
     `${style("bold", "Fix:")} ${fix}`,
     ...commands.map((line) => `${UNBROKEN}  ${line}`),
   ];
+  if (record && command) lines.push(`${UNBROKEN}Record: ${command} ${recordFlags(record)}`);
   const [first, ...others] = evidence;
-  if (first !== undefined) lines.push(`${UNBROKEN}Evidence: ${command ?? "exchange"} ${first}`);
+  if (first !== undefined) lines.push(`${UNBROKEN}Evidence: ${command ? `${command} --tree` : "exchange"} ${first}`);
   if (others.length > 0) lines.push(`  Also ${others.length > 1 ? "exchanges" : "exchange"} ${others.join(", ")}`);
   lines.push(style("gray", `More (run kwire serve): ${SERVED_SITE}${page}`));
   return lines.map(oneLine).join("\n  ");

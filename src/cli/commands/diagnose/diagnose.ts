@@ -26,7 +26,7 @@ FILE    pcap or pcapng, also in gzip or zstd; - is standard input. Record a minu
 
 Filters select findings: those about that name or time, or with such an exchange as evidence. All traffic is still read.
 
-The exit code is 3 if there is a problem. Otherwise it is 1 if a part of the traffic is missing or malformed, or nothing could be read.
+The exit code is 3 if there is a problem. Otherwise it is 1 if a part of the traffic is missing or malformed, if nothing could be read, or if a name or a time that you filter by isn't in the capture.
 
 Examples:
   kwire diagnose broker.pcap
@@ -60,7 +60,7 @@ export function addDiagnose(program: Command, terminal: Terminal): void {
       const onExchange = options.html === undefined ? undefined : rows.add.bind(rows);
       const report = await diagnoseFiles(files, { ...source, filter: options, onExchange });
       if (report.findings.some(({ severity }) => severity === "problem")) terminal.exitCode = CHECK_FAILED;
-      else if (report.isDamaged) terminal.exitCode = BAD_INPUT;
+      else if (report.isIncomplete) terminal.exitCode = BAD_INPUT;
       const input = [...paths, ...(options.schemas === undefined ? [] : ["--schemas", options.schemas])];
       if (options.keylog !== undefined) input.push("--keylog", options.keylog);
       const isTimed = (options.since ?? options.until) !== undefined;

@@ -58,7 +58,7 @@ export class LogPrinter {
 
   constructor(terminal: Terminal, catalog: Catalog, schemas: PayloadSchemas, options: LogFlags) {
     const { tree, deep, showSecrets } = options;
-    const filter = tree === undefined ? options : { offset: { first: tree, last: tree } };
+    const filter = tree === undefined ? options : { offset: [{ first: tree, last: tree }] };
     this.#terminal = terminal;
     this.#options = options;
     this.#schemas = schemas;

@@ -1,7 +1,9 @@
 import { type Command, InvalidArgumentError, Option } from "commander";
 import { loadCodecs } from "../../../core/compression/index.ts";
+import { FILTER_KINDS, type OffsetRange, parseOffsetRange } from "../../../traffic/analysis/index.ts";
 import type { Terminal } from "../../io/terminal.ts";
-import { type CatalogFlags, collect, openCatalog, SCHEMAS_OPTION, usage } from "../arguments.ts";
+import { type CatalogFlags, openCatalog, SCHEMAS_OPTION, usage } from "../arguments.ts";
+import { searchOptions } from "../capture/search-options.ts";
 import { addPayloadOptions, namesSchemas, openPayloads, type PayloadFlags } from "../payloads/payload-options.ts";
 import { type LogFlags, LogPrinter } from "./log-printer.ts";
 
@@ -16,7 +18,8 @@ running broker removes are only pointed out.
 
 With a filter, the output is the batches that have a matching record. --offset and --tree use the segment's index.
 
-Keys and values of Kafka's own topics are decoded, also in a segment that was copied to another folder.
+Keys and values of Kafka's own topics are decoded, also in a segment that was copied to another folder. There, --key also
+finds a name in the key.
 Values in __cluster_metadata that may be secrets are hidden.
 
 Examples:
@@ -37,11 +40,12 @@ export function addLog(program: Command, terminal: Terminal): void {
     .argument("<path...>", "files or folders")
     .option("--records", "print the records too")
     .option("--deep", "decompress and decode every record, to check it")
-    .option("--offset <range>", "only these offsets: 17, 10-20, or 10- for all from 10 on", parseRange)
-    .option("--since <time>", "only from this time on, in UTC: 14:05:30, or with a date")
-    .option("--until <time>", "only before this time")
-    .option("--key <text>", "only this key. In Kafka's own topics: a name in the key", collect)
-    .option("--producer <id>", "only this producer ID", parseProducer)
+    .option("--offset <range>", FILTER_KINDS.offset.help, collectRange)
+    .option("--since <time>", FILTER_KINDS.since.help)
+    .option("--until <time>", FILTER_KINDS.until.help)
+    .option("--producer <id>", "only this producer ID", parseProducer);
+  for (const option of searchOptions()) command.addOption(option);
+  command
     .option("--ndjson", "print a line of JSON for each batch or entry")
     .addOption(
       new Option("--parquet <folder>", "write the records of each segment as a Parquet file").conflicts("ndjson"),
@@ -49,18 +53,25 @@ export function addLog(program: Command, terminal: Terminal): void {
     .addOption(
       new Option("--tree <offset>", "print every byte of the batch with this offset")
         .argParser(parseOffset)
-        .conflicts(["records", "ndjson", "parquet", "deep", "offset", "since", "until", "key", "producer"]),
+        .conflicts(["records", "ndjson", "parquet", "deep", "offset", "since", "until", "key", "contains", "producer"]),
     )
     .option("--show-secrets", "print SCRAM keys, passwords and other values that are hidden by default")
     .addOption(SCHEMAS_OPTION);
   addPayloadOptions(command)
     .addHelpText("after", EXAMPLES)
     .action(async (paths: string[], options: LogFlags & CatalogFlags & PayloadFlags) => {
-      if (namesSchemas(options) && (options.parquet !== undefined || (!options.records && options.tree === undefined)))
-        throw usage("log", "schemas for records need --records or --tree, and don't apply to --parquet");
+      const readsRecords = options.records || (options.tree ?? options.key ?? options.contains) !== undefined;
+      if (namesSchemas(options) && (options.parquet !== undefined || !readsRecords))
+        throw usage(
+          "log",
+          "schemas for records need --records, --key, --contains or --tree, and don't apply to --parquet",
+        );
       await loadCodecs();
-      const { schemas } = await openPayloads(terminal, "log", options);
-      const printer = new LogPrinter(terminal, await openCatalog(terminal, options), schemas, options);
+      const { schemas, named } = await openPayloads(terminal, "log", options);
+      const printer = new LogPrinter(terminal, await openCatalog(terminal, options), schemas, {
+        ...options,
+        payloads: named,
+      });
       for (const path of paths) await printer.print(path);
       printer.end();
     });
@@ -71,11 +82,12 @@ function parseOffset(text: string): bigint {
   return BigInt(text);
 }
 
-function parseRange(text: string): LogFlags["offset"] {
-  const [, first, last = first] = /^(\d+)(?:-(\d*))?$/.exec(text) ?? [];
-  const range = first === undefined ? undefined : { first: BigInt(first), last: last ? BigInt(last) : 2n ** 63n };
-  if (range && range.first <= range.last) return range;
-  throw new InvalidArgumentError("expected an offset, or a range such as 10-20 or 10-");
+function collectRange(text: string, earlier: OffsetRange[] = []): OffsetRange[] {
+  try {
+    return [...earlier, parseOffsetRange(text)];
+  } catch {
+    throw new InvalidArgumentError("expected an offset, or a range such as 10-20 or 10-");
+  }
 }
 
 function parseProducer(text: string, earlier: bigint[] = []): bigint[] {

@@ -1,7 +1,7 @@
 import { defaultCatalog } from "../../../core/catalog/index.ts";
 import { didYouMean } from "../../../core/error/index.ts";
 import type { RecentExchanges } from "../../../live/verdict/index.ts";
-import { type CommandFilter, FILTERS, matcherOf, parseFilter } from "../../../traffic/analysis/index.ts";
+import { type CommandFilter, FILTERS, parseFilter } from "../../../traffic/analysis/index.ts";
 import { OutputBuffer } from "../../io/output-buffer.ts";
 import { NdjsonOutput } from "../capture/capture-ndjson.ts";
 
@@ -14,13 +14,13 @@ const WORDS = FILTERS.map(({ word }) => word);
  */
 export function exchangesJson(recent: RecentExchanges, query: URLSearchParams, showSecrets: boolean): Uint8Array {
   const catalog = defaultCatalog();
-  const isWanted = matcherOf(filterOf(query), catalog);
+  const exchanges = recent.matching(filterOf(query));
   const parts: Uint8Array[] = [];
   const out = new OutputBuffer((bytes) => parts.push(Buffer.from(bytes)));
   const rows = new NdjsonOutput(out, catalog, { showSecrets }, () => {});
   let separator = "\n";
   out.ascii(`{"dropped":${recent.first - 1},"exchanges":[`);
-  for (const exchange of recent.where(isWanted)) {
+  for (const exchange of exchanges) {
     out.ascii(separator);
     rows.add(exchange);
     separator = ",";

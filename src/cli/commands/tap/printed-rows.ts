@@ -1,7 +1,7 @@
 import { defaultCatalog } from "../../../core/catalog/index.ts";
-import { matcherOf } from "../../../traffic/analysis/index.ts";
-import type { TopicNames } from "../../../traffic/dissect/index.ts";
-import { recordMatcher } from "../../../traffic/story/index.ts";
+import { matcherOf, placesOf, recordMatcher } from "../../../traffic/analysis/index.ts";
+import type { Exchange, TopicNames } from "../../../traffic/dissect/index.ts";
+import { carrierMatcher } from "../../../traffic/story/index.ts";
 import type { QueuedOutput } from "../../io/queued-output.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { NdjsonOutput } from "../capture/capture-ndjson.ts";
@@ -21,7 +21,9 @@ export function printedRows(
   payloads: Payloads,
   flags: TapFlags,
 ): RowView {
-  const isWanted = matcherOf(flags, defaultCatalog());
+  const isWanted = matcherOf(flags, defaultCatalog(), (exchange: Exchange) =>
+    placesOf(defaultCatalog(), names, exchange),
+  );
   return new RowView(terminal, stdout, outputOf(terminal, names, payloads, flags), isWanted);
 }
 
@@ -31,27 +33,30 @@ function outputOf(
   { schemas, named, registry }: Payloads,
   flags: TapFlags,
 ): CaptureOutput {
-  const { ndjson, records, describe, topic, showSecrets } = flags;
+  const { ndjson, records, describe, showSecrets } = flags;
   if (!ndjson && !records) return rowsOutput(terminal, names, describe);
   const catalog = defaultCatalog();
   const onDamage = damageWarning(terminal);
+  const matches = recordMatcher(flags, named);
   const output = ndjson
     ? new NdjsonOutput(
         terminal.buffered(),
         catalog,
-        { showSecrets, records: records ? { schemas } : undefined },
+        { showSecrets, records: records ? { schemas, isWanted: matches } : undefined },
         onDamage,
       )
-    : new RecordsOutput(terminal, {
-        catalog,
-        names,
-        schemas,
-        onDamage,
-        topic,
-        showSecrets,
-        matches: recordMatcher(flags, named),
-      });
-  return records && registry ? new WaitingRows(output, registry) : output;
+    : new RecordsOutput(terminal, { catalog, names, schemas, onDamage, filter: flags, showSecrets, matches });
+  const searched = ndjson && matches ? onlyWith(carrierMatcher(catalog, names, matches), output) : output;
+  return (records || matches) && registry ? new WaitingRows(searched, names, registry) : searched;
+}
+
+/** Passes only some exchanges on. A search may need their schemas, so it comes after the wait for those. */
+function onlyWith(isWanted: (exchange: Exchange) => boolean, output: CaptureOutput): CaptureOutput {
+  return {
+    add: (exchange) => void (isWanted(exchange) && output.add(exchange)),
+    flush: () => output.flush?.(),
+    end: (notRead) => output.end(notRead),
+  };
 }
 
 /** A consumer fetches a damaged batch again and again, so only the first one gets a line. */

@@ -1,5 +1,5 @@
 import { counted } from "../../../core/error/index.ts";
-import type { ExchangeRow, TrafficEvent } from "../../../traffic/dissect/index.ts";
+import type { Exchange, TrafficEvent } from "../../../traffic/dissect/index.ts";
 import type { QueuedOutput } from "../../io/queued-output.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import type { CaptureOutput } from "../capture/capture-output.ts";
@@ -16,11 +16,16 @@ export class RowView implements TapView {
   readonly #terminal: Terminal;
   readonly #queue: QueuedOutput;
   readonly #output: CaptureOutput;
-  readonly #isWanted: (row: ExchangeRow) => boolean;
+  readonly #isWanted: (exchange: Exchange) => boolean;
   #flushing: NodeJS.Timeout | undefined;
   #droppedCount = 0;
 
-  constructor(terminal: Terminal, queue: QueuedOutput, output: CaptureOutput, isWanted: (row: ExchangeRow) => boolean) {
+  constructor(
+    terminal: Terminal,
+    queue: QueuedOutput,
+    output: CaptureOutput,
+    isWanted: (exchange: Exchange) => boolean,
+  ) {
     this.#terminal = terminal;
     this.#queue = queue;
     this.#output = output;

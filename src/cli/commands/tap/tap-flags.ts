@@ -3,15 +3,14 @@ import { readPem, routeOf } from "../../../live/client/index.ts";
 import { readScenario } from "../../../live/faults/index.ts";
 import { isWildcard, parseAddress } from "../../../live/net/index.ts";
 import type { TapOptions } from "../../../live/tap/index.ts";
-import type { Filter } from "../../../traffic/analysis/index.ts";
+import type { CommandFilter, RecordSearch } from "../../../traffic/analysis/index.ts";
 import { endpointOf } from "../../../traffic/capture/index.ts";
-import type { RecordSearch } from "../../../traffic/story/index.ts";
 import { usage } from "../arguments.ts";
 import type { PayloadFlags } from "../payloads/payload-options.ts";
 import { type TlsFlags, tlsSettingsOf } from "../tls-flags.ts";
 
 /** The flags of `kwire tap`. */
-export interface TapFlags extends Filter, TlsFlags, PayloadFlags, RecordSearch {
+export interface TapFlags extends CommandFilter, TlsFlags, PayloadFlags, RecordSearch {
   to?: string;
   config?: string;
   listen: string;

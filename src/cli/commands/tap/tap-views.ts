@@ -35,7 +35,8 @@ export interface ViewContext {
 export async function viewsOf(context: ViewContext, flags: TapFlags, hasVerdict: boolean): Promise<Views> {
   const { terminal, stdout, names, payloads } = context;
   const hasUi = flags.ui !== undefined;
-  if (!flags.records && !hasUi && payloads.named) throw usage("tap", "schemas for records need --records or --ui");
+  const readsRecords = flags.records || hasUi || (flags.key ?? flags.contains) !== undefined;
+  if (!readsRecords && payloads.named) throw usage("tap", "schemas for records need --records or --ui");
   const isServed = hasUi || flags.control !== undefined;
   const printsFindings = !flags.quiet && !hasVerdict;
   const rows = flags.quiet ? undefined : printedRows(terminal, stdout, names, payloads, flags);
@@ -50,10 +51,10 @@ export async function viewsOf(context: ViewContext, flags: TapFlags, hasVerdict:
           terminal.note(`\n${findingText(finding)}\n`);
         })
       : undefined;
-  // The ledger reads compressed batches.
-  if (ledger) await loadCodecs();
+  // The ledger reads compressed batches too.
+  if (ledger || readsRecords) await loadCodecs();
   const keeper: TapView | undefined = watch ?? (ledger && { add: (event) => ledger.add(event) });
   const all = [rows, keeper, recent, findings].filter((view) => view !== undefined);
-  const needsFrames = Boolean(flags.ndjson || flags.records) || isServed || flags.write !== undefined;
+  const needsFrames = Boolean(flags.ndjson || flags.records || flags.offset) || isServed || flags.write !== undefined;
   return { all, needsFrames, watch, recent, findings };
 }

@@ -4,6 +4,7 @@ import type { Terminal } from "../../io/terminal.ts";
 import { parsePort } from "../../server/parse-port.ts";
 import { collect, usage } from "../arguments.ts";
 import { addFilterOptions } from "../capture/filter-options.ts";
+import { searchOptions } from "../capture/search-options.ts";
 import { addPayloadOptions } from "../payloads/payload-options.ts";
 import { runTap } from "./run-tap.ts";
 
@@ -49,10 +50,6 @@ Examples:
   kwire tap --to broker:9093 --tls-ca ca.pem --control 8474
   kwire tap --config client.properties`;
 
-function searchOption(flags: string, help: string): Option {
-  return new Option(flags, help).implies({ records: true }).conflicts(["ndjson", "quiet"]);
-}
-
 function parseSeed(text: string): number {
   if (/^\d{1,15}$/.test(text)) return Number(text);
   throw new InvalidArgumentError("expected an integer from 0, such as 7");
@@ -87,9 +84,9 @@ export function addTap(program: Command, terminal: Terminal): void {
     .option("--control <port>", "change rules and get reports over HTTP; 0 is any free port", parsePort)
     .optionsGroup("Views:")
     .option("--describe", "in a pipe too, say what happened in each row")
-    .option("--records", "print keys and values: as a list, or with --ndjson in the messages")
-    .addOption(searchOption("--key <text>", "list only the records with this key"))
-    .addOption(searchOption("--contains <text>", "list only the records that have this text"))
+    .option("--records", "print keys and values: as a list, or with --ndjson in the messages");
+  for (const option of searchOptions()) command.addOption(option.conflicts("quiet"));
+  command
     .option("--ndjson", "print an exchange per line, with both messages as JSON")
     .addOption(new Option("--quiet", "don't print rows or findings").conflicts(["ndjson", "records"]))
     .option("--ui [port]", "watch the traffic in the workbench", parsePort)
@@ -117,6 +114,8 @@ export function addTap(program: Command, terminal: Terminal): void {
       const program = programOf(command);
       // Several runs can then share a machine.
       const hasFreePort = program.length > 0 && command.getOptionValueSource("listen") === "default";
-      return runTap(terminal, hasFreePort ? { ...flags, listen: "0" } : flags, program);
+      // As in `kwire capture`, a search only chooses the exchanges of --ndjson.
+      const records = flags.records || (!flags.ndjson && (flags.key ?? flags.contains) !== undefined);
+      return runTap(terminal, { ...flags, records, listen: hasFreePort ? "0" : flags.listen }, program);
     });
 }

@@ -4,7 +4,7 @@ import { amount, amountOf } from "../../../traffic/diagnosis/index.ts";
 import type { TopicFlow } from "../../../traffic/ledger/index.ts";
 import { oneLine, style, UNBROKEN } from "../../io/style.ts";
 import { flowsText } from "../capture/flow-text.ts";
-import { findingText, treeCommand } from "../diagnose/diagnose-text.ts";
+import { captureCommand, findingText } from "../diagnose/diagnose-text.ts";
 
 const COLOURS = { passed: "green", failed: "red", unknown: "yellow" } as const;
 
@@ -29,7 +29,7 @@ export function verdictText(judgement: Judgement, trial: Trial, recording: strin
   const { verdict, reasons, findings, flows, limits } = judgement;
   const lines = (verdict === "passed" ? [passedText(judgement)] : reasons).map(oneLine);
   const title = style(COLOURS[verdict], `Verdict: ${verdict}`);
-  const command = recording === undefined ? undefined : treeCommand([recording]);
+  const command = recording === undefined ? undefined : captureCommand([recording]);
   const repeat = trial.rules.some(({ isRandom }) => isRandom)
     ? `. To get the same faults again, add --seed ${trial.seed}`
     : "";

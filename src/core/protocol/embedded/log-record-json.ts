@@ -2,13 +2,26 @@ import { type Catalog, formatVersions } from "../../catalog/index.ts";
 import { decode, type JsonObject, toJson } from "../../codec/index.ts";
 import type { MessageSchema } from "../../schema/index.ts";
 import { fromBase64, Reader, toBase64 } from "../../wire/index.ts";
-import { logTopic } from "./log-topics.ts";
+import { LOG_TOPICS, logTopic } from "./log-topics.ts";
 import { logSchema } from "./whole-message.ts";
 
 /** A record of one of Kafka's own topics. Null if there is no key or value. */
 export interface LogRecordJson {
   key: JsonObject | null;
   value: JsonObject | null;
+}
+
+/** Returns the topic of the one coordinator whose schemas fit a record, such as `__consumer_offsets`. */
+export function coordinatorTopicOf(
+  catalog: Catalog,
+  key: Uint8Array | null,
+  value: Uint8Array | null,
+): string | undefined {
+  const topics = Object.keys(LOG_TOPICS).filter((topic) => {
+    const json = LOG_TOPICS[topic]!.kind === "coordinator-key" && logRecordJson(catalog, topic, key, value);
+    return json && !json.value?.error;
+  });
+  return topics.length === 1 ? topics[0] : undefined;
 }
 
 /** Writes the key and value of a record as JSON. Returns undefined if the topic isn't Kafka's own, or if the key or the metadata doesn't fit. A value that doesn't fit its key is `{ error, base64 }`. */

@@ -1,4 +1,4 @@
-import { type Dot, type Plot, withTags } from "kafka-wire/internal/diagnosis";
+import { type Dot, LAG_OPACITY, type Plot, withTags } from "kafka-wire/internal/diagnosis";
 import uPlot from "uplot";
 import { button, make } from "../../dom.ts";
 
@@ -36,6 +36,7 @@ export class Chart {
       ariaLabel: "Picture. Arrow keys choose a point, Enter opens it.",
     });
     const legend = make("ul", {}, ...(plot.hasLanes ? [] : plot.lines.map(legendItem)));
+    if (plot.lag) legend.append(lagItem(plot.lag.colour));
     const foot = make("p", {}, this.#said, " ", this.#reset);
     this.element = make("figure", { className: "plot" }, make("figcaption", {}, plot.title), box, legend, foot);
     this.#chart = new uPlot(this.#options(), dataOf(plot), box);
@@ -73,7 +74,7 @@ export class Chart {
   }
 
   #options(): uPlot.Options {
-    const { seconds, range, ticks, hasSteps, isJoined, hasLanes, lines } = this.#plot;
+    const { seconds, range, ticks, isJoined, hasLanes, lines } = this.#plot;
     const stroke = (): string => getComputedStyle(this.element).color || "gray";
     const axis = { stroke, font: `12px ${FONT}`, grid: { stroke: "#8883", width: 1 }, ticks: { show: false } };
     const texts = ticks.map(({ text }) => (text.length > MAX_TICK_TEXT ? `…${text.slice(1 - MAX_TICK_TEXT)}` : text));
@@ -96,7 +97,7 @@ export class Chart {
       ],
       series: [
         {},
-        ...lines.map(({ colour, dash, dots }) => ({
+        ...lines.map(({ colour, dash, dots, hasSteps }) => ({
           stroke: colour,
           width: 2,
           dash: dash.map((length) => length * devicePixelRatio),
@@ -111,8 +112,22 @@ export class Chart {
           ...(isJoined ? {} : { paths: () => null }),
         })),
       ],
-      hooks: { draw: [(chart) => this.#decorate(chart, stroke())] },
+      hooks: { drawAxes: [(chart) => this.#shadeLag(chart)], draw: [(chart) => this.#decorate(chart, stroke())] },
     };
+  }
+
+  #shadeLag(chart: uPlot): void {
+    const { lag } = this.#plot;
+    if (!lag) return;
+    const { ctx, bbox } = chart;
+    const [frame, area] = [new Path2D(), new Path2D()];
+    frame.rect(bbox.left, bbox.top, bbox.width, bbox.height);
+    for (const { x, y } of lag.corners) area.lineTo(chart.valToPos(x, "x", true), chart.valToPos(y, "y", true));
+    ctx.save();
+    Object.assign(ctx, { fillStyle: lag.colour, globalAlpha: LAG_OPACITY });
+    ctx.clip(frame);
+    ctx.fill(area);
+    ctx.restore();
   }
 
   /** Writes the tags, and puts what is above the canvas in its place. */
@@ -172,8 +187,19 @@ function dataOf({ lines, seconds }: Plot): uPlot.AlignedData {
 }
 
 function legendItem({ label, colour, dash }: Line): HTMLElement {
+  return itemOf(
+    label,
+    `<path d="M0 5h24" stroke="${colour}" stroke-width="2" stroke-dasharray="${dash.join(" ") || "none"}"/>`,
+  );
+}
+
+function lagItem(colour: string): HTMLElement {
+  return itemOf("Lag", `<path d="M0 0h24v10H0Z" fill="${colour}" opacity="${LAG_OPACITY}"/>`);
+}
+
+function itemOf(label: string, sample: string): HTMLElement {
   const item = make("li");
-  item.innerHTML = `<svg width="24" height="10" aria-hidden="true"><path d="M0 5h24" stroke="${colour}" stroke-width="2" stroke-dasharray="${dash.join(" ") || "none"}"/></svg>`;
+  item.innerHTML = `<svg width="24" height="10" aria-hidden="true">${sample}</svg>`;
   item.append(label);
   return item;
 }

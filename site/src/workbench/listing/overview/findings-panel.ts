@@ -1,4 +1,4 @@
-import { type DiagnosisReport, plotOf, type ShownFinding } from "kafka-wire/internal/diagnosis";
+import { type DiagnosisReport, plotOf, type RecordPlace, type ShownFinding } from "kafka-wire/internal/diagnosis";
 import { wordsOf } from "../../../troubleshoot/command-words.ts";
 import { withCopyButton } from "../../../troubleshoot/copy-button.ts";
 import { button, make, withCode } from "../../dom.ts";
@@ -24,12 +24,14 @@ function commandBlock(command: string): HTMLElement {
 export class FindingsPanel {
   readonly element: HTMLElement = make("section", { className: "findings", ariaLabel: "Findings" });
   readonly #showField: ShowField;
+  readonly #showRecord: (place: RecordPlace) => void;
   /** What the reader has opened or closed. */
   readonly #isOpen = new Map<string, boolean>();
   #charts: Chart[] = [];
 
-  constructor(showField: ShowField) {
+  constructor(showField: ShowField, showRecord: (place: RecordPlace) => void) {
     this.#showField = showField;
+    this.#showRecord = showRecord;
   }
 
   /** Shows a report instead of the last one. Open findings stay open. */
@@ -54,7 +56,7 @@ export class FindingsPanel {
   }
 
   #findingOf(finding: ShownFinding, report: DiagnosisReport, isFirst: boolean): HTMLElement {
-    const { id, severity, subjects, summary, details, fix, commands, evidence, picture, page } = finding;
+    const { id, severity, subjects, summary, details, fix, commands, record, evidence, picture, page } = finding;
     const links = evidence.map((number) =>
       button(String(number), () => this.#showField(number, proofOf(finding)), {
         className: "link",
@@ -72,6 +74,7 @@ export class FindingsPanel {
       make(
         "p",
         { className: "evidence" },
+        ...(record ? [button("Show the record", () => this.#showRecord(record), { className: "link" })] : []),
         ...(links.length > 0 ? [make("span", {}, "Evidence: exchange", ...links)] : []),
         more,
       ),

@@ -1,5 +1,5 @@
 import { formatMs } from "kafka-wire/internal/analysis";
-import type { DiagnosisReport } from "kafka-wire/internal/diagnosis";
+import type { DiagnosisReport, RecordPlace } from "kafka-wire/internal/diagnosis";
 import { many } from "../../../lib/many.ts";
 import { button, make } from "../../dom.ts";
 import type { WantedField } from "../find-field.ts";
@@ -15,6 +15,7 @@ import { type ClientRow, clientTable, type PartitionRow, partitionRowsOf, partit
 /** What the overview tells its owner. */
 export interface OverviewEvents {
   showExchange(number: number, field?: WantedField): void;
+  showRecord(place: RecordPlace): void;
   /** Shows the exchanges that failed. */
   showProblems(): void;
   setScope(scope: Scope): void;
@@ -37,7 +38,7 @@ export class OverviewTab implements TabPanel {
 
   constructor(events: OverviewEvents) {
     this.#events = events;
-    this.#findings = new FindingsPanel(events.showExchange);
+    this.#findings = new FindingsPanel(events.showExchange, events.showRecord);
     this.#buttons = new ScopeButtons(events.setScope);
     this.#flows = new FlowPicture(this.#buttons);
     this.#clients = clientTable(this.#buttons);

@@ -1,9 +1,10 @@
-import { payloadLines, type RecordContent, type Side } from "kafka-wire/internal/payload";
+import { payloadLines, type Side } from "kafka-wire/internal/payload";
 import type { RecordStory } from "kafka-wire/internal/story";
 import { make } from "../../dom.ts";
 import { pageSchemas } from "../../schemas/page-schemas.ts";
 import { longName } from "../long-name.ts";
 import type { Column } from "../row-list.ts";
+import { ownRecordJson } from "./own-record.ts";
 
 /** About as many characters as the widest cell shows. */
 const PREVIEW_LENGTH = 160;
@@ -23,10 +24,12 @@ export const RECORD_COLUMNS: readonly Column<RecordStory>[] = [
 ];
 
 /** Writes a key or value on one line, and only its start. */
-function previewOf(record: RecordContent, side: Side): string {
+function previewOf(record: RecordStory, side: Side): string {
   const bytes = record[side];
   if (bytes === null) return "null";
   if (bytes.length > MAX_PREVIEW_BYTES) return `${bytes.length.toLocaleString("en")} bytes`;
+  const fields = ownRecordJson(record, side);
+  if (fields !== undefined) return fields.slice(0, PREVIEW_LENGTH);
   let preview = "";
   for (const { text } of payloadLines(record, side, pageSchemas.payloads)!.lines) {
     preview += preview === "" || /[{[]$/.test(preview) || /^[}\]]/.test(text) ? text : ` ${text}`;

@@ -7,6 +7,7 @@ import { pageSchemas } from "../../schemas/page-schemas.ts";
 import { headerLine, payloadLine } from "../payload-line.ts";
 import { type ValueLine, ValueTree } from "../value-tree.ts";
 import { HexDump, type MarkedBytes } from "./hex-dump.ts";
+import { ownRecordJson } from "./own-record.ts";
 
 const NO_BYTES = new Uint8Array();
 
@@ -24,6 +25,7 @@ export class RecordPane {
     if (!story) return this.element.replaceChildren();
     const dump = new HexDump();
     const sideLine = (side: Side): ValueLine<MarkedBytes> =>
+      ownLine(story, side) ??
       payloadLine(story, side, (start, end) => ({ name: side, bytes: story[side] ?? NO_BYTES, start, end }));
     const lines = [sideLine("key"), ...headerLines(story), sideLine("value")];
     const values = new ValueTree("Key, headers and value", lines, { select: (marked) => dump.show(marked) });
@@ -72,6 +74,16 @@ function headOf({ topic, partition, offsets, timestamp }: RecordStory): HTMLElem
   const date: string | null = timestamp < 0 ? null : new Date(timestamp).toJSON();
   const time = date ? `Timestamp ${date.replace("T", " ").replace("Z", " UTC")}` : "";
   return make("div", { className: "head" }, make("h2", {}, `${topic}-${partition}, ${place}`), make("p", {}, time));
+}
+
+function ownLine(story: RecordStory, side: Side): ValueLine<MarkedBytes> | undefined {
+  const json = ownRecordJson(story, side, 1);
+  if (json === undefined) return undefined;
+  const bytes = story[side]!;
+  const target = { name: side, bytes, start: 0, end: bytes.length };
+  const parts = (): ValueLine<MarkedBytes>[] =>
+    json.split("\n").map((line) => ({ target, text: line.trimStart(), indent: line.length - line.trimStart().length }));
+  return { target, name: side, text: "", remark: `Kafka's own format, ${many(bytes.length, "byte")}`, parts };
 }
 
 function headerLines({ headers }: RecordStory): ValueLine<MarkedBytes>[] {

@@ -30,22 +30,25 @@ export type SearchRecords = (
   signal: AbortSignal,
 ) => Promise<FoundRecords>;
 
-/** Reads the text of the search box. `key=`, `partition=` and the filters of exchanges are words of their own. */
-export function recordQueryOf(text: string, { clientId, topic, partition, group, connection }: Scope): RecordQuery {
+/** Reads the text of the search box. `key=` and the filters of exchanges are words of their own. */
+export function recordQueryOf(text: string, scope: Scope): RecordQuery {
+  const { clientId, topic, partition, group, connection, hidesReplication } = scope;
   const words = text.trim().split(" ");
   const { filter, rest } = parseFilter(words);
   const query: RecordQuery = filter;
   const plain: string[] = [];
   for (const word of rest) {
-    if (/^key=./.test(word)) query.key = word.slice("key=".length);
-    else if (/^partition=\d+$/.test(word)) query.partition = Number(word.slice("partition=".length));
+    if (/^key=./.test(word)) query.key = [...(query.key ?? []), word.slice("key=".length)];
     else plain.push(word);
   }
-  query.contains = plain.join(" ").trim() || undefined;
+  const contained = plain.join(" ").trim();
+  if (contained !== "") query.contains = [contained];
   if (clientId !== undefined) query.clientId = [clientId];
   if (topic !== undefined) query.topic = [topic];
-  if (partition !== undefined) query.partition = partition;
+  if (partition !== undefined) query.partition = [`${partition}`];
   if (group !== undefined) query.group = [group];
   if (connection) query.address = [connection.client];
+  // A record that you ask for by its place is shown, whoever got it.
+  if (hidesReplication && !query.topic && !query.offset) query.hidesReplication = true;
   return query;
 }

@@ -28,7 +28,7 @@ export class RecordsTab implements TabPanel {
   readonly #query = make("input", {
     type: "search",
     ariaLabel: "Search the records",
-    placeholder: "Search keys, values and headers, or key=KEY",
+    placeholder: "Search text, key=KEY, or partition=1 offset=23",
     spellcheck: false,
   });
   readonly #count = make("output");

@@ -32,6 +32,7 @@ export function fileSearch(
       keylog,
       names,
       findsNames: true,
+      namesOwnTopics: true,
       // The list of exchanges has said so.
       onError() {},
       onEvent: (event) => finder.add(event),

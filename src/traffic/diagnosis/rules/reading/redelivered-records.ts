@@ -1,4 +1,5 @@
 import type { PartitionReader } from "../../../ledger/index.ts";
+import { recordAt } from "../../lookups.ts";
 import { countPicture } from "../../picture.ts";
 import { RULES_PAGE, type TrafficRule } from "../../rule.ts";
 import { amount, amountOf, capital, named, times, who } from "../../words.ts";
@@ -28,6 +29,7 @@ export const redeliveredRecords: TrafficRule<PartitionReader> = {
         `Offset ${amount(worst!.offset)} of partition ${partition.index} was delivered ${times(worst!.deliveries)}. By default, the broker drops a record after ${DELIVERY_LIMIT} deliveries.`,
       ],
       fix: "Look for the error in the consumer's log. Acknowledge records before their lock expires, and reject those that can't be handled.",
+      record: recordAt(partition, worst!.offset),
       evidence: redeliveries.evidence,
       page: RULES_PAGE,
       picture: countPicture("Responses with repeated records", client.name, redeliveries, "deliveryCount"),

@@ -1,4 +1,6 @@
+import { command } from "../../../../core/advice/index.ts";
 import type { GroupMember, PartitionReader, PartitionReading } from "../../../ledger/index.ts";
+import { recordAt } from "../../lookups.ts";
 import { offsetPicture } from "../../picture.ts";
 import type { TrafficRule } from "../../rule.ts";
 import { amount, capital, duration, named, theClient, times, who } from "../../words.ts";
@@ -21,6 +23,12 @@ export const stuckConsumer: TrafficRule<{ reading: PartitionReading; reader: Par
   describe([{ reading, reader }, ...others]) {
     const { client } = reader;
     const { offset, fetches } = reader.rewind!;
+    const { group, named: partition } = reading;
+    const topic = partition.hasName ? partition.topic : undefined;
+    const skip =
+      group === undefined
+        ? ""
+        : ` If it's the one at offset ${amount(offset)}, stop the group and skip it with this command.`;
     return {
       subjects: [reading.named.topic, reading.group, client.name],
       during: [fetches.first, fetches.last],
@@ -34,7 +42,12 @@ export const stuckConsumer: TrafficRule<{ reading: PartitionReading; reader: Par
             others.map((own) => own.reading.named.name),
           )} too.`,
       ],
-      fix: "Look for the error in the consumer's log. Handle or skip the record, for example with a dead-letter topic.",
+      fix: `Look for the error in the consumer's log. Handle or skip the record, for example with a dead-letter topic.${skip}`,
+      commands: [
+        group !== undefined &&
+          command("moveOffset", { ...client, group, topic, partition: partition.index, offset: offset + 1 }),
+      ],
+      record: recordAt(reading.named, offset),
       evidence: fetches.evidence,
       fields: ["fetchOffset"],
       picture: offsetPicture(reading),

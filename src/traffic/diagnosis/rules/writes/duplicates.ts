@@ -1,4 +1,3 @@
-import { recordAt } from "../../lookups.ts";
 import { assignment, change, findSetting } from "../../../../core/advice/index.ts";
 import {
   type Attempt,
@@ -8,6 +7,7 @@ import {
   type SeenClient,
   sumOf,
 } from "../../../ledger/index.ts";
+import { recordAt } from "../../lookups.ts";
 import { endLine, partitionPicture } from "../../picture.ts";
 import type { TrafficRule } from "../../rule.ts";
 import { amount, amountOf, capital, listed, named, theClient, who } from "../../words.ts";

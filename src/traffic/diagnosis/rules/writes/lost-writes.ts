@@ -1,6 +1,6 @@
-import { recordAt } from "../../lookups.ts";
 import { change, command, SAFE_MINIMUM, serverSetting, serverValue } from "../../../../core/advice/index.ts";
 import { fateOf, type Ledger, type OffsetReuse, sumOf } from "../../../ledger/index.ts";
+import { recordAt } from "../../lookups.ts";
 import { endLine, partitionPicture } from "../../picture.ts";
 import type { TrafficRule } from "../../rule.ts";
 import { amountOf, capital, named, offsets, theBroker, theClient, theClients, times } from "../../words.ts";

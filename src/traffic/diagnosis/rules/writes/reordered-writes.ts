@@ -1,4 +1,5 @@
 import { type Delivery, isIdempotent, sumOf } from "../../../ledger/index.ts";
+import { recordAt } from "../../lookups.ts";
 import { endLine, partitionPicture } from "../../picture.ts";
 import { RULES_PAGE, type TrafficRule } from "../../rule.ts";
 import { amount, amountOf, capital, named, theClient, who } from "../../words.ts";
@@ -24,6 +25,7 @@ export const reorderedWrites: TrafficRule<Delivery> = {
         `Its retry got offset ${amount(offset)} of partition ${partition.index}, but a later batch already had offset ${amount(overtaker!.offset)}.`,
       ],
       fix: idempotenceFix(client),
+      record: recordAt(partition, offset),
       evidence: [exchange, overtaker!.attempt.exchange, stored],
       fields: ["errorCode", "baseOffset"],
       page: RULES_PAGE,

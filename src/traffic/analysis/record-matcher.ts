@@ -1,5 +1,6 @@
 import {
   decodePayload,
+  inTopic,
   type PayloadSchemas,
   type RecordContent,
   type Side,
@@ -8,18 +9,19 @@ import {
 import { encodeUtf8, fromHex } from "../../core/wire/index.ts";
 import { includesBytes, isSameBytes } from "./byte-search.ts";
 
-/** What a record must have. Both must match. */
+/** What a record must have. Both must match. A list matches if one of its values does. */
 export interface RecordSearch {
   /** The whole key: its text, its decoded value, a number that is written as int32 or int64, or `0x` and hex digits. */
-  key?: string | undefined;
+  key?: readonly string[] | undefined;
   /** Text in the key, the value or a header, as it is or decoded. */
-  contains?: string | undefined;
+  contains?: readonly string[] | undefined;
 }
 
 const BRACE = 0x7b;
 const BACKSLASH = 0x5c;
 
-type Matcher = (record: RecordContent) => boolean;
+/** @param topic for a record without its own */
+type Matcher = (record: RecordContent, topic?: string) => boolean;
 /** Returns the JSON of a key or value. */
 type Decoder = (record: RecordContent, side: Side) => string | undefined;
 
@@ -38,21 +40,25 @@ export function recordMatcher(
     if (schemaId !== undefined && (json === undefined || isGuess)) onUndecoded?.();
     return json;
   };
-  const hasKey = key === undefined ? undefined : keyMatcher(key, decode, payloads !== undefined);
-  const hasText = contains ? textMatcher(contains, decode, payloads !== undefined) : undefined;
-  return hasKey && hasText ? (record) => hasKey(record) && hasText(record) : (hasKey ?? hasText);
+  const hasKey = anyOf(key?.map((text) => keyMatcher(text, decode, payloads !== undefined)));
+  const hasText = anyOf(contains?.filter(Boolean).map((text) => textMatcher(text, decode, payloads !== undefined)));
+  return hasKey && hasText ? (record, topic) => hasKey(record, topic) && hasText(record, topic) : (hasKey ?? hasText);
+}
+
+function anyOf(matchers: readonly Matcher[] = []): Matcher | undefined {
+  return matchers.length <= 1 ? matchers[0] : (record) => matchers.some((matches) => matches(record));
 }
 
 function keyMatcher(text: string, decode: Decoder, hasSchemas: boolean): Matcher {
   const forms = keyForms(text);
   const asJson = JSON.stringify(text);
-  return (record) => {
+  return (record, topic = record.topic) => {
     const { key } = record;
     if (key === null) return false;
     for (const form of forms) if (isSameBytes(key, form)) return true;
     // Reading the headers of each record is slow. Most keys in Avro or Protobuf begin with a control character.
     if ((!hasSchemas && key[0]! >= 0x20 && key[0]! < 0x80) || schemaIdOf(record, "key") === undefined) return false;
-    const json = decode(record, "key");
+    const json = decode(inTopic(record, topic), "key");
     return json === text || json === asJson;
   };
 }
@@ -90,10 +96,10 @@ function textMatcher(text: string, decode: Decoder, hasSchemas: boolean): Matche
     const json = decode(record, side);
     return json !== undefined && decodedForms.some((own) => json.includes(own));
   };
-  return ({ key, value, headers }) =>
+  return ({ key, value, headers, topic: own }, topic = own) =>
     isIn(value) ||
     isIn(key) ||
     headers.some((header) => header.key.includes(text) || isIn(header.value)) ||
-    isInDecoded({ key, value, headers }, "value") ||
-    isInDecoded({ key, value, headers }, "key");
+    isInDecoded({ key, value, headers, topic }, "value") ||
+    isInDecoded({ key, value, headers, topic }, "key");
 }
