@@ -1,5 +1,5 @@
 // Reads the failed responses of a report with Kafka's Java code, and says whether it finds the same. Needs Java 17 and Maven.
-// Run: kwire conformance HOST:PORT --write --json > report.json; node bench/conformance-confirm.ts report.json
+// Run: kwire conformance HOST:PORT --allow-changes --json > report.json; node bench/conformance-confirm.ts report.json
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";

@@ -45,8 +45,9 @@ test("the README's table has every page, so the site has it too", () => {
 });
 
 test("the page on the command names every sub-command", async () => {
-  const list = (await kwire(["--help"])).stdout.split("Commands:")[1]!.split("\n\n")[0]!;
+  const list = (await kwire(["--help"])).stdout.split("Examples:")[0]!;
   const names = list.match(/(?<=^ {2})\w+/gm)!;
+  expect(names).toHaveLength(21);
   expect(names.filter((name) => !read("docs/command.md").includes(`\`${name}`))).toEqual(["help"]);
 });
 
@@ -110,10 +111,11 @@ test("the benchmarks that the manual names exist", () => {
 });
 
 test.each([
+  { page: "README.md", module: "kafka-wire/messages", source: "../src/core/messages/index.ts", output: "3\n" },
   { module: "kafka-wire", source: "../src/public/index.ts", output: "demo undefined\nApiVersionsRequest message v0" },
   { module: "kafka-wire/messages", source: "../src/core/messages/index.ts", output: "orders\n" },
-])("the example of $module runs", ({ module, source, output }) => {
-  const example = blocks("ts", read("docs/library.md")).find((block) => block.includes(`"${module}"`))!;
+])("the example of $module runs", ({ page = "docs/library.md", module, source, output }) => {
+  const example = blocks("ts", read(page)).find((block) => block.includes(`"${module}"`))!;
   writeFileSync("example.mts", example.replace(`"${module}"`, `"${new URL(source, import.meta.url)}"`));
   expect(execFileSync(process.execPath, ["example.mts"], { encoding: "utf8" })).toContain(output);
 });

@@ -62,11 +62,11 @@ function recordExports(): Release["exports"] {
 
 async function recordFlags(path: string[]): Promise<Release["flags"]> {
   const help = await kwire([...path, "--help"]);
-  const section = (title: string): string => help.split(`\n${title}:\n`)[1]?.split("\n\n")[0] ?? "";
-  // Options can be in groups with other titles.
+  // Options and commands can be in groups with other titles.
+  const commands = /^Usage: .*\[command\]$/m.test(help) ? help.split("\nExamples:")[0]! : "";
   const options = [...help.matchAll(/^ {2}(?:-\w, )?(--(?!help)[\w-]+)( <)?/gm)];
   const flags = { [path.join(" ")]: options.map(([, flag, value]) => flag + (value ? "=" : "")) };
-  for (const [, child] of section("Commands").matchAll(/^ {2}(?!help)([\w-]+)/gm))
+  for (const [, child] of commands.matchAll(/^ {2}(?!help)(\w[\w-]*) /gm))
     Object.assign(flags, await recordFlags([...path, child!]));
   return flags;
 }

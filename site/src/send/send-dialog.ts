@@ -95,7 +95,7 @@ function commandParts(frame: Uint8Array, why: string): [parts: Node[], copy: HTM
   return [
     [
       paragraph(
-        `${why}Run this command with your broker's address. It needs \`--write\` if the request can change the cluster.`,
+        `${why}Run this command with your broker's address. It needs \`--allow-changes\` if the request can change the cluster.`,
       ),
       command,
       paragraph("To see the response here, open the link that `kwire serve --to HOST:PORT` prints."),

@@ -43,7 +43,7 @@ describe("kwire send", () => {
     ])
       expect(await kwire(["send", ...args, "--to", server.to])).toMatchObject({
         code: 2,
-        stderr: expect.stringMatching(/add --write\n$/),
+        stderr: expect.stringMatching(/add --allow-changes\n$/),
       });
     expect(connections).toBe(0);
     expect((await send("Produce --preset realistic")).code).toBe(2);

@@ -37,14 +37,14 @@ bytes       Each advertised version responds, and the response decodes to its la
 manners     Unknown API keys, versions and tags, null client IDs, pipelining, split frames and acks=0.
 behaviour   Records, offsets, idempotence, transactions, groups and topics, compared with Kafka 3.9 and 4.4.
 
-Without --write, checks that can change the cluster are skipped. With it, kwire only uses topics and groups that start
+Without --allow-changes, checks that can change the cluster are skipped. With it, kwire only uses topics and groups that start
 with kwire-conformance-, and removes them. Exit code 3 means that a check failed.
 
 Examples:
   kwire conformance --list --only manners
   kwire conformance localhost:9092
-  kwire conformance localhost:9092 --write --strict --junit results.xml --known-failures known.txt
-  kwire conformance localhost:9092 --write --only behaviour/idempotence --only 'bytes/*/v0'`;
+  kwire conformance localhost:9092 --allow-changes --strict --junit results.xml --known-failures known.txt
+  kwire conformance localhost:9092 --allow-changes --only behaviour/idempotence --only 'bytes/*/v0'`;
 
 /** Adds `kwire conformance`. */
 export function addConformance(program: Command, terminal: Terminal): void {

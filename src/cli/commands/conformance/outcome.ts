@@ -65,7 +65,7 @@ function checkOf(check: CheckResult, { address, known, connectionFlags, write, s
   const { id, result, failure, isIntended } = check;
   const isKnown = known.some((pattern) => matches(pattern, id));
   const isMissed = strict && result === "skipped" && !isIntended;
-  const flags = write ? [...connectionFlags, "--write"] : connectionFlags;
+  const flags = write ? [...connectionFlags, "--allow-changes"] : connectionFlags;
   return {
     ...check,
     isKnown,

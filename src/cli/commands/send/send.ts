@@ -35,7 +35,7 @@ const EXAMPLES = `
 The request starts with its defaults, with --sample or --preset, or with JSON from FILE or a pipe, as in kwire encode.
 Without an API, the input is whole frames in any format that kwire decode reads.
 
-Without --write, kwire only sends requests that can't change the cluster. An error code in the response isn't an error
+Without --allow-changes, kwire only sends requests that can't change the cluster. An error code in the response isn't an error
 of the command.
 
 Examples:
@@ -43,7 +43,7 @@ Examples:
   kwire send Metadata 12 --to localhost:9092 --set topics=null --json
   kwire send ListGroups --config client.properties
   kwire send DescribeCluster --to broker:9093 --tls --sasl SCRAM-SHA-512 --user alice --password-file secret.txt
-  kwire send DeleteGroups --to localhost:9092 --set 'groupsNames[0]=test' --write
+  kwire send DeleteGroups --to localhost:9092 --set 'groupsNames[0]=test' --allow-changes
   kwire send request.bin --to localhost:9092`;
 
 /** Adds `kwire send`. */
@@ -85,7 +85,7 @@ async function sendCommand(terminal: Terminal, args: readonly string[], flags: S
     if (!(source instanceof Uint8Array)) channel = await openChannel(target);
     const bytes = source instanceof Uint8Array ? source : await negotiated(channel!, source);
     const requests = splitRequests(bytes);
-    if (!target.write) checkReadOnly(requests, "add --write");
+    if (!target.write) checkReadOnly(requests, "add --allow-changes");
     channel ??= await openChannel(target);
     await channel.write(bytes, flags.split);
     for (const request of requests) {
