@@ -78,6 +78,7 @@ export class TcpConnections {
     if (flags & SYN) {
       sender.initial = sequence;
       sender.next ??= first;
+      senders[side].hasSyn = true;
     }
     const confirmed = flags & ACK ? view.getInt32(start + 8) : undefined;
     if (dataEnd > dataStart) senders[side].send((first + dataEnd - dataStart) | 0, time);

@@ -3,6 +3,8 @@ const MIN_PAUSE_MICROSECONDS = 100_000;
 
 /** What TCP shows of one side of a connection so far. Times are in microseconds since 1970. */
 export class TcpSender {
+  /** Whether the capture has its SYN. Without it, its first bytes can be missing without a gap. */
+  hasSyn = false;
   /** How often it sent bytes again because they weren't confirmed in time. */
   resends = 0;
   lastResend: number = Number.NaN;

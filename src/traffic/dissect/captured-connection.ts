@@ -126,7 +126,7 @@ export class CapturedConnection implements ConnectionReader {
   #reportStrays({ how }: ConnectionEnd): void {
     const { connection } = this.#kafka;
     const strays = this.#strays?.proven(how === "capture-ended");
-    if (!strays) return;
+    if (!strays || connection.tcp?.broker.hasSyn === false) return;
     connection.strays = strays;
     for (const party of ["client", "broker"] as const)
       if (strays[party]?.isKafka) this.#sharing.counts.explainLoss(connection[party], strays[party].text);
