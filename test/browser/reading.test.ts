@@ -125,3 +125,12 @@ test("printing leaves out only what needs a screen", async () => {
   expect(await page.locator(".top, .foot, .side, .actions, .gauge").filter({ visible: true }).count()).toBe(0);
   expect((await page.pdf({ format: "A4" })).length).toBeGreaterThan(10_000);
 });
+
+test("the sizes and the first sentence follow the sample", async () => {
+  const page = await open("Vote/v2/");
+  expect(await page.innerText("header.title")).toMatch(/smallest legal instance.*Request size\s+83 bytes/s);
+  await page.locator("label", { hasText: "Realistic" }).click();
+  const text = await page.innerText("header.title");
+  expect(text).toMatch(/a realistic instance.*Request size\s+132 bytes/s);
+  expect(text).not.toMatch(/smallest|83 bytes/);
+});

@@ -191,3 +191,24 @@ test("Back returns to the tab before", async () => {
     await shows(page, "[role=tab][aria-selected=true]", name);
   }
 });
+
+test("a finding leads to its record, and the exchanges can be filtered by its place", async () => {
+  const page = await opened(incident("stuck-consumer-java"));
+  await page.click("text=Show the record");
+  await shows(page, "#records .entry h2", "coupons-0, offset 57");
+  await shows(page, "#records-tab", /^Records 1$/);
+  await page.click("#exchanges-tab");
+  await page.fill(FILTER, "topic=coupons partition=0 offset=57 api=Produce");
+  await shows(page, "#exchanges .filters output", /^1 of 185 exchanges$/);
+});
+
+test("replication is behind a switch, and Kafka's own topic is recognized by its records", async () => {
+  const page = await opened(incident("reassignment"), { bypassCSP: true });
+  await shows(page, "#exchanges-tab", "Exchanges 1,067");
+  expect(await axeViolations(page)).toEqual([]);
+  await page.check(".replication input");
+  await shows(page, "#exchanges-tab", "Exchanges 2,046");
+  await page.click("#records-tab");
+  await page.fill(SEARCH, "topic=__consumer_offsets");
+  await shows(page, "#records .entry", /__consumer_offsets-1, offset 66.*"group": "ledger-workers"/s);
+});

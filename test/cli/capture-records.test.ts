@@ -137,7 +137,7 @@ test.each([
   [["--records", "--registry", "http://127.0.0.1:1/secret@127.0.0.1"], 2, "write / as %2F"],
   [["--records", "--schemas", SCHEMAS], 1, "use --registry FOLDER"],
   [["--write", "ticket.pcap.gz"], 2, "--write doesn't compress"],
-  [REGISTRY, 2, "need --records, --key, --contains or --tree"],
+  [REGISTRY, 2, "need --records, --key, --contains, --offset or --tree"],
   [["--contains", ""], 2, "--contains needs a text"],
 ])("%j is refused", async (flags, code, text) => {
   expect(await kwire(["capture", CAPTURE, ...flags])).toMatchObject({

@@ -4,6 +4,7 @@ import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { kwire } from "../cli/run.ts";
 import { CONTRADICTIONS, CORRECTIONS, RELEASE_ORDER } from "./changes.ts";
 import { differencesOf, resultDifferences } from "./compare.ts";
+import { correctionsText } from "./corrections-text.ts";
 import { ROOT } from "./library.ts";
 import { liveResults } from "./live-results.ts";
 import { type Results, readRecording, readReleases, ZONE } from "./release.ts";
@@ -60,11 +61,10 @@ test("each listed change still explains a difference", () => {
 
 test("docs/upgrading.md shows each correction with its reason, and each remedy", () => {
   const page = readFileSync(join(ROOT, "docs/upgrading.md"), "utf8");
-  const rows = page
-    .split("## Corrected results")[1]!
-    .split("\n## ")[0]!
-    .match(/^\| \d.*/gm);
-  expect(rows).toEqual(CORRECTIONS.map(({ since, now, reason }) => `| ${since} | ${now} | ${reason} |`));
+  expect(page).toContain(`
+
+${correctionsText()}
+## `);
   expect(CONTRADICTIONS.filter(({ remedy }) => !page.includes(remedy))).toEqual([]);
 });
 

@@ -64,7 +64,7 @@ function resultOf({ batch, offset }: Send, earlier: readonly Send[]): Telling {
   const isDuplicate = offset !== undefined && others.length > 0 && !others.includes(offset);
   const place = offset === undefined ? "" : ` at offset ${amount(offset)}`;
   // Followers, and even consumers, can have the record before this response.
-  let text = `The broker ${isDuplicate ? "wrote it again, and " : ""}confirmed it${place}.`;
+  let text = `The broker ${isDuplicate ? "wrote it again" : "confirmed it"}${place}.`;
   if (others.includes(offset!)) text = `The broker knew the retry, and confirmed offset ${amount(offset!)} again.`;
   if (isUnheard) text += " The client had already closed the connection, and didn't get this response.";
   return { kind: "confirmed", tone: isDuplicate || isUnheard ? "problem" : "ok", text };

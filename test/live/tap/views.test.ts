@@ -182,3 +182,25 @@ posixTest("--key lists only its records", async () => {
   expect(await tap.stop()).toBe(0);
   expect(tap.output.stdout.match(/(?<=key {4}).*/g)).toEqual(["b"]);
 });
+
+posixTest("with --ndjson, --key chooses the exchanges that have its record", async () => {
+  const tap = await startCommand("--key", "b", "--key", "c", "--ndjson");
+  tap.read();
+  await createTopic(tap.address);
+  for (const key of ["a", "b", "c"]) {
+    const records = encodeBatch({ records: [{ key: Buffer.from(key), value: null }] });
+    await ask(tap.address, requests.Produce(9), {
+      acks: 1,
+      topicData: [{ name: "orders", partitionData: [{ records }] }],
+    });
+  }
+  expect(await tap.stop()).toBe(0);
+  const rows = tap.output.stdout
+    .trim()
+    .split("\n")
+    .map((line) => JSON.parse(line));
+  expect(rows.map(({ number, apiName }) => [number, apiName])).toEqual([
+    [3, "Produce"],
+    [4, "Produce"],
+  ]);
+});

@@ -36,7 +36,7 @@ const KINDS: Record<Listing["kind"], Kind> = {
     noun: "exchange",
     columns: EXCHANGE_COLUMNS,
     sorting: { column: 1, direction: "ascending" },
-    placeholder: "Filter: a word, a number, -Fetch, topic=orders, offset=23",
+    placeholder: "Filter: a word, -Fetch, topic=orders, offset=23",
     filters: { All: undefined, Problems: ({ hasFailed }) => hasFailed, "Over 100 ms": ({ length }) => length > 100 },
     tickText: (ms) => `${ms / 1000} s`,
   },
