@@ -10,13 +10,13 @@ Examples:
   kwire serve                               the site and the workbench
   kwire diff Fetch 12 13                    what changed between two versions
   kwire encode Vote 2 --frame --set voterId=3 | kwire decode
-  kwire explain app.log                     the errors in a log, and their fixes
+  kwire explain "Local: Queue full"         the causes and the fix of an error
   kwire explain 369295617                   a number or a dump of bytes
   kwire diagnose broker.pcap                what is wrong in a packet capture
-  kwire capture broker.pcap --key order-17  what became of a record
-  kwire compat --config client.properties   whether a client can connect
+  kwire capture broker.pcap --key k1        what became of a record
+  kwire compat 2.8 4.4                      the versions that two releases share
   kwire send Metadata --to localhost:9092   what a real broker responds
-  kwire generate ts --out src/kafka         typed codecs in TypeScript
+  kwire generate ts --out src/kafka --messages Fetch
 
 Exit codes: 0 success, 1 bad input (the reason is on standard error), 2 wrong usage, 3 a check found a problem, 70 a bug in kwire.`;
 

@@ -128,9 +128,9 @@ test("printing leaves out only what needs a screen", async () => {
 
 test("the sizes and the first sentence follow the sample", async () => {
   const page = await open("Vote/v2/");
-  expect(await page.innerText("header.title")).toMatch(/smallest legal instance.*Request size\s+83 bytes/s);
+  expect(await page.locator("header.title").ariaSnapshot()).toMatch(/Request size\s+- definition: 83 bytes/);
   await page.locator("label", { hasText: "Realistic" }).click();
-  const text = await page.innerText("header.title");
-  expect(text).toMatch(/a realistic instance.*Request size\s+132 bytes/s);
+  const text = await page.locator("header.title").ariaSnapshot();
+  expect(text).toMatch(/a realistic instance.*Request size\s+- definition: 132 bytes/s);
   expect(text).not.toMatch(/smallest|83 bytes/);
 });

@@ -55,7 +55,7 @@ test("a reference page shows the broker's response, and refuses a write", async 
   expect(await page.locator(".top .broker").textContent()).toBe(`Broker ${broker.to}`);
   await page.goto(new URL("/DeleteGroups/v2/", page.url()).href);
   await press(page, "Send");
-  await expect.poll(dialogOf(page), POLL).toMatch(/^Not sent.*start kwire serve with --write/);
+  await expect.poll(dialogOf(page), POLL).toMatch(/^Not sent.*start kwire serve with --allow-changes/);
 });
 
 test("the broker's error is in the first line, and its field is selected", async () => {

@@ -34,7 +34,11 @@ describe.each(readReleases())("release %s", (name, release) => {
   test.each(Object.entries(release.flags))("kwire %s has its flags", (path, flags) => {
     let command = program;
     for (const word of path.split(" ").filter(Boolean)) command = command.commands.find((one) => one.name() === word)!;
-    const today = command.options.map(({ long, required }) => long + (required ? "=" : ""));
+    const today = command.options.flatMap(({ short, long, required }) => [
+      // The help shows a flag's second name first, and its value only after the last name.
+      short,
+      long + (required ? "=" : ""),
+    ]);
     expect(flags.filter((flag) => !today.includes(flag))).toEqual([]);
   });
 

@@ -57,7 +57,8 @@ async function relay(target: BrokerTarget, request: IncomingMessage, response: S
   if (!bytes?.length) return refuse(response, 400, "Expected a request of at most 16 MiB.");
   const frames = splitRequests(bytes);
   const effect = frames.map(effectOf).find(Boolean);
-  if (effect && !target.write) return refuse(response, 403, `${effect}. To send it, start kwire serve with --write.`);
+  if (effect && !target.write)
+    return refuse(response, 403, `${effect}. To send it, start kwire serve with --allow-changes.`);
   // The page asks first, because the bytes can come from a share link.
   if (effect && !request.url!.endsWith("?confirmed")) return refuse(response, 409, `${effect}.`);
   const channel = await openChannel(target);

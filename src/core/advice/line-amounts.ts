@@ -43,7 +43,10 @@ export function amountIn(
     if (javaName === "connections.max.idle.ms") own.push(...numbersIn(text, IDLE_TIME));
     return own.length > 0 ? Math.min(...own) : undefined;
   }
-  const unnamed = Object.keys(USUAL).reduce((rest, name) => rest.replace(valueAfter(name), ""), text);
+  const unnamed = Object.keys(USUAL).reduce(
+    (rest, name) => rest.replace(valueAfter(name), ""),
+    text.replace(IDLE_TIME, ""),
+  );
   if (setting.unit !== "count") own.push(...numbersIn(unnamed, setting.unit === "bytes" ? SIZE : TIME));
   return own.length > 0 ? Math.max(...own) : undefined;
 }

@@ -1,6 +1,6 @@
 import { decodeUtf8 } from "../wire/index.ts";
 
-/** What is wrong with a key or value that was meant as text. */
+/** The flaw of a key or value that was meant as text. */
 export interface TextFlaw {
   /** The first byte that isn't text, or the end if JSON is only truncated. */
   byteOffset: number;

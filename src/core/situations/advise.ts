@@ -15,7 +15,7 @@ import {
 } from "../advice/index.ts";
 import type { Harmless, Situation, SituationStep } from "./situation.ts";
 
-/** What is known about the client that has a situation. */
+/** The known facts about the client that has a situation. */
 export interface AdviceReader extends FrameworkUse {
   /** Without it, settings have Java's names. */
   library?: Library | undefined;

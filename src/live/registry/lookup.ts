@@ -18,10 +18,15 @@ export interface FoundSchema {
 
 /**
  * Looks up a schema as Confluent's deserializers do. With the subject, the registry searches all its contexts.
+ * @param hasContexts asks whether the registry has more than the default context
  * @throws KwireError `schema`
  * @source Confluent's `AbstractSchemaRegistry.getSchemaKeyUsingContexts`
  */
-export function* lookUp(api: RegistryApi, { id, subject }: SchemaKey): Asking<FoundSchema | undefined> {
+export function* lookUp(
+  api: RegistryApi,
+  { id, subject }: SchemaKey,
+  hasContexts: () => Asking<boolean>,
+): Asking<FoundSchema | undefined> {
   const path = `schemas/${typeof id === "number" ? "ids" : "guids"}/${id}`;
   const query = subject === undefined ? "" : `?subject=${encoded(subject)}`;
   const inSubject = query === "" ? undefined : yield* api.get(path + query);
@@ -30,9 +35,11 @@ export function* lookUp(api: RegistryApi, { id, subject }: SchemaKey): Asking<Fo
   if (body === undefined && api.hasLogin) throw broken(`schema ${id} wasn't found, or your login may not read it`);
   if (body === undefined) return undefined;
   const entry = registryEntryOf(body);
-  if (inSubject !== undefined && entry.format !== "json" && entry.wanted.length > 0)
-    entry.subject ??= yield* subjectWithContext(api, `${path}/versions${query}`, subject!);
-  const isOfSubject = inSubject !== undefined && splitSubject(entry.subject ?? subject).name === subject;
+  // If the subject lacks the ID, the registry falls back to the default context. So only its own word counts.
+  const hasReferences = entry.format !== "json" && entry.wanted.length > 0;
+  if (inSubject !== undefined && entry.subject === undefined && (hasReferences || (yield* hasContexts())))
+    entry.subject = yield* subjectWithContext(api, `${path}/versions${query}`, subject!);
+  const isOfSubject = inSubject !== undefined && splitSubject(entry.subject ?? "").name === subject;
   return { source: yield* sourceOf(api, entry), isCertain: isOfSubject || typeof id === "string" };
 }
 

@@ -63,7 +63,7 @@ export function loginIn({ username, password }: URL): string | undefined {
   return username === "" ? undefined : `${decoded(username)}:${decoded(password)}`;
 }
 
-/** Finds a server in `schema.registry.url`. That may have a variable without a value, which is no error here. */
+/** Finds a server in `schema.registry.url`. That may have a variable without a value, which isn't an error here. */
 function urlIn(file: ConfigFile, prefix: string, origin: string): URL | undefined {
   return splitUrls(file.resolve(`${prefix}${PREFIX}url`)?.text ?? "")
     .flatMap((text) => (URL.canParse(text) ? new URL(text) : []))

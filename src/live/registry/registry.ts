@@ -30,7 +30,7 @@ export class Registry {
   #missCount = 0;
   #size = 0;
   #slowMs = 0;
-  #hasAskedForContexts = false;
+  #hasContexts: boolean | undefined;
 
   /** @param targets the servers of one registry. The next one is asked if one fails. */
   constructor(targets: readonly RegistryTarget[], patience: Patience = PATIENCE) {
@@ -76,7 +76,7 @@ export class Registry {
     const api = new RegistryApi(this.#state, this.#patience);
     const start = performance.now();
     try {
-      const found = yield* lookUp(api, key);
+      const found = yield* lookUp(api, key, () => this.#askForContexts(api));
       if (found && !found.isCertain) yield* this.#checkContexts(api, key);
       this.#keep(key, found && this.#shared(found.source));
     } catch (error) {
@@ -93,11 +93,18 @@ export class Registry {
 
   *#checkContexts(api: RegistryApi, { id }: SchemaKey): Asking<void> {
     const { url } = this.#state.targets[this.#state.current]!;
-    if (this.#hasAskedForContexts || url.includes("/contexts/")) return;
-    this.#hasAskedForContexts = true;
-    const contexts = yield* api.getOptional("contexts");
-    if (Array.isArray(contexts) && contexts.some((context) => context !== "."))
-      this.doubt = `schema ${id} may be the wrong one: the registry has several contexts, and no topic's subject chose one. kwire used the default context. For another, pass --registry ${url}contexts/.NAME`;
+    if (yield* this.#askForContexts(api))
+      this.doubt ??= `schema ${id} may be the wrong one: the registry has several contexts, and no topic's subject chose one. kwire used the default context. For another, pass --registry ${url}contexts/.NAME`;
+  }
+
+  /** Whether kwire has to choose among several contexts. The registry is asked once. */
+  *#askForContexts(api: RegistryApi): Asking<boolean> {
+    if (this.#state.targets[this.#state.current]!.url.includes("/contexts/")) return false;
+    if (this.#hasContexts === undefined) {
+      const contexts = yield* api.getOptional("contexts");
+      this.#hasContexts = Array.isArray(contexts) && contexts.some((context) => context !== ".");
+    }
+    return this.#hasContexts;
   }
 
   #shared(source: SchemaSource): SchemaSource {

@@ -42,7 +42,7 @@ export class StrayWatch {
     const party = direction === "request" ? "client" : "broker";
     const known = this.#found?.[party];
     if (known) known.count += bytes.length;
-    // After a request that wasn't read, a response to it is no mistake.
+    // After a request that wasn't read, a response to it isn't a mistake.
     else if (refused && !this.#found?.client) {
       const identity = this.#identifier.identify(refused, this.#pending, this.#apis);
       const isKafka = this.#hasRequest || identity.isKafka === true;

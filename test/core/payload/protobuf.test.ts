@@ -86,6 +86,13 @@ describe("message indexes", () => {
 });
 
 describe("a schema", () => {
+  test.each(["export", "local"])("can have a field whose type is in the package %s", (name) => {
+    const text = `package ${name}.v1; message Job { ${name}.v1.Part part = 1; } message Part { string name = 1; }`;
+    expect(resultOf(decodeHex("0a04 0a026869", withValueSchema("a.proto", proto3(text))))).toBe(
+      '{"part":{"name":"hi"}}',
+    );
+  });
+
   const main = proto3(
     'import "confluent/meta.proto"; import "lib/b.proto"; message A { lib.B b = 1 [(confluent.field_meta) = { doc: "x" }]; }',
   );

@@ -36,7 +36,7 @@ function shown(text: string): string {
 }
 
 const NAMES =
-  `password PASSWORD passwd pwd pass db_pass dbPass sasl.password ssl.key.password passphrase secret client_secret
+  `password PASSWORD passwd pwd pass db_pass dbPass dbpass DBPASS storepass keystorepass basicauth creds sasl.password ssl.key.password passphrase secret client_secret
   secretKey aws.secret.access.key AWS_SECRET_ACCESS_KEY token tokenValue refresh_token X-Auth-Token credentials apiKey api_key
   x-api-key AccountKey SharedAccessKey private.key ssl.keystore.key sig X-Amz-Signature Authorization Cookie auth
   basic.auth.user.info sasl.jaas.config Passwort contraseña пароль 密码`.split(/\s+/);
@@ -119,6 +119,19 @@ describe("a planted secret isn't shown", () => {
     );
   });
 
+  test.each([
+    ["storepass: 48291", "48291"],
+    ["passwordError=hunterzz", "hunterzz"],
+    ["storepass hunterzz", "hunterzz"],
+    ["for client clientSecret hunterzz", "hunterzz"],
+    ["admin:hunterzz@DB.EXAMPLE.COM", "hunterzz"],
+    ["scott/hunterzz@ORCL.WORLD", "hunterzz"],
+    ["mysql -uroot -phunterzz", "hunterzz"],
+    ["rejected sk_live_hunterzz", "hunterzz"],
+    ["rejected EW3YvP4q!Bp3", "4q!Bp3"],
+    ["rejected xwgfjnrfbwvhiycv", "xwgfj"],
+  ])("in %s", (message, secret) => expect(shown(traceOf(message).join("\n"))).not.toContain(secret));
+
   test("if it only looks random", () => {
     const key = fc
       .tuple(fc.noBias(fc.uint8Array({ minLength: 24, maxLength: 48 })), pick("base64", "base64url", "hex" as const))
@@ -156,6 +169,8 @@ describe("ordinary text stays readable", () => {
     "lookup failed for token-service.shop:8443 after 30000 ms",
     "com.example.auth.BadCredentialsException: Bad credentials",
     "The token has expired.",
+    "/etc/kafka/secrets/client.truststore.jks (No such file or directory)",
+    "no ticket for kafka/broker1.example.com@EXAMPLE.COM",
     "rejected: topic=orders.v2, partition=3, retries=5, status=CLOSED",
     "no access to sun.security.ssl.X509TrustManagerImpl.checkServerTrusted",
     "cannot read /var/lib/kafka/data/orders-0/00000000000000000000.log",
@@ -175,5 +190,37 @@ describe("ordinary text stays readable", () => {
   test("a frame after a secret's word is still decoded", () => {
     const { title } = explain(catalog, "before the token: 0000000e 0012 0000 00000001 0004 64656d6f").verdicts[0]!;
     expect(title).toContain("ApiVersions request v0");
+  });
+});
+
+describe("the facts of a line", () => {
+  const SPRING = "2026-03-01 10:00:00 ERROR o.s.k.s.LoggingProducerListener - Exception thrown when sending a message";
+
+  test.each([
+    [
+      `${SPRING} with key='a' and payload='b' to topic orders:\nNot authorized to access topics: [orders]`,
+      "--topic orders",
+    ],
+    [
+      "ERROR [token-refresh-1] [Consumer clientId=c, groupId=billing] Not authorized to access group: billing",
+      "--group billing",
+    ],
+    ['KafkaError{code=TOPIC_AUTHORIZATION_FAILED,val=29,str="Broker: Topic authorization failed"}', "--topic TOPIC"],
+    [
+      `${SPRING} with key='null' and payload='{"size": 900000000}' to topic orders:\nRecordTooLargeException: The message is 1500000 bytes when serialized which is larger than 1048576, which is the value of the max.request.size configuration.`,
+      "2097152",
+    ],
+  ])("come from Kafka's part of %j", (text, fact) => expect(shown(text)).toContain(fact));
+
+  test("a log that begins in the middle of a trace isn't upside down", () => {
+    const wrapped = traceOf(
+      "widget broke",
+      "org.apache.kafka.common.KafkaException: Failed to construct kafka consumer",
+    );
+    const timeout =
+      "org.apache.kafka.common.errors.TimeoutException: Topic orders not present in metadata after 60000 ms.";
+    expect(shown(["\tat com.example.A.c(A.java:2)", ...wrapped.slice(1), timeout].join("\n"))).toContain(
+      "widget broke",
+    );
   });
 });

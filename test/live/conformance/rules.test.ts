@@ -33,7 +33,7 @@ test("each rule links to a chapter of a guide", async () => {
 
 test("a response to acks=0 is named as that, by the check and by its commands", async () => {
   using broker = await startExample("mock-broker", (source) => source.replaceAll("acks !== 0", "true"));
-  const args = ["conformance", broker.to, "--write", "--only", "manners/acks-0-has-no-response"];
+  const args = ["conformance", broker.to, "--allow-changes", "--only", "manners/acks-0-has-no-response"];
   const { stdout } = await kwire(args);
   expect(stdout).toMatch(
     /FAIL \S+\n {2}Sent Produce v9 with acks=0, then ApiVersions v0\. Kafka doesn't respond to Produce/,

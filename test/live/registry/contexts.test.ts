@@ -70,3 +70,9 @@ test.each([
   expect(asked.length).toBeGreaterThan(0);
   for (const request of asked) expect(request).toMatch(/\?subject=orders-[a-z-]+-value$/);
 });
+
+test.each([false, true])("a topic whose subject lacks the ID gets a warning (old: %s)", async (isOld) => {
+  const { url } = await startRegistry({ schemas: [schemas[0]!, schemas[3]!], isOld });
+  const { stderr } = await kwire(["log", segments[0]!, "--records", "--registry", url]);
+  expect(stderr).toContain("schema 1 may be the wrong one");
+});

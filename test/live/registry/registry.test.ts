@@ -35,6 +35,7 @@ test("a URL gives what the folder gives, with one request for each ID or GUID", 
   const registry = await startRegistry({ schemas });
   expect(await list(`${registry.url}/`)).toMatchObject({ stdout: expected, code: 0, warnings: [] });
   expect((await registry.requests()).sort()).toEqual([
+    "GET /contexts",
     "GET /schemas/guids/0cbe1b86-cdec-49e3-afb4-59d6936f61ba",
     "GET /schemas/guids/19b287b1-6147-447d-a0ca-490d4686ee04",
     "GET /schemas/ids/1?subject=orders-avro-value",

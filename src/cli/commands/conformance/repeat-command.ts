@@ -11,7 +11,7 @@ interface Sent {
 /** Returns the command that sends the same bytes again. */
 export function sendCommand({ address, request, split }: Sent, connectionFlags: readonly string[]): string {
   const words = ["send", "--to", address, ...connectionFlags];
-  if (splitRequests(request).some(effectOf)) words.push("--allow-changes");
+  if (splitRequests(request).some(effectOf)) words.push("--write");
   if (split) words.push("--split", String(split));
   return commandLine([...words, "--bytes", toHex(request)]);
 }

@@ -61,8 +61,9 @@ class TextParser {
   /** Reads what both a file and a message can have. Returns false if something else is next. */
   #definition(scope: Scope, depth: number): boolean {
     const tokens = this.#tokens;
-    if (tokens.accept("export") || tokens.accept("local"))
-      if (tokens.current !== "message" && tokens.current !== "enum") tokens.unexpected('"message" or "enum"');
+    // Elsewhere, these words of edition 2024 begin the type of a field.
+    const hasVisibility = tokens.current === "export" || tokens.current === "local";
+    if (hasVisibility && ["message", "enum"].includes(tokens.following)) tokens.take();
     if (tokens.accept("message")) scope.messages.push(this.#message(this.#name(), depth + 1));
     else if (tokens.accept("enum")) scope.enums.push(this.#enum());
     else if (tokens.accept("extend")) {

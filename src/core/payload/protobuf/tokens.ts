@@ -29,6 +29,15 @@ export class Tokens {
     return this.current[0] === '"' || this.current[0] === "'";
   }
 
+  /** The token after the next one. */
+  get following(): string {
+    const [start, current] = [this.#start, this.current];
+    this.take();
+    const following = this.current;
+    [this.#start, this.current] = [start, current];
+    return following;
+  }
+
   /** Returns the next token, and moves on. */
   take(): string {
     const taken = this.current;

@@ -42,7 +42,7 @@ const ADDRESSES: readonly RegExp[] = [
 ];
 const NAME = String.raw`([\w.-]{0,248}\w)`;
 const TOPICS: readonly RegExp[] = [
-  new RegExp(String.raw`\{${NAME}=[A-Z_]{9}`),
+  new RegExp(String.raw`(?<!KafkaError)\{${NAME}=[A-Z_]{9}`),
   new RegExp(String.raw`(?:[pP]artition|record\(s\) for) ${NAME}-\d`),
   new RegExp(String.raw`\btopic(?:s: \[|"?[=:] ?["']?| ["'])(?!Topic |code=)${NAME}(?![\w ])`),
   new RegExp(`\\bTopic ${NAME} (?:not|is not)\\b`),

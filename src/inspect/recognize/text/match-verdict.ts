@@ -36,7 +36,7 @@ export function matchVerdict(catalog: Catalog, match: Match, entry?: Entry, libr
   const error = code === undefined ? undefined : catalog.findError(code);
   const line = entry?.text ?? "";
   const use = library === "Java" ? frameworkIn(line, program) : {};
-  const reader = { library, ...use, protocols: protocolsIn(`${line} ${error?.name}`), line };
+  const reader = { library, ...use, protocols: protocolsIn(`${line} ${error?.name}`), line: withoutPayload(line) };
   const { happened, impact, causes, steps } = advise(situation, reader, isUsable ? target : { ...target, broker: "" });
   const root = entry?.root && entry.root.depth > match.depth ? [`The root cause is ${rootText(entry.root.text)}.`] : [];
   const allSteps = size ? size.advice.map((own) => ({ text: own, code: [] })) : steps;
@@ -60,6 +60,13 @@ export function matchVerdict(catalog: Catalog, match: Match, entry?: Entry, libr
       steps: allSteps,
     },
   };
+}
+
+/** Applications log the record next to its error. The numbers in its JSON or after `payload=` aren't Kafka's. */
+function withoutPayload(text: string): string {
+  return text
+    .replace(/\b(?:payload|value|key)=['"].{0,2000}/g, "")
+    .replace(/\\?"\w{1,60}\\?": ?\d{1,20}/g, (member) => (/timeout|interval|max/i.test(member) ? member : ""));
 }
 
 /** Says which address has failed, and where the client got it. */

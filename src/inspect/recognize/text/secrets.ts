@@ -1,12 +1,12 @@
 import { withoutEscapes } from "./escapes.ts";
 
-/** What is shown in the place of a secret. */
+/** The text that replaces a secret. */
 export const HIDDEN = "[hidden]";
 
 /** Words that announce a secret, also as a part of a longer name. Kafka's own API keys are numbers or constants. */
 const SECRET_WORD = new RegExp(
   [
-    "pass[ _-]?(?:w(?:[o0]r)?[dt]|phrase|code)|pwd|secret|token|credential|bearer|authorization|signature|cookie|jwt|hmac[ =:]|jaas|user[._]?info",
+    "pass[ _-]?(?:w(?:[o0]r)?[dt]|phrase|code)|pwd|secret|token|credential|\\bcreds\\b|(?:store|key|db|user|admin|smtp)pass|[sr]k_(?:live|test)_|\\bgh[opsur]_|\\bxox[abprs]-|hooks\\.slack\\.com/|bearer|authorization|signature|cookie|jwt|hmac[ =:]|jaas|user[._]?info",
     "(?:private|access|account|shared|master|signing|encryption|license|keystore|ssh|auth)[ ._-]?key|key[._]pem",
     String.raw`api[ ._-]?key(?!\W{1,3}(?:\d{1,5}|[a-z_]{4,30}(?=, apiVersion))[.,:)]?(?!\S))|identified by`,
     "kennwort|contraseña|senha|mot de passe|wachtwoord|hasło|пароль|токен|密码|密碼|密钥|口令|令牌|パスワード|비밀번호",
@@ -16,9 +16,9 @@ const SECRET_WORD = new RegExp(
 /** Other starts of a secret. Each match ends where the secret begins. */
 const SECRET_STARTS: readonly RegExp[] = [
   // Words that are too short or too common to count in a sentence.
-  /(?:(?<![A-Za-z])(?:[pP]ass|PASS|pw|PW|pin|PIN|psk|otp|[sS]ig|sas|salt|[aA]uth|AUTH)|(?<=[a-z])(?:Pass|Pw|Pin|Auth)|(?<=\w[._-])(?:key|KEY)|(?<!api |API |[\w.-])[kK]ey|\bsession(?:_?[iI]d)?(?=\W{1,3}\w{0,99}[A-Za-z]))(?:["']? ?[=:>]| (?=["']))/,
+  /(?:[pP]ass|PASS|[aA]uth(?<=[cC][aA]uth)|(?<![A-Za-z])(?:pw|PW|pin|PIN|psk|otp|[sS]ig|sas|salt|[aA]uth|AUTH)|(?<=[a-z])(?:Pass|Pw|Pin|Auth)|(?<=\w[._-])(?:key|KEY)|(?<!api |API |[\w.-])[kK]ey|\bsession(?:_?[iI]d)?(?=\W{1,3}\w{0,99}[A-Za-z]))(?:["']? ?[=:>]| (?=["']))/,
   // HTTP's logins, a user in a broker's JAAS setting, Oracle's addresses, and flags of curl and of database clients.
-  /\b(?:Basic|BASIC|Digest|Negotiate|NTLM) (?=\S{0,99}[A-Z\d=])|\buser_\w{1,50}=|\bjdbc:oracle:|(?<!\S)(?:-[upa]|--user|--pass)(?![a-z]{2,20}\b)/,
+  /\b(?:Basic|BASIC|Digest|Negotiate|NTLM) (?=\S{0,99}[A-Z\d=])|\buser_\w{1,50}=|\bjdbc:oracle:|(?<!\S)(?:-[upa]|--user|--pass)(?![a-z]{2,20}\b)|(?<!\S)-u(?=\w{1,50} -p)|\bPW /,
   // Java quotes a part of a JAAS setting that it can't parse, and any value that it rejects.
   /Value not specified for key|Invalid login module control flag|Invalid value/,
 ];
@@ -27,7 +27,7 @@ const ORDINARY =
   /^(?: (?:a|an|and|are|authentication|be|been|cannot|could|denied|does|empty|endpoint|error|expired|failed|for|found|from|has|have|in|incorrect|invalid|is|match|mismatch|missing|must|no|not|null|of|or|provided|rejected|request|required|revoked|set|the|to|user|valid|validation|verification|was|were|with|wrong)(?![^\s.,:;)]|\S\S)){0,12}/;
 /** The rest of a name, and the start of one. */
 const NAME_END = /^[\w.$-]{0,250}/;
-const NAME_START = /[\w.$-]{0,250}$/;
+const NAME_START = /(?<![\w.$-])[\w.$-]*$/;
 /** The text before the name of a topic, a group or a client. */
 const LABEL = /(?:\b(?:topics?|partitions?|group|client)(?:[._ ]?id)?["']?[=: ]{1,2}[["'`]{0,2}|record\(s\) for )$/i;
 /** A secret can come before its word: "x7" is not a valid password. */
@@ -39,21 +39,22 @@ const LOGIN = new RegExp(
   [
     String.raw`(?<=\w://)[^\s/:]{0,99}:(?!\d{2,5}(?:[\s,]|/[^\s@]{0,300}\s)).{0,300}(?=@)`,
     String.raw`(?<=\w://)\S{1,300}(?=@)`,
-    // Databases have addresses without a scheme. Kerberos' names look the same, but have a realm in capitals.
-    String.raw`(?<![^\s"'=(])[\w.-]{1,99}[:/](?![/\s])(?:.{1,200}(?=@tcp\()|\S{1,200}(?=@(?![A-Z]{1,63}\.[A-Z])[\w/]))`,
+    // Databases have addresses without a scheme. Kerberos' names look the same, but have a host and a realm in capitals.
+    String.raw`(?<![^\s"'=(])[\w.-]{1,99}[:/](?![/\s])(?:.{1,200}(?=@tcp\()|\S{1,200}(?=@(?![A-Z]{1,63}\.[A-Z])[\w/])|(?<=:)\S{1,200}(?=@\w)|[^\s.@]{1,200}(?=@\w))`,
   ].join("|"),
   "g",
 );
 
 /** A name with its value, as in settings, URLs, JSON and XML. */
 const PAIR =
-  /(?<![\w.-])([\w.-]{1,99})(["'] ?: ?| ?=>? ?|(?<=\{[^{}]{1,300}): ?|>(?=[^<]{1,300}<\/))("[^"]{0,300}"?[^\s,}]{0,300}|'[^']{0,300}'?[^\s,}]{0,300}|(?![{[(])\S{1,300})/g;
+  /(?<![\w.-])([\w.-]{1,99})(["'] ?: ?| ?=>? ?|(?<=\{[^{}]{1,150}): ?|>(?=[^<]{1,300}<\/))("[^"]{0,300}"?[^\s,}]{0,300}|'[^']{0,300}'?[^\s,}]{0,300}|(?![{[(])\S{1,300})/g;
 /** Names whose values say where or what went wrong. */
 const HARMLESS_NAME =
   /(?:topics?|partitions?|offset|group|client|node|broker|host|servers?|addr(?:ess)?|port|user(?:name)?|type|class|state|status|name|ur[il]|error|message|msg|reason|str|version|field|table|column|path|file|method|mechanism|protocol|size|length|count|bytes|crc|epoch|timestamp)(?:[._-]?(?:id|name))?$/i;
 const HARMLESS_VALUE =
   /^["']?(?:-?\d{1,7}(?:\.\d{1,3})?(?:ms|s)?|true|false|null|None|[A-Z]{0,30}(?:_[A-Z]{1,30}){1,9}|\[hidden\]\S*)["']?(?:[,;.)\]}'"]{0,9}$|[,;&]["']?\w{1,99}["']?[=:])/;
 const TOKEN = /[\w+/-]{10,}(?:={1,2}(?![^\s"',;)]))?/g;
+const GENERATED = /(?<![^\s"'(])[\w!#$%&*?^~]{8,64}(?![^\s"'),.])/g;
 const SYLLABLE = /[A-Z]?[a-z]+|[A-Z]+(?![a-z])|\d+/g;
 
 /**
@@ -68,7 +69,10 @@ export function withoutMarkedSecrets(text: string): string {
     const start: number = isValueNext ? 0 : secretStart(own);
     shown.push(start < 0 ? own : withoutRest(own, start));
     // YAML and properties files can go on in the next line.
-    isValueNext = start >= 0 && /[:=|>\\]\s?$/.test(own.slice(-2));
+    isValueNext =
+      start >= 0 &&
+      (own.endsWith("\\") || /^[\s"':=|>-]{0,9}$/.test(own.slice(start))) &&
+      /[:=|>\\]\s?$/.test(own.slice(-2));
   }
   return shown.join("\n");
 }
@@ -125,19 +129,25 @@ function secretStart(line: string): number {
   return starts.length > 0 ? Math.min(...starts) : -1;
 }
 
-/** Whether a secret's word is only a part of the name of an error, a host, a topic, a group or a client. */
+/** Whether a secret's word is only a part of the name of an error, a folder, a thread, a host, a topic, a group or a client. */
 function isNameOfThing(before: string, tail: string, after: string): boolean {
-  if (/(?:Exception|Error|_FAILED|_EXPIRED|_NOT_FOUND)\.?$/.test(tail)) return true;
+  if (/(?:Exception|Error|_FAILED|_EXPIRED|_NOT_FOUND)\.?$/.test(tail) && !/^["']? ?=/.test(after)) return true;
+  // A folder of a path, as in /etc/kafka/secrets/client.jks, or a thread in brackets.
+  if (/(?:^|[\s"'(:=])\/[\w./-]{0,200}\/$/.test(before) && tail === "s" && after.startsWith("/")) return true;
+  if (before.endsWith(" [") && /-\d{1,4}$/.test(tail) && after.startsWith("] ")) return true;
   if (/^=(?:UNKNOWN|INVALID|LEADER|TOPIC)_[A-Z_]{5}/.test(after)) return true;
   if (/[.-](?!value$|key$)\w/.test(tail) && (PORT.test(after) || /^\/[\d.]{7,15}:\d/.test(after))) return true;
   const label = before.replace(NAME_START, "");
   // "client secret" isn't the name of a client.
-  const isWord = /\b(?:client|group) $/i.test(before) && !/[.-]\w/.test(tail);
+  const isWord = /\b(?:client|group) [a-z]{0,20}$/i.test(before) && !/[.-]\w/.test(tail);
   return LABEL.test(label) && !isWord && !/^["']? ?=|^["']?: ?\S/.test(after.replace(PORT, ""));
 }
 
 function withoutDoubtful(line: string): string {
-  return withoutUnknownValues(line).replace(TOKEN, (token, index: number, all: string) => {
+  const withoutPasswords = withoutUnknownValues(line).replace(GENERATED, (word) =>
+    looksGenerated(word) ? HIDDEN : word,
+  );
+  return withoutPasswords.replace(TOKEN, (token, index: number, all: string) => {
     const isAddress = PORT.test(all.slice(index + token.length).replace(NAME_END, ""));
     const isNamed = isAddress || LABEL.test(all.slice(Math.max(index - 300, 0), index).replace(NAME_START, ""));
     return !isNamed && looksRandom(token) ? HIDDEN : token;
@@ -161,6 +171,14 @@ function withoutUnknownValues(line: string): string {
     from = PAIR.lastIndex;
   }
   return shown + line.slice(from);
+}
+
+/** Generators of passwords mix letters of both cases with digits and signs, or write letters that nobody can pronounce. */
+function looksGenerated(word: string): boolean {
+  if (/^[a-z]{12,}$/.test(word))
+    return /[^aeiouy]{6}/.test(word) || word.replace(/[^aeiouy]/g, "").length < word.length / 5;
+  const hasSign = /[!#%&*?^~]\w/.test(word);
+  return hasSign && /[a-z]/.test(word) && /[A-Z]/.test(word) && word.length / word.match(SYLLABLE)!.length < 3.5;
 }
 
 /** Names are made of words. Keys change between digits, capitals and small letters all the time, or have no words at all. */

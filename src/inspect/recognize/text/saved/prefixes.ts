@@ -3,6 +3,8 @@ import { type LogLine, learning, type Unwrap } from "./log-line.ts";
 
 const MAX_PREFIX = 400;
 const MAX_SHAPES = 64;
+/** Each new shape costs a compiled pattern. If a block has more, its lines have no common prefix. */
+const MAX_NEW_SHAPES = 2 * MAX_SHAPES;
 /** A line of a trace has another line of the same program at most this far away. */
 const NEAR = 32;
 const PART = /\w+|\s+|[^\w\s]/g;
@@ -56,6 +58,7 @@ export function prefixedLines(): Unwrap {
   let longestFirst: Shape[] = [];
   const learn = (lines: LogLine[]): void => {
     let last: Shape | undefined;
+    let newShapes = 0;
     for (let at = 0; at < lines.length; at++) {
       const { text } = lines[at]!;
       const beforeTrace = prefixOfTrace(text);
@@ -63,6 +66,7 @@ export function prefixedLines(): Unwrap {
       if (!prefix || last?.pattern.exec(text)?.[1]?.length === prefix.length) continue;
       const source = patternOf(prefix);
       const known = shapes.get(source);
+      if (!known && ++newShapes > MAX_NEW_SHAPES) continue;
       const shape = known ?? { pattern: new RegExp(source, "i"), length: prefix.match(PART)!.length, gap: MAX_PREFIX };
       if (!known && beforeTrace && !isShared(shape, lines, at)) continue;
       // The shape that was seen longest ago comes first.

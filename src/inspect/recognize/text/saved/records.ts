@@ -2,7 +2,7 @@ import { LEVEL_WORD, roleOf } from "../line-roles.ts";
 import { type LogLine, learning, type Unwrap, undecorated } from "./log-line.ts";
 
 /** A string of JSON or logfmt, with the colon after it if it's a name. */
-const STRING = /"([^"\\]*(?:\\.[^"\\]*)*)"(\s?:)?/g;
+const STRING = /(?<!\\)"([^"\\]*(?:\\.[^"\\]*)*)"(\s?:)?/g;
 /** A whole line of a log: a time with words after it, librdkafka's start, or JSON. */
 const WHOLE_LINE =
   /^(?:\[?\d{2,4}[-/]\d\d[-/]\d\d[ T]\d\d:\d\d.{0,99}?[A-Za-z]{4}.{0,99}? \S{0,99}[A-Za-z\x80-\uffff]{2}|%\d\|\d|\{")/;
@@ -84,7 +84,7 @@ function fieldsOf(text: string): Field[] {
   let name = "";
   // Without its closing quote, a string would be searched again from each quote in it.
   for (const { 1: value = "", 2: colon, index } of `${text} "`.matchAll(STRING)) {
-    if (text[index - 1] === "=") name = /\w*$/.exec(text.slice(Math.max(index - 30, 0), index - 1))![0];
+    if (text[index - 1] === "=") name = /(?<!\w)\w*$/.exec(text.slice(Math.max(index - 30, 0), index - 1))![0];
     if (colon) name = value;
     else {
       const count = counts.get(name) ?? 0;

@@ -25,7 +25,7 @@ export class ReversedLines {
   /** Returns whole entries, each in the order in which it was written. If the log is reversed, the next ones are older. */
   read(block: LogLine[], isLast: boolean): LogLine[] {
     const lines = this.#held.concat(block);
-    this.#votes ||= votesOfTraces(lines) || Number(isLast && startsWithItsEnd(lines));
+    this.#votes ||= provenVotes(lines) || Number(isLast && startsWithItsEnd(lines));
     this.#held = [];
     if (this.#votes < 0) return lines;
     const end = isLast ? lines.length : lines.findLastIndex(({ text }) => isStamped(text)) + 1;
@@ -33,6 +33,17 @@ export class ReversedLines {
     if (lines.length - end < MAX_HELD && size < 200 * MAX_HELD) this.#held = lines.splice(end);
     return this.isReversed ? lines.reverse() : lines;
   }
+}
+
+/** An exception also follows a frame in a log that begins in the middle of a trace. So without times, the order of its causes decides. */
+function provenVotes(lines: readonly LogLine[]): number {
+  const votes = votesOfTraces(lines);
+  if (votes <= 0 || timesFall(lines)) return votes;
+  const isHead = ({ text }: LogLine): boolean => NEIGHBOURS[0]![0].test(text);
+  const firstCause = lines.findIndex(({ text }) => text.trimStart().startsWith("Caused by"));
+  const firstHead = lines.findIndex(isHead);
+  // Upside down, the causes of a trace come before its first line.
+  return firstHead >= 0 && firstCause > firstHead && !lines.some(({ text }) => isStamped(text)) ? -1 : votes;
 }
 
 /** Counts the traces that are upside down, less those that aren't. */
