@@ -82,7 +82,7 @@ export const CORRECTIONS: Correction[] = [
     area: "`explain`",
     now: "A step's value goes beyond the library's default, and beyond the size or time in your line. If no value can be right, it has none. Several steps name other settings, such as those of Connect, Streams, Spring and the new group protocols.",
     reason: "One fix halved the timeout that it should raise, and others had no effect.",
-    covers: [],
+    covers: [/^explain producer-fenced --json: .*\.steps\[1\]\.code: \[\] → \["transaction.timeout.ms=120000"\]$/],
   },
   {
     since: "0.4.0",
@@ -134,7 +134,7 @@ export const CORRECTIONS: Correction[] = [
     changesExitCode: true,
     now: "If the capture has no exchange with a name, a number or a time that you filter by, the exit code is 1.",
     reason: "With a typo, a check passed forever.",
-    covers: [],
+    covers: [/^diagnose .* --topic ordrs --json: \.code: 0 → 1$/],
   },
   {
     since: "0.4.0",

@@ -26,12 +26,14 @@ const SENTENCES = new Set([
 
 /** The paths of values that a Kafka message has. */
 const IN_MESSAGE = /\.(?:request|response|body|json|records)[.[]/;
+/** The sentences in the story of a record. */
+const IN_STORY = /^\.output\[0\]\.records\[\d+\]\.(?:verdict|steps\[\d+\]\.text)$/;
 
 /**
  * Lists how today's value differs from a stored one, as `PATH: OLD → NEW`. New keys and new sentences don't count.
  */
 export function differencesOf(stored: unknown, today: unknown, path = "", key = ""): string[] {
-  const isFromWire = IN_MESSAGE.test(path) && key !== "error";
+  const isFromWire = IN_MESSAGE.test(path) && key !== "error" && !IN_STORY.test(path);
   if (!isFromWire && isSentence(key, stored) && isSentence(key, today)) return [];
   if (Array.isArray(stored) && Array.isArray(today)) {
     if (stored.length === today.length)

@@ -8,9 +8,9 @@ const CAPTURE = new URL("../traffic/diagnosis/data/consumer-lag-java.pcap.gz", i
 
 test.each([
   ["", {}, {}],
-  [" New York ", {}, { contains: "New York" }],
-  ["key=k6 partition=2 topic=orders a=b", {}, { key: "k6", partition: 2, topic: ["orders"], contains: "a=b" }],
-  ["topic=orders", { topic: "refunds", partition: 0 }, { topic: ["refunds"], partition: 0 }],
+  [" New York ", {}, { contains: ["New York"] }],
+  ["key=k6 partition=2 topic=orders a=b", {}, { key: ["k6"], partition: ["2"], topic: ["orders"], contains: ["a=b"] }],
+  ["topic=orders", { topic: "refunds", partition: 0 }, { topic: ["refunds"], partition: ["0"] }],
   ["", { connection: { client: "10.0.0.7:1", broker: "10.0.0.1:9092" } }, { address: ["10.0.0.7:1"] }],
 ])("the text %j in the scope %j is the query %j", (text, scope, query) => {
   expect(recordQueryOf(text, scope)).toEqual(query);

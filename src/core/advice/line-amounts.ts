@@ -40,15 +40,15 @@ export function amountIn(
   const text = inBaseUnits(line);
   const own = [setting.name, javaName].flatMap((name) => numbersIn(text, valueAfter(name)));
   if (direction === "lower") {
-    if (javaName === "connections.max.idle.ms") own.push(...numbersIn(text, IDLE_TIME));
-    return own.length > 0 ? Math.min(...own) : undefined;
+    const all = own.concat(javaName === "connections.max.idle.ms" ? numbersIn(text, IDLE_TIME) : []);
+    return all.length > 0 ? all.reduce((a, b) => Math.min(a, b)) : undefined;
   }
   const unnamed = Object.keys(USUAL).reduce(
     (rest, name) => rest.replace(valueAfter(name), ""),
     text.replace(IDLE_TIME, ""),
   );
-  if (setting.unit !== "count") own.push(...numbersIn(unnamed, setting.unit === "bytes" ? SIZE : TIME));
-  return own.length > 0 ? Math.max(...own) : undefined;
+  const all = own.concat(setting.unit === "count" ? [] : numbersIn(unnamed, setting.unit === "bytes" ? SIZE : TIME));
+  return all.length > 0 ? all.reduce((a, b) => Math.max(a, b)) : undefined;
 }
 
 /** Writes each time as `N ms`, and each size as `N bytes`. */

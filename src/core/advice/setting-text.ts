@@ -75,7 +75,7 @@ export function serverSetting(name: ServerChoiceName): string {
 export function adjustServer(
   direction: SettingDirection,
   first: ServerAmountName,
-  ...others: ServerAmountName[]
+  others: readonly ServerAmountName[] = [],
 ): string {
   return `${direction} ${[serverName(first), ...others].join(" and ")}`;
 }

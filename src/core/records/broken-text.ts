@@ -23,7 +23,7 @@ const UNLIKE_WORDS = /\p{Ll}\p{Lu}|\p{Lu}{2}\p{Ll}|\d\p{L}\d|\p{L}\d\p{L}/u;
  */
 export function textFlawOf(bytes: Uint8Array, start = 0): TextFlaw | undefined {
   const size = bytes.length - start;
-  const head = String.fromCharCode(...bytes.subarray(start, start + 2 * LONG_TEXT));
+  const head = Array.from(bytes.subarray(start, start + 2 * LONG_TEXT), (byte) => String.fromCharCode(byte)).join("");
   const isJson = JSON_START.test(head);
   const mostOdd = isJson ? size / 2 : size < LONG_TEXT ? 1 + size / 10 : size / 4;
   let first: number | undefined;

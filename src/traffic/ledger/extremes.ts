@@ -10,7 +10,7 @@ export class Extremes {
 
   /** @param points the first ones, in the order of time */
   constructor(points: readonly Point[]) {
-    for (const point of points) this.add(...point);
+    for (const [time, value, exchange] of points) this.add(time, value, exchange);
   }
 
   add(time: number, value: number, exchange: number): void {
@@ -26,7 +26,7 @@ export class Extremes {
     const points = this.with([]);
     this.#seconds *= 2;
     this.#intervals = [];
-    for (const own of points) this.add(...own);
+    for (const [at, own, number] of points) this.add(at, own, number);
   }
 
   /** Returns its points and others, each once and in the order of time. */

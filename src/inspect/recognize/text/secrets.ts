@@ -92,7 +92,7 @@ export function hasMarkedSecret(text: string): boolean {
 
 function readable(text: string): string {
   return withoutEscapes(text)
-    .replace(/\p{Cf}/gu, "")
+    .replace(/(?!\p{Bidi_Control})\p{Cf}/gu, "")
     .replace(/[\uff01-\uff5e]/g, (wide) => (/[，；！？（）]/.test(wide) ? wide : wide.normalize("NFKC")));
 }
 
@@ -126,7 +126,7 @@ function secretStart(line: string): number {
     starts.push(end + kept + (/^["']? ?[=:]/.exec(after.slice(kept)) ?? ORDINARY.exec(after.slice(kept)))![0].length);
     break;
   }
-  return starts.length > 0 ? Math.min(...starts) : -1;
+  return starts.length > 0 ? starts.reduce((a, b) => Math.min(a, b)) : -1;
 }
 
 /** Whether a secret's word is only a part of the name of an error, a folder, a thread, a host, a topic, a group or a client. */

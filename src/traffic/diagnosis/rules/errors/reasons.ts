@@ -73,7 +73,7 @@ function coordinatorOf({ transactionalId }: ClientFailure, { cluster }: Ledger):
   const lower =
     transactionalId === undefined
       ? adjustServer("lower", "offsets.topic.replication.factor")
-      : adjustServer("lower", "transaction.state.log.replication.factor", ...minimum);
+      : adjustServer("lower", "transaction.state.log.replication.factor", minimum);
   return {
     text: `The cluster has ${size === 1 ? "1 broker" : `${size} brokers`}. By default, the coordinator's internal topic needs ${INTERNAL_REPLICAS}.`,
     fix: `${capital(lower)} to ${size}, or start more brokers.`,

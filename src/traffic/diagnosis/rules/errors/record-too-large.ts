@@ -40,7 +40,7 @@ export const recordTooLarge: Cause<ClientFailure> = {
         messageText(failures),
         `These records weren't stored.${largest > 0 ? ` One batch had ${amount(largest)} bytes.` : ""}`,
       ],
-      fix: `Send smaller records, or ${adjustServer("raise", limits[0]!, ...limits.slice(1))} of the topic.`,
+      fix: `Send smaller records, or ${adjustServer("raise", limits[0]!, limits.slice(1))} of the topic.`,
       commands: limits.map((setting) => topic && command("setTopicSetting", { ...target, setting })),
       evidence: failures[0].responses.evidence,
       picture: failurePicture(failures),

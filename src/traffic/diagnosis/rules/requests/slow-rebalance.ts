@@ -126,7 +126,7 @@ function rejoinFix({ client, group, instanceId, sessionTimeoutMs }: Seat, { grou
   const protocol = groups.members.get(`${client.key} ${group}`)?.protocol ?? "classic";
   // With KIP-848, an instance ID doesn't help after a crash: the broker rejects it until the session ends.
   if (protocol !== "classic")
-    return `${close}, or ${adjustServer("lower", `group.${protocol}.min.session.timeout.ms`, `group.${protocol}.session.timeout.ms`)}.`;
+    return `${close}, or ${adjustServer("lower", `group.${protocol}.min.session.timeout.ms`, [`group.${protocol}.session.timeout.ms`])}.`;
   const fix = `${close}, or ${adjust("lower", client, "session.timeout.ms", sessionTimeoutMs)}.`;
   if (instanceId || !findSetting(client, "group.instance.id")) return fix;
   return `${fix} With a fixed ${setting(client, "group.instance.id")}, a restart doesn't wait at all.`;
