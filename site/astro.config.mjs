@@ -9,6 +9,12 @@ const wordsLater = {
   load: (id) => (id === "\0no-words" ? 'export const catalogWords = "";' : undefined),
 };
 
+// Nearly all scripts need these small modules. As files of their own, their imports and headers cost more than their code.
+const basics = {
+  name: "basics",
+  test: /core[\\/](?:error[\\/](?:kwire-error|wire-error|counted|path)|wire[\\/](?:hex|base64|utf8|plain-bytes|memory|crc32|writer))\.js$/,
+};
+
 const address = process.env.KWIRE_URL ? new URL(process.env.KWIRE_URL) : undefined;
 
 export default defineConfig({
@@ -23,6 +29,7 @@ export default defineConfig({
   // Scripts and styles stay files of their own: the pages' policy forbids inline ones. The largest has the schemas.
   vite: {
     build: { assetsInlineLimit: 0, chunkSizeWarningLimit: 1200 },
+    environments: { client: { build: { rolldownOptions: { output: { codeSplitting: { groups: [basics] } } } } } },
     plugins: [wordsLater],
     worker: { format: "es", plugins: () => [wordsLater] },
   },

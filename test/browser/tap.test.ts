@@ -85,7 +85,7 @@ test("the page and its search use the schemas of the tap", async () => {
   await page.fill("#records input", "1234");
   await shows(page, "#records output", /^1 record$/);
   await shows(page, "#records .values", '"cents": 1234');
-  expect(await registry.requests()).toHaveLength(1);
+  expect(await registry.requests()).toEqual(["GET /schemas/ids/7?subject=orders-value", "GET /contexts"]);
 });
 
 test("only the link gets the traffic, and passwords are overwritten", async () => {

@@ -52,7 +52,7 @@ const PAIR =
 const HARMLESS_NAME =
   /(?:topics?|partitions?|offset|group|client|node|broker|host|servers?|addr(?:ess)?|port|user(?:name)?|type|class|state|status|name|ur[il]|error|message|msg|reason|str|version|field|table|column|path|file|method|mechanism|protocol|size|length|count|bytes|crc|epoch|timestamp)(?:[._-]?(?:id|name))?$/i;
 const HARMLESS_VALUE =
-  /^["']?(?:-?\d{1,7}(?:\.\d{1,3})?(?:ms|s)?|true|false|null|None|[A-Z]{0,30}(?:_[A-Z]{1,30}){1,9}|\[hidden\]\S*)["']?(?:[,;.)\]}'"]{0,9}$|[,;&]["']?\w{1,99}["']?[=:])/;
+  /^["']?(?:-?\d{1,7}(?:\.\d{1,3})?(?:ms|s)?|\w{1,2}|true|false|null|None|[A-Z]{0,30}(?:_[A-Z]{1,30}){1,9}|\[hidden\]\S*)["']?(?:[,;.)\]}>'"]{0,9}$|[,;&]["']?\w{1,99}["']?[=:])/;
 const TOKEN = /[\w+/-]{10,}(?:={1,2}(?![^\s"',;)]))?/g;
 const GENERATED = /(?<![^\s"'(])[\w!#$%&*?^~]{8,64}(?![^\s"'),.])/g;
 const SYLLABLE = /[A-Z]?[a-z]+|[A-Z]+(?![a-z])|\d+/g;
