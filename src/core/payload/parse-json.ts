@@ -54,7 +54,7 @@ export function withoutComments(text: string): string {
   return result + text.slice(copied);
 }
 
-/** Returns the end of the comment that starts at a slash. Undefined if there is none, or if it isn't closed. */
+/** Returns where the comment at this slash ends. Undefined if the slash starts no comment, or if the comment never ends. */
 export function commentEnd(text: string, start: number): number | undefined {
   if (text[start + 1] === "*") {
     const closing = text.indexOf("*/", start + 2);

@@ -51,7 +51,7 @@ function addProduced(exchange: Exchange, add: AddPlace): void {
     for (const { index, records } of partitionData) counts.set(`${index} ${name ?? topicId}`, countRecords(records));
   for (const topic of response.responses)
     for (const { index, errorCode, baseOffset } of topic.partitionResponses) {
-      // Before magic 2, only the records themselves tell how many they are.
+      // Before magic 2, only the records themselves tell how many there are.
       const count = counts.get(`${index} ${topic.name ?? topic.topicId}`) || Number.MAX_SAFE_INTEGER;
       if (errorCode === 0 && baseOffset >= 0n) add(topic, index, baseOffset, Number(baseOffset) + count - 1);
     }

@@ -10,7 +10,7 @@ export interface StrayBytes {
   byteOffset: number;
   /** In microseconds since 1970. */
   time: number;
-  /** The number of the exchange that they respond to, or else of the one before them. 0 if there is none. */
+  /** The exchange that these bytes respond to, or else the last one before them. 0 at the start of a connection. */
   exchange: number;
   /** How many bytes weren't read, up to the first gap. */
   count: number;
@@ -20,7 +20,7 @@ export interface StrayBytes {
   largeSize: number | undefined;
 }
 
-/** What bytes are, without their place and their amount. */
+/** The kind of some stray bytes, without their position and count. */
 export type StrayIdentity = Pick<StrayBytes, "kind" | "text" | "exchange"> &
   Partial<Pick<StrayBytes, "isKafka" | "largeSize">>;
 
@@ -34,7 +34,7 @@ interface EndedExchange {
 /** A producer with acks=0 doesn't wait, so it can send this many requests before a response to the first one arrives. */
 const MAX_WITHOUT_ACKS = 1024;
 
-/** Remembers the last exchanges of a connection, and says what bytes are that aren't a message. */
+/** Remembers the last exchanges of a connection, and uses them to identify stray bytes. */
 export class StrayIdentifier {
   #lastExchange = 0;
   #lastCorrelationId = Number.NaN;

@@ -14,10 +14,10 @@ const FIXES: Readonly<Record<StrayBytes["kind"], string>> = {
   "second-response": "send one response for each request",
   "unrequested-response": "send only responses to requests, each with the correlation ID of its request",
   "wrong-size": "begin each message with the number of bytes that follow, as a big-endian int32",
-  "wrong-header": "write the header in the version that the API's version needs",
+  "wrong-header": "use the header version that belongs to this API and version",
 };
 
-/** A side sends bytes that aren't a message, on a connection of which the capture lacks nothing. */
+/** A side sends bytes that aren't a message, although the capture has every byte before them. */
 export const strayBytes: TrafficRule<Violation> = {
   id: "stray-bytes",
   *find({ brokers }) {
@@ -28,7 +28,7 @@ export const strayBytes: TrafficRule<Violation> = {
   },
   describe([violation], ledger) {
     const { by, first, byteCount, broker } = violation;
-    const isWhole = first.kind.endsWith("response") || first.byteOffset === 0;
+    const isAtBoundary = first.kind.endsWith("response") || first.byteOffset === 0;
     const place = by === "client" ? "In the client" : "In the broker, or in a proxy before it";
     return {
       ...factsOf(violation),
@@ -37,10 +37,10 @@ export const strayBytes: TrafficRule<Violation> = {
       summary: `${capital(senderOf(violation, ledger))} sent ${amountOf(byteCount, "byte")} that ${by === "client" ? theBroker(broker.address, ledger) : "its client"} can't read`,
       details: [
         `At byte ${amount(first.byteOffset)} of a connection, where a message should begin, it sent ${first.text}.`,
-        `The capture lacks nothing before that.${spreadOf(violation)}`,
+        `No earlier packet is missing.${spreadOf(violation)}`,
       ],
       fix: first.isKafka
-        ? `${place}, ${FIXES[first.kind]}.${isWhole ? "" : ` ${BEFORE}`}`
+        ? `${place}, ${FIXES[first.kind]}.${isAtBoundary ? "" : ` ${BEFORE}`}`
         : "Find the program on that host. If it isn't a Kafka client, point it to another port.",
     };
   },
@@ -58,7 +58,7 @@ export const responseToAcks0: Cause<Violation> = {
       summary: `${capital(senderOf(violation, ledger))} responds to Produce requests with acks=0`,
       details: [
         `It sent ${first.text}. Kafka sends none, so ${producer} doesn't wait for one.`,
-        `${amountOf(byteCount, "byte")} of the broker belong to no request that waits.${spreadOf(violation)}`,
+        `The broker sent ${amountOf(byteCount, "byte")} that no request asked for.${spreadOf(violation)}`,
         "A client that takes them for the response to its next request fails, and closes the connection.",
       ],
       fix: `In the broker, or in a proxy before it, ${FIXES[first.kind]}. Until then, use acks=1 or acks=all.`,
