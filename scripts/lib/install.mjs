@@ -9,6 +9,9 @@ import { run } from "./run.mjs";
 /** npm passes its options on to scripts. These are about kwire's package, not about the tools that build it. */
 const OUTER_OPTIONS = ["global", "location", "install_links", "dry_run", "omit", "allow_scripts"];
 
+/** How long each try may take. A download can stall without failing. npm caches finished ones, so the next try gets further. */
+const LIMITS_MS = [5, 10, 20].map((minutes) => minutes * 60_000);
+
 /**
  * Whether the packages of package-lock.json are there: npm writes node_modules/.package-lock.json last, so an
  * interrupted install does not count.
@@ -21,19 +24,16 @@ function isInstalled() {
 /**
  * Installs the packages of package-lock.json where they are missing or older than it. Says so on stderr, and shows
  * what npm said only when it failed; then the process ends with exit code 1.
+ * @param {readonly number[]} [limitsMs]
  */
-export async function ensureInstalled() {
+export async function ensureInstalled(limitsMs = LIMITS_MS) {
   if (isInstalled()) return;
   const lock = await takeLock();
   if (isInstalled()) return lock.close();
   console.error("Installing the packages of package-lock.json (npm ci); this usually takes 20 to 60 seconds.");
   const finish = startProgress("installing");
-  const { code, output } = await run("npm", ["ci", "--prefer-offline", "--include=dev"], {
-    capture: true,
-    env: Object.fromEntries(OUTER_OPTIONS.map((name) => [`npm_config_${name}`, undefined])),
-    // Sockets have no file descriptors on Windows.
-    lock: process.platform === "win32" ? undefined : lock.fd,
-  });
+  // Sockets have no file descriptors on Windows.
+  const { code, output, isLate } = await install(process.platform === "win32" ? undefined : lock.fd, limitsMs);
   lock.close();
   const seconds = finish();
   if (code === 0 && existsSync(NODE)) {
@@ -41,12 +41,30 @@ export async function ensureInstalled() {
     return;
   }
   console.error(output.trimEnd());
-  console.error(
-    code === 0
-      ? "kwire: the package `node` came without its program: is `ignore-scripts` set, or its download barred?"
-      : `kwire: npm ci failed with exit code ${code}, see above. It needs the network the first time.`,
-  );
+  if (isLate) {
+    console.error(`kwire: npm ci didn't finish in ${seconds}. Run \`npm ci --loglevel=http\` to see where it waits.`);
+  } else if (code === 0) {
+    console.error(
+      "kwire: the package `node` came without its program: is `ignore-scripts` set, or its download barred?",
+    );
+  } else {
+    console.error(`kwire: npm ci failed with exit code ${code}, see above. It needs the network the first time.`);
+  }
   process.exit(1);
+}
+
+/**
+ * Runs `npm ci`. If it hangs, starts it again with the next limit.
+ * @param {number | undefined} lock
+ * @param {readonly number[]} limitsMs
+ * @returns {ReturnType<typeof run>}
+ */
+async function install(lock, [limitMs = 0, ...later]) {
+  const env = Object.fromEntries(OUTER_OPTIONS.map((name) => [`npm_config_${name}`, undefined]));
+  const result = await run("npm", ["ci", "--prefer-offline", "--include=dev"], { capture: true, env, lock, limitMs });
+  if (!result.isLate || later.length === 0) return result;
+  console.error(`npm ci didn't finish in ${limitMs / 1000} s. Starting it again.`);
+  return install(lock, later);
 }
 
 /**

@@ -9,12 +9,13 @@ import { NODE, ROOT } from "./repository.mjs";
  * the path. A signal that would end this process is passed on, and the program's end awaited.
  * @param {string} command
  * @param {readonly string[]} args
- * @param {{ cwd?: string, env?: NodeJS.ProcessEnv, capture?: boolean, onOutput?: (text: string) => void, lock?: number | undefined }} [options]
+ * @param {{ cwd?: string, env?: NodeJS.ProcessEnv, capture?: boolean, onOutput?: (text: string) => void, lock?: number | undefined, limitMs?: number }} [options]
  * `capture` keeps what the program prints from the terminal and returns it; its stdin is then empty. `lock` is a file
- * descriptor that stays open until the program ends, even if this process is killed.
- * @returns {Promise<{ code: number, output: string }>} the exit code, 128 + n after signal n, 127 where it cannot start
+ * descriptor that stays open until the program ends, even if this process is killed. After `limitMs`, a captured program
+ * is killed with all that it started, and `isLate` is true.
+ * @returns {Promise<{ code: number, output: string, isLate: boolean }>} the exit code, 128 + n after signal n, 127 where it cannot start
  */
-export async function run(command, args, { cwd = ROOT, env = {}, capture = false, onOutput, lock } = {}) {
+export async function run(command, args, { cwd = ROOT, env = {}, capture = false, onOutput, lock, limitMs } = {}) {
   // npm replaces node_modules, so it can't run on the Node in there.
   const own = command === "npm" ? [] : [dirname(NODE), join(ROOT, "node_modules/.bin")];
   const path = [...own, process.env.PATH ?? ""].join(delimiter);
@@ -22,7 +23,8 @@ export async function run(command, args, { cwd = ROOT, env = {}, capture = false
   const start = command === "npm" ? spawnNpm : command === NODE ? spawn : (await import("cross-spawn")).spawn;
   /** @type {import("node:child_process").StdioOptions} */
   const stdio = capture ? ["ignore", "pipe", "pipe", lock ?? "ignore"] : "inherit";
-  const child = start(command, args, { cwd, stdio, env: { ...process.env, PATH: path, ...env } });
+  const isGroup = limitMs !== undefined && process.platform !== "win32";
+  const child = start(command, args, { cwd, stdio, detached: isGroup, env: { ...process.env, PATH: path, ...env } });
   let output = "";
   for (const stream of [child.stdout, child.stderr]) {
     stream?.setEncoding("utf8").on("data", (/** @type {string} */ text) => {
@@ -30,12 +32,22 @@ export async function run(command, args, { cwd = ROOT, env = {}, capture = false
       onOutput?.(text);
     });
   }
-  const passOn = (/** @type {NodeJS.Signals} */ signal) => child.kill(signal);
+  const passOn = (/** @type {NodeJS.Signals} */ signal) => (isGroup ? killGroup(child, signal) : child.kill(signal));
   for (const signal of SIGNALS) process.on(signal, passOn);
+  let isLate = false;
+  const giveUp = () => {
+    isLate = true;
+    passOn("SIGKILL");
+    // A program that it started may still have these open.
+    child.stdout?.destroy();
+    child.stderr?.destroy();
+  };
+  const timer = limitMs === undefined ? undefined : setTimeout(giveUp, limitMs);
   return new Promise((resolve) => {
     const finish = (/** @type {number} */ code) => {
       for (const signal of SIGNALS) process.off(signal, passOn);
-      resolve({ code, output });
+      clearTimeout(timer);
+      resolve({ code, output, isLate });
     };
     child.on("error", (error) => {
       output += `${command}: ${error.message}\n`;
@@ -46,6 +58,18 @@ export async function run(command, args, { cwd = ROOT, env = {}, capture = false
       finish(code ?? 128 + constants.signals[/** @type {NodeJS.Signals} */ (signal)]),
     );
   });
+}
+
+/**
+ * @param {import("node:child_process").ChildProcess} leader
+ * @param {NodeJS.Signals} signal
+ */
+function killGroup({ pid }, signal) {
+  try {
+    if (pid !== undefined) process.kill(-pid, signal);
+  } catch {
+    // All of its processes have ended.
+  }
 }
 
 /**

@@ -3,30 +3,33 @@ import { once } from "node:events";
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
+import { text } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { afterAll, expect } from "vitest";
 import { posixTest } from "../posix.ts";
 
-const directory = mkdtempSync(join(tmpdir(), "kwire-install-"));
-const log = join(directory, "npm.log");
-afterAll(() => rmSync(directory, { recursive: true, force: true }));
+const parent = mkdtempSync(join(tmpdir(), "kwire-install-"));
+afterAll(() => rmSync(parent, { recursive: true, force: true }));
 
-const NPM = `#!/bin/sh
-echo start >> npm.log
-while [ ! -f go ]; do sleep 0.1; done
-mkdir -p node_modules/node/bin && touch node_modules/node/bin/node node_modules/.package-lock.json
-echo end >> npm.log
-`;
+const FINISH = `mkdir -p node_modules/node/bin && touch node_modules/node/bin/node node_modules/.package-lock.json
+echo end >> npm.log`;
 
-posixTest("packages are installed once, even if the first of two processes is killed", async () => {
+/** Returns a checkout whose `npm` is a shell script. */
+function checkout(npm, limitsMs?) {
+  const directory = mkdtempSync(join(parent, "checkout-"));
   cpSync(fileURLToPath(new URL("../../scripts", import.meta.url)), join(directory, "scripts"), { recursive: true });
   writeFileSync(join(directory, "package-lock.json"), "{}");
-  writeFileSync(join(directory, "npm"), NPM, { mode: 0o755 });
-  writeFileSync(join(directory, "install.mjs"), '(await import("./scripts/lib/install.mjs")).ensureInstalled();');
+  writeFileSync(join(directory, "npm"), `#!/bin/sh\necho start >> npm.log\n${npm}\n`, { mode: 0o755 });
+  const program = `(await import("./scripts/lib/install.mjs")).ensureInstalled(${JSON.stringify(limitsMs)});`;
+  writeFileSync(join(directory, "install.mjs"), program);
   const env = { ...process.env, PATH: directory + delimiter + process.env.PATH };
   const install = () => spawn(process.execPath, [join(directory, "install.mjs")], { env });
+  return { directory, log: join(directory, "npm.log"), install };
+}
 
+posixTest("packages are installed once, even if the first of two processes is killed", async () => {
+  const { directory, log, install } = checkout(`while [ ! -f go ]; do sleep 0.1; done\n${FINISH}`);
   const first = install();
   while (!existsSync(log)) await sleep(50);
   first.kill("SIGKILL");
@@ -36,4 +39,21 @@ posixTest("packages are installed once, even if the first of two processes is ki
   writeFileSync(join(directory, "go"), "");
   expect(await once(second, "exit")).toEqual([0, null]);
   expect(readFileSync(log, "utf8")).toBe("start\nend\n");
+});
+
+posixTest("an npm that hangs is started again", async () => {
+  const hangsOnce = `if [ $(wc -l < npm.log) -eq 1 ]; then sleep 600 & wait; fi\n${FINISH}`;
+  const { log, install } = checkout(hangsOnce, [3000, 600_000]);
+  const child = install();
+  const [stderr, exit] = await Promise.all([text(child.stderr), once(child, "exit")]);
+  expect(stderr).toContain("npm ci didn't finish in 3 s. Starting it again.");
+  expect(exit).toEqual([0, null]);
+  expect(readFileSync(log, "utf8")).toBe("start\nstart\nend\n");
+});
+
+posixTest("an npm that always hangs ends the installation with an error", async () => {
+  const child = checkout("sleep 600 & wait", [100, 100]).install();
+  const [stderr, exit] = await Promise.all([text(child.stderr), once(child, "exit")]);
+  expect(stderr).toMatch(/kwire: npm ci didn't finish in [\d.]+ s\. Run `npm ci --loglevel=http`/);
+  expect(exit).toEqual([1, null]);
 });
