@@ -16,7 +16,7 @@ const FINISH = `mkdir -p node_modules/node/bin && touch node_modules/node/bin/no
 echo end >> npm.log`;
 
 /** Returns a checkout whose `npm` is a shell script. */
-function checkout(npm, limitsMs?) {
+function checkout(npm: string, limitsMs?: number[]) {
   const directory = mkdtempSync(join(parent, "checkout-"));
   cpSync(fileURLToPath(new URL("../../scripts", import.meta.url)), join(directory, "scripts"), { recursive: true });
   writeFileSync(join(directory, "package-lock.json"), "{}");
