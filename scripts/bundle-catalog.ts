@@ -3,6 +3,7 @@
 import { existsSync, readdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { basename } from "node:path";
 import { gzipSync } from "node:zlib";
+import type { Situation } from "../src/causes/situations/situation.ts";
 import type { ApiGuide, PackedApiError } from "../src/core/catalog/api-guide.ts";
 import {
   type CatalogTexts,
@@ -16,7 +17,6 @@ import {
   packedPaths,
 } from "../src/core/catalog/packed-catalog.ts";
 import { loadSchema, type MessageSchema } from "../src/core/schema/index.ts";
-import type { Situation } from "../src/core/situations/situation.ts";
 import { checked } from "./catalog/check-situation.ts";
 import { packSchema, wordsOf } from "./catalog/pack-schema.ts";
 import { RELEASES } from "./catalog/releases.ts";
@@ -185,7 +185,7 @@ const areas = Object.entries<string>(read("situation-areas.json")).map(([id, tit
   title,
   situations: read(`situations/${id}.json`).map((situation: Situation) => ({ ...checked(situation), area: id })),
 }));
-writeModule("../situations/situation-data", "The situations, as JSON.", [
+writeModule("../../causes/situations/situation-data", "The situations, as JSON.", [
   ["situationData", "The areas with their situations.", JSON.stringify(areas)],
 ]);
 

@@ -12,7 +12,7 @@ const wordsLater = {
 // Nearly all scripts need these small modules. As files of their own, their imports and headers cost more than their code.
 const basics = {
   name: "basics",
-  test: /core[\\/](?:error[\\/](?:kwire-error|wire-error|counted)|wire[\\/](?:hex|base64|utf8|plain-bytes|memory|crc32|writer))\.js$/,
+  test: /core[\\/](?:error[\\/](?:kwire-error|wire-error)|text[\\/]numbers|wire[\\/](?:hex|base64|utf8|plain-bytes|memory|crc32|writer))\.js$/,
 };
 
 const address = process.env.KWIRE_URL ? new URL(process.env.KWIRE_URL) : undefined;

@@ -2,8 +2,10 @@ import { posix } from "node:path";
 import { describe, expect, test } from "vitest";
 import { filesBelow, readText, requestsOf } from "./source-file.ts";
 
-/** The folders of `src/`, and the others that each may import. All may import `error`. */
+/** The folders of `src/`, and the others that each may import. All may import those in `BASICS`. */
 const LAYERS: Record<string, readonly string[]> = {
+  text: [],
+  collections: [],
   error: [],
   wire: [],
   trace: ["wire", "layout"],
@@ -87,6 +89,7 @@ const LAYERS: Record<string, readonly string[]> = {
   render: ["wire", "trace", "schema", "layout", "codec", "records", "catalog", "protocol"],
   gotchas: ["wire", "layout", "codec", "records", "catalog", "protocol", "render"],
 };
+const BASICS = ["text", "collections", "error"];
 const PORTABLE = Object.keys(LAYERS);
 
 /** The folders of `src/live`, and the others of them that each may import. All may import the folders above. */
@@ -130,7 +133,7 @@ const requests = new Map(files.map((file) => [file, requestsOf(file)]));
 
 function layerOf(file: string): string {
   const [, group, folder] = file.split("/");
-  return ["core", "traffic", "inspect", "live"].includes(group!) ? folder! : group!;
+  return ["core", "causes", "traffic", "inspect", "live"].includes(group!) ? folder! : group!;
 }
 
 function relativeImports(file: string, { types }: { types: boolean } = { types: true }): string[] {
@@ -159,7 +162,7 @@ function cyclesAmong(among: readonly string[]): string[] {
 }
 
 function mayImport(from: string, to: string): boolean {
-  return from === to || to === "error" || (LAYERS[from] ?? ABOVE[from] ?? []).includes(to);
+  return from === to || BASICS.includes(to) || (LAYERS[from] ?? ABOVE[from] ?? []).includes(to);
 }
 
 /** Uses Node's Buffer if there is one, and works without it. */

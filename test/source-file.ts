@@ -13,7 +13,7 @@ const GENERATED = [
   "src/core/messages/error-codes.ts",
   "src/core/messages/message-types.ts",
   "src/core/messages/retriable-codes.ts",
-  "src/core/situations/situation-data.ts",
+  "src/causes/situations/situation-data.ts",
   "src/inspect/recognize/pattern-data.ts",
 ];
 

@@ -1,7 +1,7 @@
-import { USUAL } from "../../src/core/advice/amounts.ts";
-import { SERVER_SETTINGS } from "../../src/core/advice/server-settings.ts";
+import { USUAL } from "../../src/causes/advice/amounts.ts";
+import { SERVER_SETTINGS } from "../../src/causes/advice/server-settings.ts";
+import type { Situation, SituationStep } from "../../src/causes/situations/situation.ts";
 import { checkKeys } from "../../src/core/error/index.ts";
-import type { Situation, SituationStep } from "../../src/core/situations/situation.ts";
 
 const KEYS: readonly (keyof Situation)[] = [
   "id",

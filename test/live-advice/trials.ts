@@ -1,8 +1,8 @@
-import { amountText, chooseAmount, type SettingDirection, USUAL, type Usual } from "../../src/core/advice/amounts.ts";
-import { CLIENT_SETTINGS, type ClientSettingName } from "../../src/core/advice/client-settings.ts";
-import type { Role } from "../../src/core/advice/frameworks.ts";
-import type { Library } from "../../src/core/advice/libraries.ts";
-import type { Setting } from "../../src/core/advice/setting.ts";
+import { amountText, chooseAmount, type SettingDirection, USUAL, type Usual } from "../../src/causes/advice/amounts.ts";
+import { CLIENT_SETTINGS, type ClientSettingName } from "../../src/causes/advice/client-settings.ts";
+import type { Role } from "../../src/causes/advice/frameworks.ts";
+import type { Library } from "../../src/causes/advice/libraries.ts";
+import type { Setting } from "../../src/causes/advice/setting.ts";
 import { type Listener, SCENES, type Values } from "./scenes.ts";
 
 /** Settings to make a client with. */

@@ -3,8 +3,8 @@ import { fieldAt } from "../../site/src/guides/fields.ts";
 import { incidents } from "../../site/src/troubleshoot/incidents.ts";
 import { captureOf, diagnosisOf, recordingOf } from "../../site/src/troubleshoot/recording.ts";
 import { recognize } from "../../site/src/workbench/recognition.ts";
-import { findSituation, follows } from "../../src/core/situations/index.ts";
-import { CHECKS } from "../../src/traffic/diagnosis/rules/all.ts";
+import { findSituation, follows } from "../../src/causes/situations/index.ts";
+import { CHECKS } from "../../src/traffic/diagnosis/checks/all.ts";
 import { filesBelow, readText } from "../source-file.ts";
 
 const PAGES = incidents.map(({ id }) => id);
@@ -19,7 +19,7 @@ test("each incident belongs to a kind of finding", () => {
 });
 
 test("each kind of finding has a page, unless its file names another one", () => {
-  const own = filesBelow("src/traffic/diagnosis/rules", /\.ts$/)
+  const own = filesBelow("src/traffic/diagnosis/checks", /\.ts$/)
     .map((file) => readText(file))
     .filter((source) => !/^ +page: /m.test(source))
     .flatMap((source) => source.match(/(?<=^ +id: ")[\w-]+/gm) ?? []);

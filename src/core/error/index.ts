@@ -3,7 +3,6 @@
  * @module
  */
 
-export { counted, grouped } from "./counted.ts";
 export { escapeMarkup } from "./escape-markup.ts";
 export { type ErrorCode, KwireError, type KwireErrorOptions } from "./kwire-error.ts";
 export { formatSchemaProblem, SchemaError, type SchemaProblem } from "./schema-error.ts";

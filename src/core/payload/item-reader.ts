@@ -1,4 +1,4 @@
-import { counted, grouped } from "../error/index.ts";
+import { counted, grouped } from "../text/index.ts";
 import { joinPath } from "../trace/index.ts";
 import { createItem, type Item, keysIn } from "./item.ts";
 import { MAX_CHARACTERS, MAX_DEPTH, MAX_FIELD_SIZE, maxItemsIn } from "./limits.ts";

@@ -1,5 +1,5 @@
-import { counted } from "../error/index.ts";
 import { escapedText } from "../records/index.ts";
+import { counted } from "../text/index.ts";
 import { spacedHex } from "../wire/index.ts";
 import type { Item } from "./item.ts";
 import { type Payload, payloadOf } from "./payload.ts";

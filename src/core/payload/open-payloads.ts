@@ -1,5 +1,5 @@
-import { grouped } from "../error/index.ts";
 import { MESSAGE, RECORD, RECORD_HEADER, type RecordHeader } from "../records/index.ts";
+import { grouped } from "../text/index.ts";
 import { createNode, encodingOf, LENGTH, type Node, type Part } from "../trace/index.ts";
 import type { Item } from "./item.ts";
 import { MAX_TREE_NODES } from "./limits.ts";

@@ -1,4 +1,5 @@
-import { grouped, KwireError } from "../error/index.ts";
+import { KwireError } from "../error/index.ts";
+import { grouped } from "../text/index.ts";
 import { MAX_NAME_LENGTH, MAX_SCHEMA_SIZE } from "./limits.ts";
 import { printableName } from "./text.ts";
 

@@ -1,4 +1,5 @@
-import { grouped, KwireError } from "../error/index.ts";
+import { KwireError } from "../error/index.ts";
+import { grouped } from "../text/index.ts";
 import { fingerprintOf } from "./avro/fingerprint.ts";
 import { MAX_PARSED_SIZE, MAX_PROBLEMS, MAX_SCHEMA_IDS } from "./limits.ts";
 import { type PayloadSchema, parsePayloadSchema } from "./parse-schema.ts";

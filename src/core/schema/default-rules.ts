@@ -3,7 +3,7 @@ import { quote, trimJava } from "./java-text.ts";
 import type { VersionRange } from "./version-range.ts";
 
 /** The meaning of a default: its text, and an error or warning if it is wrong. */
-export interface DefaultVerdict {
+export interface CheckedDefault {
   text: string;
   fault?: string;
   doubt?: string;
@@ -28,7 +28,7 @@ const MAX_LENGTH = 100;
 export function judgeDefault(
   text: string,
   field: { type: FieldType; versions: VersionRange; nullableVersions: VersionRange },
-): DefaultVerdict {
+): CheckedDefault {
   const { type, versions, nullableVersions } = field;
   if (text === "") return { text };
   const kind = type.kind === "primitive" ? type.name : type.kind;
@@ -59,7 +59,7 @@ export function judgeDefault(
   };
 }
 
-function judgeInteger(text: string, kind: string, [lowest, highest]: readonly [bigint, bigint]): DefaultVerdict {
+function judgeInteger(text: string, kind: string, [lowest, highest]: readonly [bigint, bigint]): CheckedDefault {
   const hex = text.startsWith("0x");
   const digits = hex ? text.slice(2) : text;
   if (digits === "") return { text: "", doubt: `Kafka reads ${quote(text)} as 0` };
@@ -75,7 +75,7 @@ function judgeInteger(text: string, kind: string, [lowest, highest]: readonly [b
   return { text: String(value), ...(doubt && { doubt }) };
 }
 
-function judgeFloat(text: string): DefaultVerdict {
+function judgeFloat(text: string): CheckedDefault {
   const trimmed = trimJava(text);
   const decimal = /^[+-]?(NaN|Infinity|(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+)?[fFdD]?)$/;
   if (decimal.test(trimmed)) return { text };
@@ -86,7 +86,7 @@ function judgeFloat(text: string): DefaultVerdict {
   return { text: `${sign}${mantissa * 2 ** Number(exponent)}` };
 }
 
-function judgeUuid(text: string): DefaultVerdict {
+function judgeUuid(text: string): CheckedDefault {
   const byteCount = base64UrlSize(text) ?? 0;
   if (byteCount < 16) return { text, fault: `invalid default ${quote(text)} for uuid; write 16 bytes in base64url` };
   if (byteCount === 16) return { text };

@@ -1,7 +1,7 @@
 import { encodeUtf8, joinBytes } from "../../core/wire/index.ts";
 import { MAX_PARTS, type Spelled } from "./reading.ts";
 import { scan, stringRuns, type Token } from "./scan.ts";
-import { binaryEscapes, type StringRules, unescaped } from "./unescape.ts";
+import { binaryEscapes, type StringSyntax, unescaped } from "./unescape.ts";
 
 const BYTE_CALL = /(?:\[\]byte|\[\]uint8|bytearray|[bB]ytes|memoryview|ByteString|from_static)\(\s*$/;
 
@@ -47,7 +47,7 @@ function isBytes({ prefix, text }: Token): boolean {
   return !isBytea(text) && (/^(?:b|br|rb|B)$/.test(prefix ?? "") || binaryEscapes(text) > 0);
 }
 
-function rulesOf(run: readonly Token[]): StringRules {
+function rulesOf(run: readonly Token[]): StringSyntax {
   const all = (pattern: RegExp): boolean => run.some(({ text }) => pattern.test(text));
   const isWide = all(/[\u0100-\uffff]|\\u(?!00)[0-9a-fA-F]{4}/);
   const isJson = all(/\\u00[01]/i) && !all(/\\x/i);
@@ -56,7 +56,7 @@ function rulesOf(run: readonly Token[]): StringRules {
   return { isLatin: !isWide && (isJson || isScript), isShortZero: isRust };
 }
 
-function joined(whole: string, run: readonly Token[], rules: StringRules): Pick<Spelled, "bytes" | "error"> {
+function joined(whole: string, run: readonly Token[], rules: StringSyntax): Pick<Spelled, "bytes" | "error"> {
   const pieces: Uint8Array[] = [];
   for (const { text, from = 0, prefix = "" } of run) {
     const { bytes, error } = /r/i.test(prefix)

@@ -3,7 +3,7 @@ import { slip } from "./position.ts";
 import type { Spelled } from "./reading.ts";
 
 /** How the characters of a string stand for bytes. */
-export interface StringRules {
+export interface StringSyntax {
   /** A character beyond ASCII, and a `\u00e9`, is one byte; else it is its UTF-8. */
   isLatin?: boolean;
   /** Outside of quotes a line ends by wrapping, and no byte stands for that. */
@@ -27,7 +27,7 @@ export function unescaped(
   whole: string,
   from: number,
   length: number,
-  rules: StringRules = {},
+  rules: StringSyntax = {},
 ): Pick<Spelled, "bytes" | "error"> {
   const sink = new Writer(16);
   const write = (text: string): void => {

@@ -1,8 +1,9 @@
 import type { Socket } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import { recognizeForeign } from "../../core/conversation/index.ts";
-import { counted, KwireError } from "../../core/error/index.ts";
+import { KwireError } from "../../core/error/index.ts";
 import type { FrameCodec, Input, RequestCodec } from "../../core/messages/index.ts";
+import { counted } from "../../core/text/index.ts";
 import { describeSocketError, socketFailureOf, startsLikeTls, timeoutError } from "../net/index.ts";
 
 const MAX_RESPONSE_BYTES = 100 << 20;

@@ -1,7 +1,8 @@
 import { defaultCatalog } from "../../core/catalog/index.ts";
-import { counted, KwireError } from "../../core/error/index.ts";
+import { KwireError } from "../../core/error/index.ts";
 import { errorCodes } from "../../core/messages/index.ts";
 import { type DecodedFrame, decodeFrame, decodeRequest } from "../../core/protocol/index.ts";
+import { counted } from "../../core/text/index.ts";
 import { Reader } from "../../core/wire/index.ts";
 
 /** Size, API key, version and correlation ID. */

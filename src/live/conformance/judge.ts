@@ -1,5 +1,5 @@
 import { pathOf, walk } from "../../core/trace/index.ts";
-import type { CheckRule } from "./checks/rules.ts";
+import type { KafkaBehaviour } from "./checks/rules.ts";
 import type { BrokerReply, ReplyFault } from "./exchange.ts";
 import type { KafkaResponse } from "./expectations.ts";
 import type { Observation } from "./observe.ts";
@@ -27,7 +27,7 @@ export interface CheckResult {
 export interface CheckFailure extends Difference {
   /** The requests in words. */
   sent: string;
-  rule: CheckRule;
+  rule: KafkaBehaviour;
   address: string;
   /** All frames that were sent. */
   request: Uint8Array;

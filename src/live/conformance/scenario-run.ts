@@ -43,7 +43,7 @@ export interface RunContext {
   death?: KwireError;
 }
 
-type CheckVerdict = Omit<CheckResult, "id">;
+type CheckOutcome = Omit<CheckResult, "id">;
 
 /** The requests of a check, and what came back. */
 interface CheckAttempt {
@@ -64,9 +64,9 @@ export class ScenarioRun {
   readonly #state: ScenarioState;
   readonly #waiting: Channel[] = [];
   /** The result of all remaining steps. */
-  #rest: CheckVerdict | undefined;
+  #rest: CheckOutcome | undefined;
   /** The result of the steps that need the topic, if it can't be created. */
-  #withoutTopic: CheckVerdict | undefined;
+  #withoutTopic: CheckOutcome | undefined;
   #hasIds = true;
 
   constructor(shared: RunContext, scenario: Scenario, name: string) {
@@ -148,7 +148,7 @@ export class ScenarioRun {
     return versions[this.#scenario.oldest ? 0 : Math.max(0, versions.length - 1 - this.#shared.versionsBack)];
   }
 
-  async #check(id: string, step: CheckStep, version: number): Promise<CheckVerdict> {
+  async #check(id: string, step: CheckStep, version: number): Promise<CheckOutcome> {
     const body = step.body(this.#state, version);
     const requests = this.#requestsOf(step, version, body);
     const skipped = this.#skipOf(step, requests);
@@ -173,7 +173,7 @@ export class ScenarioRun {
   }
 
   /** Returns the result of a check whose requests must not be sent. */
-  #skipOf(step: CheckStep, requests: readonly Outgoing[]): CheckVerdict | undefined {
+  #skipOf(step: CheckStep, requests: readonly Outgoing[]): CheckOutcome | undefined {
     const { links, silences } = this.#shared;
     const mayChangeCluster = links.target.write || step.isProbe;
     if (!mayChangeCluster && requests.some(effectOf)) return NEEDS_WRITE;
@@ -203,7 +203,7 @@ export class ScenarioRun {
   }
 
   /** Returns the result of a check that the broker isn't set up for. */
-  #declineIn({ step, reply }: CheckAttempt): CheckVerdict | undefined {
+  #declineIn({ step, reply }: CheckAttempt): CheckOutcome | undefined {
     const response = bodyOf(reply);
     const denial = response && denialIn(response);
     if (denial) return { result: "skipped", reason: `no permission: ${denial}` };
@@ -222,7 +222,7 @@ export class ScenarioRun {
   }
 
   /** Compares a reply with the recorded responses of Kafka. */
-  async #judge(attempt: CheckAttempt): Promise<CheckVerdict> {
+  async #judge(attempt: CheckAttempt): Promise<CheckOutcome> {
     const { id, step, version, body, reply } = attempt;
     const seen = this.#observe(step, reply, body);
     const [recordedId, recordedVersion] = step.recordedAs ?? [id, version];
@@ -246,7 +246,7 @@ export class ScenarioRun {
     return true;
   }
 
-  #failure(attempt: CheckAttempt, difference: Difference, rows: Rows, kafka: KafkaResponse | undefined): CheckVerdict {
+  #failure(attempt: CheckAttempt, difference: Difference, rows: Rows, kafka: KafkaResponse | undefined): CheckOutcome {
     const { step, requests, endpoint, reply } = attempt;
     // Only the checks with their own frames are about the order of responses.
     const isUnreadable = difference.fault === "layout" || (difference.fault === "order" && !step.frames);
@@ -288,7 +288,7 @@ export class ScenarioRun {
   }
 }
 
-const NEEDS_WRITE: CheckVerdict = { result: "skipped", reason: "needs --write" };
+const NEEDS_WRITE: CheckOutcome = { result: "skipped", reason: "needs --write" };
 
 const BROKER_GONE: Difference = {
   reason: "the broker stopped responding",
@@ -310,7 +310,7 @@ function isSettled(step: CheckStep, reply: BrokerReply | undefined): boolean {
   return !isCold(response) && (step.until?.(response) ?? true);
 }
 
-function absent({ api, versions }: CheckStep): CheckVerdict {
+function absent({ api, versions }: CheckStep): CheckOutcome {
   const range = versions ? ` v${versions[0]}${versions[1] === undefined ? " or later" : ` to v${versions[1]}`}` : "";
   return { result: "absent", reason: `the broker doesn't advertise ${api}${range}` };
 }

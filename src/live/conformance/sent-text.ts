@@ -1,4 +1,4 @@
-import { counted } from "../../core/error/index.ts";
+import { counted } from "../../core/text/index.ts";
 import { type Outgoing, requestName } from "../client/index.ts";
 
 /** More requests than this are only counted. */

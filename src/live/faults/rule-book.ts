@@ -1,5 +1,6 @@
 import { createHash, randomInt } from "node:crypto";
-import { counted, KwireError } from "../../core/error/index.ts";
+import { KwireError } from "../../core/error/index.ts";
+import { counted } from "../../core/text/index.ts";
 import type { Fault, Faults } from "./faults.ts";
 import { parseRule } from "./parse-rule.ts";
 import type { Rule } from "./rule.ts";

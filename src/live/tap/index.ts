@@ -5,5 +5,6 @@ export type { Peer } from "./link-io.ts";
 export { observeEvents, type TapListener } from "./observe-events.ts";
 export { type ObservedTap, startObservedTap } from "./observed-tap.ts";
 export type { ConnectionObserver } from "./observer.ts";
+export { RecentExchanges } from "./recent-exchanges.ts";
 export { startTap, type Tap } from "./start-tap.ts";
 export type { TapOptions } from "./tap-options.ts";

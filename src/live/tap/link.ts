@@ -1,7 +1,7 @@
 import type { Direction } from "../../core/catalog/index.ts";
 import type { RequestPiece } from "../../core/conversation/index.ts";
-import { counted } from "../../core/error/index.ts";
 import { apiKeys, errorCodes } from "../../core/messages/index.ts";
+import { counted } from "../../core/text/index.ts";
 import type { FaultPlan, Injector } from "../faults/index.ts";
 import { WRITE_APIS, type WriteObserver } from "../verdict/index.ts";
 import type { ChunkedFrame } from "./chunked-frame.ts";

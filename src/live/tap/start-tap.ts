@@ -4,9 +4,10 @@ import { checkKeys, KwireError } from "../../core/error/index.ts";
 import type { CapturedExchange, Filter } from "../../traffic/analysis/index.ts";
 import { TopicNames } from "../../traffic/dissect/index.ts";
 import type { Faults } from "../faults/index.ts";
-import { RecentExchanges, type TapReport, TapWatch } from "../verdict/index.ts";
+import { type TapReport, TapWatch } from "../verdict/index.ts";
 import { observeEvents } from "./observe-events.ts";
 import { startObservedTap } from "./observed-tap.ts";
+import { RecentExchanges } from "./recent-exchanges.ts";
 import type { TapOptions } from "./tap-options.ts";
 
 const OPTIONS = [

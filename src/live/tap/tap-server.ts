@@ -1,7 +1,8 @@
 /// <reference lib="esnext.disposable" preserve="true" />
 import { setMaxListeners } from "node:events";
 import { isIP, type Socket } from "node:net";
-import { counted, KwireError } from "../../core/error/index.ts";
+import { KwireError } from "../../core/error/index.ts";
+import { counted } from "../../core/text/index.ts";
 import { type Endpoint, endpointOf } from "../../traffic/capture/index.ts";
 import { type ArmedRule, Injector, RuleBook, readScenario } from "../faults/index.ts";
 import { ConnectError, contextOf, isLoopback, isWildcard, parseAddress, plainAddress } from "../net/index.ts";

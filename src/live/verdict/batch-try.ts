@@ -1,5 +1,7 @@
 // What the tap knows of a write: it sees both the broker's side and the client's.
-import type { BatchHead, Partition, SeenClient, Some } from "../../traffic/ledger/index.ts";
+
+import type { Some } from "../../core/collections/index.ts";
+import type { BatchHead, Partition, SeenClient } from "../../traffic/ledger/index.ts";
 import type { SeenTransaction } from "./transactions.ts";
 
 /** The shortest request timeout that people use. */
@@ -17,7 +19,7 @@ export interface BatchTry {
   bytes: Uint8Array | undefined;
   connection: number;
   /** Whether it has acks=0, so that the client counts it as written at once. */
-  isUnasked: boolean;
+  isAcks0: boolean;
   transaction: SeenTransaction | undefined;
   sentAt: number;
   /** When the client got its response. Infinite without one. */

@@ -49,7 +49,7 @@ export function placeOf(topic: { name?: string; topicId?: string }, index: numbe
 /** Follows the writes of one connection until both the broker's result and the client's are known. */
 export class ConnectionWrites implements WriteObserver {
   /** A batch that it has sent with acks=0. */
-  unasked: BatchTry | undefined;
+  acks0: BatchTry | undefined;
   /** Whether the client can still send and hear. */
   hasClient = true;
   readonly #open: OpenWrite[] = [];
@@ -87,8 +87,8 @@ export class ConnectionWrites implements WriteObserver {
     const places = body && placesIn(body as Produce["request"]);
     for (const [place, batch] of batches) {
       if (places && !places.has(place)) batch.fate = "not-stored";
-      else if (batch.isUnasked) batch.fate = "stored";
-      if (batch.isUnasked) open.awaitsBroker = false;
+      else if (batch.isAcks0) batch.fate = "stored";
+      if (batch.isAcks0) open.awaitsBroker = false;
     }
     this.#settle(open);
   }
@@ -137,7 +137,7 @@ export class ConnectionWrites implements WriteObserver {
       }
     for (const batch of batches.values()) {
       batch.exchange = exchange.number;
-      if (exchange.received || batch.isUnasked) batch.endedAt = timeOf(exchange);
+      if (exchange.received || batch.isAcks0) batch.endedAt = timeOf(exchange);
       batch.hasFailedSibling = hasArrived && exchange.errors.length > 0;
     }
     open.awaitsClient = false;

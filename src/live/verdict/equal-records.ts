@@ -1,6 +1,6 @@
 // Judges records with the same key and value that nothing else connects. kafkajs and applications make a record again
 // for a retry, with a new timestamp. But a program can also send equal records on purpose.
-import { sumOf } from "../../traffic/ledger/index.ts";
+import { sumOf } from "../../core/collections/index.ts";
 import { isConfirmed, keepsTimestamps, type RecordTry, type SentRecord, TIMEOUT_SECONDS } from "./batch-try.ts";
 import type { FailureTimes } from "./failure-times.ts";
 
@@ -67,9 +67,9 @@ function joinRun(records: readonly SentRecord[], otherwise: "retry" | "twin" | "
 function followsFailure({ tries }: SentRecord, next: RecordTry, failures: FailureTimes): boolean {
   const [first] = tries;
   const last = tries.at(-1)!;
-  const { isUnasked, fate, partition, sentAt, endedAt } = last.batch;
+  const { isAcks0, fate, partition, sentAt, endedAt } = last.batch;
   const isInNewTopic = partition.isFormer && partition !== next.batch.partition;
-  if ((isUnasked && fate !== "stored") || isInNewTopic) return false;
+  if ((isAcks0 && fate !== "stored") || isInNewTopic) return false;
   if (!isConfirmed(last)) return sentAt < next.batch.sentAt;
   // A program can copy the timestamp from its input.
   const [since, until] =

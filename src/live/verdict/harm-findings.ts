@@ -1,15 +1,8 @@
-import { change } from "../../core/advice/index.ts";
-import {
-  amount,
-  amountOf,
-  capital,
-  idempotenceFix,
-  listed,
-  named,
-  theClient,
-  type WrittenFinding,
-} from "../../traffic/diagnosis/index.ts";
-import { groupsOf, type Ledger } from "../../traffic/ledger/index.ts";
+import { change } from "../../causes/advice/index.ts";
+import { groupsOf } from "../../core/collections/index.ts";
+import { amount, amountOf, capital, listed, named } from "../../core/text/index.ts";
+import { idempotenceFix, theClient, type WrittenFinding } from "../../traffic/diagnosis/index.ts";
+import type { Ledger } from "../../traffic/ledger/index.ts";
 import { type BatchTry, keepsTimestamps, offsetOfTry, type RecordTry, type SentRecord } from "./batch-try.ts";
 import { firstOffsetOf } from "./overtaking.ts";
 import { type CaseGroup, copiesOf, type RecordCase, type Tally } from "./tally.ts";

@@ -1,5 +1,5 @@
 // Tells a retry from a new record. A record has no ID, so the evidence is its content, its timestamp and its sequence number.
-import { groupsOf } from "../../traffic/ledger/index.ts";
+import { groupsOf } from "../../core/collections/index.ts";
 import { isConfirmed, offsetOfTry, type RecordTry, type SentRecord, sequenceOf } from "./batch-try.ts";
 import { joinEqual, type TopicHabits } from "./equal-records.ts";
 import type { FailureTimes } from "./failure-times.ts";

@@ -1,11 +1,7 @@
-import {
-  amountOf,
-  type DiagnosisReport,
-  listed,
-  theClient,
-  type WrittenFinding,
-} from "../../traffic/diagnosis/index.ts";
-import { flowsOf, type Ledger, sumOf } from "../../traffic/ledger/index.ts";
+import { sumOf } from "../../core/collections/index.ts";
+import { amountOf, listed } from "../../core/text/index.ts";
+import { type DiagnosisReport, theClient, type WrittenFinding } from "../../traffic/diagnosis/index.ts";
+import { flowsOf, type Ledger } from "../../traffic/ledger/index.ts";
 import type { ArmedRule } from "../faults/index.ts";
 import { harmFindingsOf } from "./harm-findings.ts";
 import type { Tally } from "./tally.ts";
@@ -142,7 +138,7 @@ function* limitsOf(writes: WriteLog, tally: Tally, { exchanges }: Ledger): Gener
     yield "Everything: no client used the tap. Give yours the tap's address as its bootstrap server.";
   else if (writes.hadTrouble && tally.sent > 0)
     yield "Records that a producer gave up or reordered before it sent them. Let your program fail if a send fails.";
-  if (writes.hasUnasked) yield "Whether a broker stored what it got with acks=0: it doesn't respond.";
+  if (writes.hasAcks0) yield "Whether a broker stored what it got with acks=0: it doesn't respond.";
   if (writes.table.wasCrowded)
     yield "Whether a producer sent confirmed records again: there were too many to remember for long.";
   const repeated = tally.countOf("repeated");

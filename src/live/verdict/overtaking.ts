@@ -1,4 +1,4 @@
-import { groupsOf, type Some } from "../../traffic/ledger/index.ts";
+import { groupsOf, type Some } from "../../core/collections/index.ts";
 import { fateOfTry, offsetOfTry, type RecordTry, type SentRecord } from "./batch-try.ts";
 
 /** The tries of a record that a consumer would get. */

@@ -1,7 +1,8 @@
 import { crc32 } from "node:zlib";
+import { groupsOf } from "../../core/collections/index.ts";
 import type { LazyRecord } from "../../core/records/index.ts";
 import { crc32c } from "../../core/wire/index.ts";
-import { groupsOf, visitRecords } from "../../traffic/ledger/index.ts";
+import { visitRecords } from "../../traffic/ledger/index.ts";
 import { type BatchTry, isConfirmed, type RecordTry, type SentRecord } from "./batch-try.ts";
 import { NEAR_SECONDS, RESEND_SECONDS, type TopicHabits } from "./equal-records.ts";
 import { FailureTimes } from "./failure-times.ts";

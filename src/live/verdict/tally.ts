@@ -1,4 +1,4 @@
-import { groupsOf } from "../../traffic/ledger/index.ts";
+import { groupsOf } from "../../core/collections/index.ts";
 import {
   fateOfTry,
   isConfirmed,

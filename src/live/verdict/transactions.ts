@@ -1,4 +1,4 @@
-import { BoundedMap } from "../../traffic/analysis/index.ts";
+import { BoundedMap } from "../../core/collections/index.ts";
 import type { Exchange } from "../../traffic/dissect/index.ts";
 
 /** A transaction of a producer. */

@@ -1,3 +1,4 @@
+import { sumOf } from "../../core/collections/index.ts";
 import {
   bodiesOf,
   type ClientConnection,
@@ -5,7 +6,7 @@ import {
   type Exchange,
   type TrafficEvent,
 } from "../../traffic/dissect/index.ts";
-import { batchHeadAt, type Ledger, type SeenClient, startOf, sumOf } from "../../traffic/ledger/index.ts";
+import { batchHeadAt, type Ledger, type SeenClient, startOf } from "../../traffic/ledger/index.ts";
 import { type BatchTry, type Sender, stepOf, TIMEOUT_SECONDS } from "./batch-try.ts";
 import { ConnectionWrites, placeOf, type Write } from "./connection-writes.ts";
 import { RESEND_SECONDS } from "./equal-records.ts";
@@ -22,7 +23,7 @@ const LATE_SECONDS = 1;
 export class WriteLog {
   /** The clients with acks=0 whose connection was closed. They may have written more into it. */
   readonly cutOff: Set<SeenClient> = new Set();
-  hasUnasked = false;
+  hasAcks0 = false;
   readonly table: RecordTable = new RecordTable();
   readonly #ledger: Ledger;
   readonly #recent = new RecentBatches(this.table);
@@ -96,7 +97,7 @@ export class WriteLog {
     // If only the tap's own end stops a write, it has no result.
     if (how !== "capture-ended") writes.dropHeld();
     if (by !== "broker") return;
-    if (writes.unasked) this.cutOff.add(writes.unasked.client);
+    if (writes.acks0) this.cutOff.add(writes.acks0.client);
     this.addOutage(time / 1e6);
   }
 
@@ -123,9 +124,9 @@ export class WriteLog {
     const { request } = bodiesOf(exchange, "Produce");
     const client = clients.of(exchange, connections.open.get(exchange.connection.id)?.client);
     const sender = this.#senderOf(client, exchange.broker, writes);
-    const isUnasked = request?.acks === 0;
+    const isAcks0 = request?.acks === 0;
     const batches: Write["batches"] = new Map();
-    this.hasUnasked ||= isUnasked;
+    this.hasAcks0 ||= isAcks0;
     for (const topic of request?.topicData ?? [])
       for (const { index, records } of topic.partitionData) {
         const head = batchHeadAt(records);
@@ -139,20 +140,20 @@ export class WriteLog {
           head,
           bytes: undefined,
           connection: exchange.connection.id,
-          isUnasked,
+          isAcks0,
           transaction: head.isTransactional ? this.#transactions.openFor(request!.transactionalId ?? "") : undefined,
           sentAt: startOf(exchange),
           endedAt: Number.POSITIVE_INFINITY,
           exchange: 0,
           fate: "maybe",
           offset: undefined,
-          isConfirmed: isUnasked,
+          isConfirmed: isAcks0,
           errorCode: 0,
           isSettled: false,
           hasFailedSibling: false,
         };
         batch.transaction?.pending.add(stepOf(batch));
-        if (isUnasked) writes.unasked = batch;
+        if (isAcks0) writes.acks0 = batch;
         this.#recent.begin(batch, records);
         batches.set(placeOf(topic, index), batch);
       }

@@ -1,9 +1,9 @@
-import { counted, grouped } from "../../core/error/index.ts";
+import { counted, grouped } from "../../core/text/index.ts";
 import type { Dissection, Exchange, ExchangeRow, Loss, TlsFailures, TrafficEvent } from "../dissect/index.ts";
+import { isUnread } from "./failed.ts";
 import { formatMicroseconds } from "./format-time.ts";
 import { MistakeCount } from "./mistake-count.ts";
 import { flawText, someOf } from "./row-text.ts";
-import { isUnread } from "./verdict.ts";
 
 /** A part of the traffic that couldn't be read: what, why, and what to do. */
 export interface Blindspot {

@@ -1,7 +1,7 @@
 import type { ExchangeRow } from "../dissect/index.ts";
+import { hasAnyError, hasFailed } from "./failed.ts";
 import { addressMatcher, timeMatcher } from "./matchers.ts";
 import type { PlaceFilter } from "./place-matcher.ts";
-import { hasAnyError, hasFailed } from "./verdict.ts";
 
 /** Chooses exchanges. All properties must match. A list matches if one of its values does. */
 export interface Filter {

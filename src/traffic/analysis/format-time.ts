@@ -22,8 +22,3 @@ export function formatMicroseconds(time: number): string {
 function lastDigits(value: number): string {
   return String((value - Math.floor(value / 1000) * 1000) | 0).padStart(3, "0");
 }
-
-/** Three digits: `0.41`, `3.9`, `502`. */
-export function formatMs(ms: number): string {
-  return ms < 10 ? ms.toFixed(ms < 1 ? 2 : 1) : ms.toFixed(0);
-}

@@ -1,12 +1,12 @@
 /** Questions about many exchanges: filters, totals, upgrades, and what couldn't be read. @module */
 
-export { BoundedMap } from "./bounded-map.ts";
 export { isSameBytes } from "./byte-search.ts";
 export { type Blindspot, Coverage } from "./coverage.ts";
 export { CoveredFiles } from "./covered-files.ts";
+export { hasFailed, isFallback } from "./failed.ts";
 export { checkedFilter, FILTERS, matcherOf, parseFilter, requestMatcherOf } from "./filter.ts";
 export { type CommandFilter, FILTER_KINDS, type Filter, type RequestRow } from "./filter-kinds.ts";
-export { formatMicroseconds, formatMs, formatSecond, formatTime } from "./format-time.ts";
+export { formatMicroseconds, formatSecond, formatTime } from "./format-time.ts";
 export { Latencies, type Percentiles } from "./latencies.ts";
 export { type ListedRow, listedRowOf } from "./listed-row.ts";
 export { timeMatcher } from "./matchers.ts";
@@ -34,4 +34,3 @@ export { apiTitle, delayText, problemsOf, shownTopics, someOf, warningsOf } from
 export { openSource, type Source } from "./source.ts";
 export { type Figures, Summarizer, type Summary } from "./summary.ts";
 export { type CheckedClient, UpgradeCheck, type UpgradeReport } from "./upgrade-check.ts";
-export { hasFailed, isFallback } from "./verdict.ts";

@@ -1,5 +1,5 @@
-import { counted } from "../../core/error/index.ts";
 import { type Mistake, mistakeText } from "../../core/mistakes/index.ts";
+import { counted } from "../../core/text/index.ts";
 import type { ExchangeRow } from "../dissect/index.ts";
 
 /** What has each kind of mistake, and how it is named. */

@@ -1,4 +1,4 @@
-import { grouped } from "../../core/error/index.ts";
+import { grouped } from "../../core/text/index.ts";
 import { bodiesOf, countRecords, type Exchange, isWhole, messagesOf, type TopicNames } from "../dissect/index.ts";
 import { shownTopics, someOf } from "./row-text.ts";
 

@@ -1,5 +1,5 @@
-import { counted } from "../../core/error/index.ts";
 import { mistakeLabel } from "../../core/mistakes/index.ts";
+import { counted } from "../../core/text/index.ts";
 import type { ExchangeRow, Flaw, Outcome } from "../dissect/index.ts";
 
 const NO_RESPONSE = "no response";

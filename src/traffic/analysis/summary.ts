@@ -1,9 +1,9 @@
+import { BoundedMap } from "../../core/collections/index.ts";
 import { bodiesOf, type Exchange, type Outcome } from "../dissect/index.ts";
-import { BoundedMap } from "./bounded-map.ts";
+import { hasFailed, isStep } from "./failed.ts";
 import { formatMicroseconds } from "./format-time.ts";
 import { Latencies, type Percentiles } from "./latencies.ts";
 import { apiTitle } from "./row-text.ts";
-import { hasFailed, isStep } from "./verdict.ts";
 
 /** The numbers of some exchanges. */
 export interface Figures {

@@ -5,27 +5,27 @@ import {
   findRelease,
   supportedVersions,
 } from "../../core/catalog/index.ts";
+import { BoundedMap } from "../../core/collections/index.ts";
 import { KERBEROS_TOKEN } from "../../core/conversation/index.ts";
 import { VersionRange } from "../../core/schema/index.ts";
 import { bodiesOf, type Exchange } from "../dissect/index.ts";
-import { BoundedMap } from "./bounded-map.ts";
 import { apiTitle } from "./row-text.ts";
 
 /** What brokers of another release mean for a client, the worst first. */
-export const UPGRADE_VERDICTS = ["breaks", "cant-tell", "will-negotiate", "works"] as const;
-/** One of {@link UPGRADE_VERDICTS}. */
-export type UpgradeVerdict = (typeof UPGRADE_VERDICTS)[number];
+export const UPGRADE_RESULTS = ["breaks", "cant-tell", "will-negotiate", "works"] as const;
+/** One of {@link UPGRADE_RESULTS}. */
+export type UpgradeResult = (typeof UPGRADE_RESULTS)[number];
 
 /** A client, and the versions that it uses and the other release lacks. */
 export interface CheckedClient {
   clientId: string | null;
   software: string | null;
   hosts: string[];
-  verdict: UpgradeVerdict;
+  verdict: UpgradeResult;
   /** Whether it begins with a Kerberos token, and the release needs SaslHandshake first. */
   skipsSaslHandshake: boolean;
   /** `supported` is null if the release doesn't have the API. */
-  apis: { api: string; versions: number[]; supported: string | null; verdict: UpgradeVerdict }[];
+  apis: { api: string; versions: number[]; supported: string | null; verdict: UpgradeResult }[];
 }
 
 /** The clients of some traffic, checked against a release. */
@@ -112,7 +112,7 @@ export class UpgradeCheck {
     const apis = Array.from(unsupported, ([apiKey, { api, versions: used, brokers }]) => {
       const supported = this.#supported.get(apiKey);
       const versions = [...used].sort((a, b) => a - b);
-      let verdict: UpgradeVerdict;
+      let verdict: UpgradeResult;
       if (negotiates === false) verdict = "breaks";
       else if (!supported) verdict = OPTIONAL_APIS.includes(api) ? "will-negotiate" : "breaks";
       else if (versions[0]! > supported.highest) verdict = negotiates ? "will-negotiate" : "cant-tell";
@@ -123,7 +123,7 @@ export class UpgradeCheck {
           : "cant-tell";
       return { api, versions, supported: supported?.toString() ?? null, verdict };
     });
-    const worst = UPGRADE_VERDICTS.find((verdict) => apis.some((api) => api.verdict === verdict)) ?? "works";
+    const worst = UPGRADE_RESULTS.find((verdict) => apis.some((api) => api.verdict === verdict)) ?? "works";
     return {
       clientId,
       software,

@@ -1,16 +1,16 @@
 import type { Blindspot } from "../analysis/index.ts";
-import type { FindingKind } from "./rule.ts";
-import { throttled } from "./rules/delays/throttled.ts";
-import { authFailed } from "./rules/errors/auth-failed.ts";
-import { malformedMessage } from "./rules/errors/malformed-message.ts";
-import { memberFenced } from "./rules/errors/member-fenced.ts";
-import { notAuthorized } from "./rules/errors/not-authorized.ts";
-import { lengthCountsItself, wrongCorrelationId, wrongResponseVersion } from "./rules/errors/peer-mistakes.ts";
-import { producerFenced } from "./rules/errors/producer-fenced.ts";
-import { recordTooLarge } from "./rules/errors/record-too-large.ts";
-import { hotPartition } from "./rules/peers/hot-partition.ts";
-import { repeatedRecords } from "./rules/reading/repeated-records.ts";
-import { duplicates } from "./rules/writes/duplicates.ts";
+import type { FindingKind } from "./check.ts";
+import { throttled } from "./checks/delays/throttled.ts";
+import { authFailed } from "./checks/errors/auth-failed.ts";
+import { malformedMessage } from "./checks/errors/malformed-message.ts";
+import { memberFenced } from "./checks/errors/member-fenced.ts";
+import { notAuthorized } from "./checks/errors/not-authorized.ts";
+import { lengthCountsItself, wrongCorrelationId, wrongResponseVersion } from "./checks/errors/peer-mistakes.ts";
+import { producerFenced } from "./checks/errors/producer-fenced.ts";
+import { recordTooLarge } from "./checks/errors/record-too-large.ts";
+import { hotPartition } from "./checks/peers/hot-partition.ts";
+import { repeatedRecords } from "./checks/reading/repeated-records.ts";
+import { duplicates } from "./checks/writes/duplicates.ts";
 
 /** What can be checked in a file from which `kwire capture --write` has left out traffic. */
 export interface CopyLimits {

@@ -1,10 +1,10 @@
 /** Finds what is wrong in a ledger. Rules find violations, and causes explain them. @module */
 
+export { idempotenceFix } from "./checks/writes/duplicates.ts";
 export { diagnose, diagnoseFiles } from "./diagnose.ts";
 export type { Finding, RecordPlace, ShownFinding, WrittenFinding } from "./finding.ts";
 export type { Picture, PictureLine } from "./picture.ts";
 export { type Dot, LAG_OPACITY, type Plot, plotOf, withTags } from "./plot.ts";
 export { plotHtml } from "./plot-html.ts";
 export { type Diagnosis, type DiagnosisReport, reportOf, toDiagnosis } from "./report.ts";
-export { idempotenceFix } from "./rules/writes/duplicates.ts";
-export { amount, amountOf, capital, delay, listed, named, theBroker, theClient, times } from "./words.ts";
+export { theBroker, theClient } from "./words.ts";

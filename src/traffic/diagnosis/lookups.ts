@@ -1,12 +1,12 @@
-import {
-  type Call,
-  type ClientFailure,
-  groupsByKey,
-  type Ledger,
-  type Partition,
-  type PartitionReading,
-  type Seat,
-  type SeenClient,
+import { groupsByKey } from "../../core/collections/index.ts";
+import type {
+  Assignment,
+  Call,
+  ClientFailure,
+  Ledger,
+  Partition,
+  PartitionReading,
+  SeenClient,
 } from "../ledger/index.ts";
 import type { RecordPlace } from "./finding.ts";
 
@@ -64,12 +64,12 @@ export const failuresOfClient: (client: SeenClient, ledger: Ledger) => readonly 
   ({ client }) => client,
 );
 
-const seatsByMember = lookup(
-  ({ seats }) => seats.all,
+const assignmentsByMember = lookup(
+  ({ assignments }) => assignments.all,
   ({ client, group }) => `${client.key} ${group}`,
 );
 
-/** The seats of a client in a group. */
-export function seatsOfMember(client: SeenClient, group: string, ledger: Ledger): readonly Seat[] {
-  return seatsByMember(`${client.key} ${group}`, ledger);
+/** The assignments of a client in a group. */
+export function assignmentsOfMember(client: SeenClient, group: string, ledger: Ledger): readonly Assignment[] {
+  return assignmentsByMember(`${client.key} ${group}`, ledger);
 }

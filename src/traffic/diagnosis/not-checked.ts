@@ -1,7 +1,7 @@
-import { counted } from "../../core/error/index.ts";
+import { counted, listed, named } from "../../core/text/index.ts";
 import type { Blindspot } from "../analysis/index.ts";
 import { type Ledger, unseenBrokersOf } from "../ledger/index.ts";
-import { listed, named, theClients } from "./words.ts";
+import { theClients } from "./words.ts";
 
 /** Lag needs a few commits to show. */
 const TREND_SECONDS = 15;
@@ -37,9 +37,9 @@ function* missingIn(ledger: Ledger): Generator<string> {
   const shared = [...cluster.topics].flatMap(([topic, { isShared }]) => (isShared ? topic : []));
   if (shared.length > 0)
     yield `Offsets of ${named("topic", shared)}: two clusters use the same name. Capture one cluster.`;
-  const unasked = writers.filter((writer) => writer.unasked).map(({ client }) => client);
-  if (unasked.length > 0)
-    yield `Whether each record of ${theClients(unasked)} was stored: with acks=0, brokers don't respond.`;
+  const acks0 = writers.filter((writer) => writer.acks0).map(({ client }) => client);
+  if (acks0.length > 0)
+    yield `Whether each record of ${theClients(acks0)} was stored: with acks=0, brokers don't respond.`;
   const uncounted = [...writers, ...readers.all.values()].filter(({ isExact }) => !isExact);
   if (uncounted.length > 0 && lastGap === undefined)
     yield `Some counts of ${counted(new Set(uncounted.map(({ partition }) => partition)).size, "partition")}: the capture may begin in the middle of a batch, or have the formats before Kafka 0.11.`;

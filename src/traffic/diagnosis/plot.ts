@@ -1,5 +1,5 @@
+import { amount } from "../../core/text/index.ts";
 import type { Picture, PictureLine } from "./picture.ts";
-import { amount } from "./words.ts";
 
 /** A picture with its scales and colours, ready to be drawn. */
 export interface Plot {

@@ -1,13 +1,13 @@
-import { counted } from "../../core/error/index.ts";
+import { groupsOf } from "../../core/collections/index.ts";
+import { amount, counted, duration } from "../../core/text/index.ts";
 import type { Blindspot, CommandFilter } from "../analysis/index.ts";
-import { flowsOf, groupsOf, type Ledger, selectFlows, type TopicFlow, topicFlowsOf } from "../ledger/index.ts";
+import { flowsOf, type Ledger, selectFlows, type TopicFlow, topicFlowsOf } from "../ledger/index.ts";
+import type { Described } from "./check.ts";
+import { CHECKS } from "./checks/all.ts";
 import { copyLimitsOf } from "./filtered-copy.ts";
 import type { Finding, ShownFinding, WrittenFinding } from "./finding.ts";
+import { type FindingGroup, groupFindings } from "./group-findings.ts";
 import { notCheckedIn } from "./not-checked.ts";
-import type { Described } from "./rule.ts";
-import { CHECKS } from "./rules/all.ts";
-import { type Story, storiesOf } from "./stories.ts";
-import { amount, duration } from "./words.ts";
 
 /** The problems in some traffic. */
 export interface Diagnosis {
@@ -64,7 +64,7 @@ export function reportOf(ledger: Ledger, notRead: readonly Blindspot[] = [], cho
       .flat()
       .slice(0, MAX_FINDINGS_EACH);
   });
-  const unfiltered = storiesOf(found).map((story) => toFinding(story, ledger));
+  const unfiltered = groupFindings(found).map((group) => toFinding(group, ledger));
   const findings = unfiltered.filter(isChosen);
   const others = problemsIn(unfiltered) - problemsIn(findings);
   if (others > 0) notChecked.unshift(`The filters leave out ${counted(others, "problem")}.`);
@@ -108,7 +108,7 @@ export function toDiagnosis(report: Required<Diagnosis> & { findings: WrittenFin
   return { findings: plain, notChecked, flows };
 }
 
-function toFinding({ root, related }: Story, { injected, start, end }: Ledger): ShownFinding {
+function toFinding({ root, related }: FindingGroup, { injected, start, end }: Ledger): ShownFinding {
   const { kind, isNote, subjects, summary, details, fix, commands = [], evidence, picture, fields, page } = root;
   const present = <Item>(items: (Item | false | undefined)[]): Item[] => [...new Set(items.filter(Boolean) as Item[])];
   const rule = present(evidence)

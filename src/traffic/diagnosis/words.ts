@@ -1,31 +1,7 @@
-import { counted, grouped } from "../../core/error/index.ts";
-import { formatMs, formatTime } from "../analysis/index.ts";
-import {
-  CLOSED,
-  type ClientFailure,
-  highest,
-  type Ledger,
-  mayBe,
-  type SeenClient,
-  type Some,
-  sumOf,
-} from "../ledger/index.ts";
-
-/** Puts a name from the traffic in backticks. A backtick in the name is written as an escape. */
-export function quoted(name: string): string {
-  return `\`${name.replaceAll("`", "\\x60")}\``;
-}
-
-/** Names with their kind: topic `orders`, or topics `a` and `b`. */
-export function named(kind: string, names: string | readonly (string | undefined)[]): string {
-  const all = [...new Set([names].flat())].filter((name) => name !== undefined);
-  return `${kind}${all.length > 1 ? "s" : ""} ${listed(all.map(quoted))}`;
-}
-
-/** Makes the start of a sentence from a text that begins with a word of ours. */
-export function capital(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1);
-}
+import { highest, type Some, sumOf } from "../../core/collections/index.ts";
+import { amount, amountOf, capital, counted, duration, listed, named, quoted, times } from "../../core/text/index.ts";
+import { formatTime } from "../analysis/index.ts";
+import { CLOSED, type ClientFailure, type Ledger, mayBe, type SeenClient } from "../ledger/index.ts";
 
 /** Client `worker-3`, in the middle of a sentence. */
 export function theClient({ name, host }: SeenClient): string {
@@ -54,50 +30,14 @@ export function theBroker(address: string, { cluster }: Ledger): string {
   return ids.length === 1 && cluster.nodes.size > 1 ? `broker ${ids[0]![0]} (${address})` : `broker ${address}`;
 }
 
-/** `12,400`. */
-export function amount(value: number): string {
-  return grouped(Math.round(value));
-}
-
-/** `1 record`, `12,400 records`. */
-export function amountOf(value: number, noun: string): string {
-  return `${amount(value)} ${noun}${Math.round(value) === 1 ? "" : "s"}`;
-}
-
 /** `offset 7`, or `offsets 7 to 9`. `end` is the offset after the last one. */
 export function offsets(start: number, end: number): string {
   return end - start <= 1 ? `offset ${amount(start)}` : `offsets ${amount(start)} to ${amount(end - 1)}`;
 }
 
-/** `once`, `3 times`. */
-export function times(count: number): string {
-  return count === 1 ? "once" : count === 2 ? "twice" : `${amount(count)} times`;
-}
-
-/** `2.5 s`, `42 s`, `7 min`. */
-export function duration(seconds: number): string {
-  return seconds < 9.95
-    ? `${seconds.toFixed(1)} s`
-    : seconds < 180
-      ? `${amount(seconds)} s`
-      : `${amount(seconds / 60)} min`;
-}
-
-/** `480 ms`, `2.5 s`. */
-export function delay(ms: number): string {
-  return ms < 1000 ? `${formatMs(ms)} ms` : duration(ms / 1000);
-}
-
 /** `14:05:30 UTC`. */
 export function clock(seconds: number): string {
   return `${formatTime(seconds * 1000).slice(11, 19)} UTC`;
-}
-
-/** `a`, `a and b`, `a, b, c and 4 more`. Each name counts once. */
-export function listed(all: readonly (string | number | undefined)[]): string {
-  const names = [...new Set(all.filter((name) => name !== undefined))];
-  const last = names.length > 4 ? `${names.splice(3).length} more` : names.pop();
-  return names.length === 0 ? String(last) : `${names.join(", ")} and ${last}`;
 }
 
 /** Says who got an error, how often and for how long. */

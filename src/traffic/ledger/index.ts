@@ -1,15 +1,12 @@
 /** What became of records and requests: sent, confirmed, fetched and committed, by whom and when. @module */
 
 export { type BatchHead, batchHeadAt, isOldFormatAt, visitRecords } from "./batch-head.ts";
-export type { Broker, Rejection, Strays } from "./brokers.ts";
-export type { Call, Hang, SeenMistake, SlowResponses } from "./calls.ts";
-export type { SeenClient } from "./clients.ts";
-export { mayBe, type ReplicaState } from "./cluster.ts";
-export type { GroupOffset } from "./commits.ts";
-export type { Family } from "./connections.ts";
-export { type Attempt, type Delivery, isIdempotent } from "./deliveries.ts";
-export { CLOSED, type ClientFailure } from "./failures.ts";
-export { type AbortedTransaction, abortFinder } from "./fetched-records.ts";
+export type { Broker, Rejection, Strays } from "./connections/brokers.ts";
+export type { Call, Hang, SeenMistake, SlowResponses } from "./connections/calls.ts";
+export type { SeenClient } from "./connections/clients.ts";
+export type { Family } from "./connections/connections.ts";
+export { CLOSED, type ClientFailure } from "./connections/failures.ts";
+export type { Silence, Witness } from "./connections/silences.ts";
 export {
   countText,
   flowDelayText,
@@ -21,26 +18,28 @@ export {
   selectFlows,
   type TopicFlow,
   topicFlowsOf,
-} from "./flow-tables.ts";
-export { flowsOf } from "./flows.ts";
-export type { ConsumerGroup, GroupMember, Joining } from "./groups.ts";
-export type { KeySample, KeyTrail } from "./keys.ts";
+} from "./flows/flow-tables.ts";
+export { flowsOf } from "./flows/flows.ts";
+export { type FlowOverview, flowOverviewOf, type ProducerFigures, type TopicOverview } from "./flows/overview.ts";
+export { unseenBrokersOf } from "./flows/unseen.ts";
+export type { Assignment } from "./groups/assignments.ts";
+export type { GroupOffset } from "./groups/commits.ts";
+export { type PartitionReading, positionOf } from "./groups/group-readings.ts";
+export type { ConsumerGroup, GroupMember, Joining } from "./groups/groups.ts";
 export { Ledger } from "./ledger.ts";
-export { groupsByKey, groupsOf, highest, type Some, sumOf } from "./lists.ts";
-export { fateOf } from "./losses.ts";
-export { isUnheard, type Occurrences, type Pace, type Sighting, startOf, timeOf } from "./occurrences.ts";
-export { type FlowOverview, flowOverviewOf, type ProducerFigures, type TopicOverview } from "./overview.ts";
-export type { Partition } from "./partition.ts";
-export type { TopicEntry } from "./partitions.ts";
-export type { Point } from "./point.ts";
-export { type Producer, resultOf } from "./producers.ts";
-export type { PartitionReader, ReadRun } from "./reader.ts";
-export { type PartitionReading, positionOf } from "./readings.ts";
-export type { OffsetReuse } from "./reuses.ts";
-export { percentileOf, type Sample } from "./sample.ts";
-export type { Seat } from "./seats.ts";
-export type { Series } from "./series.ts";
-export type { Silence, Witness } from "./silences.ts";
-export type { Transaction, TransactionStart } from "./transactions.ts";
-export { unseenBrokersOf } from "./unseen.ts";
-export type { PartitionWriter } from "./writes.ts";
+export { isUnheard, type Occurrences, type Pace, type Sighting, startOf, timeOf } from "./measures/occurrences.ts";
+export type { Point } from "./measures/point.ts";
+export { percentileOf, type Sample } from "./measures/sample.ts";
+export type { Series } from "./measures/series.ts";
+export { mayBe, type ReplicaState } from "./partitions/cluster.ts";
+export type { Partition } from "./partitions/partition.ts";
+export type { TopicEntry } from "./partitions/partitions.ts";
+export { type AbortedTransaction, abortFinder } from "./reads/fetched-records.ts";
+export type { PartitionReader, ReadRun } from "./reads/partition-reader.ts";
+export { type Attempt, type Delivery, isIdempotent } from "./writes/deliveries.ts";
+export type { KeySample, KeyTrail } from "./writes/keys.ts";
+export { fateOf } from "./writes/losses.ts";
+export { type Producer, resultOf } from "./writes/producers.ts";
+export type { OffsetReuse } from "./writes/reuses.ts";
+export type { Transaction, TransactionStart } from "./writes/transactions.ts";
+export type { PartitionWriter } from "./writes/writers.ts";

@@ -1,20 +1,20 @@
 import type { Catalog } from "../../core/catalog/index.ts";
-import { BoundedMap } from "../analysis/index.ts";
+import { BoundedMap } from "../../core/collections/index.ts";
 import type { Exchange, TopicNames, TrafficEvent } from "../dissect/index.ts";
-import { Brokers } from "./brokers.ts";
-import { Calls } from "./calls.ts";
-import { Clients, type SeenClient } from "./clients.ts";
-import { ClusterLayout } from "./cluster.ts";
-import { Commits } from "./commits.ts";
-import { OpenConnections } from "./connections.ts";
-import { Failures } from "./failures.ts";
-import { Groups } from "./groups.ts";
-import { timeOf } from "./occurrences.ts";
-import { Partitions } from "./partitions.ts";
-import { Producers } from "./producers.ts";
-import { Readers } from "./readers.ts";
-import { type PartitionReading, readingsOf } from "./readings.ts";
-import { Seats } from "./seats.ts";
+import { Brokers } from "./connections/brokers.ts";
+import { Calls } from "./connections/calls.ts";
+import { Clients, type SeenClient } from "./connections/clients.ts";
+import { OpenConnections } from "./connections/connections.ts";
+import { Failures } from "./connections/failures.ts";
+import { Assignments } from "./groups/assignments.ts";
+import { Commits } from "./groups/commits.ts";
+import { type PartitionReading, readingsOf } from "./groups/group-readings.ts";
+import { Groups } from "./groups/groups.ts";
+import { timeOf } from "./measures/occurrences.ts";
+import { ClusterLayout } from "./partitions/cluster.ts";
+import { Partitions } from "./partitions/partitions.ts";
+import { Readers } from "./reads/fetches.ts";
+import { Producers } from "./writes/producers.ts";
 
 /**
  * What became of records and requests, from one pass over the events and in bounded memory. It has facts, and doesn't
@@ -28,7 +28,7 @@ export class Ledger {
   readonly brokers: Brokers = new Brokers();
   readonly cluster: ClusterLayout = new ClusterLayout();
   readonly groups: Groups = new Groups();
-  readonly seats: Seats;
+  readonly assignments: Assignments;
   readonly failures: Failures;
   readonly partitions: Partitions;
   readonly producers: Producers;
@@ -46,7 +46,7 @@ export class Ledger {
   /** @param names those that the source of the events fills */
   constructor(catalog: Catalog, names: TopicNames) {
     this.catalog = catalog;
-    this.seats = new Seats(catalog, names);
+    this.assignments = new Assignments(catalog, names);
     this.failures = new Failures(catalog, names);
     this.partitions = new Partitions(names);
     this.producers = new Producers(this.partitions);
@@ -62,13 +62,14 @@ export class Ledger {
 
   /** The kinds of things of which there were too many to follow all. */
   get overflows(): string[] {
-    const { clients, connections, calls, brokers, cluster, groups, seats, failures, partitions, producers } = this;
+    const { clients, connections, calls, brokers, cluster, groups, assignments, failures, partitions, producers } =
+      this;
     const { writes, transactions, deliveries } = producers;
     const parts = {
       clients: [clients.all, connections.families, producers.all, calls.all],
       connections: [connections.open],
       addresses: [brokers.all],
-      "group members": [groups.all, groups.members, seats],
+      "group members": [groups.all, groups.members, assignments],
       errors: [failures.all],
       partitions: [partitions, cluster.topics, cluster.troubled, writes, writes.all, this.readers.all, this.commits],
       transactions: [transactions.all, transactions.starts],
@@ -106,7 +107,7 @@ export class Ledger {
     const due = Math.max(this.connections.request(exchange, connection), client.throttles?.until ?? 0);
     this.brokers.at(exchange.broker).silences.begin(exchange, due, connection.hasResponse);
     if (apiName === "Produce") this.producers.request(exchange, client);
-    else if (apiName === "JoinGroup" || apiName === "SyncGroup") this.seats.request(exchange);
+    else if (apiName === "JoinGroup" || apiName === "SyncGroup") this.assignments.request(exchange);
   }
 
   #addExchange(exchange: Exchange): void {
@@ -128,7 +129,7 @@ export class Ledger {
     if (exchange.apiName === "Produce") this.producers.addProduce(exchange, client);
     // The names in a damaged message could be anything.
     else if (flaws.length === 0) this.#addOther(exchange, client);
-    if (exchange.apiName === "JoinGroup" || exchange.apiName === "SyncGroup") this.seats.forget(exchange);
+    if (exchange.apiName === "JoinGroup" || exchange.apiName === "SyncGroup") this.assignments.forget(exchange);
     this.calls.add(exchange, client, connection, isFruitful, this.end);
     this.connections.add(exchange, connection);
   }
@@ -168,7 +169,7 @@ export class Ledger {
       case "ConsumerGroupHeartbeat":
       case "StreamsGroupHeartbeat":
         this.groups.add(exchange, client);
-        return this.seats.add(exchange, client);
+        return this.assignments.add(exchange, client);
     }
   }
 

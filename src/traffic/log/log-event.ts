@@ -1,4 +1,5 @@
-import { counted, type KwireError } from "../../core/error/index.ts";
+import type { KwireError } from "../../core/error/index.ts";
+import { counted } from "../../core/text/index.ts";
 import type { LogFile } from "./log-file.ts";
 import type { LogMatcher } from "./log-filter.ts";
 import type { RecordDecoder } from "./record-decoder.ts";

@@ -2,7 +2,7 @@ import type { Catalog } from "../../core/catalog/index.ts";
 import type { RecordContent } from "../../core/payload/index.ts";
 import type { Exchange, TopicNames } from "../dissect/index.ts";
 import { BatchScanner, batchesIn } from "./batch-scanner.ts";
-import { cargoOf, topicOf } from "./cargo.ts";
+import { carriedRecordsOf, topicOf } from "./carried-records.ts";
 
 /** Returns a function that says whether an exchange has a record that matches. It needs the bytes of the exchange. */
 export function carrierMatcher(
@@ -13,9 +13,9 @@ export function carrierMatcher(
   const scanner = new BatchScanner(catalog, matches);
   return (exchange) => {
     let isFound = false;
-    for (const cargo of cargoOf(exchange) ?? [])
-      for (const batch of isFound ? [] : batchesIn(cargo.bytes))
-        scanner.scan(batch, topicOf(cargo, names), () => {
+    for (const carried of carriedRecordsOf(exchange) ?? [])
+      for (const batch of isFound ? [] : batchesIn(carried.bytes))
+        scanner.scan(batch, topicOf(carried, names), () => {
           isFound = true;
         });
     return isFound;

@@ -2,7 +2,7 @@ import { readAttributes } from "../../core/records/index.ts";
 import { bodiesOf, type Exchange, followerIdOf } from "../dissect/index.ts";
 import { abortFinder, isUnheard, type Partition, type SeenClient, timeOf } from "../ledger/index.ts";
 import { batchesIn, type ScannedBatch } from "./batch-scanner.ts";
-import { type Cargo, takenIn } from "./cargo.ts";
+import { type CarriedRecords, takenIn } from "./carried-records.ts";
 import type { Watch } from "./produce-watcher.ts";
 import { addRead, type LogPlace, type ReadKind } from "./sightings.ts";
 
@@ -21,15 +21,15 @@ export class FetchWatcher {
     this.#watch = watch;
   }
 
-  add(cargo: Cargo, partition: Partition, exchange: Exchange, isSelected: boolean): void {
+  add(carried: CarriedRecords, partition: Partition, exchange: Exchange, isSelected: boolean): void {
     const { ledger, scanner, sightings, commits } = this.#watch;
     const client = ledger.clients.of(exchange, undefined);
     const follower = followerIdOf(exchange);
     const shareGroup = bodiesOf(exchange, "ShareFetch").request?.groupId ?? undefined;
     const sighting = { time: timeOf(exchange), exchange: exchange.number };
-    const isAborted = cargo.aborted?.length ? abortFinder(cargo.aborted) : undefined;
-    const isTaken = this.#takenIn(cargo, partition, client, exchange);
-    for (const batch of batchesIn(cargo.bytes)) {
+    const isAborted = carried.aborted?.length ? abortFinder(carried.aborted) : undefined;
+    const isTaken = this.#takenIn(carried, partition, client, exchange);
+    for (const batch of batchesIn(carried.bytes)) {
       const kind = follower >= 0 ? "copied" : batch.head && isAborted?.(batch.head) ? "dropped" : "fetched";
       scanner.scan(batch, partition.topic, (record) => {
         const offset = Number(record.offset);
@@ -74,9 +74,14 @@ export class FetchWatcher {
   }
 
   /** Like {@link takenIn}, but the ledger also knows the offsets of a session. */
-  #takenIn(cargo: Cargo, partition: Partition, client: SeenClient, exchange: Exchange): (offset: number) => boolean {
+  #takenIn(
+    carried: CarriedRecords,
+    partition: Partition,
+    client: SeenClient,
+    exchange: Exchange,
+  ): (offset: number) => boolean {
     if (isUnheard(exchange)) return () => false;
-    if (cargo.acquired) return takenIn(cargo, exchange);
+    if (carried.acquired) return takenIn(carried, exchange);
     const reader = this.#watch.ledger.readers.all.get(partition, client);
     const { asked, offset: start = 0 } = reader ?? {};
     const isKnown =

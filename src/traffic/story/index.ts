@@ -1,6 +1,6 @@
 /** Finds records in traffic, and tells what became of each. @module */
 
-export { type Cargo, cargoOf, isSecretTopic, takenIn, topicOf } from "./cargo.ts";
+export { type CarriedRecords, carriedRecordsOf, isSecretTopic, takenIn, topicOf } from "./carried-records.ts";
 export { carrierMatcher } from "./carrier-matcher.ts";
 export { type ListedRecord, listRecords } from "./list-records.ts";
 export { type FinderOptions, RecordFinder, type RecordQuery } from "./record-finder.ts";

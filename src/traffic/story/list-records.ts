@@ -3,7 +3,7 @@ import type { KwireError } from "../../core/error/index.ts";
 import { type AnyRecord, readRecords } from "../../core/protocol/index.ts";
 import { abortFinder } from "../ledger/index.ts";
 import { batchesIn } from "./batch-scanner.ts";
-import type { Cargo } from "./cargo.ts";
+import type { CarriedRecords } from "./carried-records.ts";
 
 /** A record in a message. */
 export interface ListedRecord {
@@ -20,13 +20,13 @@ export interface ListedRecord {
  */
 export function listRecords(
   catalog: Catalog,
-  cargo: Cargo,
+  carried: CarriedRecords,
   found: (listed: ListedRecord) => void,
 ): KwireError | undefined {
-  const { isSent, result, aborted } = cargo;
+  const { isSent, result, aborted } = carried;
   const isInAborted = aborted?.length ? abortFinder(aborted) : undefined;
   let next = result?.errorCode === 0 && result.baseOffset >= 0n ? Number(result.baseOffset) : undefined;
-  for (const { bytes, head } of batchesIn(cargo.bytes)) {
+  for (const { bytes, head } of batchesIn(carried.bytes)) {
     const isAborted = head !== undefined && isInAborted?.(head) === true;
     const error = readRecords(catalog, bytes, (record) => {
       const offset = isSent ? (next === undefined ? undefined : next++) : Number(record.offset);

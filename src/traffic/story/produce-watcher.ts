@@ -1,8 +1,8 @@
-import { BoundedMap } from "../analysis/index.ts";
+import { BoundedMap } from "../../core/collections/index.ts";
 import { bodiesOf, type Exchange } from "../dissect/index.ts";
 import { type BatchHead, isUnheard, type Ledger, type Partition, resultOf, startOf, timeOf } from "../ledger/index.ts";
 import { type BatchScanner, batchesIn } from "./batch-scanner.ts";
-import type { Cargo } from "./cargo.ts";
+import type { CarriedRecords } from "./carried-records.ts";
 import type { CommitLog } from "./commit-log.ts";
 import type { SentBatch, Sightings } from "./sightings.ts";
 
@@ -28,11 +28,11 @@ export class ProduceWatcher {
     this.#watch = watch;
   }
 
-  add(cargo: Cargo, partition: Partition, exchange: Exchange, isSelected: boolean): void {
+  add(carried: CarriedRecords, partition: Partition, exchange: Exchange, isSelected: boolean): void {
     const { scanner, sightings, commits } = this.#watch;
-    const { errorCode, baseOffset = -1n } = cargo.result ?? {};
+    const { errorCode, baseOffset = -1n } = carried.result ?? {};
     let base = errorCode === 0 && baseOffset >= 0n ? Number(baseOffset) : undefined;
-    for (const scanned of batchesIn(cargo.bytes)) {
+    for (const scanned of batchesIn(carried.bytes)) {
       let batch: SentBatch | undefined;
       scanner.scan(scanned, partition.topic, (record, index) => {
         batch ??= this.#batchOf(scanned.head, errorCode, partition, exchange, isSelected);

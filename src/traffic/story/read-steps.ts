@@ -1,13 +1,7 @@
-import { amount, capital, named, theClient, times } from "../diagnosis/index.ts";
-import {
-  groupsByKey,
-  groupsOf,
-  highest,
-  type Ledger,
-  type Partition,
-  type PartitionReading,
-  positionOf,
-} from "../ledger/index.ts";
+import { groupsByKey, groupsOf, highest } from "../../core/collections/index.ts";
+import { amount, capital, named, times } from "../../core/text/index.ts";
+import { theClient } from "../diagnosis/index.ts";
+import { type Ledger, type Partition, type PartitionReading, positionOf } from "../ledger/index.ts";
 import type { CommitLog } from "./commit-log.ts";
 import type { LogPlace, Read } from "./sightings.ts";
 import type { StoryStep } from "./story.ts";

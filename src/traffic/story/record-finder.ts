@@ -11,7 +11,7 @@ import {
 import { type Exchange, type ExchangeRow, followerIdOf, type TopicNames, type TrafficEvent } from "../dissect/index.ts";
 import { Ledger, type Partition } from "../ledger/index.ts";
 import { BatchScanner } from "./batch-scanner.ts";
-import { cargoOf, isSecretTopic } from "./cargo.ts";
+import { carriedRecordsOf, isSecretTopic } from "./carried-records.ts";
 import { CommitLog } from "./commit-log.ts";
 import { FetchWatcher } from "./fetch-watcher.ts";
 import { ProduceWatcher, type Watch } from "./produce-watcher.ts";
@@ -116,7 +116,7 @@ export class RecordFinder {
   }
 
   #addExchange(exchange: Exchange): void {
-    const all = cargoOf(exchange);
+    const all = carriedRecordsOf(exchange);
     // Nobody got the records of a response that a peer hung up on.
     const isHangUp = exchange.apiName !== "Produce" && exchange.outcome.startsWith("closed-by-");
     if (!all && !isHangUp) this.#unreadMessages++;
@@ -125,9 +125,9 @@ export class RecordFinder {
     if (!all?.length) return;
     const isSelected = this.#isWanted(exchange) && !(this.#query.hidesReplication && followerIdOf(exchange) >= 0);
     const watcher = exchange.apiName === "Produce" ? this.#produced : this.#fetched;
-    for (const cargo of all) {
-      const partition = this.#watch.ledger.partitions.at(cargo.topic, cargo.partition);
-      if (this.#has(partition)) watcher.add(cargo, partition, exchange, isSelected);
+    for (const carried of all) {
+      const partition = this.#watch.ledger.partitions.at(carried.topic, carried.partition);
+      if (this.#has(partition)) watcher.add(carried, partition, exchange, isSelected);
     }
   }
 

@@ -1,5 +1,5 @@
 import type { RecordContent } from "../../core/payload/index.ts";
-import { amount, capital, listed, named, times } from "../diagnosis/index.ts";
+import { amount, capital, listed, named, times } from "../../core/text/index.ts";
 import type { Ledger } from "../ledger/index.ts";
 import type { Copy, ReadTeller } from "./read-steps.ts";
 import type { RecordStory, StoryStep } from "./story.ts";
@@ -38,25 +38,25 @@ export function storyOf(content: RecordContent, trail: Trail, ledger: Ledger, re
     offsets,
     time: Math.round(1e6 * (sends[0]?.batch.sentAt ?? places[0]!.seenAt)),
     timestamp: (places[0] ?? sends[0]!).timestamp,
-    verdict: verdictOf(trail, offsets, steps, isAborted),
+    verdict: summaryOf(trail, offsets, steps, isAborted),
     steps: [...timed, ...steps.filter(({ time }) => time === undefined)],
   };
 }
 
-function verdictOf({ sends }: Trail, offsets: number[], steps: StoryStep[], isAborted: boolean): string {
+function summaryOf({ sends }: Trail, offsets: number[], steps: StoryStep[], isAborted: boolean): string {
   const lost = steps.filter(({ kind, tone }) => kind === "lost" && tone === "problem").map(({ offset }) => offset);
   const kept = offsets.filter((offset) => !lost.includes(offset));
   const at = (own: number[]): string => `at offset${own.length > 1 ? "s" : ""} ${listed(own.map(amount))}`;
-  if (offsets.length === 0) return isAborted ? "Aborted with its transaction." : unplacedVerdict(sends);
+  if (offsets.length === 0) return isAborted ? "Aborted with its transaction." : unplacedSummary(sends);
   if (kept.length === 0) return `Lost. The broker confirmed it ${at(offsets)}, and then the log was truncated.`;
   if (isAborted) return `Written ${at(kept)}, but its transaction was aborted.`;
   if (steps.some(({ kind, offset }) => kind === "lost" && kept.includes(offset!)))
     return `Written ${at(kept)}, but that offset later went to another record.`;
   const count = kept.length > 1 ? ` ${times(kept.length)},` : "";
-  return `${sends.length > 0 ? "Written" : "Found"}${count} ${at(kept)}. ${readVerdict(steps)}`;
+  return `${sends.length > 0 ? "Written" : "Found"}${count} ${at(kept)}. ${readSummary(steps)}`;
 }
 
-function unplacedVerdict(sends: Trail["sends"]): string {
+function unplacedSummary(sends: Trail["sends"]): string {
   const batches = sends.map(({ batch }) => batch);
   const { error, acks } = batches.at(-1)!;
   if (batches.some(({ result }) => result === "stored")) return "Written, but the response has no offset.";
@@ -65,7 +65,7 @@ function unplacedVerdict(sends: Trail["sends"]): string {
   return `Sent${acks === 0 ? " with acks=0" : ""}. The capture doesn't show whether it was written.`;
 }
 
-function readVerdict(steps: readonly StoryStep[]): string {
+function readSummary(steps: readonly StoryStep[]): string {
   const fetches = steps.filter(({ kind }) => kind === "fetched");
   const passed = steps.flatMap(({ kind, group }) => (kind === "committed" ? group! : []));
   if (fetches.length === 0)

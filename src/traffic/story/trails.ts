@@ -1,4 +1,5 @@
-import { type Delivery, groupsByKey, type Ledger, type Partition } from "../ledger/index.ts";
+import { groupsByKey } from "../../core/collections/index.ts";
+import type { Delivery, Ledger, Partition } from "../ledger/index.ts";
 import type { LogPlace, Send, SentBatch, Twins } from "./sightings.ts";
 
 /** The sightings of one record. */

@@ -1,4 +1,5 @@
-import { amount, capital, named, theBroker, theClient } from "../diagnosis/index.ts";
+import { amount, capital, named } from "../../core/text/index.ts";
+import { theBroker, theClient } from "../diagnosis/index.ts";
 import { fateOf, type Ledger, type Sighting } from "../ledger/index.ts";
 import type { Send, SentBatch } from "./sightings.ts";
 import type { StoryStep } from "./story.ts";

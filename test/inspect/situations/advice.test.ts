@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
+import { advise, findSituation } from "../../../src/causes/situations/index.ts";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
-import { advise, findSituation } from "../../../src/core/situations/index.ts";
 import { explain } from "../../../src/inspect/recognize/index.ts";
 
 const catalog = defaultCatalog();

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
+import { findSituation, follows } from "../../../src/causes/situations/index.ts";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
-import { findSituation, follows } from "../../../src/core/situations/index.ts";
 import { explain, type Verdict } from "../../../src/inspect/recognize/index.ts";
 import { CAUSES, SIDE_EFFECTS, VAGUE_LOGS } from "./expected-situations.ts";
 import { complaintsIn, readLogs } from "./recorded-logs.ts";

@@ -1,6 +1,6 @@
 import { resolve } from "node:path";
 import { expect, test } from "vitest";
-import { CHECKS } from "../../../src/traffic/diagnosis/rules/all.ts";
+import { CHECKS } from "../../../src/traffic/diagnosis/checks/all.ts";
 import { filesBelow, readText } from "../../source-file.ts";
 
 const KINDS: object[] = CHECKS.flatMap(({ kinds }) => kinds);
@@ -8,7 +8,7 @@ const IDS = [...new Set(CHECKS.flatMap(({ kinds }) => kinds.map(({ id }) => id))
 
 test("each rule and cause that a file exports is in rules/all.ts, and only once", async () => {
   const uses: Record<string, number> = {};
-  for (const file of filesBelow("src/traffic/diagnosis/rules", /\.ts$/))
+  for (const file of filesBelow("src/traffic/diagnosis/checks", /\.ts$/))
     for (const [name, value] of Object.entries<object>(await import(resolve(file))))
       if (typeof value === "object" && "describe" in value) uses[name] = KINDS.filter((kind) => kind === value).length;
   expect(Object.entries(uses).filter(([, count]) => count !== 1)).toEqual([]);

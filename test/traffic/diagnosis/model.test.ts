@@ -1,7 +1,7 @@
 // What the diagnosis makes of incomplete traffic, and how it recognizes libraries.
 import { describe, expect, test } from "vitest";
-import { assignment, command, limitsOf } from "../../../src/core/advice/index.ts";
-import { libraryNamed } from "../../../src/core/advice/libraries.ts";
+import { assignment, command, limitsOf } from "../../../src/causes/advice/index.ts";
+import { libraryNamed } from "../../../src/causes/advice/libraries.ts";
 import { ACK } from "../capture/tcp-script.ts";
 import { batch, type Peer, range, Script, spread } from "./script.ts";
 

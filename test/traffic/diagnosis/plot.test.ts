@@ -2,10 +2,10 @@ import { describe, expect, test } from "vitest";
 import { escapeMarkup } from "../../../src/core/error/index.ts";
 import { type Dot, type Picture, plotHtml, plotOf, withTags } from "../../../src/traffic/diagnosis/index.ts";
 import { roundNumbers } from "../../../src/traffic/diagnosis/plot.ts";
-import { Occurrences } from "../../../src/traffic/ledger/occurrences.ts";
-import type { Point } from "../../../src/traffic/ledger/point.ts";
-import { Sample } from "../../../src/traffic/ledger/sample.ts";
-import { Series } from "../../../src/traffic/ledger/series.ts";
+import { Occurrences } from "../../../src/traffic/ledger/measures/occurrences.ts";
+import type { Point } from "../../../src/traffic/ledger/measures/point.ts";
+import { Sample } from "../../../src/traffic/ledger/measures/sample.ts";
+import { Series } from "../../../src/traffic/ledger/measures/series.ts";
 import { range } from "./script.ts";
 
 /** Plots lines over the seconds 100 to 110. A line is written as `time value exchange, …`. */

@@ -1,10 +1,10 @@
 import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
-import { allSituations, commandsOf } from "../../../src/core/situations/index.ts";
+import { allSituations, commandsOf } from "../../../src/causes/situations/index.ts";
 import { diagnose } from "../../../src/public/traffic.ts";
 import { filesBelow, readText } from "../../source-file.ts";
 
-const TABLE = "src/core/advice/commands.ts";
+const TABLE = "src/causes/advice/commands.ts";
 /** A tool of Kafka, up to the end of its code, its sentence or its line. */
 const COMMAND = /\bkafka-(?:[a-z-]+\.(?:sh|bat)\b|[a-z-]+(?= --[a-z])(?<!kafka-wire)).*?(?=[`"<]|\.(?:[\s`"]|$)|$)/gm;
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import type { Described, FindingKind } from "../../../src/traffic/diagnosis/rule.ts";
-import { storiesOf } from "../../../src/traffic/diagnosis/stories.ts";
+import type { Described, FindingKind } from "../../../src/traffic/diagnosis/check.ts";
+import { groupFindings } from "../../../src/traffic/diagnosis/group-findings.ts";
 
 const cause: FindingKind = { id: "cause" };
 const other: FindingKind = { id: "other" };
@@ -18,7 +18,7 @@ function found(kind: FindingKind, more: Partial<Described> = {}): Described {
 
 /** Each story as its summary, and the lines under it. */
 function told(...findings: Described[]): string[] {
-  return storiesOf(findings).map(({ root }) => [root.summary, ...root.details].join(" | "));
+  return groupFindings(findings).map(({ root }) => [root.summary, ...root.details].join(" | "));
 }
 
 test("problems come before notes, and otherwise the order stays", () => {
@@ -94,6 +94,6 @@ test("two rules that find one incident make one finding, which is the problem", 
 });
 
 test("a story is related to the subjects of its consequences", () => {
-  const [story] = storiesOf([found(cause), found(effect, { subjects: ["orders"], affects: ["app"] })]);
+  const [story] = groupFindings([found(cause), found(effect, { subjects: ["orders"], affects: ["app"] })]);
   expect([...story!.related]).toEqual(["app", "orders"]);
 });

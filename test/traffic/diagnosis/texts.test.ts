@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from "vitest";
 import { errorCodes } from "../../../src/core/messages/index.ts";
-import { amountOf, duration, listed, times } from "../../../src/traffic/diagnosis/words.ts";
+import { amountOf, duration, listed, times } from "../../../src/core/text/index.ts";
 import { kwire } from "../../cli/run.ts";
 import { ACK } from "../capture/tcp-script.ts";
 import { batch, type Peer, range, Script, START, spread } from "./script.ts";

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
-import { countFetched } from "../../../src/traffic/ledger/fetched-records.ts";
-import { PairMap } from "../../../src/traffic/ledger/pair-map.ts";
-import { percentileOf, Sample } from "../../../src/traffic/ledger/sample.ts";
-import { type StoredRange, StoredRanges } from "../../../src/traffic/ledger/stored-ranges.ts";
+import { PairMap } from "../../../src/core/collections/index.ts";
+import { percentileOf, Sample } from "../../../src/traffic/ledger/measures/sample.ts";
+import { type StoredRange, StoredRanges } from "../../../src/traffic/ledger/partitions/stored-ranges.ts";
+import { countFetched } from "../../../src/traffic/ledger/reads/fetched-records.ts";
 import { batchBytes, range } from "./batches.ts";
 
 describe("StoredRanges", () => {

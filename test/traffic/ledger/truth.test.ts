@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { flowsOf, partitionFiguresOf, sumOf } from "../../../src/traffic/ledger/index.ts";
+import { sumOf } from "../../../src/core/collections/index.ts";
+import { flowsOf, partitionFiguresOf } from "../../../src/traffic/ledger/index.ts";
 import { readLedger } from "./read-ledger.ts";
 
 /** What the applications counted while they were recorded. */

@@ -10,7 +10,7 @@ export interface Piece {
 }
 
 /** A mistake in the bytes that a reader wrote, and its place. */
-export interface Verdict {
+export interface Marking {
   kind: "right" | "incomplete" | "wrong";
   /** What to do, in a sentence or two. */
   text: string;
@@ -50,7 +50,7 @@ const EARLY = 0.5;
 const LATE = 1;
 
 /** Checks bytes that a reader wrote, and finds the first mistake. */
-export function check(fields: readonly Field[], bytes: readonly number[]): Verdict {
+export function check(fields: readonly Field[], bytes: readonly number[]): Marking {
   // If the size fits, the reader thinks that the message is complete.
   const isFinished = fields[0]?.form === "size" && bytes.length > 4 && numberIn(bytes.slice(0, 4)) === bytes.length - 4;
   const pieces: Piece[] = [];
@@ -74,7 +74,7 @@ export function check(fields: readonly Field[], bytes: readonly number[]): Verdi
   return checkMeaning(fields, bytes, pieces);
 }
 
-function wrong(text: string, pieces: readonly Piece[], start: number, end: number): Verdict {
+function wrong(text: string, pieces: readonly Piece[], start: number, end: number): Marking {
   return { kind: "wrong", text, pieces, start, end };
 }
 
@@ -125,7 +125,7 @@ function isCutOff({ hex, ...field }: Field, rest: readonly number[]): boolean {
 }
 
 /** Everything can be read. Is it also what was asked for? */
-function checkMeaning(fields: readonly Field[], bytes: readonly number[], pieces: readonly Piece[]): Verdict {
+function checkMeaning(fields: readonly Field[], bytes: readonly number[], pieces: readonly Piece[]): Marking {
   const numberOf = ({ start, end }: Piece): number => numberIn(bytes.slice(start, end));
   const size = pieces.find(({ field }) => field.form === "size");
   if (size && numberOf(size) !== bytes.length - 4) {
@@ -157,7 +157,7 @@ function checkList(
   list: List & Field,
   pieces: readonly Piece[],
   numberOf: (piece: Piece) => number,
-): Verdict | undefined {
+): Marking | undefined {
   const first = pieces.findIndex(({ field }) => field === list);
   const inside = pieces.filter(({ field }) => list.element.includes(field));
   const elements = Array.from({ length: inside.length / list.element.length }, (_, i) =>

@@ -4,7 +4,7 @@ import { toHex } from "kafka-wire/internal/wire";
 import { readingOf } from "../../message/reading.ts";
 import type { Traced } from "../../message/traced.ts";
 import type { Message } from "../message.ts";
-import type { Field, Form, LengthForm, List, TextRule } from "./field.ts";
+import type { Field, Form, LengthForm, List, TextLimit } from "./field.ts";
 
 /** A message that the reader writes or corrects. */
 export interface Exercise {
@@ -28,7 +28,7 @@ export interface ExerciseOptions {
   /** Fields that can have any value. */
   free?: readonly string[];
   /** Limits for the text of such fields. */
-  rules?: Readonly<Record<string, TextRule>>;
+  rules?: Readonly<Record<string, TextLimit>>;
   /** Lists that can have any elements, with what one of them must be. */
   lists?: Readonly<Record<string, Pick<List, "includes" | "range">>>;
   /** Why a field is what it is. */

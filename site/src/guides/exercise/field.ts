@@ -10,11 +10,11 @@ export type Field = Form & {
   why?: string;
   /** What to say about a byte that people put in front of it. */
   stray?: string;
-  rule?: TextRule;
+  rule?: TextLimit;
 };
 
 /** The texts that a broker accepts, as a regular expression, and what to say about others. */
-export interface TextRule {
+export interface TextLimit {
   pattern: string;
   says: string;
 }

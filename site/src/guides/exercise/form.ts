@@ -1,6 +1,6 @@
 import { escapeHtml } from "../../lib/html.ts";
 import { digitsHtml } from "../../message/digits.ts";
-import { check, type Piece, type Verdict } from "./check.ts";
+import { check, type Marking, type Piece } from "./check.ts";
 import type { Field } from "./field.ts";
 import { askedText, fixed, hexBytes, hexOf, spaced } from "./numbers.ts";
 
@@ -26,14 +26,14 @@ function start(section: HTMLElement): void {
       return;
     }
     const bytes = hexBytes(hex);
-    const verdict = check(fields, bytes);
-    output.innerHTML = verdictHtml(verdict, bytes);
-    done.hidden = verdict.kind !== "right";
+    const marking = check(fields, bytes);
+    output.innerHTML = verdictHtml(marking, bytes);
+    done.hidden = marking.kind !== "right";
     input.value = spaced(hex);
     // The wrong bytes are selected, so that the reader can type over them.
-    if (verdict.kind === "wrong") {
+    if (marking.kind === "wrong") {
       input.focus();
-      input.setSelectionRange(3 * verdict.start, Math.max(3 * verdict.start, 3 * verdict.end - 1));
+      input.setSelectionRange(3 * marking.start, Math.max(3 * marking.start, 3 * marking.end - 1));
     }
   });
   input.addEventListener("keydown", (event) => {
@@ -67,8 +67,8 @@ function withOwnId(fields: readonly Field[], asked: Element | null): readonly Fi
 /** Fields before a mistake that are shown with it. */
 const SHOWN = 3;
 
-function verdictHtml(verdict: Verdict, bytes: readonly number[]): string {
-  const { kind, text, pieces, start, end, expected } = verdict;
+function verdictHtml(marking: Marking, bytes: readonly number[]): string {
+  const { kind, text, pieces, start, end, expected } = marking;
   const chip = (from: number, to: number, { region, name }: Piece["field"]): string =>
     `<li>${chipHtml(bytes.slice(from, to), region)}<span>${escapeHtml(name)}</span></li>`;
   if (kind === "right") {

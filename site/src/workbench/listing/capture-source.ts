@@ -1,15 +1,9 @@
-import {
-  type Blindspot,
-  Coverage,
-  formatMs,
-  listedRowOf,
-  Summarizer,
-  type Summary,
-} from "kafka-wire/internal/analysis";
+import { type Blindspot, Coverage, listedRowOf, Summarizer, type Summary } from "kafka-wire/internal/analysis";
 import { defaultCatalog } from "kafka-wire/internal/catalog";
 import { reportOf } from "kafka-wire/internal/diagnosis";
 import { CaptureFiles, type DissectedMessage, messagesOf, subjectOf, TopicNames } from "kafka-wire/internal/dissect";
 import { flowOverviewOf, Ledger } from "kafka-wire/internal/ledger";
+import { formatMs } from "kafka-wire/internal/text";
 import { many } from "../../lib/many.ts";
 import { entryOf } from "./exchange-entry.ts";
 import type { Entry, EntryMessage, Source } from "./listing.ts";

@@ -1,4 +1,4 @@
-import { formatMs } from "kafka-wire/internal/analysis";
+import { formatMs } from "kafka-wire/internal/text";
 import { make } from "../dom.ts";
 import type { Entry } from "./listing.ts";
 import { longName } from "./long-name.ts";

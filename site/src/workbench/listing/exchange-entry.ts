@@ -1,12 +1,5 @@
-import {
-  apiTitle,
-  delayText,
-  formatMs,
-  hasFailed,
-  type ListedRow,
-  problemsOf,
-  shownTopics,
-} from "kafka-wire/internal/analysis";
+import { apiTitle, delayText, hasFailed, type ListedRow, problemsOf, shownTopics } from "kafka-wire/internal/analysis";
+import { formatMs } from "kafka-wire/internal/text";
 import { searchTextOf } from "./entry-finder.ts";
 import type { Entry } from "./listing.ts";
 

@@ -1,11 +1,11 @@
 import type { Catalog } from "../../../core/catalog/index.ts";
-import { counted, grouped } from "../../../core/error/index.ts";
 import { inTopic, type PayloadSchemas, type RecordContent } from "../../../core/payload/index.ts";
+import { counted, grouped } from "../../../core/text/index.ts";
 import { formatTime, type PlaceFilter, type PlaceMatcher, placeMatcher } from "../../../traffic/analysis/index.ts";
 import { type Exchange, followerIdOf, type TopicNames } from "../../../traffic/dissect/index.ts";
 import {
-  type Cargo,
-  cargoOf,
+  type CarriedRecords,
+  carriedRecordsOf,
   isSecretTopic,
   type ListedRecord,
   listRecords,
@@ -54,17 +54,17 @@ export class RecordsOutput implements CaptureOutput {
     const { topic: topics } = filter;
     const { columns } = this.#terminal;
     this.#exchangeCount++;
-    for (const cargo of cargoOf(exchange) ?? []) {
-      const topic = topicOf(cargo, names);
-      if (topics && !topics.includes(topic) && !topics.includes(cargo.topic.topicId!)) continue;
-      if (!this.#places.hasPartition(cargo.partition)) continue;
-      const isTaken = takenIn(cargo, exchange);
-      const error = listRecords(catalog, cargo, (listed) => {
+    for (const carried of carriedRecordsOf(exchange) ?? []) {
+      const topic = topicOf(carried, names);
+      if (topics && !topics.includes(topic) && !topics.includes(carried.topic.topicId!)) continue;
+      if (!this.#places.hasPartition(carried.partition)) continue;
+      const isTaken = takenIn(carried, exchange);
+      const error = listRecords(catalog, carried, (listed) => {
         const record = inTopic(listed.record, topic);
         if (!this.#places.hasOffset(listed.offset) || matches?.(record) === false) return;
         if (isSecretTopic(topic) && !showSecrets) return void this.#hiddenCount++;
         this.#recordCount++;
-        const title = titleOf(exchange, cargo, topic, listed);
+        const title = titleOf(exchange, carried, topic, listed);
         if (listed.offset !== undefined && !isTaken(listed.offset)) title.push(style("yellow", "not asked for"));
         const content = recordText(record, schemas, "  ", columns);
         this.#out.text(`${fill(title, columns || Number.POSITIVE_INFINITY, 4)}\n${content}`);
@@ -93,21 +93,26 @@ export class RecordsOutput implements CaptureOutput {
 }
 
 /** `refunds-0 offset 60, produced by support at 11:31:47.120 (exchange 82)`, as phrases. */
-function titleOf(exchange: Exchange, cargo: Cargo, topic: string, { offset, isAborted }: ListedRecord): string[] {
+function titleOf(
+  exchange: Exchange,
+  carried: CarriedRecords,
+  topic: string,
+  { offset, isAborted }: ListedRecord,
+): string[] {
   const { clientId, client, time, latencyMs, number, errors, outcome } = exchange;
-  const { isSent } = cargo;
-  const place = oneLine(`${topic}-${cargo.partition}`) + (offset === undefined ? "" : ` offset ${grouped(offset)}`);
-  const phrases = [`${style("bold", place)},`, `${verbOf(exchange, cargo)} by ${oneLine(clientId || client)}`];
+  const { isSent } = carried;
+  const place = oneLine(`${topic}-${carried.partition}`) + (offset === undefined ? "" : ` offset ${grouped(offset)}`);
+  const phrases = [`${style("bold", place)},`, `${verbOf(exchange, carried)} by ${oneLine(clientId || client)}`];
   if (!Number.isNaN(time)) phrases.push(`at ${formatTime(time / 1000 + (isSent ? 0 : (latencyMs ?? 0))).slice(11)}`);
   phrases.push(style("gray", `(exchange ${number})`));
-  const error = errors.find(({ code }) => code === cargo.result?.errorCode);
+  const error = errors.find(({ code }) => code === carried.result?.errorCode);
   if (error) phrases.push(style("red", error.name));
-  else if (isSent && !cargo.result) phrases.push(style("yellow", outcome === "acks-0" ? "acks=0" : "no response"));
+  else if (isSent && !carried.result) phrases.push(style("yellow", outcome === "acks-0" ? "acks=0" : "no response"));
   if (isAborted) phrases.push(style("yellow", "aborted"));
   return phrases;
 }
 
-function verbOf(exchange: Exchange, { isSent, result }: Cargo): string {
+function verbOf(exchange: Exchange, { isSent, result }: CarriedRecords): string {
   if (isSent) return result?.errorCode === 0 ? "produced" : "sent";
   return followerIdOf(exchange) < 0 ? "fetched" : "copied";
 }

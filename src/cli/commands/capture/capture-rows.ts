@@ -1,4 +1,5 @@
-import { apiTitle, formatMs, formatTime, someOf, summaryOf } from "../../../traffic/analysis/index.ts";
+import { formatMs } from "../../../core/text/index.ts";
+import { apiTitle, formatTime, someOf, summaryOf } from "../../../traffic/analysis/index.ts";
 import type { Exchange, TopicNames } from "../../../traffic/dissect/index.ts";
 import { fill } from "../../io/fill.ts";
 import type { OutputBuffer } from "../../io/output-buffer.ts";

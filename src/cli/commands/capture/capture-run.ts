@@ -1,7 +1,7 @@
 import type { Catalog } from "../../../core/catalog/index.ts";
 import { loadCodecs } from "../../../core/compression/index.ts";
-import { counted } from "../../../core/error/index.ts";
 import type { RecordContent } from "../../../core/payload/index.ts";
+import { counted } from "../../../core/text/index.ts";
 import type { RecordSearch } from "../../../traffic/analysis/index.ts";
 import {
   CoveredFiles,

@@ -1,7 +1,6 @@
-import { counted, grouped } from "../../../core/error/index.ts";
 import type { PayloadSchemas } from "../../../core/payload/index.ts";
+import { counted, delay, grouped } from "../../../core/text/index.ts";
 import { type Blindspot, formatMicroseconds, formatTime } from "../../../traffic/analysis/index.ts";
-import { delay } from "../../../traffic/diagnosis/index.ts";
 import { type Exchange, followerIdOf, type TrafficEvent } from "../../../traffic/dissect/index.ts";
 import type { RecordFinder, RecordStory, StoryStep } from "../../../traffic/story/index.ts";
 import { fill } from "../../io/fill.ts";

@@ -1,10 +1,9 @@
 import { type Catalog, formatVersions } from "../../../core/catalog/index.ts";
-import { counted } from "../../../core/error/index.ts";
+import { counted, formatMs } from "../../../core/text/index.ts";
 import {
   type Blindspot,
   type Figures,
   type Filter,
-  formatMs,
   type Percentiles,
   Summarizer,
   type Summary,

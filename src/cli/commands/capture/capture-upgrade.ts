@@ -1,5 +1,5 @@
 import { apiHistory, defaultCatalog, formatVersions } from "../../../core/catalog/index.ts";
-import { counted } from "../../../core/error/index.ts";
+import { counted } from "../../../core/text/index.ts";
 import {
   type Blindspot,
   type CheckedClient,

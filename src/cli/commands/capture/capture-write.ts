@@ -1,5 +1,5 @@
 import { existsSync } from "node:fs";
-import { counted, grouped } from "../../../core/error/index.ts";
+import { counted, grouped } from "../../../core/text/index.ts";
 import { CaptureCopy } from "../../../live/record/index.ts";
 import { type CommandFilter, FILTERS } from "../../../traffic/analysis/index.ts";
 import type { CopyNote, Exchange, TopicNames, TrafficEvent } from "../../../traffic/dissect/index.ts";

@@ -1,4 +1,4 @@
-import { counted } from "../../../core/error/index.ts";
+import { counted } from "../../../core/text/index.ts";
 import {
   countText,
   flowRowsOf,

@@ -1,4 +1,4 @@
-import { counted } from "../../../core/error/index.ts";
+import { counted } from "../../../core/text/index.ts";
 import { SERVED_SITE } from "../../io/served-site.ts";
 import { oneLine, style } from "../../io/style.ts";
 import { table } from "../../io/table.ts";

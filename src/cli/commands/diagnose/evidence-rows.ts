@@ -1,8 +1,8 @@
+import { formatMs } from "../../../core/text/index.ts";
 import {
   apiTitle,
   CoveredFiles,
   delayText,
-  formatMs,
   formatTime,
   problemsOf,
   shownTopics,

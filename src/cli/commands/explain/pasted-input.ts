@@ -1,6 +1,7 @@
 import { createReadStream } from "node:fs";
 import { inflateStream } from "../../../core/compression/index.ts";
-import { grouped, KwireError } from "../../../core/error/index.ts";
+import { KwireError } from "../../../core/error/index.ts";
+import { grouped } from "../../../core/text/index.ts";
 import { joinBytes } from "../../../core/wire/index.ts";
 import { fileError, MAX_INPUT_BYTES, STANDARD_INPUT } from "../../io/input.ts";
 import type { Terminal } from "../../io/terminal.ts";

@@ -1,4 +1,4 @@
-import { grouped } from "../../../core/error/index.ts";
+import { grouped } from "../../../core/text/index.ts";
 import type { Verdict } from "../../../inspect/recognize/index.ts";
 import { SERVED_SITE } from "../../io/served-site.ts";
 import { style, UNBROKEN } from "../../io/style.ts";

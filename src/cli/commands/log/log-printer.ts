@@ -1,9 +1,10 @@
 import { basename } from "node:path";
 import type { Catalog } from "../../../core/catalog/index.ts";
 import { formatJson } from "../../../core/codec/index.ts";
-import { counted, KwireError } from "../../../core/error/index.ts";
+import { KwireError } from "../../../core/error/index.ts";
 import type { PayloadSchemas } from "../../../core/payload/index.ts";
 import { decodeRecords } from "../../../core/protocol/index.ts";
+import { counted } from "../../../core/text/index.ts";
 import { faultsIn } from "../../../core/trace/index.ts";
 import { renderTree } from "../../../inspect/render/index.ts";
 import {

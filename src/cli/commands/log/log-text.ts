@@ -1,5 +1,5 @@
 import { formatJson } from "../../../core/codec/index.ts";
-import { counted } from "../../../core/error/index.ts";
+import { counted } from "../../../core/text/index.ts";
 import { PROBLEM_NAMES, type SegmentTotals } from "../../../traffic/log/index.ts";
 import { style } from "../../io/style.ts";
 

@@ -1,4 +1,3 @@
-import { grouped } from "../../../core/error/index.ts";
 import {
   decodePayload,
   type Payload,
@@ -8,6 +7,7 @@ import {
   type Side,
 } from "../../../core/payload/index.ts";
 import { escapedText, textFlawOf } from "../../../core/records/index.ts";
+import { grouped } from "../../../core/text/index.ts";
 import { decodeUtf8, spacedHex, toHex } from "../../../core/wire/index.ts";
 import { oneLine, style } from "../../io/style.ts";
 import { widthOf } from "../../io/wrap.ts";

@@ -1,6 +1,6 @@
 import type { IncomingMessage, RequestListener } from "node:http";
-import type { ObservedTap } from "../../../live/tap/index.ts";
-import type { RecentExchanges, TapWatch } from "../../../live/verdict/index.ts";
+import type { ObservedTap, RecentExchanges } from "../../../live/tap/index.ts";
+import type { TapWatch } from "../../../live/verdict/index.ts";
 import { hasOwnOrigin, hasToken } from "../../server/guards.ts";
 import { exchangesJson } from "./exchange-route.ts";
 import { replyToFaults } from "./fault-routes.ts";

@@ -1,5 +1,6 @@
 import { closeSync, fchmodSync, openSync, statSync } from "node:fs";
-import { counted, KwireError } from "../../../core/error/index.ts";
+import { KwireError } from "../../../core/error/index.ts";
+import { counted } from "../../../core/text/index.ts";
 import { Recording } from "../../../live/record/index.ts";
 import { QueuedOutput } from "../../io/queued-output.ts";
 import { BAD_INPUT } from "../../io/report.ts";

@@ -1,4 +1,4 @@
-import { BoundedMap } from "../../../traffic/analysis/index.ts";
+import { BoundedMap } from "../../../core/collections/index.ts";
 import { type DiagnosisReport, reportOf, type ShownFinding } from "../../../traffic/diagnosis/index.ts";
 import { type FlowOverview, flowOverviewOf, type Ledger } from "../../../traffic/ledger/index.ts";
 import type { TapView } from "./tap-view.ts";

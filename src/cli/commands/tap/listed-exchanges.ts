@@ -2,7 +2,7 @@
 import { defaultCatalog } from "../../../core/catalog/index.ts";
 import type { Subject } from "../../../core/protocol/index.ts";
 import { blankedFrame } from "../../../live/record/index.ts";
-import type { RecentExchanges } from "../../../live/verdict/index.ts";
+import type { RecentExchanges } from "../../../live/tap/index.ts";
 import { type ListedRow, listedRowOf } from "../../../traffic/analysis/index.ts";
 import { messagesOf, subjectOf } from "../../../traffic/dissect/index.ts";
 

@@ -2,14 +2,14 @@ import { defaultCatalog } from "../../../core/catalog/index.ts";
 import { inTopic, keyText, type SchemaKey, schemaKeyOf } from "../../../core/payload/index.ts";
 import type { Registry } from "../../../live/registry/index.ts";
 import type { Exchange, TopicNames } from "../../../traffic/dissect/index.ts";
-import { cargoOf, listRecords, topicOf } from "../../../traffic/story/index.ts";
+import { carriedRecordsOf, listRecords, topicOf } from "../../../traffic/story/index.ts";
 
 /** Returns the schemas that the records of an exchange name, and that the registry would have to be asked for. */
 export function newSchemaIdsIn(exchange: Exchange, names: TopicNames, registry: Registry): SchemaKey[] {
   const keys = new Map<string, SchemaKey>();
-  for (const cargo of cargoOf(exchange) ?? []) {
-    const topic = topicOf(cargo, names);
-    listRecords(defaultCatalog(), cargo, (listed) => {
+  for (const carried of carriedRecordsOf(exchange) ?? []) {
+    const topic = topicOf(carried, names);
+    listRecords(defaultCatalog(), carried, (listed) => {
       const record = inTopic(listed.record, topic);
       for (const key of [schemaKeyOf(record, "key"), schemaKeyOf(record, "value")])
         if (key && !registry.knows(key)) keys.set(keyText(key), key);

@@ -1,4 +1,4 @@
-import { counted } from "../../../core/error/index.ts";
+import { counted } from "../../../core/text/index.ts";
 import type { Exchange, TrafficEvent } from "../../../traffic/dissect/index.ts";
 import type { QueuedOutput } from "../../io/queued-output.ts";
 import type { Terminal } from "../../io/terminal.ts";

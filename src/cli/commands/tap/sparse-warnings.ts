@@ -1,4 +1,4 @@
-import { BoundedMap } from "../../../traffic/analysis/index.ts";
+import { BoundedMap } from "../../../core/collections/index.ts";
 import type { Terminal } from "../../io/terminal.ts";
 
 /** Clients retry many times a second. After 10 similar lines, only the 100th, the 1,000th and so on are printed. */

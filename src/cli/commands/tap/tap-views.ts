@@ -1,6 +1,7 @@
 import { defaultCatalog } from "../../../core/catalog/index.ts";
 import { loadCodecs } from "../../../core/compression/index.ts";
-import { RecentExchanges, TapWatch } from "../../../live/verdict/index.ts";
+import { RecentExchanges } from "../../../live/tap/index.ts";
+import { TapWatch } from "../../../live/verdict/index.ts";
 import type { TopicNames } from "../../../traffic/dissect/index.ts";
 import { Ledger } from "../../../traffic/ledger/index.ts";
 import type { QueuedOutput } from "../../io/queued-output.ts";

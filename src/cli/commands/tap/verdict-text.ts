@@ -1,6 +1,5 @@
-import { counted } from "../../../core/error/index.ts";
+import { amount, amountOf, counted } from "../../../core/text/index.ts";
 import type { Judgement, Trial } from "../../../live/verdict/index.ts";
-import { amount, amountOf } from "../../../traffic/diagnosis/index.ts";
 import type { TopicFlow } from "../../../traffic/ledger/index.ts";
 import { oneLine, style, UNBROKEN } from "../../io/style.ts";
 import { flowsText } from "../capture/flow-text.ts";

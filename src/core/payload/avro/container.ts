@@ -1,4 +1,5 @@
-import { counted, KwireError } from "../../error/index.ts";
+import { KwireError } from "../../error/index.ts";
+import { counted } from "../../text/index.ts";
 import { decodeUtf8, joinBytes, toHex } from "../../wire/index.ts";
 import { createItem, type Item } from "../item.ts";
 import { ItemReader, type PayloadError, type ReadItems } from "../item-reader.ts";

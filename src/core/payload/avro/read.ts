@@ -1,4 +1,4 @@
-import { counted, grouped } from "../../error/index.ts";
+import { counted, grouped } from "../../text/index.ts";
 import type { ItemReader } from "../item-reader.ts";
 import { MAX_DECIMAL_DIGITS } from "../limits.ts";
 import { bytesJson, doubleJson, floatJson } from "../scalars.ts";

@@ -1,5 +1,5 @@
+import { findSituation, situationOfError } from "../../../causes/situations/index.ts";
 import type { Catalog } from "../../../core/catalog/index.ts";
-import { findSituation, situationOfError } from "../../../core/situations/index.ts";
 import { LogReader, type LogResult } from "./log-reader.ts";
 import { matchVerdict } from "./match-verdict.ts";
 

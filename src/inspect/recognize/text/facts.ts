@@ -1,4 +1,4 @@
-import type { CommandTarget, Library } from "../../../core/advice/index.ts";
+import type { CommandTarget, Library } from "../../../causes/advice/index.ts";
 import { withoutMarkedSecrets } from "./secrets.ts";
 
 /** The words that give a library away. The first that fits wins, because some libraries wrap others. */

@@ -1,11 +1,11 @@
-import type { Catalog } from "../../../core/catalog/index.ts";
 import {
   findSituation,
   follows,
   type Program,
   type Situation,
   situationOfError,
-} from "../../../core/situations/index.ts";
+} from "../../../causes/situations/index.ts";
+import type { Catalog } from "../../../core/catalog/index.ts";
 import type { Certainty, Verdict } from "../explanation.ts";
 import { explainSize } from "../numbers.ts";
 import { type Depth, type Entry, IN_FRAME } from "./entry.ts";

@@ -1,6 +1,6 @@
-import { frameworkIn, LIBRARIES, type Library, protocolsIn } from "../../../core/advice/index.ts";
+import { frameworkIn, LIBRARIES, type Library, protocolsIn } from "../../../causes/advice/index.ts";
+import { advise, type Situation } from "../../../causes/situations/index.ts";
 import type { Catalog } from "../../../core/catalog/index.ts";
-import { advise, type Situation } from "../../../core/situations/index.ts";
 import { type Verdict, verdictOf } from "../explanation.ts";
 import { bytesText } from "../numbers.ts";
 import type { Entry } from "./entry.ts";

@@ -1,4 +1,4 @@
-import { allSituations, type Program, type Situation } from "../../../core/situations/index.ts";
+import { allSituations, type Program, type Situation } from "../../../causes/situations/index.ts";
 import { LineWords, NUMBER } from "./words.ts";
 
 /** A message of a situation. An entry of a log has it if it has all its phrases. */

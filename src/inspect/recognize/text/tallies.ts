@@ -1,5 +1,5 @@
+import { follows } from "../../../causes/situations/index.ts";
 import type { Catalog } from "../../../core/catalog/index.ts";
-import { follows } from "../../../core/situations/index.ts";
 import type { Verdict } from "../explanation.ts";
 import type { Entry } from "./entry.ts";
 import type { Match } from "./match-entry.ts";

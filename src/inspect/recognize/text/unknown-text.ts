@@ -1,5 +1,5 @@
-import { command } from "../../../core/advice/index.ts";
-import { grouped } from "../../../core/error/index.ts";
+import { command } from "../../../causes/advice/index.ts";
+import { grouped } from "../../../core/text/index.ts";
 import { type Verdict, verdictOf } from "../explanation.ts";
 import { quote } from "../quote.ts";
 import type { Entry } from "./entry.ts";

@@ -1,4 +1,4 @@
-import { grouped } from "../../../core/error/index.ts";
+import { grouped } from "../../../core/text/index.ts";
 import type { PayloadFacts } from "../../../core/trace/index.ts";
 
 /** Maximum length of a value on a line. For a longer one, the rest is only counted. */

@@ -1,5 +1,4 @@
 import type { Catalog } from "../../../core/catalog/index.ts";
-import { counted } from "../../../core/error/index.ts";
 import { labelOf } from "../../../core/protocol/index.ts";
 import {
   attributeNames,
@@ -11,6 +10,7 @@ import {
   readSchemaEnvelope,
   textFlawOf,
 } from "../../../core/records/index.ts";
+import { counted } from "../../../core/text/index.ts";
 import {
   kindOf,
   type Node,

@@ -1,6 +1,7 @@
 import { createRequire } from "node:module";
 import type * as DotProperties from "dot-properties";
-import { grouped, KwireError } from "../../../core/error/index.ts";
+import { KwireError } from "../../../core/error/index.ts";
+import { grouped } from "../../../core/text/index.ts";
 
 const require = createRequire(import.meta.url);
 

@@ -7,12 +7,12 @@ import { GROUPS } from "./groups.ts";
 import { MANNERS } from "./manners.ts";
 import { PRODUCERS } from "./producers.ts";
 import { RECORDS } from "./records.ts";
-import { type CheckRule, ruleOf } from "./rules.ts";
+import { type KafkaBehaviour, ruleOf } from "./rules.ts";
 
 /** A check, without a broker to run it on. */
 export interface ListedCheck {
   id: string;
-  rule: CheckRule;
+  rule: KafkaBehaviour;
 }
 
 /** Returns the scenarios for a broker, in the order in which they run. */

@@ -1,11 +1,11 @@
 /** What Kafka does in a check, and the page of the site that explains it. */
-export interface CheckRule {
+export interface KafkaBehaviour {
   text: string;
   page: string;
 }
 
 /** Every response must follow this rule. */
-export const BYTES_RULE: CheckRule = {
+export const BYTES_RULE: KafkaBehaviour = {
   text: "Kafka responds to each version that it advertises, with the request's correlation ID and exactly that version's fields.",
   page: "guides/messages/",
 };
@@ -195,7 +195,7 @@ const CHAPTERS: readonly Chapter[] = [
 ];
 
 /** Returns the rule that a step of a scenario checks. */
-export function ruleOf(scenarioId: string, stepName: string): CheckRule {
+export function ruleOf(scenarioId: string, stepName: string): KafkaBehaviour {
   if (scenarioId === "bytes") return BYTES_RULE;
   const chapter = CHAPTERS.find(({ scenarios, rules }) => scenarios.test(scenarioId) && stepName in rules);
   if (!chapter) throw new Error(`${scenarioId}/${stepName} has no rule`);

@@ -1,6 +1,7 @@
 import { createHmac } from "node:crypto";
 import type * as Forge from "node-forge";
-import { grouped, KwireError } from "../../../core/error/index.ts";
+import { KwireError } from "../../../core/error/index.ts";
+import { grouped } from "../../../core/text/index.ts";
 import { type Asn1, bytesOf, childOf, childrenOf, forge, oidOf, parseDer } from "./pkcs12-asn1.ts";
 
 const PBES2 = "1.2.840.113549.1.5.13";

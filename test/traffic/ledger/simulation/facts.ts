@@ -9,7 +9,7 @@ export interface Identity {
 /** What an exchange did to a partition, as the simulation knows it. */
 export type Fact = { log: Log } & (
   | { kind: "stored"; batch: StoredBatch }
-  | { kind: "unasked"; count: number }
+  | { kind: "acks0"; count: number }
   /** `cuts` is how often the log had been cut by then. */
   | { kind: "end"; offset: number; cuts: number }
   | { kind: "fetched"; reader: Identity; group: string | undefined; count: number; position: number }

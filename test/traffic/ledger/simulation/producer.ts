@@ -59,7 +59,7 @@ export class Producer {
     const entries = logs.map((log) => {
       const content = this.#batchFor(log);
       const result = this.#store(log, broker, content, facts);
-      if (acks === 0) facts.push({ kind: "unasked", log, count: content.length });
+      if (acks === 0) facts.push({ kind: "acks0", log, count: content.length });
       if (acks === 0 || (result.errorCode === 0 && !timeout)) this.#unsent.delete(log.name);
       if (result.errorCode !== 0) this.#leaders = undefined;
       const topic = usesIds ? { topicId: log.topic.id } : { name: log.topic.name };
@@ -74,7 +74,7 @@ export class Producer {
       version: usesIds ? 13 : id % 2 === 0 ? 7 : 9,
       request: { transactionalId, acks, timeoutMs: 1000, topicData: entries.map(({ request }) => request) },
       response: acks === 0 ? undefined : { responses: entries.map(({ response }) => response) },
-      facts: acks === 0 ? facts.filter((fact) => fact.kind === "unasked") : facts,
+      facts: acks === 0 ? facts.filter((fact) => fact.kind === "acks0") : facts,
       timeout,
     });
     // It can send the next request before the response, or retry just before a late one.

@@ -23,7 +23,7 @@ export class Truth {
   }
 
   get unconfirmed(): number {
-    return sum(this.#of("unasked").map(({ count }) => count));
+    return sum(this.#of("acks0").map(({ count }) => count));
   }
 
   /** How many confirmed records are lost, and for how many of them the view has proof. */
@@ -48,7 +48,7 @@ export class Truth {
   /** The highest offset that a response has shown since the log was last cut or created. Later records with acks=0 hide it. */
   get end(): number | undefined {
     const ends = this.#of("end");
-    if (this.#of("unasked").some(({ call }) => ends.every((own) => own.call.end < call.start))) return undefined;
+    if (this.#of("acks0").some(({ call }) => ends.every((own) => own.call.end < call.start))) return undefined;
     const last = ends.toSorted((a, b) => a.log.topic.life - b.log.topic.life || a.cuts - b.cuts).at(-1);
     const current = ends.filter(({ log, cuts }) => log === last!.log && cuts === last!.cuts);
     return last && current.reduce((most, { offset }) => Math.max(most, offset), 0);

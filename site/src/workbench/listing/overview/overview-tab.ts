@@ -1,5 +1,5 @@
-import { formatMs } from "kafka-wire/internal/analysis";
 import type { DiagnosisReport, RecordPlace } from "kafka-wire/internal/diagnosis";
+import { formatMs } from "kafka-wire/internal/text";
 import { many } from "../../../lib/many.ts";
 import { button, make } from "../../dom.ts";
 import type { WantedField } from "../find-field.ts";

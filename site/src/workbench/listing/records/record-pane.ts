@@ -1,6 +1,6 @@
-import { formatMs } from "kafka-wire/internal/analysis";
 import { type Side, schemaIdOf } from "kafka-wire/internal/payload";
 import type { RecordStory, StoryStep } from "kafka-wire/internal/story";
+import { formatMs } from "kafka-wire/internal/text";
 import { many } from "../../../lib/many.ts";
 import { button, make, withCode } from "../../dom.ts";
 import { pageSchemas } from "../../schemas/page-schemas.ts";

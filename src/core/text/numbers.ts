@@ -1,0 +1,24 @@
+/** `83 bytes`, `1 element`. */
+export function counted(n: number, noun: string): string {
+  return `${n} ${noun}${n === 1 ? "" : "s"}`;
+}
+
+/** `31,556`. The first call of `toLocaleString` takes longer than reading a small capture. */
+export function grouped(value: number): string {
+  return value < 1000 ? String(value) : `${grouped(Math.floor(value / 1000))},${String(value % 1000).padStart(3, "0")}`;
+}
+
+/** `12,400`. */
+export function amount(value: number): string {
+  return grouped(Math.round(value));
+}
+
+/** `1 record`, `12,400 records`. */
+export function amountOf(value: number, noun: string): string {
+  return `${amount(value)} ${noun}${Math.round(value) === 1 ? "" : "s"}`;
+}
+
+/** `once`, `3 times`. */
+export function times(count: number): string {
+  return count === 1 ? "once" : count === 2 ? "twice" : `${amount(count)} times`;
+}

@@ -1,0 +1,90 @@
+import { groupsOf, type Some } from "../../core/collections/index.ts";
+import type { Ledger } from "../ledger/index.ts";
+import type { ShownFinding } from "./finding.ts";
+
+/** What a check or a cause says about violations. Lists can have entries that don't apply. */
+export interface Description extends Pick<ShownFinding, "summary" | "fix" | "evidence" | "picture" | "record"> {
+  /** A problem by default. */
+  isNote?: boolean;
+  isEarly?: boolean;
+  commands?: (string | undefined | false)[];
+  subjects: (string | undefined | false)[];
+  details: (string | undefined | false)[];
+  /** By default, those of the picture's first line. */
+  fields?: string[];
+  /** By default, the page of the ID under "Troubleshoot". */
+  page?: string;
+  /** The names that connect it to its cause or its consequences. By default, its subjects. */
+  affects?: (string | undefined)[];
+  /** The brokers whose trouble can lead to it. Unlike `affects`, they don't make it the cause of anything. */
+  dependsOn?: (string | undefined)[];
+  /** By default, the whole capture. */
+  during?: readonly [start: number, end: number];
+}
+
+/** A kind of finding, and its place among the others. */
+export interface FindingKind {
+  id: string;
+  /** Kinds that can lead to this one. If both affect the same names at the same time, this one is listed under its cause. */
+  follows?: readonly FindingKind[];
+  /**
+   * - `symptom`: many things lead to it, so it is listed under any finding that affects the same names at the same time.
+   * - `harm`: it stays a finding of its own, after its cause.
+   */
+  role?: "symptom" | "harm";
+}
+
+/** Turns violations into findings. */
+interface Explanation<Violation> extends FindingKind {
+  /** Violations with the same key make one finding. By default, each makes its own. */
+  keyOf?(violation: Violation): unknown;
+  /** Returns undefined if the violations turn out to be normal. */
+  describe(violations: Some<Violation>, ledger: Ledger): Description | undefined;
+}
+
+/** Finds where something doesn't hold that holds in all healthy traffic. It describes the violations that no cause fits. */
+export interface Check<Violation> extends Explanation<Violation> {
+  find(ledger: Ledger): Iterable<Violation>;
+}
+
+/** Knows one reason why a check breaks, and its fix. */
+export interface Cause<Violation> extends Explanation<Violation> {
+  fits(violation: Violation, ledger: Ledger): boolean;
+}
+
+/** A description with its kind. */
+export type Described = Description & { kind: FindingKind };
+
+/** A check with its causes. */
+export interface ExplainedCheck {
+  kinds: readonly FindingKind[];
+  /** Yields one finding after the other. */
+  run(ledger: Ledger): Iterable<Described>;
+}
+
+/** The page for the findings of a check that have no page under "Troubleshoot". */
+export const RULES_PAGE = "docs/diagnose/#the-rules";
+
+/** Gives each violation of a check to the first cause that fits it, or else to the check. So no violation can get lost. */
+export function explained<Violation>(
+  check: Check<Violation>,
+  causes: readonly Cause<Violation>[] = [],
+): ExplainedCheck {
+  const kinds: Explanation<Violation>[] = [...causes, check];
+  return {
+    kinds,
+    *run(ledger) {
+      const explained = Array.from(check.find(ledger), (violation) => ({
+        violation,
+        kind: causes.find((cause) => cause.fits(violation, ledger)) ?? check,
+      }));
+      for (const kind of kinds) {
+        const own = explained.filter((one) => one.kind === kind).map(({ violation }) => violation);
+        for (const violations of kind.keyOf ? groupsOf(own, kind.keyOf) : own.map((one): Some<Violation> => [one])) {
+          const description = kind.describe(violations, ledger);
+          if (description) yield { ...description, kind };
+        }
+      }
+    },
+  };
+}

@@ -1,0 +1,63 @@
+import { command, SAFE_MINIMUM } from "../../../../causes/advice/index.ts";
+import { capital, listed, named } from "../../../../core/text/index.ts";
+import type { ClientFailure, Ledger, ReplicaState } from "../../../ledger/index.ts";
+import type { Cause } from "../../check.ts";
+import { failurePicture } from "../../picture.ts";
+import { failureText, messageText } from "../../words.ts";
+
+/** Retries bridge a shorter outage, such as a change of leaders. */
+const BRIEF_SECONDS = 5;
+/**
+ * A leader also sends this code if it can't ask the transaction coordinator. Only the message tells that.
+ * @source Kafka 4.4.0, `ReplicaManager.handleProduceAppend`
+ */
+const ABOUT_TRANSACTION = /added to the transaction/;
+
+/** Too few replicas are in sync to accept writes with acks=all. */
+export const notEnoughReplicas: Cause<ClientFailure> = {
+  id: "not-enough-replicas",
+  fits: ({ name, message = "" }) => name.startsWith("NOT_ENOUGH_REPLICAS") && !ABOUT_TRANSACTION.test(message),
+  keyOf: ({ topic }) => topic,
+  describe(failures, ledger) {
+    const [{ topic = "", client, responses }] = failures;
+    // If the errors stop, the capture may have lost the write that succeeded.
+    const isOver = failures.every(
+      (own) => !own.run || (own.client.hasGaps && ledger.end - own.responses.last > BRIEF_SECONDS),
+    );
+    const isr = failures.map((failure) => replicasAt(failure, ledger)).find(Boolean);
+    const behind = isr?.replicas.filter((replica) => !isr.inSync.includes(replica)) ?? [];
+    const missing =
+      behind.length > 0 ? `${behind.length === 1 ? "broker" : "brokers"} ${listed(behind)}` : "the missing replicas";
+    return {
+      isNote: isOver && failures.every(({ longestSeconds }) => longestSeconds < BRIEF_SECONDS),
+      subjects: [topic],
+      affects: [topic, ...behind.map((id) => ledger.cluster.nodes.get(id))],
+      during: [responses.first, responses.last],
+      summary: `${capital(named("topic", topic))} ${isOver ? "rejected writes because too few replicas were" : "rejects writes because too few replicas are"} in sync`,
+      details: [
+        failureText(failures),
+        messageText(failures),
+        failures.some(({ name }) => name.endsWith("AFTER_APPEND")) &&
+          "After NOT_ENOUGH_REPLICAS_AFTER_APPEND, the batch is in the log. A retry without idempotence writes it twice.",
+        isr &&
+          `Of the replicas [${isr.replicas.join(", ")}], only [${isr.inSync.join(", ")}] ${isr.inSync.length === 1 ? "was" : "were"} in sync.`,
+      ],
+      fix: `${isOver ? "Restart one broker at a time" : `Bring ${missing} back`}. Use 3 replicas and ${SAFE_MINIMUM}.`,
+      commands: [!isOver && command("listUnderMinIsr", client)],
+      evidence: responses.evidence.concat(isr?.exchange ?? []),
+      fields: ["errorCode", "isrNodes"],
+      picture: failurePicture(failures),
+    };
+  },
+};
+
+/** Finds the replicas that Metadata showed while the error came, if some were missing. */
+function replicasAt({ topic, partition, responses }: ClientFailure, { cluster }: Ledger): ReplicaState | undefined {
+  const states = cluster.troubled.get(`${topic}-${partition}`) ?? [];
+  return states.find(
+    ({ time, inSync, replicas }, i) =>
+      inSync.length < replicas.length &&
+      time <= responses.last + BRIEF_SECONDS &&
+      (states[i + 1]?.time ?? responses.first) >= responses.first,
+  );
+}

@@ -1,0 +1,51 @@
+import type { ServerAmountName } from "../../../../causes/advice/index.ts";
+import { adjustServer, command } from "../../../../causes/advice/index.ts";
+import { highest } from "../../../../core/collections/index.ts";
+import { amount, capital, named } from "../../../../core/text/index.ts";
+import type { ClientFailure } from "../../../ledger/index.ts";
+import type { Cause } from "../../check.ts";
+import { failurePicture } from "../../picture.ts";
+import { failureText, messageText, theClient } from "../../words.ts";
+import { spanOf } from "./failure-span.ts";
+
+const ERRORS = /^(?:MESSAGE|RECORD_LIST)_TOO_LARGE$/;
+/**
+ * The setting that each error is about.
+ * @source UnifiedLog.append
+ */
+const LIMITS: Record<string, ServerAmountName> = {
+  MESSAGE_TOO_LARGE: "max.message.bytes",
+  RECORD_LIST_TOO_LARGE: "segment.bytes",
+};
+
+/** A broker rejects batches because of their size. */
+export const recordTooLarge: Cause<ClientFailure> = {
+  id: "record-too-large",
+  fits: ({ name }) => ERRORS.test(name),
+  keyOf: ({ client, topic }) => `${topic} ${client.name}`,
+  describe(failures, ledger) {
+    const { partitions, producers } = ledger;
+    const known = failures.map(({ client }) => producers.all.get(client.key)?.tooLarge);
+    // The producer has split each such batch, and the parts were stored.
+    if (known.every((attempts) => attempts?.length === 0) && failures.every(({ isWhole }) => isWhole)) return undefined;
+    const largest = highest(known.flat(), (attempt) => attempt?.batch.size ?? 0)?.batch.size ?? 0;
+    const [{ topic, client }] = failures;
+    const limits = [...new Set(failures.map(({ name }) => LIMITS[name]!))];
+    // The new limit is left to the reader: a broker that compresses a batch again checks another size than was sent.
+    const target = { ...client, topic: partitions.nameOf(topic) };
+    return {
+      subjects: [topic, client.name],
+      during: spanOf(failures, ledger),
+      summary: `${capital(theClient(client))} sends records that are too large for ${topic === undefined ? "the broker" : named("topic", topic)}`,
+      details: [
+        failureText(failures),
+        messageText(failures),
+        `These records weren't stored.${largest > 0 ? ` One batch had ${amount(largest)} bytes.` : ""}`,
+      ],
+      fix: `Send smaller records, or ${adjustServer("raise", limits[0]!, limits.slice(1))} of the topic.`,
+      commands: limits.map((setting) => topic && command("setTopicSetting", { ...target, setting })),
+      evidence: failures[0].responses.evidence,
+      picture: failurePicture(failures),
+    };
+  },
+};

@@ -1,0 +1,39 @@
+import { serverSetting } from "../../../../causes/advice/index.ts";
+import { listed, quoted } from "../../../../core/text/index.ts";
+import type { ClientFailure } from "../../../ledger/index.ts";
+import type { Cause } from "../../check.ts";
+import { failurePicture } from "../../picture.ts";
+import { failureText } from "../../words.ts";
+import { spanOf } from "./failure-span.ts";
+
+/** A broker that gets the request for another one responds with these. */
+const ERRORS =
+  /^(?:NOT_LEADER_OR_FOLLOWER|NOT_COORDINATOR|UNKNOWN_TOPIC_OR_PARTITION|UNKNOWN_TOPIC_ID|REBOOTSTRAP_REQUIRED)$/;
+
+/** Several brokers advertise one address, so requests reach the wrong one. */
+export const sharedAddress: Cause<ClientFailure> = {
+  id: "shared-address",
+  fits: ({ name, api }, { cluster }) => cluster.shared !== undefined && ERRORS.test(name) && api !== "Metadata",
+  keyOf: () => "all",
+  describe(failures, ledger) {
+    const { cluster } = ledger;
+    const { address, nodes, exchange } = cluster.shared!;
+    return {
+      subjects: [address],
+      affects: [
+        address,
+        ...failures.flatMap(({ broker, client, topic, group }) => [broker, client.name, topic, group]),
+      ],
+      during: spanOf(failures, ledger),
+      summary: `Brokers ${listed(nodes)} ${nodes.length === 2 ? "both" : "all"} advertise ${quoted(address)}, so requests reach the wrong one`,
+      details: [
+        "A client must be able to choose the broker that it connects to. A load balancer only works for the first connection.",
+        failureText(failures),
+      ],
+      fix: `Set ${serverSetting("advertised.listeners")} on each broker to a host or a port that leads only to that broker.`,
+      evidence: [exchange, ...failures[0].responses.evidence],
+      fields: ["host", "errorCode"],
+      picture: failurePicture(failures),
+    };
+  },
+};

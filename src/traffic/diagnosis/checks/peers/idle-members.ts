@@ -1,0 +1,85 @@
+import { command } from "../../../../causes/advice/index.ts";
+import { sumOf } from "../../../../core/collections/index.ts";
+import { amountOf, capital, duration, named } from "../../../../core/text/index.ts";
+import type { Assignment, Ledger, Point } from "../../../ledger/index.ts";
+import type { Cause, Check } from "../../check.ts";
+import { theClients } from "../../words.ts";
+import { deadMemberOf, describeRejoin, type LongJoin, slowRejoin } from "../requests/slow-rebalance.ts";
+
+/** In a cooperative rebalance, a new member has no partitions for one round. */
+const MIN_SECONDS = 10;
+
+/** A member of a group has no partitions. */
+export const idleMembers: Check<Assignment> = {
+  id: "idle-members",
+  role: "symptom",
+  find: ({ assignments }) =>
+    assignments.all.filter(
+      ({ assigned, topics, time, last }) => topics?.length && assigned?.size === 0 && last.time - time >= MIN_SECONDS,
+    ),
+  keyOf: ({ group }) => group,
+  describe(idle, { cluster, assignments }) {
+    const [{ group, client, topics, time, last, exchange }] = idle;
+    const together = assignments
+      .of(group)
+      .filter((assignment) => assignment.time < last.time && assignment.last.time > time);
+    const members = new Set(together.map(({ memberId }) => memberId)).size;
+    const counts = topics!.map((topic) => cluster.topics.get(topic)?.leaders.length ?? 0);
+    const partitions = sumOf(counts, (count) => count);
+    const clients = idle.map((assignment) => assignment.client);
+    const isUneven = partitions >= members && topics!.length > 1;
+    const lines = together.slice(0, 8).map((assignment) => {
+      const size = sumOf([...(assignment.assigned?.values() ?? [])], (own) => own.size);
+      return {
+        label: assignment.client.name,
+        points: [
+          [assignment.time, size, assignment.exchange],
+          [assignment.last.time, size, assignment.last.exchange],
+        ] as Point[],
+        fields: ["assignment"],
+      };
+    });
+    return {
+      isNote: true,
+      subjects: [group, ...topics!, ...clients.map(({ name }) => name)],
+      during: [time, last.time],
+      summary: `${capital(theClients(clients))} of ${named("group", group)} got no partitions`,
+      details: [
+        `The assignment stayed empty for ${duration(last.time - time)}. That is fine for a standby.`,
+        partitions > 0 &&
+          `The capture shows ${amountOf(members, "member")}, and ${amountOf(partitions, "partition")} in ${named("topic", topics!)}.`,
+      ],
+      fix: isUneven
+        ? "Use a round-robin or a sticky assignor. The range assignor gives the first partition of each topic to the same member."
+        : "Add partitions, or run fewer consumers. Only one member of a group reads each partition.",
+      commands: [command("listMembers", { ...client, group })],
+      evidence: [exchange],
+      picture: { title: `Partitions of each member of ${group}`, unit: "count", lines },
+    };
+  },
+};
+
+/** With KIP-848, a member joins at once. But the partitions of one that has stopped stay taken until its session ends. */
+export const waitingForDeadMember: Cause<Assignment> = {
+  id: slowRejoin.id,
+  fits(assignment, ledger) {
+    const dead = assignment.sessionTimeoutMs === undefined ? deadMemberOf(waitOf(assignment), ledger) : undefined;
+    return dead?.assigned !== undefined && dead.assigned.size > 0 && !isReplaced(dead, assignment, ledger);
+  },
+  keyOf: ({ group }) => group,
+  describe: ([assignment], ledger) => describeRejoin(waitOf(assignment), ledger),
+};
+
+/** Whether another member has got a partition of one that has stopped, so that the idle one is only a standby. */
+function isReplaced(dead: Assignment, idle: Assignment, { assignments }: Ledger): boolean {
+  const [topic, [index]] = [...dead.assigned!][0]!;
+  const isHeir = (assignment: Assignment): boolean =>
+    assignment.time > dead.last.time && assignment.assigned?.get(topic)?.has(index!) === true;
+  return assignments
+    .of(idle.group)
+    .some((assignment) => isHeir(assignment) && assignment.time < idle.last.time - MIN_SECONDS);
+}
+
+function waitOf({ group, client, time, last, exchange }: Assignment): LongJoin {
+  return { group, client, time, seconds: last.time - time, exchange };
+}

@@ -1,0 +1,134 @@
+import { command } from "../../../../causes/advice/index.ts";
+import { sumOf } from "../../../../core/collections/index.ts";
+import { amount, amountOf, capital, duration, named } from "../../../../core/text/index.ts";
+import type { Ledger, PartitionReader, PartitionReading, ReadRun } from "../../../ledger/index.ts";
+import { type Check, RULES_PAGE } from "../../check.ts";
+import { assignmentsOfMember } from "../../lookups.ts";
+import { offsetPicture } from "../../picture.ts";
+import { theClient, who } from "../../words.ts";
+
+/** A run of fetches that has offsets of an earlier one. */
+export interface Repeat {
+  reading: PartitionReading;
+  reader: PartitionReader;
+  run: ReadRun;
+  earlier: { reader: PartitionReader; run: ReadRun };
+  /** How many offsets both have. */
+  offsets: number;
+}
+
+/** At a rebalance, the old and the new owner fetch together for a moment. */
+const TOGETHER_SECONDS = 5;
+
+/** After this many rebalances or restarts with repeated records, there will be more. */
+const MIN_OCCASIONS = 3;
+
+/** A group reads records twice. What a consumer only fetched ahead doesn't count: it drops that at a seek or a rebalance. */
+export const repeatedRecords: Check<Repeat> = {
+  id: "repeated-records",
+  role: "symptom",
+  find: (ledger) =>
+    ledger.readings
+      // Without a commit, the fetches may be those of another consumer with the same client ID.
+      .filter(({ commit }) => commit?.offsets.last !== undefined)
+      .flatMap(repeatsOf)
+      .filter(
+        (repeat) => secondsTogether(repeat) >= TOGETHER_SECONDS || isCommitted(repeat) || followsCrash(repeat, ledger),
+      )
+      .sort((a, b) => a.run.time - b.run.time),
+  keyOf: ({ reading }) => `${reading.named.topic} ${reading.group}`,
+  describe(repeats, ledger) {
+    const together = repeats.find((repeat) => secondsTogether(repeat) >= TOGETHER_SECONDS);
+    const { reading, reader, run, earlier } = together ?? repeats[0];
+    const [text, fix] = explanationOf(together ?? repeats[0], ledger);
+    const { client } = reader;
+    const group = reading.group!;
+    // An application may seek on purpose.
+    const unintended = repeats.filter((repeat) => repeat.run.seekFrom === undefined);
+    if (!together && unintended.length === 0 && occasionsIn(repeats) === 1) return undefined;
+    const clients = repeats.flatMap((own) => [own.reader.client.name, own.earlier.reader.client.name]);
+    const count = sumOf(repeats, ({ offsets }) => offsets);
+    return {
+      isNote: !together && occasionsIn(unintended) < MIN_OCCASIONS,
+      subjects: [reading.named.topic, group, ...clients],
+      during: [repeats[0].run.time, repeats.at(-1)!.run.last],
+      summary: `${capital(named("group", group))} read ${amountOf(count, "offset")} of ${named("topic", reading.named.topic)} again`,
+      details: [text],
+      fix,
+      commands: [together && command("listMembers", { ...client, group })],
+      evidence: [run.exchange, earlier.run.exchange],
+      fields: ["fetchOffset"],
+      page: RULES_PAGE,
+      picture: offsetPicture(reading),
+    };
+  },
+};
+
+function explanationOf(repeat: Repeat, { producers }: Ledger): [text: string, fix: string] {
+  const { reading, reader, run, earlier } = repeat;
+  const { client } = reader;
+  const partition = `partition ${reading.named.index}`;
+  if (secondsTogether(repeat) >= TOGETHER_SECONDS)
+    return [
+      `${who(earlier.reader.client)} and ${theClient(client)} (${client.host}) both read ${partition} for ${duration(secondsTogether(repeat))}.`,
+      "Let all members subscribe. A consumer that assigns partitions itself needs its own group ID.",
+    ];
+  if (isCommitted(repeat))
+    return [
+      `${who(client)} went back to offset ${amount(run.start)} of ${partition}, although the group had committed ${amount(committedBefore(reading, run))}.`,
+      `If that isn't intended, look in ${theClient(client)} for a seek, or for an assignment with a fixed offset.`,
+    ];
+  const isWithoutTransaction = producers.transactions.all.size > 0 && reading.commit!.clients.has(client);
+  return [
+    `${who(earlier.reader.client)} stopped without a last commit. So the group went on at offset ${amount(run.start)} of ${partition}.`,
+    isWithoutTransaction
+      ? "If it writes its results in transactions, commit its offsets in them too. Otherwise it writes those results twice."
+      : "Close the consumer when the application stops, and commit more often. Expect to get a record twice after a crash.",
+  ];
+}
+
+/** Whether the earlier reader fell silent without leaving its group. A static member does that on purpose. */
+function followsCrash({ reading, run, earlier }: Repeat, ledger: Ledger): boolean {
+  if (run.seekFrom !== undefined || ledger.lastGap !== undefined) return false;
+  return assignmentsOfMember(earlier.reader.client, reading.group!, ledger).some(
+    ({ ending, instanceId, time, last }) =>
+      !ending && !instanceId && time <= earlier.run.last && last.time < run.time - 1,
+  );
+}
+
+/** Lists where the members of a group have fetched offsets twice. */
+export function repeatsOf(reading: PartitionReading): Repeat[] {
+  if (reading.group === undefined || reading.isMixed) return [];
+  const all = reading.readers.flatMap((reader) =>
+    reader.reset || reader.share ? [] : reader.runs.map((run) => ({ reader, run })),
+  );
+  const repeats: Repeat[] = [];
+  let earlier: Repeat["earlier"] | undefined;
+  for (const own of all.sort((a, b) => a.run.time - b.run.time)) {
+    const offsets = earlier ? Math.min(own.run.end, earlier.run.end) - Math.max(own.run.start, earlier.run.start) : 0;
+    if (offsets > 0) repeats.push({ reading, ...own, earlier: earlier!, offsets });
+    if (!earlier || own.run.end > earlier.run.end) earlier = own;
+  }
+  return repeats;
+}
+
+/** Repeats in several partitions at about the same time count once. */
+function occasionsIn(repeats: readonly Repeat[]): number {
+  return repeats.filter(({ run }, i) => i === 0 || run.time - repeats[i - 1]!.run.time >= TOGETHER_SECONDS).length;
+}
+
+function secondsTogether({ run, earlier }: Repeat): number {
+  const until = Math.min(run.last, earlier.run.last);
+  // A member that gets a partition back can go on where it was, without having read meanwhile.
+  const hasRead = earlier.reader.fetched.points.some(([time]) => time > run.time + 1 && time < until);
+  return hasRead ? until - run.time : 0;
+}
+
+function isCommitted({ reading, run }: Repeat): boolean {
+  return run.start < committedBefore(reading, run);
+}
+
+/** A commit in the last second may have crossed the request for the offset. */
+function committedBefore({ commit }: PartitionReading, { time }: ReadRun): number {
+  return commit?.offsets.valueBy(time - 1) ?? 0;
+}

@@ -1,0 +1,81 @@
+import { capital, counted, listed, times } from "../../../../core/text/index.ts";
+import { type Broker, type Ledger, mayBe } from "../../../ledger/index.ts";
+import type { Cause } from "../../check.ts";
+import { countPicture } from "../../picture.ts";
+import { clock, theBroker, theClients, who } from "../../words.ts";
+import { heardSince, MIN_RESENDS, type Unanswered, waitPicture } from "./unanswered-requests.ts";
+
+const ID = "broker-blocked";
+/** Responses that were on their way have arrived by then. */
+const SETTLED_SECONDS = 3;
+/** A dead broker stays in Metadata this long. It's a little more than the default of `broker.session.timeout.ms`. */
+const FENCING_SECONDS = 12;
+
+/** The packets of a client don't reach a broker that is up. */
+export const blockedRequests: Cause<Unanswered> = {
+  id: ID,
+  fits({ call, resends, since }, ledger) {
+    const broker = ledger.brokers.all.get(call.broker);
+    const staysBlocked = (broker?.unanswered.last ?? 0) > since || !heardSince(call.client, call.broker, since, ledger);
+    return (
+      resends >= MIN_RESENDS && broker !== undefined && staysBlocked && signOfLife(broker, since, ledger) !== undefined
+    );
+  },
+  keyOf: ({ call }) => call.broker,
+  describe(all, ledger) {
+    const [{ call, since, resends }] = all;
+    const broker = ledger.brokers.all.get(call.broker)!;
+    const clients = all.map((own) => own.call.client);
+    return {
+      subjects: [call.broker, ...clients.map(({ name }) => name)],
+      during: [since, ledger.end],
+      summary: `${capital(theClients(clients))} can't reach ${theBroker(call.broker, ledger)}, although it is up`,
+      details: [
+        `${who(call.client)} sent ${call.api} at ${clock(since)}. It got no ACK, so TCP sent it again ${times(resends)}.`,
+        broker.unanswered.count > 0 && `${counted(broker.unanswered.count, "new connection")} got no reply.`,
+        signOfLife(broker, since, ledger),
+      ],
+      fix: `Open the firewall or the route from ${listed(clients.map(({ host }) => host))} to ${call.broker}.`,
+      evidence: all.map(({ exchange }) => exchange),
+      picture: waitPicture(all),
+    };
+  },
+};
+
+/** Attempts to connect get no reply from a broker that is up. */
+export const blockedConnecting: Cause<Broker> = {
+  id: ID,
+  fits: (broker, ledger) =>
+    broker.unanswered.count > 0 && signOfLife(broker, broker.unanswered.first, ledger) !== undefined,
+  describe([broker], ledger) {
+    const { address, unanswered, refusals } = broker;
+    // A firewall drops all attempts. If others got a reset, the capture has probably lost these replies.
+    const mayLackReplies = ledger.lastGap !== undefined || refusals.count > unanswered.count;
+    const hosts = listed([...broker.refusedHosts]);
+    return {
+      // A client that has given up on one slow attempt may have tried again with success.
+      isNote: unanswered.count === 1 || mayLackReplies,
+      subjects: [address, ...broker.refusedHosts],
+      affects: [address],
+      during: [unanswered.first, ledger.end],
+      summary: `Clients at ${hosts} can't reach ${theBroker(address, ledger)}, although it is up`,
+      details: [
+        `${counted(unanswered.count, "attempt")} to connect got no reply.`,
+        signOfLife(broker, unanswered.first, ledger),
+      ],
+      fix: `Open the firewall or the route from ${hosts} to ${address}.`,
+      evidence: [],
+      picture: countPicture("Attempts to connect without a reply", address, unanswered),
+    };
+  },
+};
+
+/** Says how the capture shows that a broker was up after a time. */
+export function signOfLife({ address, lastResponse }: Broker, time: number, { brokers }: Ledger): string | undefined {
+  if (lastResponse > time + SETTLED_SECONDS) return "The broker still responds on other connections.";
+  const isListed = [...brokers.all.values()].some(
+    ({ metadata }) =>
+      metadata && metadata.time > time + FENCING_SECONDS && metadata.addresses.some((own) => mayBe(own, address)),
+  );
+  return isListed ? "The other brokers still list it in Metadata." : undefined;
+}

@@ -1,0 +1,31 @@
+import { capital, counted, duration } from "../../../../core/text/index.ts";
+import type { Broker } from "../../../ledger/index.ts";
+import { type Check, RULES_PAGE } from "../../check.ts";
+import { countPicture } from "../../picture.ts";
+import { clock, theBroker } from "../../words.ts";
+
+/** A cluster notices a dead broker within 9 s by default, and clients then stop trying. */
+const MIN_SECONDS = 10;
+
+/** Clients couldn't use a broker for a while, and then it came back. */
+export const brokerOutage: Check<Broker> = {
+  id: "broker-outage",
+  find: ({ brokers }) =>
+    [...brokers.all.values()].filter(({ outage }) => (outage?.attempts.seconds ?? 0) >= MIN_SECONDS),
+  describe([{ address, outage }], ledger) {
+    const { attempts, end, exchange } = outage!;
+    return {
+      isNote: true,
+      subjects: [address],
+      during: [attempts.first, end],
+      summary: `${capital(theBroker(address, ledger))} was unavailable for ${duration(end - attempts.first)}`,
+      details: [
+        `From ${clock(attempts.first)} on, it refused or closed ${counted(attempts.count, "connection")}. It responded again at ${clock(end)}.`,
+      ],
+      fix: "If that wasn't a planned restart, read its log for that time.",
+      evidence: [...attempts.evidence.slice(0, 1), exchange],
+      page: RULES_PAGE,
+      picture: countPicture("Failed connections", address, attempts),
+    };
+  },
+};

@@ -1,0 +1,133 @@
+import { adjust, findSetting, nameWithLimits } from "../../../../causes/advice/index.ts";
+import { capital, duration, named, times } from "../../../../core/text/index.ts";
+import type { ConsumerGroup, GroupMember, Ledger, Point } from "../../../ledger/index.ts";
+import type { Check } from "../../check.ts";
+import { failuresOfClient, readingsOfGroup } from "../../lookups.ts";
+import { cited, theClient, theClients, who } from "../../words.ts";
+import { stuckConsumer } from "../reading/stuck-consumer.ts";
+
+interface RebalanceStormFacts {
+  group: ConsumerGroup;
+  culprits: GroupMember[];
+  kind: "repeats" | "turnover" | "once";
+}
+
+/** A member that has timed out and stays away for this long has stopped. */
+const AWAY_SECONDS = 10;
+const EXPELLED = /^(?:UNKNOWN_MEMBER_ID|FENCED_MEMBER_EPOCH)$/;
+
+/** A member keeps leaving its group, and all members have to rebalance. */
+export const rebalanceStorm: Check<RebalanceStormFacts> = {
+  id: "rebalance-storm",
+  follows: [stuckConsumer],
+  *find({ groups }) {
+    for (const group of groups.all.values()) {
+      const left = group.members
+        .filter(({ departures }) => departures.count > 0)
+        .sort((a, b) => b.departures.count - a.departures.count);
+      const repeating = left.filter((member) => keepsLeaving(member, group));
+      const timedOut = left.filter(({ hasTimedOut }) => hasTimedOut);
+      // Members that get a new client ID at each start.
+      const hasTurnover = Math.min(left.length, group.rebalances.count) >= 2 * group.largestSize + 2;
+      if (repeating.length > 0) yield { group, culprits: repeating, kind: "repeats" };
+      else if (hasTurnover) yield { group, culprits: left, kind: "turnover" };
+      else if (timedOut.length > 0) yield { group, culprits: timedOut, kind: "once" };
+    }
+  },
+  describe([{ group, culprits, kind }], ledger) {
+    const clients = theClients(culprits.map(({ client }) => client));
+    const isJob = isRepeatedJob(group, ledger);
+    const names = culprits.map(({ client }) => client.name);
+    const cause = {
+      repeats: `${clients} ${new Set(names).size > 1 ? "keep" : "keeps"} leaving it`,
+      turnover: "members keep coming and going",
+      once: `${clients} timed out`,
+    }[kind];
+    const lines = [...new Set([...culprits.slice(0, 4), ...group.members])]
+      .slice(0, 8)
+      .map(({ client, generations }) => ({
+        label: client.name,
+        // The last state holds as long as the client sends anything.
+        points:
+          generations.last === undefined ? [] : [...generations.outline, [client.last, generations.last, 0] as Point],
+        fields: ["errorCode", "reason", "memberEpoch", "generationId"],
+      }));
+    return {
+      isNote: isJob || (kind === "once" && !culprits.some((member) => staysAway(member, ledger))),
+      subjects: [group.id, ...names],
+      summary: `${capital(named("group", group.id))} rebalanced ${times(Math.max(group.rebalances.count, 1))} because ${cause}`,
+      details: [
+        ...culprits.slice(0, 3).map(departureText),
+        isJob && "No other member is disturbed. That is normal for a job that runs again and again.",
+        !isJob && group.joiningSeconds >= 1 && `Members waited ${duration(group.joiningSeconds)} for these rebalances.`,
+      ],
+      fix: isJob
+        ? `If it isn't a job, keep one consumer open in ${theClient(culprits[0]!.client)}.`
+        : fixOf(culprits[0]!),
+      evidence: culprits[0]!.departures.evidence,
+      fields: ["errorCode", "reason", "memberEpoch", "members"],
+      picture: { title: `Members and generations of ${group.id}`, unit: "generation", lines },
+    };
+  },
+};
+
+/** Whether a group has one member at a time, which leaves by itself after it has done its work. */
+function isRepeatedJob({ id, largestSize, members }: ConsumerGroup, ledger: Ledger): boolean {
+  // In a capture with gaps, the runs can seem to overlap, and commits and LeaveGroup can be missing.
+  if (ledger.lastGap !== undefined && members.length === 1) {
+    const { client, hasTimedOut } = members[0]!;
+    const isExpelled = failuresOfClient(client, ledger).some(({ name }) => EXPELLED.test(name));
+    return !hasTimedOut && !isExpelled;
+  }
+  const readings = readingsOfGroup(id, ledger);
+  const advances = readings.some(
+    ({ commit, readers }) =>
+      (commit?.pace.steps ?? 0) > 1 || (!commit?.latest && readers.some(({ pace }) => pace.steps > 1)),
+  );
+  const isAtEnd =
+    readings.length > 0 && readings.every((own) => (own.commit?.latest?.offset ?? -1) === own.partition.end.last);
+  // A run may be killed, or the capture may lack its end.
+  const leavesByItself = ({ forced, removed, departures }: GroupMember): boolean =>
+    forced === removed && 2 * removed < Math.max(departures.count, 1);
+  return largestSize === 1 && (advances || isAtEnd) && members.every(leavesByItself);
+}
+
+function staysAway({ away, departures }: GroupMember, { end }: Ledger): boolean {
+  return away !== undefined && end - departures.last >= AWAY_SECONDS;
+}
+
+/** In a rolling restart, each member leaves once. It may leave again when the application stops. */
+function keepsLeaving({ relapses, forced, returns }: GroupMember, group: ConsumerGroup): boolean {
+  const keepsTimingOut = relapses > 0 && forced >= 2;
+  // Consumers that share a client ID count as one member, and each of them may restart once.
+  const consumersPerMember = group.largestSize / group.members.length;
+  const keepsRestarting = relapses >= 2 && returns > consumersPerMember;
+  return keepsTimingOut || keepsRestarting;
+}
+
+function isMostlyRemoved({ removed, departures }: GroupMember): boolean {
+  return 2 * removed >= departures.count;
+}
+
+function departureText(member: GroupMember): string {
+  const { client, departures, removed, reason } = member;
+  if (isMostlyRemoved(member))
+    return `${who(client)} didn't report in time, and the broker removed it ${times(removed)}.`;
+  return `${who(client)} left ${times(departures.count)}${reason ? `: ${cited(reason)}` : "."}`;
+}
+
+function fixOf(member: GroupMember): string {
+  const { client, forced, reason, rebalanceTimeoutMs, sessionTimeoutMs, protocol } = member;
+  const name = theClient(client);
+  const session = nameWithLimits(client, "session.timeout.ms", sessionTimeoutMs, protocol);
+  const poll = adjust("raise", client, "max.poll.interval.ms", rebalanceTimeoutMs);
+  if (forced === 0) return `Find out why ${name} restarts or closes its consumer, and keep one consumer open.`;
+  if (client.library === "kafkajs")
+    return `${capital(adjust("raise", client, "session.timeout.ms", sessionTimeoutMs))} in ${name}, or call heartbeat() while it handles a record.`;
+  if (isMostlyRemoved(member))
+    return `Find out whether ${name} pauses or crashes. If it's only slow, ${poll} and ${session}.`;
+  const records = findSetting(client, "max.poll.records");
+  const fewer = records ? adjust("lower", client, "max.poll.records") : "handle fewer records between polls";
+  const guess = reason ? "" : "The consumer probably waits too long between polls. ";
+  return `${guess}${capital(poll)} or ${fewer} in ${name}.`;
+}

@@ -1,0 +1,57 @@
+import { adjust, findSetting } from "../../../../causes/advice/index.ts";
+import { amount, capital, duration } from "../../../../core/text/index.ts";
+import type { Producer, SeenClient } from "../../../ledger/index.ts";
+import type { Check } from "../../check.ts";
+import { countPicture } from "../../picture.ts";
+import { theClient, who } from "../../words.ts";
+import { connectionChurn } from "./connection-churn.ts";
+
+const MIN_REQUESTS = 100;
+/** Requests per second. From here on, waiting 100 ms for more records would halve them. */
+const MIN_RATE = 20;
+/** Below this rate and this share of time with a waiting request, that is only wasteful. Above either, it limits the producer. */
+const HIGH_RATE = 100;
+const BUSY_SHARE = 0.25;
+/** A broker can be slow for a few seconds, so a shorter time needs twice that share. */
+const BRIEF_SECONDS = 10;
+/** An eighth of the default `batch.size`. */
+const SMALL_BYTES = 2048;
+
+/** A producer sends a request for each small record. */
+export const tinyBatches: Check<Producer> = {
+  id: "tiny-batches",
+  follows: [connectionChurn],
+  find: ({ producers }) => [...producers.all.values()].filter(sendsTinyBatches),
+  describe: ([{ client, requests, records, bytes, busySeconds }]) => ({
+    isNote: requests.count < HIGH_RATE * requests.seconds && !isBusy(requests, busySeconds),
+    subjects: [client.name],
+    during: [requests.first, requests.last],
+    summary: `${capital(theClient(client))} sends a request for ${records > requests.count ? "nearly " : ""}every record`,
+    details: [
+      `${who(client)} sent ${amount(records)} records in ${amount(requests.count)} requests, in ${duration(requests.seconds)}.`,
+      `A request has ${amount(bytes / requests.count)} bytes of records on average. The producer had a request in flight ${Math.min(Math.round((100 * busySeconds) / requests.seconds), 100)} % of the time.`,
+    ],
+    fix: `${batchingOf(client)} If the application waits for each record, send asynchronously.`,
+    evidence: requests.evidence,
+    picture: countPicture("Produce requests", client.name, requests, "records"),
+  }),
+};
+
+function isBusy({ seconds }: Producer["requests"], busySeconds: number): boolean {
+  return busySeconds >= (seconds < BRIEF_SECONDS ? 2 : 1) * BUSY_SHARE * seconds;
+}
+
+function sendsTinyBatches({ requests: { count, seconds }, records, bytes }: Producer): boolean {
+  const isFrequent = count >= MIN_REQUESTS && seconds > 0 && count / seconds >= MIN_RATE;
+  const mostHaveOneRecord = records < 1.5 * count;
+  const areSmall = bytes < SMALL_BYTES * count;
+  return isFrequent && mostHaveOneRecord && areSmall;
+}
+
+function batchingOf(client: SeenClient): string {
+  if (!client.library) return "Send many records in one call, or let the client collect them.";
+  if (!findSetting(client, "linger.ms")) return "Pass many messages to one send().";
+  // Its Writer already waits a second by default, but each call waits for its own records.
+  if (client.library === "kafka-go") return "Pass many messages to one WriteMessages call.";
+  return `${capital(adjust("raise", client, "linger.ms"))}.`;
+}

@@ -1,0 +1,144 @@
+import { change } from "../../../../causes/advice/index.ts";
+import { sumOf } from "../../../../core/collections/index.ts";
+import { errorCodes } from "../../../../core/messages/index.ts";
+import { amount, amountOf, capital, duration, named } from "../../../../core/text/index.ts";
+import { type Delivery, isIdempotent, type Ledger, type PartitionWriter } from "../../../ledger/index.ts";
+import { type Check, RULES_PAGE } from "../../check.ts";
+import { failuresOfClient } from "../../lookups.ts";
+import { endLine, partitionPicture } from "../../picture.ts";
+import { theClient, who } from "../../words.ts";
+import { notAuthorized } from "../errors/not-authorized.ts";
+import { notEnoughReplicas } from "../errors/not-enough-replicas.ts";
+import { offlinePartition } from "../errors/offline-partition.ts";
+import { persistentError } from "../errors/persistent-error.ts";
+import { producerFenced } from "../errors/producer-fenced.ts";
+import { reasonOf } from "../errors/reasons.ts";
+import { recordTooLarge } from "../errors/record-too-large.ts";
+import { sharedAddress } from "../errors/shared-address.ts";
+
+/** A retry comes sooner. The longest default pause before one is a second. */
+const RETRY_SECONDS = 2;
+/** A producer that sends nothing for this long has stopped retrying. */
+const STOPPED_SECONDS = 10;
+/** After these errors, the retry goes to another broker, which may not be in the capture. */
+const MOVED: readonly number[] = [
+  errorCodes.NOT_LEADER_OR_FOLLOWER,
+  errorCodes.UNKNOWN_TOPIC_OR_PARTITION,
+  errorCodes.UNKNOWN_TOPIC_ID,
+  errorCodes.KAFKA_STORAGE_ERROR,
+];
+
+/** A batch fails, and its producer goes on without sending it again. */
+export const droppedWrites: Check<Delivery> = {
+  id: "dropped-writes",
+  follows: [
+    recordTooLarge,
+    notAuthorized,
+    notEnoughReplicas,
+    offlinePartition,
+    sharedAddress,
+    producerFenced,
+    persistentError,
+  ],
+  find: (ledger) =>
+    ledger.lastGap === undefined ? ledger.producers.deliveries.troubled.filter((own) => isDropped(own, ledger)) : [],
+  keyOf: ({ attempts: [{ client, partition }] }) => `${partition.topic} ${client.name}`,
+  describe(deliveries, ledger) {
+    const { catalog, cluster } = ledger;
+    const [{ attempts, overtaker }] = deliveries;
+    const last = attempts.at(-1)!;
+    const { client, partition, errorCode } = last;
+    const count = sumOf(deliveries, (own) => own.attempts[0].batch.count);
+    // These libraries build a retry from the records. In a compressed batch or in another partition, it isn't recognized.
+    const isRebuilder =
+      !isIdempotent(last) && [undefined, "kafkajs", "Sarama", "platformatic"].includes(client.library);
+    const mayBeRebuilt =
+      isRebuilder && (last.batch.isCompressed || cluster.topics.get(partition.topic)?.leaders.length !== 1);
+    const failure = failuresOfClient(client, ledger).find((own) => own.api === "Produce" && own.code === errorCode);
+    const reason = failure && reasonOf(failure, ledger);
+    const ending = errorCode ? `with ${catalog.findError(errorCode)?.name ?? errorCode}` : "without a response";
+    return {
+      isNote: mayBeRebuilt,
+      subjects: [partition.topic, client.name],
+      affects: [partition.topic],
+      during: [attempts[0].time, deliveries.at(-1)!.attempts.at(-1)!.time],
+      summary: `${capital(theClient(client))} ${mayBeRebuilt ? "may have given" : "gave"} up ${amountOf(count, "record")} for ${named("topic", partition.topic)}`,
+      details: [
+        `A Produce request failed ${ending}. ${who(client)} then ${overtaker ? "sent newer records, and not these again" : "stopped without sending these records again"}.`,
+        reason?.text,
+      ],
+      fix: `Let ${theClient(client)} retry. If a record still fails, handle the error that the producer reports.`,
+      evidence: [last.exchange, overtaker?.attempt.exchange ?? 0],
+      fields: ["errorCode", "baseOffset"],
+      page: RULES_PAGE,
+      picture: partitionPicture(partition, [endLine(partition)]),
+    };
+  },
+};
+
+function isDropped({ attempts, offsets, overtaker, endBefore = 0 }: Delivery, ledger: Ledger): boolean {
+  const { client, partition, batch, time, result } = attempts.at(-1)!;
+  // The records of a failed transaction are sent again in another one.
+  if (offsets || batch.isTransactional || result === "waiting" || result === "unknown") return false;
+  const isRejected = attempts.every(
+    (own) => own.result === "rejected" && own.errorCode !== 0 && !MOVED.includes(own.errorCode),
+  );
+  if (!overtaker) {
+    const hasNoOtherBroker = ledger.cluster.nodes.size === 1 && attempts.every((own) => own.result === "rejected");
+    return (isRejected || hasNoOtherBroker) && ledger.end - client.last >= STOPPED_SECONDS;
+  }
+  if ((ledger.producers.writes.all.get(partition, client)?.last ?? 0) - time < RETRY_SECONDS) return false;
+  // If other batches account for all offsets since, it can't be in the log.
+  return isRejected || partition.stored.covers(endBefore, partition.stored.last?.end ?? Number.POSITIVE_INFINITY);
+}
+
+/** The log grows by less than a producer sends with acks=0. */
+export const droppedWithAcks0: Check<{
+  writer: PartitionWriter;
+  sent: number;
+  growth: number;
+  during: [number, number];
+}> = {
+  id: "dropped-writes",
+  role: "harm",
+  follows: [persistentError],
+  *find({ producers, lastGap }) {
+    // After a lost packet, an old end of the log can look like the latest one.
+    if (lastGap !== undefined) return;
+    for (const writer of producers.writes.all.values()) {
+      const { acks0, partition } = writer;
+      const [first] = partition.end.points;
+      if (!acks0 || !first || !partition.watermark || partition.isFormer || partition.setback) continue;
+      // Only what was sent after the first look at the end and well before the last one must be in between.
+      const inside = acks0.points.filter(
+        ([time]) => time > first[0] && time < partition.watermark!.time - RETRY_SECONDS,
+      );
+      const sent = (inside.at(-1)?.[1] ?? 0) - (inside[0]?.[1] ?? 0);
+      const growth = partition.end.last! - first[1];
+      if (growth >= 0 && sent > growth) yield { writer, sent, growth, during: [first[0], partition.watermark.time] };
+    }
+  },
+  keyOf: ({ writer: { client, partition } }) => `${partition.topic} ${client.name}`,
+  describe(shortfalls) {
+    const [{ writer, sent, growth, during }] = shortfalls;
+    const { client, partition, acks0 } = writer;
+    const missing = sumOf(shortfalls, (own) => own.sent - own.growth);
+    return {
+      subjects: [partition.topic, client.name],
+      during,
+      summary: `At least ${amountOf(missing, "record")} of ${theClient(client)} didn't get into ${named("topic", partition.topic)}`,
+      details: [
+        `${who(client)} sent at least ${amountOf(sent, "record")} to partition ${partition.index} in ${duration(during[1] - during[0])}, but the log grew by ${amount(growth)}.`,
+        "With acks=0, a broker doesn't report errors. It only closes the connection.",
+      ],
+      fix: `${capital(change(client, "acks"))} in ${theClient(client)}, so that it gets the error.`,
+      evidence: [acks0!.points.at(-1)![2], partition.watermark!.exchange],
+      fields: ["acks", "highWatermark"],
+      page: RULES_PAGE,
+      picture: partitionPicture(partition, [
+        endLine(partition),
+        { label: "Sent", points: acks0!.points, fields: ["records"] },
+      ]),
+    };
+  },
+};

@@ -1,0 +1,48 @@
+import type { Ledger } from "../ledger.ts";
+import { mayBe } from "../partitions/cluster.ts";
+import type { Partition } from "../partitions/partition.ts";
+
+/** What happens at brokers that the capture lacks. */
+export interface UnseenBrokers {
+  /** The node IDs of those that lead partitions of the topics in use. */
+  leaders: number[];
+  /** Whether one of them has led a partition of a topic. */
+  hasTopic(topic: string): boolean;
+  /** Whether one of them may have led a partition for some of the time. */
+  hasPartition(partition: Partition): boolean;
+}
+
+const MOVED = /^(?:NOT_LEADER_OR_FOLLOWER|FENCED_LEADER_EPOCH)$/;
+
+/** Compares the brokers that respond in a capture with the leaders that it mentions. */
+export function unseenBrokersOf({ cluster, brokers, partitions, failures }: Ledger): UnseenBrokers {
+  const heard = [...brokers.all.values()].filter(({ lastResponse }) => lastResponse > 0);
+  const silent = [...cluster.nodes].filter(
+    ([, advertised]) => !heard.some(({ address }) => mayBe(advertised, address)),
+  );
+  // Behind NAT or a proxy, no address in the capture is an advertised one.
+  const unseen = new Set(silent.length < cluster.nodes.size ? silent.map(([id]) => id) : []);
+  const unseenOf = (topic: string): number[] => {
+    const { leaders = [], formerLeaders = new Map<number, Set<number>>() } =
+      (unseen.size > 0 && cluster.topics.get(topic)) || {};
+    return [...leaders, ...[...formerLeaders.values()].flatMap((own) => [...own])].filter((id) => unseen.has(id));
+  };
+  const topics = new Map(
+    [...new Set(partitions.all.map(({ topic }) => topic))].map((topic) => [topic, unseenOf(topic)]),
+  );
+  const hasAllBrokers = cluster.nodes.size === 1 || (cluster.nodes.size > 0 && silent.length === 0);
+  const resigned = new Map<string, number>();
+  for (const { name, topic, partition, responses } of hasAllBrokers ? [] : failures.all.values())
+    if (MOVED.test(name)) resigned.set(`${topic}-${partition}`, responses.last);
+  return {
+    leaders: [...new Set([...topics.values()].flat())].sort((a, b) => a - b),
+    hasTopic: (topic) => (topics.get(topic)?.length ?? 0) > 0,
+    hasPartition({ topic, index, name, hasMoved, end }) {
+      const listed = cluster.topics.get(topic);
+      if ([listed?.leaders[index] ?? -1, ...(listed?.formerLeaders?.get(index) ?? [])].some((id) => unseen.has(id)))
+        return true;
+      // The only broker that has served it no longer does. Metadata from another one may have named the new leader.
+      return !hasMoved && resigned.has(name) && resigned.get(name)! > (end.points[0]?.[0] ?? 0);
+    },
+  };
+}

@@ -1,0 +1,151 @@
+import type { Exchange } from "../../dissect/index.ts";
+import type { SeenClient } from "../connections/clients.ts";
+import { isUnheard, Occurrences, Pace, type Sighting, startOf, timeOf } from "../measures/occurrences.ts";
+import { Sample } from "../measures/sample.ts";
+import { Series } from "../measures/series.ts";
+import type { Partition } from "../partitions/partition.ts";
+import type { FetchedRecords } from "./fetched-records.ts";
+
+/** Offsets that a client has read one after the other. */
+export interface ReadRun extends Sighting {
+  start: number;
+  end: number;
+  /** When it last got records. */
+  last: number;
+  /** Where the run before it ended, if the same connection went on without an error. That is a seek. */
+  seekFrom: number | undefined;
+}
+
+/** What a member of a share group did with its records. */
+export interface ShareCounts {
+  group: string;
+  accepted: number;
+  rejected: number;
+  /** The responses with records that had been delivered before. */
+  redeliveries: Occurrences;
+  /** The record that was delivered most often. */
+  worst: { offset: number; deliveries: number } | undefined;
+}
+
+const MAX_RUNS = 8;
+
+/** A client that reads a partition. */
+export class PartitionReader {
+  readonly client: SeenClient;
+  readonly partition: Partition;
+  /** The offset that it asks for. Requests in a session leave it out while it stays the same. */
+  offset: number | undefined;
+  /** The last request that had the offset. */
+  asked = { exchange: 0, connection: 0, broker: "", time: 0 };
+  /** How often an older connection to the same broker asked again. Consumers that share a client ID cause that. */
+  switches = 0;
+  /** That offset over time. */
+  readonly fetched: Series = new Series();
+  /** The first and the latest runs. The end of the last one is its position. */
+  readonly runs: ReadRun[] = [];
+  /** The offset after the last record that it got. Markers can follow. */
+  dataEnd: number | undefined;
+  /** The responses that moved its position. */
+  readonly pace: Pace = new Pace();
+  /** How many records it got. One that it got twice counts twice. */
+  records = 0;
+  isExact = true;
+  /** The time from a Produce request to the response that has its records, in ms. */
+  readonly delays: Sample = new Sample();
+  /** The responses whose records came after the full wait, because they were fewer than `minBytes`. */
+  fullWaits: Occurrences | undefined;
+  /** The responses with the marker of an aborted transaction, whose records it takes with read_uncommitted. */
+  aborts: Occurrences | undefined;
+  /** Whether the leader has sent it to a follower, and no fetch from there has been seen. */
+  isRedirected = false;
+  isReadCommitted = false;
+  maxWaitMs = 0;
+  minBytes = 0;
+  /** The offset that it last went back to, although it already had its records. */
+  rewind: { offset: number; fetches: Occurrences; onSameConnection: number } | undefined;
+  /** Its first offset that was out of range, and where it went on. */
+  reset: (Sighting & { from: number; to: number | undefined; evidence: number[] }) | undefined;
+  share: ShareCounts | undefined;
+  /** The connection of the last response, or 0 if that had an error or couldn't be read. */
+  #steadyOn = 0;
+  /** The last fetch that returned records. */
+  #delivered = { offset: -1, connection: 0 };
+
+  constructor(partition: Partition, client: SeenClient) {
+    this.partition = partition;
+    this.client = client;
+  }
+
+  /** The next offset that it needs. */
+  get position(): number | undefined {
+    return this.runs.at(-1)?.end;
+  }
+
+  /** Whether the last response had the partition without an error. */
+  get isSteady(): boolean {
+    return this.#steadyOn !== 0;
+  }
+
+  ask(offset: number, exchange: Exchange): void {
+    const { asked, reset } = this;
+    const { number, broker, connection } = exchange;
+    const time = startOf(exchange);
+    // A request that timed out can end after its retry.
+    if (time < asked.time && (!exchange.received || isUnheard(exchange))) return;
+    if (connection.id < asked.connection && broker === asked.broker) this.switches++;
+    this.offset = offset;
+    asked.exchange = number;
+    asked.connection = connection.id;
+    asked.broker = broker;
+    asked.time = time;
+    if (!reset || reset.to !== undefined || offset === reset.from) return;
+    reset.to = offset;
+    reset.evidence.push(number);
+  }
+
+  /** Takes a response with an error, or one that leaves its position unknown. */
+  interrupt(): void {
+    this.#steadyOn = 0;
+  }
+
+  /** Takes a response without an error to a request for an offset. */
+  receive(offset: number, fetched: FetchedRecords | undefined, exchange: Exchange): void {
+    const { id } = exchange.connection;
+    const run = this.#runAt(offset, exchange);
+    this.#steadyOn = id;
+    if (!fetched) return;
+    this.records += fetched.count;
+    this.dataEnd = fetched.dataEnd ?? this.dataEnd;
+    if (!fetched.isExact) {
+      this.isExact = false;
+      this.interrupt();
+    }
+    if (fetched.end !== undefined && fetched.end > run.end) {
+      run.end = fetched.end;
+      run.last = timeOf(exchange);
+      this.pace.step(run.last);
+    }
+    if (this.share) return;
+    if (fetched.hasAbort && !this.isReadCommitted) {
+      this.aborts ??= new Occurrences();
+      this.aborts.add(exchange);
+    }
+    if (offset <= this.#delivered.offset) {
+      if (this.rewind?.offset !== offset) this.rewind = { offset, fetches: new Occurrences(), onSameConnection: 0 };
+      this.rewind.fetches.add(exchange);
+      if (id === this.#delivered.connection) this.rewind.onSameConnection++;
+    }
+    this.#delivered.offset = offset;
+    this.#delivered.connection = id;
+  }
+
+  #runAt(offset: number, exchange: Exchange): ReadRun {
+    const last = this.runs.at(-1);
+    if (last?.end === offset) return last;
+    const time = startOf(exchange);
+    const seekFrom = this.#steadyOn === exchange.connection.id ? last?.end : undefined;
+    const run = { start: offset, end: offset, time, last: time, exchange: exchange.number, seekFrom };
+    if (this.runs.push(run) > MAX_RUNS) this.runs.splice(1, 1);
+    return run;
+  }
+}
