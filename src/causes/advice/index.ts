@@ -1,5 +1,6 @@
-/** The settings and commands that kwire suggests, for each client library. @module */
+/** How each client library behaves, and the settings and commands that kwire suggests for it. @module */
 
+export { behaviourOf } from "./behaviours.ts";
 export { CLIENT_SETTINGS, type ClientSettingName } from "./client-settings.ts";
 export { type CommandName, type CommandTarget, command } from "./commands.ts";
 export { FRAMEWORKS, type Framework, type FrameworkUse, frameworkIn } from "./frameworks.ts";

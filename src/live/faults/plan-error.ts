@@ -1,4 +1,4 @@
-import { defaultCatalog } from "../../core/catalog/index.ts";
+import { hasTrait } from "../../causes/errors/index.ts";
 import type { StructValue } from "../../core/layout/index.ts";
 import { canMerge, errorResponse, mergeErrors } from "./error-response.ts";
 import type { BodyPlan, RuledRequest } from "./fault-plan.ts";
@@ -7,8 +7,6 @@ import type { Rule } from "./rule.ts";
 import type { SequenceGuard } from "./sequence-guard.ts";
 import { chooserOf, splitEntries } from "./split-entries.ts";
 
-/** A broker that returns these errors may have done the work. */
-const AFTER_WORK = ["REQUEST_TIMED_OUT", "NOT_ENOUGH_REPLICAS_AFTER_APPEND"];
 /** The broker must see each request of a share session, or its epoch falls behind. */
 const SHARE_SESSION = ["ShareFetch", "ShareAcknowledge"];
 
@@ -28,9 +26,10 @@ export function planReadError(rule: Rule, target: RuledRequest, response: Struct
 
 function failEntries(rule: Rule, target: RuledRequest): BodyPlan | undefined {
   const { api, version, struct, responseStruct, body, names } = target;
-  const name = defaultCatalog().findError(rule.amount)?.name ?? "";
-  const isAfter = rule.when ? rule.when === "after" : AFTER_WORK.includes(name) || SHARE_SESSION.includes(api.name);
-  const level = rule.level ?? defaultLevel(rule, api.name, name);
+  const isAfter = rule.when
+    ? rule.when === "after"
+    : hasTrait(rule.amount, "failsAfterWork") || SHARE_SESSION.includes(api.name);
+  const level = rule.level ?? defaultLevel(rule, api.name);
   const { chosen, rest = null } = splitEntries(struct, body, chooserOf(rule), names);
   const part = chosen && rule.level !== "top" && errorResponse(api, version, chosen, rule.amount, level);
   if (part && canMerge(responseStruct, part)) {
@@ -45,8 +44,8 @@ function failEntries(rule: Rule, target: RuledRequest): BodyPlan | undefined {
 }
 
 /** Clients ignore errors of topics and partitions at the top level. */
-function defaultLevel({ filter, partitions }: Rule, api: string, error: string): "top" | "entry" {
-  if (/SESSION|REBOOTSTRAP/.test(error)) return "top";
+function defaultLevel({ filter, partitions, amount: code }: Rule, api: string): "top" | "entry" {
+  if (hasTrait(code, "aboutSession")) return "top";
   if (api === "Fetch" || api === "Metadata" || filter.topic || partitions) return "entry";
-  return /TOPIC|PARTITION|LEADER|OFFSET/.test(error) ? "entry" : "top";
+  return hasTrait(code, "aboutEntry") ? "entry" : "top";
 }

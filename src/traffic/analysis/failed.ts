@@ -1,23 +1,17 @@
+import { hasTrait } from "../../causes/errors/index.ts";
+import { errorCodes } from "../../core/messages/index.ts";
 import type { EntryError, ExchangeRow, Flaw } from "../dissect/index.ts";
 
-/** Error codes that are a step of the protocol. Every client gets them, and goes on by itself. */
-const STEPS: ReadonlySet<string> = new Set([
-  "MEMBER_ID_REQUIRED",
-  "REBALANCE_IN_PROGRESS",
-  "CONCURRENT_TRANSACTIONS",
-  "COORDINATOR_LOAD_IN_PROGRESS",
-]);
-
 /** Whether an error code only tells a client to try another API or version. */
-export function isFallback(apiName: string | null, name: string): boolean {
+export function isFallback(apiName: string | null, code: number): boolean {
   // Admin clients try this API first for each group. For a classic group, they go on with DescribeGroups.
-  if (apiName === "ConsumerGroupDescribe") return name === "GROUP_ID_NOT_FOUND";
-  return apiName === "ApiVersions" && name === "UNSUPPORTED_VERSION";
+  if (apiName === "ConsumerGroupDescribe") return code === errorCodes.GROUP_ID_NOT_FOUND;
+  return apiName === "ApiVersions" && code === errorCodes.UNSUPPORTED_VERSION;
 }
 
 /** Whether an error code is a normal step, and not a failure. */
-export function isStep({ apiName }: ExchangeRow, { name }: EntryError): boolean {
-  return isFallback(apiName, name) || (apiName !== "ApiVersions" && STEPS.has(name));
+export function isStep({ apiName }: ExchangeRow, { code }: EntryError): boolean {
+  return isFallback(apiName, code) || (apiName !== "ApiVersions" && hasTrait(code, "step"));
 }
 
 /** Whether an exchange failed. What the capture lacks isn't a failure, and brokers accept bytes after a message. */

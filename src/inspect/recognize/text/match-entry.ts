@@ -1,3 +1,4 @@
+import type { ErrorName } from "../../../causes/errors/index.ts";
 import {
   findSituation,
   follows,
@@ -37,8 +38,25 @@ const WORDS_OF_CODE = 2.5;
 const HTTP_ERRORS = 400;
 const OTHER_CODES = /SQL|socket error|\bINFO\b/;
 /** Other systems have errors with these names too. */
-const EVERYDAY_ERROR =
-  /^(?:INVALID_(?:REQUEST|CONFIG|RECORD|TIMESTAMP|REGISTRATION|REGULAR_EXPRESSION)|\w{0,9}_RESOURCE|(?:RESOURCE|SNAPSHOT)_NOT_FOUND|NETWORK_EXCEPTION|UNKNOWN_SERVER_ERROR|REQUEST_TIMED_OUT|POLICY_VIOLATION|UNSUPPORTED_VERSION|SECURITY_DISABLED|MESSAGE_TOO_LARGE|POSITION_OUT_OF_RANGE)$/;
+const EVERYDAY_ERRORS: readonly string[] = [
+  "UNKNOWN_SERVER_ERROR",
+  "REQUEST_TIMED_OUT",
+  "MESSAGE_TOO_LARGE",
+  "NETWORK_EXCEPTION",
+  "INVALID_TIMESTAMP",
+  "UNSUPPORTED_VERSION",
+  "INVALID_CONFIG",
+  "INVALID_REQUEST",
+  "POLICY_VIOLATION",
+  "SECURITY_DISABLED",
+  "INVALID_RECORD",
+  "RESOURCE_NOT_FOUND",
+  "DUPLICATE_RESOURCE",
+  "SNAPSHOT_NOT_FOUND",
+  "POSITION_OUT_OF_RANGE",
+  "INVALID_REGISTRATION",
+  "INVALID_REGULAR_EXPRESSION",
+] satisfies ErrorName[];
 
 /** Returns what an entry tells of: its root cause, as far as that is known. There are several if it lists error codes. */
 export function matchEntry(catalog: Catalog, entry: Entry): Match[] {
@@ -93,7 +111,7 @@ function* codeClues(catalog: Catalog, entry: Entry): Generator<Clue> {
     const name = catalog.findError(code)?.name;
     // Databases, sockets and REST APIs have error codes too.
     if (isNumber && (code >= HTTP_ERRORS ? code < 600 || code > 0x7fff : OTHER_CODES.test(entry.text))) continue;
-    const isWeak = isNumber || (!isSentence && EVERYDAY_ERROR.test(name ?? ""));
+    const isWeak = isNumber || (!isSentence && EVERYDAY_ERRORS.includes(name ?? ""));
     const isEveryday = name === undefined || (isWeak && !mentionsKafka(entry.text));
     const situation = name === undefined ? undefined : situationOfError(name);
     yield { situation, code, depth, isEveryday, wordCount: isNumber ? 0 : WORDS_OF_CODE };

@@ -1,3 +1,4 @@
+import { hasTrait } from "../../../causes/errors/index.ts";
 import type { Ledger } from "../ledger.ts";
 import { mayBe } from "../partitions/cluster.ts";
 import type { Partition } from "../partitions/partition.ts";
@@ -11,8 +12,6 @@ export interface UnseenBrokers {
   /** Whether one of them may have led a partition for some of the time. */
   hasPartition(partition: Partition): boolean;
 }
-
-const MOVED = /^(?:NOT_LEADER_OR_FOLLOWER|FENCED_LEADER_EPOCH)$/;
 
 /** Compares the brokers that respond in a capture with the leaders that it mentions. */
 export function unseenBrokersOf({ cluster, brokers, partitions, failures }: Ledger): UnseenBrokers {
@@ -32,8 +31,8 @@ export function unseenBrokersOf({ cluster, brokers, partitions, failures }: Ledg
   );
   const hasAllBrokers = cluster.nodes.size === 1 || (cluster.nodes.size > 0 && silent.length === 0);
   const resigned = new Map<string, number>();
-  for (const { name, topic, partition, responses } of hasAllBrokers ? [] : failures.all.values())
-    if (MOVED.test(name)) resigned.set(`${topic}-${partition}`, responses.last);
+  for (const { code, topic, partition, responses } of hasAllBrokers ? [] : failures.all.values())
+    if (hasTrait(code, "leaderMoved")) resigned.set(`${topic}-${partition}`, responses.last);
   return {
     leaders: [...new Set([...topics.values()].flat())].sort((a, b) => a - b),
     hasTopic: (topic) => (topics.get(topic)?.length ?? 0) > 0,

@@ -1,5 +1,7 @@
+import { hasTrait } from "../../../causes/errors/index.ts";
 import type { Catalog } from "../../../core/catalog/index.ts";
 import { BoundedMap } from "../../../core/collections/index.ts";
+import { errorCodes } from "../../../core/messages/index.ts";
 import { readConsumerMember } from "../../../core/protocol/index.ts";
 import { bodiesOf, type Exchange, type TopicNames } from "../../dissect/index.ts";
 import type { SeenClient } from "../connections/clients.ts";
@@ -99,7 +101,9 @@ export class Assignments {
     const { request, response } = memberHeartbeatOf(exchange);
     const memberId = String(exchange.received?.value.memberId || exchange.sent.value.memberId || "");
     const leave = bodiesOf(exchange, "LeaveGroup").request;
-    const isRemoved = exchange.errors.some(({ name }) => /^(?:UNKNOWN_MEMBER_ID|FENCED_\w+)$/.test(name));
+    const isRemoved = exchange.errors.some(
+      ({ code }) => hasTrait(code, "memberExpelled") || code === errorCodes.FENCED_INSTANCE_ID,
+    );
     if (leave) for (const own of leave.members ?? [{ memberId }]) this.#end(ofGroup, own.memberId, "left", exchange);
     else if (request && request.memberEpoch < 0) this.#end(ofGroup, memberId, "left", exchange);
     else if (isRemoved) this.#end(ofGroup, memberId, "removed");

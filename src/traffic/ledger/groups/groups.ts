@@ -1,4 +1,5 @@
 import { type GroupProtocol, protocolsIn } from "../../../causes/advice/index.ts";
+import { hasTrait } from "../../../causes/errors/index.ts";
 import { BoundedMap } from "../../../core/collections/index.ts";
 import { type Bodies, bodiesOf, type Exchange } from "../../dissect/index.ts";
 import type { SeenClient } from "../connections/clients.ts";
@@ -93,7 +94,7 @@ export class Groups {
       for (const own of leave.members ?? [{ memberId, reason: null }])
         this.#leave(group, member, own.memberId, exchange, own.reason ?? "");
     else if (request && request.memberEpoch < 0) this.#leave(group, member, memberId, exchange, "");
-    else if (exchange.errors.some(({ name }) => name === "UNKNOWN_MEMBER_ID" || name === "FENCED_MEMBER_EPOCH"))
+    else if (exchange.errors.some(({ code }) => hasTrait(code, "memberExpelled")))
       this.#leave(group, member, memberId, exchange, undefined);
     else if (exchange.errors.length > 0 || !exchange.received) return;
     else if (heartbeat) this.#stay(group, member, memberId, heartbeat.generationId, exchange);

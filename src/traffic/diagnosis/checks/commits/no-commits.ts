@@ -1,4 +1,4 @@
-import { change } from "../../../../causes/advice/index.ts";
+import { behaviourOf, change } from "../../../../causes/advice/index.ts";
 import { groupsOf, type Some, sumOf } from "../../../../core/collections/index.ts";
 import { amount, amountOf, capital, duration, named } from "../../../../core/text/index.ts";
 import type { Ledger, PartitionReading, SeenClient } from "../../../ledger/index.ts";
@@ -66,8 +66,8 @@ export const noCommits: Check<Some<PartitionReading>> = {
 
 function fixOf(client: SeenClient): string {
   const automatic = `${change(client, "enable.auto.commit")} in ${theClient(client)}`;
-  // Sarama only commits what the application has marked.
-  if (client.library === "Sarama") return `Call MarkMessage for each record that you have handled, and ${automatic}.`;
+  const { markCall } = behaviourOf(client);
+  if (markCall) return `Call ${markCall} for each record that you have handled, and ${automatic}.`;
   return `Commit after you have handled the records, or ${automatic}.`;
 }
 

@@ -1,4 +1,6 @@
 import { findSetting, setting } from "../../../../causes/advice/index.ts";
+import { hasTrait } from "../../../../causes/errors/index.ts";
+import { errorCodes } from "../../../../core/messages/index.ts";
 import { capital, listed, quoted } from "../../../../core/text/index.ts";
 import type { ClientFailure } from "../../../ledger/index.ts";
 import type { Cause } from "../../check.ts";
@@ -6,13 +8,11 @@ import { failurePicture } from "../../picture.ts";
 import { failureText, messageText, theClient } from "../../words.ts";
 import { spanOf } from "./failure-span.ts";
 
-const ERRORS = /^(?:SASL_AUTHENTICATION_FAILED|UNSUPPORTED_SASL_MECHANISM|ILLEGAL_SASL_STATE)$/;
-
 /** A client can't log in. */
 export const authFailed: Cause<ClientFailure> = {
   id: "auth-failed",
   // A client may try several mechanisms. With SCRAM, a wrong password passes the first step.
-  fits: ({ name, run, api }) => ERRORS.test(name) && (run !== undefined || api !== "SaslHandshake"),
+  fits: ({ code, run, api }) => hasTrait(code, "loginFailed") && (run !== undefined || api !== "SaslHandshake"),
   keyOf: ({ client }) => client.name,
   describe(failures, ledger) {
     const [{ client, broker, mechanism }] = failures;
@@ -28,9 +28,10 @@ export const authFailed: Cause<ClientFailure> = {
   },
 };
 
-function fixOf({ client, name, mechanism }: ClientFailure): string {
-  if (name === "ILLEGAL_SASL_STATE") return "Use the port of a listener with SASL, or turn SASL off in the client.";
-  if (name === "UNSUPPORTED_SASL_MECHANISM")
+function fixOf({ client, code, mechanism }: ClientFailure): string {
+  if (code === errorCodes.ILLEGAL_SASL_STATE)
+    return "Use the port of a listener with SASL, or turn SASL off in the client.";
+  if (code === errorCodes.UNSUPPORTED_SASL_MECHANISM)
     return `Choose one of the mechanisms in the response, with ${setting(client, "sasl.mechanism")}.`;
   if (mechanism === "OAUTHBEARER")
     return `Check the token's expiry, issuer, audience and scope. The client usually gets it through ${setting(client, "sasl.oauthbearer.token.endpoint.url")}.`;

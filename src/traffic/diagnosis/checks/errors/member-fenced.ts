@@ -1,4 +1,5 @@
 import { setting } from "../../../../causes/advice/index.ts";
+import { hasTrait } from "../../../../causes/errors/index.ts";
 import { named } from "../../../../core/text/index.ts";
 import type { ClientFailure } from "../../../ledger/index.ts";
 import type { Cause } from "../../check.ts";
@@ -6,12 +7,10 @@ import { failurePicture } from "../../picture.ts";
 import { failureText, who } from "../../words.ts";
 import { spanOf } from "./failure-span.ts";
 
-const ERRORS = /^(?:FENCED|UNRELEASED)_INSTANCE_ID$/;
-
 /** Two members of a group have the same instance ID, so one of them has to stop. */
 export const memberFenced: Cause<ClientFailure> = {
   id: "member-fenced",
-  fits: ({ name, group }) => ERRORS.test(name) && group !== undefined,
+  fits: ({ code, group }) => hasTrait(code, "instanceIdTaken") && group !== undefined,
   keyOf: ({ group }) => group,
   describe(failures, ledger) {
     const { assignments } = ledger;

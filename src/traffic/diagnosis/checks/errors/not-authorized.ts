@@ -1,12 +1,12 @@
 import { type CommandName, type CommandTarget, command } from "../../../../causes/advice/index.ts";
+import { hasTrait } from "../../../../causes/errors/index.ts";
+import { errorCodes } from "../../../../core/messages/index.ts";
 import { capital, named } from "../../../../core/text/index.ts";
 import type { ClientFailure } from "../../../ledger/index.ts";
 import type { Cause } from "../../check.ts";
 import { failurePicture } from "../../picture.ts";
 import { failureText, theClient } from "../../words.ts";
 import { spanOf } from "./failure-span.ts";
-
-const ERRORS = /_AUTHORIZATION_FAILED$/;
 
 interface Resource {
   kind: string;
@@ -16,8 +16,8 @@ interface Resource {
   operations?: Record<string, RegExp>;
 }
 
-const RESOURCES: Record<string, Resource> = {
-  TOPIC: {
+const RESOURCES: Record<number, Resource> = {
+  [errorCodes.TOPIC_AUTHORIZATION_FAILED]: {
     kind: "topic",
     key: "topic",
     allow: "allowTopic",
@@ -26,19 +26,19 @@ const RESOURCES: Record<string, Resource> = {
       Read: /^(?:Metadata|ListOffsets|(?:Share)?Fetch|(?:Txn)?OffsetCommit|OffsetFetch)$/,
     },
   },
-  GROUP: {
+  [errorCodes.GROUP_AUTHORIZATION_FAILED]: {
     kind: "group",
     key: "group",
     allow: "allowGroup",
     operations: { Read: /^(?:FindCoordinator|(?:Join|Sync|Leave)Group|OffsetFetch)$|Heartbeat$|OffsetCommit$|Txn$/ },
   },
-  TRANSACTIONAL_ID: {
+  [errorCodes.TRANSACTIONAL_ID_AUTHORIZATION_FAILED]: {
     kind: "transactional ID",
     key: "transactionalId",
     allow: "allowTransactionalId",
     operations: { Write: /^(?:FindCoordinator|InitProducerId|Produce|TxnOffsetCommit)$|Txn$/ },
   },
-  DELEGATION_TOKEN: { kind: "delegation token" },
+  [errorCodes.DELEGATION_TOKEN_AUTHORIZATION_FAILED]: { kind: "delegation token" },
 };
 const CLUSTER: Resource = {
   kind: "cluster",
@@ -50,12 +50,12 @@ const MAX_ACLS = 4;
 /** A client lacks an ACL. */
 export const notAuthorized: Cause<ClientFailure> = {
   id: "not-authorized",
-  fits: ({ name }) => ERRORS.test(name),
+  fits: ({ code }) => hasTrait(code, "notAuthorized"),
   keyOf: ({ client, name }) => `${name} ${client.name}`,
   describe(failures, ledger) {
     const { partitions } = ledger;
-    const [{ client, name }] = failures;
-    const { kind, key, allow, operations = {} } = RESOURCES[name.replace(ERRORS, "")] ?? CLUSTER;
+    const [{ client, code }] = failures;
+    const { kind, key, allow, operations = {} } = RESOURCES[code] ?? CLUSTER;
     const names = failures.flatMap((failure) => (key && failure[key]) ?? []);
     const resource = names.length > 0 ? named(kind, names) : `the ${kind}`;
     const acls = failures.slice(0, MAX_ACLS).map(({ api, broker, topic, group, transactionalId }) => ({

@@ -1,4 +1,5 @@
 import { command, SAFE_MINIMUM } from "../../../../causes/advice/index.ts";
+import { hasTrait } from "../../../../causes/errors/index.ts";
 import { capital, listed, named } from "../../../../core/text/index.ts";
 import type { ClientFailure, Ledger, ReplicaState } from "../../../ledger/index.ts";
 import type { Cause } from "../../check.ts";
@@ -16,7 +17,7 @@ const ABOUT_TRANSACTION = /added to the transaction/;
 /** Too few replicas are in sync to accept writes with acks=all. */
 export const notEnoughReplicas: Cause<ClientFailure> = {
   id: "not-enough-replicas",
-  fits: ({ name, message = "" }) => name.startsWith("NOT_ENOUGH_REPLICAS") && !ABOUT_TRANSACTION.test(message),
+  fits: ({ code, message = "" }) => hasTrait(code, "tooFewReplicas") && !ABOUT_TRANSACTION.test(message),
   keyOf: ({ topic }) => topic,
   describe(failures, ledger) {
     const [{ topic = "", client, responses }] = failures;
@@ -37,7 +38,7 @@ export const notEnoughReplicas: Cause<ClientFailure> = {
       details: [
         failureText(failures),
         messageText(failures),
-        failures.some(({ name }) => name.endsWith("AFTER_APPEND")) &&
+        failures.some(({ code }) => hasTrait(code, "failsAfterWork")) &&
           "After NOT_ENOUGH_REPLICAS_AFTER_APPEND, the batch is in the log. A retry without idempotence writes it twice.",
         isr &&
           `Of the replicas [${isr.replicas.join(", ")}], only [${isr.inSync.join(", ")}] ${isr.inSync.length === 1 ? "was" : "were"} in sync.`,

@@ -1,4 +1,5 @@
 import { command } from "../../../../causes/advice/index.ts";
+import { errorCodes } from "../../../../core/messages/index.ts";
 import { capital, duration, listed, named } from "../../../../core/text/index.ts";
 import type { ClientFailure, Ledger, ReplicaState } from "../../../ledger/index.ts";
 import type { Cause } from "../../check.ts";
@@ -11,7 +12,8 @@ const BRIEF_SECONDS = 10;
 /** A partition has no leader, because the brokers with its replicas are down. */
 export const offlinePartition: Cause<ClientFailure> = {
   id: "offline-partition",
-  fits: (failure, ledger) => failure.name === "LEADER_NOT_AVAILABLE" && outageOf(failure, ledger) !== undefined,
+  fits: (failure, ledger) =>
+    failure.code === errorCodes.LEADER_NOT_AVAILABLE && outageOf(failure, ledger) !== undefined,
   keyOf: ({ topic }) => topic,
   describe(failures, ledger) {
     const [{ client, partition }] = failures;

@@ -5,8 +5,10 @@ import {
   nameWithLimits,
   protocolsIn,
 } from "../../../../causes/advice/index.ts";
+import { hasTrait } from "../../../../causes/errors/index.ts";
 import { advise, situationOfError } from "../../../../causes/situations/index.ts";
 import type { Some } from "../../../../core/collections/index.ts";
+import { errorCodes } from "../../../../core/messages/index.ts";
 import { capital, listed, named } from "../../../../core/text/index.ts";
 import { isFallback } from "../../../analysis/index.ts";
 import { CLOSED, type ClientFailure, type Ledger, type SeenClient } from "../../../ledger/index.ts";
@@ -45,17 +47,6 @@ const ENDED_SECONDS = 30;
 /** A client that has recovered is back at work by then. */
 const RECOVERY_SECONDS = 5;
 const MIN_RUNS = 4;
-/** Steps of the protocol, and answers that a tool may poll for. */
-const HARMLESS =
-  /^(?:MEMBER_ID_REQUIRED|REBALANCE_IN_PROGRESS|REPLICA_NOT_AVAILABLE|TOPIC_ALREADY_EXISTS|ELECTION_NOT_NEEDED)$/;
-/** These come in each rebalance, and between two transactions. They only count if they don't end. */
-const PASSING = /^(?:CONCURRENT_TRANSACTIONS|UNSTABLE_OFFSET_COMMIT|STALE_MEMBER_EPOCH)$/;
-/** The last commit of a consumer that closes gets these if the group has just rebalanced. */
-const OUTDATED = /^(?:ILLEGAL_GENERATION|UNKNOWN_MEMBER_ID|STALE_MEMBER_EPOCH|FENCED_MEMBER_EPOCH)$/;
-/** A broker that restarts gets this until its old session ends, and tries again. */
-const EARLY_RESTART = "DUPLICATE_BROKER_REGISTRATION";
-/** A producer recovers from these by itself, although it can't just retry. */
-const SEQUENCE_ERRORS = /SEQUENCE_NUMBER|UNKNOWN_PRODUCER_ID/;
 /** Without these, a client can't write or read. A tool can do without the answer to any other request. */
 const NEEDED =
   /^(?:Produce|(?:Share)?Fetch|Metadata|FindCoordinator|(?:Join|Sync)Group|InitProducerId|ListOffsets)$|Heartbeat$|OffsetCommit$|Txn$/;
@@ -78,7 +69,7 @@ export const persistentError: Check<ClientFailure> = {
     brokerOutage,
     lengthCountsItself,
   ],
-  find: ({ failures }) => [...failures.all.values()].filter((failure) => !isStep(failure)),
+  find: ({ failures }) => [...failures.all.values()].filter((failure) => !isHarmless(failure)),
   // An expired login hits whichever request comes next.
   keyOf: ({ name, api, expiredSeconds }) => `${name} ${expiredSeconds === undefined ? api : "login"}`,
   describe(all, ledger) {
@@ -131,25 +122,29 @@ export const persistentError: Check<ClientFailure> = {
   },
 };
 
-function isStep({ name, api }: ClientFailure): boolean {
-  return HARMLESS.test(name) || isFallback(api, name);
+function isHarmless({ code, api }: ClientFailure): boolean {
+  return hasTrait(code, "harmless") || isFallback(api, code);
 }
 
 function harmOf(failure: ClientFailure, ledger: Ledger): Harm | undefined {
   const { catalog, end, brokers } = ledger;
-  const { name, api, client, run, runs, longestSeconds, responses, isWhole } = failure;
+  const { code, name, api, client, run, runs, longestSeconds, responses, isWhole } = failure;
   // A topic that exists by now was created on first use.
-  if (api === "Metadata" && name === "UNKNOWN_TOPIC_OR_PARTITION") return undefined;
+  if (api === "Metadata" && code === errorCodes.UNKNOWN_TOPIC_OR_PARTITION) return undefined;
   if (losesRecords(failure, ledger)) return "loses";
-  const isRetriable = name === CLOSED || name === EARLY_RESTART || (catalog.findError(name)?.retriable ?? true);
+  // A broker that restarts gets this until its old session ends, and tries again.
+  const isEarlyRestart = code === errorCodes.DUPLICATE_BROKER_REGISTRATION;
+  const isRetriable = name === CLOSED || isEarlyRestart || (catalog.findError(name)?.retriable ?? true);
   const isInRun = run !== undefined && run.count >= 3;
   if ((isInRun && responses.last - run.start >= LASTING_SECONDS) || longestSeconds >= ENDED_SECONDS) return "lasts";
   if (!isRetriable && isInRun && responses.seconds >= 1) return "lasts";
   // The client may have gone on at a broker that isn't in the capture, unless the error is final.
   const isWatched = end - responses.last >= RECOVERY_SECONDS && !client.hasGaps && brokers.all.has(failure.broker);
-  const isFinal = !isRetriable && isWhole && NEEDED.test(api) && !(api.endsWith("Commit") && OUTDATED.test(name));
+  // The last commit of a consumer that closes fails if the group has just rebalanced.
+  const isLateCommit = api.endsWith("Commit") && hasTrait(code, "memberOutdated");
+  const isFinal = !isRetriable && isWhole && NEEDED.test(api) && !isLateCommit;
   if (isFinal && run && isWatched && client.lastWork < run.start + 1) return "stops";
-  if (PASSING.test(name)) return undefined;
+  if (hasTrait(code, "passing")) return undefined;
   const hasExpired = name === CLOSED && failure.expiredSeconds !== undefined;
   if (hasExpired || (runs >= MIN_RUNS && responses.seconds >= LASTING_SECONDS)) return "recurs";
   return longestSeconds >= LASTING_SECONDS ? "ended" : undefined;
@@ -157,8 +152,8 @@ function harmOf(failure: ClientFailure, ledger: Ledger): Harm | undefined {
 
 /** Each rejected batch is lost, also if others get through. In a transaction, the application writes it again. */
 function losesRecords(failure: ClientFailure, { catalog }: Ledger): boolean {
-  const { name, api, isWhole, transactionalId } = failure;
-  const isFinal = isWhole && catalog.findError(name)?.retriable === false && !SEQUENCE_ERRORS.test(name);
+  const { code, name, api, isWhole, transactionalId } = failure;
+  const isFinal = isWhole && catalog.findError(name)?.retriable === false && !hasTrait(code, "badSequence");
   return (isFinal || isTooLarge(failure)) && api === "Produce" && transactionalId === undefined;
 }
 

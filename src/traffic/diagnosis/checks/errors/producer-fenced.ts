@@ -1,4 +1,5 @@
 import { adjust, setting } from "../../../../causes/advice/index.ts";
+import { hasTrait } from "../../../../causes/errors/index.ts";
 import { capital, delay, duration, named } from "../../../../core/text/index.ts";
 import type { ClientFailure } from "../../../ledger/index.ts";
 import type { Cause } from "../../check.ts";
@@ -6,12 +7,10 @@ import { failurePicture } from "../../picture.ts";
 import { failureText, theClient, who } from "../../words.ts";
 import { spanOf } from "./failure-span.ts";
 
-const ERRORS = /^(?:PRODUCER_FENCED|INVALID_PRODUCER_EPOCH)$/;
-
 /** A producer has lost its transactional ID to another one, or to a timeout. */
 export const producerFenced: Cause<ClientFailure> = {
   id: "producer-fenced",
-  fits: ({ name, transactionalId }) => ERRORS.test(name) && transactionalId !== undefined,
+  fits: ({ code, transactionalId }) => hasTrait(code, "producerFenced") && transactionalId !== undefined,
   keyOf: ({ transactionalId }) => transactionalId,
   describe(failures, ledger) {
     const { producers } = ledger;

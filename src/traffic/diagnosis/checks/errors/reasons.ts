@@ -1,4 +1,5 @@
 import { adjustServer, serverSetting } from "../../../../causes/advice/index.ts";
+import { errorCodes } from "../../../../core/messages/index.ts";
 import { amount, capital, duration } from "../../../../core/text/index.ts";
 import { CLOSED, type ClientFailure, type Ledger, mayBe } from "../../../ledger/index.ts";
 import { theClient } from "../../words.ts";
@@ -17,8 +18,8 @@ const MIN_REPEATS = 3;
 /** Explains an error without a known incident from the capture. */
 export function reasonOf(failure: ClientFailure, ledger: Ledger): Reason | undefined {
   if (failure.name === CLOSED) return closingOf(failure, ledger);
-  if (failure.name === "NOT_LEADER_OR_FOLLOWER") return leaderOf(failure, ledger);
-  return failure.name === "COORDINATOR_NOT_AVAILABLE" && failure.api === "FindCoordinator"
+  if (failure.code === errorCodes.NOT_LEADER_OR_FOLLOWER) return leaderOf(failure, ledger);
+  return failure.code === errorCodes.COORDINATOR_NOT_AVAILABLE && failure.api === "FindCoordinator"
     ? coordinatorOf(failure, ledger)
     : undefined;
 }

@@ -1,6 +1,8 @@
 import type { ServerAmountName } from "../../../../causes/advice/index.ts";
 import { adjustServer, command } from "../../../../causes/advice/index.ts";
+import { hasTrait } from "../../../../causes/errors/index.ts";
 import { highest } from "../../../../core/collections/index.ts";
+import { errorCodes } from "../../../../core/messages/index.ts";
 import { amount, capital, named } from "../../../../core/text/index.ts";
 import type { ClientFailure } from "../../../ledger/index.ts";
 import type { Cause } from "../../check.ts";
@@ -8,20 +10,19 @@ import { failurePicture } from "../../picture.ts";
 import { failureText, messageText, theClient } from "../../words.ts";
 import { spanOf } from "./failure-span.ts";
 
-const ERRORS = /^(?:MESSAGE|RECORD_LIST)_TOO_LARGE$/;
 /**
  * The setting that each error is about.
  * @source UnifiedLog.append
  */
-const LIMITS: Record<string, ServerAmountName> = {
-  MESSAGE_TOO_LARGE: "max.message.bytes",
-  RECORD_LIST_TOO_LARGE: "segment.bytes",
+const LIMITS: Record<number, ServerAmountName> = {
+  [errorCodes.MESSAGE_TOO_LARGE]: "max.message.bytes",
+  [errorCodes.RECORD_LIST_TOO_LARGE]: "segment.bytes",
 };
 
 /** A broker rejects batches because of their size. */
 export const recordTooLarge: Cause<ClientFailure> = {
   id: "record-too-large",
-  fits: ({ name }) => ERRORS.test(name),
+  fits: ({ code }) => hasTrait(code, "tooLarge"),
   keyOf: ({ client, topic }) => `${topic} ${client.name}`,
   describe(failures, ledger) {
     const { partitions, producers } = ledger;
@@ -30,7 +31,7 @@ export const recordTooLarge: Cause<ClientFailure> = {
     if (known.every((attempts) => attempts?.length === 0) && failures.every(({ isWhole }) => isWhole)) return undefined;
     const largest = highest(known.flat(), (attempt) => attempt?.batch.size ?? 0)?.batch.size ?? 0;
     const [{ topic, client }] = failures;
-    const limits = [...new Set(failures.map(({ name }) => LIMITS[name]!))];
+    const limits = [...new Set(failures.map(({ code }) => LIMITS[code]!))];
     // The new limit is left to the reader: a broker that compresses a batch again checks another size than was sent.
     const target = { ...client, topic: partitions.nameOf(topic) };
     return {

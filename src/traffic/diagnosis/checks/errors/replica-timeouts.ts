@@ -1,4 +1,5 @@
 import { highest } from "../../../../core/collections/index.ts";
+import { errorCodes } from "../../../../core/messages/index.ts";
 import { capital, named } from "../../../../core/text/index.ts";
 import type { ClientFailure } from "../../../ledger/index.ts";
 import type { Cause } from "../../check.ts";
@@ -12,8 +13,9 @@ const MIN_DELAYED = 2;
 /** Writes time out while their leader waits for a follower. A coordinator reports that as COORDINATOR_NOT_AVAILABLE. */
 export const replicaTimeouts: Cause<ClientFailure> = {
   id: SLOW_REPLICA,
-  fits: ({ name, api, delayed }) =>
-    delayed >= MIN_DELAYED && (api === "Produce" ? name === "REQUEST_TIMED_OUT" : name === "COORDINATOR_NOT_AVAILABLE"),
+  fits: ({ code, api, delayed }) =>
+    delayed >= MIN_DELAYED &&
+    (api === "Produce" ? code === errorCodes.REQUEST_TIMED_OUT : code === errorCodes.COORDINATOR_NOT_AVAILABLE),
   keyOf: ({ broker }) => broker,
   describe(failures, ledger) {
     const { api, broker, client, topic, partition, responses, transactionalId } = highest(

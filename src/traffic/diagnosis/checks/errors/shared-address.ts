@@ -1,4 +1,5 @@
 import { serverSetting } from "../../../../causes/advice/index.ts";
+import { hasTrait } from "../../../../causes/errors/index.ts";
 import { listed, quoted } from "../../../../core/text/index.ts";
 import type { ClientFailure } from "../../../ledger/index.ts";
 import type { Cause } from "../../check.ts";
@@ -6,14 +7,11 @@ import { failurePicture } from "../../picture.ts";
 import { failureText } from "../../words.ts";
 import { spanOf } from "./failure-span.ts";
 
-/** A broker that gets the request for another one responds with these. */
-const ERRORS =
-  /^(?:NOT_LEADER_OR_FOLLOWER|NOT_COORDINATOR|UNKNOWN_TOPIC_OR_PARTITION|UNKNOWN_TOPIC_ID|REBOOTSTRAP_REQUIRED)$/;
-
 /** Several brokers advertise one address, so requests reach the wrong one. */
 export const sharedAddress: Cause<ClientFailure> = {
   id: "shared-address",
-  fits: ({ name, api }, { cluster }) => cluster.shared !== undefined && ERRORS.test(name) && api !== "Metadata",
+  fits: ({ code, api }, { cluster }) =>
+    cluster.shared !== undefined && hasTrait(code, "wrongBroker") && api !== "Metadata",
   keyOf: () => "all",
   describe(failures, ledger) {
     const { cluster } = ledger;

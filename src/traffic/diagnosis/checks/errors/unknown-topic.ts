@@ -1,6 +1,7 @@
 import { command } from "../../../../causes/advice/index.ts";
 import { closestNames } from "../../../../core/catalog/index.ts";
 import { sumOf } from "../../../../core/collections/index.ts";
+import { errorCodes } from "../../../../core/messages/index.ts";
 import { capital, named } from "../../../../core/text/index.ts";
 import type { ClientFailure, Ledger } from "../../../ledger/index.ts";
 import type { Cause } from "../../check.ts";
@@ -26,8 +27,8 @@ const usedTopicsIn = cached(({ cluster, partitions }) => [
 /** Clients ask for a topic that doesn't exist. */
 export const unknownTopic: Cause<ClientFailure> = {
   id: "unknown-topic",
-  fits: ({ name, api, run, topic, responses }, { cluster }) =>
-    name === "UNKNOWN_TOPIC_OR_PARTITION" &&
+  fits: ({ code, api, run, topic, responses }, { cluster }) =>
+    code === errorCodes.UNKNOWN_TOPIC_OR_PARTITION &&
     api === "Metadata" &&
     run !== undefined &&
     topic !== undefined &&

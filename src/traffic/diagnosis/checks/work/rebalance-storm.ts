@@ -1,4 +1,5 @@
-import { adjust, findSetting, nameWithLimits } from "../../../../causes/advice/index.ts";
+import { adjust, behaviourOf, findSetting, nameWithLimits } from "../../../../causes/advice/index.ts";
+import { hasTrait } from "../../../../causes/errors/index.ts";
 import { capital, duration, named, times } from "../../../../core/text/index.ts";
 import type { ConsumerGroup, GroupMember, Ledger, Point } from "../../../ledger/index.ts";
 import type { Check } from "../../check.ts";
@@ -14,7 +15,6 @@ interface RebalanceStormFacts {
 
 /** A member that has timed out and stays away for this long has stopped. */
 const AWAY_SECONDS = 10;
-const EXPELLED = /^(?:UNKNOWN_MEMBER_ID|FENCED_MEMBER_EPOCH)$/;
 
 /** A member keeps leaving its group, and all members have to rebalance. */
 export const rebalanceStorm: Check<RebalanceStormFacts> = {
@@ -76,7 +76,7 @@ function isRepeatedJob({ id, largestSize, members }: ConsumerGroup, ledger: Ledg
   // In a capture with gaps, the runs can seem to overlap, and commits and LeaveGroup can be missing.
   if (ledger.lastGap !== undefined && members.length === 1) {
     const { client, hasTimedOut } = members[0]!;
-    const isExpelled = failuresOfClient(client, ledger).some(({ name }) => EXPELLED.test(name));
+    const isExpelled = failuresOfClient(client, ledger).some(({ code }) => hasTrait(code, "memberExpelled"));
     return !hasTimedOut && !isExpelled;
   }
   const readings = readingsOfGroup(id, ledger);
@@ -122,8 +122,9 @@ function fixOf(member: GroupMember): string {
   const session = nameWithLimits(client, "session.timeout.ms", sessionTimeoutMs, protocol);
   const poll = adjust("raise", client, "max.poll.interval.ms", rebalanceTimeoutMs);
   if (forced === 0) return `Find out why ${name} restarts or closes its consumer, and keep one consumer open.`;
-  if (client.library === "kafkajs")
-    return `${capital(adjust("raise", client, "session.timeout.ms", sessionTimeoutMs))} in ${name}, or call heartbeat() while it handles a record.`;
+  const { heartbeatCall } = behaviourOf(client);
+  if (heartbeatCall)
+    return `${capital(adjust("raise", client, "session.timeout.ms", sessionTimeoutMs))} in ${name}, or call ${heartbeatCall} while it handles a record.`;
   if (isMostlyRemoved(member))
     return `Find out whether ${name} pauses or crashes. If it's only slow, ${poll} and ${session}.`;
   const records = findSetting(client, "max.poll.records");

@@ -1,4 +1,4 @@
-import { adjust, findSetting } from "../../../../causes/advice/index.ts";
+import { adjust, behaviourOf, findSetting } from "../../../../causes/advice/index.ts";
 import { amount, capital, duration } from "../../../../core/text/index.ts";
 import type { Producer, SeenClient } from "../../../ledger/index.ts";
 import type { Check } from "../../check.ts";
@@ -51,7 +51,7 @@ function sendsTinyBatches({ requests: { count, seconds }, records, bytes }: Prod
 function batchingOf(client: SeenClient): string {
   if (!client.library) return "Send many records in one call, or let the client collect them.";
   if (!findSetting(client, "linger.ms")) return "Pass many messages to one send().";
-  // Its Writer already waits a second by default, but each call waits for its own records.
-  if (client.library === "kafka-go") return "Pass many messages to one WriteMessages call.";
+  const { blockingSendCall } = behaviourOf(client);
+  if (blockingSendCall) return `Pass many messages to one ${blockingSendCall} call.`;
   return `${capital(adjust("raise", client, "linger.ms"))}.`;
 }
