@@ -1,0 +1,64 @@
+// `node bench/mutants.ts [PATH…] [--sample N] [--seed N] [--test PATH]…`: plants small bugs in the source, and counts how
+// many of them the fast tests catch. It prints each survivor. By default, it tries all mutants of the ledger and the verdict.
+//
+// Stryker makes the mutants, but doesn't run them: it would run all covering tests again for each survivor.
+// `mutants/runner.ts` tries many mutants in one run of a test.
+import { globSync, statSync } from "node:fs";
+import { join, relative, resolve } from "node:path";
+import { parseArgs } from "node:util";
+import { Dice } from "../test/traffic/ledger/simulation/dice.ts";
+import { instrument, type Mutant } from "./mutants/instrument.ts";
+import { runTests } from "./mutants/run-tests.ts";
+
+const ROOT = join(import.meta.dirname, "..");
+const SOURCES = ["src/traffic/ledger", "src/live/verdict"];
+/** The tests that catch the most in the least time come first. */
+const TESTS = [
+  "test/traffic/ledger",
+  "test/traffic/story",
+  "test/live/verdict",
+  "test/traffic/diagnosis/checks",
+  "test/traffic/diagnosis",
+];
+/** These read the captures of `golden.test.ts` many more times. */
+const SLOW_TESTS = /diagnosis.(healthy|incidents)\.test\.ts$/;
+
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: {
+    sample: { type: "string", default: "Infinity" },
+    seed: { type: "string", default: "1" },
+    test: { type: "string", multiple: true, default: TESTS },
+  },
+});
+
+function filesIn(paths: readonly string[], pattern: string): string[] {
+  const files = paths
+    .map((path) => resolve(ROOT, path))
+    .flatMap((path) => (statSync(path).isFile() ? path : globSync(join(path, pattern)).sort()));
+  return [...new Set(files)];
+}
+
+/** Each mutant has the same chance. */
+function sampleOf(mutants: readonly Mutant[]): Mutant[] {
+  const dice = new Dice(Number(values.seed));
+  const shuffled = mutants
+    .map((mutant) => ({ mutant, rank: dice.between(0, 2 ** 32) }))
+    .sort((a, b) => a.rank - b.rank);
+  return shuffled.slice(0, Number(values.sample)).map(({ mutant }) => mutant);
+}
+
+const oneLine = (code: string): string => code.replace(/\s+/g, " ").replace(/(?<=^.{70}).+/, "…");
+
+const { mutants, sourcesWith } = await instrument(filesIn(positionals.length > 0 ? positionals : SOURCES, "**/*.ts"));
+const sample = sampleOf(mutants).sort((a, b) => a.id - b.id);
+const tests = filesIn(values.test, "**/*.test.ts").filter((file) => !SLOW_TESTS.test(file));
+const { caught, reached, slowTests } = await runTests(tests, sourcesWith(new Set(sample.map(({ id }) => id))));
+
+for (const { id, file, line, original, replacement } of sample.filter(({ id }) => !caught.has(id))) {
+  const note = reached.has(id) ? "" : " (not reached)";
+  console.log(`${relative(ROOT, file)}:${line}${note}  ${oneLine(original)}  →  ${oneLine(replacement)}`);
+}
+const percent = ((100 * caught.size) / sample.length).toFixed(1);
+console.log(`The tests caught ${caught.size} of ${sample.length} mutants: ${percent} %.`);
+console.log(`There are ${mutants.length} mutants in all. Seed: ${values.seed}. Tests left out as slow: ${slowTests}.`);
