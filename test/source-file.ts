@@ -13,6 +13,7 @@ const GENERATED = [
   "src/core/messages/error-codes.ts",
   "src/core/messages/message-types.ts",
   "src/core/messages/retriable-codes.ts",
+  "src/causes/situations/finding-data.ts",
   "src/causes/situations/situation-data.ts",
   "src/inspect/recognize/pattern-data.ts",
 ];

@@ -1,6 +1,6 @@
 import { USUAL } from "../../src/causes/advice/amounts.ts";
-import { SERVER_SETTINGS } from "../../src/causes/advice/server-settings.ts";
-import type { Situation, SituationStep } from "../../src/causes/situations/situation.ts";
+import { type CommandTarget, FRAMEWORKS, LIBRARIES, SERVER_SETTINGS } from "../../src/causes/advice/index.ts";
+import type { Program, Situation, SituationFinding, SituationStep } from "../../src/causes/situations/situation.ts";
 import { checkKeys } from "../../src/core/error/index.ts";
 
 const KEYS: readonly (keyof Situation)[] = [
@@ -19,6 +19,7 @@ const KEYS: readonly (keyof Situation)[] = [
   "protocols",
   "errors",
   "messages",
+  "finding",
 ];
 const STEP_KEYS: readonly (keyof SituationStep)[] = [
   "text",
@@ -31,15 +32,43 @@ const STEP_KEYS: readonly (keyof SituationStep)[] = [
   "ifExceeded",
 ];
 
+const COMMAND_KEYS: readonly (keyof CommandTarget | "name")[] = [
+  "name",
+  "broker",
+  "isSecured",
+  "topic",
+  "partition",
+  "offset",
+  "group",
+  "transactionalId",
+  "clientId",
+  "user",
+  "operation",
+  "setting",
+  "value",
+];
+const FINDING_KEYS: readonly (keyof SituationFinding)[] = ["principle", "foundIf"];
+const PROGRAMS: readonly Program[] = [...LIBRARIES, ...FRAMEWORKS, "broker", "other", "any"];
+
 /**
  * Returns a situation from `catalog/situations/` as it is.
- * @throws Error if it has an unknown key, or if a step doesn't say which way it changes an amount
+ * @param principles the keys of `catalog/principles.json`
+ * @throws Error if it has an unknown key or principle, or if a step doesn't say which way it changes an amount
  */
-export function checked(situation: Situation): Situation {
-  checkKeys(situation, KEYS, situation.id);
+export function checked(situation: Situation, principles: readonly string[]): Situation {
+  const { id, messages = {}, finding } = situation;
+  checkKeys(situation, KEYS, id);
+  checkKeys(messages, PROGRAMS, `${id}.messages`);
+  if (finding) {
+    checkKeys(finding, FINDING_KEYS, `${id}.finding`);
+    if (!principles.includes(finding.principle))
+      throw new Error(`${id}.finding: expected a principle from principles.json, got "${finding.principle}"`);
+  }
   for (const [i, step] of situation.steps.entries()) {
-    const place = `${situation.id}.steps[${i}]`;
+    const place = `${id}.steps[${i}]`;
     checkKeys(step, STEP_KEYS, place);
+    for (const [k, command] of (step.commands ?? []).entries())
+      checkKeys(command, COMMAND_KEYS, `${place}.commands[${k}]`);
     if (step.direction === undefined && !changesAmount(step)) continue;
     if (step.direction !== "raise" && step.direction !== "lower")
       throw new Error(`${place}: expected "direction": "raise" or "lower", because the step changes an amount`);

@@ -355,7 +355,7 @@ export const CORRECTIONS: Correction[] = [
     since: "0.3.0",
     area: "`diagnose`",
     changesExitCode: true,
-    now: "`diagnose` finds lost, dropped, reordered and unread records, and [other broken rules](diagnose.md#the-rules). It then exits with 3.",
+    now: "`diagnose` finds lost, dropped, reordered and unread records, and [other problems](diagnose.md#what-kwire-checks). It then exits with 3.",
     reason: 'It said "No problems found".',
     covers: [],
   },

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import { fieldAt } from "../../site/src/guides/fields.ts";
+import { checkTable } from "../../site/src/troubleshoot/check-table.ts";
 import { incidents } from "../../site/src/troubleshoot/incidents.ts";
 import { captureOf, diagnosisOf, recordingOf } from "../../site/src/troubleshoot/recording.ts";
 import { recognize } from "../../site/src/workbench/recognition.ts";
-import { findSituation, follows } from "../../src/causes/situations/index.ts";
+import { allSituations, findSituation, follows } from "../../src/causes/situations/index.ts";
 import { CHECKS } from "../../src/traffic/diagnosis/checks/all.ts";
-import { filesBelow, readText } from "../source-file.ts";
 
 const PAGES = incidents.map(({ id }) => id);
 
@@ -14,17 +14,17 @@ test("each incident is a situation", () => {
 });
 
 test("each incident belongs to a kind of finding", () => {
-  const ids = CHECKS.flatMap(({ kinds }) => kinds.map(({ id }) => id));
+  const ids: string[] = CHECKS.flatMap(({ kinds }) => kinds.map(({ id }) => id));
   expect(PAGES.filter((id) => !ids.includes(id))).toEqual([]);
 });
 
-test("each kind of finding has a page, unless its file names another one", () => {
-  const own = filesBelow("src/traffic/diagnosis/checks", /\.ts$/)
-    .map((file) => readText(file))
-    .filter((source) => !/^ +page: /m.test(source))
-    .flatMap((source) => source.match(/(?<=^ +id: ")[\w-]+/gm) ?? []);
-  expect(own.length).toBeGreaterThan(25);
-  expect(own.filter((id) => !findSituation(id))).toEqual([]);
+test("the table of checks has each finding once, and names the checks that a cause explains", () => {
+  const rows = checkTable().flatMap((principle) => principle.rows);
+  const findings = allSituations().filter(({ finding }) => finding);
+  expect(rows.map(({ id }) => id).sort()).toEqual(findings.map(({ id }) => id).sort());
+  const explainsOf = (id: string) => rows.find((row) => row.id === id)!.explains;
+  expect(explainsOf("broker-blocked")).toEqual(["unanswered-requests", "broker-unreachable"]);
+  expect(explainsOf("unanswered-requests")).toEqual([]);
 });
 
 test("the captures take at most 33.4 KB on average", () => {

@@ -15,6 +15,9 @@ export interface RenderedPage {
   files: string[];
 }
 
+/** A file of `docs/` links to a page that only the site has by its address in `kwire serve`. */
+const SERVED_SITE = "http://127.0.0.1:4321/";
+
 /** Returns the address of a linked file below `docs/files/`. As `.txt`, browsers show source code instead of saving it. */
 export function publishedName(file: string): string {
   return file.replace(/^\./, "").replace(/\.(?:md|ts|mjs|py|sh|yml)$/, "$&.txt");
@@ -37,8 +40,9 @@ export function renderPage(markdown: string, root: string): RenderedPage {
   };
   const marked = new Marked(gfmHeadingId(), {
     walkTokens(token) {
-      if ((token.type === "link" || token.type === "image") && !/^(?:\w+:|#)/.test(token.href))
-        token.href = root + addressOf(token.href);
+      if (token.type !== "link" && token.type !== "image") return;
+      if (token.href.startsWith(SERVED_SITE)) token.href = root + token.href.slice(SERVED_SITE.length);
+      else if (!/^(?:\w+:|#)/.test(token.href)) token.href = root + addressOf(token.href);
     },
     renderer: {
       code: ({ text, lang }) =>

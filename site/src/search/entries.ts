@@ -143,6 +143,10 @@ function pageEntries(): Entry[] {
   });
   return [
     page("Errors", "Every error code, and what to do.", "errors/", ["error codes"]),
+    page("What kwire diagnose checks", "Every finding, with its thresholds.", "troubleshoot/checks/", [
+      "findings",
+      "finding IDs",
+    ]),
     page("Types", "How each type is encoded.", "types/", ["primitive types"]),
     page("Headers", "Which header each request and response has.", "headers/", [
       "header v0",

@@ -35,6 +35,14 @@ export interface Advice {
   steps: { text: string; code: string[] }[];
 }
 
+/** How the texts of one situation are written for one reader. */
+interface Wording {
+  protocols: readonly GroupProtocol[];
+  write(text: string): string;
+  /** Whether the reader's library has all settings in a text. */
+  applies(text: string): boolean;
+}
+
 /** How a text says whether a situation is harmless. */
 export const HARMLESS_LABELS: Readonly<Record<Harmless, string>> = {
   yes: "Harmless",
@@ -52,11 +60,7 @@ const LINK = /\[([^[\]]{1,100})\]\([\w/#-]{1,100}\)/g;
 export function advise(situation: Situation, reader: AdviceReader, target: CommandTarget = {}): Advice {
   const { library, framework, line } = reader;
   const own = { ...reader, library: library ?? "Java" };
-  const protocols = situation.protocols ?? protocolsFor(reader);
-  const nameOf = (name: ClientSettingName): string | undefined =>
-    onBroker(name, protocols[0]) ?? findSetting(own, name)?.name;
-  const write = (text: string): string => withNames(text, nameOf).replace(LINK, "$1");
-  const applies = (text: string): boolean => settingsIn(text).every(nameOf);
+  const { protocols, write, applies } = wordingFor(situation, reader);
   const isForReader = ({ text, only }: SituationStep): boolean =>
     applies(text) && (!only || !library || only.some((program) => program === library || program === framework));
   const steps = situation.steps.filter(isForReader).flatMap((step) => {
@@ -68,9 +72,15 @@ export function advise(situation: Situation, reader: AdviceReader, target: Comma
   return {
     happened: write(situation.happened),
     impact: `${HARMLESS_LABELS[situation.harmless]}. ${write(situation.impact)}`,
-    causes: situation.causes.filter(applies).map(write),
+    causes: likelyCauses(situation, reader),
     steps,
   };
+}
+
+/** Writes the causes of a situation for its reader. It leaves out those about settings that the library lacks. */
+export function likelyCauses(situation: Pick<Situation, "causes" | "protocols">, reader: AdviceReader): string[] {
+  const { write, applies } = wordingFor(situation, reader);
+  return situation.causes.filter(applies).map(write);
 }
 
 /** Returns the names of the settings in a situation's text. */
@@ -97,6 +107,18 @@ export function commandsOf(step: SituationStep, target: CommandTarget = {}, line
 /** Writes the settings that a step has for brokers or for Connect. */
 export function serverLinesOf(step: SituationStep, line?: string): SettingLine[] {
   return (step.serverSettings ?? []).flatMap((name) => serverLines(name, { ...step, line }));
+}
+
+function wordingFor(situation: Pick<Situation, "protocols">, reader: AdviceReader): Wording {
+  const own = { ...reader, library: reader.library ?? "Java" };
+  const protocols = situation.protocols ?? protocolsFor(reader);
+  const nameOf = (name: ClientSettingName): string | undefined =>
+    onBroker(name, protocols[0]) ?? findSetting(own, name)?.name;
+  return {
+    protocols,
+    write: (text) => withNames(text, nameOf).replace(LINK, "$1"),
+    applies: (text) => settingsIn(text).every(nameOf),
+  };
 }
 
 function withNames(text: string, nameOf: (name: ClientSettingName) => string | undefined): string {

@@ -1,5 +1,22 @@
 /** What happens to clients and brokers, what to do about it, and the messages that tell of it. @module */
 
-export { type Advice, advise, commandsOf, HARMLESS_LABELS, serverLinesOf, withSettings } from "./advise.ts";
+export {
+  type Advice,
+  advise,
+  commandsOf,
+  HARMLESS_LABELS,
+  likelyCauses,
+  serverLinesOf,
+  withSettings,
+} from "./advise.ts";
+export type { FindingId } from "./finding-data.ts";
+export { causesOfError, causesOfFinding } from "./findings.ts";
 export type { Area, Harmless, Program, Situation, SituationStep } from "./situation.ts";
-export { allSituations, findSituation, follows, situationAreas, situationOfError } from "./situations.ts";
+export {
+  allSituations,
+  findSituation,
+  follows,
+  principleTitles,
+  situationAreas,
+  situationOfError,
+} from "./situations.ts";

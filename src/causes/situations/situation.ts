@@ -34,7 +34,10 @@ export interface Situation {
   /** The likeliest one first. */
   causes: readonly string[];
   steps: readonly SituationStep[];
-  /** The situations that can lead to it. The name of an area stands for the situations in it that follow no others. */
+  /**
+   * The situations that can lead to it. `explain` puts them first, and `diagnose` lists it under them. For `explain`, the
+   * name of an area stands for the situations in it that follow no others.
+   */
   follows?: readonly string[];
   /** Whether it only reports that something else failed, which can be anything. */
   wraps?: boolean;
@@ -48,6 +51,16 @@ export interface Situation {
   errors?: readonly string[];
   /** Each is a phrase, or several with ` … ` between them. Only the words count: not case, punctuation or numbers. */
   messages?: Partial<Record<Program, readonly string[]>>;
+  /** Present if `kwire diagnose` or `kwire tap` reports it, with its ID as the finding's. */
+  finding?: SituationFinding;
+}
+
+/** How a situation is found in traffic. */
+export interface SituationFinding {
+  /** The principle of healthy traffic that it breaks: a key of `catalog/principles.json`. */
+  principle: string;
+  /** What the traffic must show, with the thresholds, and when it's only a note. */
+  foundIf: string;
 }
 
 /** One thing to do. If it changes an amount, it has a `direction`, and its text has that word. */

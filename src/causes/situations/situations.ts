@@ -1,5 +1,5 @@
 import type { Area, Situation } from "./situation.ts";
-import { situationData } from "./situation-data.ts";
+import { principleData, situationData } from "./situation-data.ts";
 
 let loaded: { areas: readonly Area[]; byId: Map<string, Situation>; byError: Map<string, Situation> } | undefined;
 
@@ -16,6 +16,11 @@ function load(): NonNullable<typeof loaded> {
 /** Returns all situations by where they happen, from the network to the wire format. */
 export function situationAreas(): readonly Area[] {
   return load().areas;
+}
+
+/** Returns the title of each principle that healthy traffic keeps, by its key. */
+export function principleTitles(): Record<string, string> {
+  return JSON.parse(principleData);
 }
 
 /** Returns all situations. */

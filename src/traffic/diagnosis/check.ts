@@ -1,3 +1,4 @@
+import { causesOfFinding, type FindingId } from "../../causes/situations/index.ts";
 import { groupsOf, type Some } from "../../core/collections/index.ts";
 import type { Ledger } from "../ledger/index.ts";
 import type { ShownFinding } from "./finding.ts";
@@ -12,8 +13,8 @@ export interface Description extends Pick<ShownFinding, "summary" | "fix" | "evi
   details: (string | undefined | false)[];
   /** By default, those of the picture's first line. */
   fields?: string[];
-  /** By default, the page of the ID under "Troubleshoot". */
-  page?: string;
+  /** A situation that says more than that of the finding's ID, such as the one of an error code. The finding links to it. */
+  situationId?: string | undefined;
   /** The names that connect it to its cause or its consequences. By default, its subjects. */
   affects?: (string | undefined)[];
   /** The brokers whose trouble can lead to it. Unlike `affects`, they don't make it the cause of anything. */
@@ -24,9 +25,8 @@ export interface Description extends Pick<ShownFinding, "summary" | "fix" | "evi
 
 /** A kind of finding, and its place among the others. */
 export interface FindingKind {
-  id: string;
-  /** Kinds that can lead to this one. If both affect the same names at the same time, this one is listed under its cause. */
-  follows?: readonly FindingKind[];
+  /** Its situation in `catalog/situations/`, which has its causes, its steps, and the findings that it follows. */
+  id: FindingId;
   /**
    * - `symptom`: many things lead to it, so it is listed under any finding that affects the same names at the same time.
    * - `harm`: it stays a finding of its own, after its cause.
@@ -53,7 +53,11 @@ export interface Cause<Violation> extends Explanation<Violation> {
 }
 
 /** A description with its kind. */
-export type Described = Description & { kind: FindingKind };
+export interface Described extends Description {
+  kind: FindingKind;
+  /** The IDs that can lead to it. If both affect the same names at the same time, it is listed under its cause. */
+  follows: readonly string[];
+}
 
 /** A check with its causes. */
 export interface ExplainedCheck {
@@ -61,9 +65,6 @@ export interface ExplainedCheck {
   /** Yields one finding after the other. */
   run(ledger: Ledger): Iterable<Described>;
 }
-
-/** The page for the findings of a check that have no page under "Troubleshoot". */
-export const RULES_PAGE = "docs/diagnose/#the-rules";
 
 /** Gives each violation of a check to the first cause that fits it, or else to the check. So no violation can get lost. */
 export function explained<Violation>(
@@ -82,7 +83,7 @@ export function explained<Violation>(
         const own = explained.filter((one) => one.kind === kind).map(({ violation }) => violation);
         for (const violations of kind.keyOf ? groupsOf(own, kind.keyOf) : own.map((one): Some<Violation> => [one])) {
           const description = kind.describe(violations, ledger);
-          if (description) yield { ...description, kind };
+          if (description) yield { ...description, kind, follows: causesOfFinding(kind.id) };
         }
       }
     },

@@ -20,7 +20,7 @@ export interface CopyLimits {
   notChecked: string;
 }
 
-/** Their own exchanges prove these. All other rules would take a missing exchange for something that didn't happen. */
+/** Their own exchanges prove these. All other checks would take a missing exchange for something that didn't happen. */
 const SELF_EVIDENT: readonly FindingKind[] = [
   duplicates,
   malformedMessage,
@@ -45,7 +45,7 @@ export function copyLimitsOf(notRead: readonly Blindspot[]): CopyLimits | undefi
       allows: (kind) => SELF_EVIDENT.includes(kind),
       hasFlows: false,
       notChecked:
-        "Most rules need whole connections. For them, copy with --client-id, --address, --since or --until, and no other filter.",
+        "Most checks need whole connections. For them, copy with --client-id, --address, --since or --until, and no other filter.",
     };
   if (!notRead.some(({ kind }) => kind === "some-clients")) return undefined;
   return {

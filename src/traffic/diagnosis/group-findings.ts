@@ -101,14 +101,14 @@ function overlap({ during: one }: Described, { during: other }: Described): bool
 }
 
 function isKnownCause(cause: Described, effect: Described): boolean {
-  return effect.kind.follows?.some(({ id }) => id === cause.kind.id) ?? false;
+  return effect.follows.includes(cause.kind.id);
 }
 
 /** @param isListedFirst whether the check of the cause comes before that of the effect */
 function mayCause(cause: Described, effect: Described, isListedFirst: boolean): boolean {
   // A problem is never hidden under a note.
   if (cause.isNote && !effect.isNote) return false;
-  // Several rules can find the same incident.
+  // Several checks can find the same incident.
   if (cause.kind.id === effect.kind.id)
     return cause.kind !== effect.kind && (isListedFirst || (!cause.isNote && effect.isNote === true));
   if (isKnownCause(cause, effect)) return !cause.isNote || effect.kind.role !== "harm";

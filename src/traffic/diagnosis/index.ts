@@ -1,5 +1,6 @@
-/** Finds what is wrong in a ledger. Rules find violations, and causes explain them. @module */
+/** Finds what is wrong in a ledger. Checks find violations, and causes explain them. @module */
 
+export { CHECKS } from "./checks/all.ts";
 export { idempotenceFix } from "./checks/writes/duplicates.ts";
 export { diagnose, diagnoseFiles } from "./diagnose.ts";
 export type { Finding, RecordPlace, ShownFinding, WrittenFinding } from "./finding.ts";

@@ -15,7 +15,7 @@ export function recordAt({ topic, index }: Pick<Partition, "topic" | "index">, o
   return { topic, partition: index, offset };
 }
 
-/** Computes a value once for each state of a ledger. Rules use it so that they don't scan the ledger for each violation. */
+/** Computes a value once for each state of a ledger. Checks use it so that they don't scan the ledger for each violation. */
 export function cached<Value>(compute: (ledger: Ledger) => Value): (ledger: Ledger) => Value {
   // A ledger makes a new list of readings after each event.
   const values = new WeakMap<Ledger["readings"], Value>();

@@ -43,7 +43,7 @@ const MAX_FINDINGS_EACH = 20;
 const MAX_SUBJECTS = 50;
 const MAX_EVIDENCE = 5;
 
-/** Checks all rules. It doesn't change the ledger, so you can call it again after more traffic. */
+/** Runs all checks. It doesn't change the ledger, so you can call it again after more traffic. */
 export function reportOf(ledger: Ledger, notRead: readonly Blindspot[] = [], choice?: ReportChoice): DiagnosisReport {
   const notChecked = notCheckedIn(ledger, notRead);
   const limits = copyLimitsOf(notRead);
@@ -109,7 +109,7 @@ export function toDiagnosis(report: Required<Diagnosis> & { findings: WrittenFin
 }
 
 function toFinding({ root, related }: FindingGroup, { injected, start, end }: Ledger): ShownFinding {
-  const { kind, isNote, subjects, summary, details, fix, commands = [], evidence, picture, fields, page } = root;
+  const { kind, isNote, subjects, summary, details, fix, commands = [], evidence, picture, fields } = root;
   const present = <Item>(items: (Item | false | undefined)[]): Item[] => [...new Set(items.filter(Boolean) as Item[])];
   const rule = present(evidence)
     .map((number) => injected.get(number))
@@ -126,7 +126,7 @@ function toFinding({ root, related }: FindingGroup, { injected, start, end }: Le
     record: root.record,
     picture,
     fields: fields ?? picture.lines[0]?.fields ?? [],
-    page: page ?? `troubleshoot/${kind.id}/`,
+    page: `troubleshoot/${root.situationId ?? kind.id}/`,
     related: present([...subjects, ...related]),
     during: root.during ?? [start, end],
     isEarly: root.isEarly ?? false,

@@ -113,7 +113,7 @@ test.each<[SituationStep, string]>([
   [{ text: "Lower it.", setting: "linger.ms", direction: "raise" }, 'expected the word "raise"'],
   [{ text: "Look.", comands: [] } as SituationStep, 'did you mean "commands"'],
 ])("the build refuses the step %j", (step, error) => {
-  expect(() => checked({ id: "a", steps: [step] } as unknown as Situation)).toThrow(error);
+  expect(() => checked({ id: "a", steps: [step] } as unknown as Situation, [])).toThrow(error);
 });
 
 test("each fix of a recorded incident says which way to change an amount, and its values go that way", async () => {

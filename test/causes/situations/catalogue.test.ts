@@ -1,10 +1,14 @@
 import { expect, test } from "vitest";
+import { checked } from "../../../scripts/catalog/check-situation.ts";
 import { CLIENT_SETTINGS, FRAMEWORKS, LIBRARIES, SERVER_SETTINGS } from "../../../src/causes/advice/index.ts";
 import { settingsIn } from "../../../src/causes/situations/advise.ts";
 import {
   advise,
   allSituations,
+  causesOfError,
+  causesOfFinding,
   commandsOf,
+  type FindingId,
   findSituation,
   follows,
   HARMLESS_LABELS,
@@ -32,6 +36,24 @@ function repeatedIn(values: readonly string[]): string[] {
 function messagesOf({ messages = {} }: Situation): string[] {
   return Object.values(messages).flat();
 }
+
+test.each<[object, string]>([
+  [{ follow: [] }, 'did you mean "follows"'],
+  [{ steps: [{ text: "Look.", commands: [{ name: "describeTopic", topik: "a" }] }] }, 'did you mean "topic"'],
+  [{ messages: { kafkjs: ["a"] } }, 'did you mean "kafkajs"'],
+  [{ finding: { principle: "writes", foundIff: "" } }, 'did you mean "foundIf"'],
+  [{ finding: { principle: "write", foundIf: "" } }, "expected a principle"],
+])("the build refuses a situation with %j", (keys, error) => {
+  expect(() => checked({ id: "a", steps: [], ...keys } as unknown as Situation, ["writes"])).toThrow(error);
+});
+
+test("a diagnosis has the causes that the catalogue lists for each finding and each error code", () => {
+  for (const { id, finding, follows = [], errors = [], causes } of SITUATIONS) {
+    const ofFindings = follows.filter((cause) => findSituation(cause)?.finding);
+    if (finding) expect(causesOfFinding(id as FindingId)).toEqual(ofFindings);
+    for (const name of errors) expect(causesOfError(name)).toMatchObject({ id, causes });
+  }
+});
 
 test("each situation and each area has its own ID", () => {
   expect(repeatedIn([...AREA_IDS, ...SITUATIONS.map(({ id }) => id)])).toEqual([]);

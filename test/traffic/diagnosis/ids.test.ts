@@ -1,12 +1,15 @@
 import { resolve } from "node:path";
 import { expect, test } from "vitest";
+import { allSituations, principleTitles } from "../../../src/causes/situations/index.ts";
+import { defaultCatalog } from "../../../src/core/catalog/index.ts";
+import { explain } from "../../../src/inspect/recognize/index.ts";
 import { CHECKS } from "../../../src/traffic/diagnosis/checks/all.ts";
 import { filesBelow, readText } from "../../source-file.ts";
 
 const KINDS: object[] = CHECKS.flatMap(({ kinds }) => kinds);
 const IDS = [...new Set(CHECKS.flatMap(({ kinds }) => kinds.map(({ id }) => id)))].sort();
 
-test("each rule and cause that a file exports is in rules/all.ts, and only once", async () => {
+test("each check and cause that a file exports is in checks/all.ts, and only once", async () => {
   const uses: Record<string, number> = {};
   for (const file of filesBelow("src/traffic/diagnosis/checks", /\.ts$/))
     for (const [name, value] of Object.entries<object>(await import(resolve(file))))
@@ -15,9 +18,18 @@ test("each rule and cause that a file exports is in rules/all.ts, and only once"
   expect(Object.keys(uses)).toHaveLength(KINDS.length);
 });
 
-test("the manual has a row for each ID, and no other", () => {
-  const section = readText("docs/diagnose.md")
-    .split(/^## /m)
-    .find((text) => text.startsWith("The rules\n"));
-  expect([...new Set(section?.match(/(?<=^\| `)[\w-]+(?=` \|)/gm))].sort()).toEqual(IDS);
+test("each finding of the catalogue has a check, except the one that only the tap can see", () => {
+  const findings = allSituations().flatMap(({ id, finding }) => (finding ? id : []));
+  expect(findings.sort()).toEqual([...IDS, "unconfirmed-writes"].sort());
+});
+
+test("the manual lists the principles of the catalogue", () => {
+  expect(readText("docs/diagnose.md").match(/(?<=^\d\. ).*(?=\.$)/gm)).toEqual(Object.values(principleTitles()));
+});
+
+test("explain finds each ID, and has its causes and steps", () => {
+  for (const id of [...IDS, "unconfirmed-writes"]) {
+    const { situation } = explain(defaultCatalog(), id).verdicts[0]!;
+    expect([situation?.id, situation!.causes.length > 0, situation!.steps.length > 0]).toEqual([id, true, true]);
+  }
 });

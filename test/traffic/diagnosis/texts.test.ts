@@ -100,7 +100,7 @@ describe("errors", () => {
     expect(finding).toMatchObject({
       summary: "ApiVersions keeps failing with a closed connection at 10.0.0.1:9092",
       subjects: ["10.0.0.1:9092", "app"],
-      page: "docs/diagnose/#the-rules",
+      page: "troubleshoot/persistent-error/",
       fix: expect.stringMatching(/^Read the broker's log/),
     });
   });
@@ -384,7 +384,7 @@ describe("brokers", () => {
       details: [
         "21 attempts from 10.0.0.100, 10.0.0.101, 10.0.0.102 and 17 more failed, the last one 4.0 s before the capture ends.",
       ],
-      page: "docs/diagnose/#the-rules",
+      page: "troubleshoot/broker-unreachable/",
     });
   });
 

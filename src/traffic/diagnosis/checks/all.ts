@@ -58,7 +58,7 @@ import { reorderedWrites } from "./writes/reordered-writes.ts";
 import { twoClusters } from "./writes/two-clusters.ts";
 import { unreadableWrites, unreplicatedWrites } from "./writes/unreadable-writes.ts";
 
-/** Each way in which one of the eight rules can break, with the causes that are known for it. Findings come in this order. */
+/** Each way in which one of the eight principles can break, with the causes that are known for it. Findings come in this order. */
 export const CHECKS: readonly ExplainedCheck[] = [
   // Each request gets its response in its own time, and both sides keep the connection moving.
   explained(advertisedAddress),

@@ -1,11 +1,9 @@
+// The advice of the three checks that can find that a leader waits for a follower.
 import { command } from "../../../causes/advice/index.ts";
 import { amount, named } from "../../../core/text/index.ts";
 import type { Ledger, Partition, SeenClient } from "../../ledger/index.ts";
 import type { Description } from "../check.ts";
 import { theBroker } from "../words.ts";
-
-/** Three rules can find that a leader waits for a follower. They share this ID and this advice. */
-export const SLOW_REPLICA = "slow-replica";
 
 /** Says what to do about a topic whose leader waits for its followers. */
 export function replicaAdvice(

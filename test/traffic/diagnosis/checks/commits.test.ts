@@ -1,4 +1,4 @@
-// The rules in rules/commits, just below and just above their thresholds.
+// The checks in checks/commits, just below and just above their thresholds.
 import { describe, expect, test } from "vitest";
 import { beMember } from "../member.ts";
 import { range, Script } from "../script.ts";

@@ -1,4 +1,4 @@
-// The rules in rules/delays, just below and just above their thresholds.
+// The checks in checks/delays, just below and just above their thresholds.
 import { describe } from "vitest";
 import { beMember } from "../member.ts";
 import { range, spread, stampAt } from "../script.ts";

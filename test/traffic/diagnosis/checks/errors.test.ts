@@ -1,4 +1,4 @@
-// The rules in rules/errors, just below and just above their thresholds.
+// The checks in checks/errors, just below and just above their thresholds.
 import { describe } from "vitest";
 import { errorCodes } from "../../../../src/core/messages/index.ts";
 import { ACK } from "../../capture/tcp-script.ts";

@@ -1,4 +1,4 @@
-// The rules in rules/peers, just below and just above their thresholds.
+// The checks in checks/peers, just below and just above their thresholds.
 import { describe } from "vitest";
 import { newTopicId } from "../../../../src/core/messages/index.ts";
 import { beMember, every, type Membership } from "../member.ts";

@@ -1,4 +1,4 @@
-// The rules in rules/reading, just below and just above their thresholds.
+// The checks in checks/reading, just below and just above their thresholds.
 import { describe } from "vitest";
 import { beMember, type Membership } from "../member.ts";
 import { batch, range, spread } from "../script.ts";

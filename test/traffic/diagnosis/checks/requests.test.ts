@@ -1,4 +1,4 @@
-// The rules in rules/requests, just below and just above their thresholds.
+// The checks in checks/requests, just below and just above their thresholds.
 import { describe } from "vitest";
 import { errorCodes } from "../../../../src/core/messages/index.ts";
 import { ACK, FIN, SYN } from "../../capture/tcp-script.ts";

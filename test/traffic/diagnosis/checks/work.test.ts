@@ -1,4 +1,4 @@
-// The rules in rules/work, just below and just above their thresholds.
+// The checks in checks/work, just below and just above their thresholds.
 import { describe } from "vitest";
 import { errorCodes } from "../../../../src/core/messages/index.ts";
 import { range, spread } from "../script.ts";

@@ -1,4 +1,4 @@
-// The rules in rules/writes, just below and just above their thresholds.
+// The checks in checks/writes, just below and just above their thresholds.
 import { describe, expect, test } from "vitest";
 import { errorCodes } from "../../../../src/core/messages/index.ts";
 import { batch, range, Script, spread, type Write } from "../script.ts";

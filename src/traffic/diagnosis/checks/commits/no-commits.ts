@@ -5,7 +5,7 @@ import type { Ledger, PartitionReading, SeenClient } from "../../../ledger/index
 import type { Check } from "../../check.ts";
 import { offsetPicture } from "../../picture.ts";
 import { theClient, who } from "../../words.ts";
-import { type Repeat, repeatsOf } from "../reading/repeated-records.ts";
+import { type Repeat, repeatsOf } from "../reading/repeats.ts";
 
 /** Connect commits once a minute, which is the longest default. */
 const SLOWEST_SECONDS = 70;

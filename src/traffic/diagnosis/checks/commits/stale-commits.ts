@@ -2,7 +2,7 @@ import { command } from "../../../../causes/advice/index.ts";
 import { highest, sumOf } from "../../../../core/collections/index.ts";
 import { amount, amountOf, capital, duration, named } from "../../../../core/text/index.ts";
 import type { GroupOffset, Ledger, PartitionReading } from "../../../ledger/index.ts";
-import { type Check, RULES_PAGE } from "../../check.ts";
+import type { Check } from "../../check.ts";
 import { assignmentsOfMember, cached } from "../../lookups.ts";
 import { offsetPicture } from "../../picture.ts";
 import { theClient, who } from "../../words.ts";
@@ -56,7 +56,6 @@ export const staleCommits: Check<Backlog> = {
       commands: [command("describeGroup", { ...client, group })],
       evidence: [latest!.exchange, reading.readers[0]!.asked.exchange],
       fields: ["committedOffset", "fetchOffset"],
-      page: RULES_PAGE,
       picture: offsetPicture(reading),
     };
   },

@@ -1,10 +1,10 @@
 import { command } from "../../../../causes/advice/index.ts";
 import { amount, capital, duration, named, times } from "../../../../core/text/index.ts";
 import type { GroupOffset, PartitionReader, PartitionReading } from "../../../ledger/index.ts";
-import { type Check, type Description, RULES_PAGE } from "../../check.ts";
+import type { Check, Description } from "../../check.ts";
 import { offsetPicture } from "../../picture.ts";
 import { theClients, who } from "../../words.ts";
-import { repeatedRecords, repeatsOf } from "../reading/repeated-records.ts";
+import { repeatsOf } from "../reading/repeats.ts";
 
 type Fault = "ahead" | "backwards" | "short";
 
@@ -17,7 +17,6 @@ const PAUSE_SECONDS = 2;
 /** A group commits other offsets than those that it has read. */
 export const wrongCommits: Check<{ reading: PartitionReading; commit: GroupOffset; fault: Fault }> = {
   id: "wrong-commits",
-  follows: [repeatedRecords],
   *find({ readings, lastGap }) {
     for (const reading of readings) {
       const { commit, readers, isMixed } = reading;
@@ -36,7 +35,6 @@ export const wrongCommits: Check<{ reading: PartitionReading; commit: GroupOffse
       commands: [command("describeGroup", { ...client, group })],
       evidence: [latest?.exchange ?? 0],
       fields: ["committedOffset"],
-      page: RULES_PAGE,
       picture: offsetPicture(reading),
       ...text,
       // A commit that is one short only does harm at a restart.

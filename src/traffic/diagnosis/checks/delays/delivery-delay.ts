@@ -2,7 +2,7 @@ import { adjust, nameWithLimits } from "../../../../causes/advice/index.ts";
 import type { Some } from "../../../../core/collections/index.ts";
 import { amount, capital, delay, named, times } from "../../../../core/text/index.ts";
 import { type PartitionReader, type PartitionReading, percentileOf } from "../../../ledger/index.ts";
-import { type Cause, type Check, type Description, RULES_PAGE } from "../../check.ts";
+import type { Cause, Check, Description } from "../../check.ts";
 import { countPicture, timePicture } from "../../picture.ts";
 import { theClient, theReader, who } from "../../words.ts";
 
@@ -43,7 +43,6 @@ export const deliveryDelay: Check<Delayed> = {
       fix: isHeld
         ? "If you need records sooner, commit transactions more often."
         : "If you need records sooner, poll more often, and don't pause between polls.",
-      page: RULES_PAGE,
     };
   },
 };

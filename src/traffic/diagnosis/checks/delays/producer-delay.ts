@@ -1,7 +1,7 @@
 import { adjust, findSetting } from "../../../../causes/advice/index.ts";
 import { capital, delay, duration, named } from "../../../../core/text/index.ts";
 import { type Producer, percentileOf } from "../../../ledger/index.ts";
-import { type Cause, type Check, type Description, RULES_PAGE } from "../../check.ts";
+import type { Cause, Check, Description } from "../../check.ts";
 import { timePicture } from "../../picture.ts";
 import { theClient, who } from "../../words.ts";
 
@@ -38,7 +38,6 @@ export const producerDelay: Check<Producer> = {
           : "It could send faster. If it copies the timestamps of its input, it falls behind there.",
       ],
       fix: "Send larger batches with compression, allow more requests in flight, and check the network and the broker's latency.",
-      page: RULES_PAGE,
     };
   },
 };

@@ -1,11 +1,11 @@
 import { highest, type Some } from "../../../../core/collections/index.ts";
 import { amount, capital, delay, duration, listed, named } from "../../../../core/text/index.ts";
 import { type Call, type Ledger, percentileOf } from "../../../ledger/index.ts";
-import { type Cause, type Check, type Description, RULES_PAGE } from "../../check.ts";
+import type { Cause, Check, Description } from "../../check.ts";
 import { callsOfClient, lookup, partitionsOfTopic } from "../../lookups.ts";
 import { timePicture } from "../../picture.ts";
 import { theBroker, theClients, who } from "../../words.ts";
-import { followerText, laggardOf, replicaAdvice, SLOW_REPLICA } from "../slow-replica.ts";
+import { followerText, laggardOf, replicaAdvice } from "../slow-replica.ts";
 
 const MIN_RESPONSES = 3;
 /** A broker that starts, or a leader that moves, is slow for a shorter time. */
@@ -53,14 +53,13 @@ export const slowResponses: Check<Call> = {
       fix: isPath
         ? "Check the latency, the bandwidth and the losses of the network between the client and the broker. Larger batches and compression need fewer round trips."
         : "Check the broker's load, disk and GC pauses, and the network to it.",
-      page: RULES_PAGE,
     };
   },
 };
 
 /** Only writes that wait for the followers are slow. */
 export const slowAcks: Cause<Call> = {
-  id: SLOW_REPLICA,
+  id: "slow-replica",
   fits(call, ledger) {
     const { api, client, slow } = call;
     const waitsForAll = api === "Produce" && ledger.producers.all.get(client.key)?.acks === -1;

@@ -1,6 +1,6 @@
 import { amountOf, capital } from "../../../../core/text/index.ts";
 import type { Call, Occurrences } from "../../../ledger/index.ts";
-import { type Check, RULES_PAGE } from "../../check.ts";
+import type { Check } from "../../check.ts";
 import { countPicture } from "../../picture.ts";
 import { theBroker, theClient } from "../../words.ts";
 
@@ -26,7 +26,6 @@ export const malformedMessage: Check<{ call: Call; direction: "request" | "respo
       details: ["The bytes don't fit the version in the request's header."],
       fix: "Open the evidence to see the field where decoding stops. For a fork of Kafka, pass its schemas with --schemas.",
       evidence: messages.evidence,
-      page: RULES_PAGE,
       picture: countPicture("Malformed messages", api, messages),
     };
   },

@@ -6,29 +6,16 @@ import {
   protocolsIn,
 } from "../../../../causes/advice/index.ts";
 import { hasTrait } from "../../../../causes/errors/index.ts";
-import { advise, situationOfError } from "../../../../causes/situations/index.ts";
+import { causesOfError, likelyCauses } from "../../../../causes/situations/index.ts";
 import type { Some } from "../../../../core/collections/index.ts";
 import { errorCodes } from "../../../../core/messages/index.ts";
 import { capital, listed, named } from "../../../../core/text/index.ts";
 import { isFallback } from "../../../analysis/index.ts";
 import { CLOSED, type ClientFailure, type Ledger, type SeenClient } from "../../../ledger/index.ts";
-import { type Check, RULES_PAGE } from "../../check.ts";
+import type { Check } from "../../check.ts";
 import { failurePicture } from "../../picture.ts";
 import { failureText, messageText, theClient } from "../../words.ts";
-import { offsetReset } from "../reading/offset-reset.ts";
-import { brokerOutage } from "../requests/broker-outage.ts";
-import { rebalanceStorm } from "../work/rebalance-storm.ts";
-import { authFailed } from "./auth-failed.ts";
-import { memberFenced } from "./member-fenced.ts";
-import { notAuthorized } from "./not-authorized.ts";
-import { notEnoughReplicas } from "./not-enough-replicas.ts";
-import { offlinePartition } from "./offline-partition.ts";
-import { lengthCountsItself } from "./peer-mistakes.ts";
-import { producerFenced } from "./producer-fenced.ts";
 import { isTooLarge, reasonOf } from "./reasons.ts";
-import { replicaTimeouts } from "./replica-timeouts.ts";
-import { sharedAddress } from "./shared-address.ts";
-import { unknownTopic } from "./unknown-topic.ts";
 
 /** What an error does to its client, the worst first. */
 const HARMS = ["loses", "lasts", "stops", "recurs", "ended"] as const;
@@ -54,21 +41,6 @@ const NEEDED =
 /** A client gets an error, and doesn't recover from it. Without a known cause, the advice is the catalogue's. */
 export const persistentError: Check<ClientFailure> = {
   id: "persistent-error",
-  follows: [
-    unknownTopic,
-    offsetReset,
-    rebalanceStorm,
-    producerFenced,
-    authFailed,
-    notAuthorized,
-    notEnoughReplicas,
-    memberFenced,
-    offlinePartition,
-    sharedAddress,
-    replicaTimeouts,
-    brokerOutage,
-    lengthCountsItself,
-  ],
   find: ({ failures }) => [...failures.all.values()].filter((failure) => !isHarmless(failure)),
   // An expired login hits whichever request comes next.
   keyOf: ({ name, api, expiredSeconds }) => `${name} ${expiredSeconds === undefined ? api : "login"}`,
@@ -85,10 +57,10 @@ export const persistentError: Check<ClientFailure> = {
     const where = places.length > 0 ? `for ${placesText(failures)}` : `at ${broker}`;
     const quote = messageText(failures);
     const reason = reasonOf(failure, ledger);
-    const situation = situationOfError(name);
+    const situation = causesOfError(name);
     const protocols = protocolsIn(`${api} ${name}`);
     // Without evidence for one cause, the reader gets those that `explain` lists for this error.
-    const causes = situation && !reason && !quote ? advise(situation, { ...client, protocols }).causes : [];
+    const causes = situation && !reason && !quote ? likelyCauses(situation, { ...client, protocols }) : [];
     const ownFix =
       quote && harm === "loses"
         ? "Change the records or the topic, so that the broker's message no longer applies."
@@ -116,7 +88,7 @@ export const persistentError: Check<ClientFailure> = {
       ],
       fix: ownFix ?? withOwnNames(error?.about || advice?.action || fixOf(failure), client, protocols?.[0]),
       evidence: responses.evidence,
-      page: situation ? `troubleshoot/${situation.id}/` : error ? `errors/#${error.name}` : RULES_PAGE,
+      situationId: situation?.id,
       picture: failurePicture(failures),
     };
   },

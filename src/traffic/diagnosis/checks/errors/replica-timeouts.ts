@@ -5,14 +5,14 @@ import type { ClientFailure } from "../../../ledger/index.ts";
 import type { Cause } from "../../check.ts";
 import { failurePicture } from "../../picture.ts";
 import { failureText, theBroker } from "../../words.ts";
-import { followerText, replicaAdvice, SLOW_REPLICA } from "../slow-replica.ts";
+import { followerText, replicaAdvice } from "../slow-replica.ts";
 
 /** One write can time out while a leader moves. */
 const MIN_DELAYED = 2;
 
 /** Writes time out while their leader waits for a follower. A coordinator reports that as COORDINATOR_NOT_AVAILABLE. */
 export const replicaTimeouts: Cause<ClientFailure> = {
-  id: SLOW_REPLICA,
+  id: "slow-replica",
   fits: ({ code, api, delayed }) =>
     delayed >= MIN_DELAYED &&
     (api === "Produce" ? code === errorCodes.REQUEST_TIMED_OUT : code === errorCodes.COORDINATOR_NOT_AVAILABLE),

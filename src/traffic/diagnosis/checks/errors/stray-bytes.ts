@@ -22,7 +22,7 @@ const FIXES: Readonly<Record<StrayBytes["kind"], string>> = {
 export const strayBytes: Check<Violation> = {
   id: "stray-bytes",
   *find({ brokers }) {
-    // Any server can be in a capture, and only Kafka's rules are known.
+    // Any server can be in a capture, and only Kafka's protocol is known.
     for (const broker of brokers.all.values())
       for (const strays of broker.strays.values())
         if (strays.first.isKafka || (strays.by === "client" && broker.lastResponse > 0)) yield { ...strays, broker };

@@ -4,7 +4,7 @@ import { amountOf, capital, duration, named } from "../../../../core/text/index.
 import type { Assignment, Ledger, Point } from "../../../ledger/index.ts";
 import type { Cause, Check } from "../../check.ts";
 import { theClients } from "../../words.ts";
-import { deadMemberOf, describeRejoin, type LongJoin, slowRejoin } from "../requests/slow-rebalance.ts";
+import { deadMemberOf, describeRejoin, type LongJoin } from "../requests/long-join.ts";
 
 /** In a cooperative rebalance, a new member has no partitions for one round. */
 const MIN_SECONDS = 10;
@@ -61,7 +61,7 @@ export const idleMembers: Check<Assignment> = {
 
 /** With KIP-848, a member joins at once. But the partitions of one that has stopped stay taken until its session ends. */
 export const waitingForDeadMember: Cause<Assignment> = {
-  id: slowRejoin.id,
+  id: "slow-rejoin",
   fits(assignment, ledger) {
     const dead = assignment.sessionTimeoutMs === undefined ? deadMemberOf(waitOf(assignment), ledger) : undefined;
     return dead?.assigned !== undefined && dead.assigned.size > 0 && !isReplaced(dead, assignment, ledger);

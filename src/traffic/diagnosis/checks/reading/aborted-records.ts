@@ -2,7 +2,7 @@ import { change } from "../../../../causes/advice/index.ts";
 import { sumOf } from "../../../../core/collections/index.ts";
 import { amountOf, capital, named } from "../../../../core/text/index.ts";
 import type { PartitionReader, PartitionReading } from "../../../ledger/index.ts";
-import { type Check, RULES_PAGE } from "../../check.ts";
+import type { Check } from "../../check.ts";
 import { offsetPicture } from "../../picture.ts";
 import { theClient, who } from "../../words.ts";
 
@@ -35,7 +35,6 @@ export const abortedRecords: Check<{ reading: PartitionReading; reader: Partitio
       fix: `If it should only get committed records, ${change(client, "isolation.level")} in ${theClient(client)}.`,
       evidence: reader.aborts!.evidence,
       fields: ["isolationLevel"],
-      page: RULES_PAGE,
       picture: offsetPicture(reading),
     };
   },

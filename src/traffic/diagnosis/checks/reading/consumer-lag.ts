@@ -5,11 +5,6 @@ import type { PartitionReading, Point, Series } from "../../../ledger/index.ts";
 import type { Check } from "../../check.ts";
 import { offsetPicture } from "../../picture.ts";
 import { theClients, theReader } from "../../words.ts";
-import { throttled } from "../delays/throttled.ts";
-import { hotPartition } from "../peers/hot-partition.ts";
-import { rebalanceStorm } from "../work/rebalance-storm.ts";
-import { openTransaction } from "./open-transaction.ts";
-import { stuckConsumer } from "./stuck-consumer.ts";
 
 /** The lag at two times, and the records per second between them. */
 interface Lag {
@@ -27,7 +22,6 @@ const MIN_GROWTH = 20;
 /** A consumer is slower than the producers. */
 export const consumerLag: Check<Lag> = {
   id: "consumer-lag",
-  follows: [openTransaction, stuckConsumer, rebalanceStorm, throttled, hotPartition],
   find: ({ readings }) => readings.flatMap((reading) => lagOf(reading) ?? []).sort((a, b) => b.last[1] - a.last[1]),
   keyOf: ({ reading: { named, group, readers } }) => `${named.topic} ${group ?? readers[0]!.client.name}`,
   describe(lags) {

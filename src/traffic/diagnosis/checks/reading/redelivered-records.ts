@@ -1,6 +1,6 @@
 import { amount, amountOf, capital, named, times } from "../../../../core/text/index.ts";
 import type { PartitionReader } from "../../../ledger/index.ts";
-import { type Check, RULES_PAGE } from "../../check.ts";
+import type { Check } from "../../check.ts";
 import { recordAt } from "../../lookups.ts";
 import { countPicture } from "../../picture.ts";
 import { who } from "../../words.ts";
@@ -32,7 +32,6 @@ export const redeliveredRecords: Check<PartitionReader> = {
       fix: "Look for the error in the consumer's log. Acknowledge records before their lock expires, and reject those that can't be handled.",
       record: recordAt(partition, worst!.offset),
       evidence: redeliveries.evidence,
-      page: RULES_PAGE,
       picture: countPicture("Responses with repeated records", client.name, redeliveries, "deliveryCount"),
     };
   },

@@ -1,21 +1,12 @@
 import { command } from "../../../../causes/advice/index.ts";
 import { sumOf } from "../../../../core/collections/index.ts";
 import { amount, amountOf, capital, duration, named } from "../../../../core/text/index.ts";
-import type { Ledger, PartitionReader, PartitionReading, ReadRun } from "../../../ledger/index.ts";
-import { type Check, RULES_PAGE } from "../../check.ts";
+import type { Ledger, PartitionReading, ReadRun } from "../../../ledger/index.ts";
+import type { Check } from "../../check.ts";
 import { assignmentsOfMember } from "../../lookups.ts";
 import { offsetPicture } from "../../picture.ts";
 import { theClient, who } from "../../words.ts";
-
-/** A run of fetches that has offsets of an earlier one. */
-export interface Repeat {
-  reading: PartitionReading;
-  reader: PartitionReader;
-  run: ReadRun;
-  earlier: { reader: PartitionReader; run: ReadRun };
-  /** How many offsets both have. */
-  offsets: number;
-}
+import { type Repeat, repeatsOf } from "./repeats.ts";
 
 /** At a rebalance, the old and the new owner fetch together for a moment. */
 const TOGETHER_SECONDS = 5;
@@ -58,7 +49,6 @@ export const repeatedRecords: Check<Repeat> = {
       commands: [together && command("listMembers", { ...client, group })],
       evidence: [run.exchange, earlier.run.exchange],
       fields: ["fetchOffset"],
-      page: RULES_PAGE,
       picture: offsetPicture(reading),
     };
   },
@@ -94,22 +84,6 @@ function followsCrash({ reading, run, earlier }: Repeat, ledger: Ledger): boolea
     ({ ending, instanceId, time, last }) =>
       !ending && !instanceId && time <= earlier.run.last && last.time < run.time - 1,
   );
-}
-
-/** Lists where the members of a group have fetched offsets twice. */
-export function repeatsOf(reading: PartitionReading): Repeat[] {
-  if (reading.group === undefined || reading.isMixed) return [];
-  const all = reading.readers.flatMap((reader) =>
-    reader.reset || reader.share ? [] : reader.runs.map((run) => ({ reader, run })),
-  );
-  const repeats: Repeat[] = [];
-  let earlier: Repeat["earlier"] | undefined;
-  for (const own of all.sort((a, b) => a.run.time - b.run.time)) {
-    const offsets = earlier ? Math.min(own.run.end, earlier.run.end) - Math.max(own.run.start, earlier.run.start) : 0;
-    if (offsets > 0) repeats.push({ reading, ...own, earlier: earlier!, offsets });
-    if (!earlier || own.run.end > earlier.run.end) earlier = own;
-  }
-  return repeats;
 }
 
 /** Repeats in several partitions at about the same time count once. */

@@ -8,11 +8,10 @@ import {
   type PartitionReading,
   positionOf,
 } from "../../../ledger/index.ts";
-import { type Check, RULES_PAGE } from "../../check.ts";
+import type { Check } from "../../check.ts";
 import { cached, lookup } from "../../lookups.ts";
 import { offsetPicture } from "../../picture.ts";
 import { clock, theClient, who } from "../../words.ts";
-import { unansweredRequests } from "../requests/unanswered-requests.ts";
 
 /** Records wait in a partition, and the group that should read them doesn't move. */
 export interface UnreadPartition {
@@ -53,7 +52,6 @@ const readingsOfMember = lookup(
 export const unreadRecords: Check<UnreadPartition> = {
   id: "unread-records",
   role: "symptom",
-  follows: [unansweredRequests],
   *find(ledger) {
     const readings = new Map(ledger.readings.map((reading) => [`${reading.named.name} ${reading.group}`, reading]));
     const reported = new Set<string>();
@@ -129,7 +127,6 @@ export const unreadRecords: Check<UnreadPartition> = {
       commands: [command("describeGroup", { ...client, group })],
       evidence: [assignment.last.exchange, assignment.exchange, reading.partition.end.points.at(-1)![2]],
       fields: ["assignment", "memberId", "baseOffset"],
-      page: RULES_PAGE,
       picture: offsetPicture(reading),
     };
   },

@@ -1,19 +1,14 @@
 import { capital, counted, listed, times } from "../../../../core/text/index.ts";
-import { type Broker, type Ledger, mayBe } from "../../../ledger/index.ts";
+import type { Broker } from "../../../ledger/index.ts";
 import type { Cause } from "../../check.ts";
 import { countPicture } from "../../picture.ts";
 import { clock, theBroker, theClients, who } from "../../words.ts";
+import { signOfLife } from "./sign-of-life.ts";
 import { heardSince, MIN_RESENDS, type Unanswered, waitPicture } from "./unanswered-requests.ts";
-
-const ID = "broker-blocked";
-/** Responses that were on their way have arrived by then. */
-const SETTLED_SECONDS = 3;
-/** A dead broker stays in Metadata this long. It's a little more than the default of `broker.session.timeout.ms`. */
-const FENCING_SECONDS = 12;
 
 /** The packets of a client don't reach a broker that is up. */
 export const blockedRequests: Cause<Unanswered> = {
-  id: ID,
+  id: "broker-blocked",
   fits({ call, resends, since }, ledger) {
     const broker = ledger.brokers.all.get(call.broker);
     const staysBlocked = (broker?.unanswered.last ?? 0) > since || !heardSince(call.client, call.broker, since, ledger);
@@ -44,7 +39,7 @@ export const blockedRequests: Cause<Unanswered> = {
 
 /** Attempts to connect get no reply from a broker that is up. */
 export const blockedConnecting: Cause<Broker> = {
-  id: ID,
+  id: "broker-blocked",
   fits: (broker, ledger) =>
     broker.unanswered.count > 0 && signOfLife(broker, broker.unanswered.first, ledger) !== undefined,
   describe([broker], ledger) {
@@ -69,13 +64,3 @@ export const blockedConnecting: Cause<Broker> = {
     };
   },
 };
-
-/** Says how the capture shows that a broker was up after a time. */
-export function signOfLife({ address, lastResponse }: Broker, time: number, { brokers }: Ledger): string | undefined {
-  if (lastResponse > time + SETTLED_SECONDS) return "The broker still responds on other connections.";
-  const isListed = [...brokers.all.values()].some(
-    ({ metadata }) =>
-      metadata && metadata.time > time + FENCING_SECONDS && metadata.addresses.some((own) => mayBe(own, address)),
-  );
-  return isListed ? "The other brokers still list it in Metadata." : undefined;
-}

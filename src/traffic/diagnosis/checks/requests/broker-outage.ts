@@ -1,6 +1,6 @@
 import { capital, counted, duration } from "../../../../core/text/index.ts";
 import type { Broker } from "../../../ledger/index.ts";
-import { type Check, RULES_PAGE } from "../../check.ts";
+import type { Check } from "../../check.ts";
 import { countPicture } from "../../picture.ts";
 import { clock, theBroker } from "../../words.ts";
 
@@ -24,7 +24,6 @@ export const brokerOutage: Check<Broker> = {
       ],
       fix: "If that wasn't a planned restart, read its log for that time.",
       evidence: [...attempts.evidence.slice(0, 1), exchange],
-      page: RULES_PAGE,
       picture: countPicture("Failed connections", address, attempts),
     };
   },

@@ -1,9 +1,9 @@
 import { capital, counted, duration, listed } from "../../../../core/text/index.ts";
 import type { Broker, Ledger } from "../../../ledger/index.ts";
-import { type Check, RULES_PAGE } from "../../check.ts";
+import type { Check } from "../../check.ts";
 import { countPicture } from "../../picture.ts";
 import { theBroker } from "../../words.ts";
-import { signOfLife } from "./broker-blocked.ts";
+import { signOfLife } from "./sign-of-life.ts";
 
 /** A restart can take this long. Clients that fail for longer are stopped, unless other brokers serve them. */
 const RESTART_SECONDS = 10;
@@ -35,7 +35,6 @@ export const brokerUnreachable: Check<Broker> = {
       ],
       fix: "If it wasn't just restarting, read its log and start it again.",
       evidence: [],
-      page: RULES_PAGE,
       picture: countPicture("Failed attempts to connect", address, refusals),
     };
   },

@@ -30,7 +30,6 @@ export const tlsRejected: Check<Rejection & { address: string }> = {
       fix: fixOf(by, alert),
       evidence: [],
       picture: countPicture("Failed handshakes", address, attempts),
-      page: "docs/tls/",
     };
   },
 };

@@ -2,12 +2,10 @@ import { adjust } from "../../../../causes/advice/index.ts";
 import type { Some } from "../../../../core/collections/index.ts";
 import { amount, capital, duration, times } from "../../../../core/text/index.ts";
 import type { Call, Hang, Ledger, Point, SeenClient } from "../../../ledger/index.ts";
-import { type Check, RULES_PAGE } from "../../check.ts";
+import type { Check } from "../../check.ts";
 import { callsOfClient } from "../../lookups.ts";
 import type { Picture } from "../../picture.ts";
 import { clock, theBroker, theClient, who } from "../../words.ts";
-import { lengthCountsItself } from "../errors/peer-mistakes.ts";
-import { strayBytes } from "../errors/stray-bytes.ts";
 
 /** A request without a response. */
 export interface Unanswered extends Hang {
@@ -30,7 +28,6 @@ const PACKET_BYTES = 1200;
 export const unansweredRequests: Check<Unanswered> = {
   id: "unanswered-requests",
   role: "symptom",
-  follows: [lengthCountsItself, strayBytes],
   find: (ledger) =>
     [...ledger.calls.all.values()].flatMap((call) =>
       call.hangs.map((hang) => ({ ...hang, call })).filter((own) => counts(own, ledger)),
@@ -66,7 +63,6 @@ export const unansweredRequests: Check<Unanswered> = {
       ],
       fix: fixOf(all[0], isImpatient),
       evidence: all.map(({ exchange }) => exchange),
-      page: RULES_PAGE,
       picture: waitPicture(all),
     };
   },

@@ -3,8 +3,6 @@ import type { Family } from "../../../ledger/index.ts";
 import type { Check } from "../../check.ts";
 import { countPicture } from "../../picture.ts";
 import { theClient, who } from "../../words.ts";
-import { stuckConsumer } from "../reading/stuck-consumer.ts";
-import { rebalanceStorm } from "./rebalance-storm.ts";
 
 const MIN_ROUNDS = 10;
 /** A job that runs less often isn't worth a note. */
@@ -15,7 +13,6 @@ const HEALTH_CHECK_SECONDS = 0.75;
 /** An application makes a new client for each piece of work. */
 export const connectionChurn: Check<Family> = {
   id: "connection-churn",
-  follows: [stuckConsumer, rebalanceStorm],
   find: ({ connections }) =>
     [...connections.families.values()].filter(
       ({ rounds, brief }) => rounds >= MIN_ROUNDS && brief.seconds <= MAX_SECONDS_EACH * brief.count,

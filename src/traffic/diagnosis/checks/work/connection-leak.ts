@@ -1,6 +1,6 @@
 import { amount, capital, duration } from "../../../../core/text/index.ts";
 import type { Family, Ledger } from "../../../ledger/index.ts";
-import { type Check, type Description, RULES_PAGE } from "../../check.ts";
+import type { Check, Description } from "../../check.ts";
 import { countPicture } from "../../picture.ts";
 import { theClient, who } from "../../words.ts";
 
@@ -35,7 +35,6 @@ function factsOf({ client, isSeveral, opened, mostOpen }: Family): Description {
     ],
     fix: "Create one client when the application starts, and reuse it. Close each client that you no longer need.",
     evidence: opened.evidence,
-    page: RULES_PAGE,
     picture: countPicture("Opened connections", client.name, opened),
   };
 }

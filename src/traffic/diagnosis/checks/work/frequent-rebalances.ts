@@ -3,7 +3,6 @@ import { capital, duration, named, times } from "../../../../core/text/index.ts"
 import type { ConsumerGroup } from "../../../ledger/index.ts";
 import type { Check } from "../../check.ts";
 import { countPicture } from "../../picture.ts";
-import { rebalanceStorm } from "./rebalance-storm.ts";
 
 /** A member causes two cooperative rebalances when it starts, and two when it stops. */
 const FOR_EACH_MEMBER = 4;
@@ -14,8 +13,7 @@ const WAITING_SHARE = 0.2;
 
 /** A group keeps rebalancing, although no member in the capture keeps leaving it. */
 export const frequentRebalances: Check<ConsumerGroup> = {
-  id: rebalanceStorm.id,
-  follows: rebalanceStorm.follows ?? [],
+  id: "rebalance-storm",
   find: ({ groups }) =>
     [...groups.all.values()].filter(
       ({ rebalances: { count, seconds }, members, largestSize }) =>

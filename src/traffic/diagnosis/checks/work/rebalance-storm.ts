@@ -5,7 +5,6 @@ import type { ConsumerGroup, GroupMember, Ledger, Point } from "../../../ledger/
 import type { Check } from "../../check.ts";
 import { failuresOfClient, readingsOfGroup } from "../../lookups.ts";
 import { cited, theClient, theClients, who } from "../../words.ts";
-import { stuckConsumer } from "../reading/stuck-consumer.ts";
 
 interface RebalanceStormFacts {
   group: ConsumerGroup;
@@ -19,7 +18,6 @@ const AWAY_SECONDS = 10;
 /** A member keeps leaving its group, and all members have to rebalance. */
 export const rebalanceStorm: Check<RebalanceStormFacts> = {
   id: "rebalance-storm",
-  follows: [stuckConsumer],
   *find({ groups }) {
     for (const group of groups.all.values()) {
       const left = group.members

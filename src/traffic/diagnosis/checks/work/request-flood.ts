@@ -1,7 +1,7 @@
 import { adjust, nameWithLimits } from "../../../../causes/advice/index.ts";
 import { amount, amountOf, capital, duration } from "../../../../core/text/index.ts";
 import type { Call, Ledger } from "../../../ledger/index.ts";
-import { type Check, RULES_PAGE } from "../../check.ts";
+import type { Check } from "../../check.ts";
 import { lookup } from "../../lookups.ts";
 import { countPicture } from "../../picture.ts";
 import { theClient, who } from "../../words.ts";
@@ -45,7 +45,6 @@ export const requestFlood: Check<Call> = {
       ],
       fix: fixOf(call),
       evidence: requests.evidence,
-      page: RULES_PAGE,
       picture: countPicture(`${api} requests`, client.name, requests),
     };
   },

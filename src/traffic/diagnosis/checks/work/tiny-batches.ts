@@ -4,7 +4,6 @@ import type { Producer, SeenClient } from "../../../ledger/index.ts";
 import type { Check } from "../../check.ts";
 import { countPicture } from "../../picture.ts";
 import { theClient, who } from "../../words.ts";
-import { connectionChurn } from "./connection-churn.ts";
 
 const MIN_REQUESTS = 100;
 /** Requests per second. From here on, waiting 100 ms for more records would halve them. */
@@ -20,7 +19,6 @@ const SMALL_BYTES = 2048;
 /** A producer sends a request for each small record. */
 export const tinyBatches: Check<Producer> = {
   id: "tiny-batches",
-  follows: [connectionChurn],
   find: ({ producers }) => [...producers.all.values()].filter(sendsTinyBatches),
   describe: ([{ client, requests, records, bytes, busySeconds }]) => ({
     isNote: requests.count < HIGH_RATE * requests.seconds && !isBusy(requests, busySeconds),

@@ -1,6 +1,6 @@
 import { amount, amountOf, capital, duration, named } from "../../../../core/text/index.ts";
 import type { Transaction } from "../../../ledger/index.ts";
-import { type Check, RULES_PAGE } from "../../check.ts";
+import type { Check } from "../../check.ts";
 import { countPicture } from "../../picture.ts";
 import { theClient, who } from "../../words.ts";
 
@@ -34,7 +34,6 @@ export const abortedTransactions: Check<Transaction> = {
       ],
       fix: "Look in the application's log for the error that makes it abort.",
       evidence: aborted.evidence,
-      page: RULES_PAGE,
       picture: countPicture("Aborted transactions", id, aborted, "committed"),
     };
   },

@@ -3,18 +3,11 @@ import { sumOf } from "../../../../core/collections/index.ts";
 import { errorCodes } from "../../../../core/messages/index.ts";
 import { amount, amountOf, capital, duration, named } from "../../../../core/text/index.ts";
 import { type Delivery, isIdempotent, type Ledger, type PartitionWriter } from "../../../ledger/index.ts";
-import { type Check, RULES_PAGE } from "../../check.ts";
+import type { Check } from "../../check.ts";
 import { failuresOfClient } from "../../lookups.ts";
 import { endLine, partitionPicture } from "../../picture.ts";
 import { theClient, who } from "../../words.ts";
-import { notAuthorized } from "../errors/not-authorized.ts";
-import { notEnoughReplicas } from "../errors/not-enough-replicas.ts";
-import { offlinePartition } from "../errors/offline-partition.ts";
-import { persistentError } from "../errors/persistent-error.ts";
-import { producerFenced } from "../errors/producer-fenced.ts";
 import { reasonOf } from "../errors/reasons.ts";
-import { recordTooLarge } from "../errors/record-too-large.ts";
-import { sharedAddress } from "../errors/shared-address.ts";
 
 /** A retry comes sooner. The longest default pause before one is a second. */
 const RETRY_SECONDS = 2;
@@ -31,15 +24,6 @@ const MOVED: readonly number[] = [
 /** A batch fails, and its producer goes on without sending it again. */
 export const droppedWrites: Check<Delivery> = {
   id: "dropped-writes",
-  follows: [
-    recordTooLarge,
-    notAuthorized,
-    notEnoughReplicas,
-    offlinePartition,
-    sharedAddress,
-    producerFenced,
-    persistentError,
-  ],
   find: (ledger) =>
     ledger.lastGap === undefined ? ledger.producers.deliveries.troubled.filter((own) => isDropped(own, ledger)) : [],
   keyOf: ({ attempts: [{ client, partition }] }) => `${partition.topic} ${client.name}`,
@@ -70,7 +54,6 @@ export const droppedWrites: Check<Delivery> = {
       fix: `Let ${theClient(client)} retry. If a record still fails, handle the error that the producer reports.`,
       evidence: [last.exchange, overtaker?.attempt.exchange ?? 0],
       fields: ["errorCode", "baseOffset"],
-      page: RULES_PAGE,
       picture: partitionPicture(partition, [endLine(partition)]),
     };
   },
@@ -101,7 +84,6 @@ export const droppedWithAcks0: Check<{
 }> = {
   id: "dropped-writes",
   role: "harm",
-  follows: [persistentError],
   *find({ producers, lastGap }) {
     // After a lost packet, an old end of the log can look like the latest one.
     if (lastGap !== undefined) return;
@@ -134,7 +116,6 @@ export const droppedWithAcks0: Check<{
       fix: `${capital(change(client, "acks"))} in ${theClient(client)}, so that it gets the error.`,
       evidence: [acks0!.points.at(-1)![2], partition.watermark!.exchange],
       fields: ["acks", "highWatermark"],
-      page: RULES_PAGE,
       picture: partitionPicture(partition, [
         endLine(partition),
         { label: "Sent", points: acks0!.points, fields: ["records"] },

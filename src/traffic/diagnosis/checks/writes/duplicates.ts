@@ -6,14 +6,11 @@ import type { Check } from "../../check.ts";
 import { recordAt } from "../../lookups.ts";
 import { endLine, partitionPicture } from "../../picture.ts";
 import { theClient, who } from "../../words.ts";
-import { replicaTimeouts } from "../errors/replica-timeouts.ts";
-import { brokerStalled } from "../requests/broker-stalled.ts";
 
 /** A producer without idempotence sends a batch again that may already be stored. */
 export const duplicates: Check<Delivery> = {
   id: "duplicates",
   role: "harm",
-  follows: [brokerStalled, replicaTimeouts],
   find: ({ producers }) =>
     producers.deliveries.troubled.filter(mayBeStoredTwice).sort((a, b) => b.offsets!.size - a.offsets!.size),
   keyOf: ({ attempts: [{ client, partition }] }) => `${partition.topic} ${client.name}`,

@@ -1,7 +1,7 @@
 import { sumOf } from "../../../../core/collections/index.ts";
 import { amount, amountOf, capital, named } from "../../../../core/text/index.ts";
 import { type Delivery, isIdempotent } from "../../../ledger/index.ts";
-import { type Check, RULES_PAGE } from "../../check.ts";
+import type { Check } from "../../check.ts";
 import { recordAt } from "../../lookups.ts";
 import { endLine, partitionPicture } from "../../picture.ts";
 import { theClient, who } from "../../words.ts";
@@ -30,7 +30,6 @@ export const reorderedWrites: Check<Delivery> = {
       record: recordAt(partition, offset),
       evidence: [exchange, overtaker!.attempt.exchange, stored],
       fields: ["errorCode", "baseOffset"],
-      page: RULES_PAGE,
       picture: partitionPicture(partition, [endLine(partition)]),
     };
   },

@@ -1,7 +1,7 @@
 import { groupsOf, type Some } from "../../../../core/collections/index.ts";
 import { amountOf, capital, named } from "../../../../core/text/index.ts";
 import type { Call } from "../../../ledger/index.ts";
-import { type Check, RULES_PAGE } from "../../check.ts";
+import type { Check } from "../../check.ts";
 import { theClient } from "../../words.ts";
 
 /** A client writes one topic to several clusters. A consumer only sees the records of one. */
@@ -32,7 +32,6 @@ export const twoClusters: Check<Some<Call>[]> = {
       fix: "If that isn't intended, list only brokers of one cluster as its bootstrap servers.",
       evidence: metadata.map(({ exchange }) => exchange),
       fields: ["clusterId"],
-      page: RULES_PAGE,
       picture: {
         title: "Produce requests",
         unit: "count",

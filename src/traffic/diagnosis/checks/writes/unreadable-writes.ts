@@ -4,7 +4,7 @@ import type { Ledger, Partition } from "../../../ledger/index.ts";
 import type { Cause, Check, Description } from "../../check.ts";
 import { endLine, partitionPicture } from "../../picture.ts";
 import { theBroker, theClient } from "../../words.ts";
-import { followerText, replicaAdvice, SLOW_REPLICA } from "../slow-replica.ts";
+import { followerText, replicaAdvice } from "../slow-replica.ts";
 
 /** Followers copy a record within milliseconds. */
 const MIN_SECONDS = 5;
@@ -43,7 +43,7 @@ export const unreadableWrites: Check<Partition> = {
 
 /** The leader still has the records, and waits for a follower. */
 export const unreplicatedWrites: Cause<Partition> = {
-  id: SLOW_REPLICA,
+  id: "slow-replica",
   fits: ({ watermark, stored: { last }, hasFallen }, { cluster }) =>
     watermark!.broker === last!.broker && last!.acks === 1 && !hasFallen && cluster.nodes.size !== 1,
   keyOf: ({ topic }) => topic,

@@ -2,21 +2,38 @@ import { expect, test } from "vitest";
 import type { Described, FindingKind } from "../../../src/traffic/diagnosis/check.ts";
 import { groupFindings } from "../../../src/traffic/diagnosis/group-findings.ts";
 
-const cause: FindingKind = { id: "cause" };
-const other: FindingKind = { id: "other" };
-const effect: FindingKind = { id: "effect", follows: [cause] };
-const sequel: FindingKind = { id: "sequel", follows: [effect] };
-const harm: FindingKind = { id: "harm", role: "harm", follows: [cause, effect] };
-const symptom: FindingKind = { id: "symptom", role: "symptom" };
-const sign: FindingKind = { id: "sign", role: "symptom" };
-const NOTE = { isNote: true };
-
-function found(kind: FindingKind, more: Partial<Described> = {}): Described {
-  const picture = { title: "", unit: "count" as const, lines: [] };
-  return { kind, summary: kind.id, subjects: ["app"], details: [], fix: "", evidence: [], picture, ...more };
+/** A kind of finding that isn't in the catalogue. */
+interface Kind extends Pick<FindingKind, "role"> {
+  id: string;
+  follows?: readonly Kind[];
 }
 
-/** Each story as its summary, and the lines under it. */
+const cause: Kind = { id: "cause" };
+const other: Kind = { id: "other" };
+const effect: Kind = { id: "effect", follows: [cause] };
+const sequel: Kind = { id: "sequel", follows: [effect] };
+const harm: Kind = { id: "harm", role: "harm", follows: [cause, effect] };
+const symptom: Kind = { id: "symptom", role: "symptom" };
+const sign: Kind = { id: "sign", role: "symptom" };
+const NOTE = { isNote: true };
+
+function found(kind: Kind, more: Partial<Described> = {}): Described {
+  const picture = { title: "", unit: "count" as const, lines: [] };
+  const follows = (kind.follows ?? []).map(({ id }) => id);
+  return {
+    kind: kind as FindingKind,
+    follows,
+    summary: kind.id,
+    subjects: ["app"],
+    details: [],
+    fix: "",
+    evidence: [],
+    picture,
+    ...more,
+  };
+}
+
+/** Each group as its summary, and the lines under it. */
 function told(...findings: Described[]): string[] {
   return groupFindings(findings).map(({ root }) => [root.summary, ...root.details].join(" | "));
 }
@@ -43,7 +60,7 @@ test.each([
   [10, 1],
   [50, 1],
   [51, 2],
-])("an effect at %i s of a cause from 20 to 40 s makes %i stories", (time, count) => {
+])("an effect at %i s of a cause from 20 to 40 s makes %i findings", (time, count) => {
   expect(told(found(cause, { during: [20, 40] }), found(effect, { during: [time, time] }))).toHaveLength(count);
 });
 
@@ -62,7 +79,7 @@ test("of two symptoms, the problem is on top, then the earlier one, then the fir
   expect(told(found(symptom), found(sign))).toEqual(["symptom | At the same time: sign."]);
 });
 
-test("harm stays a finding, right after the story of its cause", () => {
+test("harm stays a finding, right after the group of its cause", () => {
   expect(
     told(found(harm), found(cause, { affects: ["web"] }), found(effect, { affects: ["web", "app"] }), found(other)),
   ).toEqual(["cause | As a result: effect.", "harm | This follows from the problem above: cause.", "other"]);
@@ -81,19 +98,19 @@ test.each([effect, harm, symptom])("the problem $id isn't hidden under a note", 
 });
 
 test("findings that explain each other stay on their own", () => {
-  const egg: FindingKind = { id: "egg", follows: [{ id: "hen" }] };
-  const hen: FindingKind = { id: "hen", follows: [egg] };
+  const egg: Kind = { id: "egg", follows: [{ id: "hen" }] };
+  const hen: Kind = { id: "hen", follows: [egg] };
   expect(told(found(egg), found(hen), found(symptom))).toEqual(["egg", "hen", "symptom"]);
 });
 
-test("two rules that find one incident make one finding, which is the problem", () => {
+test("two checks that find one incident make one finding, which is the problem", () => {
   const twin = { id: cause.id };
   expect(told(found(cause), found(twin, { summary: "twin" }))).toEqual(["cause"]);
   expect(told(found(cause, NOTE), found(twin, { summary: "twin" }))).toEqual(["twin"]);
   expect(told(found(cause), found(cause))).toEqual(["cause", "cause"]);
 });
 
-test("a story is related to the subjects of its consequences", () => {
-  const [story] = groupFindings([found(cause), found(effect, { subjects: ["orders"], affects: ["app"] })]);
-  expect([...story!.related]).toEqual(["app", "orders"]);
+test("a group is related to the subjects of its consequences", () => {
+  const [group] = groupFindings([found(cause), found(effect, { subjects: ["orders"], affects: ["app"] })]);
+  expect([...group!.related]).toEqual(["app", "orders"]);
 });
