@@ -154,6 +154,13 @@ export const CORRECTIONS: Correction[] = [
   {
     since: "0.4.0",
     area: "`capture` and `log`",
+    now: "`fetched` is marked as partial if two consumers with the same client ID and host read a partition one after the other.",
+    reason: "The records of a second group counted for the first, if the capture lacked the second's coordinator.",
+    covers: [],
+  },
+  {
+    since: "0.4.0",
+    area: "`capture` and `log`",
     now: "A repeated `--key` or `--contains` finds the records of all values, also in `tap`. So does a repeated `--offset` in `log`.",
     reason: "Only the last one counted, silently.",
     covers: [],

@@ -4,7 +4,7 @@ import type { Exchange, TopicNames, TrafficEvent } from "../dissect/index.ts";
 import { Brokers } from "./connections/brokers.ts";
 import { Calls } from "./connections/calls.ts";
 import { Clients, type SeenClient } from "./connections/clients.ts";
-import { OpenConnections } from "./connections/connections.ts";
+import { type OpenConnection, OpenConnections } from "./connections/connections.ts";
 import { Failures } from "./connections/failures.ts";
 import { Assignments } from "./groups/assignments.ts";
 import { Commits } from "./groups/commits.ts";
@@ -125,7 +125,7 @@ export class Ledger {
     this.brokers.add(exchange, client);
     this.failures.add(exchange, client, connection);
     if (exchange.errors.length > 0) this.producers.transactions.addFailure(exchange);
-    const isFruitful = this.#addFetch(exchange, client);
+    const isFruitful = this.#addFetch(exchange, client, connection);
     if (exchange.apiName === "Produce") this.producers.addProduce(exchange, client);
     // The names in a damaged message could be anything.
     else if (flaws.length === 0) this.#addOther(exchange, client);
@@ -135,9 +135,9 @@ export class Ledger {
   }
 
   /** Returns whether it is a fetch that got records. */
-  #addFetch(exchange: Exchange, client: SeenClient): boolean {
+  #addFetch(exchange: Exchange, client: SeenClient, connection: OpenConnection): boolean {
     const { apiName } = exchange;
-    if (apiName === "Fetch") return this.readers.addFetch(exchange, client);
+    if (apiName === "Fetch") return this.readers.addFetch(exchange, client, connection);
     return (apiName === "ShareFetch" || apiName === "ShareAcknowledge") && this.readers.addShared(exchange, client);
   }
 

@@ -21,9 +21,8 @@ export interface Membership {
 export function beMember(peer: Peer, membership: Membership): Peer {
   const { id: memberId = "m", generation: generationId = 1, from = 0, until, waited = 0 } = membership;
   const { topic = "orders", partitions = [0], leads = false, instanceId: groupInstanceId = null } = membership;
-  const metadata = memberBytes([nameBytes(topic)]);
-  const entry = Buffer.concat([nameBytes("orders"), int32(partitions.length), ...partitions.map(int32)]);
-  const assignment = memberBytes(partitions.length > 0 ? [entry] : []);
+  const metadata = subscriptionBytes([topic]);
+  const assignment = assignmentBytes(partitions);
   const join = {
     groupId: "g",
     sessionTimeoutMs: 45_000,
@@ -43,6 +42,17 @@ export function beMember(peer: Peer, membership: Membership): Peer {
 /** The times from `first` on with equal pauses, and then `last`. */
 export function every(seconds: number, last: number, first = 0): number[] {
   return [...range(Math.ceil((last - first) / seconds)).map((i) => first + i * seconds), last];
+}
+
+/** Writes a subscription to topics. */
+export function subscriptionBytes(topics: string[]): Buffer {
+  return memberBytes(topics.map(nameBytes));
+}
+
+/** Writes an assignment of partitions of the topic `orders`. */
+export function assignmentBytes(partitions: number[]): Buffer {
+  const entry = Buffer.concat([nameBytes("orders"), int32(partitions.length), ...partitions.map(int32)]);
+  return memberBytes(partitions.length > 0 ? [entry] : []);
 }
 
 /** Writes version 0 of a subscription or an assignment, without user data. */

@@ -22,10 +22,12 @@ const VERSIONS = {
   ApiVersions: 2,
   ConsumerGroupHeartbeat: 0,
   CreateTopics: 4,
+  DeleteTopics: 3,
   DescribeGroups: 3,
   EndTxn: 2,
   Fetch: 11,
   FindCoordinator: 2,
+  GetTelemetrySubscriptions: 0,
   Heartbeat: 3,
   InitProducerId: 3,
   JoinGroup: 5,
@@ -35,9 +37,12 @@ const VERSIONS = {
   OffsetCommit: 7,
   OffsetFetch: 5,
   Produce: 7,
+  PushTelemetry: 0,
   SaslAuthenticate: 1,
   SaslHandshake: 1,
+  ShareAcknowledge: 1,
   ShareFetch: 1,
+  StreamsGroupHeartbeat: 0,
   SyncGroup: 3,
   TxnOffsetCommit: 2,
 };
@@ -106,8 +111,7 @@ export class Script {
   /** The capture loses a response from another broker. By default, its client does nothing else. */
   lose(at: number, clientId = "unlucky"): this {
     const peer = this.connect(clientId, { at, broker: 99 }).ask(at, "ApiVersions", {}, {});
-    peer.ask(at, "ApiVersions", {}, null).send(at, "broker", ACK, new Uint8Array(20), true);
-    peer.ask(at, "ApiVersions", {}, {}).ask(at, "ApiVersions", {}, {}).close(at);
+    peer.lose(at).close(at);
     return this;
   }
 
@@ -214,6 +218,7 @@ export class Peer {
   readonly #clientId: string;
   readonly #ends: Map<string, number>;
   #correlationId = 0;
+  #versions = VERSIONS;
 
   constructor(clientId: string, send: Peer["send"], ends: Map<string, number>) {
     this.#ends = ends;
@@ -221,11 +226,17 @@ export class Peer {
     this.send = send;
   }
 
+  /** Sends its later requests in other versions. */
+  speaks(versions: Partial<typeof VERSIONS>): this {
+    this.#versions = { ...this.#versions, ...versions };
+    return this;
+  }
+
   /** @param response null if the broker never responds */
   ask(at: number, api: keyof typeof VERSIONS, request: object, response: object | null, latency = 0): this {
     const correlationId = this.#correlationId++;
     const frame = (codecs: unknown, header: object, body: object): Uint8Array =>
-      (codecs as Codecs)[api]!(VERSIONS[api]).encodeFrame(header, body);
+      (codecs as Codecs)[api]!(this.#versions[api]).encodeFrame(header, body);
     this.#sendAll(at, "client", frame(requests, { correlationId, clientId: this.#clientId }, request));
     if (response) this.#sendAll(at + latency, "broker", frame(responses, { correlationId }, response));
     return this;
@@ -234,6 +245,12 @@ export class Peer {
   #sendAll(at: number, from: Side, bytes: Uint8Array): void {
     for (let start = 0; start < bytes.length; start += MAX_SEGMENT)
       this.send(at, from, ACK, bytes.subarray(start, start + MAX_SEGMENT));
+  }
+
+  /** The capture loses a response. */
+  lose(at: number): this {
+    this.ask(at, "ApiVersions", {}, null).send(at, "broker", ACK, new Uint8Array(20), true);
+    return this.ask(at, "ApiVersions", {}, {}).ask(at, "ApiVersions", {}, {});
   }
 
   /** TCP sends the last packet again. */

@@ -21,6 +21,10 @@ test.for(seeds)("seed %i: each number is right or unknown, and no damage becomes
   expect(comparisons.filter(({ isWrong }) => isWrong).map(faultText)).toEqual([]);
 });
 
+test("two groups with one client ID aren't counted as one if the capture lacks a coordinator", async () => {
+  expect((await compareSeed(1206)).filter(({ isWrong }) => isWrong).map(faultText)).toEqual([]);
+});
+
 test("a seed has more than 50 numbers on average", async () => {
   expect((await all()).length).toBeGreaterThan(50 * SEEDS);
 });

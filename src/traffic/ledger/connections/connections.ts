@@ -17,6 +17,8 @@ export interface OpenConnection {
   hasHung: boolean;
   /** How many of its requests wait for a response. */
   waiting: number;
+  /** When its last request was sent. */
+  lastRequest: number;
   /** When its last exchange ended. */
   lastEnded: number;
   /** Its last exchange, if that was a Produce request with acks=0. */
@@ -81,6 +83,7 @@ export class OpenConnections {
       isCutOff: false,
       hasHung: false,
       waiting: 0,
+      lastRequest: 0,
       lastEnded: timeOf(exchange),
       acks0: undefined,
       lastExchange: 0,
@@ -99,6 +102,7 @@ export class OpenConnections {
     const waitMs = exchange.apiName === "SyncGroup" ? Number.POSITIVE_INFINITY : exchange.maxWaitMs;
     const due = Math.max(timeOf(exchange), connection.busyUntil) + waitMs / 1000;
     connection.waiting++;
+    connection.lastRequest = startOf(exchange);
     if (waitMs > 0) connection.busyUntil = due;
     return due;
   }

@@ -67,7 +67,8 @@ export function readingsOf(ledger: Parts): PartitionReading[] {
         );
       reading.readers.push(reader);
       reading.isMixed ||= groups.length > 1 || switches > MAX_SWITCHES + rebalances;
-      reading.isGuessed ||= reading.isMixed || switches > 0 || hasRival || (!isLinked && reader.records > 0);
+      reading.isGuessed ||=
+        reading.isMixed || switches > 0 || reader.isShared || hasRival || (!isLinked && reader.records > 0);
     }
   }
   for (const commit of commits.all.values()) {

@@ -2,6 +2,7 @@ import { BoundedMap, PairMap } from "../../../core/collections/index.ts";
 import { errorCodes } from "../../../core/messages/index.ts";
 import { type Bodies, bodiesOf, type Exchange, followerIdOf } from "../../dissect/index.ts";
 import type { SeenClient } from "../connections/clients.ts";
+import type { OpenConnection } from "../connections/connections.ts";
 import { isUnheard, Occurrences, timeOf } from "../measures/occurrences.ts";
 import type { Partition } from "../partitions/partition.ts";
 import type { Partitions, TopicEntry } from "../partitions/partitions.ts";
@@ -31,13 +32,13 @@ export class Readers {
   }
 
   /** Returns whether the response has records. */
-  addFetch(exchange: Exchange, client: SeenClient): boolean {
+  addFetch(exchange: Exchange, client: SeenClient, connection: OpenConnection): boolean {
     const { request, response } = bodiesOf(exchange, "Fetch");
     if (!request) return false;
     const follower = followerIdOf(exchange);
     for (const topic of request.topics)
       for (const { partition, fetchOffset } of topic.partitions)
-        if (follower < 0) this.#at(topic, partition, client).ask(Number(fetchOffset), exchange);
+        if (follower < 0) this.#at(topic, partition, client).ask(Number(fetchOffset), exchange, connection);
         else this.#partitions.at(topic, partition).addFollower(follower, Number(fetchOffset), exchange);
     let hasRecords = false;
     for (const topic of response?.responses ?? [])

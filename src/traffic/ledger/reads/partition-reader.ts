@@ -1,5 +1,6 @@
 import type { Exchange } from "../../dissect/index.ts";
 import type { SeenClient } from "../connections/clients.ts";
+import type { OpenConnection } from "../connections/connections.ts";
 import { isUnheard, Occurrences, Pace, type Sighting, startOf, timeOf } from "../measures/occurrences.ts";
 import { Sample } from "../measures/sample.ts";
 import { Series } from "../measures/series.ts";
@@ -70,6 +71,9 @@ export class PartitionReader {
   #steadyOn = 0;
   /** The last fetch that returned records. */
   #delivered = { offset: -1, connection: 0 };
+  #connection: OpenConnection | undefined;
+  /** The connection that had the partition before another one to the same broker, and when that one took over. */
+  #replaced: { connection: OpenConnection; time: number } | undefined;
 
   constructor(partition: Partition, client: SeenClient) {
     this.partition = partition;
@@ -86,13 +90,21 @@ export class PartitionReader {
     return this.#steadyOn !== 0;
   }
 
-  ask(offset: number, exchange: Exchange): void {
+  /** Whether a connection went on after another one took the partition over. That is a second consumer, not a reconnect. */
+  get isShared(): boolean {
+    return this.#replaced !== undefined && this.#replaced.connection.lastRequest > this.#replaced.time;
+  }
+
+  ask(offset: number, exchange: Exchange, open: OpenConnection): void {
     const { asked, reset } = this;
     const { number, broker, connection } = exchange;
     const time = startOf(exchange);
     // A request that timed out can end after its retry.
     if (time < asked.time && (!exchange.received || isUnheard(exchange))) return;
     if (connection.id < asked.connection && broker === asked.broker) this.switches++;
+    if (connection.id !== asked.connection && broker === asked.broker && !this.isShared)
+      this.#replaced = this.#connection && { connection: this.#connection, time };
+    this.#connection = open;
     this.offset = offset;
     asked.exchange = number;
     asked.connection = connection.id;
