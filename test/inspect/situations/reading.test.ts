@@ -18,6 +18,11 @@ const CONNECT_TRACE = [
 ];
 const REFUSED = "WARN Connection to node -1 (localhost/127.0.0.1:9099) could not be established.";
 
+test.each([1, 2147483646])("Java's node %i is broker 1", (node) => {
+  const line = `WARN Connection to node ${node} (kafka-1/10.0.0.1:9092) could not be established.`;
+  expect(JSON.stringify(first(line))).toContain("`kafka-1:9092` is the address that broker 1 advertises.");
+});
+
 describe("a chain of causes is one entry, and its root is the answer", () => {
   const prefixed = (prefix: string) => CONNECT_TRACE.map((line) => prefix + line).join("\n");
   test.each([

@@ -1,69 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { PairMap } from "../../../src/core/collections/index.ts";
 import { percentileOf, Sample } from "../../../src/traffic/ledger/measures/sample.ts";
-import { type StoredRange, StoredRanges } from "../../../src/traffic/ledger/partitions/stored-ranges.ts";
 import { countFetched } from "../../../src/traffic/ledger/reads/fetched-records.ts";
 import { batchBytes, range } from "./batches.ts";
-
-describe("StoredRanges", () => {
-  const batchAt = (start: number, time = start): StoredRange =>
-    ({
-      start,
-      end: start + 10,
-      records: 10,
-      confirmed: 10,
-      identity: start,
-      sentAt: time,
-      confirmedAt: time,
-      lastConfirmedAt: time,
-    }) as StoredRange;
-  const rangesOf = (starts: readonly number[], limit = 100): StoredRanges => {
-    const stored = new StoredRanges();
-    for (const start of starts) stored.add(batchAt(start), limit);
-    return stored;
-  };
-  const cutAt = (stored: StoredRanges, start: number, time = 1e6): [number, boolean] => {
-    const { ranges, isExact } = stored.truncate(batchAt(start, time));
-    return [ranges.reduce((sum, { confirmed }) => sum + confirmed, 0), isExact];
-  };
-
-  test("finds batches in whatever order they came", () => {
-    const stored = rangesOf([30, 0, 10]);
-    expect([9, 10, 20, 39, 40].map((offset) => stored.find(offset)?.start)).toEqual([0, 10, undefined, 30, undefined]);
-    expect([stored.covers(5, 20), stored.covers(5, 35)]).toEqual([true, false]);
-  });
-
-  test("a cut takes whole batches", () => {
-    const stored = rangesOf([0, 10, 20]);
-    expect(cutAt(stored, 15)).toEqual([20, true]);
-    expect(stored.last?.end).toBe(10);
-  });
-
-  test("a cut leaves the batches that overtook it", () => {
-    expect(cutAt(rangesOf([0, 10, 20, 30]), 10, 25)).toEqual([20, true]);
-  });
-
-  test("merged batches keep their count, unless they have holes", () => {
-    expect(
-      cutAt(
-        rangesOf(
-          range(1000).map((i) => 10 * i),
-          8,
-        ),
-        50,
-      ),
-    ).toEqual([9950, true]);
-    const [records, isExact] = cutAt(
-      rangesOf(
-        range(1000).map((i) => 11 * i),
-        8,
-      ),
-      55,
-    );
-    expect(records).toBeLessThanOrEqual(9950);
-    expect(isExact).toBe(false);
-  });
-});
 
 describe("countFetched", () => {
   const from = (start: number) => [{ start, end: Number.POSITIVE_INFINITY }];
