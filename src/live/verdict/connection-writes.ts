@@ -1,28 +1,26 @@
 import type { StructValue } from "../../core/layout/index.ts";
-import { errorCodes } from "../../core/messages/index.ts";
-import { type Bodies, bodiesOf, type Exchange } from "../../traffic/dissect/index.ts";
-import { timeOf } from "../../traffic/ledger/index.ts";
-import { type BatchTry, stepOf } from "./batch-try.ts";
-import type { SeenTransaction } from "./transactions.ts";
+import type { Bodies, Exchange } from "../../traffic/dissect/index.ts";
+import {
+  type EndRequest,
+  endTransaction,
+  responseFinder,
+  setFate,
+  topicKeyOf,
+  type WriteTry,
+} from "../../traffic/ledger/index.ts";
+import { stepOf } from "./abort-reasons.ts";
+import type { WatchedBatch } from "./watched-try.ts";
 import type { WriteObserver } from "./write-observer.ts";
 
 type Produce = Bodies<"Produce">;
-
-/** With these errors, a broker may have done the work. */
-const UNSURE_ERRORS: readonly number[] = [
-  errorCodes.REQUEST_TIMED_OUT,
-  errorCodes.NOT_ENOUGH_REPLICAS_AFTER_APPEND,
-  errorCodes.UNKNOWN_SERVER_ERROR,
-];
 
 /** A request that writes batches, or ends a transaction. */
 export interface Write {
   correlationId: number;
   /** In seconds since 1970. */
   sentAt: number;
-  /** By {@link placeOf}. */
-  batches: Map<string, BatchTry>;
-  ending?: { transaction: SeenTransaction; state: "committed" | "aborted" };
+  batches: WatchedBatch[];
+  ending?: EndRequest | undefined;
 }
 
 /** Gets the results of a connection's writes. */
@@ -41,15 +39,10 @@ interface OpenWrite {
   awaitsClient: boolean;
 }
 
-/** Names a partition as both a request and its response do. */
-export function placeOf(topic: { name?: string; topicId?: string }, index: number): string {
-  return `${index} ${topic.name || topic.topicId}`;
-}
-
-/** Follows the writes of one connection until both the broker's result and the client's are known. */
+/** Sets what the broker did with the writes of one connection, and follows them until the client's result is known too. */
 export class ConnectionWrites implements WriteObserver {
   /** A batch that it has sent with acks=0. */
-  acks0: BatchTry | undefined;
+  acks0: WriteTry | undefined;
   /** Whether the client can still send and hear. */
   hasClient = true;
   readonly #open: OpenWrite[] = [];
@@ -83,12 +76,12 @@ export class ConnectionWrites implements WriteObserver {
     if (!open) return;
     open.isForwarded = true;
     const { batches, ending } = open.write;
-    if (ending?.state === "committed" && ending.transaction.state === "open") ending.transaction.state = "maybe";
-    const places = body && placesIn(body as Produce["request"]);
-    for (const [place, batch] of batches) {
-      if (places && !places.has(place)) batch.fate = "not-stored";
-      else if (batch.isAcks0) batch.fate = "stored";
-      if (batch.isAcks0) open.awaitsBroker = false;
+    if (ending?.transaction) endTransaction(ending.transaction, ending.end, undefined);
+    const isPassedOn = body && finderIn(body as Produce["request"]);
+    for (const { write } of batches) {
+      if (isPassedOn && !isPassedOn(write)) write.fate = "not-stored";
+      else if (write.acks === 0) write.fate = "stored";
+      if (write.acks === 0) open.awaitsBroker = false;
     }
     this.#settle(open);
   }
@@ -107,38 +100,27 @@ export class ConnectionWrites implements WriteObserver {
     const open = this.#find(correlationId, "awaitsBroker");
     if (!open) return;
     const { batches, ending } = open.write;
-    if (ending && body) endTransaction(ending, Number(body.errorCode));
-    for (const topic of (body as Produce["response"])?.responses ?? [])
-      for (const { index, errorCode, baseOffset } of topic.partitionResponses) {
-        const batch = batches.get(placeOf(topic, index));
-        if (!batch) continue;
-        batch.fate = fateAfter(errorCode, baseOffset);
-        if (errorCode === 0 && baseOffset >= 0n) batch.offset = Number(baseOffset);
-      }
+    if (ending?.transaction && body) endTransaction(ending.transaction, ending.end, Number(body.errorCode));
+    const responseTo = responseFinder(ending ? undefined : (body as Produce["response"]));
+    for (const { write } of batches) {
+      const response = responseTo(write);
+      if (response) setFate(write, response);
+    }
     open.awaitsBroker = false;
     this.#settle(open);
   }
 
-  /** Takes an exchange as the client saw it. */
+  /** Takes an exchange as the client saw it, after the ledger has. */
   heard(exchange: Exchange): void {
     const open = this.#find(exchange.correlationId, "awaitsClient");
     if (!open) return;
     const { batches, ending } = open.write;
     const hasArrived = exchange.outcome === "response" && this.hasClient;
-    if (ending?.transaction.state === "committed" && hasArrived && exchange.errors.length === 0)
-      ending.transaction.isConfirmed = true;
-    for (const topic of (hasArrived && bodiesOf(exchange, "Produce").response?.responses) || [])
-      for (const { index, errorCode } of topic.partitionResponses) {
-        const batch = batches.get(placeOf(topic, index));
-        if (!batch) continue;
-        batch.isConfirmed = isSuccess(errorCode);
-        batch.errorCode = errorCode;
-        if (batch.isConfirmed) batch.transaction?.pending.delete(stepOf(batch));
-      }
-    for (const batch of batches.values()) {
-      batch.exchange = exchange.number;
-      if (exchange.received || batch.isAcks0) batch.endedAt = timeOf(exchange);
-      batch.hasFailedSibling = hasArrived && exchange.errors.length > 0;
+    if (ending?.end === "committed" && ending.transaction?.state === "committed")
+      ending.transaction.isConfirmed ||= hasArrived && exchange.errors.length === 0;
+    for (const { write, trouble } of batches) {
+      if (exchange.received && !this.hasClient) Object.assign(write, { heard: "nothing", hasFailedSibling: false });
+      if (write.heard === "success") trouble?.pending.delete(stepOf(write));
     }
     open.awaitsClient = false;
     this.#settle(open);
@@ -160,7 +142,7 @@ export class ConnectionWrites implements WriteObserver {
   }
 
   #drop(open: OpenWrite): void {
-    for (const batch of open.write.batches.values()) batch.fate = "not-stored";
+    for (const batch of open.write.batches) batch.write.fate = "not-stored";
     open.awaitsBroker = false;
     this.#settle(open);
   }
@@ -172,27 +154,10 @@ export class ConnectionWrites implements WriteObserver {
   }
 }
 
-function placesIn(request: Produce["request"]): Set<string> {
-  return new Set(request?.topicData?.flatMap((topic) => topic.partitionData.map(({ index }) => placeOf(topic, index))));
-}
-
-/** A duplicate sequence number means that the log already has the batch. */
-function isSuccess(errorCode: number): boolean {
-  return errorCode === 0 || errorCode === errorCodes.DUPLICATE_SEQUENCE_NUMBER;
-}
-
-/**
- * A leader that loses its partition after the append responds with an error and the offset. The new one may keep the batch.
- * @source DelayedProduce
- */
-function fateAfter(errorCode: number, baseOffset: bigint): BatchTry["fate"] {
-  if (isSuccess(errorCode)) return "stored";
-  return baseOffset >= 0n || UNSURE_ERRORS.includes(errorCode) ? "maybe" : "not-stored";
-}
-
-function endTransaction({ transaction, state }: NonNullable<Write["ending"]>, errorCode: number): void {
-  if (transaction.state === "committed" || transaction.state === "aborted" || UNSURE_ERRORS.includes(errorCode)) return;
-  // An abort says nothing about an earlier commit that got no response.
-  if (transaction.state === "maybe" && state === "aborted") return;
-  transaction.state = errorCode === 0 ? state : "open";
+/** Returns a function that says whether a request has a try. */
+function finderIn(request: Produce["request"]): (write: WriteTry) => boolean {
+  const places = new Set(
+    request?.topicData?.flatMap((topic) => topic.partitionData.map(({ index }) => `${index} ${topicKeyOf(topic)}`)),
+  );
+  return ({ partition, topicKey }) => places.has(`${partition.index} ${topicKey}`);
 }

@@ -1,6 +1,12 @@
 import { sumOf } from "../../core/collections/index.ts";
 import { amountOf, listed } from "../../core/text/index.ts";
-import { type DiagnosisReport, theClient, type WrittenFinding } from "../../traffic/diagnosis/index.ts";
+import {
+  type DiagnosisReport,
+  HARMS,
+  type Harm,
+  theClient,
+  type WrittenFinding,
+} from "../../traffic/diagnosis/index.ts";
 import { flowsOf, type Ledger } from "../../traffic/ledger/index.ts";
 import type { ArmedRule } from "../faults/index.ts";
 import { harmFindingsOf } from "./harm-findings.ts";
@@ -22,11 +28,6 @@ export interface Trial {
   /** The node IDs of the brokers that clients were told about. */
   readonly nodeIds: readonly number[];
 }
-
-/** A capture shows only one side, so these findings of the ledger are guesses. The tap's own replace them. */
-const REPLACED_FINDINGS: readonly string[] = ["duplicates", "dropped-writes", "reordered-writes"];
-/** The ledger's own list of troubled batches doesn't matter: the tap has the records. */
-const HARMLESS_OVERFLOW = "unanswered batches";
 
 /** Says whether the records have survived the faults. */
 export function judge(writes: WriteLog, ledger: Ledger, diagnosis: DiagnosisReport, trial: Trial): Judgement {
@@ -67,8 +68,7 @@ export function judge(writes: WriteLog, ledger: Ledger, diagnosis: DiagnosisRepo
 
 /** An error from which the client recovered isn't news if the tap injected it. */
 function isLeftOut({ id, severity, evidence }: WrittenFinding, { injected }: Ledger): boolean {
-  if (id === "persistent-error") return severity === "note" && evidence.every((number) => injected.has(number));
-  return REPLACED_FINDINGS.includes(id);
+  return id === "persistent-error" && severity === "note" && evidence.every((number) => injected.has(number));
 }
 
 function verdictOf(failures: readonly string[]): "passed" | "failed" {
@@ -79,10 +79,11 @@ function recordsWere(count: number): string {
   return `${amountOf(count, "record")} ${count === 1 ? "was" : "were"}`;
 }
 
-function harmIn({ lost, givenUp, writtenTwice, reordered }: TapReport["records"]): string[] {
-  return Object.entries({ lost, "given up": givenUp, "written twice": writtenTwice, reordered })
-    .filter(([, count]) => count > 0)
-    .map(([harm, count]) => `${recordsWere(count)} ${harm}.`);
+function harmIn(records: TapReport["records"]): string[] {
+  return Object.entries(HARMS).flatMap(([harm, { label }]) => {
+    const count = records[harm as Harm];
+    return count > 0 ? `${recordsWere(count)} ${label}.` : [];
+  });
 }
 
 /** Records that a consumer jumps over because of a fault are lost to it. Without a fault, the jump may be on purpose. */
@@ -105,8 +106,7 @@ function missOf({ rule, matches, parsed: { brokers, kind } }: ArmedRule, { nodeI
 }
 
 function* gapsIn(writes: WriteLog, { overflows }: Ledger): Generator<string> {
-  const kinds = overflows.filter((kind) => kind !== HARMLESS_OVERFLOW);
-  if (kinds.length > 0) yield `There were too many ${listed(kinds)} to follow them all. Run a smaller test.`;
+  if (overflows.length > 0) yield `There were too many ${listed(overflows)} to follow them all. Run a smaller test.`;
   if (writes.hasGaps) yield "The tap had to drop events, or couldn't read a write. Run a smaller test.";
   if (writes.hasUnreadable)
     yield "Some records can't be read: they are damaged, have a format before Kafka 0.11, or their batch is larger than 8 MiB.";

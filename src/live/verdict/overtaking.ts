@@ -1,13 +1,14 @@
 import { groupsOf, type Some } from "../../core/collections/index.ts";
-import { fateOfTry, offsetOfTry, type RecordTry, type SentRecord } from "./batch-try.ts";
+import { fateOfRecord, offsetOfTry } from "../../traffic/ledger/index.ts";
+import type { WatchedRecord, WatchedTry } from "./watched-try.ts";
 
 /** The tries of a record that a consumer would get. */
-export function storedTriesOf({ tries, swallowed }: SentRecord): RecordTry[] {
-  return tries.filter((one) => fateOfTry(one) === "stored" && !swallowed?.includes(one));
+export function storedTriesOf({ tries, swallowed }: WatchedRecord): WatchedTry[] {
+  return tries.filter((one) => fateOfRecord(one) === "stored" && !swallowed?.includes(one));
 }
 
 /** The lowest offset of a record in the partition of its first try. Infinite if none is known. */
-export function firstOffsetOf(record: SentRecord): number {
+export function firstOffsetOf(record: WatchedRecord): number {
   const { partition } = record.tries[0].batch;
   return storedTriesOf(record).reduce(
     (lowest, one) => (one.batch.partition === partition ? Math.min(lowest, offsetOfTry(one) ?? lowest) : lowest),
@@ -19,7 +20,7 @@ export function firstOffsetOf(record: SentRecord): number {
  * Sets `overtakenAt` in the first try of each record. It stays valid when the later records are forgotten.
  * @param records those of a topic must be in the order of sending
  */
-export function markOvertaking(records: readonly SentRecord[]): void {
+export function markOvertaking(records: readonly WatchedRecord[]): void {
   for (const ofPartition of groupsOf(records, ({ tries }) => tries[0].batch.partition))
     for (const ofClient of groupsOf(ofPartition, ({ tries }) => tries[0].batch.client))
       for (const own of byProducer(ofClient)) {
@@ -33,7 +34,7 @@ export function markOvertaking(records: readonly SentRecord[]): void {
 }
 
 /** If producers share a client ID, only a shared connection shows that two records have the same one. */
-function byProducer(records: Some<SentRecord>): Some<SentRecord>[] {
-  if (!records[0].tries[0].batch.sender.isShared) return [records];
+function byProducer(records: Some<WatchedRecord>): Some<WatchedRecord>[] {
+  if (!records[0].tries[0].watched.sender.isShared) return [records];
   return [0, -1].flatMap((end) => groupsOf(records, ({ tries }) => tries.at(end)!.batch.connection));
 }

@@ -2,13 +2,18 @@ import { crc32 } from "node:zlib";
 import { groupsOf } from "../../core/collections/index.ts";
 import type { LazyRecord } from "../../core/records/index.ts";
 import { crc32c } from "../../core/wire/index.ts";
-import { visitRecords } from "../../traffic/ledger/index.ts";
-import { type BatchTry, isConfirmed, type RecordTry, type SentRecord } from "./batch-try.ts";
-import { NEAR_SECONDS, RESEND_SECONDS, type TopicHabits } from "./equal-records.ts";
-import { FailureTimes } from "./failure-times.ts";
-import { joinRetries } from "./join-retries.ts";
+import {
+  FailureTimes,
+  isRecordConfirmed,
+  joinRetries,
+  NEAR_SECONDS,
+  RESEND_SECONDS,
+  type TopicHabits,
+  visitRecords,
+} from "../../traffic/ledger/index.ts";
 import { markOvertaking } from "./overtaking.ts";
 import { isHarmlessAbort, Tally } from "./tally.ts";
+import type { WatchedBatch, WatchedRecord, WatchedTry } from "./watched-try.ts";
 
 /** With this many tries, those of finished records are counted and forgotten. */
 const SWEEP_AT = 100_000;
@@ -26,7 +31,7 @@ export class RecordTable {
   wasCrowded = false;
   hasUnreadable = false;
   readonly failures: FailureTimes = new FailureTimes();
-  #tries: RecordTry[] = [];
+  #tries: WatchedTry[] = [];
   #room = SWEEP_AT;
   readonly #finished = new Tally();
   readonly #habits = new Map<string, TopicHabits>();
@@ -38,11 +43,19 @@ export class RecordTable {
   }
 
   /** Reads the records of a batch. */
-  read(batch: BatchTry, bytes: Uint8Array): void {
+  read(watched: WatchedBatch, bytes: Uint8Array): void {
+    const batch = watched.write;
     let index = 0;
     const isRead = visitRecords(bytes, (record) => {
       const timestamp = Number(record.timestamp);
-      this.#tries.push({ batch, index, content: contentOf(record), timestamp, overtakenAt: Number.POSITIVE_INFINITY });
+      this.#tries.push({
+        batch,
+        watched,
+        index,
+        content: contentOf(record),
+        timestamp,
+        overtakenAt: Number.POSITIVE_INFINITY,
+      });
       return ++index < MAX_TRIES;
     });
     this.hasUnreadable ||= !isRead || index < batch.head.count;
@@ -57,7 +70,7 @@ export class RecordTable {
     return tally;
   }
 
-  #records(allHabits: Map<string, TopicHabits>): SentRecord[] {
+  #records(allHabits: Map<string, TopicHabits>): WatchedRecord[] {
     this.#tries.sort((a, b) => a.batch.number - b.batch.number || a.index - b.index);
     const records = groupsOf(this.#tries, ({ batch }) => batch.partition.topic).flatMap((tries) => {
       const { topic } = tries[0].batch.partition;
@@ -87,16 +100,16 @@ export class RecordTable {
     this.#room = SWEEP_AT;
   }
 
-  #mayComeAgain({ tries }: SentRecord, now: number): boolean {
+  #mayComeAgain({ tries }: WatchedRecord, now: number): boolean {
     const { sentAt, endedAt } = tries.at(-1)!.batch;
     return now - endedAt < RESEND_SECONDS && this.failures.hasBetween(sentAt - NEAR_SECONDS, endedAt + NEAR_SECONDS);
   }
 }
 
-function isFinished({ tries }: SentRecord): boolean {
+function isFinished({ tries }: WatchedRecord): boolean {
   const last = tries.at(-1)!;
-  if (!tries.every(({ batch }) => batch.isSettled)) return false;
-  return isConfirmed(last) || (last.batch.transaction?.state === "aborted" && isHarmlessAbort(tries));
+  if (!tries.every(({ watched }) => watched.isSettled)) return false;
+  return isRecordConfirmed(last) || (last.batch.transaction?.state === "aborted" && isHarmlessAbort(tries));
 }
 
 /** Hashes the key and the value to 53 bits. Headers are left out, because tracing changes them in each try. */

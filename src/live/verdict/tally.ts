@@ -1,41 +1,32 @@
 import { groupsOf } from "../../core/collections/index.ts";
+import type { Harm } from "../../traffic/diagnosis/index.ts";
 import {
-  fateOfTry,
+  fateOfRecord,
   isConfirmed,
+  isRecordConfirmed,
   keepsTimestamps,
   offsetOfTry,
-  type RecordTry,
-  type SentRecord,
   sequenceOf,
-} from "./batch-try.ts";
+} from "../../traffic/ledger/index.ts";
 import { firstOffsetOf, storedTriesOf } from "./overtaking.ts";
+import type { WatchedRecord, WatchedTry } from "./watched-try.ts";
 
 /**
- * What can be special about a record.
+ * What can be special about a record, besides harm.
  *
- * - `lost`, `givenUp`, `writtenTwice` and `reordered` are harm.
  * - `unconfirmed`: it is stored, but its producer doesn't know.
  * - `unanswered`: it went to a broker, which didn't say whether it stored it.
  * - `ambiguous`: it can't be told from an equal record.
  * - `aborted`: its transaction was aborted after an outage or a late response, perhaps on purpose.
  * - `repeated`: it equals another record, and counts as a new one.
  */
-export type RecordCase =
-  | "lost"
-  | "givenUp"
-  | "writtenTwice"
-  | "reordered"
-  | "unconfirmed"
-  | "unanswered"
-  | "ambiguous"
-  | "aborted"
-  | "repeated";
+export type RecordCase = Harm | "unconfirmed" | "unanswered" | "ambiguous" | "aborted" | "repeated";
 
 /** The records of one client and topic that have the same case. */
 export interface CaseGroup {
   kind: RecordCase;
   count: number;
-  example: SentRecord;
+  example: WatchedRecord;
 }
 
 const MAX_GROUPS = 1000;
@@ -61,7 +52,7 @@ export class Tally {
     return copy;
   }
 
-  add(record: SentRecord): void {
+  add(record: WatchedRecord): void {
     const copies = copiesOf(record);
     this.sent++;
     if (copies.length > 0) this.stored++;
@@ -77,7 +68,7 @@ export class Tally {
 }
 
 /** Returns a try for each copy of a record in the log. A broker stores a sequence number once. */
-export function copiesOf(record: SentRecord): RecordTry[] {
+export function copiesOf(record: WatchedRecord): WatchedTry[] {
   const stored = storedTriesOf(record);
   if (stored.length < 2) return stored;
   const placed = stored.filter((one) => offsetOfTry(one) !== undefined);
@@ -90,29 +81,29 @@ export function copiesOf(record: SentRecord): RecordTry[] {
 }
 
 /** Whether a record isn't committed because the application chose so, or will be made again from its input. */
-export function isHarmlessAbort(tries: readonly RecordTry[]): boolean {
-  const { transaction } = tries.at(-1)!.batch;
-  if (!transaction || transaction.state === "committed") return false;
-  const isChosen = transaction.abort === "chosen" && tries.some(({ batch }) => batch.isConfirmed);
-  return isChosen || transaction.owner.commitsOffsets;
+export function isHarmlessAbort(tries: readonly WatchedTry[]): boolean {
+  const { write, trouble } = tries.at(-1)!.watched;
+  if (!trouble || write.transaction!.state === "committed") return false;
+  const isChosen = trouble.abort === "chosen" && tries.some(({ batch }) => isConfirmed(batch));
+  return isChosen || trouble.producer.commitsOffsets;
 }
 
-function hasSameSequence(one: RecordTry, other: RecordTry): boolean {
+function hasSameSequence(one: WatchedTry, other: WatchedTry): boolean {
   return one.batch.head.producerId >= 0 && sequenceOf(one) === sequenceOf(other);
 }
 
-function casesOf(record: SentRecord, copies: readonly RecordTry[]): RecordCase[] {
+function casesOf(record: WatchedRecord, copies: readonly WatchedTry[]): RecordCase[] {
   const { tries, hasTwins, mayBeRetry } = record;
   const cases: RecordCase[] = [];
-  const wasConfirmed = tries.some(isConfirmed);
+  const wasConfirmed = tries.some(isRecordConfirmed);
   // A later try with the same sequence number settles an earlier one.
-  const isOpen = (one: RecordTry): boolean =>
-    fateOfTry(one) === "maybe" && !copies.some((copy) => hasSameSequence(one, copy));
+  const isOpen = (one: WatchedTry): boolean =>
+    fateOfRecord(one) === "maybe" && !copies.some((copy) => hasSameSequence(one, copy));
   if (copies.length > 1) cases.push("writtenTwice");
   if (copies.length > 0 && isOvertaken(record)) cases.push("reordered");
   if (copies.length < 2 && tries.some(isOpen)) cases.push("unanswered");
   else if (copies.length === 0 && isHarmlessAbort(tries)) return cases;
-  else if (copies.length === 0 && tries.at(-1)!.batch.transaction?.abort === "unclear") cases.push("aborted");
+  else if (copies.length === 0 && tries.at(-1)!.watched.trouble?.abort === "unclear") cases.push("aborted");
   else if (mayBeRetry || (hasTwins && !wasConfirmed && !keepsTimestamps(tries[0]))) cases.push("ambiguous");
   else if (copies.length === 0) cases.push(wasConfirmed ? "lost" : "givenUp");
   else if (!wasConfirmed) cases.push("unconfirmed");
@@ -121,9 +112,9 @@ function casesOf(record: SentRecord, copies: readonly RecordTry[]): RecordCase[]
 }
 
 /** Only a retry can change the order of one producer's records. After an abort, the application chooses a new one. */
-function isOvertaken(record: SentRecord): boolean {
+function isOvertaken(record: WatchedRecord): boolean {
   const [first] = record.tries;
-  if (isConfirmed(first) || first.batch.transaction?.state === "aborted") return false;
+  if (isRecordConfirmed(first) || first.batch.transaction?.state === "aborted") return false;
   const offset = firstOffsetOf(record);
   return Number.isFinite(offset) && first.overtakenAt < offset;
 }

@@ -19,7 +19,7 @@ export class TapWatch {
   /** @param hasSummary pass false to save time, if you don't call `report` */
   constructor(names: TopicNames, hasSummary = true) {
     this.#hasSummary = hasSummary;
-    this.ledger = new Ledger(defaultCatalog(), names);
+    this.ledger = new Ledger(defaultCatalog(), names, { seesBrokers: true });
     this.writes = new WriteLog(this.ledger);
   }
 

@@ -1,23 +1,21 @@
 import { sumOf } from "../../core/collections/index.ts";
+import type { ClientConnection, Closing, Exchange, TrafficEvent } from "../../traffic/dissect/index.ts";
 import {
-  bodiesOf,
-  type ClientConnection,
-  type Closing,
-  type Exchange,
-  type TrafficEvent,
-} from "../../traffic/dissect/index.ts";
-import { batchHeadAt, type Ledger, type SeenClient, startOf } from "../../traffic/ledger/index.ts";
-import { type BatchTry, type Sender, stepOf, TIMEOUT_SECONDS } from "./batch-try.ts";
-import { ConnectionWrites, placeOf, type Write } from "./connection-writes.ts";
-import { RESEND_SECONDS } from "./equal-records.ts";
+  isConfirmed,
+  LATE_SECONDS,
+  type Ledger,
+  RESEND_SECONDS,
+  type SeenClient,
+  startOf,
+  TIMEOUT_SECONDS,
+} from "../../traffic/ledger/index.ts";
+import { AbortReasons, stepOf } from "./abort-reasons.ts";
+import { ConnectionWrites, type Write } from "./connection-writes.ts";
 import { RecentBatches } from "./recent-batches.ts";
 import { RecordTable } from "./record-table.ts";
 import type { Tally } from "./tally.ts";
-import { LatestTransactions } from "./transactions.ts";
+import type { Sender, WatchedBatch } from "./watched-try.ts";
 import { WRITE_APIS, type WriteObserver } from "./write-observer.ts";
-
-/** Without a fault, a write counts as late after this time. */
-const LATE_SECONDS = 1;
 
 /** Follows each batch on both sides of the tap, and notes when something goes wrong. */
 export class WriteLog {
@@ -27,16 +25,16 @@ export class WriteLog {
   readonly table: RecordTable = new RecordTable();
   readonly #ledger: Ledger;
   readonly #recent = new RecentBatches(this.table);
-  readonly #transactions = new LatestTransactions();
+  readonly #aborts: AbortReasons;
   readonly #connections = new Map<number, ConnectionWrites>();
   readonly #senders = new WeakMap<SeenClient, Sender>();
-  #count = 0;
   #hasMissed = false;
   #hasUnreadable = false;
 
-  /** @param ledger must get each event first */
+  /** @param ledger must have `seesBrokers`, and get each event first */
   constructor(ledger: Ledger) {
     this.#ledger = ledger;
+    this.#aborts = new AbortReasons(ledger);
   }
 
   get hasClients(): boolean {
@@ -55,7 +53,7 @@ export class WriteLog {
 
   /** Whether it has missed or forgotten something. */
   get hasGaps(): boolean {
-    return this.#hasMissed || this.table.isFull || this.#transactions.isFull;
+    return this.#hasMissed || this.table.isFull;
   }
 
   get hasUnreadable(): boolean {
@@ -88,7 +86,7 @@ export class WriteLog {
 
   /** Notes that a broker can't be reached at a time. */
   addOutage(time: number): void {
-    this.#transactions.addHoldUp();
+    this.#aborts.addHoldUp();
     this.#addFailure(time, time);
   }
 
@@ -104,59 +102,34 @@ export class WriteLog {
   #addRequest(exchange: Exchange): void {
     const { connection, correlationId, apiKey, apiName, sent, injected } = exchange;
     if (injected !== undefined) this.#addTrouble();
-    this.#transactions.addRequest(exchange);
+    this.#aborts.addRequest(exchange);
     if (!WRITE_APIS.has(apiKey)) return;
     if (!sent.isComplete || sent.isTooLarge) this.#hasMissed = true;
     const writes = this.#connections.get(connection.id)!;
     const sentAt = startOf(exchange);
     // This may be the retry of a client that has timed out, and keeps its connection.
     if (sentAt - writes.waitsSince >= LATE_SECONDS) this.#addFailure(writes.waitsSince);
-    if (apiName === "Produce")
-      return writes.begin({ correlationId, sentAt, batches: this.#batchesOf(exchange, writes) });
-    // A new producer with the same transactional ID aborts the open transaction.
-    const transaction = this.#transactions.latestFor(exchange);
-    const state = sent.value.committed ? "committed" : "aborted";
-    if (transaction) writes.begin({ correlationId, sentAt, batches: new Map(), ending: { transaction, state } });
+    if (apiName === "Produce") return writes.begin({ correlationId, sentAt, batches: this.#batchesSentTo(writes) });
+    const ending = this.#ledger.producers.transactions.endRequestOf(exchange);
+    if (ending?.transaction) writes.begin({ correlationId, sentAt, batches: [], ending });
   }
 
-  #batchesOf(exchange: Exchange, writes: ConnectionWrites): Write["batches"] {
-    const { clients, connections, partitions } = this.#ledger;
-    const { request } = bodiesOf(exchange, "Produce");
-    const client = clients.of(exchange, connections.open.get(exchange.connection.id)?.client);
-    const sender = this.#senderOf(client, exchange.broker, writes);
-    const isAcks0 = request?.acks === 0;
-    const batches: Write["batches"] = new Map();
-    this.hasAcks0 ||= isAcks0;
-    for (const topic of request?.topicData ?? [])
-      for (const { index, records } of topic.partitionData) {
-        const head = batchHeadAt(records);
-        if (records?.length && head?.size !== records.length) this.#hasUnreadable = true;
-        if (!records || !head) continue;
-        const batch: BatchTry = {
-          number: ++this.#count,
-          client,
-          sender,
-          partition: partitions.at(topic, index),
-          head,
-          bytes: undefined,
-          connection: exchange.connection.id,
-          isAcks0,
-          transaction: head.isTransactional ? this.#transactions.openFor(request!.transactionalId ?? "") : undefined,
-          sentAt: startOf(exchange),
-          endedAt: Number.POSITIVE_INFINITY,
-          exchange: 0,
-          fate: "maybe",
-          offset: undefined,
-          isConfirmed: isAcks0,
-          errorCode: 0,
-          isSettled: false,
-          hasFailedSibling: false,
-        };
-        batch.transaction?.pending.add(stepOf(batch));
-        if (isAcks0) writes.acks0 = batch;
-        this.#recent.begin(batch, records);
-        batches.set(placeOf(topic, index), batch);
-      }
+  /** Takes over the tries of the request that the ledger has just read. */
+  #batchesSentTo(writes: ConnectionWrites): WatchedBatch[] {
+    const batches: WatchedBatch[] = [];
+    for (const [write, records] of this.#ledger.producers.lastSent) {
+      const { client, broker, head, acks, transaction } = write;
+      if (head.size !== records.length) this.#hasUnreadable = true;
+      if (head.count === 0) continue;
+      const sender = this.#senderOf(client, broker, writes);
+      const trouble = transaction && this.#aborts.of(transaction);
+      const batch: WatchedBatch = { write, sender, bytes: undefined, isSettled: false, trouble };
+      trouble?.pending.add(stepOf(write));
+      this.hasAcks0 ||= acks === 0;
+      if (acks === 0) writes.acks0 = write;
+      this.#recent.begin(batch, records);
+      batches.push(batch);
+    }
     return batches;
   }
 
@@ -176,20 +149,20 @@ export class WriteLog {
     if (outcome === "not-captured") this.#hasMissed = true;
     if (injected !== undefined) this.#addTrouble();
     if (isFailure(exchange)) this.#addFailedExchange(exchange);
-    this.#transactions.addExchange(exchange);
+    this.#aborts.addExchange(exchange);
     if (WRITE_APIS.has(apiKey)) this.#connections.get(exchange.connection.id)?.heard(exchange);
   }
 
   #addFailedExchange(exchange: Exchange): void {
     const { apiKey, errors, groups } = exchange;
-    if (WRITE_APIS.has(apiKey) && errors.length === 0) this.#transactions.addHoldUp();
+    if (WRITE_APIS.has(apiKey) && errors.length === 0) this.#aborts.addHoldUp();
     // A consumer that has lost its partitions goes on for a while, and another one then repeats that work.
     this.#addFailure(startOf(exchange), this.#ledger.end + (groups.length > 0 ? RESEND_SECONDS : 0));
   }
 
   #settle({ batches }: Write): void {
-    for (const batch of batches.values()) {
-      if (!batch.isConfirmed || batch.fate !== "stored") this.#addFailure(batch.sentAt);
+    for (const batch of batches) {
+      if (!isConfirmed(batch.write) || batch.write.fate !== "stored") this.#addFailure(batch.write.sentAt);
       this.#recent.settle(batch);
     }
   }
@@ -208,7 +181,7 @@ export class WriteLog {
 
   #readOpenBatches(): void {
     for (const { open } of this.#connections.values())
-      for (const { batches } of open) for (const batch of batches.values()) this.#recent.read(batch);
+      for (const { batches } of open) for (const batch of batches) this.#recent.read(batch);
   }
 }
 

@@ -36,10 +36,36 @@ export type { Partition } from "./partitions/partition.ts";
 export type { TopicEntry } from "./partitions/partitions.ts";
 export { type AbortedTransaction, abortFinder } from "./reads/fetched-records.ts";
 export type { PartitionReader, ReadRun } from "./reads/partition-reader.ts";
-export { type Attempt, type Delivery, isIdempotent } from "./writes/deliveries.ts";
+export type { Delivery } from "./writes/deliveries.ts";
+export { type Fate, fateAfter } from "./writes/fate.ts";
 export type { KeySample, KeyTrail } from "./writes/keys.ts";
-export { fateOf } from "./writes/losses.ts";
-export { type Producer, resultOf } from "./writes/producers.ts";
+export { meaningOfReuse } from "./writes/losses.ts";
+export type { Producer } from "./writes/producers.ts";
+export { NEAR_SECONDS, RESEND_SECONDS, type TopicHabits } from "./writes/records/equal-records.ts";
+export { FailureTimes } from "./writes/records/failure-times.ts";
+export { joinRetries } from "./writes/records/join-retries.ts";
+export {
+  fateOfRecord,
+  isRecordConfirmed,
+  keepsTimestamps,
+  offsetOfTry,
+  type RecordTry,
+  type SentRecord,
+  sequenceOf,
+  transactionStateOf,
+} from "./writes/records/record-try.ts";
 export type { OffsetReuse } from "./writes/reuses.ts";
-export type { Transaction, TransactionStart } from "./writes/transactions.ts";
+export { endTransaction, type Transaction } from "./writes/transaction.ts";
+export type { EndRequest, TransactionalProducer, TransactionStart } from "./writes/transactions.ts";
+export {
+  isConfirmed,
+  isIdempotent,
+  isLate,
+  LATE_SECONDS,
+  responseFinder,
+  setFate,
+  TIMEOUT_SECONDS,
+  topicKeyOf,
+  type WriteTry,
+} from "./writes/write-try.ts";
 export type { PartitionWriter } from "./writes/writers.ts";

@@ -43,15 +43,19 @@ export class Ledger {
   lastGap: number | undefined;
   #readings: PartitionReading[] | undefined;
 
-  /** @param names those that the source of the events fills */
-  constructor(catalog: Catalog, names: TopicNames) {
+  /**
+   * @param names those that the source of the events fills
+   * @param seesBrokers whether the caller sets what brokers did with each write, as the tap does
+   */
+  constructor(catalog: Catalog, names: TopicNames, { seesBrokers = false }: { seesBrokers?: boolean } = {}) {
     this.catalog = catalog;
     this.assignments = new Assignments(catalog, names);
     this.failures = new Failures(catalog, names);
     this.partitions = new Partitions(names);
-    this.producers = new Producers(this.partitions);
+    this.producers = new Producers(this.partitions, seesBrokers);
     this.readers = new Readers(this.partitions, this.producers.deliveries);
     this.commits = new Commits(this.partitions, this.readers);
+    this.producers.transactions.onEnd = (id, state, exchange) => this.commits.addEnd(id, state, exchange);
   }
 
   /** How each group reads each partition. */
@@ -160,8 +164,7 @@ export class Ledger {
         return this.commits.addFetched(exchange);
       case "InitProducerId":
       case "EndTxn":
-        this.commits.addEnd(exchange);
-        return this.producers.transactions.add(exchange, client);
+        return this.producers.transactions.add(exchange, client, this.lastGap);
       case "JoinGroup":
       case "SyncGroup":
       case "Heartbeat":

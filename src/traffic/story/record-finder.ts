@@ -14,12 +14,12 @@ import { BatchScanner } from "./batch-scanner.ts";
 import { carriedRecordsOf, isSecretTopic } from "./carried-records.ts";
 import { CommitLog } from "./commit-log.ts";
 import { FetchWatcher } from "./fetch-watcher.ts";
-import { ProduceWatcher, type Watch } from "./produce-watcher.ts";
+import { addSends, type Watch } from "./produce-watcher.ts";
 import { ReadTeller } from "./read-steps.ts";
 import { Sightings } from "./sightings.ts";
 import { inCaptureOrder, type RecordStory } from "./story.ts";
 import { storyOf } from "./tell.ts";
-import { TrailJoiner } from "./trails.ts";
+import { trailsOf } from "./trails.ts";
 
 /**
  * Chooses records. `topic`, `partition` and `offset` choose where they are, and `group` who reads them. For the other filters,
@@ -51,7 +51,6 @@ export class RecordFinder {
   readonly #isWanted: (row: ExchangeRow) => boolean;
   readonly #places: PlaceMatcher;
   readonly #watch: Watch;
-  readonly #produced: ProduceWatcher;
   readonly #fetched: FetchWatcher;
   #unreadMessages = 0;
 
@@ -70,7 +69,6 @@ export class RecordFinder {
     });
     const scanner = new BatchScanner(catalog, matches);
     this.#watch = { ledger, commits, scanner, sightings: new Sightings(limit, maxBytes, this.#places.hasOffset) };
-    this.#produced = new ProduceWatcher(this.#watch);
     this.#fetched = new FetchWatcher(this.#watch);
   }
 
@@ -102,13 +100,12 @@ export class RecordFinder {
   /** Tells the stories one at a time and unsorted, so that you can pause between them. */
   *eachStory(): Generator<RecordStory> {
     const { ledger, commits, sightings } = this.#watch;
-    const joiner = new TrailJoiner(ledger);
     const reads = new ReadTeller(ledger, commits);
     const { group: groups = [] } = this.#query;
     for (const twins of sightings.selected)
-      for (const trail of joiner.trailsOf(twins)) {
+      for (const trail of trailsOf(twins)) {
         const { sends, places } = trail;
-        if (!sends.some(({ batch }) => batch.isSelected) && !places.some((own) => own.isSelected)) continue;
+        if (!sends.some((own) => own.isSelected) && !places.some((own) => own.isSelected)) continue;
         if (![...sends, ...places].some(({ offset }) => this.#places.hasOffset(offset))) continue;
         const story = storyOf(twins.content, trail, ledger, reads);
         if (groups.length === 0 || story.steps.some(({ group }) => groups.includes(group!))) yield story;
@@ -120,14 +117,18 @@ export class RecordFinder {
     // Nobody got the records of a response that a peer hung up on.
     const isHangUp = exchange.apiName !== "Produce" && exchange.outcome.startsWith("closed-by-");
     if (!all && !isHangUp) this.#unreadMessages++;
-    this.#produced.addEnd(exchange);
     this.#fetched.addAcknowledgements(exchange);
     if (!all?.length) return;
     const isSelected = this.#isWanted(exchange) && !(this.#query.hidesReplication && followerIdOf(exchange) >= 0);
-    const watcher = exchange.apiName === "Produce" ? this.#produced : this.#fetched;
-    for (const carried of all) {
-      const partition = this.#watch.ledger.partitions.at(carried.topic, carried.partition);
-      if (this.#has(partition)) watcher.add(carried, partition, exchange, isSelected);
+    const { partitions, producers } = this.#watch.ledger;
+    for (const [i, carried] of all.entries()) {
+      // The ledger has a try for each of the records of a request, in the same order.
+      const write = carried.isSent && producers.lastEnded[i];
+      const partition = write?.partition ?? partitions.at(carried.topic, carried.partition);
+      if (!this.#has(partition)) continue;
+      if (write) addSends(this.#watch, write, carried.bytes, isSelected);
+      else if (carried.isSent) this.#unreadMessages++;
+      else this.#fetched.add(carried, partition, exchange, isSelected);
     }
   }
 

@@ -1,38 +1,14 @@
 import type { RecordContent } from "../../core/payload/index.ts";
 import { crc32c, encodeUtf8 } from "../../core/wire/index.ts";
 import { isSameBytes } from "../analysis/index.ts";
-import type { ExchangeRow } from "../dissect/index.ts";
-import type { Attempt, BatchHead, Partition, SeenClient, Sighting } from "../ledger/index.ts";
-
-/** A batch in a Produce request, and what came of it. Times are in seconds since 1970. */
-export interface SentBatch extends Pick<ExchangeRow, "broker" | "outcome" | "injected"> {
-  partition: Partition;
-  client: SeenClient;
-  connection: number;
-  exchange: number;
-  sentAt: number;
-  endedAt: number;
-  acks: number;
-  result: Attempt["result"];
-  /** The name of the error in the response. */
-  error: string | undefined;
-  /** Whether the client had closed the connection when the response came. */
-  isUnheard: boolean;
-  /** Undefined for the formats before magic 2. */
-  head: BatchHead | undefined;
-  /** How its transaction ended, once the capture has shown that. */
-  ending: (Sighting & { isCommitted: boolean }) | undefined;
-  isSelected: boolean;
-}
+import type { Partition, RecordTry, SeenClient, Sighting } from "../ledger/index.ts";
 
 /** One try to write a record. */
-export interface Send {
-  batch: SentBatch;
-  /** Its position in the batch. */
-  index: number;
-  timestamp: number;
+export interface Send extends RecordTry {
   /** The offset that the response gave it. */
   offset: number | undefined;
+  /** Whether its exchange has passed the filters. */
+  isSelected: boolean;
 }
 
 /** What a client did with a record. */
@@ -113,13 +89,13 @@ export class Sightings {
 
   addSend(record: RecordContent, send: Send): void {
     const isHere = this.#hasOffset(send.offset);
-    const isInDoubt = send.offset === undefined || send.batch.isUnheard;
+    const isInDoubt = send.offset === undefined || send.batch.heard !== "success";
     if (!isHere && !isInDoubt && !this.#isInDoubt(record)) return;
-    const twins = this.#twinsOf(record, send.batch.isSelected && isHere);
+    const twins = this.#twinsOf(record, send.isSelected && isHere);
     if (twins && isInDoubt) twins.isInDoubt = this.#hasDoubts = true;
     const last = twins?.sends.at(-1)?.batch;
     // The stories that have begun go on.
-    const mayBeKnown = last ? last.result !== "stored" || last.isUnheard : twins?.places.size === 1;
+    const mayBeKnown = last ? last.heard !== "success" : twins?.places.size === 1;
     if (twins && this.#hasRoom(twins, mayBeKnown)) this.#grow(twins, () => twins.sends.push(send));
   }
 

@@ -1,10 +1,10 @@
 import type { RecordContent } from "../../core/payload/index.ts";
 import { amount, capital, listed, named, times } from "../../core/text/index.ts";
-import type { Ledger } from "../ledger/index.ts";
+import { isIdempotent, type Ledger } from "../ledger/index.ts";
 import type { Copy, ReadTeller } from "./read-steps.ts";
 import type { RecordStory, StoryStep } from "./story.ts";
 import type { Trail } from "./trails.ts";
-import { lossStep, writeSteps } from "./write-steps.ts";
+import { endingOf, errorOf, lossStep, writeSteps } from "./write-steps.ts";
 
 /** Makes the story of a record from its sightings. */
 export function storyOf(content: RecordContent, trail: Trail, ledger: Ledger, reads: ReadTeller): RecordStory {
@@ -12,7 +12,7 @@ export function storyOf(content: RecordContent, trail: Trail, ledger: Ledger, re
   const partition = places.find((place) => place.partition.hasName)?.partition ?? trail.partition;
   const losses = new Map(sends.flatMap((send) => lossStep(send, ledger) ?? []).map((step) => [step.offset, step]));
   const isAborted =
-    sends.some(({ batch }) => batch.result === "stored" && batch.ending?.isCommitted === false) ||
+    sends.some(({ batch }) => batch.fate === "stored" && endingOf(batch) === "aborted") ||
     places.some((place) => place.reads.some(({ kind }) => kind === "dropped"));
   const offsets = [...new Set([...sends, ...places].flatMap(({ offset }) => offset ?? []))].sort((a, b) => a - b);
   const copies = offsets.map(
@@ -38,29 +38,43 @@ export function storyOf(content: RecordContent, trail: Trail, ledger: Ledger, re
     offsets,
     time: Math.round(1e6 * (sends[0]?.batch.sentAt ?? places[0]!.seenAt)),
     timestamp: (places[0] ?? sends[0]!).timestamp,
-    verdict: summaryOf(trail, offsets, steps, isAborted),
+    verdict: summaryOf(trail, offsets, steps, isAborted, ledger),
     steps: [...timed, ...steps.filter(({ time }) => time === undefined)],
   };
 }
 
-function summaryOf({ sends }: Trail, offsets: number[], steps: StoryStep[], isAborted: boolean): string {
+function summaryOf(
+  { sends }: Trail,
+  offsets: number[],
+  steps: StoryStep[],
+  isAborted: boolean,
+  ledger: Ledger,
+): string {
   const lost = steps.filter(({ kind, tone }) => kind === "lost" && tone === "problem").map(({ offset }) => offset);
   const kept = offsets.filter((offset) => !lost.includes(offset));
   const at = (own: number[]): string => `at offset${own.length > 1 ? "s" : ""} ${listed(own.map(amount))}`;
-  if (offsets.length === 0) return isAborted ? "Aborted with its transaction." : unplacedSummary(sends);
+  if (offsets.length === 0) return isAborted ? "Aborted with its transaction." : unplacedSummary(sends, ledger);
   if (kept.length === 0) return `Lost. The broker confirmed it ${at(offsets)}, and then the log was truncated.`;
   if (isAborted) return `Written ${at(kept)}, but its transaction was aborted.`;
   if (steps.some(({ kind, offset }) => kind === "lost" && kept.includes(offset!)))
     return `Written ${at(kept)}, but that offset later went to another record.`;
   const count = kept.length > 1 ? ` ${times(kept.length)},` : "";
-  return `${sends.length > 0 ? "Written" : "Found"}${count} ${at(kept)}. ${readSummary(steps)}`;
+  const doubt = mayHaveMoreCopies(sends, offsets) ? " Another try may have written it too." : "";
+  return `${sends.length > 0 ? "Written" : "Found"}${count} ${at(kept)}.${doubt} ${readSummary(steps)}`;
 }
 
-function unplacedSummary(sends: Trail["sends"]): string {
+/** Without idempotence, each try that wasn't rejected can have an offset of its own. */
+function mayHaveMoreCopies(sends: Trail["sends"], offsets: readonly number[]): boolean {
+  const tries = sends.filter(({ batch }) => batch.fate !== "not-stored" && !isIdempotent(batch));
+  return tries.some(({ offset }) => offset === undefined) && tries.length > offsets.length;
+}
+
+function unplacedSummary(sends: Trail["sends"], ledger: Ledger): string {
   const batches = sends.map(({ batch }) => batch);
-  const { error, acks } = batches.at(-1)!;
-  if (batches.some(({ result }) => result === "stored")) return "Written, but the response has no offset.";
-  if (batches.every(({ result }) => result === "rejected"))
+  const { acks } = batches.at(-1)!;
+  const error = errorOf(batches.at(-1)!, ledger);
+  if (batches.some(({ fate }) => fate === "stored")) return "Written, but the response has no offset.";
+  if (batches.every(({ fate }) => fate === "not-stored"))
     return `Not written. ${error ? `The broker rejected it with ${error}` : "The broker had closed the connection"}.`;
   return `Sent${acks === 0 ? " with acks=0" : ""}. The capture doesn't show whether it was written.`;
 }

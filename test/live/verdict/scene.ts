@@ -1,7 +1,7 @@
 // A tap without sockets, between clients that the test plays and a small broker. The broker's log is the truth.
 import { requests, responses } from "../../../src/core/messages/index.ts";
 import { Injector, RuleBook } from "../../../src/live/faults/index.ts";
-import { observeEvents } from "../../../src/live/tap/index.ts";
+import { observeEvents, type TapListener } from "../../../src/live/tap/index.ts";
 import { Link } from "../../../src/live/tap/link.ts";
 import { TapWatch } from "../../../src/live/verdict/index.ts";
 import { encodeBatch, iterateBatches } from "../../../src/public/records.ts";
@@ -91,10 +91,10 @@ class Broker {
   }
 }
 
-export function scene(rules: string[] = [], seed = 1) {
+export function scene(rules: string[] = [], seed = 1, others: TapListener[] = []) {
   const names = new TopicNames();
   const watch = new TapWatch(names);
-  const observer = observeEvents([watch], names, false);
+  const observer = observeEvents([watch, ...others], names, others.length > 0);
   const book = new RuleBook(seed);
   const injector = new Injector(book);
   const broker = new Broker();
@@ -102,6 +102,7 @@ export function scene(rules: string[] = [], seed = 1) {
   const now = () => clock.ms * 1000;
   let timers: { at: number; then: () => void }[] = [];
   let port = 5000;
+  let lastEpoch = 0;
   for (const rule of rules) book.add(rule);
   book.startClock(now);
 
@@ -173,6 +174,7 @@ export function scene(rules: string[] = [], seed = 1) {
       close,
       write(values: string[], sending: Sending = {}): number {
         const { partition = 0, acks = -1, also, isTransactional } = sending;
+        lastEpoch = sending.epoch ?? 0;
         const partitionData = [{ index: partition, records: batchOf(values, clock.ms, sending) }];
         if (also) partitionData.push({ index: 1, records: batchOf(also, clock.ms, sending) });
         const transactionalId = isTransactional ? "payments" : null;
@@ -186,7 +188,7 @@ export function scene(rules: string[] = [], seed = 1) {
         pass();
         return connection;
       },
-      end: (committed: boolean) => step(requests.EndTxn(3), { committed }),
+      end: (committed: boolean) => step(requests.EndTxn(3), { committed, producerId: 7n, producerEpoch: lastEpoch }),
       commitOffsets: () => step(requests.TxnOffsetCommit(3), { groupId: "billing" }),
       restart: () => step(requests.InitProducerId(3), {}),
     };

@@ -190,6 +190,7 @@ export function batch(write: Write = {}): Buffer {
   bytes.writeBigInt64BE(BigInt(offset), 0);
   bytes.writeInt32BE(size - 12, 8);
   bytes[16] = 2;
+  if (write.transactionalId) bytes[22] = 16;
   bytes.writeInt32BE(count - 1, 23);
   bytes.writeBigInt64BE(BigInt(timestamp), 27);
   bytes.writeBigInt64BE(BigInt(timestamp + (write.spanMs ?? 0)), 35);

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { fateOf, flowsOf, partitionFiguresOf } from "../../../src/traffic/ledger/index.ts";
+import { meaningOfReuse, flowsOf, partitionFiguresOf } from "../../../src/traffic/ledger/index.ts";
 import { range } from "./batches.ts";
 import { Exchanges, topicIdOf } from "./exchanges.ts";
 import { readLedger } from "./read-ledger.ts";
@@ -15,7 +15,7 @@ function written(traffic = new Exchanges(), batches = 4): Exchanges {
 async function resultOf({ pcap }: Exchanges): Promise<object> {
   const { ledger, notRead } = await readLedger(pcap);
   const [figures] = flowsOf(ledger, notRead).map(partitionFiguresOf);
-  return { ...figures, fates: ledger.producers.writes.reuses.map((reuse) => fateOf(reuse, ledger)) };
+  return { ...figures, fates: ledger.producers.writes.reuses.map((reuse) => meaningOfReuse(reuse, ledger)) };
 }
 
 test.each<[string, Exchanges, object]>([

@@ -5,7 +5,7 @@ import { type PartitionReading, positionOf } from "../groups/group-readings.ts";
 import type { Ledger } from "../ledger.ts";
 import { percentileOf, type Sample } from "../measures/sample.ts";
 import type { Partition } from "../partitions/partition.ts";
-import { fateOf } from "../writes/losses.ts";
+import { meaningOfReuse } from "../writes/losses.ts";
 import type { OffsetReuse } from "../writes/reuses.ts";
 import type { PartitionWriter } from "../writes/writers.ts";
 import { unseenBrokersOf } from "./unseen.ts";
@@ -71,7 +71,7 @@ export function flowsOf(ledger: Ledger, notRead: readonly Blindspot[] = []): Par
     const all = [...new Set([...logs, ...own.map(({ partition }) => partition)])];
     const cuts = logs
       .flatMap((log) => reuses.get(log) ?? [])
-      .map((reuse) => ({ ...reuse, fate: fateOf(reuse, ledger) }));
+      .map((reuse) => ({ ...reuse, fate: meaningOfReuse(reuse, ledger) }));
     const losses = cuts.filter(({ fate }) => fate === "lost");
     const isOneLog = !ledger.cluster.topics.get(topic)?.isShared && !cuts.some(({ isFork }) => isFork);
     // While another broker leads, the capture shows nothing of the partition. Its commits go to the coordinator.

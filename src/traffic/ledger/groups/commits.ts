@@ -7,6 +7,7 @@ import type { Partition } from "../partitions/partition.ts";
 import type { Partitions, TopicEntry } from "../partitions/partitions.ts";
 import type { Readers } from "../reads/fetches.ts";
 import type { PartitionReader } from "../reads/partition-reader.ts";
+import type { TransactionState } from "../writes/transaction.ts";
 
 /** The offset of a group in a partition. */
 export interface GroupOffset {
@@ -94,19 +95,17 @@ export class Commits {
     }
   }
 
-  /** Takes EndTxn, and InitProducerId, which aborts an open transaction. */
-  addEnd(exchange: Exchange): void {
-    const end = bodiesOf(exchange, "EndTxn").request;
-    const id = (end ?? bodiesOf(exchange, "InitProducerId").request)?.transactionalId;
-    const pending = id && exchange.errors.length === 0 ? this.pending.get(id) : undefined;
-    if (!pending) return;
-    for (const commit of end?.committed ? pending.values() : [])
-      if (exchange.received?.isComplete) this.#accept(commit, exchange);
-      else doubt(commit, exchange);
-    // Without a response, the client will try again.
-    if (!exchange.received?.isComplete) return;
+  /** Takes what an exchange says about the transaction of an ID. */
+  addEnd(id: string, state: TransactionState, exchange: Exchange): void {
+    const pending = this.pending.get(id);
+    if (!pending || state === "open") return;
+    for (const commit of pending.values())
+      if (state === "committed") this.#accept(commit, exchange);
+      else if (state === "maybe") doubt(commit, exchange);
+    // The client will try again.
+    if (state === "maybe") return;
     this.#pendingCount -= pending.size;
-    this.pending.delete(id!);
+    this.pending.delete(id);
   }
 
   /** Takes OffsetFetch, which shows offsets that were committed before the capture or by others. */

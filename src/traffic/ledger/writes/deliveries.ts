@@ -1,36 +1,17 @@
 import type { Exchange } from "../../dissect/index.ts";
 import { type BatchHead, fingerprintOf } from "../batch-head.ts";
-import type { SeenClient } from "../connections/clients.ts";
 import type { Partition } from "../partitions/partition.ts";
-
-/** One try to write a batch. */
-export interface Attempt {
-  client: SeenClient;
-  partition: Partition;
-  batch: BatchHead;
-  /** Equal for a batch and its retry. It comes from the sequence number, or else from the first record. */
-  identity: number;
-  connection: number;
-  time: number;
-  /** When its response came. */
-  endedAt: number;
-  exchange: number;
-  /** `timed-out` and `cut-off` leave open whether the broker stored it. So does `unknown`, which is the capture's fault. */
-  result: "waiting" | "stored" | "rejected" | "timed-out" | "cut-off" | "unknown";
-  errorCode: number;
-  /** Whether the response took so long that the client may have given up. */
-  isLate: boolean;
-}
+import { isIdempotent, isLate, type WriteTry } from "./write-try.ts";
 
 /** A batch, and all tries to write it. */
 export interface Delivery {
-  attempts: [Attempt, ...Attempt[]];
+  tries: [WriteTry, ...WriteTry[]];
   /** Where the partition ended before the first try. */
   endBefore: number | undefined;
   /** The offsets at which it was seen, each with the exchange that shows it. Undefined until it was seen. */
   offsets: Map<number, number> | undefined;
   /** The first batch of the same producer that was sent after it, and stored while it wasn't. */
-  overtaker: { attempt: Attempt; offset: number } | undefined;
+  overtaker: { write: WriteTry; offset: number } | undefined;
 }
 
 /** The deliveries to a partition. */
@@ -47,60 +28,71 @@ interface Lane {
 const MAX_BATCHES = 10_000;
 /** Each new batch is compared with this many troubled ones at most. */
 const MAX_TROUBLED = 200;
-const MAX_ATTEMPTS = 5;
+const MAX_TRIES = 5;
 /** A client that has given up on a late response sends the batch again within this time after it. */
 const RETRY_SECONDS = 5;
 
-/** Follows each batch until it is stored at the first try. Keeps the others, which may be lost, repeated or out of order. */
+/**
+ * Follows each batch until it is stored at the first try. Keeps the others, which may be lost, repeated or out of order.
+ * It only compares headers, so that `diagnose` needn't open batches. `joinRetries` does the same for records.
+ */
 export class Deliveries {
   /** Whether batches were left out. */
   isFull = false;
   readonly #lanes = new Map<Partition, Lane>();
+  readonly #keepsTroubled: boolean;
   #count = 0;
+
+  /** @param keepsTroubled pass false if the caller follows the records of troubled batches itself */
+  constructor(keepsTroubled: boolean) {
+    this.#keepsTroubled = keepsTroubled;
+  }
 
   /** The batches that weren't simply stored. */
   get troubled(): Delivery[] {
     return [...this.#lanes.values()].flatMap(({ troubled, isRepetitive }) =>
-      troubled.filter(({ attempts }) => !isRepetitive || attempts.every((one) => hasSameTime(one, attempts[0]))),
+      troubled.filter(({ tries }) => !isRepetitive || tries.every((one) => hasSameTime(one, tries[0]))),
     );
   }
 
-  begin(attempt: Attempt): void {
-    const { partition, identity } = attempt;
+  begin(write: WriteTry): void {
+    const { partition, identity } = write;
     const lane = this.#lanes.get(partition) ?? this.#addLane(partition);
-    const isOriginal = (delivery: Delivery | undefined): boolean => !!delivery && isRetry(delivery, attempt, lane);
+    const isOriginal = (delivery: Delivery | undefined): boolean => !!delivery && isRetry(delivery, write, lane);
     const waiting = lane.waiting.get(identity);
     const original = isOriginal(waiting) ? waiting : lane.troubled.findLast(isOriginal);
     if (original) {
       // The last try says how it ended.
-      original.attempts[Math.min(original.attempts.length, MAX_ATTEMPTS - 1)] = attempt;
+      original.tries[Math.min(original.tries.length, MAX_TRIES - 1)] = write;
       if (original === waiting) this.#keep(lane, original);
-    } else if (this.#count === MAX_BATCHES) this.isFull = true;
+    } else if (this.#count === MAX_BATCHES) this.isFull ||= this.#keepsTroubled;
     else if (!waiting) {
       this.#count++;
       const endBefore = partition.end.last;
-      lane.waiting.set(identity, { attempts: [attempt], endBefore, offsets: undefined, overtaker: undefined });
+      lane.waiting.set(identity, { tries: [write], endBefore, offsets: undefined, overtaker: undefined });
     }
   }
 
-  /** Takes an attempt that has its result. */
-  end(attempt: Attempt, offset: number): void {
-    const { partition, identity, result, isLate, exchange } = attempt;
+  /** Takes a try that has its result. */
+  end(write: WriteTry): void {
+    const { partition, identity, heard, fate, offset, exchange } = write;
+    const isStored = fate === "stored";
+    const isUnknown = heard === "unknown" || heard === "waiting";
     const lane = this.#lanes.get(partition);
     if (!lane) return;
-    const first = lane.waiting.get(identity)?.attempts[0] === attempt ? lane.waiting.get(identity) : undefined;
-    const delivery = first ?? lane.troubled.findLast(({ attempts }) => attempts.includes(attempt));
-    if (result === "stored") for (const other of lane.troubled) noteOvertaking(other, delivery, attempt, offset);
-    if (first && (result === "unknown" || (result === "stored" && (!isLate || isIdempotent(attempt))))) {
+    const first = lane.waiting.get(identity)?.tries[0] === write ? lane.waiting.get(identity) : undefined;
+    const delivery = first ?? lane.troubled.findLast(({ tries }) => tries.includes(write));
+    if (offset !== undefined) for (const other of lane.troubled) noteOvertaking(other, delivery, write, offset);
+    if (first && (isUnknown || (isStored && (!isLate(write) || isIdempotent(write))))) {
       lane.waiting.delete(identity);
       this.#count--;
-      lane.isRepetitive ||= result === "stored" && lane.lastStored === identity && !isIdempotent(attempt);
-      if (result === "stored") lane.lastStored = identity;
+      lane.isRepetitive ||= isStored && lane.lastStored === identity && !isIdempotent(write);
+      if (isStored) lane.lastStored = identity;
       return;
     }
-    if (delivery && result === "stored") addOffset(delivery, offset, exchange);
+    if (delivery && offset !== undefined) addOffset(delivery, offset, exchange);
     if (first) this.#keep(lane, first);
-    else if (delivery && result === "stored" && isIdempotent(attempt)) this.#forget(lane, delivery);
+    else if (delivery && isStored && isIdempotent(write)) this.#forget(lane, delivery);
   }
 
   /** Whether a partition has batches that {@link addFetched} looks for. */
@@ -114,24 +106,26 @@ export class Deliveries {
     const { waiting, troubled } = this.#lanes.get(partition)!;
     const identity = identityOf(bytes, batch);
     const isSame = (delivery: Delivery | undefined): boolean =>
-      !!delivery?.attempts.some((own) => own.identity === identity && own.batch.baseTimestamp === batch.baseTimestamp);
+      !!delivery?.tries.some((own) => own.identity === identity && own.head.baseTimestamp === batch.baseTimestamp);
     const delivery = isSame(waiting.get(identity)) ? waiting.get(identity) : troubled.find(isSame);
     if (delivery) addOffset(delivery, batch.baseOffset, number);
-    return delivery?.attempts[0].time;
+    return delivery?.tries[0].sentAt;
   }
 
   #addLane(partition: Partition): Lane {
     const lane: Lane = { waiting: new Map(), troubled: [], lastStored: undefined, isRepetitive: false };
     // The ledger doesn't keep the partitions beyond its limit.
     if (this.#lanes.size < 2 * MAX_BATCHES) this.#lanes.set(partition, lane);
-    else this.isFull = true;
+    else this.isFull ||= this.#keepsTroubled;
     return lane;
   }
 
   #keep(lane: Lane, delivery: Delivery): void {
-    lane.waiting.delete(delivery.attempts[0].identity);
-    if (lane.troubled.push(delivery) <= MAX_TROUBLED) return;
-    const harmless = lane.troubled.find(({ attempts }) => attempts.length === 1 && attempts[0].result === "stored");
+    lane.waiting.delete(delivery.tries[0].identity);
+    lane.troubled.push(delivery);
+    if (!this.#keepsTroubled) return this.#forget(lane, delivery);
+    if (lane.troubled.length <= MAX_TROUBLED) return;
+    const harmless = lane.troubled.find(({ tries }) => tries.length === 1 && tries[0].fate === "stored");
     this.isFull ||= !harmless;
     this.#forget(lane, harmless ?? delivery);
   }
@@ -151,39 +145,34 @@ export function identityOf(bytes: Uint8Array, batch: BatchHead): number {
   );
 }
 
-/** Whether the broker recognizes a retry of this batch. */
-export function isIdempotent({ batch }: Attempt): boolean {
-  return batch.producerId >= 0;
-}
-
-function isRetry({ attempts }: Delivery, attempt: Attempt, { isRepetitive }: Lane): boolean {
-  const last = attempts.at(-1)!;
-  if (last.client !== attempt.client) return false;
+function isRetry({ tries }: Delivery, write: WriteTry, { isRepetitive }: Lane): boolean {
+  const last = tries.at(-1)!;
+  if (last.client !== write.client) return false;
   // A client can split a batch that failed, add records to it, or give it a new sequence number. Its first record stays.
-  const isRebuilt = last.result === "rejected" || (isIdempotent(last) && last.result !== "waiting");
+  const isRebuilt = last.fate === "not-stored" || (isIdempotent(last) && last.heard !== "waiting");
   // Other records can have the same millisecond. Without compression, the identity tells them apart.
-  const mayBeReshaped = isIdempotent(last) || (last.batch.isCompressed && last.batch.count !== attempt.batch.count);
-  if (isRebuilt && hasSameTime(last, attempt) && (mayBeReshaped || last.identity === attempt.identity)) return true;
-  if (last.identity !== attempt.identity) return false;
-  if (isIdempotent(attempt)) return true;
-  const hasFailed = last.result === "rejected" || last.result === "timed-out" || last.isLate;
-  const isSettled = last.result === "stored" && (!last.isLate || attempt.time - last.endedAt > RETRY_SECONDS);
+  const mayBeReshaped = isIdempotent(last) || (last.head.isCompressed && last.head.count !== write.head.count);
+  if (isRebuilt && hasSameTime(last, write) && (mayBeReshaped || last.identity === write.identity)) return true;
+  if (last.identity !== write.identity) return false;
+  if (isIdempotent(write)) return true;
+  const hasFailed = last.fate === "not-stored" || last.heard === "error" || last.heard === "nothing" || isLate(last);
+  const isSettled = last.fate === "stored" && (!isLate(last) || write.sentAt - last.endedAt > RETRY_SECONDS);
   // Some clients give a retry new timestamps.
-  const isSame = !isRepetitive || hasSameTime(last, attempt);
-  return isSame && !isSettled && (hasFailed || last.connection !== attempt.connection);
+  const isSame = !isRepetitive || hasSameTime(last, write);
+  return isSame && !isSettled && (hasFailed || last.connection !== write.connection);
 }
 
-function hasSameTime(one: Attempt, other: Attempt): boolean {
-  return one.batch.baseTimestamp === other.batch.baseTimestamp;
+function hasSameTime(one: WriteTry, other: WriteTry): boolean {
+  return one.head.baseTimestamp === other.head.baseTimestamp;
 }
 
 function addOffset(delivery: Delivery, offset: number, exchange: number): void {
   delivery.offsets ??= new Map();
-  if (delivery.offsets.size < MAX_ATTEMPTS) delivery.offsets.set(offset, exchange);
+  if (delivery.offsets.size < MAX_TRIES) delivery.offsets.set(offset, exchange);
 }
 
-function noteOvertaking(other: Delivery, own: Delivery | undefined, attempt: Attempt, offset: number): void {
-  const [first] = other.attempts;
-  if (other === own || other.offsets || first.client !== attempt.client) return;
-  if ((own?.attempts[0] ?? attempt).time > first.time) other.overtaker ??= { attempt, offset };
+function noteOvertaking(other: Delivery, own: Delivery | undefined, write: WriteTry, offset: number): void {
+  const [first] = other.tries;
+  if (other === own || other.offsets || first.client !== write.client) return;
+  if ((own?.tries[0] ?? write).sentAt > first.sentAt) other.overtaker ??= { write, offset };
 }

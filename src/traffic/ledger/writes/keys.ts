@@ -1,17 +1,17 @@
 import { BoundedMap } from "../../../core/collections/index.ts";
 import { crc32c } from "../../../core/wire/index.ts";
 import { visitRecords } from "../batch-head.ts";
-import type { Attempt } from "./deliveries.ts";
+import type { WriteTry } from "./write-try.ts";
 
 /** Where the records with one key went. */
 export interface KeyTrail {
   records: number;
   /** The last batch that had it. */
-  last: Attempt;
+  last: WriteTry;
   /** How often it went to another partition than before. */
   moves: number;
   /** The two batches of its last move. */
-  move: [before: Attempt, after: Attempt] | undefined;
+  move: [before: WriteTry, after: WriteTry] | undefined;
 }
 
 /** The keys in some batches of a topic. Only their hashes are kept. */
@@ -38,19 +38,19 @@ export class Keys {
   readonly all: BoundedMap<string, KeySample> = new BoundedMap(MAX_TOPICS);
   #count = 0;
 
-  add(attempt: Attempt, bytes: Uint8Array): void {
-    const { partition, batch } = attempt;
+  add(write: WriteTry, bytes: Uint8Array): void {
+    const { partition, head } = write;
     const sample = this.all.get(partition.topic) ?? this.#addTopic(partition.topic);
     if (!sample) return;
-    sample.budget += SHARE * batch.size;
+    sample.budget += SHARE * head.size;
     if (sample.budget <= 0) return;
-    sample.budget -= batch.size;
+    sample.budget -= head.size;
     let left = MAX_RECORDS_EACH;
-    const isReadable = visitRecords(bytes.subarray(0, batch.size), ({ key }) => {
+    const isReadable = visitRecords(bytes.subarray(0, head.size), ({ key }) => {
       if (key && isOverwritten(key)) return false;
       sample.records++;
       if (key === null) sample.withoutKey++;
-      else this.#addKey(sample, key, attempt);
+      else this.#addKey(sample, key, write);
       return --left > 0;
     });
     // A few bytes may have been inflated to the limit.
@@ -63,20 +63,20 @@ export class Keys {
     return this.all.at(topic, () => ({ topic, ...counts, trails: new Map(), budget: FIRST_BYTES }));
   }
 
-  #addKey(sample: KeySample, key: Uint8Array, attempt: Attempt): void {
+  #addKey(sample: KeySample, key: Uint8Array, write: WriteTry): void {
     const hash = crc32c(key);
     const trail = sample.trails.get(hash);
     if (key.length === 0) sample.withEmptyKey++;
     if (trail) {
-      if (trail.last.partition.index !== attempt.partition.index) {
+      if (trail.last.partition.index !== write.partition.index) {
         trail.moves++;
-        trail.move = [trail.last, attempt];
+        trail.move = [trail.last, write];
       }
       trail.records++;
-      trail.last = attempt;
+      trail.last = write;
     } else if (sample.trails.size < MAX_KEYS_EACH && this.#count < MAX_KEYS) {
       this.#count++;
-      sample.trails.set(hash, { records: 1, last: attempt, moves: 0, move: undefined });
+      sample.trails.set(hash, { records: 1, last: write, moves: 0, move: undefined });
     }
   }
 }

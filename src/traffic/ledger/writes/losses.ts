@@ -8,7 +8,7 @@ import type { OffsetReuse } from "./reuses.ts";
  * - `deleted`: the topic was created again, or the name belongs to two clusters.
  * - `unclear`: the capture fits both, or two brokers led the partition at once.
  */
-export function fateOf(reuse: OffsetReuse, ledger: Ledger): "lost" | "deleted" | "unclear" {
+export function meaningOfReuse(reuse: OffsetReuse, ledger: Ledger): "lost" | "deleted" | "unclear" {
   const { partition, renewed, last, successor, isFork } = reuse;
   if (ledger.cluster.topics.get(partition.topic)?.isShared) return "deleted";
   if (isFork) return "unclear";

@@ -1,15 +1,15 @@
+import { hasTrait } from "../../../causes/errors/index.ts";
 import { BoundedMap } from "../../../core/collections/index.ts";
-import { errorCodes } from "../../../core/messages/index.ts";
 import { bodiesOf, type Exchange } from "../../dissect/index.ts";
-import { batchHeadAt } from "../batch-head.ts";
 import type { SeenClient } from "../connections/clients.ts";
-import { isTooLate, isUnheard, Occurrences, startOf, timeOf } from "../measures/occurrences.ts";
+import { Occurrences, timeOf } from "../measures/occurrences.ts";
 import { Sample } from "../measures/sample.ts";
-import type { Partition } from "../partitions/partition.ts";
 import type { Partitions } from "../partitions/partitions.ts";
-import { type Attempt, Deliveries, identityOf } from "./deliveries.ts";
+import { Deliveries } from "./deliveries.ts";
 import { Keys } from "./keys.ts";
+import { OpenWrites, type SentWrite } from "./open-writes.ts";
 import { ProducerTransactions } from "./transactions.ts";
+import { inferFate, responseFinder, setHeard, type WriteResponse, type WriteTry } from "./write-try.ts";
 import { Writes } from "./writers.ts";
 
 /** What a client has written. */
@@ -31,105 +31,84 @@ export interface Producer {
   /** The lowest such age of the last record in a batch. Near 0, it shows that the timestamps and both clocks agree. */
   freshestMs: number;
   /** The batches that were too large, unless the client then split them with success. */
-  tooLarge: Attempt[];
+  tooLarge: WriteTry[];
+  /** The error codes that it got for a batch that the broker may have stored. */
+  unsureErrors: Set<number>;
 }
 
 const MAX_ENTRIES = 20_000;
 const MAX_TOO_LARGE = 10;
-/** No common client gives up on a request sooner. */
-const MIN_TIMEOUT_MS = 1000;
 
 /** Reads Produce requests and their responses. */
 export class Producers {
   readonly all: BoundedMap<string, Producer> = new BoundedMap(MAX_ENTRIES);
   readonly writes: Writes;
-  readonly deliveries: Deliveries = new Deliveries();
-  readonly transactions: ProducerTransactions = new ProducerTransactions();
+  readonly deliveries: Deliveries;
+  readonly transactions: ProducerTransactions;
   readonly keys: Keys = new Keys();
+  /** The tries of the last request that began, and of the last exchange that ended. Others can keep them. */
+  lastSent: readonly SentWrite[] = [];
+  lastEnded: readonly WriteTry[] = [];
   readonly #partitions: Partitions;
-  /** The batches of the requests that wait, by connection. An exchange can't be the key: a file can be read twice. */
-  readonly #waiting = new Map<number, { correlationId: number; attempts: Attempt[] }[]>();
+  readonly #open: OpenWrites;
+  readonly #seesBrokers: boolean;
 
-  constructor(partitions: Partitions) {
+  /** @param seesBrokers whether the caller sets the fate of each try */
+  constructor(partitions: Partitions, seesBrokers: boolean) {
     this.#partitions = partitions;
+    this.#seesBrokers = seesBrokers;
     this.writes = new Writes(partitions);
+    this.deliveries = new Deliveries(!seesBrokers);
+    this.transactions = new ProducerTransactions(seesBrokers);
+    this.#open = new OpenWrites(partitions, this.transactions);
   }
 
   /** Reads the batches of a Produce request, while its bytes are valid. */
   request(exchange: Exchange, client: SeenClient): void {
-    const { request } = bodiesOf(exchange, "Produce");
-    const attempts: Attempt[] = [];
-    for (const topic of request?.topicData ?? [])
-      for (const { index, records } of topic.partitionData) {
-        const partition = this.#partitions.at(topic, index);
-        const batch = batchHeadAt(records);
-        if (records?.length && batch?.size !== records.length) this.writes.of(partition, client).isExact = false;
-        if (!records || !batch?.count) continue;
-        const attempt: Attempt = {
-          client,
-          partition,
-          batch,
-          identity: identityOf(records, batch),
-          connection: exchange.connection.id,
-          time: startOf(exchange),
-          endedAt: 0,
-          exchange: 0,
-          result: "waiting",
-          errorCode: 0,
-          isLate: false,
-        };
-        attempts.push(attempt);
-        this.keys.add(attempt, records);
-        if (request!.acks !== 0) this.deliveries.begin(attempt);
-      }
-    const { connection, correlationId } = exchange;
-    const waiting = this.#waiting.get(connection.id) ?? [];
-    waiting.push({ correlationId, attempts });
-    this.#waiting.set(connection.id, waiting);
+    this.lastSent = this.#open.begin(exchange, client);
+    for (const [write, records] of this.lastSent) {
+      if (write.head.size !== records.length) this.writes.of(write.partition, client).isExact = false;
+      if (write.head.count === 0) continue;
+      this.keys.add(write, records);
+      if (write.acks !== 0) this.deliveries.begin(write);
+    }
   }
 
   addProduce(exchange: Exchange, client: SeenClient): void {
     const { request, response } = bodiesOf(exchange, "Produce");
-    const attempts = this.#takeWaiting(exchange);
-    if (!request || !attempts?.length) return;
-    const producer = this.all.at(client.key, () => newProducer(client, request.timeoutMs));
-    addRequest(producer, attempts[0]!, request.acks, exchange);
-    const results = new Map<Partition, { errorCode: number; baseOffset: bigint; logStartOffset?: bigint }>();
-    for (const topic of response?.responses ?? [])
-      for (const result of topic.partitionResponses) results.set(this.#partitions.at(topic, result.index), result);
-    for (const attempt of attempts) {
-      // The topic may have been created again while the request waited.
-      const { topic, index, isFormer } = attempt.partition;
-      const partition =
-        (isFormer && !results.has(attempt.partition) && this.#partitions.find(topic, index)) || attempt.partition;
-      const { errorCode, baseOffset = -1, logStartOffset = -1 } = results.get(partition) ?? {};
-      const offset = Number(baseOffset);
-      attempt.exchange = exchange.number;
-      attempt.endedAt = timeOf(exchange);
-      attempt.result = resultOf(exchange, errorCode);
-      attempt.errorCode = errorCode ?? 0;
-      attempt.isLate = (exchange.latencyMs ?? 0) >= MIN_TIMEOUT_MS || isUnheard(exchange);
-      this.writes.send(attempt, request.acks, exchange);
-      this.deliveries.end(attempt, offset);
-      addBatch(producer, attempt);
-      if (errorCode !== 0 || offset < 0) continue;
-      // A number can't hold such an offset.
-      if (!Number.isSafeInteger(offset + attempt.batch.count)) {
-        this.writes.of(partition, client).isExact = false;
-        continue;
+    const responseTo = responseFinder(response);
+    let producer: Producer | undefined;
+    this.lastEnded = this.#open.take(exchange);
+    for (const write of this.lastEnded) {
+      const own = responseTo(write);
+      setHeard(write, exchange, own);
+      if (!this.#seesBrokers) inferFate(write, exchange, own);
+      if (!request || write.head.count === 0) continue;
+      if (!producer) {
+        producer = this.all.at(client.key, () => newProducer(client, request.timeoutMs));
+        addRequest(producer, write, exchange);
       }
-      if (logStartOffset >= 0) partition.start = Number(logStartOffset);
-      this.writes.store(attempt, offset, request.acks, exchange);
-      if (request.transactionalId) this.transactions.addBatch(request.transactionalId, attempt, offset);
+      addBatch(producer, write);
+      this.deliveries.end(write);
+      const isPlaced = own?.errorCode === 0 && own.baseOffset >= 0n;
+      this.writes.send(write, isPlaced);
+      if (isPlaced) this.#store(write, own, exchange);
     }
   }
 
-  #takeWaiting({ connection, correlationId }: Exchange): Attempt[] | undefined {
-    const waiting = this.#waiting.get(connection.id) ?? [];
-    const at = waiting.findIndex((request) => request.correlationId === correlationId);
-    const [request] = at < 0 ? [] : waiting.splice(at, 1);
-    if (waiting.length === 0) this.#waiting.delete(connection.id);
-    return request?.attempts;
+  #store(write: WriteTry, { baseOffset, logStartOffset = -1n }: WriteResponse, exchange: Exchange): void {
+    const { topic, index, isFormer } = write.partition;
+    const offset = Number(baseOffset);
+    // The topic may have been created again while a request with its name waited.
+    const partition = (isFormer && write.topicKey === topic && this.#partitions.find(topic, index)) || write.partition;
+    // A number can't hold such an offset.
+    if (!Number.isSafeInteger(offset + write.head.count)) {
+      this.writes.of(partition, write.client).isExact = false;
+      return;
+    }
+    if (logStartOffset >= 0n) partition.start = Number(logStartOffset);
+    this.writes.store(write, offset, exchange);
+    if (write.transaction) this.transactions.addBatch(write.transaction, write, offset);
   }
 }
 
@@ -147,42 +126,35 @@ function newProducer(client: SeenClient, timeoutMs: number): Producer {
     ages: new Sample(),
     freshestMs: Number.POSITIVE_INFINITY,
     tooLarge: [],
+    unsureErrors: new Set(),
   };
 }
 
-/** Says what a Produce exchange means for a batch, from the error code of its partition. */
-export function resultOf(exchange: Exchange, errorCode: number | undefined): Attempt["result"] {
-  const { outcome } = exchange;
-  if (isTooLate(exchange)) return "rejected";
-  if (errorCode === errorCodes.REQUEST_TIMED_OUT || errorCode === errorCodes.NOT_ENOUGH_REPLICAS_AFTER_APPEND)
-    return "timed-out";
-  if (errorCode !== undefined) return errorCode === 0 ? "stored" : "rejected";
-  if (outcome === "closed-by-client" || outcome === "no-response") return "timed-out";
-  return outcome === "closed-by-broker" ? "cut-off" : "unknown";
-}
-
-function addRequest(producer: Producer, { batch, partition, time }: Attempt, acks: number, exchange: Exchange): void {
+function addRequest(producer: Producer, { head, partition, sentAt, acks }: WriteTry, exchange: Exchange): void {
   producer.acks = acks;
   producer.topic = partition.topic;
   if (exchange.errors.length > 0) return;
   producer.requests.add(exchange);
-  producer.busySeconds += Math.max(timeOf(exchange) - Math.max(time, producer.busyUntil), 0);
+  producer.busySeconds += Math.max(timeOf(exchange) - Math.max(sentAt, producer.busyUntil), 0);
   producer.busyUntil = Math.max(producer.busyUntil, timeOf(exchange));
-  producer.ages.add(time, 1000 * time - batch.baseTimestamp, exchange.number);
-  producer.freshestMs = Math.min(producer.freshestMs, 1000 * time - batch.maxTimestamp);
+  producer.ages.add(sentAt, 1000 * sentAt - head.baseTimestamp, exchange.number);
+  producer.freshestMs = Math.min(producer.freshestMs, 1000 * sentAt - head.maxTimestamp);
 }
 
-function addBatch(producer: Producer, attempt: Attempt): void {
-  const { batch, partition, errorCode, result } = attempt;
-  const isTooLarge = errorCode === errorCodes.MESSAGE_TOO_LARGE || errorCode === errorCodes.RECORD_LIST_TOO_LARGE;
-  if (producer.tooLarge.length > 0 && (result === "stored" || isTooLarge)) {
+function addBatch(producer: Producer, write: WriteTry): void {
+  const { head, partition, errorCode, fate } = write;
+  const isTooLarge = hasTrait(errorCode, "tooLarge");
+  if (producer.tooLarge.length > 0 && (fate === "stored" || isTooLarge)) {
     // The first part of a split batch begins with the same record.
-    const isSplit = ({ batch: whole, partition: own }: Attempt): boolean =>
-      own === partition && whole.baseTimestamp === batch.baseTimestamp && batch.count < whole.count;
+    const isSplit = ({ head: whole, partition: own }: WriteTry): boolean =>
+      own === partition && whole.baseTimestamp === head.baseTimestamp && head.count < whole.count;
     producer.tooLarge = producer.tooLarge.filter((earlier) => !isSplit(earlier));
   }
-  if (isTooLarge && producer.tooLarge.length < MAX_TOO_LARGE) producer.tooLarge.push(attempt);
-  if (errorCode) return;
-  producer.records += batch.count;
-  producer.bytes += batch.size;
+  if (isTooLarge && producer.tooLarge.length < MAX_TOO_LARGE) producer.tooLarge.push(write);
+  if (errorCode !== 0) {
+    if (fate !== "not-stored") producer.unsureErrors.add(errorCode);
+    return;
+  }
+  producer.records += head.count;
+  producer.bytes += head.size;
 }

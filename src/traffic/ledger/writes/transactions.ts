@@ -1,23 +1,28 @@
 import { BoundedMap } from "../../../core/collections/index.ts";
 import { bodiesOf, type Exchange } from "../../dissect/index.ts";
+import type { BatchHead } from "../batch-head.ts";
 import type { SeenClient } from "../connections/clients.ts";
 import { transactionalIdIn } from "../connections/error-context.ts";
-import { Occurrences, type Sighting, startOf } from "../measures/occurrences.ts";
+import { isUnheard, Occurrences, type Sighting, startOf, timeOf } from "../measures/occurrences.ts";
 import type { Partition } from "../partitions/partition.ts";
-import type { Attempt } from "./deliveries.ts";
+import {
+  endTransaction,
+  stateAfter,
+  type Transaction,
+  type TransactionEnd,
+  type TransactionState,
+} from "./transaction.ts";
+import type { WriteTry } from "./write-try.ts";
 
 /** The clients that use a transactional ID. */
-export interface Transaction {
+export interface TransactionalProducer {
   id: string;
   /** The last client that wrote with it. */
   client: SeenClient | undefined;
   /** The latest InitProducerId requests of new producers. */
   starts: (Sighting & { client: SeenClient })[];
   timeoutMs: number | undefined;
-  /** How many of its transactions have ended. */
-  ended: number;
-  /** The first write of the transaction that is open, and how many records it has. */
-  open: (Sighting & { records: number; topic: string }) | undefined;
+  latest: Transaction | undefined;
   /** How long the first transaction that failed after its timeout had been open. */
   overdueSeconds: number | undefined;
   committed: Occurrences;
@@ -29,70 +34,101 @@ export interface Transaction {
 
 /** The first batch of a transaction in a partition. */
 export interface TransactionStart {
+  producer: TransactionalProducer;
   transaction: Transaction;
-  /** Equal to the transaction's `ended` while it is open. */
-  number: number;
   client: SeenClient;
   partition: Partition;
   offset: number;
   exchange: number;
 }
 
+/** An EndTxn or InitProducerId request. */
+export interface EndRequest {
+  id: string;
+  end: TransactionEnd;
+  /** Undefined if none of its batches were seen. */
+  transaction: Transaction | undefined;
+}
+
 const MAX_ENTRIES = 20_000;
 
-/** When transactions begin, and how they end. */
+/** Gives each try its transaction, and follows how that ends. */
 export class ProducerTransactions {
-  readonly all: BoundedMap<string, Transaction> = new BoundedMap(MAX_ENTRIES);
+  readonly all: BoundedMap<string, TransactionalProducer> = new BoundedMap(MAX_ENTRIES);
   readonly starts: BoundedMap<string, TransactionStart> = new BoundedMap(MAX_ENTRIES);
+  /** Gets what each EndTxn and InitProducerId says about the transaction of an ID. */
+  onEnd: ((id: string, state: TransactionState, exchange: Exchange) => void) | undefined;
+  readonly #seesBrokers: boolean;
 
-  /** Takes InitProducerId and EndTxn. Both end the open transaction. */
-  add(exchange: Exchange, client: SeenClient): void {
-    const init = bodiesOf(exchange, "InitProducerId").request;
+  /** @param seesBrokers whether the caller sets the states, from the coordinator's own responses */
+  constructor(seesBrokers: boolean) {
+    this.#seesBrokers = seesBrokers;
+  }
+
+  /** Returns the transaction of a batch that is being sent, and begins one if necessary. */
+  of(id: string, { producerId, producerEpoch }: BatchHead): Transaction {
+    const producer = this.#at(id);
+    const { latest } = producer;
+    const isSame = latest?.producerId === producerId && latest.producerEpoch === producerEpoch;
+    if (isSame && latest.state === "open") return latest;
+    const facts = { isConfirmed: false, ending: undefined, lastGap: -1, stored: undefined };
+    const transaction: Transaction = { id, producerId, producerEpoch, state: "open", ...facts };
+    // A producer that another one has fenced can still send batches.
+    const isFenced = latest?.producerId === producerId && latest.producerEpoch > producerEpoch;
+    if (!isFenced || latest.state !== "open") producer.latest = transaction;
+    return transaction;
+  }
+
+  /** Says which transaction a request ends. A new producer with the same transactional ID aborts the open one. */
+  endRequestOf(exchange: Exchange): EndRequest | undefined {
     const end = bodiesOf(exchange, "EndTxn").request;
-    const id = (init ?? end)?.transactionalId;
-    if (!id) return;
-    const transaction = this.#at(id);
-    if (exchange.errors.length === 0) {
-      if (end && exchange.received) addEnd(transaction, end.committed, exchange);
-      transaction.ended++;
-      transaction.open = undefined;
-    }
-    // With a producer ID, a running producer only asks for a new epoch.
-    if (!init || (init.producerId ?? -1n) >= 0n) return;
-    transaction.timeoutMs = init.transactionTimeoutMs;
-    transaction.starts = [
-      ...transaction.starts.slice(-9),
-      { client, time: startOf(exchange), exchange: exchange.number },
-    ];
+    const id = (end ?? bodiesOf(exchange, "InitProducerId").request)?.transactionalId;
+    if (!id) return undefined;
+    const latest = this.all.get(id)?.latest;
+    const isOwn = !end || (latest?.producerId === Number(end.producerId) && latest.producerEpoch === end.producerEpoch);
+    return { id, end: end?.committed ? "committed" : "aborted", transaction: isOwn ? latest : undefined };
+  }
+
+  /** Takes InitProducerId and EndTxn. */
+  add(exchange: Exchange, client: SeenClient, lastGap = -1): void {
+    const request = this.endRequestOf(exchange);
+    if (!request) return;
+    const { id, end, transaction } = request;
+    const producer = this.#at(id);
+    const errorCode = exchange.errors[0]?.code ?? (exchange.received?.isComplete ? 0 : undefined);
+    if (transaction && !this.#seesBrokers) inferEnd(transaction, end, errorCode, exchange, lastGap);
+    this.onEnd?.(id, stateAfter(end, errorCode), exchange);
+    if (exchange.apiName === "InitProducerId") addStart(producer, exchange, client);
+    else if (errorCode === 0) addEnd(producer, request, exchange);
   }
 
   /** Takes any exchange with an error. */
   addFailure(exchange: Exchange): void {
-    const transaction = this.all.get(transactionalIdIn(exchange) ?? "");
-    if (!transaction?.open || transaction.timeoutMs === undefined) return;
-    const seconds = startOf(exchange) - transaction.open.time;
-    if (1000 * seconds > transaction.timeoutMs) transaction.overdueSeconds ??= seconds;
+    const producer = this.all.get(transactionalIdIn(exchange) ?? "");
+    const first = producer?.latest?.state === "open" ? producer.latest.stored : undefined;
+    if (!first || producer?.timeoutMs === undefined) return;
+    const seconds = startOf(exchange) - first.time;
+    if (1000 * seconds > producer.timeoutMs) producer.overdueSeconds ??= seconds;
   }
 
   /** Takes a batch that was stored in a transaction. */
-  addBatch(id: string, { client, partition, exchange, time, batch }: Attempt, offset: number): void {
-    const transaction = this.#at(id);
-    const start = { transaction, number: transaction.ended, client, partition, offset, exchange };
-    const known = this.starts.at(`${partition.name} ${id}`, () => start);
-    if (known.number !== start.number) Object.assign(known, start);
-    transaction.client = client;
-    transaction.open ??= { time, exchange, records: 0, topic: partition.topic };
-    transaction.open.records += batch.count;
+  addBatch(transaction: Transaction, { client, partition, exchange, sentAt, head }: WriteTry, offset: number): void {
+    const producer = this.#at(transaction.id);
+    const start = { producer, transaction, client, partition, offset, exchange };
+    const known = this.starts.at(`${partition.name} ${transaction.id}`, () => start);
+    if (known.transaction !== transaction) Object.assign(known, start);
+    producer.client = client;
+    transaction.stored ??= { time: sentAt, exchange, records: 0, topic: partition.topic };
+    transaction.stored.records += head.count;
   }
 
-  #at(id: string): Transaction {
+  #at(id: string): TransactionalProducer {
     return this.all.at(id, () => ({
       id,
       client: undefined,
       starts: [],
       timeoutMs: undefined,
-      ended: 0,
-      open: undefined,
+      latest: undefined,
       overdueSeconds: undefined,
       committed: new Occurrences(),
       aborted: new Occurrences(),
@@ -102,9 +138,32 @@ export class ProducerTransactions {
   }
 }
 
-function addEnd(transaction: Transaction, isCommitted: boolean, exchange: Exchange): void {
-  if (isCommitted) return transaction.committed.add(exchange);
-  transaction.aborted.add(exchange);
-  transaction.abortedRecords += transaction.open?.records ?? 0;
-  transaction.abortedTopic = transaction.open?.topic ?? transaction.abortedTopic;
+function inferEnd(
+  transaction: Transaction,
+  end: TransactionEnd,
+  errorCode: number | undefined,
+  exchange: Exchange,
+  lastGap: number,
+): void {
+  if (transaction.state === "committed" || transaction.state === "aborted") return;
+  endTransaction(transaction, end, errorCode);
+  transaction.lastGap = lastGap;
+  transaction.isConfirmed = end === "committed" && errorCode === 0 && !isUnheard(exchange);
+}
+
+function addStart(producer: TransactionalProducer, exchange: Exchange, client: SeenClient): void {
+  const { producerId = -1n, transactionTimeoutMs } = bodiesOf(exchange, "InitProducerId").request!;
+  // With a producer ID, a running producer only asks for a new epoch.
+  if (producerId >= 0n) return;
+  producer.timeoutMs = transactionTimeoutMs;
+  producer.starts = [...producer.starts.slice(-9), { client, time: startOf(exchange), exchange: exchange.number }];
+}
+
+function addEnd(producer: TransactionalProducer, { end, transaction }: EndRequest, exchange: Exchange): void {
+  producer[end].add(exchange);
+  if (transaction?.state !== end || transaction.ending) return;
+  transaction.ending = { time: timeOf(exchange), exchange: exchange.number };
+  if (end === "committed" || !transaction.stored) return;
+  producer.abortedRecords += transaction.stored.records;
+  producer.abortedTopic = transaction.stored.topic;
 }

@@ -7,8 +7,8 @@ import { Series } from "../measures/series.ts";
 import type { Partition } from "../partitions/partition.ts";
 import type { Partitions } from "../partitions/partitions.ts";
 import type { StoredRange } from "../partitions/stored-ranges.ts";
-import { type Attempt, isIdempotent } from "./deliveries.ts";
 import { type OffsetReuse, Reuses } from "./reuses.ts";
+import { isIdempotent, type WriteTry } from "./write-try.ts";
 
 /** A client that writes to a partition. Its numbers count records. */
 export interface PartitionWriter {
@@ -26,7 +26,7 @@ export interface PartitionWriter {
   first: number;
   last: number;
   /** The last batch that was stored, if it has a producer ID. */
-  latest: Attempt | undefined;
+  latest: WriteTry | undefined;
 }
 
 const MAX_WRITERS = 20_000;
@@ -62,54 +62,58 @@ export class Writes {
     return this.all.at(partition, client, newWriter);
   }
 
-  /** Takes a batch that has its result, whatever that is. */
-  send(attempt: Attempt, acks: number, exchange: Exchange): void {
-    const { partition, client, batch, time } = attempt;
+  /**
+   * Takes a batch that has its result, whatever that is.
+   * @param isPlaced whether the client's response has its offset
+   */
+  send(write: WriteTry, isPlaced: boolean): void {
+    const { partition, client, broker, head, sentAt, acks, exchange } = write;
     const writer = this.of(partition, client);
-    writer.sent += batch.count;
-    writer.bytes += batch.size;
-    writer.first ||= time;
-    writer.last = Math.max(writer.last, time);
-    this.#addUnplaced(attempt, exchange.broker);
-    if (attempt.errorCode === errorCodes.NOT_LEADER_OR_FOLLOWER) partition.leaders.resign(exchange.broker);
+    writer.sent += head.count;
+    writer.bytes += head.size;
+    writer.first ||= sentAt;
+    writer.last = Math.max(writer.last, sentAt);
+    this.#addUnplaced(write, isPlaced);
+    if (write.heard === "success" && !isPlaced) confirmUnplaced(write, writer);
+    if (write.errorCode === errorCodes.NOT_LEADER_OR_FOLLOWER) partition.leaders.resign(broker);
     if (acks !== 0) return;
     writer.acks0 ??= new Series();
-    writer.acks0.add(time, (writer.acks0.last ?? 0) + batch.count, exchange.number);
+    writer.acks0.add(sentAt, (writer.acks0.last ?? 0) + head.count, exchange);
   }
 
   /** Takes a batch that a broker has stored at an offset. */
-  store(attempt: Attempt, offset: number, acks: number, exchange: Exchange): void {
-    const { client, batch, identity, connection, time } = attempt;
+  store(write: WriteTry, offset: number, exchange: Exchange): void {
+    const { client, head, identity, connection, sentAt, acks } = write;
     const range: StoredRange = {
       start: offset,
-      end: offset + batch.count,
-      records: batch.count,
-      confirmed: isUnheard(exchange) ? 0 : batch.count,
+      end: offset + head.count,
+      records: head.count,
+      confirmed: isUnheard(exchange) ? 0 : head.count,
       identity,
-      timestamp: batch.baseTimestamp,
+      timestamp: head.baseTimestamp,
       client,
       acks,
       broker: exchange.broker,
       connection,
-      sentAt: time,
+      sentAt,
       confirmedAt: timeOf(exchange),
       lastConfirmedAt: timeOf(exchange),
       exchange: exchange.number,
     };
-    const earlier = attempt.partition.stored.find(range.start, range.end);
-    const writer = this.of(attempt.partition, client);
-    if (earlier && isRetry(attempt, range, earlier)) return confirmAgain(writer, range, earlier);
-    if (earlier && mayBeMergedRetry(attempt, earlier, writer)) return skipMergedRetry(attempt, range, earlier, writer);
-    const owner = this.of(this.#place(attempt, range, earlier, exchange), client);
+    const earlier = write.partition.stored.find(range.start, range.end);
+    const writer = this.of(write.partition, client);
+    if (earlier && isRetry(write, range, earlier)) return confirmAgain(writer, range, earlier);
+    if (earlier && mayBeMergedRetry(write, earlier, writer)) return skipMergedRetry(write, range, earlier, writer);
+    const owner = this.of(this.#place(write, range, earlier, exchange), client);
     owner.confirmed += range.confirmed;
-    if (isIdempotent(attempt)) owner.latest = attempt;
+    if (isIdempotent(write)) owner.latest = write;
   }
 
   /** Puts a new batch into its log, and returns that log. */
-  #place(attempt: Attempt, range: StoredRange, earlier: StoredRange | undefined, exchange: Exchange): Partition {
-    let { partition } = attempt;
+  #place(write: WriteTry, range: StoredRange, earlier: StoredRange | undefined, exchange: Exchange): Partition {
+    let { partition } = write;
     const { last } = partition.stored;
-    const isRetriable = isIdempotent(attempt);
+    const isRetriable = isIdempotent(write);
     const isFill = earlier !== undefined && fillsHole(range, earlier, isRetriable);
     // Only a retry can get an offset below a batch that was confirmed before it was sent.
     const isBehind = !isRetriable && last !== undefined && last.start >= range.end && last.confirmedAt < range.sentAt;
@@ -137,13 +141,13 @@ export class Writes {
   }
 
   /** Notes the offsets that a batch may take without a response that shows them. */
-  #addUnplaced({ partition, batch, time, result }: Attempt, broker: string): void {
-    if (result === "rejected") return;
+  #addUnplaced({ partition, broker, head, sentAt, fate }: WriteTry, isPlaced: boolean): void {
+    if (fate === "not-stored") return;
     // The marker of a transaction can come at any later time.
-    if (batch.isTransactional) partition.leaders.addUnplaced("", 1, Number.POSITIVE_INFINITY);
-    if (result === "stored") return;
-    partition.leaders.addUnplaced(broker, batch.count, time);
-    this.#reuses.doubt(partition, broker, time);
+    if (head.isTransactional) partition.leaders.addUnplaced("", 1, Number.POSITIVE_INFINITY);
+    if (isPlaced) return;
+    partition.leaders.addUnplaced(broker, head.count, sentAt);
+    this.#reuses.doubt(partition, broker, sentAt);
   }
 }
 
@@ -152,11 +156,20 @@ function newWriter(partition: Partition, client: SeenClient): PartitionWriter {
   return { client, partition, ...counts, isExact: true, acks0: undefined, first: 0, last: 0, latest: undefined };
 }
 
+/** Counts a batch that was confirmed without an offset, as DUPLICATE_SEQUENCE_NUMBER does for a retry. */
+function confirmUnplaced({ head }: WriteTry, writer: PartitionWriter): void {
+  const latest = writer.latest?.head;
+  const isSameProducer = latest?.producerId === head.producerId && latest.producerEpoch === head.producerEpoch;
+  // Its first try may have been counted.
+  if (isSameProducer && head.baseSequence <= latest.baseSequence) writer.isExact = false;
+  else writer.confirmed += head.count;
+}
+
 /** Whether a batch is a retry that got the offsets of its first try. */
-function isRetry(attempt: Attempt, range: StoredRange, earlier: StoredRange): boolean {
+function isRetry(write: WriteTry, range: StoredRange, earlier: StoredRange): boolean {
   if (earlier.identity !== range.identity || earlier.start !== range.start || earlier.end !== range.end) return false;
   // Without idempotence, a broker stores a retry at new offsets. But a capture can have both sides of a proxy.
-  return isIdempotent(attempt) || (earlier.broker !== range.broker && earlier.timestamp === range.timestamp);
+  return isIdempotent(write) || (earlier.broker !== range.broker && earlier.timestamp === range.timestamp);
 }
 
 /** Counts a retry if its producer didn't hear the response to the first try. */
@@ -166,20 +179,20 @@ function confirmAgain(writer: PartitionWriter, range: StoredRange, earlier: Stor
 }
 
 /** Whether a batch may be a retry whose first try has been merged with other batches. */
-function mayBeMergedRetry(attempt: Attempt, earlier: StoredRange, { latest }: PartitionWriter): boolean {
-  if (earlier.identity !== undefined || !isIdempotent(attempt)) return false;
-  const { producerId, producerEpoch, baseSequence } = attempt.batch;
-  if (latest?.batch.producerId !== producerId) return true;
-  return producerEpoch <= latest.batch.producerEpoch && baseSequence <= latest.batch.baseSequence;
+function mayBeMergedRetry(write: WriteTry, earlier: StoredRange, { latest }: PartitionWriter): boolean {
+  if (earlier.identity !== undefined || !isIdempotent(write)) return false;
+  const { producerId, producerEpoch, baseSequence } = write.head;
+  if (latest?.head.producerId !== producerId) return true;
+  return producerEpoch <= latest.head.producerEpoch && baseSequence <= latest.head.baseSequence;
 }
 
 /** Leaves such a batch out. The count stays exact only if its first try was surely confirmed. */
-function skipMergedRetry(attempt: Attempt, range: StoredRange, earlier: StoredRange, writer: PartitionWriter): void {
-  const isKnown = writer.latest?.batch.producerId === attempt.batch.producerId;
+function skipMergedRetry(write: WriteTry, range: StoredRange, earlier: StoredRange, writer: PartitionWriter): void {
+  const isKnown = writer.latest?.head.producerId === write.head.producerId;
   if (isKnown && earlier.broker === range.broker && earlier.confirmed === earlier.end - earlier.start) return;
   writer.isExact = false;
-  attempt.partition.isEndInDoubt = true;
-  if (!isKnown) writer.latest = attempt;
+  write.partition.isEndInDoubt = true;
+  if (!isKnown) writer.latest = write;
 }
 
 /** A response that was overtaken can fall into a merged range. So can the response to a retry. */

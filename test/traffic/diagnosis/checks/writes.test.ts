@@ -244,7 +244,7 @@ describe("aborted-transactions", () => {
       const app = script.connect("app");
       for (const [i, at] of spread(ends.length, seconds).entries()) {
         app.produce(at, { transactionalId: "tx", count: 2 });
-        app.ask(at, "EndTxn", { transactionalId: "tx", committed: ends[i] === "c" }, {});
+        app.ask(at, "EndTxn", { transactionalId: "tx", producerId: 7n, committed: ends[i] === "c" }, {});
       }
       if (hasGap) script.lose(1);
     },

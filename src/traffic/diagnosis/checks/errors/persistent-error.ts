@@ -18,11 +18,12 @@ import { failureText, messageText, theClient } from "../../words.ts";
 import { isTooLarge, reasonOf } from "./reasons.ts";
 
 /** What an error does to its client, the worst first. */
-const HARMS = ["loses", "lasts", "stops", "recurs", "ended"] as const;
-type Harm = (typeof HARMS)[number];
+const EFFECTS = ["loses", "mayLose", "lasts", "stops", "recurs", "ended"] as const;
+type Effect = (typeof EFFECTS)[number];
 
-const SEQUELS: Partial<Record<Harm, string>> = {
+const SEQUELS: Partial<Record<Effect, string>> = {
   loses: "These records weren't stored, and a retry can't help.",
+  mayLose: "Producers don't retry this error, but the broker may have stored the records.",
   recurs: "The client recovered each time.",
   ended: "Then the requests worked again.",
 };
@@ -45,10 +46,10 @@ export const persistentError: Check<ClientFailure> = {
   // An expired login hits whichever request comes next.
   keyOf: ({ name, api, expiredSeconds }) => `${name} ${expiredSeconds === undefined ? api : "login"}`,
   describe(all, ledger) {
-    const harm = HARMS.find((kind) => all.some((failure) => harmOf(failure, ledger) === kind));
-    if (!harm) return undefined;
-    const failures = all.filter((failure) => harmOf(failure, ledger) !== undefined) as Some<ClientFailure>;
-    const failure = failures.find((own) => harmOf(own, ledger) === harm)!;
+    const effect = EFFECTS.find((kind) => all.some((failure) => effectOf(failure, ledger) === kind));
+    if (!effect) return undefined;
+    const failures = all.filter((failure) => effectOf(failure, ledger) !== undefined) as Some<ClientFailure>;
+    const failure = failures.find((own) => effectOf(own, ledger) === effect)!;
     const { name, api, broker, client, responses } = failure;
     const places = failures.flatMap(({ topic, group, transactionalId }) => topic ?? group ?? transactionalId ?? []);
     const clients = failures.map((own) => own.client.name);
@@ -62,29 +63,29 @@ export const persistentError: Check<ClientFailure> = {
     // Without evidence for one cause, the reader gets those that `explain` lists for this error.
     const causes = situation && !reason && !quote ? likelyCauses(situation, { ...client, protocols }) : [];
     const ownFix =
-      quote && harm === "loses"
+      quote && effect === "loses"
         ? "Change the records or the topic, so that the broker's message no longer applies."
         : reason?.fix;
     return {
-      isNote: harm === "recurs" || harm === "ended",
+      isNote: effect === "recurs" || effect === "ended",
       subjects: (places.length > 0 ? places : [broker]).concat(clients),
       affects:
         places.length > 0
           ? [...places, ...failures.flatMap(({ group, transactionalId }) => [group, transactionalId])]
           : clients,
       dependsOn: places.length > 0 ? [] : [broker],
-      during: [responses.first, harm === "stops" ? ledger.end : responses.last],
+      during: [responses.first, effect === "stops" ? ledger.end : responses.last],
       summary:
-        harm === "stops"
+        effect === "stops"
           ? `${capital(theClient(client))} stopped after ${api} failed with ${name} ${where}`
-          : `${api} ${responses.count === 1 || harm === "ended" ? "failed" : "keeps failing"} with ${name} ${where}`,
+          : `${api} ${responses.count === 1 || effect === "ended" ? "failed" : "keeps failing"} with ${name} ${where}`,
       details: [
         failureText(failures),
         quote,
         // The catalogue's text is the last resort.
         reason?.text ?? (quote ? undefined : advice?.cause.replaceAll("`", "")),
         causes.length > 0 ? `Likely causes: ${causes.join(" ").replaceAll("`", "")}` : undefined,
-        SEQUELS[harm],
+        SEQUELS[effect],
       ],
       fix: ownFix ?? withOwnNames(error?.about || advice?.action || fixOf(failure), client, protocols?.[0]),
       evidence: responses.evidence,
@@ -98,12 +99,12 @@ function isHarmless({ code, api }: ClientFailure): boolean {
   return hasTrait(code, "harmless") || isFallback(api, code);
 }
 
-function harmOf(failure: ClientFailure, ledger: Ledger): Harm | undefined {
+function effectOf(failure: ClientFailure, ledger: Ledger): Effect | undefined {
   const { catalog, end, brokers } = ledger;
   const { code, name, api, client, run, runs, longestSeconds, responses, isWhole } = failure;
   // A topic that exists by now was created on first use.
   if (api === "Metadata" && code === errorCodes.UNKNOWN_TOPIC_OR_PARTITION) return undefined;
-  if (losesRecords(failure, ledger)) return "loses";
+  if (failsRecords(failure, ledger)) return mayBeStored(failure, ledger) ? "mayLose" : "loses";
   // A broker that restarts gets this until its old session ends, and tries again.
   const isEarlyRestart = code === errorCodes.DUPLICATE_BROKER_REGISTRATION;
   const isRetriable = name === CLOSED || isEarlyRestart || (catalog.findError(name)?.retriable ?? true);
@@ -122,11 +123,15 @@ function harmOf(failure: ClientFailure, ledger: Ledger): Harm | undefined {
   return longestSeconds >= LASTING_SECONDS ? "ended" : undefined;
 }
 
-/** Each rejected batch is lost, also if others get through. In a transaction, the application writes it again. */
-function losesRecords(failure: ClientFailure, { catalog }: Ledger): boolean {
+/** The producer gives up each such batch, also if others get through. In a transaction, the application writes it again. */
+function failsRecords(failure: ClientFailure, { catalog }: Ledger): boolean {
   const { code, name, api, isWhole, transactionalId } = failure;
   const isFinal = isWhole && catalog.findError(name)?.retriable === false && !hasTrait(code, "badSequence");
   return (isFinal || isTooLarge(failure)) && api === "Produce" && transactionalId === undefined;
+}
+
+function mayBeStored({ code, client }: ClientFailure, { producers }: Ledger): boolean {
+  return producers.all.get(client.key)?.unsureErrors.has(code) ?? false;
 }
 
 function placesText(failures: readonly ClientFailure[]): string {

@@ -28,8 +28,8 @@ export const recordTooLarge: Cause<ClientFailure> = {
     const { partitions, producers } = ledger;
     const known = failures.map(({ client }) => producers.all.get(client.key)?.tooLarge);
     // The producer has split each such batch, and the parts were stored.
-    if (known.every((attempts) => attempts?.length === 0) && failures.every(({ isWhole }) => isWhole)) return undefined;
-    const largest = highest(known.flat(), (attempt) => attempt?.batch.size ?? 0)?.batch.size ?? 0;
+    if (known.every((tries) => tries?.length === 0) && failures.every(({ isWhole }) => isWhole)) return undefined;
+    const largest = highest(known.flat(), (write) => write?.head.size ?? 0)?.head.size ?? 0;
     const [{ topic, client }] = failures;
     const limits = [...new Set(failures.map(({ code }) => LIMITS[code]!))];
     // The new limit is left to the reader: a broker that compresses a batch again checks another size than was sent.

@@ -38,18 +38,18 @@ export const openTransaction: Check<{ reading: PartitionReading; reader: Partiti
       ? ""
       : " The first command shows its producer ID, and the second the transactional ID for that.";
     return {
-      subjects: start ? [topic, start.transaction.id, start.client.name] : [topic, ...waiting],
+      subjects: start ? [topic, start.producer.id, start.client.name] : [topic, ...waiting],
       affects: waiting,
       during: [held!.since, held!.last],
       summary: `An open transaction blocks the consumers of ${named("topic", topic)}`,
       details: [
         `The last stable offset of ${named("partition", name)} stayed at ${amount(held!.offset)} for ${duration(held!.last - held!.since)}, while the end is at ${amount(end.last!)}.`,
         start
-          ? `${who(start.client)} began the transaction with ${named("transactional ID", start.transaction.id)}, and sent no EndTxn.`
+          ? `${who(start.client)} began the transaction with ${named("transactional ID", start.producer.id)}, and sent no EndTxn.`
           : "The capture doesn't have its start.",
         `With read_committed, ${theClients(clients)} can't read past it. The producer may hang, or commit rarely on purpose.`,
       ],
-      fix: `Commit or abort the transaction.${search} ${capital(adjust("lower", start?.client, "transaction.timeout.ms", start?.transaction.timeoutMs))} so that the broker aborts it sooner.`,
+      fix: `Commit or abort the transaction.${search} ${capital(adjust("lower", start?.client, "transaction.timeout.ms", start?.producer.timeoutMs))} so that the broker aborts it sooner.`,
       commands: start ? [] : [command("listProducers", target), command("listTransactions", target)],
       evidence: [held!.evidence[1], start?.exchange ?? held!.evidence[0]],
       fields: ["lastStableOffset", "transactionalId"],
@@ -63,7 +63,8 @@ function startOf(partitions: readonly Partition[], ledger: Ledger): TransactionS
   return [...new Set(partitions)]
     .flatMap((partition) => startsIn(partition, ledger))
     .find(
-      ({ number, transaction, partition, offset }) => number === transaction.ended && partition.held?.offset === offset,
+      ({ producer, transaction, partition, offset }) =>
+        transaction === producer.latest && transaction.state === "open" && partition.held?.offset === offset,
     );
 }
 

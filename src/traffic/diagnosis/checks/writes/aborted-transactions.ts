@@ -1,5 +1,5 @@
 import { amount, amountOf, capital, duration, named } from "../../../../core/text/index.ts";
-import type { Transaction } from "../../../ledger/index.ts";
+import type { TransactionalProducer } from "../../../ledger/index.ts";
 import type { Check } from "../../check.ts";
 import { countPicture } from "../../picture.ts";
 import { theClient, who } from "../../words.ts";
@@ -9,7 +9,7 @@ const MIN_ABORTS = 3;
 const MIN_SECONDS = 5;
 
 /** A producer aborts most of its transactions. */
-export const abortedTransactions: Check<Transaction> = {
+export const abortedTransactions: Check<TransactionalProducer> = {
   id: "aborted-transactions",
   role: "symptom",
   find: ({ producers }) =>
@@ -40,6 +40,6 @@ export const abortedTransactions: Check<Transaction> = {
 };
 
 /** How many transactions were committed after a time. */
-function since({ count, series }: Transaction["committed"], time: number): number {
+function since({ count, series }: TransactionalProducer["committed"], time: number): number {
   return count - series.valueBy(time);
 }

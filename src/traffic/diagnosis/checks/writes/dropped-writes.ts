@@ -1,9 +1,10 @@
-import { change } from "../../../../causes/advice/index.ts";
+import { behaviourOf, change } from "../../../../causes/advice/index.ts";
+import { hasTrait } from "../../../../causes/errors/index.ts";
 import { sumOf } from "../../../../core/collections/index.ts";
-import { errorCodes } from "../../../../core/messages/index.ts";
 import { amount, amountOf, capital, duration, named } from "../../../../core/text/index.ts";
 import { type Delivery, isIdempotent, type Ledger, type PartitionWriter } from "../../../ledger/index.ts";
 import type { Check } from "../../check.ts";
+import { harmSummary } from "../../harms.ts";
 import { failuresOfClient } from "../../lookups.ts";
 import { endLine, partitionPicture } from "../../picture.ts";
 import { theClient, who } from "../../words.ts";
@@ -13,31 +14,23 @@ import { reasonOf } from "../errors/reasons.ts";
 const RETRY_SECONDS = 2;
 /** A producer that sends nothing for this long has stopped retrying. */
 const STOPPED_SECONDS = 10;
-/** After these errors, the retry goes to another broker, which may not be in the capture. */
-const MOVED: readonly number[] = [
-  errorCodes.NOT_LEADER_OR_FOLLOWER,
-  errorCodes.UNKNOWN_TOPIC_OR_PARTITION,
-  errorCodes.UNKNOWN_TOPIC_ID,
-  errorCodes.KAFKA_STORAGE_ERROR,
-];
 
 /** A batch fails, and its producer goes on without sending it again. */
 export const droppedWrites: Check<Delivery> = {
   id: "dropped-writes",
   find: (ledger) =>
     ledger.lastGap === undefined ? ledger.producers.deliveries.troubled.filter((own) => isDropped(own, ledger)) : [],
-  keyOf: ({ attempts: [{ client, partition }] }) => `${partition.topic} ${client.name}`,
+  keyOf: ({ tries: [{ client, partition }] }) => `${partition.topic} ${client.name}`,
   describe(deliveries, ledger) {
     const { catalog, cluster } = ledger;
-    const [{ attempts, overtaker }] = deliveries;
-    const last = attempts.at(-1)!;
+    const [{ tries, overtaker }] = deliveries;
+    const last = tries.at(-1)!;
     const { client, partition, errorCode } = last;
-    const count = sumOf(deliveries, (own) => own.attempts[0].batch.count);
-    // These libraries build a retry from the records. In a compressed batch or in another partition, it isn't recognized.
-    const isRebuilder =
-      !isIdempotent(last) && [undefined, "kafkajs", "Sarama", "platformatic"].includes(client.library);
+    const count = sumOf(deliveries, (own) => own.tries[0].head.count);
+    // Some libraries build a retry from the records. In a compressed batch or in another partition, it isn't recognized.
+    const isRebuilder = !isIdempotent(last) && !behaviourOf(client).resendsBatches;
     const mayBeRebuilt =
-      isRebuilder && (last.batch.isCompressed || cluster.topics.get(partition.topic)?.leaders.length !== 1);
+      isRebuilder && (last.head.isCompressed || cluster.topics.get(partition.topic)?.leaders.length !== 1);
     const failure = failuresOfClient(client, ledger).find((own) => own.api === "Produce" && own.code === errorCode);
     const reason = failure && reasonOf(failure, ledger);
     const ending = errorCode ? `with ${catalog.findError(errorCode)?.name ?? errorCode}` : "without a response";
@@ -45,32 +38,33 @@ export const droppedWrites: Check<Delivery> = {
       isNote: mayBeRebuilt,
       subjects: [partition.topic, client.name],
       affects: [partition.topic],
-      during: [attempts[0].time, deliveries.at(-1)!.attempts.at(-1)!.time],
-      summary: `${capital(theClient(client))} ${mayBeRebuilt ? "may have given" : "gave"} up ${amountOf(count, "record")} for ${named("topic", partition.topic)}`,
+      during: [tries[0].sentAt, deliveries.at(-1)!.tries.at(-1)!.sentAt],
+      summary: harmSummary("givenUp", { client, topic: partition.topic, count, isCertain: !mayBeRebuilt }),
       details: [
         `A Produce request failed ${ending}. ${who(client)} then ${overtaker ? "sent newer records, and not these again" : "stopped without sending these records again"}.`,
         reason?.text,
       ],
       fix: `Let ${theClient(client)} retry. If a record still fails, handle the error that the producer reports.`,
-      evidence: [last.exchange, overtaker?.attempt.exchange ?? 0],
+      evidence: [last.exchange, overtaker?.write.exchange ?? 0],
       fields: ["errorCode", "baseOffset"],
       picture: partitionPicture(partition, [endLine(partition)]),
     };
   },
 };
 
-function isDropped({ attempts, offsets, overtaker, endBefore = 0 }: Delivery, ledger: Ledger): boolean {
-  const { client, partition, batch, time, result } = attempts.at(-1)!;
+function isDropped({ tries, offsets, overtaker, endBefore = 0 }: Delivery, ledger: Ledger): boolean {
+  const { client, partition, head, sentAt, heard } = tries.at(-1)!;
   // The records of a failed transaction are sent again in another one.
-  if (offsets || batch.isTransactional || result === "waiting" || result === "unknown") return false;
-  const isRejected = attempts.every(
-    (own) => own.result === "rejected" && own.errorCode !== 0 && !MOVED.includes(own.errorCode),
+  if (head.isTransactional || heard === "waiting" || heard === "unknown") return false;
+  if (offsets || tries.some(({ fate }) => fate === "stored")) return false;
+  const isRejected = tries.every(
+    (own) => own.fate === "not-stored" && own.errorCode !== 0 && !hasTrait(own.errorCode, "retriedElsewhere"),
   );
   if (!overtaker) {
-    const hasNoOtherBroker = ledger.cluster.nodes.size === 1 && attempts.every((own) => own.result === "rejected");
+    const hasNoOtherBroker = ledger.cluster.nodes.size === 1 && tries.every((own) => own.fate === "not-stored");
     return (isRejected || hasNoOtherBroker) && ledger.end - client.last >= STOPPED_SECONDS;
   }
-  if ((ledger.producers.writes.all.get(partition, client)?.last ?? 0) - time < RETRY_SECONDS) return false;
+  if ((ledger.producers.writes.all.get(partition, client)?.last ?? 0) - sentAt < RETRY_SECONDS) return false;
   // If other batches account for all offsets since, it can't be in the log.
   return isRejected || partition.stored.covers(endBefore, partition.stored.last?.end ?? Number.POSITIVE_INFINITY);
 }

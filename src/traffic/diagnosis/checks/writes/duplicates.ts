@@ -1,8 +1,9 @@
 import { assignment, change, findSetting } from "../../../../causes/advice/index.ts";
 import { sumOf } from "../../../../core/collections/index.ts";
-import { amount, amountOf, capital, listed, named } from "../../../../core/text/index.ts";
-import { type Attempt, type Delivery, isIdempotent, type Point, type SeenClient } from "../../../ledger/index.ts";
+import { amount, amountOf, capital, listed } from "../../../../core/text/index.ts";
+import { type Delivery, isIdempotent, type Point, type SeenClient, type WriteTry } from "../../../ledger/index.ts";
 import type { Check } from "../../check.ts";
+import { harmSummary } from "../../harms.ts";
 import { recordAt } from "../../lookups.ts";
 import { endLine, partitionPicture } from "../../picture.ts";
 import { theClient, who } from "../../words.ts";
@@ -13,29 +14,25 @@ export const duplicates: Check<Delivery> = {
   role: "harm",
   find: ({ producers }) =>
     producers.deliveries.troubled.filter(mayBeStoredTwice).sort((a, b) => b.offsets!.size - a.offsets!.size),
-  keyOf: ({ attempts: [{ client, partition }] }) => `${partition.topic} ${client.name}`,
+  keyOf: ({ tries: [{ client, partition }] }) => `${partition.topic} ${client.name}`,
   describe(deliveries, { lastGap }) {
-    const [{ attempts, offsets }] = deliveries;
-    const { partition, client, time } = attempts[0];
-    const recordsIn = (some: Delivery[]): number => sumOf(some, (own) => own.attempts[0].batch.count);
+    const [{ tries, offsets }] = deliveries;
+    const { partition, client, sentAt } = tries[0];
+    const recordsIn = (some: Delivery[]): number => sumOf(some, (own) => own.tries[0].head.count);
     const resent = recordsIn(deliveries);
     const proven = recordsIn(deliveries.filter((own) => own.offsets!.size > 1));
-    const topic = named("topic", partition.topic);
     const copies = [...offsets!]
       .sort(([a], [b]) => a - b)
-      .map(([offset, exchange], i): Point => [(attempts[i] ?? attempts.at(-1)!).time, offset, exchange]);
+      .map(([offset, exchange], i): Point => [(tries[i] ?? tries.at(-1)!).sentAt, offset, exchange]);
     // A broker that shuts down usually hasn't read the request. A capture with gaps may only lack the response.
-    const isUnlikely = ({ result, errorCode }: Attempt): boolean =>
-      result === "cut-off" || (result === "timed-out" && errorCode === 0 && lastGap !== undefined);
+    const isUnlikely = ({ heard, endedAt }: WriteTry): boolean =>
+      heard === "cut-off" || (!Number.isFinite(endedAt) && lastGap !== undefined);
     return {
       isNote: proven === 0 && deliveries.flatMap(doubtsOf).every(isUnlikely),
       subjects: [partition.topic, client.name],
       dependsOn: [client.broker],
-      during: [time, attempts.at(-1)!.time],
-      summary:
-        proven > 0
-          ? `${capital(theClient(client))} wrote ${amountOf(proven, "record")} to ${topic} more than once`
-          : `${capital(theClient(client))} may have written duplicates to ${topic}`,
+      during: [sentAt, tries.at(-1)!.sentAt],
+      summary: harmSummary("writtenTwice", { client, topic: partition.topic, count: proven, isCertain: proven > 0 }),
       details: [
         `${who(client)} sent ${amountOf(resent, "record")} again without a producer ID, because it got no confirmation for the first try.`,
         proven > 0 &&
@@ -46,7 +43,7 @@ export const duplicates: Check<Delivery> = {
       ],
       fix: idempotenceFix(client),
       record: copies[0] && recordAt(partition, copies[0][1]),
-      evidence: [...attempts.map(({ exchange }) => exchange), ...offsets!.values()],
+      evidence: [...tries.map(({ exchange }) => exchange), ...offsets!.values()],
       fields: ["producerId", "baseOffset"],
       picture: partitionPicture(partition, [
         endLine(partition),
@@ -57,15 +54,17 @@ export const duplicates: Check<Delivery> = {
 };
 
 function mayBeStoredTwice(delivery: Delivery): boolean {
-  const { attempts, offsets } = delivery;
-  if (isIdempotent(attempts[0]) || !offsets) return false;
-  return doubtsOf(delivery).length > 0 || (attempts.length > 1 && offsets.size > 1);
+  const { tries, offsets } = delivery;
+  if (isIdempotent(tries[0]) || !offsets) return false;
+  return doubtsOf(delivery).length > 0 || (tries.length > 1 && offsets.size > 1);
 }
 
 /** The tries before the last stored one that may have been stored too. */
-function doubtsOf({ attempts }: Delivery): Attempt[] {
-  const stored = attempts.findLastIndex(({ result }) => result === "stored");
-  return attempts.slice(0, Math.max(stored, 0)).filter(({ result }) => /^(?:stored|timed-out|cut-off)$/.test(result));
+function doubtsOf({ tries }: Delivery): WriteTry[] {
+  const stored = tries.findLastIndex(({ fate }) => fate === "stored");
+  return tries
+    .slice(0, Math.max(stored, 0))
+    .filter(({ fate, heard }) => fate !== "not-stored" && heard !== "unknown" && heard !== "waiting");
 }
 
 /** Says how to turn idempotence on in a client's library. */

@@ -1,7 +1,7 @@
 import { change, command, SAFE_MINIMUM, serverSetting, serverValue } from "../../../../causes/advice/index.ts";
 import { sumOf } from "../../../../core/collections/index.ts";
 import { amountOf, capital, named, times } from "../../../../core/text/index.ts";
-import { fateOf, type Ledger, type OffsetReuse } from "../../../ledger/index.ts";
+import { type Ledger, meaningOfReuse, type OffsetReuse } from "../../../ledger/index.ts";
 import type { Check } from "../../check.ts";
 import { recordAt } from "../../lookups.ts";
 import { endLine, partitionPicture } from "../../picture.ts";
@@ -15,7 +15,7 @@ export const lostWrites: Check<Reuse> = {
   role: "harm",
   find: (ledger) =>
     ledger.producers.writes.reuses.flatMap((reuse) => {
-      const fate = fateOf(reuse, ledger);
+      const fate = meaningOfReuse(reuse, ledger);
       return fate === "deleted" ? [] : { ...reuse, isCertain: fate === "lost" };
     }),
   keyOf: ({ partition, isCertain }) => `${isCertain} ${partition.topic}`,

@@ -1,10 +1,11 @@
 import { sumOf } from "../../../../core/collections/index.ts";
-import { amount, amountOf, capital, named } from "../../../../core/text/index.ts";
+import { amount } from "../../../../core/text/index.ts";
 import { type Delivery, isIdempotent } from "../../../ledger/index.ts";
 import type { Check } from "../../check.ts";
+import { harmSummary } from "../../harms.ts";
 import { recordAt } from "../../lookups.ts";
 import { endLine, partitionPicture } from "../../picture.ts";
-import { theClient, who } from "../../words.ts";
+import { who } from "../../words.ts";
 import { idempotenceFix } from "./duplicates.ts";
 
 /** A producer without idempotence retries a batch after a later one was stored. */
@@ -12,34 +13,34 @@ export const reorderedWrites: Check<Delivery> = {
   id: "reordered-writes",
   role: "harm",
   find: ({ producers }) => producers.deliveries.troubled.filter(isReordered),
-  keyOf: ({ attempts: [{ client, partition }] }) => `${partition.topic} ${client.name}`,
+  keyOf: ({ tries: [{ client, partition }] }) => `${partition.topic} ${client.name}`,
   describe(deliveries) {
-    const [{ attempts, offsets, overtaker }] = deliveries;
-    const { client, partition, time, exchange } = attempts[0];
-    const count = sumOf(deliveries, (own) => own.attempts[0].batch.count);
+    const [{ tries, offsets, overtaker }] = deliveries;
+    const { client, partition, sentAt, exchange } = tries[0];
+    const count = sumOf(deliveries, (own) => own.tries[0].head.count);
     const [[offset, stored]] = [...offsets!] as [[number, number]];
     return {
       subjects: [partition.topic, client.name],
-      during: [time, deliveries.at(-1)!.attempts.at(-1)!.time],
-      summary: `${capital(theClient(client))} wrote ${amountOf(count, "record")} to ${named("topic", partition.topic)} out of order`,
+      during: [sentAt, deliveries.at(-1)!.tries.at(-1)!.sentAt],
+      summary: harmSummary("reordered", { client, topic: partition.topic, count, isCertain: true }),
       details: [
         `${who(client)} had several requests in flight without a producer ID, and one of them failed.`,
         `Its retry got offset ${amount(offset)} of partition ${partition.index}, but a later batch already had offset ${amount(overtaker!.offset)}.`,
       ],
       fix: idempotenceFix(client),
       record: recordAt(partition, offset),
-      evidence: [exchange, overtaker!.attempt.exchange, stored],
+      evidence: [exchange, overtaker!.write.exchange, stored],
       fields: ["errorCode", "baseOffset"],
       picture: partitionPicture(partition, [endLine(partition)]),
     };
   },
 };
 
-function isReordered({ attempts, offsets, overtaker }: Delivery): boolean {
-  const [first] = attempts;
-  if (isIdempotent(first) || first.result !== "rejected" || !offsets || !overtaker) return false;
+function isReordered({ tries, offsets, overtaker }: Delivery): boolean {
+  const [first] = tries;
+  if (isIdempotent(first) || first.fate !== "not-stored" || !offsets || !overtaker) return false;
   // Producers that share a client ID have no order among each other.
-  const isSameProducer = attempts.some(({ connection }) => connection === overtaker.attempt.connection);
-  const isNewer = overtaker.attempt.batch.baseTimestamp >= first.batch.maxTimestamp;
+  const isSameProducer = tries.some(({ connection }) => connection === overtaker.write.connection);
+  const isNewer = overtaker.write.head.baseTimestamp >= first.head.maxTimestamp;
   return isSameProducer && isNewer && [...offsets.keys()].every((offset) => offset > overtaker.offset);
 }

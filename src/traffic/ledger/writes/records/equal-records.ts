@@ -1,8 +1,9 @@
 // Judges records with the same key and value that nothing else connects. kafkajs and applications make a record again
 // for a retry, with a new timestamp. But a program can also send equal records on purpose.
-import { sumOf } from "../../core/collections/index.ts";
-import { isConfirmed, keepsTimestamps, type RecordTry, type SentRecord, TIMEOUT_SECONDS } from "./batch-try.ts";
+import { sumOf } from "../../../../core/collections/index.ts";
+import { isConfirmed, TIMEOUT_SECONDS } from "../write-try.ts";
 import type { FailureTimes } from "./failure-times.ts";
+import { hasFailedBy, keepsTimestamps, type RecordTry, type SentRecord } from "./record-try.ts";
 
 /** What the earlier records of a topic show about its producers. */
 export interface TopicHabits {
@@ -27,11 +28,11 @@ const MAX_REPEATED = 10_000;
  * Joins the equal records of a topic that are really retries.
  * @param contents the records of each content, in the order of sending
  */
-export function joinEqual(
-  contents: readonly SentRecord[][],
+export function joinEqual<Try extends RecordTry>(
+  contents: readonly SentRecord<Try>[][],
   habits: TopicHabits,
   failures: FailureTimes,
-): SentRecord[] {
+): SentRecord<Try>[] {
   const isOnPurpose = (records: SentRecord[]): boolean =>
     habits.repeated.has(records[0]!.tries[0].content) ||
     records.some((record, i) => i > 0 && !followsFailure(records[i - 1]!, record.tries[0], failures));
@@ -52,7 +53,10 @@ export function joinEqual(
 }
 
 /** @param otherwise what a record is if the earlier one may not have failed */
-function joinRun(records: readonly SentRecord[], otherwise: "retry" | "twin" | "doubt"): SentRecord[] {
+function joinRun<Try extends RecordTry>(
+  records: readonly SentRecord<Try>[],
+  otherwise: "retry" | "twin" | "doubt",
+): SentRecord<Try>[] {
   const joined = records.slice(0, 1);
   for (const record of records.slice(1)) {
     const { tries } = joined.at(-1)!;
@@ -67,10 +71,10 @@ function joinRun(records: readonly SentRecord[], otherwise: "retry" | "twin" | "
 function followsFailure({ tries }: SentRecord, next: RecordTry, failures: FailureTimes): boolean {
   const [first] = tries;
   const last = tries.at(-1)!;
-  const { isAcks0, fate, partition, sentAt, endedAt } = last.batch;
+  const { acks, fate, partition, sentAt, endedAt } = last.batch;
   const isInNewTopic = partition.isFormer && partition !== next.batch.partition;
-  if ((isAcks0 && fate !== "stored") || isInNewTopic) return false;
-  if (!isConfirmed(last)) return sentAt < next.batch.sentAt;
+  if ((acks === 0 && fate !== "stored") || isInNewTopic) return false;
+  if (hasFailedBy(last, next)) return sentAt < next.batch.sentAt;
   // A program can copy the timestamp from its input.
   const [since, until] =
     first.timestamp === next.timestamp ? [first.batch.sentAt, next.batch.sentAt] : [createdAt(first), createdAt(next)];
@@ -89,8 +93,8 @@ function createdAt({ timestamp, batch: { sentAt } }: RecordTry): number {
 /** Whether a try has failed, as far as its client knew when it sent the next one. */
 function hasFailedBefore(last: RecordTry, next: RecordTry): boolean {
   const { client, hasFailedSibling, sentAt, endedAt, connection, partition } = last.batch;
-  if (!isConfirmed(last)) return true;
-  if (client !== next.batch.client) return false;
+  if (hasFailedBy(last, next)) return true;
+  if (client !== next.batch.client || !isConfirmed(last.batch)) return false;
   if (hasFailedSibling) return true;
   if (partition !== next.batch.partition && next.timestamp === last.timestamp) return false;
   // The response was on its way when the client closed the connection.
