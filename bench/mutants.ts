@@ -7,8 +7,9 @@ import { globSync, statSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { Dice } from "../test/traffic/ledger/simulation/dice.ts";
-import { instrument, type Mutant } from "./mutants/instrument.ts";
+import { instrument } from "./mutants/instrument.ts";
 import { runTests } from "./mutants/run-tests.ts";
+import { shuffled } from "./mutants/shuffled.ts";
 
 const ROOT = join(import.meta.dirname, "..");
 const SOURCES = ["src/traffic/ledger", "src/live/verdict"];
@@ -39,19 +40,12 @@ function filesIn(paths: readonly string[], pattern: string): string[] {
   return [...new Set(files)];
 }
 
-/** Each mutant has the same chance. */
-function sampleOf(mutants: readonly Mutant[]): Mutant[] {
-  const dice = new Dice(Number(values.seed));
-  const shuffled = mutants
-    .map((mutant) => ({ mutant, rank: dice.between(0, 2 ** 32) }))
-    .sort((a, b) => a.rank - b.rank);
-  return shuffled.slice(0, Number(values.sample)).map(({ mutant }) => mutant);
-}
-
 const oneLine = (code: string): string => code.replace(/\s+/g, " ").replace(/(?<=^.{70}).+/, "…");
 
 const { mutants, sourcesWith } = await instrument(filesIn(positionals.length > 0 ? positionals : SOURCES, "**/*.ts"));
-const sample = sampleOf(mutants).sort((a, b) => a.id - b.id);
+const sample = shuffled(mutants, new Dice(Number(values.seed)))
+  .slice(0, Number(values.sample))
+  .sort((a, b) => a.id - b.id);
 const tests = filesIn(values.test, "**/*.test.ts").filter((file) => !SLOW_TESTS.test(file));
 const { caught, reached, slowTests } = await runTests(tests, sourcesWith(new Set(sample.map(({ id }) => id))));
 

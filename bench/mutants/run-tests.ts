@@ -37,6 +37,8 @@ export async function runTests(files: readonly string[], sources: ReadonlyMap<st
       include: [...files],
       watch: false,
       update: "none",
+      // The cache would have the mutants of an earlier run.
+      fsModuleCache: false,
       isolate: false,
       maxWorkers: 1,
       testTimeout: 0,

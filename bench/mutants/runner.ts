@@ -1,4 +1,6 @@
 import { type RunnerTestCase, TestRunner } from "vitest";
+import { Dice } from "../../test/traffic/ledger/simulation/dice.ts";
+import { shuffled } from "./shuffled.ts";
 import { Switchboard } from "./switchboard.ts";
 
 /** What one test did to the mutants that were left. */
@@ -16,10 +18,11 @@ declare module "vitest" {
 
 /** A test with more steps than this isn't used. */
 const MAX_STEPS = 5_000_000;
-/** More mutants than this hide each other too often. */
-const MAX_TOGETHER = 40;
+/** A mutant can hide another one, for example by marking its wrong number as inexact. So groups are small, and vary. */
+const MAX_TOGETHER = 10;
 
 const switchboard = new Switchboard();
+const dice = new Dice(1);
 const caught = new Set<number>();
 Object.assign(globalThis, { switchboard });
 
@@ -33,7 +36,7 @@ export default class MutantRunner extends TestRunner {
     const { failure, reached, steps } = await switchboard.run(test, [], MAX_STEPS);
     const isSlow = steps > MAX_STEPS;
     if (failure && !isSlow) throw failure.error;
-    const left = isSlow ? [] : [...reached].filter((id) => !caught.has(id));
+    const left = shuffled(isSlow ? [] : [...reached].filter((id) => !caught.has(id)), dice);
     const found: number[] = [];
     const groups = Math.ceil(left.length / MAX_TOGETHER);
     for (let group = 0; group < groups; group++) {
