@@ -47,7 +47,7 @@ const COMMAND_KEYS: readonly (keyof CommandTarget | "name")[] = [
   "setting",
   "value",
 ];
-const FINDING_KEYS: readonly (keyof SituationFinding)[] = ["principle", "foundIf"];
+const FINDING_KEYS: readonly (keyof SituationFinding)[] = ["principle", "foundIf", "notUnder"];
 const PROGRAMS: readonly Program[] = [...LIBRARIES, ...FRAMEWORKS, "broker", "other", "any"];
 
 /**
@@ -63,6 +63,8 @@ export function checked(situation: Situation, principles: readonly string[]): Si
     checkKeys(finding, FINDING_KEYS, `${id}.finding`);
     if (!principles.includes(finding.principle))
       throw new Error(`${id}.finding: expected a principle from principles.json, got "${finding.principle}"`);
+    const stray = finding.notUnder?.find((cause) => !situation.follows?.includes(cause));
+    if (stray) throw new Error(`${id}.finding.notUnder: expected an entry of "follows", got "${stray}"`);
   }
   for (const [i, step] of situation.steps.entries()) {
     const place = `${id}.steps[${i}]`;

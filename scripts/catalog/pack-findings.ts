@@ -5,8 +5,10 @@ import type { Situation } from "../../src/causes/situations/situation.ts";
 export function packFindings(situations: readonly Situation[]): { ids: string[]; facts: FindingFacts } {
   const findings = situations.filter(({ finding }) => finding);
   const ids = findings.map(({ id }) => id);
+  const causesOf = ({ follows = [], finding }: Situation): string[] =>
+    follows.filter((cause) => ids.includes(cause) && !finding?.notUnder?.includes(cause));
   const follows = findings
-    .map(({ id, follows = [] }) => [id, follows.filter((cause) => ids.includes(cause))] as const)
+    .map((situation) => [situation.id, causesOf(situation)] as const)
     .filter(([, causes]) => causes.length > 0);
   const ofErrors = situations.flatMap(({ id, causes, protocols, errors }) =>
     errors ? { id, causes, errors, ...(protocols && { protocols }) } : [],

@@ -61,6 +61,8 @@ export interface SituationFinding {
   principle: string;
   /** What the traffic must show, with the thresholds, and when it's only a note. */
   foundIf: string;
+  /** Entries of `follows` under which `diagnose` doesn't list it, because both can be about one topic without a link. */
+  notUnder?: readonly string[];
 }
 
 /** One thing to do. If it changes an amount, it has a `direction`, and its text has that word. */

@@ -43,13 +43,14 @@ test.each<[object, string]>([
   [{ messages: { kafkjs: ["a"] } }, 'did you mean "kafkajs"'],
   [{ finding: { principle: "writes", foundIff: "" } }, 'did you mean "foundIf"'],
   [{ finding: { principle: "write", foundIf: "" } }, "expected a principle"],
+  [{ finding: { principle: "writes", foundIf: "", notUnder: ["b"] } }, 'expected an entry of "follows"'],
 ])("the build refuses a situation with %j", (keys, error) => {
   expect(() => checked({ id: "a", steps: [], ...keys } as unknown as Situation, ["writes"])).toThrow(error);
 });
 
 test("a diagnosis has the causes that the catalogue lists for each finding and each error code", () => {
   for (const { id, finding, follows = [], errors = [], causes } of SITUATIONS) {
-    const ofFindings = follows.filter((cause) => findSituation(cause)?.finding);
+    const ofFindings = follows.filter((cause) => findSituation(cause)?.finding && !finding?.notUnder?.includes(cause));
     if (finding) expect(causesOfFinding(id as FindingId)).toEqual(ofFindings);
     for (const name of errors) expect(causesOfError(name)).toMatchObject({ id, causes });
   }

@@ -66,6 +66,21 @@ describe("unknown-topic", () => {
   );
 });
 
+describe("unknown-topic isn't hidden under another client's missing ACL for that topic", () => {
+  verdicts(
+    {},
+    (script) => {
+      const [app, other] = [script.connect("app"), script.connect("other")];
+      for (const at of spread(3, 2, 1)) {
+        app.metadata(at, { errorCode: errorCodes.UNKNOWN_TOPIC_OR_PARTITION });
+        other.metadata(at, { errorCode: errorCodes.TOPIC_AUTHORIZATION_FAILED });
+      }
+      script.until(5);
+    },
+    [[{}, "problem not-authorized, problem unknown-topic"]],
+  );
+});
+
 describe("record-too-large", () => {
   const problem = "problem record-too-large";
   verdicts<Write>(
