@@ -21,17 +21,32 @@ export class Extremes {
       return;
     }
     const point: Point = [time, value, exchange];
-    this.#intervals.push({ low: point, high: point });
-    if (this.#intervals.length <= MAX_INTERVALS) return;
-    const points = this.with([]);
-    this.#seconds *= 2;
-    this.#intervals = [];
-    for (const [at, own, number] of points) this.add(at, own, number);
+    if (this.#intervals.push({ low: point, high: point }) > MAX_INTERVALS) this.#widen();
   }
 
   /** Returns its points and others, each once and in the order of time. */
   with(others: readonly Point[]): Point[] {
-    const all = [...this.#intervals.flatMap(({ low, high }) => [low, high]), ...others];
-    return [...new Map(all.map((point) => [point.join(), point])).values()].sort((a, b) => a[0] - b[0] || a[2] - b[2]);
+    const all = this.#points().concat(others);
+    return [...new Map(all.map((point) => [point.join(), point])).values()].sort(byTime);
   }
+
+  #points(): Point[] {
+    const points: Point[] = [];
+    for (const { low, high } of this.#intervals) {
+      points.push(low);
+      if (high !== low) points.push(high);
+    }
+    return points;
+  }
+
+  #widen(): void {
+    const points = this.#points().sort(byTime);
+    this.#seconds *= 2;
+    this.#intervals = [];
+    for (const point of points) this.add(point[0], point[1], point[2]);
+  }
+}
+
+function byTime(a: Point, b: Point): number {
+  return a[0] - b[0] || a[2] - b[2];
 }

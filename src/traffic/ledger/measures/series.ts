@@ -68,9 +68,9 @@ export class Series {
   }
 
   #thin(keepsPeaks: boolean): void {
-    const { points } = this;
-    this.#step = Math.max((points.at(-1)![0] - points[0]![0]) / (0.7 * this.#limit), 1.2 * this.#step, 0.001);
+    const old = this.#numbers;
+    this.#step = Math.max((old.at(-3)! - old[0]!) / (0.7 * this.#limit), 1.2 * this.#step, 0.001);
     this.#numbers = [];
-    for (const [time, value, exchange] of points) this.#keep(time, value, exchange, keepsPeaks);
+    for (let i = 0; i < old.length; i += 3) this.#keep(old[i]!, old[i + 1]!, old[i + 2]!, keepsPeaks);
   }
 }
