@@ -14,6 +14,8 @@ export const cachedTexts: (string | undefined)[] = new Array(1 << SLOT_BITS).fil
 /** Whether a text of this size can be cached. */
 export const isCacheable = (size: number): boolean => size >= 4 && size <= MAX_SIZE;
 
+const mix = (value: number): number => Math.imul(value, 0x2545_f491);
+
 /**
  * Returns the slot for some bytes. If it had other bytes before, it's empty now.
  * @param kind 0 for UTF-8, 1 for a UUID
@@ -22,7 +24,7 @@ export function claimSlot(view: DataView, at: number, size: number, kind: 0 | 1)
   const last = at + size - 4;
   const end = view.getInt32(last, true);
   const middle = view.getInt32(at + ((size - 4) >> 1), true);
-  const slot = Math.imul(Math.imul(middle ^ size, 0x2545_f491) ^ end, 0x2545_f491) >>> (32 - SLOT_BITS);
+  const slot = mix(mix(mix(view.getInt32(at, true) ^ size) ^ middle) ^ end) >>> (32 - SLOT_BITS);
   const first = slot * SLOT_WORDS;
   const head = size * 2 + kind;
   let difference = (keys[first]! ^ head) | (keys[first + 1]! ^ end);
