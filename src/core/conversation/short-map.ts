@@ -6,8 +6,8 @@ const SHORT = 8;
  * tables and their values until its next full garbage collection.
  */
 export class ShortMap<Key, Value> {
-  readonly #keys: (Key | undefined)[] = [];
-  readonly #values: (Value | undefined)[] = [];
+  readonly #keys: (Key | undefined)[] = [undefined];
+  readonly #values: (Value | undefined)[] = [undefined];
   /** How many places of the arrays are in use. Making them shorter would free their memory each time. */
   #length = 0;
   /** Further entries. All of them are newer than those in the arrays. */

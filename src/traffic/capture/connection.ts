@@ -42,15 +42,15 @@ export class TcpConnection {
     if (this.#isReady(index, segment)) side.deliver(segment);
     else side.keep(segment);
     this.#releaseReady();
-    while (this.#backlog.bytes > MAX_BACKLOG && this.#isWaiting) this.#giveUp();
+    while (this.#backlog.bytes > MAX_BACKLOG && this.#isWaiting()) this.#giveUp();
   }
 
   /** Tells which bytes the receiver of a side has confirmed. */
   confirm(index: SideIndex, sequence: number): void {
     this.sides[index].firstConfirmed ??= sequence;
     this.sides[index].confirmed = sequence;
-    if (!this.#isWaiting || ++this.#packets % LATE_PACKETS !== 0) return;
-    while (this.#isWaiting && this.sides.some((side, i) => this.#isOverdue(side, i))) this.#giveUp();
+    if (!this.#isWaiting() || ++this.#packets % LATE_PACKETS !== 0) return;
+    while (this.#isWaiting() && this.sides.some((side, i) => this.#isOverdue(side, i))) this.#giveUp();
     this.#overdue = this.sides.map(({ confirmed }) => confirmed);
   }
 
@@ -61,7 +61,7 @@ export class TcpConnection {
   end(how: ConnectionEnd["how"], time: number): void {
     if (this.isEnded) return;
     this.isEnded = true;
-    while (this.#isWaiting) this.#giveUp();
+    while (this.#isWaiting()) this.#giveUp();
     for (const side of this.sides) side.skipConfirmed(time);
     const [opener, other] = this.sides;
     this.#outlet.end({
@@ -72,7 +72,7 @@ export class TcpConnection {
     });
   }
 
-  get #isWaiting(): boolean {
+  #isWaiting(): boolean {
     // Usually nothing waits on any connection.
     return this.#backlog.bytes > 0 && (this.sides[0].waiting.length > 0 || this.sides[1].waiting.length > 0);
   }
@@ -87,13 +87,13 @@ export class TcpConnection {
   }
 
   #releaseReady(): void {
-    while (this.#isWaiting) {
+    while (this.#isWaiting()) {
       const ready = this.sides.find((side, i) => this.#isReady(i as SideIndex, side.waiting[0]));
       if (!ready) break;
       ready.release();
     }
     // Sequence numbers wrap around, so old ones would look new some day.
-    if (!this.#isWaiting) this.#overdue = NOT_OVERDUE;
+    if (!this.#isWaiting()) this.#overdue = NOT_OVERDUE;
   }
 
   /** Stops waiting: skips the oldest gap, or delivers the oldest segment if neither side has a gap. */

@@ -67,9 +67,10 @@ export class TcpConnections {
     const { connection, senders } = entry;
     const sender = connection.sides[side];
     const first = flags & SYN ? (sequence + 1) | 0 : sequence;
+    const size = dataEnd - dataStart;
 
     if (flags & RST && sender.isOutsideWindow(sequence)) return;
-    if (isOther(connection, sender, flags, sequence, dataEnd - dataStart)) {
+    if (isOther(connection, sender, flags, sequence, size)) {
       this.#remove(entry, "closed");
       return this.add(segment, time);
     }
@@ -81,29 +82,31 @@ export class TcpConnections {
       senders[side].hasSyn = true;
     }
     const confirmed = flags & ACK ? view.getInt32(start + 8) : undefined;
-    if (dataEnd > dataStart) senders[side].send((first + dataEnd - dataStart) | 0, time);
+    if (size > 0) senders[side].send((first + size) | 0, time);
     if (confirmed !== undefined && !(flags & RST)) senders[side === 0 ? 1 : 0].confirm(confirmed, time);
     // A segment without data can show that the one before it is missing.
-    if (dataEnd > dataStart || (!(flags & RST) && sender.final === undefined && sender.isBehind(first))) {
+    if (size > 0 || (!(flags & RST) && sender.final === undefined && sender.isBehind(first))) {
       const data = bytes.subarray(Math.min(dataStart, end), end);
-      connection.add(side, {
-        sequence: first,
-        bytes: data,
-        missing: dataEnd - dataStart - data.length,
-        confirmed,
-        time,
-      });
+      connection.add(side, { sequence: first, bytes: data, missing: size - data.length, confirmed, time });
     }
     if (confirmed !== undefined) connection.confirm(side === 0 ? 1 : 0, confirmed);
-    if (flags & FIN) sender.final = (first + dataEnd - dataStart) | 0;
-    if (flags & RST) sender.reset = sequence;
+    // With SYN, this call happens early. So V8 doesn't have to compile this method again at the first FIN.
+    if (flags & (SYN | FIN | RST) || connection.closing) this.#followEnd(route, flags, sequence, (first + size) | 0);
+    this.#uncheckedBytes += end - start;
+    if (this.#uncheckedBytes > CHECK_BYTES) this.#limitHeldBytes();
+  }
+
+  /** Notes a FIN or RST, and ends a connection that is complete. */
+  #followEnd({ entry, side }: TcpRoute<Entry>, flags: number, sequence: number, after: number): void {
+    const { connection, senders } = entry;
+    const time = this.#time;
+    if (flags & FIN) connection.sides[side].final = after;
+    if (flags & RST) connection.sides[side].reset = sequence;
     if (flags & (FIN | RST)) {
       senders[side].closedAt ??= time;
       connection.closing ??= { how: flags & RST ? "reset" : "closed", by: side, time };
     }
     if (flags & RST || (connection.sides[0].isComplete && connection.sides[1].isComplete)) this.#end(entry);
-    this.#uncheckedBytes += end - start;
-    if (this.#uncheckedBytes > CHECK_BYTES) this.#limitHeldBytes();
   }
 
   /** Adds a segment without a sequence number, as the next one of its direction. */

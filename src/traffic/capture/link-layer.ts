@@ -32,7 +32,7 @@ const NFLOG_PAYLOAD = 9;
 const IPV4 = 0x0800;
 const IPV6 = 0x86dd;
 /** 802.1Q, 802.1ad, and the number that QinQ had before. Each tag is 4 bytes long. */
-const VLAN: ReadonlySet<number> = new Set([0x8100, 0x88a8, 0x9100]);
+const isVlan = (type: number): boolean => type === 0x8100 || type === 0x88a8 || type === 0x9100;
 
 /** Whether packets of a link type can be read. */
 export function isKnownLink(linkType: number): boolean {
@@ -48,7 +48,7 @@ export function findIp(view: DataView, start: number, end: number, linkType: num
   if (typeAt === undefined) return at;
   if (at > end) return -1;
   let type = view.getUint16(start + typeAt);
-  for (; VLAN.has(type) && at + 4 <= end; at += 4) type = view.getUint16(at + 2);
+  for (; isVlan(type) && at + 4 <= end; at += 4) type = view.getUint16(at + 2);
   return type === IPV4 || type === IPV6 ? at : -1;
 }
 

@@ -8,22 +8,27 @@ const SMALLEST_RANDOM = 1 << 20;
 /** Recognizes the copy of a segment after NAT, which keeps sequence numbers, flags and the window. */
 export class RecentSegments<Owner> {
   readonly #words = new Int32Array(REMEMBERED * 3);
-  readonly #owners: Owner[] = [];
+  readonly #owners = new Array<Owner | undefined>(REMEMBERED).fill(undefined);
   #next = 0;
 
   add({ view, start }: Segment, owner: Owner): void {
-    for (let i = 0; i < 3; i++) this.#words[this.#next * 3 + i] = view.getInt32(start + 4 + 4 * i);
-    this.#owners[this.#next] = owner;
-    this.#next = (this.#next + 1) % REMEMBERED;
+    const words = this.#words;
+    const next = this.#next;
+    words[3 * next] = view.getInt32(start + 4);
+    words[3 * next + 1] = view.getInt32(start + 8);
+    words[3 * next + 2] = view.getInt32(start + 12);
+    this.#owners[next] = owner;
+    this.#next = (next + 1) % REMEMBERED;
   }
 
   /** Returns the owner of a segment with the same numbers. */
   find({ view, start }: Segment): Owner | undefined {
     if (view.getUint32(start + 4) < SMALLEST_RANDOM && view.getUint32(start + 8) < SMALLEST_RANDOM) return undefined;
     const words = this.#words;
-    const [sequence, confirmed, flags] = [4, 8, 12].map((at) => view.getInt32(start + at));
-    return this.#owners.find(
-      (_, i) => words[3 * i] === sequence && words[3 * i + 1] === confirmed && words[3 * i + 2] === flags,
-    );
+    const sequence = view.getInt32(start + 4);
+    for (let at = words.indexOf(sequence); at >= 0; at = words.indexOf(sequence, at + 1))
+      if (at % 3 === 0 && words[at + 1] === view.getInt32(start + 8) && words[at + 2] === view.getInt32(start + 12))
+        return this.#owners[at / 3];
+    return undefined;
   }
 }

@@ -4,34 +4,40 @@ import type { Segment } from "./ip-layer.ts";
 export class SocketPair {
   readonly key: string;
   readonly hash: number;
-  readonly #sourcePort: number;
-  readonly #targetPort: number;
-  /** The source address, then the target address. */
-  readonly #words: number[] = [];
+  readonly #ports: number;
+  /** The addresses for IPv4. With many connections, a list would cost two more cache misses. */
+  readonly #source: number;
+  readonly #target: number;
+  /** For IPv6: the source address, then the target address. */
+  readonly #words: number[] | undefined;
 
   constructor(segment: Segment) {
     const { view, start, addressView, addresses, addressSize } = segment;
     this.key = keyOf(segment);
     this.hash = hashOf(segment);
-    this.#sourcePort = view.getUint16(start);
-    this.#targetPort = view.getUint16(start + 2);
-    for (let at = 0; at < 2 * addressSize; at += 4) this.#words.push(addressView.getInt32(addresses + at));
+    this.#ports = view.getInt32(start);
+    this.#source = addressView.getInt32(addresses);
+    this.#target = addressView.getInt32(addresses + addressSize);
+    if (addressSize > 4) this.#words = Array.from({ length: 8 }, (_, i) => addressView.getInt32(addresses + 4 * i));
   }
 
   /** Returns undefined for a segment of another connection. */
   directionOf(segment: Segment): "forward" | "back" | undefined {
-    const { view, start, addressSize } = segment;
-    if (addressSize !== 2 * this.#words.length) return undefined;
-    const source = view.getUint16(start);
-    const target = view.getUint16(start + 2);
-    if (source === this.#sourcePort && target === this.#targetPort && this.#hasAddresses(segment, 0)) return "forward";
-    const isBack = source === this.#targetPort && target === this.#sourcePort;
-    return isBack && this.#hasAddresses(segment, addressSize) ? "back" : undefined;
+    const ports = segment.view.getInt32(segment.start);
+    if (ports === this.#ports && this.#hasAddresses(segment, 0)) return "forward";
+    const isBack = ((ports << 16) | (ports >>> 16)) === this.#ports;
+    return isBack && this.#hasAddresses(segment, segment.addressSize) ? "back" : undefined;
   }
 
   /** @param swap 0, or the size of an address to compare with the two addresses swapped */
-  #hasAddresses({ addressView, addresses }: Segment, swap: number): boolean {
+  #hasAddresses({ addressView, addresses, addressSize }: Segment, swap: number): boolean {
     const words = this.#words;
+    if (addressSize !== (words ? 16 : 4)) return false;
+    if (!words)
+      return (
+        addressView.getInt32(addresses + swap) === this.#source &&
+        addressView.getInt32(addresses + 4 - swap) === this.#target
+      );
     for (let i = 0; i < words.length; i++)
       if (words[i] !== addressView.getInt32(addresses + ((4 * i) ^ swap))) return false;
     return true;
