@@ -37,6 +37,8 @@ interface Plan {
   structs: { key: string; plan: Plan }[];
   /** Whether it and the structs in it tell nothing but partitions. */
   hasOnlyPartitions: boolean;
+  /** Whether they tell nothing but partitions and its own `errorCode`. */
+  hasOnlyErrorCode: boolean;
 }
 
 const plans = new WeakMap<StructLayout, Plan>();
@@ -83,7 +85,9 @@ function visit(
     const inner = structs[i]!;
     if (inner.plan.hasOnlyPartitions && !visitor.partition) continue;
     const list = listAt<StructValue>(value, inner.key);
-    for (let k = 0; k < list.length; k++) visit(catalog, inner.plan, list[k]!, visitor, topic, partition, group);
+    const needsError = inner.plan.hasOnlyErrorCode && !visitor.partition;
+    for (let k = 0; k < list.length; k++)
+      if (!needsError || list[k]!.errorCode) visit(catalog, inner.plan, list[k]!, visitor, topic, partition, group);
   }
 }
 
@@ -135,15 +139,22 @@ function planOf(struct: StructLayout): Plan {
     members: fields.filter(({ message, schemaPath }) => roleOf(message, schemaPath)),
     hasLists: false,
     hasOnlyPartitions: false,
+    hasOnlyErrorCode: false,
     structs: fields
       .flatMap(({ key, type }) => (structOf(type) ? [{ key, plan: planOf(structOf(type)!) }] : []))
       .filter(({ plan }) => Object.values(plan).some((part) => (Array.isArray(part) ? part.length > 0 : part))),
   };
   plan.hasLists = plan.topicLists.length + plan.groupLists.length + plan.members.length > 0;
-  plan.hasOnlyPartitions =
-    !(plan.topic || plan.hasTopicId || plan.resourceTypes || plan.group || plan.hasLists || plan.errors.length > 0) &&
-    plan.structs.every((inner) => inner.plan.hasOnlyPartitions) &&
-    (plan.partition !== undefined || plan.partitionLists.length + plan.structs.length > 0);
+  const tellsMore =
+    plan.topic ||
+    plan.hasTopicId ||
+    plan.resourceTypes ||
+    plan.group ||
+    plan.hasLists ||
+    plan.structs.some((inner) => !inner.plan.hasOnlyPartitions);
+  const hasPartitions = plan.partition !== undefined || plan.partitionLists.length + plan.structs.length > 0;
+  plan.hasOnlyPartitions = !tellsMore && plan.errors.length === 0 && hasPartitions;
+  plan.hasOnlyErrorCode = !tellsMore && plan.errors.join() === "errorCode";
   plans.set(struct, plan);
   return plan;
 }

@@ -6,6 +6,13 @@ import { isTopicName, type TopicNames } from "./topic-names.ts";
 /** Further partitions of a session aren't followed. */
 const MAX_PARTITIONS = 100_000;
 
+/** A topic in a request or a response. */
+interface TopicEntry {
+  topic?: string;
+  topicId?: string;
+  partitions: readonly { partition?: number; partitionIndex?: number }[];
+}
+
 /**
  * The fetch session of a connection. After the first request of a session, requests only have the partitions that changed.
  * @source KIP-227
@@ -24,11 +31,11 @@ export class FetchSession {
     const epoch = request?.sessionEpoch ?? -1;
     if (!request || (epoch < 0 && !request.sessionId)) return;
     if (epoch === 0) this.#clear();
-    for (const topic of request.topics) for (const { partition } of topic.partitions) this.#add(topic, partition);
-    for (const topic of response?.responses ?? [])
-      for (const { partitionIndex } of topic.partitions) this.#add(topic, partitionIndex);
-    for (const { topic, topicId, partitions } of request.forgottenTopicsData ?? [])
-      this.#forget(topic ?? topicId!, partitions);
+    this.#addAll(request.topics);
+    if (response) this.#addAll(response.responses);
+    if (request.forgottenTopicsData?.length)
+      for (const { topic, topicId, partitions } of request.forgottenTopicsData)
+        this.#forget(topic ?? topicId!, partitions);
     if (!this.#lists || this.#lists.unnamed.some((id) => names.find(id))) {
       const all = Array.from(this.#topics.keys(), (topic) => names.find(topic) ?? topic);
       this.#lists = { all, unnamed: all.filter((topic) => this.#topics.get(topic)?.isId) };
@@ -40,7 +47,18 @@ export class FetchSession {
     if (epoch < 0) this.#clear();
   }
 
-  #add({ topic, topicId }: { topic?: string; topicId?: string }, partition: number): void {
+  #addAll(entries: readonly TopicEntry[]): void {
+    for (let i = 0; i < entries.length; i++) {
+      const { topic, topicId, partitions } = entries[i]!;
+      const known = this.#topics.get(topic ?? topicId!)?.partitions;
+      for (let k = 0; k < partitions.length; k++) {
+        const partition = partitions[k]!.partition ?? partitions[k]!.partitionIndex!;
+        if (!known?.has(partition)) this.#add(entries[i]!, partition);
+      }
+    }
+  }
+
+  #add({ topic, topicId }: TopicEntry, partition: number): void {
     const key = topic ?? topicId!;
     let known = this.#topics.get(key);
     if (known?.partitions.has(partition) || this.size === MAX_PARTITIONS) return;

@@ -1,5 +1,6 @@
 import { API_KEYS, type Catalog } from "../../core/catalog/index.ts";
 import { type Codec, compileDecoder, decode } from "../../core/codec/index.ts";
+import { WireError } from "../../core/error/index.ts";
 import type { MessageLayout, StructValue } from "../../core/layout/index.ts";
 import { Cursor } from "./cursor.ts";
 import { namesTopicIds } from "./entries.ts";
@@ -9,6 +10,8 @@ import { skimmerOf } from "./skim.ts";
 
 /** One byte can become an object of 100 bytes. Metadata for 200,000 partitions with three replicas still fits. */
 const MAX_ELEMENTS = 1_500_000;
+/** A message has at most two elements for each byte, so one of this size can't have too many. */
+const MAX_UNSKIMMED_BYTES = MAX_ELEMENTS / 2;
 
 /** How to read one version of a message. */
 interface Readers {
@@ -38,12 +41,16 @@ export class MessageDecoder {
     const readers = this.#readersOf(frame);
     cursor.open(bytes, bodyStart, bytes.length);
     cursor.checksRecords = checksRecords;
-    const isComplete = readers?.skim() ?? false;
+    // The elements of a request count for its memory while it waits.
+    const needsSkim =
+      frame.kind === "request" || isTruncated || skipsMalformed || checksRecords || bytes.length > MAX_UNSKIMMED_BYTES;
+    const decoded = readers && !needsSkim ? decodeWhole(frame, readers) : undefined;
+    const isComplete = decoded !== undefined || (readers?.skim() ?? false);
     const isUnknown = frame.headerVersion === undefined;
     const isMalformed = readers !== undefined && !isComplete && !isTruncated;
     const isTooLarge = cursor.elementCount > MAX_ELEMENTS;
     const isSkipped = !readers || isTooLarge || (isMalformed && skipsMalformed);
-    const value = isSkipped ? {} : valueIn(frame, readers, isComplete);
+    const value = decoded?.value ?? (isSkipped ? {} : valueIn(frame, readers, isComplete));
     const hasRecords =
       isComplete && !isSkipped && frame.kind === "request" && frame.request.apiKey === API_KEYS.Produce;
     return {
@@ -52,7 +59,7 @@ export class MessageDecoder {
       elementCount: cursor.elementCount,
       recordCount: hasRecords ? countProduced(value) : Number.NaN,
       // The body of an unknown version is longer than that of the one it is read as.
-      leftoverBytes: isComplete && !isUnknown ? cursor.end - cursor.at : 0,
+      leftoverBytes: isComplete && !isUnknown ? cursor.end - (decoded?.end ?? cursor.at) : 0,
       selfCount: cursor.selfCount,
       isComplete,
       isMalformed,
@@ -79,9 +86,7 @@ export class MessageDecoder {
   }
 
   /** Whether a frame can have both the name and the ID of a topic. */
-  namesTopicIds(frame: CapturedMessage): boolean {
-    return this.#readersOf(frame)?.namesTopicIds ?? false;
-  }
+  readonly namesTopicIds = (frame: CapturedMessage): boolean => this.#readersOf(frame)?.namesTopicIds ?? false;
 
   #readersOf(frame: CapturedMessage): Readers | undefined {
     const { request, direction } = frame;
@@ -95,6 +100,19 @@ export class MessageDecoder {
       this.#readers.set(key, readers);
     }
     return readers;
+  }
+}
+
+/** Returns undefined if the body is malformed, or if no message of its kind was whole so far. */
+function decodeWhole(
+  { bytes, bodyStart }: CapturedMessage,
+  { decodeAt }: Readers,
+): { value: StructValue; end: number } | undefined {
+  try {
+    return decodeAt?.(bytes, bodyStart, bytes.length);
+  } catch (error) {
+    if (error instanceof WireError) return undefined;
+    throw error;
   }
 }
 

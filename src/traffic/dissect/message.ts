@@ -13,7 +13,7 @@ export interface DissectedMessage {
   layout: MessageLayout | undefined;
   /** The fields that could be read. Bytes and records in it are only valid as long as `frame` is. */
   value: StructValue;
-  /** How many elements its arrays have. */
+  /** How many elements the arrays of a request have. For a response, it can be 0 instead. */
   elementCount: number;
   /** How many records a whole Produce request has. NaN for all other messages, and if it isn't known. */
   recordCount: number;
