@@ -163,6 +163,40 @@ export class Conversation {
     side.checkBudget += CHECKS_PER_BYTE * chunk.length;
   }
 
+  /**
+   * Passes over the first bytes of a chunk, as far as they belong to frames that you don't want. Their bodies aren't put
+   * together. It stops at anything unusual, so {@link add} the rest.
+   * @param isWanted gets a frame as far as the chunk has it
+   * @returns the number of bytes
+   */
+  passOver(
+    direction: Direction,
+    chunk: Uint8Array,
+    isWanted: (frame: RequestPiece | ResponsePiece) => boolean,
+  ): number {
+    const side = this.#sideOf(direction);
+    if (side.queue.length > 0 || side.search) return 0;
+    const connection = this.#connection;
+    let at = side.missing;
+    while (at + side.headSize <= chunk.length) {
+      const end = connection.frameEnd(direction, chunk, at, true);
+      if (end === 0) {
+        // The size of the frame before may have counted itself.
+        if (at >= 4 && connection.frameEnd(direction, chunk, at - 4, true) > 0) at -= 4;
+        break;
+      }
+      const bytes = at === 0 && end >= chunk.length ? chunk : chunk.subarray(at, end);
+      const piece = connection.peek(direction, side.byteOffset + at, bytes);
+      if (!(piece.kind === "request" || (piece.kind === "response" && !piece.isOutOfOrder)) || isWanted(piece)) break;
+      connection.remember(piece);
+      at = end;
+    }
+    const count = Math.min(at, chunk.length);
+    side.missing = at - count;
+    side.byteOffset += count;
+    return count;
+  }
+
   /** Returns the next piece; undefined if it isn't complete. */
   next(direction: Direction): Piece | undefined {
     if (this.#error) throw this.#error;

@@ -84,7 +84,11 @@ export class CapturedConnection implements ConnectionReader {
     this.#lastTime = time;
     if (this.#foreign !== undefined) return this.#sharing.counts.addForeign(this.#foreign, bytes.length);
     if (this.#isCatchingUp && direction === "response") this.#catchUp(bytes, time);
-    conversation.add(direction, bytes);
+    const { wantsOnlyNames, decoder } = this.#sharing.dissector;
+    const start =
+      wantsOnlyNames && !this.#isCatchingUp ? conversation.passOver(direction, bytes, decoder.namesTopicIds) : 0;
+    if (start === bytes.length) return;
+    conversation.add(direction, start === 0 ? bytes : bytes.subarray(start));
     for (let piece = conversation.next(direction); piece; piece = conversation.next(direction)) this.take(piece, time);
   }
 
