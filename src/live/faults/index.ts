@@ -1,6 +1,6 @@
 /** Rules that make requests fail, and the plan for each request. It has no sockets or timers of its own. @module */
 
-export type { FaultPlan } from "./fault-plan.ts";
+export type { Cut, FaultPlan } from "./fault-plan.ts";
 export type { Fault, Faults } from "./faults.ts";
 export { Injector } from "./injector.ts";
 export { type ArmedRule, RuleBook } from "./rule-book.ts";

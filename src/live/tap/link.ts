@@ -2,7 +2,7 @@ import type { Direction } from "../../core/catalog/index.ts";
 import type { RequestPiece } from "../../core/conversation/index.ts";
 import { apiKeys, errorCodes } from "../../core/messages/index.ts";
 import { counted } from "../../core/text/index.ts";
-import type { FaultPlan, Injector } from "../faults/index.ts";
+import type { Cut, FaultPlan, Injector } from "../faults/index.ts";
 import { WRITE_APIS, type WriteObserver } from "../verdict/index.ts";
 import type { ChunkedFrame } from "./chunked-frame.ts";
 import { FrameCutter } from "./frame-cutter.ts";
@@ -137,7 +137,7 @@ export class Link {
     const { transport } = plan;
     this.#dropsRequests = transport?.ends !== undefined;
     if (transport?.ends && transport.when === "before") {
-      turn.request = transport.sends === "half" ? firstHalf(frame) : undefined;
+      turn.request = partOf(frame, transport.sends);
       turn.expects = undefined;
       this.#setResponse(turn, undefined);
     }
@@ -292,14 +292,28 @@ export class Link {
     const { transport } = plan;
     this.queuedBytes.client -= TURN_BYTES;
     this.#setResponse(turn, undefined);
-    if (response && transport?.sends !== "nothing") {
-      const isTruncated = transport?.sends === "half";
-      if (isTruncated) response.frame = firstHalf(response.frame);
-      this.#observe(response, plan.rule, isTruncated);
-      this.#io.send("client", response.frame);
+    const frame = response && (transport?.sends ? partOf(response.frame, transport.sends) : response.frame);
+    if (response && frame) {
+      this.#observe({ ...response, frame }, plan.rule, frame !== response.frame);
+      this.#io.send("client", frame);
     }
-    if (transport?.holds === "next-request") this.#pause(transport.ms);
-    if (transport?.ends === "close") this.#close();
+    if (transport) this.#finishFault(transport);
+  }
+
+  /** Does what a fault does after the turn of its request. */
+  #finishFault({ ends, holds, ms }: NonNullable<FaultPlan["transport"]>): void {
+    const effect = ends ?? holds;
+    switch (effect) {
+      case "close":
+        return this.#close();
+      case "next-request":
+        return this.#pause(ms);
+      case "silence":
+      case "message":
+        return;
+      default:
+        effect satisfies never;
+    }
   }
 
   #observe({ piece, frame }: Framed, rule: string | undefined, isTruncated = false): void {
@@ -313,5 +327,17 @@ export class Link {
   #close(): void {
     this.#isClosed = true;
     this.#io.close();
+  }
+}
+
+/** Returns what arrives of a message that a fault cuts. */
+function partOf(frame: Framed["frame"], sends: Cut["sends"]): Framed["frame"] | undefined {
+  switch (sends) {
+    case "half":
+      return firstHalf(frame);
+    case "nothing":
+      return undefined;
+    default:
+      return sends satisfies never;
   }
 }
