@@ -1,6 +1,6 @@
 import { nameOf } from "kafka-wire/internal/render";
+import { amountOf } from "kafka-wire/internal/text";
 import { kindOf, type Node, payloadFactsOf, typeOfValue } from "kafka-wire/internal/trace";
-import { many } from "../lib/many.ts";
 
 /** What a field's bytes say, short enough to stand under them: `["VoterId", "3"]`. */
 export type Reading = readonly [name: string, value: string];
@@ -54,5 +54,5 @@ function isText(bytes: Uint8Array): boolean {
 
 /** `1,024 bytes`. */
 export function bytesCount(count: number): string {
-  return many(count, "byte");
+  return amountOf(count, "byte");
 }

@@ -1,6 +1,7 @@
 import { defaultCatalog } from "kafka-wire/internal/catalog";
 import { type Doc, idOf, placesIn, rootOf, type View } from "kafka-wire/internal/edit";
 import { errorCodesOf, errorCodesText } from "kafka-wire/internal/render";
+import { grouped } from "kafka-wire/internal/text";
 import { make, withCode } from "../workbench/dom.ts";
 import { Editor } from "../workbench/editor.ts";
 import { titleOf } from "../workbench/subjects.ts";
@@ -10,7 +11,7 @@ import { loadWords } from "../workbench/words.ts";
 export async function responseView(doc: Doc): Promise<{ summary: HTMLElement; editor: Editor }> {
   await loadWords();
   const editor = new Editor(defaultCatalog(), doc, { changed() {} }, firstErrorIn);
-  const fits = `All ${doc.bytes.length.toLocaleString("en")} bytes fit.`;
+  const fits = `All ${grouped(doc.bytes.length)} bytes fit.`;
   const decoding = make("p", {}, `${titleOf(doc.subject)}. ${editor.view.error?.message ?? fits}`);
   return { summary: make("div", { role: "status" }, ...errorLines(editor.view), decoding), editor };
 }

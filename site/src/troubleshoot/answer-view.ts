@@ -1,3 +1,4 @@
+import { grouped } from "kafka-wire/internal/text";
 import { button, make, withCode } from "../workbench/dom.ts";
 import type { Opinion, Recognized } from "../workbench/recognition.ts";
 import { wordsOf } from "./command-words.ts";
@@ -65,7 +66,7 @@ function codeView(line: string): HTMLElement {
 }
 
 function seenText({ count, firstLine, lastLine, firstTime, lastTime }: NonNullable<Opinion["seen"]>): string {
-  const times = count === 1 ? "Once" : `${count.toLocaleString("en")} times`;
+  const times = count === 1 ? "Once" : `${grouped(count)} times`;
   const lines = firstLine === lastLine ? `line ${firstLine}` : `lines ${firstLine} to ${lastLine}`;
   if (firstTime === undefined) return `${times}, in ${lines}`;
   const when = lastTime && lastTime !== firstTime ? `from ${firstTime} to ${lastTime}` : `at ${firstTime}`;

@@ -1,5 +1,6 @@
 import type { Catalog } from "kafka-wire/internal/catalog";
 import { type Doc, type ExpectedMessage, MAX_LINK_BYTES, type Shared } from "kafka-wire/internal/edit";
+import { grouped } from "kafka-wire/internal/text";
 import { ExpectedFields } from "./expected-fields.ts";
 import { forgetMessage } from "./kept-message.ts";
 import { type MessageHost, OpenMessage } from "./open-message.ts";
@@ -79,7 +80,7 @@ export class Bench implements MessageHost {
     const warning: BenchVerdict = {
       state: "unsure",
       title: "This link has a large message",
-      sentences: [`It has ${doc.bytes.length.toLocaleString("en")} bytes. This tab may not respond while it opens.`],
+      sentences: [`It has ${grouped(doc.bytes.length)} bytes. This tab may not respond while it opens.`],
       action: { text: "Open anyway", isMain: true, run },
     };
     this.#begin();

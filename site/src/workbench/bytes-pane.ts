@@ -1,5 +1,6 @@
 import type { Change } from "kafka-wire/internal/edit";
 import { counted, formatOffset, REGIONS, type Region } from "kafka-wire/internal/render";
+import { grouped } from "kafka-wire/internal/text";
 import type { Node } from "kafka-wire/internal/trace";
 import { byteLayoutHtml, HALF, HEADS, layoutRowsHtml, ROW } from "../message/byte-layout.ts";
 import { tracedBytes } from "../message/traced.ts";
@@ -231,7 +232,7 @@ export class BytesPane {
     if (start === 0 && end === bytes.length) this.#box.innerHTML = byteLayoutHtml(message, marks);
     else {
       const rest = (rows: number, where: string): string =>
-        rows > 0 ? `<p class="rest ${where}">${rows.toLocaleString("en")} more rows</p>` : "";
+        rows > 0 ? `<p class="rest ${where}">${grouped(rows)} more rows</p>` : "";
       const after = Math.ceil(bytes.length / ROW) - this.#to;
       const rows = layoutRowsHtml(message, start, end, marks);
       this.#box.innerHTML = `<div class="layout">${HEADS}${rest(this.#from, "before")}${rows}${rest(after, "after")}</div>`;

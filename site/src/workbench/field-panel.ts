@@ -12,6 +12,7 @@ import {
   type View,
 } from "kafka-wire/internal/edit";
 import { describe, explainNode, formatOffset, nameOf, typeOf } from "kafka-wire/internal/render";
+import { grouped } from "kafka-wire/internal/text";
 import { kindOf } from "kafka-wire/internal/trace";
 import { spacedHex } from "kafka-wire/internal/wire";
 import { anatomyDetails } from "./anatomy.ts";
@@ -89,7 +90,7 @@ export class FieldPanel {
         ? code
         : button("", () => this.#events.editBytes(), { className: "link", title: "Edit the bytes" });
     if (bytes !== code) bytes.append(code);
-    add(size > MAX_HEX ? `${size.toLocaleString("en")} bytes` : "Bytes", bytes, " at ", at);
+    add(size > MAX_HEX ? `${grouped(size)} bytes` : "Bytes", bytes, " at ", at);
     return facts;
   }
 

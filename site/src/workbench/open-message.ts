@@ -3,6 +3,7 @@ import { type Doc, openDoc, repaired, type Subject } from "kafka-wire/internal/e
 import { KwireError } from "kafka-wire/internal/error";
 import type { Fix } from "kafka-wire/internal/recognize";
 import { foundText } from "kafka-wire/internal/render";
+import { grouped } from "kafka-wire/internal/text";
 import { editedBytes } from "kafka-wire/internal/wire";
 import { Editor } from "./editor.ts";
 import type { ExpectedFields } from "./expected-fields.ts";
@@ -109,7 +110,7 @@ export class OpenMessage {
     const verdict: VerdictText = {
       state: wrong ? "wrong" : "fits",
       title: titleOf(doc.subject),
-      sentences: [wrong ?? `All ${doc.bytes.length.toLocaleString("en")} bytes fit.`],
+      sentences: [wrong ?? `All ${grouped(doc.bytes.length)} bytes fit.`],
       hasMessage: true,
     };
     if (doc.bytes === this.#fixed) verdict.action = { text: "Undo", isMain: false, run: () => this.editor.undo() };

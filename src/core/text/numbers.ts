@@ -1,6 +1,6 @@
-/** `83 bytes`, `1 element`. */
+/** `8300 bytes`, `1 element`: for a size or a count that a reader compares with a field. Otherwise use {@link amountOf}. */
 export function counted(n: number, noun: string): string {
-  return `${n} ${noun}${n === 1 ? "" : "s"}`;
+  return `${n} ${nounFor(n, noun)}`;
 }
 
 /** `31,556`. The first call of `toLocaleString` takes longer than reading a small capture. */
@@ -15,10 +15,14 @@ export function amount(value: number): string {
 
 /** `1 record`, `12,400 records`. */
 export function amountOf(value: number, noun: string): string {
-  return `${amount(value)} ${noun}${Math.round(value) === 1 ? "" : "s"}`;
+  return `${amount(value)} ${nounFor(Math.round(value), noun)}`;
 }
 
 /** `once`, `3 times`. */
 export function times(count: number): string {
   return count === 1 ? "once" : count === 2 ? "twice" : `${amount(count)} times`;
+}
+
+function nounFor(count: number, noun: string): string {
+  return count === 1 ? noun : noun.endsWith("ch") ? `${noun}es` : `${noun}s`;
 }

@@ -3,8 +3,7 @@ import { defaultCatalog } from "kafka-wire/internal/catalog";
 import { reportOf } from "kafka-wire/internal/diagnosis";
 import { CaptureFiles, type DissectedMessage, messagesOf, subjectOf, TopicNames } from "kafka-wire/internal/dissect";
 import { flowOverviewOf, Ledger } from "kafka-wire/internal/ledger";
-import { formatMs } from "kafka-wire/internal/text";
-import { many } from "../../lib/many.ts";
+import { amountOf, delay } from "kafka-wire/internal/text";
 import { entryOf } from "./exchange-entry.ts";
 import type { Entry, EntryMessage, Source } from "./listing.ts";
 
@@ -41,7 +40,7 @@ export const captureSource: Source = async (reading) => {
   }
   const { dissection } = traffic;
   if (coverage.exchanges === 0 && !dissection.counts.foreign.has("TLS"))
-    warnings.push(`No Kafka requests found in ${many(dissection.capture.counts.packets, "packet")}.`);
+    warnings.push(`No Kafka requests found in ${amountOf(dissection.capture.counts.packets, "packet")}.`);
   let sum = coverage.sum(dissection);
   let unreadTls: string[] | undefined;
   const notes: Blindspot[] = [];
@@ -84,10 +83,10 @@ function putOnTimeLine(entries: Entry[]): number {
 }
 
 function factsOf({ exchanges, clients, brokers }: Summary, durationMs: number): string[] {
-  const duration = durationMs < 1000 ? `${formatMs(durationMs)} ms` : `${(durationMs / 1000).toFixed(1)} s`;
+  const duration = delay(durationMs);
   return [
-    many(exchanges, "exchange") + (durationMs > 0 ? ` in ${duration}` : ""),
-    many(clients.length, "client"),
-    many(brokers.length, "broker"),
+    amountOf(exchanges, "exchange") + (durationMs > 0 ? ` in ${duration}` : ""),
+    amountOf(clients.length, "client"),
+    amountOf(brokers.length, "broker"),
   ];
 }

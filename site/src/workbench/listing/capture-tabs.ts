@@ -1,4 +1,4 @@
-import { many } from "../../lib/many.ts";
+import { amountOf, grouped } from "kafka-wire/internal/text";
 import { type EntriesEvents, EntriesTab } from "./entries-tab.ts";
 import type { WantedField } from "./find-field.ts";
 import type { Listing } from "./listing.ts";
@@ -175,7 +175,7 @@ export class CaptureTabs {
 
   #showBadges(): void {
     const problems = this.#listing.report?.findings.filter(({ severity }) => severity === "problem").length ?? 0;
-    this.#tabs.setBadge("Overview", problems > 0 ? many(problems, "problem") : "", "no");
-    this.#tabs.setBadge("Exchanges", this.exchanges.countInScope.toLocaleString("en"));
+    this.#tabs.setBadge("Overview", problems > 0 ? amountOf(problems, "problem") : "", "no");
+    this.#tabs.setBadge("Exchanges", grouped(this.exchanges.countInScope));
   }
 }

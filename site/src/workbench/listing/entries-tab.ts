@@ -1,4 +1,4 @@
-import { many } from "../../lib/many.ts";
+import { amountOf, grouped } from "kafka-wire/internal/text";
 import { button, make, switchOf } from "../dom.ts";
 import { BATCH_COLUMNS, type EntryColumn, EXCHANGE_COLUMNS } from "./entry-columns.ts";
 import { type Chosen, EntryFinder, numberIn } from "./entry-finder.ts";
@@ -206,8 +206,8 @@ export class EntriesTab implements TabPanel {
     const found = passes ? this.#finder.passing(passes, withWords) : withWords;
     this.#shown = [];
     for (const index of this.#order) if (found[index]) this.#shown.push(entries[index]!);
-    const part = this.#shown.length < entries.length ? `${this.#shown.length.toLocaleString("en")} of ` : "";
-    this.#count.textContent = part + many(entries.length, noun);
+    const part = this.#shown.length < entries.length ? `${grouped(this.#shown.length)} of ` : "";
+    this.#count.textContent = part + amountOf(entries.length, noun);
     this.#lanes.show(found);
     this.#nothing.hidden = this.#shown.length > 0;
     if (this.#shown.length === 0) this.#nothing.replaceChildren(...this.#whyNothing());

@@ -1,4 +1,4 @@
-import { formatMs } from "kafka-wire/internal/text";
+import { formatMs, grouped } from "kafka-wire/internal/text";
 import { make } from "../dom.ts";
 import type { Entry } from "./listing.ts";
 import { longName } from "./long-name.ts";
@@ -54,7 +54,7 @@ export const BATCH_COLUMNS: readonly EntryColumn[] = [
 ];
 
 function amountColumn(title: string, name: string, keyOf: (entry: Entry) => number): EntryColumn {
-  return { title, name, isAmount: true, keyOf, cellOf: (entry) => keyOf(entry).toLocaleString("en") };
+  return { title, name, isAmount: true, keyOf, cellOf: (entry) => grouped(keyOf(entry)) };
 }
 
 function textColumn(title: string, name: string, textOf: (entry: Entry) => string): EntryColumn {

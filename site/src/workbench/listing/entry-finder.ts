@@ -1,4 +1,5 @@
 import { type CommandFilter, type ListedRow, matcherOf, parseFilter } from "kafka-wire/internal/analysis";
+import { grouped } from "kafka-wire/internal/text";
 import type { Entry, Listing } from "./listing.ts";
 import type { Scope } from "./scope.ts";
 
@@ -102,7 +103,7 @@ export class EntryFinder {
       return this.passing(({ start, length }) => wanted >= start && wanted < start + length, among);
     const found = this.passing(({ number }) => number === wanted, among);
     // Without `#`, it can also be an offset or a port.
-    const texts = word.startsWith("#") ? [] : [`${wanted} `, `${wanted.toLocaleString("en")} `];
+    const texts = word.startsWith("#") ? [] : [`${wanted} `, `${grouped(wanted)} `];
     for (const text of new Set(texts)) this.#withText(text, among, " :", found);
     return found;
   }

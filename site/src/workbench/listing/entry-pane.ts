@@ -2,7 +2,7 @@ import { defaultCatalog } from "kafka-wire/internal/catalog";
 import { idOf, openDoc, placesIn, rootOf, type View } from "kafka-wire/internal/edit";
 import { RECORD } from "kafka-wire/internal/records";
 import { nameOf } from "kafka-wire/internal/render";
-import { many } from "../../lib/many.ts";
+import { amountOf } from "kafka-wire/internal/text";
 import { button, make, switchOf, withCode } from "../dom.ts";
 import { SITE_ROOT } from "../page.ts";
 import { pageOf } from "../subjects.ts";
@@ -71,7 +71,7 @@ export class EntryPane {
       this.#chosenFor = entry;
       showMessage(index);
     };
-    const labels = messages.map(({ label, bytes }) => `${label}, ${many(bytes.length, "byte")}`);
+    const labels = messages.map(({ label, bytes }) => `${label}, ${amountOf(bytes.length, "byte")}`);
     const choices = messages.length > 1 ? switchOf("Message", labels, first, choose) : make("span", {}, labels[0]!);
     this.element.replaceChildren(
       this.#headOf(entry, messages[0]!),
@@ -99,7 +99,7 @@ function aboutOf(entry: Entry): string {
   const { row, batch, problems } = entry;
   if (row) return aboutExchange(entry, row);
   const gap = problems.includes("gap") ? " Offsets before it are missing, which is normal after compaction." : "";
-  return `This batch starts at byte ${batch!.position} of the file. It has ${many(batch!.count, "record")}.${gap}`;
+  return `This batch starts at byte ${batch!.position} of the file. It has ${amountOf(batch!.count, "record")}.${gap}`;
 }
 
 /** Returns the index of the message with a problem. */

@@ -1,4 +1,4 @@
-import { many } from "../../lib/many.ts";
+import { amountOf } from "kafka-wire/internal/text";
 import { loadAvailableCodecs } from "./available-codecs.ts";
 import { captureSource } from "./capture-source.ts";
 import type { Entry, EntryMessage, Listing, ListingInput, Source, SumUp } from "./listing.ts";
@@ -53,7 +53,7 @@ export class ListedFile {
       const command = listing.kind === "capture" ? "kwire capture" : "kwire log";
       if (hasMore)
         listing.warnings.push(
-          `The list ends after ${many(entries.length, "row")}. To read the whole file, run \`${command}\`.`,
+          `The list ends after ${amountOf(entries.length, "row")}. To read the whole file, run \`${command}\`.`,
         );
       if (missingCodecs.length > 0)
         listing.warnings.push(

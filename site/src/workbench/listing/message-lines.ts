@@ -3,8 +3,8 @@ import { type Place, partsOf, placeAt, rootOf, type View } from "kafka-wire/inte
 import { type RecordContent, type Side, topicIn } from "kafka-wire/internal/payload";
 import { BATCH, MESSAGE, RECORD, RECORD_HEADER } from "kafka-wire/internal/records";
 import { labelText, nameOf } from "kafka-wire/internal/render";
+import { amountOf } from "kafka-wire/internal/text";
 import { hasPayload, keyOf, kindOf, type Node, type Part } from "kafka-wire/internal/trace";
-import { many } from "../../lib/many.ts";
 import { summaryOf } from "../../message/live-tree.ts";
 import { readingOf } from "../../message/reading.ts";
 import { headerLine, payloadLine } from "./payload-line.ts";
@@ -120,7 +120,7 @@ export class MessageLines {
     if (needsNoLine && node.of !== RECORD.headers) return this.#linesIn(elements);
     return {
       ...this.#lineOf(place, ""),
-      remark: many(elements.length, "element"),
+      remark: amountOf(elements.length, "element"),
       parts: () => this.#linesIn(elements),
     };
   }
@@ -140,7 +140,7 @@ export class MessageLines {
     const count = fields.find(({ node }) => node.of === BATCH.recordsCount)?.node.value;
     return {
       ...this.#lineOf(place, ""),
-      remark: many(Number(count ?? 0), "record"),
+      remark: amountOf(Number(count ?? 0), "record"),
       parts: () => [header, ...this.#linesIn(parts.slice(fields.length))],
     };
   }

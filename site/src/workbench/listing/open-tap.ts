@@ -1,7 +1,7 @@
 import type { ListedRow } from "kafka-wire/internal/analysis";
 import type { DiagnosisReport } from "kafka-wire/internal/diagnosis";
+import { amountOf } from "kafka-wire/internal/text";
 import { fromBase64 } from "kafka-wire/internal/wire";
-import { many } from "../../lib/many.ts";
 import tapStyles from "../../styles/tap.css?url";
 import { button } from "../dom.ts";
 import { loadSchemas } from "../schemas/load-schemas.ts";
@@ -128,9 +128,10 @@ class LiveRows {
     this.last = last;
     this.figuresEnd = newest.end;
     const entries = [...this.listing.entries, ...rows.map((row) => this.#entryOf(row))].slice(-MAX_ROWS);
-    const facts = [many(last, "exchange")];
-    const missed = this.#missedCount > 0 ? ` This page missed ${many(this.#missedCount, "older row")}.` : "";
-    const sum = last > entries.length ? `The list has the newest ${many(entries.length, "exchange")}.${missed}` : "";
+    const facts = [amountOf(last, "exchange")];
+    const missed = this.#missedCount > 0 ? ` This page missed ${amountOf(this.#missedCount, "older row")}.` : "";
+    const sum =
+      last > entries.length ? `The list has the newest ${amountOf(entries.length, "exchange")}.${missed}` : "";
     this.listing = { kind: "capture", entries, facts, warnings: [], sum, report, figures };
     return this.listing;
   }

@@ -1,5 +1,5 @@
 import { type PayloadLine, payloadLines, type RecordContent, type Side } from "kafka-wire/internal/payload";
-import { many } from "../../lib/many.ts";
+import { amountOf } from "kafka-wire/internal/text";
 import { pageSchemas } from "../schemas/page-schemas.ts";
 import type { ValueLine } from "./value-tree.ts";
 
@@ -27,7 +27,7 @@ export function payloadLine<Target>(
   const only = lines.length === 1 && !error && lines[0]!.text.length <= MAX_LINE ? lines[0]!.text : undefined;
   if (format === "text" && only !== undefined && !isWrong) return { ...whole, text: only };
   const facts = [FORMAT_NAMES[format] + (isGuess ? " (a guess)" : ""), schemaId !== undefined && `schema ${schemaId}`];
-  const remark = [...facts.filter(Boolean), many(size, "byte"), ...(flaw ? [flaw] : [])].join(", ");
+  const remark = [...facts.filter(Boolean), amountOf(size, "byte"), ...(flaw ? [flaw] : [])].join(", ");
   if (only !== undefined) return { ...whole, text: only, remark, isWrong };
   const parts = (): ValueLine<Target>[] => [
     ...lines.flatMap((line) => piecesOf(line, format !== "text", targetOf(line.start, line.end))),

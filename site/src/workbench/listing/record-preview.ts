@@ -1,7 +1,7 @@
 import { KwireError } from "kafka-wire/internal/error";
 import type { SegmentBatch } from "kafka-wire/internal/log";
 import { escapedText, iterateRecords, type RecordValue, readBatches, textFlawOf } from "kafka-wire/internal/records";
-import { many } from "../../lib/many.ts";
+import { amountOf } from "kafka-wire/internal/text";
 
 /** About as many characters as a row shows. */
 const ROW_LENGTH = 100;
@@ -55,5 +55,5 @@ function bytesText(bytes: Uint8Array | null, isKey = false): string {
     const start = escapedText(bytes.subarray(0, VALUE_BYTES)).replace(/[\p{Cc}\p{Bidi_Control}]/gu, " ");
     return bytes.length > VALUE_BYTES ? `${start}…` : start;
   }
-  return `(${[many(bytes.length, "byte"), ...((isKey && text.match(/[\w.-]{4,}/g)) || [])].join(", ")})`;
+  return `(${[amountOf(bytes.length, "byte"), ...((isKey && text.match(/[\w.-]{4,}/g)) || [])].join(", ")})`;
 }

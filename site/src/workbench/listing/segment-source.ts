@@ -1,6 +1,6 @@
 import { defaultCatalog } from "kafka-wire/internal/catalog";
 import { noteText, PROBLEM_NAMES, parseLogName, readPartition, type SegmentBatch } from "kafka-wire/internal/log";
-import { many } from "../../lib/many.ts";
+import { amountOf } from "kafka-wire/internal/text";
 import { searchTextOf } from "./entry-finder.ts";
 import type { Entry, Source } from "./listing.ts";
 import { createPreview } from "./record-preview.ts";
@@ -35,13 +35,13 @@ export const segmentSource: Source = async (reading) => {
         warnings.push(
           unreadBytes === undefined
             ? `Damaged: ${error.message}.`
-            : `Skipped ${many(unreadBytes, "byte")} at ${error.message}.`,
+            : `Skipped ${amountOf(unreadBytes, "byte")} at ${error.message}.`,
         );
       }
     }
   if (!isSegment) return undefined;
-  const facts = [many(totals.batches, "batch"), many(totals.records, "record")];
-  const sum = `${many(totals.bytes, "byte")} in batches.`;
+  const facts = [amountOf(totals.batches, "batch"), amountOf(totals.records, "record")];
+  const sum = `${amountOf(totals.bytes, "byte")} in batches.`;
   return (entries) => ({ kind: "segment", entries, facts, warnings, sum });
 };
 

@@ -1,3 +1,4 @@
+import { grouped } from "kafka-wire/internal/text";
 import { make } from "../dom.ts";
 
 /** A line of a tree of values. */
@@ -74,7 +75,7 @@ export class ValueTree<Target> {
     const moreRow = (first: number, last: number): HTMLElement[] => {
       if (first === last) return [];
       const row = this.#rowOf({ level, more: () => this.#rowsOf(lines, level, first, last) });
-      row.append(make("u", {}, `Show more (${(last - first).toLocaleString("en")} left)`));
+      row.append(make("u", {}, `Show more (${grouped(last - first)} left)`));
       return [row];
     };
     const rows = lines.slice(start, end).flatMap((line) => this.#linesOf(line, level));

@@ -6,8 +6,8 @@ import {
   type SchemaKey,
   type SchemaSource,
 } from "kafka-wire/internal/payload";
+import { amountOf } from "kafka-wire/internal/text";
 import { payloadFactsOf } from "kafka-wire/internal/trace";
-import { many } from "../../lib/many.ts";
 import { button, make } from "../dom.ts";
 import { byId, chooseSchemas } from "../page.ts";
 import { payloadSchemasOf } from "./payload-schemas-of.ts";
@@ -48,7 +48,7 @@ export class PageSchemas {
     const advice = hasIds
       ? ""
       : " None has an ID as its name. To use one for values without an ID, add it again alone.";
-    return `Added ${many(added.length, "schema file")}.${advice}`;
+    return `Added ${amountOf(added.length, "schema file")}.${advice}`;
   }
 
   /** Takes the schemas of a tap. The reader's own files win. Call it again when `find` knows more. */

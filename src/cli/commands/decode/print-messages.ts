@@ -11,6 +11,7 @@ import {
   messageToJson,
   traceRequestHeader,
 } from "../../../core/protocol/index.ts";
+import { grouped } from "../../../core/text/index.ts";
 import { MAX_NODES, type Node } from "../../../core/trace/index.ts";
 import { toBase64 } from "../../../core/wire/index.ts";
 import { foundText, renderTree } from "../../../inspect/render/index.ts";
@@ -120,7 +121,7 @@ async function refuseTooLarge(
   { message, reason, code, location }: KwireError,
 ): Promise<never> {
   if (options.json) await terminal.writeJson({ error: message });
-  const limit = MAX_NODES.toLocaleString("en");
+  const limit = grouped(MAX_NODES);
   const hint = `kwire prints at most ${limit} fields of a message. The codecs of the library can decode larger ones`;
   throw new KwireError(reason, { code, location, hint });
 }

@@ -7,7 +7,7 @@ import {
   type Side,
 } from "../../../core/payload/index.ts";
 import { escapedText, textFlawOf } from "../../../core/records/index.ts";
-import { grouped } from "../../../core/text/index.ts";
+import { amountOf, grouped } from "../../../core/text/index.ts";
 import { decodeUtf8, spacedHex, toHex } from "../../../core/wire/index.ts";
 import { oneLine, style } from "../../io/style.ts";
 import { widthOf } from "../../io/wrap.ts";
@@ -84,7 +84,7 @@ function sideLines(record: RecordContent, side: Side, schemas: PayloadSchemas, r
 /** Plain JSON and text speak for themselves. */
 function aboutText({ format, schemaId, envelope, isGuess }: Payload, size: number): string | undefined {
   if (schemaId === undefined && !isGuess && (format === "json" || format === "text")) return undefined;
-  const kind = format === "bytes" ? `${grouped(size)} byte${size === 1 ? "" : "s"}` : FORMATS[format];
+  const kind = format === "bytes" ? amountOf(size, "byte") : FORMATS[format];
   return [isGuess ? `a guess: ${kind}` : kind, envelope, schemaId !== undefined && `schema ${schemaId}`]
     .filter(Boolean)
     .join(", ");

@@ -1,5 +1,5 @@
 import { groupsOf, sumOf } from "../../../core/collections/index.ts";
-import { formatMs, grouped } from "../../../core/text/index.ts";
+import { delay, grouped } from "../../../core/text/index.ts";
 import { type CommandFilter, placeMatcher } from "../../analysis/index.ts";
 import type { SeenClient } from "../connections/clients.ts";
 import { type Amount, delayOf, type PartitionFlow, type ReaderFlow } from "./flows.ts";
@@ -138,7 +138,7 @@ export function countText<Key extends string>(counts: Counts<Key>, key: Key): st
 /** Writes the time from a producer to a reader, or a dash if it is unknown. */
 export function flowDelayText({ delayMs }: Pick<TopicFlow, "delayMs">): string {
   if (delayMs === null) return "-";
-  return delayMs < 1000 ? `${formatMs(delayMs)} ms` : `${(delayMs / 1000).toFixed(1)} s`;
+  return delay(delayMs);
 }
 
 /** Names a reader for a table: a group by its ID, and a client without one in parentheses. */

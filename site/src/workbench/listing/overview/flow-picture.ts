@@ -7,7 +7,7 @@ import {
   type TopicFlow,
   type TopicOverview,
 } from "kafka-wire/internal/ledger";
-import { many } from "../../../lib/many.ts";
+import { amountOf, grouped } from "kafka-wire/internal/text";
 import { button, make } from "../../dom.ts";
 import { longName } from "../long-name.ts";
 import type { Scope } from "../scope.ts";
@@ -88,7 +88,7 @@ export class FlowPicture {
   }
 
   #producerBox({ topic }: TopicOverview, { clientId, records, sent }: ProducerFigures): Box {
-    const facts = [many(records, "record"), sent > records && `${sent.toLocaleString("en")} sent`];
+    const facts = [amountOf(records, "record"), sent > records && `${grouped(sent)} sent`];
     return this.#boxOf("producer", clientId, { clientId, topic }, records, facts);
   }
 
@@ -96,7 +96,7 @@ export class FlowPicture {
     const flow = flows[0]!;
     const written = seenCount(flow, "written");
     return this.#boxOf("topic", topic, { topic }, written, [
-      many(partitionCount, "partition"),
+      amountOf(partitionCount, "partition"),
       written !== undefined && `${countText(flow, "written")} written`,
       Boolean(seenCount(flow, "lost")) && `${countText(flow, "lost")} lost`,
     ]);
@@ -140,7 +140,7 @@ function sideOf<Item>(items: readonly Item[], boxOf: (item: Item) => Box, noun: 
   const note = (text: string): Box => ({ element: make("p", {}, text), records: 0, hasProblem: false });
   if (items.length === 0) return [note(`No ${noun} in this traffic`)];
   if (items.length <= MAX_BOXES) return items.map(boxOf);
-  return [...items.slice(0, MAX_BOXES - 1).map(boxOf), note(many(items.length - MAX_BOXES + 1, `more ${noun}`))];
+  return [...items.slice(0, MAX_BOXES - 1).map(boxOf), note(amountOf(items.length - MAX_BOXES + 1, `more ${noun}`))];
 }
 
 function columnOf(boxes: readonly Box[], label: string): HTMLElement {

@@ -1,6 +1,5 @@
 import type { DiagnosisReport, RecordPlace } from "kafka-wire/internal/diagnosis";
-import { formatMs } from "kafka-wire/internal/text";
-import { many } from "../../../lib/many.ts";
+import { amountOf, formatMs } from "kafka-wire/internal/text";
 import { button, make } from "../../dom.ts";
 import type { WantedField } from "../find-field.ts";
 import type { Entry, Figures, Listing } from "../listing.ts";
@@ -93,7 +92,7 @@ export class OverviewTab implements TabPanel {
     const slowest = slowestOf(entries);
     const links: HTMLElement[] = [];
     if (failed > 0)
-      links.push(link("problems", `${many(failed, "exchange")} with problems`, this.#events.showProblems));
+      links.push(link("problems", `${amountOf(failed, "exchange")} with problems`, this.#events.showProblems));
     if (slowest) {
       const text = `Slowest: ${slowest.title}, ${formatMs(slowest.length)} ms`;
       links.push(link("slowest", text, () => this.#events.showExchange(slowest.number)));

@@ -1,3 +1,4 @@
+import { grouped } from "kafka-wire/internal/text";
 import { button, make } from "../../dom.ts";
 import { nextSorting, type Sorting, type SortKey, sortedBy } from "../sorting.ts";
 
@@ -53,7 +54,7 @@ export class SortableTable<Row> {
       ...shown.map((row) => make("tr", {}, ...columns.map((own, i) => cellOf(own, row, highest[i]!)))),
     );
     this.#more.hidden = shown.length === rows.length;
-    this.#more.textContent = `Show more (${(rows.length - shown.length).toLocaleString("en")} left)`;
+    this.#more.textContent = `Show more (${grouped(rows.length - shown.length)} left)`;
   }
 
   #sortBy(column: number): void {

@@ -1,4 +1,5 @@
 import { countText, flowDelayText, type PartitionFigures, readerText } from "kafka-wire/internal/ledger";
+import { grouped } from "kafka-wire/internal/text";
 import { make } from "../../dom.ts";
 import type { Figures } from "../listing.ts";
 import { longName } from "../long-name.ts";
@@ -23,8 +24,7 @@ export function clientTable(buttons: ScopeButtons): SortableTable<ClientRow> {
     title,
     isAmount: true,
     keyOf: (row) => row[key],
-    cellOf: (row) =>
-      make("span", { className: key === "failed" && row[key] ? "no" : "" }, row[key].toLocaleString("en")),
+    cellOf: (row) => make("span", { className: key === "failed" && row[key] ? "no" : "" }, grouped(row[key])),
   });
   const size = (title: string, key: "requestBytes" | "responseBytes"): TableColumn<ClientRow> => ({
     title,

@@ -1,4 +1,4 @@
-import { many } from "../../../lib/many.ts";
+import { amountOf, grouped } from "kafka-wire/internal/text";
 import { make } from "../../dom.ts";
 
 /** Some bytes, and the part of them to mark. */
@@ -30,12 +30,12 @@ export class HexDump {
     const rowCount = Math.ceil(bytes.length / ROW_BYTES);
     const first = Math.max(Math.min(Math.floor(start / ROW_BYTES) - ROWS_BEFORE, rowCount - MAX_ROWS), 0);
     const last = Math.min(first + MAX_ROWS, rowCount);
-    const place = `${many(end - start, "byte")} at byte ${start.toLocaleString("en")} of ${bytes.length.toLocaleString("en")}`;
+    const place = `${amountOf(end - start, "byte")} at byte ${grouped(start)} of ${grouped(bytes.length)}`;
     this.#caption.replaceChildren(make("b", {}, `Bytes of the ${name}`), ` ${hint ?? place}`);
     this.#rows.replaceChildren(
       ...Array.from({ length: last - first }, (_, i) => rowOf(marked, (first + i) * ROW_BYTES)),
     );
-    if (last < rowCount) this.#rows.append(`… ${many(bytes.length - last * ROW_BYTES, "more byte")}`);
+    if (last < rowCount) this.#rows.append(`… ${amountOf(bytes.length - last * ROW_BYTES, "more byte")}`);
     const row = this.#rows.querySelector("mark")?.closest("div");
     this.#rows.scrollTop = row ? row.offsetTop - row.offsetHeight : 0;
   }

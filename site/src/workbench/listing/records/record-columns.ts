@@ -1,5 +1,6 @@
 import { payloadLines, type Side } from "kafka-wire/internal/payload";
 import type { RecordStory } from "kafka-wire/internal/story";
+import { grouped } from "kafka-wire/internal/text";
 import { make } from "../../dom.ts";
 import { pageSchemas } from "../../schemas/page-schemas.ts";
 import { longName } from "../long-name.ts";
@@ -27,7 +28,7 @@ export const RECORD_COLUMNS: readonly Column<RecordStory>[] = [
 function previewOf(record: RecordStory, side: Side): string {
   const bytes = record[side];
   if (bytes === null) return "null";
-  if (bytes.length > MAX_PREVIEW_BYTES) return `${bytes.length.toLocaleString("en")} bytes`;
+  if (bytes.length > MAX_PREVIEW_BYTES) return `${grouped(bytes.length)} bytes`;
   const fields = ownRecordJson(record, side);
   if (fields !== undefined) return fields.slice(0, PREVIEW_LENGTH);
   let preview = "";

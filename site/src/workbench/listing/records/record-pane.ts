@@ -1,7 +1,6 @@
 import { type Side, schemaIdOf } from "kafka-wire/internal/payload";
 import type { RecordStory, StoryStep } from "kafka-wire/internal/story";
-import { formatMs } from "kafka-wire/internal/text";
-import { many } from "../../../lib/many.ts";
+import { amountOf, delay } from "kafka-wire/internal/text";
 import { button, make, withCode } from "../../dom.ts";
 import { pageSchemas } from "../../schemas/page-schemas.ts";
 import { headerLine, payloadLine } from "../payload-line.ts";
@@ -83,7 +82,7 @@ function ownLine(story: RecordStory, side: Side): ValueLine<MarkedBytes> | undef
   const target = { name: side, bytes, start: 0, end: bytes.length };
   const parts = (): ValueLine<MarkedBytes>[] =>
     json.split("\n").map((line) => ({ target, text: line.trimStart(), indent: line.length - line.trimStart().length }));
-  return { target, name: side, text: "", remark: `Kafka's own format, ${many(bytes.length, "byte")}`, parts };
+  return { target, name: side, text: "", remark: `Kafka's own format, ${amountOf(bytes.length, "byte")}`, parts };
 }
 
 function headerLines({ headers }: RecordStory): ValueLine<MarkedBytes>[] {
@@ -93,10 +92,10 @@ function headerLines({ headers }: RecordStory): ValueLine<MarkedBytes>[] {
       headerLine(header, (start, end) => ({ name: "header", bytes: header.value ?? NO_BYTES, start, end })),
     );
   const target = { name: "header", bytes: headers[0]!.value ?? NO_BYTES, start: 0, end: 0 };
-  return [{ target, name: "headers", text: "", remark: many(headers.length, "header"), parts }];
+  return [{ target, name: "headers", text: "", remark: amountOf(headers.length, "header"), parts }];
 }
 
 function sinceText(ms: number): string {
   if (!(ms > 0)) return "0 ms";
-  return ms < 1000 ? `+${formatMs(ms)} ms` : `+${(ms / 1000).toFixed(1)} s`;
+  return `+${delay(ms)}`;
 }

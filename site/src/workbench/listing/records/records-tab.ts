@@ -1,5 +1,5 @@
 import type { RecordStory } from "kafka-wire/internal/story";
-import { many } from "../../../lib/many.ts";
+import { amountOf, grouped } from "kafka-wire/internal/text";
 import { button, make } from "../../dom.ts";
 import { RowList } from "../row-list.ts";
 import type { Scope } from "../scope.ts";
@@ -127,7 +127,7 @@ export class RecordsTab implements TabPanel {
     this.#progress.hidden = this.#stop.hidden = false;
     this.#progress.value = share;
     this.#count.ariaBusy = "true";
-    this.#count.textContent = `${matchCount.toLocaleString("en")} found`;
+    this.#count.textContent = `${grouped(matchCount)} found`;
   }
 
   #showResult({ stories, isFull }: FoundRecords, remark: string): void {
@@ -140,8 +140,8 @@ export class RecordsTab implements TabPanel {
     if (this.#stop.matches(":focus")) this.#query.focus();
     this.#progress.hidden = this.#stop.hidden = true;
     this.#count.ariaBusy = "false";
-    this.#count.textContent = many(stories.length, "record");
-    this.#events.counted(stories.length.toLocaleString("en") + (isFull ? "+" : ""));
+    this.#count.textContent = amountOf(stories.length, "record");
+    this.#events.counted(grouped(stories.length) + (isFull ? "+" : ""));
     this.#remark.textContent = remark;
     this.#remark.hidden = remark === "";
     this.#stories = stories;
@@ -158,7 +158,7 @@ export class RecordsTab implements TabPanel {
     else if (stories.length === 0) remarks.push("No records. Only Produce requests and Fetch responses have them.");
     if (isFull) remarks.push("These are only the first records. Search for a key or a text to find the others.");
     if (hasUndecoded) remarks.push("Some records lack their schema, so only their bytes were searched.");
-    if (unreadCount > 0) remarks.push(`Skipped ${many(unreadCount, "truncated or damaged message")}.`);
+    if (unreadCount > 0) remarks.push(`Skipped ${amountOf(unreadCount, "truncated or damaged message")}.`);
     return remarks.join(" ");
   }
 

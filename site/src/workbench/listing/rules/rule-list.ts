@@ -1,4 +1,4 @@
-import { many } from "../../../lib/many.ts";
+import { amountOf } from "kafka-wire/internal/text";
 import { button, make } from "../../dom.ts";
 import type { TapRule } from "./rule-terms.ts";
 
@@ -22,7 +22,7 @@ export class RuleList {
     for (const rule of rules) {
       const item = this.#items.get(rule.id) ?? this.#add(rule);
       const count = item.firstElementChild!;
-      const text = many(rule.hits, "hit");
+      const text = amountOf(rule.hits, "hit");
       if (count.textContent !== text) count.textContent = text;
       item.classList.toggle("unhit", rule.hits === 0);
     }
