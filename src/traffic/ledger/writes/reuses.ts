@@ -51,7 +51,7 @@ export class Reuses {
     const end = partition.stored.last?.end ?? 0;
     const renewed = successor.start === 0 ? this.#partitions.renew(partition, successor.sentAt) : undefined;
     partition.shrink(renewed ? 0 : end, exchange);
-    // The batches that are left have overtaken the successor, and belong to the new log.
+    // Say the new log gives out 0 to 4 and then 5 to 9, and the second response comes first. Then 5 to 9 are left, and its end is 10.
     renewed?.shrink(end, exchange);
     const heard = ranges.filter(({ confirmed }) => confirmed > 0);
     const known = this.#explaining(partition, successor);
@@ -85,7 +85,10 @@ export class Reuses {
     }
   }
 
-  /** Takes a batch that a broker may have stored without telling where. It may have been the true successor. */
+  /**
+   * Takes a batch that a broker may have stored without telling where. If offset 105 is the first that is seen again, this batch
+   * may have got 103 and 104. Then two more records are lost.
+   */
   doubt(partition: Partition, broker: string, sentAt: number): void {
     const reuse = this.#latestOf(partition);
     if (reuse?.successor.broker === broker && sentAt >= reuse.last.sentAt && sentAt <= reuse.successor.confirmedAt)
