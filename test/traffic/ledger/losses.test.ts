@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { meaningOfReuse, flowsOf, partitionFiguresOf } from "../../../src/traffic/ledger/index.ts";
+import { flowsOf, meaningOfReuse, partitionFiguresOf } from "../../../src/traffic/ledger/index.ts";
 import { range } from "./batches.ts";
 import { Exchanges, topicIdOf } from "./exchanges.ts";
 import { readLedger } from "./read-ledger.ts";
