@@ -53,16 +53,19 @@ export class Coverage {
     if (row.outcome === "response") this.#responses++;
     if (row.outcome === "not-captured") this.#notCaptured++;
     if (row.sessionTopics?.length === 0 && !row.connection.hasStart) this.fetchesWithoutTopic++;
-    if (row.unnamedTopics.length > 0 && this.#needsNames(row)) {
-      this.#withUnnamed++;
-      for (const id of row.unnamedTopics) if (this.#unnamed.size < MAX_NAMES) this.#unnamed.add(id);
-    }
+    if (row.unnamedTopics.length > 0 && this.#needsNames(row)) this.addUnnamed(row);
     if (row.mistakes.length > 0) this.#mistakes.add(row);
     if (row.flaws.length === 0) return;
     for (const flaw of row.flaws.filter((flaw) => isUnread(row, flaw))) {
       this.#hasUnknown ||= flaw.kind === "unknown";
       this.addDamage(row, flawText(flaw));
     }
+  }
+
+  /** Reports the topic IDs of an exchange that have no name. */
+  addUnnamed({ unnamedTopics }: ExchangeRow): void {
+    if (unnamedTopics.length > 0) this.#withUnnamed++;
+    for (const id of unnamedTopics) if (this.#unnamed.size < MAX_NAMES) this.#unnamed.add(id);
   }
 
   /** Reports that a part of an exchange couldn't be read or written. */

@@ -29,6 +29,11 @@ export interface CaptureFilesOptions extends DissectOptions {
   findsNames: boolean;
   /** Whether the topic IDs of an exchange are worth that search. By default, all are. */
   needsNames?: ((exchange: Exchange) => boolean) | undefined;
+  /**
+   * For a listener that waits for names itself: it returns the IDs to search for when it can't wait any longer.
+   * @param share how much of the files has been read
+   */
+  searchesFor?: ((share: number) => readonly string[] | undefined) | undefined;
   /** Gets the reason why a file, or the rest of it, can't be read. The other files are still read. */
   onError: (error: KwireError, file: CaptureFile) => void;
 }
@@ -54,6 +59,7 @@ export class CaptureFiles {
   #maySearch: boolean;
   /** The IDs that the current search is for. */
   #wanted: readonly string[] | undefined;
+  #share = 0;
   #eventCount = 0;
   #deliveredCount = 0;
 
@@ -65,18 +71,25 @@ export class CaptureFiles {
     this.dissection = this.#begin();
   }
 
+  /** Whether an ID can still get a name that applies to earlier exchanges. */
+  get expectsNames(): boolean {
+    return this.#maySearch;
+  }
+
   /** Reads the files. It yields after each chunk, so that you can pass output on, or stop. */
   async *read(): AsyncGenerator<void, void> {
     // A pcapng file can bring its keys at any place.
     await loadCiphers();
     const files = await inOrder(this.#files);
-    let budget = CHEAP_SHARE * files.reduce((sum, file) => sum + file.size(), 0);
+    const total = files.reduce((sum, file) => sum + file.size(), 0);
+    let budget = CHEAP_SHARE * total;
     if (files.some((file) => file.isPipe)) this.#maySearch = false;
     for (; ; this.dissection = this.#begin()) {
       let endedEarly = false;
       for await (const size of this.#push(files)) {
         yield;
         budget -= size;
+        this.#share += size / total;
         endedEarly = budget > 0 && this.#wanted?.every((id) => this.#names.find(id)) === true;
         if (endedEarly) break;
       }
@@ -87,6 +100,7 @@ export class CaptureFiles {
 
   #begin(): Dissection {
     this.#wanted = undefined;
+    this.#share = 0;
     this.#eventCount = 0;
     return dissectCapture({ ...this.#options, names: this.#names, onEvent: (event) => this.#onEvent(event) });
   }
@@ -117,8 +131,8 @@ export class CaptureFiles {
 
   #onEvent(event: TrafficEvent): void {
     if (this.#wanted || ++this.#eventCount <= this.#deliveredCount) return;
-    if (this.#maySearch && "exchange" in event && this.#lacksNames(event.exchange)) {
-      this.#wanted = event.exchange.unnamedTopics;
+    if (this.#maySearch && "exchange" in event) this.#wanted = this.#wantedAt(event.exchange);
+    if (this.#wanted) {
       this.dissection.dissector.wantsOnlyNames = true;
       return;
     }
@@ -126,8 +140,10 @@ export class CaptureFiles {
     this.#options.onEvent(event);
   }
 
-  #lacksNames(exchange: Exchange): boolean {
-    return exchange.unnamedTopics.length > 0 && (this.#options.needsNames?.(exchange) ?? true);
+  #wantedAt(exchange: Exchange): readonly string[] | undefined {
+    const { needsNames, searchesFor } = this.#options;
+    const { unnamedTopics } = exchange;
+    return unnamedTopics.length > 0 && (needsNames?.(exchange) ?? true) ? unnamedTopics : searchesFor?.(this.#share);
   }
 }
 

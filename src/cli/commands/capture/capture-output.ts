@@ -5,6 +5,8 @@ import type { Exchange, TrafficEvent } from "../../../traffic/dissect/index.ts";
 export interface CaptureOutput {
   /** Whether the output needs the frames of exchanges. */
   readonly needsBytes?: boolean;
+  /** Whether `add` only reads the row of an exchange, and not its messages or its connection. */
+  readonly takesRows?: boolean;
   /** Whether the topic IDs of an exchange are worth reading the files twice for their names. By default, all are. */
   readonly needsNames?: ((exchange: Exchange) => boolean) | undefined;
   /** Takes every event, before the filters. */

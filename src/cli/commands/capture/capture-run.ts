@@ -17,6 +17,7 @@ import type { Terminal } from "../../io/terminal.ts";
 import { openCatalog } from "../arguments.ts";
 import { openPayloads, type Payloads, UNDECODED_NOTE } from "../payloads/payload-options.ts";
 import { captureFile } from "./capture-input.ts";
+import { HeldRows } from "./held-rows.ts";
 import { readKeyLog } from "./key-log-option.ts";
 import { type CaptureCommandOptions, openOutput, tellsStories } from "./open-output.ts";
 
@@ -49,6 +50,22 @@ export async function runCapture(
   let hasMatch = false;
   let hasFound = false;
   const nearNames = new NearNames(options);
+  const take = (exchange: Exchange): void => {
+    if (!hasMatch) nearNames.add(exchange);
+    if (!isWanted(exchange)) return;
+    hasMatch = true;
+    if (hasRecord?.(exchange) === false) return;
+    hasFound = true;
+    output.add(exchange);
+  };
+  // Of the filters, only these read messages.
+  const held =
+    output.takesRows && !(search ?? options.partition ?? options.offset)
+      ? new HeldRows(names, (row) => {
+          traffic.coverage.addUnnamed(row);
+          take(row as Exchange);
+        })
+      : undefined;
   const traffic: CoveredFiles = new CoveredFiles(files, {
     catalog,
     bytes: output.needsBytes || search || options.offset ? "borrowed" : undefined,
@@ -56,7 +73,8 @@ export async function runCapture(
     names,
     // A registry needs the name of a topic to choose a context.
     findsNames: options.tree === undefined || payloads.registry !== undefined,
-    needsNames: options.topic ? undefined : output.needsNames,
+    needsNames: held ? () => false : options.topic ? undefined : output.needsNames,
+    searchesFor: held && ((share) => held.overflowAt(share)),
     onError(error, { name }) {
       output.flush?.();
       // The table is named after the first file, so stop if that file can't be read.
@@ -65,19 +83,18 @@ export async function runCapture(
     },
     onEvent(event) {
       output.observe?.(event);
-      if (event.kind === "exchange" && !hasMatch) nearNames.add(event.exchange);
-      if (event.kind !== "exchange" || !isWanted(event.exchange)) return;
-      hasMatch = true;
-      if (hasRecord?.(event.exchange) === false) return;
-      hasFound = true;
-      output.add(event.exchange);
+      if (event.kind !== "exchange") return;
+      if (held) held.add(event.exchange, traffic.expectsNames);
+      else take(event.exchange);
     },
   });
   const isLive = terminal.columns !== undefined || files.some(({ isPipe }) => isPipe);
   for await (const _ of traffic.read()) {
     if (output.isDone) return await output.end([]);
+    held?.releaseIfNamed();
     if (isLive) output.flush?.();
   }
+  held?.release();
   // An empty result would look like an answer.
   if (!traffic.hasPackets && terminal.exitCode !== 0) return;
   const { coverage } = traffic;

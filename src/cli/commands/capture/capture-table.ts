@@ -12,6 +12,7 @@ const DAY_SECONDS = 86_400;
 
 /** Prints a row for each exchange to a pipe or a file. Names are whole, and each row is one line. */
 export class TableOutput implements CaptureOutput {
+  readonly takesRows = true;
   readonly #out: OutputBuffer;
   #hasHead = false;
 
