@@ -19,6 +19,8 @@ export interface Sending {
   isTransactional?: boolean;
   /** The values for partition 1, in the same request. */
   also?: string[];
+  /** Damages the batch. */
+  change?: (batch: Buffer) => Buffer;
 }
 
 interface Connection {
@@ -175,7 +177,8 @@ export function scene(rules: string[] = [], seed = 1, others: TapListener[] = []
       write(values: string[], sending: Sending = {}): number {
         const { partition = 0, acks = -1, also, isTransactional } = sending;
         lastEpoch = sending.epoch ?? 0;
-        const partitionData = [{ index: partition, records: batchOf(values, clock.ms, sending) }];
+        const batch = batchOf(values, clock.ms, sending);
+        const partitionData = [{ index: partition, records: sending.change?.(Buffer.from(batch)) ?? batch }];
         if (also) partitionData.push({ index: 1, records: batchOf(also, clock.ms, sending) });
         const transactionalId = isTransactional ? "payments" : null;
         const body = { acks, transactionalId, topicData: [{ name: "orders", partitionData }] };

@@ -144,6 +144,10 @@ export interface Write {
   size?: number;
   /** Batches with the same number have the same records. Without it, a batch has a producer ID. */
   content?: number | undefined;
+  /** Of such a producer. By default, its ID is 7, and its epoch and sequence number are 0. */
+  producerId?: number;
+  epoch?: number;
+  sequence?: number;
   timestamp?: number;
   /** How much later the last record was made. */
   spanMs?: number;
@@ -194,7 +198,9 @@ export function batch(write: Write = {}): Buffer {
   bytes.writeInt32BE(count - 1, 23);
   bytes.writeBigInt64BE(BigInt(timestamp), 27);
   bytes.writeBigInt64BE(BigInt(timestamp + (write.spanMs ?? 0)), 35);
-  bytes.writeBigInt64BE(content === undefined ? 7n : -1n, 43);
+  bytes.writeBigInt64BE(content === undefined ? BigInt(write.producerId ?? 7) : -1n, 43);
+  bytes.writeInt16BE(write.epoch ?? 0, 51);
+  bytes.writeInt32BE(write.sequence ?? 0, 53);
   bytes.writeInt32BE(count, 57);
   if (records) records.copy(bytes, 61);
   else {

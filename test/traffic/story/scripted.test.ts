@@ -3,6 +3,7 @@ import { errorCodes } from "../../../src/core/messages/index.ts";
 import { encodeUtf8, fromHex } from "../../../src/core/wire/index.ts";
 import { recordMatcher } from "../../../src/traffic/analysis/index.ts";
 import { batch, range, Script, type Write } from "../diagnosis/script.ts";
+import { acknowledge, acquire } from "../ledger/reads/share-member.ts";
 import { search } from "./find-stories.ts";
 
 /** A batch without a producer ID. */
@@ -78,6 +79,26 @@ test("a retry with idempotence keeps its offset", async () => {
   expect(stories.map(({ offsets, steps }) => [offsets, steps.at(-1)!.text])).toEqual([
     [[5], "The broker knew the retry, and confirmed offset 5 again."],
   ]);
+});
+
+test("one batch of acknowledgements can accept one record and reject the next", async () => {
+  const script = new Script();
+  acknowledge(acquire(script.connect("c"), 1, [[0, 2]], batch(write(["a", "a", "a"]))), 2, [[0, 2, 1, 3, 2]]);
+  const { stories } = await search(script.bytes(), { key: ["a"] });
+  expect(stories.map(({ steps }) => steps.at(-1)!.text)).toEqual(
+    ["accepted", "rejected", "released"].map((kind) => expect.stringContaining(kind)),
+  );
+});
+
+test.each([
+  [0, "The producer committed the transaction."],
+  [1, "The capture doesn't show whether the producer committed the transaction."],
+])("an EndTxn only ends a transaction of its own epoch: %i after 0", async (producerEpoch, text) => {
+  const script = new Script();
+  const producer = script.connect("p").produce(1, { keys: ["a"], transactionalId: "t" });
+  producer.ask(2, "EndTxn", { transactionalId: "t", producerId: 7n, producerEpoch, committed: true }, {});
+  const { stories } = await search(script.bytes(), { key: ["a"] });
+  expect(stories[0]!.steps.at(-1)!.text).toBe(text);
 });
 
 test("records that can't be read are counted", async () => {

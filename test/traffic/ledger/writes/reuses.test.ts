@@ -1,0 +1,180 @@
+import { describe, expect, test } from "vitest";
+import { meaningOfReuse } from "../../../../src/traffic/ledger/index.ts";
+import { ACK, FIN } from "../../capture/tcp-script.ts";
+import { type Peer, range, type Script, type Write } from "../../diagnosis/script.ts";
+import { ledgerOf, plain } from "../plain-facts.ts";
+
+/** Writes 10 new records at an offset. */
+const put = (peer: Peer, at: number, offset: number, more: Write = {}): Peer =>
+  peer.produce(at, { offset, count: 10, content: 1000 * at + offset, ...more });
+
+type Row = [title: string, play: (next: Peer, script: Script, old: Peer) => unknown, ...reuses: object[]];
+
+/** Broker 1 has confirmed offsets 0 to 39 by second 4. The client's next connection goes to broker 2. */
+async function check(...[, play, ...expected]: Row): Promise<void> {
+  const ledger = await ledgerOf((script) => {
+    const old = range(4).reduce((peer, i) => put(peer, i + 1, 10 * i), script.connect("p"));
+    play(script.connect("p", { broker: 2 }), script, old);
+  });
+  const reuses = ledger.producers.writes.reuses.map((reuse) => ({
+    ...plain(reuse),
+    fate: meaningOfReuse(reuse, ledger),
+  }));
+  expect(reuses).toMatchObject(expected);
+}
+
+const waits = { latency: null };
+
+describe("a reuse of offsets", () => {
+  test.each<Row>([
+    [
+      "has the batches from the cut on",
+      (next) => put(put(next, 10, 20), 11, 30),
+      {
+        partition: "orders-0",
+        first: { start: 20 },
+        last: { start: 30 },
+        successor: { start: 20, sentAt: 10 },
+        clients: ["p"],
+        records: 20,
+        isExact: true,
+        isAdjacent: true,
+        isFork: false,
+        renewed: undefined,
+        fate: "lost",
+      },
+    ],
+    [
+      "is a second one after another cut",
+      (next, script) => [put(next, 10, 20), put(script.connect("p", { broker: 3 }), 11, 10)],
+      { records: 20 },
+      { records: 20, first: { start: 10 } },
+    ],
+    [
+      "grows if the true successor was overtaken",
+      (next, script) => [put(next, 10, 20, { latency: 2 }), put(script.connect("q", { broker: 2 }), 11, 30)],
+      { records: 20, first: { start: 20 }, successor: { start: 20 }, isAdjacent: true, isExact: true },
+    ],
+    ["doesn't grow with a later batch", (next) => put(put(next, 10, 30), 11, 20), { records: 10 }, { records: 20 }],
+    [
+      "has ten of its clients",
+      (next, script) => [range(11).map((i) => put(script.connect(`c${i}`), 5 + i / 8, 40 + 10 * i)), put(next, 10, 40)],
+      { records: 110, clients: range(10).map((i) => `c${i}`) },
+    ],
+    [
+      "doesn't count what its producer never heard of",
+      (next, _, old) => [put(old, 5, 40, { latency: 2 }).send(6, "client", FIN | ACK), put(next, 10, 30)],
+      { records: 10, last: { start: 30 } },
+    ],
+    [
+      "isn't listed if nobody heard of its records",
+      (next, _, old) => [put(old, 5, 40, { latency: 2 }).send(6, "client", FIN | ACK), put(next, 10, 40)],
+    ],
+    [
+      "can begin in a gap below later batches",
+      (next, _, old) => [put(old, 5, 60), put(next, 10, 40)],
+      { records: 10, isAdjacent: true },
+    ],
+    [
+      "doesn't if that batch may be a retry",
+      (next, _, old) => [put(old, 5, 60), put(next, 10, 40, { content: undefined })],
+    ],
+    ["doesn't if that batch was overtaken", (next, _, old) => [put(old, 11, 60), put(next, 10, 40, { latency: 2 })]],
+    ["isn't a late response of the old log", (next, _, old) => [put(old, 5, 40, { latency: 9 }), put(next, 10, 40)]],
+    [
+      "isn't exact after a batch without an offset",
+      (next, script) => [put(script.connect("q", { broker: 2 }), 8, 0, waits).close(9), put(next, 10, 30)],
+      { isExact: false },
+    ],
+    [
+      "nor if that ends later",
+      (next, script) => [put(script.connect("q", { broker: 2 }), 8, 0, waits).close(19), put(next, 10, 30)],
+      { isExact: false },
+    ],
+    [
+      "is exact if that was sent later",
+      (next, script) => [put(script.connect("q", { broker: 2 }), 11, 0, waits).close(19), put(next, 10, 30)],
+      { isExact: true },
+    ],
+    [
+      "or went to the old leader",
+      (next, script) => [put(script.connect("q"), 8, 0, waits).close(19), put(next, 10, 30)],
+      { isExact: true },
+    ],
+    ["or was rejected", (next) => put(put(next, 8, 0, { errorCode: 19 }), 10, 30), { isExact: true }],
+    [
+      "isn't exact if a marker may be in between",
+      (next, _, old) => [put(old, 5, 40, { transactionalId: "t" }), put(next, 10, 30)],
+      { isExact: false },
+    ],
+    [
+      "isn't exact if a retry shows an earlier successor",
+      (next, script) => {
+        put(script.connect("q", { broker: 2 }), 3, 0, { content: undefined, latency: null }).close(3.5);
+        put(put(next, 100, 30, { latency: 0.5 }), 101, 20, { content: undefined });
+      },
+      { records: 20, isExact: false },
+    ],
+    [
+      "is a fork if both brokers go on",
+      (next, _, old) => [put(next, 10, 40), put(old, 11, 40)],
+      { isFork: true, records: 0, first: { broker: "10.0.0.2:9092" }, fate: "unclear" },
+    ],
+    [
+      "is one fork for 30 s",
+      (next, _, old) => [put(next, 10, 30), put(old, 11, 40), put(next, 39, 40)],
+      { isFork: true, records: 10 },
+    ],
+    [
+      "is another fork after that",
+      (next, _, old) => [put(next, 10, 30), put(old, 40, 40)],
+      { isFork: false },
+      { isFork: true },
+    ],
+    [
+      "is no fork after the old leader has resigned",
+      (next, _, old) => [put(next, 10, 40), put(put(old, 11, 0, { errorCode: 6 }), 12, 40)],
+      { isFork: false, records: 10 },
+    ],
+  ])("%s", check);
+});
+
+describe("the records of a reuse", () => {
+  const inCluster = (peer: Peer, clusterId: string): Peer =>
+    peer.ask(0, "Metadata", {}, { clusterId, topics: [{ name: "orders" }] });
+  const other = (script: Script, broker: number): Peer => script.connect("q", { broker });
+
+  test.each<Row>([
+    ["are lost if the same broker has restarted", (_, script) => put(other(script, 1), 10, 20), { fate: "lost" }],
+    ["are unclear on the same connection", (_, __, old) => put(old, 10, 20), { fate: "unclear" }],
+    [
+      "are unclear if another client uses another broker",
+      (_, script) => put(other(script, 2), 10, 20),
+      { fate: "unclear" },
+    ],
+    [
+      "are lost if Metadata has both brokers",
+      (_, script) => put(other(script, 2).leaders(0, [2], [1, 2]), 10, 20),
+      { fate: "lost" },
+    ],
+    ["are unclear if it has one", (_, script) => put(other(script, 2).leaders(0, [2]), 10, 20), { fate: "unclear" }],
+    [
+      "aren't lost if two clusters have the topic",
+      (next) => put(inCluster(inCluster(next, "a"), "b"), 10, 20),
+      { fate: "deleted" },
+    ],
+    ["are unclear after a gap", (next, script) => [script.lose(4), put(next, 10, 20)], { fate: "unclear" }],
+    ["are lost if the gap was before them", (next, script) => [script.lose(3), put(next, 10, 20)], { fate: "lost" }],
+    [
+      "are unclear if the cut isn't next to a known batch",
+      (next, _, old) => [put(old, 5, 60), put(next, 10, 60)],
+      { isAdjacent: false, fate: "unclear" },
+    ],
+    [
+      "are unclear if batches without offsets could fill a new log",
+      (next) => put(put(next, 9, 0, { ...waits, acks: 0 }), 10, 10),
+      { fate: "unclear" },
+    ],
+    ["are unclear at offset 0", (next) => put(next, 10, 0), { records: 40, renewed: "orders-0", fate: "unclear" }],
+  ])("%s", check);
+});
