@@ -13,10 +13,10 @@ export class BoundedMap<Key, Value> extends Map<Key, Value> {
   }
 
   /** Returns the value of a key. If the map is full, a new value is returned without being kept. */
-  at(key: Key, make: () => Value): Value {
+  at(key: Key, make: (key: Key) => Value): Value {
     const known = this.get(key);
     if (known !== undefined) return known;
-    const made = make();
+    const made = make(key);
     this.isFull ||= this.#room <= 0;
     if (this.#room <= 0) return made;
     this.#room -= costOf(key);

@@ -12,4 +12,3 @@ export { Lenience } from "./lenience.ts";
 export { MemoryPool } from "./memory-pool.ts";
 export type { PendingRequests } from "./pending-requests.ts";
 export type { Piece, Refused, RequestPiece, ResponsePiece, SentRequest, TokenPiece, UnknownPiece } from "./pieces.ts";
-export { ShortMap } from "./short-map.ts";

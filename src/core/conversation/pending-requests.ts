@@ -1,5 +1,5 @@
+import { ShortMap } from "../collections/index.ts";
 import type { SentRequest } from "./pieces.ts";
-import { ShortMap } from "./short-map.ts";
 
 /** Limits memory if responses are missing. Clients never have that many requests in flight. */
 const MAX_PENDING = 100_000;

@@ -117,8 +117,10 @@ function resourceIn(value: StructValue, type: number | undefined): string | unde
 }
 
 function planOf(struct: StructLayout): Plan {
-  const known = plans.get(struct);
-  if (known) return known;
+  return plans.get(struct) ?? newPlan(struct);
+}
+
+function newPlan(struct: StructLayout): Plan {
   const fields = presentFields(struct);
   const keys = (typeName: string, pattern: RegExp): string[] =>
     fields

@@ -1,11 +1,6 @@
 import { API_KEYS } from "../../core/catalog/index.ts";
-import {
-  type Piece,
-  type RequestPiece,
-  type ResponsePiece,
-  type SentRequest,
-  ShortMap,
-} from "../../core/conversation/index.ts";
+import { ShortMap } from "../../core/collections/index.ts";
+import type { Piece, RequestPiece, ResponsePiece, SentRequest } from "../../core/conversation/index.ts";
 import type { Dissector } from "./dissector.ts";
 import type { ClientConnection, Closing, Exchange, Outcome } from "./exchange.ts";
 import { FetchSession } from "./fetch-session.ts";

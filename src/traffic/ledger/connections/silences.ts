@@ -1,3 +1,4 @@
+import { ShortMap } from "../../../core/collections/index.ts";
 import type { Exchange } from "../../dissect/index.ts";
 import { timeOf } from "../measures/occurrences.ts";
 
@@ -32,25 +33,25 @@ const MIN_SECONDS = 1;
 export class Silences {
   #past: (Silence & { start: number })[] = [];
   /** Since the last response. It ends with the last request, because the capture of this broker may have ended there. */
-  #current: Silence & { start: number } = { start: Number.POSITIVE_INFINITY, end: 0, witnesses: new Map() };
+  readonly #current = { start: Number.POSITIVE_INFINITY, end: 0, witnesses: new ShortMap<number, Witness>() };
 
   get all(): Silence[] {
-    return [...this.#past, this.#current];
+    return [...this.#past, this.#currentUntil(this.#current.end)];
   }
 
   begin(exchange: Exchange, due: number, isEstablished: boolean): void {
     const { correlationId, connection, sent } = exchange;
     const current = this.#current;
     current.end = timeOf(exchange);
-    if (current.witnesses.has(connection.id) || current.witnesses.size === MAX_WITNESSES) return;
+    if (current.witnesses.get(connection.id) || current.witnesses.size === MAX_WITNESSES) return;
     current.start = Math.min(current.start, due);
     const needsOthers = sent.value.timeoutMs !== undefined && sent.value.acks !== 1;
-    current.witnesses.set(connection.id, { due, correlationId, isEstablished, needsOthers, exchange: undefined });
+    current.witnesses.add(connection.id, { due, correlationId, isEstablished, needsOthers, exchange: undefined });
   }
 
   closed(connection: number, time: number): void {
     // The event comes when both sides have closed, which can be after the silence.
-    for (const { witnesses } of this.all) {
+    for (const { witnesses } of [...this.#past, this.#current]) {
       const witness = witnesses.get(connection);
       if (witness) witness.gaveUp = time;
     }
@@ -58,22 +59,31 @@ export class Silences {
 
   end(exchange: Exchange): void {
     const current = this.#current;
-    confirm(current, exchange, false);
-    for (const silence of this.#past) confirm(silence, exchange, true);
+    confirm(current.witnesses, exchange, false);
+    for (const silence of this.#past) confirm(silence.witnesses, exchange, true);
     if (exchange.outcome !== "response") return;
     const time = timeOf(exchange);
     // After a lost packet, a response is read later than those of other connections.
     for (const silence of this.#past) if (time > silence.start && time < silence.end) silence.end = time;
     if (time - current.start >= MIN_SECONDS && current.witnesses.size > 1) {
-      const silences = [...this.#past, { start: current.start, end: time, witnesses: new Map(current.witnesses) }];
+      const silences = [...this.#past, this.#currentUntil(time)];
       this.#past = silences.sort((a, b) => b.end - b.start - (a.end - a.start)).slice(0, MAX_SILENCES);
     }
     current.start = Number.POSITIVE_INFINITY;
     current.witnesses.clear();
   }
+
+  #currentUntil(end: number): Silence & { start: number } {
+    const { start, witnesses } = this.#current;
+    return { start, end, witnesses: new Map(witnesses.entries()) };
+  }
 }
 
-function confirm({ witnesses }: Silence, exchange: Exchange, isOver: boolean): void {
+function confirm(
+  witnesses: Pick<ShortMap<number, Witness>, "get" | "delete">,
+  exchange: Exchange,
+  isOver: boolean,
+): void {
   const { connection, correlationId, outcome, number, flaws } = exchange;
   const witness = witnesses.get(connection.id);
   if (witness?.correlationId !== correlationId) return;

@@ -152,8 +152,14 @@ export class Partition {
     if (this.setback && offset >= this.setback.from) this.setback = undefined;
     if (this.setback && time - this.setback.since >= CATCH_UP_SECONDS) this.shrink(offset, exchange);
     const { broker, number } = exchange;
-    const since = watermark?.offset === offset && watermark.broker === broker ? watermark.since : time;
-    this.watermark = { offset, broker, since, time: Math.max(time, watermark?.time ?? 0), exchange: number };
+    // Each response has one, so the object is used again.
+    const mark = watermark ?? { offset, broker, since: time, time: 0, exchange: number };
+    if (mark.offset !== offset || mark.broker !== broker) mark.since = time;
+    mark.offset = offset;
+    mark.broker = broker;
+    mark.time = Math.max(time, mark.time);
+    mark.exchange = number;
+    this.watermark = mark;
     this.reach(offset, exchange);
   }
 
@@ -179,7 +185,11 @@ export class Partition {
   /** Notes the offset that a follower asks for. */
   addFollower(id: number, offset: number, exchange: Exchange): void {
     this.followers ??= new Map();
-    if (this.followers.size < MAX_FOLLOWERS || this.followers.has(id))
-      this.followers.set(id, { offset, time: startOf(exchange), exchange: exchange.number });
+    const known = this.followers.get(id);
+    const follower = known ?? { offset, time: 0, exchange: 0 };
+    if (!known && this.followers.size < MAX_FOLLOWERS) this.followers.set(id, follower);
+    follower.offset = offset;
+    follower.time = startOf(exchange);
+    follower.exchange = exchange.number;
   }
 }

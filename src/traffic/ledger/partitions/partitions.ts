@@ -129,7 +129,13 @@ export class Partitions {
     const known = this.#byId.get(id);
     if (known?.hasName) return known;
     const found = topic ?? this.#names.find(id);
-    if (found === undefined) return known ?? this.#byId.at(id, () => ({ ...newTopic(id), hasName: false, id }));
+    return found === undefined && known ? known : this.#addId(id, found);
+  }
+
+  /** Takes an ID that is new, or that has got its name. */
+  #addId(id: string, found: string | undefined): Topic {
+    if (found === undefined) return this.#byId.at(id, () => ({ ...newTopic(id), hasName: false, id }));
+    const known = this.#byId.get(id);
     let named = this.#named(found);
     if (named.id !== "") named = this.#replace(named, named.idSeenAt);
     named.id = id;
@@ -146,7 +152,7 @@ export class Partitions {
   #named(whole: string): Topic {
     // A slice would keep the whole string in memory.
     const name = whole.length > MAX_NAME ? [...whole.slice(0, MAX_NAME)].join("") : whole;
-    return this.#byName.get(name) ?? this.#byName.at(name, () => newTopic(name));
+    return this.#byName.at(name, newTopic);
   }
 
   /** Gives a topic's name to a new one. That takes over the partitions whose offsets have started again after a time. */

@@ -1,3 +1,4 @@
+import { ShortMap } from "../../../core/collections/index.ts";
 import type { Exchange } from "../../dissect/index.ts";
 import { type BatchHead, fingerprintOf } from "../batch-head.ts";
 import type { Partition } from "../partitions/partition.ts";
@@ -17,7 +18,7 @@ export interface Delivery {
 /** The deliveries to a partition. */
 interface Lane {
   /** Those whose first try waits for its response, by identity. */
-  waiting: Map<number, Delivery>;
+  waiting: ShortMap<number, Delivery>;
   /** Those whose first try has failed or is in doubt, and those that were sent again. */
   troubled: Delivery[];
   lastStored: number | undefined;
@@ -69,7 +70,7 @@ export class Deliveries {
     else if (!waiting) {
       this.#count++;
       const endBefore = partition.end.last;
-      lane.waiting.set(identity, { tries: [write], endBefore, offsets: undefined, overtaker: undefined });
+      lane.waiting.add(identity, { tries: [write], endBefore, offsets: undefined, overtaker: undefined });
     }
   }
 
@@ -113,7 +114,7 @@ export class Deliveries {
   }
 
   #addLane(partition: Partition): Lane {
-    const lane: Lane = { waiting: new Map(), troubled: [], lastStored: undefined, isRepetitive: false };
+    const lane: Lane = { waiting: new ShortMap(), troubled: [], lastStored: undefined, isRepetitive: false };
     // The ledger doesn't keep the partitions beyond its limit.
     if (this.#lanes.size < 2 * MAX_BATCHES) this.#lanes.set(partition, lane);
     else this.isFull ||= this.#keepsTroubled;

@@ -67,8 +67,15 @@ export function topicKeyOf({ name, topicId }: { name?: string; topicId?: string 
 
 /** Returns a function that finds the response to a try. */
 export function responseFinder(response: ProduceResponse | undefined): (write: WriteTry) => WriteResponse | undefined {
+  const topics = response?.responses ?? [];
+  // Many clients send a request for each partition.
+  if (topics.length === 1 && topics[0]!.partitionResponses.length === 1) {
+    const only = topics[0]!.partitionResponses[0]!;
+    return ({ partition, topicKey }) =>
+      partition.index === only.index && topicKey === topicKeyOf(topics[0]!) ? only : undefined;
+  }
   const responses = new Map<string, WriteResponse>();
-  for (const topic of response?.responses ?? [])
+  for (const topic of topics)
     for (const own of topic.partitionResponses) responses.set(`${own.index} ${topicKeyOf(topic)}`, own);
   return ({ partition, topicKey }) => responses.get(`${partition.index} ${topicKey}`);
 }

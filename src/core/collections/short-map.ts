@@ -42,6 +42,11 @@ export class ShortMap<Key, Value> {
     } else if (this.#more?.delete(key) && this.#more.size === 0) this.#more = undefined;
   }
 
+  clear(): void {
+    while (this.#length > 0) this.#put(--this.#length, undefined, undefined);
+    this.#more = undefined;
+  }
+
   /** Lists the entries, the oldest first. You can delete the current one. */
   *entries(): Generator<[Key, Value]> {
     yield* this.#keys.slice(0, this.#length).map((key, i): [Key, Value] => [key!, this.#values[i]!]);

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { ShortMap } from "../../../src/core/conversation/index.ts";
+import { ShortMap } from "../../../src/core/collections/index.ts";
 import { randomOf, SEED } from "../../random.ts";
 
 test.each([3, 16, 40])("with up to %i keys, it has the entries and the order of a Map", (keys) => {
@@ -8,7 +8,10 @@ test.each([3, 16, 40])("with up to %i keys, it has the entries and the order of 
   for (let value = 0; value < 2000; value++) {
     const key = Math.floor(random() * keys);
     expect(short.get(key)).toBe(map.get(key));
-    if (map.has(key) || random() < 0.2) {
+    if (value % 500 === 499) {
+      short.clear();
+      map.clear();
+    } else if (map.has(key) || random() < 0.2) {
       short.delete(key);
       map.delete(key);
     } else {
