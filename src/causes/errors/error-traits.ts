@@ -18,6 +18,7 @@ type ErrorTrait =
   | "leaderMoved"
   | "retriedElsewhere"
   | "wrongBroker"
+  | "starting"
   | "memberExpelled"
   | "memberOutdated"
   | "instanceIdTaken"
@@ -91,6 +92,16 @@ const CODES: Record<ErrorTrait, readonly number[]> = {
     errorCodes.UNKNOWN_TOPIC_OR_PARTITION,
     errorCodes.UNKNOWN_TOPIC_ID,
     errorCodes.REBOOTSTRAP_REQUIRED,
+  ],
+  /** A broker responds with it while a coordinator or a leader starts. */
+  starting: [
+    errorCodes.COORDINATOR_LOAD_IN_PROGRESS,
+    errorCodes.COORDINATOR_NOT_AVAILABLE,
+    errorCodes.NOT_COORDINATOR,
+    errorCodes.LEADER_NOT_AVAILABLE,
+    errorCodes.NOT_LEADER_OR_FOLLOWER,
+    errorCodes.NOT_ENOUGH_REPLICAS,
+    errorCodes.CONCURRENT_TRANSACTIONS,
   ],
 
   // Groups

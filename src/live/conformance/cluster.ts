@@ -1,7 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import { hasTrait } from "../../causes/errors/index.ts";
 import { defaultCatalog } from "../../core/catalog/index.ts";
 import { KwireError } from "../../core/error/index.ts";
-import { type ApiName, errorCodes } from "../../core/messages/index.ts";
+import type { ApiName } from "../../core/messages/index.ts";
 import { ZERO_UUID } from "../../core/wire/index.ts";
 import { type Endpoint, endpointOf } from "../../traffic/capture/index.ts";
 import { SOFTWARE } from "../client/index.ts";
@@ -9,25 +10,15 @@ import type { Links } from "./links.ts";
 import { errorCodesIn } from "./observe.ts";
 import type { Body } from "./scenario.ts";
 
-/** Errors that Kafka returns while a coordinator or a leader starts. */
-const COLD: readonly number[] = [
-  errorCodes.COORDINATOR_LOAD_IN_PROGRESS,
-  errorCodes.COORDINATOR_NOT_AVAILABLE,
-  errorCodes.NOT_COORDINATOR,
-  errorCodes.LEADER_NOT_AVAILABLE,
-  errorCodes.NOT_LEADER_OR_FOLLOWER,
-  errorCodes.NOT_ENOUGH_REPLICAS,
-  errorCodes.CONCURRENT_TRANSACTIONS,
-];
-
 /** Whether a response says to try again soon. */
 export function isCold(response: Body): boolean {
-  return errorCodesIn(response).some((code) => COLD.includes(code));
+  return errorCodesIn(response).some((code) => hasTrait(code, "starting"));
 }
 
 /** Returns the name of a missing permission in a response. */
 export function denialIn(response: Body): string | undefined {
-  return errorNamesIn(response).find((name) => name.endsWith("_AUTHORIZATION_FAILED"));
+  const denial = errorCodesIn(response).find((code) => hasTrait(code, "notAuthorized"));
+  return denial === undefined ? undefined : defaultCatalog().findError(denial)?.name;
 }
 
 function errorNamesIn(response: Body): string[] {
