@@ -17,8 +17,6 @@ import type { WatchedBatch, WatchedRecord, WatchedTry } from "./watched-try.ts";
 
 /** With this many tries, those of finished records are counted and forgotten. */
 const SWEEP_AT = 100_000;
-/** If more are left after that, the table is full. */
-const MAX_TRIES = 300_000;
 /** A batch takes as much memory as this many of its records. */
 const BATCH_COST = 5;
 const EMPTY = new Uint8Array(0);
@@ -32,9 +30,18 @@ export class RecordTable {
   hasUnreadable = false;
   readonly failures: FailureTimes = new FailureTimes();
   #tries: WatchedTry[] = [];
-  #room = SWEEP_AT;
+  readonly #sweepAt: number;
+  /** If more are left after a sweep, the table is full. */
+  readonly #maxKept: number;
+  #room: number;
   readonly #finished = new Tally();
   readonly #habits = new Map<string, TopicHabits>();
+
+  constructor(sweepAt: number = SWEEP_AT) {
+    this.#sweepAt = sweepAt;
+    this.#maxKept = 2 * sweepAt;
+    this.#room = sweepAt;
+  }
 
   /** Counts records that were stored at their first try, without reading them. */
   countUnread(count: number): void {
@@ -56,7 +63,7 @@ export class RecordTable {
         timestamp,
         overtakenAt: Number.POSITIVE_INFINITY,
       });
-      return ++index < MAX_TRIES;
+      return ++index < this.#sweepAt + this.#maxKept;
     });
     this.hasUnreadable ||= !isRead || index < batch.head.count;
     this.#room -= index + BATCH_COST;
@@ -87,17 +94,17 @@ export class RecordTable {
     const open = records.filter((record) => !isFinished(record) || this.#mayComeAgain(record, now));
     const openTries = open.flatMap(({ tries }) => tries);
     const cost = openTries.length + BATCH_COST * new Set(openTries.map(({ batch }) => batch)).size;
-    const isCrowded = cost > MAX_TRIES - SWEEP_AT;
+    const isCrowded = cost > this.#maxKept;
     this.wasCrowded ||= isCrowded;
     // A confirmed record is only kept in case its client sends it again, so those go first.
     const kept = new Set(isCrowded ? open.filter((record) => !isFinished(record)) : open);
     this.#tries = [...kept].flatMap(({ tries }) => tries);
-    if (this.#tries.length > MAX_TRIES - SWEEP_AT) {
+    if (this.#tries.length > this.#maxKept) {
       this.isFull = true;
       this.#tries = [];
     }
     for (const record of records) if (!kept.has(record)) this.#finished.add(record);
-    this.#room = SWEEP_AT;
+    this.#room = this.#sweepAt;
   }
 
   #mayComeAgain({ tries }: WatchedRecord, now: number): boolean {

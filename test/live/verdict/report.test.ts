@@ -1,6 +1,9 @@
 // What a report says: its findings, its reasons and its limits.
+
 import { describe, expect, test } from "vitest";
-import type { TapReport } from "../../../src/live/verdict/index.ts";
+import type { Judgement, TapReport } from "../../../src/live/verdict/index.ts";
+import { judge } from "../../../src/live/verdict/judge.ts";
+import type { DiagnosisReport } from "../../../src/traffic/diagnosis/index.ts";
 import { scene } from "./scene.ts";
 
 type Scene = ReturnType<typeof scene>;
@@ -380,4 +383,76 @@ test("the log knows whether clients are there, and how many writes they have lef
   expect(stateOf()).toEqual([false, 3]);
   pass(1);
   expect(stateOf()).toEqual([false, 0]);
+});
+
+describe("a finding of the diagnosis", () => {
+  /** Judges with a made-up finding. The tap has changed exchange 1, but not exchange 2. */
+  function judgeWith(id: string, severity: string, evidence: number[]): Judgement {
+    const { connect, watch } = scene(["Produce delay=1 times=1"]);
+    connect().send(["a"]).send(["b"]);
+    const findings = [{ id, severity, evidence, summary: "It happened" }];
+    const diagnosis = { findings, notChecked: [], flows: [] } as unknown as DiagnosisReport;
+    return judge(watch.writes, watch.ledger, diagnosis, { rules: [], seed: 1, nodeIds: [] });
+  }
+
+  test.each([
+    ["skipped-records", "problem", [1, 2], ["It happened."]],
+    ["offset-reset", "problem", [1], ["It happened."]],
+    ["offset-reset", "problem", [2], []],
+    ["offset-reset", "note", [1], []],
+    ["slow-broker", "problem", [1], []],
+  ])("only fails the verdict if a fault made a consumer skip: %s, a %s in %j", (id, severity, evidence, reasons) => {
+    expect(judgeWith(id, severity, evidence).reasons).toEqual(reasons);
+  });
+
+  test.each([
+    ["persistent-error", "note", [1], 0],
+    ["persistent-error", "note", [1, 2], 1],
+    ["persistent-error", "problem", [1], 1],
+    ["slow-broker", "note", [1], 1],
+  ])("is only left out if it is a passing error that the tap made: %s, a %s in %j", (id, severity, evidence, count) => {
+    expect(judgeWith(id, severity, evidence).findings).toHaveLength(count);
+  });
+});
+
+test("the verdict is unknown if the ledger or the table of records is full", () => {
+  const { connect, report, watch } = scene();
+  connect().send(["a"]);
+  watch.ledger.clients.all.isFull = true;
+  watch.writes.table.isFull = true;
+  expect(report()).toMatchObject({
+    verdict: "unknown",
+    reasons: [
+      "There were too many clients to follow them all. Run a smaller test.",
+      expect.stringContaining("drop events"),
+    ],
+  });
+});
+
+test("an abort after a commit that failed gives the records up", () => {
+  const { records } = reportOf(["EndTxn error=INVALID_TXN_STATE times=1"], ({ connect }) =>
+    connect().send(["a"], inTransaction(0)).end(true).end(false),
+  );
+  expect(records).toMatchObject({ stored: 0, givenUp: 1 });
+});
+
+test("a commit isn't confirmed if the tap has replaced its response", () => {
+  const { records } = reportOf(["EndTxn error=REQUEST_TIMED_OUT after"], ({ connect }) =>
+    connect().send(["a"], inTransaction(0)).end(true),
+  );
+  expect(records).toMatchObject({ stored: 1, unconfirmed: 1 });
+});
+
+test("a rule for one partition keeps only that batch from the broker", () => {
+  const { records } = reportOf(["Produce partition=0 error=INVALID_RECORD"], ({ connect }) =>
+    connect().send(["a"], { also: ["b", "c"] }),
+  );
+  expect(records).toMatchObject({ sent: 3, stored: 2, givenUp: 1 });
+});
+
+test("a write that still waits counts as sent", () => {
+  expect(reportOf([], ({ connect }) => connect().write(["a"]))).toMatchObject({
+    verdict: "unknown",
+    records: { sent: 1, stored: 0 },
+  });
 });

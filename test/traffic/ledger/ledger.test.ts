@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { requests, responses } from "../../../src/core/messages/index.ts";
+import { flowsOf, type Ledger } from "../../../src/traffic/ledger/index.ts";
 import { ACK } from "../capture/tcp-script.ts";
 import type { Peer } from "../diagnosis/script.ts";
 import { ledgerOf, plain, plainAll } from "./plain-facts.ts";
@@ -118,4 +119,35 @@ describe("a damaged message", () => {
       "API 999",
     ]);
   });
+});
+
+test.each<[string, (ledger: Ledger) => { isFull: boolean }[]]>([
+  [
+    "clients",
+    ({ clients, connections, producers, calls }) => [clients.all, connections.families, producers.all, calls.all],
+  ],
+  ["connections", ({ connections }) => [connections.open]],
+  ["group members", ({ groups, assignments }) => [groups.all, groups.members, assignments]],
+  [
+    "partitions",
+    ({ cluster, producers, readers, commits }) => [
+      cluster.topics,
+      cluster.troubled,
+      producers.writes.all,
+      readers.all,
+      commits.all,
+      commits.pending,
+    ],
+  ],
+  ["errors", ({ failures }) => [failures.all]],
+  ["transactions", ({ producers }) => [producers.transactions.all, producers.transactions.starts]],
+  ["unanswered batches", ({ producers }) => [producers.deliveries]],
+])("each full map of %s is named, and those of records make counts partial", async (name, mapsOf) => {
+  const ledger = await ledgerAfter((peer) => peer.produce(2));
+  const affectsCounts = ["clients", "connections", "group members", "partitions"].includes(name);
+  for (const map of mapsOf(ledger)) {
+    map.isFull = true;
+    expect([ledger.overflows, flowsOf(ledger)[0]!.confirmed]).toEqual([[name], { value: 1, isExact: !affectsCounts }]);
+    map.isFull = false;
+  }
 });

@@ -70,3 +70,33 @@ test("a full PairMap keeps its values, and makes others without keeping them", (
   expect([at("b", 1), map.get("b", 1), map.isFull]).toEqual(["b1", undefined, true]);
   expect([map.of("a"), [...map.values()].length]).toEqual([["a1", "a2"], 2]);
 });
+
+describe("among aborted transactions", () => {
+  const of = (producerId: number, offset: number): Buffer =>
+    batchBytes(offset, { length: 2, producerId, isTransactional: true });
+  const all = [{ start: 0, end: Number.POSITIVE_INFINITY }];
+
+  test("a batch only counts before the first offset of its producer's", () => {
+    const records = Buffer.concat([of(7, 0), of(8, 2), of(7, 4), of(8, 6)]);
+    const aborted = [
+      { producerId: 8n, firstOffset: 6n },
+      { producerId: 7n, firstOffset: 2n },
+    ];
+    for (const list of [aborted, aborted.toReversed()])
+      expect(countFetched(records, all, list)).toMatchObject({ count: 4, dataEnd: 4 });
+  });
+
+  test("only a marker says that there was an abort", () => {
+    expect(countFetched(of(7, 0), all, null).hasAbort).toBeUndefined();
+    expect(countFetched(batchBytes(0, { length: 1, marker: "abort" }), all, null).hasAbort).toBe(true);
+  });
+});
+
+test("the first batch of a response is the first one with records that are needed", () => {
+  const records = Buffer.concat([
+    batchBytes(0, { length: 5 }),
+    batchBytes(5, { length: 2, kept: [] }),
+    batchBytes(7, { length: 3 }),
+  ]);
+  expect(countFetched(records, [{ start: 5, end: 99 }], null)).toMatchObject({ count: 3, first: { baseOffset: 7 } });
+});

@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest";
 import { ACK } from "../../capture/tcp-script.ts";
 import { type Peer, range } from "../../diagnosis/script.ts";
 import { ledgerOf, type Play, plainAll } from "../plain-facts.ts";
+import { acknowledge, acquire } from "../reads/share-member.ts";
 
 async function callsOf(play: Play, api?: string): Promise<object[]> {
   const { calls } = await ledgerOf(play);
@@ -134,4 +135,11 @@ describe("a hang", () => {
     );
     expect(calls).toMatchObject([{ hangCount: 8, hangs: [0, 3, 4, 5, 6, 7].map((since) => ({ since })) }]);
   });
+});
+
+test("a share fetch is fruitful if it acquires records, and an acknowledgement never is", async () => {
+  const calls = await callsOf((script) =>
+    acknowledge(acquire(acquire(script.connect("c"), 1, [[0, 1]]), 2, []), 3, [[0, 1, 1]]),
+  );
+  expect(calls).toMatchObject([{ fruitful: 1 }, { fruitful: 0 }]);
 });

@@ -1,4 +1,6 @@
 import { describe, expect, test } from "vitest";
+import { TopicNames } from "../../../../src/traffic/dissect/index.ts";
+import { Partitions } from "../../../../src/traffic/ledger/partitions/partitions.ts";
 import { batch, type Peer, range, type Script } from "../../diagnosis/script.ts";
 import { topicIdOf } from "../exchanges.ts";
 import { ledgerOf, plain } from "../plain-facts.ts";
@@ -92,6 +94,32 @@ describe("a topic", () => {
       FORMER,
     ],
   ])("%s", check);
+});
+
+test("a topic gets its name if that comes after its records, as on a pipe", () => {
+  const partitions = new Partitions(new TopicNames());
+  const partition = partitions.at({ topicId: ID }, 3);
+  expect([partitions.nameOf(ID), partitions.find(ID, 3), partitions.find("orders", 3)]).toEqual([
+    undefined,
+    partition,
+    undefined,
+  ]);
+  expect(partitions.at({ name: "orders", topicId: ID }, 3)).toBe(partition);
+  expect([partition.name, partition.hasName, partitions.all.length]).toEqual(["orders-3", true, 1]);
+});
+
+test("the ID of zeros means that only the name counts", () => {
+  const partitions = new Partitions(new TopicNames());
+  const topics = ["orders", "clicks"].map((name) => partitions.at({ name, topicId: topicIdOf(0) }, 0).topic);
+  expect(topics).toEqual(["orders", "clicks"]);
+});
+
+test("partitions beyond 20,000 aren't kept", () => {
+  const partitions = new Partitions(new TopicNames());
+  for (const index of range(20_000)) partitions.at({ name: "orders" }, index);
+  expect(partitions.isFull).toBe(false);
+  partitions.at({ name: "orders" }, 20_000);
+  expect([partitions.isFull, partitions.all.length]).toEqual([true, 20_000]);
 });
 
 describe("ListOffsets", () => {

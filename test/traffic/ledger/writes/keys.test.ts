@@ -7,9 +7,9 @@ async function sampleOf(play: (peer: Peer) => unknown) {
 }
 
 test("a sample counts the records without a key, and those with an empty one", async () => {
-  const sample = await sampleOf((peer) => peer.produce(1, { keys: ["a", null, "", "", null, null, "ax"] }));
-  expect(sample).toMatchObject({ topic: "orders", records: 7, withoutKey: 3, withEmptyKey: 2 });
-  expect(Array.from(sample.trails.values(), ({ records }) => records)).toEqual([1, 2, 1]);
+  const sample = await sampleOf((peer) => peer.produce(1, { keys: ["a", null, "", "", null, null, "ax", "a"] }));
+  expect(sample).toMatchObject({ topic: "orders", records: 8, withoutKey: 3, withEmptyKey: 2 });
+  expect(Array.from(sample.trails.values(), ({ records }) => records)).toEqual([2, 2, 1]);
 });
 
 test("a key has its moves between partitions, and the last of them", async () => {

@@ -1,5 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { errorCodes } from "../../../../src/core/messages/index.ts";
+import type { Exchange } from "../../../../src/traffic/dissect/index.ts";
+import { inferFate, type WriteResponse, type WriteTry } from "../../../../src/traffic/ledger/writes/write-try.ts";
 import { ACK, FIN } from "../../capture/tcp-script.ts";
 import { batch, type Peer, range, type Script, stampAt } from "../../diagnosis/script.ts";
 import { ledgerOf, plainAll } from "../plain-facts.ts";
@@ -268,4 +270,33 @@ test.each([
 ])("a log start offset of %i in a response gives the start %s", async (logStartOffset, start) => {
   const { partitions } = await ledgerOf((script) => sendRecords(script.connect("p"), batch(), { logStartOffset }));
   expect(partitions.all[0]!.start).toBe(start);
+});
+
+test.each([
+  ["Produce error=INVALID_RECORD after", 87, "maybe"],
+  ["Produce error=INVALID_RECORD after", 0, "stored"],
+  ["Produce error=INVALID_RECORD", 87, "not-stored"],
+  ["Produce delay=1s after", 87, "not-stored"],
+  [undefined, 87, "not-stored"],
+])("in a recording with the rule `%s`, error %i means that a batch is %s", (injected, errorCode, fate) => {
+  const write = { fate: "maybe" } as WriteTry;
+  inferFate(write, { injected, connection: {}, time: 0 } as Exchange, { errorCode, baseOffset: -1n } as WriteResponse);
+  expect(write.fate).toBe(fate);
+});
+
+test("a retry counts if its client didn't hear the response to the first try", async () => {
+  const { writes } = await producersOf((peer, script) => {
+    peer.produce(1, { count: 3, latency: 2 }).send(2, "client", FIN | ACK);
+    script.connect("p", { at: 4 }).produce(4, { count: 3, offset: 0 }).produce(5, { count: 3, offset: 0 });
+  });
+  expect(plainAll(writes.all.values())).toMatchObject([{ sent: 9, confirmed: 3 }]);
+});
+
+test("a request with two batches counts once", async () => {
+  const request = {
+    acks: 1,
+    topicData: [{ name: "orders", partitionData: range(2).map((index) => ({ index, records: batch() })) }],
+  };
+  const { all } = await producersOf((peer) => peer.ask(1, "Produce", request, {}));
+  expect(plainAll(all.values())).toMatchObject([{ requests: [1], records: 2 }]);
 });

@@ -178,3 +178,44 @@ describe("the records of a reuse", () => {
     ["are unclear at offset 0", (next) => put(next, 10, 0), { records: 40, renewed: "orders-0", fate: "unclear" }],
   ])("%s", check);
 });
+
+describe("a batch in the hole of a merged range", () => {
+  /** Offsets 0 to 9 and 20 to 29 are merged into one range. Both are confirmed at second 2. */
+  async function partitionAfter(play: (peer: Peer) => unknown): Promise<object> {
+    const { partitions, producers } = await ledgerOf((script) => {
+      const peer = put(put(script.connect("p"), 2, 0), 2, 20);
+      for (const i of range(511)) put(peer, 3, 30 + 10 * i);
+      play(script.connect("q"));
+    });
+    return { isUnsure: partitions.all[0]!.hasUnsureRecords, cuts: producers.writes.reuses.length };
+  }
+
+  test.each<[string, (peer: Peer) => unknown, boolean, number]>([
+    ["fills it if it was overtaken", (peer) => put(peer, 2, 10, { latency: 9 }), false, 0],
+    ["is a cut if it was sent later", (peer) => put(peer, 9, 10), false, 1],
+    [
+      "may be either if it is idempotent",
+      (peer) => put(put(peer, 8, 9000, { content: undefined }), 9, 10, { content: undefined, sequence: 10 }),
+      true,
+      0,
+    ],
+    ["is from an old log if it doesn't fit", (peer) => put(peer, 1, 10, { latency: 9, count: 11 }), true, 0],
+    ["or if it is at the start", (peer) => put(peer, 1, 0, { latency: 9 }), true, 0],
+    ["or at the end", (peer) => put(peer, 1, 20, { latency: 9 }), true, 0],
+    [
+      "doesn't matter then if its client has left",
+      (peer) => put(peer, 1, 0, { latency: 9 }).send(5, "client", FIN | ACK),
+      false,
+      0,
+    ],
+  ])("%s", async (_, play, isUnsure, cuts) => {
+    expect(await partitionAfter(play)).toEqual({ isUnsure, cuts });
+  });
+});
+
+test("the ledger says so if there are more than 1,000 reuses", async () => {
+  const { producers, overflows } = await ledgerOf((script) =>
+    range(1002).reduce((peer, at) => put(peer, at, 10), script.connect("p")),
+  );
+  expect([producers.writes.reuses.length, overflows]).toEqual([1000, ["partitions"]]);
+});
