@@ -168,6 +168,13 @@ export const CORRECTIONS: Correction[] = [
   },
   {
     since: "0.4.0",
+    area: "`diagnose`",
+    now: "Each finding links to a page of its own. Records lost with acks=0 come after their cause, whichever that is.",
+    reason: "21 findings had no page, and such a loss knew only one cause.",
+    covers: [],
+  },
+  {
+    since: "0.4.0",
     area: "`capture` and `log`",
     now: "A story says if another try may have written its record too. It recognizes a retry as the tap does.",
     reason: "It showed one offset for a record that the log could have twice.",

@@ -36,6 +36,7 @@ export class OpenWrites {
     const sent: SentWrite[] = [];
     for (const topic of topicData)
       for (const { index, records } of topic.partitionData) {
+        const partition = this.#partitions.at(topic, index);
         if (!records?.length) continue;
         const head = batchHeadAt(records) ?? UNREADABLE;
         const write: WriteTry = {
@@ -43,7 +44,7 @@ export class OpenWrites {
           client,
           broker,
           connection: connection.id,
-          partition: this.#partitions.at(topic, index),
+          partition,
           topicKey: topicKeyOf(topic),
           head,
           identity: identityOf(records, head),

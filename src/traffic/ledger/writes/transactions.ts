@@ -161,6 +161,8 @@ function addStart(producer: TransactionalProducer, exchange: Exchange, client: S
 
 function addEnd(producer: TransactionalProducer, { end, transaction }: EndRequest, exchange: Exchange): void {
   producer[end].add(exchange);
+  // The transaction of an older epoch is over too, but the capture doesn't show how it ended.
+  if (!transaction) producer.latest = undefined;
   if (transaction?.state !== end || transaction.ending) return;
   transaction.ending = { time: timeOf(exchange), exchange: exchange.number };
   if (end === "committed" || !transaction.stored) return;
