@@ -47,7 +47,7 @@ const sample = shuffled(mutants, new Dice(Number(values.seed)))
   .slice(0, Number(values.sample))
   .sort((a, b) => a.id - b.id);
 const tests = filesIn(values.test, "**/*.test.ts").filter((file) => !SLOW_TESTS.test(file));
-const { caught, reached, slowTests } = await runTests(tests, sourcesWith(new Set(sample.map(({ id }) => id))));
+const { caught, reached, slowTests, errors } = await runTests(tests, sourcesWith(new Set(sample.map(({ id }) => id))));
 
 for (const { id, file, line, original, replacement } of sample.filter(({ id }) => !caught.has(id))) {
   const note = reached.has(id) ? "" : " (not reached)";
@@ -56,3 +56,5 @@ for (const { id, file, line, original, replacement } of sample.filter(({ id }) =
 const percent = ((100 * caught.size) / sample.length).toFixed(1);
 console.log(`The tests caught ${caught.size} of ${sample.length} mutants: ${percent} %.`);
 console.log(`There are ${mutants.length} mutants in all. Seed: ${values.seed}. Tests left out as slow: ${slowTests}.`);
+for (const error of errors) console.error(`This test fails without mutants: ${error}`);
+process.exitCode = Number(errors.length > 0);

@@ -7,12 +7,13 @@ export interface Outcome {
   caught: Set<number>;
   reached: Set<number>;
   slowTests: number;
+  /** Tests that fail without mutants catch none. */
+  errors: string[];
 }
 
 /**
  * Runs test files in their order, in one process.
  * @param sources the code that takes the place of each file
- * @throws Error if a test fails without mutants
  */
 export async function runTests(files: readonly string[], sources: ReadonlyMap<string, string>): Promise<Outcome> {
   const trials: Trial[] = [];
@@ -52,10 +53,10 @@ export async function runTests(files: readonly string[], sources: ReadonlyMap<st
   for (const module of vitest.state.getTestModules()) for (const { message } of module.errors()) errors.push(message);
   for (const error of vitest.state.getUnhandledErrors()) errors.push((error as Error).message);
   await vitest.close();
-  if (errors.length > 0) throw new Error(`expected the tests to pass without mutants, got:\n${errors.join("\n")}`);
   return {
     caught: new Set(trials.flatMap(({ caught }) => caught)),
     reached: new Set(trials.flatMap(({ reached }) => reached)),
     slowTests: trials.filter(({ isSlow }) => isSlow).length,
+    errors,
   };
 }
