@@ -100,7 +100,7 @@ function casesOf(record: WatchedRecord, copies: readonly WatchedTry[]): RecordCa
   const isOpen = (one: WatchedTry): boolean =>
     fateOfRecord(one) === "maybe" && !copies.some((copy) => hasSameSequence(one, copy));
   if (copies.length > 1) cases.push("writtenTwice");
-  if (copies.length > 0 && isOvertaken(record)) cases.push("reordered");
+  if (isOvertaken(record)) cases.push("reordered");
   if (copies.length < 2 && tries.some(isOpen)) cases.push("unanswered");
   else if (copies.length === 0 && isHarmlessAbort(tries)) return cases;
   else if (copies.length === 0 && tries.at(-1)!.watched.trouble?.abort === "unclear") cases.push("aborted");

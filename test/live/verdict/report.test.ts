@@ -456,3 +456,36 @@ test("a write that still waits counts as sent", () => {
     records: { sent: 1, stored: 0 },
   });
 });
+
+test("another client's record doesn't overtake one that failed", () => {
+  const { records } = reportOf([REFUSAL], ({ connect }) => {
+    const shop = connect().send(["a"]);
+    connect("till").send(["b"]);
+    shop.send(["a"]);
+  });
+  expect(records).toMatchObject({ stored: 2, reordered: 0 });
+});
+
+test("a duplicate leaves no doubt if a third try has no result", () => {
+  const { records, notChecked } = reportOf(["Produce disconnect after times=2", "Produce delay=9s"], ({ connect }) =>
+    numbered(3).map(() => connect().send(["a"])),
+  );
+  expect(records).toMatchObject({ sent: 1, writtenTwice: 1 });
+  expect(notChecked).not.toContainEqual(expect.stringContaining("No broker has said"));
+});
+
+test("a committed record that the broker dropped is lost, even if its producer commits offsets", () => {
+  const { records } = reportOf([LOST_RESPONSE], ({ connect }) => {
+    connect().send(["a"], inTransaction(0));
+    connect().send(["b"], inTransaction(0)).commitOffsets().end(true);
+  });
+  expect(records).toMatchObject({ sent: 2, stored: 1, lost: 1 });
+});
+
+test("a commit that waits for its response may have stored the records", () => {
+  const { connect, report, broker } = scene();
+  const shop = connect().send(["a"], inTransaction(0));
+  broker.respond = () => undefined;
+  shop.end(true);
+  expect(report()).toMatchObject({ verdict: "unknown", records: { stored: 0, givenUp: 0 } });
+});

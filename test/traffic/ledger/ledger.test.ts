@@ -73,6 +73,11 @@ describe("a damaged message", () => {
     expect(call).toMatchObject({ malformed: { request: [3.5], response: [2.5, 4.5] }, mistakes: undefined });
   });
 
+  test("isn't a hang if it gets no response", async () => {
+    const call = await callOf((peer) => [peer.send(2, "client", ACK, resized(heartbeat(1), -1)), peer.close(9)]);
+    expect(call).toMatchObject({ api: "Heartbeat", hangs: [] });
+  });
+
   test("isn't counted after a gap", async () => {
     const call = await callOf((peer) => exchange(peer.lose(1.5), 2, heartbeat(4), resized(reply(4), -1)));
     expect(call).toMatchObject({ api: "Heartbeat", malformed: undefined });

@@ -70,6 +70,11 @@ test.each<[string, Exchanges, object]>([
     { confirmed: 25, lost: 0, end: 5, fates: ["deleted"] },
   ],
   [
+    "an ID that is only seen before proves nothing",
+    written(new Exchanges().metadata(ID)).produce(2, { offset: 0 }),
+    { lost: null, fates: ["unclear"] },
+  ],
+  [
     "a topic that keeps its ID has lost all",
     written(new Exchanges().metadata(ID)).produce(2, { offset: 0 }).metadata(ID),
     { lost: 20, fates: ["lost"] },

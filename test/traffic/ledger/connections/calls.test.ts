@@ -101,6 +101,17 @@ describe("a hang", () => {
       },
       [{ begunBytes: 100, until: 9 }],
     ],
+    [
+      "has those of a write with acks=0 before it",
+      (peer) =>
+        peer
+          .produce(2, { acks: 0, latency: null })
+          .resend(2.5)
+          .produce(3, { acks: 0, latency: null })
+          .produce(4, unanswered)
+          .close(9),
+      [{ resends: 1 }],
+    ],
     ["isn't a client that shuts down", (peer) => peer.produce(4, unanswered).close(4.09), []],
     ["isn't a close by the broker", (peer) => peer.produce(4, unanswered).close(9, "broker"), []],
     ["isn't a request with acks=0", (peer) => peer.produce(4, { acks: 0, latency: null }).close(9), []],

@@ -142,3 +142,8 @@ test.each<[CommandFilter, string[]]>([
     `${topic}-${partition} ${readers.map(({ group }) => group)}`;
   expect(selectFlows(flows, filter).map(textOf)).toEqual(expected);
 });
+
+test("only a row with a partial number has `seen`", () => {
+  const rows = topicFlowsOf([flow(), flow({ topic: "b", lost: partial(2) })]);
+  expect(rows.map(({ seen }) => seen)).toEqual([undefined, { lost: 2 }]);
+});

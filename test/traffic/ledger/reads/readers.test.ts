@@ -221,6 +221,12 @@ describe("in a session, a reader", () => {
       { isExact: true },
     ],
     [
+      "may have had a part of any batch if it has asked before a gap",
+      (_, script) =>
+        inSession(late(script).fetch(1, { offset: 3, end: 3 }).lose(1.5), 2, { records: batch({ offset: 3 }) }),
+      { isExact: false },
+    ],
+    [
       "should have asked if the capture has its start",
       (peer) => inSession(peer, 2, { records: batch({ offset: 3 }) }),
       { isExact: false },

@@ -81,12 +81,6 @@ describe("a transaction", () => {
     ],
     ["is aborted by a new producer", (peer) => start(write(peer, 1), 2), { aborted: [], ...is("aborted") }],
     [
-      "isn't ended by another epoch",
-      (peer) => end(write(peer, 1), 2, true, {}, { producerEpoch: 1 }),
-      is("open", { ending: undefined }),
-    ],
-    ["isn't ended by another producer ID", (peer) => end(write(peer, 1), 2, true, {}, { producerId: 8n }), is("open")],
-    [
       "stays open if its commit is refused",
       (peer) => end(write(peer, 1), 2, true, { errorCode: errorCodes.CONCURRENT_TRANSACTIONS }),
       { committed: [], ...is("open", { isConfirmed: false }) },
@@ -176,3 +170,13 @@ test("each partition has the first batch of the latest transaction", async () =>
     { partition: "orders-1", offset: 0, exchange: 2 },
   ]);
 });
+
+test.each([{ producerEpoch: 1 }, { producerId: 8n }])(
+  "the commit of another producer isn't that of the open transaction, which is over: %o",
+  async (other) => {
+    const { producers } = await ledgerOf((script) => end(write(script.connect("p"), 1), 2, true, {}, other));
+    expect(plainAll(producers.transactions.starts.values())).toMatchObject([
+      { producer: { latest: undefined }, transaction: { state: "open", isConfirmed: false, ending: undefined } },
+    ]);
+  },
+);
