@@ -32,8 +32,10 @@ export class HeldRows {
   readonly #names: TopicNames;
   readonly #onRow: (row: ExchangeRow) => void;
   readonly #blocks: Block[] = [];
-  /** By client ID, broker and topics. */
-  readonly #patterns = new Map<string, Pattern[]>();
+  /** By their hash. */
+  readonly #patterns = new Map<number, Pattern[]>();
+  /** A number for each name in the patterns, because joining names to a key is slow. */
+  readonly #numbers = new Map<string | null, number>();
   #bytes = 0;
 
   constructor(names: TopicNames, onRow: (row: ExchangeRow) => void) {
@@ -90,12 +92,13 @@ export class HeldRows {
     for (const block of this.#blocks.splice(0))
       for (let i = 0; i < block.clients.length; i++) this.#onRow(rowAt(block, i));
     this.#patterns.clear();
+    this.#numbers.clear();
     this.#ids.clear();
     this.#bytes = 0;
   }
 
   #patternOf(row: Exchange): Pattern {
-    const key = `${row.clientId} ${row.broker} ${row.topics.join()}`;
+    const key = this.#hashOf(row);
     const patterns = this.#patterns.get(key) ?? [];
     for (let i = patterns.length - 1; i >= 0 && i >= patterns.length - MAX_COMPARED; i--)
       if (fits(row, patterns[i]!)) return patterns[i]!;
@@ -105,6 +108,19 @@ export class HeldRows {
     for (const id of row.unnamedTopics) this.#ids.add(id);
     this.#bytes += BYTES_PER_CHARACTER * JSON.stringify(pattern).length;
     return pattern;
+  }
+
+  #hashOf({ apiKey, clientId, broker, topics, sessionTopics }: ExchangeRow): number {
+    let hash = this.#mix(this.#mix(apiKey, clientId), broker);
+    for (let i = 0; i < topics.length; i++) hash = this.#mix(hash, topics[i]!);
+    for (let i = 0; sessionTopics && i < sessionTopics.length; i++) hash = this.#mix(hash, sessionTopics[i]!);
+    return hash;
+  }
+
+  #mix(hash: number, name: string | null): number {
+    const number = this.#numbers.get(name) ?? this.#numbers.size;
+    if (number === this.#numbers.size) this.#numbers.set(name, number);
+    return (Math.imul(hash, 0x2545_f491) + number + 1) & 0x3fff_ffff;
   }
 
   #rename(pattern: Pattern): void {
@@ -131,9 +147,8 @@ function rowAt({ numbers, clients, patterns }: Block, index: number): ExchangeRo
 
 function fits(row: ExchangeRow, pattern: Pattern): boolean {
   return (
-    row.apiKey === pattern.apiKey &&
-    isSame(row.sessionTopics, pattern.sessionTopics) &&
     row.broker === pattern.broker &&
+    row.apiKey === pattern.apiKey &&
     row.apiVersion === pattern.apiVersion &&
     row.clientId === pattern.clientId &&
     row.clientSoftware === pattern.clientSoftware &&
@@ -145,6 +160,7 @@ function fits(row: ExchangeRow, pattern: Pattern): boolean {
     (row.latencyMs === null) === (pattern.latencyMs === null) &&
     (row.responseBytes === null) === (pattern.responseBytes === null) &&
     isSame(row.topics, pattern.topics) &&
+    isSame(row.sessionTopics, pattern.sessionTopics) &&
     isSame(row.unnamedTopics, pattern.unnamedTopics) &&
     isSame(row.groups, pattern.groups) &&
     isSame(row.errors, pattern.errors) &&
