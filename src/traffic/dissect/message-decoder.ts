@@ -1,7 +1,13 @@
 import { API_KEYS, type Catalog } from "../../core/catalog/index.ts";
 import { type Codec, compileDecoder, decode } from "../../core/codec/index.ts";
 import { WireError } from "../../core/error/index.ts";
-import type { MessageLayout, StructValue } from "../../core/layout/index.ts";
+import {
+  type MessageLayout,
+  presentFields,
+  type StructLayout,
+  type StructValue,
+  structOf,
+} from "../../core/layout/index.ts";
 import { Cursor } from "./cursor.ts";
 import { namesTopicIds } from "./entries.ts";
 import { bodyVersionOf, type CapturedMessage, type DissectedMessage, sizeOnWire } from "./message.ts";
@@ -18,6 +24,7 @@ interface Readers {
   layout: MessageLayout;
   skim: () => boolean;
   namesTopicIds: boolean;
+  hasRecords: boolean;
   decodeAt?: Codec["decodeAt"];
 }
 
@@ -42,8 +49,8 @@ export class MessageDecoder {
     cursor.open(bytes, bodyStart, bytes.length);
     cursor.checksRecords = checksRecords;
     // The elements of a request count for its memory while it waits.
-    const needsSkim =
-      frame.kind === "request" || isTruncated || skipsMalformed || checksRecords || bytes.length > MAX_UNSKIMMED_BYTES;
+    const needsCount = frame.kind === "request" || bytes.length > MAX_UNSKIMMED_BYTES;
+    const needsSkim = needsCount || isTruncated || skipsMalformed || (checksRecords && readers?.hasRecords);
     const decoded = readers && !needsSkim ? decodeWhole(frame, readers) : undefined;
     const isComplete = decoded !== undefined || (readers?.skim() ?? false);
     const isUnknown = frame.headerVersion === undefined;
@@ -96,7 +103,9 @@ export class MessageDecoder {
     let readers = this.#readers.get(key);
     if (!readers && this.#catalog.findHeaderVersion(direction, request.apiKey, version) !== undefined) {
       const layout = this.#catalog.bodyLayout(this.#catalog.api(request.apiKey), direction, version);
-      readers = { layout, skim: skimmerOf(this.#cursor, layout.struct), namesTopicIds: namesTopicIds(layout.struct) };
+      const { struct } = layout;
+      const skim = skimmerOf(this.#cursor, struct);
+      readers = { layout, skim, namesTopicIds: namesTopicIds(struct), hasRecords: canHaveRecords(struct) };
       this.#readers.set(key, readers);
     }
     return readers;
@@ -114,6 +123,13 @@ function decodeWhole(
     if (error instanceof WireError) return undefined;
     throw error;
   }
+}
+
+function canHaveRecords(struct: StructLayout): boolean {
+  return presentFields(struct).some(({ type }) => {
+    const inner = structOf(type);
+    return inner ? canHaveRecords(inner) : (type.kind === "array" ? type.element : type).kind === "records";
+  });
 }
 
 function valueIn({ bytes, bodyStart }: CapturedMessage, readers: Readers, isComplete: boolean): StructValue {
