@@ -93,9 +93,12 @@ export class Calls {
   }
 
   #of(exchange: Exchange, client: SeenClient, connection: OpenConnection): Call {
+    const known = this.#byConnection.get(connection)?.get(exchange.apiKey);
+    return known?.client === client ? known : this.#lookUp(exchange, client, connection);
+  }
+
+  #lookUp(exchange: Exchange, client: SeenClient, connection: OpenConnection): Call {
     const own = this.#byConnection.get(connection) ?? new Map<number, Call>();
-    const known = own.get(exchange.apiKey);
-    if (known?.client === client) return known;
     const { broker, apiName, apiKey } = exchange;
     const call = this.all.at(`${client.key} ${broker} ${apiKey}`, () => ({
       client,

@@ -62,7 +62,10 @@ export class Clients {
   of(exchange: Exchange, likely: SeenClient | undefined): SeenClient {
     const host = exchange.connection.client.address;
     const name = exchange.clientId || host;
-    if (likely?.name === name) return likely;
+    return likely?.name === name ? likely : this.#at(host, name, exchange);
+  }
+
+  #at(host: string, name: string, exchange: Exchange): SeenClient {
     const key = `${host} ${name}`;
     const time = timeOf(exchange);
     return this.all.at(key, () => ({
