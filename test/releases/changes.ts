@@ -176,7 +176,7 @@ export const CORRECTIONS: Correction[] = [
   {
     since: "0.4.0",
     area: "`capture` and `log`",
-    now: "A story says if another try may have written its record too. It recognizes a retry as the tap does.",
+    now: "A story says if another try may have written its record too. An equal record with a new timestamp is a retry if it follows a failure of the same client within 30 s, also in another batch.",
     reason: "It showed one offset for a record that the log could have twice.",
     covers: [],
   },
@@ -186,6 +186,21 @@ export const CORRECTIONS: Correction[] = [
     changesExitCode: true,
     now: "kafka-python, aiokafka and platformatic count as keeping the timestamp of a retry. In `diagnose`, records that platformatic gave up are a problem, and not a note.",
     reason: "The tap and `diagnose` had two lists of libraries, and both were wrong for some.",
+    covers: [],
+  },
+  {
+    since: "0.4.0",
+    area: "`tap`",
+    changesExitCode: true,
+    now: "A commit that gets COORDINATOR_NOT_AVAILABLE or NOT_COORDINATOR from the broker may have happened. Without a retry, the verdict is `unknown`.",
+    reason: "Its records counted as given up.",
+    covers: [],
+  },
+  {
+    since: "0.4.0",
+    area: "`capture` and `log`",
+    now: "A late response to EndTxn ends the transaction of its request.",
+    reason: "It ended the next one, so a story could call a committed record aborted.",
     covers: [],
   },
   {

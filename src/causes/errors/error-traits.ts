@@ -10,6 +10,7 @@ type ErrorTrait =
   | "passing"
   | "failsAfterWork"
   | "mayHaveWorked"
+  | "coordinatorMayHaveWritten"
   | "alreadyStored"
   | "badSequence"
   | "tooLarge"
@@ -59,6 +60,11 @@ const CODES: Record<ErrorTrait, readonly number[]> = {
     errorCodes.NOT_ENOUGH_REPLICAS_AFTER_APPEND,
     errorCodes.UNKNOWN_SERVER_ERROR,
   ],
+  /**
+   * A coordinator also responds with it if its own write timed out, or if it lost its partition after that write.
+   * @source TransactionStateManager.appendTransactionToLog
+   */
+  coordinatorMayHaveWritten: [errorCodes.COORDINATOR_NOT_AVAILABLE, errorCodes.NOT_COORDINATOR],
   /** An earlier try has stored the batch. Producers take this for a success. */
   alreadyStored: [errorCodes.DUPLICATE_SEQUENCE_NUMBER],
   /** The batch's sequence number doesn't fit. A producer recovers by itself, although it can't just retry. */

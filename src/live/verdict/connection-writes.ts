@@ -1,8 +1,9 @@
 import type { StructValue } from "../../core/layout/index.ts";
 import type { Bodies, Exchange } from "../../traffic/dissect/index.ts";
 import {
+  beginEnd,
   type EndRequest,
-  endTransaction,
+  finishEnd,
   responseFinder,
   setFate,
   topicKeyOf,
@@ -76,7 +77,7 @@ export class ConnectionWrites implements WriteObserver {
     if (!open) return;
     open.isForwarded = true;
     const { batches, ending } = open.write;
-    if (ending?.transaction) endTransaction(ending.transaction, ending.end, undefined);
+    if (ending?.transaction) beginEnd(ending.transaction, ending.end);
     const isPassedOn = body && finderIn(body as Produce["request"]);
     for (const { write } of batches) {
       if (isPassedOn && !isPassedOn(write)) write.fate = "not-stored";
@@ -100,7 +101,7 @@ export class ConnectionWrites implements WriteObserver {
     const open = this.#find(correlationId, "awaitsBroker");
     if (!open) return;
     const { batches, ending } = open.write;
-    if (ending?.transaction && body) endTransaction(ending.transaction, ending.end, Number(body.errorCode));
+    if (ending?.transaction && body) finishEnd(ending.transaction, ending.end, Number(body.errorCode));
     const responseTo = responseFinder(ending ? undefined : (body as Produce["response"]));
     for (const { write } of batches) {
       const response = responseTo(write);

@@ -45,12 +45,17 @@ const DESCRIPTIONS: Record<Harm | "unconfirmed", (example: WatchedRecord, phrase
               ? AWAIT_SENDS
               : "After a send has failed, close the producer and create a new one.",
           }
-        : {
-            details: [
-              `With acks=0, a producer counts a record as written when it's sent. The broker didn't get ${them}.`,
-            ],
-            fix: `${capital(change(batch.client, "acks"))} in ${client}, so that it notices a failure.`,
-          }),
+        : batch.acks !== 0
+          ? {
+              details: [`The client got a response that it takes for a success, but the broker didn't store ${them}.`],
+              fix: "Don't inject this error: a broker only sends it for a batch that it has stored.",
+            }
+          : {
+              details: [
+                `With acks=0, a producer counts a record as written when it's sent. The broker didn't get ${them}.`,
+              ],
+              fix: `${capital(change(batch.client, "acks"))} in ${client}, so that it notices a failure.`,
+            }),
     };
   },
   givenUp({ tries }, { client, them, resultOf }) {

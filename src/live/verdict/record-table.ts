@@ -83,7 +83,7 @@ export class RecordTable {
       const { topic } = tries[0].batch.partition;
       const habits = allHabits.get(topic) ?? { repeated: new Set(), distinctCount: 0 };
       allHabits.set(topic, habits);
-      return joinRetries(tries, habits, this.failures);
+      return joinRetries(tries, { habits, failures: this.failures });
     });
     markOvertaking(records);
     return records;

@@ -55,12 +55,11 @@ export {
   transactionStateOf,
 } from "./writes/records/record-try.ts";
 export type { OffsetReuse } from "./writes/reuses.ts";
-export { endTransaction, type Transaction } from "./writes/transaction.ts";
+export { beginEnd, finishEnd, type Transaction } from "./writes/transaction.ts";
 export type { EndRequest, TransactionalProducer, TransactionStart } from "./writes/transactions.ts";
 export {
   isConfirmed,
   isIdempotent,
-  isLate,
   LATE_SECONDS,
   responseFinder,
   setFate,

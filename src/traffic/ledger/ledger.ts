@@ -112,6 +112,7 @@ export class Ledger {
     this.brokers.at(exchange.broker).silences.begin(exchange, due, connection.hasResponse);
     if (apiName === "Produce") this.producers.request(exchange, client);
     else if (apiName === "JoinGroup" || apiName === "SyncGroup") this.assignments.request(exchange);
+    else if (apiName === "EndTxn" || apiName === "InitProducerId") this.producers.transactions.request(exchange);
   }
 
   #addExchange(exchange: Exchange): void {
@@ -134,6 +135,8 @@ export class Ledger {
     // The names in a damaged message could be anything.
     else if (flaws.length === 0) this.#addOther(exchange, client);
     if (exchange.apiName === "JoinGroup" || exchange.apiName === "SyncGroup") this.assignments.forget(exchange);
+    if (exchange.apiName === "EndTxn" || exchange.apiName === "InitProducerId")
+      this.producers.transactions.forget(exchange);
     this.calls.add(exchange, client, connection, isFruitful, this.end);
     this.connections.add(exchange, connection);
   }

@@ -1,5 +1,5 @@
 import { groupsByKey, groupsOf } from "../../core/collections/index.ts";
-import { FailureTimes, isConfirmed, isLate, joinRetries, type Partition } from "../ledger/index.ts";
+import { joinRetries, type Partition } from "../ledger/index.ts";
 import type { LogPlace, Send, Twins } from "./sightings.ts";
 
 /** The sightings of one record. */
@@ -28,20 +28,13 @@ export function trailsOf({ sends, places }: Twins): Trail[] {
   return trails.concat(rest);
 }
 
-/** A story is about one client, one partition and one transaction. */
+/** A story is about one partition and one transaction. */
 function joinSends(sends: readonly Send[]): Trail[] {
   const inOrder = sends.toSorted((a, b) => a.batch.sentAt - b.batch.sentAt);
-  return groupsOf(inOrder, ({ batch }) => `${batch.partition.name} ${batch.client.name}`)
+  return groupsOf(inOrder, ({ batch }) => batch.partition.name)
     .flatMap((own) => groupsOf(own, ({ batch }) => batch.transaction))
-    .flatMap((own) => joinRetries(own, { repeated: new Set(), distinctCount: 0 }, failuresIn(own)))
+    .flatMap((own) => joinRetries(own))
     .map(({ tries }) => ({ partition: tries[0].batch.partition, sends: tries, places: [] }));
-}
-
-function failuresIn(sends: readonly Send[]): FailureTimes {
-  const failures = new FailureTimes();
-  for (const { batch } of sends)
-    if (isConfirmed(batch) && (isLate(batch) || batch.hasFailedSibling)) failures.add(batch.sentAt, batch.endedAt);
-  return failures;
 }
 
 interface Try {

@@ -1,6 +1,6 @@
 // The tap, `diagnose` and `capture --key` get the same traffic. They may know more or less, but never contradict each other.
 import { expect, test } from "vitest";
-import { errorCodes } from "../../../src/core/messages/index.ts";
+import { errorCodes, responses } from "../../../src/core/messages/index.ts";
 import { Recording } from "../../../src/live/record/index.ts";
 import type { TapReport } from "../../../src/live/verdict/index.ts";
 import { diagnose } from "../../../src/traffic/diagnosis/index.ts";
@@ -59,7 +59,7 @@ test("in 120 random runs, the three agree with each other and with the broker's 
     const { recording, read } = recorder();
     const isIdempotent = seed % 7 < 2;
     const duplicate = { errorCode: errorCodes.DUPLICATE_SEQUENCE_NUMBER, tellsOffset: false };
-    const responses = [...RESPONSES, ...(isIdempotent ? [duplicate] : [])];
+    const odd = [...RESPONSES, ...(isIdempotent ? [duplicate] : [])];
     let flight = 0;
     const { report, log, connect, pass } = produce(seed, {
       rules: [...RULES, ...MORE_RULES].filter((_, i) => ((seed * 37) >> i) % 2 === 1),
@@ -68,7 +68,7 @@ test("in 120 random runs, the three agree with each other and with the broker's 
       listeners: [recording],
       beforeFlight(broker) {
         const isOdd = seed % 4 === 0 && ++flight % 9 === 0;
-        Object.assign(broker, isOdd ? responses[(seed / 4 + flight) % responses.length] : { errorCode: 0 });
+        Object.assign(broker, isOdd ? odd[(seed / 4 + flight) % odd.length] : { errorCode: 0 });
       },
     });
     // A capture only calls a record given up if time has passed without a retry.
@@ -109,4 +109,24 @@ test("in 120 random runs, the three agree with each other and with the broker's 
   }
   const kinds = ["Written", "Not written", "Sent", "Another try", "has no offset", "givenUp", "reordered", "twice"];
   expect([...seen]).toEqual(expect.arrayContaining(kinds));
+});
+
+test("an injected DUPLICATE_SEQUENCE_NUMBER doesn't show that a record is stored", async () => {
+  const { recording, read } = recorder();
+  const { connect, report } = scene(["Produce error=DUPLICATE_SEQUENCE_NUMBER"], 1, [recording]);
+  connect().send(["a"], { sequence: 0 });
+  expect(report().findings[0]).toMatchObject({ id: "lost-writes", fix: expect.stringContaining("Don't inject") });
+  expect((await read()).stories[0]!.verdict).toMatch(/^Sent\./);
+});
+
+test.each([
+  [errorCodes.COORDINATOR_NOT_AVAILABLE, "unknown"],
+  [errorCodes.NOT_COORDINATOR, "unknown"],
+  [errorCodes.INVALID_TXN_STATE, "failed"],
+])("a commit that the coordinator fails with the error %i is %s", (errorCode, verdict) => {
+  const { connect, report, broker } = scene();
+  const shop = connect().send(["a"], { sequence: 0, isTransactional: true });
+  broker.respond = (frame) => responses.EndTxn(3).encodeFrame({ correlationId: frame.readInt32BE(8) }, { errorCode });
+  shop.end(true);
+  expect(report().verdict).toBe(verdict);
 });

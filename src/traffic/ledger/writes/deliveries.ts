@@ -2,7 +2,7 @@ import { ShortMap } from "../../../core/collections/index.ts";
 import type { Exchange } from "../../dissect/index.ts";
 import { type BatchHead, fingerprintOf } from "../batch-head.ts";
 import type { Partition } from "../partitions/partition.ts";
-import { isIdempotent, isLate, type WriteTry } from "./write-try.ts";
+import { isIdempotent, isLate, LATE_RETRY_SECONDS, type WriteTry } from "./write-try.ts";
 
 /** A batch, and all tries to write it. */
 export interface Delivery {
@@ -30,8 +30,6 @@ const MAX_BATCHES = 10_000;
 /** Each new batch is compared with this many troubled ones at most. */
 const MAX_TROUBLED = 200;
 const MAX_TRIES = 5;
-/** A client that has given up on a late response sends the batch again within this time after it. */
-const RETRY_SECONDS = 5;
 
 /**
  * Follows each batch until it is stored at the first try. Keeps the others, which may be lost, repeated or out of order.
@@ -157,7 +155,7 @@ function isRetry({ tries }: Delivery, write: WriteTry, { isRepetitive }: Lane): 
   if (last.identity !== write.identity) return false;
   if (isIdempotent(write)) return true;
   const hasFailed = last.fate === "not-stored" || last.heard === "error" || last.heard === "nothing" || isLate(last);
-  const isSettled = last.fate === "stored" && (!isLate(last) || write.sentAt - last.endedAt > RETRY_SECONDS);
+  const isSettled = last.fate === "stored" && (!isLate(last) || write.sentAt - last.endedAt > LATE_RETRY_SECONDS);
   // Some clients give a retry new timestamps.
   const isSame = !isRepetitive || hasSameTime(last, write);
   return isSame && !isSettled && (hasFailed || last.connection !== write.connection);

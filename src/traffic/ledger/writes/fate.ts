@@ -11,5 +11,6 @@ export type Fate = "stored" | "not-stored" | "maybe";
  */
 export function fateAfter(errorCode: number, baseOffset = -1n): Fate {
   if (errorCode === 0 || hasTrait(errorCode, "alreadyStored")) return "stored";
-  return baseOffset >= 0n || hasTrait(errorCode, "mayHaveWorked") ? "maybe" : "not-stored";
+  const wasAppended = baseOffset >= 0n && hasTrait(errorCode, "retriedElsewhere");
+  return wasAppended || hasTrait(errorCode, "mayHaveWorked") ? "maybe" : "not-stored";
 }

@@ -49,14 +49,14 @@ export class Producers {
   /** The tries of the last request that began, and of the last exchange that ended. Others can keep them. */
   lastSent: readonly SentWrite[] = [];
   lastEnded: readonly WriteTry[] = [];
+  /** Whether the caller sets the fate of each try, and counts the harm to records itself. */
+  readonly seesBrokers: boolean;
   readonly #partitions: Partitions;
   readonly #open: OpenWrites;
-  readonly #seesBrokers: boolean;
 
-  /** @param seesBrokers whether the caller sets the fate of each try */
   constructor(partitions: Partitions, seesBrokers: boolean) {
     this.#partitions = partitions;
-    this.#seesBrokers = seesBrokers;
+    this.seesBrokers = seesBrokers;
     this.writes = new Writes(partitions);
     this.deliveries = new Deliveries(!seesBrokers);
     this.transactions = new ProducerTransactions(seesBrokers);
@@ -82,7 +82,7 @@ export class Producers {
     for (const write of this.lastEnded) {
       const own = responseTo(write);
       setHeard(write, exchange, own);
-      if (!this.#seesBrokers) inferFate(write, exchange, own);
+      if (!this.seesBrokers) inferFate(write, exchange, own);
       if (!request || write.head.count === 0) continue;
       if (!producer) {
         producer = this.all.at(client.key, () => newProducer(client, request.timeoutMs));

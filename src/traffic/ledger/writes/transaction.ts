@@ -1,4 +1,5 @@
 // One transaction, and how requests change its state.
+import { hasTrait } from "../../../causes/errors/index.ts";
 import type { Sighting } from "../measures/occurrences.ts";
 import { fateAfter } from "./fate.ts";
 
@@ -15,6 +16,8 @@ export interface Transaction {
   producerId: number;
   producerEpoch: number;
   state: TransactionState;
+  /** How many requests for its end have reached the coordinator, and haven't failed for certain. */
+  openRequests: Record<TransactionEnd, number>;
   /** Whether the client knows that it is committed. */
   isConfirmed: boolean;
   /** The successful EndTxn. */
@@ -27,14 +30,27 @@ export interface Transaction {
 
 /** Says what a request for an end has done to an open transaction. The error code is undefined without a response. */
 export function stateAfter(end: TransactionEnd, errorCode: number | undefined): TransactionState {
-  const fate = errorCode === undefined ? "maybe" : fateAfter(errorCode);
-  if (fate === "stored") return end;
-  return fate === "maybe" && end === "committed" ? "maybe" : "open";
+  if (errorCode === 0) return end;
+  return end === "committed" && mayHaveEnded(errorCode) ? "maybe" : "open";
 }
 
-/** Takes a request for an end that reached the coordinator. Call it again when the response comes. */
-export function endTransaction(transaction: Transaction, end: TransactionEnd, errorCode: number | undefined): void {
-  const { state } = transaction;
-  // An abort says nothing about an earlier commit that got no response.
-  if (state === "open" || (state === "maybe" && end === "committed")) transaction.state = stateAfter(end, errorCode);
+/** Takes a request for an end that reached the coordinator. */
+export function beginEnd(transaction: Transaction, end: TransactionEnd): void {
+  transaction.openRequests[end]++;
+  if (end === "committed" && transaction.state === "open") transaction.state = "maybe";
+}
+
+/** Takes the response to such a request. */
+export function finishEnd(transaction: Transaction, end: TransactionEnd, errorCode: number): void {
+  const { state, openRequests } = transaction;
+  if (state === "committed" || state === "aborted" || mayHaveEnded(errorCode)) return;
+  openRequests[end]--;
+  // Neither an abort nor an error says what became of an earlier commit without a response.
+  if (errorCode === 0 && end === "committed") transaction.state = end;
+  else if (openRequests.committed === 0) transaction.state = errorCode === 0 ? end : "open";
+}
+
+function mayHaveEnded(errorCode: number | undefined): boolean {
+  if (errorCode === undefined) return true;
+  return fateAfter(errorCode) === "maybe" || hasTrait(errorCode, "coordinatorMayHaveWritten");
 }

@@ -6,7 +6,8 @@ import { transactionalIdIn } from "../connections/error-context.ts";
 import { isUnheard, Occurrences, type Sighting, startOf, timeOf } from "../measures/occurrences.ts";
 import type { Partition } from "../partitions/partition.ts";
 import {
-  endTransaction,
+  beginEnd,
+  finishEnd,
   stateAfter,
   type Transaction,
   type TransactionEnd,
@@ -23,6 +24,8 @@ export interface TransactionalProducer {
   starts: (Sighting & { client: SeenClient })[];
   timeoutMs: number | undefined;
   latest: Transaction | undefined;
+  /** The last transaction of each recent producer ID and epoch. A fenced producer can go on, and two clusters can have one ID. */
+  recent: Transaction[];
   /** How long the first transaction that failed after its timeout had been open. */
   overdueSeconds: number | undefined;
   committed: Occurrences;
@@ -48,9 +51,12 @@ export interface EndRequest {
   end: TransactionEnd;
   /** Undefined if none of its batches were seen. */
   transaction: Transaction | undefined;
+  /** Whether an earlier EndTxn had ended that one. This request then repeats it, or is about offsets alone. */
+  wasOver: boolean;
 }
 
 const MAX_ENTRIES = 20_000;
+const MAX_RECENT = 4;
 
 /** Gives each try its transaction, and follows how that ends. */
 export class ProducerTransactions {
@@ -58,6 +64,8 @@ export class ProducerTransactions {
   readonly starts: BoundedMap<string, TransactionStart> = new BoundedMap(MAX_ENTRIES);
   /** Gets what each EndTxn and InitProducerId says about the transaction of an ID. */
   onEnd: ((id: string, state: TransactionState, exchange: Exchange) => void) | undefined;
+  /** By connection and correlation ID. When the response comes, the producer may be in its next transaction. */
+  readonly #waiting = new BoundedMap<string, EndRequest | undefined>(MAX_ENTRIES);
   readonly #seesBrokers: boolean;
 
   /** @param seesBrokers whether the caller sets the states, from the coordinator's own responses */
@@ -68,14 +76,14 @@ export class ProducerTransactions {
   /** Returns the transaction of a batch that is being sent, and begins one if necessary. */
   of(id: string, { producerId, producerEpoch }: BatchHead): Transaction {
     const producer = this.#at(id);
-    const { latest } = producer;
-    const isSame = latest?.producerId === producerId && latest.producerEpoch === producerEpoch;
-    if (isSame && latest.state === "open") return latest;
-    const facts = { isConfirmed: false, ending: undefined, lastGap: -1, stored: undefined };
-    const transaction: Transaction = { id, producerId, producerEpoch, state: "open", ...facts };
-    // A producer that another one has fenced can still send batches.
+    const own = findRecent(producer, producerId, producerEpoch);
+    if (own?.state === "open") return own;
+    const facts = { openRequests: { committed: 0, aborted: 0 }, isConfirmed: false, ending: undefined, lastGap: -1 };
+    const transaction: Transaction = { id, producerId, producerEpoch, state: "open", ...facts, stored: undefined };
+    const { latest, recent } = producer;
     const isFenced = latest?.producerId === producerId && latest.producerEpoch > producerEpoch;
-    if (!isFenced || latest.state !== "open") producer.latest = transaction;
+    if (!isFenced) producer.latest = transaction;
+    producer.recent = [...recent.filter((other) => other !== own).slice(1 - MAX_RECENT), transaction];
     return transaction;
   }
 
@@ -84,15 +92,26 @@ export class ProducerTransactions {
     const end = bodiesOf(exchange, "EndTxn").request;
     const id = (end ?? bodiesOf(exchange, "InitProducerId").request)?.transactionalId;
     if (!id) return undefined;
-    const latest = this.all.get(id)?.latest;
-    const isOwn = !end || (latest?.producerId === Number(end.producerId) && latest.producerEpoch === end.producerEpoch);
-    return { id, end: end?.committed ? "committed" : "aborted", transaction: isOwn ? latest : undefined };
+    const producer = this.all.get(id);
+    const transaction = end ? findRecent(producer, Number(end.producerId), end.producerEpoch) : producer?.latest;
+    return { id, end: end?.committed ? "committed" : "aborted", transaction, wasOver: !!transaction?.ending };
+  }
+
+  /** Takes the requests of InitProducerId and EndTxn. */
+  request(exchange: Exchange): void {
+    this.#waiting.at(keyOf(exchange), () => this.endRequestOf(exchange));
+  }
+
+  /** Call it when such an exchange has ended. */
+  forget(exchange: Exchange): void {
+    this.#waiting.delete(keyOf(exchange));
   }
 
   /** Takes InitProducerId and EndTxn. */
   add(exchange: Exchange, client: SeenClient, lastGap = -1): void {
-    const request = this.endRequestOf(exchange);
-    if (!request) return;
+    const request = this.#waiting.get(keyOf(exchange)) ?? this.endRequestOf(exchange);
+    // A retry has overtaken it.
+    if (!request || (request.transaction?.ending && !request.wasOver)) return;
     const { id, end, transaction } = request;
     const producer = this.#at(id);
     const errorCode = exchange.errors[0]?.code ?? (exchange.received?.isComplete ? 0 : undefined);
@@ -129,6 +148,7 @@ export class ProducerTransactions {
       starts: [],
       timeoutMs: undefined,
       latest: undefined,
+      recent: [],
       overdueSeconds: undefined,
       committed: new Occurrences(),
       aborted: new Occurrences(),
@@ -136,6 +156,14 @@ export class ProducerTransactions {
       abortedTopic: undefined,
     }));
   }
+}
+
+function keyOf({ connection, correlationId }: Exchange): string {
+  return `${connection.id} ${correlationId}`;
+}
+
+function findRecent(producer: TransactionalProducer | undefined, id: number, epoch: number): Transaction | undefined {
+  return producer?.recent.find(({ producerId, producerEpoch }) => producerId === id && producerEpoch === epoch);
 }
 
 function inferEnd(
@@ -146,7 +174,8 @@ function inferEnd(
   lastGap: number,
 ): void {
   if (transaction.state === "committed" || transaction.state === "aborted") return;
-  endTransaction(transaction, end, errorCode);
+  beginEnd(transaction, end);
+  if (errorCode !== undefined) finishEnd(transaction, end, errorCode);
   transaction.lastGap = lastGap;
   transaction.isConfirmed = end === "committed" && errorCode === 0 && !isUnheard(exchange);
 }

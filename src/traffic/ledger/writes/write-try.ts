@@ -11,6 +11,8 @@ import type { Transaction } from "./transaction.ts";
 export const TIMEOUT_SECONDS = 0.1;
 /** With a response this late, a client may have given up even if nothing else went wrong. */
 export const LATE_SECONDS = 1;
+/** A client that has given up on a late response sends the batch again within this time after it. */
+export const LATE_RETRY_SECONDS = 5;
 
 /**
  * What a client got for a try.
@@ -93,14 +95,16 @@ export function setHeard(write: WriteTry, exchange: Exchange, response: WriteRes
 
 /** Sets what the broker did, from a response that it wrote itself. */
 export function setFate(write: WriteTry, { errorCode, baseOffset }: WriteResponse): void {
-  write.fate = fateAfter(errorCode, baseOffset);
+  // Some mocks leave the offset of an error at its default.
+  const isDefault = baseOffset === 0n && (write.partition.end.last ?? 0) > 0;
+  write.fate = fateAfter(errorCode, isDefault ? -1n : baseOffset);
   if (errorCode === 0 && baseOffset >= 0n) write.offset = Number(baseOffset);
 }
 
 /** Sets what the broker did, as far as the client's side shows it. */
 export function inferFate(write: WriteTry, exchange: Exchange, response: WriteResponse | undefined): void {
   if (isTooLate(exchange)) write.fate = "not-stored";
-  else if (response && !(response.errorCode !== 0 && replacesResponse(exchange.injected))) setFate(write, response);
+  else if (response && !hidesFate(response.errorCode, exchange.injected)) setFate(write, response);
 }
 
 /** Whether the client counts a batch as written. With acks=0, it does so at once. */
@@ -137,8 +141,8 @@ function heardIn(exchange: Exchange, response: WriteResponse | undefined): Heard
   }
 }
 
-/** With a rule such as `Produce error=INVALID_RECORD after`, the broker got the batch, and the tap made up the error. */
-function replacesResponse(rule: string | undefined): boolean {
-  const words = rule?.split(" ") ?? [];
-  return words.includes("after") && words.some((word) => word.startsWith("error="));
+/** Whether the tap made up an error that may not say what the broker did. With `after`, the broker got the batch. */
+function hidesFate(errorCode: number, rule: string | undefined): boolean {
+  if (errorCode === 0 || !rule?.includes("error=")) return false;
+  return rule.split(" ").includes("after") || fateAfter(errorCode) === "stored";
 }

@@ -36,7 +36,7 @@ function at(sentAt: number, { content = 0, timestamp = 1000 * sentAt, sequence, 
 function joined(tries: RecordTry[], failures: [number, number][] = [], habits: Partial<TopicHabits> = {}): string {
   const times = new FailureTimes();
   for (const [since, until] of failures) times.add(since, until);
-  return joinRetries(tries, { repeated: new Set(), distinctCount: 0, ...habits }, times)
+  return joinRetries(tries, { habits: { repeated: new Set(), distinctCount: 0, ...habits }, failures: times })
     .map(
       (record) =>
         record.tries.map(({ batch }) => batch.sentAt).join("+") +

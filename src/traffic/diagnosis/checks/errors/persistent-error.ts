@@ -23,7 +23,7 @@ type Effect = (typeof EFFECTS)[number];
 
 const SEQUELS: Partial<Record<Effect, string>> = {
   loses: "These records weren't stored, and a retry can't help.",
-  mayLose: "Producers don't retry this error, but the broker may have stored the records.",
+  mayLose: "The broker may have stored these records or not. Most producers don't retry this error.",
   recurs: "The client recovered each time.",
   ended: "Then the requests worked again.",
 };

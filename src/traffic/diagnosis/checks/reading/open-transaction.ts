@@ -64,7 +64,10 @@ function startOf(partitions: readonly Partition[], ledger: Ledger): TransactionS
     .flatMap((partition) => startsIn(partition, ledger))
     .find(
       ({ producer, transaction, partition, offset }) =>
-        transaction === producer.latest && transaction.state === "open" && partition.held?.offset === offset,
+        transaction === producer.latest &&
+        transaction.state === "open" &&
+        transaction.openRequests.aborted === 0 &&
+        partition.held?.offset === offset,
     );
 }
 

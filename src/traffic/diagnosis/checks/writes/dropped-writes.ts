@@ -80,7 +80,7 @@ export const droppedWithAcks0: Check<{
   role: "harm",
   *find({ producers, lastGap }) {
     // After a lost packet, an old end of the log can look like the latest one.
-    if (lastGap !== undefined) return;
+    if (lastGap !== undefined || producers.seesBrokers) return;
     for (const writer of producers.writes.all.values()) {
       const { acks0, partition } = writer;
       const [first] = partition.end.points;

@@ -1,9 +1,9 @@
 // Judges records with the same key and value that nothing else connects. kafkajs and applications make a record again
 // for a retry, with a new timestamp. But a program can also send equal records on purpose.
 import { sumOf } from "../../../../core/collections/index.ts";
-import { isConfirmed, TIMEOUT_SECONDS } from "../write-try.ts";
+import { isConfirmed, isIdempotent, isLate, LATE_RETRY_SECONDS, TIMEOUT_SECONDS, type WriteTry } from "../write-try.ts";
 import type { FailureTimes } from "./failure-times.ts";
-import { hasFailedBy, keepsTimestamps, type RecordTry, type SentRecord } from "./record-try.ts";
+import { hasFailedBy, isOverBy, keepsTimestamps, type RecordTry, type SentRecord } from "./record-try.ts";
 
 /** What the earlier records of a topic show about its producers. */
 export interface TopicHabits {
@@ -50,6 +50,44 @@ export function joinEqual<Try extends RecordTry>(
     for (const record of records) record.hasTwins = true;
     return records;
   });
+}
+
+/**
+ * Joins equal records without knowing the topic's other records. A record only continues one whose last try has just failed.
+ * @param records those of one content, in the order of sending
+ */
+export function joinFailed<Try extends RecordTry>(records: readonly SentRecord<Try>[]): SentRecord<Try>[] {
+  const joined: SentRecord<Try>[] = [];
+  const queues = new Map<string, SentRecord<Try>[]>();
+  const isPair = records.length === 2;
+  for (const record of records) {
+    const [next] = record.tries;
+    const queue = queues.get(next.batch.client.key) ?? [];
+    queues.set(next.batch.client.key, queue);
+    while (queue[0] && isForgottenBy(queue[0].tries.at(-1)!.batch, next.batch)) queue.shift();
+    // If a library keeps timestamps, only the application can have made a retry with a new one. It may as well repeat itself.
+    const mayBeRetry = queue[0] && (isPair || !keepsTimestamps(next));
+    const known = mayBeRetry && isResentBy(queue[0]!.tries.at(-1)!, next, isPair) ? queue.shift() : undefined;
+    if (known) for (const one of record.tries) known.tries.push(one);
+    else joined.push(record);
+    const { batch } = record.tries.at(-1)!;
+    if (isConfirmed(batch) ? isLate(batch) && !isIdempotent(batch) : batch.heard !== "unknown")
+      queue.push(known ?? record);
+  }
+  return joined;
+}
+
+function isForgottenBy(last: WriteTry, next: WriteTry): boolean {
+  return next.sentAt - last.endedAt > (isConfirmed(last) ? LATE_RETRY_SECONDS : RESEND_SECONDS);
+}
+
+/** @param isPair whether nothing shows that the content is repeated on purpose */
+function isResentBy(last: RecordTry, next: RecordTry, isPair: boolean): boolean {
+  if (last.batch.sentAt >= next.batch.sentAt) return false;
+  // Most clients close their connection when they stop waiting for a late response.
+  const hasLeft = last.batch.connection !== next.batch.connection && next.batch.sentAt < last.batch.endedAt;
+  if (isConfirmed(last.batch)) return hasLeft || (isPair && isOverBy(last.batch, next.batch));
+  return hasFailedBy(last, next) && (isOverBy(last.batch, next.batch) || last.batch.heard === "nothing");
 }
 
 /** @param otherwise what a record is if the earlier one may not have failed */

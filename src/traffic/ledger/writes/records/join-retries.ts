@@ -1,10 +1,11 @@
 // Tells a retry from a new record. A record has no ID, so the evidence is its content, its timestamp and its sequence number.
 import { groupsOf } from "../../../../core/collections/index.ts";
 import { isConfirmed } from "../write-try.ts";
-import { joinEqual, type TopicHabits } from "./equal-records.ts";
+import { joinEqual, joinFailed, type TopicHabits } from "./equal-records.ts";
 import type { FailureTimes } from "./failure-times.ts";
 import {
   hasFailedBy,
+  isOverBy,
   isRecordConfirmed,
   offsetOfTry,
   type RecordTry,
@@ -20,14 +21,16 @@ interface FailedTry<Try extends RecordTry> {
 /** A proxy passes a request on before this many equal records follow. */
 const MAX_RELAYED = 100;
 
+/** What only a reader of all records knows. With it, a record that was confirmed can count as sent again. */
+interface TopicContext {
+  habits: TopicHabits;
+  failures: FailureTimes;
+}
+
 /** Joins the tries of each record of a topic. Both lists are in the order of sending. */
-export function joinRetries<Try extends RecordTry>(
-  tries: readonly Try[],
-  habits: TopicHabits,
-  failures: FailureTimes,
-): SentRecord<Try>[] {
+export function joinRetries<Try extends RecordTry>(tries: readonly Try[], context?: TopicContext): SentRecord<Try>[] {
   const contents = groupsOf(tries, ({ content }) => content).map(joinExact);
-  const joined = joinEqual(contents, habits, failures);
+  const joined = context ? joinEqual(contents, context.habits, context.failures) : contents.flatMap(joinFailed);
   joined.sort(({ tries: [a] }, { tries: [b] }) => a.batch.number - b.batch.number || a.index - b.index);
   markSwallowed(joined);
   return joined;
@@ -71,8 +74,7 @@ function findRelayed<Try extends RecordTry>(records: SentRecord<Try>[], next: Tr
 function takeRetried<Try extends RecordTry>(queue: FailedTry<Try>[], next: Try): SentRecord<Try> | undefined {
   while (queue[0] && !mayBeRetried(queue[0], next)) queue.shift();
   const last = queue[0]?.failed.batch;
-  const isOver = last && (last.connection !== next.batch.connection || last.endedAt <= next.batch.sentAt);
-  return isOver ? queue.shift()!.record : undefined;
+  return last && isOverBy(last, next.batch) ? queue.shift()!.record : undefined;
 }
 
 function mayBeRetried({ failed, record }: FailedTry<RecordTry>, next: RecordTry): boolean {

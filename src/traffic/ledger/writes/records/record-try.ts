@@ -38,6 +38,12 @@ export function hasFailedBy({ batch }: RecordTry, { batch: next }: RecordTry): b
   return next.connection !== batch.connection || next.sentAt - batch.sentAt >= TIMEOUT_SECONDS;
 }
 
+/** Whether a client had stopped waiting for a try when it sent another. */
+export function isOverBy({ connection, endedAt, sentAt, heard }: WriteTry, next: WriteTry): boolean {
+  if (connection !== next.connection) return true;
+  return heard === "unknown" ? sentAt < next.sentAt : endedAt <= next.sentAt;
+}
+
 /** Says how the transaction of a try has ended. Without one, the try counts as committed. */
 export function transactionStateOf({ transaction, sentAt }: WriteTry): TransactionState {
   if (!transaction) return "committed";
