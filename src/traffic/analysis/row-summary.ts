@@ -1,4 +1,4 @@
-import { grouped } from "../../core/text/index.ts";
+import { amountOf } from "../../core/text/index.ts";
 import { bodiesOf, countRecords, type Exchange, isWhole, messagesOf, type TopicNames } from "../dissect/index.ts";
 import { shownTopics, someOf } from "./row-text.ts";
 
@@ -26,7 +26,7 @@ class Places {
     const only = exchange.topics.length === 1 ? exchange.topics[0] : undefined;
     let text = `${name ?? topic ?? only ?? names?.find(topicId!) ?? topicId}-${this.#partition}`;
     if (this.count > 1) text += ` +${this.count - 1}`;
-    if (!Number.isNaN(records)) text += `, ${amount(records, "record")}`;
+    if (!Number.isNaN(records)) text += `, ${amountOf(records, "record")}`;
     return this.count === 1 && this.#offset >= 0n ? `${text}, offset ${this.#offset}` : text;
   }
 }
@@ -93,7 +93,7 @@ const SUMMARIES: Readonly<Record<string, Summarize>> = {
   },
   Metadata(exchange) {
     const { response } = bodiesOf(exchange, "Metadata");
-    return response && withTopics(exchange, amount(response.brokers.length, "broker"));
+    return response && withTopics(exchange, amountOf(response.brokers.length, "broker"));
   },
   FindCoordinator(exchange) {
     const { response } = bodiesOf(exchange, "FindCoordinator");
@@ -103,7 +103,7 @@ const SUMMARIES: Readonly<Record<string, Summarize>> = {
   JoinGroup(exchange) {
     const { generationId, members = [] } = bodiesOf(exchange, "JoinGroup").response ?? {};
     const text = generationText(generationId);
-    return text && members.length > 0 ? `${text}, ${amount(members.length, "member")}` : text;
+    return text && members.length > 0 ? `${text}, ${amountOf(members.length, "member")}` : text;
   },
   SyncGroup: (exchange) => generationText(bodiesOf(exchange, "SyncGroup").request!.generationId),
   Heartbeat: (exchange) => generationText(bodiesOf(exchange, "Heartbeat").request!.generationId),
@@ -112,7 +112,7 @@ const SUMMARIES: Readonly<Record<string, Summarize>> = {
     if (response?.errorCode !== 0) return undefined;
     if (response.memberEpoch < 0) return "left";
     const assigned = response.assignment?.topicPartitions.reduce((sum, { partitions }) => sum + partitions.length, 0);
-    return `epoch ${response.memberEpoch}${assigned === undefined ? "" : `, ${amount(assigned, "partition")}`}`;
+    return `epoch ${response.memberEpoch}${assigned === undefined ? "" : `, ${amountOf(assigned, "partition")}`}`;
   },
   InitProducerId(exchange) {
     const { response } = bodiesOf(exchange, "InitProducerId");
@@ -143,8 +143,4 @@ function generationText(generation = -1): string | undefined {
 
 function baseOffsetOf(batch: Uint8Array): bigint {
   return new DataView(batch.buffer, batch.byteOffset).getBigInt64(0);
-}
-
-function amount(count: number, noun: string): string {
-  return `${grouped(count)} ${noun}${count === 1 ? "" : "s"}`;
 }

@@ -130,3 +130,18 @@ test.each([
   shop.end(true);
   expect(report().verdict).toBe(verdict);
 });
+
+test("the tap reports a loss with acks=0 once, although the high watermark shows it too", () => {
+  const { connect, report, pass, book, broker, clock, watch } = scene();
+  connect().send(["0"], { acks: 0 });
+  const fetch = () => ({ time: clock.ms * 1000, latencyMs: 0, number: 1, broker: "b", connection: { id: 99 } });
+  const addWatermark = () =>
+    watch.ledger.partitions.at({ name: "orders" }, 0).addWatermark(broker.logs[0]!.length, fetch() as never);
+  addWatermark();
+  book.add("Produce error=NOT_LEADER_OR_FOLLOWER times=5");
+  for (let i = 1; i <= 10; i++, pass(500)) connect().send([`${i}`], { acks: 0 });
+  pass(5000);
+  addWatermark();
+  const ids = report().findings.map(({ id }) => id);
+  expect(ids.filter((id) => id.endsWith("-writes"))).toEqual(["lost-writes"]);
+});
