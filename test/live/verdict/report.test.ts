@@ -489,3 +489,32 @@ test("a commit that waits for its response may have stored the records", () => {
   shop.end(true);
   expect(report()).toMatchObject({ verdict: "unknown", records: { stored: 0, givenUp: 0 } });
 });
+
+test("a batch is lost if the tap confirms it in the broker's place", () => {
+  const { findings } = reportOf(["Produce error=DUPLICATE_SEQUENCE_NUMBER"], ({ connect }) =>
+    connect().send(["a"], { sequence: 0 }),
+  );
+  expect(findings[0]).toMatchObject({ id: "lost-writes", fix: expect.stringMatching(/^Don't inject this error/) });
+  expect(findings[0]!.details[0]).toBe(
+    "The client got a response that it takes for a success, but the broker didn't store it.",
+  );
+});
+
+test("a retry in another partition has no order in the first one", () => {
+  const { records } = reportOf([REFUSAL], ({ connect }) =>
+    connect().send(["a"]).send(["b"]).send(["c", "a"], { partition: 1 }),
+  );
+  expect(records).toMatchObject({ sent: 3, stored: 3, reordered: 0 });
+});
+
+test("a doubt that is the reason for `unknown` isn't listed again", () => {
+  const { reasons, notChecked } = reportOf([], ({ connect }) => connect().write(["a"]));
+  expect([reasons.length, notChecked.includes(reasons[0]!)]).toEqual([1, false]);
+});
+
+test("with acks=0, a rule for one partition lets the other one through", () => {
+  const { records } = reportOf(["Produce partition=0 error=INVALID_RECORD"], ({ connect }) =>
+    connect().send(["a"], { acks: 0, also: ["b", "c"] }),
+  );
+  expect(records).toMatchObject({ sent: 3, stored: 2, lost: 1 });
+});

@@ -152,6 +152,8 @@ export interface Write {
   /** How much later the last record was made. */
   spanMs?: number;
   transactionalId?: string;
+  /** Only its header says so. */
+  isCompressed?: boolean;
   acks?: number;
   errorCode?: number;
   /** By default, the partition's next one. */
@@ -194,7 +196,7 @@ export function batch(write: Write = {}): Buffer {
   bytes.writeBigInt64BE(BigInt(offset), 0);
   bytes.writeInt32BE(size - 12, 8);
   bytes[16] = 2;
-  if (write.transactionalId) bytes[22] = 16;
+  bytes[22] = (write.transactionalId ? 16 : 0) + (write.isCompressed ? 1 : 0);
   bytes.writeInt32BE(count - 1, 23);
   bytes.writeBigInt64BE(BigInt(timestamp), 27);
   bytes.writeBigInt64BE(BigInt(timestamp + (write.spanMs ?? 0)), 35);

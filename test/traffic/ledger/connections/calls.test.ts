@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { ACK } from "../../capture/tcp-script.ts";
+import { ACK, FIN } from "../../capture/tcp-script.ts";
 import { type Peer, range } from "../../diagnosis/script.ts";
 import { ledgerOf, type Play, plainAll } from "../plain-facts.ts";
 import { acknowledge, acquire } from "../reads/share-member.ts";
@@ -74,7 +74,7 @@ describe("a hang", () => {
     ],
     [
       "ends there even if the response still comes",
-      (peer) => peer.produce(4, { latency: 6 }).send(9, "client", 17),
+      (peer) => peer.produce(4, { latency: 6 }).send(9, "client", FIN | ACK),
       [{ until: 9, hasGivenUp: true }],
     ],
     ["or else with the capture", (peer) => peer.produce(4, unanswered), [{ until: 60, hasGivenUp: false }]],

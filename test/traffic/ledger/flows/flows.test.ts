@@ -324,3 +324,19 @@ test("an overview has the busiest topics and producers first", async () => {
     topicNames: [[topicIdOf(2), "orders"]],
   });
 });
+
+test("a group's clients are those that fetch, and those that commit", async () => {
+  const ledger = await ledgerOf((script) => [
+    beMember(script.connect("consumer"), { until: 0 }).read(1, 0, 5),
+    script.connect("producer").commit(2, 5),
+  ]);
+  expect(flowsOf(ledger)[0]!.readers).toMatchObject([{ clients: [{ name: "consumer" }, { name: "producer" }] }]);
+});
+
+test("a client without a group has no exact lag if its ID may stand for two consumers", async () => {
+  const ledger = await ledgerOf((script) => [
+    script.connect("c").read(1, 0, 5).read(3, 0, 5),
+    script.connect("c").read(2, 0, 5),
+  ]);
+  expect(flowsOf(ledger).map(partitionFiguresOf)).toMatchObject([{ readers: [{ fetched: 15, lag: null }] }]);
+});

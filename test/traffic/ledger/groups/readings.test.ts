@@ -4,6 +4,7 @@ import { beMember } from "../../diagnosis/member.ts";
 import { batch, type Peer, range, type Script } from "../../diagnosis/script.ts";
 import { topicIdOf } from "../exchanges.ts";
 import { ledgerOf, type Play, plainAll } from "../plain-facts.ts";
+import { acquire } from "../reads/share-member.ts";
 
 type Row = [title: string, play: (peer: Peer, script: Script) => unknown, readings: object[]];
 
@@ -190,4 +191,13 @@ test("the member that got records last comes first, and has the group's position
   expect(readings.map((own) => [own.readers.map(({ client }) => client.name), positionOf(own)])).toEqual([
     [["b", "a", "c"], 5],
   ]);
+});
+
+test("a share group's position is the highest of its members", async () => {
+  const { readings } = await ledgerOf((script) => [
+    acquire(script.connect("a"), 1, [[0, 1]]),
+    acquire(script.connect("b"), 2, [[6, 8]]),
+    acquire(script.connect("c"), 3, [[2, 3]]),
+  ]);
+  expect(readings.map(positionOf)).toEqual([9]);
 });

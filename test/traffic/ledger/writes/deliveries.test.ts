@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { ACK, FIN } from "../../capture/tcp-script.ts";
 import { batch, type Peer, range, type Script, START, type Write } from "../../diagnosis/script.ts";
 import { ledgerOf } from "../plain-facts.ts";
 
@@ -191,4 +192,26 @@ test.each([
     range(200).map((i) => i + 1),
     isFull,
   ]);
+});
+
+describe("a batch without idempotence", () => {
+  const packed = (content: number, count: number): Write => ({ content, count, isCompressed: true });
+
+  test.each<Row>([
+    [
+      "can be compressed again with more records",
+      (peer) => peer.produce(1, fails(packed(1, 2))).produce(2, packed(2, 3)),
+      [[1, 2], [0]],
+    ],
+    [
+      "isn't other bytes with as many records",
+      (peer) => peer.produce(1, fails(packed(1, 2))).produce(2, packed(2, 2)),
+      [[1], [], 0],
+    ],
+    [
+      "is kept if its response comes just after the close",
+      (peer) => peer.produce(1, { ...A, latency: 0.5 }).send(1.25, "client", FIN | ACK),
+      [[1], [0]],
+    ],
+  ])("%s", check);
 });

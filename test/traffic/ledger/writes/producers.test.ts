@@ -300,3 +300,10 @@ test("a request with two batches counts once", async () => {
   const { all } = await producersOf((peer) => peer.ask(1, "Produce", request, {}));
   expect(plainAll(all.values())).toMatchObject([{ requests: [1], records: 2 }]);
 });
+
+test("a response for another topic isn't the result of a try", async () => {
+  const request = { acks: 1, topicData: [{ name: "orders", partitionData: [{ records: batch() }] }] };
+  const response = { responses: [{ name: "clicks", partitionResponses: [{}] }] };
+  const { lastEnded } = await producersOf((peer) => peer.ask(1, "Produce", request, response));
+  expect(lastEnded).toMatchObject([{ heard: "unknown", fate: "maybe" }]);
+});
