@@ -169,6 +169,13 @@ export const CORRECTIONS: Correction[] = [
   {
     since: "0.4.0",
     area: "`diagnose`",
+    now: "Without a problem, `notChecked` counts rejected records for which the capture shows neither a retry nor that they were given up. After NOT_ENOUGH_REPLICAS_AFTER_APPEND, a batch may be in the log.",
+    reason: 'It said nothing about records whose story was "Not written", and was sure where the story wasn\'t.',
+    covers: [],
+  },
+  {
+    since: "0.4.0",
+    area: "`diagnose`",
     now: "Each finding links to a page of its own. Records lost with acks=0 come after their cause, whichever that is.",
     reason: "21 findings had no page, and such a loss knew only one cause.",
     covers: [],
@@ -176,7 +183,7 @@ export const CORRECTIONS: Correction[] = [
   {
     since: "0.4.0",
     area: "`capture` and `log`",
-    now: "A story says if another try may have written its record too. An equal record with a new timestamp is a retry if it follows a failure of the same client within 30 s, also in another batch.",
+    now: "A story's first line says if another try may have written its record too, or if the capture has no commit of its transaction. An equal record with a new timestamp is a retry if it follows a failure of the same client within 30 s, also in another batch.",
     reason: "It showed one offset for a record that the log could have twice.",
     covers: [],
   },

@@ -1,5 +1,6 @@
 // What can happen to a record on its way into the log. `diagnose` and the tap's verdict both name it from here.
-import { amountOf, capital, named } from "../../core/text/index.ts";
+import { assignment, change, findSetting } from "../../causes/advice/index.ts";
+import { amountOf, capital, listed, named } from "../../core/text/index.ts";
 import type { SeenClient } from "../ledger/index.ts";
 import { theClient } from "./words.ts";
 
@@ -38,4 +39,15 @@ export function harmSummary(harm: Harm, { client, topic: name, count, isCertain 
     case "reordered":
       return `${who} wrote ${records} to ${topic} out of order`;
   }
+}
+
+/** Says how to turn idempotence on in a client's library. */
+export function idempotenceFix(client: SeenClient): string {
+  const { library } = client;
+  const own = findSetting(client, "enable.idempotence");
+  if (!library || !own) return `Turn idempotence on in ${theClient(client)}, if its library has it. It needs acks=all.`;
+  const needs = own.requires?.map((other) =>
+    other.value === undefined ? `no ${other.name}` : assignment(library, other) + (other.isMaximum ? " or less" : ""),
+  );
+  return `${capital(change(client, "enable.idempotence"))} in ${theClient(client)}.${needs ? ` Idempotence needs ${listed(needs)}.` : ""}`;
 }

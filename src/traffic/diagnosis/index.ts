@@ -1,10 +1,9 @@
 /** Finds what is wrong in a ledger. Checks find violations, and causes explain them. @module */
 
 export { CHECKS } from "./checks/all.ts";
-export { idempotenceFix } from "./checks/writes/duplicates.ts";
 export { diagnose, diagnoseFiles } from "./diagnose.ts";
 export type { Finding, RecordPlace, ShownFinding, WrittenFinding } from "./finding.ts";
-export { HARMS, type Harm, harmSummary } from "./harms.ts";
+export { HARMS, type Harm, harmSummary, idempotenceFix } from "./harms.ts";
 export type { Picture, PictureLine } from "./picture.ts";
 export { type Dot, LAG_OPACITY, type Plot, plotOf, withTags } from "./plot.ts";
 export { plotHtml } from "./plot-html.ts";

@@ -73,3 +73,8 @@ const assignmentsByMember = lookup(
 export function assignmentsOfMember(client: SeenClient, group: string, ledger: Ledger): readonly Assignment[] {
   return assignmentsByMember(`${client.key} ${group}`, ledger);
 }
+
+/** Whether the broker may have stored a batch that got this error. */
+export function mayBeStored({ code, client }: ClientFailure, { producers }: Ledger): boolean {
+  return producers.all.get(client.key)?.unsureErrors.has(code) ?? false;
+}

@@ -1,6 +1,8 @@
-import { counted, listed, named } from "../../core/text/index.ts";
+import { sumOf } from "../../core/collections/index.ts";
+import { amountOf, counted, listed, named } from "../../core/text/index.ts";
 import type { Blindspot } from "../analysis/index.ts";
 import { type Ledger, unseenBrokersOf } from "../ledger/index.ts";
+import { undecidedWrites } from "./checks/writes/dropped-writes.ts";
 import { theClients } from "./words.ts";
 
 /** Lag needs a few commits to show. */
@@ -20,6 +22,15 @@ export function notCheckedIn(ledger: Ledger, notRead: readonly Blindspot[]): str
     (details.length > 0 ? `${text} (${details[0]})` : text).replace("Use --tree", "Use kwire capture --tree"),
   );
   return ledger.exchanges === 0 ? unread : [...unread, ...missingIn(ledger)];
+}
+
+/** Names the rejected records that would otherwise hide behind "No problems found". */
+export function* undecidedIn(ledger: Ledger): Generator<string> {
+  const batches = ledger.lastGap === undefined ? undecidedWrites(ledger).map(({ tries }) => tries[0]) : [];
+  if (batches.length === 0) return;
+  const clients = theClients(batches.map(({ client }) => client));
+  const count = sumOf(batches, ({ head }) => head.count);
+  yield `Whether ${clients} gave up ${amountOf(count, "rejected record")}: a retry may come after the capture, or go to another broker.`;
 }
 
 function* missingIn(ledger: Ledger): Generator<string> {

@@ -7,7 +7,7 @@ import { CHECKS } from "./checks/all.ts";
 import { copyLimitsOf } from "./filtered-copy.ts";
 import type { Finding, ShownFinding, WrittenFinding } from "./finding.ts";
 import { type FindingGroup, groupFindings } from "./group-findings.ts";
-import { notCheckedIn } from "./not-checked.ts";
+import { notCheckedIn, undecidedIn } from "./not-checked.ts";
 
 /** The problems in some traffic. */
 export interface Diagnosis {
@@ -66,6 +66,7 @@ export function reportOf(ledger: Ledger, notRead: readonly Blindspot[] = [], cho
   });
   const unfiltered = groupFindings(found).map((group) => toFinding(group, ledger));
   const findings = unfiltered.filter(isChosen);
+  if (problemsIn(unfiltered) === 0 && !limits) for (const text of undecidedIn(ledger)) notChecked.push(text);
   const others = problemsIn(unfiltered) - problemsIn(findings);
   if (others > 0) notChecked.unshift(`The filters leave out ${counted(others, "problem")}.`);
   const isOffTarget = choice?.matchesNothing && findings.length === 0 && ledger.exchanges > 0;

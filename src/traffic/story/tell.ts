@@ -59,7 +59,10 @@ function summaryOf(
   if (steps.some(({ kind, offset }) => kind === "lost" && kept.includes(offset!)))
     return `Written ${at(kept)}, but that offset later went to another record.`;
   const count = kept.length > 1 ? ` ${times(kept.length)},` : "";
-  const doubt = mayHaveMoreCopies(sends, offsets) ? " Another try may have written it too." : "";
+  const isOpen = steps.some(({ kind, tone }) => kind === "transaction" && tone === "unknown");
+  const doubt =
+    (mayHaveMoreCopies(sends, offsets) ? " Another try may have written it too." : "") +
+    (isOpen ? " The capture has no commit of its transaction." : "");
   return `${sends.length > 0 ? "Written" : "Found"}${count} ${at(kept)}.${doubt} ${readSummary(steps)}`;
 }
 

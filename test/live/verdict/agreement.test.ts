@@ -13,7 +13,7 @@ function recorder() {
   const recording = new Recording({ write: (bytes) => void pieces.push(bytes), isFull: () => false }, true);
   async function read() {
     const capture = Buffer.concat(pieces);
-    return { findings: (await diagnose(capture)).findings, stories: (await search(capture)).stories };
+    return { ...(await diagnose(capture)), stories: (await search(capture)).stories };
   }
   return { recording, read };
 }
@@ -144,4 +144,25 @@ test("the tap reports a loss with acks=0 once, although the high watermark shows
   addWatermark();
   const ids = report().findings.map(({ id }) => id);
   expect(ids.filter((id) => id.endsWith("-writes"))).toEqual(["lost-writes"]);
+});
+
+test.each(["MESSAGE_TOO_LARGE after", "INVALID_RECORD after", "NOT_ENOUGH_REPLICAS_AFTER_APPEND before"])(
+  "no finding is sure of the wrong result after error=%s",
+  async (error) => {
+    const { recording, read } = recorder();
+    const { connect, report, pass } = scene([`Produce error=${error} times=1`], 1, [recording]);
+    const shop = connect().send(["a"]);
+    pass(15_000);
+    shop.send(["b"]);
+    const text = textOf([...(await read()).findings, ...report().findings]);
+    expect(text).toMatch(/may (not be|have) stored|may be in the log/);
+    expect(text).not.toMatch(/weren't stored|is in the log/);
+  },
+);
+
+test("a diagnosis says if it is too early to call a rejected record given up", async () => {
+  const { recording, read } = recorder();
+  const { connect } = scene(["Produce error=NOT_LEADER_OR_FOLLOWER times=1"], 1, [recording]);
+  connect().send(["a", "b"]).send(["c"]);
+  expect((await read()).notChecked).toContainEqual(expect.stringContaining("`shop` gave up 2 rejected records"));
 });

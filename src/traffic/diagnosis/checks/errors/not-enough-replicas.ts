@@ -39,7 +39,7 @@ export const notEnoughReplicas: Cause<ClientFailure> = {
         failureText(failures),
         messageText(failures),
         failures.some(({ code }) => hasTrait(code, "failsAfterWork")) &&
-          "After NOT_ENOUGH_REPLICAS_AFTER_APPEND, the batch is in the log. A retry without idempotence writes it twice.",
+          "After NOT_ENOUGH_REPLICAS_AFTER_APPEND, the batch may be in the log. A retry without idempotence then writes it twice.",
         isr &&
           `Of the replicas [${isr.replicas.join(", ")}], only [${isr.inSync.join(", ")}] ${isr.inSync.length === 1 ? "was" : "were"} in sync.`,
       ],

@@ -13,6 +13,7 @@ import { capital, listed, named } from "../../../../core/text/index.ts";
 import { isFallback } from "../../../analysis/index.ts";
 import { CLOSED, type ClientFailure, type Ledger, type SeenClient } from "../../../ledger/index.ts";
 import type { Check } from "../../check.ts";
+import { mayBeStored } from "../../lookups.ts";
 import { failurePicture } from "../../picture.ts";
 import { failureText, messageText, theClient } from "../../words.ts";
 import { isTooLarge, reasonOf } from "./reasons.ts";
@@ -128,10 +129,6 @@ function failsRecords(failure: ClientFailure, { catalog }: Ledger): boolean {
   const { code, name, api, isWhole, transactionalId } = failure;
   const isFinal = isWhole && catalog.findError(name)?.retriable === false && !hasTrait(code, "badSequence");
   return (isFinal || isTooLarge(failure)) && api === "Produce" && transactionalId === undefined;
-}
-
-function mayBeStored({ code, client }: ClientFailure, { producers }: Ledger): boolean {
-  return producers.all.get(client.key)?.unsureErrors.has(code) ?? false;
 }
 
 function placesText(failures: readonly ClientFailure[]): string {

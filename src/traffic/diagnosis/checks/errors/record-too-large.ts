@@ -6,6 +6,7 @@ import { errorCodes } from "../../../../core/messages/index.ts";
 import { amount, capital, named } from "../../../../core/text/index.ts";
 import type { ClientFailure } from "../../../ledger/index.ts";
 import type { Cause } from "../../check.ts";
+import { mayBeStored } from "../../lookups.ts";
 import { failurePicture } from "../../picture.ts";
 import { failureText, messageText, theClient } from "../../words.ts";
 import { spanOf } from "./failure-span.ts";
@@ -41,7 +42,7 @@ export const recordTooLarge: Cause<ClientFailure> = {
       details: [
         failureText(failures),
         messageText(failures),
-        `These records weren't stored.${largest > 0 ? ` One batch had ${amount(largest)} bytes.` : ""}`,
+        `These records ${failures.some((own) => mayBeStored(own, ledger)) ? "may not be" : "weren't"} stored.${largest > 0 ? ` One batch had ${amount(largest)} bytes.` : ""}`,
       ],
       fix: `Send smaller records, or ${adjustServer("raise", limits[0]!, limits.slice(1))} of the topic.`,
       commands: limits.map((setting) => topic && command("setTopicSetting", { ...target, setting })),

@@ -52,6 +52,15 @@ export const droppedWrites: Check<Delivery> = {
   },
 };
 
+/** Returns the batches that were rejected, if the capture shows neither a retry nor that their producer gave them up. */
+export function undecidedWrites(ledger: Ledger): Delivery[] {
+  const isRejected = ({ tries }: Delivery): boolean =>
+    tries.every(({ fate, head }) => fate === "not-stored" && !head.isTransactional);
+  return ledger.producers.deliveries.troubled.filter(
+    (own) => isRejected(own) && !own.offsets && !isDropped(own, ledger),
+  );
+}
+
 function isDropped({ tries, offsets, overtaker, endBefore = 0 }: Delivery, ledger: Ledger): boolean {
   const { client, partition, head, sentAt, heard } = tries.at(-1)!;
   // The records of a failed transaction are sent again in another one.

@@ -1,12 +1,11 @@
-import { assignment, change, findSetting } from "../../../../causes/advice/index.ts";
 import { sumOf } from "../../../../core/collections/index.ts";
-import { amount, amountOf, capital, listed } from "../../../../core/text/index.ts";
-import { type Delivery, isIdempotent, type Point, type SeenClient, type WriteTry } from "../../../ledger/index.ts";
+import { amount, amountOf, listed } from "../../../../core/text/index.ts";
+import { type Delivery, isIdempotent, type Point, type WriteTry } from "../../../ledger/index.ts";
 import type { Check } from "../../check.ts";
-import { harmSummary } from "../../harms.ts";
+import { harmSummary, idempotenceFix } from "../../harms.ts";
 import { recordAt } from "../../lookups.ts";
 import { endLine, partitionPicture } from "../../picture.ts";
-import { theClient, who } from "../../words.ts";
+import { who } from "../../words.ts";
 
 /** A producer without idempotence sends a batch again that may already be stored. */
 export const duplicates: Check<Delivery> = {
@@ -65,15 +64,4 @@ function doubtsOf({ tries }: Delivery): WriteTry[] {
   return tries
     .slice(0, Math.max(stored, 0))
     .filter(({ fate, heard }) => fate !== "not-stored" && heard !== "unknown" && heard !== "waiting");
-}
-
-/** Says how to turn idempotence on in a client's library. */
-export function idempotenceFix(client: SeenClient): string {
-  const { library } = client;
-  const own = findSetting(client, "enable.idempotence");
-  if (!library || !own) return `Turn idempotence on in ${theClient(client)}, if its library has it. It needs acks=all.`;
-  const needs = own.requires?.map((other) =>
-    other.value === undefined ? `no ${other.name}` : assignment(library, other) + (other.isMaximum ? " or less" : ""),
-  );
-  return `${capital(change(client, "enable.idempotence"))} in ${theClient(client)}.${needs ? ` Idempotence needs ${listed(needs)}.` : ""}`;
 }

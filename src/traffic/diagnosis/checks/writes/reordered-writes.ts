@@ -2,11 +2,10 @@ import { sumOf } from "../../../../core/collections/index.ts";
 import { amount } from "../../../../core/text/index.ts";
 import { type Delivery, isIdempotent } from "../../../ledger/index.ts";
 import type { Check } from "../../check.ts";
-import { harmSummary } from "../../harms.ts";
+import { harmSummary, idempotenceFix } from "../../harms.ts";
 import { recordAt } from "../../lookups.ts";
 import { endLine, partitionPicture } from "../../picture.ts";
 import { who } from "../../words.ts";
-import { idempotenceFix } from "./duplicates.ts";
 
 /** A producer without idempotence retries a batch after a later one was stored. */
 export const reorderedWrites: Check<Delivery> = {
