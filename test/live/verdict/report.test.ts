@@ -92,7 +92,7 @@ describe("the finding", () => {
       { fix: IDEMPOTENCE },
     ],
     [
-      "doesn't if it is idempotent",
+      "blames the application if an idempotent producer repeats a confirmed record",
       ["TxnOffsetCommit disconnect"],
       ({ connect }) => [
         connect().send(["a"], { timestamp: 1, sequence: 0 }).commitOffsets(),

@@ -31,30 +31,34 @@ test("a call has the requests of one API from one client to one broker", async (
   ]);
 });
 
-describe("a response is slow", () => {
+describe("a response", () => {
   const poll = { offset: 0, end: 0, maxWaitMs: 500 };
 
   test.each<[string, (peer: Peer) => unknown, object | undefined]>([
     [
-      "after 250 ms",
+      "is slow after 250 ms",
       (peer) => peer.produce(1, { latency: 0.25 }),
       { responses: [1.25], latencies: [[1.25, 250]], resent: 0 },
     ],
-    ["not before", (peer) => peer.produce(1, { latency: 0.249 }), undefined],
+    ["isn't slow after 249 ms", (peer) => peer.produce(1, { latency: 0.249 }), undefined],
     [
-      "by what it takes beyond a long poll",
+      "is slow by what it takes beyond a long poll",
       (peer) => peer.fetch(1, { ...poll, latency: 1 }),
       { latencies: [[2, 500]] },
     ],
     [
-      "by what it takes behind a long poll",
+      "is slow by what it takes after an earlier long poll",
       (peer) => peer.fetch(1, { ...poll, latency: 0.5 }).produce(1.25, { latency: 1 }),
       { latencies: [[2.25, 750]] },
     ],
-    ["not if it waits for the group's leader", (peer) => peer.ask(1, "SyncGroup", {}, {}, 9), undefined],
-    ["because TCP sent the request again", (peer) => peer.produce(1, { latency: 1 }).resend(1.5), { resent: 1 }],
+    ["isn't slow if it waits for the group's leader", (peer) => peer.ask(1, "SyncGroup", {}, {}, 9), undefined],
     [
-      "not because of an earlier resend",
+      "can be slow because TCP sent the request again",
+      (peer) => peer.produce(1, { latency: 1 }).resend(1.5),
+      { resent: 1 },
+    ],
+    [
+      "isn't slow because of an earlier resend",
       (peer) => peer.produce(1, { latency: 0.125 }).resend(1.1).produce(2, { latency: 1 }),
       { resent: 0 },
     ],
@@ -73,11 +77,15 @@ describe("a hang", () => {
       [{ since: 4, until: 9, allowedSeconds: 0, hasGivenUp: true, idleSeconds: 3, resends: 0, begunBytes: undefined }],
     ],
     [
-      "ends there even if the response still comes",
+      "ends at the close even if the response still comes",
       (peer) => peer.produce(4, { latency: 6 }).send(9, "client", FIN | ACK),
       [{ until: 9, hasGivenUp: true }],
     ],
-    ["or else with the capture", (peer) => peer.produce(4, unanswered), [{ until: 60, hasGivenUp: false }]],
+    [
+      "ends with the capture if the client doesn't close",
+      (peer) => peer.produce(4, unanswered),
+      [{ until: 60, hasGivenUp: false }],
+    ],
     [
       "counts once for a connection",
       (peer) => peer.produce(4, unanswered).produce(5, unanswered).close(9),

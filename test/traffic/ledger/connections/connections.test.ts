@@ -51,7 +51,7 @@ describe("an idle close", () => {
       (peer) => peer.close(3, "broker"),
       [{ broker: "10.0.0.1:9092", idleSeconds: 2, time: 3, exchange: 1 }],
     ],
-    ["isn't one after less", (peer) => peer.close(2.75, "broker"), []],
+    ["isn't one after less than 2 s", (peer) => peer.close(2.75, "broker"), []],
     ["isn't one by the client", (peer) => peer.close(9), []],
     ["isn't one while a request waits", (peer) => peer.produce(2, { latency: null }).close(9, "broker"), []],
     ["isn't one after a gap", (peer) => peer.lose(2).close(9, "broker"), []],
@@ -83,7 +83,7 @@ describe("a brief connection", () => {
 
   test.each<[string, (peer: Peer) => unknown, number[]]>([
     ["can have 5 Produce requests", (peer) => writes(peer, 5).metadata(2).close(9), [9]],
-    ["can't have 6", (peer) => writes(peer, 6).close(9), []],
+    ["can't have 6 Produce requests", (peer) => writes(peer, 6).close(9), []],
     ["can have acks=0", (peer) => peer.produce(1, { acks: 0, latency: null }).close(9), [9]],
     ["can have a Fetch request", (peer) => peer.fetch(1, read).close(9), [9]],
     ["can end during a long poll", (peer) => peer.fetch(1, read).ask(2, "Fetch", {}, null).close(9), [9]],

@@ -109,7 +109,7 @@ describe("a run of errors", () => {
       (peer) => failAt(peer, 1, 2, 4),
       [{ runs: 1, run: { start: 1, count: 3 }, longestSeconds: 3 }],
     ],
-    ["has none before", (peer) => failAt(peer, 1, 2), [{ longestSeconds: 0 }]],
+    ["has no length with two errors", (peer) => failAt(peer, 1, 2), [{ longestSeconds: 0 }]],
     ["ends with a success", (peer) => failAt(peer, 1).produce(2), [{ run: undefined }]],
     [
       "can begin again",
@@ -117,7 +117,7 @@ describe("a run of errors", () => {
       [{ runs: 2, run: { start: 11, count: 3 }, longestSeconds: 8 }],
     ],
     ["goes on for 60 s without an attempt", (peer) => failAt(peer, 1, 61), [{ run: { start: 1, count: 2 } }]],
-    ["begins again after more", (peer) => failAt(peer, 1, 62), [{ runs: 1, run: { start: 62, count: 1 } }]],
+    ["begins again after more than 60 s", (peer) => failAt(peer, 1, 62), [{ runs: 1, run: { start: 62, count: 1 } }]],
     [
       "doesn't end with a success elsewhere",
       (peer) => failAt(peer, 1).produce(2, { partition: 1 }).listOffsets(3, 0),
@@ -167,12 +167,12 @@ describe("the broker's message", () => {
       [{ message: "bad name" }, { message: "bad size" }],
     ],
     [
-      "doesn't do that by its numbers",
+      "doesn't tell causes apart by its numbers",
       (peer) => create(create(peer, 1, [40, "size 1"]), 2, [40, "size 23"]),
       [{ responses: [1, 2] }],
     ],
     [
-      "or by its end",
+      "only tells causes apart by its first 20 characters",
       (peer) => create(create(peer, 1, [40, `${"x".repeat(20)}a`]), 2, [40, `${"x".repeat(20)}b`]),
       [{ responses: [1, 2] }],
     ],
@@ -213,7 +213,7 @@ describe("a close by the broker", () => {
       (peer) => peer.produce(1, acks0).close(1.75, "broker"),
       [{ name: CLOSED, topic: "orders", delayed: 0 }],
     ],
-    ["doesn't count later", (peer) => peer.produce(1, acks0).close(2, "broker"), []],
+    ["doesn't count a second after acks=0", (peer) => peer.produce(1, acks0).close(2, "broker"), []],
     ["doesn't count after a later request", (peer) => peer.produce(1, acks0).metadata(1.25).close(1.5, "broker"), []],
     ["isn't a close by the client", (peer) => peer.produce(1, acks0).produce(1.25, acks0).close(1.5), []],
     ["doesn't count after a gap", (peer) => peer.metadata(0).lose(1).produce(2, waits).close(3, "broker"), []],

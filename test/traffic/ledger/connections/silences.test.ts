@@ -45,7 +45,7 @@ test.each<[string, (peer: Peer) => unknown, object]>([
     { due: 2 },
   ],
   [
-    "so is one after a long poll that ended early",
+    "a request after a long poll that ended early is due at once",
     (peer) => peer.ask(1, "Fetch", { maxWaitMs: 9000 }, {}).produce(2, { latency: null }),
     { due: 2 },
   ],

@@ -61,7 +61,7 @@ describe("the table of flows", () => {
       [flow({ lost: exact(2), readers: [reader("g"), reader("h")] }), flow({ topic: "b" })],
       ["orders|1,001|2|g|4|1|-", "|||h|4|1|-", "b|1,001|0|-|-|-|-"],
     ],
-    ["has it for partial losses too", [flow({ lost: partial(2) })], ["orders|1,001|2?|-|-|-|-"]],
+    ["has a column for partial losses", [flow({ lost: partial(2) })], ["orders|1,001|2?|-|-|-|-"]],
     ["marks a sum with a partial number", [flow({ confirmed: partial(3) })], ["orders|4?|-|-|-|-"]],
     ["marks a sum that lacks a number", [flow({ confirmed: undefined })], ["orders|1?|-|-|-|-"]],
     [
@@ -79,7 +79,11 @@ describe("the table of flows", () => {
       [flow({ readers: group }), flow({ readers: [reader("h")] })],
       ["orders|2,002|g|4?|1?|-", "||h|4?|1?|-"],
     ],
-    ["doesn't if that is empty", [flow({ readers: group }), flow({ bytes: 0 })], ["orders|2,002|g|4|1|-"]],
+    [
+      "doesn't mark a group that lacks an empty partition",
+      [flow({ readers: group }), flow({ bytes: 0 })],
+      ["orders|2,002|g|4|1|-"],
+    ],
     [
       "doesn't mark a client without a group",
       [flow({ readers: [reader(undefined)] }), flow()],
@@ -99,11 +103,11 @@ describe("the table of flows", () => {
       [],
     ],
     [
-      "has it with a lag",
+      "has a topic with only a lag",
       [flow({ writers: [], readers: [reader("g", { fetched: undefined })] })],
       ["orders|1,001|g|-|1|-"],
     ],
-    ["has it if one partition is in use", [flow({ writers: [] }), flow()], ["orders|2,002|-|-|-|-"]],
+    ["has a topic of which one partition is in use", [flow({ writers: [] }), flow()], ["orders|2,002|-|-|-|-"]],
   ])("%s", (_, flows, rows) => {
     expect(flowRowsOf(topicFlowsOf(flows)).map((row) => Object.values(row).join("|"))).toEqual(rows);
   });

@@ -54,7 +54,11 @@ describe("the counts of a partition", () => {
       (peer) => peer.produce(1, FIVE).produce(2, ACKS_0),
       { end: null, seen: { end: 5 } },
     ],
-    ["keep it after a write that fails", (peer) => peer.produce(1, FIVE).produce(2, { errorCode: 10 }), { end: 5 }],
+    [
+      "keep the end after a write that fails",
+      (peer) => peer.produce(1, FIVE).produce(2, { errorCode: 10 }),
+      { end: 5 },
+    ],
     [
       "are partial after a gap",
       (peer, script) => [peer.produce(1, FIVE), script.lose(2)],
@@ -116,12 +120,12 @@ describe("the counts of a partition", () => {
       { confirmed: 5, lost: null, end: null },
     ],
     [
-      "keep them within a second of the write",
+      "keep the losses if the watermark falls within a second of the write",
       (peer) => peer.produce(1, FIVE).fetch(1.5, { offset: 0, end: 5 }).fetch(2, { offset: 0, end: 3 }),
       { lost: 0, end: null },
     ],
     [
-      "lack them if another broker has a lower watermark",
+      "lack the losses if another broker has a lower watermark",
       (peer, script) => [
         script.connect("d", { broker: 2 }).metadata(0).fetch(2, { offset: 0, end: 3 }),
         peer.produce(1, FIVE),
@@ -129,12 +133,12 @@ describe("the counts of a partition", () => {
       { lost: null, end: null },
     ],
     [
-      "keep them if that was before the write",
+      "keep the losses if another broker's watermark is from before the write",
       (peer, script) => [script.connect("d", { broker: 2 }).fetch(1, { offset: 0, end: 0 }), peer.produce(2, FIVE)],
       { lost: 0, end: 5 },
     ],
     [
-      "keep them if that has all records",
+      "keep the losses if another broker has all records",
       (peer, script) => [peer.produce(1, FIVE), script.connect("d", { broker: 2 }).fetch(2, { offset: 0, end: 5 })],
       { lost: 0, end: 5 },
     ],
@@ -177,7 +181,7 @@ describe("the counts of a reader", () => {
       reader({ group: null, clientId: "c", committed: null, lag: 4 }),
     ],
     [
-      "have that as a part of a group's lag",
+      "have the lag of its position as a part of a group's lag",
       (peer) => reads(beMember(peer, { until: 0 })),
       reader({ fetched: 5, lag: null, seen: { lag: 4 } }),
     ],

@@ -102,7 +102,7 @@ describe("with the classic protocol, an assignment", () => {
     ["is forgotten if it lasted under 5 s", (peer) => beat(member(peer, 5.75), 9, 2), [{ generation: 2 }]],
     ["ends when its member leaves", (peer) => member(peer).leave(9, "m"), [{ ending: "left", last: { time: 9 } }]],
     [
-      "also in an old version",
+      "ends when its member leaves in an old version",
       (peer) => member(peer).speaks({ LeaveGroup: 2 }).ask(9, "LeaveGroup", { groupId: "g", memberId: "m" }, {}),
       [{ ending: "left" }],
     ],
@@ -122,7 +122,7 @@ describe("with the classic protocol, an assignment", () => {
       [{ ending: undefined, last: { time: 6 } }],
     ],
     [
-      "has none in a request without a response",
+      "has no sign of life in a request without a response",
       (peer) => member(peer).ask(9, "Heartbeat", { groupId: "g", memberId: "m", generationId: 1 }, null),
       [{ last: { time: 6 } }],
     ],

@@ -50,15 +50,19 @@ describe("a commit", () => {
       (peer) => unanswered(peer.commit(1, 3), 2, 5).close(9),
       { latest: { offset: 3 }, isInDoubt: true },
     ],
-    ["isn't if it repeats the offset", (peer) => unanswered(peer.commit(1, 3), 2, 3).close(9), { isInDoubt: false }],
-    ["isn't if the capture ends", (peer) => unanswered(peer, 2, 5), { isInDoubt: false }],
     [
-      "isn't if a later one was accepted",
+      "isn't in doubt if it repeats the offset",
+      (peer) => unanswered(peer.commit(1, 3), 2, 3).close(9),
+      { isInDoubt: false },
+    ],
+    ["isn't in doubt if the capture ends", (peer) => unanswered(peer, 2, 5), { isInDoubt: false }],
+    [
+      "isn't in doubt if a later one was accepted",
       (peer, script) => [unanswered(peer, 1, 5).close(9), script.connect("c").commit(2, 6)],
       { isInDoubt: false },
     ],
     [
-      "ends that doubt",
+      "ends the doubt about an earlier one",
       (peer, script) => [unanswered(peer, 1, 5).close(2), script.connect("c").commit(3, 6)],
       { isInDoubt: false },
     ],
@@ -155,7 +159,7 @@ describe("an offset in a transaction", () => {
       { latest: { offset: 5, time: 2 }, isInDoubt: false },
     ],
     ["counts once", (peer) => end(end(offer(peer, 1, 5), 2, true), 3, true), { offsets: [[2, 5]] }],
-    ["doesn't count before", (peer) => offer(peer, 1, 5), NONE],
+    ["doesn't count while the transaction is open", (peer) => offer(peer, 1, 5), NONE],
     ["doesn't count after an abort", (peer) => end(offer(peer, 1, 5), 2, false), NONE],
     [
       "doesn't count with the next commit after an abort",
@@ -186,6 +190,6 @@ describe("an offset in a transaction", () => {
     ],
     ["is in doubt if it has no response itself", (peer) => offer(peer, 1, 5, null).close(9), { isInDoubt: true }],
     ["is in doubt if the next one comes before an end", (peer) => offer(offer(peer, 1, 5), 2, 6), { isInDoubt: true }],
-    ["isn't if it is only repeated", (peer) => offer(offer(peer, 1, 5), 2, 5), NONE],
+    ["isn't in doubt if it is only repeated", (peer) => offer(offer(peer, 1, 5), 2, 5), NONE],
   ])("%s", check);
 });

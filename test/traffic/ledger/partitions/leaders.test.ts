@@ -62,7 +62,7 @@ test.each<[string, Batch[], Batch, boolean]>([
     ["a", 20, 5],
     false,
   ],
-])("a broker is a second leader or not if %s", (_, before, batch, isFork) => {
+])("whether a broker is a second leader is known if %s", (_, before, batch, isFork) => {
   expect(leadersOf(...before).add(rangeOf(batch))).toBe(isFork);
 });
 

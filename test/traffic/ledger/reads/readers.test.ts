@@ -182,12 +182,12 @@ describe("in a session, a reader", () => {
       },
     ],
     [
-      "loses it in a gap",
+      "loses its offset in a gap",
       (peer) => inSession(peer.fetch(1, { offset: 5, end: 5 }).lose(1.5), 2, { records }),
       { records: 5, isExact: false, fetched: [[1, 5]] },
     ],
     [
-      "has it again when it asks",
+      "has its offset again when it asks after a gap",
       (peer) => peer.metadata(0).lose(1).read(2, 5, 3, { records }),
       { records: 3, isExact: true },
     ],
@@ -376,7 +376,7 @@ describe("a member of a share group", () => {
       { share: { accepted: 3, rejected: 2 } },
     ],
     [
-      "or each record with its own",
+      "acknowledges each record with its own type",
       (peer) => acknowledge(peer, 1, [[0, 3, 1, 3, 2, 1]]),
       { share: { accepted: 2, rejected: 1 } },
     ],
@@ -386,11 +386,15 @@ describe("a member of a share group", () => {
       NONE,
     ],
     [
-      "or if its partition fails",
+      "acknowledges nothing if its partition fails",
       (peer) => acknowledge(peer, 1, [[0, 3, 1]], { errorCode: 121, partitionIndex: 0 }),
       NONE,
     ],
-    ["or without a response", (peer) => acknowledge(acquire(peer, 0, [[0, 3]]), 1, [[0, 3, 1]], null), NONE],
+    [
+      "acknowledges nothing without a response",
+      (peer) => acknowledge(acquire(peer, 0, [[0, 3]]), 1, [[0, 3, 1]], null),
+      NONE,
+    ],
     [
       "isn't affected by another partition",
       (peer) => acknowledge(peer, 1, [[0, 3, 1]], { errorCode: 121, partitionIndex: 1 }),

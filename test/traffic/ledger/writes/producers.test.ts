@@ -74,7 +74,7 @@ describe("a producer", () => {
       { tooLarge: [{ sentAt: 2 }] },
     ],
     [
-      "keeps it after other batches",
+      "keeps a large batch after others that aren't its parts",
       (peer) =>
         peer
           .produce(1, large(4))
@@ -154,7 +154,7 @@ describe("a try", () => {
       { heard: "cut-off", fate: "maybe" },
     ],
     [
-      "isn't stored if that was before",
+      "isn't stored if the broker had closed before",
       (peer) =>
         peer
           .metadata(0)
@@ -211,17 +211,17 @@ describe("a writer", () => {
       { confirmed: 3, isExact: true },
     ],
     [
-      "can't if it may have counted that",
+      "can't count such a batch if it may have counted its first try",
       (peer) => peer.produce(1).produce(2, DUPLICATE),
       { confirmed: 1, isExact: false },
     ],
     [
-      "can in a new epoch",
+      "counts a batch without an offset in a new epoch",
       (peer) => peer.produce(1).produce(2, { ...DUPLICATE, epoch: 1 }),
       { confirmed: 2, isExact: true },
     ],
     [
-      "can with a new producer ID",
+      "counts a batch without an offset from a new producer ID",
       (peer) => peer.produce(1).produce(2, { ...DUPLICATE, producerId: 8 }),
       { confirmed: 2, isExact: true },
     ],
@@ -231,21 +231,25 @@ describe("a writer", () => {
       { confirmed: 513, isExact: true },
     ],
     [
-      "can't be sure of one from another producer",
+      "can't be sure of a merged batch's retry from another producer",
       (peer) => many(peer).produce(2, { producerId: 8, offset: 1 }),
       { confirmed: 513, isExact: false },
     ],
     [
-      "or of one at another broker",
+      "can't be sure of a merged batch's retry at another broker",
       (peer, script) => [many(peer), script.connect("p", { broker: 2 }).produce(2, { sequence: 1, offset: 1 })],
       { isExact: false },
     ],
     [
-      "takes a later sequence number there for a new batch",
+      "takes a later sequence number in a merged range for a new batch",
       (peer) => many(peer).produce(2, { sequence: 513, offset: 1 }),
       { confirmed: 514, isExact: true },
     ],
-    ["and a later epoch", (peer) => many(peer).produce(2, { epoch: 1, offset: 1 }), { confirmed: 514, isExact: true }],
+    [
+      "takes a later epoch in a merged range for a new batch",
+      (peer) => many(peer).produce(2, { epoch: 1, offset: 1 }),
+      { confirmed: 514, isExact: true },
+    ],
     [
       "counts a batch once on both sides of a proxy",
       (peer, script) => [

@@ -57,21 +57,21 @@ describe("without a failure elsewhere, equal records", () => {
   test.each<[string, RecordTry[], string]>([
     ["are twins if both are confirmed", [at(1), at(2, { content: 1 }), at(3)], "1= 2 3="],
     ["are one with the same sequence number", [at(1, { sequence: 4 }), at(2, { sequence: 4 })], "1+2"],
-    ["are twins with another one", [at(1, { sequence: 4 }), at(2, { sequence: 5 })], "1= 2="],
+    ["are twins with different sequence numbers", [at(1, { sequence: 4 }), at(2, { sequence: 5 })], "1= 2="],
     ["are one after an error", [at(1, FAILED), at(2, FAILED), at(3)], "1+2+3"],
     [
       "are retried in their order",
       [at(1, { ...FAILED, ...SAME, endedAt: 3 }), at(2, { ...FAILED, ...SAME, endedAt: 3 }), at(3, SAME), at(4, SAME)],
       "1+3= 2+4=",
     ],
-    ["need the same timestamp for that", [at(1), at(2, FAILED), at(3)], "1= 2= 3="],
+    ["are twins if the one after an error has another timestamp", [at(1), at(2, FAILED), at(3)], "1= 2= 3="],
     [
-      "and the same partition",
+      "are twins if the one after an error is in another partition",
       [at(1), at(2, { ...FAILED, ...SAME }), at(3, { ...SAME, partition: SECOND })],
       "1= 2= 3=",
     ],
     [
-      "and the same client",
+      "are twins if the one after an error is from another client",
       [at(1), at(2, { ...FAILED, ...SAME }), at(3, { ...SAME, client: OTHER_CLIENT })],
       "1= 2= 3=",
     ],
@@ -86,8 +86,8 @@ describe("without a failure elsewhere, equal records", () => {
       "1+2= 3=",
     ],
     ["are one after a wait of 0.1 s", [at(0, WAITS), at(0.1)], "0+0.1"],
-    ["are twins after less", [at(0, WAITS), at(0.09)], "0= 0.09="],
-    ["are one after less on another connection", [at(0, WAITS), at(0.09, { connection: 2 })], "0+0.09"],
+    ["are twins after a shorter wait", [at(0, WAITS), at(0.09)], "0= 0.09="],
+    ["are one after a short wait on another connection", [at(0, WAITS), at(0.09, { connection: 2 })], "0+0.09"],
     ["are twins if the response isn't in the capture", [at(1, { heard: "unknown" }), at(2)], "1= 2="],
     ["are twins if they are sent at once", [at(1, FAILED), at(1, { ...SAME, number: 2 })], "1= 1="],
     [
@@ -112,44 +112,74 @@ describe("without a failure elsewhere, equal records", () => {
   });
 });
 
-describe("a failure reaches a confirmed record", () => {
+describe("a failure", () => {
   test.each<[string, RecordTry[], [number, number], boolean]>([
-    ["between it and its repeat", [at(10), at(20)], [15, 15], true],
-    ["not after the repeat", [at(10), at(20)], [21, 21], false],
-    ["a second before it", [at(10), at(20)], [9, 9], true],
-    ["not earlier", [at(10), at(20)], [8.5, 8.5], false],
-    ["30 s before it if it was still waiting", [at(40, { endedAt: 60, client: JAVA }), at(50)], [10, 10], true],
-    ["not if its response had come", [at(40, { endedAt: 50, client: JAVA }), at(50)], [10, 10], false],
-    ["not if the repeat came at once", [at(40, { endedAt: 60, client: JAVA }), at(40.05)], [10, 10], false],
+    ["explains a repeat if it is between both records", [at(10), at(20)], [15, 15], true],
+    ["doesn't explain an earlier repeat", [at(10), at(20)], [21, 21], false],
+    ["explains a repeat if it is a second before the first record", [at(10), at(20)], [9, 9], true],
+    ["doesn't explain a repeat if it is more than a second before", [at(10), at(20)], [8.5, 8.5], false],
     [
-      "only later if both were made at once, before it was sent",
+      "reaches 30 s ahead if the first record was still waiting",
+      [at(40, { endedAt: 60, client: JAVA }), at(50)],
+      [10, 10],
+      true,
+    ],
+    [
+      "doesn't reach 30 s ahead if the response had come",
+      [at(40, { endedAt: 50, client: JAVA }), at(50)],
+      [10, 10],
+      false,
+    ],
+    [
+      "doesn't reach 30 s ahead if the repeat came at once",
+      [at(40, { endedAt: 60, client: JAVA }), at(40.05)],
+      [10, 10],
+      false,
+    ],
+    [
+      "doesn't reach ahead to records that were made at once and sent later",
       [at(13, { timestamp: 10_000 }), at(14, { timestamp: 10_050 })],
       [9.5, 9.5],
       false,
     ],
     [
-      "between the times at which they were made",
+      "explains a repeat if it is between both timestamps",
       [at(13, { timestamp: 10_000 }), at(14, { timestamp: 12_000 })],
       [11, 11],
       true,
     ],
     [
-      "by the times of sending if the timestamps are equal",
+      "is compared with the times of sending if the timestamps are equal",
       [at(13, { timestamp: 10_000 }), at(15, { timestamp: 10_000 })],
       [14, 14],
       true,
     ],
-    ["or in the future", [at(13, { timestamp: 90_000 }), at(15, { timestamp: 91_000 })], [14, 14], true],
-    ["or 10 minutes old", [at(600, { timestamp: 0 }), at(602, { timestamp: 1 })], [601, 601], true],
     [
-      "not if the repeat was made earlier",
+      "is compared with the times of sending if the timestamps are in the future",
+      [at(13, { timestamp: 90_000 }), at(15, { timestamp: 91_000 })],
+      [14, 14],
+      true,
+    ],
+    [
+      "is compared with the times of sending if the timestamps are 10 minutes old",
+      [at(600, { timestamp: 0 }), at(602, { timestamp: 1 })],
+      [601, 601],
+      true,
+    ],
+    [
+      "doesn't explain a repeat with an earlier timestamp",
       [at(13, { timestamp: 12_000 }), at(14, { timestamp: 10_000 })],
       [0, 20],
       false,
     ],
-    ["if the repeat comes within 10 minutes", [at(10), at(610)], [15, 15], true],
-    ["not if it comes later", [at(10), at(611)], [15, 15], false],
-    ["not if it may be lost with acks=0", [at(10, { acks: 0, fate: "maybe" }), at(20)], [15, 15], false],
+    ["explains a repeat within 10 minutes", [at(10), at(610)], [15, 15], true],
+    ["doesn't explain a repeat after more than 10 minutes", [at(10), at(611)], [15, 15], false],
+    [
+      "doesn't explain the repeat of a record that may be lost with acks=0",
+      [at(10, { acks: 0, fate: "maybe" }), at(20)],
+      [15, 15],
+      false,
+    ],
   ])("%s", (_, tries, failure, isReached) => {
     expect(joined(tries, [failure]).at(-1)).toBe(isReached ? "?" : "=");
   });
@@ -186,7 +216,12 @@ describe("after a failure, the repeat of a confirmed record", () => {
   test.each<[string, number, Partial<TopicHabits>, boolean]>([
     ["is a retry among 20 different records", 2, { distinctCount: 20 }, true],
     ["needn't be one among 19", 2, { distinctCount: 19 }, false],
-    ["nor if another record is repeated on purpose", 2, { distinctCount: 20, repeated: new Set([9]) }, false],
+    [
+      "needn't be a retry if another record is repeated on purpose",
+      2,
+      { distinctCount: 20, repeated: new Set([9]) },
+      false,
+    ],
     ["is one with three tries for each of them", 60, { distinctCount: 20 }, true],
     ["needn't be one with more", 61, { distinctCount: 20 }, false],
   ])("%s", (_, count, habits, isOne) => {
@@ -220,9 +255,9 @@ describe("after a failure, the repeat of a confirmed record", () => {
 
 test.each<[string, Changes, Changes, string]>([
   ["the sequence number and the offset of a record that failed is swallowed", { heard: "nothing" }, {}, "1 2!"],
-  ["another offset isn't", { heard: "nothing" }, { offset: 6 }, "1 2"],
-  ["another sequence number isn't", { heard: "nothing" }, { sequence: 1 }, "1 2"],
-  ["those of a confirmed record isn't", {}, {}, "1 2"],
+  ["another offset isn't swallowed", { heard: "nothing" }, { offset: 6 }, "1 2"],
+  ["another sequence number isn't swallowed", { heard: "nothing" }, { sequence: 1 }, "1 2"],
+  ["the sequence number and the offset of a confirmed record isn't swallowed", {}, {}, "1 2"],
 ])("a record with %s", (_, first, second, expected) => {
   const both = { sequence: 0, offset: 5 };
   expect(joined([at(1, { ...both, ...first }), at(2, { ...both, content: 1, ...second })])).toBe(expected);

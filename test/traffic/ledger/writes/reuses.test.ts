@@ -76,10 +76,13 @@ describe("a reuse of offsets", () => {
       { records: 10, isAdjacent: true },
     ],
     [
-      "doesn't if that batch may be a retry",
+      "doesn't begin in a gap with a batch that may be a retry",
       (next, _, old) => [put(old, 5, 60), put(next, 10, 40, { content: undefined })],
     ],
-    ["doesn't if that batch was overtaken", (next, _, old) => [put(old, 11, 60), put(next, 10, 40, { latency: 2 })]],
+    [
+      "doesn't begin in a gap with a batch that was overtaken",
+      (next, _, old) => [put(old, 11, 60), put(next, 10, 40, { latency: 2 })],
+    ],
     ["isn't a late response of the old log", (next, _, old) => [put(old, 5, 40, { latency: 9 }), put(next, 10, 40)]],
     [
       "isn't exact after a batch without an offset",
@@ -87,21 +90,25 @@ describe("a reuse of offsets", () => {
       { isExact: false },
     ],
     [
-      "nor if that ends later",
+      "isn't exact if a batch without an offset ends later",
       (next, script) => [put(script.connect("q", { broker: 2 }), 8, 0, waits).close(19), put(next, 10, 30)],
       { isExact: false },
     ],
     [
-      "is exact if that was sent later",
+      "is exact if a batch without an offset was sent later",
       (next, script) => [put(script.connect("q", { broker: 2 }), 11, 0, waits).close(19), put(next, 10, 30)],
       { isExact: true },
     ],
     [
-      "or went to the old leader",
+      "is exact if a batch without an offset went to the old leader",
       (next, script) => [put(script.connect("q"), 8, 0, waits).close(19), put(next, 10, 30)],
       { isExact: true },
     ],
-    ["or was rejected", (next) => put(put(next, 8, 0, { errorCode: 19 }), 10, 30), { isExact: true }],
+    [
+      "is exact after a batch that was rejected",
+      (next) => put(put(next, 8, 0, { errorCode: 19 }), 10, 30),
+      { isExact: true },
+    ],
     [
       "isn't exact if a marker may be in between",
       (next, _, old) => [put(old, 5, 40, { transactionalId: "t" }), put(next, 10, 30)],
@@ -126,7 +133,7 @@ describe("a reuse of offsets", () => {
       { isFork: true, records: 10 },
     ],
     [
-      "is another fork after that",
+      "is another fork after 30 s",
       (next, _, old) => [put(next, 10, 30), put(old, 40, 40)],
       { isFork: false },
       { isFork: true },
@@ -157,7 +164,11 @@ describe("the records of a reuse", () => {
       (_, script) => put(other(script, 2).leaders(0, [2], [1, 2]), 10, 20),
       { fate: "lost" },
     ],
-    ["are unclear if it has one", (_, script) => put(other(script, 2).leaders(0, [2]), 10, 20), { fate: "unclear" }],
+    [
+      "are unclear if Metadata has one broker",
+      (_, script) => put(other(script, 2).leaders(0, [2]), 10, 20),
+      { fate: "unclear" },
+    ],
     [
       "aren't lost if two clusters have the topic",
       (next) => put(inCluster(inCluster(next, "a"), "b"), 10, 20),
@@ -200,10 +211,10 @@ describe("a batch in the hole of a merged range", () => {
       0,
     ],
     ["is from an old log if it doesn't fit", (peer) => put(peer, 1, 10, { latency: 9, count: 11 }), true, 0],
-    ["or if it is at the start", (peer) => put(peer, 1, 0, { latency: 9 }), true, 0],
-    ["or at the end", (peer) => put(peer, 1, 20, { latency: 9 }), true, 0],
+    ["is from an old log if it is at the start of the range", (peer) => put(peer, 1, 0, { latency: 9 }), true, 0],
+    ["is from an old log if it is at the end of the range", (peer) => put(peer, 1, 20, { latency: 9 }), true, 0],
     [
-      "doesn't matter then if its client has left",
+      "leaves no doubt if its client has left",
       (peer) => put(peer, 1, 0, { latency: 9 }).send(5, "client", FIN | ACK),
       false,
       0,
