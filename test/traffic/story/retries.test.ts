@@ -57,6 +57,38 @@ test.each([
   expect(steps).toEqual(expected);
 });
 
+test.each([
+  ["kafkajs", ["sent confirmed", "sent rejected sent confirmed"]],
+  ["rdkafka", ["sent confirmed", "sent rejected", "sent confirmed"]],
+])("among repeats, %s gives a retry a new timestamp only if it builds it again", async (clientId, expected) => {
+  const steps = await stepsOf((script) =>
+    script.connect(clientId).produce(1, equal(1)).produce(2, equal(2, REJECTED)).produce(3, equal(3)),
+  );
+  expect(steps).toEqual(expected);
+});
+
+test.each([
+  ["another connection", true, 2],
+  ["the same connection", false, 3],
+])("among repeats, a record that overtakes a late response on %s", async (_, isNew, count) => {
+  const steps = await stepsOf((script) => {
+    const shop = script.connect("shop").produce(0, equal(0));
+    shop.produce(10, equal(10, { latency: 3 }));
+    (isNew ? script.connect("shop", { at: 11 }) : shop).produce(11, equal(11, { latency: 3 }));
+  });
+  expect(steps).toHaveLength(count);
+});
+
+test("an equal record that is sent before a rejection isn't its retry", async () => {
+  const steps = await stepsOf((script) =>
+    script
+      .connect("shop")
+      .produce(1, equal(1, { ...REJECTED, latency: 0.5 }))
+      .produce(1.2, equal(1.2, { latency: 0.5 })),
+  );
+  expect(steps).toEqual(["sent rejected", "sent confirmed"]);
+});
+
 test("another host with the same client ID doesn't retry a record", async () => {
   const steps = await stepsOf((script) => {
     script.connect("producer-1").produce(1, equal(1, REJECTED));
