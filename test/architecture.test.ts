@@ -127,6 +127,8 @@ const LIVE: Record<string, readonly string[]> = {
   tap: ["net", "faults", "verdict"],
   record: ["tap"],
   client: ["net"],
+  reach: ["net", "client"],
+  probe: ["net", "client", "reach", "record"],
   conformance: ["net", "client"],
   registry: ["net", "client"],
 };

@@ -4,7 +4,8 @@ import type { Ledger } from "../ledger/index.ts";
 import type { ShownFinding } from "./finding.ts";
 
 /** What a check or a cause says about violations. Lists can have entries that don't apply. */
-export interface Description extends Pick<ShownFinding, "summary" | "fix" | "evidence" | "picture" | "record"> {
+export interface Description
+  extends Pick<ShownFinding, "summary" | "fix" | "settings" | "evidence" | "picture" | "record"> {
   /** A problem by default. */
   isNote?: boolean;
   isEarly?: boolean;
@@ -66,6 +67,11 @@ export interface ExplainedCheck {
   run(ledger: Ledger): Iterable<Described>;
 }
 
+/** Gives a description its kind. */
+export function describedAs(kind: FindingKind, description: Description): Described {
+  return { ...description, kind, follows: causesOfFinding(kind.id) };
+}
+
 /** Gives each violation of a check to the first cause that fits it, or else to the check. So no violation can get lost. */
 export function explained<Violation>(
   check: Check<Violation>,
@@ -83,7 +89,7 @@ export function explained<Violation>(
         const own = explained.filter((one) => one.kind === kind).map(({ violation }) => violation);
         for (const violations of kind.keyOf ? groupsOf(own, kind.keyOf) : own.map((one): Some<Violation> => [one])) {
           const description = kind.describe(violations, ledger);
-          if (description) yield { ...description, kind, follows: causesOfFinding(kind.id) };
+          if (description) yield describedAs(kind, description);
         }
       }
     },

@@ -15,6 +15,8 @@ export interface Finding {
   fix: string;
   /** Commands for Kafka's tools that belong to the fix, for a POSIX shell. Replace the words in capitals. */
   commands?: string[];
+  /** Lines for the client's file of settings that belong to the fix. Only a failed connection has them. */
+  settings?: string[];
   /** Numbers of exchanges. Empty if the evidence isn't a Kafka message, as with a TLS handshake. */
   evidence: number[];
 }
@@ -26,6 +28,14 @@ export interface WrittenFinding extends Finding {
   page: string;
   /** The first record that it is about. */
   record?: RecordPlace | undefined;
+}
+
+/** The result of one part of a cluster's diagnosis. */
+export interface Status {
+  part: "Connection" | "Brokers" | "Access";
+  /** `ok` means that kwire looked at all of it. */
+  result: "ok" | "failed" | "unknown";
+  text: string;
 }
 
 /** Where a record is. The topic is its name, or its ID if no name is known. */

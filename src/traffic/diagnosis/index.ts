@@ -1,11 +1,12 @@
 /** Finds what is wrong in a ledger. Checks find violations, and causes explain them. @module */
 
+export { type Described, type Description, describedAs } from "./check.ts";
 export { CHECKS } from "./checks/all.ts";
 export { diagnose, diagnoseFiles } from "./diagnose.ts";
-export type { Finding, RecordPlace, ShownFinding, WrittenFinding } from "./finding.ts";
+export type { Finding, RecordPlace, ShownFinding, Status, WrittenFinding } from "./finding.ts";
 export { HARMS, type Harm, harmSummary, idempotenceFix } from "./harms.ts";
-export type { Picture, PictureLine } from "./picture.ts";
+export { NO_PICTURE, type Picture, type PictureLine } from "./picture.ts";
 export { type Dot, LAG_OPACITY, type Plot, plotOf, withTags } from "./plot.ts";
 export { plotHtml } from "./plot-html.ts";
 export { type Diagnosis, type DiagnosisReport, reportOf, toDiagnosis } from "./report.ts";
-export { theBroker, theClient } from "./words.ts";
+export { cited, theBroker, theClient } from "./words.ts";

@@ -24,6 +24,9 @@ export interface PictureLine {
 
 const MAX_LINES = 8;
 
+/** For a finding about a state, which has nothing to draw. */
+export const NO_PICTURE: Picture = { title: "", unit: "count", lines: [] };
+
 /** How often something has happened so far. */
 export function countPicture(title: string, label: string, { series }: Occurrences, field?: string): Picture {
   return { title, unit: "count", lines: [{ label, points: series.points, fields: field ? [field] : [] }] };

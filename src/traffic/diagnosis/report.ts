@@ -96,13 +96,14 @@ export function reportOf(ledger: Ledger, notRead: readonly Blindspot[] = [], cho
 export function toDiagnosis(report: Required<Diagnosis> & { findings: WrittenFinding[] }): Required<Diagnosis> {
   const { notChecked, flows } = report;
   const findings: WrittenFinding[] = report.findings;
-  const plain = findings.map(({ id, severity, subjects, summary, details, fix, commands, evidence }) => ({
+  const plain = findings.map(({ id, severity, subjects, summary, details, fix, settings, commands, evidence }) => ({
     id,
     severity,
     subjects,
     summary,
     details,
     fix,
+    ...(settings && { settings }),
     commands,
     evidence,
   }));
@@ -110,7 +111,7 @@ export function toDiagnosis(report: Required<Diagnosis> & { findings: WrittenFin
 }
 
 function toFinding({ root, related }: FindingGroup, { injected, start, end }: Ledger): ShownFinding {
-  const { kind, isNote, subjects, summary, details, fix, commands = [], evidence, picture, fields } = root;
+  const { kind, isNote, subjects, summary, details, fix, settings, commands = [], evidence, picture, fields } = root;
   const present = <Item>(items: (Item | false | undefined)[]): Item[] => [...new Set(items.filter(Boolean) as Item[])];
   const rule = present(evidence)
     .map((number) => injected.get(number))
@@ -122,6 +123,7 @@ function toFinding({ root, related }: FindingGroup, { injected, start, end }: Le
     summary,
     details: present([...details, rule !== undefined && `kwire tap injected a fault here: ${rule}`]),
     fix,
+    ...(settings && { settings }),
     commands: present(commands),
     evidence: present(evidence).slice(0, MAX_EVIDENCE),
     record: root.record,

@@ -69,7 +69,7 @@ ${notChecked.length > 0 ? `<section><h2>Not checked</h2>${paragraphs(notChecked)
 }
 
 function findingHtml(
-  { severity, summary, details, fix, commands, record, evidence, picture, page }: ShownFinding,
+  { severity, summary, details, fix, settings = [], commands, record, evidence, picture, page }: ShownFinding,
   report: DiagnosisReport,
   rows: EvidenceRows,
 ): string {
@@ -82,8 +82,8 @@ function findingHtml(
 <h2>${severity === "note" ? "Note: " : ""}${withCode(summary)}</h2>
 ${paragraphs(details)}
 <p><b>Fix:</b> ${withCode(fix)}</p>
-${commands.map((line) => `<pre>${escapeMarkup(line)}</pre>`).join("\n")}
-${plotHtml(plotOf(picture, report))}
+${[...settings, ...commands].map((line) => `<pre>${escapeMarkup(line)}</pre>`).join("\n")}
+${picture.lines.length > 0 ? plotHtml(plotOf(picture, report)) : ""}
 ${evidence.length > 0 ? tableHtml("evidence", `Evidence: exchanges ${evidence.join(", ")}`, EVIDENCE_COLUMNS, table) : ""}
 <p class="soft">${lead}${evidence.length > 0 ? proof : ""}To read more, run <code>kwire serve</code> and open <code>/${escapeMarkup(page)}</code>.</p>
 </section>`;

@@ -36,14 +36,14 @@ export function recordFlags({ topic, partition, offset }: RecordPlace): string {
 
 /** Writes a finding. With a command, the record and the evidence are lines that you can run. */
 export function findingText(
-  { severity, summary, details, fix, commands, record, evidence, page }: WrittenFinding,
+  { severity, summary, details, fix, settings = [], commands, record, evidence, page }: WrittenFinding,
   command?: string,
 ): string {
   const lines = [
     severity === "problem" ? style("red", summary) : style("yellow", `Note: ${summary}`),
     ...details,
     `${style("bold", "Fix:")} ${fix}`,
-    ...commands.map((line) => `${UNBROKEN}  ${line}`),
+    ...[...settings, ...commands].map((line) => `${UNBROKEN}  ${line}`),
   ];
   if (record && command) lines.push(`${UNBROKEN}Record: ${command} ${recordFlags(record)}`);
   const [first, ...others] = evidence;
