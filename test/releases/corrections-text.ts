@@ -1,4 +1,5 @@
-import { AREAS, CORRECTIONS } from "./changes.ts";
+import { AREAS } from "./change-kinds.ts";
+import { CORRECTIONS } from "./changes.ts";
 
 /** Writes the corrections as docs/upgrading.md must show them: a table for each area, the newest first. */
 export function correctionsText(): string {
