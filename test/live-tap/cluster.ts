@@ -26,16 +26,27 @@ export async function until<Result>(what: string, find: () => Promise<Result | f
 /** Real brokers on this machine. Node 1 is also the controller, and has SASL and TLS. */
 export class Cluster implements AsyncDisposable {
   readonly directory = mkdtempSync(join(tmpdir(), "kwire-cluster-"));
-  readonly #ports = new Map<number, number>();
+  readonly #environment: Readonly<Record<string, string>>;
+  #firstPort = 0;
   #topicCount = 0;
 
+  /** @param environment variables for broker.sh, such as `KAFKA_VERSION` */
+  constructor(environment: Readonly<Record<string, string>> = {}) {
+    this.#environment = environment;
+  }
+
+  /** Returns the address of a listener. All are known once node 1 has started. */
   address(listener: keyof typeof LISTENERS = "plain", node = 1): string {
-    return `127.0.0.1:${this.#ports.get(node)! + LISTENERS[listener]}`;
+    return `127.0.0.1:${this.#portOf(node) + LISTENERS[listener]}`;
+  }
+
+  #portOf(node: number): number {
+    return this.#firstPort + (node === 1 ? 0 : 4 * node);
   }
 
   /** Starts a node, or starts it again. Node 1 must be first. `settings` are more lines for its properties. */
   async start(node: number, settings: readonly string[] = []): Promise<void> {
-    const port = node === 1 ? 0 : this.#ports.get(1)! + 4 * node;
+    const port = node === 1 ? 0 : this.#portOf(node);
     const extra = join(this.directory, `${node}.properties`);
     const oauth = "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule required";
     const lines =
@@ -57,12 +68,18 @@ export class Cluster implements AsyncDisposable {
       KAFKA_HEAP: "512m",
       KAFKA_REQUEST_LOG: "0",
       KAFKA_FORMAT_ARGS: node === 1 ? "--standalone" : "",
+      ...this.#environment,
     };
     const flags = ["--port", `${port}`, ...(node === 1 ? ["--sasl", "--tls"] : [])];
     const { stdout } = await promisify(execFile)(BROKER_SCRIPT, ["start", join(this.directory, `${node}`), ...flags], {
       env,
     });
-    this.#ports.set(node, Number(/PLAINTEXT=[\d.]+:(\d+)/.exec(stdout)![1]));
+    if (node === 1) this.#firstPort = Number(/PLAINTEXT=[\d.]+:(\d+)/.exec(stdout)![1]);
+  }
+
+  /** Stops a node's process. Its ports still accept connections, and nothing responds. */
+  freeze(node: number): void {
+    process.kill(Number(readFileSync(join(this.directory, `${node}/broker.pid`), "utf8")), "SIGSTOP");
   }
 
   /** Ends a node without a clean shutdown. */
