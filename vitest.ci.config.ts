@@ -26,6 +26,7 @@ export default defineConfig({
       project("package"),
       project("live-oracle"),
       project("live-broker"),
+      project("live-cluster"),
       project("live-tap"),
       project("live-advice"),
       project("live-analytics"),

@@ -24,7 +24,7 @@ export default defineConfig({
           hookTimeout: 60_000,
           include: ["test/**/*.test.ts"],
           exclude: [
-            "test/{browser,live-advice,live-analytics,live-broker,live-oracle,live-tap,million,outside,package,python,wine,wireshark}/**",
+            "test/{browser,live-advice,live-analytics,live-broker,live-cluster,live-oracle,live-tap,million,outside,package,python,wine,wireshark}/**",
           ],
         },
       },
