@@ -8,6 +8,7 @@ export { saslUserOf } from "./config/config-login.ts";
 export { tlsOfSection } from "./config/config-tls.ts";
 export { type BrokerConnection, connect } from "./connect.ts";
 export { explainMissing } from "./explain-missing.ts";
+export type { LoginParts } from "./login.ts";
 export { checkCorrelation, decodeResponse, type Outgoing, outgoingOf, requestName, splitRequests } from "./outgoing.ts";
 export { checkReadOnly, effectOf } from "./read-only.ts";
 export { routeOf } from "./route.ts";
