@@ -6,7 +6,7 @@ import type { FrameCodec, Input, RequestCodec } from "../../core/messages/index.
 import { counted } from "../../core/text/index.ts";
 import { describeSocketError, socketFailureOf, startsLikeTls, timeoutError } from "../net/index.ts";
 
-const MAX_RESPONSE_BYTES = 100 << 20;
+const MAX_RESPONSE_MIB = 100;
 /** Long enough for the peer to read a piece before the next one comes. */
 const PAUSE_MS = 2;
 
@@ -17,8 +17,8 @@ export class ChannelError extends KwireError {
   /** The start of the response. */
   readonly received: Uint8Array;
 
-  constructor(kind: ChannelError["kind"], reason: string, location: string, received: Uint8Array) {
-    super(reason, { code: kind === "broken" ? "malformed" : "truncated", location });
+  constructor(kind: ChannelError["kind"], reason: string, location: string, received: Uint8Array, cause?: unknown) {
+    super(reason, { code: kind === "broken" ? "malformed" : "truncated", location, cause });
     this.kind = kind;
     this.received = received;
   }
@@ -36,6 +36,7 @@ export class Channel {
   #held: Buffer[] = [];
   #heldBytes = 0;
   #correlationId = 0;
+  #maxMiB = MAX_RESPONSE_MIB;
 
   /** @internal Its type needs @types/node. */
   constructor(socket: Socket, address: string, { timeoutMs, clientId }: { timeoutMs: number; clientId: string }) {
@@ -50,6 +51,11 @@ export class Channel {
   /** Whether bytes came after the last response that was read. */
   get hasUnreadBytes(): boolean {
     return this.#heldBytes > 0;
+  }
+
+  /** Sets the size limit of the next responses. Without an argument, it is the usual 100 MiB again. */
+  limitResponses(maxMiB: number = MAX_RESPONSE_MIB): void {
+    this.#maxMiB = maxMiB;
   }
 
   /** Returns the header for a new request. */
@@ -94,7 +100,9 @@ export class Channel {
       const isClosed = cause instanceof EndOfStream || socketFailureOf(cause) === "reset";
       const end = isClosed ? "the broker closed the connection" : describeSocketError(cause);
       if (this.#heldBytes === 0)
-        throw isLate ? this.#fail("silent", `no response within ${wait}`) : this.#fail("closed", `no response: ${end}`);
+        throw isLate
+          ? this.#fail("silent", `no response within ${wait}`)
+          : this.#fail("closed", `no response: ${end}`, cause);
       const got = `expected ${size === 4 ? "a response" : counted(size, "byte")}, got ${counted(this.#heldBytes, "byte")}`;
       throw this.#fail("broken", isLate ? `${got} within ${wait}` : `${got}, then ${end}`);
     } finally {
@@ -145,17 +153,17 @@ export class Channel {
   #announcedSize(): number {
     const start = this.#joined();
     const size = start.readInt32BE();
-    if (size >= 4 && size <= MAX_RESPONSE_BYTES) return size;
+    if (size >= 4 && size <= this.#maxMiB << 20) return size;
     const what = recognizeForeign(start)?.what;
-    if (!what) throw this.#fail("broken", `expected a size from 4 bytes to 100 MiB, got ${size}`);
+    if (!what) throw this.#fail("broken", `expected a size from 4 bytes to ${this.#maxMiB} MiB, got ${size}`);
     const advice = startsLikeTls(start)
       ? "This port needs TLS: add --tls, or change security.protocol in --config"
       : "Check the port";
     throw this.#fail("broken", `expected a Kafka response, got ${what}. ${advice}`);
   }
 
-  #fail(kind: ChannelError["kind"], reason: string): ChannelError {
+  #fail(kind: ChannelError["kind"], reason: string, cause?: unknown): ChannelError {
     this.#socket.destroy();
-    return new ChannelError(kind, reason, this.address, this.#joined());
+    return new ChannelError(kind, reason, this.address, this.#joined(), cause);
   }
 }

@@ -3,10 +3,9 @@ import { errorCodes, requests } from "../../core/messages/index.ts";
 import { askSmall } from "./ask-small.ts";
 import { brokerError, inOneLine } from "./ask-versions.ts";
 import { type Channel, ChannelError } from "./channel.ts";
+import { isToken } from "./oauth/token.ts";
+import type { TokenSource, TokenWait } from "./oauth/token-source.ts";
 import { scram } from "./scram.ts";
-
-/** @source RFC 7628, 3.1 */
-const TOKEN = /^[\w.~+/-]+=*$/;
 
 /** A SASL login. */
 export type Login =
@@ -16,7 +15,11 @@ export type Login =
       password: string;
       isDelegationToken?: boolean | undefined;
     }
-  | { mechanism: "OAUTHBEARER"; token: string; extensions?: Readonly<Record<string, string>> | undefined };
+  | {
+      mechanism: "OAUTHBEARER";
+      token: string | TokenSource;
+      extensions?: Readonly<Record<string, string>> | undefined;
+    };
 
 /** The parts of a login, which can come from several places. */
 export interface LoginParts {
@@ -29,14 +32,21 @@ export interface LoginParts {
   isDelegationToken?: boolean | undefined;
 }
 
-/** @throws KwireError `usage` if a part is missing */
-export function loginOf(parts: LoginParts): Login {
+/**
+ * Checks the parts of a login.
+ * @param findSource is called if OAUTHBEARER has no token
+ * @throws KwireError `usage` if a part is missing
+ */
+export function loginOf(parts: LoginParts, findSource?: () => TokenSource | undefined): Login {
   const { username, password, token, extensions, isDelegationToken } = parts;
   const mechanism = parts.mechanism?.toUpperCase() ?? (token ? "OAUTHBEARER" : "PLAIN");
   const fail = (reason: string): KwireError => new KwireError(reason, { code: "usage" });
   if (mechanism === "OAUTHBEARER") {
-    if (!token) throw fail("OAUTHBEARER needs a token: use --token-file or KWIRE_OAUTH_TOKEN");
-    if (!TOKEN.test(token))
+    const source = token ? undefined : findSource?.();
+    if (source) return { mechanism, token: source, extensions };
+    if (!token)
+      throw fail("OAUTHBEARER needs a token: use --token-file, KWIRE_OAUTH_TOKEN, or client credentials in --config");
+    if (!isToken(token))
       throw new KwireError("expected a token of letters, digits and -._~+/=", {
         code: "invalid-value",
         hint: 'Leave out "Bearer" and quotes. From the JSON of a token endpoint, take the value of access_token.',
@@ -52,50 +62,96 @@ export function loginOf(parts: LoginParts): Login {
   return { mechanism, username, password, isDelegationToken };
 }
 
+/** Credentials that the broker refused. */
+export class LoginRefusal extends KwireError {
+  /** The broker's own text, unless it has none or repeats the secret. */
+  readonly brokerText: string | undefined;
+  /** Which of the client's messages was refused, from 1. */
+  readonly round: number;
+
+  constructor({ reason, location }: KwireError, brokerText: string | undefined, round: number) {
+    super(reason, { code: "invalid-value", location });
+    this.brokerText = brokerText;
+    this.round = round;
+  }
+}
+
 /**
  * Logs in on a new connection.
  * @throws KwireError with the broker's reason
  */
-export async function logIn(channel: Channel, login: Login): Promise<void> {
-  const fail = (reason: string): KwireError =>
-    new KwireError(`login failed: ${reason}`, { code: "invalid-value", location: channel.address });
-  const exchange = async (text: string): Promise<string> => {
-    const response = await askSmall(channel, requests.SaslAuthenticate(0), { authBytes: Buffer.from(text) });
-    if (response.errorCode !== 0) throw brokerError(channel, failureOf(login), response);
-    return Buffer.from(response.authBytes).toString();
-  };
+export async function logIn(channel: Channel, login: Login, wait: TokenWait): Promise<void> {
   try {
-    const { errorCode, mechanisms } = await askSmall(channel, requests.SaslHandshake(1), {
-      mechanism: login.mechanism,
-    });
-    if (errorCode === errorCodes.ILLEGAL_SASL_STATE) throw fail("this port doesn't use SASL. Leave out the login");
+    const { errorCode, mechanisms } = await proposeMechanism(channel, login.mechanism);
+    if (errorCode === errorCodes.ILLEGAL_SASL_STATE)
+      throw loginError(channel, "this port doesn't use SASL. Leave out the login");
     if (errorCode === errorCodes.UNSUPPORTED_SASL_MECHANISM)
-      throw fail(`the broker doesn't offer ${login.mechanism}, only ${printable(mechanisms).join(", ")}`);
+      throw loginError(channel, `the broker doesn't offer ${login.mechanism}, only ${mechanisms.join(", ")}`);
     if (errorCode !== 0) throw brokerError(channel, "login failed", { errorCode });
-    if (login.mechanism === "PLAIN") await exchange(`\0${login.username}\0${login.password}`);
-    else if (login.mechanism === "OAUTHBEARER") {
-      const pairs = Object.entries({ auth: `Bearer ${login.token}`, ...login.extensions });
-      // RFC 7628: the response to a good token is empty.
-      const refusal = await exchange(`n,,\x01${pairs.map(([key, value]) => `${key}=${value}\x01`).join("")}\x01`);
-      if (refusal) throw fail(`the broker rejects the token: ${inOneLine(refusal)}`);
-    } else await scram(login, exchange, fail);
+    await authenticate(channel, login, await secretOf(login, wait));
   } catch (error) {
-    throw error instanceof ChannelError && error.kind === "closed" ? fail(error.reason) : error;
+    throw error instanceof ChannelError && error.kind === "closed" ? loginError(channel, error.reason) : error;
   }
 }
 
-/** Java, too, sends a variable as it is if its provider isn't declared. */
-function failureOf(login: Login): string {
-  const hasVariable = "password" in login && /^\$\{\w+:.*\}$/.test(login.password);
-  return hasVariable ? "login failed with a variable as the password. Declare it in config.providers" : "login failed";
+/** Sends SaslHandshake, which has no credentials. The mechanisms of the response are safe to print. */
+export async function proposeMechanism(
+  channel: Channel,
+  mechanism: string,
+): Promise<{ errorCode: number; mechanisms: string[] }> {
+  const { errorCode, mechanisms } = await askSmall(channel, requests.SaslHandshake(1), { mechanism });
+  return { errorCode, mechanisms: mechanisms.slice(0, 10).map(inOneLine) };
+}
+
+/**
+ * Returns the password or the token of a login.
+ * @throws TokenError
+ */
+export async function secretOf(login: Login, wait: TokenWait): Promise<string> {
+  if (login.mechanism !== "OAUTHBEARER") return login.password;
+  return typeof login.token === "string" ? login.token : login.token.get(wait);
+}
+
+/**
+ * Sends the credentials, after the broker has accepted the mechanism.
+ * @throws LoginRefusal, or another KwireError if the exchange breaks
+ */
+export async function authenticate(channel: Channel, login: Login, secret: string): Promise<void> {
+  let round = 0;
+  const printable = (text: string | null): string | undefined =>
+    text && !text.includes(secret) ? inOneLine(text) : undefined;
+  const exchange = async (text: string): Promise<string> => {
+    round++;
+    const response = await askSmall(channel, requests.SaslAuthenticate(0), { authBytes: Buffer.from(text) });
+    if (response.errorCode === 0) return Buffer.from(response.authBytes).toString();
+    // Java, too, sends a variable as it is if its provider isn't declared.
+    const what = isVariable(secret)
+      ? "login failed with a variable as the password. Declare it in config.providers"
+      : "login failed";
+    throw new LoginRefusal(brokerError(channel, what, response), printable(response.errorMessage), round);
+  };
+  if (login.mechanism === "PLAIN") await exchange(`\0${login.username}\0${secret}`);
+  else if (login.mechanism === "OAUTHBEARER") {
+    const pairs = Object.entries({ auth: `Bearer ${secret}`, ...login.extensions });
+    // RFC 7628: the response to a good token is empty.
+    const refusal = await exchange(`n,,\x01${pairs.map(([key, value]) => `${key}=${value}\x01`).join("")}\x01`);
+    if (!refusal) return;
+    const error = loginError(channel, `the broker rejects the token: ${inOneLine(refusal)}`);
+    throw new LoginRefusal(error, printable(refusal), round);
+  } else await scram(login, exchange, (reason) => loginError(channel, reason));
+}
+
+/** Whether a value is a variable that no provider has replaced. */
+export function isVariable(value: string): boolean {
+  return /^\$\{\w+:.*\}$/.test(value);
 }
 
 /** Returns the SASL mechanisms of a port that needs a login, on a new connection. Empty if it needs none. */
 export async function offeredMechanisms(channel: Channel): Promise<string[]> {
-  const { errorCode, mechanisms } = await askSmall(channel, requests.SaslHandshake(1), { mechanism: "" });
-  return errorCode === errorCodes.UNSUPPORTED_SASL_MECHANISM ? printable(mechanisms) : [];
+  const { errorCode, mechanisms } = await proposeMechanism(channel, "");
+  return errorCode === errorCodes.UNSUPPORTED_SASL_MECHANISM ? mechanisms : [];
 }
 
-function printable(mechanisms: readonly string[]): string[] {
-  return mechanisms.slice(0, 10).map(inOneLine);
+function loginError({ address }: Channel, reason: string): KwireError {
+  return new KwireError(`login failed: ${reason}`, { code: "invalid-value", location: address });
 }

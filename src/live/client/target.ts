@@ -5,6 +5,7 @@ import { findLiveBroker } from "./bootstrap.ts";
 import { Channel, ChannelError } from "./channel.ts";
 import { ConfigFile } from "./config/config-file.ts";
 import { loginOfConfig } from "./config/config-login.ts";
+import { tokenSourceOf } from "./config/config-oauth.ts";
 import { type Login, type LoginParts, logIn, loginOf, offeredMechanisms } from "./login.ts";
 import { merged } from "./merged.ts";
 import { routeOf } from "./route.ts";
@@ -42,12 +43,25 @@ export interface BrokerTarget {
   timeoutMs: number;
 }
 
+/** A target whose login isn't checked yet, with its file. */
+export interface TargetDraft {
+  target: Omit<BrokerTarget, "login">;
+  parts: LoginParts | undefined;
+  file: ConfigFile | undefined;
+}
+
 /**
  * Checks options before anything is sent.
  * @param secrets used if the login lacks them
  * @throws KwireError `usage`, `file` or `invalid-value`
  */
 export function targetOf(options: BrokerOptions, secrets: LoginParts = {}): BrokerTarget {
+  const { target, parts, file } = draftOf(options, secrets);
+  return { ...target, login: parts && loginOf(parts, () => file && tokenSourceOf(file)) };
+}
+
+/** Like {@link targetOf}, but the login stays in its parts. So it can be one that kwire can't run. */
+export function draftOf(options: BrokerOptions, secrets: LoginParts): TargetDraft {
   const file = options.configFile === undefined ? undefined : new ConfigFile(options.configFile);
   const { to, tls } = routeOf({ to: options.to, tls: options.tls }, file);
   if (!to) throw new KwireError("expected a broker: name its HOST:PORT", { code: "usage" });
@@ -57,15 +71,15 @@ export function targetOf(options: BrokerOptions, secrets: LoginParts = {}): Brok
   const bootstrap = [...new Map(parseAddresses(to, "broker").map((endpoint) => [endpoint.text, endpoint])).values()];
   if (bootstrap.length > MAX_BOOTSTRAP)
     throw new KwireError(`expected at most ${MAX_BOOTSTRAP} addresses, got ${bootstrap.length}`, { code: "limit" });
-  return {
+  const target = {
     endpoint: bootstrap[0]!,
     bootstrap,
     tls,
-    login: sasl && loginOf(merged({ mechanism, ...secrets }, sasl)!),
     write: options.write === true,
     clientId: options.clientId ?? file?.get("client.id") ?? "kwire",
     timeoutMs: options.timeoutMs ?? 10_000,
   };
+  return { target, parts: sasl && merged({ mechanism, ...secrets }, sasl), file };
 }
 
 /** Picks one live broker from the list and sticks to it. If no broker responds, `openChannel` says why. */
@@ -97,7 +111,7 @@ async function dial(target: BrokerTarget, endpoint: Endpoint, maxMiB?: number): 
 export async function openChannel(target: BrokerTarget, maxMiB?: number): Promise<Channel> {
   const channel = await dial(target, await endpointToDial(target), maxMiB);
   try {
-    if (target.login) await logIn(channel, target.login);
+    if (target.login) await logIn(channel, target.login, target);
     return channel;
   } catch (error) {
     channel.close();

@@ -1,6 +1,14 @@
 import { KwireError } from "../../core/error/index.ts";
 import { type SocketFailure, socketFailureOf } from "./socket-error.ts";
 
+/** How far a connection got. */
+export interface ConnectProgress {
+  /** The last step that began. */
+  step: "name" | "tcp" | "tls";
+  /** The peer's certificate and then its issuers, as DER. Empty unless the TLS handshake got to its end. */
+  chain: Uint8Array[];
+}
+
 /** A connection that couldn't be opened. */
 export class ConnectError extends KwireError {
   readonly failure: SocketFailure;

@@ -1,12 +1,13 @@
 import { once } from "node:events";
 import { connect as connectTcp, isIP, type Socket } from "node:net";
-import { checkServerIdentity, connect as connectTls } from "node:tls";
+import { checkServerIdentity, connect as connectTls, type DetailedPeerCertificate, TLSSocket } from "node:tls";
 import type { Endpoint } from "../../traffic/capture/index.ts";
-import { ConnectError } from "./connect-error.ts";
+import { ConnectError, type ConnectProgress } from "./connect-error.ts";
 import { describeSocketError, timeoutError } from "./socket-error.ts";
 import { contextOf, type TlsSettings } from "./tls-settings.ts";
 
 const TIMEOUT_MS = 10_000;
+const MAX_CHAIN = 10;
 
 /** How to reach a broker. */
 export interface ConnectOptions {
@@ -17,6 +18,8 @@ export interface ConnectOptions {
   signal?: AbortSignal | undefined;
   /** 10,000 by default. */
   timeoutMs?: number | undefined;
+  /** Is updated at each step, so it tells where a failure happened. */
+  progress?: ConnectProgress | undefined;
 }
 
 /**
@@ -36,6 +39,7 @@ export async function connect(broker: Endpoint, options: ConnectOptions = {}): P
         checkServerIdentity: (_, certificate) => (tls.anyHost ? undefined : checkServerIdentity(name, certificate)),
       })
     : connectTcp(via.port, via.address);
+  if (options.progress) follow(socket, via, options.progress);
   const timer = setTimeout(() => socket.destroy(timeoutError()), timeoutMs);
   try {
     await once(socket, tls ? "secureConnect" : "connect", { signal });
@@ -51,4 +55,26 @@ export async function connect(broker: Endpoint, options: ConnectOptions = {}): P
   } finally {
     clearTimeout(timer);
   }
+}
+
+function follow(socket: Socket, { address }: Endpoint, progress: ConnectProgress): void {
+  progress.step = isIP(address) ? "tcp" : "name";
+  socket.once("lookup", (error) => {
+    if (!error) progress.step = "tcp";
+  });
+  if (!(socket instanceof TLSSocket)) return;
+  socket.once("connect", () => {
+    progress.step = "tls";
+  });
+  // Node's own listener destroys the socket if it refuses the certificate.
+  socket.prependOnceListener("secure", () => {
+    progress.chain = chainOf(socket);
+  });
+}
+
+function chainOf(socket: TLSSocket): Uint8Array[] {
+  const chain = new Set<DetailedPeerCertificate>();
+  let next: DetailedPeerCertificate | undefined = socket.getPeerCertificate(true);
+  for (; next?.raw && !chain.has(next) && chain.size < MAX_CHAIN; next = next.issuerCertificate) chain.add(next);
+  return Array.from(chain, ({ raw }) => raw);
 }

@@ -3,11 +3,11 @@
 export { isLoopback, isWildcard, parseAddress, parseAddresses, plainAddress } from "./address.ts";
 /** @internal Its type needs @types/node. */
 export { connect } from "./connect.ts";
-export { ConnectError } from "./connect-error.ts";
+export { ConnectError, type ConnectProgress } from "./connect-error.ts";
 /** @internal Their types need @types/node. */
 export { type ListenOptions, listen, type OpenPort } from "./listen.ts";
 export { cleanPem, type PemKind } from "./pem.ts";
-export { describeSocketError, socketFailureOf, timeoutError } from "./socket-error.ts";
+export { describeSocketError, isUntrusted, socketFailureOf, timeoutError } from "./socket-error.ts";
 export { startsLikeTls } from "./starts-like-tls.ts";
 export type { Identity } from "./stores/key-store.ts";
 export { identityOfStore, isStore, trustOfStore } from "./stores/open-store.ts";

@@ -1,4 +1,5 @@
 const CERTIFICATE_ALERT = /ALERT_(?:BAD_CERTIFICATE|CERTIFICATE_UNKNOWN|UNKNOWN_CA)$/;
+const UNTRUSTED = /SELF_SIGNED|^UNABLE_TO_(?:VERIFY|GET_ISSUER)/;
 
 const CAUSES: readonly (readonly [code: RegExp, cause: string])[] = [
   [/^ECONNREFUSED$/, "connection refused"],
@@ -10,10 +11,7 @@ const CAUSES: readonly (readonly [code: RegExp, cause: string])[] = [
   [/^EADDRNOTAVAIL$/, "this machine doesn't have the address"],
   [/^EACCES$/, "permission denied"],
   [/^EMFILE$/, "too many open files. Raise `ulimit -n`"],
-  [
-    /SELF_SIGNED|^UNABLE_TO_(?:VERIFY|GET_ISSUER)/,
-    "the certificate isn't trusted. Name its CA with --tls-ca, or add it to the trust store of --config",
-  ],
+  [UNTRUSTED, "the certificate isn't trusted. Name its CA with --tls-ca, or add it to the trust store of --config"],
   [/WRONG_VERSION_NUMBER|PACKET_LENGTH_TOO_LONG|UNKNOWN_PROTOCOL|HTTP_REQUEST/, "expected TLS, got plaintext"],
   [/CERTIFICATE_REQUIRED/, "expected a client certificate. Add --tls-cert and --tls-key"],
   // Java sends these for a missing certificate too.
@@ -35,6 +33,11 @@ const FAILURES: Readonly<Record<string, SocketFailure>> = {
 /** Tells from an error's code how its socket failed. */
 export function socketFailureOf(error: unknown): SocketFailure {
   return FAILURES[(error as { code?: string }).code ?? ""] ?? "other";
+}
+
+/** Whether an error's code means that no trusted CA signed the peer's certificate. */
+export function isUntrusted(code: string): boolean {
+  return UNTRUSTED.test(code);
 }
 
 /** Makes the error for a timeout of ours. It has the code of the system's. */

@@ -13,6 +13,8 @@ class SettingError extends KwireError {}
 export class ConfigFile {
   /** Whether kcat would refuse the file. */
   readonly isOnlyForJava: boolean;
+  /** Whether it is read as a file of kcat or librdkafka. */
+  readonly isForKcat: boolean;
   readonly #path: string;
   readonly #properties: ReadonlyMap<string, Property>;
   readonly #readings: Readings;
@@ -20,6 +22,7 @@ export class ConfigFile {
   /** @throws KwireError `file` */
   constructor(path: string, readings: Readings = readingsOf(path)) {
     this.isOnlyForJava = readings.isOnlyForJava;
+    this.isForKcat = readings.isForKcat === true;
     this.#path = path;
     this.#properties = new Map(readings.likely.map((property) => [property.key, property]));
     this.#readings = readings;
@@ -54,6 +57,13 @@ export class ConfigFile {
         .filter(({ key }) => key.startsWith(prefix) || key.startsWith("config.providers"))
         .map((property) => ({ ...property, key: property.key.replace(prefix, "") }));
     return new ConfigFile(this.#path, { isOnlyForJava, likely: own(likely), other: other && own(other) });
+  }
+
+  /** Returns the options inside the value of a key as Java's settings. Their errors name the line of that key. */
+  nested(key: string, options: ReadonlyMap<string, string>): ConfigFile {
+    const line = this.#properties.get(key)?.line ?? 0;
+    const likely = Array.from(options, ([key, value]) => ({ key, value, line }));
+    return new ConfigFile(this.#path, { isOnlyForJava: true, likely });
   }
 
   /** Whether a value is written on one line. A continued line or a variable can bring a password into any other. */

@@ -3,7 +3,8 @@ import type { ConfigFile } from "./config-file.ts";
 import { protocolOf } from "./config-servers.ts";
 import { parseJaas } from "./jaas.ts";
 
-const JAAS = "sasl.jaas.config";
+/** The key of Java's login module. */
+export const JAAS = "sasl.jaas.config";
 /** Confluent's prefix, and Kafka's own. */
 const EXTENSION = /^(?:extension|unsecuredLoginExtension)_(?=.)/;
 const KNOWN_MECHANISM = /^(?:PLAIN|SCRAM-SHA-(?:256|512)|OAUTHBEARER|GSSAPI)$/i;
@@ -33,7 +34,7 @@ export function loginOfConfig(file: ConfigFile, given: LoginParts = {}): LoginPa
 
 /** Returns the `USER:PASSWORD` of a file's SASL login, whatever its protocol is. */
 export function saslUserOf(file: ConfigFile): string | undefined {
-  const jaas = jaasOf(file, {});
+  const jaas = jaasOf(file);
   const [username, password] = ["username", "password"].map((name) => jaas.option(name) ?? file.get(`sasl.${name}`));
   return username ? `${username}:${password ?? ""}` : undefined;
 }
@@ -48,7 +49,8 @@ function mechanismOf(file: ConfigFile): string {
   throw file.error(key, "expected PLAIN, SCRAM-SHA-256, SCRAM-SHA-512 or OAUTHBEARER");
 }
 
-interface Jaas {
+/** The login module of a file. */
+export interface Jaas {
   module: string | undefined;
   /** The options, with any variables that have no value. */
   written: ReadonlyMap<string, string>;
@@ -56,7 +58,11 @@ interface Jaas {
   option(name: string): string | undefined;
 }
 
-function jaasOf(file: ConfigFile, given: LoginParts): Jaas {
+/**
+ * Reads `sasl.jaas.config`. It may be broken if the given parts replace it.
+ * @throws KwireError `file`
+ */
+export function jaasOf(file: ConfigFile, given: LoginParts = {}): Jaas {
   const none: Jaas = { module: undefined, written: new Map(), option: () => undefined };
   const { text, failures } = file.resolve(JAAS) ?? { text: "", failures: [] };
   if (!text) return none;

@@ -7,7 +7,7 @@ import { linesOf, type Property, parseJavaProperties, parseKcatProperties } from
 const JAVA_KEY = /^(?:ssl\.truststore\.|ssl\.keystore\.(?:type|key|certificate)|config\.providers|sasl\.jaas\.config$)/;
 /** Keys that Java ignores. */
 const KCAT_KEY =
-  /^(?:metadata\.broker\.list|sasl\.(?:mechanisms|username|password|oauthbearer\.(?:config|extensions|method))|ssl\.(?:ca|certificate|crl)\.\w+|ssl\.key\.(?:location|pem)|enable\.ssl\.certificate\.verification)$/;
+  /^(?:metadata\.broker\.list|sasl\.(?:mechanisms|username|password|oauthbearer\.(?:config|extensions|method|client\.(?:id|secret)))|https\.ca\.\w+|ssl\.(?:ca|certificate|crl)\.\w+|ssl\.key\.(?:location|pem)|enable\.ssl\.certificate\.verification)$/;
 /** The only form of JAAS that kcat converts. */
 const KCAT_JAAS =
   /^sasl\.jaas\.config=org\.apache\.kafka\.common\.security\.plain\.PlainLoginModule\s*required\s*username="[^"]+"\s*password="[^"]/;
@@ -18,6 +18,8 @@ const MAX_KCAT_LINE_BYTES = 511;
 export interface Readings {
   /** Whether kcat would refuse the file. */
   isOnlyForJava: boolean;
+  /** Whether it has a key that only librdkafka has, and none that only Java has. */
+  isForKcat?: boolean;
   /** The settings as the more likely tool reads them. */
   likely: readonly Property[];
   /** The settings as the other tool reads them, unless it refuses the file. */
@@ -45,7 +47,7 @@ export function readingsOf(path: string): Readings {
   const forKcat = parseKcatProperties(lines);
   const hasKcatKey = forKcat.some(({ key }) => KCAT_KEY.test(key));
   const hasKcatSyntax = hasKcatKey && !hasJavaKey && !hasContinuedLine(lines);
-  if (hasKcatSyntax) return { isOnlyForJava, likely: forKcat, other: forJava };
+  if (hasKcatSyntax) return { isOnlyForJava, isForKcat: true, likely: forKcat, other: forJava };
   return { isOnlyForJava, likely: forJava, other: isOnlyForJava ? undefined : forKcat };
 }
 
