@@ -1,63 +1,125 @@
+import { setMaxListeners } from "node:events";
 import type { Endpoint } from "../../traffic/capture/index.ts";
-import type { Described, Status } from "../../traffic/diagnosis/index.ts";
-import {
-  askVersions,
-  type BrokerOptions,
-  type BrokerTarget,
-  type LoginParts,
-  openChannel,
-  targetOf,
-} from "../client/index.ts";
+import type { BrokerOptions, LoginParts } from "../client/index.ts";
+import { distinguishedName } from "./certificates.ts";
 import type { Dialed, Joined } from "./dialed.ts";
+import { Greeter, type Greeting } from "./greet.ts";
+import { investigate } from "./investigate.ts";
+import { checkListener, isController } from "./listener.ts";
+import { Logins } from "./logins.ts";
+import type { DialEnd, DialOutcome } from "./obstacle.ts";
+import { type DialResult, resultOf } from "./report/result.ts";
+import { type DialSetup, setupOf } from "./setup.ts";
 
-/** What all tries showed. */
-export interface DialResult {
-  found: Described[];
-  status: Status;
-  notChecked: string[];
-  /** The IDs of the nodes that no try reached. */
-  unreached: number[];
+/** Connects to the brokers of one cluster, and remembers what failed. */
+export class Dialer {
+  /** Whether the file or the flags have TLS or a login. */
+  readonly isSecured: boolean;
+  readonly #setup: DialSetup;
+  readonly #signal: AbortSignal;
+  readonly #logins: Logins | undefined;
+  readonly #outcomes: Promise<DialOutcome>[] = [];
+
+  /**
+   * Reads the files.
+   * @param secrets used if the login lacks them
+   * @param signal ends the tries that are under way. Channels that you already have stay open.
+   * @throws KwireError `usage`, `file` or `invalid-value`
+   */
+  constructor(options: BrokerOptions, secrets: LoginParts, signal: AbortSignal | undefined) {
+    this.#setup = setupOf(options, secrets);
+    const { tls, mechanism, login, timeoutMs } = this.#setup;
+    this.isSecured = tls !== undefined || mechanism !== undefined;
+    this.#logins = login && new Logins(login, timeoutMs);
+    // Each try listens to it, and Node warns about more than 10 listeners.
+    this.#signal = AbortSignal.any(signal ? [signal] : []);
+    setMaxListeners(0, this.#signal);
+  }
+
+  /** The user that logs in, as far as it is known: the SASL user, the token's subject, or the client certificate's. */
+  get user(): string | undefined {
+    const { mechanism, tls, certificate } = this.#setup;
+    if (mechanism !== undefined) return this.#logins?.user;
+    return tls && certificate && distinguishedName(certificate.subject);
+  }
+
+  /** Tries all bootstrap addresses at once, and logs in at the fastest. Undefined if none works. */
+  bootstrap(clientId: string): Promise<Joined | undefined> {
+    const race = { isWon: false };
+    const tries = this.#setup.bootstrap.map((endpoint) => this.#dial(endpoint, undefined, clientId, race));
+    return new Promise((resolve, reject) => {
+      const ends = tries.map(async (one) => {
+        const dialed = await one;
+        if (dialed.channel) resolve(dialed);
+      });
+      Promise.all(ends).then(() => resolve(undefined), reject);
+    });
+  }
+
+  /** Tries an address from Metadata. If you try a node again, the later result counts. */
+  reach(endpoint: Endpoint, nodeId: number, clientId: string): Promise<Dialed> {
+    return this.#dial(endpoint, nodeId, clientId, { isWon: false });
+  }
+
+  /** Waits for the tries that are under way, and says what all of them showed. */
+  async result(): Promise<DialResult> {
+    return resultOf(await Promise.all(this.#outcomes), this.#setup, this.user);
+  }
+
+  async #dial(
+    endpoint: Endpoint,
+    nodeId: number | undefined,
+    clientId: string,
+    race: { isWon: boolean },
+  ): Promise<Dialed> {
+    const signal = this.#signal;
+    const greeter = new Greeter(endpoint, { clientId, timeoutMs: this.#setup.timeoutMs, signal });
+    const close = (): void => greeter.close();
+    let dialed: Dialed = { endpoint, nodeId, channel: undefined };
+    const run = async (): Promise<DialOutcome> => {
+      if (!isDialable(endpoint)) return { endpoint, nodeId, tlsVersion: undefined, end: INVALID_ADDRESS };
+      const greeting = await greeter.greet(this.#setup.tls);
+      const end = await this.#proceed(greeter, greeting, race);
+      const outcome = { endpoint, nodeId, tlsVersion: greeting.tlsVersion, end };
+      if (signal.aborted) return { ...outcome, end: { kind: "aborted" } };
+      if (greeting.channel && end.kind === "joined") {
+        greeter.release(greeting.channel);
+        dialed = { endpoint, nodeId, channel: greeting.channel, versions: greeting.versions };
+      }
+      return outcome;
+    };
+    signal.addEventListener("abort", close);
+    try {
+      const outcome = run();
+      this.#outcomes.push(outcome);
+      await outcome;
+      return dialed;
+    } finally {
+      signal.removeEventListener("abort", close);
+      close();
+    }
+  }
+
+  /** Takes the steps after ApiVersions, or finds out why the try didn't get there. */
+  async #proceed(greeter: Greeter, greeting: Greeting, race: { isWon: boolean }): Promise<DialEnd> {
+    const { tls, mechanism, foreignLogin } = this.#setup;
+    if (!greeting.channel)
+      return { kind: "failed", step: greeting.step, obstacles: await investigate(greeter, greeting, this.#setup) };
+    if (isController(greeting.versions))
+      return { kind: "failed", step: "versions", obstacles: [{ kind: "controller" }] };
+    const obstacle = await checkListener(greeter, greeting, tls, mechanism);
+    if (obstacle) return { kind: "failed", step: "login", obstacles: [obstacle] };
+    if (foreignLogin) return { kind: "cannot-log-in" };
+    if (this.#logins) return this.#logins.logIn(greeting.channel, race, this.#signal);
+    if (race.isWon) return { kind: "spare" };
+    race.isWon = true;
+    return { kind: "joined" };
+  }
 }
 
-/** Connects to the brokers of one cluster. */
-export class Dialer {
-  readonly user: string | undefined;
-  readonly isSecured: boolean;
-  readonly #target: BrokerTarget;
-  readonly #tries: Dialed[] = [];
+const INVALID_ADDRESS: DialEnd = { kind: "failed", step: "name", obstacles: [{ kind: "invalid-address" }] };
 
-  constructor(options: BrokerOptions, secrets: LoginParts, _signal: AbortSignal | undefined) {
-    this.#target = targetOf(options, secrets);
-    const { login, tls } = this.#target;
-    this.user = login && "username" in login ? login.username : undefined;
-    this.isSecured = Boolean(login || tls);
-  }
-
-  async bootstrap(clientId: string): Promise<Joined | undefined> {
-    for (const endpoint of this.#target.bootstrap) {
-      const dialed = await this.#dial(endpoint, undefined, clientId);
-      if (dialed.channel) return dialed;
-    }
-    return undefined;
-  }
-
-  reach(endpoint: Endpoint, nodeId: number, clientId: string): Promise<Dialed> {
-    return this.#dial(endpoint, nodeId, clientId);
-  }
-
-  async result(): Promise<DialResult> {
-    const result = this.#tries.some(({ channel }) => channel) ? "ok" : "failed";
-    const unreached = this.#tries.flatMap(({ channel, nodeId }) => (channel ? [] : (nodeId ?? [])));
-    return { found: [], status: { part: "Connection", result, text: "" }, notChecked: [], unreached };
-  }
-
-  async #dial(endpoint: Endpoint, nodeId: number | undefined, clientId: string): Promise<Dialed> {
-    let dialed: Dialed = { endpoint, nodeId, channel: undefined };
-    const channel = await openChannel({ ...this.#target, endpoint, bootstrap: [endpoint], clientId }).catch(
-      () => undefined,
-    );
-    if (channel) dialed = { endpoint, nodeId, channel, versions: (await askVersions(channel)).body };
-    this.#tries.push(dialed);
-    return dialed;
-  }
+/** Node would take an empty host for `localhost`, which nobody named. */
+function isDialable({ address, port }: Endpoint): boolean {
+  return /^[\w.:%-]{1,253}$/.test(address) && port > 0 && port < 65536;
 }

@@ -3,11 +3,12 @@ import { expect, test } from "vitest";
 import { allSituations, principleTitles } from "../../../src/causes/situations/index.ts";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { explain } from "../../../src/inspect/recognize/index.ts";
+import { REACH_FINDINGS } from "../../../src/live/reach/index.ts";
 import { CHECKS } from "../../../src/traffic/diagnosis/checks/all.ts";
 import { filesBelow, readText } from "../../source-file.ts";
 
 const KINDS: object[] = CHECKS.flatMap(({ kinds }) => kinds);
-const IDS = [...new Set(CHECKS.flatMap(({ kinds }) => kinds.map(({ id }) => id)))].sort();
+const IDS = [...new Set([...CHECKS.flatMap(({ kinds }) => kinds.map(({ id }) => id)), ...REACH_FINDINGS])].sort();
 
 test("each check and cause that a file exports is in checks/all.ts, and only once", async () => {
   const uses: Record<string, number> = {};

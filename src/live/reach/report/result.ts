@@ -1,0 +1,113 @@
+import { isIP } from "node:net";
+import { listed, quoted } from "../../../core/text/index.ts";
+import type { Described, Status } from "../../../traffic/diagnosis/index.ts";
+import { type DialOutcome, type DialStep, isSound } from "../obstacle.ts";
+import type { DialSetup } from "../setup.ts";
+import { placeOf } from "./account.ts";
+import { findingsOf } from "./findings.ts";
+
+const STEPS: readonly DialStep[] = ["name", "tcp", "tls", "versions", "login"];
+
+/** What all tries showed. */
+export interface DialResult {
+  found: Described[];
+  status: Status;
+  notChecked: string[];
+  /** The IDs of the nodes whose try gave no connection. That includes those that kwire didn't check. */
+  unreached: number[];
+}
+
+/** Sums up the tries, which are in the order of their start. */
+export function resultOf(all: readonly DialOutcome[], setup: DialSetup, user: string | undefined): DialResult {
+  const outcomes = lastOfEach(all);
+  const nodes = outcomes.filter(({ nodeId }) => nodeId !== undefined);
+  return {
+    found: findingsOf(outcomes, setup, user),
+    status: { part: "Connection", ...statusOf(outcomes, setup, user) },
+    notChecked: notCheckedOf(outcomes, setup),
+    unreached: nodes.flatMap(({ nodeId, end }) => (end.kind === "joined" ? [] : nodeId!)),
+  };
+}
+
+/** Keeps one try for each bootstrap address and node: the last one that came to a result. */
+function lastOfEach(all: readonly DialOutcome[]): DialOutcome[] {
+  const last = new Map<string | number, DialOutcome>();
+  for (const outcome of all) {
+    const key = outcome.nodeId ?? outcome.endpoint.text;
+    const hasResult = outcome.end.kind === "joined" || outcome.end.kind === "failed";
+    const before = last.get(key);
+    // A failed login explains why the later ones were held back.
+    const isFailedLogin = before?.end.kind === "failed" && isSound(before);
+    if (!before || (hasResult && !isFailedLogin)) last.set(key, outcome);
+  }
+  return [...last.values()].sort((a, b) => (a.nodeId ?? -1) - (b.nodeId ?? -1));
+}
+
+function statusOf(outcomes: readonly DialOutcome[], setup: DialSetup, user: string | undefined): Omit<Status, "part"> {
+  const bootstrap = outcomes.filter(({ nodeId }) => nodeId === undefined);
+  const joined = bootstrap.find(({ end }) => end.kind === "joined");
+  if (joined) {
+    const text = securityOf(joined, setup, user);
+    const missing = outcomes.filter(({ nodeId, end }) => nodeId !== undefined && end.kind !== "joined");
+    const failed = missing.filter(({ end }) => end.kind === "failed");
+    if (failed.length > 0) return { result: "failed", text: `${text}, but not to ${brokersOf(failed)}` };
+    if (missing.length > 0) return { result: "unknown", text: `${text}; ${brokersOf(missing)} not checked` };
+    return { result: "ok", text };
+  }
+  const blocked = bootstrap.find(({ end }) => end.kind === "cannot-log-in");
+  if (blocked) {
+    const text = `${stepsBefore("login", blocked)} worked, and the broker offers ${setup.mechanism}`;
+    return { result: "unknown", text: `${text}; kwire can't log in with ${setup.foreignLogin}` };
+  }
+  const failures = bootstrap.flatMap((outcome) => (outcome.end.kind === "failed" ? { outcome, ...outcome.end } : []));
+  const furthest = failures.sort((a, b) => STEPS.indexOf(b.step) - STEPS.indexOf(a.step))[0];
+  const isOpen = bootstrap.some(({ end }) => end.kind === "aborted") && !bootstrap.some(isSound);
+  if (!furthest || isOpen) return { result: "unknown", text: "stopped before a broker was reached" };
+  const { outcome, obstacles } = furthest;
+  const isTls = obstacles[0]?.kind === "client-certificate" || obstacles[0]?.kind === "tls-missing";
+  const step = isTls ? "tls" : furthest.step;
+  const isAtMetadata = step === "login" && !setup.mechanism && obstacles[0]?.kind !== "login-missing";
+  const failure =
+    obstacles[0]?.kind === "controller"
+      ? "the port is a controller's"
+      : `${isAtMetadata ? "Metadata" : nameOf(step)} failed`;
+  const worked = stepsBefore(step, outcome);
+  return { result: "failed", text: worked ? `${worked} worked; ${failure}` : failure };
+}
+
+function securityOf({ tlsVersion }: DialOutcome, { mechanism, tls }: DialSetup, user: string | undefined): string {
+  const transport = `${tlsVersion ?? "plaintext"}${tls?.insecure ? " (certificate not verified)" : ""}`;
+  if (mechanism) return `${transport}, ${user === undefined ? "" : `as ${quoted(user)} `}with ${mechanism}`;
+  return `${transport}, ${user === undefined ? "without a login" : `with the certificate of ${quoted(user)}`}`;
+}
+
+/** Lists the steps that a try has passed. Empty if none. */
+function stepsBefore(step: DialStep, { endpoint, tlsVersion }: DialOutcome): string {
+  const passed = STEPS.slice(0, STEPS.indexOf(step)).flatMap((one) => {
+    if (one === "name" && isIP(endpoint.address)) return [];
+    return one === "tls" ? (tlsVersion ?? []) : nameOf(one);
+  });
+  return passed.length > 0 ? listed(passed) : "";
+}
+
+function nameOf(step: DialStep): string {
+  return { name: "DNS", tcp: "TCP", tls: "TLS", versions: "ApiVersions", login: "the login" }[step];
+}
+
+function brokersOf(tries: readonly DialOutcome[]): string {
+  return `broker${tries.length > 1 ? "s" : ""} ${listed(tries.map(({ nodeId }) => nodeId))}`;
+}
+
+function notCheckedOf(outcomes: readonly DialOutcome[], { foreignLogin }: DialSetup): string[] {
+  const lines: string[] = [];
+  for (const isNode of [false, true]) {
+    const endedAs = (kind: DialOutcome["end"]["kind"]): DialOutcome[] =>
+      outcomes.filter(({ nodeId, end }) => end.kind === kind && (nodeId !== undefined) === isNode);
+    const [held, aborted] = [endedAs("held"), endedAs("aborted")];
+    if (held.length > 0) lines.push(`The login at ${placeOf(held)}: kwire stops after one failed login.`);
+    if (aborted.length > 0) lines.push(`The connection to ${placeOf(aborted)}: kwire was stopped.`);
+  }
+  if (outcomes.some(({ end }) => end.kind === "cannot-log-in"))
+    lines.push(`The login, and all that comes after it: kwire can't log in with ${foreignLogin}.`);
+  return lines;
+}

@@ -1,0 +1,92 @@
+import { X509Certificate } from "node:crypto";
+import { KwireError } from "../../core/error/index.ts";
+import { quoted } from "../../core/text/index.ts";
+import type { Endpoint } from "../../traffic/capture/index.ts";
+import {
+  type BrokerOptions,
+  type ConfigFile,
+  draftOf,
+  handlerOf,
+  inOneLine,
+  type Login,
+  type LoginParts,
+  loginOf,
+  tlsOfSection,
+  tokenSourceOf,
+} from "../client/index.ts";
+import { secureOptionsOf, type TlsSettings } from "../net/index.ts";
+
+const MECHANISMS = ["PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512", "OAUTHBEARER"];
+
+/** What the user configured. */
+export interface DialSetup {
+  bootstrap: readonly Endpoint[];
+  timeoutMs: number;
+  tls: TlsSettings | undefined;
+  /** The settings that TLS has, or would have if the file turned it on. */
+  dormantTls: TlsSettings;
+  /** The client certificate of `dormantTls`. */
+  certificate: X509Certificate | undefined;
+  /** Undefined without SASL. */
+  mechanism: string | undefined;
+  /** Undefined without SASL, and if kwire can't run the login. */
+  login: Login | undefined;
+  /** What kwire can't run, such as `Kerberos`. */
+  foreignLogin: string | undefined;
+  file: ConfigFile | undefined;
+  /** Where to change TLS and the login. Flags replace the file's settings. */
+  dialect: "java" | "kcat" | "flags";
+  /** Whether the bootstrap addresses are the file's. */
+  hasFileAddresses: boolean;
+}
+
+/**
+ * Reads the options and their files.
+ * @throws KwireError `usage`, `file` or `invalid-value`
+ */
+export function setupOf(options: BrokerOptions, secrets: LoginParts): DialSetup {
+  const { target, parts, file } = draftOf(options, secrets);
+  const { bootstrap, timeoutMs, tls } = target;
+  // Clients don't accept a mechanism in lower case. Only the flag does.
+  const mechanism = options.sasl?.mechanism?.toUpperCase() ?? parts?.mechanism;
+  const source = file && mechanism === "OAUTHBEARER" && !parts?.token ? tokenSourceOf(file) : undefined;
+  const foreignLogin = parts && !source ? foreignLoginOf(mechanism!, parts, file) : undefined;
+  const dormantTls = tls ?? unusedTlsOf(file);
+  const { cert } = secureOptionsOf(dormantTls);
+  const hasFlags = Boolean(options.tls || options.sasl?.mechanism);
+  return {
+    bootstrap,
+    timeoutMs,
+    tls,
+    dormantTls,
+    certificate: typeof cert === "string" ? new X509Certificate(cert) : undefined,
+    mechanism,
+    login: parts && !foreignLogin ? loginOf(parts, () => source) : undefined,
+    foreignLogin,
+    file,
+    dialect: !file || hasFlags ? "flags" : file.isForKcat ? "kcat" : "java",
+    hasFileAddresses: options.to === undefined,
+  };
+}
+
+function foreignLoginOf(mechanism: string, parts: LoginParts, file: ConfigFile | undefined): string | undefined {
+  if (mechanism === "GSSAPI") return "Kerberos";
+  if (mechanism === "AWS_MSK_IAM") return "AWS IAM";
+  if (!MECHANISMS.includes(mechanism)) return `the mechanism ${quoted(inOneLine(mechanism))}`;
+  const needsToken = mechanism === "OAUTHBEARER";
+  if (!file || (needsToken ? parts.token : parts.password)) return undefined;
+  const handler = handlerOf(file);
+  if (handler?.includes(".msk.auth.iam.")) return "AWS IAM";
+  if (handler) return `the Java class ${quoted(inOneLine(handler))}`;
+  return needsToken ? "a token that the application gets by itself" : undefined;
+}
+
+/** Settings that a client doesn't use can be broken. */
+function unusedTlsOf(file: ConfigFile | undefined): TlsSettings {
+  try {
+    return file ? tlsOfSection(file, "") : {};
+  } catch (error) {
+    if (error instanceof KwireError) return {};
+    throw error;
+  }
+}
