@@ -2,4 +2,4 @@
 
 export { delay, duration, formatMs } from "./durations.ts";
 export { capital, listed, named, quoted } from "./names.ts";
-export { amount, amountOf, counted, grouped, times } from "./numbers.ts";
+export { amount, amountOf, counted, grouped, rate, times } from "./numbers.ts";

@@ -18,6 +18,11 @@ export function amountOf(value: number, noun: string): string {
   return `${amount(value)} ${nounFor(Math.round(value), noun)}`;
 }
 
+/** `2.5`, `62`: a number per second. */
+export function rate(perSecond: number): string {
+  return perSecond < 9.95 ? perSecond.toFixed(1) : amount(perSecond);
+}
+
 /** `once`, `3 times`. */
 export function times(count: number): string {
   return count === 1 ? "once" : count === 2 ? "twice" : `${amount(count)} times`;

@@ -1,4 +1,5 @@
 import type { ClientConnection } from "./exchange.ts";
+import { checkedProbeNote, type ProbeNote } from "./probe-note.ts";
 import type { TopicNames } from "./topic-names.ts";
 
 /** Begins the comment of a packet. JSON follows. */
@@ -14,6 +15,8 @@ export interface CopyNote {
   leftOut?: ClientConnection["leftOut"];
   /** Whether keys and values were overwritten. */
   hasStandIns?: boolean | undefined;
+  /** In the recording of a probe, on the packet that ends a response. */
+  probe?: ProbeNote;
   topicId?: string;
   topic?: string;
   /** The client and the broker of the connection that the following properties describe. */
@@ -35,6 +38,8 @@ export function commentOf(note: CopyNote): string {
 export class CopyNotes {
   leftOut: CopyNote["leftOut"];
   hasStandIns = false;
+  /** Waits for its response. */
+  probe: ProbeNote | undefined;
   readonly #names: TopicNames;
   /** The notes on connections that are about to open, by their addresses. */
   readonly #announced = new Map<string, CopyNote>();
@@ -50,6 +55,7 @@ export class CopyNotes {
     const note = comment.startsWith(PREFIX) ? parse(comment.slice(PREFIX.length)) : {};
     const { leftOut, topicId, topic, connection, resends } = note;
     this.hasStandIns ||= note.hasStandIns === true;
+    if (note.probe) this.probe = checkedProbeNote(note.probe);
     if (leftOut === "exchanges") this.leftOut = leftOut;
     else if (leftOut === "clients") this.leftOut ??= leftOut;
     if (isText(topicId) && topicId.length === 22 && isText(topic)) this.#names.learn(topicId, topic);

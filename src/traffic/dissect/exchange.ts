@@ -1,6 +1,7 @@
 import type { Mistake } from "../../core/mistakes/index.ts";
 import type { ConnectionEnd, Endpoint, TcpSender } from "../capture/index.ts";
 import type { DissectedMessage } from "./message.ts";
+import type { ProbeNote } from "./probe-note.ts";
 import type { StrayBytes } from "./stray-bytes.ts";
 
 /** A connection to a broker. */
@@ -25,6 +26,8 @@ export interface ClientConnection {
   missingBytes: number;
   /** In a filtered copy of a capture, what the filters have left out. */
   leftOut?: "clients" | "exchanges" | undefined;
+  /** The note of a probe on the latest response. */
+  probeNote?: ProbeNote | undefined;
   /** What TCP shows of each side. The tap has no packets, so its connections lack it. */
   tcp?: { client: TcpSender; broker: TcpSender } | undefined;
 }

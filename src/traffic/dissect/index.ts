@@ -33,6 +33,7 @@ export { KafkaConnection } from "./kafka-connection.ts";
 export { type Literal, toLiteral } from "./literal.ts";
 export { type CapturedMessage, type DissectedMessage, hasSecret, isWhole, sizeOnWire, subjectOf } from "./message.ts";
 export { MessageDecoder } from "./message-decoder.ts";
+export type { ProbeNote, RecordForms } from "./probe-note.ts";
 export { countRecords, offsetsIn } from "./record-count.ts";
 export type { StrayBytes } from "./stray-bytes.ts";
 export { TopicNames } from "./topic-names.ts";

@@ -131,6 +131,11 @@ export class KafkaConnection {
     exchange.responseBytes = sizeOnWire(piece);
     exchange.received = received;
     exchange.injected ??= this.#dissector.injected;
+    const { notes } = this.#dissector;
+    if (notes.probe ?? this.connection.probeNote) {
+      this.connection.probeNote = notes.probe;
+      notes.probe = undefined;
+    }
     exchange.throttleMs = isDamaged(received) ? 0 : Number(received.value.throttleTimeMs ?? 0);
     addFlaws(exchange, "response", received, explains(cutOff, received));
     const mistakes = this.#dissector.mistakes.find(piece, received);

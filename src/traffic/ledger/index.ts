@@ -31,9 +31,24 @@ export { isUnheard, type Occurrences, type Pace, type Sighting, startOf, timeOf 
 export type { Point } from "./measures/point.ts";
 export { percentileOf, type Sample } from "./measures/sample.ts";
 export type { Series } from "./measures/series.ts";
-export { mayBe, type ReplicaState } from "./partitions/cluster.ts";
+export { addressOf, mayBe, type ReplicaState } from "./partitions/cluster.ts";
 export type { Partition } from "./partitions/partition.ts";
 export type { TopicEntry } from "./partitions/partitions.ts";
+export { type AskedBroker, BROKER_RESOURCE, type Unanswered } from "./probe/asked-brokers.ts";
+export { type Quorum, TOPIC_RESOURCE } from "./probe/cluster-health.ts";
+export type { DescribedGroup } from "./probe/described-group.ts";
+export type { DescribedMember } from "./probe/group-descriptions.ts";
+export {
+  type LagSample,
+  lagIn,
+  type MemberLag,
+  memberLagsOf,
+  movesOf,
+  type PartitionLag,
+  rateOf,
+  sumAt,
+} from "./probe/lags.ts";
+export { isProbe, probeClientId } from "./probe/probe-client.ts";
 export { type AbortedTransaction, abortFinder } from "./reads/fetched-records.ts";
 export type { PartitionReader, ReadRun } from "./reads/partition-reader.ts";
 export type { Delivery } from "./writes/deliveries.ts";

@@ -13,6 +13,8 @@ import { Groups } from "./groups/groups.ts";
 import { timeOf } from "./measures/occurrences.ts";
 import { ClusterLayout } from "./partitions/cluster.ts";
 import { Partitions } from "./partitions/partitions.ts";
+import { isProbe } from "./probe/probe-client.ts";
+import { ProbeFacts } from "./probe/probe-facts.ts";
 import { Readers } from "./reads/fetches.ts";
 import { Producers } from "./writes/producers.ts";
 
@@ -34,8 +36,10 @@ export class Ledger {
   readonly producers: Producers;
   readonly readers: Readers;
   readonly commits: Commits;
+  readonly probe: ProbeFacts;
   /** The rules with which the tap changed exchanges, by their number. */
   readonly injected: BoundedMap<number, string> = new BoundedMap(20_000);
+  /** Without those of a probe. */
   exchanges = 0;
   start = 0;
   end = 0;
@@ -55,6 +59,7 @@ export class Ledger {
     this.producers = new Producers(this.partitions, seesBrokers);
     this.readers = new Readers(this.partitions, this.producers.deliveries);
     this.commits = new Commits(this.partitions, this.readers);
+    this.probe = new ProbeFacts(catalog, this.cluster, this.partitions);
     this.producers.transactions.onEnd = (id, state, exchange) => this.commits.addEnd(id, state, exchange);
   }
 
@@ -73,7 +78,7 @@ export class Ledger {
       clients: [clients.all, connections.families, producers.all, calls.all],
       connections: [connections.open],
       addresses: [brokers.all],
-      "group members": [groups.all, groups.members, assignments],
+      "group members": [groups.all, groups.members, assignments, this.probe.groups],
       errors: [failures.all],
       partitions: [partitions, cluster.topics, cluster.troubled, writes, writes.all, this.readers.all, this.commits],
       transactions: [transactions.all, transactions.starts],
@@ -89,7 +94,9 @@ export class Ledger {
       this.start = Math.min(this.start || time, time);
       this.end = Math.max(this.end, time);
     }
-    if (event.kind === "request") this.#addRequest(event.exchange);
+    if ("exchange" in event && isProbe(event.exchange)) {
+      if (event.kind === "exchange") this.probe.add(event.exchange);
+    } else if (event.kind === "request") this.#addRequest(event.exchange);
     else if (event.kind === "exchange") this.#addExchange(event.exchange);
     else if (event.kind === "opened") this.brokers.opened(event);
     else if (event.kind === "refused") this.brokers.refused(event, this.end);

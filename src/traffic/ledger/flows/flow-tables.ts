@@ -1,5 +1,5 @@
 import { groupsOf, sumOf } from "../../../core/collections/index.ts";
-import { delay, grouped } from "../../../core/text/index.ts";
+import { delay, grouped, rate } from "../../../core/text/index.ts";
 import { type CommandFilter, placeMatcher } from "../../analysis/index.ts";
 import type { SeenClient } from "../connections/clients.ts";
 import { type Amount, delayOf, type PartitionFlow, type ReaderFlow } from "./flows.ts";
@@ -15,6 +15,10 @@ export type TopicFlow = Counts<"written" | "lost" | "read" | "lag"> & {
   clientId: string | null;
   /** The median time from the Produce request to the Fetch response, estimated from a sample. */
   delayMs: number | null;
+  /** Only for a cluster: how fast the end and the group's offsets rose while kwire watched. */
+  perSecond?: { written: number | null; read: number | null };
+  /** Only for a cluster: what the lag did in that time. */
+  trend?: "rising" | "steady" | "falling" | null;
 };
 
 /** A partition in the JSON of `kwire capture --summary`. */
@@ -28,6 +32,10 @@ export type PartitionFigures = Counts<"confirmed" | "unconfirmed" | "lost" | "en
 
 /** Explains the question mark in a table, if it has one. */
 export function legendOf(flows: readonly TopicFlow[]): string | undefined {
+  if (isOfCluster(flows))
+    return flows.some(({ seen }) => seen)
+      ? "? means that a partition is missing: it has no commit, or kwire got no offset."
+      : undefined;
   return flowRowsOf(flows).some(({ Topic, group, ...counts }) =>
     Object.values(counts).some((cell) => cell.endsWith("?")),
   )
@@ -113,6 +121,7 @@ export function topicFlowsOf(flows: readonly PartitionFlow[]): TopicFlow[] {
 
 /** Writes the cells of the table of flows, by the titles of their columns. A topic is only named in its first row. */
 export function flowRowsOf(flows: readonly TopicFlow[]): Record<string, string>[] {
+  if (isOfCluster(flows)) return flows.map((flow, i) => lagRowOf(flow, flows[i - 1]?.topic !== flow.topic));
   const hasLosses = flows.some(({ lost, seen }) => lost ?? seen?.lost);
   return flows.map((flow, i) => {
     const isFirst = flows[i - 1]?.topic !== flow.topic;
@@ -144,6 +153,22 @@ export function flowDelayText({ delayMs }: Pick<TopicFlow, "delayMs">): string {
 /** Names a reader for a table: a group by its ID, and a client without one in parentheses. */
 export function readerText({ group, clientId }: Pick<TopicFlow, "group" | "clientId">): string {
   return group ?? (clientId === null ? "-" : `(client ${clientId})`);
+}
+
+function isOfCluster(flows: readonly TopicFlow[]): boolean {
+  return flows[0]?.perSecond !== undefined;
+}
+
+function lagRowOf(flow: TopicFlow, isFirst: boolean): Record<string, string> {
+  const rateText = (value: number | null): string => (value === null ? "-" : value === 0 ? "0" : rate(value));
+  const { perSecond, trend } = flow;
+  return {
+    Topic: isFirst ? flow.topic : "",
+    "in/s": isFirst ? rateText(perSecond!.written) : "",
+    group: readerText(flow),
+    "out/s": rateText(perSecond!.read),
+    lag: countText(flow, "lag") + (trend === "rising" || trend === "falling" ? ` and ${trend}` : ""),
+  };
 }
 
 /** A monitor asks for the offsets of idle topics too. */

@@ -65,6 +65,11 @@ export interface Sighting {
   exchange: number;
 }
 
+/** Returns when an exchange showed something. */
+export function sightingOf(exchange: ExchangeRow): Sighting {
+  return { time: timeOf(exchange), exchange: exchange.number };
+}
+
 /** How regularly something advances. */
 export class Pace {
   steps = 0;
