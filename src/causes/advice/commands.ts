@@ -35,6 +35,8 @@ export type CommandName =
   | "moveOffset"
   | "listProducers"
   | "listTransactions"
+  | "findHanging"
+  | "abortTransaction"
   | "allowTopic"
   | "allowGroup"
   | "allowTransactionalId"
@@ -70,6 +72,8 @@ export const COMMANDS: Readonly<Record<CommandName, readonly [tool: string, args
   ],
   listProducers: ["kafka-transactions.sh", "describe-producers --topic {topic} --partition {partition}"],
   listTransactions: ["kafka-transactions.sh", "list"],
+  findHanging: ["kafka-transactions.sh", "find-hanging --topic {topic} --partition {partition}"],
+  abortTransaction: ["kafka-transactions.sh", "abort --topic {topic} --partition {partition} --start-offset {offset}"],
   allowTopic: ["kafka-acls.sh", `${ALLOW} --topic {topic}`],
   allowGroup: ["kafka-acls.sh", `${ALLOW} --group {group}`],
   allowTransactionalId: ["kafka-acls.sh", `${ALLOW} --transactional-id {transactionalId}`],

@@ -11,7 +11,8 @@ import {
 } from "../analysis/index.ts";
 import { type CaptureFile, type ExchangeRow, followerIdOf, TopicNames } from "../dissect/index.ts";
 import { Ledger } from "../ledger/index.ts";
-import { type Diagnosis, type DiagnosisReport, reportOf, toDiagnosis } from "./report.ts";
+import type { Diagnosis, DiagnosisReport } from "./findings-of.ts";
+import { reportOf, toDiagnosis } from "./report.ts";
 import { FindingSelection } from "./selection.ts";
 
 interface FileOptions extends CaptureOptions {
@@ -63,6 +64,7 @@ export async function diagnoseFiles(
     ...traffic.blindspots(),
   ];
   const report = reportOf(ledger, notRead, selection);
-  const isUnchecked = ledger.exchanges === 0 || (selection.matchesNothing && report.findings.length === 0);
+  const isUnchecked =
+    (report.isIncomplete ?? ledger.exchanges === 0) || (selection.matchesNothing && report.findings.length === 0);
   return { ...report, isIncomplete: isUnchecked || notRead.some(({ isFault }) => isFault) };
 }

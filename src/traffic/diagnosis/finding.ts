@@ -26,6 +26,8 @@ export interface WrittenFinding extends Finding {
   commands: string[];
   /** The page that explains it, from the site's root. */
   page: string;
+  /** What the command can show in addition. */
+  hint?: string;
   /** The first record that it is about. */
   record?: RecordPlace | undefined;
 }

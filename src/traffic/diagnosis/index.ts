@@ -2,11 +2,14 @@
 
 export { type Described, type Description, describedAs } from "./check.ts";
 export { CHECKS } from "./checks/all.ts";
+export { MIN_STILL_SECONDS, standstillsIn } from "./checks/cluster/standstills.ts";
+export { clusterReportOf } from "./cluster/cluster-report.ts";
 export { diagnose, diagnoseFiles } from "./diagnose.ts";
 export type { Finding, RecordPlace, ShownFinding, Status, WrittenFinding } from "./finding.ts";
+export type { Diagnosis, DiagnosisReport } from "./findings-of.ts";
 export { HARMS, type Harm, harmSummary, idempotenceFix } from "./harms.ts";
 export { NO_PICTURE, type Picture, type PictureLine } from "./picture.ts";
 export { type Dot, LAG_OPACITY, type Plot, plotOf, withTags } from "./plot.ts";
 export { plotHtml } from "./plot-html.ts";
-export { type Diagnosis, type DiagnosisReport, reportOf, toDiagnosis } from "./report.ts";
+export { reportOf, toDiagnosis } from "./report.ts";
 export { cited, theBroker, theClient } from "./words.ts";

@@ -4,7 +4,7 @@ import type { ClientFailure, Occurrences, Partition, PartitionReading, Point, Sa
 export interface Picture {
   title: string;
   /** What the values are. A generation of -1 means that the member is out of its group. */
-  unit: "offset" | "ms" | "count" | "generation";
+  unit: "offset" | "record" | "member" | "ms" | "count" | "generation";
   lines: PictureLine[];
   /** The entry of the messages that the values come from. */
   partition?: Pick<Partition, "topic" | "topicId" | "index">;

@@ -1,4 +1,4 @@
-import { amount } from "../../core/text/index.ts";
+import { amount, amountOf } from "../../core/text/index.ts";
 import type { Picture, PictureLine } from "./picture.ts";
 
 /** A picture with its scales and colours, ready to be drawn. */
@@ -139,5 +139,6 @@ export function roundNumbers(least: number, most: number, minStep: number): numb
 
 function textOf(unit: Picture["unit"], value: number): string {
   if (unit === "generation") return value < 0 ? "out of the group" : `generation ${value}`;
+  if (unit === "record" || unit === "member") return amountOf(value, unit);
   return { offset: `offset ${amount(value)}`, ms: `${amount(value)} ms`, count: `${amount(value)} so far` }[unit];
 }

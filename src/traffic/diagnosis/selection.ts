@@ -1,6 +1,7 @@
 import type { Catalog } from "../../core/catalog/index.ts";
 import { type CommandFilter, FILTERS, matcherOf, NearNames, placesOf, timeMatcher } from "../analysis/index.ts";
 import type { Exchange, TopicNames } from "../dissect/index.ts";
+import { isProbe } from "../ledger/index.ts";
 import type { ShownFinding } from "./finding.ts";
 
 /** A long time is tested at this many points. */
@@ -13,6 +14,7 @@ interface Test {
   isScope: boolean;
   names: readonly string[];
   bits: Uint8Array;
+  hasMatched: boolean;
 }
 
 /**
@@ -42,6 +44,7 @@ export class FindingSelection {
         isScope: form === "list",
         names: form === "list" && reads === "request" && key !== "api" ? [filter[key]].flat().map(String) : [],
         bits: new Uint8Array(1024),
+        hasMatched: false,
       };
     });
     this.#isInTime = (filter.since ?? filter.until) === undefined ? undefined : timeMatcher(filter);
@@ -50,7 +53,7 @@ export class FindingSelection {
   /** Whether the traffic has nothing with a name or a time that the filter asks for, as with a misspelled name. */
   get matchesNothing(): boolean {
     const lacksTime = this.#isInTime !== undefined && !this.#hasTime;
-    return lacksTime || this.#tests.some(({ isScope, bits }) => isScope && bits.every((byte) => byte === 0));
+    return lacksTime || this.#tests.some(({ isScope, hasMatched }) => isScope && !hasMatched);
   }
 
   get questions(): string[] {
@@ -63,6 +66,9 @@ export class FindingSelection {
     const at = Math.floor(row.number / 8);
     for (const test of this.#tests) {
       if (!test.matches(row)) continue;
+      test.hasMatched = true;
+      // A probe asks about many groups in one request, so that says nothing about a finding.
+      if (isProbe(row)) continue;
       if (at >= test.bits.length) {
         const { bits } = test;
         test.bits = new Uint8Array(2 * at);

@@ -5,12 +5,14 @@ import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { explain } from "../../../src/inspect/recognize/index.ts";
 import { REACH_FINDINGS } from "../../../src/live/reach/index.ts";
 import { CHECKS } from "../../../src/traffic/diagnosis/checks/all.ts";
+import { CLUSTER_CHECKS } from "../../../src/traffic/diagnosis/checks/cluster/all.ts";
 import { filesBelow, readText } from "../../source-file.ts";
 
-const KINDS: object[] = CHECKS.flatMap(({ kinds }) => kinds);
+const ALL_CHECKS = [...CHECKS, ...CLUSTER_CHECKS];
+const KINDS: object[] = ALL_CHECKS.flatMap(({ kinds }) => kinds);
 const IDS = [...new Set([...CHECKS.flatMap(({ kinds }) => kinds.map(({ id }) => id)), ...REACH_FINDINGS])].sort();
 
-test("each check and cause that a file exports is in checks/all.ts, and only once", async () => {
+test("each check and cause that a file exports is in an all.ts, and only once", async () => {
   const uses: Record<string, number> = {};
   for (const file of filesBelow("src/traffic/diagnosis/checks", /\.ts$/))
     for (const [name, value] of Object.entries<object>(await import(resolve(file))))

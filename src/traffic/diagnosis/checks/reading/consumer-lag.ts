@@ -1,6 +1,6 @@
 import { command } from "../../../../causes/advice/index.ts";
 import { highest, sumOf } from "../../../../core/collections/index.ts";
-import { amount, amountOf, capital, duration, named } from "../../../../core/text/index.ts";
+import { amount, amountOf, capital, duration, named, rate } from "../../../../core/text/index.ts";
 import type { PartitionReading, Point, Series } from "../../../ledger/index.ts";
 import type { Check } from "../../check.ts";
 import { offsetPicture } from "../../picture.ts";
@@ -50,10 +50,6 @@ export const consumerLag: Check<Lag> = {
     };
   },
 };
-
-function rate(perSecond: number): string {
-  return perSecond < 9.95 ? perSecond.toFixed(1) : amount(perSecond);
-}
 
 function lagOf(reading: PartitionReading): Lag | undefined {
   const { readers, commit, isMixed, partition } = reading;

@@ -1,0 +1,38 @@
+import { type ExplainedCheck, explained } from "../../check.ts";
+import { offlineLogDir, oneAddress, otherBroker, silentBroker, weakQuorum } from "./brokers.ts";
+import { missingCoordinator, missingGroup, missingRights, missingTopic } from "./names-and-rights.ts";
+import { deletedRecords, offsetsBeyondEnd } from "./offsets-out-of-range.ts";
+import { endlessRebalance, membersWithoutPartitions, restlessGroup } from "./rebalances.ts";
+import { belowMinimum, leaderless, tooFewReplicas, underReplicated } from "./replicas.ts";
+import { slowMembers } from "./slow-members.ts";
+import { stoppedMember, stuckPartition } from "./stopped-members.ts";
+import { blockingTransaction, hangingTransaction } from "./transactions.ts";
+import { noMembers, unassignedPartition } from "./unowned-partitions.ts";
+
+/** The checks on what a cluster has told a probe. Findings come in this order. */
+export const CLUSTER_CHECKS: readonly ExplainedCheck[] = [
+  // May I, and does it exist?
+  explained(missingTopic),
+  explained(missingGroup),
+  explained(missingCoordinator),
+  explained(missingRights),
+
+  // Is the cluster well?
+  explained(oneAddress),
+  explained(otherBroker),
+  explained(silentBroker),
+  explained(weakQuorum),
+  explained(offlineLogDir),
+  explained(underReplicated, [leaderless, belowMinimum]),
+  explained(tooFewReplicas),
+  explained(hangingTransaction),
+
+  // Why does my group lag?
+  explained(deletedRecords),
+  explained(offsetsBeyondEnd),
+  explained(stoppedMember, [blockingTransaction, stuckPartition, noMembers, unassignedPartition]),
+  explained(restlessGroup),
+  explained(endlessRebalance),
+  explained(slowMembers),
+  explained(membersWithoutPartitions),
+];

@@ -1,0 +1,132 @@
+import { command } from "../../../../causes/advice/index.ts";
+import { closestNames } from "../../../../core/catalog/index.ts";
+import { errorCodes } from "../../../../core/messages/index.ts";
+import { capital, named, quoted } from "../../../../core/text/index.ts";
+import type { DescribedGroup, Ledger } from "../../../ledger/index.ts";
+import type { Check } from "../../check.ts";
+import { NO_PICTURE } from "../../picture.ts";
+import { theGroup, theMember, toolTarget } from "./common.ts";
+import { type Right, rightsIn } from "./rights.ts";
+
+const MISSING_CODES: readonly number[] = [errorCodes.UNKNOWN_TOPIC_OR_PARTITION, errorCodes.INVALID_TOPIC_EXCEPTION];
+
+/** A topic that the user has named doesn't exist, or one that a named group subscribes to. */
+export const missingTopic: Check<string> = {
+  id: "unknown-topic",
+  find: ({ probe }) =>
+    [...probe.namedTopics].flatMap(([topic, { errorCode }]) => (MISSING_CODES.includes(errorCode) ? topic : [])),
+  describe([topic], ledger) {
+    const { probe, cluster } = ledger;
+    const { errorCode, exchange } = probe.namedTopics.get(topic)!;
+    const similar = closestNames(topic, [...cluster.topics.keys()]).find((name) => name !== topic);
+    const group = probe.groups.named.find(({ members }) => members.some(({ topics }) => topics.includes(topic)));
+    const member = group?.members.find(({ topics }) => topics.includes(topic));
+    const isInvalid = errorCode === errorCodes.INVALID_TOPIC_EXCEPTION;
+    return {
+      subjects: [topic, group?.id],
+      summary: `${capital(named("topic", topic))} doesn't exist`,
+      details: [
+        isInvalid &&
+          "The name isn't valid. A topic's name has up to 249 letters, digits, dots, underscores and hyphens.",
+        member && `${capital(theMember(member))} of ${named("group", group!.id)} subscribes to it.`,
+        similar ? `Did you mean ${quoted(similar)}?` : "No topic that this user may see has a similar name.",
+      ],
+      fix: isInvalid ? "Correct the name." : "Correct the name, or create the topic.",
+      commands: [!similar && !isInvalid && command("createTopic", { ...toolTarget(ledger), topic })],
+      evidence: [exchange],
+      fields: ["errorCode"],
+      picture: NO_PICTURE,
+    };
+  },
+};
+
+/** The coordinator of a named group doesn't know it. */
+export const missingGroup: Check<DescribedGroup> = {
+  id: "unknown-group",
+  find: ({ probe }) => probe.groups.named.filter((group) => isMissing(group, probe)),
+  describe([group], { probe }) {
+    const others = [...probe.groups.all.values()].filter(({ type }) => type).map(({ id }) => id);
+    const [similar] = closestNames(group.id, others);
+    return {
+      subjects: [group.id],
+      summary: `${theGroup(group)} doesn't exist`,
+      details: [
+        similar ? `Did you mean ${quoted(similar)}?` : "No group that this user may see has a similar name.",
+        "A group appears when a consumer joins it or commits. It goes when its offsets expire, by default after 7 days without members.",
+      ],
+      fix: "Correct the name. If it is right, check that the consumer runs, and uses this cluster.",
+      evidence: [group.error!.exchange],
+      fields: ["errorCode", "groupState"],
+      picture: NO_PICTURE,
+    };
+  },
+};
+
+/** Every broker says that it doesn't coordinate a named group. */
+export const missingCoordinator: Check<DescribedGroup> = {
+  id: "no-coordinator",
+  find: ({ probe }) =>
+    probe.groups.named.filter(
+      ({ latest, error }) =>
+        !latest &&
+        !error &&
+        probe.brokers.advertised.size > 0 &&
+        [...probe.brokers.advertised.keys()].every((id) => probe.groups.listings.has(id)),
+    ),
+  describe: ([group], ledger) => ({
+    subjects: [group.id],
+    summary: `No broker coordinates ${named("group", group.id)}`,
+    details: [
+      "If no consumer has used this cluster yet, topic `__consumer_offsets` doesn't exist, and neither does the group.",
+      "Otherwise, the brokers can't create that topic, or the group's partition of it has no leader.",
+    ],
+    fix: "Look at that topic. If it is missing although consumers run, compare offsets.topic.replication.factor with the number of brokers.",
+    commands: [command("describeTopic", { ...toolTarget(ledger), topic: "__consumer_offsets" })],
+    evidence: [],
+    picture: NO_PICTURE,
+  }),
+};
+
+/** The user lacks a right on a named topic or group. */
+export const missingRights: Check<Right> = {
+  id: "not-authorized",
+  find: (ledger) => rightsIn(ledger).filter(({ lacks }) => lacks.length > 0),
+  keyOf: ({ kind, lacks, isNeeded }) => `${kind} ${lacks} ${isNeeded}`,
+  describe(rights, ledger) {
+    const [{ kind, lacks, isNeeded, isHidden, exchange }] = rights;
+    const { user } = ledger.probe;
+    const names = rights.map(({ name }) => name);
+    const verb =
+      kind === "group" || isHidden ? "use" : lacks.map((one) => (one === "Read" ? "read" : "write to")).join(" or ");
+    const choice = lacks.length > 1 ? " A consumer needs Read, and a producer needs Write." : "";
+    return {
+      isNote: !isNeeded,
+      subjects: names,
+      affects: [],
+      summary: `${user === undefined ? "This user" : capital(named("user", user))} may not ${verb} ${named(kind, names)}`,
+      details: [
+        isHidden
+          ? `Without any right on a ${kind}, the cluster doesn't say whether it exists. So check the name too.`
+          : `The user may describe the ${kind}, but lacks ${lacks.join(" and ")}.`,
+      ],
+      fix: `${isNeeded ? "Add" : "If your application needs that with this login, add"} an ACL.${choice} A Deny wins over every Allow.`,
+      commands: lacks.map((operation) =>
+        command(kind === "topic" ? "allowTopic" : "allowGroup", {
+          ...toolTarget(ledger),
+          [kind]: names[0],
+          operation,
+          user,
+        }),
+      ),
+      evidence: [exchange],
+      fields: ["topicAuthorizedOperations", "authorizedOperations", "errorCode"],
+      picture: NO_PICTURE,
+    };
+  },
+};
+
+/** DescribeGroups only finds classic groups. So the same broker must not list the group either. */
+export function isMissing({ type, error }: DescribedGroup, { groups }: Ledger["probe"]): boolean {
+  const isListed = type !== undefined;
+  return !isListed && error?.code === errorCodes.GROUP_ID_NOT_FOUND && groups.listings.get(error.nodeId ?? -1) === 0;
+}

@@ -1,0 +1,172 @@
+import { command } from "../../../../causes/advice/index.ts";
+import { amountOf, capital, named } from "../../../../core/text/index.ts";
+import type { Ledger, ReplicaState } from "../../../ledger/index.ts";
+import type { Cause, Check, Description } from "../../check.ts";
+import { cached } from "../../lookups.ts";
+import { NO_PICTURE } from "../../picture.ts";
+import { theBrokers, toolTarget } from "./common.ts";
+
+/** A partition that lacks a leader or a replica in the latest Metadata. */
+export interface TroubledPartition extends ReplicaState {
+  topic: string;
+  name: string;
+  /** The replicas that aren't in sync, apart from those that a reassignment is adding. */
+  missing: number[];
+}
+
+/** The troubled partitions of the topics that the diagnosis is about. */
+export const troubledIn: (ledger: Ledger) => readonly TroubledPartition[] = cached(({ cluster, probe }) => {
+  const topics = new Set(probe.topics);
+  return [...cluster.troubled].flatMap(([name, states]) => {
+    const state = states.at(-1)!;
+    const topic = name.slice(0, name.lastIndexOf("-"));
+    const adding = probe.health.adding?.get(name) ?? [];
+    const missing = state.replicas.filter((id) => !state.inSync.includes(id) && !adding.includes(id));
+    return topics.has(topic) && (state.leader < 0 || missing.length > 0) ? { ...state, topic, name, missing } : [];
+  });
+});
+
+/** Replicas aren't in sync. */
+export const underReplicated: Check<TroubledPartition> = {
+  id: "isr-shrinks",
+  find: troubledIn,
+  keyOf: () => undefined,
+  describe(partitions, ledger) {
+    const mayBeMoving = !ledger.probe.health.adding && partitions.every(({ offline }) => offline.length === 0);
+    return {
+      ...sharedParts(partitions, ledger),
+      isNote: mayBeMoving,
+      summary: `${countText(partitions)} under-replicated`,
+      details: [
+        exampleText(partitions),
+        missingText(partitions, ledger),
+        mayBeMoving && "A reassignment looks the same. This user may not list reassignments.",
+        "Writes still work, but fewer brokers have each record.",
+      ],
+    };
+  },
+};
+
+/** Partitions have no leader. */
+export const leaderless: Cause<TroubledPartition> = {
+  id: "offline-partition",
+  fits: ({ leader }) => leader < 0,
+  keyOf: () => undefined,
+  describe: (partitions, ledger) => ({
+    ...sharedParts(partitions, ledger),
+    summary: `${capital(
+      named(
+        "partition",
+        partitions.map(({ name }) => name),
+      ),
+    )} ${partitions.length === 1 ? "has" : "have"} no leader`,
+    details: [
+      exampleText(partitions),
+      missingText(partitions, ledger),
+      "Nobody can write to such a partition or read it.",
+    ],
+  }),
+};
+
+/** Partitions reject writes with acks=all. */
+export const belowMinimum: Cause<TroubledPartition> = {
+  id: "not-enough-replicas",
+  fits({ topic, inSync, replicas }, { probe: { health } }) {
+    const minimum = health.minInSync.get(topic) ?? 0;
+    return inSync.length < (health.capsMinInSync ? Math.min(minimum, replicas.length) : minimum);
+  },
+  keyOf: () => undefined,
+  describe: (partitions, ledger) => ({
+    ...sharedParts(partitions, ledger),
+    summary: `${countText(partitions)} below min.insync.replicas`,
+    details: [
+      exampleText(partitions),
+      `Its topic has min.insync.replicas=${ledger.probe.health.minInSync.get(partitions[0].topic)}, so it rejects writes with acks=all.`,
+      missingText(partitions, ledger),
+    ],
+  }),
+};
+
+/** Before Kafka 3.7, a topic with fewer replicas than `min.insync.replicas` never takes a write with acks=all. */
+export const tooFewReplicas: Check<string> = {
+  id: "not-enough-replicas",
+  find: ({ probe: { topics, health, replicaCounts } }) =>
+    health.capsMinInSync
+      ? []
+      : topics.filter((topic) => (replicaCounts.get(topic) ?? Number.NaN) < (health.minInSync.get(topic) ?? 0)),
+  keyOf: () => undefined,
+  describe(topics, ledger) {
+    const [topic] = topics;
+    const { health, replicaCounts } = ledger.probe;
+    const count = replicaCounts.get(topic)!;
+    return {
+      subjects: topics,
+      affects: [],
+      summary: `${capital(named("topic", topics))} can't take writes with acks=all`,
+      details: [
+        `${capital(named("topic", topic))} has ${amountOf(count, "replica")}, and min.insync.replicas=${health.minInSync.get(topic)}.`,
+      ],
+      fix: "Add replicas, or lower the minimum with this command.",
+      commands: [
+        command("setTopicSetting", {
+          ...toolTarget(ledger),
+          topic,
+          setting: "min.insync.replicas",
+          value: String(count),
+        }),
+      ],
+      evidence: [],
+      picture: NO_PICTURE,
+    };
+  },
+};
+
+function sharedParts(
+  partitions: readonly TroubledPartition[],
+  ledger: Ledger,
+): Omit<Description, "summary" | "details"> {
+  const { down, running } = missingBrokersOf(partitions);
+  const start = ledger.probe.lacksListener ? "Give the same listeners to" : "Start";
+  const steps = [
+    down.length > 0 && `${start} ${theBrokers(down)}.`,
+    running.length > 0 && `Check the log, the disks and the network of ${theBrokers(running)}.`,
+  ];
+  return {
+    subjects: partitions.map(({ topic }) => topic),
+    affects: running.map((id) => `broker ${id}`),
+    fix: steps.filter(Boolean).join(" "),
+    commands: [command("describeTopic", { ...toolTarget(ledger), topic: partitions[0]!.topic })],
+    evidence: [partitions[0]!.exchange],
+    fields: ["isrNodes", "leaderId"],
+    picture: NO_PICTURE,
+  };
+}
+
+/** Without a leader, the list of in-sync replicas only says who had all records last. */
+function missingBrokersOf(partitions: readonly TroubledPartition[]): Record<"down" | "running", number[]> {
+  const down = new Set(partitions.flatMap(({ offline }) => offline));
+  const missing = partitions.flatMap((one) => (one.leader < 0 ? one.replicas : one.missing));
+  return { down: [...down], running: [...new Set(missing)].filter((id) => !down.has(id)) };
+}
+
+function countText({ length }: readonly TroubledPartition[]): string {
+  return `${amountOf(length, "partition")} ${length === 1 ? "is" : "are"}`;
+}
+
+function exampleText(partitions: readonly TroubledPartition[]): string {
+  const { name, replicas, inSync, leader } = partitions[0]!;
+  const state = leader < 0 ? "" : `, and only [${inSync.join(", ")}] in sync`;
+  return `${capital(named("partition", name))} has the replicas [${replicas.join(", ")}]${state}.`;
+}
+
+function missingText(partitions: readonly TroubledPartition[], { probe }: Ledger): string {
+  const { down, running } = missingBrokersOf(partitions);
+  const absence = probe.lacksListener ? "It may run without the listener that you connect to." : "";
+  const sentences = [
+    down.length > 0 &&
+      `${capital(theBrokers(down))} ${down.length === 1 ? "is" : "are"} ${absence ? `missing in Metadata. ${absence}` : "down, or cut off from the controller."}`,
+    running.length > 0 &&
+      `${capital(theBrokers(running))} ${running.length === 1 ? "runs, but isn't" : "run, but aren't"} in sync.`,
+  ];
+  return sentences.filter(Boolean).join(" ");
+}

@@ -1,0 +1,101 @@
+// From outside, a stuck consumer looks like one that commits rarely. This file collects the facts that tell them apart.
+import { frameworkIn } from "../../../../causes/advice/index.ts";
+import { sumOf } from "../../../../core/collections/index.ts";
+import { amount, amountOf, duration } from "../../../../core/text/index.ts";
+import type { RecordForms } from "../../../dissect/index.ts";
+import {
+  type DescribedMember,
+  type Ledger,
+  lagIn,
+  type MemberLag,
+  movesOf,
+  type PartitionLag,
+  type Sighting,
+  sumAt,
+} from "../../../ledger/index.ts";
+import { cached } from "../../lookups.ts";
+import { memberLagsIn } from "./common.ts";
+
+/** A partition in which records wait, while a group's offset doesn't move. */
+export interface Standstill extends PartitionLag {
+  reader: MemberLag;
+  /** How long the offset has been the same. 0 with a single sample. */
+  seconds: number;
+  /** How far the end has moved in that time. */
+  arrived: number;
+  /** Undefined if the probe couldn't read the records. */
+  records: (RecordForms & Sighting) | undefined;
+}
+
+/** Just over the default of `auto.commit.interval.ms`. */
+export const MIN_STILL_SECONDS = 6;
+/** Just over the longest default between two commits: `offset.flush.interval.ms` of Connect. */
+export const RARE_COMMIT_SECONDS = 65;
+/** A member that keeps up can trail by what arrives in this time. */
+export const TRAIL_SECONDS = 5;
+/** A standstill must last this share of all samples. A shorter one may be a pause between two commits. */
+const MIN_SHARE = 2 / 3;
+
+/** All standstills of the chosen groups, those with the highest lag first. */
+export const standstillsIn: (ledger: Ledger) => readonly Standstill[] = cached((ledger) =>
+  memberLagsIn(ledger)
+    .flatMap((reader) => reader.lags.flatMap((lag) => standstillOf(lag, reader, ledger) ?? []))
+    .sort((a, b) => lagIn(b.last) - lagIn(a.last)),
+);
+
+function standstillOf(lag: PartitionLag, reader: MemberLag, { probe }: Ledger): Standstill | undefined {
+  const { samples, first, last, partition, moves } = lag;
+  const still = samples.filter(({ time }) => time >= (moves.at(-1) ?? 0));
+  const records = probe.records.get(partition, last.offset);
+  // Markers of transactions and aborted records count as lag, but nobody reads them.
+  const next = records?.next ?? last.offset + Number(still[0]!.end === last.end);
+  const waiting = still.find(({ end }) => end > next);
+  if (!waiting || last.time - waiting.time < MIN_SHARE * (last.time - first.time)) return undefined;
+  if (last.offset < (partition.start ?? 0)) return undefined;
+  return { ...lag, reader, seconds: last.time - still[0]!.time, arrived: last.end - still[0]!.end, records };
+}
+
+/** Whether a member commits its other partitions again and again, and has no backlog there that keeps it busy. */
+export function keepsUpElsewhere({ reader, partition }: Standstill): boolean {
+  return keepsUp(reader.lags.filter((lag) => lag.partition !== partition && lag.moves.length > 0));
+}
+
+/** Whether partitions get new commits, and each of these is near their end. */
+export function keepsUp(lags: readonly PartitionLag[]): boolean {
+  const moves = movesOf(lags);
+  const allowed = sumOf(
+    lags,
+    ({ first, last }) => 1 + (TRAIL_SECONDS * (last.end - first.end)) / (last.time - first.time),
+  );
+  return moves.length >= 2 && moves.every((time) => sumAt(lags, time, lagIn) <= allowed);
+}
+
+/** Whether a member's framework commits less often than a plain consumer, by default. */
+export function commitsRarely(member: DescribedMember | undefined): boolean {
+  const { framework } = frameworkIn(member?.clientId ?? "");
+  return framework === "Streams" || framework === "Connect";
+}
+
+/** How old the first waiting record is, by its timestamp. */
+export function ageOf({ records }: Standstill): number | undefined {
+  const age = records?.timestamp === undefined ? undefined : records.time - records.timestamp;
+  return age !== undefined && age >= 0 ? age : undefined;
+}
+
+/** `It committed nothing for 15 s, while 312 records arrived.` */
+export function stillText(subject: string, standstills: readonly Standstill[]): string {
+  const seconds = standstills.reduce((least, one) => Math.min(least, one.seconds), Number.POSITIVE_INFINITY);
+  const arrived = sumOf(standstills, (one) => one.arrived);
+  const lag = `The lag is ${amount(sumOf(standstills, ({ last }) => lagIn(last)))}.`;
+  if (seconds === 0) return lag;
+  return `${subject} for ${duration(seconds)}${arrived > 0 ? `, while ${amountOf(arrived, "record")} arrived` : ""}. ${lag}`;
+}
+
+/** Says how a record at or after the committed offset differs from those before it. */
+export function oddRecordText(standstills: readonly Standstill[]): string | undefined {
+  const odd = standstills.find(({ records }) => records?.odd);
+  if (!odd) return undefined;
+  const { offset, form, usual, usualCount } = odd.records!.odd!;
+  const place = `offset ${amount(offset)} of \`${odd.partition.name}\``;
+  return `The ${amount(usualCount)} records before ${place} are ${usual}. The one at that offset is ${form}.`;
+}

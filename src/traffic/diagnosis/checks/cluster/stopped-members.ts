@@ -1,0 +1,142 @@
+import { command } from "../../../../causes/advice/index.ts";
+import { amount, capital, duration, named } from "../../../../core/text/index.ts";
+import type { Ledger, MemberLag } from "../../../ledger/index.ts";
+import type { Cause, Check } from "../../check.ts";
+import { lookup, recordAt } from "../../lookups.ts";
+import { lagPicture, libraryOf, memberLagsOfGroup, theGroup, theMember, thePartitions, toolTarget } from "./common.ts";
+import {
+  ageOf,
+  commitsRarely,
+  keepsUp,
+  keepsUpElsewhere,
+  MIN_STILL_SECONDS,
+  oddRecordText,
+  RARE_COMMIT_SECONDS,
+  type Standstill,
+  standstillsIn,
+  stillText,
+} from "./standstills.ts";
+
+/** The default of `max.poll.interval.ms`. A record that is this old has waited longer than a consumer may take. */
+const OLD_SECONDS = 300;
+
+const standstillsOf = lookup(standstillsIn, ({ reader }) => reader);
+
+/** A member commits nothing, while records wait. Without a fact that rules out rare commits, it's a note. */
+export const stoppedMember: Check<Standstill> = {
+  id: "stale-commits",
+  find: standstillsIn,
+  keyOf: ({ group }) => group,
+  describe(all, ledger) {
+    const candidates = all.filter(isUnexplained);
+    const proven = candidates.filter((one) => proofOf(one, ledger));
+    const standstills = proven.length > 0 ? proven : candidates;
+    const [first] = standstills;
+    if (!first || (proven.length === 0 && !first.group.isNamed)) return undefined;
+    const { group, owner, last, partition, hasCommit } = first;
+    const others = new Set(standstills.map((one) => one.owner)).size - 1;
+    const age = ageOf(first);
+    const own = standstills.filter((one) => one.owner === owner);
+    return {
+      isNote: proven.length === 0,
+      subjects: [group.id, ...standstills.flatMap((one) => [one.partition.topic, one.owner?.clientId])],
+      affects: [group.id],
+      summary: `${theGroup(group)} ${proven.length > 0 ? "has stopped committing" : "is stuck, or commits rarely"}`,
+      details: [
+        owner && `${capital(theMember(owner))} has ${thePartitions(own)}.`,
+        others > 0 && `The same holds for ${amount(others)} more of its members.`,
+        stillText(`Nothing was committed on ${thePartitions(standstills)}`, standstills),
+        age !== undefined && `By its timestamp, the record at offset ${amount(last.offset)} is ${duration(age)} old.`,
+        proofOf(first, ledger),
+        oddRecordText(standstills),
+        proven.length > 0 && "The consumer may hang, retry one record forever, or take very long for each batch.",
+      ],
+      fix:
+        proven.length > 0
+          ? "Read the consumer's log, and take a thread dump. They show whether it waits or retries."
+          : `To tell these apart, watch for longer than the group's commit interval: add --for ${RARE_COMMIT_SECONDS + 5}.`,
+      record: hasCommit ? recordAt(partition, last.offset) : undefined,
+      evidence: [last.exchange, first.first.exchange],
+      fields: ["committedOffset"],
+      picture: lagPicture(first),
+    };
+  },
+};
+
+/** One partition stands still, and a fact points to that partition or its next record. */
+export const stuckPartition: Cause<Standstill> = {
+  id: "stuck-consumer",
+  fits(standstill, ledger) {
+    const { reader, owner, seconds, hasCommit, group } = standstill;
+    if (!hasCommit || seconds < MIN_STILL_SECONDS) return false;
+    if (isAtOddRecord(standstill)) return true;
+    if (!owner || group.rebalancingSince || group.rebalances.count > 0) return false;
+    const isOnlyOne = standstillsOf(reader, ledger).length === 1 && reader.moves.length === 0;
+    return keepsUpElsewhere(standstill) || (isOnlyOne && proofOf(standstill, ledger) !== undefined);
+  },
+  keyOf: ({ group }) => group,
+  describe(standstills, ledger) {
+    const first = standstills.find(isAtOddRecord) ?? standstills[0];
+    const { group, owner, partition, last, records } = first;
+    const isOdd = isAtOddRecord(first);
+    const offset = isOdd ? records!.odd!.offset : last.offset;
+    const others = standstills.filter((one) => one !== first);
+    const skip = { group: group.id, topic: partition.topic, partition: partition.index, offset: offset + 1 };
+    const canSkip = group.type !== "share" && group.type !== "streams";
+    const advice = isOdd
+      ? "Handle or skip that record."
+      : "Look for an error in the consumer's log. If there is none, take a thread dump.";
+    return {
+      subjects: [group.id, ...standstills.flatMap((one) => [one.partition.topic, one.owner?.clientId])],
+      affects: [group.id],
+      summary: `${theGroup(group)} is stuck at offset ${amount(offset)} of ${named("partition", partition.name)}`,
+      details: [
+        owner && `${capital(theMember(owner))} has the partition.`,
+        group.members.length === 0 && "The group has no members now.",
+        stillText("Nothing was committed", [first]),
+        oddRecordText([first]),
+        keepsUpElsewhere(first)
+          ? "The same member keeps up on its other partitions."
+          : !isOdd && proofOf(first, ledger),
+        !isOdd && "The consumer may retry this record or a later one, hang, or have paused the partition.",
+        others.length > 0 && `The group is also stuck on ${thePartitions(others)}.`,
+      ],
+      fix: `${advice}${isOdd && canSkip ? " To skip it, stop the group and run this command." : ""}`,
+      commands: [isOdd && canSkip && command("moveOffset", { ...toolTarget(ledger), ...skip })],
+      record: recordAt(partition, offset),
+      evidence: [last.exchange, records?.exchange ?? first.first.exchange],
+      fields: ["committedOffset"],
+      picture: lagPicture(first),
+    };
+  },
+};
+
+/** Whether a member should have committed, and no other finding says why it didn't. */
+export function isUnexplained({ group, reader, owner, seconds }: Standstill): boolean {
+  const hasReader = owner !== undefined || group.members.some(({ assigned }) => !assigned) || group.type === "share";
+  // A member that commits other partitions is busy with those.
+  return hasReader && reader.moves.length === 0 && seconds > 0 && !group.rebalancingSince;
+}
+
+/** Returns the fact that rules out rare commits. */
+export function proofOf(standstill: Standstill, ledger: Ledger): string | undefined {
+  const { group, reader, owner, seconds } = standstill;
+  // A group without any offset may store them elsewhere.
+  if (group.offsets.size === 0 || seconds < MIN_STILL_SECONDS) return undefined;
+  const isPeer = (other: MemberLag): boolean => other !== reader && other.member !== undefined && keepsUp(other.lags);
+  const peer = memberLagsOfGroup(group, ledger).find(isPeer)?.member;
+  if (peer) return `${capital(theMember(peer))} of the same group keeps up.`;
+  // Sinks of Connect can commit once for each file, which can take hours.
+  if (libraryOf(owner)?.framework === "Connect") return undefined;
+  if (seconds >= RARE_COMMIT_SECONDS) return "That is longer than any client's default between two commits.";
+  const isOld = !commitsRarely(owner) && (ageOf(standstill) ?? 0) >= OLD_SECONDS;
+  return isOld && seconds >= 2 * MIN_STILL_SECONDS ? "By default, a consumer commits every 5 s." : undefined;
+}
+
+/** A group that commits rarely can stop before any record by chance. But then that record is a recent one. */
+function isAtOddRecord(standstill: Standstill): boolean {
+  const { records, owner, group } = standstill;
+  const isByChance = commitsRarely(owner) && (ageOf(standstill) ?? 0) < RARE_COMMIT_SECONDS;
+  const isAbandoned = group.members.length === 0 && group.rebalances.count === 0 && !group.isNamed;
+  return records?.odd !== undefined && records.odd.offset === records.next && !isByChance && !isAbandoned;
+}

@@ -1,0 +1,65 @@
+import { counted, duration, named } from "../../../core/text/index.ts";
+import type { Ledger } from "../../ledger/index.ts";
+import type { Described } from "../check.ts";
+import { CLUSTER_CHECKS } from "../checks/cluster/all.ts";
+import type { Status } from "../finding.ts";
+import { chosenFindings, type DiagnosisReport, problemsIn, type ReportChoice } from "../findings-of.ts";
+import { gapsIn, undecidedIn } from "./gaps.ts";
+import { lagFlowsOf, lagsPictureOf } from "./lag-flows.ts";
+import { accessStatus, brokerStatus } from "./statuses.ts";
+
+/** What only the probe itself knows, and its recording lacks. */
+export interface ConnectionFacts {
+  found: readonly Described[];
+  status: Status;
+  notChecked: readonly string[];
+  /** Whether the user stopped the probe. */
+  isInterrupted: boolean;
+}
+
+/** Runs the checks on what a cluster has told a probe. Without `connection`, the facts are from a recording. */
+export function clusterReportOf(ledger: Ledger, connection?: ConnectionFacts, choice?: ReportChoice): DiagnosisReport {
+  const { probe } = ledger;
+  const hasCluster = probe.brokers.advertised.size > 0;
+  const found = [...(connection?.found ?? []), ...CLUSTER_CHECKS.flatMap((check) => [...check.run(ledger)])];
+  const notChecked: string[] = [];
+  const { findings, unfiltered } = chosenFindings(found, ledger, choice, notChecked);
+  const withProblem = new Set(
+    unfiltered.filter(({ severity }) => severity === "problem").flatMap(({ related }) => related),
+  );
+  const gaps = hasCluster ? [...gapsIn(ledger, withProblem)] : [];
+  const isIncomplete = !hasCluster || connection?.isInterrupted === true || gaps.some(({ isMajor }) => isMajor);
+  const isUndecided = isIncomplete || undecidedIn(ledger).some(({ isNamed }) => isNamed);
+  const { topic, group } = choice?.filter ?? {};
+  return {
+    headline: headlineOf(ledger, problemsIn(findings), isUndecided, connection !== undefined),
+    findings,
+    notChecked: [
+      ...(connection?.isInterrupted ? ["The rest: you stopped kwire early."] : []),
+      ...notChecked,
+      ...(connection?.notChecked ?? []),
+      ...gaps.map(({ text }) => text),
+    ],
+    statuses: [
+      ...(connection ? [connection.status] : []),
+      ...(hasCluster ? [brokerStatus(ledger), accessStatus(ledger)] : []),
+    ],
+    flows: lagFlowsOf(ledger).filter(
+      (flow) => (topic?.includes(flow.topic) ?? true) && (group?.includes(flow.group ?? "") ?? true),
+    ),
+    lagPicture: lagsPictureOf(ledger),
+    start: ledger.start,
+    end: ledger.end,
+    isIncomplete,
+  };
+}
+
+function headlineOf({ probe }: Ledger, problems: number, isUndecided: boolean, isLive: boolean): string {
+  const { clusterId, advertised } = probe.brokers;
+  const result = problems > 0 ? counted(problems, "problem") : isUndecided ? "No problem proven" : "No problems found";
+  if (advertised.size === 0)
+    return problems > 0 ? `${result} on the way from this host to the cluster` : "Nothing was checked in the cluster";
+  const cluster = clusterId ? named("cluster", clusterId) : "the cluster";
+  const look = probe.watchedSeconds > 0 ? `watched for ${duration(probe.watchedSeconds)}` : "asked once";
+  return `${result} in ${cluster}, ${look} ${isLive ? "from this host" : "in a recording"}`;
+}

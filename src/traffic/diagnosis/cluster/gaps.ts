@@ -1,0 +1,117 @@
+// What a probe couldn't look at. A user who may not see something gets an empty list, which isn't a sign of health.
+import { groupsOf } from "../../../core/collections/index.ts";
+import { errorCodes } from "../../../core/messages/index.ts";
+import { listed, named } from "../../../core/text/index.ts";
+import { type DescribedGroup, type Ledger, lagIn } from "../../ledger/index.ts";
+import { quorumTroubleIn } from "../checks/cluster/brokers.ts";
+import { lagsOfGroup, memberLagsIn, theBrokers } from "../checks/cluster/common.ts";
+import { isMissing } from "../checks/cluster/names-and-rights.ts";
+import { troubledIn } from "../checks/cluster/replicas.ts";
+import { MIN_STILL_SECONDS, RARE_COMMIT_SECONDS, standstillsIn, TRAIL_SECONDS } from "../checks/cluster/standstills.ts";
+import { isUnexplained } from "../checks/cluster/stopped-members.ts";
+
+/** Something that wasn't checked. */
+export interface Gap {
+  text: string;
+  /** Whether it keeps kwire from saying that there is no problem. Other gaps are normal for a user with few rights. */
+  isMajor: boolean;
+}
+
+/** @param withProblem the groups that have a problem already */
+export function* gapsIn(ledger: Ledger, withProblem: ReadonlySet<string>): Generator<Gap> {
+  const { probe, overflows } = ledger;
+  const major = (text: string): Gap => ({ text, isMajor: true });
+  const silent = [...probe.brokers.advertised.keys()].filter((id) => !probe.brokers.isWorking(id));
+  if (silent.length > 0) yield major(`The partitions and groups of ${theBrokers(silent)}: kwire couldn't ask there.`);
+  if (overflows.length > 0)
+    yield major(`There were too many ${listed(overflows)} to follow them all. Add --topic or --group.`);
+  const open = probe.chosenGroups.filter((group) => !withProblem.has(group.id) && !isMissing(group, probe));
+  for (const same of groupsOf(
+    open.map((group) => ({ group, reason: blindReasonOf(group, ledger) })),
+    ({ reason }) => reason,
+  )) {
+    const text = `The lag of ${theGroups(same.map(({ group }) => group))}: ${same[0].reason}.`;
+    if (same[0].reason) yield { text, isMajor: same.some(({ group }) => group.isNamed) };
+  }
+  const undecided = undecidedIn(ledger).filter(({ id }) => !withProblem.has(id));
+  if (undecided.length > 0)
+    yield {
+      text: `Whether ${theGroups(undecided)} can keep up: too few commits came. Add --for ${RARE_COMMIT_SECONDS + 5}.`,
+      isMajor: false,
+    };
+  for (const text of minorGapsIn(ledger)) yield { text, isMajor: false };
+}
+
+/** The groups that have a backlog, and too few commits to show a trend. */
+export function undecidedIn(ledger: Ledger): DescribedGroup[] {
+  if (ledger.probe.watchedSeconds < MIN_STILL_SECONDS) return [];
+  const rare = memberLagsIn(ledger).filter(({ lags, moves }) => {
+    const fallsBehind = ({ first, last }: (typeof lags)[number]): boolean =>
+      lagIn(last) > lagIn(first) &&
+      lagIn(last) > (TRAIL_SECONDS * (last.end - first.end)) / (last.time - first.time) + 1;
+    return moves.length === 1 && lags.some(fallsBehind);
+  });
+  return [...new Set([...standstillsIn(ledger).filter(isUnexplained), ...rare].map(({ group }) => group))];
+}
+
+function* minorGapsIn(ledger: Ledger): Generator<string> {
+  const { probe, catalog } = ledger;
+  const { health, brokers, groups, isNarrow, chosenGroups, watchedSeconds } = probe;
+  if (watchedSeconds < MIN_STILL_SECONDS && chosenGroups.some((group) => lagsOfGroup(group, ledger).length > 0))
+    yield "Whether groups are stuck, slow or keep rebalancing: that takes 15 s of watching.";
+  const unread = standstillsIn(ledger).filter(
+    (one) => one.group.isNamed && one.hasCommit && !one.records && one.seconds >= MIN_STILL_SECONDS,
+  );
+  if (unread.length > 0)
+    yield `The waiting records of ${named(
+      "partition",
+      unread.map(({ partition }) => partition.name),
+    )}: kwire didn't get them. That needs Read on the topic.`;
+  if (groups.named.length === 0) {
+    const kinds = isNarrow ? "Groups" : "Topics and groups";
+    yield `${kinds} that this user may not describe. The cluster hides them.`;
+    for (const [id, code] of groups.listings)
+      if (code !== 0) yield `Some groups of broker ${id}: it responds with ${catalog.findError(code)?.name ?? code}.`;
+  }
+  const unknown = troubledIn(ledger).filter(({ topic, leader }) => leader >= 0 && !health.minInSync.has(topic));
+  if (unknown.length > 0)
+    yield `Whether ${named(
+      "topic",
+      unknown.map(({ topic }) => topic),
+    )} can take writes: reading min.insync.replicas needs DescribeConfigs.`;
+  const parts = [
+    [...brokers.advertised.keys()].some((id) => brokers.isWorking(id) && !health.logDirs.has(id)) && "Log folders",
+    health.hasQuorum && !health.quorum && quorumTroubleIn(ledger) === undefined && "the controllers",
+  ].filter(Boolean) as string[];
+  if (parts.length > 0)
+    yield `${parts.join(" and ").replace(/^t/, "T")}: the cluster didn't show them. That needs Describe on the cluster.`;
+}
+
+/** Says why nothing is known about a group's lag. */
+function blindReasonOf(group: DescribedGroup, ledger: Ledger): string | undefined {
+  const { error, latest, offsetsError, members, offsets, isNamed, type } = group;
+  const code = error?.code ?? offsetsError;
+  if (code === errorCodes.CLUSTER_AUTHORIZATION_FAILED)
+    return "without a change to the cluster, a share group's offsets can only be read with ClusterAction";
+  if (code === errorCodes.TOPIC_AUTHORIZATION_FAILED) return "this user may not describe one of its topics";
+  // A group can expire between two samples.
+  if (code === errorCodes.GROUP_ID_NOT_FOUND && !isNamed) return undefined;
+  if (code !== undefined) return `the coordinator responds with ${ledger.catalog.findError(code)?.name ?? code}`;
+  if (!latest) return "no coordinator described it";
+  const hasPartitions = members.some(({ assigned }) => assigned?.length);
+  if (!isNamed && !hasPartitions) return undefined;
+  if (offsets.size === 0)
+    return type === "share" && !hasPartitions
+      ? "it has no members that show its topics"
+      : "it has no committed offsets that this user may see";
+  return lagsOfGroup(group, ledger).length === 0 && (isNamed || !ledger.probe.isNarrow)
+    ? "kwire got the end of none of its partitions. They may be offline, hidden, or in another topic"
+    : undefined;
+}
+
+function theGroups(groups: readonly DescribedGroup[]): string {
+  return named(
+    "group",
+    groups.map(({ id }) => id),
+  );
+}
