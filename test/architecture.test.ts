@@ -128,7 +128,7 @@ const LIVE: Record<string, readonly string[]> = {
   record: ["tap"],
   client: ["net"],
   reach: ["net", "client"],
-  probe: ["net", "client", "reach", "record"],
+  probe: ["net", "client", "reach", "tap", "record"],
   conformance: ["net", "client"],
   registry: ["net", "client"],
 };

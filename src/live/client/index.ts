@@ -23,7 +23,7 @@ export {
 } from "./login.ts";
 export { claimsOf, type TokenClaims, TokenError } from "./oauth/token.ts";
 export { checkCorrelation, decodeResponse, type Outgoing, outgoingOf, requestName, splitRequests } from "./outgoing.ts";
-export { checkReadOnly, effectOf } from "./read-only.ts";
+export { checkReadOnly, effectOf, effectOfBody } from "./read-only.ts";
 export { routeOf } from "./route.ts";
 export { readSmallFile, readText } from "./small-files.ts";
 export { type Reached, surveyBrokers } from "./survey.ts";

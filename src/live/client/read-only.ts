@@ -62,9 +62,13 @@ const EFFECTS: Readonly<Partial<Record<ApiName, Effect>>> = {
 export function effectOf({ frame }: Outgoing): string | undefined {
   if (!frame || frame.error || !isPlain(frame))
     return "kwire doesn't know all of these bytes, so they may change the cluster";
-  const name = frame.api.name as ApiName;
+  return effectOfBody(frame.api.name as ApiName, frame.body);
+}
+
+/** Like {@link effectOf}, for a body that kwire encodes itself. */
+export function effectOfBody(name: ApiName, body: StructValue): string | undefined {
   if (READ_ONLY.includes(name)) return undefined;
-  const effect = EFFECTS[name] ? EFFECTS[name](frame.body) : "can change the cluster";
+  const effect = EFFECTS[name] ? EFFECTS[name](body) : "can change the cluster";
   return effect && `${name} ${effect}`;
 }
 

@@ -45,8 +45,11 @@ export function blankedFrom(bytes: Uint8Array, start: number): Uint8Array {
   return new Uint8Array(bytes).fill(X, start);
 }
 
-/** Encodes a message again without its secrets. Returns undefined unless it is intact and keeps its size. */
-function withBlankValues(message: DissectedMessage): Uint8Array | undefined {
+/**
+ * Encodes a message again without its secrets. Returns undefined unless it is intact and keeps its size.
+ * @param keptKey a field that stays, although it counts as a secret elsewhere
+ */
+export function withBlankValues(message: DissectedMessage, keptKey?: string): Uint8Array | undefined {
   if (!isWhole(message)) return undefined;
   const { request, direction, bodyStart } = message.frame!;
   const bytes = new Uint8Array(message.frame!.bytes);
@@ -54,7 +57,9 @@ function withBlankValues(message: DissectedMessage): Uint8Array | undefined {
   const value = codec.decode(bytes.subarray(bodyStart)) as StructValue;
   for (const { data } of unknownTagsIn(value)) data.fill(X);
   for (const { holder, field } of secretsIn(defaultCatalog(), message.layout!.struct, value))
-    holder[field.key] = (blankedMember(field, holder[field.key]) ?? blanked(holder[field.key])) as StructValue[string];
+    if (field.key !== keptKey)
+      holder[field.key] = (blankedMember(field, holder[field.key]) ??
+        blanked(holder[field.key])) as StructValue[string];
   try {
     const body = codec.encode(value as never);
     if (bodyStart + body.length !== bytes.length) return undefined;

@@ -2,4 +2,5 @@
 
 export { blankedFrame } from "./blanked-frame.ts";
 export { CaptureCopy } from "./capture-copy.ts";
-export { Recording } from "./recording.ts";
+export { probeRecording } from "./probe-recording.ts";
+export { type PacketSink, Recording } from "./recording.ts";

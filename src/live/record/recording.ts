@@ -4,6 +4,7 @@ import type { Endpoint } from "../../traffic/capture/index.ts";
 import {
   type ClientConnection,
   type Closing,
+  commentOf,
   type DissectedMessage,
   type Exchange,
   INJECTED,
@@ -26,7 +27,9 @@ export interface PacketSink {
   isFull(): boolean;
 }
 
-/** Writes the traffic of a tap as pcapng: each connection as its client saw it, without TLS. */
+type FrameBlanker = (exchange: Exchange, message: DissectedMessage) => Uint8Array;
+
+/** Writes the traffic of a tap or a probe as pcapng: each connection as its client saw it, without TLS. */
 export class Recording implements TapListener {
   /** Frames that were left out. */
   droppedCount = 0;
@@ -34,10 +37,13 @@ export class Recording implements TapListener {
   readonly hosts: Map<string, string> = new Map();
   readonly #sink: PacketSink;
   readonly #showSecrets: boolean;
+  readonly #blanked: FrameBlanker;
   readonly #streams = new Map<number, TcpStream>();
 
-  constructor(sink: PacketSink, showSecrets: boolean) {
+  /** @param blanked returns a frame without its secrets */
+  constructor(sink: PacketSink, showSecrets: boolean, blanked: FrameBlanker = blankedFrame) {
     this.#sink = sink;
+    this.#blanked = blanked;
     this.#showSecrets = showSecrets;
     sink.write(fileHead());
   }
@@ -74,8 +80,9 @@ export class Recording implements TapListener {
   #message(exchange: Exchange, message: DissectedMessage, from: Peer, time: number): void {
     const { connection, injected } = exchange;
     const { bytes } = message.frame!;
-    const shown = (): Uint8Array => (this.#showSecrets ? bytes : blankedFrame(exchange, message));
-    this.#frame(connection, from, time, bytes.length, shown, injected && INJECTED + injected.slice(0, MAX_TEXT));
+    const shown = (): Uint8Array => (this.#showSecrets ? bytes : this.#blanked(exchange, message));
+    const note = from === "broker" && connection.probeNote ? commentOf({ probe: connection.probeNote }) : undefined;
+    this.#frame(connection, from, time, bytes.length, shown, injected ? INJECTED + injected.slice(0, MAX_TEXT) : note);
   }
 
   #frame(
@@ -92,10 +99,10 @@ export class Recording implements TapListener {
       return stream.skip(from, size);
     }
     const bytes = get();
-    for (let at = 0; at < size; at += MAX_SEGMENT) {
+    for (let at = 0; at < bytes.length; at += MAX_SEGMENT) {
       const data = bytes.subarray(at, at + MAX_SEGMENT);
       const head = stream.segment(from, TCP.push | TCP.ack, data.length);
-      this.#sink.write(packetBlock(time, head, data, at + MAX_SEGMENT < size ? undefined : mark));
+      this.#sink.write(packetBlock(time, head, data, at + MAX_SEGMENT < bytes.length ? undefined : mark));
     }
   }
 

@@ -1,6 +1,12 @@
 import { escapeMarkup } from "../../../core/error/index.ts";
 import { formatTime } from "../../../traffic/analysis/index.ts";
-import { type DiagnosisReport, plotHtml, plotOf, type ShownFinding } from "../../../traffic/diagnosis/index.ts";
+import {
+  type DiagnosisReport,
+  plotHtml,
+  plotOf,
+  type ShownFinding,
+  type Status,
+} from "../../../traffic/diagnosis/index.ts";
 import { flowRowsOf, legendOf, type TopicFlow } from "../../../traffic/ledger/index.ts";
 import { toPrintable } from "../../io/style.ts";
 import { recordFlags, WHOLE_TIME } from "./diagnose-text.ts";
@@ -40,7 +46,7 @@ export function reportHtml(
   rows: EvidenceRows,
   isTimed: boolean,
 ): string {
-  const { headline, findings, flows, notChecked, start } = report;
+  const { headline, findings, statuses = [], flows, lagPicture, notChecked, start } = report;
   const since =
     start > 0
       ? `, from ${formatTime(start * 1000)
@@ -60,7 +66,7 @@ export function reportHtml(
 <h1>${escapeMarkup(headline)}</h1>
 <p class="soft">${escapeMarkup(names.join(", "))}${since}. Written by kwire diagnose.</p>
 ${findings.map((finding) => findingHtml(finding, report, rows)).join("\n")}
-${flows.length > 0 ? flowsHtml(flows, isTimed) : ""}
+${statuses.length > 0 ? `<section>${statuses.map(statusHtml).join("")}</section>\n` : ""}${flows.length > 0 ? flowsHtml(flows, isTimed) : ""}${lagPicture ? plotHtml(plotOf(lagPicture, report)) : ""}
 ${notChecked.length > 0 ? `<section><h2>Not checked</h2>${paragraphs(notChecked)}</section>` : ""}
 </main></body>
 </html>
@@ -87,6 +93,10 @@ ${picture.lines.length > 0 ? plotHtml(plotOf(picture, report)) : ""}
 ${evidence.length > 0 ? tableHtml("evidence", `Evidence: exchanges ${evidence.join(", ")}`, EVIDENCE_COLUMNS, table) : ""}
 <p class="soft">${lead}${evidence.length > 0 ? proof : ""}To read more, run <code>kwire serve</code> and open <code>/${escapeMarkup(page)}</code>.</p>
 </section>`;
+}
+
+function statusHtml({ part, result, text }: Status): string {
+  return `<p><b>${part}: ${result}.</b> ${withCode(text)}</p>`;
 }
 
 function flowsHtml(flows: readonly TopicFlow[], isTimed: boolean): string {

@@ -1,23 +1,41 @@
-import type { DiagnosisReport, RecordPlace, WrittenFinding } from "../../../traffic/diagnosis/index.ts";
+import {
+  type DiagnosisReport,
+  type RecordPlace,
+  type Status,
+  toDiagnosis,
+  type WrittenFinding,
+} from "../../../traffic/diagnosis/index.ts";
+import { BAD_INPUT, CHECK_FAILED } from "../../io/report.ts";
 import { SERVED_SITE } from "../../io/served-site.ts";
 import { oneLine, style, UNBROKEN } from "../../io/style.ts";
+import { widest } from "../../io/table.ts";
+import type { Terminal } from "../../io/terminal.ts";
 import { flowsText } from "../capture/flow-text.ts";
 
 /** Goes with the table of a diagnosis whose findings were selected by time. */
 export const WHOLE_TIME = "The table covers the whole capture. --since and --until only select findings.";
 
+/** Prints the text of a diagnosis, or else its JSON, and sets the exit code. */
+export function printReport(terminal: Terminal, report: DiagnosisReport, text: string | undefined): Promise<void> {
+  if (report.findings.some(({ severity }) => severity === "problem")) terminal.exitCode = CHECK_FAILED;
+  else if (report.isIncomplete) terminal.exitCode = BAD_INPUT;
+  return text === undefined ? terminal.writeJson(toDiagnosis(report)) : terminal.print(text);
+}
+
 /**
  * Writes a diagnosis for people.
- * @param input the arguments that give `kwire capture` the same traffic
+ * @param input the arguments that give `kwire capture` the same traffic. Without traffic to look at, evidence is left out.
  * @param isTimed whether a filter has selected findings by their time
  */
 export function reportText(
-  { headline, findings, flows, notChecked }: DiagnosisReport,
-  input: readonly string[],
+  { headline, findings, statuses = [], flows, notChecked }: DiagnosisReport,
+  input: readonly string[] | undefined,
   isTimed = false,
 ): string {
-  const command = input.includes("-") ? undefined : captureCommand(input);
-  const parts = [style("bold", headline), ...findings.map((finding) => findingText(finding, command))];
+  const command = !input || input.includes("-") ? undefined : captureCommand(input);
+  const texts = findings.map((finding) => findingText(input ? finding : { ...finding, evidence: [] }, command));
+  const parts = [style("bold", oneLine(headline)), ...texts];
+  if (statuses.length > 0) parts.push(statusesText(statuses));
   if (flows.length > 0)
     parts.push(flowsText(flows).trimEnd().replace(/^/gm, UNBROKEN) + (isTimed ? `\n${WHOLE_TIME}` : ""));
   if (notChecked.length > 0) parts.push(["Not checked", ...notChecked.map(oneLine)].join("\n  "));
@@ -36,7 +54,7 @@ export function recordFlags({ topic, partition, offset }: RecordPlace): string {
 
 /** Writes a finding. With a command, the record and the evidence are lines that you can run. */
 export function findingText(
-  { severity, summary, details, fix, settings = [], commands, record, evidence, page }: WrittenFinding,
+  { severity, summary, details, fix, settings = [], commands, hint, record, evidence, page }: WrittenFinding,
   command?: string,
 ): string {
   const lines = [
@@ -45,12 +63,27 @@ export function findingText(
     `${style("bold", "Fix:")} ${fix}`,
     ...[...settings, ...commands].map((line) => `${UNBROKEN}  ${line}`),
   ];
-  if (record && command) lines.push(`${UNBROKEN}Record: ${command} ${recordFlags(record)}`);
+  if (hint) lines.push(hint);
+  else if (record && command) lines.push(`${UNBROKEN}Record: ${command} ${recordFlags(record)}`);
   const [first, ...others] = evidence;
   if (first !== undefined) lines.push(`${UNBROKEN}Evidence: ${command ? `${command} --tree` : "exchange"} ${first}`);
   if (others.length > 0) lines.push(`  Also ${others.length > 1 ? "exchanges" : "exchange"} ${others.join(", ")}`);
   lines.push(style("gray", `More (run kwire serve): ${SERVED_SITE}${page}`));
   return lines.map(oneLine).join("\n  ");
+}
+
+function statusesText(statuses: readonly Status[]): string {
+  const colours = { ok: "green", failed: "red", unknown: "yellow" } as const;
+  const [partWidth, resultWidth] = [
+    widest(statuses.map(({ part }) => part)),
+    widest(statuses.map(({ result }) => result)),
+  ];
+  return statuses
+    .map(
+      ({ part, result, text }) =>
+        `${part.padEnd(partWidth)}  ${style(colours[result], result.padEnd(resultWidth))}  ${oneLine(text)}`,
+    )
+    .join("\n");
 }
 
 /** Single quotes keep a name as it is, in sh and in PowerShell. */

@@ -34,7 +34,9 @@ const GROUP = "Connection:";
 /** Adds the flags for TLS, the login and the timeout. */
 export function addBrokerFlags(command: Command): Command {
   command.optionsGroup(GROUP);
-  for (const [flags, description] of FLAGS) command.option(flags, description);
+  // In `diagnose`, --client-id is a filter.
+  const isNew = (flags: string): boolean => !command.options.some(({ long }) => long === flags.split(" ")[0]);
+  for (const [flags, description] of FLAGS) if (isNew(flags)) command.option(flags, description);
   return command
     .option("--timeout <seconds>", "how long to wait for each response; 10 by default", parseSeconds)
     .optionsGroup("Options:");

@@ -1,17 +1,32 @@
 import { KwireError } from "../../../core/error/index.ts";
-import { type BrokerTarget, readText, targetOf } from "../../../live/client/index.ts";
+import {
+  type BrokerOptions,
+  type BrokerTarget,
+  type LoginParts,
+  readText,
+  targetOf,
+} from "../../../live/client/index.ts";
 import { tlsSettingsOf } from "../tls-flags.ts";
 import type { BrokerFlags } from "./broker-flags.ts";
 
 /** Reads the files that the flags name, and the secrets in the environment. */
 export function targetOfFlags(to: string | undefined, flags: BrokerFlags): BrokerTarget {
+  const { broker, secrets } = optionsOfFlags(to, flags);
+  return targetOf(broker, secrets);
+}
+
+/** Like {@link targetOfFlags}, but the file of `--config` isn't read yet. */
+export function optionsOfFlags(
+  to: string | undefined,
+  flags: BrokerFlags,
+): { broker: BrokerOptions; secrets: LoginParts } {
   const sasl = {
     mechanism: flags.sasl,
     username: flags.user,
     password: flags.passwordFile && readPassword(flags.passwordFile),
     token: flags.tokenFile && readToken(flags.tokenFile),
   };
-  const options = {
+  const broker = {
     to,
     configFile: flags.config,
     tls: tlsSettingsOf(flags),
@@ -20,7 +35,7 @@ export function targetOfFlags(to: string | undefined, flags: BrokerFlags): Broke
     clientId: flags.clientId,
     timeoutMs: flags.timeout && Math.round(flags.timeout * 1000),
   };
-  return targetOf(options, { password: process.env.KWIRE_PASSWORD, token: process.env.KWIRE_OAUTH_TOKEN?.trim() });
+  return { broker, secrets: { password: process.env.KWIRE_PASSWORD, token: process.env.KWIRE_OAUTH_TOKEN?.trim() } };
 }
 
 /** Drops the line ends around a password. Spaces can be part of it. */

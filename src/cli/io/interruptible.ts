@@ -1,4 +1,4 @@
-import { KwireError } from "../../../core/error/index.ts";
+import { KwireError } from "../../core/error/index.ts";
 
 const SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
 

@@ -1,0 +1,41 @@
+import { BROKER_RESOURCE, type Ledger, TOPIC_RESOURCE } from "../../traffic/ledger/index.ts";
+import { askMetadata } from "./ask-partitions.ts";
+import type { ClusterConnections } from "./cluster-connections.ts";
+import type { ProbeConnection } from "./probe-connection.ts";
+
+/** Finds out which cluster and which broker respond at an advertised address, and how its log folders are. */
+export async function greetBroker(connection: ProbeConnection): Promise<void> {
+  const own = {
+    resourceType: BROKER_RESOURCE,
+    resourceName: String(connection.nodeId),
+    configurationKeys: ["broker.id"],
+  };
+  await askMetadata(connection, []);
+  await connection.ask("DescribeConfigs", () => ({ resources: [own] }));
+  await connection.ask("DescribeLogDirs", () => ({ topics: [] }));
+}
+
+/** Asks for the quorum and the reassignments. Without a controller, these requests wait, so they get their own connection. */
+export async function askControllers(connections: ClusterConnections): Promise<void> {
+  const [broker] = connections.brokers;
+  const connection = broker && (await connections.open(broker.nodeId!));
+  const topics = [{ topicName: "__cluster_metadata", partitions: [{ partitionIndex: 0 }] }];
+  await connection?.ask("DescribeQuorum", () => ({ topics }));
+  await connection?.ask("ListPartitionReassignments", () => ({ topics: null }));
+}
+
+/** Asks for `min.insync.replicas`, where it can make a topic reject writes. */
+export async function askMinInSync(connection: ProbeConnection, { probe, cluster }: Ledger): Promise<void> {
+  const resources = probe.topics
+    .filter(
+      (topic) =>
+        !probe.health.capsMinInSync ||
+        cluster.topics.get(topic)!.leaders.some((_, index) => cluster.troubled.has(`${topic}-${index}`)),
+    )
+    .map((resourceName) => ({
+      resourceType: TOPIC_RESOURCE,
+      resourceName,
+      configurationKeys: ["min.insync.replicas"],
+    }));
+  if (resources.length > 0) await connection.ask("DescribeConfigs", () => ({ resources }));
+}

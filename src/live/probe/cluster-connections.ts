@@ -1,0 +1,111 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { groupsByKey } from "../../core/collections/index.ts";
+import { endpointOf } from "../../traffic/capture/index.ts";
+import type { Dissector } from "../../traffic/dissect/index.ts";
+import { type Ledger, type Partition, probeClientId } from "../../traffic/ledger/index.ts";
+import type { Dialer, Joined } from "../reach/index.ts";
+import { ProbeConnection } from "./probe-connection.ts";
+
+/** The first sample waits this long for brokers that are slow to connect. They join a later sample. */
+const PATIENCE_MS = 2000;
+
+/** The connections of a probe: one to the bootstrap address, and one to each broker. */
+export class ClusterConnections {
+  readonly #ledger: Ledger;
+  readonly #dialer: Dialer;
+  readonly #dissector: Dissector;
+  readonly #bootstrap: ProbeConnection;
+  readonly #all: ProbeConnection[] = [];
+  /** Those that passed their greeting, by node ID. */
+  readonly #byNode = new Map<number, ProbeConnection>();
+  readonly #dialing = new Map<number, Promise<void>>();
+  #isClosed = false;
+
+  constructor(bootstrap: Joined, dialer: Dialer, dissector: Dissector, ledger: Ledger) {
+    this.#ledger = ledger;
+    this.#dialer = dialer;
+    this.#dissector = dissector;
+    this.#bootstrap = this.#keep(bootstrap);
+  }
+
+  /** A connection for requests that every broker can respond to. */
+  get any(): ProbeConnection {
+    return this.#bootstrap.isOpen ? this.#bootstrap : (this.brokers[0] ?? this.#bootstrap);
+  }
+
+  /** The open connections to brokers of this cluster. */
+  get brokers(): ProbeConnection[] {
+    return [...this.#byNode.keys()].flatMap((nodeId) => this.at(nodeId) ?? []);
+  }
+
+  at(nodeId: number | undefined): ProbeConnection | undefined {
+    const connection = this.#byNode.get(nodeId ?? -1);
+    const isForeign = this.#ledger.probe.brokers.all.get(nodeId ?? -1)?.stranger?.clusterId !== undefined;
+    return connection?.isOpen && !isForeign ? connection : undefined;
+  }
+
+  /**
+   * Connects to the advertised brokers that are new. It doesn't wait long for slow ones.
+   * @param greet runs on each new connection before others can use it
+   */
+  async dial(greet: (connection: ProbeConnection) => Promise<void>): Promise<void> {
+    const fresh = [...this.#ledger.probe.brokers.advertised.keys()].filter((nodeId) => !this.#dialing.has(nodeId));
+    for (const nodeId of fresh) {
+      const greeted = this.open(nodeId).then(async (connection) => {
+        if (!connection) return;
+        await greet(connection);
+        this.#byNode.set(nodeId, connection);
+      });
+      this.#dialing.set(nodeId, greeted);
+    }
+    const timer = new AbortController();
+    const patience = sleep(PATIENCE_MS, undefined, { signal: timer.signal }).catch(() => {});
+    await Promise.race([Promise.all(fresh.map((nodeId) => this.#dialing.get(nodeId))), patience]);
+    timer.abort();
+  }
+
+  /** Waits until each broker has been reached or given up. */
+  async settle(): Promise<void> {
+    await Promise.all(this.#dialing.values());
+  }
+
+  /** Opens another connection to a broker. */
+  async open(nodeId: number): Promise<ProbeConnection | undefined> {
+    const node = this.#ledger.probe.brokers.advertised.get(nodeId);
+    const dialed = node && (await this.#dialer.reach(endpointOf(node.host, node.port), nodeId, probeClientId(nodeId)));
+    return dialed?.channel ? this.#keep(dialed) : undefined;
+  }
+
+  /** Runs a function for each broker that has some of the items, at the same time. */
+  async each<Item>(
+    items: Iterable<Item>,
+    nodeOf: (item: Item) => number | undefined,
+    run: (connection: ProbeConnection, own: Item[]) => Promise<unknown>,
+  ): Promise<void> {
+    const tasks = [...groupsByKey(items, nodeOf)].map(([nodeId, own]) => {
+      const connection = this.at(nodeId);
+      return connection && run(connection, own);
+    });
+    await Promise.all(tasks);
+  }
+
+  /** Like `each`, for the leaders of partitions. */
+  atLeaders(
+    partitions: Iterable<Partition>,
+    run: (connection: ProbeConnection, own: Partition[]) => Promise<unknown>,
+  ): Promise<void> {
+    return this.each(partitions, ({ topic, index }) => this.#ledger.cluster.topics.get(topic)?.leaders[index], run);
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    for (const connection of this.#all) connection.close();
+  }
+
+  #keep(joined: Joined): ProbeConnection {
+    const connection = new ProbeConnection(joined, this.#dissector);
+    this.#all.push(connection);
+    if (this.#isClosed) connection.close();
+    return connection;
+  }
+}

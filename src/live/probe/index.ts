@@ -1,0 +1,4 @@
+/** Asks a cluster how it is, with requests that change nothing. @module */
+
+export { type ClusterOptions, diagnoseCluster } from "./diagnose-cluster.ts";
+export { type ProbeOptions, probeCluster } from "./probe-cluster.ts";

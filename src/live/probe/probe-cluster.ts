@@ -1,0 +1,119 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { defaultCatalog } from "../../core/catalog/index.ts";
+import { clusterReportOf, type DiagnosisReport } from "../../traffic/diagnosis/index.ts";
+import { Dissector, TopicNames, type TrafficEvent } from "../../traffic/dissect/index.ts";
+import { Ledger, probeClientId } from "../../traffic/ledger/index.ts";
+import { type BrokerOptions, type LoginParts, SOFTWARE } from "../client/index.ts";
+import { Dialer } from "../reach/index.ts";
+import { askCommits } from "./ask-groups.ts";
+import { askControllers, askMinInSync } from "./ask-health.ts";
+import { askTransactions } from "./ask-partitions.ts";
+import { askRecords, type RecordListener } from "./ask-records.ts";
+import { ClusterConnections } from "./cluster-connections.ts";
+import { Sampler, type Scope } from "./sampler.ts";
+
+/** What to ask a cluster, and who listens. */
+export interface ProbeOptions extends Scope {
+  broker: BrokerOptions;
+  /** Used if the login lacks them. */
+  secrets?: LoginParts | undefined;
+  /** How long to watch groups. 15 by default. */
+  seconds?: number | undefined;
+  /** Ends the probe. The report then has what is known. */
+  signal?: AbortSignal | undefined;
+  /** Gets a line on what the probe does now. */
+  onProgress?: ((line: string) => void) | undefined;
+  /** Gets all traffic, with its frames. The login isn't part of it. */
+  onEvent?: ((event: TrafficEvent) => void) | undefined;
+  onRecord?: RecordListener | undefined;
+}
+
+const DEFAULT_SECONDS = 15;
+/** Short enough to see a member leave and return. */
+const MIN_INTERVAL_MS = 1500;
+/** A series keeps 32 points. */
+const MAX_SAMPLES = 25;
+/** On a large cluster, the probe pauses at least this many times as long as a sample takes. */
+const MIN_PAUSE_FACTOR = 2;
+
+/**
+ * Asks a cluster how it is, and watches its groups. Trouble with the cluster or the network is a finding.
+ * @throws KwireError if the options or their files are wrong
+ */
+export async function probeCluster(options: ProbeOptions): Promise<DiagnosisReport> {
+  const { signal, onEvent, onProgress } = options;
+  const dialer = new Dialer(options.broker, options.secrets ?? {}, signal);
+  const names = new TopicNames();
+  const ledger = new Ledger(defaultCatalog(), names);
+  const dissector = new Dissector({
+    catalog: ledger.catalog,
+    names,
+    bytes: onEvent && "borrowed",
+    onEvent(event) {
+      ledger.add(event);
+      onEvent?.(event);
+    },
+  });
+  onProgress?.("Connecting");
+  const bootstrap = await dialer.bootstrap(probeClientId());
+  ledger.probe.user = dialer.user;
+  if (bootstrap) {
+    const connections = new ClusterConnections(bootstrap, dialer, dissector, ledger);
+    const close = (): void => connections.close();
+    signal?.addEventListener("abort", close);
+    try {
+      const versionsBody = (version: number): object => (version >= 3 ? SOFTWARE : {});
+      await connections.any.ask("ApiVersions", versionsBody, () => ({ isSecured: dialer.isSecured }));
+      await askAll(connections, ledger, options);
+    } finally {
+      signal?.removeEventListener("abort", close);
+      close();
+    }
+  }
+  return clusterReportOf(ledger, { ...(await dialer.result()), isInterrupted: signal?.aborted === true });
+}
+
+async function askAll(connections: ClusterConnections, ledger: Ledger, options: ProbeOptions): Promise<void> {
+  const { seconds = DEFAULT_SECONDS, signal, onProgress, onRecord } = options;
+  const sampler = new Sampler(connections, ledger, options);
+  await sampler.begin();
+  await connections.any.ask("DescribeCluster", () => ({ includeClusterAuthorizedOperations: true }));
+  if (connections.brokers.length === 0) await connections.settle();
+  const controllers = askControllers(connections);
+  const start = performance.now();
+  await sampler.sample(true);
+  if (!sampler.hasGroups || seconds === 0) {
+    // A broker that was slow to connect may have the groups.
+    const count = connections.brokers.length;
+    await connections.settle();
+    if (connections.brokers.length > count) await sampler.sample(true);
+  }
+  const end = start + 1000 * seconds;
+  let [began, isLast] = [start, seconds === 0];
+  while (!isLast && sampler.hasGroups && !signal?.aborted) {
+    const interval = Math.max(
+      MIN_INTERVAL_MS,
+      (1000 * seconds) / MAX_SAMPLES,
+      (1 + MIN_PAUSE_FACTOR) * (performance.now() - began),
+    );
+    isLast = began + 1.5 * interval > end;
+    onProgress?.(`Watching groups: ${Math.round((began - start) / 1000)} of ${seconds} s. Press Ctrl-C to stop early.`);
+    await sleep(Math.max((isLast ? end : began + interval) - performance.now(), 0), undefined, { signal }).catch(
+      () => {},
+    );
+    began = performance.now();
+    await sampler.sample(isLast);
+  }
+  onProgress?.("Checking partitions and controllers");
+  await askCommits(connections, ledger.probe.chosenGroups.filter(isBeforeStart));
+  await askTransactions(connections, sampler.partitions, ledger);
+  await askRecords(connections, ledger, onRecord);
+  await askMinInSync(connections.any, ledger);
+  await sampler.findSimilarTopics();
+  await Promise.all([controllers, connections.settle()]);
+}
+
+/** Streams deletes records as soon as it has committed them. So an offset before the start must be asked for again. */
+function isBeforeStart({ offsets }: Ledger["probe"]["chosenGroups"][number]): boolean {
+  return [...offsets].some(([{ start = 0 }, { last = 0 }]) => last < start);
+}

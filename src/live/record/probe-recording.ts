@@ -1,0 +1,14 @@
+import { BatchBlanker } from "./blanked-batches.ts";
+import { blankedFrame, withBlankValues } from "./blanked-frame.ts";
+import { copiedFrame } from "./copied-frame.ts";
+import { type PacketSink, Recording } from "./recording.ts";
+
+/** Records the exchanges of a probe. The hosts of a group's members stay, because findings name them. Call `loadCodecs` first. */
+export function probeRecording(sink: PacketSink, keepsRecords: boolean): Recording {
+  const blanker = keepsRecords ? undefined : new BatchBlanker();
+  return new Recording(sink, false, (exchange, message) =>
+    exchange.apiName === "Fetch"
+      ? copiedFrame(exchange, message, blanker)
+      : (withBlankValues(message, "clientHost") ?? blankedFrame(exchange, message)),
+  );
+}
