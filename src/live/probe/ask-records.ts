@@ -1,5 +1,5 @@
 import { loadCodecs } from "../../core/compression/index.ts";
-import { MIN_STILL_SECONDS, standstillsIn } from "../../traffic/diagnosis/index.ts";
+import { standstillsToRead } from "../../traffic/diagnosis/index.ts";
 import type { RecordForms } from "../../traffic/dissect/index.ts";
 import type { Ledger, Partition } from "../../traffic/ledger/index.ts";
 import type { ClusterConnections } from "./cluster-connections.ts";
@@ -20,15 +20,13 @@ const MAX_PLACES = 30;
 /** A broker returns the first batch even if it is larger. */
 const MAX_BYTES = 1 << 18;
 
-/** Reads the records around the offsets at which groups stand still. Those of named groups and of members come first. */
+/** Reads the records around the offsets at which groups stand still. The highest lags come first. */
 export async function askRecords(
   connections: ClusterConnections,
   ledger: Ledger,
   onRecord?: RecordListener,
 ): Promise<void> {
-  const places = standstillsIn(ledger)
-    .filter(({ group, seconds }) => group.isNamed || (seconds >= MIN_STILL_SECONDS && group.lastOwners.length > 0))
-    .slice(0, MAX_PLACES);
+  const places = standstillsToRead(ledger).slice(0, MAX_PLACES);
   if (places.length > 0) await loadCodecs();
   await connections.each(
     places,

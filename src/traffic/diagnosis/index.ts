@@ -2,7 +2,7 @@
 
 export { type Described, type Description, describedAs } from "./check.ts";
 export { CHECKS } from "./checks/all.ts";
-export { MIN_STILL_SECONDS, standstillsIn } from "./checks/cluster/standstills.ts";
+export { standstillsToRead } from "./checks/cluster/standstills.ts";
 export { clusterReportOf } from "./cluster/cluster-report.ts";
 export { diagnose, diagnoseFiles } from "./diagnose.ts";
 export type { Finding, RecordPlace, ShownFinding, Status, WrittenFinding } from "./finding.ts";

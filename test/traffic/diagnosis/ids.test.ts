@@ -10,7 +10,7 @@ import { filesBelow, readText } from "../../source-file.ts";
 
 const ALL_CHECKS = [...CHECKS, ...CLUSTER_CHECKS];
 const KINDS: object[] = ALL_CHECKS.flatMap(({ kinds }) => kinds);
-const IDS = [...new Set([...CHECKS.flatMap(({ kinds }) => kinds.map(({ id }) => id)), ...REACH_FINDINGS])].sort();
+const IDS = [...new Set([...ALL_CHECKS.flatMap(({ kinds }) => kinds.map(({ id }) => id)), ...REACH_FINDINGS])].sort();
 
 test("each check and cause that a file exports is in an all.ts, and only once", async () => {
   const uses: Record<string, number> = {};

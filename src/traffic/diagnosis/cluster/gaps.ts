@@ -7,7 +7,13 @@ import { quorumTroubleIn } from "../checks/cluster/brokers.ts";
 import { lagsOfGroup, memberLagsIn, theBrokers } from "../checks/cluster/common.ts";
 import { isMissing } from "../checks/cluster/names-and-rights.ts";
 import { troubledIn } from "../checks/cluster/replicas.ts";
-import { MIN_STILL_SECONDS, RARE_COMMIT_SECONDS, standstillsIn, TRAIL_SECONDS } from "../checks/cluster/standstills.ts";
+import {
+  MIN_STILL_SECONDS,
+  RARE_COMMIT_SECONDS,
+  standstillsIn,
+  standstillsToRead,
+  TRAIL_SECONDS,
+} from "../checks/cluster/standstills.ts";
 import { isUnexplained } from "../checks/cluster/stopped-members.ts";
 
 /** Something that wasn't checked. */
@@ -59,9 +65,7 @@ function* minorGapsIn(ledger: Ledger): Generator<string> {
   const { health, brokers, groups, isNarrow, chosenGroups, watchedSeconds } = probe;
   if (watchedSeconds < MIN_STILL_SECONDS && chosenGroups.some((group) => lagsOfGroup(group, ledger).length > 0))
     yield "Whether groups are stuck, slow or keep rebalancing: that takes 15 s of watching.";
-  const unread = standstillsIn(ledger).filter(
-    (one) => one.group.isNamed && one.hasCommit && !one.records && one.seconds >= MIN_STILL_SECONDS,
-  );
+  const unread = standstillsToRead(ledger).filter(({ group, records }) => group.isNamed && !records);
   if (unread.length > 0)
     yield `The waiting records of ${named(
       "partition",

@@ -55,6 +55,13 @@ function standstillOf(lag: PartitionLag, reader: MemberLag, { probe }: Ledger): 
   return { ...lag, reader, seconds: last.time - still[0]!.time, arrived: last.end - still[0]!.end, records };
 }
 
+/** The standstills whose records can tell why. A member that has a backlog on another partition is only busy with that. */
+export function standstillsToRead(ledger: Ledger): Standstill[] {
+  return standstillsIn(ledger)
+    .filter(({ group, seconds }) => seconds >= MIN_STILL_SECONDS && (group.isNamed || group.lastOwners.length > 0))
+    .filter((one) => one.reader.moves.length === 0 || keepsUpElsewhere(one));
+}
+
 /** Whether a member commits its other partitions again and again, and has no backlog there that keeps it busy. */
 export function keepsUpElsewhere({ reader, partition }: Standstill): boolean {
   return keepsUp(reader.lags.filter((lag) => lag.partition !== partition && lag.moves.length > 0));
