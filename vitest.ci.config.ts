@@ -4,7 +4,7 @@ import { SOURCE_ALIASES } from "./vitest.config.ts";
 // `.ci/run`: needs a built package and site, and Java, Python, Chromium, tshark, Wine and the network.
 const MINUTE_MS = 60_000;
 
-function project(name: string) {
+function project(name: string, options: object = {}) {
   return {
     resolve: { alias: name === "live-advice" ? SOURCE_ALIASES : [] },
     test: {
@@ -14,6 +14,7 @@ function project(name: string) {
       hookTimeout: 10 * MINUTE_MS,
       // The default of one second would test how busy the machine is.
       expect: { poll: { timeout: MINUTE_MS / 2 } },
+      ...options,
     },
   };
 }
@@ -26,7 +27,6 @@ export default defineConfig({
       project("package"),
       project("live-oracle"),
       project("live-broker"),
-      project("live-cluster"),
       project("live-tap"),
       project("live-advice"),
       project("live-analytics"),
@@ -36,6 +36,8 @@ export default defineConfig({
       project("python"),
       project("wine"),
       project("wireshark"),
+      // Its clients must keep their rates, so it runs last and alone.
+      project("live-cluster", { maxWorkers: 1, sequence: { groupOrder: 1 } }),
     ],
   },
 });

@@ -38,10 +38,13 @@ beforeAll(async () => {
   tools = startTools(cluster.directory);
   await clients.start([...Object.keys(FAULTS), ...HEALTHY]);
   await hangTransaction(cluster, "hanging-events");
-  const [all, team, monitor, abandoned, plain, withRecords] = await Promise.all([
+  // More runs at once would leave each with too few samples on 2 cores.
+  const [all, team, monitor] = await Promise.all([
     diagnose(...as("admin"), "--write", recording),
     diagnose(...as("team")),
     diagnose(...as("monitor")),
+  ]);
+  const [abandoned, plain, withRecords] = await Promise.all([
     diagnose(...as("admin"), "--group", "abandoned"),
     startDiagnose(...as("app")).ended,
     startDiagnose(...as("app"), "--group", "stuck-json", "--records").ended,

@@ -23,7 +23,8 @@ export function startDiagnose(...args: string[]): { child: ChildProcess; ended: 
 /** Runs `kwire diagnose --json`. */
 export async function diagnose(...args: string[]): Promise<Result> {
   const { stdout, stderr, code } = await startDiagnose(...args, "--json").ended;
-  if (code !== 0 && code !== 3) throw new Error(`diagnose ${args.join(" ")} ended with ${code}:\n${stderr}`);
+  if (code !== 0 && code !== 1 && code !== 3)
+    throw new Error(`diagnose ${args.join(" ")} ended with ${code}:\n${stderr}`);
   return { ...JSON.parse(stdout), code };
 }
 

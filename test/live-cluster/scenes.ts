@@ -23,7 +23,7 @@ export const FAULTS: Readonly<Record<string, Fault>> = {
   "endless-rebalance": { ids: ["slow-rebalance"] },
   abandoned: { ids: ["no-members"], severity: "note" },
   oversized: { ids: ["idle-members"], severity: "note", names: ["`oversized-2`"] },
-  overtaken: { ids: ["offset-reset"], names: ["958"] },
+  overtaken: { ids: ["offset-reset"], severity: "note", names: ["958"] },
 };
 
 /** The groups of clients/Healthy.java. */

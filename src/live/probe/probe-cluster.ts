@@ -33,8 +33,10 @@ const DEFAULT_SECONDS = 15;
 const MIN_INTERVAL_MS = 1500;
 /** A series keeps 32 points. */
 const MAX_SAMPLES = 25;
-/** On a large cluster, the probe pauses at least this many times as long as a sample takes. */
-const MIN_PAUSE_FACTOR = 2;
+/** A large cluster gets fewer samples: one in 2 s for 5,000 partitions. */
+const MS_PER_PARTITION = 0.4;
+/** The ledger tells samples apart by the time between them. */
+const MIN_PAUSE_MS = 600;
 
 /**
  * Asks a cluster how it is, and watches its groups. Trouble with the cluster or the network is a finding.
@@ -74,13 +76,12 @@ export async function probeCluster(options: ProbeOptions): Promise<DiagnosisRepo
 }
 
 async function askAll(connections: ClusterConnections, ledger: Ledger, options: ProbeOptions): Promise<void> {
-  const { seconds = DEFAULT_SECONDS, signal, onProgress, onRecord } = options;
+  const { seconds = DEFAULT_SECONDS, onProgress, onRecord } = options;
   const sampler = new Sampler(connections, ledger, options);
   await sampler.begin();
   await connections.any.ask("DescribeCluster", () => ({ includeClusterAuthorizedOperations: true }));
   if (connections.brokers.length === 0) await connections.settle();
   const controllers = askControllers(connections);
-  const start = performance.now();
   await sampler.sample(true);
   if (!sampler.hasGroups || seconds === 0) {
     // A broker that was slow to connect may have the groups.
@@ -88,22 +89,7 @@ async function askAll(connections: ClusterConnections, ledger: Ledger, options: 
     await connections.settle();
     if (connections.brokers.length > count) await sampler.sample(true);
   }
-  const end = start + 1000 * seconds;
-  let [began, isLast] = [start, seconds === 0];
-  while (!isLast && sampler.hasGroups && !signal?.aborted) {
-    const interval = Math.max(
-      MIN_INTERVAL_MS,
-      (1000 * seconds) / MAX_SAMPLES,
-      (1 + MIN_PAUSE_FACTOR) * (performance.now() - began),
-    );
-    isLast = began + 1.5 * interval > end;
-    onProgress?.(`Watching groups: ${Math.round((began - start) / 1000)} of ${seconds} s. Press Ctrl-C to stop early.`);
-    await sleep(Math.max((isLast ? end : began + interval) - performance.now(), 0), undefined, { signal }).catch(
-      () => {},
-    );
-    began = performance.now();
-    await sampler.sample(isLast);
-  }
+  if (seconds > 0) await watch(sampler, seconds, options);
   onProgress?.("Checking partitions and controllers");
   await askCommits(connections, ledger.probe.chosenGroups.filter(isBeforeStart));
   await askTransactions(connections, sampler.partitions, ledger);
@@ -111,6 +97,25 @@ async function askAll(connections: ClusterConnections, ledger: Ledger, options: 
   await askMinInSync(connections.any, ledger);
   await sampler.findSimilarTopics();
   await Promise.all([controllers, connections.settle()]);
+}
+
+/** Takes more samples, until the time since the first one is up. */
+async function watch(sampler: Sampler, seconds: number, { signal, onProgress }: ProbeOptions): Promise<void> {
+  const start = sampler.began;
+  const end = start + 1000 * seconds;
+  const interval = Math.max(
+    MIN_INTERVAL_MS,
+    (1000 * seconds) / MAX_SAMPLES,
+    MS_PER_PARTITION * sampler.partitions.length,
+  );
+  for (let isLast = false; !isLast && sampler.hasGroups && !signal?.aborted; ) {
+    const now = performance.now();
+    const next = Math.max(sampler.began + interval, now + MIN_PAUSE_MS);
+    isLast = next + interval / 2 > end;
+    onProgress?.(`Watching groups: ${Math.round((now - start) / 1000)} of ${seconds} s. Press Ctrl-C to stop early.`);
+    await sleep(isLast ? Math.max(end - now, MIN_PAUSE_MS) : next - now, undefined, { signal }).catch(() => {});
+    await sampler.sample(isLast);
+  }
 }
 
 /** Streams deletes records as soon as it has committed them. So an offset before the start must be asked for again. */

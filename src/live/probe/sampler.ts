@@ -13,6 +13,8 @@ export interface Scope {
 
 /** Takes samples of groups and partitions. A sample has a few requests for each broker, however many partitions there are. */
 export class Sampler {
+  /** When the latest sample asked for the groups, by `performance.now()`. */
+  began = 0;
   readonly #connections: ClusterConnections;
   readonly #ledger: Ledger;
   readonly #scope: Scope;
@@ -49,6 +51,7 @@ export class Sampler {
     const connections = this.#connections;
     const { probe, cluster } = this.#ledger;
     const groups = await this.#findGroups();
+    this.began = performance.now();
     await describeGroups(connections, groups);
     await askCommits(connections, groups);
     const isNew = (topic: string): boolean => !probe.namedTopics.has(topic);

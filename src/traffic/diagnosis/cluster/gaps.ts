@@ -85,7 +85,7 @@ function* minorGapsIn(ledger: Ledger): Generator<string> {
     )} can take writes: reading min.insync.replicas needs DescribeConfigs.`;
   const parts = [
     [...brokers.advertised.keys()].some((id) => brokers.isWorking(id) && !health.logDirs.has(id)) && "Log folders",
-    health.hasQuorum && !health.quorum && quorumTroubleIn(ledger) === undefined && "the controllers",
+    health.hasQuorum && !health.quorum && quorumTroubleIn(ledger) === undefined && "the quorum of controllers",
   ].filter(Boolean) as string[];
   if (parts.length > 0)
     yield `${parts.join(" and ").replace(/^t/, "T")}: the cluster didn't show them. That needs Describe on the cluster.`;

@@ -10,6 +10,8 @@ import { isSettled } from "./unowned-partitions.ts";
 
 /** The same limit as in a capture. */
 const SLOW_SECONDS = 10;
+/** Fewer samples could each have hit another rebalance. */
+const MIN_SAMPLES = 4;
 
 /** Members come and go. A deployment does that too, so a problem needs harm or a client that returns. */
 export const restlessGroup: Check<DescribedGroup> = {
@@ -61,16 +63,18 @@ export const endlessRebalance: Check<DescribedGroup> = {
   describe([group], ledger) {
     const { latest, rebalancingSince, members } = group;
     const seconds = latest!.time - rebalancingSince!.time;
-    if (seconds < SLOW_SECONDS && !group.isNamed) return undefined;
+    const samples = group.memberCounts.points.filter(([time]) => time >= rebalancingSince!.time).length;
+    const isLasting = seconds >= SLOW_SECONDS && samples >= MIN_SAMPLES;
+    if (!isLasting && !group.isNamed) return undefined;
     const revoking = members.find(({ isRevoking }) => isRevoking);
     const lags = lagsOfGroup(group, ledger);
     const lag = sumOf(lags, ({ last }) => lagIn(last));
     const isWaiting = standstillsIn(ledger).some((one) => one.group === group);
     return {
-      isNote: seconds < SLOW_SECONDS || (lags.length > 0 && !isWaiting),
+      isNote: !isLasting || (lags.length > 0 && !isWaiting),
       subjects: [group.id, revoking?.clientId],
       affects: [group.id],
-      summary: `${theGroup(group)} ${seconds < SLOW_SECONDS ? "is rebalancing" : `has been rebalancing for at least ${duration(seconds)}`}`,
+      summary: `${theGroup(group)} ${!isLasting ? "is rebalancing" : `has been rebalancing for at least ${duration(seconds)}`}`,
       details: [
         `Its state is ${quoted(latest!.groupState)}, with ${amountOf(members.length, "member")}.${lag > 0 ? ` The lag is ${amount(lag)}.` : ""}`,
         revoking
