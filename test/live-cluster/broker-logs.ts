@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { type ApiName, apiKeys, type RequestCodec, requests } from "../../src/core/messages/index.ts";
+import { defaultCatalog } from "../../src/core/catalog/index.ts";
+import { type ApiName, type RequestCodec, requests } from "../../src/core/messages/index.ts";
 import { effectOf, outgoingOf } from "../../src/live/client/index.ts";
 import type { Cluster } from "../live-tap/cluster.ts";
 import { NODES } from "./secured-cluster.ts";
@@ -14,7 +15,6 @@ export interface LoggedRequest {
   body: Record<string, unknown>;
 }
 
-const API_NAMES = new Map(Object.entries(apiKeys).map(([name, key]) => [key as number, name as ApiName]));
 /** The fields that decide whether a request only reads. The log writes others, such as IDs, in formats of its own. */
 const DECIDING_FIELDS = ["allowAutoTopicCreation", "replicaId", "replicaState", "sessionId", "sessionEpoch"];
 
@@ -34,7 +34,7 @@ export function probeRequests(cluster: Cluster): LoggedRequest[] {
     .map((line) => JSON.parse(line.slice(line.indexOf("{"))))
     .filter(({ requestHeader }) => !requestHeader.clientId.startsWith("adminclient-"))
     .map(({ requestHeader, request, principal }) => ({
-      api: API_NAMES.get(requestHeader.requestApiKey)!,
+      api: defaultCatalog().api(requestHeader.requestApiKey).name as ApiName,
       version: requestHeader.requestApiVersion,
       clientId: requestHeader.clientId,
       user: principal.replace("User:", ""),

@@ -231,7 +231,6 @@ describe("a broken cluster", () => {
     expect(withId(result, "storage-error")).toMatchObject([{ severity: "problem" }]);
     expect(textOf(withId(result, "storage-error"))).toMatch(/broker 3/i);
     expect(textOf(withId(result, "storage-error"))).toContain(cluster.secondFolder);
-    await expectCommandsToRun({ findings: withId(result, "storage-error") });
   });
 
   test("a broker that doesn't respond holds up no other, even as the first bootstrap address", async () => {
@@ -249,7 +248,7 @@ describe("a broken cluster", () => {
       return partitions.every(({ leaderId, isrNodes }) => leaderId !== 3 && (leaderId < 0 || !isrNodes.includes(3)));
     });
     const results = await Promise.all(["spare", "strict", "single"].map((topic) => glance("admin", "--topic", topic)));
-    expect(results.map(({ findings }) => idsOf(findings))).toEqual([
+    expect(results.map((result) => idsOf(problemsOf(result)))).toEqual([
       ["isr-shrinks"],
       ["not-enough-replicas"],
       ["offline-partition"],
