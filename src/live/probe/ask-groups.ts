@@ -53,7 +53,7 @@ export async function askShareOffsets(
     });
     const ask = (connection: ProbeConnection): Promise<void> =>
       connection.ask("ReadShareGroupStateSummary", () => ({ groupId: group.id, topics }));
-    if (topics.length > 0) await Promise.all(connections.brokers.map(ask));
+    if (topics.length > 0) await connections.each(connections.brokers, ({ nodeId }) => nodeId, ask);
   }
 }
 

@@ -16,8 +16,8 @@ export async function greetBroker(connection: ProbeConnection): Promise<void> {
 }
 
 /** Asks for the quorum and the reassignments. Without a controller, these requests wait, so they get their own connection. */
-export async function askControllers(connections: ClusterConnections): Promise<void> {
-  const [broker] = connections.brokers;
+export async function askControllers(connections: ClusterConnections, { probe }: Ledger): Promise<void> {
+  const broker = connections.at(probe.brokers.controllerId) ?? connections.brokers[0];
   const connection = broker && (await connections.open(broker.nodeId!));
   const topics = [{ topicName: "__cluster_metadata", partitions: [{ partitionIndex: 0 }] }];
   await connection?.ask("DescribeQuorum", () => ({ topics }));

@@ -4,13 +4,12 @@ import { endpointOf } from "../../traffic/capture/index.ts";
 import type { Dissector } from "../../traffic/dissect/index.ts";
 import { type Ledger, type Partition, probeClientId } from "../../traffic/ledger/index.ts";
 import type { Dialer, Joined } from "../reach/index.ts";
-import { ProbeConnection } from "./probe-connection.ts";
-
-/** The first sample waits this long for brokers that are slow to connect. They join a later sample. */
-const PATIENCE_MS = 2000;
+import { PATIENCE_MS, ProbeConnection } from "./probe-connection.ts";
 
 /** The connections of a probe: one to the bootstrap address, and one to each broker. */
 export class ClusterConnections {
+  /** While false, a broker that is slow to respond is left out, so that it holds up no other. */
+  isPatient = true;
   readonly #ledger: Ledger;
   readonly #dialer: Dialer;
   readonly #dissector: Dissector;
@@ -28,9 +27,9 @@ export class ClusterConnections {
     this.#bootstrap = this.#keep(bootstrap);
   }
 
-  /** A connection for requests that every broker can respond to. */
+  /** A connection for requests that every broker can respond to. The bootstrap one may have been idle for long. */
   get any(): ProbeConnection {
-    return this.#bootstrap.isOpen ? this.#bootstrap : (this.brokers[0] ?? this.#bootstrap);
+    return this.brokers.find(({ nodeId }) => this.#ledger.probe.brokers.isWorking(nodeId!)) ?? this.#bootstrap;
   }
 
   /** The open connections to brokers of this cluster. */
@@ -41,7 +40,7 @@ export class ClusterConnections {
   at(nodeId: number | undefined): ProbeConnection | undefined {
     const connection = this.#byNode.get(nodeId ?? -1);
     const isForeign = this.#ledger.probe.brokers.all.get(nodeId ?? -1)?.stranger?.clusterId !== undefined;
-    return connection?.isOpen && !isForeign ? connection : undefined;
+    return connection?.isOpen && !isForeign && (this.isPatient || !connection.isOverdue) ? connection : undefined;
   }
 
   /**
@@ -58,10 +57,7 @@ export class ClusterConnections {
       });
       this.#dialing.set(nodeId, greeted);
     }
-    const timer = new AbortController();
-    const patience = sleep(PATIENCE_MS, undefined, { signal: timer.signal }).catch(() => {});
-    await Promise.race([Promise.all(fresh.map((nodeId) => this.#dialing.get(nodeId))), patience]);
-    timer.abort();
+    await briefly(Promise.all(fresh.map((nodeId) => this.#dialing.get(nodeId))));
   }
 
   /** Waits until each broker has been reached or given up. */
@@ -86,7 +82,7 @@ export class ClusterConnections {
       const connection = this.at(nodeId);
       return connection && run(connection, own);
     });
-    await Promise.all(tasks);
+    await (this.isPatient ? Promise.all(tasks) : briefly(Promise.all(tasks)));
   }
 
   /** Like `each`, for the leaders of partitions. */
@@ -108,4 +104,11 @@ export class ClusterConnections {
     if (this.#isClosed) connection.close();
     return connection;
   }
+}
+
+/** Waits for work, but not for long. It goes on after that. */
+async function briefly(work: Promise<unknown>): Promise<void> {
+  const timer = new AbortController();
+  await Promise.race([work, sleep(PATIENCE_MS, undefined, { signal: timer.signal }).catch(() => {})]);
+  timer.abort();
 }

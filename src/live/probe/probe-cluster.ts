@@ -81,7 +81,7 @@ async function askAll(connections: ClusterConnections, ledger: Ledger, options: 
   await sampler.begin();
   await connections.any.ask("DescribeCluster", () => ({ includeClusterAuthorizedOperations: true }));
   if (connections.brokers.length === 0) await connections.settle();
-  const controllers = askControllers(connections);
+  const controllers = askControllers(connections, ledger);
   await sampler.sample(true);
   if (!sampler.hasGroups || seconds === 0) {
     // A broker that was slow to connect may have the groups.

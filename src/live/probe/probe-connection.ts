@@ -21,6 +21,9 @@ const VERSIONS: Partial<Record<ApiName, readonly [lowest: number, highest: numbe
 /** A recording needs a port for each connection. */
 const FIRST_PORT = 32768;
 
+/** A sample waits this long for a slow broker, which then joins a later one. */
+export const PATIENCE_MS = 2000;
+
 let connectionCount = 0;
 
 /** Sends requests to one broker, and passes the exchanges on as events. The probe learns what they say from the ledger. */
@@ -31,6 +34,7 @@ export class ProbeConnection {
   readonly #dissector: Dissector;
   readonly #kafka: KafkaConnection;
   readonly #conversation: Conversation;
+  #sentAt: number | undefined;
   #turn: Promise<unknown> = Promise.resolve();
 
   constructor(joined: Joined, dissector: Dissector) {
@@ -40,6 +44,11 @@ export class ProbeConnection {
     this.#dissector = dissector;
     this.#kafka = new KafkaConnection(dissector, dissector.open(client, joined.endpoint, now()));
     this.#conversation = new Conversation({ apis: dissector.apis, onFault: "pass" });
+  }
+
+  /** Whether a request has waited for long. */
+  get isOverdue(): boolean {
+    return this.#sentAt !== undefined && performance.now() - this.#sentAt >= PATIENCE_MS / 2;
   }
 
   /** Returns the version that the probe uses for an API. Undefined if the broker has none of them. */
@@ -85,8 +94,10 @@ export class ProbeConnection {
     const request = codecOf(apiKey, "request", version).encodeFrame(header, body as never);
     this.#pass("request", request);
     try {
+      this.#sentAt = performance.now();
       await channel.write(request);
       const response = await channel.read();
+      this.#sentAt = undefined;
       if (!this.isOpen) return;
       const time = now();
       if (noteOf)

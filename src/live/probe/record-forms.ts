@@ -26,6 +26,7 @@ export const RECORDS_BEFORE = 50;
 /** The default of `max.poll.records`. A consumer that fails in a batch has committed at most that far before the record. */
 export const RECORDS_AFTER = 500;
 const MIN_BEFORE = 5;
+const WITH_SCHEMA = "written with schema ";
 /** Larger values aren't parsed. */
 const MAX_VALUE_BYTES = 1 << 20;
 
@@ -66,7 +67,11 @@ export function oddRecordIn(before: readonly FormedRecord[], after: readonly For
   if (usual === undefined || before.length < MIN_BEFORE || before.some(({ form }) => form !== usual)) return undefined;
   const index = after.findIndex(({ form }) => form !== usual);
   const odd = after[index];
-  return odd && { offset: odd.offset, form: odd.form, usual, usualCount: before.length + index };
+  if (!odd) return undefined;
+  const isStructured = (form: string): boolean => form === "JSON" || form.startsWith(WITH_SCHEMA);
+  const isNewSchema = usual.startsWith(WITH_SCHEMA) && odd.form.startsWith(WITH_SCHEMA);
+  const mayBeNormal = !isStructured(usual) || isNewSchema || odd.value === null || odd.value.length > MAX_VALUE_BYTES;
+  return { offset: odd.offset, form: odd.form, usual, usualCount: before.length + index, mayBeNormal };
 }
 
 /** Without a schema, binary values can look like anything. So they all have one form. */
@@ -77,7 +82,7 @@ function formOf(record: RecordContent): string {
   if (value.length > MAX_VALUE_BYTES) return "larger than 1 MiB";
   const schemaId = schemaIdOf(record, "value");
   // Eight bytes that start with a zero can be an int64.
-  if (schemaId !== undefined && value.length !== 8) return `written with schema ${schemaId}`;
+  if (schemaId !== undefined && value.length !== 8) return WITH_SCHEMA + schemaId;
   const { format } = decodePayload(record, "value")!;
   if (format === "json") return "JSON";
   if (format !== "text") return "binary";

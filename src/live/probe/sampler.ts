@@ -50,6 +50,7 @@ export class Sampler {
   async sample(isFull: boolean): Promise<void> {
     const connections = this.#connections;
     const { probe, cluster } = this.#ledger;
+    connections.isPatient = isFull;
     const groups = await this.#findGroups();
     this.began = performance.now();
     await describeGroups(connections, groups);
@@ -70,6 +71,7 @@ export class Sampler {
     // A leader may have moved.
     if (missed.length > 0) await this.#askTopics().then(() => askOffsets(connections, missed, kinds));
     await askProducers(connections, partitions);
+    connections.isPatient = true;
     await this.#dial();
   }
 

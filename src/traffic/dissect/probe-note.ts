@@ -16,7 +16,16 @@ export interface RecordForms {
   /** That record's timestamp, in seconds since 1970. */
   timestamp?: number | undefined;
   /** If all records before it have one form, that form and the first later record with another one. */
-  odd?: { offset: number; form: string; usual: string; usualCount: number } | undefined;
+  odd?: OddRecord | undefined;
+}
+
+interface OddRecord {
+  offset: number;
+  form: string;
+  usual: string;
+  usualCount: number;
+  /** Whether healthy topics have such changes: a tombstone, a new schema, a large value. */
+  mayBeNormal?: boolean;
 }
 
 const MAX_FORM = 200;

@@ -6,7 +6,7 @@ import { probeRecording } from "../../../live/record/index.ts";
 import { type CommandFilter, FILTERS } from "../../../traffic/analysis/index.ts";
 import type { DiagnosisReport } from "../../../traffic/diagnosis/index.ts";
 import type { TrafficEvent } from "../../../traffic/dissect/index.ts";
-import { interruptible } from "../../io/interruptible.ts";
+import { ForcedStop, interruptible } from "../../io/interruptible.ts";
 import { NewFile } from "../../io/new-file.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { usage } from "../arguments.ts";
@@ -58,7 +58,12 @@ export async function askCluster(terminal: Terminal, flags: Flags): Promise<void
       onRecord: ({ name }, { offset, value }) =>
         values.set(`${name} ${offset}`, value?.slice(0, MAX_SHOWN_BYTES + 1) ?? null),
     }),
-  ).finally(() => terminal.showStatus(""));
+  )
+    .catch((error) => {
+      if (error instanceof ForcedStop) process.kill(process.pid, error.signal);
+      throw error;
+    })
+    .finally(() => terminal.showStatus(""));
   const page = html === undefined ? undefined : reportHtml(report, [basename(write ?? "A live cluster")], rows, false);
   addRecords(report, values, flags.records === true);
   file?.finish();

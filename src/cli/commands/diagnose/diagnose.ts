@@ -50,7 +50,7 @@ export function addDiagnose(program: Command, terminal: Terminal): void {
     .optionsGroup("Ask a cluster:")
     .option("--to <host:port>", "a bootstrap address, or several with commas")
     .option("--for <seconds>", "how long to watch groups; 15 by default", parseSeconds)
-    .option("--records", "show the record at which a group is stuck")
+    .option("--records", "show the record at which a group is stuck; with --write, keep all records that were read")
     .option("--write <file>", "record the exchanges as pcapng, for a ticket");
   addBrokerFlags(command)
     .addHelpText("after", EXAMPLES)

@@ -29,7 +29,7 @@ export function clusterReportOf(ledger: Ledger, connection?: ConnectionFacts, ch
   );
   const gaps = hasCluster ? [...gapsIn(ledger, withProblem)] : [];
   const isIncomplete = !hasCluster || connection?.isInterrupted === true || gaps.some(({ isMajor }) => isMajor);
-  const isUndecided = isIncomplete || undecidedIn(ledger).some(({ isNamed }) => isNamed);
+  const isUndecided = isIncomplete || undecidedIn(ledger).length > 0;
   const { topic, group } = choice?.filter ?? {};
   return {
     headline: headlineOf(ledger, problemsIn(findings), isUndecided, connection !== undefined),
@@ -42,7 +42,7 @@ export function clusterReportOf(ledger: Ledger, connection?: ConnectionFacts, ch
     ],
     statuses: [
       ...(connection ? [connection.status] : []),
-      ...(hasCluster ? [brokerStatus(ledger), accessStatus(ledger)] : []),
+      ...(hasCluster ? [brokerStatus(ledger, connection?.isInterrupted === true), accessStatus(ledger)] : []),
     ],
     flows: lagFlowsOf(ledger).filter(
       (flow) => (topic?.includes(flow.topic) ?? true) && (group?.includes(flow.group ?? "") ?? true),

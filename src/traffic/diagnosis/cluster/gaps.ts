@@ -2,7 +2,7 @@
 import { groupsOf } from "../../../core/collections/index.ts";
 import { errorCodes } from "../../../core/messages/index.ts";
 import { listed, named } from "../../../core/text/index.ts";
-import { type DescribedGroup, type Ledger, lagIn } from "../../ledger/index.ts";
+import { type DescribedGroup, type Ledger, lagIn, type Partition } from "../../ledger/index.ts";
 import { quorumTroubleIn } from "../checks/cluster/brokers.ts";
 import { lagsOfGroup, memberLagsIn, theBrokers } from "../checks/cluster/common.ts";
 import { isMissing } from "../checks/cluster/names-and-rights.ts";
@@ -40,17 +40,26 @@ export function* gapsIn(ledger: Ledger, withProblem: ReadonlySet<string>): Gener
     if (same[0].reason) yield { text, isMajor: same.some(({ group }) => group.isNamed) };
   }
   const undecided = undecidedIn(ledger).filter(({ id }) => !withProblem.has(id));
-  if (undecided.length > 0)
+  if (undecided.length > 0 && probe.watchedSeconds >= MIN_STILL_SECONDS)
     yield {
       text: `Whether ${theGroups(undecided)} can keep up: too few commits came. Add --for ${RARE_COMMIT_SECONDS + 5}.`,
       isMajor: false,
     };
+  const unknown = troubledIn(ledger).filter(({ topic, leader }) => leader >= 0 && !probe.health.minInSync.has(topic));
+  if (unknown.length > 0)
+    yield major(
+      `Whether ${named(
+        "topic",
+        unknown.map(({ topic }) => topic),
+      )} can take writes: reading min.insync.replicas needs DescribeConfigs.`,
+    );
   for (const text of minorGapsIn(ledger)) yield { text, isMajor: false };
 }
 
 /** The groups that have a backlog, and too few commits to show a trend. */
 export function undecidedIn(ledger: Ledger): DescribedGroup[] {
-  if (ledger.probe.watchedSeconds < MIN_STILL_SECONDS) return [];
+  if (ledger.probe.watchedSeconds < MIN_STILL_SECONDS)
+    return [...new Set(standstillsIn(ledger).map(({ group }) => group))].filter(({ members }) => members.length > 0);
   const rare = memberLagsIn(ledger).filter(({ lags, moves }) => {
     const fallsBehind = ({ first, last }: (typeof lags)[number]): boolean =>
       lagIn(last) > lagIn(first) &&
@@ -70,25 +79,32 @@ function* minorGapsIn(ledger: Ledger): Generator<string> {
     yield `The waiting records of ${named(
       "partition",
       unread.map(({ partition }) => partition.name),
-    )}: kwire didn't get them. That needs Read on the topic.`;
+    )}: kwire didn't get them. It needs Read on the topic, and reads at most 30 partitions.`;
   if (groups.named.length === 0) {
     const kinds = isNarrow ? "Groups" : "Topics and groups";
     yield `${kinds} that this user may not describe. The cluster hides them.`;
     for (const [id, code] of groups.listings)
       if (code !== 0) yield `Some groups of broker ${id}: it responds with ${catalog.findError(code)?.name ?? code}.`;
   }
-  const unknown = troubledIn(ledger).filter(({ topic, leader }) => leader >= 0 && !health.minInSync.has(topic));
-  if (unknown.length > 0)
-    yield `Whether ${named(
-      "topic",
-      unknown.map(({ topic }) => topic),
-    )} can take writes: reading min.insync.replicas needs DescribeConfigs.`;
+  const held = ledger.partitions.all.filter((partition) => mayHang(partition, ledger));
+  if (held.length > 0)
+    yield `Whether the open transaction in ${named(
+      "partition",
+      held.map(({ name }) => name),
+    )} hangs. That needs Read on the topic, and Describe on its transactional ID.`;
   const parts = [
     [...brokers.advertised.keys()].some((id) => brokers.isWorking(id) && !health.logDirs.has(id)) && "Log folders",
     health.hasQuorum && !health.quorum && quorumTroubleIn(ledger) === undefined && "the quorum of controllers",
   ].filter(Boolean) as string[];
   if (parts.length > 0)
     yield `${parts.join(" and ").replace(/^t/, "T")}: the cluster didn't show them. That needs Describe on the cluster.`;
+}
+
+/** Whether each sample shows the same open transaction, and its coordinator is unknown. */
+function mayHang(partition: Partition, { probe: { transactions } }: Ledger): boolean {
+  const producerId = transactions.holding(partition)?.producerId;
+  const isKnown = producerId !== undefined && transactions.byProducer.get(producerId)?.details !== undefined;
+  return partition.held !== undefined && partition.held.offset === partition.stable?.points[0]?.[1] && !isKnown;
 }
 
 /** Says why nothing is known about a group's lag. */

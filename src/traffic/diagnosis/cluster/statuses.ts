@@ -6,7 +6,7 @@ import { type Right, rightsIn } from "../checks/cluster/rights.ts";
 import type { Status } from "../finding.ts";
 
 /** Says in a line how the brokers are. */
-export function brokerStatus(ledger: Ledger): Status {
+export function brokerStatus(ledger: Ledger, isInterrupted: boolean): Status {
   const { brokers, health, topics, isNarrow } = ledger.probe;
   const troubled = troubledIn(ledger);
   const all = new Set([...brokers.advertised.keys(), ...troubled.flatMap(({ offline }) => offline)]);
@@ -23,7 +23,7 @@ export function brokerStatus(ledger: Ledger): Status {
   const replicas = troubled.length === 0 && topics.length > 0 && `all replicas${scope} in sync`;
   return {
     part: "Brokers",
-    result: troubles.length > 0 || reached.length < all.size ? "failed" : "ok",
+    result: troubles.length > 0 ? "failed" : reached.length === all.size ? "ok" : isInterrupted ? "unknown" : "failed",
     text: [`${reached.length} of ${all.size} reachable`, replicas, ...troubles].filter(Boolean).join(", "),
   };
 }

@@ -1,4 +1,4 @@
-import { BoundedMap } from "../../../core/collections/index.ts";
+import { BoundedMap, groupsOf } from "../../../core/collections/index.ts";
 import { errorCodes } from "../../../core/messages/index.ts";
 import { bodiesOf, type Exchange } from "../../dissect/index.ts";
 import { type Sighting, sightingOf } from "../measures/occurrences.ts";
@@ -35,11 +35,20 @@ const FORWARDED_APIS: readonly (string | null)[] = ["DescribeQuorum", "ListParti
 export class AskedBrokers {
   /** From the first Metadata response. */
   clusterId: string | undefined;
+  /** With ZooKeeper, the broker that is the controller. With KRaft, any broker. */
+  controllerId: number | undefined;
   /** The brokers in the latest Metadata, by node ID. */
   advertised: ReadonlyMap<number, { host: string; port: number }> = new Map();
   readonly all: BoundedMap<number, AskedBroker> = new BoundedMap(MAX_NODES);
   readonly unanswered: Unanswered[] = [];
   #metadataCount = 0;
+
+  /** The node IDs that share an address, for each such address. */
+  get sharers(): number[][] {
+    return groupsOf(this.advertised, ([, node]) => addressOf(node))
+      .filter((nodes) => nodes.length > 1)
+      .map((nodes) => nodes.map(([id]) => id));
+  }
 
   /** Returns `broker 2 (kafka-2:9092)`. */
   nameOf(nodeId: number): string {
@@ -81,6 +90,7 @@ export class AskedBrokers {
       return false;
     }
     if (request?.topics?.length !== 0) this.#metadataCount++;
+    this.controllerId = response.controllerId;
     this.advertised = new Map(response.brokers.slice(0, MAX_NODES).map((node) => [node.nodeId, node]));
     return true;
   }

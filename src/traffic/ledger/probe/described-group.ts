@@ -1,4 +1,4 @@
-import { BoundedMap } from "../../../core/collections/index.ts";
+import { BoundedMap, groupsByKey } from "../../../core/collections/index.ts";
 import { Occurrences, type Sighting } from "../measures/occurrences.ts";
 import { Series } from "../measures/series.ts";
 import type { Partition } from "../partitions/partition.ts";
@@ -9,6 +9,8 @@ export interface Turnover {
   member: DescribedMember;
   joins: number;
   leaves: number;
+  /** Whether several members had this client ID and host at once. */
+  isShared: boolean;
 }
 
 const MAX_CLIENTS = 200;
@@ -83,12 +85,15 @@ export class DescribedGroup {
 
   /** Returns whether a member has come or gone. */
   #addTurnover(before: readonly DescribedMember[], now: readonly DescribedMember[]): boolean {
+    const keyOf = ({ host, clientId }: DescribedMember): string => `${host} ${clientId}`;
     const turnoverOf = (member: DescribedMember): Turnover =>
-      this.turnover.at(`${member.host} ${member.clientId}`, () => ({ member, joins: 0, leaves: 0 }));
+      this.turnover.at(keyOf(member), () => ({ member, joins: 0, leaves: 0, isShared: false }));
     const joined = without(now, before);
     const left = without(before, now);
     for (const member of joined) turnoverOf(member).joins++;
     for (const member of left) turnoverOf(member).leaves++;
+    for (const [key, same] of [...groupsByKey(before, keyOf), ...groupsByKey(now, keyOf)])
+      if (same.length > 1 && this.turnover.has(key)) this.turnover.get(key)!.isShared = true;
     return joined.length + left.length > 0;
   }
 }

@@ -103,13 +103,14 @@ export class ProbeFacts {
     if (!request || !response) return;
     this.#cluster.addMetadata(exchange);
     this.#partitions.addTopics(exchange);
+    const asked = new Set(request.topics?.map(({ name }) => name));
     for (const { name, topicId, errorCode, partitions, topicAuthorizedOperations: operations } of response.topics) {
       if (!name) continue;
       if (topicId && errorCode === 0) this.topicIds.at(name, () => topicId);
       const fewest = partitions.reduce((least, { replicaNodes }) => Math.min(least, replicaNodes.length), MAX_ENTRIES);
       if (errorCode === 0) this.replicaCounts.at(name, () => fewest);
       this.lacksListener ||= partitions.some((entry) => entry.errorCode === errorCodes.LISTENER_NOT_FOUND);
-      if (request.topics === null) continue;
+      if (!asked.has(name)) continue;
       this.namedTopics.delete(name);
       this.namedTopics.at(name, () => ({ ...sightingOf(exchange), errorCode, operations }));
     }

@@ -1,5 +1,4 @@
 import { command } from "../../../../causes/advice/index.ts";
-import { groupsOf } from "../../../../core/collections/index.ts";
 import { errorCodes } from "../../../../core/messages/index.ts";
 import { amountOf, capital, duration, listed, named, quoted } from "../../../../core/text/index.ts";
 import { type AskedBroker, addressOf, type Ledger, type Unanswered } from "../../../ledger/index.ts";
@@ -18,7 +17,7 @@ const QUORUM_ERRORS: readonly number[] = [
 /** Several brokers advertise one address. */
 export const oneAddress: Check<number[]> = {
   id: "shared-address",
-  find: sharersIn,
+  find: ({ probe }) => probe.brokers.sharers,
   describe([ids], { probe }) {
     const address = addressOf(probe.brokers.advertised.get(ids[0]!)!);
     return {
@@ -36,7 +35,7 @@ export const oneAddress: Check<number[]> = {
 export const otherBroker: Check<AskedBroker> = {
   id: "wrong-broker",
   find(ledger) {
-    const sharers = sharersIn(ledger).flat();
+    const sharers = ledger.probe.brokers.sharers.flat();
     return [...ledger.probe.brokers.all.values()].filter(
       ({ stranger, nodeId }) => stranger && !sharers.includes(nodeId),
     );
@@ -128,7 +127,7 @@ export const weakQuorum: Check<number> = {
       summary: `${capital(ids)} ${silent.length === 1 ? "has" : "have"} fallen behind the quorum`,
       details: [
         Number.isFinite(longest)
-          ? `The last time with all records was ${duration(longest)} ago.`
+          ? `It last caught up ${duration(longest)} ago.`
           : `Since controller ${leaderId} became the leader, ${ids} never had all records.`,
         `The quorum has ${amountOf(voters.length, "voter")}.${spare <= 0 ? " If one more fails, the cluster has no controller." : ""}`,
       ],
@@ -152,10 +151,4 @@ export function quorumTroubleIn({ probe: { health, brokers } }: Ledger): number 
 
 function isSilent({ silentSeconds }: { silentSeconds: number }): boolean {
   return silentSeconds >= SILENT_SECONDS;
-}
-
-function sharersIn({ probe }: Ledger): number[][] {
-  return groupsOf(probe.brokers.advertised, ([, node]) => addressOf(node))
-    .filter((nodes) => nodes.length > 1)
-    .map((nodes) => nodes.map(([id]) => id));
 }

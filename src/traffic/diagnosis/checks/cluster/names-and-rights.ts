@@ -52,7 +52,7 @@ export const missingGroup: Check<DescribedGroup> = {
       summary: `${theGroup(group)} doesn't exist`,
       details: [
         similar ? `Did you mean ${quoted(similar)}?` : "No group that this user may see has a similar name.",
-        "A group appears when a consumer joins it or commits. It goes when its offsets expire, by default after 7 days without members.",
+        "A group appears when a consumer joins it or commits. It is deleted when its offsets expire, by default after 7 days without members.",
       ],
       fix: "Correct the name. If it is right, check that the consumer runs, and uses this cluster.",
       evidence: [group.error!.exchange],
@@ -71,7 +71,10 @@ export const missingCoordinator: Check<DescribedGroup> = {
         !latest &&
         !error &&
         probe.brokers.advertised.size > 0 &&
-        [...probe.brokers.advertised.keys()].every((id) => probe.groups.listings.has(id)),
+        [...probe.brokers.advertised.keys()].every(
+          (id) => probe.groups.listings.has(id) && probe.brokers.isWorking(id),
+        ) &&
+        probe.brokers.sharers.length === 0,
     ),
   describe: ([group], ledger) => ({
     subjects: [group.id],

@@ -22,7 +22,7 @@ export const restlessGroup: Check<DescribedGroup> = {
     const turnover = [...group.turnover.values()];
     const restless = highest(turnover, ({ joins, leaves }) => 2 * Math.min(joins, leaves) + Number(joins > leaves));
     const returns = restless !== undefined && restless.joins > 0 && restless.leaves > 0;
-    const isLoop = returns && restless.joins + restless.leaves >= 3;
+    const isLoop = returns && !restless.isShared && restless.joins + restless.leaves >= 3;
     const lags = lagsOfGroup(group, ledger);
     const standstills = standstillsIn(ledger).filter((one) => one.group === group);
     const isStopped = standstills.length > 0 && lags.every(({ moves }) => moves.length === 0);
@@ -79,13 +79,16 @@ export const endlessRebalance: Check<DescribedGroup> = {
         `Its state is ${quoted(latest!.groupState)}, with ${amountOf(members.length, "member")}.${lag > 0 ? ` The lag is ${amount(lag)}.` : ""}`,
         revoking
           ? `${capital(theMember(revoking))} hasn't given up its partitions yet.`
-          : members.length > 0 &&
+          : latest!.groupState === "PreparingRebalance" &&
             `The coordinator doesn't show which member it waits for. It has ${named(
               "client",
               members.map(({ clientId }) => clientId),
             )}.`,
       ],
-      fix: "Find the member that doesn't call poll, for example with thread dumps. A member that has died is removed after its session timeout.",
+      fix:
+        latest!.groupState === "NotReady"
+          ? "Read the application's log. In this state, a Streams group can't assign its tasks, for example because a topic is missing."
+          : "Find the member that doesn't call poll, for example with thread dumps. A member that has died is removed after its session timeout.",
       commands: [isConsumerGroup(group) && command("listMembers", { ...toolTarget(ledger), group: group.id })],
       evidence: [latest!.exchange, rebalancingSince!.exchange],
       fields: ["groupState"],

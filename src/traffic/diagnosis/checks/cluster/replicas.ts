@@ -32,7 +32,9 @@ export const underReplicated: Check<TroubledPartition> = {
   find: troubledIn,
   keyOf: () => undefined,
   describe(partitions, ledger) {
-    const mayBeMoving = !ledger.probe.health.adding && partitions.every(({ offline }) => offline.length === 0);
+    const { adding, minInSync } = ledger.probe.health;
+    // While a reassignment adds replicas, the old ones stay in sync.
+    const mayBeMoving = !adding && partitions.every(({ offline, inSync }) => offline.length === 0 && inSync.length > 1);
     return {
       ...sharedParts(partitions, ledger),
       isNote: mayBeMoving,
@@ -40,8 +42,9 @@ export const underReplicated: Check<TroubledPartition> = {
       details: [
         exampleText(partitions),
         missingText(partitions, ledger),
-        mayBeMoving && "A reassignment looks the same. This user may not list reassignments.",
-        "Writes still work, but fewer brokers have each record.",
+        mayBeMoving && "A reassignment looks the same. The cluster didn't list its reassignments to this user.",
+        partitions.every(({ topic }) => minInSync.has(topic)) &&
+          "Writes still work, but fewer brokers have each record.",
       ],
     };
   },

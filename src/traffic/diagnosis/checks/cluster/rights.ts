@@ -34,6 +34,7 @@ export const rightsIn: (ledger: Ledger) => readonly Right[] = cached((ledger) =>
   const isWorking = named.some(
     (group) => group.members.length > 0 || lagsOfGroup(group, ledger).some(({ moves }) => moves.length > 0),
   );
+  const read = new Set(named.flatMap(({ topics }) => topics));
   const rightOf = (
     kind: Right["kind"],
     name: string,
@@ -46,7 +47,15 @@ export const rightsIn: (ledger: Ledger) => readonly Right[] = cached((ledger) =>
     const isTold = bits !== undefined && (bits & OPERATION_BITS.Describe) !== 0;
     const has = wanted.filter((operation) => isTold && (bits & OPERATION_BITS[operation]) !== 0);
     const lacks = isTold || isHidden ? wanted.filter((operation) => !has.includes(operation)) : [];
-    return { kind, name, has, lacks, isHidden, isNeeded: has.length === 0 && (isHidden || !isWorking), exchange };
+    return {
+      kind,
+      name,
+      has,
+      lacks,
+      isHidden,
+      isNeeded: has.length === 0 && !(isWorking && (!isHidden || (kind === "topic" && read.has(name)))),
+      exchange,
+    };
   };
   const topics = [...namedTopics].flatMap(([name, { errorCode, operations, exchange }]) => {
     const isHidden = errorCode === errorCodes.TOPIC_AUTHORIZATION_FAILED;

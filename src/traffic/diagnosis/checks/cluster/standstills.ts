@@ -36,6 +36,8 @@ export const TRAIL_SECONDS = 5;
 /** A standstill must last this share of all samples. A shorter one may be a pause between two commits. */
 const MIN_SHARE = 2 / 3;
 
+const keepingUp = new WeakMap<MemberLag, boolean>();
+
 /** All standstills of the chosen groups, those with the highest lag first. */
 export const standstillsIn: (ledger: Ledger) => readonly Standstill[] = cached((ledger) =>
   memberLagsIn(ledger)
@@ -63,8 +65,13 @@ export function standstillsToRead(ledger: Ledger): Standstill[] {
 }
 
 /** Whether a member commits its other partitions again and again, and has no backlog there that keeps it busy. */
-export function keepsUpElsewhere({ reader, partition }: Standstill): boolean {
-  return keepsUp(reader.lags.filter((lag) => lag.partition !== partition && lag.moves.length > 0));
+export function keepsUpElsewhere({ reader }: Standstill): boolean {
+  if (!keepingUp.has(reader)) {
+    const isMoving = ({ moves, first, last }: PartitionLag): boolean =>
+      last.time - (moves.at(-1) ?? first.time) < MIN_SHARE * (last.time - first.time);
+    keepingUp.set(reader, keepsUp(reader.lags.filter(isMoving)));
+  }
+  return keepingUp.get(reader)!;
 }
 
 /** Whether partitions get new commits, and each of these is near their end. */

@@ -1,9 +1,9 @@
 import { command } from "../../../../causes/advice/index.ts";
 import { amount, capital, duration, named } from "../../../../core/text/index.ts";
-import type { Ledger, MemberLag } from "../../../ledger/index.ts";
+import type { Ledger } from "../../../ledger/index.ts";
 import type { Cause, Check } from "../../check.ts";
 import { lookup, recordAt } from "../../lookups.ts";
-import { lagPicture, libraryOf, memberLagsOfGroup, theGroup, theMember, thePartitions, toolTarget } from "./common.ts";
+import { lagPicture, libraryOf, memberLagsIn, theGroup, theMember, thePartitions, toolTarget } from "./common.ts";
 import {
   ageOf,
   commitsRarely,
@@ -17,10 +17,11 @@ import {
   stillText,
 } from "./standstills.ts";
 
-/** The default of `max.poll.interval.ms`. A record that is this old has waited longer than a consumer may take. */
-const OLD_SECONDS = 300;
-
 const standstillsOf = lookup(standstillsIn, ({ reader }) => reader);
+const keepingUpIn = lookup(
+  (ledger) => memberLagsIn(ledger).filter(({ lags }) => keepsUp(lags)),
+  ({ group }) => group,
+);
 
 /** A member commits nothing, while records wait. Without a fact that rules out rare commits, it's a note. */
 export const stoppedMember: Check<Standstill> = {
@@ -32,7 +33,9 @@ export const stoppedMember: Check<Standstill> = {
     const proven = candidates.filter((one) => proofOf(one, ledger));
     const standstills = proven.length > 0 ? proven : candidates;
     const [first] = standstills;
-    if (!first || (proven.length === 0 && !first.group.isNamed)) return undefined;
+    // Many healthy groups commit rarely. Without a name, only those with old records get a note.
+    const isWorthNote = first && (first.group.isNamed || (ageOf(first) ?? 0) >= RARE_COMMIT_SECONDS);
+    if (!first || (proven.length === 0 && !isWorthNote)) return undefined;
     const { group, owner, last, partition, hasCommit } = first;
     const others = new Set(standstills.map((one) => one.owner)).size - 1;
     const age = ageOf(first);
@@ -44,7 +47,7 @@ export const stoppedMember: Check<Standstill> = {
       summary: `${theGroup(group)} ${proven.length > 0 ? "has stopped committing" : "is stuck, or commits rarely"}`,
       details: [
         owner && `${capital(theMember(owner))} has ${thePartitions(own)}.`,
-        others > 0 && `The same holds for ${amount(others)} more of its members.`,
+        others > 0 && `The same is true for ${amount(others)} more of its members.`,
         stillText(`Nothing was committed on ${thePartitions(standstills)}`, standstills),
         age !== undefined && `By its timestamp, the record at offset ${amount(last.offset)} is ${duration(age)} old.`,
         proofOf(first, ledger),
@@ -68,8 +71,8 @@ export const stuckPartition: Cause<Standstill> = {
   id: "stuck-consumer",
   fits(standstill, ledger) {
     const { reader, owner, seconds, hasCommit, group } = standstill;
-    if (!hasCommit || seconds < MIN_STILL_SECONDS) return false;
-    if (isAtOddRecord(standstill)) return true;
+    if (!hasCommit || seconds < MIN_STILL_SECONDS || !hasWaitingRecord(standstill)) return false;
+    if (isAtBrokenRecord(standstill)) return true;
     if (!owner || group.rebalancingSince || group.rebalances.count > 0) return false;
     const isOnlyOne = standstillsOf(reader, ledger).length === 1 && reader.moves.length === 0;
     return keepsUpElsewhere(standstill) || (isOnlyOne && proofOf(standstill, ledger) !== undefined);
@@ -95,9 +98,7 @@ export const stuckPartition: Cause<Standstill> = {
         group.members.length === 0 && "The group has no members now.",
         stillText("Nothing was committed", [first]),
         oddRecordText([first]),
-        keepsUpElsewhere(first)
-          ? "The same member keeps up on its other partitions."
-          : !isOdd && proofOf(first, ledger),
+        keepsUpElsewhere(first) ? "The same member keeps up on its other partitions." : proofOf(first, ledger),
         !isOdd && "The consumer may retry this record or a later one, hang, or have paused the partition.",
         others.length > 0 && `The group is also stuck on ${thePartitions(others)}.`,
       ],
@@ -118,25 +119,30 @@ export function isUnexplained({ group, reader, owner, seconds }: Standstill): bo
   return hasReader && reader.moves.length === 0 && seconds > 0 && !group.rebalancingSince;
 }
 
-/** Returns the fact that rules out rare commits. */
-export function proofOf(standstill: Standstill, ledger: Ledger): string | undefined {
-  const { group, reader, owner, seconds } = standstill;
+/** Returns the fact that rules out rare commits. The age of a record doesn't, because every backlog has old ones. */
+function proofOf(standstill: Standstill, ledger: Ledger): string | undefined {
+  const { group, owner, seconds } = standstill;
   // A group without any offset may store them elsewhere.
-  if (group.offsets.size === 0 || seconds < MIN_STILL_SECONDS) return undefined;
-  const isPeer = (other: MemberLag): boolean => other !== reader && other.member !== undefined && keepsUp(other.lags);
-  const peer = memberLagsOfGroup(group, ledger).find(isPeer)?.member;
+  if (group.offsets.size === 0 || seconds < MIN_STILL_SECONDS || !hasWaitingRecord(standstill)) return undefined;
+  const peer = keepingUpIn(group, ledger).find(({ member }) => member && member !== owner)?.member;
   if (peer) return `${capital(theMember(peer))} of the same group keeps up.`;
   // Sinks of Connect can commit once for each file, which can take hours.
-  if (libraryOf(owner)?.framework === "Connect") return undefined;
-  if (seconds >= RARE_COMMIT_SECONDS) return "That is longer than any client's default between two commits.";
-  const isOld = !commitsRarely(owner) && (ageOf(standstill) ?? 0) >= OLD_SECONDS;
-  return isOld && seconds >= 2 * MIN_STILL_SECONDS ? "By default, a consumer commits every 5 s." : undefined;
+  if (libraryOf(owner)?.framework === "Connect" || seconds < RARE_COMMIT_SECONDS) return undefined;
+  return "That is longer than any client's default between two commits.";
 }
 
-/** A group that commits rarely can stop before any record by chance. But then that record is a recent one. */
-function isAtOddRecord(standstill: Standstill): boolean {
+/** A lag that doesn't grow can consist of markers and aborted records. */
+function hasWaitingRecord({ records, arrived }: Standstill): boolean {
+  return records !== undefined || arrived > 0;
+}
+
+function isAtOddRecord({ records }: Standstill): boolean {
+  return records?.odd !== undefined && records.odd.offset === records.next;
+}
+
+/** Whether the next record alone shows why. A group can stop before a tombstone or a new schema by chance. */
+function isAtBrokenRecord(standstill: Standstill): boolean {
   const { records, owner, group } = standstill;
-  const isByChance = commitsRarely(owner) && (ageOf(standstill) ?? 0) < RARE_COMMIT_SECONDS;
   const isAbandoned = group.members.length === 0 && group.rebalances.count === 0 && !group.isNamed;
-  return records?.odd !== undefined && records.odd.offset === records.next && !isByChance && !isAbandoned;
+  return isAtOddRecord(standstill) && !records!.odd!.mayBeNormal && !commitsRarely(owner) && !isAbandoned;
 }

@@ -42,7 +42,7 @@ export const blockingTransaction: Cause<Standstill> = {
       summary: `An open transaction blocks ${named("group", group.id)} on ${named("partition", names)}`,
       details: [
         `The group waits at the last stable offset ${amount(partition.held!.offset)} of ${named("partition", partition.name)}. The end is at ${amount(last.end)}.`,
-        owner && `${capital(theMember(owner))} has the partition. With read_committed, it can't read on.`,
+        owner && `${capital(theMember(owner))} has the partition. With read_committed, it can't read past that offset.`,
         ownerText(partition, ledger),
         transaction?.isWriting && "Its producer still writes to it, so it may commit rarely on purpose.",
       ],

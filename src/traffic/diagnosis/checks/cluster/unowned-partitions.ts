@@ -31,7 +31,7 @@ export const noMembers: Cause<Standstill> = {
         stillText("Nothing was committed", standstills),
         groups.length === 1 && oddRecordText(standstills),
         "The application is down, uses another group ID, or can't join. For a job between two runs, this is normal.",
-        "Flink and other programs that choose their own partitions are no members either, and can commit rarely.",
+        "Flink and other programs that choose their own partitions aren't members either, and can commit rarely.",
       ],
       fix: "If the application should run, start it. If it runs, read its log, and check its group ID and its cluster.",
       evidence: [group.latest!.exchange, first.last.exchange],
