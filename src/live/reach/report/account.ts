@@ -1,4 +1,3 @@
-import type { FindingId } from "../../../causes/situations/index.ts";
 import type { Some } from "../../../core/collections/index.ts";
 import { listed, quoted } from "../../../core/text/index.ts";
 import { inOneLine } from "../../client/index.ts";
@@ -26,7 +25,7 @@ export const REACH_FINDINGS = [
   "untrusted-certificate",
   "wrong-certificate-name",
   "wrong-mechanism",
-] as const satisfies readonly FindingId[];
+] as const;
 
 /** One obstacle in words. */
 export interface ObstacleAccount {
