@@ -2,6 +2,7 @@ import { counted, duration, named } from "../../../core/text/index.ts";
 import type { Ledger } from "../../ledger/index.ts";
 import type { Described } from "../check.ts";
 import { CLUSTER_CHECKS } from "../checks/cluster/all.ts";
+import { standstillsIn } from "../checks/cluster/standstills.ts";
 import type { Status } from "../finding.ts";
 import { chosenFindings, type DiagnosisReport, problemsIn, type ReportChoice } from "../findings-of.ts";
 import { gapsIn, undecidedIn } from "./gaps.ts";
@@ -29,7 +30,8 @@ export function clusterReportOf(ledger: Ledger, connection?: ConnectionFacts, ch
   );
   const gaps = hasCluster ? [...gapsIn(ledger, withProblem)] : [];
   const isIncomplete = !hasCluster || connection?.isInterrupted === true || gaps.some(({ isMajor }) => isMajor);
-  const isUndecided = isIncomplete || undecidedIn(ledger).length > 0;
+  const hasNamedBacklog = standstillsIn(ledger).some(({ group, reader }) => group.isNamed && reader.moves.length === 0);
+  const isUndecided = isIncomplete || hasNamedBacklog || undecidedIn(ledger).length > 0;
   const { topic, group } = choice?.filter ?? {};
   return {
     headline: headlineOf(ledger, problemsIn(findings), isUndecided, connection !== undefined),
