@@ -74,7 +74,8 @@ describe("kwire send", () => {
   });
 });
 
-describe.each([["send", "ApiVersions", "0"], ["compat"]])("%s prints one line for", (...command) => {
+describe.each([["send", "ApiVersions", "0"], ["compat"]])("%s prints the cause in one line for", (...command) => {
+  const pointer = command[0] === "compat" ? [expect.stringContaining("run: kwire diagnose --to 127.0.0.1:")] : [];
   const flood = (socket: Socket): void => {
     socket.write(hex("00100000"));
     const timer = setInterval(() => socket.write("x"), 5);
@@ -100,15 +101,13 @@ describe.each([["send", "ApiVersions", "0"], ["compat"]])("%s prints one line fo
   ])("%s", async (_, respond, cause, flags = []) => {
     using server = await startServer((socket) => socket.once("data", () => respond(socket)));
     const { code, stderr } = await kwire([...command, "--to", server.to, ...flags]);
-    expect([code, stderr.split("\n")]).toEqual([1, [expect.stringMatching(cause), ""]]);
+    expect([code, stderr.split("\n")]).toEqual([1, [expect.stringMatching(cause), ...pointer, ""]]);
   });
 
   test("a refused connection", async () => {
     const to = `127.0.0.1:${await freePort()}`;
-    expect(await kwire([...command, "--to", to])).toMatchObject({
-      code: 1,
-      stderr: `cannot connect to ${to}: connection refused\n`,
-    });
+    const { code, stderr } = await kwire([...command, "--to", to]);
+    expect([code, stderr.split("\n")]).toEqual([1, [`cannot connect to ${to}: connection refused`, ...pointer, ""]]);
   });
 });
 
@@ -127,6 +126,16 @@ describe("kwire compat --to", () => {
     const { code, stdout } = await kwire(["compat", "--to", broker.to]);
     expect(code).toBe(0);
     expect(stdout).toMatch(new RegExp(`1 +${broker.to} +yes[\\s\\S]*Metadata +12`));
+    expect(stdout).toContain(`\n  kwire diagnose --to ${broker.to}\n`);
+  });
+
+  test("points to diagnose if it can't connect, with the flags that diagnose takes", async () => {
+    const to = `127.0.0.1:${await freePort()}`;
+    expect(await kwire(["compat", "--to", to, "--tls", "--client-id", "a", "--json"])).toMatchObject({
+      code: 1,
+      stdout: "",
+      stderr: `cannot connect to ${to}: connection refused\nTo find the cause, run: kwire diagnose --to ${to} --tls\n`,
+    });
   });
 
   test("finds an address that can't be reached", async () => {

@@ -1,13 +1,16 @@
+import { KwireError } from "../../../core/error/index.ts";
 import {
   type ApiVersionsBody,
   askVersions,
+  type BrokerTarget,
   explainClose,
   openChannel,
   type Reached,
   surveyBrokers,
 } from "../../../live/client/index.ts";
 import { CHECK_FAILED, report } from "../../io/report.ts";
-import { oneLine, style } from "../../io/style.ts";
+import { shellWord } from "../../io/shell-word.ts";
+import { oneLine, style, UNBROKEN } from "../../io/style.ts";
 import { table } from "../../io/table.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import type { BrokerFlags } from "../send/broker-flags.ts";
@@ -23,11 +26,41 @@ export interface LiveFacts {
   address: string;
   json: object;
   text: string;
+  /** Ends the text output, and names the command that checks more. */
+  pointer: string;
 }
 
-/** Asks a broker for its versions, features and addresses. If only the addresses fail, it reports that and goes on. */
-export async function askBroker(terminal: Terminal, to: string | undefined, flags: BrokerFlags): Promise<LiveFacts> {
+/**
+ * Asks a broker for its versions, features and addresses. If only the addresses fail, it reports that and goes on.
+ * If the connection fails, it reports that and returns undefined.
+ * @param args the connection flags, as they were given
+ */
+export async function askBroker(
+  terminal: Terminal,
+  to: string | undefined,
+  flags: BrokerFlags,
+  args: readonly string[],
+): Promise<LiveFacts | undefined> {
   const target = targetOfFlags(to, flags);
+  const command = diagnoseCommand(to, args);
+  try {
+    const pointer = `\nTo check the cluster's health, your access and the lag of groups, run:\n${UNBROKEN}  ${command}\n`;
+    return { ...(await factsOf(terminal, target)), pointer };
+  } catch (error) {
+    if (!(error instanceof KwireError)) throw error;
+    report(terminal, error);
+    terminal.note(`${UNBROKEN}To find the cause, run: ${command}`);
+    return undefined;
+  }
+}
+
+/** Leaves out --client-id, which is a filter for captures in `diagnose`. */
+function diagnoseCommand(to: string | undefined, args: readonly string[]): string {
+  const kept = args.filter((arg, i) => arg !== "--client-id" && args[i - 1] !== "--client-id");
+  return `kwire diagnose ${[...(to === undefined ? [] : ["--to", to]), ...kept].map(shellWord).join(" ")}`;
+}
+
+async function factsOf(terminal: Terminal, target: BrokerTarget): Promise<Omit<LiveFacts, "pointer">> {
   const channel = await openChannel(target);
   try {
     const { body, bytes } = await askVersions(channel);

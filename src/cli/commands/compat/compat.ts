@@ -93,9 +93,10 @@ export function addCompat(program: Command, terminal: Terminal): void {
   addBrokerFlags(command)
     .addHelpText("after", EXAMPLES)
     .action((client, broker, options) => {
-      const [connectionFlag] = givenBrokerFlags(command);
-      if (options.to?.includes(":") ?? options.config !== undefined) return meetBroker(terminal, client, options);
-      if (connectionFlag) throw usage("compat", `${connectionFlag} needs --to HOST:PORT`);
+      const flags = givenBrokerFlags(command);
+      if (options.to?.includes(":") ?? options.config !== undefined)
+        return meetBroker(terminal, client, options, flags);
+      if (flags.length > 0) throw usage("compat", `${flags[0]} needs --to HOST:PORT`);
       return compatCommand(terminal, client, broker, options);
     });
 }
@@ -174,7 +175,12 @@ function clientRelease(history: ApiHistory, { client }: CompatOptions): string {
   return client === undefined ? history.releases.at(-1)! : findRelease(history, client);
 }
 
-async function meetBroker(terminal: Terminal, client: string | undefined, options: CompatOptions): Promise<void> {
+async function meetBroker(
+  terminal: Terminal,
+  client: string | undefined,
+  options: CompatOptions,
+  flags: readonly string[],
+): Promise<void> {
   const stray = (["response", "listener", "unstable", "release", "from", "ranges"] as const).find(
     (name) => options[name],
   );
@@ -183,7 +189,8 @@ async function meetBroker(terminal: Terminal, client: string | undefined, option
     throw usage("compat", "a live broker can't be used with releases: name the client with --client");
   const history = apiHistory(defaultCatalog().history!);
   const release = clientRelease(history, options);
-  const live = await (await import("./compat-live.ts")).askBroker(terminal, options.to, options);
+  const live = await (await import("./compat-live.ts")).askBroker(terminal, options.to, options, flags);
+  if (!live) return;
   const response = readApiVersions(defaultCatalog().message("ApiVersionsResponse"), live.bytes);
   return meetResponse(terminal, history, release, response, options, live);
 }
@@ -239,6 +246,7 @@ async function meetResponse(
     guess?.distance === 0 ? listenersOf(history, apiKey, guess.release) : [];
   const words = { serverName: "server", listenersAt };
   await terminal.print(`\n${negotiationText(`A client of Kafka ${release} and this server`, rows, words)}`);
+  if (live) await terminal.print(live.pointer);
   for (const warning of warnings.slice(0, MAX_WARNINGS)) terminal.warn(warning);
   if (warnings.length > MAX_WARNINGS) terminal.note(`${warnings.length - MAX_WARNINGS} more warnings`);
 }

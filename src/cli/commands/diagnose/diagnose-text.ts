@@ -7,6 +7,7 @@ import {
 } from "../../../traffic/diagnosis/index.ts";
 import { BAD_INPUT, CHECK_FAILED } from "../../io/report.ts";
 import { SERVED_SITE } from "../../io/served-site.ts";
+import { shellWord } from "../../io/shell-word.ts";
 import { oneLine, style, UNBROKEN } from "../../io/style.ts";
 import { widest } from "../../io/table.ts";
 import type { Terminal } from "../../io/terminal.ts";
@@ -44,12 +45,12 @@ export function reportText(
 
 /** Returns the start of the commands that show a finding's evidence and its record. */
 export function captureCommand(input: readonly string[]): string {
-  return `kwire capture ${input.map(quoted).join(" ")}`;
+  return `kwire capture ${input.map(shellWord).join(" ")}`;
 }
 
 /** Returns the flags that find a record. A topic that begins with a minus would be read as a flag. */
 export function recordFlags({ topic, partition, offset }: RecordPlace): string {
-  return `--topic${topic.startsWith("-") ? "=" : " "}${quoted(topic)} --partition ${partition} --offset ${offset}`;
+  return `--topic${topic.startsWith("-") ? "=" : " "}${shellWord(topic)} --partition ${partition} --offset ${offset}`;
 }
 
 /** Writes a finding. With a command, the record and the evidence are lines that you can run. */
@@ -84,11 +85,4 @@ function statusesText(statuses: readonly Status[]): string {
         `${part.padEnd(partWidth)}  ${style(colours[result], result.padEnd(resultWidth))}  ${oneLine(text)}`,
     )
     .join("\n");
-}
-
-/** Single quotes keep a name as it is, in sh and in PowerShell. */
-function quoted(word: string): string {
-  const isWindows = process.platform === "win32";
-  if (/^[\w./:@+-]+$/.test(isWindows ? word.replaceAll("\\", "/") : word)) return word;
-  return `'${word.replaceAll("'", isWindows ? "''" : "'\\''")}'`;
 }

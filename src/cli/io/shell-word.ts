@@ -1,0 +1,6 @@
+/** Writes an argument of a command that can be copied. Single quotes keep it as it is, in sh and in PowerShell. */
+export function shellWord(word: string): string {
+  const isWindows = process.platform === "win32";
+  if (/^[\w./:@+-]+$/.test(isWindows ? word.replaceAll("\\", "/") : word)) return word;
+  return `'${word.replaceAll("'", isWindows ? "''" : "'\\''")}'`;
+}
