@@ -17,7 +17,7 @@ Only the link that the command prints can read the file, or send requests to the
 Examples:
   kwire serve                         the reference, guides and workbench
   kwire serve broker.pcap             a capture in the workbench
-  kwire serve --to localhost:9092     send the requests of the pages to a broker
+  kwire serve --to localhost:9092     send requests to a broker, and diagnose its cluster
   kwire serve --port 8080 --no-open   print the link, but open no browser`;
 
 interface ServeOptions extends BrokerFlags {
@@ -47,13 +47,14 @@ async function relayOf(command: Command, options: ServeOptions): Promise<BrokerR
     if (stray) throw usage("serve", `${stray} needs --to HOST:PORT`);
     return undefined;
   }
-  const [{ relayTo }, { targetOfFlags }, { pinTarget }] = await Promise.all([
+  const [{ relayTo }, { optionsOfFlags }, { pinTarget, targetOf }] = await Promise.all([
     import("../server/broker-relay.ts"),
     import("./send/flag-target.ts"),
     import("../../live/client/index.ts"),
   ]);
+  const access = optionsOfFlags(options.to, options);
   // The page names the broker before it sends, so the broker must not change.
-  return relayTo(await pinTarget(targetOfFlags(options.to, options)));
+  return relayTo(await pinTarget(targetOf(access.broker, access.secrets)), access);
 }
 
 async function serveCommand(

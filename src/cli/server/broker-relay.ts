@@ -8,8 +8,10 @@ import {
   openChannel,
   splitRequests,
 } from "../../live/client/index.ts";
+import { type ClusterAccess, DiagnosisRoute } from "./diagnosis-route.ts";
 import { createToken, hasOwnOrigin, hasToken } from "./guards.ts";
 import { refuse } from "./local-server.ts";
+import { bodyOf } from "./request-body.ts";
 
 const MAX_REQUEST_BYTES = 16 << 20;
 
@@ -23,7 +25,7 @@ if (token) localStorage.setItem("broker-token", token);
 location.replace(location.origin + "/" + page);
 </script>`;
 
-/** Lets the site's pages send requests to one broker. */
+/** Lets the site's pages send requests to one broker, and diagnose its cluster. */
 export interface BrokerRelay {
   /** The start of the link, from the site's root. The page to open follows it. */
   entry: string;
@@ -32,9 +34,13 @@ export interface BrokerRelay {
   listener: RequestListener;
 }
 
-/** Relays requests of those who have the link. Nothing in them can change the target, or permit writes. */
-export function relayTo(target: BrokerTarget): BrokerRelay {
+/**
+ * Relays requests of those who have the link. Nothing in them can change the target, or permit writes.
+ * @param access the options that the target was made from. A diagnosis tries all their addresses.
+ */
+export function relayTo(target: BrokerTarget, access: ClusterAccess): BrokerRelay {
   const token = createToken();
+  const diagnosis = new DiagnosisRoute(access);
   const listener: RequestListener = (request, response) => {
     response.setHeader("Cache-Control", "no-store");
     const route = `${request.method} ${request.url}`;
@@ -44,8 +50,10 @@ export function relayTo(target: BrokerTarget): BrokerRelay {
     if (!hasToken(request, token)) return refuse(response, 401, "Open the link that kwire serve printed.");
     if (route === "GET /broker/address")
       return void response.writeHead(200, { "Content-Type": "text/plain; charset=utf-8" }).end(target.endpoint.text);
+    if (route === "POST /broker/diagnose") return void diagnosis.run(request, response).catch(() => response.destroy());
+    if (route === "DELETE /broker/diagnose") return diagnosis.stop(response);
     if (route !== "POST /broker/send" && route !== "POST /broker/send?confirmed")
-      return refuse(response, 404, "Expected POST /broker/send.");
+      return refuse(response, 404, "Expected POST /broker/send or POST /broker/diagnose.");
     response.setHeader("Kwire-Broker", target.endpoint.text);
     relay(target, request, response).catch((error: Error) => refuse(response, 502, error.message));
   };
@@ -53,7 +61,7 @@ export function relayTo(target: BrokerTarget): BrokerRelay {
 }
 
 async function relay(target: BrokerTarget, request: IncomingMessage, response: ServerResponse): Promise<void> {
-  const bytes = await bodyOf(request);
+  const bytes = await bodyOf(request, MAX_REQUEST_BYTES);
   if (!bytes?.length) return refuse(response, 400, "Expected a request of at most 16 MiB.");
   const frames = splitRequests(bytes);
   const effect = frames.map(effectOf).find(Boolean);
@@ -84,14 +92,4 @@ async function relay(target: BrokerTarget, request: IncomingMessage, response: S
   } finally {
     channel.close();
   }
-}
-
-async function bodyOf(request: IncomingMessage): Promise<Uint8Array | undefined> {
-  const chunks: Buffer[] = [];
-  let size = 0;
-  for await (const chunk of request) {
-    size += chunk.length;
-    if (size <= MAX_REQUEST_BYTES) chunks.push(chunk);
-  }
-  return size <= MAX_REQUEST_BYTES ? Buffer.concat(chunks) : undefined;
 }

@@ -18,7 +18,8 @@ async function start(write: boolean) {
       socket.write(Buffer.from(RESPONSE, "hex"));
     }),
   );
-  const { entry, listener } = relayTo(targetOf({ to: broker.to, write }));
+  const options = { to: broker.to, write };
+  const { entry, listener } = relayTo(targetOf(options), { broker: options });
   const { url, close } = await startLocalServer(listener, { port: 0 });
   onTestFinished(async () => {
     broker.stop();
