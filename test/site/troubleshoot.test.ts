@@ -27,6 +27,12 @@ test("the table of checks has each finding once, and names the checks that a cau
   expect(explainsOf("unanswered-requests")).toEqual([]);
 });
 
+test("the table of checks keeps the rules for captures and for a live cluster apart", () => {
+  const rows = new Map(checkTable().flatMap(({ rows }) => rows.map((row) => [row.id, row] as const)));
+  expect(rows.get("consumer-lag")).toMatchObject({ isLiveOnly: false, foundLiveIf: expect.stringMatching(/^The lag/) });
+  expect(rows.get("no-members")).toMatchObject({ isLiveOnly: true, foundIf: expect.stringMatching(/^A group/) });
+});
+
 test("the captures take at most 33.4 KB on average", () => {
   const bytes = incidents.reduce((sum, incident) => sum + captureOf(incident).length, 0);
   expect(bytes / incidents.length).toBeLessThanOrEqual(600_000 / 18);
