@@ -81,6 +81,17 @@ test("a share link sends nothing until you press Send and confirm", async () => 
   expect(connections).toBe(before + 1);
 });
 
+test("Troubleshoot diagnoses the cluster, and shows names as text", async () => {
+  const page = await visit("troubleshoot/", "--to", broker.to);
+  await page.getByRole("textbox", { name: "Topic" }).fill("<i>orders</i>");
+  await page.getByRole("spinbutton", { name: "Seconds to watch" }).fill("0");
+  await press(page, "Diagnose");
+  const findings = page.getByRole("region", { name: "Findings" });
+  await expect.poll(() => findings.textContent(), POLL).toMatch(/from this host.*Connectionok.*Not checked/);
+  expect(await findings.textContent()).toContain("<i>orders</i>");
+  expect(await page.locator("#cluster-command").isVisible()).toBe(false);
+});
+
 test("without --to, the page offers the command", async () => {
   const site = await serveDirectory(new URL("../../site/dist", import.meta.url).pathname, { port: 0 });
   onTestFinished(site.close);

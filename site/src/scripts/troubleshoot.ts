@@ -1,6 +1,8 @@
-// The box at the start of "Troubleshoot". The recognizer loads when somebody uses it.
+// The start of "Troubleshoot". The recognizer loads when somebody uses the box, and the form only with `kwire serve --to`.
 import { openWithText, takeText } from "../search/hand-over.ts";
+import { brokerAddress } from "../send/broker-address.ts";
 import { answerView, headlineOf } from "../troubleshoot/answer-view.ts";
+import { withCopyButton } from "../troubleshoot/copy-button.ts";
 import { Recognizer } from "../workbench/recognizer.ts";
 
 /** The recognizer waits for a pause in typing, since each new text restarts a busy worker. */
@@ -40,3 +42,8 @@ box.addEventListener("input", () => {
 // After "Back", the browser fills the box again just before this event.
 addEventListener("pageshow", explainBox);
 box.value = takeText() ?? box.value;
+
+for (const block of document.querySelectorAll<HTMLElement>(".incidents .command")) withCopyButton(block);
+void brokerAddress().then(async (address) => {
+  if (address !== undefined) (await import("../troubleshoot/cluster-form.ts")).showClusterForm(address);
+});

@@ -1,14 +1,12 @@
-import { authorization } from "./token.ts";
+import { brokerAddress } from "./broker-address.ts";
 
-/** Names the broker of `kwire serve --to` in the top bar. Without its link, nothing leaves the browser. */
+/** Names the broker of `kwire serve --to` in the top bar. */
 export async function showBroker(): Promise<void> {
-  const headers = authorization();
-  if (!headers) return;
-  const response = await fetch("/broker/address", { headers }).catch(() => undefined);
-  if (!response?.ok) return;
+  const address = await brokerAddress();
+  if (address === undefined) return;
   const label = document.createElement("span");
   label.className = "broker";
   label.title = "The button Send on a request's page sends to this broker";
-  label.textContent = `Broker ${await response.text()}`;
+  label.textContent = `Broker ${address}`;
   document.getElementById("search-button")!.before(label);
 }

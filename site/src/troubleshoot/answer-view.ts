@@ -1,8 +1,7 @@
 import { grouped } from "kafka-wire/internal/text";
 import { button, make, withCode } from "../workbench/dom.ts";
 import type { Opinion, Recognized } from "../workbench/recognition.ts";
-import { wordsOf } from "./command-words.ts";
-import { withCopyButton } from "./copy-button.ts";
+import { commandBlock } from "./command-block.ts";
 
 const JAVA_NAMES = "These settings have Java's names. The page below has them for other libraries.";
 
@@ -41,7 +40,7 @@ function detailsOf({ faults, why, advice, situation, page }: Opinion): HTMLEleme
   const what = [...faults, ...why].map(paragraph);
   if (!situation) return [...what, ...advice.map(paragraph)];
   const causes = situation.causes.map(withCode);
-  const steps = situation.steps.map(({ text, code }) => [...withCode(text), ...code.map(codeView)]);
+  const steps = situation.steps.map(({ text, code }) => [...withCode(text), ...code.map(commandBlock)]);
   const hasSettings = situation.steps.some(({ code }) => code.some((line) => /^[\w.]+=/.test(line)));
   return [
     ...what,
@@ -56,13 +55,6 @@ function listView(title: string, items: readonly (Node | string)[][]): HTMLEleme
   if (items.length === 0) return [];
   const list = make("ol", { className: "in-order" }, ...items.map((item) => make("li", {}, ...item)));
   return [make("h3", {}, title), list];
-}
-
-function codeView(line: string): HTMLElement {
-  const code = make("code", {}, ...wordsOf(line).map((word) => make("span", {}, word)));
-  const block = make("div", { className: "command" }, code);
-  // A setting with a remark after it can't be pasted as it is.
-  return line.includes("  (") ? block : withCopyButton(block);
 }
 
 function seenText({ count, firstLine, lastLine, firstTime, lastTime }: NonNullable<Opinion["seen"]>): string {

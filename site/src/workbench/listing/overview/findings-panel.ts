@@ -1,12 +1,22 @@
-import { type DiagnosisReport, plotOf, type RecordPlace, type ShownFinding } from "kafka-wire/internal/diagnosis";
-import { wordsOf } from "../../../troubleshoot/command-words.ts";
-import { withCopyButton } from "../../../troubleshoot/copy-button.ts";
+import {
+  type DiagnosisReport,
+  type Picture,
+  plotOf,
+  type RecordPlace,
+  type ShownFinding,
+} from "kafka-wire/internal/diagnosis";
+import { commandBlock } from "../../../troubleshoot/command-block.ts";
 import { button, make, withCode } from "../../dom.ts";
 import type { WantedField } from "../find-field.ts";
 import type { Chart } from "./chart.ts";
+import { clusterParts } from "./cluster-parts.ts";
 
-/** Selects an exchange by its number, and marks a field in it. */
-export type ShowField = (exchange: number, field: WantedField) => void;
+/** The ways from a finding to the traffic that proves it. */
+export interface EvidenceLinks {
+  /** Selects an exchange by its number, and marks a field in it. */
+  showExchange(number: number, field: WantedField): void;
+  showRecord(place: RecordPlace): void;
+}
 
 const root = document.body.dataset.root ?? "";
 
@@ -15,37 +25,45 @@ export function proofOf({ fields, picture }: ShownFinding): WantedField {
   return { ...picture, fields };
 }
 
-function commandBlock(command: string): HTMLElement {
-  const words = wordsOf(command).map((word) => make("span", {}, word));
-  return withCopyButton(make("div", { className: "command" }, make("code", {}, ...words)));
+/** A point of exchange 0 leads nowhere. */
+function withoutExchanges(picture: Picture): Picture {
+  const lines = picture.lines.map((line): Picture["lines"][number] => ({
+    ...line,
+    points: line.points.map(([time, value]) => [time, value, 0]),
+  }));
+  return { ...picture, lines };
 }
 
-/** The findings of a diagnosis, each with its picture. It needs `loadListingStyles`. */
+/** The findings of a diagnosis, each with its picture. It needs findings.css. */
 export class FindingsPanel {
   readonly element: HTMLElement = make("section", { className: "findings", ariaLabel: "Findings" });
-  readonly #showField: ShowField;
-  readonly #showRecord: (place: RecordPlace) => void;
+  readonly #links: EvidenceLinks | undefined;
   /** What the reader has opened or closed. */
   readonly #isOpen = new Map<string, boolean>();
   #charts: Chart[] = [];
 
-  constructor(showField: ShowField, showRecord: (place: RecordPlace) => void) {
-    this.#showField = showField;
-    this.#showRecord = showRecord;
+  /** @param links leave them out if the page doesn't have the traffic */
+  constructor(links?: EvidenceLinks) {
+    this.#links = links;
   }
 
   /** Shows a report instead of the last one. Open findings stay open. */
   show(report: DiagnosisReport): void {
-    const { headline, findings, notChecked } = report;
+    const { headline, findings, notChecked, statuses, lagPicture } = report;
     const focused = this.element.querySelector<HTMLElement>("details:focus-within")?.dataset.key;
-    const title = make("h2", {}, headline);
+    const title = make("h2", {}, ...withCode(headline));
     const rest = make("ul", {}, ...notChecked.map((text) => make("li", {}, ...withCode(text))));
     const head =
-      notChecked.length > 0
+      notChecked.length > 0 && !statuses
         ? this.#fold("", false, [title, make("span", {}, `Not checked (${notChecked.length})`)], rest)
         : title;
     this.destroy();
     this.element.replaceChildren(head, ...findings.map((finding, i) => this.#findingOf(finding, report, i === 0)));
+    if (statuses) {
+      const place = make("div");
+      this.element.append(...clusterParts(report, place));
+      if (lagPicture) void this.#draw(lagPicture, report, place);
+    }
     for (const fold of this.element.querySelectorAll("details"))
       if (fold.dataset.key === focused) fold.querySelector("summary")!.focus({ preventScroll: true });
   }
@@ -56,13 +74,7 @@ export class FindingsPanel {
   }
 
   #findingOf(finding: ShownFinding, report: DiagnosisReport, isFirst: boolean): HTMLElement {
-    const { id, severity, subjects, summary, details, fix, commands, record, evidence, picture, page } = finding;
-    const links = evidence.map((number) =>
-      button(String(number), () => this.#showField(number, proofOf(finding)), {
-        className: "link",
-        ariaLabel: `Exchange ${number}`,
-      }),
-    );
+    const { id, severity, subjects, summary, details, fix, settings = [], commands, picture, page } = finding;
     // In another tab, because leaving the page closes the file.
     const more = make("a", { href: root + page, target: "_blank" }, "More about this");
     const text = make(
@@ -70,38 +82,57 @@ export class FindingsPanel {
       {},
       ...details.map((detail) => make("p", {}, ...withCode(detail))),
       make("p", {}, make("b", {}, "Fix: "), ...withCode(fix)),
+      ...(settings.length > 0 ? [commandBlock(settings.join("\n"))] : []),
       ...commands.map(commandBlock),
-      make(
-        "p",
-        { className: "evidence" },
-        ...(record ? [button("Show the record", () => this.#showRecord(record), { className: "link" })] : []),
-        ...(links.length > 0 ? [make("span", {}, "Evidence: exchange", ...links)] : []),
-        more,
-      ),
+      make("p", { className: "evidence" }, ...this.#evidenceOf(finding), more),
     );
+    const hasPicture = picture.lines.length > 0;
     const place = make("div");
     const title = make("h3", {}, ...withCode(severity === "note" ? `Note: ${summary}` : summary));
     const fold = this.#fold(
       `${id} ${subjects[0]}`,
       isFirst && severity === "problem",
       [title],
-      make("div", {}, text, place),
+      hasPicture ? make("div", {}, text, place) : make("div", { className: "text-only" }, text),
     );
     fold.className = `finding ${severity === "note" ? "minor" : ""}`;
-    const draw = async (): Promise<void> => {
+    fold.addEventListener("toggle", () => fold.open && hasPicture && this.#draw(picture, report, place));
+    return fold;
+  }
+
+  #evidenceOf(finding: ShownFinding): HTMLElement[] {
+    const { record, evidence } = finding;
+    const links = this.#links;
+    if (!links) return [];
+    const numbers = evidence.map((number) =>
+      button(String(number), () => links.showExchange(number, proofOf(finding)), {
+        className: "link",
+        ariaLabel: `Exchange ${number}`,
+      }),
+    );
+    return [
+      ...(record ? [button("Show the record", () => links.showRecord(record), { className: "link" })] : []),
+      ...(numbers.length > 0 ? [make("span", {}, "Evidence: exchange", ...numbers)] : []),
+    ];
+  }
+
+  async #draw(picture: Picture, report: DiagnosisReport, place: HTMLElement): Promise<void> {
+    try {
       const { Chart } = await import("./chart.ts");
-      if (!fold.open || !place.isConnected || place.firstChild) return;
-      const chart = new Chart(plotOf(picture, report), ({ fields }, { exchange, value }) =>
-        this.#showField(exchange, { ...picture, fields, value: picture.unit === "count" ? undefined : value }),
+      if (!place.isConnected || place.firstChild) return;
+      const plot = plotOf(this.#links ? picture : withoutExchanges(picture), report);
+      const chart = new Chart(plot, ({ fields }, { exchange, value }) =>
+        this.#links?.showExchange(exchange, {
+          ...picture,
+          fields,
+          value: picture.unit === "count" ? undefined : value,
+        }),
       );
       this.#charts.push(chart);
       place.append(chart.element);
-    };
-    fold.addEventListener(
-      "toggle",
-      () => fold.open && draw().catch(() => place.replaceChildren("The picture couldn't be loaded.")),
-    );
-    return fold;
+    } catch {
+      place.replaceChildren("The picture couldn't be loaded.");
+    }
   }
 
   #fold(key: string, isOpenAtFirst: boolean, title: readonly Node[], content: Node): HTMLDetailsElement {

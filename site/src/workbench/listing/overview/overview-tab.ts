@@ -37,7 +37,7 @@ export class OverviewTab implements TabPanel {
 
   constructor(events: OverviewEvents) {
     this.#events = events;
-    this.#findings = new FindingsPanel(events.showExchange, events.showRecord);
+    this.#findings = new FindingsPanel(events);
     this.#buttons = new ScopeButtons(events.setScope);
     this.#flows = new FlowPicture(this.#buttons);
     this.#clients = clientTable(this.#buttons);
@@ -77,7 +77,9 @@ export class OverviewTab implements TabPanel {
     this.#findings.destroy();
   }
 
-  #showFigures(figures: Figures, { findings }: DiagnosisReport): void {
+  #showFigures(figures: Figures, { findings, statuses }: DiagnosisReport): void {
+    // The recording of a probe has no traffic of applications. The findings panel shows its lags.
+    if (statuses) return;
     const problems = findings.filter(({ severity }) => severity === "problem");
     const isNamed = (name: string): boolean => problems.some(({ summary }) => summary.includes(`\`${name}\``));
     this.#flows.show(figures, new Set(problems.flatMap(({ subjects }) => subjects.filter(isNamed))));

@@ -1,0 +1,37 @@
+import { FindingsPanel } from "../workbench/listing/overview/findings-panel.ts";
+import { askCluster, stopAsking } from "./ask-cluster.ts";
+
+/** Shows the form that diagnoses the cluster of `kwire serve`, instead of the command. */
+export function showClusterForm(address: string): void {
+  const form = document.querySelector<HTMLFormElement>("#ask-cluster")!;
+  const control = form.querySelector("button")!;
+  const status = form.querySelector("output")!;
+  const panel = new FindingsPanel();
+  const textOf = (name: string): string => String(new FormData(form).get(name)).trim();
+  let isRunning = false;
+
+  const say = (text: string, className = ""): void => void Object.assign(status, { textContent: text, className });
+  const run = async (): Promise<void> => {
+    isRunning = true;
+    control.textContent = "Stop";
+    panel.element.remove();
+    say("Connecting");
+    const choice = { topic: textOf("topic"), group: textOf("group"), seconds: Number(textOf("seconds")) };
+    const result = await askCluster(choice, say);
+    isRunning = false;
+    control.textContent = "Diagnose";
+    if ("error" in result) return say(result.error, "no");
+    // The panel shows the headline. Screen readers get it from here.
+    say(result.report.headline, "sr");
+    form.after(panel.element);
+    panel.show(result.report);
+  };
+  form.addEventListener("submit", (event) => {
+    event.preventDefault();
+    if (isRunning) stopAsking();
+    else void run();
+  });
+  form.querySelector("code")!.textContent = address;
+  form.hidden = false;
+  document.getElementById("cluster-command")!.hidden = true;
+}
