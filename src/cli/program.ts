@@ -12,7 +12,7 @@ Examples:
   kwire encode Vote 2 --frame --set voterId=3 | kwire decode
   kwire explain "Local: Queue full"         the causes and the fix of an error
   kwire explain 369295617                   a number or a dump of bytes
-  kwire diagnose --config client.properties what is wrong in a cluster
+  kwire diagnose --to localhost:9092        what is wrong in a live cluster
   kwire diagnose broker.pcap                what is wrong in a packet capture
   kwire capture broker.pcap --key k1        what became of a record
   kwire compat 2.8 4.4                      the versions that two releases share

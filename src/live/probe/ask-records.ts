@@ -13,7 +13,7 @@ import {
   RECORDS_BEFORE,
 } from "./record-forms.ts";
 
-/** Gets the record at which a group stands. */
+/** Gets the record at which a group has stopped. */
 export type RecordListener = (partition: Partition, record: FormedRecord) => void;
 
 const MAX_PLACES = 30;

@@ -10,10 +10,10 @@ import { askControllers, askMinInSync } from "./ask-health.ts";
 import { askTransactions } from "./ask-partitions.ts";
 import { askRecords, type RecordListener } from "./ask-records.ts";
 import { ClusterConnections } from "./cluster-connections.ts";
-import { Sampler, type Scope } from "./sampler.ts";
+import { type ProbeScope, Sampler } from "./sampler.ts";
 
 /** What to ask a cluster, and who listens. */
-export interface ProbeOptions extends Scope {
+export interface ProbeOptions extends ProbeScope {
   broker: BrokerOptions;
   /** Used if the login lacks them. */
   secrets?: LoginParts | undefined;

@@ -6,7 +6,7 @@ import { askMetadata, askOffsets, askProducers } from "./ask-partitions.ts";
 import type { ClusterConnections } from "./cluster-connections.ts";
 
 /** The names that the user has given. */
-export interface Scope {
+export interface ProbeScope {
   topics: readonly string[];
   groups: readonly string[];
 }
@@ -17,11 +17,11 @@ export class Sampler {
   began = 0;
   readonly #connections: ClusterConnections;
   readonly #ledger: Ledger;
-  readonly #scope: Scope;
+  readonly #scope: ProbeScope;
   /** The groups whose topics have been asked for at least once. */
   readonly #known = new Set<DescribedGroup>();
 
-  constructor(connections: ClusterConnections, ledger: Ledger, scope: Scope) {
+  constructor(connections: ClusterConnections, ledger: Ledger, scope: ProbeScope) {
     this.#connections = connections;
     this.#ledger = ledger;
     this.#scope = scope;

@@ -34,7 +34,7 @@ export type { Series } from "./measures/series.ts";
 export { addressOf, mayBe, type ReplicaState } from "./partitions/cluster.ts";
 export type { Partition } from "./partitions/partition.ts";
 export type { TopicEntry } from "./partitions/partitions.ts";
-export { type AskedBroker, BROKER_RESOURCE, type Unanswered } from "./probe/asked-brokers.ts";
+export { type AskedBroker, BROKER_RESOURCE, type UnansweredRequest } from "./probe/asked-brokers.ts";
 export { type Quorum, TOPIC_RESOURCE } from "./probe/cluster-health.ts";
 export type { DescribedGroup } from "./probe/described-group.ts";
 export type { DescribedMember } from "./probe/group-descriptions.ts";

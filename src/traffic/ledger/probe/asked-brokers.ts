@@ -17,7 +17,7 @@ export interface AskedBroker {
 }
 
 /** A request that got no response. */
-export interface Unanswered extends Sighting {
+export interface UnansweredRequest extends Sighting {
   nodeId: number | undefined;
   api: string;
   /** Whether the broker passes it on to the controller. */
@@ -40,7 +40,7 @@ export class AskedBrokers {
   /** The brokers in the latest Metadata, by node ID. */
   advertised: ReadonlyMap<number, { host: string; port: number }> = new Map();
   readonly all: BoundedMap<number, AskedBroker> = new BoundedMap(MAX_NODES);
-  readonly unanswered: Unanswered[] = [];
+  readonly unanswered: UnansweredRequest[] = [];
   #metadataCount = 0;
 
   /** The node IDs that share an address, for each such address. */

@@ -38,7 +38,7 @@ export class OpenTransactions {
     this.#partitions = partitions;
   }
 
-  /** Returns the transaction at which a partition's last stable offset stands. */
+  /** Returns the transaction that holds a partition's last stable offset back. */
   holding(partition: Partition): OpenTransaction | undefined {
     const transaction = this.byPartition.get(partition);
     return partition.held && transaction?.startOffset === partition.held.offset ? transaction : undefined;

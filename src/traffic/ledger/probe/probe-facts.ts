@@ -23,7 +23,7 @@ export interface NamedTopic extends Sighting {
 const MAX_ENTRIES = 20_000;
 const MIN_WATCH_SECONDS = 0.5;
 
-/** What a cluster has told `kwire diagnose`. A probe is no application, so its requests count nowhere else. */
+/** What a cluster has told `kwire diagnose`. A probe isn't an application, so its requests count nowhere else. */
 export class ProbeFacts {
   exchanges = 0;
   /** The user that has logged in. A recording lacks it. */

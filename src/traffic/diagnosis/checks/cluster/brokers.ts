@@ -1,7 +1,7 @@
 import { command } from "../../../../causes/advice/index.ts";
 import { errorCodes } from "../../../../core/messages/index.ts";
 import { amountOf, capital, duration, listed, named, quoted } from "../../../../core/text/index.ts";
-import { type AskedBroker, addressOf, type Ledger, type Unanswered } from "../../../ledger/index.ts";
+import { type AskedBroker, addressOf, type Ledger, type UnansweredRequest } from "../../../ledger/index.ts";
 import type { Check } from "../../check.ts";
 import { NO_PICTURE } from "../../picture.ts";
 import { theBrokers, toolTarget } from "./common.ts";
@@ -63,7 +63,7 @@ export const otherBroker: Check<AskedBroker> = {
 };
 
 /** A broker took the login, and then left a request without a response. */
-export const silentBroker: Check<Unanswered> = {
+export const silentBroker: Check<UnansweredRequest> = {
   id: "broker-stalled",
   find: ({ probe }) => probe.brokers.unanswered.filter(({ isTimeout, isForwarded }) => isTimeout && !isForwarded),
   keyOf: ({ nodeId }) => nodeId,

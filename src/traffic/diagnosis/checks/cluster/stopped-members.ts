@@ -66,7 +66,7 @@ export const stoppedMember: Check<Standstill> = {
   },
 };
 
-/** One partition stands still, and a fact points to that partition or its next record. */
+/** The offset of one partition doesn't move, and a fact points to that partition or its next record. */
 export const stuckPartition: Cause<Standstill> = {
   id: "stuck-consumer",
   fits(standstill, ledger) {
