@@ -60,6 +60,7 @@ export async function probeCluster(options: ProbeOptions): Promise<DiagnosisRepo
   const bootstrap = await dialer.bootstrap(probeClientId());
   ledger.probe.user = dialer.user;
   if (bootstrap) {
+    for (const id of options.groups) ledger.probe.groups.name(id);
     const connections = new ClusterConnections(bootstrap, dialer, dissector, ledger);
     const close = (): void => connections.close();
     signal?.addEventListener("abort", close);

@@ -3,7 +3,7 @@ import { errorCodes, type RequestFrame } from "../../../src/core/messages/index.
 import { codecOf } from "../../../src/live/tap/index.ts";
 import { diagnoseCluster } from "../../../src/public/live.ts";
 import { kwire } from "../../cli/run.ts";
-import { startScripted } from "../client/brokers.ts";
+import { startExample, startScripted } from "../client/brokers.ts";
 import { freePort } from "../tap/sockets.ts";
 
 type Bodies = Record<string, (request: RequestFrame) => object>;
@@ -83,6 +83,14 @@ describe("the address of a broker", () => {
 });
 
 describe("the command", () => {
+  test("doesn't pass a named group that the broker can't describe", async () => {
+    using broker = await startExample();
+    const { stdout, code } = await kwire(["diagnose", "--to", broker.to, "--group", "billing"]);
+    expect(stdout).toMatch(/^No problem proven/);
+    expect(stdout).toContain("The lag of group `billing`");
+    expect(code).toBe(1);
+  });
+
   test("takes an address in place of a file, and a failed connection is a finding with exit code 3", async () => {
     const { stdout, code } = await kwire(["diagnose", `127.0.0.1:${await freePort()}`, "--json"]);
     expect(JSON.parse(stdout)).toMatchObject({

@@ -83,6 +83,8 @@ function* minorGapsIn(ledger: Ledger): Generator<string> {
   if (groups.named.length === 0) {
     const kinds = isNarrow ? "Groups" : "Topics and groups";
     yield `${kinds} that this user may not describe. The cluster hides them.`;
+    const unlisted = [...brokers.advertised.keys()].filter((id) => brokers.isWorking(id) && !groups.listings.has(id));
+    if (unlisted.length > 0) yield `The groups of ${theBrokers(unlisted)}: no list of them came.`;
     for (const [id, code] of groups.listings)
       if (code !== 0) yield `Some groups of broker ${id}: it responds with ${catalog.findError(code)?.name ?? code}.`;
   }

@@ -38,6 +38,11 @@ export class DescribedGroups {
     return [...this.all.values()].filter(({ isNamed }) => isNamed);
   }
 
+  /** Notes that the user has asked for a group. */
+  name(id: string): void {
+    this.#at(id).isNamed = true;
+  }
+
   add(exchange: Exchange): void {
     this.#addList(exchange);
     this.#addDescriptions(exchange);
@@ -64,8 +69,7 @@ export class DescribedGroups {
   #addDescriptions(exchange: Exchange): void {
     const nodeId = nodeIdOf(exchange);
     // The probe can only ask for a group that no broker has listed if the user has named it.
-    for (const id of bodiesOf(exchange, "DescribeGroups").request?.groups ?? [])
-      if (!this.all.has(id)) this.#at(id).isNamed = true;
+    for (const id of bodiesOf(exchange, "DescribeGroups").request?.groups ?? []) if (!this.all.has(id)) this.name(id);
     for (const description of descriptionsIn(exchange, this.#catalog)) {
       const group = this.#at(description.groupId);
       const code = description.errorCode;
