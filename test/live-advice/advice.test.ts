@@ -12,6 +12,7 @@ import { serverValue } from "../../src/causes/advice/setting-lines.ts";
 import { requests } from "../../src/core/messages/index.ts";
 import { kwire } from "../cli/run.ts";
 import { ask } from "../live/tap/sockets.ts";
+import { beginTransaction } from "../live-cluster/hanging-transaction.ts";
 import { Cluster, until } from "../live-tap/cluster.ts";
 import { filesBelow, readText } from "../source-file.ts";
 import { findingCommands, pageCommands, wordsOf, writtenCommands } from "../traffic/diagnosis/printed-commands.ts";
@@ -177,6 +178,12 @@ describe("commands", () => {
     const argument = (flag: string) => (words.includes(flag) ? words[words.indexOf(flag) + 1] : undefined);
     const topic = words.includes("topics") ? argument("--entity-name") : argument("--topic")?.split(":")[0];
     if (words.includes("--create")) return line.replace(/(?<=--topic )\S+/, `new-${crypto.randomUUID()}`);
+    if (words.includes("abort")) {
+      const own = `open-${crypto.randomUUID()}`;
+      await createTopic(own);
+      await beginTransaction(cluster, own, own, 12);
+      return line.replace(/(?<=--topic )\S+/, own);
+    }
     if (topic) await createTopic(topic);
     if (argument("--group")) await commit(argument("--group")!);
     return line;

@@ -10,8 +10,20 @@ const HOUR_MS = 3_600_000;
  * Its time is two hours ago, which is longer than any transaction may take.
  * @source KIP-664
  */
-export async function hangTransaction(cluster: Cluster, topic: string): Promise<void> {
-  const transactionalId = "hanging-writer";
+export function hangTransaction(cluster: Cluster, topic: string): Promise<void> {
+  return beginTransaction(cluster, topic, "hanging-writer", 11);
+}
+
+/**
+ * Writes the first record of a transaction to partition 0.
+ * @param version that of Produce. From v12 on, the broker adds the partition to the transaction.
+ */
+export async function beginTransaction(
+  cluster: Cluster,
+  topic: string,
+  transactionalId: string,
+  version: 11 | 12,
+): Promise<void> {
   const { producerId, producerEpoch } = await until("a producer ID", async () => {
     const { nodeId, errorCode } = await ask(cluster.address(), requests.FindCoordinator(3), {
       key: transactionalId,
@@ -30,13 +42,16 @@ export async function hangTransaction(cluster: Cluster, topic: string): Promise<
     records: [{ key: null, value: Buffer.from("{}"), timestamp: BigInt(Date.now() - 2 * HOUR_MS) }],
   });
   const { topics } = await ask(cluster.address(), requests.Metadata(12), { topics: [{ name: topic }] });
-  // From v12 on, the broker would add the partition to the transaction.
-  const { responses } = await ask(cluster.address("plain", topics[0]!.partitions[0]!.leaderId), requests.Produce(11), {
-    transactionalId,
-    acks: -1,
-    timeoutMs: 30_000,
-    topicData: [{ name: topic, partitionData: [{ index: 0, records }] }],
-  });
+  const { responses } = await ask(
+    cluster.address("plain", topics[0]!.partitions[0]!.leaderId),
+    requests.Produce(version),
+    {
+      transactionalId,
+      acks: -1,
+      timeoutMs: 30_000,
+      topicData: [{ name: topic, partitionData: [{ index: 0, records }] }],
+    },
+  );
   const { errorCode } = responses[0]!.partitionResponses[0]!;
-  if (errorCode !== 0) throw new Error(`the broker refused the late record with error ${errorCode}`);
+  if (errorCode !== 0) throw new Error(`the broker refused the record with error ${errorCode}`);
 }
