@@ -146,6 +146,13 @@ describe("names and rights", () => {
     },
   );
 
+  test("a group that is missing because its user may only describe it gets both findings", async () => {
+    expect(idsOf(problemsOf(await glance("monitor", "--group", "invoicing")))).toEqual([
+      "not-authorized",
+      "unknown-group",
+    ]);
+  });
+
   test("the command for a missing right grants it", async () => {
     const named = ["--topic", "ok-assign-events", "--group", "ok-assign"];
     await expectCommandsToRun(await glance("app", ...named));

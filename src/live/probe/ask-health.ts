@@ -8,7 +8,7 @@ export async function greetBroker(connection: ProbeConnection): Promise<void> {
   const own = {
     resourceType: BROKER_RESOURCE,
     resourceName: String(connection.nodeId),
-    configurationKeys: ["broker.id"],
+    configurationKeys: ["offsets.topic.replication.factor"],
   };
   await askMetadata(connection, []);
   await connection.ask("DescribeConfigs", () => ({ resources: [own] }));

@@ -14,6 +14,8 @@ import { codecOf } from "../tap/index.ts";
 const VERSIONS: Partial<Record<ApiName, readonly [lowest: number, highest: number]>> = {
   // Before v4, naming a topic can create it.
   Metadata: [4, Number.POSITIVE_INFINITY],
+  // From v6 on, the response has no rights for a group that doesn't exist.
+  DescribeGroups: [0, 5],
   Fetch: [4, 12],
   OffsetFetch: [2, 9],
   ListOffsets: [2, Number.POSITIVE_INFINITY],

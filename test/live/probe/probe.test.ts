@@ -8,10 +8,10 @@ import { freePort } from "../tap/sockets.ts";
 
 type Bodies = Record<string, (request: RequestFrame) => object>;
 
-/** Metadata v9, ListOffsets v5, DescribeGroups v5, ListGroups v4, ApiVersions v3 and DescribeConfigs v2. */
-const VERSIONS = Object.entries({ 3: 9, 2: 5, 15: 5, 16: 4, 18: 4, 32: 2 });
+/** Metadata v9, ListOffsets v5, DescribeGroups v5, ListGroups v4, ApiVersions v4, DescribeConfigs v2 and DescribeCluster v0. */
+const VERSIONS = Object.entries({ 3: 9, 2: 5, 15: 5, 16: 4, 18: 4, 32: 2, 60: 0 });
 
-/** Starts a broker without groups. An empty result leaves a request without a response. */
+/** Starts a broker without groups. `isSilent` leaves a request without a response. */
 function startBroker(bodies: Bodies, isSilent = (_: RequestFrame) => false) {
   const all: Bodies = {
     ApiVersions: () => ({
@@ -80,6 +80,21 @@ describe("the address of a broker", () => {
     expect(findings).toMatchObject([{ id: "broker-stalled" }]);
     expect(notChecked.join()).toContain("The partitions and groups of broker 2");
   });
+});
+
+test("too few brokers for the topic of offsets are a problem, if the user would see that topic", async () => {
+  const idsWith = async (clusterAuthorizedOperations: number) => {
+    const configs = [{ name: "offsets.topic.replication.factor", value: "3" }];
+    const Metadata = (): object => ({ brokers: [nodeAt(1, broker.to)] });
+    using broker = await startBroker({
+      Metadata,
+      DescribeConfigs: () => ({ results: [{ resourceType: 4, resourceName: "1", configs }] }),
+      DescribeCluster: () => ({ clusterAuthorizedOperations }),
+    });
+    return (await diagnoseCluster({ to: broker.to })).findings.map(({ id }) => id);
+  };
+  expect(await idsWith(0x1fa0)).toEqual(["internal-topic-replicas"]);
+  expect(await idsWith(0x100)).toEqual([]);
 });
 
 describe("the command", () => {

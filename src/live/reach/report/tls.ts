@@ -91,6 +91,11 @@ function untrusted(chain: X509Certificate[], problem: string | undefined, scene:
       signed,
       `You trust ${listed(trusted.map(({ subject }) => nameOf(subject)))}.`,
       hasNamesake && "One of these has the issuer's name, but another key. The CA was probably created again.",
+      chain.length === 1 &&
+        own.issuer !== own.subject &&
+        !lacksRoot &&
+        !hasNamesake &&
+        "The broker sends no other certificate. If its issuer is an intermediate CA, add that to the broker's chain instead.",
       lacksRoot && tls.needsRoot && "librdkafka needs the whole chain, up to its root.",
     ],
     fix: `Get ${needed} from the cluster's operator, and add it to ${store[dialect]}.`,

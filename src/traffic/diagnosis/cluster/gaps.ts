@@ -4,8 +4,7 @@ import { errorCodes } from "../../../core/messages/index.ts";
 import { listed, named } from "../../../core/text/index.ts";
 import { type DescribedGroup, type Ledger, lagIn, type Partition } from "../../ledger/index.ts";
 import { quorumTroubleIn } from "../checks/cluster/brokers.ts";
-import { lagsOfGroup, memberLagsIn, theBrokers } from "../checks/cluster/common.ts";
-import { isMissing } from "../checks/cluster/names-and-rights.ts";
+import { isMissing, lagsOfGroup, memberLagsIn, theBrokers } from "../checks/cluster/common.ts";
 import { troubledIn } from "../checks/cluster/replicas.ts";
 import {
   MIN_STILL_SECONDS,
@@ -42,7 +41,7 @@ export function* gapsIn(ledger: Ledger, withProblem: ReadonlySet<string>): Gener
   const undecided = undecidedIn(ledger).filter(({ id }) => !withProblem.has(id));
   if (undecided.length > 0 && probe.watchedSeconds >= MIN_STILL_SECONDS)
     yield {
-      text: `Whether ${theGroups(undecided)} can keep up: too few commits came. Add --for ${RARE_COMMIT_SECONDS + 5}.`,
+      text: `Whether ${theGroups(undecided)} can keep up: too few commits came.${probe.watchedSeconds < RARE_COMMIT_SECONDS ? ` Add --for ${RARE_COMMIT_SECONDS + 5}.` : ""}`,
       isMajor: false,
     };
   const unknown = troubledIn(ledger).filter(({ topic, leader }) => leader >= 0 && !probe.health.minInSync.has(topic));
@@ -96,7 +95,11 @@ function* minorGapsIn(ledger: Ledger): Generator<string> {
     )} hangs. That needs Read on the topic, and Describe on its transactional ID.`;
   const parts = [
     [...brokers.advertised.keys()].some((id) => brokers.isWorking(id) && !health.logDirs.has(id)) && "Log folders",
-    health.hasQuorum && !health.quorum && quorumTroubleIn(ledger) === undefined && "the quorum of controllers",
+    health.hasQuorum &&
+      brokers.all.size > 0 &&
+      !health.quorum &&
+      quorumTroubleIn(ledger) === undefined &&
+      "the quorum of controllers",
   ].filter(Boolean) as string[];
   if (parts.length > 0)
     yield `${parts.join(" and ").replace(/^t/, "T")}: the cluster didn't show them. That needs Describe on the cluster.`;
@@ -115,19 +118,22 @@ function blindReasonOf(group: DescribedGroup, ledger: Ledger): string | undefine
   const code = error?.code ?? offsetsError;
   if (code === errorCodes.CLUSTER_AUTHORIZATION_FAILED)
     return "without a change to the cluster, a share group's offsets can only be read with ClusterAction";
-  if (code === errorCodes.TOPIC_AUTHORIZATION_FAILED) return "this user may not describe one of its topics";
+  if (code === errorCodes.TOPIC_AUTHORIZATION_FAILED) return "this user may not describe one of the topics";
   // A group can expire between two samples.
   if (code === errorCodes.GROUP_ID_NOT_FOUND && !isNamed) return undefined;
   if (code !== undefined) return `the coordinator responds with ${ledger.catalog.findError(code)?.name ?? code}`;
-  if (!latest) return "no coordinator described it";
+  if (!latest) return "no coordinator responded with a description";
   const hasPartitions = members.some(({ assigned }) => assigned?.length);
   if (!isNamed && !hasPartitions) return undefined;
-  if (offsets.size === 0)
-    return type === "share" && !hasPartitions
-      ? "it has no members that show its topics"
-      : "it has no committed offsets that this user may see";
-  return lagsOfGroup(group, ledger).length === 0 && (isNamed || !ledger.probe.isNarrow)
-    ? "kwire got the end of none of its partitions. They may be offline, hidden, or in another topic"
+  const lags = lagsOfGroup(group, ledger);
+  if (offsets.size === 0) {
+    if (type === "share" && !hasPartitions) return "no member shows the topics";
+    if (lags.length === 0) return "no committed offsets are visible to this user";
+    const isEmpty = lags.every(({ last }) => last.end === 0);
+    return `nothing has been committed${isEmpty ? ", and the topics have never had a record. Check their names" : ""}`;
+  }
+  return lags.length === 0 && (isNamed || !ledger.probe.isNarrow)
+    ? "kwire got the end of no partition. The partitions may be offline, hidden, or in another topic"
     : undefined;
 }
 

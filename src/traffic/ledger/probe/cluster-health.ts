@@ -26,6 +26,8 @@ export class ClusterHealth {
   capsMinInSync = true;
   /** The replicas that a reassignment is adding, by partition. Undefined if the cluster didn't tell. */
   adding: BoundedMap<string, readonly number[]> | undefined;
+  /** `offsets.topic.replication.factor`, if a broker shows it. */
+  offsetsReplicas: (Sighting & { count: number }) | undefined;
   /** False with ZooKeeper. */
   hasQuorum = false;
   quorum: Quorum | undefined;
@@ -39,8 +41,10 @@ export class ClusterHealth {
     }
     for (const { resourceType, resourceName, configs } of bodiesOf(exchange, "DescribeConfigs").response?.results ??
       []) {
-      const value = Number(configs.find(({ name }) => name === "min.insync.replicas")?.value);
-      if (resourceType === TOPIC_RESOURCE && value > 0) this.minInSync.at(resourceName, () => value);
+      const numberOf = (key: string): number => Number(configs.find(({ name }) => name === key)?.value);
+      const [minimum, count] = [numberOf("min.insync.replicas"), numberOf("offsets.topic.replication.factor")];
+      if (resourceType === TOPIC_RESOURCE && minimum > 0) this.minInSync.at(resourceName, () => minimum);
+      if (count > 0) this.offsetsReplicas ??= { ...sightingOf(exchange), count };
     }
     if (nodeId !== undefined) this.#addLogDirs(exchange, nodeId);
     this.#addReassignments(exchange);

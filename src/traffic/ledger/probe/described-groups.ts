@@ -73,10 +73,9 @@ export class DescribedGroups {
     for (const description of descriptionsIn(exchange, this.#catalog)) {
       const group = this.#at(description.groupId);
       const code = description.errorCode;
-      if (code === 0) {
-        group.add(description, sightingOf(exchange));
-        group.operations = description.authorizedOperations;
-      } else if (!ELSEWHERE.includes(code)) group.error = { ...sightingOf(exchange), code, nodeId };
+      if (code === 0 || code === errorCodes.GROUP_ID_NOT_FOUND) group.operations = description.authorizedOperations;
+      if (code === 0) group.add(description, sightingOf(exchange));
+      else if (!ELSEWHERE.includes(code)) group.error = { ...sightingOf(exchange), code, nodeId };
       else if (group.coordinator === nodeId) group.coordinator = undefined;
     }
   }

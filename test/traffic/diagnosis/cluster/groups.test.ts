@@ -13,7 +13,7 @@ describe("a lag", () => {
     expect(findings[0]!.details).toEqual([
       "Client `a` (10.0.3.7) has partition `orders-0`.",
       "The lag grew from 1,000 to 1,300 records in 15 s, on 1 partition.",
-      "Producers wrote 60 records per second, and the group committed 40.",
+      "Producers wrote 60 records per second there, and the group committed 40.",
     ]);
     expect(flows).toMatchObject([
       { topic: "orders", group: "billing", lag: 1300, trend: "rising", written: 900, read: 600 },
@@ -24,6 +24,23 @@ describe("a lag", () => {
     expect(await idsOf((t) => ({ ends: [2000 + 60 * t], commits: [1000 + 20 * lastCommit(t, 5, 1)] }))).toEqual([
       "consumer-lag",
     ]);
+  });
+
+  test("names a partition that gets most records", async () => {
+    const members = { a: [0], b: [1] };
+    const { findings } = await watch((t) => ({ ends: [500 + 18 * t, 2 * t], commits: [100 + 6 * t, 2 * t], members }));
+    expect(findings[0]!.details).toContain(
+      "Partition `orders-0` got 90 % of the new records of the topic's 2 partitions.",
+    );
+  });
+
+  test("is unknown for a group that has never committed", async () => {
+    const { findings, flows } = await watch((t) => ({ ends: [500 + 20 * t], commits: [-1] }));
+    expect({ findings, flows }).toMatchObject({
+      findings: [{ id: "no-commits", severity: "note" }],
+      flows: [{ lag: null }],
+    });
+    expect(findings[0]!.details.join()).not.toContain("lag");
   });
 
   test("counts the partitions that a busy member leaves alone", async () => {

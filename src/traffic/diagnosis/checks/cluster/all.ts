@@ -1,6 +1,13 @@
 import { type ExplainedCheck, explained } from "../../check.ts";
 import { offlineLogDir, oneAddress, otherBroker, silentBroker, weakQuorum } from "./brokers.ts";
-import { missingCoordinator, missingGroup, missingRights, missingTopic } from "./names-and-rights.ts";
+import {
+  missingCoordinator,
+  missingGroup,
+  missingOffsetsTopic,
+  missingRights,
+  missingTopic,
+} from "./names-and-rights.ts";
+import { neverCommitted } from "./never-committed.ts";
 import { deletedRecords, offsetsBeyondEnd } from "./offsets-out-of-range.ts";
 import { endlessRebalance, membersWithoutPartitions, restlessGroup } from "./rebalances.ts";
 import { belowMinimum, leaderless, tooFewReplicas, underReplicated } from "./replicas.ts";
@@ -15,6 +22,7 @@ export const CLUSTER_CHECKS: readonly ExplainedCheck[] = [
   explained(missingTopic),
   explained(missingGroup),
   explained(missingCoordinator),
+  explained(missingOffsetsTopic),
   explained(missingRights),
 
   // Is the cluster well?
@@ -30,7 +38,7 @@ export const CLUSTER_CHECKS: readonly ExplainedCheck[] = [
   // Why does my group lag?
   explained(deletedRecords),
   explained(offsetsBeyondEnd),
-  explained(stoppedMember, [blockingTransaction, stuckPartition, noMembers, unassignedPartition]),
+  explained(stoppedMember, [blockingTransaction, stuckPartition, noMembers, neverCommitted, unassignedPartition]),
   explained(restlessGroup),
   explained(endlessRebalance),
   explained(slowMembers),

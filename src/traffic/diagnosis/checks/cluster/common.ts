@@ -1,5 +1,7 @@
 // What the checks of a cluster share: the lags of its groups, and the words and pictures for them.
 import { type CommandTarget, frameworkIn, type LibraryUser, libraryNamed } from "../../../../causes/advice/index.ts";
+import { closestNames } from "../../../../core/catalog/index.ts";
+import { errorCodes } from "../../../../core/messages/index.ts";
 import { capital, listed, named } from "../../../../core/text/index.ts";
 import {
   addressOf,
@@ -77,4 +79,16 @@ export function lagPicture({ partition, samples, hasCommit }: PartitionLag): Pic
 export function memberPicture(group: DescribedGroup): Picture {
   const line = { label: "Members", points: group.memberCounts.points, fields: ["groupState"] };
   return { title: `Members of ${group.id}`, unit: "member", lines: [line] };
+}
+
+/** DescribeGroups only finds classic groups. So the same broker must not list the group either. */
+export function isMissing({ type, error }: DescribedGroup, { groups }: Ledger["probe"]): boolean {
+  const isListed = type !== undefined;
+  return !isListed && error?.code === errorCodes.GROUP_ID_NOT_FOUND && groups.listings.get(error.nodeId ?? -1) === 0;
+}
+
+/** Returns the ID of a listed group that a name may have meant. */
+export function similarGroup({ id }: DescribedGroup, { groups }: Ledger["probe"]): string | undefined {
+  const listed = [...groups.all.values()].filter(({ type }) => type).map((group) => group.id);
+  return closestNames(id, listed)[0];
 }

@@ -5,8 +5,8 @@ import { capital, named, quoted } from "../../../../core/text/index.ts";
 import type { DescribedGroup, Ledger } from "../../../ledger/index.ts";
 import type { Check } from "../../check.ts";
 import { NO_PICTURE } from "../../picture.ts";
-import { theGroup, theMember, toolTarget } from "./common.ts";
-import { type Right, rightsIn } from "./rights.ts";
+import { isMissing, similarGroup, theGroup, theMember, toolTarget } from "./common.ts";
+import { type Right, rightsIn, seesAll } from "./rights.ts";
 
 const MISSING_CODES: readonly number[] = [errorCodes.UNKNOWN_TOPIC_OR_PARTITION, errorCodes.INVALID_TOPIC_EXCEPTION];
 
@@ -44,17 +44,20 @@ export const missingTopic: Check<string> = {
 export const missingGroup: Check<DescribedGroup> = {
   id: "unknown-group",
   find: ({ probe }) => probe.groups.named.filter((group) => isMissing(group, probe)),
-  describe([group], { probe }) {
-    const others = [...probe.groups.all.values()].filter(({ type }) => type).map(({ id }) => id);
-    const [similar] = closestNames(group.id, others);
+  describe([group], ledger) {
+    const similar = similarGroup(group, ledger.probe);
+    const isRefused = rightsIn(ledger).some(
+      ({ kind, name, lacks }) => kind === "group" && name === group.id && lacks.length > 0,
+    );
     return {
       subjects: [group.id],
       summary: `${theGroup(group)} doesn't exist`,
       details: [
         similar ? `Did you mean ${quoted(similar)}?` : "No group that this user may see has a similar name.",
+        isRefused && "A consumer with this login can't create it, because the user lacks Read on it.",
         "A group appears when a consumer joins it or commits. It is deleted when its offsets expire, by default after 7 days without members.",
       ],
-      fix: "Correct the name. If it is right, check that the consumer runs, and uses this cluster.",
+      fix: `Correct the name. If it is right, ${isRefused ? "add the ACL" : "check that the consumer runs, and uses this cluster"}.`,
       evidence: [group.error!.exchange],
       fields: ["errorCode", "groupState"],
       picture: NO_PICTURE,
@@ -82,10 +85,30 @@ export const missingCoordinator: Check<DescribedGroup> = {
     details: [
       "If no consumer has used this cluster yet, topic `__consumer_offsets` doesn't exist, and neither does the group.",
       "Otherwise, the brokers can't create that topic, or the group's partition of it has no leader.",
+      tooFewBrokersText(ledger),
     ],
     fix: "Look at that topic. If it is missing although consumers run, compare offsets.topic.replication.factor with the number of brokers.",
     commands: [command("describeTopic", { ...toolTarget(ledger), topic: "__consumer_offsets" })],
     evidence: [],
+    picture: NO_PICTURE,
+  }),
+};
+
+/** The brokers can't create the topic for offsets. Only a user who sees all topics can tell that it is missing. */
+export const missingOffsetsTopic: Check<string> = {
+  id: "internal-topic-replicas",
+  find(ledger) {
+    const { probe, cluster } = ledger;
+    const text = tooFewBrokersText(ledger);
+    return text && !probe.isNarrow && seesAll(ledger) && !cluster.topics.has("__consumer_offsets") ? [text] : [];
+  },
+  describe: ([text], { probe }) => ({
+    subjects: [],
+    summary: "No consumer group can work, because the cluster has too few brokers",
+    details: ["Topic `__consumer_offsets` doesn't exist, and the brokers can't create it.", text],
+    fix: "Start more brokers. Or lower offsets.topic.replication.factor to their number, and restart them.",
+    evidence: [probe.health.offsetsReplicas!.exchange],
+    fields: ["value"],
     picture: NO_PICTURE,
   }),
 };
@@ -128,8 +151,9 @@ export const missingRights: Check<Right> = {
   },
 };
 
-/** DescribeGroups only finds classic groups. So the same broker must not list the group either. */
-export function isMissing({ type, error }: DescribedGroup, { groups }: Ledger["probe"]): boolean {
-  const isListed = type !== undefined;
-  return !isListed && error?.code === errorCodes.GROUP_ID_NOT_FOUND && groups.listings.get(error.nodeId ?? -1) === 0;
+function tooFewBrokersText({ probe: { health, brokers } }: Ledger): string | undefined {
+  const [needed = 0, running] = [health.offsetsReplicas?.count, brokers.advertised.size];
+  return needed > running
+    ? `With offsets.topic.replication.factor=${needed}, creating that topic takes ${needed} brokers, and the cluster has ${running}.`
+    : undefined;
 }

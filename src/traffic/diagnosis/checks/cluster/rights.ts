@@ -1,7 +1,7 @@
 import { errorCodes } from "../../../../core/messages/index.ts";
 import type { Ledger } from "../../../ledger/index.ts";
 import { cached } from "../../lookups.ts";
-import { lagsOfGroup } from "./common.ts";
+import { isMissing, lagsOfGroup, similarGroup } from "./common.ts";
 
 type Operation = "Read" | "Write";
 
@@ -20,7 +20,7 @@ export interface Right {
 }
 
 /** The bits in a response's authorized operations. @source org.apache.kafka.common.acl.AclOperation */
-export const OPERATION_BITS: Readonly<Record<Operation | "Describe" | "ClusterAction", number>> = {
+const OPERATION_BITS: Readonly<Record<Operation | "Describe" | "ClusterAction", number>> = {
   Read: 1 << 3,
   Write: 1 << 4,
   Describe: 1 << 8,
@@ -61,9 +61,18 @@ export const rightsIn: (ledger: Ledger) => readonly Right[] = cached((ledger) =>
     const isHidden = errorCode === errorCodes.TOPIC_AUTHORIZATION_FAILED;
     return errorCode === 0 || isHidden ? rightOf("topic", name, isHidden ? 0 : operations, isHidden, exchange) : [];
   });
-  const ofGroups = named.flatMap(({ id, error, latest, operations }) => {
+  const ofGroups = named.flatMap((group) => {
+    const { id, error, latest, operations } = group;
     if (error?.code === errorCodes.GROUP_AUTHORIZATION_FAILED) return rightOf("group", id, 0, true, error.exchange);
-    return latest ? rightOf("group", id, operations, false, latest.exchange) : [];
+    if (latest) return rightOf("group", id, operations, false, latest.exchange);
+    // A consumer without Read can't create its group. A similar name is the likelier cause.
+    const mayBeRefused = isMissing(group, ledger.probe) && similarGroup(group, ledger.probe) === undefined;
+    return mayBeRefused ? rightOf("group", id, operations, false, error!.exchange) : [];
   });
   return [...topics, ...ofGroups];
 });
+
+/** A list lacks what the user may not describe. Only a user with a broker's rights is taken to see all. */
+export function seesAll({ probe: { clusterOperations = 0 } }: Ledger): boolean {
+  return (clusterOperations & OPERATION_BITS.ClusterAction) !== 0;
+}

@@ -1,8 +1,19 @@
 import { command } from "../../../../causes/advice/index.ts";
 import { sumOf } from "../../../../core/collections/index.ts";
 import { amount, amountOf, capital, duration, named, rate } from "../../../../core/text/index.ts";
-import { type DescribedGroup, type LagSample, lagIn, type MemberLag, rateOf, sumAt } from "../../../ledger/index.ts";
+import {
+  type DescribedGroup,
+  type LagSample,
+  type Ledger,
+  lagIn,
+  type MemberLag,
+  type Partition,
+  type PartitionLag,
+  rateOf,
+  sumAt,
+} from "../../../ledger/index.ts";
 import type { Check } from "../../check.ts";
+import { partitionsOfTopic } from "../../lookups.ts";
 import { lagPicture, memberLagsIn, theGroup, theMember, thePartitions, toolTarget } from "./common.ts";
 import { TRAIL_SECONDS } from "./standstills.ts";
 
@@ -13,6 +24,7 @@ const MIN_INTERVALS = 1.3;
 /** Each third of the commits must add this share of the growth, or it was one burst. */
 const MIN_STEP = 0.1;
 const MAX_NAMED = 3;
+const HOT_SHARE = 0.75;
 
 /** Members commit, but their lag keeps growing. */
 export const slowMembers: Check<MemberLag> = {
@@ -24,6 +36,7 @@ export const slowMembers: Check<MemberLag> = {
     const lags = readers.flatMap((reader) => reader.lags).sort((a, b) => lagIn(b.last) - lagIn(a.last));
     const { first, last } = lags[0]!;
     const topics = lags.map(({ partition }) => partition.topic);
+    const skew = skewText(lags[0]!, ledger);
     const least = lags.every(({ hasCommit }) => hasCommit) ? "" : "at least ";
     const owners = readers.flatMap(({ member, lags: own }) =>
       member ? `${capital(theMember(member))} has ${thePartitions(own)}.` : [],
@@ -37,10 +50,12 @@ export const slowMembers: Check<MemberLag> = {
         owners.length > MAX_NAMED && `${amountOf(owners.length - MAX_NAMED, "more member")} can't keep up either.`,
         group.type === "share" && group.members.length > 0 && membersText(group),
         `The lag grew from ${least}${amount(sumOf(lags, (lag) => lagIn(lag.first)))} to ${least}${amount(sumOf(lags, (lag) => lagIn(lag.last)))} records in ${duration(last.time - first.time)}, on ${amountOf(lags.length, "partition")}.`,
-        `Producers wrote ${rate(rateOf(lags, "end")!)} records per second, and the group committed ${rate(rateOf(lags, "offset")!)}.`,
+        `Producers wrote ${rate(rateOf(lags, "end")!)} records per second there, and the group committed ${rate(rateOf(lags, "offset")!)}.`,
+        skew,
       ],
-      fix:
-        group.type === "share" || readers.some((reader) => reader.lags.length > 1)
+      fix: skew
+        ? "Spread the records evenly, for example with another key. Or handle them faster."
+        : group.type === "share" || readers.some((reader) => reader.lags.length > 1)
           ? "Handle records faster, or add consumers."
           : "Handle records faster, or spread them over more partitions. More consumers won't help, because each partition goes to one member.",
       commands: [isConsumerGroup(group) && command("describeGroup", { ...toolTarget(ledger), group: group.id })],
@@ -80,6 +95,16 @@ function risesThroughout(values: readonly number[], growth: number): boolean {
   const lowestIn = (third: number): number =>
     values.slice(startOf(third), startOf(third + 1)).reduce((lowest, value) => Math.min(lowest, value));
   return [1, 2].every((third) => lowestIn(third) - lowestIn(third - 1) >= MIN_STEP * growth);
+}
+
+/** Says so if a partition gets most of its topic's new records. */
+function skewText({ partition }: PartitionLag, ledger: Ledger): string | undefined {
+  const growthOf = ({ end }: Partition): number => (end.last ?? 0) - (end.points[0]?.[1] ?? 0);
+  const all = partitionsOfTopic(partition.topic, ledger);
+  const share = growthOf(partition) / sumOf(all, growthOf);
+  return all.length > 1 && share >= HOT_SHARE
+    ? `${capital(named("partition", partition.name))} got ${Math.round(100 * share)} % of the new records of the topic's ${all.length} partitions.`
+    : undefined;
 }
 
 function membersText({ members }: DescribedGroup): string {

@@ -61,6 +61,7 @@ function standstillOf(lag: PartitionLag, reader: MemberLag, { probe }: Ledger): 
 export function standstillsToRead(ledger: Ledger): Standstill[] {
   return standstillsIn(ledger)
     .filter(({ group, seconds }) => seconds >= MIN_STILL_SECONDS && (group.isNamed || group.lastOwners.length > 0))
+    .filter(({ hasCommit }) => hasCommit)
     .filter((one) => one.reader.moves.length === 0 || keepsUpElsewhere(one));
 }
 
@@ -100,7 +101,8 @@ export function ageOf({ records }: Standstill): number | undefined {
 export function stillText(subject: string, standstills: readonly Standstill[]): string {
   const seconds = standstills.reduce((least, one) => Math.min(least, one.seconds), Number.POSITIVE_INFINITY);
   const arrived = sumOf(standstills, (one) => one.arrived);
-  const lag = `The lag is ${amount(sumOf(standstills, ({ last }) => lagIn(last)))}.`;
+  const least = standstills.every(({ hasCommit }) => hasCommit) ? "" : "at least ";
+  const lag = `The lag is ${least}${amount(sumOf(standstills, ({ last }) => lagIn(last)))}.`;
   if (seconds === 0) return lag;
   return `${subject} for ${duration(seconds)}${arrived > 0 ? `, while ${amountOf(arrived, "record")} arrived` : ""}. ${lag}`;
 }

@@ -57,7 +57,7 @@ export const stoppedMember: Check<Standstill> = {
       fix:
         proven.length > 0
           ? "Read the consumer's log, and take a thread dump. They show whether it waits or retries."
-          : `To tell these apart, watch for longer than the group's commit interval: add --for ${RARE_COMMIT_SECONDS + 5}.`,
+          : `To tell these apart, watch for longer than the group's commit interval${first.seconds < RARE_COMMIT_SECONDS ? `: add --for ${RARE_COMMIT_SECONDS + 5}` : ""}.`,
       record: hasCommit ? recordAt(partition, last.offset) : undefined,
       evidence: [last.exchange, first.first.exchange],
       fields: ["committedOffset"],
@@ -116,14 +116,13 @@ export const stuckPartition: Cause<Standstill> = {
 export function isUnexplained({ group, reader, owner, seconds }: Standstill): boolean {
   const hasReader = owner !== undefined || group.members.some(({ assigned }) => !assigned) || group.type === "share";
   // A member that commits other partitions is busy with those.
-  return hasReader && reader.moves.length === 0 && seconds > 0 && !group.rebalancingSince;
+  return hasReader && group.offsets.size > 0 && reader.moves.length === 0 && seconds > 0 && !group.rebalancingSince;
 }
 
 /** Returns the fact that rules out rare commits. The age of a record doesn't, because every backlog has old ones. */
 function proofOf(standstill: Standstill, ledger: Ledger): string | undefined {
   const { group, owner, seconds } = standstill;
-  // A group without any offset may store them elsewhere.
-  if (group.offsets.size === 0 || seconds < MIN_STILL_SECONDS || !hasWaitingRecord(standstill)) return undefined;
+  if (seconds < MIN_STILL_SECONDS || !hasWaitingRecord(standstill)) return undefined;
   const peer = keepingUpIn(group, ledger).find(({ member }) => member && member !== owner)?.member;
   if (peer) return `${capital(theMember(peer))} of the same group keeps up.`;
   // Sinks of Connect can commit once for each file, which can take hours.

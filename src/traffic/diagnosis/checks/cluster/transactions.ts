@@ -5,7 +5,7 @@ import type { Ledger, Partition } from "../../../ledger/index.ts";
 import type { Cause, Check } from "../../check.ts";
 import { endLine, partitionPicture } from "../../picture.ts";
 import { lagPicture, theMember, toolTarget } from "./common.ts";
-import { OPERATION_BITS } from "./rights.ts";
+import { seesAll } from "./rights.ts";
 import { RARE_COMMIT_SECONDS, type Standstill } from "./standstills.ts";
 
 /** The same limit as in a capture. */
@@ -118,8 +118,8 @@ function ownerText(partition: Partition, ledger: Ledger): string {
 }
 
 /** Returns the fact that shows that nobody will end a partition's open transaction. */
-function hangingProofOf(partition: Partition, { probe }: Ledger): string | undefined {
-  const { transactions, brokers, clusterOperations = 0 } = probe;
+function hangingProofOf(partition: Partition, ledger: Ledger): string | undefined {
+  const { transactions, brokers } = ledger.probe;
   const transaction = transactions.holding(partition);
   if (!transaction) return undefined;
   const known = transactions.byProducer.get(transaction.producerId);
@@ -135,9 +135,7 @@ function hangingProofOf(partition: Partition, { probe }: Ledger): string | undef
   const silentSeconds = transaction.time - transaction.lastTimestamp;
   const isAbandoned =
     !known && !transaction.isWriting && transaction.lastTimestamp > 0 && silentSeconds > MAX_TIMEOUT_SECONDS;
-  // A list lacks what the user may not describe. Only a user with a broker's rights is taken to see all.
-  const seesAll = (clusterOperations & OPERATION_BITS.ClusterAction) !== 0;
-  return isAbandoned && seesAll && [...brokers.advertised.keys()].every((id) => transactions.listers.has(id))
+  return isAbandoned && seesAll(ledger) && [...brokers.advertised.keys()].every((id) => transactions.listers.has(id))
     ? `No coordinator lists its producer, and its last record is ${duration(silentSeconds)} old.`
     : undefined;
 }
