@@ -30,7 +30,7 @@ export async function askRecords(
   if (places.length > 0) await loadCodecs();
   await connections.each(
     places,
-    ({ partition: { topic, index } }) => ledger.cluster.topics.get(topic)?.leaders[index],
+    ({ partition }) => connections.leaderOf(partition),
     async (connection, own) => {
       for (const { partition, last } of own) await askAround(connection, partition, last.offset, onRecord);
     },

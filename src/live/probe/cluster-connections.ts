@@ -90,7 +90,11 @@ export class ClusterConnections {
     partitions: Iterable<Partition>,
     run: (connection: ProbeConnection, own: Partition[]) => Promise<unknown>,
   ): Promise<void> {
-    return this.each(partitions, ({ topic, index }) => this.#ledger.cluster.topics.get(topic)?.leaders[index], run);
+    return this.each(partitions, (partition) => this.leaderOf(partition), run);
+  }
+
+  leaderOf({ topic, index }: Partition): number | undefined {
+    return this.#ledger.cluster.topics.get(topic)?.leaders[index];
   }
 
   close(): void {

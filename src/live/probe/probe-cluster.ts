@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { defaultCatalog } from "../../core/catalog/index.ts";
 import { clusterReportOf, type DiagnosisReport } from "../../traffic/diagnosis/index.ts";
 import { Dissector, TopicNames, type TrafficEvent } from "../../traffic/dissect/index.ts";
-import { Ledger, probeClientId } from "../../traffic/ledger/index.ts";
+import { type DescribedGroup, Ledger, probeClientId } from "../../traffic/ledger/index.ts";
 import { type BrokerOptions, type LoginParts, SOFTWARE } from "../client/index.ts";
 import { Dialer } from "../reach/index.ts";
 import { askCommits } from "./ask-groups.ts";
@@ -120,6 +120,6 @@ async function watch(sampler: Sampler, seconds: number, { signal, onProgress }: 
 }
 
 /** Streams deletes records as soon as it has committed them. So an offset before the start must be asked for again. */
-function isBeforeStart({ offsets }: Ledger["probe"]["chosenGroups"][number]): boolean {
+function isBeforeStart({ offsets }: DescribedGroup): boolean {
   return [...offsets].some(([{ start = 0 }, { last = 0 }]) => last < start);
 }

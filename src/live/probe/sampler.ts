@@ -49,7 +49,7 @@ export class Sampler {
    */
   async sample(isFull: boolean): Promise<void> {
     const connections = this.#connections;
-    const { probe, cluster } = this.#ledger;
+    const { probe } = this.#ledger;
     connections.isPatient = isFull;
     const groups = await this.#findGroups();
     this.began = performance.now();
@@ -65,8 +65,7 @@ export class Sampler {
     const kinds = isFull ? (["end", "stable", "start"] as const) : (["end", "stable"] as const);
     await askOffsets(connections, partitions, kinds);
     const missed = partitions.filter(
-      ({ topic, index, watermark }) =>
-        (watermark?.time ?? 0) < since && connections.at(cluster.topics.get(topic)?.leaders[index]),
+      (partition) => (partition.watermark?.time ?? 0) < since && connections.at(connections.leaderOf(partition)),
     );
     // A leader may have moved.
     if (missed.length > 0) await this.#askTopics().then(() => askOffsets(connections, missed, kinds));

@@ -37,7 +37,7 @@ function* missingIn(ledger: Ledger): Generator<string> {
   const { start, end, readers, producers, groups, overflows, lastGap, cluster } = ledger;
   const writers = [...producers.writes.all.values()];
   if (ledger.probe.exchanges > 0)
-    yield "What kwire asked the cluster itself. Diagnose that recording without other traffic.";
+    yield "The requests of kwire diagnose in this capture. Diagnose their recording on its own.";
   if (overflows.length > 0)
     yield `There were too many ${listed(overflows)} to follow them all, so later ones were left out. Capture fewer hosts.`;
   if (lastGap !== undefined)

@@ -134,7 +134,7 @@ function silent(step: DialStep, scene: DialScene): ObstacleAccount {
       `No response to ${requestOf(step, scene)} came within ${wait}.`,
       step === "login"
         ? "It responded to ApiVersions, so it is a broker. It may be overloaded or still starting."
-        : "The broker is frozen or still starting, a proxy has no broker behind it, or the port is another program's.",
+        : "The broker may be frozen or still starting. Or the port belongs to another program, or to a proxy whose broker is down.",
     ],
     fix: "Check which program listens at that port, and read its log.",
   };

@@ -121,7 +121,7 @@ function wrongName(certificate: X509Certificate, scene: DialScene): ObstacleAcco
     ],
     fix: isAdvertised
       ? `Give the broker a certificate with the ${used}, or advertise a name that its certificate has.`
-      : `Connect by a name that the certificate has, if that leads to the broker. Or give the broker a certificate with the ${used}.`,
+      : `Connect with a name from the certificate, if that name leads to the broker. Or give the broker a certificate with the ${used}.`,
     settings: usable && isOnlyAddress ? [`bootstrap.servers=${usable}:${tries[0].endpoint.port}`] : [],
   };
 }

@@ -1,7 +1,7 @@
 // What a probe couldn't look at. A user who may not see something gets an empty list, which isn't a sign of health.
 import { groupsOf } from "../../../core/collections/index.ts";
 import { errorCodes } from "../../../core/messages/index.ts";
-import { listed, named } from "../../../core/text/index.ts";
+import { capital, listed, named } from "../../../core/text/index.ts";
 import { type DescribedGroup, type Ledger, lagIn, type Partition } from "../../ledger/index.ts";
 import { quorumTroubleIn } from "../checks/cluster/brokers.ts";
 import { isMissing, lagsOfGroup, memberLagsIn, theBrokers } from "../checks/cluster/common.ts";
@@ -27,7 +27,7 @@ export function* gapsIn(ledger: Ledger, withProblem: ReadonlySet<string>): Gener
   const { probe, overflows } = ledger;
   const major = (text: string): Gap => ({ text, isMajor: true });
   const silent = [...probe.brokers.advertised.keys()].filter((id) => !probe.brokers.isWorking(id));
-  if (silent.length > 0) yield major(`The partitions and groups of ${theBrokers(silent)}: kwire couldn't ask there.`);
+  if (silent.length > 0) yield major(`The partitions and groups of ${theBrokers(silent)}: kwire couldn't check them.`);
   if (overflows.length > 0)
     yield major(`There were too many ${listed(overflows)} to follow them all. Add --topic or --group.`);
   const open = probe.chosenGroups.filter((group) => !withProblem.has(group.id) && !isMissing(group, probe));
@@ -41,7 +41,7 @@ export function* gapsIn(ledger: Ledger, withProblem: ReadonlySet<string>): Gener
   const undecided = undecidedIn(ledger).filter(({ id }) => !withProblem.has(id));
   if (undecided.length > 0 && probe.watchedSeconds >= MIN_STILL_SECONDS)
     yield {
-      text: `Whether ${theGroups(undecided)} can keep up: too few commits came.${probe.watchedSeconds < RARE_COMMIT_SECONDS ? ` Add --for ${RARE_COMMIT_SECONDS + 5}.` : ""}`,
+      text: `Whether ${theGroups(undecided)} can keep up: kwire saw too few commits.${probe.watchedSeconds < RARE_COMMIT_SECONDS ? ` Add --for ${RARE_COMMIT_SECONDS + 5}.` : ""}`,
       isMajor: false,
     };
   const unknown = troubledIn(ledger).filter(({ topic, leader }) => leader >= 0 && !probe.health.minInSync.has(topic));
@@ -83,7 +83,7 @@ function* minorGapsIn(ledger: Ledger): Generator<string> {
     const kinds = isNarrow ? "Groups" : "Topics and groups";
     yield `${kinds} that this user may not describe. The cluster hides them.`;
     const unlisted = [...brokers.advertised.keys()].filter((id) => brokers.isWorking(id) && !groups.listings.has(id));
-    if (unlisted.length > 0) yield `The groups of ${theBrokers(unlisted)}: no list of them came.`;
+    if (unlisted.length > 0) yield `The groups of ${theBrokers(unlisted)}: kwire couldn't list them.`;
     for (const [id, code] of groups.listings)
       if (code !== 0) yield `Some groups of broker ${id}: it responds with ${catalog.findError(code)?.name ?? code}.`;
   }
@@ -102,7 +102,7 @@ function* minorGapsIn(ledger: Ledger): Generator<string> {
       "the quorum of controllers",
   ].filter(Boolean) as string[];
   if (parts.length > 0)
-    yield `${parts.join(" and ").replace(/^t/, "T")}: the cluster didn't show them. That needs Describe on the cluster.`;
+    yield `${capital(parts.join(" and "))}: the cluster didn't show them. That needs Describe on the cluster.`;
 }
 
 /** Whether each sample shows the same open transaction, and its coordinator is unknown. */
@@ -133,7 +133,7 @@ function blindReasonOf(group: DescribedGroup, ledger: Ledger): string | undefine
     return `nothing has been committed${isEmpty ? ", and the topics have never had a record. Check their names" : ""}`;
   }
   return lags.length === 0 && (isNamed || !ledger.probe.isNarrow)
-    ? "kwire got the end of no partition. The partitions may be offline, hidden, or in another topic"
+    ? "kwire couldn't get any end offsets. The partitions may be offline, hidden, or in another topic"
     : undefined;
 }
 

@@ -7,7 +7,7 @@ import { type Sighting, sightingOf } from "../measures/occurrences.ts";
 export interface Quorum extends Sighting {
   leaderId: number;
   /** `silentSeconds` is the time since a voter last had all records; infinite if it never had them from this leader. */
-  voters: { id: number; behind: number; silentSeconds: number }[];
+  voters: { id: number; silentSeconds: number }[];
 }
 
 const MAX_ENTRIES = 20_000;
@@ -75,7 +75,7 @@ export class ClusterHealth {
     const code = response.errorCode || log?.errorCode;
     if (code) this.quorumError = { ...sightingOf(exchange), code };
     if (code || !log) return;
-    const { leaderId, highWatermark, currentVoters } = log;
+    const { leaderId, currentVoters } = log;
     // For itself, the leader gives its own clock. v0 has no times.
     const now = currentVoters.find(({ replicaId }) => replicaId === leaderId)?.lastCaughtUpTimestamp;
     const voters = currentVoters.map(({ replicaId, logEndOffset, lastCaughtUpTimestamp = -1n }) => {
@@ -83,7 +83,6 @@ export class ClusterHealth {
       const seconds = now === undefined ? 0 : Number(now - lastCaughtUpTimestamp) / 1000;
       return {
         id: replicaId,
-        behind: Math.max(Number(highWatermark - logEndOffset), 0),
         silentSeconds: isUnheard ? Number.POSITIVE_INFINITY : seconds,
       };
     });

@@ -47,7 +47,7 @@ export const restlessGroup: Check<DescribedGroup> = {
         oddRecordText(standstills),
         "A member may restart, take too long between two polls, or lose its connection. A deployment looks the same.",
       ],
-      fix: `For the reason of each rebalance, search the log of ${ledger.probe.brokers.nameOf(group.coordinator ?? -1)} for the group ID. If polls take too long, ${interval}.`,
+      fix: `To see why each rebalance began, search the log of ${ledger.probe.brokers.nameOf(group.coordinator ?? -1)} for the group ID. If polls take too long, ${interval}.`,
       evidence,
       fields: ["groupState", "memberId"],
       picture: memberPicture(group),

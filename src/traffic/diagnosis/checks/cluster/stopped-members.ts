@@ -52,7 +52,7 @@ export const stoppedMember: Check<Standstill> = {
         age !== undefined && `By its timestamp, the record at offset ${amount(last.offset)} is ${duration(age)} old.`,
         proofOf(first, ledger),
         oddRecordText(standstills),
-        proven.length > 0 && "The consumer may hang, retry one record forever, or take very long for each batch.",
+        proven.length > 0 && "The consumer may hang, retry one record forever, or need a long time for each batch.",
       ],
       fix:
         proven.length > 0
@@ -88,7 +88,7 @@ export const stuckPartition: Cause<Standstill> = {
     const canSkip = group.type !== "share" && group.type !== "streams";
     const advice = isOdd
       ? "Handle or skip that record."
-      : "Look for an error in the consumer's log. If there is none, take a thread dump.";
+      : "Check the consumer's log for errors. If you don't find any, take a thread dump.";
     return {
       subjects: [group.id, ...standstills.flatMap((one) => [one.partition.topic, one.owner?.clientId])],
       affects: [group.id],
@@ -127,7 +127,7 @@ function proofOf(standstill: Standstill, ledger: Ledger): string | undefined {
   if (peer) return `${capital(theMember(peer))} of the same group keeps up.`;
   // Sinks of Connect can commit once for each file, which can take hours.
   if (libraryOf(owner)?.framework === "Connect" || seconds < RARE_COMMIT_SECONDS) return undefined;
-  return "That is longer than any client's default between two commits.";
+  return "That is longer than the default commit interval of any client.";
 }
 
 /** A lag that doesn't grow can consist of markers and aborted records. */

@@ -58,7 +58,7 @@ export const unassignedPartition: Cause<Standstill> = {
       details: [
         stillText("Nothing was committed", standstills),
         `Of its ${amountOf(group.members.length, "member")}, ${count} ${count === 1 ? "subscribes" : "subscribe"} to ${named("topic", partition.topic)}.`,
-        "The assignor may have left it out, or the member that assigns has old metadata.",
+        "The assignor may have left it out, or the group's leader has old metadata.",
       ],
       fix: "Give all members the same subscription, and restart one of them. That starts a rebalance.",
       commands: [command("listMembers", { ...toolTarget(ledger), group: group.id })],
