@@ -6,11 +6,12 @@ import { Calls } from "./connections/calls.ts";
 import { Clients, type SeenClient } from "./connections/clients.ts";
 import { type OpenConnection, OpenConnections } from "./connections/connections.ts";
 import { Failures } from "./connections/failures.ts";
+import { Gaps } from "./connections/gaps.ts";
 import { Assignments } from "./groups/assignments.ts";
 import { Commits } from "./groups/commits.ts";
 import { type PartitionReading, readingsOf } from "./groups/group-readings.ts";
 import { Groups } from "./groups/groups.ts";
-import { timeOf } from "./measures/occurrences.ts";
+import { startOf, timeOf } from "./measures/occurrences.ts";
 import { ClusterLayout } from "./partitions/cluster.ts";
 import { Partitions } from "./partitions/partitions.ts";
 import { isProbe } from "./probe/probe-client.ts";
@@ -27,6 +28,7 @@ export class Ledger {
   readonly clients: Clients = new Clients();
   readonly connections: OpenConnections = new OpenConnections();
   readonly calls: Calls = new Calls();
+  readonly gaps: Gaps = new Gaps();
   readonly brokers: Brokers = new Brokers();
   readonly cluster: ClusterLayout = new ClusterLayout();
   readonly groups: Groups = new Groups();
@@ -103,7 +105,7 @@ export class Ledger {
     else {
       const open = this.connections.open.get(event.connection.id);
       if (event.connection.missingBytes > (open?.missingBytes ?? 0) || event.how === "dropped")
-        this.#addGap(open?.client);
+        this.#addLastGap(event, open);
       this.brokers.closed(event, open);
       if (open) this.failures.closed(event, open);
       this.connections.closed(event);
@@ -123,16 +125,13 @@ export class Ledger {
   }
 
   #addExchange(exchange: Exchange): void {
-    const { injected, outcome, flaws } = exchange;
+    const { injected, flaws } = exchange;
     const open = this.connections.open.get(exchange.connection.id);
     const client = this.clients.of(exchange, open?.client);
     const connection = open ?? this.connections.begin(exchange, client);
-    const isUnread =
-      flaws.some(({ kind }) => kind !== "leftover" && kind !== "cut-off") && exchange.apiName !== "ApiVersions";
     this.exchanges++;
     if (injected !== undefined) this.injected.at(exchange.number, () => injected);
-    if (exchange.connection.missingBytes > connection.missingBytes || outcome === "not-captured" || isUnread)
-      this.#addGap(client);
+    this.#addGap(exchange, client, connection);
     this.clients.add(exchange, client);
     this.brokers.add(exchange, client);
     this.failures.add(exchange, client, connection);
@@ -186,8 +185,30 @@ export class Ledger {
     }
   }
 
-  #addGap(client: SeenClient | undefined): void {
+  #addGap(exchange: Exchange, client: SeenClient, connection: OpenConnection): void {
+    const { apiName, broker, outcome, flaws } = exchange;
+    const lacksBytes = exchange.connection.missingBytes > connection.missingBytes;
+    const isUnread = flaws.some(({ kind }) => kind !== "leftover" && kind !== "cut-off") && apiName !== "ApiVersions";
+    if (!lacksBytes && !isUnread && outcome !== "not-captured") return;
+    // Missing bytes can be whole messages since the last exchange. Otherwise only this exchange is affected.
+    const apis = lacksBytes ? [apiName, ...this.calls.apisOf(connection)] : [apiName];
+    const from = Math.min(startOf(exchange), lacksBytes ? connection.lastEnded : this.end);
+    this.gaps.add({ host: client.host, client, broker, apis, from, to: timeOf(exchange) });
     this.lastGap = this.end;
-    if (client) client.hasGaps = true;
+    client.hasGaps = true;
+  }
+
+  /** Takes bytes that are missing after the last exchange of a connection. */
+  #addLastGap({ connection, time }: TrafficEvent & { kind: "closed" }, open: OpenConnection | undefined): void {
+    this.gaps.add({
+      host: connection.client.address,
+      client: open?.client,
+      broker: connection.broker.text,
+      apis: open ? this.calls.apisOf(open) : [],
+      from: open?.lastEnded ?? this.start,
+      to: time / 1e6 || this.end,
+    });
+    this.lastGap = this.end;
+    if (open) open.client.hasGaps = true;
   }
 }

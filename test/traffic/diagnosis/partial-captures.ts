@@ -4,11 +4,17 @@ import { packetsOf } from "../../wireshark/pcap.ts";
 interface Piece {
   bytes: Buffer;
   /** Undefined if it isn't a packet. */
-  ports?: { from: number; to: number };
+  packet?: Route & { time: number };
 }
 
-/** Says which packets a worse capture would have. `share` is how far into the capture a packet is, from 0 to 1. */
-export type Sieve = (packet: { share: number; isRequest: boolean; brokerPort: number }) => boolean;
+interface Route {
+  isRequest: boolean;
+  brokerPort: number;
+  clientPort: number;
+}
+
+/** Says which packets a worse capture would have. `share` is the part of the capture's time that has passed, from 0 to 1. */
+export type Sieve = (packet: Route & { share: number }) => boolean;
 
 const PCAPNG_SECTION = 0x0a0d_0d0a;
 const PCAPNG_PACKET = 6;
@@ -22,17 +28,16 @@ export class WholeCapture {
     this.#pieces = bytes.readUInt32LE(0) === PCAPNG_SECTION ? blocksOf(bytes) : recordsOf(bytes);
   }
 
-  /** Brokers have the lower port. */
   get brokerPorts(): number[] {
-    return [...new Set(this.#pieces.flatMap(({ ports }) => (ports ? Math.min(ports.from, ports.to) : [])))];
+    return [...new Set(this.#pieces.flatMap(({ packet }) => packet?.brokerPort ?? []))];
   }
 
   only(keeps: Sieve): Buffer {
-    const kept = this.#pieces.filter(({ ports }, i, { length }) => {
-      if (!ports) return true;
-      const { from, to } = ports;
-      return keeps({ share: i / length, isRequest: from > to, brokerPort: Math.min(from, to) });
-    });
+    const start = this.#pieces.find(({ packet }) => packet)?.packet?.time ?? 0;
+    const end = this.#pieces.findLast(({ packet }) => packet)?.packet?.time ?? 0;
+    const kept = this.#pieces.filter(
+      ({ packet }) => !packet || keeps({ ...packet, share: (packet.time - start) / (end - start) }),
+    );
     return Buffer.concat(kept.map(({ bytes }) => bytes));
   }
 }
@@ -54,7 +59,10 @@ export function randomSieves(random: () => number): [title: string, keeps: Sieve
 }
 
 function recordsOf(capture: Buffer): Piece[] {
-  const packets = packetsOf(capture).map((bytes) => ({ bytes, ports: portsOf(bytes.subarray(16 + ETHERNET_BYTES)) }));
+  const packets = packetsOf(capture).map((bytes) => {
+    const time = bytes.readUInt32LE(0) + bytes.readUInt32LE(4) / 1e6;
+    return { bytes, packet: { ...routeOf(bytes.subarray(16 + ETHERNET_BYTES)), time } };
+  });
   return [{ bytes: capture.subarray(0, 24) }, ...packets];
 }
 
@@ -62,12 +70,18 @@ function blocksOf(capture: Buffer): Piece[] {
   const pieces: Piece[] = [];
   for (let at = 0; at < capture.length; at += capture.readUInt32LE(at + 4)) {
     const bytes = capture.subarray(at, at + capture.readUInt32LE(at + 4));
-    pieces.push(bytes.readUInt32LE(0) === PCAPNG_PACKET ? { bytes, ports: portsOf(bytes.subarray(28)) } : { bytes });
+    if (bytes.readUInt32LE(0) !== PCAPNG_PACKET) pieces.push({ bytes });
+    else {
+      const time = bytes.readUInt32LE(12) * 2 ** 32 + bytes.readUInt32LE(16);
+      pieces.push({ bytes, packet: { ...routeOf(bytes.subarray(28)), time } });
+    }
   }
   return pieces;
 }
 
-function portsOf(ip: Buffer): { from: number; to: number } {
+/** Brokers have the lower port. */
+function routeOf(ip: Buffer): Route {
   const headerBytes = ip[0]! >> 4 === 6 ? 40 : 20;
-  return { from: ip.readUInt16BE(headerBytes), to: ip.readUInt16BE(headerBytes + 2) };
+  const [from, to] = [ip.readUInt16BE(headerBytes), ip.readUInt16BE(headerBytes + 2)];
+  return { isRequest: from > to, brokerPort: Math.min(from, to), clientPort: Math.max(from, to) };
 }

@@ -1,10 +1,14 @@
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
+import { loadCodecs } from "../../../src/core/compression/index.ts";
 import { type Blindspot, CoveredFiles, openSource } from "../../../src/traffic/analysis/index.ts";
-import { TopicNames } from "../../../src/traffic/dissect/index.ts";
+import { type Exchange, TopicNames } from "../../../src/traffic/dissect/index.ts";
 import { Ledger } from "../../../src/traffic/ledger/index.ts";
 
 /** Reads a capture into a ledger, as `kwire capture --summary` does. */
-export async function readLedger(capture: Uint8Array): Promise<{ ledger: Ledger; notRead: Blindspot[] }> {
+export async function readLedger(
+  capture: Uint8Array,
+  onExchange?: (exchange: Exchange) => void,
+): Promise<{ ledger: Ledger; notRead: Blindspot[] }> {
   const [catalog, names] = [defaultCatalog(), new TopicNames()];
   const ledger = new Ledger(catalog, names);
   const files = new CoveredFiles([await openSource(capture)], {
@@ -15,8 +19,12 @@ export async function readLedger(capture: Uint8Array): Promise<{ ledger: Ledger;
     onError(error) {
       throw error;
     },
-    onEvent: (event) => ledger.add(event),
+    onEvent(event) {
+      ledger.add(event);
+      if (event.kind === "exchange") onExchange?.(event.exchange);
+    },
   });
+  await loadCodecs();
   for await (const _ of files.read());
   return { ledger, notRead: files.blindspots() };
 }

@@ -92,6 +92,11 @@ export class Calls {
     }
   }
 
+  /** The APIs that a connection has had so far. */
+  apisOf(connection: OpenConnection): string[] {
+    return Array.from(this.#byConnection.get(connection)?.values() ?? [], ({ api }) => api);
+  }
+
   #of(exchange: Exchange, client: SeenClient, connection: OpenConnection): Call {
     const known = this.#byConnection.get(connection)?.get(exchange.apiKey);
     return known?.client === client ? known : this.#lookUp(exchange, client, connection);

@@ -1,0 +1,109 @@
+import { BoundedMap } from "../../../core/collections/index.ts";
+import type { SeenClient } from "./clients.ts";
+
+/** What a connection is used for. Most clients keep the traffic with their group's coordinator apart from their fetches. */
+export type Work = "writes" | "reads" | "group";
+
+/** The messages that a rule depends on. Each key that is left out means all. */
+export interface GapScope {
+  client?: SeenClient | undefined;
+  /** An address. */
+  broker?: string | undefined;
+  work?: Work;
+  from?: number;
+  to?: number;
+}
+
+/** A time in which a connection may have had messages that the capture lacks, or that can't be read. */
+export interface Gap {
+  host: string;
+  /** Undefined if no request of the connection could be read. It can then be any client on the host. */
+  client: SeenClient | undefined;
+  broker: string;
+  /** The APIs that the messages can have. If none of them shows what the connection is for, it can be any work. */
+  apis: readonly (string | null)[];
+  from: number;
+  to: number;
+}
+
+type Span = [from: number, to: number];
+
+const WORKS: readonly Work[] = ["writes", "reads", "group"];
+const MAX_SCOPES = 20_000;
+/** More spans of one scope are joined, so that they cover more time than they should. */
+const MAX_SPANS = 32;
+
+/** Where and when the capture lacks messages, as far as TCP shows. A rule asks only for those that it depends on. */
+export class Gaps {
+  /** The time up to which messages may be missing. Undefined if there is no gap. */
+  last: number | undefined;
+  readonly #spans = new BoundedMap<string, Span[]>(MAX_SCOPES);
+
+  add({ host, client, broker, apis, from, to }: Gap): void {
+    this.last = Math.max(this.last ?? 0, to);
+    const works = new Set(apis.flatMap((api) => workOf(api) ?? []));
+    for (const who of [client?.key ?? host, ""])
+      for (const where of [broker, ""])
+        for (const work of [...(works.size > 0 ? works : WORKS), ""])
+          addSpan(
+            this.#spans.at(`${where} ${work} ${who}`, () => []),
+            from,
+            to,
+          );
+  }
+
+  /** Whether a message of the scope may be missing. */
+  has(scope: GapScope = {}): boolean {
+    return this.#spansIn(scope).length > 0;
+  }
+
+  /**
+   * How long the gaps of the scope last. A rule that says "it never did that" takes this off the time that it has watched:
+   * what a client does again and again shows in the rest.
+   */
+  secondsIn(scope: GapScope): number {
+    let [seconds, until] = [0, Number.NEGATIVE_INFINITY];
+    for (const [from, to] of this.#spansIn(scope).sort(([a], [b]) => a - b)) {
+      seconds += Math.max(to - Math.max(from, until), 0);
+      until = Math.max(until, to);
+    }
+    return seconds;
+  }
+
+  #spansIn({ client, broker = "", work, from = 0, to = Number.POSITIVE_INFINITY }: GapScope): Span[] {
+    if (this.last === undefined) return [];
+    const spans: Span[] = this.#spans.isFull
+      ? [[0, this.last]]
+      : (client ? [client.key, client.host] : [""]).flatMap(
+          (who) => this.#spans.get(`${broker} ${work ?? ""} ${who}`) ?? [],
+        );
+    return spans
+      .filter(([start, end]) => start <= to && end >= from)
+      .map(([start, end]) => [Math.max(start, from), Math.min(end, to)]);
+  }
+}
+
+function workOf(api: string | null): Work | undefined {
+  if (api === null) return undefined;
+  if (/^(?:Produce|EndTxn|Add(?:Partitions|Offsets)ToTxn)$/.test(api)) return "writes";
+  if (/^(?:Fetch|ShareFetch|ShareAcknowledge)$/.test(api)) return "reads";
+  return /(?:Heartbeat|(?:Join|Sync|Leave)Group|OffsetCommit|OffsetFetch)$/.test(api) ? "group" : undefined;
+}
+
+/** Keeps the spans in order and apart. If there are too many, it joins the two closest ones. */
+function addSpan(spans: Span[], from: number, to: number): void {
+  let at = spans.length;
+  while (at > 0 && spans[at - 1]![0] > to) at--;
+  const span: Span = [from, to];
+  while (at > 0 && spans[at - 1]![1] >= from) {
+    const [start, end] = spans.splice(--at, 1)[0]!;
+    span[0] = Math.min(span[0], start);
+    span[1] = Math.max(span[1], end);
+  }
+  spans.splice(at, 0, span);
+  if (spans.length <= MAX_SPANS) return;
+  const distanceAfter = (i: number): number => spans[i + 1]![0] - spans[i]![1];
+  let closest = 0;
+  for (let i = 1; i + 1 < spans.length; i++) if (distanceAfter(i) < distanceAfter(closest)) closest = i;
+  spans.splice(closest, 2, [spans[closest]![0], spans[closest + 1]![1]]);
+}
