@@ -47,7 +47,7 @@ const COMMAND_KEYS: readonly (keyof CommandTarget | "name")[] = [
   "setting",
   "value",
 ];
-const FINDING_KEYS: readonly (keyof SituationFinding)[] = ["principle", "foundIf", "notUnder"];
+const FINDING_KEYS: readonly (keyof SituationFinding)[] = ["principle", "foundIf", "lookAlikes", "notUnder"];
 const PROGRAMS: readonly Program[] = [...LIBRARIES, ...FRAMEWORKS, "broker", "other", "any"];
 
 /**

@@ -228,7 +228,12 @@ describe("commands", () => {
       ["checkFiles"],
     ];
     for (const [name, broker] of runs) expect(await kwire(argumentsOf(name, broker)), name).toMatchObject({ code: 0 });
-    expect(Object.values(COMMANDS).filter(([tool]) => tool === "kwire")).toHaveLength(runs.length + 1);
+    const probes: CommandName[] = ["diagnoseCluster", "diagnoseGroup", "diagnoseTopic"];
+    for (const name of probes) {
+      const { stdout } = await kwire([...argumentsOf(name), "--to", cluster.address("sasl"), "--for", "0", "--json"]);
+      expect(JSON.parse(stdout).statuses[0], name).toMatchObject({ part: "Connection", result: "ok" });
+    }
+    expect(Object.values(COMMANDS).filter(([tool]) => tool === "kwire")).toHaveLength(runs.length + probes.length + 1);
     // Situations say that this command tells what a listener needs.
     expect((await kwire(argumentsOf("checkAddresses", cluster.address("tls")))).stderr).toContain("TLS");
     const { stdout, stderr } = await kwire(argumentsOf("checkAddresses", cluster.address("sasl")));

@@ -48,6 +48,9 @@ export type CommandName =
   | "checkTls"
   | "recordWithTap"
   | "diagnose"
+  | "diagnoseCluster"
+  | "diagnoseGroup"
+  | "diagnoseTopic"
   | "checkFiles";
 
 const ALLOW = "--add --allow-principal User:{user} --operation {operation}";
@@ -85,6 +88,9 @@ export const COMMANDS: Readonly<Record<CommandName, readonly [tool: string, args
   checkTls: ["kwire", "send ApiVersions --to {broker} --tls --tls-ca ca.pem"],
   recordWithTap: ["kwire", "tap --to {broker} --write failure.pcapng"],
   diagnose: ["kwire", "diagnose failure.pcapng"],
+  diagnoseCluster: ["kwire", "diagnose --config client.properties"],
+  diagnoseGroup: ["kwire", "diagnose --config client.properties --group {group}"],
+  diagnoseTopic: ["kwire", "diagnose --config client.properties --topic {topic}"],
   checkFiles: ["kwire", "log FOLDER"],
 };
 

@@ -61,6 +61,8 @@ export interface SituationFinding {
   principle: string;
   /** What the traffic must show, with the thresholds, and when it's only a note. */
   foundIf: string;
+  /** What looks the same on the wire, each with the fact or the check that tells it apart. */
+  lookAlikes?: readonly (readonly [rival: string, fact: string])[];
   /** Entries of `follows` under which `diagnose` doesn't list it, because both can be about one topic without a link. */
   notUnder?: readonly string[];
 }
