@@ -84,6 +84,6 @@ test("the bytes of the clients add up to the total", async () => {
   expect(till.requestBytes).toBeGreaterThan(232);
   expect(till.requestBytes + till.responseBytes).toBe(till.bytes);
   expect(await summaryOf(shop())).toMatch(
-    new RegExp(`^till +10.0.0.20 +${till.requestBytes} +${till.responseBytes}$`, "m"),
+    new RegExp(`^till +10.0.0.20 +1 +${till.requestBytes} +${till.responseBytes}$`, "m"),
   );
 });

@@ -173,6 +173,21 @@ export const CORRECTIONS: Correction[] = [
   {
     since: "0.4.0",
     area: "`capture` and `log`",
+    now: "A search has `isComplete: false` if the capture lacks a broker that may have the record, or a topic, a group or a client ID that you name.",
+    reason: "A record on another broker, or a mistyped name, looked like proof that there is no such record.",
+    covers: [],
+  },
+  {
+    since: "0.4.0",
+    area: "`diagnose`",
+    changesExitCode: true,
+    now: "A client that keeps connecting only to find the brokers gets `connection-churn`.",
+    reason: "A capture on its bootstrap broker had no problem.",
+    covers: [],
+  },
+  {
+    since: "0.4.0",
+    area: "`capture` and `log`",
     now: "A late response to EndTxn ends the transaction of its request.",
     reason: "It ended the next one, so a story could call a committed record aborted.",
     covers: [],

@@ -8,7 +8,7 @@ import type { Terminal } from "./terminal.ts";
 
 const CHUNK_BYTES = 1 << 19;
 /** A shorter run can't fill much memory, and changing V8's settings takes time. */
-const LONG_RUN_S = 0.25;
+export const LONG_RUN_S = 0.25;
 
 /**
  * Reads a file, or with `-` standard input, piece by piece. The next piece can use the same memory.

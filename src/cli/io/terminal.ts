@@ -113,7 +113,7 @@ export class Terminal {
   }
 
   /** Standard input, piece by piece. On a terminal, prints what it waits for. */
-  chunks(what: string): AsyncIterable<Uint8Array> {
+  chunks(what: string): Readable {
     const { stdin } = this.#streams;
     if (this.isInteractive) this.note(`Waiting for ${what} on standard input (end with Ctrl-D) …`);
     return stdin;

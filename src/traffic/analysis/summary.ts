@@ -28,6 +28,8 @@ export interface ClientFigures {
   clientId: string | null;
   host: string;
   software: string | null;
+  /** Each connection counts for the client ID of its first exchange. */
+  connections: number;
   exchanges: number;
   failed: number;
   /** Both together, its requests, and their responses. */
@@ -104,6 +106,8 @@ export class Summarizer {
   readonly #steps = new BoundedMap<string, ErrorFigures>(MAX_TALLIES);
   readonly #groups = new BoundedMap<string, GroupFigures & { generation: number }>(MAX_ENTRIES);
   readonly #clients = new BoundedMap<string, ClientFigures>(MAX_ENTRIES);
+  /** The IDs of the connections so far, as bits. */
+  #connections = new Uint8Array(1024);
   #start = Number.POSITIVE_INFINITY;
   #end = Number.NEGATIVE_INFINITY;
 
@@ -152,6 +156,7 @@ export class Summarizer {
       clientId,
       host,
       software: null,
+      connections: 0,
       exchanges: 0,
       failed: 0,
       bytes: 0,
@@ -160,6 +165,7 @@ export class Summarizer {
       throttleMs: 0,
       versions: {},
     }));
+    if (this.#isNew(exchange.connection.id)) client.connections++;
     client.exchanges++;
     client.failed += failed;
     client.bytes += bytes;
@@ -170,6 +176,20 @@ export class Summarizer {
     if (exchange.sent.isUnknown) return;
     const used = client.versions[exchange.apiName!] ?? [];
     if (!used.includes(apiVersion)) client.versions[exchange.apiName!] = [...used, apiVersion].sort((a, b) => a - b);
+  }
+
+  /** Returns whether a connection comes for the first time. */
+  #isNew(id: number): boolean {
+    const at = id >>> 3;
+    const bit = 1 << (id & 7);
+    if (at >= this.#connections.length) {
+      const before = this.#connections;
+      this.#connections = new Uint8Array(2 * at);
+      this.#connections.set(before);
+    }
+    if (this.#connections[at]! & bit) return false;
+    this.#connections[at]! |= bit;
+    return true;
   }
 
   #addErrors(exchange: Exchange): void {

@@ -10,8 +10,9 @@ import {
   type Source,
 } from "../analysis/index.ts";
 import { type CaptureFile, type ExchangeRow, followerIdOf, TopicNames } from "../dissect/index.ts";
-import { Ledger } from "../ledger/index.ts";
+import { type ClusterDirectory, Ledger } from "../ledger/index.ts";
 import type { Diagnosis, DiagnosisReport } from "./findings-of.ts";
+import { clusterPartOf, lentReadingsOf } from "./from-cluster.ts";
 import { reportOf, toDiagnosis } from "./report.ts";
 import { FindingSelection } from "./selection.ts";
 
@@ -21,6 +22,20 @@ interface FileOptions extends CaptureOptions {
   names?: TopicNames;
   /** Gets every exchange, whatever the filter is. */
   onExchange?: ((row: ExchangeRow) => void) | undefined;
+  /** What the cluster has said. Pass its `names` too. */
+  directory?: ClusterDirectory | undefined;
+  /** Is called after each piece of a file. */
+  onProgress?: ((progress: Progress) => void) | undefined;
+}
+
+type FileReport = DiagnosisReport & { isIncomplete: boolean };
+
+/** How far a diagnosis is. */
+export interface Progress {
+  /** The length of the traffic that has been read. */
+  seconds: number;
+  /** Runs the checks on that traffic. */
+  report(): DiagnosisReport;
 }
 
 /**
@@ -35,9 +50,18 @@ export async function diagnose(sources: Source | readonly Source[], options: Cap
 /** Like {@link diagnose}, with pictures. `isIncomplete` means that traffic is missing or malformed, or that nothing was checked. */
 export async function diagnoseFiles(
   files: readonly CaptureFile[],
-  { catalog = defaultCatalog(), filter = {}, onExchange, names = new TopicNames(), ...options }: FileOptions,
-): Promise<DiagnosisReport & { isIncomplete: boolean }> {
+  {
+    catalog = defaultCatalog(),
+    filter = {},
+    onExchange,
+    onProgress,
+    directory,
+    names = new TopicNames(),
+    ...options
+  }: FileOptions,
+): Promise<FileReport> {
   const ledger = new Ledger(catalog, names);
+  ledger.directory = directory;
   const selection = new FindingSelection(filter, catalog, names);
   const errors: KwireError[] = [];
   const traffic = new CoveredFiles(files, {
@@ -57,14 +81,28 @@ export async function diagnoseFiles(
     },
   });
   await loadCodecs();
-  for await (const _ of traffic.read());
+  const report = (): FileReport => {
+    const notRead = [
+      ...errors.map(({ message }) => ({ kind: "file", text: `${message}.`, details: [], isFault: true })),
+      ...traffic.blindspots(),
+    ];
+    if (directory) for (const { group } of lentReadingsOf(ledger)) selection.addGroup(group!);
+    const own = reportOf(ledger, notRead, selection);
+    const isUnchecked =
+      (own.isIncomplete ?? ledger.exchanges === 0) || (selection.matchesNothing && own.findings.length === 0);
+    const isIncomplete = isUnchecked || notRead.some(({ isFault }) => isFault);
+    // Only the reader of the file knows what it has decrypted.
+    if (own.lead && traffic.dissection.counts.foreign.has("TLS overhead")) own.lead.isSecured = true;
+    if (!directory) return { ...own, isIncomplete };
+    const { fromCluster, notChecked } = clusterPartOf(ledger, directory);
+    return {
+      ...own,
+      fromCluster,
+      notChecked: [...notChecked, ...own.notChecked],
+      isIncomplete: isIncomplete || notChecked.length > 0,
+    };
+  };
+  for await (const _ of traffic.read()) onProgress?.({ seconds: ledger.end - ledger.start, report });
   if (errors.length > 0 && !traffic.hasPackets) throw errors[0];
-  const notRead = [
-    ...errors.map(({ message }) => ({ kind: "file", text: `${message}.`, details: [], isFault: true })),
-    ...traffic.blindspots(),
-  ];
-  const report = reportOf(ledger, notRead, selection);
-  const isUnchecked =
-    (report.isIncomplete ?? ledger.exchanges === 0) || (selection.matchesNothing && report.findings.length === 0);
-  return { ...report, isIncomplete: isUnchecked || notRead.some(({ isFault }) => isFault) };
+  return report();
 }

@@ -3,6 +3,7 @@ import { amount, counted } from "../../core/text/index.ts";
 import type { CommandFilter } from "../analysis/index.ts";
 import type { Ledger, TopicFlow } from "../ledger/index.ts";
 import type { Described } from "./check.ts";
+import type { ClusterLead } from "./extent.ts";
 import type { Finding, ShownFinding, Status } from "./finding.ts";
 import { type FindingGroup, groupFindings } from "./group-findings.ts";
 import type { Picture } from "./picture.ts";
@@ -17,16 +18,20 @@ export interface Diagnosis {
   flows?: TopicFlow[];
   /** Only for a cluster: whether the connection works, how the brokers are, and what the user may do. */
   statuses?: Status[];
+  /** Only for a capture with `--to` or `--config`: the names and groups that are from the cluster. */
+  fromCluster?: string[];
 }
 
 /** A diagnosis with what people see of it. */
 export interface DiagnosisReport extends Diagnosis {
-  /** `1 problem in 42 s of traffic from 4 clients`. */
+  /** `1 problem on 1 of 3 brokers, in 42 s of traffic from 4 clients`. */
   headline: string;
   findings: ShownFinding[];
   flows: TopicFlow[];
   /** Only for a cluster: the highest lags over time. */
   lagPicture?: Picture | undefined;
+  /** Only for a capture: what its cluster could add. */
+  lead?: ClusterLead | undefined;
   /** Whether something that should have been checked is missing, malformed or hidden. */
   isIncomplete?: boolean;
   /** The times of the traffic, in seconds since 1970. */

@@ -3,6 +3,7 @@ import type { Blindspot } from "../analysis/index.ts";
 import { flowsOf, type Ledger, selectFlows, topicFlowsOf } from "../ledger/index.ts";
 import { CHECKS } from "./checks/all.ts";
 import { clusterReportOf } from "./cluster/cluster-report.ts";
+import { brokersText, clusterLeadOf, type Extent, extentOf, notSeenText } from "./extent.ts";
 import { copyLimitsOf } from "./filtered-copy.ts";
 import type { WrittenFinding } from "./finding.ts";
 import { chosenFindings, type Diagnosis, type DiagnosisReport, problemsIn, type ReportChoice } from "./findings-of.ts";
@@ -27,19 +28,22 @@ export function reportOf(ledger: Ledger, notRead: readonly Blindspot[] = [], cho
     notChecked.unshift(`A filter matches no exchange. ${choice.questions.join(" ") || "Check its value."}`);
   const flows =
     limits?.hasFlows === false ? [] : topicFlowsOf(selectFlows(flowsOf(ledger, notRead), choice?.filter ?? {}));
+  const extent = extentOf(ledger, notRead);
   const headline = isOffTarget
     ? "Nothing was checked: a filter matches no exchange"
     : headlineOf(
         ledger,
         problemsIn(findings),
         others > 0,
-        notRead.some(({ isFault }) => isFault),
+        notRead.some(({ isFault }) => isFault) && !extent.lacksPackets,
+        limits ? undefined : extent,
       );
   return {
     headline: limits ? `${headline}, in a filtered copy` : headline,
     findings,
     notChecked,
     flows,
+    lead: limits ? undefined : clusterLeadOf(ledger, extent),
     start: ledger.start,
     end: ledger.end,
   };
@@ -47,7 +51,7 @@ export function reportOf(ledger: Ledger, notRead: readonly Blindspot[] = [], cho
 
 /** Leaves out what is only for people. */
 export function toDiagnosis(report: WithFlows & { findings: WrittenFinding[] }): WithFlows {
-  const { notChecked, flows, statuses } = report;
+  const { notChecked, flows, statuses, fromCluster } = report;
   const findings: WrittenFinding[] = report.findings;
   const plain = findings.map(({ id, severity, subjects, summary, details, fix, settings, commands, evidence }) => ({
     id,
@@ -60,7 +64,7 @@ export function toDiagnosis(report: WithFlows & { findings: WrittenFinding[] }):
     commands,
     evidence,
   }));
-  return { findings: plain, notChecked, flows, ...(statuses && { statuses }) };
+  return { findings: plain, notChecked, flows, ...(statuses && { statuses }), ...(fromCluster && { fromCluster }) };
 }
 
 function headlineOf(
@@ -68,6 +72,7 @@ function headlineOf(
   problems: number,
   hasOthers: boolean,
   isDamaged: boolean,
+  extent: Extent | undefined,
 ): string {
   if (exchanges === 0)
     return problems > 0
@@ -75,5 +80,6 @@ function headlineOf(
       : "Nothing was checked: no Kafka request could be read";
   const senders = `${clients.all.isFull ? "more than " : ""}${counted(clients.all.size, "client")}`;
   const result = problems > 0 ? counted(problems, "problem") : `No ${hasOthers ? "matching " : ""}problems found`;
-  return `${result} in ${isDamaged && problems === 0 ? "the readable part of " : ""}${duration(end - start)} of traffic from ${senders}`;
+  const traffic = `${isDamaged && problems === 0 ? "the readable part of " : ""}${duration(end - start)} of traffic from ${senders}`;
+  return extent ? `${result}${brokersText(extent)} in ${traffic}${notSeenText(extent)}` : `${result} in ${traffic}`;
 }

@@ -9,6 +9,7 @@ const MAX_STEPS = 100_000;
 
 /** One filter, and the numbers of the exchanges that pass it as bits. */
 interface Test {
+  key: string;
   matches: (exchange: Exchange) => boolean;
   /** Whether it says which traffic to look at. Healthy traffic can lack failed or slow exchanges, but not that. */
   isScope: boolean;
@@ -40,6 +41,7 @@ export class FindingSelection {
       // An offset means nothing without its partition, nor that without its topic.
       const own = { ...(reads === "places" && { topic, partition }), [key]: filter[key] };
       return {
+        key,
         matches: matcherOf(own, catalog, (exchange: Exchange) => placesOf(catalog, names, exchange)),
         isScope: form === "list",
         names: form === "list" && reads === "request" && key !== "api" ? [filter[key]].flat().map(String) : [],
@@ -58,6 +60,11 @@ export class FindingSelection {
 
   get questions(): string[] {
     return this.#nearNames.questions();
+  }
+
+  /** Takes a group that no exchange names, but whose members are in the traffic. */
+  addGroup(group: string): void {
+    for (const test of this.#tests) test.hasMatched ||= test.key === "group" && test.names.includes(group);
   }
 
   add(row: Exchange): void {

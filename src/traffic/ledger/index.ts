@@ -21,6 +21,7 @@ export {
 } from "./flows/flow-tables.ts";
 export { flowsOf } from "./flows/flows.ts";
 export { type FlowOverview, flowOverviewOf, type ProducerFigures, type TopicOverview } from "./flows/overview.ts";
+export { leadersOf, type SeenBrokers, seenBrokersOf } from "./flows/seen-brokers.ts";
 export { unseenBrokersOf } from "./flows/unseen.ts";
 export type { Assignment } from "./groups/assignments.ts";
 export type { GroupOffset } from "./groups/commits.ts";
@@ -35,6 +36,7 @@ export { addressOf, mayBe, type ReplicaState } from "./partitions/cluster.ts";
 export type { Partition } from "./partitions/partition.ts";
 export type { TopicEntry } from "./partitions/partitions.ts";
 export { type AskedBroker, BROKER_RESOURCE, type UnansweredRequest } from "./probe/asked-brokers.ts";
+export { ClusterDirectory, clusterIdsIn } from "./probe/cluster-directory.ts";
 export { type Quorum, TOPIC_RESOURCE } from "./probe/cluster-health.ts";
 export type { DescribedGroup } from "./probe/described-group.ts";
 export type { DescribedMember } from "./probe/group-descriptions.ts";

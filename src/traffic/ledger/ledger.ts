@@ -14,6 +14,7 @@ import { Groups } from "./groups/groups.ts";
 import { startOf, timeOf } from "./measures/occurrences.ts";
 import { ClusterLayout } from "./partitions/cluster.ts";
 import { Partitions } from "./partitions/partitions.ts";
+import type { ClusterDirectory } from "./probe/cluster-directory.ts";
 import { isProbe } from "./probe/probe-client.ts";
 import { ProbeFacts } from "./probe/probe-facts.ts";
 import { Readers } from "./reads/fetches.ts";
@@ -41,6 +42,8 @@ export class Ledger {
   readonly probe: ProbeFacts;
   /** The rules with which the tap changed exchanges, by their number. */
   readonly injected: BoundedMap<number, string> = new BoundedMap(20_000);
+  /** What the cluster has said about topic IDs and groups, if the user has named one. */
+  directory: ClusterDirectory | undefined;
   /** Without those of a probe. */
   exchanges = 0;
   start = 0;
@@ -162,6 +165,8 @@ export class Ledger {
       case "CreateTopics":
       case "DeleteTopics":
         return this.partitions.addTopics(exchange);
+      case "FindCoordinator":
+        return this.cluster.addCoordinators(exchange);
       case "ListOffsets":
         return this.partitions.addListOffsets(exchange);
       case "OffsetCommit":

@@ -4,4 +4,5 @@ export { type CarriedRecords, carriedRecordsOf, isSecretTopic, takenIn, topicOf 
 export { carrierMatcher } from "./carrier-matcher.ts";
 export { type ListedRecord, listRecords } from "./list-records.ts";
 export { type FinderOptions, RecordFinder, type RecordQuery } from "./record-finder.ts";
+export type { Unsearched } from "./search-limits.ts";
 export { inCaptureOrder, type RecordStory, type StoryStep } from "./story.ts";

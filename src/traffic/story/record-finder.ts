@@ -16,6 +16,7 @@ import { CommitLog } from "./commit-log.ts";
 import { FetchWatcher } from "./fetch-watcher.ts";
 import { addSends, type Watch } from "./produce-watcher.ts";
 import { ReadTeller } from "./read-steps.ts";
+import { SearchLimits, type Unsearched } from "./search-limits.ts";
 import { Sightings } from "./sightings.ts";
 import { inCaptureOrder, type RecordStory } from "./story.ts";
 import { storyOf } from "./tell.ts";
@@ -52,6 +53,7 @@ export class RecordFinder {
   readonly #places: PlaceMatcher;
   readonly #watch: Watch;
   readonly #fetched: FetchWatcher;
+  readonly #limits: SearchLimits;
   #unreadMessages = 0;
 
   /** @throws KwireError if a filter can't be read */
@@ -64,6 +66,7 @@ export class RecordFinder {
     this.#showSecrets = showSecrets;
     this.#isWanted = matcherOf({ ...query, topic: undefined, group: undefined }, catalog);
     this.#places = placeMatcher(query);
+    this.#limits = new SearchLimits(query, this.#places);
     const matches = recordMatcher(query, payloads, () => {
       this.hasUndecoded = true;
     });
@@ -85,6 +88,11 @@ export class RecordFinder {
   /** How many messages and batches couldn't be searched, because they are truncated or damaged. */
   get unreadCount(): number {
     return this.#unreadMessages + this.#watch.scanner.unreadCount;
+  }
+
+  /** The brokers and the names of the query that the traffic lacks so far. */
+  get unsearched(): Unsearched {
+    return this.#limits.unsearchedIn(this.#watch.ledger);
   }
 
   add(event: TrafficEvent): void {
@@ -113,6 +121,7 @@ export class RecordFinder {
   }
 
   #addExchange(exchange: Exchange): void {
+    this.#limits.add(exchange);
     const all = carriedRecordsOf(exchange);
     // Nobody got the records of a response that a peer hung up on.
     const isHangUp = exchange.apiName !== "Produce" && exchange.outcome.startsWith("closed-by-");

@@ -6,7 +6,7 @@ import { readChunks } from "../../io/read-chunks.ts";
 import type { Terminal } from "../../io/terminal.ts";
 
 /** Describes a path, or `-`, for reading. A file that can't be opened fails when it is read. */
-export function captureFile(terminal: Terminal, name: string): CaptureFile {
+export function captureFile(terminal: Terminal, name: string, read: typeof readChunks = readChunks): CaptureFile {
   const size = name === "-" ? undefined : sizeOf(name);
   return {
     name: name === "-" ? STANDARD_INPUT : name,
@@ -14,7 +14,7 @@ export function captureFile(terminal: Terminal, name: string): CaptureFile {
     size: () => size ?? 0,
     async *chunks() {
       let isFirst = true;
-      for await (const chunk of readChunks(terminal, name, "a capture")) {
+      for await (const chunk of read(terminal, name, "a capture")) {
         if (isFirst) expectKind(chunk, name, ["capture", "compressed"]);
         isFirst = false;
         yield chunk;

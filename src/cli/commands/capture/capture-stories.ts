@@ -40,21 +40,20 @@ export class StoryOutput implements CaptureOutput {
 
   end(notRead: readonly Blindspot[]): void {
     const terminal = this.#terminal;
-    const { isFull, unreadCount, hasUndecoded } = this.#finder;
+    const { isFull, unreadCount, hasUndecoded, unsearched } = this.#finder;
+    const { place, reasons } = unsearched;
     const stories = this.#finder.stories();
     const out = terminal.buffered();
     const isWhole =
       unreadCount === 0 && !notRead.some(({ isFault, kind }) => isFault || kind === "tls" || kind === "stand-ins");
-    if (this.#isJson) writeJson(out, stories, this.#schemas, isWhole && !isFull && !hasUndecoded);
+    const isComplete = isWhole && !isFull && !hasUndecoded && reasons.length === 0;
+    if (this.#isJson) writeJson(out, stories, this.#schemas, isComplete);
     else for (const [i, story] of stories.entries()) out.text((i > 0 ? "\n" : "") + this.#textOf(story));
     out.flush();
-    const found =
-      ["No record matches", "1 record matches"][stories.length] ?? `${grouped(stories.length)} records match`;
-    if (isFull)
-      terminal.note(
-        `Showing only the first ${grouped(stories.length)} matches. Add --topic or --since, or list all with --records.`,
-      );
-    else terminal.note(`${found}${isWhole ? "" : " in the traffic that could be read"}.`);
+    const result = isFull
+      ? `Showing only the first ${grouped(stories.length)} matches. Add --topic or --since, or list all with --records.`
+      : `${foundText(stories.length, place)}${isWhole ? "" : " in the traffic that could be read"}.`;
+    terminal.note([result, ...reasons].map(oneLine).join(" "));
     if (hasUndecoded) terminal.note(UNDECODED_NOTE);
     if (unreadCount > 0) terminal.note(`Couldn't search ${counted(unreadCount, "truncated or damaged message")}.`);
   }
@@ -66,6 +65,11 @@ export class StoryOutput implements CaptureOutput {
     const content = recordText(story, this.#schemas, "  ", this.#terminal.columns);
     return `${title}\n${content}\n${steps.map((step) => stepText(step, time, columns)).join("")}`;
   }
+}
+
+function foundText(count: number, place: string | undefined): string {
+  if (count === 0) return place ? `Not on ${place}` : "No record matches";
+  return `${count === 1 ? "1 record matches" : `${grouped(count)} records match`}${place ? ` on ${place}` : ""}`;
 }
 
 function stepText({ time, exchange, tone, text }: StoryStep, start: number, columns: number): string {

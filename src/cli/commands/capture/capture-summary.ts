@@ -1,5 +1,5 @@
 import { type Catalog, formatVersions } from "../../../core/catalog/index.ts";
-import { counted, formatMs } from "../../../core/text/index.ts";
+import { counted, formatMs, grouped } from "../../../core/text/index.ts";
 import {
   type Blindspot,
   type Figures,
@@ -84,9 +84,10 @@ function summaryText(summary: Summary, records: string): string {
     shortTable(
       clients
         .toSorted((a, b) => b.requestBytes - a.requestBytes)
-        .map(({ clientId, host, requestBytes, responseBytes }) => ({
+        .map(({ clientId, host, connections, requestBytes, responseBytes }) => ({
           Client: clientId || "no client ID",
           host,
+          connections: grouped(connections),
           "bytes sent": short(requestBytes),
           received: short(responseBytes),
         })),

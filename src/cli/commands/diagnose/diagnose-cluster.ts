@@ -1,7 +1,7 @@
 import { basename } from "node:path";
 import { loadCodecs } from "../../../core/compression/index.ts";
 import { escapedText } from "../../../core/records/index.ts";
-import { probeCluster } from "../../../live/probe/index.ts";
+import { askDirectory, probeCluster } from "../../../live/probe/index.ts";
 import { probeRecording } from "../../../live/record/index.ts";
 import { type CommandFilter, FILTERS } from "../../../traffic/analysis/index.ts";
 import type { DiagnosisReport } from "../../../traffic/diagnosis/index.ts";
@@ -74,6 +74,14 @@ export async function askCluster(terminal: Terminal, flags: Flags): Promise<void
   );
   if (file) terminal.note(`${write} written${flags.records ? ", with the content of records" : ""}.`);
   if (page) writePage(terminal, html!, page);
+}
+
+/** Asks the cluster that the flags name for what a capture may lack. */
+export function askForCapture(terminal: Terminal, flags: Flags): ReturnType<typeof askDirectory> {
+  const { write: _, clientId: __, ...connection } = flags;
+  const { broker, secrets } = optionsOfFlags(flags.to, connection);
+  terminal.showStatus("Asking the cluster");
+  return askDirectory(broker, secrets).finally(() => terminal.showStatus(""));
 }
 
 function checkFlags(flags: Flags): void {

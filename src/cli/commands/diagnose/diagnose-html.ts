@@ -9,6 +9,7 @@ import {
 } from "../../../traffic/diagnosis/index.ts";
 import { flowRowsOf, legendOf, type TopicFlow } from "../../../traffic/ledger/index.ts";
 import { toPrintable } from "../../io/style.ts";
+import type { ClusterAdvice } from "./cluster-advice.ts";
 import { recordFlags, WHOLE_TIME } from "./diagnose-text.ts";
 import { EVIDENCE_COLUMNS, type EvidenceRows } from "./evidence-rows.ts";
 
@@ -45,8 +46,9 @@ export function reportHtml(
   names: readonly string[],
   rows: EvidenceRows,
   isTimed: boolean,
+  advice: readonly ClusterAdvice[] = [],
 ): string {
-  const { headline, findings, statuses = [], flows, lagPicture, notChecked, start } = report;
+  const { fromCluster = [], headline, findings, statuses = [], flows, lagPicture, notChecked, start } = report;
   const since =
     start > 0
       ? `, from ${formatTime(start * 1000)
@@ -67,7 +69,7 @@ export function reportHtml(
 <p class="soft">${escapeMarkup(names.join(", "))}${since}. Written by kwire diagnose.</p>
 ${findings.map((finding) => findingHtml(finding, report, rows)).join("\n")}
 ${statuses.length > 0 ? `<section>${statuses.map(statusHtml).join("")}</section>\n` : ""}${flows.length > 0 ? flowsHtml(flows, isTimed) : ""}${lagPicture ? plotHtml(plotOf(lagPicture, report)) : ""}
-${notChecked.length > 0 ? `<section><h2>Not checked</h2>${paragraphs(notChecked)}</section>` : ""}
+${fromCluster.length > 0 ? `<section><h2>From the cluster</h2>${paragraphs(fromCluster)}</section>\n` : ""}${notChecked.length > 0 ? `<section><h2>Not checked</h2>${paragraphs(notChecked)}${advice.map(adviceHtml).join("")}</section>` : ""}
 </main></body>
 </html>
 `;
@@ -93,6 +95,10 @@ ${picture.lines.length > 0 ? plotHtml(plotOf(picture, report)) : ""}
 ${evidence.length > 0 ? tableHtml("evidence", `Evidence: exchanges ${evidence.join(", ")}`, EVIDENCE_COLUMNS, table) : ""}
 <p class="soft">${lead}${evidence.length > 0 ? proof : ""}To read more, run <code>kwire serve</code> and open <code>/${escapeMarkup(page)}</code>.</p>
 </section>`;
+}
+
+function adviceHtml({ text, command }: ClusterAdvice): string {
+  return `<p>${text}</p><pre>${escapeMarkup(command)}</pre>`;
 }
 
 function statusHtml({ part, result, text }: Status): string {

@@ -1,27 +1,31 @@
 import { existsSync } from "node:fs";
 import { basename } from "node:path";
 import { type Command, InvalidArgumentError } from "commander";
+import { capital } from "../../../core/text/index.ts";
 import { type CommandFilter, parseDuration } from "../../../traffic/analysis/index.ts";
 import { diagnoseFiles } from "../../../traffic/diagnosis/index.ts";
 import { TopicNames } from "../../../traffic/dissect/index.ts";
+import { readLive } from "../../io/read-live.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { type CatalogFlags, openCatalog, SCHEMAS_OPTION, usage } from "../arguments.ts";
 import { captureFile } from "../capture/capture-input.ts";
 import { addFilterOptions } from "../capture/filter-options.ts";
 import { KEY_LOG_OPTION, readKeyLog } from "../capture/key-log-option.ts";
 import { addBrokerFlags, givenBrokerFlags } from "../send/broker-flags.ts";
+import { clusterAdviceOf } from "./cluster-advice.ts";
 import type { ClusterFlags } from "./diagnose-cluster.ts";
 import { reportHtml } from "./diagnose-html.ts";
 import { printReport, reportText } from "./diagnose-text.ts";
 import { EvidenceRows } from "./evidence-rows.ts";
 import { mayReplace, writePage } from "./page-file.ts";
+import { PipeFindings } from "./pipe-findings.ts";
 
 type DiagnoseOptions = CatalogFlags & CommandFilter & ClusterFlags & { keylog?: string };
 
 const EXAMPLES = `
-With --config or --to, kwire asks the cluster. It changes nothing there. --topic and --group narrow what it checks.
+With --config or --to, kwire asks the cluster. It changes nothing there. --topic and --group narrow what it checks. Next to a FILE, it only asks for the names of topic IDs and the groups of consumers.
 
-FILE    pcap or pcapng, also in gzip or zstd; - is standard input. Record a minute or more while the problem occurs. Filters select findings: those about that name or time, or with such an exchange as evidence.
+FILE    pcap or pcapng, also in gzip or zstd; - is standard input. From a pipe, findings are printed as they appear. Record a minute or more while the problem occurs. Filters select findings: those about that name or time, or with such an exchange as evidence.
 
 The exit code is 3 if there is a problem. Otherwise it is 1 if kwire couldn't check all that you asked for: traffic is missing or malformed, a filter matches nothing, or a part of the cluster didn't respond.
 
@@ -31,6 +35,7 @@ Examples:
   kwire diagnose --to localhost:9092 --for 0                   one quick look
   kwire diagnose broker.pcap
   kwire diagnose broker.pcap --topic orders --json
+  kwire diagnose broker.pcap --to localhost:9092               add names and groups
   kwire diagnose broker.pcap --html report.html                with pictures`;
 
 const ADDRESS = /^(?:\[[\w:.%]+\]|[\w.-]+):\d{1,5}(?:,|$)/;
@@ -60,13 +65,17 @@ export function addDiagnose(program: Command, terminal: Terminal): void {
         throw usage("diagnose", `--html: expected a new file or one that ends in .html, got "${options.html}"`);
       const [first] = paths;
       const isAddress = paths.length === 1 && options.to === undefined && ADDRESS.test(first!) && !existsSync(first!);
-      if (isAddress || (first === undefined && (options.to ?? options.config) !== undefined)) {
+      if (isAddress || (first === undefined && namesCluster(options))) {
         const { askCluster } = await import("./diagnose-cluster.ts");
         return askCluster(terminal, { ...options, ...(isAddress && { to: first! }) });
       }
       checkFiles(command, paths, options);
       await diagnoseCaptures(terminal, paths, options);
     });
+}
+
+function namesCluster({ to, config }: DiagnoseOptions): boolean {
+  return (to ?? config) !== undefined;
 }
 
 function checkFiles(command: Command, [first]: readonly string[], options: DiagnoseOptions): void {
@@ -76,25 +85,39 @@ function checkFiles(command: Command, [first]: readonly string[], options: Diagn
       "diagnose",
       `expected a capture, got "${first}". To ask the cluster that it names, put --config before it`,
     );
-  const own = (["to", "for", "records", "write"] as const).filter((name) => options[name] !== undefined);
-  const [stray] = [...own.map((name) => `--${name}`), ...givenBrokerFlags(command)];
-  if (stray) throw usage("diagnose", `${stray} is for asking a cluster, so it doesn't go with a capture`);
+  const own = (["for", "records", "write"] as const).find((name) => options[name] !== undefined);
+  if (own) throw usage("diagnose", `--${own} is for asking a cluster, so it doesn't go with a capture`);
+  const [stray] = namesCluster(options) ? [] : givenBrokerFlags(command);
+  if (stray) throw usage("diagnose", `${stray} needs --to or --config`);
 }
 
 async function diagnoseCaptures(terminal: Terminal, paths: readonly string[], options: DiagnoseOptions): Promise<void> {
-  const files = paths.map((path) => captureFile(terminal, path));
+  const files = paths.map((path) => captureFile(terminal, path, readLive));
+  const asked = namesCluster(options)
+    ? await (await import("./diagnose-cluster.ts")).askForCapture(terminal, options)
+    : undefined;
+  const directory = asked && "names" in asked ? asked : undefined;
   const source = {
     catalog: await openCatalog(terminal, options),
     keylog: readKeyLog(options.keylog),
-    names: new TopicNames(),
+    names: directory?.names ?? new TopicNames(),
   };
   const rows = new EvidenceRows();
   const onExchange = options.html === undefined ? undefined : rows.add.bind(rows);
-  const report = await diagnoseFiles(files, { ...source, filter: options, onExchange });
+  const live = !options.json && files.some(({ isPipe }) => isPipe) ? new PipeFindings(terminal) : undefined;
+  const onProgress = live?.add.bind(live);
+  const report = await diagnoseFiles(files, { ...source, filter: options, directory, onExchange, onProgress }).finally(
+    () => live?.stop(),
+  );
+  if (asked && "failure" in asked) {
+    report.notChecked.unshift(`Names and groups from the cluster: kwire couldn't ask it. ${capital(asked.failure)}.`);
+    report.isIncomplete = true;
+  }
   const input = [...paths, ...(options.schemas === undefined ? [] : ["--schemas", options.schemas])];
   if (options.keylog !== undefined) input.push("--keylog", options.keylog);
   const isTimed = (options.since ?? options.until) !== undefined;
-  await printReport(terminal, report, options.json ? undefined : reportText(report, input, isTimed));
+  const advice = asked ? [] : clusterAdviceOf(report, input);
+  await printReport(terminal, report, options.json ? undefined : reportText(report, input, isTimed, advice));
   if (options.html === undefined) return;
   await rows.complete(
     report.findings.flatMap(({ evidence }) => evidence),
@@ -102,7 +125,11 @@ async function diagnoseCaptures(terminal: Terminal, paths: readonly string[], op
     source,
   );
   const names = files.map(({ name }) => basename(name));
-  writePage(terminal, options.html, reportHtml(report, names, rows, isTimed));
+  writePage(
+    terminal,
+    options.html,
+    reportHtml(report, names, rows, isTimed, asked ? [] : clusterAdviceOf(report, ["FILE"])),
+  );
 }
 
 function parseSeconds(text: string): number {

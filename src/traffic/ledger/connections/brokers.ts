@@ -77,6 +77,8 @@ const CONNECT_SECONDS = 3;
 /** The brokers: whether they can be reached, what they advertise, and how fast they respond. */
 export class Brokers {
   readonly all: BoundedMap<string, Broker> = new BoundedMap(MAX_BROKERS);
+  /** Whether the traffic is from packets, and not from the tap. */
+  hasPackets = false;
 
   at(address: string): Broker {
     return this.all.get(address) ?? this.#add(address);
@@ -110,6 +112,7 @@ export class Brokers {
     const broker = this.at(exchange.broker);
     const time = timeOf(exchange);
     broker.hasWorked ||= !BOOTSTRAP_APIS.has(exchange.apiName);
+    this.hasPackets ||= connection.tcp !== undefined;
     broker.silences.end(exchange);
     if (connection.foreign.broker === "TLS" && connection.foreign.client === undefined)
       addMismatch(broker, "plain-client", client.name, time, number);

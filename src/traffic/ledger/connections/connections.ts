@@ -1,7 +1,8 @@
 import { BoundedMap } from "../../../core/collections/index.ts";
+import { hasFailed } from "../../analysis/index.ts";
 import { bodiesOf, type Exchange, type ExchangeRow, rowOf, type TrafficEvent } from "../../dissect/index.ts";
 import { isTooLate, Occurrences, type Sighting, startOf, timeOf } from "../measures/occurrences.ts";
-import type { SeenClient } from "./clients.ts";
+import { BOOTSTRAP_APIS, type SeenClient } from "./clients.ts";
 
 /** An open connection. */
 export interface OpenConnection {
@@ -31,6 +32,9 @@ export interface OpenConnection {
   missingBytes: number;
   /** Produce and Fetch requests. */
   dataRequests: number;
+  /** Whether it has got Metadata, and whether it has had an error or a request that isn't part of a client's start. */
+  hasMetadata: boolean;
+  isBeyondBootstrap: boolean;
   /** Until when a long poll, a rebalance or a quota keeps the broker from responding. */
   busyUntil: number;
   /** The mechanism of its SaslHandshake. */
@@ -59,6 +63,8 @@ export interface Family {
   /** How many of them came one after the other. One client with many brokers opens all at once. */
   rounds: number;
   roundEnd: number;
+  /** The connections that the client closed after it had only found the brokers, without an error. */
+  bootstraps: Occurrences;
 }
 
 const MAX_ENTRIES = 20_000;
@@ -90,6 +96,8 @@ export class OpenConnections {
       resends: 0,
       missingBytes: 0,
       dataRequests: 0,
+      hasMetadata: false,
+      isBeyondBootstrap: false,
       busyUntil: 0,
       mechanism: undefined,
       session: undefined,
@@ -129,6 +137,8 @@ export class OpenConnections {
       connection.mechanism = String(exchange.sent.value.mechanism);
     if (apiName === "SaslAuthenticate") connection.session = sessionOf(exchange);
     if (apiName === "InitProducerId" && exchange.errors.length === 0) this.#familyOf(connection.client).producerIds++;
+    connection.hasMetadata ||= apiName === "Metadata" && outcome === "response";
+    connection.isBeyondBootstrap ||= !BOOTSTRAP_APIS.has(apiName) || hasFailed(exchange);
     if (apiName !== "Produce" && apiName !== "Fetch") return;
     if (outcome === "response" || outcome === "acks-0") connection.dataRequests++;
     else connection.hasFailure ||= apiName === "Produce";
@@ -153,6 +163,8 @@ export class OpenConnections {
         family.idleCloses.push({ broker, idleSeconds, time: time / 1e6, exchange: lastExchange });
     }
     if (!hasStart || by !== "client" || connection.hasFailure) return;
+    if (connection.hasMetadata && !connection.isBeyondBootstrap)
+      family.bootstraps.addAt(time / 1e6 || 0, connection.firstExchange);
     if (connection.dataRequests === 0 || connection.dataRequests > FEW_REQUESTS) return;
     if (connection.opened >= family.roundEnd) {
       family.rounds++;
@@ -175,6 +187,7 @@ export class OpenConnections {
       brief: new Occurrences(),
       rounds: 0,
       roundEnd: 0,
+      bootstraps: new Occurrences(),
     }));
     family.isSeveral ||= family.client.name !== client.name;
     return family;

@@ -1,7 +1,9 @@
 import { groupsOf, highest, PairMap } from "../../../core/collections/index.ts";
+import type { Brokers } from "../connections/brokers.ts";
 import type { SeenClient } from "../connections/clients.ts";
 import type { Partition } from "../partitions/partition.ts";
 import type { Partitions } from "../partitions/partitions.ts";
+import type { ClusterDirectory } from "../probe/cluster-directory.ts";
 import type { Readers } from "../reads/fetches.ts";
 import type { PartitionReader } from "../reads/partition-reader.ts";
 import type { Assignment, Assignments } from "./assignments.ts";
@@ -21,9 +23,19 @@ export interface PartitionReading {
   isMixed: boolean;
   /** Whether the capture can't rule that out. For example, connections took turns, or nothing shows that the member has the partition. */
   isGuessed: boolean;
+  /** Whether only the cluster has named the group. Its commits and rebalances are then unknown, not absent. */
+  isLent?: boolean;
 }
 
-type Parts = { partitions: Partitions; readers: Readers; commits: Commits; groups: Groups; assignments: Assignments };
+type Parts = {
+  partitions: Partitions;
+  readers: Readers;
+  commits: Commits;
+  groups: Groups;
+  assignments: Assignments;
+  brokers: Brokers;
+  directory: ClusterDirectory | undefined;
+};
 
 /** A few switches between connections also come from rebalances and from leaders that move. */
 const MAX_SWITCHES = 3;
@@ -35,12 +47,14 @@ export function readingsOf(ledger: Parts): PartitionReading[] {
   const { readers, commits } = ledger;
   const twins = twinsOf(ledger);
   const memberships = membershipsOf(ledger);
+  const directory = ledger.directory?.isClusterOf(ledger) === false ? undefined : ledger.directory;
   const readings = new PairMap<Partition, string | SeenClient, PartitionReading>(Number.POSITIVE_INFINITY);
   for (const reader of readers.all.values()) {
     const { partition, client, share, switches } = reader;
     const named = twins.get(partition) ?? partition;
     const groups = share ? [share.group] : groupsReading(named, client, memberships.get(client), ledger);
-    for (const group of groups.length > 0 ? groups : [undefined]) {
+    const lent = groups.length > 0 ? undefined : directory?.groupOf(client, named);
+    for (const group of groups.length > 0 ? groups : [lent]) {
       const commit = group === undefined ? undefined : commits.all.get(named, group);
       const make = (): PartitionReading => ({
         partition,
@@ -66,6 +80,7 @@ export function readingsOf(ledger: Parts): PartitionReading[] {
           ([other, own]) => other !== group && own.some(({ topics }) => !topics),
         );
       reading.readers.push(reader);
+      if (lent !== undefined) reading.isLent = true;
       reading.isMixed ||= groups.length > 1 || switches > MAX_SWITCHES + rebalances;
       reading.isGuessed ||=
         reading.isMixed || switches > 0 || reader.isShared || hasRival || (!isLinked && reader.records > 0);

@@ -42,6 +42,8 @@ export class ClusterLayout {
   readonly topics: BoundedMap<string, ListedTopic> = new BoundedMap(MAX_ENTRIES);
   /** The latest states of the partitions that have lacked a leader or a replica. */
   readonly troubled: BoundedMap<string, ReplicaState[]> = new BoundedMap(MAX_ENTRIES);
+  /** The node IDs that FindCoordinator has named. */
+  readonly coordinators: Set<number> = new Set();
   /** An address that several nodes advertise at once. */
   shared: (Sighting & { address: string; nodes: number[] }) | undefined;
   #leaderCount = 0;
@@ -79,6 +81,12 @@ export class ClusterLayout {
         addState(states, { leader: leaderId, replicas, inSync, offline, time, last: time, exchange: exchange.number });
       }
     }
+  }
+
+  addCoordinators(exchange: Exchange): void {
+    const { response } = bodiesOf(exchange, "FindCoordinator");
+    for (const { nodeId = -1, errorCode } of response?.coordinators ?? (response ? [response] : []))
+      if (errorCode === 0 && this.coordinators.size < MAX_NODES) this.coordinators.add(nodeId);
   }
 
   #addNodes(nodes: readonly { nodeId: number; host: string; port: number }[], sighting: Sighting): Set<number> {

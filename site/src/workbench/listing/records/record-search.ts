@@ -1,5 +1,5 @@
 import { parseFilter } from "kafka-wire/internal/analysis";
-import type { RecordQuery, RecordStory } from "kafka-wire/internal/story";
+import type { RecordQuery, RecordStory, Unsearched } from "kafka-wire/internal/story";
 import type { Scope } from "../scope.ts";
 
 /** The result of a search. It is plain data. */
@@ -11,6 +11,8 @@ export interface FoundRecords {
   unreadCount: number;
   /** Whether keys or values name a schema, but only their bytes could be searched. */
   hasUndecoded?: boolean;
+  /** The brokers and the names that a capture file lacks. */
+  unsearched?: Unsearched;
 }
 
 /** How far a search is. */

@@ -148,14 +148,17 @@ export class RecordsTab implements TabPanel {
     this.#select(stories.find(isSame) ?? stories[0]);
   }
 
-  #remarkOn({ stories, isFull, unreadCount, hasUndecoded }: FoundRecords, wasStopped: boolean): string {
+  #remarkOn({ stories, isFull, unreadCount, hasUndecoded, unsearched }: FoundRecords, wasStopped: boolean): string {
     const remarks: string[] = [];
     const hasQuery = this.#query.value.trim() !== "";
     if (wasStopped)
       remarks.push(`Stopped at ${Math.floor(this.#progress.value * 100)} %. Later records and steps are missing.`);
+    else if (stories.length === 0 && hasQuery && unsearched?.place) remarks.push(`Not on ${unsearched.place}.`);
     else if (stories.length === 0 && hasQuery)
       remarks.push("No results in keys, values and headers. Case matters. For a topic, type topic=NAME.");
     else if (stories.length === 0) remarks.push("No records. Only Produce requests and Fetch responses have them.");
+    // Text in the page has no marks for code.
+    if (!wasStopped) for (const reason of unsearched?.reasons ?? []) remarks.push(reason.replaceAll("`", '"'));
     if (isFull) remarks.push("These are only the first records. Search for a key or a text to find the others.");
     if (hasUndecoded) remarks.push("Some records lack their schema, so only their bytes were searched.");
     if (unreadCount > 0) remarks.push(`Skipped ${amountOf(unreadCount, "truncated or damaged message")}.`);

@@ -38,7 +38,7 @@ export function fileSearch(
       onEvent: (event) => finder.add(event),
     });
     for await (const _ of traffic.read()) if (signal.aborted) break;
-    const { isFull, unreadCount, hasUndecoded } = finder;
-    return { stories: finder.stories(), isFull, unreadCount, hasUndecoded };
+    const { isFull, unreadCount, hasUndecoded, unsearched } = finder;
+    return { stories: finder.stories(), isFull, unreadCount, hasUndecoded, unsearched };
   };
 }

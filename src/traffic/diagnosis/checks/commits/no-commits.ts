@@ -20,10 +20,11 @@ export const noCommits: Check<Some<PartitionReading>> = {
       [...ledger.commits.all.values()].flatMap(({ clients, group }) => (clients.size > 0 ? group : [])),
     );
     const silent = ledger.readings.filter(
-      ({ group, readers, isMixed }) =>
+      ({ group, readers, isMixed, isLent }) =>
         group !== undefined &&
         !trying.has(group) &&
         !isMixed &&
+        !isLent &&
         readers.some(({ records, share }) => records > 0 && !share),
     );
     return ledger.lastGap === undefined ? groupsOf(silent, ({ group }) => group) : [];
