@@ -180,6 +180,13 @@ export const CORRECTIONS: Correction[] = [
   {
     since: "0.4.0",
     area: "`diagnose`",
+    now: "A capture lacks a broker also if that shares its port with a captured one, or only gets that one's own requests. Counts of its topics are then marked as partial.",
+    reason: "Such a capture counted as having all brokers.",
+    covers: [],
+  },
+  {
+    since: "0.4.0",
+    area: "`diagnose`",
     changesExitCode: true,
     now: "A client that keeps connecting only to find the brokers gets `connection-churn`.",
     reason: "A capture on its bootstrap broker had no problem.",

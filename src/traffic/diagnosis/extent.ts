@@ -62,7 +62,8 @@ export function notSeenText({ lacksPackets, consumersWithoutGroup, groupsWithout
 
 /** Returns undefined if the cluster has nothing to add. */
 export function clusterLeadOf(ledger: Ledger, extent: Extent): ClusterLead | undefined {
-  const { clients, readers, producers } = ledger;
+  const { brokers, clients, readers, producers } = ledger;
+  if (!brokers.hasPackets) return undefined;
   const users = [...readers.all.values(), ...producers.writes.all.values()];
   const lacks = {
     lacksTopicNames: users.some(({ partition }) => !partition.hasName),

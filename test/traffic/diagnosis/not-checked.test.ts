@@ -25,6 +25,15 @@ test.each<[string, (app: Peer, script: Script) => unknown, string[]]>([
     (app) => app.leaders(2, [3, 1, 2]),
     ["The partitions that brokers 2 and 3 lead: the capture has no traffic there."],
   ],
+  [
+    "such a leader with a host name and the same port",
+    (app) => {
+      const brokers = [1, 2].map((nodeId) => ({ nodeId, host: `kafka-${nodeId}`, port: 9092 }));
+      const partitions = [1, 2].map((leaderId, partitionIndex) => ({ partitionIndex, leaderId }));
+      app.ask(2, "Metadata", {}, { brokers, topics: [{ name: "orders", partitions }] });
+    },
+    ["The partitions that broker 2 leads: the capture has no traffic there."],
+  ],
   ["a broker that leads nothing", (app) => app.leaders(2, [1], [1, 2]), []],
   ["a proxy in front of all brokers", (app) => app.leaders(2, [2, 3]), []],
   [

@@ -1,6 +1,7 @@
 import { escapeMarkup } from "../../../core/error/index.ts";
 import { formatTime } from "../../../traffic/analysis/index.ts";
 import {
+  type ClusterAdvice,
   type DiagnosisReport,
   plotHtml,
   plotOf,
@@ -9,7 +10,6 @@ import {
 } from "../../../traffic/diagnosis/index.ts";
 import { flowRowsOf, legendOf, type TopicFlow } from "../../../traffic/ledger/index.ts";
 import { toPrintable } from "../../io/style.ts";
-import type { ClusterAdvice } from "./cluster-advice.ts";
 import { recordFlags, WHOLE_TIME } from "./diagnose-text.ts";
 import { EVIDENCE_COLUMNS, type EvidenceRows } from "./evidence-rows.ts";
 

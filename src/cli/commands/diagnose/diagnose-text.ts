@@ -1,4 +1,5 @@
 import {
+  type ClusterAdvice,
   type DiagnosisReport,
   type RecordPlace,
   type Status,
@@ -12,7 +13,6 @@ import { oneLine, style, UNBROKEN } from "../../io/style.ts";
 import { widest } from "../../io/table.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { flowsText } from "../capture/flow-text.ts";
-import type { ClusterAdvice } from "./cluster-advice.ts";
 
 /** Goes with the table of a diagnosis whose findings were selected by time. */
 export const WHOLE_TIME = "The table covers the whole capture. --since and --until only select findings.";

@@ -3,16 +3,16 @@ import { basename } from "node:path";
 import { type Command, InvalidArgumentError } from "commander";
 import { capital } from "../../../core/text/index.ts";
 import { type CommandFilter, parseDuration } from "../../../traffic/analysis/index.ts";
-import { diagnoseFiles } from "../../../traffic/diagnosis/index.ts";
+import { clusterAdviceOf, diagnoseFiles } from "../../../traffic/diagnosis/index.ts";
 import { TopicNames } from "../../../traffic/dissect/index.ts";
 import { readLive } from "../../io/read-live.ts";
+import { shellWord } from "../../io/shell-word.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { type CatalogFlags, openCatalog, SCHEMAS_OPTION, usage } from "../arguments.ts";
 import { captureFile } from "../capture/capture-input.ts";
 import { addFilterOptions } from "../capture/filter-options.ts";
 import { KEY_LOG_OPTION, readKeyLog } from "../capture/key-log-option.ts";
 import { addBrokerFlags, givenBrokerFlags } from "../send/broker-flags.ts";
-import { clusterAdviceOf } from "./cluster-advice.ts";
 import type { ClusterFlags } from "./diagnose-cluster.ts";
 import { reportHtml } from "./diagnose-html.ts";
 import { printReport, reportText } from "./diagnose-text.ts";
@@ -35,7 +35,7 @@ Examples:
   kwire diagnose --to localhost:9092 --for 0                   one quick look
   kwire diagnose broker.pcap
   kwire diagnose broker.pcap --topic orders --json
-  kwire diagnose broker.pcap --to localhost:9092               add names and groups
+  kwire diagnose broker.pcap --to localhost:9092               with more names
   kwire diagnose broker.pcap --html report.html                with pictures`;
 
 const ADDRESS = /^(?:\[[\w:.%]+\]|[\w.-]+):\d{1,5}(?:,|$)/;
@@ -116,7 +116,7 @@ async function diagnoseCaptures(terminal: Terminal, paths: readonly string[], op
   const input = [...paths, ...(options.schemas === undefined ? [] : ["--schemas", options.schemas])];
   if (options.keylog !== undefined) input.push("--keylog", options.keylog);
   const isTimed = (options.since ?? options.until) !== undefined;
-  const advice = asked ? [] : clusterAdviceOf(report, input);
+  const advice = asked ? [] : clusterAdviceOf(report, input.map(shellWord).join(" "));
   await printReport(terminal, report, options.json ? undefined : reportText(report, input, isTimed, advice));
   if (options.html === undefined) return;
   await rows.complete(
@@ -125,11 +125,7 @@ async function diagnoseCaptures(terminal: Terminal, paths: readonly string[], op
     source,
   );
   const names = files.map(({ name }) => basename(name));
-  writePage(
-    terminal,
-    options.html,
-    reportHtml(report, names, rows, isTimed, asked ? [] : clusterAdviceOf(report, ["FILE"])),
-  );
+  writePage(terminal, options.html, reportHtml(report, names, rows, isTimed, asked ? [] : clusterAdviceOf(report)));
 }
 
 function parseSeconds(text: string): number {

@@ -6,10 +6,14 @@ import { mayBe } from "../partitions/cluster.ts";
 /** The brokers whose clients a capture shows. All numbers are node IDs, in rising order. */
 export interface SeenBrokers {
   seen: number[];
-  /** The other brokers of the cluster. Empty behind NAT or a proxy, where an address doesn't tell which broker it is. */
+  /** The brokers that respond to no client. Empty behind NAT or a proxy, where an address doesn't tell which broker it is. */
+  silent: number[];
+  /** Those of them that may have clients outside the capture. */
   unseen: number[];
   /** Those of them that lead a partition of a topic in use, or coordinate a group. */
   lacking: number[];
+  /** Whether Metadata proves that the capture has every broker. */
+  hasAll: boolean;
   /** Whether the clients may also talk to brokers that the capture lacks. */
   mayLackAny: boolean;
 }
@@ -37,17 +41,26 @@ export function seenBrokersOf(ledger: Ledger): SeenBrokers {
   // The capture also covers a broker that refuses its clients.
   const refusing = [...brokers.all.values()].filter(({ refusals }) => refusals.count > 0).map(({ address }) => address);
   const seen = nodes.filter((id) => [...captured, ...refusing].some((address) => canBe(id, address)));
+  const unmatched = nodes.filter((id) => !captured.some((address) => canBe(id, address)));
+  const silent = unmatched.length < nodes.length ? unmatched : [];
+  const hasAll = nodes.length === 1 || (nodes.length > 0 && unmatched.length === 0);
   // The tap has no packets, and sees all that its clients send.
-  if (!brokers.hasPackets) return { seen, unseen: [], lacking: [], mayLackAny: false };
-  const hasDirectAddress = nodes.some((id) => captured.some((address) => canBe(id, address)));
-  const unseen = hasDirectAddress ? nodes.filter((id) => !seen.includes(id)) : [];
+  if (!brokers.hasPackets) return { seen, silent, unseen: [], lacking: [], hasAll, mayLackAny: false };
+  const unseen = silent.filter((id) => !seen.includes(id));
   const asked = heard.flatMap(({ api, topic }) => (api === "Metadata" && topic) || []);
   const topics = [...new Set([...partitions.all.map(({ topic }) => topic), ...asked])];
   const needed = new Set([...leadersOf(ledger, topics), ...cluster.coordinators]);
   // One application may need only one broker. If many hosts use only one, the capture is from that broker.
   const isOnBroker = captured.length === 1 && new Set(heard.map(({ client }) => client.host)).size > 1;
   const lacking = unseen.filter((id) => isOnBroker || needed.has(id));
-  return { seen, unseen, lacking, mayLackAny: lacking.length > 0 || (nodes.length === 0 && captured.length === 1) };
+  return {
+    seen,
+    silent,
+    unseen,
+    lacking,
+    hasAll,
+    mayLackAny: lacking.length > 0 || (nodes.length === 0 && captured.length === 1),
+  };
 }
 
 /** Returns the brokers that lead partitions of some topics, or have led them during the capture. */

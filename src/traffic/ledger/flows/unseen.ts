@@ -1,7 +1,7 @@
 import { hasTrait } from "../../../causes/errors/index.ts";
 import type { Ledger } from "../ledger.ts";
-import { mayBe } from "../partitions/cluster.ts";
 import type { Partition } from "../partitions/partition.ts";
+import { leadersOf, seenBrokersOf } from "./seen-brokers.ts";
 
 /** What happens at brokers that the capture lacks. */
 export interface UnseenBrokers {
@@ -14,24 +14,17 @@ export interface UnseenBrokers {
 }
 
 /** Compares the brokers that respond in a capture with the leaders that it mentions. */
-export function unseenBrokersOf({ cluster, brokers, partitions, failures }: Ledger): UnseenBrokers {
-  const heard = [...brokers.all.values()].filter(({ lastResponse }) => lastResponse > 0);
-  const silent = [...cluster.nodes].filter(
-    ([, advertised]) => !heard.some(({ address }) => mayBe(advertised, address)),
-  );
-  // Behind NAT or a proxy, no address in the capture is an advertised one.
-  const unseen = new Set(silent.length < cluster.nodes.size ? silent.map(([id]) => id) : []);
-  const unseenOf = (topic: string): number[] => {
-    const { leaders = [], formerLeaders = new Map<number, Set<number>>() } =
-      (unseen.size > 0 && cluster.topics.get(topic)) || {};
-    return [...leaders, ...[...formerLeaders.values()].flatMap((own) => [...own])].filter((id) => unseen.has(id));
-  };
+export function unseenBrokersOf(ledger: Ledger): UnseenBrokers {
+  const { cluster, partitions, failures } = ledger;
+  const { silent, hasAll } = seenBrokersOf(ledger);
+  const unseen = new Set(silent);
+  const unseenOf = (topic: string): number[] =>
+    unseen.size > 0 ? [...leadersOf(ledger, [topic])].filter((id) => unseen.has(id)) : [];
   const topics = new Map(
     [...new Set(partitions.all.map(({ topic }) => topic))].map((topic) => [topic, unseenOf(topic)]),
   );
-  const hasAllBrokers = cluster.nodes.size === 1 || (cluster.nodes.size > 0 && silent.length === 0);
   const resigned = new Map<string, number>();
-  for (const { code, topic, partition, responses } of hasAllBrokers ? [] : failures.all.values())
+  for (const { code, topic, partition, responses } of hasAll ? [] : failures.all.values())
     if (hasTrait(code, "leaderMoved")) resigned.set(`${topic}-${partition}`, responses.last);
   return {
     leaders: [...new Set([...topics.values()].flat())].sort((a, b) => a - b),

@@ -1,4 +1,5 @@
 import {
+  clusterAdviceOf,
   type DiagnosisReport,
   type Picture,
   plotOf,
@@ -53,6 +54,7 @@ export class FindingsPanel {
     const focused = this.element.querySelector<HTMLElement>("details:focus-within")?.dataset.key;
     const title = make("h2", {}, ...withCode(headline));
     const rest = make("ul", {}, ...notChecked.map((text) => make("li", {}, ...withCode(text))));
+    for (const { text, command } of clusterAdviceOf(report)) rest.append(make("li", {}, text, commandBlock(command)));
     const head =
       notChecked.length > 0 && !statuses
         ? this.#fold("", false, [title, make("span", {}, `Not checked (${notChecked.length})`)], rest)

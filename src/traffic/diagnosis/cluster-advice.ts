@@ -1,6 +1,5 @@
-import { listed } from "../../../core/text/index.ts";
-import type { DiagnosisReport } from "../../../traffic/diagnosis/index.ts";
-import { shellWord } from "../../io/shell-word.ts";
+import { listed } from "../../core/text/index.ts";
+import type { DiagnosisReport } from "./findings-of.ts";
 
 /** A command, and the sentence before it. */
 export interface ClusterAdvice {
@@ -10,11 +9,13 @@ export interface ClusterAdvice {
 
 /**
  * Returns the commands with which the cluster fills the gaps of a capture.
- * @param input the arguments that read the capture
+ * @param input the arguments that read the capture, quoted for a shell
  */
-export function clusterAdviceOf({ lead }: DiagnosisReport, input: readonly string[]): ClusterAdvice[] {
+export function clusterAdviceOf({ lead }: DiagnosisReport, input = "FILE"): ClusterAdvice[] {
   if (!lead) return [];
-  const target = lead.isSecured ? "--config client.properties" : `--to ${shellWord(lead.address)}`;
+  // The address is from an IP header. Only the brackets of IPv6 mean something to a shell.
+  const address = lead.address.startsWith("[") ? `'${lead.address}'` : lead.address;
+  const target = lead.isSecured ? "--config client.properties" : `--to ${address}`;
   const missing = [
     lead.lacksTopicNames && "the names of topic IDs",
     lead.lacksGroups && "the groups of consumers",
@@ -22,7 +23,7 @@ export function clusterAdviceOf({ lead }: DiagnosisReport, input: readonly strin
   return [
     missing.length > 0 && {
       text: `To add ${listed(missing)}, ask the cluster:`,
-      command: `kwire diagnose ${input.map(shellWord).join(" ")} ${target}`,
+      command: `kwire diagnose ${input} ${target}`,
     },
     lead.lacksBrokers && {
       text: "To check the groups and partitions of all brokers, ask the cluster:",
