@@ -83,9 +83,10 @@ export class Ledger {
       clients: [clients.all, connections.families, producers.all, calls.all],
       connections: [connections.open],
       addresses: [brokers.all],
-      "group members": [groups.all, groups.members, assignments, this.probe.groups],
+      "group members": [groups.all, groups.members, assignments, assignments.handovers.all, this.probe.groups],
       errors: [failures.all],
       partitions: [partitions, cluster.topics, cluster.troubled, writes, writes.all, this.readers.all, this.commits],
+      "batches with odd timestamps": [producers.timestamps.all],
       transactions: [transactions.all, transactions.starts],
       "unanswered batches": [deliveries],
     };

@@ -42,11 +42,11 @@ describe("settings", () => {
     ["larger-than-segment", "Send smaller records, or raise segment.bytes of the topic."],
     [
       "rebalance-aiokafka",
-      "The consumer probably waits too long between polls. Raise max_poll_interval_ms or lower max_poll_records in client `aiokafka-0.15.0`.",
+      "Read the log of client `aiokafka-0.15.0`. If it waits too long between polls, raise max_poll_interval_ms or lower max_poll_records. Otherwise the application or its library leaves after an error, or subscribes again.",
     ],
     [
       "tiny-batches-go",
-      "Send many records in one call, or let the client collect them. If the application waits for each record, send asynchronously.",
+      "If the application waits for each record, send asynchronously. Otherwise send many records in one call, or let the client collect them.",
     ],
   ])("the fix for %s fits its client", async (name, fix) => {
     const { stdout, code } = await kwire(["diagnose", `test/traffic/diagnosis/advice/${name}.pcapng.gz`]);

@@ -29,7 +29,12 @@ test.each<[string, string, (script: Script) => void]>([
       const producer = script.connect("p");
       producer.leaders(0, [1]);
       for (const i of range(3000))
-        producer.produce(i / 150, { content: i, timestamp: stampAt(i / 150), errorCode: i === 500 ? 56 : 0 });
+        producer.produce(i / 150, {
+          content: i,
+          timestamp: stampAt(i / 150),
+          latency: 0.003,
+          errorCode: i === 500 ? 56 : 0,
+        });
     },
   ],
   [

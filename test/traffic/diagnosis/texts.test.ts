@@ -114,7 +114,7 @@ describe("errors", () => {
   test("replicas in sync aren't evidence", async () => {
     const partitions = [{ replicaNodes: [1, 2], isrNodes: [1, 2] }];
     const { fix } = await findingOf((app) => app.produce(0, { errorCode: 19 }).metadata(1, { partitions }));
-    expect(fix).toMatch(/^Bring the missing replicas back\./);
+    expect(fix).toMatch(/^A broker may be down or behind, or the topic may have too few replicas\./);
   });
 
   test("the largest rejected batch is named", async () => {

@@ -7,6 +7,7 @@ import { lingerDelay, producerDelay } from "./delays/producer-delay.ts";
 import { slowAcks, slowResponses } from "./delays/slow-responses.ts";
 import { throttled } from "./delays/throttled.ts";
 import { authFailed } from "./errors/auth-failed.ts";
+import { failedAssignment } from "./errors/failed-assignment.ts";
 import { malformedMessage } from "./errors/malformed-message.ts";
 import { memberFenced } from "./errors/member-fenced.ts";
 import { notAuthorized } from "./errors/not-authorized.ts";
@@ -24,7 +25,7 @@ import { hotPartition } from "./peers/hot-partition.ts";
 import { idleMembers, waitingForDeadMember } from "./peers/idle-members.ts";
 import { abortedRecords } from "./reading/aborted-records.ts";
 import { consumerLag } from "./reading/consumer-lag.ts";
-import { mixedSubscriptions } from "./reading/mixed-subscriptions.ts";
+import { leftOutMember, mixedSubscriptions } from "./reading/mixed-subscriptions.ts";
 import { offsetReset } from "./reading/offset-reset.ts";
 import { openTransaction } from "./reading/open-transaction.ts";
 import { redeliveredRecords } from "./reading/redelivered-records.ts";
@@ -57,6 +58,7 @@ import { lostWrites } from "./writes/lost-writes.ts";
 import { reorderedWrites } from "./writes/reordered-writes.ts";
 import { twoClusters } from "./writes/two-clusters.ts";
 import { unreadableWrites, unreplicatedWrites } from "./writes/unreadable-writes.ts";
+import { wrongTimestamps } from "./writes/wrong-timestamps.ts";
 
 /** Each way in which one of the eight principles can break, with the causes that are known for it. Findings come in this order. */
 export const CHECKS: readonly ExplainedCheck[] = [
@@ -89,6 +91,7 @@ export const CHECKS: readonly ExplainedCheck[] = [
     replicaTimeouts,
   ]),
   explained(malformedMessage),
+  explained(failedAssignment),
 
   // Requests and connections get work done.
   explained(rebalanceStorm),
@@ -108,6 +111,7 @@ export const CHECKS: readonly ExplainedCheck[] = [
   explained(abortedTransactions),
   explained(keyScatter),
   explained(twoClusters),
+  explained(wrongTimestamps),
 
   // A reader of a topic gets all of its records once, and keeps up.
   explained(openTransaction),
@@ -132,5 +136,5 @@ export const CHECKS: readonly ExplainedCheck[] = [
 
   // Peers are alike: the partitions of a topic, and the members of a group.
   explained(hotPartition),
-  explained(idleMembers, [waitingForDeadMember]),
+  explained(idleMembers, [leftOutMember, waitingForDeadMember]),
 ];

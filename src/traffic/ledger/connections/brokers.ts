@@ -43,6 +43,8 @@ export interface Broker {
   rejections: BoundedMap<string, Rejection>;
   /** Bytes that aren't messages, by their sender and their kind. */
   strays: BoundedMap<string, Strays>;
+  /** The versions in its last ApiVersions response. Empty if the capture has none. */
+  versions: readonly { apiKey: number; minVersion: number; maxVersion: number }[];
   /** Its last Metadata response. */
   metadata: { addresses: string[]; clusterId: string | undefined; exchange: number; time: number } | undefined;
   /** The clients that asked it for the brokers of a topic, and got them. */
@@ -71,6 +73,7 @@ export interface Strays {
 
 const MAX_BROKERS = 500;
 const MAX_NAMED = 20;
+const MAX_APIS = 300;
 /** TCP has repeated the SYN twice by then. */
 const CONNECT_SECONDS = 3;
 
@@ -102,6 +105,7 @@ export class Brokers {
       speaksTls: false,
       rejections: new BoundedMap(MAX_NAMED),
       strays: new BoundedMap(MAX_NAMED),
+      versions: [],
       metadata: undefined,
       askers: new BoundedMap(MAX_NAMED),
     }));
@@ -128,6 +132,8 @@ export class Brokers {
       broker.latencies.add(latencyMs - queuedMs);
       broker.slowest.add(time, latencyMs - queuedMs, number, true);
     }
+    if (exchange.apiName === "ApiVersions" && exchange.errors.length === 0)
+      broker.versions = bodiesOf(exchange, "ApiVersions").response?.apiKeys.slice(0, MAX_APIS) ?? broker.versions;
     const { request, response } = bodiesOf(exchange, "Metadata");
     if (!response) return;
     const addresses = response.brokers.slice(0, MAX_BROKERS).map(addressOf);

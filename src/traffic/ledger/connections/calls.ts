@@ -15,6 +15,8 @@ export interface Call {
   topic: string | undefined;
   group: string | undefined;
   requests: Occurrences;
+  /** How many of them got a response that the capture has in full. */
+  answered: number;
   /** How many of them were a fetch that got records. */
   fruitful: number;
   /** The time of the last response that the client got. */
@@ -112,6 +114,7 @@ export class Calls {
       topic: undefined,
       group: undefined,
       requests: new Occurrences(),
+      answered: 0,
       fruitful: 0,
       lastHeard: 0,
       slow: undefined,
@@ -128,6 +131,7 @@ export class Calls {
 function addResponse(call: Call, exchange: Exchange): void {
   const { latencyMs, queuedMs, maxWaitMs, apiName, connection, time } = exchange;
   call.lastHeard = Math.max(call.lastHeard, timeOf(exchange));
+  if (exchange.flaws.length === 0) call.answered++;
   // SyncGroup waits for the group's leader.
   if (latencyMs === null || apiName === "SyncGroup") return;
   const ownMs = Math.max(latencyMs - queuedMs - maxWaitMs, 0);

@@ -24,6 +24,8 @@ export interface SeenClient extends FrameworkUse {
   hasWorked: boolean;
   /** When it last got some work done. */
   lastWork: number;
+  /** When it last closed a connection. Infinite if one was still open when the capture ended. */
+  lastClose: number;
   /** Whether the capture lacks some of its bytes. */
   hasGaps: boolean;
   apiVersionsVersion: number;
@@ -81,6 +83,7 @@ export class Clients {
       last: time,
       hasWorked: false,
       lastWork: 0,
+      lastClose: 0,
       hasGaps: false,
       apiVersionsVersion: -1,
       metadataVersion: -1,

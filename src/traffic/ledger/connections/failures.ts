@@ -26,8 +26,11 @@ export interface ClientFailure extends EntryError {
   /** Whether the capture has all bytes of the first such exchange. */
   isWhole: boolean;
   /** Of the first such request. */
+  apiKey: number;
   apiVersion: number;
   requestBytes: number;
+  requestTopic: string | undefined;
+  hasAcks0: boolean;
   /** Whether the connection ended while that request was still being sent. */
   isInterrupted: boolean;
   /** The lifetime of the connection's login, if that had expired. */
@@ -97,6 +100,7 @@ export class Failures {
   /** With acks=0, a broker closes the connection instead of sending an error. */
   closed({ by, time }: TrafficEvent & { kind: "closed" }, connection: OpenConnection): void {
     const { client, mechanism, acks0 } = connection;
+    if (by !== "broker") client.lastClose = Math.max(client.lastClose, by ? time / 1e6 || 0 : Number.POSITIVE_INFINITY);
     if (by !== "broker" || !acks0 || !(time - acks0.time < 1e6)) return;
     const circumstances = {
       client,
@@ -123,7 +127,10 @@ export class Failures {
       api,
       broker: exchange.broker,
       isWhole: exchange.flaws.length === 0,
+      apiKey: exchange.apiKey,
       apiVersion: exchange.apiVersion,
+      requestTopic: exchange.topics[0],
+      hasAcks0: exchange.outcome === "acks-0",
       requestBytes: exchange.requestBytes,
       isInterrupted: exchange.flaws.some(({ kind, direction }) => kind === "cut-off" && direction === "request"),
       message,

@@ -7,6 +7,7 @@ import { bodiesOf, type Exchange, type TopicNames } from "../../dissect/index.ts
 import type { SeenClient } from "../connections/clients.ts";
 import { type Sighting, startOf, timeOf } from "../measures/occurrences.ts";
 import { memberHeartbeatOf } from "./groups.ts";
+import { Handovers, type Misfit, misfitIn } from "./handovers.ts";
 
 /** Partition numbers by the name of their topic, or by its ID. */
 export type PartitionSet = Map<string, Set<number>>;
@@ -22,6 +23,8 @@ export interface Assignment extends Sighting {
   /** Undefined if the capture doesn't have them, or if they aren't a plain consumer's. */
   topics: string[] | undefined;
   assigned: PartitionSet | undefined;
+  /** What is wrong with the bytes of its subscription. */
+  misfit: Misfit | undefined;
   /** What all members subscribe to and get. Only the leader of a classic group knows that. */
   plan: { topics: Set<string>; assigned: PartitionSet } | undefined;
   instanceId: string | undefined;
@@ -38,7 +41,7 @@ interface GroupAssignments {
   past: Assignment[];
 }
 
-type Announced = { topics?: string[] | undefined; assigned?: PartitionSet };
+type Announced = { misfit?: Misfit | undefined; topics?: string[] | undefined; assigned?: PartitionSet };
 type TopicPartitions = { topic?: string; topicId?: string; partitions: number[] };
 
 const MAX_GROUPS = 20_000;
@@ -53,6 +56,7 @@ const MIN_PAST_SECONDS = 5;
 /** Follows which member of a group subscribes to which topics, and has which partitions. */
 export class Assignments {
   isFull = false;
+  readonly handovers: Handovers;
   readonly #byGroup = new BoundedMap<string, GroupAssignments>(MAX_GROUPS);
   readonly #catalog: Catalog;
   readonly #names: TopicNames;
@@ -63,6 +67,7 @@ export class Assignments {
   constructor(catalog: Catalog, names: TopicNames) {
     this.#catalog = catalog;
     this.#names = names;
+    this.handovers = new Handovers(catalog);
   }
 
   get all(): Assignment[] {
@@ -80,7 +85,10 @@ export class Assignments {
     const [protocol] = join?.protocolType === "consumer" ? join.protocols : [];
     // Streams keeps its real assignment in the user data.
     if (protocol && protocol.name !== "stream")
-      this.#requests.at(keyOf(exchange), () => ({ topics: this.#topicsIn(protocol.metadata) }));
+      this.#requests.at(keyOf(exchange), () => ({
+        topics: this.#topicsIn(protocol.metadata),
+        misfit: misfitIn(this.#catalog, "Subscription", protocol.metadata),
+      }));
     const plan = bodiesOf(exchange, "SyncGroup").request?.assignments.map(({ assignment }) =>
       this.#partitionsIn(assignment),
     );
@@ -101,6 +109,11 @@ export class Assignments {
     const { request, response } = memberHeartbeatOf(exchange);
     const memberId = String(exchange.received?.value.memberId || exchange.sent.value.memberId || "");
     const leave = bodiesOf(exchange, "LeaveGroup").request;
+    if (!request) {
+      const own =
+        exchange.apiName === "JoinGroup" ? this.#requests.get(keyOf(exchange)) : ofGroup.current.get(memberId);
+      this.handovers.add(exchange, client, group, memberId, own?.topics !== undefined);
+    }
     const isRemoved = exchange.errors.some(
       ({ code }) => hasTrait(code, "memberExpelled") || code === errorCodes.FENCED_INSTANCE_ID,
     );
@@ -126,11 +139,12 @@ export class Assignments {
   #addClassic(ofGroup: GroupAssignments, exchange: Exchange, client: SeenClient, memberId: string): void {
     const { request: join, response: joined } = bodiesOf(exchange, "JoinGroup");
     if (join && joined) {
-      const { topics } = this.#requests.get(keyOf(exchange)) ?? {};
+      const { topics, misfit } = this.#requests.get(keyOf(exchange)) ?? {};
       const all = topics ? joined.members.flatMap(({ metadata }) => this.#topicsIn(metadata) ?? []) : [];
       const plan = all.length > 0 ? { topics: new Set(all), assigned: new Map() } : undefined;
       const facts = {
         topics,
+        misfit,
         plan,
         instanceId: join.groupInstanceId ?? undefined,
         sessionTimeoutMs: join.sessionTimeoutMs,
@@ -164,7 +178,7 @@ export class Assignments {
     facts: Partial<Assignment>,
   ): void {
     this.#end(ofGroup, memberId, "moved");
-    const { topics, assigned, plan, instanceId, sessionTimeoutMs } = facts;
+    const { topics, assigned, misfit, plan, instanceId, sessionTimeoutMs } = facts;
     const last = { time: timeOf(exchange), exchange: exchange.number };
     const group = exchange.groups[0]!;
     const assignment = {
@@ -176,6 +190,7 @@ export class Assignments {
       generation,
       topics,
       assigned,
+      misfit,
       plan,
       instanceId,
       sessionTimeoutMs,

@@ -7,6 +7,7 @@ import { Sample } from "../measures/sample.ts";
 import type { Partitions } from "../partitions/partitions.ts";
 import { Deliveries } from "./deliveries.ts";
 import { Keys } from "./keys.ts";
+import { OddTimestamps } from "./odd-timestamps.ts";
 import { OpenWrites, type SentWrite } from "./open-writes.ts";
 import { ProducerTransactions } from "./transactions.ts";
 import { inferFate, responseFinder, setHeard, type WriteResponse, type WriteTry } from "./write-try.ts";
@@ -46,6 +47,7 @@ export class Producers {
   readonly deliveries: Deliveries;
   readonly transactions: ProducerTransactions;
   readonly keys: Keys = new Keys();
+  readonly timestamps: OddTimestamps = new OddTimestamps();
   /** The tries of the last request that began, and of the last exchange that ended. Others can keep them. */
   lastSent: readonly SentWrite[] = [];
   lastEnded: readonly WriteTry[] = [];
@@ -92,6 +94,9 @@ export class Producers {
       this.deliveries.end(write);
       const isPlaced = own?.errorCode === 0 && own.baseOffset >= 0n;
       this.writes.send(write, isPlaced);
+      // With LogAppendTime, the broker replaces the timestamps.
+      if (!isPlaced || (own.logAppendTimeMs ?? -1n) < 0n)
+        this.timestamps.add(write, isPlaced ? Number(own.baseOffset) : undefined);
       if (isPlaced) this.#store(write, own, exchange);
     }
   }

@@ -1,7 +1,7 @@
 // The checks in checks/delays, just below and just above their thresholds.
-import { describe } from "vitest";
+import { describe, expect, test } from "vitest";
 import { beMember } from "../member.ts";
-import { range, spread, stampAt } from "../script.ts";
+import { range, Script, spread, stampAt } from "../script.ts";
 import { verdicts } from "../verdicts.ts";
 
 describe("throttled", () => {
@@ -43,7 +43,7 @@ describe("slow-responses and slow-replica", () => {
         [
           "Broker 10.0.0.1:9092 responds slowly to client `app`",
           "Client `app` (10.0.0.100) waited about 1.1 s for Produce, 3 times in 10 s.",
-          "Check the broker's load, disk and GC pauses, and the network to it.",
+          "The time goes to the broker or to the network. Capture on the broker's host: if the responses are slow there too, check its load, disk and GC pauses.",
         ],
       ],
       [{ latency: 0.99 }, "note slow-responses"],
@@ -107,6 +107,11 @@ describe("producer-backlog", () => {
       [{ ages: [-0.03, 1, 2, 3, 5.1] }, "nothing"],
       [{ ages: [0, 9, 0, 0.1, 3, 0, 0.1, 9], latency: 0 }, "nothing"],
       [{ pause: 1, latency: 0 }, "nothing"],
+      // The capture starts late. Only a producer that always waits proves a backlog then.
+      [{ ages: [20, 21, 22, 23, 25.1] }, "problem producer-backlog"],
+      [{ ages: [20, 21, 22, 23, 25.1], latency: 1.25 }, "nothing"],
+      // A replay.
+      [{ ages: [200, 201, 202, 203, 205.1] }, "nothing"],
     ],
   );
 });
@@ -134,6 +139,8 @@ describe("linger-delay", () => {
       [{ ages: [0.41, 0.41, 0.41, 0.51, 0.51] }, "note linger-delay"],
       [{ ages: [0.41, 0.41, 0.41, 0.52, 0.52] }, "nothing"],
       [{ spanMs: 150 }, "nothing"],
+      // Each batch has an old event and a new one.
+      [{ ages: [200, 200, 200, 200, 200], spanMs: 200_000 }, "nothing"],
     ],
   );
 });
@@ -159,8 +166,8 @@ describe("delivery-delay and fetch-delay", () => {
         [
           "Group `g` gets the records of topic `orders` 1.0 s late",
           "That is the usual time from a Produce request to the Fetch response for client `app`.",
-          "The records were in the broker, and the consumer didn't ask for them.",
-          "If you need records sooner, poll more often, and don't pause between polls.",
+          "The consumer may be busy or pause between polls. With acks=1, a slow follower also delays records.",
+          "If you need records sooner, compare with another consumer of the topic. If that one gets them at once, poll more often here.",
         ],
       ],
       [{ wait: 0.99 }, "nothing"],
@@ -173,4 +180,30 @@ describe("delivery-delay and fetch-delay", () => {
       [{ minBytes: 10_000, wait: 5, records: 2 }, "nothing"],
     ],
   );
+});
+
+test.each([
+  ["the same API is fast for another host", 101, true, /^Check the latency/],
+  ["only another API is fast", 101, false, /^The time goes to the broker or to the network/],
+  ["the fast client is on the same host", 100, true, /^The time goes to the broker or to the network/],
+])("slow responses, and %s", async (_, host, isSameApi, fix) => {
+  const script = new Script();
+  const [app, other] = [script.connect("app"), script.connect("other", { host })];
+  for (const at of spread(3, 12)) app.produce(at, { latency: 1.1 });
+  for (const at of spread(9, 14))
+    if (isSameApi) other.produce(at, { topic: "other" });
+    else other.listOffsets(at, 0);
+  expect((await script.finding()).fix).toMatch(fix);
+});
+
+test("the age of a stream processor's records isn't blamed on its buffer", async () => {
+  const script = new Script();
+  const app = script.connect("app-StreamThread-1-producer");
+  for (const [i, age] of [0, 1, 2, 3, 5.1].entries())
+    app.produce(2 * i, { timestamp: stampAt(2 * i - age), latency: 1.3 });
+  const { summary, details } = await script.finding();
+  expect([summary, details[1]]).toEqual([
+    expect.stringContaining("sends older and older records"),
+    expect.stringContaining("or it copies the timestamps of its input"),
+  ]);
 });

@@ -99,15 +99,13 @@ describe("record-too-large", () => {
 
 describe("not-enough-replicas", () => {
   verdicts(
-    { seconds: 4.9, recovers: true, errorCode: 19, errors: 3, hasGap: false, end: 5 },
-    (script, { seconds, recovers, errorCode, errors, hasGap, end }) => {
+    { seconds: 4.9, recovers: true, errorCode: 19, errors: 3, gapAt: 0, end: 5 },
+    (script, { seconds, recovers, errorCode, errors, gapAt, end }) => {
       const app = script.connect("app");
       for (const at of spread(errors, seconds)) app.produce(at, { errorCode });
       if (recovers) app.produce(seconds);
-      if (hasGap) {
-        const other = script.connect("app").ask(0, "ApiVersions", {}, null);
-        other.send(0, "broker", ACK, new Uint8Array(20), true);
-        other.ask(1, "ApiVersions", {}, {}).ask(2, "ApiVersions", {}, {});
+      if (gapAt) {
+        script.lose(gapAt, "app");
       }
       script.until(end);
     },
@@ -117,8 +115,9 @@ describe("not-enough-replicas", () => {
       [{ seconds: 5.1 }, "problem not-enough-replicas"],
       [{ seconds: 5.1, errors: 2 }, "note not-enough-replicas"],
       [{ recovers: false, end: 10 }, "problem not-enough-replicas"],
-      [{ recovers: false, hasGap: true, end: 9.8 }, "problem not-enough-replicas"],
-      [{ recovers: false, hasGap: true, end: 10 }, "note not-enough-replicas"],
+      [{ recovers: false, gapAt: 5, end: 9.8 }, "problem not-enough-replicas"],
+      [{ recovers: false, gapAt: 5, end: 10 }, "note not-enough-replicas"],
+      [{ recovers: false, gapAt: 1, end: 10 }, "problem not-enough-replicas"],
     ],
   );
 });
@@ -207,7 +206,7 @@ describe("unknown-topic: the errors stop", () => {
     (script, { end, hasGap }) => {
       const app = script.connect("app");
       for (const at of range(3)) app.metadata(at, { errorCode: 3 });
-      if (hasGap) script.lose(3);
+      script.lose(3, hasGap ? "app" : "other");
       script.until(end);
     },
     [

@@ -7,8 +7,12 @@ import { verdicts } from "../verdicts.ts";
 
 describe("hot-partition: records with keys", () => {
   verdicts(
-    { hot: 100, others: 0, keys: 1, leaders: [1, 1, 1] },
-    (script, { hot, others, keys, leaders }) => {
+    { hot: 100, others: 0, keys: 1, leaders: [1, 1, 1], members: 2 },
+    (script, { hot, others, keys, leaders, members }) => {
+      for (const i of range(members))
+        beMember(script.connect(`reader-${i}`), { id: `m${i}`, partitions: [i], until: 3 }).read(2, 0, i ? 0 : hot, {
+          partition: i,
+        });
       const app = script.connect("app").leaders(0, leaders);
       app.produce(1, { keys: range(hot).map((i) => `a${i % keys}`) });
       if (others) app.produce(1, { partition: 1, keys: range(others).map((i) => `b${i}`) });
@@ -21,9 +25,12 @@ describe("hot-partition: records with keys", () => {
           "Partition 0 gets all records of topic `orders`",
           "It got 100 of 100 records, although the topic has 3 partitions. One consumer has to handle them.",
           "In a sample, 100 % of the records have the same key.",
+          "Group `g` has 2 members, and one gets that work.",
           "Let client `app` send a key that varies. If the order doesn't matter, send a null key.",
         ],
       ],
+      [{ members: 1 }, "note hot-partition"],
+      [{ members: 0 }, "note hot-partition"],
       [{ hot: 99 }, "nothing"],
       [{ others: 11 }, "problem hot-partition"],
       [{ others: 12 }, "note hot-partition"],
@@ -54,6 +61,7 @@ describe("hot-partition: records without keys", () => {
           "Partition 0 gets all records of topic `orders`",
           "It got 100 of 100 records, although the topic has 3 partitions. One consumer has to handle them.",
           "No single key explains that. The producer may choose the partition itself.",
+          "That is fine if the records must stay in order, and one consumer keeps up.",
           "Check the partitioner of client `app`, and whether it passes a fixed partition.",
         ],
       ],
@@ -103,7 +111,7 @@ describe("slow-rejoin with KIP-848", () => {
       for (const at of every(5, 8 + seconds, 8)) beat(second, at, "b", 2);
       if (old === "has an heir") beat(script.connect("heir"), 9, "c", 2, [0]);
       else if (old === "crashes") beat(second, 8 + seconds, "b", 3, [0]);
-      if (hasGap) script.lose(7);
+      script.lose(7, hasGap ? "old" : "other");
     },
     [
       [

@@ -36,7 +36,7 @@ test.each([
   [3, false],
 ])("Produce v%i is too old: %j", async (version, isOld) => {
   const text = await textAfter((app, at) => app.send(at, "client", ACK, produceFrame(version)));
-  expect(text.includes("Current brokers need v3 or later.")).toBe(isOld);
+  expect(text.includes("may not take that version: current ones need v3 or later.")).toBe(isOld);
 });
 
 test.each([
@@ -56,4 +56,24 @@ test.each([
     app.ask(at, "SaslAuthenticate", {}, { sessionLifetimeMs }).ask(at + 2, "ListOffsets", {}, null),
   );
   expect(text.includes("the client didn't renew it")).toBe(hasExpired);
+});
+
+test.each<[string, (app: Peer) => unknown]>([
+  ["no advertised address is the one in the capture", (app) => app.leaders(12, [2], [2, 3])],
+  ["the leader has moved", (app) => app.leaders(0, [1], [1, 2]).leaders(12, [2], [1, 2])],
+  ["Metadata is older than the errors", (app) => app.leaders(0, [1], [1, 2])],
+])("NOT_LEADER_OR_FOLLOWER gets no reason if %s", async (_, play) => {
+  const script = new Script();
+  const app = script.connect("app");
+  play(app);
+  for (const at of spread(3, 12, 1)) app.listOffsets(at, 6);
+  expect((await script.finding()).details.join()).not.toContain("Metadata names");
+});
+
+test("the fix for INVALID_RECORD from Produce says nothing about telemetry", async () => {
+  const script = new Script();
+  script.connect("app").produce(0, { errorCode: 87 });
+  expect((await script.finding()).fix).toBe(
+    "A record breaks a rule, for example it has no key in a compacted topic. The broker refuses the whole batch. Fix the record. The response may say which one it is.",
+  );
 });

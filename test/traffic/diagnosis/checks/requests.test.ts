@@ -163,7 +163,7 @@ describe("broker-unreachable: for a long time", () => {
           "Broker 10.0.0.1:9092 stopped accepting connections",
           "2 attempts from 10.0.0.100 failed, the last one 0.0 s before the capture ends.",
           "No other broker serves the clients.",
-          "If it wasn't just restarting, read its log and start it again.",
+          "If it wasn't just restarting, read its log and start it again. If it's running, a firewall or a proxy rejects the connections. This command shows whether the cluster still has it.",
         ],
       ],
       [{ seconds: 9.9 }, "note broker-unreachable"],
@@ -188,7 +188,7 @@ describe("broker-outage", () => {
         [
           "Broker 10.0.0.1:9092 was unavailable for 11 s",
           "From 22:13:21 UTC on, it refused or closed 3 connections. It responded again at 22:13:32 UTC.",
-          "If that wasn't a planned restart, read its log for that time.",
+          "If that wasn't a planned restart, read its log for that time. If that shows nothing, check the proxies on the way.",
         ],
       ],
       [{ seconds: 9.9 }, "nothing"],
@@ -203,7 +203,10 @@ describe("broker-blocked: attempts to connect get no reply", () => {
     (script, { attempts, respondsAt, hasGap }) => {
       script.connect("other").produce(0).produce(respondsAt);
       for (const _ of range(attempts)) script.socket({ host: 101 })(1, "client", SYN);
-      if (hasGap) script.lose(2);
+      script
+        .connect("unlucky", { broker: hasGap ? 1 : 2 })
+        .ask(1, "ApiVersions", {}, {})
+        .lose(1.5);
       script.until(9);
     },
     [
@@ -214,7 +217,7 @@ describe("broker-blocked: attempts to connect get no reply", () => {
           "Clients at 10.0.0.101 can't reach broker 10.0.0.1:9092, although it is up",
           "2 attempts to connect got no reply.",
           "The broker still responds on other connections.",
-          "Open the firewall or the route from 10.0.0.101 to 10.0.0.1:9092.",
+          "Check the firewalls and the route from 10.0.0.101 to 10.0.0.1:9092. Run this command there and on another host. If both fail, the broker may be too busy to accept connections.",
         ],
       ],
       [{ attempts: 1 }, "note broker-blocked"],
@@ -226,14 +229,15 @@ describe("broker-blocked: attempts to connect get no reply", () => {
 
 describe("idle-drop and broker-blocked: TCP sends a request again", () => {
   verdicts(
-    { idle: 5.1, resends: 2, reconnects: true, servesOthers: false },
-    (script, { idle, resends, reconnects, servesOthers }) => {
+    { idle: 5.1, resends: 2, reconnects: true, servesOthers: false, isOutage: false },
+    (script, { idle, resends, reconnects, servesOthers, isOutage }) => {
+      if (!isOutage) script.connect("busy").listOffsets(idle + 1.5, 0);
       const app = script.connect("app").listOffsets(0, 0);
       app.send(0, "client", ACK);
       app.ask(idle, "ListOffsets", {}, null);
       for (const i of range(resends)) app.resend(idle + 0.2 * 2 ** i);
-      app.send(idle + 2, "client", FIN | ACK);
-      if (reconnects) script.connect("app", { at: idle + 2 }).listOffsets(idle + 2.1, 0);
+      app.send(idle + 2.9, "client", FIN | ACK);
+      if (reconnects) script.connect("app", { at: idle + 2.9 }).listOffsets(idle + 2.95, 0);
       if (servesOthers) script.connect("other", { host: 101 }).listOffsets(idle + 3.1, 0);
     },
     [
@@ -247,6 +251,7 @@ describe("idle-drop and broker-blocked: TCP sends a request again", () => {
           "Lower the equivalent of Java's connections.max.idle.ms in client `app` to less than the firewall's idle timeout.",
         ],
       ],
+      [{ isOutage: true }, "problem idle-drop", ["Client `app` lost a connection after it was idle"]],
       [{ idle: 4.9 }, "note unanswered-requests"],
       [{ resends: 1 }, "nothing"],
       [{ reconnects: false }, "problem unanswered-requests"],
@@ -266,7 +271,11 @@ describe("unanswered-requests: the client gives up", () => {
           .ask(at, "Fetch", { maxWaitMs }, null)
           .close(at + seconds);
       if (recovers) script.connect("app", { at: 20 }).ask(20, "Fetch", {}, {});
-      if (hasGap) script.lose(1);
+      script
+        .connect(hasGap ? "app" : "other")
+        .ask(0, "ApiVersions", {}, {})
+        .lose(0.05)
+        .close(0.1);
     },
     [
       [
@@ -275,7 +284,7 @@ describe("unanswered-requests: the client gives up", () => {
         [
           "Client `app` got no response to Fetch from broker 10.0.0.1:9092",
           "Client `app` (10.0.0.100) sent the request at 22:13:20 UTC, and closed the connection after 3.1 s.",
-          "Read the broker's log for that time. If the broker is only slow, raise the equivalent of Java's request.timeout.ms.",
+          "Read the broker's log for that time. If it has nothing, a proxy may hold the request. If the broker is only slow, raise the equivalent of Java's request.timeout.ms.",
         ],
       ],
       [{ seconds: 2.9 }, "nothing"],
@@ -304,7 +313,7 @@ describe("unanswered-requests: the client still waits", () => {
         [
           "Client `app` got no response to ListOffsets from broker 10.0.0.1:9092",
           "Client `app` (10.0.0.100) sent the request at 22:13:20 UTC, and was still waiting after 10 s.",
-          "Read the broker's log for that time. If the broker is only slow, raise the equivalent of Java's request.timeout.ms.",
+          "Read the broker's log for that time. If it has nothing, a proxy may hold the request. If the broker is only slow, raise the equivalent of Java's request.timeout.ms.",
         ],
       ],
       [{ seconds: 9.9 }, "nothing"],
@@ -328,7 +337,7 @@ describe("idle-close", () => {
         "note idle-close",
         [
           "Broker 10.0.0.1:9092 closes the connections of client `app` after 9.0 s without a request",
-          "It did so twice. No request was waiting, so nothing is lost. The client may log it as an error.",
+          "It, or a proxy before it, did so twice. No request was waiting, so nothing is lost. The client may log it as an error.",
           "You don't need to do anything. For a quiet log, lower the equivalent of Java's connections.max.idle.ms in the client to less than that time.",
         ],
       ],
@@ -402,7 +411,7 @@ describe("slow-rejoin", () => {
     (script, { waited, leaves, hasGap }) => {
       const old = beMember(script.connect("rdkafka"), { id: "old", until: 6 });
       if (leaves) old.leave(6, "old");
-      if (hasGap) script.lose(7);
+      script.lose(7, hasGap ? "rdkafka" : "other");
       beMember(script.connect("rdkafka", { at: 8 }), { generation: 2, from: 8 + waited, until: 9 + waited, waited });
     },
     [

@@ -1,7 +1,7 @@
 // The checks in checks/work, just below and just above their thresholds.
-import { describe } from "vitest";
+import { describe, expect, test } from "vitest";
 import { errorCodes } from "../../../../src/core/messages/index.ts";
-import { range, spread } from "../script.ts";
+import { range, Script, spread } from "../script.ts";
 import { verdicts } from "../verdicts.ts";
 
 describe("rebalance-storm: one member leaves", () => {
@@ -108,8 +108,7 @@ describe("tiny-batches", () => {
     },
     [
       [{}, "note tiny-batches"],
-      [{ seconds: 0.99 }, "problem tiny-batches"],
-      [{ seconds: 1.01 }, "note tiny-batches"],
+      [{ seconds: 0.5 }, "note tiny-batches"],
       [{ latency: 0.024 }, "note tiny-batches"],
       [{ latency: 0.026 }, "problem tiny-batches"],
       [{ requests: 500, seconds: 20, latency: 0.009 }, "note tiny-batches"],
@@ -169,7 +168,7 @@ describe("rebalance-storm: a job runs again and again", () => {
           .commit(2 * i, offset)
           .leave(2 * i + 1, `m${i}`);
       }
-      if (hasGap) script.lose(1);
+      script.lose(1, hasGap ? "job" : "other");
     },
     [
       [
@@ -240,7 +239,7 @@ describe("request-flood", () => {
         [
           "Client `app` sends 101 ListOffsets requests a second",
           "Client `app` (10.0.0.100) sent 506 requests in 5.0 s.",
-          "Find the loop or the setting that makes client `app` ask so often.",
+          "Find the loop or the setting that makes client `app` ask so often. If the application makes a new client each time, keep one.",
         ],
       ],
       [{ rate: 99 }, "note request-flood"],
@@ -281,4 +280,14 @@ describe("request-flood: empty fetches", () => {
       [{ replicaId: 2 }, "nothing"],
     ],
   );
+});
+
+test.each([
+  [2, /It leaves before its time between polls is up/],
+  [300, /If it waits too long between polls, raise max.poll.interval.ms/],
+])("a member that leaves every %i s without a reason: %s", async (seconds, fix) => {
+  const script = new Script();
+  const app = script.connect("rdkafka");
+  for (const i of range(3)) app.join(seconds * i, "m", i + 1).leave(seconds * (i + 1) - 1, "m");
+  expect((await script.finding()).fix).toMatch(fix);
 });

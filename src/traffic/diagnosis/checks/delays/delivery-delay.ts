@@ -38,11 +38,11 @@ export const deliveryDelay: Check<Delayed> = {
         `That is the usual time from a Produce request to the Fetch response for ${theClient(client)}.`,
         isHeld
           ? "With read_committed, records wait for the end of their transaction."
-          : "The records were in the broker, and the consumer didn't ask for them.",
+          : "The consumer may be busy or pause between polls. With acks=1, a slow follower also delays records.",
       ],
       fix: isHeld
         ? "If you need records sooner, commit transactions more often."
-        : "If you need records sooner, poll more often, and don't pause between polls.",
+        : "If you need records sooner, compare with another consumer of the topic. If that one gets them at once, poll more often here.",
     };
   },
 };

@@ -2,7 +2,7 @@ import { highest, type Some } from "../../../../core/collections/index.ts";
 import { amount, capital, delay, duration, listed, named } from "../../../../core/text/index.ts";
 import { type Call, type Ledger, percentileOf } from "../../../ledger/index.ts";
 import type { Cause, Check, Description } from "../../check.ts";
-import { callsOfClient, lookup, partitionsOfTopic } from "../../lookups.ts";
+import { lookup, partitionsOfTopic } from "../../lookups.ts";
 import { timePicture } from "../../picture.ts";
 import { theBroker, theClients, who } from "../../words.ts";
 import { followerText, laggardOf, replicaAdvice } from "../slow-replica.ts";
@@ -34,13 +34,13 @@ export const slowResponses: Check<Call> = {
     [...calls.all.values()].filter(isSlow).sort((a, b) => b.slow!.responses.count - a.slow!.responses.count),
   keyOf: ({ broker }) => broker,
   describe(calls, ledger) {
-    const [{ broker, slow, client }] = calls;
+    const [{ broker, slow, client, api }] = calls;
     const isLossy = 2 * slow!.resent >= slow!.responses.count;
     const clients = new Set(calls.map(({ client }) => client));
     const fast = fastCallsAt(broker, ledger).filter((other) => !clients.has(other.client) && isDuring(other, calls[0]));
-    const own = callsOfClient(client, ledger).filter((call) => call.broker === broker);
-    const isAllSlow = own.length > 1 && own.every((call) => call.slow?.responses.count === call.requests.count);
-    const isPath = isLossy || fast.length > 0 || isAllSlow;
+    // Another API can be fast on a broker whose disk is slow, and another client on the same host shares the network.
+    const elsewhere = fast.filter((other) => other.api === api && other.client.host !== client.host);
+    const isPath = isLossy || elsewhere.length > 0;
     const facts = factsOf(calls, ledger);
     return {
       ...facts,
@@ -48,11 +48,12 @@ export const slowResponses: Check<Call> = {
       details: [
         ...facts.details,
         isLossy && `In ${amount(slow!.resent)} of them, TCP sent packets again. So the network loses packets.`,
-        fast.length > 0 && `The broker responds fast to ${theClients(fast.map(({ client }) => client))}.`,
+        fast.length > 0 &&
+          `The broker responds fast to ${theClients((elsewhere.length > 0 ? elsewhere : fast).map(({ client }) => client))}.`,
       ],
       fix: isPath
         ? "Check the latency, the bandwidth and the losses of the network between the client and the broker. Larger batches and compression need fewer round trips."
-        : "Check the broker's load, disk and GC pauses, and the network to it.",
+        : "The time goes to the broker or to the network. Capture on the broker's host: if the responses are slow there too, check its load, disk and GC pauses.",
     };
   },
 };
@@ -77,10 +78,15 @@ export const slowAcks: Cause<Call> = {
     const facts = factsOf(calls, ledger);
     const partition = partitionsOfTopic(topic ?? "", ledger).find(({ stored }) => stored.last?.broker === broker);
     const topics = calls.map((call) => call.topic);
+    const advice = replicaAdvice(topic, broker, client, ledger);
+    const isProven = partition !== undefined && laggardOf(partition) !== undefined;
     return {
       ...facts,
-      ...replicaAdvice(topic, broker, client, ledger),
-      summary: `Writes to ${named("topic", topics)} are slow, probably because a follower is behind`,
+      ...advice,
+      ...(!isProven && {
+        fix: `Try a write with acks=1. If that is slow too, check the leader's disk and the bandwidth to it. If it's fast, a follower is behind. ${advice.fix}`,
+      }),
+      summary: `Writes to ${named("topic", topics)} are slow${isProven ? ", because a follower is behind" : ""}`,
       details: [
         ...facts.details,
         "They have acks=all. Other requests to that broker are fast.",

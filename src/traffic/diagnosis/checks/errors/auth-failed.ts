@@ -1,4 +1,4 @@
-import { findSetting, setting } from "../../../../causes/advice/index.ts";
+import { command, findSetting, setting } from "../../../../causes/advice/index.ts";
 import { hasTrait } from "../../../../causes/errors/index.ts";
 import { errorCodes } from "../../../../core/messages/index.ts";
 import { capital, listed, quoted } from "../../../../core/text/index.ts";
@@ -15,18 +15,25 @@ export const authFailed: Cause<ClientFailure> = {
   fits: ({ code, run, api }) => hasTrait(code, "loginFailed") && (run !== undefined || api !== "SaslHandshake"),
   keyOf: ({ client }) => client.name,
   describe(failures, ledger) {
-    const [{ client, broker, mechanism }] = failures;
+    const [{ client, broker, code, mechanism }] = failures;
     return {
       subjects: [client.name],
       during: spanOf(failures, ledger),
       summary: `${capital(theClient(client))} can't log in at ${broker}${mechanism ? ` with ${quoted(mechanism)}` : ""}`,
       details: [failureText(failures), messageText(failures)],
       fix: fixOf(failures[0]),
+      commands: [
+        code === errorCodes.SASL_AUTHENTICATION_FAILED && hasPassword(mechanism) && command("diagnoseCluster", {}),
+      ],
       evidence: failures[0].responses.evidence,
       picture: failurePicture(failures),
     };
   },
 };
+
+function hasPassword(mechanism = ""): boolean {
+  return mechanism === "PLAIN" || mechanism.startsWith("SCRAM-");
+}
 
 function fixOf({ client, code, mechanism }: ClientFailure): string {
   if (code === errorCodes.ILLEGAL_SASL_STATE)
@@ -37,9 +44,8 @@ function fixOf({ client, code, mechanism }: ClientFailure): string {
     return `Check the token's expiry, issuer, audience and scope. The client usually gets it through ${setting(client, "sasl.oauthbearer.token.endpoint.url")}.`;
   if (mechanism === "GSSAPI")
     return "Check the Kerberos principal, its keytab or ticket, and the broker's service name.";
-  const hasPassword = mechanism === "PLAIN" || mechanism?.startsWith("SCRAM-");
-  if (!hasPassword) return "Correct the credentials. The broker's log says why it rejects them.";
+  if (!hasPassword(mechanism)) return "Correct the credentials. The broker's log says why it rejects them.";
   const others = findSetting(client, "sasl.jaas.config")?.requires ?? [];
   const names = listed([...others.map((other) => other.name), setting(client, "sasl.jaas.config")]);
-  return `Correct the user and the password (${names}). Check that the user exists for this mechanism.`;
+  return `Correct the user and the password (${names}). Check that the user exists for this mechanism. If this command can log in with the same settings, look at the client's library.`;
 }

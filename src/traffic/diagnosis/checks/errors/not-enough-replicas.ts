@@ -23,12 +23,11 @@ export const notEnoughReplicas: Cause<ClientFailure> = {
     const [{ topic = "", client, responses }] = failures;
     // If the errors stop, the capture may have lost the write that succeeded.
     const isOver = failures.every(
-      (own) => !own.run || (own.client.hasGaps && ledger.end - own.responses.last > BRIEF_SECONDS),
+      ({ run, client, responses: { last } }) =>
+        !run || (ledger.end - last > BRIEF_SECONDS && ledger.gaps.has({ client, work: "writes", from: last })),
     );
     const isr = failures.map((failure) => replicasAt(failure, ledger)).find(Boolean);
     const behind = isr?.replicas.filter((replica) => !isr.inSync.includes(replica)) ?? [];
-    const missing =
-      behind.length > 0 ? `${behind.length === 1 ? "broker" : "brokers"} ${listed(behind)}` : "the missing replicas";
     return {
       isNote: isOver && failures.every(({ longestSeconds }) => longestSeconds < BRIEF_SECONDS),
       subjects: [topic],
@@ -43,14 +42,34 @@ export const notEnoughReplicas: Cause<ClientFailure> = {
         isr &&
           `Of the replicas [${isr.replicas.join(", ")}], only [${isr.inSync.join(", ")}] ${isr.inSync.length === 1 ? "was" : "were"} in sync.`,
       ],
-      fix: `${isOver ? "Restart one broker at a time" : `Bring ${missing} back`}. Use 3 replicas and ${SAFE_MINIMUM}.`,
-      commands: [!isOver && command("listUnderMinIsr", client)],
+      fix: `${
+        isOver
+          ? "If brokers were restarting, restart one at a time."
+          : fixOf(
+              behind,
+              behind.filter((id) => isr!.offline.includes(id)),
+            )
+      } Use 3 replicas and ${SAFE_MINIMUM}.`,
+      commands: isOver
+        ? []
+        : [
+            command("listUnderMinIsr", client),
+            !isr && command("diagnoseTopic", { topic: ledger.partitions.nameOf(topic) }),
+          ],
       evidence: responses.evidence.concat(isr?.exchange ?? []),
       fields: ["errorCode", "isrNodes"],
       picture: failurePicture(failures),
     };
   },
 };
+
+function fixOf(behind: readonly number[], offline: readonly number[]): string {
+  const brokers = (ids: readonly number[]): string => `${ids.length === 1 ? "broker" : "brokers"} ${listed(ids)}`;
+  if (offline.length > 0) return `Bring ${brokers(offline)} back.`;
+  if (behind.length > 0)
+    return `Metadata still lists ${brokers(behind)}. Check the log, the disk and the network there.`;
+  return "A broker may be down or behind, or the topic may have too few replicas. These commands show which.";
+}
 
 /** Finds the replicas that Metadata showed while the error came, if some were missing. */
 function replicasAt({ topic, partition, responses }: ClientFailure, { cluster }: Ledger): ReplicaState | undefined {

@@ -1,69 +1,60 @@
-import { adjustServer, serverSetting } from "../../../../causes/advice/index.ts";
+import { adjustServer, command, serverSetting } from "../../../../causes/advice/index.ts";
 import { errorCodes } from "../../../../core/messages/index.ts";
-import { amount, capital, duration } from "../../../../core/text/index.ts";
+import { capital } from "../../../../core/text/index.ts";
 import { CLOSED, type ClientFailure, type Ledger, mayBe } from "../../../ledger/index.ts";
-import { theClient } from "../../words.ts";
+import type { Description } from "../../check.ts";
+import { timestampFix, timestampText } from "../writes/wrong-timestamps.ts";
+import { closingOf } from "./closings.ts";
 
 /** What the rest of the capture shows about an error. */
-interface Reason {
-  text: string;
+export interface Reason extends Pick<Description, "commands" | "situationId"> {
+  /** Missing if the capture doesn't tell the candidates apart. */
+  text?: string;
   /** Without it, the fix is the catalogue's. */
   fix?: string;
 }
 
 /** It's the default of `offsets.topic.replication.factor` and of `transaction.state.log.replication.factor`. */
 const INTERNAL_REPLICAS = 3;
-const MIN_REPEATS = 3;
 
 /** Explains an error without a known incident from the capture. */
 export function reasonOf(failure: ClientFailure, ledger: Ledger): Reason | undefined {
   if (failure.name === CLOSED) return closingOf(failure, ledger);
   if (failure.code === errorCodes.NOT_LEADER_OR_FOLLOWER) return leaderOf(failure, ledger);
+  if (failure.code === errorCodes.INVALID_TIMESTAMP) return timestampOf(failure, ledger);
   return failure.code === errorCodes.COORDINATOR_NOT_AVAILABLE && failure.api === "FindCoordinator"
     ? coordinatorOf(failure, ledger)
     : undefined;
 }
 
-/** Whether a broker keeps closing the connection as soon as it has read the size of a request. */
-export function isTooLarge({ name, isInterrupted, responses }: ClientFailure): boolean {
-  return name === CLOSED && isInterrupted && responses.count >= MIN_REPEATS;
-}
-
-function closingOf(failure: ClientFailure, { catalog, brokers }: Ledger): Reason | undefined {
-  const { client, api, apiVersion, requestBytes, expiredSeconds } = failure;
-  if (isTooLarge(failure))
-    return {
-      text: `The broker closed the connection while a request of ${amount(requestBytes)} bytes was still arriving.`,
-      fix: `Send smaller requests, or ${adjustServer("raise", "socket.request.max.bytes")}. A proxy may have a limit too.`,
-    };
-  if (expiredSeconds !== undefined)
-    return {
-      text: `The login was valid for ${duration(expiredSeconds)}, and the client didn't renew it.`,
-      fix: `Use a library that logs in again (KIP-368) in ${theClient(client)}, or let it open a new connection before that time.`,
-    };
-  const servesOthers = (brokers.all.get(failure.broker)?.lastResponse ?? 0) > failure.responses.last;
-  if (api === "ApiVersions" && servesOthers && client.broker === undefined)
-    return {
-      text: "It closes each new connection before its first response, and still responds on other connections.",
-      fix: `Read the broker's log. If the host has too many connections, ${adjustServer("raise", "max.connections.per.ip")}. A proxy may have a limit too.`,
-    };
-  const lowest = catalog.findApi(api)?.request.validVersions.lowest ?? 0;
-  if (apiVersion >= lowest) return undefined;
+function leaderOf(failure: ClientFailure, { cluster, injected }: Ledger): Reason | undefined {
+  const { topic = "", partition = -1, broker, responses } = failure;
+  const listed = cluster.topics.get(topic);
+  const leader = listed?.leaders[partition] ?? -1;
+  // Behind NAT, a proxy or the tap, an address in the capture doesn't tell which broker it leads to.
+  const [node, ...others] = [...cluster.nodes].flatMap(([id, address]) => (mayBe(address, broker) ? id : []));
+  const hasMoved = listed?.formerLeaders?.has(partition) ?? false;
+  const isInjected = responses.evidence.some((exchange) => injected.has(exchange));
+  if (leader < 0 || node === undefined || others.length > 0 || hasMoved || isInjected) return undefined;
+  if (node !== leader)
+    return { text: `The client sent it to ${broker}, but Metadata names broker ${leader} as the leader.` };
+  // Older Metadata can't show a leader that has moved since.
+  if (listed!.last < responses.first) return undefined;
   return {
-    text: `The client sends ${api} v${apiVersion}. Current brokers need v${lowest} or later.`,
-    fix: `Upgrade the library of ${theClient(client)}, or raise the Kafka version in its settings.`,
+    text: `Metadata names broker ${leader} at ${broker} as the leader, but the broker there disagrees.`,
+    fix: `The address in ${serverSetting("advertised.listeners")} of broker ${leader} may lead to another broker, or the broker may have lost touch with the controller. This command checks which broker responds there.`,
+    commands: [command("diagnoseCluster", {})],
   };
 }
 
-function leaderOf({ topic = "", partition = -1, broker }: ClientFailure, { cluster }: Ledger): Reason | undefined {
-  const leader = cluster.topics.get(topic)?.leaders[partition] ?? -1;
-  const address = cluster.nodes.get(leader);
-  if (address === undefined) return undefined;
-  if (!mayBe(address, broker))
-    return { text: `The client sent it to ${broker}, but Metadata names broker ${leader} as the leader.` };
+function timestampOf({ client, topic = "", partition = -1 }: ClientFailure, ledger: Ledger): Reason | undefined {
+  const own = ledger.partitions.find(topic, partition);
+  const odd = own && ledger.producers.timestamps.all.get(own, client);
+  if (!odd) return undefined;
+  const limit = odd.ageMs < 0 ? "after" : "before";
   return {
-    text: `Metadata names broker ${leader} at ${broker} as the leader, but the broker there disagrees.`,
-    fix: `Check that the address in ${serverSetting("advertised.listeners")} of broker ${leader} leads to that broker, also through proxies.`,
+    text: timestampText(odd),
+    fix: `${timestampFix(odd)} The topic's limit is message.timestamp.${limit}.max.ms${odd.ageMs < 0 ? ", which is 1 hour by default since Kafka 4.0" : ""}.`,
   };
 }
 

@@ -30,7 +30,9 @@ export const recordTooLarge: Cause<ClientFailure> = {
     const known = failures.map(({ client }) => producers.all.get(client.key)?.tooLarge);
     // The producer has split each such batch, and the parts were stored.
     if (known.every((tries) => tries?.length === 0) && failures.every(({ isWhole }) => isWhole)) return undefined;
-    const largest = highest(known.flat(), (write) => write?.head.size ?? 0)?.head.size ?? 0;
+    const largest = highest(known.flat(), (write) => write?.head.size ?? 0)?.head;
+    // The limit is for the batch. Unless a batch has one record, each of its records may fit.
+    const mayFit = largest !== undefined && known.flat().every((write) => write?.head.count !== 1);
     const [{ topic, client }] = failures;
     const limits = [...new Set(failures.map(({ code }) => LIMITS[code]!))];
     // The new limit is left to the reader: a broker that compresses a batch again checks another size than was sent.
@@ -38,13 +40,13 @@ export const recordTooLarge: Cause<ClientFailure> = {
     return {
       subjects: [topic, client.name],
       during: spanOf(failures, ledger),
-      summary: `${capital(theClient(client))} sends records that are too large for ${topic === undefined ? "the broker" : named("topic", topic)}`,
+      summary: `${capital(theClient(client))} sends ${mayFit ? "batches" : "records"} that are too large for ${topic === undefined ? "the broker" : named("topic", topic)}`,
       details: [
         failureText(failures),
         messageText(failures),
-        `These records ${failures.some((own) => mayBeStored(own, ledger)) ? "may not be" : "weren't"} stored.${largest > 0 ? ` One batch had ${amount(largest)} bytes.` : ""}`,
+        `These records ${failures.some((own) => mayBeStored(own, ledger)) ? "may not be" : "weren't"} stored.${largest ? ` One batch had ${amount(largest.size)} bytes${mayFit ? ` in ${amount(largest.count)} records` : ""}.` : ""}`,
       ],
-      fix: `Send smaller records, or ${adjustServer("raise", limits[0]!, limits.slice(1))} of the topic.`,
+      fix: `Send smaller ${mayFit ? "batches and records" : "records"}, or ${adjustServer("raise", limits[0]!, limits.slice(1))} of the topic.`,
       commands: limits.map((setting) => topic && command("setTopicSetting", { ...target, setting })),
       evidence: failures[0].responses.evidence,
       picture: failurePicture(failures),

@@ -13,8 +13,10 @@ const MIN_DELAYED = 2;
 /** Writes time out while their leader waits for a follower. A coordinator reports that as COORDINATOR_NOT_AVAILABLE. */
 export const replicaTimeouts: Cause<ClientFailure> = {
   id: "slow-replica",
-  fits: ({ code, api, delayed }) =>
+  fits: ({ code, api, delayed }, { cluster }) =>
     delayed >= MIN_DELAYED &&
+    // A single broker has no follower to wait for.
+    cluster.nodes.size !== 1 &&
     (api === "Produce" ? code === errorCodes.REQUEST_TIMED_OUT : code === errorCodes.COORDINATOR_NOT_AVAILABLE),
   keyOf: ({ broker }) => broker,
   describe(failures, ledger) {

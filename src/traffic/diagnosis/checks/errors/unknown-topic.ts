@@ -35,7 +35,7 @@ export const unknownTopic: Cause<ClientFailure> = {
     (cluster.topics.get(topic)?.last ?? -1) < responses.last,
   keyOf: ({ topic }) => topic,
   describe(failures, ledger) {
-    const { cluster, partitions, end, lastGap = 0 } = ledger;
+    const { cluster, partitions, end, gaps } = ledger;
     const [{ client, responses }] = failures;
     const topic = failures[0].topic!;
     const count = sumOf(failures, (failure) => failure.responses.count);
@@ -44,7 +44,9 @@ export const unknownTopic: Cause<ClientFailure> = {
     const allowedSeconds = /-(?:repartition|changelog)$/.test(topic) ? STREAMS_SECONDS : CREATION_SECONDS;
     const isEarly = count < 3 || end - responses.first < allowedSeconds;
     // If the errors stop, the capture may have lost the response that has the topic.
-    const mayExist = lastGap > responses.first && failures.every((own) => end - own.responses.last > RETRY_SECONDS);
+    const mayExist =
+      failures.every((own) => end - own.responses.last > RETRY_SECONDS) &&
+      failures.some((own) => gaps.has({ client: own.client, from: own.responses.last }));
     const similar = similarTo(topic, ledger);
     return {
       isNote: isEarly || mayExist,
@@ -59,7 +61,7 @@ export const unknownTopic: Cause<ClientFailure> = {
           ? "It existed earlier in the capture."
           : similar && `The name may be a mistake: there is a ${named("topic", similar)}.`,
       ],
-      fix: "Correct the name, or create the topic.",
+      fix: "Correct the name, or create the topic. If it should exist, check that the client uses the right cluster.",
       commands: [command("listTopics", client), command("createTopic", { ...client, topic })],
       evidence: responses.evidence,
       picture: failurePicture(failures),

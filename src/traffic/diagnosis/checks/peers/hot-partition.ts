@@ -1,6 +1,12 @@
 import { groupsOf, highest, type Some, sumOf } from "../../../../core/collections/index.ts";
-import { amount, amountOf, named } from "../../../../core/text/index.ts";
-import { type Ledger, mayBe, type Partition, type PartitionWriter } from "../../../ledger/index.ts";
+import { amount, amountOf, capital, named } from "../../../../core/text/index.ts";
+import {
+  type Ledger,
+  mayBe,
+  type Partition,
+  type PartitionReading,
+  type PartitionWriter,
+} from "../../../ledger/index.ts";
 import type { Check } from "../../check.ts";
 import { partitionsOfTopic, readingsOfTopic } from "../../lookups.ts";
 import { endLine } from "../../picture.ts";
@@ -38,14 +44,16 @@ export const hotPartition: Check<Spread> = {
     const clients = hot.map(({ client }) => client);
     const sample = ledger.producers.keys.all.get(topic);
     const isByKey = keyShare >= MIN_SHARE / 2;
-    const members = readingsOfTopic(topic, ledger)
-      .filter((own) => own.partition === partition && own.group !== undefined && own.readers.length > 0)
-      .flatMap(({ group, readers }) => [group, readers[0]!.client.name]);
+    const readings = readingsOfTopic(topic, ledger).filter(
+      (own) => own.partition === partition && own.group !== undefined && own.readers.length > 0,
+    );
+    const members = readings.flatMap(({ group, readers }) => [group, readers[0]!.client.name]);
+    const harm = readings.map((reading) => harmOf(reading, ledger)).find(Boolean);
     const isEmptyKey = isByKey && sample!.withEmptyKey >= keyShare * sample!.records;
     const others = partitionsOfTopic(topic, ledger).filter((own) => own !== partition);
     return {
       // A few busy keys are normal. With one key for everything, more partitions and consumers don't help.
-      isNote: keyShare < 0.9,
+      isNote: keyShare < 0.9 || !harm,
       subjects: [topic, ...clients.map(({ name }) => name)],
       affects: [topic, ...members],
       summary: `Partition ${partition.index} gets ${records === total ? "all" : "most"} records of ${named("topic", topic)}`,
@@ -54,6 +62,7 @@ export const hotPartition: Check<Spread> = {
         isByKey
           ? `In a sample, ${Math.round(100 * keyShare)} % of the records have the same key.${isEmptyKey ? " It is empty, which isn't the same as null." : ""}`
           : "No single key explains that. The producer may choose the partition itself.",
+        harm ?? "That is fine if the records must stay in order, and one consumer keeps up.",
       ],
       fix: isByKey
         ? `Let ${theClients(clients)} send a key that varies. If the order doesn't matter, send a null key.`
@@ -71,6 +80,15 @@ export const hotPartition: Check<Spread> = {
     };
   },
 };
+
+/** Says how a group suffers from the busy partition. */
+function harmOf({ group, partition, commit }: PartitionReading, { groups }: Ledger): string | undefined {
+  const lags = (commit?.offsets.points ?? []).map(([time, offset]) => partition.end.at(time) - offset);
+  if (lags.length > 1 && lags.at(-1)! - lags[0]! >= MIN_RECORDS)
+    return `${capital(named("group", group!))} falls behind on it.`;
+  const size = groups.all.get(group!)?.largestSize ?? 0;
+  return size > 1 ? `${capital(named("group", group!))} has ${size} members, and one gets that work.` : undefined;
+}
 
 function spreadOf(writers: Some<PartitionWriter>, ledger: Ledger): Spread | undefined {
   const { topic } = writers[0].partition;

@@ -3,7 +3,9 @@ import { sumOf } from "../../../../core/collections/index.ts";
 import { amountOf, capital, duration, named } from "../../../../core/text/index.ts";
 import type { Assignment, Ledger, Point } from "../../../ledger/index.ts";
 import type { Cause, Check } from "../../check.ts";
-import { theClients } from "../../words.ts";
+import type { Picture } from "../../picture.ts";
+import { theClient, theClients } from "../../words.ts";
+import { misfitText } from "../errors/failed-assignment.ts";
 import { deadMemberOf, describeRejoin, type LongJoin } from "../requests/long-join.ts";
 
 /** In a cooperative rebalance, a new member has no partitions for one round. */
@@ -19,7 +21,7 @@ export const idleMembers: Check<Assignment> = {
     ),
   keyOf: ({ group }) => group,
   describe(idle, { cluster, assignments }) {
-    const [{ group, client, topics, time, last, exchange }] = idle;
+    const [{ group, client, misfit, topics, time, last, exchange }] = idle;
     const together = assignments
       .of(group)
       .filter((assignment) => assignment.time < last.time && assignment.last.time > time);
@@ -27,18 +29,9 @@ export const idleMembers: Check<Assignment> = {
     const counts = topics!.map((topic) => cluster.topics.get(topic)?.leaders.length ?? 0);
     const partitions = sumOf(counts, (count) => count);
     const clients = idle.map((assignment) => assignment.client);
-    const isUneven = partitions >= members && topics!.length > 1;
-    const lines = together.slice(0, 8).map((assignment) => {
-      const size = sumOf([...(assignment.assigned?.values() ?? [])], (own) => own.size);
-      return {
-        label: assignment.client.name,
-        points: [
-          [assignment.time, size, assignment.exchange],
-          [assignment.last.time, size, assignment.last.exchange],
-        ] as Point[],
-        fields: ["assignment"],
-      };
-    });
+    const isCrowded = counts.every((count) => count > 0) && members > partitions;
+    // Each topic has too few partitions for all members, although the topics together have enough.
+    const isUneven = counts.every((count) => count > 0 && count < members) && !isCrowded;
     return {
       isNote: true,
       subjects: [group, ...topics!, ...clients.map(({ name }) => name)],
@@ -48,16 +41,34 @@ export const idleMembers: Check<Assignment> = {
         `The assignment stayed empty for ${duration(last.time - time)}. That is fine for a standby.`,
         partitions > 0 &&
           `The capture shows ${amountOf(members, "member")}, and ${amountOf(partitions, "partition")} in ${named("topic", topics!)}.`,
+        !isCrowded && misfit && misfitText(misfit, `subscription of ${theClient(client)}`),
       ],
-      fix: isUneven
-        ? "Use a round-robin or a sticky assignor. The range assignor gives the first partition of each topic to the same member."
-        : "Add partitions, or run fewer consumers. Only one member of a group reads each partition.",
-      commands: [command("listMembers", { ...client, group })],
+      fix: isCrowded
+        ? "Add partitions, or run fewer consumers. Only one member of a group reads each partition."
+        : isUneven
+          ? "Use a round-robin or a sticky assignor. The range assignor gives the first partition of each topic to the same member."
+          : "Other members may have all partitions, the topic may be missing, or the leader may have left this member out. This command shows which. If the members subscribe to different topics, give each application its own group ID.",
+      commands: [
+        isCrowded || isUneven ? command("listMembers", { ...client, group }) : command("diagnoseGroup", { group }),
+      ],
       evidence: [exchange],
-      picture: { title: `Partitions of each member of ${group}`, unit: "count", lines },
+      picture: membersPicture(group, together),
     };
   },
 };
+
+/** How many partitions each member has. */
+export function membersPicture(group: string, members: readonly Assignment[]): Picture {
+  const lines = members.slice(0, 8).map(({ client, assigned, time, exchange, last }) => {
+    const size = sumOf([...(assigned?.values() ?? [])], (own) => own.size);
+    const points: Point[] = [
+      [time, size, exchange],
+      [last.time, size, last.exchange],
+    ];
+    return { label: client.name, points, fields: ["assignment"] };
+  });
+  return { title: `Partitions of each member of ${group}`, unit: "count", lines };
+}
 
 /** With KIP-848, a member joins at once. But the partitions of one that has stopped stay taken until its session ends. */
 export const waitingForDeadMember: Cause<Assignment> = {

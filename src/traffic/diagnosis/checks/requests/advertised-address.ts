@@ -1,7 +1,7 @@
-import { serverSetting } from "../../../../causes/advice/index.ts";
+import { command, serverSetting } from "../../../../causes/advice/index.ts";
 import { capital, counted, quoted } from "../../../../core/text/index.ts";
 import { type Broker, mayBe, type Occurrences, type SeenClient } from "../../../ledger/index.ts";
-import type { Check } from "../../check.ts";
+import type { Check, Description } from "../../check.ts";
 import { countPicture } from "../../picture.ts";
 import { theClients } from "../../words.ts";
 
@@ -16,6 +16,7 @@ interface AdvertisedAddressFacts {
   isDoubtful: boolean;
 }
 
+const LOOPBACK = /^(?:localhost:|127\.|\[?::1(?:\]|$))/;
 const MIN_ASKS = 5;
 /** A client that can't connect pauses at least this long. It's the default of `reconnect.backoff.ms`. */
 const FAST_ASKS_SECONDS = 0.05;
@@ -61,7 +62,7 @@ export const advertisedAddress: Check<AdvertisedAddressFacts> = {
         : "The capture has no request that follows from that.",
       clients.length > 0 && `${capital(theClients(clients))} asked for Metadata, but never produced or fetched.`,
     ],
-    fix: `Set ${serverSetting("advertised.listeners")} on that broker to an address that the clients can reach, and check that the broker is running.`,
+    ...adviceOf(address, via, clients, refusals),
     evidence: [via.metadata!.exchange],
     fields: ["host"],
     picture: refusals
@@ -69,6 +70,23 @@ export const advertisedAddress: Check<AdvertisedAddressFacts> = {
       : countPicture("Metadata requests", via.address, asked!, "host"),
   }),
 };
+
+function adviceOf(
+  address: string,
+  via: Broker,
+  clients: readonly SeenClient[],
+  refusals: Occurrences | undefined,
+): Pick<Description, "fix" | "commands"> {
+  const set = `set ${serverSetting("advertised.listeners")} on that broker to an address that the clients can reach.`;
+  // The only broker of a cluster is up if it responds at another address.
+  const isUp = via.metadata!.addresses.length === 1 && refusals !== undefined && via.lastResponse > refusals.first;
+  const isOwnHost = LOOPBACK.test(address) && clients.some(({ host }) => !LOOPBACK.test(host));
+  if (isUp || isOwnHost) return { fix: capital(set) };
+  return {
+    fix: `Run this command on the client's host. If the broker is down or a firewall blocks it, fix that. Otherwise ${set}`,
+    commands: [command("diagnoseCluster", {})],
+  };
+}
 
 function isAmong(advertised: readonly string[], { address, hasWorked }: Broker): boolean {
   return advertised.some((own) => own === address || (hasWorked && mayBe(own, address)));

@@ -1,6 +1,7 @@
+import { command } from "../../../../causes/advice/index.ts";
 import { capital, counted, listed, times } from "../../../../core/text/index.ts";
 import type { Broker } from "../../../ledger/index.ts";
-import type { Cause } from "../../check.ts";
+import type { Cause, Description } from "../../check.ts";
 import { countPicture } from "../../picture.ts";
 import { clock, theBroker, theClients, who } from "../../words.ts";
 import { signOfLife } from "./sign-of-life.ts";
@@ -30,7 +31,7 @@ export const blockedRequests: Cause<Unanswered> = {
         broker.unanswered.count > 0 && `${counted(broker.unanswered.count, "new connection")} got no reply.`,
         signOfLife(broker, since, ledger),
       ],
-      fix: `Open the firewall or the route from ${listed(clients.map(({ host }) => host))} to ${call.broker}.`,
+      ...adviceOf(listed(clients.map(({ host }) => host)), call.broker),
       evidence: all.map(({ exchange }) => exchange),
       picture: waitPicture(all),
     };
@@ -45,7 +46,9 @@ export const blockedConnecting: Cause<Broker> = {
   describe([broker], ledger) {
     const { address, unanswered, refusals } = broker;
     // A firewall drops all attempts. If others got a reset, the capture has probably lost these replies.
-    const mayLackReplies = ledger.lastGap !== undefined || refusals.count > unanswered.count;
+    const mayLackReplies =
+      ledger.gaps.has({ broker: address, from: unanswered.first, to: unanswered.last + 1 }) ||
+      refusals.count > unanswered.count;
     const hosts = listed([...broker.refusedHosts]);
     return {
       // A client that has given up on one slow attempt may have tried again with success.
@@ -58,9 +61,17 @@ export const blockedConnecting: Cause<Broker> = {
         `${counted(unanswered.count, "attempt")} to connect got no reply.`,
         signOfLife(broker, unanswered.first, ledger),
       ],
-      fix: `Open the firewall or the route from ${hosts} to ${address}.`,
+      ...adviceOf(hosts, address),
       evidence: [],
       picture: countPicture("Attempts to connect without a reply", address, unanswered),
     };
   },
 };
+
+/** Packets that vanish look the same, whether a firewall, a missing route or a full queue drops them. */
+function adviceOf(hosts: string, address: string): Pick<Description, "fix" | "commands"> {
+  return {
+    fix: `Check the firewalls and the route from ${hosts} to ${address}. Run this command there and on another host. If both fail, the broker may be too busy to accept connections.`,
+    commands: [command("diagnoseCluster", {})],
+  };
+}

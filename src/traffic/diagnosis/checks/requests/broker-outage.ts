@@ -22,7 +22,7 @@ export const brokerOutage: Check<Broker> = {
       details: [
         `From ${clock(attempts.first)} on, it refused or closed ${counted(attempts.count, "connection")}. It responded again at ${clock(end)}.`,
       ],
-      fix: "If that wasn't a planned restart, read its log for that time.",
+      fix: "If that wasn't a planned restart, read its log for that time. If that shows nothing, check the proxies on the way.",
       evidence: [...attempts.evidence.slice(0, 1), exchange],
       picture: countPicture("Failed connections", address, attempts),
     };

@@ -2,6 +2,7 @@ import { capital, duration, formatMs, times } from "../../../../core/text/index.
 import type { Broker, Silence, Witness } from "../../../ledger/index.ts";
 import type { Check } from "../../check.ts";
 import { clock, theBroker } from "../../words.ts";
+import { respondedBetween } from "./sign-of-life.ts";
 
 interface BrokerStalledFacts {
   broker: Broker;
@@ -41,6 +42,9 @@ export const brokerStalled: Check<BrokerStalledFacts> = {
   },
   describe([{ broker, usualMs, stalls, others }], ledger) {
     const { start, seconds, evidence } = stalls[0]!;
+    const peers = others.filter((other) => other !== broker);
+    const hasGoneOn = peers.some((other) => respondedBetween(other, start + 1, start + seconds - 1));
+    const isShared = !hasGoneOn && peers.some((other) => stallsAt(other, start + seconds / 2));
     const lines = [...new Set([broker, ...others])]
       .slice(0, 6)
       .map(({ address, slowest }) => ({ label: address, points: slowest.points, fields: [] }));
@@ -53,14 +57,25 @@ export const brokerStalled: Check<BrokerStalledFacts> = {
       summary: `${capital(theBroker(broker.address, ledger))} stopped responding for ${duration(seconds)}`,
       details: [
         `From ${clock(start)} on, requests waited on ${evidence.length} connections. It usually responds in ${formatMs(usualMs)} ms.`,
+        hasGoneOn && "Other brokers responded meanwhile.",
+        isShared && "Another broker was silent at the same time.",
         stalls.length > 1 && `That happened at least ${times(stalls.length)}.`,
       ],
-      fix: "Check the broker's GC pauses, disk and CPU limits at that time. If you captured on another host, it may be the network too.",
+      fix: isShared
+        ? "Check what the brokers share: the network or a proxy, their storage, or one machine. A capture on a broker's host shows whether the requests arrived."
+        : "Check the broker's GC pauses, disk and CPU limits at that time. If you captured on another host, it may be the network too.",
       evidence,
       picture: { title: "Latency by broker, without long polls", unit: "ms", lines },
     };
   },
 };
+
+function stallsAt({ silences }: Broker, time: number): boolean {
+  return silences.all.some((silence) => {
+    const stall = stallIn(silence, MIN_SECONDS);
+    return stall !== undefined && stall.start < time && time < silence.end;
+  });
+}
 
 /** @param limit how long a stall lasts at least, in seconds */
 function stallIn({ end, witnesses }: Silence, limit: number): Stall | undefined {

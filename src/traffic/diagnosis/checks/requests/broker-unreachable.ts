@@ -1,3 +1,4 @@
+import { command } from "../../../../causes/advice/index.ts";
 import { capital, counted, duration, listed } from "../../../../core/text/index.ts";
 import type { Broker, Ledger } from "../../../ledger/index.ts";
 import type { Check } from "../../check.ts";
@@ -33,7 +34,8 @@ export const brokerUnreachable: Check<Broker> = {
         `${counted(refusals.count, "attempt")} from ${listed([...refusedHosts])} failed, the last one ${duration(Math.max(ledger.end - refusals.last, 0))} before the capture ends.`,
         isNeeded && (signOfLife(broker, lastResponse, ledger) ?? "No other broker serves the clients."),
       ],
-      fix: "If it wasn't just restarting, read its log and start it again.",
+      fix: "If it wasn't just restarting, read its log and start it again. If it's running, a firewall or a proxy rejects the connections. This command shows whether the cluster still has it.",
+      commands: [command("diagnoseCluster", {})],
       evidence: [],
       picture: countPicture("Failed attempts to connect", address, refusals),
     };

@@ -42,7 +42,7 @@ export const idleClose: Check<{ family: Family; closes: IdleClose[] }> = {
       during: [closes[0]!.time, closes.at(-1)!.time],
       summary: `${capital(theBroker(broker, ledger))} closes the connections of ${theClients(clients)} after ${duration(idleSeconds)} without a request`,
       details: [
-        `It did so ${times(sumOf(all, (own) => own.closes.length))}. No request was waiting, so nothing is lost. The client may log it as an error.`,
+        `It, or a proxy before it, did so ${times(sumOf(all, (own) => own.closes.length))}. No request was waiting, so nothing is lost. The client may log it as an error.`,
       ],
       fix: `You don't need to do anything.${canClose ? ` For a quiet log, ${adjust("lower", client, "connections.max.idle.ms")} in the client to less than that time.` : ""}`,
       evidence: closes.map(({ exchange }) => exchange),

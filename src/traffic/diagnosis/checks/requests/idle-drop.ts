@@ -3,6 +3,7 @@ import { highest } from "../../../../core/collections/index.ts";
 import { capital, duration, times } from "../../../../core/text/index.ts";
 import type { Cause } from "../../check.ts";
 import { theBroker, theClient, who } from "../../words.ts";
+import { respondedBetween } from "./sign-of-life.ts";
 import { heardSince, MIN_RESENDS, type Unanswered, waitPicture } from "./unanswered-requests.ts";
 
 /** No firewall forgets a connection sooner. */
@@ -15,8 +16,11 @@ export const idleDrop: Cause<Unanswered> = {
     resends >= MIN_RESENDS && idleSeconds >= MIN_IDLE_SECONDS && heardSince(call.client, call.broker, since, ledger),
   keyOf: ({ call }) => call.client.name,
   describe(all, ledger) {
-    const { call, idleSeconds, resends, since } = highest(all, (own) => -own.idleSeconds);
+    const { call, idleSeconds, resends, since, until } = highest(all, (own) => -own.idleSeconds);
     const { client, broker, api } = call;
+    // A short outage of the network looks the same, but it hits all connections, and not only idle ones.
+    const known = ledger.brokers.all.get(broker);
+    const isProven = all.length > 1 || (known !== undefined && respondedBetween(known, since + 1, until - 1));
     const fix =
       findSetting(client, "connections.max.idle.ms") || !client.library
         ? `${capital(adjust("lower", client, "connections.max.idle.ms"))} in ${theClient(client)} to less than the firewall's idle timeout.`
@@ -25,13 +29,13 @@ export const idleDrop: Cause<Unanswered> = {
       subjects: [client.name, broker],
       affects: [client.name],
       during: [since, all.at(-1)!.until],
-      summary: `${capital(theClient(client))} loses its connections while they are idle`,
+      summary: `${capital(theClient(client))} ${isProven ? "loses its connections while they are idle" : "lost a connection after it was idle"}`,
       details: [
         `${who(client)} sent ${api} after ${duration(idleSeconds)} of silence. TCP sent it again ${times(resends)}, and got neither an ACK nor a reset.`,
-        `A new connection to ${theBroker(broker, ledger)} worked. So a firewall, a NAT or a load balancer forgets connections within that time.`,
+        `A new connection to ${theBroker(broker, ledger)} worked. ${isProven ? "So a firewall, a NAT or a load balancer forgets connections within that time." : "A firewall or a NAT may forget idle connections, or the network was down for that time."}`,
         all.length > 1 && `That happened ${times(all.length)}.`,
       ],
-      fix,
+      fix: isProven ? fix : `${fix} That only helps if each such pause ends like this.`,
       evidence: all.map(({ exchange }) => exchange),
       picture: waitPicture(all),
     };

@@ -23,12 +23,13 @@ const SESSION_MS = 45_000;
 /** Finds a member that fell silent before another one began to wait, and that was still in the group then. */
 export function deadMemberOf(
   { group, time, client, seconds }: LongJoin,
-  { assignments, lastGap }: Ledger,
+  { assignments, gaps }: Ledger,
 ): Assignment | undefined {
   const halfway = time + seconds / 2;
   const silent = assignments.of(group).filter(({ ending, last, client: own, sessionTimeoutMs = SESSION_MS }) => {
     // The capture may have lost its heartbeats or its LeaveGroup.
-    if (ending !== undefined || last.time > time || (lastGap ?? 0) > last.time) return false;
+    const mayBeLost = gaps.has({ client: own, work: "group", from: last.time, to: time + seconds });
+    if (ending !== undefined || last.time > time || mayBeLost) return false;
     const isBusy = own !== client && own.last > halfway;
     return !isBusy && last.time + sessionTimeoutMs / 1000 > halfway;
   });

@@ -14,3 +14,8 @@ export function signOfLife({ address, lastResponse }: Broker, time: number, { br
   );
   return isListed ? "The other brokers still list it in Metadata." : undefined;
 }
+
+/** Whether a broker is known to have responded between two times. The ledger keeps only a sample of its responses. */
+export function respondedBetween({ slowest }: Broker, from: number, to: number): boolean {
+  return slowest.points.some(([time]) => time > from && time < to);
+}

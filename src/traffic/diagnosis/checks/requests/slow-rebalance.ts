@@ -1,3 +1,4 @@
+import { command } from "../../../../causes/advice/index.ts";
 import { highest } from "../../../../core/collections/index.ts";
 import { duration, named } from "../../../../core/text/index.ts";
 import type { Call, Ledger, SeenClient } from "../../../ledger/index.ts";
@@ -15,7 +16,7 @@ const PROBLEM_SECONDS = 30;
 export const slowRebalance: Check<LongJoin> = {
   id: "slow-rebalance",
   role: "symptom",
-  *find({ groups, calls, lastGap }) {
+  *find({ groups, calls, gaps }) {
     for (const { id, slowestJoining, rebalances } of groups.all.values()) {
       if (!slowestJoining || slowestJoining.seconds < MIN_SECONDS) continue;
       const { first, last, seconds, generation } = slowestJoining;
@@ -24,9 +25,9 @@ export const slowRebalance: Check<LongJoin> = {
       if (generation > 1 || rebalances.count > 0 || last === first)
         yield { ...first, group: id, seconds, latecomer: hasWaitedForIt ? last.client : undefined };
     }
-    for (const { api, group, client, hangs } of lastGap === undefined ? calls.all.values() : [])
+    for (const { api, group, client, broker, hangs } of calls.all.values())
       for (const { since, until, exchange } of api === "JoinGroup" && group !== undefined ? hangs : [])
-        if (until - since >= MIN_SECONDS)
+        if (until - since >= MIN_SECONDS && !gaps.has({ client, broker, work: "group", from: since, to: until }))
           yield { group: group!, client, time: since, seconds: until - since, exchange, isInVain: true };
   },
   keyOf: ({ group }) => group,
@@ -45,7 +46,10 @@ export const slowRebalance: Check<LongJoin> = {
           ? `The group waited for ${theClient(busy)}. A member only joins again when it polls.`
           : "The capture doesn't show the member that the group waited for.",
       ],
-      fix: "Let each member poll more often: handle fewer records between polls. Close consumers when they stop.",
+      fix: busy
+        ? "Let each member poll more often: handle fewer records between polls. Close consumers when they stop."
+        : "A member may be busy between two polls, or may have stopped without leaving. Run this command during a rebalance to list the members. A stopped one is gone afterwards.",
+      commands: [!busy && command("diagnoseGroup", { group })],
     };
   },
 };

@@ -75,16 +75,17 @@ function fixOf({ call: { client }, resends, begunBytes }: Unanswered, isImpatien
   if (begunBytes)
     return `Check the bandwidth and the MTU of the network. Ask for fewer bytes in each request, or ${raise}.`;
   if (isImpatient) return `${capital(raise)} above the time that the request allows.`;
-  return `Read the broker's log for that time. If the broker is only slow, ${raise}.`;
+  return `Read the broker's log for that time. If it has nothing, a proxy may hold the request. If the broker is only slow, ${raise}.`;
 }
 
 function counts(hang: Unanswered, ledger: Ledger): boolean {
   const { call, since, until, allowedSeconds, resends, hasGivenUp } = hang;
-  const { brokers, lastGap } = ledger;
+  const { brokers, gaps } = ledger;
   if (resends >= MIN_RESENDS) return true;
   // If a capture loses the first responses on a connection, that connection shows no gap.
   const mayBeLost =
-    lastGap !== undefined || (call.api === "ApiVersions" && heardSince(call.client, call.broker, since, ledger));
+    gaps.has({ client: call.client, broker: call.broker, from: since, to: until }) ||
+    (call.api === "ApiVersions" && heardSince(call.client, call.broker, since, ledger));
   if (call.client.throttles || mayBeLost) return false;
   const overdue = until - since - allowedSeconds;
   // The capture of this broker may have ended before that of others.

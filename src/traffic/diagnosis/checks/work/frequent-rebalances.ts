@@ -20,7 +20,7 @@ export const frequentRebalances: Check<ConsumerGroup> = {
         count >= FOR_EACH_MEMBER * Math.max(members.length, largestSize) + MIN_MORE &&
         seconds <= MAX_SECONDS_EACH * count,
     ),
-  describe([{ id, rebalances, joiningSeconds, members }]) {
+  describe([{ id, rebalances, joiningSeconds }]) {
     return {
       // A rolling restart of many members looks like this to one of them.
       isNote: joiningSeconds < WAITING_SHARE * rebalances.seconds,
@@ -31,8 +31,8 @@ export const frequentRebalances: Check<ConsumerGroup> = {
         joiningSeconds >= 1 && `Members waited ${duration(joiningSeconds)} for these rebalances.`,
         "A member on another host may keep leaving, or members may keep changing their subscriptions.",
       ],
-      fix: "Read the coordinator's log, which has the reason for each rebalance. Or capture on the coordinator.",
-      commands: [command("listMembers", { ...members[0]?.client, group: id })],
+      fix: "Read the coordinator's log, which has the reason for each rebalance. This command shows which members come and go.",
+      commands: [command("diagnoseGroup", { group: id })],
       evidence: rebalances.evidence,
       picture: countPicture("Rebalances", id, rebalances, "generationId"),
     };

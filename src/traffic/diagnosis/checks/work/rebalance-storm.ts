@@ -61,7 +61,7 @@ export const rebalanceStorm: Check<RebalanceStormFacts> = {
       ],
       fix: isJob
         ? `If it isn't a job, keep one consumer open in ${theClient(culprits[0]!.client)}.`
-        : fixOf(culprits[0]!),
+        : fixOf(culprits[0]!, group),
       evidence: culprits[0]!.departures.evidence,
       fields: ["errorCode", "reason", "memberEpoch", "members"],
       picture: { title: `Members and generations of ${group.id}`, unit: "generation", lines },
@@ -72,7 +72,7 @@ export const rebalanceStorm: Check<RebalanceStormFacts> = {
 /** Whether a group has one member at a time, which leaves by itself after it has done its work. */
 function isRepeatedJob({ id, largestSize, members }: ConsumerGroup, ledger: Ledger): boolean {
   // In a capture with gaps, the runs can seem to overlap, and commits and LeaveGroup can be missing.
-  if (ledger.lastGap !== undefined && members.length === 1) {
+  if (members.length === 1 && ledger.gaps.has({ client: members[0]!.client })) {
     const { client, hasTimedOut } = members[0]!;
     const isExpelled = failuresOfClient(client, ledger).some(({ code }) => hasTrait(code, "memberExpelled"));
     return !hasTimedOut && !isExpelled;
@@ -114,7 +114,15 @@ function departureText(member: GroupMember): string {
   return `${who(client)} left ${times(departures.count)}${reason ? `: ${cited(reason)}` : "."}`;
 }
 
-function fixOf(member: GroupMember): string {
+/** Whether a member leaves more often than its limit between polls could run out. Most libraries send that limit. */
+function leavesEarly({ client, departures, rebalanceTimeoutMs }: GroupMember, { largestSize }: ConsumerGroup): boolean {
+  const limit = findSetting(client, "max.poll.interval.ms");
+  if (!limit || limit.isUnsent || rebalanceTimeoutMs === undefined || departures.count < 2) return false;
+  // All consumers of the group may share its client ID.
+  return 1000 * departures.seconds * Math.max(largestSize, 1) < 0.5 * rebalanceTimeoutMs * (departures.count - 1);
+}
+
+function fixOf(member: GroupMember, group: ConsumerGroup): string {
   const { client, forced, reason, rebalanceTimeoutMs, sessionTimeoutMs, protocol } = member;
   const name = theClient(client);
   const session = nameWithLimits(client, "session.timeout.ms", sessionTimeoutMs, protocol);
@@ -127,6 +135,9 @@ function fixOf(member: GroupMember): string {
     return `Find out whether ${name} pauses or crashes. If it's only slow, ${poll} and ${session}.`;
   const records = findSetting(client, "max.poll.records");
   const fewer = records ? adjust("lower", client, "max.poll.records") : "handle fewer records between polls";
-  const guess = reason ? "" : "The consumer probably waits too long between polls. ";
-  return `${guess}${capital(poll)} or ${fewer} in ${name}.`;
+  if (reason) return `${capital(poll)} or ${fewer} in ${name}.`;
+  const own = "the application or its library leaves after an error, or subscribes again";
+  if (leavesEarly(member, group))
+    return `Read the log of ${name}. It leaves before its time between polls is up, so ${own}.`;
+  return `Read the log of ${name}. If it waits too long between polls, ${poll} or ${fewer}. Otherwise ${own}.`;
 }

@@ -51,10 +51,10 @@ export const requestFlood: Check<Call> = {
 };
 
 function isFlood(call: Call, ledger: Ledger): boolean {
-  const { api, client, requests, fruitful, lastHeard } = call;
+  const { api, requests, answered, fruitful } = call;
   if (requests.seconds < MIN_SECONDS || CARRIERS.test(api) || rateOf(call) < MIN_RATE) return false;
   if (!isFetching(call)) return true;
-  const areEmpty = lastHeard > 0 && !client.hasGaps && 10 * fruitful < requests.count;
+  const areEmpty = 2 * answered > requests.count && 10 * fruitful < answered;
   // With a longer wait, so many requests come from several consumers with one client ID.
   return areEmpty && waitMsOf(call, ledger) <= 1000 / MIN_RATE;
 }
@@ -78,7 +78,7 @@ function fixOf(call: Call): string {
     return `Let the broker wait for records: ${adjust("raise", client, "fetch.max.wait.ms")}, and keep ${nameWithLimits(client, "fetch.min.bytes")} at 1 or more.`;
   if (api === "OffsetCommit")
     return "Commit after each batch of records or every few seconds, and not after each record.";
-  return `Find the loop or the setting that makes ${theClient(client)} ask so often.`;
+  return `Find the loop or the setting that makes ${theClient(client)} ask so often. If the application makes a new client each time, keep one.`;
 }
 
 function rateOf({ requests, fruitful }: Call): number {

@@ -8,8 +8,7 @@ import { theClient, who } from "../../words.ts";
 const MIN_REQUESTS = 100;
 /** Requests per second. From here on, waiting 100 ms for more records would halve them. */
 const MIN_RATE = 20;
-/** Below this rate and this share of time with a waiting request, that is only wasteful. Above either, it limits the producer. */
-const HIGH_RATE = 100;
+/** Below this share of time with a waiting request, that is only wasteful. Above it, it limits the producer. */
 const BUSY_SHARE = 0.25;
 /** A broker can be slow for a few seconds, so a shorter time needs twice that share. */
 const BRIEF_SECONDS = 10;
@@ -21,7 +20,7 @@ export const tinyBatches: Check<Producer> = {
   id: "tiny-batches",
   find: ({ producers }) => [...producers.all.values()].filter(sendsTinyBatches),
   describe: ([{ client, requests, records, bytes, busySeconds }]) => ({
-    isNote: requests.count < HIGH_RATE * requests.seconds && !isBusy(requests, busySeconds),
+    isNote: !isBusy(requests, busySeconds),
     subjects: [client.name],
     during: [requests.first, requests.last],
     summary: `${capital(theClient(client))} sends a request for ${records > requests.count ? "nearly " : ""}every record`,
@@ -29,7 +28,7 @@ export const tinyBatches: Check<Producer> = {
       `${who(client)} sent ${amount(records)} records in ${amount(requests.count)} requests, in ${duration(requests.seconds)}.`,
       `A request has ${amount(bytes / requests.count)} bytes of records on average. The producer had a request in flight ${Math.min(Math.round((100 * busySeconds) / requests.seconds), 100)} % of the time.`,
     ],
-    fix: `${batchingOf(client)} If the application waits for each record, send asynchronously.`,
+    fix: `If the application waits for each record, send asynchronously. Otherwise ${batchingOf(client)}.`,
     evidence: requests.evidence,
     picture: countPicture("Produce requests", client.name, requests, "records"),
   }),
@@ -47,9 +46,9 @@ function sendsTinyBatches({ requests: { count, seconds }, records, bytes }: Prod
 }
 
 function batchingOf(client: SeenClient): string {
-  if (!client.library) return "Send many records in one call, or let the client collect them.";
-  if (!findSetting(client, "linger.ms")) return "Pass many messages to one send().";
+  if (!client.library) return "send many records in one call, or let the client collect them";
+  if (!findSetting(client, "linger.ms")) return "pass many messages to one send()";
   const { blockingSendCall } = behaviourOf(client);
-  if (blockingSendCall) return `Pass many messages to one ${blockingSendCall} call.`;
-  return `${capital(adjust("raise", client, "linger.ms"))}.`;
+  if (blockingSendCall) return `pass many messages to one ${blockingSendCall} call`;
+  return adjust("raise", client, "linger.ms");
 }
