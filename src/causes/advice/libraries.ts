@@ -16,7 +16,8 @@ export type Library = (typeof LIBRARIES)[number];
 
 /** How a library calls itself in ApiVersions, and its default client ID. */
 const SIGNS: Record<Library, { software?: RegExp; clientId?: RegExp }> = {
-  Java: { software: /^apache-kafka-java/ },
+  // Other clients are often called `producer-1` too. Only the IDs of Connect and Streams are sure.
+  Java: { software: /^apache-kafka-java/, clientId: /^connector-(?:consumer|producer)-|-StreamThread-\d/ },
   librdkafka: { software: /rdkafka|^confluent-kafka/, clientId: /^rdkafka$/ },
   "kafka-python": { software: /^kafka-python/, clientId: /^kafka-python-(?:producer-)?\d/ },
   aiokafka: { software: /^aiokafka/, clientId: /^aiokafka-(?:producer-)?\d/ },

@@ -26,22 +26,30 @@ export function notCheckedIn(ledger: Ledger, notRead: readonly Blindspot[]): str
 
 /** Names the rejected records that would otherwise hide behind "No problems found". */
 export function* undecidedIn(ledger: Ledger): Generator<string> {
-  const batches = ledger.lastGap === undefined ? undecidedWrites(ledger).map(({ tries }) => tries[0]) : [];
+  const batches = undecidedWrites(ledger).map(({ tries }) => tries[0]);
   if (batches.length === 0) return;
   const clients = theClients(batches.map(({ client }) => client));
   const count = sumOf(batches, ({ head }) => head.count);
   yield `Whether ${clients} gave up ${amountOf(count, "rejected record")}: a retry may come after the capture, or go to another broker.`;
 }
 
+function gapsText({ gaps, clients }: Ledger): string {
+  const affected = [...clients.all.values()].filter((client) => gaps.has({ client }));
+  const where = affected.length > 0 ? `of ${theClients(affected)}` : "of other clients";
+  return `What happened in the gaps: some messages ${where} are missing or can't be read. A single lost or repeated record can hide there.`;
+}
+
 function* missingIn(ledger: Ledger): Generator<string> {
-  const { start, end, readers, producers, groups, overflows, lastGap, cluster } = ledger;
+  const { start, end, readers, producers, groups, overflows, gaps, cluster } = ledger;
   const writers = [...producers.writes.all.values()];
   if (ledger.probe.exchanges > 0)
     yield "The requests of kwire diagnose in this capture. Diagnose their recording on its own.";
   if (overflows.length > 0)
     yield `There were too many ${listed(overflows)} to follow them all, so later ones were left out. Capture fewer hosts.`;
-  if (lastGap !== undefined)
-    yield "Dropped, skipped and unread records, commits, and requests without a response: some messages are missing or can't be read.";
+  if (gaps.has()) yield gapsText(ledger);
+  const inferred = [...new Set(Array.from(ledger.twins.values(), ({ topic }) => topic))];
+  if (inferred.length > 0)
+    yield `kwire matched ${named("topic", inferred)} to ${inferred.length > 1 ? "their IDs" : "its ID"} by partitions and offsets. No message confirms that.`;
   if (end - start < TREND_SECONDS)
     yield `Lag, open transactions and lasting errors: the capture is too short. Record more than ${TREND_SECONDS} s.`;
   const unseen = unseenBrokersOf(ledger).leaders;
@@ -54,7 +62,7 @@ function* missingIn(ledger: Ledger): Generator<string> {
   if (acks0.length > 0)
     yield `Whether each record of ${theClients(acks0)} was stored: with acks=0, brokers don't respond.`;
   const uncounted = [...writers, ...readers.all.values()].filter(({ isExact }) => !isExact);
-  if (uncounted.length > 0 && lastGap === undefined)
+  if (uncounted.length > 0 && !gaps.has())
     yield `Some counts of ${counted(new Set(uncounted.map(({ partition }) => partition)).size, "partition")}: the capture may begin in the middle of a batch, or have the formats before Kafka 0.11.`;
   if (producers.all.size === 0)
     yield "Lost records and duplicates: the capture has no producer whose batches can be read.";

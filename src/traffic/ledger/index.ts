@@ -25,6 +25,7 @@ export { leadersOf, type SeenBrokers, seenBrokersOf } from "./flows/seen-brokers
 export { unseenBrokersOf } from "./flows/unseen.ts";
 export type { Assignment } from "./groups/assignments.ts";
 export type { GroupOffset } from "./groups/commits.ts";
+export type { Comparison } from "./groups/comparison.ts";
 export { type PartitionReading, positionOf } from "./groups/group-readings.ts";
 export type { ConsumerGroup, GroupMember, Joining } from "./groups/groups.ts";
 export type { Handout, Handover, Misfit } from "./groups/handovers.ts";

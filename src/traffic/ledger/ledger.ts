@@ -11,8 +11,10 @@ import { Assignments } from "./groups/assignments.ts";
 import { Commits } from "./groups/commits.ts";
 import { type PartitionReading, readingsOf } from "./groups/group-readings.ts";
 import { Groups } from "./groups/groups.ts";
+import { twinsOf } from "./groups/topic-twins.ts";
 import { startOf, timeOf } from "./measures/occurrences.ts";
 import { ClusterLayout } from "./partitions/cluster.ts";
+import type { Partition } from "./partitions/partition.ts";
 import { Partitions } from "./partitions/partitions.ts";
 import type { ClusterDirectory } from "./probe/cluster-directory.ts";
 import { isProbe } from "./probe/probe-client.ts";
@@ -51,6 +53,7 @@ export class Ledger {
   /** The time up to which messages may be missing. Undefined if the capture has them all, as far as TCP shows. */
   lastGap: number | undefined;
   #readings: PartitionReading[] | undefined;
+  #twins: Map<Partition, Partition> | undefined;
 
   /**
    * @param names those that the source of the events fills
@@ -70,8 +73,14 @@ export class Ledger {
 
   /** How each group reads each partition. */
   get readings(): readonly PartitionReading[] {
-    this.#readings ??= readingsOf(this);
+    this.#readings ??= readingsOf(this, this.twins);
     return this.#readings;
+  }
+
+  /** For partitions whose topic only has an ID, the partition with the name that fits. */
+  get twins(): ReadonlyMap<Partition, Partition> {
+    this.#twins ??= twinsOf(this.partitions, this.readers, this.commits);
+    return this.#twins;
   }
 
   /** The kinds of things of which there were too many to follow all. */
@@ -96,6 +105,7 @@ export class Ledger {
   add(event: TrafficEvent): void {
     const time = "exchange" in event ? timeOf(event.exchange) : event.time / 1e6;
     this.#readings = undefined;
+    this.#twins = undefined;
     if (time > 0) {
       this.start = Math.min(this.start || time, time);
       this.end = Math.max(this.end, time);
@@ -179,7 +189,7 @@ export class Ledger {
         return this.commits.addFetched(exchange);
       case "InitProducerId":
       case "EndTxn":
-        return this.producers.transactions.add(exchange, client, this.lastGap);
+        return this.producers.transactions.add(exchange, client, this.gaps.lastIn({ client }));
       case "JoinGroup":
       case "SyncGroup":
       case "Heartbeat":
@@ -199,21 +209,25 @@ export class Ledger {
     // Missing bytes can be whole messages since the last exchange. Otherwise only this exchange is affected.
     const apis = lacksBytes ? [apiName, ...this.calls.apisOf(connection)] : [apiName];
     const from = Math.min(startOf(exchange), lacksBytes ? connection.lastEnded : this.end);
-    this.gaps.add({ host: client.host, client, broker, apis, from, to: timeOf(exchange) });
+    this.gaps.add({ host: client.host, client, broker, apis, from, to: timeOf(exchange) }, this.end);
+    connection.lastGap = exchange.number;
     this.lastGap = this.end;
     client.hasGaps = true;
   }
 
   /** Takes bytes that are missing after the last exchange of a connection. */
   #addLastGap({ connection, time }: TrafficEvent & { kind: "closed" }, open: OpenConnection | undefined): void {
-    this.gaps.add({
-      host: connection.client.address,
-      client: open?.client,
-      broker: connection.broker.text,
-      apis: open ? this.calls.apisOf(open) : [],
-      from: open?.lastEnded ?? this.start,
-      to: time / 1e6 || this.end,
-    });
+    this.gaps.add(
+      {
+        host: connection.client.address,
+        client: open?.client,
+        broker: connection.broker.text,
+        apis: open ? this.calls.apisOf(open) : [],
+        from: open?.lastEnded ?? this.start,
+        to: time / 1e6 || this.end,
+      },
+      this.end,
+    );
     this.lastGap = this.end;
     if (open) open.client.hasGaps = true;
   }

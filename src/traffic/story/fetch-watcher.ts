@@ -83,10 +83,9 @@ export class FetchWatcher {
     if (isUnheard(exchange)) return () => false;
     if (carried.acquired) return takenIn(carried, exchange);
     const reader = this.#watch.ledger.readers.all.get(partition, client);
-    const { asked, offset: start = 0 } = reader ?? {};
-    const isKnown =
-      asked?.exchange === exchange.number || (!client.hasGaps && asked?.connection === exchange.connection.id);
-    return (offset) => !isKnown || offset >= start;
+    const connection = this.#watch.ledger.connections.open.get(exchange.connection.id);
+    const start = connection && reader?.offsetIn(exchange, connection);
+    return (offset) => offset >= (start ?? 0);
   }
 
   #acquire(place: LogPlace): void {

@@ -112,10 +112,13 @@ export class CutRecording {
       const key = hasHosts ? host : name;
       this.#hosts.set(key, (this.#hosts.get(key) ?? new Set<number>()).add(port));
     }
+    // After a late start, a topic can have only its ID.
+    const idsOf = (name: unknown): string[] =>
+      ledger.partitions.all.flatMap(({ topic, topicId }) => (topic === name ? topicId : []));
+    // With less evidence, a check says what it saw, and leaves out the cause.
     for (const check of CHECKS)
-      // With less evidence, a check says what it saw, and leaves out the cause.
       for (const { kind, subjects } of check.run(ledger))
         for (const { id } of [kind, check.kinds.at(-1)!])
-          this.#truths.set(id, new Set([...(this.#truths.get(id) ?? []), ...subjects]));
+          this.#truths.set(id, new Set([...(this.#truths.get(id) ?? []), ...subjects, ...subjects.flatMap(idsOf)]));
   }
 }

@@ -108,9 +108,9 @@ export class Script {
     return this;
   }
 
-  /** The capture loses a response from another broker. By default, its client does nothing else. */
-  lose(at: number, clientId = "unlucky"): this {
-    const peer = this.connect(clientId, { at, broker: 99 }).ask(at, "ApiVersions", {}, {});
+  /** The capture loses a response on a connection of its own. By default, no other has its client or its broker. */
+  lose(at: number, clientId = "unlucky", broker = 99): this {
+    const peer = this.connect(clientId, { at, broker }).ask(at, "ApiVersions", {}, {});
     peer.lose(at).close(at);
     return this;
   }

@@ -30,6 +30,8 @@ export interface OpenConnection {
   resends: number;
   /** How many bytes were missing at its last exchange. */
   missingBytes: number;
+  /** The number of the last exchange at which messages were missing or couldn't be read, or 0. */
+  lastGap: number;
   /** Produce and Fetch requests. */
   dataRequests: number;
   /** Whether it has got Metadata, and whether it has had an error or a request that isn't part of a client's start. */
@@ -95,6 +97,7 @@ export class OpenConnections {
       lastExchange: 0,
       resends: 0,
       missingBytes: 0,
+      lastGap: 0,
       dataRequests: 0,
       hasMetadata: false,
       isBeyondBootstrap: false,

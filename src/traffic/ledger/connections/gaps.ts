@@ -1,4 +1,4 @@
-import { BoundedMap } from "../../../core/collections/index.ts";
+import { BoundedMap, highest } from "../../../core/collections/index.ts";
 import type { SeenClient } from "./clients.ts";
 
 /** What a connection is used for. Most clients keep the traffic with their group's coordinator apart from their fetches. */
@@ -15,7 +15,7 @@ export interface GapScope {
 }
 
 /** A time in which a connection may have had messages that the capture lacks, or that can't be read. */
-export interface Gap {
+export interface MessageGap {
   host: string;
   /** Undefined if no request of the connection could be read. It can then be any client on the host. */
   client: SeenClient | undefined;
@@ -39,8 +39,9 @@ export class Gaps {
   last: number | undefined;
   readonly #spans = new BoundedMap<string, Span[]>(MAX_SCOPES);
 
-  add({ host, client, broker, apis, from, to }: Gap): void {
-    this.last = Math.max(this.last ?? 0, to);
+  /** @param now the latest time so far. The broker may have handled a request without a response until then. */
+  add({ host, client, broker, apis, from, to }: MessageGap, now: number): void {
+    this.last = now;
     const works = new Set(apis.flatMap((api) => workOf(api) ?? []));
     for (const who of [client?.key ?? host, ""])
       for (const where of [broker, ""])
@@ -55,6 +56,11 @@ export class Gaps {
   /** Whether a message of the scope may be missing. */
   has(scope: GapScope = {}): boolean {
     return this.#spansIn(scope).length > 0;
+  }
+
+  /** When the last gap of the scope ends. */
+  lastIn(scope: GapScope): number | undefined {
+    return highest(this.#spansIn(scope), ([, to]) => to)?.[1];
   }
 
   /**

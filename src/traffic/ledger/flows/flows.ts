@@ -63,8 +63,9 @@ export function flowsOf(ledger: Ledger, notRead: readonly Blindspot[] = []): Par
   const reuses = groupsByKey(ledger.producers.writes.reuses, ({ partition }) => partition);
   const unseen = unseenBrokersOf(ledger);
   const mayHaveAlias = aliasFinder(ledger);
-  const flows = groupsOf(ledger.partitions.all, ({ name }) => name).flatMap((logs): PartitionFlow | [] => {
-    const [{ name, topic, index }] = logs;
+  const namedOf = (log: Partition): Partition => ledger.twins.get(log) ?? log;
+  const flows = groupsOf(ledger.partitions.all, (log) => namedOf(log).name).flatMap((logs): PartitionFlow | [] => {
+    const { name, topic, index } = namedOf(logs[0]);
     const own = readings.get(name) ?? [];
     const writers = logs.flatMap((log) => ledger.producers.writes.all.of(log));
     if (own.length + writers.length === 0) return [];
@@ -76,7 +77,8 @@ export function flowsOf(ledger: Ledger, notRead: readonly Blindspot[] = []): Par
     const isOneLog = !ledger.cluster.topics.get(topic)?.isShared && !cuts.some(({ isFork }) => isFork);
     // While another broker leads, the capture shows nothing of the partition. Its commits go to the coordinator.
     const isWhole = trust.isWhole && !all.some(unseen.hasPartition);
-    const isExact = isWhole && writers.every((writer) => writer.isExact) && !logs.some(mayHaveAlias);
+    const written = writers.length > 0 ? writers.map(({ partition }) => partition) : logs;
+    const isExact = isWhole && writers.every((writer) => writer.isExact) && !written.some(mayHaveAlias);
     // Records that no producer in the capture wrote were confirmed to others.
     const isSeen = writers.length > 0 || all.every(hasNotGrown);
     const total = (value: number, isSure = true): Amount =>
@@ -118,13 +120,12 @@ export function delayOf(readers: readonly ReaderFlow[]): number | undefined {
   return Number.isNaN(median) ? undefined : Math.round(median * 10) / 10;
 }
 
-function trustOf({ lastGap, overflows }: Ledger, notRead: readonly Blindspot[]): Trust {
+function trustOf({ gaps, overflows }: Ledger, notRead: readonly Blindspot[]): Trust {
   const faults = notRead.filter(({ isFault, kind }) => isFault && kind !== "file");
   // The ledger knows the time of the gaps in connections that it could read.
-  const isPlaced = ({ kind }: Blindspot): boolean =>
-    lastGap !== undefined && (kind === "lost-bytes" || kind === "damaged");
+  const isPlaced = ({ kind }: Blindspot): boolean => gaps.has() && (kind === "lost-bytes" || kind === "damaged");
   const isFull = overflows.some((kind) => ["clients", "connections", "partitions", "group members"].includes(kind));
-  const since = isFull || !faults.every(isPlaced) ? Number.POSITIVE_INFINITY : (lastGap ?? -1);
+  const since = isFull || !faults.every(isPlaced) ? Number.POSITIVE_INFINITY : (gaps.last ?? -1);
   return { isWhole: since < 0, since };
 }
 

@@ -8,6 +8,7 @@ import type { Partitions, TopicEntry } from "../partitions/partitions.ts";
 import type { Readers } from "../reads/fetches.ts";
 import type { PartitionReader } from "../reads/partition-reader.ts";
 import type { TransactionState } from "../writes/transaction.ts";
+import { Comparison } from "./comparison.ts";
 
 /** The offset of a group in a partition. */
 export interface GroupOffset {
@@ -25,11 +26,8 @@ export interface GroupOffset {
   pace: Pace;
   /** The commits that lowered it. */
   setbacks: Occurrences | undefined;
-  /** The first commit beyond what its client had fetched. */
-  ahead: (Sighting & { client: SeenClient; offset: number; position: number }) | undefined;
-  /** How many commits covered all records that their client had fetched, and how many all but the last one. */
-  complete: number;
-  shortByOne: number;
+  /** How they fit the fetches from this partition, and from those with its number whose topic has no name. */
+  comparisons: Map<Partition, Comparison>;
   /** The last offset that a client got from OffsetFetch. */
   reported: (Sighting & { offset: number }) | undefined;
   /** When the broker last said that the group has no offset. */
@@ -48,6 +46,7 @@ interface SentCommit {
 
 const MAX_ENTRIES = 20_000;
 const MAX_CLIENTS = 20;
+const MAX_COMPARISONS = 8;
 const MAX_PENDING = 50_000;
 
 /** The offsets that groups commit, also in transactions. */
@@ -160,7 +159,8 @@ export class Commits {
       entry.setbacks.add(exchange);
     }
     const reader = this.#readers.all.get(entry.partition, client);
-    if (reader?.isSteady) compare(entry, reader, offset, sighting);
+    if (reader) compare(entry, reader, offset, sighting);
+    else for (const own of this.#readers.unnamed(client, entry.partition.index)) compare(entry, own, offset, sighting);
     entry.offsets.add(time, offset, exchange.number);
     entry.latest = { offset, ...sighting };
     entry.isInDoubt = false;
@@ -185,9 +185,7 @@ function newOffset(partition: Partition, group: string): GroupOffset {
     clients: new Set(),
     pace: new Pace(),
     setbacks: undefined,
-    ahead: undefined,
-    complete: 0,
-    shortByOne: 0,
+    comparisons: new Map(),
     reported: undefined,
     unset: undefined,
   };
@@ -195,11 +193,11 @@ function newOffset(partition: Partition, group: string): GroupOffset {
 
 /** Compares a new commit with what its client has fetched. */
 function compare(entry: GroupOffset, reader: PartitionReader, offset: number, sighting: Sighting): void {
-  const { client, runs, dataEnd } = reader;
-  const position = runs.reduce((most, { end }) => Math.max(most, end), entry.latest?.offset ?? 0);
-  if (offset > position) entry.ahead ??= { client, offset, position, ...sighting };
-  if (offset + 1 === dataEnd) entry.shortByOne++;
-  else if (offset >= (dataEnd ?? Number.POSITIVE_INFINITY)) entry.complete++;
+  const { comparisons, latest } = entry;
+  if (!reader.isSteady) return;
+  if (!comparisons.has(reader.partition) && comparisons.size < MAX_COMPARISONS)
+    comparisons.set(reader.partition, new Comparison());
+  comparisons.get(reader.partition)?.add(reader, offset, latest?.offset ?? 0, sighting);
 }
 
 /** The end of the capture leaves a commit undecided, and not in doubt. */

@@ -1,8 +1,7 @@
-import { groupsOf, highest, PairMap } from "../../../core/collections/index.ts";
+import { highest, PairMap } from "../../../core/collections/index.ts";
 import type { Brokers } from "../connections/brokers.ts";
 import type { SeenClient } from "../connections/clients.ts";
 import type { Partition } from "../partitions/partition.ts";
-import type { Partitions } from "../partitions/partitions.ts";
 import type { ClusterDirectory } from "../probe/cluster-directory.ts";
 import type { Readers } from "../reads/fetches.ts";
 import type { PartitionReader } from "../reads/partition-reader.ts";
@@ -28,7 +27,6 @@ export interface PartitionReading {
 }
 
 type Parts = {
-  partitions: Partitions;
   readers: Readers;
   commits: Commits;
   groups: Groups;
@@ -43,9 +41,8 @@ const MAX_SWITCHES = 3;
 const MAX_GROUPS = 20;
 
 /** Joins the fetches of clients with the offsets of their groups. A Fetch request doesn't name its group. */
-export function readingsOf(ledger: Parts): PartitionReading[] {
+export function readingsOf(ledger: Parts, twins: ReadonlyMap<Partition, Partition>): PartitionReading[] {
   const { readers, commits } = ledger;
-  const twins = twinsOf(ledger);
   const memberships = membershipsOf(ledger);
   const directory = ledger.directory?.isClusterOf(ledger) === false ? undefined : ledger.directory;
   const readings = new PairMap<Partition, string | SeenClient, PartitionReading>(Number.POSITIVE_INFINITY);
@@ -139,30 +136,4 @@ function groupsReading(
   });
   const certain = fitting.filter(({ isCertain }) => isCertain);
   return (certain.length > 0 ? certain : fitting.filter(({ isPossible }) => isPossible)).map(({ group }) => group);
-}
-
-/**
- * Gives a name to topics that the capture only has as an ID. If a client fetches one such topic, and commits one other
- * topic that it doesn't fetch, those are the same.
- */
-function twinsOf({ readers, commits, partitions }: Parts): Map<Partition, Partition> {
-  const twins = new Map<Partition, Partition>();
-  if (partitions.all.every(({ hasName }) => hasName)) return twins;
-  const committed = new Map<SeenClient, Set<string>>();
-  for (const { clients, partition } of commits.all.values())
-    for (const client of clients)
-      committed.set(client, (committed.get(client) ?? new Set<string>()).add(partition.topic));
-  const names = new Map<string, string>();
-  for (const own of groupsOf(readers.all.values(), ({ client }) => client)) {
-    const fetched = new Set(own.map(({ partition }) => partition.topic));
-    const topics = committed.get(own[0].client) ?? new Set();
-    const ids = [...fetched].filter((topic) => partitions.nameOf(topic) === undefined && !topics.has(topic));
-    const others = [...topics].filter((topic) => !fetched.has(topic));
-    if (ids.length === 1 && others.length === 1) names.set(ids[0]!, others[0]!);
-  }
-  for (const partition of partitions.all) {
-    const twin = names.has(partition.topic) ? partitions.find(names.get(partition.topic)!, partition.index) : undefined;
-    if (twin) twins.set(partition, twin);
-  }
-  return twins;
 }

@@ -14,6 +14,7 @@ type FetchRequest = NonNullable<Bodies<"Fetch">["request"]>;
 type FetchedPartition = NonNullable<Bodies<"Fetch">["response"]>["responses"][number]["partitions"][number];
 
 const MAX_READERS = 20_000;
+const MAX_UNNAMED = 8;
 /** @source KIP-932 */
 const ACCEPT = 1;
 const REJECT = 3;
@@ -23,12 +24,19 @@ export class Readers {
   readonly all: PairMap<Partition, SeenClient, PartitionReader> = new PairMap(MAX_READERS);
   /** The readers of a share group share one string for its ID, however long that is. */
   readonly #groups = new BoundedMap<string, string>(MAX_READERS);
+  /** The readers of topics without a name, by their client and the partition's number. */
+  readonly #unnamed = new PairMap<SeenClient, number, PartitionReader[]>(MAX_READERS);
   readonly #partitions: Partitions;
   readonly #deliveries: Deliveries;
 
   constructor(partitions: Partitions, deliveries: Deliveries) {
     this.#partitions = partitions;
     this.#deliveries = deliveries;
+  }
+
+  /** The first readers of a client for a partition's number, in topics that had no name when it began to read them. */
+  unnamed(client: SeenClient, index: number): readonly PartitionReader[] {
+    return this.#unnamed.get(client, index) ?? [];
   }
 
   /** Returns whether the response has records. */
@@ -46,7 +54,9 @@ export class Readers {
         const partition = this.#partitions.at(topic, entry.partitionIndex);
         hasRecords ||= !!entry.records?.length;
         if (entry.errorCode === 0) partition.addWatermark(Number(entry.highWatermark), exchange);
-        if (follower < 0) this.#addEntry(this.all.at(partition, client, newReader), request, entry, exchange);
+        if (follower >= 0) continue;
+        const reader = this.all.at(partition, client, this.#newReader);
+        this.#addEntry(reader, request, entry, exchange, connection);
       }
     return hasRecords;
   }
@@ -94,7 +104,13 @@ export class Readers {
     return hasRecords;
   }
 
-  #addEntry(reader: PartitionReader, request: FetchRequest, entry: FetchedPartition, exchange: Exchange): void {
+  #addEntry(
+    reader: PartitionReader,
+    request: FetchRequest,
+    entry: FetchedPartition,
+    exchange: Exchange,
+    connection: OpenConnection,
+  ): void {
     const {
       errorCode,
       highWatermark,
@@ -103,18 +119,15 @@ export class Readers {
       abortedTransactions,
       records,
     } = entry;
-    const { partition, client, asked } = reader;
-    // In a session, a lost request can hide that the offset has moved.
-    const isKnown =
-      asked.exchange === exchange.number || (!client.hasGaps && asked.connection === exchange.connection.id);
-    const offset = isKnown ? reader.offset : undefined;
+    const { partition } = reader;
+    const offset = reader.offsetIn(exchange, connection);
     const time = timeOf(exchange);
     reader.isReadCommitted = request.isolationLevel === 1;
     reader.maxWaitMs = request.maxWaitMs;
     reader.minBytes = request.minBytes;
     if (offset !== undefined) reader.fetched.advance(time, offset, exchange.number);
-    if (errorCode === errorCodes.OFFSET_OUT_OF_RANGE && offset !== undefined)
-      reader.reset ??= { from: offset, to: undefined, time, exchange: exchange.number, evidence: [exchange.number] };
+    reader.noticeGap(connection);
+    if (errorCode === errorCodes.OFFSET_OUT_OF_RANGE && offset !== undefined) reader.fallOut(offset, exchange);
     if (errorCode === 0) reader.isRedirected = (entry.preferredReadReplica ?? -1) >= 0;
     if (errorCode !== 0 || reader.isRedirected) return reader.interrupt();
     if (logStartOffset >= 0) partition.start = Number(logStartOffset);
@@ -128,6 +141,7 @@ export class Readers {
     if (start !== undefined) reader.receive(start, fetched, exchange);
     else reader.interrupt();
     if (offset === undefined && fetched && !isWhollyNew(fetched, reader, exchange)) reader.isExact = false;
+    if ((fetched?.end ?? highWatermark) < highWatermark) reader.waitedSeconds += (exchange.latencyMs ?? 0) / 1000;
     if (fetched?.count && waitsForMore(request, exchange)) {
       reader.fullWaits ??= new Occurrences();
       reader.fullWaits.add(exchange);
@@ -162,12 +176,15 @@ export class Readers {
   }
 
   #at(topic: TopicEntry, index: number, client: SeenClient): PartitionReader {
-    return this.all.at(this.#partitions.at(topic, index), client, newReader);
+    return this.all.at(this.#partitions.at(topic, index), client, this.#newReader);
   }
-}
 
-function newReader(partition: Partition, client: SeenClient): PartitionReader {
-  return new PartitionReader(partition, client);
+  readonly #newReader = (partition: Partition, client: SeenClient): PartitionReader => {
+    const reader = new PartitionReader(partition, client);
+    const own = partition.hasName || this.all.isFull ? undefined : this.#unnamed.at(client, partition.index, () => []);
+    if (own && own.length < MAX_UNNAMED) own.push(reader);
+    return reader;
+  };
 }
 
 /** Whether a consumer whose offset is unknown needs all of the first batch. After a seek, it may be inside an old one. */

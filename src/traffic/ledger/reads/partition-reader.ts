@@ -15,6 +15,8 @@ export interface ReadRun extends Sighting {
   last: number;
   /** Where the run before it ended, if the same connection went on without an error. That is a seek. */
   seekFrom: number | undefined;
+  /** How many responses had its records. */
+  steps: number;
 }
 
 /** What a member of a share group did with its records. */
@@ -53,6 +55,8 @@ export class PartitionReader {
   isExact = true;
   /** The time from a Produce request to the response that has its records, in ms. */
   readonly delays: Sample = new Sample();
+  /** How long it waited for responses that had only a part of the records up to the end. */
+  waitedSeconds = 0;
   /** The responses whose records came after the full wait, because they were fewer than `minBytes`. */
   fullWaits: Occurrences | undefined;
   /** The responses with the marker of an aborted transaction, whose records it takes with read_uncommitted. */
@@ -64,11 +68,13 @@ export class PartitionReader {
   minBytes = 0;
   /** The offset that it last went back to, although it already had its records. */
   rewind: { offset: number; fetches: Occurrences; onSameConnection: number } | undefined;
-  /** Its first offset that was out of range, and where it went on. */
-  reset: (Sighting & { from: number; to: number | undefined; evidence: number[] }) | undefined;
+  /** Its first offset that was out of range, and where it went on. With `isSeek`, it had been reading at another one. */
+  reset: (Sighting & { from: number; to: number | undefined; isSeek: boolean; evidence: number[] }) | undefined;
   share: ShareCounts | undefined;
   /** The connection of the last response, or 0 if that had an error or couldn't be read. */
   #steadyOn = 0;
+  /** The number of that exchange. */
+  #steadyAt = 0;
   /** The last fetch that returned records. */
   #delivered = { offset: -1, connection: 0 };
   #connection: OpenConnection | undefined;
@@ -115,6 +121,25 @@ export class PartitionReader {
     reset.evidence.push(number);
   }
 
+  /** The offset that a fetch asks for. In a session, a lost request can hide that it has moved. */
+  offsetIn({ number, connection }: Exchange, { lastGap }: OpenConnection): number | undefined {
+    const { asked } = this;
+    const isKnown = asked.exchange === number || (asked.connection === connection.id && asked.exchange > lastGap);
+    return isKnown ? this.offset : undefined;
+  }
+
+  /** If the capture lacks messages since the last response, a jump isn't a seek. */
+  noticeGap({ lastGap }: OpenConnection): void {
+    if (lastGap > this.#steadyAt) this.interrupt();
+  }
+
+  /** Takes a response that says that an offset is out of range. */
+  fallOut(from: number, exchange: Exchange): void {
+    const { number, connection } = exchange;
+    const isSeek = this.#steadyOn === connection.id && from !== this.position;
+    this.reset ??= { from, to: undefined, isSeek, time: timeOf(exchange), exchange: number, evidence: [number] };
+  }
+
   /** Takes a response with an error, or one that leaves its position unknown. */
   interrupt(): void {
     this.#steadyOn = 0;
@@ -125,6 +150,7 @@ export class PartitionReader {
     const { id } = exchange.connection;
     const run = this.#runAt(offset, exchange);
     this.#steadyOn = id;
+    this.#steadyAt = exchange.number;
     if (!fetched) return;
     this.records += fetched.count;
     this.dataEnd = fetched.dataEnd ?? this.dataEnd;
@@ -135,6 +161,7 @@ export class PartitionReader {
     if (fetched.end !== undefined && fetched.end > run.end) {
       run.end = fetched.end;
       run.last = timeOf(exchange);
+      run.steps++;
       this.pace.step(run.last);
     }
     if (this.share) return;
@@ -156,7 +183,7 @@ export class PartitionReader {
     if (last?.end === offset) return last;
     const time = startOf(exchange);
     const seekFrom = this.#steadyOn === exchange.connection.id ? last?.end : undefined;
-    const run = { start: offset, end: offset, time, last: time, exchange: exchange.number, seekFrom };
+    const run = { start: offset, end: offset, time, last: time, exchange: exchange.number, seekFrom, steps: 0 };
     if (this.runs.push(run) > MAX_RUNS) this.runs.splice(1, 1);
     return run;
   }

@@ -1,3 +1,4 @@
+import { behaviourOf } from "../../../causes/advice/index.ts";
 import { ShortMap } from "../../../core/collections/index.ts";
 import type { Exchange } from "../../dissect/index.ts";
 import { type BatchHead, fingerprintOf } from "../batch-head.ts";
@@ -157,7 +158,7 @@ function isRetry({ tries }: Delivery, write: WriteTry, { isRepetitive }: Lane): 
   const hasFailed = last.fate === "not-stored" || last.heard === "error" || last.heard === "nothing" || isLate(last);
   const isSettled = last.fate === "stored" && (!isLate(last) || write.sentAt - last.endedAt > LATE_RETRY_SECONDS);
   // Some clients give a retry new timestamps.
-  const isSame = !isRepetitive || hasSameTime(last, write);
+  const isSame = hasSameTime(last, write) || (!isRepetitive && !behaviourOf(write.client).keepsTimestamps);
   return isSame && !isSettled && (hasFailed || last.connection !== write.connection);
 }
 

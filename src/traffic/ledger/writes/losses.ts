@@ -15,7 +15,7 @@ export function meaningOfReuse(reuse: OffsetReuse, ledger: Ledger): "lost" | "de
   if (ledger.partitions.hasKeptId(partition, last.confirmedAt, successor.sentAt)) return "lost";
   if (renewed) return partition.topicId === "" || renewed.topicId === partition.topicId ? "unclear" : "deleted";
   // The capture may lack the first batches of a new log.
-  const hasGap = (ledger.lastGap ?? -1) >= last.sentAt;
+  const hasGap = ledger.gaps.has({ broker: successor.broker, work: "writes", from: last.sentAt, to: successor.sentAt });
   if (hasGap || !reuse.isAdjacent || successor.start <= partition.leaders.unplaced)
     return partition.isFormer ? "deleted" : "unclear";
   // Without Metadata or a client that moves, another broker may be in another cluster.

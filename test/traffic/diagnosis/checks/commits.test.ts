@@ -6,12 +6,12 @@ import { verdicts } from "../verdicts.ts";
 
 describe("no-commits", () => {
   verdicts(
-    { seconds: 70.1, commits: false, restartsAt: 0, from: 0, hasGap: false, clientId: "app" },
-    (script, { seconds, commits, restartsAt, from, hasGap, clientId }) => {
+    { seconds: 70.1, commits: false, restartsAt: 0, from: 0, gapOf: "", clientId: "app" },
+    (script, { seconds, commits, restartsAt, from, gapOf, clientId }) => {
       const app = beMember(script.connect(clientId), { until: seconds }).read(1, 0, 10);
       if (commits) app.commit(2, 10);
       if (restartsAt) script.connect(clientId, { at: restartsAt }).read(restartsAt, from, 10);
-      if (hasGap) script.lose(5);
+      if (gapOf) script.lose(5, gapOf);
     },
     [
       [
@@ -26,7 +26,9 @@ describe("no-commits", () => {
       ],
       [{ seconds: 69.9 }, "nothing"],
       [{ commits: true }, "nothing"],
-      [{ hasGap: true }, "nothing"],
+      [{ gapOf: "app" }, "nothing"],
+      [{ gapOf: "app", seconds: 140.1 }, "note no-commits"],
+      [{ gapOf: "other" }, "note no-commits"],
       [{ seconds: 9, restartsAt: 6.1 }, "problem no-commits"],
       [{ seconds: 9, restartsAt: 5.9 }, "nothing"],
       // It stores its offsets elsewhere.
@@ -44,8 +46,8 @@ describe("no-commits", () => {
 describe("stale-commits", () => {
   const problem = "problem stale-commits";
   verdicts(
-    { commits: 3, pause: 1, seconds: 10.1, backlog: 30, isMember: true, isPending: false, hasGap: false },
-    (script, { commits, pause, seconds, backlog, isMember, isPending, hasGap }) => {
+    { commits: 3, pause: 1, seconds: 10.1, backlog: 30, isMember: true, isPending: false, gapOf: "" },
+    (script, { commits, pause, seconds, backlog, isMember, isPending, gapOf }) => {
       const app = script.connect("app");
       const last = commits * pause;
       const offset = 10 * commits;
@@ -54,7 +56,7 @@ describe("stale-commits", () => {
       if (backlog) app.read(last, offset, backlog);
       const topics = [{ name: "orders", partitions: [{ committedOffset: BigInt(offset + backlog) }] }];
       if (isPending) app.ask(last, "TxnOffsetCommit", { transactionalId: "tx", groupId: "g", topics }, {});
-      if (hasGap) script.lose(last + 1);
+      if (gapOf) script.lose(last + 1, gapOf);
     },
     [
       [
@@ -64,7 +66,7 @@ describe("stale-commits", () => {
           "Group `g` has stopped committing partition `orders-0`",
           "Its offset in partition 0 has stayed at 30 for 10 s.",
           "Client `app` (10.0.0.100) is still in the group. It has fetched 30 offsets that it hasn't committed.",
-          "Take a thread dump of client `app`. It may hang on the record at that offset while its library fetches ahead, or it may have paused.",
+          "Take a thread dump of client `app`. It may hang on the record at that offset while its library fetches ahead. If it doesn't hang, it has paused or skips the commit.",
         ],
       ],
       [{ seconds: 9.9 }, "nothing"],
@@ -75,18 +77,19 @@ describe("stale-commits", () => {
       [{ backlog: 0 }, "nothing"],
       [{ isMember: false }, "nothing"],
       [{ isPending: true }, "nothing"],
-      [{ hasGap: true }, "nothing"],
+      [{ gapOf: "app" }, "nothing"],
+      [{ gapOf: "other" }, problem],
     ],
   );
 });
 
 describe("wrong-commits: beyond the fetched records", () => {
   verdicts(
-    { committed: 21, next: 10 as number | null, hasGap: false, hasMoved: false },
-    (script, { committed, next, hasGap, hasMoved }) => {
+    { committed: 21, next: 10 as number | null, gapOf: "", hasMoved: false },
+    (script, { committed, next, gapOf, hasMoved }) => {
       const app = script.connect("app").read(0, 0, 10, { end: 20 }).commit(1, committed);
       if (next !== null) (hasMoved ? script.connect("app") : app).fetch(2, { offset: next, end: 20 });
-      if (hasGap) script.lose(0.5);
+      if (gapOf) script.lose(0.5, gapOf);
     },
     [
       [
@@ -102,7 +105,10 @@ describe("wrong-commits: beyond the fetched records", () => {
       [{ committed: 20 }, "note wrong-commits"],
       [{ committed: 11 }, "note wrong-commits"],
       [{ committed: 10 }, "nothing"],
-      [{ hasGap: true }, "nothing"],
+      [{ gapOf: "app", committed: 20 }, "nothing"],
+      [{ gapOf: "other", committed: 20 }, "note wrong-commits"],
+      // No fetch can explain an offset beyond the end.
+      [{ gapOf: "app" }, "problem wrong-commits"],
       // It has read on at another broker.
       [{ committed: 20, next: null }, "nothing"],
       [{ committed: 20, next: 20, hasMoved: true }, "nothing"],
@@ -128,7 +134,7 @@ describe("wrong-commits: backwards", () => {
           "Group `g` keeps taking back its commits in topic `orders`",
           "The offset of partition 0 went down 3 times in 4.0 s. The commits are from clients `app` and `other`.",
           "After a restart, the group repeats or skips records.",
-          "Give each application its own group ID.",
+          "This command shows which client has the partition. If another application commits it too, give that one its own group ID. If it's a former owner, it must stop committing when it loses the partition.",
         ],
       ],
       [{ setbacks: 2 }, "nothing"],

@@ -45,10 +45,11 @@ describe("consumer-lag", () => {
     (script, { lags, rate, maxWaitMs, heldFor, hasGap, groups }) => {
       const app = script.connect("app");
       const endAt = (at: number): number => Math.round(10_000 + rate * at);
-      for (const [i, lag] of lags.entries())
+      for (const [i, lag] of lags.entries()) {
         app.fetch(10 * i, { offset: endAt(10 * i) - lag, end: endAt(10 * i), maxWaitMs });
+        if (hasGap && i === 0) app.lose(5);
+      }
       for (const groupId of groups) app.commit(0, 0, { groupId });
-      if (hasGap) script.lose(1, "app");
       if (heldFor === 0) return;
       const other = script.connect("other");
       other.fetch(1, { offset: 0, end: endAt(1), stable: 0 });
@@ -121,14 +122,14 @@ describe("stuck-consumer", () => {
 
 describe("skipped-records: a group without an offset starts at the end", () => {
   verdicts(
-    { start: 50, fetchAt: 11, commits: true, isRunning: false, hasGap: false },
-    (script, { start, fetchAt, commits, isRunning, hasGap }) => {
+    { start: 50, fetchAt: 11, commits: true, isRunning: false, gapOf: "" },
+    (script, { start, fetchAt, commits, isRunning, gapOf }) => {
       const app = beMember(script.connect("app"), { until: 18, partitions: [0, 1] });
       const topics = [{ name: "orders", partitions: [{ committedOffset: -1n }] }];
       if (isRunning) app.read(1, 0, 1, { partition: 1 }).commit(2, 1, { partition: 1 });
       app.ask(10, "OffsetFetch", { groupId: "g", topics: null }, { topics }).read(fetchAt, start, 1, { start: 0 });
       if (commits) app.commit(17, start + 1);
-      if (hasGap) script.lose(5);
+      if (gapOf) script.lose(10.5, gapOf);
     },
     [
       [
@@ -146,18 +147,21 @@ describe("skipped-records: a group without an offset starts at the end", () => {
       [{ fetchAt: 14.9 }, "note skipped-records"],
       [{ fetchAt: 15.1 }, "nothing"],
       [{ commits: false }, "nothing"],
-      [{ hasGap: true }, "nothing"],
+      [{ gapOf: "app" }, "nothing"],
+      [{ gapOf: "other" }, "note skipped-records"],
     ],
   );
 });
 
 describe("skipped-records: a member seeks forward", () => {
   verdicts(
-    { next: 12, isMember: true },
-    (script, { next, isMember }) => {
+    { next: 12, isMember: true, hasGap: false },
+    (script, { next, isMember, hasGap }) => {
       const app = script.connect("app");
       if (isMember) beMember(app, { until: 3 });
-      app.read(1, 0, 10).read(2, next, 1);
+      app.read(1, 0, 10);
+      if (hasGap) app.lose(1.5);
+      app.read(2, next, 1);
     },
     [
       [
@@ -170,6 +174,7 @@ describe("skipped-records: a member seeks forward", () => {
         ],
       ],
       [{ next: 11 }, "nothing"],
+      [{ hasGap: true }, "nothing"],
       [{ isMember: false }, "nothing"],
     ],
   );
@@ -178,8 +183,8 @@ describe("skipped-records: a member seeks forward", () => {
 describe("unread-records and mixed-subscriptions", () => {
   const problem = "problem unread-records";
   verdicts(
-    { seconds: 10.1, reads: 3, pause: 1, member: {} as Partial<Membership>, leaves: false, hasGap: false },
-    (script, { seconds, reads, pause, member, leaves, hasGap }) => {
+    { seconds: 10.1, reads: 3, pause: 1, member: {} as Partial<Membership>, leaves: false, gapOf: "" },
+    (script, { seconds, reads, pause, member, leaves, gapOf }) => {
       const end = 21 + seconds;
       const writer = script.connect("writer").leaders(0, [1]).produce(0, { count: 1 });
       const app = beMember(script.connect("app"), { until: end, ...member });
@@ -190,7 +195,8 @@ describe("unread-records and mixed-subscriptions", () => {
       }
       writer.produce(21).produce(end);
       if (leaves) app.leave(member.until!, "m");
-      if (hasGap) script.lose(25);
+      if (gapOf) script.lose(25, gapOf);
+      if (gapOf === "app") script.connect("app").ask(22, "ApiVersions", {}, {}).lose(24);
     },
     [
       [
@@ -206,7 +212,9 @@ describe("unread-records and mixed-subscriptions", () => {
       [{ seconds: 9.9 }, "nothing"],
       [{ pause: 4, seconds: 11.9 }, "nothing"],
       [{ pause: 4, seconds: 12.1 }, problem],
-      [{ hasGap: true }, "nothing"],
+      [{ gapOf: "other" }, problem],
+      [{ gapOf: "app" }, "nothing"],
+      [{ gapOf: "app", seconds: 12.1 }, problem],
       // It may still be busy with its first poll.
       [{ reads: 2, seconds: 59 }, "note unread-records"],
       [{ reads: 2, seconds: 61 }, problem],
@@ -235,7 +243,7 @@ describe("repeated-records: two members read one partition", () => {
         [
           "Group `g` read 30 offsets of topic `orders` again",
           "Client `a` (10.0.0.100) and client `b` (10.0.0.100) both read partition 0 for 5.1 s.",
-          "Let all members subscribe. A consumer that assigns partitions itself needs its own group ID.",
+          "This command shows which of them has the partition. If the other one assigns partitions itself, give it its own group ID. If it subscribes, it reads on after it has lost the partition.",
         ],
       ],
       [{ seconds: 4.9 }, "nothing"],

@@ -25,11 +25,11 @@ describe("duplicates", () => {
       retry: {} as Write,
       closer: "" as "" | "client" | "broker",
       by: "app",
-      hasGap: false,
+      gapOf: "",
       before: [] as number[],
     },
-    (script, { first, retry, closer, by, before, hasGap }) => {
-      if (hasGap) script.lose(0);
+    (script, { first, retry, closer, by, before, gapOf }) => {
+      if (gapOf) script.lose(2, gapOf, 1);
       const app = script.connect("app");
       for (const content of before) app.produce(0, { content });
       app.produce(1, { content: 1, ...first });
@@ -51,8 +51,9 @@ describe("duplicates", () => {
       [{ first: { errorCode: errorCodes.NOT_LEADER_OR_FOLLOWER } }, "nothing"],
       [{ first: { latency: null }, closer: "client" }, problem],
       [{ first: { latency: null }, closer: "broker" }, "note duplicates"],
-      [{ first: { latency: null }, closer: "client", hasGap: true }, "note duplicates"],
-      [{ hasGap: true }, problem],
+      [{ first: { latency: null }, closer: "client", gapOf: "app" }, "note duplicates"],
+      [{ first: { latency: null }, closer: "client", gapOf: "other" }, problem],
+      [{ gapOf: "app" }, problem],
       [{ first: { latency: 0.99 } }, "nothing"],
       [{ first: { latency: 1.01 } }, problem],
       [{ first: { ...timedOut, content: undefined }, retry: { content: undefined } }, "nothing"],
@@ -70,10 +71,10 @@ describe("duplicates", () => {
 
 describe("lost-writes: offsets are given out again", () => {
   verdicts(
-    { again: 6, count: 3, broker: 2, hasGap: false },
-    (script, { again, count, broker, hasGap }) => {
+    { again: 6, count: 3, broker: 2, gapOf: "" },
+    (script, { again, count, broker, gapOf }) => {
       const app = script.connect("app").produce(0, { content: 1, offset: 5 }).produce(1, { content: 2, count });
-      if (hasGap) script.lose(2);
+      if (gapOf) script.lose(2, gapOf, 2);
       (broker === 1 ? app : script.connect("app", { broker })).produce(3, { content: 3, offset: again });
     },
     [
@@ -93,19 +94,19 @@ describe("lost-writes: offsets are given out again", () => {
       [{ again: 9 }, "nothing"],
       // The topic may have been created again.
       [{ broker: 1 }, "note lost-writes"],
-      [{ hasGap: true }, "note lost-writes"],
+      [{ gapOf: "other" }, "note lost-writes"],
     ],
   );
 });
 
 describe("lost-writes and slow-replica: the high watermark stays below confirmed records", () => {
   verdicts(
-    { seconds: 5.1, broker: 2, acks: 1, end: 5, hasGap: false, goesOn: false },
-    (script, { seconds, broker, acks, end, hasGap, goesOn }) => {
+    { seconds: 5.1, broker: 2, acks: 1, end: 5, gapOf: "", goesOn: false },
+    (script, { seconds, broker, acks, end, gapOf, goesOn }) => {
       const app = script.connect("app").produce(1, { offset: 5, count: 3, acks });
       const reader = script.connect("reader", { broker });
       for (const at of [2, 2 + seconds]) reader.fetch(at, { offset: end, end });
-      if (hasGap) script.lose(1.5);
+      if (gapOf) script.lose(1.5, gapOf);
       if (goesOn) app.produce(4, { content: 1 });
     },
     [
@@ -122,7 +123,7 @@ describe("lost-writes and slow-replica: the high watermark stays below confirmed
       [{ seconds: 4.9 }, "nothing"],
       [{ end: 8 }, "nothing"],
       [{ end: 0 }, "note lost-writes"],
-      [{ hasGap: true }, "note lost-writes"],
+      [{ gapOf: "other" }, "note lost-writes"],
       // The reader is at a mirror.
       [{ goesOn: true }, "nothing"],
       [
@@ -144,15 +145,15 @@ describe("dropped-writes: a failed batch isn't sent again", () => {
       seconds: 2.1,
       retries: false,
       skips: 0,
-      hasGap: false,
+      gapOf: "",
       leaders: [1],
     },
-    (script, { errorCode, seconds, retries, skips, hasGap, leaders }) => {
+    (script, { errorCode, seconds, retries, skips, gapOf, leaders }) => {
       const app = script.connect("app").leaders(0, leaders).produce(0, { content: 1, timestamp: 1 });
       app.produce(1, { content: 2, timestamp: 2, count: 3, errorCode });
       if (retries) app.produce(1.1, { content: 2, timestamp: 2, count: 3 });
       app.produce(1 + seconds, { content: 3, timestamp: 3, offset: retries ? 4 : 1 + skips });
-      if (hasGap) script.lose(2);
+      if (gapOf) script.lose(2, gapOf);
     },
     [
       [
@@ -161,12 +162,13 @@ describe("dropped-writes: a failed batch isn't sent again", () => {
         [
           "Client `app` gave up 3 records for topic `orders`",
           "A Produce request failed with CORRUPT_MESSAGE. Client `app` (10.0.0.100) then sent newer records, and not these again.",
-          "Let client `app` retry. If a record still fails, handle the error that the producer reports.",
+          "Let client `app` retry, and for longer if it already does. If a record still fails, handle the error that the producer reports.",
         ],
       ],
       [{ seconds: 1.9 }, "nothing"],
       [{ retries: true }, "nothing"],
-      [{ hasGap: true }, "nothing"],
+      [{ gapOf: "app" }, "nothing"],
+      [{ gapOf: "other" }, problem],
       // The retry may have gone to another partition.
       [{ leaders: [1, 1] }, "note dropped-writes"],
       [{ errorCode: errorCodes.REQUEST_TIMED_OUT }, problem],
@@ -178,9 +180,9 @@ describe("dropped-writes: a failed batch isn't sent again", () => {
 
 describe("dropped-writes: the log grows by less than is sent with acks=0", () => {
   verdicts(
-    { growth: 39, lookAt: 7.1, hasGap: false },
-    (script, { growth, lookAt, hasGap }) => {
-      if (hasGap) script.lose(1);
+    { growth: 39, lookAt: 7.1, gapOf: "" },
+    (script, { growth, lookAt, gapOf }) => {
+      if (gapOf) script.lose(1, gapOf);
       const app = script.connect("app");
       for (const at of spread(5, 5, 1)) app.produce(at, { count: 10, acks: 0, latency: null });
       script.connect("reader").fetch(0, { offset: 0, end: 0 }).fetch(lookAt, { offset: growth, end: growth });
@@ -197,7 +199,8 @@ describe("dropped-writes: the log grows by less than is sent with acks=0", () =>
         ],
       ],
       [{ growth: 40 }, "nothing"],
-      [{ hasGap: true }, "nothing"],
+      // A missing request only makes the loss larger.
+      [{ gapOf: "app" }, "problem dropped-writes"],
       [{ lookAt: 6.9 }, "nothing"],
     ],
   );
@@ -239,14 +242,15 @@ describe("reordered-writes", () => {
 
 describe("aborted-transactions", () => {
   verdicts(
-    { ends: "aaa", seconds: 5.1, hasGap: false },
-    (script, { ends, seconds, hasGap }) => {
+    { ends: "aaa", seconds: 5.1, gapOf: "" },
+    (script, { ends, seconds, gapOf }) => {
       const app = script.connect("app");
       for (const [i, at] of spread(ends.length, seconds).entries()) {
         app.produce(at, { transactionalId: "tx", count: 2 });
         app.ask(at, "EndTxn", { transactionalId: "tx", producerId: 7n, committed: ends[i] === "c" }, {});
+        if (gapOf === "app" && i === 0) app.lose(2);
       }
-      if (hasGap) script.lose(1);
+      if (gapOf === "other") script.lose(1);
     },
     [
       [
@@ -264,17 +268,19 @@ describe("aborted-transactions", () => {
       [{ ends: "cccaaa", seconds: 20 }, "problem aborted-transactions"],
       [{ ends: "acaca" }, "note aborted-transactions"],
       [{ ends: "accaca" }, "nothing"],
-      [{ hasGap: true }, "note aborted-transactions"],
+      [{ gapOf: "app" }, "note aborted-transactions"],
+      [{ gapOf: "other" }, "problem aborted-transactions"],
     ],
   );
 });
 
 describe("key-scatter", () => {
   verdicts(
-    { scattered: 2, steady: 6, partitions: [0, 1, 0], acks: 1, grows: false, isSecondClient: false },
-    (script, { scattered, steady, partitions, acks, grows, isSecondClient }) => {
+    { scattered: 2, steady: 6, partitions: [0, 1, 0], acks: 1, grows: false, isSecondClient: false, knowsAll: true },
+    (script, { scattered, steady, partitions, acks, grows, isSecondClient, knowsAll }) => {
       const app = script.connect("app").leaders(0, [1, 1]);
       const latency = acks === 0 ? null : 0;
+      if (knowsAll) app.produce(0, { partition: 1, acks, latency, keys: ["z"] });
       if (grows) app.leaders(1, [1, 1, 1]);
       for (const [at, partition] of partitions.entries()) {
         const writer = isSecondClient && at > 0 ? script.connect("other") : app;
@@ -290,13 +296,15 @@ describe("key-scatter", () => {
           "Records with the same key go to several partitions of topic `orders`",
           "This happened to 2 of the 8 keys that came more than once in a sample. Consumers can get their records out of order.",
           "For example, client `app` sent one key to partition 1 and then to 0.",
-          "Use a partitioner that hashes the key in client `app`. All producers need the same hash: Java uses murmur2, and librdkafka CRC-32.",
+          "Use a partitioner that hashes the key in client `app`, and don't choose partitions in the code. All producers need the same hash: Java uses murmur2, and librdkafka CRC-32.",
         ],
       ],
       [{ steady: 7 }, "nothing"],
       [{ scattered: 1, steady: 0 }, "nothing"],
       [{ partitions: [0, 1] }, "nothing"],
       [{ partitions: [0, 1], isSecondClient: true }, "problem key-scatter"],
+      // The first producer may not know the new partition yet.
+      [{ partitions: [0, 1], isSecondClient: true, knowsAll: false }, "note key-scatter"],
       [{ grows: true }, "nothing"],
       [{ acks: 0 }, "note key-scatter"],
     ],

@@ -7,7 +7,8 @@ type Row = [title: string, play: (peer: Peer, script: Script) => unknown, ...off
 
 async function check(...[, play, ...expected]: Row): Promise<void> {
   const { commits } = await ledgerOf((script) => play(script.connect("c"), script));
-  expect(plainAll(commits.all.values())).toMatchObject(expected);
+  const entries = Array.from(commits.all.values(), (own) => ({ ...own, ...own.comparisons.get(own.partition) }));
+  expect(plainAll(entries)).toMatchObject(expected);
 }
 
 const topicsWith = (entry: object): object[] => [{ name: "orders", partitions: [entry] }];
@@ -85,8 +86,8 @@ describe("a commit", () => {
     ["isn't ahead of the last commit", (peer) => peer.commit(0, 9).read(1, 0, 5).commit(2, 9), { ahead: undefined }],
     [
       "isn't compared after a fetch that failed",
-      (peer) => peer.read(1, 0, 5).fetch(2, { offset: 5, end: 5, errorCode: 6 }).commit(3, 9),
-      { ahead: undefined, complete: 0 },
+      (peer) => peer.read(1, 0, 5).commit(1.5, 1).fetch(2, { offset: 5, end: 5, errorCode: 6 }).commit(3, 9),
+      { count: 1, ahead: undefined, complete: 0 },
     ],
   ])("%s", check);
 });

@@ -142,6 +142,9 @@ describe("a topic that is only fetched by its ID", () => {
         { responses: [{ topicId, partitions: [{ highWatermark: 5n, records: batch({ count: 5 }) }] }] },
       );
 
+  const commitClicks = (peer: Peer, committedOffset: bigint): Peer =>
+    peer.ask(3, "OffsetCommit", { groupId: "g", topics: [{ name: "clicks", partitions: [{ committedOffset }] }] }, {});
+
   test.each<Row>([
     [
       "is the one that its client commits",
@@ -159,12 +162,29 @@ describe("a topic that is only fetched by its ID", () => {
       [{ named: `${ID}-0` }, { named: `${OTHER_ID}-0` }, { named: "orders-0", readers: [] }],
     ],
     [
-      "has no name if the client commits two topics",
-      (peer) =>
-        fetch(peer, ID)
-          .commit(2, 5)
-          .ask(3, "OffsetCommit", { groupId: "g", topics: [{ name: "clicks", partitions: [{}] }] }, {}),
+      "has no name if the client commits the same offset for two topics",
+      (peer) => commitClicks(fetch(peer, ID).commit(2, 5), 5n),
       [{ named: `${ID}-0` }, { named: "orders-0" }, { named: "clicks-0" }],
+    ],
+    [
+      "is the one of two topics whose commit follows its fetches",
+      (peer) => commitClicks(fetch(peer, ID).commit(2, 5), 2n),
+      [{ named: "orders-0" }, { named: "clicks-0", readers: [] }],
+    ],
+    [
+      "is the one of two topics whose commit is among its offsets",
+      (peer) => commitClicks(fetch(peer, ID).commit(2, 2), 70n),
+      [{ named: "orders-0" }, { named: "clicks-0", readers: [] }],
+    ],
+    [
+      "isn't one whose commit is beyond its end",
+      (peer) => fetch(peer.commit(0.5, 6), ID),
+      [{ named: `${ID}-0` }, { named: "orders-0" }],
+    ],
+    [
+      "isn't one that has other partitions",
+      (peer) => fetch(peer, ID).commit(2, 5, { partition: 1 }),
+      [{ named: `${ID}-0` }, { named: "orders-1" }],
     ],
     [
       "isn't one that the client also fetches by its name",

@@ -174,8 +174,17 @@ describe("the records of a reuse", () => {
       (next) => put(inCluster(inCluster(next, "a"), "b"), 10, 20),
       { fate: "deleted" },
     ],
-    ["are unclear after a gap", (next, script) => [script.lose(4), put(next, 10, 20)], { fate: "unclear" }],
-    ["are lost if the gap was before them", (next, script) => [script.lose(3), put(next, 10, 20)], { fate: "lost" }],
+    ["are unclear after a gap", (next, script) => [script.lose(4, "other", 2), put(next, 10, 20)], { fate: "unclear" }],
+    [
+      "are lost if the gap is at another broker",
+      (next, script) => [script.lose(4), put(next, 10, 20)],
+      { fate: "lost" },
+    ],
+    [
+      "are lost if the gap was before them",
+      (next, script) => [script.lose(3, "other", 2), put(next, 10, 20)],
+      { fate: "lost" },
+    ],
     [
       "are unclear if the cut isn't next to a known batch",
       (next, _, old) => [put(old, 5, 60), put(next, 10, 60)],

@@ -104,7 +104,7 @@ describe("a transaction", () => {
     ],
     [
       "knows of a gap before its end",
-      (peer, script) => [end(write(peer, 1), 3, true), script.lose(2)],
+      (peer, script) => [end(write(peer, 1), 3, true), script.lose(2, "p")],
       is("committed", { lastGap: 2 }),
     ],
     [

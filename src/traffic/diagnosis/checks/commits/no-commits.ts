@@ -27,7 +27,7 @@ export const noCommits: Check<Some<PartitionReading>> = {
         !isLent &&
         readers.some(({ records, share }) => records > 0 && !share),
     );
-    return ledger.lastGap === undefined ? groupsOf(silent, ({ group }) => group) : [];
+    return groupsOf(silent, ({ group }) => group);
   },
   describe([readings], ledger) {
     const restarts = readings.flatMap(repeatsOf).filter(isRestart);
@@ -36,7 +36,14 @@ export const noCommits: Check<Some<PartitionReading>> = {
     const { client } = restart?.reader ?? reading.readers[0]!;
     const group = reading.group!;
     const seconds = Math.max(secondsAsMember(group, ledger), 0);
-    if (!restart && seconds < SLOWEST_SECONDS) return undefined;
+    // A gap can hide one commit. After a restart, the offset shows that there was none.
+    const mayLackCommit = readings.some(({ readers }) =>
+      readers.some((reader) => ledger.gaps.has({ client: reader.client, work: "group" })),
+    );
+    if (!restart && seconds < SLOWEST_SECONDS * (mayLackCommit ? 2 : 1)) return undefined;
+    // A consumer that fails on its first records doesn't get to a commit either.
+    const hasReadOn = restarts.some(({ earlier: { run } }) => run.steps > 2 && run.last - run.time >= MIN_SECONDS);
+    if (restart && !hasReadOn && readings.some(({ commit }) => commit?.reported)) return undefined;
     const records = sumOf(
       readings.flatMap(({ readers }) => readers),
       (reader) => reader.records,
@@ -49,7 +56,7 @@ export const noCommits: Check<Some<PartitionReading>> = {
         ...readings.flatMap((own) => [own.named.topic, ...own.readers.map((reader) => reader.client.name)]),
       ],
       summary: restart
-        ? `${capital(named("group", group))} never commits, so it fetched ${amountOf(repeated, "offset")} again`
+        ? `${capital(named("group", group))} ${hasReadOn ? "never commits" : "restarted without a commit"}, so it fetched ${amountOf(repeated, "offset")} again`
         : `${capital(named("group", group))} doesn't commit`,
       details: [
         `Its members fetched ${amountOf(records, "record")} in ${duration(seconds)}, and sent no OffsetCommit.`,
@@ -57,7 +64,7 @@ export const noCommits: Check<Some<PartitionReading>> = {
           ? `${who(client)} joined again, and started at offset ${amount(restart.run.start)} of ${named("partition", reading.named.name)} once more.`
           : "After a restart, they will repeat or skip records, unless they store their offsets elsewhere.",
       ],
-      fix: fixOf(client),
+      fix: `${restart && !hasReadOn ? "Look in its log whether it failed before it could commit. If not: " : ""}${fixOf(client)}`,
       evidence: [(restart?.run ?? reading.readers[0]!.runs[0])?.exchange ?? 0, reading.commit?.unset?.exchange ?? 0],
       fields: ["fetchOffset", "committedOffset"],
       picture: offsetPicture(reading),

@@ -6,6 +6,7 @@ import type { Check } from "../../check.ts";
 import { assignmentsOfMember, cached } from "../../lookups.ts";
 import { offsetPicture } from "../../picture.ts";
 import { theClient, who } from "../../words.ts";
+import { backlogOfMember, busyFix } from "../reading/busy-member.ts";
 
 /** Records that were fetched and aren't committed. */
 interface Backlog {
@@ -34,16 +35,18 @@ export const staleCommits: Check<Backlog> = {
   role: "symptom",
   find: (ledger) => ledger.readings.flatMap((reading) => backlogOf(reading, ledger) ?? []),
   keyOf: ({ reading }) => `${reading.named.topic} ${reading.group}`,
-  describe(backlogs) {
+  describe(backlogs, ledger) {
     const [{ reading, since, until }] = backlogs;
     const { client } = reading.readers[0]!;
     const { group, latest } = reading.commit!;
     const clients = backlogs.map((own) => own.reading.readers[0]!.client.name);
     const partitions = backlogs.map((own) => own.reading.named.name);
     const count = sumOf(backlogs, ({ offsets }) => offsets);
+    const other = backlogOfMember(client, group, until, ledger);
     return {
       // An application may commit after a number of records, or only after those that it uses.
-      isNote: backlogs.every((own) => own.offsets < MIN_FACTOR * usualStepOf(own.reading.commit!)),
+      isNote:
+        other !== undefined || backlogs.every((own) => own.offsets < MIN_FACTOR * usualStepOf(own.reading.commit!)),
       subjects: [reading.named.topic, group, ...clients],
       affects: [group, ...clients],
       during: [since, until],
@@ -52,7 +55,9 @@ export const staleCommits: Check<Backlog> = {
         `Its offset in partition ${reading.named.index} has stayed at ${amount(latest!.offset)} for ${duration(until - since)}.`,
         `${who(client)} is still in the group. It has fetched ${amountOf(count, "offset")} that it hasn't committed.`,
       ],
-      fix: `Take a thread dump of ${theClient(client)}. It may hang on the record at that offset while its library fetches ahead, or it may have paused.`,
+      fix: other
+        ? busyFix(client, other)
+        : `Take a thread dump of ${theClient(client)}. It may hang on the record at that offset while its library fetches ahead. If it doesn't hang, it has paused or skips the commit.`,
       commands: [command("describeGroup", { ...client, group })],
       evidence: [latest!.exchange, reading.readers[0]!.asked.exchange],
       fields: ["committedOffset", "fetchOffset"],
@@ -68,7 +73,7 @@ function backlogOf(reading: PartitionReading, ledger: Ledger): Backlog | undefin
   if (commit.isInDoubt || pendingIn(ledger).has(commit)) return undefined;
   const { offset, time } = commit.latest;
   const offsets = (reader.dataEnd ?? 0) - offset;
-  const isAlwaysShort = offsets === 1 && commit.complete === 0;
+  const isAlwaysShort = offsets === 1 && !commit.comparisons.get(reading.partition)?.complete;
   if (offsets <= 0 || isAlwaysShort) return undefined;
   const fetchedAt = reader.fetched.points.find(([, asked]) => asked > offset)?.[0] ?? reader.pace.last;
   const since = Math.max(commit.pace.last, Math.min(fetchedAt, reader.pace.last));
@@ -77,9 +82,12 @@ function backlogOf(reading: PartitionReading, ledger: Ledger): Backlog | undefin
     (assignment) => assignment.time <= reader.pace.last,
   );
   const until = Math.max(time, highest(assignments, ({ last }) => last.time)?.last.time ?? 0);
-  const isLong = until - since >= Math.max(MIN_SECONDS, MIN_FACTOR * commit.pace.longestPause);
-  const hasGap = (ledger.lastGap ?? 0) > since;
-  return isLong && !hasGap ? { reading, offsets, since, until } : undefined;
+  const scope = { client: reader.client, work: "group", from: since, to: until } as const;
+  const watched = until - since - ledger.gaps.secondsIn(scope);
+  const isLong = watched >= Math.max(MIN_SECONDS, MIN_FACTOR * commit.pace.longestPause);
+  // A gap can hide the last commits. Then the consumer must have got more records for that long outside the gaps.
+  const mayBeCommitted = ledger.gaps.has(scope) && watched - Math.max(until - reader.pace.last, 0) < MIN_SECONDS;
+  return isLong && !mayBeCommitted ? { reading, offsets, since, until } : undefined;
 }
 
 /** How many offsets one commit usually covers. */

@@ -1,6 +1,13 @@
 import { command } from "../../../../causes/advice/index.ts";
 import { amount, capital, duration, named, times } from "../../../../core/text/index.ts";
-import type { GroupOffset, PartitionReader, PartitionReading } from "../../../ledger/index.ts";
+import type {
+  Comparison,
+  GroupOffset,
+  Ledger,
+  Partition,
+  PartitionReader,
+  PartitionReading,
+} from "../../../ledger/index.ts";
 import type { Check, Description } from "../../check.ts";
 import { offsetPicture } from "../../picture.ts";
 import { theClients, who } from "../../words.ts";
@@ -17,18 +24,17 @@ const PAUSE_SECONDS = 2;
 /** A group commits other offsets than those that it has read. */
 export const wrongCommits: Check<{ reading: PartitionReading; commit: GroupOffset; fault: Fault }> = {
   id: "wrong-commits",
-  *find({ readings, lastGap }) {
-    for (const reading of readings) {
-      const { commit, readers, isMixed } = reading;
-      const fault = commit && faultOf(commit, lastGap === undefined && !isMixed ? readers : []);
-      if (fault) yield { reading, commit, fault };
+  *find(ledger) {
+    for (const reading of ledger.readings) {
+      const fault = faultOf(reading, ledger);
+      if (fault) yield { reading, commit: reading.commit!, fault };
     }
   },
   keyOf: ({ reading, fault }) => `${fault} ${reading.named.topic} ${reading.group}`,
   describe([{ reading, commit, fault }]) {
     const { group, clients, latest } = commit;
     const [client] = clients;
-    const { summary, ...text } = TEXTS[fault](commit);
+    const { summary, ...text } = TEXTS[fault](commit, commit.comparisons.get(reading.partition), reading);
     return {
       subjects: [reading.named.topic, group, ...Array.from(clients, ({ name }) => name)],
       summary: `${capital(named("group", group))} ${summary} ${named("topic", reading.named.topic)}`,
@@ -43,19 +49,25 @@ export const wrongCommits: Check<{ reading: PartitionReading; commit: GroupOffse
   },
 };
 
-/** @param readers empty if the capture may lack some of their fetches */
-function faultOf(commit: GroupOffset, readers: readonly PartitionReader[]): Fault | undefined {
-  const { ahead, setbacks, shortByOne, complete, offsets } = commit;
-  if ((setbacks?.count ?? 0) >= MIN_SETBACKS) return "backwards";
+function faultOf({ commit, partition, readers, isMixed }: PartitionReading, { gaps }: Ledger): Fault | undefined {
+  if ((commit?.setbacks?.count ?? 0) >= MIN_SETBACKS) return "backwards";
+  const comparison = commit?.comparisons.get(partition);
+  if (!commit || !comparison || isMixed) return undefined;
+  const { ahead, shortByOne, complete } = comparison;
+  const lacksFetches = ahead && gaps.has({ client: ahead.client, work: "reads", to: ahead.time });
   // A client whose fetches end may have gone on at a broker that isn't in the capture.
   const fetchesOn = ({ client, fetched, runs }: PartitionReader): boolean =>
     client === ahead?.client && (fetched.points.at(-1)?.[0] ?? 0) >= ahead.time && !resumesUnseen(runs, ahead.time);
-  if (readers.some(fetchesOn)) return "ahead";
+  if ((!lacksFetches || isBeyondEnd(ahead, partition)) && readers.some(fetchesOn)) return "ahead";
   // A consumer that commits each record is short by one now and then, but it also commits the last one.
-  const isAlwaysShort = complete === 0 && shortByOne >= Math.max(MIN_SHORT, offsets.points.length / 2);
+  const isAlwaysShort = complete === 0 && shortByOne >= Math.max(MIN_SHORT, commit.offsets.points.length / 2);
   const hasPaused = ({ pace, client }: PartitionReader): boolean =>
     Math.max(pace.longestPause, client.last - pace.last) >= PAUSE_SECONDS;
   return isAlwaysShort && readers.some(hasPaused) ? "short" : undefined;
+}
+
+function isBeyondEnd({ offset, time }: NonNullable<Comparison["ahead"]>, { end }: Partition): boolean {
+  return offset > (end.points.find(([at]) => at >= time)?.[1] ?? offset);
 }
 
 /** Whether a client later went on at another offset, without a seek. It may have read the others elsewhere. */
@@ -65,14 +77,17 @@ function resumesUnseen(runs: PartitionReader["runs"], time: number): boolean {
 
 const TEXTS: Record<
   Fault,
-  (commit: GroupOffset) => Pick<Description, "summary" | "details" | "fix"> & Partial<Description>
+  (
+    commit: GroupOffset,
+    comparison: Comparison | undefined,
+    reading: PartitionReading,
+  ) => Pick<Description, "summary" | "details" | "fix"> & Partial<Description>
 > = {
-  ahead({ ahead, partition }) {
-    const { client, offset, position, exchange } = ahead!;
-    const isBeyondEnd = offset > (partition.end.points.find(([time]) => time >= ahead!.time)?.[1] ?? offset);
+  ahead(_, comparison, { partition }) {
+    const { client, offset, position, exchange } = comparison!.ahead!;
     return {
       // An application that seeks forward commits that too.
-      isNote: !isBeyondEnd,
+      isNote: !isBeyondEnd(comparison!.ahead!, partition),
       summary: "commits offsets that it hasn't read in",
       details: [
         `${who(client)} committed offset ${amount(offset)} of partition ${partition.index}, but had only fetched up to ${amount(position)}.`,
@@ -92,15 +107,15 @@ const TEXTS: Record<
     ],
     fix:
       clients.size > 1
-        ? "Give each application its own group ID."
+        ? "This command shows which client has the partition. If another application commits it too, give that one its own group ID. If it's a former owner, it must stop committing when it loses the partition."
         : "Commit in one place, and in the order of the offsets.",
     during: [setbacks!.first, setbacks!.last],
     evidence: setbacks!.evidence,
   }),
-  short: ({ shortByOne, clients, partition }) => ({
+  short: ({ clients, partition }, comparison) => ({
     summary: "never commits the last record of",
     details: [
-      `${capital(theClients([...clients]))} committed the offset of the last record in partition ${partition.index} ${times(shortByOne)}, and never the next one.`,
+      `${capital(theClients([...clients]))} committed the offset of the last record in partition ${partition.index} ${times(comparison!.shortByOne)}, and never the next one.`,
       "So the lag never reaches 0, and each restart repeats a record.",
     ],
     fix: "Commit the offset of the last record that you handled, plus one.",

@@ -1,49 +1,56 @@
-import { command } from "../../../../causes/advice/index.ts";
-import { highest, sumOf } from "../../../../core/collections/index.ts";
+import { adjust, command } from "../../../../causes/advice/index.ts";
+import { highest, type Some } from "../../../../core/collections/index.ts";
 import { amount, amountOf, capital, duration, named, rate } from "../../../../core/text/index.ts";
-import type { PartitionReading, Point, Series } from "../../../ledger/index.ts";
+import type { Ledger, PartitionReading, Point, Series } from "../../../ledger/index.ts";
 import type { Check } from "../../check.ts";
+import { readingsOfTopic } from "../../lookups.ts";
 import { offsetPicture } from "../../picture.ts";
-import { theClients, theReader } from "../../words.ts";
+import { theClient, theReader } from "../../words.ts";
+import { totalLagOf } from "./total-lag.ts";
 
-/** The lag at two times, and the records per second between them. */
+/** The lag of a partition at two times. */
 interface Lag {
   reading: PartitionReading;
   first: Point;
   last: Point;
-  written: number;
-  read: number;
 }
 
 /** The lag must grow by what arrives in this time. Commits may trail that much: it's the default of `auto.commit.interval.ms`. */
 const MIN_GROWTH_SECONDS = 5;
 const MIN_GROWTH = 20;
+/** A consumer that waits for this share of its time is limited by its fetches. */
+const WAITING_SHARE = 0.8;
 
 /** A consumer is slower than the producers. */
 export const consumerLag: Check<Lag> = {
   id: "consumer-lag",
-  find: ({ readings }) => readings.flatMap((reading) => lagOf(reading) ?? []).sort((a, b) => b.last[1] - a.last[1]),
+  find: ({ readings, gaps }) =>
+    readings.flatMap((reading) => lagOf(reading, gaps) ?? []).sort((a, b) => b.last[1] - a.last[1]),
   keyOf: ({ reading: { named, group, readers } }) => `${named.topic} ${group ?? readers[0]!.client.name}`,
-  describe(lags) {
+  describe(lags, ledger) {
     const [{ reading, first, last }] = lags;
     const { topic } = reading.named;
     const { group } = reading;
-    const { client, share } = reading.readers[0]!;
+    const { client } = reading.readers[0]!;
     const clients = lags.map((lag) => lag.reading.readers[0]!.client);
     const names = clients.map(({ name }) => name);
+    const all = readingsOfTopic(topic, ledger).filter(
+      (own) => own.group === group && !own.named.isFormer && (group !== undefined || own.readers[0]!.client === client),
+    );
+    const total = totalLagOf(all, first[0], ledger);
+    // A consumer that catches up can leave one partition for later.
+    if (total.now <= total.before) return undefined;
     return {
       subjects: [topic, group, ...names],
       affects: [group, ...names],
       during: [first[0], last[0]],
       summary: `${capital(theReader(group, client))} falls behind on ${named("topic", topic)}`,
       details: [
-        `The lag grew from ${amount(sumOf(lags, (lag) => lag.first[1]))} to ${amount(sumOf(lags, (lag) => lag.last[1]))} records in ${duration(last[0] - first[0])}, on ${amountOf(lags.length, "partition")}.`,
-        `Producers wrote ${rate(sumOf(lags, (lag) => lag.written))} records per second, and ${theClients(clients)} handled ${rate(sumOf(lags, (lag) => lag.read))}.`,
+        `The lag grew from ${amount(total.before)} to ${amount(total.now)} records in ${duration(total.seconds)}, on ${amountOf(total.partitions, "partition")}.`,
+        `Producers wrote ${rate(total.written)} records per second, and ${theReader(group, client)} handled ${rate(total.read)}.`,
       ],
-      fix: share
-        ? "Handle records faster, or add consumers."
-        : "Handle records faster, or add consumers. Each consumer needs its own partition. If you add partitions, keys move to other partitions, and their records can get out of order.",
-      commands: [group && !share && command("describeGroup", { ...client, group })],
+      fix: fixOf(lags, all),
+      commands: [group && !reading.readers[0]!.share && command("describeGroup", { ...client, group })],
       evidence: [last[2], first[2]],
       fields: ["committedOffset", "fetchOffset"],
       picture: offsetPicture(reading),
@@ -51,19 +58,35 @@ export const consumerLag: Check<Lag> = {
   },
 };
 
-function lagOf(reading: PartitionReading): Lag | undefined {
+/** The time goes to the fetches or to the application. More consumers only help if one has partitions to give away. */
+function fixOf(lags: Some<Lag>, all: readonly PartitionReading[]): string {
+  const [{ reading, first, last }] = lags;
+  const { client, share, waitedSeconds, runs, pace } = reading.readers[0]!;
+  const seconds = Math.max(pace.last - (runs[0]?.time ?? pace.last), last[0] - first[0]);
+  if (waitedSeconds >= WAITING_SHARE * seconds)
+    return `${capital(theClient(client))} spends most of its time waiting for Fetch responses. If they are full, ${adjust("raise", client, "max.partition.fetch.bytes")}. Otherwise the network or the broker is slow.`;
+  if (share) return "Handle records faster, or add consumers.";
+  const hasSeveral = all.some((other) => other !== reading && other.readers[0]?.client === client);
+  return hasSeveral
+    ? "Handle records faster, or add consumers. Each consumer needs its own partition."
+    : `Handle records faster. Another consumer only helps if ${theClient(client)} has other partitions to give away. If you add partitions, keys move to other partitions, and their records can get out of order.`;
+}
+
+function lagOf(reading: PartitionReading, gaps: Ledger["gaps"]): Lag | undefined {
   const { readers, commit, isMixed, partition } = reading;
   const reader = readers[0];
   if (!reader) return undefined;
+  // In a gap, the end of the log is only an estimate.
+  const unseenSeconds = gaps.secondsIn({ client: reader.client, work: "reads" });
   // A client that fetches ahead shows its lag only in its commits.
-  const byCommits = commit && growingLag(reading, commit.offsets);
+  const byCommits = commit && growingLag(reading, commit.offsets, unseenSeconds);
   // In a session, a response has no entry for a consumer that has caught up.
   const [lastFetch = 0] = reader.fetched.points.at(-1) ?? [];
   const hasCaughtUp = (reader.position ?? 0) >= partition.end.valueBy(lastFetch);
-  return byCommits ?? (isMixed || hasCaughtUp ? undefined : growingLag(reading, reader.fetched));
+  return byCommits ?? (isMixed || hasCaughtUp ? undefined : growingLag(reading, reader.fetched, unseenSeconds));
 }
 
-function growingLag(reading: PartitionReading, position: Series): Lag | undefined {
+function growingLag(reading: PartitionReading, position: Series, unseenSeconds: number): Lag | undefined {
   const { end, longestHeldSeconds } = reading.partition;
   const { maxWaitMs } = highest(reading.readers, (reader) => reader.maxWaitMs)!;
   const lags = position.points.map(
@@ -77,11 +100,10 @@ function growingLag(reading: PartitionReading, position: Series): Lag | undefine
   const written = (end.at(last[0]) - end.at(first[0])) / seconds;
   // A transaction or a long poll holds records back, although the consumer keeps up.
   const allowedSeconds = Math.max(MIN_GROWTH_SECONDS, 2 * longestHeldSeconds, (2 * maxWaitMs) / 1000);
-  // Where the capture has gaps, the end of the log is only an estimate.
-  const margin = reading.readers.some(({ client }) => client.hasGaps) ? 2 : 1;
-  const isLarge = written > 0 && growth >= margin * Math.max(written * allowedSeconds, MIN_GROWTH);
+  const isLarge =
+    written > 0 && growth >= Math.max(written * (allowedSeconds + Math.min(unseenSeconds, allowedSeconds)), MIN_GROWTH);
   if (!isLarge || !keepsRising(lags.map(([, lag]) => lag))) return undefined;
-  return { reading, first, last, written, read: Math.max(written - growth / seconds, 0) };
+  return { reading, first, last };
 }
 
 /** A burst makes the lag jump and then shrink. So its lowest value must be highest in the last third of the points. */

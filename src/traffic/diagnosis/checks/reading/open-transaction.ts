@@ -45,9 +45,9 @@ export const openTransaction: Check<{ reading: PartitionReading; reader: Partiti
       details: [
         `The last stable offset of ${named("partition", name)} stayed at ${amount(held!.offset)} for ${duration(held!.last - held!.since)}, while the end is at ${amount(end.last!)}.`,
         start
-          ? `${who(start.client)} began the transaction with ${named("transactional ID", start.producer.id)}, and sent no EndTxn.`
+          ? `${who(start.client)} began the transaction with ${named("transactional ID", start.producer.id)}, and the capture has no EndTxn for it.`
           : "The capture doesn't have its start.",
-        `With read_committed, ${theClients(clients)} can't read past it. The producer may hang, or commit rarely on purpose.`,
+        `With read_committed, ${theClients(clients)} can't read past it. The producer may hang, have stopped, or commit rarely on purpose.`,
       ],
       fix: `Commit or abort the transaction.${search} ${capital(adjust("lower", start?.client, "transaction.timeout.ms", start?.producer.timeoutMs))} so that the broker aborts it sooner.`,
       commands: start ? [] : [command("listProducers", target), command("listTransactions", target)],

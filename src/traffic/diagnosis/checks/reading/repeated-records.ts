@@ -11,6 +11,9 @@ import { type Repeat, repeatsOf } from "./repeats.ts";
 /** At a rebalance, the old and the new owner fetch together for a moment. */
 const TOGETHER_SECONDS = 5;
 
+/** A member sends heartbeats more often. */
+const SILENT_SECONDS = 6;
+
 /** After this many rebalances or restarts with repeated records, there will be more. */
 const MIN_OCCASIONS = 3;
 
@@ -30,8 +33,10 @@ export const repeatedRecords: Check<Repeat> = {
   keyOf: ({ reading }) => `${reading.named.topic} ${reading.group}`,
   describe(repeats, ledger) {
     const together = repeats.find((repeat) => secondsTogether(repeat) >= TOGETHER_SECONDS);
-    const { reading, reader, run, earlier } = together ?? repeats[0];
-    const [text, fix] = explanationOf(together ?? repeats[0], ledger);
+    const crash = repeats.find((repeat) => !isCommitted(repeat) && followsCrash(repeat, ledger));
+    const shown = together ?? crash ?? repeats[0];
+    const { reading, reader, run, earlier } = shown;
+    const [text, fix] = explanationOf(shown, ledger);
     const { client } = reader;
     const group = reading.group!;
     // An application may seek on purpose.
@@ -40,7 +45,8 @@ export const repeatedRecords: Check<Repeat> = {
     const clients = repeats.flatMap((own) => [own.reader.client.name, own.earlier.reader.client.name]);
     const count = sumOf(repeats, ({ offsets }) => offsets);
     return {
-      isNote: !together && occasionsIn(unintended) < MIN_OCCASIONS,
+      // A consumer may start at a fixed offset on purpose, but it doesn't crash on purpose.
+      isNote: !together && !crash && occasionsIn(unintended) < MIN_OCCASIONS,
       subjects: [reading.named.topic, group, ...clients],
       during: [repeats[0].run.time, repeats.at(-1)!.run.last],
       summary: `${capital(named("group", group))} read ${amountOf(count, "offset")} of ${named("topic", reading.named.topic)} again`,
@@ -61,7 +67,7 @@ function explanationOf(repeat: Repeat, { producers }: Ledger): [text: string, fi
   if (secondsTogether(repeat) >= TOGETHER_SECONDS)
     return [
       `${who(earlier.reader.client)} and ${theClient(client)} (${client.host}) both read ${partition} for ${duration(secondsTogether(repeat))}.`,
-      "Let all members subscribe. A consumer that assigns partitions itself needs its own group ID.",
+      "This command shows which of them has the partition. If the other one assigns partitions itself, give it its own group ID. If it subscribes, it reads on after it has lost the partition.",
     ];
   if (isCommitted(repeat))
     return [
@@ -79,10 +85,17 @@ function explanationOf(repeat: Repeat, { producers }: Ledger): [text: string, fi
 
 /** Whether the earlier reader fell silent without leaving its group. A static member does that on purpose. */
 function followsCrash({ reading, run, earlier }: Repeat, ledger: Ledger): boolean {
-  if (run.seekFrom !== undefined || ledger.lastGap !== undefined) return false;
-  return assignmentsOfMember(earlier.reader.client, reading.group!, ledger).some(
+  const { client } = earlier.reader;
+  if (run.seekFrom !== undefined) return false;
+  return assignmentsOfMember(client, reading.group!, ledger).some(
     ({ ending, instanceId, time, last }) =>
-      !ending && !instanceId && time <= earlier.run.last && last.time < run.time - 1,
+      !ending &&
+      !instanceId &&
+      time <= earlier.run.last &&
+      last.time < run.time - 1 &&
+      // The capture may lack its farewell, or its coordinator may have moved to a broker that the capture lacks.
+      earlier.run.last - last.time < SILENT_SECONDS &&
+      !ledger.gaps.has({ client, work: "group", from: last.time + 0.001, to: run.time - 1 }),
   );
 }
 

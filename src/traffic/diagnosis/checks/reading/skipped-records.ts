@@ -6,6 +6,7 @@ import type { Check } from "../../check.ts";
 import { assignmentsOfMember, lookup } from "../../lookups.ts";
 import { offsetPicture } from "../../picture.ts";
 import { theClient, theReader, who } from "../../words.ts";
+import { isOfFormerTopic } from "./former-topics.ts";
 
 /** A reader goes on at another offset than the one that it needs next. */
 export interface OffsetJump extends Sighting {
@@ -14,7 +15,7 @@ export interface OffsetJump extends Sighting {
   from: number;
   /** Undefined if it doesn't go on at all. */
   to: number | undefined;
-  reason: "out-of-range" | "no-offset" | "seek";
+  reason: "out-of-range" | "new-topic" | "no-offset" | "seek";
   /** More exchanges that show it. */
   evidence?: number[];
 }
@@ -34,10 +35,14 @@ export const skippedRecords: Check<OffsetJump> = {
     for (const reading of ledger.readings) {
       for (const reader of reading.readers)
         if (reader.reset) yield { reading, reader, ...reader.reset, reason: "out-of-range" };
+        else yield* carriedOffsetOf(reading, reader, ledger);
       // A client without a group chooses its offsets itself.
-      if (reading.group === undefined || reading.isMixed || ledger.lastGap !== undefined) continue;
-      yield* lateStartOf(reading);
-      yield* silentResetOf(reading);
+      if (reading.group === undefined || reading.isMixed) continue;
+      for (const jump of [...lateStartOf(reading), ...silentResetOf(reading)]) {
+        // The capture may lack an earlier fetch.
+        const scope = { client: jump.reader.client, from: jump.time - START_SECONDS, to: jump.time };
+        if (!ledger.gaps.has({ ...scope, work: "reads" })) yield jump;
+      }
       for (const reader of reading.readers) if (!reader.reset) yield* seeksOf(reading, reader, ledger);
     }
   },
@@ -77,6 +82,15 @@ export const skippedRecords: Check<OffsetJump> = {
     };
   },
 };
+
+/** If a new topic already has more records than the old one had, the old offset is in range, and no error shows the loss. */
+function* carriedOffsetOf(reading: PartitionReading, reader: PartitionReader, ledger: Ledger): Generator<OffsetJump> {
+  const [first] = reader.runs;
+  if (!first || first.start <= (reader.partition.start ?? 0) || !isOfFormerTopic(reader, first.start, ledger)) return;
+  const { start, time, exchange } = first;
+  if (!reading.readers.some(({ runs }) => runs.some((run) => run.start < start)))
+    yield { reading, reader, from: start, to: start, reason: "new-topic", time, exchange, evidence: [exchange] };
+}
 
 function* lateStartOf(reading: PartitionReading): Generator<OffsetJump> {
   const { readers, commit, partition } = reading;

@@ -1,18 +1,28 @@
 import { command } from "../../../../causes/advice/index.ts";
-import { amount, capital, duration, named, times } from "../../../../core/text/index.ts";
-import type { GroupMember, PartitionReader, PartitionReading } from "../../../ledger/index.ts";
-import type { Check } from "../../check.ts";
-import { recordAt } from "../../lookups.ts";
+import type { Some } from "../../../../core/collections/index.ts";
+import { amount, amountOf, capital, duration, named, times } from "../../../../core/text/index.ts";
+import type { GroupMember, Ledger, PartitionReader, PartitionReading } from "../../../ledger/index.ts";
+import type { Check, Description } from "../../check.ts";
+import { failuresOfClient, readingsOfGroup, recordAt } from "../../lookups.ts";
 import { offsetPicture } from "../../picture.ts";
 import { theClient, who } from "../../words.ts";
+
+interface Rewinder {
+  reading: PartitionReading;
+  reader: PartitionReader;
+}
 
 /** An application may retry a few times. */
 const MIN_REPEATS = 4;
 /** Consumers with the same client ID read a new record at the same moment. */
 const MIN_SECONDS = 3;
+/** Two repeats are enough if they are this far apart. */
+const LONG_SECONDS = 10;
+/** Partitions that go back within this time go back together. */
+const TOGETHER_SECONDS = 2;
 
 /** A consumer gets the same records again and again. */
-export const stuckConsumer: Check<{ reading: PartitionReading; reader: PartitionReader }> = {
+export const stuckConsumer: Check<Rewinder> = {
   id: "stuck-consumer",
   *find({ readings, groups }) {
     for (const reading of readings)
@@ -21,40 +31,124 @@ export const stuckConsumer: Check<{ reading: PartitionReading; reader: Partition
           yield { reading, reader };
   },
   keyOf: ({ reading, reader }) => `${reading.named.topic} ${reader.client.name}`,
-  describe([{ reading, reader }, ...others]) {
+  describe(all, ledger) {
+    const [{ reading, reader }] = all;
     const { client } = reader;
     const { offset, fetches } = reader.rewind!;
-    const { group, named: partition } = reading;
-    const topic = partition.hasName ? partition.topic : undefined;
-    const skip =
-      group === undefined
-        ? ""
-        : ` If it's the one at offset ${amount(offset)}, stop the group and skip it with this command.`;
+    const { details, ...cause } =
+      failingCommits(all, ledger) ?? oneRecord(all, ledger) ?? wholeBatches(all) ?? undecided(all);
     return {
       subjects: [reading.named.topic, reading.group, client.name],
       during: [fetches.first, fetches.last],
       summary: `${capital(theClient(client))} is stuck at offset ${amount(offset)} of ${named("partition", reading.named.name)}`,
       details: [
         `${who(client)} fetched this offset again ${times(fetches.count)} in ${duration(fetches.seconds)}, and got records each time.`,
-        "It probably fails on one of these records and retries forever.",
-        others.length > 0 &&
-          `It repeats ${named(
-            "partition",
-            others.map((own) => own.reading.named.name),
-          )} too.`,
+        ...details,
       ],
-      fix: `Look for the error in the consumer's log. Handle or skip the record, for example with a dead-letter topic.${skip}`,
-      commands: [
-        group !== undefined &&
-          command("moveOffset", { ...client, group, topic, partition: partition.index, offset: offset + 1 }),
-      ],
-      record: recordAt(reading.named, offset),
       evidence: fetches.evidence,
       fields: ["fetchOffset"],
       picture: offsetPicture(reading),
+      ...cause,
     };
   },
 };
+
+type Explanation = Pick<Description, "details" | "fix" | "commands" | "record" | "situationId">;
+
+/** It tries to commit, so it gets through its records. */
+function failingCommits([{ reader }]: Some<Rewinder>, ledger: Ledger): Explanation | undefined {
+  const { fetches } = reader.rewind!;
+  const failure = failuresOfClient(reader.client, ledger).find(
+    ({ api, run, responses }) =>
+      api.endsWith("OffsetCommit") && run && 2 * run.count >= fetches.count && responses.last >= fetches.first,
+  );
+  return (
+    failure && {
+      details: [`Its commits fail with ${failure.name}, so its group stays at that offset.`],
+      fix: `Let its commits succeed. For the causes of this error, run: kwire explain ${failure.name}`,
+      situationId: "repeated-records",
+    }
+  );
+}
+
+/** A cause outside the record would stop its other partitions too. */
+function oneRecord(all: Some<Rewinder>, ledger: Ledger): Explanation | undefined {
+  const [{ reading, reader }] = all;
+  const { fetches } = reader.rewind!;
+  const moving = readingsOfGroup(reading.group, ledger).filter(
+    (other) =>
+      other.named.topic === reading.named.topic &&
+      other.readers[0]?.client === reader.client &&
+      (other.commit?.pace.steps ?? 0) > 1 &&
+      other.commit!.pace.last > fetches.first + fetches.seconds / 2,
+  );
+  if (moving.length === 0) return undefined;
+  const details = [
+    `It goes on with ${amountOf(moving.length, "other partition")} of the topic, so it fails on one of these records.`,
+    othersText(all),
+  ];
+  return withSkip(all, details, "Look for the error in the consumer's log. Handle or skip the record");
+}
+
+/** Nothing points to one partition. A bad record is only one of the causes. */
+function wholeBatches(all: Some<Rewinder>): Explanation | undefined {
+  const [{ reader }] = all;
+  const { client, rewind } = reader;
+  const isTogether = (other: Rewinder): boolean =>
+    Math.abs(other.reader.rewind!.fetches.last - rewind!.fetches.last) <= TOGETHER_SECONDS;
+  if (all.length === 1 || !all.every(isTogether)) return undefined;
+  const isSink = client.framework === "Connect" && client.role === "consumer" && !restarts(reader);
+  return {
+    details: [
+      `It goes back in ${amountOf(all.length, "partition")} together, without a commit that moves them on.`,
+      isSink
+        ? "Connect does that if the task's flush fails, or if the connector asks for these offsets."
+        : "So it repeats whole batches. A flush or a transaction may fail, a system that it needs may be down, or one record may spoil the batch.",
+    ],
+    // @source Kafka 3.8.0, `WorkerSinkTask.commitOffsets`
+    fix: isSink
+      ? 'Search the worker\'s log for "Offset commit failed, rewinding to last committed offsets". The error of the flush follows that line.'
+      : "Read the error in the consumer's log: it tells these causes apart. Don't skip records before that.",
+    situationId: "repeated-records",
+  };
+}
+
+function undecided(all: Some<Rewinder>): Explanation {
+  const candidates = restarts(all[0].reader)
+    ? "It connects again each time. It may crash on one of these records, or stop for another reason before it commits."
+    : "It may fail on one of these records, or on something that all records need, such as a database.";
+  return withSkip(
+    all,
+    [candidates, othersText(all)],
+    "Read the error in the consumer's log: it tells the two apart. If it's the record, handle or skip it",
+  );
+}
+
+function withSkip([{ reading, reader }]: Some<Rewinder>, details: Explanation["details"], fix: string): Explanation {
+  const { offset } = reader.rewind!;
+  const { group, named: partition } = reading;
+  const topic = partition.hasName ? partition.topic : undefined;
+  const skip = group === undefined ? "" : ` To skip offset ${amount(offset)}, stop the group and run this command.`;
+  return {
+    details,
+    fix: `${fix}, for example with a dead-letter topic.${skip}`,
+    commands: [
+      group !== undefined &&
+        command("moveOffset", { ...reader.client, group, topic, partition: partition.index, offset: offset + 1 }),
+    ],
+    record: recordAt(partition, offset),
+  };
+}
+
+function othersText([, ...others]: Some<Rewinder>): string | false {
+  const names = others.map(({ reading }) => reading.named.name);
+  return names.length > 0 && `It repeats ${named("partition", names)} too.`;
+}
+
+/** Whether most repeats came on a new connection. */
+function restarts({ rewind }: PartitionReader): boolean {
+  return 2 * rewind!.onSameConnection < rewind!.fetches.count;
+}
 
 function isStuck(
   { rewind, fetched }: PartitionReader,
@@ -66,5 +160,8 @@ function isStuck(
   // A tool that is run again repeats records too, and so does a member that has timed out before it could commit.
   const repeats = member ? count - 2 * member.forced : rewind.onSameConnection;
   const isRecent = (fetched.points.at(-1)?.[0] ?? last) - last <= seconds;
-  return repeats >= MIN_REPEATS && seconds >= MIN_SECONDS && isRecent;
+  // A group without an offset that restarts may just never commit.
+  const isRetry = member && (rewind.onSameConnection >= 2 || commit?.latest?.offset === rewind.offset);
+  const isLong = isRetry && repeats >= 2 && seconds >= LONG_SECONDS;
+  return isRecent && (isLong || (repeats >= MIN_REPEATS && seconds >= MIN_SECONDS));
 }

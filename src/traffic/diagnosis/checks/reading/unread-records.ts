@@ -9,9 +9,10 @@ import {
   positionOf,
 } from "../../../ledger/index.ts";
 import type { Check } from "../../check.ts";
-import { cached, lookup } from "../../lookups.ts";
+import { cached } from "../../lookups.ts";
 import { offsetPicture } from "../../picture.ts";
 import { clock, theClient, who } from "../../words.ts";
+import { backlogOfMember, busyFix, readingsOfMember } from "./busy-member.ts";
 
 /** Records wait in a partition, and the group that should read them doesn't move. */
 export interface UnreadPartition {
@@ -41,12 +42,6 @@ const latestAssignmentsIn = cached(({ assignments }) => {
   }
   return latest;
 });
-
-/** The readings in which a member was the last one to get records. */
-const readingsOfMember = lookup(
-  ({ readings }) => readings,
-  ({ readers, group }) => `${readers[0]?.client.key} ${group}`,
-);
 
 /** A group doesn't read a partition of its topics. */
 export const unreadRecords: Check<UnreadPartition> = {
@@ -83,12 +78,15 @@ export const unreadRecords: Check<UnreadPartition> = {
       }
   },
   keyOf: ({ reading, assignment, owner }) => `${owner} ${reading.named.topic} ${assignment.group}`,
-  describe(all) {
+  describe(all, ledger) {
     const [{ reading, assignment, owner, position, since, until }] = all;
     const { client, group } = assignment;
     const waiting = sumOf(all, (own) => own.reading.partition.end.last! - own.position);
     const names = all.map((own) => own.reading.named.name);
     const hasWorked = all.some((own) => own.reading.readers.some(({ pace }) => pace.steps > 0));
+    // It reads its other partitions, and nothing shows that it ever wanted these.
+    const isUnwanted = owner === "alive" && all.every((own) => isUntouched(own.reading) && worksElsewhere(own, ledger));
+    const backlog = owner === "alive" ? backlogOfMember(client, group, until, ledger) : undefined;
     const isFirstPoll =
       owner === "alive" &&
       hasWorked &&
@@ -97,7 +95,9 @@ export const unreadRecords: Check<UnreadPartition> = {
     const [reason, fix] = {
       alive: [
         `${who(client)} has the partition and sends heartbeats, but it neither fetches new records nor commits.`,
-        `Take a thread dump of ${theClient(client)}. It may hang on a record, or have paused the partition.`,
+        isUnwanted
+          ? `It reads its other partitions. If it should read this one too, look for a call of pause() in ${theClient(client)}.`
+          : `Take a thread dump of ${theClient(client)}. It may hang on a record, or have paused the partition.`,
       ],
       gone: [
         `${who(client)} had the partition. It fell silent without leaving the group, and no other member has taken over.`,
@@ -114,7 +114,7 @@ export const unreadRecords: Check<UnreadPartition> = {
     }[owner];
     return {
       // A job may end on purpose.
-      isNote: isFirstPoll || owner === "left",
+      isNote: isFirstPoll || isUnwanted || backlog !== undefined || owner === "left",
       subjects: [reading.named.topic, group, ...all.map((own) => own.assignment.client.name)],
       dependsOn: all.map((own) => own.reading.partition.watermark?.broker),
       during: [since, until],
@@ -123,7 +123,7 @@ export const unreadRecords: Check<UnreadPartition> = {
         `It has been at offset ${amount(position)} of partition ${reading.named.index} for ${duration(until - since)}. In all, ${amountOf(waiting, "record")} ${waiting === 1 ? "waits" : "wait"}.`,
         reason,
       ],
-      fix: fix!,
+      fix: backlog ? busyFix(client, backlog) : fix!,
       commands: [command("describeGroup", { ...client, group })],
       evidence: [assignment.last.exchange, assignment.exchange, reading.partition.end.points.at(-1)![2]],
       fields: ["assignment", "memberId", "baseOffset"],
@@ -149,7 +149,7 @@ function* partitionsOf(assignment: Assignment, ledger: Ledger): Generator<[parti
   if (assigned) return;
   // Without the assignment, a member has what it has read since the last rebalance.
   const isFirst = groups.all.get(group)?.rebalances.count === 0;
-  for (const reading of readingsOfMember(`${assignment.client.key} ${group}`, ledger))
+  for (const reading of readingsOfMember(assignment.client, group, ledger))
     if (isFirst || reading.readers[0]!.pace.last > time + 1) yield [reading.named, true];
 }
 
@@ -180,7 +180,12 @@ function waitOf(
   const until = Math.min(isGone ? ledger.end : assignment.last.time, seenUntil);
   const usual = highest(paces, ({ longestPause }) => longestPause)?.longestPause ?? 0;
   const limit = Math.max(MIN_SECONDS, MIN_FACTOR * Math.max(usual, (readers[0]?.maxWaitMs ?? 0) / 1000));
-  if (until - since < limit || (ledger.lastGap ?? 0) > since) return undefined;
+  if (until - since < limit || (isOwned && isOwnOutput(reading, assignment, ledger))) return undefined;
+  // A gap can hide the last fetch. So more records must have come for that long outside the gaps.
+  const scope = { client: isOwned ? assignment.client : undefined, work: "reads", from: since, to: until } as const;
+  const lastArrival = points.find(([, end]) => end === partition.end.last)![0];
+  if (ledger.gaps.has(scope) && Math.min(lastArrival, until) - since - ledger.gaps.secondsIn(scope) < limit)
+    return undefined;
   const hasStoppedFirst = since < assignment.last.time - MIN_SECONDS;
   const absence = assignment.ending === "left" ? "left" : "gone";
   return {
@@ -191,6 +196,30 @@ function waitOf(
     since,
     until,
   };
+}
+
+/** A stream processor holds the partitions of its changelogs, and only reads them to restore its state. */
+function isOwnOutput(reading: PartitionReading, assignment: Assignment, ledger: Ledger): boolean {
+  const writers = ledger.producers.writes.all.of(reading.partition);
+  const isOwn =
+    reading.named.topic.includes("changelog") ||
+    (writers.length > 0 && isUntouched(reading) && writers.every(({ client }) => client === assignment.client));
+  return isOwn && worksElsewhere({ reading, assignment, since: assignment.time }, ledger);
+}
+
+/** Whether the group has neither an offset for a partition nor any of its records. */
+function isUntouched({ commit, readers }: PartitionReading): boolean {
+  return !commit?.latest && readers.every(({ records }) => records === 0);
+}
+
+/** Whether a member gets records of another topic meanwhile. */
+function worksElsewhere(
+  { reading, assignment: { client, group }, since }: Pick<UnreadPartition, "reading" | "assignment" | "since">,
+  ledger: Ledger,
+): boolean {
+  return readingsOfMember(client, group, ledger).some(
+    ({ named, readers }) => named.topic !== reading.named.topic && readers[0]!.pace.last > since + 1,
+  );
 }
 
 /** Whether a member is away although its coordinator still works, and nobody has got an assignment since. */

@@ -20,11 +20,12 @@ export const abortedTransactions: Check<TransactionalProducer> = {
         aborted.seconds >= MIN_SECONDS &&
         aborted.count > since(committed, aborted.first),
     ),
-  describe([{ id, client, aborted, committed, abortedRecords, abortedTopic }], { lastGap }) {
+  describe([{ id, client, aborted, committed, abortedRecords, abortedTopic }], { gaps }) {
     const commits = since(committed, aborted.first);
+    const unseenSeconds = gaps.secondsIn({ client: client!, work: "writes", from: aborted.first, to: aborted.last });
     return {
       // An application may abort on purpose, as long as it gets some work done.
-      isNote: commits > 0 || lastGap !== undefined,
+      isNote: commits > 0 || unseenSeconds > aborted.seconds / aborted.count,
       subjects: [id, client!.name, abortedTopic],
       during: [aborted.first, aborted.last],
       summary: `${capital(theClient(client!))} aborts ${commits > 0 ? "most of " : ""}its transactions`,

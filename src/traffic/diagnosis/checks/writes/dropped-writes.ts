@@ -5,7 +5,7 @@ import { amount, amountOf, capital, duration, named } from "../../../../core/tex
 import { type Delivery, isIdempotent, type Ledger, type PartitionWriter } from "../../../ledger/index.ts";
 import type { Check } from "../../check.ts";
 import { harmSummary } from "../../harms.ts";
-import { failuresOfClient } from "../../lookups.ts";
+import { failuresOfClient, lookup } from "../../lookups.ts";
 import { endLine, partitionPicture } from "../../picture.ts";
 import { theClient, who } from "../../words.ts";
 import { reasonOf } from "../errors/reasons.ts";
@@ -18,8 +18,7 @@ const STOPPED_SECONDS = 10;
 /** A batch fails, and its producer goes on without sending it again. */
 export const droppedWrites: Check<Delivery> = {
   id: "dropped-writes",
-  find: (ledger) =>
-    ledger.lastGap === undefined ? ledger.producers.deliveries.troubled.filter((own) => isDropped(own, ledger)) : [],
+  find: (ledger) => ledger.producers.deliveries.troubled.filter((own) => isDropped(own, ledger)),
   keyOf: ({ tries: [{ client, partition }] }) => `${partition.topic} ${client.name}`,
   describe(deliveries, ledger) {
     const { catalog, cluster } = ledger;
@@ -34,6 +33,8 @@ export const droppedWrites: Check<Delivery> = {
     const failure = failuresOfClient(client, ledger).find((own) => own.api === "Produce" && own.code === errorCode);
     const reason = failure && reasonOf(failure, ledger);
     const ending = errorCode ? `with ${catalog.findError(errorCode)?.name ?? errorCode}` : "without a response";
+    const isFinal = catalog.findError(errorCode)?.retriable === false && errorCode !== 0;
+    const undecided = undecidedOf(client, ledger).filter((own) => own.tries[0].partition.topic === partition.topic);
     return {
       isNote: mayBeRebuilt,
       subjects: [partition.topic, client.name],
@@ -43,8 +44,15 @@ export const droppedWrites: Check<Delivery> = {
       details: [
         `A Produce request failed ${ending}. ${who(client)} then ${overtaker ? "sent newer records, and not these again" : "stopped without sending these records again"}.`,
         reason?.text,
+        undecided.length > 0 &&
+          `The broker rejected ${amountOf(
+            sumOf(undecided, (own) => own.tries[0].head.count),
+            "more record",
+          )}. The capture doesn't show what became of them.`,
       ],
-      fix: `Let ${theClient(client)} retry. If a record still fails, handle the error that the producer reports.`,
+      fix: isFinal
+        ? `A retry doesn't help with this error. Remove its cause, and handle the errors that the producer reports in ${theClient(client)}.`
+        : `Let ${theClient(client)} retry, and for longer if it already does. If a record still fails, handle the error that the producer reports.`,
       evidence: [last.exchange, overtaker?.write.exchange ?? 0],
       fields: ["errorCode", "baseOffset"],
       picture: partitionPicture(partition, [endLine(partition)]),
@@ -61,11 +69,16 @@ export function undecidedWrites(ledger: Ledger): Delivery[] {
   );
 }
 
+const undecidedOf = lookup(undecidedWrites, ({ tries }) => tries[0].client);
+
 function isDropped({ tries, offsets, overtaker, endBefore = 0 }: Delivery, ledger: Ledger): boolean {
   const { client, partition, head, sentAt, heard } = tries.at(-1)!;
   // The records of a failed transaction are sent again in another one.
   if (head.isTransactional || heard === "waiting" || heard === "unknown") return false;
   if (offsets || tries.some(({ fate }) => fate === "stored")) return false;
+  // The capture may lack the retry.
+  const to = (overtaker?.write.sentAt ?? Number.POSITIVE_INFINITY) + RETRY_SECONDS;
+  if (ledger.gaps.has({ client, work: "writes", from: sentAt, to })) return false;
   const isRejected = tries.every(
     (own) => own.fate === "not-stored" && own.errorCode !== 0 && !hasTrait(own.errorCode, "retriedElsewhere"),
   );
@@ -87,9 +100,8 @@ export const droppedWithAcks0: Check<{
 }> = {
   id: "dropped-writes",
   role: "harm",
-  *find({ producers, lastGap }) {
-    // After a lost packet, an old end of the log can look like the latest one.
-    if (lastGap !== undefined || producers.seesBrokers) return;
+  *find({ producers }) {
+    if (producers.seesBrokers) return;
     for (const writer of producers.writes.all.values()) {
       const { acks0, partition } = writer;
       const [first] = partition.end.points;

@@ -14,7 +14,7 @@ export const duplicates: Check<Delivery> = {
   find: ({ producers }) =>
     producers.deliveries.troubled.filter(mayBeStoredTwice).sort((a, b) => b.offsets!.size - a.offsets!.size),
   keyOf: ({ tries: [{ client, partition }] }) => `${partition.topic} ${client.name}`,
-  describe(deliveries, { lastGap }) {
+  describe(deliveries, { gaps }) {
     const [{ tries, offsets }] = deliveries;
     const { partition, client, sentAt } = tries[0];
     const recordsIn = (some: Delivery[]): number => sumOf(some, (own) => own.tries[0].head.count);
@@ -24,8 +24,8 @@ export const duplicates: Check<Delivery> = {
       .sort(([a], [b]) => a - b)
       .map(([offset, exchange], i): Point => [(tries[i] ?? tries.at(-1)!).sentAt, offset, exchange]);
     // A broker that shuts down usually hasn't read the request. A capture with gaps may only lack the response.
-    const isUnlikely = ({ heard, endedAt }: WriteTry): boolean =>
-      heard === "cut-off" || (!Number.isFinite(endedAt) && lastGap !== undefined);
+    const isUnlikely = ({ heard, endedAt, broker, sentAt: from }: WriteTry): boolean =>
+      heard === "cut-off" || (!Number.isFinite(endedAt) && gaps.has({ client, broker, work: "writes", from }));
     return {
       isNote: proven === 0 && deliveries.flatMap(doubtsOf).every(isUnlikely),
       subjects: [partition.topic, client.name],

@@ -24,7 +24,10 @@ export const lostWrites: Check<Reuse> = {
     const { partition, first, last, successor, isCertain } = reuse;
     const clients = reuses.flatMap((own) => [...own.clients]);
     const count = sumOf(reuses, ({ records }) => records);
-    const isExact = ledger.lastGap === undefined && reuses.every((own) => own.isExact);
+    const isExact = reuses.every(
+      (own) =>
+        own.isExact && !ledger.gaps.has({ work: "writes", from: own.first.sentAt, to: own.successor.confirmedAt }),
+    );
     const records = `${isExact ? "" : "at least "}${amountOf(count, "confirmed record")} of ${named("topic", partition.topic)}`;
     const target = { ...first.client, topic: partition.hasName ? partition.topic : undefined };
     const partitions = reuses.map((own) => own.partition.name);

@@ -27,7 +27,8 @@ export const unreadableWrites: Check<Partition> = {
     const topic = `${SAFE_MINIMUM} on the topic`;
     const facts = factsOf(partition, ledger);
     // A topic that was created again starts at 0 too. The capture may lack its first writes.
-    const mayBeNew = partition.watermark!.offset === 0 || ledger.lastGap !== undefined;
+    const mayBeNew =
+      partition.watermark!.offset === 0 || ledger.gaps.has({ work: "writes", from: partition.stored.last!.sentAt });
     return {
       ...facts,
       details: [...facts.details, mayBeNew && "The topic may have been created again."],
