@@ -2,7 +2,7 @@ import type { Summary } from "../../traffic/analysis/index.ts";
 import type { Diagnosis } from "../../traffic/diagnosis/index.ts";
 
 /** Whether the records that passed a tap have survived its faults. It is plain data. */
-export interface TapReport extends Required<Omit<Diagnosis, "statuses" | "fromCluster">> {
+export interface TapReport extends Required<Pick<Diagnosis, "findings" | "notChecked" | "flows">> {
   /**
    * `failed` if records were lost, given up, written twice or reordered, or if a rule never hit.
    * `unknown` if the tap can't tell.

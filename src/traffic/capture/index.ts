@@ -8,4 +8,5 @@ export { IpLayer } from "./ip-layer.ts";
 export { findIp } from "./link-layer.ts";
 export { ProxyReader } from "./proxy-reader.ts";
 export { RecordCutter, type RecordFormat } from "./record-cutter.ts";
+export { RoundTrip } from "./round-trip.ts";
 export type { TcpSender } from "./sender.ts";

@@ -13,6 +13,7 @@ import { type CaptureFile, type ExchangeRow, followerIdOf, TopicNames } from "..
 import { type ClusterDirectory, Ledger } from "../ledger/index.ts";
 import type { Diagnosis, DiagnosisReport } from "./findings-of.ts";
 import { clusterPartOf, lentReadingsOf } from "./from-cluster.ts";
+import { profilesOf } from "./profiles/profiles.ts";
 import { reportOf, toDiagnosis } from "./report.ts";
 import { FindingSelection } from "./selection.ts";
 
@@ -104,5 +105,6 @@ export async function diagnoseFiles(
   };
   for await (const _ of traffic.read()) onProgress?.({ seconds: ledger.end - ledger.start, report });
   if (errors.length > 0 && !traffic.hasPackets) throw errors[0];
-  return report();
+  const last = report();
+  return { ...last, ...profilesOf(ledger, last.findings, filter) };
 }

@@ -7,6 +7,7 @@ import type { ClusterLead } from "./extent.ts";
 import type { Finding, ShownFinding, Status } from "./finding.ts";
 import { type FindingGroup, groupFindings } from "./group-findings.ts";
 import type { Picture } from "./picture.ts";
+import type { ClientProfile, ShownProfile } from "./profiles/profile.ts";
 
 /** The problems in some traffic. */
 export interface Diagnosis {
@@ -20,6 +21,10 @@ export interface Diagnosis {
   statuses?: Status[];
   /** Only for a capture with `--to` or `--config`: the names and groups that are from the cluster. */
   fromCluster?: string[];
+  /** Only for captures: the settings of each client, where its time goes, and what happened to it. */
+  clients?: ClientProfile[];
+  /** How many more clients there are than kwire has profiles. */
+  omittedClients?: number;
 }
 
 /** A diagnosis with what people see of it. */
@@ -28,6 +33,7 @@ export interface DiagnosisReport extends Diagnosis {
   headline: string;
   findings: ShownFinding[];
   flows: TopicFlow[];
+  clients?: ShownProfile[];
   /** Only for a cluster: the highest lags over time. */
   lagPicture?: Picture | undefined;
   /** Only for a capture: what its cluster could add. */

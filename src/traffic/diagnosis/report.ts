@@ -8,6 +8,7 @@ import { copyLimitsOf } from "./filtered-copy.ts";
 import type { WrittenFinding } from "./finding.ts";
 import { chosenFindings, type Diagnosis, type DiagnosisReport, problemsIn, type ReportChoice } from "./findings-of.ts";
 import { notCheckedIn, undecidedIn } from "./not-checked.ts";
+import { type ShownProfile, toProfile } from "./profiles/profile.ts";
 
 type WithFlows = Diagnosis & Required<Pick<Diagnosis, "flows">>;
 
@@ -50,8 +51,10 @@ export function reportOf(ledger: Ledger, notRead: readonly Blindspot[] = [], cho
 }
 
 /** Leaves out what is only for people. */
-export function toDiagnosis(report: WithFlows & { findings: WrittenFinding[] }): WithFlows {
-  const { notChecked, flows, statuses, fromCluster } = report;
+export function toDiagnosis(report: WithFlows & { findings: WrittenFinding[]; clients?: ShownProfile[] }): WithFlows {
+  const { notChecked, flows, statuses, fromCluster, omittedClients } = report;
+  const shown: ShownProfile[] | undefined = report.clients;
+  const profiles = { ...(shown && { clients: shown.map(toProfile) }), ...(omittedClients && { omittedClients }) };
   const findings: WrittenFinding[] = report.findings;
   const plain = findings.map(({ id, severity, subjects, summary, details, fix, settings, commands, evidence }) => ({
     id,
@@ -64,7 +67,14 @@ export function toDiagnosis(report: WithFlows & { findings: WrittenFinding[] }):
     commands,
     evidence,
   }));
-  return { findings: plain, notChecked, flows, ...(statuses && { statuses }), ...(fromCluster && { fromCluster }) };
+  return {
+    findings: plain,
+    notChecked,
+    flows,
+    ...(statuses && { statuses }),
+    ...(fromCluster && { fromCluster }),
+    ...profiles,
+  };
 }
 
 function headlineOf(

@@ -19,6 +19,7 @@ import { Partitions } from "./partitions/partitions.ts";
 import type { ClusterDirectory } from "./probe/cluster-directory.ts";
 import { isProbe } from "./probe/probe-client.ts";
 import { ProbeFacts } from "./probe/probe-facts.ts";
+import { Activities } from "./profiles/activities.ts";
 import { Readers } from "./reads/fetches.ts";
 import { Producers } from "./writes/producers.ts";
 
@@ -42,6 +43,7 @@ export class Ledger {
   readonly readers: Readers;
   readonly commits: Commits;
   readonly probe: ProbeFacts;
+  readonly activities: Activities;
   /** The rules with which the tap changed exchanges, by their number. */
   readonly injected: BoundedMap<number, string> = new BoundedMap(20_000);
   /** What the cluster has said about topic IDs and groups, if the user has named one. */
@@ -68,6 +70,9 @@ export class Ledger {
     this.readers = new Readers(this.partitions, this.producers.deliveries);
     this.commits = new Commits(this.partitions, this.readers);
     this.probe = new ProbeFacts(catalog, this.cluster, this.partitions);
+    this.activities = new Activities(this.producers, this.gaps);
+    this.readers.onFetched = this.activities.addFetched.bind(this.activities);
+    this.assignments.onBegin = this.activities.addAssignment.bind(this.activities);
     this.producers.transactions.onEnd = (id, state, exchange) => this.commits.addEnd(id, state, exchange);
   }
 
@@ -122,6 +127,7 @@ export class Ledger {
         this.#addLastGap(event, open);
       this.brokers.closed(event, open);
       if (open) this.failures.closed(event, open);
+      if (open) this.activities.closed(event, open);
       this.connections.closed(event);
     }
   }
@@ -136,6 +142,7 @@ export class Ledger {
     if (apiName === "Produce") this.producers.request(exchange, client);
     else if (apiName === "JoinGroup" || apiName === "SyncGroup") this.assignments.request(exchange);
     else if (apiName === "EndTxn" || apiName === "InitProducerId") this.producers.transactions.request(exchange);
+    this.activities.request(exchange, client);
   }
 
   #addExchange(exchange: Exchange): void {
@@ -146,6 +153,7 @@ export class Ledger {
     this.exchanges++;
     if (injected !== undefined) this.injected.at(exchange.number, () => injected);
     this.#addGap(exchange, client, connection);
+    const throttledUntil = client.throttles?.until ?? 0;
     this.clients.add(exchange, client);
     this.brokers.add(exchange, client);
     this.failures.add(exchange, client, connection);
@@ -158,6 +166,7 @@ export class Ledger {
     if (exchange.apiName === "EndTxn" || exchange.apiName === "InitProducerId")
       this.producers.transactions.forget(exchange);
     this.calls.add(exchange, client, connection, isFruitful, this.end);
+    this.activities.add(exchange, client, throttledUntil, this.end);
     this.connections.add(exchange, connection);
   }
 

@@ -19,6 +19,7 @@ import { printReport, reportText } from "./diagnose-text.ts";
 import { EvidenceRows } from "./evidence-rows.ts";
 import { mayReplace, writePage } from "./page-file.ts";
 import { PipeFindings } from "./pipe-findings.ts";
+import { asksForProfiles, profilesText } from "./profile-text.ts";
 
 type DiagnoseOptions = CatalogFlags & CommandFilter & ClusterFlags & { keylog?: string };
 
@@ -117,7 +118,8 @@ async function diagnoseCaptures(terminal: Terminal, paths: readonly string[], op
   if (options.keylog !== undefined) input.push("--keylog", options.keylog);
   const isTimed = (options.since ?? options.until) !== undefined;
   const advice = asked ? [] : clusterAdviceOf(report, input.map(shellWord).join(" "));
-  await printReport(terminal, report, options.json ? undefined : reportText(report, input, isTimed, advice));
+  const profiles = asksForProfiles(options) ? profilesText(report) : "";
+  await printReport(terminal, report, options.json ? undefined : reportText(report, input, isTimed, advice) + profiles);
   if (options.html === undefined) return;
   await rows.complete(
     report.findings.flatMap(({ evidence }) => evidence),

@@ -3,6 +3,7 @@ import { noCommits } from "./commits/no-commits.ts";
 import { staleCommits } from "./commits/stale-commits.ts";
 import { wrongCommits } from "./commits/wrong-commits.ts";
 import { deliveryDelay, fetchDelay } from "./delays/delivery-delay.ts";
+import { oneInFlight } from "./delays/one-in-flight.ts";
 import { lingerDelay, producerDelay } from "./delays/producer-delay.ts";
 import { slowAcks, slowResponses } from "./delays/slow-responses.ts";
 import { throttled } from "./delays/throttled.ts";
@@ -96,6 +97,7 @@ export const CHECKS: readonly ExplainedCheck[] = [
   // Requests and connections get work done.
   explained(rebalanceStorm),
   explained(frequentRebalances),
+  explained(oneInFlight),
   explained(tinyBatches),
   explained(connectionChurn),
   explained(connectionLeak),

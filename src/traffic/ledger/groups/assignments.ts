@@ -57,6 +57,8 @@ const MIN_PAST_SECONDS = 5;
 export class Assignments {
   isFull = false;
   readonly handovers: Handovers;
+  /** Gets each new assignment. */
+  onBegin: ((assignment: Assignment, exchange: Exchange) => void) | undefined;
   readonly #byGroup = new BoundedMap<string, GroupAssignments>(MAX_GROUPS);
   readonly #catalog: Catalog;
   readonly #names: TopicNames;
@@ -196,6 +198,7 @@ export class Assignments {
       sessionTimeoutMs,
       ending: undefined,
     };
+    this.onBegin?.(assignment, exchange);
     // Members that fell silent make room for new ones.
     const [oldest] = ofGroup.current.values();
     if (oldest && ofGroup.current.size >= MAX_MEMBERS / 2 && startOf(exchange) - oldest.last.time > 60)

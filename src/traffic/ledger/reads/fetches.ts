@@ -22,6 +22,10 @@ const REJECT = 3;
 /** Reads what consumers, share consumers and followers fetch. */
 export class Readers {
   readonly all: PairMap<Partition, SeenClient, PartitionReader> = new PairMap(MAX_READERS);
+  /** Gets each partition of a response, with the offset up to which its reader may read. */
+  onFetched:
+    | ((reader: PartitionReader, fetched: FetchedRecords | undefined, end: number, exchange: Exchange) => void)
+    | undefined;
   /** The readers of a share group share one string for its ID, however long that is. */
   readonly #groups = new BoundedMap<string, string>(MAX_READERS);
   /** The readers of topics without a name, by their client and the partition's number. */
@@ -96,7 +100,9 @@ export class Readers {
         const position = reader.position ?? wanted[0]!.start;
         const end = Math.max(wanted.at(-1)!.end, position);
         reader.maxWaitMs = exchange.maxWaitMs;
-        reader.receive(position, { ...this.#count(reader, records, wanted, null, exchange), end }, exchange);
+        const fetched = { ...this.#count(reader, records, wanted, null, exchange), end };
+        reader.receive(position, fetched, exchange);
+        this.onFetched?.(reader, fetched, end, exchange);
         reader.fetched.advance(timeOf(exchange), end, exchange.number);
         addRedeliveries(reader.share, acquiredRecords, exchange);
         hasRecords = true;
@@ -140,6 +146,7 @@ export class Readers {
     const start = offset ?? fetched?.first?.baseOffset;
     if (start !== undefined) reader.receive(start, fetched, exchange);
     else reader.interrupt();
+    this.onFetched?.(reader, fetched, Number(reader.isReadCommitted ? lastStableOffset : highWatermark), exchange);
     if (offset === undefined && fetched && !isWhollyNew(fetched, reader, exchange)) reader.isExact = false;
     if ((fetched?.end ?? highWatermark) < highWatermark) reader.waitedSeconds += (exchange.latencyMs ?? 0) / 1000;
     if (fetched?.count && waitsForMore(request, exchange)) {

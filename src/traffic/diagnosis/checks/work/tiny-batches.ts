@@ -38,7 +38,8 @@ function isBusy({ seconds }: Producer["requests"], busySeconds: number): boolean
   return busySeconds >= (seconds < BRIEF_SECONDS ? 2 : 1) * BUSY_SHARE * seconds;
 }
 
-function sendsTinyBatches({ requests: { count, seconds }, records, bytes }: Producer): boolean {
+/** Whether a producer sends many requests, most with one small record. */
+export function sendsTinyBatches({ requests: { count, seconds }, records, bytes }: Producer): boolean {
   const isFrequent = count >= MIN_REQUESTS && seconds > 0 && count / seconds >= MIN_RATE;
   const mostHaveOneRecord = records < 1.5 * count;
   const areSmall = bytes < SMALL_BYTES * count;

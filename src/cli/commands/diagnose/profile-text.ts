@@ -1,0 +1,62 @@
+import { sumOf } from "../../../core/collections/index.ts";
+import { amountOf, duration, listed, quoted } from "../../../core/text/index.ts";
+import type { Filter } from "../../../traffic/analysis/index.ts";
+import { type DiagnosisReport, mostTelling, repeatsText, type ShownProfile } from "../../../traffic/diagnosis/index.ts";
+import { oneLine, style } from "../../io/style.ts";
+import { widest } from "../../io/table.ts";
+import { wrap } from "../../io/wrap.ts";
+
+const MAX_PROFILES = 4;
+const SCREEN = { lines: 24, columns: 80 };
+/** A client with many settings still gets this many events. */
+const MIN_EVENTS = 4;
+
+/** Whether a filter asks about certain clients. */
+export function asksForProfiles({ clientId, group, topic }: Filter): boolean {
+  return (clientId ?? group ?? topic) !== undefined;
+}
+
+/** Writes the first profiles of a report, each after an empty line. */
+export function profilesText({ clients = [], omittedClients = 0 }: DiagnosisReport): string {
+  const parts = clients.slice(0, MAX_PROFILES).map(profileText);
+  const rest = clients.slice(MAX_PROFILES).map(({ name }) => quoted(name));
+  if (rest.length > 0)
+    parts.push(
+      oneLine(
+        `Not shown: ${amountOf(rest.length, "more client")} (${listed(rest)}). Choose one with --client-id, or add --json.`,
+      ),
+    );
+  if (omittedClients > 0) parts.push(`${omittedText(omittedClients)} Narrow the capture or the filters.`);
+  return parts.map((part) => `\n${part}\n`).join("");
+}
+
+/** Says that the limit of profiles was reached. */
+export function omittedText(omittedClients: number): string {
+  return `There are too many clients, so kwire has no profile for ${amountOf(omittedClients, "client")}.`;
+}
+
+/** Leaves out events until the profile fits on a screen. */
+function profileText(profile: ShownProfile): string {
+  for (let limit = Math.min(profile.events.length, SCREEN.lines); ; limit--) {
+    const text = linesOf(profile, limit).map(oneLine).join("\n  ");
+    if (limit <= MIN_EVENTS || wrap(text, SCREEN.columns).split("\n").length <= SCREEN.lines) return text;
+  }
+}
+
+function linesOf({ title, facts, events, omittedEvents }: ShownProfile, limit: number): string[] {
+  const shown = mostTelling(events, limit);
+  const hidden = sumOf(events, (event) => (shown.includes(event) ? 0 : event.count));
+  const [timeWidth, numberWidth] = [
+    widest(shown.map(({ first }) => duration(first))),
+    widest(shown.map(({ exchange }) => `#${exchange}`)),
+  ];
+  const lines = [style("bold", title), ...facts.map(([label, text]) => `${label.padEnd(8)}  ${text}`)];
+  lines.push(`Events    ${events.length + omittedEvents === 0 ? "None." : "With their time and their exchange:"}`);
+  for (const event of shown) {
+    const place = `${duration(event.first).padStart(Math.max(timeWidth, 8))}  ${`#${event.exchange}`.padEnd(numberWidth)}`;
+    lines.push(`${style("gray", place)}  ${[event.text, repeatsText(event)].filter(Boolean).join(", ")}`);
+  }
+  if (hidden > 0) lines.push(`Add --json for ${amountOf(hidden, "more event")}.`);
+  if (omittedEvents > 0) lines.push(`Its timeline is full, and lacks ${amountOf(omittedEvents, "event")}.`);
+  return lines;
+}

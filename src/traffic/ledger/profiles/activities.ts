@@ -1,0 +1,217 @@
+import { BoundedMap } from "../../../core/collections/index.ts";
+import { RoundTrip } from "../../capture/index.ts";
+import { type Exchange, followerIdOf, type TrafficEvent } from "../../dissect/index.ts";
+import type { SeenClient } from "../connections/clients.ts";
+import type { OpenConnection } from "../connections/connections.ts";
+import type { Gaps } from "../connections/gaps.ts";
+import type { Assignment } from "../groups/assignments.ts";
+import { startOf, timeOf } from "../measures/occurrences.ts";
+import { Sample } from "../measures/sample.ts";
+import type { FetchedRecords } from "../reads/fetched-records.ts";
+import type { PartitionReader } from "../reads/partition-reader.ts";
+import type { Producers } from "../writes/producers.ts";
+import { Activity } from "./activity.ts";
+import { BrokerLane, Lanes, type Path } from "./lane.ts";
+import { addJoin, addSeek, Holdings } from "./moves.ts";
+import { readProduceSettings, readSettings, shortened } from "./wire-settings.ts";
+
+/** A shorter pause isn't an event. Consumers send a heartbeat every 3 or 5 s. */
+export const SILENCE_SECONDS = 6;
+
+const MAX_CLIENTS = 5000;
+const MAX_LANES = 20_000;
+/** About 10,000 happenings. */
+const TIMELINE_ROOM = 1_300_000;
+/** A new TCP connection sends this much in one round trip. */
+const WINDOW_BYTES = 14_600;
+
+type Kind = "writes" | "reads" | "joins" | "others";
+
+/** Null means that the application doesn't wait for it. */
+const KINDS: ReadonlyMap<string | null, Kind | null> = new Map([
+  ["Produce", "writes"],
+  ["Fetch", "reads"],
+  ["ShareFetch", "reads"],
+  ["JoinGroup", "joins"],
+  ["SyncGroup", "joins"],
+  ["Heartbeat", null],
+  ["ConsumerGroupHeartbeat", null],
+  ["ShareGroupHeartbeat", null],
+  ["StreamsGroupHeartbeat", null],
+  ["GetTelemetrySubscriptions", null],
+  ["PushTelemetry", null],
+]);
+
+/** Follows the settings of each client, where its time goes, and what happens to it. */
+export class Activities {
+  readonly all: BoundedMap<SeenClient, Activity> = new BoundedMap(MAX_CLIENTS);
+  readonly #producers: Producers;
+  readonly #gaps: Gaps;
+  readonly #paths = new BoundedMap<string, Path>(MAX_LANES);
+  readonly #holdings = new Holdings();
+  readonly #room = { left: TIMELINE_ROOM };
+  #lanes = 0;
+  /** What the partitions of the current Fetch response have had so far. */
+  readonly #fetched = { partitions: 0, records: 0, hasBacklog: false };
+
+  constructor(producers: Producers, gaps: Gaps) {
+    this.#gaps = gaps;
+    this.#producers = producers;
+  }
+
+  /** Takes a request, after the producers have. */
+  request(exchange: Exchange, client: SeenClient): void {
+    const activity = this.all.get(client) ?? this.#begin(client);
+    if (!activity || activity.isFollower) return;
+    const time = startOf(exchange);
+    const kind = kindOf(exchange);
+    const silence = activity.all.begin(time);
+    if (silence >= SILENCE_SECONDS) {
+      activity.pause = { kind: "silent", start: time - silence, end: time };
+      activity.silentSeconds += silence;
+    }
+    if (kind === "writes") readProduceSettings(activity.settings, exchange, this.#producers.lastSent);
+    else readSettings(activity.settings, exchange);
+    if (!kind) return;
+    if (kind === "reads" && !activity.reads) activity.isFollower = followerIdOf(exchange) >= 0;
+    activity[kind] ??= new Lanes();
+    const lanes = activity[kind];
+    const pause = lanes.begin(time);
+    if (kind === "reads" && pause - activity.silentSeconds >= SILENCE_SECONDS)
+      activity.pause = { kind: "not-fetching", start: time - pause, end: time };
+    if (kind === "reads") activity.silentSeconds = 0;
+    const lane = lanes.byBroker.get(exchange.broker) ?? this.#addLane(lanes, client, exchange.broker);
+    const ownPause = lane?.begin(time) ?? 0;
+    if (lane?.hasRecords) lane.pausedSeconds += ownPause;
+  }
+
+  /**
+   * Takes an exchange, after the readers and the producers have.
+   * @param throttledUntil the end of the client's pause for a quota, before this response
+   * @param now the latest time so far
+   */
+  add(exchange: Exchange, client: SeenClient, throttledUntil: number, now: number): void {
+    const activity = this.all.get(client);
+    if (!activity || activity.isFollower) return;
+    const { apiName, connection, clientSoftware, number } = exchange;
+    const kind = kindOf(exchange);
+    const end = endOf(exchange, now);
+    const lanes = kind ? activity[kind] : undefined;
+    const lane = lanes?.byBroker.get(exchange.broker);
+    activity.all.end(end ?? 0);
+    lanes?.end(end ?? 0);
+    lane?.end(end ?? 0);
+    activity.lastExchange = number;
+    activity.isFiltered ||= connection.leftOut === "exchanges";
+    if (clientSoftware !== null && apiName === "ApiVersions") activity.software = shortened(clientSoftware);
+    if (activity.pause) endPause(activity, exchange);
+    if (kind === "joins" || kind === null) addJoin(activity, exchange);
+    if (kind === "reads") activity.lastFetch = number;
+    if (lane) {
+      const wasBehind = lane.hasBacklog;
+      if (kind === "writes") this.#addWrites(lane, exchange);
+      if (kind === "reads") this.#addReads(lane, exchange);
+      if (end !== undefined) addWait(lane, exchange, end, throttledUntil, wasBehind && lane.hasBacklog);
+    }
+    this.#fetched.partitions = this.#fetched.records = 0;
+    this.#fetched.hasBacklog = false;
+  }
+
+  /**
+   * Takes one partition of a response, after its reader has.
+   * @param end the offset up to which the reader may read
+   */
+  addFetched(reader: PartitionReader, fetched: FetchedRecords | undefined, end: number, exchange: Exchange): void {
+    const activity = this.all.get(reader.client);
+    if (!activity) return;
+    if (!reader.share) addSeek(activity, reader, exchange);
+    if (!fetched?.first) return;
+    this.#fetched.records += fetched.count;
+    this.#fetched.hasBacklog ||= (fetched.end ?? end) < end;
+    if (this.#fetched.partitions++ > 0 || fetched.first.baseTimestamp <= 0) return;
+    activity.ages ??= new Sample();
+    activity.ages.add(timeOf(exchange), 1000 * timeOf(exchange) - fetched.first.baseTimestamp, exchange.number);
+  }
+
+  addAssignment({ client, memberId, assigned }: Assignment, exchange: Exchange): void {
+    const activity = this.all.get(client);
+    if (!activity || !assigned) return;
+    this.#holdings.add(activity, memberId, assigned, exchange);
+    // It may have nothing left to fetch at a broker.
+    for (const lane of activity.reads?.byBroker.values() ?? []) lane.hasRecords = false;
+  }
+
+  closed({ by, time }: TrafficEvent & { kind: "closed" }, open: OpenConnection): void {
+    // A close instead of a response is one of the client's failures.
+    if (!by || open.isCutOff) return;
+    const timeline = this.all.get(open.client)?.timeline;
+    const closing = by === "client" ? timeline?.at("closed", "") : timeline?.at("dropped", open.broker);
+    closing?.times.addAt(time / 1e6 || 0, open.lastExchange || open.firstExchange);
+  }
+
+  #begin(client: SeenClient): Activity | undefined {
+    if (!this.all.isFull) this.all.at(client, () => new Activity(client, this.#room, this.#gaps));
+    return this.all.get(client);
+  }
+
+  #addLane({ byBroker }: Lanes, { host }: SeenClient, broker: string): BrokerLane | undefined {
+    if (this.#lanes === MAX_LANES) return undefined;
+    this.#lanes++;
+    const path = this.#paths.at(`${host} ${broker}`, () => ({ toBroker: new RoundTrip(), toClient: new RoundTrip() }));
+    return byBroker.set(broker, new BrokerLane(broker, path)).get(broker);
+  }
+
+  #addWrites(lane: BrokerLane, { requestBytes }: Exchange): void {
+    const writes = this.#producers.lastEnded;
+    let records = 0;
+    for (const { head } of writes) records += head.count;
+    if (records > 0) lane.addLoad(records, requestBytes);
+  }
+
+  #addReads(lane: BrokerLane, { responseBytes }: Exchange): void {
+    const { records, hasBacklog } = this.#fetched;
+    lane.hasRecords = records > 0;
+    lane.hasBacklog = hasBacklog;
+    if (hasBacklog) lane.backlogs++;
+    if (records > 0) lane.addLoad(records, responseBytes ?? 0);
+  }
+}
+
+function kindOf({ apiName }: Exchange): Kind | null {
+  const kind = KINDS.get(apiName);
+  return kind === undefined ? "others" : kind;
+}
+
+/** Returns until when the client waited for a response. Undefined if a gap hides that. */
+function endOf(exchange: Exchange, now: number): number | undefined {
+  const { outcome, connection } = exchange;
+  const { tcp } = connection;
+  const closedAt = (tcp?.client.closedAt ?? tcp?.broker.closedAt ?? Number.POSITIVE_INFINITY) / 1e6;
+  if (outcome === "response" || outcome === "acks-0")
+    return Math.min(timeOf(exchange), Math.max(closedAt, startOf(exchange)));
+  if (outcome === "not-captured" || connection.missingBytes > 0) return undefined;
+  return Math.max(closedAt < Number.POSITIVE_INFINITY ? closedAt : now, startOf(exchange));
+}
+
+/** @param isReady whether the broker had records from the start, and so no reason to hold a fetch */
+function addWait(lane: BrokerLane, exchange: Exchange, end: number, throttledUntil: number, isReady: boolean): void {
+  const { connection, time, maxWaitMs, queuedMs, requestBytes, responseBytes } = exchange;
+  const { tcp } = connection;
+  const seconds = Math.max(end - Math.max(startOf(exchange), throttledUntil), 0);
+  const held = Math.min(((isReady ? 0 : maxWaitMs) + queuedMs) / 1000, seconds);
+  lane.timed++;
+  lane.seconds += seconds;
+  lane.heldSeconds += held;
+  if (!tcp) return;
+  lane.path.toBroker.join(tcp.client.roundTrip);
+  lane.path.toClient.join(tcp.broker.roundTrip);
+  const isResent = tcp.client.lastResend > time || tcp.broker.lastResend > time;
+  if (isResent || Math.max(requestBytes, responseBytes ?? 0) > WINDOW_BYTES) lane.transferSeconds += seconds - held;
+}
+
+function endPause(activity: Activity, exchange: Exchange): void {
+  const { kind, start, end } = activity.pause!;
+  if (startOf(exchange) < end) return;
+  activity.pause = undefined;
+  if (activity.hasAll(start, end)) activity.timeline.at(kind, "", end - start)?.times.addAt(start, exchange.number);
+}
