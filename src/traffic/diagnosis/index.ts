@@ -14,7 +14,7 @@ export { type Dot, LAG_OPACITY, type Plot, plotOf, withTags } from "./plot.ts";
 export { plotHtml } from "./plot-html.ts";
 export { mostTelling } from "./profiles/events.ts";
 export type { ClientProfile, ShownEvent, ShownProfile } from "./profiles/profile.ts";
-export { repeatsText } from "./profiles/profile-facts.ts";
+export { eventText } from "./profiles/profile-facts.ts";
 export { profilesOf } from "./profiles/profiles.ts";
 export { reportOf, toDiagnosis } from "./report.ts";
 export { cited, theBroker, theClient } from "./words.ts";

@@ -12,6 +12,7 @@ import { flowRowsOf, legendOf, type TopicFlow } from "../../../traffic/ledger/in
 import { toPrintable } from "../../io/style.ts";
 import { recordFlags, WHOLE_TIME } from "./diagnose-text.ts";
 import { EVIDENCE_COLUMNS, type EvidenceRows } from "./evidence-rows.ts";
+import { profilesHtml } from "./profile-html.ts";
 
 const STYLE = `
 :root { color-scheme: light dark; background: light-dark(#fdfdfc, #131416); color: light-dark(#1a1b1d, #ededea); }
@@ -69,7 +70,7 @@ export function reportHtml(
 <p class="soft">${escapeMarkup(names.join(", "))}${since}. Written by kwire diagnose.</p>
 ${findings.map((finding) => findingHtml(finding, report, rows)).join("\n")}
 ${statuses.length > 0 ? `<section>${statuses.map(statusHtml).join("")}</section>\n` : ""}${flows.length > 0 ? flowsHtml(flows, isTimed) : ""}${lagPicture ? plotHtml(plotOf(lagPicture, report)) : ""}
-${fromCluster.length > 0 ? `<section><h2>From the cluster</h2>${paragraphs(fromCluster)}</section>\n` : ""}${notChecked.length > 0 ? `<section><h2>Not checked</h2>${paragraphs(notChecked)}${advice.map(adviceHtml).join("")}</section>` : ""}
+${profilesHtml(report, withCode)}${fromCluster.length > 0 ? `<section><h2>From the cluster</h2>${paragraphs(fromCluster)}</section>\n` : ""}${notChecked.length > 0 ? `<section><h2>Not checked</h2>${paragraphs(notChecked)}${advice.map(adviceHtml).join("")}</section>` : ""}
 </main></body>
 </html>
 `;

@@ -1,15 +1,17 @@
 import { sumOf } from "../../../core/collections/index.ts";
 import { amountOf, duration, listed, quoted } from "../../../core/text/index.ts";
 import type { Filter } from "../../../traffic/analysis/index.ts";
-import { type DiagnosisReport, mostTelling, repeatsText, type ShownProfile } from "../../../traffic/diagnosis/index.ts";
-import { oneLine, style } from "../../io/style.ts";
+import { type DiagnosisReport, eventText, mostTelling, type ShownProfile } from "../../../traffic/diagnosis/index.ts";
+import { oneLine, PROSE, style } from "../../io/style.ts";
 import { widest } from "../../io/table.ts";
 import { wrap } from "../../io/wrap.ts";
 
 const MAX_PROFILES = 4;
-const SCREEN = { lines: 24, columns: 80 };
+const COLUMNS = 80;
+/** A client that both writes and reads gets more. */
+const LINES = { oneRole: 24, twoRoles: 36 };
 /** A client with many settings still gets this many events. */
-const MIN_EVENTS = 4;
+const MIN_EVENTS = 3;
 
 /** Whether a filter asks about certain clients. */
 export function asksForProfiles({ clientId, group, topic }: Filter): boolean {
@@ -26,20 +28,17 @@ export function profilesText({ clients = [], omittedClients = 0 }: DiagnosisRepo
         `Not shown: ${amountOf(rest.length, "more client")} (${listed(rest)}). Choose one with --client-id, or add --json.`,
       ),
     );
-  if (omittedClients > 0) parts.push(`${omittedText(omittedClients)} Narrow the capture or the filters.`);
+  if (omittedClients > 0)
+    parts.push(`There are too many clients, so ${amountOf(omittedClients, "client")} got no profile.`);
   return parts.map((part) => `\n${part}\n`).join("");
-}
-
-/** Says that the limit of profiles was reached. */
-export function omittedText(omittedClients: number): string {
-  return `There are too many clients, so kwire has no profile for ${amountOf(omittedClients, "client")}.`;
 }
 
 /** Leaves out events until the profile fits on a screen. */
 function profileText(profile: ShownProfile): string {
-  for (let limit = Math.min(profile.events.length, SCREEN.lines); ; limit--) {
+  const lines = profile.work.length > 1 ? LINES.twoRoles : LINES.oneRole;
+  for (let limit = Math.min(profile.events.length, lines); ; limit--) {
     const text = linesOf(profile, limit).map(oneLine).join("\n  ");
-    if (limit <= MIN_EVENTS || wrap(text, SCREEN.columns).split("\n").length <= SCREEN.lines) return text;
+    if (limit <= MIN_EVENTS || wrap(text, COLUMNS).split("\n").length <= lines) return text;
   }
 }
 
@@ -50,11 +49,11 @@ function linesOf({ title, facts, events, omittedEvents }: ShownProfile, limit: n
     widest(shown.map(({ first }) => duration(first))),
     widest(shown.map(({ exchange }) => `#${exchange}`)),
   ];
-  const lines = [style("bold", title), ...facts.map(([label, text]) => `${label.padEnd(8)}  ${text}`)];
+  const lines = [style("bold", title), ...facts.map(([label, text]) => `${label.padEnd(8)}  ${PROSE}${text}`)];
   lines.push(`Events    ${events.length + omittedEvents === 0 ? "None." : "With their time and their exchange:"}`);
   for (const event of shown) {
     const place = `${duration(event.first).padStart(Math.max(timeWidth, 8))}  ${`#${event.exchange}`.padEnd(numberWidth)}`;
-    lines.push(`${style("gray", place)}  ${[event.text, repeatsText(event)].filter(Boolean).join(", ")}`);
+    lines.push(`${style("gray", place)}  ${PROSE}${eventText(event)}`);
   }
   if (hidden > 0) lines.push(`Add --json for ${amountOf(hidden, "more event")}.`);
   if (omittedEvents > 0) lines.push(`Its timeline is full, and lacks ${amountOf(omittedEvents, "event")}.`);

@@ -109,6 +109,10 @@ function eventOf({ kind, subject, partitions, times, low, high, from }: Happenin
     case "back":
     case "ahead":
       return found("seek", `Went ${kind}${move} in ${place}`, times);
+    case "resumed":
+      return found("seek", `Went back${move} in ${place} after a rebalance`, times);
+    case "slow":
+      return found("delay", `A response from ${theBroker(subject, ledger)} was ${pause} late`, times);
     case "reset":
       return found("seek", `Reset its position${move} in ${place}`, times);
     case "closed":
@@ -167,7 +171,7 @@ function troublesOf({ api, broker, hangs, hangCount, malformed, mistakes = [] }:
 }
 
 function throttlesOf({ throttles }: SeenClient): Found[] {
-  return throttles ? [found("quota", `Was throttled for up to ${delay(throttles.maxMs)}`, throttles.responses)] : [];
+  return throttles ? [found("delay", `Was throttled for up to ${delay(throttles.maxMs)}`, throttles.responses)] : [];
 }
 
 /** A client that has read two logs with the same name has seen its topic being created again. */

@@ -1,7 +1,8 @@
 // A large share of the time doesn't prove a limit: an idle client also waits. Something must show that more work was ready.
 import { highest, sumOf } from "../../../core/collections/index.ts";
-import { amountOf, delay } from "../../../core/text/index.ts";
+import { duration } from "../../../core/text/index.ts";
 import type { Activity, BrokerLane, Lanes, Ledger } from "../../ledger/index.ts";
+import { theBroker } from "../words.ts";
 import type { ClientWork } from "./profile.ts";
 import { readingsOfClient } from "./readings.ts";
 import { largestOf, sumOfWaits, type TimeUse, unseenSecondsOf } from "./time-use.ts";
@@ -24,8 +25,7 @@ const NEARLY_ALL = 0.9;
 const MAX_OVERLAPS = 0.05;
 const QUOTA_SHARE = 0.1;
 const REBALANCE_SHARE = 1 / 3;
-/** With responses this slow, no setting lets a client work normally. */
-const STALLED_SECONDS = 1;
+const STALLED_SHARE = 0.25;
 /** A consumer falls behind if its lag has grown by this share of the new records. */
 const LAG_GROWTH = 0.2;
 const MIN_LAG_SECONDS = 10;
@@ -37,23 +37,25 @@ export function limitOf(activity: Activity, lanes: Lanes, time: TimeUse, ledger:
   const seconds = sumOf(Object.values(time), (part) => part);
   if (seconds < MIN_SECONDS) return null;
   if (time.quota >= QUOTA_SHARE * seconds) return { by: "quota", text: "The broker makes it pause." };
-  if (time.rebalance >= Math.max(REBALANCE_SHARE * seconds, MIN_SECONDS)) return { by: "rebalance", text: "It waits for its group." };
+  if (time.rebalance >= Math.max(REBALANCE_SHARE * seconds, MIN_SECONDS))
+    return { by: "rebalance", text: "It waits for its group." };
   const by = largestOf(time);
   const isWaiting = 2 * sumOfWaits(time) >= seconds;
   if (lanes === activity.reads) {
     const isBehind = [...lanes.byBroker.values()].some(hasBacklog);
     if (isBehind && isWaiting) return { by, text: "More records are ready, and it mostly waits for responses." };
     if (isBehind && 2 * time.itself >= seconds)
-      return { by: "itself", text: "More records are ready, and it takes its time to fetch them." };
+      return { by: "itself", text: "More records are ready, but it pauses between its fetches." };
     if (!isBehind && !isWaiting && commitsFallBehind(activity, 2 * time.itself >= seconds, ledger))
       return { by: "itself", text: "It gets the records, but its commits fall further behind." };
   }
   if (lanes === activity.writes && lockstepOf(activity))
     return { by, text: "It sends each request as soon as the one before has its response, and they don't get larger." };
-  const slowest = highest([...lanes.byBroker.values()], responseSecondsOf);
-  if (!slowest || !isWaiting || lanes === activity.joins || responseSecondsOf(slowest) < STALLED_SECONDS) return null;
-  const wait = delay(1000 * responseSecondsOf(slowest));
-  return { by, text: `It waited ${wait} on average for ${amountOf(slowest.timed, "request")} to ${slowest.broker}.` };
+  const all = [lanes, activity.others].flatMap((own) => [...(own?.byBroker.values() ?? [])]);
+  const slowest = highest(all, ({ stalledSeconds }) => stalledSeconds);
+  if (!slowest || Math.min(slowest.stalledSeconds, sumOfWaits(time)) < STALLED_SHARE * seconds) return null;
+  const broker = theBroker(slowest.broker, ledger);
+  return { by, text: `For ${duration(slowest.stalledSeconds)}, responses from ${broker} were late or didn't come.` };
 }
 
 /**

@@ -33,7 +33,9 @@ const PARTS: Readonly<Record<keyof TimeUse, { share: string; limit?: string }>> 
 
 /** Names the settings as the client's library does. */
 export function settingFacts({ client, settings }: Activity): Facts {
-  const texts = settingsInOrder(settings).map(([name, value]) => `${ownNameOf(client, name)}=${valueText(name, value)}`);
+  const texts = settingsInOrder(settings).map(
+    ([name, value]) => `${ownNameOf(client, name)}=${valueText(name, value)}`,
+  );
   return texts.length > 0 ? [["Settings", texts.join(", ")]] : [];
 }
 
@@ -50,14 +52,14 @@ export function workFacts(work: ClientWork, topics: readonly string[], client: S
   if (!time) return [...facts, ["Time", "The capture doesn't show it."]];
   const roundTrip = roundTripMs === null ? "" : ` A round trip takes ${delay(roundTripMs)}.`;
   facts.push(["Time", `${capital(sharesText(time))}.${roundTrip}`]);
-  facts.push(["Limit", limit ? `${PARTS[limit.by].limit}. ${limit.text}` : "Nothing on the wire shows a limit."]);
+  facts.push(["Limit", limit ? `${PARTS[limit.by].limit}. ${limit.text}` : "Nothing on the wire proves a limit."]);
   return facts;
 }
 
-/** `7 times from 3.0 s to 58 s`. Empty for an event that happened once. */
-export function repeatsText({ count, first, last }: ClientEvent): string {
-  if (count === 1) return "";
-  return times(count) + (last - first < 1 ? "" : ` from ${duration(first)} to ${duration(last)}`);
+/** Adds the repeats to the text of an event: `7 times from 3.0 s to 58 s`. */
+export function eventText({ text, count, first, last }: ClientEvent): string {
+  if (count === 1) return text;
+  return `${text}, ${times(count)}${last - first < 1 ? "" : ` from ${duration(first)} to ${duration(last)}`}`;
 }
 
 /** Without a setting of the same meaning in its library, it is Java's name. */
@@ -78,12 +80,12 @@ function recordsText(work: ClientWork, topics: readonly string[]): string {
   const { role, records, requests, seconds, recordsPerMessage, bytesPerMessage, mostInFlight, recordAgeMs } = work;
   const [direction, message, verb] = role === "producer" ? ["to", "request", "sent"] : ["from", "response", "fetched"];
   const place = topics.length > 0 ? ` ${direction} ${named("topic", topics)}` : "";
-  const speed = records > 0 && seconds >= 1 ? `, ${rate(records / seconds)} a second` : "";
-  const sentences = [`${amountOf(records, "record")}${place} in ${amountOf(requests, "request")}${speed}.`];
+  const speed = records > 0 && seconds >= 1 ? ` (${rate(records / seconds)} a second)` : "";
+  const sentences = [`${amountOf(records, "record")}${speed}${place}, in ${amountOf(requests, "request")}.`];
   if (recordsPerMessage !== null) {
     const count = Number.isInteger(recordsPerMessage) ? amount(recordsPerMessage) : rate(recordsPerMessage);
     const noun = recordsPerMessage === 1 ? "record" : "records";
-    sentences.push(`A ${message} has ${count} ${noun} in ${amountOf(bytesPerMessage!, "byte")}.`);
+    sentences.push(`A ${message} averages ${count} ${noun} in ${amountOf(bytesPerMessage!, "byte")}.`);
   }
   if (mostInFlight !== null) sentences.push(`At most ${grouped(mostInFlight)} in flight per broker.`);
   if (recordAgeMs !== null) sentences.push(`Records are ${verb} ${ageText(recordAgeMs)} their timestamps.`);
@@ -108,9 +110,18 @@ function requestsText(client: SeenClient, ledger: Ledger): string {
 function commitFacts(client: SeenClient, ledger: Ledger): Facts {
   const readings = readingsOfClient(client, ledger);
   if (client.group === undefined || readings.some(({ readers }) => readers[0]!.share)) return [];
-  const calls = callsOfClient(client, ledger).filter(({ api }) => api === "OffsetCommit");
+  const calls = callsOfClient(client, ledger).filter(({ api }) => api.endsWith("OffsetCommit"));
   const count = sumOf(calls, ({ requests }) => requests.count);
-  if (count === 0) return [["Commits", `No OffsetCommit request for ${named("group", client.group)} in the capture.`]];
+  const group = named("group", client.group);
+  if (count === 0) {
+    const hasOthers = readings.some(({ commit }) => commit?.clients.size);
+    return [
+      [
+        "Commits",
+        hasOthers ? `None of its own. Other clients commit for ${group}.` : `None for ${group} in the capture.`,
+      ],
+    ];
+  }
   const commits = readings.flatMap(({ commit }) => (commit?.clients.has(client) ? commit : []));
   const short = sumOf(commits, ({ shortByOne }) => shortByOne);
   const isShort = short >= 3 && commits.every(({ complete }) => complete === 0);
@@ -120,7 +131,7 @@ function commitFacts(client: SeenClient, ledger: Ledger): Facts {
       ? Math.max(reader!.dataEnd - commit.latest.offset, 0)
       : [],
   );
-  return [["Commits", `${amountOf(count, "request")} for ${named("group", client.group)}.${remark || openText(open)}`]];
+  return [["Commits", `${amountOf(count, "request")} for ${group}.${remark || openText(open)}`]];
 }
 
 /** @param open for each partition, how many offsets were fetched after the one that is committed */

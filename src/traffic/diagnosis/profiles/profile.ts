@@ -26,7 +26,7 @@ export interface ClientWork {
   /** How long it did this work. */
   seconds: number;
   requests: number;
-  /** A record that is sent or fetched again counts again. */
+  /** The records that were confirmed or fetched. One that it sent or got again counts again. */
   records: number;
   /** The averages of its Produce requests, or of the Fetch responses that have records. */
   recordsPerMessage: number | null;
@@ -48,7 +48,7 @@ export interface ClientWork {
 
 /** Something that happened to a client once or several times. */
 export interface ClientEvent {
-  kind: "join" | "leave" | "partitions" | "seek" | "error" | "quota" | "close" | "silence";
+  kind: "join" | "leave" | "partitions" | "seek" | "error" | "delay" | "close" | "silence";
   /** Text for people, with names in backticks. */
   text: string;
   count: number;

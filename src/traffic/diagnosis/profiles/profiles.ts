@@ -1,6 +1,13 @@
 import { highest, sumOf } from "../../../core/collections/index.ts";
 import type { Filter } from "../../analysis/index.ts";
-import { type Activity, type Lanes, type Ledger, percentileOf, type SeenClient, settingsInOrder } from "../../ledger/index.ts";
+import {
+  type Activity,
+  type Lanes,
+  type Ledger,
+  percentileOf,
+  type SeenClient,
+  settingsInOrder,
+} from "../../ledger/index.ts";
 import type { Finding } from "../finding.ts";
 import { callsOfClient, failuresOfClient, lookup } from "../lookups.ts";
 import { who } from "../words.ts";
@@ -68,7 +75,7 @@ export function workOf(activity: Activity, lanes: Lanes, ledger: Ledger): Client
   const time = timeUseOf(activity, lanes);
   // A request whose response is missing seems to wait until the gap is certain.
   const isCounted =
-    role !== "other" && activity.hasAll(first, last) && (role !== "producer" || activity.settings.acks !== 0);
+    role !== "other" && time && activity.hasAll(first, last) && (role !== "producer" || activity.settings.acks !== 0);
   return {
     role,
     seconds: rounded(last - first)!,

@@ -5,11 +5,12 @@ import type { SeenClient } from "../connections/clients.ts";
 import type { OpenConnection } from "../connections/connections.ts";
 import type { Gaps } from "../connections/gaps.ts";
 import type { Assignment } from "../groups/assignments.ts";
-import { startOf, timeOf } from "../measures/occurrences.ts";
+import { isUnheard, startOf, timeOf } from "../measures/occurrences.ts";
 import { Sample } from "../measures/sample.ts";
 import type { FetchedRecords } from "../reads/fetched-records.ts";
 import type { PartitionReader } from "../reads/partition-reader.ts";
 import type { Producers } from "../writes/producers.ts";
+import { isConfirmed } from "../writes/write-try.ts";
 import { Activity } from "./activity.ts";
 import { BrokerLane, Lanes, type Path } from "./lane.ts";
 import { addJoin, addSeek, Holdings } from "./moves.ts";
@@ -18,6 +19,8 @@ import { readProduceSettings, readSettings, shortened } from "./wire-settings.ts
 /** A shorter pause isn't an event. Consumers send a heartbeat every 3 or 5 s. */
 export const SILENCE_SECONDS = 6;
 
+/** With responses this slow, no setting lets a client work normally. */
+const STALL_SECONDS = 1;
 const MAX_CLIENTS = 5000;
 const MAX_LANES = 20_000;
 /** About 10,000 happenings. */
@@ -106,12 +109,15 @@ export class Activities {
     if (clientSoftware !== null && apiName === "ApiVersions") activity.software = shortened(clientSoftware);
     if (activity.pause) endPause(activity, exchange);
     if (kind === "joins" || kind === null) addJoin(activity, exchange);
+    if (kind === "joins") forgetRecords(activity);
     if (kind === "reads") activity.lastFetch = number;
     if (lane) {
       const wasBehind = lane.hasBacklog;
       if (kind === "writes") this.#addWrites(lane, exchange);
       if (kind === "reads") this.#addReads(lane, exchange);
-      if (end !== undefined) addWait(lane, exchange, end, throttledUntil, wasBehind && lane.hasBacklog);
+      const seconds =
+        end === undefined ? 0 : addWait(lane, exchange, end, throttledUntil, wasBehind && lane.hasBacklog);
+      if (seconds >= STALL_SECONDS && kind !== "joins") addStall(activity, lane, exchange, end!, seconds);
     }
     this.#fetched.partitions = this.#fetched.records = 0;
     this.#fetched.hasBacklog = false;
@@ -136,9 +142,9 @@ export class Activities {
   addAssignment({ client, memberId, assigned }: Assignment, exchange: Exchange): void {
     const activity = this.all.get(client);
     if (!activity || !assigned) return;
+    activity.assignedAt = timeOf(exchange);
     this.#holdings.add(activity, memberId, assigned, exchange);
-    // It may have nothing left to fetch at a broker.
-    for (const lane of activity.reads?.byBroker.values() ?? []) lane.hasRecords = false;
+    forgetRecords(activity);
   }
 
   closed({ by, time }: TrafficEvent & { kind: "closed" }, open: OpenConnection): void {
@@ -162,9 +168,8 @@ export class Activities {
   }
 
   #addWrites(lane: BrokerLane, { requestBytes }: Exchange): void {
-    const writes = this.#producers.lastEnded;
     let records = 0;
-    for (const { head } of writes) records += head.count;
+    for (const write of this.#producers.lastEnded) if (isConfirmed(write)) records += write.head.count;
     if (records > 0) lane.addLoad(records, requestBytes);
   }
 
@@ -193,8 +198,11 @@ function endOf(exchange: Exchange, now: number): number | undefined {
   return Math.max(closedAt < Number.POSITIVE_INFINITY ? closedAt : now, startOf(exchange));
 }
 
-/** @param isReady whether the broker had records from the start, and so no reason to hold a fetch */
-function addWait(lane: BrokerLane, exchange: Exchange, end: number, throttledUntil: number, isReady: boolean): void {
+/**
+ * Returns the seconds that the broker had no reason to wait.
+ * @param isReady whether the broker had records from the start, and so no reason to hold a fetch
+ */
+function addWait(lane: BrokerLane, exchange: Exchange, end: number, throttledUntil: number, isReady: boolean): number {
   const { connection, time, maxWaitMs, queuedMs, requestBytes, responseBytes } = exchange;
   const { tcp } = connection;
   const seconds = Math.max(end - Math.max(startOf(exchange), throttledUntil), 0);
@@ -202,11 +210,25 @@ function addWait(lane: BrokerLane, exchange: Exchange, end: number, throttledUnt
   lane.timed++;
   lane.seconds += seconds;
   lane.heldSeconds += held;
-  if (!tcp) return;
+  if (!tcp) return seconds - held;
   lane.path.toBroker.join(tcp.client.roundTrip);
   lane.path.toClient.join(tcp.broker.roundTrip);
   const isResent = tcp.client.lastResend > time || tcp.broker.lastResend > time;
   if (isResent || Math.max(requestBytes, responseBytes ?? 0) > WINDOW_BYTES) lane.transferSeconds += seconds - held;
+  return seconds - held;
+}
+
+function addStall({ timeline }: Activity, lane: BrokerLane, exchange: Exchange, end: number, seconds: number): void {
+  lane.stalledSeconds += Math.max(Math.min(seconds, end - lane.stalledUntil), 0);
+  lane.stalledUntil = Math.max(lane.stalledUntil, end);
+  // The calls keep the requests without a response.
+  if (exchange.outcome === "response" && !isUnheard(exchange))
+    timeline.at("slow", lane.broker, seconds)?.times.addAt(end - seconds, exchange.number);
+}
+
+/** After a rebalance, a member may have nothing left to fetch at a broker. So it doesn't pause there. */
+function forgetRecords({ reads }: Activity): void {
+  for (const lane of reads?.byBroker.values() ?? []) lane.hasRecords = false;
 }
 
 function endPause(activity: Activity, exchange: Exchange): void {

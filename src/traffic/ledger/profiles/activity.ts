@@ -28,6 +28,8 @@ export class Activity {
   /** The number of its last exchange, and of its last fetch. */
   lastExchange = 0;
   lastFetch = 0;
+  /** When it last got an assignment. */
+  assignedAt = 0;
   /** How long its silences since its last fetch were. */
   silentSeconds = 0;
   /** A pause that has ended with a request. It waits for that exchange, which shows whether bytes were missing. */

@@ -55,9 +55,12 @@ export class BrokerLane extends Lane {
   heldSeconds = 0;
   /** The part of the rest in which TCP was busy with large messages or lost packets. */
   transferSeconds = 0;
+  /** The time in which a request took seconds, and the end of the last such wait. */
+  stalledSeconds = 0;
+  stalledUntil = 0;
   /** The time from responses with records to the next request. */
   pausedSeconds = 0;
-  /** The requests or responses with records, and what they had. */
+  /** The requests with confirmed records or the responses with records, and what they had. */
   loads = 0;
   records = 0;
   bytes = 0;

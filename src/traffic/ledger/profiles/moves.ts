@@ -9,6 +9,8 @@ import type { Timeline } from "./timeline.ts";
 
 /** Seeks in several partitions within this time are one event. */
 const TOGETHER_SECONDS = 1;
+/** A member goes to its committed offsets within this time after a rebalance. */
+const RESUME_SECONDS = 5;
 /** Members and their partitions together. */
 const MAX_HELD = 50_000;
 const MAX_MEMBER_ID = 300;
@@ -34,8 +36,11 @@ export function addSeek(activity: Activity, reader: PartitionReader, exchange: E
   const from = isReset ? reset.from : before?.end;
   if (from === undefined) return;
   // It also goes on further ahead if the capture lacks a response, or if another member had the partition in between.
-  if (!isReset && run.start > from && (run.seekFrom === undefined || !activity.hasAll(before!.last, run.time))) return;
-  const kind = isReset ? "reset" : run.start < from ? "back" : "ahead";
+  const rebalancedAt = Math.max(activity.assignedAt, activity.joins?.last ?? 0);
+  const isResumed = rebalancedAt > (before?.time ?? 0) && run.time - rebalancedAt < RESUME_SECONDS;
+  const isSeek = run.seekFrom !== undefined && !isResumed && activity.hasAll(before!.last, run.time);
+  if (!isReset && run.start > from && !isSeek) return;
+  const kind = isReset ? "reset" : run.start > from ? "ahead" : isResumed ? "resumed" : "back";
   const seek = activity.timeline.at(kind, partition.topic, run.start);
   if (!seek) return;
   const { times, partitions } = seek;
@@ -52,7 +57,8 @@ export class Holdings {
   #size = 0;
 
   add({ timeline }: Activity, memberId: string, assigned: PartitionSet, exchange: Exchange): void {
-    const before = this.#held.get(memberId);
+    // A member that joins again can keep its ID, but not its partitions.
+    const before = memberHeartbeatOf(exchange).request?.memberEpoch === 0 ? undefined : this.#held.get(memberId);
     // With the newer protocols, a member always begins without partitions.
     if (assigned.size === 0 && exchange.apiName === "SyncGroup")
       timeline.at("unassigned", exchange.groups[0]!)?.times.add(exchange);

@@ -9,6 +9,8 @@ export type HappeningKind =
   | "unassigned"
   | "back"
   | "ahead"
+  | "resumed"
+  | "slow"
   | "reset"
   | "closed"
   | "dropped"

@@ -5,7 +5,27 @@ import { memberHeartbeatOf } from "../groups/groups.ts";
 import type { SentWrite } from "../writes/open-writes.ts";
 
 /** Java's names. `request.timeout.ms` is the timeout in Produce requests, and `max.poll.interval.ms` the rebalance timeout. */
-const NAMES = ["acks", "enable.idempotence", "compression.type", "request.timeout.ms", "transactional.id", "transaction.timeout.ms", "fetch.min.bytes", "fetch.max.wait.ms", "fetch.max.bytes", "max.partition.fetch.bytes", "isolation.level", "client.rack", "group.protocol", "group.instance.id", "session.timeout.ms", "max.poll.interval.ms", "partition.assignment.strategy", "group.remote.assignor", "sasl.mechanism"] as const;
+const NAMES = [
+  "acks",
+  "enable.idempotence",
+  "compression.type",
+  "request.timeout.ms",
+  "transactional.id",
+  "transaction.timeout.ms",
+  "fetch.min.bytes",
+  "fetch.max.wait.ms",
+  "fetch.max.bytes",
+  "max.partition.fetch.bytes",
+  "isolation.level",
+  "client.rack",
+  "group.protocol",
+  "group.instance.id",
+  "session.timeout.ms",
+  "max.poll.interval.ms",
+  "partition.assignment.strategy",
+  "group.remote.assignor",
+  "sasl.mechanism",
+] as const;
 
 type Name = (typeof NAMES)[number];
 type Value = string | number | boolean;

@@ -28,7 +28,7 @@ export const oneInFlight: Check<Bound> = {
     for (const activity of activities.all.values()) {
       const producer = producers.all.get(activity.client.key);
       const lockstep = producer && !sendsTinyBatches(producer) && lockstepOf(activity);
-      if (!lockstep || 2 * producer.requests.count < activity.writes!.requests) continue;
+      if (!lockstep) continue;
       const { lanes } = lockstep;
       const isSmall = sumOf(lanes, ({ bytes }) => bytes) < SMALL_BYTES * sumOf(lanes, ({ loads }) => loads);
       if (isSmall && lanes.every((lane) => responseSecondsOf(lane) < SLOW_SECONDS))
