@@ -135,6 +135,8 @@ function setLeader(topic: ListedTopic, index: number, leader: number): void {
 
 function addState(states: ReplicaState[], state: ReplicaState): void {
   const last = states.at(-1);
+  // After a lost packet, a response can be read much later than newer ones.
+  if (last && state.time < last.last) return;
   const textOf = ({ leader, replicas, inSync, offline }: ReplicaState): string =>
     [leader, replicas, inSync, offline].join(" ");
   if (last && textOf(last) === textOf(state)) last.last = state.time;

@@ -177,7 +177,8 @@ describe("delivery-delay and fetch-delay", () => {
       [{ minBytes: 10_000, wait: 1 }, "note fetch-delay"],
       [{ minBytes: 10_000, wait: 4.9 }, "note fetch-delay"],
       [{ minBytes: 10_000, wait: 5, isMember: false }, "problem fetch-delay"],
-      [{ minBytes: 10_000, wait: 5, records: 2 }, "nothing"],
+      [{ minBytes: 10_000, wait: 4.9, records: 2 }, "nothing"],
+      [{ minBytes: 10_000, wait: 5, records: 1 }, "problem fetch-delay"],
     ],
   );
 });

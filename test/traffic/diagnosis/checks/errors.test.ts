@@ -302,6 +302,7 @@ describe("offline-partition", () => {
     (script, { seconds, replica }) => {
       const partitions = [{ errorCode: 5, leaderId: -1, replicaNodes: [replica], isrNodes: [replica] }];
       const app = script.connect("app").metadata(0, { partitions });
+      app.metadata(5, { partitions: [{ ...partitions[0], isrNodes: [] }] });
       app.metadata(seconds, { partitions: [{ leaderId: replica, replicaNodes: [replica], isrNodes: [replica] }] });
     },
     [
@@ -312,7 +313,7 @@ describe("offline-partition", () => {
           "Partition `orders-0` had no leader",
           "Partition 0 has the replicas [2], and broker 2 was down.",
           "Nobody could write to it or read it for 10 s. Producers fail when their records time out.",
-          "Client `app` (10.0.0.100) got LEADER_NOT_AVAILABLE from Metadata once.",
+          "Client `app` (10.0.0.100) got LEADER_NOT_AVAILABLE from Metadata twice in 5.0 s.",
           "Use 3 replicas, so that another broker can take over.",
         ],
       ],

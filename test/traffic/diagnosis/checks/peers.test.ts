@@ -132,3 +132,18 @@ describe("slow-rejoin with KIP-848", () => {
     ],
   );
 });
+
+describe("hot-partition: the capture has no Metadata", () => {
+  verdicts(
+    { fetched: [1, 2] },
+    (script, { fetched }) => {
+      script.connect("app").produce(1, { keys: range(100).map(() => "a") });
+      for (const partition of fetched) script.connect("reader").fetch(2, { offset: 0, end: 0, partition });
+    },
+    [
+      [{}, "note hot-partition"],
+      [{ fetched: [1] }, "nothing"],
+      [{ fetched: [3, 6] }, "nothing"],
+    ],
+  );
+});

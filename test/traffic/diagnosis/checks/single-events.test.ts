@@ -176,7 +176,7 @@ describe("a member gets no partitions of a topic that only it subscribes to", ()
           "Client `app` of group `g` got no partitions",
           "The assignment stayed empty for 11 s. That is fine for a standby.",
           "The capture shows 1 member, and 1 partition in topic `refunds`.",
-          "Other members may have all partitions, the topic may be missing, or the leader may have left this member out. This command shows which. If the members subscribe to different topics, give each application its own group ID.",
+          "Other members may have all partitions, also one that has just stopped. Or the topic is missing, or the leader has left this member out. This command shows which. If the members subscribe to different topics, give each application its own group ID.",
         ],
       ],
     ],

@@ -65,7 +65,7 @@ export const fetchDelay: Cause<Delayed> = {
       isNote: maxWaitMs < PROBLEM_MS,
       summary: `Records of ${named("topic", reading.named.topic)} wait up to ${delay(maxWaitMs)} for ${theClient(client)}`,
       details: [
-        `${who(client)} asks for at least ${amount(minBytes)} bytes. It got fewer ${times(waits.count)}, each time after the full wait.`,
+        `${who(client)} asks for at least ${amount(minBytes)} bytes. It got fewer ${times(waits.count)}, ${waits.count > 1 ? "each time " : ""}after the full wait.`,
         !Number.isNaN(median) && `A record usually waits ${delay(median)} in the broker.`,
       ],
       fix: `${capital(adjust("lower", client, "fetch.min.bytes", minBytes))} or ${client.library ? nameWithLimits(client, "fetch.max.wait.ms", maxWaitMs) : "fetch.max.wait.ms"} in ${theClient(client)}.`,
@@ -76,7 +76,9 @@ export const fetchDelay: Cause<Delayed> = {
 };
 
 function waitsForBytes({ fullWaits, maxWaitMs, pace }: PartitionReader): boolean {
-  return maxWaitMs >= MIN_DELAY_MS && (fullWaits?.count ?? 0) >= Math.max(MIN_RESPONSES, pace.steps / 2);
+  // A short capture has few long waits, and the request itself proves their cause.
+  const fewest = maxWaitMs >= PROBLEM_MS ? 1 : MIN_RESPONSES;
+  return maxWaitMs >= MIN_DELAY_MS && (fullWaits?.count ?? 0) >= Math.max(fewest, pace.steps / 2);
 }
 
 function isLate({ delays, rewind }: PartitionReader): boolean {

@@ -1,7 +1,7 @@
 // What an error does to its client.
 import { hasTrait } from "../../../../causes/errors/index.ts";
 import { errorCodes } from "../../../../core/messages/index.ts";
-import { CLOSED, type ClientFailure, type Ledger, unseenBrokersOf } from "../../../ledger/index.ts";
+import { CLOSED, type ClientFailure, type Ledger, seenBrokersOf } from "../../../ledger/index.ts";
 import { cached, callsOfClient, mayBeStored } from "../../lookups.ts";
 import { isTooLarge, refusedVersionOf } from "./closings.ts";
 
@@ -26,7 +26,7 @@ const ROLES: readonly (readonly [steps: RegExp, work: RegExp])[] = [
   [/^(?:Join|Sync)Group$/, /Heartbeat$|^JoinGroup$/],
 ];
 
-const lacksBrokers = cached((ledger) => unseenBrokersOf(ledger).leaders.length > 0);
+const lacksBrokers = cached((ledger) => seenBrokersOf(ledger).mayLackAny);
 const connectedIn = cached(({ connections }) => new Set(Array.from(connections.open.values(), ({ client }) => client)));
 
 /** Returns undefined if the error does no harm that the traffic shows. */

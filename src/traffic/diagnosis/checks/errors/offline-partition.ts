@@ -49,7 +49,11 @@ function outageOf(
   { cluster, end }: Ledger,
 ): { state: ReplicaState; until: number; isOver: boolean } | undefined {
   const states = cluster.troubled.get(`${topic}-${partition}`) ?? [];
-  const at = states.findLastIndex(({ leader, offline }) => leader < 0 && offline.length > 0);
+  const isOffline = ({ leader, offline }: ReplicaState): boolean => leader < 0 && offline.length > 0;
+  const at = states.findLastIndex(isOffline);
+  if (at < 0) return undefined;
+  // The replicas can change while there is no leader.
+  const { time } = states[states.slice(0, at).findLastIndex((state) => !isOffline(state)) + 1]!;
   const isOver = at < states.length - 1;
-  return at < 0 ? undefined : { state: states[at]!, until: isOver ? states[at + 1]!.time : end, isOver };
+  return { state: { ...states[at]!, time }, until: isOver ? states[at + 1]!.time : end, isOver };
 }

@@ -30,6 +30,8 @@ const MIN_SHARE = 0.7;
 /** Without keys, a producer stays on one partition until a batch is full, or for some time. */
 const STICKY_BYTES = 1 << 16;
 const STICKY_SECONDS = 20;
+/** One broker of several rarely leads so many partitions in a row. */
+const MIN_WATCHED = 3;
 const MAX_LINES = 6;
 
 /** One partition gets most records of its topic. */
@@ -58,7 +60,7 @@ export const hotPartition: Check<Spread> = {
       affects: [topic, ...members],
       summary: `Partition ${partition.index} gets ${records === total ? "all" : "most"} records of ${named("topic", topic)}`,
       details: [
-        `It got ${amount(records)} of ${amountOf(total, "record")}, although the topic has ${partitions} partitions. One consumer has to handle them.`,
+        `It got ${amount(records)} of ${amountOf(total, "record")}, although the topic has ${ledger.cluster.topics.has(topic) ? "" : "at least "}${partitions} partitions. One consumer has to handle them.`,
         isByKey
           ? `In a sample, ${Math.round(100 * keyShare)} % of the records have the same key.${isEmptyKey ? " It is empty, which isn't the same as null." : ""}`
           : "No single key explains that. The producer may choose the partition itself.",
@@ -102,10 +104,10 @@ function spreadOf(writers: Some<PartitionWriter>, ledger: Ledger): Spread | unde
   // Producers that aren't in the capture may fill the other partitions.
   const others = partitionsOfTopic(topic, ledger).filter((own) => own.index !== hot[0].partition.index);
   const total = records + sumOf(others, (own) => Math.max(growthOf(own), sentTo(ledger.producers.writes.all.of(own))));
-  if (!listed || listed.grownAt > 0 || records < MIN_RECORDS) return undefined;
-  const partitions = listed.leaders.length;
+  const partitions = listed?.leaders.length ?? watchedCountOf([hot[0].partition, ...others]);
+  if ((listed?.grownAt ?? 0) > 0 || partitions === 0 || records < MIN_RECORDS) return undefined;
   if (records / total < Math.max(MIN_SHARE, 1.9 / partitions)) return undefined;
-  if (![...new Set(listed.leaders)].every((id) => isCaptured(id, hot[0], ledger))) return undefined;
+  if (![...new Set(listed?.leaders)].every((id) => isCaptured(id, hot[0], ledger))) return undefined;
   const sample = ledger.producers.keys.all.get(topic);
   const keyShare = sample?.records
     ? (highest([...sample.trails.values()], (trail) => trail.records)?.records ?? 0) / sample.records
@@ -115,6 +117,12 @@ function spreadOf(writers: Some<PartitionWriter>, ledger: Ledger): Spread | unde
     hot.some(({ bytes, first, last }) => bytes >= STICKY_BYTES && last - first >= STICKY_SECONDS) &&
     records / total >= 0.95;
   return hasKeys || isBeyondSticky ? { topic, hot, records, total, partitions, keyShare } : undefined;
+}
+
+/** Counts the partitions of a topic without Metadata. It's 0 if they may only be those of one broker. */
+function watchedCountOf(partitions: readonly Partition[]): number {
+  const indexes = new Set(partitions.flatMap(({ index, end }) => (end.last === undefined ? [] : index)));
+  return indexes.size >= MIN_WATCHED && [...indexes].every((index) => index < indexes.size) ? indexes.size : 0;
 }
 
 function growthOf({ end: { points } }: Partition): number {

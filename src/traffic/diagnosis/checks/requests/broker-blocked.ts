@@ -13,8 +13,13 @@ export const blockedRequests: Cause<Unanswered> = {
   fits({ call, resends, since }, ledger) {
     const broker = ledger.brokers.all.get(call.broker);
     const staysBlocked = (broker?.unanswered.last ?? 0) > since || !heardSince(call.client, call.broker, since, ledger);
+    // A capture that starts late may lack the packets that TCP sent again.
+    const cantConnect = (broker?.unanswered.last ?? 0) > since && broker!.refusedHosts.has(call.client.host);
     return (
-      resends >= MIN_RESENDS && broker !== undefined && staysBlocked && signOfLife(broker, since, ledger) !== undefined
+      (resends >= MIN_RESENDS || cantConnect) &&
+      broker !== undefined &&
+      staysBlocked &&
+      signOfLife(broker, since, ledger) !== undefined
     );
   },
   keyOf: ({ call }) => call.broker,
@@ -27,7 +32,7 @@ export const blockedRequests: Cause<Unanswered> = {
       during: [since, ledger.end],
       summary: `${capital(theClients(clients))} can't reach ${theBroker(call.broker, ledger)}, although it is up`,
       details: [
-        `${who(call.client)} sent ${call.api} at ${clock(since)}. It got no ACK, so TCP sent it again ${times(resends)}.`,
+        `${who(call.client)} sent ${call.api} at ${clock(since)}. ${resends > 0 ? `It got no ACK, so TCP sent it again ${times(resends)}.` : "It got no response."}`,
         broker.unanswered.count > 0 && `${counted(broker.unanswered.count, "new connection")} got no reply.`,
         signOfLife(broker, since, ledger),
       ],

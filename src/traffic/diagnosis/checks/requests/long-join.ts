@@ -28,7 +28,7 @@ export function deadMemberOf(
   const halfway = time + seconds / 2;
   const silent = assignments.of(group).filter(({ ending, last, client: own, sessionTimeoutMs = SESSION_MS }) => {
     // The capture may have lost its heartbeats or its LeaveGroup.
-    const mayBeLost = gaps.has({ client: own, work: "group", from: last.time, to: time + seconds });
+    const mayBeLost = gaps.has({ client: own, work: "group", from: last.time, to: time });
     if (ending !== undefined || last.time > time || mayBeLost) return false;
     const isBusy = own !== client && own.last > halfway;
     return !isBusy && last.time + sessionTimeoutMs / 1000 > halfway;

@@ -43,6 +43,8 @@ export const unansweredRequests: Check<Unanswered> = {
       all.length > 1 &&
       all.every((own) => own.requestBytes > PACKET_BYTES) &&
       heardSince(client, broker, since, ledger);
+    // The client's other connections to that broker work.
+    const isOneConnection = resends >= MIN_RESENDS && !areAllLarge && heardSince(client, broker, since + 1, ledger);
     const hasRecovered = heardSince(client, broker, last.until, ledger) && call.lastHeard > last.since;
     return {
       isNote: (count < MIN_REPEATS && hasRecovered) || (count === 1 && !hasGivenUp && resends === 0),
@@ -54,14 +56,16 @@ export const unansweredRequests: Check<Unanswered> = {
       details: [
         `${who(client)} sent the request at ${clock(since)}, and ${hasGivenUp ? "closed the connection after" : "was still waiting after"} ${duration(until - since)}.`,
         resends >= MIN_RESENDS &&
-          `TCP had to send it again ${times(resends)}. ${areAllLarge ? "Smaller requests get through, so the network may drop large packets." : "So the network drops it, or the host is down."}`,
+          `TCP had to send it again ${times(resends)}. ${areAllLarge ? "Smaller requests get through, so the network may drop large packets." : isOneConnection ? "A later request got a response on another connection." : "So the network drops it, or the host is down."}`,
         isImpatient &&
           Number.isFinite(allowedSeconds) &&
           `The request itself allows the broker to wait ${duration(allowedSeconds)}.`,
         begunBytes !== undefined && `Only the start of a response of ${amount(begunBytes)} bytes had arrived by then.`,
         count > 1 && `That happened ${times(count)}.`,
       ],
-      fix: fixOf(all[0], isImpatient),
+      fix: isOneConnection
+        ? "A firewall or a NAT may have forgotten the connection, or the network was down for a moment. Capture for longer, to see whether it always follows a pause."
+        : fixOf(all[0], isImpatient),
       evidence: all.map(({ exchange }) => exchange),
       picture: waitPicture(all),
     };
