@@ -221,6 +221,22 @@ export const CORRECTIONS: Correction[] = [
     reason: "`capture` found it, and `log` said that no record matches.",
     covers: [],
   },
+  {
+    since: "0.4.0",
+    area: "`diagnose`",
+    changesExitCode: true,
+    now: "One error or closed connection is a problem if the client then stops. So is a member whose topic nobody gets, and retention that deletes new records because of their timestamps.",
+    reason: "It found no problem, or advised more partitions.",
+    covers: [],
+  },
+  {
+    since: "0.4.0",
+    area: "`diagnose`",
+    changesExitCode: true,
+    now: "`hot-partition` is a note unless a group falls behind or has members to spare. `tiny-batches` is a note unless the requests take a quarter of the producer's time.",
+    reason: "A pattern without harm counted as a problem.",
+    covers: [],
+  },
   ...RELEASED_CORRECTIONS,
 ];
 

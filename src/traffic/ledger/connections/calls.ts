@@ -21,6 +21,8 @@ export interface Call {
   fruitful: number;
   /** The time of the last response that the client got. */
   lastHeard: number;
+  /** The time of the last one that the capture has in full. */
+  lastWhole: number;
   slow: SlowResponses | undefined;
   /** The connections on which such a request was the first without a response: the first and the latest ones. */
   hangs: Hang[];
@@ -52,6 +54,8 @@ export interface Hang {
   /** How long the broker may have held the request on purpose. */
   allowedSeconds: number;
   hasGivenUp: boolean;
+  /** Whether the capture has neither the start of the connection nor a response on it. A lost response then leaves no gap. */
+  isFirstSeen: boolean;
   /** How long the connection had been silent before the request. */
   idleSeconds: number;
   /** How often TCP sent the request again for lack of an ACK. */
@@ -117,6 +121,7 @@ export class Calls {
       answered: 0,
       fruitful: 0,
       lastHeard: 0,
+      lastWhole: 0,
       slow: undefined,
       hangs: [],
       hangCount: 0,
@@ -131,7 +136,10 @@ export class Calls {
 function addResponse(call: Call, exchange: Exchange): void {
   const { latencyMs, queuedMs, maxWaitMs, apiName, connection, time } = exchange;
   call.lastHeard = Math.max(call.lastHeard, timeOf(exchange));
-  if (exchange.flaws.length === 0) call.answered++;
+  if (exchange.flaws.length === 0) {
+    call.answered++;
+    call.lastWhole = Math.max(call.lastWhole, timeOf(exchange));
+  }
   // SyncGroup waits for the group's leader.
   if (latencyMs === null || apiName === "SyncGroup") return;
   const ownMs = Math.max(latencyMs - queuedMs - maxWaitMs, 0);
@@ -162,6 +170,7 @@ function addHang(call: Call, exchange: Exchange, open: OpenConnection, now: numb
     until,
     allowedSeconds: apiName === "SyncGroup" ? Number.POSITIVE_INFINITY : maxWaitMs / 1000,
     hasGivenUp: outcome === "closed-by-client" || outcome === "response",
+    isFirstSeen: !connection.hasStart && !open.hasResponse && flaws.length === 0,
     idleSeconds: Math.max(since - open.lastEnded, 0),
     resends,
     requestBytes: exchange.requestBytes,

@@ -3,7 +3,7 @@ import { describe } from "vitest";
 import { errorCodes } from "../../../../src/core/messages/index.ts";
 import { ACK, FIN, SYN } from "../../capture/tcp-script.ts";
 import { beMember, every } from "../member.ts";
-import { range, spread } from "../script.ts";
+import { Peer, range, spread } from "../script.ts";
 import { verdicts } from "../verdicts.ts";
 
 describe("advertised-address: a client repeats Metadata and gets no further", () => {
@@ -447,6 +447,24 @@ describe("unanswered-requests and persistent-error: the capture lacks the respon
       [{ goesOn: true }, "nothing"],
       [{ closer: "broker" }, "problem persistent-error"],
       [{ closer: "broker", goesOn: true }, "nothing"],
+    ],
+  );
+});
+
+describe("a connection from before the capture gets no response", () => {
+  verdicts(
+    { hadResponse: false, cantConnect: false },
+    (script, { hadResponse, cantConnect }) => {
+      const app = new Peer("app", script.socket(), new Map());
+      if (hadResponse) app.listOffsets(0, 0);
+      app.ask(1, "ListOffsets", {}, null).close(6);
+      if (cantConnect) script.socket()(6, "client", SYN);
+      script.connect("other", { host: 101 }).listOffsets(0, 0).listOffsets(10, 0);
+    },
+    [
+      [{}, "nothing"],
+      [{ hadResponse: true }, "problem unanswered-requests"],
+      [{ cantConnect: true }, "problem broker-blocked"],
     ],
   );
 });

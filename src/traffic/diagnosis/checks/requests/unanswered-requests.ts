@@ -45,7 +45,7 @@ export const unansweredRequests: Check<Unanswered> = {
       heardSince(client, broker, since, ledger);
     // The client's other connections to that broker work.
     const isOneConnection = resends >= MIN_RESENDS && !areAllLarge && heardSince(client, broker, since + 1, ledger);
-    const hasRecovered = heardSince(client, broker, last.until, ledger) && call.lastHeard > last.since;
+    const hasRecovered = heardSince(client, broker, last.until, ledger) && call.lastWhole > last.since;
     return {
       isNote: (count < MIN_REPEATS && hasRecovered) || (count === 1 && !hasGivenUp && resends === 0),
       subjects: [broker, client.name, call.group ?? call.topic],
@@ -91,6 +91,8 @@ function counts(hang: Unanswered, ledger: Ledger): boolean {
     gaps.has({ client: call.client, broker: call.broker, from: since, to: until }) ||
     (call.api === "ApiVersions" && heardSince(call.client, call.broker, since, ledger));
   if (call.client.throttles || mayBeLost) return false;
+  // Unless new connections fail too, such a request may have had its response.
+  if (hang.isFirstSeen && (brokers.all.get(call.broker)?.unanswered.last ?? 0) <= since) return false;
   const overdue = until - since - allowedSeconds;
   // The capture of this broker may have ended before that of others.
   const isWatched = (brokers.all.get(call.broker)?.lastResponse ?? 0) >= since + WAITING_SECONDS;
