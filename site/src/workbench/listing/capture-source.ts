@@ -1,6 +1,6 @@
 import { type Blindspot, Coverage, listedRowOf, Summarizer, type Summary } from "kafka-wire/internal/analysis";
 import { defaultCatalog } from "kafka-wire/internal/catalog";
-import { reportOf } from "kafka-wire/internal/diagnosis";
+import { profilesOf, reportOf } from "kafka-wire/internal/diagnosis";
 import { CaptureFiles, type DissectedMessage, messagesOf, subjectOf, TopicNames } from "kafka-wire/internal/dissect";
 import { flowOverviewOf, Ledger } from "kafka-wire/internal/ledger";
 import { amountOf, delay } from "kafka-wire/internal/text";
@@ -54,6 +54,7 @@ export const captureSource: Source = async (reading) => {
   }
   return (entries) => {
     const report = reportOf(ledger, notes);
+    Object.assign(report, profilesOf(ledger, report.findings));
     if (reading.hasEnough)
       report.notChecked.unshift("The traffic after the end of the list. kwire diagnose reads the whole file.");
     const { summary } = summarizer;

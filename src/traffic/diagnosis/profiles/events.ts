@@ -38,6 +38,7 @@ export const membershipsOf: (client: SeenClient, ledger: Ledger) => readonly { i
 export function eventsOf(activity: Activity, ledger: Ledger): { events: ShownEvent[]; omittedEvents: number } {
   const { client, timeline } = activity;
   const found = [
+    ...refusalsOf(client, ledger),
     ...membershipsOf(client, ledger).map(({ id, member }) => departuresOf(id, member)),
     ...errorsOf(client, ledger),
     ...callsOfClient(client, ledger).flatMap((call) => troublesOf(call, ledger)),
@@ -137,6 +138,17 @@ function partitionsText(indexes: number[]): string {
 function departuresOf(id: string, { departures, removed, reason }: GroupMember): Found {
   const verb = removed === 0 ? "Left" : removed === departures.count ? "Was removed from" : "Left or was removed from";
   return found("leave", `${verb} ${named("group", id)}${reason ? `: ${cited(reason)}` : ""}`, departures);
+}
+
+/** The subscriptions or assignments from other members after which a client gave up. */
+function refusalsOf(client: SeenClient, ledger: Ledger): Found[] {
+  return membershipsOf(client, ledger).flatMap(({ id }) => {
+    const refused = ledger.assignments.handovers.all.get(`${client.key} ${id}`)?.refused;
+    if (!refused?.first.misfit) return [];
+    const { version, fieldsOf } = refused.first.misfit;
+    const detail = fieldsOf === undefined ? "" : ` (v${version} with the fields of v${fieldsOf})`;
+    return found("error", `Got a malformed ${refused.first.of}${detail}, and gave up`, refused.times);
+  });
 }
 
 /** The ledger counts an error for each partition. Here, a response counts once. */

@@ -1,21 +1,10 @@
 // The lines of a profile, for the command, the HTML report and the workbench.
 import { CLIENT_SETTINGS, type ClientSettingName, findSetting } from "../../../causes/advice/index.ts";
 import { groupsOf, sumOf } from "../../../core/collections/index.ts";
-import {
-  amount,
-  amountOf,
-  capital,
-  delay,
-  duration,
-  grouped,
-  named,
-  quoted,
-  rate,
-  times,
-} from "../../../core/text/index.ts";
+import { amount, amountOf, capital, delay, grouped, named, quoted, rate, times } from "../../../core/text/index.ts";
 import { type Activity, type Ledger, type SeenClient, settingsInOrder } from "../../ledger/index.ts";
 import { callsOfClient } from "../lookups.ts";
-import type { ClientEvent, ClientWork, ShownProfile } from "./profile.ts";
+import type { ClientWork, ShownProfile } from "./profile.ts";
 import { readingsOfClient } from "./readings.ts";
 import type { TimeUse } from "./time-use.ts";
 
@@ -54,12 +43,6 @@ export function workFacts(work: ClientWork, topics: readonly string[], client: S
   facts.push(["Time", `${capital(sharesText(time))}.${roundTrip}`]);
   facts.push(["Limit", limit ? `${PARTS[limit.by].limit}. ${limit.text}` : "Nothing on the wire proves a limit."]);
   return facts;
-}
-
-/** Adds the repeats to the text of an event: `7 times from 3.0 s to 58 s`. */
-export function eventText({ text, count, first, last }: ClientEvent): string {
-  if (count === 1) return text;
-  return `${text}, ${times(count)}${last - first < 1 ? "" : ` from ${duration(first)} to ${duration(last)}`}`;
 }
 
 /** Without a setting of the same meaning in its library, it is Java's name. */

@@ -1,3 +1,4 @@
+import { duration, times } from "../../../core/text/index.ts";
 import type { Point } from "../../ledger/index.ts";
 
 /** What the traffic shows of one client ID on one host. */
@@ -76,4 +77,10 @@ export interface ShownProfile extends ClientProfile {
 /** Leaves out what is only for people. */
 export function toProfile({ title: _, facts: _facts, events, ...profile }: ShownProfile): ClientProfile {
   return { ...profile, events: events.map(({ marks: _marks, isRoutine: _isRoutine, ...event }) => event) };
+}
+
+/** Adds the repeats to the text of an event: `7 times from 3.0 s to 58 s`. */
+export function eventText({ text, count, first, last }: ClientEvent): string {
+  if (count === 1) return text;
+  return `${text}, ${times(count)}${last - first < 1 ? "" : ` from ${duration(first)} to ${duration(last)}`}`;
 }

@@ -7,6 +7,7 @@ import type { Scope } from "../scope.ts";
 import type { TabPanel } from "../tabs.ts";
 import { FindingsPanel } from "./findings-panel.ts";
 import { FlowPicture } from "./flow-picture.ts";
+import { ProfilesPanel } from "./profiles-panel.ts";
 import { ScopeButtons } from "./scope-buttons.ts";
 import type { SortableTable } from "./sortable-table.ts";
 import { type ClientRow, clientTable, type PartitionRow, partitionRowsOf, partitionTable } from "./tables.ts";
@@ -20,7 +21,7 @@ export interface OverviewEvents {
   setScope(scope: Scope): void;
 }
 
-/** The findings of a capture, the picture of its flows, and the tables of its clients and partitions. */
+/** The findings of a capture, the picture of its flows, its clients with their profiles, and its partitions. */
 export class OverviewTab implements TabPanel {
   readonly element: HTMLElement = make("div", { className: "overview" });
   readonly #events: OverviewEvents;
@@ -28,6 +29,7 @@ export class OverviewTab implements TabPanel {
   readonly #buttons: ScopeButtons;
   readonly #flows: FlowPicture;
   readonly #clients: SortableTable<ClientRow>;
+  readonly #profiles: ProfilesPanel;
   readonly #partitions: SortableTable<PartitionRow>;
   readonly #links = make("p", { className: "leads" });
   readonly #sum = make("p", { className: "soft" });
@@ -41,8 +43,11 @@ export class OverviewTab implements TabPanel {
     this.#buttons = new ScopeButtons(events.setScope);
     this.#flows = new FlowPicture(this.#buttons);
     this.#clients = clientTable(this.#buttons);
+    this.#profiles = new ProfilesPanel((number) => events.showExchange(number));
     this.#partitions = partitionTable(this.#buttons);
-    const parts = [this.#findings, this.#flows, this.#clients, this.#partitions].map(({ element }) => element);
+    const parts = [this.#findings, this.#flows, this.#clients, this.#profiles, this.#partitions].map(
+      ({ element }) => element,
+    );
     this.element.append(parts[0]!, this.#links, ...parts.slice(1), this.#sum);
   }
 
@@ -59,6 +64,7 @@ export class OverviewTab implements TabPanel {
     const focused = this.element.querySelector<HTMLElement>("button:focus")?.dataset.key;
     this.#drawn = listing;
     if (report && report !== before?.report) this.#findings.show(report);
+    if (report && report !== before?.report) this.#profiles.show(report);
     if (report && figures && figures !== before?.figures) this.#showFigures(figures, report);
     this.#links.replaceChildren(...this.#linksOf(entries));
     this.#sum.textContent = sum;
@@ -70,6 +76,7 @@ export class OverviewTab implements TabPanel {
   /** Marks what the other tabs are filtered by. */
   setScope(scope: Scope): void {
     this.#buttons.mark(this.element, scope);
+    this.#profiles.setScope(scope);
   }
 
   /** Releases the pictures. */

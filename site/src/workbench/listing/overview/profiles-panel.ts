@@ -1,0 +1,93 @@
+import type { DiagnosisReport, ShownProfile } from "kafka-wire/internal/diagnosis";
+import { amountOf } from "kafka-wire/internal/text";
+import { button, make, withCode } from "../../dom.ts";
+import type { Scope } from "../scope.ts";
+import { eventTimeline } from "./event-timeline.ts";
+
+const PAGE = 10;
+
+/** The profiles of the clients in the chosen scope, each folded. */
+export class ProfilesPanel {
+  readonly element: HTMLElement = make("section", { className: "profiles", ariaLabel: "Profiles", hidden: true });
+  readonly #showExchange: (number: number) => void;
+  /** What the reader has opened or closed, by title. */
+  readonly #isOpen = new Map<string, boolean>();
+  #report: DiagnosisReport | undefined;
+  #scope: Scope = {};
+  #limit = PAGE;
+
+  constructor(showExchange: (number: number) => void) {
+    this.#showExchange = showExchange;
+  }
+
+  show(report: DiagnosisReport): void {
+    this.#report = report;
+    this.#draw();
+  }
+
+  setScope(scope: Scope): void {
+    this.#scope = scope;
+    this.#draw();
+  }
+
+  #draw(): void {
+    const { clients = [], omittedClients = 0, start = 0, end = 0 } = this.#report ?? {};
+    const chosen = clients.filter((profile) => isIn(profile, this.#scope));
+    const folds = chosen
+      .slice(0, this.#limit)
+      .map((profile) => this.#foldOf(profile, end - start, chosen.length === 1));
+    this.element.hidden = chosen.length + omittedClients === 0;
+    this.element.replaceChildren(make("h2", {}, "Profiles"), ...folds);
+    if (chosen.length > folds.length) {
+      const text = `Show ${amountOf(chosen.length - folds.length, "more client")}`;
+      this.element.append(button(text, () => this.#showAll(), { className: "link" }));
+    }
+    if (omittedClients === 0) return;
+    const text = `There are too many clients, so ${amountOf(omittedClients, "client")} got no profile.`;
+    this.element.append(make("p", { className: "soft" }, text));
+  }
+
+  #showAll(): void {
+    const firstNew = this.#limit;
+    this.#limit = Number.POSITIVE_INFINITY;
+    this.#draw();
+    this.element.querySelectorAll("summary")[firstNew]?.focus();
+  }
+
+  /** Its content is made when it is first opened. */
+  #foldOf(profile: ShownProfile, seconds: number, isOnly: boolean): HTMLElement {
+    const { title, work } = profile;
+    const summary = make("summary", {}, ...withCode(title));
+    if (work.some(({ limit }) => limit)) summary.append(" ", make("b", {}, "Limited"));
+    const fold = make("details", { open: this.#isOpen.get(title) ?? isOnly }, summary);
+    const fill = (): void => {
+      if (fold.open && !summary.nextSibling) fold.append(...this.#contentOf(profile, seconds));
+    };
+    summary.addEventListener("click", () => this.#isOpen.set(title, !fold.open));
+    fold.addEventListener("toggle", fill);
+    fill();
+    return fold;
+  }
+
+  #contentOf({ facts, events, omittedEvents }: ShownProfile, seconds: number): HTMLElement[] {
+    const rows = facts.map(([label, text]) => rowOf(label, ...withCode(text)));
+    rows.push(rowOf("Events", events.length > 0 ? "Choose a mark to open its exchange." : "None."));
+    const parts: HTMLElement[] = [make("dl", {}, ...rows)];
+    if (events.length > 0) parts.push(eventTimeline(events, seconds, this.#showExchange));
+    if (omittedEvents > 0)
+      parts.push(
+        make("p", { className: "soft" }, `The timeline is full, and lacks ${amountOf(omittedEvents, "event")}.`),
+      );
+    return parts;
+  }
+}
+
+function rowOf(label: string, ...content: (Node | string)[]): HTMLElement {
+  return make("div", {}, make("dt", {}, label), make("dd", {}, ...content));
+}
+
+function isIn({ name, groups, topics }: ShownProfile, { clientId, group, topic }: Scope): boolean {
+  const has = (names: readonly string[], wanted: string | undefined): boolean =>
+    wanted === undefined || names.includes(wanted);
+  return has([name], clientId) && has(groups, group) && has(topics, topic);
+}
