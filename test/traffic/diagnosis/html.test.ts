@@ -24,6 +24,7 @@ test("the page has each finding with its picture and the path of its page, and l
     "Broker 127.0.0.1:21480 stopped responding for 5.3 s",
     "Client <code>support</code> wrote 10 records to topic <code>refunds</code> more than once",
     "Records by topic",
+    "Clients",
     "Not checked",
   ]);
   expect(html).toContain("<title>offset 88, exchange 101</title>");

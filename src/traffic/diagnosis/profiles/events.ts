@@ -4,6 +4,7 @@ import { mistakeLabel } from "../../../core/mistakes/index.ts";
 import { amount, capital, delay, duration, listed, named, quoted } from "../../../core/text/index.ts";
 import {
   type Activity,
+  type Assignment,
   type Call,
   CLOSED,
   type GroupMember,
@@ -14,7 +15,7 @@ import {
   type SeenClient,
   SILENCE_SECONDS,
 } from "../../ledger/index.ts";
-import { callsOfClient, failuresOfClient, lookup } from "../lookups.ts";
+import { assignmentsOfMember, callsOfClient, failuresOfClient, lookup } from "../lookups.ts";
 import { cited, theBroker } from "../words.ts";
 import type { ClientEvent, ShownEvent } from "./profile.ts";
 import { readingsOfClient, topicNameOf } from "./readings.ts";
@@ -38,7 +39,7 @@ export const membershipsOf: (client: SeenClient, ledger: Ledger) => readonly { i
 export function eventsOf(activity: Activity, ledger: Ledger): { events: ShownEvent[]; omittedEvents: number } {
   const { client, timeline } = activity;
   const found = [
-    ...refusalsOf(client, ledger),
+    ...membershipsOf(client, ledger).flatMap(({ id }) => handoversOf(client, id, ledger)),
     ...membershipsOf(client, ledger).map(({ id, member }) => departuresOf(id, member)),
     ...errorsOf(client, ledger),
     ...callsOfClient(client, ledger).flatMap((call) => troublesOf(call, ledger)),
@@ -140,15 +141,23 @@ function departuresOf(id: string, { departures, removed, reason }: GroupMember):
   return found("leave", `${verb} ${named("group", id)}${reason ? `: ${cited(reason)}` : ""}`, departures);
 }
 
-/** The subscriptions or assignments from other members after which a client gave up. */
-function refusalsOf(client: SeenClient, ledger: Ledger): Found[] {
-  return membershipsOf(client, ledger).flatMap(({ id }) => {
-    const refused = ledger.assignments.handovers.all.get(`${client.key} ${id}`)?.refused;
-    if (!refused?.first.misfit) return [];
-    const { version, fieldsOf } = refused.first.misfit;
-    const detail = fieldsOf === undefined ? "" : ` (v${version} with the fields of v${fieldsOf})`;
-    return found("error", `Got a malformed ${refused.first.of}${detail}, and gave up`, refused.times);
-  });
+/** What members write for each other: a client's own malformed subscription, and what it got and didn't go on with. */
+function handoversOf(client: SeenClient, group: string, ledger: Ledger): Found[] {
+  const refused = ledger.assignments.handovers.all.get(`${client.key} ${group}`)?.refused;
+  const own = assignmentsOfMember(client, group, ledger).find(({ misfit }) => misfit);
+  const events = own
+    ? [once("error", `Had joined with ${misfitText("subscription", own.misfit!)}`, own.time, own.exchange)]
+    : [];
+  if (!refused) return events;
+  const { of, misfit } = refused.first;
+  const text = misfit
+    ? `Gave up after it got ${misfitText(of, misfit)}`
+    : "Gave up as the leader, without assigning partitions";
+  return [...events, found("error", text, refused.times)];
+}
+
+function misfitText(of: string, { version, fieldsOf }: NonNullable<Assignment["misfit"]>): string {
+  return `a malformed ${of}${fieldsOf === undefined ? "" : `: v${version} with the fields of v${fieldsOf}`}`;
 }
 
 /** The ledger counts an error for each partition. Here, a response counts once. */

@@ -1,7 +1,7 @@
 // The lines of a profile, for the command, the HTML report and the workbench.
 import { CLIENT_SETTINGS, type ClientSettingName, findSetting } from "../../../causes/advice/index.ts";
 import { groupsOf, sumOf } from "../../../core/collections/index.ts";
-import { amount, amountOf, capital, delay, grouped, named, quoted, rate, times } from "../../../core/text/index.ts";
+import { amount, amountOf, capital, delay, grouped, named, quoted, rate } from "../../../core/text/index.ts";
 import { type Activity, type Ledger, type SeenClient, settingsInOrder } from "../../ledger/index.ts";
 import { callsOfClient } from "../lookups.ts";
 import type { ClientWork, ShownProfile } from "./profile.ts";
@@ -35,8 +35,8 @@ export function workFacts(work: ClientWork, topics: readonly string[], client: S
     role === "other"
       ? ["Requests", requestsText(client, ledger)]
       : [role === "producer" ? "Writes" : "Reads", recordsText(work, topics)],
+    ...(role === "consumer" ? commitFacts(client, ledger) : []),
   ];
-  if (role === "consumer") facts.push(...commitFacts(client, ledger));
   if (role === "other" && work.seconds < 1) return facts;
   if (!time) return [...facts, ["Time", "The capture doesn't show it."]];
   const roundTrip = roundTripMs === null ? "" : ` A round trip takes ${delay(roundTripMs)}.`;
@@ -98,17 +98,17 @@ function commitFacts(client: SeenClient, ledger: Ledger): Facts {
   const group = named("group", client.group);
   if (count === 0) {
     const hasOthers = readings.some(({ commit }) => commit?.clients.size);
-    return [
-      [
-        "Commits",
-        hasOthers ? `None of its own. Other clients commit for ${group}.` : `None for ${group} in the capture.`,
-      ],
-    ];
+    const text = hasOthers
+      ? `None of its own. Other clients commit for ${group}.`
+      : `None for ${group} in the capture.`;
+    return [["Commits", text]];
   }
-  const commits = readings.flatMap(({ commit }) => (commit?.clients.has(client) ? commit : []));
+  const commits = readings.flatMap(
+    ({ commit, partition }) => (commit?.clients.has(client) && commit.comparisons.get(partition)) || [],
+  );
   const short = sumOf(commits, ({ shortByOne }) => shortByOne);
   const isShort = short >= 3 && commits.every(({ complete }) => complete === 0);
-  const remark = isShort ? ` It committed the offset of its last record ${times(short)}, and never the next one.` : "";
+  const remark = isShort ? " It commits the offset of its last record, and never the next one." : "";
   const open = readings.flatMap(({ commit, readers: [reader] }) =>
     commit?.latest && commit.clients.has(client) && reader!.client === client && reader!.dataEnd !== undefined
       ? Math.max(reader!.dataEnd - commit.latest.offset, 0)

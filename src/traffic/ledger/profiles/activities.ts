@@ -13,7 +13,7 @@ import type { Producers } from "../writes/producers.ts";
 import { isConfirmed } from "../writes/write-try.ts";
 import { Activity } from "./activity.ts";
 import { BrokerLane, Lanes, type Path } from "./lane.ts";
-import { addJoin, addSeek, Holdings } from "./moves.ts";
+import { addJoin, addSeek, HeldPartitions } from "./moves.ts";
 import { readProduceSettings, readSettings, shortened } from "./wire-settings.ts";
 
 /** A shorter pause isn't an event. Consumers send a heartbeat every 3 or 5 s. */
@@ -51,7 +51,7 @@ export class Activities {
   readonly #producers: Producers;
   readonly #gaps: Gaps;
   readonly #paths = new BoundedMap<string, Path>(MAX_LANES);
-  readonly #holdings = new Holdings();
+  readonly #held = new HeldPartitions();
   readonly #room = { left: TIMELINE_ROOM };
   #lanes = 0;
   /** What the partitions of the current Fetch response have had so far. */
@@ -143,7 +143,7 @@ export class Activities {
     const activity = this.all.get(client);
     if (!activity || !assigned) return;
     activity.assignedAt = timeOf(exchange);
-    this.#holdings.add(activity, memberId, assigned, exchange);
+    this.#held.add(activity, memberId, assigned, exchange);
     forgetRecords(activity);
   }
 

@@ -51,7 +51,7 @@ export function addSeek(activity: Activity, reader: PartitionReader, exchange: E
 }
 
 /** Compares each assignment of a member with the one before. */
-export class Holdings {
+export class HeldPartitions {
   /** By member ID, the oldest first. */
   readonly #held = new Map<string, PartitionSet>();
   #size = 0;

@@ -27,7 +27,7 @@ test.each([
   [
     "mixed-libraries-kafka-go",
     "--client-id=forecaster",
-    /#236 .* as its leader\n.*#240 +Left[\s\S]*#442 +Got no partitions/,
+    /#236 .* as its leader\n.*#240 +Gave up as the leader[\s\S]*v1 with the fields of v0[\s\S]*#442 +Got no partitions/,
   ],
   [
     "sink-rewinds-connect",

@@ -70,7 +70,7 @@ export class ProfilesPanel {
   }
 
   #contentOf({ facts, events, omittedEvents }: ShownProfile, seconds: number): HTMLElement[] {
-    const rows = facts.map(([label, text]) => rowOf(label, ...withCode(text)));
+    const rows = facts.map(([label, text]) => rowOf(label, text));
     rows.push(rowOf("Events", events.length > 0 ? "Choose a mark to open its exchange." : "None."));
     const parts: HTMLElement[] = [make("dl", {}, ...rows)];
     if (events.length > 0) parts.push(eventTimeline(events, seconds, this.#showExchange));
@@ -82,8 +82,8 @@ export class ProfilesPanel {
   }
 }
 
-function rowOf(label: string, ...content: (Node | string)[]): HTMLElement {
-  return make("div", {}, make("dt", {}, label), make("dd", {}, ...content));
+function rowOf(label: string, text: string): HTMLElement {
+  return make("div", {}, make("dt", {}, label), make("dd", {}, ...withCode(text)));
 }
 
 function isIn({ name, groups, topics }: ShownProfile, { clientId, group, topic }: Scope): boolean {
