@@ -2,6 +2,7 @@ import { highest, PairMap } from "../../../core/collections/index.ts";
 import type { Brokers } from "../connections/brokers.ts";
 import type { SeenClient } from "../connections/clients.ts";
 import type { Partition } from "../partitions/partition.ts";
+import type { Partitions } from "../partitions/partitions.ts";
 import type { ClusterDirectory } from "../probe/cluster-directory.ts";
 import type { Readers } from "../reads/fetches.ts";
 import type { PartitionReader } from "../reads/partition-reader.ts";
@@ -32,6 +33,7 @@ type Parts = {
   groups: Groups;
   assignments: Assignments;
   brokers: Brokers;
+  partitions: Partitions;
   directory: ClusterDirectory | undefined;
 };
 
