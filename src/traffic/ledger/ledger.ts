@@ -52,8 +52,6 @@ export class Ledger {
   exchanges = 0;
   start = 0;
   end = 0;
-  /** The time up to which messages may be missing. Undefined if the capture has them all, as far as TCP shows. */
-  lastGap: number | undefined;
   #readings: PartitionReading[] | undefined;
   #twins: Map<Partition, Partition> | undefined;
 
@@ -220,8 +218,6 @@ export class Ledger {
     const from = Math.min(startOf(exchange), lacksBytes ? connection.lastEnded : this.end);
     this.gaps.add({ host: client.host, client, broker, apis, from, to: timeOf(exchange) }, this.end);
     connection.lastGap = exchange.number;
-    this.lastGap = this.end;
-    client.hasGaps = true;
   }
 
   /** Takes bytes that are missing after the last exchange of a connection. */
@@ -237,7 +233,5 @@ export class Ledger {
       },
       this.end,
     );
-    this.lastGap = this.end;
-    if (open) open.client.hasGaps = true;
   }
 }

@@ -28,7 +28,7 @@ const ledgerAfter = (play: (peer: Peer) => unknown) =>
 
 test("a ledger has the span and the number of its exchanges", async () => {
   const ledger = await ledgerAfter((peer) => peer.produce(2, { latency: 1 }));
-  expect(plain(ledger)).toMatchObject({ start: 1, end: 3, exchanges: 2, lastGap: undefined, injected: {} });
+  expect(plain(ledger)).toMatchObject({ start: 1, end: 3, exchanges: 2, gaps: { last: undefined }, injected: {} });
   expect(ledger.overflows).toEqual([]);
 });
 
@@ -50,8 +50,8 @@ describe("a gap", () => {
     ["isn't a clean close", (peer) => peer.close(3), undefined],
   ])("%s", async (_, play, lastGap) => {
     const ledger = await ledgerAfter(play);
-    expect(plain(ledger)).toMatchObject({ lastGap });
-    expect(plainAll(ledger.clients.all.values())).toMatchObject([{ hasGaps: lastGap !== undefined }]);
+    expect(plain(ledger.gaps)).toEqual({ last: lastGap });
+    expect([...ledger.clients.all.values()].map((client) => ledger.gaps.has({ client }))).toEqual([lastGap !== undefined]);
   });
 });
 

@@ -35,7 +35,7 @@ function shortOf(value: unknown): unknown {
   if (value instanceof Occurrences) return value.series.points.map(([time]) => shortOf(time));
   if (value instanceof Series || value instanceof Sample)
     return shortOf(value.points.map((point) => point.slice(0, 2)));
-  if (value instanceof Partition || "hasGaps" in value) return (value as { name: string }).name;
+  if (value instanceof Partition || "lastWork" in value) return (value as { name: string }).name;
   if (value instanceof Map) return plain(Object.fromEntries(value));
   return Array.isArray(value) || value instanceof Set ? Array.from(value, shortOf) : plain(value);
 }

@@ -33,6 +33,7 @@ import { redeliveredRecords } from "./reading/redelivered-records.ts";
 import { repeatedRecords } from "./reading/repeated-records.ts";
 import { skippedRecords } from "./reading/skipped-records.ts";
 import { stuckConsumer } from "./reading/stuck-consumer.ts";
+import { unclaimedPartitions } from "./reading/unclaimed-partitions.ts";
 import { unreadRecords } from "./reading/unread-records.ts";
 import { advertisedAddress } from "./requests/advertised-address.ts";
 import { blockedConnecting, blockedRequests } from "./requests/broker-blocked.ts";
@@ -122,6 +123,7 @@ export const CHECKS: readonly ExplainedCheck[] = [
   explained(redeliveredRecords),
   explained(consumerLag),
   explained(unreadRecords, [mixedSubscriptions]),
+  explained(unclaimedPartitions),
   explained(repeatedRecords),
   explained(abortedRecords),
 

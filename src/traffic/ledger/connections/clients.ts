@@ -26,8 +26,6 @@ export interface SeenClient extends FrameworkUse {
   lastWork: number;
   /** When it last closed a connection. Infinite if one was still open when the capture ended. */
   lastClose: number;
-  /** Whether the capture lacks some of its bytes. */
-  hasGaps: boolean;
   apiVersionsVersion: number;
   metadataVersion: number;
   throttles:
@@ -84,7 +82,6 @@ export class Clients {
       hasWorked: false,
       lastWork: 0,
       lastClose: 0,
-      hasGaps: false,
       apiVersionsVersion: -1,
       metadataVersion: -1,
       throttles: undefined,

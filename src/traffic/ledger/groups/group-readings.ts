@@ -28,6 +28,7 @@ export interface PartitionReading {
 }
 
 type Parts = {
+  partitions: Partitions;
   readers: Readers;
   commits: Commits;
   groups: Groups;

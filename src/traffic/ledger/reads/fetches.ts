@@ -145,7 +145,7 @@ export class Readers {
     // The offset of a session only stays the same while no records come. So the first batch begins there.
     const start = offset ?? fetched?.first?.baseOffset;
     if (start !== undefined) reader.receive(start, fetched, exchange);
-    else reader.interrupt();
+    else reader.loseTrack();
     this.onFetched?.(reader, fetched, Number(reader.isReadCommitted ? lastStableOffset : highWatermark), exchange);
     if (offset === undefined && fetched && !isWhollyNew(fetched, reader, exchange)) reader.isExact = false;
     if ((fetched?.end ?? highWatermark) < highWatermark) reader.waitedSeconds += (exchange.latencyMs ?? 0) / 1000;

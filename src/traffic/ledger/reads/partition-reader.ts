@@ -66,17 +66,19 @@ export class PartitionReader {
   isReadCommitted = false;
   maxWaitMs = 0;
   minBytes = 0;
-  /** The offset that it last went back to, although it already had its records. */
-  rewind: { offset: number; fetches: Occurrences; onSameConnection: number } | undefined;
+  /** The offset that it last went back to, although it already had its records, and since when it has been there. */
+  rewind: { offset: number; since: number; fetches: Occurrences; onSameConnection: number } | undefined;
   /** Its first offset that was out of range, and where it went on. With `isSeek`, it had been reading at another one. */
   reset: (Sighting & { from: number; to: number | undefined; isSeek: boolean; evidence: number[] }) | undefined;
   share: ShareCounts | undefined;
   /** The connection of the last response, or 0 if that had an error or couldn't be read. */
   #steadyOn = 0;
+  /** The same, but only an error ends it. */
+  #lastOn = 0;
   /** The number of that exchange. */
   #steadyAt = 0;
   /** The last fetch that returned records. */
-  #delivered = { offset: -1, connection: 0 };
+  #delivered = { offset: -1, connection: 0, time: 0 };
   #connection: OpenConnection | undefined;
   /** The connection that had the partition before another one to the same broker, and when that one took over. */
   #replaced: { connection: OpenConnection; time: number } | undefined;
@@ -128,9 +130,9 @@ export class PartitionReader {
     return isKnown ? this.offset : undefined;
   }
 
-  /** If the capture lacks messages since the last response, a jump isn't a seek. */
+  /** Takes note if the capture lacks messages since the last response. */
   noticeGap({ lastGap }: OpenConnection): void {
-    if (lastGap > this.#steadyAt) this.interrupt();
+    if (lastGap > this.#steadyAt) this.loseTrack();
   }
 
   /** Takes a response that says that an offset is out of range. */
@@ -140,8 +142,14 @@ export class PartitionReader {
     this.reset ??= { from, to: undefined, isSeek, time: timeOf(exchange), exchange: number, evidence: [number] };
   }
 
-  /** Takes a response with an error, or one that leaves its position unknown. */
+  /** Takes a response with an error. */
   interrupt(): void {
+    this.#lastOn = 0;
+    this.loseTrack();
+  }
+
+  /** Takes a response that leaves its position unknown. */
+  loseTrack(): void {
     this.#steadyOn = 0;
   }
 
@@ -150,6 +158,7 @@ export class PartitionReader {
     const { id } = exchange.connection;
     const run = this.#runAt(offset, exchange);
     this.#steadyOn = id;
+    this.#lastOn = id;
     this.#steadyAt = exchange.number;
     if (!fetched) return;
     this.records += fetched.count;
@@ -170,19 +179,25 @@ export class PartitionReader {
       this.aborts.add(exchange);
     }
     if (offset <= this.#delivered.offset) {
-      if (this.rewind?.offset !== offset) this.rewind = { offset, fetches: new Occurrences(), onSameConnection: 0 };
+      if (this.rewind?.offset !== offset) {
+        const since = offset === this.#delivered.offset ? this.#delivered.time : timeOf(exchange);
+        this.rewind = { offset, since, fetches: new Occurrences(), onSameConnection: 0 };
+      }
       this.rewind.fetches.add(exchange);
       if (id === this.#delivered.connection) this.rewind.onSameConnection++;
     }
     this.#delivered.offset = offset;
     this.#delivered.connection = id;
+    this.#delivered.time = timeOf(exchange);
   }
 
   #runAt(offset: number, exchange: Exchange): ReadRun {
     const last = this.runs.at(-1);
     if (last?.end === offset) return last;
     const time = startOf(exchange);
-    const seekFrom = this.#steadyOn === exchange.connection.id ? last?.end : undefined;
+    // Missing messages can look like a jump forward, but not like one back.
+    const connection = offset < (last?.end ?? 0) ? this.#lastOn : this.#steadyOn;
+    const seekFrom = connection === exchange.connection.id ? last?.end : undefined;
     const run = { start: offset, end: offset, time, last: time, exchange: exchange.number, seekFrom, steps: 0 };
     if (this.runs.push(run) > MAX_RUNS) this.runs.splice(1, 1);
     return run;

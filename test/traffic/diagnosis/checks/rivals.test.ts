@@ -49,7 +49,7 @@ describe("a consumer gets the same records again", () => {
 
   test.for([
     [4.9, ""],
-    [10.1, "problem stuck-consumer"],
+    [5.1, "problem stuck-consumer"],
   ] as const)("twice, %d s apart", async ([pause, verdict]) => {
     const script = new Script();
     const app = beMember(script.connect("app"), { until: 2 * pause });
@@ -165,6 +165,32 @@ test.for([
     writer.produce(at);
     const topics = [{ name: "clicks", partitions: [{ committedOffset: BigInt(at + 1) }] }];
     app.read(at, at, 1, { topic: "clicks" }).ask(at, "OffsetCommit", { groupId: "g", topics }, {});
+  }
+  expect(await textOf(script)).toMatch(text);
+});
+
+test("a lag shows in commits and writes alone", async () => {
+  const script = new Script();
+  const [writer, app] = [script.connect("writer"), script.connect("app")];
+  for (const at of range(20)) {
+    writer.produce(at, { count: 50 });
+    app.commit(at, at);
+  }
+  expect(await textOf(script)).toMatch(/^problem consumer-lag.*from 50 to 981 records/);
+});
+
+test.for([
+  [101, /^note unread-records No member of group `g` in the capture reads partition `orders-1`/],
+  [100, /^$/],
+] as const)("after a late start, host %d writes a partition that no member reads", async ([host, text]) => {
+  const script = new Script();
+  const [writer, app] = [script.connect("writer", { host }), script.connect("app")];
+  for (const at of range(20)) {
+    writer.produce(at).produce(at, { partition: 1 });
+    app
+      .read(at, at, 1)
+      .commit(at, at + 1)
+      .ask(at, "Heartbeat", { groupId: "g", memberId: "m" }, {});
   }
   expect(await textOf(script)).toMatch(text);
 });

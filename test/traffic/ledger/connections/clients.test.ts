@@ -37,7 +37,6 @@ test("a client that only finds brokers and logs in hasn't worked", async () => {
     hasWorked: false,
     lastWork: 0,
     isSecured: true,
-    hasGaps: false,
     throttles: undefined,
   });
   expect(client).toMatchObject({ apiVersionsVersion: 2, metadataVersion: 5 });

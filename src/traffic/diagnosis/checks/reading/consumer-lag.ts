@@ -1,7 +1,7 @@
 import { adjust, command } from "../../../../causes/advice/index.ts";
 import { highest, type Some } from "../../../../core/collections/index.ts";
 import { amount, amountOf, capital, duration, named, rate } from "../../../../core/text/index.ts";
-import type { Ledger, PartitionReading, Point, Series } from "../../../ledger/index.ts";
+import type { Ledger, PartitionReading, Point, SeenClient, Series } from "../../../ledger/index.ts";
 import type { Check } from "../../check.ts";
 import { readingsOfTopic } from "../../lookups.ts";
 import { offsetPicture } from "../../picture.ts";
@@ -11,6 +11,8 @@ import { totalLagOf } from "./total-lag.ts";
 /** The lag of a partition at two times. */
 interface Lag {
   reading: PartitionReading;
+  /** The one that fetches. If the capture has no fetch, the one that commits. */
+  client: SeenClient;
   first: Point;
   last: Point;
 }
@@ -26,14 +28,12 @@ export const consumerLag: Check<Lag> = {
   id: "consumer-lag",
   find: ({ readings, gaps }) =>
     readings.flatMap((reading) => lagOf(reading, gaps) ?? []).sort((a, b) => b.last[1] - a.last[1]),
-  keyOf: ({ reading: { named, group, readers } }) => `${named.topic} ${group ?? readers[0]!.client.name}`,
+  keyOf: ({ reading: { named, group }, client }) => `${named.topic} ${group ?? client.name}`,
   describe(lags, ledger) {
-    const [{ reading, first, last }] = lags;
+    const [{ reading, client, first, last }] = lags;
     const { topic } = reading.named;
     const { group } = reading;
-    const { client } = reading.readers[0]!;
-    const clients = lags.map((lag) => lag.reading.readers[0]!.client);
-    const names = clients.map(({ name }) => name);
+    const names = lags.map((lag) => lag.client.name);
     const all = readingsOfTopic(topic, ledger).filter(
       (own) => own.group === group && !own.named.isFormer && (group !== undefined || own.readers[0]!.client === client),
     );
@@ -50,7 +50,7 @@ export const consumerLag: Check<Lag> = {
         `Producers wrote ${rate(total.written)} records per second, and ${theReader(group, client)} handled ${rate(total.read)}.`,
       ],
       fix: fixOf(lags, all),
-      commands: [group && !reading.readers[0]!.share && command("describeGroup", { ...client, group })],
+      commands: [group && !reading.readers[0]?.share && command("describeGroup", { ...client, group })],
       evidence: [last[2], first[2]],
       fields: ["committedOffset", "fetchOffset"],
       picture: offsetPicture(reading),
@@ -60,35 +60,47 @@ export const consumerLag: Check<Lag> = {
 
 /** The time goes to the fetches or to the application. More consumers only help if one has partitions to give away. */
 function fixOf(lags: Some<Lag>, all: readonly PartitionReading[]): string {
-  const [{ reading, first, last }] = lags;
-  const { client, share, waitedSeconds, runs, pace } = reading.readers[0]!;
-  const seconds = Math.max(pace.last - (runs[0]?.time ?? pace.last), last[0] - first[0]);
+  const [{ reading, client, first, last }] = lags;
+  const { share, waitedSeconds = 0, runs, pace } = reading.readers[0] ?? {};
+  const seconds = Math.max(runs?.[0] && pace ? pace.last - runs[0].time : 0, last[0] - first[0]);
   if (waitedSeconds >= WAITING_SHARE * seconds)
     return `${capital(theClient(client))} spends most of its time waiting for Fetch responses. If they are full, ${adjust("raise", client, "max.partition.fetch.bytes")}. Otherwise the network or the broker is slow.`;
   if (share) return "Handle records faster, or add consumers.";
-  const hasSeveral = all.some((other) => other !== reading && other.readers[0]?.client === client);
+  const hasSeveral = all.some((other) => other !== reading && clientOf(other) === client);
   return hasSeveral
     ? "Handle records faster, or add consumers. Each consumer needs its own partition."
     : `Handle records faster. Another consumer only helps if ${theClient(client)} has other partitions to give away. If you add partitions, keys move to other partitions, and their records can get out of order.`;
 }
 
-function lagOf(reading: PartitionReading, gaps: Ledger["gaps"]): Lag | undefined {
-  const { readers, commit, isMixed, partition } = reading;
-  const reader = readers[0];
-  if (!reader) return undefined;
-  // In a gap, the end of the log is only an estimate.
-  const unseenSeconds = gaps.secondsIn({ client: reader.client, work: "reads" });
-  // A client that fetches ahead shows its lag only in its commits.
-  const byCommits = commit && growingLag(reading, commit.offsets, unseenSeconds);
-  // In a session, a response has no entry for a consumer that has caught up.
-  const [lastFetch = 0] = reader.fetched.points.at(-1) ?? [];
-  const hasCaughtUp = (reader.position ?? 0) >= partition.end.valueBy(lastFetch);
-  return byCommits ?? (isMixed || hasCaughtUp ? undefined : growingLag(reading, reader.fetched, unseenSeconds));
+function clientOf({ readers, commit }: PartitionReading): SeenClient | undefined {
+  return readers[0]?.client ?? commit?.clients.values().next().value;
 }
 
-function growingLag(reading: PartitionReading, position: Series, unseenSeconds: number): Lag | undefined {
+function lagOf(reading: PartitionReading, gaps: Ledger["gaps"]): Lag | undefined {
+  const { readers, commit, isMixed, partition } = reading;
+  const [reader] = readers;
+  const client = clientOf(reading);
+  if (!client || partition.end.last === undefined) return undefined;
+  // In a gap, the end of the log is only an estimate.
+  const unseenSeconds = gaps.secondsIn({ client, work: "reads" });
+  // A client that fetches ahead shows its lag only in its commits.
+  let growth = commit && growthOf(reading, commit.offsets, unseenSeconds);
+  if (!growth && reader && !isMixed) {
+    // In a session, a response has no entry for a consumer that has caught up.
+    const [lastFetch = 0] = reader.fetched.points.at(-1) ?? [];
+    const hasCaughtUp = (reader.position ?? 0) >= partition.end.valueBy(lastFetch);
+    growth = hasCaughtUp ? undefined : growthOf(reading, reader.fetched, unseenSeconds);
+  }
+  return growth && { reading, client, ...growth };
+}
+
+function growthOf(
+  reading: PartitionReading,
+  position: Series,
+  unseenSeconds: number,
+): Pick<Lag, "first" | "last"> | undefined {
   const { end, longestHeldSeconds } = reading.partition;
-  const { maxWaitMs } = highest(reading.readers, (reader) => reader.maxWaitMs)!;
+  const { maxWaitMs = 0 } = highest(reading.readers, (reader) => reader.maxWaitMs) ?? {};
   const lags = position.points.map(
     ([time, offset, exchange]): Point => [time, Math.max(end.at(time) - offset, 0), exchange],
   );
@@ -103,7 +115,7 @@ function growingLag(reading: PartitionReading, position: Series, unseenSeconds: 
   const isLarge =
     written > 0 && growth >= Math.max(written * (allowedSeconds + Math.min(unseenSeconds, allowedSeconds)), MIN_GROWTH);
   if (!isLarge || !keepsRising(lags.map(([, lag]) => lag))) return undefined;
-  return { reading, first, last };
+  return { first, last };
 }
 
 /** A burst makes the lag jump and then shrink. So its lowest value must be highest in the last third of the points. */

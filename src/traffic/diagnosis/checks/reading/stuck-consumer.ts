@@ -16,7 +16,7 @@ interface Rewinder {
 const MIN_REPEATS = 4;
 /** Consumers with the same client ID read a new record at the same moment. */
 const MIN_SECONDS = 3;
-/** Two repeats are enough if they are this far apart. */
+/** Two repeats are enough if it has been at the offset for this long. */
 const LONG_SECONDS = 10;
 /** Partitions that go back within this time go back together. */
 const TOGETHER_SECONDS = 2;
@@ -159,9 +159,9 @@ function isStuck(
   const { count, seconds, last } = rewind.fetches;
   // A tool that is run again repeats records too, and so does a member that has timed out before it could commit.
   const repeats = member ? count - 2 * member.forced : rewind.onSameConnection;
-  const isRecent = (fetched.points.at(-1)?.[0] ?? last) - last <= seconds;
   // A group without an offset that restarts may just never commit.
   const isRetry = member && (rewind.onSameConnection >= 2 || commit?.latest?.offset === rewind.offset);
-  const isLong = isRetry && repeats >= 2 && seconds >= LONG_SECONDS;
+  const isRecent = (fetched.points.at(-1)?.[0] ?? last) - last <= seconds;
+  const isLong = isRetry && repeats >= 2 && last - rewind.since >= LONG_SECONDS;
   return isRecent && (isLong || (repeats >= MIN_REPEATS && seconds >= MIN_SECONDS));
 }
