@@ -51,7 +51,9 @@ describe("a gap", () => {
   ])("%s", async (_, play, lastGap) => {
     const ledger = await ledgerAfter(play);
     expect(plain(ledger.gaps)).toEqual({ last: lastGap });
-    expect([...ledger.clients.all.values()].map((client) => ledger.gaps.has({ client }))).toEqual([lastGap !== undefined]);
+    expect([...ledger.clients.all.values()].map((client) => ledger.gaps.has({ client }))).toEqual([
+      lastGap !== undefined,
+    ]);
   });
 });
 

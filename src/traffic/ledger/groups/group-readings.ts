@@ -28,7 +28,6 @@ export interface PartitionReading {
 }
 
 type Parts = {
-  partitions: Partitions;
   readers: Readers;
   commits: Commits;
   groups: Groups;
