@@ -227,7 +227,14 @@ export const CORRECTIONS: Correction[] = [
     changesExitCode: true,
     now: "One error or closed connection is a problem if the client then stops. So is a member whose topic nobody gets, and retention that deletes new records because of their timestamps.",
     reason: "It found no problem, or advised more partitions.",
-    covers: [],
+    covers: [/^diagnose \S+tap-faults\S+ --json: \.output\[0\]\.findings: 4 elements → 5 /],
+  },
+  {
+    since: "0.4.0",
+    area: "`diagnose`",
+    now: "If several causes fit a failed request, the fix lists them, and `commands` has the `kwire` command that tells them apart.",
+    reason: "It named one cause without proof.",
+    covers: [/\.commands: \[\] → \["kwire diagnose --config client\.properties"\]$/],
   },
   {
     since: "0.4.0",

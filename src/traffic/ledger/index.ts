@@ -28,7 +28,7 @@ export type { GroupOffset } from "./groups/commits.ts";
 export type { Comparison } from "./groups/comparison.ts";
 export { type PartitionReading, positionOf } from "./groups/group-readings.ts";
 export type { ConsumerGroup, GroupMember, Joining } from "./groups/groups.ts";
-export type { Handout, Handover, Misfit } from "./groups/handovers.ts";
+export type { Handout, Handover, MemberMisfit } from "./groups/handovers.ts";
 export { Ledger } from "./ledger.ts";
 export { isUnheard, type Occurrences, type Pace, type Sighting, startOf, timeOf } from "./measures/occurrences.ts";
 export type { Point } from "./measures/point.ts";

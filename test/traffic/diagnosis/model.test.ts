@@ -141,16 +141,18 @@ describe("libraries", () => {
   });
 
   test.each([
-    ["app", ["ApiVersions", "Metadata"], "Pass many messages to one send()."],
-    ["app", ["ApiVersions"], "Send many records in one call, or let the client collect them."],
-    ["app", ["Metadata"], "Send many records in one call, or let the client collect them."],
-    ["rdkafka", ["ApiVersions", "Metadata"], "Raise linger.ms."],
+    ["app", ["ApiVersions", "Metadata"], "pass many messages to one send()"],
+    ["app", ["ApiVersions"], "send many records in one call, or let the client collect them"],
+    ["app", ["Metadata"], "send many records in one call, or let the client collect them"],
+    ["rdkafka", ["ApiVersions", "Metadata"], "raise linger.ms"],
   ] as const)("%s starts with the versions of kafkajs for %j: %s", async (clientId, apis, fix) => {
     const script = new Script();
     const app = script.connect(clientId);
     for (const api of apis) app.ask(0, api, {}, {});
     for (const at of spread(100, 1)) app.produce(at);
-    expect((await script.finding()).fix).toBe(`${fix} If the application waits for each record, send asynchronously.`);
+    expect((await script.finding()).fix).toBe(
+      `If the application waits for each record, send asynchronously. Otherwise ${fix}.`,
+    );
   });
 
   test("a setting is written in the language of its library", () => {

@@ -7,7 +7,7 @@ import { bodiesOf, type Exchange, type TopicNames } from "../../dissect/index.ts
 import type { SeenClient } from "../connections/clients.ts";
 import { type Sighting, startOf, timeOf } from "../measures/occurrences.ts";
 import { memberHeartbeatOf } from "./groups.ts";
-import { Handovers, type Misfit, misfitIn } from "./handovers.ts";
+import { Handovers, type MemberMisfit, misfitIn } from "./handovers.ts";
 
 /** Partition numbers by the name of their topic, or by its ID. */
 export type PartitionSet = Map<string, Set<number>>;
@@ -23,8 +23,8 @@ export interface Assignment extends Sighting {
   /** Undefined if the capture doesn't have them, or if they aren't a plain consumer's. */
   topics: string[] | undefined;
   assigned: PartitionSet | undefined;
-  /** What is wrong with the bytes of its subscription. */
-  misfit: Misfit | undefined;
+  /** Undefined unless its subscription is malformed. */
+  misfit: MemberMisfit | undefined;
   /** What all members subscribe to and get. Only the leader of a classic group knows that. */
   plan: { topics: Set<string>; assigned: PartitionSet } | undefined;
   instanceId: string | undefined;
@@ -41,7 +41,7 @@ interface GroupAssignments {
   past: Assignment[];
 }
 
-type Announced = { misfit?: Misfit | undefined; topics?: string[] | undefined; assigned?: PartitionSet };
+type Announced = { misfit?: MemberMisfit | undefined; topics?: string[] | undefined; assigned?: PartitionSet };
 type TopicPartitions = { topic?: string; topicId?: string; partitions: number[] };
 
 const MAX_GROUPS = 20_000;

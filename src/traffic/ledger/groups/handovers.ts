@@ -6,7 +6,7 @@ import type { SeenClient } from "../connections/clients.ts";
 import { Occurrences, type Sighting, sightingOf, startOf } from "../measures/occurrences.ts";
 
 /** A subscription or an assignment that doesn't have the fields of the version in its first bytes. */
-export interface Misfit {
+export interface MemberMisfit {
   version: number;
   /** The older version whose fields it has. Undefined if it fits none. */
   fieldsOf: number | undefined;
@@ -30,7 +30,7 @@ export interface Handout extends Sighting {
   memberId: string;
   of: "subscription" | "assignment";
   /** The first malformed one, and the member whose subscription or assignment that is. */
-  misfit?: Misfit;
+  misfit?: MemberMisfit;
   about?: string;
 }
 
@@ -78,7 +78,11 @@ export class Handovers {
 }
 
 /** Returns undefined if a subscription or an assignment is well formed. */
-export function misfitIn(catalog: Catalog, role: "Subscription" | "Assignment", bytes: Uint8Array): Misfit | undefined {
+export function misfitIn(
+  catalog: Catalog,
+  role: "Subscription" | "Assignment",
+  bytes: Uint8Array,
+): MemberMisfit | undefined {
   const highest = catalog.findMessage(`ConsumerProtocol${role}`)?.validVersions.highest ?? -1;
   const version = (bytes[0]! << 8) | bytes[1]!;
   // A newer version may have fields that kwire doesn't know.

@@ -3,9 +3,17 @@ import { adjustServer, command } from "../../../../causes/advice/index.ts";
 import { API_KEYS } from "../../../../core/catalog/index.ts";
 import { amount, duration } from "../../../../core/text/index.ts";
 import { CLOSED, type ClientFailure, type Ledger } from "../../../ledger/index.ts";
+import type { Description } from "../../check.ts";
 import { callsOfClient } from "../../lookups.ts";
 import { theClient } from "../../words.ts";
-import type { Reason } from "./reasons.ts";
+
+/** What the rest of the capture shows about an error. */
+export interface Reason extends Pick<Description, "commands" | "situationId"> {
+  /** Missing if the capture doesn't tell the candidates apart. */
+  text?: string;
+  /** Without it, the fix is the catalogue's. */
+  fix?: string;
+}
 
 /** A version of a request that a broker doesn't take. */
 interface RefusedVersion {
@@ -87,9 +95,16 @@ function versionReason({ client, api, apiVersion, broker }: ClientFailure, refus
   const { range, isCertain } = refused;
   const sent = `The client sends ${api} v${apiVersion}.`;
   const situationId = "no-common-version";
-  if (!range || apiVersion > range.highest)
+  if (!range)
     return {
-      text: `${sent} The broker ${range ? `only takes up to v${range.highest}` : "doesn't offer that API"}.`,
+      text: `${sent} The broker doesn't offer that API.`,
+      fix: `The broker may be too old or another product, or the port may be a controller's. This command lists its APIs. If the port is right, turn that feature off in ${theClient(client)}.`,
+      commands: [command("checkAddresses", { broker })],
+      situationId,
+    };
+  if (apiVersion > range.highest)
+    return {
+      text: `${sent} The broker only takes up to v${range.highest}.`,
       fix: `Upgrade the broker, or lower the Kafka version in the settings of ${theClient(client)}.`,
       situationId,
     };

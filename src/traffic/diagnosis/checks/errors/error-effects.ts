@@ -19,7 +19,7 @@ const RECOVERY_SECONDS = 5;
 const MIN_RUNS = 4;
 /** Without these, an application can't start, write or read. A tool can do without the response to any other request. */
 const NEEDED =
-  /^(?:Produce|(?:Share)?Fetch|Metadata|FindCoordinator|(?:Join|Sync)Group|InitProducerId|ListOffsets|CreateTopics)$|Heartbeat$|OffsetCommit$|Txn$/;
+  /^(?:Produce|(?:Share)?Fetch|Metadata|FindCoordinator|(?:Join|Sync)Group|InitProducerId|ListOffsets|CreateTopics|Sasl(?:Handshake|Authenticate))$|Heartbeat$|OffsetCommit$|Txn$/;
 /** A producer and a consumer can share a client ID, so each stops on its own. These are its steps, and its work. */
 const ROLES: readonly (readonly [steps: RegExp, work: RegExp])[] = [
   [/^InitProducerId$|Txn$/, /^(?:Produce|InitProducerId)$/],

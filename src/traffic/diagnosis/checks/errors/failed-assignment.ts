@@ -1,6 +1,6 @@
 import { command } from "../../../../causes/advice/index.ts";
 import { capital, named, quoted, times } from "../../../../core/text/index.ts";
-import type { Handout, Handover, Ledger, Misfit } from "../../../ledger/index.ts";
+import type { Handout, Handover, Ledger, MemberMisfit } from "../../../ledger/index.ts";
 import type { Check } from "../../check.ts";
 import { lookup } from "../../lookups.ts";
 import { countPicture } from "../../picture.ts";
@@ -56,7 +56,7 @@ export function handoutText({ of, misfit, about = "" }: Handout, group: string, 
 }
 
 /** @param what such as "subscription of client `a`" */
-export function misfitText({ version, fieldsOf }: Misfit, what: string): string {
+export function misfitText({ version, fieldsOf }: MemberMisfit, what: string): string {
   const fault = fieldsOf === undefined ? "doesn't fit that version" : `only has the fields of v${fieldsOf}`;
   return `The ${what} says v${version}, but ${fault}. Other libraries may fail to read it.`;
 }

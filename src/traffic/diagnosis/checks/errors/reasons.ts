@@ -2,17 +2,8 @@ import { adjustServer, command, serverSetting } from "../../../../causes/advice/
 import { errorCodes } from "../../../../core/messages/index.ts";
 import { capital } from "../../../../core/text/index.ts";
 import { CLOSED, type ClientFailure, type Ledger, mayBe } from "../../../ledger/index.ts";
-import type { Description } from "../../check.ts";
 import { timestampFix, timestampText } from "../writes/wrong-timestamps.ts";
-import { closingOf } from "./closings.ts";
-
-/** What the rest of the capture shows about an error. */
-export interface Reason extends Pick<Description, "commands" | "situationId"> {
-  /** Missing if the capture doesn't tell the candidates apart. */
-  text?: string;
-  /** Without it, the fix is the catalogue's. */
-  fix?: string;
-}
+import { closingOf, type Reason } from "./closings.ts";
 
 /** It's the default of `offsets.topic.replication.factor` and of `transaction.state.log.replication.factor`. */
 const INTERNAL_REPLICAS = 3;

@@ -1,16 +1,15 @@
 import { adjustServer, change, command, setting } from "../../../../causes/advice/index.ts";
 import { type Some, sumOf } from "../../../../core/collections/index.ts";
 import { amount, amountOf, capital, named } from "../../../../core/text/index.ts";
-import { type Ledger, type Partition, percentileOf } from "../../../ledger/index.ts";
+import type { Ledger } from "../../../ledger/index.ts";
 import type { Cause, Description } from "../../check.ts";
 import { offsetPicture } from "../../picture.ts";
 import { offsets, theClient, who } from "../../words.ts";
+import { timestampFix, timestampText } from "../writes/wrong-timestamps.ts";
 import { isOfFormerTopic } from "./former-topics.ts";
 import type { OffsetJump } from "./skipped-records.ts";
 
 type Explanation = Pick<Description, "details" | "fix"> & Partial<Description>;
-
-const DAY_MS = 86_400_000;
 
 /** A consumer's offset isn't in the log, so it skips or repeats records. */
 export const offsetReset: Cause<OffsetJump> = {
@@ -103,7 +102,9 @@ function deleted([{ reading, reader, from, to }]: Some<OffsetJump>, ledger: Ledg
   const { client } = reader;
   const { start } = reading.partition;
   const topic = reading.named.hasName ? reading.named.topic : undefined;
-  const oldTimestamps = oldTimestampsText(reading.partition, ledger);
+  const old = ledger.producers.timestamps.all
+    .of(reading.partition)
+    .find(({ ageMs, stored }) => ageMs > 0 && stored > 0);
   const skipsMore = start !== undefined && start > from && start < (to ?? 0);
   const restart = skipsMore
     ? ` To go on with the oldest record that is left, ${change(client, "auto.offset.reset")}.`
@@ -111,22 +112,13 @@ function deleted([{ reading, reader, from, to }]: Some<OffsetJump>, ledger: Ledg
   return {
     details: [
       `That offset is before the start of the log, so its record was deleted.${skipsMore ? ` The client also skipped ${offsets(start, to!)}, which are still there.` : ""}`,
-      oldTimestamps ?? "Retention by time or by size does that, and so does a DeleteRecords request.",
+      old
+        ? `${capital(theClient(old.client))} writes old timestamps, and retention goes by those. ${timestampText(old)}`
+        : "Retention by time or by size does that, and so does a DeleteRecords request.",
     ],
-    fix: oldTimestamps
-      ? `Correct the producer's timestamps, or leave them out.${restart}`
+    fix: old
+      ? `${timestampFix(old)}${restart}`
       : `This command shows the topic's retention. If it's shorter than the consumer's pause or lag, ${adjustServer("raise", "retention.ms")} or retention.bytes.${restart}`,
-    commands: [!oldTimestamps && command("describeTopicSettings", { ...client, topic })],
+    commands: [!old && command("describeTopicSettings", { ...client, topic })],
   };
-}
-
-/** Retention goes by the timestamps of records, and not by the time when they were written. */
-function oldTimestampsText(partition: Partition, { producers }: Ledger): string | undefined {
-  for (const { client } of producers.writes.all.of(partition)) {
-    const ages = producers.all.get(client.key)?.ages;
-    const days = ages ? percentileOf([ages], 0.5) / DAY_MS : 0;
-    if (days >= 1)
-      return `${capital(theClient(client))} writes timestamps that are ${amountOf(days, "day")} old, and retention goes by those. They must be in milliseconds.`;
-  }
-  return undefined;
 }
