@@ -153,10 +153,10 @@ export class Assignments {
       };
       return this.#begin(ofGroup, exchange, client, memberId, joined.generationId, facts);
     }
-    const generation = bodiesOf(exchange, "Heartbeat").request?.generationId;
+    const { generationId: generation, groupInstanceId } = bodiesOf(exchange, "Heartbeat").request ?? {};
     const assignment = ofGroup.current.get(memberId);
     if (generation !== undefined && assignment?.generation !== generation)
-      return this.#begin(ofGroup, exchange, client, memberId, generation, {});
+      return this.#begin(ofGroup, exchange, client, memberId, generation, { instanceId: groupInstanceId ?? undefined });
     if (!assignment) return;
     assignment.last = { time: timeOf(exchange), exchange: exchange.number };
     const synced = bodiesOf(exchange, "SyncGroup").response;

@@ -13,10 +13,11 @@ export class Comparison {
 
   /** @param before the offset that the group had */
   add({ client, runs, dataEnd }: PartitionReader, offset: number, before: number, sighting: Sighting): void {
-    const position = runs.reduce((most, { end }) => Math.max(most, end), before);
+    const fetched = runs.reduce((most, { end }) => Math.max(most, end), 0);
+    const position = Math.max(fetched, before);
     this.count++;
     if (offset > position) this.ahead ??= { client, offset, position, ...sighting };
     else if (offset + 1 === dataEnd) this.shortByOne++;
-    else if (offset >= (dataEnd ?? Number.POSITIVE_INFINITY)) this.complete++;
+    else if (offset >= (dataEnd ?? Number.POSITIVE_INFINITY) && offset <= fetched) this.complete++;
   }
 }

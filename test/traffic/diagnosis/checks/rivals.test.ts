@@ -194,3 +194,15 @@ test.for([
   }
   expect(await textOf(script)).toMatch(text);
 });
+
+test.for([
+  [5.6, null, /^problem repeated-records.*stopped without a last commit/],
+  [5.4, null, /^$/],
+  [5.6, "static", /^$/],
+] as const)("a member is silent for %d s, with the instance ID %s", async ([pause, groupInstanceId, text]) => {
+  const script = new Script();
+  const heartbeat = (memberId: string): object => ({ groupId: "g", memberId, groupInstanceId });
+  script.connect("a").ask(0, "Heartbeat", heartbeat("a"), {}).read(0, 0, 20).commit(0, 10);
+  script.connect("b").ask(pause, "Heartbeat", heartbeat("b"), {}).read(pause, 10, 20);
+  expect(await textOf(script)).toMatch(text);
+});

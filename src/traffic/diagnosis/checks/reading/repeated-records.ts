@@ -11,8 +11,8 @@ import { type Repeat, repeatsOf } from "./repeats.ts";
 /** At a rebalance, the old and the new owner fetch together for a moment. */
 const TOGETHER_SECONDS = 5;
 
-/** A member sends heartbeats more often. */
-const SILENT_SECONDS = 6;
+/** By default, a member sends a heartbeat at least every 5 s, and a broker waits at least 6 s for one. */
+const SILENT_SECONDS = 5.5;
 
 /** After this many rebalances or restarts with repeated records, there will be more. */
 const MIN_OCCASIONS = 3;
@@ -92,10 +92,10 @@ function followsCrash({ reading, run, earlier }: Repeat, ledger: Ledger): boolea
       !ending &&
       !instanceId &&
       time <= earlier.run.last &&
-      last.time < run.time - 1 &&
+      run.time - last.time >= SILENT_SECONDS &&
       // The capture may lack its farewell, or its coordinator may have moved to a broker that the capture lacks.
       earlier.run.last - last.time < SILENT_SECONDS &&
-      !ledger.gaps.has({ client, work: "group", from: last.time + 0.001, to: run.time - 1 }),
+      !ledger.gaps.has({ client, work: "group", from: last.time + 0.001, to: last.time + SILENT_SECONDS }),
   );
 }
 

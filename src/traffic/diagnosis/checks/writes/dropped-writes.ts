@@ -100,12 +100,14 @@ export const droppedWithAcks0: Check<{
 }> = {
   id: "dropped-writes",
   role: "harm",
-  *find({ producers }) {
+  *find({ producers, gaps }) {
     if (producers.seesBrokers) return;
     for (const writer of producers.writes.all.values()) {
       const { acks0, partition } = writer;
       const [first] = partition.end.points;
       if (!acks0 || !first || !partition.watermark || partition.isFormer || partition.setback) continue;
+      // After a lost packet, earlier requests are read late, and would count as later ones.
+      if (gaps.has({ client: writer.client, work: "writes", to: first[0] })) continue;
       // Only what was sent after the first look at the end and well before the last one must be in between.
       const inside = acks0.points.filter(
         ([time]) => time > first[0] && time < partition.watermark!.time - RETRY_SECONDS,
