@@ -60,7 +60,9 @@ function faultOf({ commit, partition, readers, isMixed }: PartitionReading, { ga
     client === ahead?.client && (fetched.points.at(-1)?.[0] ?? 0) >= ahead.time && !resumesUnseen(runs, ahead.time);
   if ((!lacksFetches || isBeyondEnd(ahead, partition)) && readers.some(fetchesOn)) return "ahead";
   // A consumer that commits each record is short by one now and then, but it also commits the last one.
-  const isAlwaysShort = complete === 0 && shortByOne >= Math.max(MIN_SHORT, commit.offsets.points.length / 2);
+  // While fetches are missing, a commit can look complete that isn't.
+  const mayBeWrong = readers.some(({ client }) => gaps.has({ client, work: "reads" })) ? shortByOne / 3 : 0;
+  const isAlwaysShort = complete <= mayBeWrong && shortByOne >= Math.max(MIN_SHORT, commit.offsets.points.length / 2);
   const hasPaused = ({ pace, client }: PartitionReader): boolean =>
     Math.max(pace.longestPause, client.last - pace.last) >= PAUSE_SECONDS;
   return isAlwaysShort && readers.some(hasPaused) ? "short" : undefined;
