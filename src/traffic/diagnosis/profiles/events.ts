@@ -174,8 +174,11 @@ function errorsOf(client: SeenClient, ledger: Ledger): Found[] {
     const count = Math.max(highest(failures, ({ responses }) => responses.count).responses.count, marks.length);
     const step = Math.ceil(marks.length / MAX_MARKS);
     const some = marks.filter((_, i) => i % step === 0 || i === marks.length - 1);
-    // That is how a new member gets its ID, and how a client finds the version of ApiVersions.
-    const isRoutine = name === "MEMBER_ID_REQUIRED" || (api === "ApiVersions" && name === "UNSUPPORTED_VERSION");
+    // That is how each join begins, and how a client finds the version of ApiVersions.
+    const isRoutine =
+      name === "MEMBER_ID_REQUIRED" ||
+      name === "REBALANCE_IN_PROGRESS" ||
+      (api === "ApiVersions" && name === "UNSUPPORTED_VERSION");
     return { kind: name === CLOSED ? "close" : "error", text, count, marks: some, isRoutine };
   });
 }

@@ -160,10 +160,18 @@ export class Activities {
     return this.all.get(client);
   }
 
-  #addLane({ byBroker }: Lanes, { host }: SeenClient, broker: string): BrokerLane | undefined {
-    if (this.#lanes === MAX_LANES) return undefined;
+  #addLane({ byBroker }: Lanes, client: SeenClient, broker: string): BrokerLane | undefined {
+    if (this.#lanes === MAX_LANES) {
+      // Its numbers would be wrong without this broker.
+      this.all.delete(client);
+      this.all.isFull = true;
+      return undefined;
+    }
     this.#lanes++;
-    const path = this.#paths.at(`${host} ${broker}`, () => ({ toBroker: new RoundTrip(), toClient: new RoundTrip() }));
+    const path = this.#paths.at(`${client.host} ${broker}`, () => ({
+      toBroker: new RoundTrip(),
+      toClient: new RoundTrip(),
+    }));
     return byBroker.set(broker, new BrokerLane(broker, path)).get(broker);
   }
 
