@@ -140,7 +140,7 @@ export class Ledger {
     if (apiName === "Produce") this.producers.request(exchange, client);
     else if (apiName === "JoinGroup" || apiName === "SyncGroup") this.assignments.request(exchange);
     else if (apiName === "EndTxn" || apiName === "InitProducerId") this.producers.transactions.request(exchange);
-    this.activities.request(exchange, client);
+    this.activities.request(exchange, client, connection);
   }
 
   #addExchange(exchange: Exchange): void {
@@ -164,7 +164,7 @@ export class Ledger {
     if (exchange.apiName === "EndTxn" || exchange.apiName === "InitProducerId")
       this.producers.transactions.forget(exchange);
     this.calls.add(exchange, client, connection, isFruitful, this.end);
-    this.activities.add(exchange, client, throttledUntil, this.end);
+    this.activities.add(exchange, client, connection, throttledUntil, this.end);
     this.connections.add(exchange, connection);
   }
 

@@ -18,6 +18,8 @@ export interface OpenConnection {
   hasHung: boolean;
   /** How many of its requests wait for a response. */
   waiting: number;
+  /** Those of them that its client still waits for, the oldest first. The capture may have lost the response to the others. */
+  awaited: Exchange[];
   /** When its last request was sent. */
   lastRequest: number;
   /** When its last exchange ended. */
@@ -91,6 +93,7 @@ export class OpenConnections {
       isCutOff: false,
       hasHung: false,
       waiting: 0,
+      awaited: [],
       lastRequest: 0,
       lastEnded: timeOf(exchange),
       acks0: undefined,

@@ -63,9 +63,10 @@ export class Activities {
   }
 
   /** Takes a request, after the producers have. */
-  request(exchange: Exchange, client: SeenClient): void {
+  request(exchange: Exchange, client: SeenClient, { awaited }: OpenConnection): void {
     const activity = this.all.get(client) ?? this.#begin(client);
     if (!activity || activity.isFollower) return;
+    awaited.push(exchange);
     const time = startOf(exchange);
     const kind = kindOf(exchange);
     const silence = activity.all.begin(time);
@@ -93,17 +94,14 @@ export class Activities {
    * @param throttledUntil the end of the client's pause for a quota, before this response
    * @param now the latest time so far
    */
-  add(exchange: Exchange, client: SeenClient, throttledUntil: number, now: number): void {
+  add(exchange: Exchange, client: SeenClient, { awaited }: OpenConnection, throttledUntil: number, now: number): void {
     const activity = this.all.get(client);
+    const isAwaited = take(awaited, exchange, activity);
     if (!activity || activity.isFollower) return;
     const { apiName, connection, clientSoftware, number } = exchange;
     const kind = kindOf(exchange);
     const end = endOf(exchange, now);
-    const lanes = kind ? activity[kind] : undefined;
-    const lane = lanes?.byBroker.get(exchange.broker);
-    activity.all.end(end ?? 0);
-    lanes?.end(end ?? 0);
-    lane?.end(end ?? 0);
+    const lane = isAwaited ? endWait(activity, kind, exchange.broker, end ?? 0) : undefined;
     activity.lastExchange = number;
     activity.isFiltered ||= connection.leftOut === "exchanges";
     if (clientSoftware !== null && apiName === "ApiVersions") activity.software = shortened(clientSoftware);
@@ -193,6 +191,31 @@ export class Activities {
 function kindOf({ apiName }: Exchange): Kind | null {
   const kind = KINDS.get(apiName);
   return kind === undefined ? "others" : kind;
+}
+
+/**
+ * Takes an exchange off the requests that a connection waits for, and returns whether it was there. Responses come in
+ * order. So after a gap, the wait for earlier requests is over too, although their exchanges only end with the connection.
+ */
+function take(awaited: Exchange[], exchange: Exchange, activity: Activity | undefined): boolean {
+  let at = 0;
+  while (at < awaited.length && awaited[at]!.correlationId !== exchange.correlationId) at++;
+  if (at === awaited.length) return false;
+  if (at === 0) awaited.shift();
+  else if (exchange.outcome !== "response" || exchange.connection.missingBytes === 0) awaited.splice(at, 1);
+  else
+    for (const lost of awaited.splice(0, at + 1).slice(0, at))
+      if (activity && lost.clientId === exchange.clientId) endWait(activity, kindOf(lost), lost.broker, 0);
+  return true;
+}
+
+function endWait(activity: Activity, kind: Kind | null, broker: string, time: number): BrokerLane | undefined {
+  const lanes = kind ? activity[kind] : undefined;
+  const lane = lanes?.byBroker.get(broker);
+  activity.all.end(time);
+  lanes?.end(time);
+  lane?.end(time);
+  return lane;
 }
 
 /** Returns until when the client waited for a response. Undefined if a gap hides that. */

@@ -4,6 +4,7 @@ import { wrap } from "../../../../src/cli/io/wrap.ts";
 import { openSource } from "../../../../src/traffic/analysis/index.ts";
 import { diagnoseFiles } from "../../../../src/traffic/diagnosis/index.ts";
 import { kwire } from "../../../cli/run.ts";
+import { WholeCapture } from "../partial-captures.ts";
 import { DATA, isLarge, RECORDINGS, read } from "../recorded.ts";
 import { range, Script } from "../script.ts";
 import { profileIn, sharesOf } from "./profile.ts";
@@ -19,6 +20,14 @@ test("the numbers of a producer are those that tshark shows", async () => {
     work: [{ requests: 1219, records: 12_180, recordsPerMessage: 10, bytesPerMessage: 1213, mostInFlight: 1 }],
   });
   expect(profile.work[0]!.roundTripMs).toBeCloseTo(20, 0);
+});
+
+test("a lost response doesn't stay in flight", async () => {
+  let packets = 0;
+  const lossy = new WholeCapture(read("one-in-flight-sarama.pcap.gz")).only(() => ++packets % 199 !== 0);
+  expect((await profileIn(lossy, "tide-logger")).work).toMatchObject([
+    { mostInFlight: null, limit: { by: "network" } },
+  ]);
 });
 
 test.each([
