@@ -83,7 +83,8 @@ export class TcpConnections {
     }
     const confirmed = flags & ACK ? view.getInt32(start + 8) : undefined;
     if (size > 0) senders[side].send((first + size) | 0, time);
-    if (confirmed !== undefined && !(flags & RST)) senders[side === 0 ? 1 : 0].confirm(confirmed, time, size === 0);
+    if (confirmed !== undefined && !(flags & RST))
+      senders[side === 0 ? 1 : 0].confirm(confirmed, time, size === 0 && !(flags & FIN));
     // A segment without data can show that the one before it is missing.
     if (size > 0 || (!(flags & RST) && sender.final === undefined && sender.isBehind(first))) {
       const data = bytes.subarray(Math.min(dataStart, end), end);

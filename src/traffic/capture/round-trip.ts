@@ -23,7 +23,8 @@ export class RoundTrip {
 
   /** Takes the time that an ACK took. */
   add(microseconds: number, isBare: boolean, isHandshake: boolean): void {
-    if (!(microseconds >= 0)) return;
+    // An ACK that takes no time is made up, as in the files that kwire writes.
+    if (!(microseconds > 0)) return;
     this.atMost = Math.min(this.atMost, microseconds);
     if (!isBare) return;
     this.#bare = Math.min(this.#bare, microseconds);

@@ -49,7 +49,7 @@ export class TcpSender {
 
   /**
    * Takes the sequence number up to which the other side has its bytes.
-   * @param isBare whether the segment that says so has no data
+   * @param isBare whether the segment that says so has no data and no FIN
    */
   confirm(sequence: number, time: number, isBare = true): void {
     if (this.#isConfirmed(sequence)) return;

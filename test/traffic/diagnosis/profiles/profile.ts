@@ -2,6 +2,9 @@ import { type ClientProfile, diagnose } from "../../../../src/public/traffic.ts"
 import { ACK, SYN } from "../../capture/tcp-script.ts";
 import { Peer, type Script } from "../script.ts";
 
+/** A round trip within a host, in seconds. */
+export const NEAR = 0.000_01;
+
 /** Returns the profile of one client. */
 export async function profileIn(capture: Script | Uint8Array, name: string): Promise<ClientProfile> {
   const { clients } = await diagnose(capture instanceof Uint8Array ? capture : capture.bytes());
@@ -20,7 +23,7 @@ export function sharesOf({ work: [work] }: ClientProfile): Record<string, number
 }
 
 /** Connects with a handshake that shows the round trips from the capture to the broker and to the client, in seconds. */
-export function distantPeer(script: Script, clientId: string, toBroker: number, toClient = 0): Peer {
+export function timedPeer(script: Script, clientId: string, toBroker: number = NEAR, toClient: number = NEAR): Peer {
   const send = script.socket();
   send(0, "client", SYN);
   send(toBroker, "broker", SYN | ACK);

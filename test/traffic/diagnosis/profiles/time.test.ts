@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { beMember } from "../member.ts";
 import { batch, Peer, range, Script, stampAt, type Write } from "../script.ts";
-import { distantPeer, profileIn, sharesOf } from "./profile.ts";
+import { NEAR, profileIn, sharesOf, timedPeer } from "./profile.ts";
 
 /** Sends 200 requests, one every `step` seconds. */
 function produce(peer: Peer, step: number, writeOf: (i: number) => Write): void {
@@ -22,7 +22,7 @@ describe("a producer that waits for each response", () => {
   test("on its host, the handshake divides the wait", async () => {
     expect(
       await producing(
-        (script) => distantPeer(script, "app", 0.04),
+        (script) => timedPeer(script, "app", 0.04),
         0.05,
         () => ({ latency: 0.049 }),
       ),
@@ -33,7 +33,7 @@ describe("a producer that waits for each response", () => {
       recordsPerMessage: 10,
       mostInFlight: 1,
       recordAgeMs: 7,
-      roundTripMs: 40,
+      roundTripMs: 40.01,
       limit: { by: "network" },
     });
   });
@@ -41,17 +41,17 @@ describe("a producer that waits for each response", () => {
   test("on the broker, the network is in the pauses", async () => {
     expect(
       await producing(
-        (script) => distantPeer(script, "app", 0, 0.04),
+        (script) => timedPeer(script, "app", NEAR, 0.04),
         0.05,
         () => ({ latency: 0.009 }),
       ),
-    ).toMatchObject({ shares: { network: 80, broker: 18, itself: 2 }, roundTripMs: 40, limit: { by: "network" } });
+    ).toMatchObject({ shares: { network: 80, broker: 18, itself: 2 }, roundTripMs: 40.01, limit: { by: "network" } });
   });
 
   test("on a local network, the broker limits it", async () => {
     expect(
       await producing(
-        (script) => script.connect("app"),
+        (script) => timedPeer(script, "app"),
         0.05,
         () => ({ latency: 0.049 }),
       ),
@@ -70,9 +70,18 @@ describe("a producer that waits for each response", () => {
     });
   });
 
-  test("large requests may wait for bandwidth", async () => {
+  test("a handshake that takes no time, as in a copy, doesn't show the round trip", async () => {
     const { shares } = await producing(
       (script) => script.connect("app"),
+      0.05,
+      () => ({ latency: 0.049 }),
+    );
+    expect(shares).toEqual({ networkOrBroker: 98, itself: 2 });
+  });
+
+  test("large requests may wait for bandwidth", async () => {
+    const { shares } = await producing(
+      (script) => timedPeer(script, "app"),
       0.05,
       () => ({ latency: 0.049, size: 30_000 }),
     );
@@ -122,8 +131,8 @@ describe("one-in-flight", () => {
 describe("a consumer", () => {
   async function consuming(step: number, latency: number, backlog: number) {
     const script = new Script();
-    const peer = script.connect("app");
-    for (const i of range(100)) peer.read(i * step, 10 * i, 10, { latency, end: 10 * i + 10 + backlog });
+    const peer = timedPeer(script, "app");
+    for (const i of range(100)) peer.read(1 + i * step, 10 * i, 10, { latency, end: 10 * i + 10 + backlog });
     const profile = await profileIn(script, "app");
     return [sharesOf(profile), profile.work[0]!.limit?.by];
   }

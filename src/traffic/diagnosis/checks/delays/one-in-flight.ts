@@ -6,7 +6,6 @@ import type { Check } from "../../check.ts";
 import { countPicture } from "../../picture.ts";
 import { type Lockstep, lockstepOf, responseSecondsOf } from "../../profiles/limits.ts";
 import { writtenTopicsOf } from "../../profiles/profiles.ts";
-import { roundTripMsOf } from "../../profiles/time-use.ts";
 import { theBroker, theClient, who } from "../../words.ts";
 import { sendsTinyBatches } from "../work/tiny-batches.ts";
 
@@ -40,7 +39,6 @@ export const oneInFlight: Check<Bound> = {
     const topics = writtenTopicsOf(client, ledger);
     const [count, records] = [sumOf(lanes, (lane) => lane.requests), sumOf(lanes, (lane) => lane.records)];
     const busiest = highest(lanes, (lane) => lane.requests)!;
-    const roundTripMs = roundTripMsOf(busiest);
     const place = lanes.length < activity.writes!.byBroker.size ? ` to ${theBroker(busiest.broker, ledger)}` : "";
     return {
       isNote: true,
@@ -51,7 +49,7 @@ export const oneInFlight: Check<Bound> = {
       details: [
         `${who(client)} waits for each response before it sends the next request. One was in flight ${Math.round(100 * busyShare)} % of the time.`,
         `It sent ${amount(count)} requests for ${named("topic", topics)} in ${duration(seconds)}, each with about ${amountOf(records / count, "record")}.`,
-        `A response takes ${delay(1000 * responseSecondsOf(busiest))} on average.${roundTripMs === undefined ? "" : ` A round trip on the network takes ${delay(roundTripMs)}.`}`,
+        `A response takes ${delay(1000 * responseSecondsOf(busiest))} on average.`,
       ],
       fix: `If it has to send more, use larger batches, or more requests in flight. ${settingsText(client)} If the application waits for each send, pass more records at once or don't wait.`,
       evidence: requests.evidence,
