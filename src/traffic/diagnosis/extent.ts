@@ -46,7 +46,8 @@ export function extentOf(ledger: Ledger, notRead: readonly Blindspot[]): Extent 
 }
 
 /** Returns ` on 1 of 3 brokers,`, or nothing if the capture has all brokers that its clients need. */
-export function brokersText({ brokers: { seen, unseen, lacking } }: Extent): string {
+export function brokersText({ brokers: { seen, unseen, lacking, isLone } }: Extent): string {
+  if (isLone) return " on 1 broker,";
   return lacking.length > 0 ? ` on ${seen.length} of ${seen.length + unseen.length} brokers,` : "";
 }
 
@@ -54,7 +55,7 @@ export function brokersText({ brokers: { seen, unseen, lacking } }: Extent): str
 export function notSeenText({ lacksPackets, consumersWithoutGroup, groupsWithoutFetches }: Extent): string {
   const parts = [
     lacksPackets && "some packets",
-    consumersWithoutGroup > 0 && `a coordinator for ${counted(consumersWithoutGroup, "consumer")}`,
+    consumersWithoutGroup > 0 && `a group for ${counted(consumersWithoutGroup, "consumer")}`,
     groupsWithoutFetches > 0 && `the fetches of ${counted(groupsWithoutFetches, "group")}`,
   ].filter((part) => part !== false);
   return parts.length > 0 ? `. Not seen: ${listed(parts)}` : "";

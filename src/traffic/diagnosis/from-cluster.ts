@@ -26,7 +26,8 @@ export function clusterPartOf(ledger: Ledger, directory: ClusterDirectory): Clus
     const isOne = new Set(clients.map(({ name }) => name)).size === 1;
     return `${capital(theClients(clients))} ${isOne ? "is" : "are"} in ${named("group", group)} now.`;
   });
-  if (groups.length > MAX_GROUPS) lines.push(`The members of ${counted(groups.length - MAX_GROUPS, "more group")}.`);
+  if (groups.length > MAX_GROUPS)
+    lines.push(`kwire also found the members of ${counted(groups.length - MAX_GROUPS, "more group")}.`);
   if (groups.length > 0 && !isSame)
     lines.push("The capture has no cluster ID, so kwire couldn't check that this is the same cluster.");
   if (topics.length > 0)

@@ -36,7 +36,7 @@ export function reportOf(ledger: Ledger, notRead: readonly Blindspot[] = [], cho
         ledger,
         problemsIn(findings),
         others > 0,
-        notRead.some(({ isFault }) => isFault) && !extent.lacksPackets,
+        notRead.some(({ isFault, kind }) => isFault && (kind === "file" || !extent.lacksPackets)),
         limits ? undefined : extent,
       );
   return {

@@ -34,7 +34,7 @@ export class SearchLimits {
   unsearchedIn(ledger: Ledger): Unsearched {
     const { all } = ledger.partitions;
     for (const { topic, topicId } of all) for (const name of [topic, topicId]) this.#unmet.topic.delete(name);
-    const { seen, unseen, lacking } = seenBrokersOf(ledger);
+    const { seen, unseen, lacking, isLone } = seenBrokersOf(ledger);
     const names = this.#topics.map((name) => all.find(({ topicId }) => topicId === name)?.topic ?? name);
     const hasLeaders = names.length > 0 && names.every((name) => ledger.cluster.topics.has(name));
     const leaders = leadersOf(ledger, names, (index) => this.#places.hasPartition(index));
@@ -43,7 +43,10 @@ export class SearchLimits {
     const mayBeUnnamed =
       names.some((name) => !all.some(({ topic, topicId }) => topic === name && topicId !== "")) &&
       all.some(({ hasName, followers }) => !hasName && !followers);
+    // A client's host has all brokers that the client needs. Several hosts and one broker are a capture on that broker.
+    const hosts = new Set(Array.from(ledger.clients.all.values(), ({ host }) => host));
     const reasons = [
+      hosts.size > 1 && isLone && "The capture has one broker, and doesn't show whether there are others.",
       absent.length > 0 && `The capture lacks ${brokersText(absent)}.`,
       ...Object.entries(this.#unmet).map(([kind, own]) => own.size > 0 && `No exchange has ${named(kind, [...own])}.`),
       mayBeUnnamed && "Some topics have only an ID in the capture, so they weren't searched.",

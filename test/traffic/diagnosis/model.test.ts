@@ -2,7 +2,6 @@
 import { describe, expect, test } from "vitest";
 import { assignment, command, limitsOf } from "../../../src/causes/advice/index.ts";
 import { libraryNamed } from "../../../src/causes/advice/libraries.ts";
-import { ACK } from "../capture/tcp-script.ts";
 import { batch, type Peer, range, Script, spread } from "./script.ts";
 
 function scriptOf(play: (app: Peer, script: Script) => unknown): Script {
@@ -22,11 +21,9 @@ describe("incomplete traffic", () => {
       const partitionsAt = (at: number) => [
         { highWatermark: 9n, lastStableOffset: 9n, records: batch({ offset: step * (at - 1) }) },
       ];
-      const script = scriptOf((app, script) => {
-        const other = script.connect("app").ask(0, "ApiVersions", {}, isLost ? null : {});
-        if (isLost) other.send(0, "broker", ACK, new Uint8Array(20), true);
-        other.ask(0.1, "ApiVersions", {}, {}).close(0.2);
+      const script = scriptOf((app) => {
         app.fetch(1, { offset: 0, end: 9, records: batch() });
+        if (isLost) app.lose(1.5);
         for (const at of spread(5, 6, 2))
           app.ask(at, "Fetch", {}, { responses: [{ topic: "orders", partitions: partitionsAt(at) }] });
       });
@@ -141,18 +138,16 @@ describe("libraries", () => {
   });
 
   test.each([
-    ["app", ["ApiVersions", "Metadata"], "pass many messages to one send()"],
-    ["app", ["ApiVersions"], "send many records in one call, or let the client collect them"],
-    ["app", ["Metadata"], "send many records in one call, or let the client collect them"],
-    ["rdkafka", ["ApiVersions", "Metadata"], "raise linger.ms"],
+    ["app", ["ApiVersions", "Metadata"], "Pass many messages to one send()."],
+    ["app", ["ApiVersions"], "Send many records in one call, or let the client collect them."],
+    ["app", ["Metadata"], "Send many records in one call, or let the client collect them."],
+    ["rdkafka", ["ApiVersions", "Metadata"], "Raise linger.ms."],
   ] as const)("%s starts with the versions of kafkajs for %j: %s", async (clientId, apis, fix) => {
     const script = new Script();
     const app = script.connect(clientId);
     for (const api of apis) app.ask(0, api, {}, {});
     for (const at of spread(100, 1)) app.produce(at);
-    expect((await script.finding()).fix).toBe(
-      `If the application waits for each record, send asynchronously. Otherwise ${fix}.`,
-    );
+    expect((await script.finding()).fix).toBe(`${fix} If the application waits for each record, send asynchronously.`);
   });
 
   test("a setting is written in the language of its library", () => {

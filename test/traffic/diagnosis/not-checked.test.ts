@@ -62,7 +62,7 @@ test("lost packets", async () => {
   expect(await notCheckedWith((_, script) => script.lose(2))).toEqual([
     expect.stringContaining("missing 20 bytes"),
     expect.stringContaining("run tcpdump with"),
-    "Dropped, skipped and unread records, commits, and requests without a response: some messages are missing or can't be read.",
+    "What happened in the gaps: some messages of client `unlucky` are missing or can't be read. A single lost or repeated record can hide there.",
   ]);
 });
 

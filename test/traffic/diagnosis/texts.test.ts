@@ -169,20 +169,33 @@ describe("causes", () => {
 
 describe("consumers", () => {
   test.each([
-    [[], "Client `app` can't read topic `orders`", "."],
-    [[100, 101, 500], "Client `app` skipped 1 offset of topic `orders`", ", and went on at 101."],
-    [[40], "Client `app` went back 60 offsets of topic `orders`", ", and went on at 40."],
-  ])("after an offset out of range, the offsets %j mean: %s", async (offsets, summary, rest) => {
+    [
+      [],
+      "Client `app` can't read topic `orders`",
+      ".",
+      "The capture doesn't show whether that offset is before the start of the log, or beyond its end.",
+    ],
+    [
+      [100, 101, 500],
+      "Client `app` skipped 1 offset of topic `orders`",
+      ", and went on at 101.",
+      "That offset is before the start of the log, so its record was deleted.",
+    ],
+    [
+      [40],
+      "Client `app` went back 60 offsets of topic `orders`",
+      ", and went on at 40.",
+      "That offset is beyond the end. The topic may have been created again, its log truncated, or the offset is from another cluster.",
+    ],
+  ])("after an offset out of range, the offsets %j mean: %s", async (offsets, summary, rest, meaning) => {
     const finding = await findingOf((app) => {
       app.fetch(0, { offset: 100, end: 0, errorCode: 1 });
       for (const offset of offsets) app.fetch(1, { offset, end: offset });
     });
     expect(finding.summary).toBe(`${summary} because its offset was out of range`);
-    expect(finding.details).toEqual([
+    expect(finding.details.slice(0, 2)).toEqual([
       `Client \`app\` (10.0.0.100) asked for offset 100 of partition 0${rest}`,
-      offsets[0] === 40
-        ? "The topic may have been created again, or its log truncated."
-        : "The records may have been deleted before it read them.",
+      meaning,
     ]);
   });
 
@@ -208,7 +221,9 @@ describe("consumers", () => {
     const { details } = await findingOf((app) => {
       for (const i of range(12)) app.fetch(i, { partition: i % 2, offset: 0, end: 9, records: batch() });
     });
-    expect(details[2]).toBe("It repeats partition `orders-1` too.");
+    expect(details[1]).toBe(
+      "It goes back in partitions `orders-0` and `orders-1` together, without a commit that moves them on.",
+    );
   });
 
   test("each rebalance adds its longest wait, and the first join doesn't count", async () => {
@@ -278,8 +293,14 @@ describe("producers", () => {
   });
 
   test.each([
-    [null, "Client `writer` (10.0.0.100) began the transaction with transactional ID `tx`, and sent no EndTxn."],
-    [51, "Client `writer` (10.0.0.100) began the transaction with transactional ID `tx`, and sent no EndTxn."],
+    [
+      null,
+      "Client `writer` (10.0.0.100) began the transaction with transactional ID `tx`, and no EndTxn in the capture has ended it.",
+    ],
+    [
+      51,
+      "Client `writer` (10.0.0.100) began the transaction with transactional ID `tx`, and no EndTxn in the capture has ended it.",
+    ],
     [0, "The capture doesn't have its start."],
   ])("after EndTxn with the error %j: %s", async (errorCode, detail) => {
     const finding = await findingOf((app, script) => {

@@ -118,7 +118,7 @@ async function diagnoseCaptures(terminal: Terminal, paths: readonly string[], op
   const input = [...paths, ...(options.schemas === undefined ? [] : ["--schemas", options.schemas])];
   if (options.keylog !== undefined) input.push("--keylog", options.keylog);
   const isTimed = (options.since ?? options.until) !== undefined;
-  const advice = asked ? [] : clusterAdviceOf(report, input.map(shellWord).join(" "));
+  const advice = asked ? [] : clusterAdviceOf(report, paths.includes("-") ? undefined : input.map(shellWord).join(" "));
   const profiles = asksForProfiles(options) ? profilesText(report) : "";
   await printReport(terminal, report, options.json ? undefined : reportText(report, input, isTimed, advice) + profiles);
   if (options.html === undefined) return;

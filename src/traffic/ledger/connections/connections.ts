@@ -69,6 +69,8 @@ export interface Family {
   roundEnd: number;
   /** The connections that the client closed after it had only found the brokers, without an error. */
   bootstraps: Occurrences;
+  /** In how many different seconds it closed those. */
+  bootstrapSeconds: number;
 }
 
 const MAX_ENTRIES = 20_000;
@@ -169,8 +171,10 @@ export class OpenConnections {
         family.idleCloses.push({ broker, idleSeconds, time: time / 1e6, exchange: lastExchange });
     }
     if (!hasStart || by !== "client" || connection.hasFailure) return;
-    if (connection.hasMetadata && !connection.isBeyondBootstrap)
+    if (connection.hasMetadata && !connection.isBeyondBootstrap) {
+      if (Math.floor(time / 1e6) > family.bootstraps.last) family.bootstrapSeconds++;
       family.bootstraps.addAt(time / 1e6 || 0, connection.firstExchange);
+    }
     if (connection.dataRequests === 0 || connection.dataRequests > FEW_REQUESTS) return;
     if (connection.opened >= family.roundEnd) {
       family.rounds++;
@@ -194,6 +198,7 @@ export class OpenConnections {
       rounds: 0,
       roundEnd: 0,
       bootstraps: new Occurrences(),
+      bootstrapSeconds: 0,
     }));
     family.isSeveral ||= family.client.name !== client.name;
     return family;

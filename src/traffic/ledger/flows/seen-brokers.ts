@@ -14,6 +14,8 @@ export interface SeenBrokers {
   lacking: number[];
   /** Whether Metadata proves that the capture has every broker. */
   hasAll: boolean;
+  /** Whether the capture has one broker, and no Metadata that says how many there are. */
+  isLone: boolean;
   /** Whether the clients may also talk to brokers that the capture lacks. */
   mayLackAny: boolean;
 }
@@ -45,7 +47,7 @@ export function seenBrokersOf(ledger: Ledger): SeenBrokers {
   const silent = unmatched.length < nodes.length ? unmatched : [];
   const hasAll = nodes.length === 1 || (nodes.length > 0 && unmatched.length === 0);
   // The tap has no packets, and sees all that its clients send.
-  if (!brokers.hasPackets) return { seen, silent, unseen: [], lacking: [], hasAll, mayLackAny: false };
+  if (!brokers.hasPackets) return { seen, silent, unseen: [], lacking: [], hasAll, isLone: false, mayLackAny: false };
   const unseen = silent.filter((id) => !seen.includes(id));
   const asked = heard.flatMap(({ api, topic }) => (api === "Metadata" && topic) || []);
   const topics = [...new Set([...partitions.all.map(({ topic }) => topic), ...asked])];
@@ -53,13 +55,15 @@ export function seenBrokersOf(ledger: Ledger): SeenBrokers {
   // One application may need only one broker. If many hosts use only one, the capture is from that broker.
   const isOnBroker = captured.length === 1 && new Set(heard.map(({ client }) => client.host)).size > 1;
   const lacking = unseen.filter((id) => isOnBroker || needed.has(id));
+  const isLone = nodes.length === 0 && captured.length === 1;
   return {
     seen,
     silent,
     unseen,
     lacking,
     hasAll,
-    mayLackAny: lacking.length > 0 || (nodes.length === 0 && captured.length === 1),
+    isLone,
+    mayLackAny: lacking.length > 0 || isLone,
   };
 }
 

@@ -15,8 +15,11 @@ interface Pair {
 /** A client with more topics than this keeps their IDs. */
 const MAX_TOPICS = 50;
 
-/** The tests for a pair, the strictest first. The last one takes a consumer whose commits are far before its fetches. */
-const TESTS: readonly ((pair: Pair) => boolean)[] = [followsFetches, isAmongFetched, () => true];
+/** A consumer fetches at most this many records ahead. It's twice the default of `queued.min.messages` in librdkafka. */
+const MAX_AHEAD = 200_000;
+
+/** The tests for a pair, the strictest first. */
+const TESTS: readonly ((pair: Pair) => boolean)[] = [followsFetches, isAmongFetched, trailsFetches];
 
 /**
  * Gives a name to topics that the capture only has as an ID, as happens after a late start: Fetch has the ID, and
@@ -102,4 +105,11 @@ function isAmongFetched({ places }: Pair): boolean {
     ({ reader: { runs }, commit: { latest } }) =>
       latest && runs.some(({ start, end }) => start <= latest.offset && latest.offset <= end),
   );
+}
+
+/** Whether the client gets records there, and its commits can be those of a consumer that has fetched ahead. */
+function trailsFetches({ places }: Pair): boolean {
+  const isNear = ({ reader, commit: { latest } }: Pair["places"][number]): boolean =>
+    (reader.position ?? 0) - (latest?.offset ?? 0) <= MAX_AHEAD;
+  return places.some(({ reader }) => reader.records > 0) && places.every(isNear);
 }

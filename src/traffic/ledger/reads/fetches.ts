@@ -146,9 +146,10 @@ export class Readers {
     const start = offset ?? fetched?.first?.baseOffset;
     if (start !== undefined) reader.receive(start, fetched, exchange);
     else reader.loseTrack();
-    this.onFetched?.(reader, fetched, Number(reader.isReadCommitted ? lastStableOffset : highWatermark), exchange);
+    const readable = Number(reader.isReadCommitted ? lastStableOffset : highWatermark);
+    this.onFetched?.(reader, fetched, readable, exchange);
     if (offset === undefined && fetched && !isWhollyNew(fetched, reader, exchange)) reader.isExact = false;
-    if ((fetched?.end ?? highWatermark) < highWatermark) reader.waitedSeconds += (exchange.latencyMs ?? 0) / 1000;
+    if ((fetched?.end ?? readable) < readable) reader.waitedSeconds += (exchange.latencyMs ?? 0) / 1000;
     if (fetched?.count && waitsForMore(request, exchange)) {
       reader.fullWaits ??= new Occurrences();
       reader.fullWaits.add(exchange);

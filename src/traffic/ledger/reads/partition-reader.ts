@@ -138,7 +138,9 @@ export class PartitionReader {
   /** Takes a response that says that an offset is out of range. */
   fallOut(from: number, exchange: Exchange): void {
     const { number, connection } = exchange;
-    const isSeek = this.#steadyOn === connection.id && from !== this.position;
+    // A consumer that pauses or rebalances goes back to records that it had fetched ahead.
+    const isAmongFetched = this.runs.some(({ start, end }) => start <= from && from <= end);
+    const isSeek = this.#steadyOn === connection.id && !isAmongFetched;
     this.reset ??= { from, to: undefined, isSeek, time: timeOf(exchange), exchange: number, evidence: [number] };
   }
 

@@ -29,7 +29,7 @@ describe("a consumer gets the same records again", () => {
     [
       "in all partitions",
       (app, at) => app.read(at, 3, 2, { partition: 1 }),
-      /2 partitions together.*whole batches/,
+      /`orders-1` together.*whole batches/,
       false,
     ],
     [

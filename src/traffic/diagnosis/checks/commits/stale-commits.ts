@@ -42,7 +42,7 @@ export const staleCommits: Check<Backlog> = {
     const clients = backlogs.map((own) => own.reading.readers[0]!.client.name);
     const partitions = backlogs.map((own) => own.reading.named.name);
     const count = sumOf(backlogs, ({ offsets }) => offsets);
-    const other = backlogOfMember(client, group, until, ledger);
+    const other = backlogOfMember(client, group, [since, until], ledger);
     return {
       // An application may commit after a number of records, or only after those that it uses.
       isNote:

@@ -58,7 +58,9 @@ function faultOf({ commit, partition, readers, isMixed }: PartitionReading, { ga
   // A client whose fetches end may have gone on at a broker that isn't in the capture.
   const fetchesOn = ({ client, fetched, runs }: PartitionReader): boolean =>
     client === ahead?.client && (fetched.points.at(-1)?.[0] ?? 0) >= ahead.time && !resumesUnseen(runs, ahead.time);
-  if ((!lacksFetches || isBeyondEnd(ahead, partition)) && readers.some(fetchesOn)) return "ahead";
+  // Around a gap, an old end can have a late time. Only the last one is sure.
+  const isBeyondLastEnd = ahead && partition.endAskedAt > ahead.time && ahead.offset > partition.end.last!;
+  if ((!lacksFetches || isBeyondLastEnd) && readers.some(fetchesOn)) return "ahead";
   // A consumer that commits each record is short by one now and then, but it also commits the last one.
   // While fetches are missing, a commit can look complete that isn't.
   const mayBeWrong = readers.some(({ client }) => gaps.has({ client, work: "reads" })) ? shortByOne / 3 : 0;

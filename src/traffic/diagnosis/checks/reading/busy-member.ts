@@ -3,8 +3,8 @@ import type { Ledger, PartitionReading, SeenClient } from "../../../ledger/index
 import { lookup } from "../../lookups.ts";
 import { theClient } from "../../words.ts";
 
-/** A consumer that keeps up has at most this much work left. It's twice the default of `auto.commit.interval.ms`. */
-const BACKLOG_SECONDS = 10;
+/** A member that works commits this often. It's twice the default of `auto.commit.interval.ms`. */
+const COMMIT_SECONDS = 10;
 
 const readingsByMember = lookup(
   ({ readings }) => readings,
@@ -17,20 +17,20 @@ export function readingsOfMember(client: SeenClient, group: string, ledger: Ledg
 }
 
 /**
- * Finds a partition whose backlog a member still works through at a time. Libraries hand out all that they have fetched
- * from one partition before the next one, so the others can stand still although nothing hangs.
+ * Finds a partition whose backlog keeps a member busy while another partition waits. Java and librdkafka hand out records
+ * in the order in which they were fetched. So it only counts while the member handles records that it had when the wait began.
  */
 export function backlogOfMember(
   client: SeenClient,
   group: string,
-  time: number,
+  [since, until]: readonly [number, number],
   ledger: Ledger,
 ): PartitionReading | undefined {
-  return readingsOfMember(client, group, ledger).find(({ commit, partition }) => {
-    if (!commit || commit.pace.steps < 2 || commit.pace.last < time - BACKLOG_SECONDS) return false;
-    const { offsets, pace } = commit;
-    const handled = offsets.last! - offsets.at(pace.last - BACKLOG_SECONDS);
-    return partition.end.at(pace.last) - offsets.last! > handled;
+  return readingsOfMember(client, group, ledger).find(({ commit, readers: [reader] }) => {
+    if (!commit || commit.pace.steps < 2 || commit.pace.last < until - COMMIT_SECONDS) return false;
+    const { pace, position = 0, fetched } = reader!;
+    const inHand = pace.last <= since + COMMIT_SECONDS ? position : fetched.at(since + COMMIT_SECONDS);
+    return commit.offsets.last! < inHand;
   });
 }
 

@@ -1,11 +1,11 @@
 import { adjust, command } from "../../../../causes/advice/index.ts";
-import { highest, type Some } from "../../../../core/collections/index.ts";
+import { groupsOf, highest, type Some } from "../../../../core/collections/index.ts";
 import { amount, amountOf, capital, duration, named, rate } from "../../../../core/text/index.ts";
 import type { Ledger, PartitionReading, Point, SeenClient, Series } from "../../../ledger/index.ts";
 import type { Check } from "../../check.ts";
 import { readingsOfTopic } from "../../lookups.ts";
 import { offsetPicture } from "../../picture.ts";
-import { theClient, theReader } from "../../words.ts";
+import { theClient, theClients, theReader } from "../../words.ts";
 import { totalLagOf } from "./total-lag.ts";
 
 /** The lag of a partition at two times. */
@@ -38,16 +38,23 @@ export const consumerLag: Check<Lag> = {
       (own) => own.group === group && !own.named.isFormer && (group !== undefined || own.readers[0]!.client === client),
     );
     const total = totalLagOf(all, first[0], ledger);
-    // A consumer that catches up can leave one partition for later.
-    if (total.now <= total.before) return undefined;
+    // A consumer that catches up can leave one of its partitions for later.
+    const fallsBehind = (own: Some<PartitionReading>): boolean => {
+      const { before, now } = totalLagOf(own, first[0], ledger);
+      return names.includes(clientOf(own[0])?.name ?? "") && now > before;
+    };
+    const behind = groupsOf(all, clientOf).filter(fallsBehind);
+    if (behind.length === 0) return undefined;
+    const shown = total.now > total.before ? total : totalLagOf(behind.flat(), first[0], ledger);
     return {
       subjects: [topic, group, ...names],
       affects: [group, ...names],
       during: [first[0], last[0]],
       summary: `${capital(theReader(group, client))} falls behind on ${named("topic", topic)}`,
       details: [
-        `The lag grew from ${amount(total.before)} to ${amount(total.now)} records in ${duration(total.seconds)}, on ${amountOf(total.partitions, "partition")}.`,
-        `Producers wrote ${rate(total.written)} records per second, and ${theReader(group, client)} handled ${rate(total.read)}.`,
+        `The lag grew from ${amount(shown.before)} to ${amount(shown.now)} records in ${duration(shown.seconds)}, on ${amountOf(shown.partitions, "partition")}.`,
+        `Producers wrote ${rate(shown.written)} records per second, and ${shown === total ? theReader(group, client) : theClients(behind.map(([own]) => clientOf(own)!))} handled ${rate(shown.read)}.`,
+        shown !== total && `Other members catch up, so the whole group has a lag of ${amount(total.now)}.`,
       ],
       fix: fixOf(lags, all),
       commands: [group && !reading.readers[0]?.share && command("describeGroup", { ...client, group })],

@@ -5,7 +5,7 @@ import type { Ledger } from "../../../ledger/index.ts";
 import type { Cause, Description } from "../../check.ts";
 import { offsetPicture } from "../../picture.ts";
 import { offsets, theClient, who } from "../../words.ts";
-import { timestampFix, timestampText } from "../writes/wrong-timestamps.ts";
+import { isBeyondRetention, timestampFix, timestampText } from "../writes/wrong-timestamps.ts";
 import { isOfFormerTopic } from "./former-topics.ts";
 import type { OffsetJump } from "./skipped-records.ts";
 
@@ -43,7 +43,10 @@ function explanationOf(jumps: Some<OffsetJump>, ledger: Ledger): Explanation {
   const [{ reading, reader, from, to }] = jumps;
   const { start, watermark } = reading.partition;
   if (isOfFormerTopic(reader, from, ledger)) return newTopic(jumps);
-  if (reader.reset?.isSeek)
+  // After a rebalance, a member goes on at its group's offset.
+  const { reported, offsets: commits } = reading.commit ?? {};
+  const mayBeCommit = reported?.offset === from || commits?.points.some(([, offset]) => offset === from);
+  if (reader.reset?.isSeek && !mayBeCommit)
     return {
       details: [`It had been reading at another offset, so the application chose ${amount(from)}.`],
       fix: `Look for a call of seek() in ${theClient(reader.client)}. It needs an offset between the start and the end of this partition.`,
@@ -104,7 +107,7 @@ function deleted([{ reading, reader, from, to }]: Some<OffsetJump>, ledger: Ledg
   const topic = reading.named.hasName ? reading.named.topic : undefined;
   const old = ledger.producers.timestamps.all
     .of(reading.partition)
-    .find(({ ageMs, stored }) => ageMs > 0 && stored > 0);
+    .find((odd) => odd.stored > 0 && isBeyondRetention(odd));
   const skipsMore = start !== undefined && start > from && start < (to ?? 0);
   const restart = skipsMore
     ? ` To go on with the oldest record that is left, ${change(client, "auto.offset.reset")}.`

@@ -45,7 +45,7 @@ export const openTransaction: Check<{ reading: PartitionReading; reader: Partiti
       details: [
         `The last stable offset of ${named("partition", name)} stayed at ${amount(held!.offset)} for ${duration(held!.last - held!.since)}, while the end is at ${amount(end.last!)}.`,
         start
-          ? `${who(start.client)} began the transaction with ${named("transactional ID", start.producer.id)}, and the capture has no EndTxn for it.`
+          ? `${who(start.client)} began the transaction with ${named("transactional ID", start.producer.id)}, and no EndTxn in the capture has ended it.`
           : "The capture doesn't have its start.",
         `With read_committed, ${theClients(clients)} can't read past it. The producer may hang, have stopped, or commit rarely on purpose.`,
       ],

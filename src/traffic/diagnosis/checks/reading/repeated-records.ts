@@ -34,6 +34,8 @@ export const repeatedRecords: Check<Repeat> = {
   describe(repeats, ledger) {
     const together = repeats.find((repeat) => secondsTogether(repeat) >= TOGETHER_SECONDS);
     const crash = repeats.find((repeat) => !isCommitted(repeat) && followsCrash(repeat, ledger));
+    // Streams doesn't leave its group when it closes, so its silence proves nothing.
+    const isCrash = crash !== undefined && crash.earlier.reader.client.framework !== "Streams";
     const shown = together ?? crash ?? repeats[0];
     const { reading, reader, run, earlier } = shown;
     const [text, fix] = explanationOf(shown, ledger);
@@ -46,7 +48,7 @@ export const repeatedRecords: Check<Repeat> = {
     const count = sumOf(repeats, ({ offsets }) => offsets);
     return {
       // A consumer may start at a fixed offset on purpose, but it doesn't crash on purpose.
-      isNote: !together && !crash && occasionsIn(unintended) < MIN_OCCASIONS,
+      isNote: !together && !isCrash && occasionsIn(unintended) < MIN_OCCASIONS,
       subjects: [reading.named.topic, group, ...clients],
       during: [repeats[0].run.time, repeats.at(-1)!.run.last],
       summary: `${capital(named("group", group))} read ${amountOf(count, "offset")} of ${named("topic", reading.named.topic)} again`,
@@ -86,7 +88,9 @@ function explanationOf(repeat: Repeat, { producers }: Ledger): [text: string, fi
 /** Whether the earlier reader fell silent without leaving its group. A static member does that on purpose. */
 function followsCrash({ reading, run, earlier }: Repeat, ledger: Ledger): boolean {
   const { client } = earlier.reader;
-  if (run.seekFrom !== undefined) return false;
+  // A consumer that commits right before it ends has only fetched the rest ahead.
+  const hasLastCommit = reading.commit!.offsets.points.some(([time]) => time >= earlier.run.last && time < run.time);
+  if (run.seekFrom !== undefined || hasLastCommit) return false;
   return assignmentsOfMember(client, reading.group!, ledger).some(
     ({ ending, instanceId, time, last }) =>
       !ending &&

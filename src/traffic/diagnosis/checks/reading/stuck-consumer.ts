@@ -1,7 +1,7 @@
 import { command } from "../../../../causes/advice/index.ts";
 import type { Some } from "../../../../core/collections/index.ts";
 import { amount, amountOf, capital, duration, named, times } from "../../../../core/text/index.ts";
-import type { GroupMember, Ledger, PartitionReader, PartitionReading } from "../../../ledger/index.ts";
+import type { Ledger, Occurrences, PartitionReader, PartitionReading } from "../../../ledger/index.ts";
 import type { Check, Description } from "../../check.ts";
 import { failuresOfClient, readingsOfGroup, recordAt } from "../../lookups.ts";
 import { offsetPicture } from "../../picture.ts";
@@ -26,9 +26,7 @@ export const stuckConsumer: Check<Rewinder> = {
   id: "stuck-consumer",
   *find({ readings, groups }) {
     for (const reading of readings)
-      for (const reader of reading.readers)
-        if (isStuck(reader, reading, groups.members.get(`${reader.client.key} ${reading.group}`)))
-          yield { reading, reader };
+      for (const reader of reading.readers) if (isStuck(reader, reading, groups)) yield { reading, reader };
   },
   keyOf: ({ reading, reader }) => `${reading.named.topic} ${reader.client.name}`,
   describe(all, ledger) {
@@ -100,7 +98,10 @@ function wholeBatches(all: Some<Rewinder>): Explanation | undefined {
   const isSink = client.framework === "Connect" && client.role === "consumer" && !restarts(reader);
   return {
     details: [
-      `It goes back in ${amountOf(all.length, "partition")} together, without a commit that moves them on.`,
+      `It goes back in ${named(
+        "partition",
+        all.map(({ reading }) => reading.named.name),
+      )} together, without a commit that moves them on.`,
       isSink
         ? "Connect does that if the task's flush fails, or if the connector asks for these offsets."
         : "So it repeats whole batches. A flush or a transaction may fail, a system that it needs may be down, or one record may spoil the batch.",
@@ -151,14 +152,19 @@ function restarts({ rewind }: PartitionReader): boolean {
 }
 
 function isStuck(
-  { rewind, fetched }: PartitionReader,
-  { commit }: PartitionReading,
-  member: GroupMember | undefined,
+  { client, rewind, fetched }: PartitionReader,
+  { commit, group }: PartitionReading,
+  groups: Ledger["groups"],
 ): boolean {
   if (!rewind || (commit?.offsets.last ?? -1) > rewind.offset) return false;
   const { count, seconds, last } = rewind.fetches;
+  const member = groups.members.get(`${client.key} ${group}`);
+  // At a rebalance that others cause, a member drops what it has fetched ahead, and fetches it again.
+  const since = (events: Occurrences | undefined): number =>
+    events ? events.count - events.series.valueBy(rewind.since) : 0;
+  const interruptions = Math.max(since(groups.all.get(group ?? "")?.rebalances) - since(member?.departures), 0);
   // A tool that is run again repeats records too, and so does a member that has timed out before it could commit.
-  const repeats = member ? count - 2 * member.forced : rewind.onSameConnection;
+  const repeats = member ? count - 2 * member.forced - interruptions : rewind.onSameConnection;
   // A group without an offset that restarts may just never commit.
   const isRetry = member && (rewind.onSameConnection >= 2 || commit?.latest?.offset === rewind.offset);
   const isRecent = (fetched.points.at(-1)?.[0] ?? last) - last <= seconds;

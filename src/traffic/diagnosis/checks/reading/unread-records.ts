@@ -86,7 +86,7 @@ export const unreadRecords: Check<UnreadPartition> = {
     const hasWorked = all.some((own) => own.reading.readers.some(({ pace }) => pace.steps > 0));
     // It reads its other partitions, and nothing shows that it ever wanted these.
     const isUnwanted = owner === "alive" && all.every((own) => isUntouched(own.reading) && worksElsewhere(own, ledger));
-    const backlog = owner === "alive" ? backlogOfMember(client, group, until, ledger) : undefined;
+    const backlog = owner === "alive" ? backlogOfMember(client, group, [since, until], ledger) : undefined;
     const isFirstPoll =
       owner === "alive" &&
       hasWorked &&
@@ -198,11 +198,11 @@ function waitOf(
   };
 }
 
-/** A stream processor holds the partitions of its changelogs, and only reads them to restore its state. */
+/** A stream processor holds the partitions of its changelogs, and only reads them to restore its state. The names are those of Quix Streams, and of Streams and Faust. */
 function isOwnOutput(reading: PartitionReading, assignment: Assignment, ledger: Ledger): boolean {
   const writers = ledger.producers.writes.all.of(reading.partition);
   const isOwn =
-    reading.named.topic.includes("changelog") ||
+    /^changelog__|-changelog$/.test(reading.named.topic) ||
     (writers.length > 0 && isUntouched(reading) && writers.every(({ client }) => client === assignment.client));
   return isOwn && worksElsewhere({ reading, assignment, since: assignment.time }, ledger);
 }

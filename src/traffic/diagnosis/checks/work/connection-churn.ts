@@ -12,7 +12,7 @@ const HEALTH_CHECK_SECONDS = 0.75;
 /** Every client finds the brokers when it starts, and so do health checks. So that takes more to count. */
 const MIN_BOOTSTRAPS = 50;
 const MAX_BOOTSTRAP_SECONDS = 0.5;
-/** Many clients that start at once aren't a loop. */
+/** Many clients that start at once aren't a loop, and kafka-go connects for each of its partitions at once. */
 const MIN_LOOP_SECONDS = 10;
 
 /** An application makes a new client for each piece of work. */
@@ -47,8 +47,12 @@ function worksBriefly({ rounds, brief }: Family): boolean {
 }
 
 /** The work itself may go to a broker that the capture lacks. */
-function keepsStarting({ bootstraps: { count, seconds }, client }: Family, { brokers }: Ledger): boolean {
-  if (count < MIN_BOOTSTRAPS || seconds < MIN_LOOP_SECONDS || seconds > MAX_BOOTSTRAP_SECONDS * count) return false;
+function keepsStarting(
+  { bootstraps: { count, seconds }, bootstrapSeconds, client }: Family,
+  { brokers }: Ledger,
+): boolean {
+  if (count < MIN_BOOTSTRAPS || bootstrapSeconds < MIN_LOOP_SECONDS || seconds > MAX_BOOTSTRAP_SECONDS * count)
+    return false;
   // A client that can't reach a broker asks for the brokers again, too.
   return ![...brokers.all.values()].some(({ refusedHosts }) => refusedHosts.has(client.host));
 }

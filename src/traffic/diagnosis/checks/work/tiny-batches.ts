@@ -28,7 +28,9 @@ export const tinyBatches: Check<Producer> = {
       `${who(client)} sent ${amount(records)} records in ${amount(requests.count)} requests, in ${duration(requests.seconds)}.`,
       `A request has ${amount(bytes / requests.count)} bytes of records on average. The producer had a request in flight ${Math.min(Math.round((100 * busySeconds) / requests.seconds), 100)} % of the time.`,
     ],
-    fix: `If the application waits for each record, send asynchronously. Otherwise ${batchingOf(client)}.`,
+    fix: isBusy(requests, busySeconds)
+      ? `If the application waits for each record, send asynchronously. Otherwise ${batchingOf(client)}.`
+      : `${capital(batchingOf(client))}. If the application waits for each record, send asynchronously.`,
     evidence: requests.evidence,
     picture: countPicture("Produce requests", client.name, requests, "records"),
   }),

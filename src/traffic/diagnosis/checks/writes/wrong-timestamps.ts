@@ -27,7 +27,7 @@ export const wrongTimestamps: Check<OddlyStamped> = {
   describe(all, { partitions }) {
     const [odd] = all;
     const { client, partition, ageMs, batches } = odd;
-    const deleted = ageMs > 0 ? sumOf(all, deletedOf) : 0;
+    const deleted = isBeyondRetention(odd) ? sumOf(all, deletedOf) : 0;
     if (deleted === 0 && !isWorthANote(odd)) return undefined;
     const topic = named("topic", partition.topic);
     const records = amountOf(
@@ -63,6 +63,11 @@ export const wrongTimestamps: Check<OddlyStamped> = {
     };
   },
 };
+
+/** Whether the default retention deletes such records at once. For younger ones, size and DeleteRecords are as likely. */
+export function isBeyondRetention({ ageMs }: OddlyStamped): boolean {
+  return ageMs >= RETENTION_MS;
+}
 
 /** Says how far a timestamp is from the capture's clock. */
 export function timestampText(odd: OddlyStamped): string {
