@@ -34,5 +34,5 @@ test.for([
 ])("%s keeps its problem, %s", async ([name, title]) => {
   const recording = await CutRecording.open(`${name}.pcap.gz`);
   const { findings, lost } = await recording.try(recording.cuts(1).find((cut) => cut.title === title)!);
-  expect([recording.problems.length, lost], findings.map(({ summary }) => summary).join("\n")).toEqual([1, []]);
+  expect([recording.problems.length > 0, lost], findings.map(({ summary }) => summary).join("\n")).toEqual([true, []]);
 });

@@ -72,7 +72,7 @@ describe("the command that asks the cluster", () => {
   test("has the file for groups, and no file for other brokers", async () => {
     expect((await endOf((app) => threeLeaders(app).read(21, 0, 1))).split("\n").slice(-6)).toEqual([
       "To add the groups of consumers, ask the cluster:",
-      "  kwire diagnose - --to 10.0.0.1:9092",
+      "  kwire diagnose FILE --to 10.0.0.1:9092",
       "",
       "To check the groups and partitions of all brokers, ask the cluster:",
       "  kwire diagnose --to 10.0.0.1:9092",

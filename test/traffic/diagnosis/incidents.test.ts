@@ -104,7 +104,7 @@ test("a damaged capture is diagnosed as far as it goes", async () => {
 describe("the command", () => {
   test("exits with 3, and its evidence is a command that shows the cause", async () => {
     const { stdout, code } = await kwire(["diagnose", `${DATA}/rebalance-storm-java-late.pcap.gz`]);
-    expect([stdout.split(" in ")[0], code]).toEqual(["1 problem", 3]);
+    expect([stdout.split(" on ")[0], code]).toEqual(["1 problem", 3]);
     expect((await kwire(/Evidence: kwire (.*)/.exec(stdout)![1]!.split(" "))).stdout).toContain(
       "consumer poll timeout has expired.",
     );
@@ -124,7 +124,7 @@ describe("the command", () => {
   test("prints JSON, also for a pipe", async () => {
     const json = JSON.parse((await kwire(["diagnose", "-", "--json"], read("throttled-java.pcap.gz"))).stdout);
     expect([Object.keys(json), Object.keys(json.findings[0])]).toEqual([
-      ["findings", "notChecked", "flows"],
+      ["findings", "notChecked", "flows", "clients"],
       ["id", "severity", "subjects", "summary", "details", "fix", "commands", "evidence"],
     ]);
   });

@@ -83,7 +83,7 @@ describe("incomplete traffic", () => {
 
   test("the same client ID on two hosts is two clients", async () => {
     const script = scriptOf((app, script) => [app.produce(0), script.connect("app", { host: 101 }).produce(1)]);
-    expect((await script.report()).headline).toBe("No problems found in 1.0 s of traffic from 2 clients");
+    expect((await script.report()).headline).toBe("No problems found on 1 broker, in 1.0 s of traffic from 2 clients");
   });
 
   test("writes with acks=0 count as work of a short connection", async () => {

@@ -107,9 +107,12 @@ function isAmongFetched({ places }: Pair): boolean {
   );
 }
 
-/** Whether the client gets records there, and its commits can be those of a consumer that has fetched ahead. */
+/** Whether the topic gets records, and the commits can be those of a consumer that has fetched ahead. */
 function trailsFetches({ places }: Pair): boolean {
   const isNear = ({ reader, commit: { latest } }: Pair["places"][number]): boolean =>
     (reader.position ?? 0) - (latest?.offset ?? 0) <= MAX_AHEAD;
-  return places.some(({ reader }) => reader.records > 0) && places.every(isNear);
+  // An idle topic fits any name.
+  const isInUse = ({ reader: { records, partition } }: Pair["places"][number]): boolean =>
+    records > 0 || partition.end.last !== partition.end.points[0]?.[1];
+  return places.some(isInUse) && places.every(isNear);
 }

@@ -202,7 +202,7 @@ test.for([
 ] as const)("a member is silent for %d s, with the instance ID %s", async ([pause, groupInstanceId, text]) => {
   const script = new Script();
   const heartbeat = (memberId: string): object => ({ groupId: "g", memberId, groupInstanceId });
-  script.connect("a").ask(0, "Heartbeat", heartbeat("a"), {}).read(0, 0, 20).commit(0, 10);
+  script.connect("a").ask(0, "Heartbeat", heartbeat("a"), {}).commit(0, 10).read(0.1, 0, 20);
   script.connect("b").ask(pause, "Heartbeat", heartbeat("b"), {}).read(pause, 10, 20);
   expect(await textOf(script)).toMatch(text);
 });
