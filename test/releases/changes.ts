@@ -283,6 +283,14 @@ export const CORRECTIONS: Correction[] = [
     reason: "A failing flush or a new topic got the same fix.",
     covers: [],
   },
+  {
+    since: "0.4.0",
+    area: "`diagnose`",
+    changesExitCode: true,
+    now: "`producer-backlog`, `fetch-delay` and `hot-partition` need less of a capture: a late start or one long wait can be enough.",
+    reason: "They were missed.",
+    covers: [],
+  },
   ...RELEASED_CORRECTIONS,
 ];
 

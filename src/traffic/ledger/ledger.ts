@@ -212,7 +212,10 @@ export class Ledger {
     const { apiName, broker, outcome, flaws } = exchange;
     const lacksBytes = exchange.connection.missingBytes > connection.missingBytes;
     const isUnread = flaws.some(({ kind }) => kind !== "leftover" && kind !== "cut-off") && apiName !== "ApiVersions";
-    if (!lacksBytes && !isUnread && outcome !== "not-captured") return;
+    // After a lost packet, a connection is read late. A failed write can then come after its retry, which hides that retry.
+    const isOutOfOrder =
+      connection.missingBytes > 0 && apiName === "Produce" && exchange.errors.length > 0 && timeOf(exchange) < this.end;
+    if (!lacksBytes && !isUnread && !isOutOfOrder && outcome !== "not-captured") return;
     // Missing bytes can be whole messages since the last exchange. Otherwise only this exchange is affected.
     const apis = lacksBytes ? [apiName, ...this.calls.apisOf(connection)] : [apiName];
     const from = Math.min(startOf(exchange), lacksBytes ? connection.lastEnded : this.end);

@@ -53,7 +53,7 @@ describe("the first line", () => {
       ],
       ONE.replace("1 client", "2 clients"),
     ],
-    ["lost packets", (app) => app.lose(21), `${ALL}. Not seen: some packets`],
+    ["lost packets", (app) => app.lose(21), `${ALL.replace(" in ", " on 1 broker, in ")}. Not seen: some packets`],
     ["fetches alone", (app) => threeLeaders(app).read(21, 0, 1), `${ONE}. Not seen: a group for 1 consumer`],
     ["a consumer without a group, and all brokers", (app) => app.leaders(21, [1]).read(21, 0, 1), ALL],
     [

@@ -30,6 +30,34 @@ test.for<[title: string, play: (script: Script) => unknown, findings: RegExp]>([
     },
     /^$/,
   ],
+  [
+    "60 workers start one after the other, and stay connected",
+    (script) => {
+      for (const i of range(60)) {
+        script
+          .connect(`worker-${i}`, { at: i / 4 })
+          .leaders(i / 4, [1])
+          .close(i / 4 + 0.01);
+        script.connect(`worker-${i}`, { at: i / 4 }).produce(i / 4 + 0.02, { content: i });
+      }
+    },
+    /^$/,
+  ],
+  [
+    "one outage hits two idle connections",
+    (script) => {
+      for (const partition of [0, 1]) {
+        const app = script
+          .connect("app")
+          .produce(1, { partition })
+          .produce(20, { partition, sequence: 1, latency: null });
+        for (const at of [20.2, 20.6, 21.4, 23, 26]) app.resend(at);
+        app.close(50);
+      }
+      script.connect("app", { at: 51 }).produce(51, { content: 1 });
+    },
+    /lost a connection after it was idle.*or the network was down/,
+  ],
   ["a consumer commits, and ends without leaving", (script) => endsWithoutLeaving(script, "app", true), /^$/],
   ["Streams ends without leaving", (script) => endsWithoutLeaving(script, "a-StreamThread-1", false), /^note repeated/],
   [

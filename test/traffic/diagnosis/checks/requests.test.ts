@@ -255,7 +255,9 @@ describe("idle-drop and broker-blocked: TCP sends a request again", () => {
       [{ idle: 4.9 }, "note unanswered-requests"],
       [{ resends: 1 }, "nothing"],
       [{ reconnects: false }, "problem unanswered-requests"],
-      [{ reconnects: false, servesOthers: true }, "problem broker-blocked"],
+      [{ reconnects: false, servesOthers: true, idle: 4.9 }, "problem broker-blocked"],
+      // A firewall may only have forgotten the idle connection.
+      [{ reconnects: false, servesOthers: true }, "problem unanswered-requests"],
     ],
   );
 });

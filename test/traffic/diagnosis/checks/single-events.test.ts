@@ -200,15 +200,17 @@ describe("wrong-timestamps", () => {
       [{ clientId: "app-StreamThread-1-producer" }, "nothing"],
       [{ clientId: "connector-producer-mirror-0" }, "nothing"],
       [
-        { age: 1.1 * DAY, start: 3 },
+        { age: 7.1 * DAY, start: 3 },
         "problem wrong-timestamps",
         [
           wrote("far in the past"),
-          "One timestamp is 26 hours before the capture's clock.",
+          "One timestamp is 7 days before the capture's clock.",
           "The broker deleted at least 3 of them before the capture ended.",
         ],
       ],
-      [{ age: 0.9 * DAY, start: 3 }, "nothing"],
+      // The default retention doesn't explain that.
+      [{ age: 6.9 * DAY, start: 3 }, "nothing"],
+      [{ topic: "app-changelog", start: 3 }, "nothing"],
       [{ topic: "app-repartition", start: 3 }, "nothing"],
       [
         { age: 0, scale: 0.001 },

@@ -84,8 +84,12 @@ function omissionOf(
   if (!leader) return undefined;
   const exists = (topic: string): boolean =>
     ledger.cluster.topics.has(topic) || partitionsOfTopic(topic, ledger).some(({ end }) => end.last !== undefined);
+  // If the same leader assigns it later, the topic was probably created in between.
+  const isAssignedLater = (topic: string): boolean =>
+    ledger.assignments.of(group).some(({ client, plan }) => client === leader.client && plan?.assigned.has(topic));
   const topics = own.filter(
-    (topic) => exists(topic) && !leader.topics?.includes(topic) && !leader.plan!.assigned.has(topic),
+    (topic) =>
+      exists(topic) && !isAssignedLater(topic) && !leader.topics?.includes(topic) && !leader.plan!.assigned.has(topic),
   );
   return topics.length > 0 ? { leader, topics } : undefined;
 }

@@ -4,19 +4,22 @@ import type { Broker } from "../../../ledger/index.ts";
 import type { Cause, Description } from "../../check.ts";
 import { countPicture } from "../../picture.ts";
 import { clock, theBroker, theClients, who } from "../../words.ts";
+import { MIN_IDLE_SECONDS } from "./idle-drop.ts";
 import { signOfLife } from "./sign-of-life.ts";
 import { heardSince, MIN_RESENDS, type Unanswered, waitPicture } from "./unanswered-requests.ts";
 
 /** The packets of a client don't reach a broker that is up. */
 export const blockedRequests: Cause<Unanswered> = {
   id: "broker-blocked",
-  fits({ call, resends, since }, ledger) {
+  fits({ call, resends, since, idleSeconds }, ledger) {
     const broker = ledger.brokers.all.get(call.broker);
     const staysBlocked = (broker?.unanswered.last ?? 0) > since || !heardSince(call.client, call.broker, since, ledger);
     // A capture that starts late may lack the packets that TCP sent again.
     const cantConnect = (broker?.unanswered.last ?? 0) > since && broker!.refusedHosts.has(call.client.host);
+    // After a pause, a firewall may only have forgotten this connection.
+    const isBusyAndLost = resends >= MIN_RESENDS && idleSeconds < MIN_IDLE_SECONDS;
     return (
-      (resends >= MIN_RESENDS || cantConnect) &&
+      (isBusyAndLost || cantConnect) &&
       broker !== undefined &&
       staysBlocked &&
       signOfLife(broker, since, ledger) !== undefined

@@ -7,7 +7,7 @@ import { respondedBetween } from "./sign-of-life.ts";
 import { heardSince, MIN_RESENDS, type Unanswered, waitPicture } from "./unanswered-requests.ts";
 
 /** No firewall forgets a connection sooner. */
-const MIN_IDLE_SECONDS = 5;
+export const MIN_IDLE_SECONDS = 5;
 
 /** A firewall or a load balancer has silently forgotten an idle connection. */
 export const idleDrop: Cause<Unanswered> = {
@@ -20,7 +20,8 @@ export const idleDrop: Cause<Unanswered> = {
     const { client, broker, api } = call;
     // A short outage of the network looks the same, but it hits all connections, and not only idle ones.
     const known = ledger.brokers.all.get(broker);
-    const isProven = all.length > 1 || (known !== undefined && respondedBetween(known, since + 1, until - 1));
+    const isRepeated = all.some((own) => own.since > all[0].until || own.until < all[0].since);
+    const isProven = isRepeated || (known !== undefined && respondedBetween(known, since + 1, until - 1));
     const fix =
       findSetting(client, "connections.max.idle.ms") || !client.library
         ? `${capital(adjust("lower", client, "connections.max.idle.ms"))} in ${theClient(client)} to less than the firewall's idle timeout.`
@@ -33,7 +34,7 @@ export const idleDrop: Cause<Unanswered> = {
       details: [
         `${who(client)} sent ${api} after ${duration(idleSeconds)} of silence. TCP sent it again ${times(resends)}, and got neither an ACK nor a reset.`,
         `A new connection to ${theBroker(broker, ledger)} worked. ${isProven ? "So a firewall, a NAT or a load balancer forgets connections within that time." : "A firewall or a NAT may forget idle connections, or the network was down for that time."}`,
-        all.length > 1 && `That happened ${times(all.length)}.`,
+        isRepeated && `That happened ${times(all.length)}.`,
       ],
       fix: isProven ? fix : `${fix} That only helps if each such pause ends like this.`,
       evidence: all.map(({ exchange }) => exchange),

@@ -11,6 +11,7 @@ const MAX_SECONDS_EACH = 5;
 const HEALTH_CHECK_SECONDS = 0.75;
 /** Every client finds the brokers when it starts, and so do health checks. So that takes more to count. */
 const MIN_BOOTSTRAPS = 50;
+const MIN_BOOTSTRAPS_EACH = 3;
 const MAX_BOOTSTRAP_SECONDS = 0.5;
 /** Many clients that start at once aren't a loop, and kafka-go connects for each of its partitions at once. */
 const MIN_LOOP_SECONDS = 10;
@@ -48,11 +49,13 @@ function worksBriefly({ rounds, brief }: Family): boolean {
 
 /** The work itself may go to a broker that the capture lacks. */
 function keepsStarting(
-  { bootstraps: { count, seconds }, bootstrapSeconds, client }: Family,
+  { bootstraps: { count, seconds }, bootstrapSeconds, mostOpen, client }: Family,
   { brokers }: Ledger,
 ): boolean {
   if (count < MIN_BOOTSTRAPS || bootstrapSeconds < MIN_LOOP_SECONDS || seconds > MAX_BOOTSTRAP_SECONDS * count)
     return false;
+  // Many workers that start one after the other stay connected.
+  if (count < MIN_BOOTSTRAPS_EACH * mostOpen) return false;
   // A client that can't reach a broker asks for the brokers again, too.
   return ![...brokers.all.values()].some(({ refusedHosts }) => refusedHosts.has(client.host));
 }

@@ -20,8 +20,8 @@ export const wrongTimestamps: Check<OddlyStamped> = {
   id: "wrong-timestamps",
   find: ({ producers }) =>
     [...producers.timestamps.all.values()].filter(
-      // Streams deletes the records of its repartition topics itself.
-      (odd) => odd.stored > 0 && !odd.partition.topic.endsWith("-repartition"),
+      // Streams deletes the records of its repartition topics itself, and lets old windows expire in its changelogs.
+      (odd) => odd.stored > 0 && !/-(?:repartition|changelog)$/.test(odd.partition.topic),
     ),
   keyOf: ({ client, partition }) => `${partition.topic} ${client.name}`,
   describe(all, { partitions }) {
