@@ -12,7 +12,11 @@ export interface Pipelining {
 
 const PIPELINING: Record<Library, Pipelining> = {
   /** @source Kafka 3.8.0, `ProducerConfig` */
-  Java: { batchLimit: "batch.size", inFlightLimit: "max.in.flight.requests.per.connection" },
+  Java: {
+    batchLimit: "batch.size",
+    inFlightLimit: "max.in.flight.requests.per.connection",
+    remark: "its default of 5 is the maximum with idempotence",
+  },
   /** @source librdkafka, CONFIGURATION.md */
   librdkafka: {
     batchLimit: "batch.num.messages and batch.size",

@@ -63,6 +63,7 @@ export async function diagnoseFiles(
 ): Promise<FileReport> {
   const ledger = new Ledger(catalog, names);
   ledger.directory = directory;
+  ledger.activities.wanted = filter.clientId ?? [];
   const selection = new FindingSelection(filter, catalog, names);
   const errors: KwireError[] = [];
   const traffic = new CoveredFiles(files, {

@@ -55,7 +55,7 @@ export {
 export { isProbe, probeClientId } from "./probe/probe-client.ts";
 export { SILENCE_SECONDS } from "./profiles/activities.ts";
 export type { Activity } from "./profiles/activity.ts";
-export type { BrokerLane, Lanes } from "./profiles/lane.ts";
+export type { BrokerLane, Lane, Lanes } from "./profiles/lane.ts";
 export type { Happening } from "./profiles/timeline.ts";
 export { settingsInOrder } from "./profiles/wire-settings.ts";
 export { type AbortedTransaction, abortFinder } from "./reads/fetched-records.ts";

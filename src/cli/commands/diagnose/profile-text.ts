@@ -21,13 +21,13 @@ export function asksForProfiles({ clientId, group, topic }: Filter): boolean {
 /** Writes the first profiles of a report, each after an empty line. */
 export function profilesText({ clients = [], omittedClients = 0 }: DiagnosisReport): string {
   const parts = clients.slice(0, MAX_PROFILES).map(profileText);
-  const rest = clients.slice(MAX_PROFILES).map(({ name }) => quoted(name));
+  const rest = clients.slice(MAX_PROFILES).map(({ name }) => name);
+  const names = [...new Set(rest)];
+  // Many hosts can share a client ID.
+  const canChoose = names.every((name) => clients.filter((client) => client.name === name).length <= MAX_PROFILES);
+  const hint = canChoose ? "Choose one with --client-id, or add --json." : "Add --json to see them.";
   if (rest.length > 0)
-    parts.push(
-      oneLine(
-        `Not shown: ${amountOf(rest.length, "more client")} (${listed(rest)}). Choose one with --client-id, or add --json.`,
-      ),
-    );
+    parts.push(oneLine(`Not shown: ${amountOf(rest.length, "more client")} (${listed(names.map(quoted))}). ${hint}`));
   if (omittedClients > 0)
     parts.push(`There are too many clients, so ${amountOf(omittedClients, "client")} got no profile.`);
   return parts.map((part) => `\n${part}\n`).join("");

@@ -14,8 +14,10 @@ import {
   type Point,
   type SeenClient,
   SILENCE_SECONDS,
+  seenBrokersOf,
 } from "../../ledger/index.ts";
-import { assignmentsOfMember, callsOfClient, failuresOfClient, lookup } from "../lookups.ts";
+import { mayLackResponse } from "../checks/requests/unanswered-requests.ts";
+import { assignmentsOfMember, cached, callsOfClient, failuresOfClient, lookup } from "../lookups.ts";
 import { cited, theBroker } from "../words.ts";
 import type { ClientEvent, ShownEvent } from "./profile.ts";
 import { readingsOfClient, topicNameOf } from "./readings.ts";
@@ -27,6 +29,15 @@ const MAX_EVENTS = 50;
 const MAX_MARKS = 32;
 /** A client that gives up sooner hasn't waited for long. */
 const HANG_SECONDS = 1;
+/** With these errors, a member gets its ID or learns of a rebalance, and a client finds the version of ApiVersions. */
+const NORMAL_STEPS: ReadonlySet<string> = new Set([
+  "JoinGroup MEMBER_ID_REQUIRED",
+  "Heartbeat REBALANCE_IN_PROGRESS",
+  "ApiVersions UNSUPPORTED_VERSION",
+]);
+
+/** With only some of the brokers, a client can seem to pause while it talks to the others. */
+const pauseRemarkOf = cached((ledger) => (seenBrokersOf(ledger).mayLackAny ? " (captured brokers only)" : ""));
 
 /** The groups of a client, each with its member. */
 export const membershipsOf: (client: SeenClient, ledger: Ledger) => readonly { id: string; member: GroupMember }[] =
@@ -44,7 +55,7 @@ export function eventsOf(activity: Activity, ledger: Ledger): { events: ShownEve
     ...errorsOf(client, ledger),
     ...callsOfClient(client, ledger).flatMap((call) => troublesOf(call, ledger)),
     ...throttlesOf(client),
-    ...Array.from(timeline.happenings.values(), (happening) => eventOf(happening, ledger)),
+    ...Array.from(timeline.happenings.values(), (happening) => provenEventOf(happening, activity, ledger)),
     ...renewalsOf(client, ledger),
     ...endOf(activity, ledger),
   ];
@@ -55,7 +66,7 @@ export function eventsOf(activity: Activity, ledger: Ledger): { events: ShownEve
       const own = marks.map(([time, value, exchange]): Point => [since(time), value, exchange]);
       return {
         kind,
-        text,
+        text: kind === "silence" ? text + pauseRemarkOf(ledger) : text,
         count,
         first: own[0]![0],
         last: own.at(-1)![0],
@@ -90,6 +101,18 @@ function found(kind: ClientEvent["kind"], text: string, { count, series }: Occur
 
 function once(kind: ClientEvent["kind"], text: string, time: number, exchange: number): Found {
   return { kind, text, count: 1, marks: [[time, 1, exchange]] };
+}
+
+/** Leaves out the events that a gap has put in doubt since the ledger noted them. */
+function provenEventOf(happening: Happening, activity: Activity, ledger: Ledger): Found {
+  const { premises = [], times } = happening;
+  const proven = premises.filter(([from, to]) => activity.isFollowed(from, to));
+  if (proven.length === premises.length) return eventOf(happening, ledger);
+  const isSeek = happening.kind === "ahead";
+  const lengths = proven.map(([from, to]) => to - from).sort((a, b) => a - b);
+  const range = isSeek ? {} : { low: lengths[0] ?? 0, high: lengths.at(-1) ?? 0 };
+  const marks = times.series.points.filter(([time]) => proven.some(([from, to]) => time === (isSeek ? to : from)));
+  return { ...eventOf({ ...happening, ...range }, ledger), count: marks.length, marks };
 }
 
 function eventOf({ kind, subject, partitions, times, low, high, from }: Happening, ledger: Ledger): Found {
@@ -162,7 +185,8 @@ function misfitText(of: string, { version, fieldsOf }: NonNullable<Assignment["m
 
 /** The ledger counts an error for each partition. Here, a response counts once. */
 function errorsOf(client: SeenClient, ledger: Ledger): Found[] {
-  return groupsOf(failuresOfClient(client, ledger), ({ name, api }) => `${name} ${api}`).map((failures) => {
+  const errors = failuresOfClient(client, ledger).filter(({ name, api }) => !NORMAL_STEPS.has(`${api} ${name}`));
+  return groupsOf(errors, ({ name, api }) => `${name} ${api}`).map((failures) => {
     const [{ name, api, apiVersion }] = failures;
     const topics = failures.flatMap(({ topic }) => (topic === undefined ? [] : topicNameOf(topic, ledger)));
     const text =
@@ -174,20 +198,19 @@ function errorsOf(client: SeenClient, ledger: Ledger): Found[] {
     const count = Math.max(highest(failures, ({ responses }) => responses.count).responses.count, marks.length);
     const step = Math.ceil(marks.length / MAX_MARKS);
     const some = marks.filter((_, i) => i % step === 0 || i === marks.length - 1);
-    // That is how each join begins, and how a client finds the version of ApiVersions.
-    const isRoutine =
-      name === "MEMBER_ID_REQUIRED" ||
-      name === "REBALANCE_IN_PROGRESS" ||
-      (api === "ApiVersions" && name === "UNSUPPORTED_VERSION");
+    const isRoutine = name === "REBALANCE_IN_PROGRESS";
     return { kind: name === CLOSED ? "close" : "error", text, count, marks: some, isRoutine };
   });
 }
 
-function troublesOf({ api, broker, hangs, hangCount, malformed, mistakes = [] }: Call, ledger: Ledger): Found[] {
+function troublesOf(call: Call, ledger: Ledger): Found[] {
+  const { api, broker, hangs, hangCount, malformed, mistakes = [] } = call;
   const troubles = mistakes.map(({ first, messages }) => found("error", `${api}: ${mistakeLabel(first)}`, messages));
   if (malformed?.request) troubles.push(found("error", `Sent a malformed ${api} request`, malformed.request));
   if (malformed?.response) troubles.push(found("error", `Got a malformed ${api} response`, malformed.response));
-  const long = hangs.filter(({ since, until, allowedSeconds }) => until - since - allowedSeconds >= HANG_SECONDS);
+  const long = hangs.filter(
+    (hang) => hang.until - hang.since - hang.allowedSeconds >= HANG_SECONDS && !mayLackResponse(hang, call, ledger),
+  );
   if (long.length === 0) return troubles;
   const text = `Got no response to ${api} from ${theBroker(broker, ledger)}`;
   const marks = long.map(({ since, exchange }): Point => [since, 1, exchange]);

@@ -5,7 +5,7 @@ import type { Activity, BrokerLane, Lanes, Ledger } from "../../ledger/index.ts"
 import { theBroker } from "../words.ts";
 import type { ClientWork } from "./profile.ts";
 import { readingsOfClient } from "./readings.ts";
-import { largestOf, sumOfWaits, type TimeUse, unseenSecondsOf } from "./time-use.ts";
+import { lacksMuchOf, largestOf, pipelinesUnseen, sumOfWaits, type TimeUse, unseenSecondsOf } from "./time-use.ts";
 
 type Limit = ClientWork["limit"];
 
@@ -35,7 +35,7 @@ const USUAL_LAG_SECONDS = 2;
 /** Says what limits some work of a client, if the numbers prove it. */
 export function limitOf(activity: Activity, lanes: Lanes, time: TimeUse, ledger: Ledger): Limit {
   const seconds = sumOf(Object.values(time), (part) => part);
-  if (seconds < MIN_SECONDS) return null;
+  if (seconds < MIN_SECONDS || lacksMuchOf(activity, lanes)) return null;
   if (time.quota >= QUOTA_SHARE * seconds) return { by: "quota", text: "The broker makes it pause." };
   if (time.rebalance >= Math.max(REBALANCE_SHARE * seconds, MIN_SECONDS))
     return { by: "rebalance", text: "It waits for its group." };
@@ -62,11 +62,13 @@ export function limitOf(activity: Activity, lanes: Lanes, time: TimeUse, ledger:
  * Finds out whether round trips limit a producer. One that sends whatever has come in meanwhile is always waiting too,
  * but keeps up. Its requests differ in size.
  */
-export function lockstepOf({ writes, isFiltered, client }: Activity): Lockstep | undefined {
-  if (!writes || isFiltered || client.throttles) return undefined;
+export function lockstepOf(activity: Activity): Lockstep | undefined {
+  const { writes, isFiltered, client } = activity;
+  if (!writes || isFiltered || client.throttles || lacksMuchOf(activity, writes)) return undefined;
   const all = [...writes.byBroker.values()];
   const candidates = [{ whole: writes, lanes: all }, ...all.map((lane) => ({ whole: lane, lanes: [lane] }))];
   for (const { whole, lanes } of candidates) {
+    if (lanes.some(({ unawaited }) => unawaited > 0) || pipelinesUnseen(whole, lanes)) continue;
     const { requests, overlaps, first, last, busySeconds } = whole;
     const busyShare = Math.min((busySeconds + sumOf(lanes, unseenSecondsOf)) / (last - first), 1);
     const isEnough = requests >= MIN_REQUESTS && last - first >= MIN_SECONDS;

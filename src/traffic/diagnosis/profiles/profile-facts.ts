@@ -39,7 +39,8 @@ export function workFacts(work: ClientWork, topics: readonly string[], client: S
   ];
   if (role === "other" && work.seconds < 1) return facts;
   if (!time) return [...facts, ["Time", "The capture doesn't show it."]];
-  const roundTrip = roundTripMs === null ? "" : ` A round trip takes ${delay(roundTripMs)}.`;
+  const roundTrip =
+    roundTripMs === null ? "" : ` A round trip takes ${roundTripMs < 0.1 ? "under 0.1 ms" : delay(roundTripMs)}.`;
   facts.push(["Time", `${capital(sharesText(time))}.${roundTrip}`]);
   facts.push(["Limit", limit ? `${PARTS[limit.by].limit}. ${limit.text}` : "Nothing on the wire proves a limit."]);
   return facts;

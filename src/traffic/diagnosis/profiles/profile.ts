@@ -24,7 +24,7 @@ export interface ClientProfile {
 /** One kind of work of a client. A number is null if the traffic doesn't show it. */
 export interface ClientWork {
   role: "producer" | "consumer" | "other";
-  /** How long it did this work. */
+  /** How long it did this work, without the time that the capture lacks. */
   seconds: number;
   requests: number;
   /** The records that were confirmed or fetched. One that it sent or got again counts again. */

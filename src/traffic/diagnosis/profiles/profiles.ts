@@ -16,7 +16,7 @@ import { limitOf } from "./limits.ts";
 import type { ClientWork, ShownProfile } from "./profile.ts";
 import { settingFacts, workFacts } from "./profile-facts.ts";
 import { readingsOfClient, topicNameOf } from "./readings.ts";
-import { roundTripMsOf, spanOf, type TimeUse, timeUseOf } from "./time-use.ts";
+import { missingSecondsOf, pipelinesUnseen, roundTripMsOf, spanOf, type TimeUse, timeUseOf } from "./time-use.ts";
 
 const MAX_PROFILES = 500;
 const MAX_NAMES = 50;
@@ -75,10 +75,13 @@ export function workOf(activity: Activity, lanes: Lanes, ledger: Ledger): Client
   const time = timeUseOf(activity, lanes);
   // A request whose response is missing seems to wait until the gap is certain.
   const isCounted =
-    role !== "other" && time && activity.hasAll(first, last) && (role !== "producer" || activity.settings.acks !== 0);
+    role !== "other" &&
+    activity.hasAll(first, last) &&
+    sumOf(all, ({ timed }) => timed) > 0 &&
+    !all.some((lane) => lane.unawaited > 0 || pipelinesUnseen(lane, [lane]));
   return {
     role,
-    seconds: rounded(last - first)!,
+    seconds: rounded(Math.max(last - first - missingSecondsOf(activity, lanes), 0))!,
     requests: role === "other" ? activity.all.requests : lanes.requests,
     records,
     recordsPerMessage: rounded(records / loads),

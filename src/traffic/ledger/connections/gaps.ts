@@ -26,7 +26,8 @@ export interface MessageGap {
   to: number;
 }
 
-type Span = [from: number, to: number];
+/** Two times, in seconds since 1970. */
+export type Span = [from: number, to: number];
 
 const WORKS: readonly Work[] = ["writes", "reads", "group"];
 const MAX_SCOPES = 20_000;
@@ -97,7 +98,7 @@ function workOf(api: string | null): Work | undefined {
 }
 
 /** Keeps the spans in order and apart. If there are too many, it joins the two closest ones. */
-function addSpan(spans: Span[], from: number, to: number): void {
+export function addSpan(spans: Span[], from: number, to: number): void {
   let at = spans.length;
   while (at > 0 && spans[at - 1]![0] > to) at--;
   const span: Span = [from, to];

@@ -56,8 +56,10 @@ export class Handovers {
     const key = `${client.key} ${group}`;
     const known = this.all.get(key);
     if (known?.pending && isNextOf(known.pending, exchange)) act(known, exchange);
-    if (known?.refused && apiName === "Heartbeat" && exchange.errors.length === 0) known.refused.inARow = 0;
     const handout = isConsumer && exchange.errors.length === 0 ? this.#handoutIn(exchange, kept(memberId)) : undefined;
+    const isMember =
+      apiName === "Heartbeat" || (apiName === "SyncGroup" && exchange.outcome === "response" && !handout);
+    if (known?.refused && isMember && exchange.errors.length === 0) known.refused.inARow = 0;
     if (!handout) return;
     const own = this.all.at(key, () => ({ client, group, pending: undefined, refused: undefined, last: handout }));
     own.pending = handout;

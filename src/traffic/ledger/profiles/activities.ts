@@ -1,6 +1,7 @@
 import { BoundedMap } from "../../../core/collections/index.ts";
 import { RoundTrip } from "../../capture/index.ts";
 import { type Exchange, followerIdOf, type TrafficEvent } from "../../dissect/index.ts";
+import type { Blackouts } from "../connections/blackouts.ts";
 import type { SeenClient } from "../connections/clients.ts";
 import type { OpenConnection } from "../connections/connections.ts";
 import type { Gaps } from "../connections/gaps.ts";
@@ -21,7 +22,10 @@ export const SILENCE_SECONDS = 6;
 
 /** With responses this slow, no setting lets a client work normally. */
 const STALL_SECONDS = 1;
-const MAX_CLIENTS = 5000;
+/** An exchange that is read this long after its end has waited for a lost packet. */
+const DELAY_SECONDS = 0.5;
+/** An activity takes some kilobytes. */
+const MAX_CLIENTS = 2000;
 const MAX_LANES = 20_000;
 /** About 10,000 happenings. */
 const TIMELINE_ROOM = 1_300_000;
@@ -48,8 +52,11 @@ const KINDS: ReadonlyMap<string | null, Kind | null> = new Map([
 /** Follows the settings of each client, where its time goes, and what happens to it. */
 export class Activities {
   readonly all: BoundedMap<SeenClient, Activity> = new BoundedMap(MAX_CLIENTS);
+  /** Client IDs that are followed even if there are too many clients. */
+  wanted: readonly string[] = [];
   readonly #producers: Producers;
   readonly #gaps: Gaps;
+  readonly #blackouts: Blackouts;
   readonly #paths = new BoundedMap<string, Path>(MAX_LANES);
   readonly #held = new HeldPartitions();
   readonly #room = { left: TIMELINE_ROOM };
@@ -57,7 +64,8 @@ export class Activities {
   /** What the partitions of the current Fetch response have had so far. */
   readonly #fetched = { partitions: 0, records: 0, hasBacklog: false };
 
-  constructor(producers: Producers, gaps: Gaps) {
+  constructor(producers: Producers, gaps: Gaps, blackouts: Blackouts) {
+    this.#blackouts = blackouts;
     this.#gaps = gaps;
     this.#producers = producers;
   }
@@ -83,7 +91,10 @@ export class Activities {
     const pause = lanes.begin(time);
     if (kind === "reads" && pause - activity.silentSeconds >= SILENCE_SECONDS)
       activity.pause = { kind: "not-fetching", start: time - pause, end: time };
-    if (kind === "reads") activity.silentSeconds = 0;
+    if (kind === "reads") {
+      activity.silentSeconds = 0;
+      activity.fetchedAt = Math.max(activity.fetchedAt, time);
+    }
     const lane = lanes.byBroker.get(exchange.broker) ?? this.#addLane(lanes, client, exchange.broker);
     const ownPause = lane?.begin(time) ?? 0;
     if (lane?.hasRecords) lane.pausedSeconds += ownPause;
@@ -100,14 +111,17 @@ export class Activities {
     if (!activity || activity.isFollower) return;
     const { apiName, connection, clientSoftware, number } = exchange;
     const kind = kindOf(exchange);
-    const end = endOf(exchange, now);
+    const end = endOf(exchange, now, this.#blackouts);
     const lane = isAwaited ? endWait(activity, kind, exchange.broker, end ?? 0) : undefined;
     activity.lastExchange = number;
     activity.isFiltered ||= connection.leftOut === "exchanges";
     if (clientSoftware !== null && apiName === "ApiVersions") activity.software = shortened(clientSoftware);
+    if (connection.missingBytes > 0 && exchange.outcome === "response" && now - timeOf(exchange) >= DELAY_SECONDS)
+      activity.addDelay(startOf(exchange), now);
     if (activity.pause) endPause(activity, exchange);
     if (kind === "joins" || kind === null) addJoin(activity, exchange);
     if (kind === "joins") forgetRecords(activity);
+    if (kind === "joins" && end !== undefined) addRebalance(activity, startOf(exchange), end);
     if (kind === "reads") activity.lastFetch = number;
     if (lane) {
       const wasBehind = lane.hasBacklog;
@@ -154,7 +168,9 @@ export class Activities {
   }
 
   #begin(client: SeenClient): Activity | undefined {
-    if (!this.all.isFull) this.all.at(client, () => new Activity(client, this.#room, this.#gaps));
+    const create = (): Activity => new Activity(client, this.#room, this.#gaps, this.#blackouts);
+    if (!this.all.isFull) this.all.at(client, create);
+    if (this.all.isFull && this.#lanes < MAX_LANES && this.wanted.includes(client.name)) this.all.set(client, create());
     return this.all.get(client);
   }
 
@@ -173,7 +189,8 @@ export class Activities {
     return byBroker.set(broker, new BrokerLane(broker, path)).get(broker);
   }
 
-  #addWrites(lane: BrokerLane, { requestBytes }: Exchange): void {
+  #addWrites(lane: BrokerLane, { requestBytes, outcome }: Exchange): void {
+    if (outcome === "acks-0") lane.unawaited++;
     let records = 0;
     for (const write of this.#producers.lastEnded) if (isConfirmed(write)) records += write.head.count;
     if (records > 0) lane.addLoad(records, requestBytes);
@@ -219,13 +236,14 @@ function endWait(activity: Activity, kind: Kind | null, broker: string, time: nu
 }
 
 /** Returns until when the client waited for a response. Undefined if a gap hides that. */
-function endOf(exchange: Exchange, now: number): number | undefined {
-  const { outcome, connection } = exchange;
+function endOf(exchange: Exchange, now: number, blackouts: Blackouts): number | undefined {
+  const { outcome, connection, maxWaitMs } = exchange;
   const { tcp } = connection;
   const closedAt = (tcp?.client.closedAt ?? tcp?.broker.closedAt ?? Number.POSITIVE_INFINITY) / 1e6;
   if (outcome === "response" || outcome === "acks-0")
     return Math.min(timeOf(exchange), Math.max(closedAt, startOf(exchange)));
   if (outcome === "not-captured" || connection.missingBytes > 0) return undefined;
+  if (outcome === "waiting" && blackouts.mayHideResponse(startOf(exchange), maxWaitMs / 1000)) return undefined;
   return Math.max(closedAt < Number.POSITIVE_INFINITY ? closedAt : now, startOf(exchange));
 }
 
@@ -257,6 +275,16 @@ function addStall({ timeline }: Activity, lane: BrokerLane, exchange: Exchange, 
     timeline.at("slow", lane.broker, seconds)?.times.addAt(end - seconds, exchange.number);
 }
 
+/** Takes the wait for JoinGroup or SyncGroup. A cooperative consumer fetches meanwhile, and isn't held up. */
+function addRebalance(activity: Activity, start: number, end: number): void {
+  const { reads, fetchedAt, rebalancedUntil } = activity;
+  const fetchedUntil = !reads || fetchedAt <= start ? start : reads.isWaiting ? end : reads.last;
+  const from = Math.max(fetchedUntil, rebalancedUntil);
+  if (end <= from) return;
+  activity.rebalanceSeconds += end - from - activity.missingSeconds(from, end, "reads");
+  activity.rebalancedUntil = end;
+}
+
 /** After a rebalance, a member may have nothing left to fetch at a broker. So it doesn't pause there. */
 function forgetRecords({ reads }: Activity): void {
   for (const lane of reads?.byBroker.values() ?? []) lane.hasRecords = false;
@@ -266,5 +294,8 @@ function endPause(activity: Activity, exchange: Exchange): void {
   const { kind, start, end } = activity.pause!;
   if (startOf(exchange) < end) return;
   activity.pause = undefined;
-  if (activity.hasAll(start, end)) activity.timeline.at(kind, "", end - start)?.times.addAt(start, exchange.number);
+  const pause = activity.isFollowed(start, end) ? activity.timeline.at(kind, "", end - start) : undefined;
+  if (!pause) return;
+  pause.times.addAt(start, exchange.number);
+  activity.timeline.addPremise(pause, start, end);
 }

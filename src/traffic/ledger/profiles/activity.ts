@@ -1,5 +1,7 @@
+import { sumOf } from "../../../core/collections/index.ts";
+import type { Blackouts } from "../connections/blackouts.ts";
 import type { SeenClient } from "../connections/clients.ts";
-import type { Gaps } from "../connections/gaps.ts";
+import { addSpan, type Gaps, type Span, type Work } from "../connections/gaps.ts";
 import type { Sample } from "../measures/sample.ts";
 import { Lane, type Lanes } from "./lane.ts";
 import { type Room, Timeline } from "./timeline.ts";
@@ -28,6 +30,11 @@ export class Activity {
   /** The number of its last exchange, and of its last fetch. */
   lastExchange = 0;
   lastFetch = 0;
+  /** When it sent its last fetch. */
+  fetchedAt = 0;
+  /** How long it has waited for its group without fetching, and the end of the last such wait. */
+  rebalanceSeconds = 0;
+  rebalancedUntil = 0;
   /** When it last got an assignment. */
   assignedAt = 0;
   /** How long its silences since its last fetch were. */
@@ -35,8 +42,12 @@ export class Activity {
   /** A pause that has ended with a request. It waits for that exchange, which shows whether bytes were missing. */
   pause: { kind: "silent" | "not-fetching"; start: number; end: number } | undefined;
   readonly #gaps: Gaps;
+  readonly #blackouts: Blackouts;
+  /** The times in which the ledger didn't have some of its exchanges yet, because they waited for a lost packet. */
+  #delays: Span[] | undefined;
 
-  constructor(client: SeenClient, room: Room, gaps: Gaps) {
+  constructor(client: SeenClient, room: Room, gaps: Gaps, blackouts: Blackouts) {
+    this.#blackouts = blackouts;
     this.#gaps = gaps;
     this.client = client;
     this.timeline = new Timeline(room);
@@ -44,6 +55,25 @@ export class Activity {
 
   /** Whether the capture has all that it sent and got between two times. */
   hasAll(from: number, to: number): boolean {
-    return !this.isFiltered && !this.#gaps.has({ client: this.client, from, to });
+    if (this.isFiltered || this.#gaps.has({ client: this.client, from, to })) return false;
+    return this.#blackouts.between(from, to).length === 0;
+  }
+
+  /** For how long the capture may lack messages of some work between two times. */
+  missingSeconds(from: number, to: number, work?: Work): number {
+    const inGaps = (span: { from: number; to: number }): number =>
+      this.#gaps.secondsIn({ client: this.client, ...(work && { work }), ...span });
+    return inGaps({ from, to }) + sumOf(this.#blackouts.between(from, to), (own) => own.to - own.from - inGaps(own));
+  }
+
+  /** Takes an exchange that has ended at `from`, but was only read at `to`. */
+  addDelay(from: number, to: number): void {
+    this.#delays ??= [];
+    addSpan(this.#delays, from, to);
+  }
+
+  /** Whether the ledger got all its exchanges between two times, and got them in order. That can turn out wrong later. */
+  isFollowed(from: number, to: number): boolean {
+    return this.hasAll(from, to) && !this.#delays?.some(([start, end]) => start <= to && end >= from);
   }
 }

@@ -51,7 +51,9 @@ export class BrokerLane extends Lane {
   /** The requests whose wait is in the capture, and those waits added up, without the time of a quota. */
   timed = 0;
   seconds = 0;
-  /** The part of that in which the broker may have waited for records. */
+  /** The requests with acks=0, which the client doesn't wait for. */
+  unawaited = 0;
+  /** The part of the waits in which the broker may have waited for records. */
   heldSeconds = 0;
   /** The part of the rest in which TCP was busy with large messages or lost packets. */
   transferSeconds = 0;

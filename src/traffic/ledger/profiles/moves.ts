@@ -11,6 +11,7 @@ import type { Timeline } from "./timeline.ts";
 const TOGETHER_SECONDS = 1;
 /** A member goes to its committed offsets within this time after a rebalance. */
 const RESUME_SECONDS = 5;
+const SAME_TIME_SECONDS = 0.001;
 /** Members and their partitions together. */
 const MAX_HELD = 50_000;
 const MAX_MEMBER_ID = 300;
@@ -34,11 +35,12 @@ export function addSeek(activity: Activity, reader: PartitionReader, exchange: E
   const before = runs.at(-2);
   const isReset = reset?.evidence[1] === run.exchange;
   const from = isReset ? reset.from : before?.end;
-  if (from === undefined) return;
+  // After a lost packet, an exchange can be read later than those that follow it on another connection.
+  if (from === undefined || (!isReset && run.time < before!.last - SAME_TIME_SECONDS)) return;
   // It also goes on further ahead if the capture lacks a response, or if another member had the partition in between.
   const rebalancedAt = Math.max(activity.assignedAt, activity.joins?.last ?? 0);
   const isResumed = rebalancedAt > (before?.time ?? 0) && run.time - rebalancedAt < RESUME_SECONDS;
-  const isSeek = run.seekFrom !== undefined && !isResumed && activity.hasAll(before!.last, run.time);
+  const isSeek = run.seekFrom !== undefined && !isResumed && activity.isFollowed(before!.last, run.time);
   if (!isReset && run.start > from && !isSeek) return;
   const kind = isReset ? "reset" : run.start > from ? "ahead" : isResumed ? "resumed" : "back";
   const seek = activity.timeline.at(kind, partition.topic, run.start);
@@ -46,7 +48,10 @@ export function addSeek(activity: Activity, reader: PartitionReader, exchange: E
   const { times, partitions } = seek;
   if (times.count === 0) seek.from = from;
   const isSame = times.count > 0 && run.time - times.last < TOGETHER_SECONDS;
-  if (!isSame || (partitions.size === 1 && partitions.has(partition.index))) times.addAt(run.time, run.exchange);
+  if (!isSame || (partitions.size === 1 && partitions.has(partition.index))) {
+    times.addAt(run.time, run.exchange);
+    if (kind === "ahead") activity.timeline.addPremise(seek, before!.last, run.time);
+  }
   activity.timeline.addPartition(seek, partition.index);
 }
 

@@ -1,3 +1,4 @@
+import type { Span } from "../connections/gaps.ts";
 import { Occurrences } from "../measures/occurrences.ts";
 
 /** What happens to a client, apart from what other parts of the ledger keep. */
@@ -29,6 +30,8 @@ export interface Happening {
   high: number;
   /** The offset that its first seek has left. */
   from: number;
+  /** For its first events: the time in which no exchange may be missing, or the event isn't proven. */
+  premises?: Span[];
 }
 
 /** What all timelines together may still keep. */
@@ -37,6 +40,7 @@ export interface Room {
 }
 
 const MAX_HAPPENINGS = 50;
+const MAX_PREMISES = 8;
 /** A happening costs as much as this many partitions or characters. */
 const HAPPENING_SIZE = 100;
 
@@ -68,6 +72,13 @@ export class Timeline {
     if (partitions.has(index)) return;
     if (this.#room.left-- > 0) partitions.add(index);
     else this.omitted++;
+  }
+
+  addPremise(happening: Happening, from: number, to: number): void {
+    happening.premises ??= [];
+    if (happening.premises.length === MAX_PREMISES) return;
+    happening.premises.push([from, to]);
+    this.#room.left -= 2;
   }
 
   #add(key: string, kind: HappeningKind, subject: string, value: number): Happening | undefined {

@@ -135,6 +135,26 @@ describe("failed-assignment: a leader doesn't send SyncGroup", () => {
   );
 });
 
+describe("failed-assignment: a leader gives up three times", () => {
+  verdicts(
+    { syncsBetween: false },
+    (script, { syncsBetween }) => {
+      const app = script.connect("app");
+      const other = subscriptionBytes(["orders"]);
+      for (const i of range(3)) {
+        join(app, i, 2 * i + 1, other).leave(i + 0.1, "m");
+        if (!syncsBetween || i === 2) continue;
+        join(app, i + 0.2, 2 * i + 2, other);
+        app.ask(i + 0.3, "SyncGroup", { groupId: "g", memberId: "m" }, { assignment: assignmentBytes([0]) });
+      }
+    },
+    [
+      [{}, "problem failed-assignment"],
+      [{ syncsBetween: true }, "problem rebalance-storm"],
+    ],
+  );
+});
+
 describe("failed-assignment: a member leaves when it gets its assignment", () => {
   verdicts(
     { missingBytes: 6 },

@@ -53,7 +53,13 @@ test("an error of several partitions counts once for each response", async () =>
 });
 
 test.each([
-  [false, ["1 at 0: Sent nothing for 20 s", "1 at 20: Went ahead from offset 10 to 50 in partition 0 of `orders`"]],
+  [
+    false,
+    [
+      "1 at 0: Sent nothing for 20 s (captured brokers only)",
+      "1 at 20: Went ahead from offset 10 to 50 in partition 0 of `orders`",
+    ],
+  ],
   [true, []],
 ])("a silence and a seek need all packets (some lost: %s)", async (isLost, lines) => {
   const script = new Script();
@@ -81,6 +87,16 @@ test("a consumer with heartbeats can stop fetching, and a long poll isn't a sile
   ]);
 });
 
+test("the normal steps of the protocol aren't events", async () => {
+  const script = new Script();
+  script
+    .connect("app")
+    .ask(0, "JoinGroup", { groupId: "g" }, { errorCode: errorCodes.MEMBER_ID_REQUIRED })
+    .ask(1, "Heartbeat", { groupId: "g" }, { errorCode: errorCodes.REBALANCE_IN_PROGRESS })
+    .ask(2, "SyncGroup", { groupId: "g" }, { errorCode: errorCodes.REBALANCE_IN_PROGRESS });
+  expect(await linesIn(script)).toEqual(["1 at 2: Got REBALANCE_IN_PROGRESS from SyncGroup"]);
+});
+
 test("a full timeline says how many events it lacks", async () => {
   const script = new Script();
   const peer = script.connect("app");
@@ -89,14 +105,14 @@ test("a full timeline says how many events it lacks", async () => {
   expect([events.length, omittedEvents]).toEqual([50, 30]);
 });
 
-test("there are at most 500 profiles, and a filter finds the others", async () => {
+test("there are at most 500 profiles, and a client ID finds any other", async () => {
   const script = new Script();
-  for (const i of range(510)) script.connect(`app-${i}`).metadata(0);
+  for (const i of range(2010)) script.connect(`app-${i}`).metadata(0);
   const capture = script.bytes();
   const { clients, omittedClients } = await diagnose(capture);
-  expect([clients!.length, omittedClients]).toEqual([500, 10]);
-  const chosen = await diagnose(capture, { filter: { clientId: ["app-509"] } });
-  expect([chosen.clients!.map(({ name }) => name), chosen.omittedClients]).toEqual([["app-509"], undefined]);
+  expect([clients!.length, omittedClients]).toEqual([500, 1510]);
+  const chosen = await diagnose(capture, { filter: { clientId: ["app-2009"] } });
+  expect([chosen.clients!.map(({ name }) => name), chosen.omittedClients]).toEqual([["app-2009"], undefined]);
 });
 
 test("followers and kwire's probe get no profile", async () => {

@@ -70,13 +70,19 @@ test("more than four clients are named, and not shown", async () => {
   ]);
 });
 
+test("--client-id isn't suggested for hosts that share one", async () => {
+  const script = new Script();
+  for (const i of range(6)) script.connect("app", { host: 100 + i }).produce(i, { content: i });
+  expect(profilesText(await script.report())).toContain("Not shown: 2 more clients (`app`). Add --json to see them.");
+});
+
 test.each([...new Set(RECORDINGS.map(({ file }) => file))].filter((file) => !isLarge(file)))(
   "the profiles in %s add up, and fit on a screen",
   async (file) => {
     const report = await diagnoseFiles([await openSource(read(file))], {});
     for (const client of report.clients!) {
       const text = wrap(profilesText({ ...report, clients: [client] }).trim(), 80);
-      expect(text).not.toMatch(/NaN|undefined|Infinity/);
+      expect(text).not.toMatch(/NaN|undefined|Infinity|Time +\.|takes 0\.0\d ms/);
       expect(text.split("\n").length, text).toBeLessThanOrEqual(client.work.length > 1 ? 36 : 24);
       for (const { exchange } of client.events) expect(exchange).toBeGreaterThan(0);
       for (const { time, seconds, limit } of client.work) {

@@ -1,5 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { beMember } from "../member.ts";
+import { diagnose } from "../../../../src/public/traffic.ts";
+import { packetsOf } from "../../../wireshark/pcap.ts";
+import { beMember, every } from "../member.ts";
 import { batch, Peer, range, Script, stampAt, type Write } from "../script.ts";
 import { NEAR, profileIn, sharesOf, timedPeer } from "./profile.ts";
 
@@ -89,6 +91,42 @@ describe("a producer that waits for each response", () => {
   });
 });
 
+/** A script confirms all bytes at once. This makes the client confirm only what it can have got after a round trip. */
+function withLateAcks(capture: Buffer, seconds: number): Buffer {
+  const packets = packetsOf(capture);
+  const sent: { time: number; end: number }[] = [];
+  for (const packet of packets) {
+    const time = packet.readUInt32LE(0) + packet.readUInt32LE(4) / 1e6;
+    if (packet.readUInt16BE(36) === 9092)
+      sent.push({ time, end: packet.readUInt32BE(40) + Math.max(packet.length - 56, sent.length === 0 ? 1 : 0) });
+    else if (packet.length > 56) packet.writeUInt32BE(sent.findLast((own) => own.time <= time - seconds)!.end, 44);
+  }
+  return Buffer.concat([capture.subarray(0, 24), ...packets]);
+}
+
+test.each([
+  { acks: 1, step: 0.042, mostInFlight: 1, by: "network", ids: ["one-in-flight"] },
+  { acks: 1, step: 0.03, mostInFlight: null, by: undefined, ids: [] },
+  { acks: 1, step: 0.01, mostInFlight: null, by: undefined, ids: [] },
+  { acks: 0, step: 0.042, mostInFlight: null, by: undefined, ids: [] },
+  { acks: 0, step: 0.01, mostInFlight: null, by: undefined, ids: [] },
+])("on the broker, 40 ms away, a request with acks=$acks every $step s", async ({ acks, step, ...expected }) => {
+  const script = new Script();
+  const peer = timedPeer(script, "app", NEAR, 0.04);
+  for (const i of range(600))
+    peer.produce(1 + i * step, {
+      count: 10,
+      size: 3000,
+      content: i,
+      timestamp: stampAt(1 + i * step) - 25,
+      acks,
+      latency: acks ? 0.001 : null,
+    });
+  const { findings, clients } = await diagnose(withLateAcks(Buffer.from(script.bytes()), 0.04));
+  const { mostInFlight, limit } = clients![0]!.work[0]!;
+  expect({ mostInFlight, by: limit?.by, ids: findings.map(({ id }) => id) }).toEqual(expected);
+});
+
 describe("one-in-flight", () => {
   test.each<[string, number, (i: number) => Write, string]>([
     ["busy 91 % of the time", 0.05, () => ({ latency: 0.0455 }), "note one-in-flight"],
@@ -121,6 +159,7 @@ describe("one-in-flight", () => {
     ["aiokafka-producer-1", "Raise max_batch_size."],
     ["kafkajs", "Pass many messages to one send()."],
     ["app", "Raise the equivalent of Java's batch.size"],
+    ["app", "max.in.flight.requests.per.connection (its default of 5 is the maximum with idempotence)"],
   ])("the fix for %s", async (clientId, fix) => {
     const script = new Script();
     produce(script.connect(clientId), 0.05, () => ({ latency: 0.049 }));
@@ -160,6 +199,16 @@ describe("a consumer", () => {
     for (const i of range(21)) busy.fetch(i, { offset: i, end: 900, records: batch({ offset: i }) });
     const profile = await profileIn(script, "app");
     expect([sharesOf(profile), profile.work[0]!.limit?.by]).toEqual([{ itself: 98, records: 2 }, "itself"]);
+  });
+
+  test("that fetches during a rebalance doesn't wait for its group", async () => {
+    const script = new Script();
+    const [fetcher, member] = [script.connect("app"), script.connect("app")];
+    beMember(member, { until: 9 });
+    beMember(member, { generation: 2, from: 30, waited: 20, until: 40 });
+    for (const [i, at] of every(0.1, 40, 0.1).entries()) fetcher.read(at, 10 * i, 10, { latency: 0.099 });
+    const profile = await profileIn(script, "app");
+    expect([sharesOf(profile), profile.work[0]!.limit]).toEqual([{ records: 99, itself: 1 }, null]);
   });
 
   test.each([

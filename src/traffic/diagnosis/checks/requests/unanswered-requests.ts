@@ -84,13 +84,9 @@ function fixOf({ call: { client }, resends, begunBytes }: Unanswered, isImpatien
 
 function counts(hang: Unanswered, ledger: Ledger): boolean {
   const { call, since, until, allowedSeconds, resends, hasGivenUp } = hang;
-  const { brokers, gaps } = ledger;
+  const { brokers } = ledger;
   if (resends >= MIN_RESENDS) return true;
-  // If a capture loses the first responses on a connection, that connection shows no gap.
-  const mayBeLost =
-    gaps.has({ client: call.client, broker: call.broker, from: since, to: until }) ||
-    (call.api === "ApiVersions" && heardSince(call.client, call.broker, since, ledger));
-  if (call.client.throttles || mayBeLost) return false;
+  if (call.client.throttles || mayLackResponse(hang, call, ledger)) return false;
   // Unless new connections fail too, such a request may have had its response.
   if (hang.isFirstSeen && (brokers.all.get(call.broker)?.unanswered.last ?? 0) <= since) return false;
   const overdue = until - since - allowedSeconds;
@@ -105,6 +101,18 @@ function counts(hang: Unanswered, ledger: Ledger): boolean {
   const returns = alike.filter((own, i) => i > 0 && own.since - alike[i - 1]!.until <= WAITING_SECONDS).length;
   const isRepeated = alike.length >= MIN_REPEATS && (overdue > 0 || (until - since >= 1 && returns >= MIN_REPEATS - 1));
   return overdue >= OVERDUE_SECONDS || isRepeated;
+}
+
+/** Whether the capture may only have lost the response. */
+export function mayLackResponse(hang: Hang, { client, broker, api }: Call, ledger: Ledger): boolean {
+  const { since, until, allowedSeconds, resends, hasGivenUp } = hang;
+  if (resends >= MIN_RESENDS) return false;
+  return (
+    ledger.gaps.has({ client, broker, from: since, to: until }) ||
+    // A connection shows no gap if the capture loses its last packets, or its first responses.
+    (!hasGivenUp && ledger.blackouts.mayHideResponse(since, allowedSeconds)) ||
+    (api === "ApiVersions" && heardSince(client, broker, since, ledger))
+  );
 }
 
 /** Whether a client has had a response from a broker after a time. */
