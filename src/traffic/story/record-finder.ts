@@ -111,7 +111,7 @@ export class RecordFinder {
     const reads = new ReadTeller(ledger, commits);
     const { group: groups = [] } = this.#query;
     for (const twins of sightings.selected)
-      for (const trail of trailsOf(twins)) {
+      for (const trail of trailsOf(twins, ledger.twins)) {
         const { sends, places } = trail;
         if (!sends.some((own) => own.isSelected) && !places.some((own) => own.isSelected)) continue;
         if (![...sends, ...places].some(({ offset }) => this.#places.hasOffset(offset))) continue;

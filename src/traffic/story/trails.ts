@@ -10,15 +10,22 @@ export interface Trail {
   places: LogPlace[];
 }
 
-/** Tells records with the same content apart, and gives each its tries and its fetches. */
-export function trailsOf({ sends, places }: Twins): Trail[] {
+/**
+ * Tells records with the same content apart, and gives each its tries and its fetches.
+ * @param named for partitions whose topic only has an ID, the partition with the name that fits
+ */
+export function trailsOf({ sends, places }: Twins, named: ReadonlyMap<Partition, Partition>): Trail[] {
   const trails = joinSends(sends);
   const atOffset = groupsByKey(triesOf(trails), ({ send }) => send.offset);
   const unplaced = groupsByKey(atOffset.get(undefined) ?? [], ({ send }) => send.timestamp);
+  const written = [...new Set(trails.map(({ partition }) => named.get(partition) ?? partition))];
   const rest: Trail[] = [];
   for (const place of places.values()) {
+    const topic = topicOf(named.get(place.partition) ?? place.partition, written);
     const fits = ({ send: { batch } }: Try): boolean =>
-      mayBeSame(batch.partition, place.partition) && batch.sentAt <= place.seenAt;
+      batch.partition.index === place.partition.index &&
+      (named.get(batch.partition) ?? batch.partition).topic === topic &&
+      batch.sentAt <= place.seenAt;
     const own =
       atOffset.get(place.offset)?.findLast(fits) ??
       take(unplaced, place.isAppendTime ? unplaced.keys().next().value : place.timestamp, fits);
@@ -56,7 +63,13 @@ function take(lists: Map<number, Try[]>, key: number | undefined, fits: (one: Tr
   return found;
 }
 
-/** Producers and consumers can differ in whether they have the name or the ID of a topic. */
-function mayBeSame(one: Partition, other: Partition): boolean {
-  return one.index === other.index && (one.topic === other.topic || one.hasName !== other.hasName);
+/**
+ * Returns the topic under which a fetched record was written. Producers and consumers can differ in whether they have the
+ * name or the ID of a topic. If the same record went to several topics, it's unknown which one is meant.
+ */
+function topicOf(fetched: Partition, written: readonly Partition[]): string {
+  const candidates = written.filter(({ index }) => index === fetched.index);
+  if (candidates.some(({ topic }) => topic === fetched.topic)) return fetched.topic;
+  const others = new Set(candidates.flatMap(({ topic, hasName }) => (hasName === fetched.hasName ? [] : topic)));
+  return others.size === 1 ? [...others][0]! : fetched.topic;
 }

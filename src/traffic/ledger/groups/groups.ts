@@ -104,7 +104,7 @@ export class Groups {
 
   #join(group: ConsumerGroup, member: GroupMember, exchange: Exchange): void {
     const { request, response } = bodiesOf(exchange, "JoinGroup");
-    if (!request || !response) return;
+    if (!request || !response || isOutdated(group, response.generationId, exchange)) return;
     member.sessionTimeoutMs = request.sessionTimeoutMs;
     member.rebalanceTimeoutMs = request.rebalanceTimeoutMs;
     // Only the leader gets the list. A member that it lacks has timed out, unless a restart gave a static member a new ID.
@@ -123,6 +123,7 @@ export class Groups {
   }
 
   #stay(group: ConsumerGroup, member: GroupMember, memberId: string, generation: number, exchange: Exchange): void {
+    if (isOutdated(group, generation, exchange)) return;
     if (generation > group.generation) {
       if (group.generation > 0) group.rebalances.add(exchange);
       group.generation = generation;
@@ -196,6 +197,11 @@ export class Groups {
 export function memberHeartbeatOf(exchange: Exchange): Bodies<"ConsumerGroupHeartbeat"> {
   const api = exchange.apiName === "StreamsGroupHeartbeat" ? exchange.apiName : "ConsumerGroupHeartbeat";
   return bodiesOf(exchange, api) as Bodies<"ConsumerGroupHeartbeat">;
+}
+
+/** After a lost packet, an exchange of an old generation can be read after those of a newer one. */
+function isOutdated({ generation, rebalances }: ConsumerGroup, own: number, exchange: Exchange): boolean {
+  return own < generation && timeOf(exchange) < rebalances.last;
 }
 
 function addJoin(group: ConsumerGroup, client: SeenClient, generation: number, exchange: Exchange): Joining {

@@ -58,6 +58,24 @@ test.for<[title: string, play: (script: Script) => unknown, findings: RegExp]>([
     },
     /lost a connection after it was idle.*or the network was down/,
   ],
+  [
+    "a member asks for its records, and gets an error",
+    (script) => {
+      const writer = script.connect("writer").leaders(0, [1]);
+      beMember(script.connect("app"), { until: 30 }).commit(0, 0);
+      for (const at of range(31)) writer.produce(at, { content: at });
+      script.connect("app").fetch(25, { offset: 0, end: 0, errorCode: 56 });
+    },
+    /keeps asking for its records(?!.*thread dump)/,
+  ],
+  [
+    "a sink of Connect goes back in the only partition of the capture",
+    (script) => {
+      const sink = beMember(script.connect("connector-consumer-s-0"), { until: 40 });
+      for (const at of range(40)) sink.read(at, at % 10, 1);
+    },
+    /^problem stuck-consumer Client \S+ keeps going back to offset 0(?!.*dead-letter).*flush/,
+  ],
   ["a consumer commits, and ends without leaving", (script) => endsWithoutLeaving(script, "app", true), /^$/],
   ["Streams ends without leaving", (script) => endsWithoutLeaving(script, "a-StreamThread-1", false), /^note repeated/],
   [

@@ -47,7 +47,7 @@ export const hotPartition: Check<Spread> = {
     const sample = ledger.producers.keys.all.get(topic);
     const isByKey = keyShare >= MIN_SHARE / 2;
     const readings = readingsOfTopic(topic, ledger).filter(
-      (own) => own.partition === partition && own.group !== undefined && own.readers.length > 0,
+      (own) => own.named === partition && own.group !== undefined && own.readers.length > 0,
     );
     const members = readings.flatMap(({ group, readers }) => [group, readers[0]!.client.name]);
     const harm = readings.map((reading) => harmOf(reading, ledger)).find(Boolean);
@@ -102,7 +102,13 @@ function spreadOf(writers: Some<PartitionWriter>, ledger: Ledger): Spread | unde
   )!;
   const records = sentTo(hot);
   // Producers that aren't in the capture may fill the other partitions.
-  const others = partitionsOfTopic(topic, ledger).filter((own) => own.index !== hot[0].partition.index);
+  // After a late start, its consumers may only have the topic's ID.
+  const byId = readingsOfTopic(topic, ledger).flatMap(({ partition, named }) =>
+    named.end.last === undefined ? partition : [],
+  );
+  const others = [...new Set([...partitionsOfTopic(topic, ledger), ...byId])].filter(
+    (own) => own.index !== hot[0].partition.index,
+  );
   const total = records + sumOf(others, (own) => Math.max(growthOf(own), sentTo(ledger.producers.writes.all.of(own))));
   const partitions = listed?.leaders.length ?? watchedCountOf([hot[0].partition, ...others]);
   if ((listed?.grownAt ?? 0) > 0 || partitions === 0 || records < MIN_RECORDS) return undefined;

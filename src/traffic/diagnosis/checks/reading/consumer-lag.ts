@@ -56,7 +56,10 @@ export const consumerLag: Check<Lag> = {
         `Producers wrote ${rate(shown.written)} records per second, and ${shown === total ? theReader(group, client) : theClients(behind.map(([own]) => clientOf(own)!))} handled ${rate(shown.read)}.`,
         shown !== total && `Other members catch up, so the whole group has a lag of ${amount(total.now)}.`,
       ],
-      fix: fixOf(lags, all),
+      fix:
+        shown.read > 0
+          ? fixOf(lags, all)
+          : `It got no further at all, so more speed won't help. Read the log of ${theClient(client)}, or take a thread dump.`,
       commands: [group && !reading.readers[0]?.share && command("describeGroup", { ...client, group })],
       evidence: [last[2], first[2]],
       fields: ["committedOffset", "fetchOffset"],
@@ -73,7 +76,7 @@ function fixOf(lags: Some<Lag>, all: readonly PartitionReading[]): string {
   if (waitedSeconds >= WAITING_SHARE * seconds)
     return `${capital(theClient(client))} spends most of its time waiting for Fetch responses. If they are full, ${adjust("raise", client, "max.partition.fetch.bytes")}. Otherwise the network or the broker is slow.`;
   if (share) return "Handle records faster, or add consumers.";
-  const hasSeveral = all.some((other) => other !== reading && clientOf(other) === client);
+  const hasSeveral = all.some((other) => other.named.name !== reading.named.name && clientOf(other) === client);
   return hasSeveral
     ? "Handle records faster, or add consumers. Each consumer needs its own partition."
     : `Handle records faster. Another consumer only helps if ${theClient(client)} has other partitions to give away. If you add partitions, keys move to other partitions, and their records can get out of order.`;

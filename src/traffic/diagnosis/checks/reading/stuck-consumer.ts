@@ -38,7 +38,7 @@ export const stuckConsumer: Check<Rewinder> = {
     return {
       subjects: [reading.named.topic, reading.group, client.name],
       during: [fetches.first, fetches.last],
-      summary: `${capital(theClient(client))} is stuck at offset ${amount(offset)} of ${named("partition", reading.named.name)}`,
+      summary: `${capital(theClient(client))} ${readsOn(reader) ? "keeps going back to" : "is stuck at"} offset ${amount(offset)} of ${named("partition", reading.named.name)}`,
       details: [
         `${who(client)} fetched this offset again ${times(fetches.count)} in ${duration(fetches.seconds)}, and got records each time.`,
         ...details,
@@ -94,14 +94,16 @@ function wholeBatches(all: Some<Rewinder>): Explanation | undefined {
   const { client, rewind } = reader;
   const isTogether = (other: Rewinder): boolean =>
     Math.abs(other.reader.rewind!.fetches.last - rewind!.fetches.last) <= TOGETHER_SECONDS;
-  if (all.length === 1 || !all.every(isTogether)) return undefined;
   const isSink = client.framework === "Connect" && client.role === "consumer" && !restarts(reader);
+  if (!isSink && (all.length === 1 || !all.every(isTogether))) return undefined;
   return {
     details: [
-      `It goes back in ${named(
-        "partition",
-        all.map(({ reading }) => reading.named.name),
-      )} together, without a commit that moves them on.`,
+      all.length > 1 &&
+        all.every(isTogether) &&
+        `It goes back in ${named(
+          "partition",
+          all.map(({ reading }) => reading.named.name),
+        )} together, without a commit that moves them on.`,
       isSink
         ? "Connect does that if the task's flush fails, or if the connector asks for these offsets."
         : "So it repeats whole batches. A flush or a transaction may fail, a system that it needs may be down, or one record may spoil the batch.",
@@ -117,7 +119,7 @@ function wholeBatches(all: Some<Rewinder>): Explanation | undefined {
 function undecided(all: Some<Rewinder>): Explanation {
   const candidates = restarts(all[0].reader)
     ? "It connects again each time. It may crash on one of these records, or stop for another reason before it commits."
-    : "It may fail on one of these records, or on something that all records need, such as a database.";
+    : `It may fail on one of these records, or on something that all records need, such as ${readsOn(all[0].reader) ? "a flush or " : ""}a database.`;
   return withSkip(
     all,
     [candidates, othersText(all)],
@@ -144,6 +146,13 @@ function withSkip([{ reading, reader }]: Some<Rewinder>, details: Explanation["d
 function othersText([, ...others]: Some<Rewinder>): string | false {
   const names = others.map(({ reading }) => reading.named.name);
   return names.length > 0 && `It repeats ${named("partition", names)} too.`;
+}
+
+/** Whether it gets newer records for a while before it goes back. */
+function readsOn({ runs, rewind }: PartitionReader): boolean {
+  return runs.some(
+    ({ start, steps, time, last }) => start === rewind!.offset && steps > 2 && last - time >= MIN_SECONDS,
+  );
 }
 
 /** Whether most repeats came on a new connection. */

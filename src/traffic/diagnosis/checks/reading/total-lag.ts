@@ -1,4 +1,4 @@
-import { groupsByKey, highest, sumOf } from "../../../../core/collections/index.ts";
+import { groupsByKey, groupsOf, highest, sumOf } from "../../../../core/collections/index.ts";
 import { flowsOf, type Ledger, type PartitionReading } from "../../../ledger/index.ts";
 import { cached } from "../../lookups.ts";
 
@@ -17,16 +17,22 @@ const flowsIn = cached((ledger) => groupsByKey(flowsOf(ledger), ({ topic, partit
 
 /** Adds up the partitions of one reader and topic. Those without a commit in the capture count too. */
 export function totalLagOf(readings: readonly PartitionReading[], time: number, ledger: Ledger): TotalLag {
-  const parts = readings.flatMap((reading) => {
-    const { named, partition, group, readers } = reading;
+  // On a pipe, a partition has a second reading if its topic's name comes late.
+  const parts = groupsOf(readings, ({ named }) => named.name).flatMap((same) => {
+    const reading = same.find(({ commit }) => commit?.latest) ?? same[0];
+    const { named, group, readers } = reading;
     const [flow] = flowsIn(ledger).get(named.name) ?? [];
     const { lag } =
       flow?.readers.find(
         (own) => own.group === group && (group !== undefined || own.clients[0] === readers[0]!.client),
       ) ?? {};
     if (!flow?.end || !lag) return [];
-    const { end: log } = highest([partition, named], ({ end }) => end.points.at(-1)?.[0] ?? 0);
-    const end = { before: Math.round(log.at(time)), now: flow.end.value, time: log.points.at(-1)?.[0] ?? time };
+    const logs = same.flatMap((own) => [own.partition.end, own.named.end]).filter(({ last }) => last !== undefined);
+    const earliest = highest(logs, ({ points }) => -points[0]![0]);
+    const latest = highest(logs, ({ points }) => points.at(-1)![0]);
+    if (!earliest || !latest) return [];
+    const log = latest.points[0]![0] <= time ? latest : earliest;
+    const end = { before: Math.round(log.at(time)), now: flow.end.value, time: latest.points.at(-1)![0] };
     const now = end.now - lag.value;
     return { end, now, before: Math.min(progressAt(reading, time) ?? now, end.before, now) };
   });

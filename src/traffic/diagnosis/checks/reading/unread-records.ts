@@ -92,13 +92,19 @@ export const unreadRecords: Check<UnreadPartition> = {
       hasWorked &&
       all.every((own) => stepsOf(own.reading) < MIN_FACTOR) &&
       until - since < SLOW_POLL_SECONDS;
+    const isAsking = (reading.readers[0]?.asked.time ?? 0) > (since + until) / 2;
     const [reason, fix] = {
-      alive: [
-        `${who(client)} has the partition and sends heartbeats, but it neither fetches new records nor commits.`,
-        isUnwanted
-          ? `It reads its other partitions. If it should read this one too, look for a call of pause() in ${theClient(client)}.`
-          : `Take a thread dump of ${theClient(client)}. It may hang on a record, or have paused the partition.`,
-      ],
+      alive: isAsking
+        ? [
+            `${who(client)} has the partition and keeps asking for its records, but doesn't get them.`,
+            "Look at its Fetch requests: they may fail, or get no whole response.",
+          ]
+        : [
+            `${who(client)} has the partition and sends heartbeats, but it neither fetches new records nor commits.`,
+            isUnwanted
+              ? `It reads its other partitions. If it should read this one too, look for a call of pause() in ${theClient(client)}.`
+              : `Take a thread dump of ${theClient(client)}. It may hang on a record, or have paused the partition.`,
+          ],
       gone: [
         `${who(client)} had the partition. It fell silent without leaving the group, and no other member has taken over.`,
         `Find out why ${theClient(client)} stopped, and start it again.`,
