@@ -99,7 +99,7 @@ test("a key that isn't there gets one line", async () => {
   expect(await kwire(["capture", DUPLICATES, "--key", "k6000"])).toMatchObject({
     code: 0,
     stdout: "",
-    stderr: expect.stringMatching(/^No record matches\.\n/),
+    stderr: expect.stringMatching(/^No record matches\. The capture has .* UTC\.\n/),
   });
 });
 

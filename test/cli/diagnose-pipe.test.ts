@@ -46,6 +46,11 @@ test("a pipe that ends at once prints only the report", async () => {
   expect([stdout.split(STUCK).length - 1, stderr, code]).toEqual([1, "", 3]);
 });
 
+test("in a terminal, kwire says that it is watching", async () => {
+  const { stderr } = await kwire(["diagnose", "-"], BYTES, { isTTY: true });
+  expect(stderr).toBe("Watching the traffic in the pipe. Press Ctrl-C for the report.\n");
+});
+
 test("a quiet pipe prints a finding once before it ends, and then the same report", async () => {
   const fast = await kwire(["diagnose", "-"], BYTES);
   const { early, stdout, stderr } = await withQuietPipe([]);

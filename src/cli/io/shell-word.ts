@@ -1,3 +1,8 @@
+/** Writes a flag with its value. A value that begins with a minus would be read as a flag. */
+export function shellFlag(flag: string, value: string): string {
+  return `${flag}${value.startsWith("-") ? "=" : " "}${shellWord(value)}`;
+}
+
 /** Writes an argument of a command that can be copied. Single quotes keep it as it is, in sh and in PowerShell. */
 export function shellWord(word: string): string {
   const isWindows = process.platform === "win32";

@@ -103,6 +103,11 @@ export class Terminal {
     return stderr.isTTY === true;
   }
 
+  /** Writes a line to standard error, if that is a terminal. */
+  noteOnScreen(line: string): void {
+    if (this.#streams.stderr.isTTY) this.note(line);
+  }
+
   /** Writes a warning to standard error. */
   warn(text: string): void {
     this.note(`${style("yellow", "warning")}: ${text}`);

@@ -84,13 +84,16 @@ export class Coverage {
     return `${found}. TCP data: ${grouped(counts.total)} bytes = ${parts.join(" + ")}.`;
   }
 
-  /** Lists what couldn't be read, the faults first. */
-  blindspots(dissection: Dissection): Blindspot[] {
-    const found = [...inPackets(dissection), ...this.#inExchanges(dissection)];
+  /**
+   * Lists what couldn't be read, the faults first.
+   * @param matchedIds the topic IDs whose names the caller has inferred
+   */
+  blindspots(dissection: Dissection, matchedIds: ReadonlySet<string> = new Set()): Blindspot[] {
+    const found = [...inPackets(dissection), ...this.#inExchanges(dissection, matchedIds)];
     return found.sort((a, b) => Number(b.isFault) - Number(a.isFault));
   }
 
-  *#inExchanges({ counts }: Dissection): Generator<Blindspot> {
+  *#inExchanges({ counts }: Dissection, matchedIds: ReadonlySet<string>): Generator<Blindspot> {
     for (const note of this.#mistakes.notes()) yield { kind: "mistake", ...note };
     if (this.#damaged > 0) {
       const more = this.#damaged > MAX_LISTED ? [`and ${this.#damaged - MAX_LISTED} more`] : [];
@@ -109,11 +112,14 @@ export class Coverage {
           : `The capture lacks ${counted(this.#notCaptured, "response")}.`;
       yield fault("one-direction", `${what} Check that your capture filter includes both directions.`);
     }
-    if (this.#withUnnamed > 0)
+    const unnamed = [...this.#unnamed].filter((id) => !matchedIds.has(id));
+    // Exchanges aren't counted for each ID.
+    const where = unnamed.length === this.#unnamed.size ? `, in ${counted(this.#withUnnamed, "exchange")}` : "";
+    if (unnamed.length > 0)
       yield note(
         "topic-ids",
-        `${counted(this.#unnamed.size, "topic ID")} had no name, in ${counted(this.#withUnnamed, "exchange")}. Filter by the ID, or capture for 5 minutes into a file: clients ask for names that often.`,
-        [someOf([...this.#unnamed], MAX_LISTED)],
+        `${counted(unnamed.length, "topic ID")} had no name${where}. Filter by the ID, or capture for 5 minutes into a file: clients ask for names that often.`,
+        [someOf(unnamed, MAX_LISTED)],
       );
     if (this.#refusals > 0)
       yield note(

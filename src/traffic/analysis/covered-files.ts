@@ -23,7 +23,7 @@ export class CoveredFiles extends CaptureFiles {
   }
 
   /** Lists what couldn't be read so far, the faults first. */
-  blindspots(): Blindspot[] {
-    return this.coverage.blindspots(this.dissection);
+  blindspots(matchedIds?: ReadonlySet<string>): Blindspot[] {
+    return this.coverage.blindspots(this.dissection, matchedIds);
   }
 }

@@ -13,6 +13,7 @@ import { type CaptureFile, type ExchangeRow, followerIdOf, TopicNames } from "..
 import { type ClusterDirectory, Ledger } from "../ledger/index.ts";
 import type { Diagnosis, DiagnosisReport } from "./findings-of.ts";
 import { clusterPartOf, lentReadingsOf } from "./from-cluster.ts";
+import { matchedIdsIn } from "./not-checked.ts";
 import { profilesOf } from "./profiles/profiles.ts";
 import { reportOf, toDiagnosis } from "./report.ts";
 import { FindingSelection } from "./selection.ts";
@@ -86,7 +87,7 @@ export async function diagnoseFiles(
   const report = (): FileReport => {
     const notRead = [
       ...errors.map(({ message }) => ({ kind: "file", text: `${message}.`, details: [], isFault: true })),
-      ...traffic.blindspots(),
+      ...traffic.blindspots(matchedIdsIn(ledger)),
     ];
     if (directory) for (const { group } of lentReadingsOf(ledger)) selection.addGroup(group!);
     const own = reportOf(ledger, notRead, selection);

@@ -1,4 +1,4 @@
-import { counted, listed } from "../../core/text/index.ts";
+import { counted, listed, named } from "../../core/text/index.ts";
 import type { Blindspot } from "../analysis/index.ts";
 import { type Ledger, type SeenBrokers, seenBrokersOf } from "../ledger/index.ts";
 
@@ -10,6 +10,8 @@ export interface Extent {
   consumersWithoutGroup: number;
   /** How many groups commit, while their members fetch from brokers that the capture lacks. */
   groupsWithoutFetches: number;
+  /** The groups that only the cluster has named. Their commits may go to a broker that the capture lacks. */
+  groupsWithoutCommits: string[];
 }
 
 /** What the cluster could add to a capture, and how to reach it. */
@@ -21,6 +23,7 @@ export interface ClusterLead {
   lacksTopicNames: boolean;
   lacksGroups: boolean;
   lacksBrokers: boolean;
+  groupsWithoutCommits: string[];
 }
 
 /** Finds what a capture lacks. A consumer without a group counts only if the capture may lack a broker. */
@@ -28,9 +31,11 @@ export function extentOf(ledger: Ledger, notRead: readonly Blindspot[]): Extent 
   const brokers = seenBrokersOf(ledger);
   // Bytes that are there but unreadable have the same kind. Only missing ones come with advice, which isn't a fault.
   const lacksPackets = notRead.some(({ kind, isFault }) => kind === "lost-bytes" && !isFault);
-  if (!brokers.mayLackAny) return { brokers, lacksPackets, consumersWithoutGroup: 0, groupsWithoutFetches: 0 };
+  if (!brokers.mayLackAny)
+    return { brokers, lacksPackets, consumersWithoutGroup: 0, groupsWithoutFetches: 0, groupsWithoutCommits: [] };
   const { readings, calls, groups } = ledger;
-  const loners = readings.flatMap(({ group, readers, isLent }) => (group === undefined || isLent ? readers : []));
+  const loners = readings.flatMap(({ group, readers }) => (group === undefined ? readers : []));
+  const lent = new Set(readings.flatMap(({ group, isLent }) => (isLent ? group! : [])));
   const fetchers = new Set([...calls.all.values()].flatMap(({ api, client }) => (api === "Fetch" ? client : [])));
   const committing = new Set(readings.flatMap(({ group, commit }) => (commit?.clients.size ? group : [])));
   const isAway = (id: string | undefined): boolean => {
@@ -42,21 +47,25 @@ export function extentOf(ledger: Ledger, notRead: readonly Blindspot[]): Extent 
     lacksPackets,
     consumersWithoutGroup: new Set(loners.flatMap(({ client }) => (client.group === undefined ? client : []))).size,
     groupsWithoutFetches: [...committing].filter(isAway).length,
+    groupsWithoutCommits: [...lent].filter((group) => !committing.has(group)).sort(),
   };
 }
 
-/** Returns ` on 1 of 3 brokers,`, or nothing if the capture has all brokers that its clients need. */
-export function brokersText({ brokers: { seen, unseen, lacking, isLone } }: Extent): string {
-  if (isLone) return " on 1 broker,";
-  return lacking.length > 0 ? ` on ${seen.length} of ${seen.length + unseen.length} brokers,` : "";
+/** Returns `1 of 3 brokers`, or undefined if the capture has all brokers that its clients need. */
+export function brokersText({ brokers: { seen, unseen, lacking, isLone } }: Extent): string | undefined {
+  if (isLone) return "1 broker";
+  return lacking.length > 0 ? `${seen.length} of ${seen.length + unseen.length} brokers` : undefined;
 }
 
 /** Returns `. Not seen: some packets and the fetches of 1 group`, or nothing. */
-export function notSeenText({ lacksPackets, consumersWithoutGroup, groupsWithoutFetches }: Extent): string {
+export function notSeenText(extent: Extent): string {
+  const { lacksPackets, consumersWithoutGroup, groupsWithoutFetches, groupsWithoutCommits } = extent;
   const parts = [
     lacksPackets && "some packets",
-    consumersWithoutGroup > 0 && `a group for ${counted(consumersWithoutGroup, "consumer")}`,
     groupsWithoutFetches > 0 && `the fetches of ${counted(groupsWithoutFetches, "group")}`,
+    groupsWithoutCommits.length > 0 && `the commits of ${named("group", groupsWithoutCommits)}`,
+    consumersWithoutGroup === 1 && "the group of 1 consumer, if it has one",
+    consumersWithoutGroup > 1 && `the groups of ${counted(consumersWithoutGroup, "consumer")}, if they have any`,
   ].filter((part) => part !== false);
   return parts.length > 0 ? `. Not seen: ${listed(parts)}` : "";
 }
@@ -74,6 +83,9 @@ export function clusterLeadOf(ledger: Ledger, extent: Extent): ClusterLead | und
   // Followers use another listener, so an application's client comes first.
   const candidates = [...users.map(({ client }) => client), ...clients.all.values()];
   const address = candidates.find(({ broker }) => broker !== undefined)?.broker;
-  if (address === undefined || !Object.values(lacks).includes(true)) return undefined;
-  return { address, isSecured: candidates.some(({ broker, isSecured }) => isSecured && broker === address), ...lacks };
+  const { groupsWithoutCommits } = extent;
+  if (address === undefined || !(Object.values(lacks).includes(true) || groupsWithoutCommits.length > 0))
+    return undefined;
+  const isSecured = candidates.some(({ broker, isSecured }) => isSecured && broker === address);
+  return { address, isSecured, groupsWithoutCommits, ...lacks };
 }

@@ -29,7 +29,7 @@ export interface Diagnosis {
 
 /** A diagnosis with what people see of it. */
 export interface DiagnosisReport extends Diagnosis {
-  /** `1 problem on 1 of 3 brokers, in 42 s of traffic from 4 clients`. */
+  /** `1 problem in 42 s of traffic from 4 clients, seen on 1 of 3 brokers`. */
   headline: string;
   findings: ShownFinding[];
   flows: TopicFlow[];

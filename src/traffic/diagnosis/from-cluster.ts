@@ -32,11 +32,20 @@ export function clusterPartOf(ledger: Ledger, directory: ClusterDirectory): Clus
     lines.push("The capture has no cluster ID, so kwire couldn't check that this is the same cluster.");
   if (topics.length > 0)
     lines.unshift(`The ${new Set(topics).size > 1 ? "names" : "name"} of ${named("topic", topics)}.`);
+  const unnamed = ledger.partitions.all.flatMap(({ hasName, followers, topicId }) =>
+    hasName || followers ? [] : topicId,
+  );
+  if (unnamed.length > 0) lines.push(unknownIdsText(new Set(unnamed).size, isSame));
   const brokers = `${unasked.length > 1 ? "brokers" : "broker"} ${listed(unasked)}`;
   return {
     fromCluster: lines.length > 0 ? lines : ["Nothing: it has no topic name or group that the capture lacks."],
     notChecked: unasked.length > 0 ? [`The groups of clients: kwire couldn't get the groups of ${brokers}.`] : [],
   };
+}
+
+function unknownIdsText(count: number, isSame: boolean | undefined): string {
+  const other = isSame ? "" : " It may be another cluster.";
+  return `The cluster doesn't know ${counted(count, "topic ID")} of the capture.${other} A topic may ${isSame ? "" : "also "}have been deleted, or be hidden from your user.`;
 }
 
 /** Returns the readings whose group is from the cluster. */

@@ -9,6 +9,7 @@ export { diagnose, diagnoseFiles, type Progress } from "./diagnose.ts";
 export type { Finding, RecordPlace, ShownFinding, Status, WrittenFinding } from "./finding.ts";
 export type { Diagnosis, DiagnosisReport } from "./findings-of.ts";
 export { HARMS, type Harm, harmSummary, idempotenceFix } from "./harms.ts";
+export { matchedIdsIn } from "./not-checked.ts";
 export { NO_PICTURE, type Picture, type PictureLine } from "./picture.ts";
 export { type Dot, LAG_OPACITY, type Plot, plotOf, withTags } from "./plot.ts";
 export { plotHtml } from "./plot-html.ts";

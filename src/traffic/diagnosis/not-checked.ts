@@ -24,6 +24,11 @@ export function notCheckedIn(ledger: Ledger, notRead: readonly Blindspot[]): str
   return ledger.exchanges === 0 ? unread : [...unread, ...missingIn(ledger)];
 }
 
+/** Returns the topic IDs that have no name in the traffic, but fit only one topic. */
+export function matchedIdsIn({ twins }: Ledger): Set<string> {
+  return new Set(Array.from(twins.keys(), ({ topicId }) => topicId));
+}
+
 /** Names the rejected records that would otherwise hide behind "No problems found". */
 export function* undecidedIn(ledger: Ledger): Generator<string> {
   const batches = undecidedWrites(ledger).map(({ tries }) => tries[0]);

@@ -25,8 +25,7 @@ export function reportOf(ledger: Ledger, notRead: readonly Blindspot[] = [], cho
   if (problemsIn(unfiltered) === 0 && !limits) for (const text of undecidedIn(ledger)) notChecked.push(text);
   const others = problemsIn(unfiltered) - problemsIn(findings);
   const isOffTarget = choice?.matchesNothing && findings.length === 0 && ledger.exchanges > 0;
-  if (isOffTarget)
-    notChecked.unshift(`A filter matches no exchange. ${choice.questions.join(" ") || "Check its value."}`);
+  if (isOffTarget) notChecked.unshift(offTargetText(choice));
   const flows =
     limits?.hasFlows === false ? [] : topicFlowsOf(selectFlows(flowsOf(ledger, notRead), choice?.filter ?? {}));
   const extent = extentOf(ledger, notRead);
@@ -77,6 +76,14 @@ export function toDiagnosis(report: WithFlows & { findings: WrittenFinding[]; cl
   };
 }
 
+function offTargetText({ questions, filter }: ReportChoice): string {
+  if (questions.length > 0) return `A filter matches no exchange. ${questions.join(" ")}`;
+  const caveat = filter.group
+    ? " A capture that begins late or lacks the group's coordinator may not show the group."
+    : "";
+  return `A filter matches no exchange. Check its value.${caveat}`;
+}
+
 function headlineOf(
   { exchanges, start, end, clients }: Ledger,
   problems: number,
@@ -91,5 +98,11 @@ function headlineOf(
   const senders = `${clients.all.isFull ? "more than " : ""}${counted(clients.all.size, "client")}`;
   const result = problems > 0 ? counted(problems, "problem") : `No ${hasOthers ? "matching " : ""}problems found`;
   const traffic = `${isDamaged && problems === 0 ? "the readable part of " : ""}${duration(end - start)} of traffic from ${senders}`;
-  return extent ? `${result}${brokersText(extent)} in ${traffic}${notSeenText(extent)}` : `${result} in ${traffic}`;
+  const brokers = extent && brokersText(extent);
+  const notSeen = extent ? notSeenText(extent) : "";
+  if (!brokers) return `${result} in ${traffic}${notSeen}`;
+  // "1 problem on 1 broker" would blame the broker.
+  return problems > 0
+    ? `${result} in ${traffic}, seen on ${brokers}${notSeen}`
+    : `${result} on ${brokers}, in ${traffic}${notSeen}`;
 }

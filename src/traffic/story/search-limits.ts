@@ -1,5 +1,5 @@
-import { listed, named } from "../../core/text/index.ts";
-import type { CommandFilter, PlaceMatcher } from "../analysis/index.ts";
+import { duration, listed, named } from "../../core/text/index.ts";
+import { type CommandFilter, formatTime, type PlaceMatcher } from "../analysis/index.ts";
 import type { ExchangeRow } from "../dissect/index.ts";
 import { type Ledger, leadersOf, seenBrokersOf } from "../ledger/index.ts";
 
@@ -9,6 +9,8 @@ export interface Unsearched {
   place: string | undefined;
   /** Sentences such as "The capture lacks brokers 1 and 3." Empty if it has all that the query is about. */
   reasons: string[];
+  /** A sentence with the start and the length of the traffic. Undefined if it has no times. */
+  span: string | undefined;
 }
 
 /** Finds out whether a capture has the brokers and the names that a query is about. */
@@ -54,8 +56,16 @@ export class SearchLimits {
     return {
       place: absent.length > 0 ? brokersText(seen) : undefined,
       reasons: reasons.filter((reason) => reason !== false),
+      span: ledger.start > 0 && ledger.exchanges > 0 ? spanText(ledger) : undefined,
     };
   }
+}
+
+function spanText({ start, end }: Ledger): string {
+  const time = formatTime(start * 1000)
+    .slice(0, 19)
+    .replace("T", " ");
+  return `The capture has ${duration(end - start)} of traffic, from ${time} UTC.`;
 }
 
 function brokersText(ids: readonly number[]): string {

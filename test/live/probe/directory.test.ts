@@ -6,14 +6,14 @@ import { batch, range, Script } from "../../traffic/diagnosis/script.ts";
 import { startScripted } from "../client/brokers.ts";
 import { freePort } from "../tap/sockets.ts";
 
-const topicId = "GcYdAuzfSbuYsc8J0UGreQ";
+const ORDERS_ID = "GcYdAuzfSbuYsc8J0UGreQ";
 /** Metadata v12, ListGroups v5, ApiVersions v4, ConsumerGroupDescribe v0 and FindCoordinator v4. */
 const VERSIONS = Object.entries({ 3: 12, 16: 5, 18: 4, 69: 0, 10: 4 });
 
 type Member = { groupId: string; clientId?: string; clientHost?: string; topic?: string };
 
 /** A late capture on a leader: a consumer fetches a topic by its ID, and its coordinator is elsewhere. */
-function captureOf({ isStuck = true, clusterId = "prod" as string | null } = {}): Buffer {
+function captureOf({ isStuck = true, clusterId = "prod" as string | null, topicId = ORDERS_ID } = {}): Buffer {
   const script = new Script();
   const app = script.connect("app").speaks({ Fetch: 13 });
   if (clusterId) app.ask(0, "Metadata", {}, { clusterId });
@@ -39,7 +39,7 @@ async function diagnosed(capture: Buffer, members: Member[], flags: string[] = [
         host: "127.0.0.1",
         port,
       })),
-      topics: [{ name: "orders", topicId }],
+      topics: [{ name: "orders", topicId: ORDERS_ID }],
     }),
     ListGroups: () => ({ groups: members.map(({ groupId }) => ({ groupId, groupType: "Consumer" })) }),
     ConsumerGroupDescribe: () => ({
@@ -84,10 +84,24 @@ describe("with --to next to a capture", () => {
     expect(code).toBe(0);
   });
 
-  test("the text says what is from the cluster, and doesn't suggest asking it", async () => {
+  test("the text says what is from the cluster, and doesn't suggest the same again", async () => {
     const { stdout } = await diagnosed(captureOf({ clusterId: null }), BILLING, []);
     expect(stdout).toContain(`From the cluster\n  ${NAME}\n  Client \`app\` is in group \`billing\` now.\n\n`);
-    expect(stdout).not.toContain("ask the cluster");
+    expect(stdout).not.toContain("kwire diagnose FILE");
+  });
+
+  test("the first line names the group whose commits are missing, and the command checks it", async () => {
+    const { stdout } = await diagnosed(captureOf({ isStuck: false, clusterId: null }), [{ groupId: "my group" }], []);
+    expect(stdout.split("\n")[0]).toMatch(/from 1 client\. Not seen: the commits of group `my group`$/);
+    expect(stdout).toMatch(/ask the cluster:\n {2}kwire diagnose --to 127\.0\.0\.1:\d+ --group 'my group'\n/);
+  });
+
+  test.for([
+    [null, "It may be another cluster. A topic may also have been deleted"],
+    ["prod", "A topic may have been deleted"],
+  ] as const)("a topic ID is unknown to the cluster, and the capture's cluster ID is %s", async ([clusterId, text]) => {
+    const { json } = await diagnosed(captureOf({ clusterId, topicId: "xe4_IedsSaGSby35v64uHA" }), BILLING);
+    expect(json.fromCluster).toEqual([expect.stringContaining(`doesn't know 1 topic ID of the capture. ${text}`)]);
   });
 
   test.for<[string, Member[]]>([
@@ -119,7 +133,10 @@ describe("with --to next to a capture", () => {
     const { stdout, stderr, code } = await kwire(args, captureOf({ isStuck: false }));
     expect(stdout).toMatch(/^No problems found/);
     expect(stdout.match(/kwire couldn't ask it\. .*127\.0\.0\.1/g)).toHaveLength(1);
-    expect([stderr, code]).toEqual(["", 1]);
+    expect([stderr, code]).toEqual([
+      expect.stringMatching(/^warning: kwire couldn't ask the cluster.*127\.0\.0\.1/),
+      1,
+    ]);
   });
 
   test("a login needs the address of a cluster", async () => {
@@ -130,6 +147,6 @@ describe("with --to next to a capture", () => {
 
 test("without --to, the output has the command for the names", async () => {
   expect((await kwire(["diagnose", "-"], captureOf())).stdout).toContain(
-    "To add the names of topic IDs and the groups of consumers, ask the cluster:\n  kwire diagnose - --to 10.0.0.1:9092\n",
+    "To add the names of topic IDs and the groups of consumers, ask the cluster:\n  kwire diagnose FILE --to 10.0.0.1:9092\n",
   );
 });

@@ -20,6 +20,7 @@ function namedLeaders(app: Peer, leaders: number[]): Peer {
 }
 
 const threeLeaders = (app: Peer): Peer => app.leaders(21, [1, 2, 3]);
+const HINT = "\nTo see what a client waits for, add --client-id app\n";
 const ALL = "No problems found in 21 s of traffic from 1 client";
 const ONE = "No problems found on 1 of 3 brokers, in 21 s of traffic from 1 client";
 
@@ -54,7 +55,19 @@ describe("the first line", () => {
       ONE.replace("1 client", "2 clients"),
     ],
     ["lost packets", (app) => app.lose(21), `${ALL.replace(" in ", " on 1 broker, in ")}. Not seen: some packets`],
-    ["fetches alone", (app) => threeLeaders(app).read(21, 0, 1), `${ONE}. Not seen: a group for 1 consumer`],
+    [
+      "fetches alone",
+      (app) => threeLeaders(app).read(21, 0, 1),
+      `${ONE}. Not seen: the group of 1 consumer, if it has one`,
+    ],
+    [
+      "a problem",
+      (app) => [
+        threeLeaders(app),
+        spread(20, 20).map((at) => app.fetch(21 + at, { offset: 0, end: 9, records: batch() })),
+      ],
+      expect.stringMatching(/^1 problem in \d+ s of traffic from 1 client, seen on 1 of 3 brokers\. /),
+    ],
     ["a consumer without a group, and all brokers", (app) => app.leaders(21, [1]).read(21, 0, 1), ALL],
     [
       "a coordinator alone",
@@ -62,12 +75,13 @@ describe("the first line", () => {
       `${ONE}. Not seen: the fetches of 1 group`,
     ],
   ])("with %s", async (_, play, headline) => {
-    expect((await scriptOf(play).report()).headline).toBe(headline);
+    expect((await scriptOf(play).report()).headline).toEqual(headline);
   });
 });
 
 describe("the command that asks the cluster", () => {
-  const endOf = async (play: Play): Promise<string> => (await kwire(["diagnose", "-"], scriptOf(play).bytes())).stdout;
+  const endOf = async (play: Play): Promise<string> =>
+    (await kwire(["diagnose", "-"], scriptOf(play).bytes())).stdout.replace(HINT, "");
 
   test("has the file for groups, and no file for other brokers", async () => {
     expect((await endOf((app) => threeLeaders(app).read(21, 0, 1))).split("\n").slice(-6)).toEqual([
@@ -90,9 +104,34 @@ describe("the command that asks the cluster", () => {
   });
 });
 
+describe("without a problem", () => {
+  const outputOf = async (name: string, ...flags: string[]): Promise<string> => {
+    const script = new Script();
+    script.connect(name).produce(0);
+    return (await kwire(["diagnose", "-", ...flags], script.bytes())).stdout;
+  };
+
+  test.each([
+    ["app", "--client-id app"],
+    ["my $app", "--client-id 'my $app'"],
+    ["-app", "--client-id=-app"],
+  ])("the text points to the profile of %s", async (name, flag) => {
+    expect((await outputOf(name)).split("\n").at(-2)).toBe(`To see what a client waits for, add ${flag}`);
+  });
+
+  test.for([["--json"], ["--client-id", "app"]])("%s has no such hint", async (flags) => {
+    expect(await outputOf("app", ...flags)).not.toContain("waits for, add");
+  });
+
+  test("a group that the capture lacks may still exist", async () => {
+    expect(await outputOf("app", "--group", "slow")).toContain("Check its value. A capture that begins late or lacks");
+    expect(await outputOf("app", "--topic", "slow")).toContain("Check its value.\n");
+  });
+});
+
 describe("a search for a record", () => {
   test.each<[string[], Play, string, boolean]>([
-    [["--key", "there"], threeLeaders, "Not on broker 1. The capture lacks brokers 2 and 3.", false],
+    [["--key", "there"], threeLeaders, "Not in the traffic of broker 1. The capture lacks brokers 2 and 3.", false],
     [["--key", "here"], threeLeaders, "1 record matches on broker 1. The capture lacks brokers 2 and 3.", false],
     [["--key", "there", "--topic", "orders", "--partition", "0"], threeLeaders, "No record matches.", true],
     [["--key", "there"], (app) => app.leaders(21, [1], [1, 2, 3]), "No record matches.", true],
@@ -106,7 +145,10 @@ describe("a search for a record", () => {
     ],
   ])("%j, case %#", async (flags, play, note, isComplete) => {
     const { stdout, stderr, code } = await kwire(["capture", "-", "--json", ...flags], scriptOf(play).bytes());
-    expect([stderr.split("\n")[0], JSON.parse(stdout).isComplete, code]).toEqual([note, isComplete, 0]);
+    const [line, span] = stderr.split("\n")[0]!.split(" The capture has ");
+    expect([line, JSON.parse(stdout).isComplete, code]).toEqual([note, isComplete, 0]);
+    if (note.startsWith("1 record")) expect(span).toBeUndefined();
+    else expect(span).toMatch(/^2[01] s of traffic, from [\d-]{10} [\d:]{8} UTC\.$/);
   });
 });
 

@@ -1,6 +1,6 @@
 import { type Blindspot, Coverage, listedRowOf, Summarizer, type Summary } from "kafka-wire/internal/analysis";
 import { defaultCatalog } from "kafka-wire/internal/catalog";
-import { profilesOf, reportOf } from "kafka-wire/internal/diagnosis";
+import { matchedIdsIn, profilesOf, reportOf } from "kafka-wire/internal/diagnosis";
 import { CaptureFiles, type DissectedMessage, messagesOf, subjectOf, TopicNames } from "kafka-wire/internal/dissect";
 import { flowOverviewOf, Ledger } from "kafka-wire/internal/ledger";
 import { amountOf, delay } from "kafka-wire/internal/text";
@@ -44,7 +44,7 @@ export const captureSource: Source = async (reading) => {
   let sum = coverage.sum(dissection);
   let unreadTls: string[] | undefined;
   const notes: Blindspot[] = [];
-  for (const blindspot of coverage.blindspots(dissection)) {
+  for (const blindspot of coverage.blindspots(dissection, matchedIdsIn(ledger))) {
     const { kind, text, details, isFault } = blindspot;
     if (kind === "edges") sum += ` ${text}`;
     else if (kind === "tls") unreadTls = details;

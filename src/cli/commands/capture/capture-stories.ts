@@ -41,7 +41,7 @@ export class StoryOutput implements CaptureOutput {
   end(notRead: readonly Blindspot[]): void {
     const terminal = this.#terminal;
     const { isFull, unreadCount, hasUndecoded, unsearched } = this.#finder;
-    const { place, reasons } = unsearched;
+    const { place, reasons, span } = unsearched;
     const stories = this.#finder.stories();
     const out = terminal.buffered();
     const isWhole =
@@ -50,10 +50,11 @@ export class StoryOutput implements CaptureOutput {
     if (this.#isJson) writeJson(out, stories, this.#schemas, isComplete);
     else for (const [i, story] of stories.entries()) out.text((i > 0 ? "\n" : "") + this.#textOf(story));
     out.flush();
+    const readable = place && stories.length === 0 ? " that could be read" : " in the traffic that could be read";
     const result = isFull
       ? `Showing only the first ${grouped(stories.length)} matches. Add --topic or --since, or list all with --records.`
-      : `${foundText(stories.length, place)}${isWhole ? "" : " in the traffic that could be read"}.`;
-    terminal.note([result, ...reasons].map(oneLine).join(" "));
+      : `${foundText(stories.length, place)}${isWhole ? "" : readable}.`;
+    terminal.note([result, ...reasons, ...(stories.length === 0 && span ? [span] : [])].map(oneLine).join(" "));
     if (hasUndecoded) terminal.note(UNDECODED_NOTE);
     if (unreadCount > 0) terminal.note(`Couldn't search ${counted(unreadCount, "truncated or damaged message")}.`);
   }
@@ -68,7 +69,7 @@ export class StoryOutput implements CaptureOutput {
 }
 
 function foundText(count: number, place: string | undefined): string {
-  if (count === 0) return place ? `Not on ${place}` : "No record matches";
+  if (count === 0) return place ? `Not in the traffic of ${place}` : "No record matches";
   return `${count === 1 ? "1 record matches" : `${grouped(count)} records match`}${place ? ` on ${place}` : ""}`;
 }
 

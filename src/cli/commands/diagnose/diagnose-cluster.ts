@@ -8,6 +8,7 @@ import type { DiagnosisReport } from "../../../traffic/diagnosis/index.ts";
 import type { TrafficEvent } from "../../../traffic/dissect/index.ts";
 import { ForcedStop, interruptible } from "../../io/interruptible.ts";
 import { NewFile } from "../../io/new-file.ts";
+import { shellWord } from "../../io/shell-word.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { usage } from "../arguments.ts";
 import type { BrokerFlags } from "../send/broker-flags.ts";
@@ -64,7 +65,10 @@ export async function askCluster(terminal: Terminal, flags: Flags): Promise<void
       throw error;
     })
     .finally(() => terminal.showStatus(""));
-  const page = html === undefined ? undefined : reportHtml(report, [basename(write ?? "A live cluster")], rows, false);
+  const page =
+    html === undefined
+      ? undefined
+      : reportHtml(report, [basename(write ?? "A live cluster")], rows, { file: write && shellWord(basename(write)) });
   addRecords(report, values, flags.records === true);
   file?.finish();
   await printReport(

@@ -37,17 +37,25 @@ figure { margin: 16px 0; }
 figure ul { display: flex; flex-wrap: wrap; gap: 0 20px; margin: 4px 0; padding: 0; list-style: none; }
 `;
 
+interface PageOptions {
+  /** The capture in the page's commands, quoted for a shell. */
+  file?: string | undefined;
+  /** Whether a filter has selected findings by their time. */
+  isTimed?: boolean;
+  advice?: readonly ClusterAdvice[];
+  /** Whether a filter has asked for the profiles. */
+  opensProfiles?: boolean;
+}
+
 /**
  * Writes a diagnosis as one page without scripts, which loads nothing. The ledger keeps no records and no secrets.
  * @param names those of the capture files
- * @param isTimed whether a filter has selected findings by their time
  */
 export function reportHtml(
   report: DiagnosisReport,
   names: readonly string[],
   rows: EvidenceRows,
-  isTimed: boolean,
-  advice: readonly ClusterAdvice[] = [],
+  { file = "FILE", isTimed = false, advice = [], opensProfiles = false }: PageOptions = {},
 ): string {
   const { fromCluster = [], headline, findings, statuses = [], flows, lagPicture, notChecked, start } = report;
   const since =
@@ -62,15 +70,15 @@ export function reportHtml(
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
-<title>${escapeMarkup(headline)} – kwire</title>
+<title>${escapeMarkup(headline.replaceAll("`", ""))} – kwire</title>
 <style>${STYLE}</style>
 </head>
 <body><main>
-<h1>${escapeMarkup(headline)}</h1>
+<h1>${withCode(headline)}</h1>
 <p class="soft">${escapeMarkup(names.join(", "))}${since}. Written by kwire diagnose.</p>
-${findings.map((finding) => findingHtml(finding, report, rows)).join("\n")}
+${findings.map((finding) => findingHtml(finding, report, rows, file)).join("\n")}
 ${statuses.length > 0 ? `<section>${statuses.map(statusHtml).join("")}</section>\n` : ""}${flows.length > 0 ? flowsHtml(flows, isTimed) : ""}${lagPicture ? plotHtml(plotOf(lagPicture, report)) : ""}
-${profilesHtml(report, withCode)}${fromCluster.length > 0 ? `<section><h2>From the cluster</h2>${paragraphs(fromCluster)}</section>\n` : ""}${notChecked.length > 0 ? `<section><h2>Not checked</h2>${paragraphs(notChecked)}${advice.map(adviceHtml).join("")}</section>` : ""}
+${profilesHtml(report, withCode, opensProfiles)}${fromCluster.length > 0 ? `<section><h2>From the cluster</h2>${paragraphs(fromCluster)}</section>\n` : ""}${notChecked.length > 0 ? `<section><h2>Not checked</h2>${paragraphs(notChecked)}${advice.map(adviceHtml).join("")}</section>` : ""}
 </main></body>
 </html>
 `;
@@ -81,11 +89,12 @@ function findingHtml(
   { severity, summary, details, fix, settings = [], commands, record, evidence, picture, page }: ShownFinding,
   report: DiagnosisReport,
   rows: EvidenceRows,
+  file: string,
 ): string {
   const table = evidence.map((number) => rows.get(number) ?? [String(number)]);
-  const proof = `To see every byte of an exchange, run <code>kwire capture FILE --tree ${evidence[0]}</code>. `;
+  const proof = `To see every byte of an exchange, run <code>kwire capture ${escapeMarkup(file)} --tree ${evidence[0]}</code>. `;
   const lead = record
-    ? `To see the record, run <code>kwire capture FILE ${escapeMarkup(recordFlags(record))}</code>. `
+    ? `To see the record, run <code>kwire capture ${escapeMarkup(file)} ${escapeMarkup(recordFlags(record))}</code>. `
     : "";
   return `<section class="${severity}">
 <h2>${severity === "note" ? "Note: " : ""}${withCode(summary)}</h2>
@@ -99,7 +108,7 @@ ${evidence.length > 0 ? tableHtml("evidence", `Evidence: exchanges ${evidence.jo
 }
 
 function adviceHtml({ text, command }: ClusterAdvice): string {
-  return `<p>${text}</p><pre>${escapeMarkup(command)}</pre>`;
+  return `<p>${escapeMarkup(text)}</p><pre>${escapeMarkup(command)}</pre>`;
 }
 
 function statusHtml({ part, result, text }: Status): string {

@@ -8,7 +8,7 @@ import {
 } from "../../../traffic/diagnosis/index.ts";
 import { BAD_INPUT, CHECK_FAILED } from "../../io/report.ts";
 import { SERVED_SITE } from "../../io/served-site.ts";
-import { shellWord } from "../../io/shell-word.ts";
+import { shellFlag, shellWord } from "../../io/shell-word.ts";
 import { oneLine, style, UNBROKEN } from "../../io/style.ts";
 import { widest } from "../../io/table.ts";
 import type { Terminal } from "../../io/terminal.ts";
@@ -52,9 +52,9 @@ export function captureCommand(input: readonly string[]): string {
   return `kwire capture ${input.map(shellWord).join(" ")}`;
 }
 
-/** Returns the flags that find a record. A topic that begins with a minus would be read as a flag. */
+/** Returns the flags that find a record. */
 export function recordFlags({ topic, partition, offset }: RecordPlace): string {
-  return `--topic${topic.startsWith("-") ? "=" : " "}${shellWord(topic)} --partition ${partition} --offset ${offset}`;
+  return `${shellFlag("--topic", topic)} --partition ${partition} --offset ${offset}`;
 }
 
 /** Writes a finding. With a command, the record and the evidence are lines that you can run. */

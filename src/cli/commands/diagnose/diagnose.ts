@@ -7,6 +7,7 @@ import { clusterAdviceOf, diagnoseFiles } from "../../../traffic/diagnosis/index
 import { TopicNames } from "../../../traffic/dissect/index.ts";
 import { readLive } from "../../io/read-live.ts";
 import { shellWord } from "../../io/shell-word.ts";
+import { oneLine } from "../../io/style.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { type CatalogFlags, openCatalog, SCHEMAS_OPTION, usage } from "../arguments.ts";
 import { captureFile } from "../capture/capture-input.ts";
@@ -17,9 +18,10 @@ import type { ClusterFlags } from "./diagnose-cluster.ts";
 import { reportHtml } from "./diagnose-html.ts";
 import { printReport, reportText } from "./diagnose-text.ts";
 import { EvidenceRows } from "./evidence-rows.ts";
+import { groupAdviceOf } from "./group-advice.ts";
 import { mayReplace, writePage } from "./page-file.ts";
 import { PipeFindings } from "./pipe-findings.ts";
-import { asksForProfiles, profilesText } from "./profile-text.ts";
+import { asksForProfiles, profileHint, profilesText } from "./profile-text.ts";
 
 type DiagnoseOptions = CatalogFlags & CommandFilter & ClusterFlags & { keylog?: string };
 
@@ -72,7 +74,7 @@ export function addDiagnose(program: Command, terminal: Terminal): void {
         return askCluster(terminal, { ...options, ...(isAddress && { to: first! }) });
       }
       checkFiles(command, paths, options);
-      await diagnoseCaptures(terminal, paths, options);
+      await diagnoseCaptures(terminal, paths, options, givenBrokerFlags(command));
     });
 }
 
@@ -93,12 +95,19 @@ function checkFiles(command: Command, [first]: readonly string[], options: Diagn
   if (stray) throw usage("diagnose", `${stray} needs --to or --config`);
 }
 
-async function diagnoseCaptures(terminal: Terminal, paths: readonly string[], options: DiagnoseOptions): Promise<void> {
+async function diagnoseCaptures(
+  terminal: Terminal,
+  paths: readonly string[],
+  options: DiagnoseOptions,
+  brokerFlags: readonly string[],
+): Promise<void> {
   const files = paths.map((path) => captureFile(terminal, path, readLive));
   const asked = namesCluster(options)
     ? await (await import("./diagnose-cluster.ts")).askForCapture(terminal, options)
     : undefined;
   const directory = asked && "names" in asked ? asked : undefined;
+  const failure = asked && "failure" in asked ? `${capital(asked.failure)}.` : undefined;
+  if (failure) terminal.warn(`kwire couldn't ask the cluster, so it only reads the capture. ${oneLine(failure)}`);
   const source = {
     catalog: await openCatalog(terminal, options),
     keylog: readKeyLog(options.keylog),
@@ -106,21 +115,32 @@ async function diagnoseCaptures(terminal: Terminal, paths: readonly string[], op
   };
   const rows = new EvidenceRows();
   const onExchange = options.html === undefined ? undefined : rows.add.bind(rows);
-  const live = !options.json && files.some(({ isPipe }) => isPipe) ? new PipeFindings(terminal) : undefined;
+  const hasPipe = files.some(({ isPipe }) => isPipe);
+  if (hasPipe && !(paths.includes("-") && terminal.isInteractive))
+    terminal.noteOnScreen("Watching the traffic in the pipe. Press Ctrl-C for the report.");
+  const live = !options.json && hasPipe ? new PipeFindings(terminal) : undefined;
   const onProgress = live?.add.bind(live);
   const report = await diagnoseFiles(files, { ...source, filter: options, directory, onExchange, onProgress }).finally(
     () => live?.stop(),
   );
-  if (asked && "failure" in asked) {
-    report.notChecked.unshift(`Names and groups from the cluster: kwire couldn't ask it. ${capital(asked.failure)}.`);
+  if (failure) {
+    report.notChecked.unshift(`Names and groups from the cluster: kwire couldn't ask it. ${failure}`);
     report.isIncomplete = true;
   }
   const input = [...paths, ...(options.schemas === undefined ? [] : ["--schemas", options.schemas])];
   if (options.keylog !== undefined) input.push("--keylog", options.keylog);
   const isTimed = (options.since ?? options.until) !== undefined;
-  const advice = asked ? [] : clusterAdviceOf(report, paths.includes("-") ? undefined : input.map(shellWord).join(" "));
-  const profiles = asksForProfiles(options) ? profilesText(report) : "";
-  await printReport(terminal, report, options.json ? undefined : reportText(report, input, isTimed, advice) + profiles);
+  const address = options.to === undefined ? [] : ["--to", options.to];
+  const nextSteps = asked
+    ? groupAdviceOf(report, [...address, ...brokerFlags])
+    : clusterAdviceOf(report, paths.includes("-") ? undefined : input.map(shellWord).join(" "));
+  const hasProfiles = asksForProfiles(options);
+  const profiles = hasProfiles ? profilesText(report) : profileHint(report);
+  await printReport(
+    terminal,
+    report,
+    options.json ? undefined : reportText(report, input, isTimed, nextSteps) + profiles,
+  );
   if (options.html === undefined) return;
   await rows.complete(
     report.findings.flatMap(({ evidence }) => evidence),
@@ -128,7 +148,15 @@ async function diagnoseCaptures(terminal: Terminal, paths: readonly string[], op
     source,
   );
   const names = files.map(({ name }) => basename(name));
-  writePage(terminal, options.html, reportHtml(report, names, rows, isTimed, asked ? [] : clusterAdviceOf(report)));
+  // Others read the page, so it has no folder and no login of this machine.
+  const file = hasPipe ? undefined : names.map(shellWord).join(" ");
+  const target = brokerFlags.length > 0 ? ["--config", "client.properties"] : address;
+  const advice = asked ? groupAdviceOf(report, target) : clusterAdviceOf(report, file);
+  writePage(
+    terminal,
+    options.html,
+    reportHtml(report, names, rows, { file, isTimed, advice, opensProfiles: hasProfiles }),
+  );
 }
 
 function parseSeconds(text: string): number {

@@ -5,14 +5,15 @@ import { type DiagnosisReport, eventText, type ShownProfile } from "../../../tra
 const MAX_PROFILES = 20;
 
 /**
- * Writes the first profiles of a report, each folded.
+ * Writes the first profiles of a report.
  * @param withCode escapes a text, and shows its names as code
  */
 export function profilesHtml(
   { clients = [], omittedClients = 0 }: DiagnosisReport,
   withCode: (text: string) => string,
+  isOpen: boolean,
 ): string {
-  const shown = clients.slice(0, MAX_PROFILES).map((profile) => profileHtml(profile, withCode));
+  const shown = clients.slice(0, MAX_PROFILES).map((profile) => profileHtml(profile, withCode, isOpen));
   const more = clients.length - shown.length + omittedClients;
   const rest =
     more > 0 ? `<p class="soft">Not shown: ${amountOf(more, "more client")}. Choose with --client-id.</p>` : "";
@@ -22,6 +23,7 @@ export function profilesHtml(
 function profileHtml(
   { title, facts, events, omittedEvents }: ShownProfile,
   withCode: (text: string) => string,
+  isOpen: boolean,
 ): string {
   const lines = facts.map(([label, text]) => `<p><b>${escapeMarkup(label)}:</b> ${withCode(text)}</p>`);
   const items = events.map(
@@ -29,5 +31,5 @@ function profileHtml(
   );
   if (omittedEvents > 0) items.push(`<li>The timeline is full, and lacks ${amountOf(omittedEvents, "event")}.</li>`);
   const list = items.length > 0 ? `<ul>${items.join("")}</ul>` : "";
-  return `<details><summary>${withCode(title)}</summary>${lines.join("")}${list}</details>`;
+  return `<details${isOpen ? " open" : ""}><summary>${withCode(title)}</summary>${lines.join("")}${list}</details>`;
 }

@@ -2,7 +2,8 @@ import { sumOf } from "../../../core/collections/index.ts";
 import { amountOf, duration, listed, quoted } from "../../../core/text/index.ts";
 import type { Filter } from "../../../traffic/analysis/index.ts";
 import { type DiagnosisReport, eventText, mostTelling, type ShownProfile } from "../../../traffic/diagnosis/index.ts";
-import { oneLine, PROSE, style } from "../../io/style.ts";
+import { shellFlag } from "../../io/shell-word.ts";
+import { oneLine, PROSE, style, UNBROKEN } from "../../io/style.ts";
 import { widest } from "../../io/table.ts";
 import { wrap } from "../../io/wrap.ts";
 
@@ -16,6 +17,14 @@ const MIN_EVENTS = 3;
 /** Whether a filter asks about certain clients. */
 export function asksForProfiles({ clientId, group, topic }: Filter): boolean {
   return (clientId ?? group ?? topic) !== undefined;
+}
+
+/** Points to the profiles if there is no problem, after an empty line. */
+export function profileHint({ findings, clients = [] }: DiagnosisReport): string {
+  // A client without an ID is named after its host.
+  const example = clients.find(({ name, host }) => name !== host);
+  if (!example || findings.some(({ severity }) => severity === "problem")) return "";
+  return `\n${UNBROKEN}To see what a client waits for, add ${oneLine(shellFlag("--client-id", example.name))}\n`;
 }
 
 /** Writes the first profiles of a report, each after an empty line. */

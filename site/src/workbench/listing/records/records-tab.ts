@@ -153,7 +153,8 @@ export class RecordsTab implements TabPanel {
     const hasQuery = this.#query.value.trim() !== "";
     if (wasStopped)
       remarks.push(`Stopped at ${Math.floor(this.#progress.value * 100)} %. Later records and steps are missing.`);
-    else if (stories.length === 0 && hasQuery && unsearched?.place) remarks.push(`Not on ${unsearched.place}.`);
+    else if (stories.length === 0 && hasQuery && unsearched?.place)
+      remarks.push(`Not in the traffic of ${unsearched.place}.`);
     else if (stories.length === 0 && hasQuery)
       remarks.push("No results in keys, values and headers. Case matters. For a topic, type topic=NAME.");
     else if (stories.length === 0) remarks.push("No records. Only Produce requests and Fetch responses have them.");
