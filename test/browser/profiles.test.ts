@@ -22,8 +22,30 @@ test("the keyboard goes along a timeline, and opens the exchange of a mark", asy
     7,
     expect.stringContaining("Exchange 263 "),
   ]);
+  const colourOf = (name: string): Promise<string> =>
+    page
+      .getByRole("toolbar", { name })
+      .first()
+      .evaluate((track) => getComputedStyle(track).color);
+  expect(await colourOf("Left group")).not.toBe(await colourOf("Joined group"));
+  expect(await page.locator(".profiles .marks li").allTextContents()).toContain("Left or was removed");
   await page.keyboard.press("Enter");
   await expect.poll(() => page.getAttribute(".entries [aria-selected=true]", "id")).toBe("entry-263");
+});
+
+test("a late capture of one broker shows its command, and says that it may lack partitions", async () => {
+  const page = await opened("consumer-lag-java-late", 1440);
+  expect(await page.textContent(".flows")).toMatch(/\d partitions? seen/);
+  expect(await page.isVisible(".findings .gaps")).toBe(true);
+  expect(await page.textContent(".findings .gaps")).toContain("consumer-lag-java-late.pcap.gz");
+});
+
+test("the table of clients has the library of the profile", async () => {
+  const page = await open("workbench/");
+  await page.setInputFiles("#file", "examples/rebalances.pcap.gz");
+  expect(await page.locator(".clients tr", { has: page.getByTitle("web", { exact: true }) }).textContent()).toContain(
+    "kafkajs",
+  );
 });
 
 test("choosing a client opens its profile, which fits a phone", async () => {

@@ -107,7 +107,7 @@ export function command(name: CommandName, target: CommandTarget): string {
     const word = template.replace(/\{(\w+)\}/g, (_, key: keyof CommandTarget) => filledIn(target, key));
     // As a word of its own, such a name would be read as an option.
     const looksLikeOption = word !== template && word.startsWith("-");
-    line += (looksLikeOption ? "=" : " ") + quoted(word);
+    line += (looksLikeOption ? "=" : " ") + shellQuoted(word);
   }
   return line;
 }
@@ -118,6 +118,7 @@ function filledIn(target: CommandTarget, key: keyof CommandTarget): string {
   return key === "broker" ? "HOST:PORT" : key.replace(/[A-Z]/, "_$&").toUpperCase();
 }
 
-function quoted(word: string): string {
+/** Quotes a word for a POSIX shell, if it needs that. */
+export function shellQuoted(word: string): string {
   return /^[\w.:-][\w.:=-]*$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
 }

@@ -1,3 +1,4 @@
+import { shellQuoted } from "../../causes/advice/index.ts";
 import { listed } from "../../core/text/index.ts";
 import type { DiagnosisReport } from "./findings-of.ts";
 
@@ -5,6 +6,11 @@ import type { DiagnosisReport } from "./findings-of.ts";
 export interface ClusterAdvice {
   text: string;
   command: string;
+}
+
+/** Like {@link clusterAdviceOf}, for a file in the current folder. */
+export function clusterAdviceForFile(report: DiagnosisReport, name: string): ClusterAdvice[] {
+  return clusterAdviceOf(report, shellQuoted(name.startsWith("-") ? `./${name}` : name));
 }
 
 /**

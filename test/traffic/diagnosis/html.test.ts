@@ -91,3 +91,14 @@ test("--html doesn't replace a capture", async () => {
   expect([code, stderr]).toEqual([2, expect.stringContaining("ends in .html")]);
   expect(readFileSync(path).equals(read("tls-mismatch-kcat"))).toBe(true);
 });
+
+test("the commands have the file's name without its folder, and a profile that a filter asks for is open", async () => {
+  const [file, path] = [join(folder, "my day.pcap"), join(folder, "named.html")];
+  writeFileSync(file, read("duplicates-java"));
+  await kwire(["diagnose", file, "--html", path, "--client-id", "support"]);
+  const html = readFileSync(path, "utf8");
+  expect(html).toMatch(/kwire capture \S+my day\.pcap\S+ --tree/);
+  expect(html).toContain("<details open>");
+  expect(html).not.toContain(folder);
+  expect(await pageOf(read("duplicates-java"))).not.toContain("<details open>");
+});

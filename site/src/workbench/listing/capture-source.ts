@@ -2,7 +2,7 @@ import { type Blindspot, Coverage, listedRowOf, Summarizer, type Summary } from 
 import { defaultCatalog } from "kafka-wire/internal/catalog";
 import { matchedIdsIn, profilesOf, reportOf } from "kafka-wire/internal/diagnosis";
 import { CaptureFiles, type DissectedMessage, messagesOf, subjectOf, TopicNames } from "kafka-wire/internal/dissect";
-import { flowOverviewOf, Ledger } from "kafka-wire/internal/ledger";
+import { flowOverviewOf, Ledger, seenBrokersOf } from "kafka-wire/internal/ledger";
 import { amountOf, delay } from "kafka-wire/internal/text";
 import { entryOf } from "./exchange-entry.ts";
 import type { Entry, EntryMessage, Source } from "./listing.ts";
@@ -59,7 +59,12 @@ export const captureSource: Source = async (reading) => {
       report.notChecked.unshift("The traffic after the end of the list. kwire diagnose reads the whole file.");
     const { summary } = summarizer;
     const facts = factsOf(summary, putOnTimeLine(entries));
-    const figures = { ...flowOverviewOf(ledger, notes), clients: summary.clients };
+    const overview = flowOverviewOf(ledger, notes);
+    const partialTopics = overview.topics.flatMap(({ topic, partitionCount }) =>
+      partitionCount < (ledger.cluster.topics.get(topic)?.leaders.length ?? Number.POSITIVE_INFINITY) ? topic : [],
+    );
+    const mayLackBrokers = seenBrokersOf(ledger).mayLackAny;
+    const figures = { ...overview, clients: summary.clients, mayLackBrokers, partialTopics };
     return { kind: "capture", entries, facts, warnings, sum, report, figures, unreadTls };
   };
 };

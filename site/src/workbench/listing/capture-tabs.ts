@@ -32,7 +32,7 @@ export class CaptureTabs {
     const showExchange = (number: number, field?: WantedField): void => this.#showExchange(number, field);
     this.#listing = listing;
     this.#firstTab = events.firstTab ?? "Overview";
-    this.#overview = new OverviewTab({
+    this.#overview = new OverviewTab(name, {
       showExchange,
       showRecord: ({ topic, partition, offset }) => {
         this.#scope.set({});

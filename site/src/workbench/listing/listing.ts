@@ -24,7 +24,12 @@ export interface Listing {
 }
 
 /** The numbers in the overview of a capture. */
-export type Figures = FlowOverview & Pick<Summary, "clients">;
+export interface Figures extends FlowOverview, Pick<Summary, "clients"> {
+  /** Whether the capture may lack a broker, and so the coordinator of a group. */
+  mayLackBrokers?: boolean;
+  /** The topics that may have more partitions than the capture shows. */
+  partialTopics?: string[];
+}
 
 /** An exchange of a capture, or a batch of a segment. */
 export interface Entry {

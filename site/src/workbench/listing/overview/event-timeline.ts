@@ -2,6 +2,32 @@ import { eventText, type ShownEvent } from "kafka-wire/internal/diagnosis";
 import { duration } from "kafka-wire/internal/text";
 import { button, make, withCode } from "../../dom.ts";
 
+/** The looks of marks, with their labels in the legend. */
+const LOOKS = {
+  step: "Join, partitions or seek",
+  leave: "Left or was removed",
+  trouble: "Error or delay",
+  quiet: "Pause or closed connection",
+};
+
+const LOOK_OF: Record<ShownEvent["kind"], keyof typeof LOOKS> = {
+  join: "step",
+  partitions: "step",
+  seek: "step",
+  leave: "leave",
+  error: "trouble",
+  delay: "trouble",
+  close: "quiet",
+  silence: "quiet",
+};
+
+/** Explains the marks that these events have. */
+export function eventLegend(events: readonly ShownEvent[]): HTMLElement {
+  const used = Object.entries(LOOKS).filter(([look]) => events.some(({ kind }) => LOOK_OF[kind] === look));
+  const items = used.map(([look, label]) => make("li", { attributes: { "data-look": look } }, make("span", {}, label)));
+  return make("ul", { className: "marks", ariaLabel: "Legend" }, ...items);
+}
+
 /**
  * Draws a row for each event, with a mark for each time. Tab goes from row to row, and the arrow keys along one.
  * @param seconds how long the traffic lasts
@@ -27,7 +53,7 @@ function trackOf({ kind, text, marks }: ShownEvent, end: number, showExchange: (
     return mark;
   });
   const track = make("div", { role: "toolbar", ariaLabel: text.replaceAll("`", "") }, ...buttons);
-  track.dataset.kind = kind;
+  track.dataset.look = LOOK_OF[kind];
   track.addEventListener("keydown", (event) => {
     const at = buttons.indexOf(event.target as HTMLButtonElement);
     const to = { ArrowLeft: at - 1, ArrowRight: at + 1, Home: 0, End: buttons.length - 1 }[event.key];

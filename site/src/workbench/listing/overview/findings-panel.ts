@@ -1,5 +1,5 @@
 import {
-  clusterAdviceOf,
+  clusterAdviceForFile,
   type DiagnosisReport,
   type Picture,
   plotOf,
@@ -39,12 +39,14 @@ function withoutExchanges(picture: Picture): Picture {
 export class FindingsPanel {
   readonly element: HTMLElement = make("section", { className: "findings", ariaLabel: "Findings" });
   readonly #links: EvidenceLinks | undefined;
+  readonly #fileName: string;
   /** What the reader has opened or closed. */
   readonly #isOpen = new Map<string, boolean>();
   #charts: Chart[] = [];
 
-  /** @param links leave them out if the page doesn't have the traffic */
-  constructor(links?: EvidenceLinks) {
+  /** Leave the arguments out if the page doesn't have the traffic. */
+  constructor(links?: EvidenceLinks, fileName = "FILE") {
+    this.#fileName = fileName;
     this.#links = links;
   }
 
@@ -54,13 +56,17 @@ export class FindingsPanel {
     const focused = this.element.querySelector<HTMLElement>("details:focus-within")?.dataset.key;
     const title = make("h2", {}, ...withCode(headline));
     const rest = make("ul", {}, ...notChecked.map((text) => make("li", {}, ...withCode(text))));
-    for (const { text, command } of clusterAdviceOf(report)) rest.append(make("li", {}, text, commandBlock(command)));
     const head =
       notChecked.length > 0 && !statuses
         ? this.#fold("", false, [title, make("span", {}, `Not checked (${notChecked.length})`)], rest)
         : title;
     this.destroy();
     this.element.replaceChildren(head, ...findings.map((finding, i) => this.#findingOf(finding, report, i === 0)));
+    const advice = clusterAdviceForFile(report, this.#fileName).flatMap(({ text, command }) => [
+      make("p", {}, text),
+      commandBlock(command),
+    ]);
+    if (advice.length > 0) this.element.append(make("div", { className: "gaps" }, ...advice));
     if (statuses) {
       const place = make("div");
       this.element.append(...clusterParts(report, place));

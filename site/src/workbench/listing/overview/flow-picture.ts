@@ -1,6 +1,5 @@
 import {
   countText,
-  type FlowOverview,
   flowDelayText,
   legendOf,
   type ProducerFigures,
@@ -9,12 +8,13 @@ import {
 } from "kafka-wire/internal/ledger";
 import { amountOf, grouped } from "kafka-wire/internal/text";
 import { button, make } from "../../dom.ts";
+import type { Figures } from "../listing.ts";
 import { longName } from "../long-name.ts";
 import type { Scope } from "../scope.ts";
 import { rateText, seenCount } from "./amounts.ts";
 import type { ScopeButtons } from "./scope-buttons.ts";
 
-type Drawn = Pick<FlowOverview, "seconds" | "topics">;
+type Drawn = Pick<Figures, "seconds" | "topics" | "mayLackBrokers" | "partialTopics">;
 
 /** A box in the picture. */
 interface Box {
@@ -96,7 +96,7 @@ export class FlowPicture {
     const flow = flows[0]!;
     const written = seenCount(flow, "written");
     return this.#boxOf("topic", topic, { topic }, written, [
-      amountOf(partitionCount, "partition"),
+      amountOf(partitionCount, "partition") + (this.#overview.partialTopics?.includes(topic) ? " seen" : ""),
       written !== undefined && `${countText(flow, "written")} written`,
       Boolean(seenCount(flow, "lost")) && `${countText(flow, "lost")} lost`,
     ]);
@@ -107,7 +107,7 @@ export class FlowPicture {
     const read = seenCount(flow, "read");
     const scope = group === null ? { clientId: clientId!, topic } : { group };
     return this.#boxOf("reader", group ?? clientId!, scope, read, [
-      group === null && "no group",
+      group === null && (this.#overview.mayLackBrokers ? "group unknown" : "no group"),
       read !== undefined && `${countText(flow, "read")} read`,
       `lag ${seenCount(flow, "lag") === undefined ? "unknown" : countText(flow, "lag")}`,
       delayMs !== null && `delay ${flowDelayText(flow)}`,

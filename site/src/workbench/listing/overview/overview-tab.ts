@@ -37,9 +37,10 @@ export class OverviewTab implements TabPanel {
   /** The state that is on the page. A hidden tab isn't drawn. */
   #drawn: Listing | undefined;
 
-  constructor(events: OverviewEvents) {
+  /** @param name that of the capture file */
+  constructor(name: string, events: OverviewEvents) {
     this.#events = events;
-    this.#findings = new FindingsPanel(events);
+    this.#findings = new FindingsPanel(events, name);
     this.#buttons = new ScopeButtons(events.setScope);
     this.#flows = new FlowPicture(this.#buttons);
     this.#clients = clientTable(this.#buttons);
@@ -84,13 +85,20 @@ export class OverviewTab implements TabPanel {
     this.#findings.destroy();
   }
 
-  #showFigures(figures: Figures, { findings, statuses }: DiagnosisReport): void {
+  #showFigures(figures: Figures, { findings, statuses, clients = [] }: DiagnosisReport): void {
     // The recording of a probe has no traffic of applications. The findings panel shows its lags.
     if (statuses) return;
     const problems = findings.filter(({ severity }) => severity === "problem");
     const isNamed = (name: string): boolean => problems.some(({ summary }) => summary.includes(`\`${name}\``));
     this.#flows.show(figures, new Set(problems.flatMap(({ subjects }) => subjects.filter(isNamed))));
-    this.#clients.show(figures.clients);
+    // A profile also knows a library that doesn't tell its name.
+    const libraries = new Map(clients.map(({ host, name, library }) => [`${host} ${name}`, library]));
+    this.#clients.show(
+      figures.clients.map((row) => ({
+        ...row,
+        software: row.software ?? libraries.get(`${row.host} ${row.clientId || row.host}`) ?? null,
+      })),
+    );
     this.#partitions.show(partitionRowsOf(figures.partitions));
   }
 

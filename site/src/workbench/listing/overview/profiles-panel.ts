@@ -2,7 +2,7 @@ import type { DiagnosisReport, ShownProfile } from "kafka-wire/internal/diagnosi
 import { amountOf } from "kafka-wire/internal/text";
 import { button, make, withCode } from "../../dom.ts";
 import type { Scope } from "../scope.ts";
-import { eventTimeline } from "./event-timeline.ts";
+import { eventLegend, eventTimeline } from "./event-timeline.ts";
 
 const PAGE = 10;
 
@@ -73,7 +73,7 @@ export class ProfilesPanel {
     const rows = facts.map(([label, text]) => rowOf(label, text));
     rows.push(rowOf("Events", events.length > 0 ? "Choose a mark to open its exchange." : "None."));
     const parts: HTMLElement[] = [make("dl", {}, ...rows)];
-    if (events.length > 0) parts.push(eventTimeline(events, seconds, this.#showExchange));
+    if (events.length > 0) parts.push(eventTimeline(events, seconds, this.#showExchange), eventLegend(events));
     if (omittedEvents > 0)
       parts.push(
         make("p", { className: "soft" }, `The timeline is full, and lacks ${amountOf(omittedEvents, "event")}.`),
