@@ -59,7 +59,7 @@ function linesOf({ title, facts, events, omittedEvents }: ShownProfile, limit: n
     widest(shown.map(({ exchange }) => `#${exchange}`)),
   ];
   const lines = [style("bold", title), ...facts.map(([label, text]) => `${label.padEnd(8)}  ${PROSE}${text}`)];
-  lines.push(`Events    ${events.length + omittedEvents === 0 ? "None." : "With their time and their exchange:"}`);
+  lines.push(`Events    ${events.length + omittedEvents === 0 ? "None." : "By time, each with its exchange:"}`);
   for (const event of shown) {
     const place = `${duration(event.first).padStart(Math.max(timeWidth, 8))}  ${`#${event.exchange}`.padEnd(numberWidth)}`;
     lines.push(`${style("gray", place)}  ${PROSE}${eventText(event)}`);

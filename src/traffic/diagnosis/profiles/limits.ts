@@ -47,10 +47,10 @@ export function limitOf(activity: Activity, lanes: Lanes, time: TimeUse, ledger:
     if (isBehind && 2 * time.itself >= seconds)
       return { by: "itself", text: "More records are ready, but it pauses between its fetches." };
     if (!isBehind && !isWaiting && commitsFallBehind(activity, 2 * time.itself >= seconds, ledger))
-      return { by: "itself", text: "It gets the records, but its commits fall further behind." };
+      return { by: "itself", text: "Its library gets the records, but its commits fall further behind." };
   }
   if (lanes === activity.writes && lockstepOf(activity))
-    return { by, text: "It sends each request as soon as the one before has its response, and they don't get larger." };
+    return { by, text: "Each request follows the last response at once, and requests don't get larger." };
   const all = [lanes, activity.others].flatMap((own) => [...(own?.byBroker.values() ?? [])]);
   const slowest = highest(all, ({ stalledSeconds }) => stalledSeconds);
   if (!slowest || Math.min(slowest.stalledSeconds, sumOfWaits(time)) < STALLED_SHARE * seconds) return null;

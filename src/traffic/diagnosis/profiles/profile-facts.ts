@@ -1,7 +1,7 @@
 // The lines of a profile, for the command, the HTML report and the workbench.
 import { CLIENT_SETTINGS, type ClientSettingName, findSetting } from "../../../causes/advice/index.ts";
 import { groupsOf, sumOf } from "../../../core/collections/index.ts";
-import { amount, amountOf, capital, delay, grouped, named, quoted, rate } from "../../../core/text/index.ts";
+import { amount, amountOf, capital, delay, duration, grouped, named, quoted, rate } from "../../../core/text/index.ts";
 import { type Activity, type Ledger, type SeenClient, settingsInOrder } from "../../ledger/index.ts";
 import { callsOfClient } from "../lookups.ts";
 import type { ClientWork, ShownProfile } from "./profile.ts";
@@ -17,7 +17,7 @@ const PARTS: Readonly<Record<keyof TimeUse, { share: string; limit?: string }>> 
   quota: { share: "quota", limit: "A quota" },
   rebalance: { share: "rebalances", limit: "Rebalances" },
   records: { share: "waiting for records" },
-  itself: { share: "itself or idle", limit: "The client itself" },
+  itself: { share: "no request waiting", limit: "The client itself" },
 };
 
 /** Names the settings as the client's library does. */
@@ -34,15 +34,15 @@ export function workFacts(work: ClientWork, topics: readonly string[], client: S
   const facts: Facts = [
     role === "other"
       ? ["Requests", requestsText(client, ledger)]
-      : [role === "producer" ? "Writes" : "Reads", recordsText(work, topics)],
+      : [role === "producer" ? "Writes" : "Reads", recordsText(work, topics, ledger)],
     ...(role === "consumer" ? commitFacts(client, ledger) : []),
   ];
   if (role === "other" && work.seconds < 1) return facts;
   if (!time) return [...facts, ["Time", "The capture doesn't show it."]];
   const roundTrip =
-    roundTripMs === null ? "" : ` A round trip takes ${roundTripMs < 0.1 ? "under 0.1 ms" : delay(roundTripMs)}.`;
+    roundTripMs === null ? "" : ` Round trip: ${roundTripMs < 0.1 ? "under 0.1 ms" : delay(roundTripMs)}.`;
   facts.push(["Time", `${capital(sharesText(time))}.${roundTrip}`]);
-  facts.push(["Limit", limit ? `${PARTS[limit.by].limit}. ${limit.text}` : "Nothing on the wire proves a limit."]);
+  facts.push(["Limit", limit ? `${PARTS[limit.by].limit}. ${limit.text}` : "The traffic shows none."]);
   return facts;
 }
 
@@ -60,16 +60,18 @@ function valueText(name: string, value: string | number | boolean): string {
   return typeof value === "string" && !/^[\w.,-]+$/.test(value) ? quoted(value) : String(value);
 }
 
-function recordsText(work: ClientWork, topics: readonly string[]): string {
+function recordsText(work: ClientWork, topics: readonly string[], { start, end }: Ledger): string {
   const { role, records, requests, seconds, recordsPerMessage, bytesPerMessage, mostInFlight, recordAgeMs } = work;
-  const [direction, message, verb] = role === "producer" ? ["to", "request", "sent"] : ["from", "response", "fetched"];
+  const [direction, message, verb] =
+    role === "producer" ? ["to", "request", "sent"] : ["from", "response with records", "fetched"];
   const place = topics.length > 0 ? ` ${direction} ${named("topic", topics)}` : "";
-  const speed = records > 0 && seconds >= 1 ? ` (${rate(records / seconds)} a second)` : "";
+  const span = 2 * seconds < end - start ? ` for ${duration(seconds)}` : "";
+  const speed = records > 0 && seconds >= 1 ? ` (${rate(records / seconds)} a second${span})` : "";
   const sentences = [`${amountOf(records, "record")}${speed}${place}, in ${amountOf(requests, "request")}.`];
   if (recordsPerMessage !== null) {
     const count = Number.isInteger(recordsPerMessage) ? amount(recordsPerMessage) : rate(recordsPerMessage);
     const noun = recordsPerMessage === 1 ? "record" : "records";
-    sentences.push(`A ${message} averages ${count} ${noun} in ${amountOf(bytesPerMessage!, "byte")}.`);
+    sentences.push(`Per ${message}: ${count} ${noun} in ${amountOf(bytesPerMessage!, "byte")}.`);
   }
   if (mostInFlight !== null) sentences.push(`At most ${grouped(mostInFlight)} in flight per broker.`);
   if (recordAgeMs !== null) sentences.push(`Records are ${verb} ${ageText(recordAgeMs)} their timestamps.`);
@@ -126,7 +128,7 @@ function openText(open: readonly number[]): string {
   if (total === 0) return " At the end, all that it fetched is committed.";
   const isEven = open.length > 1 && open.every((own) => own === first);
   const text = isEven ? `${amountOf(first, "offset")} in each of ${open.length} partitions` : amountOf(total, "offset");
-  return ` At the end, it has fetched but not committed ${text}.`;
+  return ` Fetched, but not committed: ${text}.`;
 }
 
 function sharesText(time: TimeUse): string {

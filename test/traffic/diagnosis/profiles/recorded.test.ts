@@ -31,7 +31,7 @@ test("a lost response doesn't stay in flight", async () => {
 });
 
 test.each([
-  ["one-in-flight-sarama", "--topic=tide-gauges", /Limit +The network\. It sends each request as soon as/],
+  ["one-in-flight-sarama", "--topic=tide-gauges", /Limit +The network\. Each request follows the last response/],
   ["commit-one-short-confluent-kafka", "--group=tariffs", /1 offset in each of 3 partitions|offset of its last record/],
   [
     "mixed-libraries-kafka-go",
