@@ -291,6 +291,14 @@ export const CORRECTIONS: Correction[] = [
     reason: "They were missed.",
     covers: [],
   },
+  {
+    since: "0.4.0",
+    area: "`diagnose`",
+    changesExitCode: true,
+    now: "`slow-responses` needs nine in ten of them to span 10 s. `idle-drop` needs the client's busy connections to work, and `broker-blocked` needs more than one idle connection that hangs.",
+    reason: "A short burst, a small MTU or a firewall's timeout got the wrong finding.",
+    covers: [],
+  },
   ...RELEASED_CORRECTIONS,
 ];
 

@@ -2,6 +2,7 @@
 import { highest, sumOf } from "../../../core/collections/index.ts";
 import { duration } from "../../../core/text/index.ts";
 import type { Activity, BrokerLane, Lanes, Ledger } from "../../ledger/index.ts";
+import { callsOfClient } from "../lookups.ts";
 import { theBroker } from "../words.ts";
 import type { ClientWork } from "./profile.ts";
 import { readingsOfClient } from "./readings.ts";
@@ -55,7 +56,14 @@ export function limitOf(activity: Activity, lanes: Lanes, time: TimeUse, ledger:
   const slowest = highest(all, ({ stalledSeconds }) => stalledSeconds);
   if (!slowest || Math.min(slowest.stalledSeconds, sumOfWaits(time)) < STALLED_SHARE * seconds) return null;
   const broker = theBroker(slowest.broker, ledger);
-  return { by, text: `For ${duration(slowest.stalledSeconds)}, responses from ${broker} were late or didn't come.` };
+  // If TCP had to send requests again, they may never have reached the broker.
+  const hasResent = callsOfClient(activity.client, ledger).some(({ hangs }) =>
+    hangs.some(({ resends }) => resends > 0),
+  );
+  return {
+    by: hasResent && by === "broker" ? "networkOrBroker" : by,
+    text: `For ${duration(slowest.stalledSeconds)}, responses from ${broker} were late or didn't come.`,
+  };
 }
 
 /**

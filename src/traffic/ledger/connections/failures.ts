@@ -33,6 +33,8 @@ export interface ClientFailure extends EntryError {
   hasAcks0: boolean;
   /** Whether the connection ended while that request was still being sent. */
   isInterrupted: boolean;
+  /** Whether that request had an empty member ID. */
+  lacksMemberId: boolean;
   /** The lifetime of the connection's login, if that had expired. */
   expiredSeconds: number | undefined;
   /** The broker's own words for it. */
@@ -49,7 +51,10 @@ export interface ClientFailure extends EntryError {
 }
 
 /** What the failures of one exchange have in common. */
-type Circumstances = Pick<ClientFailure, "client" | "transactionalId" | "mechanism" | "expiredSeconds"> & {
+type Circumstances = Pick<
+  ClientFailure,
+  "client" | "transactionalId" | "mechanism" | "expiredSeconds" | "lacksMemberId"
+> & {
   messages: ReadonlyMap<number, string>;
   isDelayed: boolean;
 };
@@ -83,6 +88,7 @@ export class Failures {
     const circumstances = {
       client,
       transactionalId: transactionalIdIn(exchange),
+      lacksMemberId: exchange.sent.value.memberId === "",
       mechanism: connection.mechanism,
       expiredSeconds: expiredSecondsOf(connection, exchange),
       messages: messagesIn(this.#catalog, exchange),
@@ -107,6 +113,7 @@ export class Failures {
       mechanism,
       expiredSeconds: expiredSecondsOf(connection, acks0),
       transactionalId: undefined,
+      lacksMemberId: false,
       messages: new Map(),
       isDelayed: false,
     };

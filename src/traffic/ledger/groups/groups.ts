@@ -94,7 +94,7 @@ export class Groups {
       for (const own of leave.members ?? [{ memberId, reason: null }])
         this.#leave(group, member, own.memberId, exchange, own.reason ?? "");
     else if (request && request.memberEpoch < 0) this.#leave(group, member, memberId, exchange, "");
-    else if (exchange.errors.some(({ code }) => hasTrait(code, "memberExpelled")))
+    else if (memberId !== "" && exchange.errors.some(({ code }) => hasTrait(code, "memberExpelled")))
       this.#leave(group, member, memberId, exchange, undefined);
     else if (exchange.errors.length > 0 || !exchange.received) return;
     else if (heartbeat) this.#stay(group, member, memberId, heartbeat.generationId, exchange);

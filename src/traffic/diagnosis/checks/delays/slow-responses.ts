@@ -1,6 +1,6 @@
 import { highest, type Some } from "../../../../core/collections/index.ts";
 import { amount, capital, delay, duration, listed, named } from "../../../../core/text/index.ts";
-import { type Call, type Ledger, percentileOf } from "../../../ledger/index.ts";
+import { type Call, type Ledger, type Occurrences, percentileOf } from "../../../ledger/index.ts";
 import type { Cause, Check, Description } from "../../check.ts";
 import { lookup, partitionsOfTopic } from "../../lookups.ts";
 import { timePicture } from "../../picture.ts";
@@ -101,7 +101,14 @@ function isSlow(call: Call): boolean {
   // A broker delays a failed login on purpose.
   if (!slow || client.throttles || api === "SaslAuthenticate") return false;
   const share = percentileOf([slow.latencies], 0.5) < PROBLEM_MS ? MIN_SHARE : MIN_SHARE / 2;
-  return slow.responses.count >= MIN_RESPONSES && slow.responses.seconds >= MIN_SECONDS && shareOf(call) >= share;
+  return (
+    slow.responses.count >= MIN_RESPONSES && bulkSecondsOf(slow.responses) >= MIN_SECONDS && shareOf(call) >= share
+  );
+}
+
+/** The time in which nine in ten came. One late straggler doesn't make a short burst last. */
+function bulkSecondsOf({ count, first, last, series }: Occurrences): number {
+  return (series.points.find(([, seen]) => seen > 0.9 * count)?.[0] ?? last) - first;
 }
 
 /** The share of slow responses, from the first of them to the last. */

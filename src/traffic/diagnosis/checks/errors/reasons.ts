@@ -12,6 +12,11 @@ const INTERNAL_REPLICAS = 3;
 export function reasonOf(failure: ClientFailure, ledger: Ledger): Reason | undefined {
   if (failure.name === CLOSED) return closingOf(failure, ledger);
   if (failure.code === errorCodes.NOT_LEADER_OR_FOLLOWER) return leaderOf(failure, ledger);
+  if (failure.code === errorCodes.UNKNOWN_MEMBER_ID && failure.lacksMemberId && failure.api === "OffsetCommit")
+    return {
+      text: "It commits without a member ID, as a consumer does that assigns partitions itself. A group with members rejects that.",
+      fix: "Give this consumer its own group ID, or let it subscribe.",
+    };
   if (failure.code === errorCodes.INVALID_TIMESTAMP) return timestampOf(failure, ledger);
   return failure.code === errorCodes.COORDINATOR_NOT_AVAILABLE && failure.api === "FindCoordinator"
     ? coordinatorOf(failure, ledger)

@@ -106,7 +106,9 @@ function wholeBatches(all: Some<Rewinder>): Explanation | undefined {
         )} together, without a commit that moves them on.`,
       isSink
         ? "Connect does that if the task's flush fails, or if the connector asks for these offsets."
-        : "So it repeats whole batches. A flush or a transaction may fail, a system that it needs may be down, or one record may spoil the batch.",
+        : restarts(reader)
+          ? "It connects again each time. It may be unable to decode the new records, such as their compression, or crash for another reason."
+          : "So it repeats whole batches. A flush or a transaction may fail, a system that it needs may be down, or one record may spoil the batch.",
     ],
     // @source Kafka 3.8.0, `WorkerSinkTask.commitOffsets`
     fix: isSink

@@ -1,7 +1,9 @@
 import { adjust, findSetting } from "../../../../causes/advice/index.ts";
 import { highest } from "../../../../core/collections/index.ts";
 import { capital, duration, times } from "../../../../core/text/index.ts";
+import type { Ledger, SeenClient } from "../../../ledger/index.ts";
 import type { Cause } from "../../check.ts";
+import { callsOfClient } from "../../lookups.ts";
 import { theBroker, theClient, who } from "../../words.ts";
 import { respondedBetween } from "./sign-of-life.ts";
 import { heardSince, MIN_RESENDS, type Unanswered, waitPicture } from "./unanswered-requests.ts";
@@ -13,7 +15,10 @@ export const MIN_IDLE_SECONDS = 5;
 export const idleDrop: Cause<Unanswered> = {
   id: "idle-drop",
   fits: ({ call, resends, idleSeconds, since }, ledger) =>
-    resends >= MIN_RESENDS && idleSeconds >= MIN_IDLE_SECONDS && heardSince(call.client, call.broker, since, ledger),
+    resends >= MIN_RESENDS &&
+    idleSeconds >= MIN_IDLE_SECONDS &&
+    heardSince(call.client, call.broker, since, ledger) &&
+    !hangsWithoutPause(call.client, ledger),
   keyOf: ({ call }) => call.client.name,
   describe(all, ledger) {
     const { call, idleSeconds, resends, since, until } = highest(all, (own) => -own.idleSeconds);
@@ -42,3 +47,10 @@ export const idleDrop: Cause<Unanswered> = {
     };
   },
 };
+
+/** If busy connections of the client hang too, the pause isn't the cause. */
+function hangsWithoutPause(client: SeenClient, ledger: Ledger): boolean {
+  return callsOfClient(client, ledger).some(({ hangs }) =>
+    hangs.some(({ resends, idleSeconds }) => resends >= MIN_RESENDS && idleSeconds < MIN_IDLE_SECONDS),
+  );
+}

@@ -40,9 +40,7 @@ export const unansweredRequests: Check<Unanswered> = {
     const count = Math.max(all.length, all.length > 1 ? call.hangCount : 0);
     const isImpatient = hasGivenUp && until - since < allowedSeconds;
     const areAllLarge =
-      all.length > 1 &&
-      all.every((own) => own.requestBytes > PACKET_BYTES) &&
-      heardSince(client, broker, since, ledger);
+      all.every((own) => own.requestBytes > PACKET_BYTES) && heardSince(client, broker, since, ledger);
     // The client's other connections to that broker work.
     const isOneConnection = resends >= MIN_RESENDS && !areAllLarge && heardSince(client, broker, since + 1, ledger);
     const hasRecovered = heardSince(client, broker, last.until, ledger) && call.lastWhole > last.since;
@@ -56,16 +54,19 @@ export const unansweredRequests: Check<Unanswered> = {
       details: [
         `${who(client)} sent the request at ${clock(since)}, and ${hasGivenUp ? "closed the connection after" : "was still waiting after"} ${duration(until - since)}.`,
         resends >= MIN_RESENDS &&
-          `TCP had to send it again ${times(resends)}. ${areAllLarge ? "Smaller requests get through, so the network may drop large packets." : isOneConnection ? "A later request got a response on another connection." : "So the network drops it, or the host is down."}`,
+          `TCP had to send it again ${times(resends)}. ${areAllLarge ? "Smaller requests get through, so the network may drop large packets, or be saturated." : isOneConnection ? "A later request got a response on another connection." : "So the network drops it or is saturated, or the host is down."}`,
         isImpatient &&
           Number.isFinite(allowedSeconds) &&
           `The request itself allows the broker to wait ${duration(allowedSeconds)}.`,
         begunBytes !== undefined && `Only the start of a response of ${amount(begunBytes)} bytes had arrived by then.`,
         count > 1 && `That happened ${times(count)}.`,
       ],
-      fix: isOneConnection
-        ? "A firewall or a NAT may have forgotten the connection, or the network was down for a moment. Capture for longer, to see whether it always follows a pause."
-        : fixOf(all[0], isImpatient),
+      fix:
+        areAllLarge && resends >= MIN_RESENDS
+          ? "Look at the request's packets. If no full-size one is ever confirmed, correct the MTU on the way. If some are, the client sends more than the network carries."
+          : isOneConnection
+            ? "A firewall or a NAT may have forgotten the connection, or the network lost its packets. Check the MTU and the load of the network, and whether it always follows a pause."
+            : fixOf(all[0], isImpatient),
       evidence: all.map(({ exchange }) => exchange),
       picture: waitPicture(all),
     };

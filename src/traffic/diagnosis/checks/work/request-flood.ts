@@ -43,7 +43,7 @@ export const requestFlood: Check<Call> = {
         `${who(client)} sent ${amountOf(requests.count, "request")} in ${duration(requests.seconds)}.`,
         isFetch && `${fruitful === 0 ? "None" : `Only ${amount(fruitful)}`} of them got records.`,
       ],
-      fix: fixOf(call),
+      fix: fixOf(call, ledger),
       evidence: requests.evidence,
       picture: countPicture(`${api} requests`, client.name, requests),
     };
@@ -72,8 +72,13 @@ function waitMsOf({ client }: Call, ledger: Ledger): number {
   return waits.reduce((shortest, wait) => Math.min(shortest, wait), Number.POSITIVE_INFINITY);
 }
 
-function fixOf(call: Call): string {
+function fixOf(call: Call, ledger: Ledger): string {
   const { client, api } = call;
+  if (
+    api === "Fetch" &&
+    readersOf(client, ledger).some(({ minBytes, maxWaitMs }) => minBytes === 0 && maxWaitMs > 1000 / MIN_RATE)
+  )
+    return `Its requests ask for at least 0 bytes, so the broker never waits. Set ${nameWithLimits(client, "fetch.min.bytes")} to 1.`;
   if (isFetching(call))
     return `Let the broker wait for records: ${adjust("raise", client, "fetch.max.wait.ms")}, and keep ${nameWithLimits(client, "fetch.min.bytes")} at 1 or more.`;
   if (api === "OffsetCommit")
