@@ -104,7 +104,7 @@ test("a damaged capture is diagnosed as far as it goes", async () => {
 describe("the command", () => {
   test("exits with 3, and its evidence is a command that shows the cause", async () => {
     const { stdout, code } = await kwire(["diagnose", `${DATA}/rebalance-storm-java-late.pcap.gz`]);
-    expect([stdout.split(" on ")[0], code]).toEqual(["1 problem", 3]);
+    expect([stdout.split(" in ")[0], code]).toEqual(["1 problem", 3]);
     expect((await kwire(/Evidence: kwire (.*)/.exec(stdout)![1]!.split(" "))).stdout).toContain(
       "consumer poll timeout has expired.",
     );
