@@ -1,5 +1,6 @@
 // Joins a client's timeline with what other parts of the ledger keep: errors, departures, hangs and quotas.
 import { groupsOf, highest, sumOf } from "../../../core/collections/index.ts";
+import { errorCodes } from "../../../core/messages/index.ts";
 import { mistakeLabel } from "../../../core/mistakes/index.ts";
 import { amount, capital, delay, duration, listed, named, quoted } from "../../../core/text/index.ts";
 import {
@@ -31,9 +32,9 @@ const MAX_MARKS = 32;
 const HANG_SECONDS = 1;
 /** With these errors, a member gets its ID or learns of a rebalance, and a client finds the version of ApiVersions. */
 const NORMAL_STEPS: ReadonlySet<string> = new Set([
-  "JoinGroup MEMBER_ID_REQUIRED",
-  "Heartbeat REBALANCE_IN_PROGRESS",
-  "ApiVersions UNSUPPORTED_VERSION",
+  `JoinGroup ${errorCodes.MEMBER_ID_REQUIRED}`,
+  `Heartbeat ${errorCodes.REBALANCE_IN_PROGRESS}`,
+  `ApiVersions ${errorCodes.UNSUPPORTED_VERSION}`,
 ]);
 
 /** With only some of the brokers, a client can seem to pause while it talks to the others. */
@@ -185,9 +186,9 @@ function misfitText(of: string, { version, fieldsOf }: NonNullable<Assignment["m
 
 /** The ledger counts an error for each partition. Here, a response counts once. */
 function errorsOf(client: SeenClient, ledger: Ledger): Found[] {
-  const errors = failuresOfClient(client, ledger).filter(({ name, api }) => !NORMAL_STEPS.has(`${api} ${name}`));
+  const errors = failuresOfClient(client, ledger).filter(({ code, api }) => !NORMAL_STEPS.has(`${api} ${code}`));
   return groupsOf(errors, ({ name, api }) => `${name} ${api}`).map((failures) => {
-    const [{ name, api, apiVersion }] = failures;
+    const [{ code, name, api, apiVersion }] = failures;
     const topics = failures.flatMap(({ topic }) => (topic === undefined ? [] : topicNameOf(topic, ledger)));
     const text =
       name === CLOSED
@@ -198,7 +199,7 @@ function errorsOf(client: SeenClient, ledger: Ledger): Found[] {
     const count = Math.max(highest(failures, ({ responses }) => responses.count).responses.count, marks.length);
     const step = Math.ceil(marks.length / MAX_MARKS);
     const some = marks.filter((_, i) => i % step === 0 || i === marks.length - 1);
-    const isRoutine = name === "REBALANCE_IN_PROGRESS";
+    const isRoutine = code === errorCodes.REBALANCE_IN_PROGRESS;
     return { kind: name === CLOSED ? "close" : "error", text, count, marks: some, isRoutine };
   });
 }
