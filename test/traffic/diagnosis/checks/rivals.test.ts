@@ -206,3 +206,18 @@ test.for([
   script.connect("b").ask(pause, "Heartbeat", heartbeat("b"), {}).read(pause, 10, 20);
   expect(await textOf(script)).toMatch(text);
 });
+
+test.for([
+  [2, false, /handled 2\.0\. Handle records faster/],
+  [0, true, /handled 0\S* The offset doesn't move at all/],
+] as const)("a group with a growing lag reads %d records a second, and commits: %s", async ([speed, commits, text]) => {
+  const script = new Script();
+  const app = beMember(script.connect("app"), { until: 20 });
+  const topics = [{ name: "orders", partitions: [{ committedOffset: 0n }] }];
+  app.ask(0, "OffsetFetch", { groupId: "g", topics: null }, { topics });
+  for (const at of range(20)) {
+    if (commits) app.commit(at, 0).fetch(at, { offset: 50 * at, end: 50 * at });
+    else app.read(at, speed * at, speed, { end: 10 + 50 * at });
+  }
+  expect(await textOf(script)).toMatch(text);
+});

@@ -64,7 +64,7 @@ export const noCommits: Check<Some<PartitionReading>> = {
           ? `${who(client)} joined again, and started at offset ${amount(restart.run.start)} of ${named("partition", reading.named.name)} once more.`
           : "After a restart, they will repeat or skip records, unless they store their offsets elsewhere.",
       ],
-      fix: `${restart && !hasReadOn ? "Look in its log whether it failed before it could commit. If not: " : ""}${fixOf(client)}`,
+      fix: `${restart && !hasReadOn ? "Its log shows whether it failed before it could commit. If it didn't fail, its code lacks the commit. " : ""}${fixOf(client)}`,
       evidence: [(restart?.run ?? reading.readers[0]!.runs[0])?.exchange ?? 0, reading.commit?.unset?.exchange ?? 0],
       fields: ["fetchOffset", "committedOffset"],
       picture: offsetPicture(reading),

@@ -59,7 +59,7 @@ export const consumerLag: Check<Lag> = {
       fix:
         shown.read > 0
           ? fixOf(lags, all)
-          : `It got no further at all, so more speed won't help. Read the log of ${theClient(client)}, or take a thread dump.`,
+          : `The offset doesn't move at all, so more speed won't help. Read the log of ${theClient(client)}, or take a thread dump.`,
       commands: [group && !reading.readers[0]?.share && command("describeGroup", { ...client, group })],
       evidence: [last[2], first[2]],
       fields: ["committedOffset", "fetchOffset"],

@@ -37,16 +37,13 @@ export function totalLagOf(readings: readonly PartitionReading[], time: number, 
     return { end, now, before: Math.min(progressAt(reading, time) ?? now, end.before, now) };
   });
   const seconds = (highest(parts, ({ end }) => end.time)?.end.time ?? time) - time;
-  // Records that it has handled since its last commit don't show yet.
-  const lastSteps = readings.map(({ commit, readers }) => commit?.latest?.time ?? readers[0]?.pace.last ?? 0);
-  const readSeconds = lastSteps.reduce((latest, step) => Math.max(latest, step), time) - time || seconds;
   return {
     before: sumOf(parts, (part) => part.end.before - part.before),
     now: sumOf(parts, (part) => part.end.now - part.now),
     partitions: parts.length,
     seconds,
     written: sumOf(parts, ({ end }) => end.now - end.before) / seconds,
-    read: sumOf(parts, ({ now, before }) => now - before) / readSeconds,
+    read: readRateOf(readings, time),
   };
 }
 
@@ -57,4 +54,15 @@ function progressAt({ commit, readers }: PartitionReading, time: number): number
   const earlier = points.findLast(([at]) => at <= time)?.[1];
   const reported = commit.reported && commit.reported.time <= time ? commit.reported.offset : undefined;
   return earlier ?? reported ?? points[0]?.[1];
+}
+
+/** Commits show what a reader has handled. If the capture has none, its fetches are the only sign. */
+function readRateOf(readings: readonly PartitionReading[], time: number): number {
+  const commits = readings.flatMap(({ commit }) => (commit?.offsets.last === undefined ? [] : commit.offsets));
+  const fetches = readings.flatMap(({ readers: [reader] }) =>
+    reader?.fetched.last === undefined ? [] : reader.fetched,
+  );
+  const all = commits.length > 0 ? commits : fetches;
+  const last = all.reduce((latest, { points }) => Math.max(latest, points.at(-1)![0]), time);
+  return last > time ? sumOf(all, (own) => Math.max(own.last! - own.at(time), 0)) / (last - time) : 0;
 }
