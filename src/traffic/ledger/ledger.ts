@@ -146,7 +146,9 @@ export class Ledger {
       startOf(exchange),
       !open && !exchange.connection.hasStart && this.activities.all.has(client),
     );
-    this.activities.request(exchange, client, connection);
+    // A client beyond the limit would stay in memory with its activity, however long its ID is.
+    if (!this.clients.all.isFull || this.clients.all.get(client.key) === client)
+      this.activities.request(exchange, client, connection);
   }
 
   #addExchange(exchange: Exchange): void {
