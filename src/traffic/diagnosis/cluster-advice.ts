@@ -19,9 +19,7 @@ export function clusterAdviceForFile(report: DiagnosisReport, name: string): Clu
  */
 export function clusterAdviceOf({ lead }: DiagnosisReport, input = "FILE"): ClusterAdvice[] {
   if (!lead) return [];
-  // The address is from an IP header. Only the brackets of IPv6 mean something to a shell.
-  const address = lead.address.startsWith("[") ? `'${lead.address}'` : lead.address;
-  const target = lead.isSecured ? "--config client.properties" : `--to ${address}`;
+  const target = lead.isSecured ? "--config client.properties" : `--to ${shellQuoted(lead.address)}`;
   const missing = [
     lead.lacksTopicNames && "the names of topic IDs",
     lead.lacksGroups && "the groups of consumers",

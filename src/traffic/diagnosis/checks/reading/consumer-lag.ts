@@ -40,8 +40,9 @@ export const consumerLag: Check<Lag> = {
     const total = totalLagOf(all, first[0], ledger);
     // A consumer that catches up can leave one of its partitions for later.
     const fallsBehind = (own: Some<PartitionReading>): boolean => {
+      if (!names.includes(clientOf(own[0])?.name ?? "")) return false;
       const { before, now } = totalLagOf(own, first[0], ledger);
-      return names.includes(clientOf(own[0])?.name ?? "") && now > before;
+      return now > before;
     };
     const behind = groupsOf(all, clientOf).filter(fallsBehind);
     if (behind.length === 0) return undefined;

@@ -107,7 +107,7 @@ function wholeBatches(all: Some<Rewinder>): Explanation | undefined {
       isSink
         ? "Connect does that if the task's flush fails, or if the connector asks for these offsets."
         : restarts(reader)
-          ? "It connects again each time. It may be unable to decode the new records, such as their compression, or crash for another reason."
+          ? "It connects again each time. It may be unable to decode the new records, for example without their compression codec. Or it crashes for another reason."
           : "So it repeats whole batches. A flush or a transaction may fail, a system that it needs may be down, or one record may spoil the batch.",
     ],
     // @source Kafka 3.8.0, `WorkerSinkTask.commitOffsets`

@@ -1,6 +1,6 @@
 import { command } from "../../../../causes/advice/index.ts";
 import { groupsOf, sumOf } from "../../../../core/collections/index.ts";
-import { amountOf, capital, duration, named } from "../../../../core/text/index.ts";
+import { amountOf, duration, named } from "../../../../core/text/index.ts";
 import type { Ledger, Partition, PartitionReading } from "../../../ledger/index.ts";
 import type { Check } from "../../check.ts";
 import { partitionsOfTopic } from "../../lookups.ts";
@@ -34,18 +34,14 @@ export const unclaimedPartitions: Check<{ reading: PartitionReading; partitions:
     const { client } = reading.readers[0]!;
     const writers = partitions.flatMap((partition) => producers.writes.all.of(partition));
     const { first, last } = writers[0]!;
+    const count = sumOf(writers, ({ confirmed }) => confirmed);
     const names = partitions.map(({ name }) => name);
     return {
       isNote: true,
       subjects: [reading.named.topic, group, client.name],
       summary: `No member of ${named("group", group)} in the capture reads ${named("partition", names)}`,
       details: [
-        `${capital(
-          amountOf(
-            sumOf(writers, ({ confirmed }) => confirmed),
-            "record",
-          ),
-        )} arrived there in ${duration(last - first)}, while the group read other partitions of the topic.`,
+        `${amountOf(count, "record")} arrived there in ${duration(last - first)}, while the group read other partitions of the topic.`,
         "A member on another host may have them. Otherwise nobody does, as happens after partitions were added.",
       ],
       fix: "This command shows whether each partition has a member. If one has none, restart a member.",

@@ -78,7 +78,7 @@ function fixOf(call: Call, ledger: Ledger): string {
     api === "Fetch" &&
     readersOf(client, ledger).some(({ minBytes, maxWaitMs }) => minBytes === 0 && maxWaitMs > 1000 / MIN_RATE)
   )
-    return `Its requests ask for at least 0 bytes, so the broker never waits. Set ${nameWithLimits(client, "fetch.min.bytes")} to 1.`;
+    return `Its requests have a minimum of 0 bytes, so the broker never waits. Set ${nameWithLimits(client, "fetch.min.bytes")} to 1.`;
   if (isFetching(call))
     return `Let the broker wait for records: ${adjust("raise", client, "fetch.max.wait.ms")}, and keep ${nameWithLimits(client, "fetch.min.bytes")} at 1 or more.`;
   if (api === "OffsetCommit")
