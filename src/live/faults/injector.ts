@@ -93,7 +93,7 @@ export class Injector {
       // A Metadata request for all topics doesn't name them.
       const asked = isFetch ? target : { ...target, body: { topics: response.topics } };
       for (const rule of isFetch ? candidates : this.#matching(late, asked, origin)) {
-        const edited = editRead(rule, asked, response);
+        const edited = editRead(rule, asked, response, origin);
         if (!edited) continue;
         plan.rule = rule.rule;
         return edited;
@@ -112,7 +112,7 @@ export class Injector {
 
   #firstHit(rules: ArmedRule[], target: RuledRequest, origin: Origin): FaultPlan {
     for (const rule of this.#matching(rules, target, origin)) {
-      const plan = rule.offer((due) => this.#planOf(due, target));
+      const plan = rule.offer(origin.clientId ?? "", (due) => this.#planOf(due, target));
       if (plan) return { ...plan, rule: rule.rule };
     }
     return {};
@@ -124,8 +124,13 @@ export class Injector {
   }
 }
 
-function editRead(rule: ArmedRule, target: RuledRequest, response: StructValue): StructValue | undefined {
+function editRead(
+  rule: ArmedRule,
+  target: RuledRequest,
+  response: StructValue,
+  origin: Origin,
+): StructValue | undefined {
   const { kind } = rule.parsed;
   const edit = kind.link ? undefined : kind.planRead?.(rule.parsed, target, response);
-  return edit && rule.offer(edit);
+  return edit && rule.offer(origin.clientId ?? "", edit);
 }

@@ -72,6 +72,7 @@ function readRule(text: string): Rule {
     times: count("times", 1, Number.POSITIVE_INFINITY),
     every: count("every", 1, 1),
     chance: chanceOf(given.get("chance") ?? "100%"),
+    isOptional: given.has("optional"),
   };
 }
 
@@ -115,7 +116,8 @@ function kindIn(given: ReadonlyMap<string, string>, words: readonly string[]): s
   if (kinds.length !== 1) refuse(`expected one of ${KINDS.join(", ")}, got ${kinds.join(" and ") || "none"}`);
   const kind = kinds[0]!;
   const { onlyWith } = FAULT_KINDS[kind]!;
-  const other = onlyWith && words.find((word) => word !== kind && !onlyWith.includes(nameOf(word)));
+  const other =
+    onlyWith && words.find((word) => word !== kind && word !== "optional" && !onlyWith.includes(nameOf(word)));
   if (other) refuse(`${kind} can only have ${onlyWith.join("=, ")}=, got "${other}". To hit requests, use disconnect`);
   return kind;
 }

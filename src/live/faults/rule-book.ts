@@ -6,6 +6,7 @@ import { parseRule } from "./parse-rule.ts";
 import type { Rule } from "./rule.ts";
 
 const MAX_RULES = 1000;
+const MAX_NAMED_CLIENTS = 100;
 /** Short enough to type. */
 const MAX_OWN_SEED = 100_000;
 
@@ -26,6 +27,7 @@ export class ArmedRule implements Fault {
   readonly #parsed: Rule;
   readonly #shelf: Shelf;
   readonly #waiters = new Set<() => void>();
+  readonly #hitsByClient = new Map<string, number>();
   #matches = 0;
 
   constructor(id: number, parsed: Rule, shelf: Shelf) {
@@ -42,6 +44,11 @@ export class ArmedRule implements Fault {
   /** How many requests it could have hit. */
   get matches(): number {
     return this.#matches;
+  }
+
+  /** Its hits by client ID. `""` has those of unknown clients, and of all after the first 100. */
+  get hitsByClient(): ReadonlyMap<string, number> {
+    return this.#hitsByClient;
   }
 
   get isActive(): boolean {
@@ -65,17 +72,20 @@ export class ArmedRule implements Fault {
    * @param make gets the rule with this hit's amount. It returns undefined if the request has no place for the fault,
    * which doesn't count then.
    */
-  offer<Result>(make: (rule: Rule) => Result | undefined): Result | undefined {
+  offer<Result>(clientId: string, make: (rule: Rule) => Result | undefined): Result | undefined {
     if (!this.isActive) return undefined;
     const position = this.#matches + 1 - this.#parsed.skip;
     const due = position > 0 && position % this.#parsed.every === 0 ? this.#drawn() : undefined;
     const result = due && make(due);
     if (!due || result) this.#matches++;
-    if (result) this.countHit();
+    if (result) this.countHit(clientId);
     return result;
   }
 
-  countHit(): void {
+  countHit(clientId: string): void {
+    const byClient = this.#hitsByClient;
+    const name = byClient.has(clientId) || byClient.size < MAX_NAMED_CLIENTS ? clientId : "";
+    byClient.set(name, (byClient.get(name) ?? 0) + 1);
     this.hits++;
     for (const check of this.#waiters) check();
   }

@@ -23,6 +23,7 @@ const OWN_WORDS: readonly RuleWord[] = [
   { word: "times", group: "trigger", value: "N", help: "stop after N hits" },
   { word: "every", group: "trigger", value: "N", help: "hit every Nth match" },
   { word: "chance", group: "trigger", value: "10%", help: "hit a match with this probability" },
+  { word: "optional", group: "trigger", value: undefined, help: "don't fail the verdict if the rule never hits" },
 ];
 
 /** In a rule, these filters also take a time after its start. */

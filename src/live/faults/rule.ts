@@ -28,6 +28,8 @@ export interface Rule {
   every: number;
   /** From 0 to 1. */
   chance: number;
+  /** Whether a verdict can pass although the rule never hit. */
+  isOptional: boolean;
 }
 
 /** What a word of a rule does. Each form has an effect, so a kind that does nothing doesn't compile. */

@@ -41,6 +41,8 @@ interface Turn {
 export class Link {
   /** The memory of whole frames that wait, by their sender. */
   readonly queuedBytes: Record<Peer, number> = { client: 0, broker: 0 };
+  /** The client ID of the last request. */
+  clientId = "";
   readonly #io: LinkIo;
   readonly #injector: Injector;
   readonly #writes: WriteObserver | undefined;
@@ -149,6 +151,7 @@ export class Link {
 
   #planOf(framed: Framed<RequestPiece>): FaultPlan {
     const { request, clientId } = framed.piece;
+    this.clientId = clientId ?? "";
     if (request.apiKey === apiKeys.ApiVersions && framed.piece.headerVersion === undefined) {
       // The tap couldn't cap the versions in the broker's response. Clients try again with an older version.
       this.#io.notice(

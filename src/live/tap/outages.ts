@@ -7,6 +7,7 @@ const CHECK_MS = 20;
 /** A connection that an outage can end. */
 interface Victim {
   readonly isOpen: boolean;
+  readonly clientId: string;
   nodeId(): number | undefined;
   cut(): void;
 }
@@ -36,9 +37,9 @@ export class Outages {
   }
 
   /** Whether a broker is down. If so, this counts as a hit. */
-  refuses(nodeId: number | undefined): boolean {
+  refuses(nodeId: number | undefined, clientId = ""): boolean {
     const rules = this.#rulesFor(nodeId, microseconds());
-    for (const rule of rules) rule.countHit();
+    for (const rule of rules) rule.countHit(clientId);
     return rules.length > 0;
   }
 
@@ -59,7 +60,7 @@ export class Outages {
     const { ports, links, nodeIdsOf, onOutage } = this.#options;
     const time = microseconds();
     if (this.#rules.some((rule) => rule.parsed.isInTime(time, rule.start)))
-      for (const link of links()) if (link.isOpen && this.refuses(link.nodeId())) link.cut();
+      for (const link of links()) if (link.isOpen && this.refuses(link.nodeId(), link.clientId)) link.cut();
     const isDown = (nodeId: number | undefined): boolean => this.#rulesFor(nodeId, time).some(({ hits }) => hits > 0);
     ports.setAccepting((name) => {
       const isClosed = nodeIdsOf(name).every(isDown);

@@ -112,6 +112,10 @@ export class SocketLink implements LinkIo {
     hangUp(client, () => this.#link.hasUnreadRequests);
   }
 
+  get clientId(): string {
+    return this.#link.clientId;
+  }
+
   get isOpen(): boolean {
     return this.#state === "open";
   }
