@@ -16,6 +16,7 @@ export {
   type Login,
   type LoginParts,
   LoginRefusal,
+  logIn,
   loginOf,
   offeredMechanisms,
   proposeMechanism,

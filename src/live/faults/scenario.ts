@@ -19,16 +19,18 @@ export function scenarioNames(): string[] {
 
 /**
  * Returns the rules of a scenario: one of kwire's, or a text file with a rule in each line.
+ * @param takeLine gets each line first, and returns true if it is something other than a rule
  * @throws KwireError `usage` with the line of the first wrong rule; `file` if the file can't be read
  */
-export function readScenario(nameOrPath: string): string[] {
+export function readScenario(nameOrPath: string, takeLine?: (line: string, location: string) => boolean): string[] {
   const isShipped = scenarioNames().includes(nameOrPath);
   const text = readText(isShipped ? join(shippedFolder(), nameOrPath + EXTENSION) : nameOrPath);
-  const rules = text.split(/\r\n?|\n/).flatMap((line, i) => {
-    const rule = BEFORE_COMMENT.exec(line)![0].trim();
-    return rule ? parseRule(rule, `${nameOrPath}, line ${i + 1}`).text : [];
+  const lines = text.split(/\r\n?|\n/).map((line) => BEFORE_COMMENT.exec(line)![0].trim());
+  const rules = lines.flatMap((line, i) => {
+    const location = `${nameOrPath}, line ${i + 1}`;
+    return !line || takeLine?.(line, location) ? [] : parseRule(line, location).text;
   });
-  if (rules.length > 0) return rules;
+  if (lines.some(Boolean)) return rules;
   throw new KwireError('expected a rule such as "Produce disconnect after times=1", got none', {
     code: "usage",
     location: nameOrPath,

@@ -2,6 +2,7 @@
 
 export { codecOf } from "./frames.ts";
 export type { Peer } from "./link-io.ts";
+export { logAccessOf } from "./log-connections.ts";
 export { observeEvents, type TapListener } from "./observe-events.ts";
 export { type ObservedTap, startObservedTap } from "./observed-tap.ts";
 export type { ConnectionObserver } from "./observer.ts";

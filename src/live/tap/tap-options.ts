@@ -1,5 +1,8 @@
+import type { BrokerOptions } from "../client/index.ts";
+import type { TestPlan } from "../verdict/index.ts";
+
 /** Settings of a tap. Addresses are `host:port`. Certificates and keys are PEM text. */
-export interface TapOptions {
+export interface TapOptions extends TestPlan {
   /** A broker of the cluster. With several, separated by commas, the tap moves on when one can't be reached. */
   to: string;
   /** Address for clients to bootstrap from. By default, a free port of 127.0.0.1. */
@@ -23,10 +26,8 @@ export interface TapOptions {
     | undefined;
   /** TLS from clients. */
   listenTls?: { cert: string; key: string } | undefined;
-  /** Rules to start with. */
-  faults?: readonly string[] | undefined;
-  /** More rules to start with: the name of a scenario such as `flaky-network`, or a file with a rule in each line. */
-  scenario?: string | undefined;
+  /** The login with which `finalReport()` reads the log. Clients log in by themselves. */
+  sasl?: BrokerOptions["sasl"];
   /** The seed of `chance=` and of random delays. By default, a random one. */
   seed?: number | undefined;
   /** With false, the tap needs less time and memory, but has no `report()` and no `exchanges()`. */

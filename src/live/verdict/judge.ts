@@ -15,7 +15,7 @@ import type { TapReport } from "./tap-report.ts";
 import type { WriteLog } from "./write-log.ts";
 
 /** A verdict, with the details that the command prints. */
-export interface Judgement extends Pick<TapReport, "verdict" | "reasons" | "records" | "notChecked" | "flows"> {
+export interface Judgement extends Omit<TapReport, "findings" | "faults" | "seed" | "summary"> {
   findings: WrittenFinding[];
   /** The part of `notChecked` that limits the verdict. */
   limits: string[];
@@ -55,6 +55,9 @@ export function judge(writes: WriteLog, ledger: Ledger, diagnosis: DiagnosisRepo
   return {
     verdict,
     reasons: verdict === "unknown" ? [...gaps, ...doubts, ...failures] : failures,
+    basis: "wire",
+    checked: [],
+    expectations: [],
     records,
     findings: [
       ...harmFindingsOf(tally, ledger),
@@ -64,6 +67,18 @@ export function judge(writes: WriteLog, ledger: Ledger, diagnosis: DiagnosisRepo
     notChecked: [...limits, ...diagnosis.notChecked],
     flows: diagnosis.flows,
   };
+}
+
+/** `Verdict: failed`. A pass says what it leaves out. */
+export function verdictTitle({
+  verdict,
+  basis,
+  findings,
+}: Pick<TapReport, "verdict" | "basis"> & { findings: readonly { severity: string }[] }): string {
+  if (verdict !== "passed") return `Verdict: ${verdict}`;
+  const problems = findings.filter(({ severity }) => severity === "problem").length;
+  const title = basis === "wire" ? "Verdict: passed on the wire alone" : "Verdict: passed";
+  return problems > 0 ? `${title}, with ${amountOf(problems, "problem")} that it doesn't cover` : title;
 }
 
 /** An error from which the client recovered isn't news if the tap injected it. */

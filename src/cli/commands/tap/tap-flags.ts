@@ -49,7 +49,7 @@ export function tapOptionsOf(flags: TapFlags): TapOptions {
     dial: Object.fromEntries(pairsOf(flags.dial, /^([^=]+)=([^=]+)$/, "--dial", "HOST:PORT=HOST:PORT")),
     tls,
     listenTls: cert || key ? { cert, key } : undefined,
-    faults: [...(flags.scenario ?? []).flatMap(readScenario), ...(flags.fault ?? [])],
+    faults: [...(flags.scenario ?? []).flatMap((name) => readScenario(name)), ...(flags.fault ?? [])],
     seed: flags.seed,
   };
 }

@@ -1,0 +1,59 @@
+import { KwireError } from "../../../core/error/index.ts";
+
+/** What a tester expects at the end of a run. Names can have `*`. */
+export type Expectation = { text: string } & (
+  | { kind: "each"; inputs: string[]; outputs: string[]; isByKey: boolean }
+  | { kind: "count"; topics: string[]; range: Range }
+  | { kind: "lag"; group: string; range: Range }
+);
+
+/** The lowest and the highest number that is right. */
+export type Range = readonly [lowest: number, highest: number];
+
+const MAX_LENGTH = 1000;
+const EACH = /^each ([\w.*,-]+?) ?(?:->|→) ?([\w.*,-]+)(?: by (key|count))?$/;
+const COUNT = /^count ([\w.*,-]+) ?([<>=]?=) ?(\d{1,15})$/;
+const LAG = /^lag ("[^"]+"|[^ <>=]+) ?([<=]?=) ?(\d{1,15})$/;
+const FORMS = new Map([
+  ["each", '"each orders -> invoices" or "each orders -> invoices by key"'],
+  ["count", '"count invoices = 300", also with >= or <='],
+  ["lag", '"lag billing = 0", also with <='],
+]);
+const ANY_FORM = '"each orders -> invoices", "count invoices = 300" or "lag billing = 0"';
+
+/**
+ * Reads `each orders -> invoices by key`, `count invoices >= 300` or `lag billing = 0`.
+ * @throws KwireError `usage`
+ */
+export function parseExpectation(typed: string, location: string): Expectation {
+  const text = typed.trim().replace(/\s+/g, " ");
+  const expectation = text.length <= MAX_LENGTH ? expectationIn(text) : undefined;
+  if (expectation) return expectation;
+  const form = FORMS.get(text.split(" ", 1)[0]!) ?? ANY_FORM;
+  throw new KwireError(`expected the form ${form}, got ${JSON.stringify(text.slice(0, 100))}`, {
+    code: "usage",
+    location,
+  });
+}
+
+function expectationIn(text: string): Expectation | undefined {
+  const tight = text.replaceAll(", ", ",");
+  const each = EACH.exec(tight);
+  if (each)
+    return {
+      text,
+      kind: "each",
+      inputs: each[1]!.split(","),
+      outputs: each[2]!.split(","),
+      isByKey: each[3] === "key",
+    };
+  const count = COUNT.exec(tight);
+  if (count) return { text, kind: "count", topics: count[1]!.split(","), range: rangeIn(count) };
+  const lag = LAG.exec(text);
+  return lag ? { text, kind: "lag", group: lag[1]!.replaceAll('"', ""), range: rangeIn(lag) } : undefined;
+}
+
+function rangeIn([, , operator, digits]: RegExpExecArray): Range {
+  const limit = Number(digits);
+  return [operator === "<=" ? 0 : limit, operator === ">=" ? Number.POSITIVE_INFINITY : limit];
+}
