@@ -50,4 +50,16 @@ export const FAULT_KINDS: Readonly<Record<string, FaultKind>> = {
     isOutage: true,
     onlyWith: ["broker", "since", "until", "for"],
   },
+  outage: {
+    help: "drop the message, and take its broker down for this time",
+    value: "duration",
+    when: "before",
+    link: { sends: "nothing", ends: "outage" },
+  },
+  kill: {
+    help: "drop the message, kill the program and start it again",
+    value: "none",
+    when: "before",
+    link: { sends: "nothing", ends: "kill" },
+  },
 };

@@ -10,6 +10,8 @@ export interface RuledRequest {
   responseStruct: StructLayout;
   body: StructValue;
   names: TopicNames;
+  /** The protocol of its group, if a member sent it. */
+  protocol?: string | undefined;
 }
 
 /** What happens to one request and its response. */
@@ -44,7 +46,7 @@ export interface Pause {
 export interface Cut {
   /** How much arrives of the message that the fault hits. */
   sends: "half" | "nothing";
-  /** With `silence`, the connection stays open. */
-  ends: "close" | "silence";
+  /** With `silence`, the connection stays open. `outage` also takes its broker down, and `kill` ends the program. */
+  ends: "close" | "silence" | "outage" | "kill";
   holds?: undefined;
 }

@@ -6,13 +6,22 @@ import { TopicNames } from "../../traffic/dissect/index.ts";
 import { errorResponse, mergeErrors } from "./error-response.ts";
 import type { FaultPlan, RuledRequest } from "./fault-plan.ts";
 import { FetchSessions, fullFetch } from "./fetch-sessions.ts";
+import { GroupProtocols } from "./group-protocols.ts";
 import { partitionRecords } from "./partition-records.ts";
 import { planLink } from "./plan-link.ts";
+import type { Readers } from "./readers.ts";
 import type { Rule } from "./rule.ts";
 import { type ArmedRule, RuleBook } from "./rule-book.ts";
 import { type Origin, select } from "./select.ts";
+import type { Sender } from "./sender.ts";
 import { SequenceGuard } from "./sequence-guard.ts";
 import { type Chooser, splitEntries } from "./split-entries.ts";
+
+/** A rule that selects a request. */
+interface Match {
+  rule: ArmedRule;
+  sender: Sender;
+}
 
 /** Decides which requests fail. All connections share it, because producers and fetch sessions outlive them. */
 export class Injector {
@@ -22,15 +31,24 @@ export class Injector {
   unnamedCount = 0;
   readonly #guard = new SequenceGuard();
   readonly #sessions = new FetchSessions();
+  readonly #protocols = new GroupProtocols();
 
   constructor(rules: RuleBook = new RuleBook()) {
     this.rules = rules;
   }
 
-  /** Whether `plan` must see the requests of an API. Sessions are always tracked, because rules can be added later. */
+  /** Whether `plan` must see the requests of an API. Sessions and groups are always tracked, because rules can be added later. */
   wants(apiKey: number): boolean {
     if (apiKey === apiKeys.Fetch || (apiKey === apiKeys.Produce && !this.#guard.isEmpty)) return true;
-    return this.rules.activeFor(apiKey).length > 0;
+    return this.#protocols.learnsFrom(apiKey) || this.rules.activeFor(apiKey).length > 0;
+  }
+
+  /** Tells the rules with `working` of a response. It only decodes one if a rule waits for this client's records. */
+  noteResponse(apiKey: number, clientId: string, decode: () => StructValue | undefined): void {
+    if (apiKey !== apiKeys.Fetch && apiKey !== apiKeys.ShareFetch) return;
+    const waiting: Readers[] = this.rules.list().flatMap(({ readers }) => (readers?.awaits(clientId) ? readers : []));
+    const response = waiting.length > 0 && decode();
+    if (response) for (const readers of waiting) readers.learn(clientId, response);
   }
 
   /** Plans a request of a known version. */
@@ -39,7 +57,9 @@ export class Injector {
     const api = catalog.api(apiKey);
     const { struct } = catalog.layout(api.request.name, version);
     const responseStruct = catalog.layout(api.response.name, version).struct;
-    const target: RuledRequest = { api, version, struct, responseStruct, body, names: this.names };
+    this.#protocols.learn(apiKey, body);
+    const protocol = this.#protocols.ofMember(body);
+    const target: RuledRequest = { api, version, struct, responseStruct, body, names: this.names, protocol };
     const rules = this.rules.activeFor(apiKey);
     if (apiKey === apiKeys.Produce) return this.#planGuarded(rules, target, origin);
     if (apiKey === apiKeys.Metadata) return this.#planRead(rules, target, origin);
@@ -86,16 +106,16 @@ export class Injector {
       origin,
     );
     const isFetch = target.api.apiKey === apiKeys.Fetch;
-    const candidates = isFetch ? this.#matching(late, target, origin) : late;
-    if (plan.rule || candidates.length === 0) return plan;
+    const matches = isFetch ? this.#matching(late, target, origin) : undefined;
+    if (plan.rule || (matches ?? late).length === 0) return plan;
     plan.edit = (response) => {
       if (response.errorCode) return undefined;
       // A Metadata request for all topics doesn't name them.
       const asked = isFetch ? target : { ...target, body: { topics: response.topics } };
-      for (const rule of isFetch ? candidates : this.#matching(late, asked, origin)) {
-        const edited = editRead(rule, asked, response, origin);
+      for (const match of matches ?? this.#matching(late, asked, origin)) {
+        const edited = editRead(match, asked, response);
         if (!edited) continue;
-        plan.rule = rule.rule;
+        plan.rule = match.rule.rule;
         return edited;
       }
       return undefined;
@@ -103,16 +123,16 @@ export class Injector {
     return plan;
   }
 
-  #matching(rules: ArmedRule[], target: RuledRequest, origin: Origin): ArmedRule[] {
-    if (rules.length === 0) return rules;
-    const { matching, hasUnnamed } = select(rules, target, origin);
+  #matching(rules: ArmedRule[], target: RuledRequest, origin: Origin): Match[] {
+    if (rules.length === 0) return [];
+    const { matching, sender, hasUnnamed } = select(rules, target, origin);
     if (hasUnnamed && rules.some((rule) => rule.parsed.filter.topic && !matching.includes(rule))) this.unnamedCount++;
-    return matching;
+    return matching.map((rule) => ({ rule, sender }));
   }
 
   #firstHit(rules: ArmedRule[], target: RuledRequest, origin: Origin): FaultPlan {
-    for (const rule of this.#matching(rules, target, origin)) {
-      const plan = rule.offer(origin.clientId ?? "", (due) => this.#planOf(due, target));
+    for (const { rule, sender } of this.#matching(rules, target, origin)) {
+      const plan = rule.offer(sender, (due) => this.#planOf(due, target));
       if (plan) return { ...plan, rule: rule.rule };
     }
     return {};
@@ -124,13 +144,8 @@ export class Injector {
   }
 }
 
-function editRead(
-  rule: ArmedRule,
-  target: RuledRequest,
-  response: StructValue,
-  origin: Origin,
-): StructValue | undefined {
+function editRead({ rule, sender }: Match, target: RuledRequest, response: StructValue): StructValue | undefined {
   const { kind } = rule.parsed;
   const edit = kind.link ? undefined : kind.planRead?.(rule.parsed, target, response);
-  return edit && rule.offer(origin.clientId ?? "", edit);
+  return edit && rule.offer(sender, edit);
 }

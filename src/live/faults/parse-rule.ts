@@ -3,6 +3,7 @@ import { didYouMean, KwireError } from "../../core/error/index.ts";
 import { type StructLayout, structOf } from "../../core/layout/index.ts";
 import { FILTERS, parseFilter, requestMatcherOf } from "../../traffic/analysis/index.ts";
 import { FAULT_KINDS } from "./fault-kinds.ts";
+import { GROUP_PROTOCOLS } from "./group-protocols.ts";
 import type { FaultKind, Rule } from "./rule.ts";
 import { rangeOf, refuse, timeTestOf } from "./rule-time.ts";
 import { RULE_WORDS } from "./rule-words.ts";
@@ -10,6 +11,7 @@ import { RULE_WORDS } from "./rule-words.ts";
 const KINDS = Object.keys(FAULT_KINDS);
 const WORDS = RULE_WORDS.map(({ word }) => word);
 const FLAGS = RULE_WORDS.filter(({ value }) => value === undefined).map(({ word }) => word);
+const REPEATABLE = ["partition", "broker", "protocol"];
 /** The limit of an int32. */
 const MAX_NUMBER = 2 ** 31 - 1;
 
@@ -52,8 +54,9 @@ function readRule(text: string): Rule {
   const level = given.get("level");
   if (level !== undefined && level !== "top" && level !== "entry")
     refuse(`level: expected top or entry, got "${level}"`);
-  const count = (name: string, lowest: number, otherwise: number): number =>
-    given.has(name) ? integerOf(name, given.get(name)!, lowest) : otherwise;
+  const count = (name: string, lowest: number): number | undefined =>
+    given.has(name) ? integerOf(name, given.get(name)!, lowest) : undefined;
+  const numbers = (name: string): number[] | undefined => lists.get(name)?.map((one) => integerOf(name, one, 0));
   const [amount, maxAmount] = AMOUNT_READERS[kind.value](given.get(word)!);
   return {
     text,
@@ -61,16 +64,20 @@ function readRule(text: string): Rule {
     filter,
     matches: requestMatcherOf(filter),
     isInTime: timeTestOf({ since, until, for: given.get("for") }),
-    brokers: lists.get("broker"),
-    partitions: lists.get("partition"),
+    brokers: numbers("broker"),
+    partitions: numbers("partition"),
+    protocols: lists.get("protocol")?.map(protocolOf),
+    needsWork: given.has("working"),
     kind,
     amount,
     maxAmount,
     when: (["before", "after"] as const).find((word) => given.has(word)),
     level,
-    skip: count("skip", 0, 0),
-    times: count("times", 1, Number.POSITIVE_INFINITY),
-    every: count("every", 1, 1),
+    skip: count("skip", 0) ?? 0,
+    times: count("times", 1) ?? Number.POSITIVE_INFINITY,
+    every: count("every", 1) ?? 1,
+    perClient: count("per-client", 1),
+    within: count("within", 1),
     chance: chanceOf(given.get("chance") ?? "100%"),
     isOptional: given.has("optional"),
   };
@@ -91,10 +98,10 @@ function nameOf(word: string): string {
   return word.split("=", 1)[0]!;
 }
 
-/** Reads the words that aren't filters of captures. Those that select by a number can be repeated. */
-function readSettings(words: readonly string[]): { given: Map<string, string>; lists: Map<string, number[]> } {
+/** Reads the words that aren't filters of captures. `lists` has those that can be repeated. */
+function readSettings(words: readonly string[]): { given: Map<string, string>; lists: Map<string, string[]> } {
   const given = new Map<string, string>();
-  const lists = new Map<string, number[]>();
+  const lists = new Map<string, string[]>();
   for (const word of words) {
     const name = nameOf(word);
     const value = word.slice(name.length + 1);
@@ -103,8 +110,7 @@ function readSettings(words: readonly string[]): { given: Map<string, string>; l
     if (FLAGS.includes(name) ? word !== name : !value)
       refuse(`expected ${name}${FLAGS.includes(name) ? "" : "=VALUE"}, got "${word}"`);
     if (given.has(name)) refuse(`expected ${name} once, got it twice`);
-    if (name === "partition" || name === "broker")
-      lists.set(name, [...(lists.get(name) ?? []), integerOf(name, value, 0)]);
+    if (REPEATABLE.includes(name)) lists.set(name, [...(lists.get(name) ?? []), value]);
     else given.set(name, value);
   }
   return { given, lists };
@@ -118,7 +124,8 @@ function kindIn(given: ReadonlyMap<string, string>, words: readonly string[]): s
   const { onlyWith } = FAULT_KINDS[kind]!;
   const other =
     onlyWith && words.find((word) => word !== kind && word !== "optional" && !onlyWith.includes(nameOf(word)));
-  if (other) refuse(`${kind} can only have ${onlyWith.join("=, ")}=, got "${other}". To hit requests, use disconnect`);
+  if (other)
+    refuse(`${kind} can only have ${onlyWith.join("=, ")}=, got "${other}". To begin at a request, use outage=4s`);
   return kind;
 }
 
@@ -144,6 +151,11 @@ function hasPartitions(struct: StructLayout | undefined): boolean {
 function integerOf(name: string, text: string, lowest: number): number {
   if (/^\d+$/.test(text) && Number(text) >= lowest && Number(text) <= MAX_NUMBER) return Number(text);
   return refuse(`${name}: expected an integer from ${lowest} to ${MAX_NUMBER}, got "${text}"`);
+}
+
+function protocolOf(text: string): string {
+  if (GROUP_PROTOCOLS.includes(text)) return text;
+  return refuse(`protocol: expected one of ${GROUP_PROTOCOLS.join(", ")}, got "${text}"`);
 }
 
 function chanceOf(text: string): number {

@@ -1,9 +1,12 @@
-import { createHash, randomInt } from "node:crypto";
+import { randomInt } from "node:crypto";
 import { KwireError } from "../../core/error/index.ts";
 import { counted } from "../../core/text/index.ts";
 import type { Fault, Faults } from "./faults.ts";
 import { parseRule } from "./parse-rule.ts";
+import { Readers } from "./readers.ts";
 import type { Rule } from "./rule.ts";
+import type { Sender } from "./sender.ts";
+import { Trigger } from "./trigger.ts";
 
 const MAX_RULES = 1000;
 const MAX_NAMED_CLIENTS = 100;
@@ -28,13 +31,16 @@ export class ArmedRule implements Fault {
   readonly #shelf: Shelf;
   readonly #waiters = new Set<() => void>();
   readonly #hitsByClient = new Map<string, number>();
-  #matches = 0;
+  readonly #trigger: Trigger;
+  readonly #readers: Readers | undefined;
 
   constructor(id: number, parsed: Rule, shelf: Shelf) {
     this.id = id;
     this.rule = parsed.text;
     this.#parsed = parsed;
     this.#shelf = shelf;
+    this.#trigger = new Trigger(parsed, shelf.seed);
+    this.#readers = parsed.needsWork ? new Readers() : undefined;
   }
 
   get parsed(): Rule {
@@ -43,7 +49,12 @@ export class ArmedRule implements Fault {
 
   /** How many requests it could have hit. */
   get matches(): number {
-    return this.#matches;
+    return this.#trigger.matches;
+  }
+
+  /** Undefined unless the rule has `working`. */
+  get readers(): Readers | undefined {
+    return this.#readers;
   }
 
   /** Its hits by client ID. `""` has those of unknown clients, and of all after the first 100. */
@@ -67,18 +78,10 @@ export class ArmedRule implements Fault {
     return (!brokers || brokers.some((id) => id === nodeId)) && isInTime(time, this.start);
   }
 
-  /**
-   * Counts a request that matches, and makes its fault if one is due.
-   * @param make gets the rule with this hit's amount. It returns undefined if the request has no place for the fault,
-   * which doesn't count then.
-   */
-  offer<Result>(clientId: string, make: (rule: Rule) => Result | undefined): Result | undefined {
-    if (!this.isActive) return undefined;
-    const position = this.#matches + 1 - this.#parsed.skip;
-    const due = position > 0 && position % this.#parsed.every === 0 ? this.#drawn() : undefined;
-    const result = due && make(due);
-    if (!due || result) this.#matches++;
-    if (result) this.countHit(clientId);
+  /** Counts a request that matches, and makes its fault if one is due. See `Trigger.offer`. */
+  offer<Result>(sender: Sender, make: (rule: Rule) => Result | undefined): Result | undefined {
+    const result = this.isActive ? this.#trigger.offer(sender, make) : undefined;
+    if (result) this.countHit(sender.clientId);
     return result;
   }
 
@@ -88,16 +91,6 @@ export class ArmedRule implements Fault {
     byClient.set(name, (byClient.get(name) ?? 0) + 1);
     this.hits++;
     for (const check of this.#waiters) check();
-  }
-
-  /** The draw for a match depends only on the seed, the rule and the match's number, so other rules don't shift it. */
-  #drawn(): Rule | undefined {
-    const rule = this.#parsed;
-    if (!this.isRandom) return rule;
-    const bytes = createHash("sha256").update(`${this.#shelf.seed} ${this.#matches} ${this.rule}`).digest();
-    const fraction = (at: number): number => bytes.readUInt32BE(at) / 2 ** 32;
-    if (fraction(0) >= rule.chance) return undefined;
-    return { ...rule, amount: rule.amount + Math.floor(fraction(4) * (rule.maxAmount - rule.amount + 1)) };
   }
 
   waitForHits(count = 1, { timeoutMs = 30_000 }: { timeoutMs?: number } = {}): Promise<void> {
@@ -131,14 +124,19 @@ export class RuleBook implements Faults {
   onChange: () => void = () => {};
   readonly #rules = new Set<ArmedRule>();
   readonly #shelf: Shelf;
+  readonly #hasProgram: boolean;
   #now: (() => number) | undefined;
   #lastId = 0;
 
-  /** @throws KwireError `usage` if the seed is wrong */
-  constructor(seed: number = randomInt(MAX_OWN_SEED)) {
+  /**
+   * @param hasProgram whether the tap runs a program that a rule can kill
+   * @throws KwireError `usage` if the seed is wrong
+   */
+  constructor(seed: number = randomInt(MAX_OWN_SEED), hasProgram = false) {
     if (!Number.isSafeInteger(seed) || seed < 0)
       throw new KwireError(`expected an integer from 0, got ${seed}`, { code: "usage", location: "seed" });
     this.seed = seed;
+    this.#hasProgram = hasProgram;
     this.#shelf = {
       seed,
       has: (rule) => this.#rules.has(rule),
@@ -155,6 +153,11 @@ export class RuleBook implements Faults {
 
   add(text: string): Fault {
     const parsed = parseRule(text);
+    if (parsed.kind.link?.ends === "kill" && !this.#hasProgram)
+      throw new KwireError("kill needs a program that the tap has started: use kwire tap with -- COMMAND", {
+        code: "usage",
+        location: `rule ${JSON.stringify(parsed.text)}`,
+      });
     if (this.#rules.size >= MAX_RULES)
       throw new KwireError(`expected at most ${MAX_RULES} rules: remove some first`, { code: "limit" });
     const rule = new ArmedRule(++this.#lastId, parsed, this.#shelf);

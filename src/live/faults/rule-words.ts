@@ -16,6 +16,8 @@ const OWN_WORDS: readonly RuleWord[] = [
   { word: "for", group: "select", value: "10s", help: "only for this long" },
   { word: "broker", group: "select", value: "ID", help: "only the broker with this node ID" },
   { word: "partition", group: "select", value: "N", help: "only this partition" },
+  { word: "protocol", group: "select", value: "classic", help: "only members of classic, consumer or streams groups" },
+  { word: "working", group: "select", value: undefined, help: "only after a consumer has got records" },
   { word: "before", group: "when", value: undefined, help: "hit the request, before the broker acts" },
   { word: "after", group: "when", value: undefined, help: "hit the response, after the broker has acted" },
   { word: "level", group: "select", value: "top", help: "put the error at the top level, or into each entry" },
@@ -23,6 +25,8 @@ const OWN_WORDS: readonly RuleWord[] = [
   { word: "times", group: "trigger", value: "N", help: "stop after N hits" },
   { word: "every", group: "trigger", value: "N", help: "hit every Nth match" },
   { word: "chance", group: "trigger", value: "10%", help: "hit a match with this probability" },
+  { word: "per-client", group: "trigger", value: "N", help: "stop after N hits for each client and topic or group" },
+  { word: "within", group: "trigger", value: "N", help: "hit each client at its Nth match at the latest" },
   { word: "optional", group: "trigger", value: undefined, help: "don't fail the verdict if the rule never hits" },
 ];
 

@@ -28,6 +28,14 @@ export interface Rule {
   every: number;
   /** From 0 to 1. */
   chance: number;
+  /** The most hits for each client. If it is set, `skip` and `every` count for each client too. */
+  perClient: number | undefined;
+  /** A client's first hit comes at this match at the latest. */
+  within: number | undefined;
+  /** Whether it waits until a consumer has got records. */
+  needsWork: boolean;
+  /** Only members of groups with these protocols match. */
+  protocols: readonly string[] | undefined;
   /** Whether a verdict can pass although the rule never hit. */
   isOptional: boolean;
 }
@@ -77,7 +85,7 @@ interface PauseKind extends AnyKind {
 }
 
 interface CutKind extends AnyKind {
-  value: "none";
+  value: "none" | "duration";
   link: Cut;
   /** Applies if the rule has neither `before` nor `after`. */
   when: Moment;

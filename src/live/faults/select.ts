@@ -3,18 +3,19 @@ import type { RequestRow } from "../../traffic/analysis/index.ts";
 import { visitEntries } from "../../traffic/dissect/index.ts";
 import type { RuledRequest } from "./fault-plan.ts";
 import type { ArmedRule } from "./rule-book.ts";
+import type { Sender } from "./sender.ts";
 import { chooserOf, coordinatedGroups, splitEntries } from "./split-entries.ts";
 
 /** Who sent a request, where and when. */
 export type Origin = Pick<RequestRow, "client" | "broker" | "clientId" | "time"> & { nodeId: number | undefined };
 
-/** Returns the rules that match a request, and whether it has a topic ID without a known name. */
+/** Returns the rules that match a request, its sender, and whether it has a topic ID without a known name. */
 export function select(
   rules: readonly ArmedRule[],
   target: RuledRequest,
   origin: Origin,
-): { matching: ArmedRule[]; hasUnnamed: boolean } {
-  const { api, struct, body, names } = target;
+): { matching: ArmedRule[]; sender: Sender; hasUnnamed: boolean } {
+  const { api, struct, body, names, protocol } = target;
   const topics: string[] = [];
   const groups = coordinatedGroups(struct, body);
   let hasUnnamed = false;
@@ -42,8 +43,12 @@ export function select(
     sessionTopics: undefined,
     groups,
   };
+  const transactionalId = (body.transactionalId ?? "") as string;
+  const sender: Sender = { clientId: clientId ?? "", transactionalId, topics, groups };
   const matching = rules
     .filter((rule) => rule.selects(nodeId, time))
+    .filter(({ readers }) => readers?.isWorking(sender) ?? true)
+    .filter(({ parsed }) => parsed.protocols?.some((one) => one === protocol) ?? true)
     .filter(
       ({ parsed }) =>
         parsed.matches(row) &&
@@ -51,5 +56,5 @@ export function select(
         (!(parsed.partitions || (groups.length > 1 && parsed.filter.topic)) ||
           splitEntries(struct, body, chooserOf(parsed), names).chosen),
     );
-  return { matching, hasUnnamed };
+  return { matching, sender, hasUnnamed };
 }

@@ -18,6 +18,10 @@ export interface LinkIo {
   endRequests(): void;
   /** Closes both ends, after the bytes that were sent. What the client sends after that gets a reset. */
   close(): void;
+  /** Takes the broker down for a time, or until the rule with this text is removed. */
+  startOutage(ms: number, rule: string): void;
+  /** Kills the tap's program, which then starts again. */
+  killProgram(): void;
   wait(ms: number, then: () => void): void;
   /** Writes the tap's addresses into the entries. */
   route(nodes: readonly ClusterNode[], then: () => void): void;

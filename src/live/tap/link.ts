@@ -198,6 +198,8 @@ export class Link {
       throw badFrame("response", `expected ${turn ? `correlation ID ${turn.expects}` : "none"}, got ${correlationId}`);
     if (turn.write !== undefined) this.#writes!.responded(turn.write, decodeBody({ piece, frame }));
     if (this.#isAbandoned) return;
+    if (!turn.plan.transport?.ends)
+      this.#injector.noteResponse(piece.request.apiKey, this.clientId, () => decodeBody({ piece, frame }));
     this.#setResponse(turn, { piece, frame });
     const revision = reviseResponse({ piece, frame }, turn.plan, this.#injector.names, this.#io.notice);
     const { transport } = turn.plan;
@@ -300,14 +302,21 @@ export class Link {
       this.#observe({ ...response, frame }, plan.rule, frame !== response.frame);
       this.#io.send("client", frame);
     }
-    if (transport) this.#finishFault(transport);
+    if (transport) this.#finishFault(transport, plan.rule);
   }
 
   /** Does what a fault does after the turn of its request. */
-  #finishFault({ ends, holds, ms }: NonNullable<FaultPlan["transport"]>): void {
+  #finishFault({ ends, holds, ms }: NonNullable<FaultPlan["transport"]>, rule = ""): void {
     const effect = ends ?? holds;
     switch (effect) {
       case "close":
+        return this.#close();
+      case "outage":
+        this.#close();
+        return this.#io.startOutage(ms, rule);
+      case "kill":
+        // The program must not see the close.
+        this.#io.killProgram();
         return this.#close();
       case "next-request":
         return this.#pause(ms);

@@ -12,6 +12,14 @@ interface Victim {
   cut(): void;
 }
 
+/** An outage that a request has started. */
+interface Started {
+  nodeId: number | undefined;
+  /** In microseconds since 1970. */
+  end: number;
+  rule: string;
+}
+
 /** What outages need of their tap. */
 export interface OutageOptions {
   rules: RuleBook;
@@ -24,31 +32,40 @@ export interface OutageOptions {
 }
 
 /**
- * Carries out the rules with `down`. A port only closes after its rule has hit a connection. Otherwise the tap couldn't
- * tell whether a client has met the outage.
+ * Carries out the rules with `down` and `outage=`. A port only closes after its rule has hit a connection. Otherwise
+ * the tap couldn't tell whether a client has met the outage.
  */
 export class Outages {
   readonly #options: OutageOptions;
   #rules: ArmedRule[] = [];
+  #started: Started[] = [];
   #timer: NodeJS.Timeout | undefined;
 
   constructor(options: OutageOptions) {
     this.#options = options;
   }
 
-  /** Whether a broker is down. If so, this counts as a hit. */
+  /** Whether a broker is down. If so, this counts as a hit of `down`. */
   refuses(nodeId: number | undefined, clientId = ""): boolean {
     const rules = this.#rulesFor(nodeId, microseconds());
     for (const rule of rules) rule.countHit(clientId);
-    return rules.length > 0;
+    return rules.length > 0 || this.#hasStarted(nodeId);
+  }
+
+  /** Takes a broker down for a time, or until the rule with this text is removed. */
+  start(nodeId: number | undefined, ms: number, rule: string): void {
+    this.#started.push({ nodeId, end: microseconds() + ms * 1000, rule });
+    this.update();
   }
 
   /** Call it when the rules have changed. */
   update(): void {
-    this.#rules = this.#options.rules.list().filter(({ parsed }) => parsed.kind.isOutage);
+    const all = this.#options.rules.list();
+    this.#started = this.#started.filter((outage) => all.some(({ rule }) => rule === outage.rule));
+    this.#rules = all.filter(({ parsed }) => parsed.kind.isOutage);
     // It outlives the rules, because a port may need several tries to open again.
     // While all ports are closed, it keeps the process alive.
-    if (this.#rules.length > 0) this.#timer ??= setInterval(() => this.#check(), CHECK_MS);
+    if (this.#rules.length + this.#started.length > 0) this.#timer ??= setInterval(() => this.#check(), CHECK_MS);
     if (this.#timer) this.#check();
   }
 
@@ -59,14 +76,20 @@ export class Outages {
   #check(): void {
     const { ports, links, nodeIdsOf, onOutage } = this.#options;
     const time = microseconds();
-    if (this.#rules.some((rule) => rule.parsed.isInTime(time, rule.start)))
+    this.#started = this.#started.filter(({ end }) => end > time);
+    if (this.#started.length > 0 || this.#rules.some((rule) => rule.parsed.isInTime(time, rule.start)))
       for (const link of links()) if (link.isOpen && this.refuses(link.nodeId(), link.clientId)) link.cut();
-    const isDown = (nodeId: number | undefined): boolean => this.#rulesFor(nodeId, time).some(({ hits }) => hits > 0);
+    const isDown = (nodeId: number | undefined): boolean =>
+      this.#hasStarted(nodeId) || this.#rulesFor(nodeId, time).some(({ hits }) => hits > 0);
     ports.setAccepting((name) => {
       const isClosed = nodeIdsOf(name).every(isDown);
       if (isClosed) onOutage(time);
       return !isClosed;
     });
+  }
+
+  #hasStarted(nodeId: number | undefined): boolean {
+    return this.#started.some((outage) => outage.nodeId === nodeId);
   }
 
   #rulesFor(nodeId: number | undefined, time: number): ArmedRule[] {

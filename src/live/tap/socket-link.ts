@@ -20,7 +20,7 @@ const KEEPALIVE_MS = 30_000;
 const DRAIN_MS = 30_000;
 
 /** What a connection gets from its tap. */
-export interface SocketLinkOptions {
+export interface SocketLinkOptions extends Pick<LinkIo, "startOutage" | "killProgram"> {
   sockets: Record<Peer, Socket>;
   addresses: Record<Peer, string>;
   nodeId(): number | undefined;
@@ -135,6 +135,14 @@ export class SocketLink implements LinkIo {
     this.wait(DRAIN_MS, () => this.destroy(how));
     this.#sockets.broker.resume();
     this.#balance();
+  }
+
+  startOutage(ms: number, rule: string): void {
+    this.#options.startOutage(ms, rule);
+  }
+
+  killProgram(): void {
+    this.#options.killProgram();
   }
 
   wait(ms: number, then: () => void): void {

@@ -22,6 +22,8 @@ const MAX_NOTICES = 100;
 export interface ProgramOptions {
   /** Whether the time of the rules starts with the first client. A program's slow start then doesn't use it up. */
   waitsForClient?: boolean;
+  /** Carries out the fault `kill`. Without it, such a rule is refused. */
+  killProgram?: (() => void) | undefined;
 }
 
 /** Accepts clients, and connects each to the broker that its port stands for. */
@@ -55,7 +57,7 @@ export class TapServer {
         location: "advertise",
       });
     if (listenTls) contextOf(listenTls);
-    this.faults = new RuleBook(seed);
+    this.faults = new RuleBook(seed, options.killProgram !== undefined);
     this.#injector = new Injector(this.faults);
     for (const rule of [...(scenario === undefined ? [] : readScenario(scenario)), ...faults]) this.faults.add(rule);
     this.#warn = options.onWarning ?? ((line) => console.warn(`kwire tap: ${line.replace(/\p{Cc}/gu, "?")}`));
@@ -148,6 +150,8 @@ export class TapServer {
         pool: this.#pool,
         warn: this.#warn,
         notice: (line) => this.#notice(line),
+        startOutage: (ms, rule) => this.#outages.start(link.nodeId(), ms, rule),
+        killProgram: () => this.#options.killProgram?.(),
         route: async (nodes) => {
           await this.#ports.route(nodes, host);
           // Now the port's own broker is known, and the client must connect again to reach it.

@@ -17,10 +17,18 @@ function read(content: string | Uint8Array): string[] {
 test("each shipped scenario has rules", () => {
   expect(scenarioNames()).toEqual([
     "broker-restart",
+    "chaos",
+    "crash-after-commit",
+    "crash-before-commit",
+    "failed-commit",
     "flaky-network",
+    "late-end-txn",
     "leader-change",
+    "long-outage",
     "lost-responses",
     "moved-coordinator",
+    "rebalance",
+    "removed-member",
   ]);
   for (const name of scenarioNames()) expect(readScenario(name).length).toBeGreaterThan(0);
 });
@@ -56,6 +64,8 @@ test.each([
   ["silence chance=0.1", "expected a percentage"],
   ["silence chance=101%", "expected a percentage"],
   ["delay=2s..1s", "expected a range"],
+  ["silence per-client=0", "per-client: expected an integer from 1"],
+  ["silence protocol=eager", 'expected one of classic, consumer, streams, got "eager"'],
   ["delay=1s..", "expected a time"],
 ])("the rule %j is refused", (text, message) => {
   expect(() => parseRule(text)).toThrow(message);

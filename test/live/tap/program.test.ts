@@ -38,7 +38,7 @@ function isRunning(pid: number): boolean {
 test("an error that the producer handles passes, with hits and flows", async () => {
   const { code, stderr } = await run("--scenario", "leader-change", "--", ...PRODUCER);
   expect(stderr).toContain(
-    "Verdict: passed\n  1 record reached the tap. It is stored once.\n\n3 hits: Produce error=NOT_LEADER_OR_FOLLOWER times=3\n\nTopic ",
+    "Verdict: passed\n  1 record reached the tap. It is stored once.\n\n3 hits: Produce error=NOT_LEADER_OR_FOLLOWER per-client=3\n\nTopic ",
   );
   expect(code).toBe(0);
 });

@@ -23,6 +23,8 @@ export function scriptedLink(rules: string[] = [], injector = new Injector(), ob
       },
       endRequests: () => events.push("end"),
       close: () => events.push("close"),
+      startOutage: (ms) => events.push(`outage ${ms}`),
+      killProgram: () => events.push("kill"),
       wait: (ms, then) => {
         events.push(`wait ${ms}`);
         timers.push(then);

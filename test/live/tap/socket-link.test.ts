@@ -56,6 +56,8 @@ function connected(rule?: string, route = async (): Promise<void> => {}) {
     route,
     warn: (line) => lines.push(line),
     notice() {},
+    startOutage() {},
+    killProgram() {},
   });
   onTestFinished(() => pool.close());
   const send = async (from: FakeSocket, ...frames: Uint8Array[]): Promise<void> => {

@@ -1,107 +1,83 @@
-import type { ChildProcess } from "node:child_process";
-import { once } from "node:events";
-import { constants } from "node:os";
-import { setTimeout as sleep } from "node:timers/promises";
-import { spawn, spawnSync } from "cross-spawn";
-import { KwireError } from "../../../core/error/index.ts";
+import { type ProcessGroup, startGroup } from "./process-group.ts";
 
-const IS_WINDOWS = process.platform === "win32";
 /** If one of these comes a second time, the program is killed. */
 const ENDING_SIGNALS: readonly NodeJS.Signals[] = ["SIGINT", "SIGTERM"];
 const OTHER_SIGNALS: readonly NodeJS.Signals[] = ["SIGHUP", "SIGQUIT", "SIGUSR2", "SIGWINCH", "SIGTSTP", "SIGCONT"];
+const SIGNALS = process.platform === "win32" ? ENDING_SIGNALS : [...ENDING_SIGNALS, ...OTHER_SIGNALS];
 /** `npm run` passes on a Ctrl-C that the terminal has already sent, so the tap can get it twice at once. */
 const ECHO_MS = 500;
-/** How long leftover processes get before SIGKILL. */
-const GRACE_MS = 2000;
-const POLL_MS = 20;
+const MAX_RESTARTS = 10;
 
-/** A program that runs under the tap. */
-export interface RunningProgram {
-  /** Its exit code, once its whole process group has ended. For a signal, it is 128 plus the number. */
-  exitCode: Promise<number>;
-}
+/** The program after `--`. It gets the tap's signals, and starts again after a rule has killed it. */
+export class Program {
+  readonly #command: readonly string[];
+  readonly #note: (line: string) => void;
+  #group: ProcessGroup | undefined;
+  #isKilled = false;
+  /** When it was first told to end. From then on, it doesn't start again. */
+  #endingSince: number | undefined;
 
-/**
- * Starts a program without a shell, in a process group of its own. That group gets the tap's signals, and ends with it.
- * @throws KwireError `file` if it can't be started
- */
-export async function startProgram(
-  [command, ...args]: readonly string[],
-  env: NodeJS.ProcessEnv,
-  note: (line: string) => void,
-): Promise<RunningProgram> {
-  let child: ChildProcess;
-  try {
-    child = spawn(command!, args, { env: { ...process.env, ...env }, stdio: "inherit", detached: !IS_WINDOWS });
-    await once(child, "spawn");
-  } catch (cause) {
-    throw new KwireError(reasonOf(command!, cause), { code: "file", location: JSON.stringify(command), cause });
+  constructor(command: readonly string[], note: (line: string) => void) {
+    this.#command = command;
+    this.#note = note;
   }
-  return { exitCode: supervise(child, note) };
-}
 
-function reasonOf(command: string, cause: unknown): string {
-  const { code, message } = cause as NodeJS.ErrnoException;
-  if (code === "EACCES") return "the file isn't a program that you may run";
-  if (code !== "ENOENT") return `the program can't be started: ${message}`;
-  const isShellText = /[\s=|&;]/.test(command);
-  return `no such program${isShellText ? ". The tap uses no shell: put sh -c in front, or env for a variable" : ""}`;
-}
+  /**
+   * Starts the program. `exitCode` is that of its last start.
+   * @throws KwireError `file` if it can't be started
+   */
+  async start(env: NodeJS.ProcessEnv): Promise<{ exitCode: Promise<number> }> {
+    await this.#spawn(env, 0);
+    const forward = (signal: NodeJS.Signals): void => this.#forward(signal);
+    for (const signal of SIGNALS) process.on(signal, forward);
+    const exitCode = this.#supervise(env).finally(() => {
+      for (const signal of SIGNALS) process.off(signal, forward);
+    });
+    return { exitCode };
+  }
 
-async function supervise(child: ChildProcess, note: (line: string) => void): Promise<number> {
-  const pid = child.pid!;
-  const stopForwarding = forwardSignals(pid, note);
-  const guard = IS_WINDOWS ? undefined : startGuard(pid);
-  const [code, signal] = (await once(child, "exit")) as [number | null, NodeJS.Signals | null];
-  if (!IS_WINDOWS) await endGroup(pid);
-  guard?.kill("SIGKILL");
-  stopForwarding();
-  return code ?? 128 + constants.signals[signal!];
-}
+  /** Kills all of its processes at once. It then starts again. */
+  kill(): void {
+    if (!this.#group?.isRunning()) return;
+    this.#isKilled = true;
+    this.#group.signal("SIGKILL");
+  }
 
-/** Returns the function that stops it. */
-function forwardSignals(pid: number, note: (line: string) => void): () => void {
-  let firstEnding: number | undefined;
-  const forward = (signal: NodeJS.Signals): void => {
+  /** Ends it, by force after 2 seconds. */
+  end(): void {
+    this.#endingSince ??= performance.now();
+    this.#group?.end();
+  }
+
+  async #spawn(env: NodeJS.ProcessEnv, restarts: number): Promise<void> {
+    this.#group = await startGroup(this.#command, { ...env, KWIRE_RESTARTS: `${restarts}` });
+    this.#isKilled = false;
+  }
+
+  async #supervise(env: NodeJS.ProcessEnv): Promise<number> {
+    for (let restarts = 1; ; restarts++) {
+      const code = await this.#group!.exitCode;
+      if (!this.#isKilled || this.#endingSince !== undefined) return code;
+      if (restarts > MAX_RESTARTS) {
+        this.#note(`The tap gives up after ${MAX_RESTARTS} restarts. Add times=1 to the rule with kill.`);
+        return code;
+      }
+      this.#note(`A rule killed the program. It starts again, with KWIRE_RESTARTS=${restarts}.`);
+      await this.#spawn(env, restarts);
+    }
+  }
+
+  #forward(signal: NodeJS.Signals): void {
+    const group = this.#group!;
     if (signal === "SIGTSTP") {
       // A group without a terminal ignores Ctrl-Z.
-      signalGroup(pid, "SIGSTOP");
+      group.signal("SIGSTOP");
       process.kill(process.pid, "SIGSTOP");
-    } else if (!ENDING_SIGNALS.includes(signal)) signalGroup(pid, signal);
-    else if (firstEnding === undefined) {
-      firstEnding = performance.now();
-      signalGroup(pid, signal);
-      note(`\nThe program got ${signal}. A second one kills it.`);
-    } else if (performance.now() - firstEnding > ECHO_MS) signalGroup(pid, "SIGKILL");
-  };
-  const signals = IS_WINDOWS ? ENDING_SIGNALS : [...ENDING_SIGNALS, ...OTHER_SIGNALS];
-  for (const signal of signals) process.on(signal, forward);
-  return () => {
-    for (const signal of signals) process.off(signal, forward);
-  };
-}
-
-/** Returns false if the group has no process. */
-function signalGroup(pid: number, signal: NodeJS.Signals | 0): boolean {
-  // A Windows console sends Ctrl-C to all of its programs.
-  if (IS_WINDOWS) return signal === "SIGINT" || spawnSync("taskkill", ["/pid", `${pid}`, "/t", "/f"]).status === 0;
-  try {
-    return process.kill(-pid, signal);
-  } catch {
-    return false;
+    } else if (!ENDING_SIGNALS.includes(signal)) group.signal(signal);
+    else if (this.#endingSince === undefined) {
+      this.#endingSince = performance.now();
+      group.signal(signal);
+      this.#note(`\nThe program got ${signal}. A second one kills it.`);
+    } else if (performance.now() - this.#endingSince > ECHO_MS) group.signal("SIGKILL");
   }
-}
-
-async function endGroup(pid: number): Promise<void> {
-  signalGroup(pid, "SIGTERM");
-  for (let waited = 0; waited < GRACE_MS && signalGroup(pid, 0); waited += POLL_MS) await sleep(POLL_MS);
-  signalGroup(pid, "SIGKILL");
-}
-
-/** The tap can't catch SIGKILL. But its end closes a pipe, and the guard that reads it then ends the group. */
-function startGuard(pid: number): ChildProcess {
-  const script = 'read -r line; kill -s KILL -- "-$0"';
-  const guard = spawn("/bin/sh", ["-c", script, `${pid}`], { stdio: ["pipe", "ignore", "ignore"], detached: true });
-  // An image without a shell gets no guard.
-  return guard.on("error", () => {});
 }

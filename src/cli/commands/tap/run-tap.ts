@@ -8,7 +8,7 @@ import { BAD_INPUT, CHECK_FAILED } from "../../io/report.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { openPayloads } from "../payloads/payload-options.ts";
 import { createRecordingFile, fileView } from "./file-view.ts";
-import { startProgram } from "./program.ts";
+import { Program } from "./program.ts";
 import { prepareReportFile, writeReportFile } from "./report-file.ts";
 import { sparseWarnings } from "./sparse-warnings.ts";
 import { bootstrapOf, type TapFlags, tapOptionsOf } from "./tap-flags.ts";
@@ -48,7 +48,13 @@ export async function runTap(blocking: Terminal, flags: TapFlags, command: reado
   const { all, needsFrames } = views;
   const observer = all.length > 0 || needsFrames ? observeEvents(all, names, needsFrames) : undefined;
   if (flags.report !== undefined) prepareReportFile(flags.report);
-  const options = { ...tapOptionsOf(flags), waitsForClient: hasProgram, onWarning: sparseWarnings(terminal) };
+  const program = hasProgram ? new Program(command, (line) => terminal.note(line)) : undefined;
+  const options = {
+    ...tapOptionsOf(flags),
+    waitsForClient: hasProgram,
+    killProgram: program && (() => program.kill()),
+    onWarning: sparseWarnings(terminal),
+  };
   const tap = await startObservedTap(options, observer);
   let stop: Stop;
   try {
@@ -59,10 +65,10 @@ export async function runTap(blocking: Terminal, flags: TapFlags, command: reado
     const file = flags.write === undefined ? undefined : createRecordingFile(flags.write);
     limitHeap();
     const env = { KWIRE_BOOTSTRAP: bootstrapOf(tap.address, flags), ...servers.env };
-    const program = hasProgram ? await startProgram(command, env, (line) => terminal.note(line)) : undefined;
+    const running = await program?.start(env);
     // If the program is missing, the file stays empty, and the next run can use it.
     if (file) all.push(fileView(terminal, file, flags.showSecrets ?? false));
-    const stopped = program?.exitCode.then((programCode) => ({ programCode })) ?? untilSignal();
+    const stopped = running?.exitCode.then((programCode) => ({ programCode })) ?? untilSignal();
     terminal.note(`Listening on ${tap.address} for ${options.to}.${program ? "" : " Press Ctrl-C to stop."}`);
     servers.announce();
     if (usesSeed(tap, flags)) terminal.note(`Seed: ${tap.seed}`);
