@@ -1,8 +1,8 @@
 import type { IncomingMessage } from "node:http";
-import type { Fault, Faults } from "../../../live/faults/index.ts";
+import { type Fault, type Faults, scenarioNames } from "../../../live/faults/index.ts";
 import type { JsonReply } from "./json-reply.ts";
+import { readBody } from "./request-body.ts";
 
-const MAX_BODY_CHARACTERS = 16_384;
 const ROUTES = "GET, POST or DELETE /faults, GET or DELETE /faults/ID, or GET /faults/ID/wait";
 
 /**
@@ -17,22 +17,28 @@ export async function replyToFaults(request: IncomingMessage, url: URL, faults: 
   if (id && !fault) return [404, { error: `no rule has the ID ${id}` }];
   switch (`${request.method} ${id ? pathname.replace(id, "{id}") : pathname}`) {
     case "GET /faults":
-      return [200, { faults: all.map(jsonOf) }];
+      return [200, { faults: all.map(faultJson) }];
     case "POST /faults":
-      return [201, jsonOf(faults.add(await readRule(request)))];
+      return [201, faultJson(addRule(faults, await readRule(request)))];
     case "DELETE /faults":
       faults.reset();
-      return [200, { faults: all.map(jsonOf) }];
+      return [200, { faults: all.map(faultJson) }];
     case "GET /faults/{id}":
-      return [200, jsonOf(fault!)];
+      return [200, faultJson(fault!)];
     case "DELETE /faults/{id}":
       fault!.remove();
-      return [200, jsonOf(fault!)];
+      return [200, faultJson(fault!)];
     case "GET /faults/{id}/wait":
       return waitFor(fault!, searchParams);
     default:
       return [404, { error: `expected ${ROUTES}` }];
   }
+}
+
+function addRule(faults: Faults, rule: string): Fault {
+  const name = rule.trim();
+  if (!scenarioNames().includes(name)) return faults.add(rule);
+  throw new Error(`expected a rule, got the scenario ${name}. Send {"scenario": "${name}"} to POST /test.`);
 }
 
 function waitFor(fault: Fault, query: URLSearchParams): Promise<JsonReply> {
@@ -41,22 +47,22 @@ function waitFor(fault: Fault, query: URLSearchParams): Promise<JsonReply> {
       throw new Error(`expected hits=N or timeoutMs=N, got ${name}=${value}`);
   const options = query.has("timeoutMs") ? { timeoutMs: Number(query.get("timeoutMs")) } : {};
   return fault.waitForHits(Number(query.get("hits") ?? 1), options).then(
-    () => [200, jsonOf(fault)],
+    () => [200, faultJson(fault)],
     (error: Error) => [408, { error: error.message }],
   );
 }
 
 /** Reads a rule as text, or as `{"rule": "…"}`. */
 async function readRule(request: IncomingMessage): Promise<string> {
-  let text = "";
-  for await (const chunk of request.setEncoding("utf8")) if (text.length <= MAX_BODY_CHARACTERS) text += chunk;
-  if (text.length > MAX_BODY_CHARACTERS) throw new Error(`expected at most ${MAX_BODY_CHARACTERS} characters`);
+  const text = await readBody(request);
   if (!text.trimStart().startsWith("{")) return text;
   const { rule, ...others } = JSON.parse(text);
   if (typeof rule === "string" && Object.keys(others).length === 0) return rule;
+  if ("scenario" in others) throw new Error("expected a rule, got a scenario. Send this body to POST /test.");
   throw new Error('expected only a rule, such as {"rule": "Produce disconnect times=1"}');
 }
 
-function jsonOf({ id, rule, hits }: Fault): object {
+/** Returns a rule as the routes give it. */
+export function faultJson({ id, rule, hits }: Fault): object {
   return { id, rule, hits };
 }

@@ -58,7 +58,7 @@ export async function runTap(blocking: Terminal, flags: TapFlags, command: reado
   const tap = await startObservedTap(options, observer);
   let stop: Stop;
   try {
-    await servers.start(tap, options.to, views);
+    await servers.start(tap, options, views);
     const problem = hasProgram ? await tap.probe() : undefined;
     if (problem) throw new KwireError(problem, { code: "invalid-value" });
     // The file comes last, so that a wrong flag leaves none behind.

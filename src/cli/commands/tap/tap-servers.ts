@@ -1,9 +1,10 @@
 import type { RequestListener } from "node:http";
-import type { ObservedTap } from "../../../live/tap/index.ts";
+import { logAccessOf, type ObservedTap, type TapOptions } from "../../../live/tap/index.ts";
 import { createToken } from "../../server/guards.ts";
 import { type LocalServer, startLocalServer } from "../../server/local-server.ts";
 import { openBrowser, packagedSite } from "../../server/packaged-site.ts";
 import { controlListener } from "./control.ts";
+import { ServedVerdicts } from "./served-verdicts.ts";
 import { bootstrapOf, type TapFlags } from "./tap-flags.ts";
 import type { ViewContext, Views } from "./tap-views.ts";
 import { uiListener } from "./ui-listener.ts";
@@ -30,10 +31,11 @@ export class TapServers {
   }
 
   /** @throws KwireError if a port is in use */
-  async start(tap: ObservedTap, to: string, { watch, recent, findings }: Views): Promise<void> {
+  async start(tap: ObservedTap, options: TapOptions, { watch, recent, findings }: Views): Promise<void> {
     const { ui, control, showSecrets = false } = this.#flags;
     if (!watch || !recent) return;
-    const source = { tap, to, watch, recent, payloads: this.#context.payloads, showSecrets };
+    const verdicts = new ServedVerdicts(tap, watch, recent, logAccessOf(options, this.#flags.config));
+    const source = { tap, to: options.to, watch, verdicts, recent, payloads: this.#context.payloads, showSecrets };
     if (this.#site) {
       const address = bootstrapOf(tap.address, this.#flags);
       const listener = uiListener({ ...source, address, findings: findings! }, this.#token, this.#site);

@@ -2,9 +2,9 @@ import type { IncomingMessage, RequestListener, ServerResponse } from "node:http
 import { pipeline } from "node:stream";
 import { defaultCatalog } from "../../../core/catalog/index.ts";
 import type { SchemaSource } from "../../../core/payload/index.ts";
-import { RULE_WORDS, readScenario, scenarioNames } from "../../../live/faults/index.ts";
+import { RULE_WORDS, scenarioNames } from "../../../live/faults/index.ts";
 import type { ObservedTap, RecentExchanges } from "../../../live/tap/index.ts";
-import type { TapWatch } from "../../../live/verdict/index.ts";
+import { readPlan, type TapWatch } from "../../../live/verdict/index.ts";
 import type { DiagnosisReport } from "../../../traffic/diagnosis/index.ts";
 import type { FlowOverview } from "../../../traffic/ledger/index.ts";
 import { RecordFinder, type RecordQuery } from "../../../traffic/story/index.ts";
@@ -15,12 +15,14 @@ import { jsonWithBytes } from "./bytes-json.ts";
 import { replyToFaults } from "./fault-routes.ts";
 import { sendReply } from "./json-reply.ts";
 import { framesOf, rowsAfter } from "./listed-exchanges.ts";
+import { replyWithVerdict } from "./page-verdict.ts";
 import { searchLines } from "./record-search.ts";
 import { seenValues } from "./seen-values.ts";
+import type { ServedVerdicts } from "./served-verdicts.ts";
 
 /** The site has no folder of this name, so its service worker doesn't store the responses. */
 const ROUTE =
-  /^\/live-tap\/(rows-after|exchange|records|schema-files|schema|setup|seen|faults)(?:\/([\da-f-]{1,36}))?(?:\?(.*))?$/;
+  /^\/live-tap\/(rows-after|exchange|records|schema-files|schema|setup|seen|faults|verdict)(?:\/([\da-f-]{1,36}))?(?:\?(.*))?$/;
 /** A search shares the memory of the tap, so it keeps less than one in a file. */
 const SEARCH_LIMITS = { limit: 2000, maxBytes: 16 << 20 };
 
@@ -32,6 +34,7 @@ export interface UiSource {
   recent: RecentExchanges;
   tap: ObservedTap;
   watch: TapWatch;
+  verdicts: ServedVerdicts;
   findings: { readonly report: DiagnosisReport; readonly overview: FlowOverview };
   payloads: Payloads;
   showSecrets: boolean;
@@ -62,6 +65,8 @@ export function uiListener(source: UiSource, token: string, site: RequestListene
         return send(JSON.stringify(seenBy(source)));
       case "faults":
         return void serveRules(source, request, response);
+      case "verdict":
+        return void sendReply(response, replyWithVerdict(source, request.method!, parameters));
       case "schema-files":
         return send(jsonWithBytes(source.payloads.schemas.files));
       case "schema":
@@ -89,7 +94,7 @@ function newsOf({ to, recent, watch, findings }: UiSource, after: number, figure
 
 /** The page gets the rules of each scenario and adds them one by one, so it never names a file. */
 function setupOf({ address, tap: { seed } }: UiSource): object {
-  const scenarios = scenarioNames().map((name) => ({ name, rules: readScenario(name) }));
+  const scenarios = scenarioNames().map((name) => ({ name, rules: readPlan({ scenario: name }).rules }));
   return { address, seed, words: RULE_WORDS, scenarios };
 }
 
