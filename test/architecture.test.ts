@@ -125,7 +125,7 @@ const PORTABLE = Object.keys(LAYERS);
 const LIVE: Record<string, readonly string[]> = {
   net: [],
   faults: [],
-  verdict: ["faults"],
+  verdict: ["net", "faults"],
   client: ["net"],
   tap: ["net", "client", "faults", "verdict"],
   record: ["tap"],

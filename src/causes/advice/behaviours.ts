@@ -8,6 +8,8 @@ export interface Behaviour {
   keepsTimestamps: boolean;
   /** Sends that run at the same time can use a sequence number twice, and a retry can repeat a partition that didn't fail. */
   mixesUpSends?: boolean;
+  /** With idempotence, the confirmation of a batch also counts for earlier ones that got an error. */
+  confirmsEarlierBatches?: boolean;
   /** No heartbeat is sent while the application handles a record, unless it calls this function. */
   heartbeatCall?: string;
   /** An offset is only committed after the application has called this function for it. */
@@ -21,7 +23,8 @@ const REBUILDS: Behaviour = { resendsBatches: false, keepsTimestamps: false };
 
 const BEHAVIOURS: Record<Library, Behaviour> = {
   Java: RESENDS,
-  librdkafka: RESENDS,
+  /** @source librdkafka, `rd_kafka_handle_idempotent_Produce_success` */
+  librdkafka: { ...RESENDS, confirmsEarlierBatches: true },
   /** @source kafka-python 3.0.13, `RecordAccumulator.reenqueue` */
   "kafka-python": RESENDS,
   /** @source aiokafka 0.15.0, `MessageAccumulator.reenqueue` */

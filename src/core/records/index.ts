@@ -37,9 +37,10 @@ export {
   TRUNCATED_BATCH,
   TRUNCATED_MESSAGE,
 } from "./format.ts";
-export { iterateBatches, iterateRecords, type LazyRecordsOptions } from "./lazy-records.ts";
+export { iterateBatches, iterateRecords, type LazyRecordsOptions, visitRecordParts } from "./lazy-records.ts";
 export type { LazyBatch, LazyRecord } from "./lazy-types.ts";
 export { type ByteSlice, MAX_INFLATED_BYTES, type OpenedRecord, type RecordsOptions } from "./options.ts";
 export { type Batches, readBatches } from "./read-batches.ts";
+export type { RecordParts } from "./record-parts.ts";
 export { readSchemaEnvelope } from "./schema-envelope.ts";
 export type { NewRecord } from "./write-records.ts";

@@ -6,6 +6,7 @@ import { type BatchSource, failureOf, PlacedLazyBatch } from "./lazy-batch.ts";
 import type { BatchFacts, LazyBatch, LazyRecord } from "./lazy-types.ts";
 import { MAX_INFLATED_BYTES } from "./options.ts";
 import { RecordIterator } from "./record-iterator.ts";
+import { type RecordParts, readParts } from "./record-parts.ts";
 
 /** Options for iterating over batches and records. */
 export interface LazyRecordsOptions {
@@ -40,6 +41,29 @@ export function iterateBatches(
   options: LazyRecordsOptions = {},
 ): IterableIterator<LazyBatch> {
   return placedBatches(bytes, options);
+}
+
+/**
+ * Passes the positions in each record of the first batch to a function. It makes no views or bigints, and checks no CRC.
+ * @throws KwireError like {@link iterateRecords}
+ */
+export function visitRecordParts(
+  records: Uint8Array,
+  maxInflatedBytes: number,
+  visit: (view: DataView, record: RecordParts) => void,
+): void {
+  const [batch] = placedBatches(records, { checkCrc: false, maxInflatedBytes });
+  if (!batch) return;
+  const { bytes, start, end } = batch.content();
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+  let at = start;
+  for (let left = batch.count; left > 0; left--) {
+    const record = readParts(bytes, at, end);
+    if (!record) throw batch.failure();
+    visit(view, record);
+    at = record.end;
+  }
+  if (at !== end) throw batch.failure();
 }
 
 function placedBatches(

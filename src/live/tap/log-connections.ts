@@ -21,8 +21,8 @@ export function logAccessOf(options: TapOptions, configFile?: string): LogAccess
   };
   return {
     seeds: upstream.seeds.map(({ text }) => text),
-    hasLogin: () => loginOf() !== undefined,
-    connect: (address) => open(address, upstream, loginOf()),
+    hasLogin: options.sasl !== undefined || configFile !== undefined,
+    connect: async (address) => open(address, upstream, loginOf()),
     pause: (ms) => sleep(ms),
   };
 }

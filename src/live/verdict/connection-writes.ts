@@ -4,13 +4,14 @@ import {
   beginEnd,
   type EndRequest,
   finishEnd,
+  type Partition,
   responseFinder,
   setFate,
   topicKeyOf,
   type WriteTry,
 } from "../../traffic/ledger/index.ts";
-import { stepOf } from "./abort-reasons.ts";
-import type { WatchedBatch } from "./watched-try.ts";
+import { stepOf } from "./records/abort-reasons.ts";
+import type { WatchedBatch } from "./records/watched-try.ts";
 import type { WriteObserver } from "./write-observer.ts";
 
 type Produce = Bodies<"Produce">;
@@ -46,6 +47,8 @@ export class ConnectionWrites implements WriteObserver {
   acks0: WriteTry | undefined;
   /** Whether the client can still send and hear. */
   hasClient = true;
+  /** For each partition, the batch that stands for the later ones like it. */
+  readonly models: Map<Partition, WatchedBatch> = new Map();
   readonly #open: OpenWrite[] = [];
   readonly #listener: WriteListener;
 
@@ -53,12 +56,7 @@ export class ConnectionWrites implements WriteObserver {
     this.#listener = listener;
   }
 
-  /** The writes that lack a result. */
-  get open(): Write[] {
-    return this.#open.map(({ write }) => write);
-  }
-
-  /** When the oldest of them was sent. Infinite without one. */
+  /** When the oldest write without a result was sent. Infinite without one. */
   get waitsSince(): number {
     return this.#open[0]?.write.sentAt ?? Number.POSITIVE_INFINITY;
   }

@@ -1,4 +1,4 @@
-import { behaviourOf, change } from "../../causes/advice/index.ts";
+import { behaviourOf } from "../../causes/advice/index.ts";
 import { groupsOf } from "../../core/collections/index.ts";
 import { amount, amountOf, capital, listed, named } from "../../core/text/index.ts";
 import {
@@ -9,55 +9,29 @@ import {
   theClient,
   type WrittenFinding,
 } from "../../traffic/diagnosis/index.ts";
-import { isConfirmed, keepsTimestamps, type Ledger, offsetOfTry, type WriteTry } from "../../traffic/ledger/index.ts";
-import { firstOffsetOf } from "./overtaking.ts";
-import { type CaseGroup, copiesOf, type Tally } from "./tally.ts";
-import type { WatchedRecord, WatchedTry } from "./watched-try.ts";
+import { isConfirmed, keepsTimestamps, type WriteTry } from "../../traffic/ledger/index.ts";
+import { AWAIT_SENDS, type Description, describeLoss, describeTear, type Phrases } from "./loss-descriptions.ts";
+import { firstOffsetOf } from "./records/overtaking.ts";
+import { copiesOf } from "./records/record-cases.ts";
+import { isResentInNewEpoch, type ReplayFinder } from "./records/repeats.ts";
+import type { CaseGroup } from "./records/tally.ts";
+import { offsetOf, type WatchedRecord, type WatchedTry } from "./records/watched-try.ts";
+import type { Evidence } from "./remarks.ts";
 
-/** The words for a group of records. */
-interface Phrases {
-  client: string;
-  /** `it` or `them`. */
-  them: string;
-  /** Begins a sentence about the example. */
-  first: string;
-  /** What the client got for a try: `the error NOT_LEADER_OR_FOLLOWER`, or `no response`. */
-  resultOf(batch: WriteTry): string;
-}
-
-type Description = Pick<WrittenFinding, "details" | "fix">;
-
-const AWAIT_SENDS = "Await each send() before the next one: kafkajs can't retry overlapping sends safely.";
 const RESEND_FIX =
   "Wait for the producer's own result before you send a record again. If you write what you consume, commit its offsets in a transaction.";
+const REPLAY_FIX =
+  "Commit the offsets of the input in the same transaction as the output. If at least once is enough, allow duplicates.";
 const MAX_FINDINGS = 20;
 
-const DESCRIPTIONS: Record<Harm | "unconfirmed", (example: WatchedRecord, phrases: Phrases) => Description> = {
-  lost({ tries, swallowed }, { client, them }) {
-    const { batch } = tries.at(-1)!;
-    return {
-      ...(swallowed
-        ? {
-            details: [
-              "It used the sequence numbers of an earlier batch again. The broker took the records for a retry, and confirmed them without storing them.",
-            ],
-            fix: behaviourOf(batch.client).mixesUpSends
-              ? AWAIT_SENDS
-              : "After a send has failed, close the producer and create a new one.",
-          }
-        : batch.acks !== 0
-          ? {
-              details: [`The client got a response that it takes for a success, but the broker didn't store ${them}.`],
-              fix: "Don't inject this error: a broker only sends it for a batch that it has stored.",
-            }
-          : {
-              details: [
-                `With acks=0, a producer counts a record as written when it's sent. The broker didn't get ${them}.`,
-              ],
-              fix: `${capital(change(batch.client, "acks"))} in ${client}, so that it notices a failure.`,
-            }),
-    };
-  },
+type Described = Harm | "unconfirmed" | "torn";
+
+const DESCRIPTIONS: Record<
+  Described,
+  (example: WatchedRecord, phrases: Phrases, replays: ReplayFinder) => Description
+> = {
+  lost: describeLoss,
+  torn: describeTear,
   givenUp({ tries }, { client, them, resultOf }) {
     const { batch } = tries.at(-1)!;
     const isInTransaction = batch.transaction !== undefined;
@@ -72,22 +46,14 @@ const DESCRIPTIONS: Record<Harm | "unconfirmed", (example: WatchedRecord, phrase
         : `Let ${client} retry, and flush it before the program ends. If a record still fails, handle the error that the producer reports.`,
     };
   },
-  writtenTwice(record, { client, them, first, resultOf }) {
+  writtenTwice(record, phrases, replays) {
     const copies = copiesOf(record);
-    const { batch } = copies[0]!;
     const places = groupsOf(copies, (copy) => copy.batch.partition).map((own) => {
-      const offsets = own.map((copy) => amount(offsetOfTry(copy) ?? -1));
+      const offsets = own.map((copy) => amount(offsetOf(copy) ?? -1));
       return `${own.length > 1 ? "the offsets" : "offset"} ${listed(offsets)} of ${own[0].batch.partition.name}`;
     });
-    return {
-      details: [
-        isConfirmed(batch)
-          ? `The broker had confirmed ${them}, but the same key and value came again after a failure. If that is on purpose, make each record unique.`
-          : `The broker had stored ${them}, but the client got ${resultOf(batch)} and sent ${them} again.`,
-        `${first} is at ${listed(places)}.`,
-      ],
-      fix: isResentByLibrary(copies) ? retryFix(batch, client) : RESEND_FIX,
-    };
+    const [cause, fix] = causeOfCopies(copies, phrases, replays);
+    return { details: [cause, `${phrases.first} is at ${listed(places)}.`], fix };
   },
   reordered(record, { client, first, resultOf }) {
     const [{ batch, overtakenAt }] = record.tries;
@@ -107,33 +73,42 @@ const DESCRIPTIONS: Record<Harm | "unconfirmed", (example: WatchedRecord, phrase
   }),
 };
 
-/** Returns a finding for each group of harmed records. */
-export function harmFindingsOf(tally: Tally, ledger: Ledger): WrittenFinding[] {
-  return tally.groups.flatMap((group) => findingOf(group, ledger) ?? []).slice(0, MAX_FINDINGS);
+/**
+ * Returns a finding for each group of harmed records. Harm that the tester allows is a note.
+ * @param remade the groups that have done no harm after all
+ */
+export function harmFindingsOf(evidence: Evidence, remade: readonly CaseGroup[]): WrittenFinding[] {
+  const groups = evidence.tally.groups.filter((group) => !remade.includes(group));
+  return groups.flatMap((group) => findingOf(group, evidence) ?? []).slice(0, MAX_FINDINGS);
 }
 
-function findingOf({ kind, count, example }: CaseGroup, { catalog, injected }: Ledger): WrittenFinding | undefined {
+function findingOf(
+  { kind, count, example }: CaseGroup,
+  { ledger, criteria, replays }: Evidence,
+): WrittenFinding | undefined {
+  const { catalog, injected } = ledger;
   const { client, partition } = example.tries[0].batch;
-  if (kind !== "unconfirmed" && !isHarm(kind)) return undefined;
-  const { details, fix } = DESCRIPTIONS[kind](example, {
-    client: theClient(client),
-    them: count === 1 ? "it" : "them",
-    first: count === 1 ? "It" : "The first of them",
-    resultOf: ({ errorCode, heard }) => {
-      if (heard === "error") return `the error ${catalog.findError(errorCode)?.name ?? errorCode}`;
-      return heard === "success" ? "no confirmation of the commit" : "no response";
+  if (!isDescribed(kind)) return undefined;
+  const { details, fix } = DESCRIPTIONS[kind](
+    example,
+    {
+      client: theClient(client),
+      them: count === 1 ? "it" : "them",
+      first: count === 1 ? "It" : "The first of them",
+      resultOf: ({ errorCode, heard }) => {
+        if (heard === "error") return `the error ${catalog.findError(errorCode)?.name ?? errorCode}`;
+        return heard === "success" ? "no confirmation of the commit" : "no response";
+      },
     },
-  });
-  const id = kind === "unconfirmed" ? "unconfirmed-writes" : HARMS[kind].id;
-  const summary =
-    kind === "unconfirmed"
-      ? `${capital(theClient(client))} got no confirmation for ${amountOf(count, "record")} that ${named("topic", partition.topic)} has`
-      : harmSummary(kind, { client, topic: partition.topic, count, isCertain: true });
+    replays,
+  );
+  const [id, summary] = headOf(kind, count, example);
+  const isNote = kind === "unconfirmed" || (kind !== "torn" && criteria.allowed.has(kind));
   const evidence = [...new Set(example.tries.map(({ batch }) => batch.exchange))].filter(Boolean).slice(0, 5);
   const rule = evidence.map((number) => injected.get(number)).find(Boolean);
   return {
     id,
-    severity: kind === "unconfirmed" ? "note" : "problem",
+    severity: isNote ? "note" : "problem",
     subjects: [partition.topic, client.name],
     summary,
     details: rule === undefined ? details : [...details, `kwire tap injected a fault here: ${rule}`],
@@ -144,8 +119,49 @@ function findingOf({ kind, count, example }: CaseGroup, { catalog, injected }: L
   };
 }
 
-function isHarm(kind: string): kind is Harm {
-  return kind in HARMS;
+function isDescribed(kind: string): kind is Described {
+  return kind in DESCRIPTIONS;
+}
+
+function headOf(kind: Described, count: number, { tries }: WatchedRecord): [id: WrittenFinding["id"], summary: string] {
+  const { client, partition } = tries[0].batch;
+  const [records, topic] = [amountOf(count, "record"), named("topic", partition.topic)];
+  if (kind === "unconfirmed")
+    return ["unconfirmed-writes", `${capital(theClient(client))} got no confirmation for ${records} that ${topic} has`];
+  if (kind === "torn")
+    return ["torn-transaction", `${capital(topic)} has ${records} that ${theClient(client)} never committed`];
+  const isTorn = kind === "lost" && tries.at(-1)!.outcome === "aborted";
+  return [
+    isTorn ? "torn-transaction" : HARMS[kind].id,
+    harmSummary(kind, { client, topic: partition.topic, count, isCertain: true }),
+  ];
+}
+
+function causeOfCopies(
+  copies: readonly WatchedTry[],
+  { client, them, resultOf }: Phrases,
+  replays: ReplayFinder,
+): [cause: string, fix: string] {
+  const [first, second] = copies as [WatchedTry, WatchedTry];
+  const { batch } = first;
+  if (isResentInNewEpoch(first, second))
+    return [
+      `The producer raised its epoch, and sent ${them} again with the same timestamps. A broker only recognizes a retry within one epoch.`,
+      "Use transactions, or let consumers skip a record that they have seen.",
+    ];
+  const isByLibrary = isResentByLibrary(copies);
+  const replay = isConfirmed(batch) && !batch.hasFailedSibling ? replays.between(first, second) : undefined;
+  if (replay && (replay.isUncommitted || !isByLibrary))
+    return [
+      `${capital(named("group", replay.group))} read its input again, and then the same keys and values came again.`,
+      REPLAY_FIX,
+    ];
+  return [
+    isConfirmed(batch)
+      ? `The broker had confirmed ${them}, but the same key and value came again after a failure. If that is on purpose, make each record unique.`
+      : `The broker had stored ${them}, but the client got ${resultOf(batch)} and sent ${them} again.`,
+    isByLibrary ? retryFix(batch, client) : RESEND_FIX,
+  ];
 }
 
 /** Whether the client library sent the second copy, rather than the application. */

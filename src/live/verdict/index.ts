@@ -1,9 +1,10 @@
 /** Says whether the records that passed a tap have survived. @module */
 
-export { type Judgement, type Trial, verdictTitle } from "./judge.ts";
+export { type Judgement, verdictTitle } from "./judge.ts";
 export type { LogAccess, LogConnection } from "./log/log-access.ts";
 export { type Criteria, parseTimeLimit, readPlan, type TypedPlan } from "./plan/read-plan.ts";
 export { PLAN_KEYS, type TestPlan } from "./plan/test-plan.ts";
+export type { Trial } from "./rule-remarks.ts";
 export type { TapReport } from "./tap-report.ts";
 export { TapWatch } from "./tap-watch.ts";
 export { WRITE_APIS, type WriteObserver } from "./write-observer.ts";

@@ -1,18 +1,21 @@
 import { sumOf } from "../../core/collections/index.ts";
-import { amountOf, listed } from "../../core/text/index.ts";
-import {
-  type DiagnosisReport,
-  HARMS,
-  type Harm,
-  theClient,
-  type WrittenFinding,
-} from "../../traffic/diagnosis/index.ts";
-import { flowsOf, type Ledger } from "../../traffic/ledger/index.ts";
-import type { ArmedRule } from "../faults/index.ts";
+import { amountOf, delay, listed, quoted } from "../../core/text/index.ts";
+import type { DiagnosisReport, WrittenFinding } from "../../traffic/diagnosis/index.ts";
+import { checkExpectations } from "./expectations/check-expectations.ts";
+import { namesIn } from "./expectations/expected-ranges.ts";
+import { groupRemarks } from "./groups/group-remarks.ts";
+import { groupWorkOf } from "./groups/group-work.ts";
+import { Replays } from "./groups/replays.ts";
 import { harmFindingsOf } from "./harm-findings.ts";
-import type { Tally } from "./tally.ts";
+import type { LogComparison } from "./log/log-comparison.ts";
+import { logRemarks, restsOnLog } from "./log-remarks.ts";
+import { fitsAny, unusedName } from "./plan/name-patterns.ts";
+import { countsOf, recordRemarks } from "./record-remarks.ts";
+import type { CaseGroup } from "./records/tally.ts";
+import type { Evidence, Remark, TestRun } from "./remarks.ts";
+import { ruleRemarks, type Trial } from "./rule-remarks.ts";
 import type { TapReport } from "./tap-report.ts";
-import type { WriteLog } from "./write-log.ts";
+import { findingRemarks, wireFindingsOf } from "./wire-findings.ts";
 
 /** A verdict, with the details that the command prints. */
 export interface Judgement extends Omit<TapReport, "findings" | "faults" | "seed" | "summary"> {
@@ -21,48 +24,42 @@ export interface Judgement extends Omit<TapReport, "findings" | "faults" | "seed
   limits: string[];
 }
 
-/** What the tap itself knows. */
-export interface Trial {
-  readonly rules: readonly ArmedRule[];
-  readonly seed: number;
-  /** The node IDs of the brokers that clients were told about. */
-  readonly nodeIds: readonly number[];
+/** What is known at the end of a test. */
+interface Ending {
+  /** How long the test took. */
+  elapsedMs: number;
+  log?: LogComparison;
 }
 
-/** Says whether the records have survived the faults. */
-export function judge(writes: WriteLog, ledger: Ledger, diagnosis: DiagnosisReport, trial: Trial): Judgement {
-  const tally = writes.tally();
-  const truncated = sumOf(flowsOf(ledger), ({ lost }) => lost?.value ?? 0);
-  const records: TapReport["records"] = {
-    sent: tally.sent,
-    stored: Math.max(tally.stored - truncated, 0),
-    lost: tally.countOf("lost") + truncated,
-    givenUp: tally.countOf("givenUp"),
-    writtenTwice: tally.countOf("writtenTwice"),
-    reordered: tally.countOf("reordered"),
-    unconfirmed: tally.countOf("unconfirmed"),
-  };
-  const failures = [
-    ...harmIn(records),
-    ...skipsIn(diagnosis, ledger),
-    ...trial.rules.flatMap((rule) => (rule.hits > 0 ? [] : missOf(rule, trial, ledger))),
+/** Says whether the records have survived the faults, and whether the expectations are met. */
+export function judge(run: TestRun, diagnosis: DiagnosisReport, trial: Trial, ending: Ending): Judgement {
+  const evidence = evidenceOf(run, ending.log);
+  const records = countsOf(evidence);
+  const expectations = checkExpectations(evidence);
+  const remade = remadeIn(evidence, expectations);
+  const findings = wireFindingsOf(diagnosis.findings, evidence);
+  const remarks = [
+    ...criteriaRemarks(run, ending.elapsedMs),
+    ...recordRemarks(
+      evidence,
+      records,
+      sumOf(remade, ({ count }) => count),
+    ),
+    ...expectations.map(expectationRemark),
+    ...findingRemarks(findings, evidence, records.lost),
+    ...groupRemarks(evidence),
+    ...logRemarks(evidence),
+    ...ruleRemarks(trial, run),
   ];
-  const gaps = [...gapsIn(writes, ledger)];
-  const doubts = [...doubtsIn(writes, tally, diagnosis, records)];
-  // With a gap, even harm is uncertain, because the gap may hide a retry.
-  const verdict = gaps.length > 0 || (failures.length === 0 && doubts.length > 0) ? "unknown" : verdictOf(failures);
-  const limits = [...(verdict === "failed" ? doubts : []), ...limitsOf(writes, tally, ledger)];
+  const { verdict, reasons, checked, limits } = weigh([...idleRemarks(evidence), ...remarks]);
   return {
     verdict,
-    reasons: verdict === "unknown" ? [...gaps, ...doubts, ...failures] : failures,
-    basis: "wire",
-    checked: [],
-    expectations: [],
+    reasons,
+    basis: restsOnLog(evidence) ? "log" : "wire",
+    checked,
+    expectations,
     records,
-    findings: [
-      ...harmFindingsOf(tally, ledger),
-      ...diagnosis.findings.filter((finding) => !isLeftOut(finding, ledger)),
-    ],
+    findings: [...harmFindingsOf(evidence, remade), ...findings],
     limits,
     notChecked: [...limits, ...diagnosis.notChecked],
     flows: diagnosis.flows,
@@ -70,93 +67,60 @@ export function judge(writes: WriteLog, ledger: Ledger, diagnosis: DiagnosisRepo
 }
 
 /** `Verdict: failed`. A pass says what it leaves out. */
-export function verdictTitle({
-  verdict,
-  basis,
-  findings,
-}: Pick<TapReport, "verdict" | "basis"> & { findings: readonly { severity: string }[] }): string {
+export function verdictTitle({ verdict, basis, findings }: Pick<TapReport, "verdict" | "basis" | "findings">): string {
   if (verdict !== "passed") return `Verdict: ${verdict}`;
   const problems = findings.filter(({ severity }) => severity === "problem").length;
   const title = basis === "wire" ? "Verdict: passed on the wire alone" : "Verdict: passed";
   return problems > 0 ? `${title}, with ${amountOf(problems, "problem")} that it doesn't cover` : title;
 }
 
-/** An error from which the client recovered isn't news if the tap injected it. */
-function isLeftOut({ id, severity, evidence }: WrittenFinding, { injected }: Ledger): boolean {
-  return id === "persistent-error" && severity === "note" && evidence.every((number) => injected.has(number));
+function evidenceOf(run: TestRun, log: LogComparison | undefined): Evidence {
+  const { ledger, consumers, history, start } = run;
+  const groups = groupWorkOf(ledger, consumers, history.batches);
+  const replays = new Replays(groups);
+  const outcomes = history.outcomes();
+  log?.compare(outcomes, start);
+  return { ...run, groups, replays, log, tally: history.tally(outcomes, replays) };
 }
 
-function verdictOf(failures: readonly string[]): "passed" | "failed" {
-  return failures.length > 0 ? "failed" : "passed";
+function weigh(remarks: readonly Remark[]): Pick<Judgement, "verdict" | "reasons" | "checked" | "limits"> {
+  const textsOf = (...kinds: Remark[0][]): string[] =>
+    kinds.flatMap((wanted) => remarks.filter(([kind]) => kind === wanted).map(([, text]) => text));
+  const checked = textsOf("checked");
+  if (textsOf("gap").length === 0 && textsOf("failure").length > 0)
+    return { verdict: "failed", reasons: textsOf("failure"), checked, limits: textsOf("doubt", "limit") };
+  const reasons = textsOf("gap", "doubt", "failure");
+  return { verdict: reasons.length > 0 ? "unknown" : "passed", reasons, checked, limits: textsOf("limit") };
 }
 
-function recordsWere(count: number): string {
-  return `${amountOf(count, "record")} ${count === 1 ? "was" : "were"}`;
+function* idleRemarks({ ledger, exchangesBefore, tally, consumers }: Evidence): Generator<Remark> {
+  if (ledger.exchanges === exchangesBefore && tally.sent === 0)
+    yield ["doubt", "No client used the tap. Give yours the tap's address as its bootstrap server."];
+  else if (tally.sent === tally.countOf("unopened") && consumers.fetched === 0)
+    yield ["doubt", "No record was stored or fetched through the tap, so there was nothing to check."];
 }
 
-function harmIn(records: TapReport["records"]): string[] {
-  return Object.entries(HARMS).flatMap(([harm, { label }]) => {
-    const count = records[harm as Harm];
-    return count > 0 ? `${recordsWere(count)} ${label}.` : [];
-  });
+function* criteriaRemarks(run: TestRun, elapsedMs: number): Generator<Remark> {
+  const { timeLimitMs, topics } = run.criteria;
+  if (timeLimitMs !== undefined && elapsedMs >= timeLimitMs)
+    yield ["failure", `The test didn't finish within its time limit of ${delay(timeLimitMs)}.`];
+  if (topics.length === 0) return;
+  const unused = unusedName("topic", topics, namesIn(run).topics);
+  yield unused
+    ? ["failure", unused]
+    : ["limit", `Topics other than ${listed(topics.map(quoted))} and those in expectations.`];
 }
 
-/** Records that a consumer jumps over because of a fault are lost to it. Without a fault, the jump may be on purpose. */
-function skipsIn({ findings }: DiagnosisReport, { injected }: Ledger): string[] {
-  return findings
-    .filter(({ id, severity }) => severity === "problem" && (id === "skipped-records" || id === "offset-reset"))
-    .filter(({ evidence }) => evidence.some((number) => injected.has(number)))
-    .map(({ summary }) => `${summary}.`);
+function expectationRemark({ expectation, verdict, detail }: TapReport["expectations"][number]): Remark {
+  if (verdict === "passed") return ["checked", `"${expectation}" is met. ${detail}`];
+  if (verdict === "failed") return ["failure", `"${expectation}" isn't met. ${detail}`];
+  return ["doubt", `"${expectation}" can't be checked. ${detail}`];
 }
 
-/** A test whose fault didn't happen has shown nothing. */
-function missOf({ rule, matches, parsed: { brokers, kind } }: ArmedRule, { nodeIds }: Trial, ledger: Ledger): string {
-  const start = `The rule \`${rule}\` never hit`;
-  if (ledger.exchanges === 0) return `${start}: no client used the tap.`;
-  if (nodeIds.length > 0 && brokers?.every((id) => !nodeIds.includes(id)))
-    return `${start}: the cluster only has the node ${nodeIds.length === 1 ? "ID" : "IDs"} ${listed(nodeIds)}.`;
-  if (kind.isOutage) return `${start}: no client used the broker at that time. Let your program run for longer.`;
-  if (matches === 0) return `${start}: no request matched it.`;
-  return `${start}: only ${amountOf(matches, "request")} matched it.`;
-}
-
-function* gapsIn(writes: WriteLog, { overflows }: Ledger): Generator<string> {
-  if (overflows.length > 0) yield `There were too many ${listed(overflows)} to follow them all. Run a smaller test.`;
-  if (writes.hasGaps) yield "The tap had to drop events, or couldn't read a write. Run a smaller test.";
-  if (writes.hasUnreadable)
-    yield "Some records can't be read: they are damaged, have a format before Kafka 0.11, or their batch is larger than 8 MiB.";
-}
-
-function* doubtsIn(
-  { cutOff }: WriteLog,
-  tally: Tally,
-  { findings }: DiagnosisReport,
-  { lost }: TapReport["records"],
-): Generator<string> {
-  const unanswered = tally.countOf("unanswered");
-  const aborted = tally.countOf("aborted");
-  const ambiguous = tally.countOf("ambiguous");
-  if (unanswered > 0)
-    yield `No broker has said whether it stored ${amountOf(unanswered, "record")}. With idempotence, the retry shows that.`;
-  if (aborted > 0)
-    yield `A transaction with ${amountOf(aborted, "record")} was aborted after an outage or a late response. The tap can't tell whether that was on purpose.`;
-  if (ambiguous > 0)
-    yield `After a failure, ${amountOf(ambiguous, "record")} had the key and value of another one. If your records are unique, those are duplicates. Otherwise make each record unique.`;
-  for (const client of cutOff)
-    yield `A connection of ${theClient(client)} was closed. With acks=0, records in a closed connection are lost without a trace.`;
-  if (lost === 0 && findings.some(({ id }) => id === "lost-writes"))
-    yield "A broker gave out the offsets of confirmed records again. They may be lost.";
-}
-
-function* limitsOf(writes: WriteLog, tally: Tally, { exchanges }: Ledger): Generator<string> {
-  if (exchanges === 0)
-    yield "Everything: no client used the tap. Give yours the tap's address as its bootstrap server.";
-  else if (writes.hadTrouble && tally.sent > 0)
-    yield "Records that a producer gave up or reordered before it sent them. Let your program fail if a send fails.";
-  if (writes.hasAcks0) yield "Whether a broker stored what it got with acks=0: it doesn't respond.";
-  if (writes.table.wasCrowded)
-    yield "Whether a producer sent confirmed records again: there were too many to remember for long.";
-  const repeated = tally.countOf("repeated");
-  if (repeated > 0)
-    yield `Whether your application sent a record again itself: ${amountOf(repeated, "record")} with equal keys and values count as different ones.`;
+/** If each input has its output, the service has made another record for each one that it gave up. */
+function remadeIn({ criteria, tally }: Evidence, results: TapReport["expectations"]): CaseGroup[] {
+  const outputs = criteria.expectations.flatMap((one, i) =>
+    one.kind === "each" && results[i]!.verdict === "passed" ? one.outputs : [],
+  );
+  return tally.groups.filter(({ kind, topic }) => kind === "givenUp" && fitsAny(topic, outputs));
 }

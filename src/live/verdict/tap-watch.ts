@@ -5,10 +5,18 @@ import { reportOf, toDiagnosis } from "../../traffic/diagnosis/index.ts";
 import type { ClientConnection, TopicNames, TrafficEvent } from "../../traffic/dissect/index.ts";
 import { Ledger } from "../../traffic/ledger/index.ts";
 import type { Faults } from "../faults/index.ts";
-import { type Judgement, judge, type Trial } from "./judge.ts";
+import { GroupWatch } from "./groups/group-watch.ts";
+import { groupWorkOf } from "./groups/group-work.ts";
+import { Replays } from "./groups/replays.ts";
+import { type Judgement, judge } from "./judge.ts";
+import { lastRead } from "./last-read.ts";
 import type { LogAccess } from "./log/log-access.ts";
-import { type Criteria, readPlan, type TypedPlan } from "./plan/read-plan.ts";
+import { type Criteria, isJudged, readPlan, type TypedPlan } from "./plan/read-plan.ts";
 import { PLAN_KEYS } from "./plan/test-plan.ts";
+import { truncationsIn } from "./record-remarks.ts";
+import { RecordHistory } from "./records/record-history.ts";
+import type { TestRun } from "./remarks.ts";
+import type { Trial } from "./rule-remarks.ts";
 import type { TapReport } from "./tap-report.ts";
 import { WriteLog } from "./write-log.ts";
 import type { WriteObserver } from "./write-observer.ts";
@@ -18,21 +26,32 @@ export class TapWatch {
   readonly ledger: Ledger;
   readonly writes: WriteLog;
   readonly summarizer: Summarizer = new Summarizer();
-
-  criteria: Criteria = readPlan({}).criteria;
+  /** The current test. */
+  run: TestRun;
+  #clientsLogIn = false;
   readonly #hasSummary: boolean;
 
   /** @param hasSummary pass false to save time, if you don't call `report` */
   constructor(names: TopicNames, hasSummary = true) {
     this.#hasSummary = hasSummary;
     this.ledger = new Ledger(defaultCatalog(), names, { seesBrokers: true });
-    this.writes = new WriteLog(this.ledger);
+    this.run = newRun(this.ledger, readPlan({}).criteria);
+    this.writes = new WriteLog(this.ledger, this.run.history);
+    this.writes.isFollowed = (topic) => isJudged(topic, this.run.criteria);
+    this.ledger.commits.onAccept = (entry, client) => this.run.consumers.addCommit(entry, client);
+    this.ledger.readers.listeners.push((reader, fetched, _end, exchange) =>
+      this.run.consumers.addFetched(reader, fetched, exchange),
+    );
   }
 
   add(event: TrafficEvent): void {
     this.ledger.add(event);
     this.writes.add(event);
-    if (this.#hasSummary && event.kind === "exchange") this.summarizer.add(event.exchange);
+    if (event.kind === "refused") this.run.consumers.addOutage(event.time / 1e6);
+    if (event.kind !== "exchange") return;
+    this.run.consumers.addExchange(event.exchange);
+    this.#clientsLogIn ||= event.exchange.apiName === "SaslHandshake" && event.exchange.errors.length === 0;
+    if (this.#hasSummary) this.summarizer.add(event.exchange);
   }
 
   watchWrites(connection: ClientConnection): WriteObserver {
@@ -41,11 +60,13 @@ export class TapWatch {
 
   addOutage(time: number): void {
     this.writes.addOutage(time / 1e6);
+    this.run.consumers.addOutage(time / 1e6);
   }
 
   /** Starts a new verdict. */
   begin(criteria: Criteria): void {
-    this.criteria = criteria;
+    this.run = newRun(this.ledger, criteria);
+    this.writes.history = this.run.history;
   }
 
   /**
@@ -66,14 +87,17 @@ export class TapWatch {
     this.begin(criteria);
   }
 
-  /** Gives the last verdict of a test. */
-  async conclude(trial: Trial, _access: LogAccess): Promise<Judgement> {
-    return this.judge(trial);
+  /** Reads the log, and judges the test. You can call it again later. */
+  async conclude({ rules, seed, nodeIds }: Trial, access: LogAccess): Promise<Judgement> {
+    const { run } = this;
+    const elapsedMs = elapsedIn(run);
+    const log = await lastRead(run, access, this.#clientsLogIn);
+    return judge(run, reportOf(this.ledger), { rules, seed, nodeIds }, { elapsedMs, log });
   }
 
-  /** Judges the traffic so far. You can call it again later. */
+  /** Judges the traffic so far, from the wire alone. */
   judge(trial: Trial): Judgement {
-    return judge(this.writes, this.ledger, reportOf(this.ledger), trial);
+    return judge(this.run, reportOf(this.ledger), trial, { elapsedMs: elapsedIn(this.run) });
   }
 
   /** Returns the same for programs. */
@@ -102,4 +126,23 @@ export class TapWatch {
       summary: structuredClone(this.summarizer.summary),
     };
   }
+}
+
+function newRun(ledger: Ledger, criteria: Criteria): TestRun {
+  const consumers = new GroupWatch(ledger);
+  const history: RecordHistory = new RecordHistory(() => new Replays(groupWorkOf(ledger, consumers, history.batches)));
+  const start = Date.now() / 1000;
+  return {
+    criteria,
+    ledger,
+    history,
+    consumers,
+    start,
+    exchangesBefore: ledger.exchanges,
+    lostBefore: truncationsIn(ledger),
+  };
+}
+
+function elapsedIn({ start }: TestRun): number {
+  return Date.now() - 1000 * start;
 }

@@ -1,38 +1,41 @@
+import { behaviourOf } from "../../causes/advice/index.ts";
 import { sumOf } from "../../core/collections/index.ts";
 import type { ClientConnection, Closing, Exchange, TrafficEvent } from "../../traffic/dissect/index.ts";
 import {
   isConfirmed,
+  isIdempotent,
   LATE_SECONDS,
   type Ledger,
+  type Partition,
   RESEND_SECONDS,
   type SeenClient,
   startOf,
   TIMEOUT_SECONDS,
 } from "../../traffic/ledger/index.ts";
-import { AbortReasons, stepOf } from "./abort-reasons.ts";
 import { ConnectionWrites, type Write } from "./connection-writes.ts";
-import { RecentBatches } from "./recent-batches.ts";
-import { RecordTable } from "./record-table.ts";
-import type { Tally } from "./tally.ts";
-import type { Sender, WatchedBatch } from "./watched-try.ts";
+import { AbortReasons, stepOf } from "./records/abort-reasons.ts";
+import type { RecordHistory } from "./records/record-history.ts";
+import type { Sender, WatchedBatch } from "./records/watched-try.ts";
 import { WRITE_APIS, type WriteObserver } from "./write-observer.ts";
+
+const MAX_UNCONFIRMED = 20;
 
 /** Follows each batch on both sides of the tap, and notes when something goes wrong. */
 export class WriteLog {
-  /** The clients with acks=0 whose connection was closed. They may have written more into it. */
-  readonly cutOff: Set<SeenClient> = new Set();
-  hasAcks0 = false;
-  readonly table: RecordTable = new RecordTable();
+  /** Gets the batches. Each test has its own. */
+  history: RecordHistory;
+  /** Batches of other topics are left out. */
+  isFollowed: (topic: string) => boolean = () => true;
   readonly #ledger: Ledger;
-  readonly #recent = new RecentBatches(this.table);
   readonly #aborts: AbortReasons;
   readonly #connections = new Map<number, ConnectionWrites>();
   readonly #senders = new WeakMap<SeenClient, Sender>();
-  #hasMissed = false;
-  #hasUnreadable = false;
+  /** The latest batches that are stored without a confirmation. */
+  readonly #unconfirmed = new WeakMap<Partition, WatchedBatch[]>();
 
   /** @param ledger must have `seesBrokers`, and get each event first */
-  constructor(ledger: Ledger) {
+  constructor(ledger: Ledger, history: RecordHistory) {
+    this.history = history;
     this.#ledger = ledger;
     this.#aborts = new AbortReasons(ledger);
   }
@@ -46,30 +49,10 @@ export class WriteLog {
     return sumOf([...this.#connections.values()], (own) => (own.hasClient ? 0 : own.underwayCount));
   }
 
-  /** Whether anything has gone wrong, or a rule has hit. */
-  get hadTrouble(): boolean {
-    return this.#recent.readsAll;
-  }
-
-  /** Whether it has missed or forgotten something. */
-  get hasGaps(): boolean {
-    return this.#hasMissed || this.table.isFull;
-  }
-
-  get hasUnreadable(): boolean {
-    return this.#hasUnreadable || this.table.hasUnreadable;
-  }
-
-  /** Says what has become of the records so far. */
-  tally(): Tally {
-    this.#readOpenBatches();
-    return this.table.tally();
-  }
-
   /** Returns the observer of a new connection. */
   watch({ id }: ClientConnection): WriteObserver {
-    const writes = new ConnectionWrites({
-      settle: (write) => this.#settle(write),
+    const writes: ConnectionWrites = new ConnectionWrites({
+      settle: (write) => this.#settle(write, writes),
       abandon: ({ sentAt }) => this.#addFailure(sentAt),
       end: () => this.#connections.delete(id),
     });
@@ -95,16 +78,16 @@ export class WriteLog {
     // If only the tap's own end stops a write, it has no result.
     if (how !== "capture-ended") writes.dropHeld();
     if (by !== "broker") return;
-    if (writes.acks0) this.cutOff.add(writes.acks0.client);
+    if (writes.acks0) this.history.cutOff.add(writes.acks0.client);
     this.addOutage(time / 1e6);
   }
 
   #addRequest(exchange: Exchange): void {
     const { connection, correlationId, apiKey, apiName, sent, injected } = exchange;
-    if (injected !== undefined) this.#addTrouble();
+    if (injected !== undefined) this.history.hadTrouble = true;
     this.#aborts.addRequest(exchange);
     if (!WRITE_APIS.has(apiKey)) return;
-    if (!sent.isComplete || sent.isTooLarge) this.#hasMissed = true;
+    if (!sent.isComplete || sent.isTooLarge) this.history.hasMissed = true;
     const writes = this.#connections.get(connection.id)!;
     const sentAt = startOf(exchange);
     // This may be the retry of a client that has timed out, and keeps its connection.
@@ -119,15 +102,15 @@ export class WriteLog {
     const batches: WatchedBatch[] = [];
     for (const [write, records] of this.#ledger.producers.lastSent) {
       const { client, broker, head, acks, transaction } = write;
-      if (head.size !== records.length) this.#hasUnreadable = true;
+      const isFollowed = this.isFollowed(write.partition.topic);
+      if (isFollowed && head.size !== records.length) this.history.hasDamaged = true;
       if (head.count === 0) continue;
       const sender = this.#senderOf(client, broker, writes);
       const trouble = transaction && this.#aborts.of(transaction);
-      const batch: WatchedBatch = { write, sender, bytes: undefined, isSettled: false, trouble };
+      const batch: WatchedBatch = { write, sender, row: -1, isSettled: false, trouble };
       trouble?.pending.add(stepOf(write));
-      this.hasAcks0 ||= acks === 0;
-      if (acks === 0) writes.acks0 = write;
-      this.#recent.begin(batch, records);
+      if (isFollowed && acks === 0) writes.acks0 = write;
+      if (isFollowed) this.history.add(batch, records);
       batches.push(batch);
     }
     return batches;
@@ -146,8 +129,8 @@ export class WriteLog {
 
   #addExchange(exchange: Exchange): void {
     const { apiKey, outcome, injected } = exchange;
-    if (outcome === "not-captured") this.#hasMissed = true;
-    if (injected !== undefined) this.#addTrouble();
+    if (outcome === "not-captured") this.history.hasMissed = true;
+    if (injected !== undefined) this.history.hadTrouble = true;
     if (isFailure(exchange)) this.#addFailedExchange(exchange);
     this.#aborts.addExchange(exchange);
     if (WRITE_APIS.has(apiKey)) this.#connections.get(exchange.connection.id)?.heard(exchange);
@@ -160,28 +143,33 @@ export class WriteLog {
     this.#addFailure(startOf(exchange), this.#ledger.end + (groups.length > 0 ? RESEND_SECONDS : 0));
   }
 
-  #settle({ batches }: Write): void {
+  #settle({ batches }: Write, { models }: ConnectionWrites): void {
     for (const batch of batches) {
       if (!isConfirmed(batch.write) || batch.write.fate !== "stored") this.#addFailure(batch.write.sentAt);
-      this.#recent.settle(batch);
+      batch.isSettled = true;
+      this.#confirmEarlier(batch);
+      this.history.batches.shrink(batch, models);
+    }
+  }
+
+  /** A broker only accepts a sequence number after all lower ones. Some libraries then count those as written too. */
+  #confirmEarlier(batch: WatchedBatch): void {
+    const { write } = batch;
+    if (!isIdempotent(write) || write.transaction || !behaviourOf(write.client).confirmsEarlierBatches) return;
+    const earlier = this.#unconfirmed.get(write.partition) ?? [];
+    if (!isConfirmed(write))
+      return void this.#unconfirmed.set(write.partition, [...earlier.slice(-MAX_UNCONFIRMED), batch]);
+    for (const other of earlier) {
+      const { producerId, producerEpoch, baseSequence } = other.write.head;
+      const isSameProducer = producerId === write.head.producerId && producerEpoch === write.head.producerEpoch;
+      other.isImplied ||= isSameProducer && baseSequence < write.head.baseSequence;
     }
   }
 
   /** Notes a time in which a client may have seen a failure. */
   #addFailure(since: number, until: number = this.#ledger.end): void {
-    this.#addTrouble();
-    this.table.failures.add(since, until);
-  }
-
-  #addTrouble(): void {
-    if (this.#recent.readsAll) return;
-    this.#recent.startReading();
-    this.#readOpenBatches();
-  }
-
-  #readOpenBatches(): void {
-    for (const { open } of this.#connections.values())
-      for (const { batches } of open) for (const batch of batches) this.#recent.read(batch);
+    this.history.hadTrouble = true;
+    this.history.table.failures.add(since, until);
   }
 }
 

@@ -71,7 +71,7 @@ export class Ledger {
     this.commits = new Commits(this.partitions, this.readers);
     this.probe = new ProbeFacts(catalog, this.cluster, this.partitions);
     this.activities = new Activities(this.producers, this.gaps, this.blackouts);
-    this.readers.onFetched = this.activities.addFetched.bind(this.activities);
+    this.readers.listeners.push(this.activities.addFetched.bind(this.activities));
     this.assignments.onBegin = this.activities.addAssignment.bind(this.activities);
     this.producers.transactions.onEnd = (id, state, exchange) => this.commits.addEnd(id, state, exchange);
   }

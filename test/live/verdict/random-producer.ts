@@ -27,7 +27,7 @@ interface Options {
 export function produce(seed: number, options: Options = {}) {
   const { rules = RULES.filter((_, i) => (seed >> i) % 2 === 1), batchCount = 60, isIdempotent = false } = options;
   const [inFlight, retries, keepsTimestamps] = [seed % 2 && !isIdempotent ? 3 : 1, [0, 1, 99][seed % 3]!, seed % 5 < 3];
-  const { connect, pass, report, broker, clock } = scene(rules, seed, options.listeners);
+  const { connect, pass, report, finalReport, broker, clock } = scene(rules, seed, options.listeners);
   const confirmed = new Set<string>();
   let queue = Array.from({ length: batchCount }, (_, i) => ({
     values: [`${2 * i}`, `${2 * i + 1}`],
@@ -54,5 +54,5 @@ export function produce(seed: number, options: Options = {}) {
     queue = [...failed.filter(({ tries }) => tries <= retries), ...queue];
     pass(5);
   }
-  return { connect, pass, report, log: broker.logs[0]!, confirmed };
+  return { connect, pass, report, finalReport, log: broker.logs[0]!, confirmed };
 }

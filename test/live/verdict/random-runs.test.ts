@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import { produce } from "./random-producer.ts";
 
-test("in 384 random runs, the counts are those of the broker's log", () => {
+test("in 384 random runs, the counts are those of the broker's log", async () => {
   const harms = new Set<string>();
   for (let seed = 0; seed < 384; seed++) {
-    const { report, log, confirmed } = produce(seed);
+    const { report, finalReport, log, confirmed } = produce(seed);
     const { records } = report();
     const stored = [...new Set(log)];
     const expected = {
@@ -18,6 +18,7 @@ test("in 384 random runs, the counts are those of the broker's log", () => {
       unconfirmed: stored.filter((value) => !confirmed.has(value)).length,
     };
     expect(records, `seed ${seed}`).toEqual(expected);
+    expect(await finalReport(), `seed ${seed}`).toMatchObject({ basis: "log", records: expected });
     for (const [name, count] of Object.entries(expected)) if (count > 0) harms.add(name);
   }
   expect([...harms].sort()).toEqual(["givenUp", "reordered", "sent", "stored", "unconfirmed", "writtenTwice"]);

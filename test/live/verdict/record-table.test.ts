@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { RecordTable } from "../../../src/live/verdict/record-table.ts";
-import type { WatchedBatch } from "../../../src/live/verdict/watched-try.ts";
-import { batchBytes, range } from "../../traffic/ledger/batches.ts";
+import { RecordTable } from "../../../src/live/verdict/records/record-table.ts";
+import type { WatchedBatch } from "../../../src/live/verdict/records/watched-try.ts";
+import { range } from "../../traffic/ledger/batches.ts";
 
 const client = { key: "c" };
 const [orders, clicks] = ["orders", "clicks"].map((topic) => ({ topic, name: `${topic}-0` }));
@@ -18,16 +18,16 @@ function read(
   const facts = { client, partition: orders, head: { count: 1, producerId: -1 }, heard: "success", fate: "stored" };
   const write = { number: sentAt, sentAt, endedAt: sentAt, ...facts, ...changes };
   const batch = { write, sender: { isShared: false }, isSettled: true, ...watched } as unknown as WatchedBatch;
-  table.read(batch, batchBytes(0, { length: 1, value, timestamp: 1000 * sentAt }));
+  const unknown = { outcome: undefined, foundAt: undefined, singlesBefore: 0, overtakenAt: Number.POSITIVE_INFINITY };
+  table.add([{ batch: batch.write, watched: batch, index: 0, content: value, timestamp: 1000 * sentAt, ...unknown }]);
   return table;
 }
 
 describe("after a sweep, a record", () => {
   /** Sends a record at second 10, another one that causes the sweep, and the first one again. */
-  function sentAfter(changes: object, watched: object, failure: number | undefined, sweepTime = 11): number {
+  function sentAfter(changes: object, watched: object): number {
     const table = new RecordTable(6);
-    if (failure !== undefined) table.failures.add(failure, failure);
-    read(read(table, 10, 1, { hasFailedSibling: true, ...changes }, watched), sweepTime, 2);
+    read(read(table, 10, 1, { hasFailedSibling: true, ...changes }, watched), 11, 2);
     table.failures.add(50, 50);
     return read(table, 60, 1).tally().sent;
   }
@@ -36,37 +36,32 @@ describe("after a sweep, a record", () => {
   const open = { transaction: { ...aborted.transaction, state: "open" } };
   const because = (abort: string): object => ({ trouble: { abort, producer: {} } });
 
-  test.each<[string, object, object, number | undefined, number | undefined, boolean]>([
-    ["is forgotten if it is confirmed", {}, {}, undefined, undefined, false],
-    ["is kept if it has failed", FAILED, {}, undefined, undefined, true],
-    ["is kept while its result is open", {}, { isSettled: false }, undefined, undefined, true],
-    ["is kept a second after a failure", {}, {}, 9, undefined, true],
-    ["is kept a second before one", {}, {}, 11, undefined, true],
-    ["isn't kept for a failure long before", {}, {}, 8, undefined, false],
-    ["isn't kept for 30 s", {}, {}, 10, 40, false],
-    ["is forgotten after an abort on purpose", aborted, because("chosen"), undefined, undefined, false],
-    ["is kept after a forced one", aborted, because("forced"), undefined, undefined, true],
-    ["is kept until that abort is done", open, because("chosen"), undefined, undefined, true],
-  ])("%s", (_, changes, watched, failure, sweepTime, isKept) => {
-    expect(sentAfter(changes, watched, failure, sweepTime)).toBe(isKept ? 2 : 3);
+  test.each<[string, object, object, boolean]>([
+    ["is forgotten if it is confirmed", {}, {}, false],
+    ["is kept if it has failed", FAILED, {}, true],
+    ["is kept while its result is open", {}, { isSettled: false }, true],
+    ["is forgotten after an abort on purpose", aborted, because("chosen"), false],
+    ["is kept after a forced one", aborted, because("forced"), true],
+    ["is kept until that abort is done", open, because("chosen"), true],
+  ])("%s", (_, changes, watched, isKept) => {
+    expect(sentAfter(changes, watched)).toBe(isKept ? 2 : 3);
   });
 });
 
 test.each([
   [2, false],
   [3, true],
-])("%i confirmed records near a failure crowd a table for 12: %s", (count, wasCrowded) => {
-  const table = new RecordTable(6);
-  table.failures.add(0, 9);
-  for (const i of range(2 * count)) read(table, i < count ? i : 20 + i, i);
-  expect([table.wasCrowded, table.isFull, table.tally().stored]).toEqual([wasCrowded, false, 2 * count]);
+])("%i confirmed records crowd a table for 12: %s", (count, wasCrowded) => {
+  const table = new RecordTable(12);
+  for (const i of range(count)) read(table, i, i);
+  expect([table.wasCrowded, table.isFull, table.tally().stored]).toEqual([wasCrowded, false, count]);
 });
 
 test.each([
   [12, false, 12],
-  [14, true, 0],
+  [13, true, 0],
 ])("%i failed records fill a table for 12: %s", (count, isFull, sent) => {
-  const table = new RecordTable(6);
+  const table = new RecordTable(12);
   for (const i of range(count)) read(table, i, i, FAILED);
   expect([table.isFull, table.tally().sent]).toEqual([isFull, sent]);
 });
@@ -80,11 +75,4 @@ test("harm that was swept out is counted once, however often you ask", () => {
 test("tries are joined in the order of sending, and only within a topic", () => {
   const table = read(read(read(new RecordTable(), 3, 1), 2, 1, FAILED), 1, 1, { ...FAILED, partition: clicks });
   expect([table.tally().sent, table.tally().countOf("givenUp")]).toEqual([2, 1]);
-});
-
-test("a batch with fewer records than it says can't be read", () => {
-  expect([1, 2].map((count) => read(new RecordTable(), 1, 1, { head: { count } }).hasUnreadable)).toEqual([
-    false,
-    true,
-  ]);
 });

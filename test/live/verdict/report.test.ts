@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import type { Judgement, TapReport } from "../../../src/live/verdict/index.ts";
 import { judge } from "../../../src/live/verdict/judge.ts";
 import type { DiagnosisReport } from "../../../src/traffic/diagnosis/index.ts";
-import { scene } from "./scene.ts";
+import { inTransaction, numbered, scene } from "./scene.ts";
 
 type Scene = ReturnType<typeof scene>;
 
@@ -14,11 +14,10 @@ function reportOf(rules: string[], play: (scene: Scene) => unknown): TapReport {
   return own.report();
 }
 
-const numbered = (count: number): string[] => Array.from({ length: count }, (_, i) => `n${i}`);
-const inTransaction = (sequence: number, epoch = 0) => ({ isTransactional: true, sequence, epoch });
 const injected = (rule: string): string => `kwire tap injected a fault here: ${rule}`;
 
 const LOST_RESPONSE = "Produce disconnect after times=1";
+const WIRE_ALONE = "The log: this verdict rests on the wire alone. The final report reads the log.";
 const REFUSAL = "Produce error=NOT_ENOUGH_REPLICAS times=1";
 const AWAIT_SENDS = "Await each send() before the next one: kafkajs can't retry overlapping sends safely.";
 const IDEMPOTENCE = "Turn idempotence on in client `shop`, if its library has it. It needs acks=all.";
@@ -266,13 +265,20 @@ describe("a report", () => {
   const limitsOf = (rules: string[], play: (scene: Scene) => unknown): string[] => {
     const own = scene(rules);
     play(own);
-    return own.watch.judge({ rules: own.book.list(), seed: 1, nodeIds: [1] }).limits;
+    return own.watch
+      .judge({ rules: own.book.list(), seed: 1, nodeIds: [1] })
+      .limits.filter((limit) => limit !== WIRE_ALONE);
   };
   const BEFORE_SENDING = "Records that a producer gave up or reordered before it sent them";
 
   test.each<[string, string[], (scene: Scene) => unknown, string[]]>([
     ["healthy traffic", [], ({ connect }) => connect().send(["a"]), []],
-    ["no client", [], () => {}, ["Everything: no client used the tap"]],
+    [
+      "a rule that another client has used up",
+      ["Produce delay=1 times=1"],
+      ({ connect }) => [connect("test").send(["a"]), connect().send(["b"])],
+      [BEFORE_SENDING, "What client `shop` would do after a fault"],
+    ],
     ["a fault", ["Produce delay=1"], ({ connect }) => connect().send(["a"]), [BEFORE_SENDING]],
     ["a fault without records", ["TxnOffsetCommit delay=1"], ({ connect }) => connect().commitOffsets(), []],
     [
@@ -313,7 +319,7 @@ describe("a report", () => {
           .send(["a".repeat(2 << 20)])
           .send(["b".repeat(2 << 20)])
           .send(["c"]),
-      [BEFORE_SENDING, "Whether a producer sent confirmed records again"],
+      [BEFORE_SENDING],
     ],
     [
       "harm and a doubt",
@@ -330,6 +336,8 @@ describe("a report", () => {
     expect(report).toMatchObject({
       faults: [{ id: 1, rule: "Produce delay=1", hits: 2 }],
       seed: 1,
+      basis: "wire",
+      notChecked: expect.arrayContaining([WIRE_ALONE]),
       flows: [{ topic: "orders", written: 2 }],
       summary: { exchanges: 2 },
     });
@@ -367,6 +375,12 @@ describe("a report", () => {
   });
 });
 
+test("a batch with fewer records than it says can't be read", () => {
+  const change = (batch: Buffer) => batch.fill(2, 60, 61);
+  const { reasons } = reportOf(["Produce error=INVALID_RECORD"], ({ connect }) => connect().send(["a"], { change }));
+  expect(reasons[0]).toMatch(/^Some records can't be read/);
+});
+
 test("the log knows whether clients are there, and how many writes they have left behind", () => {
   const { connect, pass, watch } = scene();
   const stateOf = (): unknown[] => [watch.writes.hasClients, watch.writes.leftBehindCount];
@@ -392,7 +406,7 @@ describe("a finding of the diagnosis", () => {
     connect().send(["a"]).send(["b"]);
     const findings = [{ id, severity, evidence, summary: "It happened" }];
     const diagnosis = { findings, notChecked: [], flows: [] } as unknown as DiagnosisReport;
-    return judge(watch.writes, watch.ledger, diagnosis, { rules: [], seed: 1, nodeIds: [] });
+    return judge(watch.run, diagnosis, { rules: [], seed: 1, nodeIds: [] }, { elapsedMs: 0 });
   }
 
   test.each([
@@ -410,16 +424,21 @@ describe("a finding of the diagnosis", () => {
     ["persistent-error", "note", [1, 2], 1],
     ["persistent-error", "problem", [1], 1],
     ["slow-broker", "note", [1], 1],
-  ])("is only left out if it is a passing error that the tap made: %s, a %s in %j", (id, severity, evidence, count) => {
-    expect(judgeWith(id, severity, evidence).findings).toHaveLength(count);
-  });
+    ["slow-replica", "problem", [1, 2], 0],
+    ["slow-replica", "problem", [2], 1],
+  ])(
+    "is only left out if it is a passing error or a delay that the tap made: %s, a %s in %j",
+    (id, severity, evidence, count) => {
+      expect(judgeWith(id, severity, evidence).findings).toHaveLength(count);
+    },
+  );
 });
 
 test("the verdict is unknown if the ledger or the table of records is full", () => {
   const { connect, report, watch } = scene();
   connect().send(["a"]);
   watch.ledger.clients.all.isFull = true;
-  watch.writes.table.isFull = true;
+  watch.run.history.table.isFull = true;
   expect(report()).toMatchObject({
     verdict: "unknown",
     reasons: [

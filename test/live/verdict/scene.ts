@@ -3,12 +3,14 @@ import { requests, responses } from "../../../src/core/messages/index.ts";
 import { Injector, RuleBook } from "../../../src/live/faults/index.ts";
 import { observeEvents, type TapListener } from "../../../src/live/tap/index.ts";
 import { Link } from "../../../src/live/tap/link.ts";
-import { TapWatch } from "../../../src/live/verdict/index.ts";
-import { encodeBatch, iterateBatches } from "../../../src/public/records.ts";
+import { type TapReport, TapWatch, type TestPlan } from "../../../src/live/verdict/index.ts";
+import { encodeBatch } from "../../../src/public/records.ts";
 import { endpointOf } from "../../../src/traffic/capture/index.ts";
 import { TopicNames } from "../../../src/traffic/dissect/index.ts";
+import { Broker } from "./broker.ts";
 
 export interface Sending {
+  topic?: string;
   partition?: number;
   /** Of the records. By default, the time of sending. */
   timestamp?: number;
@@ -35,10 +37,19 @@ interface Connection {
   end(committed: boolean): Connection;
   commitOffsets(): Connection;
   restart(): Connection;
+  metadata(): Connection;
+  /** Becomes a member of group `billing`, and fetches `orders-0` from its commit. */
+  join(): Connection;
+  heartbeat(): Connection;
+  fetch(offset: number): Connection;
+  commit(offset: number): Connection;
 }
 
+const PRODUCER = { transactionalId: "payments" };
+const MEMBER = { groupId: "billing", memberId: "m" };
 const START_MS = 1_800_000_000_000;
 
+/** The text before a colon is the key. */
 function batchOf(values: string[], now: number, sending: Sending): Uint8Array {
   const { timestamp = now, sequence = -1, epoch = 0, compression = "none", isTransactional = false } = sending;
   return encodeBatch({
@@ -49,48 +60,19 @@ function batchOf(values: string[], now: number, sending: Sending): Uint8Array {
     transactional: isTransactional,
     records: values.map((value) => ({
       timestamp: BigInt(timestamp),
-      key: null,
+      key: value.includes(":") ? Buffer.from(value.split(":")[0]!) : null,
       value: Buffer.from(value),
       headers: [],
     })),
   });
 }
 
-class Broker {
-  readonly logs: string[][] = [[], []];
-  /** With this error, it stores a batch and doesn't tell its offset. */
-  errorCode = 0;
-  /** Whether it tells the offset all the same. */
-  tellsOffset = false;
-  readonly #offsets = new Map<string, number>();
+export const numbered = (count: number, prefix = "n") => Array.from({ length: count }, (_, i) => `${prefix}${i}`);
+export const inTransaction = (sequence: number, epoch = 0) => ({ isTransactional: true, sequence, epoch });
 
-  respond(frame: Buffer): Uint8Array | undefined {
-    const header = { correlationId: frame.readInt32BE(8) };
-    if (frame.readInt16BE(4) === 26) return responses.EndTxn(3).encodeFrame(header, {});
-    if (frame.readInt16BE(4) === 22) return responses.InitProducerId(3).encodeFrame(header, {});
-    if (frame.readInt16BE(4) === 28) return responses.TxnOffsetCommit(3).encodeFrame(header, {});
-    const { acks, topicData } = requests.Produce(9).decodeFrame(frame).body;
-    const partitionResponses = topicData[0]!.partitionData.map(({ index, records }) => {
-      const offset = this.#append(index, records!);
-      return {
-        index,
-        errorCode: this.errorCode,
-        baseOffset: BigInt(this.errorCode && !this.tellsOffset ? -1 : offset),
-      };
-    });
-    if (acks === 0) return undefined;
-    return responses.Produce(9).encodeFrame(header, { responses: [{ name: "orders", partitionResponses }] });
-  }
-
-  #append(index: number, records: Uint8Array): number {
-    const [batch] = iterateBatches(records);
-    const log = this.logs[index]!;
-    const key = `${index} ${batch!.producerEpoch} ${batch!.baseSequence} ${batch!.count}`;
-    if (batch!.producerId >= 0n && this.#offsets.has(key)) return this.#offsets.get(key)!;
-    this.#offsets.set(key, log.length);
-    for (const { value } of batch!.records()) log.push(Buffer.from(value!).toString());
-    return this.#offsets.get(key)!;
-  }
+/** The verdict, and the counts that aren't 0. */
+export function resultOf({ verdict, records }: TapReport) {
+  return { verdict, ...Object.fromEntries(Object.entries(records).filter(([, count]) => count > 0)) };
 }
 
 export function scene(rules: string[] = [], seed = 1, others: TapListener[] = []) {
@@ -155,17 +137,16 @@ export function scene(rules: string[] = [], seed = 1, others: TapListener[] = []
         now,
         warn() {},
         notice() {},
+        startOutage() {},
+        killProgram() {},
       },
       injector,
     );
     const steps = new Set<number>();
-    /** Sends another request of a transaction, and waits 10 ms. */
+    /** Sends another request, and waits 10 ms. */
     function step(codec: { encodeFrame(header: never, body: never): Uint8Array }, body: object): Connection {
       steps.add(++correlationId);
-      const frame = codec.encodeFrame(
-        { correlationId, clientId } as never,
-        { transactionalId: "payments", ...body } as never,
-      );
+      const frame = codec.encodeFrame({ correlationId, clientId } as never, body as never);
       link.push("client", Buffer.from(frame));
       pass();
       return connection;
@@ -181,7 +162,7 @@ export function scene(rules: string[] = [], seed = 1, others: TapListener[] = []
         const partitionData = [{ index: partition, records: sending.change?.(Buffer.from(batch)) ?? batch }];
         if (also) partitionData.push({ index: 1, records: batchOf(also, clock.ms, sending) });
         const transactionalId = isTransactional ? "payments" : null;
-        const body = { acks, transactionalId, topicData: [{ name: "orders", partitionData }] };
+        const body = { acks, transactionalId, topicData: [{ name: sending.topic ?? "orders", partitionData }] };
         const frame = requests.Produce(9).encodeFrame({ correlationId: ++correlationId, clientId }, body);
         link.push("client", Buffer.from(frame));
         return correlationId;
@@ -191,15 +172,32 @@ export function scene(rules: string[] = [], seed = 1, others: TapListener[] = []
         pass();
         return connection;
       },
-      end: (committed: boolean) => step(requests.EndTxn(3), { committed, producerId: 7n, producerEpoch: lastEpoch }),
-      commitOffsets: () => step(requests.TxnOffsetCommit(3), { groupId: "billing" }),
-      restart: () => step(requests.InitProducerId(3), {}),
+      end: (committed: boolean) =>
+        step(requests.EndTxn(3), { ...PRODUCER, committed, producerId: 7n, producerEpoch: lastEpoch }),
+      commitOffsets: () => step(requests.TxnOffsetCommit(3), { ...PRODUCER, ...MEMBER }),
+      restart: () => step(requests.InitProducerId(3), PRODUCER),
+      metadata: () => step(requests.Metadata(12), { topics: [{ name: "orders" }] }),
+      heartbeat: () => step(requests.Heartbeat(4), MEMBER),
+      join() {
+        connection.heartbeat();
+        step(requests.OffsetFetch(7), { groupId: MEMBER.groupId, topics: null });
+        return connection.fetch(Math.max(broker.committed, 0));
+      },
+      fetch: (offset) =>
+        step(requests.Fetch(12), { topics: [{ topic: "orders", partitions: [{ fetchOffset: BigInt(offset) }] }] }),
+      commit(offset) {
+        const topics = [{ name: "orders", partitions: [{ committedOffset: BigInt(offset) }] }];
+        return step(requests.OffsetCommit(8), { ...MEMBER, topics });
+      },
     };
     return connection;
   }
 
-  const report = () => watch.report({ rules: book.list(), seed, nodeIds: [1] });
-  return { connect, pass, report, broker, book, clock, watch };
+  const trial = () => ({ rules: book.list(), seed, nodeIds: [1] });
+  const report = () => watch.report(trial());
+  const finalReport = async () => watch.report(trial(), await watch.conclude(trial(), broker.access));
+  const startTest = (plan: TestPlan) => watch.startTest(book, plan);
+  return { connect, pass, report, finalReport, startTest, broker, book, clock, watch };
 }
 
 function errorsIn(frame: Buffer): number[] {

@@ -1,15 +1,8 @@
 import { beforeAll, describe, expect, test } from "vitest";
 import { loadCodecs } from "../../../src/core/compression/index.ts";
-import type { TapReport } from "../../../src/live/verdict/index.ts";
-import { scene } from "./scene.ts";
+import { inTransaction, numbered, resultOf, scene } from "./scene.ts";
 
 beforeAll(() => loadCodecs());
-
-/** The verdict, and the counts that aren't 0. */
-function resultOf({ verdict, records }: TapReport) {
-  return { verdict, ...Object.fromEntries(Object.entries(records).filter(([, count]) => count > 0)) };
-}
-const numbered = (count: number, prefix = "n") => Array.from({ length: count }, (_, i) => `${prefix}${i}`);
 
 test("healthy traffic passes, also with equal records", () => {
   const { connect, report } = scene();
@@ -177,8 +170,6 @@ describe("with acks=0", () => {
 });
 
 describe("transactions", () => {
-  const inTransaction = (sequence: number, epoch = 0) => ({ isTransactional: true, sequence, epoch });
-
   test("records that are sent again after an abort are stored once", () => {
     const { connect, report } = scene(["Produce error=INVALID_RECORD skip=1 times=1"]);
     const shop = connect().send(["a"], inTransaction(0)).send(["b"], inTransaction(1)).end(false);
@@ -339,11 +330,45 @@ describe("equal records", () => {
     expect(report().records.writtenTwice).toBe(0);
   });
 
-  test("aren't checked long before the first fault, and the report says so", () => {
-    const { connect, report } = scene(["Produce delay=1 skip=600"]);
+  test("are duplicates if the first came long before the fault", () => {
+    const { connect, report } = scene(["TxnOffsetCommit disconnect"]);
     const shop = connect();
     for (let i = 0; i <= 600; i++) shop.send([`${i}`]);
-    expect(report().notChecked).toContainEqual(expect.stringContaining("sent confirmed records again"));
+    shop.commitOffsets();
+    connect("till").send(["0"]);
+    expect(report().records.writtenTwice).toBe(1);
+  });
+
+  test.each([
+    [["mark"], 20, 0],
+    [["mark"], 19, 1],
+    [["a", "b"], 20, 2],
+  ])(
+    "%j, which needed a retry and come again after %i new records, are %i duplicates",
+    (values, count, writtenTwice) => {
+      const { connect, report, clock } = scene(["Produce error=NOT_LEADER_OR_FOLLOWER times=1"]);
+      const timestamp = clock.ms;
+      connect().send(values, { timestamp }).send(values, { timestamp }).send(numbered(count)).send(values);
+      expect(report()).toMatchObject({ verdict: writtenTwice ? "failed" : "passed", records: { writtenTwice } });
+    },
+  );
+
+  test("aren't duplicates if each was committed with the offsets of its input", () => {
+    const { connect, report } = scene(["Produce error=NOT_LEADER_OR_FOLLOWER skip=1 times=1"]);
+    const shop = connect().send(["sum=3"], inTransaction(0)).commitOffsets().end(true);
+    shop.send(["x"], inTransaction(1)).send(["x"], inTransaction(1));
+    shop.send(["sum=3"], inTransaction(2)).commitOffsets().end(true);
+    expect(resultOf(report())).toEqual({ verdict: "passed", sent: 3, stored: 3 });
+  });
+
+  test("are duplicates if a producer sends a confirmed batch again in a new epoch", () => {
+    const { connect, report, clock } = scene();
+    const sending = { sequence: 0, timestamp: clock.ms };
+    connect("rdkafka")
+      .send(["a"], { ...sending, epoch: 1 })
+      .send(["a"], { ...sending, epoch: 3 });
+    expect(resultOf(report())).toEqual({ verdict: "failed", sent: 1, stored: 1, writtenTwice: 1 });
+    expect(report().findings[0]!.details[0]).toMatch(/^The producer raised its epoch/);
   });
 
   test("are one record after trouble, if all others are unique", () => {
@@ -353,6 +378,15 @@ describe("equal records", () => {
     sendAll();
     expect(resultOf(report())).toEqual({ verdict: "failed", sent: 21, stored: 21, writtenTwice: 20 });
   });
+});
+
+test.each([
+  ["rdkafka", 0],
+  ["shop", 1],
+])("after a timeout, the next confirmation leaves `%s` with %i unconfirmed records", (clientId, count) => {
+  const { connect, report } = scene(["Produce error=REQUEST_TIMED_OUT times=1"]);
+  connect(clientId).send(["a"], { sequence: 0 }).send(["b"], { sequence: 1 });
+  expect(report().records.unconfirmed).toBe(count);
 });
 
 describe("the verdict is unknown", () => {
@@ -375,6 +409,12 @@ describe("the verdict is unknown", () => {
     broker.errorCode = 0;
     shop.send(["a"]);
     expect(report().verdict).toBe("unknown");
+  });
+
+  test("if none of its optional rules has hit", () => {
+    const { connect, report } = scene(["EndTxn delay=1 optional"]);
+    connect().send(["a"]);
+    expect(report()).toMatchObject({ verdict: "unknown", reasons: [expect.stringMatching(/^No fault happened/)] });
   });
 
   test("if a rule still holds a record", () => {

@@ -8,6 +8,7 @@ import { CHECKS } from "../../../src/traffic/diagnosis/checks/all.ts";
 import { CLUSTER_CHECKS } from "../../../src/traffic/diagnosis/checks/cluster/all.ts";
 import { filesBelow, readText } from "../../source-file.ts";
 
+const TAP_IDS = ["torn-transaction", "unconfirmed-writes"];
 const ALL_CHECKS = [...CHECKS, ...CLUSTER_CHECKS];
 const KINDS: object[] = ALL_CHECKS.flatMap(({ kinds }) => kinds);
 const IDS = [...new Set([...ALL_CHECKS.flatMap(({ kinds }) => kinds.map(({ id }) => id)), ...REACH_FINDINGS])].sort();
@@ -21,9 +22,9 @@ test("each check and cause that a file exports is in an all.ts, and only once", 
   expect(Object.keys(uses)).toHaveLength(KINDS.length);
 });
 
-test("each finding of the catalogue has a check, except the one that only the tap can see", () => {
+test("each finding of the catalogue has a check, except those that only the tap can see", () => {
   const findings = allSituations().flatMap(({ id, finding }) => (finding ? id : []));
-  expect(findings.sort()).toEqual([...IDS, "unconfirmed-writes"].sort());
+  expect(findings.sort()).toEqual([...IDS, ...TAP_IDS].sort());
 });
 
 test("the manual lists the principles of the catalogue", () => {
@@ -31,7 +32,7 @@ test("the manual lists the principles of the catalogue", () => {
 });
 
 test("explain finds each ID, and has its causes and steps", () => {
-  for (const id of [...IDS, "unconfirmed-writes"]) {
+  for (const id of [...IDS, ...TAP_IDS]) {
     const { situation } = explain(defaultCatalog(), id).verdicts[0]!;
     expect([situation?.id, situation!.causes.length > 0, situation!.steps.length > 0]).toEqual([id, true, true]);
   }

@@ -1,5 +1,5 @@
-import { amount, amountOf, counted } from "../../../core/text/index.ts";
-import type { Judgement, Trial } from "../../../live/verdict/index.ts";
+import { counted, listed, quoted } from "../../../core/text/index.ts";
+import { type Judgement, type Trial, verdictTitle } from "../../../live/verdict/index.ts";
 import type { TopicFlow } from "../../../traffic/ledger/index.ts";
 import { oneLine, style, UNBROKEN } from "../../io/style.ts";
 import { flowsText } from "../capture/flow-text.ts";
@@ -25,18 +25,19 @@ export function withProgram<Result extends Pick<Judgement, "verdict" | "reasons"
  * @param recording the file of `--write`
  */
 export function verdictText(judgement: Judgement, trial: Trial, recording: string | undefined): string {
-  const { verdict, reasons, findings, flows, limits } = judgement;
-  const lines = (verdict === "passed" ? [passedText(judgement)] : reasons).map(oneLine);
-  const title = style(COLOURS[verdict], `Verdict: ${verdict}`);
+  const { verdict, reasons, checked, findings, flows, limits } = judgement;
+  const lines = (verdict === "passed" ? checked : reasons).map(oneLine);
+  const title = style(COLOURS[verdict], verdictTitle(judgement));
   const command = recording === undefined ? undefined : captureCommand([recording]);
   const repeat = trial.rules.some(({ isRandom }) => isRandom)
     ? `. To get the same faults again, add --seed ${trial.seed}`
     : "";
   const parts = [
     [title, ...lines].join("\n  "),
-    hitsText(trial),
+    hitsByClientText(trial),
     flowTable(flows),
     ...findings.map((finding) => findingText(finding, command)),
+    verdict !== "passed" && checked.length > 0 && ["Checked", ...checked.map(oneLine)].join("\n  "),
     limits.length > 0 && ["Not checked", ...limits.map(oneLine)].join("\n  "),
     (findings.length > 0 || repeat) && title + repeat,
   ];
@@ -45,19 +46,29 @@ export function verdictText(judgement: Judgement, trial: Trial, recording: strin
 
 /** Writes a line for each rule. */
 export function hitsText({ rules }: Trial): string {
-  return rules.map(({ hits, rule }) => `${counted(hits, "hit")}: ${rule}`).join("\n");
+  return rules.map(ruleLine).join("\n");
+}
+
+function ruleLine({ hits, rule }: Trial["rules"][number]): string {
+  return `${counted(hits, "hit")}: ${rule}`;
+}
+
+/** Also names the clients. A scenario has optional rules for all kinds of clients, so those without a hit are left out. */
+function hitsByClientText({ rules }: Trial): string {
+  const hasHits = rules.some(({ hits }) => hits > 0);
+  const shown = rules.filter(({ hits, parsed }) => hits > 0 || !parsed.isOptional || !hasHits);
+  return shown
+    .map((rule) => {
+      const shares = Array.from(
+        rule.hitsByClient,
+        ([id, hits]) => `${hits} at ${id ? `client ${quoted(id)}` : "an unknown client"}`,
+      );
+      return shares.length > 0 ? `${ruleLine(rule)}\n  ${oneLine(listed(shares))}` : ruleLine(rule);
+    })
+    .join("\n");
 }
 
 /** Writes the flows as lines that a terminal doesn't wrap. Empty without flows. */
 export function flowTable(flows: readonly TopicFlow[] = []): string {
   return flows.length > 0 ? flowsText(flows).trimEnd().replace(/^/gm, UNBROKEN) : "";
-}
-
-function passedText({ records: { sent, stored } }: Judgement): string {
-  if (sent === 0) return "No record was produced through the tap, so none was checked.";
-  const reached = `${amountOf(sent, "record")} reached the tap.`;
-  const intact = "no failure has duplicated or reordered one";
-  if (sent === 1 && stored === 1) return `${reached} It is stored once.`;
-  if (sent === stored) return `${reached} All are stored, and ${intact}.`;
-  return `${reached} The program aborted ${amount(sent - stored)}. The others are stored, and ${intact}.`;
 }

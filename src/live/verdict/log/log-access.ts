@@ -16,8 +16,8 @@ export interface LogConnection {
 export interface LogAccess {
   /** The addresses to begin with, as `host:port`. */
   readonly seeds: readonly string[];
-  /** Whether it logs in. */
-  hasLogin(): boolean;
+  /** Whether the tester has named a login, or a file that may have one. */
+  readonly hasLogin: boolean;
   /** @throws KwireError */
   connect(address: string): Promise<LogConnection>;
   /** Waits for brokers to catch up. */

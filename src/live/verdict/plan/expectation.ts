@@ -36,6 +36,12 @@ export function parseExpectation(typed: string, location: string): Expectation {
   });
 }
 
+/** The patterns of the topics that an expectation names. */
+export function patternsOf(expectation: Expectation): string[] {
+  if (expectation.kind === "each") return [...expectation.inputs, ...expectation.outputs];
+  return expectation.kind === "count" ? expectation.topics : [];
+}
+
 function expectationIn(text: string): Expectation | undefined {
   const tight = text.replaceAll(", ", ",");
   const each = EACH.exec(tight);

@@ -2,7 +2,7 @@ import { didYouMean, KwireError } from "../../../core/error/index.ts";
 import { parseDuration } from "../../../traffic/analysis/index.ts";
 import type { Harm } from "../../../traffic/diagnosis/index.ts";
 import { readScenario } from "../../faults/index.ts";
-import { type Expectation, parseExpectation } from "./expectation.ts";
+import { type Expectation, parseExpectation, patternsOf } from "./expectation.ts";
 import { fitsAny } from "./name-patterns.ts";
 
 /** What counts as a pass. */
@@ -63,9 +63,9 @@ export function readPlan(plan: TypedPlan): { rules: string[]; criteria: Criteria
   return { rules: [...rules, ...textsOf(plan, "faults")], criteria };
 }
 
-/** Whether the verdict covers a topic. */
-export function isJudged(topic: string, { topics }: Criteria): boolean {
-  return topics.length === 0 || fitsAny(topic, topics);
+/** Whether the verdict covers a topic. It always covers those that an expectation names. */
+export function isJudged(topic: string, { topics, expectations }: Criteria): boolean {
+  return topics.length === 0 || fitsAny(topic, [...topics, ...expectations.flatMap(patternsOf)]);
 }
 
 /**

@@ -87,7 +87,7 @@ export function abortFinder(aborted: readonly AbortedTransaction[]): (batch: Bat
 }
 
 /** The key of a control record has its version and its type, as two int16. Type 0 is an abort. */
-function isAbortMarker(batch: Uint8Array): boolean {
+export function isAbortMarker(batch: Uint8Array): boolean {
   let isAbort = false;
   visitRecords(batch, ({ key }) => {
     isAbort = key?.[2] === 0 && key[3] === 0;

@@ -13,6 +13,14 @@ import { PartitionReader, type ShareCounts } from "./partition-reader.ts";
 type FetchRequest = NonNullable<Bodies<"Fetch">["request"]>;
 type FetchedPartition = NonNullable<Bodies<"Fetch">["response"]>["responses"][number]["partitions"][number];
 
+/** Gets each partition of a response, with the offset up to which its reader may read. */
+type FetchListener = (
+  reader: PartitionReader,
+  fetched: FetchedRecords | undefined,
+  end: number,
+  exchange: Exchange,
+) => void;
+
 const MAX_READERS = 20_000;
 const MAX_UNNAMED = 8;
 /** @source KIP-932 */
@@ -22,10 +30,7 @@ const REJECT = 3;
 /** Reads what consumers, share consumers and followers fetch. */
 export class Readers {
   readonly all: PairMap<Partition, SeenClient, PartitionReader> = new PairMap(MAX_READERS);
-  /** Gets each partition of a response, with the offset up to which its reader may read. */
-  onFetched:
-    | ((reader: PartitionReader, fetched: FetchedRecords | undefined, end: number, exchange: Exchange) => void)
-    | undefined;
+  readonly listeners: FetchListener[] = [];
   /** The readers of a share group share one string for its ID, however long that is. */
   readonly #groups = new BoundedMap<string, string>(MAX_READERS);
   /** The readers of topics without a name, by their client and the partition's number. */
@@ -102,7 +107,7 @@ export class Readers {
         reader.maxWaitMs = exchange.maxWaitMs;
         const fetched = { ...this.#count(reader, records, wanted, null, exchange), end };
         reader.receive(position, fetched, exchange);
-        this.onFetched?.(reader, fetched, end, exchange);
+        for (const listener of this.listeners) listener(reader, fetched, end, exchange);
         reader.fetched.advance(timeOf(exchange), end, exchange.number);
         addRedeliveries(reader.share, acquiredRecords, exchange);
         hasRecords = true;
@@ -147,7 +152,7 @@ export class Readers {
     if (start !== undefined) reader.receive(start, fetched, exchange);
     else reader.loseTrack();
     const readable = Number(reader.isReadCommitted ? lastStableOffset : highWatermark);
-    this.onFetched?.(reader, fetched, readable, exchange);
+    for (const listener of this.listeners) listener(reader, fetched, readable, exchange);
     if (offset === undefined && fetched && !isWhollyNew(fetched, reader, exchange)) reader.isExact = false;
     if ((fetched?.end ?? readable) < readable) reader.waitedSeconds += (exchange.latencyMs ?? 0) / 1000;
     if (fetched?.count && waitsForMore(request, exchange)) {

@@ -32,7 +32,7 @@ function at(sentAt: number, { content = 0, timestamp = 1000 * sentAt, sequence, 
   return { batch: batch as WriteTry, index: 0, content, timestamp };
 }
 
-/** Gives the times of each record's tries. `=` marks a twin, `?` a possible retry, and `!` a record that was swallowed. */
+/** Gives the times of each record's tries. `=` marks a twin, and `?` a possible retry. */
 function joined(tries: RecordTry[], failures: [number, number][] = [], habits: Partial<TopicHabits> = {}): string {
   const times = new FailureTimes();
   for (const [since, until] of failures) times.add(since, until);
@@ -41,8 +41,7 @@ function joined(tries: RecordTry[], failures: [number, number][] = [], habits: P
       (record) =>
         record.tries.map(({ batch }) => batch.sentAt).join("+") +
         "=".repeat(+record.hasTwins) +
-        "?".repeat(+record.mayBeRetry) +
-        "!".repeat(record.swallowed?.length ?? 0),
+        "?".repeat(+record.mayBeRetry),
     )
     .join(" ");
 }
@@ -251,16 +250,6 @@ describe("after a failure, the repeat of a confirmed record", () => {
         .slice(-2),
     ).toEqual(["50", `60${mark}`]);
   });
-});
-
-test.each<[string, Changes, Changes, string]>([
-  ["the sequence number and the offset of a record that failed is swallowed", { heard: "nothing" }, {}, "1 2!"],
-  ["another offset isn't swallowed", { heard: "nothing" }, { offset: 6 }, "1 2"],
-  ["another sequence number isn't swallowed", { heard: "nothing" }, { sequence: 1 }, "1 2"],
-  ["the sequence number and the offset of a confirmed record isn't swallowed", {}, {}, "1 2"],
-])("a record with %s", (_, first, second, expected) => {
-  const both = { sequence: 0, offset: 5 };
-  expect(joined([at(1, { ...both, ...first }), at(2, { ...both, content: 1, ...second })])).toBe(expected);
 });
 
 test.each([

@@ -11,10 +11,39 @@ export interface TopicHabits {
   repeated: Set<number>;
   /** How many different contents were seen at once. */
   distinctCount: number;
+  /** How many unique records were left out, because they need no joining. */
+  singleCount?: number;
 }
 
+/**
+ * Why a try has the content of an earlier record. Without evidence, the failures between both decide.
+ *
+ * - `sent-again`: it is that record, unless the topic is full of repeats.
+ * - `may-be-sent-again`: it is that record if the topic's other records are unique.
+ * - `unclear`: nothing can tell.
+ * - `on-purpose`: it is a new record.
+ * - `on-purpose-if-alone`: it is a new record if no other content of the topic comes twice.
+ */
+export type RepeatEvidence =
+  | "sent-again"
+  | "may-be-sent-again"
+  | "unclear"
+  | "on-purpose"
+  | "on-purpose-if-alone"
+  | undefined;
+
+/** What only a reader of all records knows. With it, a record that was confirmed can count as sent again. */
+export interface TopicContext<Try extends RecordTry> {
+  habits: TopicHabits;
+  failures: FailureTimes;
+  explain?(record: SentRecord<Try>, next: Try): RepeatEvidence;
+}
+
+/** What a record is if the equal one before it may not have failed. */
+type Reading = "retry" | "twin" | "doubt";
+
 /** A failure reaches the records that are this close to it. */
-export const NEAR_SECONDS = 1;
+const NEAR_SECONDS = 1;
 /** A client that has stopped waiting sends a record again within this time. */
 export const RESEND_SECONDS = 30;
 /** A consumer repeats its work within this time. A rebalance can take `max.poll.interval.ms`, which is 5 minutes. */
@@ -30,23 +59,32 @@ const MAX_REPEATED = 10_000;
  */
 export function joinEqual<Try extends RecordTry>(
   contents: readonly SentRecord<Try>[][],
-  habits: TopicHabits,
-  failures: FailureTimes,
+  { habits, failures, explain }: TopicContext<Try>,
 ): SentRecord<Try>[] {
-  const isOnPurpose = (records: SentRecord[]): boolean =>
+  const repeats = contents.filter(({ length }) => length > 1);
+  const mayBeSentAgain = (record: SentRecord<Try>, next: Try): boolean =>
+    explain?.(record, next)?.startsWith("on-purpose") === false || followsFailure(record, next, failures);
+  const isOnPurpose = (records: SentRecord<Try>[]): boolean =>
     habits.repeated.has(records[0]!.tries[0].content) ||
-    records.some((record, i) => i > 0 && !followsFailure(records[i - 1]!, record.tries[0], failures));
+    records.some((record, i) => i > 0 && !mayBeSentAgain(records[i - 1]!, record.tries[0]));
   const twins = new Set(contents.filter(isOnPurpose));
   for (const [record] of twins) if (habits.repeated.size < MAX_REPEATED) habits.repeated.add(record!.tries[0].content);
-  habits.distinctCount = Math.max(habits.distinctCount, contents.length);
+  const singles = habits.singleCount ?? 0;
+  habits.distinctCount = Math.max(habits.distinctCount, contents.length + singles);
   const isUnique =
     habits.repeated.size === 0 &&
     habits.distinctCount >= ENOUGH_DISTINCT &&
-    sumOf(contents, ({ length }) => length) <= MAX_RECORDS_PER_CONTENT * habits.distinctCount;
+    sumOf(contents, ({ length }) => length) + singles <= MAX_RECORDS_PER_CONTENT * habits.distinctCount;
   // If most repeats follow no failure, the others are probably on purpose too.
-  const isRepetitive = 2 * twins.size > contents.filter(({ length }) => length > 1).length;
+  const isRepetitive = 2 * twins.size > repeats.length;
+  const readingOf = (record: SentRecord<Try>, next: Try): Reading => {
+    const evidence = explain?.(record, next);
+    if (isRepetitive || evidence === "on-purpose") return "twin";
+    if (evidence === "on-purpose-if-alone" && repeats.length === 1) return "twin";
+    return evidence === "sent-again" || (isUnique && evidence !== "unclear") ? "retry" : "doubt";
+  };
   return contents.flatMap((records) => {
-    if (!twins.has(records)) return joinRun(records, isUnique ? "retry" : isRepetitive ? "twin" : "doubt");
+    if (!twins.has(records)) return joinRun(records, readingOf);
     for (const record of records) record.hasTwins = true;
     return records;
   });
@@ -90,14 +128,14 @@ function isResentBy(last: RecordTry, next: RecordTry, isPair: boolean): boolean 
   return hasFailedBy(last, next) && (isOverBy(last.batch, next.batch) || last.batch.heard === "nothing");
 }
 
-/** @param otherwise what a record is if the earlier one may not have failed */
 function joinRun<Try extends RecordTry>(
   records: readonly SentRecord<Try>[],
-  otherwise: "retry" | "twin" | "doubt",
+  readingOf: (record: SentRecord<Try>, next: Try) => Reading,
 ): SentRecord<Try>[] {
   const joined = records.slice(0, 1);
   for (const record of records.slice(1)) {
     const { tries } = joined.at(-1)!;
+    const otherwise = readingOf(joined.at(-1)!, record.tries[0]);
     if (otherwise === "retry" || hasFailedBefore(tries.at(-1)!, record.tries[0]))
       for (const one of record.tries) tries.push(one);
     else joined.push({ ...record, hasTwins: otherwise === "twin", mayBeRetry: otherwise === "doubt" });
@@ -123,7 +161,7 @@ function followsFailure({ tries }: SentRecord, next: RecordTry, failures: Failur
 }
 
 /** When the application gave a record to its producer. Its timestamp says so, unless the application set another time. */
-function createdAt({ timestamp, batch: { sentAt } }: RecordTry): number {
+export function createdAt({ timestamp, batch: { sentAt } }: RecordTry): number {
   const age = sentAt - timestamp / 1000;
   return age >= 0 && age < REPLAY_SECONDS ? timestamp / 1000 : sentAt;
 }

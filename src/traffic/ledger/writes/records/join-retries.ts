@@ -1,8 +1,7 @@
 // Tells a retry from a new record. A record has no ID, so the evidence is its content, its timestamp and its sequence number.
 import { groupsOf } from "../../../../core/collections/index.ts";
 import { isConfirmed } from "../write-try.ts";
-import { joinEqual, joinFailed, type TopicHabits } from "./equal-records.ts";
-import type { FailureTimes } from "./failure-times.ts";
+import { joinEqual, joinFailed, type TopicContext } from "./equal-records.ts";
 import {
   hasFailedBy,
   isOverBy,
@@ -21,18 +20,14 @@ interface FailedTry<Try extends RecordTry> {
 /** A proxy passes a request on before this many equal records follow. */
 const MAX_RELAYED = 100;
 
-/** What only a reader of all records knows. With it, a record that was confirmed can count as sent again. */
-interface TopicContext {
-  habits: TopicHabits;
-  failures: FailureTimes;
-}
-
 /** Joins the tries of each record of a topic. Both lists are in the order of sending. */
-export function joinRetries<Try extends RecordTry>(tries: readonly Try[], context?: TopicContext): SentRecord<Try>[] {
+export function joinRetries<Try extends RecordTry>(
+  tries: readonly Try[],
+  context?: TopicContext<Try>,
+): SentRecord<Try>[] {
   const contents = groupsOf(tries, ({ content }) => content).map(joinExact);
-  const joined = context ? joinEqual(contents, context.habits, context.failures) : contents.flatMap(joinFailed);
+  const joined = context ? joinEqual(contents, context) : contents.flatMap(joinFailed);
   joined.sort(({ tries: [a] }, { tries: [b] }) => a.batch.number - b.batch.number || a.index - b.index);
-  markSwallowed(joined);
   return joined;
 }
 
@@ -79,21 +74,6 @@ function takeRetried<Try extends RecordTry>(queue: FailedTry<Try>[], next: Try):
 
 function mayBeRetried({ failed, record }: FailedTry<RecordTry>, next: RecordTry): boolean {
   return record.tries.at(-1) === failed && (!isConfirmed(failed.batch) || hasFailedBy(failed, next));
-}
-
-/** A producer can use a sequence number again for other records. The broker then takes them for a retry, and drops them. */
-function markSwallowed(records: readonly SentRecord[]): void {
-  const failed = new Map<string, SentRecord>();
-  for (const record of records)
-    for (const one of record.tries) {
-      const isNeeded = one.batch.offset !== undefined && (failed.size > 0 || !isConfirmed(one.batch));
-      const sequence = isNeeded && sequenceOf(one);
-      if (!sequence) continue;
-      const key = `${sequence} ${offsetOfTry(one)}`;
-      const owner = failed.get(key);
-      if (owner && owner !== record) record.swallowed = [...(record.swallowed ?? []), one];
-      else if (!isConfirmed(one.batch)) failed.set(key, record);
-    }
 }
 
 function recordOf<Try extends RecordTry>(first: Try): SentRecord<Try> {

@@ -22,8 +22,6 @@ export interface SentRecord<Try extends RecordTry = RecordTry> {
   hasTwins: boolean;
   /** Whether it equals a confirmed record, and may be a retry of it. */
   mayBeRetry: boolean;
-  /** The tries that a broker confirmed with the offset of another record, because they had its sequence number. */
-  swallowed?: Try[];
 }
 
 /** Whether the producer counts a try as written. In a transaction, that takes a commit. */

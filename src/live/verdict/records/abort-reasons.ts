@@ -1,6 +1,6 @@
-import { BoundedMap } from "../../core/collections/index.ts";
-import type { Exchange } from "../../traffic/dissect/index.ts";
-import type { Ledger, Transaction, WriteTry } from "../../traffic/ledger/index.ts";
+import { BoundedMap } from "../../../core/collections/index.ts";
+import type { Exchange } from "../../../traffic/dissect/index.ts";
+import type { Ledger, Transaction, WriteTry } from "../../../traffic/ledger/index.ts";
 
 /** What has gone wrong in a transaction. */
 export interface TransactionTrouble {

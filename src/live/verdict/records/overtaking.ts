@@ -1,17 +1,16 @@
-import { groupsOf, type Some } from "../../core/collections/index.ts";
-import { fateOfRecord, offsetOfTry } from "../../traffic/ledger/index.ts";
-import type { WatchedRecord, WatchedTry } from "./watched-try.ts";
+import { groupsOf, type Some } from "../../../core/collections/index.ts";
+import { fateOf, offsetOf, type WatchedRecord, type WatchedTry } from "./watched-try.ts";
 
 /** The tries of a record that a consumer would get. */
-export function storedTriesOf({ tries, swallowed }: WatchedRecord): WatchedTry[] {
-  return tries.filter((one) => fateOfRecord(one) === "stored" && !swallowed?.includes(one));
+export function storedTriesOf({ tries }: WatchedRecord): WatchedTry[] {
+  return tries.filter((one) => fateOf(one) === "stored");
 }
 
 /** The lowest offset of a record in the partition of its first try. Infinite if none is known. */
 export function firstOffsetOf(record: WatchedRecord): number {
   const { partition } = record.tries[0].batch;
   return storedTriesOf(record).reduce(
-    (lowest, one) => (one.batch.partition === partition ? Math.min(lowest, offsetOfTry(one) ?? lowest) : lowest),
+    (lowest, one) => (one.batch.partition === partition ? Math.min(lowest, offsetOf(one) ?? lowest) : lowest),
     Number.POSITIVE_INFINITY,
   );
 }

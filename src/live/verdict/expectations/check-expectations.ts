@@ -1,0 +1,113 @@
+import { amountOf, capital, named } from "../../../core/text/index.ts";
+import type { LogComparison } from "../log/log-comparison.ts";
+import { type Expectation, patternsOf, type Range } from "../plan/expectation.ts";
+import { fitsAny, unusedName } from "../plan/name-patterns.ts";
+import type { Evidence } from "../remarks.ts";
+import type { TapReport } from "../tap-report.ts";
+import { counted, eachByCount, eachByKey, type Result } from "./each.ts";
+import { lagStartOf, namesIn, readStartOf, topicsOfGroup } from "./expected-ranges.ts";
+import { type LogPart, RunRecords } from "./run-records.ts";
+
+type LogEvidence = Evidence & { log: LogComparison };
+
+const REMOVED: Result = ["unknown", "Compaction or retention has removed records, so they can't be counted."];
+
+/** Compares each expectation with the log. */
+export function checkExpectations(evidence: Evidence): TapReport["expectations"] {
+  const { log, criteria } = evidence;
+  return criteria.expectations.map((one) => {
+    const [verdict, detail] = log
+      ? check(one, { ...evidence, log })
+      : (["unknown", "It needs the log, which only the final report reads."] as const);
+    return { expectation: one.text, verdict, detail };
+  });
+}
+
+function check(expectation: Expectation, evidence: LogEvidence): Result {
+  if (expectation.kind === "lag") return checkLag(expectation, evidence);
+  const { log, criteria, history } = evidence;
+  const used = namesIn(evidence).topics;
+  const existing = [...log.copy.topics.values()].filter((topic) => topic.partitionCount).map(({ name }) => name);
+  const topicsOf = (patterns: string[]): string[] => used.filter((topic) => fitsAny(topic, patterns));
+  const patterns = patternsOf(expectation);
+  const needed = expectation.kind === "each" ? expectation.inputs : [];
+  const unused = unusedName("topic", needed, used) ?? unusedName("topic", patterns, [...used, ...existing]);
+  if (unused) return ["failed", unused];
+  const unread = unreadOf(topicsOf(patterns), evidence);
+  if (unread) return unread;
+  if (history.batches.start > 0) return ["unknown", "The run has too many records to count them. Run a smaller test."];
+  if (log.pending > 0) return ["unknown", "The log doesn't show all confirmed records yet."];
+  const allowsDuplicates = criteria.allowed.has("writtenTwice");
+  if (expectation.kind === "count")
+    return checkCount(writtenIn(topicsOf(patterns), evidence), expectation.range, allowsDuplicates);
+  const both = topicsOf(expectation.inputs).filter((topic) => fitsAny(topic, expectation.outputs));
+  if (both.length > 0) return ["failed", `${capital(named("topic", both))} can't be both input and output.`];
+  const inputs = inputsIn(topicsOf(expectation.inputs), evidence);
+  const outputs = writtenIn(topicsOf(expectation.outputs), evidence);
+  if (inputs.hasGaps || outputs.hasGaps) return REMOVED;
+  if (inputs.count + outputs.count === 0) return ["unknown", "The run has no input and no output."];
+  return (expectation.isByKey ? eachByKey : eachByCount)(inputs, outputs, allowsDuplicates);
+}
+
+function checkCount(records: RunRecords, [lowest, highest]: Range, allowsDuplicates: boolean): Result {
+  if (records.hasGaps) return REMOVED;
+  const detail = `The log has ${counted(records, "record")} from this run.`;
+  if (records.distinctCount < lowest) return ["failed", detail];
+  return [(allowsDuplicates ? records.distinctCount : records.count) > highest ? "failed" : "passed", detail];
+}
+
+function checkLag({ group: pattern, range }: Expectation & { kind: "lag" }, evidence: LogEvidence): Result {
+  const { groups } = namesIn(evidence);
+  const unused = unusedName("group", [pattern], groups);
+  if (unused) return ["failed", unused];
+  const results = groups.filter((group) => fitsAny(group, [pattern])).map((group) => lagOf(group, range, evidence));
+  const withVerdict = (wanted: Result[0]): Result | undefined => results.find(([verdict]) => verdict === wanted);
+  return withVerdict("failed") ?? withVerdict("unknown") ?? results[0]!;
+}
+
+/** It counts records, so the marker of a transaction isn't a lag. */
+function lagOf(group: string, [lowest, highest]: Range, evidence: LogEvidence): Result {
+  const { copy } = evidence.log;
+  const name = named("group", group);
+  const topics = topicsOfGroup(group, evidence);
+  if (topics.length === 0) return ["unknown", `${capital(name)} never asked for its offsets, and committed none.`];
+  const commits = copy.commits.get(group) ?? copy.problem ?? "it began after the read";
+  if (typeof commits === "string") return ["unknown", `The offsets of ${name} can't be read: ${commits}.`];
+  const { count } = recordsIn(topics, evidence, ({ topic, index }) => lagStartOf(topic, index, commits, evidence));
+  const detail = `${capital(name)} has a lag of ${amountOf(count, "record")} in ${named("topic", topics)}.`;
+  return unreadOf(topics, evidence) ?? [count >= lowest && count <= highest ? "passed" : "failed", detail];
+}
+
+function unreadOf(topics: readonly string[], { log: { copy, doubted } }: LogEvidence): Result | undefined {
+  for (const topic of topics) {
+    const isListed = copy.topics.get(topic)?.partitionCount !== undefined && !doubted.has(topic);
+    const problem = copy.problemOf(topic) ?? (isListed ? undefined : "the topic may be new");
+    if (problem) return ["unknown", `The log of ${named("topic", topic)} can't be read: ${problem}.`];
+  }
+  return undefined;
+}
+
+function writtenIn(topics: readonly string[], evidence: LogEvidence): RunRecords {
+  return recordsIn(topics, evidence, (log) => evidence.log.starts.get(log) ?? Number.POSITIVE_INFINITY);
+}
+
+/** The input begins at the first offset that the run wrote or read. A partition that nobody used counts as a whole. */
+function inputsIn(topics: readonly string[], evidence: LogEvidence): RunRecords {
+  return recordsIn(topics, evidence, (log) => {
+    const written = evidence.log.starts.get(log);
+    const read = readStartOf(log.topic, log.index, evidence) ?? written ?? 0;
+    return Math.min(read, written ?? read);
+  });
+}
+
+function recordsIn(
+  topics: readonly string[],
+  { log: { copy }, tally }: LogEvidence,
+  startOf: (log: LogPart["log"]) => number,
+): RunRecords {
+  const logs = copy.partitions.filter(({ topic }) => topics.includes(topic));
+  return new RunRecords(
+    logs.map((log) => ({ log, start: startOf(log) })),
+    tally,
+  );
+}

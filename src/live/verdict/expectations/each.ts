@@ -1,0 +1,83 @@
+// Checks that each input has one output. A duplicate in the input may have an output of its own, but doesn't need one.
+import { amount, amountOf } from "../../../core/text/index.ts";
+import { UNOPENED } from "../log/partition-log.ts";
+import { firstAtLeast } from "../records/column.ts";
+import type { TapReport } from "../tap-report.ts";
+import type { RunRecords } from "./run-records.ts";
+
+/** Whether an expectation is met, and the numbers that show it. */
+export type Result = readonly [verdict: TapReport["verdict"], detail: string];
+
+/** Compares the totals. */
+export function eachByCount(inputs: RunRecords, outputs: RunRecords, allowsDuplicates: boolean): Result {
+  const totals = totalsOf(inputs, outputs);
+  const missing = inputs.distinctCount - outputs.distinctCount;
+  const surplus = (allowsDuplicates ? outputs.distinctCount : outputs.count) - inputs.count;
+  if (missing > 0)
+    return ["failed", `${amountOf(missing, "output")} ${missing === 1 ? "is" : "are"} missing. ${totals}`];
+  if (surplus <= 0) return ["passed", totals];
+  if (!allowsDuplicates) return ["failed", `${tooMany(surplus)} ${totals}`];
+  return ["unknown", `${totals} Duplicates that differ can hide a missing output. Compare them by key.`];
+}
+
+/** Compares the number of records for each key. */
+export function eachByKey(inputs: RunRecords, outputs: RunRecords, allowsDuplicates: boolean): Result {
+  const inputKeys = inputs.keys("all");
+  const outputKeys = outputs.keys("all");
+  if (inputKeys[0] === UNOPENED || outputKeys[0] === UNOPENED)
+    return ["unknown", "A batch is larger than 8 MiB or damaged, so its keys can't be read."];
+  if (Number.isNaN(inputKeys.at(-1)))
+    return [
+      "unknown",
+      `The input at ${inputs.placeOf(Number.isNaN)} has no key. Leave out "by key" to compare counts.`,
+    ];
+  if (Number.isNaN(outputKeys.at(-1))) return ["failed", `The output at ${outputs.placeOf(Number.isNaN)} has no key.`];
+
+  const totals = totalsOf(inputs, outputs);
+  const distinctInputs = inputs.copyCount > 0 ? inputs.keys("distinct") : inputKeys;
+  const distinctOutputs = outputs.copyCount > 0 ? outputs.keys("distinct") : outputKeys;
+  const missing = without(distinctInputs, distinctOutputs);
+  if (missing.length > 0) {
+    const place = inputs.placeOf((key) => countIn(missing, key) > 0);
+    const lack = `${amountOf(missing.length, "input")} ${missing.length === 1 ? "has" : "have"} no output with the same key.`;
+    return ["failed", `${lack} The first such key is at ${place}. ${totals}`];
+  }
+  const surplus = without(allowsDuplicates ? distinctOutputs : outputKeys, inputKeys);
+  const wrong = allowsDuplicates ? surplus.filter((key) => countIn(inputKeys, key) === 0) : surplus;
+  if (wrong.length > 0) {
+    const place = outputs.placeOf((key) => countIn(wrong, key) > 0);
+    return ["failed", `${tooMany(wrong.length)} The first such key is at ${place}. ${totals}`];
+  }
+  if (surplus.some((key) => countIn(distinctInputs, key) > 1))
+    return ["unknown", `${totals} Duplicates that differ can hide a missing output. Give each input its own key.`];
+  return ["passed", totals];
+}
+
+function totalsOf(inputs: RunRecords, outputs: RunRecords): string {
+  return `The log has ${counted(inputs, "input")} and ${counted(outputs, "output")}.`;
+}
+
+/** `135 outputs (15 of them copies)`. */
+export function counted({ count, copyCount }: RunRecords, noun: string): string {
+  const copies = copyCount === 1 ? "1 of them a duplicate" : `${amount(copyCount)} of them duplicates`;
+  return copyCount > 0 ? `${amountOf(count, noun)} (${copies})` : amountOf(count, noun);
+}
+
+function tooMany(count: number): string {
+  return `There ${count === 1 ? "is" : "are"} ${amountOf(count, "output")} too many.`;
+}
+
+/** Takes one key out of a sorted list for each key in the other one. */
+function without(keys: Float64Array, others: Float64Array): Float64Array {
+  let at = 0;
+  return keys.filter((key) => {
+    while (others[at]! < key) at++;
+    const isMatched = others[at] === key;
+    if (isMatched) at++;
+    return !isMatched;
+  });
+}
+
+function countIn(sorted: Float64Array, key: number): number {
+  return firstAtLeast(sorted, sorted.length, key + 1) - firstAtLeast(sorted, sorted.length, key);
+}

@@ -1,0 +1,80 @@
+// Which records belong to a run. A topic can have older ones, from earlier runs.
+import type { Partition } from "../../../traffic/ledger/index.ts";
+import type { LogCopy } from "../log/log-copy.ts";
+import { patternsOf } from "../plan/expectation.ts";
+import { fitsAny } from "../plan/name-patterns.ts";
+import type { TestRun } from "../remarks.ts";
+
+/** The topics that clients have written or read, and the groups that they have used. */
+export function namesIn({ ledger }: TestRun): { topics: string[]; groups: string[] } {
+  const commits = [...ledger.commits.all.values()];
+  const uses = [...ledger.producers.writes.all.values(), ...ledger.readers.all.values(), ...commits];
+  return {
+    topics: [...new Set(uses.map(({ partition }) => partition.topic))],
+    groups: [...new Set([...ledger.groups.all.keys(), ...commits.map(({ group }) => group)])],
+  };
+}
+
+/** The groups whose lag is expected. */
+export function expectedGroupsOf(run: TestRun): string[] {
+  const patterns = run.criteria.expectations.flatMap((one) => (one.kind === "lag" ? one.group : []));
+  return namesIn(run).groups.filter((group) => fitsAny(group, patterns));
+}
+
+/** The topics for which a group has asked for its offsets, or has committed some. */
+export function topicsOfGroup(group: string, { ledger }: TestRun): string[] {
+  const own = [...ledger.commits.all.values()].filter((entry) => entry.group === group && !entry.partition.isFormer);
+  return [...new Set(own.map(({ partition }) => partition.topic))];
+}
+
+/** Adds the topics that expectations need to a copy. */
+export function wantExpectedTopics(copy: LogCopy, run: TestRun): void {
+  const patterns = run.criteria.expectations.flatMap(patternsOf);
+  const names = [
+    ...namesIn(run).topics.filter((topic) => fitsAny(topic, patterns)),
+    // A topic for dead letters may exist without any traffic.
+    ...patterns.filter((pattern) => pattern && !pattern.includes("*")),
+    ...expectedGroupsOf(run).flatMap((group) => topicsOfGroup(group, run)),
+  ];
+  for (const name of names) copy.topicOf(name);
+}
+
+/** Adds their ranges, once the copy has the partitions and the commits. */
+export function wantExpectedRanges(copy: LogCopy, run: TestRun): void {
+  for (const { name, partitionCount = 0, partitions } of copy.topics.values())
+    for (const one of run.criteria.expectations) {
+      if (one.kind !== "each") continue;
+      for (let index = 0; index < partitionCount && fitsAny(name, one.inputs); index++)
+        copy.want(name, index, readStartOf(name, index, run) ?? (partitions.has(index) ? undefined : 0));
+      if (one.isByKey && fitsAny(name, patternsOf(one)))
+        for (const log of partitions.values()) log.range.needsKeys = true;
+    }
+  for (const [group, commits] of copy.commits)
+    for (const topic of topicsOfGroup(group, run))
+      for (let index = 0; index < (copy.topicOf(topic).partitionCount ?? 0); index++)
+        if (typeof commits !== "string") copy.want(topic, index, lagStartOf(topic, index, commits, run));
+}
+
+/** Where consumers began to read a partition in this test. Undefined if none has used it. */
+export function readStartOf(topic: string, index: number, run: TestRun): number | undefined {
+  const partition = run.ledger.partitions.find(topic, index);
+  return partition && startsIn(partition, run).sort((a, b) => a - b)[0];
+}
+
+/** A group without a commit begins where its `auto.offset.reset` has put it. */
+export function lagStartOf(topic: string, index: number, commits: ReadonlyMap<string, number>, run: TestRun): number {
+  return commits.get(`${topic}-${index}`) ?? readStartOf(topic, index, run) ?? 0;
+}
+
+function startsIn(partition: Partition, { ledger, consumers, exchangesBefore }: TestRun): number[] {
+  const readers = ledger.readers.all.of(partition);
+  const passes = readers.flatMap((reader) => consumers.passes.get(reader) ?? []);
+  const commits = ledger.commits.all.of(partition);
+  // A consumer that was reset to the end has skipped the records after its first offset.
+  const resets = readers.flatMap(({ reset }) => (reset && reset.exchange > exchangesBefore ? reset.from : []));
+  if (passes.length + resets.length > 0) return [...passes.map(({ start }) => start), ...resets];
+  const positions = readers.flatMap((reader) => reader.position ?? reader.offset ?? []);
+  return positions.length > 0
+    ? positions.sort((a, b) => b - a).slice(0, 1)
+    : commits.flatMap(({ latest }) => latest?.offset ?? []);
+}

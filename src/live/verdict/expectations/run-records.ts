@@ -1,0 +1,61 @@
+import { sumOf } from "../../../core/collections/index.ts";
+import { amount } from "../../../core/text/index.ts";
+import type { PartitionLog } from "../log/partition-log.ts";
+import type { Tally } from "../records/tally.ts";
+
+/** The part of a log from an offset on. */
+export interface LogPart {
+  log: PartitionLog;
+  start: number;
+}
+
+/** The records of a run in some topics, as a read_committed consumer gets them. */
+export class RunRecords {
+  readonly count: number;
+  /** How many of them are further copies of a record that was written twice. */
+  readonly copyCount: number;
+  readonly #parts: readonly LogPart[];
+  readonly #copies: Tally["copies"];
+
+  constructor(parts: readonly LogPart[], { copies }: Tally) {
+    this.#parts = parts;
+    this.#copies = copies;
+    this.count = sumOf(parts, ({ log, start }) => lengthOf(log.storedFrom(start)));
+    this.copyCount = sumOf(parts, ({ log }) => copies.get(log.name)?.size ?? 0);
+  }
+
+  /** The count with each duplicate once. */
+  get distinctCount(): number {
+    return this.count - this.copyCount;
+  }
+
+  /** Whether compaction or retention has removed some. */
+  get hasGaps(): boolean {
+    return this.#parts.some(({ log }) => log.hasGaps);
+  }
+
+  /** The hashes of the keys in ascending order. Records without a key come last, as NaN. */
+  keys(which: "all" | "distinct"): Float64Array {
+    const keys = new Float64Array(this.count);
+    let length = 0;
+    for (const { log, start } of this.#parts) {
+      const copies = which === "distinct" ? this.#copies.get(log.name) : undefined;
+      for (const row of log.storedFrom(start)) if (!copies?.has(log.offsets.at(row))) keys[length++] = log.keys.at(row);
+    }
+    return keys.subarray(0, length).sort();
+  }
+
+  /** Names the first record whose key fits: `offset 45 of orders-0`. */
+  placeOf(fits: (key: number) => boolean): string | undefined {
+    for (const { log, start } of this.#parts)
+      for (const row of log.storedFrom(start))
+        if (fits(log.keys.at(row))) return `offset ${amount(log.offsets.at(row))} of ${log.name}`;
+    return undefined;
+  }
+}
+
+function lengthOf(items: Iterable<unknown>): number {
+  let length = 0;
+  for (const _ of items) length++;
+  return length;
+}

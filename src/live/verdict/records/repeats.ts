@@ -1,0 +1,51 @@
+// What the tap knows about two equal records, besides the failures between them.
+import { createdAt, isRecordConfirmed, LATE_SECONDS, type RepeatEvidence } from "../../../traffic/ledger/index.ts";
+import type { WatchedRecord, WatchedTry } from "./watched-try.ts";
+
+/** A group that has read its input again after it may have made a record. */
+export interface ReplaySighting {
+  group: string;
+  /** Whether the record was made after the group's last commit. */
+  isUncommitted: boolean;
+}
+
+/** Finds the groups that have read their input again. */
+export interface ReplayFinder {
+  readonly hasAny: boolean;
+  /** Without `next`, any later time counts. */
+  between(last: WatchedTry, next?: WatchedTry): ReplaySighting | undefined;
+}
+
+/** A producer that has sent this many new records hasn't gone back to repeat its work. */
+const ENOUGH_NEW_RECORDS = 20;
+
+/** Says why a try has the key and value of an earlier record. */
+export function explainRepeat({ tries }: WatchedRecord, next: WatchedTry, replays: ReplayFinder): RepeatEvidence {
+  const last = tries.at(-1)!;
+  if (!isRecordConfirmed(last)) return undefined;
+  if (isResentInNewEpoch(last, next)) return "sent-again";
+  const replay = replays.between(tries[0], next) ?? replays.between(last, next);
+  // The offsets of the input were committed with the first copy, so other input has made the second.
+  if (last.watched.trouble?.producer.commitsOffsets) return replay ? "unclear" : "on-purpose";
+  if (replay) return replay.isUncommitted ? "sent-again" : "may-be-sent-again";
+  if (!hasMovedOn(last, next)) return undefined;
+  const wasPrompt =
+    tries.length === 1 && !last.batch.injected && last.batch.endedAt - createdAt(last) < LATE_SECONDS / 2;
+  return wasPrompt ? "on-purpose" : "on-purpose-if-alone";
+}
+
+/** Whether a producer has sent a record again after it raised its epoch. The broker doesn't recognize that retry. */
+export function isResentInNewEpoch(last: WatchedTry, next: WatchedTry): boolean {
+  const [before, after] = [last.batch.head, next.batch.head];
+  const isSameRecord = last.timestamp === next.timestamp && last.batch.partition === next.batch.partition;
+  const isSameProducer = before.producerId >= 0 && before.producerId === after.producerId;
+  return isSameRecord && isSameProducer && !after.isTransactional && after.producerEpoch > before.producerEpoch;
+}
+
+/** Whether the same producer made the second record after the first was confirmed, and after many new ones. */
+function hasMovedOn(last: WatchedTry, next: WatchedTry): boolean {
+  const { client, head, endedAt, hasFailedSibling } = last.batch;
+  const isSameProducer = client === next.batch.client && head.producerId === next.batch.head.producerId;
+  const isNew = next.timestamp !== last.timestamp && createdAt(next) > endedAt && !hasFailedSibling;
+  return isSameProducer && isNew && next.singlesBefore - last.singlesBefore >= ENOUGH_NEW_RECORDS;
+}

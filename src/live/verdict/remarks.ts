@@ -1,0 +1,42 @@
+import type { Ledger } from "../../traffic/ledger/index.ts";
+import type { GroupWatch } from "./groups/group-watch.ts";
+import type { GroupWork } from "./groups/group-work.ts";
+import type { Replays } from "./groups/replays.ts";
+import type { LogComparison } from "./log/log-comparison.ts";
+import type { Criteria } from "./plan/read-plan.ts";
+import type { RecordHistory } from "./records/record-history.ts";
+import type { Tally } from "./records/tally.ts";
+
+/**
+ * A sentence of a verdict, with its weight.
+ *
+ * - `gap`: kwire has missed something that may hide a retry, so even harm is uncertain.
+ * - `failure`: the verdict is `failed`.
+ * - `doubt`: without a failure, the verdict is `unknown`.
+ * - `checked`, `limit`: what the verdict covers, and what it doesn't.
+ */
+export type Remark = readonly [kind: "gap" | "failure" | "doubt" | "checked" | "limit", text: string];
+
+/** What the tap has seen since a verdict began. */
+export interface TestRun {
+  criteria: Criteria;
+  /** It also has the earlier tests of this tap. */
+  ledger: Ledger;
+  history: RecordHistory;
+  consumers: GroupWatch;
+  /** When it began, in seconds since 1970. */
+  start: number;
+  /** How many exchanges the earlier tests had. */
+  exchangesBefore: number;
+  /** How many records of each partition the ledger already counted as lost. */
+  lostBefore: ReadonlyMap<string, number>;
+}
+
+/** All that a verdict rests on. */
+export interface Evidence extends TestRun {
+  tally: Tally;
+  groups: GroupWork[];
+  replays: Replays;
+  /** Undefined if the tap hasn't tried to read the log. */
+  log: LogComparison | undefined;
+}

@@ -1,0 +1,41 @@
+import { amountOf, listed, named } from "../../core/text/index.ts";
+import type { ArmedRule } from "../faults/index.ts";
+import type { Remark, TestRun } from "./remarks.ts";
+
+/** What the tap itself knows. */
+export interface Trial {
+  readonly rules: readonly ArmedRule[];
+  readonly seed: number;
+  /** The node IDs of the brokers that clients were told about. */
+  readonly nodeIds: readonly number[];
+}
+
+/** A test whose fault didn't happen has shown nothing. */
+export function* ruleRemarks(trial: Trial, run: TestRun): Generator<Remark> {
+  const { rules } = trial;
+  const missed = rules.filter(({ hits }) => hits === 0);
+  const required = missed.filter(({ parsed }) => !parsed.isOptional);
+  for (const rule of required) yield ["failure", `The rule \`${rule.rule}\` never hit: ${missOf(rule, trial, run)}`];
+  if (missed.length < rules.length) yield* sparedProducers(rules, run);
+  else if (missed.length > 0 && required.length === 0)
+    yield ["doubt", "No fault happened, because the clients sent too few of the requests that the rules select."];
+}
+
+function missOf({ matches, parsed: { brokers, kind } }: ArmedRule, { nodeIds }: Trial, run: TestRun): string {
+  if (run.ledger.exchanges === run.exchangesBefore) return "no client used the tap.";
+  if (nodeIds.length > 0 && brokers?.every((id) => !nodeIds.includes(id)))
+    return `the cluster only has the node ${nodeIds.length === 1 ? "ID" : "IDs"} ${listed(nodeIds)}.`;
+  if (kind.isOutage) return "no client used the broker at that time. Let your program run for longer.";
+  return matches === 0 ? "no request matched it." : `only ${amountOf(matches, "request")} matched it.`;
+}
+
+/** A test's own producer can use up a rule that is meant for all. */
+function* sparedProducers(rules: readonly ArmedRule[], { history }: TestRun): Generator<Remark> {
+  if (!rules.some(({ parsed }) => parsed.apis?.some(({ name }) => name === "Produce"))) return;
+  const producers = new Set(Array.from(history.writers.values(), ({ client }) => client));
+  const spared = [...producers].filter(({ name, host }) =>
+    rules.every(({ hitsByClient }) => !hitsByClient.has(name === host ? "" : name)),
+  );
+  const names = spared.map(({ name }) => name);
+  if (names.length > 0) yield ["limit", `What ${named("client", names)} would do after a fault: no rule hit there.`];
+}

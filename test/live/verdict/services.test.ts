@@ -1,0 +1,207 @@
+// Services that read topic `orders` as group `billing`, and write topic `invoices`.
+import { describe, expect, test } from "vitest";
+import type { TestPlan } from "../../../src/live/verdict/index.ts";
+import { inTransaction, numbered, resultOf, scene } from "./scene.ts";
+
+const FAILED_COMMIT = "OffsetCommit error=REBALANCE_IN_PROGRESS skip=1 times=1";
+const EACH = "each orders -> invoices";
+const BY_KEY = `${EACH} by key`;
+const ORDERS = numbered(10).map((key) => `${key}:order`);
+
+/**
+ * Fills the input, and plays steps such as `start 0-5 commit5`. A range writes an output for those inputs.
+ * @param hasIds whether each output has a new ID
+ */
+function play(steps: string, plan: TestPlan = {}, hasIds = false) {
+  const own = scene();
+  own.startTest(plan);
+  own.connect("test").send(ORDERS);
+  let service = own.connect("service");
+  for (const step of steps.split(" ")) {
+    const [from = 0, to] = step.match(/\d+/g)?.map(Number) ?? [];
+    const outputs = ORDERS.slice(from, to).map((order) => (hasIds ? `${order} ${own.clock.ms}` : order));
+    if (step === "start") {
+      service.close("client");
+      service = own.connect("service").join();
+    } else if (step.startsWith("commit")) service.commit(from);
+    else if (step.startsWith("seek")) service.fetch(from);
+    else if (step === "heartbeat") service.heartbeat();
+    else if (step === "idle") own.pass(10_000);
+    else if (step === "outage") own.watch.addOutage(own.clock.ms * 1000);
+    else service.send(outputs, { topic: step.startsWith("dlq") ? "dlq" : "invoices" });
+  }
+  return own;
+}
+
+const SAFE = "start 0-5 commit5 5-10 commit10";
+const REPEATING = "start 0-3 commit3 3-5 start 3-10 commit10";
+const SKIPPING = "start commit5 0-3 start 5-10 commit10";
+const BOTH = "start 0-2 start commit5 0-3 start 5-10 commit10";
+
+describe("a group that reads again", () => {
+  test("makes its equal outputs duplicates, also without a fault", async () => {
+    const report = await play(REPEATING).finalReport();
+    expect(resultOf(report)).toEqual({ verdict: "failed", sent: 20, stored: 20, writtenTwice: 2 });
+    expect(report.findings[0]!.details[0]).toMatch(/^Group `billing` read its input again/);
+  });
+
+  test.each([
+    ["outputs that differ", REPEATING, true, "unknown"],
+    ["all work done twice, with outputs that differ", "start 0-10 start 0-10 commit10", true, "unknown"],
+    ["records that it had only fetched ahead", "start 0-5 commit5 start 5-10 commit10", true, "passed"],
+    ["a filter that had saved its work", "start 0-1 commit5 start 5-6 commit10", true, "passed"],
+    ["a service that skips what it has done", "start 0-5 start 5-10 commit10", true, "passed"],
+    ["a seek on purpose", "start 0-10 seek0 0-10 commit10", false, "passed"],
+  ])("with %s", async (_, steps, hasIds, verdict) => {
+    expect((await play(steps, {}, hasIds).finalReport()).verdict).toBe(verdict);
+  });
+});
+
+describe("a group with input left", () => {
+  const REBALANCE = "Heartbeat error=REBALANCE_IN_PROGRESS skip=1 times=1";
+
+  test.each([
+    [
+      [FAILED_COMMIT],
+      "start 0-3 commit3 3-6 commit6",
+      "4 offsets of topic `orders` left, after OffsetCommit got REBALANCE_IN_PROGRESS",
+    ],
+    [
+      [REBALANCE],
+      "start 0-3 commit3 heartbeat",
+      "7 offsets of topic `orders` left, after Heartbeat got REBALANCE_IN_PROGRESS",
+    ],
+    [[], "start 0-3 commit3 outage", "7 offsets of topic `orders` left, when a broker went down"],
+    [
+      [],
+      "start 0-3 commit3 start start start",
+      "7 offsets of topic `orders` left, after it had gone back 3 times to offset 3 of orders-0",
+    ],
+  ])("fails after %j and %s", async (faults, steps, reason) => {
+    expect(await play(steps, { faults }).finalReport()).toMatchObject({
+      verdict: "failed",
+      reasons: [`Group \`billing\` stopped with ${reason}.`],
+    });
+  });
+
+  test.each<[string, TestPlan, string, string]>([
+    ["without a fault", {}, "start 0-3 commit3", "passed"],
+    ["after more work", { faults: [FAILED_COMMIT] }, "start 0-1 commit1 1-2 commit2 2-3 commit3", "passed"],
+    ["as a reader that repeats its commit", { faults: [FAILED_COMMIT] }, "start commit3 commit6 commit6", "passed"],
+    ["long before the fault", { faults: [REBALANCE] }, "start 0-3 commit3 idle heartbeat", "passed"],
+    ["at its last commit, with all work done", { faults: [FAILED_COMMIT] }, SAFE, "passed"],
+    [
+      "with an expected lag",
+      { faults: [FAILED_COMMIT], expect: ["lag billing <= 7"] },
+      "start commit3 commit6",
+      "passed",
+    ],
+    ["while its heartbeats go on", { faults: [REBALANCE] }, "start 0-3 commit3 heartbeat heartbeat", "unknown"],
+  ])("that stops %s", async (_, plan, steps, verdict) => {
+    expect((await play(steps, plan).finalReport()).verdict).toBe(verdict);
+  });
+});
+
+test("without an expectation, a pass says that missing outputs aren't covered", async () => {
+  expect((await play("start 0-8 commit10").finalReport()).notChecked[0]).toBe(
+    'Whether each input of group `billing` has its output. It read 10 records, and topic `invoices` got 8. Add an expectation such as "each orders -> invoices".',
+  );
+});
+
+describe("an expectation", () => {
+  test.each([
+    [EACH, SAFE, "passed", "The log has 10 inputs and 10 outputs."],
+    ["each *ders->inv* by key", SAFE, "passed", "The log has 10 inputs and 10 outputs."],
+    [`${EACH}, dlq`, SAFE, "passed", "The log has 10 inputs and 10 outputs."],
+    [`${EACH},dlq by key`, "start 0-9 dlq9-10 commit10", "passed", "The log has 10 inputs and 10 outputs."],
+    [EACH, SKIPPING, "failed", "2 outputs are missing. The log has 10 inputs and 8 outputs."],
+    [EACH, "start commit10", "failed", "10 outputs are missing."],
+    [
+      BY_KEY,
+      SKIPPING,
+      "failed",
+      "2 inputs have no output with the same key. The first such key is at offset 3 of orders-0.",
+    ],
+    [
+      EACH,
+      REPEATING,
+      "failed",
+      "There are 2 outputs too many. The log has 10 inputs and 12 outputs (2 of them duplicates).",
+    ],
+    ["each orders -> *", SAFE, "failed", "Topic `orders` can't be both input and output."],
+    ["each orders -> invoice", SAFE, "failed", "The run used no topic `invoice`. The nearest name is `invoices`."],
+    ["count invoices = 10", SAFE, "passed", "The log has 10 records from this run."],
+    ["count invoices>=9", SKIPPING, "failed", "The log has 8 records"],
+    ["count invoices <= 9", SAFE, "failed", "The log has 10 records"],
+    ["count dlq = 0", SAFE, "passed", "The log has 0 records"],
+    ["count dql = 0", SAFE, "failed", "The run used no topic `dql`."],
+    ["lag billing = 0", SAFE, "passed", "Group `billing` has a lag of 0 records in topic `orders`."],
+    ["lag bill* = 0", "start 0-10 commit9", "failed", "a lag of 1 record"],
+    ["lag billing = 0", "start 0-10", "failed", "a lag of 10 records"],
+    ["lag biling = 0", SAFE, "failed", "The run used no group `biling`. The nearest name is `billing`."],
+  ])("`%s` after %s has %s", async (expectation, steps, verdict, detail) => {
+    expect(await play(steps, { expect: [expectation] }).finalReport()).toMatchObject({
+      verdict,
+      expectations: [{ expectation, verdict, detail: expect.stringContaining(detail) }],
+    });
+  });
+
+  test.each([
+    [EACH, REPEATING, false, "passed"],
+    [EACH, REPEATING, true, "unknown"],
+    [BY_KEY, REPEATING, true, "passed"],
+    ["count invoices = 10", REPEATING, false, "passed"],
+    [EACH, BOTH, false, "failed"],
+    ["count invoices = 10", BOTH, false, "failed"],
+    [BY_KEY, BOTH, true, "failed"],
+  ])("`%s` with duplicates allowed, after %s with new IDs: %s", async (expectation, steps, hasIds, verdict) => {
+    const report = await play(steps, { expect: [expectation], allow: ["duplicates"] }, hasIds).finalReport();
+    expect(report.verdict).toBe(verdict);
+  });
+
+  test("counts the input in a partition that nobody has used", async () => {
+    const { broker, finalReport } = play(SAFE, { expect: [EACH, "lag billing = 0"] });
+    broker.log("orders", 1).append(broker.log().batches[0]!.bytes);
+    expect((await finalReport()).expectations.map(({ verdict }) => verdict)).toEqual(["failed", "failed"]);
+  });
+
+  test("counts neither the records of an earlier test, nor aborted ones, nor markers", async () => {
+    const { connect, startTest, finalReport } = play(SAFE);
+    startTest({ expect: [EACH, "lag billing = 0"] });
+    connect("test").send(["a"], inTransaction(0)).end(false).send(["b"], inTransaction(1)).end(true);
+    connect("service").join().send(["b"], { topic: "invoices" }).commit(13);
+    expect(await finalReport()).toMatchObject({
+      verdict: "passed",
+      expectations: [{ detail: "The log has 1 input and 1 output." }, {}],
+    });
+  });
+
+  test("is unknown without the log", async () => {
+    const { broker, report, finalReport } = play(SAFE, { expect: [EACH] });
+    broker.fetchError = 29;
+    expect([report().verdict, (await finalReport()).verdict]).toEqual(["unknown", "unknown"]);
+  });
+
+  test("shows that a record which was given up has been made again", async () => {
+    const faults = ["Produce topic=invoices error=INVALID_RECORD times=1"];
+    const verdictWith = async (own: string[]) =>
+      (await play("start 0-3 start 0-10 commit10", { faults, expect: own }, true).finalReport()).verdict;
+    expect([await verdictWith([]), await verdictWith([BY_KEY])]).toEqual(["failed", "passed"]);
+  });
+});
+
+test.each<[TestPlan, string]>([
+  [{ allow: ["duplicates"] }, "passed"],
+  [{ allow: ["reordering"] }, "failed"],
+  [{ onlyTopics: ["orders"] }, "passed"],
+  [{ onlyTopics: ["inv*"] }, "failed"],
+  [{ onlyTopics: ["order"] }, "failed"],
+])("with %j, duplicates in the output have %s", async (plan, verdict) => {
+  expect((await play(REPEATING, plan).finalReport()).verdict).toBe(verdict);
+});
+
+test("a test that exceeds its time limit fails", () => {
+  const { watch, report } = play(SAFE, { timeLimitMs: 120_000 });
+  watch.run.start -= 121;
+  expect(report().reasons).toEqual(["The test didn't finish within its time limit of 120 s."]);
+});
