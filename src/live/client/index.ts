@@ -7,6 +7,7 @@ export { Channel, ChannelError } from "./channel.ts";
 export { ConfigFile } from "./config/config-file.ts";
 export { jaasOf, saslUserOf } from "./config/config-login.ts";
 export { handlerOf, KAFKA_HANDLER, lacksTokenSwitch, TOKEN_URL, tokenSourceOf } from "./config/config-oauth.ts";
+export { protocolOf } from "./config/config-servers.ts";
 export { tlsOfSection } from "./config/config-tls.ts";
 export { type BrokerConnection, connect } from "./connect.ts";
 export { explainMissing } from "./explain-missing.ts";

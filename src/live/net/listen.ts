@@ -13,6 +13,8 @@ export interface ListenOptions {
   tls?: { cert: string; key: string } | undefined;
   /** Gets each client, after the TLS handshake if there is one. */
   accept(socket: Socket): void;
+  /** Gets each client whose TLS handshake fails. */
+  refuse(socket: Socket, cause: string): void;
   warn(text: string): void;
 }
 
@@ -29,7 +31,7 @@ export interface OpenPort {
  * Opens a port. 0 means any free one.
  * @throws KwireError `invalid-value` with the cause in one line
  */
-export async function listen(at: Endpoint, { tls, accept, warn }: ListenOptions): Promise<OpenPort> {
+export async function listen(at: Endpoint, { tls, accept, refuse, warn }: ListenOptions): Promise<OpenPort> {
   const sockets = new Set<Socket>();
   const server = tls ? createTlsServer(tls, accept) : createServer(accept);
   server.maxConnections = MAX_CONNECTIONS;
@@ -38,7 +40,7 @@ export async function listen(at: Endpoint, { tls, accept, warn }: ListenOptions)
   });
   server.on("drop", () => warn(`refused a client: the port already has ${MAX_CONNECTIONS} connections`));
   server.on("tlsClientError", (error: Error, socket: Socket) => {
-    if (server.listening) warn(`TLS handshake with a client failed: ${describeClientError(error)}`);
+    if (server.listening) refuse(socket, describeClientError(error));
     socket.destroy();
   });
   try {

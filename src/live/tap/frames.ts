@@ -22,10 +22,6 @@ export interface Framed<Kind = RequestPiece | ResponsePiece | TokenPiece> {
 }
 
 const HEAD_BYTES = 512;
-const TLS_ADVICE: Readonly<Record<Direction, string>> = {
-  request: "The client uses TLS: add --listen-cert and --listen-key, or make it use plaintext.",
-  response: "The broker uses TLS: add --tls.",
-};
 
 let decoder: MessageDecoder | undefined;
 
@@ -45,13 +41,16 @@ export function badFrame(direction: Direction, reason: string): KwireError {
   return new KwireError(`bad ${direction}: ${reason}`, { code: "malformed" });
 }
 
-/** @throws KwireError if the bytes can't be the start of a frame */
-export function checkHead(headers: Connection, direction: Direction, head: Uint8Array): void {
+/**
+ * @param onTls runs if the peer uses TLS, and returns the fix
+ * @throws KwireError if the bytes can't be the start of a frame
+ */
+export function checkHead(headers: Connection, direction: Direction, head: Uint8Array, onTls: () => string): void {
   const refusal = headers.check(direction, head);
   if (!refusal) return;
   const foreign = recognizeForeign(head);
   if (!foreign) throw badFrame(direction, refusal.reason);
-  const advice = startsLikeTls(head) ? TLS_ADVICE[direction] : foreign.advice;
+  const advice = startsLikeTls(head) ? onTls() : foreign.advice;
   throw badFrame(direction, `expected Kafka, got ${foreign.what}. ${advice}`);
 }
 

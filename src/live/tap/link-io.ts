@@ -22,6 +22,8 @@ export interface LinkIo {
   startOutage(ms: number, rule: string): void;
   /** Kills the tap's program, which then starts again. */
   killProgram(): void;
+  /** Notes that the client began a TLS handshake, and returns the fix. */
+  refuseTls(): string;
   wait(ms: number, then: () => void): void;
   /** Writes the tap's addresses into the entries. */
   route(nodes: readonly ClusterNode[], then: () => void): void;

@@ -71,11 +71,11 @@ export class Link {
     this.#writes = io.observer?.writes;
     this.#cutters = {
       client: new FrameCutter(
-        (head) => checkHead(this.#headers, "request", head),
+        (head) => checkHead(this.#headers, "request", head, () => io.refuseTls()),
         (frame) => this.#takeRequest(frame),
       ),
       broker: new FrameCutter(
-        (head) => checkHead(this.#headers, "response", head),
+        (head) => checkHead(this.#headers, "response", head, () => "The broker uses TLS: add --tls."),
         (frame) => this.#takeResponse(frame),
       ),
     };

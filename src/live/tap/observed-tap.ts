@@ -1,6 +1,7 @@
 /// <reference lib="esnext.disposable" preserve="true" />
 import type { Faults } from "../faults/index.ts";
 import type { Trial } from "../verdict/index.ts";
+import type { ClientSecurity } from "./client-security.ts";
 import type { TapObserver } from "./observer.ts";
 import type { TapOptions } from "./tap-options.ts";
 import { type ProgramOptions, TapServer } from "./tap-server.ts";
@@ -9,6 +10,9 @@ import { type ProgramOptions, TapServer } from "./tap-server.ts";
 export interface ObservedTap extends Trial, AsyncDisposable {
   readonly address: string;
   readonly faults: Faults;
+  readonly security: ClientSecurity;
+  /** Asks a broker whether clients must log in, unless `security` knows it. */
+  learnLogin(): Promise<void>;
   /** Returns why no broker can be reached, or undefined if one can. */
   probe(): Promise<string | undefined>;
   close(): Promise<void>;

@@ -27,11 +27,11 @@ export class Ports {
 
   /** Returns the port of a node, and opens it if necessary. */
   async open(name: string, wanted = 0): Promise<number> {
-    const { host, tls, warn, accept } = this.#options;
+    const { host, tls, warn, accept, refuse } = this.#options;
     if (!this.#ports.has(name)) {
       if (this.#ports.size > MAX_PORTS)
         throw new KwireError(`expected at most ${MAX_PORTS} brokers`, { code: "limit" });
-      const opening = listen(endpointOf(host, wanted), { tls, warn, accept: (client) => accept(client, name) });
+      const opening = listen(endpointOf(host, wanted), { tls, warn, refuse, accept: (client) => accept(client, name) });
       this.#ports.set(name, opening);
       opening.catch(() => this.#ports.delete(name));
     }

@@ -20,7 +20,7 @@ const KEEPALIVE_MS = 30_000;
 const DRAIN_MS = 30_000;
 
 /** What a connection gets from its tap. */
-export interface SocketLinkOptions extends Pick<LinkIo, "startOutage" | "killProgram"> {
+export interface SocketLinkOptions extends Pick<LinkIo, "startOutage" | "killProgram" | "refuseTls"> {
   sockets: Record<Peer, Socket>;
   addresses: Record<Peer, string>;
   nodeId(): number | undefined;
@@ -143,6 +143,10 @@ export class SocketLink implements LinkIo {
 
   killProgram(): void {
     this.#options.killProgram();
+  }
+
+  refuseTls(): string {
+    return this.#options.refuseTls();
   }
 
   wait(ms: number, then: () => void): void {

@@ -7,6 +7,8 @@ import { type Endpoint, endpointOf } from "../../traffic/capture/index.ts";
 import { type ArmedRule, Injector, RuleBook, readScenario } from "../faults/index.ts";
 import { ConnectError, contextOf, isLoopback, isWildcard, parseAddress, plainAddress } from "../net/index.ts";
 import { nodeIdOf } from "./addresses.ts";
+import { ClientSecurity } from "./client-security.ts";
+import { type BrokerWait, needsLogin, waitForBroker } from "./greeting.ts";
 import { LinkPool } from "./link-pool.ts";
 import type { TapObserver } from "./observer.ts";
 import { Outages } from "./outages.ts";
@@ -22,6 +24,10 @@ const MAX_NOTICES = 100;
 export interface ProgramOptions {
   /** Whether the time of the rules starts with the first client. A program's slow start then doesn't use it up. */
   waitsForClient?: boolean;
+  /** Whether the brokers need SASL, if that is known. */
+  hasLogin?: boolean | undefined;
+  /** Keeps the ports closed until a broker responds. */
+  wait?: BrokerWait | undefined;
   /** Carries out the fault `kill`. Without it, such a rule is refused. */
   killProgram?: (() => void) | undefined;
 }
@@ -31,6 +37,7 @@ export class TapServer {
   /** Set by `start`. */
   address = "";
   readonly faults: RuleBook;
+  readonly security: ClientSecurity;
   readonly #injector: Injector;
   readonly #options: TapOptions & ProgramOptions;
   readonly #observer: TapObserver | undefined;
@@ -57,6 +64,7 @@ export class TapServer {
         location: "advertise",
       });
     if (listenTls) contextOf(listenTls);
+    this.security = new ClientSecurity(listenTls !== undefined, options.hasLogin);
     this.faults = new RuleBook(seed, options.killProgram !== undefined);
     this.#injector = new Injector(this.faults);
     for (const rule of [...(scenario === undefined ? [] : readScenario(scenario)), ...faults]) this.faults.add(rule);
@@ -65,6 +73,10 @@ export class TapServer {
       host: this.#listen.address,
       tls: listenTls,
       warn: this.#warn,
+      refuse: ({ remoteAddress }, cause) => {
+        const fix = this.security.refuse(remoteAddress ? plainAddress(remoteAddress) : "a client", cause);
+        this.#warn(`TLS handshake with a client failed: ${cause}. ${fix}`);
+      },
       accept: (client, name) => void this.#accept(client, name),
     });
     this.#pool = new LinkPool();
@@ -93,6 +105,7 @@ export class TapServer {
 
   /** Opens the fixed ports and the bootstrap port. */
   async start(): Promise<void> {
+    if (this.#options.wait) await waitForBroker(this.#upstream, this.#options.wait);
     const { address, port } = this.#listen;
     for (const [id, fixed] of Object.entries(this.#options.brokerPorts ?? {}))
       await this.#ports.open(`broker ${id}`, fixed);
@@ -106,6 +119,10 @@ export class TapServer {
 
   probe(): Promise<string | undefined> {
     return this.#upstream.probe(this.#stop.signal);
+  }
+
+  async learnLogin(): Promise<void> {
+    this.security.hasLogin ??= await needsLogin(this.#upstream, this.#stop.signal);
   }
 
   async close(): Promise<void> {
@@ -152,6 +169,7 @@ export class TapServer {
         notice: (line) => this.#notice(line),
         startOutage: (ms, rule) => this.#outages.start(link.nodeId(), ms, rule),
         killProgram: () => this.#options.killProgram?.(),
+        refuseTls: () => this.security.refuse(from.address, "expected plaintext, got TLS"),
         route: async (nodes) => {
           await this.#ports.route(nodes, host);
           // Now the port's own broker is known, and the client must connect again to reach it.

@@ -80,6 +80,22 @@ test("an outage with a length ends by itself", async () => {
   expect(fault.hits).toBeGreaterThan(0);
 });
 
+test("outage= takes down the broker of its request, until its time is up or its rule is removed", async () => {
+  await using tap = await startTap({ to: nodes[0]!.to });
+  const [one, two] = await portsOf(tap);
+  const other = dial(two!);
+  other.write(produce(1));
+  await once(other, "data");
+  const fault = tap.faults.add("Metadata outage=900s times=1");
+  await Promise.all([stateOf(two!), once(other, "close")]);
+  expect([await stateOf(one!), await stateOf(two!), fault.hits]).toEqual(["up", "refused", 1]);
+  fault.remove();
+  expect(await stateOf(two!)).toBe("up");
+  tap.faults.add("Metadata outage=50ms times=1");
+  expect(await stateOf(two!)).toBe("reset");
+  await expect.poll(() => stateOf(two!), POLL).toBe("up");
+});
+
 test("broker= selects the requests to one broker", async () => {
   await using tap = await startTap({ to: nodes[0]!.to, faults: ["Produce broker=2 error=6"] });
   const topicData = [{ name: "orders", partitionData: [{ records: batch() }] }];

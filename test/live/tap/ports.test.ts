@@ -16,7 +16,7 @@ function fakePorts(host = "127.0.0.1"): Ports {
   let port = 0;
   vi.mocked(listen).mockImplementation(async () => ({ port: ++port, setAccepting() {}, close: async () => {} }));
   onTestFinished(() => void vi.mocked(listen).mockReset());
-  return new Ports({ host, accept() {}, warn() {} });
+  return new Ports({ host, accept() {}, refuse() {}, warn() {} });
 }
 
 const node = (id: number, host = "kafka") => ({ name: `broker ${id}`, entry: { host, port: 9092 } });

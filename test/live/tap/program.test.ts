@@ -138,6 +138,10 @@ test("without a program, a broker that can't be reached gets a warning at the st
 test.each([
   [["npm", "test"], 'unexpected "npm". To run a program, put -- before it'],
   [["--"], "expected a program after --"],
+  [["--time-limit", "60"], '--time-limit: expected a time such as 60s, got "60"'],
+  [["--wait", "soon"], '--wait: expected a time such as 60s, got "soon"'],
+  [["--allow", "duplicate"], 'did you mean "duplicates"?'],
+  [["--scenario", "crash-before-commit"], "kill needs a program"],
   [["--seed", "x"], "expected an integer from 0"],
   [["--scenario", "flaky-netwrok"], 'unknown scenario "flaky-netwrok" (did you mean "flaky-network"?)'],
 ])("%j is a usage error", async (args, message) => {
@@ -177,6 +181,28 @@ posixTest.each(["SIGINT", "SIGTERM", "SIGHUP"] as const)(
     await expect.poll(() => pids.filter(isRunning), POLL).toEqual([]);
   },
 );
+
+posixTest("kill ends all processes of the program, which starts again after the one ready line", async () => {
+  const shell = 'sleep 90 & echo $KWIRE_RESTARTS $KWIRE_SECURITY_PROTOCOL $!; "$@"; echo done';
+  const flags = ["--wait", "--ready-json", "--control", "0", "--seed", "7", "--fault", "Produce kill after times=1"];
+  const { stdout, stderr, code } = await run(...flags, "--", "sh", "-c", shell, "sh", ...PRODUCER);
+  const [, bootstrap, control, token] = /Listening on (\S+).*Control: (\S+)\/faults token (\w+)/s.exec(stderr)!;
+  const [ready, ...lines] = stdout.trim().split("\n");
+  expect(JSON.parse(ready!)).toEqual({ bootstrap, control, token, seed: 7, securityProtocol: "PLAINTEXT" });
+  expect(lines.join()).toMatch(/^0 PLAINTEXT \d+,1 PLAINTEXT \d+,done$/);
+  expect(stderr).toContain(`  bootstrap.servers=${bootstrap}\n  security.protocol=PLAINTEXT`);
+  expect(stderr).toContain("injected a fault here: Produce kill after times=1");
+  expect(code).toBe(3);
+  await expect.poll(() => lines.slice(0, 2).filter((line) => isRunning(Number(line.split(" ")[2]))), POLL).toEqual([]);
+});
+
+test("the time limit ends a program, and is the reason of the verdict", async () => {
+  const file = join(folder, "late.xml");
+  const { stderr, code } = await run("--time-limit", "100ms", "--junit", file, ...script("setTimeout(() => {}, 9e4)"));
+  expect(stderr).toContain("Verdict: failed\n  The program didn't finish within the time limit of 0.1 s");
+  expect(readFileSync(file, "utf8")).toMatch(/<failure .*within the time limit of 0.1 s/);
+  expect(code).toBe(3);
+});
 
 posixTest("a program that a signal ends gives 128 plus its number", async () => {
   expect((await run(...script('process.kill(process.pid, "SIGKILL")'))).code).toBe(137);

@@ -1,5 +1,6 @@
 import { requests, responses } from "../../../src/core/messages/index.ts";
 import { Injector } from "../../../src/live/faults/injector.ts";
+import { ClientSecurity } from "../../../src/live/tap/client-security.ts";
 import { Link } from "../../../src/live/tap/link.ts";
 import type { Peer } from "../../../src/live/tap/link-io.ts";
 import type { ConnectionObserver } from "../../../src/live/tap/observer.ts";
@@ -24,6 +25,7 @@ export function scriptedLink(rules: string[] = [], injector = new Injector(), ob
       endRequests: () => events.push("end"),
       close: () => events.push("close"),
       startOutage: (ms) => events.push(`outage ${ms}`),
+      refuseTls: () => new ClientSecurity(false).refuse("127.0.0.1", "TLS"),
       killProgram: () => events.push("kill"),
       wait: (ms, then) => {
         events.push(`wait ${ms}`);

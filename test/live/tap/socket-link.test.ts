@@ -57,6 +57,7 @@ function connected(rule?: string, route = async (): Promise<void> => {}) {
     warn: (line) => lines.push(line),
     notice() {},
     startOutage() {},
+    refuseTls: () => "",
     killProgram() {},
   });
   onTestFinished(() => pool.close());

@@ -137,6 +137,7 @@ export function scene(rules: string[] = [], seed = 1, others: TapListener[] = []
         now,
         warn() {},
         notice() {},
+        refuseTls: () => "",
         startOutage() {},
         killProgram() {},
       },

@@ -43,10 +43,12 @@ export class Program {
     this.#group.signal("SIGKILL");
   }
 
-  /** Ends it, by force after 2 seconds. */
-  end(): void {
+  /** Ends it, by force after 2 seconds. Returns false if it has already finished. */
+  end(): boolean {
+    if (!this.#group?.isRunning() && !this.#isKilled) return false;
     this.#endingSince ??= performance.now();
     this.#group?.end();
+    return true;
   }
 
   async #spawn(env: NodeJS.ProcessEnv, restarts: number): Promise<void> {

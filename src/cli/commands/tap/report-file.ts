@@ -1,6 +1,5 @@
 import { statSync, writeFileSync } from "node:fs";
 import { KwireError } from "../../../core/error/index.ts";
-import type { TapReport } from "../../../live/verdict/index.ts";
 
 /**
  * Empties the file before the run. So a wrong path fails early, and a run that fails to start leaves no old verdict.
@@ -12,11 +11,11 @@ export function prepareReportFile(path: string): void {
 }
 
 /**
- * Writes a report as JSON.
+ * Writes a report.
  * @throws KwireError `file`
  */
-export function writeReportFile(path: string, report: TapReport): void {
-  withFile(path, () => writeFileSync(path, `${JSON.stringify(report, null, 2)}\n`));
+export function writeReportFile(path: string, text: string): void {
+  withFile(path, () => writeFileSync(path, text));
 }
 
 function withFile(path: string, action: () => void): void {

@@ -1,8 +1,8 @@
 import { KwireError } from "../../../core/error/index.ts";
-import { readPem, routeOf } from "../../../live/client/index.ts";
-import { readScenario } from "../../../live/faults/index.ts";
+import { ConfigFile, protocolOf, readPem, routeOf } from "../../../live/client/index.ts";
 import { isWildcard, parseAddress } from "../../../live/net/index.ts";
 import type { TapOptions } from "../../../live/tap/index.ts";
+import { type Criteria, parseTimeLimit, readPlan } from "../../../live/verdict/index.ts";
 import type { CommandFilter, RecordSearch } from "../../../traffic/analysis/index.ts";
 import { endpointOf } from "../../../traffic/capture/index.ts";
 import { usage } from "../arguments.ts";
@@ -20,7 +20,14 @@ export interface TapFlags extends CommandFilter, TlsFlags, PayloadFlags, RecordS
   fault?: string[];
   scenario?: string[];
   seed?: number;
+  expect?: string[];
+  allow?: string[];
+  onlyTopic?: string[];
+  timeLimit?: string;
   report?: string;
+  junit?: string;
+  wait?: string;
+  readyJson?: boolean;
   control?: number;
   listenCert?: string;
   listenKey?: string;
@@ -34,9 +41,19 @@ export interface TapFlags extends CommandFilter, TlsFlags, PayloadFlags, RecordS
   showSecrets?: boolean;
 }
 
-/** Reads the files and pairs that the flags name. */
-export function tapOptionsOf(flags: TapFlags): TapOptions {
-  const { to, tls } = routeOf({ to: flags.to, tls: tlsSettingsOf(flags) }, flags.config);
+/** Reads the rules, and what counts as a pass. */
+export function planOf({ fault, scenario, expect, allow, onlyTopic, timeLimit }: TapFlags): {
+  rules: string[];
+  criteria: Criteria;
+} {
+  const timeLimitMs = timeLimit === undefined ? undefined : parseTimeLimit(timeLimit, "--time-limit");
+  return readPlan({ faults: fault, scenario, expect, allow, onlyTopics: onlyTopic, timeLimitMs });
+}
+
+/** Reads the files and pairs that the flags name. `hasLogin` is undefined unless `--config` has SASL. */
+export function tapOptionsOf(flags: TapFlags): TapOptions & { hasLogin: true | undefined } {
+  const file = flags.config === undefined ? undefined : new ConfigFile(flags.config);
+  const { to, tls } = routeOf({ to: flags.to, tls: tlsSettingsOf(flags) }, file);
   if (to === undefined) throw usage("tap", "expected a broker: add --to HOST:PORT, or --config with bootstrap.servers");
   const cert = flags.listenCert ? readPem(flags.listenCert, "certificate") : "";
   const key = flags.listenKey ? readPem(flags.listenKey, "private key") : "";
@@ -49,7 +66,7 @@ export function tapOptionsOf(flags: TapFlags): TapOptions {
     dial: Object.fromEntries(pairsOf(flags.dial, /^([^=]+)=([^=]+)$/, "--dial", "HOST:PORT=HOST:PORT")),
     tls,
     listenTls: cert || key ? { cert, key } : undefined,
-    faults: [...(flags.scenario ?? []).flatMap((name) => readScenario(name)), ...(flags.fault ?? [])],
+    hasLogin: (file && protocolOf(file).hasLogin) || undefined,
     seed: flags.seed,
   };
 }

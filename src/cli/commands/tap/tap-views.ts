@@ -41,7 +41,8 @@ export async function viewsOf(context: ViewContext, flags: TapFlags, hasVerdict:
   const isServed = hasUi || flags.control !== undefined;
   const printsFindings = !flags.quiet && !hasVerdict;
   const rows = flags.quiet ? undefined : printedRows(terminal, stdout, names, payloads, flags);
-  const watch = hasVerdict || isServed ? new TapWatch(names, isServed || flags.report !== undefined) : undefined;
+  const watch =
+    hasVerdict || isServed ? new TapWatch(names, isServed || (flags.report ?? flags.junit) !== undefined) : undefined;
   const recent = isServed ? new RecentExchanges(names) : undefined;
   const ledger = watch?.ledger ?? (printsFindings ? new Ledger(defaultCatalog(), names) : undefined);
   const findings =

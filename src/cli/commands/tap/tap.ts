@@ -31,12 +31,20 @@ A rule is an API, followed by words:
 A scenario is a file with a rule in each line, or one of these:
   name      ${linesOf(scenarioNames())}
 
-A command after -- gets the tap's address in KWIRE_BOOTSTRAP.
+An expectation has one of these forms. A * in a name is any text.
+  each orders -> invoices              one output for each input
+  each orders -> invoices,dlq by key   the same for each key, in either topic
+  count invoices = 300                 the number of records; also >=
+  lag billing = 0                      the group has committed all its input
+
+A command after -- gets its settings in KWIRE_BOOTSTRAP and
+KWIRE_SECURITY_PROTOCOL. For a SASL_SSL cluster, that is SASL_PLAINTEXT.
 Without --listen, the tap then takes any free port.
 The exit code is the command's if that fails. Otherwise it is:
   0         passed
   3         records were lost, given up, written twice or
-            reordered, or a rule never hit
+            reordered, an expectation failed, the time was up,
+            or a rule never hit
   1         the tap can't tell
 
 Examples:
@@ -44,6 +52,9 @@ Examples:
   kwire tap --to broker:9092 --fault 'Produce error=NOT_ENOUGH_REPLICAS times=3'
   kwire tap --to broker:9092 --fault 'Fetch topic=orders delay=2s every=5'
   kwire tap --to broker:9092 --scenario flaky-network --quiet -- npm test
+  kwire tap --to broker:9092 --scenario chaos --allow duplicates -- ./service
+  kwire tap --to broker:9092 --expect 'each orders -> invoices' -- ./service
+  kwire tap --to broker:9092 --wait --control 0 --ready-json --quiet
   kwire tap --to broker:9092 --fault 'broker=2 down since=+5s for=10s'
   kwire tap --to broker:9092 --records --registry http://localhost:8081
   kwire tap --to broker:9092 --ui --write traffic.pcapng
@@ -80,8 +91,16 @@ export function addTap(program: Command, terminal: Terminal): void {
     .option("--fault <rule>", "inject a fault; can be repeated", collect)
     .option("--scenario <name|file>", "inject the faults of a scenario; can be repeated", collect)
     .option("--seed <number>", "the seed of chance= and of random delays", parseSeed)
-    .option("--report <file>", "write the verdict as JSON when the tap stops")
     .option("--control <port>", "change rules and get reports over HTTP; 0 is any free port", parsePort)
+    .addOption(new Option("--wait [time]", "wait until a broker responds").preset("60s"))
+    .option("--ready-json", "print the addresses as a line of JSON when ready")
+    .optionsGroup("Verdict:")
+    .option("--expect <text>", "what the log must show; can be repeated", collect)
+    .option("--allow <harm>", "accept duplicates, reordering or given-up; can be repeated", collect)
+    .option("--only-topic <name>", "judge only this topic; can be repeated", collect)
+    .option("--time-limit <time>", "stop after this time, such as 60s; a program that still runs fails")
+    .option("--report <file>", "write the verdict as JSON when the tap stops")
+    .option("--junit <file>", "write it as JUnit XML")
     .optionsGroup("Views:")
     .option("--describe", "in a pipe too, say what happened in each row")
     .option("--records", "print keys and values: as a list, or with --ndjson in the messages");

@@ -1,0 +1,45 @@
+import type { Judgement, LogAccess, TapWatch, Trial } from "../../../live/verdict/index.ts";
+import { BAD_INPUT, CHECK_FAILED } from "../../io/report.ts";
+import type { Terminal } from "../../io/terminal.ts";
+import { writeReportFile } from "./report-file.ts";
+import type { TapFlags } from "./tap-flags.ts";
+import type { Stop } from "./tap-stop.ts";
+import { verdictJunit } from "./verdict-junit.ts";
+import { verdictText, withProgram } from "./verdict-text.ts";
+
+const EXIT_CODES: Readonly<Record<Judgement["verdict"], number>> = {
+  passed: 0,
+  failed: CHECK_FAILED,
+  unknown: BAD_INPUT,
+};
+const PROGRESS_MS = 1000;
+
+/** A run of the tap that has ended. */
+interface EndedRun {
+  tap: Trial;
+  watch: TapWatch;
+  logAccess: LogAccess;
+  stop: Stop;
+}
+
+/** Reads the log, prints the verdict, writes its files, and sets the exit code. */
+export async function giveVerdict(
+  terminal: Terminal,
+  flags: TapFlags,
+  { tap, watch, logAccess, stop }: EndedRun,
+): Promise<void> {
+  const progress = setTimeout(() => terminal.note("Reading the log for the verdict …"), PROGRESS_MS);
+  const judgement = withStop(await watch.conclude(tap, logAccess).finally(() => clearTimeout(progress)), stop);
+  terminal.note(verdictText(judgement, tap, flags.write));
+  if (flags.report !== undefined)
+    writeReportFile(flags.report, `${JSON.stringify(watch.report(tap, judgement), null, 2)}\n`);
+  if (flags.junit !== undefined)
+    writeReportFile(flags.junit, verdictJunit(watch.report(tap, judgement), flags.scenario?.join(", ") ?? "kwire tap"));
+  terminal.exitCode = stop.programCode || EXIT_CODES[judgement.verdict] || terminal.exitCode;
+}
+
+function withStop(judgement: Judgement, { programCode, exceededMs }: Stop): Judgement {
+  if (exceededMs === undefined) return withProgram(judgement, programCode);
+  const reason = `The program didn't finish within the time limit of ${exceededMs / 1000} s, so the tap ended it.`;
+  return { ...judgement, verdict: "failed", reasons: [reason, ...judgement.reasons] };
+}

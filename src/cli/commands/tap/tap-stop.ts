@@ -1,0 +1,38 @@
+import type { Program } from "./program.ts";
+
+/** Why a tap has stopped. */
+export interface Stop {
+  programCode?: number;
+  /** The time limit, if it has ended the program. */
+  exceededMs?: number | undefined;
+  signal?: NodeJS.Signals;
+}
+
+/** Waits for a program that has started, and ends it at the time limit. */
+export async function untilExit(
+  program: Program,
+  exitCode: Promise<number>,
+  limitMs: number | undefined,
+): Promise<Stop> {
+  let isLate = false;
+  const timer =
+    limitMs &&
+    setTimeout(() => {
+      isLate = program.end();
+    }, limitMs);
+  const programCode = await exitCode.finally(() => clearTimeout(timer));
+  return isLate ? { exceededMs: limitMs } : { programCode };
+}
+
+/** Waits for a signal or the time limit. A later signal ends the process at once. */
+export function untilSignal(limitMs: number | undefined): Promise<Stop> {
+  return new Promise((resolve) => {
+    const stop = (signal?: NodeJS.Signals): void => {
+      clearTimeout(timer);
+      process.off("SIGINT", stop).off("SIGTERM", stop);
+      resolve(signal ? { signal } : {});
+    };
+    const timer = limitMs && setTimeout(() => stop(), limitMs);
+    process.on("SIGINT", stop).on("SIGTERM", stop);
+  });
+}
