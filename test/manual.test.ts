@@ -81,7 +81,8 @@ test("conformance really prints the failure in its block of text", async () => {
 
 test("the tap really prints its verdict, and reads its scenario", async () => {
   using broker = await startExample();
-  const [verdict, scenario] = blocks("text", read("docs/verdict.md"));
+  const [verdict] = blocks("text", read("docs/verdict.md"));
+  const [scenario] = blocks("text", read("docs/scenarios.md"));
   const producer = [process.execPath, `${ROOT}test/live/tap/producer.ts`];
   const args = ["tap", "--to", broker.to, "--scenario", "lost-responses", "--quiet", "--", ...producer];
   const { stderr } = spawnSync(process.execPath, [`${ROOT}src/cli/main.ts`, ...args], { encoding: "utf8" });

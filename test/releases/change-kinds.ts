@@ -23,6 +23,8 @@ export interface Correction extends Change {
   area: (typeof AREAS)[number];
   /** Whether an exit code can differ. */
   changesExitCode?: true;
+  /** By the stored output of a program: a part of it, and what is printed instead. */
+  prints?: Record<string, [old: string, now: string][]>;
   now: string;
   reason: string;
 }

@@ -299,6 +299,21 @@ export const CORRECTIONS: Correction[] = [
     reason: "A short burst, a small MTU or a firewall's timeout got the wrong finding.",
     covers: [],
   },
+  {
+    since: "0.4.0",
+    area: "`tap`",
+    changesExitCode: true,
+    now: "The five scenarios have new rules, which hit each client and topic. `flaky-network` makes sure of its first hits. `broker-restart` begins at a request, and takes down that request's broker. Your own rules keep their meaning.",
+    reason:
+      "A test's own producer used up the faults, so an unsafe service passed. Harmless runs failed because a rule never hit.",
+    covers: [/^tap --scenario [a-z].*: \.report\.faults\[\d\]\.rule: /],
+    prints: {
+      "0.3.0/tap-report.out": [
+        [" times=", " per-client="],
+        ["api=OffsetCommit", "api=StreamsGroupHeartbeat api=OffsetCommit"],
+      ],
+    },
+  },
   ...RELEASED_CORRECTIONS,
 ];
 

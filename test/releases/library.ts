@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { type AddressInfo, createServer } from "node:net";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
+import { CORRECTIONS } from "./changes.ts";
 import { DIFFERENCES } from "./differences.ts";
 import { type Release, writeProject } from "./release.ts";
 
@@ -57,7 +58,9 @@ export function testPrograms(cwd: string, name: string, release: Release): void 
   });
 
   const outputs = Object.entries(release.programs).filter(([file]) => file.endsWith(".out"));
-  test.each(outputs)("%s is still printed", (file, output) => {
+  test.each(outputs)("%s is still printed", (file, stored) => {
+    const corrected = CORRECTIONS.flatMap(({ prints }) => prints?.[`${name}/${file}`] ?? []);
+    const output = corrected.reduce((text, [old, now]) => text.replaceAll(old, now), stored);
     const facts = DIFFERENCES[name]?.facts?.[file] ?? /.*\n/g;
     expect(output).toMatch(facts);
     expect(node(file.replace(/out$/, "ts")).match(facts)).toEqual(output.match(facts));
