@@ -77,16 +77,31 @@ export class Cluster implements AsyncDisposable {
     if (node === 1) this.#firstPort = Number(/PLAINTEXT=[\d.]+:(\d+)/.exec(stdout)![1]);
   }
 
+  /** Starts the nodes 1, 2 and 3. */
+  async startThree(settings: readonly string[] = []): Promise<void> {
+    await this.start(1, settings);
+    await Promise.all([this.start(2, settings), this.start(3, settings)]);
+  }
+
   /** Stops a node's process. Its ports still accept connections, and nothing responds. */
   freeze(node: number): void {
-    process.kill(Number(readFileSync(join(this.directory, `${node}/broker.pid`), "utf8")), "SIGSTOP");
+    this.#signal(node, "SIGSTOP");
+  }
+
+  /** Lets a frozen node go on. */
+  thaw(node: number): void {
+    this.#signal(node, "SIGCONT");
+  }
+
+  #signal(node: number, signal: NodeJS.Signals): void {
+    process.kill(Number(readFileSync(join(this.directory, `${node}/broker.pid`), "utf8")), signal);
   }
 
   /** Ends a node without a clean shutdown. */
   async kill(node: number): Promise<void> {
     const file = join(this.directory, `${node}/broker.pid`);
     if (!existsSync(file)) return;
-    process.kill(Number(readFileSync(file, "utf8")), "SIGKILL");
+    this.#signal(node, "SIGKILL");
     rmSync(file);
     await sleep(500);
   }

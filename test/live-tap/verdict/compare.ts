@@ -1,4 +1,5 @@
-import { kwire, type Trial } from "./trial.ts";
+import { kwire } from "./run-tap.ts";
+import type { Trial } from "./trial.ts";
 import { HARMS, lateIn, type Truth } from "./truth.ts";
 
 export const EXIT_CODES = { passed: 0, failed: 3, unknown: 1 };

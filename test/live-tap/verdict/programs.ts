@@ -8,6 +8,8 @@ import { BROKER_SCRIPT } from "../cluster.ts";
 
 const SOURCES = join(import.meta.dirname, "../clients/steady");
 const CLIENT_JARS = /\S*\/(?:kafka-clients|slf4j-api|zstd-jni|lz4-java|snappy-java)-[^/\s]*\.jar/g;
+/** Starts a JVM that needs little CPU. */
+export const JAVA = ["java", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"];
 
 /** The producer's settings have Java's names. Those with `app.` are for the program around it. */
 export interface Settings {
@@ -49,7 +51,7 @@ export async function buildPrograms(folder: string): Promise<Programs> {
     run("go", ["build", "-buildvcs=false", "-o", join(folder, "steady")], { cwd: SOURCES }),
   ]);
   return {
-    Java: ["java", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-cp", classPath, "Steady"],
+    Java: [...JAVA, "-cp", classPath, "Steady"],
     librdkafka: ["python3", join(SOURCES, "steady.py")],
     "franz-go": [join(folder, "steady")],
     kafkajs: [process.execPath, "--no-warnings", join(SOURCES, "steady.cjs")],

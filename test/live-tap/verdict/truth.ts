@@ -5,7 +5,7 @@ import { requests } from "../../../src/core/messages/index.ts";
 import { ask } from "../../live/tap/sockets.ts";
 import { type Cluster, until } from "../cluster.ts";
 
-/** The leader and only replica of each partition. */
+/** The first leader of each partition. */
 const LEADERS = [1, 2, 3];
 const LATEST = -1n;
 const [READ_UNCOMMITTED, READ_COMMITTED] = [0, 1];
@@ -16,7 +16,12 @@ export type Truth = Record<(typeof HARMS)[number] | "sent" | "stored" | "unconfi
 
 /** Returns where a partition ends, or -1 if its leader doesn't serve it yet. */
 async function endOffset(cluster: Cluster, name: string, partitionIndex: number, isolationLevel: number) {
-  const { topics } = await ask(cluster.address("plain", LEADERS[partitionIndex]), requests.ListOffsets(7), {
+  const [topic] = (
+    await ask(cluster.address(), requests.Metadata(12), { topics: [{ name }], allowAutoTopicCreation: false })
+  ).topics;
+  const leader = topic!.partitions.find((one) => one.partitionIndex === partitionIndex)?.leaderId ?? -1;
+  if (leader < 0) return -1n;
+  const { topics } = await ask(cluster.address("plain", leader), requests.ListOffsets(7), {
     replicaId: -1,
     isolationLevel,
     topics: [{ name, partitions: [{ partitionIndex, timestamp: LATEST }] }],
@@ -33,9 +38,12 @@ async function settle(cluster: Cluster, topic: string): Promise<void> {
     });
 }
 
-/** Creates a topic with one partition on each of the three brokers. */
-export async function createSpreadTopic(cluster: Cluster, name: string): Promise<void> {
-  const assignments = LEADERS.map((leader, partitionIndex) => ({ partitionIndex, brokerIds: [leader] }));
+/** Creates a topic of which each of the three brokers leads one partition. */
+export async function createSpreadTopic(cluster: Cluster, name: string, replicaCount = 1): Promise<void> {
+  const assignments = LEADERS.map((_, partitionIndex) => ({
+    partitionIndex,
+    brokerIds: [...LEADERS, ...LEADERS].slice(partitionIndex, partitionIndex + replicaCount),
+  }));
   await ask(cluster.address(), requests.CreateTopics(7), {
     topics: [{ name, numPartitions: -1, replicationFactor: -1, assignments }],
   });

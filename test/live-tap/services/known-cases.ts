@@ -1,0 +1,84 @@
+// Programs whose harm is known beforehand. Each prints a line `truth:` and exits with 0, so only the tap judges.
+import type { TapRun } from "../verdict/run-tap.ts";
+import type { Program } from "./builds.ts";
+
+export interface KnownCase {
+  /** Without one, the tap runs `true`. */
+  program?: Program;
+  flags: string[];
+  /** Matches the text after `truth:` if the run went as planned. */
+  truth: RegExp;
+  /** The right verdicts. A case has harm if `failed` is one of them. */
+  verdicts: TapRun["report"]["verdict"][];
+  basis?: TapRun["report"]["basis"];
+  /** See known-trial.ts. Nothing else may use the cluster during `leader-crash`. */
+  setUp?: "leader-crash" | "sasl" | "sasl-with-config";
+}
+
+const LEADER_CHANGE = ["--scenario", "leader-change"];
+const LOST_RESPONSES = ["--scenario", "lost-responses"];
+const FAILED_COMMIT = ["--fault", "OffsetCommit error=REBALANCE_IN_PROGRESS skip=1 times=1"];
+const REBALANCE = ["--fault", "Heartbeat error=REBALANCE_IN_PROGRESS skip=6 times=1"];
+const LATE_ABORT = ["--fault", "EndTxn delay=2s skip=1 times=1"];
+const EACH = ["--expect", "each *-in -> *-out"];
+
+const TWICE = /^0 missing, [1-9]\d* twice$/;
+const MISSING = /^[1-9]\d* missing, 0 twice$/;
+
+const service = (mode: string): Program => ({ file: "known/service.py", args: [mode] });
+const harmless = (mode: string): Program => ({ file: "known/harmless.py", args: [mode] });
+const lateAbort = (version: string): Program => ({ file: "known/LateAbort.java", version });
+
+function passes(program: Program, flags: string[], truth: RegExp): KnownCase {
+  return { program, flags, truth, verdicts: ["passed"] };
+}
+
+function fails(program: Program, flags: string[], truth: RegExp): KnownCase {
+  return { program, flags, truth, verdicts: ["failed"] };
+}
+
+const LOGIN = passes({ file: "known/login.py" }, LOST_RESPONSES, /^30 confirmed, 30 in the log$/);
+
+export const KNOWN_CASES = {
+  "no-traffic": { flags: [], truth: /^$/, verdicts: ["unknown"] },
+  safe: passes(service("safe"), LOST_RESPONSES, /^0 missing, 0 twice$/),
+  unsafe: fails(service("unsafe"), LOST_RESPONSES, TWICE),
+  "unsafe-by-client": fails(
+    service("unsafe"),
+    ["--fault", "Produce client-id=service disconnect after times=3"],
+    TWICE,
+  ),
+  crash: fails(service("crash"), LEADER_CHANGE, TWICE),
+  restart: fails(service("restart"), FAILED_COMMIT, TWICE),
+  "event-id": { ...fails(service("event-id"), FAILED_COMMIT, TWICE), verdicts: ["failed", "unknown"] },
+  "no-commit": fails(service("no-commit"), REBALANCE, TWICE),
+  stop: fails(service("stop"), FAILED_COMMIT, MISSING),
+  poison: fails(service("poison"), LEADER_CHANGE, /^60 missing/),
+  "commit-first": fails(service("commit-first"), [...LEADER_CHANGE, ...EACH], MISSING),
+  swallow: fails(service("swallow"), ["--fault", "down since=+4s for=8s", ...EACH], MISSING),
+  marker: passes({ file: "known/marker.py" }, LEADER_CHANGE, /^102 sent, 102 in the log$/),
+  "huge-record": passes(harmless("huge"), LEADER_CHANGE, /^61 confirmed, 61 in the log$/),
+  "partial-read": passes(
+    harmless("part"),
+    [...LEADER_CHANGE, "--scenario", "moved-coordinator"],
+    /^60 confirmed, 20 read$/,
+  ),
+  "compacted-topic": passes(harmless("compacted"), LOST_RESPONSES, /^60 confirmed, [1-9]\d* compacted$/),
+  "rewritten-batches": passes(harmless("rewritten"), LOST_RESPONSES, /^60 confirmed, 60 in the log$/),
+  "deleted-topic": passes(harmless("deleted"), LOST_RESPONSES, /^60 confirmed, 60 deleted$/),
+  "sasl-with-config": { ...LOGIN, setUp: "sasl-with-config", basis: "log" },
+  "sasl-without-config": { ...LOGIN, setUp: "sasl", basis: "wire" },
+  "reused-sequence": fails(
+    { file: "known/reused-sequence.cjs", version: "1.15.0" },
+    [],
+    /^6 confirmed, [1-5] in the log$/,
+  ),
+  "late-abort-3.8.0": fails(lateAbort("3.8.0"), LATE_ABORT, /the log has \[0, 1, 2, 7, 8, 9, 10, 11\]$/),
+  "late-abort-4.4.0": passes(lateAbort("4.4.0"), LATE_ABORT, /the log has \[0, 1, 2, 6, 7, 8, 9, 10, 11\]$/),
+  "acks-one": {
+    ...fails({ file: "known/acks_one.py" }, [], /^300 confirmed, 2\d\d in the log$/),
+    setUp: "leader-crash",
+  },
+} satisfies Record<string, KnownCase>;
+
+export type KnownName = keyof typeof KNOWN_CASES;
