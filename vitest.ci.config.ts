@@ -27,7 +27,8 @@ export default defineConfig({
       project("package"),
       project("live-oracle"),
       project("live-broker"),
-      project("live-tap"),
+      // Its clients mostly wait: for a retry, a rebalance or their next record.
+      project("live-tap", { maxConcurrency: 8 }),
       project("live-advice"),
       project("live-analytics"),
       project("browser"),

@@ -1,17 +1,31 @@
 // Runs everything that CI needs after `npm test`: the builds, then the tests that need Java, Python, Chromium, tshark and the network.
 import { buildPackage, buildSite, bundleCatalog } from "./lib/build-steps.ts";
 import { runStep } from "./lib/step.ts";
-import { formatTally, sumTallies, type Tally, tallyStep } from "./lib/tally.ts";
+import { formatTally, sumTallies, tallyStep } from "./lib/tally.ts";
 import { runVitest } from "./lib/vitest.ts";
 
-const tallies: Tally[] = [];
-tallies.push(tallyStep(await bundleCatalog()));
-tallies.push(tallyStep(await buildPackage()));
-tallies.push(tallyStep(await runStep("types of the site", { command: "tsc", args: ["-p", "site"] })));
-tallies.push(tallyStep(await buildSite()));
-// The first call compiles it, so that no test has to wait for Maven.
-tallies.push(tallyStep(await runStep("oracle", { command: "oracle/oracle", args: ["versions"] })));
-tallies.push(tallyStep(await runStep("newest tshark", { command: "test/wireshark/tshark.sh", args: ["fetch"] })));
+async function build(): Promise<boolean[]> {
+  return [
+    await bundleCatalog(),
+    await buildPackage(),
+    await runStep("types of the site", { command: "tsc", args: ["-p", "site"] }),
+    await buildSite(),
+  ];
+}
+
+/** Downloads and compiles what a test would have to wait for. */
+async function prepareTools(): Promise<boolean[]> {
+  const goPackages = ["build", "-C", "test/live-tap/clients", "-buildvcs=false", "./..."];
+  return [
+    await runStep("oracle", { command: "oracle/oracle", args: ["versions"] }),
+    await runStep("newest tshark", { command: "test/wireshark/tshark.sh", args: ["fetch"] }),
+    await runStep("Kafka's jars", { command: "test/live-broker/broker.sh", args: ["resolve"] }),
+    await runStep("Go clients", { command: "go", args: goPackages }),
+  ];
+}
+
+// The builds mostly use one core, so the tools get the other.
+const tallies = (await Promise.all([build(), prepareTools()])).flat().map(tallyStep);
 tallies.push(await runVitest(["--config", "vitest.ci.config.ts"]));
 
 const sum = sumTallies(tallies);
