@@ -23,7 +23,7 @@ test("the verdict and each expectation are a case, and names from the wire stay 
   1 record was lost.
 
 Faults, with seed 7
-  2 hits: Produce silence (2 on client \`&#60;b&#62;\\u0000\\n\ufffd\`)</failure></testcase>
+  2 hits: Produce silence (2 at client \`&#60;b&#62;\\u0000\\n\ufffd\`)</failure></testcase>
 <testcase classname="a &#38; b" name="each a -&#62; b"><failure message="1 is missing.">1 is missing.</failure></testcase>
 <testcase classname="a &#38; b" name="lag g = 0"><system-out>The lag is 0.</system-out></testcase>
 </testsuite></testsuites>

@@ -61,6 +61,18 @@ test("the final report comes as JSON, plain text and JUnit XML, each with the ve
   expect(xml).toContain('<testsuite name="orders" tests="1" failures="1" errors="0"');
 });
 
+test("a new test has its own verdict, and only the final report reads the log", async () => {
+  await call("/test", '{"expect": ["count orders = 1"]}');
+  await write(2);
+  expect(await json("/report")).toMatchObject({ basis: "wire" });
+  expect(await json("/final-report")).toMatchObject({
+    verdict: "passed",
+    basis: "log",
+    records: { sent: 1, stored: 1, writtenTwice: 0 },
+    expectations: [{ expectation: "count orders = 1", verdict: "passed" }],
+  });
+});
+
 test("a test replaces the rules with those of its scenario, and an empty one removes them", async () => {
   const rule = expect.stringMatching(/^Produce disconnect after/);
   expect(await json("/test", '{"scenario": "lost-responses"}')).toMatchObject({ faults: [{ rule }] });

@@ -40,9 +40,10 @@ function stateOf(rules: readonly { id: number; hits: number }[]): string {
   return rules.map(({ id, hits }) => `${id} ${hits}`).join();
 }
 
-function shownOf({ judgement, report: { faults } }: GivenVerdict): object {
+function shownOf({ isFinal, judgement, report: { faults } }: GivenVerdict): object {
   const { verdict, basis, reasons, checked, limits, expectations } = judgement;
   // Those with a picture come from the diagnosis, which the page shows below.
   const findings = judgement.findings.filter((finding) => !("picture" in finding));
-  return { title: verdictTitle(judgement), verdict, basis, reasons, checked, limits, expectations, faults, findings };
+  const title = verdictTitle(judgement);
+  return { title, verdict, isFinal, basis, reasons, checked, limits, expectations, faults, findings };
 }

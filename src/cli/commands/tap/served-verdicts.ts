@@ -5,6 +5,8 @@ import type { Judgement, LogAccess, TapReport, TapWatch, TypedPlan } from "../..
 export interface GivenVerdict {
   /** Counts from 1. */
   number: number;
+  /** Whether the tap has tried to read the log for it. */
+  isFinal: boolean;
   judgement: Judgement;
   report: TapReport;
   /** The number of the last exchange before it. */
@@ -43,7 +45,7 @@ export class ServedVerdicts {
   /** Starts a new verdict with the same rules and expectations. The rules count from 0 again. */
   restartTest(): Promise<void> {
     return this.#inTurn(() => {
-      const { criteria } = this.#watch;
+      const { criteria } = this.#watch.run;
       this.#start({ faults: this.#tap.rules.map(({ rule }) => rule) });
       this.#watch.begin(criteria);
     });
@@ -53,8 +55,9 @@ export class ServedVerdicts {
   give(basis: TapReport["basis"]): Promise<GivenVerdict> {
     return this.#inTurn(async () => {
       const [tap, watch, lastExchange] = [this.#tap, this.#watch, this.#exchanges.last];
-      const judgement = basis === "log" ? await watch.conclude(tap, this.#logAccess) : watch.judge(tap);
-      this.latest = { number: ++this.#count, judgement, report: watch.report(tap, judgement), lastExchange };
+      const isFinal = basis === "log";
+      const judgement = isFinal ? await watch.conclude(tap, this.#logAccess) : watch.judge(tap);
+      this.latest = { number: ++this.#count, isFinal, judgement, report: watch.report(tap, judgement), lastExchange };
       return this.latest;
     });
   }

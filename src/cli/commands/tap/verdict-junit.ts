@@ -39,6 +39,6 @@ function detailsOf(report: TapReport): string {
 }
 
 function hitsLine({ rule, hits, clients }: TapReport["faults"][number]): string {
-  const shares = clients.map((client) => `${client.hits} on client \`${client.clientId}\``).join(", ");
+  const shares = clients.map((client) => `${client.hits} at client \`${client.clientId}\``).join(", ");
   return `${counted(hits, "hit")}: ${rule}${shares && ` (${shares})`}`;
 }
