@@ -31,12 +31,10 @@ function tapWith(...rules: string[]) {
 
 const from = (clientId: string) => ({ correlationId: 1, clientId });
 const write = (clientId: string, ...topics: string[]) =>
-  requests
-    .Produce(9)
-    .encodeFrame(from(clientId), {
-      acks: -1,
-      topicData: topics.map((name) => ({ name, partitionData: [{ records: batch() }] })),
-    });
+  requests.Produce(9).encodeFrame(from(clientId), {
+    acks: -1,
+    topicData: topics.map((name) => ({ name, partitionData: [{ records: batch() }] })),
+  });
 const heartbeat = (clientId: string, groupId: string) =>
   requests.Heartbeat(4).encodeFrame(from(clientId), { groupId, generationId: 1 });
 const newHeartbeat = (groupId: string, memberEpoch: number) =>
