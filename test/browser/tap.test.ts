@@ -29,8 +29,8 @@ test("the workbench shows rows, bytes and findings as they come, and can pause",
   await shows(page, ".rules", "1 hit Produce error=MESSAGE_TOO_LARGE");
   expect(await page.getAttribute(".entries [aria-selected=true]", "id")).toBe("entry-1");
   await page.click("#overview-tab");
-  await shows(page, ".findings", "kwire tap injected a fault here");
-  await shows(page, ".finding h3 code", "test");
+  await shows(page, ".overview > .findings", "kwire tap injected a fault here");
+  await shows(page, ".overview > .findings .finding h3 code", "test");
   await shows(page, ".flows .topic", /^orders .* 1 written$/);
   await shows(page, ".clients tbody", /^test127\.0\.0\.1-31/);
   await page.click("#records-tab");

@@ -3,11 +3,12 @@ import { type EntriesEvents, EntriesTab } from "./entries-tab.ts";
 import type { WantedField } from "./find-field.ts";
 import type { Listing } from "./listing.ts";
 import { proofOf } from "./overview/findings-panel.ts";
-import { OverviewTab } from "./overview/overview-tab.ts";
+import { type OverviewEvents, OverviewTab } from "./overview/overview-tab.ts";
 import type { SearchRecords } from "./records/record-search.ts";
 import { RecordsTab } from "./records/records-tab.ts";
 import { ScopeBar } from "./scope-bar.ts";
 import { Tabs } from "./tabs.ts";
+import type { VerdictPanel } from "./verdict/verdict-panel.ts";
 
 /** The tabs of a capture. */
 export type TabName = "Overview" | "Records" | "Exchanges";
@@ -16,6 +17,8 @@ export type TabName = "Overview" | "Records" | "Exchanges";
 export interface CaptureEvents extends Pick<EntriesEvents, "load" | "open" | "emptyText"> {
   search: SearchRecords;
   firstTab?: TabName | undefined;
+  /** Only a tap has one. */
+  verdict?: VerdictPanel;
 }
 
 /** The three tabs of a capture, and the ways from one to another. */
@@ -26,13 +29,14 @@ export class CaptureTabs {
   readonly #tabs: Tabs<TabName>;
   readonly #scope = new ScopeBar((wasRemoved) => this.#applyScope(wasRemoved));
   readonly #firstTab: TabName;
+  readonly #verdict: VerdictPanel | undefined;
   #listing: Listing;
 
   constructor(name: string, listing: Listing, events: CaptureEvents) {
     const showExchange = (number: number, field?: WantedField): void => this.#showExchange(number, field);
     this.#listing = listing;
     this.#firstTab = events.firstTab ?? "Overview";
-    this.#overview = new OverviewTab(name, {
+    const links: OverviewEvents = {
       showExchange,
       showRecord: ({ topic, partition, offset }) => {
         this.#scope.set({});
@@ -41,7 +45,10 @@ export class CaptureTabs {
       },
       showProblems: () => this.#showProblems(),
       setScope: (scope) => this.#scope.set(scope),
-    });
+    };
+    this.#verdict = events.verdict;
+    this.#verdict?.connect(links, () => this.#showBadges());
+    this.#overview = new OverviewTab(name, links, this.#verdict);
     this.#records = new RecordsTab({
       search: events.search,
       showExchange,
@@ -175,7 +182,8 @@ export class CaptureTabs {
 
   #showBadges(): void {
     const problems = this.#listing.report?.findings.filter(({ severity }) => severity === "problem").length ?? 0;
-    this.#tabs.setBadge("Overview", problems > 0 ? amountOf(problems, "problem") : "", "no");
+    const count = problems > 0 ? amountOf(problems, "problem") : "";
+    this.#tabs.setBadge("Overview", this.#verdict?.hasFailed ? "failed" : count, "no");
     this.#tabs.setBadge("Exchanges", grouped(this.exchanges.countInScope));
   }
 }

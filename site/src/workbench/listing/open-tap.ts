@@ -17,6 +17,7 @@ import { RulesClient } from "./rules/rules-client.ts";
 import { RulesPanel } from "./rules/rules-panel.ts";
 import { askTap } from "./tap-client.ts";
 import { useTapSchemas } from "./tap-schemas.ts";
+import { VerdictPanel } from "./verdict/verdict-panel.ts";
 
 const POLL_MS = 500;
 /** Pictures that are drawn again all the time can't be read. A new finding comes at once. */
@@ -36,7 +37,7 @@ interface News {
 }
 
 /**
- * Shows the traffic of `kwire tap --ui` as it comes, with the controls for its rules.
+ * Shows the traffic of `kwire tap --ui` as it comes, with its verdict and the controls for its rules.
  * @throws Error if the tap refuses the token
  */
 export async function openTap(token: string, host: Omit<ListingHost, "skipped" | "progress">): Promise<ListingView> {
@@ -55,6 +56,7 @@ export async function openTap(token: string, host: Omit<ListingHost, "skipped" |
   const rules = new RulesPanel(rulesClient, setup);
   await rules.refresh();
   host.signal.throwIfAborted();
+  const verdict = new VerdictPanel(token, host.signal);
   const rows = new LiveRows();
   let isPaused = false;
   const pause = button(
@@ -84,6 +86,7 @@ export async function openTap(token: string, host: Omit<ListingHost, "skipped" |
     search: tapSearch(token),
     control: pause,
     panel: rules.element,
+    verdict,
     emptyText: `No traffic yet. Give your client ${setup.address} as its bootstrap server.`,
     firstTab: "Exchanges",
   });
@@ -92,7 +95,7 @@ export async function openTap(token: string, host: Omit<ListingHost, "skipped" |
     for (let known = ""; ; ) {
       await new Promise((resolve) => setTimeout(resolve, POLL_MS));
       host.signal.throwIfAborted();
-      await rules.refresh();
+      await Promise.all([rules.refresh(), verdict.refresh()]);
       const news = isPaused ? undefined : await ask<News>(`rows-after/${rows.last}?figures-after=${rows.figuresEnd}`);
       const state = news && JSON.stringify([news.last, news.report.end]);
       if (!news || isPaused || (state === known && news.report.end === rows.listing.report?.end)) continue;
@@ -103,6 +106,7 @@ export async function openTap(token: string, host: Omit<ListingHost, "skipped" |
   follow().catch((error: Error) => {
     pause.hidden = true;
     rules.stop();
+    verdict.stop();
     if (!host.signal.aborted) view.update({ ...rows.listing, warnings: [error.message] });
   });
   return view;

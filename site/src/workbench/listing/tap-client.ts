@@ -7,14 +7,14 @@ const STOPPED = "The tap has stopped. The rows stay, but their bytes are gone.";
  * Sends a request to `kwire tap --ui`.
  * @throws Error with a sentence for the page, if the tap refuses it or has stopped
  */
-export async function askTap(path: string, token: string, signal: AbortSignal): Promise<Response> {
-  const response = await sendToTap(path, token, { signal });
+export async function askTap(path: string, token: string, signal: AbortSignal, method = "GET"): Promise<Response> {
+  const response = await sendToTap(path, token, { signal, method });
   if (!response.ok) throw new Error((await response.json()).error);
   return response;
 }
 
 /**
- * Like `askTap`, but with any method. It also returns the errors that come as JSON, such as that of a wrong rule.
+ * Like `askTap`, but it can send a body. It also returns the errors that come as JSON, such as that of a wrong rule.
  * @throws Error with a sentence for the page, if the tap refuses the request or has stopped
  */
 export async function sendToTap(path: string, token: string, init: RequestInit): Promise<Response> {

@@ -5,6 +5,7 @@ import {
   plotOf,
   type RecordPlace,
   type ShownFinding,
+  type WrittenFinding,
 } from "kafka-wire/internal/diagnosis";
 import { commandBlock } from "../../../troubleshoot/command-block.ts";
 import { button, make, withCode } from "../../dom.ts";
@@ -15,7 +16,7 @@ import { clusterParts } from "./cluster-parts.ts";
 /** The ways from a finding to the traffic that proves it. */
 export interface EvidenceLinks {
   /** Selects an exchange by its number, and marks a field in it. */
-  showExchange(number: number, field: WantedField): void;
+  showExchange(number: number, field?: WantedField): void;
   showRecord(place: RecordPlace): void;
 }
 
@@ -61,7 +62,7 @@ export class FindingsPanel {
         ? this.#fold("", false, [title, make("span", {}, `Not checked (${notChecked.length})`)], rest)
         : title;
     this.destroy();
-    this.element.replaceChildren(head, ...findings.map((finding, i) => this.#findingOf(finding, report, i === 0)));
+    this.element.replaceChildren(head, ...findings.map((finding, i) => this.#findingOf(finding, i === 0, report)));
     const advice = clusterAdviceForFile(report, this.#fileName).flatMap(({ text, command }) => [
       make("p", {}, text),
       commandBlock(command),
@@ -76,13 +77,18 @@ export class FindingsPanel {
       if (fold.dataset.key === focused) fold.querySelector("summary")!.focus({ preventScroll: true });
   }
 
+  /** Shows findings that have no pictures, without a headline. */
+  showTexts(findings: readonly WrittenFinding[]): void {
+    this.element.replaceChildren(...findings.map((finding, i) => this.#findingOf(finding, i === 0)));
+  }
+
   /** Releases the pictures. */
   destroy(): void {
     for (const chart of this.#charts.splice(0)) chart.destroy();
   }
 
-  #findingOf(finding: ShownFinding, report: DiagnosisReport, isFirst: boolean): HTMLElement {
-    const { id, severity, subjects, summary, details, fix, settings = [], commands, picture, page } = finding;
+  #findingOf(finding: WrittenFinding | ShownFinding, isFirst: boolean, report?: DiagnosisReport): HTMLElement {
+    const { id, severity, subjects, summary, details, fix, settings = [], commands, page } = finding;
     // In another tab, because leaving the page closes the file.
     const more = make("a", { href: root + page, target: "_blank" }, "More about this");
     const text = make(
@@ -94,7 +100,7 @@ export class FindingsPanel {
       ...commands.map(commandBlock),
       make("p", { className: "evidence" }, ...this.#evidenceOf(finding), more),
     );
-    const hasPicture = picture.lines.length > 0;
+    const hasPicture = report && "picture" in finding && finding.picture.lines.length > 0;
     const place = make("div");
     const title = make("h3", {}, ...withCode(severity === "note" ? `Note: ${summary}` : summary));
     const fold = this.#fold(
@@ -104,16 +110,16 @@ export class FindingsPanel {
       hasPicture ? make("div", {}, text, place) : make("div", { className: "text-only" }, text),
     );
     fold.className = `finding ${severity === "note" ? "minor" : ""}`;
-    fold.addEventListener("toggle", () => fold.open && hasPicture && this.#draw(picture, report, place));
+    fold.addEventListener("toggle", () => fold.open && hasPicture && this.#draw(finding.picture, report, place));
     return fold;
   }
 
-  #evidenceOf(finding: ShownFinding): HTMLElement[] {
+  #evidenceOf(finding: WrittenFinding | ShownFinding): HTMLElement[] {
     const { record, evidence } = finding;
     const links = this.#links;
     if (!links) return [];
     const numbers = evidence.map((number) =>
-      button(String(number), () => links.showExchange(number, proofOf(finding)), {
+      button(String(number), () => links.showExchange(number, "picture" in finding ? proofOf(finding) : undefined), {
         className: "link",
         ariaLabel: `Exchange ${number}`,
       }),

@@ -5,6 +5,7 @@ import type { WantedField } from "../find-field.ts";
 import type { Entry, Figures, Listing } from "../listing.ts";
 import type { Scope } from "../scope.ts";
 import type { TabPanel } from "../tabs.ts";
+import type { VerdictPanel } from "../verdict/verdict-panel.ts";
 import { FindingsPanel } from "./findings-panel.ts";
 import { FlowPicture } from "./flow-picture.ts";
 import { ProfilesPanel } from "./profiles-panel.ts";
@@ -25,6 +26,7 @@ export interface OverviewEvents {
 export class OverviewTab implements TabPanel {
   readonly element: HTMLElement = make("div", { className: "overview" });
   readonly #events: OverviewEvents;
+  readonly #verdict: VerdictPanel | undefined;
   readonly #findings: FindingsPanel;
   readonly #buttons: ScopeButtons;
   readonly #flows: FlowPicture;
@@ -38,7 +40,8 @@ export class OverviewTab implements TabPanel {
   #drawn: Listing | undefined;
 
   /** @param name that of the capture file */
-  constructor(name: string, events: OverviewEvents) {
+  constructor(name: string, events: OverviewEvents, verdict?: VerdictPanel) {
+    this.#verdict = verdict;
     this.#events = events;
     this.#findings = new FindingsPanel(events, name);
     this.#buttons = new ScopeButtons(events.setScope);
@@ -49,22 +52,27 @@ export class OverviewTab implements TabPanel {
     const parts = [this.#findings, this.#flows, this.#clients, this.#profiles, this.#partitions].map(
       ({ element }) => element,
     );
-    this.element.append(parts[0]!, this.#links, ...parts.slice(1), this.#sum);
+    this.element.append(verdict?.element ?? "", parts[0]!, this.#links, ...parts.slice(1), this.#sum);
   }
 
   /** Takes a listing, or a later state of it. */
   update(listing: Listing): void {
     this.#listing = listing;
-    if (!this.element.hidden) this.shown();
+    if (!this.element.hidden) this.#draw();
   }
 
   shown(): void {
+    this.#draw();
+    void this.#verdict?.opened();
+  }
+
+  #draw(): void {
     const [before, listing] = [this.#drawn, this.#listing];
     if (!listing || listing === before) return;
     const { report, figures, entries, sum } = listing;
     const focused = this.element.querySelector<HTMLElement>("button:focus")?.dataset.key;
     this.#drawn = listing;
-    if (report && report !== before?.report) this.#findings.show(report);
+    if (report && report !== before?.report) this.#findings.show(this.#verdict ? belowVerdict(report) : report);
     if (report && report !== before?.report) this.#profiles.show(report);
     if (report && figures && figures !== before?.figures) this.#showFigures(figures, report);
     this.#links.replaceChildren(...this.#linksOf(entries));
@@ -116,6 +124,12 @@ export class OverviewTab implements TabPanel {
     }
     return links;
   }
+}
+
+/** A bare "No problems found" would contradict a failed verdict, and an old problem a new verdict. */
+function belowVerdict(report: DiagnosisReport): DiagnosisReport {
+  const result = report.headline.replace(/^./, (first) => first.toLowerCase());
+  return { ...report, headline: `Other checks, since the tap started: ${result}` };
 }
 
 /** A long poll is slow on purpose. */

@@ -1,0 +1,32 @@
+import type { WrittenFinding } from "kafka-wire/internal/diagnosis";
+
+/** The result of a test, or of one expectation. */
+export type Result = "passed" | "failed" | "unknown";
+
+/** A verdict as the tap sends it to the page. Code in its sentences is in backticks. */
+export interface ShownVerdict {
+  title: string;
+  verdict: Result;
+  /** Whether the tap has tried to read the log for it. */
+  isFinal: boolean;
+  basis: "log" | "wire";
+  reasons: string[];
+  checked: string[];
+  /** What it hasn't checked. */
+  limits: string[];
+  expectations: { expectation: string; verdict: Result; detail: string }[];
+  faults: { rule: string; hits: number; clients: { clientId: string; hits: number }[] }[];
+  /** Only those that the diagnosis doesn't have. */
+  findings: WrittenFinding[];
+}
+
+/** The tap's newest verdict, and what has happened since. */
+export interface VerdictNews {
+  /** 0 if the current test has no verdict yet. */
+  number: number;
+  laterExchanges: number;
+  /** Whether the rules or their hits have changed. */
+  hasOtherFaults: boolean;
+  /** Missing if the page has it. */
+  shown?: ShownVerdict;
+}
