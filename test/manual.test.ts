@@ -91,10 +91,15 @@ test("the tap really prints its verdict, and reads its scenario", async () => {
   expect(readScenario(join(directory, "own.rules"))).toHaveLength(3);
 });
 
+test("the lines of Java are those of the JUnit example, which CI runs", () => {
+  const example = read("examples/tap/junit/src/test/java/OrdersTest.java");
+  for (const line of blocks("java").join("").split("\n")) expect(example).toContain(line);
+});
+
 test("the manual has no other blocks", () => {
   expect(blocks("text")).toHaveLength(3);
   expect(new Set(manual.match(/(?<=^```)\w+/gm))).toEqual(
-    new Set(["console", "properties", "sh", "shell", "text", "ts"]),
+    new Set(["console", "java", "properties", "sh", "shell", "text", "ts"]),
   );
 });
 
