@@ -20,8 +20,9 @@ test("an order is written once although the leader moves", {
   await producer.disconnect();
 
   expect(fault.hits).toBe(2);
-  expect(tap.report()).toMatchObject({
+  expect(await tap.finalReport()).toMatchObject({
     verdict: "passed",
+    basis: "log",
     reasons: [],
     records: { stored: 1 },
   });
