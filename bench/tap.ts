@@ -1,5 +1,6 @@
 // CPU time of `kwire tap` next to a Node pipe and toxiproxy, and its memory with many connections. Needs Linux, Go and a build.
 // This process is the client, and a broker with fixed responses. Run: node bench/tap.ts [cpu|memory] [ROUNDS]
+// `node bench/tap.ts recorded [ROUNDS] [CAPTURE]` sends the Produce requests of a capture instead, by default that of `record-busy.sh`.
 import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
@@ -9,8 +10,10 @@ import { newTopicId, requests, responses } from "../src/public/messages.ts";
 import { encodeBatch } from "../src/public/records.ts";
 import { dial, freePort } from "../test/live/tap/sockets.ts";
 import { until } from "../test/live-tap/cluster.ts";
+import { busyInput } from "./busy-inputs.ts";
+import { type RecordedExchange, recordedWrites } from "./tap-recorded.ts";
 
-const [only, rounds = "5"] = process.argv.slice(2);
+const [only, rounds = "5", capture] = process.argv.slice(2);
 const [topicId, header] = [newTopicId(), { correlationId: 0, clientId: "bench" }];
 const batch = (length: number, size: number): Uint8Array =>
   encodeBatch({
@@ -30,8 +33,9 @@ const LOADS = [
   { name: "small Produce, µs", frame: SMALL, count: 10_000, inFlight: 1, units: 1000 },
 ];
 const PROGRAM = ["--", "sleep", "3600"];
-/** From the first fault on, the verdict reads each record. */
 const ONE_FAULT = ["--fault", "Produce delay=1 times=1"];
+/** Unlike a delay, it fails a write. The next request is the retry. */
+const ONE_ERROR = ["--fault", "Produce error=NOT_LEADER_OR_FOLLOWER times=1"];
 
 /** Emits `frame` with the first 12 bytes of each complete frame. */
 function framed(socket: Socket): Socket {
@@ -58,17 +62,22 @@ function write(socket: Socket, frame: Uint8Array, idAt: number, correlationId: n
   socket.uncork();
 }
 
-function exchange(socket: Socket, frame: Uint8Array, count: number, inFlight: number): Promise<void> {
+function exchange(socket: Socket, frame: Uint8Array | Uint8Array[], count: number, inFlight: number): Promise<void> {
   return new Promise((done) => {
     let [sent, received] = [0, 0];
-    const send = () => sent < count && write(socket, frame, 8, ++sent);
+    const send = () => sent < count && write(socket, Array.isArray(frame) ? frame[sent]! : frame, 8, ++sent);
     socket.removeAllListeners("frame").on("frame", () => (++received === count ? done() : send()));
     for (let i = 0; i < inFlight; i++) send();
   });
 }
 
+/** While a recording is sent, the broker gives its responses. */
+let replayed: readonly RecordedExchange[] = [];
 const broker = createServer((socket) => {
-  framed(socket).on("frame", (head) => write(socket, head[5] ? FETCHED : PRODUCED, 4, head.readInt32BE(8)));
+  framed(socket).on("frame", (head) => {
+    const correlationId = head.readInt32BE(8);
+    write(socket, replayed[correlationId - 1]?.response ?? (head[5] ? FETCHED : PRODUCED), 4, correlationId);
+  });
 });
 await once(broker.listen({ host: "127.0.0.1", port: 0, backlog: 4096 }), "listening");
 const to = (broker.address() as AddressInfo).port;
@@ -134,6 +143,7 @@ async function measureCpu(): Promise<void> {
     await start("tap -- COMMAND", tap("--quiet", ...PROGRAM)),
     await start("tap --control", tap("--quiet", "--control", "0")),
     await start("after a fault", tap("--quiet", ...ONE_FAULT, ...PROGRAM)),
+    await start("after an error", tap("--quiet", ...ONE_ERROR, ...PROGRAM)),
   ];
   for (let round = 0; round <= Number(rounds); round++)
     for (const [i, { frame, count, inFlight, units }] of LOADS.entries())
@@ -152,6 +162,37 @@ async function measureCpu(): Promise<void> {
   }
 }
 
+/** Each round has its own part of the recording, because the tap would take the same batches for retries. */
+async function measureRecorded(kind: string, writes: readonly RecordedExchange[]): Promise<void> {
+  const count = Math.floor(writes.length / (Number(rounds) + 1));
+  if (count < 1000) return console.log(`${kind} Produce: expected 1000 requests for each round, got ${count}`);
+  const proxies = [
+    await start("pipe", pipe),
+    await start("tap --quiet", tap("--quiet")),
+    await start("tap -- COMMAND", tap("--quiet", ...PROGRAM)),
+    await start("tap --control", tap("--quiet", "--control", "0")),
+    await start("after an error", tap("--quiet", ...ONE_ERROR, ...PROGRAM)),
+  ];
+  await exchange(proxies.at(-1)!.socket, writes[0]!.request, 1, 1);
+  const totals = proxies.map(() => 0);
+  for (let round = 0; round <= Number(rounds); round++) {
+    replayed = writes.slice(round * count, (round + 1) * count);
+    const frames = replayed.map(({ request }) => request);
+    for (const [i, { pid, socket }] of proxies.entries()) {
+      const before = cpuNanoseconds(pid);
+      // With more in flight, a pipe would pass several in one read. Recorded clients seldom send so fast.
+      await exchange(socket, frames, count, 1);
+      if (round > 0) totals[i]! += cpuNanoseconds(pid) - before;
+    }
+  }
+  const bytes = Math.round(writes.reduce((sum, { request }) => sum + request.length, 0) / writes.length);
+  console.log(`${kind} Produce, ${writes.length} requests of ${bytes} bytes on average, µs`);
+  for (const [i, { name }] of proxies.entries()) {
+    const cost = (totals[i]! / count / Number(rounds) / 1000).toFixed(2);
+    console.log(`  ${name.padEnd(14)} ${cost.padStart(7)}  ${(totals[i]! / totals[0]!).toFixed(2)} × pipe`);
+  }
+}
+
 async function measureMemory(name: string, ...flags: string[]): Promise<void> {
   const { pid, port } = await start(name, tap(...flags));
   const sockets = await Promise.all(Array.from({ length: 2000 }, () => connectTo(port)));
@@ -167,8 +208,11 @@ async function measureMemory(name: string, ...flags: string[]): Promise<void> {
   for (const socket of sockets) socket.removeAllListeners("close").destroy();
 }
 
-if (only !== "memory") await measureCpu();
-if (only !== "cpu") {
+if (only === "recorded")
+  for (const [kind, writes] of Object.entries(await recordedWrites(capture ?? busyInput("busy"))))
+    await measureRecorded(kind, writes);
+if (!only || only === "cpu") await measureCpu();
+if (!only || only === "memory") {
   await measureMemory("tap --quiet", "--quiet");
   await measureMemory("tap, its view");
   await measureMemory("tap -- COMMAND", "--quiet", ...PROGRAM);
