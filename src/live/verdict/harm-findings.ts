@@ -9,7 +9,7 @@ import {
   theClient,
   type WrittenFinding,
 } from "../../traffic/diagnosis/index.ts";
-import { isConfirmed, keepsTimestamps, type WriteTry } from "../../traffic/ledger/index.ts";
+import { isConfirmed, isIdempotent, keepsTimestamps, type WriteTry } from "../../traffic/ledger/index.ts";
 import { AWAIT_SENDS, type Description, describeLoss, describeTear, type Phrases } from "./loss-descriptions.ts";
 import { firstOffsetOf } from "./records/overtaking.ts";
 import { copiesOf } from "./records/record-cases.ts";
@@ -21,7 +21,7 @@ import type { Evidence } from "./remarks.ts";
 const RESEND_FIX =
   "Wait for the producer's own result before you send a record again. If you write what you consume, commit its offsets in a transaction.";
 const REPLAY_FIX =
-  "Commit the offsets of the input in the same transaction as the output. If at least once is enough, allow duplicates.";
+  "For exactly once, commit the offsets of the input in the same transaction as the output. At least once needs --allow duplicates.";
 const MAX_FINDINGS = 20;
 
 type Described = Harm | "unconfirmed" | "torn";
@@ -69,7 +69,7 @@ const DESCRIPTIONS: Record<
     details: [
       `The last try got ${resultOf(tries.at(-1)!.batch)}, so your application may think that the write failed.`,
     ],
-    fix: `Let ${client} retry with idempotence. If your application sends ${them} again itself, you get duplicates.`,
+    fix: `${isIdempotent(tries[0].batch) ? `Give ${client} more time to retry` : `Let ${client} retry with idempotence`}. If your application sends ${them} again itself, you get duplicates.`,
   }),
 };
 
@@ -105,7 +105,8 @@ function findingOf(
   const [id, summary] = headOf(kind, count, example);
   const isNote = kind === "unconfirmed" || (kind !== "torn" && criteria.allowed.has(kind));
   const evidence = [...new Set(example.tries.map(({ batch }) => batch.exchange))].filter(Boolean).slice(0, 5);
-  const rule = evidence.map((number) => injected.get(number)).find(Boolean);
+  // A fault of a write isn't why a group read again.
+  const rule = fix === REPLAY_FIX ? undefined : evidence.map((number) => injected.get(number)).find(Boolean);
   return {
     id,
     severity: isNote ? "note" : "problem",

@@ -37,7 +37,7 @@ export function judge(run: TestRun, diagnosis: DiagnosisReport, trial: Trial, en
   const records = countsOf(evidence);
   const expectations = checkExpectations(evidence);
   const remade = remadeIn(evidence, expectations);
-  const findings = wireFindingsOf(diagnosis.findings, evidence);
+  const findings = wireFindingsOf(diagnosis.findings, evidence, trial);
   const remarks = [
     ...criteriaRemarks(run, ending.elapsedMs),
     ...recordRemarks(
@@ -90,12 +90,17 @@ function weigh(remarks: readonly Remark[]): Pick<Judgement, "verdict" | "reasons
   if (textsOf("gap").length === 0 && textsOf("failure").length > 0)
     return { verdict: "failed", reasons: textsOf("failure"), checked, limits: textsOf("doubt", "limit") };
   const reasons = textsOf("gap", "doubt", "failure");
-  return { verdict: reasons.length > 0 ? "unknown" : "passed", reasons, checked, limits: textsOf("limit") };
+  const limits = textsOf("limit");
+  if (reasons.length > 0) return { verdict: "unknown", reasons, checked, limits };
+  return { verdict: "passed", reasons, checked: textsOf("checked", "conclusion"), limits };
 }
 
 function* idleRemarks({ ledger, exchangesBefore, tally, consumers }: Evidence): Generator<Remark> {
   if (ledger.exchanges === exchangesBefore && tally.sent === 0)
-    yield ["doubt", "No client used the tap. Give yours the tap's address as its bootstrap server."];
+    yield [
+      "doubt",
+      "No client sent a request through the tap. Check the bootstrap server and the security protocol of yours.",
+    ];
   else if (tally.sent === tally.countOf("unopened") && consumers.fetched === 0)
     yield ["doubt", "No record was stored or fetched through the tap, so there was nothing to check."];
 }

@@ -7,7 +7,7 @@ import { readCommits } from "./log/read-commits.ts";
 import { readLog } from "./log/read-log.ts";
 import type { TestRun } from "./remarks.ts";
 
-const NO_LOGIN = "the brokers need a login. Give the tap one with --config FILE, or with the option sasl";
+const NO_LOGIN = "the brokers need a login. Give the tap one with --config FILE, or give startTap the option sasl";
 
 /** Reads what a test has written, and what its expectations need. If that fails, the result says why. */
 export async function lastRead(run: TestRun, access: LogAccess, clientsLogIn: boolean): Promise<LogComparison> {

@@ -35,11 +35,8 @@ export function* logRemarks(evidence: Evidence): Generator<Remark> {
         "doubt",
         `Consumers can't read ${amountOf(log.pending, "confirmed record")} yet. A follower or the marker of a transaction may be late.`,
       ];
-    if (log.removed > 0)
-      yield [
-        "limit",
-        `Whether the log had ${amountOf(log.removed, "record")} in places that compaction or retention has emptied.`,
-      ];
+    if (log.hasRemoved)
+      yield ["limit", `Whether the log had the records at offsets that compaction or retention has emptied.`];
     if (history.batches.start > 0)
       yield ["limit", "Whether the log has the oldest records: there were too many to remember them all."];
   }

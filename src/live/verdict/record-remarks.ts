@@ -40,6 +40,8 @@ export function countsOf({ tally, ledger, history, log, lostBefore }: Evidence):
 export function* recordRemarks(evidence: Evidence, counts: Counts, remade: number): Generator<Remark> {
   for (const text of gapsIn(evidence)) yield ["gap", text];
   if (counts.sent > evidence.tally.countOf("unopened")) yield ["checked", coverageOf(evidence, counts)];
+  if (counts.stored > 0 && evidence.criteria.allowed.size === 0)
+    yield ["conclusion", "No failure has duplicated or reordered a record."];
   for (const [harm, { label }] of Object.entries(HARMS) as [Harm, { label: string }][]) {
     const count = counts[harm] - (harm === "givenUp" ? remade : 0);
     if (count === 0) continue;
@@ -57,16 +59,14 @@ function recordsWere(count: number): string {
   return `${amountOf(count, "record")} ${count === 1 ? "was" : "were"}`;
 }
 
-function coverageOf(evidence: Evidence, { sent, stored, ...harms }: Counts): string {
+function coverageOf(evidence: Evidence, { sent, stored }: Counts): string {
   const { history, tally } = evidence;
   const topics = Array.from(history.writers.values(), ({ partition }) => partition.topic);
   const share = stored < sent ? amount(stored) : sent === 1 ? "it" : "all";
-  const isLogged = restsOnLog(evidence) && evidence.log!.removed + evidence.log!.pending === 0;
-  const isIntact =
-    harms.writtenTwice + harms.reordered + tally.countOf("ambiguous") + tally.countOf("unanswered") === 0;
+  const isLogged = restsOnLog(evidence) && !evidence.log!.hasRemoved && evidence.log!.pending === 0;
   return [
     `Producers sent ${amountOf(sent, "record")} to ${named("topic", topics)}.`,
-    `${isLogged ? "The log has" : "The brokers accepted"} ${share}${isIntact && stored > 0 ? ", and no failure has duplicated or reordered one" : ""}.`,
+    `${isLogged ? "The log has" : "The brokers accepted"} ${share}.`,
     ...(tally.rolledBack > 0 ? [`${recordsWere(tally.rolledBack)} in transactions that weren't committed.`] : []),
   ].join(" ");
 }
@@ -106,5 +106,5 @@ function* limitsOf(evidence: Evidence): Generator<string> {
   if (hadTrouble && (tally.wasCrowded || batches.start > 0 || (history.hasClosedBatches && !restsOnLog(evidence))))
     yield "Whether a producer sent confirmed records again: there were too many to remember for long.";
   if (hadTrouble && tally.repeated > 0)
-    yield `Whether your application sent a record again itself: ${amountOf(tally.repeated, "record")} with equal keys and values count as different ones.`;
+    yield `Whether your application sent a record again itself: ${amountOf(tally.repeated, "record")} with equal keys and values counted as new.`;
 }

@@ -14,8 +14,9 @@ import type { Tally } from "./records/tally.ts";
  * - `failure`: the verdict is `failed`.
  * - `doubt`: without a failure, the verdict is `unknown`.
  * - `checked`, `limit`: what the verdict covers, and what it doesn't.
+ * - `conclusion`: like `checked`, but only true if the verdict is `passed`.
  */
-export type Remark = readonly [kind: "gap" | "failure" | "doubt" | "checked" | "limit", text: string];
+export type Remark = readonly [kind: "gap" | "failure" | "doubt" | "checked" | "conclusion" | "limit", text: string];
 
 /** What the tap has seen since a verdict began. */
 export interface TestRun {

@@ -2,18 +2,30 @@
 import type { WrittenFinding } from "../../traffic/diagnosis/index.ts";
 import { isJudged } from "./plan/read-plan.ts";
 import type { Evidence, Remark } from "./remarks.ts";
+import type { Trial } from "./rule-remarks.ts";
+
+/** These send you to the cluster's settings or to another instance, although the tap has caused them. */
+const BLAMES_OTHERS = ["slow-responses", "slow-replica", "not-enough-replicas", "producer-fenced"];
 
 /** Leaves out the findings of earlier tests, those that the log has settled, and those that only describe a rule. */
-export function wireFindingsOf(findings: readonly WrittenFinding[], evidence: Evidence): WrittenFinding[] {
+export function wireFindingsOf(
+  findings: readonly WrittenFinding[],
+  evidence: Evidence,
+  { rules }: Trial,
+): WrittenFinding[] {
   const { ledger, exchangesBefore, log, history } = evidence;
   const compared = history.batches.start > 0 ? [] : Array.from(log?.compared ?? [], ({ topic }) => topic);
+  const hit = rules.filter(({ hits }) => hits > 0);
+  const kills = hit.filter(({ parsed }) => parsed.kind.link?.ends === "kill").map(({ rule }) => rule);
+  const hasUpsetGroups = hit.some(({ parsed }) => parsed.apis?.some(({ name }) => name.endsWith("Heartbeat")));
   return findings.filter(({ id, severity, subjects, evidence: numbers }) => {
     if (exchangesBefore > 0 && numbers.every((number) => number <= exchangesBefore)) return false;
     if (id === "lost-writes") return !compared.some((topic) => subjects.includes(topic));
-    const isInjected = numbers.length > 0 && numbers.every((number) => ledger.injected.has(number));
-    if (id === "persistent-error") return severity !== "note" || !isInjected;
-    const blamesBroker = id === "slow-responses" || id === "slow-replica";
-    return !blamesBroker || !numbers.some((number) => ledger.injected.has(number));
+    if (id === "repeated-records") return kills.length === 0;
+    if (id === "rebalance-storm") return kills.length === 0 && !hasUpsetGroups;
+    const injected = numbers.flatMap((number) => ledger.injected.get(number) ?? []);
+    if (id !== "persistent-error") return injected.length === 0 || !BLAMES_OTHERS.includes(id);
+    return severity === "note" ? injected.length < numbers.length : !injected.some((rule) => kills.includes(rule));
   });
 }
 

@@ -17,7 +17,8 @@ test("a pass says what the log has, and the tap only reads", async () => {
     verdict: "passed",
     basis: "log",
     checked: [
-      "Producers sent 3 records to topic `orders`. The log has all, and no failure has duplicated or reordered one.",
+      "Producers sent 3 records to topic `orders`. The log has all.",
+      "No failure has duplicated or reordered a record.",
     ],
   });
   expect([...broker.asked]).toEqual([apiKeys.Metadata, apiKeys.ListOffsets, apiKeys.Fetch]);
@@ -151,8 +152,8 @@ test("records with acks=0 are found by their content", async () => {
 });
 
 test.each<[string, (broker: ReturnType<typeof scene>["broker"]) => unknown, string, string]>([
-  ["compaction", (broker) => broker.log().batches.shift(), "log", "1 record in places that compaction"],
-  ["retention", (broker) => broker.log().start++, "log", "1 record in places that compaction"],
+  ["compaction", (broker) => broker.log().batches.shift(), "log", "at offsets that compaction"],
+  ["retention", (broker) => broker.log().start++, "log", "at offsets that compaction"],
   ["a deleted topic", (broker) => broker.topics.delete("orders"), "wire", "the topic doesn't exist"],
   ["a missing right", (broker) => Object.assign(broker, { fetchError: 29 }), "wire", "TOPIC_AUTHORIZATION_FAILED"],
   ["an election without end", (broker) => Object.assign(broker, { fetchError: 6 }), "wire", "NOT_LEADER_OR_FOLLOWER"],
@@ -164,7 +165,7 @@ test.each<[string, (broker: ReturnType<typeof scene>["broker"]) => unknown, stri
   expect(report).toMatchObject({
     verdict: "passed",
     basis,
-    checked: [expect.stringContaining("The brokers accepted all")],
+    checked: [expect.stringContaining("The brokers accepted all"), expect.stringMatching(/^No failure/)],
   });
   expect(report.notChecked[0]).toContain(text);
 });

@@ -355,9 +355,15 @@ describe("equal records", () => {
 
   test("aren't duplicates if each was committed with the offsets of its input", () => {
     const { connect, report } = scene(["Produce error=NOT_LEADER_OR_FOLLOWER skip=1 times=1"]);
-    const shop = connect().send(["sum=3"], inTransaction(0)).commitOffsets().end(true);
+    const shop = connect()
+      .commitOffsets()
+      .send(["sum=3"], { ...inTransaction(0), timestamp: 1 })
+      .end(true);
     shop.send(["x"], inTransaction(1)).send(["x"], inTransaction(1));
-    shop.send(["sum=3"], inTransaction(2)).commitOffsets().end(true);
+    connect()
+      .send(["sum=3"], { ...inTransaction(2), timestamp: 1 })
+      .commitOffsets()
+      .end(true);
     expect(resultOf(report())).toEqual({ verdict: "passed", sent: 3, stored: 3 });
   });
 

@@ -70,7 +70,7 @@ function* outputRemarks(work: GroupWork, evidence: Evidence): Generator<Remark> 
     yield ["limit", `What ${group} did with the records that it read.`];
   if (outputs.length === 0) return;
   const written = sumOf(outputs, (topic) => tally.storedIn(topic));
-  const counts = `It read ${amountOf(inputCountOf(work), "record")}, and ${named("topic", outputs)} got ${amount(written)}.`;
+  const counts = `It fetched ${amountOf(inputCountOf(work), "record")}, and ${named("topic", outputs)} got ${amount(written)}.`;
   if (outputs.length < work.outputs.length)
     return yield [
       "limit",

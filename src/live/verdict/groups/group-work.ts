@@ -13,7 +13,7 @@ export interface Input extends PartitionReading {
 export interface GroupWork {
   group: string;
   inputs: Input[];
-  /** The topics that it reads. */
+  /** The topics that it reads, without internal ones. */
   topics: string[];
   /** Nothing on the wire links a producer to a group. These are the topics that were first written after it got records. */
   outputs: string[];
@@ -38,10 +38,23 @@ export function groupWorkOf(ledger: Ledger, watch: GroupWatch, batches: SentBatc
     );
     if (group === undefined || !Number.isFinite(start)) return [];
     const topics = [...new Set(inputs.filter(({ readers }) => readers.length > 0).map(({ named }) => named.topic))];
-    const outputs = [...written].filter(([topic, { first }]) => first >= start && !topics.includes(topic));
+    const outputs = [...written].filter(
+      ([topic, { first }]) => first >= start && !topics.includes(topic) && !isInternal(topic, group),
+    );
     const lastOutput = outputs.reduce((time, [, { last }]) => Math.max(time, last), 0);
-    return { group, inputs, topics, outputs: outputs.map(([topic]) => topic), lastOutput };
+    return {
+      group,
+      inputs,
+      topics: topics.filter((topic) => !isInternal(topic, group)),
+      outputs: outputs.map(([topic]) => topic),
+      lastOutput,
+    };
   });
+}
+
+/** Whether a topic is one that Kafka Streams makes for an application, whose ID is its group. */
+export function isInternal(topic: string, group: string): boolean {
+  return topic.startsWith(`${group}-`) && (topic.endsWith("-changelog") || topic.endsWith("-repartition"));
 }
 
 function writeTimesOf(batches: SentBatches): Map<string, { first: number; last: number }> {
@@ -56,9 +69,9 @@ function writeTimesOf(batches: SentBatches): Map<string, { first: number; last: 
 }
 
 /** Counts the different records that a group has fetched. Where passes overlap, the markers of transactions can blur it. */
-export function inputCountOf({ inputs }: GroupWork): number {
+export function inputCountOf({ group, inputs }: GroupWork): number {
   let count = 0;
-  for (const { passes } of inputs) {
+  for (const { passes } of inputs.filter(({ named }) => !isInternal(named.topic, group))) {
     let reached = 0;
     for (const { start, end, records } of passes.toSorted((a, b) => a.start - b.start || b.end - a.end)) {
       count += start >= reached ? records : Math.min(Math.max(end - reached, 0), records);

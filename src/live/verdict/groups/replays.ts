@@ -2,7 +2,7 @@ import { createdAt, RESEND_SECONDS } from "../../../traffic/ledger/index.ts";
 import type { ReplayFinder, ReplaySighting } from "../records/repeats.ts";
 import type { SentBatches } from "../records/sent-batches.ts";
 import type { WatchedTry } from "../records/watched-try.ts";
-import type { GroupWork, Input } from "./group-work.ts";
+import { type GroupWork, type Input, isInternal } from "./group-work.ts";
 
 /** A group has fetched records again. That alone does no harm, because consumers fetch ahead of their work. */
 interface Replay {
@@ -13,6 +13,7 @@ interface Replay {
   againAt: number;
   /** Since when it hasn't saved its work. Infinite unless it went back to its commit. */
   unsavedSince: number;
+  isBeforeCommit: boolean;
 }
 
 /** Bounds the time for each pair of equal records. */
@@ -44,13 +45,14 @@ export class Replays implements ReplayFinder {
     // A member that has lost its partitions goes on for a while.
     const grace = next && next.batch.connection !== connection ? RESEND_SECONDS : 0;
     let sighting: ReplaySighting | undefined;
-    for (const { work, topic, firstAt, againAt, unsavedSince } of this.#all) {
+    for (const { work, topic, firstAt, againAt, unsavedSince, isBeforeCommit } of this.#all) {
       if (topic === partition.topic || sentAt < firstAt || madeAt > againAt + grace) continue;
       if (next && (next.batch.sentAt < againAt || next.watched.row === last.watched.row)) continue;
       // A service can copy the timestamp of its input, which is older than the first read.
       if (sentAt > againAt + grace && madeAt < firstAt) continue;
-      const isOwn = work.outputs.includes(partition.topic) || work.topics.includes(partition.topic);
-      sighting = { group: work.group, isUncommitted: isOwn && sentAt >= unsavedSince && madeAt <= againAt };
+      const isOwn = work.outputs.includes(partition.topic) || isInternal(partition.topic, work.group);
+      const isUncommitted = isOwn && sentAt >= unsavedSince && madeAt <= againAt;
+      sighting = { group: work.group, isUncommitted, isBeforeCommit: isBeforeCommit || !!sighting?.isBeforeCommit };
       if (sighting.isUncommitted) break;
     }
     return sighting;
@@ -64,7 +66,7 @@ export class Replays implements ReplayFinder {
     for (const { model, sentAt } of batches.rows()) {
       while (spans.length > 0 && spans.at(-1)!.unsavedSince <= sentAt) until = Math.max(until, spans.pop()!.againAt);
       const { partition, transaction, fate } = model.write;
-      const isKept = !transaction || (transaction.state === "committed" && !model.trouble?.producer.commitsOffsets);
+      const isKept = !transaction || (transaction.state === "committed" && !model.trouble?.hasOffsets);
       if (sentAt < until && isKept && fate !== "not-stored") topics.add(partition.topic);
     }
     return group.outputs.filter((topic) => topics.has(topic));
@@ -82,6 +84,13 @@ function* replaysIn({ passes, named, isMixed }: Input, work: GroupWork): Generat
     reached = Math.max(reached, pass.end);
     if (first === pass || pass.isSeek || (isMixed && pass.run.start !== offset)) continue;
     const unsavedSince = isFromCommit ? Math.max(savedAt, first.time) : Number.POSITIVE_INFINITY;
-    yield { work, topic: named.topic, firstAt: first.time, againAt: pass.time, unsavedSince };
+    yield {
+      work,
+      topic: named.topic,
+      firstAt: first.time,
+      againAt: pass.time,
+      unsavedSince,
+      isBeforeCommit: pass.run.start < offset,
+    };
   }
 }

@@ -12,8 +12,8 @@ export class LogComparison {
   readonly compared: Set<Partition> = new Set();
   /** The offset of the run's first record, for each log. */
   readonly starts: Map<PartitionLog, number> = new Map();
-  /** How many records compaction or retention may have removed. */
-  removed = 0;
+  /** Whether compaction or retention may have removed records. */
+  hasRemoved = false;
   /** How many confirmed records wait for followers or for the marker of their transaction. */
   pending = 0;
   /** The topics that have none of the run's records. Without an ID, they may have been created again. */
@@ -104,7 +104,7 @@ export class LogComparison {
         this.#setFound(record, row, log, found, outcomes);
       } else if (found !== undefined || log.hasMarkerAt(offset))
         outcomes.set(record, outcomes.of(record) ?? "replaced");
-      else if (offset < log.position! && log.hasGaps) this.removed++;
+      else if (offset < log.position! && log.hasGaps) this.hasRemoved = true;
       else if (log.isWhole) outcomes.set(record, "missing");
       else this.pending++;
     }
@@ -120,7 +120,7 @@ export class LogComparison {
       if (contents.at(record) < 0) continue;
       const found = unclaimed.take(contents.at(record), timestamps.at(record));
       if (found === undefined) {
-        if (log.hasGaps) this.removed++;
+        if (log.hasGaps) this.hasRemoved = true;
         else if (log.isWhole) outcomes.set(record, "missing");
         else if (isAcks0) this.pending++;
         continue;

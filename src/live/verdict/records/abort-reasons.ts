@@ -7,10 +7,12 @@ export interface TransactionTrouble {
   /** The batches and requests in it that haven't succeeded yet. */
   pending: Set<string>;
   wasHeldUp: boolean;
+  /** Whether it commits the offsets of its input. */
+  hasOffsets: boolean;
   /** Why the client asked for an abort: without a failure it is `chosen`. After a hold-up, the application may have timed out. */
   abort: "chosen" | "unclear" | "forced" | undefined;
   /** If a producer commits the offsets of its input in its transactions, it reads that input again after an abort. */
-  producer: { commitsOffsets: boolean };
+  producer: { commitsOffsets: boolean; hasOpenOffsets: boolean };
 }
 
 const MAX_PRODUCERS = 20_000;
@@ -31,7 +33,13 @@ export class AbortReasons {
     const known = this.#troubles.get(transaction);
     if (known) return known;
     const producer = this.#habitsOf(transaction.id);
-    const trouble: TransactionTrouble = { pending: new Set(), wasHeldUp: false, abort: undefined, producer };
+    const trouble: TransactionTrouble = {
+      pending: new Set(),
+      wasHeldUp: false,
+      hasOffsets: false,
+      abort: undefined,
+      producer,
+    };
     this.#troubles.set(transaction, trouble);
     return trouble;
   }
@@ -39,10 +47,15 @@ export class AbortReasons {
   addRequest(exchange: Exchange): void {
     const { apiName, sent } = exchange;
     if (!STEPS.includes(apiName)) return;
-    if (apiName === "TxnOffsetCommit") this.#habitsOf(idIn(exchange)).commitsOffsets = true;
+    const habits = this.#habitsOf(idIn(exchange));
+    // The offsets can come before the first batch of their transaction.
+    const hasOffsets = habits.hasOpenOffsets || apiName === "TxnOffsetCommit";
+    habits.commitsOffsets ||= hasOffsets;
+    habits.hasOpenOffsets = hasOffsets && apiName !== "EndTxn";
     const transaction = this.#producers.get(idIn(exchange))?.latest;
     if (transaction?.state !== "open") return;
     const trouble = this.of(transaction);
+    trouble.hasOffsets ||= hasOffsets;
     if (apiName !== "EndTxn" || sent.value.committed) trouble.pending.add(apiName!);
     else trouble.abort ??= reasonOf(trouble);
   }
@@ -60,7 +73,7 @@ export class AbortReasons {
   }
 
   #habitsOf(id: string): TransactionTrouble["producer"] {
-    return this.#habits.at(id, () => ({ commitsOffsets: false }));
+    return this.#habits.at(id, () => ({ commitsOffsets: false, hasOpenOffsets: false }));
   }
 }
 

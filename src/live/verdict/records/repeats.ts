@@ -1,12 +1,14 @@
 // What the tap knows about two equal records, besides the failures between them.
 import { createdAt, isRecordConfirmed, LATE_SECONDS, type RepeatEvidence } from "../../../traffic/ledger/index.ts";
-import type { WatchedRecord, WatchedTry } from "./watched-try.ts";
+import { fateOf, type WatchedRecord, type WatchedTry } from "./watched-try.ts";
 
 /** A group that has read its input again after it may have made a record. */
 export interface ReplaySighting {
   group: string;
   /** Whether the record was made after the group's last commit. */
   isUncommitted: boolean;
+  /** Whether the group went back to records that it had committed. */
+  isBeforeCommit: boolean;
 }
 
 /** Finds the groups that have read their input again. */
@@ -22,11 +24,13 @@ const ENOUGH_NEW_RECORDS = 20;
 /** Says why a try has the key and value of an earlier record. */
 export function explainRepeat({ tries }: WatchedRecord, next: WatchedTry, replays: ReplayFinder): RepeatEvidence {
   const last = tries.at(-1)!;
-  if (!isRecordConfirmed(last)) return undefined;
-  if (isResentInNewEpoch(last, next)) return "sent-again";
   const replay = replays.between(tries[0], next) ?? replays.between(last, next);
+  const isAtomic = last.watched.trouble?.hasOffsets && fateOf(last) === "stored";
+  // Without a confirmation, an application may repeat its transaction. It doesn't if it reads again from its commit.
+  if (!isRecordConfirmed(last) && !(isAtomic && replay)) return undefined;
+  if (isResentInNewEpoch(last, next)) return "sent-again";
   // The offsets of the input were committed with the first copy, so other input has made the second.
-  if (last.watched.trouble?.producer.commitsOffsets) return replay ? "unclear" : "on-purpose";
+  if (isAtomic && !replay?.isBeforeCommit) return "on-purpose";
   if (replay) return replay.isUncommitted ? "sent-again" : "may-be-sent-again";
   if (!hasMovedOn(last, next)) return undefined;
   const wasPrompt =

@@ -20,17 +20,10 @@ export interface TopicHabits {
  *
  * - `sent-again`: it is that record, unless the topic is full of repeats.
  * - `may-be-sent-again`: it is that record if the topic's other records are unique.
- * - `unclear`: nothing can tell.
  * - `on-purpose`: it is a new record.
  * - `on-purpose-if-alone`: it is a new record if no other content of the topic comes twice.
  */
-export type RepeatEvidence =
-  | "sent-again"
-  | "may-be-sent-again"
-  | "unclear"
-  | "on-purpose"
-  | "on-purpose-if-alone"
-  | undefined;
+export type RepeatEvidence = "sent-again" | "may-be-sent-again" | "on-purpose" | "on-purpose-if-alone" | undefined;
 
 /** What only a reader of all records knows. With it, a record that was confirmed can count as sent again. */
 export interface TopicContext<Try extends RecordTry> {
@@ -39,7 +32,7 @@ export interface TopicContext<Try extends RecordTry> {
   explain?(record: SentRecord<Try>, next: Try): RepeatEvidence;
 }
 
-/** What a record is if the equal one before it may not have failed. */
+/** What a record is, if an equal one came before it. */
 type Reading = "retry" | "twin" | "doubt";
 
 /** A failure reaches the records that are this close to it. */
@@ -79,9 +72,10 @@ export function joinEqual<Try extends RecordTry>(
   const isRepetitive = 2 * twins.size > repeats.length;
   const readingOf = (record: SentRecord<Try>, next: Try): Reading => {
     const evidence = explain?.(record, next);
-    if (isRepetitive || evidence === "on-purpose") return "twin";
-    if (evidence === "on-purpose-if-alone" && repeats.length === 1) return "twin";
-    return evidence === "sent-again" || (isUnique && evidence !== "unclear") ? "retry" : "doubt";
+    if (evidence === "on-purpose" || (evidence === "on-purpose-if-alone" && repeats.length === 1)) return "twin";
+    if (hasFailedBefore(record.tries.at(-1)!, next)) return "retry";
+    if (isRepetitive) return "twin";
+    return evidence === "sent-again" || isUnique ? "retry" : "doubt";
   };
   return contents.flatMap((records) => {
     if (!twins.has(records)) return joinRun(records, readingOf);
@@ -135,10 +129,9 @@ function joinRun<Try extends RecordTry>(
   const joined = records.slice(0, 1);
   for (const record of records.slice(1)) {
     const { tries } = joined.at(-1)!;
-    const otherwise = readingOf(joined.at(-1)!, record.tries[0]);
-    if (otherwise === "retry" || hasFailedBefore(tries.at(-1)!, record.tries[0]))
-      for (const one of record.tries) tries.push(one);
-    else joined.push({ ...record, hasTwins: otherwise === "twin", mayBeRetry: otherwise === "doubt" });
+    const reading = readingOf(joined.at(-1)!, record.tries[0]);
+    if (reading === "retry") for (const one of record.tries) tries.push(one);
+    else joined.push({ ...record, hasTwins: reading === "twin", mayBeRetry: reading === "doubt" });
   }
   return joined;
 }
