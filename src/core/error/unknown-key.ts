@@ -1,4 +1,4 @@
-import { distance } from "fastest-levenshtein";
+import { closest, distance } from "fastest-levenshtein";
 import { WireError } from "./wire-error.ts";
 
 /** Returns the known key that a mistyped one probably means: `voterId` for `voter_id`, `requestHeader` for `header`. */
@@ -9,6 +9,11 @@ export function similarKey(key: string, known: readonly string[]): string | unde
     .map((name) => ({ name, edits: distance(typed, name.toLowerCase().replaceAll("-", "")) }))
     .filter(({ name, edits }) => edits <= allowed || (typed.length > 3 && name.toLowerCase().includes(typed)))
     .sort((a, b) => a.edits - b.edits)[0]?.name;
+}
+
+/** Returns the known name that needs the fewest edits, however many. There must be one. */
+export function nearestName(name: string, known: readonly string[]): string {
+  return closest(name, known);
 }
 
 /** Returns ` (did you mean "request"?)`, or an empty string if no known key is similar. */

@@ -1,5 +1,5 @@
 import type { Filter } from "../../traffic/analysis/index.ts";
-import { keptName, type Sender } from "./sender.ts";
+import { keptName, type RequestSender } from "./sender.ts";
 
 const MAX_COUNTERS = 10_000;
 /** A client that takes a new ID after each failure must get through in the end. */
@@ -24,7 +24,7 @@ export class ClientCounters {
   }
 
   /** Returns a counter for each group of a request, or else for each topic. Beyond the limits, a client has none. */
-  of({ clientId, transactionalId, topics, groups }: Sender): ClientCounter[] {
+  of({ clientId, transactionalId, topics, groups }: RequestSender): ClientCounter[] {
     const [kind, all] = groups.length > 0 ? (["group", groups] as const) : (["topic", topics] as const);
     const names = new Set(all.filter((name) => this.#filter[kind]?.includes(name) ?? true));
     const client = JSON.stringify([clientId, transactionalId].map(keptName));

@@ -9,18 +9,18 @@ import { FetchSessions, fullFetch } from "./fetch-sessions.ts";
 import { GroupProtocols } from "./group-protocols.ts";
 import { partitionRecords } from "./partition-records.ts";
 import { planLink } from "./plan-link.ts";
-import type { Readers } from "./readers.ts";
+import type { WorkingReaders } from "./readers.ts";
 import type { Rule } from "./rule.ts";
 import { type ArmedRule, RuleBook } from "./rule-book.ts";
 import { type Origin, select } from "./select.ts";
-import type { Sender } from "./sender.ts";
+import type { RequestSender } from "./sender.ts";
 import { SequenceGuard } from "./sequence-guard.ts";
 import { type Chooser, splitEntries } from "./split-entries.ts";
 
 /** A rule that selects a request. */
 interface Match {
   rule: ArmedRule;
-  sender: Sender;
+  sender: RequestSender;
 }
 
 /** Decides which requests fail. All connections share it, because producers and fetch sessions outlive them. */
@@ -46,7 +46,9 @@ export class Injector {
   /** Tells the rules with `working` of a response. It only decodes one if a rule waits for this client's records. */
   noteResponse(apiKey: number, clientId: string, decode: () => StructValue | undefined): void {
     if (apiKey !== apiKeys.Fetch && apiKey !== apiKeys.ShareFetch) return;
-    const waiting: Readers[] = this.rules.list().flatMap(({ readers }) => (readers?.awaits(clientId) ? readers : []));
+    const waiting: WorkingReaders[] = this.rules
+      .list()
+      .flatMap(({ readers }) => (readers?.awaits(clientId) ? readers : []));
     const response = waiting.length > 0 && decode();
     if (response) for (const readers of waiting) readers.learn(clientId, response);
   }

@@ -1,11 +1,11 @@
 import type { StructValue } from "../../core/layout/index.ts";
-import { keptName, type Sender } from "./sender.ts";
+import { keptName, type RequestSender } from "./sender.ts";
 import { entriesAt } from "./split-entries.ts";
 
 const MAX_READERS = 10_000;
 
 /** The clients that have got records since a rule with `working` was added. */
-export class Readers {
+export class WorkingReaders {
   readonly #clientIds = new Set<string>();
 
   /** Whether `learn` must see the responses of a client. */
@@ -21,7 +21,7 @@ export class Readers {
   }
 
   /** A consumer must have got records itself. Nothing ties a producer to its consumer, so any will do for it. */
-  isWorking({ clientId, transactionalId, groups }: Sender): boolean {
+  isWorking({ clientId, transactionalId, groups }: RequestSender): boolean {
     const isConsumer = groups.length > 0 && !transactionalId;
     return isConsumer ? this.#clientIds.has(keptName(clientId)) : this.#clientIds.size > 0;
   }

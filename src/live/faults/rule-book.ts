@@ -3,9 +3,9 @@ import { KwireError } from "../../core/error/index.ts";
 import { counted } from "../../core/text/index.ts";
 import type { Fault, Faults } from "./faults.ts";
 import { parseRule } from "./parse-rule.ts";
-import { Readers } from "./readers.ts";
+import { WorkingReaders } from "./readers.ts";
 import type { Rule } from "./rule.ts";
-import type { Sender } from "./sender.ts";
+import type { RequestSender } from "./sender.ts";
 import { Trigger } from "./trigger.ts";
 
 const MAX_RULES = 1000;
@@ -32,7 +32,7 @@ export class ArmedRule implements Fault {
   readonly #waiters = new Set<() => void>();
   readonly #hitsByClient = new Map<string, number>();
   readonly #trigger: Trigger;
-  readonly #readers: Readers | undefined;
+  readonly #readers: WorkingReaders | undefined;
 
   constructor(id: number, parsed: Rule, shelf: Shelf) {
     this.id = id;
@@ -40,7 +40,7 @@ export class ArmedRule implements Fault {
     this.#parsed = parsed;
     this.#shelf = shelf;
     this.#trigger = new Trigger(parsed, shelf.seed);
-    this.#readers = parsed.needsWork ? new Readers() : undefined;
+    this.#readers = parsed.needsWork ? new WorkingReaders() : undefined;
   }
 
   get parsed(): Rule {
@@ -53,7 +53,7 @@ export class ArmedRule implements Fault {
   }
 
   /** Undefined unless the rule has `working`. */
-  get readers(): Readers | undefined {
+  get readers(): WorkingReaders | undefined {
     return this.#readers;
   }
 
@@ -79,7 +79,7 @@ export class ArmedRule implements Fault {
   }
 
   /** Counts a request that matches, and makes its fault if one is due. See `Trigger.offer`. */
-  offer<Result>(sender: Sender, make: (rule: Rule) => Result | undefined): Result | undefined {
+  offer<Result>(sender: RequestSender, make: (rule: Rule) => Result | undefined): Result | undefined {
     const result = this.isActive ? this.#trigger.offer(sender, make) : undefined;
     if (result) this.countHit(sender.clientId);
     return result;

@@ -5,6 +5,8 @@ import { didYouMean, KwireError } from "../../core/error/index.ts";
 import { parseRule } from "./parse-rule.ts";
 
 const EXTENSION = ".rules";
+/** These have always meant kwire's scenarios. */
+const FIRST_NAMES = ["broker-restart", "flaky-network", "leader-change", "lost-responses", "moved-coordinator"];
 const MAX_BYTES = 1 << 20;
 /** Everything up to a `#` that starts a word and isn't in quotes. */
 const BEFORE_COMMENT = /^(?:"[^"]*"|(?<=\S)#|[^#])*/;
@@ -23,7 +25,7 @@ export function scenarioNames(): string[] {
  * @throws KwireError `usage` with the line of the first wrong rule; `file` if the file can't be read
  */
 export function readScenario(nameOrPath: string, takeLine?: (line: string, location: string) => boolean): string[] {
-  const isShipped = scenarioNames().includes(nameOrPath);
+  const isShipped = scenarioNames().includes(nameOrPath) && !isOwnFile(nameOrPath);
   const text = readText(isShipped ? join(shippedFolder(), nameOrPath + EXTENSION) : nameOrPath);
   const lines = text.split(/\r\n?|\n/).map((line) => BEFORE_COMMENT.exec(line)![0].trim());
   const rules = lines.flatMap((line, i) => {
@@ -35,6 +37,11 @@ export function readScenario(nameOrPath: string, takeLine?: (line: string, locat
     code: "usage",
     location: nameOrPath,
   });
+}
+
+/** A user may have had a file of this name before kwire had the scenario. */
+function isOwnFile(name: string): boolean {
+  return !FIRST_NAMES.includes(name) && statSync(name, { throwIfNoEntry: false })?.isFile() === true;
 }
 
 function shippedFolder(): string {

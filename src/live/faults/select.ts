@@ -3,7 +3,7 @@ import type { RequestRow } from "../../traffic/analysis/index.ts";
 import { visitEntries } from "../../traffic/dissect/index.ts";
 import type { RuledRequest } from "./fault-plan.ts";
 import type { ArmedRule } from "./rule-book.ts";
-import type { Sender } from "./sender.ts";
+import type { RequestSender } from "./sender.ts";
 import { chooserOf, coordinatedGroups, splitEntries } from "./split-entries.ts";
 
 /** Who sent a request, where and when. */
@@ -14,7 +14,7 @@ export function select(
   rules: readonly ArmedRule[],
   target: RuledRequest,
   origin: Origin,
-): { matching: ArmedRule[]; sender: Sender; hasUnnamed: boolean } {
+): { matching: ArmedRule[]; sender: RequestSender; hasUnnamed: boolean } {
   const { api, struct, body, names, protocol } = target;
   const topics: string[] = [];
   const groups = coordinatedGroups(struct, body);
@@ -44,7 +44,7 @@ export function select(
     groups,
   };
   const transactionalId = (body.transactionalId ?? "") as string;
-  const sender: Sender = { clientId: clientId ?? "", transactionalId, topics, groups };
+  const sender: RequestSender = { clientId: clientId ?? "", transactionalId, topics, groups };
   const matching = rules
     .filter((rule) => rule.selects(nodeId, time))
     .filter(({ readers }) => readers?.isWorking(sender) ?? true)

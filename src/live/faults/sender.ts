@@ -2,7 +2,7 @@
 const MAX_NAME_LENGTH = 249;
 
 /** The client behind a request, and what the request is about. */
-export interface Sender {
+export interface RequestSender {
   /** Empty if the client has none. */
   clientId: string;
   transactionalId: string;

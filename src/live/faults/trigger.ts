@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { type ClientCounter, ClientCounters } from "./client-counters.ts";
 import type { Rule } from "./rule.ts";
-import type { Sender } from "./sender.ts";
+import type { RequestSender } from "./sender.ts";
 
 /** Chooses which of a rule's matches get its fault. */
 export class Trigger {
@@ -22,7 +22,7 @@ export class Trigger {
    * @param make gets the rule with this hit's amount. It returns undefined if the request has no place for the fault,
    * which doesn't count then.
    */
-  offer<Result>(sender: Sender, make: (rule: Rule) => Result | undefined): Result | undefined {
+  offer<Result>(sender: RequestSender, make: (rule: Rule) => Result | undefined): Result | undefined {
     const { perClient, within } = this.#rule;
     const counters = perClient || within ? this.#clients.of(sender) : [];
     const isDueForAll = !perClient && this.#isDue(this.matches);

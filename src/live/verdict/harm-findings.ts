@@ -10,7 +10,7 @@ import {
   type WrittenFinding,
 } from "../../traffic/diagnosis/index.ts";
 import { isConfirmed, isIdempotent, keepsTimestamps, type WriteTry } from "../../traffic/ledger/index.ts";
-import { AWAIT_SENDS, type Description, describeLoss, describeTear, type Phrases } from "./loss-descriptions.ts";
+import { AWAIT_SENDS, describeLoss, describeTear, type HarmDescription, type Phrases } from "./loss-descriptions.ts";
 import { firstOffsetOf } from "./records/overtaking.ts";
 import { copiesOf } from "./records/record-cases.ts";
 import { isResentInNewEpoch, type ReplayFinder } from "./records/repeats.ts";
@@ -28,7 +28,7 @@ type Described = Harm | "unconfirmed" | "torn";
 
 const DESCRIPTIONS: Record<
   Described,
-  (example: WatchedRecord, phrases: Phrases, replays: ReplayFinder) => Description
+  (example: WatchedRecord, phrases: Phrases, replays: ReplayFinder) => HarmDescription
 > = {
   lost: describeLoss,
   torn: describeTear,

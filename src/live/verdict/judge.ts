@@ -24,7 +24,7 @@ export interface Judgement extends Omit<TapReport, "findings" | "faults" | "seed
   limits: string[];
 }
 
-/** What is known at the end of a test. */
+/** The facts from the end of a test. */
 interface Ending {
   /** How long the test took. */
   elapsedMs: number;
@@ -36,7 +36,13 @@ export function judge(run: TestRun, diagnosis: DiagnosisReport, trial: Trial, en
   const evidence = evidenceOf(run, ending.log);
   const records = countsOf(evidence);
   const expectations = checkExpectations(evidence);
-  const remade = remadeIn(evidence, expectations);
+  const met = run.criteria.expectations
+    .filter((_, i) => expectations[i]!.verdict === "passed")
+    .filter((one) => one.kind === "each");
+  const remade = remadeIn(
+    evidence,
+    met.flatMap(({ outputs }) => outputs),
+  );
   const findings = wireFindingsOf(diagnosis.findings, evidence, trial);
   const remarks = [
     ...criteriaRemarks(run, ending.elapsedMs),
@@ -47,9 +53,12 @@ export function judge(run: TestRun, diagnosis: DiagnosisReport, trial: Trial, en
     ),
     ...expectations.map(expectationRemark),
     ...findingRemarks(findings, evidence, records.lost),
-    ...groupRemarks(evidence),
+    ...groupRemarks(
+      evidence,
+      met.flatMap(({ inputs }) => inputs),
+    ),
     ...logRemarks(evidence),
-    ...ruleRemarks(trial, run),
+    ...ruleRemarks(trial, evidence),
   ];
   const { verdict, reasons, checked, limits } = weigh([...idleRemarks(evidence), ...remarks]);
   return {
@@ -99,7 +108,7 @@ function* idleRemarks({ ledger, exchangesBefore, tally, consumers }: Evidence): 
   if (ledger.exchanges === exchangesBefore && tally.sent === 0)
     yield [
       "doubt",
-      "No client sent a request through the tap. Check the bootstrap server and the security protocol of yours.",
+      "No client sent a request through the tap. Check your client's bootstrap server and security protocol.",
     ];
   else if (tally.sent === tally.countOf("unopened") && consumers.fetched === 0)
     yield ["doubt", "No record was stored or fetched through the tap, so there was nothing to check."];
@@ -123,9 +132,6 @@ function expectationRemark({ expectation, verdict, detail }: TapReport["expectat
 }
 
 /** If each input has its output, the service has made another record for each one that it gave up. */
-function remadeIn({ criteria, tally }: Evidence, results: TapReport["expectations"]): CaseGroup[] {
-  const outputs = criteria.expectations.flatMap((one, i) =>
-    one.kind === "each" && results[i]!.verdict === "passed" ? one.outputs : [],
-  );
+function remadeIn({ tally }: Evidence, outputs: readonly string[]): CaseGroup[] {
   return tally.groups.filter(({ kind, topic }) => kind === "givenUp" && fitsAny(topic, outputs));
 }

@@ -55,7 +55,7 @@ function unreadOf(log: NonNullable<Evidence["log"]>, { writers }: Evidence["hist
   return unread;
 }
 
-function* acksRemarks({ log, history, ledger }: Evidence): Generator<Remark> {
+function* acksRemarks({ log, history, ledger, tally }: Evidence): Generator<Remark> {
   const writers = [...history.writers.values()];
   const isUnread = ({ partition }: WriteTry): boolean => !log?.compared.has(partition);
   const clientsOf = (own: WriteTry[]): string =>
@@ -74,7 +74,7 @@ function* acksRemarks({ log, history, ledger }: Evidence): Generator<Remark> {
       "doubt",
       `${capital(clientsOf(exposed))} used acks=1, and a leader has moved or is down. Only the log can show whether records were lost.`,
     ];
-  else if (hasty.length > 0)
+  else if (hasty.length > 0 && tally.countOf("lost") === 0)
     yield [
       "limit",
       `A crash of a leader, which no rule can cause. With acks=1, ${clientsOf(hasty)} can lose confirmed records then.`,

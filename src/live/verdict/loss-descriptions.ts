@@ -18,16 +18,16 @@ export interface Phrases {
 }
 
 /** The text of a finding below its summary. */
-export type Description = Pick<WrittenFinding, "details" | "fix">;
+export type HarmDescription = Pick<WrittenFinding, "details" | "fix">;
 
 /** The fix for sends of kafkajs that overlap. */
 export const AWAIT_SENDS = "Await each send() before the next one: kafkajs can't retry overlapping sends safely.";
 const TEAR_FIX =
-  "Use transaction version 2 (KIP-890), which gives each transaction its own epoch. It needs brokers and a client that support it, such as those of Kafka 4.0.";
+  "Use the feature transaction.version=2 (KIP-890), with Java's client 4.0 or another one that supports it. Otherwise let the producer wait longer for a response before it repeats a request.";
 const LATE_END = "An EndTxn request that arrives late can end the producer's next transaction.";
 
 /** Describes confirmed records that a consumer doesn't get. */
-export function describeLoss({ tries }: WatchedRecord, { client, them, first }: Phrases): Description {
+export function describeLoss({ tries }: WatchedRecord, { client, them, first }: Phrases): HarmDescription {
   const last = tries.findLast(isRecordConfirmed)!;
   const { batch, outcome } = last;
   const acksAll = `${capital(change(batch.client, "acks"))} in ${client}`;
@@ -70,7 +70,7 @@ export function describeLoss({ tries }: WatchedRecord, { client, them, first }: 
 }
 
 /** Describes records that a consumer gets, although their producer never committed them. */
-export function describeTear(record: WatchedRecord, { them, first }: Phrases): Description {
+export function describeTear(record: WatchedRecord, { them, first }: Phrases): HarmDescription {
   const place = placeOf(copiesOf(record)[0]!);
   return {
     details: [

@@ -66,7 +66,7 @@ function coverageOf(evidence: Evidence, { sent, stored }: Counts): string {
   const isLogged = restsOnLog(evidence) && !evidence.log!.hasRemoved && evidence.log!.pending === 0;
   return [
     `Producers sent ${amountOf(sent, "record")} to ${named("topic", topics)}.`,
-    `${isLogged ? "The log has" : "The brokers accepted"} ${share}.`,
+    `${isLogged ? "The log has" : "By their responses, the brokers have"} ${share}.`,
     ...(tally.rolledBack > 0 ? [`${recordsWere(tally.rolledBack)} in transactions that weren't committed.`] : []),
   ].join(" ");
 }

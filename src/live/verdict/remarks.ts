@@ -1,4 +1,4 @@
-import type { Ledger } from "../../traffic/ledger/index.ts";
+import type { Ledger, Partition } from "../../traffic/ledger/index.ts";
 import type { GroupWatch } from "./groups/group-watch.ts";
 import type { GroupWork } from "./groups/group-work.ts";
 import type { Replays } from "./groups/replays.ts";
@@ -31,6 +31,8 @@ export interface TestRun {
   exchangesBefore: number;
   /** How many records of each partition the ledger already counted as lost. */
   lostBefore: ReadonlyMap<string, number>;
+  /** Where the earlier tests have left each partition. */
+  endsBefore: ReadonlyMap<Partition, number | undefined>;
 }
 
 /** All that a verdict rests on. */

@@ -1,6 +1,6 @@
-import { amountOf, listed, named } from "../../core/text/index.ts";
+import { amountOf, capital, listed, named } from "../../core/text/index.ts";
 import type { ArmedRule } from "../faults/index.ts";
-import type { Remark, TestRun } from "./remarks.ts";
+import type { Evidence, Remark, TestRun } from "./remarks.ts";
 
 /** What the tap itself knows. */
 export interface Trial {
@@ -11,12 +11,12 @@ export interface Trial {
 }
 
 /** A test whose fault didn't happen has shown nothing. */
-export function* ruleRemarks(trial: Trial, run: TestRun): Generator<Remark> {
+export function* ruleRemarks(trial: Trial, run: Evidence): Generator<Remark> {
   const { rules } = trial;
   const missed = rules.filter(({ hits }) => hits === 0);
   const required = missed.filter(({ parsed }) => !parsed.isOptional);
   for (const rule of required) yield ["failure", `The rule \`${rule.rule}\` never hit: ${missOf(rule, trial, run)}`];
-  if (missed.length < rules.length) yield* sparedProducers(rules, run);
+  if (missed.length < rules.length) yield* [...sparedProducers(rules, run), ...sparedServices(rules, run)];
   else if (missed.length > 0 && required.length === 0)
     yield ["doubt", "No fault happened, because the clients sent too few of the requests that the rules select."];
 }
@@ -38,4 +38,24 @@ function* sparedProducers(rules: readonly ArmedRule[], { history }: TestRun): Ge
   );
   const names = spared.map(({ name }) => name);
   if (names.length > 0) yield ["limit", `What ${named("client", names)} would do after a fault: no rule hit there.`];
+}
+
+/** So can a test's own consumer. A tester who writes a rule may aim it at that one, but a scenario is for the service. */
+function* sparedServices(
+  rules: readonly ArmedRule[],
+  { groups, consumers: { targets }, history }: Evidence,
+): Generator<Remark> {
+  if (rules.some(({ parsed }) => !parsed.isOptional || parsed.kind.isOutage)) return;
+  const services = groups.filter(({ outputs }) => outputs.length > 0);
+  const isAnyHit = services.some(({ group, inputs, outputs }) => {
+    const writers = [...history.writers.values()].filter(({ partition }) => outputs.includes(partition.topic));
+    const parts = [...inputs.flatMap(({ readers }) => readers), ...writers];
+    return targets.has(group) || parts.some(({ client }) => targets.has(client));
+  });
+  const names = services.map(({ group }) => group);
+  if (names.length > 0 && !isAnyHit)
+    yield [
+      "doubt",
+      `${capital(named("group", names))} met no fault: the rules only hit other clients. Let your service work for longer.`,
+    ];
 }

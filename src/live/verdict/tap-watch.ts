@@ -139,6 +139,7 @@ function newRun(ledger: Ledger, criteria: Criteria): TestRun {
     consumers,
     start,
     exchangesBefore: ledger.exchanges,
+    endsBefore: new Map(ledger.partitions.all.map((partition) => [partition, partition.end.last])),
     lostBefore: truncationsIn(ledger),
   };
 }

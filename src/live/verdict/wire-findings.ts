@@ -7,7 +7,9 @@ import type { Trial } from "./rule-remarks.ts";
 /** These send you to the cluster's settings or to another instance, although the tap has caused them. */
 const BLAMES_OTHERS = ["slow-responses", "slow-replica", "not-enough-replicas", "producer-fenced"];
 
-/** Leaves out the findings of earlier tests, those that the log has settled, and those that only describe a rule. */
+const NO_FIX = "If a fault of the tap explains this, change nothing. To check that, run the test without faults.";
+
+/** Leaves out the findings of earlier tests, and those that the log has settled. A finding that a rule explains is a note. */
 export function wireFindingsOf(
   findings: readonly WrittenFinding[],
   evidence: Evidence,
@@ -17,16 +19,26 @@ export function wireFindingsOf(
   const compared = history.batches.start > 0 ? [] : Array.from(log?.compared ?? [], ({ topic }) => topic);
   const hit = rules.filter(({ hits }) => hits > 0);
   const kills = hit.filter(({ parsed }) => parsed.kind.link?.ends === "kill").map(({ rule }) => rule);
-  const hasUpsetGroups = hit.some(({ parsed }) => parsed.apis?.some(({ name }) => name.endsWith("Heartbeat")));
-  return findings.filter(({ id, severity, subjects, evidence: numbers }) => {
+  const hasUpsetGroups =
+    kills.length > 0 || hit.some(({ parsed }) => parsed.apis?.some(({ name }) => name.endsWith("Heartbeat")));
+  const rulesIn = (finding: WrittenFinding): string[] =>
+    finding.evidence.flatMap((number) => ledger.injected.get(number) ?? []);
+  const isNews = (finding: WrittenFinding): boolean => {
+    const { id, severity, subjects, evidence: numbers } = finding;
     if (exchangesBefore > 0 && numbers.every((number) => number <= exchangesBefore)) return false;
     if (id === "lost-writes") return !compared.some((topic) => subjects.includes(topic));
     if (id === "repeated-records") return kills.length === 0;
-    if (id === "rebalance-storm") return kills.length === 0 && !hasUpsetGroups;
-    const injected = numbers.flatMap((number) => ledger.injected.get(number) ?? []);
-    if (id !== "persistent-error") return injected.length === 0 || !BLAMES_OTHERS.includes(id);
-    return severity === "note" ? injected.length < numbers.length : !injected.some((rule) => kills.includes(rule));
-  });
+    if (id !== "persistent-error") return true;
+    const own = rulesIn(finding);
+    return severity === "note" ? own.length < numbers.length : !own.some((rule) => kills.includes(rule));
+  };
+  const isExplained = (finding: WrittenFinding): boolean =>
+    finding.id === "rebalance-storm"
+      ? hasUpsetGroups
+      : BLAMES_OTHERS.includes(finding.id) && rulesIn(finding).length > 0;
+  return findings
+    .filter(isNews)
+    .map((finding) => (isExplained(finding) ? { ...finding, severity: "note", fix: NO_FIX, commands: [] } : finding));
 }
 
 /** Records that a consumer jumps over because of a fault are lost to it. Without a fault, the jump may be on purpose. */

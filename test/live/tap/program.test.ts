@@ -38,7 +38,7 @@ function isRunning(pid: number): boolean {
 test("an error that the producer handles passes, with hits and flows", async () => {
   const { code, stderr } = await run("--scenario", "leader-change", "--", ...PRODUCER);
   expect(stderr).toContain(
-    "Verdict: passed\n  Producers sent 1 record to topic `orders`. The log has it, and no failure has duplicated or reordered one.\n\n3 hits: Produce error=NOT_LEADER_OR_FOLLOWER per-client=3\n  3 at client `test`\n\nTopic ",
+    "Verdict: passed\n  Producers sent 1 record to topic `orders`. The log has it.\n  No failure has duplicated or reordered a record.\n\n3 hits: Produce error=NOT_LEADER_OR_FOLLOWER per-client=3\n  3 at client `test`\n\nTopic ",
   );
   expect(code).toBe(0);
 });
@@ -86,7 +86,7 @@ test("the program gets its arguments as they are, the address, and standard inpu
   tap.child.stdin.end("input");
   const { stdout, stderr, code: exitCode } = await tap.ended;
   expect(stdout).toBe(`${/Listening on (\S+)/.exec(stderr)![1]} [ '$HOME; *', '--to' ] input\n`);
-  expect(stderr).toContain("Verdict: unknown\n  No client used the tap.");
+  expect(stderr).toContain("Verdict: unknown\n  No client sent a request through the tap.");
   expect(exitCode).toBe(1);
 });
 

@@ -165,9 +165,22 @@ test.each<[string, (broker: ReturnType<typeof scene>["broker"]) => unknown, stri
   expect(report).toMatchObject({
     verdict: "passed",
     basis,
-    checked: [expect.stringContaining("The brokers accepted all"), expect.stringMatching(/^No failure/)],
+    checked: [
+      expect.stringContaining("By their responses, the brokers have all"),
+      expect.stringMatching(/^No failure/),
+    ],
   });
   expect(report.notChecked[0]).toContain(text);
+});
+
+test("retention before the run doesn't hide a loss with acks=0", async () => {
+  const { connect, broker, finalReport, startTest } = scene();
+  connect().send(numbered(10));
+  broker.log().start = 10;
+  startTest({});
+  connect().send(["a"], { acks: 0 }).send(["b", "c"], { acks: 0 });
+  broker.log().truncate(11);
+  expect(resultOf(await finalReport())).toEqual({ verdict: "failed", sent: 3, stored: 1, lost: 2 });
 });
 
 test("a record that is sent during the read isn't missing", async () => {

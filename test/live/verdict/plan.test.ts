@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, expect, test } from "vitest";
+import { afterAll, expect, onTestFinished, test } from "vitest";
 import { readPlan } from "../../../src/live/verdict/index.ts";
 import { fitsAny } from "../../../src/live/verdict/plan/name-patterns.ts";
 
@@ -52,4 +52,15 @@ test.each([
   ["a.c", "abc", false],
 ])("`%s` fits `%s`: %s", (pattern, name, fits) => {
   expect(fitsAny(name, [pattern])).toBe(fits);
+});
+
+test("a file in the current folder wins over a scenario that is newer than 0.3.0", () => {
+  const before = process.cwd();
+  for (const name of ["chaos", "leader-change"]) writeFileSync(join(folder, name), "Fetch delay=1");
+  process.chdir(folder);
+  onTestFinished(() => process.chdir(before));
+  expect(readPlan({ scenario: ["chaos", "leader-change"] }).rules).toEqual([
+    "Fetch delay=1",
+    "Produce error=NOT_LEADER_OR_FOLLOWER per-client=3",
+  ]);
 });

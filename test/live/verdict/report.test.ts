@@ -419,19 +419,19 @@ describe("a finding of the diagnosis", () => {
     expect(judgeWith(id, severity, evidence).reasons).toEqual(reasons);
   });
 
+  test("that blames a follower for the tap's delay is only a note", () => {
+    const severityOf = (evidence: number[]) => judgeWith("slow-replica", "problem", evidence).findings[0]!.severity;
+    expect([severityOf([1, 2]), severityOf([2])]).toEqual(["note", "problem"]);
+  });
+
   test.each([
     ["persistent-error", "note", [1], 0],
     ["persistent-error", "note", [1, 2], 1],
     ["persistent-error", "problem", [1], 1],
     ["slow-broker", "note", [1], 1],
-    ["slow-replica", "problem", [1, 2], 0],
-    ["slow-replica", "problem", [2], 1],
-  ])(
-    "is only left out if it is a passing error or a delay that the tap made: %s, a %s in %j",
-    (id, severity, evidence, count) => {
-      expect(judgeWith(id, severity, evidence).findings).toHaveLength(count);
-    },
-  );
+  ])("is only left out if it is a passing error that the tap made: %s, a %s in %j", (id, severity, evidence, count) => {
+    expect(judgeWith(id, severity, evidence).findings).toHaveLength(count);
+  });
 });
 
 test("the verdict is unknown if the ledger or the table of records is full", () => {

@@ -1,5 +1,6 @@
 // Services that read topic `orders` as group `billing`, and write topic `invoices`.
 import { describe, expect, test } from "vitest";
+import { KwireError } from "../../../src/core/error/index.ts";
 import type { TestPlan } from "../../../src/live/verdict/index.ts";
 import { inTransaction, numbered, resultOf, scene } from "./scene.ts";
 
@@ -88,7 +89,17 @@ describe("a group with input left", () => {
     ["without a fault", {}, "start 0-3 commit3", "passed"],
     ["after more work", { faults: [FAILED_COMMIT] }, "start 0-1 commit1 1-2 commit2 2-3 commit3", "passed"],
     ["as a reader that repeats its commit", { faults: [FAILED_COMMIT] }, "start commit3 commit6 commit6", "passed"],
-    ["long before the fault", { faults: [REBALANCE] }, "start 0-3 commit3 idle heartbeat", "passed"],
+    ["long before the fault", { faults: [REBALANCE] }, "start commit3 idle heartbeat", "passed"],
+    ["as a service that was idle at the fault", { faults: [REBALANCE] }, "start 0-3 commit3 idle heartbeat", "unknown"],
+    ["before its first commit", { faults: [REBALANCE] }, "start 0-3 heartbeat", "failed"],
+    ["without commits, with all work done", { faults: [REBALANCE] }, "start 0-10 heartbeat", "passed"],
+    [
+      "with all outputs, as expected",
+      { faults: [REBALANCE], expect: [EACH] },
+      "start 0-5 commit5 5-10 heartbeat",
+      "passed",
+    ],
+    ["before its first record", { faults: ["Fetch error=NOT_LEADER_OR_FOLLOWER"] }, "start", "unknown"],
     ["at its last commit, with all work done", { faults: [FAILED_COMMIT] }, SAFE, "passed"],
     [
       "with an expected lag",
@@ -133,7 +144,7 @@ describe("an expectation", () => {
     ["count invoices = 10", SAFE, "passed", "The log has 10 records from this run."],
     ["count invoices>=9", SKIPPING, "failed", "The log has 8 records"],
     ["count invoices <= 9", SAFE, "failed", "The log has 10 records"],
-    ["count dlq = 0", SAFE, "passed", "The log has 0 records"],
+    ["count dlq = 0", SAFE, "passed", "No record was stored there"],
     ["count dql = 0", SAFE, "failed", "The run used no topic `dql`."],
     ["lag billing = 0", SAFE, "passed", "Group `billing` has a lag of 0 records in topic `orders`."],
     ["lag bill* = 0", "start 0-10 commit9", "failed", "a lag of 1 record"],
@@ -154,6 +165,8 @@ describe("an expectation", () => {
     [EACH, BOTH, false, "failed"],
     ["count invoices = 10", BOTH, false, "failed"],
     [BY_KEY, BOTH, true, "failed"],
+    [EACH, BOTH, true, "unknown"],
+    ["count invoices = 10", REPEATING, true, "unknown"],
   ])("`%s` with duplicates allowed, after %s with new IDs: %s", async (expectation, steps, hasIds, verdict) => {
     const report = await play(steps, { expect: [expectation], allow: ["duplicates"] }, hasIds).finalReport();
     expect(report.verdict).toBe(verdict);
@@ -174,6 +187,29 @@ describe("an expectation", () => {
       verdict: "passed",
       expectations: [{ detail: "The log has 1 input and 1 output." }, {}],
     });
+  });
+
+  test("with a * leaves out the groups of earlier tests", async () => {
+    const { connect, startTest, finalReport } = play("start commit3");
+    startTest({ expect: ["lag * = 0", "lag billing = 8"] });
+    connect("test").send(["a"]);
+    expect((await finalReport()).expectations[1]!.verdict).toBe("passed");
+    startTest({ expect: ["lag * = 0"] });
+    expect((await finalReport()).expectations[0]!.detail).toBe("The run used no group `*`.");
+  });
+
+  test("is met by equal outputs of different inputs, on both sides of a restart", async () => {
+    const { finalReport } = play("start 0-5 commit5 start 5-9 0-1 commit10", { expect: [EACH] });
+    expect(resultOf(await finalReport())).toEqual({ verdict: "passed", sent: 20, stored: 20 });
+  });
+
+  test.each([
+    [`${EACH},dlq`, "unknown"],
+    ["each orders -> invoice", "failed"],
+  ])("`%s` without a broker to ask is %s", async (expectation, verdict) => {
+    const { broker, finalReport } = play(SAFE, { expect: [expectation] });
+    broker.failure = new KwireError("login failed", { code: "invalid-value" });
+    expect((await finalReport()).verdict).toBe(verdict);
   });
 
   test("is unknown without the log", async () => {
@@ -198,6 +234,11 @@ test.each<[TestPlan, string]>([
   [{ onlyTopics: ["order"] }, "failed"],
 ])("with %j, duplicates in the output have %s", async (plan, verdict) => {
   expect((await play(REPEATING, plan).finalReport()).verdict).toBe(verdict);
+});
+
+test("a scenario that only hits the test's own client gives no pass", async () => {
+  const { reasons } = await play(SAFE, { faults: ["Produce delay=1 times=1 optional"] }).finalReport();
+  expect(reasons).toEqual([expect.stringMatching(/^Group `billing` met no fault/)]);
 });
 
 test("a test that exceeds its time limit fails", () => {

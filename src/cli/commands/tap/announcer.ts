@@ -44,12 +44,12 @@ export class Announcer {
     if (usesSeed(this.#tap, this.#flags)) this.#terminal.note(`Seed: ${this.#tap.seed}`);
   }
 
-  /** Prints what an application must change. */
-  printSettings(): void {
+  /** Prints what an application must change. A program gets another port in each run. */
+  printSettings(hasProgram: boolean): void {
     const { hasLogin, setting } = this.#tap.security;
     const lines = [
       `Give your application these settings${hasLogin ? ", and keep its login" : ""}:`,
-      `  bootstrap.servers=${this.#bootstrap}`,
+      `  bootstrap.servers=${hasProgram ? "$KWIRE_BOOTSTRAP" : this.#bootstrap}`,
       `  ${setting}`,
     ];
     if (this.#flags.listenCert) lines.push(`It must trust the certificate in ${this.#flags.listenCert}.`);

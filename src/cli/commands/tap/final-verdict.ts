@@ -1,3 +1,4 @@
+import { statSync } from "node:fs";
 import type { Judgement, LogAccess, TapWatch, Trial } from "../../../live/verdict/index.ts";
 import { BAD_INPUT, CHECK_FAILED } from "../../io/report.ts";
 import type { Terminal } from "../../io/terminal.ts";
@@ -28,11 +29,15 @@ export async function giveVerdict(
   flags: TapFlags,
   { tap, watch, logAccess, stop }: EndedRun,
 ): Promise<void> {
+  const writeReport = (path: string, judgement?: Judgement): void =>
+    writeReportFile(path, `${JSON.stringify(watch.report(tap, judgement), null, 2)}\n`);
+  // After a signal, `docker stop` may kill the tap before the log is read.
+  if (stop.signal && flags.report !== undefined && statSync(flags.report, { throwIfNoEntry: false })?.isFile())
+    writeReport(flags.report);
   const progress = setTimeout(() => terminal.note("Reading the log for the verdict …"), PROGRESS_MS);
   const judgement = withStop(await watch.conclude(tap, logAccess).finally(() => clearTimeout(progress)), stop);
   terminal.note(verdictText(judgement, tap, flags.write));
-  if (flags.report !== undefined)
-    writeReportFile(flags.report, `${JSON.stringify(watch.report(tap, judgement), null, 2)}\n`);
+  if (flags.report !== undefined) writeReport(flags.report, judgement);
   if (flags.junit !== undefined)
     writeReportFile(flags.junit, verdictJunit(watch.report(tap, judgement), flags.scenario?.join(", ") ?? "kwire tap"));
   terminal.exitCode = stop.programCode || EXIT_CODES[judgement.verdict] || terminal.exitCode;

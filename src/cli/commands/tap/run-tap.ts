@@ -74,7 +74,7 @@ export async function runTap(blocking: Terminal, flags: TapFlags, command: reado
     // If the program is missing, the file stays empty, and the next run can use it.
     if (file) all.push(fileView(terminal, file, flags.showSecrets ?? false));
     announcer.printAddresses(options.to, hasProgram);
-    void met.then((line) => (line ? terminal.warn(line) : announcer.printSettings()));
+    void met.then((line) => (line ? terminal.warn(line) : announcer.printSettings(hasProgram)));
     stop = await stopped!;
     if (program) await lastWrites(views.watch!);
   } finally {

@@ -1,5 +1,8 @@
+import { groupsByKey } from "../../../core/collections/index.ts";
 import { amountOf, capital, named } from "../../../core/text/index.ts";
+import type { GroupWork } from "../groups/group-work.ts";
 import type { LogComparison } from "../log/log-comparison.ts";
+import type { LogCopy } from "../log/log-copy.ts";
 import { type Expectation, patternsOf, type Range } from "../plan/expectation.ts";
 import { fitsAny, unusedName } from "../plan/name-patterns.ts";
 import type { Evidence } from "../remarks.ts";
@@ -27,33 +30,60 @@ function check(expectation: Expectation, evidence: LogEvidence): Result {
   if (expectation.kind === "lag") return checkLag(expectation, evidence);
   const { log, criteria, history } = evidence;
   const used = namesIn(evidence).topics;
-  const existing = [...log.copy.topics.values()].filter((topic) => topic.partitionCount).map(({ name }) => name);
   const topicsOf = (patterns: string[]): string[] => used.filter((topic) => fitsAny(topic, patterns));
   const patterns = patternsOf(expectation);
-  const needed = expectation.kind === "each" ? expectation.inputs : [];
-  const unused = unusedName("topic", needed, used) ?? unusedName("topic", patterns, [...used, ...existing]);
+  const unused = unusedTopicOf(expectation, used, log.copy);
   if (unused) return ["failed", unused];
-  const unread = unreadOf(topicsOf(patterns), evidence);
+  const unread = unreadOf(
+    [...log.copy.topics.keys()].filter((topic) => fitsAny(topic, patterns)),
+    evidence,
+  );
   if (unread) return unread;
   if (history.batches.start > 0) return ["unknown", "The run has too many records to count them. Run a smaller test."];
   if (log.pending > 0) return ["unknown", "The log doesn't show all confirmed records yet."];
   const allowsDuplicates = criteria.allowed.has("writtenTwice");
   if (expectation.kind === "count")
-    return checkCount(writtenIn(topicsOf(patterns), evidence), expectation.range, allowsDuplicates);
+    return checkCount(writtenIn(topicsOf(patterns), evidence), expectation.range, evidence);
   const both = topicsOf(expectation.inputs).filter((topic) => fitsAny(topic, expectation.outputs));
   if (both.length > 0) return ["failed", `${capital(named("topic", both))} can't be both input and output.`];
-  const inputs = inputsIn(topicsOf(expectation.inputs), evidence);
+  const services = evidence.groups.filter((work) => work.outputs.some((topic) => fitsAny(topic, expectation.outputs)));
+  const inputs = inputsIn(topicsOf(expectation.inputs), services, evidence);
   const outputs = writtenIn(topicsOf(expectation.outputs), evidence);
   if (inputs.hasGaps || outputs.hasGaps) return REMOVED;
   if (inputs.count + outputs.count === 0) return ["unknown", "The run has no input and no output."];
-  return (expectation.isByKey ? eachByKey : eachByCount)(inputs, outputs, allowsDuplicates);
+  if (expectation.isByKey) return eachByKey(inputs, outputs, allowsDuplicates);
+  const hasRedone = services.some((work) => evidence.replays.unsavedOutputsOf(work, history.batches).length > 0);
+  return eachByCount(inputs, outputs, allowsDuplicates, hasRedone);
 }
 
-function checkCount(records: RunRecords, [lowest, highest]: Range, allowsDuplicates: boolean): Result {
+/** An output may have no traffic, as a topic for dead letters. If the cluster can't say that it exists, another must have some. */
+function unusedTopicOf(
+  expectation: Expectation & { kind: "each" | "count" },
+  used: readonly string[],
+  copy: LogCopy,
+): string | undefined {
+  const [inputs, outputs] =
+    expectation.kind === "each" ? [expectation.inputs, expectation.outputs] : [[], expectation.topics];
+  const mayBeIdle =
+    used.some((topic) => fitsAny(topic, outputs)) || (expectation.kind === "count" && expectation.range[0] === 0);
+  const idle = [...copy.topics.values()].filter(
+    ({ partitionCount, isMissing }) => partitionCount || (mayBeIdle && !isMissing),
+  );
+  return unusedName("topic", inputs, used) ?? unusedName("topic", outputs, [...used, ...idle.map(({ name }) => name)]);
+}
+
+function checkCount(records: RunRecords, [lowest, highest]: Range, { criteria, replays }: Evidence): Result {
   if (records.hasGaps) return REMOVED;
-  const detail = `The log has ${counted(records, "record")} from this run.`;
+  const detail =
+    records.count > 0
+      ? `The log has ${counted(records, "record")} from this run.`
+      : "No record was stored there through the tap.";
   if (records.distinctCount < lowest) return ["failed", detail];
-  return [(allowsDuplicates ? records.distinctCount : records.count) > highest ? "failed" : "passed", detail];
+  if (!criteria.allowed.has("writtenTwice")) return [records.count > highest ? "failed" : "passed", detail];
+  if (records.distinctCount <= highest) return ["passed", detail];
+  return replays.hasAny
+    ? ["unknown", `${detail} A group read again, so some may be duplicates that differ.`]
+    : ["failed", detail];
 }
 
 function checkLag({ group: pattern, range }: Expectation & { kind: "lag" }, evidence: LogEvidence): Result {
@@ -73,7 +103,7 @@ function lagOf(group: string, [lowest, highest]: Range, evidence: LogEvidence): 
   if (topics.length === 0) return ["unknown", `${capital(name)} never asked for its offsets, and committed none.`];
   const commits = copy.commits.get(group) ?? copy.problem ?? "it began after the read";
   if (typeof commits === "string") return ["unknown", `The offsets of ${name} can't be read: ${commits}.`];
-  const { count } = recordsIn(topics, evidence, ({ topic, index }) => lagStartOf(topic, index, commits, evidence));
+  const { count } = recordsIn(topics, evidence, ({ topic, index }) => lagStartOf(topic, index, commits, evidence) ?? 0);
   const detail = `${capital(name)} has a lag of ${amountOf(count, "record")} in ${named("topic", topics)}.`;
   return unreadOf(topics, evidence) ?? [count >= lowest && count <= highest ? "passed" : "failed", detail];
 }
@@ -92,10 +122,16 @@ function writtenIn(topics: readonly string[], evidence: LogEvidence): RunRecords
 }
 
 /** The input begins at the first offset that the run wrote or read. A partition that nobody used counts as a whole. */
-function inputsIn(topics: readonly string[], evidence: LogEvidence): RunRecords {
+function inputsIn(topics: readonly string[], services: readonly GroupWork[], evidence: LogEvidence): RunRecords {
+  // The test itself may read the input from further back.
+  const own = groupsByKey(
+    services.flatMap(({ inputs }) => inputs),
+    ({ named }) => named.name,
+  );
   return recordsIn(topics, evidence, (log) => {
+    const readers = own.get(log.name)?.flatMap((input) => input.readers);
     const written = evidence.log.starts.get(log);
-    const read = readStartOf(log.topic, log.index, evidence) ?? written ?? 0;
+    const read = readStartOf(log.topic, log.index, evidence, readers) ?? written ?? 0;
     return Math.min(read, written ?? read);
   });
 }

@@ -8,15 +8,24 @@ import type { RunRecords } from "./run-records.ts";
 /** Whether an expectation is met, and the numbers that show it. */
 export type Result = readonly [verdict: TapReport["verdict"], detail: string];
 
-/** Compares the totals. */
-export function eachByCount(inputs: RunRecords, outputs: RunRecords, allowsDuplicates: boolean): Result {
+/**
+ * Compares the totals.
+ * @param hasRedone whether the service has read input again after outputs that it hadn't saved
+ */
+export function eachByCount(
+  inputs: RunRecords,
+  outputs: RunRecords,
+  allowsDuplicates: boolean,
+  hasRedone: boolean,
+): Result {
   const totals = totalsOf(inputs, outputs);
   const missing = inputs.distinctCount - outputs.distinctCount;
   const surplus = (allowsDuplicates ? outputs.distinctCount : outputs.count) - inputs.count;
   if (missing > 0)
     return ["failed", `${amountOf(missing, "output")} ${missing === 1 ? "is" : "are"} missing. ${totals}`];
-  if (surplus <= 0) return ["passed", totals];
-  if (!allowsDuplicates) return ["failed", `${tooMany(surplus)} ${totals}`];
+  if (surplus > 0 && !allowsDuplicates) return ["failed", `${tooMany(surplus)} ${totals}`];
+  const mayHaveUnequalCopies = surplus > 0 || outputs.count < inputs.count || (hasRedone && outputs.copyCount === 0);
+  if (!mayHaveUnequalCopies) return ["passed", totals];
   return ["unknown", `${totals} Duplicates that differ can hide a missing output. Compare them by key.`];
 }
 
@@ -37,6 +46,8 @@ export function eachByKey(inputs: RunRecords, outputs: RunRecords, allowsDuplica
   const distinctInputs = inputs.copyCount > 0 ? inputs.keys("distinct") : inputKeys;
   const distinctOutputs = outputs.copyCount > 0 ? outputs.keys("distinct") : outputKeys;
   const missing = without(distinctInputs, distinctOutputs);
+  if (missing.length > 0 && inputs.count === outputs.count && without(inputKeys, outputKeys).length === 0)
+    return ["unknown", `${totals} Equal outputs may be duplicates, or belong to different inputs. Make each unique.`];
   if (missing.length > 0) {
     const place = inputs.placeOf((key) => countIn(missing, key) > 0);
     const lack = `${amountOf(missing.length, "input")} ${missing.length === 1 ? "has" : "have"} no output with the same key.`;
@@ -57,7 +68,7 @@ function totalsOf(inputs: RunRecords, outputs: RunRecords): string {
   return `The log has ${counted(inputs, "input")} and ${counted(outputs, "output")}.`;
 }
 
-/** `135 outputs (15 of them copies)`. */
+/** `135 outputs (15 of them duplicates)`. */
 export function counted({ count, copyCount }: RunRecords, noun: string): string {
   const copies = copyCount === 1 ? "1 of them a duplicate" : `${amount(copyCount)} of them duplicates`;
   return copyCount > 0 ? `${amountOf(count, noun)} (${copies})` : amountOf(count, noun);

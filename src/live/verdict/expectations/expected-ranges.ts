@@ -1,18 +1,27 @@
 // Which records belong to a run. A topic can have older ones, from earlier runs.
-import type { Partition } from "../../../traffic/ledger/index.ts";
+import type { Partition, PartitionReader } from "../../../traffic/ledger/index.ts";
 import type { LogCopy } from "../log/log-copy.ts";
 import { patternsOf } from "../plan/expectation.ts";
 import { fitsAny } from "../plan/name-patterns.ts";
 import type { TestRun } from "../remarks.ts";
 
-/** The topics that clients have written or read, and the groups that they have used. */
-export function namesIn({ ledger }: TestRun): { topics: string[]; groups: string[] } {
+/** The topics that clients have written or read, and their groups. Those of earlier tests only count if the plan spells them out. */
+export function namesIn(run: TestRun): { topics: string[]; groups: string[] } {
+  const { ledger, criteria, history, consumers, exchangesBefore } = run;
   const commits = [...ledger.commits.all.values()];
   const uses = [...ledger.producers.writes.all.values(), ...ledger.readers.all.values(), ...commits];
-  return {
-    topics: [...new Set(uses.map(({ partition }) => partition.topic))],
-    groups: [...new Set([...ledger.groups.all.keys(), ...commits.map(({ group }) => group)])],
-  };
+  const topics = [...new Set(uses.map(({ partition }) => partition.topic))];
+  const groups = [...new Set([...ledger.groups.all.keys(), ...commits.map(({ group }) => group)])];
+  if (exchangesBefore === 0) return { topics, groups };
+  const readings = ledger.readings.filter(({ readers }) => readers.some((reader) => consumers.passes.has(reader)));
+  const current = new Set([
+    ...criteria.topics,
+    ...criteria.expectations.flatMap((one) => (one.kind === "lag" ? one.group : patternsOf(one))),
+    ...[...history.writers.values(), ...readings].map(({ partition }) => partition.topic),
+    ...readings.map(({ group }) => group),
+    ...consumers.commits.keys(),
+  ]);
+  return { topics: topics.filter((name) => current.has(name)), groups: groups.filter((name) => current.has(name)) };
 }
 
 /** The groups whose lag is expected. */
@@ -45,29 +54,49 @@ export function wantExpectedRanges(copy: LogCopy, run: TestRun): void {
     for (const one of run.criteria.expectations) {
       if (one.kind !== "each") continue;
       for (let index = 0; index < partitionCount && fitsAny(name, one.inputs); index++)
-        copy.want(name, index, readStartOf(name, index, run) ?? (partitions.has(index) ? undefined : 0));
+        wantFrom(copy, name, index, readStartOf(name, index, run) ?? partitions.get(index)?.range.start);
       if (one.isByKey && fitsAny(name, patternsOf(one)))
         for (const log of partitions.values()) log.range.needsKeys = true;
     }
   for (const [group, commits] of copy.commits)
     for (const topic of topicsOfGroup(group, run))
       for (let index = 0; index < (copy.topicOf(topic).partitionCount ?? 0); index++)
-        if (typeof commits !== "string") copy.want(topic, index, lagStartOf(topic, index, commits, run));
+        if (typeof commits !== "string") wantFrom(copy, topic, index, lagStartOf(topic, index, commits, run));
 }
 
-/** Where consumers began to read a partition in this test. Undefined if none has used it. */
-export function readStartOf(topic: string, index: number, run: TestRun): number | undefined {
+/** Without an offset, the whole partition counts. */
+function wantFrom(copy: LogCopy, topic: string, index: number, offset: number | undefined): void {
+  copy.want(topic, index, offset).isFromEarliest ||= offset === undefined;
+}
+
+/** Where consumers began to read a partition in this test. Undefined if no test has used it. */
+export function readStartOf(
+  topic: string,
+  index: number,
+  run: TestRun,
+  readers?: PartitionReader[],
+): number | undefined {
   const partition = run.ledger.partitions.find(topic, index);
-  return partition && startsIn(partition, run).sort((a, b) => a - b)[0];
+  if (!partition) return undefined;
+  const starts = startsIn(partition, readers ?? run.ledger.readers.all.of(partition), run);
+  return starts.sort((a, b) => a - b)[0] ?? run.endsBefore.get(partition);
 }
 
 /** A group without a commit begins where its `auto.offset.reset` has put it. */
-export function lagStartOf(topic: string, index: number, commits: ReadonlyMap<string, number>, run: TestRun): number {
-  return commits.get(`${topic}-${index}`) ?? readStartOf(topic, index, run) ?? 0;
+export function lagStartOf(
+  topic: string,
+  index: number,
+  commits: ReadonlyMap<string, number>,
+  run: TestRun,
+): number | undefined {
+  return commits.get(`${topic}-${index}`) ?? readStartOf(topic, index, run);
 }
 
-function startsIn(partition: Partition, { ledger, consumers, exchangesBefore }: TestRun): number[] {
-  const readers = ledger.readers.all.of(partition);
+function startsIn(
+  partition: Partition,
+  readers: readonly PartitionReader[],
+  { ledger, consumers, exchangesBefore }: TestRun,
+): number[] {
   const passes = readers.flatMap((reader) => consumers.passes.get(reader) ?? []);
   const commits = ledger.commits.all.of(partition);
   // A consumer that was reset to the end has skipped the records after its first offset.

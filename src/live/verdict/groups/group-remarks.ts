@@ -5,17 +5,21 @@ import { fitsAny } from "../plan/name-patterns.ts";
 import { isJudged } from "../plan/read-plan.ts";
 import type { Evidence, Remark } from "../remarks.ts";
 import { type GroupWork, inputCountOf } from "./group-work.ts";
-import { type Stop, stopOf } from "./stops.ts";
+import { falseStartsOf, type GroupStop, stopOf } from "./stops.ts";
 
 const MAX_GROUPS = 200;
 
-/** Says whether each consumer group has finished its input, and has done its work once. */
-export function* groupRemarks(evidence: Evidence): Generator<Remark> {
+/**
+ * Says whether each consumer group has finished its input, and has done its work once.
+ * @param handled the patterns of the topics whose records all have their output, as an expectation shows
+ */
+export function* groupRemarks(evidence: Evidence, handled: readonly string[]): Generator<Remark> {
   const { groups, consumers, replays } = evidence;
   for (const work of groups.slice(0, MAX_GROUPS)) {
-    yield* inputRemarks(work, evidence);
+    yield* inputRemarks(work, evidence, handled);
     yield* outputRemarks(work, evidence);
   }
+  yield* falseStartRemarks(evidence);
   if (groups.length > MAX_GROUPS || consumers.isFull || replays.isFull)
     yield ["limit", "Some consumers: there were too many groups or restarts to follow them all."];
   if (groups.length === 0 && consumers.fetched > 0) {
@@ -24,7 +28,11 @@ export function* groupRemarks(evidence: Evidence): Generator<Remark> {
   }
 }
 
-function* inputRemarks(work: GroupWork, { criteria, consumers, ledger }: Evidence): Generator<Remark> {
+function* inputRemarks(
+  work: GroupWork,
+  { criteria, consumers, ledger }: Evidence,
+  handled: readonly string[],
+): Generator<Remark> {
   const inputs = work.inputs.filter(({ named, readers }) => readers.length > 0 && isJudged(named.topic, criteria));
   if (inputs.length === 0) return;
   const group = named("group", work.group);
@@ -34,10 +42,12 @@ function* inputRemarks(work: GroupWork, { criteria, consumers, ledger }: Evidenc
       "topic",
       inputs.map((input) => input.named.topic),
     );
-    return yield ["checked", `${capital(group)} read its partitions of ${topics} to their end.`];
+    const verb = consumers.commits.get(work.group)?.attempted.size ? "read" : "fetched";
+    return yield ["checked", `${capital(group)} ${verb} its partitions of ${topics} to their end.`];
   }
   // The tester knows how far the group must get.
   if (criteria.expectations.some((one) => one.kind === "lag" && fitsAny(work.group, [one.group]))) return;
+  if (work.outputs.length > 0 && stop.topics.every((topic) => fitsAny(topic, handled))) return;
   const rest = `${amountOf(stop.left, "offset")} of ${named("topic", stop.topics)} left`;
   const isCounted = work.outputs.some((topic) => isExpected(topic, { criteria }));
   if (stop.at && stop.isCertain)
@@ -51,7 +61,16 @@ function* inputRemarks(work: GroupWork, { criteria, consumers, ledger }: Evidenc
   }
 }
 
-function occasionOf(at: NonNullable<Stop["at"]>, { catalog }: Ledger): string {
+function* falseStartRemarks({ groups, consumers, ledger, criteria }: Evidence): Generator<Remark> {
+  const isNarrowed = criteria.topics.length > 0 || criteria.expectations.some(({ kind }) => kind === "each");
+  for (const [id, at] of [...falseStartsOf(groups, consumers, ledger)].slice(0, MAX_GROUPS)) {
+    const group = capital(named("group", id));
+    if (at && !isNarrowed) yield ["doubt", `${group} got no record. It stopped ${occasionOf(at, ledger)}.`];
+    else yield ["limit", `${group}: it got no record.`];
+  }
+}
+
+function occasionOf(at: NonNullable<GroupStop["at"]>, { catalog }: Ledger): string {
   if (at === "outage") return "when a broker went down";
   if ("starts" in at) {
     const { commit, named: partition } = at.input;

@@ -38,7 +38,7 @@ export interface GroupCommits {
 
 /** The last failure of a client in one kind of work. */
 export interface Setback {
-  work: "commit" | "membership" | "fetch" | "write";
+  work: "start" | "commit" | "membership" | "fetch" | "write";
   client: SeenClient;
   time: number;
   exchange: Pick<Exchange, "number" | "apiName" | "groups" | "topics" | "errors" | "injected">;
@@ -50,6 +50,7 @@ const WORK: Readonly<Record<string, Setback["work"]>> = {
   ...{ OffsetCommit: "commit", TxnOffsetCommit: "commit", AddOffsetsToTxn: "commit" },
   ...{ Heartbeat: "membership", JoinGroup: "membership", SyncGroup: "membership" },
   ...{ ConsumerGroupHeartbeat: "membership", StreamsGroupHeartbeat: "membership" },
+  ...{ FindCoordinator: "start", OffsetFetch: "start" },
   ...{ Fetch: "fetch", Produce: "write", EndTxn: "write" },
 };
 const MAX_ENTRIES = 20_000;
@@ -61,6 +62,8 @@ export class GroupWatch {
   readonly passes: Map<PartitionReader, Pass[]> = new Map();
   readonly commits: BoundedMap<string, GroupCommits> = new BoundedMap(MAX_ENTRIES);
   readonly setbacks: PairMap<SeenClient, string, Setback> = new PairMap(MAX_ENTRIES);
+  /** The groups whose requests a rule has hit, and the clients for other requests. */
+  readonly targets: Set<string | SeenClient> = new Set();
   /** How many records consumers have fetched. */
   fetched = 0;
   /** When the last outage began and ended. */
@@ -115,11 +118,13 @@ export class GroupWatch {
     const { apiName, outcome, errors, injected, groups } = exchange;
     const work = WORK[apiName ?? ""];
     this.#hadFault ||= injected !== undefined;
+    if (injected !== undefined && this.targets.size < MAX_ENTRIES)
+      this.targets.add(groups[0] ?? this.#clientOf(exchange));
     if (work === "commit") this.#addAttempt(exchange);
     const isSuccess = outcome === "response" && errors.length === 0;
     if (work && isSuccess && groups[0] !== undefined) this.#commitsOf(groups[0]).lastSuccess = timeOf(exchange);
     if (!work || (isSuccess && this.setbacks.size === 0)) return;
-    const client = this.#ledger.clients.of(exchange, this.#ledger.connections.open.get(exchange.connection.id)?.client);
+    const client = this.#clientOf(exchange);
     const key = `${work} ${groups[0] ?? ""}`;
     const known = this.setbacks.get(client, key);
     if (isSuccess && known && startOf(exchange) >= known.time) known.isRecovered = true;
@@ -131,6 +136,10 @@ export class GroupWatch {
       this.setbacks.at(client, key, () => setback),
       setback,
     );
+  }
+
+  #clientOf(exchange: Exchange): SeenClient {
+    return this.#ledger.clients.of(exchange, this.#ledger.connections.open.get(exchange.connection.id)?.client);
   }
 
   #addAttempt(exchange: Exchange): void {

@@ -1,10 +1,15 @@
-import { groupsByKey } from "../../../core/collections/index.ts";
-import type { Ledger, PartitionReading } from "../../../traffic/ledger/index.ts";
+import { groupsByKey, PairMap, sumOf } from "../../../core/collections/index.ts";
+import {
+  isRecordConfirmed,
+  type Ledger,
+  type PartitionReading,
+  type SeenClient,
+} from "../../../traffic/ledger/index.ts";
 import type { SentBatches } from "../records/sent-batches.ts";
 import type { GroupWatch, Pass } from "./group-watch.ts";
 
 /** How a group has read a partition in this test. */
-export interface Input extends PartitionReading {
+export interface GroupInput extends PartitionReading {
   /** In the order of their start. */
   passes: Pass[];
 }
@@ -12,22 +17,24 @@ export interface Input extends PartitionReading {
 /** What a consumer group has read in this test, and what it may have written. */
 export interface GroupWork {
   group: string;
-  inputs: Input[];
+  inputs: GroupInput[];
   /** The topics that it reads, without internal ones. */
   topics: string[];
-  /** Nothing on the wire links a producer to a group. These are the topics that were first written after it got records. */
+  /** Nothing on the wire links a producer to a group. These are the topics that a client first wrote after it got records. */
   outputs: string[];
   /** When one of them was last written; 0 without any. */
   lastOutput: number;
+  /** How many records were confirmed there, with all copies. */
+  outputCount: number;
 }
 
 /** Lists the consumer groups that have got records. */
 export function groupWorkOf(ledger: Ledger, watch: GroupWatch, batches: SentBatches): GroupWork[] {
   if (watch.passes.size === 0) return [];
-  const written = writeTimesOf(batches);
+  const written = groupsByKey(writingsOf(batches), ({ topic }) => topic);
   const all = ledger.readings
     .filter(({ readers }) => !readers[0]?.share)
-    .map((reading): Input => {
+    .map((reading): GroupInput => {
       const passes = reading.readers.flatMap((reader) => watch.passes.get(reader) ?? []);
       return { ...reading, passes: passes.sort((a, b) => a.time - b.time) };
     });
@@ -38,16 +45,16 @@ export function groupWorkOf(ledger: Ledger, watch: GroupWatch, batches: SentBatc
     );
     if (group === undefined || !Number.isFinite(start)) return [];
     const topics = [...new Set(inputs.filter(({ readers }) => readers.length > 0).map(({ named }) => named.topic))];
-    const outputs = [...written].filter(
-      ([topic, { first }]) => first >= start && !topics.includes(topic) && !isInternal(topic, group),
-    );
-    const lastOutput = outputs.reduce((time, [, { last }]) => Math.max(time, last), 0);
+    const outputs = [...written]
+      .filter(([topic]) => !topics.includes(topic) && !isInternal(topic, group))
+      .flatMap(([, own]) => own.filter(({ first }) => first >= start));
     return {
       group,
       inputs,
       topics: topics.filter((topic) => !isInternal(topic, group)),
-      outputs: outputs.map(([topic]) => topic),
-      lastOutput,
+      outputs: [...new Set(outputs.map(({ topic }) => topic))],
+      lastOutput: outputs.reduce((time, { last }) => Math.max(time, last), 0),
+      outputCount: sumOf(outputs, ({ count }) => count),
     };
   });
 }
@@ -57,15 +64,23 @@ export function isInternal(topic: string, group: string): boolean {
   return topic.startsWith(`${group}-`) && (topic.endsWith("-changelog") || topic.endsWith("-repartition"));
 }
 
-function writeTimesOf(batches: SentBatches): Map<string, { first: number; last: number }> {
-  const times = new Map<string, { first: number; last: number }>();
-  for (const { model, sentAt } of batches.rows()) {
-    const { topic } = model.write.partition;
-    const own = times.get(topic);
-    if (own) own.last = sentAt;
-    else times.set(topic, { first: sentAt, last: sentAt });
+/** What one client has written to a topic. */
+interface Writing {
+  topic: string;
+  first: number;
+  last: number;
+  count: number;
+}
+
+function writingsOf(batches: SentBatches): Iterable<Writing> {
+  const writings = new PairMap<SeenClient, string, Writing>(Number.POSITIVE_INFINITY);
+  for (const { model, sentAt, count } of batches.rows()) {
+    const { client, partition } = model.write;
+    const own = writings.at(client, partition.topic, (_, topic) => ({ topic, first: sentAt, last: 0, count: 0 }));
+    own.last = sentAt;
+    if (isRecordConfirmed({ batch: model.write })) own.count += count;
   }
-  return times;
+  return writings.values();
 }
 
 /** Counts the different records that a group has fetched. Where passes overlap, the markers of transactions can blur it. */

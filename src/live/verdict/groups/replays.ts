@@ -2,7 +2,7 @@ import { createdAt, RESEND_SECONDS } from "../../../traffic/ledger/index.ts";
 import type { ReplayFinder, ReplaySighting } from "../records/repeats.ts";
 import type { SentBatches } from "../records/sent-batches.ts";
 import type { WatchedTry } from "../records/watched-try.ts";
-import { type GroupWork, type Input, isInternal } from "./group-work.ts";
+import { type GroupInput, type GroupWork, inputCountOf, isInternal } from "./group-work.ts";
 
 /** A group has fetched records again. That alone does no harm, because consumers fetch ahead of their work. */
 interface Replay {
@@ -23,8 +23,10 @@ const MAX_REPLAYS = 2000;
 export class Replays implements ReplayFinder {
   readonly isFull: boolean;
   readonly #all: Replay[] = [];
+  readonly #balanced: ReadonlySet<GroupWork>;
 
   constructor(groups: readonly GroupWork[]) {
+    this.#balanced = new Set(groups.filter((work) => work.outputCount === inputCountOf(work)));
     for (const work of groups)
       for (const input of work.inputs)
         for (const replay of replaysIn(input, work)) if (this.#all.push(replay) >= MAX_REPLAYS) break;
@@ -52,7 +54,14 @@ export class Replays implements ReplayFinder {
       if (sentAt > againAt + grace && madeAt < firstAt) continue;
       const isOwn = work.outputs.includes(partition.topic) || isInternal(partition.topic, work.group);
       const isUncommitted = isOwn && sentAt >= unsavedSince && madeAt <= againAt;
-      sighting = { group: work.group, isUncommitted, isBeforeCommit: isBeforeCommit || !!sighting?.isBeforeCommit };
+      const isBalanced = isOwn && this.#balanced.has(work);
+      if (sighting && !isOwn) continue;
+      sighting = {
+        group: work.group,
+        isBalanced,
+        isUncommitted,
+        isBeforeCommit: isBeforeCommit || !!sighting?.isBeforeCommit,
+      };
       if (sighting.isUncommitted) break;
     }
     return sighting;
@@ -73,7 +82,7 @@ export class Replays implements ReplayFinder {
   }
 }
 
-function* replaysIn({ passes, named, isMixed }: Input, work: GroupWork): Generator<Replay> {
+function* replaysIn({ passes, named, isMixed }: GroupInput, work: GroupWork): Generator<Replay> {
   // With one client ID in several groups, a pass is only this group's once the group has asked for its offset.
   const own = isMixed ? passes.filter(({ commits }) => commits.has(work.group)) : passes;
   let reached = 0;

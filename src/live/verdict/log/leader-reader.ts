@@ -3,7 +3,7 @@ import { errorCodes, retriable } from "../../../core/messages/index.ts";
 import { type LogBrokers, refusalOf } from "./log-brokers.ts";
 import type { PartitionLog } from "./partition-log.ts";
 
-/** What is left to read, for all leaders together. */
+/** The limits of the read, for all leaders together. */
 export interface ReadBudget {
   records: number;
   /** In the time of `performance.now`. */
@@ -42,13 +42,14 @@ export class LeaderReader {
     const ends = await this.#listOffsets(unplaced, () => LATEST);
     const byTime = await this.#listOffsets(unplaced, ({ range }) => Math.max(range.unplaced!.lowestTimestamp, 0));
     for (const log of logs.filter(({ problem }) => !problem)) {
-      const { start, unplaced } = log.range;
+      const { start, unplaced, isFromEarliest } = log.range;
       const logStart = starts.get(log) ?? 0;
       // A broker that sets the timestamps may have another clock, so the count is a second guess.
       const byCount = Math.min(start, ends.get(log) ?? start) - (unplaced?.count ?? 0);
       const wanted = Math.max(Math.min(byCount, byTime.get(log) ?? byCount), 0);
-      log.position = Number.isFinite(wanted) ? Math.max(wanted, logStart) : logStart;
-      log.hasGaps = logStart > wanted;
+      log.position = Number.isFinite(wanted) && !isFromEarliest ? Math.max(wanted, logStart) : logStart;
+      log.hasGaps = logStart > start;
+      log.mayLackStart = logStart > wanted;
     }
   }
 

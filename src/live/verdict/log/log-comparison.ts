@@ -1,5 +1,5 @@
 import { isIdempotent, type Partition } from "../../../traffic/ledger/index.ts";
-import type { Outcomes } from "../records/outcomes.ts";
+import type { TryOutcomes } from "../records/outcomes.ts";
 import type { BatchRow, SentBatches } from "../records/sent-batches.ts";
 import type { LogCopy } from "./log-copy.ts";
 import { type PartitionLog, UNOPENED } from "./partition-log.ts";
@@ -24,6 +24,8 @@ export class LogComparison {
   readonly #open = new Set<number>();
   readonly #claims = new Map<PartitionLog, Uint8Array>();
   readonly #unclaimed = new Map<PartitionLog, Unclaimed>();
+  /** Records that a log lacks, although retention may explain that. An older record in the log rules it out. */
+  readonly #suspects = new Map<PartitionLog, number[]>();
 
   constructor(batches: SentBatches, copy: LogCopy) {
     this.copy = copy;
@@ -36,7 +38,7 @@ export class LogComparison {
    * Sets the outcome of each record that the log decides.
    * @param since when the test began, in seconds since 1970
    */
-  compare(outcomes: Outcomes, since: number): void {
+  compare(outcomes: TryOutcomes, since: number): void {
     this.#findDoubted();
     // After a truncation, the last batch with an offset is its owner.
     for (const [row, log] of this.#newestFirst()) if (row.offset !== undefined) this.#comparePlaced(row, log, outcomes);
@@ -44,6 +46,7 @@ export class LogComparison {
       this.compared.add(row.model.write.partition);
       if (row.offset === undefined) this.#search(row, log, outcomes, since);
     }
+    this.hasRemoved ||= [...this.#suspects.values()].some(({ length }) => length > 0);
   }
 
   #want({ row, model, offset, first, count }: BatchRow): void {
@@ -89,7 +92,7 @@ export class LogComparison {
     for (const [topic, known] of isKnown) if (!known) this.doubted.add(topic);
   }
 
-  #comparePlaced(row: BatchRow, log: PartitionLog, outcomes: Outcomes): void {
+  #comparePlaced(row: BatchRow, log: PartitionLog, outcomes: TryOutcomes): void {
     const { contents } = this.#batches;
     const claims = this.#claimsOf(log);
     // The retry of an idempotent producer gets the offset of the first try.
@@ -111,16 +114,19 @@ export class LogComparison {
   }
 
   /** Looks for records whose offset no response has. */
-  #search(row: BatchRow, log: PartitionLog, outcomes: Outcomes, since: number): void {
+  #search(row: BatchRow, log: PartitionLog, outcomes: TryOutcomes, since: number): void {
     const { contents, timestamps } = this.#batches;
     const unclaimed = this.#unclaimed.get(log) ?? new Unclaimed(log, this.#claimsOf(log));
     const isAcks0 = row.model.write.acks === 0;
+    const suspects = this.#suspects.get(log) ?? [];
     this.#unclaimed.set(log, unclaimed);
+    this.#suspects.set(log, suspects);
     for (let record = row.first + row.count - 1; record >= row.first; record--) {
       if (contents.at(record) < 0) continue;
       const found = unclaimed.take(contents.at(record), timestamps.at(record));
       if (found === undefined) {
         if (log.hasGaps) this.hasRemoved = true;
+        else if (log.isWhole && log.mayLackStart) suspects.push(record);
         else if (log.isWhole) outcomes.set(record, "missing");
         else if (isAcks0) this.pending++;
         continue;
@@ -131,12 +137,13 @@ export class LogComparison {
         offset >= (this.starts.get(log) ?? offset + 1) || log.timestamps.at(found) >= 1000 * (since - 1);
       if (!isOfThisRun && !isAcks0) continue;
       this.#noteStart(log, offset);
+      for (const later of suspects.splice(0)) outcomes.set(later, "missing");
       outcomes.setOffset(record, offset);
       this.#setFound(record, row, log, found, outcomes);
     }
   }
 
-  #setFound(record: number, { model }: BatchRow, log: PartitionLog, found: number, outcomes: Outcomes): void {
+  #setFound(record: number, { model }: BatchRow, log: PartitionLog, found: number, outcomes: TryOutcomes): void {
     const { head, transaction } = model.write;
     const state = log.stateOf(found);
     if (state !== "open") outcomes.set(record, state);

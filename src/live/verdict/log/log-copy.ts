@@ -9,6 +9,8 @@ export interface TopicLog {
   hasSameId: boolean;
   /** Undefined until Metadata has listed the topic. */
   partitionCount: number | undefined;
+  /** Whether the cluster says that it doesn't exist. */
+  isMissing?: boolean;
   problem: string | undefined;
   partitions: Map<number, PartitionLog>;
 }

@@ -14,6 +14,8 @@ export const UNOPENED = -1;
 export interface LogRange {
   /** The lowest offset that matters. Infinite if only `unplaced` says where to begin. */
   start: number;
+  /** Whether to begin at the start of the log instead. */
+  isFromEarliest?: boolean;
   /** The offset after the last record that a broker has confirmed. */
   confirmedEnd: number;
   /** The records that may be stored, at offsets that no response has. */
@@ -36,6 +38,8 @@ export class PartitionLog {
   isWhole = false;
   /** Whether compaction or retention has removed records of the range. */
   hasGaps = false;
+  /** Whether retention may have removed the first of the unplaced records. */
+  mayLackStart = false;
   /** Whether the broker has replaced the timestamps. */
   hasAppendTime = false;
   /** These have a row for each record. `keys` and `timestamps` stay empty unless the range needs them. */

@@ -93,7 +93,8 @@ async function findLeaders(copy: LogCopy, brokers: LogBrokers): Promise<Map<stri
     const entry = listed.get(topic.name);
     const { errorCode = errorCodes.UNKNOWN_TOPIC_OR_PARTITION, topicId = ZERO_UUID, partitions = [] } = entry ?? {};
     topic.hasSameId = topicId === topic.topicId;
-    if (errorCode === errorCodes.UNKNOWN_TOPIC_OR_PARTITION) topic.problem = "the topic doesn't exist";
+    topic.isMissing = errorCode === errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
+    if (topic.isMissing) topic.problem = "the topic doesn't exist";
     else if (errorCode !== 0 && !retriable(errorCode)) topic.problem = refusalOf(errorCode);
     else if (topic.topicId && topicId !== ZERO_UUID && !topic.hasSameId) topic.problem = "the topic was created again";
     else if (errorCode === 0) topic.partitionCount ??= partitions.length;

@@ -28,7 +28,7 @@ const ANY_FORM = '"each orders -> invoices", "count invoices = 300" or "lag bill
 export function parseExpectation(typed: string, location: string): Expectation {
   const text = typed.trim().replace(/\s+/g, " ");
   const expectation = text.length <= MAX_LENGTH ? expectationIn(text) : undefined;
-  if (expectation) return expectation;
+  if (expectation && !patternsOf(expectation).includes("")) return expectation;
   const form = FORMS.get(text.split(" ", 1)[0]!) ?? ANY_FORM;
   throw new KwireError(`expected the form ${form}, got ${JSON.stringify(text.slice(0, 100))}`, {
     code: "usage",

@@ -1,4 +1,4 @@
-import { closest } from "fastest-levenshtein";
+import { nearestName } from "../../../core/error/index.ts";
 import { quoted } from "../../../core/text/index.ts";
 
 /** Whether a name fits one of the patterns. A `*` stands for any text. */
@@ -27,6 +27,6 @@ export function unusedName(
 ): string | undefined {
   const pattern = patterns.find((own) => !used.some((name) => fits(name, own)));
   if (pattern === undefined) return undefined;
-  const nearest = used.length > 0 ? ` The nearest name is ${quoted(closest(pattern, used))}.` : "";
+  const nearest = used.length > 0 ? ` The nearest name is ${quoted(nearestName(pattern, used))}.` : "";
   return `The run used no ${kind} ${quoted(pattern)}.${nearest}`;
 }

@@ -1,14 +1,14 @@
 import { PairMap } from "../../../core/collections/index.ts";
 import type { Partition } from "../../../traffic/ledger/index.ts";
 import type { BatchRow, SentBatches } from "./sent-batches.ts";
-import type { Outcome } from "./watched-try.ts";
+import type { TryOutcome } from "./watched-try.ts";
 
-const CODES: readonly (Outcome | undefined)[] = [undefined, "stored", "aborted", "missing", "replaced", "swallowed"];
+const CODES: readonly (TryOutcome | undefined)[] = [undefined, "stored", "aborted", "missing", "replaced", "swallowed"];
 /** A broker recognizes this many of a producer's last batches. @source ProducerStateEntry */
 const REMEMBERED_BATCHES = 5;
 
-/** What is known of each record beyond the response to its batch, by its number. */
-export class Outcomes {
+/** The outcome of each record, by its number. */
+export class TryOutcomes {
   readonly #first: number;
   readonly #codes: Uint8Array;
   #offsets: Float64Array | undefined;
@@ -20,11 +20,11 @@ export class Outcomes {
     for (const record of swallowedIn(batches, end)) this.set(record, "swallowed");
   }
 
-  of(record: number): Outcome | undefined {
+  of(record: number): TryOutcome | undefined {
     return CODES[this.#codes[record - this.#first]!];
   }
 
-  set(record: number, outcome: Outcome): void {
+  set(record: number, outcome: TryOutcome): void {
     this.#codes[record - this.#first] = CODES.indexOf(outcome);
   }
 

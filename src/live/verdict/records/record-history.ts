@@ -1,7 +1,7 @@
 import { PairMap } from "../../../core/collections/index.ts";
 import type { Partition, SeenClient, WriteTry } from "../../../traffic/ledger/index.ts";
 import { contentOf, type Opening, openBatch, standInOf } from "./contents.ts";
-import { Outcomes } from "./outcomes.ts";
+import { TryOutcomes } from "./outcomes.ts";
 import { RecordTable } from "./record-table.ts";
 import type { ReplayFinder } from "./repeats.ts";
 import { SentBatches } from "./sent-batches.ts";
@@ -72,19 +72,19 @@ export class RecordHistory {
   }
 
   /** Opens the compressed batches that it still has, and returns what the wire shows of each record. */
-  outcomes(): Outcomes {
+  outcomes(): TryOutcomes {
     while (this.#compressed.length > 0) this.#releaseCompressed(true);
-    return new Outcomes(this.batches);
+    return new TryOutcomes(this.batches);
   }
 
   /** Says what has become of all records so far. */
-  tally(outcomes: Outcomes, replays: ReplayFinder): Tally {
+  tally(outcomes: TryOutcomes, replays: ReplayFinder): Tally {
     const table = this.table.copy();
     this.#sift(table, outcomes, replays, this.batches.end);
     return table.tally();
   }
 
-  #sift(table: RecordTable, outcomes: Outcomes, replays: ReplayFinder, end: number): void {
+  #sift(table: RecordTable, outcomes: TryOutcomes, replays: ReplayFinder, end: number): void {
     table.replays = replays;
     sift(this.batches, table, { end, outcomes, seeksRepeats: this.hadTrouble || table.replays.hasAny });
   }
@@ -94,7 +94,7 @@ export class RecordHistory {
     const { batches } = this;
     const end = batches.start + Math.ceil((batches.end - batches.start) / 4);
     while (this.#compressed[0] && this.#compressed[0].batch.row < end) this.#releaseCompressed(this.hadTrouble);
-    this.#sift(this.table, new Outcomes(batches, end), this.#findReplays(), end);
+    this.#sift(this.table, new TryOutcomes(batches, end), this.#findReplays(), end);
     batches.forgetBefore(end);
   }
 
@@ -108,9 +108,9 @@ export class RecordHistory {
   /** A batch that stays closed gets its contents from the log. */
   #releaseCompressed(isNeeded: boolean): void {
     const { batch, bytes } = this.#compressed.shift()!;
-    const { head, transaction } = batch.write;
+    const { head, transaction, offset } = batch.write;
     this.#compressedBytes -= bytes.length;
-    const mayStillFail = !batch.isSettled || transaction?.isConfirmed === false;
+    const mayStillFail = !batch.isSettled || offset === undefined || transaction?.isConfirmed === false;
     if (!isNeeded && !mayStillFail) {
       this.hasClosedBatches = true;
       return;

@@ -9,6 +9,8 @@ export interface ReplaySighting {
   isUncommitted: boolean;
   /** Whether the group went back to records that it had committed. */
   isBeforeCommit: boolean;
+  /** Whether the record is an output of the group, which has one for each input. */
+  isBalanced: boolean;
 }
 
 /** Finds the groups that have read their input again. */
@@ -31,7 +33,9 @@ export function explainRepeat({ tries }: WatchedRecord, next: WatchedTry, replay
   if (isResentInNewEpoch(last, next)) return "sent-again";
   // The offsets of the input were committed with the first copy, so other input has made the second.
   if (isAtomic && !replay?.isBeforeCommit) return "on-purpose";
-  if (replay) return replay.isUncommitted ? "sent-again" : "may-be-sent-again";
+  if (replay?.isUncommitted) return "sent-again";
+  // The group may have fetched only ahead. If it had repeated work that it had saved, it would have too many outputs.
+  if (replay) return replay.isBalanced && !last.batch.hasFailedSibling ? "on-purpose" : "may-be-sent-again";
   if (!hasMovedOn(last, next)) return undefined;
   const wasPrompt =
     tries.length === 1 && !last.batch.injected && last.batch.endedAt - createdAt(last) < LATE_SECONDS / 2;

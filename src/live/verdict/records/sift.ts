@@ -2,7 +2,7 @@
 import { PairMap } from "../../../core/collections/index.ts";
 import { isRecordConfirmed, type Partition, type SeenClient } from "../../../traffic/ledger/index.ts";
 import { firstAtLeast } from "./column.ts";
-import type { Outcomes } from "./outcomes.ts";
+import type { TryOutcomes } from "./outcomes.ts";
 import type { RecordTable } from "./record-table.ts";
 import { type BatchRow, isSmooth, type SentBatches } from "./sent-batches.ts";
 import type { WatchedBatch, WatchedTry } from "./watched-try.ts";
@@ -10,7 +10,7 @@ import type { WatchedBatch, WatchedTry } from "./watched-try.ts";
 /** Which rows to sift, and what is known of them. */
 interface Sifting {
   end: number;
-  outcomes: Outcomes;
+  outcomes: TryOutcomes;
   /** Without trouble, equal records are on purpose. */
   seeksRepeats: boolean;
 }

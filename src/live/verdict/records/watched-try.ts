@@ -39,12 +39,12 @@ export interface WatchedBatch {
  * - `replaced`: the log has something else at its offset.
  * - `swallowed`: the broker took it for the retry of other records, because it had their sequence number.
  */
-export type Outcome = "stored" | "aborted" | "missing" | "replaced" | "swallowed";
+export type TryOutcome = "stored" | "aborted" | "missing" | "replaced" | "swallowed";
 
 /** A record in such a try. */
 export interface WatchedTry extends RecordTry {
   watched: WatchedBatch;
-  outcome: Outcome | undefined;
+  outcome: TryOutcome | undefined;
   /** Its offset in the log, if no response has that. */
   foundAt: number | undefined;
   /** How many unique records its client had sent to the topic. */

@@ -25,7 +25,7 @@ export interface SentRecord<Try extends RecordTry = RecordTry> {
 }
 
 /** Whether the producer counts a try as written. In a transaction, that takes a commit. */
-export function isRecordConfirmed({ batch }: RecordTry): boolean {
+export function isRecordConfirmed({ batch }: Pick<RecordTry, "batch">): boolean {
   return isConfirmed(batch) && (batch.transaction?.isConfirmed ?? true);
 }
 
