@@ -28,12 +28,12 @@ const MAX_WAITING_BYTES = 1 << 27;
 
 /**
  * Returns an observer that passes events to the listeners. You can add listeners later.
- * @param hasFrames pass false if no listener reads frames, so that requests aren't copied
+ * @param hasFrames pass false if no listener reads a request's bytes after its `request` event, so that requests aren't copied
  */
 export function observeEvents(listeners: readonly TapListener[], names: TopicNames, hasFrames = true): TapObserver {
   const dissector = new Dissector({
     catalog: defaultCatalog(),
-    bytes: hasFrames ? "borrowed" : undefined,
+    bytes: hasFrames ? "borrowed" : "passing",
     names,
     onEvent(event) {
       for (const listener of listeners) listener.add(event);

@@ -1,4 +1,5 @@
 import { defaultCatalog } from "../../core/catalog/index.ts";
+import { ShortMap } from "../../core/collections/index.ts";
 import { MemoryPool } from "../../core/conversation/index.ts";
 import {
   type CapturedExchange,
@@ -12,12 +13,11 @@ import {
 import {
   type CapturedMessage,
   type ClientConnection,
+  type DissectedMessage,
   type Exchange,
   type ExchangeRow,
   FactFinder,
   MessageDecoder,
-  messagesOf,
-  rowOf,
   type TopicNames,
   type TrafficEvent,
 } from "../../traffic/dissect/index.ts";
@@ -28,8 +28,7 @@ const MAX_BYTES = 1 << 26;
 const NAME_BYTES = 48;
 
 interface Kept {
-  row: ExchangeRow;
-  connection: ClientConnection;
+  row: ExchangeRow & { connection: ClientConnection };
   frames: CapturedMessage[];
   size: number;
 }
@@ -41,6 +40,8 @@ export class RecentExchanges {
   last = 0;
   readonly names: TopicNames;
   readonly #kept = new Map<number, Kept>();
+  /** The requests that wait for a response. The dissector limits them, and ends each with an event. */
+  readonly #waiting = new Map<ClientConnection, ShortMap<Exchange, CapturedMessage>>();
   readonly #decoder = new MessageDecoder(defaultCatalog());
   readonly #copies = new MemoryPool();
   #size = 0;
@@ -50,14 +51,34 @@ export class RecentExchanges {
   }
 
   add(event: TrafficEvent): void {
-    if (event.kind !== "exchange") return;
-    const { exchange } = event;
-    const frames = messagesOf(exchange).map(({ frame }) => ({ ...frame!, bytes: this.#copies.copy(frame!.bytes) }));
+    if (event.kind === "request") this.#hold(event.exchange);
+    else if (event.kind === "exchange") this.#keep(event.exchange);
+    else if (event.kind === "closed") this.#waiting.delete(event.connection);
+  }
+
+  /** Copies a request at once, so that the dissector needs no copy of its own. */
+  #hold(exchange: Exchange): void {
+    const waiting = this.#waiting.get(exchange.connection) ?? new ShortMap();
+    waiting.add(exchange, this.#copyOf(exchange.sent));
+    this.#waiting.set(exchange.connection, waiting);
+  }
+
+  #copyOf({ frame }: DissectedMessage): CapturedMessage {
+    return { ...frame!, bytes: this.#copies.copy(frame!.bytes) };
+  }
+
+  #keep(exchange: Exchange): void {
+    const waiting = this.#waiting.get(exchange.connection)!;
+    const request = waiting.get(exchange)!;
+    waiting.delete(exchange);
+    const frames = exchange.received ? [request, this.#copyOf(exchange.received)] : [request];
     const { topics, sessionTopics = [], groups, errors } = exchange;
     const nameCount = topics.length + sessionTopics.length + groups.length + errors.length;
     const size = frames.reduce((sum, { bytes }) => sum + bytes.length, NAME_BYTES * nameCount);
     this.last = exchange.number;
-    this.#kept.set(this.last, { row: rowOf(exchange), connection: exchange.connection, frames, size });
+    // The decoded messages take most of the memory. V8 copies an object much faster if it keeps its keys.
+    const row = { ...exchange, sent: undefined, received: undefined };
+    this.#kept.set(this.last, { row, frames, size });
     this.#size += size;
     while (this.#kept.size > MAX_EXCHANGES || (this.#size > MAX_BYTES && this.#kept.size > 1)) this.#dropOldest();
   }
@@ -76,7 +97,7 @@ export class RecentExchanges {
     const [sent, received] = kept.frames
       .map((frame) => ({ ...frame, bytes: frame.bytes.slice() }))
       .map((frame) => ({ ...this.#decoder.decode(frame), frame }));
-    return { ...kept.row, connection: kept.connection, sent: sent!, received };
+    return { ...kept.row, sent: sent!, received };
   }
 
   /** Decodes the exchanges that pass a test, the oldest first. */

@@ -56,7 +56,7 @@ export async function startTap(options: TapOptions): Promise<Tap> {
     options.watch === false ? undefined : { watch: new TapWatch(names), recent: new RecentExchanges(names) };
   if (views) await loadCodecs();
   views?.watch.begin(criteria);
-  const observer = views && observeEvents([views.watch, views.recent], names);
+  const observer = views && observeEvents([views.watch, views.recent], names, false);
   const tap = await startObservedTap({ ...options, faults: rules, scenario: undefined }, observer);
   const watched = (): NonNullable<typeof views> => {
     if (views) return views;

@@ -15,9 +15,10 @@ export interface DissectOptions {
   catalog: Catalog;
   /**
    * Whether exchanges have their frames. `borrowed` ones are valid during the event, and cost a copy of each request.
-   * `owned` ones stay valid, and cost a copy of each message.
+   * `owned` ones stay valid, and cost a copy of each message. `passing` ones cost nothing, but those of a request are
+   * only valid during its `request` event.
    */
-  bytes?: "borrowed" | "owned" | undefined;
+  bytes?: "passing" | "borrowed" | "owned" | undefined;
   /** The content of a TLS key log. */
   keylog?: string | Uint8Array | undefined;
   /** Names that are already known. It gets the new ones too. */

@@ -18,6 +18,7 @@ import type { TapView } from "./tap-view.ts";
 export interface Views {
   /** In the order in which they get an event. You can add more. */
   all: TapView[];
+  /** Whether a view reads the bytes of a request when its response comes. */
   needsFrames: boolean;
   watch: TapWatch | undefined;
   recent: RecentExchanges | undefined;
@@ -57,6 +58,6 @@ export async function viewsOf(context: ViewContext, flags: TapFlags, hasVerdict:
   if (ledger || readsRecords) await loadCodecs();
   const keeper: TapView | undefined = watch ?? (ledger && { add: (event) => ledger.add(event) });
   const all = [rows, keeper, recent, findings].filter((view) => view !== undefined);
-  const needsFrames = Boolean(flags.ndjson || flags.records || flags.offset) || isServed || flags.write !== undefined;
+  const needsFrames = Boolean(flags.ndjson || flags.records || flags.offset) || flags.write !== undefined;
   return { all, needsFrames, watch, recent, findings };
 }
