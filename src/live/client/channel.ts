@@ -109,7 +109,7 @@ export class Channel {
       clearTimeout(timer);
     }
     const all = this.#joined();
-    this.#held = [all.subarray(size)];
+    this.#held = all.length > size ? [all.subarray(size)] : [];
     this.#heldBytes -= size;
     return all.subarray(0, size);
   }

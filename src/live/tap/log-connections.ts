@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { defaultCatalog } from "../../core/catalog/index.ts";
+import { freeMemory } from "../../core/wire/index.ts";
 import { askVersions, Channel, commonVersions, type Login, logIn, targetOf } from "../client/index.ts";
 import { connect, parseAddress } from "../net/index.ts";
 import type { LogAccess, LogConnection } from "../verdict/index.ts";
@@ -34,9 +35,16 @@ async function open(address: string, upstream: Upstream, login: Login | undefine
   try {
     if (login) await logIn(channel, login, SETTINGS);
     const { body: versions } = await askVersions(channel);
+    let frame: Uint8Array | undefined;
     return {
       versionsOf: (api) => commonVersions(defaultCatalog().api(api), versions),
-      ask: (codec, body) => channel.ask(codec, body),
+      async ask(codec, body) {
+        if (frame) freeMemory(frame);
+        const header = channel.nextHeader();
+        await channel.write(codec.encodeFrame(header, body));
+        frame = await channel.read();
+        return channel.decode(codec.response, header.correlationId, frame);
+      },
       close: () => channel.close(),
     };
   } catch (error) {

@@ -1,6 +1,5 @@
 import { defaultCatalog } from "../../core/catalog/index.ts";
 import { ShortMap } from "../../core/collections/index.ts";
-import { MemoryPool } from "../../core/conversation/index.ts";
 import {
   type CapturedExchange,
   type CommandFilter,
@@ -21,6 +20,7 @@ import {
   type TopicNames,
   type TrafficEvent,
 } from "../../traffic/dissect/index.ts";
+import { SnugCopies } from "./snug-copies.ts";
 
 const MAX_EXCHANGES = 10_000;
 const MAX_BYTES = 1 << 26;
@@ -43,7 +43,7 @@ export class RecentExchanges {
   /** The requests that wait for a response. The dissector limits them, and ends each with an event. */
   readonly #waiting = new Map<ClientConnection, ShortMap<Exchange, CapturedMessage>>();
   readonly #decoder = new MessageDecoder(defaultCatalog());
-  readonly #copies = new MemoryPool();
+  readonly #copies = new SnugCopies();
   #size = 0;
 
   constructor(names: TopicNames) {

@@ -91,6 +91,7 @@ export class TapWatch {
   async conclude({ rules, seed, nodeIds }: Trial, access: LogAccess): Promise<Judgement> {
     const { run } = this;
     const elapsedMs = elapsedIn(run);
+    await this.writes.drain(access.pause, false);
     const log = await lastRead(run, access, this.#clientsLogIn);
     return judge(run, reportOf(this.ledger), { rules, seed, nodeIds }, { elapsedMs, log });
   }

@@ -18,6 +18,9 @@ import type { RecordHistory } from "./records/record-history.ts";
 import type { Sender, WatchedBatch } from "./records/watched-try.ts";
 import { WRITE_APIS, type WriteObserver } from "./write-observer.ts";
 
+/** How long brokers get for each write that a client has left behind. */
+const LAST_WRITES_MS = 5000;
+const POLL_MS = 20;
 const MAX_UNCONFIRMED = 20;
 
 /** Follows each batch on both sides of the tap, and notes when something goes wrong. */
@@ -47,6 +50,19 @@ export class WriteLog {
   /** How many writes of clients that have left are still on their way. */
   get leftBehindCount(): number {
     return sumOf([...this.#connections.values()], (own) => (own.hasClient ? 0 : own.underwayCount));
+  }
+
+  /**
+   * Waits for the writes of clients that have left, such as those that a rule holds. It stops if none makes progress.
+   * @param haveAllLeft whether the other connections are about to end too
+   */
+  async drain(pause: (ms: number) => Promise<void>, haveAllLeft: boolean): Promise<void> {
+    let idleMs = 0;
+    while (idleMs < LAST_WRITES_MS && ((haveAllLeft && this.hasClients) || this.leftBehindCount > 0)) {
+      const before = this.leftBehindCount;
+      await pause(POLL_MS);
+      idleMs = this.leftBehindCount < before && !this.hasClients ? 0 : idleMs + POLL_MS;
+    }
   }
 
   /** Returns the observer of a new connection. */

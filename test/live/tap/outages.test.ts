@@ -53,7 +53,10 @@ test("an outage has no hit until a client meets it", async () => {
   expect(tap.report().verdict).toBe("failed");
   expect(await stateOf(two!)).toBe("reset");
   await expect.poll(() => stateOf(two!), POLL).toBe("refused");
-  expect(tap.report().verdict).toBe("passed");
+  expect(tap.report()).toMatchObject({
+    reasons: [expect.stringMatching(/^No record was/)],
+    faults: [{ hits: expect.toSatisfy((hits) => hits > 0) }],
+  });
 });
 
 test("the bootstrap port is down with its broker, unless it has another one", async () => {

@@ -183,6 +183,15 @@ test("retention before the run doesn't hide a loss with acks=0", async () => {
   expect(resultOf(await finalReport())).toEqual({ verdict: "failed", sent: 3, stored: 1, lost: 2 });
 });
 
+test("the report waits for a write that its client has left behind", async () => {
+  const { connect, broker, finalReport, pass } = scene();
+  const shop = connect();
+  shop.write(["a"]);
+  shop.close("client");
+  broker.onPause = () => pass();
+  expect(resultOf(await finalReport())).toEqual({ verdict: "passed", sent: 1, stored: 1, unconfirmed: 1 });
+});
+
 test("a record that is sent during the read isn't missing", async () => {
   const { connect, broker, finalReport } = scene();
   const shop = connect().send(["a"], { acks: 0, partition: 1 }).send(["b"]);

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { KwireError } from "../../../core/error/index.ts";
 import { logAccessOf, type ObservedTap, observeEvents, startObservedTap } from "../../../live/tap/index.ts";
-import { parseTimeLimit, type TapWatch } from "../../../live/verdict/index.ts";
+import { parseTimeLimit } from "../../../live/verdict/index.ts";
 import { TopicNames } from "../../../traffic/dissect/index.ts";
 import { limitHeap } from "../../io/limit-heap.ts";
 import type { Terminal } from "../../io/terminal.ts";
@@ -17,10 +17,6 @@ import { TapServers } from "./tap-servers.ts";
 import { type Stop, untilExit, untilSignal } from "./tap-stop.ts";
 import { type Views, viewsOf } from "./tap-views.ts";
 import { flowTable, hitsText } from "./verdict-text.ts";
-
-/** How long brokers get for each write that a program has left behind. */
-const LAST_WRITES_MS = 5000;
-const POLL_MS = 20;
 
 /**
  * Runs a tap with its views and servers until its program ends, a signal comes, or its time is up.
@@ -76,7 +72,7 @@ export async function runTap(blocking: Terminal, flags: TapFlags, command: reado
     announcer.printAddresses(options.to, hasProgram);
     void met.then((line) => (line ? terminal.warn(line) : announcer.printSettings(hasProgram)));
     stop = await stopped!;
-    if (program) await lastWrites(views.watch!);
+    if (program) await views.watch!.writes.drain(sleep, true);
   } finally {
     await tap.close();
     await servers.close();
@@ -104,16 +100,6 @@ async function meetBroker(tap: ObservedTap): Promise<string | undefined> {
   const problem = await tap.probe();
   if (!problem) await tap.learnLogin();
   return problem;
-}
-
-/** Waits for the writes that arrive after a program has exited, or that a rule holds. It stops if none makes progress. */
-async function lastWrites({ writes }: TapWatch): Promise<void> {
-  let idleMs = 0;
-  while (idleMs < LAST_WRITES_MS && (writes.hasClients || writes.leftBehindCount > 0)) {
-    const before = writes.leftBehindCount;
-    await sleep(POLL_MS);
-    idleMs = writes.leftBehindCount < before && !writes.hasClients ? 0 : idleMs + POLL_MS;
-  }
 }
 
 function printTotals(terminal: Terminal, tap: ObservedTap, findings: Views["findings"]): void {

@@ -7,7 +7,10 @@ export type LogApi = "Metadata" | "ListOffsets" | "Fetch" | "OffsetFetch";
 export interface LogConnection {
   /** The versions that both sides have, the lowest first. */
   versionsOf(api: LogApi): number[];
-  /** @throws KwireError */
+  /**
+   * The bytes in a response are valid until the next request.
+   * @throws KwireError
+   */
   ask<Request, Response>(codec: RequestCodec<Request, Response>, body: NoInfer<Input<Request>>): Promise<Response>;
   close(): void;
 }

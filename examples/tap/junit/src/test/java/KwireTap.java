@@ -15,13 +15,12 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** Runs `kwire tap` for the tests of a class. They share it, so don't run them in parallel. */
-public final class KwireTap implements BeforeEachCallback, AfterEachCallback, AfterAllCallback {
+/** Runs `kwire tap` until the JVM exits. Tests share it, so don't run them in parallel. */
+public final class KwireTap implements BeforeEachCallback, AfterEachCallback {
   /** Gives a test its faults. The test fails unless its verdict is `passed`. */
   @Retention(RetentionPolicy.RUNTIME)
   @Target(ElementType.METHOD)
@@ -30,6 +29,7 @@ public final class KwireTap implements BeforeEachCallback, AfterEachCallback, Af
     String[] faults() default {};
     String[] expect() default {};
     String[] allow() default {};
+    String[] onlyTopics() default {};
   }
 
   private record Ready(String bootstrap, String control, String token) {}
@@ -55,7 +55,8 @@ public final class KwireTap implements BeforeEachCallback, AfterEachCallback, Af
   public void beforeEach(ExtensionContext context) throws Exception {
     Plan plan = context.getRequiredTestMethod().getAnnotation(Plan.class);
     Map<String, String[]> body = plan == null ? Map.of() : Map.of(
-        "scenario", plan.scenario(), "faults", plan.faults(), "expect", plan.expect(), "allow", plan.allow());
+        "scenario", plan.scenario(), "faults", plan.faults(), "expect", plan.expect(), "allow", plan.allow(),
+        "onlyTopics", plan.onlyTopics());
     call("POST", "/test", JSON.toJson(body));
     // JUnit also calls afterEach if the tap has rejected the plan.
     context.getStore(ExtensionContext.Namespace.GLOBAL).put(this, plan);
@@ -67,12 +68,6 @@ public final class KwireTap implements BeforeEachCallback, AfterEachCallback, Af
     HttpResponse<String> report = call("GET", "/final-report?format=text", "");
     call("DELETE", "/faults", "");
     if (!report.headers().firstValue("Kwire-Verdict").orElseThrow().equals("passed")) fail(report.body());
-  }
-
-  @Override
-  public void afterAll(ExtensionContext context) {
-    // A @Nested class uses the tap of its outer class.
-    if (context.getParent().flatMap(ExtensionContext::getTestClass).isEmpty()) stop();
   }
 
   private synchronized Ready started() {
@@ -106,7 +101,5 @@ public final class KwireTap implements BeforeEachCallback, AfterEachCallback, Af
     // The command can be a script that starts Node.
     process.descendants().forEach(ProcessHandle::destroyForcibly);
     process.destroyForcibly().onExit().orTimeout(10, TimeUnit.SECONDS).join();
-    process = null;
-    ready = null;
   }
 }
