@@ -27,7 +27,8 @@ export function wireFindingsOf(
     const { id, severity, subjects, evidence: numbers } = finding;
     if (exchangesBefore > 0 && numbers.every((number) => number <= exchangesBefore)) return false;
     if (id === "lost-writes") return !compared.some((topic) => subjects.includes(topic));
-    if (id === "repeated-records") return kills.length === 0;
+    if (id === "repeated-records")
+      return kills.length === 0 && !hit.some(({ parsed }) => parsed.kind.link?.ends === "outage");
     if (id !== "persistent-error") return true;
     const own = rulesIn(finding);
     return severity === "note" ? own.length < numbers.length : !own.some((rule) => kills.includes(rule));

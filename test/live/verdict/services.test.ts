@@ -212,6 +212,11 @@ describe("an expectation", () => {
     expect((await finalReport()).verdict).toBe(verdict);
   });
 
+  test("is met after a crash right after a commit", async () => {
+    const plan = { faults: ["OffsetCommit disconnect after times=1"], expect: [EACH] };
+    expect((await play("start 0-5 commit5 start 5-10 commit10", plan, true).finalReport()).verdict).toBe("passed");
+  });
+
   test("is unknown without the log", async () => {
     const { broker, report, finalReport } = play(SAFE, { expect: [EACH] });
     broker.fetchError = 29;

@@ -33,6 +33,8 @@ export interface GroupCommits {
   pace: Pace;
   /** The highest offsets that it has tried to commit. */
   attempted: Map<Partition, number>;
+  /** The last try to raise one. If its response is lost, a later OffsetFetch shows whether it worked. */
+  lastAttempt?: { partition: Partition; offset: number; client: SeenClient; time: number };
   lastSuccess: number;
 }
 
@@ -145,11 +147,14 @@ export class GroupWatch {
   #addAttempt(exchange: Exchange): void {
     const request = bodiesOf(exchange, "OffsetCommit").request ?? bodiesOf(exchange, "TxnOffsetCommit").request;
     if (!request || this.#ledger.commits.isFull) return;
-    const { attempted } = this.#commitsOf(request.groupId);
+    const commits = this.#commitsOf(request.groupId);
     for (const topic of request.topics)
       for (const { partitionIndex, committedOffset } of topic.partitions) {
         const partition = this.#ledger.partitions.at(topic, partitionIndex);
-        attempted.set(partition, Math.max(attempted.get(partition) ?? 0, Number(committedOffset)));
+        const offset = Number(committedOffset);
+        if (offset <= (commits.attempted.get(partition) ?? -1)) continue;
+        commits.attempted.set(partition, offset);
+        commits.lastAttempt = { partition, offset, client: this.#clientOf(exchange), time: startOf(exchange) };
       }
   }
 
@@ -164,9 +169,24 @@ export class GroupWatch {
       entries.map((entry) => {
         const savedAt = this.#savedAt.get(this.#lastCommitter.get(entry) ?? client) ?? 0;
         const lastOfGroup = this.commits.get(entry.group)?.pace.last ?? 0;
-        return [entry.group, { offset: entry.latest?.offset, savedAt: Math.min(savedAt, lastOfGroup) }];
+        return [
+          entry.group,
+          {
+            offset: entry.latest?.offset,
+            savedAt: Math.max(Math.min(savedAt, lastOfGroup), this.#unheardSaveOf(entry)),
+          },
+        ];
       }),
     );
+  }
+
+  /** When a group made a commit that worked without a response. 0 if the partition may be another member's. */
+  #unheardSaveOf({ group, partition: own }: GroupOffset): number {
+    const attempt = this.commits.get(group)?.lastAttempt;
+    if (!attempt) return 0;
+    const { commits, readers } = this.#ledger;
+    const hasWorked = commits.all.get(attempt.partition, group)?.reported?.offset === attempt.offset;
+    return hasWorked && readers.all.get(own, attempt.client) ? attempt.time : 0;
   }
 }
 
