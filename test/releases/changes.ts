@@ -334,7 +334,7 @@ export const CORRECTIONS: Correction[] = [
     since: "0.4.0",
     area: "`tap`",
     changesExitCode: true,
-    now: "Equal records are duplicates after a group has read its input again, or after a producer has raised its epoch. If such a group's outputs differ and their count doesn't fit, the verdict is `unknown`.",
+    now: "Equal records are duplicates after a group has read its input again, or if a producer repeats them with their timestamps in a new epoch or connection. If such a group's outputs differ and their count doesn't fit, the verdict is `unknown`.",
     reason: "Work that was done twice passed.",
     covers: [],
   },

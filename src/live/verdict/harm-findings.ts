@@ -128,7 +128,7 @@ function headOf(kind: Described, count: number, { tries }: WatchedRecord): [id: 
   const { client, partition } = tries[0].batch;
   const [records, topic] = [amountOf(count, "record"), named("topic", partition.topic)];
   if (kind === "unconfirmed")
-    return ["unconfirmed-writes", `${capital(theClient(client))} got no confirmation for ${records} that ${topic} has`];
+    return ["unconfirmed-writes", `${capital(topic)} stored ${records}, but ${theClient(client)} got no confirmation`];
   if (kind === "torn")
     return ["torn-transaction", `${capital(topic)} has ${records} that ${theClient(client)} never committed`];
   const isTorn = kind === "lost" && tries.at(-1)!.outcome === "aborted";
@@ -151,7 +151,10 @@ function causeOfCopies(
       "Use transactions, or let consumers skip a record that they have seen.",
     ];
   const isByLibrary = isResentByLibrary(copies);
-  const replay = isConfirmed(batch) && !batch.hasFailedSibling ? replays.between(first, second) : undefined;
+  // An idempotent library doesn't cause a second copy, and most others keep the timestamp.
+  const isRemade = isIdempotent(batch) || (keepsTimestamps(first) && first.timestamp !== second.timestamp);
+  const mayBeReplay = (isRemade || isConfirmed(batch)) && !(batch.hasFailedSibling && !keepsTimestamps(first));
+  const replay = mayBeReplay ? replays.between(first, second) : undefined;
   if (replay && (replay.isUncommitted || !isByLibrary))
     return [
       `${capital(named("group", replay.group))} read its input again, and then the same keys and values came again.`,

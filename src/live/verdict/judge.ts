@@ -80,7 +80,7 @@ export function verdictTitle({ verdict, basis, findings }: Pick<TapReport, "verd
   if (verdict !== "passed") return `Verdict: ${verdict}`;
   const problems = findings.filter(({ severity }) => severity === "problem").length;
   const title = basis === "wire" ? "Verdict: passed on the wire alone" : "Verdict: passed";
-  return problems > 0 ? `${title}, with ${amountOf(problems, "problem")} that it doesn't cover` : title;
+  return problems > 0 ? `${title}, but kwire found ${amountOf(problems, "other problem")}` : title;
 }
 
 function evidenceOf(run: TestRun, log: LogComparison | undefined): Evidence {
@@ -108,7 +108,7 @@ function* idleRemarks({ ledger, exchangesBefore, tally, consumers }: Evidence): 
   if (ledger.exchanges === exchangesBefore && tally.sent === 0)
     yield [
       "doubt",
-      "No client sent a request through the tap. Check your client's bootstrap server and security protocol.",
+      "No client sent a request through the tap. Check your client's bootstrap server and security protocol. A program after -- gets both in KWIRE_BOOTSTRAP and KWIRE_SECURITY_PROTOCOL.",
     ];
   else if (tally.sent === tally.countOf("unopened") && consumers.fetched === 0)
     yield ["doubt", "No record was stored or fetched through the tap, so there was nothing to check."];
@@ -118,7 +118,7 @@ function* criteriaRemarks(run: TestRun, elapsedMs: number): Generator<Remark> {
   const { timeLimitMs, topics } = run.criteria;
   if (timeLimitMs !== undefined && elapsedMs >= timeLimitMs)
     yield ["failure", `The test didn't finish within its time limit of ${delay(timeLimitMs)}.`];
-  if (topics.length === 0) return;
+  if (topics.length === 0 || run.ledger.exchanges === run.exchangesBefore) return;
   const unused = unusedName("topic", topics, namesIn(run).topics);
   yield unused
     ? ["failure", unused]

@@ -62,7 +62,7 @@ function recordsWere(count: number): string {
 function coverageOf(evidence: Evidence, { sent, stored }: Counts): string {
   const { history, tally } = evidence;
   const topics = Array.from(history.writers.values(), ({ partition }) => partition.topic);
-  const share = stored < sent ? amount(stored) : sent === 1 ? "it" : "all";
+  const share = stored < sent ? amount(stored) : sent === 1 ? "it" : "all of them";
   const isLogged = restsOnLog(evidence) && !evidence.log!.hasRemoved && evidence.log!.pending === 0;
   return [
     `Producers sent ${amountOf(sent, "record")} to ${named("topic", topics)}.`,

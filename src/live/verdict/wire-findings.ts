@@ -33,10 +33,12 @@ export function wireFindingsOf(
     const own = rulesIn(finding);
     return severity === "note" ? own.length < numbers.length : !own.some((rule) => kills.includes(rule));
   };
-  const isExplained = (finding: WrittenFinding): boolean =>
-    finding.id === "rebalance-storm"
-      ? hasUpsetGroups
-      : BLAMES_OTHERS.includes(finding.id) && rulesIn(finding).length > 0;
+  const isExplained = (finding: WrittenFinding): boolean => {
+    const { id, severity } = finding;
+    if (id === "rebalance-storm" || id === "repeated-records") return hasUpsetGroups;
+    const blamesOthers = BLAMES_OTHERS.includes(id) || (id === "persistent-error" && severity === "note");
+    return blamesOthers && rulesIn(finding).length > 0;
+  };
   return findings
     .filter(isNews)
     .map((finding) => (isExplained(finding) ? { ...finding, severity: "note", fix: NO_FIX, commands: [] } : finding));

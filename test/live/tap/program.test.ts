@@ -190,7 +190,7 @@ posixTest("kill ends all processes of the program, which starts again after the 
   const [ready, ...lines] = stdout.trim().split("\n");
   expect(JSON.parse(ready!)).toEqual({ bootstrap, control, token, seed: 7, securityProtocol: "PLAINTEXT" });
   expect(lines.join()).toMatch(/^0 PLAINTEXT \d+,1 PLAINTEXT \d+,done$/);
-  expect(stderr).toContain(`  bootstrap.servers=${bootstrap}\n  security.protocol=PLAINTEXT`);
+  expect(stderr).toContain("  bootstrap.servers=$KWIRE_BOOTSTRAP\n  security.protocol=PLAINTEXT");
   expect(stderr).toContain("injected a fault here: Produce kill after times=1");
   expect(code).toBe(3);
   await expect.poll(() => lines.slice(0, 2).filter((line) => isRunning(Number(line.split(" ")[2]))), POLL).toEqual([]);

@@ -17,7 +17,7 @@ test("a pass says what the log has, and the tap only reads", async () => {
     verdict: "passed",
     basis: "log",
     checked: [
-      "Producers sent 3 records to topic `orders`. The log has all.",
+      "Producers sent 3 records to topic `orders`. The log has all of them.",
       "No failure has duplicated or reordered a record.",
     ],
   });
@@ -34,7 +34,7 @@ test("without a record, there is nothing to pass", async () => {
 test("the title of a pass names the problems next to it", () => {
   const findings = [{ severity: "problem" }, { severity: "note" }] as never;
   expect(verdictTitle({ verdict: "passed", basis: "log", findings })).toBe(
-    "Verdict: passed, with 1 problem that it doesn't cover",
+    "Verdict: passed, but kwire found 1 other problem",
   );
 });
 

@@ -18,7 +18,7 @@ test("a scenario file can have criteria next to its rules", () => {
     "expect 'each a-in->b, c by key' # why",
     "allow duplicates, given-up",
     "only-topic\ta*",
-    "time-limit 90s",
+    "time-limit 2m",
   ];
   expect(planOf("Produce disconnect", ...lines)).toEqual({
     rules: ["Produce disconnect"],
@@ -28,7 +28,7 @@ test("a scenario file can have criteria next to its rules", () => {
       ],
       allowed: new Set(["writtenTwice", "givenUp"]),
       topics: ["a*"],
-      timeLimitMs: 90_000,
+      timeLimitMs: 120_000,
     },
   });
 });
@@ -38,6 +38,7 @@ test.each([
   ["expect constructor", 'expected the form "each orders -> invoices", "count'],
   ["allow duplicate", 'expected duplicates, reordering or given-up, got "duplicate" (did you mean "duplicates"?)'],
   ["time-limit 60", 'expected a time such as 60s, got "60"'],
+  ["expcet lag a = 0", 'unknown word "expcet" (did you mean "expect"?)'],
   ["only-topic", 'expected the name of a topic, got ""'],
 ])("the line `%s` gets an error with its place", (line, reason) => {
   expect(() => planOf("", line)).toThrow(`own.rules, line 2: ${reason}`);
@@ -63,4 +64,9 @@ test("a file in the current folder wins over a scenario that is newer than 0.3.0
     "Fetch delay=1",
     "Produce error=NOT_LEADER_OR_FOLLOWER per-client=3",
   ]);
+});
+
+test("a rule can still begin with any of its words", () => {
+  const rules = ["down", "disconnect", "silence", "truncate", "kill", "after disconnect", "before disconnect"];
+  expect(planOf(...rules).rules).toEqual(rules);
 });

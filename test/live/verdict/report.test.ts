@@ -143,7 +143,7 @@ describe("the finding", () => {
       {
         id: "unconfirmed-writes",
         severity: "note",
-        summary: "Client `shop` got no confirmation for 2 records that topic `orders` has",
+        summary: "Topic `orders` stored 2 records, but client `shop` got no confirmation",
         fix: "Let client `shop` retry with idempotence. If your application sends them again itself, you get duplicates.",
       },
     ],

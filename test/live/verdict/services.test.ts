@@ -131,13 +131,13 @@ describe("an expectation", () => {
       BY_KEY,
       SKIPPING,
       "failed",
-      "2 inputs have no output with the same key. The first such key is at offset 3 of orders-0.",
+      "2 inputs have no output with the same key. The input at offset 3 of orders-0 has such a key.",
     ],
     [
       EACH,
       REPEATING,
       "failed",
-      "There are 2 outputs too many. The log has 10 inputs and 12 outputs (2 of them duplicates).",
+      "There are 2 outputs too many. The log has 10 inputs and 12 outputs (2 of them extra copies).",
     ],
     ["each orders -> *", SAFE, "failed", "Topic `orders` can't be both input and output."],
     ["each orders -> invoice", SAFE, "failed", "The run used no topic `invoice`. The nearest name is `invoices`."],
@@ -166,6 +166,7 @@ describe("an expectation", () => {
     ["count invoices = 10", BOTH, false, "failed"],
     [BY_KEY, BOTH, true, "failed"],
     [EACH, BOTH, true, "unknown"],
+    [BY_KEY, "start 0-10 0-10 commit10", true, "failed"],
     ["count invoices = 10", REPEATING, true, "unknown"],
   ])("`%s` with duplicates allowed, after %s with new IDs: %s", async (expectation, steps, hasIds, verdict) => {
     const report = await play(steps, { expect: [expectation], allow: ["duplicates"] }, hasIds).finalReport();
@@ -195,6 +196,8 @@ describe("an expectation", () => {
     connect("test").send(["a"]);
     expect((await finalReport()).expectations[1]!.verdict).toBe("passed");
     startTest({ expect: ["lag * = 0"] });
+    expect((await finalReport()).verdict).toBe("unknown");
+    connect("test").send(["b"]);
     expect((await finalReport()).expectations[0]!.detail).toBe("The run used no group `*`.");
   });
 

@@ -367,6 +367,14 @@ describe("equal records", () => {
     expect(resultOf(report())).toEqual({ verdict: "passed", sent: 3, stored: 3 });
   });
 
+  test("are duplicates if a client has closed its connection without reading the response", () => {
+    const { connect, report, clock } = scene();
+    const timestamp = clock.ms - 5;
+    connect().send(["a"], { timestamp }).close("client");
+    connect().send(["a"], { timestamp });
+    expect(resultOf(report())).toEqual({ verdict: "failed", sent: 1, stored: 1, writtenTwice: 1 });
+  });
+
   test("are duplicates if a producer sends a confirmed batch again in a new epoch", () => {
     const { connect, report, clock } = scene();
     const sending = { sequence: 0, timestamp: clock.ms };

@@ -45,6 +45,8 @@ export async function giveVerdict(
 
 function withStop(judgement: Judgement, { programCode, exceededMs }: Stop): Judgement {
   if (exceededMs === undefined) return withProgram(judgement, programCode);
-  const reason = `The program didn't finish within the time limit of ${exceededMs / 1000} s, so the tap ended it.`;
+  const isDone = judgement.verdict === "passed" && judgement.expectations.length > 0;
+  const hint = isDone ? " All expectations are met, so let it exit when its work is done." : "";
+  const reason = `The program didn't finish within the time limit of ${exceededMs / 1000} s, so the tap ended it.${hint}`;
   return { ...judgement, verdict: "failed", reasons: [reason, ...judgement.reasons] };
 }

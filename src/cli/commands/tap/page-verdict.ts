@@ -44,6 +44,7 @@ function shownOf({ isFinal, judgement, report: { faults } }: GivenVerdict): obje
   const { verdict, basis, reasons, checked, limits, expectations } = judgement;
   // Those with a picture come from the diagnosis, which the page shows below.
   const findings = judgement.findings.filter((finding) => !("picture" in finding));
+  findings.sort((a, b) => Number(a.severity === "note") - Number(b.severity === "note"));
   const title = verdictTitle(judgement);
   return { title, verdict, isFinal, basis, reasons, checked, limits, expectations, faults, findings };
 }

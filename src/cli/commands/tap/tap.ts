@@ -73,7 +73,10 @@ function programOf(command: Command): string[] {
   const at = rawArgs.indexOf("--");
   const expected = at < 0 ? 0 : rawArgs.length - at - 1;
   if (words.length > expected)
-    throw usage("tap", `unexpected ${JSON.stringify(words[0])}. To run a program, put -- before it`);
+    throw usage(
+      "tap",
+      `unexpected ${JSON.stringify(words[0])}. ${command.opts().expect ? "Put an expectation in quotes. " : ""}To run a program, put -- before it`,
+    );
   if (at >= 0 && expected === 0) throw usage("tap", "expected a program after --");
   return words;
 }

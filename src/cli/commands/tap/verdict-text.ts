@@ -1,3 +1,4 @@
+import { groupsByKey, sumOf } from "../../../core/collections/index.ts";
 import { counted, listed, quoted } from "../../../core/text/index.ts";
 import { type Judgement, type Trial, verdictTitle } from "../../../live/verdict/index.ts";
 import type { TopicFlow } from "../../../traffic/ledger/index.ts";
@@ -6,6 +7,8 @@ import { flowsText } from "../capture/flow-text.ts";
 import { captureCommand, findingText } from "../diagnose/diagnose-text.ts";
 
 const COLOURS = { passed: "green", failed: "red", unknown: "yellow" } as const;
+/** With more rules, the text only has each client's total. */
+const MAX_LISTED_RULES = 6;
 
 /** Changes the verdict to `failed` if the program failed. */
 export function withProgram<Result extends Pick<Judgement, "verdict" | "reasons">>(
@@ -21,7 +24,7 @@ export function withProgram<Result extends Pick<Judgement, "verdict" | "reasons"
 }
 
 /**
- * Writes the verdict, and then its evidence. The last line has the result again, because findings can be long.
+ * Writes the verdict, and then its evidence. The end has the result again, because findings can be long.
  * @param recording the file of `--write`
  */
 export function verdictText(judgement: Judgement, trial: Trial, recording: string | undefined): string {
@@ -32,14 +35,18 @@ export function verdictText(judgement: Judgement, trial: Trial, recording: strin
   const repeat = trial.rules.some(({ isRandom }) => isRandom)
     ? `. To get the same faults again, add --seed ${trial.seed}`
     : "";
+  const problems = findings.filter(({ severity }) => severity === "problem");
+  const notes = findings.filter((finding) => !problems.includes(finding));
   const parts = [
     [title, ...lines].join("\n  "),
     hitsByClientText(trial),
     flowTable(flows),
-    ...findings.map((finding) => findingText(finding, command)),
+    ...problems.map((finding) => findingText(finding, command)),
+    notes.length > 0 &&
+      ["Notes (the JSON report has their details)", ...notes.map(({ summary }) => oneLine(summary))].join("\n  "),
     verdict !== "passed" && checked.length > 0 && ["Checked", ...checked.map(oneLine)].join("\n  "),
     limits.length > 0 && ["Not checked", ...limits.map(oneLine)].join("\n  "),
-    (findings.length > 0 || repeat) && title + repeat,
+    (findings.length > 0 || repeat) && [title + repeat, ...reasons.map(oneLine)].join("\n  "),
   ];
   return `\n${parts.filter(Boolean).join("\n\n")}`;
 }
@@ -57,15 +64,21 @@ function ruleLine({ hits, rule }: Trial["rules"][number]): string {
 function hitsByClientText({ rules }: Trial): string {
   const hasHits = rules.some(({ hits }) => hits > 0);
   const shown = rules.filter(({ hits, parsed }) => hits > 0 || !parsed.isOptional || !hasHits);
-  return shown
-    .map((rule) => {
-      const shares = Array.from(
-        rule.hitsByClient,
-        ([id, hits]) => `${hits} at ${id ? `client ${quoted(id)}` : "an unknown client"}`,
-      );
-      return shares.length > 0 ? `${ruleLine(rule)}\n  ${oneLine(listed(shares))}` : ruleLine(rule);
-    })
-    .join("\n");
+  if (shown.length <= MAX_LISTED_RULES) return shown.map((rule) => ruleLine(rule) + sharesOf([rule])).join("\n");
+  const total = sumOf(rules, ({ hits }) => hits);
+  return `${counted(total, "hit")} from ${counted(shown.length, "rule")}, which the JSON report lists${sharesOf(rules)}`;
+}
+
+function sharesOf(rules: Trial["rules"]): string {
+  const byClient = groupsByKey(
+    rules.flatMap(({ hitsByClient }) => [...hitsByClient]),
+    ([id]) => id,
+  );
+  const shares = Array.from(
+    byClient,
+    ([id, own]) => `${sumOf(own, ([, hits]) => hits)} at ${id ? `client ${quoted(id)}` : "an unknown client"}`,
+  );
+  return shares.length > 0 ? `\n  ${oneLine(listed(shares))}` : "";
 }
 
 /** Writes the flows as lines that a terminal doesn't wrap. Empty without flows. */

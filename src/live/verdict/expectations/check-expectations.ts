@@ -27,6 +27,7 @@ export function checkExpectations(evidence: Evidence): TapReport["expectations"]
 }
 
 function check(expectation: Expectation, evidence: LogEvidence): Result {
+  if (evidence.ledger.exchanges === evidence.exchangesBefore) return ["unknown", "The run had no traffic."];
   if (expectation.kind === "lag") return checkLag(expectation, evidence);
   const { log, criteria, history } = evidence;
   const used = namesIn(evidence).topics;
@@ -41,7 +42,6 @@ function check(expectation: Expectation, evidence: LogEvidence): Result {
   if (unread) return unread;
   if (history.batches.start > 0) return ["unknown", "The run has too many records to count them. Run a smaller test."];
   if (log.pending > 0) return ["unknown", "The log doesn't show all confirmed records yet."];
-  const allowsDuplicates = criteria.allowed.has("writtenTwice");
   if (expectation.kind === "count")
     return checkCount(writtenIn(topicsOf(patterns), evidence), expectation.range, evidence);
   const both = topicsOf(expectation.inputs).filter((topic) => fitsAny(topic, expectation.outputs));
@@ -51,9 +51,12 @@ function check(expectation: Expectation, evidence: LogEvidence): Result {
   const outputs = writtenIn(topicsOf(expectation.outputs), evidence);
   if (inputs.hasGaps || outputs.hasGaps) return REMOVED;
   if (inputs.count + outputs.count === 0) return ["unknown", "The run has no input and no output."];
-  if (expectation.isByKey) return eachByKey(inputs, outputs, allowsDuplicates);
+  // Without a failure or a second read, an extra output isn't a duplicate.
+  const hasCause = history.hadTrouble || evidence.replays.hasAny || outputs.copyCount > 0;
+  const mayRepeat = hasCause && criteria.allowed.has("writtenTwice");
+  if (expectation.isByKey) return eachByKey(inputs, outputs, mayRepeat);
   const hasRedone = services.some((work) => evidence.replays.unsavedOutputsOf(work, history.batches).length > 0);
-  return eachByCount(inputs, outputs, allowsDuplicates, hasRedone);
+  return eachByCount(inputs, outputs, mayRepeat, hasRedone);
 }
 
 /** An output may have no traffic, as a topic for dead letters. If the cluster can't say that it exists, another must have some. */
@@ -66,10 +69,13 @@ function unusedTopicOf(
     expectation.kind === "each" ? [expectation.inputs, expectation.outputs] : [[], expectation.topics];
   const mayBeIdle =
     used.some((topic) => fitsAny(topic, outputs)) || (expectation.kind === "count" && expectation.range[0] === 0);
+  const missing = outputs.find((name) => copy.topics.get(name)?.isMissing && !used.includes(name));
+  const hint = mayBeIdle && missing ? " If it may stay empty, create it before the run." : "";
   const idle = [...copy.topics.values()].filter(
     ({ partitionCount, isMissing }) => partitionCount || (mayBeIdle && !isMissing),
   );
-  return unusedName("topic", inputs, used) ?? unusedName("topic", outputs, [...used, ...idle.map(({ name }) => name)]);
+  const output = unusedName("topic", outputs, [...used, ...idle.map(({ name }) => name)]);
+  return unusedName("topic", inputs, used) ?? (output && output + hint);
 }
 
 function checkCount(records: RunRecords, [lowest, highest]: Range, { criteria, replays }: Evidence): Result {

@@ -26,7 +26,7 @@ export function eachByCount(
   if (surplus > 0 && !allowsDuplicates) return ["failed", `${tooMany(surplus)} ${totals}`];
   const mayHaveUnequalCopies = surplus > 0 || outputs.count < inputs.count || (hasRedone && outputs.copyCount === 0);
   if (!mayHaveUnequalCopies) return ["passed", totals];
-  return ["unknown", `${totals} Duplicates that differ can hide a missing output. Compare them by key.`];
+  return ["unknown", `${totals} A repeated output can hide a missing one. Add "by key" to check that.`];
 }
 
 /** Compares the number of records for each key. */
@@ -51,26 +51,30 @@ export function eachByKey(inputs: RunRecords, outputs: RunRecords, allowsDuplica
   if (missing.length > 0) {
     const place = inputs.placeOf((key) => countIn(missing, key) > 0);
     const lack = `${amountOf(missing.length, "input")} ${missing.length === 1 ? "has" : "have"} no output with the same key.`;
-    return ["failed", `${lack} The first such key is at ${place}. ${totals}`];
+    return ["failed", `${lack} The input at ${place} has such a key. ${totals}`];
   }
   const surplus = without(allowsDuplicates ? distinctOutputs : outputKeys, inputKeys);
   const wrong = allowsDuplicates ? surplus.filter((key) => countIn(inputKeys, key) === 0) : surplus;
   if (wrong.length > 0) {
     const place = outputs.placeOf((key) => countIn(wrong, key) > 0);
-    return ["failed", `${tooMany(wrong.length)} The first such key is at ${place}. ${totals}`];
+    return ["failed", `${tooMany(wrong.length)} The output at ${place} has such a key. ${totals}`];
   }
   if (surplus.some((key) => countIn(distinctInputs, key) > 1))
-    return ["unknown", `${totals} Duplicates that differ can hide a missing output. Give each input its own key.`];
-  return ["passed", totals];
+    return [
+      "unknown",
+      `${totals} Several inputs share a key, so a repeated output can hide a missing one. Give each input its own key.`,
+    ];
+  const extra = `Among them, ${amountOf(surplus.length, "output")} with a repeated key counted as allowed duplicates.`;
+  return ["passed", surplus.length > 0 ? `${totals} ${extra}` : totals];
 }
 
 function totalsOf(inputs: RunRecords, outputs: RunRecords): string {
   return `The log has ${counted(inputs, "input")} and ${counted(outputs, "output")}.`;
 }
 
-/** `135 outputs (15 of them duplicates)`. */
+/** `135 outputs (15 of them extra copies)`. */
 export function counted({ count, copyCount }: RunRecords, noun: string): string {
-  const copies = copyCount === 1 ? "1 of them a duplicate" : `${amount(copyCount)} of them duplicates`;
+  const copies = copyCount === 1 ? "1 of them an extra copy" : `${amount(copyCount)} of them extra copies`;
   return copyCount > 0 ? `${amountOf(count, noun)} (${copies})` : amountOf(count, noun);
 }
 

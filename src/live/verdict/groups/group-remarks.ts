@@ -97,7 +97,7 @@ function* outputRemarks(work: GroupWork, evidence: Evidence): Generator<Remark> 
     ];
   const advice = `Add an expectation such as "each ${work.topics[0]} -> ${outputs[0]}".`;
   if (!criteria.allowed.has("writtenTwice") && mayHaveWorkedTwice(work, evidence))
-    yield ["doubt", `${capital(group)} read input again, and may have handled it twice. ${counts} ${advice}`];
+    yield ["doubt", `${capital(group)} read input again, and may have repeated or skipped work. ${counts} ${advice}`];
   else yield ["limit", `Whether each input of ${group} has its output. ${counts} ${advice}`];
 }
 

@@ -52,6 +52,10 @@ export function readPlan(plan: TypedPlan): { rules: string[]; criteria: Criteria
   const takeLine = (line: string, location: string): boolean => {
     const [word = ""] = line.split(/\s/, 1);
     const add = KEYWORDS.get(word);
+    if (word === "scenario") refuse("a file can't include a scenario: repeat --scenario", location);
+    // No API and no word of a rule is similar to a keyword.
+    const advice = add || !/^[a-z-]+$/.test(word) ? "" : didYouMean(word, [...KEYWORDS.keys()]);
+    if (advice) refuse(`unknown word ${JSON.stringify(word)}${advice}`, location);
     add?.(criteria, unquoted(line.slice(word.length).trim()), location);
     return add !== undefined;
   };
@@ -59,6 +63,8 @@ export function readPlan(plan: TypedPlan): { rules: string[]; criteria: Criteria
   for (const text of textsOf(plan, "expect")) addExpectation(criteria, text, "expect");
   for (const text of textsOf(plan, "allow")) addAllowed(criteria, text, "allow");
   for (const text of textsOf(plan, "onlyTopics")) addTopics(criteria, text, "only-topic");
+  if (plan.timeLimitMs !== undefined && typeof plan.timeLimitMs !== "number")
+    refuse(`expected milliseconds as a number, such as 60000, got ${JSON.stringify(plan.timeLimitMs)}`, "timeLimitMs");
   if (plan.timeLimitMs !== undefined) setTimeLimit(criteria, `${plan.timeLimitMs}ms`, "timeLimitMs");
   return { rules: [...rules, ...textsOf(plan, "faults")], criteria };
 }
@@ -69,11 +75,12 @@ export function isJudged(topic: string, { topics, expectations }: Criteria): boo
 }
 
 /**
- * Reads `60s` or `500ms`, and returns milliseconds.
+ * Reads `5m`, `60s` or `500ms`, and returns milliseconds.
  * @throws KwireError `usage`
  */
 export function parseTimeLimit(text: string, location = "time-limit"): number {
-  const ms = text.endsWith("s") ? (parseDuration(text) ?? 0) : 0;
+  const minutes = Number(/^(\d+)m(?:in)?$/.exec(text)?.[1] ?? 0);
+  const ms = text.endsWith("s") ? (parseDuration(text) ?? 0) : 60_000 * minutes;
   return ms >= 1 && ms <= MAX_MS ? ms : refuse(`expected a time such as 60s, got ${JSON.stringify(text)}`, location);
 }
 

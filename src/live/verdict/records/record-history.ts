@@ -54,9 +54,7 @@ export class RecordHistory {
     const { contents, timestamps } = this.batches;
     const end = contents.end + count;
     this.batches.add(batch);
-    const first = this.writers.at(partition, client, () => batch.write);
-    // Outside of transactions, a producer only raises its epoch after a failure.
-    this.hadTrouble ||= !head.isTransactional && head.producerEpoch > 0 && first !== batch.write;
+    this.writers.at(partition, client, () => batch.write);
     if (!isCompressed) {
       const opening = openBatch(bytes, (view, record) => {
         contents.push(contentOf(view, record));
@@ -80,13 +78,9 @@ export class RecordHistory {
   /** Says what has become of all records so far. */
   tally(outcomes: TryOutcomes, replays: ReplayFinder): Tally {
     const table = this.table.copy();
-    this.#sift(table, outcomes, replays, this.batches.end);
-    return table.tally();
-  }
-
-  #sift(table: RecordTable, outcomes: TryOutcomes, replays: ReplayFinder, end: number): void {
     table.replays = replays;
-    sift(this.batches, table, { end, outcomes, seeksRepeats: this.hadTrouble || table.replays.hasAny });
+    sift(this.batches, table, { end: this.batches.end, outcomes, seeksRepeats: true });
+    return table.tally();
   }
 
   /** Judges the oldest quarter from the wire. */
@@ -94,7 +88,9 @@ export class RecordHistory {
     const { batches } = this;
     const end = batches.start + Math.ceil((batches.end - batches.start) / 4);
     while (this.#compressed[0] && this.#compressed[0].batch.row < end) this.#releaseCompressed(this.hadTrouble);
-    this.#sift(this.table, new TryOutcomes(batches, end), this.#findReplays(), end);
+    this.table.replays = this.#findReplays();
+    const seeksRepeats = this.hadTrouble || this.table.replays.hasAny;
+    sift(batches, this.table, { end, outcomes: new TryOutcomes(batches, end), seeksRepeats });
     batches.forgetBefore(end);
   }
 

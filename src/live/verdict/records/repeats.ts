@@ -1,5 +1,11 @@
 // What the tap knows about two equal records, besides the failures between them.
-import { createdAt, isRecordConfirmed, LATE_SECONDS, type RepeatEvidence } from "../../../traffic/ledger/index.ts";
+import {
+  createdAt,
+  isIdempotent,
+  isRecordConfirmed,
+  LATE_SECONDS,
+  type RepeatEvidence,
+} from "../../../traffic/ledger/index.ts";
 import { fateOf, type WatchedRecord, type WatchedTry } from "./watched-try.ts";
 
 /** A group that has read its input again after it may have made a record. */
@@ -30,7 +36,7 @@ export function explainRepeat({ tries }: WatchedRecord, next: WatchedTry, replay
   const isAtomic = last.watched.trouble?.hasOffsets && fateOf(last) === "stored";
   // Without a confirmation, an application may repeat its transaction. It doesn't if it reads again from its commit.
   if (!isRecordConfirmed(last) && !(isAtomic && replay)) return undefined;
-  if (isResentInNewEpoch(last, next)) return "sent-again";
+  if (isResentInNewEpoch(last, next) || isResentAfterClose(last, next)) return "sent-again";
   // The offsets of the input were committed with the first copy, so other input has made the second.
   if (isAtomic && !replay?.isBeforeCommit) return "on-purpose";
   if (replay?.isUncommitted) return "sent-again";
@@ -48,6 +54,16 @@ export function isResentInNewEpoch(last: WatchedTry, next: WatchedTry): boolean 
   const isSameRecord = last.timestamp === next.timestamp && last.batch.partition === next.batch.partition;
   const isSameProducer = before.producerId >= 0 && before.producerId === after.producerId;
   return isSameRecord && isSameProducer && !after.isTransactional && after.producerEpoch > before.producerEpoch;
+}
+
+/** A client that times out can close its connection without reading a response that has just arrived. */
+function isResentAfterClose(last: WatchedTry, next: WatchedTry): boolean {
+  const { client, partition, connection, sentAt } = last.batch;
+  const isSameProducer = client === next.batch.client && !last.watched.sender.isShared && !isIdempotent(last.batch);
+  // A timestamp that a test has made up is the same for many records.
+  const isSameRecord =
+    last.timestamp === next.timestamp && createdAt(last) < sentAt && partition === next.batch.partition;
+  return isSameProducer && isSameRecord && connection !== next.batch.connection;
 }
 
 /** Whether the same producer made the second record after the first was confirmed, and after many new ones. */

@@ -11,7 +11,7 @@ import type { WatchedBatch, WatchedTry } from "./watched-try.ts";
 interface Sifting {
   end: number;
   outcomes: TryOutcomes;
-  /** Without trouble, equal records are on purpose. */
+  /** Whether to look for equal records that were confirmed. That takes most of the time. */
   seeksRepeats: boolean;
 }
 
