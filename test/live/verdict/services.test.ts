@@ -46,12 +46,22 @@ describe("a group that reads again", () => {
     expect(report.findings[0]!.details[0]).toMatch(/^Group `billing` read its input again/);
   });
 
+  test("also makes duplicates of the records that it finishes after a rebalance", async () => {
+    const { connect, finalReport } = scene();
+    const [invoices, values] = [{ topic: "invoices" }, numbered(30)];
+    connect("test").send(values);
+    connect("service").join().close("client");
+    connect("service").join().send(["n0"], invoices).send(values.slice(1), invoices).send(["n0"], invoices).commit(30);
+    expect((await finalReport()).records.writtenTwice).toBe(1);
+  });
+
   test.each([
     ["outputs that differ", REPEATING, true, "unknown"],
     ["all work done twice, with outputs that differ", "start 0-10 start 0-10 commit10", true, "unknown"],
     ["records that it had only fetched ahead", "start 0-5 commit5 start 5-10 commit10", true, "passed"],
     ["a filter that had saved its work", "start 0-1 commit5 start 5-6 commit10", true, "passed"],
     ["a service that skips what it has done", "start 0-5 start 5-10 commit10", true, "passed"],
+    ["records that it finishes after the rebalance", "start 0-3 commit3 start 3-5 3-10 commit10", false, "unknown"],
     ["a seek on purpose", "start 0-10 seek0 0-10 commit10", false, "passed"],
   ])("with %s", async (_, steps, hasIds, verdict) => {
     expect((await play(steps, {}, hasIds).finalReport()).verdict).toBe(verdict);
@@ -91,6 +101,12 @@ describe("a group with input left", () => {
     ["as a reader that repeats its commit", { faults: [FAILED_COMMIT] }, "start commit3 commit6 commit6", "passed"],
     ["long before the fault", { faults: [REBALANCE] }, "start commit3 idle heartbeat", "passed"],
     ["as a service that was idle at the fault", { faults: [REBALANCE] }, "start 0-3 commit3 idle heartbeat", "unknown"],
+    [
+      "after outputs that it never commits",
+      { faults: [REBALANCE] },
+      "start 0-3 commit3 heartbeat heartbeat 3-5",
+      "unknown",
+    ],
     ["before its first commit", { faults: [REBALANCE] }, "start 0-3 heartbeat", "failed"],
     ["without commits, with all work done", { faults: [REBALANCE] }, "start 0-10 heartbeat", "passed"],
     [

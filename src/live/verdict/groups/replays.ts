@@ -42,12 +42,12 @@ export class Replays implements ReplayFinder {
   }
 
   between(last: WatchedTry, next?: WatchedTry): ReplaySighting | undefined {
-    const { sentAt, partition, connection } = last.batch;
+    const { sentAt, partition } = last.batch;
     const madeAt = createdAt(last);
-    // A member that has lost its partitions goes on for a while.
-    const grace = next && next.batch.connection !== connection ? RESEND_SECONDS : 0;
     let sighting: ReplaySighting | undefined;
     for (const { work, topic, firstAt, againAt, unsavedSince, isBeforeCommit } of this.#all) {
+      // After a rebalance, a member can still finish the records that it has already got.
+      const grace = next && Number.isFinite(unsavedSince) ? RESEND_SECONDS : 0;
       if (topic === partition.topic || sentAt < firstAt || madeAt > againAt + grace) continue;
       if (next && (next.batch.sentAt < againAt || next.watched.row === last.watched.row)) continue;
       // A service can copy the timestamp of its input, which is older than the first read.

@@ -59,7 +59,8 @@ function lastFaultOf(work: GroupWork, watch: GroupWatch): Pick<GroupStop, "at" |
   if (outage > Math.max(progress, commits?.lastSuccess ?? 0) && wasWorkingAt(outage))
     return { at: "outage", isCertain: isService };
   if (!isService) return { at: undefined, isCertain: false };
-  const isLast = (time: number): boolean => time >= work.lastOutput && wasWorkingAt(time);
+  const lastResult = commits?.pace.steps ? Math.min(work.lastOutput, progress) : work.lastOutput;
+  const isLast = (time: number): boolean => time >= lastResult && wasWorkingAt(time);
   const setback = lasting[0] ?? setbacks.find(({ time }) => isLast(time));
   return { at: setback ?? (isLast(outage) ? "outage" : undefined), isCertain: false };
 }
