@@ -258,6 +258,14 @@ describe("equal records", () => {
     expect(resultOf(report())).toEqual({ verdict: "passed", sent: 5, stored: 5 });
   });
 
+  test("with their own sequence numbers aren't the retry of a batch that comes again", () => {
+    const { connect, report } = scene(["Produce error=NOT_LEADER_OR_FOLLOWER times=1"]);
+    const shop = connect();
+    for (const sequence of [0, 1, 0, 1]) shop.send(["sum=3"], { ...inTransaction(sequence), timestamp: 1 });
+    shop.commitOffsets().end(true);
+    expect(resultOf(report())).toEqual({ verdict: "passed", sent: 2, stored: 2 });
+  });
+
   test("give no pass if a retry has other timestamps", () => {
     const { connect, report } = scene(["Produce disconnect after times=1"]);
     connect().send(["a", "a"]);

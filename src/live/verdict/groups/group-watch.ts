@@ -23,8 +23,8 @@ export interface Pass {
   time: number;
   /** Whether its client went back by itself, while all was well. */
   isSeek: boolean;
-  /** The offset of each group when it began, and when that group had last saved its work. */
-  commits: Map<string, { offset: number | undefined; savedAt: number }>;
+  /** The offset of each group when it began, when that group had last saved its work, and when it had asked for the offset. */
+  commits: Map<string, { offset: number | undefined; savedAt: number; askedAt: number }>;
 }
 
 /** The commits of a group in this test. */
@@ -168,11 +168,13 @@ export class GroupWatch {
     return new Map(
       entries.map((entry) => {
         const savedAt = this.#savedAt.get(this.#lastCommitter.get(entry) ?? client) ?? 0;
+        const askedAt = Math.max(entry.reported?.time ?? 0, entry.unset?.time ?? 0);
         const lastOfGroup = this.commits.get(entry.group)?.pace.last ?? 0;
         return [
           entry.group,
           {
             offset: entry.latest?.offset,
+            askedAt,
             savedAt: Math.max(Math.min(savedAt, lastOfGroup), this.#unheardSaveOf(entry)),
           },
         ];

@@ -13,6 +13,8 @@ interface Replay {
   againAt: number;
   /** Since when it hasn't saved its work. Infinite unless it went back to its commit. */
   unsavedSince: number;
+  /** When it went back. It can work on other partitions before it gets these records again. */
+  resumedAt: number;
   isBeforeCommit: boolean;
 }
 
@@ -73,7 +75,7 @@ export class Replays implements ReplayFinder {
     const topics = new Set<string>();
     let until = 0;
     for (const { model, sentAt } of batches.rows()) {
-      while (spans.length > 0 && spans.at(-1)!.unsavedSince <= sentAt) until = Math.max(until, spans.pop()!.againAt);
+      while (spans.length > 0 && spans.at(-1)!.unsavedSince <= sentAt) until = Math.max(until, spans.pop()!.resumedAt);
       const { partition, transaction, fate } = model.write;
       const isKept = !transaction || (transaction.state === "committed" && !model.trouble?.hasOffsets);
       if (sentAt < until && isKept && fate !== "not-stored") topics.add(partition.topic);
@@ -88,7 +90,7 @@ function* replaysIn({ passes, named, isMixed }: GroupInput, work: GroupWork): Ge
   let reached = 0;
   for (const pass of own) {
     const first = pass.start < reached ? own.find(({ start, end }) => start < pass.end && end > pass.start)! : pass;
-    const { offset = own[0]!.start, savedAt = 0 } = pass.commits.get(work.group) ?? {};
+    const { offset = own[0]!.start, savedAt = 0, askedAt = 0 } = pass.commits.get(work.group) ?? {};
     const isFromCommit = pass.run.start <= offset;
     reached = Math.max(reached, pass.end);
     if (first === pass || pass.isSeek || (isMixed && pass.run.start !== offset)) continue;
@@ -98,6 +100,7 @@ function* replaysIn({ passes, named, isMixed }: GroupInput, work: GroupWork): Ge
       topic: named.topic,
       firstAt: first.time,
       againAt: pass.time,
+      resumedAt: askedAt > unsavedSince ? askedAt : pass.time,
       unsavedSince,
       isBeforeCommit: pass.run.start < offset,
     };

@@ -37,6 +37,7 @@ function joinExact<Try extends RecordTry>(tries: readonly Try[]): SentRecord<Try
   const records: SentRecord<Try>[] = [];
   const bySequence = new Map<string | undefined, SentRecord<Try>>();
   const queues = new Map<string, FailedTry<Try>[]>();
+  const lastBySequence = new Map(tries.map((one) => [sequenceOf(one), one]));
   for (const next of tries) {
     const sequence = sequenceOf(next);
     const key = `${next.timestamp} ${next.batch.partition.name} ${next.batch.client.key}`;
@@ -46,7 +47,8 @@ function joinExact<Try extends RecordTry>(tries: readonly Try[]): SentRecord<Try
     if (known) known.tries.push(next);
     else records.push(record);
     if (sequence) bySequence.set(sequence, record);
-    if (isRecordConfirmed(next)) continue;
+    // If its sequence number comes again, that is its retry. An equal record in between is another one.
+    if (isRecordConfirmed(next) || (sequence && lastBySequence.get(sequence) !== next)) continue;
     queue.push({ failed: next, record });
     queues.set(key, queue);
   }
