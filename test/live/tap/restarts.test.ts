@@ -1,10 +1,10 @@
 import { expect } from "vitest";
-import { Program } from "../../../src/cli/commands/tap/program.ts";
+import { TappedProgram } from "../../../src/cli/commands/tap/program.ts";
 import { posixTest } from "../../posix.ts";
 
 async function startSleeper() {
   const notes: string[] = [];
-  const program = new Program(["sleep", "90"], (line) => notes.push(line));
+  const program = new TappedProgram(["sleep", "90"], (line) => notes.push(line));
   return { program, notes, ...(await program.start({})) };
 }
 

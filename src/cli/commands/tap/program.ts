@@ -9,7 +9,7 @@ const ECHO_MS = 500;
 const MAX_RESTARTS = 10;
 
 /** The program after `--`. It gets the tap's signals, and starts again after a rule has killed it. */
-export class Program {
+export class TappedProgram {
   readonly #command: readonly string[];
   readonly #note: (line: string) => void;
   #group: ProcessGroup | undefined;

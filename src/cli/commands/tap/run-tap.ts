@@ -9,7 +9,7 @@ import { openPayloads } from "../payloads/payload-options.ts";
 import { Announcer } from "./announcer.ts";
 import { createRecordingFile, fileView } from "./file-view.ts";
 import { giveVerdict } from "./final-verdict.ts";
-import { Program } from "./program.ts";
+import { TappedProgram } from "./program.ts";
 import { prepareReportFile } from "./report-file.ts";
 import { sparseWarnings } from "./sparse-warnings.ts";
 import { planOf, type TapFlags, tapOptionsOf } from "./tap-flags.ts";
@@ -40,7 +40,7 @@ export async function runTap(blocking: Terminal, flags: TapFlags, command: reado
   // The command keeps the time itself, from the start of the program.
   views.watch?.begin({ ...criteria, timeLimitMs: undefined });
   const note = (line: string): void => terminal.note(line);
-  const program = hasProgram ? new Program(command, note) : undefined;
+  const program = hasProgram ? new TappedProgram(command, note) : undefined;
   const options = {
     ...tapOptionsOf(flags),
     faults: rules,

@@ -1,4 +1,4 @@
-import type { Program } from "./program.ts";
+import type { TappedProgram } from "./program.ts";
 
 /** Why a tap has stopped. */
 export interface Stop {
@@ -10,7 +10,7 @@ export interface Stop {
 
 /** Waits for a program that has started, and ends it at the time limit. */
 export async function untilExit(
-  program: Program,
+  program: TappedProgram,
   exitCode: Promise<number>,
   limitMs: number | undefined,
 ): Promise<Stop> {

@@ -44,7 +44,7 @@ The exit code is the command's if that fails. Otherwise it is:
   0         passed
   3         records were lost, given up, written twice or
             reordered, an expectation failed, the time was up,
-            or a rule never hit
+            a group stopped at a fault, or a rule never hit
   1         the tap can't tell
 
 Examples:
