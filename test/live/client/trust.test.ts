@@ -138,10 +138,9 @@ test("the tap takes the addresses and TLS of a file, and ignores its login", asy
   using server = await startTlsServer();
   const settings = `bootstrap.servers=127.0.0.1:1,${server.to}\nsecurity.protocol=SASL_SSL\nconfig.providers=env
 sasl.jaas.config=\${env:KWIRE_UNSET}\n${trustStore("trust.jks")}\n${keyStore("client.p12")}`;
-  await using tap = await startTap({
-    ...tapOptionsOf({ config: file(settings), listen: "0", open: false }),
-    onWarning() {},
-  });
+  const { hasLogin, ...options } = tapOptionsOf({ config: file(settings), listen: "0", open: false });
+  await using tap = await startTap({ ...options, onWarning() {} });
+  expect(hasLogin).toBe(true);
   expect((await kwire(["send", "ListGroups", "0", "--to", tap.address])).code).toBe(0);
   expect(server.users).toEqual(["client"]);
   expect((await kwire(["tap"])).code).toBe(2);
