@@ -35,7 +35,10 @@ export class Upstream {
     return textOf(one) === textOf(other);
   }
 
-  /** @throws ConnectError */
+  /**
+   * @throws ConnectError
+   * @internal Its type needs @types/node.
+   */
   async connect(to: Endpoint, signal: AbortSignal): Promise<Socket> {
     const socket = await connect(to, { tls: this.tls, via: this.dialed(to), signal });
     if (this.#reached.size < MAX_REMEMBERED) this.#reached.add(to.text);
