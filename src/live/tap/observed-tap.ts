@@ -19,7 +19,7 @@ export interface ObservedTap extends Trial, AsyncDisposable {
 }
 
 /**
- * Starts a tap that passes its traffic to an observer.
+ * Starts a tap that passes its traffic to an observer. It only takes rules, so read a scenario with `readPlan` first.
  * @throws KwireError if an option or a rule is wrong, or a port is in use
  */
 export async function startObservedTap(

@@ -19,7 +19,7 @@ export class SnugCopies {
   }
 
   giveBack({ buffer }: Uint8Array): void {
-    // Nobody may need these sizes any more.
+    // Blocks of sizes that no longer occur would pile up.
     if (this.#freeBytes > MAX_FREE_BYTES) {
       this.#free.clear();
       this.#freeBytes = 0;

@@ -57,7 +57,7 @@ export async function startTap(options: TapOptions): Promise<Tap> {
   if (views) await loadCodecs();
   views?.watch.begin(criteria);
   const observer = views && observeEvents([views.watch, views.recent], names, false);
-  const tap = await startObservedTap({ ...options, faults: rules, scenario: undefined }, observer);
+  const tap = await startObservedTap({ ...options, faults: rules }, observer);
   const watched = (): NonNullable<typeof views> => {
     if (views) return views;
     throw new KwireError("this tap doesn't watch its traffic: leave out watch: false", { code: "usage" });

@@ -4,7 +4,7 @@ import { isIP, type Socket } from "node:net";
 import { KwireError } from "../../core/error/index.ts";
 import { counted } from "../../core/text/index.ts";
 import { type Endpoint, endpointOf } from "../../traffic/capture/index.ts";
-import { type ArmedRule, Injector, RuleBook, readScenario } from "../faults/index.ts";
+import { type ArmedRule, Injector, RuleBook } from "../faults/index.ts";
 import { ConnectError, contextOf, isLoopback, isWildcard, parseAddress, plainAddress } from "../net/index.ts";
 import { nodeIdOf } from "./addresses.ts";
 import { ClientSecurity } from "./client-security.ts";
@@ -53,7 +53,7 @@ export class TapServer {
 
   /** @throws KwireError if an option is wrong */
   constructor(options: TapOptions & ProgramOptions, observer: TapObserver | undefined) {
-    const { listen = "0", advertise, listenTls, faults = [], scenario, seed } = options;
+    const { listen = "0", advertise, listenTls, faults = [], seed } = options;
     this.#options = options;
     this.#observer = observer;
     this.#upstream = new Upstream(options);
@@ -67,7 +67,7 @@ export class TapServer {
     this.security = new ClientSecurity(listenTls !== undefined, options.hasLogin);
     this.faults = new RuleBook(seed, options.killProgram !== undefined);
     this.#injector = new Injector(this.faults);
-    for (const rule of [...(scenario === undefined ? [] : readScenario(scenario)), ...faults]) this.faults.add(rule);
+    for (const rule of faults) this.faults.add(rule);
     this.#warn = options.onWarning ?? ((line) => console.warn(`kwire tap: ${line.replace(/\p{Cc}/gu, "?")}`));
     this.#ports = new Ports({
       host: this.#listen.address,

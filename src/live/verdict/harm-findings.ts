@@ -21,7 +21,7 @@ import type { Evidence } from "./remarks.ts";
 const RESEND_FIX =
   "Wait for the producer's own result before you send a record again. If you write what you consume, commit its offsets in a transaction.";
 const REPLAY_FIX =
-  "For exactly once, commit the offsets of the input in the same transaction as the output. At least once needs --allow duplicates.";
+  "For exactly once, commit the offsets of the input in the same transaction as the output. If duplicates are acceptable, add --allow duplicates.";
 const MAX_FINDINGS = 20;
 
 type Described = Harm | "unconfirmed" | "torn";

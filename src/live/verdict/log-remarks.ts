@@ -22,7 +22,7 @@ export function* logRemarks(evidence: Evidence): Generator<Remark> {
       );
       yield [
         "limit",
-        `The log of ${topics}, so the verdict rests on the wire alone there. It can't be read: ${problem}.`,
+        `The log of ${topics} can't be read: ${problem}. For those records, the verdict rests on the wire alone.`,
       ];
     }
     for (const topic of log.doubted)

@@ -40,7 +40,7 @@ function* sparedProducers(rules: readonly ArmedRule[], { history }: TestRun): Ge
   if (names.length > 0) yield ["limit", `What ${named("client", names)} would do after a fault: no rule hit there.`];
 }
 
-/** So can a test's own consumer. A tester who writes a rule may aim it at that one, but a scenario is for the service. */
+/** A test's own consumer can take all hits of a scenario. A tester's own rules may aim at that consumer, so they aren't checked. */
 function* sparedServices(
   rules: readonly ArmedRule[],
   { groups, consumers: { targets }, history }: Evidence,

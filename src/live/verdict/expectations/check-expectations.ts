@@ -7,7 +7,7 @@ import { type Expectation, patternsOf, type Range } from "../plan/expectation.ts
 import { fitsAny, unusedName } from "../plan/name-patterns.ts";
 import type { Evidence } from "../remarks.ts";
 import type { TapReport } from "../tap-report.ts";
-import { counted, eachByCount, eachByKey, type Result } from "./each.ts";
+import { countWithCopies, eachByCount, eachByKey, type Result } from "./each.ts";
 import { lagStartOf, namesIn, readStartOf, topicsOfGroup } from "./expected-ranges.ts";
 import { type LogPart, RunRecords } from "./run-records.ts";
 
@@ -82,13 +82,16 @@ function checkCount(records: RunRecords, [lowest, highest]: Range, { criteria, r
   if (records.hasGaps) return REMOVED;
   const detail =
     records.count > 0
-      ? `The log has ${counted(records, "record")} from this run.`
+      ? `The log has ${countWithCopies(records, "record")} from this run.`
       : "No record was stored there through the tap.";
   if (records.distinctCount < lowest) return ["failed", detail];
   if (!criteria.allowed.has("writtenTwice")) return [records.count > highest ? "failed" : "passed", detail];
   if (records.distinctCount <= highest) return ["passed", detail];
   return replays.hasAny
-    ? ["unknown", `${detail} A group read again, so some may be duplicates that differ.`]
+    ? [
+        "unknown",
+        `${detail} A group read its input again, so the extra records may be duplicates with new IDs or times.`,
+      ]
     : ["failed", detail];
 }
 

@@ -57,23 +57,23 @@ export function eachByKey(inputs: RunRecords, outputs: RunRecords, allowsDuplica
   const wrong = allowsDuplicates ? surplus.filter((key) => countIn(inputKeys, key) === 0) : surplus;
   if (wrong.length > 0) {
     const place = outputs.placeOf((key) => countIn(wrong, key) > 0);
-    return ["failed", `${tooMany(wrong.length)} The output at ${place} has such a key. ${totals}`];
+    return ["failed", `${tooMany(wrong.length)} The key at ${place} has more outputs than inputs. ${totals}`];
   }
   if (surplus.some((key) => countIn(distinctInputs, key) > 1))
     return [
       "unknown",
       `${totals} Several inputs share a key, so a repeated output can hide a missing one. Give each input its own key.`,
     ];
-  const extra = `Among them, ${amountOf(surplus.length, "output")} with a repeated key counted as allowed duplicates.`;
+  const extra = `You allow duplicates, so kwire accepts ${amountOf(surplus.length, "extra output")} with a repeated key.`;
   return ["passed", surplus.length > 0 ? `${totals} ${extra}` : totals];
 }
 
 function totalsOf(inputs: RunRecords, outputs: RunRecords): string {
-  return `The log has ${counted(inputs, "input")} and ${counted(outputs, "output")}.`;
+  return `The log has ${countWithCopies(inputs, "input")} and ${countWithCopies(outputs, "output")}.`;
 }
 
 /** `135 outputs (15 of them extra copies)`. */
-export function counted({ count, copyCount }: RunRecords, noun: string): string {
+export function countWithCopies({ count, copyCount }: RunRecords, noun: string): string {
   const copies = copyCount === 1 ? "1 of them an extra copy" : `${amount(copyCount)} of them extra copies`;
   return copyCount > 0 ? `${amountOf(count, noun)} (${copies})` : amountOf(count, noun);
 }

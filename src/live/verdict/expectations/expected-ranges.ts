@@ -42,7 +42,7 @@ export function wantExpectedTopics(copy: LogCopy, run: TestRun): void {
   const names = [
     ...namesIn(run).topics.filter((topic) => fitsAny(topic, patterns)),
     // A topic for dead letters may exist without any traffic.
-    ...patterns.filter((pattern) => pattern && !pattern.includes("*")),
+    ...patterns.filter((pattern) => !pattern.includes("*")),
     ...expectedGroupsOf(run).flatMap((group) => topicsOfGroup(group, run)),
   ];
   for (const name of names) copy.topicOf(name);

@@ -57,7 +57,10 @@ function* inputRemarks(
     yield ["doubt", `${capital(group)} stopped with ${rest}, ${occasionOf(stop.at, ledger)}. ${advice}`];
   } else {
     yield ["checked", `${capital(group)} read a part of its input.`];
-    yield ["limit", `Whether ${group} should have read more: it has ${rest}. Expect a lag of 0 to check that.`];
+    yield [
+      "limit",
+      `Whether ${group} should have read more: it has ${rest}. To check that, add an expectation for its lag.`,
+    ];
   }
 }
 
@@ -93,7 +96,7 @@ function* outputRemarks(work: GroupWork, evidence: Evidence): Generator<Remark> 
   if (outputs.length < work.outputs.length)
     return yield [
       "limit",
-      `Whether ${named("topic", outputs)} got the right number of records: no expectation says so.`,
+      `Whether ${named("topic", outputs)} got the right number of records: no expectation covers that.`,
     ];
   const advice = `Add an expectation such as "each ${work.topics[0]} -> ${outputs[0]}".`;
   if (!criteria.allowed.has("writtenTwice") && mayHaveWorkedTwice(work, evidence))

@@ -43,23 +43,31 @@ export interface Setback {
   work: "start" | "commit" | "membership" | "fetch" | "write";
   client: SeenClient;
   time: number;
-  exchange: Pick<Exchange, "number" | "apiName" | "groups" | "topics" | "errors" | "injected">;
+  exchange: Pick<Exchange, "apiName" | "groups" | "topics" | "errors">;
   /** Whether that work has succeeded since. */
   isRecovered: boolean;
 }
 
 const WORK: Readonly<Record<string, Setback["work"]>> = {
-  ...{ OffsetCommit: "commit", TxnOffsetCommit: "commit", AddOffsetsToTxn: "commit" },
-  ...{ Heartbeat: "membership", JoinGroup: "membership", SyncGroup: "membership" },
-  ...{ ConsumerGroupHeartbeat: "membership", StreamsGroupHeartbeat: "membership" },
-  ...{ FindCoordinator: "start", OffsetFetch: "start" },
-  ...{ Fetch: "fetch", Produce: "write", EndTxn: "write" },
+  OffsetCommit: "commit",
+  TxnOffsetCommit: "commit",
+  AddOffsetsToTxn: "commit",
+  Heartbeat: "membership",
+  JoinGroup: "membership",
+  SyncGroup: "membership",
+  ConsumerGroupHeartbeat: "membership",
+  StreamsGroupHeartbeat: "membership",
+  FindCoordinator: "start",
+  OffsetFetch: "start",
+  Fetch: "fetch",
+  Produce: "write",
+  EndTxn: "write",
 };
 const MAX_ENTRIES = 20_000;
 const MAX_PASSES = 50_000;
 const MAX_NAMES = 20;
 
-/** Notes what consumers fetch and commit in one test, and what fails them. The ledger has the same for all tests together. */
+/** Notes what consumers fetch and commit in one test, and which of their requests fail. The ledger has the same for all tests together. */
 export class GroupWatch {
   readonly passes: Map<PartitionReader, Pass[]> = new Map();
   readonly commits: BoundedMap<string, GroupCommits> = new BoundedMap(MAX_ENTRIES);
@@ -131,8 +139,7 @@ export class GroupWatch {
     const known = this.setbacks.get(client, key);
     if (isSuccess && known && startOf(exchange) >= known.time) known.isRecovered = true;
     if (isSuccess || !isSetback(work, exchange)) return;
-    const { number, topics } = exchange;
-    const facts = { number, apiName, groups, topics: topics.slice(0, MAX_NAMES), errors: errors.slice(0, 1), injected };
+    const facts = { apiName, groups, topics: exchange.topics.slice(0, MAX_NAMES), errors: errors.slice(0, 1) };
     const setback = { work, client, time: timeOf(exchange), exchange: facts, isRecovered: false };
     Object.assign(
       this.setbacks.at(client, key, () => setback),

@@ -1,11 +1,9 @@
 import { BATCH, readAttributes } from "../../../core/records/index.ts";
 import { type BatchHead, batchHeadAt, isAbortMarker } from "../../../traffic/ledger/index.ts";
 import { Column, firstAtLeast } from "../records/column.ts";
-import { contentOf, keyOf, openBatch } from "../records/contents.ts";
+import { contentOf, keyOf, MAX_BATCH_RECORDS, openBatch } from "../records/contents.ts";
 
 const STATES = ["stored", "aborted", "open"] as const;
-/** A header can claim any count. */
-const MAX_UNOPENED_RECORDS = 300_000;
 
 /** Stands for the key and the content of a record in a batch that can't be opened. */
 export const UNOPENED = -1;
@@ -134,8 +132,7 @@ export class PartitionLog {
       const key = needsKeys ? keyOf(view, record) : 0;
       push(record.offsetDelta, Number(record.timestampDelta), contentOf(view, record), key);
     });
-    for (let i = this.length - start; i < Math.min(head.count, MAX_UNOPENED_RECORDS); i++)
-      push(i, 0, UNOPENED, UNOPENED);
+    for (let i = this.length - start; i < Math.min(head.count, MAX_BATCH_RECORDS); i++) push(i, 0, UNOPENED, UNOPENED);
     this.hasAppendTime ||= isAppendTime;
     if (!isTransactional || this.length === start) return;
     if (!this.#open.has(producerId)) this.#open.set(producerId, []);

@@ -1,6 +1,6 @@
 import type { PartitionLog } from "./partition-log.ts";
 
-/** Finds records of a log by their content and timestamp, and gives out each once. A `Map` would take ten times the memory. */
+/** Finds records of a log by their content and timestamp, and gives out each once. It needs 8 bytes for each record. */
 export class Unclaimed {
   readonly #log: PartitionLog;
   /** A list of rows for each bucket. The first half has each row's successor, and the second the start of each list. */

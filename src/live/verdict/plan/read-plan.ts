@@ -78,7 +78,7 @@ export function isJudged(topic: string, { topics, expectations }: Criteria): boo
  * Reads `5m`, `60s` or `500ms`, and returns milliseconds.
  * @throws KwireError `usage`
  */
-export function parseTimeLimit(text: string, location = "time-limit"): number {
+export function parseTimeLimit(text: string, location: string): number {
   const minutes = Number(/^(\d+)m(?:in)?$/.exec(text)?.[1] ?? 0);
   const ms = text.endsWith("s") ? (parseDuration(text) ?? 0) : 60_000 * minutes;
   return ms >= 1 && ms <= MAX_MS ? ms : refuse(`expected a time such as 60s, got ${JSON.stringify(text)}`, location);

@@ -3,6 +3,8 @@ import { KwireError } from "../../../core/error/index.ts";
 import { BATCH_HEADER_SIZE, type RecordParts, visitRecordParts } from "../../../core/records/index.ts";
 
 const MAX_INFLATED_BYTES = 1 << 23;
+/** A header can claim any count. */
+export const MAX_BATCH_RECORDS = 300_000;
 const { imul } = Math;
 
 /** Whether the records of a batch could be read. */
@@ -36,7 +38,7 @@ export function standInOf(batch: Uint8Array): number {
 
 /**
  * Hashes bytes to 52 bits, with two lanes in the manner of MurmurHash3. A CRC of 32 bits has collisions among a million
- * records, and a native call for each record costs more than forwarding it.
+ * records.
  */
 function hashOf(view: DataView, start: number, end: number): number {
   let low = end - start;

@@ -1,6 +1,6 @@
 import { PairMap } from "../../../core/collections/index.ts";
 import type { Partition, SeenClient, WriteTry } from "../../../traffic/ledger/index.ts";
-import { contentOf, type Opening, openBatch, standInOf } from "./contents.ts";
+import { contentOf, MAX_BATCH_RECORDS, type Opening, openBatch, standInOf } from "./contents.ts";
 import { TryOutcomes } from "./outcomes.ts";
 import { RecordTable } from "./record-table.ts";
 import type { ReplayFinder } from "./repeats.ts";
@@ -14,13 +14,11 @@ const MAX_BYTES = 1 << 26;
 const MAX_WRITERS = 20_000;
 const MAX_COMPRESSED_BYTES = 1 << 23;
 const MAX_COMPRESSED_BATCHES = 5000;
-/** A header can claim any count. */
-const MAX_BATCH_RECORDS = 300_000;
 
 /** The records of one test. While traffic runs, it only hashes them. They are compared when somebody asks. */
 export class RecordHistory {
   readonly batches: SentBatches = new SentBatches();
-  /** Has what is left of the batches that there was no room for. */
+  /** The totals and the unfinished records of the batches that it had to forget. */
   readonly table: RecordTable = new RecordTable();
   /** The first try of each client in each partition. */
   readonly writers: PairMap<Partition, SeenClient, WriteTry> = new PairMap(MAX_WRITERS);

@@ -11,7 +11,7 @@ import type { WatchedBatch, WatchedTry } from "./watched-try.ts";
 interface Sifting {
   end: number;
   outcomes: TryOutcomes;
-  /** Whether to look for equal records that were confirmed. That takes most of the time. */
+  /** Whether to look for equal records that were confirmed. That needs a sort of all hashes. */
   seeksRepeats: boolean;
 }
 
@@ -64,7 +64,7 @@ export function sift(batches: SentBatches, table: RecordTable, sifting: Sifting)
 }
 
 function isDone(batch: WatchedBatch): boolean {
-  return isSmooth(batch) && (batch.write.transaction?.isConfirmed ?? true);
+  return isSmooth(batch) && isRecordConfirmed({ batch: batch.write });
 }
 
 /** Knows which contents have had trouble, and which come several times. A key is a content plus its topic's salt. */
@@ -119,7 +119,7 @@ function hasMoreThan(count: number, key: number, sorted: Float64Array): boolean 
 
 /** After a failed try, the table needs the next ordinary record of each connection. It shows whether the retry was overtaken. */
 class Witnesses {
-  /** Both have rows. */
+  /** The values of both maps are row numbers. */
   readonly #lastFailure = new Map<Partition, number>();
   readonly #lastWitness = new Map<WatchedBatch, number>();
 
