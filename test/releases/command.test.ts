@@ -22,9 +22,9 @@ const program = await createProgram(
   undefined,
 );
 
-test("the first four releases are recorded", () => {
+test("the first five releases are recorded", () => {
   expect(readReleases().map(([name]) => name)).toEqual(
-    expect.arrayContaining(["995ee40", "e8d0598", "0.2.0", "0.3.0"]),
+    expect.arrayContaining(["995ee40", "e8d0598", "0.2.0", "0.3.0", "0.4.0"]),
   );
 });
 

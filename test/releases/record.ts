@@ -1,5 +1,5 @@
 // `npm run record-release -- NAME [CHECKOUT]`: records what a release offers in `data/NAME.json.gz`, and its results
-// in `data/NAME/results.json.gz`. The tests in this folder then hold every later version to it.
+// and IDs in `data/NAME/`. The tests in this folder then hold every later version to it.
 // Run `npm run build` in the checkout first.
 // Programs in `data/NAME/` are recorded with the examples.
 import { execFileSync, spawnSync } from "node:child_process";
@@ -9,6 +9,7 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { declaredExports } from "./declared-exports.ts";
 import { LINKS, MESSAGES, SHAPES, USES_GENERATED } from "./probes.ts";
+import { recordIds } from "./record-ids.ts";
 import { recordResults } from "./record-results.ts";
 import { type Release, recordOnce, writeProject } from "./release.ts";
 import { shapeOf } from "./shapes.ts";
@@ -134,3 +135,6 @@ async function recordRelease(): Promise<Release> {
 
 await recordOnce(name, recordRelease);
 await recordOnce(`${name}/results`, () => recordResults(join(root, manifest.bin.kwire)));
+await recordOnce(`${name}/ids`, () =>
+  recordIds(root, async (args) => ({ code: 0, stdout: await kwire(args) }), require(manifest.name)),
+);

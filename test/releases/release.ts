@@ -26,6 +26,15 @@ export interface Results {
   live: Record<string, unknown>;
 }
 
+/** The scenarios and IDs of a release. Releases before 0.3.0 have no such recording. */
+export interface Ids {
+  /** The text of each file in `scenarios/`. */
+  scenarios: Record<string, string>;
+  lists: Record<"situations" | "findings" | "gotchas" | "checks", string[]>;
+  /** By error code or message: the ID of its situation, then its variant if it has one. */
+  situations: Record<string, string[]>;
+}
+
 /** An exported name. */
 export interface Export {
   isType: boolean;
@@ -54,13 +63,13 @@ export function readReleases(): [string, Release][] {
   });
 }
 
-/** Reads `NAME` or `NAME/results`. */
-export function readRecording<Content extends Release | Results>(name: string): Content {
+/** Reads `NAME`, `NAME/results` or `NAME/ids`. */
+export function readRecording<Content extends Release | Results | Ids>(name: string): Content {
   return JSON.parse(gunzipSync(readFileSync(join(DATA, name + ENDING))).toString());
 }
 
 /** Writes a recording unless it exists, because a promise isn't rewritten. */
-export async function recordOnce(name: string, record: () => Promise<Release | Results>): Promise<void> {
+export async function recordOnce(name: string, record: () => Promise<Release | Results | Ids>): Promise<void> {
   const file = join(DATA, name + ENDING);
   if (existsSync(file)) return console.log(`Kept test/releases/data/${name}${ENDING}`);
   mkdirSync(dirname(file), { recursive: true });

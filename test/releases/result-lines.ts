@@ -113,6 +113,8 @@ const CAPTURES = [
   "capture IN/tap-duplicates.pcapng.gz --ndjson --records",
   "capture IN/tap-faults.pcapng.gz --ndjson --records",
   "capture IN/tap-faults.pcapng.gz --errors | rows",
+  "capture IN/probe-stuck-group.pcap.gz --ndjson",
+  `${ORDERS} --partition 0 --offset 1-2 --json`,
   "capture IN/no-such.pcap",
   `capture ${SEGMENT}.log`,
 ];
@@ -151,6 +153,9 @@ const DIAGNOSES = [
   "diagnose IN/tap-duplicates.pcapng.gz --topic orders --json",
   "diagnose IN/tap-duplicates.pcapng.gz --topic ordrs --json",
   "diagnose IN/healthy-quiet.pcap.gz --errors --json",
+  "diagnose IN/probe-stuck-group.pcap.gz --json",
+  "diagnose IN/probe-scenes.pcapng.gz --json",
+  "diagnose IN/probe-scenes.pcapng.gz --group slow-classic --json",
 ];
 
 const LOGS = [
@@ -162,6 +167,7 @@ const LOGS = [
   `log ${SEGMENT}.log --ndjson --records`,
   `log ${SEGMENT}.log --offset 3-6 --ndjson --records`,
   `log ${SEGMENT}.log --key key-1 --key key-2 --ndjson --records`,
+  `log ${SEGMENT}.log --contains 1 --ndjson --records`,
   `log ${SEGMENT}.log --tree 3 | tree`,
   `log ${SEGMENT}.index --ndjson`,
   `log ${SEGMENT}.txnindex --ndjson`,

@@ -11,6 +11,7 @@ import { INPUTS } from "./release.ts";
 const PROGRAMS: Record<string, string[]> = {
   /** Sends one record until a broker confirms it. */
   PRODUCER: [process.execPath, join(import.meta.dirname, "../live/tap/producer.ts")],
+  ADMIN: [process.execPath, join(import.meta.dirname, "../live/tap/admin.ts")],
   IDLE: [process.execPath, "-e", ""],
   FAILING: [process.execPath, "-e", "process.exit(9)"],
 };
@@ -25,6 +26,10 @@ const LINES = [
   "--fault 'Produce error=REQUEST_TIMED_OUT times=1' -- PRODUCER",
   "--scenario broker-restart --scenario flaky-network --scenario moved-coordinator -- IDLE",
   "--scenario leader-change -- FAILING",
+  "--scenario IN/expectations.rules -- PRODUCER",
+  "--expect 'count orders >= 2' --expect 'each orders -> invoices by key' --expect 'lag billing = 0' -- PRODUCER",
+  "--fault 'Metadata delay=1ms times=1' -- ADMIN",
+  "-- ADMIN",
 ];
 
 /** Keys of a report whose values differ from run to run. Only their types are results. */
