@@ -1,6 +1,6 @@
 // `node bench/cuts.ts [PATTERN] [--seeds N] [--kind TEXT] [--show]`: diagnoses cut variants of the recordings whose name
 // matches: a late start, an early end, one host, one broker, and lost packets. It prints each wrong problem, each problem
-// that the two cuts of docs/diagnose.md lose, and how many problems stay. `--kind` picks cuts by their kind or title, and
+// that the two cuts of bench/README.md lose, and how many problems stay. `--kind` picks cuts by their kind or title, and
 // `--show` prints all their findings.
 import { parseArgs } from "node:util";
 import { CutRecording, FEW_LOST, FILES, LATE } from "../test/traffic/diagnosis/cuts.ts";

@@ -1,6 +1,8 @@
-// `node --expose-gc bench/memory.ts`: the memory of a decoded message beside that of the same objects written by hand: made
+// `npm run bench -- memory`: the memory of a decoded message beside that of the same objects written by hand: made
 // anew, property for property, with strings and numbers of their own.
 
+import { setFlagsFromString } from "node:v8";
+import { runInNewContext } from "node:vm";
 import { defaultCatalog } from "../src/core/catalog/index.ts";
 import { compile } from "../src/core/codec/index.ts";
 import { largeMessages } from "./large-messages.ts";
@@ -8,8 +10,8 @@ import { largeMessages } from "./large-messages.ts";
 const PARTITIONS = 1_000;
 const COPIES = 40;
 const ROUNDS = 5;
-const { gc } = globalThis;
-if (!gc) throw new Error("run it with --expose-gc");
+setFlagsFromString("--expose-gc");
+const gc: () => void = runInNewContext("gc");
 const catalog = defaultCatalog();
 /** What makes an object of some keys by one literal, as a programmer would. */
 const literals = new Map<string, (values: unknown[]) => unknown>();
@@ -39,7 +41,7 @@ function held(make: () => unknown): number {
 }
 
 function inUse(): number {
-  gc!();
+  gc();
   const { heapUsed, external } = process.memoryUsage();
   return heapUsed + external;
 }

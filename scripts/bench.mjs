@@ -7,7 +7,7 @@ import { run } from "./lib/run.mjs";
 
 const [wanted, ...options] = process.argv.slice(2);
 if (wanted !== undefined && !existsSync(`${ROOT}bench/${wanted}.ts`)) {
-  console.error(`npm run bench: there is no bench/${wanted}.ts. docs/performance.md lists the benchmarks.`);
+  console.error(`npm run bench: there is no bench/${wanted}.ts. bench/README.md lists the benchmarks.`);
   process.exit(2);
 }
 await ensureInstalled();

@@ -5,6 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { GROUPS, PAGES } from "../site/src/manual/contents.ts";
 import { readScenario } from "../src/live/faults/index.ts";
 import { runPipeline } from "./cli/pipeline.ts";
 import { kwire } from "./cli/run.ts";
@@ -13,10 +14,8 @@ import { posixTest } from "./posix.ts";
 
 const ROOT = fileURLToPath(new URL("../", import.meta.url));
 const read = (file: string): string => readFileSync(ROOT + file, "utf8");
-const pages = readdirSync(`${ROOT}docs`)
-  .filter((file) => file.endsWith(".md"))
-  .map((file) => `docs/${file}`);
-const manual = ["README.md", ...pages].map(read).join("\n");
+const files = PAGES.map(({ file }) => file).filter((file) => file !== "CHANGELOG.md");
+const manual = ["README.md", ...files].map(read).join("\n");
 const directory = mkdtempSync(join(tmpdir(), "kwire-manual-"));
 
 function blocks(language: string, text = manual): string[] {
@@ -39,16 +38,28 @@ afterAll(() => {
   rmSync(directory, { recursive: true, force: true });
 });
 
-test("the README's table has every page, so the site has it too", () => {
-  const listed = [...read("README.md").matchAll(/^\| \[[^\]]+\]\((docs\/[\w-]+\.md)\) \|/gm)].map(([, file]) => file);
-  expect(listed.sort()).toEqual(pages.toSorted());
+test("the site has every page of docs/", () => {
+  const written = readdirSync(`${ROOT}docs`).filter((name) => name.endsWith(".md"));
+  expect(files.filter((file) => file.startsWith("docs/")).sort()).toEqual(written.map((name) => `docs/${name}`).sort());
 });
 
-test("the page on the command names every sub-command", async () => {
+test.each(GROUPS)("the README has the group $title with its pages", ({ title, pages }) => {
+  const section = read("README.md")
+    .split("\n## ")
+    .find((text) => text.startsWith(title));
+  expect(section).toContain(pages.map(({ name, file }) => `[${name}](${file})`).join(" ·\n"));
+});
+
+test("only one page gives exit codes, apart from changes between releases", () => {
+  const current = files.filter((file) => file.startsWith("docs/") && file !== "docs/upgrading.md");
+  expect(current.filter((file) => /exits? (?:code is |code |with )\d/.test(read(file)))).toEqual(["docs/terms.md"]);
+});
+
+test("the manual shows every sub-command", async () => {
   const list = (await kwire(["--help"])).stdout.split("Examples:")[0]!;
   const names = list.match(/(?<=^ {2})\w+/gm)!;
   expect(names).toHaveLength(21);
-  expect(names.filter((name) => !read("docs/command.md").includes(`\`${name}`))).toEqual(["help"]);
+  expect(names.filter((name) => !manual.includes(`kwire ${name}`))).toEqual(["help"]);
 });
 
 test.each(blocks("sh").flatMap((block) => block.trim().split("\n")))("%s", async (command) => {
@@ -103,8 +114,8 @@ test("the manual has no other blocks", () => {
   );
 });
 
-test("the README's figures are those of docs/performance.md", () => {
-  const rows = [...read("docs/performance.md").matchAll(/^\| `table`, [^|]+\| ([\d.]+) .*\| (\d+) MB \|$/gm)];
+test("the README's figures are those of bench/README.md", () => {
+  const rows = [...read("bench/README.md").matchAll(/^\| `table`, [^|]+\| ([\d.]+) .*\| (\d+) MB \|$/gm)];
   const ratios = rows.map(([, ratio]) => Number(ratio));
   const memory = Math.max(...rows.map(([, , megabytes]) => Number(megabytes)));
   expect(read("README.md")).toContain(
@@ -113,6 +124,8 @@ test("the README's figures are those of docs/performance.md", () => {
 });
 
 test("the benchmarks that the manual names exist", () => {
+  const names = manual.match(/(?<=npm run bench -- )[a-z][\w-]*/g)!;
+  expect(names.filter((name) => !existsSync(`${ROOT}bench/${name}.ts`))).toEqual([]);
   expect(manual.match(/bench\/[\w/-]+\.\w+/g)!.filter((file) => !existsSync(ROOT + file))).toEqual([]);
 });
 

@@ -25,6 +25,7 @@ import { examples } from "../src/lib/library/examples.ts";
 import { type PageModel, pages } from "../src/lib/page-model.ts";
 import { realistic } from "../src/lib/realistic.ts";
 import { redirects } from "../src/lib/redirects.ts";
+import { FORMERLY_LINKED_FILES } from "../src/manual/moved.ts";
 import { manual } from "../src/manual/pages.ts";
 import { publishedName } from "../src/manual/render-page.ts";
 import { writePreviews } from "../src/previews/write-previews.ts";
@@ -51,7 +52,7 @@ for (const { folder, html } of redirects) {
 }
 // Pages can only link to their preview if the address of the site is known.
 if (process.env.KWIRE_URL) await writePreviews(DIST);
-for (const file of manual.flatMap(({ files }) => files))
+for (const file of [...manual.flatMap(({ files }) => files), ...FORMERLY_LINKED_FILES])
   cpSync(new URL(`../../${file}`, import.meta.url), new URL(`docs/files/${publishedName(file)}`, DIST));
 writeFileSync(new URL("llms.txt", DIST), llms());
 writeFileSync(new URL("catalog.json", DIST), JSON.stringify(catalogObject(catalog)));

@@ -65,7 +65,7 @@ test("kwire misses no damage that Kafka's recovery, its readers or its dump tool
 });
 
 // With KWIRE_FUZZ_SEED, only this test should fail.
-test("the verdicts by kind of file, which docs/log-files.md sums up", () => {
+test("the verdicts by kind of file, which bench/README.md sums up", () => {
   const rows = ENDINGS.map((ending) => {
     const own = cases.filter(({ name, way }) => way && name.endsWith(ending));
     const count = (isFound: boolean, verdict: Case["own"]) =>

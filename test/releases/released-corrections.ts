@@ -19,7 +19,7 @@ export const RELEASED_CORRECTIONS: Correction[] = [
   {
     since: "0.3.0",
     area: "`tap`",
-    now: "`startTap` keeps the last 10,000 exchanges or 64 MiB, with their passwords, and takes [more CPU time](performance.md#the-tap). Pass `watch: false` to turn that off.",
+    now: "`startTap` keeps the last 10,000 exchanges or 64 MiB, with their passwords, and takes [more CPU time](../bench/README.md#the-tap). Pass `watch: false` to turn that off.",
     reason: "`report()` and `exchanges()` need them.",
     covers: [],
   },

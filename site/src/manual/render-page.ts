@@ -1,11 +1,12 @@
 import { posix } from "node:path";
-import { Marked } from "marked";
+import { Marked, type Parser, type Tokens } from "marked";
 import { gfmHeadingId } from "marked-gfm-heading-id";
 import { escapeHtml } from "../lib/html.ts";
 import { codeHtml } from "../lib/library/code-html.ts";
 import { examples } from "../lib/library/examples.ts";
+import { PAGES } from "./contents.ts";
 
-/** A Markdown file of `docs/` as a page. */
+/** A Markdown file as a page. */
 export interface RenderedPage {
   /** Everything after the title. */
   html: string;
@@ -15,7 +16,7 @@ export interface RenderedPage {
   files: string[];
 }
 
-/** A file of `docs/` links to a page that only the site has by its address in `kwire serve`. */
+/** A Markdown file links to a page that only the site has by its address in `kwire serve`. */
 const SERVED_SITE = "http://127.0.0.1:4321/";
 
 /** Returns the address of a linked file below `docs/files/`. As `.txt`, browsers show source code instead of saving it. */
@@ -24,15 +25,17 @@ export function publishedName(file: string): string {
 }
 
 /**
- * Renders a file of `docs/`, and points its links to the site.
+ * Renders Markdown, and points its links to the site.
+ * @param source the path of its file in the repository
  * @param root the way from the page to the site's root
  */
-export function renderPage(markdown: string, root: string): RenderedPage {
+export function renderPage(markdown: string, source: string, root: string): RenderedPage {
   const files: string[] = [];
   const addressOf = (href: string): string => {
     const [path, hash = ""] = href.split(/(?=#)/);
-    const file = posix.join("docs", path!);
-    if (/^docs\/[\w-]+\.md$/.test(file)) return `${file.slice(0, -3)}/${hash}`;
+    const file = posix.join(posix.dirname(source), path!);
+    const page = PAGES.find((listed) => listed.file === file);
+    if (page) return `docs/${page.slug}/${hash}`;
     const example = examples.find(({ id }) => file === `examples/${id}.ts`);
     if (example) return `library/${example.entry}/#example-${example.id}`;
     files.push(file);
@@ -45,17 +48,42 @@ export function renderPage(markdown: string, root: string): RenderedPage {
       else if (!/^(?:\w+:|#)/.test(token.href)) token.href = root + addressOf(token.href);
     },
     renderer: {
-      code: ({ text, lang }) =>
-        `<pre class="code ts" tabindex="0"><code>${lang === "ts" ? codeHtml(text) : escapeHtml(text)}</code></pre>\n`,
+      code: renderCode,
+      table(table) {
+        return renderTable(table, this.parser);
+      },
       html: ({ text }) => escapeHtml(text),
     },
   });
-  const html = marked.parse(markdown, { async: false }).replaceAll("<table>", '<table class="stack">');
+  const html = marked.parse(markdown, { async: false });
   const sections = html.split(/(?=<h2 )/).map((section) => {
     const [heading, id, title] = /^<h\d id="([^"]*)">(.*)/.exec(section)!;
     return { id: id!, title: textOf(title!), text: textOf(section.slice(heading.length)) };
   });
   return { html: html.replace(/^<h1.*/, ""), sections, files };
+}
+
+/** The Copy button takes the `code` element. So in a `console` block, that has the command without its output. */
+function renderCode({ text, lang }: Tokens.Code): string {
+  const html = lang === "ts" ? codeHtml(text) : escapeHtml(text);
+  const session = lang === "console" && /^\$ (.*)(\n[\s\S]*)$/.exec(html);
+  const content = session ? `$ <code>${session[1]}</code><samp>${session[2]}</samp>` : `<code>${html}</code>`;
+  return `<div class="snippet"><pre class="code ts" tabindex="0">${content}</pre></div>\n`;
+}
+
+/** The characters of a table's row that fit on a phone. */
+const PHONE_ROW_LENGTH = 30;
+
+/** On a phone, the cells of a wide table are stacked, and each shows its column's heading. */
+function renderTable({ header, rows }: Tokens.Table, parser: Parser): string {
+  const headings = header.map(({ tokens }) => parser.parseInline(tokens));
+  const renderCell = ({ tokens }: Tokens.TableCell, column: number): string =>
+    `<td data-heading="${escapeHtml(textOf(headings[column]!))}">${parser.parseInline(tokens)}</td>\n`;
+  const hasLongRow = [header, ...rows].some((row) => row.map(({ text }) => text).join("").length > PHONE_ROW_LENGTH);
+  return `<table${header.length > 2 && hasLongRow ? ' class="stack"' : ""}>
+<thead><tr>${headings.map((heading) => `<th scope="col">${heading}</th>\n`).join("")}</tr></thead>
+<tbody>${rows.map((row) => `<tr>${row.map(renderCell).join("")}</tr>`).join("")}</tbody>
+</table>\n`;
 }
 
 const ENTITIES: Readonly<Record<string, string>> = {

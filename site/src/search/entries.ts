@@ -185,7 +185,7 @@ function pageEntries(): Entry[] {
   ];
 }
 
-/** A page of the manual, and each of its sections. Code and acronyms in the README's row are other names of the page. */
+/** A page of the manual, and each of its sections. Code and acronyms in its description are other names of the page. */
 function manualEntries({ slug, name, about, sections }: ManualPage): Entry[] {
   const url = `docs/${slug}/`;
   const aliases = about.match(/`[^`]+`|\b[A-Z]{3,}\b/g) ?? [];

@@ -21,7 +21,7 @@ export interface CutResult {
 }
 
 export const FILES = [...new Set(RECORDINGS.map(({ file }) => file))];
-/** The figures of docs/diagnose.md are for these two. */
+/** The figures of bench/README.md are for these two. */
 export const FEW_LOST = "0.5 % of the packets lost";
 export const LATE = "without the first 40 %";
 

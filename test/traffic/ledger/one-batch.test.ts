@@ -1,10 +1,10 @@
-// The traffic that docs/writes.md follows. The page must show what kwire says about it.
+// The traffic that src/traffic/ledger/writes/README.md follows. The page must show what kwire says about it.
 import { expect, test } from "vitest";
 import { readText } from "../../source-file.ts";
 import { batch, Script } from "../diagnosis/script.ts";
 import { search } from "../story/find-stories.ts";
 
-const PAGE = readText("docs/writes.md");
+const PAGE = readText("src/traffic/ledger/writes/README.md");
 const BOTH = { keys: ["b", "c"], content: 0, timestamp: 2 };
 
 /** Plays the first steps of the page. */

@@ -1,4 +1,4 @@
-// The one place that says what a response means for a write. docs/writes.md explains the model.
+// The one place that says what a response means for a write. README.md explains the model.
 import { hasTrait } from "../../../causes/errors/index.ts";
 
 /** What a broker did with a batch. */

@@ -1,12 +1,12 @@
-// Runs four producers under ten faults against a real broker, and writes the tables of docs/client-faults.md.
-// Needs Java, Maven, Python and Go. To print one cell instead: node scripts/client-faults.ts CLIENT RULE
+// Runs four producers under ten faults against a real broker, and writes the tables of client-faults.md.
+// Needs Java, Maven, Python and Go. To print one cell instead: npm run bench -- client-faults CLIENT RULE
 import { readFileSync, writeFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { CLIENT_NAMES, type ClientName, StuckError, startClients, VERSIONS } from "../test/live-tap/clients.ts";
 import { Cluster } from "../test/live-tap/cluster.ts";
 import { produceUnder } from "../test/live-tap/experiments.ts";
 
-const PAGE = new URL("../docs/client-faults.md", import.meta.url);
+const PAGE = new URL("client-faults.md", import.meta.url);
 const RULES = [
   "error=NOT_LEADER_OR_FOLLOWER",
   "partition=1 error=NOT_ENOUGH_REPLICAS",

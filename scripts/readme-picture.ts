@@ -1,0 +1,16 @@
+// `npx node scripts/readme-picture.ts`: takes the README's picture of the Vote page. Needs Chromium and a built site.
+import { fileURLToPath } from "node:url";
+import { launchBrowser } from "../test/browser/open-site.ts";
+import { serveDirectory } from "./lib/serve-directory.ts";
+
+const ROOT = fileURLToPath(new URL("../", import.meta.url));
+
+await using browser = await launchBrowser();
+const site = await serveDirectory(`${ROOT}site/dist`, { port: 0 });
+try {
+  const page = await browser.newPage({ viewport: { width: 1100, height: 768 }, serviceWorkers: "block" });
+  await page.goto(`${site.url}Vote/v2/`, { waitUntil: "networkidle" });
+  await page.screenshot({ path: `${ROOT}docs/vote.png` });
+} finally {
+  await site.close();
+}
