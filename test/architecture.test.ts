@@ -125,12 +125,13 @@ const PORTABLE = Object.keys(LAYERS);
 const LIVE: Record<string, readonly string[]> = {
   net: [],
   faults: [],
-  verdict: ["net", "faults"],
   client: ["net"],
-  tap: ["net", "client", "faults", "verdict"],
+  cluster: ["net", "client"],
+  verdict: ["net", "faults", "cluster"],
+  tap: ["net", "client", "cluster", "faults", "verdict"],
   record: ["tap"],
-  reach: ["net", "client"],
-  probe: ["net", "client", "reach", "tap", "record"],
+  reach: ["net", "client", "cluster"],
+  probe: ["net", "client", "cluster", "reach"],
   conformance: ["net", "client"],
   registry: ["net", "client"],
 };

@@ -29,6 +29,8 @@ class EndOfStream extends Error {}
 /** Writes bytes to a broker and reads frames. It reads only on demand, so a peer can't fill the memory. */
 export class Channel {
   readonly address: string;
+  /** How long the login is valid (KIP-368). 0 if it doesn't expire, or the broker wasn't asked. */
+  sessionLifetimeMs = 0;
   readonly #socket: Socket;
   readonly #chunks: AsyncIterator<Buffer>;
   readonly #timeoutMs: number;

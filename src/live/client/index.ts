@@ -1,7 +1,7 @@
 /** One connection to a real broker: TLS, login, versions, and which requests may be sent. @module */
 
 export { parseAddress } from "../net/index.ts";
-export { askSmall } from "./ask-small.ts";
+export { askSmall, readSmall } from "./ask-small.ts";
 export { type ApiVersionsBody, askVersions, brokerError, commonVersions, inOneLine, SOFTWARE } from "./ask-versions.ts";
 export { Channel, ChannelError } from "./channel.ts";
 export { ConfigFile } from "./config/config-file.ts";
@@ -17,7 +17,6 @@ export {
   type Login,
   type LoginParts,
   LoginRefusal,
-  logIn,
   loginOf,
   offeredMechanisms,
   proposeMechanism,
@@ -28,7 +27,6 @@ export { checkCorrelation, decodeResponse, type Outgoing, outgoingOf, requestNam
 export { checkReadOnly, effectOf, effectOfBody } from "./read-only.ts";
 export { routeOf } from "./route.ts";
 export { readSmallFile, readText } from "./small-files.ts";
-export { type Reached, surveyBrokers } from "./survey.ts";
 export {
   type BrokerOptions,
   type BrokerTarget,

@@ -114,15 +114,17 @@ export async function secretOf(login: Login, wait: TokenWait): Promise<string> {
 
 /**
  * Sends the credentials, after the broker has accepted the mechanism.
+ * @param version of SaslAuthenticate. Only v1 returns the session's lifetime.
  * @throws LoginRefusal, or another KwireError if the exchange breaks
  */
-export async function authenticate(channel: Channel, login: Login, secret: string): Promise<void> {
+export async function authenticate(channel: Channel, login: Login, secret: string, version: 0 | 1 = 0): Promise<void> {
   let round = 0;
   const printable = (text: string | null): string | undefined =>
     text && !text.includes(secret) ? inOneLine(text) : undefined;
   const exchange = async (text: string): Promise<string> => {
     round++;
-    const response = await askSmall(channel, requests.SaslAuthenticate(0), { authBytes: Buffer.from(text) });
+    const response = await askSmall(channel, requests.SaslAuthenticate(version), { authBytes: Buffer.from(text) });
+    if ("sessionLifetimeMs" in response) channel.sessionLifetimeMs = Number(response.sessionLifetimeMs);
     if (response.errorCode === 0) return Buffer.from(response.authBytes).toString();
     // Java, too, sends a variable as it is if its provider isn't declared.
     const what = isVariable(secret)

@@ -34,6 +34,8 @@ export interface BrokerOptions {
 /** Options with their files read and their defaults filled in. */
 export interface BrokerTarget {
   endpoint: Endpoint;
+  /** The address to dial instead. */
+  via?: Endpoint | undefined;
   /** The addresses that were given. While `endpoint` is the first of them, `openChannel` tries each in turn. */
   bootstrap: readonly Endpoint[];
   tls: TlsSettings | undefined;

@@ -1,11 +1,10 @@
 // FindCoordinator can create an internal topic. So each broker is asked which groups it has.
 import { groupsByKey } from "../../core/collections/index.ts";
-import type { ApiName } from "../../core/messages/index.ts";
 import type { DescribedGroup, Ledger } from "../../traffic/ledger/index.ts";
 import type { ClusterConnections } from "./cluster-connections.ts";
 import type { ProbeConnection } from "./probe-connection.ts";
 
-const DESCRIBE_APIS: Readonly<Record<string, ApiName>> = {
+const DESCRIBE_APIS: Readonly<Record<string, `${"Consumer" | "Share" | "Streams"}GroupDescribe`>> = {
   consumer: "ConsumerGroupDescribe",
   share: "ShareGroupDescribe",
   streams: "StreamsGroupDescribe",
@@ -13,8 +12,8 @@ const DESCRIBE_APIS: Readonly<Record<string, ApiName>> = {
 
 /** Asks a broker for its groups. The named ones come first, because a list hides those that the user may not see. */
 export async function listGroups(connection: ProbeConnection, named: readonly string[]): Promise<void> {
-  if (named.length > 0) await describeClassic(connection, named, true);
-  await connection.ask("ListGroups", () => ({}));
+  if (named.length > 0) await connection.ask("DescribeGroups", { groups: named, includeAuthorizedOperations: true });
+  await connection.ask("ListGroups", {});
 }
 
 /** Asks the coordinators for the members of groups. */
@@ -23,8 +22,8 @@ export function describeGroups(connections: ClusterConnections, groups: readonly
     const includeAuthorizedOperations = own.some(({ isNamed }) => isNamed);
     for (const [api, same] of groupsByKey(own, ({ type }) => DESCRIBE_APIS[type!])) {
       const groupIds = same.map(({ id }) => id);
-      if (api) await connection.ask(api, () => ({ groupIds, includeAuthorizedOperations }));
-      else await describeClassic(connection, groupIds, includeAuthorizedOperations);
+      if (api) await connection.ask(api, { groupIds, includeAuthorizedOperations });
+      else await connection.ask("DescribeGroups", { groups: groupIds, includeAuthorizedOperations });
     }
   });
 }
@@ -34,8 +33,8 @@ export function askCommits(connections: ClusterConnections, groups: readonly Des
   const committing = groups.filter(({ type }) => type !== "share");
   return connections.each(committing, coordinatorOf, async (connection, own) => {
     const entries = own.map(({ id }) => ({ groupId: id, topics: null }));
-    const isBatched = (connection.versionOf("OffsetFetch") ?? 0) >= 8;
-    for (const body of isBatched ? [{ groups: entries }] : entries) await connection.ask("OffsetFetch", () => body);
+    if (connection.supports("OffsetFetch", 8)) await connection.ask("OffsetFetch", { groups: entries });
+    else for (const entry of entries) await connection.ask("OffsetFetch", entry);
   });
 }
 
@@ -52,16 +51,9 @@ export async function askShareOffsets(
       return topicId && partitions ? { topicId, partitions } : [];
     });
     const ask = (connection: ProbeConnection): Promise<void> =>
-      connection.ask("ReadShareGroupStateSummary", () => ({ groupId: group.id, topics }));
+      connection.ask("ReadShareGroupStateSummary", { groupId: group.id, topics });
     if (topics.length > 0) await connections.each(connections.brokers, ({ nodeId }) => nodeId, ask);
   }
-}
-
-function describeClassic(connection: ProbeConnection, groups: readonly string[], hasRights: boolean): Promise<void> {
-  return connection.ask("DescribeGroups", (version) => ({
-    groups,
-    ...(version >= 3 && { includeAuthorizedOperations: hasRights }),
-  }));
 }
 
 function coordinatorOf({ coordinator }: DescribedGroup): number | undefined {

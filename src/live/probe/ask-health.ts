@@ -11,8 +11,8 @@ export async function greetBroker(connection: ProbeConnection): Promise<void> {
     configurationKeys: ["offsets.topic.replication.factor"],
   };
   await askMetadata(connection, []);
-  await connection.ask("DescribeConfigs", () => ({ resources: [own] }));
-  await connection.ask("DescribeLogDirs", () => ({ topics: [] }));
+  await connection.ask("DescribeConfigs", { resources: [own] });
+  await connection.ask("DescribeLogDirs", { topics: [] });
 }
 
 /** Asks for the quorum and the reassignments. Without a controller, these requests wait, so they get their own connection. */
@@ -20,8 +20,8 @@ export async function askControllers(connections: ClusterConnections, { probe }:
   const broker = connections.at(probe.brokers.controllerId) ?? connections.brokers[0];
   const connection = broker && (await connections.open(broker.nodeId!));
   const topics = [{ topicName: "__cluster_metadata", partitions: [{ partitionIndex: 0 }] }];
-  await connection?.ask("DescribeQuorum", () => ({ topics }));
-  await connection?.ask("ListPartitionReassignments", () => ({ topics: null }));
+  await connection?.ask("DescribeQuorum", { topics });
+  await connection?.ask("ListPartitionReassignments", { topics: null });
 }
 
 /** Asks for `min.insync.replicas`, where it can make a topic reject writes. */
@@ -37,5 +37,5 @@ export async function askMinInSync(connection: ProbeConnection, { probe, cluster
       resourceName,
       configurationKeys: ["min.insync.replicas"],
     }));
-  if (resources.length > 0) await connection.ask("DescribeConfigs", () => ({ resources }));
+  if (resources.length > 0) await connection.ask("DescribeConfigs", { resources });
 }

@@ -12,11 +12,11 @@ const OFFSETS = {
 
 /** Asks for topics by name, with the user's rights on them. Null asks for all topics, and an empty list only for the brokers. */
 export function askMetadata(connection: ProbeConnection, names: readonly string[] | null): Promise<void> {
-  return connection.ask("Metadata", (version) => ({
+  return connection.ask("Metadata", {
     topics: names?.map((name) => ({ name })) ?? null,
     allowAutoTopicCreation: false,
-    ...(version >= 8 && { includeTopicAuthorizedOperations: Boolean(names?.length) }),
-  }));
+    includeTopicAuthorizedOperations: Boolean(names?.length),
+  });
 }
 
 /** Asks the leaders for offsets of their partitions, in the given order. */
@@ -26,12 +26,14 @@ export function askOffsets(
   kinds: readonly (keyof typeof OFFSETS)[],
 ): Promise<void> {
   return connections.atLeaders(partitions, async (connection, own) => {
+    // Earlier versions have no isolation level.
+    if (!connection.supports("ListOffsets", 2)) return;
     for (const { timestamp, isolationLevel } of kinds.map((kind) => OFFSETS[kind])) {
       const topics = byTopic(own).map(([name, indexes]) => ({
         name,
         partitions: indexes.map((partitionIndex) => ({ partitionIndex, timestamp })),
       }));
-      await connection.ask("ListOffsets", () => ({ replicaId: -1, isolationLevel, topics }));
+      await connection.ask("ListOffsets", { replicaId: -1, isolationLevel, topics });
     }
   });
 }
@@ -40,7 +42,7 @@ export function askOffsets(
 export function askProducers(connections: ClusterConnections, partitions: readonly Partition[]): Promise<void> {
   return connections.atLeaders(partitions.filter(isHeld), (connection, own) => {
     const topics = byTopic(own).map(([name, partitionIndexes]) => ({ name, partitionIndexes }));
-    return connection.ask("DescribeProducers", () => ({ topics }));
+    return connection.ask("DescribeProducers", { topics });
   });
 }
 
@@ -56,12 +58,12 @@ export async function askTransactions(
   ];
   if (producerIdFilters.length === 0) return;
   await Promise.all(
-    connections.brokers.map((connection) => connection.ask("ListTransactions", () => ({ producerIdFilters }))),
+    connections.brokers.map((connection) => connection.ask("ListTransactions", { producerIdFilters })),
   );
   await connections.each(
     transactions.byProducer.values(),
     ({ coordinator }) => coordinator,
-    (connection, own) => connection.ask("DescribeTransactions", () => ({ transactionalIds: own.map(({ id }) => id) })),
+    (connection, own) => connection.ask("DescribeTransactions", { transactionalIds: own.map(({ id }) => id) }),
   );
   await askOffsets(connections, partitions.filter(isHeld), ["stable"]);
 }

@@ -1,3 +1,4 @@
+import type { FetchedPartition } from "../cluster/index.ts";
 import { loadCodecs } from "../../core/compression/index.ts";
 import { standstillsToRead } from "../../traffic/diagnosis/index.ts";
 import type { RecordForms } from "../../traffic/dissect/index.ts";
@@ -5,7 +6,6 @@ import type { Ledger, Partition } from "../../traffic/ledger/index.ts";
 import type { ClusterConnections } from "./cluster-connections.ts";
 import type { ProbeConnection } from "./probe-connection.ts";
 import {
-  type FetchedPartition,
   type FormedRecord,
   formedRecordsIn,
   oddRecordIn,
@@ -17,6 +17,8 @@ import {
 export type RecordListener = (partition: Partition, record: FormedRecord) => void;
 
 const MAX_PLACES = 30;
+/** Under a quota, each place can take many seconds. */
+const MAX_MS = 30_000;
 /** A broker returns the first batch even if it is larger. */
 const MAX_BYTES = 1 << 18;
 
@@ -28,11 +30,12 @@ export async function askRecords(
 ): Promise<void> {
   const places = standstillsToRead(ledger).slice(0, MAX_PLACES);
   if (places.length > 0) await loadCodecs();
+  const deadline = performance.now() + MAX_MS;
   await connections.each(
     places,
     ({ partition }) => connections.leaderOf(partition),
     async (connection, own) => {
-      for (const { partition, last } of own) await askAround(connection, partition, last.offset, onRecord);
+      for (const { partition, last } of own) if (performance.now() < deadline) await askAround(connection, partition, last.offset, onRecord);
     },
   );
 }
@@ -77,9 +80,9 @@ function fetchAt(
   const partitions = [{ partition: index, fetchOffset: BigInt(offset), partitionMaxBytes: MAX_BYTES }];
   return connection.ask(
     "Fetch",
-    () => ({ maxWaitMs: 0, minBytes: 0, maxBytes: MAX_BYTES, isolationLevel: 1, topics: [{ topic, partitions }] }),
+    { maxWaitMs: 0, minBytes: 0, maxBytes: MAX_BYTES, isolationLevel: 1, topics: [{ topic, partitions }] },
     (response) => {
-      const entry = (response.responses as unknown as { partitions: FetchedPartition[] }[])[0]?.partitions[0];
+      const entry = response.responses[0]?.partitions[0];
       return { recordForms: entry?.errorCode === 0 ? read(entry) : undefined };
     },
   );

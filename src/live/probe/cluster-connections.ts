@@ -68,8 +68,8 @@ export class ClusterConnections {
   /** Opens another connection to a broker. */
   async open(nodeId: number): Promise<ProbeConnection | undefined> {
     const node = this.#ledger.probe.brokers.advertised.get(nodeId);
-    const dialed = node && (await this.#dialer.reach(endpointOf(node.host, node.port), nodeId, probeClientId(nodeId)));
-    return dialed?.channel ? this.#keep(dialed) : undefined;
+    const joined = node && (await this.#dialer.reach(endpointOf(node.host, node.port), nodeId, probeClientId(nodeId)));
+    return joined && this.#keep(joined);
   }
 
   /** Runs a function for each broker that has some of the items, at the same time. */
@@ -103,7 +103,7 @@ export class ClusterConnections {
   }
 
   #keep(joined: Joined): ProbeConnection {
-    const connection = new ProbeConnection(joined, this.#dissector);
+    const connection = new ProbeConnection(joined, this.#dialer, this.#dissector);
     this.#all.push(connection);
     if (this.#isClosed) connection.close();
     return connection;

@@ -65,8 +65,7 @@ export async function probeCluster(options: ProbeOptions): Promise<DiagnosisRepo
     const close = (): void => connections.close();
     signal?.addEventListener("abort", close);
     try {
-      const versionsBody = (version: number): object => (version >= 3 ? SOFTWARE : {});
-      await connections.any.ask("ApiVersions", versionsBody, () => ({ isSecured: dialer.isSecured }));
+      await connections.any.ask("ApiVersions", SOFTWARE, () => ({ isSecured: dialer.isSecured }));
       await askAll(connections, ledger, options);
     } finally {
       signal?.removeEventListener("abort", close);
@@ -80,7 +79,7 @@ async function askAll(connections: ClusterConnections, ledger: Ledger, options: 
   const { seconds = DEFAULT_SECONDS, onProgress, onRecord } = options;
   const sampler = new Sampler(connections, ledger, options);
   await sampler.begin();
-  await connections.any.ask("DescribeCluster", () => ({ includeClusterAuthorizedOperations: true }));
+  await connections.any.ask("DescribeCluster", { includeClusterAuthorizedOperations: true });
   if (connections.brokers.length === 0) await connections.settle();
   const controllers = askControllers(connections, ledger);
   await sampler.sample(true);

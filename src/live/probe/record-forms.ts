@@ -1,15 +1,8 @@
+import type { FetchedPartition } from "../cluster/index.ts";
 import { decodePayload, type RecordContent, schemaIdOf } from "../../core/payload/index.ts";
 import { textFlawOf } from "../../core/records/index.ts";
 import type { RecordForms } from "../../traffic/dissect/index.ts";
-import { type AbortedTransaction, abortFinder, batchHeadAt, visitRecords } from "../../traffic/ledger/index.ts";
-
-/** The entry of a partition in a Fetch response. */
-export interface FetchedPartition {
-  errorCode: number;
-  lastStableOffset: bigint;
-  abortedTransactions: readonly AbortedTransaction[] | null;
-  records: Uint8Array | null;
-}
+import { abortFinder, batchHeadAt, visitRecords } from "../../traffic/ledger/index.ts";
 
 /** A record that a read_committed consumer gets. */
 export interface FormedRecord {

@@ -52,12 +52,14 @@ export class Sampler {
     const { probe } = this.#ledger;
     connections.isPatient = isFull;
     const groups = await this.#findGroups();
+    // The first sample has its Metadata from `begin`, unless named groups choose the topics.
+    const hasTopics = this.began === 0 && (this.#scope.topics.length > 0 || this.#scope.groups.length === 0);
     this.began = performance.now();
     await describeGroups(connections, groups);
     await askCommits(connections, groups);
     const isNew = (topic: string): boolean => !probe.namedTopics.has(topic);
-    if (isFull || (this.#scope.topics.length === 0 && probe.isNarrow && this.#groupTopics().some(isNew)))
-      await this.#askTopics();
+    const hasNewTopic = this.#scope.topics.length === 0 && probe.isNarrow && this.#groupTopics().some(isNew);
+    if ((isFull && !hasTopics) || hasNewTopic) await this.#askTopics();
     await askShareOffsets(connections, probe.chosenGroups, this.#ledger);
     const read = new Set(this.#groupTopics());
     const partitions = this.#partitionsOf(probe.topics.filter((topic) => isFull || probe.isNarrow || read.has(topic)));

@@ -1,8 +1,8 @@
 import { setMaxListeners } from "node:events";
 import type { Endpoint } from "../../traffic/capture/index.ts";
-import type { BrokerOptions, LoginParts } from "../client/index.ts";
+import type { ApiVersionsBody, BrokerOptions, Channel, LoginParts } from "../client/index.ts";
 import { distinguishedName } from "./certificates.ts";
-import type { Dialed, Joined } from "./dialed.ts";
+import { KwireError } from "../../core/error/index.ts";
 import { Greeter, type Greeting } from "./greet.ts";
 import { investigate } from "./investigate.ts";
 import { checkListener, isController } from "./listener.ts";
@@ -10,6 +10,15 @@ import { Logins } from "./logins.ts";
 import type { DialEnd, DialOutcome } from "./obstacle.ts";
 import { type DialResult, resultOf } from "./report/result.ts";
 import { type DialSetup, setupOf } from "./setup.ts";
+
+/** A connection that is ready for requests. The caller closes its channel. */
+export interface Joined {
+  endpoint: Endpoint;
+  /** Undefined for a bootstrap address. */
+  nodeId: number | undefined;
+  channel: Channel;
+  versions: ApiVersionsBody;
+}
 
 /** Connects to the brokers of one cluster, and remembers what failed. */
 export class Dialer {
@@ -48,17 +57,32 @@ export class Dialer {
     const race = { isWon: false };
     const tries = this.#setup.bootstrap.map((endpoint) => this.#dial(endpoint, undefined, clientId, race));
     return new Promise((resolve, reject) => {
-      const ends = tries.map(async (one) => {
-        const dialed = await one;
-        if (dialed.channel) resolve(dialed);
-      });
+      const ends = tries.map((attempt) => attempt.then((joined) => joined && resolve(joined)));
       Promise.all(ends).then(() => resolve(undefined), reject);
     });
   }
 
   /** Tries an address from Metadata. If you try a node again, the later result counts. */
-  reach(endpoint: Endpoint, nodeId: number, clientId: string): Promise<Dialed> {
+  reach(endpoint: Endpoint, nodeId: number, clientId: string): Promise<Joined | undefined> {
     return this.#dial(endpoint, nodeId, clientId, { isWon: false });
+  }
+
+  /**
+   * Connects to an address again. The result leaves this try out, because the address and the settings have worked.
+   * @throws KwireError
+   */
+  async rejoin(former: Joined, clientId: string, signal: AbortSignal): Promise<Joined> {
+    const greeter = new Greeter(former.endpoint, { clientId, timeoutMs: this.#setup.timeoutMs, signal });
+    try {
+      const greeting = await greeter.greet(this.#setup.tls);
+      if (!greeting.channel) throw greeting.error;
+      const end = await this.#proceed(greeter, greeting, { isWon: false });
+      if (end.kind !== "joined") throw new KwireError("cannot log in again", { code: "invalid-value" });
+      greeter.release(greeting.channel);
+      return { ...former, channel: greeting.channel, versions: greeting.versions };
+    } finally {
+      greeter.close();
+    }
   }
 
   /** Waits for the tries that are under way, and says what all of them showed. */
@@ -71,11 +95,10 @@ export class Dialer {
     nodeId: number | undefined,
     clientId: string,
     race: { isWon: boolean },
-  ): Promise<Dialed> {
+  ): Promise<Joined | undefined> {
     const signal = this.#signal;
     const greeter = new Greeter(endpoint, { clientId, timeoutMs: this.#setup.timeoutMs, signal });
-    const close = (): void => greeter.close();
-    let dialed: Dialed = { endpoint, nodeId, channel: undefined };
+    let joined: Joined | undefined;
     const run = async (): Promise<DialOutcome> => {
       if (!isDialable(endpoint)) return { endpoint, nodeId, tlsVersion: undefined, end: INVALID_ADDRESS };
       const greeting = await greeter.greet(this.#setup.tls);
@@ -84,19 +107,17 @@ export class Dialer {
       if (signal.aborted) return { ...outcome, end: { kind: "aborted" } };
       if (greeting.channel && end.kind === "joined") {
         greeter.release(greeting.channel);
-        dialed = { endpoint, nodeId, channel: greeting.channel, versions: greeting.versions };
+        joined = { endpoint, nodeId, channel: greeting.channel, versions: greeting.versions };
       }
       return outcome;
     };
-    signal.addEventListener("abort", close);
     try {
       const outcome = run();
       this.#outcomes.push(outcome);
       await outcome;
-      return dialed;
+      return joined;
     } finally {
-      signal.removeEventListener("abort", close);
-      close();
+greeter.close();
     }
   }
 
@@ -110,7 +131,7 @@ export class Dialer {
     const obstacle = await checkListener(greeter, greeting, tls, mechanism);
     if (obstacle) return { kind: "failed", step: "login", obstacles: [obstacle] };
     if (foreignLogin) return { kind: "cannot-log-in" };
-    if (this.#logins) return this.#logins.logIn(greeting.channel, race, this.#signal);
+    if (this.#logins) return this.#logins.logIn(greeting, race, this.#signal);
     if (race.isWon) return { kind: "spare" };
     race.isWon = true;
     return { kind: "joined" };

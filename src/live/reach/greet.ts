@@ -36,7 +36,7 @@ export interface NotGreeted extends TlsFacts {
   code: string;
 }
 
-/** Opens the connections of one try, and closes them at its end. It sends no credentials. */
+/** Opens the connections of one try, and closes them at its end or at an abort. It sends no credentials. */
 export class Greeter {
   readonly endpoint: Endpoint;
   readonly #options: { clientId: string; timeoutMs: number; signal: AbortSignal };
@@ -45,6 +45,7 @@ export class Greeter {
   constructor(endpoint: Endpoint, options: { clientId: string; timeoutMs: number; signal: AbortSignal }) {
     this.endpoint = endpoint;
     this.#options = options;
+    options.signal.addEventListener("abort", this.close);
   }
 
   /** Connects, and sends ApiVersions. After an abort, it connects to nothing. */
@@ -81,7 +82,8 @@ export class Greeter {
   }
 
   /** Closes the connections. Whatever waits for a response then fails. */
-  close(): void {
+  readonly close = (): void => {
+    this.#options.signal.removeEventListener("abort", this.close);
     for (const channel of this.#channels) channel.close();
   }
 }

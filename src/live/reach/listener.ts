@@ -14,9 +14,7 @@ import {
 import type { TlsSettings } from "../net/index.ts";
 import type { Greeted, Greeter } from "./greet.ts";
 import type { Obstacle } from "./obstacle.ts";
-
-/** In v0, the response has all topics. */
-const MAX_METADATA_MIB = 16;
+import { MAX_METADATA_MIB } from "../cluster/index.ts";
 
 /** Whether the APIs are those of a KRaft controller's listener. */
 export function isController(versions: ApiVersionsBody): boolean {

@@ -1,7 +1,8 @@
+import { pickVersion } from "../cluster/index.ts";
+import type { Greeted } from "./greet.ts";
 import { KwireError } from "../../core/error/index.ts";
 import {
   authenticate,
-  type Channel,
   claimsOf,
   inOneLine,
   type Login,
@@ -35,13 +36,13 @@ export class Logins {
    * Logs in when it's this connection's turn. The broker must have accepted the mechanism.
    * @param race is shared by connections of which only one is needed
    */
-  logIn(channel: Channel, race: { isWon: boolean }, signal: AbortSignal): Promise<DialEnd> {
+  logIn(greeted: Greeted, race: { isWon: boolean }, signal: AbortSignal): Promise<DialEnd> {
     const end = this.#turn.then(async (): Promise<DialEnd> => {
       if (signal.aborted) return { kind: "aborted" };
       if (race.isWon) return { kind: "spare" };
       if (this.#hasFailed) return { kind: "held" };
       this.#hasFailed = true;
-      const obstacle = await this.#authenticate(channel, signal);
+      const obstacle = await this.#authenticate(greeted, signal);
       if (obstacle) return { kind: "failed", step: "login", obstacles: [obstacle] };
       this.#hasFailed = false;
       race.isWon = true;
@@ -51,11 +52,11 @@ export class Logins {
     return end;
   }
 
-  async #authenticate(channel: Channel, signal: AbortSignal): Promise<LoginObstacle | undefined> {
+  async #authenticate({ channel, versions }: Greeted, signal: AbortSignal): Promise<LoginObstacle | undefined> {
     try {
       const secret = await secretOf(this.#login, { timeoutMs: this.#timeoutMs, signal });
       if ("token" in this.#login) this.#claims = claimsOf(secret);
-      await authenticate(channel, this.#login, secret);
+      await authenticate(channel, this.#login, secret, pickVersion("SaslAuthenticate", versions) ? 1 : 0);
       return undefined;
     } catch (error) {
       if (error instanceof TokenError) return { kind: "no-token", error };

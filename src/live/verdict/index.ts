@@ -1,7 +1,7 @@
 /** Says whether the records that passed a tap have survived. @module */
 
 export { type Judgement, verdictTitle } from "./judge.ts";
-export type { LogAccess, LogConnection } from "./log/log-access.ts";
+export type { LogAccess } from "./last-read.ts";
 export { type Criteria, parseTimeLimit, readPlan, type TypedPlan } from "./plan/read-plan.ts";
 export { PLAN_KEYS, type TestPlan } from "./plan/test-plan.ts";
 export type { Trial } from "./rule-remarks.ts";

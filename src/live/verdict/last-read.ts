@@ -1,11 +1,16 @@
 import { expectedGroupsOf, wantExpectedRanges, wantExpectedTopics } from "./expectations/expected-ranges.ts";
-import type { LogAccess } from "./log/log-access.ts";
-import { LogBrokers } from "./log/log-brokers.ts";
+import { type ClusterAccess, ClusterClient } from "../cluster/index.ts";
 import { LogComparison } from "./log/log-comparison.ts";
 import { LogCopy } from "./log/log-copy.ts";
 import { readCommits } from "./log/read-commits.ts";
 import { readLog } from "./log/read-log.ts";
 import type { TestRun } from "./remarks.ts";
+
+/** How the verdict reaches the brokers without passing the tap. */
+export interface LogAccess extends ClusterAccess {
+  /** Whether the tester has named a login, or a file that may have one. */
+  readonly hasLogin: boolean;
+}
 
 const NO_LOGIN = "the brokers need a login. Give the tap one with --config FILE, or give startTap the option sasl";
 
@@ -19,7 +24,7 @@ export async function lastRead(run: TestRun, access: LogAccess, clientsLogIn: bo
     copy.problem = NO_LOGIN;
     return comparison;
   }
-  const brokers = new LogBrokers(access, run.ledger.cluster.nodes.values());
+  const brokers = new ClusterClient(access, run.ledger.cluster.nodes.values());
   try {
     await readLog(copy, brokers, async () => {
       for (const group of expectedGroupsOf(run)) copy.commits.set(group, await readCommits(group, brokers));

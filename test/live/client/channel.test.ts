@@ -1,3 +1,4 @@
+import { openSession, surveyBrokers } from "../../../src/live/cluster/index.ts";
 import type { Socket } from "node:net";
 import { Duplex } from "node:stream";
 import { expect, test } from "vitest";
@@ -9,9 +10,7 @@ import {
   askVersions,
   Channel,
   connect,
-  openChannel,
   splitRequests,
-  surveyBrokers,
   targetOf,
 } from "../../../src/live/client/index.ts";
 import { endpointOf } from "../../../src/traffic/capture/index.ts";
@@ -95,12 +94,11 @@ test("a survey sorts the brokers, sends them no login, and takes at most 256", a
   let brokers: { nodeId: number; host: string; port: number }[] = [];
   using broker = await startScripted((request) => {
     if (request.is("Metadata")) return responses.Metadata(1).encodeFrame(request, { brokers });
-    return request.is("ApiVersions") ? responses.ApiVersions(4).encodeFrame(request, {}) : undefined;
+    const apiKeys = [{ apiKey: 3, minVersion: 0, maxVersion: 1 }];
+    return request.is("ApiVersions") ? responses.ApiVersions(4).encodeFrame(request, { apiKeys }) : undefined;
   });
   const target = targetOf({ to: broker.to, sasl: { username: "a", password: "b" } });
-  const channel = await openChannel({ ...target, login: undefined });
-  const survey = () =>
-    surveyBrokers(target, channel, { errorCode: 0, apiKeys: [{ apiKey: 3, minVersion: 0, maxVersion: 1 }] });
+  const survey = async () => surveyBrokers(target, await openSession({ ...target, login: undefined }, 1));
   const at = (port: number, index: number) => ({ nodeId: -index, host: "127.0.0.1", port });
   brokers = [0, 65536, await freePort(), target.endpoint.port].map(at);
   expect((await survey()).map(({ problem }) => problem)).toEqual([
@@ -113,7 +111,6 @@ test("a survey sorts the brokers, sends them no login, and takes at most 256", a
   expect(await survey()).toHaveLength(256);
   brokers.push(at(0, 256));
   await expect(survey()).rejects.toThrow("at most 256 brokers");
-  channel.close();
 });
 
 test("if no address responds, the first that accepts a connection is taken", async () => {

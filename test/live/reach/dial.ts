@@ -10,12 +10,13 @@ export interface Told extends DialResult {
 }
 
 /** Connects to the bootstrap addresses, and then to these advertised ones as nodes 1, 2 and so on. */
-export async function dial(options: BrokerOptions, advertised: string[] = [], signal?: AbortSignal): Promise<Told> {
+export async function dial(options: BrokerOptions, advertised: string[] = [], signal?: AbortSignal): Promise<Told & { unreached: number[] }> {
   const dialer = new Dialer(options, {}, signal);
   const first = await dialer.bootstrap("test");
   const tries = first ? advertised.map((to, i) => dialer.reach(parseAddress(to, "test"), i + 1, "test")) : [];
-  for (const dialed of [first, ...(await Promise.all(tries))]) dialed?.channel?.close();
-  return toldOf(await dialer.result());
+  const nodes = await Promise.all(tries);
+  for (const dialed of [first, ...nodes]) dialed?.channel.close();
+  return { ...toldOf(await dialer.result()), unreached: nodes.flatMap((joined, i) => (joined ? [] : i + 1)) };
 }
 
 /** Adds what tests look at. */

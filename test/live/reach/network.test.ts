@@ -67,7 +67,7 @@ test("a silent address holds up no other, and an abort makes it not checked", as
   (await dialer.bootstrap("test"))!.channel.close();
   const node = dialer.reach(endpointOf("127.0.0.1", Number(silent.to.split(":")[1])), 2, "test");
   stop.abort();
-  expect((await node).channel).toBeUndefined();
+  expect(await node).toBeUndefined();
   const { found, notChecked, status } = await dialer.result();
   expect([found, notChecked.length, status.result]).toEqual([[], 2, "unknown"]);
 });

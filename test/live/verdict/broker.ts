@@ -4,7 +4,8 @@ import { errorCodes, requests, responses } from "../../../src/core/messages/inde
 import type { LogAccess } from "../../../src/live/verdict/index.ts";
 import { encodeBatch, iterateBatches } from "../../../src/public/records.ts";
 
-const VERSIONS = { Metadata: 12, ListOffsets: 7, Fetch: 12, OffsetFetch: 7 };
+/** Fetch v12, ListOffsets v7, Metadata v12 and OffsetFetch v7. */
+const apiKeys = Object.entries({ 1: 12, 2: 7, 3: 12, 9: 7 }).map(([key, version]) => ({ apiKey: Number(key), minVersion: version, maxVersion: version }));
 
 export class Log {
   /** A marker is an empty string. */
@@ -62,11 +63,11 @@ export class Broker {
     hasLogin: false,
     pause: async () => this.onPause(),
     connect: async () => ({
-      versionsOf: (api) => [VERSIONS[api]],
+      versions: { errorCode: 0, apiKeys },
       close() {},
-      ask: async (codec, body) => {
+      exchange: async (codec, body) => {
         if (this.failure) throw this.failure;
-        const frame = Buffer.from(codec.encodeFrame({ correlationId: 1 }, body));
+        const frame = Buffer.from(codec.encodeFrame({ correlationId: 1 }, body as never));
         this.asked.add(frame.readInt16BE(4));
         return codec.response.decodeFrame(this.respond(frame)!).body;
       },

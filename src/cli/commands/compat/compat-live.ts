@@ -1,13 +1,6 @@
 import { KwireError } from "../../../core/error/index.ts";
-import {
-  type ApiVersionsBody,
-  askVersions,
-  type BrokerTarget,
-  explainClose,
-  openChannel,
-  type Reached,
-  surveyBrokers,
-} from "../../../live/client/index.ts";
+import { type ApiVersionsBody, type BrokerTarget, explainClose } from "../../../live/client/index.ts";
+import { MAX_METADATA_MIB, openSession, type Reached, surveyBrokers } from "../../../live/cluster/index.ts";
 import { CHECK_FAILED, report } from "../../io/report.ts";
 import { shellWord } from "../../io/shell-word.ts";
 import { oneLine, style, UNBROKEN } from "../../io/style.ts";
@@ -61,16 +54,15 @@ function diagnoseCommand(to: string | undefined, args: readonly string[]): strin
 }
 
 async function factsOf(terminal: Terminal, target: BrokerTarget): Promise<Omit<LiveFacts, "pointer">> {
-  const channel = await openChannel(target);
-  try {
-    const { body, bytes } = await askVersions(channel);
-    const brokers = await surveyBrokers(target, channel, body).catch(async (error): Promise<Reached[]> => {
+  const session = await openSession(target, MAX_METADATA_MIB);
+    const brokers = await surveyBrokers(target, session).catch(async (error): Promise<Reached[]> => {
       report(terminal, await explainClose(target, error));
       return [];
     });
+session.close();
     const hasProblem = brokers.some(({ problem }) => problem);
     if (hasProblem) terminal.exitCode = CHECK_FAILED;
-    const features = featuresOf(body);
+    const features = featuresOf(session.versions);
     const sections = [
       section(
         "Advertised addresses",
@@ -87,10 +79,8 @@ async function factsOf(terminal: Terminal, target: BrokerTarget): Promise<Omit<L
       ),
     ];
     const reached = brokers.map(({ problem = null, ...broker }) => ({ ...broker, reachable: !problem, problem }));
-    return { bytes, address: channel.address, json: { features, brokers: reached }, text: sections.join("") };
-  } finally {
-    channel.close();
-  }
+const { versionsFrame: bytes, address } = session;
+return { bytes, address, json: { features, brokers: reached }, text: sections.join("") };
 }
 
 function section(title: string, rows: Record<string, string | number>[]): string {

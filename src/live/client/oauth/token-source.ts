@@ -1,6 +1,6 @@
 import { claimsOf } from "./token.ts";
 
-/** A token is replaced this long before it expires. */
+/** A token is replaced this long before it expires, but not in the first half of its lifetime. */
 const MARGIN_MS = 10_000;
 /** How long to keep a token that doesn't say when it expires. */
 const DEFAULT_LIFETIME_MS = 60_000;
@@ -32,8 +32,9 @@ export class TokenSource {
     try {
       const token = await this.#fetch(wait);
       const expiresAt = claimsOf(token)?.expiresAt ?? Date.now() + DEFAULT_LIFETIME_MS;
+      const lifetimeMs = expiresAt - Date.now();
       // With a wrong clock, each connection would get its own token.
-      this.#renewAt = Math.max(expiresAt - MARGIN_MS, Date.now() + MARGIN_MS);
+      this.#renewAt = lifetimeMs > 0 ? expiresAt - Math.min(MARGIN_MS, lifetimeMs / 2) : Date.now() + MARGIN_MS;
       return token;
     } catch (error) {
       this.#renewAt = 0;

@@ -13,19 +13,15 @@ export interface DialResult {
   found: Described[];
   status: Status;
   notChecked: string[];
-  /** The IDs of the nodes whose try gave no connection. That includes those that kwire didn't check. */
-  unreached: number[];
 }
 
 /** Sums up the tries, which are in the order of their start. */
 export function resultOf(all: readonly DialOutcome[], setup: DialSetup, user: string | undefined): DialResult {
   const outcomes = lastOfEach(all);
-  const nodes = outcomes.filter(({ nodeId }) => nodeId !== undefined);
   return {
     found: findingsOf(outcomes, setup, user),
     status: { part: "Connection", ...statusOf(outcomes, setup, user) },
     notChecked: notCheckedOf(outcomes, setup),
-    unreached: nodes.flatMap(({ nodeId, end }) => (end.kind === "joined" ? [] : nodeId!)),
   };
 }
 

@@ -1,6 +1,7 @@
 import { groupsOf } from "../../../core/collections/index.ts";
 import { errorCodes, retriable } from "../../../core/messages/index.ts";
-import { type LogBrokers, refusalOf } from "./log-brokers.ts";
+import type { BrokerClient, FetchedPartition } from "../../cluster/index.ts";
+import { describeRefusal } from "./refusal.ts";
 import type { PartitionLog } from "./partition-log.ts";
 
 /** The limits of the read, for all leaders together. */
@@ -18,13 +19,11 @@ const MAX_BYTES = 1 << 20;
 export class LeaderReader {
   /** The partitions for which another try is useless. */
   readonly hopeless: Set<PartitionLog> = new Set();
-  readonly #brokers: LogBrokers;
-  readonly #address: string;
+  readonly #leader: BrokerClient;
   readonly #budget: ReadBudget;
 
-  constructor(brokers: LogBrokers, address: string, budget: ReadBudget) {
-    this.#brokers = brokers;
-    this.#address = address;
+  constructor(leader: BrokerClient, budget: ReadBudget) {
+    this.#leader = leader;
     this.#budget = budget;
   }
 
@@ -93,7 +92,7 @@ export class LeaderReader {
       name: own[0].topic,
       partitions: own.map((log) => ({ partitionIndex: log.index, timestamp: BigInt(timeOf(log)) })),
     }));
-    const response = await this.#brokers.ask(this.#address, "ListOffsets", () => ({ replicaId: -1, topics }));
+    const response = await this.#leader.ask("ListOffsets", { replicaId: -1, topics });
     for (const [log, { errorCode, offset = -1n }] of this.#pairs(logs, response.topics)) {
       this.#check(log, errorCode);
       if (offset >= 0n) offsets.set(log, Number(offset));
@@ -102,7 +101,7 @@ export class LeaderReader {
   }
 
   /** @param ahead how far after its position each partition is asked */
-  async #fetch(logs: readonly PartitionLog[], ahead: number): Promise<[PartitionLog, FetchedEntry][]> {
+  async #fetch(logs: readonly PartitionLog[], ahead: number): Promise<[PartitionLog, FetchedPartition][]> {
     if (logs.length === 0) return [];
     const topics = groupsOf(logs, ({ topic }) => topic).map((own) => ({
       topic: own[0].topic,
@@ -112,8 +111,8 @@ export class LeaderReader {
         partitionMaxBytes: MAX_BYTES,
       })),
     }));
-    const body = { maxWaitMs: 0, minBytes: 0, maxBytes: MAX_BYTES, topics };
-    return this.#pairs(logs, (await this.#brokers.ask(this.#address, "Fetch", () => body)).responses);
+    const { responses } = await this.#leader.ask("Fetch", { maxWaitMs: 0, minBytes: 0, maxBytes: MAX_BYTES, topics });
+    return this.#pairs(logs, responses);
   }
 
   /** Finds the entry of each partition in a response. A throttled Fetch response has none. */
@@ -130,7 +129,7 @@ export class LeaderReader {
 
   #check(log: PartitionLog, errorCode: number): void {
     if (errorCode === 0) return;
-    log.problem = refusalOf(errorCode);
+    log.problem = describeRefusal(errorCode);
     if (!retriable(errorCode)) this.hopeless.add(log);
   }
 
@@ -140,12 +139,6 @@ export class LeaderReader {
       this.hopeless.add(log);
     }
   }
-}
-
-interface FetchedEntry {
-  errorCode: number;
-  highWatermark: bigint;
-  records: Uint8Array | null;
 }
 
 /** Whether records of the run may still be beyond the high watermark. */

@@ -2,10 +2,10 @@ import { groupsByKey } from "../../../core/collections/index.ts";
 import { KwireError } from "../../../core/error/index.ts";
 import { errorCodes, retriable } from "../../../core/messages/index.ts";
 import { ZERO_UUID } from "../../../core/wire/index.ts";
-import { endpointOf } from "../../../traffic/capture/index.ts";
 import { ConnectError } from "../../net/index.ts";
 import { LeaderReader, mayGrow, type ReadBudget } from "./leader-reader.ts";
-import { type LogBrokers, refusalOf } from "./log-brokers.ts";
+import type { ClusterClient } from "../../cluster/index.ts";
+import { describeRefusal } from "./refusal.ts";
 import type { LogCopy } from "./log-copy.ts";
 import type { PartitionLog } from "./partition-log.ts";
 
@@ -23,7 +23,7 @@ const BUSY_ROUNDS = 20;
  * Reads the ranges of a copy. It waits for new leaders, for followers and for the markers of transactions.
  * @param widen runs once the partitions of each topic are known, and can add ranges
  */
-export async function readLog(copy: LogCopy, brokers: LogBrokers, widen: () => Promise<void>): Promise<void> {
+export async function readLog(copy: LogCopy, brokers: ClusterClient, widen: () => Promise<void>): Promise<void> {
   const budget = { records: MAX_RECORDS, deadline: performance.now() + MAX_MS };
   let leaders: Map<string, string>;
   try {
@@ -61,7 +61,7 @@ async function readRound(
   logs: readonly PartitionLog[],
   leaders: ReadonlyMap<string, string>,
   copy: LogCopy,
-  brokers: LogBrokers,
+  brokers: ClusterClient,
   budget: ReadBudget,
 ): Promise<Set<PartitionLog>> {
   const tasks = [...groupsByKey(logs, ({ name }) => leaders.get(name))].map(async ([address, own]) => {
@@ -70,7 +70,7 @@ async function readRound(
       for (const log of own) log.problem = `partition ${log.index} has no leader`;
       return [];
     }
-    const reader = new LeaderReader(brokers, address, budget);
+    const reader = new LeaderReader(brokers.at(address), budget);
     try {
       await reader.read(own);
       return [...reader.hopeless];
@@ -84,18 +84,17 @@ async function readRound(
 }
 
 /** Notes what Metadata says about each topic, and returns the address of each partition's leader. */
-async function findLeaders(copy: LogCopy, brokers: LogBrokers): Promise<Map<string, string>> {
+async function findLeaders(copy: LogCopy, brokers: ClusterClient): Promise<Map<string, string>> {
   const response = await brokers.metadata([...copy.topics.keys()]);
   const listed = new Map(response.topics.map((topic) => [topic.name, topic]));
   const leaders = new Map<string, string>();
-  brokers.nodes = new Map(response.brokers.map(({ nodeId, host, port }) => [nodeId, endpointOf(host, port).text]));
   for (const topic of copy.topics.values()) {
     const entry = listed.get(topic.name);
     const { errorCode = errorCodes.UNKNOWN_TOPIC_OR_PARTITION, topicId = ZERO_UUID, partitions = [] } = entry ?? {};
     topic.hasSameId = topicId === topic.topicId;
     topic.isMissing = errorCode === errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
     if (topic.isMissing) topic.problem = "the topic doesn't exist";
-    else if (errorCode !== 0 && !retriable(errorCode)) topic.problem = refusalOf(errorCode);
+    else if (errorCode !== 0 && !retriable(errorCode)) topic.problem = describeRefusal(errorCode);
     else if (topic.topicId && topicId !== ZERO_UUID && !topic.hasSameId) topic.problem = "the topic was created again";
     else if (errorCode === 0) topic.partitionCount ??= partitions.length;
     for (const { partitionIndex, leaderId } of partitions)

@@ -40,7 +40,8 @@ export class AskedBrokers {
   /** The brokers in the latest Metadata, by node ID. */
   advertised: ReadonlyMap<number, { host: string; port: number }> = new Map();
   readonly all: BoundedMap<number, AskedBroker> = new BoundedMap(MAX_NODES);
-  readonly unanswered: UnansweredRequest[] = [];
+  /** Without those that got their response on a new connection. */
+  unanswered: UnansweredRequest[] = [];
   #metadataCount = 0;
 
   /** The node IDs that share an address, for each such address. */
@@ -75,6 +76,8 @@ export class AskedBrokers {
         isForwarded: FORWARDED_APIS.includes(apiName),
         isTimeout,
       });
+    if (outcome === "response")
+      this.unanswered = this.unanswered.filter((lost) => lost.isTimeout || lost.nodeId !== nodeId || lost.api !== apiName);
     const broker = nodeId === undefined ? undefined : this.all.at(nodeId, newBroker);
     if (broker && exchange.received) {
       broker.hasResponded = true;

@@ -1,18 +1,18 @@
-import { defaultCatalog } from "../../core/catalog/index.ts";
 import { KwireError } from "../../core/error/index.ts";
-import { requests } from "../../core/messages/index.ts";
 import { endpointOf } from "../../traffic/capture/index.ts";
 import { ConnectError } from "../net/index.ts";
-import { askSmall } from "./ask-small.ts";
-import { type ApiVersionsBody, askVersions, commonVersions } from "./ask-versions.ts";
-import type { Channel } from "./channel.ts";
-import { type BrokerTarget, openChannel } from "./target.ts";
+import { askVersions, type BrokerTarget, type Channel, openChannel } from "../client/index.ts";
+import { BrokerClient } from "./broker-client.ts";
+import { pickVersion } from "./safe-requests.ts";
+import { openSession, type Session } from "./session.ts";
 
 const MAX_BROKERS = 256;
 /** All brokers respond at the same time. */
 const MAX_MIB_EACH = 1;
 /** In v0, the response has all topics. */
-const MAX_METADATA_MIB = 16;
+export const MAX_METADATA_MIB = 16;
+/** Metadata without names creates no topic. */
+const ALL_VERSIONS = {};
 
 /** An advertised address, and why it can't be reached. */
 export interface Reached {
@@ -24,16 +24,15 @@ export interface Reached {
 /** Asks for the brokers of a cluster, and tries each address. It doesn't send the login to them. */
 export async function surveyBrokers(
   target: BrokerTarget,
-  channel: Channel,
-  versions: ApiVersionsBody,
+  session: Session & { address: string },
 ): Promise<Reached[]> {
-  const version = commonVersions(defaultCatalog().api("Metadata"), versions).at(-1);
-  if (version === undefined) return [];
-  const { brokers } = await askSmall(channel, requests.Metadata(version as 0), { topics: [] }, MAX_METADATA_MIB);
+  if (pickVersion("Metadata", session.versions, ALL_VERSIONS) === undefined) return [];
+  const client = new BrokerClient(() => openSession(target, MAX_METADATA_MIB), session);
+  const { brokers } = await client.ask("Metadata", { topics: [] }, ALL_VERSIONS).finally(() => client.close());
   if (brokers.length > MAX_BROKERS)
     throw new KwireError(`expected at most ${MAX_BROKERS} brokers, got ${brokers.length}`, {
       code: "limit",
-      location: channel.address,
+      location: session.address,
     });
   const reach = async ({ nodeId, host, port }: (typeof brokers)[number]): Promise<Reached> => {
     const endpoint = endpointOf(host, port);

@@ -1,0 +1,71 @@
+import { KwireError } from "../../core/error/index.ts";
+import { endpointOf } from "../../traffic/capture/index.ts";
+import { LoginRefusal } from "../client/index.ts";
+import { BrokerClient } from "./broker-client.ts";
+import type { ReadResponse } from "./safe-requests.ts";
+import type { Session } from "./session.ts";
+
+/** How to reach the brokers of a cluster. */
+export interface ClusterAccess {
+  /** The addresses to begin with, as `host:port`. */
+  readonly seeds: readonly string[];
+  /** @throws KwireError */
+  connect(address: string): Promise<Session>;
+  /** Waits for brokers to catch up. */
+  pause(ms: number): Promise<void>;
+}
+
+/** A client for each address of a cluster. After a refused login, none of them connects again. */
+export class ClusterClient {
+  readonly access: ClusterAccess;
+  /** The address of each node ID, from the latest Metadata. */
+  nodes: ReadonlyMap<number, string> = new Map();
+  /** The addresses to ask for Metadata. One that fails goes to the end. */
+  readonly #candidates: Set<string>;
+  readonly #clients = new Map<string, BrokerClient>();
+  #refusal: LoginRefusal | undefined;
+
+  /** @param known more addresses, in case the seeds are down */
+  constructor(access: ClusterAccess, known: Iterable<string>) {
+    this.access = access;
+    this.#candidates = new Set([...access.seeds, ...known]);
+  }
+
+  at(address: string): BrokerClient {
+    if (!this.#clients.has(address)) this.#clients.set(address, new BrokerClient(() => this.#connect(address)));
+    return this.#clients.get(address)!;
+  }
+
+  /**
+   * Asks the first broker that responds about some topics.
+   * @throws KwireError the first error, if none of three responds
+   */
+  async metadata(names: readonly string[]): Promise<ReadResponse<"Metadata">> {
+    const topics = names.map((name) => ({ name }));
+    let failure: unknown;
+    for (const address of [...this.#candidates].slice(0, 3))
+      try {
+        const response = await this.at(address).ask("Metadata", { topics, allowAutoTopicCreation: false });
+        this.nodes = new Map(response.brokers.map(({ nodeId, host, port }) => [nodeId, endpointOf(host, port).text]));
+        return response;
+      } catch (error) {
+        if (!(error instanceof KwireError)) throw error;
+        failure ??= error;
+        this.#candidates.delete(address);
+        this.#candidates.add(address);
+      }
+    throw failure;
+  }
+
+  close(): void {
+    for (const client of this.#clients.values()) client.close();
+  }
+
+  async #connect(address: string): Promise<Session> {
+    if (this.#refusal) throw this.#refusal;
+    return this.access.connect(address).catch((error) => {
+      if (error instanceof LoginRefusal) this.#refusal = error;
+      throw error;
+    });
+  }
+}
