@@ -2,6 +2,7 @@ import { existsSync, readdirSync } from "node:fs";
 import { sep } from "node:path";
 import type { Command } from "commander";
 import { KwireError } from "../../core/error/index.ts";
+import { compileWildcard } from "../../core/text/index.ts";
 
 const AFTER_SEPARATOR = sep === "/" ? /(?<=\/)/ : /(?<=[/\\])/;
 
@@ -59,23 +60,12 @@ export function matchingPaths(pattern: string): string[] {
 function namesIn(folder: string, pattern: string): string[] {
   if (!pattern.includes("*")) return [pattern];
   const fold = (name: string): string => (process.platform === "win32" ? name.toLowerCase() : name);
+  const isMatch = compileWildcard(fold(pattern));
+  const isHidden = (name: string): boolean => name.startsWith(".") && !pattern.startsWith(".");
   try {
-    return readdirSync(folder || ".").filter((name) => matches(fold(name), fold(pattern)));
+    return readdirSync(folder || ".").filter((name) => isMatch(fold(name)) && !isHidden(name));
   } catch {
     // As in a shell, nothing matches in a folder that can't be listed.
     return [];
   }
-}
-
-function matches(name: string, pattern: string): boolean {
-  const [first = "", ...middle] = pattern.split("*");
-  const last = middle.pop()!;
-  if (!name.startsWith(first) || (first === "" && name.startsWith("."))) return false;
-  let end = first.length;
-  for (const piece of middle) {
-    const start = name.indexOf(piece, end);
-    if (start < 0) return false;
-    end = start + piece.length;
-  }
-  return name.slice(end).endsWith(last);
 }

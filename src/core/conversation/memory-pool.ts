@@ -1,22 +1,28 @@
 /** Larger blocks aren't kept. */
 const LARGEST_BLOCK = 1 << 21;
-/** The most that a pool keeps in blocks of one size. Together with the next limit, it holds less than 40 MiB. */
-const BYTES_PER_SIZE = 1 << 23;
-const BLOCKS_PER_SIZE = 16;
+const SMALLEST_STEP = 64;
 
 /** The blocks that are never used again, because they are too large. */
 const large = new WeakSet<ArrayBufferLike>();
 
-/** Keeps blocks of memory for reuse, because allocating takes longer than copying a frame. Their sizes are powers of 2. */
+/** Keeps blocks of memory for reuse, because allocating takes longer than copying a frame. */
 export class MemoryPool {
-  /** By the exponent of their size. */
-  readonly #free = Array.from({ length: exponentOf(LARGEST_BLOCK) + 1 }, (): Uint8Array[] => []);
+  /** By their size. */
+  readonly #free = new Map<number, Uint8Array[]>();
+  readonly #steps: number;
+  readonly #maxFreeBytes: number;
+  #freeBytes = 0;
+
+  /** @param steps how many block sizes lead up to a power of 2. With 1, a block can waste half. With 16, an eighth. */
+  constructor({ steps = 1, maxFreeBytes = 1 << 24 }: { steps?: number; maxFreeBytes?: number } = {}) {
+    this.#steps = steps;
+    this.#maxFreeBytes = maxFreeBytes;
+  }
 
   /** Returns a free block with room for `expected` bytes, or else a block with room for `needed` bytes. */
   take(needed: number, expected: number): Uint8Array {
     if (needed <= LARGEST_BLOCK) {
-      const whole =
-        expected > needed && expected <= LARGEST_BLOCK ? this.#free[exponentOf(expected)]!.pop() : undefined;
+      const whole = expected > needed && expected <= LARGEST_BLOCK ? this.#reuse(expected) : undefined;
       return whole ?? this.#block(needed);
     }
     // So much of the frame has arrived that its size is believable. Growing step by step would take twice the memory.
@@ -27,7 +33,7 @@ export class MemoryPool {
 
   /** Returns a copy that is valid until you give it back. Large blocks are never reused, so they aren't copied. */
   copy(bytes: Uint8Array): Uint8Array {
-    if (bytes.length > LARGEST_BLOCK) return large.has(bytes.buffer) ? bytes : bytes.slice();
+    if (bytes.length > LARGEST_BLOCK) return large.has(bytes.buffer) ? bytes : new Uint8Array(bytes);
     const copy = this.#block(bytes.length).subarray(0, bytes.length);
     copy.set(bytes);
     return copy;
@@ -37,18 +43,29 @@ export class MemoryPool {
   giveBack(bytes: Uint8Array): void {
     const { length } = bytes;
     if (length > LARGEST_BLOCK) return;
-    const exponent = exponentOf(length);
-    const blocks = this.#free[exponent]!;
-    if (blocks.length < Math.min(BLOCKS_PER_SIZE, BYTES_PER_SIZE >> exponent))
-      blocks.push(length === 1 << exponent ? bytes : new Uint8Array(bytes.buffer));
+    // Blocks of sizes that no longer occur would pile up.
+    if (this.#freeBytes > this.#maxFreeBytes) {
+      this.#free.clear();
+      this.#freeBytes = 0;
+    }
+    const size = this.#roundUp(length);
+    if (!this.#free.has(size)) this.#free.set(size, []);
+    this.#free.get(size)!.push(length === size ? bytes : new Uint8Array(bytes.buffer));
+    this.#freeBytes += size;
   }
 
-  #block(size: number): Uint8Array {
-    const exponent = exponentOf(size);
-    return this.#free[exponent]!.pop() ?? new Uint8Array(1 << exponent);
+  #block(length: number): Uint8Array {
+    return this.#reuse(length) ?? new Uint8Array(this.#roundUp(length));
   }
-}
 
-function exponentOf(size: number): number {
-  return size <= 1 ? 0 : 32 - Math.clz32(size - 1);
+  #reuse(length: number): Uint8Array | undefined {
+    const block = this.#free.get(this.#roundUp(length))?.pop();
+    this.#freeBytes -= block?.length ?? 0;
+    return block;
+  }
+
+  #roundUp(length: number): number {
+    const step = Math.max((1 << (32 - Math.clz32(length - 1))) / this.#steps, SMALLEST_STEP);
+    return Math.ceil(length / step) * step;
+  }
 }

@@ -1,5 +1,6 @@
-/** Writes numbers, plurals, durations and names for people. @module */
+/** Writes numbers, plurals, durations and names for people, and matches names. @module */
 
 export { delay, duration, formatMs } from "./durations.ts";
-export { capital, listed, named, quoted } from "./names.ts";
+export { capital, describeHits, listed, named, quoted } from "./names.ts";
 export { amount, amountOf, counted, grouped, rate, times } from "./numbers.ts";
+export { compileWildcard } from "./wildcard.ts";

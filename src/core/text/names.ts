@@ -20,3 +20,8 @@ export function listed(all: readonly (string | number | undefined)[]): string {
   const last = names.length > 4 ? `${names.splice(3).length} more` : names.pop();
   return names.length === 0 ? String(last) : `${names.join(", ")} and ${last}`;
 }
+
+/** A client's share of a rule's hits: 3 at client `shop`. */
+export function describeHits({ clientId, hits }: { clientId: string; hits: number }): string {
+  return `${hits} at ${clientId ? named("client", clientId) : "an unknown client"}`;
+}

@@ -3,7 +3,14 @@ import { KwireError } from "../../core/error/index.ts";
 import { type ApiName, requests } from "../../core/messages/index.ts";
 import { ChannelError } from "../client/index.ts";
 import { ConnectError } from "../net/index.ts";
-import { fitToVersion, type ReadRequest, type ReadResponse, SAFE_VERSIONS, pickVersion, type VersionRange } from "./safe-requests.ts";
+import {
+  fitToVersion,
+  pickVersion,
+  type ReadRequest,
+  type ReadResponse,
+  SAFE_VERSIONS,
+  type VersionRange,
+} from "./safe-requests.ts";
 import type { Session } from "./session.ts";
 
 /** The pause before each retry of a request. */
@@ -94,7 +101,8 @@ export class BrokerClient {
   #adopt(session: Session): void {
     this.#drop();
     this.#session = session;
-    if (session.lifetimeMs) this.#renewAt = performance.now() + Math.max(RENEW_SHARE * session.lifetimeMs, MIN_SESSION_MS);
+    if (session.lifetimeMs)
+      this.#renewAt = performance.now() + Math.max(RENEW_SHARE * session.lifetimeMs, MIN_SESSION_MS);
     if (this.#closing.signal.aborted) this.#drop();
   }
 

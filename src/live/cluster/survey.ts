@@ -1,7 +1,7 @@
 import { KwireError } from "../../core/error/index.ts";
 import { endpointOf } from "../../traffic/capture/index.ts";
-import { ConnectError } from "../net/index.ts";
 import { askVersions, type BrokerTarget, type Channel, openChannel } from "../client/index.ts";
+import { ConnectError } from "../net/index.ts";
 import { BrokerClient } from "./broker-client.ts";
 import { pickVersion } from "./safe-requests.ts";
 import { openSession, type Session } from "./session.ts";
@@ -22,10 +22,7 @@ export interface Reached {
 }
 
 /** Asks for the brokers of a cluster, and tries each address. It doesn't send the login to them. */
-export async function surveyBrokers(
-  target: BrokerTarget,
-  session: Session & { address: string },
-): Promise<Reached[]> {
+export async function surveyBrokers(target: BrokerTarget, session: Session & { address: string }): Promise<Reached[]> {
   if (pickVersion("Metadata", session.versions, ALL_VERSIONS) === undefined) return [];
   const client = new BrokerClient(() => openSession(target, MAX_METADATA_MIB), session);
   const { brokers } = await client.ask("Metadata", { topics: [] }, ALL_VERSIONS).finally(() => client.close());

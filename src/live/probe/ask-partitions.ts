@@ -57,9 +57,7 @@ export async function askTransactions(
     ...new Set(partitions.flatMap((partition) => transactions.holding(partition)?.producerId ?? [])),
   ];
   if (producerIdFilters.length === 0) return;
-  await Promise.all(
-    connections.brokers.map((connection) => connection.ask("ListTransactions", { producerIdFilters })),
-  );
+  await Promise.all(connections.brokers.map((connection) => connection.ask("ListTransactions", { producerIdFilters })));
   await connections.each(
     transactions.byProducer.values(),
     ({ coordinator }) => coordinator,

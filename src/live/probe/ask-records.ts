@@ -1,17 +1,11 @@
-import type { FetchedPartition } from "../cluster/index.ts";
 import { loadCodecs } from "../../core/compression/index.ts";
 import { standstillsToRead } from "../../traffic/diagnosis/index.ts";
 import type { RecordForms } from "../../traffic/dissect/index.ts";
 import type { Ledger, Partition } from "../../traffic/ledger/index.ts";
+import type { FetchedPartition } from "../cluster/index.ts";
 import type { ClusterConnections } from "./cluster-connections.ts";
 import type { ProbeConnection } from "./probe-connection.ts";
-import {
-  type FormedRecord,
-  formedRecordsIn,
-  oddRecordIn,
-  RECORDS_AFTER,
-  RECORDS_BEFORE,
-} from "./record-forms.ts";
+import { type FormedRecord, formedRecordsIn, oddRecordIn, RECORDS_AFTER, RECORDS_BEFORE } from "./record-forms.ts";
 
 /** Gets the record at which a group has stopped. */
 export type RecordListener = (partition: Partition, record: FormedRecord) => void;
@@ -35,7 +29,8 @@ export async function askRecords(
     places,
     ({ partition }) => connections.leaderOf(partition),
     async (connection, own) => {
-      for (const { partition, last } of own) if (performance.now() < deadline) await askAround(connection, partition, last.offset, onRecord);
+      for (const { partition, last } of own)
+        if (performance.now() < deadline) await askAround(connection, partition, last.offset, onRecord);
     },
   );
 }

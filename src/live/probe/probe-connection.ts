@@ -23,7 +23,10 @@ export class ProbeConnection {
       recordSession(joined, dissector, (decode) => this.#pending?.annotate?.(decode() as never));
     this.nodeId = first.nodeId;
     this.#versions = first.versions;
-    this.#client = new BrokerClient((signal) => dialer.rejoin(first, probeClientId(first.nodeId), signal).then(record), record(first));
+    this.#client = new BrokerClient(
+      (signal) => dialer.rejoin(first, probeClientId(first.nodeId), signal).then(record),
+      record(first),
+    );
   }
 
   /** Whether a request has waited for long. */
@@ -37,7 +40,11 @@ export class ProbeConnection {
   }
 
   /** Sends a request, unless the broker lacks its API. If all tries fail, it closes, and the ledger has the reason. */
-  ask<Api extends ApiName>(api: Api, body: ReadRequest<Api>, annotate?: (response: ReadResponse<Api>) => ProbeNote): Promise<void> {
+  ask<Api extends ApiName>(
+    api: Api,
+    body: ReadRequest<Api>,
+    annotate?: (response: ReadResponse<Api>) => ProbeNote,
+  ): Promise<void> {
     if (!this.supports(api, 0)) return Promise.resolve();
     const result = this.#turn.then(async () => {
       this.#pending = { since: performance.now(), annotate };

@@ -1,8 +1,8 @@
-import type { FetchedPartition } from "../cluster/index.ts";
 import { decodePayload, type RecordContent, schemaIdOf } from "../../core/payload/index.ts";
 import { textFlawOf } from "../../core/records/index.ts";
 import type { RecordForms } from "../../traffic/dissect/index.ts";
 import { abortFinder, batchHeadAt, visitRecords } from "../../traffic/ledger/index.ts";
+import type { FetchedPartition } from "../cluster/index.ts";
 
 /** A record that a read_committed consumer gets. */
 export interface FormedRecord {

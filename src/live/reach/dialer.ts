@@ -1,8 +1,8 @@
 import { setMaxListeners } from "node:events";
+import { KwireError } from "../../core/error/index.ts";
 import type { Endpoint } from "../../traffic/capture/index.ts";
 import type { ApiVersionsBody, BrokerOptions, Channel, LoginParts } from "../client/index.ts";
 import { distinguishedName } from "./certificates.ts";
-import { KwireError } from "../../core/error/index.ts";
 import { Greeter, type Greeting } from "./greet.ts";
 import { investigate } from "./investigate.ts";
 import { checkListener, isController } from "./listener.ts";
@@ -117,7 +117,7 @@ export class Dialer {
       await outcome;
       return joined;
     } finally {
-greeter.close();
+      greeter.close();
     }
   }
 

@@ -85,7 +85,7 @@ export class Greeter {
   readonly close = (): void => {
     this.#options.signal.removeEventListener("abort", this.close);
     for (const channel of this.#channels) channel.close();
-  }
+  };
 }
 
 function checkAbort(signal: AbortSignal): void {

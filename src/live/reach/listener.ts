@@ -11,10 +11,10 @@ import {
   offeredMechanisms,
   proposeMechanism,
 } from "../client/index.ts";
+import { MAX_METADATA_MIB } from "../cluster/index.ts";
 import type { TlsSettings } from "../net/index.ts";
 import type { Greeted, Greeter } from "./greet.ts";
 import type { Obstacle } from "./obstacle.ts";
-import { MAX_METADATA_MIB } from "../cluster/index.ts";
 
 /** Whether the APIs are those of a KRaft controller's listener. */
 export function isController(versions: ApiVersionsBody): boolean {

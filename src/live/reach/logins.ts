@@ -1,5 +1,3 @@
-import { pickVersion } from "../cluster/index.ts";
-import type { Greeted } from "./greet.ts";
 import { KwireError } from "../../core/error/index.ts";
 import {
   authenticate,
@@ -11,6 +9,8 @@ import {
   type TokenClaims,
   TokenError,
 } from "../client/index.ts";
+import { pickVersion } from "../cluster/index.ts";
+import type { Greeted } from "./greet.ts";
 import type { DialEnd, LoginObstacle } from "./obstacle.ts";
 
 /** Sends credentials, to one broker at a time. After one failure it sends none, so it can't lock an account. */

@@ -1,5 +1,6 @@
 import { defaultCatalog } from "../../core/catalog/index.ts";
 import { ShortMap } from "../../core/collections/index.ts";
+import { MemoryPool } from "../../core/conversation/index.ts";
 import {
   type CapturedExchange,
   type CommandFilter,
@@ -20,7 +21,6 @@ import {
   type TopicNames,
   type TrafficEvent,
 } from "../../traffic/dissect/index.ts";
-import { SnugCopies } from "./snug-copies.ts";
 
 const MAX_EXCHANGES = 10_000;
 const MAX_BYTES = 1 << 26;
@@ -43,7 +43,7 @@ export class RecentExchanges {
   /** The requests that wait for a response. The dissector limits them, and ends each with an event. */
   readonly #waiting = new Map<ClientConnection, ShortMap<Exchange, CapturedMessage>>();
   readonly #decoder = new MessageDecoder(defaultCatalog());
-  readonly #copies = new SnugCopies();
+  readonly #copies = new MemoryPool({ steps: 16, maxFreeBytes: 1 << 22 });
   #size = 0;
 
   constructor(names: TopicNames) {

@@ -1,5 +1,5 @@
-import { expectedGroupsOf, wantExpectedRanges, wantExpectedTopics } from "./expectations/expected-ranges.ts";
 import { type ClusterAccess, ClusterClient } from "../cluster/index.ts";
+import { wantExpectedRanges, wantExpectedTopics } from "./expectations/expected-ranges.ts";
 import { LogComparison } from "./log/log-comparison.ts";
 import { LogCopy } from "./log/log-copy.ts";
 import { readCommits } from "./log/read-commits.ts";
@@ -18,7 +18,7 @@ const NO_LOGIN = "the brokers need a login. Give the tap one with --config FILE,
 export async function lastRead(run: TestRun, access: LogAccess, clientsLogIn: boolean): Promise<LogComparison> {
   const copy = new LogCopy();
   const comparison = new LogComparison(run.history.batches, copy);
-  wantExpectedTopics(copy, run);
+  const groups = wantExpectedTopics(copy, run);
   if (copy.topics.size === 0) return comparison;
   if (clientsLogIn && !access.hasLogin) {
     copy.problem = NO_LOGIN;
@@ -27,7 +27,7 @@ export async function lastRead(run: TestRun, access: LogAccess, clientsLogIn: bo
   const brokers = new ClusterClient(access, run.ledger.cluster.nodes.values());
   try {
     await readLog(copy, brokers, async () => {
-      for (const group of expectedGroupsOf(run)) copy.commits.set(group, await readCommits(group, brokers));
+      for (const group of groups) copy.commits.set(group, await readCommits(group, brokers));
       wantExpectedRanges(copy, run);
     });
   } finally {

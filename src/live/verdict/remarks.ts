@@ -21,6 +21,7 @@ export type Remark = readonly [kind: "gap" | "failure" | "doubt" | "checked" | "
 /** What the tap has seen since a verdict began. */
 export interface TestRun {
   criteria: Criteria;
+  isJudged(topic: string): boolean;
   /** It also has the earlier tests of this tap. */
   ledger: Ledger;
   history: RecordHistory;

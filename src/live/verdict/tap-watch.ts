@@ -10,7 +10,7 @@ import { groupWorkOf } from "./groups/group-work.ts";
 import { Replays } from "./groups/replays.ts";
 import { type Judgement, judge } from "./judge.ts";
 import { type LogAccess, lastRead } from "./last-read.ts";
-import { type Criteria, isJudged, readPlan, type TypedPlan } from "./plan/read-plan.ts";
+import { type Criteria, compileTopicFilter, readPlan, type TypedPlan } from "./plan/read-plan.ts";
 import { PLAN_KEYS } from "./plan/test-plan.ts";
 import { truncationsIn } from "./record-remarks.ts";
 import { RecordHistory } from "./records/record-history.ts";
@@ -36,7 +36,7 @@ export class TapWatch {
     this.ledger = new Ledger(defaultCatalog(), names, { seesBrokers: true });
     this.run = newRun(this.ledger, readPlan({}).criteria);
     this.writes = new WriteLog(this.ledger, this.run.history);
-    this.writes.isFollowed = (topic) => isJudged(topic, this.run.criteria);
+    this.writes.isFollowed = (topic) => this.run.isJudged(topic);
     this.ledger.commits.onAccept = (entry, client) => this.run.consumers.addCommit(entry, client);
     this.ledger.readers.listeners.push((reader, fetched, _end, exchange) =>
       this.run.consumers.addFetched(reader, fetched, exchange),
@@ -134,6 +134,7 @@ function newRun(ledger: Ledger, criteria: Criteria): TestRun {
   const start = Date.now() / 1000;
   return {
     criteria,
+    isJudged: compileTopicFilter(criteria),
     ledger,
     history,
     consumers,

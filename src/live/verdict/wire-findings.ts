@@ -1,6 +1,5 @@
 // What a verdict takes from the diagnosis of the traffic.
 import type { WrittenFinding } from "../../traffic/diagnosis/index.ts";
-import { isJudged } from "./plan/read-plan.ts";
 import type { Evidence, Remark } from "./remarks.ts";
 import type { Trial } from "./rule-remarks.ts";
 
@@ -52,9 +51,7 @@ export function* findingRemarks(
   lost: number,
 ): Generator<Remark> {
   const { ledger, criteria, exchangesBefore } = evidence;
-  const judged = findings.filter(
-    ({ subjects }) => criteria.topics.length === 0 || subjects.some((subject) => isJudged(subject, criteria)),
-  );
+  const judged = findings.filter(({ subjects }) => criteria.topics.length === 0 || subjects.some(evidence.isJudged));
   for (const { id, severity, summary, evidence: numbers } of judged) {
     const isSkip = severity === "problem" && (id === "skipped-records" || id === "offset-reset");
     if (isSkip && numbers.some((number) => number > exchangesBefore && ledger.injected.has(number)))

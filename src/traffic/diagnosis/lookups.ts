@@ -1,28 +1,21 @@
 import { groupsByKey } from "../../core/collections/index.ts";
-import type {
-  Assignment,
-  Call,
-  ClientFailure,
-  Ledger,
-  Partition,
-  PartitionReading,
-  SeenClient,
+import {
+  type Assignment,
+  type Call,
+  type ClientFailure,
+  cached,
+  flowsOf,
+  type Ledger,
+  type Partition,
+  type PartitionFlow,
+  type PartitionReading,
+  type SeenClient,
 } from "../ledger/index.ts";
 import type { RecordPlace } from "./finding.ts";
 
 /** Points to a record, so that a finding leads there in one step. */
 export function recordAt({ topic, index }: Pick<Partition, "topic" | "index">, offset: number): RecordPlace {
   return { topic, partition: index, offset };
-}
-
-/** Computes a value once for each state of a ledger. Checks use it so that they don't scan the ledger for each violation. */
-export function cached<Value>(compute: (ledger: Ledger) => Value): (ledger: Ledger) => Value {
-  // A ledger makes a new list of readings after each event.
-  const values = new WeakMap<Ledger["readings"], Value>();
-  return (ledger) => {
-    if (!values.has(ledger.readings)) values.set(ledger.readings, compute(ledger));
-    return values.get(ledger.readings)!;
-  };
 }
 
 /** Returns a function that finds the items of a ledger that have a key. */
@@ -33,6 +26,9 @@ export function lookup<Item, Key>(
   const indexOf = cached((ledger) => groupsByKey(itemsOf(ledger), keyOf));
   return (key, ledger) => indexOf(ledger).get(key) ?? [];
 }
+
+/** The flows, if all of the capture was read. */
+export const wholeFlows: (ledger: Ledger) => PartitionFlow[] = cached(flowsOf);
 
 /** The partitions of a topic. */
 export const partitionsOfTopic: (topic: string, ledger: Ledger) => readonly Partition[] = lookup(

@@ -7,6 +7,7 @@ import { brokersText, clusterLeadOf, type Extent, extentOf, notSeenText } from "
 import { copyLimitsOf } from "./filtered-copy.ts";
 import type { WrittenFinding } from "./finding.ts";
 import { chosenFindings, type Diagnosis, type DiagnosisReport, problemsIn, type ReportChoice } from "./findings-of.ts";
+import { wholeFlows } from "./lookups.ts";
 import { notCheckedIn, undecidedIn } from "./not-checked.ts";
 import { type ShownProfile, toProfile } from "./profiles/profile.ts";
 
@@ -26,8 +27,8 @@ export function reportOf(ledger: Ledger, notRead: readonly Blindspot[] = [], cho
   const others = problemsIn(unfiltered) - problemsIn(findings);
   const isOffTarget = choice?.matchesNothing && findings.length === 0 && ledger.exchanges > 0;
   if (isOffTarget) notChecked.unshift(offTargetText(choice));
-  const flows =
-    limits?.hasFlows === false ? [] : topicFlowsOf(selectFlows(flowsOf(ledger, notRead), choice?.filter ?? {}));
+  const allFlows = notRead.some(({ isFault }) => isFault) ? flowsOf(ledger, notRead) : wholeFlows(ledger);
+  const flows = limits?.hasFlows === false ? [] : topicFlowsOf(selectFlows(allFlows, choice?.filter ?? {}));
   const extent = extentOf(ledger, notRead);
   const headline = isOffTarget
     ? "Nothing was checked: a filter matches no exchange"

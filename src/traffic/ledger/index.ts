@@ -1,6 +1,7 @@
 /** What became of records and requests: sent, confirmed, fetched and committed, by whom and when. @module */
 
 export { type BatchHead, batchHeadAt, isOldFormatAt, visitRecords } from "./batch-head.ts";
+export { cached } from "./cached.ts";
 export type { Broker, Rejection, Strays } from "./connections/brokers.ts";
 export type { Call, Hang, SeenMistake, SlowResponses } from "./connections/calls.ts";
 export type { SeenClient } from "./connections/clients.ts";
@@ -19,7 +20,7 @@ export {
   type TopicFlow,
   topicFlowsOf,
 } from "./flows/flow-tables.ts";
-export { flowsOf } from "./flows/flows.ts";
+export { flowsOf, type PartitionFlow } from "./flows/flows.ts";
 export { type FlowOverview, flowOverviewOf, type ProducerFigures, type TopicOverview } from "./flows/overview.ts";
 export { leadersOf, type SeenBrokers, seenBrokersOf } from "./flows/seen-brokers.ts";
 export { unseenBrokersOf } from "./flows/unseen.ts";

@@ -1,7 +1,6 @@
 import type { Catalog } from "../../core/catalog/index.ts";
 import { BoundedMap } from "../../core/collections/index.ts";
 import type { Exchange, TopicNames, TrafficEvent } from "../dissect/index.ts";
-import { Blackouts } from "./connections/blackouts.ts";
 import { Brokers } from "./connections/brokers.ts";
 import { Calls } from "./connections/calls.ts";
 import { Clients, type SeenClient } from "./connections/clients.ts";
@@ -34,7 +33,6 @@ export class Ledger {
   readonly connections: OpenConnections = new OpenConnections();
   readonly calls: Calls = new Calls();
   readonly gaps: Gaps = new Gaps();
-  readonly blackouts: Blackouts = new Blackouts(this.gaps);
   readonly brokers: Brokers = new Brokers();
   readonly cluster: ClusterLayout = new ClusterLayout();
   readonly groups: Groups = new Groups();
@@ -70,7 +68,7 @@ export class Ledger {
     this.readers = new Readers(this.partitions, this.producers.deliveries);
     this.commits = new Commits(this.partitions, this.readers);
     this.probe = new ProbeFacts(catalog, this.cluster, this.partitions);
-    this.activities = new Activities(this.producers, this.gaps, this.blackouts);
+    this.activities = new Activities(this.producers, this.gaps);
     this.readers.listeners.push(this.activities.addFetched.bind(this.activities));
     this.assignments.onBegin = this.activities.addAssignment.bind(this.activities);
     this.producers.transactions.onEnd = (id, state, exchange) => this.commits.addEnd(id, state, exchange);
@@ -142,10 +140,7 @@ export class Ledger {
     if (apiName === "Produce") this.producers.request(exchange, client);
     else if (apiName === "JoinGroup" || apiName === "SyncGroup") this.assignments.request(exchange);
     else if (apiName === "EndTxn" || apiName === "InitProducerId") this.producers.transactions.request(exchange);
-    this.blackouts.addRequest(
-      startOf(exchange),
-      !open && !exchange.connection.hasStart && this.activities.all.has(client),
-    );
+    this.gaps.addRequest(startOf(exchange), !open && !exchange.connection.hasStart && this.activities.all.has(client));
     // A client beyond the limit would stay in memory with its activity, however long its ID is.
     if (!this.clients.all.isFull || this.clients.all.get(client.key) === client)
       this.activities.request(exchange, client, connection);

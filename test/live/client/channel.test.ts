@@ -1,4 +1,3 @@
-import { openSession, surveyBrokers } from "../../../src/live/cluster/index.ts";
 import type { Socket } from "node:net";
 import { Duplex } from "node:stream";
 import { expect, test } from "vitest";
@@ -6,13 +5,8 @@ import { KwireError } from "../../../src/core/error/index.ts";
 import { responses } from "../../../src/core/messages/index.ts";
 import { readSmall } from "../../../src/live/client/ask-small.ts";
 import { findLiveBroker } from "../../../src/live/client/bootstrap.ts";
-import {
-  askVersions,
-  Channel,
-  connect,
-  splitRequests,
-  targetOf,
-} from "../../../src/live/client/index.ts";
+import { askVersions, Channel, connect, splitRequests, targetOf } from "../../../src/live/client/index.ts";
+import { openSession, surveyBrokers } from "../../../src/live/cluster/index.ts";
 import { endpointOf } from "../../../src/traffic/capture/index.ts";
 import { freePort } from "../tap/sockets.ts";
 import { startScripted } from "./brokers.ts";

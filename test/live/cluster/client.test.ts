@@ -104,7 +104,7 @@ describe("a login", () => {
     const SaslAuthenticate = Array(3).fill({ sessionLifetimeMs: 10_000 });
     using broker = await startBroker({ SaslAuthenticate, ListGroups: [late] });
     const diagnosis = await diagnoseCluster({ to: broker.to, sasl, groups: ["billing"], watchMs: 0 });
-expect([diagnosis.statuses![1]!.text, broker.count("SaslAuthenticate")]).toEqual(["1 of 1 reachable", 4]);
+    expect([diagnosis.statuses![1]!.text, broker.count("SaslAuthenticate")]).toEqual(["1 of 1 reachable", 4]);
   });
 
   test("that can't be renewed leaves the old session in use", async () => {
@@ -179,7 +179,7 @@ describe("a throttle", () => {
   });
 
   test("is waited for from the versions that the reference lists", () => {
-    const listed = THROTTLE_GOTCHAS.find(({ id }) => id === "throttle-report")!.examples!(undefined as never);
+    const listed = THROTTLE_GOTCHAS.find(({ id }) => id === "throttle-report")!.examples!();
     for (const [what, { waitsFrom }] of Object.entries(SAFE_VERSIONS))
       expect(listed).toContainEqual({ what, code: `from v${waitsFrom}` });
   });

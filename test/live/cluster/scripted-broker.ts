@@ -11,7 +11,10 @@ const VERSIONS = { 1: 16, 2: 5, 3: 9, 9: 10, 16: 4, 17: 1, 36: 2, 18: 4 };
 /** Starts a cluster of one broker without topics, which follows a script. */
 export async function startBroker(script: Script = {}, versions: Record<number, number> = {}) {
   const seen: RequestFrame[] = [];
-  const apiKeys = Object.entries({ ...VERSIONS, ...versions }).map(([key, maxVersion]) => ({ apiKey: Number(key), maxVersion }));
+  const apiKeys = Object.entries({ ...VERSIONS, ...versions }).map(([key, maxVersion]) => ({
+    apiKey: Number(key),
+    maxVersion,
+  }));
   const normal: Record<string, object> = { ApiVersions: { apiKeys } };
   const broker = await startScripted((request) => {
     seen.push(request);

@@ -10,7 +10,11 @@ export interface Told extends DialResult {
 }
 
 /** Connects to the bootstrap addresses, and then to these advertised ones as nodes 1, 2 and so on. */
-export async function dial(options: BrokerOptions, advertised: string[] = [], signal?: AbortSignal): Promise<Told & { unreached: number[] }> {
+export async function dial(
+  options: BrokerOptions,
+  advertised: string[] = [],
+  signal?: AbortSignal,
+): Promise<Told & { unreached: number[] }> {
   const dialer = new Dialer(options, {}, signal);
   const first = await dialer.bootstrap("test");
   const tries = first ? advertised.map((to, i) => dialer.reach(parseAddress(to, "test"), i + 1, "test")) : [];

@@ -53,7 +53,9 @@ export async function startListener(options: ListenerOptions = {}): Promise<List
     if (!request.is("SaslAuthenticate")) return mechanisms ? undefined : responses.Metadata(1).encodeFrame(request, {});
     seen.logins.push(Buffer.from(request.decode().authBytes).toString());
     const errorMessage = refuse?.(seen.logins.at(-1)!);
-    return responses.SaslAuthenticate(request.apiVersion).encodeFrame(request, errorMessage ? { errorCode: 58, errorMessage } : {});
+    return responses
+      .SaslAuthenticate(request.apiVersion)
+      .encodeFrame(request, errorMessage ? { errorCode: 58, errorMessage } : {});
   };
   const accept = (socket: Socket): void => {
     const name = tls && (socket as TLSSocket).getPeerCertificate()?.subject?.CN;

@@ -5,7 +5,11 @@ import type { LogAccess } from "../../../src/live/verdict/index.ts";
 import { encodeBatch, iterateBatches } from "../../../src/public/records.ts";
 
 /** Fetch v12, ListOffsets v7, Metadata v12 and OffsetFetch v7. */
-const apiKeys = Object.entries({ 1: 12, 2: 7, 3: 12, 9: 7 }).map(([key, version]) => ({ apiKey: Number(key), minVersion: version, maxVersion: version }));
+const apiKeys = Object.entries({ 1: 12, 2: 7, 3: 12, 9: 7 }).map(([key, version]) => ({
+  apiKey: Number(key),
+  minVersion: version,
+  maxVersion: version,
+}));
 
 export class Log {
   /** A marker is an empty string. */

@@ -55,32 +55,32 @@ function diagnoseCommand(to: string | undefined, args: readonly string[]): strin
 
 async function factsOf(terminal: Terminal, target: BrokerTarget): Promise<Omit<LiveFacts, "pointer">> {
   const session = await openSession(target, MAX_METADATA_MIB);
-    const brokers = await surveyBrokers(target, session).catch(async (error): Promise<Reached[]> => {
-      report(terminal, await explainClose(target, error));
-      return [];
-    });
-session.close();
-    const hasProblem = brokers.some(({ problem }) => problem);
-    if (hasProblem) terminal.exitCode = CHECK_FAILED;
-    const features = featuresOf(session.versions);
-    const sections = [
-      section(
-        "Advertised addresses",
-        brokers.map(({ nodeId, address, problem }) => ({
-          node: nodeId,
-          address: oneLine(address),
-          reachable: problem ? `no: ${oneLine(problem)}` : "yes",
-        })),
-      ),
-      hasProblem ? `${ADVICE}\n` : "",
-      section(
-        "Features",
-        features.map(({ name, level, supported }) => ({ name: oneLine(name), level, supported: supported ?? "" })),
-      ),
-    ];
-    const reached = brokers.map(({ problem = null, ...broker }) => ({ ...broker, reachable: !problem, problem }));
-const { versionsFrame: bytes, address } = session;
-return { bytes, address, json: { features, brokers: reached }, text: sections.join("") };
+  const brokers = await surveyBrokers(target, session).catch(async (error): Promise<Reached[]> => {
+    report(terminal, await explainClose(target, error));
+    return [];
+  });
+  session.close();
+  const hasProblem = brokers.some(({ problem }) => problem);
+  if (hasProblem) terminal.exitCode = CHECK_FAILED;
+  const features = featuresOf(session.versions);
+  const sections = [
+    section(
+      "Advertised addresses",
+      brokers.map(({ nodeId, address, problem }) => ({
+        node: nodeId,
+        address: oneLine(address),
+        reachable: problem ? `no: ${oneLine(problem)}` : "yes",
+      })),
+    ),
+    hasProblem ? `${ADVICE}\n` : "",
+    section(
+      "Features",
+      features.map(({ name, level, supported }) => ({ name: oneLine(name), level, supported: supported ?? "" })),
+    ),
+  ];
+  const reached = brokers.map(({ problem = null, ...broker }) => ({ ...broker, reachable: !problem, problem }));
+  const { versionsFrame: bytes, address } = session;
+  return { bytes, address, json: { features, brokers: reached }, text: sections.join("") };
 }
 
 function section(title: string, rows: Record<string, string | number>[]): string {

@@ -1,18 +1,13 @@
 import { closestNames } from "../../../core/catalog/index.ts";
+import { compileWildcard } from "../../../core/text/index.ts";
 import { readText } from "../../../live/client/index.ts";
 import { listChecks } from "../../../live/conformance/index.ts";
 import { usage } from "../arguments.ts";
 
 /** Whether an ID is this one or below it. `*` is any text. */
 export function matches(pattern: string, id: string): boolean {
-  const [first, ...others] = `${pattern.replace(/\/$/, "")}/`.toLowerCase().split("*");
-  const text = `${id}/`.toLowerCase();
-  let at = text.startsWith(first!) ? first!.length : -1;
-  for (const part of others) {
-    const found = at < 0 ? -1 : text.indexOf(part, at);
-    at = found < 0 ? -1 : found + part.length;
-  }
-  return at >= 0;
+  const isMatch = compileWildcard(`${pattern.replace(/\/$/, "")}/*`.toLowerCase());
+  return isMatch(`${id}/`.toLowerCase());
 }
 
 /** Splits the values of a flag at commas. */

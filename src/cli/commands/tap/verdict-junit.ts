@@ -1,4 +1,4 @@
-import { counted } from "../../../core/text/index.ts";
+import { counted, describeHits } from "../../../core/text/index.ts";
 import { type TapReport, verdictTitle } from "../../../live/verdict/index.ts";
 import { type JunitCase, junitXml } from "../../io/junit-xml.ts";
 import { oneLine } from "../../io/style.ts";
@@ -39,6 +39,6 @@ function detailsOf(report: TapReport): string {
 }
 
 function hitsLine({ rule, hits, clients }: TapReport["faults"][number]): string {
-  const shares = clients.map((client) => `${client.hits} at client \`${client.clientId}\``).join(", ");
+  const shares = clients.map(describeHits).join(", ");
   return `${counted(hits, "hit")}: ${rule}${shares && ` (${shares})`}`;
 }

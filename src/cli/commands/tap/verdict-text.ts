@@ -1,5 +1,5 @@
 import { groupsByKey, sumOf } from "../../../core/collections/index.ts";
-import { counted, listed, quoted } from "../../../core/text/index.ts";
+import { counted, describeHits, listed } from "../../../core/text/index.ts";
 import { type Judgement, type Trial, verdictTitle } from "../../../live/verdict/index.ts";
 import type { TopicFlow } from "../../../traffic/ledger/index.ts";
 import { oneLine, style, UNBROKEN } from "../../io/style.ts";
@@ -74,9 +74,8 @@ function sharesOf(rules: Trial["rules"]): string {
     rules.flatMap(({ hitsByClient }) => [...hitsByClient]),
     ([id]) => id,
   );
-  const shares = Array.from(
-    byClient,
-    ([id, own]) => `${sumOf(own, ([, hits]) => hits)} at ${id ? `client ${quoted(id)}` : "an unknown client"}`,
+  const shares = Array.from(byClient, ([clientId, counts]) =>
+    describeHits({ clientId, hits: sumOf(counts, ([, hits]) => hits) }),
   );
   return shares.length > 0 ? `\n  ${oneLine(listed(shares))}` : "";
 }

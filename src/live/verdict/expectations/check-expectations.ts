@@ -8,19 +8,20 @@ import { fitsAny, unusedName } from "../plan/name-patterns.ts";
 import type { Evidence } from "../remarks.ts";
 import type { TapReport } from "../tap-report.ts";
 import { countWithCopies, eachByCount, eachByKey, type Result } from "./each.ts";
-import { lagStartOf, namesIn, readStartOf, topicsOfGroup } from "./expected-ranges.ts";
+import { lagStartOf, namesIn, readStartOf, topicsOfGroup, type UsedNames } from "./expected-ranges.ts";
 import { type LogPart, RunRecords } from "./run-records.ts";
 
-type LogEvidence = Evidence & { log: LogComparison };
+type LogEvidence = Evidence & { log: LogComparison; names: UsedNames };
 
 const REMOVED: Result = ["unknown", "Compaction or retention has removed records, so they can't be counted."];
 
 /** Compares each expectation with the log. */
 export function checkExpectations(evidence: Evidence): TapReport["expectations"] {
   const { log, criteria } = evidence;
+  const withLog = log && { ...evidence, log, names: namesIn(evidence) };
   return criteria.expectations.map((one) => {
-    const [verdict, detail] = log
-      ? check(one, { ...evidence, log })
+    const [verdict, detail] = withLog
+      ? check(one, withLog)
       : (["unknown", "The expectation needs the log, which only the final report reads."] as const);
     return { expectation: one.text, verdict, detail };
   });
@@ -30,7 +31,7 @@ function check(expectation: Expectation, evidence: LogEvidence): Result {
   if (evidence.ledger.exchanges === evidence.exchangesBefore) return ["unknown", "The run had no traffic."];
   if (expectation.kind === "lag") return checkLag(expectation, evidence);
   const { log, criteria, history } = evidence;
-  const used = namesIn(evidence).topics;
+  const used = evidence.names.topics;
   const topicsOf = (patterns: string[]): string[] => used.filter((topic) => fitsAny(topic, patterns));
   const patterns = patternsOf(expectation);
   const unused = unusedTopicOf(expectation, used, log.copy);
@@ -96,7 +97,7 @@ function checkCount(records: RunRecords, [lowest, highest]: Range, { criteria, r
 }
 
 function checkLag({ group: pattern, range }: Expectation & { kind: "lag" }, evidence: LogEvidence): Result {
-  const { groups } = namesIn(evidence);
+  const { groups } = evidence.names;
   const unused = unusedName("group", [pattern], groups);
   if (unused) return ["failed", unused];
   const results = groups.filter((group) => fitsAny(group, [pattern])).map((group) => lagOf(group, range, evidence));

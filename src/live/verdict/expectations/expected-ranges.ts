@@ -5,8 +5,11 @@ import { patternsOf } from "../plan/expectation.ts";
 import { fitsAny } from "../plan/name-patterns.ts";
 import type { TestRun } from "../remarks.ts";
 
-/** The topics that clients have written or read, and their groups. Those of earlier tests only count if the plan spells them out. */
-export function namesIn(run: TestRun): { topics: string[]; groups: string[] } {
+/** The topics that clients have written or read, and their groups. */
+export type UsedNames = { topics: string[]; groups: string[] };
+
+/** Lists the names of a run. Those of earlier tests only count if the plan spells them out. */
+export function namesIn(run: TestRun): UsedNames {
   const { ledger, criteria, history, consumers, exchangesBefore } = run;
   const commits = [...ledger.commits.all.values()];
   const uses = [...ledger.producers.writes.all.values(), ...ledger.readers.all.values(), ...commits];
@@ -24,28 +27,28 @@ export function namesIn(run: TestRun): { topics: string[]; groups: string[] } {
   return { topics: topics.filter((name) => current.has(name)), groups: groups.filter((name) => current.has(name)) };
 }
 
-/** The groups whose lag is expected. */
-export function expectedGroupsOf(run: TestRun): string[] {
-  const patterns = run.criteria.expectations.flatMap((one) => (one.kind === "lag" ? one.group : []));
-  return namesIn(run).groups.filter((group) => fitsAny(group, patterns));
-}
-
 /** The topics for which a group has asked for its offsets, or has committed some. */
 export function topicsOfGroup(group: string, { ledger }: TestRun): string[] {
   const own = [...ledger.commits.all.values()].filter((entry) => entry.group === group && !entry.partition.isFormer);
   return [...new Set(own.map(({ partition }) => partition.topic))];
 }
 
-/** Adds the topics that expectations need to a copy. */
-export function wantExpectedTopics(copy: LogCopy, run: TestRun): void {
+/** Adds the topics that expectations need to a copy. Returns the groups whose lag is expected. */
+export function wantExpectedTopics(copy: LogCopy, run: TestRun): string[] {
+  const used = namesIn(run);
+  const groupPatterns = run.criteria.expectations.flatMap((expected) =>
+    expected.kind === "lag" ? expected.group : [],
+  );
+  const groups = used.groups.filter((group) => fitsAny(group, groupPatterns));
   const patterns = run.criteria.expectations.flatMap(patternsOf);
   const names = [
-    ...namesIn(run).topics.filter((topic) => fitsAny(topic, patterns)),
+    ...used.topics.filter((topic) => fitsAny(topic, patterns)),
     // A topic for dead letters may exist without any traffic.
     ...patterns.filter((pattern) => !pattern.includes("*")),
-    ...expectedGroupsOf(run).flatMap((group) => topicsOfGroup(group, run)),
+    ...groups.flatMap((group) => topicsOfGroup(group, run)),
   ];
   for (const name of names) copy.topicOf(name);
+  return groups;
 }
 
 /** Adds their ranges, once the copy has the partitions and the commits. */

@@ -2,7 +2,6 @@ import { sumOf } from "../../../core/collections/index.ts";
 import { amount, amountOf, capital, named } from "../../../core/text/index.ts";
 import type { Ledger } from "../../../traffic/ledger/index.ts";
 import { fitsAny } from "../plan/name-patterns.ts";
-import { isJudged } from "../plan/read-plan.ts";
 import type { Evidence, Remark } from "../remarks.ts";
 import { type GroupWork, inputCountOf } from "./group-work.ts";
 import { falseStartsOf, type GroupStop, stopOf } from "./stops.ts";
@@ -30,10 +29,10 @@ export function* groupRemarks(evidence: Evidence, handled: readonly string[]): G
 
 function* inputRemarks(
   work: GroupWork,
-  { criteria, consumers, ledger }: Evidence,
+  { criteria, consumers, ledger, isJudged }: Evidence,
   handled: readonly string[],
 ): Generator<Remark> {
-  const inputs = work.inputs.filter(({ named, readers }) => readers.length > 0 && isJudged(named.topic, criteria));
+  const inputs = work.inputs.filter(({ named, readers }) => readers.length > 0 && isJudged(named.topic));
   if (inputs.length === 0) return;
   const group = named("group", work.group);
   const stop = stopOf(work, inputs, consumers);

@@ -1,8 +1,8 @@
 import { groupsOf } from "../../../core/collections/index.ts";
 import { errorCodes, retriable } from "../../../core/messages/index.ts";
 import type { BrokerClient, FetchedPartition } from "../../cluster/index.ts";
-import { describeRefusal } from "./refusal.ts";
 import type { PartitionLog } from "./partition-log.ts";
+import { describeRefusal } from "./refusal.ts";
 
 /** The limits of the read, for all leaders together. */
 export interface ReadBudget {

@@ -19,10 +19,13 @@ export async function readCommits(groupId: string, brokers: ClusterClient): Prom
     const group = { groupId, topics: null };
     const body = { ...group, groups: [group], requireStable: round < STABLE_ROUNDS };
     for (const address of brokers.nodes.values()) {
-      const response = await brokers.at(address).ask("OffsetFetch", body).catch((error) => {
-        if (error instanceof KwireError) return error;
-        throw error;
-      });
+      const response = await brokers
+        .at(address)
+        .ask("OffsetFetch", body)
+        .catch((error) => {
+          if (error instanceof KwireError) return error;
+          throw error;
+        });
       if (response instanceof KwireError && response.code === "unsupported-field") return response.message;
       if (response instanceof KwireError) continue;
       const result = response.groups ? response.groups[0] : response;

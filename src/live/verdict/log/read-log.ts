@@ -2,12 +2,12 @@ import { groupsByKey } from "../../../core/collections/index.ts";
 import { KwireError } from "../../../core/error/index.ts";
 import { errorCodes, retriable } from "../../../core/messages/index.ts";
 import { ZERO_UUID } from "../../../core/wire/index.ts";
+import type { ClusterClient } from "../../cluster/index.ts";
 import { ConnectError } from "../../net/index.ts";
 import { LeaderReader, mayGrow, type ReadBudget } from "./leader-reader.ts";
-import type { ClusterClient } from "../../cluster/index.ts";
-import { describeRefusal } from "./refusal.ts";
 import type { LogCopy } from "./log-copy.ts";
 import type { PartitionLog } from "./partition-log.ts";
+import { describeRefusal } from "./refusal.ts";
 
 const MAX_RECORDS = 5_000_000;
 const MAX_MS = 120_000;

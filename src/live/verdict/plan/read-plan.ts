@@ -1,9 +1,9 @@
 import { didYouMean, KwireError } from "../../../core/error/index.ts";
+import { compileWildcard } from "../../../core/text/index.ts";
 import { parseDuration } from "../../../traffic/analysis/index.ts";
 import type { Harm } from "../../../traffic/diagnosis/index.ts";
 import { readScenario } from "../../faults/index.ts";
 import { type Expectation, parseExpectation, patternsOf } from "./expectation.ts";
-import { fitsAny } from "./name-patterns.ts";
 
 /** What counts as a pass. */
 export interface Criteria {
@@ -69,9 +69,10 @@ export function readPlan(plan: TypedPlan): { rules: string[]; criteria: Criteria
   return { rules: [...rules, ...textsOf(plan, "faults")], criteria };
 }
 
-/** Whether the verdict covers a topic. It always covers those that an expectation names. */
-export function isJudged(topic: string, { topics, expectations }: Criteria): boolean {
-  return topics.length === 0 || fitsAny(topic, [...topics, ...expectations.flatMap(patternsOf)]);
+/** Returns a test for the topics that the verdict covers. It always covers those that an expectation names. */
+export function compileTopicFilter({ topics, expectations }: Criteria): (topic: string) => boolean {
+  const tests = [...topics, ...expectations.flatMap(patternsOf)].map(compileWildcard);
+  return (topic) => topics.length === 0 || tests.some((isMatch) => isMatch(topic));
 }
 
 /**

@@ -28,10 +28,11 @@ export function clusterReportOf(ledger: Ledger, connection?: ConnectionFacts, ch
   const withProblem = new Set(
     unfiltered.filter(({ severity }) => severity === "problem").flatMap(({ related }) => related),
   );
-  const gaps = hasCluster ? [...gapsIn(ledger, withProblem)] : [];
+  const undecided = undecidedIn(ledger);
+  const gaps = hasCluster ? [...gapsIn(ledger, withProblem, undecided)] : [];
   const isIncomplete = !hasCluster || connection?.isInterrupted === true || gaps.some(({ isMajor }) => isMajor);
   const hasNamedBacklog = standstillsIn(ledger).some(({ group, reader }) => group.isNamed && reader.moves.length === 0);
-  const isUndecided = isIncomplete || hasNamedBacklog || undecidedIn(ledger).length > 0;
+  const isUndecided = isIncomplete || hasNamedBacklog || undecided.length > 0;
   const { topic, group } = choice?.filter ?? {};
   return {
     headline: headlineOf(ledger, problemsIn(findings), isUndecided, connection !== undefined),

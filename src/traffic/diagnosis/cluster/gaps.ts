@@ -23,7 +23,11 @@ export interface Gap {
 }
 
 /** @param withProblem the groups that have a problem already */
-export function* gapsIn(ledger: Ledger, withProblem: ReadonlySet<string>): Generator<Gap> {
+export function* gapsIn(
+  ledger: Ledger,
+  withProblem: ReadonlySet<string>,
+  allUndecided: readonly DescribedGroup[],
+): Generator<Gap> {
   const { probe, overflows } = ledger;
   const major = (text: string): Gap => ({ text, isMajor: true });
   const silent = [...probe.brokers.advertised.keys()].filter((id) => !probe.brokers.isWorking(id));
@@ -38,7 +42,7 @@ export function* gapsIn(ledger: Ledger, withProblem: ReadonlySet<string>): Gener
     const text = `The lag of ${theGroups(same.map(({ group }) => group))}: ${same[0].reason}.`;
     if (same[0].reason) yield { text, isMajor: same.some(({ group }) => group.isNamed) };
   }
-  const undecided = undecidedIn(ledger).filter(({ id }) => !withProblem.has(id));
+  const undecided = allUndecided.filter(({ id }) => !withProblem.has(id));
   if (undecided.length > 0 && probe.watchedSeconds >= MIN_STILL_SECONDS)
     yield {
       text: `Whether ${theGroups(undecided)} can keep up: kwire saw too few commits.${probe.watchedSeconds < RARE_COMMIT_SECONDS ? ` Add --for ${RARE_COMMIT_SECONDS + 5}.` : ""}`,

@@ -18,7 +18,7 @@ import {
   seenBrokersOf,
 } from "../../ledger/index.ts";
 import { mayLackResponse } from "../checks/requests/unanswered-requests.ts";
-import { assignmentsOfMember, cached, callsOfClient, failuresOfClient, lookup } from "../lookups.ts";
+import { assignmentsOfMember, callsOfClient, failuresOfClient, lookup } from "../lookups.ts";
 import { cited, theBroker } from "../words.ts";
 import type { ClientEvent, ShownEvent } from "./profile.ts";
 import { readingsOfClient, topicNameOf } from "./readings.ts";
@@ -38,7 +38,6 @@ const NORMAL_STEPS: ReadonlySet<string> = new Set([
 ]);
 
 /** With only some of the brokers, a client can seem to pause while it talks to the others. */
-const pauseRemarkOf = cached((ledger) => (seenBrokersOf(ledger).mayLackAny ? " (captured brokers only)" : ""));
 
 /** The groups of a client, each with its member. */
 export const membershipsOf: (client: SeenClient, ledger: Ledger) => readonly { id: string; member: GroupMember }[] =
@@ -67,7 +66,7 @@ export function eventsOf(activity: Activity, ledger: Ledger): { events: ShownEve
       const own = marks.map(([time, value, exchange]): Point => [since(time), value, exchange]);
       return {
         kind,
-        text: kind === "silence" ? text + pauseRemarkOf(ledger) : text,
+        text: kind === "silence" && seenBrokersOf(ledger).mayLackAny ? `${text} (captured brokers only)` : text,
         count,
         first: own[0]![0],
         last: own.at(-1)![0],

@@ -1,5 +1,5 @@
-import type { Ledger, PartitionReading, SeenClient } from "../../ledger/index.ts";
-import { cached, lookup } from "../lookups.ts";
+import { cached, type Ledger, type PartitionReading, type SeenClient } from "../../ledger/index.ts";
+import { lookup } from "../lookups.ts";
 
 const pairsOfClient = lookup(
   ({ readings }) => readings.flatMap((reading) => reading.readers.map(({ client }) => ({ client, reading }))),

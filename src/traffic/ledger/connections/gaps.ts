@@ -9,9 +9,14 @@ export interface GapScope {
   client?: SeenClient | undefined;
   /** An address. */
   broker?: string | undefined;
-  work?: Work;
+  work?: Work | undefined;
   from?: number;
   to?: number;
+  /**
+   * Whether to add the times in which the capture itself has stopped: it has no request of any client, and lacks packets.
+   * A connection that ends in such a time has no gap of its own, because TCP only shows missing bytes with a later packet.
+   */
+  withBlackouts?: boolean;
 }
 
 /** A time in which a connection may have had messages that the capture lacks, or that can't be read. */
@@ -29,16 +34,34 @@ export interface MessageGap {
 /** Two times, in seconds since 1970. */
 export type Span = [from: number, to: number];
 
+/** A time without any request. */
+interface Quiet {
+  from: number;
+  to: number;
+  /** Whether a known client went on after it with a connection whose start is missing. */
+  hidesStart: boolean;
+}
+
 const WORKS: readonly Work[] = ["writes", "reads", "group"];
 const MAX_SCOPES = 20_000;
 /** More spans of one scope are joined, so that they cover more time than they should. */
 const MAX_SPANS = 32;
+const MIN_QUIET_SECONDS = 5;
+/** A client that is at work uses its connections within this time. */
+const RESUME_SECONDS = 6;
+/** A broker may respond this long after its time to wait is over. */
+const RESPONSE_SECONDS = 1;
+/** A quiet time is a blackout if gaps cover this share of it. */
+const COVERED = 0.9;
 
 /** Where and when the capture lacks messages, as far as TCP shows. A rule asks only for those that it depends on. */
 export class Gaps {
   /** The time up to which messages may be missing. Undefined if there is no gap. */
   last: number | undefined;
   readonly #spans = new BoundedMap<string, Span[]>(MAX_SCOPES);
+  /** The longest ones, in order. */
+  readonly #quiet: Quiet[] = [];
+  #lastRequest = 0;
 
   /** @param now the latest time so far. The broker may have handled a request without a response until then. */
   add({ host, client, broker, apis, from, to }: MessageGap, now: number): void {
@@ -52,6 +75,24 @@ export class Gaps {
             from,
             to,
           );
+  }
+
+  /** @param lacksStart whether a known client sends it on a new connection whose start is missing */
+  addRequest(time: number, lacksStart: boolean): void {
+    const quiet = this.#quiet;
+    if (this.#lastRequest > 0 && time - this.#lastRequest >= MIN_QUIET_SECONDS) {
+      const shortest = highest(quiet, ({ from, to }) => from - to);
+      if (quiet.length === MAX_SPANS) quiet.splice(quiet.indexOf(shortest!), 1);
+      quiet.push({ from: this.#lastRequest, to: time, hidesStart: false });
+    }
+    this.#lastRequest = Math.max(this.#lastRequest, time);
+    const last = lacksStart ? quiet.at(-1) : undefined;
+    if (last && time >= last.to && time - last.to <= RESUME_SECONDS) last.hidesStart = true;
+  }
+
+  /** Whether a blackout can hide the response to a request, and then the end of its connection. */
+  mayHideResponse(sentAt: number, allowedSeconds: number): boolean {
+    return this.#findBlackouts(sentAt, sentAt + allowedSeconds + RESPONSE_SECONDS).length > 0;
   }
 
   /** Whether a message of the scope may be missing. */
@@ -77,14 +118,22 @@ export class Gaps {
     return seconds;
   }
 
-  #spansIn({ client, broker = "", work, from = 0, to = Number.POSITIVE_INFINITY }: GapScope): Span[] {
-    if (this.last === undefined) return [];
+  #findBlackouts(start: number, end: number): Span[] {
+    return this.#quiet
+      .filter(({ from, to }) => from < end && to > start)
+      .filter(({ from, to, hidesStart }) => hidesStart || this.secondsIn({ from, to }) >= COVERED * (to - from))
+      .map(({ from, to }) => [from, to]);
+  }
+
+  #spansIn({ client, broker = "", work, from = 0, to = Number.POSITIVE_INFINITY, withBlackouts }: GapScope): Span[] {
+    const blackouts = withBlackouts ? this.#findBlackouts(from, to) : [];
+    if (this.last === undefined && blackouts.length === 0) return [];
     const spans: Span[] = this.#spans.isFull
-      ? [[0, this.last]]
+      ? [[0, this.last!]]
       : (client ? [client.key, client.host] : [""]).flatMap(
           (who) => this.#spans.get(`${broker} ${work ?? ""} ${who}`) ?? [],
         );
-    return spans
+    return [...spans, ...blackouts]
       .filter(([start, end]) => start <= to && end >= from)
       .map(([start, end]) => [Math.max(start, from), Math.min(end, to)]);
   }

@@ -1,4 +1,5 @@
 import { groupsByKey } from "../../../core/collections/index.ts";
+import { cached } from "../cached.ts";
 import type { Call } from "../connections/calls.ts";
 import type { Ledger } from "../ledger.ts";
 import { mayBe } from "../partitions/cluster.ts";
@@ -27,7 +28,9 @@ export interface SeenBrokers {
 const BROKER_CLIENT = /^(?:broker-(\d+)-(?:fetcher-\d+|txn-marker-sender)|AddPartitionsManager-client-(\d+))$/;
 
 /** Compares the addresses in a capture with the brokers in its Metadata. */
-export function seenBrokersOf(ledger: Ledger): SeenBrokers {
+export const seenBrokersOf: (ledger: Ledger) => SeenBrokers = cached(findSeenBrokers);
+
+function findSeenBrokers(ledger: Ledger): SeenBrokers {
   const { cluster, brokers, calls, partitions } = ledger;
   const heard = [...calls.all.values()].filter(({ lastHeard }) => lastHeard > 0);
   const captured = capturedAddressesOf(heard);

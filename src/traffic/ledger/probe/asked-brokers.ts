@@ -77,7 +77,9 @@ export class AskedBrokers {
         isTimeout,
       });
     if (outcome === "response")
-      this.unanswered = this.unanswered.filter((lost) => lost.isTimeout || lost.nodeId !== nodeId || lost.api !== apiName);
+      this.unanswered = this.unanswered.filter(
+        (lost) => lost.isTimeout || lost.nodeId !== nodeId || lost.api !== apiName,
+      );
     const broker = nodeId === undefined ? undefined : this.all.at(nodeId, newBroker);
     if (broker && exchange.received) {
       broker.hasResponded = true;

@@ -1,7 +1,6 @@
 import { BoundedMap } from "../../../core/collections/index.ts";
 import { RoundTrip } from "../../capture/index.ts";
 import { type Exchange, followerIdOf, type TrafficEvent } from "../../dissect/index.ts";
-import type { Blackouts } from "../connections/blackouts.ts";
 import type { SeenClient } from "../connections/clients.ts";
 import type { OpenConnection } from "../connections/connections.ts";
 import type { Gaps } from "../connections/gaps.ts";
@@ -56,7 +55,6 @@ export class Activities {
   wanted: readonly string[] = [];
   readonly #producers: Producers;
   readonly #gaps: Gaps;
-  readonly #blackouts: Blackouts;
   readonly #paths = new BoundedMap<string, Path>(MAX_LANES);
   readonly #held = new HeldPartitions();
   readonly #room = { left: TIMELINE_ROOM };
@@ -64,8 +62,7 @@ export class Activities {
   /** What the partitions of the current Fetch response have had so far. */
   readonly #fetched = { partitions: 0, records: 0, hasBacklog: false };
 
-  constructor(producers: Producers, gaps: Gaps, blackouts: Blackouts) {
-    this.#blackouts = blackouts;
+  constructor(producers: Producers, gaps: Gaps) {
     this.#gaps = gaps;
     this.#producers = producers;
   }
@@ -111,7 +108,7 @@ export class Activities {
     if (!activity || activity.isFollower) return;
     const { apiName, connection, clientSoftware, number } = exchange;
     const kind = kindOf(exchange);
-    const end = endOf(exchange, now, this.#blackouts);
+    const end = endOf(exchange, now, this.#gaps);
     const lane = isAwaited ? endWait(activity, kind, exchange.broker, end ?? 0) : undefined;
     activity.lastExchange = number;
     activity.isFiltered ||= connection.leftOut === "exchanges";
@@ -168,7 +165,7 @@ export class Activities {
   }
 
   #begin(client: SeenClient): Activity | undefined {
-    const create = (): Activity => new Activity(client, this.#room, this.#gaps, this.#blackouts);
+    const create = (): Activity => new Activity(client, this.#room, this.#gaps);
     if (!this.all.isFull) this.all.at(client, create);
     if (this.all.isFull && this.#lanes < MAX_LANES && this.wanted.includes(client.name)) this.all.set(client, create());
     return this.all.get(client);
@@ -236,14 +233,14 @@ function endWait(activity: Activity, kind: Kind | null, broker: string, time: nu
 }
 
 /** Returns until when the client waited for a response. Undefined if a gap hides that. */
-function endOf(exchange: Exchange, now: number, blackouts: Blackouts): number | undefined {
+function endOf(exchange: Exchange, now: number, gaps: Gaps): number | undefined {
   const { outcome, connection, maxWaitMs } = exchange;
   const { tcp } = connection;
   const closedAt = (tcp?.client.closedAt ?? tcp?.broker.closedAt ?? Number.POSITIVE_INFINITY) / 1e6;
   if (outcome === "response" || outcome === "acks-0")
     return Math.min(timeOf(exchange), Math.max(closedAt, startOf(exchange)));
   if (outcome === "not-captured" || connection.missingBytes > 0) return undefined;
-  if (outcome === "waiting" && blackouts.mayHideResponse(startOf(exchange), maxWaitMs / 1000)) return undefined;
+  if (outcome === "waiting" && gaps.mayHideResponse(startOf(exchange), maxWaitMs / 1000)) return undefined;
   return Math.max(closedAt < Number.POSITIVE_INFINITY ? closedAt : now, startOf(exchange));
 }
 

@@ -1,5 +1,3 @@
-import { sumOf } from "../../../core/collections/index.ts";
-import type { Blackouts } from "../connections/blackouts.ts";
 import type { SeenClient } from "../connections/clients.ts";
 import { addSpan, type Gaps, type Span, type Work } from "../connections/gaps.ts";
 import type { Sample } from "../measures/sample.ts";
@@ -42,12 +40,10 @@ export class Activity {
   /** A pause that has ended with a request. It waits for that exchange, which shows whether bytes were missing. */
   pause: { kind: "silent" | "not-fetching"; start: number; end: number } | undefined;
   readonly #gaps: Gaps;
-  readonly #blackouts: Blackouts;
   /** The times in which the ledger didn't have some of its exchanges yet, because they waited for a lost packet. */
   #delays: Span[] | undefined;
 
-  constructor(client: SeenClient, room: Room, gaps: Gaps, blackouts: Blackouts) {
-    this.#blackouts = blackouts;
+  constructor(client: SeenClient, room: Room, gaps: Gaps) {
     this.#gaps = gaps;
     this.client = client;
     this.timeline = new Timeline(room);
@@ -55,15 +51,12 @@ export class Activity {
 
   /** Whether the capture has all that it sent and got between two times. */
   hasAll(from: number, to: number): boolean {
-    if (this.isFiltered || this.#gaps.has({ client: this.client, from, to })) return false;
-    return this.#blackouts.between(from, to).length === 0;
+    return !this.isFiltered && !this.#gaps.has({ client: this.client, from, to, withBlackouts: true });
   }
 
   /** For how long the capture may lack messages of some work between two times. */
   missingSeconds(from: number, to: number, work?: Work): number {
-    const inGaps = (span: { from: number; to: number }): number =>
-      this.#gaps.secondsIn({ client: this.client, ...(work && { work }), ...span });
-    return inGaps({ from, to }) + sumOf(this.#blackouts.between(from, to), (own) => own.to - own.from - inGaps(own));
+    return this.#gaps.secondsIn({ client: this.client, work, from, to, withBlackouts: true });
   }
 
   /** Takes an exchange that has ended at `from`, but was only read at `to`. */

@@ -1,4 +1,4 @@
-import { amountOf } from "kafka-wire/internal/text";
+import { amountOf, describeHits } from "kafka-wire/internal/text";
 import { make, withCode } from "../../dom.ts";
 import type { ShownVerdict } from "./shown-verdict.ts";
 
@@ -37,10 +37,7 @@ function faultLines(faults: ShownVerdict["faults"]): Line[] {
 }
 
 function faultLine({ rule, hits, clients }: ShownVerdict["faults"][number]): Line {
-  const shares = clients.flatMap(({ clientId, hits: count }, i): Line => {
-    const client = clientId ? ["client ", make("code", {}, clientId)] : ["an unknown client"];
-    return [`${i > 0 ? "," : ""} ${count} at `, ...client];
-  });
+  const shares = withCode(` ${clients.map(describeHits).join(", ")}`);
   return [
     make("b", {}, amountOf(hits, "hit")),
     ": ",

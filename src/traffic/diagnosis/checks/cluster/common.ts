@@ -5,6 +5,7 @@ import { errorCodes } from "../../../../core/messages/index.ts";
 import { capital, listed, named } from "../../../../core/text/index.ts";
 import {
   addressOf,
+  cached,
   type DescribedGroup,
   type DescribedMember,
   type Ledger,
@@ -13,7 +14,7 @@ import {
   type PartitionLag,
   type Point,
 } from "../../../ledger/index.ts";
-import { cached, lookup } from "../../lookups.ts";
+import { lookup } from "../../lookups.ts";
 import { type Picture, partitionPicture } from "../../picture.ts";
 
 /** The lags of all members of the chosen groups. */

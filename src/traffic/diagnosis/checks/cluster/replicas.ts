@@ -1,8 +1,7 @@
 import { command } from "../../../../causes/advice/index.ts";
 import { amountOf, capital, named } from "../../../../core/text/index.ts";
-import type { Ledger, ReplicaState } from "../../../ledger/index.ts";
+import { cached, type Ledger, type ReplicaState } from "../../../ledger/index.ts";
 import type { Cause, Check, Description } from "../../check.ts";
-import { cached } from "../../lookups.ts";
 import { NO_PICTURE } from "../../picture.ts";
 import { theBrokers, toolTarget } from "./common.ts";
 

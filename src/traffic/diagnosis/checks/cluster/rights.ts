@@ -1,6 +1,5 @@
 import { errorCodes } from "../../../../core/messages/index.ts";
-import type { Ledger } from "../../../ledger/index.ts";
-import { cached } from "../../lookups.ts";
+import { cached, type Ledger } from "../../../ledger/index.ts";
 import { isMissing, lagsOfGroup, similarGroup } from "./common.ts";
 
 type Operation = "Read" | "Write";

@@ -4,6 +4,7 @@ import { sumOf } from "../../../../core/collections/index.ts";
 import { amount, amountOf, duration } from "../../../../core/text/index.ts";
 import type { RecordForms } from "../../../dissect/index.ts";
 import {
+  cached,
   type DescribedMember,
   type Ledger,
   lagIn,
@@ -13,7 +14,6 @@ import {
   type Sighting,
   sumAt,
 } from "../../../ledger/index.ts";
-import { cached } from "../../lookups.ts";
 import { memberLagsIn } from "./common.ts";
 
 /** A partition in which records wait, while a group's offset doesn't move. */

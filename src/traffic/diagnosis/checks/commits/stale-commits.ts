@@ -1,9 +1,9 @@
 import { command } from "../../../../causes/advice/index.ts";
 import { highest, sumOf } from "../../../../core/collections/index.ts";
 import { amount, amountOf, capital, duration, named } from "../../../../core/text/index.ts";
-import type { GroupOffset, Ledger, PartitionReading } from "../../../ledger/index.ts";
+import { cached, type GroupOffset, type Ledger, type PartitionReading } from "../../../ledger/index.ts";
 import type { Check } from "../../check.ts";
-import { assignmentsOfMember, cached } from "../../lookups.ts";
+import { assignmentsOfMember } from "../../lookups.ts";
 import { offsetPicture } from "../../picture.ts";
 import { theClient, who } from "../../words.ts";
 import { backlogOfMember, busyFix } from "../reading/busy-member.ts";

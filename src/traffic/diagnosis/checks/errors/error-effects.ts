@@ -1,8 +1,8 @@
 // What an error does to its client.
 import { hasTrait } from "../../../../causes/errors/index.ts";
 import { errorCodes } from "../../../../core/messages/index.ts";
-import { CLOSED, type ClientFailure, type Ledger, seenBrokersOf } from "../../../ledger/index.ts";
-import { cached, callsOfClient, mayBeStored } from "../../lookups.ts";
+import { CLOSED, type ClientFailure, cached, type Ledger, seenBrokersOf } from "../../../ledger/index.ts";
+import { callsOfClient, mayBeStored } from "../../lookups.ts";
 import { isTooLarge, refusedVersionOf } from "./closings.ts";
 
 /** The worst first. After `refused`, the client goes on without a request that can never work. */
@@ -26,7 +26,6 @@ const ROLES: readonly (readonly [steps: RegExp, work: RegExp])[] = [
   [/^(?:Join|Sync)Group$/, /Heartbeat$|^JoinGroup$/],
 ];
 
-const lacksBrokers = cached((ledger) => seenBrokersOf(ledger).mayLackAny);
 const connectedIn = cached(({ connections }) => new Set(Array.from(connections.open.values(), ({ client }) => client)));
 
 /** Returns undefined if the error does no harm that the traffic shows. */
@@ -79,7 +78,7 @@ function isSingledOut({ api, broker: address, responses, hasAcks0 }: ClientFailu
   if (!broker || api.endsWith("Fetch") || hasAcks0) return false;
   const staysUp = broker.lastResponse > responses.last + RECOVERY_SECONDS && broker.refusals.last < responses.last;
   // After a closed connection, a client may go on at another broker.
-  return staysUp && !lacksBrokers(ledger);
+  return staysUp && !seenBrokersOf(ledger).mayLackAny;
 }
 
 /** Whether a client has ended after an error, or hasn't done that kind of work again. */

@@ -1,6 +1,6 @@
 import { errorCodes } from "../../../../core/messages/index.ts";
-import type { Ledger, PartitionReader } from "../../../ledger/index.ts";
-import { cached, lookup } from "../../lookups.ts";
+import { cached, type Ledger, type PartitionReader } from "../../../ledger/index.ts";
+import { lookup } from "../../lookups.ts";
 
 const GONE: readonly number[] = [errorCodes.UNKNOWN_TOPIC_ID, errorCodes.INCONSISTENT_TOPIC_ID];
 

@@ -1,6 +1,6 @@
 import { groupsByKey, groupsOf, highest, sumOf } from "../../../../core/collections/index.ts";
-import { flowsOf, type Ledger, type PartitionReading } from "../../../ledger/index.ts";
-import { cached } from "../../lookups.ts";
+import { cached, type Ledger, type PartitionReading } from "../../../ledger/index.ts";
+import { wholeFlows } from "../../lookups.ts";
 
 /** The lag of a reader on all partitions of a topic, at a time and at the end. The rates are in records per second. */
 export interface TotalLag {
@@ -13,7 +13,7 @@ export interface TotalLag {
   read: number;
 }
 
-const flowsIn = cached((ledger) => groupsByKey(flowsOf(ledger), ({ topic, partition }) => `${topic}-${partition}`));
+const flowsIn = cached((ledger) => groupsByKey(wholeFlows(ledger), ({ topic, partition }) => `${topic}-${partition}`));
 
 /** Adds up the partitions of one reader and topic. Those without a commit in the capture count too. */
 export function totalLagOf(readings: readonly PartitionReading[], time: number, ledger: Ledger): TotalLag {

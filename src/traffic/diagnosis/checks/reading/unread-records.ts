@@ -3,13 +3,13 @@ import { highest, sumOf } from "../../../../core/collections/index.ts";
 import { amount, amountOf, capital, duration, named } from "../../../../core/text/index.ts";
 import {
   type Assignment,
+  cached,
   type Ledger,
   type Partition,
   type PartitionReading,
   positionOf,
 } from "../../../ledger/index.ts";
 import type { Check } from "../../check.ts";
-import { cached } from "../../lookups.ts";
 import { offsetPicture } from "../../picture.ts";
 import { clock, theClient, who } from "../../words.ts";
 import { backlogOfMember, busyFix, readingsOfMember } from "./busy-member.ts";

@@ -111,7 +111,7 @@ export function mayLackResponse(hang: Hang, { client, broker, api }: Call, ledge
   return (
     ledger.gaps.has({ client, broker, from: since, to: until }) ||
     // A connection shows no gap if the capture loses its last packets, or its first responses.
-    (!hasGivenUp && ledger.blackouts.mayHideResponse(since, allowedSeconds)) ||
+    (!hasGivenUp && ledger.gaps.mayHideResponse(since, allowedSeconds)) ||
     (api === "ApiVersions" && heardSince(client, broker, since, ledger))
   );
 }

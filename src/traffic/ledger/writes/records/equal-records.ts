@@ -56,7 +56,7 @@ export function joinEqual<Try extends RecordTry>(
 ): SentRecord<Try>[] {
   const repeats = contents.filter(({ length }) => length > 1);
   const mayBeSentAgain = (record: SentRecord<Try>, next: Try): boolean =>
-    explain?.(record, next)?.startsWith("on-purpose") === false || followsFailure(record, next, failures);
+    followsFailure(record, next, failures) || explain?.(record, next)?.startsWith("on-purpose") === false;
   const isOnPurpose = (records: SentRecord<Try>[]): boolean =>
     habits.repeated.has(records[0]!.tries[0].content) ||
     records.some((record, i) => i > 0 && !mayBeSentAgain(records[i - 1]!, record.tries[0]));
