@@ -1,7 +1,6 @@
 import { type Api, defaultCatalog } from "../../core/catalog/index.ts";
 import { KwireError } from "../../core/error/index.ts";
 import { type Message, requests, responses } from "../../core/messages/index.ts";
-import { readSmall } from "./ask-small.ts";
 import type { Channel } from "./channel.ts";
 import { isFallback } from "./outgoing.ts";
 
@@ -28,7 +27,7 @@ export async function askVersions(
   for (const version of versions) {
     const header = channel.nextHeader();
     await channel.write(requests.ApiVersions(version).encodeFrame(header, version === 0 ? {} : SOFTWARE));
-    const bytes = await readSmall(channel, "an ApiVersions response");
+    const bytes = await channel.readSmall("an ApiVersions response");
     if (isFallback(bytes)) continue;
     const body: ApiVersionsBody = channel.decode(responses.ApiVersions(version), header.correlationId, bytes);
     if (body.errorCode === 0) return { body, bytes };

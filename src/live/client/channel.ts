@@ -116,11 +116,26 @@ export class Channel {
     return all.subarray(0, size);
   }
 
-  /** Sends a request, and decodes its response. It doesn't check that the request is read-only. */
-  async ask<Request, Response>(codec: RequestCodec<Request, Response>, body: Input<Request>): Promise<Response> {
+  /**
+   * Reads a response that kwire will decode. It checks the size first, because values take many times as much memory.
+   * @throws KwireError `limit`
+   */
+  async readSmall(what: string, maxMiB = 1): Promise<Uint8Array> {
+    const bytes = await this.read();
+    if (bytes.length <= maxMiB << 20) return bytes;
+    const reason = `expected ${what} of at most ${maxMiB} MiB, got ${bytes.length} bytes`;
+    throw new KwireError(reason, { code: "limit", location: this.address });
+  }
+
+  /** Sends a request, and decodes its small response. It doesn't check that the request is read-only. */
+  async ask<Request, Response>(
+    codec: RequestCodec<Request, Response>,
+    body: Input<Request>,
+    maxMiB?: number,
+  ): Promise<Response> {
     const header = this.nextHeader();
     await this.write(codec.encodeFrame(header, body));
-    return this.decode(codec.response, header.correlationId, await this.read());
+    return this.decode(codec.response, header.correlationId, await this.readSmall("a response", maxMiB));
   }
 
   /** Decodes a response. Errors name the broker. */

@@ -1,6 +1,5 @@
 import { KwireError } from "../../core/error/index.ts";
 import { errorCodes, requests } from "../../core/messages/index.ts";
-import { askSmall } from "./ask-small.ts";
 import { brokerError, inOneLine } from "./ask-versions.ts";
 import { type Channel, ChannelError } from "./channel.ts";
 import { isToken } from "./oauth/token.ts";
@@ -99,7 +98,7 @@ export async function proposeMechanism(
   channel: Channel,
   mechanism: string,
 ): Promise<{ errorCode: number; mechanisms: string[] }> {
-  const { errorCode, mechanisms } = await askSmall(channel, requests.SaslHandshake(1), { mechanism });
+  const { errorCode, mechanisms } = await channel.ask(requests.SaslHandshake(1), { mechanism });
   return { errorCode, mechanisms: mechanisms.slice(0, 10).map(inOneLine) };
 }
 
@@ -123,7 +122,7 @@ export async function authenticate(channel: Channel, login: Login, secret: strin
     text && !text.includes(secret) ? inOneLine(text) : undefined;
   const exchange = async (text: string): Promise<string> => {
     round++;
-    const response = await askSmall(channel, requests.SaslAuthenticate(version), { authBytes: Buffer.from(text) });
+    const response = await channel.ask(requests.SaslAuthenticate(version), { authBytes: Buffer.from(text) });
     if ("sessionLifetimeMs" in response) channel.sessionLifetimeMs = Number(response.sessionLifetimeMs);
     if (response.errorCode === 0) return Buffer.from(response.authBytes).toString();
     // Java, too, sends a variable as it is if its provider isn't declared.

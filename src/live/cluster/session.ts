@@ -2,7 +2,7 @@ import type { KwireError } from "../../core/error/index.ts";
 import type { StructValue } from "../../core/layout/index.ts";
 import type { RequestCodec } from "../../core/messages/index.ts";
 import { freeMemory } from "../../core/wire/index.ts";
-import { type ApiVersionsBody, askVersions, type BrokerTarget, openChannel, readSmall } from "../client/index.ts";
+import { type ApiVersionsBody, askVersions, type BrokerTarget, openChannel } from "../client/index.ts";
 
 /** One connection after its login. */
 export interface Session {
@@ -33,7 +33,7 @@ export async function openSession(
     if (frame) freeMemory(frame);
     const header = channel.nextHeader();
     await channel.write(codec.encodeFrame(header, body as never));
-    frame = await readSmall(channel, "a response", maxMiB);
+    frame = await channel.readSmall("a response", maxMiB);
     return channel.decode(codec.response, header.correlationId, frame);
   };
   return { address: channel.address, versions, versionsFrame, exchange, close: () => channel.close() };

@@ -3,7 +3,6 @@ import { KwireError } from "../../core/error/index.ts";
 import { errorCodes, requests } from "../../core/messages/index.ts";
 import {
   type ApiVersionsBody,
-  askSmall,
   brokerError,
   ChannelError,
   commonVersions,
@@ -60,7 +59,7 @@ async function checkOpen(
   if (version === undefined) return { kind: "foreign", what: "ApiVersions, but no Metadata", hasTls: Boolean(tls) };
   try {
     if (version === 0) channel.limitResponses(MAX_METADATA_MIB);
-    await askSmall(channel, requests.Metadata(version as 0), { topics: [] }, MAX_METADATA_MIB);
+    await channel.ask(requests.Metadata(version as 0), { topics: [] }, MAX_METADATA_MIB);
     return undefined;
   } catch (error) {
     if (!(error instanceof ChannelError) || error.kind === "silent") throw error;

@@ -3,7 +3,6 @@ import { Duplex } from "node:stream";
 import { expect, test } from "vitest";
 import { KwireError } from "../../../src/core/error/index.ts";
 import { responses } from "../../../src/core/messages/index.ts";
-import { readSmall } from "../../../src/live/client/ask-small.ts";
 import { findLiveBroker } from "../../../src/live/client/bootstrap.ts";
 import { askVersions, Channel, connect, splitRequests, targetOf } from "../../../src/live/client/index.ts";
 import { openSession, surveyBrokers } from "../../../src/live/cluster/index.ts";
@@ -53,8 +52,8 @@ test("a request can be written in pieces", async () => {
 });
 
 test("a small response has at most 1 MiB", async () => {
-  expect(await readSmall(channelOf("000ffffc", Buffer.alloc(0xffffc)).channel, "it")).toHaveLength(1 << 20);
-  await expect(readSmall(channelOf("000ffffd", Buffer.alloc(0xffffd)).channel, "it")).rejects.toThrow("at most 1 MiB");
+  expect(await channelOf("000ffffc", Buffer.alloc(0xffffc)).channel.readSmall("it")).toHaveLength(1 << 20);
+  await expect(channelOf("000ffffd", Buffer.alloc(0xffffd)).channel.readSmall("it")).rejects.toThrow("at most 1 MiB");
 });
 
 test("ApiVersions goes down to v3 and v0, and reports other errors", async () => {
