@@ -6,12 +6,12 @@ import { ConnectError } from "../net/index.ts";
 import {
   fitToVersion,
   pickVersion,
-  type ReadRequest,
-  type ReadResponse,
+  type RequestFields,
+  type ResponseFields,
   SAFE_VERSIONS,
-  type VersionRange,
+  type VersionBounds,
 } from "./safe-requests.ts";
-import type { Session } from "./session.ts";
+import type { BrokerSession } from "./session.ts";
 
 /** The pause before each retry of a request. */
 const BACKOFF_MS = [0, 500];
@@ -24,15 +24,15 @@ const MIN_SESSION_MS = 1000;
 
 /** Reads from one broker. It opens a new session when the last one has failed, or its login is about to expire. */
 export class BrokerClient {
-  readonly #connect: (signal: AbortSignal) => Promise<Session>;
+  readonly #connect: (signal: AbortSignal) => Promise<BrokerSession>;
   readonly #closing = new AbortController();
-  #session: Session | undefined;
+  #session: BrokerSession | undefined;
   /** These times are those of `performance.now`. */
   #renewAt = Number.POSITIVE_INFINITY;
   #throttledUntil = 0;
 
   /** @param connect must send no more logins after a refusal */
-  constructor(connect: (signal: AbortSignal) => Promise<Session>, first?: Session) {
+  constructor(connect: (signal: AbortSignal) => Promise<BrokerSession>, first?: BrokerSession) {
     this.#connect = connect;
     if (first) this.#adopt(first);
   }
@@ -43,7 +43,11 @@ export class BrokerClient {
    * @param range replaces the safe versions. A request that can change the cluster is still refused.
    * @throws KwireError `unsupported-field` if the broker has none of the versions, or the last failure
    */
-  async ask<Api extends ApiName>(api: Api, body: ReadRequest<Api>, range?: VersionRange): Promise<ReadResponse<Api>> {
+  async ask<Api extends ApiName>(
+    api: Api,
+    body: RequestFields<Api>,
+    range?: VersionBounds,
+  ): Promise<ResponseFields<Api>> {
     const deadline = performance.now() + RETRY_WINDOW_MS;
     for (let retries = 0; ; retries++) {
       const mayRetry = (): boolean =>
@@ -51,7 +55,7 @@ export class BrokerClient {
       try {
         const response = await this.#send(api, body as object, range ?? SAFE_VERSIONS[api] ?? {});
         const isWithheld = api === "Fetch" && response.throttleTimeMs && response.responses?.length === 0;
-        if (!isWithheld || !mayRetry()) return response as ReadResponse<Api>;
+        if (!isWithheld || !mayRetry()) return response as ResponseFields<Api>;
       } catch (error) {
         const isClosed = error instanceof ChannelError && error.kind === "closed";
         const isStillAway = error instanceof ConnectError && retries > 0;
@@ -67,7 +71,7 @@ export class BrokerClient {
     this.#drop();
   }
 
-  async #send(api: ApiName, body: object, range: VersionRange): Promise<Partial<ReadResponse<"Fetch">>> {
+  async #send(api: ApiName, body: object, range: VersionBounds): Promise<Partial<ResponseFields<"Fetch">>> {
     await this.#pause(this.#throttledUntil - performance.now());
     if (!this.#session || performance.now() >= this.#renewAt) await this.#renew();
     this.#closing.signal.throwIfAborted();
@@ -98,7 +102,7 @@ export class BrokerClient {
     }
   }
 
-  #adopt(session: Session): void {
+  #adopt(session: BrokerSession): void {
     this.#drop();
     this.#session = session;
     if (session.lifetimeMs)

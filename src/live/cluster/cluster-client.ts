@@ -2,22 +2,22 @@ import { KwireError } from "../../core/error/index.ts";
 import { endpointOf } from "../../traffic/capture/index.ts";
 import { LoginRefusal } from "../client/index.ts";
 import { BrokerClient } from "./broker-client.ts";
-import type { ReadResponse } from "./safe-requests.ts";
-import type { Session } from "./session.ts";
+import type { ResponseFields } from "./safe-requests.ts";
+import type { BrokerSession } from "./session.ts";
 
 /** How to reach the brokers of a cluster. */
-export interface ClusterAccess {
+export interface BrokerAccess {
   /** The addresses to begin with, as `host:port`. */
   readonly seeds: readonly string[];
   /** @throws KwireError */
-  connect(address: string): Promise<Session>;
+  connect(address: string): Promise<BrokerSession>;
   /** Waits for brokers to catch up. */
   pause(ms: number): Promise<void>;
 }
 
 /** A client for each address of a cluster. After a refused login, none of them connects again. */
 export class ClusterClient {
-  readonly access: ClusterAccess;
+  readonly access: BrokerAccess;
   /** The address of each node ID, from the latest Metadata. */
   nodes: ReadonlyMap<number, string> = new Map();
   /** The addresses to ask for Metadata. One that fails goes to the end. */
@@ -26,7 +26,7 @@ export class ClusterClient {
   #refusal: LoginRefusal | undefined;
 
   /** @param known more addresses, in case the seeds are down */
-  constructor(access: ClusterAccess, known: Iterable<string>) {
+  constructor(access: BrokerAccess, known: Iterable<string>) {
     this.access = access;
     this.#candidates = new Set([...access.seeds, ...known]);
   }
@@ -40,7 +40,7 @@ export class ClusterClient {
    * Asks the first broker that responds about some topics.
    * @throws KwireError the first error, if none of three responds
    */
-  async metadata(names: readonly string[]): Promise<ReadResponse<"Metadata">> {
+  async metadata(names: readonly string[]): Promise<ResponseFields<"Metadata">> {
     const topics = names.map((name) => ({ name }));
     let failure: unknown;
     for (const address of [...this.#candidates].slice(0, 3))
@@ -61,7 +61,7 @@ export class ClusterClient {
     for (const client of this.#clients.values()) client.close();
   }
 
-  async #connect(address: string): Promise<Session> {
+  async #connect(address: string): Promise<BrokerSession> {
     if (this.#refusal) throw this.#refusal;
     return this.access.connect(address).catch((error) => {
       if (error instanceof LoginRefusal) this.#refusal = error;

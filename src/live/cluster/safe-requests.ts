@@ -5,23 +5,23 @@ import type { Bodies } from "../../traffic/dissect/index.ts";
 import { type ApiVersionsBody, commonVersions, effectOfBody } from "../client/index.ts";
 
 /** The body of a request, with the fields of all versions. */
-export type ReadRequest<Api extends ApiName> = Input<NonNullable<Bodies<Api>["request"]>>;
+export type RequestFields<Api extends ApiName> = Input<NonNullable<Bodies<Api>["request"]>>;
 
 /** The body of a response. Fields that only some versions have are optional. */
-export type ReadResponse<Api extends ApiName> = NonNullable<Bodies<Api>["response"]>;
+export type ResponseFields<Api extends ApiName> = NonNullable<Bodies<Api>["response"]>;
 
 /** The entry of a partition in a Fetch response. */
-export type FetchedPartition = ReadResponse<"Fetch">["responses"][number]["partitions"][number];
+export type FetchedPartition = ResponseFields<"Fetch">["responses"][number]["partitions"][number];
 
 /** Versions of an API. By default, all. */
-export type VersionRange = { lowest?: number; highest?: number };
+export type VersionBounds = { lowest?: number; highest?: number };
 
 /**
  * The versions that kwire reads a cluster with.
  * From version `waitsFrom` on, a throttled client must wait. Older brokers delayed their response instead.
  * @source KIP-219; Kafka 4.4.0, `AbstractResponse.shouldClientThrottle` and its overrides
  */
-export const SAFE_VERSIONS: Partial<Record<ApiName, VersionRange & { waitsFrom?: number }>> = {
+export const SAFE_VERSIONS: Partial<Record<ApiName, VersionBounds & { waitsFrom?: number }>> = {
   // Before v4, naming a topic can create it.
   Metadata: { lowest: 4, waitsFrom: 6 },
   // Later versions of these two only have topic IDs.
@@ -37,7 +37,7 @@ export const SAFE_VERSIONS: Partial<Record<ApiName, VersionRange & { waitsFrom?:
 };
 
 /** Returns the highest version that a broker has in a range: by default, the safe one. */
-export function pickVersion(api: ApiName, versions: ApiVersionsBody, range?: VersionRange): number | undefined {
+export function pickVersion(api: ApiName, versions: ApiVersionsBody, range?: VersionBounds): number | undefined {
   const { lowest = 0, highest = Number.POSITIVE_INFINITY } = range ?? SAFE_VERSIONS[api] ?? {};
   const common = commonVersions(defaultCatalog().api(api), versions);
   return common.findLast((version) => version >= lowest && version <= highest);

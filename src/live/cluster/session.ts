@@ -5,7 +5,7 @@ import { freeMemory } from "../../core/wire/index.ts";
 import { type ApiVersionsBody, askVersions, type BrokerTarget, openChannel } from "../client/index.ts";
 
 /** One connection after its login. */
-export interface Session {
+export interface BrokerSession {
   readonly versions: ApiVersionsBody;
   /** How long the login is valid, if the broker has said that. */
   readonly lifetimeMs?: number | undefined;
@@ -22,14 +22,14 @@ export interface Session {
 export async function openSession(
   target: BrokerTarget,
   maxMiB: number,
-): Promise<Session & { address: string; versionsFrame: Uint8Array }> {
+): Promise<BrokerSession & { address: string; versionsFrame: Uint8Array }> {
   const channel = await openChannel(target);
   const { body: versions, bytes: versionsFrame } = await askVersions(channel).catch((error) => {
     channel.close();
     throw error;
   });
   let frame: Uint8Array | undefined;
-  const exchange: Session["exchange"] = async (codec, body) => {
+  const exchange: BrokerSession["exchange"] = async (codec, body) => {
     if (frame) freeMemory(frame);
     const header = channel.nextHeader();
     await channel.write(codec.encodeFrame(header, body as never));

@@ -4,7 +4,7 @@ import { askVersions, type BrokerTarget, type Channel, openChannel } from "../cl
 import { ConnectError } from "../net/index.ts";
 import { BrokerClient } from "./broker-client.ts";
 import { pickVersion } from "./safe-requests.ts";
-import { openSession, type Session } from "./session.ts";
+import { type BrokerSession, openSession } from "./session.ts";
 
 const MAX_BROKERS = 256;
 /** All brokers respond at the same time. */
@@ -22,7 +22,10 @@ export interface Reached {
 }
 
 /** Asks for the brokers of a cluster, and tries each address. It doesn't send the login to them. */
-export async function surveyBrokers(target: BrokerTarget, session: Session & { address: string }): Promise<Reached[]> {
+export async function surveyBrokers(
+  target: BrokerTarget,
+  session: BrokerSession & { address: string },
+): Promise<Reached[]> {
   if (pickVersion("Metadata", session.versions, ALL_VERSIONS) === undefined) return [];
   const client = new BrokerClient(() => openSession(target, MAX_METADATA_MIB), session);
   const { brokers } = await client.ask("Metadata", { topics: [] }, ALL_VERSIONS).finally(() => client.close());

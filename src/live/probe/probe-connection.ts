@@ -2,7 +2,13 @@ import { KwireError } from "../../core/error/index.ts";
 import type { ApiName } from "../../core/messages/index.ts";
 import type { Dissector, ProbeNote } from "../../traffic/dissect/index.ts";
 import { probeClientId } from "../../traffic/ledger/index.ts";
-import { BrokerClient, pickVersion, type ReadRequest, type ReadResponse, type Session } from "../cluster/index.ts";
+import {
+  BrokerClient,
+  type BrokerSession,
+  pickVersion,
+  type RequestFields,
+  type ResponseFields,
+} from "../cluster/index.ts";
 import type { Dialer, Joined } from "../reach/index.ts";
 import { recordSession } from "./recorded-session.ts";
 
@@ -19,7 +25,7 @@ export class ProbeConnection {
   #turn: Promise<unknown> = Promise.resolve();
 
   constructor(first: Joined, dialer: Dialer, dissector: Dissector) {
-    const record = (joined: Joined): Session =>
+    const record = (joined: Joined): BrokerSession =>
       recordSession(joined, dissector, (decode) => this.#pending?.annotate?.(decode() as never));
     this.nodeId = first.nodeId;
     this.#versions = first.versions;
@@ -42,8 +48,8 @@ export class ProbeConnection {
   /** Sends a request, unless the broker lacks its API. If all tries fail, it closes, and the ledger has the reason. */
   ask<Api extends ApiName>(
     api: Api,
-    body: ReadRequest<Api>,
-    annotate?: (response: ReadResponse<Api>) => ProbeNote,
+    body: RequestFields<Api>,
+    annotate?: (response: ResponseFields<Api>) => ProbeNote,
   ): Promise<void> {
     if (!this.supports(api, 0)) return Promise.resolve();
     const result = this.#turn.then(async () => {

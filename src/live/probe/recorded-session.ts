@@ -5,7 +5,7 @@ import { plainBytes } from "../../core/wire/index.ts";
 import { endpointOf } from "../../traffic/capture/index.ts";
 import { type Dissector, KafkaConnection, type ProbeNote } from "../../traffic/dissect/index.ts";
 import { ChannelError } from "../client/index.ts";
-import type { Session } from "../cluster/index.ts";
+import type { BrokerSession } from "../cluster/index.ts";
 import type { Joined } from "../reach/index.ts";
 
 /** A recording needs a port for each connection. */
@@ -21,7 +21,7 @@ export function recordSession(
   { channel, endpoint, versions }: Joined,
   dissector: Dissector,
   annotate: (decode: () => StructValue) => ProbeNote | undefined,
-): Session {
+): BrokerSession {
   const client = endpointOf("127.0.0.1", FIRST_PORT + (connectionCount++ % FIRST_PORT));
   const kafka = new KafkaConnection(dissector, dissector.open(client, endpoint, now()));
   const conversation = new Conversation({ apis: dissector.apis, onFault: "pass" });

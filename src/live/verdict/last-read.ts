@@ -1,4 +1,4 @@
-import { type ClusterAccess, ClusterClient } from "../cluster/index.ts";
+import { type BrokerAccess, ClusterClient } from "../cluster/index.ts";
 import { wantExpectedRanges, wantExpectedTopics } from "./expectations/expected-ranges.ts";
 import { LogComparison } from "./log/log-comparison.ts";
 import { LogCopy } from "./log/log-copy.ts";
@@ -7,7 +7,7 @@ import { readLog } from "./log/read-log.ts";
 import type { TestRun } from "./remarks.ts";
 
 /** How the verdict reaches the brokers without passing the tap. */
-export interface LogAccess extends ClusterAccess {
+export interface LogAccess extends BrokerAccess {
   /** Whether the tester has named a login, or a file that may have one. */
   readonly hasLogin: boolean;
 }
