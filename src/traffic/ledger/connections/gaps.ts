@@ -13,8 +13,8 @@ export interface GapScope {
   from?: number;
   to?: number;
   /**
-   * Whether to add the times in which the capture itself has stopped: it has no request of any client, and lacks packets.
-   * A connection that ends in such a time has no gap of its own, because TCP only shows missing bytes with a later packet.
+   * Whether to add the times in which the capture itself has stopped: it has no request, and lacks packets.
+   * A connection that ends in such a time has no gap, because TCP only shows missing bytes with a later packet.
    */
   withBlackouts?: boolean;
 }
