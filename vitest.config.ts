@@ -1,13 +1,8 @@
 import { defineConfig } from "vitest/config";
-import manifest from "./package.json" with { type: "json" };
+import { INTERNAL_ALIASES } from "./scripts/lib/entry-points.ts";
 
 /** The site imports the built package. Tests read its source. */
-export const SOURCE_ALIASES = Object.entries(manifest.exports)
-  .filter(([name]) => name.startsWith("./internal/"))
-  .map(([name, file]) => ({
-    find: name.replace(".", "kafka-wire"),
-    replacement: import.meta.dirname + file.replace("./dist", "/src").replace(/js$/, "ts"),
-  }));
+export const SOURCE_ALIASES = INTERNAL_ALIASES;
 
 // `npm test`: needs nothing but what is installed. The rest is in vitest.ci.config.ts.
 export default defineConfig({

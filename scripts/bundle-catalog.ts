@@ -1,4 +1,4 @@
-// Writes `src/core/catalog/catalog-data.ts` and `catalog-words.ts` from `catalog/`, and from those the types, API keys and error codes
+// Writes `src/core/catalog/catalog-*.ts` from `catalog/`, and from those the types, API keys and error codes
 // of `src/core/messages/`, if they aren't up to date. Also embeds the Lua files of the Wireshark plugin.
 import { existsSync, readdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { basename } from "node:path";
@@ -88,6 +88,7 @@ const facts: PackedFacts = {
       .map(([name, { file }]) => [name, file]),
   ),
   kips: mapValues({ ...kips, ...correctedKips }, (_, name) => ({ ...kips[name], ...correctedKips[name] })),
+  schemaTexts: {},
   errors: read("errors.json").map(packError),
   apiErrors: mapValues(apis, ({ errors }) => errors.map(packApiError)),
   namedValues: Object.fromEntries(Object.entries(values.sets).map(([name, set]) => [name, packSet(set)])),
@@ -114,11 +115,15 @@ const packed: PackedCatalog = {
     return { newest: newest!, ...(past.length > 0 && { pastAt: lineOf(past.reverse()) }) };
   }),
   early: read("early-releases.json"),
-  factsAt: mapValues<unknown, number>({ ...facts }, lineOf) as PackedCatalog["factsAt"],
+  factsAt: mapValues<unknown, number>({ ...facts }, (_, key) =>
+    Object.keys(facts).indexOf(key),
+  ) as PackedCatalog["factsAt"],
 };
 
-function packForm({ first, last, schema: { fields, commonStructs, ...head } }: Form): PackedForm {
-  return [first, last, head, lineOf({ fields, commonStructs })];
+function packForm({ first, last, schema: { fields, commonStructs, text, ...head } }: Form): PackedForm {
+  const fieldsAt = lineOf({ fields, commonStructs });
+  if (text !== undefined) facts.schemaTexts[fieldsAt] = text;
+  return [first, last, head, fieldsAt];
 }
 
 function lineOf(part: unknown): number {
@@ -127,10 +132,14 @@ function lineOf(part: unknown): number {
   return parts.get(line)!;
 }
 
+const factLines = Object.values(facts).map((fact) => JSON.stringify(fact));
 const size =
-  writeModule("catalog-data", "The catalogue without its texts.", [
+  writeModule("catalog-data", "The schemas without their descriptions.", [
     ["catalogData", "What every reader needs, as JSON.", JSON.stringify(packed)],
     ["catalogParts", "The other parts, a line of JSON each.", [...parts.keys()].join("\n")],
+  ]) +
+  writeModule("catalog-facts", "Error codes, named values and other facts that codecs don't need.", [
+    ["catalogFacts", "A line of JSON for each kind of fact.", factLines.join("\n")],
   ]) +
   writeModule("catalog-words", "The texts about APIs, messages, fields, versions and KIPs.", [
     [

@@ -1,7 +1,8 @@
 // Bundles the `kwire` command into a few files in `dist/bin/`, because loading hundreds took most of its start-up time.
-import { chmodSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { chmodSync, readFileSync, writeFileSync } from "node:fs";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { type ChunkingContext, type Plugin, rolldown } from "rolldown";
+import { collectLicenses } from "./lib/licenses.ts";
 
 const ROOT = fileURLToPath(new URL("../", import.meta.url));
 const TARGET = `${ROOT}dist/bin/`;
@@ -41,7 +42,7 @@ const ascii: Plugin = {
 const jsonAsFiles: Plugin = {
   name: "json-as-files",
   async load(id) {
-    if (!/(?:catalog|finding|pattern|situation)-(?:data|words)\.ts$/.test(id)) return null;
+    if (!/(?:catalog|finding|pattern|situation)-(?:data|facts|words)\.ts$/.test(id)) return null;
     const getters = Object.entries<string>(await import(pathToFileURL(id).href)).map(([name, json]) => {
       this.emitFile({ type: "asset", fileName: `${name}.txt`, source: toAscii(json) });
       return `get ${name}() { return readFileSync(__dirname + "/${name}.txt", "latin1"); }`;
@@ -65,8 +66,6 @@ const lazyGzip: Plugin = {
   },
 };
 
-/** Packages that most sub-commands load, and those that only the command uses and that aren't installed with it. */
-const BUNDLED = ["@bomb.sh/tab", "commander", "fastest-levenshtein", "lossless-json", "hyparquet-writer", "hyparquet"];
 const NETWORK = /src[\\/]live[\\/]|(?:tls-flags|flag-target)\.ts$/;
 /** Large layers that several sub-commands need, but most never do. */
 const RARE =
@@ -88,7 +87,7 @@ const bundle = await rolldown({
   input: { kwire: `${ROOT}src/cli/main.ts` },
   platform: "node",
   // Node never loads @noble.
-  external: [/^@noble\//, ...Object.keys(dependencies).filter((name) => !BUNDLED.includes(name) && name !== "fflate")],
+  external: [/^@noble\//, ...Object.keys(dependencies).filter((name) => name !== "fflate")],
   plugins: [withoutPrograms, jsonAsFiles, lazyGzip, ascii],
 });
 const { output } = await bundle.write({
@@ -120,14 +119,5 @@ const { output } = await bundle.write({
 
 chmodSync(`${TARGET}kwire.cjs`, 0o755);
 
-const licenses = BUNDLED.map((name) => {
-  const folder = `${ROOT}node_modules/${name}/`;
-  const file = readdirSync(folder).find((file) => /^licen[cs]e/i.test(file));
-  if (file === undefined) {
-    const { license, repository } = JSON.parse(readFileSync(`${folder}package.json`, "utf8"));
-    return `${name}\n\nLicense: ${license}. The package has no file for it: see ${repository.url}\n`;
-  }
-  return `${name}\n\n${readFileSync(folder + file, "utf8").trim()}\n`;
-});
-writeFileSync(`${TARGET}licenses.txt`, licenses.join("\n\n"));
+writeFileSync(`${TARGET}licenses.txt`, collectLicenses(output));
 console.log(`${output.length} files`);

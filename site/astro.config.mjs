@@ -1,18 +1,19 @@
 import { defineConfig } from "astro/config";
+import { INTERNAL_ALIASES } from "../scripts/lib/entry-points.ts";
 
 // Pages fetch what is said of messages and fields once they show something; see `provideWords`.
 const wordsLater = {
   name: "words-later",
   enforce: "pre",
   applyToEnvironment: ({ name }) => name === "client",
-  resolveId: (source) => (source === "./catalog-words.js" ? "\0no-words" : undefined),
+  resolveId: (source) => (source === "./catalog-words.ts" ? "\0no-words" : undefined),
   load: (id) => (id === "\0no-words" ? 'export const catalogWords = "";' : undefined),
 };
 
 // Nearly all scripts need these small modules. As files of their own, their imports and headers cost more than their code.
 const basics = {
   name: "basics",
-  test: /core[\\/](?:error[\\/](?:kwire-error|wire-error)|text[\\/]numbers|wire[\\/](?:hex|base64|utf8|plain-bytes|memory|crc32|writer))\.js$/,
+  test: /core[\\/](?:error[\\/](?:kwire-error|wire-error)|text[\\/]numbers|wire[\\/](?:hex|base64|utf8|plain-bytes|memory|crc32|writer))\.ts$/,
 };
 
 const address = process.env.KWIRE_URL ? new URL(process.env.KWIRE_URL) : undefined;
@@ -28,6 +29,8 @@ export default defineConfig({
   build: { format: "directory", assets: "_", inlineStylesheets: "never", concurrency: 4 },
   // Scripts and styles stay files of their own: the pages' policy forbids inline ones. The largest has the schemas.
   vite: {
+    // Vite can't split a file between pages, and the files of the bundled package are too large for that.
+    resolve: { alias: INTERNAL_ALIASES },
     build: { assetsInlineLimit: 0, chunkSizeWarningLimit: 1200 },
     environments: { client: { build: { rolldownOptions: { output: { codeSplitting: { groups: [basics] } } } } } },
     plugins: [wordsLater],

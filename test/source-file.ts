@@ -7,6 +7,7 @@ const ROOT = fileURLToPath(new URL("..", import.meta.url));
 /** The source files that are made by a program, and so kept to no rule of style. */
 const GENERATED = [
   "src/core/catalog/catalog-data.ts",
+  "src/core/catalog/catalog-facts.ts",
   "src/core/catalog/catalog-words.ts",
   "src/generate/wireshark/lua-code.ts",
   "src/core/messages/api-keys.ts",

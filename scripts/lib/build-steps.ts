@@ -7,14 +7,21 @@ export function bundleCatalog(): Promise<boolean> {
   return runStep("catalogue", { command: NODE, args: ["scripts/bundle-catalog.ts"] });
 }
 
-/** Compiles `src/` and the codecs of all messages to a fresh `dist/`, the published package, and bundles its command. */
+const PACKAGE_STEPS: readonly (readonly [title: string, command: string, ...args: string[]])[] = [
+  ["library", NODE, "scripts/bundle-library.ts"],
+  ["declarations", "tsc", "-p", "tsconfig.build.json"],
+  ["declarations, copied", NODE, "scripts/write-types.ts"],
+  ["codecs", NODE, "scripts/write-codecs.ts"],
+  ["codecs, compiled", "tsc", "-p", ".cache/codecs"],
+  ["package, trimmed", NODE, "scripts/trim-package.ts"],
+  ["command", NODE, "scripts/bundle-command.ts"],
+];
+
+/** Builds a fresh `dist/`: the library, its types, the codecs of all messages, and the command. */
 export async function buildPackage(): Promise<boolean> {
-  rmSync(`${ROOT}dist`, { recursive: true, force: true });
-  if (!(await runStep("package", { command: "tsc", args: ["-p", "tsconfig.build.json"] }))) return false;
-  if (!(await runStep("codecs", { command: NODE, args: ["scripts/write-codecs.ts"] }))) return false;
-  if (!(await runStep("codecs, compiled", { command: "tsc", args: ["-p", ".cache/codecs"] }))) return false;
-  if (!(await runStep("package, trimmed", { command: NODE, args: ["scripts/trim-package.ts"] }))) return false;
-  return runStep("command", { command: NODE, args: ["scripts/bundle-command.ts"] });
+  for (const folder of ["dist", ".cache/types"]) rmSync(ROOT + folder, { recursive: true, force: true });
+  for (const [title, command, ...args] of PACKAGE_STEPS) if (!(await runStep(title, { command, args }))) return false;
+  return true;
 }
 
 /**

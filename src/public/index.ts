@@ -4,22 +4,16 @@
  * @module
  */
 
-export { type Api, Catalog, type Direction, defaultCatalog, releaseCatalog } from "../core/catalog/index.ts";
+export { type Api, type Direction, defaultCatalog, releaseCatalog } from "../core/catalog/index.ts";
 export { formatJson, fromJson, type JsonValue, parseJson, toJson } from "../core/codec/index.ts";
 export { type ErrorCode, KwireError, WireError } from "../core/error/index.ts";
 export type { StructValue, Value } from "../core/layout/index.ts";
 export {
-  type DecodedFrame,
-  type DecodedMessage,
-  type DecodeFrameOptions,
-  decodeFrame,
-  decodeMessage,
-  decodeRequest,
   encodeFrame,
   encodeMessage,
   type FrameValue,
 } from "../core/protocol/index.ts";
-export { type Finding, keyOf, kindOf, type Node, type NodeKind, pathOf, walk } from "../core/trace/index.ts";
+export { type Finding, keyOf, kindOf, type Node, type NodeKind, pathOf } from "../core/trace/index.ts";
 export {
   applyFix,
   type Expected,
@@ -30,4 +24,18 @@ export {
   type Reading,
   type Verdict,
 } from "../inspect/recognize/index.ts";
-export { describe, nameOf, renderTree, typeOf, valueText } from "../inspect/render/index.ts";
+export { describe, nameOf, typeOf } from "../inspect/render/index.ts";
+export * from "./deprecated/index.ts";
+// These also accept the forms of earlier releases.
+export {
+  Catalog,
+  type DecodedFrame,
+  type DecodedMessage,
+  type DecodeFrameOptions,
+  decodeFrame,
+  decodeMessage,
+  decodeRequest,
+  renderTree,
+  valueText,
+  walk,
+} from "./deprecated/index.ts";

@@ -7,13 +7,11 @@
 export { type CompressionType, loadCodecs } from "../core/compression/index.ts";
 export {
   assignOffsets,
-  type Batches,
   encodeBatch,
   encodeMessageSet,
   iterateBatches,
   iterateRecords,
   type LazyBatch,
-  type LazyRecord,
   type LazyRecordsOptions,
   type NewBatch,
   type NewMessageSet,
@@ -21,7 +19,8 @@ export {
   type PlacedBatch,
   type RecordBatch,
   type RecordHeader,
-  type RecordsOptions,
   type RecordValue,
-  readBatches,
 } from "../core/records/index.ts";
+export * from "./deprecated/records.ts";
+// These also accept the forms of earlier releases.
+export { type Batches, LazyRecord, type RecordsOptions, readBatches } from "./deprecated/records.ts";

@@ -22,3 +22,4 @@ export {
   type SchemaSource,
   VersionRange,
 } from "../core/schema/index.ts";
+export * from "./deprecated/schema.ts";

@@ -14,3 +14,4 @@ export {
   toHex,
   type UnknownTag,
 } from "../core/wire/index.ts";
+export * from "./deprecated/wire.ts";

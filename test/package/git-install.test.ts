@@ -1,13 +1,15 @@
 /// <reference lib="dom" />
 import { once } from "node:events";
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Browser, Page } from "playwright-core";
-import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { launchBrowser } from "../browser/open-site.ts";
 import { posixTest } from "../posix.ts";
+import { testPrograms, writePrograms } from "../releases/library.ts";
+import { readReleases } from "../releases/release.ts";
 import { readData } from "../traffic/dissect/data.ts";
 import { commitAll, outputOf, ROOT } from "./packed.ts";
 import { startServing } from "./serving.ts";
@@ -64,6 +66,16 @@ function shows(page: Page, selector: string, text: string): Promise<void> {
 test("installing from a git URL gives the command, without the tools that built it", async () => {
   expect(await outputOf("npx", ["--no-install", "kwire", "show", "Vote", "2"], { cwd: project })).toContain("PreVote");
   expect(existsSync(join(project, "node_modules/astro"))).toBe(false);
+});
+
+describe.each(readReleases())("with the programs of release %s", (name, release) => {
+  const cwd = join(directory, name);
+  beforeAll(() => {
+    writePrograms(cwd, release);
+    mkdirSync(join(cwd, "node_modules"));
+    symlinkSync(join(project, "node_modules/kafka-wire"), join(cwd, "node_modules", release.packageName), "junction");
+  });
+  testPrograms(cwd, name, release);
 });
 
 test("you can read Vote v2, and drop a capture on the workbench", async () => {

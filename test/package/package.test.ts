@@ -5,19 +5,16 @@ import { gzipSync } from "node:zlib";
 import { parse, stringify } from "lossless-json";
 import { rolldown } from "rolldown";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import manifest from "../../package.json" with { type: "json" };
+import { ENTRY_POINTS } from "../../scripts/lib/entry-points.ts";
 import { defaultCatalog } from "../../src/core/catalog/index.ts";
 import { generateWireshark } from "../../src/generate/index.ts";
 import { readVectors, type Vector } from "../core/vectors/vectors.ts";
 import { bytesBelow, outputOf, packPackage, ROOT } from "./packed.ts";
 import { startServing } from "./serving.ts";
 
-const { version, exports } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8")) as {
-  version: string;
-  exports: Record<string, string>;
-};
-const modules = Object.keys(exports)
-  .filter((path) => !/\.json$|^\.\/internal\/|\*/.test(path))
-  .map((path) => path.replace(/^\./, "kafka-wire"));
+const { version } = manifest;
+const modules = ENTRY_POINTS.map(({ specifier }) => specifier).filter((name) => !name.includes("/internal/"));
 
 let directory: string;
 let tarball: string;
@@ -46,7 +43,7 @@ describe("the packed package", () => {
       .split("\n")
       .map((file) => file.replace(/^package\//, ""));
     const known =
-      /^(package\.json|README\.md|CHANGELOG\.md|LICENSE|dist\/site\.bin|examples\/[\w-]+\.(ts|pcap\.gz)|scenarios\/[\w-]+\.rules|examples\/schemas\/[\w.-]+|dist\/.+\.(js|d\.ts)|dist\/bin\/(.+\.cjs|catalog\w+\.txt|\w+Data\.txt|licenses\.txt))$/;
+      /^(package\.json|README\.md|CHANGELOG\.md|LICENSE|dist\/site\.bin|dist\/licenses\.txt|examples\/[\w-]+\.(ts|pcap\.gz)|scenarios\/[\w-]+\.rules|examples\/schemas\/[\w.-]+|dist\/.+\.(js|d\.ts)|dist\/bin\/(.+\.cjs|catalog\w+\.txt|\w+Data\.txt|licenses\.txt))$/;
     expect(files.filter((file) => !known.test(file))).toEqual([]);
     for (const file of [
       "LICENSE",

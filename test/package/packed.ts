@@ -1,5 +1,6 @@
 import { once } from "node:events";
-import { existsSync, readdirSync, statSync } from "node:fs";
+import { existsSync, mkdtempSync, readdirSync, statSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { text } from "node:stream/consumers";
 import { fileURLToPath } from "node:url";
@@ -11,18 +12,27 @@ export const ROOT: string = fileURLToPath(new URL("../..", import.meta.url));
 /**
  * Packs the built package as it would be published.
  * @param directory where to
+ * @param checkout this one by default
  * @returns the tarball's path
  * @throws Error where it has not been built
  */
-export async function packPackage(directory: string): Promise<string> {
-  if (!existsSync(join(ROOT, "dist/public/index.js")))
+export async function packPackage(directory: string, checkout: string = ROOT): Promise<string> {
+  if (!existsSync(join(checkout, "dist/public/index.js")))
     throw new Error("there is no dist/: run `npm run build -- --package` first");
   // The scripts would build it again.
   const pack = await outputOf("npm", ["pack", "--ignore-scripts", "--json", "--pack-destination", directory], {
-    cwd: ROOT,
+    cwd: checkout,
   });
   const packed = JSON.parse(pack) as { filename: string }[] | Record<string, { filename: string }>;
   return join(directory, Object.values(packed)[0]!.filename);
+}
+
+/** Packs a built checkout, and installs it with other packages in a new temporary folder. Returns that folder. */
+export async function installPackage(others: readonly string[] = [], checkout: string = ROOT): Promise<string> {
+  const cwd = mkdtempSync(join(tmpdir(), "kwire-installed-"));
+  writeFileSync(join(cwd, "package.json"), JSON.stringify({ private: true }));
+  await outputOf("npm", ["install", "--no-audit", "--no-fund", await packPackage(cwd, checkout), ...others], { cwd });
+  return cwd;
 }
 
 /** How a program is run. */

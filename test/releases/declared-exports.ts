@@ -6,13 +6,15 @@ import type { Export } from "./release.ts";
 /** Lists the exports of a built module, from the declaration file next to it. */
 export function declaredExports(module: string): Record<string, Export> {
   const file = module.replace(/\.[jt]s$/, ".d.ts");
+  // A name of the module itself hides the same name in `export *`.
+  const starred: Record<string, Export> = {};
   const found: Record<string, Export> = {};
   for (const statement of parseSync(file, readFileSync(file, "utf8")).program.body) {
     if (statement.type !== "ExportAllDeclaration" && statement.type !== "ExportNamedDeclaration") continue;
     const source = statement.source ? declaredExports(join(dirname(file), statement.source.value)) : {};
     if (statement.type === "ExportAllDeclaration" && statement.exported)
       found[textOf(statement.exported)] = { isType: false, members: [] };
-    else if (statement.type === "ExportAllDeclaration") Object.assign(found, source);
+    else if (statement.type === "ExportAllDeclaration") Object.assign(starred, source);
     else if (statement.declaration) Object.assign(found, exportOf(statement.declaration));
     else
       for (const { local, exported, exportKind } of statement.specifiers) {
@@ -20,7 +22,7 @@ export function declaredExports(module: string): Record<string, Export> {
         found[textOf(exported)] = { isType: isType || [exportKind, statement.exportKind].includes("type"), members };
       }
   }
-  return found;
+  return { ...starred, ...found };
 }
 
 function textOf(name: ModuleExportName): string {

@@ -1,8 +1,10 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { rolldown } from "rolldown";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import manifest from "../../package.json" with { type: "json" };
+import { ENTRY_POINTS } from "../../scripts/lib/entry-points.ts";
 import { kwire } from "../cli/run.ts";
 import { ROOT, testPrograms, writePrograms } from "./library.ts";
 import { readReleases, writeProject } from "./release.ts";
@@ -12,10 +14,9 @@ const folder = mkdtempSync(join(tmpdir(), "kwire-releases-"));
 const unbuilt = join(folder, "package");
 
 beforeAll(async () => {
-  const manifest = readFileSync(join(ROOT, "package.json"), "utf8")
-    .replace("./dist/codecs/*.js", "./codecs/*.ts")
-    .replace(/"\.\/dist\/(.*)\.js"/g, '"./src/$1.ts"');
-  writeProject(unbuilt, { "package.json": manifest });
+  const sources = ENTRY_POINTS.map(({ specifier, source }) => [specifier.replace(/^[^/]+/, "."), `./src/${source}.ts`]);
+  const exports = { ...Object.fromEntries(sources), "./codecs/*": "./codecs/*.ts", "./package.json": "./package.json" };
+  writeProject(unbuilt, { "package.json": JSON.stringify({ ...manifest, exports }) });
   symlinkSync(join(ROOT, "src"), join(unbuilt, "src"), "junction");
   await kwire(["generate", "ts", "--extension", "ts", "--out", join(unbuilt, "codecs")]);
 });

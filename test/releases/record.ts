@@ -83,7 +83,8 @@ async function recordMessage(encode: string, decode: string): Promise<Release["m
 }
 
 function recordLinks(messages: Release["messages"]): Release["links"] {
-  const { shareFragment } = require(`${manifest.name}/${"./edit" in manifest.exports ? "edit" : "internal/edit"}`);
+  const hasOldPath = "./edit" in manifest.exports || "./*" in manifest.exports;
+  const { shareFragment } = require(`${manifest.name}/${hasOldPath ? "edit" : "internal/edit"}`);
   return LINKS.map(([index, subject, select]) => {
     const { hex } = messages[index]!;
     const doc = { subject, bytes: Buffer.from(hex, "hex"), locks: [select] };

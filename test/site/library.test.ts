@@ -1,4 +1,5 @@
-import { readdirSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { resolve } from "node:path";
 import { describe, expect, test } from "vitest";
 import { escapeHtml } from "../../site/src/lib/html.ts";
 import { codeHtml } from "../../site/src/lib/library/code-html.ts";
@@ -7,8 +8,6 @@ import { entries, homeOf } from "../../site/src/lib/library/entries.ts";
 import { examples } from "../../site/src/lib/library/examples.ts";
 import { exportHtml, GROUPS, pointerHtml, summaryOf } from "../../site/src/lib/library/export-html.ts";
 
-const manifest = JSON.parse(readFileSync("package.json", "utf8")) as { exports: Record<string, string> };
-
 test("every entry point of the package has a page and says what it is for", () => {
   const files = readdirSync("src/public").filter((file) => file.endsWith(".ts"));
   const names = files.map((file) => `kafka-wire/${file}`.replace(/(\/index)?\.ts$/, ""));
@@ -16,17 +15,27 @@ test("every entry point of the package has a page and says what it is for", () =
   expect(entries.filter(({ about }) => about === "" || about.includes("@")).map(({ name }) => name)).toEqual([]);
 });
 
-describe.each(entries.map((entry) => [entry.name, entry] as const))("%s", (name, entry) => {
+describe.each(entries.map((entry) => [entry.name, entry] as const))("%s", (_, entry) => {
   const { slug, exports, inner } = entry;
   const shown = exports.map((one) =>
     one.home.slug === slug ? { ...one, html: exportHtml(entry, one) } : { ...one, html: pointerHtml(slug, one) },
   );
 
-  test("has what the module exports at run time", async () => {
-    const file = manifest.exports[name.replace("kafka-wire", ".")]!.replace("deprecated/", "");
-    const path = new URL(`../../${file.replace("dist", "src").replace(/js$/, "ts")}`, import.meta.url).href;
+  test("has what the module exports at run time, except the names of earlier releases", async () => {
+    const file = `${slug.replace("kafka-wire", "index")}.ts`;
+    const importNames = async (path: string): Promise<string[]> =>
+      existsSync(path) ? Object.keys(await import(resolve(path))) : [];
+    const all = await importNames(`src/public/${file}`);
+    const old = await importNames(`src/public/deprecated/${file}`);
     const values = exports.filter(({ declaration }) => ["function", "class", "constant"].includes(declaration.kind));
-    expect(values.map((value) => value.name).sort()).toEqual(Object.keys(await import(path)).sort());
+    expect(new Set([...values.map((value) => value.name), ...old])).toEqual(new Set(all));
+    const named = readFileSync(`src/public/${file}`, "utf8").match(/\w+(?=,| \})/g)!;
+    const documented = exports.map((exported) => exported.name);
+    expect(old.filter((name) => documented.includes(name))).toEqual(old.filter((name) => named.includes(name)));
+  });
+
+  test("shows the current form of each export", () => {
+    expect(shown.filter(({ html }) => /\b(?:Span|SentRequest|maxSpans)\b/.test(html))).toEqual([]);
   });
 
   test("has a docstring for every export", () => {

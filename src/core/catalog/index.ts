@@ -12,10 +12,11 @@ export {
   headerVersionOf,
 } from "./catalog.ts";
 export { closestNames } from "./closest-names.ts";
+export { defaultCatalog, provideWords, releaseCatalog } from "./default-catalog.ts";
 export type { ErrorCodeFact } from "./error-code-fact.ts";
 export { requestHeaderVersion, responseHeaderVersion } from "./header-version.ts";
 export type { Kip } from "./links.ts";
-export { defaultCatalog, provideWords, releaseCatalog } from "./load-schemas.ts";
+export { schemaCatalog } from "./load-schemas.ts";
 export { type HistoryFacts, MessageHistory, type SchemaForm, type VersionReleases } from "./message-history.ts";
 export { type NamedValue, type NamedValues, nameOfValue } from "./named-values.ts";
 export type { CatalogTexts, PackedField, PackedSchema } from "./packed-catalog.ts";

@@ -1,15 +1,9 @@
-import { KwireError } from "../error/index.ts";
 import type { MessageSchema } from "../schema/index.ts";
 import { Catalog, type CatalogFacts, type CatalogOptions } from "./catalog.ts";
 import { catalogData, catalogParts } from "./catalog-data.ts";
-import { catalogWords } from "./catalog-words.ts";
-import type { ErrorCodeFact } from "./error-code-fact.ts";
-import { schemaUrl } from "./links.ts";
 import { MessageHistory, type SchemaForm } from "./message-history.ts";
-import type { NamedValues } from "./named-values.ts";
 import {
   type PackedCatalog,
-  type PackedError,
   type PackedFacts,
   type PackedForm,
   type PackedHead,
@@ -17,23 +11,6 @@ import {
   packedPaths,
 } from "./packed-catalog.ts";
 import { unpackSchema, type Words } from "./unpack-schema.ts";
-
-/** The catalogue's texts, see {@link PackedWords}. A bundle can omit them and call {@link provideWords} later. */
-let wordLines: readonly string[] | undefined;
-
-/**
- * Adds the texts to the shipped catalogue, if the bundle of a page omits them to load faster.
- * @param text `catalogWords` of `catalog-words.ts`
- */
-export function provideWords(text: string): void {
-  wordLines ??= text.split("\n");
-}
-
-/** Parses a line of the texts; undefined until they are loaded. */
-function textsAt<T>(line: number): T | undefined {
-  if (!wordLines && catalogWords !== "") provideWords(catalogWords);
-  return wordLines && JSON.parse(wordLines[line]!);
-}
 
 let partLines: readonly string[] | undefined;
 
@@ -43,41 +20,28 @@ function partAt<T>(line: number): T {
   return JSON.parse(partLines[line]!);
 }
 
-let shipped: { history: MessageHistory; facts: CatalogFacts; newest: Catalog } | undefined;
+/** What only `defaultCatalog` adds to the schemas, so that a program with only codecs doesn't load it. */
+export interface ShippedFacts extends CatalogFacts {
+  textsAt?: <T>(line: number) => T | undefined;
+  schemaTexts?: () => PackedFacts["schemaTexts"];
+}
 
-function openShipped(): NonNullable<typeof shipped> {
+const facts: ShippedFacts = {};
+let shipped: { packed: PackedCatalog; history: MessageHistory; facts: ShippedFacts; newest: Catalog } | undefined;
+
+/** Unpacks the schemas that come with kwire, once. */
+export function openShipped(): NonNullable<typeof shipped> {
   if (shipped) return shipped;
   const packed: PackedCatalog = JSON.parse(catalogData);
   const history = unpackHistory(packed);
   const release = packed.releases.at(-1)!;
-  const facts = shippedFacts(packed);
-  const newest = catalogAt(history, minor(release), { release, history, facts });
-  shipped = { history, facts, newest };
+  shipped = { packed, history, facts, newest: catalogAt(history, minor(release), { release, history, facts }) };
   return shipped;
 }
 
-/**
- * Returns the catalogue that comes with kwire: every message of the newest Kafka release it supports. It is loaded once
- * and cached.
- */
-export function defaultCatalog(): Catalog {
+/** Returns the same object as `defaultCatalog`, but only its schemas are sure to be loaded. */
+export function schemaCatalog(): Catalog {
   return openShipped().newest;
-}
-
-/**
- * Returns the shipped catalogue as it was in an older release, with only that release's messages.
- * @param name `2.8`, or any of its patches: `v2.8.1`
- * @throws KwireError `unknown-release`
- */
-export function releaseCatalog(name: string): Catalog {
-  const { history, facts } = openShipped();
-  const { schemaReleases } = history;
-  const release = /^v?(\d+\.\d+)(?:\.\d+)?$/.exec(name)?.[1] ?? name;
-  if (!schemaReleases.includes(release)) {
-    const hint = `kwire has schemas for ${schemaReleases[0]} to ${schemaReleases.at(-1)}`;
-    throw new KwireError(`no schemas for Kafka ${release}`, { code: "unknown-release", hint });
-  }
-  return catalogAt(history, release, { release, facts });
 }
 
 /** In Kafka 2.3, today's header v1 was called v0. */
@@ -88,55 +52,16 @@ function headerAt(history: MessageHistory, release: string): MessageSchema {
   return hasToday(own) ? own : history.forms("RequestHeader").find(({ schema }) => hasToday(schema))!.schema;
 }
 
-function catalogAt(history: MessageHistory, release: string, options: CatalogOptions): Catalog {
+/** Makes a catalogue of the messages that a release has. */
+export function catalogAt(history: MessageHistory, release: string, options: CatalogOptions): Catalog {
   const schemas = history
     .namesAt(release)
     .map((name) => (name === "RequestHeader" ? headerAt(history, release) : history.schemaAt(name, release)!));
   return new Catalog(schemas, options);
 }
 
-function shippedFacts({ releases, factsAt }: PackedCatalog): CatalogFacts {
-  const files = once((): PackedFacts["files"] => partAt(factsAt.files));
-  const fileOf = (name: string): string => files()[name] ?? `kafka-clients/common/message/${name}.json`;
-  return {
-    errors: once(() => partAt<PackedFacts["errors"]>(factsAt.errors).map(unpackError)),
-    namedValues: once(() => Object.entries(partAt<PackedFacts["namedValues"]>(factsAt.namedValues)).map(unpackSet)),
-    kips: once(() => partAt(factsAt.kips)),
-    apiErrors: once(() => partAt(factsAt.apiErrors)),
-    valueFields: once(() => partAt(factsAt.valueFields)),
-    timeFields: once(() => partAt(factsAt.timeFields)),
-    texts: once(() => textsAt(0)),
-    artifactOf: (name) => fileOf(name).split("/", 1)[0],
-    schemaUrl: (name, release) => {
-      const tag = releases.find((tag) => tag === release || minor(tag) === release);
-      return tag && schemaUrl(fileOf(name), tag);
-    },
-  };
-}
-
-function unpackError([code, name, retriable, about, since, lastSent, formerNames]: PackedError): ErrorCodeFact {
-  return {
-    code,
-    name,
-    retriable: retriable === 1,
-    about,
-    since: since ?? undefined,
-    lastSent: lastSent ?? undefined,
-    formerNames,
-  };
-}
-
-function unpackSet([name, [about, isBits, values]]: [string, PackedFacts["namedValues"][string]]): NamedValues {
-  return {
-    name,
-    about,
-    isBits: isBits === 1,
-    values: values.map(([value, name, about]) => ({ value, name, about })),
-  };
-}
-
 /** Returns the minor release: `3.9` for `3.9.2`. */
-function minor(release: string): string {
+export function minor(release: string): string {
   return release.replace(/\.\d+$/, "");
 }
 
@@ -146,9 +71,9 @@ function unpackHistory({ releases, early, messages }: PackedCatalog): MessageHis
   for (const [i, message] of messages.entries()) {
     const packedPast = (): PackedForm[] => (message.pastAt === undefined ? [] : partAt(message.pastAt));
     const wordsOf = once((): Words | undefined => {
-      const packed = textsAt<PackedWords>(1 + i);
+      const packed = facts.textsAt?.<PackedWords>(1 + i);
       if (!packed) return undefined;
-      const sentenceAt = (sentence: number): string => textsAt(1 + messages.length + sentence)!;
+      const sentenceAt = (sentence: number): string => facts.textsAt!(1 + messages.length + sentence)!;
       return unpackWords([...packedPast(), message.newest], packed, sentenceAt);
     });
     const unpack = (form: PackedForm): SchemaForm => new ShippedForm(form, () => wordsOf() ?? NO_WORDS);
@@ -168,7 +93,7 @@ function unpackHistory({ releases, early, messages }: PackedCatalog): MessageHis
 }
 
 /** Calls a function until it returns something, and keeps that. */
-function once<T>(make: () => T): () => T {
+export function once<T>(make: () => T): () => T {
   let made: T;
   return () => {
     made ??= make();
@@ -201,7 +126,8 @@ class ShippedForm implements SchemaForm {
   }
 
   get schema(): MessageSchema {
-    this.#schema ??= unpackSchema(this.#head, this.#wordsOf, () => partAt(this.#fieldsAt));
+    const readText = (): string | undefined => facts.schemaTexts?.()[this.#fieldsAt];
+    this.#schema ??= unpackSchema(this.#head, this.#wordsOf, () => partAt(this.#fieldsAt), readText);
     return this.#schema;
   }
 }

@@ -73,7 +73,7 @@ export interface PackedCatalog {
   messages: PackedMessage[];
   /** Versions of each API in releases without schemas, by release. */
   early: Record<string, Record<string, string>>;
-  /** The lines of `catalogParts` with the facts. */
+  /** The line of `catalogFacts` for each fact. */
   factsAt: Record<keyof PackedFacts, number>;
 }
 
@@ -83,6 +83,8 @@ export interface PackedFacts {
   files: Record<string, string>;
   /** Numbers of the KIPs that changed a message, by its name and version. */
   kips: Record<string, Record<string, number[]>>;
+  /** The schemas that are kept word for word, by the line of their fields. */
+  schemaTexts: Record<number, string>;
   errors: PackedError[];
   /** The errors that each API can return, the most common first. */
   apiErrors: Record<string, PackedApiError[]>;

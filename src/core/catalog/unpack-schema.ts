@@ -22,7 +22,12 @@ const types = new Map<string, FieldType>();
  * @param wordsOf called every time, because a page loads the texts later
  * @param fieldsOf called once, when the fields are first needed
  */
-export function unpackSchema(packed: PackedHead, wordsOf: () => Words, fieldsOf: () => PackedFields): MessageSchema {
+export function unpackSchema(
+  packed: PackedHead,
+  wordsOf: () => Words,
+  fieldsOf: () => PackedFields,
+  readText: () => string | undefined = () => packed.text,
+): MessageSchema {
   const unpackFields = (fields: readonly PackedField[], parent: string): FieldSchema[] =>
     fields.map((field) => unpackField(field, parent));
   const unpackField = (field: PackedField, parent: string): FieldSchema => {
@@ -79,7 +84,12 @@ export function unpackSchema(packed: PackedHead, wordsOf: () => Words, fieldsOf:
     get about() {
       return wordsOf().get("") ?? "";
     },
-    source: { file: `${packed.name}.json`, text: packed.text ?? "" },
+    source: {
+      file: `${packed.name}.json`,
+      get text() {
+        return readText() ?? "";
+      },
+    },
   };
 }
 

@@ -1,4 +1,4 @@
-import { type Api, type Direction, defaultCatalog, headerVersionOf, versionPrefix } from "../catalog/index.ts";
+import { type Api, type Direction, headerVersionOf, schemaCatalog, versionPrefix } from "../catalog/index.ts";
 import { type Codec, compile, type Int64As } from "../codec/index.ts";
 import { KwireError } from "../error/index.ts";
 import type { StructValue } from "../layout/index.ts";
@@ -72,7 +72,7 @@ export function message<Name extends OtherName, Version extends VersionOf<Name>,
   version: Version,
   options: CodecOptions<As> = {},
 ): MessageCodec<Message<Name, Version, As>> {
-  const catalog = defaultCatalog();
+  const catalog = schemaCatalog();
   const { schema } = catalog.layout(name, version);
   const [, api, kind] = /^(.+)(Request|Response)$/.exec(name) ?? [];
   if (api !== undefined) {
@@ -93,7 +93,7 @@ function bodyCodec(name: string, version: number, int64: Int64As = "bigint"): Co
   const key = `${name} ${version} ${int64}`;
   let codec = bodies.get(key);
   if (!codec) {
-    codec = compile(defaultCatalog().layout(name, version), { int64 });
+    codec = compile(schemaCatalog().layout(name, version), { int64 });
     bodies.set(key, codec);
   }
   return codec;
@@ -103,7 +103,7 @@ function bodyCodec(name: string, version: number, int64: Int64As = "bigint"): Co
 function byApi(direction: Direction): object {
   const made = new Map<string, unknown>();
   const api = (name: string | symbol): Api | undefined =>
-    typeof name === "string" ? defaultCatalog().findApi(name) : undefined;
+    typeof name === "string" ? schemaCatalog().findApi(name) : undefined;
   return new Proxy(
     {},
     {
@@ -117,7 +117,7 @@ function byApi(direction: Direction): object {
         return made.get(name as string);
       },
       has: (_, name) => api(name) !== undefined,
-      ownKeys: () => defaultCatalog().apis.map(({ name }) => name),
+      ownKeys: () => schemaCatalog().apis.map(({ name }) => name),
       getOwnPropertyDescriptor: (_, name) =>
         api(name) && { enumerable: true, configurable: true, writable: false, value: undefined },
     },
@@ -134,7 +134,7 @@ export function frameCodec(api: Api, direction: Direction, version: number, int6
   const known = Number.isInteger(version) ? frames.get(key) : undefined;
   if (known) return known;
   // First, because it rejects unknown versions.
-  const headerVersion = headerVersionOf(defaultCatalog(), api, direction, version);
+  const headerVersion = headerVersionOf(schemaCatalog(), api, direction, version);
   const body = bodyCodec(api[direction].name, version, int64);
   const facts = { direction, apiKey: api.apiKey, apiVersion: version, headerVersion };
   const codec = makeFrameCodec<StructValue>(body, facts);

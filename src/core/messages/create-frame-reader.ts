@@ -1,4 +1,4 @@
-import { defaultCatalog } from "../catalog/index.ts";
+import { schemaCatalog } from "../catalog/index.ts";
 import type { Int64As } from "../codec/index.ts";
 import { frameCodec } from "./codecs.ts";
 import type { FrameSource } from "./frame-of.ts";
@@ -32,7 +32,7 @@ export function createFrameReader(
   role: "server" | "client",
   { int64, ...options }: FrameReaderOptions = {},
 ): ClientReader<never> {
-  const catalog = defaultCatalog();
+  const catalog = schemaCatalog();
   const source: FrameSource = {
     findApi: (apiKey) => catalog.findApi(apiKey),
     findHeaderVersion: (direction, apiKey, version) => catalog.findHeaderVersion(direction, apiKey, version),

@@ -1,8 +1,5 @@
-// The package's main entry point: `../index.ts`, plus the names and forms of earlier releases.
-export * from "../index.ts";
-export * from "./codec.ts";
-export * from "./error.ts";
-export * from "./layout.ts";
+// What the main entry point had in earlier releases.
+
 /** @deprecated Import them from `kafka-wire/messages`. */
 export {
   type ApiName,
@@ -32,19 +29,7 @@ export {
   type TokenFrame,
   type TypedFrame,
   type VersionOf,
-} from "./messages.ts";
-export * from "./protocol.ts";
-export {
-  Catalog,
-  type DecodedFrame,
-  type DecodedMessage,
-  type DecodeFrameOptions,
-  decodeFrame,
-  decodeMessage,
-  decodeRequest,
-} from "./protocol.ts";
-export * from "./render.ts";
-export { renderTree, valueText } from "./render.ts";
+} from "../messages.ts";
 /** @deprecated Import them from `kafka-wire/schema`. */
 export {
   checkSchemas,
@@ -67,6 +52,10 @@ export {
   type StructSchema,
   type TextRange,
   VersionRange,
-} from "./schema.ts";
+} from "../schema.ts";
+export * from "./codec.ts";
+export * from "./error.ts";
+export * from "./layout.ts";
+export * from "./protocol.ts";
+export * from "./render.ts";
 export * from "./trace.ts";
-export { walk } from "./trace.ts";

@@ -1,4 +1,4 @@
-import { type Api, type Catalog, type Direction, defaultCatalog, headerVersionOf } from "../../core/catalog/index.ts";
+import { type Api, type Catalog, type Direction, headerVersionOf, schemaCatalog } from "../../core/catalog/index.ts";
 import { compile, type Int64As } from "../../core/codec/index.ts";
 import type { SentRequest } from "../../core/conversation/index.ts";
 import type { StructValue } from "../../core/layout/index.ts";
@@ -12,7 +12,6 @@ import { makeFrameCodec } from "../../core/wire/index.ts";
 export type { SentRequest } from "../../core/conversation/index.ts";
 /** @deprecated See docs/upgrading.md. */
 export type { MessageTypes } from "../../core/messages/message-types.ts";
-export * from "../messages.ts";
 
 /** Encodes and decodes a request or a response, alone or as a frame. */
 export type FrameCodec<Body, _Header = unknown> = today.FrameCodec<Body>;
@@ -88,7 +87,7 @@ export function frameCodec(
   version: number,
   int64: Int64As = "bigint",
 ): FrameCodec<StructValue> {
-  if (catalog === defaultCatalog()) return cachedFrameCodec(api, direction, version, int64);
+  if (catalog === schemaCatalog()) return cachedFrameCodec(api, direction, version, int64);
   const headerVersion = headerVersionOf(catalog, api, direction, version);
   const body = compile(catalog.layout(api[direction].name, version), { int64 });
   return makeFrameCodec<StructValue>(body, { direction, apiKey: api.apiKey, apiVersion: version, headerVersion });
@@ -108,6 +107,6 @@ export function message<
   options: today.CodecOptions<As> = {},
 ): today.MessageCodec<today.Message<Name, Version, As>> {
   if (!/(?:Request|Response)$/.test(name)) return today.message(name as never, version as never, options) as never;
-  const schema = defaultCatalog().message(name);
-  return cachedFrameCodec(defaultCatalog().apiOf(schema)!, schema.type as Direction, version, options.int64) as never;
+  const schema = schemaCatalog().message(name);
+  return cachedFrameCodec(schemaCatalog().apiOf(schema)!, schema.type as Direction, version, options.int64) as never;
 }

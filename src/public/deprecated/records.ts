@@ -16,7 +16,6 @@ export {
   type RecordsJson,
   type TimestampType,
 } from "../../core/records/index.ts";
-export * from "../records.ts";
 
 /** A record whose key, value and headers are read when you ask for them. */
 export type LazyRecord = today.LazyRecord;

@@ -14,4 +14,3 @@ export {
   type StructSchema,
   type TextRange,
 } from "../../core/schema/index.ts";
-export * from "../schema.ts";

@@ -28,7 +28,6 @@ export {
 } from "../../core/wire/index.ts";
 /** @deprecated See docs/upgrading.md. */
 export { nextLikelySize } from "../../core/wire/message-codec.ts";
-export * from "../wire.ts";
 
 /** @deprecated Run `kwire generate ts` again. */
 export type ApiFacts = Readonly<Record<"apiKey" | "apiVersion" | "headerVersion", number>>;

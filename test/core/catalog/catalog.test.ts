@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
 import { expect, test } from "vitest";
 import { catalogData, catalogParts } from "../../../src/core/catalog/catalog-data.ts";
+import { catalogFacts } from "../../../src/core/catalog/catalog-facts.ts";
 import { catalogWords } from "../../../src/core/catalog/catalog-words.ts";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { loadSchema, type MessageSchema } from "../../../src/core/schema/index.ts";
@@ -38,7 +39,7 @@ test("so is every form that a message had in an older release", () => {
 });
 
 test("the package ships it whole in less than 200 KB gzipped", () => {
-  expect(gzipSync(catalogData + catalogParts + catalogWords, { level: 9 }).length).toBeLessThan(200_000);
+  expect(gzipSync(catalogData + catalogParts + catalogFacts + catalogWords, { level: 9 }).length).toBeLessThan(200_000);
 });
 
 test("Vote keeps its schema text and its words", () => {

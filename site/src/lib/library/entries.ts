@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { type Declaration, describe } from "./declaration.ts";
 import { exportedNames, findExport, type Origin, ROOT, readModule } from "./module.ts";
@@ -34,16 +34,12 @@ const manifest = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8")) as
 };
 
 const sources = Object.entries(manifest.exports)
-  .filter(([path, file]) => file.endsWith(".js") && !path.includes("*") && !path.startsWith("./internal/"))
-  .flatMap(([path, file]) => {
-    const source = file
-      .replace(/^\.\/dist\//, "src/")
-      .replace("deprecated/", "")
-      .replace(/\.js$/, ".ts");
-    // Without a file outside `deprecated/`, the whole entry point is deprecated.
-    if (!existsSync(join(ROOT, source))) return [];
-    return { slug: path === "." ? "kafka-wire" : path.slice(2), name: path.replace(/^\./, "kafka-wire"), source };
-  });
+  .filter(([, file]) => file.startsWith("./dist/public/"))
+  .map(([path, file]) => ({
+    slug: path === "." ? "kafka-wire" : path.slice(2),
+    name: path.replace(/^\./, "kafka-wire"),
+    source: file.replace("./dist/", "src/").replace(/\.js$/, ".ts"),
+  }));
 
 const keyOf = ({ path, name }: Origin): string => `${path}#${name}`;
 

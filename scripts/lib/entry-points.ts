@@ -1,0 +1,52 @@
+import { basename } from "node:path";
+import { ROOT } from "./repository.mjs";
+
+/** A module that the package exports. Those in `codecs/` are generated, and aren't listed here. */
+export interface EntryPoint {
+  /** What a program imports: `kafka-wire/messages`. */
+  specifier: string;
+  /** Its file in `src/`, without the extension. */
+  source: string;
+  /** Its file in `dist/`, without the extension. The folders of these files have no others, so `*` exports no more. */
+  target: string;
+}
+
+const CURRENT = "index live messages records schema traffic wire";
+const DEPRECATED = "codec compression edit error files generate input layout protocol recognize render trace words";
+/** The layers that the site may import, by group. */
+const LAYERS = {
+  core: "error text collections wire schema layout trace codec compression records payload catalog protocol",
+  causes: "advice situations",
+  traffic: "tls dissect analysis log ledger diagnosis story",
+  inspect: "input recognize edit render gotchas",
+};
+
+function makeInternal(name: string, source: string): EntryPoint {
+  return { specifier: `kafka-wire/internal/${name}`, source, target: `internal/${name}` };
+}
+
+function makePublic(source: string, target: string): EntryPoint {
+  return { specifier: `kafka-wire/${basename(source)}`.replace("/index", ""), source, target };
+}
+
+const INTERNAL = [
+  ...Object.entries(LAYERS).flatMap(([group, names]) =>
+    names.split(" ").map((name) => makeInternal(name, `${group}/${name}/index`)),
+  ),
+  makeInternal("generate", "generate/index"),
+  makeInternal("words", "core/catalog/catalog-words"),
+  makeInternal("files", "cli/io/schemas-path"),
+];
+
+/** What `exports` in package.json leads to. */
+export const ENTRY_POINTS: readonly EntryPoint[] = [
+  ...CURRENT.split(" ").map((name) => makePublic(`public/${name}`, `public/${name}`)),
+  ...DEPRECATED.split(" ").map((name) => makePublic(`public/deprecated/${name}`, `deprecated/${name}`)),
+  ...INTERNAL,
+];
+
+/** Makes Vite read `kafka-wire/internal/*` from its source. */
+export const INTERNAL_ALIASES: { find: string; replacement: string }[] = INTERNAL.map(({ specifier, source }) => ({
+  find: specifier,
+  replacement: `${ROOT}src/${source}.ts`.replaceAll("\\", "/"),
+}));
