@@ -218,7 +218,8 @@ writeModule(
   `\n/** The ID of a situation that is also a finding. */\nexport type FindingId = "${findings.ids.join('" | "')}";\n`,
 );
 
-writeModule("../../inspect/recognize/text/statement-data", "The warnings and errors in the programs' sources.", [
+writeModule("../../inspect/troubleshoot/statement-data", "The warnings and errors in the programs' sources.", [
+  ["errorData", "What clients print for each error.", JSON.stringify(read("client-errors.json"))],
   [
     "statementData",
     "The files of `catalog/statements/` by program, as JSON.",
@@ -251,7 +252,6 @@ const { makePatterns } = await import("../src/inspect/recognize/make-patterns.ts
 writeModule("../../inspect/recognize/pattern-data", "The tables of `explain`, as JSON.", [
   ["patternData", "How messages are laid out.", JSON.stringify(makePatterns(defaultCatalog(), read("traffic.json")))],
   ["trafficData", "How common their values are.", JSON.stringify(read("traffic.json"))],
-  ["errorData", "What clients print for each error.", JSON.stringify(read("client-errors.json"))],
 ]);
 
 console.log(`${packed.messages.length} messages, ${size} bytes gzipped`);

@@ -42,7 +42,7 @@ const ascii: Plugin = {
 const jsonAsFiles: Plugin = {
   name: "json-as-files",
   async load(id) {
-    if (!/(?:catalog|finding|pattern|situation)-(?:data|facts|words)\.ts$/.test(id)) return null;
+    if (!/(?:catalog|finding|pattern|situation|statement)-(?:data|facts|words)\.ts$/.test(id)) return null;
     const getters = Object.entries<string>(await import(pathToFileURL(id).href)).map(([name, json]) => {
       this.emitFile({ type: "asset", fileName: `${name}.txt`, source: toAscii(json) });
       return `get ${name}() { return readFileSync(__dirname + "/${name}.txt", "latin1"); }`;

@@ -9,8 +9,8 @@ import {
   HEAD_WORDS,
   nameKey,
   wordsIn,
-} from "../src/inspect/recognize/text/error-texts.ts";
-import { LineWords } from "../src/inspect/recognize/text/words.ts";
+} from "../src/inspect/troubleshoot/error-texts.ts";
+import { LineWords } from "../src/inspect/troubleshoot/words.ts";
 import { type ClientError, readClientErrors } from "./catalog/client-errors.ts";
 
 /** Logs truncate long sentences, and releases change their ends. So a start of this many words counts too. */

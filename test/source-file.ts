@@ -17,7 +17,7 @@ const GENERATED = [
   "src/causes/situations/finding-data.ts",
   "src/causes/situations/situation-data.ts",
   "src/inspect/recognize/pattern-data.ts",
-  "src/inspect/recognize/text/statement-data.ts",
+  "src/inspect/troubleshoot/statement-data.ts",
 ];
 
 /** Lists the files below a folder, as paths from the root of the checkout, in order. */

@@ -2,7 +2,7 @@ import { type SelfCount, selfCountsIn, selfCountText } from "../../core/mistakes
 import { BATCH } from "../../core/records/index.ts";
 import { type Node, walk } from "../../core/trace/index.ts";
 import { type ByteEdit, crc32c, Writer } from "../../core/wire/index.ts";
-import type { DecodedBytes, Reading } from "./explanation.ts";
+import type { DecodedBytes, Reading } from "../explanation/index.ts";
 
 /** The lengths inside record batches that count themselves, and the edits that correct them. */
 export interface BatchFaults {

@@ -1,6 +1,6 @@
 import type { Catalog } from "../../core/catalog/index.ts";
 import type { ByteEdit } from "../../core/wire/index.ts";
-import type { Expected } from "./explanation.ts";
+import type { Expected } from "../explanation/index.ts";
 import { lengthBytes, possibleFixes } from "./fixes.ts";
 import type { Pattern } from "./make-patterns.ts";
 import { type Limits, Meter, type State } from "./meter.ts";

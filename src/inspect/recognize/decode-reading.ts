@@ -1,7 +1,7 @@
 import type { Catalog } from "../../core/catalog/index.ts";
 import { decodeFrame, decodeMessage, traceRecords } from "../../core/protocol/index.ts";
 import { type NodeBudget, walk } from "../../core/trace/index.ts";
-import type { DecodedBytes, Reading } from "./explanation.ts";
+import type { DecodedBytes, Reading } from "../explanation/index.ts";
 
 /** A node takes about as much memory as this many decompressed bytes. */
 const NODE_BYTES = 100;

@@ -1,7 +1,7 @@
 import { readSchemaEnvelope } from "../../core/records/index.ts";
 import { formatUuidHex } from "../../core/wire/index.ts";
+import { type Answer, verdictOf } from "../explanation/index.ts";
 import { counted } from "../render/index.ts";
-import { type Answer, verdictOf } from "./explanation.ts";
 import type { PricedBytes } from "./priced-bytes.ts";
 
 /** The price in bits of a record's value where a message is expected. */

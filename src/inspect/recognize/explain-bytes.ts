@@ -1,12 +1,12 @@
 import type { Catalog } from "../../core/catalog/index.ts";
 import { hasOwnSize } from "../../core/protocol/index.ts";
 import type { NodeBudget } from "../../core/trace/index.ts";
+import type { Verdict } from "../explanation/index.ts";
+import { explainFewBytes } from "../explanation/index.ts";
 import { findCandidates, type Hint, MARGIN } from "./candidates.ts";
-import type { Verdict } from "./explanation.ts";
 import { foreignVerdict, unknownBytes } from "./foreign.ts";
 import { messageAnswers } from "./message-answer.ts";
 import { modelOf } from "./model.ts";
-import { explainFewBytes } from "./numbers.ts";
 import { otherAnswers } from "./other-answers.ts";
 import { PricedBytes } from "./priced-bytes.ts";
 

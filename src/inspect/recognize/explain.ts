@@ -1,21 +1,26 @@
 import type { Catalog } from "../../core/catalog/index.ts";
 import { hasOwnSize, type PayloadOptions } from "../../core/protocol/index.ts";
 import { decodeUtf8, encodeUtf8, joinBytes } from "../../core/wire/index.ts";
+import {
+  type Expected,
+  type ExplainOptions,
+  type Explanation,
+  explainNumber,
+  printable,
+  type Verdict,
+  verdictOf,
+  withoutSecrets,
+} from "../explanation/index.ts";
 import { type BytesReading, damagedText, MAX_TEXT_LENGTH, readInput, textOfBytes } from "../input/index.ts";
+import type { LogResult } from "../troubleshoot/index.ts";
+import { explainText, hasStamps, isLog, LONG_TEXT, logExplanation, MAX_LOG_WITH_BYTES } from "../troubleshoot/index.ts";
+import { isOnlyNoise, withoutSecretBytes, withoutSourceLines } from "./bytes-in-text.ts";
 import type { Hint } from "./candidates.ts";
 import { explainBytes } from "./explain-bytes.ts";
-import { type Expected, type ExplainOptions, type Explanation, type Verdict, verdictOf } from "./explanation.ts";
 import { foreignVerdict } from "./foreign.ts";
 import { explainFrames, framesVerdict, splitFrames } from "./frames.ts";
-import { explainNumber } from "./numbers.ts";
 import { addPayloads } from "./payloads.ts";
-import { printable } from "./quote.ts";
 import { explainRequestLog } from "./request-log.ts";
-import { isOnlyNoise, withoutSecretBytes, withoutSourceLines } from "./text/bytes-in-text.ts";
-import { hasStamps, isLog, LONG_TEXT, logExplanation, MAX_LOG_WITH_BYTES } from "./text/explain-log.ts";
-import { explainText } from "./text/explain-text.ts";
-import type { LogResult } from "./text/log-reader.ts";
-import { withoutSecrets } from "./text/secrets.ts";
 
 /** Maximum work for an explanation. A node takes about 100 bytes. */
 const MAX_NODES = 500_000;

@@ -2,10 +2,10 @@ import { type Catalog, formatVersions } from "../../core/catalog/index.ts";
 import { TAGGED_FIELDS } from "../../core/codec/index.ts";
 import { type Node, type NodeBudget, nodesAt, pathOf } from "../../core/trace/index.ts";
 import { type ByteEdit, Reader } from "../../core/wire/index.ts";
+import type { DecodedBytes, Reading, Verdict } from "../explanation/index.ts";
 import { counted, foundText } from "../render/index.ts";
 import type { Candidate } from "./candidates.ts";
 import { decodeReading } from "./decode-reading.ts";
-import type { DecodedBytes, Reading, Verdict } from "./explanation.ts";
 import { applyFix, fixOf } from "./fix.ts";
 import { selfCountFaults } from "./self-count-faults.ts";
 

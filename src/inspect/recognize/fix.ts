@@ -1,6 +1,6 @@
 import { hasOwnSize } from "../../core/protocol/index.ts";
 import { type ByteEdit, editedBytes, spacedHex } from "../../core/wire/index.ts";
-import type { Fix } from "./explanation.ts";
+import type { Fix } from "../explanation/index.ts";
 
 const MAX_SHOWN = 8;
 const MAX_PLACES = 4;

@@ -1,9 +1,7 @@
 import { recognizeForeign } from "../../core/conversation/index.ts";
 import { decodeUtf8, toHex } from "../../core/wire/index.ts";
+import { quote, type Verdict, verdictOf, withoutSecrets } from "../explanation/index.ts";
 import { counted } from "../render/index.ts";
-import { type Verdict, verdictOf } from "./explanation.ts";
-import { quote } from "./quote.ts";
-import { withoutSecrets } from "./text/secrets.ts";
 
 const CAPTURE = "Run kwire capture FILE to see the Kafka messages in it.";
 const UNPACK = "If it is a packet capture, run kwire capture FILE. Otherwise decompress it.";

@@ -1,6 +1,5 @@
-/** Identifies unknown bytes, numbers and log lines, with what is wrong and how to correct it. @module */
+/** Identifies unknown bytes, with what is wrong and how to correct it. Other text goes to `troubleshoot`. @module */
 
-export { explain } from "./explain.ts";
 export type {
   Certainty,
   DecodedBytes,
@@ -11,6 +10,6 @@ export type {
   Reading,
   Verdict,
   VerdictKind,
-} from "./explanation.ts";
+} from "../explanation/index.ts";
+export { explain } from "./explain.ts";
 export { applyFix } from "./fix.ts";
-export { explainLog, hasStamps, isLog, LONG_TEXT, MAX_LOG_WITH_BYTES } from "./text/explain-log.ts";

@@ -1,9 +1,9 @@
 import { type Catalog, headerVersionOf } from "../../core/catalog/index.ts";
 import { type Node, type NodeBudget, walk } from "../../core/trace/index.ts";
 import { Reader } from "../../core/wire/index.ts";
+import { type Answer, type Certainty, type Reading, type Verdict, verdictOf } from "../explanation/index.ts";
 import type { Candidate } from "./candidates.ts";
 import { decodeReading } from "./decode-reading.ts";
-import { type Answer, type Certainty, type Reading, type Verdict, verdictOf } from "./explanation.ts";
 import { faultsOf } from "./faults.ts";
 import { applyFix, fixOf } from "./fix.ts";
 import { modelOf } from "./model.ts";

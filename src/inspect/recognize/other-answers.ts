@@ -2,12 +2,11 @@ import type { Catalog } from "../../core/catalog/index.ts";
 import { FRAME_SIZE, hasOwnSize, readSaslToken, traceRequestHeader } from "../../core/protocol/index.ts";
 import { createNode, formatPart, isFault, type NodeBudget } from "../../core/trace/index.ts";
 import { formatUuid } from "../../core/wire/index.ts";
+import { type Answer, type Certainty, keyReasons, type Verdict, verdictOf } from "../explanation/index.ts";
 import { findingText } from "../render/index.ts";
 import { decodeReading } from "./decode-reading.ts";
 import { envelopeAnswers } from "./envelope-answers.ts";
-import { type Answer, type Certainty, type Verdict, verdictOf } from "./explanation.ts";
 import { decodingFaults } from "./faults.ts";
-import { keyReasons } from "./numbers.ts";
 import type { PricedBytes } from "./priced-bytes.ts";
 import { selfCountFaults } from "./self-count-faults.ts";
 

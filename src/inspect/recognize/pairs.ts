@@ -1,9 +1,9 @@
 import type { Catalog } from "../../core/catalog/index.ts";
 import { mistakeText } from "../../core/mistakes/index.ts";
 import { Reader } from "../../core/wire/index.ts";
+import type { Verdict } from "../explanation/index.ts";
 import type { Hint } from "./candidates.ts";
 import { type Budget, explainBytes } from "./explain-bytes.ts";
-import type { Verdict } from "./explanation.ts";
 
 /** A request among several frames. */
 export interface PastedRequest {

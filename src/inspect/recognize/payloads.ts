@@ -1,7 +1,7 @@
 import type { Payload, PayloadSchemas } from "../../core/payload/index.ts";
 import { hasOwnSize } from "../../core/protocol/index.ts";
+import { type Explanation, type Verdict, verdictOf } from "../explanation/index.ts";
 import { REGISTRY_VALUE } from "./envelope-answers.ts";
-import { type Explanation, type Verdict, verdictOf } from "./explanation.ts";
 import { AVRO_CONTAINER } from "./foreign.ts";
 
 const FORMAT_NAMES: Partial<Record<Payload["format"], string>> = { json: "JSON", avro: "Avro", protobuf: "Protobuf" };

@@ -3,8 +3,8 @@ import { fromJson, isObject, type JsonValue, parseJson } from "../../core/codec/
 import { KwireError } from "../../core/error/index.ts";
 import { encodeFrame, recordsAsJson } from "../../core/protocol/index.ts";
 import { MAX_NODES } from "../../core/trace/index.ts";
+import { type Verdict, verdictOf } from "../explanation/index.ts";
 import { decodeReading } from "./decode-reading.ts";
-import { type Verdict, verdictOf } from "./explanation.ts";
 
 const RECORDS_SIZE = /"(record|unalignedRecord)s?SizeInBytes"\s*:\s*-?\d+/g;
 

@@ -2,9 +2,9 @@ import type { Catalog } from "../../core/catalog/index.ts";
 import type { SelfCount } from "../../core/mistakes/index.ts";
 import type { NodeBudget } from "../../core/trace/index.ts";
 import { type ByteEdit, editedBytes } from "../../core/wire/index.ts";
+import type { DecodedBytes, Fix, Reading } from "../explanation/index.ts";
 import { batchFaultsOf, selfCountTexts } from "./batch-faults.ts";
 import { decodeReading } from "./decode-reading.ts";
-import type { DecodedBytes, Fix, Reading } from "./explanation.ts";
 import { fixOfEdits } from "./fix.ts";
 
 /** The length of a field that counts itself, and the edit that corrects it. */

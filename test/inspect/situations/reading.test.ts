@@ -1,7 +1,8 @@
 // How explain reads what people paste: chains of causes, prefixes, JSON, whole logs, and bad input.
 import { describe, expect, test } from "vitest";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
-import { explain, explainLog } from "../../../src/inspect/recognize/index.ts";
+import { explain } from "../../../src/inspect/recognize/index.ts";
+import { explainLog } from "../../../src/inspect/troubleshoot/index.ts";
 import { kwire } from "../../cli/run.ts";
 
 const catalog = defaultCatalog();

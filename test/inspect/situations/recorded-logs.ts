@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
-import { Entry } from "../../../src/inspect/recognize/text/entry.ts";
-import { partsOf, roleOf } from "../../../src/inspect/recognize/text/line-roles.ts";
-import { LineSearcher } from "../../../src/inspect/recognize/text/line-searcher.ts";
+import { Entry } from "../../../src/inspect/troubleshoot/entry.ts";
+import { partsOf, roleOf } from "../../../src/inspect/troubleshoot/line-roles.ts";
+import { LineSearcher } from "../../../src/inspect/troubleshoot/line-searcher.ts";
 
 const searcher = new LineSearcher(defaultCatalog());
 

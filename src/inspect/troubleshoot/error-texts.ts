@@ -1,6 +1,6 @@
-import type { Catalog } from "../../../core/catalog/index.ts";
-import { errorData } from "../pattern-data.ts";
+import type { Catalog } from "../../core/catalog/index.ts";
 import { isClassName, isForeignClass } from "./code-owners.ts";
+import { errorData } from "./statement-data.ts";
 import { LineWords, NAME, NUMBER } from "./words.ts";
 
 /** What clients print for each error code: `catalog/client-errors.json`. It has only fingerprints of their sentences. */

@@ -1,6 +1,6 @@
-import { findSituation, situationOfError } from "../../../causes/situations/index.ts";
-import type { Catalog } from "../../../core/catalog/index.ts";
-import type { Verdict } from "../explanation.ts";
+import { findSituation, situationOfError } from "../../causes/situations/index.ts";
+import type { Catalog } from "../../core/catalog/index.ts";
+import type { Verdict } from "../explanation/index.ts";
 import { LogReader, type LogResult } from "./log-reader.ts";
 import { matchVerdict } from "./match-verdict.ts";
 import { wordsVerdict } from "./unknown-text.ts";

@@ -1,7 +1,6 @@
-import { type Api, type Catalog, formatVersions } from "../../../core/catalog/index.ts";
-import { hex32 } from "../../../core/wire/index.ts";
-import { bytesText, keyReasons, numberReasons } from "../numbers.ts";
-import { quote } from "../quote.ts";
+import { type Api, type Catalog, formatVersions } from "../../core/catalog/index.ts";
+import { hex32 } from "../../core/wire/index.ts";
+import { bytesText, keyReasons, numberReasons, quote } from "../explanation/index.ts";
 
 /** Reads the numbers and names in a message. Functions get the match and those of its groups that matched. */
 interface Detail {

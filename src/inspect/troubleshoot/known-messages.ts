@@ -1,5 +1,5 @@
-import { frameworkIn } from "../../../causes/advice/index.ts";
-import type { Program } from "../../../causes/situations/index.ts";
+import { frameworkIn } from "../../causes/advice/index.ts";
+import type { Program } from "../../causes/situations/index.ts";
 import { type Depth, type Entry, type FoundMessage, IN_FRAME } from "./entry.ts";
 import { isBrokerLog, libraryIn, mentionsKafka } from "./facts.ts";
 import { type KnownMessage, type Phrase, phrasesIn } from "./phrases.ts";

@@ -1,4 +1,4 @@
-import { allSituations, findSituation, type Program, type Situation } from "../../../causes/situations/index.ts";
+import { allSituations, findSituation, type Program, type Situation } from "../../causes/situations/index.ts";
 import { isClassName, isForeignClass } from "./code-owners.ts";
 import {
   type Fingerprint,

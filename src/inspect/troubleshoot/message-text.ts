@@ -1,6 +1,5 @@
-import { quote } from "../quote.ts";
+import { quote, withoutMarkedSecrets } from "../explanation/index.ts";
 import type { Entry } from "./entry.ts";
-import { withoutMarkedSecrets } from "./secrets.ts";
 
 const MAX_READ = 2_000;
 const CAUSE = /^\s{0,40}(?:Caused by:?|nested exception is|\[cause\]:|--->|Exception in thread "[^"]{0,200}")/;

@@ -1,6 +1,6 @@
-import { findSituation, follows, type Situation } from "../../../causes/situations/index.ts";
-import type { Catalog } from "../../../core/catalog/index.ts";
-import type { Certainty } from "../explanation.ts";
+import { findSituation, follows, type Situation } from "../../causes/situations/index.ts";
+import type { Catalog } from "../../core/catalog/index.ts";
+import type { Certainty } from "../explanation/index.ts";
 import { type Clue, cluesIn } from "./clues.ts";
 import { type Entry, IN_FRAME } from "./entry.ts";
 import { addressSourceIn, mentionsBroker, mentionsKafka } from "./facts.ts";

@@ -1,4 +1,4 @@
-import type { Catalog } from "../../../core/catalog/index.ts";
+import type { Catalog } from "../../core/catalog/index.ts";
 import { type ErrorFinder, errorFinder, type Mention } from "./error-texts.ts";
 import { type KnownMessage, type Phrase, phrasesIn } from "./phrases.ts";
 import { LineWords } from "./words.ts";

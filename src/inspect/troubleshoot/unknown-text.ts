@@ -1,4 +1,4 @@
-import { command, frameworkIn } from "../../../causes/advice/index.ts";
+import { command, frameworkIn } from "../../causes/advice/index.ts";
 import {
   type AdviceStep,
   adviceSteps,
@@ -6,15 +6,15 @@ import {
   type Program,
   type Situation,
   searchSituations,
-} from "../../../causes/situations/index.ts";
-import { grouped } from "../../../core/text/index.ts";
-import type { Verdict } from "../explanation.ts";
+} from "../../causes/situations/index.ts";
+import { grouped } from "../../core/text/index.ts";
+import type { Verdict } from "../explanation/index.ts";
+import { withoutSecrets } from "../explanation/index.ts";
 import { commandTargetOf, type LogFacts } from "./command-target.ts";
 import type { Entry } from "./entry.ts";
 import { targetIn } from "./facts.ts";
 import { quotedMessage } from "./message-text.ts";
 import { type EntryOrigin, foreignPlaceOf, originOf } from "./origin.ts";
-import { withoutSecrets } from "./secrets.ts";
 
 type Lead = NonNullable<Verdict["lead"]>;
 

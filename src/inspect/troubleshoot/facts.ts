@@ -1,5 +1,5 @@
-import type { CommandTarget, Library } from "../../../causes/advice/index.ts";
-import { withoutMarkedSecrets } from "./secrets.ts";
+import type { CommandTarget, Library } from "../../causes/advice/index.ts";
+import { withoutMarkedSecrets } from "../explanation/index.ts";
 
 /** The words that give a library away. The first that fits wins, because some libraries wrap others. */
 const LIBRARY_SIGNS: readonly (readonly [Library, RegExp])[] = [

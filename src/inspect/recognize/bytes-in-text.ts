@@ -1,9 +1,8 @@
-import { type BytesReading, type InputReading, readInput } from "../../input/index.ts";
-import type { Verdict } from "../explanation.ts";
-import { hasStamps } from "./explain-log.ts";
-import { mentionsKafka } from "./facts.ts";
-import type { LogResult } from "./log-reader.ts";
-import { HIDDEN, hasMarkedSecret, withoutMarkedSecrets, withoutSecrets } from "./secrets.ts";
+import type { Verdict } from "../explanation/index.ts";
+import { HIDDEN, hasMarkedSecret, withoutMarkedSecrets, withoutSecrets } from "../explanation/index.ts";
+import { type BytesReading, type InputReading, readInput } from "../input/index.ts";
+import type { LogResult } from "../troubleshoot/index.ts";
+import { hasStamps, mentionsKafka } from "../troubleshoot/index.ts";
 
 /** An escape for a byte that can't be typed. A text with it is a program's literal for bytes, whatever words it has. */
 const BINARY_ESCAPE = /\\(?:x[01][\da-f]|[0-3]|u000[0-8])/i;

@@ -1,5 +1,5 @@
-import type { Catalog } from "../../../core/catalog/index.ts";
-import type { Verdict } from "../explanation.ts";
+import type { Catalog } from "../../core/catalog/index.ts";
+import type { Verdict } from "../explanation/index.ts";
 import { logFactsOf } from "./command-target.ts";
 import { Entry } from "./entry.ts";
 import { isStamped, type LineRole, partsOf, roleOf } from "./line-roles.ts";

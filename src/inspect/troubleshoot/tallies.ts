@@ -1,6 +1,6 @@
-import { follows } from "../../../causes/situations/index.ts";
-import type { Catalog } from "../../../core/catalog/index.ts";
-import type { Verdict } from "../explanation.ts";
+import { follows } from "../../causes/situations/index.ts";
+import type { Catalog } from "../../core/catalog/index.ts";
+import type { Verdict } from "../explanation/index.ts";
 import type { Entry } from "./entry.ts";
 import type { Match } from "./match-entry.ts";
 import { compareTimes, timeOf, timesFall } from "./times.ts";

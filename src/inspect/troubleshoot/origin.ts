@@ -1,5 +1,5 @@
-import { frameworkIn } from "../../../causes/advice/index.ts";
-import { type Area, type Program, situationAreas } from "../../../causes/situations/index.ts";
+import { frameworkIn } from "../../causes/advice/index.ts";
+import { type Area, type Program, situationAreas } from "../../causes/situations/index.ts";
 import { ownerOf } from "./code-owners.ts";
 import type { Entry } from "./entry.ts";
 import { isBrokerLog, libraryIn, mentionsBroker, mentionsKafka } from "./facts.ts";

@@ -1,4 +1,4 @@
-import { withoutEscapes } from "./escapes.ts";
+import { withoutEscapes } from "../troubleshoot/index.ts";
 
 /** The text that replaces a secret. */
 export const HIDDEN = "[hidden]";

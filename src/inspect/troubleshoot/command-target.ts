@@ -1,5 +1,5 @@
-import type { CommandTarget, Library } from "../../../causes/advice/index.ts";
-import { type AdviceTarget, CLIENT_FILE, type Situation } from "../../../causes/situations/index.ts";
+import type { CommandTarget, Library } from "../../causes/advice/index.ts";
+import { type AdviceTarget, CLIENT_FILE, type Situation } from "../../causes/situations/index.ts";
 import { addressSourceIn, bootstrapIn, isBrokerLog, isSecuredIn, libraryIn, namedBrokerIn, targetIn } from "./facts.ts";
 
 /** What the entries of a log show together. One entry rarely has all that a command needs. */

@@ -1,8 +1,7 @@
-import { frameworkIn, LIBRARIES, protocolsIn } from "../../../causes/advice/index.ts";
-import { advise, type Situation } from "../../../causes/situations/index.ts";
-import type { Catalog } from "../../../core/catalog/index.ts";
-import { type Verdict, verdictOf } from "../explanation.ts";
-import { bytesText } from "../numbers.ts";
+import { frameworkIn, LIBRARIES, protocolsIn } from "../../causes/advice/index.ts";
+import { advise, type Situation } from "../../causes/situations/index.ts";
+import type { Catalog } from "../../core/catalog/index.ts";
+import { bytesText, type Verdict, verdictOf } from "../explanation/index.ts";
 import { commandTargetOf, type LogFacts } from "./command-target.ts";
 import type { Entry } from "./entry.ts";
 import { addressSourceIn, libraryIn, targetIn } from "./facts.ts";

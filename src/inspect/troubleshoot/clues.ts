@@ -1,14 +1,14 @@
-import type { ErrorName } from "../../../causes/errors/index.ts";
+import type { ErrorName } from "../../causes/errors/index.ts";
 import {
   findSituation,
   follows,
   type Program,
   type Situation,
   situationOfError,
-} from "../../../causes/situations/index.ts";
-import type { Catalog } from "../../../core/catalog/index.ts";
-import type { Verdict } from "../explanation.ts";
-import { explainSize } from "../numbers.ts";
+} from "../../causes/situations/index.ts";
+import type { Catalog } from "../../core/catalog/index.ts";
+import type { Verdict } from "../explanation/index.ts";
+import { explainSize } from "../explanation/index.ts";
 import type { Depth, Entry, FoundMessage } from "./entry.ts";
 import { mentionsKafka } from "./facts.ts";
 import { isThrown, messagesIn, statementsIn } from "./known-messages.ts";

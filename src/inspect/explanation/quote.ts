@@ -1,5 +1,5 @@
 import type { Explanation } from "./explanation.ts";
-import { withoutSecrets } from "./text/secrets.ts";
+import { withoutSecrets } from "./secrets.ts";
 
 /** Longer texts from the input are truncated. */
 const MAX_QUOTED = 200;
