@@ -17,7 +17,7 @@ import {
   packedPaths,
 } from "../src/core/catalog/packed-catalog.ts";
 import { loadSchema, type MessageSchema } from "../src/core/schema/index.ts";
-import { checked, withSharedTexts } from "./catalog/check-situation.ts";
+import { checked, expandFollows, withSharedTexts } from "./catalog/check-situation.ts";
 import { packFindings } from "./catalog/pack-findings.ts";
 import { packSchema, wordsOf } from "./catalog/pack-schema.ts";
 import { RELEASES } from "./catalog/releases.ts";
@@ -198,11 +198,12 @@ writeChanged(
 const principles: Record<string, string> = read("principles.json");
 const areaTexts = Object.entries<Omit<Area, "id" | "situations">>(read("situation-areas.json"));
 const written = new Map(areaTexts.map(([id]): [string, Situation[]] => [id, read(`situations/${id}.json`)]));
+const allWritten = [...written.values()].flat();
 const areas = areaTexts.map(([id, area]) => ({
   id,
   ...area,
   situations: written.get(id)!.map((situation) => ({
-    ...checked(withSharedTexts(situation, [...written.values()].flat()), Object.keys(principles)),
+    ...checked(expandFollows(withSharedTexts(situation, allWritten), allWritten), Object.keys(principles)),
     area: id,
   })),
 }));

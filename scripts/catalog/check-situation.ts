@@ -99,6 +99,23 @@ export function withSharedTexts(situation: Situation, all: readonly Situation[])
   return { ...{ title, happened, impact, causes, steps }, ...(check && { check }), ...situation };
 }
 
+/**
+ * Replaces each `...ID` in a situation's `follows` with the list of that situation.
+ * @throws Error if that has no list
+ */
+export function expandFollows(situation: Situation, all: readonly Situation[]): Situation {
+  // Without the situation itself, a cycle ends in the error.
+  const others = all.filter(({ id }) => id !== situation.id);
+  const follows = situation.follows?.flatMap((name) => {
+    if (!name.startsWith("...")) return name;
+    const other = others.find(({ id }) => name === `...${id}`);
+    if (!other?.follows)
+      throw new Error(`${situation.id}.follows: expected a situation with its own list, got "${name}"`);
+    return expandFollows(other, others).follows!;
+  });
+  return follows ? { ...situation, follows } : situation;
+}
+
 function changesAmount({ setting, serverSettings = [], commands = [] }: SituationStep): boolean {
   const ofServers = [...serverSettings, ...commands.flatMap((command) => command.setting ?? [])];
   return (setting !== undefined && setting in USUAL) || ofServers.some((name) => SERVER_SETTINGS[name]?.unit);

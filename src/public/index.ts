@@ -8,11 +8,7 @@ export { type Api, type Direction, defaultCatalog, releaseCatalog } from "../cor
 export { formatJson, fromJson, type JsonValue, parseJson, toJson } from "../core/codec/index.ts";
 export { type ErrorCode, KwireError, WireError } from "../core/error/index.ts";
 export type { StructValue, Value } from "../core/layout/index.ts";
-export {
-  encodeFrame,
-  encodeMessage,
-  type FrameValue,
-} from "../core/protocol/index.ts";
+export { encodeFrame, encodeMessage, type FrameValue } from "../core/protocol/index.ts";
 export { type Finding, keyOf, kindOf, type Node, type NodeKind, pathOf } from "../core/trace/index.ts";
 export {
   applyFix,

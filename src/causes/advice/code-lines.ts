@@ -1,4 +1,7 @@
-const PLACEHOLDER = /\b(?:HOST|TOPIC|GROUP|USER|PASSWORD|PARTITION|OFFSET|TRANSACTIONAL_ID|FOLDER|VALUE)\b/;
+import { COMMANDS, type CommandName, command } from "./commands.ts";
+import { JS_LOGIN } from "./connection-settings.ts";
+
+let placeholder: RegExp | undefined;
 
 /** Whether a line of code in a step is a setting, and not a command. */
 export function isSettingLine(line: string): boolean {
@@ -7,7 +10,11 @@ export function isSettingLine(line: string): boolean {
 
 /** Returns the sentence that asks the reader to fill in some lines, if they have placeholders. */
 export function placeholderNote(lines: readonly string[]): string | undefined {
-  return lines.some((line) => PLACEHOLDER.test(line)) ? "Replace the words in capitals." : undefined;
+  if (!placeholder) {
+    const unfilled = [JS_LOGIN, ...Object.keys(COMMANDS).map((name) => command(name as CommandName, {}))];
+    placeholder = new RegExp(`\\b(?:${unfilled.flatMap((line) => line.match(/[A-Z_]{2,}/g) ?? []).join("|")})\\b`);
+  }
+  return placeholder.test(lines.join("\n")) ? "Replace the words in capitals." : undefined;
 }
 
 /** Returns a sentence with the flags that these commands need for TLS or a login. Kafka's tools hang without them. */

@@ -16,7 +16,8 @@ export type ConnectionSettingName =
 
 const JAAS = 'org.apache.kafka.common.security.plain.PlainLoginModule required username="USER" password="PASSWORD";';
 const TOKEN_URL = "https://localhost/token";
-const JS_LOGIN = 'username: "USER", password: "PASSWORD"';
+/** A login in JavaScript. All libraries have the same two placeholders. */
+export const JS_LOGIN = 'username: "USER", password: "PASSWORD"';
 const PYTHON_LOGIN: Setting = {
   name: "sasl_plain_password",
   value: '"PASSWORD"',

@@ -2,15 +2,7 @@
 
 export type { ApiError, ApiGuide, PackedApiError, ReleaseRange } from "./api-guide.ts";
 export { API_KEYS } from "./api-keys.ts";
-export {
-  type Api,
-  Catalog,
-  type CatalogFacts,
-  type CatalogOptions,
-  type Direction,
-  formatVersions,
-  headerVersionOf,
-} from "./catalog.ts";
+export { type Api, Catalog, type CatalogFacts, type Direction, formatVersions, headerVersionOf } from "./catalog.ts";
 export { closestNames } from "./closest-names.ts";
 export { defaultCatalog, provideWords, releaseCatalog } from "./default-catalog.ts";
 export type { ErrorCodeFact } from "./error-code-fact.ts";
@@ -21,12 +13,7 @@ export { type HistoryFacts, MessageHistory, type SchemaForm, type VersionRelease
 export { type NamedValue, type NamedValues, nameOfValue } from "./named-values.ts";
 export type { CatalogTexts, PackedField, PackedSchema } from "./packed-catalog.ts";
 export { type ApiHistory, type ApiPast, type ApiSpan, apiHistory, type Listener } from "./releases/api-history.ts";
-export {
-  guessRelease,
-  nearestGuesses,
-  type ReleaseGuess,
-  type VersionDifference,
-} from "./releases/guess-release.ts";
+export { guessRelease, nearestGuesses, type ReleaseGuess, type VersionDifference } from "./releases/guess-release.ts";
 export { cautions, type Negotiated, type NoVersionReason, negotiate } from "./releases/negotiate.ts";
 export { type MatrixCell, type MatrixRow, releaseMatrix } from "./releases/release-matrix.ts";
 export {

@@ -4,11 +4,11 @@
  */
 
 export { Connection, type KnownApis } from "./connection.ts";
-export { Conversation, type ConversationOptions, type OnFault } from "./conversation.ts";
+export { Conversation, type OnFault } from "./conversation.ts";
 export { type Foreign, KERBEROS_TOKEN, recognizeForeign } from "./foreign.ts";
 export { int32At } from "./header.ts";
 export { inVersion } from "./in-version.ts";
 export { Lenience } from "./lenience.ts";
 export { MemoryPool } from "./memory-pool.ts";
 export type { PendingRequests } from "./pending-requests.ts";
-export type { Piece, Refused, RequestPiece, ResponsePiece, SentRequest, TokenPiece, UnknownPiece } from "./pieces.ts";
+export type { Piece, Refused, RequestPiece, ResponsePiece, SentRequest, TokenPiece } from "./pieces.ts";

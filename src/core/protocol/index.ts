@@ -40,7 +40,6 @@ export {
   PREFIX_FIELDS,
   RECORDS,
   SASL,
-  UNKNOWN_REQUEST,
 } from "./parts.ts";
 export { type AnyRecord, readRecords } from "./read-records.ts";
 export { recordsAsJson, splitBatches } from "./records-json.ts";

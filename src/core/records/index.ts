@@ -2,13 +2,7 @@
 
 export { assignOffsets, type PlacedBatch } from "./assign-offsets.ts";
 export { type AttributeBit, attributeBits, attributeNames, readAttributes } from "./attributes.ts";
-export type {
-  ControlRecord,
-  RecordBatch,
-  RecordHeader,
-  RecordValue,
-  TimestampType,
-} from "./batch.ts";
+export type { ControlRecord, RecordBatch, RecordHeader, RecordValue, TimestampType } from "./batch.ts";
 export { batchEnd } from "./batch-end.ts";
 export { batchesJson, type RecordsJson } from "./batches-json.ts";
 export { escapedText, sequenceLength, type TextFlaw, textFlawOf } from "./broken-text.ts";
@@ -21,16 +15,13 @@ export {
   BATCH_HEADER,
   BATCH_HEADER_SIZE,
   COMPRESSED_RECORDS,
-  HEADER_STRUCT,
   INFLATED,
   INFLATED_MESSAGES,
   INFLATED_RECORDS,
-  INNER_MESSAGE,
   LOG_OVERHEAD,
   MESSAGE,
   MESSAGE_BATCH,
   RECORD,
-  RECORD_BATCH,
   RECORD_HEADER,
   RECORD_STRUCT,
   SMALLEST_MESSAGE,

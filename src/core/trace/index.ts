@@ -27,7 +27,6 @@ export {
   formatPart,
   LEFTOVER,
   LENGTH,
-  type MessagePart,
   type PrefixEncoding,
   UNDECODED,
 } from "./part.ts";

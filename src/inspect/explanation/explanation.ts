@@ -159,3 +159,13 @@ export function verdictOf(
 ): Verdict {
   return { kind, certainty, title, faults: [], why, advice };
 }
+
+/** Writes the first line of a verdict on a text. It adds the meaning of an error code, and marks a guess. */
+export function formatHeadline(
+  { title, certainty, situation }: Pick<Verdict, "title" | "certainty"> & { situation?: Verdict["situation"] },
+  emphasize: (title: string) => string = String,
+): string {
+  const isCode = /^[A-Z_]+ \(-?\d+\)$/.test(title);
+  const head = emphasize(isCode && situation ? `${title}: ${situation.title}` : title);
+  return certainty === "certain" ? head : `${head} (${certainty === "possible" ? "a guess" : certainty})`;
+}

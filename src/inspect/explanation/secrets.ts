@@ -1,4 +1,4 @@
-import { withoutEscapes } from "../troubleshoot/index.ts";
+import { withoutEscapes } from "./escapes.ts";
 
 /** The text that replaces a secret. */
 export const HIDDEN = "[hidden]";

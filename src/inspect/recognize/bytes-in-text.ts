@@ -1,8 +1,6 @@
-import type { Verdict } from "../explanation/index.ts";
-import { HIDDEN, hasMarkedSecret, withoutMarkedSecrets, withoutSecrets } from "../explanation/index.ts";
+import { HIDDEN, hasMarkedSecret, type Verdict, withoutMarkedSecrets, withoutSecrets } from "../explanation/index.ts";
 import { type BytesReading, type InputReading, readInput } from "../input/index.ts";
-import type { LogResult } from "../troubleshoot/index.ts";
-import { hasStamps, mentionsKafka } from "../troubleshoot/index.ts";
+import { hasStamps, type LogResult, mentionsKafka } from "../troubleshoot/index.ts";
 
 /** An escape for a byte that can't be typed. A text with it is a program's literal for bytes, whatever words it has. */
 const BINARY_ESCAPE = /\\(?:x[01][\da-f]|[0-3]|u000[0-8])/i;

@@ -1,8 +1,7 @@
 import type { Catalog } from "../../core/catalog/index.ts";
 import { hasOwnSize } from "../../core/protocol/index.ts";
 import type { NodeBudget } from "../../core/trace/index.ts";
-import type { Verdict } from "../explanation/index.ts";
-import { explainFewBytes } from "../explanation/index.ts";
+import { explainFewBytes, type Verdict } from "../explanation/index.ts";
 import { findCandidates, type Hint, MARGIN } from "./candidates.ts";
 import { foreignVerdict, unknownBytes } from "./foreign.ts";
 import { messageAnswers } from "./message-answer.ts";

@@ -40,7 +40,6 @@ export {
   eachLine,
   formatOffset,
   headText,
-  type NodeWords,
   offsetDigits,
   renderTree,
   type TreeLine,

@@ -7,11 +7,10 @@ import {
   situationOfError,
 } from "../../causes/situations/index.ts";
 import type { Catalog } from "../../core/catalog/index.ts";
-import type { Verdict } from "../explanation/index.ts";
-import { explainSize } from "../explanation/index.ts";
+import { explainSize, type Verdict } from "../explanation/index.ts";
 import type { Depth, Entry, FoundMessage } from "./entry.ts";
 import { mentionsKafka } from "./facts.ts";
-import { isThrown, messagesIn, statementsIn } from "./known-messages.ts";
+import { messagesIn, statementsIn } from "./known-messages.ts";
 import { foreignPlaceOf, isBelowFramework } from "./origin.ts";
 import type { Phrase } from "./phrases.ts";
 
@@ -82,9 +81,7 @@ function withStatements(clues: Clue[], entry: Entry): Clue[] {
     !clues.some((clue) => clue.situation === situation && clue.depth >= depth && !clue.isEveryday && !clue.isClass);
   if (!entry.statements.some(saysMore)) return clues;
   const statements = statementsIn(entry).filter(saysMore);
-  const kept = clues.filter(
-    (clue) => !statements.some((own) => contradicts(own, clue) && isThrown(own.message, entry)),
-  );
+  const kept = clues.filter((clue) => !statements.some((found) => found.isThrown && contradicts(found, clue)));
   return [...kept, ...statements.map(clueOf)];
 }
 

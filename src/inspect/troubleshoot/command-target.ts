@@ -16,17 +16,18 @@ const GROUP_DENIED = /group.?authorization|access (?:this |a particular )?group/
 
 /** Collects the facts of some entries. A log can have several clients, so a name only counts if no entry has another. */
 export function logFactsOf(texts: readonly string[]): LogFacts {
+  const libraries = texts.map(libraryIn);
   // Other systems have topics and bootstrap addresses too.
-  const own = texts.filter((text) => OWN_ENTRY.test(text) || libraryIn(text) !== undefined);
-  // An application can read one topic and write another. Its INFO lines don't show which topic fails.
-  const failures = own.filter((text) => !PROGRESS.test(text));
+  const kafkaTexts = texts.filter((text, i) => libraries[i] !== undefined || OWN_ENTRY.test(text));
+  const targets = kafkaTexts.map(targetIn);
   const securities = texts.map(isSecuredIn);
   return {
-    library: texts.map(libraryIn).find(Boolean),
-    broker: agreed(own.filter((text) => !DROPPED_ADDRESS.test(text)).map(bootstrapIn)),
+    library: libraries.find(Boolean),
+    broker: agreed(kafkaTexts.filter((text) => !DROPPED_ADDRESS.test(text)).map(bootstrapIn)),
     isSecured: securities.includes(true) || agreed(securities),
-    topic: agreed(failures.map((text) => targetIn(text).topic)),
-    group: agreed(own.map((text) => targetIn(text).group)),
+    // An application can read one topic and write another. Its INFO lines don't show which topic fails.
+    topic: agreed(targets.filter((_, i) => !PROGRESS.test(kafkaTexts[i]!)).map(({ topic }) => topic)),
+    group: agreed(targets.map(({ group }) => group)),
   };
 }
 

@@ -27,6 +27,8 @@ export const IN_FRAME: Depth = Number.NEGATIVE_INFINITY;
 export interface FoundMessage {
   message: KnownMessage;
   depth: Depth;
+  /** Whether a statement is the message of an exception. A class after the statement is only a value in it. */
+  isThrown?: boolean;
 }
 
 /** One event of a log: a line, with its stack trace and its chain of causes. It takes bounded memory. */
@@ -124,7 +126,7 @@ export class Entry {
     const { words } = this.#searcher;
     for (const phrase of phrases) this.phrases.set(phrase, Math.max(depth, this.phrases.get(phrase) ?? IN_FRAME));
     if (depth === IN_FRAME) return phrases.length > 0;
-    for (const message of statements) this.#addStatement(message, depth);
+    for (const { message, isThrown } of statements) this.#addStatement(message, depth, isThrown);
     for (const mention of mentions) this.#addCode(mention, depth, false);
     if (words.longestNumber > 0 && text.search(CODE) >= 0)
       for (const [, code] of text.matchAll(CODE))
@@ -141,10 +143,11 @@ export class Entry {
     return phrases.length > 0;
   }
 
-  #addStatement(message: KnownMessage, depth: Depth): void {
+  #addStatement(message: KnownMessage, depth: Depth, isThrown: boolean): void {
     const earlier = this.statements.find((found) => found.message === message);
+    if (earlier && isThrown) earlier.isThrown = true;
     if (earlier) earlier.depth = Math.max(earlier.depth, depth);
-    else if (this.statements.length < MAX_STATEMENTS) this.statements.push({ message, depth });
+    else if (this.statements.length < MAX_STATEMENTS) this.statements.push({ message, depth, isThrown });
   }
 
   #addCode({ code, isSentence, isName, isClass, isForeign }: Mention, depth: Depth, isNumber: boolean): void {

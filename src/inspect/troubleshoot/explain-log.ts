@@ -1,6 +1,5 @@
 import type { Catalog } from "../../core/catalog/index.ts";
-import type { Explanation } from "../explanation/index.ts";
-import { printable } from "../explanation/index.ts";
+import { type Explanation, printable } from "../explanation/index.ts";
 import { LogReader, type LogResult } from "./log-reader.ts";
 
 /** In a longer log, errors are looked for first. Bytes are only looked for if it has none. */

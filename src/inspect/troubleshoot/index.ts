@@ -1,6 +1,5 @@
 /** Finds the situations that a pasted error or a log tells of. @module */
 
-export { withoutEscapes } from "./escapes.ts";
 export { explainLog, hasStamps, isLog, LONG_TEXT, logExplanation, MAX_LOG_WITH_BYTES } from "./explain-log.ts";
 export { explainText } from "./explain-text.ts";
 export { mentionsKafka } from "./facts.ts";

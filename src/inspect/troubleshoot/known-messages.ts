@@ -2,8 +2,7 @@ import { frameworkIn } from "../../causes/advice/index.ts";
 import type { Program } from "../../causes/situations/index.ts";
 import { type Depth, type Entry, type FoundMessage, IN_FRAME } from "./entry.ts";
 import { isBrokerLog, libraryIn, mentionsKafka } from "./facts.ts";
-import { type KnownMessage, type Phrase, phrasesIn } from "./phrases.ts";
-import { LineWords } from "./words.ts";
+import type { Phrase } from "./phrases.ts";
 
 /** Any program can write a shorter statement. So the entry must show the program that has it. */
 const DISTINCT_WORDS = 7;
@@ -16,18 +15,6 @@ const BASES: Partial<Record<Program, Program>> = {
   Spring: "Java",
   aiokafka: "kafka-python",
 };
-
-const CLASS_END = /\B(?:Exception|Error)\b/;
-
-const words = new LineWords();
-
-/** Whether a statement is the message of an exception. A class after the statement is only a value in it. */
-export function isThrown({ phrases }: KnownMessage, { text }: Entry): boolean {
-  return text.split("\n").some((line) => {
-    const parts = line.split(CLASS_END);
-    return parts.length > 1 && phrasesIn(words.read(parts.at(-1)!)).has(phrases[0]!);
-  });
-}
 
 /** Returns the situations' messages whose phrases are all in an entry. */
 export function messagesIn({ phrases }: Entry): FoundMessage[] {

@@ -1,4 +1,4 @@
-import { withoutEscapes } from "./escapes.ts";
+import { withoutEscapes } from "../explanation/index.ts";
 
 /**
  * What a line is in the entry of a log.

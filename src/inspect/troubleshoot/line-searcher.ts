@@ -1,7 +1,7 @@
 import type { Catalog } from "../../core/catalog/index.ts";
 import { type ErrorFinder, errorFinder, type Mention } from "./error-texts.ts";
 import { type KnownMessage, type Phrase, phrasesIn } from "./phrases.ts";
-import { LineWords } from "./words.ts";
+import { LineWords, NAME } from "./words.ts";
 
 const MAX_SHAPES = 10_000;
 
@@ -9,7 +9,7 @@ const MAX_SHAPES = 10_000;
 export interface LineFinds {
   /** The phrases of situations' messages. */
   phrases: readonly Phrase[];
-  statements: readonly KnownMessage[];
+  statements: readonly { message: KnownMessage; isThrown: boolean }[];
   mentions: readonly Mention[];
 }
 
@@ -40,13 +40,23 @@ export class LineSearcher {
   #find(words: LineWords): LineFinds {
     const found = phrasesIn(words);
     const phrases: Phrase[] = [];
-    const statements: KnownMessage[] = [];
+    const statements: LineFinds["statements"][number][] = [];
     const isFound = (phrase: Phrase): boolean => found.has(phrase);
-    for (const phrase of found) {
+    let classAt: number | undefined;
+    for (const [phrase, start] of found) {
       if (phrase.words) phrases.push(phrase);
-      for (const statement of phrase.statements) if (statement.phrases.every(isFound)) statements.push(statement);
+      for (const message of phrase.statements) {
+        if (!message.phrases.every(isFound)) continue;
+        classAt ??= findLastClass(words);
+        statements.push({ message, isThrown: classAt >= 0 && classAt < start });
+      }
     }
     const mentions = this.#findErrors(words);
     return phrases.length + statements.length + mentions.length > 0 ? { phrases, statements, mentions } : NOTHING;
   }
+}
+
+function findLastClass(words: LineWords): number {
+  const kinds = words.kinds.subarray(0, words.count);
+  return kinds.findLastIndex((kind, at) => kind === NAME && /(?:Exception|Error)$/.test(words.at(at)));
 }

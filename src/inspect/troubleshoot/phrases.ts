@@ -46,14 +46,17 @@ const longest = new Uint8Array(HEAD_COUNT);
 /** The indexes of a line's words that aren't numbers. */
 let places = new Int32Array(0);
 
-/** Returns the known phrases in a line. The time is linear: from each word, it looks no further than the longest phrase. */
-export function phrasesIn(words: LineWords): Set<Phrase> {
+/**
+ * Returns the known phrases in a line, each with the last word at which it starts. The time is linear: from each word,
+ * it looks no further than the longest phrase.
+ */
+export function phrasesIn(words: LineWords): Map<Phrase, number> {
   if (byHash.size === 0) indexPhrases();
   const { hashes, kinds } = words;
   if (places.length <= words.count) places = new Int32Array(2 * words.count + 1);
   let count = 0;
   for (let at = 0; at < words.count; at++) if (kinds[at] !== NUMBER) places[count++] = at;
-  const found = new Set<Phrase>();
+  const found = new Map<Phrase, number>();
   for (let first = 0; first < count; first++) {
     const firstHash = hashes[places[first]!]!;
     const head = headOf(firstHash, hashes[places[first + 1]!]);
@@ -64,7 +67,7 @@ export function phrasesIn(words: LineWords): Set<Phrase> {
       if (!candidates) continue;
       for (const phrase of candidates)
         if (phrase.length === length && (length === 1 || phrase.head === head) && isAt(phrase, words, first))
-          found.add(phrase);
+          found.set(phrase, places[first]!);
     }
   }
   return found;

@@ -8,8 +8,7 @@ import {
   searchSituations,
 } from "../../causes/situations/index.ts";
 import { grouped } from "../../core/text/index.ts";
-import type { Verdict } from "../explanation/index.ts";
-import { withoutSecrets } from "../explanation/index.ts";
+import { type Verdict, withoutSecrets } from "../explanation/index.ts";
 import { commandTargetOf, type LogFacts } from "./command-target.ts";
 import type { Entry } from "./entry.ts";
 import { targetIn } from "./facts.ts";

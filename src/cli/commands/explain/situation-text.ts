@@ -1,6 +1,6 @@
 import { isSettingLine, loginNote, placeholderNote } from "../../../causes/advice/index.ts";
 import { grouped } from "../../../core/text/index.ts";
-import type { Verdict } from "../../../inspect/recognize/index.ts";
+import { formatHeadline, type Verdict } from "../../../inspect/explanation/index.ts";
 import { SERVED_SITE } from "../../io/served-site.ts";
 import { style, UNBROKEN } from "../../io/style.ts";
 import { widest } from "../../io/table.ts";
@@ -8,11 +8,9 @@ import { prose } from "../../io/wrap.ts";
 
 type Steps = NonNullable<Verdict["situation"]>["steps"];
 
-/** The title of a verdict on a text. It adds the meaning of an error code, and marks a guess. */
-export function situationHead({ title, certainty, situation }: Verdict): string {
-  const isCode = /^[A-Z_]+ \(-?\d+\)$/.test(title);
-  const head = style("bold", isCode && situation ? `${title}: ${situation.title}` : title);
-  return certainty === "certain" ? head : `${head} (${certainty === "possible" ? "a guess" : certainty})`;
+/** The first line of a verdict on a text, with its title in bold. */
+export function situationHead(verdict: Verdict): string {
+  return formatHeadline(verdict, (title) => style("bold", title));
 }
 
 /** Writes what happened, the check, the causes and the other steps. */
