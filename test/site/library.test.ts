@@ -29,7 +29,7 @@ describe.each(entries.map((entry) => [entry.name, entry] as const))("%s", (_, en
     const old = await importNames(`src/public/deprecated/${file}`);
     const values = exports.filter(({ declaration }) => ["function", "class", "constant"].includes(declaration.kind));
     expect(new Set([...values.map((value) => value.name), ...old])).toEqual(new Set(all));
-    const named = readFileSync(`src/public/${file}`, "utf8").match(/\w+(?=,| \})/g)!;
+    const named = readFileSync(`src/public/${file}`, "utf8").match(/\w+(?=[\w\s,]*\})/g)!;
     const documented = exports.map((exported) => exported.name);
     expect(old.filter((name) => documented.includes(name))).toEqual(old.filter((name) => named.includes(name)));
   });
