@@ -60,7 +60,7 @@ export function judge(run: TestRun, diagnosis: DiagnosisReport, trial: Trial, en
     ...logRemarks(evidence),
     ...ruleRemarks(trial, evidence),
   ];
-  const { verdict, reasons, checked, limits } = weigh([...idleRemarks(evidence), ...remarks]);
+  const { verdict, reasons, checked, limits } = weigh([...idleRemarks(evidence, trial), ...remarks]);
   return {
     verdict,
     reasons,
@@ -104,13 +104,18 @@ function weigh(remarks: readonly Remark[]): Pick<Judgement, "verdict" | "reasons
   return { verdict: "passed", reasons, checked: textsOf("checked", "conclusion"), limits };
 }
 
-function* idleRemarks({ ledger, exchangesBefore, tally, consumers }: Evidence): Generator<Remark> {
+function* idleRemarks(evidence: Evidence, { rules }: Trial): Generator<Remark> {
+  const { ledger, exchangesBefore, tally, consumers, criteria } = evidence;
+  const isAdminTest = !consumers.hasProducerOrConsumer && tally.sent === 0 && criteria.expectations.length === 0;
   if (ledger.exchanges === exchangesBefore && tally.sent === 0)
     yield [
       "doubt",
       "No client sent a request through the tap. Check your client's bootstrap server and security protocol. A program after -- gets both in KWIRE_BOOTSTRAP and KWIRE_SECURITY_PROTOCOL.",
     ];
-  else if (tally.sent === tally.countOf("unopened") && consumers.fetched === 0)
+  else if (isAdminTest && rules.length > 0 && rules.every(({ hits }) => hits > 0)) {
+    yield ["conclusion", "All rules hit. No records were checked, because no client wrote or read any."];
+    yield ["limit", "Records, and what the clients' requests have changed in the cluster."];
+  } else if (tally.sent === tally.countOf("unopened") && consumers.fetched === 0)
     yield ["doubt", "No record was stored or fetched through the tap, so there was nothing to check."];
 }
 

@@ -31,6 +31,26 @@ test("without a record, there is nothing to pass", async () => {
   expect(await finalReport()).toMatchObject({ verdict: "unknown", reasons: [expect.stringMatching(/^No record/)] });
 });
 
+test("an admin client passes if its rules hit, and the verdict says that no records were checked", async () => {
+  const { connect, finalReport } = scene(["Metadata delay=1"]);
+  connect().metadata();
+  const checked = [expect.stringContaining("No records were checked")];
+  expect(await finalReport()).toMatchObject({ verdict: "passed", checked });
+});
+
+test.each([
+  ["a consumer that gets no record", {}, "join", "unknown"],
+  ["a producer that never sends", {}, "restart", "unknown"],
+  ["a scenario for services", { scenario: "chaos" }, "metadata", "unknown"],
+  ["an expectation", { expect: ["count orders = 0"] }, "metadata", "unknown"],
+  ["a rule that never hits", { scenario: "lost-responses" }, "metadata", "failed"],
+] as const)("a run without records doesn't pass with %s", async (_, plan, step, verdict) => {
+  const { connect, finalReport, startTest } = scene();
+  startTest({ faults: ["Metadata delay=1"], ...plan });
+  connect().metadata()[step]();
+  expect((await finalReport()).verdict).toBe(verdict);
+});
+
 test("the title of a pass names the problems next to it", () => {
   const findings = [{ severity: "problem" }, { severity: "note" }] as never;
   expect(verdictTitle({ verdict: "passed", basis: "log", findings })).toBe(
