@@ -1,32 +1,17 @@
 /** A change to the results of earlier releases. */
-interface Change {
+export interface Change {
   /** The release that has it first. */
   since: string;
-  /** The differences that it explains, as `LINE: PATH: OLD → NEW`. Empty if no stored result shows it. */
+  /** The differences that it explains, as `LINE: PATH: OLD → NEW`. */
   covers: RegExp[];
 }
 
-/** The headings under which docs/upgrading.md lists corrections. */
-export const AREAS = [
-  "`explain`",
-  "`diagnose`",
-  "`capture` and `log`",
-  "Keys and values",
-  "`tap`",
-  "`send` and `conformance`",
-  "Logins and TLS",
-  "Other commands and the library",
-] as const;
-
-/** A result that was wrong. */
+/** A result that was wrong. A harsher test or a better ID isn't a correction: give that a new name. */
 export interface Correction extends Change {
-  area: (typeof AREAS)[number];
-  /** Whether an exit code can differ. */
-  changesExitCode?: true;
-  /** By the stored output of a program: a part of it, and what is printed instead. */
-  prints?: Record<string, [old: string, now: string][]>;
+  /** The new result, in the words of CHANGELOG.md. */
   now: string;
-  reason: string;
+  /** One difference from a stored result of the release before, as `LINE: PATH: OLD → NEW`. */
+  example: string;
 }
 
 /** Two releases gave different results, and the later one holds. */

@@ -1,4 +1,4 @@
-// Where 995ee40 and e8d0598 contradict each other. docs/upgrading.md explains each case. These lists only shrink.
+// Where two releases contradict each other. docs/upgrading.md explains each case. These lists only shrink.
 import { readFileSync } from "node:fs";
 import { INPUTS } from "./release.ts";
 
@@ -10,6 +10,8 @@ export interface Differences {
   keys?: Record<string, string[]>;
   /** By output with reworded sentences: the parts that must stay. */
   facts?: Record<string, RegExp>;
+  /** By program: the edit after which it prints the same today. */
+  upgrades?: Record<string, (code: string) => string>;
 }
 
 const TREE = /^.*\[0x\w+, \d+B\]|^\w+: \w+$|^\w+ v\d+, byte \w+, \w+|^\d.*/gm;
@@ -20,6 +22,7 @@ const RECORDS = JSON.stringify({ schema: "records", hex: readFileSync(`${INPUTS}
 
 /** By release. */
 export const DIFFERENCES: Record<string, Differences> = {
+  "0.3.0": { upgrades: { "tap-report.ts": (code) => code.replace(/lost-responses|moved-coordinator/g, "$&@0.3") } },
   "995ee40": {
     commands: {
       "encode Vote 2 --sample --print-json": `${BODY} --kafka-json`,

@@ -1,10 +1,9 @@
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { readFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { type AddressInfo, createServer } from "node:net";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { CORRECTIONS } from "./changes.ts";
 import { DIFFERENCES } from "./differences.ts";
 import { type Release, writeProject } from "./release.ts";
 
@@ -58,12 +57,13 @@ export function testPrograms(cwd: string, name: string, release: Release): void 
   });
 
   const outputs = Object.entries(release.programs).filter(([file]) => file.endsWith(".out"));
-  test.each(outputs)("%s is still printed", (file, stored) => {
-    const corrected = CORRECTIONS.flatMap(({ prints }) => prints?.[`${name}/${file}`] ?? []);
-    const output = corrected.reduce((text, [old, now]) => text.replaceAll(old, now), stored);
+  test.each(outputs)("%s is still printed", (file, output) => {
+    const program = file.replace(/out$/, "ts");
+    const upgrade = DIFFERENCES[name]?.upgrades?.[program];
+    if (upgrade) writeFileSync(join(cwd, program), upgrade(release.programs[program]!));
     const facts = DIFFERENCES[name]?.facts?.[file] ?? /.*\n/g;
     expect(output).toMatch(facts);
-    expect(node(file.replace(/out$/, "ts")).match(facts)).toEqual(output.match(facts));
+    expect(node(program).match(facts)).toEqual(output.match(facts));
   });
 
   test("the client writes records to a broker, and reads them back", async () => {

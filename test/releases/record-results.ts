@@ -5,8 +5,8 @@ import { type Run, resultOf } from "./result.ts";
 import { RESULT_LINES } from "./result-lines.ts";
 import { verdictResults } from "./verdict-results.ts";
 
-/** Returns what the command of a release gives. Lines with a command or a flag that it lacks are left out. */
-export async function recordResults(main: string): Promise<Results> {
+/** Returns what the command of a release gives. It leaves out stored lines, and those that the release can't run. */
+export async function recordResults(main: string, stored: Results): Promise<Results> {
   let isOffered = true;
   const run: Run = async (args, input) => {
     const options = { input, encoding: "utf8", maxBuffer: 1e8, env: { ...process.env, TZ: ZONE } } as const;
@@ -16,6 +16,7 @@ export async function recordResults(main: string): Promise<Results> {
   };
   const lines: Results["lines"] = {};
   for (const line of RESULT_LINES) {
+    if (line in stored.lines) continue;
     isOffered = true;
     const result = await resultOf(run, line);
     if (isOffered) lines[line] = result;

@@ -11,7 +11,7 @@ import { declaredExports } from "./declared-exports.ts";
 import { LINKS, MESSAGES, SHAPES, USES_GENERATED } from "./probes.ts";
 import { recordIds } from "./record-ids.ts";
 import { recordResults } from "./record-results.ts";
-import { type Release, recordOnce, writeProject } from "./release.ts";
+import { addResults, type Release, recordOnce, writeProject } from "./release.ts";
 import { shapeOf } from "./shapes.ts";
 
 const [name, checkout = "."] = process.argv.slice(2);
@@ -135,7 +135,7 @@ async function recordRelease(): Promise<Release> {
 }
 
 await recordOnce(name, recordRelease);
-await recordOnce(`${name}/results`, () => recordResults(join(root, manifest.bin.kwire)));
+await addResults(name, (stored) => recordResults(join(root, manifest.bin.kwire), stored));
 await recordOnce(`${name}/ids`, () =>
   recordIds(root, async (args) => ({ code: 0, stdout: await kwire(args) }), require(manifest.name)),
 );

@@ -69,11 +69,24 @@ export function readRecording<Content extends Release | Results | Ids>(name: str
 }
 
 /** Writes a recording unless it exists, because a promise isn't rewritten. */
-export async function recordOnce(name: string, record: () => Promise<Release | Results | Ids>): Promise<void> {
+export async function recordOnce(name: string, record: () => Promise<Release | Ids>): Promise<void> {
   const file = join(DATA, name + ENDING);
   if (existsSync(file)) return console.log(`Kept test/releases/data/${name}${ENDING}`);
+  writeRecording(name, await record());
+}
+
+/** Adds the results of new command lines to a release's results. Those that are stored stay as they are. */
+export async function addResults(release: string, record: (stored: Results) => Promise<Results>): Promise<void> {
+  const name = `${release}/results`;
+  const stored = existsSync(join(DATA, name + ENDING)) ? readRecording<Results>(name) : { lines: {}, live: {} };
+  const { lines, live } = await record(stored);
+  writeRecording(name, { lines: { ...lines, ...stored.lines }, live: { ...live, ...stored.live } });
+}
+
+function writeRecording(name: string, content: Release | Results | Ids): void {
+  const file = join(DATA, name + ENDING);
   mkdirSync(dirname(file), { recursive: true });
-  writeFileSync(file, gzipSync(JSON.stringify(await record(), null, 1), { level: 9 }));
+  writeFileSync(file, gzipSync(JSON.stringify(content, null, 1), { level: 9 }));
   console.log(`Recorded test/releases/data/${name}${ENDING}`);
 }
 

@@ -4,14 +4,15 @@ import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { kwire } from "../cli/run.ts";
 import { CONTRADICTIONS, CORRECTIONS, RELEASE_ORDER } from "./changes.ts";
 import { differencesOf, resultDifferences } from "./compare.ts";
-import { correctionsText } from "./corrections-text.ts";
 import { ROOT } from "./library.ts";
 import { liveResults } from "./live-results.ts";
 import { type Results, readRecording, readReleases, ZONE } from "./release.ts";
+import { RELEASED_CORRECTIONS } from "./released-corrections.ts";
 import { type Result, resultOf } from "./result.ts";
 import { verdictResults } from "./verdict-results.ts";
 
-const CHANGES = [...CORRECTIONS, ...CONTRADICTIONS];
+const MAIN = join(ROOT, "src/cli/main.ts");
+const CHANGES = [...CORRECTIONS, ...RELEASED_CORRECTIONS, ...CONTRADICTIONS];
 const stored = new Map(readReleases().map(([name]) => [name, readRecording<Results>(`${name}/results`)]));
 const today: Results = { lines: {}, live: {} };
 
@@ -19,8 +20,7 @@ beforeAll(async () => {
   vi.stubEnv("TZ", ZONE);
   for (const { lines } of stored.values())
     for (const line of Object.keys(lines)) today.lines[line] ??= await resultOf(kwire, line);
-  const main = join(ROOT, "src/cli/main.ts");
-  today.live = { ...(await liveResults(main, kwire)), ...(await verdictResults(main)) };
+  today.live = { ...(await liveResults(MAIN, kwire)), ...(await verdictResults(MAIN)) };
 }, 300_000);
 afterAll(() => vi.unstubAllEnvs());
 
@@ -59,12 +59,23 @@ test("each listed change still explains a difference", () => {
   expect(patterns.filter((pattern) => !differences.some((text) => pattern.test(text)))).toEqual([]);
 });
 
-test("docs/upgrading.md shows each correction with its reason, and each remedy", () => {
-  const page = readFileSync(join(ROOT, "docs/upgrading.md"), "utf8");
-  expect(page).toContain(`
+test.each(CORRECTIONS)("a stored example and the changelog show the correction $now", ({ since, now, example }) => {
+  const release = RELEASE_ORDER[RELEASE_ORDER.indexOf(since) - 1]!;
+  expect(linesOf(release).flatMap(({ part, line }) => differencesIn(release, part, line))).toContain(example);
+  expect(readFileSync(join(ROOT, "CHANGELOG.md"), "utf8")).toContain(now);
+});
 
-${correctionsText()}
-## `);
+test.each(Object.entries(stored.get("0.3.0")!.live).filter(([line]) => /^tap --scenario [a-z]/.test(line)))(
+  "with @0.3, %s gives the result of 0.3.0",
+  async (line, result) => {
+    const upgraded = line.replace(/--scenario \S+/g, "$&@0.3");
+    const results = await verdictResults(MAIN, [upgraded.replace("tap ", "")]);
+    expect(differencesOf(result, results[upgraded])).toEqual([]);
+  },
+);
+
+test("docs/upgrading.md shows each remedy", () => {
+  const page = readFileSync(join(ROOT, "docs/upgrading.md"), "utf8");
   expect(CONTRADICTIONS.filter(({ remedy }) => !page.includes(remedy))).toEqual([]);
 });
 

@@ -39,11 +39,11 @@ const VARYING = new Set(["start", "end", "median", "p95", "p99", "max"]);
  * Runs programs behind a tap, each with a new example broker, and returns the results by the tap's arguments.
  * @param main the file of the command
  */
-export async function verdictResults(main: string): Promise<Record<string, unknown>> {
+export async function verdictResults(main: string, lines = LINES): Promise<Record<string, unknown>> {
   const folder = mkdtempSync(join(tmpdir(), "kwire-verdicts-"));
   const results: Record<string, unknown> = {};
   try {
-    for (const [index, line] of LINES.entries()) {
+    for (const [index, line] of lines.entries()) {
       using broker = await startExample();
       const file = join(folder, `${index}.json`);
       const words = split(line).flatMap((word) => PROGRAMS[word] ?? word.replace(/^IN(?=\/)/, () => INPUTS));

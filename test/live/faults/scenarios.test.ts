@@ -17,16 +17,21 @@ function read(content: string | Uint8Array): string[] {
 test("each shipped scenario has rules", () => {
   expect(scenarioNames()).toEqual([
     "broker-restart",
+    "broker-restart@0.3",
     "chaos",
     "crash-after-commit",
     "crash-before-commit",
     "failed-commit",
     "flaky-network",
+    "flaky-network@0.3",
     "late-end-txn",
     "leader-change",
+    "leader-change@0.3",
     "long-outage",
     "lost-responses",
+    "lost-responses@0.3",
     "moved-coordinator",
+    "moved-coordinator@0.3",
     "rebalance",
     "removed-member",
   ]);
