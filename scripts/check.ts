@@ -1,21 +1,40 @@
-// Runs the checks and tests of `npm test` after the installation. Arguments are passed to vitest.
-// `--check-only` leaves out the tests.
+// Runs `npm test` after the installation: the static checks and the fast tests. `--all` adds the slow tests, and
+// `--check-only` leaves out all tests. With paths, only their tests run. Other arguments are passed to vitest.
+import { parseCLI } from "vitest/node";
+import { isCiPath } from "../test/tiers.ts";
 import { bundleCatalog } from "./lib/build-steps.ts";
 import { runStep } from "./lib/step.ts";
 import { formatTally, sumTallies, type Tally, tallyStep } from "./lib/tally.ts";
-import { runVitest } from "./lib/vitest.ts";
+import { CI_CONFIG, runVitest } from "./lib/vitest.ts";
 
-const tallies: Tally[] = [];
-tallies.push(tallyStep(await bundleCatalog()));
-tallies.push(tallyStep(await runStep("types", { command: "tsc", args: ["-p", "tsconfig.json"] })));
-// The package is compiled with different settings.
-const build = ["-p", "tsconfig.build.json", "--noEmit"];
-tallies.push(tallyStep(await runStep("types of the package", { command: "tsc", args: build })));
-const users = ["-p", "tsconfig.users.json"];
-tallies.push(tallyStep(await runStep("types of the site and the examples", { command: "tsc", args: users })));
-tallies.push(tallyStep(await runStep("lint and format", { command: "biome", args: ["check", "."] })));
-tallies.push(tallyStep(await runStep("unused code", { command: "knip", args: [] })));
-if (!process.argv.includes("--check-only")) tallies.push(await runVitest(process.argv.slice(2)));
+async function runStaticChecks(): Promise<Tally[]> {
+  const results = [
+    await runStep("types", { command: "tsc", args: ["-p", "tsconfig.json"] }),
+    // The package is compiled with different settings.
+    await runStep("types of the package", { command: "tsc", args: ["-p", "tsconfig.build.json", "--noEmit"] }),
+    await runStep("types of the site and the examples", { command: "tsc", args: ["-p", "tsconfig.users.json"] }),
+    await runStep("lint and format", { command: "biome", args: ["check", "."] }),
+    await runStep("unused code", { command: "knip", args: [] }),
+  ];
+  return results.map(tallyStep);
+}
+
+const args = process.argv.slice(2);
+const vitestArgs = args.filter((arg) => arg !== "--all" && arg !== "--check-only");
+const paths = parseCLI(["vitest", "run", ...vitestArgs], { allowUnknownOptions: true }).filter;
+
+const tallies = [tallyStep(await bundleCatalog())];
+if (paths.length === 0) {
+  tallies.push(...(await runStaticChecks()));
+  if (!args.includes("--check-only"))
+    tallies.push(await runVitest(vitestArgs, args.includes("--all") ? "all" : "fast"));
+} else {
+  const ciPaths = paths.filter(isCiPath);
+  const otherPaths = paths.filter((path) => !isCiPath(path));
+  const options = vitestArgs.filter((arg) => !paths.includes(arg));
+  if (otherPaths.length > 0) tallies.push(await runVitest([...otherPaths, ...options]));
+  if (ciPaths.length > 0) tallies.push(await runVitest([...CI_CONFIG, ...ciPaths, ...options]));
+}
 
 const sum = sumTallies(tallies);
 console.log(formatTally(sum));

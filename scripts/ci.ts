@@ -1,12 +1,12 @@
-// Runs everything that CI needs after `npm test`: the builds, then the tests that need Java, Python, Chromium, tshark and the network.
-import { buildPackage, buildSite, bundleCatalog } from "./lib/build-steps.ts";
+// Runs everything that CI needs after `npm test`: the slow tests, the builds, then the tests that need
+// Java, Python, Chromium, tshark and the network.
+import { buildPackage, buildSite } from "./lib/build-steps.ts";
 import { runStep } from "./lib/step.ts";
 import { formatTally, sumTallies, tallyStep } from "./lib/tally.ts";
-import { runVitest } from "./lib/vitest.ts";
+import { CI_CONFIG, runVitest } from "./lib/vitest.ts";
 
 async function build(): Promise<boolean[]> {
   return [
-    await bundleCatalog(),
     await buildPackage(),
     await runStep("types of the site", { command: "tsc", args: ["-p", "site"] }),
     await buildSite(),
@@ -24,9 +24,10 @@ async function prepareTools(): Promise<boolean[]> {
   ];
 }
 
+const tallies = [await runVitest([], "slow")];
 // The builds mostly use one core, so the tools get the other.
-const tallies = (await Promise.all([build(), prepareTools()])).flat().map(tallyStep);
-tallies.push(await runVitest(["--config", "vitest.ci.config.ts"]));
+tallies.push(...(await Promise.all([build(), prepareTools()])).flat().map(tallyStep));
+tallies.push(await runVitest(CI_CONFIG));
 
 const sum = sumTallies(tallies);
 console.log(formatTally(sum));

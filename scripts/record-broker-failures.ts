@@ -1,6 +1,6 @@
 // Makes real brokers fail, and writes what they log to test/inspect/situations/logs/broker.txt.
 // Needs Linux with util-linux and `ip`, Java, Maven and OpenSSL. To record only some failures, name them:
-//   node scripts/record-broker-failures.ts [FAILURE...]
+//   npm run script -- record-broker-failures [FAILURE...]
 import { execFileSync } from "node:child_process";
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

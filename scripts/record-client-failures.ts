@@ -1,6 +1,6 @@
 // Causes failures for eight client libraries, and writes what they print to test/inspect/situations/logs/.
 // Needs Linux with `unshare` and `ip`, Java, Maven, Python and Go. To record only some, name them:
-//   node scripts/record-client-failures.ts [LIBRARY...] [FAILURE...]
+//   npm run script -- record-client-failures [LIBRARY...] [FAILURE...]
 // With --checks, it records nothing. While each lasting fault lasts, it runs the check that `explain` prints for the log,
 // and counts how often that names the cause.
 import { mkdtempSync, rmSync } from "node:fs";

@@ -1,5 +1,5 @@
 // Records `kwire diagnose --write` on three real brokers, for a test and an example. Needs Java 17, Maven and OpenSSL.
-// Run: node scripts/record-cluster.ts
+// Run: npm run script -- record-cluster
 import { readFileSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { gzipSync } from "node:zlib";

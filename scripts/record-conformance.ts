@@ -1,5 +1,5 @@
 // Records the responses of real Kafka brokers that `kwire conformance` expects. Needs Java 17 and Maven.
-// Run: node scripts/record-conformance.ts
+// Run: npm run script -- record-conformance
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,10 +1,10 @@
 // Lists the warnings and errors in the sources of the clients and the broker, and counts those that nobody has read.
 // It downloads the sources with Maven, npm, pip and Go, and updates catalog/statements/.
-//   node scripts/statements.ts [PROGRAM...]                       the counts
-//   node scripts/statements.ts PROGRAM --unread [--max N]         unread statements with their numbers and their code
-//   node scripts/statements.ts PROGRAM --find TEXT                statements with this text or label
-//   node scripts/statements.ts PROGRAM --label < LINES            a line is "12 14-16 LABEL"
-//   node scripts/statements.ts PROGRAM --conflicts                statements that `explain` answers against their label
+//   npm run script -- statements [PROGRAM...]                       the counts
+//   npm run script -- statements PROGRAM --unread [--max N]         unread statements with their numbers and their code
+//   npm run script -- statements PROGRAM --find TEXT                statements with this text or label
+//   npm run script -- statements PROGRAM --label < LINES            a line is "12 14-16 LABEL"
+//   npm run script -- statements PROGRAM --conflicts                statements that `explain` answers against their label
 import { readFileSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { findSituation, follows, type Program } from "../src/causes/situations/index.ts";

@@ -1,5 +1,4 @@
-// `npm test [-- VITEST ARGUMENTS]`: installs what is missing, then checks types, style and unused code and runs the
-// tests. Runs on Node 20 with nothing installed.
+// `npm test [-- PATH]`: installs what is missing, then runs check.ts. Runs on Node 20 with nothing installed.
 import { ensureInstalled } from "./lib/install.mjs";
 import { NODE } from "./lib/repository.mjs";
 import { run } from "./lib/run.mjs";

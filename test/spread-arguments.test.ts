@@ -11,10 +11,10 @@ const SHORT_SLICE = /\.(?:slice|subarray)\((?:0, \d+|(\w+), \1 \+ \d+)\)$/;
 function spreadsIn(file: string, text: string): string[] {
   const found: string[] = [];
   const check = (call: {
-    callee: { end: number };
+    callee: { start: number; end: number };
     arguments: { type: string; start: number; end: number }[];
   }): void => {
-    const callee = /\w*$/.exec(text.slice(0, call.callee.end))![0];
+    const callee = /\w*$/.exec(text.slice(call.callee.start, call.callee.end))![0];
     for (const { type, start, end } of call.arguments) {
       const argument = text.slice(start, end);
       if (

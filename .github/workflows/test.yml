@@ -30,9 +30,9 @@ jobs:
         with:
           node-version: ${{ matrix.node }}
           cache: npm
-      - run: npm test
+      - run: npm run test:all
       - name: Install from a git URL, and open the site in Chrome
         if: ${{ !cancelled() }}
-        run: npx vitest run --config vitest.ci.config.ts test/package/git-install.test.ts
+        run: npm test -- test/package/git-install.test.ts
         env:
           BROWSER_CHANNEL: chrome

@@ -1,19 +1,23 @@
 import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import type { Tier } from "../../test/tiers.ts";
 import { run } from "./run.mjs";
 import { readVitestReport, type Tally, tallyStep } from "./tally.ts";
+
+/** The arguments for the tests that need a build or other programs. */
+export const CI_CONFIG: readonly string[] = ["--config", "vitest.ci.config.ts"];
 
 /**
  * Runs vitest, shows its report on the terminal, and counts the tests. The titles of skipped tests are printed.
  * @param args additional arguments, such as a configuration or files
  */
-export async function runVitest(args: readonly string[]): Promise<Tally> {
+export async function runVitest(args: readonly string[], tier: Tier = "all"): Promise<Tally> {
   const directory = mkdtempSync(join(tmpdir(), "kwire-tests-"));
   const file = join(directory, "report.json");
   try {
     const reporters = ["--reporter=default", "--reporter=json", `--outputFile.json=${file}`];
-    const { code } = await run("vitest", ["run", ...reporters, ...args]);
+    const { code } = await run("vitest", ["run", ...reporters, ...args], { env: { KWIRE_TIER: tier } });
     if (!existsSync(file)) return tallyStep(code === 0);
     const { tally, skipped } = readVitestReport(file);
     for (const title of skipped) console.log(`skipped: ${title}`);

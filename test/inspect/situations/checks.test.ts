@@ -1,4 +1,4 @@
-// The first step of an answer. `node scripts/record-client-failures.ts --checks` runs these commands against the real faults.
+// The first step of an answer. `npm run script -- record-client-failures --checks` runs these commands against the real faults.
 import { split } from "shlex";
 import { describe, expect, test } from "vitest";
 import { FAILURES } from "../../../scripts/failures/failures.ts";

@@ -54,7 +54,7 @@ test("an outage has no hit until a client meets it", async () => {
   expect(await stateOf(two!)).toBe("reset");
   await expect.poll(() => stateOf(two!), POLL).toBe("refused");
   expect(tap.report()).toMatchObject({
-    reasons: [expect.stringMatching(/^No record was/)],
+    verdict: "passed",
     faults: [{ hits: expect.toSatisfy((hits) => hits > 0) }],
   });
 });

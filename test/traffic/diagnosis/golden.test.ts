@@ -4,6 +4,7 @@ import { readdirSync } from "node:fs";
 import { expect, test } from "vitest";
 import { openSource } from "../../../src/traffic/analysis/index.ts";
 import { diagnoseFiles, type PictureLine, type ShownFinding } from "../../../src/traffic/diagnosis/index.ts";
+import { inFastTier, sweep } from "../../sweep.ts";
 
 const FOLDER = "test/traffic/diagnosis";
 const CAPTURES = ["data", "advice"].flatMap((folder) =>
@@ -35,7 +36,7 @@ function findingLines(finding: ShownFinding, start: number): string[] {
   ].flat();
 }
 
-test.each(CAPTURES)("$golden is the whole diagnosis of its capture", async ({ path, golden }) => {
+test.each(sweep(CAPTURES))("$golden is the whole diagnosis of its capture", async ({ path, golden }) => {
   const { headline, findings, notChecked, start } = await diagnoseFiles([await openSource(path)], {});
   const lines = [
     headline,
@@ -46,7 +47,9 @@ test.each(CAPTURES)("$golden is the whole diagnosis of its capture", async ({ pa
   await expect(`${lines.flat().join("\n").trimEnd()}\n`).toMatchFileSnapshot(`golden/${golden}`);
 });
 
-test("each golden text has a capture", () => {
-  const names = CAPTURES.map(({ golden }) => golden);
-  expect(readdirSync(`${FOLDER}/golden`).filter((name) => !names.includes(name))).toEqual([]);
+inFastTier(() => {
+  test("each golden text has a capture", () => {
+    const names = CAPTURES.map(({ golden }) => golden);
+    expect(readdirSync(`${FOLDER}/golden`).filter((name) => !names.includes(name))).toEqual([]);
+  });
 });

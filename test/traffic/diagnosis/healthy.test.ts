@@ -2,6 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { diagnose } from "../../../src/public/traffic.ts";
 import { randomOf, SEED } from "../../random.ts";
+import { inFastTier, sweep } from "../../sweep.ts";
 import { randomSieves, type Sieve, WholeCapture } from "./partial-captures.ts";
 import { isLarge, problemsIn, RECORDINGS, read } from "./recorded.ts";
 import { range } from "./script.ts";
@@ -9,11 +10,13 @@ import { range } from "./script.ts";
 const RUNS = Number(process.env.KWIRE_FUZZ_RUNS ?? 1);
 const HEALTHY = RECORDINGS.filter(({ finding }) => !finding);
 
-test("at most a quarter of the healthy captures have a note", () => {
-  expect(HEALTHY.filter(({ notes }) => notes).length).toBeLessThanOrEqual(HEALTHY.length / 4);
+inFastTier(() => {
+  test("at most a quarter of the healthy captures have a note", () => {
+    expect(HEALTHY.filter(({ notes }) => notes).length).toBeLessThanOrEqual(HEALTHY.length / 4);
+  });
 });
 
-describe.for(HEALTHY)("$file", { timeout: 60_000 * RUNS }, ({ file, notes = [] }) => {
+describe.for(sweep(HEALTHY, 2))("$file", { timeout: 60_000 * RUNS }, ({ file, notes = [] }) => {
   async function problemsWith(sievesOf: (capture: WholeCapture) => [string, Sieve][]): Promise<string[]> {
     const capture = new WholeCapture(read(file));
     const texts: string[] = [];

@@ -1,0 +1,15 @@
+// `npm run script -- NAME [ARGUMENTS]`: installs and generates what is missing, and runs `scripts/NAME.ts` on the
+// repository's own Node. Runs on Node 20 with nothing installed.
+import { readdirSync } from "node:fs";
+import { NODE, ROOT } from "./lib/repository.mjs";
+import { run } from "./lib/run.mjs";
+
+const [name = "", ...args] = process.argv.slice(2);
+const names = readdirSync(`${ROOT}scripts`).flatMap((file) => (file.endsWith(".ts") ? file.slice(0, -3) : []));
+if (!names.includes(name)) {
+  console.error(`npm run script: expected one of ${names.join(", ")}, got ${JSON.stringify(name)}`);
+  process.exit(2);
+}
+await import("./refresh.mjs");
+const { code } = await run(NODE, [`scripts/${name}.ts`, ...args]);
+process.exit(code);
