@@ -1,5 +1,5 @@
 // A sweep runs one test on many cases. A file that imports this module belongs to both tiers, which share its cases.
-// So each test of such a file must get its cases from `sweep`, or be inside `inFastTier`.
+// So each test of such a file must get its cases from `sweep`, or be inside `inSlowTier`.
 import { TIER } from "./tiers.ts";
 
 /** Returns the cases for the running tier: a few for the fast one, and all others for the slow one. */
@@ -9,6 +9,6 @@ export function sweep<Case>(cases: readonly Case[], fastCount = 3, tier = TIER):
 }
 
 /** Adds the tests next to a sweep, which would otherwise run in both tiers. */
-export function inFastTier(addTests: () => void): void {
-  if (TIER !== "slow") addTests();
+export function inSlowTier(addTests: () => void): void {
+  if (TIER !== "fast") addTests();
 }

@@ -5,7 +5,7 @@ import { gunzipSync } from "node:zlib";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import type { Finding } from "../../src/traffic/diagnosis/index.ts";
 import { posixTest } from "../posix.ts";
-import { inFastTier, sweep } from "../sweep.ts";
+import { inSlowTier, sweep } from "../sweep.ts";
 import { kwire } from "./run.ts";
 import { copyOf } from "./written-copy.ts";
 
@@ -42,7 +42,7 @@ test.each(sweep(RECORDINGS))("a copy of %s has its findings", async (name) => {
   expect(texts(await findingsOf(await copyOf(path)))).toEqual(texts(await findingsOf(path)));
 });
 
-inFastTier(() => {
+inSlowTier(() => {
   describe("a copy", () => {
     test.each(["java-gzip", "java-snappy", "java-lz4", "java-zstd", "java-txn", "kcat-acks0", "kcat-sasl-plain"])(
       "of %s has the same times, addresses, sizes and errors",

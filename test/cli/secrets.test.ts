@@ -10,7 +10,7 @@ import { encodeBatch, encodeMessageSet } from "../../src/core/records/index.ts";
 import { blankSecrets, openDoc } from "../../src/inspect/edit/index.ts";
 import { type Chunk, record } from "../live/tap/record.ts";
 import { damaged, randomOf, SEED } from "../random.ts";
-import { inFastTier, sweep } from "../sweep.ts";
+import { inSlowTier, sweep } from "../sweep.ts";
 import { writePcap } from "../wireshark/pcap.ts";
 import { readParquet } from "./parquet/read-parquet.ts";
 import { kwire } from "./run.ts";
@@ -179,7 +179,7 @@ describe.each(sweep(COMPRESSION_TYPES, 1))("--write with %s", (compression) => {
   );
 });
 
-inFastTier(() => {
+inSlowTier(() => {
   test("--write --records keeps no record of the cluster's metadata, because those have passwords", async () => {
     const partitions = [{ records: encodeBatch({ records: [{ key: null, value: BYTES }] }) }];
     const response = responses

@@ -6,7 +6,7 @@ import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { type Explanation, explain } from "../../../src/inspect/recognize/index.ts";
 import { explainLog } from "../../../src/inspect/troubleshoot/index.ts";
 import { kwire } from "../../cli/run.ts";
-import { inFastTier, sweep } from "../../sweep.ts";
+import { inSlowTier, sweep } from "../../sweep.ts";
 import { readLogs } from "./recorded-logs.ts";
 import { DECORATIONS, inOneRun, JSON_DOCUMENTS, PREFIXES, RECORDS } from "./saved-forms.ts";
 
@@ -80,7 +80,7 @@ describe.each(sweep(FORMS, 2))("%s", (_name, save) => {
   });
 });
 
-inFastTier(() => {
+inSlowTier(() => {
   describe("interleaved programs", () => {
     const [a, b] = [TRACE, traceOf("org.apache.kafka.common.errors.RecordTooLargeException: too large", 3)];
     test.each<[string, (pod: number, line: string) => string]>([

@@ -4,7 +4,7 @@ import { readdirSync } from "node:fs";
 import { expect, test } from "vitest";
 import { openSource } from "../../../src/traffic/analysis/index.ts";
 import { diagnoseFiles, type PictureLine, type ShownFinding } from "../../../src/traffic/diagnosis/index.ts";
-import { inFastTier, sweep } from "../../sweep.ts";
+import { inSlowTier, sweep } from "../../sweep.ts";
 
 const FOLDER = "test/traffic/diagnosis";
 const CAPTURES = ["data", "advice"].flatMap((folder) =>
@@ -47,7 +47,7 @@ test.each(sweep(CAPTURES))("$golden is the whole diagnosis of its capture", asyn
   await expect(`${lines.flat().join("\n").trimEnd()}\n`).toMatchFileSnapshot(`golden/${golden}`);
 });
 
-inFastTier(() => {
+inSlowTier(() => {
   test("each golden text has a capture", () => {
     const names = CAPTURES.map(({ golden }) => golden);
     expect(readdirSync(`${FOLDER}/golden`).filter((name) => !names.includes(name))).toEqual([]);

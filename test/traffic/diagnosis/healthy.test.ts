@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { diagnose } from "../../../src/public/traffic.ts";
 import { randomOf, SEED } from "../../random.ts";
-import { inFastTier, sweep } from "../../sweep.ts";
+import { inSlowTier, sweep } from "../../sweep.ts";
 import { randomSieves, type Sieve, WholeCapture } from "./partial-captures.ts";
 import { isLarge, problemsIn, RECORDINGS, read } from "./recorded.ts";
 import { range } from "./script.ts";
@@ -10,7 +10,7 @@ import { range } from "./script.ts";
 const RUNS = Number(process.env.KWIRE_FUZZ_RUNS ?? 1);
 const HEALTHY = RECORDINGS.filter(({ finding }) => !finding);
 
-inFastTier(() => {
+inSlowTier(() => {
   test("at most a quarter of the healthy captures have a note", () => {
     expect(HEALTHY.filter(({ notes }) => notes).length).toBeLessThanOrEqual(HEALTHY.length / 4);
   });

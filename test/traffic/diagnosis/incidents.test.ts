@@ -4,7 +4,7 @@ import { requests, responses } from "../../../src/core/messages/index.ts";
 import { diagnose } from "../../../src/public/traffic.ts";
 import { kwire } from "../../cli/run.ts";
 import { damaged, randomOf, SEED } from "../../random.ts";
-import { inFastTier, sweep } from "../../sweep.ts";
+import { inSlowTier, sweep } from "../../sweep.ts";
 import { packetsOf, writePcap } from "../../wireshark/pcap.ts";
 import { DATA, isLarge, problemsIn, RECORDINGS, read } from "./recorded.ts";
 
@@ -32,7 +32,7 @@ test.each(sweep(RECORDINGS.filter(({ file }) => file.endsWith(".pcap.gz") && !is
   },
 );
 
-inFastTier(() => {
+inSlowTier(() => {
   test("index.jsonl has each capture", () => {
     const files = readdirSync(DATA).filter((file) => file.endsWith(".gz"));
     expect(new Set(RECORDINGS.map(({ file }) => file))).toEqual(new Set(files));
