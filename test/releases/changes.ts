@@ -11,6 +11,12 @@ export const CORRECTIONS: Correction[] = [
     example: "tap --fault 'Metadata delay=1ms times=1' -- ADMIN: .code: 1 → 0",
     covers: [/^tap --fault 'Metadata .* -- ADMIN: \.(?:code|report\.verdict|report\.checked): /],
   },
+  {
+    since: "0.5.0",
+    now: "`diagnose`, `compat --to` and the verdict's last read connect again after a close.",
+    example: "diagnose --to TAP --for 0 | exit with Metadata disconnect skip=1 times=1: .code: 1 → 0",
+    covers: [/^(?:diagnose|compat) --to TAP .* with Metadata disconnect .*: \.code: 1 → 0$/],
+  },
 ];
 
 export const CONTRADICTIONS: Contradiction[] = [

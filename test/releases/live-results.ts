@@ -74,6 +74,12 @@ const LINES = [
   "conformance BROKER --only no-such-check | exit",
 ];
 
+/** Each line runs with only its rule. */
+const LINES_WITH_RULE = {
+  "diagnose --to TAP --for 0 | exit": "Metadata disconnect skip=1 times=1",
+  "compat --to TAP | exit": "Metadata disconnect times=1",
+};
+
 /** Sends a request on a new connection, and returns all bytes until the response is whole or the connection ends. */
 async function exchange(address: string, api: keyof typeof REQUESTS): Promise<string> {
   const body = Buffer.from(REQUESTS[api].replace(/\s/g, ""), "hex");
@@ -120,6 +126,11 @@ export async function liveResults(main: string, run: Run): Promise<Record<string
       const result = await resultOf(run, line.replace("BROKER", broker.to).replace("TAP", tap));
       const text = JSON.stringify(result).replaceAll(broker.to, "BROKER").replaceAll(tap, "TAP");
       results[line] = JSON.parse(text.replace(RANDOM_NAME, "NAME"));
+    }
+    for (const [line, rule] of Object.entries(LINES_WITH_RULE)) {
+      await call("DELETE", "/faults");
+      await call("POST", "/faults", rule);
+      results[`${line} with ${rule}`] = await resultOf(run, line.replace("TAP", tap));
     }
   } finally {
     child.kill();
