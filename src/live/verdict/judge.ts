@@ -105,8 +105,9 @@ function weigh(remarks: readonly Remark[]): Pick<Judgement, "verdict" | "reasons
 }
 
 function* idleRemarks(evidence: Evidence, { rules }: Trial): Generator<Remark> {
-  const { ledger, exchangesBefore, tally, consumers, criteria } = evidence;
-  const isAdminTest = !consumers.hasProducerOrConsumer && tally.sent === 0 && criteria.expectations.length === 0;
+  const { ledger, exchangesBefore, tally, consumers, roles, criteria } = evidence;
+  const isAdminTest =
+    roles.areAllAdmins(consumers.outage !== undefined) && tally.sent === 0 && criteria.expectations.length === 0;
   if (ledger.exchanges === exchangesBefore && tally.sent === 0)
     yield [
       "doubt",

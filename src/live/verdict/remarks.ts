@@ -1,4 +1,5 @@
 import type { Ledger, Partition } from "../../traffic/ledger/index.ts";
+import type { ClientRoles } from "./client-roles.ts";
 import type { GroupWatch } from "./groups/group-watch.ts";
 import type { GroupWork } from "./groups/group-work.ts";
 import type { Replays } from "./groups/replays.ts";
@@ -26,6 +27,7 @@ export interface TestRun {
   ledger: Ledger;
   history: RecordHistory;
   consumers: GroupWatch;
+  roles: ClientRoles;
   /** When it began, in seconds since 1970. */
   start: number;
   /** How many exchanges the earlier tests had. */

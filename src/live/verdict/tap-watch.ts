@@ -5,6 +5,7 @@ import { reportOf, toDiagnosis } from "../../traffic/diagnosis/index.ts";
 import type { ClientConnection, TopicNames, TrafficEvent } from "../../traffic/dissect/index.ts";
 import { Ledger } from "../../traffic/ledger/index.ts";
 import type { Faults } from "../faults/index.ts";
+import { ClientRoles } from "./client-roles.ts";
 import { GroupWatch } from "./groups/group-watch.ts";
 import { groupWorkOf } from "./groups/group-work.ts";
 import { Replays } from "./groups/replays.ts";
@@ -47,6 +48,7 @@ export class TapWatch {
     this.ledger.add(event);
     this.writes.add(event);
     if (event.kind === "refused") this.run.consumers.addOutage(event.time / 1e6);
+    if ("exchange" in event) this.run.roles.add(event.kind, event.exchange);
     if (event.kind !== "exchange") return;
     this.run.consumers.addExchange(event.exchange);
     this.#clientsLogIn ||= event.exchange.apiName === "SaslHandshake" && event.exchange.errors.length === 0;
@@ -138,6 +140,7 @@ function newRun(ledger: Ledger, criteria: Criteria): TestRun {
     ledger,
     history,
     consumers,
+    roles: new ClientRoles(),
     start,
     exchangesBefore: ledger.exchanges,
     endsBefore: new Map(ledger.partitions.all.map((partition) => [partition, partition.end.last])),

@@ -31,9 +31,16 @@ test("without a record, there is nothing to pass", async () => {
   expect(await finalReport()).toMatchObject({ verdict: "unknown", reasons: [expect.stringMatching(/^No record/)] });
 });
 
-test("an admin client passes if its rules hit, and the verdict says that no records were checked", async () => {
-  const { connect, finalReport } = scene(["Metadata delay=1"]);
+test("a client that looks up a topic during an outage may be a producer, so it doesn't pass", async () => {
+  const { connect, finalReport, watch, clock } = scene(["Metadata delay=1"]);
   connect().metadata();
+  watch.addOutage(clock.ms * 1000);
+  expect((await finalReport()).verdict).toBe("unknown");
+});
+
+test.each(["delay=1", "error=5 times=1"])("an admin client passes %s, and no records are checked", async (fault) => {
+  const { connect, finalReport } = scene([`Metadata ${fault}`]);
+  connect().metadata().metadata();
   const checked = [expect.stringContaining("No records were checked")];
   expect(await finalReport()).toMatchObject({ verdict: "passed", checked });
 });
@@ -41,6 +48,9 @@ test("an admin client passes if its rules hit, and the verdict says that no reco
 test.each([
   ["a consumer that gets no record", {}, "join", "unknown"],
   ["a producer that never sends", {}, "restart", "unknown"],
+  ["a client that never finds its leader", { faults: ["Metadata error=LEADER_NOT_AVAILABLE"] }, "metadata", "unknown"],
+  ["a client that still waits for its leader", { faults: ["Metadata delay=9s"] }, "metadata", "unknown"],
+  ["a member that still waits", { faults: ["Heartbeat delay=9s"] }, "heartbeat", "unknown"],
   ["a scenario for services", { scenario: "chaos" }, "metadata", "unknown"],
   ["an expectation", { expect: ["count orders = 0"] }, "metadata", "unknown"],
   ["a rule that never hits", { scenario: "lost-responses" }, "metadata", "failed"],

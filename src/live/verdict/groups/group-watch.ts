@@ -63,7 +63,6 @@ const WORK: Readonly<Record<string, Setback["work"]>> = {
   Produce: "write",
   EndTxn: "write",
 };
-const PRODUCER_OR_CONSUMER_API = /^(?:Produce|InitProducerId|TxnOffsetCommit|(?:Share)?Fetch|JoinGroup|\w*Heartbeat)$/;
 const MAX_ENTRIES = 20_000;
 const MAX_PASSES = 50_000;
 const MAX_NAMES = 20;
@@ -77,8 +76,6 @@ export class GroupWatch {
   readonly targets: Set<string | SeenClient> = new Set();
   /** How many records consumers have fetched. */
   fetched = 0;
-  /** Whether a client has sent a request that only producers and consumers send. */
-  hasProducerOrConsumer = false;
   /** When the last outage began and ended. */
   outage: { since: number; until: number } | undefined;
   readonly #ledger: Ledger;
@@ -130,7 +127,6 @@ export class GroupWatch {
   addExchange(exchange: Exchange): void {
     const { apiName, outcome, errors, injected, groups } = exchange;
     const work = WORK[apiName ?? ""];
-    this.hasProducerOrConsumer ||= PRODUCER_OR_CONSUMER_API.test(apiName ?? "");
     this.#hadFault ||= injected !== undefined;
     if (injected !== undefined && this.targets.size < MAX_ENTRIES)
       this.targets.add(groups[0] ?? this.#clientOf(exchange));

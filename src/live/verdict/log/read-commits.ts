@@ -17,6 +17,7 @@ export async function readCommits(groupId: string, brokers: ClusterClient): Prom
   const deadline = performance.now() + MAX_MS;
   for (let round = 0; round < MAX_ROUNDS && performance.now() < deadline; round++) {
     const group = { groupId, topics: null };
+    // From v8 on, the group is in a list. The client leaves out the form that the version lacks.
     const body = { ...group, groups: [group], requireStable: round < STABLE_ROUNDS };
     for (const address of brokers.nodes.values()) {
       const response = await brokers

@@ -1,0 +1,29 @@
+import { bodiesOf, type Exchange } from "../../traffic/dissect/index.ts";
+
+const ONLY_PRODUCERS_AND_CONSUMERS =
+  /^(?:Produce|InitProducerId|TxnOffsetCommit|\w*Heartbeat|JoinGroup|(?:Share)?Fetch)$/;
+const BEFORE_FIRST_RECORD = /^(?:ApiVersions|Sasl\w+|Metadata|FindCoordinator|OffsetFetch|ListOffsets)$/;
+const TOPIC_LOOKUP = "Metadata of named topics";
+
+/** Tells admin clients from producers and consumers, also from those that a fault stops before their first record. */
+export class ClientRoles {
+  #hasProducerOrConsumer = false;
+  /** The steps before a first record that clients have tried, and whether any try got past the faults. */
+  readonly #steps = new Map<string, boolean>();
+
+  add(stage: "request" | "exchange", exchange: Exchange): void {
+    const { outcome, injected, errors } = exchange;
+    const apiName = exchange.apiName ?? "";
+    this.#hasProducerOrConsumer ||= ONLY_PRODUCERS_AND_CONSUMERS.test(apiName);
+    if (this.#hasProducerOrConsumer || !BEFORE_FIRST_RECORD.test(apiName)) return;
+    const step = bodiesOf(exchange, "Metadata").request?.topics?.length ? TOPIC_LOOKUP : apiName;
+    const hasPassed = stage === "exchange" && outcome === "response" && (injected === undefined || errors.length === 0);
+    this.#steps.set(step, this.#steps.get(step) || hasPassed);
+  }
+
+  /** @param hadOutage an outage may have kept a client from the leader or the coordinator that it had looked up */
+  areAllAdmins(hadOutage: boolean): boolean {
+    const hasLookedUp = this.#steps.has(TOPIC_LOOKUP) || this.#steps.has("FindCoordinator");
+    return !this.#hasProducerOrConsumer && [...this.#steps.values()].every(Boolean) && !(hadOutage && hasLookedUp);
+  }
+}
