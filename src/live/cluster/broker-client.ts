@@ -18,9 +18,14 @@ const BACKOFF_MS = [0, 500];
 /** No retry begins later than this after the call. */
 const RETRY_WINDOW_MS = 15_000;
 const MAX_THROTTLE_MS = 30_000;
+/** After waiting this long in all, a client sends at once. The timeout of each request then limits the wait. */
+const MAX_TOTAL_THROTTLE_MS = 60_000;
 /** A session is replaced after this share of its lifetime, but not before `MIN_SESSION_MS`. */
 const RENEW_SHARE = 0.85;
 const MIN_SESSION_MS = 1000;
+
+/** The fields of any response that show a throttle. */
+type Throttled = { throttleTimeMs?: number; responses?: unknown[] };
 
 /** Reads from one broker. It opens a new session when the last one has failed, or its login is about to expire. */
 export class BrokerClient {
@@ -30,6 +35,7 @@ export class BrokerClient {
   /** These times are those of `performance.now`. */
   #renewAt = Number.POSITIVE_INFINITY;
   #throttledUntil = 0;
+  #throttleBudgetMs = MAX_TOTAL_THROTTLE_MS;
 
   /** @param connect must send no more logins after a refusal */
   constructor(connect: (signal: AbortSignal) => Promise<BrokerSession>, first?: BrokerSession) {
@@ -71,7 +77,7 @@ export class BrokerClient {
     this.#drop();
   }
 
-  async #send(api: ApiName, body: object, range: VersionBounds): Promise<Partial<ResponseFields<"Fetch">>> {
+  async #send(api: ApiName, body: object, range: VersionBounds): Promise<Throttled> {
     await this.#pause(this.#throttledUntil - performance.now());
     if (!this.#session || performance.now() >= this.#renewAt) await this.#renew();
     this.#closing.signal.throwIfAborted();
@@ -83,9 +89,12 @@ export class BrokerClient {
     const fitted = fitToVersion(api, version, body);
     try {
       const response = await this.#session!.exchange(Reflect.get(requests, api as string)(version), fitted);
-      if (version >= (SAFE_VERSIONS[api]?.waitsFrom ?? 0))
-        this.#throttledUntil = performance.now() + Math.min(Number(response.throttleTimeMs ?? 0), MAX_THROTTLE_MS);
-      return response;
+      if (version >= (SAFE_VERSIONS[api]?.waitsFrom ?? 0) && Number(response.throttleTimeMs) > 0) {
+        const waitMs = Math.min(Number(response.throttleTimeMs), MAX_THROTTLE_MS, this.#throttleBudgetMs);
+        this.#throttleBudgetMs -= waitMs;
+        this.#throttledUntil = performance.now() + waitMs;
+      }
+      return response as Throttled;
     } catch (error) {
       if (error instanceof KwireError) this.#drop(error);
       throw error;

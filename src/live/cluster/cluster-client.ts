@@ -46,6 +46,8 @@ export class ClusterClient {
     for (const address of [...this.#candidates].slice(0, 3))
       try {
         const response = await this.at(address).ask("Metadata", { topics, allowAutoTopicCreation: false });
+        if (response.errorCode)
+          throw new KwireError(`Metadata failed with error ${response.errorCode}`, { code: "invalid-value" });
         this.nodes = new Map(response.brokers.map(({ nodeId, host, port }) => [nodeId, endpointOf(host, port).text]));
         return response;
       } catch (error) {

@@ -19,6 +19,7 @@ export type VersionBounds = { lowest?: number; highest?: number };
 /**
  * The versions that kwire reads a cluster with.
  * From version `waitsFrom` on, a throttled client must wait. Older brokers delayed their response instead.
+ * For other APIs, kwire waits in every version.
  * @source KIP-219; Kafka 4.4.0, `AbstractResponse.shouldClientThrottle` and its overrides
  */
 export const SAFE_VERSIONS: Partial<Record<ApiName, VersionBounds & { waitsFrom?: number }>> = {

@@ -28,6 +28,8 @@ export class Dialer {
   readonly #signal: AbortSignal;
   readonly #logins: Logins | undefined;
   readonly #outcomes: Promise<DialOutcome>[] = [];
+  /** A sentence for each address at which a later login failed. */
+  readonly #failedRejoins = new Set<string>();
 
   /**
    * Reads the files.
@@ -68,7 +70,7 @@ export class Dialer {
   }
 
   /**
-   * Connects to an address again. The result leaves this try out, because the address and the settings have worked.
+   * Connects to an address again. A failure is no finding, because the address and the settings have worked.
    * @throws KwireError
    */
   async rejoin(former: Joined, clientId: string, signal: AbortSignal): Promise<Joined> {
@@ -77,6 +79,10 @@ export class Dialer {
       const greeting = await greeter.greet(this.#setup.tls);
       if (!greeting.channel) throw greeting.error;
       const end = await this.#proceed(greeter, greeting, { isWon: false });
+      if (end.kind === "failed" && !signal.aborted) {
+        const result = end.obstacles[0]?.kind === "login-refused" ? "the broker refused the login" : "the login failed";
+        if (this.#logins) this.#failedRejoins.add(`A new connection to ${former.endpoint.text}: ${result}.`);
+      }
       if (end.kind !== "joined") throw new KwireError("cannot log in again", { code: "invalid-value" });
       greeter.release(greeting.channel);
       return { ...former, channel: greeting.channel, versions: greeting.versions };
@@ -87,7 +93,8 @@ export class Dialer {
 
   /** Waits for the tries that are under way, and says what all of them showed. */
   async result(): Promise<DialResult> {
-    return resultOf(await Promise.all(this.#outcomes), this.#setup, this.user);
+    const result = resultOf(await Promise.all(this.#outcomes), this.#setup, this.user);
+    return { ...result, notChecked: [...result.notChecked, ...this.#failedRejoins] };
   }
 
   async #dial(

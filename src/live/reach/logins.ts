@@ -56,7 +56,7 @@ export class Logins {
     try {
       const secret = await secretOf(this.#login, { timeoutMs: this.#timeoutMs, signal });
       if ("token" in this.#login) this.#claims = claimsOf(secret);
-      await authenticate(channel, this.#login, secret, pickVersion("SaslAuthenticate", versions) ? 1 : 0);
+      await authenticate(channel, this.#login, secret, (pickVersion("SaslAuthenticate", versions) ?? 0) >= 1 ? 1 : 0);
       return undefined;
     } catch (error) {
       if (error instanceof TokenError) return { kind: "no-token", error };

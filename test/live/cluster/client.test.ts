@@ -119,7 +119,9 @@ describe("a login", () => {
 
   test("that is refused is the probe's last", async () => {
     using broker = await startBroker({ SaslAuthenticate: [{}, {}, REFUSAL], DescribeCluster: ["close"] }, { 60: 0 });
-    expect(await diagnoseCluster({ to: broker.to, sasl })).toMatchObject(BROKER_LOST);
+    const diagnosis = await diagnoseCluster({ to: broker.to, sasl });
+    expect(diagnosis).toMatchObject(BROKER_LOST);
+    expect(diagnosis.notChecked).toContain(`A new connection to ${broker.to}: the broker refused the login.`);
     expect(broker.count("SaslAuthenticate")).toBe(3);
   });
 
@@ -167,6 +169,18 @@ describe("a throttle", () => {
     expect(await client.ask("ListGroups", {})).toMatchObject({ throttleTimeMs: 0 });
   });
 
+  test("holds no request back after 60 s in all", async () => {
+    freezeClocks();
+    using broker = await startBroker({ Fetch: Array(5).fill({ throttleTimeMs: 30_000 }) });
+    const client = newClient(broker.to);
+    for (let i = 0; i < 3; i++) {
+      await client.ask("Fetch", {});
+      vi.advanceTimersByTime(30_000);
+    }
+    // Only the last call has time for its two retries.
+    expect(broker.count("Fetch")).toBe(5);
+  });
+
   test.for([
     { throttles: [1], fetches: 2, topics: 1 },
     { throttles: [1, 1, 1], fetches: 3, topics: 0 },
@@ -183,6 +197,12 @@ describe("a throttle", () => {
     for (const [what, { waitsFrom }] of Object.entries(SAFE_VERSIONS))
       expect(listed).toContainEqual({ what, code: `from v${waitsFrom}` });
   });
+});
+
+test("an error for a whole Metadata request isn't taken for a cluster without topics", async () => {
+  using broker = await startBroker({ Metadata: [{ errorCode: 129 }] }, { 3: 13 });
+  const cluster = new ClusterClient(logAccessOf({ to: broker.to }), []);
+  await expect(cluster.metadata(["orders"])).rejects.toThrow("error 129");
 });
 
 test("a probe without names asks for all topics once at its start", async () => {
