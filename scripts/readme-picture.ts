@@ -1,4 +1,4 @@
-// `npx node scripts/readme-picture.ts`: takes the README's picture of the Vote page. Needs Chromium and a built site.
+// `npm run script -- readme-picture`: takes the README's picture of the Vote page. Needs Chromium and a built site.
 import { fileURLToPath } from "node:url";
 import { launchBrowser } from "../test/browser/open-site.ts";
 import { serveDirectory } from "./lib/serve-directory.ts";

@@ -295,6 +295,6 @@ test("the site imports only what the package exports", () => {
         )
         .map((module) => `${file} imports ${module}`);
     });
-  // That file lists the exports.
-  expect(faults).toEqual(["site/astro.config.mjs imports ../scripts/lib/entry-points.ts"]);
+  const importOfExportList = "site/astro.config.mjs imports ../scripts/lib/entry-points.ts";
+  expect(faults.filter((fault) => fault !== importOfExportList)).toEqual([]);
 });

@@ -25,6 +25,6 @@ test("each case of a sweep is in one tier", () => {
 test.each(files.filter(hasSweep))("no test of %s runs in both tiers", (file) => {
   const text = readText(file);
   const statements = parseSource(file, text).program.body.map(({ start, end }) => text.slice(start, end));
-  const tests = statements.filter((statement) => /^(?:test|posixTest|describe)\b/.test(statement));
-  expect(tests.filter((statement) => !/^\w+\.(?:each|for)\(\s*sweep\(/.test(statement))).toEqual([]);
+  const tests = statements.filter((statement) => /^\s*(?:test|posixTest|describe)[.(]/m.test(statement));
+  expect(tests.filter((statement) => !/^inSlowTier\(|^\w+\.(?:each|for)\(\s*sweep\(/.test(statement))).toEqual([]);
 });

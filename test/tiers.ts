@@ -1,6 +1,6 @@
 // Which tests run when. `npm test` has the fast tier, `npm run test:all` adds the slow one, and `.ci/run` adds the rest.
 import { globSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { join, relative, resolve, sep } from "node:path";
 
 /** `all` is the fast and the slow tier together. */
 export type Tier = "fast" | "slow" | "all";
@@ -122,8 +122,8 @@ const ROOT = join(import.meta.dirname, "..");
 
 /** Whether a path is in one of the {@link CI_FOLDERS}. */
 export function isCiPath(path: string): boolean {
-  const folder = /(?:^|[\\/])test[\\/]([\w-]+)/.exec(path)?.[1];
-  return folder !== undefined && CI_FOLDERS.includes(folder);
+  const [first, second = ""] = relative(ROOT, resolve(ROOT, path)).split(sep);
+  return CI_FOLDERS.includes(first === "test" ? second : first!);
 }
 
 /** Lists the test files of a tier. */

@@ -1,3 +1,4 @@
+// @isolated: the command must load its compression codecs itself.
 import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,3 +1,4 @@
+// @isolated: the command must load its compression codecs itself.
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, expect, test, vi } from "vitest";
+import { afterAll, expect, onTestFinished, test, vi } from "vitest";
 import { HeldRows } from "../../src/cli/commands/capture/held-rows.ts";
 import * as chunks from "../../src/cli/io/read-chunks.ts";
 import { defaultCatalog } from "../../src/core/catalog/index.ts";
@@ -42,6 +42,7 @@ async function tableOf(file: Buffer, ...flags: string[]): Promise<{ rows: string
   const path = join(folder, "late.pcap");
   writeFileSync(path, file);
   const read = vi.spyOn(chunks, "readChunks").mockClear();
+  onTestFinished(() => read.mockRestore());
   const { stdout, stderr } = await kwire(["capture", path, ...flags]);
   const rows = stdout.trimEnd().split("\n").slice(1);
   return { rows: rows.map((row) => row.split(":9092 ")[1]!), stderr, reads: read.mock.calls.length };

@@ -9,7 +9,9 @@ export const CORRECTIONS: Correction[] = [
     since: "0.5.0",
     now: "An admin client passes if all rules hit and nothing is expected.",
     example: "tap --fault 'Metadata delay=1ms times=1' -- ADMIN: .code: 1 → 0",
-    covers: [/^tap --fault 'Metadata .* -- ADMIN: \.(?:code|report\.verdict|report\.checked): /],
+    covers: [
+      /^tap --fault 'Metadata .* -- ADMIN: \.(?:code: 1 → 0|report\.verdict: "unknown" → "passed"|report\.checked: \[\] →)/,
+    ],
   },
   {
     since: "0.5.0",

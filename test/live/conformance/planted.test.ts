@@ -1,4 +1,5 @@
 // Each mistake is an edit of the example broker. All of them are in one process, and a variable turns one on.
+// @isolated: the checks must load their compression codecs themselves.
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { requests } from "../../../src/core/messages/index.ts";
 import { kwire } from "../../cli/run.ts";

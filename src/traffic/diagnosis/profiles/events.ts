@@ -37,8 +37,6 @@ const NORMAL_STEPS: ReadonlySet<string> = new Set([
   `ApiVersions ${errorCodes.UNSUPPORTED_VERSION}`,
 ]);
 
-/** With only some of the brokers, a client can seem to pause while it talks to the others. */
-
 /** The groups of a client, each with its member. */
 export const membershipsOf: (client: SeenClient, ledger: Ledger) => readonly { id: string; member: GroupMember }[] =
   lookup(
