@@ -7,23 +7,31 @@ const TOPIC_LOOKUP = "Metadata of named topics";
 
 /** Tells admin clients from producers and consumers, also from those that a fault stops before their first record. */
 export class ClientRoles {
-  #hasProducerOrConsumer = false;
+  hasProducerOrConsumer = false;
+  #endsInOutage = false;
   /** The steps before a first record that clients have tried, and whether any try got past the faults. */
   readonly #steps = new Map<string, boolean>();
 
   add(stage: "request" | "exchange", exchange: Exchange): void {
     const { outcome, injected, errors } = exchange;
     const apiName = exchange.apiName ?? "";
-    this.#hasProducerOrConsumer ||= ONLY_PRODUCERS_AND_CONSUMERS.test(apiName);
-    if (this.#hasProducerOrConsumer || !BEFORE_FIRST_RECORD.test(apiName)) return;
+    this.hasProducerOrConsumer ||= ONLY_PRODUCERS_AND_CONSUMERS.test(apiName);
+    const hasResponse = stage === "exchange" && outcome === "response";
+    if (hasResponse) this.#endsInOutage = false;
+    if (this.hasProducerOrConsumer || !BEFORE_FIRST_RECORD.test(apiName)) return;
     const step = bodiesOf(exchange, "Metadata").request?.topics?.length ? TOPIC_LOOKUP : apiName;
-    const hasPassed = stage === "exchange" && outcome === "response" && (injected === undefined || errors.length === 0);
+    const hasPassed = hasResponse && (injected === undefined || errors.length === 0);
     this.#steps.set(step, this.#steps.get(step) || hasPassed);
   }
 
-  /** @param hadOutage an outage may have kept a client from the leader or the coordinator that it had looked up */
-  areAllAdmins(hadOutage: boolean): boolean {
+  /** Runs again and again while a broker is down. */
+  addOutage(): void {
+    this.#endsInOutage = true;
+  }
+
+  /** Whether a fault may have kept a producer or a consumer from starting, so that it looks like an admin client. */
+  get mayBeBlocked(): boolean {
     const hasLookedUp = this.#steps.has(TOPIC_LOOKUP) || this.#steps.has("FindCoordinator");
-    return !this.#hasProducerOrConsumer && [...this.#steps.values()].every(Boolean) && !(hadOutage && hasLookedUp);
+    return [...this.#steps.values()].includes(false) || (this.#endsInOutage && hasLookedUp);
   }
 }

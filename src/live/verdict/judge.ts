@@ -106,18 +106,27 @@ function weigh(remarks: readonly Remark[]): Pick<Judgement, "verdict" | "reasons
 
 function* idleRemarks(evidence: Evidence, { rules }: Trial): Generator<Remark> {
   const { ledger, exchangesBefore, tally, consumers, roles, criteria } = evidence;
-  const isAdminTest =
-    roles.areAllAdmins(consumers.outage !== undefined) && tally.sent === 0 && criteria.expectations.length === 0;
   if (ledger.exchanges === exchangesBefore && tally.sent === 0)
     yield [
       "doubt",
       "No client sent a request through the tap. Check your client's bootstrap server and security protocol. A program after -- gets both in KWIRE_BOOTSTRAP and KWIRE_SECURITY_PROTOCOL.",
     ];
-  else if (isAdminTest && rules.length > 0 && rules.every(({ hits }) => hits > 0)) {
+  else if (!roles.hasProducerOrConsumer && tally.sent === 0 && criteria.expectations.length === 0 && rules.length > 0)
+    yield* adminRemarks(evidence, rules);
+  else if (tally.sent === tally.countOf("unopened") && consumers.fetched === 0)
+    yield ["doubt", "No record was stored or fetched through the tap, so there was nothing to check."];
+}
+
+function* adminRemarks({ roles }: Evidence, rules: Trial["rules"]): Generator<Remark> {
+  const noRecord = "No record was stored or fetched through the tap.";
+  if (rules.some(({ hits }) => hits === 0))
+    yield ["doubt", `${noRecord} Without records, each rule must hit, even an optional one.`];
+  else if (roles.mayBeBlocked)
+    yield ["doubt", `${noRecord} A fault may have kept a client from starting. Let the fault end earlier.`];
+  else {
     yield ["conclusion", "All rules hit. No records were checked, because no client wrote or read any."];
     yield ["limit", "Records, and what the clients' requests have changed in the cluster."];
-  } else if (tally.sent === tally.countOf("unopened") && consumers.fetched === 0)
-    yield ["doubt", "No record was stored or fetched through the tap, so there was nothing to check."];
+  }
 }
 
 function* criteriaRemarks(run: TestRun, elapsedMs: number): Generator<Remark> {

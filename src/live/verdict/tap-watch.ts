@@ -48,6 +48,7 @@ export class TapWatch {
     this.ledger.add(event);
     this.writes.add(event);
     if (event.kind === "refused") this.run.consumers.addOutage(event.time / 1e6);
+    if (event.kind === "refused") this.run.roles.addOutage();
     if ("exchange" in event) this.run.roles.add(event.kind, event.exchange);
     if (event.kind !== "exchange") return;
     this.run.consumers.addExchange(event.exchange);
@@ -61,6 +62,7 @@ export class TapWatch {
 
   addOutage(time: number): void {
     this.writes.addOutage(time / 1e6);
+    this.run.roles.addOutage();
     this.run.consumers.addOutage(time / 1e6);
   }
 

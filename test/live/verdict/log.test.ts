@@ -31,11 +31,13 @@ test("without a record, there is nothing to pass", async () => {
   expect(await finalReport()).toMatchObject({ verdict: "unknown", reasons: [expect.stringMatching(/^No record/)] });
 });
 
-test("a client that looks up a topic during an outage may be a producer, so it doesn't pass", async () => {
+test("a client that looks up a topic may be a producer, so it only passes if it outlasts an outage", async () => {
   const { connect, finalReport, watch, clock } = scene(["Metadata delay=1"]);
   connect().metadata();
   watch.addOutage(clock.ms * 1000);
   expect((await finalReport()).verdict).toBe("unknown");
+  connect().metadata();
+  expect((await finalReport()).verdict).toBe("passed");
 });
 
 test.each(["delay=1", "error=5 times=1"])("an admin client passes %s, and no records are checked", async (fault) => {
