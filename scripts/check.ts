@@ -1,5 +1,7 @@
 // Runs `npm test` after the installation: the static checks and the fast tests. `--all` adds the slow tests, and
 // `--check-only` leaves out all tests. With paths, only their tests run. Other arguments are passed to vitest.
+import { globSync } from "node:fs";
+import { relative } from "node:path";
 import { parseCLI } from "vitest/node";
 import { isCiPath } from "../test/tiers.ts";
 import { bundleCatalog } from "./lib/build-steps.ts";
@@ -22,6 +24,15 @@ async function runStaticChecks(): Promise<Tally[]> {
 const args = process.argv.slice(2);
 const vitestArgs = args.filter((arg) => arg !== "--all" && arg !== "--check-only");
 const paths = parseCLI(["vitest", "run", ...vitestArgs], { allowUnknownOptions: true }).filter;
+
+const testFiles = globSync("test/**/*.test.ts").map((file) => file.toLowerCase());
+for (const path of paths) {
+  // vitest also takes a part of a path, and a line number after it.
+  const wanted = relative(".", path.replace(/:\d+$/, "")).toLowerCase();
+  if (testFiles.some((file) => file.includes(wanted))) continue;
+  console.error(`npm test: no test file matches ${JSON.stringify(path)}`);
+  process.exit(2);
+}
 
 const tallies = [tallyStep(await bundleCatalog())];
 if (paths.length === 0) {

@@ -7,7 +7,8 @@ import { run } from "./lib/run.mjs";
 const [name = "", ...args] = process.argv.slice(2);
 const names = readdirSync(`${ROOT}scripts`).flatMap((file) => (file.endsWith(".ts") ? file.slice(0, -3) : []));
 if (!names.includes(name)) {
-  console.error(`npm run script: expected one of ${names.join(", ")}, got ${JSON.stringify(name)}`);
+  console.error(`Usage: npm run script -- NAME [ARGUMENTS]\n\n  ${names.join("\n  ")}\n`);
+  console.error("The top of scripts/NAME.ts says what it does.");
   process.exit(2);
 }
 await import("./refresh.mjs");

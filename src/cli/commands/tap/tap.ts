@@ -90,7 +90,11 @@ export function addTap(program: Command, terminal: Terminal): void {
     .argument("[command...]", "a program to run and to judge, with its arguments")
     .option("--to <host:port>", "a broker of the cluster, or several with commas")
     .option("--config <file>", "take the brokers and TLS from Java's client.properties or a kcat file")
-    .option("--listen <host:port>", "the bootstrap address for clients; port 0 is any free one", "127.0.0.1:19092")
+    .option(
+      "--listen <host:port>",
+      "the bootstrap address for clients; port 0 is any free one, and the default with a command",
+      "127.0.0.1:19092",
+    )
     .option("--fault <rule>", "inject a fault; can be repeated", collect)
     .option("--scenario <name|file>", "inject the faults of a scenario; can be repeated", collect)
     .option("--seed <number>", "the seed of chance= and of random delays", parseSeed)
