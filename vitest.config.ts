@@ -2,13 +2,15 @@ import { defineConfig } from "vitest/config";
 import { INTERNAL_ALIASES } from "./scripts/lib/entry-points.ts";
 import { listTestFiles, needsIsolation, TIER } from "./test/tiers.ts";
 
+const files = listTestFiles(TIER);
+
 function project(name: string, isolate: boolean) {
   return {
     resolve: { alias: INTERNAL_ALIASES },
     test: {
       name,
       isolate,
-      include: listTestFiles(TIER).filter((file) => needsIsolation(file) === isolate),
+      include: files.filter((file) => needsIsolation(file) === isolate),
       // A busy machine takes its time.
       testTimeout: 60_000,
       hookTimeout: 60_000,

@@ -1,9 +1,8 @@
 // `npm run script -- readme-picture`: takes the README's picture of the Vote page. Needs Chromium and a built site.
-import { fileURLToPath } from "node:url";
-import { launchBrowser } from "../test/browser/open-site.ts";
-import { serveDirectory } from "./lib/serve-directory.ts";
 
-const ROOT = fileURLToPath(new URL("../", import.meta.url));
+import { launchBrowser } from "../test/browser/open-site.ts";
+import { ROOT } from "./lib/repository.mjs";
+import { serveDirectory } from "./lib/serve-directory.ts";
 
 await using browser = await launchBrowser();
 const site = await serveDirectory(`${ROOT}site/dist`, { port: 0 });

@@ -1,6 +1,7 @@
 // Which tests run when. `npm test` has the fast tier, `npm run test:all` adds the slow one, and `.ci/run` adds the rest.
 import { globSync, readFileSync } from "node:fs";
 import { join, relative, resolve, sep } from "node:path";
+import { ROOT } from "../scripts/lib/repository.mjs";
 
 /** `all` is the fast and the slow tier together. */
 export type Tier = "fast" | "slow" | "all";
@@ -117,8 +118,6 @@ export const SLOW_FILES: readonly string[] = [
   "test/traffic/story/recorded.test.ts",
   "test/traffic/tls/tls.test.ts",
 ];
-
-const ROOT = join(import.meta.dirname, "..");
 
 /** Whether a path is in one of the {@link CI_FOLDERS}. */
 export function isCiPath(path: string): boolean {

@@ -7,7 +7,7 @@ export interface EntryPoint {
   specifier: string;
   /** Its file in `src/`, without the extension. */
   source: string;
-  /** Its file in `dist/`, without the extension. The folders of these files have no others, so `*` exports no more. */
+  /** Its file in `dist/`, without the extension. Its folder holds only entry points, so `*` exposes nothing else. */
   target: string;
 }
 

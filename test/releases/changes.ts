@@ -7,7 +7,7 @@ export const RELEASE_ORDER: string[] = ["995ee40", "e8d0598", "0.2.0", "0.3.0", 
 export const CORRECTIONS: Correction[] = [
   {
     since: "0.5.0",
-    now: "An admin client passes if all rules hit and nothing is expected.",
+    now: "An admin client passes if all rules hit and the test has no expectations.",
     example: "tap --fault 'Metadata delay=1ms times=1' -- ADMIN: .code: 1 → 0",
     covers: [
       /^tap --fault 'Metadata .* -- ADMIN: \.(?:code: 1 → 0|report\.verdict: "unknown" → "passed"|report\.checked: \[\] →)/,
@@ -15,7 +15,7 @@ export const CORRECTIONS: Correction[] = [
   },
   {
     since: "0.5.0",
-    now: "`diagnose`, `compat --to` and the verdict's last read connect again after a close.",
+    now: "`diagnose`, `compat --to` and the tap's verdict reconnect if a broker closes the connection.",
     example: "diagnose --to TAP --for 0 | exit with Metadata disconnect skip=1 times=1: .code: 1 → 0",
     covers: [/^(?:diagnose|compat) --to TAP .* with Metadata disconnect .*: \.code: 1 → 0$/],
   },

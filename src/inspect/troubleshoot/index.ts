@@ -1,4 +1,4 @@
-/** Finds the situations that a pasted error or a log tells of. @module */
+/** Finds the situations in a pasted error or a log. @module */
 
 export { explainLog, hasStamps, isLog, LONG_TEXT, logExplanation, MAX_LOG_WITH_BYTES } from "./explain-log.ts";
 export { explainText } from "./explain-text.ts";

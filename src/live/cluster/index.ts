@@ -1,4 +1,4 @@
-/** Reads a cluster with typed requests that change nothing. It outlasts closes, expired logins and quotas. @module */
+/** Reads a cluster with typed, read-only requests. It reconnects, renews logins and respects quotas. @module */
 
 export { BrokerClient } from "./broker-client.ts";
 export { type BrokerAccess, ClusterClient } from "./cluster-client.ts";

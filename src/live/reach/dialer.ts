@@ -70,7 +70,7 @@ export class Dialer {
   }
 
   /**
-   * Connects to an address again. A failure is no finding, because the address and the settings have worked.
+   * Connects to an address again. A failure isn't a finding, because the address and the settings have worked.
    * @throws KwireError
    */
   async rejoin(former: Joined, clientId: string, signal: AbortSignal): Promise<Joined> {
@@ -79,9 +79,9 @@ export class Dialer {
       const greeting = await greeter.greet(this.#setup.tls);
       if (!greeting.channel) throw greeting.error;
       const end = await this.#proceed(greeter, greeting, { isWon: false });
-      if (end.kind === "failed" && !signal.aborted) {
+      if (this.#logins && end.kind === "failed" && !signal.aborted) {
         const result = end.obstacles[0]?.kind === "login-refused" ? "the broker refused the login" : "the login failed";
-        if (this.#logins) this.#failedRejoins.add(`A new connection to ${former.endpoint.text}: ${result}.`);
+        this.#failedRejoins.add(`A new connection to ${former.endpoint.text}: ${result}.`);
       }
       if (end.kind !== "joined") throw new KwireError("cannot log in again", { code: "invalid-value" });
       greeter.release(greeting.channel);

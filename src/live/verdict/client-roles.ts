@@ -24,7 +24,7 @@ export class ClientRoles {
     this.#steps.set(step, this.#steps.get(step) || hasPassed);
   }
 
-  /** Runs again and again while a broker is down. */
+  /** Notes that a broker is down. The tap repeats this call until the outage ends. */
   addOutage(): void {
     this.#endsInOutage = true;
   }

@@ -47,8 +47,10 @@ export class TapWatch {
   add(event: TrafficEvent): void {
     this.ledger.add(event);
     this.writes.add(event);
-    if (event.kind === "refused") this.run.consumers.addOutage(event.time / 1e6);
-    if (event.kind === "refused") this.run.roles.addOutage();
+    if (event.kind === "refused") {
+      this.run.consumers.addOutage(event.time / 1e6);
+      this.run.roles.addOutage();
+    }
     if ("exchange" in event) this.run.roles.add(event.kind, event.exchange);
     if (event.kind !== "exchange") return;
     this.run.consumers.addExchange(event.exchange);

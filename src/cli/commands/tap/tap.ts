@@ -92,7 +92,7 @@ export function addTap(program: Command, terminal: Terminal): void {
     .option("--config <file>", "take the brokers and TLS from Java's client.properties or a kcat file")
     .option(
       "--listen <host:port>",
-      "the bootstrap address for clients; port 0 is any free one, and the default with a command",
+      "the bootstrap address for clients; port 0 is any free one. With -- COMMAND, the default port is 0",
       "127.0.0.1:19092",
     )
     .option("--fault <rule>", "inject a fault; can be repeated", collect)

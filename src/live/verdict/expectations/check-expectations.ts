@@ -18,6 +18,7 @@ const REMOVED: Result = ["unknown", "Compaction or retention has removed records
 /** Compares each expectation with the log. */
 export function checkExpectations(evidence: Evidence): TapReport["expectations"] {
   const { log, criteria } = evidence;
+  if (criteria.expectations.length === 0) return [];
   const withLog = log && { ...evidence, log, names: namesIn(evidence) };
   return criteria.expectations.map((one) => {
     const [verdict, detail] = withLog

@@ -40,7 +40,7 @@ export class AskedBrokers {
   /** The brokers in the latest Metadata, by node ID. */
   advertised: ReadonlyMap<number, { host: string; port: number }> = new Map();
   readonly all: BoundedMap<number, AskedBroker> = new BoundedMap(MAX_NODES);
-  /** Without those that got their response on a new connection. */
+  /** A request leaves this list if its retry gets a response on a new connection. */
   unanswered: UnansweredRequest[] = [];
   #metadataCount = 0;
 
