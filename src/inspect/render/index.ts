@@ -1,5 +1,6 @@
 /** Text for people: trees, hex grids, facts, and changes between versions. @module */
 
+export { type AbsentField, listAbsentFields } from "./absent-fields.ts";
 export { guideFacts, limitsText } from "./api-guide.ts";
 export {
   type ByteRow,
