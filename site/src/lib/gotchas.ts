@@ -1,6 +1,6 @@
+import { types } from "kafka-wire/internal/encodings";
 import { allGotchas, type Gotcha } from "kafka-wire/internal/gotchas";
 import { pages } from "./page-model.ts";
-import { types } from "./types.ts";
 
 /** How many a page tells at most; of the others it has the titles. */
 const TOLD = 3;

@@ -1,3 +1,4 @@
+import { types } from "kafka-wire/internal/encodings";
 import { allGotchas } from "kafka-wire/internal/gotchas";
 import type { StructLayout } from "kafka-wire/internal/layout";
 import { kipText } from "kafka-wire/internal/render";
@@ -12,7 +13,6 @@ import { guideGroups, guideList } from "../lib/guides.ts";
 import { kips } from "../lib/kips.ts";
 import { entries as entryPoints } from "../lib/library/entries.ts";
 import { summaryOf } from "../lib/library/export-html.ts";
-import { types } from "../lib/types.ts";
 import { type ManualPage, manual } from "../manual/pages.ts";
 import { findIncident } from "../troubleshoot/incidents.ts";
 import { searchedText } from "../troubleshoot/settings.ts";
@@ -21,14 +21,8 @@ import type { Entry } from "./entry.ts";
 
 const MAX_ABOUT = 90;
 
-/** Other names of types and named values. */
+/** Other names of named values. */
 const ALIASES: Readonly<Record<string, readonly string[]>> = {
-  "tagged-fields": ["tag buffer", "tags", "tag section"],
-  uvarint: ["unsigned varint", "leb128"],
-  varint: ["zigzag", "signed varint"],
-  bool: ["boolean"],
-  uuid: ["guid"],
-  float64: ["double"],
   CompressionType: ["compression", "codec"],
 };
 
@@ -59,13 +53,13 @@ export const searchEntries: readonly Entry[] = [
     }),
   ),
   ...types.map(
-    ({ slug, name, rule }): Entry => ({
+    ({ slug, name, rule, aliases = [] }): Entry => ({
       kind: "Types",
       title: name,
       about: firstSentence(rule),
       fact: "type",
       url: `types/${slug}/`,
-      aliases: ALIASES[slug] ?? [],
+      aliases,
     }),
   ),
   ...valueEntries(),

@@ -4,10 +4,12 @@ import { formatJson } from "../../core/codec/index.ts";
 import { frameSpecimen, type Specimen } from "../../core/protocol/index.ts";
 import { gotchasOf } from "../../inspect/gotchas/index.ts";
 import {
+  type AbsentField,
   apiFacts,
   caption,
   type Fact,
   gridTitle,
+  listAbsentFields,
   messageFacts,
   openingParagraph,
   REGIONS,
@@ -35,22 +37,28 @@ interface ShowOptions extends CatalogFlags, DirectionOptions {
   gotchas?: boolean;
 }
 
+const PARTS = ["tree", "hex", "json", "schema", "bytes", "gotchas"] as const;
+
 const EXAMPLES = `
 The default is the newest version, request and response.
+
+The name can also be RecordBatch, Record, RecordHeader, ControlBatch, MessageSet, or a primitive type.
+kwire show types prints all primitive types.
 
 Examples:
   kwire show Vote 2
   kwire show Vote 2 --request --tree
   kwire show Fetch --response --hex
   kwire show RegisterBrokerRecord 3 --json
+  kwire show RecordBatch
+  kwire show COMPACT_STRING
   kwire show ApiVersions 4 --gotchas
   kwire show ApiVersions 4 --request --bytes | xxd`;
 
 /** Adds `kwire show`. */
 export function addShow(program: Command, terminal: Terminal): void {
   const part = (flags: string, text: string, others: string[]): Option => new Option(flags, text).conflicts(others);
-  const parts = ["tree", "hex", "json", "schema", "bytes", "gotchas"];
-  const others = (own: string): string[] => parts.filter((name) => name !== own);
+  const others = (own: string): string[] => PARTS.filter((name) => name !== own);
   program
     .command("show")
     .description("Print the reference page of an API or message: its versions, its bytes, and what each byte is.")
@@ -76,8 +84,18 @@ async function show(
   version: number | undefined,
   options: ShowOptions,
 ): Promise<void> {
-  const subject = findSubject(await openCatalog(terminal, options), name, options);
-  const { catalog, api } = subject;
+  const catalog = await openCatalog(terminal, options);
+  if (!catalog.findApi(name) && !catalog.findMessage(name)) {
+    const { renderEncoding } = await import("./show-encoding.ts");
+    const page = renderEncoding(
+      name,
+      version,
+      PARTS.find((part) => options[part]),
+    );
+    if (page !== undefined) return typeof page === "string" ? terminal.print(page) : terminal.write(page);
+  }
+  const subject = findSubject(catalog, name, options);
+  const { api } = subject;
   const at = version ?? catalog.newestVersion(messageNames(subject)[0]!);
   const specimens = specimensOf(subject, at);
   if (options.bytes) {
@@ -91,7 +109,7 @@ async function show(
     const legend = [...new Set(leavesOf(specimen).map(({ region }) => region))];
     const names = legend.map((region) => paintRegion(REGIONS[region].name, region)).join(" · ");
     await terminal.print(`\n${style("bold", caption(specimen))}\n\n${gridTitle(specimen.bytes.length)}   ${names}\n\n`);
-    await terminal.print(`${hexOf(specimen)}\n${treeOf(catalog, specimen)}`);
+    await terminal.print(`${hexOf(specimen)}\n${treeOf(catalog, specimen)}${renderAbsentFields(specimen)}`);
   }
   const errors = api ? catalog.errorsOf(api.name, at) : [];
   if (errors.length > 0) await terminal.print(`\n${style("bold", "Errors")}\n\n${errorsText(errors)}`);
@@ -136,6 +154,19 @@ function partOf(catalog: Catalog, specimens: readonly Specimen[], options: ShowO
 
 function treeOf(catalog: Catalog, { root }: Specimen): string {
   return renderTree(root, { catalog, isSample: true });
+}
+
+function renderAbsentFields({ layout, root }: Specimen): string {
+  const rows = renderFieldRows(listAbsentFields(layout, root), "");
+  return rows && `\n${style("bold", "Tagged fields that this sample leaves out")}\n${rows}`;
+}
+
+function renderFieldRows(siblings: readonly AbsentField[], indent: string): string {
+  const rows = siblings.map(({ field, path, facts, fields }, i) => {
+    const row = `${indent}+-- ${indent ? field.name : path} (${facts}) ${field.schema.about.replaceAll("`", "") ?? ""}`;
+    return `${row.trimEnd()}\n${renderFieldRows(fields, indent + (i === siblings.length - 1 ? "    " : "|   "))}`;
+  });
+  return rows.join("");
 }
 
 function leavesOf({ root, direction }: Specimen) {

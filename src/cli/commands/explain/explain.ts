@@ -101,7 +101,7 @@ async function explainCommand(terminal: Terminal, text: readonly string[], optio
   const explanation = isExplained ? input : await explainWhole(terminal, catalog, input, options);
   if (options.json) await terminal.writeJson(jsonOf(explanation));
   else if (options.brief) await terminal.write(`${briefly(explanation.verdicts[0]!)}\n`);
-  else await terminal.print(report(catalog, explanation, options));
+  else await terminal.print(await reportWithPointer(catalog, text.join(" "), explanation, options));
   if (explanation.verdicts.every(({ certainty }) => certainty === "unknown")) terminal.exitCode = 1;
 }
 
@@ -181,6 +181,21 @@ function briefly(verdict: Verdict): string {
   return [`${headOf(verdict)}${fault ? ":" : ""}`, fault, verdict.fix ? `Fix: ${verdict.fix.text}.` : ""]
     .filter(Boolean)
     .join(" ");
+}
+
+/** A question about the protocol gets its reference page, instead of the advice for an unknown error. */
+async function reportWithPointer(
+  catalog: Catalog,
+  question: string,
+  explanation: Explanation,
+  options: ExplainOptions,
+): Promise<string> {
+  const text = report(catalog, explanation, options);
+  const { certainty, lead } = explanation.verdicts[0]!;
+  if (certainty !== "unknown") return text;
+  const pointer = (await import("./reference-pointer.ts")).pointToReference(catalog, question);
+  if (pointer === undefined) return text;
+  return lead?.kind === "nothing" ? pointer : `${pointer}\n${text}`;
 }
 
 function report(

@@ -1,13 +1,15 @@
-import { encode, encodeValue, formatJson } from "kafka-wire/internal/codec";
-import { type MessageLayout, resolveLayout, type TypeLayout, type Value } from "kafka-wire/internal/layout";
-import { loadSchema } from "kafka-wire/internal/schema";
-import { formatUuidHex, parseUuid, spacedHex, Writer } from "kafka-wire/internal/wire";
+import { encode, encodeValue, formatJson } from "../../core/codec/index.ts";
+import { type MessageLayout, resolveLayout, type TypeLayout, type Value } from "../../core/layout/index.ts";
+import { loadSchema } from "../../core/schema/index.ts";
+import { formatUuidHex, parseUuid, spacedHex, Writer } from "../../core/wire/index.ts";
 
 /** A primitive type's page: its rule, and values with the bytes that kwire writes for them. */
 export interface TypePage {
   slug: string;
   /** The protocol guide's name. */
   name: string;
+  /** Other names that people search for. */
+  aliases?: readonly string[];
   rule: string;
   examples: TypeExample[];
 }
@@ -67,6 +69,7 @@ export const types: readonly TypePage[] = [
   {
     slug: "bool",
     name: "BOOLEAN",
+    aliases: ["boolean"],
     rule: "One byte. 0 is false. Kafka writes true as 1, and reads every other byte as true.",
     examples: examplesOf({ kind: "bool" }, [false, true]),
   },
@@ -109,12 +112,14 @@ export const types: readonly TypePage[] = [
   {
     slug: "uuid",
     name: "UUID",
+    aliases: ["guid"],
     rule: "Sixteen bytes. Kafka prints it as base64url without padding. All zeros mean no ID.",
     examples: examplesOf({ kind: "uuid" }, ["AAAAAAAAAAAAAAAAAAAAAA", "ASNFZ4mrze8BI0VniavN7w"]),
   },
   {
     slug: "float64",
     name: "FLOAT64",
+    aliases: ["double"],
     rule: "Eight bytes: an IEEE 754 double, big-endian.",
     examples: examplesOf({ kind: "float64" }, [0, 1.5, -1]),
   },
@@ -205,18 +210,21 @@ export const types: readonly TypePage[] = [
   {
     slug: "tagged-fields",
     name: "TAGGED_FIELDS",
+    aliases: ["tagged field", "tag buffer", "tags", "tag section"],
     rule: "A struct of a flexible version ends with the number of tagged fields, as a uvarint. Each field has a uvarint tag, a uvarint size, and that many bytes. Tags are in ascending order. A field with its default value is left out.",
     examples: taggedExamples({ type: "int32" }, [0, 7]),
   },
   {
     slug: "uvarint",
     name: "UNSIGNED_VARINT",
+    aliases: ["unsigned varint", "leb128"],
     rule: "Seven bits per byte, the least significant first. If the high bit is set, another byte follows. At most five bytes.",
     examples: written([0, 1, 127, 128, 300, 16384, 2147483647], (writer, value) => writer.unsignedVarint(value)),
   },
   {
     slug: "varint",
     name: "VARINT",
+    aliases: ["zigzag", "signed varint"],
     rule: "An int32 in zigzag order (0, -1, 1, -2, …), written as an unsigned varint. Records use it.",
     examples: written([0, -1, 1, -2, 63, 64, 2147483647], (writer, value) => writer.varint(value)),
   },

@@ -1,0 +1,32 @@
+import type { Catalog } from "../../../core/catalog/index.ts";
+import { findRecordPage, findTypePage } from "../../../inspect/encodings/index.ts";
+import { style } from "../../io/style.ts";
+import { prose } from "../../io/wrap.ts";
+
+const QUESTION_WORDS =
+  /\b(?:how|what|which|is|are|do|does|can|i|you|to|an?|the|of|in|on|kafka|wire|protocol|api)(?:'s)?\b|[?.]/gi;
+const ENCODING_WORDS =
+  /\b(?:(?:encod|decod|seriali[sz]|pars|structur)(?:e|ed|ing)|read|write|written|format|layout|schema|type|works?|looks? like)\b/gi;
+
+/** Points to the page of `kwire show` that a question is about. Returns undefined if the text says anything more. */
+export function pointToReference(catalog: Catalog, question: string): string | undefined {
+  const page = findPage(catalog, question.replace(QUESTION_WORDS, "").replace(ENCODING_WORDS, "").replace(/\s/g, ""));
+  if (!page) return undefined;
+  const about = page.about ? `  ${prose(page.about)}\n` : "";
+  return `${style("bold", page.name)}\n${about}\n${style("bold", "See its bytes")}\n  kwire show ${page.argument ?? page.name}\n`;
+}
+
+function findPage(
+  catalog: Catalog,
+  name: string,
+): { name: string; about?: string | undefined; argument?: string } | undefined {
+  // A number could be an error code or a size as well as an API key.
+  const api = /^\d+$/.test(name) ? undefined : catalog.findApi(name);
+  if (api) return { name: api.name, about: api.request.about };
+  const type = findTypePage(name);
+  return (
+    catalog.findMessage(name) ??
+    findRecordPage(name) ??
+    (type && { name: type.name, about: type.rule, argument: type.slug })
+  );
+}

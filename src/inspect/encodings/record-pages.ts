@@ -1,0 +1,95 @@
+import type { Catalog } from "../../core/catalog/index.ts";
+import { encodeMessage, traceRecords } from "../../core/protocol/index.ts";
+import { encodeBatch, encodeMessageSet } from "../../core/records/index.ts";
+import { type Node, walk } from "../../core/trace/index.ts";
+import { encodeUtf8 } from "../../core/wire/index.ts";
+
+/** A structure in a records field or a log. The tree of its sample describes its fields. */
+export interface RecordPage {
+  name: string;
+  aliases: readonly string[];
+  about: string;
+  /** Its versions, in ascending order. */
+  magics: readonly number[];
+  /** The name of its node in a tree. */
+  nodeName: string;
+  /** Encodes a batch that contains it. */
+  encode(magic: number, catalog: Catalog): Uint8Array;
+}
+
+const SAMPLE = { key: encodeUtf8("k1"), value: encodeUtf8("hello"), timestamp: 1_767_225_600_000n };
+
+/** The record structures, from the outside in. */
+export const RECORD_PAGES: readonly RecordPage[] = [
+  {
+    name: "RecordBatch",
+    aliases: ["batch"],
+    about:
+      "Producers send records in batches, and brokers store them in the same format. Compression covers everything after `records_count`.",
+    magics: [2],
+    nodeName: "RecordBatch",
+    encode: encodeSampleBatch,
+  },
+  {
+    name: "Record",
+    aliases: [],
+    about: "One record of a RecordBatch. Its lengths are zigzag varints, and -1 means a null key or value.",
+    magics: [2],
+    nodeName: "Record",
+    encode: encodeSampleBatch,
+  },
+  {
+    name: "RecordHeader",
+    aliases: [],
+    about: "One header of a Record. Its lengths are zigzag varints. The value can be null, but the key can't.",
+    magics: [2],
+    nodeName: "Header",
+    encode: encodeSampleBatch,
+  },
+  {
+    name: "ControlBatch",
+    aliases: ["control record", "transaction marker"],
+    about:
+      "A RecordBatch with the control bit. This one commits a transaction. Don't pass its record to the application.",
+    magics: [2],
+    nodeName: "RecordBatch",
+    encode: (_, catalog) => encodeCommitMarker(catalog),
+  },
+  {
+    name: "MessageSet",
+    aliases: ["legacy record"],
+    about:
+      "The record format before Kafka 0.11: messages one after the other, without a count. Magic 0 has no timestamp.",
+    magics: [0, 1],
+    nodeName: "Message",
+    encode: (magic) => encodeMessageSet({ magic: magic as 0 | 1, records: [SAMPLE] }),
+  },
+];
+
+/** Returns the bytes and the tree of a structure's sample. Positions count from the start of the structure. */
+export function traceRecordPage(catalog: Catalog, page: RecordPage, magic: number): { bytes: Uint8Array; root: Node } {
+  const batch = page.encode(magic, catalog);
+  const matches: Node[] = [];
+  walk(traceRecords(catalog, batch).root, (node) => {
+    if ("name" in node.of && node.of.name === page.nodeName) matches.push(node);
+  });
+  const root = matches[0]!;
+  const { start, end } = root;
+  root.index = -1;
+  walk(root, (node) => {
+    node.start -= start;
+    node.end -= start;
+  });
+  return { bytes: batch.subarray(start, end), root };
+}
+
+function encodeSampleBatch(): Uint8Array {
+  return encodeBatch({ records: [{ ...SAMPLE, headers: [{ key: "source", value: encodeUtf8("web") }] }] });
+}
+
+function encodeCommitMarker(catalog: Catalog): Uint8Array {
+  const key = encodeMessage(catalog.layout("ControlRecordTypeSchema", 0), { type: 1 }, { stored: true });
+  const value = encodeMessage(catalog.layout("EndTxnMarker", 0), { coordinatorEpoch: 0 }, { stored: true });
+  const producer = { producerId: 4001n, producerEpoch: 0 };
+  return encodeBatch({ ...producer, control: true, transactional: true, records: [{ ...SAMPLE, key, value }] });
+}
