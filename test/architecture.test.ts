@@ -118,6 +118,7 @@ const LAYERS: Record<string, readonly string[]> = {
     "diagnosis",
   ],
   render: ["wire", "trace", "schema", "layout", "codec", "records", "catalog", "protocol"],
+  values: ["trace", "records", "payload", "catalog", "edit", "render"],
   encodings: ["wire", "trace", "schema", "layout", "codec", "records", "catalog", "protocol"],
   gotchas: ["wire", "layout", "codec", "records", "catalog", "protocol", "render"],
 };

@@ -467,7 +467,10 @@ test("a file that cannot be read is named in the same words by every command, wi
   const missing = join(directory, "missing");
   for (const args of commands(missing))
     expect(await kwire(args)).toEqual({ stdout: "", stderr: `${missing}: no such file\n`, code: 1 });
-  for (const args of [...commands(directory), ["diff", "--bytes", directory, directory]])
+  for (const args of [
+    ...commands(directory).filter(([name]) => name !== "schema"),
+    ["diff", "--bytes", directory, directory],
+  ])
     expect(await kwire(args)).toEqual({ stdout: "", stderr: `${directory}: it is a directory\n`, code: 1 });
   const broken = join(directory, "broken.json");
   writeFileSync(broken, "{");

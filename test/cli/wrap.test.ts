@@ -42,3 +42,9 @@ test.each([
 ])("a line continues under its last part (%#)", (line, expected) => {
   expect(wrap(line, 40)).toBe(expected);
 });
+
+test("in 80 columns, list keeps each API on one line", async () => {
+  const narrow = (await kwire(["list"], "", { isTTY: true, columns: 80 })).stdout;
+  expect(narrow).not.toMatch(/.{81}/);
+  expect(narrow.replace(/ +/g, " ")).toBe((await kwire(["list"])).stdout.replace(/ +/g, " "));
+});

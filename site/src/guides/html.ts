@@ -1,9 +1,8 @@
 import { shareFragment } from "kafka-wire/internal/edit";
-import { REGIONS, type Region, type RegionLeaf } from "kafka-wire/internal/render";
+import { REGIONS, type Region, type RegionLeaf, readingOf } from "kafka-wire/internal/render";
 import { escapeHtml } from "../lib/html.ts";
 import { byteLayoutHtml, regionsIn } from "../message/byte-layout.ts";
 import { glossHtml } from "../message/gloss.ts";
-import { readingOf } from "../message/reading.ts";
 import { textWidth } from "../message/text-width.ts";
 import { blockHtml } from "./block-html.ts";
 import { chipHtml } from "./chip-html.ts";

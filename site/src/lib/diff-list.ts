@@ -4,11 +4,11 @@ import {
   foldRows,
   type MessageDiff,
   type Region,
+  readingOf,
   valuePaths,
 } from "kafka-wire/internal/render";
 import type { Node } from "kafka-wire/internal/trace";
 import { digitsHtml } from "../message/digits.ts";
-import { readingOf } from "../message/reading.ts";
 import { tracedBytes } from "../message/traced.ts";
 import { ARROW, escapeHtml } from "./html.ts";
 

@@ -1,9 +1,15 @@
-import { formatOffset, offsetDigits, type Region, type RegionLeaf } from "kafka-wire/internal/render";
+import {
+  type FieldReading,
+  formatOffset,
+  offsetDigits,
+  type Region,
+  type RegionLeaf,
+  readingOf,
+} from "kafka-wire/internal/render";
 import type { Node } from "kafka-wire/internal/trace";
 import { escapeHtml } from "../lib/html.ts";
 import { digitsHtml } from "./digits.ts";
 import { type Hanging, INSET, NARROW, placeReadings, type ReadingPlace, WIDE } from "./place-readings.ts";
-import { type Reading, readingOf } from "./reading.ts";
 import { readingWidth } from "./text-width.ts";
 import { leafAfter, type Traced } from "./traced.ts";
 
@@ -39,7 +45,7 @@ export interface Run {
   leaf: RegionLeaf;
   start: number;
   end: number;
-  reading: Reading | undefined;
+  reading: FieldReading | undefined;
 }
 
 /** A message's bytes as HTML: sixteen a row in two halves, each field's name and value under its bytes. */
@@ -116,7 +122,7 @@ function markClasses(node: Node, end: number, { selected, wrong, changed }: Layo
 }
 
 /** A place has a line and a side for wide rows, and others for a phone. */
-function readingHtml([name, value]: Reading, wide?: ReadingPlace, narrow?: ReadingPlace): string {
+function readingHtml([name, value]: FieldReading, wide?: ReadingPlace, narrow?: ReadingPlace): string {
   const classes = ["r"];
   if (wide && wide.line > 1) classes.push(`l${wide.line}`);
   if (wide?.isRight) classes.push("rt");
@@ -170,7 +176,7 @@ function halfRuns(leaf: RegionLeaf, from: number, to: number): Run[] {
 }
 
 /** The first run that is wide enough, or the widest one. */
-function runFor(reading: Reading, runs: readonly Run[]): Run {
+function runFor(reading: FieldReading, runs: readonly Run[]): Run {
   const needed = readingWidth(reading) + 2 * INSET;
   return runs.find((run) => width(run) >= needed) ?? runs.reduce((a, b) => (width(b) > width(a) ? b : a));
 }
@@ -185,7 +191,7 @@ function roomFor(size: number): number {
   return size < 16 ? 232 : 270;
 }
 
-function shortened([name, value]: Reading, room: number): Reading {
+function shortened([name, value]: FieldReading, room: number): FieldReading {
   let short = value.length > 60 ? `${value.slice(0, 60)}…` : value;
   while (readingWidth([name, short]) > room && short.length > 6) short = `${short.slice(0, -2)}…`;
   return [name, short];

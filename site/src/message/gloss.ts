@@ -1,13 +1,13 @@
 import type { RegionLeaf } from "kafka-wire/internal/render";
+import { type FieldReading, readingOf } from "kafka-wire/internal/render";
 import { escapeHtml } from "../lib/html.ts";
 import { digitsHtml } from "./digits.ts";
-import { type Reading, readingOf } from "./reading.ts";
 import type { Traced } from "./traced.ts";
 
 /** A field of a gloss, with what to say about it instead of its own name and value. */
 export interface Glossed {
   leaf: RegionLeaf;
-  reading?: Reading | undefined;
+  reading?: FieldReading | undefined;
   /** A sentence that shows while the field is selected, as HTML. */
   say?: string | undefined;
 }

@@ -1,8 +1,15 @@
 import type { Catalog } from "kafka-wire/internal/catalog";
-import { formatOffset, offsetDigits, type Region, regionInside, regionOf, wordsOf } from "kafka-wire/internal/render";
-import { kindOf, type Node } from "kafka-wire/internal/trace";
+import {
+  formatOffset,
+  offsetDigits,
+  type Region,
+  regionInside,
+  regionOf,
+  summaryOf,
+  wordsOf,
+} from "kafka-wire/internal/render";
+import type { Node } from "kafka-wire/internal/trace";
 import { escapeHtml, prose } from "../lib/html.ts";
-import { type Reading, readingOf } from "./reading.ts";
 import { rowHtml } from "./tree.ts";
 
 /** What a tree shows that a script opens, closes and edits. */
@@ -34,9 +41,6 @@ export const INNER = "~";
 const GROUP = 100;
 /** All rows of a smaller message are open. */
 const FEW = 24;
-const MAX_SUMMARY = 3;
-/** Values that most elements have. */
-const DULL: ReadonlySet<string> = new Set(["0", "-1", "null", '""', "×0", "false", ""]);
 
 interface Around {
   level: number;
@@ -131,25 +135,6 @@ function rowOf(
   const state = `${isOpen === undefined ? "" : ` aria-expanded="${isOpen}"`} aria-selected="${isSelected}"`;
   const names = [...classes, ...(isSelected ? ["lit"] : [])].join(" ");
   return `<div class="${names}" role="treeitem" aria-level="${level}"${state} tabindex="${isSelected ? 0 : -1}" data-k="${key}">${html}</div>`;
-}
-
-/** What a closed row has in it, in a few words: `NodeId 1, Host "kafka-1", Port 9092`. */
-export function summaryOf(node: Node): string {
-  if (kindOf(node) === "array") return "";
-  const told = node.children.flatMap((child): Reading[] => {
-    const kind = kindOf(child);
-    const length = kind === "array" ? child.children.find((part) => kindOf(part) === "length") : undefined;
-    if (length) return [readingOf(length, child)];
-    const isDerived = "derived" in child.of && child.of.derived;
-    return child.children.length > 0 || isDerived || kind === "tagged-fields" ? [] : [readingOf(child, node)];
-  });
-  const telling = told.length > MAX_SUMMARY ? told.filter(([, value]) => !DULL.has(value)) : told;
-  // Text says more than numbers.
-  const texts = telling.filter(([, value]) => /[a-z]/i.test(value));
-  return (texts.length > 1 ? texts : telling)
-    .slice(0, MAX_SUMMARY)
-    .map((reading) => reading.join(" "))
-    .join(", ");
 }
 
 /** Counts the nodes of a trace, but no further than to a limit. */

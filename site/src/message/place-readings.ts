@@ -1,11 +1,11 @@
-import type { Reading } from "./reading.ts";
+import type { FieldReading } from "kafka-wire/internal/render";
 import { readingWidth } from "./text-width.ts";
 
 /** A reading under the bytes of a row: where its own bytes are, and what it says. */
 export interface Hanging {
   start: number;
   end: number;
-  reading: Reading;
+  reading: FieldReading;
 }
 
 /** Where a reading is: on which line below the bytes, and whether it ends at its bytes' right edge. */

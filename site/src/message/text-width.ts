@@ -1,4 +1,4 @@
-import type { Reading } from "./reading.ts";
+import type { FieldReading } from "kafka-wire/internal/render";
 import widths from "./text-widths.json" with { type: "json" };
 
 type Widths = Readonly<Record<string, number>>;
@@ -16,6 +16,6 @@ export function textWidth(text: string, weight: 400 | 600): number {
 }
 
 /** The width of a name and its value. */
-export function readingWidth([name, value]: Reading): number {
+export function readingWidth([name, value]: FieldReading): number {
   return textWidth(`${name} `, 400) + textWidth(value, 600);
 }

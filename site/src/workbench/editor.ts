@@ -20,9 +20,8 @@ import {
 import { KwireError, WireError } from "kafka-wire/internal/error";
 import type { Fix } from "kafka-wire/internal/recognize";
 import { BATCH, MESSAGE } from "kafka-wire/internal/records";
-import { counted, findingText, nameOf } from "kafka-wire/internal/render";
+import { counted, findingText, nameOf, readingOf } from "kafka-wire/internal/render";
 import { isFault, type Node, nodesAt } from "kafka-wire/internal/trace";
-import { readingOf } from "../message/reading.ts";
 import type { ByteRange } from "../scripts/fields.ts";
 import { BytesPane } from "./bytes-pane.ts";
 import { button, make } from "./dom.ts";

@@ -1,5 +1,5 @@
+import { bytesCount } from "kafka-wire/internal/render";
 import { spacedHex } from "kafka-wire/internal/wire";
-import { bytesCount } from "../message/reading.ts";
 import type { Recognized } from "./recognition.ts";
 
 /** Larger files are cut here, which keeps the page fast. */

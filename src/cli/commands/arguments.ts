@@ -15,36 +15,46 @@ import type { Terminal } from "../io/terminal.ts";
 /** The options that choose the message schemas of a command. */
 export interface CatalogFlags {
   schemas?: string;
+  addSchemas?: string;
   release?: string;
 }
 
 /** `--schemas PATH`. */
 export const SCHEMAS_OPTION: Option = new Option(
   "--schemas <path>",
-  "use the message schemas in a directory, Kafka checkout or jar",
+  "use only the message schemas in a directory, Kafka checkout or jar",
 ).conflicts("release");
+
+/** `--add-schemas PATH`. */
+export const ADD_SCHEMAS_OPTION: Option = new Option(
+  "--add-schemas <path>",
+  "add a fork's message schemas to the built-in ones",
+).conflicts(["schemas", "release"]);
 
 /** `--release RELEASE`. */
 export const RELEASE_OPTION: Option = new Option("--release <release>", "use the messages of a Kafka release: 2.8");
 
 /**
- * Opens the catalogue: kwire's own, that of a release, or the one at `--schemas PATH`. Its warnings go to standard
+ * Opens the catalogue: kwire's own, that of a release, or one with the schemas at a path. Its warnings go to standard
  * error.
  */
 export async function openCatalog(terminal: Terminal, options: CatalogFlags): Promise<Catalog> {
   if (options.release !== undefined) return releaseCatalog(options.release);
-  if (options.schemas === undefined) return defaultCatalog();
-  const { readCatalog } = await import("../io/schemas-path.ts");
+  const path = options.schemas ?? options.addSchemas;
+  if (path === undefined) return defaultCatalog();
+  const { readCatalog, readExtendedCatalog } = await import("../io/schemas-path.ts");
   try {
-    const { catalog, warnings } = readCatalog(options.schemas);
+    const { catalog, warnings } = options.schemas === undefined ? readExtendedCatalog(path) : readCatalog(path);
+    if (options.schemas !== undefined)
+      terminal.unknownMessageHint = "--schemas replaces the built-in schemas. To keep them, use --add-schemas.";
     for (const warning of warnings) terminal.note(warning);
     return catalog;
   } catch (error) {
-    if (!hasPayloadSchemas(options.schemas)) throw error;
+    if (!hasPayloadSchemas(path)) throw error;
     const hint = "for the schemas of keys and values, use --registry FOLDER or --value-schema FILE";
     throw new KwireError("expected the schemas of Kafka's messages, got Avro or Protobuf", {
       code: "schema",
-      location: options.schemas,
+      location: path,
       hint,
     });
   }

@@ -2,7 +2,7 @@ import type { Command } from "commander";
 import type { Catalog } from "../../core/catalog/index.ts";
 import { catalogObject } from "../../inspect/render/index.ts";
 import type { Terminal } from "../io/terminal.ts";
-import { type CatalogFlags, openCatalog, RELEASE_OPTION, SCHEMAS_OPTION } from "./arguments.ts";
+import { ADD_SCHEMAS_OPTION, type CatalogFlags, openCatalog, RELEASE_OPTION, SCHEMAS_OPTION } from "./arguments.ts";
 
 interface CatalogCommandOptions extends CatalogFlags {
   json?: boolean;
@@ -28,6 +28,7 @@ export function addCatalog(program: Command, terminal: Terminal): void {
     .description("Summarize the catalogue, or print all of it as JSON.")
     .option("--json", "print the whole catalogue as JSON")
     .addOption(SCHEMAS_OPTION)
+    .addOption(ADD_SCHEMAS_OPTION)
     .addOption(RELEASE_OPTION)
     .addHelpText("after", EXAMPLES)
     .action(async (options: CatalogCommandOptions) => {

@@ -19,6 +19,7 @@ import { parseDocuments } from "../io/json-documents.ts";
 import { answerLines } from "../io/lines.ts";
 import type { Terminal } from "../io/terminal.ts";
 import {
+  ADD_SCHEMAS_OPTION,
   type CatalogFlags,
   collect,
   findNamedMessage,
@@ -92,6 +93,7 @@ export function addEncode(program: Command, terminal: Terminal): void {
     )
     .addOption(new Option("--stored", "deprecated: it is the default").conflicts("body").hideHelp())
     .addOption(SCHEMAS_OPTION)
+    .addOption(ADD_SCHEMAS_OPTION)
     .addOption(RELEASE_OPTION)
     .addHelpText("after", EXAMPLES)
     .action((name, version, file, options) => encodeCommand(terminal, [name, version, file], options));

@@ -12,7 +12,14 @@ import {
 } from "../../generate/index.ts";
 import { counted } from "../../inspect/render/index.ts";
 import type { Terminal } from "../io/terminal.ts";
-import { type CatalogFlags, openCatalog, RELEASE_OPTION, SCHEMAS_OPTION, usage } from "./arguments.ts";
+import {
+  ADD_SCHEMAS_OPTION,
+  type CatalogFlags,
+  openCatalog,
+  RELEASE_OPTION,
+  SCHEMAS_OPTION,
+  usage,
+} from "./arguments.ts";
 
 interface GenerateOptions extends CatalogFlags {
   out: string;
@@ -67,6 +74,7 @@ export function addGenerate(program: Command, terminal: Terminal): void {
     )
     .option("--check", "write nothing; list the files that are out of date")
     .addOption(SCHEMAS_OPTION)
+    .addOption(ADD_SCHEMAS_OPTION)
     .addOption(RELEASE_OPTION)
     .addHelpText("after", EXAMPLES)
     .action((options) => generateFiles(terminal, options));

@@ -4,7 +4,7 @@ import type { MessageSchema } from "../../core/schema/index.ts";
 import { currentVersions, renameOfApi } from "../../inspect/render/index.ts";
 import { table } from "../io/table.ts";
 import type { Terminal } from "../io/terminal.ts";
-import { type CatalogFlags, openCatalog, RELEASE_OPTION, SCHEMAS_OPTION } from "./arguments.ts";
+import { ADD_SCHEMAS_OPTION, type CatalogFlags, openCatalog, RELEASE_OPTION, SCHEMAS_OPTION } from "./arguments.ts";
 
 interface ListOptions extends CatalogFlags {
   listener?: string;
@@ -27,6 +27,7 @@ export function addList(program: Command, terminal: Terminal): void {
     .option("--removed", "include removed versions and old names, with the release that ended them")
     .option("--json", "print JSON")
     .addOption(SCHEMAS_OPTION)
+    .addOption(ADD_SCHEMAS_OPTION)
     .addOption(RELEASE_OPTION)
     .addHelpText(
       "after",
@@ -37,7 +38,7 @@ export function addList(program: Command, terminal: Terminal): void {
       const rows = options.messages
         ? messageRows(catalog, options.removed)
         : apiRows(catalog, options.listener, options.removed);
-      await (options.json ? terminal.writeJson(rows) : terminal.print(table(rows)));
+      await (options.json ? terminal.writeJson(rows) : terminal.print(table(rows, terminal.columns)));
     });
 }
 

@@ -23,7 +23,14 @@ import { paintRegion, style } from "../io/style.ts";
 import { widest } from "../io/table.ts";
 import type { Terminal } from "../io/terminal.ts";
 import { prose } from "../io/wrap.ts";
-import { type CatalogFlags, openCatalog, parseVersion, RELEASE_OPTION, SCHEMAS_OPTION } from "./arguments.ts";
+import {
+  ADD_SCHEMAS_OPTION,
+  type CatalogFlags,
+  openCatalog,
+  parseVersion,
+  RELEASE_OPTION,
+  SCHEMAS_OPTION,
+} from "./arguments.ts";
 import { gotchaText } from "./gotchas.ts";
 import { errorsText, guideText } from "./guide.ts";
 import { type DirectionOptions, findSubject, messageNames, type NamedSubject, specimensOf } from "./subject.ts";
@@ -73,6 +80,7 @@ export function addShow(program: Command, terminal: Terminal): void {
     .addOption(part("--bytes", "only the bytes, raw", others("bytes")))
     .addOption(part("--gotchas", "only the common mistakes", others("gotchas")))
     .addOption(SCHEMAS_OPTION)
+    .addOption(ADD_SCHEMAS_OPTION)
     .addOption(RELEASE_OPTION)
     .addHelpText("after", EXAMPLES)
     .action((name, version, options) => show(terminal, name, version, options));
@@ -125,7 +133,7 @@ function openingOf(subject: NamedSubject, specimens: readonly Specimen[], versio
   const opening = [
     style("bold", subject.name),
     api && renameText(catalog, api),
-    prose(about),
+    about && prose(about),
     guide ? guideText(guide).trimEnd() : "",
     prose(openingParagraph(flexible, version, api !== undefined)),
     facts.map(({ label, value }) => `${label.padEnd(width)}  ${value}`).join("\n"),

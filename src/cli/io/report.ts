@@ -18,6 +18,7 @@ export function report(terminal: Terminal, error: unknown, part?: string): void 
   else if (error instanceof KwireError) {
     terminal.note(part === undefined ? error.message : `${part}, ${error.message}`);
     if (error.hint) terminal.note(`  ${error.hint}`);
+    if (error.code === "unknown-message") terminal.hintAtUnknownMessage();
     terminal.exitCode = error.code === "usage" ? USAGE : BAD_INPUT;
   } else {
     terminal.note("kwire failed. This is a bug in kwire:");

@@ -2,7 +2,7 @@
 
 import { readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { Catalog, defaultCatalog } from "../../core/catalog/index.ts";
+import { Catalog, defaultCatalog, extendCatalog } from "../../core/catalog/index.ts";
 import { formatSchemaProblem, KwireError, SchemaError, type SchemaProblem } from "../../core/error/index.ts";
 import { type MessageSchema, parseSchema } from "../../core/schema/index.ts";
 import { readBounded } from "./read-bounded.ts";
@@ -35,12 +35,10 @@ const MAX_VISITED = 200_000;
  * no schema or the path can't be read, `limit` if there are far more files than in Kafka
  */
 export function readSchemas(path: string): { schemas: MessageSchema[]; warnings: string[] } {
-  const files = readFiles(path);
-  if (files.length === 0) throw noSchemas(path);
   const schemas: MessageSchema[] = [];
   const problems: SchemaProblem[] = [];
   const fileByName = new Map<string, string>();
-  for (const { name: file, text } of files) {
+  for (const { name: file, text } of readSchemaFiles(path)) {
     const parsed = parseSchema(text, file, { mode: "load" });
     for (const problem of parsed.problems) problems.push(problem);
     if (!parsed.schema) continue;
@@ -69,6 +67,28 @@ export function readCatalog(path: string): { catalog: Catalog; warnings: string[
   const missing = HEADERS.filter((name) => !schemas.some((schema) => schema.name === name));
   const headers = missing.map((name) => shipped.message(name));
   return { catalog: new Catalog([...schemas, ...headers], { facts: { errors: () => shipped.errors } }), warnings };
+}
+
+/**
+ * Returns the shipped catalogue with the message schemas at a path.
+ * @throws as {@link readSchemas}
+ */
+export function readExtendedCatalog(path: string): { catalog: Catalog; warnings: string[] } {
+  const { schemas, warnings } = readSchemas(path);
+  const catalog = extendCatalog(schemas);
+  for (const schema of schemas)
+    if ((schema.type === "request" || schema.type === "response") && !catalog.apiOf(schema))
+      warnings.push(
+        `${path}: expected one request and one response with API key ${schema.apiKey}, like ${schema.name}`,
+      );
+  return { catalog, warnings };
+}
+
+/** Reads the files that {@link readSchemas} parses. */
+export function readSchemaFiles(path: string): SchemaFile[] {
+  const files = readFiles(path);
+  if (files.length === 0) throw noSchemas(path);
+  return files;
 }
 
 function nameTaken(file: string, name: string, other: string): SchemaProblem {

@@ -25,6 +25,8 @@ export interface Streams {
 export class Terminal {
   /** The exit code of the run. */
   exitCode = 0;
+  /** Why a message may be unknown in this run. */
+  unknownMessageHint: string | undefined;
   #percent = 0;
   #hasRows = false;
   readonly #streams: Streams;
@@ -111,6 +113,12 @@ export class Terminal {
   /** Writes a warning to standard error. */
   warn(text: string): void {
     this.note(`${style("yellow", "warning")}: ${text}`);
+  }
+
+  /** Says once why a message may be unknown, if there is such a reason. */
+  hintAtUnknownMessage(): void {
+    if (this.unknownMessageHint) this.note(this.unknownMessageHint);
+    this.unknownMessageHint = undefined;
   }
 
   #printable(text: string, output: OutputStream): string {

@@ -1,5 +1,6 @@
 import { KwireError } from "../error/index.ts";
-import type { Catalog } from "./catalog.ts";
+import type { MessageSchema } from "../schema/index.ts";
+import { Catalog } from "./catalog.ts";
 import { catalogFacts } from "./catalog-facts.ts";
 import { catalogWords } from "./catalog-words.ts";
 import type { ErrorCodeFact } from "./error-code-fact.ts";
@@ -53,6 +54,31 @@ export function releaseCatalog(name: string): Catalog {
     throw new KwireError(`no schemas for Kafka ${release}`, { code: "unknown-release", hint });
   }
   return catalogAt(history, release, { release, facts });
+}
+
+/**
+ * Returns the shipped catalogue with more schemas. Each replaces the message with its name. An API with a new name
+ * replaces the API with its key.
+ */
+export function extendCatalog(schemas: readonly MessageSchema[]): Catalog {
+  const { newest, history, facts } = openWithFacts();
+  const isOfApi = ({ type }: MessageSchema): boolean => type === "request" || type === "response";
+  const names = new Set(schemas.map(({ name }) => name));
+  const takesKey = (schema: MessageSchema): boolean =>
+    isOfApi(schema) && newest.messages.get(schema.name)?.apiKey !== schema.apiKey;
+  const takenKeys = new Set(schemas.filter(takesKey).map(({ apiKey }) => apiKey));
+  const kept = [...newest.messages.values()].filter(
+    (schema) => !names.has(schema.name) && !(isOfApi(schema) && takenKeys.has(schema.apiKey)),
+  );
+  return new Catalog([...kept, ...schemas], {
+    release: newest.release,
+    history,
+    facts: {
+      ...facts,
+      artifactOf: (name) => (newest.findMessage(name) ? facts.artifactOf!(name) : undefined),
+      schemaUrl: (name, release) => (names.has(name) ? undefined : facts.schemaUrl!(name, release)),
+    },
+  });
 }
 
 function unpackFacts({ releases, factsAt }: PackedCatalog): ShippedFacts {

@@ -4,7 +4,7 @@ export type { ApiError, ApiGuide, PackedApiError, ReleaseRange } from "./api-gui
 export { API_KEYS } from "./api-keys.ts";
 export { type Api, Catalog, type CatalogFacts, type Direction, formatVersions, headerVersionOf } from "./catalog.ts";
 export { closestNames } from "./closest-names.ts";
-export { defaultCatalog, provideWords, releaseCatalog } from "./default-catalog.ts";
+export { defaultCatalog, extendCatalog, provideWords, releaseCatalog } from "./default-catalog.ts";
 export type { ErrorCodeFact } from "./error-code-fact.ts";
 export { requestHeaderVersion, responseHeaderVersion } from "./header-version.ts";
 export type { Kip } from "./links.ts";

@@ -1,4 +1,4 @@
-import { type Api, defaultCatalog } from "../../core/catalog/index.ts";
+import { type Api, type Catalog, defaultCatalog } from "../../core/catalog/index.ts";
 import { KwireError } from "../../core/error/index.ts";
 import { type Message, requests, responses } from "../../core/messages/index.ts";
 import type { Channel } from "./channel.ts";
@@ -40,9 +40,9 @@ export async function askVersions(
 }
 
 /** Returns the versions of an API that kwire and a broker have, from the lowest to the highest. */
-export function commonVersions(api: Api, { apiKeys }: ApiVersionsBody): number[] {
+export function commonVersions(api: Api, { apiKeys }: ApiVersionsBody, catalog: Catalog = defaultCatalog()): number[] {
   const range = apiKeys.find(({ apiKey }) => apiKey === api.apiKey);
-  const known = defaultCatalog().versions(api.request.name);
+  const known = catalog.versions(api.request.name);
   return range ? known.filter((version) => version >= range.minVersion && version <= range.maxVersion) : [];
 }
 

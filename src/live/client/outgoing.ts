@@ -1,4 +1,4 @@
-import { defaultCatalog } from "../../core/catalog/index.ts";
+import { type Catalog, defaultCatalog } from "../../core/catalog/index.ts";
 import { KwireError } from "../../core/error/index.ts";
 import { errorCodes } from "../../core/messages/index.ts";
 import { type DecodedFrame, decodeFrame, decodeRequest } from "../../core/protocol/index.ts";
@@ -21,10 +21,10 @@ export interface Outgoing {
 }
 
 /** Reads the bytes of one request, which may be broken. */
-export function outgoingOf(bytes: Uint8Array): Outgoing {
+export function outgoingOf(bytes: Uint8Array, catalog: Catalog = defaultCatalog()): Outgoing {
   let frame: DecodedFrame | undefined;
   try {
-    frame = decodeRequest(defaultCatalog(), bytes);
+    frame = decodeRequest(catalog, bytes);
   } catch (error) {
     if (!(error instanceof KwireError)) throw error;
   }
@@ -40,19 +40,19 @@ export function outgoingOf(bytes: Uint8Array): Outgoing {
 }
 
 /** Names a request by its header: `Metadata v12`, `API key 9999`. */
-export function requestName({ apiKey, apiVersion, bytes }: Outgoing): string {
+export function requestName({ apiKey, apiVersion, bytes, frame }: Outgoing): string {
   if (apiKey === undefined) return counted(bytes.length, "byte");
-  const api = defaultCatalog().findApi(apiKey);
+  const api = frame?.api ?? defaultCatalog().findApi(apiKey);
   return api ? `${api.name} v${apiVersion}` : `API key ${apiKey}`;
 }
 
 /** Splits bytes where a broker would. Bytes that aren't a whole frame are the last request. */
-export function splitRequests(bytes: Uint8Array): Outgoing[] {
+export function splitRequests(bytes: Uint8Array, catalog: Catalog = defaultCatalog()): Outgoing[] {
   const found: Outgoing[] = [];
   for (let start = 0; start < bytes.length; ) {
     const size = bytes.length - start < 4 ? -1 : new Reader(bytes, start).int32();
     const end = size < 0 ? bytes.length : start + 4 + size;
-    found.push(outgoingOf(bytes.subarray(start, end)));
+    found.push(outgoingOf(bytes.subarray(start, end), catalog));
     start = end;
   }
   return found;
@@ -64,8 +64,11 @@ export function isFallback(response: Uint8Array): boolean {
 }
 
 /** Traces the response to a request. Returns undefined if its layout is unknown. */
-export function decodeResponse({ frame, apiKey }: Outgoing, response: Uint8Array): DecodedFrame | undefined {
-  const catalog = defaultCatalog();
+export function decodeResponse(
+  { frame, apiKey }: Outgoing,
+  response: Uint8Array,
+  catalog: Catalog = defaultCatalog(),
+): DecodedFrame | undefined {
   const versions = catalog.api("ApiVersions");
   if (apiKey === versions.apiKey && isFallback(response))
     return decodeFrame(catalog, versions, "response", 0, response);

@@ -169,7 +169,7 @@ export class ScenarioRun {
       const usual = api === step.api ? version : (links.versionsOf(api)[0] ?? 0);
       return requestFrame(api, own.version ?? usual, { ...links.nextHeader(), ...header }, own.body ?? body);
     };
-    return (step.frames?.(make) ?? [make()]).map(outgoingOf);
+    return (step.frames?.(make) ?? [make()]).map((bytes) => outgoingOf(bytes));
   }
 
   /** Returns the result of a check whose requests must not be sent. */

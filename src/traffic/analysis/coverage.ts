@@ -1,3 +1,4 @@
+import { defaultCatalog } from "../../core/catalog/index.ts";
 import { counted, grouped } from "../../core/text/index.ts";
 import type { Dissection, Exchange, ExchangeRow, Loss, TlsFailures, TrafficEvent } from "../dissect/index.ts";
 import { isUnread } from "./failed.ts";
@@ -31,6 +32,7 @@ export class Coverage {
   #injected = 0;
   #damaged = 0;
   #hasUnknown = false;
+  #lacksBuiltIn = false;
   #refusals = 0;
   readonly #unnamed = new Set<string>();
   readonly #refusing = new Set<string>();
@@ -58,6 +60,7 @@ export class Coverage {
     if (row.flaws.length === 0) return;
     for (const flaw of row.flaws.filter((flaw) => isUnread(row, flaw))) {
       this.#hasUnknown ||= flaw.kind === "unknown";
+      this.#lacksBuiltIn ||= flaw.kind === "unknown" && isBuiltIn(row);
       this.addDamage(row, flawText(flaw));
     }
   }
@@ -103,8 +106,16 @@ export class Coverage {
         [...this.#listed, ...more],
       );
     }
-    if (this.#hasUnknown)
-      yield note("newer-kafka", "To read the messages of a newer Kafka or a fork, pass its schemas with --schemas.");
+    if (this.#lacksBuiltIn)
+      yield note(
+        "newer-kafka",
+        "Your schemas lack messages that the built-in ones have. To use both, replace --schemas with --add-schemas.",
+      );
+    else if (this.#hasUnknown)
+      yield note(
+        "newer-kafka",
+        "To read the messages of a newer Kafka or a fork, pass its schemas with --add-schemas.",
+      );
     if (this.#notCaptured > 0 && counts.missing + counts.droppedConnections === 0) {
       const what =
         this.#responses === 0
@@ -129,6 +140,10 @@ export class Coverage {
     else if (this.exchanges === 0 && counts.total === 0)
       yield note("empty", "The capture has no TCP data. Check its interface and its filter.");
   }
+}
+
+function isBuiltIn({ apiKey, apiVersion }: ExchangeRow): boolean {
+  return defaultCatalog().findHeaderVersion("request", apiKey, apiVersion) !== undefined;
 }
 
 function* inPackets({ capture, keys, counts, dissector }: Dissection): Generator<Blindspot> {

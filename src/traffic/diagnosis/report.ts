@@ -86,16 +86,14 @@ function offTargetText({ questions, filter }: ReportChoice): string {
 }
 
 function headlineOf(
-  { exchanges, start, end, clients }: Ledger,
+  { exchanges, hasReadable, start, end, clients }: Ledger,
   problems: number,
   hasOthers: boolean,
   isDamaged: boolean,
   extent: Extent | undefined,
 ): string {
-  if (exchanges === 0)
-    return problems > 0
-      ? `${counted(problems, "problem")}, and no Kafka request`
-      : "Nothing was checked: no Kafka request could be read";
+  if (!hasReadable && problems === 0) return "Nothing was checked: no Kafka request could be read";
+  if (exchanges === 0) return `${counted(problems, "problem")}, and no Kafka request`;
   const senders = `${clients.all.isFull ? "more than " : ""}${counted(clients.all.size, "client")}`;
   const result = problems > 0 ? counted(problems, "problem") : `No ${hasOthers ? "matching " : ""}problems found`;
   const traffic = `${isDamaged && problems === 0 ? "the readable part of " : ""}${duration(end - start)} of traffic from ${senders}`;

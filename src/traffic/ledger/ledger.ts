@@ -50,6 +50,8 @@ export class Ledger {
   directory: ClusterDirectory | undefined;
   /** Without those of a probe. */
   exchanges = 0;
+  /** Whether any request or response could be decoded. */
+  hasReadable = false;
   start = 0;
   end = 0;
   #readings: PartitionReading[] | undefined;
@@ -152,6 +154,7 @@ export class Ledger {
     const client = this.clients.of(exchange, open?.client);
     const connection = open ?? this.connections.begin(exchange, client);
     this.exchanges++;
+    this.hasReadable ||= hasReadableMessage(exchange);
     if (injected !== undefined) this.injected.at(exchange.number, () => injected);
     this.#addGap(exchange, client, connection);
     const throttledUntil = client.throttles?.until ?? 0;
@@ -240,4 +243,9 @@ export class Ledger {
       this.end,
     );
   }
+}
+
+function hasReadableMessage({ flaws, received }: Exchange): boolean {
+  const unread = flaws.filter(({ kind }) => kind !== "leftover");
+  return unread.length < (received ? 2 : 1) && !unread.some(({ kind }) => kind === "unknown");
 }

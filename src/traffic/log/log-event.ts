@@ -59,7 +59,7 @@ export function noteText(note: LogNote): string {
     case "unusual-index":
       return `The entry for offset ${note.offset} doesn't name the end of its batch. Followers, compaction and older brokers write such entries. Kafka's dump tool calls them mismatches.`;
     case "unknown-record":
-      return `The record at offset ${note.offset} fits no known schema. If it is from a newer Kafka, pass that Kafka's --schemas.`;
+      return `The record at offset ${note.offset} fits no known schema. For a newer Kafka or a fork, use --add-schemas.`;
     case "assumed-topic":
       return `Decoded as ${note.topic}, because its first record fits that topic.`;
     case "open-transaction": {

@@ -174,6 +174,6 @@ function* findingsOf({ topic, malformed, unknownOffset }: RecordDecoder, file: L
   if (unknownOffset !== undefined)
     yield { kind: "note", file, note: { kind: "unknown-record", offset: unknownOffset } };
   if (!malformed) return;
-  const hint = "if it is from a newer Kafka, pass that Kafka's --schemas";
+  const hint = "for a newer Kafka or a fork, use --add-schemas";
   yield { kind: "damage", file, error: damageAt(`value at offset ${malformed.offset}`, malformed.reason, hint) };
 }

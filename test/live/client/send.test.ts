@@ -50,6 +50,18 @@ describe("kwire send", () => {
     expect((await send("Produce --preset realistic --write")).stdout).toContain("ProduceResponse");
   });
 
+  test("--values prints a struct on one line, without types and positions", async () => {
+    const { stdout } = await send("Metadata 1 --set topics=[] --values");
+    expect(stdout).toMatch(/^Metadata response v1\nBrokers\[0\]: NodeId \d+, Host "127.0.0.1", Port \d+, Rack null\n/);
+  });
+
+  test.each([[[]], [["--allow-changes"]]])("prints the fix for a header without its tags, with %j", async (flags) => {
+    using server = await startServer((socket) => socket.once("data", () => socket.end()));
+    const request = "0000001f 002e 0000 00000001 0002 6d65 00001388 02 076f7264657273 02 00000000 00 00";
+    const { stderr } = await kwire(["send", ...flags, "--to", server.to], request);
+    expect(stderr).toContain("Fix: Insert 00 at 0x10, and set the size to 32.");
+  });
+
   test("doesn't wait for a response to acks=0", async () => {
     expect(await send("Produce --set acks=0 --write")).toMatchObject({
       code: 0,

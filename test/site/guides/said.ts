@@ -1,5 +1,5 @@
-import { readingOf } from "../../../site/src/message/reading.ts";
 import { kindOf, type Node } from "../../../src/core/trace/index.ts";
+import { readingOf } from "../../../src/inspect/render/index.ts";
 
 /** What the guides call values that say nothing to a reader. */
 const NICKNAMES: Readonly<Record<string, string>> = {

@@ -1,7 +1,6 @@
-import { nameOf, type RegionLeaf } from "kafka-wire/internal/render";
+import { nameOf, type RegionLeaf, readingOf } from "kafka-wire/internal/render";
 import { encodingOf, kindOf, type Node } from "kafka-wire/internal/trace";
 import { toHex } from "kafka-wire/internal/wire";
-import { readingOf } from "../../message/reading.ts";
 import type { Traced } from "../../message/traced.ts";
 import type { Message } from "../message.ts";
 import type { Field, Form, LengthForm, List, TextLimit } from "./field.ts";

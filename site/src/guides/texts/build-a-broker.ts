@@ -1,7 +1,7 @@
 import type { StructValue } from "kafka-wire/internal/layout";
 import { encodeBatch } from "kafka-wire/internal/records";
+import { readingOf } from "kafka-wire/internal/render";
 import { fromHex } from "kafka-wire/internal/wire";
-import { readingOf } from "../../message/reading.ts";
 import { exercise } from "../exercise/exercise.ts";
 import {
   type Block,

@@ -1,7 +1,7 @@
 import type { StructValue } from "kafka-wire/internal/layout";
 import { encodeMessage } from "kafka-wire/internal/protocol";
 import { encodeBatch, type NewRecord } from "kafka-wire/internal/records";
-import { readingOf } from "../../message/reading.ts";
+import { readingOf } from "kafka-wire/internal/render";
 import { exercise } from "../exercise/exercise.ts";
 import { chapter, code, type Fault, type Guide, names, section, talk, text } from "../guide.ts";
 import { catalog, type Message, plainBytes, recordBatches } from "../message.ts";

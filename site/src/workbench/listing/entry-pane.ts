@@ -3,13 +3,13 @@ import { idOf, openDoc, placesIn, rootOf, type View } from "kafka-wire/internal/
 import { RECORD } from "kafka-wire/internal/records";
 import { nameOf } from "kafka-wire/internal/render";
 import { amountOf } from "kafka-wire/internal/text";
+import type { TopicNameOf } from "kafka-wire/internal/values";
 import { button, make, switchOf, withCode } from "../dom.ts";
 import { SITE_ROOT } from "../page.ts";
 import { pageOf } from "../subjects.ts";
 import { aboutExchange } from "./exchange-entry.ts";
 import { findField, type WantedField } from "./find-field.ts";
 import type { Entry, EntryMessage } from "./listing.ts";
-import type { TopicNameOf } from "./message-lines.ts";
 import { MessagePane, type OpenMessage } from "./message-pane.ts";
 import type { Scope } from "./scope.ts";
 

@@ -1,11 +1,11 @@
 import { defaultCatalog } from "kafka-wire/internal/catalog";
 import { idOf, type Subject, type View } from "kafka-wire/internal/edit";
+import { MessageLines, type PlaceOf, type TopicNameOf } from "kafka-wire/internal/values";
 import { button, make, switchOf } from "../dom.ts";
 import { Editor } from "../editor.ts";
 import { pageSchemas } from "../schemas/page-schemas.ts";
 import { exportTools } from "../tools.ts";
 import type { EntryMessage } from "./listing.ts";
-import { MessageLines, type PlaceOf, type TopicNameOf } from "./message-lines.ts";
 import { ValueTree } from "./value-tree.ts";
 
 /** Opens a message in the full editor. */
@@ -82,11 +82,11 @@ export class MessagePane {
   }
 
   #valuesOf(editor: Editor): ValueTree<PlaceOf> {
-    const { lines } = new MessageLines(
-      editor.view,
-      this.#hasSelection ? editor.selectedPlace : undefined,
-      this.#topicNameOf,
-    );
+    const { lines } = new MessageLines(catalog, editor.view, {
+      selected: this.#hasSelection ? editor.selectedPlace : undefined,
+      payloads: pageSchemas.payloads,
+      topicNameOf: this.#topicNameOf,
+    });
     return new ValueTree("Values", lines, {
       select: (placeOf) => editor.preselect(idOf(placeOf())),
       activate: () => {

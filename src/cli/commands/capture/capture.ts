@@ -1,6 +1,6 @@
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { Terminal } from "../../io/terminal.ts";
-import { SCHEMAS_OPTION, usage } from "../arguments.ts";
+import { ADD_SCHEMAS_OPTION, SCHEMAS_OPTION, usage } from "../arguments.ts";
 import { addPayloadOptions, namesSchemas } from "../payloads/payload-options.ts";
 import { runCapture } from "./capture-run.ts";
 import { addFilterOptions } from "./filter-options.ts";
@@ -72,6 +72,7 @@ export function addCapture(program: Command, terminal: Terminal): void {
         ...others("write"),
         "showSecrets",
         "schemas",
+        "addSchemas",
       ]),
     )
     .addOption(
@@ -96,7 +97,8 @@ export function addCapture(program: Command, terminal: Terminal): void {
     .option("--check", "with --upgrade-to: exit with 3 if a client breaks")
     .option("--json", "with --summary, --upgrade-to, --key, --contains or --offset: print JSON")
     .addOption(KEY_LOG_OPTION)
-    .addOption(SCHEMAS_OPTION);
+    .addOption(SCHEMAS_OPTION)
+    .addOption(ADD_SCHEMAS_OPTION);
   addPayloadOptions(command)
     .addHelpText("after", EXAMPLES)
     .action((files, options) => {

@@ -10,7 +10,14 @@ import { findInput, piecesOf, readInput } from "../../io/input.ts";
 import { answerLines } from "../../io/lines.ts";
 import { report } from "../../io/report.ts";
 import type { Terminal } from "../../io/terminal.ts";
-import { type CatalogFlags, openCatalog, RELEASE_OPTION, SCHEMAS_OPTION, usage } from "../arguments.ts";
+import {
+  ADD_SCHEMAS_OPTION,
+  type CatalogFlags,
+  openCatalog,
+  RELEASE_OPTION,
+  SCHEMAS_OPTION,
+  usage,
+} from "../arguments.ts";
 import { decodeLine, LINE_KEYS } from "../json-lines.ts";
 import { addPayloadOptions, namesSchemas, openPayloads, type PayloadFlags } from "../payloads/payload-options.ts";
 import { type Framing, messageReader } from "./message-reader.ts";
@@ -72,6 +79,7 @@ export function addDecode(program: Command, terminal: Terminal): void {
     )
     .addOption(new Option("--stored", "deprecated: it is the default").conflicts("body").hideHelp())
     .addOption(SCHEMAS_OPTION)
+    .addOption(ADD_SCHEMAS_OPTION)
     .addOption(RELEASE_OPTION);
   addPayloadOptions(command)
     .addHelpText("after", EXAMPLES)

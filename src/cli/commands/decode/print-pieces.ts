@@ -9,7 +9,12 @@ const PIECE_LENGTH = 1 << 15;
 
 /** Prints a tree piece by piece. Its text can be 60 times as large as its bytes. */
 export async function printTree(terminal: Terminal, root: Node, options: TreeOptions): Promise<void> {
-  for (const piece of joined(treeTextLines(root, options))) await terminal.print(piece);
+  await printLines(terminal, treeTextLines(root, options));
+}
+
+/** Prints lines piece by piece. */
+export async function printLines(terminal: Terminal, lines: Iterable<string>): Promise<void> {
+  for (const piece of joined(lines)) await terminal.print(piece);
 }
 
 /** Prints rows of hex piece by piece, and an empty line. */

@@ -28,7 +28,7 @@ export interface ClusterFlags extends Omit<BrokerFlags, "write" | "clientId"> {
   html?: string;
 }
 
-type Flags = ClusterFlags & CommandFilter & { keylog?: string; schemas?: string };
+type Flags = ClusterFlags & CommandFilter & { keylog?: string; schemas?: string; addSchemas?: string };
 
 const MAX_SHOWN_BYTES = 2000;
 
@@ -93,6 +93,7 @@ function checkFlags(flags: Flags): void {
   const [stray] = [
     ...filters.map(({ word }) => word),
     ...(["keylog", "schemas"] as const).filter((key) => flags[key] !== undefined),
+    ...(flags.addSchemas === undefined ? [] : ["add-schemas"]),
   ];
   if (stray) throw usage("diagnose", `--${stray} needs a capture. For a cluster, use --topic or --group`);
   if (flags.write === "-") throw usage("diagnose", "--write: expected the name of a new file, got -");

@@ -9,7 +9,7 @@ import { readLive } from "../../io/read-live.ts";
 import { shellWord } from "../../io/shell-word.ts";
 import { oneLine } from "../../io/style.ts";
 import type { Terminal } from "../../io/terminal.ts";
-import { type CatalogFlags, openCatalog, SCHEMAS_OPTION, usage } from "../arguments.ts";
+import { ADD_SCHEMAS_OPTION, type CatalogFlags, openCatalog, SCHEMAS_OPTION, usage } from "../arguments.ts";
 import { captureFile } from "../capture/capture-input.ts";
 import { addFilterOptions } from "../capture/filter-options.ts";
 import { KEY_LOG_OPTION, readKeyLog } from "../capture/key-log-option.ts";
@@ -56,6 +56,7 @@ export function addDiagnose(program: Command, terminal: Terminal): void {
   addFilterOptions(command)
     .addOption(KEY_LOG_OPTION)
     .addOption(SCHEMAS_OPTION)
+    .addOption(ADD_SCHEMAS_OPTION)
     .optionsGroup("Ask a cluster:")
     .option("--to <host:port>", "a bootstrap address, or several with commas")
     .option("--for <seconds>", "how long to watch groups; 15 by default", parseSeconds)
@@ -128,6 +129,7 @@ async function diagnoseCaptures(
     report.isIncomplete = true;
   }
   const input = [...paths, ...(options.schemas === undefined ? [] : ["--schemas", options.schemas])];
+  if (options.addSchemas !== undefined) input.push("--add-schemas", options.addSchemas);
   if (options.keylog !== undefined) input.push("--keylog", options.keylog);
   const isTimed = (options.since ?? options.until) !== undefined;
   const address = options.to === undefined ? [] : ["--to", options.to];

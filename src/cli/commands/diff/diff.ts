@@ -15,7 +15,15 @@ import {
 import { paintMark, style } from "../../io/style.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { prose } from "../../io/wrap.ts";
-import { type CatalogFlags, openCatalog, RELEASE_OPTION, SCHEMAS_OPTION, usage, versionOf } from "../arguments.ts";
+import {
+  ADD_SCHEMAS_OPTION,
+  type CatalogFlags,
+  openCatalog,
+  RELEASE_OPTION,
+  SCHEMAS_OPTION,
+  usage,
+  versionOf,
+} from "../arguments.ts";
 import { type DirectionOptions, findSubject, messageNames, type NamedSubject, specimensOf } from "../subject.ts";
 import { diffOfBytes } from "./diff-bytes.ts";
 
@@ -64,6 +72,7 @@ export function addDiff(program: Command, terminal: Terminal): void {
     )
     .option("--as <message>", 'with --bytes: the message in both, "Fetch 12 response" or "records"')
     .addOption(SCHEMAS_OPTION)
+    .addOption(ADD_SCHEMAS_OPTION)
     .addOption(RELEASE_OPTION)
     .option("--to-release <release>", "take the second version from that Kafka release: 3.7")
     .addHelpText("after", EXAMPLES)

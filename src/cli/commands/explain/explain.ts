@@ -13,7 +13,15 @@ import { paintRegion, style } from "../../io/style.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { treeText } from "../../io/tree-text.ts";
 import { prose } from "../../io/wrap.ts";
-import { type CatalogFlags, openCatalog, parseVersion, RELEASE_OPTION, SCHEMAS_OPTION, usage } from "../arguments.ts";
+import {
+  ADD_SCHEMAS_OPTION,
+  type CatalogFlags,
+  openCatalog,
+  parseVersion,
+  RELEASE_OPTION,
+  SCHEMAS_OPTION,
+  usage,
+} from "../arguments.ts";
 import { addPayloadOptions, openPayloads, type PayloadFlags } from "../payloads/payload-options.ts";
 import { readPasted } from "./read-pasted.ts";
 import { leadLines, logLines, situationHead, situationLines } from "./situation-text.ts";
@@ -77,6 +85,7 @@ export function addExplain(program: Command, terminal: Terminal): void {
     )
     .addOption(new Option("--all", "deprecated: every answer is printed").hideHelp())
     .addOption(SCHEMAS_OPTION)
+    .addOption(ADD_SCHEMAS_OPTION)
     .addOption(RELEASE_OPTION);
   addPayloadOptions(command)
     .addHelpText("after", EXAMPLES)
@@ -102,6 +111,9 @@ async function explainCommand(terminal: Terminal, text: readonly string[], optio
   if (options.json) await terminal.writeJson(jsonOf(explanation));
   else if (options.brief) await terminal.write(`${briefly(explanation.verdicts[0]!)}\n`);
   else await terminal.print(await reportWithPointer(catalog, text.join(" "), explanation, options));
+  const { reading, faults } = explanation.verdicts[0]!;
+  if (explanation.bytes && explanation.frames.length === 0 && (!reading || faults.length > 0))
+    terminal.hintAtUnknownMessage();
   if (explanation.verdicts.every(({ certainty }) => certainty === "unknown")) terminal.exitCode = 1;
 }
 

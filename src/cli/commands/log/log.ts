@@ -2,7 +2,7 @@ import { type Command, InvalidArgumentError, Option } from "commander";
 import { loadCodecs } from "../../../core/compression/index.ts";
 import { FILTER_KINDS, type OffsetRange, parseOffsetRange } from "../../../traffic/analysis/index.ts";
 import type { Terminal } from "../../io/terminal.ts";
-import { type CatalogFlags, openCatalog, SCHEMAS_OPTION, usage } from "../arguments.ts";
+import { ADD_SCHEMAS_OPTION, type CatalogFlags, openCatalog, SCHEMAS_OPTION, usage } from "../arguments.ts";
 import { searchOptions } from "../capture/search-options.ts";
 import { addPayloadOptions, namesSchemas, openPayloads, type PayloadFlags } from "../payloads/payload-options.ts";
 import { type LogFlags, LogPrinter } from "./log-printer.ts";
@@ -56,7 +56,8 @@ export function addLog(program: Command, terminal: Terminal): void {
         .conflicts(["records", "ndjson", "parquet", "deep", "offset", "since", "until", "key", "contains", "producer"]),
     )
     .option("--show-secrets", "print SCRAM keys, passwords and other values that are hidden by default")
-    .addOption(SCHEMAS_OPTION);
+    .addOption(SCHEMAS_OPTION)
+    .addOption(ADD_SCHEMAS_OPTION);
   addPayloadOptions(command)
     .addHelpText("after", EXAMPLES)
     .action(async (paths: string[], options: LogFlags & CatalogFlags & PayloadFlags) => {
@@ -68,7 +69,11 @@ export function addLog(program: Command, terminal: Terminal): void {
         );
       await loadCodecs();
       const { schemas, named } = await openPayloads(terminal, "log", options);
-      const printer = new LogPrinter(terminal, await openCatalog(terminal, options), schemas, {
+      const catalog = await openCatalog(terminal, options);
+      // Without their schemas, the records of Kafka's own topics would silently stay bytes.
+      if (!catalog.findMessage("OffsetCommitKey") && !catalog.findMessage("TopicRecord"))
+        terminal.hintAtUnknownMessage();
+      const printer = new LogPrinter(terminal, catalog, schemas, {
         ...options,
         payloads: named,
       });

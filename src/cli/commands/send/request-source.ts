@@ -1,4 +1,4 @@
-import { type Api, defaultCatalog } from "../../../core/catalog/index.ts";
+import type { Api, Catalog } from "../../../core/catalog/index.ts";
 import { isObject, type JsonObject } from "../../../core/codec/index.ts";
 import { KwireError } from "../../../core/error/index.ts";
 import { encodeJson, encodeParts, type MessageParts } from "../../../core/protocol/index.ts";
@@ -26,16 +26,16 @@ export type RequestSource = Uint8Array | { api: Api; encode(version: number): Ui
 /** Reads the arguments `[api] [version] [file]`, and the input that they name. */
 export async function readRequestSource(
   terminal: Terminal,
+  catalog: Catalog,
   args: readonly string[],
   flags: RequestFlags,
   clientId: string,
 ): Promise<RequestSource> {
-  const catalog = defaultCatalog();
   const [name, ...rest] = args;
   const isFile = name === undefined || name === "-" || /[./\\]/.test(name);
   if (flags.bytes !== undefined && name !== undefined) throw usage("send", "--bytes needs no API or file");
   if (isFile && rest.length > 0) throw usage("send", `${name}: the file comes last, after the API and version`);
-  if (isFile) return readUnnamed(terminal, name, flags, clientId);
+  if (isFile) return readUnnamed(terminal, catalog, name, flags, clientId);
   const api = catalog.apis.find(({ request }) => request === catalog.findMessage(name)) ?? catalog.api(name);
   const version = rest.length === 2 || /^v?\d+$/i.test(rest[0] ?? "") ? versionOf("send", rest.shift()!) : undefined;
   const [file] = rest;
@@ -49,6 +49,7 @@ export async function readRequestSource(
     if (documents)
       return encodeAll(
         terminal,
+        catalog,
         documents.map((json) => withName(catalog, json, named, {})),
         flags,
         clientId,
@@ -72,6 +73,7 @@ export async function readRequestSource(
 /** Reads bytes in any format, or JSON that names its message. */
 async function readUnnamed(
   terminal: Terminal,
+  catalog: Catalog,
   file: string | undefined,
   flags: RequestFlags,
   clientId: string,
@@ -85,6 +87,7 @@ async function readUnnamed(
   if (text?.trimStart().startsWith("{"))
     return encodeAll(
       terminal,
+      catalog,
       inFile(place, () => parseDocuments(text)),
       flags,
       clientId,
@@ -95,11 +98,11 @@ async function readUnnamed(
 
 function encodeAll(
   terminal: Terminal,
+  catalog: Catalog,
   documents: Iterable<JsonObject>,
   { set }: RequestFlags,
   clientId: string,
 ): Uint8Array {
-  const catalog = defaultCatalog();
   const onExtraKeys = extraKeyWarner(terminal);
   const frames = Array.from(documents, (json, i) => {
     const schema = typeof json.message === "string" ? catalog.message(json.message) : undefined;

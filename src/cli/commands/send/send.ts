@@ -1,5 +1,5 @@
 import { type Command, InvalidArgumentError, Option } from "commander";
-import { defaultCatalog } from "../../../core/catalog/index.ts";
+import type { Catalog } from "../../../core/catalog/index.ts";
 import { loadCodecs } from "../../../core/compression/index.ts";
 import { KwireError } from "../../../core/error/index.ts";
 import { Reader, toHex } from "../../../core/wire/index.ts";
@@ -19,16 +19,19 @@ import {
   splitRequests,
 } from "../../../live/client/index.ts";
 import type { Terminal } from "../../io/terminal.ts";
-import { collect } from "../arguments.ts";
+import { ADD_SCHEMAS_OPTION, type CatalogFlags, collect, openCatalog } from "../arguments.ts";
 import { limitHeapFor, type OutputForm, printMessages } from "../decode/print-messages.ts";
+import { printLines } from "../decode/print-pieces.ts";
 import { addBrokerFlags, type BrokerFlags } from "./broker-flags.ts";
 import { targetOfFlags } from "./flag-target.ts";
 import { type RequestFlags, type RequestSource, readRequestSource } from "./request-source.ts";
+import { renderValues } from "./values-text.ts";
 
-interface SendFlags extends BrokerFlags, RequestFlags, OutputForm {
+interface SendFlags extends BrokerFlags, CatalogFlags, RequestFlags, OutputForm {
   to?: string;
   split?: number;
   binary?: boolean;
+  values?: boolean;
 }
 
 const EXAMPLES = `
@@ -41,7 +44,7 @@ of the command.
 Examples:
   kwire send ApiVersions --to localhost:9092
   kwire send Metadata 12 --to localhost:9092 --set topics=null --json
-  kwire send ListGroups --config client.properties
+  kwire send ListGroups --config client.properties --values
   kwire send DescribeCluster --to broker:9093 --tls --sasl SCRAM-SHA-512 --user alice --password-file secret.txt
   kwire send DeleteGroups --to localhost:9092 --set 'groupsNames[0]=test' --allow-changes
   kwire send request.bin --to localhost:9092`;
@@ -61,6 +64,15 @@ export function addSend(program: Command, terminal: Terminal): void {
     .addOption(new Option("--preset <preset>", "start with a ready-made message").choices(PRESETS).conflicts("sample"))
     .option("--bytes <hex>", "send these bytes as they are")
     .option("--split <bytes>", "send pieces of this size, with pauses", parseSize)
+    .addOption(ADD_SCHEMAS_OPTION)
+    .addOption(
+      new Option("--values", "print only names and values, instead of the tree").conflicts([
+        "json",
+        "kafkaJson",
+        "hex",
+        "binary",
+      ]),
+    )
     .addOption(new Option("--json", "print JSON, as kwire decode does").conflicts(["kafkaJson", "hex"]))
     .addOption(new Option("--kafka-json", "print Kafka's own JSON, which omits records").conflicts("hex"))
     .option("--hex", "print the bytes above the tree")
@@ -78,14 +90,18 @@ function parseSize(text: string): number {
 async function sendCommand(terminal: Terminal, args: readonly string[], flags: SendFlags): Promise<void> {
   const target = targetOfFlags(flags.to, flags);
   await loadCodecs();
-  const source = await readRequestSource(terminal, args, flags, target.clientId);
+  const catalog = await openCatalog(terminal, flags);
+  const source = await readRequestSource(terminal, catalog, args, flags, target.clientId);
   let channel: Channel | undefined;
+  let bytes: Uint8Array | undefined;
   let awaited: Outgoing | undefined;
   try {
     if (!(source instanceof Uint8Array)) channel = await openChannel(target);
-    const bytes = source instanceof Uint8Array ? source : await negotiated(channel!, source);
-    const requests = splitRequests(bytes);
-    if (!target.write) checkReadOnly(requests, "add --allow-changes");
+    bytes = source instanceof Uint8Array ? source : await negotiated(catalog, channel!, source);
+    const requests = splitRequests(bytes, catalog);
+    // The fields that a fork adds to a read-only request could change the cluster.
+    const asBuiltIn = flags.addSchemas === undefined || target.write ? [] : splitRequests(bytes);
+    if (!target.write) checkReadOnly([...requests, ...asBuiltIn], "add --allow-changes");
     channel ??= await openChannel(target);
     await channel.write(bytes, flags.split);
     for (const request of requests) {
@@ -97,20 +113,40 @@ async function sendCommand(terminal: Terminal, args: readonly string[], flags: S
       awaited = request;
       const response = await channel.read();
       const owner = request.correlationId === undefined ? request : ownerOf(response, request, requests);
-      await printResponse(terminal, owner, response, flags);
+      await printResponse(terminal, catalog, owner, response, flags);
       if (owner !== request) throw orderError(request, owner, channel.address);
       checkCorrelation(request, response, channel.address);
     }
   } catch (error) {
-    throw await explainMissing(target, awaited, error);
+    throw await addRepair(catalog, bytes, await explainMissing(target, awaited, error));
   } finally {
     channel?.close();
   }
 }
 
+/** Adds the fix for the first malformed request to an error, if `explain` knows one. */
+async function addRepair(catalog: Catalog, bytes: Uint8Array | undefined, error: unknown): Promise<unknown> {
+  if (!bytes || !(error instanceof KwireError)) return error;
+  const requests = splitRequests(bytes, catalog);
+  const index = requests.findIndex(({ frame }) => !frame || frame.error || frame.findings.length > 0);
+  if (index < 0) return error;
+  const { explain } = await import("../../../inspect/recognize/index.ts");
+  // With a wrong size, the bytes after the request belong to it too.
+  const { verdicts, frames } = explain(catalog, bytes.subarray(requests[index]!.bytes.byteOffset - bytes.byteOffset));
+  const { kind, title, faults, fix } = (frames[0]?.verdicts ?? verdicts)[0]!;
+  if (kind !== "request" || !fix) return error;
+  const { reason, code, location } = error;
+  const lines = [error.hint, `${index > 0 ? `Frame ${index + 1}, ` : ""}${title}: ${faults[0]}`, `Fix: ${fix.text}.`];
+  return new KwireError(reason, { code, location, hint: lines.filter(Boolean).join("\n  "), cause: error });
+}
+
 /** Writes the request in the highest version that fits. The newest ones may need topic IDs instead of names. */
-async function negotiated(channel: Channel, { api, encode }: Exclude<RequestSource, Uint8Array>): Promise<Uint8Array> {
-  const versions = commonVersions(api, (await askVersions(channel)).body);
+async function negotiated(
+  catalog: Catalog,
+  channel: Channel,
+  { api, encode }: Exclude<RequestSource, Uint8Array>,
+): Promise<Uint8Array> {
+  const versions = commonVersions(api, (await askVersions(channel)).body, catalog);
   let first: unknown;
   for (const version of versions.reverse()) {
     try {
@@ -140,20 +176,24 @@ function orderError(expected: Outgoing, owner: Outgoing, location: string): Kwir
 
 async function printResponse(
   terminal: Terminal,
+  catalog: Catalog,
   request: Outgoing,
   bytes: Uint8Array,
   flags: SendFlags,
 ): Promise<void> {
   if (flags.binary) return terminal.write(bytes);
   limitHeapFor(bytes);
-  const frame = decodeResponse(request, bytes);
+  const frame = decodeResponse(request, bytes, catalog);
   if (frame) {
     const isTree = !flags.json && !flags.kafkaJson;
     const errors = isTree && !frame.error ? errorCodesOf(frame.root) : undefined;
-    const printing = { terminal, catalog: defaultCatalog(), options: { ...flags, sizePrefix: true } };
-    await printMessages(printing, { split: () => [bytes], read: () => ({ frame }) }, bytes);
+    const printing = { terminal, catalog, options: { ...flags, sizePrefix: true } };
+    // Only the tree shows where a response is broken or unusual.
+    if (flags.values && !frame.error && frame.findings.length === 0)
+      await printLines(terminal, renderValues(catalog, frame, bytes));
+    else await printMessages(printing, { split: () => [bytes], read: () => ({ frame }) }, bytes);
     // It comes last, so that it is still on the screen after a long tree.
-    if (errors) terminal.note(`The broker returned ${errorCodesText(defaultCatalog(), errors)}.`);
+    if (errors) terminal.note(`The broker returned ${errorCodesText(catalog, errors)}.`);
   } else {
     terminal.note("kwire doesn't know this API or version, so it can't decode the response.");
     if (flags.json || flags.kafkaJson) await terminal.writeJson({ raw: Buffer.from(bytes).toString("base64") });

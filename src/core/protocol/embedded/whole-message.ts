@@ -65,7 +65,10 @@ export function logSchema(
 ): LogSchema | undefined {
   let index = indexes.get(catalog);
   if (!index) {
-    index = new Map([...catalog.messages.values()].flatMap((schema) => entriesOf(catalog, schema)));
+    // A fork's schemas have no jar. They come last, so that they win if Kafka uses the same number.
+    const rank = ({ name }: MessageSchema): number => Number(catalog.artifactOf(name) === undefined);
+    const schemas = [...catalog.messages.values()].sort((a, b) => rank(a) - rank(b));
+    index = new Map(schemas.flatMap((schema) => entriesOf(catalog, schema)));
     indexes.set(catalog, index);
   }
   return index.get(`${artifact} ${kind} ${number}`);

@@ -1,10 +1,10 @@
 import { type Side, schemaIdOf } from "kafka-wire/internal/payload";
 import type { RecordStory, StoryStep } from "kafka-wire/internal/story";
 import { amountOf, delay } from "kafka-wire/internal/text";
+import { headerLine, payloadLine, type ValueLine } from "kafka-wire/internal/values";
 import { button, make, withCode } from "../../dom.ts";
 import { pageSchemas } from "../../schemas/page-schemas.ts";
-import { headerLine, payloadLine } from "../payload-line.ts";
-import { type ValueLine, ValueTree } from "../value-tree.ts";
+import { ValueTree } from "../value-tree.ts";
 import { HexDump, type MarkedBytes } from "./hex-dump.ts";
 import { ownRecordJson } from "./own-record.ts";
 
@@ -25,7 +25,12 @@ export class RecordPane {
     const dump = new HexDump();
     const sideLine = (side: Side): ValueLine<MarkedBytes> =>
       ownLine(story, side) ??
-      payloadLine(story, side, (start, end) => ({ name: side, bytes: story[side] ?? NO_BYTES, start, end }));
+      payloadLine(story, side, pageSchemas.payloads, (start, end) => ({
+        name: side,
+        bytes: story[side] ?? NO_BYTES,
+        start,
+        end,
+      }));
     const lines = [sideLine("key"), ...headerLines(story), sideLine("value")];
     const values = new ValueTree("Key, headers and value", lines, { select: (marked) => dump.show(marked) });
     const note = pageSchemas.noteOn([schemaIdOf(story, "value"), schemaIdOf(story, "key")]);
@@ -89,7 +94,12 @@ function headerLines({ headers }: RecordStory): ValueLine<MarkedBytes>[] {
   if (headers.length === 0) return [];
   const parts = (): ValueLine<MarkedBytes>[] =>
     headers.map((header) =>
-      headerLine(header, (start, end) => ({ name: "header", bytes: header.value ?? NO_BYTES, start, end })),
+      headerLine(header, pageSchemas.payloads, (start, end) => ({
+        name: "header",
+        bytes: header.value ?? NO_BYTES,
+        start,
+        end,
+      })),
     );
   const target = { name: "header", bytes: headers[0]!.value ?? NO_BYTES, start: 0, end: 0 };
   return [{ target, name: "headers", text: "", remark: amountOf(headers.length, "header"), parts }];

@@ -1,7 +1,12 @@
-import { type PayloadLine, payloadLines, type RecordContent, type Side } from "kafka-wire/internal/payload";
-import { amountOf } from "kafka-wire/internal/text";
-import { pageSchemas } from "../schemas/page-schemas.ts";
-import type { ValueLine } from "./value-tree.ts";
+import {
+  type PayloadLine,
+  type PayloadSchemas,
+  payloadLines,
+  type RecordContent,
+  type Side,
+} from "../../core/payload/index.ts";
+import { amountOf } from "../../core/text/index.ts";
+import type { ValueLine } from "./value-line.ts";
 
 /** A longer line becomes several, because the tree draws only some lines at a time. */
 const MAX_LINE = 2000;
@@ -14,10 +19,11 @@ const FORMAT_NAMES = { json: "JSON", avro: "Avro", protobuf: "Protobuf", text: "
 export function payloadLine<Target>(
   record: RecordContent,
   side: Side,
+  payloads: PayloadSchemas | undefined,
   targetOf: (start: number, end: number) => Target,
 ): ValueLine<Target> {
   const size = record[side]?.length ?? 0;
-  const payload = payloadLines(record, side, pageSchemas.payloads);
+  const payload = payloadLines(record, side, payloads);
   const whole = { target: targetOf(0, size), name: side };
   if (!payload || size === 0) return { ...whole, text: payload ? '""' : "null" };
   const { schemaId, isGuess, lines, flaw } = payload;
@@ -41,10 +47,11 @@ export function payloadLine<Target>(
 /** Like `payloadLine`, for a header. */
 export function headerLine<Target>(
   { key: name, value }: RecordContent["headers"][number],
+  payloads: PayloadSchemas | undefined,
   targetOf: (start: number, end: number) => Target,
 ): ValueLine<Target> {
   // As a key, it isn't read with the schema for values without an ID.
-  return { ...payloadLine({ key: value, value: null, headers: [] }, "key", targetOf), name };
+  return { ...payloadLine({ key: value, value: null, headers: [] }, "key", payloads, targetOf), name };
 }
 
 function piecesOf<Target>({ depth, text }: PayloadLine, mayHaveName: boolean, target: Target): ValueLine<Target>[] {

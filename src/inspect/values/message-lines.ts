@@ -1,14 +1,12 @@
-import { defaultCatalog } from "kafka-wire/internal/catalog";
-import { type Place, partsOf, placeAt, rootOf, type View } from "kafka-wire/internal/edit";
-import { type RecordContent, type Side, topicIn } from "kafka-wire/internal/payload";
-import { BATCH, MESSAGE, RECORD, RECORD_HEADER } from "kafka-wire/internal/records";
-import { labelText, nameOf } from "kafka-wire/internal/render";
-import { amountOf } from "kafka-wire/internal/text";
-import { hasPayload, keyOf, kindOf, type Node, type Part } from "kafka-wire/internal/trace";
-import { summaryOf } from "../../message/live-tree.ts";
-import { readingOf } from "../../message/reading.ts";
+import type { Catalog } from "../../core/catalog/index.ts";
+import { type PayloadSchemas, type RecordContent, type Side, topicIn } from "../../core/payload/index.ts";
+import { BATCH, MESSAGE, RECORD, RECORD_HEADER } from "../../core/records/index.ts";
+import { amountOf } from "../../core/text/index.ts";
+import { hasPayload, keyOf, kindOf, type Node, type Part } from "../../core/trace/index.ts";
+import { type Place, partsOf, placeAt, rootOf, type View } from "../edit/index.ts";
+import { labelText, nameOf, readingOf, summaryOf } from "../render/index.ts";
 import { headerLine, payloadLine } from "./payload-line.ts";
-import type { ValueLine } from "./value-tree.ts";
+import type { ValueLine } from "./value-line.ts";
 
 /** Returns the name of a topic by its ID, if the capture has it. */
 export type TopicNameOf = (id: string) => string | undefined;
@@ -17,6 +15,12 @@ export type TopicNameOf = (id: string) => string | undefined;
 export type PlaceOf = () => Place;
 
 type Line = ValueLine<PlaceOf>;
+
+interface LineOptions {
+  selected?: Place | undefined;
+  payloads?: PayloadSchemas | undefined;
+  topicNameOf?: TopicNameOf;
+}
 
 /** The elements of a shorter array need no line around them. */
 const FEW_ELEMENTS = 8;
@@ -39,10 +43,14 @@ const SIDES: ReadonlyMap<Part, Side> = new Map<Part, Side>([
 export class MessageLines {
   /** The selected node, and those around it. */
   readonly #path = new Set<Node>();
+  readonly #catalog: Catalog;
   readonly #view: View;
+  readonly #payloads: PayloadSchemas | undefined;
   readonly #topicNameOf: TopicNameOf;
 
-  constructor(view: View, selected: Place | undefined, topicNameOf: TopicNameOf) {
+  constructor(catalog: Catalog, view: View, { selected, payloads, topicNameOf = () => undefined }: LineOptions = {}) {
+    this.#catalog = catalog;
+    this.#payloads = payloads;
     this.#topicNameOf = topicNameOf;
     this.#view = view;
     for (let place = selected; place; place = place.parent ?? place.inside) this.#path.add(place.node);
@@ -96,7 +104,7 @@ export class MessageLines {
     if (keyOf(node) === "topicId") return { ...line, remark: this.#topicNameOf(text) };
     // Their text is their meaning already.
     if (node.value instanceof Uint8Array || /crc|timestamp$/.test(nameOf(node))) return line;
-    return { ...line, remark: labelText(node, parent?.node, defaultCatalog()) };
+    return { ...line, remark: labelText(node, parent?.node, this.#catalog) };
   }
 
   /** The records of a request have no offsets yet. */
@@ -148,7 +156,7 @@ export class MessageLines {
   #headerLine(place: Place): Line {
     const [key, value] = partsOf(place);
     const header = { key: String(key!.node.value), value: bytesOf(value?.node) };
-    const line = headerLine(header, (start, end) => () => (value ? placeIn(value, start, end) : place));
+    const line = headerLine(header, this.#payloads, (start, end) => () => (value ? placeIn(value, start, end) : place));
     return { ...line, leadsToSelected: this.#path.has(place.node) };
   }
 
@@ -164,6 +172,7 @@ export class MessageLines {
     const line = payloadLine(
       { ...contentOf(parent!.node), topic: this.#topicOf(place) },
       SIDES.get(node.of)!,
+      this.#payloads,
       (start, end) => () => placeIn(place, start, end),
     );
     return { ...line, target: () => place, leadsToSelected: this.#path.has(node) };

@@ -1,9 +1,9 @@
-import { nameOf } from "kafka-wire/internal/render";
-import { amountOf } from "kafka-wire/internal/text";
-import { kindOf, type Node, payloadFactsOf, typeOfValue } from "kafka-wire/internal/trace";
+import { amountOf } from "../../core/text/index.ts";
+import { kindOf, type Node, payloadFactsOf, typeOfValue } from "../../core/trace/index.ts";
+import { nameOf } from "./words/index.ts";
 
 /** What a field's bytes say, short enough to stand under them: `["VoterId", "3"]`. */
-export type Reading = readonly [name: string, value: string];
+export type FieldReading = readonly [name: string, value: string];
 
 /** Header fields and counts that every message has, in fewer letters. */
 const SHORT_NAMES: Readonly<Record<string, string>> = {
@@ -17,14 +17,36 @@ const SHORT_NAMES: Readonly<Record<string, string>> = {
 const FIRST_TIME = 1e11;
 /** More than fits under a row of bytes. */
 const MAX_PAYLOAD_TEXT = 200;
+const MAX_SUMMARY = 3;
+/** Values that most elements have. */
+const DULL: ReadonlySet<string> = new Set(["0", "-1", "null", '""', "×0", "false", ""]);
 
 /** The name and value of a leaf. A length reads as what it counts: `Topics ×2`. */
-export function readingOf(node: Node, parent: Node | undefined): Reading {
+export function readingOf(node: Node, parent: Node | undefined): FieldReading {
   if (kindOf(node) === "length" && parent) return [nameOf(parent), countText(node, parent)];
   // An element has the name of its list, not of its type: `Partitions[0]`, not `int32[0]`.
   const name =
     parent && node.index >= 0 && kindOf(node) === "value" ? `${nameOf(parent)}[${node.index}]` : nameOf(node);
   return [SHORT_NAMES[name] ?? name, shortValue(node, name)];
+}
+
+/** What a closed row has in it, in a few words: `NodeId 1, Host "kafka-1", Port 9092`. */
+export function summaryOf(node: Node): string {
+  if (kindOf(node) === "array") return "";
+  const told = node.children.flatMap((child): FieldReading[] => {
+    const kind = kindOf(child);
+    const length = kind === "array" ? child.children.find((part) => kindOf(part) === "length") : undefined;
+    if (length) return [readingOf(length, child)];
+    const isDerived = "derived" in child.of && child.of.derived;
+    return child.children.length > 0 || isDerived || kind === "tagged-fields" ? [] : [readingOf(child, node)];
+  });
+  const telling = told.length > MAX_SUMMARY ? told.filter(([, value]) => !DULL.has(value)) : told;
+  // Text says more than numbers.
+  const texts = telling.filter(([, value]) => /[a-z]/i.test(value));
+  return (texts.length > 1 ? texts : telling)
+    .slice(0, MAX_SUMMARY)
+    .map((reading) => reading.join(" "))
+    .join(", ");
 }
 
 function countText({ value }: Node, parent: Node): string {
