@@ -1,6 +1,6 @@
 import { breakable, escapeHtml } from "../lib/html.ts";
 import { chipHtml } from "./chip-html.ts";
-import type { Block, Cell, CodeRow, TimeRow } from "./guide.ts";
+import type { Arrow, Block, Cell, CodeRow, TimeRow } from "./guide.ts";
 
 type Inline = (text: string) => string;
 
@@ -19,6 +19,8 @@ export function blockHtml(block: Block, inline: Inline): string {
       return `<dl class="files">${block.rows.map(([name, text, place]) => `<div${place ? ' class="in"' : ""}><dt>${escapeHtml(name)}</dt><dd>${inline(text)}</dd></div>`).join("")}</dl>`;
     case "time":
       return `<table class="time" aria-label="${escapeHtml(block.label)}"><tbody>${block.rows.map((row) => timeHtml(row, inline)).join("")}</tbody></table>`;
+    case "sequence":
+      return sequenceHtml(block.nodes, block.rows, inline);
     case "pair": {
       const sheet = block.blocks.map((inner) => blockHtml(inner, inline)).join("\n");
       const texts = block.texts.map((text) => `<p>${inline(text)}</p>`).join("");
@@ -49,6 +51,18 @@ function codesHtml(rows: readonly CodeRow[], title: string, inline: Inline): str
   });
   const caption = title === "" ? "" : `<caption>${inline(title)}</caption>`;
   return `<table class="codes">${caption}<tbody>${items.join("\n")}</tbody></table>`;
+}
+
+function sequenceHtml(nodes: readonly string[], rows: readonly (Arrow | string)[], inline: Inline): string {
+  const items = rows.map((row) => {
+    if (typeof row === "string") return `<li class="event">${inline(row)}</li>`;
+    const [from, to, id, text] = row;
+    const classes = `${from < to ? "out" : "in"} between-${Math.min(from, to)}-${Math.max(from, to)}`;
+    const direction = `<span class="sr">${inline(`${nodes[from - 1]} to ${nodes[to - 1]}`)}: </span>`;
+    return `<li class="${classes}"><a href="#${id}">${direction}<span>${inline(text)}</span></a></li>`;
+  });
+  const ends = `<p class="ends">${nodes.map((node) => `<b>${inline(node)}</b>`).join(" ")}</p>`;
+  return `<div class="sequence">${ends}<ol aria-label="Messages">${items.join("\n")}</ol></div>`;
 }
 
 function timeHtml([who, ...spans]: TimeRow, inline: Inline): string {

@@ -1,6 +1,7 @@
 import type { Region } from "kafka-wire/internal/render";
 import type { Exercise } from "./exercise/exercise.ts";
 import type { Message } from "./message.ts";
+import type { Recording } from "./recording.ts";
 
 /**
  * A guide as data. Its texts have a little Markdown: `code`, **strong**, *emphasis* and [links](errors/), which lead from the
@@ -20,6 +21,8 @@ export interface Guide {
   parts: readonly Part[];
   /** What the capture holds: connections, each with its messages in order. */
   connections?: readonly (readonly Message[])[];
+  /** The real capture that its messages come from, instead of `connections`. */
+  recording?: Recording;
 }
 
 /** The client and the server, as the guide calls them: `["You", "broker"]`. */
@@ -125,8 +128,15 @@ export type Block =
   | { kind: "names"; rows: readonly (readonly [name: string, text: string, place?: "in"])[] }
   /** What several members do at the same time. */
   | { kind: "time"; label: string; rows: readonly TimeRow[] }
+  /** A sequence diagram of three nodes. A text is an event between the messages. */
+  | { kind: "sequence"; nodes: ThreeNodes; rows: readonly (Arrow | string)[] }
   /** Blocks where a message would be, with text next to them. */
   | { kind: "pair"; blocks: readonly Block[]; texts: readonly string[] };
+
+type ThreeNodes = readonly [string, string, string];
+
+/** A message in a sequence diagram, with the ID of the part that explains it. */
+export type Arrow = readonly [from: 1 | 2 | 3, to: 1 | 2 | 3, id: string, text: string];
 
 /** An error or something else with a number. */
 export type CodeRow = readonly [code: string | number, name: string, text: string];
@@ -198,6 +208,11 @@ export function codes(rows: readonly CodeRow[], title = ""): Block {
 /** What members do at the same time. */
 export function time(label: string, rows: readonly TimeRow[]): Block {
   return { kind: "time", label, rows };
+}
+
+/** A sequence diagram of three nodes. */
+export function sequence(nodes: ThreeNodes, rows: readonly (Arrow | string)[]): Block {
+  return { kind: "sequence", nodes, rows };
 }
 
 /** Names and what they are. */

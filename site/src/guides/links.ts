@@ -9,6 +9,8 @@ export interface GuideLink {
   title: string;
   /** From the site's root: `guides/consumer-groups/#join`. */
   href: string;
+  /** Opens the guide's real capture in the workbench, if it has one. Also from the site's root. */
+  captureHref: string | undefined;
 }
 
 let places: Map<string, GuideLink[]> | undefined;
@@ -22,7 +24,8 @@ export function guidesFor(name: string): readonly GuideLink[] {
 function findPlaces(): Map<string, GuideLink[]> {
   const found = new Map<string, GuideLink[]>();
   const titles = new Map(guideList.map(({ slug, title }) => [slug, title]));
-  for (const { slug, parts } of guides) {
+  for (const { slug, parts, recording } of guides) {
+    const captureHref = recording && `workbench/#guide=${slug}`;
     let id = "";
     for (const part of parts) {
       // Blocks belong to the part before them.
@@ -31,7 +34,7 @@ function findPlaces(): Map<string, GuideLink[]> {
       for (const name of subjectsOf(part)) {
         const links = found.get(name) ?? [];
         if (!links.some((link) => link.href.startsWith(`guides/${slug}/`)))
-          links.push({ title: titles.get(slug)!, href });
+          links.push({ title: titles.get(slug)!, href, captureHref });
         found.set(name, links);
       }
     }
@@ -85,6 +88,8 @@ function blockTexts(block: Block): string[] {
       return block.rows.map(([, text]) => text);
     case "time":
       return [];
+    case "sequence":
+      return block.rows.map((row) => (typeof row === "string" ? row : `[${row[3]}](#${row[2]})`));
     case "pair":
       return [...block.texts, ...block.blocks.flatMap(blockTexts)];
   }

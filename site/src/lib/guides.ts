@@ -53,6 +53,12 @@ export const guideGroups: readonly { title: string; guides: readonly Guide[] }[]
         aliases: ["consumer group", "group coordinator", "rebalance", "assignment"],
       },
       {
+        slug: "share-groups",
+        title: "Share groups",
+        about: "Read a topic like a queue, and acknowledge each record.",
+        aliases: ["share group", "share consumer", "queue", "acquisition lock"],
+      },
+      {
         slug: "transactions",
         title: "Transactions",
         about: "Write without duplicates, then all or nothing.",
@@ -86,6 +92,12 @@ export const guideGroups: readonly { title: string; guides: readonly Guide[] }[]
         title: "Files on disk",
         about: "Segments, indexes and the cluster's metadata.",
         aliases: ["log segment", "index file", "__cluster_metadata", "segment"],
+      },
+      {
+        slug: "election",
+        title: "A KRaft election",
+        about: "How controllers elect a leader, and when a voter grants its vote.",
+        aliases: ["kraft", "raft", "quorum", "leader election"],
       },
     ],
   },

@@ -102,5 +102,8 @@ test("guides are found by API, by error and by gotcha", () => {
   expect(guidesFor("JoinGroup")).toEqual([{ title: "Consumer groups", href: "guides/consumer-groups/#join" }]);
   expect(guidesFor("TRANSACTION_ABORTABLE").map(({ href }) => href)).toContain("guides/transactions/#errors");
   expect(guidesFor("tombstone")).toEqual([{ title: "Record batches", href: "guides/record-batches/#bytes" }]);
+  expect(guidesFor("Vote")).toEqual([
+    { title: "A KRaft election", href: "guides/election/#ask", captureHref: "workbench/#guide=election" },
+  ]);
   expect(guidesFor("Nothing")).toEqual([]);
 });
