@@ -16,6 +16,7 @@ const GENERATED = [
   "src/core/messages/retriable-codes.ts",
   "src/causes/situations/finding-data.ts",
   "src/causes/situations/situation-data.ts",
+  "src/core/rules/rule-data.ts",
   "src/inspect/recognize/pattern-data.ts",
   "src/inspect/troubleshoot/statement-data.ts",
 ];

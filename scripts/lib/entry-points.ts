@@ -15,7 +15,7 @@ const CURRENT = "index live messages records schema traffic wire";
 const DEPRECATED = "codec compression edit error files generate input layout protocol recognize render trace words";
 /** The layers that the site may import, by group. */
 const LAYERS = {
-  core: "error text collections wire schema layout trace codec compression records payload catalog protocol",
+  core: "error text collections wire schema layout trace codec compression records payload catalog protocol rules",
   causes: "advice situations",
   traffic: "tls dissect analysis log ledger diagnosis story",
   inspect: "input explanation recognize edit render values encodings gotchas",
@@ -34,6 +34,7 @@ const INTERNAL = [
     names.split(" ").map((name) => makeInternal(name, `${group}/${name}/index`)),
   ),
   makeInternal("generate", "generate/index"),
+  makeInternal("checks", "live/conformance/rule-checks"),
   makeInternal("words", "core/catalog/catalog-words"),
   makeInternal("files", "cli/io/schemas-path"),
 ];

@@ -9,6 +9,7 @@ import {
   renameText,
   type VersionStep,
 } from "kafka-wire/internal/render";
+import { listApiRules, type ProtocolRule } from "kafka-wire/internal/rules";
 import { catalog, type Subject, subjects } from "./catalog.ts";
 import { historyOf } from "./history.ts";
 import { type MessageView, messageView } from "./message-view.ts";
@@ -41,6 +42,8 @@ export interface PageModel {
   guide: ApiGuide | undefined;
   /** The errors that the API can return at this version. */
   errors: ApiError[];
+  /** What the sender and the receiver must do at this version. */
+  rules: ProtocolRule[];
   /** The most particular first. */
   gotchas: Gotcha[];
 }
@@ -71,6 +74,7 @@ export function pageOf(subject: Subject, version: number): PageModel {
     notes: notesOf(subject, version),
     guide: api && catalog.guideOf(name),
     errors: api ? catalog.errorsOf(name, version) : [],
+    rules: listApiRules(name, version),
     gotchas: gotchasOf(specimens),
   };
 }

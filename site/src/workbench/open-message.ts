@@ -3,6 +3,7 @@ import { type Doc, openDoc, repaired, type Subject } from "kafka-wire/internal/e
 import { KwireError } from "kafka-wire/internal/error";
 import type { Fix } from "kafka-wire/internal/recognize";
 import { foundText } from "kafka-wire/internal/render";
+import { findRuleNotes } from "kafka-wire/internal/rules";
 import { grouped } from "kafka-wire/internal/text";
 import { editedBytes } from "kafka-wire/internal/wire";
 import { Editor } from "./editor.ts";
@@ -111,6 +112,7 @@ export class OpenMessage {
       state: wrong ? "wrong" : "fits",
       title: titleOf(doc.subject),
       sentences: [wrong ?? `All ${grouped(doc.bytes.length)} bytes fit.`],
+      ruleNotes: wrong ? [] : findRuleNotes(view.root),
       hasMessage: true,
     };
     if (doc.bytes === this.#fixed) verdict.action = { text: "Undo", isMain: false, run: () => this.editor.undo() };

@@ -23,6 +23,7 @@ export function opinionVerdict(
     sentences: isAboutText
       ? [...faults, ...why]
       : [...faults.slice(0, 1), ...notes, ...why, ...advice, ...faults.slice(1, 4)],
+    ruleNotes: opinion.ruleNotes,
     hasMessage: message !== undefined,
   };
   if (isAboutText) verdict.answer = { badges: badgeOf(opinion), advice: adviceOf(opinion), notes };

@@ -5,6 +5,7 @@ import { findSituation, HARMLESS_LABELS, type Harmless } from "kafka-wire/intern
 
 /** One thing that the input may be, as data that can be sent between threads. */
 export interface Opinion extends Pick<Verdict, "title" | "certainty" | "faults" | "why" | "advice" | "fix"> {
+  ruleNotes: Verdict["ruleNotes"];
   situation: Verdict["situation"];
   lead: Verdict["lead"];
   seen: Verdict["seen"];
@@ -46,13 +47,14 @@ export function recognize(input: string | Uint8Array, expected: ExpectedMessage)
 }
 
 function opinionOf(verdict: Verdict): Opinion {
-  const { title, certainty, faults, why, advice, fix, reading, decoded, situation, lead, seen } = verdict;
+  const { title, certainty, faults, ruleNotes, why, advice, fix, reading, decoded, situation, lead, seen } = verdict;
   const harm = situation && { harmless: situation.harmless, label: HARMLESS_LABELS[situation.harmless] };
   const label = harm ? `${harm.label}. ` : "";
   return {
     title,
     certainty,
     faults,
+    ruleNotes,
     why: why.map((text) => (text.startsWith(label) ? text.slice(label.length) : text)),
     advice,
     page: situation && pageOf(situation.variant ?? situation.id),

@@ -1,3 +1,4 @@
+import type { RuleNote } from "kafka-wire/internal/rules";
 import { make, withCode } from "./dom.ts";
 
 /** What the page says about the input. */
@@ -7,6 +8,8 @@ export interface VerdictText {
   title: string;
   /** The most important sentence comes first. Only that one is shown if there is a message below. */
   sentences: readonly string[];
+  /** Values that fit, but that a rule forbids or warns of. */
+  ruleNotes?: readonly RuleNote[] | undefined;
   /** For an error message: what follows its title, and what follows its sentences. */
   answer?: { badges: readonly HTMLElement[]; advice: HTMLElement; notes: readonly string[] } | undefined;
   /** The page that explains the message. */
@@ -28,7 +31,8 @@ export interface Choice {
 
 /** Shows what the input is, what is wrong with it and what corrects it. */
 export function showVerdict(box: HTMLElement, verdict: VerdictText): void {
-  const { state, title, sentences, answer, page, action, readings, hasMessage } = verdict;
+  const { title, sentences, ruleNotes = [], answer, page, action, readings, hasMessage } = verdict;
+  const state = verdict.state === "fits" && ruleNotes.some(({ broken }) => broken) ? "wrong" : verdict.state;
   const sign = { wrong: "!", unsure: "?", fits: "", busy: "…" }[state];
   const [first, ...others] = sentences;
   // A screen reader announces changes of an element that stays.
@@ -39,6 +43,10 @@ export function showVerdict(box: HTMLElement, verdict: VerdictText): void {
   const text = make("p", {}, ...withCode(first ?? ""));
   if (page) text.append(first ? " " : "", make("a", { href: page.href }, page.text));
   if (first || page) words.append(text);
+  for (const note of ruleNotes) {
+    const link = make("a", { href: `../${note.page}` }, `Rule ${note.rule}`);
+    words.append(make("p", { className: "rule-note" }, ...withCode(note.text), " ", link));
+  }
   const rest = others.map((sentence) => make("p", {}, ...withCode(sentence)));
   if (hasMessage && rest.length > 0) words.append(make("details", {}, make("summary", {}, "Why"), ...rest));
   else words.append(...rest);

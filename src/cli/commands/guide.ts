@@ -1,4 +1,5 @@
 import type { ApiError, ApiGuide } from "../../core/catalog/index.ts";
+import { groupByRole, type ProtocolRule } from "../../core/rules/index.ts";
 import { guideFacts, limitsText } from "../../inspect/render/index.ts";
 import { style } from "../io/style.ts";
 import { table } from "../io/table.ts";
@@ -24,6 +25,17 @@ function statesText({ columns, rows }: NonNullable<ApiGuide["states"]>): string 
   const plain = (cell: string | undefined): string => (cell ?? "").replaceAll("`", "");
   const named = rows.map((row) => Object.fromEntries(columns.map((column, i) => [plain(column), plain(row[i])])));
   return table(named).replace(/^(?=.)/gm, "  ");
+}
+
+/** Writes rules under the side that must follow them. With details, each has its effect and its sources. */
+export function formatRules(rules: readonly ProtocolRule[], hasDetails: boolean): string {
+  const formatRule = ({ id, text, effect = "", sources }: ProtocolRule): string => {
+    const lines = hasDetails ? [`${text} ${effect}`.trim(), `Source: ${sources.join(", ")}`] : [text];
+    return `${id}\n${lines.map((line) => `  ${prose(line)}\n`).join("")}`;
+  };
+  return groupByRole(rules)
+    .map((group) => `${style("bold", group.label)}\n\n${group.rules.map(formatRule).join("")}`)
+    .join("\n");
 }
 
 /** Returns errors with their causes and what to do, a paragraph each. */

@@ -2,6 +2,7 @@ import { type Command, Option } from "commander";
 import type { Catalog } from "../../core/catalog/index.ts";
 import { formatJson } from "../../core/codec/index.ts";
 import { frameSpecimen, type Specimen } from "../../core/protocol/index.ts";
+import { listApiRules } from "../../core/rules/index.ts";
 import { gotchasOf } from "../../inspect/gotchas/index.ts";
 import {
   type AbsentField,
@@ -9,6 +10,7 @@ import {
   caption,
   type Fact,
   gridTitle,
+  kipText,
   listAbsentFields,
   messageFacts,
   openingParagraph,
@@ -32,7 +34,7 @@ import {
   SCHEMAS_OPTION,
 } from "./arguments.ts";
 import { gotchaText } from "./gotchas.ts";
-import { errorsText, guideText } from "./guide.ts";
+import { errorsText, formatRules, guideText } from "./guide.ts";
 import { type DirectionOptions, findSubject, messageNames, type NamedSubject, specimensOf } from "./subject.ts";
 
 interface ShowOptions extends CatalogFlags, DirectionOptions {
@@ -42,9 +44,10 @@ interface ShowOptions extends CatalogFlags, DirectionOptions {
   schema?: boolean;
   bytes?: boolean;
   gotchas?: boolean;
+  rules?: boolean;
 }
 
-const PARTS = ["tree", "hex", "json", "schema", "bytes", "gotchas"] as const;
+const PARTS = ["tree", "hex", "json", "schema", "bytes", "gotchas", "rules"] as const;
 
 const EXAMPLES = `
 The default is the newest version, request and response.
@@ -57,6 +60,7 @@ Examples:
   kwire show Vote 2 --request --tree
   kwire show Fetch --response --hex
   kwire show RegisterBrokerRecord 3 --json
+  kwire show Fetch --rules
   kwire show RecordBatch
   kwire show COMPACT_STRING
   kwire show ApiVersions 4 --gotchas
@@ -79,6 +83,7 @@ export function addShow(program: Command, terminal: Terminal): void {
     .addOption(part("--schema", "only the message schema", others("schema")))
     .addOption(part("--bytes", "only the bytes, raw", others("bytes")))
     .addOption(part("--gotchas", "only the common mistakes", others("gotchas")))
+    .addOption(part("--rules", "only what each side must do, with effects and sources", others("rules")))
     .addOption(SCHEMAS_OPTION)
     .addOption(ADD_SCHEMAS_OPTION)
     .addOption(RELEASE_OPTION)
@@ -110,6 +115,9 @@ async function show(
     for (const { bytes } of specimens) await terminal.write(bytes);
     return;
   }
+  const rules = api ? listApiRules(api.name, at) : [];
+  if (options.rules)
+    return terminal.print(formatRules(rules, true) || `No rules are listed for ${subject.name} alone.\n`);
   const part = partOf(catalog, specimens, options);
   if (part !== undefined) return options.json || options.schema ? terminal.write(part) : terminal.print(part);
   await terminal.print(openingOf(subject, specimens, at));
@@ -119,6 +127,7 @@ async function show(
     await terminal.print(`\n${style("bold", caption(specimen))}\n\n${gridTitle(specimen.bytes.length)}   ${names}\n\n`);
     await terminal.print(`${hexOf(specimen)}\n${treeOf(catalog, specimen)}${renderAbsentFields(specimen)}`);
   }
+  if (rules.length > 0) await terminal.print(`\n${style("bold", "Rules")}\n\n${formatRules(rules, false)}`);
   const errors = api ? catalog.errorsOf(api.name, at) : [];
   if (errors.length > 0) await terminal.print(`\n${style("bold", "Errors")}\n\n${errorsText(errors)}`);
 }
@@ -129,6 +138,7 @@ function openingOf(subject: NamedSubject, specimens: readonly Specimen[], versio
   const guide = api && catalog.guideOf(api.name);
   const about = guide?.purpose ?? (api?.request ?? message!).about ?? "";
   const facts = factsOf(subject, specimens, version);
+  if (guide?.firstKip) facts.push({ label: "Added by", value: kipText(catalog.kip(guide.firstKip)) });
   const width = widest(facts.map(({ label }) => label));
   const opening = [
     style("bold", subject.name),

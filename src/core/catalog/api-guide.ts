@@ -13,6 +13,10 @@ export interface ApiGuide {
   states: { columns: readonly string[]; rows: readonly (readonly string[])[] } | undefined;
   /** Next steps after the response. */
   next: string;
+  /** The permissions that the sender needs, if the cluster has an authorizer. */
+  acl?: string | undefined;
+  /** The number of the KIP that added the API. The oldest APIs have none. */
+  firstKip?: number | undefined;
 }
 
 /** An error that an API can return. */

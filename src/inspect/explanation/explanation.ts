@@ -1,6 +1,7 @@
 import type { Direction } from "../../core/catalog/index.ts";
 import type { CompressionType } from "../../core/compression/index.ts";
 import type { WireError } from "../../core/error/index.ts";
+import type { RuleNote } from "../../core/rules/index.ts";
 import type { Found, Node } from "../../core/trace/index.ts";
 import type { ByteEdit } from "../../core/wire/index.ts";
 
@@ -66,6 +67,8 @@ export interface Verdict {
   title: string;
   /** The faults and their places, the main one first. */
   faults: readonly string[];
+  /** Values that decode, but that a rule of the protocol forbids or warns of. */
+  ruleNotes?: readonly RuleNote[] | undefined;
   /** Meaning and evidence. */
   why: readonly string[];
   /** Steps that solve the problem. */

@@ -30,9 +30,8 @@ export function explainBytes(catalog: Catalog, bytes: Uint8Array, budget: Budget
   if (plain) return [plain];
   const priced = new PricedBytes(modelOf(catalog).prices, bytes.subarray(0, MAX_MEASURED));
   const unexplained = NOT_KAFKA + (isSized ? MARGIN : -1.5 * Math.log2(1 + priced.size)) + priced.rawBits();
-  const asked = hint.isOfRequest ? hint.version : undefined;
   const answers = [
-    ...messageAnswers(catalog, findCandidates(catalog, priced, isSized, hint, budget), bytes, budget, asked),
+    ...messageAnswers(catalog, findCandidates(catalog, priced, isSized, hint, budget), bytes, budget, hint),
     ...(isTold ? [] : otherAnswers(catalog, priced, bytes, budget)),
   ].sort((a, b) => a.bits - b.bits);
   const best = answers[0]?.bits ?? Infinity;

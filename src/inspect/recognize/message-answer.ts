@@ -1,8 +1,9 @@
 import { type Catalog, headerVersionOf } from "../../core/catalog/index.ts";
+import { findRuleNotes } from "../../core/rules/index.ts";
 import { type Node, type NodeBudget, walk } from "../../core/trace/index.ts";
 import { Reader } from "../../core/wire/index.ts";
 import { type Answer, type Certainty, type Reading, type Verdict, verdictOf } from "../explanation/index.ts";
-import type { Candidate } from "./candidates.ts";
+import type { Candidate, Hint } from "./candidates.ts";
 import { decodeReading } from "./decode-reading.ts";
 import { faultsOf } from "./faults.ts";
 import { applyFix, fixOf } from "./fix.ts";
@@ -14,14 +15,14 @@ const MAX_NAMES = 3;
 
 /**
  * Returns an answer for each message. Candidates with the same layout are one answer, and so are those with the same name.
- * @param asked the version of the request. If a response fits it, others with its layout aren't named
+ * @param hint if it has the version of a request, and the response fits that, others with its layout aren't named
  */
 export function messageAnswers(
   catalog: Catalog,
   candidates: readonly Candidate[],
   bytes: Uint8Array,
   budget: NodeBudget,
-  asked?: number,
+  hint: Hint,
 ): Answer[] {
   const groups: Candidate[][] = [];
   for (const candidate of candidates) {
@@ -36,7 +37,7 @@ export function messageAnswers(
   return groups.map((group) => {
     const least = group[0]!.bits;
     const bits = least - Math.log2(group.reduce((sum, other) => sum + 2 ** (least - other.bits), 0));
-    return { bits, describe: (certainty) => messageVerdict(catalog, group, bytes, budget, certainty, asked) };
+    return { bits, describe: (certainty) => messageVerdict(catalog, group, bytes, budget, certainty, hint) };
   });
 }
 
@@ -50,7 +51,7 @@ function messageVerdict(
   bytes: Uint8Array,
   budget: NodeBudget,
   certainty: Certainty,
-  asked: number | undefined,
+  hint: Hint,
 ): Verdict {
   const best = group[0]!;
   const { type, layout } = best.pattern;
@@ -62,7 +63,7 @@ function messageVerdict(
     .filter(({ pattern, framing }) => pattern.name === near[0] && pattern.layout === layout && framing === best.framing)
     .flatMap((own) => own.versions.flatMap(([version, bits]) => (bits < least + FAR ? version : [])))
     .sort((a, b) => a - b);
-  const versions = version === asked ? [version] : fitting;
+  const versions = hint.isOfRequest && version === hint.version ? [version] : fitting;
   const reading = readingOf(catalog, best, version);
   // With a wrong size, the tree would end too early.
   const sized = best.faults.size && best.faults.size !== "truncated" && fixOf(bytes, undefined, true);
@@ -81,15 +82,26 @@ function messageVerdict(
   if (reading.kind === "frame" && !reading.sizePrefix) why.push("It has no size in front.");
   const isGuess = best.faults.rest === undefined && !namesItself(best);
   const { faults, fix } = faultsOf(catalog, best, reading, decoded, budget);
+  const isSound = faults.length === 0 && !decoded.error && !isGuess && near.length === 1;
+  const possibleVersions = version === hint.version ? [version] : listPossibleVersions(group);
+  const ruleNotes = isSound ? findRuleNotes(decoded.root, possibleVersions) : [];
   return {
     ...verdictOf(type, isGuess ? "possible" : certainty, title, why),
     faults,
+    ...(ruleNotes.length > 0 && { ruleNotes }),
     fix,
     reading,
     names,
     versions,
     decoded,
   };
+}
+
+/** Returns all versions that read the bytes as the best candidate does, however rare they are. */
+function listPossibleVersions(group: readonly Candidate[]): number[] {
+  return group
+    .filter(({ pattern, framing }) => pattern.layout === group[0]!.pattern.layout && framing === group[0]!.framing)
+    .flatMap(({ versions }) => versions.map(([version]) => version));
 }
 
 function readingOf(catalog: Catalog, { pattern: { name, type }, framing }: Candidate, version: number): Reading {

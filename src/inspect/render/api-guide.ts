@@ -3,12 +3,13 @@ import type { Fact } from "./facts.ts";
 
 /** Returns the facts of an API's guide after its purpose, in the order of the page. The table of states follows its fact. */
 export function guideFacts(guide: ApiGuide): (Fact & { states?: ApiGuide["states"] })[] {
-  const { sendTo, when, whatToSend, states, next } = guide;
+  const { sendTo, when, whatToSend, states, next, acl } = guide;
   return [
     { label: "Send it to", value: sendTo },
     { label: "When", value: when },
     { label: "What to send", value: whatToSend, states },
     { label: "Next", value: next },
+    ...(acl ? [{ label: "ACL", value: acl }] : []),
   ];
 }
 

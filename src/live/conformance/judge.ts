@@ -1,5 +1,5 @@
 import { pathOf, walk } from "../../core/trace/index.ts";
-import type { KafkaBehaviour } from "./checks/rules.ts";
+import type { KafkaBehaviour } from "./checks/behaviours.ts";
 import type { BrokerReply, ReplyFault } from "./exchange.ts";
 import type { KafkaResponse } from "./expectations.ts";
 import type { Observation } from "./observe.ts";

@@ -4,7 +4,7 @@ import { type ApiName, errorCodes, newTopicId } from "../../core/messages/index.
 import { ZERO_UUID } from "../../core/wire/index.ts";
 import type { Endpoint } from "../../traffic/capture/index.ts";
 import { type Channel, effectOf, type Outgoing, outgoingOf } from "../client/index.ts";
-import { BYTES_RULE, ruleOf } from "./checks/rules.ts";
+import { BYTES_BEHAVIOUR, findBehaviour } from "./checks/behaviours.ts";
 import { noteSuccess, type Traces } from "./clean-up.ts";
 import { type Cluster, denialIn, isCold, roleOf } from "./cluster.ts";
 import { type BrokerReply, exchange } from "./exchange.ts";
@@ -253,7 +253,7 @@ export class ScenarioRun {
     const failure = {
       ...difference,
       sent: sentText(requests, step.split),
-      rule: isUnreadable ? BYTES_RULE : ruleOf(this.#scenario.id, step.name),
+      rule: isUnreadable ? BYTES_BEHAVIOUR : findBehaviour(this.#scenario.id, step.name),
       address: endpoint.text,
       request: Buffer.concat(requests.map(({ bytes }) => bytes)),
       split: step.split,

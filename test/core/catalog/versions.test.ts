@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
+import { listRules } from "../../../src/core/rules/index.ts";
 import { stepLines, versionSteps } from "../../../src/inspect/render/index.ts";
 
 const read = (file: string) => JSON.parse(readFileSync(new URL(`../../../catalog/${file}`, import.meta.url), "utf8"));
@@ -56,9 +57,13 @@ describe("a version", () => {
 });
 
 describe("KIPs", () => {
-  const numbers = new Set(
-    messages.flatMap(({ name }) => catalog.versions(name).flatMap((version) => catalog.kipsOf(name, version))),
-  );
+  const numbers = new Set([
+    ...messages.flatMap(({ name }) => catalog.versions(name).flatMap((version) => catalog.kipsOf(name, version))),
+    ...catalog.apis.flatMap(({ name }) => catalog.guideOf(name)?.firstKip ?? []),
+    ...listRules()
+      .flatMap(({ sources }) => sources.join().match(/(?<=KIP-)\d+/g) ?? [])
+      .map(Number),
+  ]);
 
   test("all have a title, and no title is left over", () => {
     const titles: Record<string, { title: string }> = read("kip-titles.json");

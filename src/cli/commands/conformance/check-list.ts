@@ -9,7 +9,10 @@ export function printChecks(terminal: Terminal, only: readonly string[] | undefi
   const unused = only?.find((pattern) => !all.some(({ id }) => matches(pattern, id)));
   if (unused !== undefined) throw noMatchError("--only", unused);
   const checks = all.filter(({ id }) => only?.some((pattern) => matches(pattern, id)) ?? true);
-  if (isJson) return terminal.writeJson(checks.map(({ id, rule }) => ({ id, rule: rule.text, page: rule.page })));
+  if (isJson)
+    return terminal.writeJson(
+      checks.map(({ id, rule }) => ({ id, rule: rule.text, ruleId: rule.ruleId, page: rule.page })),
+    );
   // A pipe gets one line for each check, so that grep finds whole ones.
   const lines = terminal.columns ? checks.map(withRuleBelow) : checks.map(({ id, rule }) => `${id}  ${rule.text}\n`);
   return terminal.print(lines.join(""));

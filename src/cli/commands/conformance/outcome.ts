@@ -87,6 +87,7 @@ export function jsonOf({ address, checks, prefix, leftovers, error, crashCommand
   const detailsOf = ({ sent, rule, field, byteOffset, kafka, rows, response }: CheckFailure): object => ({
     sent,
     rule: rule.text,
+    ruleId: rule.ruleId,
     page: rule.page,
     field: field ?? null,
     byteOffset: byteOffset ?? null,

@@ -166,7 +166,7 @@ function explainLine(catalog: Catalog, question: JsonObject, as: string | undefi
     : { readings };
 }
 
-function lineReading({ kind, title, names, reading, bits, faults, fix, situation }: Verdict): JsonObject {
+function lineReading({ kind, title, names, reading, bits, faults, ruleNotes, fix, situation }: Verdict): JsonObject {
   const isMessage = kind === "request" || kind === "response";
   const version = reading?.kind === "records" ? undefined : reading?.version;
   return {
@@ -175,6 +175,7 @@ function lineReading({ kind, title, names, reading, bits, faults, fix, situation
     ...(version === undefined ? {} : { version }),
     ...(bits === undefined ? {} : { bits: Math.round(10 * bits) / 10 }),
     ...(faults.length > 0 ? { fault: faults[0] } : {}),
+    ...(ruleNotes ? { ruleNotes: ruleNotes.map((note) => ({ ...note })) } : {}),
     ...(fix ? { fix: fix.text } : {}),
     ...(situation ? { situation: situation.id } : {}),
   };
@@ -189,7 +190,10 @@ function headOf(verdict: Verdict): string {
 }
 
 function briefly(verdict: Verdict): string {
-  const fault = verdict.faults[0] ?? (verdict.kind === "foreign" ? verdict.advice[0] : undefined);
+  const fault =
+    verdict.faults[0] ??
+    verdict.ruleNotes?.find(({ broken }) => broken)?.text ??
+    (verdict.kind === "foreign" ? verdict.advice[0] : undefined);
   return [`${headOf(verdict)}${fault ? ":" : ""}`, fault, verdict.fix ? `Fix: ${verdict.fix.text}.` : ""]
     .filter(Boolean)
     .join(" ");
@@ -248,10 +252,13 @@ function firstLines(verdict: Verdict): string[] {
 }
 
 function verdictLines(verdict: Verdict): string[] {
-  const { faults, fix, why, advice } = verdict;
+  const { faults, ruleNotes = [], fix, why, advice } = verdict;
   return [
     headOf(verdict),
     ...faults.map(block),
+    ...ruleNotes.map(({ rule, broken, text }) =>
+      block(`${broken ? style("yellow", `Breaks rule ${rule}:`) : "Note:"} ${text}`),
+    ),
     ...(fix ? [block(`${style("green", "Fix:")} ${fix.text}.`)] : []),
     ...[...why, ...advice].map(block),
   ];

@@ -2,12 +2,12 @@ import { defaultCatalog } from "../../../core/catalog/index.ts";
 import type { ApiVersionsBody } from "../../client/index.ts";
 import type { Scenario } from "../scenario.ts";
 import { ADMIN } from "./admin.ts";
+import { findBehaviour, type KafkaBehaviour } from "./behaviours.ts";
 import { bytesScenario } from "./bytes.ts";
 import { GROUPS } from "./groups.ts";
 import { MANNERS } from "./manners.ts";
 import { PRODUCERS } from "./producers.ts";
 import { RECORDS } from "./records.ts";
-import { type KafkaBehaviour, ruleOf } from "./rules.ts";
 
 /** A check, without a broker to run it on. */
 export interface ListedCheck {
@@ -32,7 +32,7 @@ export function listChecks(): ListedCheck[] {
     steps
       .filter(({ background }) => !background)
       .map(({ name, outcome }) => {
-        const rule = ruleOf(id, name);
+        const rule = findBehaviour(id, name);
         return { id: `${id}/${name}`, rule: outcome ? { ...rule, text: outcome.reason } : rule };
       }),
   );

@@ -1,0 +1,52 @@
+import { allGotchas } from "kafka-wire/internal/gotchas";
+import { formatApis, groupByRole, type ProtocolRule, type RuleArea } from "kafka-wire/internal/rules";
+import { catalog } from "./catalog.ts";
+
+/** A text with an address from the site's root, or a whole address. Without an address, it's only text. */
+export interface RuleLink {
+  text: string;
+  href: string | undefined;
+}
+
+/** Links each API of a rule to its newest version that has the rule. A fork's site may lack the API. */
+export function linkApis({ apis }: ProtocolRule): RuleLink[] {
+  if (apis.length === 0) return [{ text: formatApis(apis), href: undefined }];
+  return apis.map((entry) => {
+    const api = catalog.findApi(entry.name);
+    const versions = api ? catalog.versions(api.request.name) : [];
+    const newest = versions.findLast((version) => entry.versions?.contains(version) ?? true);
+    return { text: formatApis([entry]), href: newest === undefined ? undefined : `${entry.name}/v${newest}/#rules` };
+  });
+}
+
+/** Links the sources of a rule that are KIPs. */
+export function linkSources({ sources }: ProtocolRule): RuleLink[] {
+  return sources.map((text) => ({
+    text,
+    href: text.startsWith("KIP-") ? catalog.kip(Number(text.slice("KIP-".length))).url : undefined,
+  }));
+}
+
+/** Links the gotcha and the guide that explain a rule. */
+export function linkExplanations({ id, guide }: ProtocolRule): RuleLink[] {
+  const hasGotcha = allGotchas().some((gotcha) => gotcha.id === id);
+  return [
+    ...(hasGotcha ? [{ text: "Gotcha", href: `gotchas/#${id}` }] : []),
+    ...(guide ? [{ text: "Guide", href: guide }] : []),
+  ];
+}
+
+/** Writes the rules of an API as a section of its Markdown page. */
+export function formatApiRules(rules: readonly ProtocolRule[]): string {
+  const formatRule = ({ id, text, page }: ProtocolRule): string => `- ${text} ([${id}](../../${page}))`;
+  const groups = groupByRole(rules).map((group) => `### ${group.label}\n\n${group.rules.map(formatRule).join("\n")}`);
+  return rules.length > 0 ? ["## Rules", ...groups].join("\n\n") : "";
+}
+
+/** Writes the page of an area as Markdown. */
+export function formatRuleArea({ title, about, rules }: RuleArea): string {
+  const formatRule = ({ id, text, effect, apis, sources }: ProtocolRule): string =>
+    `- **${id}** (${formatApis(apis)}). ${[text, effect].filter(Boolean).join(" ")} Source: ${sources.join(", ")}.`;
+  const groups = groupByRole(rules).map((group) => `## ${group.label}\n\n${group.rules.map(formatRule).join("\n")}`);
+  return `${[`# Rules: ${title}`, about, ...groups].join("\n\n")}\n`;
+}

@@ -1,0 +1,5 @@
+/** The protocol's rules: what a peer must do with the bytes, and which values break that. @module */
+
+export { getRule, listApiRules, listRuleAreas, listRules } from "./all-rules.ts";
+export { formatApis, groupByRole, type ProtocolRule, type RuleArea } from "./rule.ts";
+export { findRuleNotes, type RuleNote } from "./rule-notes.ts";

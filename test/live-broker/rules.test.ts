@@ -1,0 +1,31 @@
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { defaultCatalog } from "../../src/core/catalog/index.ts";
+import { requests } from "../../src/core/messages/index.ts";
+import { getRule } from "../../src/core/rules/index.ts";
+import { kwire } from "../cli/run.ts";
+import { listBrokenRequests } from "../core/rules/broken-requests.ts";
+import { ask } from "../live/tap/sockets.ts";
+import { Cluster, until } from "../live-tap/cluster.ts";
+
+const cluster = new Cluster();
+
+beforeAll(async () => {
+  await cluster.start(1);
+  await cluster.createTopic();
+  await until("the group's coordinator", async () => {
+    await ask(cluster.address(), requests.FindCoordinator(4), { coordinatorKeys: ["g"] });
+    return (await ask(cluster.address(), requests.OffsetFetch(7), { groupId: "g" })).errorCode === 0;
+  });
+});
+afterAll(() => cluster[Symbol.asyncDispose]());
+
+test.each(listBrokenRequests("orders-1"))("breaking %s has the effect that the rule names (%#)", async (id, frame) => {
+  const { apis, effect } = getRule(id);
+  const isForBroker = defaultCatalog().api(apis[0]!.name).listeners.includes("broker");
+  const to = cluster.address(isForBroker ? "plain" : "controller");
+  const [, error] = /returns ([A-Z_]+)/.exec(effect!) ?? [];
+  const flags = ["--to", to, "--allow-changes", ...(error ? [] : ["--timeout", "2"])];
+  const { stdout, stderr } = await kwire(["send", "-", ...flags], Buffer.from(frame));
+  if (error) expect(stdout).toContain(`(${error})`);
+  else expect([effect, stderr]).toEqual(["Kafka sends no response.", expect.stringMatching(/no response/i)]);
+});
