@@ -8,12 +8,13 @@ import {
   type Value,
   zeroValue,
 } from "../../core/layout/index.ts";
-import { encodeMessage, roleOf, sampleValue } from "../../core/protocol/index.ts";
+import { encodeFrame, encodeMessage, roleOf, sampleValue } from "../../core/protocol/index.ts";
 import { encodeUtf8, ZERO_UUID } from "../../core/wire/index.ts";
 import { isNullable } from "./fields.ts";
 import { isUsuallyLeftOut, plausibleLong, plausibleNumber, plausibleText } from "./plausible.ts";
 import type { Preset } from "./preset.ts";
 import { presetBatch } from "./preset-payloads.ts";
+import { findRequiredValue } from "./required-values.ts";
 
 /**
  * Returns a value for a message: the smallest valid one, one with all defaults, a realistic one, or one with every
@@ -73,6 +74,8 @@ class Filler {
   }
 
   #value(field: FieldLayout, type: TypeLayout, index: number): Value {
+    const required = this.#all ? undefined : findRequiredValue(this.#place(field));
+    if (required !== undefined) return required;
     if (!this.#all && isUsuallyLeftOut(this.#place(field))) {
       if (isNullable(type)) return null;
       if (type.kind === "array") return [];
@@ -109,13 +112,29 @@ class Filler {
 
   #bytes(field: FieldLayout): Uint8Array {
     const role = roleOf(this.#message, field.schemaPath);
-    if (role) {
-      const name = `ConsumerProtocol${role}`;
-      const layout = this.#catalog.layout(name, this.#catalog.newestVersion(name));
-      return encodeMessage(layout, presetValue(this.#catalog, layout, "realistic"), { stored: true });
-    }
+    if (role) return this.#encodeStored(`ConsumerProtocol${role}`);
+    const forwarded = !this.#all && this.#message === "EnvelopeRequest" ? this.#encodeForwarded(field) : undefined;
+    if (forwarded) return forwarded;
     if (this.#place(field) === "SaslAuthenticateRequest.AuthBytes") return encodeUtf8("\0alice\0not a real secret");
     return encodeUtf8(/hmac|salt|password|auth/i.test(field.name) ? "not a real secret" : "payload");
+  }
+
+  #encodeStored(name: string): Uint8Array {
+    const layout = this.#catalog.layout(name, this.#catalog.newestVersion(name));
+    return encodeMessage(layout, presetValue(this.#catalog, layout, "realistic"), { stored: true });
+  }
+
+  /** An envelope has a client's principal, and its request without the size. Custom schemas may lack both. */
+  #encodeForwarded({ name }: FieldLayout): Uint8Array | undefined {
+    const catalog = this.#catalog;
+    if (name === "RequestPrincipal")
+      return catalog.findMessage("DefaultPrincipalData") && this.#encodeStored("DefaultPrincipalData");
+    const api = catalog.findApi("CreateTopics");
+    if (name !== "RequestData" || !api) return undefined;
+    const version = catalog.newestVersion(api.request.name);
+    const body = presetValue(catalog, catalog.layout(api.request.name, version), "realistic");
+    const header = { correlationId: 7, clientId: "admin" };
+    return encodeFrame(catalog, { api, direction: "request", version, header, body }).slice(4);
   }
 
   #place(field: FieldLayout): string {
