@@ -21,6 +21,7 @@ function writeFork(api: string, apiKey: number, endings: readonly string[] = ["R
 
 const fork = writeFork("ListLinks", 10_001);
 const CAPTURE = "examples/broker.pcap.gz";
+const LATE = "test/releases/data/inputs/consumer-lag-java-late.pcap.gz";
 const LIST_LINKS = "0000000e 2711 0000 00000001 ffff 00 0261 00";
 const API_VERSIONS = "0000000e 0012 0000 00000001 0004 64656d6f";
 
@@ -51,13 +52,18 @@ test("an added request without its response gets a warning", async () => {
   expect(stderr).toContain("expected one request and one response with API key 52");
 });
 
-test.each(["decode", "explain", "show Vote", `capture ${CAPTURE} --summary`, `diagnose ${CAPTURE}`])(
-  "%s says that --schemas has replaced a message that it needs",
-  async (line) => {
-    const { stdout, stderr } = await kwire([...line.split(" "), "--schemas", fork], API_VERSIONS);
-    expect(stdout + stderr).toMatch(/built-in.*--add-schemas/);
-  },
-);
+test.each([
+  "decode",
+  "explain",
+  "show Vote",
+  `capture ${CAPTURE} --summary`,
+  `diagnose ${CAPTURE}`,
+  `capture ${LATE}`,
+  `diagnose ${LATE}`,
+])("%s says that --schemas has replaced a message that it needs", async (line) => {
+  const { stdout, stderr } = await kwire([...line.split(" "), "--schemas", fork], API_VERSIONS);
+  expect(stdout + stderr).toMatch(/built-in.*--add-schemas/);
+});
 
 test("--schemas gets no hint if it has the message", async () => {
   expect(await kwire(["decode", "--schemas", fork], LIST_LINKS)).toMatchObject({ code: 0, stderr: "" });

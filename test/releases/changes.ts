@@ -19,6 +19,22 @@ export const CORRECTIONS: Correction[] = [
     example: "diagnose --to TAP --for 0 | exit with Metadata disconnect skip=1 times=1: .code: 1 → 0",
     covers: [/^(?:diagnose|compat) --to TAP .* with Metadata disconnect .*: \.code: 1 → 0$/],
   },
+  {
+    since: "0.5.0",
+    now: "The realistic samples of ten APIs have values that Kafka accepts.",
+    example:
+      "encode Vote 2 --preset realistic --print-json: .output[0].body.topics[0].partitions[0].lastOffsetEpoch: 5 → 4",
+    covers: [
+      /^encode Vote 2 --preset realistic .*\.(?:lastOffsetEpoch|voterDirectoryId): /,
+      /^encode CreateTopics 7 --preset realistic .*\.numPartitions: 0 → 6$/,
+    ],
+  },
+  {
+    since: "0.5.0",
+    now: "A request with an unknown API or version doesn't count as slow.",
+    example: "diagnose IN/kafkajs-group.pcap.gz --schemas IN/fork --json: .output[0].findings: 1 elements → 0 elements",
+    covers: [/^diagnose \S+ --schemas IN\/fork --json: \.output\[0\]\.findings: 1 elements → 0 elements$/],
+  },
 ];
 
 export const CONTRADICTIONS: Contradiction[] = [

@@ -3,6 +3,7 @@ import { amount, counted } from "../../core/text/index.ts";
 import type { CommandFilter } from "../analysis/index.ts";
 import type { Ledger, TopicFlow } from "../ledger/index.ts";
 import type { Described } from "./check.ts";
+import type { GroupTable } from "./cluster/group-tables.ts";
 import type { ClusterLead } from "./extent.ts";
 import type { Finding, ShownFinding, Status } from "./finding.ts";
 import { type FindingGroup, groupFindings } from "./group-findings.ts";
@@ -34,6 +35,8 @@ export interface DiagnosisReport extends Diagnosis {
   findings: ShownFinding[];
   flows: TopicFlow[];
   clients?: ShownProfile[];
+  /** Only for a cluster: the groups that the user named. */
+  groupTables?: GroupTable[];
   /** Only for a cluster: the highest lags over time. */
   lagPicture?: Picture | undefined;
   /** Only for a capture: what its cluster could add. */

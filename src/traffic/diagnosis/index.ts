@@ -4,6 +4,7 @@ export { type Described, type Description, describedAs } from "./check.ts";
 export { CHECKS } from "./checks/all.ts";
 export { standstillsToRead } from "./checks/cluster/standstills.ts";
 export { clusterReportOf } from "./cluster/cluster-report.ts";
+export type { GroupTable } from "./cluster/group-tables.ts";
 export { type ClusterAdvice, clusterAdviceForFile, clusterAdviceOf } from "./cluster-advice.ts";
 export { diagnose, diagnoseFiles, type Progress } from "./diagnose.ts";
 export type { Finding, RecordPlace, ShownFinding, Status, WrittenFinding } from "./finding.ts";

@@ -107,6 +107,7 @@ export async function runCapture(
     terminal.note(search!.hasUndecoded ? `No record matches. ${UNDECODED_NOTE}` : "No record matches.");
   terminal.note(coverage.sum(traffic.dissection));
   for (const { text, details } of notRead) terminal.note([text, ...details].join("\n  "));
+  if (coverage.exchanges === 0) terminal.hintAtUnknownMessage();
   if (options.topic && coverage.fetchesWithoutTopic > 0)
     terminal.note(
       `--topic couldn't check ${counted(coverage.fetchesWithoutTopic, "Fetch request")} whose session began before the capture. Use --client-id.`,

@@ -13,6 +13,7 @@ import { oneLine, style, UNBROKEN } from "../../io/style.ts";
 import { widest } from "../../io/table.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { flowsText } from "../capture/flow-text.ts";
+import { renderGroup } from "./group-text.ts";
 
 /** Goes with the table of a diagnosis whose findings were selected by time. */
 export const WHOLE_TIME = "The table covers the whole capture. --since and --until only select findings.";
@@ -30,7 +31,7 @@ export function printReport(terminal: Terminal, report: DiagnosisReport, text: s
  * @param isTimed whether a filter has selected findings by their time
  */
 export function reportText(
-  { headline, findings, statuses = [], flows, notChecked, fromCluster = [] }: DiagnosisReport,
+  { headline, findings, statuses = [], flows, groupTables = [], notChecked, fromCluster = [] }: DiagnosisReport,
   input: readonly string[] | undefined,
   isTimed = false,
   advice: readonly ClusterAdvice[] = [],
@@ -41,6 +42,7 @@ export function reportText(
   if (statuses.length > 0) parts.push(statusesText(statuses));
   if (flows.length > 0)
     parts.push(flowsText(flows).trimEnd().replace(/^/gm, UNBROKEN) + (isTimed ? `\n${WHOLE_TIME}` : ""));
+  for (const group of groupTables) parts.push(renderGroup(group));
   if (fromCluster.length > 0) parts.push(["From the cluster", ...fromCluster.map(oneLine)].join("\n  "));
   if (notChecked.length > 0) parts.push(["Not checked", ...notChecked.map(oneLine)].join("\n  "));
   for (const { text, command } of advice) parts.push(`${text}\n${UNBROKEN}  ${oneLine(command)}`);

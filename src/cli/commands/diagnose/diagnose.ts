@@ -143,6 +143,8 @@ async function diagnoseCaptures(
     report,
     options.json ? undefined : reportText(report, input, isTimed, nextSteps) + profiles,
   );
+  // Without a known request, a connection that was already open isn't recognized as Kafka.
+  if (report.isIncomplete && !report.clients?.length) terminal.hintAtUnknownMessage();
   if (options.html === undefined) return;
   await rows.complete(
     report.findings.flatMap(({ evidence }) => evidence),

@@ -6,6 +6,7 @@ import { standstillsIn } from "../checks/cluster/standstills.ts";
 import type { Status } from "../finding.ts";
 import { chosenFindings, type DiagnosisReport, problemsIn, type ReportChoice } from "../findings-of.ts";
 import { gapsIn, undecidedIn } from "./gaps.ts";
+import { listGroupTables } from "./group-tables.ts";
 import { lagFlowsOf, lagsPictureOf } from "./lag-flows.ts";
 import { accessStatus, brokerStatus } from "./statuses.ts";
 
@@ -50,6 +51,7 @@ export function clusterReportOf(ledger: Ledger, connection?: ConnectionFacts, ch
     flows: lagFlowsOf(ledger).filter(
       (flow) => (topic?.includes(flow.topic) ?? true) && (group?.includes(flow.group ?? "") ?? true),
     ),
+    groupTables: listGroupTables(ledger, group),
     lagPicture: lagsPictureOf(ledger),
     start: ledger.start,
     end: ledger.end,

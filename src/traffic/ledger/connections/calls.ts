@@ -140,8 +140,8 @@ function addResponse(call: Call, exchange: Exchange): void {
     call.answered++;
     call.lastWhole = Math.max(call.lastWhole, timeOf(exchange));
   }
-  // SyncGroup waits for the group's leader.
-  if (latencyMs === null || apiName === "SyncGroup") return;
+  // SyncGroup waits for the group's leader. An unknown request may be a long poll.
+  if (latencyMs === null || apiName === "SyncGroup" || exchange.flaws.some(({ kind }) => kind === "unknown")) return;
   const ownMs = Math.max(latencyMs - queuedMs - maxWaitMs, 0);
   if (ownMs < SLOW_MS) return;
   call.slow ??= { responses: new Occurrences(), latencies: new Sample(), resent: 0 };

@@ -1,0 +1,32 @@
+import { type Ledger, lagIn } from "../../ledger/index.ts";
+import { memberLagsIn } from "../checks/cluster/common.ts";
+
+/** The members and partitions of a group in a probe's last sample. */
+export interface GroupTable {
+  group: string;
+  state: string;
+  /** Each as its client ID and host. */
+  members: string[];
+  /** The highest lag comes first. `member` is an index in `members`. Without a commit, the lag is unknown. */
+  partitions: { name: string; end: number; lag: number | undefined; member: number | undefined }[];
+}
+
+/** Describes the groups of a filter, or else those that the probe was asked for. */
+export function listGroupTables(ledger: Ledger, filtered: readonly string[] | undefined): GroupTable[] {
+  return ledger.probe.chosenGroups.flatMap((group) => {
+    if (!group.latest || !(filtered?.includes(group.id) ?? group.isNamed)) return [];
+    const indexById = new Map(group.members.map(({ id }, index) => [id, index]));
+    const partitions = memberLagsIn(ledger)
+      .flatMap((member) => (member.group === group ? member.lags : []))
+      .sort((a, b) => a.partition.topic.localeCompare(b.partition.topic, "en") || a.partition.index - b.partition.index)
+      .map(({ partition, hasCommit, last, owner }) => ({
+        name: `${partition.topic}-${partition.index}`,
+        end: last.end,
+        lag: hasCommit ? lagIn(last) : undefined,
+        member: owner && indexById.get(owner.id),
+      }))
+      .sort((a, b) => (b.lag ?? 0) - (a.lag ?? 0));
+    const members = group.members.map(({ clientId, host }) => `${clientId} (${host})`);
+    return { group: group.id, state: group.latest.groupState, members, partitions };
+  });
+}
