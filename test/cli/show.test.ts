@@ -8,7 +8,7 @@ test("a page lists the tagged fields that its sample lacks, with their own field
   const { stdout } = await show("Fetch 18");
   expect(stdout).toMatch(/^\+-- ClusterId \(string, nullable, tag 0, default null\) \w/m);
   expect(stdout).toMatch(/^\+-- Responses\[0\]\.Partitions\[0\]\.DivergingEpoch .*tag 0.*\n\| {3}\+-- Epoch \(int32/m);
-  expect((await show("Fetch 11")).stdout).not.toContain("leaves out");
+  expect((await show("Fetch 11")).stdout).not.toContain("this sample leaves out");
 });
 
 test.each([

@@ -85,7 +85,7 @@ export class SampleCluster {
   /** Sends a realistic request, and returns the errors in its response. */
   async sendSample(api: Api, version: number): Promise<string[]> {
     const sample = makeSample(api.name, version);
-    const known: StructValue = { ...this.#assigned, ...(await this.#prepare(api.name, version)) };
+    const known = { ...this.#assigned, ...(await this.#prepare(api.name, version)) } as Record<string, Value>;
     const [directoryId] = findLeaves(sample, /^voterDirectoryId$/);
     const body = mapLeaves(sample, (key, value) => {
       if (typeof value === "string" && value.endsWith(".example.com")) return "127.0.0.1";
@@ -113,7 +113,7 @@ export class SampleCluster {
     if (api === "StreamsGroupTopologyDescriptionUpdate") return this.#joinByHeartbeat("StreamsGroupHeartbeat");
     if (api === "TxnOffsetCommit") {
       const member = await this.#joinClassicGroup(true);
-      return { ...member, ...(await this.#beginTransaction(member.groupId)) };
+      return { ...member, ...(await this.#beginTransaction(member.groupId as string)) };
     }
     if (/Txn|InitProducerId/.test(api)) return this.#beginTransaction();
     if (ELECTION.test(api)) await this.#prepareElection(api, version);
@@ -210,7 +210,7 @@ export class SampleCluster {
       })),
       logDirs: [brokerId + SAMPLE_UUID.slice(1)],
     });
-    return brokerEpoch!;
+    return brokerEpoch as bigint;
   }
 
   async #createTopics(brokerIds: number[] = [1]): Promise<void> {
