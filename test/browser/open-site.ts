@@ -54,3 +54,11 @@ export function focused(page: Page): Promise<string> {
     return element?.getAttribute("aria-label") ?? element?.textContent ?? "";
   });
 }
+
+/** Whether the middle of an element is on the screen, with nothing on top of it. */
+export function isInView(page: Page, selector: string): Promise<boolean> {
+  return page.locator(selector).evaluate((element) => {
+    const { x, y, width, height } = element.getBoundingClientRect();
+    return element.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+  });
+}

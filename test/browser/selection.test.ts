@@ -1,7 +1,7 @@
 /// <reference lib="dom" />
 import type { Page } from "playwright-core";
 import { describe, expect, test } from "vitest";
-import { focused, open, useSite } from "./open-site.ts";
+import { focused, isInView, open, useSite } from "./open-site.ts";
 
 useSite();
 
@@ -140,4 +140,53 @@ test("a link to a field keeps the title and the bytes in view", async () => {
     };
     await expect.poll(isInView, { message: selector }).toBe(true);
   }
+});
+
+describe.each([
+  ["a laptop", { width: 1360, height: 850 }],
+  ["a phone", { width: 390, height: 660 }],
+])("on %s", (_device, viewport) => {
+  test("a click on any byte explains it next to that byte, without scrolling", async () => {
+    const page = await open("Vote/v2/", { viewport });
+    const misplaced = await page.locator(".smallest .layout [data-a]").evaluateAll((fields: HTMLElement[]) =>
+      fields.flatMap((field) =>
+        (["start", "end"] as const).flatMap((block) => {
+          field.scrollIntoView({ block });
+          const before = scrollY;
+          field.click();
+          const bytes = field.getBoundingClientRect();
+          const { top, bottom, left, right } = document.querySelector(".callout")!.getBoundingClientRect();
+          const gap = Math.max(top - bytes.bottom, bytes.top - bottom);
+          const isNext = gap >= 0 && gap < 16 && left < bytes.right && right > bytes.left;
+          const isInView = top >= 55 && bottom <= innerHeight && left >= 0 && right <= innerWidth;
+          return isNext && isInView && scrollY === before ? [] : [`${field.dataset.a} at the ${block}`];
+        }),
+      ),
+    );
+    expect(misplaced).toEqual([]);
+    await page.locator("[data-m=request] .layout .f", { hasText: "ReplicaDirectoryId" }).click();
+    const description = await page.textContent("[id='request.Topics[0].Partitions[0].ReplicaDirectoryId'] .d");
+    expect(await page.textContent(".callout .d")).toBe(description);
+    await page.locator("#request-title").click();
+    expect(await page.locator(".callout").count()).toBe(0);
+  });
+
+  test("a link to a tagged field shows its row, even if you chose the other sample", async () => {
+    const page = await open("Vote/v2/", { viewport });
+    await page.locator("label", { hasText: "Realistic" }).click();
+    await page.goto(page.url().replace("Vote/v2/", "Fetch/v18/#request.ClusterId"));
+    expect(await page.textContent(":target")).toContain("ClusterId string, nullable, tag 0");
+    await expect.poll(() => isInView(page, ":target")).toBe(true);
+  });
+});
+
+test("arrows go through the bytes and explain each field, until you press Escape", async () => {
+  const page = await open("Vote/v2/");
+  await page.locator("#smallest").focus();
+  await page.keyboard.press("Tab");
+  expect(await page.textContent(".callout .k")).toBe("request_api_key int16");
+  for (const key of ["ArrowRight", "ArrowRight", "ArrowLeft"]) await page.keyboard.press(key);
+  expect(await page.textContent(".callout .d")).toBe("version of the API being invoked");
+  await page.keyboard.press("Escape");
+  expect(await page.locator(".callout").count()).toBe(0);
 });

@@ -1,8 +1,9 @@
 import { shareFragment } from "kafka-wire/internal/edit";
 import type { Specimen } from "kafka-wire/internal/protocol";
-import { caption, type Region } from "kafka-wire/internal/render";
+import { caption, listAbsentFields, type Region } from "kafka-wire/internal/render";
 import { kindOf, type Node } from "kafka-wire/internal/trace";
 import { toHex } from "kafka-wire/internal/wire";
+import { absentFieldsHtml } from "../message/absent-fields.ts";
 import { byteLayoutHtml, regionsIn } from "../message/byte-layout.ts";
 import { gaugeHtml } from "../message/gauge.ts";
 import { type Traced, tracedBytes } from "../message/traced.ts";
@@ -26,6 +27,8 @@ export interface SampleView {
   layout: string;
   gauge: string;
   tree: string;
+  /** The fields that the tree lacks; empty if it has all. */
+  absentFields: string;
   regions: ReadonlySet<Region>;
   hex: string;
   /** The part of the workbench's address that opens these bytes. */
@@ -85,6 +88,7 @@ function sampleView(sample: Sample, specimen: Specimen): SampleView {
     layout: byteLayoutHtml(message, { selected }),
     gauge: gaugeHtml(message, selected, catalog, isSample),
     tree: treeHtml(message, { catalog, id, isSample, selected, linkOf, typeLinkOf }),
+    absentFields: absentFieldsHtml(listAbsentFields(specimen.layout, root), id),
     regions: regionsIn(message),
     hex: toHex(bytes),
     share: shareFragment({ doc: { subject: subjectOf(specimen), bytes, locks: [] }, select: undefined }),

@@ -1,7 +1,8 @@
 // A reference page: the samples, the selected field in the address, keys.
+import { addCallouts } from "./callout.ts";
 import { addCopying } from "./copy.ts";
 import { parseDeepLink, rangeLink } from "./deep-link.ts";
-import { type ByteRange, type MessageFields, messagesOf } from "./fields.ts";
+import { type MessageFields, messagesOf, rangeOf } from "./fields.ts";
 import { onKey, store } from "./shortcuts.ts";
 
 const root = document.documentElement;
@@ -11,6 +12,7 @@ let active = messages[0]!;
 
 keepSample();
 addCopying();
+addCallouts(messages);
 followLink();
 addEventListener("hashchange", followLink);
 
@@ -43,11 +45,7 @@ function followLink(): void {
     if (!row) continue;
     const sample = message.id.startsWith("realistic-") ? "realistic" : "smallest";
     document.querySelector<HTMLInputElement>(`#${sample}`)!.checked = true;
-    const range: ByteRange =
-      "path" in link
-        ? { start: Number(row.dataset.a), end: Number(row.dataset.e) }
-        : { start: link.first, end: link.last + 1 };
-    message.select(range);
+    if (!isAbsent(row)) message.select("path" in link ? rangeOf(row) : { start: link.first, end: link.last + 1 });
     active = message;
     reveal(message.id, row);
     // The browser scrolls to the row itself until the page has loaded.
@@ -65,8 +63,13 @@ function reveal(id: string, row: HTMLElement): void {
   // The gauge is sticky, so its own position depends on the scrolling.
   const bottom = gauge && tree ? tree.top + gauge.height : Number.POSITIVE_INFINITY;
   const room = innerHeight - Number.parseFloat(getComputedStyle(root).scrollPaddingTop);
-  if (bytes && bottom - bytes.top <= room) scrollBy(0, bottom - innerHeight);
+  if (!isAbsent(row) && bytes && bottom - bytes.top <= room) scrollBy(0, bottom - innerHeight);
   else row.scrollIntoView({ block: "center" });
+}
+
+/** Whether a row is for a field that has no bytes in the sample. */
+function isAbsent(row: HTMLElement): boolean {
+  return row.dataset.a === undefined;
 }
 
 function rowOf(id: string, path: string): HTMLElement | undefined {
