@@ -6,18 +6,20 @@ const ROOT = new URL("../../", import.meta.url).pathname;
 
 useSite();
 
-test("the home page shows three jobs, each with a command to copy", async () => {
+test("the home page has one way in for each purpose of the manual, with a command to copy", async () => {
   const page = await open("", { permissions: ["clipboard-read", "clipboard-write"] });
   const jobs: Record<string, string> = {};
   for (const job of await page.locator(".jobs section").all()) {
     await job.getByRole("button", { name: "Copy" }).click();
     await job.getByRole("button", { name: "Copied" }).waitFor();
+    expect(await job.getByRole("link").count()).toBe(1);
     jobs[(await job.locator("h3").textContent())!] = await page.evaluate(() => navigator.clipboard.readText());
   }
   expect(jobs).toEqual({
-    "See what each byte is": "echo 0000000e 0012 0000 00000001 0004 64656d6f | kwire decode",
+    "Learn the protocol": "echo 0000000e 0012 0000 00000001 0004 64656d6f | kwire decode",
+    "Build and test an implementation": `echo '{"schema": "VoteRequest", "version": 0, "json": {}}' | kwire encode --lines`,
     "Find out what is wrong": "kwire diagnose examples/rebalances.pcap.gz",
-    "Break Kafka on purpose": "kwire tap --to broker:9092 --fault 'Produce error=NOT_LEADER_OR_FOLLOWER times=3'",
+    "Test an application": "kwire tap --to broker:9092 --fault 'Produce error=NOT_LEADER_OR_FOLLOWER times=3'",
   });
 });
 
@@ -33,4 +35,10 @@ test("the home page's finding is what the command prints, and has its picture", 
   expect(await page.locator(".jobs blockquote b code").allTextContents()).toEqual(["dispatch", "dispatch-2"]);
   expect(stdout.replaceAll("`", "").replace(/\s+/g, " ")).toContain(`${lines.join(" ")} Evidence:`);
   expect(await page.locator(".jobs .plot [role=img]").isVisible()).toBe(true);
+});
+
+test("a phone's first screen has the search", async () => {
+  const page = await open("", { viewport: { width: 360, height: 560 } });
+  const { y, height } = (await page.locator("#ask").boundingBox())!;
+  expect(y + height).toBeLessThan(560);
 });

@@ -13,11 +13,24 @@ function listPage(slug: string, name: string, about: string, file = `docs/${slug
   return { slug, name, about, file };
 }
 
+/** The pages for one purpose. */
+interface Group {
+  title: string;
+  about: string;
+  /** What the home page offers for it: an address from the site's root, and a command. */
+  start?: { page: string; command: string };
+  pages: readonly ListedPage[];
+}
+
 /** The groups of the index and the navigation. */
-export const GROUPS: readonly { title: string; about: string; pages: readonly ListedPage[] }[] = [
+export const GROUPS: readonly Group[] = [
   {
     title: "Learn the protocol",
     about: "See what each byte means, and try it on a broker.",
+    start: {
+      page: "guides/first-conversation/",
+      command: "echo 0000000e 0012 0000 00000001 0004 64656d6f | kwire decode",
+    },
     pages: [
       listPage("install", "Install", "Install the package, and open the site with `kwire serve`."),
       listPage("learn", "Where to start", "A path through the guides, the reference and the workbench."),
@@ -29,6 +42,10 @@ export const GROUPS: readonly { title: string; about: string; pages: readonly Li
   {
     title: "Build and test an implementation",
     about: "Write a client, a broker or a proxy, in any language.",
+    start: {
+      page: "docs/implement/",
+      command: `echo '{"schema": "VoteRequest", "version": 0, "json": {}}' | kwire encode --lines`,
+    },
     pages: [
       listPage(
         "implement",
@@ -43,6 +60,7 @@ export const GROUPS: readonly { title: string; about: string; pages: readonly Li
   {
     title: "Find out what is wrong",
     about: "Start from an error, a cluster, a capture or a broker's files.",
+    start: { page: "troubleshoot/", command: "kwire diagnose examples/rebalances.pcap.gz" },
     pages: [
       listPage("errors", "Explain an error", "Get the cause of a pasted error or a whole log with `kwire explain`."),
       listPage("cluster", "Diagnose a cluster", "Find out why you can't connect, or why a group lags."),
@@ -56,6 +74,10 @@ export const GROUPS: readonly { title: string; about: string; pages: readonly Li
   {
     title: "Test an application",
     about: "Break Kafka on purpose, and see whether your records survive.",
+    start: {
+      page: "docs/tap/",
+      command: "kwire tap --to broker:9092 --fault 'Produce error=NOT_LEADER_OR_FOLLOWER times=3'",
+    },
     pages: [
       listPage("verdict", "Get a verdict", "Run your service under faults, and say what you expect."),
       listPage("scenarios", "Scenarios", "Choose the failures: outages, rebalances, crashes or many at once."),
