@@ -33,6 +33,8 @@ export default defineConfig({
     resolve: { alias: INTERNAL_ALIASES },
     build: { assetsInlineLimit: 0, chunkSizeWarningLimit: 1200 },
     environments: { client: { build: { rolldownOptions: { output: { codeSplitting: { groups: [basics] } } } } } },
+    // Scripts find other files from their own address. For pages and styles, see `makeAssetLinksRelative`.
+    experimental: { renderBuiltUrl: (_file, { ssr }) => ({ relative: !ssr }) },
     plugins: [wordsLater],
     worker: { format: "es", plugins: () => [wordsLater] },
   },

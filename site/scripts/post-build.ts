@@ -12,26 +12,33 @@ import {
   guideFacts,
   kipText,
   limitsText,
+  listAbsentFields,
   regionLeaves,
   renderHexGrid,
   renderSchemaJson,
   renderTree,
   stepLines,
 } from "kafka-wire/internal/render";
+import { guides } from "../src/guides/index.ts";
+import { guideMarkdown } from "../src/guides/markdown.ts";
 import { apis, catalog, otherMessages } from "../src/lib/catalog.ts";
 import { guideList } from "../src/lib/guides.ts";
 import { entries } from "../src/lib/library/entries.ts";
 import { examples } from "../src/lib/library/examples.ts";
+import { fence, markdownTable } from "../src/lib/markdown.ts";
 import { type PageModel, pages } from "../src/lib/page-model.ts";
 import { realistic } from "../src/lib/realistic.ts";
 import { redirects } from "../src/lib/redirects.ts";
 import { FORMERLY_LINKED_FILES } from "../src/manual/moved.ts";
 import { manual } from "../src/manual/pages.ts";
 import { publishedName } from "../src/manual/render-page.ts";
+import { absentFieldsMarkdown } from "../src/message/absent-fields.ts";
 import { writePreviews } from "../src/previews/write-previews.ts";
+import { makeAssetLinksRelative } from "./relative-links.ts";
 
 const DIST = new URL("../dist/", import.meta.url);
 
+makeAssetLinksRelative(DIST);
 for (const { name, version, make } of pages) {
   const directory = new URL(`${name}/v${version}/`, DIST);
   mkdirSync(directory, { recursive: true });
@@ -46,6 +53,8 @@ for (const { name, version, make } of pages) {
   }
   writeFileSync(new URL("index.md", directory), markdown(page));
 }
+for (const guide of guides) writeFileSync(new URL(`guides/${guide.slug}/index.md`, DIST), guideMarkdown(guide));
+for (const { slug, linkedMarkdown } of manual) writeFileSync(new URL(`docs/${slug}/index.md`, DIST), linkedMarkdown);
 for (const { folder, html } of redirects) {
   mkdirSync(new URL(folder, DIST), { recursive: true });
   writeFileSync(new URL(`${folder}index.html`, DIST), html);
@@ -66,7 +75,7 @@ console.log(`Wrote the bytes, trees, values and Markdown of ${pages.length} page
 function serviceWorker(): string {
   const assets = readdirSync(new URL("_/", DIST)).sort();
   const version = createHash("sha256").update(assets.join()).digest("hex").slice(0, 12);
-  const guides = [
+  const guideFiles = [
     "",
     ...readdirSync(new URL("guides/", DIST)).filter((name) => name.endsWith(".pcap")),
     ...guideList.map(({ slug }) => `${slug}/`),
@@ -82,7 +91,7 @@ function serviceWorker(): string {
     "theme.js",
     "icon.svg",
     "broker.pcap.gz",
-    ...guides,
+    ...guideFiles,
   ];
   const files = [...pages, ...assets.map((name) => `_/${name}`)];
   const source = readFileSync(new URL("../src/service-worker.js", import.meta.url), "utf8");
@@ -113,6 +122,7 @@ function markdown(page: PageModel): string {
         `## ${caption(specimen)}`,
         `${gridTitle(bytes.length)}\n\n${fence("", grid)}`,
         `Object tree\n\n${fence("", renderTree(root, { catalog, isSample: true }))}`,
+        absentFieldsMarkdown(listAbsentFields(layout, root)),
         `${schemaTitle(layout)}\n\n${fence("json", layout.schema.source.text || renderSchemaJson(layout.schema))}`,
       ];
     }),
@@ -123,13 +133,11 @@ function markdown(page: PageModel): string {
 
 function guideText(guide: ApiGuide): string {
   return guideFacts(guide)
-    .map(({ label, value, states }) => `**${label}:** ${value}${states ? `\n\n${statesTable(states)}` : ""}`)
+    .map(
+      ({ label, value, states }) =>
+        `**${label}:** ${value}${states ? `\n\n${markdownTable(states.columns, states.rows)}` : ""}`,
+    )
     .join("\n\n");
-}
-
-function statesTable({ columns, rows }: NonNullable<ApiGuide["states"]>): string {
-  const line = (cells: readonly string[]): string => `| ${cells.join(" | ")} |`;
-  return [columns, columns.map(() => "---"), ...rows].map(line).join("\n");
 }
 
 function errorLine(entry: ApiError): string {
@@ -154,10 +162,6 @@ function gotchaLine({ id, title, text }: Gotcha): string {
   return `- [${title}](../../gotchas/#${id}). ${text}`;
 }
 
-function fence(language: string, text: string): string {
-  return `\`\`\`${language}\n${text.trimEnd()}\n\`\`\``;
-}
-
 function llms(): string {
   const link = (name: string, version: number): string => `- [${name} v${version}](${name}/v${version}/index.md)`;
   return `# kwire
@@ -171,6 +175,15 @@ What two versions differ in, fields and bytes, is at NAME/diff/OLDER-NEWER/, as 
 How each type is written is at types/, which header an API's version has at headers/, error codes at errors/, enumerations
 and bit fields at values/, which versions each Kafka release has at compat/. catalog.json has every schema in every form that a release had, with the releases of each version.
 What readers and writers get wrong, with bytes, is at gotchas/: ${allGotchas().length} of them, and a page has those that hold for it.
+
+## Guides
+
+${guideList.map(({ title, slug, about }) => `- [${title}](guides/${slug}/index.md): ${about}`).join("\n")}
+
+## The manual
+
+${manual.map(({ name, slug, about }) => `- [${name}](docs/${slug}/index.md): ${about}`).join("\n")}
+- [Troubleshoot](troubleshoot/): A page for each known problem, with its causes and fixes.
 
 ## The library, a page for each module with every export, signature and docstring
 

@@ -3,13 +3,13 @@
 const CACHE = "kwire-VERSION";
 /** The files and folders at the top of the site. On a local port, other servers may have the same origin later. */
 const OWN = new Set("NAMES".split(" "));
+const ROOT = new URL("./", self.location.href).href;
 const FIRST = "FIRST_FILES".split(" ");
 
 /** Whether an address is one of the site's own, by the first name after the site's root. */
 function isOwn(address) {
-  const root = new URL("./", self.location.href).href;
-  const [name] = address.slice(root.length).split(/[/?#]/);
-  return address.startsWith(root) && (name === "" || OWN.has(name));
+  const [name] = address.slice(ROOT.length).split(/[/?#]/);
+  return address.startsWith(ROOT) && (name === "" || OWN.has(name));
 }
 
 self.addEventListener("install", (event) => {
@@ -60,10 +60,15 @@ async function answer(request) {
     if (response.ok) await cache.put(url, response.clone());
     return response;
   } catch (error) {
-    const known =
-      (await cache.match(url)) ??
-      (request.mode === "navigate" && (await cache.match(new URL("offline/", self.location.href).href)));
+    const known = (await cache.match(url)) ?? (request.mode === "navigate" && (await readOfflinePage(cache)));
     if (known) return known;
     throw error;
   }
+}
+
+/** This page replaces pages at any depth, so its links must start at the site's root. */
+async function readOfflinePage(cache) {
+  const html = await (await cache.match(`${ROOT}offline/`))?.text();
+  const headers = { "Content-Type": "text/html; charset=utf-8" };
+  return html && new Response(html.replaceAll('="../', `="${ROOT}`), { headers });
 }

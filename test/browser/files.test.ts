@@ -5,6 +5,7 @@ import { describe, expect, test } from "vitest";
 import type { Entry } from "../../site/src/search/entry.ts";
 import { defaultCatalog } from "../../src/core/catalog/index.ts";
 import { formatJson } from "../../src/core/codec/index.ts";
+import { presentFields, type StructLayout, structOf } from "../../src/core/layout/index.ts";
 import { frameSpecimen, messageSpecimen, type Specimen } from "../../src/core/protocol/index.ts";
 import { readShare } from "../../src/inspect/edit/index.ts";
 import { renderTree } from "../../src/inspect/render/index.ts";
@@ -36,6 +37,21 @@ const messages: readonly { folder: string; specimens: () => [id: string, specime
 const read = (file: string): string => readFileSync(join(DIST, file), "utf8");
 const gzipped = (file: string): number => gzipSync(readFileSync(join(DIST, file)), { level: 9 }).length;
 
+const idsByFile = new Map<string, Set<string>>();
+
+function readIds(file: string): Set<string> {
+  if (!idsByFile.has(file))
+    idsByFile.set(file, new Set([...readFileSync(file, "utf8").matchAll(/\bid="([^"]*)"/g)].map(([, id]) => id!)));
+  return idsByFile.get(file)!;
+}
+
+/** Whether the site has the file and the anchor of an address from its root. */
+function hasTarget(url: string): boolean {
+  const [path = "", id] = url.split("#");
+  const file = join(DIST, path.replace(/\/$/, "/index.html"));
+  return existsSync(file) && (id === undefined || readIds(file).has(id));
+}
+
 test("there is a page for each version of each message", () => {
   expect(messages.length).toBe(309 + 137);
   expect(messages.map(({ folder }) => `${folder}/index.html`).filter((page) => !pages.includes(page))).toEqual([]);
@@ -43,13 +59,6 @@ test("there is a page for each version of each message", () => {
 
 test("every link has a target", () => {
   const broken: string[] = [];
-  const ids = new Map<string, Set<string>>();
-  const idsOf = (file: string): Set<string> => {
-    const known =
-      ids.get(file) ?? new Set([...readFileSync(file, "utf8").matchAll(/\bid="([^"]*)"/g)].map(([, id]) => id!));
-    ids.set(file, known);
-    return known;
-  };
   for (const page of pages) {
     for (const [, link, hash] of read(page).matchAll(/\b(?:href|src)="([^"#:?]*)(?:#([^"]*))?"/g)) {
       const target = link!.startsWith("/") ? join(DIST, link!) : resolve(DIST, dirname(page), link!);
@@ -58,17 +67,39 @@ test("every link has a target", () => {
       const guide = hash?.startsWith("guide=") && existsSync(join(DIST, `guides/${hash.slice(6)}.pcap`));
       const incident = hash?.startsWith("incident=") && existsSync(join(DIST, `troubleshoot/${hash.slice(9)}.pcap.gz`));
       const isThere =
-        !hash || guide || incident || (hash.startsWith("m=") ? readShare(hash) !== undefined : idsOf(file).has(hash));
+        !hash || guide || incident || (hash.startsWith("m=") ? readShare(hash) !== undefined : readIds(file).has(hash));
       if (!existsSync(file) || !isThere) broken.push(`${page}: ${link}#${hash ?? ""}`);
     }
   }
   expect(broken).toEqual([]);
 });
 
-test("every search result has a page", () => {
+test("every search result has its page and its anchor", () => {
   const entries = JSON.parse(read("search.json")) as Entry[];
-  const urls = new Set(entries.map(({ url }) => url.replace(/#.*/, "")));
-  expect([...urls].filter((url) => !existsSync(join(DIST, url, "index.html")))).toEqual([]);
+  // The script of compat/ reads two releases from the address.
+  const urls = entries.map(({ url, kind }) => (kind === "Releases" ? url.replace(/#.*/, "") : url));
+  expect(urls).toContain("Vote/v2/#response.NodeEndpoints");
+  expect(urls.filter((url) => !hasTarget(url))).toEqual([]);
+});
+
+test("every field of every version has a row in both samples", () => {
+  const listPaths = (struct: StructLayout | undefined, parent: string): string[] =>
+    (struct ? presentFields(struct) : []).flatMap(({ name, type }) => [
+      `${parent}.${name}`,
+      ...listPaths(structOf(type), `${parent}.${name}${type.kind === "array" ? "[0]" : ""}`),
+    ]);
+  const urls = messages.flatMap(({ folder, specimens }) =>
+    specimens()
+      .flatMap(([id, { layout }]) => listPaths(layout.struct, id))
+      .flatMap((path) => [`${folder}/#${path}`, `${folder}/#realistic-${path}`]),
+  );
+  expect(urls).toContain("Fetch/v12/#response.Responses[0].Partitions[0].DivergingEpoch.EndOffset");
+  expect(urls.filter((url) => !hasTarget(url))).toEqual([]);
+});
+
+test("only the 404 page has links that start at the server's root", () => {
+  const texts = files.filter((file) => /\.(?:html|css|js)$/.test(file));
+  expect(texts.filter((file) => /(?:href|src)="\/|["`(]\/_\//.test(read(file)))).toEqual(["404.html"]);
 });
 
 test("a page's first view is at most 40 KB gzipped for the median, 80 KB for the largest", () => {
@@ -173,4 +204,25 @@ test("llms.txt links to every API, and its links are there", () => {
   const links = [...read("llms.txt").matchAll(/\]\(([^)]+)\)/g)].map(([, link]) => link!);
   expect(links.length).toBeGreaterThanOrEqual(91);
   expect(links.filter((link) => !existsSync(join(DIST, link.replace(/#.*/, ""))))).toEqual([]);
+});
+
+test("every guide and every page of the manual has Markdown that llms.txt lists, and whose links work", () => {
+  const folders = pages.filter((page) => /^(?:guides|docs)\/[^/]+\/index/.test(page)).map(dirname);
+  expect(folders).toEqual(expect.arrayContaining(["guides/transactions", "docs/install"]));
+  for (const folder of folders) {
+    expect(read("llms.txt")).toContain(`](${folder}/index.md)`);
+    const markdown = read(`${folder}/index.md`);
+    expect(markdown, folder).toMatch(/^# /);
+    const links = markdown.replace(/```.*?```|`[^`]*`/gs, "").match(/(?<=\]\()[^):]+(?=\))/g) ?? [];
+    const urls = links.map((link) => join(folder, link.replace(/#\w+=.*/, "")));
+    expect(
+      urls.filter((url) => !hasTarget(url)),
+      folder,
+    ).toEqual([]);
+  }
+});
+
+test("Markdown has a guide's bytes, and the fields that a sample lacks", () => {
+  expect(read("guides/first-conversation/index.md")).toMatch(/^- `00 12` \*\*API/m);
+  expect(read("Vote/v2/index.md")).toMatch(/^- `NodeEndpoints` \(`\[\]NodeEndpoint, tag 0`\): \w.*\n {2}- .*NodeId/m);
 });

@@ -68,6 +68,11 @@ test("installing from a git URL gives the command, without the tools that built 
   expect(existsSync(join(project, "node_modules/astro"))).toBe(false);
 });
 
+test("the installed command exports the site", async () => {
+  await outputOf("npx", ["--no-install", "kwire", "generate", "site", "--out", "public"], { cwd: project });
+  expect(readFileSync(join(project, "public/Vote/v2/index.html"), "utf8")).toContain("PreVote");
+});
+
 describe.each(readReleases())("with the programs of release %s", (name, release) => {
   const cwd = join(directory, name);
   beforeAll(() => {

@@ -29,6 +29,14 @@ function addressOf(target: string, root: string): string {
   return escapeHtml(target.startsWith("#") ? target : `${root}${target}`);
 }
 
+/** A guide's text as Markdown next to its page. Only the page has the IDs that links lead to. */
+export function inlineMarkdown(text: string, root: string): string {
+  return text.replace(/`[^`]+`|\]\((#?)/g, (mark, hash?: string) => {
+    if (hash === undefined) return mark;
+    return `](${hash ? "./#" : root}`;
+  });
+}
+
 /** A guide's text without its marks. */
 export function plainText(text: string): string {
   return text.replace(MARKS, (mark, ...rest) => {

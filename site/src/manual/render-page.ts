@@ -10,8 +10,10 @@ import { PAGES } from "./contents.ts";
 export interface RenderedPage {
   /** Everything after the title. */
   html: string;
+  /** The Markdown, with links that work on the site. */
+  linkedMarkdown: string;
   /** The title with the introduction, then each section. Their IDs are the same as on GitHub. */
-  sections: { id: string; title: string; text: string }[];
+  sections: { id: string; title: string; text: string; firstParagraph: string }[];
   /** The other files of the repository that the page links to. */
   files: string[];
 }
@@ -31,6 +33,7 @@ export function publishedName(file: string): string {
  */
 export function renderPage(markdown: string, source: string, root: string): RenderedPage {
   const files: string[] = [];
+  const addresses = new Map<string, string>();
   const addressOf = (href: string): string => {
     const [path, hash = ""] = href.split(/(?=#)/);
     const file = posix.join(posix.dirname(source), path!);
@@ -44,8 +47,10 @@ export function renderPage(markdown: string, source: string, root: string): Rend
   const marked = new Marked(gfmHeadingId(), {
     walkTokens(token) {
       if (token.type !== "link" && token.type !== "image") return;
+      const written = token.href;
       if (token.href.startsWith(SERVED_SITE)) token.href = root + token.href.slice(SERVED_SITE.length);
       else if (!/^(?:\w+:|#)/.test(token.href)) token.href = root + addressOf(token.href);
+      addresses.set(written, token.href);
     },
     renderer: {
       code: renderCode,
@@ -58,9 +63,12 @@ export function renderPage(markdown: string, source: string, root: string): Rend
   const html = marked.parse(markdown, { async: false });
   const sections = html.split(/(?=<h2 )/).map((section) => {
     const [heading, id, title] = /^<h\d id="([^"]*)">(.*)/.exec(section)!;
-    return { id: id!, title: textOf(title!), text: textOf(section.slice(heading.length)) };
+    const text = textOf(section.slice(heading.length));
+    const firstParagraph = textOf(/<p>.*?<\/p>/s.exec(section)?.[0] ?? "");
+    return { id: id!, title: textOf(title!), text, firstParagraph };
   });
-  return { html: html.replace(/^<h1.*/, ""), sections, files };
+  const linkedMarkdown = markdown.replace(/(?<=\]\()[^()\s]+/g, (written) => addresses.get(written) ?? written);
+  return { html: html.replace(/^<h1.*/, ""), linkedMarkdown, sections, files };
 }
 
 /** The Copy button takes the `code` element. So in a `console` block, that has the command without its output. */

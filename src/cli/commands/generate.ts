@@ -12,6 +12,8 @@ import {
 } from "../../generate/index.ts";
 import { counted } from "../../inspect/render/index.ts";
 import type { Terminal } from "../io/terminal.ts";
+import { exportSite } from "../server/export-site.ts";
+import { readPackagedSite } from "../server/packaged-site.ts";
 import {
   ADD_SCHEMAS_OPTION,
   type CatalogFlags,
@@ -51,11 +53,15 @@ Examples:
   tshark -r capture.pcap -Y 'kwire.error_code !== 0'             responses with an error
   tshark -r capture.pcap -Y 'kwire.latency > 0.1'                responses that took longer than 100 ms`;
 
+const SITE_EXAMPLES = `
+The folder works under any path of a static web server. kwire never changes or deletes a file in it.
+
+Examples:
+  kwire generate site --out public/kafka`;
+
 /** Adds `kwire generate`. */
 export function addGenerate(program: Command, terminal: Terminal): void {
-  const generate = program
-    .command("generate")
-    .description("Write source code for messages: TypeScript, or a Wireshark plugin.");
+  const generate = program.command("generate").description("Write TypeScript codecs, a Wireshark plugin or the site.");
   generate
     .command("ts")
     .description("Write TypeScript: an interface for each message, a codec for each version.")
@@ -84,6 +90,18 @@ export function addGenerate(program: Command, terminal: Terminal): void {
     .option("--out <file>", "where to write it; standard output by default")
     .addHelpText("after", WIRESHARK_EXAMPLES)
     .action(({ out }: { out?: string }) => writePlugin(terminal, out));
+  generate
+    .command("site")
+    .description("Write the whole site as static files, for your own web server.")
+    .requiredOption("--out <directory>", "a new or empty folder")
+    .addHelpText("after", SITE_EXAMPLES)
+    .action(({ out }: { out: string }) => writeSite(terminal, out));
+}
+
+function writeSite(terminal: Terminal, out: string): void {
+  if (out === "") throw usage("generate site", "--out: expected a folder, got an empty name");
+  const count = inFiles(out, () => exportSite(readPackagedSite(), out));
+  terminal.note(`${out} has the site, in ${counted(count, "file")}. Put it on a web server, under any path.`);
 }
 
 async function writePlugin(terminal: Terminal, out: string | undefined): Promise<void> {
@@ -128,6 +146,7 @@ function inFiles<T>(path: string, act: () => T): T {
   try {
     return act();
   } catch (error) {
+    if (error instanceof KwireError) throw error;
     const reason = `can't be written: ${(error as Error).message}`;
     throw new KwireError(reason, { code: "file", location: path, cause: error });
   }

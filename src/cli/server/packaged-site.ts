@@ -9,8 +9,16 @@ import { siteListener } from "./site-listener.ts";
  * @throws KwireError if its archive is missing or damaged
  */
 export function packagedSite(): RequestListener {
+  return siteListener(readPackagedSite());
+}
+
+/**
+ * Returns the files of the package's site by their paths.
+ * @throws KwireError if its archive is missing or damaged
+ */
+export function readPackagedSite(): Map<string, Uint8Array> {
   const manifest = createRequire(import.meta.url).resolve("kafka-wire/package.json");
-  return siteListener(readSiteArchive(join(manifest, "../dist/site.bin")));
+  return readSiteArchive(join(manifest, "../dist/site.bin"));
 }
 
 /** Opens a page. A machine without a browser isn't an error: the link is on the screen. */

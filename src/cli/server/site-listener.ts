@@ -3,7 +3,8 @@ import { gzipSync } from "node:zlib";
 import { lookup } from "mrmime";
 import { refuse } from "./local-server.ts";
 
-const NOT_FOUND = "/404.html";
+/** The page for an address that has no file. */
+export const NOT_FOUND = "/404.html";
 
 /** The files of a site by their paths: `/Vote/v2/index.html`. */
 export type SiteFiles = Pick<ReadonlyMap<string, Uint8Array>, "get" | "has">;

@@ -1,0 +1,20 @@
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+
+/** The start of an absolute link into `_/`, with the path of `KWIRE_URL` if it has one. */
+const ASSET_FOLDER = /( href="| src="|url\()\/(?:[^"()]*\/)?_\//g;
+
+/**
+ * Makes the links to scripts, styles and fonts relative, so that the site works under any path.
+ * In pages and their styles, Astro only writes absolute links.
+ */
+export function makeAssetLinksRelative(folder: URL, root = ""): void {
+  for (const entry of readdirSync(folder, { withFileTypes: true })) {
+    if (entry.isDirectory()) makeAssetLinksRelative(new URL(`${entry.name}/`, folder), `${root}../`);
+    else if (entry.name === "index.html") replaceAssetFolder(new URL(entry.name, folder), `${root}_/`);
+    else if (entry.name.endsWith(".css")) replaceAssetFolder(new URL(entry.name, folder), "./");
+  }
+}
+
+function replaceAssetFolder(file: URL, folder: string): void {
+  writeFileSync(file, readFileSync(file, "utf8").replace(ASSET_FOLDER, `$1${folder}`));
+}
