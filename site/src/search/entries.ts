@@ -183,11 +183,11 @@ function pageEntries(): Entry[] {
 function manualEntries({ slug, name, about, sections }: ManualPage): Entry[] {
   const url = `docs/${slug}/`;
   const aliases = about.match(/`[^`]+`|\b[A-Z]{3,}\b/g) ?? [];
-  return sections.map(({ id, title, text }, i) => {
+  return sections.map(({ id, title, text, firstParagraph }, i) => {
     const words = [...new Set(text.match(/\w{2,}/g))].join(" ");
     return i === 0
       ? { kind: "Docs", title: name, about: firstSentence(about), fact: "", url, aliases, words }
-      : { kind: "Docs", title, about: firstSentence(text), fact: name, url: `${url}#${id}`, words };
+      : { kind: "Docs", title, about: firstSentence(firstParagraph || text), fact: name, url: `${url}#${id}`, words };
   });
 }
 

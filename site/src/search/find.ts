@@ -1,6 +1,8 @@
+import { stemsOf } from "kafka-wire/internal/situations";
 import MiniSearch from "minisearch";
 import { type Entry, KINDS } from "./entry.ts";
 import { createSymptomSearch } from "./symptoms.ts";
+import { createTaskSearch } from "./tasks.ts";
 
 const FILLER = new Set(
   "a an and are changed changes can do does for how i in is it my of on start the to use what when where which why with".split(
@@ -62,9 +64,10 @@ export function createFind(entries: readonly Entry[]): Find {
       const entry = entries[id]!;
       return weightOf(entry) * (!isChapter(entry) && compact(entry.title).startsWith(start) ? 3 : 1);
     };
-    const hits = index.search(text, { boostDocument });
-    // Typing mistakes only count if nothing else is found.
-    const found = hits.length > 0 ? hits : index.search(text, { boostDocument, fuzzy: mistakesIn });
+    let found = index.search(text, { boostDocument });
+    // Other forms of the words, and then typing mistakes, only count if nothing else is found.
+    if (found.length === 0) found = index.search([...stemsOf(text)].join(" "), { boostDocument });
+    if (found.length === 0) found = index.search(text, { boostDocument, fuzzy: mistakesIn });
     return unique([...named(text), ...found.map(({ id }) => entries[id as number]!)]);
   };
 
@@ -93,6 +96,7 @@ export function createFind(entries: readonly Entry[]): Find {
   };
 
   const symptomsIn = createSymptomSearch(entries);
+  const tasksIn = createTaskSearch(entries);
   return (query) => {
     const text = query.trim();
     if (text === "") return [];
@@ -103,7 +107,9 @@ export function createFind(entries: readonly Entry[]): Find {
     const isOnlySymptom = symptoms.some(({ isWhole }) => isWhole);
     const [best] = found;
     const isName = best !== undefined && (isOnlySymptom ? best.title === text : isNamedBy(best, text));
-    return unique([...(isName ? [best] : []), ...incidents, ...found]);
+    // The manual comes after a result that has the whole query in a name.
+    const sure = best && hasInName(best, text) ? [best] : [];
+    return unique([...(isName ? [best] : []), ...incidents, ...sure, ...tasksIn(text), ...found]);
   };
 }
 
@@ -113,6 +119,16 @@ function isNamedBy(entry: Entry, text: string): boolean {
   const name = compact(entry.title);
   const isFieldOfMessage = entry.kind === "Fields" && compact(text).startsWith(compact(entry.url.split("/")[0]!));
   return name.startsWith(compact(text)) || (isFieldOfMessage && compact(text).endsWith(name));
+}
+
+/** Whether a chapter was found for words of its text, and not for its heading. */
+export function isPassingMention(entry: Entry, query: string): boolean {
+  return isChapter(entry) && !hasInName(entry, query);
+}
+
+function hasInName({ title, aliases = [] }: Entry, text: string): boolean {
+  const stems = [...stemsOf(text)].filter((stem) => !FILLER.has(stem));
+  return [title, ...aliases].some((name) => stems.every((stem) => compact(name).includes(stem)));
 }
 
 /** Chapters have so many words that they match most questions. */

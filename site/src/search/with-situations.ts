@@ -1,10 +1,11 @@
 import type { Opinion } from "../workbench/recognition.ts";
 import type { Entry } from "./entry.ts";
-import { compact, unique } from "./find.ts";
+import { compact, isPassingMention, unique } from "./find.ts";
 
 /**
  * Puts the pages of the situations that the recognizer finds in a query before the other results. The exact name of an error
- * code finds that code first. The pages for words without an error come last.
+ * code finds that code first. The pages for words without an error come last, but the pages of a symptom come
+ * before a chapter that only mentions it.
  * @param found the results of the index
  */
 export function withSituations(
@@ -28,5 +29,8 @@ export function withSituations(
   const marked = guesses.map((entry) => ({ ...entry, fact: "guess" }));
   // The best result of the index is surer than a guess.
   const before = found.slice(0, 1).filter((entry) => !guesses.includes(entry));
-  return unique([...named, ...sure, ...before, ...marked, ...found, ...toRead]);
+  // Only a symptom has a step to check.
+  const isSymptom = Boolean(opinions[0]?.lead?.steps.length);
+  const symptomPages = isSymptom && before.some((entry) => isPassingMention(entry, query)) ? toRead : [];
+  return unique([...named, ...sure, ...symptomPages, ...before, ...marked, ...found, ...toRead]);
 }

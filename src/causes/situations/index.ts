@@ -26,4 +26,4 @@ export {
   situationOfError,
 } from "./situations.ts";
 export { SYMPTOMS, type Symptom } from "./symptoms.ts";
-export { stemsOf } from "./word-stems.ts";
+export { stemsOf, termsOf } from "./word-stems.ts";

@@ -43,6 +43,7 @@ export function termsOf(text: string): Set<string> {
     .toLowerCase()
     .replace(/^kafka (?=is|keeps|won|does|fails|down|crash)/, "broker ")
     .replace(/\b(?:(?:does|do|did|is|are|wo)n['’]?t|no|never)\b/g, "not")
+    .replace(/\bnot (?:arriv(?:e|es|ed|ing)|show(?:s|ing)? up)\b/g, "missing")
     .replace(/\bcould(?:n['’]?t| not)\b/g, "cannot")
     .replace(/\b(?:log|sign) in\b/g, "login")
     .replace(/\btim(?:e|es|ed|ing) out\b/g, "timeout");
