@@ -1,5 +1,5 @@
 import { readingOf } from "kafka-wire/internal/render";
-import { fromHex, toHex } from "kafka-wire/internal/wire";
+import { toHex } from "kafka-wire/internal/wire";
 import { fence, joinParagraphs, markdownTable } from "../lib/markdown.ts";
 import type { Exercise } from "./exercise/exercise.ts";
 import { spaced } from "./exercise/numbers.ts";
@@ -97,7 +97,7 @@ function writeExercise({ title, task, given, answer: { traced }, done }: Exercis
   return joinParagraphs(
     `### Exercise: ${inline(title)}`,
     inline(task).replace("{ID}", String(correlationId)),
-    writeBytes(fromHex(given)),
+    given && `\`${spaced(given)}\``,
     `Solution: ${writeBytes(traced.bytes)}`,
     inline(done),
   );
