@@ -83,6 +83,12 @@ async function takeRequest(voter: PlayedVoter, apiName: string, epoch: number) {
   }
 }
 
+async function crashAndRestart() {
+  await controller.stop("SIGKILL");
+  await connection.close();
+  connection = await controller.start();
+}
+
 function makeGrant(leaderEpoch: number) {
   return { topics: [{ topicName, partitions: [{ leaderId: -1, leaderEpoch, voteGranted: true }] }] };
 }
@@ -198,9 +204,24 @@ test("pre-vote-refused-with-live-leader: a follower refuses from its first succe
 
 test("vote-stored-before-response: the vote outlasts a crash", async () => {
   expect(await vote(15)).toBe("granted in 15");
-  await controller.stop("SIGKILL");
-  await connection.close();
-  connection = await controller.start();
+  await crashAndRestart();
   expect(await vote(15, FROM_THIRD)).toBe("refused in 15");
   expect(await vote(15)).toBe("granted in 15");
+});
+
+test("vote-refused-with-leader: a voter that has given up on its leader only grants pre-votes", async () => {
+  const resignation = { leaderId: 2, leaderEpoch: 16, preferredCandidates: [{ candidateId: 1 }] };
+  await connection.send(requests.EndQuorumEpoch(1), { topics: [{ topicName, partitions: [resignation] }] });
+  const request = await takeRequest(second, "Vote", 16);
+  expect(await preVote(16, FROM_THIRD)).toBe("granted in 16, leader 2");
+  expect(await vote(16, FROM_THIRD)).toBe("refused in 16, leader 2");
+  request.respond(makeGrant(16));
+});
+
+test("vote-refused-with-leader: a leader that has resigned only grants pre-votes", async () => {
+  (await takeRequest(second, "Vote", 17)).respond(makeGrant(17));
+  await takeRequest(second, "BeginQuorumEpoch", 17);
+  await crashAndRestart();
+  expect(await preVote(17, { lastOffsetEpoch: 17, lastOffset: 1000n })).toBe("granted in 17, leader 1");
+  expect(await vote(17)).toBe("refused in 17, leader 1");
 });

@@ -1,7 +1,7 @@
 import { keyOf, layoutOfNode, type Node, pathOf, walk } from "../trace/index.ts";
 import { getRule } from "./all-rules.ts";
 import { namesApi } from "./rule.ts";
-import { VALUE_CHECKS, type ValueCheck } from "./value-checks.ts";
+import { findValue, VALUE_CHECKS, type ValueCheck } from "./value-checks.ts";
 
 /** A value that decodes, but that a rule forbids or warns of. */
 export interface RuleNote {
@@ -48,7 +48,9 @@ function isChecked({ field }: ValueCheck, node: Node): boolean {
 }
 
 function writeNote(check: ValueCheck, fact: string, node: Node, above: readonly Node[]): RuleNote {
-  const { id, text, effect, page } = getRule(check.rule);
+  const { id, text, effect: usualEffect, page } = getRule(check.rule);
+  const effect =
+    findValue("acks", above) === 0 ? "With acks 0, no response tells you that the write failed." : usualEffect;
   const path = pathOf(above, node);
   const sentences = [`\`${path}\` ${fact}.`, ...(check.isLegal ? ["That is legal.", text] : [text, effect])];
   return {

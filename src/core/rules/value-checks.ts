@@ -89,9 +89,10 @@ export const VALUE_CHECKS: readonly ValueCheck[] = [
 ];
 
 /** Returns the value of the closest field with this key, in the structs around a node. */
-function findValue(key: string, above: readonly Node[]): NodeValue | undefined {
+export function findValue(key: string, above: readonly Node[]): NodeValue | undefined {
   for (const around of above.toReversed()) {
-    const isList = around.children.at(-1)!.index >= 0;
+    // A list can be long. Its last child may be a truncated batch, which has no index.
+    const isList = around.children.slice(-2).some(({ index }) => index >= 0);
     const field = isList ? undefined : around.children.find((child) => keyOf(child) === key);
     if (field) return field.value;
   }

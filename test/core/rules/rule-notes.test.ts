@@ -44,6 +44,12 @@ test("a body breaks no rule if one of its possible versions allows the value", (
   expect(explainAs(6)).toMatchObject([{ rule: "special-timestamps", broken: true }]);
 });
 
+test("a write with acks 0 isn't promised an error code", () => {
+  const topicData = [{ name: "orders", partitionData: [{ records: new Uint8Array() }] }];
+  const frame = requests.Produce(9).encodeFrame({ correlationId: 1 }, { acks: 0, topicData });
+  expect(findRuleNotes(decodeRequest(catalog, frame).root)[0]!.text).toMatch(/request\. With acks 0, no response/);
+});
+
 test("a pre-vote may have the epoch of its log, and a forgotten topic a zero ID", () => {
   const partitions = [{ replicaEpoch: 5, lastOffsetEpoch: 5, preVote: true }];
   const topics = [{ topicName: "__cluster_metadata", partitions }];

@@ -109,11 +109,11 @@ export const election: Guide = {
         ["Lead", "Refuse", "Refuse"],
         ["Follow a leader, and have fetched from it since you began to follow", "Refuse", "Refuse"],
         ["Follow without a successful Fetch yet, are a candidate, or have resigned", "Grant if up to date", "Refuse"],
-        ["Have voted", "Grant if up to date", "Grant only to the same node ID and directory ID"],
+        ["Have voted", "Grant if up to date", "Grant only to the same node ID, and to the same directory ID if you stored one"],
         ["Have given up on this epoch's leader", "Grant if up to date", "Refuse"],
         ["Have no leader, and haven't voted", "Grant if up to date", "Grant if up to date. Store the vote first."],
       ]),
-      text("Respond with your epoch and your leader as they are now. Don't check whether the sender is a voter: your list of voters may be out of date.")),
+      text("Respond with your epoch and your leader as they are now. Don't check whether the sender is a voter: your list of voters may be out of date. The [quorum's rules](rules/quorum/) name their sources in Kafka's code.")),
     exercise("decide-vote", "Be the voter", "You follow node 3 in epoch 5. Your last record has epoch 5, and your log end offset is 40. Node 1 asks for a real vote in epoch 7, with `LastOffsetEpoch` 4 and `LastOffset` 90. Change the response below, and give it correlation ID {ID}.", refusal, {
       given: vote.response.traced.bytes,
       why: {
@@ -128,6 +128,7 @@ export const election: Guide = {
     chapter("responses", "Count the responses", "**A response doesn't say whether it belongs to a pre-vote or a real vote.** Match it to your request by its correlation ID: above, 154 was the pre-vote and 158 the vote. When you start a round, forget the requests of the last one. Then take the first row that fits:",
       table(["If", "Then"], [
         ["You no longer wait for this correlation ID", "Ignore the response."],
+        ["A pre-vote fails with UNSUPPORTED_VERSION", "Start the real vote."],
         ["It has a top-level error", "Count nothing, and ask again after a pause."],
         ["`LeaderEpoch` is lower than your epoch", "Ignore the response."],
         ["`LeaderEpoch` is higher", "Stop your election, and store that epoch. If the response names a leader, follow it."],
@@ -161,9 +162,9 @@ export const election: Guide = {
     chapter("refusal", "Refuse latecomers", "This election had no second candidate. So a script asked for node 2's vote in the name of node 1."),
     excerpt("rival", "“Vote for me instead.”", rivalVote.request, ["replicaEpoch", "replicaId", "lastOffsetEpoch", "lastOffset", "preVote"], ["The epoch and the log are the same as in node 3's request."], ["Script", "node 2"]),
     excerpt("refused", "“No, node 3 leads.”", rivalVote.response, RESULT, ["There's no error, and no reason. The candidate learns who leads its epoch, and follows that node."], ["Script", "node 2"]),
-    excerpt("fenced", "“Your epoch is over.”", staleResignation.response, ["[0].errorCode", "leaderId", "leaderEpoch"], ["Then the real node 1 restarts. A leader never resumes its epoch after a restart, so it resigns from epoch 1, without naming successors.", "74 is FENCED_LEADER_EPOCH. Node 1 moves to epoch 2, and fetches from node 3."], ["Node 1", "node 2"]),
+    excerpt("fenced", "“Your epoch is over.”", staleResignation.response, ["[0].errorCode", "leaderId", "leaderEpoch"], ["Then the real node 1 restarts. A leader never resumes its epoch after a restart, so it resigns from epoch 1, without naming successors.", "Error code 74 is FENCED_LEADER_EPOCH. Node 1 moves to epoch 2, and fetches from node 3."], ["Node 1", "node 2"]),
 
-    chapter("resign", "Resign", "A leader that shuts down tells the voters, so they needn't wait for their fetch timeout. It also resigns if it loses its majority: only voters that fetch within 1.5 times that timeout count."),
+    chapter("resign", "Resign", "A leader that shuts down tells the voters, so they needn't wait for their fetch timeout. It also resigns if it hears from no majority, counting itself, for 1.5 times that timeout."),
     talk("end", "“I resign. Node 1 goes first.”", resignation.request, [
       [6, "Size and header", "", "API key 54, version 1, correlation ID 166."],
       [1, "Cluster ID", "", "As in Vote."],
@@ -176,6 +177,6 @@ export const election: Guide = {
       [1, "Leader's listeners", "none", "Kafka leaves this list empty."],
       [1, "Tagged fields", "0", "End of the request."],
     ]),
-    excerpt("successor", "“I would vote for you.”", successorPreVote.response, RESULT, ["Keep responding after you resign. Node 2 is still a follower and refuses this pre-vote, so node 1 needs node 3's.", "Node 1 announced epoch 3 about 0.3 seconds after the resignation. After the crash, the quorum had no leader for about 3 seconds."], ["Node 1", "node 3"]),
+    excerpt("successor", "“I would vote for you.”", successorPreVote.response, RESULT, ["Node 3 keeps responding after it resigns. Node 1 needs its pre-vote, because node 2 is still a follower and refuses.", "Node 1 announced epoch 3 about 0.3 seconds after the resignation. After the crash, the quorum had no leader for about 3 seconds."], ["Node 1", "node 3"]),
   ],
 };
