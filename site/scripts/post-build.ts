@@ -19,6 +19,7 @@ import {
   renderTree,
   stepLines,
 } from "kafka-wire/internal/render";
+import { listRuleAreas } from "kafka-wire/internal/rules";
 import { guides } from "../src/guides/index.ts";
 import { guideMarkdown } from "../src/guides/markdown.ts";
 import { apis, catalog, otherMessages } from "../src/lib/catalog.ts";
@@ -29,6 +30,7 @@ import { fence, markdownTable } from "../src/lib/markdown.ts";
 import { type PageModel, pages } from "../src/lib/page-model.ts";
 import { realistic } from "../src/lib/realistic.ts";
 import { redirects } from "../src/lib/redirects.ts";
+import { formatApiRules } from "../src/lib/rules.ts";
 import { FORMERLY_LINKED_FILES } from "../src/manual/moved.ts";
 import { manual } from "../src/manual/pages.ts";
 import { publishedName } from "../src/manual/render-page.ts";
@@ -108,6 +110,7 @@ function markdown(page: PageModel): string {
     `# ${name} v${version}`,
     about,
     guide ? guideText(guide) : "",
+    guide?.firstKip ? `**Added by:** ${kipLink(catalog.kip(guide.firstKip))}` : "",
     opening,
     ...notes,
     facts.map(({ label, value }) => `- ${label}: ${value}`).join("\n"),
@@ -126,6 +129,7 @@ function markdown(page: PageModel): string {
         `${schemaTitle(layout)}\n\n${fence("json", layout.schema.source.text || renderSchemaJson(layout.schema))}`,
       ];
     }),
+    formatApiRules(page.rules),
     errors.length > 0 ? `## Errors\n\n${errors.map(errorLine).join("\n")}` : "",
   ];
   return `${parts.filter(Boolean).join("\n\n")}\n`;
@@ -164,6 +168,7 @@ function gotchaLine({ id, title, text }: Gotcha): string {
 
 function llms(): string {
   const link = (name: string, version: number): string => `- [${name} v${version}](${name}/v${version}/index.md)`;
+  const areas = listRuleAreas();
   return `# kwire
 
 > A reference of the Kafka wire protocol: every API and message, every version, with the bytes of its smallest legal
@@ -179,6 +184,10 @@ What readers and writers get wrong, with bytes, is at gotchas/: ${allGotchas().l
 ## Guides
 
 ${guideList.map(({ title, slug, about }) => `- [${title}](guides/${slug}/index.md): ${about}`).join("\n")}
+
+## Rules that clients and brokers must follow
+
+${areas.map(({ id, title, about }) => `- [${title}](rules/${id}/index.md): ${about}`).join("\n")}
 
 ## The manual
 

@@ -2,6 +2,7 @@ import { types } from "kafka-wire/internal/encodings";
 import { allGotchas } from "kafka-wire/internal/gotchas";
 import type { StructLayout } from "kafka-wire/internal/layout";
 import { kipText } from "kafka-wire/internal/render";
+import { formatApis, listRules } from "kafka-wire/internal/rules";
 import { type Situation, stepsOf, withSettings } from "kafka-wire/internal/situations";
 import type { Guide } from "../guides/guide.ts";
 import { guideHtml } from "../guides/html.ts";
@@ -71,6 +72,16 @@ export const searchEntries: readonly Entry[] = [
       about: firstSentence(text),
       fact: "",
       url: `gotchas/#${id}`,
+      words: text.replaceAll("`", ""),
+    }),
+  ),
+  ...listRules().map(
+    ({ id, text, apis, page }): Entry => ({
+      kind: "Rules",
+      title: id,
+      about: firstSentence(text),
+      fact: formatApis(apis.slice(0, 1)),
+      url: page,
       words: text.replaceAll("`", ""),
     }),
   ),
@@ -169,6 +180,7 @@ function pageEntries(): Entry[] {
       "troubleshooting",
       "incidents",
     ]),
+    page("Rules", "What clients and brokers must do.", "rules/", ["protocol rules", "specification"]),
     page("Gotchas", "Common mistakes with the protocol.", "gotchas/", ["pitfalls", "mistakes"]),
     page("Named values", "Enumerations and bit fields.", "values/", ["enums", "constants"]),
     page("All messages", "Every API and message, with its versions.", "reference/", ["apis", "messages", "compare"]),

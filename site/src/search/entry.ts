@@ -9,6 +9,7 @@ export const KINDS = [
   "Values",
   "Fields",
   "Gotchas",
+  "Rules",
   "Troubleshoot",
   "KIPs",
   "Releases",

@@ -171,7 +171,7 @@ function weightOf(entry: Entry): number {
   if (kind === "APIs") return isPast ? 0.6 : 2;
   if (kind === "Errors") return 1.6;
   if (kind === "Guides" || kind === "Gotchas") return 1.4;
-  return kind === "Values" || kind === "Releases" ? 0.6 : 1;
+  return kind === "Values" || kind === "Rules" || kind === "Releases" ? 0.6 : 1;
 }
 
 /** `error 35`, `35`, `key 18`, `0x12`: a code is an error, a hex number an API key, unless a word says otherwise. */

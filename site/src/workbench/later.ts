@@ -1,5 +1,6 @@
 /** What isn't needed to show a message. The page loads it when it's idle, or when it's needed first. */
 export { atVersion, presetDoc } from "kafka-wire/internal/edit";
 export { readInput } from "kafka-wire/internal/input";
+export { findRuleNotes } from "kafka-wire/internal/rules";
 export { fetchServedFile } from "./served-file.ts";
 export { openShareDialog } from "./share-dialog.ts";

@@ -3,7 +3,6 @@ import { type Doc, openDoc, repaired, type Subject } from "kafka-wire/internal/e
 import { KwireError } from "kafka-wire/internal/error";
 import type { Fix } from "kafka-wire/internal/recognize";
 import { foundText } from "kafka-wire/internal/render";
-import { findRuleNotes } from "kafka-wire/internal/rules";
 import { grouped } from "kafka-wire/internal/text";
 import { editedBytes } from "kafka-wire/internal/wire";
 import { Editor } from "./editor.ts";
@@ -112,13 +111,21 @@ export class OpenMessage {
       state: wrong ? "wrong" : "fits",
       title: titleOf(doc.subject),
       sentences: [wrong ?? `All ${grouped(doc.bytes.length)} bytes fit.`],
-      ruleNotes: wrong ? [] : findRuleNotes(view.root),
       hasMessage: true,
     };
     if (doc.bytes === this.#fixed) verdict.action = { text: "Undo", isMain: false, run: () => this.editor.undo() };
     else if (wrong && doc.subject.kind === "frame") this.#diagnose(doc.subject, verdict);
     else if (wrong) verdict.action = this.#repairAction();
     this.#host.tell(verdict);
+    if (!wrong) void this.#addRuleNotes(verdict);
+  }
+
+  /** The rules aren't in the page's first load. */
+  async #addRuleNotes(verdict: VerdictText): Promise<void> {
+    const { doc, view } = this.editor;
+    const ruleNotes = (await import("./later.ts")).findRuleNotes(view.root);
+    const isCurrent = this.#isOpen && this.editor.doc.bytes === doc.bytes;
+    if (isCurrent && ruleNotes.length > 0) this.#host.tell({ ...verdict, ruleNotes });
   }
 
   /**

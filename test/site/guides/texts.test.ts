@@ -4,6 +4,7 @@ import { guides, guidesFor } from "../../../site/src/guides/index.ts";
 import { targetsOf } from "../../../site/src/guides/inline.ts";
 import { textsOf } from "../../../site/src/guides/links.ts";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
+import { listRuleAreas, listRules } from "../../../src/core/rules/index.ts";
 import { allGotchas } from "../../../src/inspect/gotchas/index.ts";
 import { runPipeline } from "../../cli/pipeline.ts";
 
@@ -16,10 +17,15 @@ function idsOf({ parts }: Guide): string[] {
 const places = new Set([
   "errors/",
   "reference/",
+  ...listRuleAreas().map(({ id }) => `rules/${id}/`),
   ...catalog.errors.map(({ name }) => `errors/#${name}`),
   ...allGotchas().map(({ id }) => `gotchas/#${id}`),
   ...guides.flatMap((guide) => [`guides/${guide.slug}/`, ...idsOf(guide).map((id) => `guides/${guide.slug}/#${id}`)]),
 ]);
+
+test("each rule's guide exists", () => {
+  expect(listRules().filter(({ guide }) => guide && !places.has(guide))).toEqual([]);
+});
 
 describe.each(guides.map((guide) => [guide.slug, guide] as const))("%s", (slug, guide) => {
   const texts = [...guide.lead, ...guide.parts.flatMap(textsOf)];
