@@ -47,6 +47,11 @@ test.each(["Vote", "ListLinks"])("an added API %s replaces the built-in one with
   ]);
 });
 
+test("an added message isn't labelled as a Kafka release's", async () => {
+  const { stdout } = await kwire(["diff", "Vote", "0", "--to-release", "4.4", "--add-schemas", writeFork("Vote", 52)]);
+  expect(stdout).toMatch(/^Vote v0 in your schemas → v0 in 4\.4\n/);
+});
+
 test("an added request without its response gets a warning", async () => {
   const { stderr } = await kwire(["list", "--add-schemas", writeFork("Lone", 52, ["Request"])]);
   expect(stderr).toContain("expected one request and one response with API key 52");

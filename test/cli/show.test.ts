@@ -18,6 +18,9 @@ test.each([
   ["ControlBatch", /type int16 = 1 \(COMMIT\)/],
   ["MessageSet 0", /magic int8 = 0/],
   ["COMPACT_STRING", /"foo" +04 66 6f 6f/],
+  ["COMPACT_NULLABLE_ARRAY", /^COMPACT_ARRAY\n.*\nnull +00\n/s],
+  ["NULLABLE_RECORDS", /^RECORDS\n.*\nnull +ff ff ff ff\n/s],
+  ["RecordBatch --rules", /^For .*Source: DefaultRecordBatch/s],
   ["types", /^BOOLEAN\n.*\nVARLONG\n/s],
 ])("show %s prints an encoding that has no schema", async (line, expected) => {
   expect(await show(line)).toEqual({ code: 0, stderr: "", stdout: expect.stringMatching(expected) });
@@ -40,6 +43,7 @@ test.each([
   ["How do I decode a compact string?", "compact-string"],
   ["what's the format of record batches", "RecordBatch"],
   ["what does a fetch request look like", "FetchRequest"],
+  ["what is an api versions request", "ApiVersionsRequest"],
   ["my fetch request is slow", undefined],
 ])("explain points from '%s' to the page %s", async (question, page) => {
   expect(/kwire show (.*)/.exec((await kwire(["explain", question])).stdout)?.[1]).toBe(page);

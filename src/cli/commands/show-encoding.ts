@@ -1,6 +1,7 @@
 import { defaultCatalog, formatVersions } from "../../core/catalog/index.ts";
 import { KwireError } from "../../core/error/index.ts";
 import { attributeBits } from "../../core/records/index.ts";
+import { listRuleAreas } from "../../core/rules/index.ts";
 import {
   findRecordPage,
   findTypePage,
@@ -14,6 +15,7 @@ import { paintRegion, style } from "../io/style.ts";
 import { table } from "../io/table.ts";
 import { prose } from "../io/wrap.ts";
 import { usage } from "./arguments.ts";
+import { formatRules } from "./guide.ts";
 
 /**
  * Renders the page of a primitive type or a record structure, or the list `types`. Returns undefined for other names.
@@ -52,6 +54,8 @@ function renderRecordPage(page: RecordPage, magic: number, part: string | undefi
   if (part === "bytes") return bytes;
   if (part === "hex") return hex;
   if (part === "tree") return tree;
+  if (part === "rules" && magic === 2)
+    return formatRules(listRuleAreas().find(({ id }) => id === "records")!.rules, true);
   if (part) throw usage("show", `--${part} needs an API or a message, got ${page.name}`);
   const bits = attributeBits(magic).map(({ value, name, about }) => ({ bit: value, name, meaning: about }));
   return [

@@ -69,7 +69,7 @@ Examples:
 /** Adds `kwire show`. */
 export function addShow(program: Command, terminal: Terminal): void {
   const part = (flags: string, text: string, others: string[]): Option => new Option(flags, text).conflicts(others);
-  const others = (own: string): string[] => PARTS.filter((name) => name !== own);
+  const others = (chosen: string): string[] => PARTS.filter((name) => name !== chosen);
   program
     .command("show")
     .description("Print the reference page of an API or message: its versions, its bytes, and what each byte is.")
@@ -181,7 +181,7 @@ function renderAbsentFields({ layout, root }: Specimen): string {
 
 function renderFieldRows(siblings: readonly AbsentField[], indent: string): string {
   const rows = siblings.map(({ field, path, facts, fields }, i) => {
-    const row = `${indent}+-- ${indent ? field.name : path} (${facts}) ${field.schema.about.replaceAll("`", "") ?? ""}`;
+    const row = `${indent}+-- ${indent ? field.name : path} (${facts}) ${field.schema.about.replaceAll("`", "")}`;
     return `${row.trimEnd()}\n${renderFieldRows(fields, indent + (i === siblings.length - 1 ? "    " : "|   "))}`;
   });
   return rows.join("");

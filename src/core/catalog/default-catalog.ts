@@ -58,7 +58,7 @@ export function releaseCatalog(name: string): Catalog {
 
 /**
  * Returns the shipped catalogue with more schemas. Each replaces the message with its name. An API with a new name
- * replaces the API with its key.
+ * replaces the API with its key. The result has no `release`, because no Kafka release has these messages.
  */
 export function extendCatalog(schemas: readonly MessageSchema[]): Catalog {
   const { newest, history, facts } = openWithFacts();
@@ -71,7 +71,6 @@ export function extendCatalog(schemas: readonly MessageSchema[]): Catalog {
     (schema) => !names.has(schema.name) && !(isOfApi(schema) && takenKeys.has(schema.apiKey)),
   );
   return new Catalog([...kept, ...schemas], {
-    release: newest.release,
     history,
     facts: {
       ...facts,

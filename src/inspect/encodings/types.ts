@@ -174,24 +174,28 @@ export const types: readonly TypePage[] = [
   {
     slug: "records",
     name: "RECORDS",
+    aliases: ["nullable records"],
     rule: "The length in bytes as an int32, then record batches one after the other. A length of -1 means null.",
     examples: examplesOf({ kind: "records", length: "int32", nullable: true }, [null, none]),
   },
   {
     slug: "compact-records",
     name: "COMPACT_RECORDS",
+    aliases: ["compact nullable records"],
     rule: "Like RECORDS, but with the length plus one as a uvarint. 0 means null.",
     examples: examplesOf({ kind: "records", length: "uvarint", nullable: true }, [null, none]),
   },
   {
     slug: "array",
     name: "ARRAY",
+    aliases: ["nullable array"],
     rule: "The number of elements as an int32, then each element. -1 means null, if the field is nullable.",
     examples: examplesOf({ kind: "array", length: "int32", nullable: true, element: int32 }, [null, [], [7, 8]]),
   },
   {
     slug: "compact-array",
     name: "COMPACT_ARRAY",
+    aliases: ["compact nullable array"],
     rule: "The number of elements plus one as a uvarint, then each element. 0 means null, 1 means empty, 2 means one element.",
     examples: examplesOf({ kind: "array", length: "uvarint", nullable: true, element: int32 }, [null, [], [7], [7, 8]]),
   },

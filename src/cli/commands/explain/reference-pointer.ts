@@ -4,7 +4,7 @@ import { style } from "../../io/style.ts";
 import { prose } from "../../io/wrap.ts";
 
 const QUESTION_WORDS =
-  /\b(?:how|what|which|is|are|do|does|can|i|you|to|an?|the|of|in|on|kafka|wire|protocol|api)(?:'s)?\b|[?.]/gi;
+  /\b(?:how|what|which|is|are|do|does|can|i|you|to|an?|the|of|in|on|kafka|wire|protocol|api(?! versions))(?:'s)?\b|[?.]/gi;
 const ENCODING_WORDS =
   /\b(?:(?:encod|decod|seriali[sz]|pars|structur)(?:e|ed|ing)|read|write|written|format|layout|schema|type|works?|looks? like)\b/gi;
 
