@@ -56,6 +56,14 @@ test("the workbench recognizes bytes", async () => {
   expect(await page.textContent("#verdict h1")).toContain("ApiVersions request v0");
 });
 
+test("the workbench names a broken rule, and links to it", async () => {
+  const page = await openHosted("OffsetCommit/v10/");
+  await page.locator("#request a[href*=workbench]:visible").first().click();
+  expect(await page.textContent(".rule-note")).toContain("UNKNOWN_TOPIC_ID");
+  await page.click(".rule-note a");
+  expect(await page.textContent(".protocol-rule:target")).toContain("never zero");
+});
+
 test("the workbench diagnoses a sample capture", async () => {
   const page = await openHosted("workbench/#incident=lost-writes");
   await expect.poll(() => page.textContent(".findings"), { timeout: 30_000 }).toContain("receipts");

@@ -78,7 +78,7 @@ export const searchEntries: readonly Entry[] = [
   ...listRules().map(
     ({ id, text, apis, page }): Entry => ({
       kind: "Rules",
-      title: id,
+      title: `Rule ${id}`,
       about: firstSentence(text),
       fact: formatApis(apis.slice(0, 1)),
       url: page,
