@@ -6,7 +6,7 @@ import { run } from "./lib/run.mjs";
 await ensureInstalled();
 const { code } = await run(NODE, ["scripts/build.ts"], {
   // `kwire serve` has the site at its root, with kwire's own schemas.
-  env: { KWIRE_URL: undefined, KWIRE_SCHEMAS: undefined },
+  env: { KWIRE_URL: undefined, KWIRE_SCHEMAS: undefined, KWIRE_ADD_SCHEMAS: undefined },
   // Standard output is for the tarball's name.
   capture: true,
   onOutput: (text) => process.stderr.write(text),

@@ -1,4 +1,4 @@
-// `npm start [-- --port N] [--no-open] [--schemas PATH]`: installs what is missing, builds, and serves the site.
+// `npm start [-- --port N] [--no-open] [--schemas PATH | --add-schemas PATH]`: installs what is missing, builds, and serves the site.
 // Runs on Node 20 with nothing installed.
 import { resolve } from "node:path";
 import { parseArgs } from "node:util";
@@ -6,9 +6,10 @@ import { ensureInstalled } from "./lib/install.mjs";
 import { NODE } from "./lib/repository.mjs";
 import { run } from "./lib/run.mjs";
 
-const { port, schemas, "no-open": noOpen } = readArguments();
+const { port, "no-open": noOpen, ...schemaPaths } = readArguments();
 await ensureInstalled();
-const built = await run(NODE, ["scripts/build.ts", ...(schemas === undefined ? [] : ["--schemas", fromHere(schemas)])]);
+const schemaFlags = Object.entries(schemaPaths).flatMap(([flag, path]) => [`--${flag}`, fromHere(path)]);
+const built = await run(NODE, ["scripts/build.ts", ...schemaFlags]);
 if (built.code !== 0) process.exit(built.code);
 const options = [...(port === undefined ? [] : ["--port", port]), ...(noOpen ? ["--no-open"] : [])];
 const served = await run(NODE, ["dist/bin/kwire.cjs", "serve", ...options]);
@@ -26,14 +27,19 @@ function fromHere(path) {
 function readArguments() {
   try {
     const { values } = parseArgs({
-      options: { port: { type: "string" }, schemas: { type: "string" }, "no-open": { type: "boolean" } },
+      options: {
+        port: { type: "string" },
+        schemas: { type: "string" },
+        "add-schemas": { type: "string" },
+        "no-open": { type: "boolean" },
+      },
     });
     if (values.port !== undefined && !(/^\d{1,5}$/.test(values.port) && Number(values.port) <= 65535))
       throw new Error(`--port ${values.port}: a port is a number from 0 to 65535`);
     return values;
   } catch (error) {
     console.error(
-      `npm start: ${/** @type {Error} */ (error).message}\nUsage: npm start -- [--port N] [--no-open] [--schemas PATH]`,
+      `npm start: ${/** @type {Error} */ (error).message}\nUsage: npm start -- [--port N] [--no-open] [--schemas PATH | --add-schemas PATH]`,
     );
     process.exit(2);
   }

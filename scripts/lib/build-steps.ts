@@ -26,11 +26,11 @@ export async function buildPackage(): Promise<boolean> {
 
 /**
  * Builds `site/dist/` from the built package, then packs it into the package.
- * @param schemas directory, checkout or jar with the message schemas; the catalogue by default
+ * @param schemas the variable that names a fork's schemas: `KWIRE_SCHEMAS` or `KWIRE_ADD_SCHEMAS`
  */
-export async function buildSite(schemas?: string): Promise<boolean> {
+export async function buildSite(schemas: Record<string, string> = {}): Promise<boolean> {
   const cwd = `${ROOT}site`;
-  const env = { ASTRO_TELEMETRY_DISABLED: "1", ...(schemas === undefined ? {} : { KWIRE_SCHEMAS: schemas }) };
+  const env = { ASTRO_TELEMETRY_DISABLED: "1", ...schemas };
   const progress = (output: string): string => {
     const pages = output.match(/\/index\.html\b/g)?.length ?? 0;
     return pages === 0 ? "" : `${pages} page${pages === 1 ? "" : "s"}`;

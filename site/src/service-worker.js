@@ -1,9 +1,10 @@
 // Keeps the site working without a network: the search, the workbench, Troubleshoot, the errors and the guides after the first
 // visit, and every page that you have opened. The build fills in the texts in capitals.
-const CACHE = "kwire-VERSION";
 /** The files and folders at the top of the site. On a local port, other servers may have the same origin later. */
 const OWN = new Set("NAMES".split(" "));
 const ROOT = new URL("./", self.location.href).href;
+/** One host can have several copies of the site, and each has its own cache. */
+const CACHE = `kwire-VERSION ${ROOT}`;
 const FIRST = "FIRST_FILES".split(" ");
 
 /** Whether an address is one of the site's own, by the first name after the site's root. */
@@ -23,7 +24,10 @@ self.addEventListener("install", (event) => {
 
 self.addEventListener("activate", (event) => {
   const forget = async () => {
-    for (const name of await caches.keys()) if (name.startsWith("kwire-") && name !== CACHE) await caches.delete(name);
+    for (const name of await caches.keys()) {
+      const [, root = ROOT] = name.split(" ");
+      if (name.startsWith("kwire-") && root === ROOT && name !== CACHE) await caches.delete(name);
+    }
     await self.clients.claim();
   };
   event.waitUntil(forget());

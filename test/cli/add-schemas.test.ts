@@ -99,3 +99,8 @@ test.each([
   expect(await kwire(args)).toMatchObject({ code: 2, stdout: "" });
   expect((await kwire([...args, "--allow-changes"])).stdout).toContain(`${api} response v0\nLink "b"\n`);
 });
+
+test("explain says that an unknown API key may be a fork's", async () => {
+  const { stderr } = await kwire(["explain", "0000001027100000000000000000000000000000"]);
+  expect(stderr).toContain("fork's request with API key 10000");
+});

@@ -12,20 +12,24 @@ const inline = (text: string): string => inlineMarkdown(text, ROOT);
 
 /** Writes a guide as Markdown, for the file next to its page. */
 export function guideMarkdown({ title, lead, parts, ends }: Guide): string {
-  return `${joinParagraphs(`# ${title}`, ...lead.map(inline), ...parts.map((part) => writePart(part, ends)))}\n`;
+  return `${joinParagraphs(
+    `# ${title}`,
+    lead.map(inline),
+    parts.map((part) => writePart(part, ends)),
+  )}\n`;
 }
 
 function writePart(part: Part, ends: Ends): string {
   const writeBlocks = (blocks: readonly Part[]): string[] => blocks.map((block) => writePart(block, ends));
   switch (part.kind) {
     case "chapter":
-      return joinParagraphs(`## ${inline(part.title)}`, inline(part.text), ...writeBlocks(part.blocks));
+      return joinParagraphs(`## ${inline(part.title)}`, inline(part.text), writeBlocks(part.blocks));
     case "talk":
       return joinParagraphs(introduceMessage(part, ends), writeSteps(part), inline(part.after ?? ""));
     case "excerpt":
-      return joinParagraphs(introduceMessage(part, ends), writeFields(part), ...part.texts.map(inline));
+      return joinParagraphs(introduceMessage(part, ends), writeFields(part), part.texts.map(inline));
     case "faults":
-      return joinParagraphs(`### ${inline(part.title)}`, ...part.faults.map(writeFault));
+      return joinParagraphs(`### ${inline(part.title)}`, part.faults.map(writeFault));
     case "exercise":
       return writeExercise(part);
     case "text":
@@ -51,7 +55,7 @@ function writePart(part: Part, ends: Ends): string {
     case "sequence":
       return part.rows.map((row, i) => `${i + 1}. ${writeEvent(row, part.nodes)}`).join("\n");
     case "pair":
-      return joinParagraphs(...writeBlocks(part.blocks), ...part.texts.map(inline));
+      return joinParagraphs(writeBlocks(part.blocks), part.texts.map(inline));
   }
 }
 
@@ -86,7 +90,7 @@ function writeFault({ title, prints, bytes, text }: Fault): string {
   const marks = { bad: " (wrong)", put: " (correct)" };
   return joinParagraphs(
     `#### ${inline(title)}`,
-    ...prints.map(([program, line]) => joinParagraphs(program, fence("text", line))),
+    prints.map(([program, line]) => joinParagraphs(program, fence("text", line))),
     bytes.map((chip) => `- ${writeBytes(chip.bytes)} ${chip.label}${chip.mark ? marks[chip.mark] : ""}`).join("\n"),
     inline(text),
   );

@@ -1,15 +1,16 @@
 import { type Api, type Catalog, defaultCatalog } from "kafka-wire/internal/catalog";
-import { readCatalog } from "kafka-wire/internal/files";
+import { readCatalog, readExtendedCatalog } from "kafka-wire/internal/files";
 import { renameOfApi } from "kafka-wire/internal/render";
 import type { MessageSchema } from "kafka-wire/internal/schema";
 
-/** The messages that the site is about: the shipped ones, or those at the path in `KWIRE_SCHEMAS`. */
+/** The messages that the site is about. `KWIRE_SCHEMAS` replaces the shipped ones, and `KWIRE_ADD_SCHEMAS` adds to them. */
 export const catalog: Catalog = open();
 
 function open(): Catalog {
-  const path = process.env.KWIRE_SCHEMAS;
+  const { KWIRE_SCHEMAS, KWIRE_ADD_SCHEMAS } = process.env;
+  const path = KWIRE_SCHEMAS || KWIRE_ADD_SCHEMAS;
   if (!path) return defaultCatalog();
-  const { catalog, warnings } = readCatalog(path);
+  const { catalog, warnings } = KWIRE_SCHEMAS ? readCatalog(path) : readExtendedCatalog(path);
   for (const warning of warnings) console.warn(warning);
   return catalog;
 }

@@ -5,7 +5,7 @@ export function fence(language: string, text: string): string {
 
 /** Writes a table whose cells are Markdown. Columns without a heading get an empty one. */
 export function markdownTable(headings: readonly string[], rows: readonly (readonly string[])[]): string {
-  const length = Math.max(headings.length, ...rows.map((row) => row.length));
+  const length = rows.reduce((most, row) => Math.max(most, row.length), headings.length);
   const head = Array.from({ length }, (_, column) => headings[column] ?? "");
   return [head, head.map(() => "---"), ...rows]
     .map((cells) => `| ${cells.map((cell) => cell.replaceAll("|", "\\|")).join(" | ")} |`)
@@ -13,6 +13,6 @@ export function markdownTable(headings: readonly string[], rows: readonly (reado
 }
 
 /** Joins the paragraphs that aren't empty. */
-export function joinParagraphs(...paragraphs: readonly (string | undefined)[]): string {
-  return paragraphs.filter(Boolean).join("\n\n");
+export function joinParagraphs(...paragraphs: readonly (string | readonly string[] | undefined)[]): string {
+  return paragraphs.flat().filter(Boolean).join("\n\n");
 }

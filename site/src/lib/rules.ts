@@ -38,7 +38,8 @@ export function linkExplanations({ id, guide }: ProtocolRule): RuleLink[] {
 
 /** Writes the rules of an API as a section of its Markdown page. */
 export function formatApiRules(rules: readonly ProtocolRule[]): string {
-  const formatRule = ({ id, text, page }: ProtocolRule): string => `- ${text} ([${id}](../../${page}))`;
+  const formatRule = ({ id, text, page, guide }: ProtocolRule): string =>
+    `- ${text} ([${id}](../../${page})${guide ? `, [guide](../../${guide})` : ""})`;
   const groups = groupByRole(rules).map((group) => `### ${group.label}\n\n${group.rules.map(formatRule).join("\n")}`);
   return rules.length > 0 ? ["## Rules", ...groups].join("\n\n") : "";
 }

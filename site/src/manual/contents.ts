@@ -54,7 +54,7 @@ export const GROUPS: readonly Group[] = [
       ),
       listPage("conformance", "Conformance", "Check whether your broker, proxy or mock responds like Kafka."),
       listPage("library", "Use TypeScript", "Encode and decode typed messages, or generate codecs."),
-      listPage("schemas", "Forks and custom schemas", "Use your own messages with `--schemas`."),
+      listPage("schemas", "Forks and custom schemas", "Use your own messages with `--add-schemas` or `--schemas`."),
     ],
   },
   {

@@ -124,7 +124,7 @@ export class OpenMessage {
   async #addRuleNotes(verdict: VerdictText): Promise<void> {
     const { doc, view } = this.editor;
     const ruleNotes = (await import("./later.ts")).findRuleNotes(view.root);
-    const isCurrent = this.#isOpen && this.editor.doc.bytes === doc.bytes;
+    const isCurrent = this.#isOpen && this.editor.doc === doc;
     if (isCurrent && ruleNotes.length > 0) this.#host.tell({ ...verdict, ruleNotes });
   }
 

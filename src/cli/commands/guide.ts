@@ -1,6 +1,7 @@
 import type { ApiError, ApiGuide } from "../../core/catalog/index.ts";
 import { groupByRole, type ProtocolRule } from "../../core/rules/index.ts";
 import { guideFacts, limitsText } from "../../inspect/render/index.ts";
+import { SERVED_SITE } from "../io/served-site.ts";
 import { style } from "../io/style.ts";
 import { table } from "../io/table.ts";
 import { prose } from "../io/wrap.ts";
@@ -33,8 +34,11 @@ export function formatRules(rules: readonly ProtocolRule[], hasDetails: boolean)
     const lines = hasDetails ? [`${text} ${effect}`.trim(), `Source: ${sources.join(", ")}`] : [text];
     return `${id}\n${lines.map((line) => `  ${prose(line)}\n`).join("")}`;
   };
+  const guides = new Set(rules.flatMap(({ guide }) => guide?.split("#")[0] ?? []));
+  const links = [...guides].map((guide) => `  ${SERVED_SITE}${guide}\n`).join("");
   return groupByRole(rules)
     .map((group) => `${style("bold", group.label)}\n\n${group.rules.map(formatRule).join("")}`)
+    .concat(links ? `${style("bold", "Guides")} (run kwire serve)\n${links}` : [])
     .join("\n");
 }
 

@@ -17,7 +17,7 @@ export function table(
   const widths = columns.map((column) => widest([column, ...rows.map((row) => String(row[column]))]));
   const findStart = (column: number): number => widths.slice(0, column).reduce((sum, width) => sum + width + 2, 0);
   const excess = findStart(columns.length) - 2 - room;
-  const largest = Math.max(...widths);
+  const largest = widths.reduce((most, width) => Math.max(most, width));
   if (excess > largest / 3) return rows.map(stackRow).join("");
   if (excess > 0) widths[widths.indexOf(largest)] = largest - excess;
   const line = (cells: readonly string[]): string =>

@@ -63,6 +63,13 @@ const IN_REQUESTS: readonly Omit<ValueCheck, "direction">[] = [
   { rule: "join-by-heartbeat", field: "memberEpoch", describe: describeIncompleteJoin },
   { rule: "null-cancels", field: "replicas", describe: ({ value }) => value === 0 && "is empty" },
   { rule: "vote-epoch-after-log", field: "lastOffsetEpoch", describe: describeLastOffsetEpoch },
+  { rule: "quorum-one-partition", field: "topics", describe: ({ value }) => value !== 1 && `has ${value} topics` },
+  {
+    rule: "quorum-one-partition",
+    field: "partitions",
+    describe: ({ value }) => value !== 1 && `has ${value} partitions`,
+  },
+  { rule: "quorum-one-partition", field: "partitionIndex", describe: ({ value }) => value !== 0 && `is ${value}` },
   {
     rule: "quorum-one-partition",
     field: "topicName",

@@ -70,6 +70,8 @@ export function listBrokenRequests(name: string): [rule: string, frame: Uint8Arr
     ["null-cancels", requests.AlterPartitionReassignments(0).encodeFrame(header, reassignment)],
     ["vote-epoch-after-log", vote({ lastOffsetEpoch: 50 })],
     ["vote-epoch-after-log", vote({ lastOffsetEpoch: 51, preVote: true })],
+    ["quorum-one-partition", requests.Vote(2).encodeFrame(header, {})],
+    ["quorum-one-partition", vote({ partitionIndex: 1 })],
     ["quorum-one-partition", vote({}, "orders")],
   ];
 }

@@ -58,3 +58,7 @@ test("show prints the ACL, the first KIP and the rules of both sides", async () 
   );
   expect((await kwire(["show", "Vote", "2", "--rules"])).stdout).toContain("Source: KafkaRaftClient.handleVoteRequest");
 });
+
+test.each(["valid-acks", "empty batch"])("explain prints the rule %s", async (words) => {
+  expect((await kwire(["explain", words])).stdout).toContain(`\n${words.replace(" ", "-")}\n`);
+});

@@ -184,7 +184,7 @@ crc32c(batch[21:])  # 0x${hex(crc32c(bytesOf(plain).subarray(21)))}`)],
             break
         yield data[at:end]
         at = end`)],
-      ["Continue at base offset + last offset delta + 1 of the last complete batch.", "The first batch can start before the offset you asked for. Skip the records that you didn't ask for."]),
+      ["Continue at base offset + last offset delta + 1 of the last complete batch.", "The first batch can start before the offset you asked for. Skip the records that you didn't ask for.", "After compaction, a batch can be empty. The [rules for records](rules/records/) cover that, and append time."]),
     chapter("old", "Before Kafka 0.11", "Produce up to version 2 and Fetch up to version 3 carry [message sets](gotchas/#message-sets): single messages with an offset and a CRC-32 each, and without headers. Byte 16 tells you what you have: 2 is a record batch, 0 or 1 is an old message. Kafka 4.0 removed these versions."),
     section("try", "Try it", "Brokers store batches just as they send them. Read [a log file](guides/files-on-disk/#segment) of your own:", code("kwire decode --records < 00000000000000000000.log")),
   ],

@@ -23,6 +23,7 @@ import {
   usage,
 } from "../arguments.ts";
 import { addPayloadOptions, openPayloads, type PayloadFlags } from "../payloads/payload-options.ts";
+import { hintAtFork } from "./fork-hint.ts";
 import { readPasted } from "./read-pasted.ts";
 import { leadLines, logLines, situationHead, situationLines } from "./situation-text.ts";
 
@@ -111,9 +112,7 @@ async function explainCommand(terminal: Terminal, text: readonly string[], optio
   if (options.json) await terminal.writeJson(jsonOf(explanation));
   else if (options.brief) await terminal.write(`${briefly(explanation.verdicts[0]!)}\n`);
   else await terminal.print(await reportWithPointer(catalog, text.join(" "), explanation, options));
-  const { reading, faults } = explanation.verdicts[0]!;
-  if (explanation.bytes && explanation.frames.length === 0 && (!reading || faults.length > 0))
-    terminal.hintAtUnknownMessage();
+  hintAtFork(terminal, catalog, explanation);
   if (explanation.verdicts.every(({ certainty }) => certainty === "unknown")) terminal.exitCode = 1;
 }
 

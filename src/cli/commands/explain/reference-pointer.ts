@@ -1,17 +1,27 @@
 import type { Catalog } from "../../../core/catalog/index.ts";
+import { listRules } from "../../../core/rules/index.ts";
 import { findRecordPage, findTypePage } from "../../../inspect/encodings/index.ts";
 import { style } from "../../io/style.ts";
 import { prose } from "../../io/wrap.ts";
+import { formatRules } from "../guide.ts";
 
 const QUESTION_WORDS =
   /\b(?:how|what|which|is|are|do|does|can|i|you|to|an?|the|of|in|on|kafka|wire|protocol|api(?! versions))(?:'s)?\b|[?.]/gi;
 const ENCODING_WORDS =
   /\b(?:(?:encod|decod|seriali[sz]|pars|structur)(?:e|ed|ing)|read|write|written|format|layout|schema|type|works?|looks? like)\b/gi;
 
-/** Points to the page of `kwire show` that a question is about. Returns undefined if the text says anything more. */
+/** Gives the rule or the page of `kwire show` that a question names. Returns undefined if it says anything more. */
 export function pointToReference(catalog: Catalog, question: string): string | undefined {
   const page = findPage(catalog, question.replace(QUESTION_WORDS, "").replace(ENCODING_WORDS, "").replace(/\s/g, ""));
-  if (!page) return undefined;
+  if (!page) {
+    const ruleId = question.trim().toLowerCase().replace(/\s+/g, "-");
+    return (
+      formatRules(
+        listRules().filter(({ id }) => id === ruleId),
+        true,
+      ) || undefined
+    );
+  }
   const about = page.about ? `  ${prose(page.about)}\n` : "";
   return `${style("bold", page.name)}\n${about}\n${style("bold", "See its bytes")}\n  kwire show ${page.argument ?? page.name}\n`;
 }

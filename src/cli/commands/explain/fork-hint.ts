@@ -1,0 +1,18 @@
+import type { Catalog } from "../../../core/catalog/index.ts";
+import { hasOwnSize } from "../../../core/protocol/index.ts";
+import type { Explanation } from "../../../inspect/explanation/index.ts";
+import type { Terminal } from "../../io/terminal.ts";
+
+/** A size, and a request header with an empty client ID. */
+const SHORTEST_REQUEST = 14;
+
+/** If bytes fit no message exactly, says that kwire may lack their schema. */
+export function hintAtFork(terminal: Terminal, catalog: Catalog, { bytes, frames, verdicts }: Explanation): void {
+  const { reading, faults, certainty } = verdicts[0]!;
+  if (!bytes || frames.length > 0 || (reading && faults.length === 0)) return;
+  const apiKey =
+    bytes.length >= SHORTEST_REQUEST && hasOwnSize(bytes) ? Buffer.from(bytes.subarray(4, 6)).readInt16BE() : -1;
+  if (certainty !== "certain" && apiKey > 0 && !catalog.findApi(apiKey))
+    terminal.unknownMessageHint ??= `If this is a fork's request with API key ${apiKey}, pass --add-schemas instead of changing the bytes.`;
+  terminal.hintAtUnknownMessage();
+}
