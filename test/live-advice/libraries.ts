@@ -14,7 +14,8 @@ import type { Trial } from "./trials.ts";
 const PYTHON_PACKAGES = ["confluent-kafka==2.16.1", "kafka-python==3.0.13", "aiokafka==0.15.0"];
 const NODE_PACKAGES = ["kafkajs@2.2.4", "@platformatic/kafka@2.15.0"];
 const VERSIONS = [...PYTHON_PACKAGES, ...NODE_PACKAGES].map((name) => /[\d.]+$/.exec(name)![0]);
-const INSTALLED = join(import.meta.dirname, "../../.cache", `advice-${VERSIONS.join("-")}`);
+/** The folder with the installed libraries. */
+export const INSTALLED = join(import.meta.dirname, "../../.cache", `advice-${VERSIONS.join("-")}`);
 const SOURCES = join(import.meta.dirname, "clients");
 const run = promisify(execFile);
 

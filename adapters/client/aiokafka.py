@@ -1,0 +1,99 @@
+# kwire's adapter for aiokafka. Save it as adapter.py, then:
+#
+#   pip install aiokafka==0.15.0 cramjam
+#   kwire conformance --client -- python3 adapter.py
+import asyncio
+import json
+import sys
+from contextlib import contextmanager
+
+from aiokafka import AIOKafkaConsumer, AIOKafkaProducer
+
+FEATURES = """produce consume gzip snappy lz4 zstd null-headers repeated-headers sasl-plain idempotence transactions
+    pipelining read-committed message-sets classic-groups""".split()
+job = json.loads(sys.stdin.buffer.read())
+connection = dict(bootstrap_servers=job["bootstrap"])
+if sasl := job["sasl"]:
+    connection.update(security_protocol="SASL_PLAINTEXT", sasl_mechanism="PLAIN",
+                      sasl_plain_username=sasl["username"], sasl_plain_password=sasl["password"])
+
+
+def emit(event, **fields):
+    print(json.dumps({"event": event, **fields}, default=lambda data: data.hex()), flush=True)
+
+
+def from_hex(text):
+    return None if text is None else bytes.fromhex(text)
+
+
+@contextmanager
+def reporting(event, **fields):
+    """Prints an exception as this event, and goes on."""
+    try:
+        yield
+    except Exception as error:
+        emit(event, **fields, message=repr(error))
+
+
+def send(producer, record):
+    return producer.send(record["topic"], partition=record["partition"], timestamp_ms=record["timestamp"],
+                         key=from_hex(record["key"]), value=from_hex(record["value"]),
+                         headers=[(header["key"], from_hex(header["value"])) for header in record["headers"]])
+
+
+async def produce():
+    producer = AIOKafkaProducer(
+        **connection, acks=-1, linger_ms=50, enable_idempotence=job["idempotent"],
+        transactional_id=job["transactionalId"],
+        compression_type=None if job["compression"] == "none" else job["compression"])
+    await producer.start()
+    pending, confirmed = [], set()
+    for number, step in enumerate(job["rounds"]):
+        await asyncio.sleep(step["pauseMs"] / 1000)
+        try:
+            if job["transactionalId"]:
+                await producer.begin_transaction()
+        except Exception as error:
+            for record in step["records"]:
+                emit("failed", id=record["id"], message=repr(error))
+        else:
+            for record in step["records"]:
+                with reporting("failed", id=record["id"]):
+                    pending.append((record["id"], await send(producer, record)))
+        while step["end"] != "continue" and pending:
+            record_id, future = pending.pop(0)
+            with reporting("failed", id=record_id):
+                emit("confirmed", id=record_id, offset=str((await future).offset))
+                confirmed.add(record_id)
+        if job["transactionalId"]:
+            committed = False
+            if step["end"] == "commit" and all(record["id"] in confirmed for record in step["records"]):
+                with reporting("error"):
+                    await producer.commit_transaction()
+                    committed = True
+            if not committed:
+                with reporting("error"):
+                    await producer.abort_transaction()
+            emit("transaction", round=number, committed=committed)
+
+
+async def consume():
+    consumer = AIOKafkaConsumer(
+        *job["topics"], **connection, group_id=job["group"], auto_offset_reset="earliest",
+        isolation_level="read_committed", heartbeat_interval_ms=500, auto_commit_interval_ms=500)
+    await consumer.start()
+    while True:
+        with reporting("error"):
+            async for record in consumer:
+                emit("record", topic=record.topic, partition=record.partition, offset=str(record.offset),
+                     timestamp=-1 if record.timestamp is None else record.timestamp, key=record.key, value=record.value,
+                     headers=[{"key": key, "value": value} for key, value in record.headers or []])
+            return
+        await asyncio.sleep(0.1)
+
+
+if missing := [need for need in job["needs"] if need not in FEATURES]:
+    emit("absent", feature=missing[0])
+else:
+    with reporting("error"):
+        asyncio.run({"produce": produce, "consume": consume}[job["action"]]())

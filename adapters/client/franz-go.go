@@ -1,0 +1,200 @@
+// kwire's adapter for franz-go. Save it as adapter.go, then:
+//
+//	go mod init adapter && go get github.com/twmb/franz-go@v1.22.3 && go mod tidy && go build
+//	kwire conformance --client -- ./adapter
+package main
+
+import (
+	"context"
+	"encoding/hex"
+	"encoding/json"
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/twmb/franz-go/pkg/kgo"
+	"github.com/twmb/franz-go/pkg/sasl/plain"
+)
+
+const features = `produce consume gzip snappy lz4 zstd null-headers repeated-headers sasl-plain pipelining
+	read-committed message-sets classic-groups consumer-groups idempotence transactions`
+
+var job struct {
+	Action, Bootstrap, Compression, Group string
+	Needs, Topics                         []string
+	Sasl                                  *struct{ Username, Password string }
+	TransactionalID, GroupProtocol        string
+	Idempotent                            bool
+	Rounds                                []struct {
+		PauseMs time.Duration
+		End     string
+		Records []record
+	}
+}
+
+type record struct {
+	ID         int
+	Topic      string
+	Partition  *int32
+	Timestamp  int64
+	Key, Value *string
+	Headers    []struct{ Key, Value *string }
+}
+
+type object = map[string]any
+
+func main() {
+	if !check(json.NewDecoder(os.Stdin).Decode(&job)) {
+		return
+	}
+	for _, need := range job.Needs {
+		if !slices.Contains(strings.Fields(features), need) {
+			emit(object{"event": "absent", "feature": need})
+			return
+		}
+	}
+	options := []kgo.Opt{kgo.SeedBrokers(job.Bootstrap)}
+	if job.Sasl != nil {
+		options = append(options, kgo.SASL(plain.Auth{User: job.Sasl.Username, Pass: job.Sasl.Password}.AsMechanism()))
+	}
+	if job.Action == "produce" {
+		produce(context.Background(), options)
+	} else {
+		consume(context.Background(), options)
+	}
+}
+
+func produce(ctx context.Context, options []kgo.Opt) {
+	codec := map[string]kgo.CompressionCodec{"none": kgo.NoCompression(), "gzip": kgo.GzipCompression(),
+		"snappy": kgo.SnappyCompression(), "lz4": kgo.Lz4Compression(), "zstd": kgo.ZstdCompression()}[job.Compression]
+	options = append(options, kgo.ProducerLinger(50*time.Millisecond), kgo.ProducerBatchCompression(codec))
+	if job.TransactionalID != "" {
+		options = append(options, kgo.TransactionalID(job.TransactionalID))
+	} else if !job.Idempotent {
+		options = append(options, kgo.DisableIdempotentWrite())
+	}
+	if records := job.Rounds[0].Records; len(records) == 0 || records[0].Partition != nil {
+		options = append(options, kgo.RecordPartitioner(kgo.ManualPartitioner()))
+	}
+	client, err := kgo.NewClient(options...)
+	if !check(err) {
+		return
+	}
+	var pending sync.WaitGroup
+	var failed atomic.Bool
+	finish := func(id int, offset int64, err error) {
+		emitResult(id, offset, err)
+		failed.CompareAndSwap(false, err != nil)
+		pending.Done()
+	}
+	for number, round := range job.Rounds {
+		time.Sleep(round.PauseMs * time.Millisecond)
+		var beginError error
+		if job.TransactionalID != "" {
+			beginError = client.BeginTransaction()
+			failed.Store(beginError != nil)
+		}
+		for _, record := range round.Records {
+			pending.Add(1)
+			if beginError != nil {
+				finish(record.ID, -1, beginError)
+				continue
+			}
+			client.Produce(ctx, toMessage(record), func(message *kgo.Record, err error) {
+				finish(record.ID, message.Offset, err)
+			})
+		}
+		if round.End != "continue" {
+			pending.Wait()
+		}
+		if job.TransactionalID != "" {
+			committed := round.End == "commit" && !failed.Load() && check(client.EndTransaction(ctx, kgo.TryCommit))
+			if !committed {
+				check(client.EndTransaction(ctx, kgo.TryAbort))
+			}
+			emit(object{"event": "transaction", "round": number, "committed": committed})
+		}
+	}
+}
+
+func toMessage(record record) *kgo.Record {
+	message := &kgo.Record{Topic: record.Topic, Timestamp: time.UnixMilli(record.Timestamp),
+		Key: fromHex(record.Key), Value: fromHex(record.Value)}
+	if record.Partition != nil {
+		message.Partition = *record.Partition
+	}
+	for _, header := range record.Headers {
+		message.Headers = append(message.Headers, kgo.RecordHeader{Key: *header.Key, Value: fromHex(header.Value)})
+	}
+	return message
+}
+
+func consume(ctx context.Context, options []kgo.Opt) {
+	if job.GroupProtocol == "consumer" {
+		options = append(options, kgo.ServerSideBalancer())
+	}
+	client, err := kgo.NewClient(append(options, kgo.ConsumerGroup(job.Group), kgo.ConsumeTopics(job.Topics...),
+		kgo.ConsumeResetOffset(kgo.NewOffset().AtStart()), kgo.FetchIsolationLevel(kgo.ReadCommitted()),
+		kgo.HeartbeatInterval(500*time.Millisecond), kgo.AutoCommitInterval(500*time.Millisecond))...)
+	if !check(err) {
+		return
+	}
+	for {
+		fetches := client.PollFetches(ctx)
+		fetches.EachError(func(_ string, _ int32, err error) { check(err) })
+		for _, message := range fetches.Records() {
+			headers := []object{}
+			for _, header := range message.Headers {
+				headers = append(headers, object{"key": header.Key, "value": toHex(header.Value)})
+			}
+			emit(object{"event": "record", "topic": message.Topic, "partition": message.Partition,
+				"offset": fmt.Sprint(message.Offset), "timestamp": toMillis(message.Timestamp),
+				"key": toHex(message.Key), "value": toHex(message.Value), "headers": headers})
+		}
+	}
+}
+
+// toMillis returns -1 for the zero time, which is the library's "no timestamp".
+func toMillis(timestamp time.Time) int64 {
+	if timestamp.IsZero() {
+		return -1
+	}
+	return timestamp.UnixMilli()
+}
+
+func emit(event object) { json.NewEncoder(os.Stdout).Encode(event) }
+
+func emitResult(id int, offset int64, err error) {
+	if err != nil {
+		emit(object{"event": "failed", "id": id, "message": err.Error()})
+	} else {
+		emit(object{"event": "confirmed", "id": id, "offset": fmt.Sprint(offset)})
+	}
+}
+
+// check prints an error, and returns whether there was none.
+func check(err error) bool {
+	if err != nil {
+		emit(object{"event": "error", "message": err.Error()})
+	}
+	return err == nil
+}
+
+func fromHex(text *string) []byte {
+	if text == nil {
+		return nil
+	}
+	bytes, _ := hex.DecodeString(*text)
+	return bytes
+}
+
+func toHex(bytes []byte) any {
+	if bytes == nil {
+		return nil
+	}
+	return hex.EncodeToString(bytes)
+}

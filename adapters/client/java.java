@@ -1,0 +1,131 @@
+// kwire's adapter for Kafka's Java client. Save it as adapter.java. It needs Java 17, kafka-clients 4.4.0 and
+// jackson-databind. Kafka's download has both libraries:
+//
+//   javac -cp "$KAFKA_HOME/libs/*" adapter.java
+//   kwire conformance --client -- java -cp "$KAFKA_HOME/libs/*:." Adapter
+import com.fasterxml.jackson.databind.*;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.*;
+import java.util.concurrent.Future;
+import org.apache.kafka.clients.consumer.*;
+import org.apache.kafka.clients.producer.*;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.security.plain.PlainLoginModule;
+import org.apache.kafka.common.serialization.*;
+
+class Adapter {
+  static final Set<String> FEATURES = Set.of("produce", "consume", "gzip", "snappy", "lz4", "zstd", "null-headers",
+      "repeated-headers", "sasl-plain", "idempotence", "transactions", "pipelining", "read-committed", "message-sets",
+      "classic-groups", "consumer-groups");
+  static final ObjectMapper JSON = new ObjectMapper();
+  static final PrintStream OUT = new PrintStream(System.out, true, StandardCharsets.UTF_8);
+
+  public static void main(String[] args) throws Exception {
+    System.setOut(System.err); // Log4j logs to standard output by default.
+    var job = JSON.readTree(System.in);
+    for (var need : job.get("needs")) {
+      if (FEATURES.contains(need.asText())) continue;
+      OUT.println(event("absent").put("feature", need.asText()));
+      return;
+    }
+    var config = new HashMap<String, Object>(Map.of("bootstrap.servers", job.get("bootstrap").asText()));
+    if (job.hasNonNull("sasl")) {
+      config.putAll(Map.of("security.protocol", "SASL_PLAINTEXT", "sasl.mechanism", "PLAIN"));
+      config.put("sasl.jaas.config", "%s required username=%s password=%s;"
+          .formatted(PlainLoginModule.class.getName(), job.at("/sasl/username"), job.at("/sasl/password")));
+    }
+    try {
+      if (job.get("action").asText().equals("produce")) produce(job, config);
+      else consume(job, config);
+    } catch (RuntimeException error) {
+      printError(event("error"), error);
+    }
+  }
+
+  static void produce(JsonNode job, Map<String, Object> config) throws InterruptedException {
+    config.putAll(Map.of("acks", "all", "linger.ms", 50, "enable.idempotence", job.get("idempotent").asBoolean(),
+        "compression.type", job.get("compression").asText()));
+    boolean transactional = job.hasNonNull("transactionalId");
+    if (transactional) config.put("transactional.id", job.get("transactionalId").asText());
+    var producer = new KafkaProducer<>(config, new ByteArraySerializer(), new ByteArraySerializer());
+    if (transactional) producer.initTransactions();
+    var pending = new LinkedHashMap<Integer, Future<RecordMetadata>>();
+    int number = 0;
+    for (var round : job.get("rounds")) {
+      Thread.sleep(round.get("pauseMs").asLong());
+      boolean begun = !transactional || attempt(event("error"), producer::beginTransaction);
+      boolean succeeded = begun;
+      for (var record : round.get("records")) {
+        int id = record.get("id").asInt();
+        var failure = event("failed").put("id", id);
+        if (begun) succeeded &= attempt(failure, () -> pending.put(id, producer.send(toRecord(record))));
+        else OUT.println(failure.put("message", "The transaction didn't begin."));
+      }
+      var end = round.get("end").asText();
+      if (end.equals("continue")) continue;
+      for (int id : pending.keySet()) {
+        succeeded &= attempt(event("failed").put("id", id),
+            () -> OUT.println(event("confirmed").put("id", id).put("offset", "" + pending.get(id).get().offset())));
+      }
+      pending.clear();
+      if (!transactional) continue;
+      boolean committed = succeeded && end.equals("commit") && attempt(event("error"), producer::commitTransaction);
+      if (!committed) attempt(event("error"), producer::abortTransaction);
+      OUT.println(event("transaction").put("round", number++).put("committed", committed));
+    }
+  }
+
+  static ProducerRecord<byte[], byte[]> toRecord(JsonNode json) {
+    Integer partition = json.hasNonNull("partition") ? json.get("partition").asInt() : null;
+    var record = new ProducerRecord<>(json.get("topic").asText(), partition, json.get("timestamp").asLong(),
+        fromHex(json.get("key")), fromHex(json.get("value")));
+    for (var pair : json.get("headers")) record.headers().add(pair.get("key").asText(), fromHex(pair.get("value")));
+    return record;
+  }
+
+  static void consume(JsonNode job, Map<String, Object> config) throws InterruptedException {
+    config.putAll(Map.of("group.id", job.get("group").asText(), "group.protocol", job.get("groupProtocol").asText(),
+        "auto.offset.reset", "earliest", "isolation.level", "read_committed", "auto.commit.interval.ms", 500));
+    if (config.get("group.protocol").equals("classic")) config.put("heartbeat.interval.ms", 500);
+    var consumer = new KafkaConsumer<>(config, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+    consumer.subscribe(List.of(JSON.convertValue(job.get("topics"), String[].class)));
+    while (true) {
+      try {
+        consumer.poll(Duration.ofMillis(250)).forEach(Adapter::printRecord);
+      } catch (KafkaException error) {
+        printError(event("error"), error);
+        Thread.sleep(100);
+      }
+    }
+  }
+
+  static void printRecord(ConsumerRecord<byte[], byte[]> record) {
+    var line = event("record").put("topic", record.topic()).put("partition", record.partition())
+        .put("offset", "" + record.offset()).put("timestamp", record.timestamp())
+        .put("key", toHex(record.key())).put("value", toHex(record.value()));
+    var headers = line.putArray("headers");
+    for (var pair : record.headers()) headers.addObject().put("key", pair.key()).put("value", toHex(pair.value()));
+    OUT.println(line);
+  }
+
+  interface Action { void run() throws Exception; }
+
+  /** Returns whether the action succeeded. If it didn't, prints the failure with its message. */
+  static boolean attempt(ObjectNode failure, Action action) {
+    try {
+      action.run();
+      return true;
+    } catch (Exception error) {
+      printError(failure, error);
+      return false;
+    }
+  }
+
+  static void printError(ObjectNode event, Exception error) { OUT.println(event.put("message", error.toString())); }
+  static ObjectNode event(String name) { return JSON.createObjectNode().put("event", name); }
+  static byte[] fromHex(JsonNode hex) { return hex.isNull() ? null : HexFormat.of().parseHex(hex.asText()); }
+  static String toHex(byte[] bytes) { return bytes == null ? null : HexFormat.of().formatHex(bytes); }
+}

@@ -1,0 +1,77 @@
+// kwire's adapter for @platformatic/kafka. Save it as adapter.mjs, then:
+//
+//   npm install @platformatic/kafka@2.15.0
+//   kwire conformance --client -- node adapter.mjs
+import { json } from "node:stream/consumers";
+import { setTimeout as sleep } from "node:timers/promises";
+import { Consumer, FetchIsolationLevels, Producer } from "@platformatic/kafka";
+
+const FEATURES = `produce consume gzip snappy lz4 zstd null-headers repeated-headers sasl-plain idempotence
+  transactions read-committed classic-groups consumer-groups`.split(/\s+/);
+const describe = (error) => (error.errors?.length ? `${error} ${describe(error.errors.at(-1))}` : String(error));
+const job = await json(process.stdin);
+const print = (event, fields) => console.log(JSON.stringify({ event, ...fields }));
+const printError = (error) => print("error", { message: describe(error) });
+const fromHex = (hex) => (hex === null ? null : Buffer.from(hex, "hex"));
+const toHex = (bytes) => bytes?.toString("hex") ?? null;
+const sasl = job.sasl ? { mechanism: "PLAIN", ...job.sasl } : undefined;
+const connection = { bootstrapBrokers: [job.bootstrap], clientId: "adapter", sasl };
+
+async function send(sender, records) {
+  const messages = records.map((record) => ({
+    topic: record.topic,
+    partition: record.partition ?? undefined,
+    timestamp: BigInt(record.timestamp),
+    key: fromHex(record.key),
+    value: fromHex(record.value),
+    headers: new Map(record.headers.map(({ key, value }) => [Buffer.from(key), fromHex(value)])),
+  }));
+  // The library gives the first offset of each partition.
+  const { offsets } = await sender.send({ acks: -1, messages });
+  for (const { id, topic, partition } of records) {
+    const batch = offsets.find((batch) => batch.topic === topic && batch.partition === partition);
+    print("confirmed", { id, offset: batch?.offset >= 0 ? String(batch.offset++) : null });
+  }
+}
+
+async function produce() {
+  const { idempotent, compression, transactionalId } = job;
+  const options = { ...connection, idempotent, compression, ...(transactionalId && { transactionalId }) };
+  const producer = new Producer(options).on("error", printError);
+  for (const [round, { pauseMs, end, records }] of job.rounds.entries()) {
+    await sleep(pauseMs);
+    let transaction;
+    let committed = false;
+    try {
+      if (job.transactionalId) transaction = await producer.beginTransaction();
+      await send(transaction ?? producer, records);
+      if (end === "commit") committed = await transaction.commit().then(() => true, printError);
+    } catch (error) {
+      for (const { id } of records) print("failed", { id, message: describe(error) });
+    }
+    if (!committed) await transaction?.abort().catch(printError);
+    if (job.transactionalId) print("transaction", { round, committed: committed === true });
+  }
+}
+
+async function consume() {
+  const options = { ...connection, groupId: job.group, groupProtocol: job.groupProtocol };
+  if (job.groupProtocol === "classic") options.heartbeatInterval = 500;
+  const stream = await new Consumer(options).on("error", printError).consume({
+    topics: job.topics,
+    mode: "committed",
+    fallbackMode: "earliest",
+    isolationLevel: FetchIsolationLevels.READ_COMMITTED,
+    autocommit: 500,
+  });
+  for await (const { topic, partition, offset, timestamp, key, value, headerEntries } of stream) {
+    const headers = headerEntries.map(([key, value]) => ({ key: String(key), value: toHex(value) }));
+    const content = { key: toHex(key), value: toHex(value), headers };
+    print("record", { topic, partition, offset: String(offset), timestamp: Number(timestamp), ...content });
+  }
+}
+
+const feature = job.needs.find((need) => !FEATURES.includes(need));
+if (feature) print("absent", { feature });
+else await { produce, consume }[job.action]().catch(printError);
+process.stdout.write("", () => process.exit());

@@ -1,0 +1,232 @@
+// kwire's adapter for sarama. Save it as adapter.go, then:
+//
+//	go mod init adapter && go get github.com/IBM/sarama@v1.62.0 && go mod tidy && go build
+//	kwire conformance --client -- ./adapter
+package main
+
+import (
+	"context"
+	"encoding/hex"
+	"encoding/json"
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/IBM/sarama"
+)
+
+const features = `produce consume gzip snappy lz4 zstd null-headers repeated-headers sasl-plain pipelining
+	read-committed message-sets classic-groups idempotence transactions`
+
+var job struct {
+	Action, Bootstrap, Compression, Group string
+	Needs, Topics                         []string
+	Sasl                                  *struct{ Username, Password string }
+	TransactionalID                       string
+	Idempotent                            bool
+	Rounds                                []struct {
+		PauseMs time.Duration
+		End     string
+		Records []record
+	}
+}
+
+type record struct {
+	ID         int
+	Topic      string
+	Partition  *int32
+	Timestamp  int64
+	Key, Value *string
+	Headers    []struct{ Key, Value *string }
+}
+
+type object = map[string]any
+
+func main() {
+	if !check(json.NewDecoder(os.Stdin).Decode(&job)) {
+		return
+	}
+	for _, need := range job.Needs {
+		if !slices.Contains(strings.Fields(features), need) {
+			emit(object{"event": "absent", "feature": need})
+			return
+		}
+	}
+	config := sarama.NewConfig()
+	config.Version = sarama.MaxVersion // The default would leave the requests after Kafka 2.8 untested.
+	if job.Sasl != nil {
+		config.Net.SASL.Enable = true
+		config.Net.SASL.User, config.Net.SASL.Password = job.Sasl.Username, job.Sasl.Password
+	}
+	if job.Action == "produce" {
+		produce(config)
+	} else {
+		consume(config)
+	}
+}
+
+func produce(config *sarama.Config) {
+	config.Producer.RequiredAcks = sarama.WaitForAll
+	config.Producer.Return.Successes = true
+	config.Producer.Flush.Frequency = 50 * time.Millisecond
+	config.Producer.Transaction.ID = job.TransactionalID
+	check(config.Producer.Compression.UnmarshalText([]byte(job.Compression)))
+	if job.Idempotent {
+		config.Producer.Idempotent = true
+		config.Net.MaxOpenRequests = 1 // The library requires this.
+	}
+	if records := job.Rounds[0].Records; len(records) == 0 || records[0].Partition != nil {
+		config.Producer.Partitioner = sarama.NewManualPartitioner
+	}
+	producer, err := sarama.NewAsyncProducer([]string{job.Bootstrap}, config)
+	if !check(err) {
+		return
+	}
+	var pending sync.WaitGroup
+	var failed atomic.Bool
+	finish := func(id int, offset int64, err error) {
+		emitResult(id, offset, err)
+		failed.CompareAndSwap(false, err != nil)
+		pending.Done()
+	}
+	go func() {
+		for {
+			select {
+			case message := <-producer.Successes():
+				finish(message.Metadata.(int), message.Offset, nil)
+			case failure := <-producer.Errors():
+				if id, isRecord := failure.Msg.Metadata.(int); isRecord {
+					finish(id, -1, failure.Err)
+				} else {
+					check(failure)
+				}
+			}
+		}
+	}()
+	for number, round := range job.Rounds {
+		time.Sleep(round.PauseMs * time.Millisecond)
+		var beginError error
+		if job.TransactionalID != "" {
+			beginError = producer.BeginTxn()
+			failed.Store(beginError != nil)
+		}
+		for _, record := range round.Records {
+			pending.Add(1)
+			if beginError != nil {
+				finish(record.ID, -1, beginError)
+				continue
+			}
+			producer.Input() <- toMessage(record)
+		}
+		if round.End != "continue" {
+			pending.Wait()
+		}
+		if job.TransactionalID != "" {
+			committed := round.End == "commit" && !failed.Load() && check(producer.CommitTxn())
+			if !committed {
+				check(producer.AbortTxn())
+			}
+			emit(object{"event": "transaction", "round": number, "committed": committed})
+		}
+	}
+}
+
+func toMessage(record record) *sarama.ProducerMessage {
+	message := &sarama.ProducerMessage{Metadata: record.ID, Topic: record.Topic,
+		Timestamp: time.UnixMilli(record.Timestamp), Value: sarama.ByteEncoder(fromHex(record.Value))}
+	if record.Key != nil {
+		message.Key = sarama.ByteEncoder(fromHex(record.Key))
+	}
+	if record.Partition != nil {
+		message.Partition = *record.Partition
+	}
+	for _, header := range record.Headers {
+		message.Headers = append(message.Headers,
+			sarama.RecordHeader{Key: []byte(*header.Key), Value: fromHex(header.Value)})
+	}
+	return message
+}
+
+func consume(config *sarama.Config) {
+	config.Consumer.Return.Errors = true
+	config.Consumer.IsolationLevel = sarama.ReadCommitted
+	config.Consumer.Offsets.Initial = sarama.OffsetOldest
+	config.Consumer.Offsets.AutoCommit.Interval = 500 * time.Millisecond
+	config.Consumer.Group.Heartbeat.Interval = 500 * time.Millisecond
+	group, err := sarama.NewConsumerGroup([]string{job.Bootstrap}, job.Group, config)
+	if !check(err) {
+		return
+	}
+	go func() {
+		for err := range group.Errors() {
+			check(err)
+		}
+	}()
+	for { // Consume returns at each rebalance.
+		check(group.Consume(context.Background(), job.Topics, printer{}))
+		time.Sleep(100 * time.Millisecond)
+	}
+}
+
+type printer struct{}
+
+func (printer) Setup(sarama.ConsumerGroupSession) error   { return nil }
+func (printer) Cleanup(sarama.ConsumerGroupSession) error { return nil }
+func (printer) ConsumeClaim(session sarama.ConsumerGroupSession, claim sarama.ConsumerGroupClaim) error {
+	for message := range claim.Messages() {
+		headers := []object{}
+		for _, header := range message.Headers {
+			headers = append(headers, object{"key": string(header.Key), "value": toHex(header.Value)})
+		}
+		emit(object{"event": "record", "topic": message.Topic, "partition": message.Partition,
+			"offset": fmt.Sprint(message.Offset), "timestamp": toMillis(message.Timestamp),
+			"key": toHex(message.Key), "value": toHex(message.Value), "headers": headers})
+		session.MarkMessage(message, "")
+	}
+	return nil
+}
+
+// toMillis returns -1 for the zero time, which is the library's "no timestamp".
+func toMillis(timestamp time.Time) int64 {
+	if timestamp.IsZero() {
+		return -1
+	}
+	return timestamp.UnixMilli()
+}
+
+func emit(event object) { json.NewEncoder(os.Stdout).Encode(event) }
+
+func emitResult(id int, offset int64, err error) {
+	if err != nil {
+		emit(object{"event": "failed", "id": id, "message": err.Error()})
+	} else {
+		emit(object{"event": "confirmed", "id": id, "offset": fmt.Sprint(offset)})
+	}
+}
+
+// check prints an error, and returns whether there was none.
+func check(err error) bool {
+	if err != nil {
+		emit(object{"event": "error", "message": err.Error()})
+	}
+	return err == nil
+}
+
+func fromHex(text *string) []byte {
+	if text == nil {
+		return nil
+	}
+	bytes, _ := hex.DecodeString(*text)
+	return bytes
+}
+
+func toHex(bytes []byte) any {
+	if bytes == nil {
+		return nil
+	}
+	return hex.EncodeToString(bytes)
+}
