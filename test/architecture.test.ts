@@ -138,7 +138,10 @@ const LIVE: Record<string, readonly string[]> = {
   record: ["tap"],
   reach: ["net", "client", "cluster"],
   probe: ["net", "client", "cluster", "reach"],
-  conformance: ["net", "client"],
+  process: [],
+  scripted: [],
+  "client-checks": ["process", "scripted", "record"],
+  conformance: ["net", "client", "client-checks"],
   registry: ["net", "client"],
 };
 for (const [layer, others] of Object.entries(LIVE)) LAYERS[layer] = PORTABLE.concat(others);
@@ -157,8 +160,9 @@ const PACKAGES: Record<string, readonly string[]> = {
   edit: ["fflate"],
   tls: ["@noble/ciphers/aes.js", "@noble/ciphers/chacha.js", "@noble/hashes/hmac.js", "@noble/hashes/sha2.js"],
   net: ["jks-js", "node-forge"],
+  process: ["cross-spawn"],
   client: ["dot-properties"],
-  cli: ["@bomb.sh/tab", "commander", "cross-spawn", "fflate", "hyparquet-writer", "mrmime", "open"],
+  cli: ["@bomb.sh/tab", "commander", "fflate", "hyparquet-writer", "mrmime", "open"],
 };
 
 /** The folders that run in Node alone. The rest runs in browsers too. */

@@ -1,0 +1,77 @@
+import { apiKeys, errorCodes } from "../../../core/messages/index.ts";
+import { ZERO_UUID } from "../../../core/wire/index.ts";
+import { OFFERED_VERSIONS, type OfferedApi, type Reply } from "../bodies.ts";
+import type { Call, Handlers } from "../call.ts";
+import type { ScriptedCluster, TopicReference } from "../cluster.ts";
+
+/** Returns the lowest and highest version that a cluster accepts. */
+export function getVersions({ options }: ScriptedCluster, api: OfferedApi): { minVersion: number; maxVersion: number } {
+  const [minVersion, maxVersion] = OFFERED_VERSIONS[api];
+  return { minVersion, maxVersion: options.maxVersions?.[api] ?? maxVersion };
+}
+
+/** The APIs with which a client finds its way. */
+export const DISCOVERY_HANDLERS: Handlers<"ApiVersions" | "Metadata" | "FindCoordinator"> = {
+  ApiVersions(cluster, _request, { version }) {
+    const offered = (Object.keys(OFFERED_VERSIONS) as OfferedApi[]).map((api) => ({
+      apiKey: apiKeys[api],
+      ...getVersions(cluster, api),
+      maxVersion: getVersions(cluster, api).maxVersion + (cluster.options.extraVersions ?? 0),
+      // As Kafka 4 does, because librdkafka looks for v0 before it compresses.
+      ...(api === "Produce" && { minVersion: 0 }),
+    }));
+    const features = Object.entries({
+      "group.version": 1,
+      "transaction.version": cluster.options.transactionVersion ?? 2,
+    });
+    return {
+      apiKeys: offered.filter(({ maxVersion }) => maxVersion >= 0),
+      supportedFeatures: version < 4 ? [] : features.map(([name, maxVersion]) => ({ name, minVersion: 0, maxVersion })),
+      finalizedFeaturesEpoch: 1n,
+      finalizedFeatures: features.map(([name, level]) => ({ name, minVersionLevel: level, maxVersionLevel: level })),
+    };
+  },
+
+  Metadata(cluster, { topics, allowAutoTopicCreation = true }, call) {
+    if (cluster.options.createsTopics && allowAutoTopicCreation)
+      for (const { name } of topics ?? []) if (name && !cluster.topics.has(name)) cluster.createTopic(name, [0n]);
+    const wantsAll = topics === null || (call.version === 0 && topics.length === 0);
+    const references: TopicReference[] = wantsAll ? [...cluster.topics.values()] : topics;
+    const distinct = new Map(references.map((reference) => [`${reference.name} ${reference.topicId}`, reference]));
+    return {
+      brokers: [...cluster.nodes],
+      clusterId: "a3dpcmUtc2NyaXB0ZWQtMQ",
+      controllerId: cluster.nodes[0]!.nodeId,
+      topics: [...distinct.values()].map((reference) => describeTopic(cluster, reference, call)),
+    };
+  },
+
+  FindCoordinator(cluster, { coordinatorKeys }, call) {
+    const errorCode = cluster.script.takeError(call);
+    const node = errorCode ? { nodeId: -1, host: "", port: -1 } : cluster.findNode(cluster.coordinator);
+    const result = { errorCode, errorMessage: null, ...node };
+    call.tell(undefined, "", errorCode, `node ${cluster.coordinator}`);
+    return { ...result, coordinators: coordinatorKeys?.map((key) => ({ key, ...result })) };
+  },
+};
+
+type TopicMetadata = NonNullable<Reply<"Metadata">["topics"]>[number];
+
+function describeTopic(cluster: ScriptedCluster, reference: TopicReference, call: Call): TopicMetadata {
+  const topic = cluster.findTopic(reference);
+  const { name, topicId = ZERO_UUID } = reference;
+  if (!topic && topicId !== ZERO_UUID && call.version >= 12)
+    return { errorCode: errorCodes.UNKNOWN_TOPIC_ID, name: null, topicId };
+  if (!topic) return { errorCode: errorCodes.UNKNOWN_TOPIC_OR_PARTITION, name: name ?? "" };
+  const replicaNodes = cluster.nodes.map(({ nodeId }) => nodeId);
+  const partitions = topic.partitions.map(({ index, leader, leaderEpoch }) => ({
+    errorCode: leader < 0 ? errorCodes.LEADER_NOT_AVAILABLE : 0,
+    partitionIndex: index,
+    leaderId: leader,
+    leaderEpoch,
+    replicaNodes,
+    isrNodes: leader < 0 ? [] : replicaNodes,
+  }));
+  call.tell(undefined, `topic ${topic.name}`, 0, `leaders ${partitions.map(({ leaderId }) => leaderId).join(", ")}`);
+  return { name: topic.name, topicId: topic.topicId, partitions };
+}

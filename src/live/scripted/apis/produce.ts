@@ -1,0 +1,73 @@
+import { errorCodes } from "../../../core/messages/index.ts";
+import { readBatches } from "../../../core/records/index.ts";
+import { counted } from "../../../core/text/index.ts";
+import type { Asked } from "../bodies.ts";
+import type { Call, Handlers } from "../call.ts";
+import type { ScriptedCluster } from "../cluster.ts";
+import type { LogBatch, PartitionLog } from "../partition-log.ts";
+import { joinTransaction } from "./transactions.ts";
+
+const MAX_INFLATED_BYTES = 4 << 20;
+
+/** Stores batches. */
+export const PRODUCE_HANDLERS: Handlers<"Produce"> = {
+  Produce(cluster, request, call) {
+    const responses = request.topicData.map((topic) => ({
+      ...topic,
+      partitionResponses: topic.partitionData.map(({ index, records }) => {
+        const { partition, errorCode: missing } = cluster.findPartition(topic, index);
+        if (!partition) {
+          call.tell(undefined, `partition ${index}`, missing);
+          return { index, errorCode: missing, baseOffset: -1n };
+        }
+        const { errorCode, baseOffset } = write(cluster, partition, records ?? new Uint8Array(), request, call);
+        const currentLeader = cluster.nameLeader(partition, errorCode);
+        return { index, errorCode, baseOffset, logStartOffset: partition.startOffset, currentLeader };
+      }),
+    }));
+    const results = responses.flatMap(({ partitionResponses }) => partitionResponses);
+    if (request.acks === 0) call.delivery = results.some(({ errorCode }) => errorCode) ? "close" : "none";
+    return { responses, nodeEndpoints: cluster.listEndpoints(results) };
+  },
+};
+
+function write(
+  cluster: ScriptedCluster,
+  partition: PartitionLog,
+  bytes: Uint8Array,
+  { acks, transactionalId }: Asked<"Produce">,
+  call: Call,
+): { errorCode: number; baseOffset: bigint } {
+  const batch = Math.abs(acks) > 1 ? errorCodes.INVALID_REQUIRED_ACKS : readOnlyBatch(bytes);
+  if (typeof batch === "number") {
+    call.tell(partition.name, "", batch);
+    return { errorCode: batch, baseOffset: -1n };
+  }
+  const original = partition.findOriginal(batch);
+  const refusal =
+    partition.checkLeader(call.nodeId) ||
+    (batch.transactional ? joinTransaction(cluster, transactionalId, batch, partition, call) : 0) ||
+    cluster.script.takeError(call, partition.name) ||
+    (original ? 0 : partition.checkSequence(batch));
+  const baseOffset = refusal ? -1n : (original?.baseOffset ?? partition.append(bytes));
+  const errorCode = refusal || cluster.script.takeError(call, partition.name, "stored");
+  cluster.writes.push({ partition, batch, errorCode, original });
+  const request = `${describeBatch(batch)}${errorCode && !refusal ? ` (stored at ${baseOffset})` : ""}`;
+  call.tell(partition.name, request, errorCode, `offset ${baseOffset}${original ? ", as a retry" : ""}`);
+  return { errorCode, baseOffset: errorCode ? -1n : baseOffset };
+}
+
+/** Returns the batch, or an error code. */
+function readOnlyBatch(bytes: Uint8Array): LogBatch | number {
+  const { batches, error } = readBatches(bytes, 0, bytes.length, { maxInflatedBytes: MAX_INFLATED_BYTES });
+  const batch = { ...batches[0], bytes } as LogBatch;
+  if (batch.valid === false) return errorCodes.CORRUPT_MESSAGE;
+  const isWhole = !error && batch.sizeInBytes === bytes.length && batch.magic === 2 && !batch.control;
+  const hasRightOffsets = isWhole && batch.baseOffset === 0n && batch.nextOffset === BigInt(batch.records.length);
+  return hasRightOffsets && batch.records.length > 0 ? batch : errorCodes.INVALID_RECORD;
+}
+
+function describeBatch({ records, producerId, producerEpoch, baseSequence }: LogBatch): string {
+  const size = counted(records.length, "record");
+  return producerId < 0n ? size : `${size}, producer ${producerId}/${producerEpoch}, sequence ${baseSequence}`;
+}

@@ -1,0 +1,58 @@
+import { defaultCatalog } from "../../core/catalog/index.ts";
+import type { DecodedFrame } from "../../core/protocol/index.ts";
+import type { Asked, OfferedApi, Reply } from "./bodies.ts";
+import type { ScriptedCluster } from "./cluster.ts";
+
+/** What a node knows about a connection. */
+export interface NodeConnection {
+  nodeId: number;
+  port: number;
+  clientPort: number;
+  /** The next step of the login. `token` follows SaslHandshake v0. */
+  login: "handshake" | "token" | "authenticate" | "done";
+  /** When the login ends, in ms since 1970. */
+  expiresAt: number;
+  /** The requests that have arrived after the current one. */
+  waitingCount: number;
+  isOpen: boolean;
+}
+
+/** One request, and what the cluster did with it. */
+export class Call {
+  readonly connection: NodeConnection;
+  readonly requestBytes: Uint8Array;
+  readonly requestedAt: number = Date.now();
+  /** Undefined if the catalogue lacks the API or version. */
+  decoded: DecodedFrame | undefined;
+  api = "A SASL token";
+  version = 0;
+  /** Why the cluster closed the connection without handling the request. */
+  refusal: "api" | "version" | "malformed" | "no-login" | "expired" | undefined;
+  /** What happened, for a reader. A line about a partition names it in `partition`. */
+  readonly lines: { partition: string | undefined; text: string }[] = [];
+  /** How the response is sent. With `half` and `close`, the connection ends. */
+  delivery: "whole" | "byte-by-byte" | "half" | "close" | "none" = "whole";
+  unknownTags: "header" | "body" | undefined;
+  responseBytes: Uint8Array | undefined;
+  respondedAt = 0;
+
+  constructor(connection: NodeConnection, requestBytes: Uint8Array) {
+    this.connection = connection;
+    this.requestBytes = requestBytes;
+  }
+
+  get nodeId(): number {
+    return this.connection.nodeId;
+  }
+
+  /** Adds a line of the form `request → result`. An error replaces the result. */
+  tell(partition: string | undefined, request: string, errorCode: number | undefined, result = "OK"): void {
+    const error = errorCode ? (defaultCatalog().findError(errorCode)?.name ?? `error ${errorCode}`) : undefined;
+    this.lines.push({ partition, text: [partition, request, "→", error ?? result].filter(Boolean).join(" ") });
+  }
+}
+
+/** Responds to the requests of some APIs. */
+export type Handlers<Apis extends OfferedApi> = {
+  [Api in Apis]: (cluster: ScriptedCluster, request: Asked<Api>, call: Call) => Reply<Api> | Promise<Reply<Api>>;
+};

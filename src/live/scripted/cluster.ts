@@ -1,0 +1,142 @@
+import { errorCodes, newTopicId } from "../../core/messages/index.ts";
+import { ZERO_UUID } from "../../core/wire/index.ts";
+import type { OfferedApi } from "./bodies.ts";
+import type { Call } from "./call.ts";
+import { FetchSessions } from "./fetch-sessions.ts";
+import { ScriptedGroup } from "./group.ts";
+import { type LogBatch, PartitionLog } from "./partition-log.ts";
+import { ClusterScript } from "./script.ts";
+
+/** The only user of a cluster with SASL. */
+export const LOGIN = { username: "kwire", password: "conformance" } as const;
+
+/** How a cluster differs from a plain Kafka 4.4. */
+export interface ClusterOptions {
+  /** The three nodes. The first is the bootstrap server, and the second is the coordinator. */
+  nodeIds?: readonly [number, number, number];
+  /** Limits on the versions, as an older release has them. */
+  maxVersions?: Partial<Record<OfferedApi, number>>;
+  /** Lists this many more versions of each API than it has, as a later release would. */
+  extraVersions?: number;
+  /** The level of the feature `transaction.version`; 2 by default. */
+  transactionVersion?: 1 | 2;
+  /** Requires a login with PLAIN, which lasts this long. With 0, it doesn't end. */
+  sessionLifetimeMs?: number;
+  /** Whether an error names the partition's current leader. */
+  namesLeaders?: boolean;
+  /** Limits a partition's batches in one Fetch response, and adds this many bytes of the next one. */
+  fetchLimit?: { batches: number; extraBytes?: number };
+  createsTopics?: boolean;
+}
+
+interface NodeAddress {
+  nodeId: number;
+  host: string;
+  port: number;
+}
+
+interface Topic {
+  name: string;
+  topicId: string;
+  partitions: PartitionLog[];
+}
+
+/** How the versions of a request name a topic. */
+export interface TopicReference {
+  name?: string | null | undefined;
+  topic?: string | undefined;
+  topicId?: string | undefined;
+}
+
+/** The producer that has a transactional ID. */
+export interface TransactionalProducer {
+  producerId: bigint;
+  producerEpoch: number;
+  /** The partitions of its open transaction. */
+  partitions: Set<PartitionLog>;
+  /** How its last transaction ended, so that the request can be repeated. */
+  lastEnd: { producerEpoch: number; committed: boolean } | undefined;
+}
+
+/** The state of a cluster. `serveCluster` gives it ports. */
+export class ScriptedCluster {
+  readonly options: ClusterOptions;
+  readonly script: ClusterScript = new ClusterScript();
+  readonly nodes: NodeAddress[];
+  /** A port that no node has yet. A node that moves there loses its old connections at their next request. */
+  sparePort = 0;
+  /** The node that coordinates all groups and transactions. */
+  coordinator: number;
+  readonly topics: Map<string, Topic> = new Map();
+  /** Also those of deleted topics. */
+  readonly logs: PartitionLog[] = [];
+  readonly fetchSessions: FetchSessions = new FetchSessions();
+  readonly producers: Map<string, TransactionalProducer> = new Map();
+  nextProducerId = 1000n;
+  /** Each batch that a producer sent, and its result. */
+  readonly writes: { partition: PartitionLog; batch: LogBatch; errorCode: number; original: LogBatch | undefined }[] =
+    [];
+  readonly #groups = new Map<string, ScriptedGroup>();
+
+  constructor(options: ClusterOptions) {
+    const { nodeIds = [1, 2, 3] } = options;
+    this.options = options;
+    this.nodes = nodeIds.map((nodeId) => ({ nodeId, host: "127.0.0.1", port: 0 }));
+    this.coordinator = nodeIds[1];
+  }
+
+  /** Creates a topic, or replaces it by one with a new ID. Its partitions take turns with their leaders. */
+  createTopic(name: string, startOffsets: readonly bigint[]): Topic {
+    const partitions = startOffsets.map(
+      (startOffset, index) => new PartitionLog(name, index, this.nodes[index % this.nodes.length]!.nodeId, startOffset),
+    );
+    for (const partition of partitions) this.logs.push(partition);
+    this.topics.set(name, { name, topicId: newTopicId(), partitions });
+    return this.topics.get(name)!;
+  }
+
+  /** Returns a partition that a script names: `a-0`. */
+  getPartition(name: string): PartitionLog {
+    return this.logs.findLast((partition) => partition.name === name)!;
+  }
+
+  getGroup(groupId: string): ScriptedGroup {
+    if (!this.#groups.has(groupId)) this.#groups.set(groupId, new ScriptedGroup());
+    return this.#groups.get(groupId)!;
+  }
+
+  findNode(nodeId: number): NodeAddress | undefined {
+    return this.nodes.find((node) => node.nodeId === nodeId);
+  }
+
+  findTopic({ name, topic, topicId = ZERO_UUID }: TopicReference): Topic | undefined {
+    if (topicId === ZERO_UUID) return this.topics.get(name ?? topic ?? "");
+    return [...this.topics.values()].find((known) => known.topicId === topicId);
+  }
+
+  /** Finds a partition of a request. Without one, there is an error. */
+  findPartition(reference: TopicReference, index: number): { partition: PartitionLog | undefined; errorCode: number } {
+    const topic = this.findTopic(reference);
+    const partition = topic?.partitions[index];
+    const isUnknownId = !topic && reference.topicId !== undefined;
+    const errorCode = isUnknownId ? errorCodes.UNKNOWN_TOPIC_ID : errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
+    return { partition, errorCode: partition ? 0 : errorCode };
+  }
+
+  /** Returns the error for a request that only the coordinator serves, or the script's error. */
+  checkCoordinator(call: Call): number {
+    return call.nodeId === this.coordinator ? this.script.takeError(call) : errorCodes.NOT_COORDINATOR;
+  }
+
+  /** Returns the CurrentLeader of a partition's error. @source KIP-951 */
+  nameLeader(partition: PartitionLog, errorCode: number): { leaderId: number; leaderEpoch: number } | undefined {
+    const hasMoved = errorCode === errorCodes.NOT_LEADER_OR_FOLLOWER || errorCode === errorCodes.FENCED_LEADER_EPOCH;
+    if (!hasMoved || !this.options.namesLeaders) return undefined;
+    return { leaderId: partition.leader, leaderEpoch: partition.leaderEpoch };
+  }
+
+  /** Returns the NodeEndpoints for the leaders that a response names. */
+  listEndpoints(results: readonly { currentLeader?: { leaderId?: number | undefined } | undefined }[]): NodeAddress[] {
+    return this.nodes.filter(({ nodeId }) => results.some(({ currentLeader }) => currentLeader?.leaderId === nodeId));
+  }
+}

@@ -1,0 +1,8 @@
+/** A Kafka cluster in memory, whose troubles follow a script. It exists to test one client. @module */
+
+export { startNewEpoch } from "./apis/transactions.ts";
+export { holdUntil } from "./apis/wait.ts";
+export type { Call } from "./call.ts";
+export { type ClusterOptions, LOGIN, ScriptedCluster } from "./cluster.ts";
+export type { LogBatch, PartitionLog } from "./partition-log.ts";
+export { type ClusterServer, serveCluster } from "./server.ts";

@@ -1,0 +1,124 @@
+import { errorCodes } from "../../core/messages/index.ts";
+import { assignOffsets, encodeBatch, type RecordBatch, readBatches } from "../../core/records/index.ts";
+
+/** A complete batch with its bytes. */
+export type LogBatch = Required<RecordBatch> & { bytes: Uint8Array };
+
+/** A leader recognizes a retry of this many batches. */
+const RETAINED_BATCHES = 5;
+/** Above 0, so that a client that always sends 0 stands out. */
+const FIRST_LEADER_EPOCH = 5;
+
+/** A partition. All nodes share its log, and the high watermark is always at its end. */
+export class PartitionLog {
+  readonly topic: string;
+  readonly index: number;
+  /** `a-0`. */
+  readonly name: string;
+  readonly startOffset: bigint;
+  /** -1 if there is none. */
+  leader: number;
+  leaderEpoch: number = FIRST_LEADER_EPOCH;
+  batches: LogBatch[] = [];
+  /** How often a client has fetched at the present end of the log. */
+  idleFetchCount = 0;
+  /** In the order in which they ended, as Kafka lists them. */
+  readonly aborted: { producerId: bigint; firstOffset: bigint; lastOffset: bigint }[] = [];
+  /** The first offset of each producer's open transaction. */
+  readonly #openTransactions = new Map<bigint, bigint>();
+
+  constructor(topic: string, index: number, leader: number, startOffset: bigint) {
+    this.topic = topic;
+    this.index = index;
+    this.name = `${topic}-${index}`;
+    this.leader = leader;
+    this.startOffset = startOffset;
+  }
+
+  get endOffset(): bigint {
+    return this.batches.at(-1)?.nextOffset ?? this.startOffset;
+  }
+
+  get stableOffset(): bigint {
+    return [...this.#openTransactions.values()][0] ?? this.endOffset;
+  }
+
+  moveLeader(nodeId: number): void {
+    this.leader = nodeId;
+    this.leaderEpoch++;
+  }
+
+  /** Returns the error for a request that only the leader serves. @source Kafka 4.3.1, `Partition.getLocalLog` */
+  checkLeader(nodeId: number, currentLeaderEpoch = -1): number {
+    if (currentLeaderEpoch > this.leaderEpoch) return errorCodes.UNKNOWN_LEADER_EPOCH;
+    if (currentLeaderEpoch >= 0 && currentLeaderEpoch < this.leaderEpoch) return errorCodes.FENCED_LEADER_EPOCH;
+    return nodeId === this.leader ? 0 : errorCodes.NOT_LEADER_OR_FOLLOWER;
+  }
+
+  /** Finds the stored batch that a producer's batch repeats. As in Kafka, only the numbers count. */
+  findOriginal({ producerId, producerEpoch, baseSequence, lastSequence }: LogBatch): LogBatch | undefined {
+    const earlier = this.#listBatches(producerId);
+    if (earlier.at(-1)?.producerEpoch !== producerEpoch) return undefined;
+    return earlier
+      .filter((batch) => !batch.control && batch.producerEpoch === producerEpoch)
+      .slice(-RETAINED_BATCHES)
+      .find((batch) => batch.baseSequence === baseSequence && batch.lastSequence === lastSequence);
+  }
+
+  /** An unknown producer may start with any sequence. @source Kafka 4.3.1, `ProducerAppendInfo.checkSequence` */
+  checkSequence({ producerId, producerEpoch, baseSequence }: LogBatch): number {
+    const earlier = this.#listBatches(producerId);
+    if (earlier.length === 0) return 0;
+    if (producerEpoch < earlier.at(-1)!.producerEpoch) return errorCodes.INVALID_PRODUCER_EPOCH;
+    const last = earlier.findLast((batch) => !batch.control && batch.producerEpoch === producerEpoch);
+    return baseSequence === (last ? last.lastSequence + 1 : 0) ? 0 : errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER;
+  }
+
+  /** Gives a batch the next offsets, and returns the first. */
+  append(bytes: Uint8Array): bigint {
+    const baseOffset = this.endOffset;
+    this.store(assignOffsets(bytes, baseOffset, this.leaderEpoch).bytes);
+    return baseOffset;
+  }
+
+  appendMarker(producerId: bigint, producerEpoch: number, isCommit: boolean): void {
+    const marker = { timestamp: Date.now(), key: Uint8Array.of(0, 0, 0, Number(isCommit)), value: new Uint8Array(6) };
+    this.append(encodeBatch({ producerId, producerEpoch, transactional: true, control: true, records: [marker] }));
+  }
+
+  /** Adds batches that already have their offsets. */
+  store(bytes: Uint8Array): void {
+    this.idleFetchCount = 0;
+    for (const batch of readBatches(bytes).batches as Required<RecordBatch>[]) {
+      this.batches.push({ ...batch, bytes: bytes.subarray(batch.position, batch.position + batch.sizeInBytes) });
+      if (batch.transactional && batch.records.length > 0) this.#trackTransaction(batch);
+    }
+  }
+
+  /** Whether a consumer with read_committed gets the records of a batch. */
+  isVisible({ control, transactional, producerId, baseOffset }: LogBatch): boolean {
+    const isAborted = this.aborted.some(
+      (range) => range.producerId === producerId && range.firstOffset <= baseOffset && baseOffset <= range.lastOffset,
+    );
+    return !control && baseOffset < this.stableOffset && !(transactional && isAborted);
+  }
+
+  /** Returns where an epoch ended, or -1 for one that hasn't begun. */
+  findEpochEnd(leaderEpoch: number): { leaderEpoch: number; endOffset: bigint } {
+    if (leaderEpoch < 0 || leaderEpoch > this.leaderEpoch) return { leaderEpoch: -1, endOffset: -1n };
+    const next = this.batches.find(({ partitionLeaderEpoch }) => partitionLeaderEpoch > leaderEpoch);
+    return { leaderEpoch, endOffset: next?.baseOffset ?? this.endOffset };
+  }
+
+  #listBatches(producerId: bigint): LogBatch[] {
+    return producerId < 0n ? [] : this.batches.filter((batch) => batch.producerId === producerId);
+  }
+
+  #trackTransaction({ producerId, control, baseOffset, records }: Required<RecordBatch>): void {
+    const firstOffset = this.#openTransactions.get(producerId);
+    if (!control) return void this.#openTransactions.set(producerId, firstOffset ?? baseOffset);
+    this.#openTransactions.delete(producerId);
+    const isAbort = records[0]!.key![3] === 0;
+    if (isAbort && firstOffset !== undefined) this.aborted.push({ producerId, firstOffset, lastOffset: baseOffset });
+  }
+}

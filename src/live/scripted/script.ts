@@ -1,0 +1,81 @@
+import type { Asked, OfferedApi, Reply } from "./bodies.ts";
+import type { Call } from "./call.ts";
+
+/** The number of a request, from 1, or all requests. */
+type Occasion = number | "each";
+type Action = (body: never, call: Call) => unknown;
+
+interface Cue {
+  moment: "before" | "error" | "stored" | "after";
+  /** An API, or an API and a partition: `Produce a-0`. */
+  subject: string;
+  occasion: Occasion;
+  action: Action;
+  seenCount: number;
+}
+
+type Subject = OfferedApi | `${"Produce" | "Fetch" | "ListOffsets"} ${string}`;
+
+/** The troubles of a cluster. Each one counts its requests from the moment when you add it. */
+export class ClusterScript {
+  readonly #cues: Cue[] = [];
+
+  /** Acts before a request is handled. The request waits for a promise. */
+  before<Api extends OfferedApi>(
+    api: Api,
+    occasion: Occasion,
+    action: (request: Asked<Api>, call: Call) => unknown,
+  ): void {
+    this.#add("before", api, occasion, action);
+  }
+
+  /** Changes a response, or how it is delivered. */
+  after<Api extends OfferedApi>(
+    api: Api | "any",
+    occasion: Occasion,
+    action: (response: Reply<Api>, call: Call) => unknown,
+  ): void {
+    this.#add("after", api, occasion, action);
+  }
+
+  /** Refuses a request to a coordinator, or one partition of a request to its leader. */
+  refuse(subject: Subject, occasion: Occasion, errorCode: number): void {
+    this.#add("error", subject, occasion, () => errorCode);
+  }
+
+  /** Acts after a partition has accepted a batch. If the action returns an error code, the producer gets that. */
+  afterStoring(partition: string, occasion: Occasion, action: () => number): void {
+    this.#add("stored", `Produce ${partition}`, occasion, action);
+  }
+
+  /** Runs the actions for this moment, and returns their results. */
+  play(moment: Cue["moment"], subject: string, call: Call, body?: unknown): unknown[] {
+    return this.#cues
+      .filter((cue) => cue.moment === moment && (cue.subject === subject || cue.subject === "any"))
+      .filter((cue) => ++cue.seenCount === cue.occasion || cue.occasion === "each")
+      .map(({ action }) => action(body as never, call));
+  }
+
+  /** Returns the error that the script has for this request or partition, or 0. */
+  takeError(call: Call, partition?: string, moment: "error" | "stored" = "error"): number {
+    return Number(this.play(moment, partition ? `${call.api} ${partition}` : call.api, call)[0] ?? 0);
+  }
+
+  /** Whether the client has met a trouble. A cluster without cues has its troubles from the story. */
+  get hasBegun(): boolean {
+    return this.#cues.length === 0 || this.#cues.some(isPlayed);
+  }
+
+  /** Names a request that a trouble still waits for. */
+  findUnplayed(): string | undefined {
+    return this.#cues.find((cue) => !isPlayed(cue))?.subject;
+  }
+
+  #add(moment: Cue["moment"], subject: string, occasion: Occasion, action: Action): void {
+    this.#cues.push({ moment, subject, occasion, action, seenCount: 0 });
+  }
+}
+
+function isPlayed({ occasion, seenCount }: Cue): boolean {
+  return seenCount >= (occasion === "each" ? 1 : occasion);
+}

@@ -1,0 +1,106 @@
+import { once } from "node:events";
+import { type AddressInfo, createServer, type Socket } from "node:net";
+import { setTimeout as sleep } from "node:timers/promises";
+import { Call, type NodeConnection } from "./call.ts";
+import type { ScriptedCluster } from "./cluster.ts";
+import { respond } from "./respond.ts";
+
+/** No check needs a larger request. */
+const MAX_FRAME_BYTES = 2 << 20;
+/** A connection isn't read while this many requests wait. */
+const MAX_WAITING = 16;
+const MAX_CONNECTIONS = 200;
+
+/** Hears what a cluster does. */
+interface ClusterListener {
+  /** Gets each call before its response is sent. */
+  onCall(call: Call): void;
+  /** Gets a bug of the cluster or its script. */
+  onError(error: Error): void;
+}
+
+/** The open ports of a cluster. */
+export interface ClusterServer {
+  /** `HOST:PORT` of the first node. */
+  bootstrap: string;
+  close(): void;
+}
+
+/** Gives each node a free port on loopback. */
+export async function serveCluster(cluster: ScriptedCluster, listener: ClusterListener): Promise<ClusterServer> {
+  const sockets = new Set<Socket>();
+  const accept = (socket: Socket): void => {
+    sockets.add(socket);
+    socket.on("error", () => socket.destroy()).on("close", () => sockets.delete(socket));
+    const node = cluster.nodes.find(({ port }) => port === socket.localPort);
+    if (node && sockets.size <= MAX_CONNECTIONS) serveConnection(cluster, socket, node.nodeId, listener);
+    else socket.resetAndDestroy();
+  };
+  const servers = Array.from({ length: cluster.nodes.length + 1 }, () => createServer({ noDelay: true }, accept));
+  await Promise.all(servers.map((server) => once(server.listen(0, "127.0.0.1").unref(), "listening")));
+  const ports = servers.map((server) => (server.address() as AddressInfo).port);
+  for (const [i, node] of cluster.nodes.entries()) node.port = ports[i]!;
+  cluster.sparePort = ports.at(-1)!;
+  return {
+    bootstrap: `127.0.0.1:${ports[0]}`,
+    close() {
+      for (const server of servers) server.close();
+      for (const socket of sockets) socket.destroy();
+    },
+  };
+}
+
+/** Handles one request at a time, as Kafka does. It splits the frames itself, so that a wrong header is a call too. */
+function serveConnection(cluster: ScriptedCluster, socket: Socket, nodeId: number, listener: ClusterListener): void {
+  const connection: NodeConnection = {
+    nodeId,
+    port: socket.localPort!,
+    clientPort: socket.remotePort ?? 0,
+    login: cluster.options.sessionLifetimeMs === undefined ? "done" : "handshake",
+    expiresAt: Infinity,
+    waitingCount: 0,
+    isOpen: true,
+  };
+  const serve = async (call: Call): Promise<void> => {
+    if (--connection.waitingCount < MAX_WAITING) socket.resume();
+    if (!connection.isOpen) return;
+    if (cluster.findNode(nodeId)?.port !== connection.port) return void socket.destroy();
+    const frame = await respond(cluster, call);
+    const closes = call.delivery === "close" || call.delivery === "half";
+    if (call.delivery === "half") call.responseBytes = frame!.subarray(0, frame!.length >> 1);
+    else if (!closes && call.delivery !== "none") call.responseBytes = frame;
+    if (closes) call.tell(undefined, "", 0, "the connection closes");
+    call.respondedAt = Date.now();
+    listener.onCall(call);
+    await deliver(socket, call);
+    if (closes) socket.destroySoon();
+    if (closes) connection.isOpen = false;
+  };
+  let queue = Promise.resolve();
+  let unread: Buffer = Buffer.alloc(0);
+  socket.on("close", () => {
+    connection.isOpen = false;
+  });
+  socket.on("data", (chunk: Buffer) => {
+    unread = Buffer.concat([unread, chunk]);
+    while (unread.length >= 4) {
+      const size = unread.readUInt32BE();
+      const isPossible = size > 0 && size <= MAX_FRAME_BYTES;
+      if (isPossible && unread.length < 4 + size) return;
+      const call = new Call(connection, unread.subarray(0, isPossible ? 4 + size : 4));
+      unread = unread.subarray(isPossible ? 4 + size : unread.length);
+      if (++connection.waitingCount >= MAX_WAITING) socket.pause();
+      queue = queue.then(() => serve(call)).catch(listener.onError);
+    }
+  });
+}
+
+async function deliver(socket: Socket, { responseBytes, delivery }: Call): Promise<void> {
+  if (!responseBytes) return;
+  if (delivery !== "byte-by-byte") return new Promise((resolve) => socket.write(responseBytes, () => resolve()));
+  for (const byte of responseBytes) {
+    if (socket.destroyed) return;
+    socket.write(Uint8Array.of(byte));
+    await sleep(1);
+  }
+}
