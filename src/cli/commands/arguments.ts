@@ -1,5 +1,5 @@
 import { readdirSync, statSync } from "node:fs";
-import { InvalidArgumentError, Option } from "commander";
+import { type Command, InvalidArgumentError, Option } from "commander";
 import {
   type Api,
   type Catalog,
@@ -129,4 +129,11 @@ export function usage(command: string, reason: string): KwireError {
 /** Collects the values of an option that you can repeat. */
 export function collect(value: string, earlier: string[] = []): string[] {
   return [...earlier, value];
+}
+
+/** Counts the words after `--`, which Commander drops. Undefined if there is no `--`. */
+export function countProgramWords(command: Command): number | undefined {
+  const { rawArgs } = command.parent as Command & { rawArgs: string[] };
+  const at = rawArgs.indexOf("--");
+  return at < 0 ? undefined : rawArgs.length - at - 1;
 }

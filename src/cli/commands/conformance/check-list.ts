@@ -7,7 +7,7 @@ import { matches, noMatchError } from "./patterns.ts";
 export function printChecks(terminal: Terminal, only: readonly string[] | undefined, isJson: boolean): Promise<void> {
   const all = listChecks();
   const unused = only?.find((pattern) => !all.some(({ id }) => matches(pattern, id)));
-  if (unused !== undefined) throw noMatchError("--only", unused);
+  if (unused !== undefined) throw noMatchError("--only", unused, all);
   const checks = all.filter(({ id }) => only?.some((pattern) => matches(pattern, id)) ?? true);
   if (isJson)
     return terminal.writeJson(

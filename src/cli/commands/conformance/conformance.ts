@@ -1,36 +1,18 @@
-import { existsSync, statSync, writeFileSync } from "node:fs";
-import type { Command } from "commander";
-import { KwireError } from "../../../core/error/index.ts";
-import { type BrokerTarget, pinTarget } from "../../../live/client/index.ts";
-import { type CheckResult, recordedExpectations, runConformance } from "../../../live/conformance/index.ts";
-import { fileError } from "../../io/input.ts";
-import { ForcedStop, interruptible } from "../../io/interruptible.ts";
-import { CHECK_FAILED } from "../../io/report.ts";
+import { type Command, InvalidArgumentError } from "commander";
 import type { Terminal } from "../../io/terminal.ts";
-import { collect, usage } from "../arguments.ts";
-import { addBrokerFlags, type BrokerFlags, givenBrokerFlags } from "../send/broker-flags.ts";
-import { targetOfFlags } from "../send/flag-target.ts";
-import { printChecks } from "./check-list.ts";
-import { junitOf } from "./junit.ts";
-import { type Ending, jsonOf, outcomeOf, type RunOutcome, type Settings } from "./outcome.ts";
-import { matches, noMatchError, patternsOf, readPatterns, unknownPatterns } from "./patterns.ts";
-import { progressOf } from "./progress.ts";
-import { reportText } from "./report-text.ts";
+import { collect, countProgramWords, usage } from "../arguments.ts";
+import { addBrokerFlags, givenBrokerFlags } from "../send/broker-flags.ts";
+import type { ConformanceFlags } from "./flags.ts";
 
-interface ConformanceFlags extends BrokerFlags {
-  to?: string;
-  list?: boolean;
-  strict?: boolean;
-  only?: string[];
-  skip?: string[];
-  knownFailures?: string;
-  keep?: boolean;
-  json?: boolean;
-  junit?: string;
-}
+const MAX_JOBS = 64;
+const CLIENT_GROUP = "For a client:";
+const BROKER_GROUPS = ["For a broker:", "Connection:"];
 
 const EXAMPLES = `
-This is for brokers, proxies and mocks under test. It sends unusual requests, which can crash them. Don't run it against
+With --client, kwire tests a client library. It needs no Kafka: each check has its own scripted cluster. An adapter is a small
+program that does one job with your library. --timeout is then how long a check may go without progress, 30 seconds by default.
+
+Otherwise it tests a broker, proxy or mock. It sends unusual requests, which can crash them. Don't run it against
 a cluster that matters.
 
 bytes       Each advertised version responds, and the response decodes to its last byte.
@@ -41,6 +23,9 @@ Without --allow-changes, checks that can change the cluster are skipped. With it
 with kwire-conformance-, and removes them. Exit code 3 means that a check failed.
 
 Examples:
+  kwire conformance --client --print-adapter kafkajs > adapter.mjs
+  kwire conformance --client -- node adapter.mjs
+  kwire conformance --client --only producer --save captures -- node adapter.mjs
   kwire conformance --list --only manners
   kwire conformance localhost:9092
   kwire conformance localhost:9092 --allow-changes --strict --junit results.xml --known-failures known.txt
@@ -50,135 +35,60 @@ Examples:
 export function addConformance(program: Command, terminal: Terminal): void {
   const command = program
     .command("conformance")
-    .description("Check whether a broker under test responds like Kafka.")
+    .description("Check whether a client or a broker follows the protocol's rules.")
+    .usage("[options] [host:port | --client -- command…]")
     .argument("[host:port]", "the broker; the same as --to")
-    .option("--to <host:port,…>", "the broker, or a list to try in turn; by default, those in --config")
-    .option("--list", "print the checks and their rules, without a broker")
+    .allowExcessArguments()
+    .option("--list", "print the checks and their rules, and run nothing")
+    .option("--suite <number>", "the set of checks: 1 by default, or latest")
     .option("--strict", "also fail if checks were skipped, for example for lack of a permission")
-    .option("--allow-changes, --write", "also run the checks that create topics and groups")
     .option("--only <id>", "only this check, or those below it; * is any text; can be repeated", collect)
     .option("--skip <id>", "leave out these checks, in the same form", collect)
     .option("--known-failures <file>", "IDs of checks that may fail, one on each line")
-    .option("--keep", "don't remove the topics and groups, so that you can repeat a request")
     .option("--json", "print JSON")
-    .option("--junit <file>", "also write the results as JUnit XML");
+    .option("--junit <file>", "also write the results as JUnit XML")
+    .optionsGroup(CLIENT_GROUP)
+    .option("--client", "test a client library, through the adapter after --")
+    .option("--print-adapter [library]", "print a library's adapter; without a name, list the libraries")
+    .option("--save <folder>", "write a capture of each failed check, for the workbench")
+    .option("--jobs <count>", "how many checks run at once; by default 4 for each core, up to 16", parseJobs)
+    .optionsGroup(BROKER_GROUPS[0]!)
+    .option("--to <host:port,…>", "the broker, or a list to try in turn; by default, those in --config")
+    .option("--allow-changes, --write", "also run the checks that create topics and groups")
+    .option("--keep", "don't remove the topics and groups, so that you can repeat a request");
   addBrokerFlags(command)
     .addHelpText("after", EXAMPLES)
-    .action((to, flags) => conformanceCommand(terminal, to, flags, givenBrokerFlags(command)));
-}
-
-async function conformanceCommand(
-  terminal: Terminal,
-  argument: string | undefined,
-  flags: ConformanceFlags,
-  connectionFlags: readonly string[],
-): Promise<void> {
-  if (flags.list) return printChecks(terminal, flags.only && patternsOf(flags.only), flags.json === true);
-  const outcome = await runToAnyEnd(terminal, argument, flags, connectionFlags);
-  const junitError = flags.junit === undefined ? undefined : writeJunit(flags.junit, outcome);
-  const error = outcome.error ?? junitError;
-  if (flags.json) await terminal.writeJson(jsonOf({ ...outcome, error }));
-  else if (outcome.checks.length > 0) await terminal.write(reportText(outcome, terminal.columns));
-  printNotes(terminal, outcome, flags);
-  if (error instanceof ForcedStop) process.kill(process.pid, error.signal);
-  if (error instanceof KwireError && outcome.crashCommand) {
-    const { reason, code, location } = error;
-    throw new KwireError(reason, {
-      code,
-      location,
-      hint: `Restart it, then repeat the request: ${outcome.crashCommand}`,
+    .action(async (to: string | undefined, flags: ConformanceFlags) => {
+      rejectForeignFlags(command, flags);
+      if (flags.client)
+        return (await import("./client/client-command.ts")).testClient(terminal, readAdapterCommand(command), flags);
+      if (command.args.length > 1) throw usage("conformance", "expected one broker. To run an adapter, add --client");
+      return (await import("./broker-command.ts")).testBroker(terminal, to, flags, givenBrokerFlags(command));
     });
-  }
-  if (error) throw error;
-  if (outcome.checks.some(({ isProblem }) => isProblem)) terminal.exitCode = CHECK_FAILED;
 }
 
-/** Never throws: any error is a part of the outcome, with the results before it. */
-async function runToAnyEnd(
-  terminal: Terminal,
-  argument: string | undefined,
-  flags: ConformanceFlags,
-  connectionFlags: readonly string[],
-): Promise<RunOutcome> {
-  const to = flags.to ?? argument;
-  const settings: Settings = {
-    address: to,
-    known: [],
-    connectionFlags,
-    write: flags.write === true,
-    strict: flags.strict === true,
-  };
-  const checks: CheckResult[] = [];
-  const endedBy = (error: Error): RunOutcome =>
-    outcomeOf({ checks, prefix: undefined, leftovers: [], error }, settings);
-  // If the process is killed, the file mustn't keep the results of an earlier run.
-  const junitError = isReplaceable(flags.junit) && writeJunit(flags.junit, endedBy(new Error("the run didn't finish")));
-  if (junitError) return endedBy(junitError);
-  try {
-    if (argument !== undefined && flags.to !== undefined)
-      throw usage("conformance", "name the broker only once: as an argument, or with --to");
-    const target = await pinTarget(targetOfFlags(to, flags));
-    settings.address = target.endpoint.text;
-    if (flags.knownFailures !== undefined) settings.known = readPatterns(flags.knownFailures);
-    for (const pattern of unknownPatterns(settings.known))
-      terminal.warn(`${flags.knownFailures}: no check matches ${JSON.stringify(pattern)}`);
-    return outcomeOf(await runChecks(terminal, target, flags, checks), settings);
-  } catch (error) {
-    return endedBy(error as Error);
-  }
+function rejectForeignFlags(command: Command, { client }: ConformanceFlags): void {
+  const groups = client ? BROKER_GROUPS : [CLIENT_GROUP];
+  const foreign = command.options.find(
+    (option) =>
+      groups.includes(option.helpGroupHeading ?? "") &&
+      option.long !== "--timeout" &&
+      command.getOptionValue(option.attributeName()) !== undefined,
+  );
+  if (foreign)
+    throw usage(
+      "conformance",
+      `${foreign.short ?? foreign.long} ${client ? "is for a broker, and doesn't go with" : "needs"} --client`,
+    );
 }
 
-/** @param soFar gets each result as it comes */
-async function runChecks(
-  terminal: Terminal,
-  target: BrokerTarget,
-  flags: ConformanceFlags,
-  soFar: CheckResult[],
-): Promise<Ending> {
-  const only = flags.only && patternsOf(flags.only);
-  const skip = patternsOf(flags.skip ?? []).filter(Boolean);
-  // With a wrong ID, the check that crashes the broker would run.
-  const [unknown] = unknownPatterns(skip);
-  if (unknown !== undefined) throw noMatchError("--skip", unknown);
-  const progress = progressOf(terminal);
-  const report = await interruptible(async (signal) =>
-    runConformance(target, {
-      expectations: await recordedExpectations(),
-      isWanted: (id) => only?.some((pattern) => matches(pattern, id)) ?? true,
-      isBanned: (id) => skip.some((pattern) => matches(pattern, id)),
-      keep: flags.keep,
-      signal,
-      onResult(result, total) {
-        soFar.push(result);
-        progress.add(result, total);
-      },
-    }),
-  ).finally(progress.end);
-  const unused = only?.find((pattern) => !report.checks.some(({ id }) => matches(pattern, id)));
-  return report.error || unused === undefined ? report : { ...report, error: noMatchError("--only", unused) };
+function readAdapterCommand(command: Command): string[] {
+  if (command.args.length > (countProgramWords(command) ?? 0))
+    throw usage("conformance", `unexpected ${JSON.stringify(command.args[0])}. Put -- before the adapter's command`);
+  return command.args;
 }
 
-function printNotes(terminal: Terminal, { fixed, leftovers, prefix }: RunOutcome, flags: ConformanceFlags): void {
-  for (const pattern of fixed) terminal.warn(`${pattern} passes: remove it from ${flags.knownFailures}`);
-  if (leftovers.length > 0)
-    terminal.warn(`could not remove ${leftovers.length} of the topics and groups that start with ${prefix}`);
-  if (prefix && flags.keep && flags.write) terminal.note(`Kept the topics and groups that start with ${prefix}.`);
-}
-
-/** A pipe or a terminal would get two documents. */
-function isReplaceable(path: string | undefined): path is string {
-  if (path === undefined) return false;
-  if (!existsSync(path)) return true;
-  const file = statSync(path);
-  return file.isFile() || file.isDirectory();
-}
-
-/** Returns the error if the file can't be written. */
-function writeJunit(path: string, outcome: RunOutcome): KwireError | undefined {
-  try {
-    writeFileSync(path, junitOf(outcome));
-    return undefined;
-  } catch (error) {
-    return fileError(path, error as Error);
-  }
+function parseJobs(text: string): number {
+  if (/^\d+$/.test(text) && Number(text) >= 1 && Number(text) <= MAX_JOBS) return Number(text);
+  throw new InvalidArgumentError(`expected a number from 1 to ${MAX_JOBS}`);
 }

@@ -5,7 +5,7 @@ import {
   type ConformanceReport,
   CrashError,
 } from "../../../live/conformance/index.ts";
-import { matches } from "./patterns.ts";
+import { findFixed, matches } from "./patterns.ts";
 import { checkCommand, sendCommand } from "./repeat-command.ts";
 
 /** Reports have at most this much of a response. */
@@ -53,10 +53,7 @@ export interface RunOutcome extends Ending {
 export function outcomeOf(ending: Ending, settings: Settings): RunOutcome {
   const { address, known, connectionFlags } = settings;
   const checks = ending.checks.map((check) => checkOf(check, settings));
-  const fixed = known.filter((pattern) => {
-    const own = checks.filter(({ id }) => matches(pattern, id));
-    return own.length > 0 && own.every(({ result }) => result === "pass");
-  });
+  const fixed = findFixed(known, checks);
   const crashCommand = ending.error instanceof CrashError ? sendCommand(ending.error, connectionFlags) : undefined;
   return { ...ending, address, checks, fixed, crashCommand };
 }

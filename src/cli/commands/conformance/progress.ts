@@ -1,11 +1,13 @@
-import type { CheckResult } from "../../../live/conformance/index.ts";
 import type { Terminal } from "../../io/terminal.ts";
 
 /** Where standard error isn't a terminal, a line is printed this often. */
 const LINE_EVERY_MS = 5000;
 
 /** Shows how many checks are done. */
-export function progressOf(terminal: Terminal): { add(result: CheckResult, total: number): void; end(): void } {
+export function progressOf(terminal: Terminal): {
+  add(check: { id: string; result: string }, total: number): void;
+  end(): void;
+} {
   let done = 0;
   let failed = 0;
   let printed = Date.now();

@@ -21,8 +21,8 @@ export function checkCommand(address: string, id: string, flags: readonly string
   return commandLine(["conformance", address, ...flags, "--only", id]);
 }
 
-/** The address can come from the broker, so each word is quoted if it needs to be. */
-function commandLine(words: readonly string[]): string {
+/** Writes a command of kwire. A word can come from the broker, so each is quoted if it needs to be. */
+export function commandLine(words: readonly string[]): string {
   const quoted = words.map((word) => (/^[\w./:=-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`));
   return `kwire ${quoted.join(" ")}`;
 }

@@ -1,4 +1,4 @@
-import { type ProcessGroup, startGroup } from "./process-group.ts";
+import { type ProcessGroup, startGroup } from "../../../live/process/index.ts";
 
 /** If one of these comes a second time, the program is killed. */
 const ENDING_SIGNALS: readonly NodeJS.Signals[] = ["SIGINT", "SIGTERM"];

@@ -2,7 +2,7 @@ import { type Command, InvalidArgumentError, Option } from "commander";
 import { RULE_WORDS, type RuleWord, scenarioNames } from "../../../live/faults/index.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { parsePort } from "../../server/parse-port.ts";
-import { collect, usage } from "../arguments.ts";
+import { collect, countProgramWords, usage } from "../arguments.ts";
 import { addFilterOptions } from "../capture/filter-options.ts";
 import { searchOptions } from "../capture/search-options.ts";
 import { addPayloadOptions } from "../payloads/payload-options.ts";
@@ -66,18 +66,16 @@ function parseSeed(text: string): number {
   throw new InvalidArgumentError("expected an integer from 0, such as 7");
 }
 
-/** Commander drops the `--`. Without it, the words are a mistake, and must not run. */
+/** Without a `--`, the words are a mistake, and must not run. */
 function programOf(command: Command): string[] {
-  const { rawArgs } = command.parent as Command & { rawArgs: string[] };
   const words = command.args;
-  const at = rawArgs.indexOf("--");
-  const expected = at < 0 ? 0 : rawArgs.length - at - 1;
-  if (words.length > expected)
+  const expected = countProgramWords(command);
+  if (words.length > (expected ?? 0))
     throw usage(
       "tap",
       `unexpected ${JSON.stringify(words[0])}. ${command.opts().expect ? "Put an expectation in quotes. " : ""}To run a program, put -- before it`,
     );
-  if (at >= 0 && expected === 0) throw usage("tap", "expected a program after --");
+  if (expected === 0) throw usage("tap", "expected a program after --");
   return words;
 }
 

@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { constants } from "node:os";
 import { setTimeout as sleep } from "node:timers/promises";
 import { spawn, spawnSync } from "cross-spawn";
-import { KwireError } from "../../../core/error/index.ts";
+import { KwireError } from "../../core/error/index.ts";
 
 const IS_WINDOWS = process.platform === "win32";
 /** How long leftover processes get before SIGKILL. */
@@ -14,6 +14,8 @@ const POLL_MS = 20;
 export interface ProcessGroup {
   /** The program's exit code, once the whole group has ended. For a signal, it is 128 plus the number. */
   readonly exitCode: Promise<number>;
+  /** Null unless you asked for pipes. */
+  readonly pipes: Pick<ChildProcess, "stdin" | "stdout" | "stderr">;
   /** Whether the program itself still runs. */
   isRunning(): boolean;
   signal(signal: NodeJS.Signals): void;
@@ -22,19 +24,24 @@ export interface ProcessGroup {
 }
 
 /**
- * Starts a program without a shell, in a process group of its own. That group ends with the program, and with the tap.
+ * Starts a program without a shell, in a process group of its own. That group ends with the program, and with kwire.
  * @throws KwireError `file` if it can't be started
  */
-export async function startGroup([command, ...args]: readonly string[], env: NodeJS.ProcessEnv): Promise<ProcessGroup> {
+export async function startGroup(
+  [command, ...args]: readonly string[],
+  env: NodeJS.ProcessEnv,
+  stdio: "inherit" | "pipe" = "inherit",
+): Promise<ProcessGroup> {
   let child: ChildProcess;
   try {
-    child = spawn(command!, args, { env: { ...process.env, ...env }, stdio: "inherit", detached: !IS_WINDOWS });
+    child = spawn(command!, args, { env: { ...process.env, ...env }, stdio, detached: !IS_WINDOWS });
     await once(child, "spawn");
   } catch (cause) {
     throw new KwireError(reasonOf(command!, cause), { code: "file", location: JSON.stringify(command), cause });
   }
   return {
     exitCode: supervise(child),
+    pipes: child,
     isRunning: () => child.exitCode === null && child.signalCode === null,
     signal: (signal) => void signalGroup(child.pid!, signal),
     end: () => void endGroup(child.pid!),
@@ -46,7 +53,7 @@ function reasonOf(command: string, cause: unknown): string {
   if (code === "EACCES") return "the file isn't a program that you may run";
   if (code !== "ENOENT") return `the program can't be started: ${message}`;
   const isShellText = /[\s=|&;]/.test(command);
-  return `no such program${isShellText ? ". The tap uses no shell: put sh -c in front, or env for a variable" : ""}`;
+  return `no such program${isShellText ? ". kwire uses no shell: put sh -c in front, or env for a variable" : ""}`;
 }
 
 async function supervise(child: ChildProcess): Promise<number> {
@@ -75,7 +82,7 @@ async function endGroup(pid: number): Promise<void> {
   signalGroup(pid, "SIGKILL");
 }
 
-/** The tap can't catch SIGKILL. But its end closes a pipe, and the guard that reads it then ends the group. */
+/** kwire can't catch SIGKILL. But its end closes a pipe, and the guard that reads it then ends the group. */
 function startGuard(pid: number): ChildProcess {
   const script = 'read -r line; kill -s KILL -- "-$0"';
   const guard = spawn("/bin/sh", ["-c", script, `${pid}`], { stdio: ["pipe", "ignore", "ignore"], detached: true });

@@ -1,0 +1,31 @@
+import type { ClientCheck } from "../check.ts";
+import { CONSUMER_CONNECTION_CHECKS, PRODUCER_CONNECTION_CHECKS } from "./connections.ts";
+import { CONSUMER_PROTOCOL_CHECKS } from "./consumer-protocol.ts";
+import { FETCH_CHECKS } from "./fetching.ts";
+import { GROUP_CHECKS } from "./groups.ts";
+import { IDEMPOTENCE_CHECKS } from "./idempotence.ts";
+import { MIXED_GROUP_CHECKS } from "./mixed-groups.ts";
+import { OFFSET_CHECKS } from "./offsets.ts";
+import { READING_CHECKS } from "./reading.ts";
+import { ROUTING_CHECKS } from "./routing.ts";
+import { TRANSACTION_CHECKS } from "./transactions.ts";
+import { WRITING_CHECKS } from "./writing.ts";
+
+/** All checks of a client, in the order of a report. */
+export const CLIENT_CHECKS: readonly ClientCheck[] = [
+  ...WRITING_CHECKS,
+  ...PRODUCER_CONNECTION_CHECKS,
+  ...ROUTING_CHECKS,
+  ...IDEMPOTENCE_CHECKS,
+  ...TRANSACTION_CHECKS,
+  ...READING_CHECKS,
+  ...CONSUMER_CONNECTION_CHECKS,
+  ...FETCH_CHECKS,
+  ...OFFSET_CHECKS,
+  ...GROUP_CHECKS,
+  ...MIXED_GROUP_CHECKS,
+  ...CONSUMER_PROTOCOL_CHECKS,
+];
+
+/** The newest set of checks. */
+export const LATEST_CLIENT_SUITE: number = CLIENT_CHECKS.reduce((latest, { suite = 1 }) => Math.max(latest, suite), 1);

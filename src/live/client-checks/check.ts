@@ -1,0 +1,60 @@
+import type { ClusterOptions } from "../scripted/index.ts";
+import type { AdapterEvent, Feature } from "./contract.ts";
+import type { Stage } from "./stage.ts";
+
+/** What every case of a producer or a consumer has. */
+export interface CaseFacts {
+  id: string;
+  /** The ID of the rule that it tests. */
+  rule: string;
+  /** What happens to the client. */
+  story: string;
+  /** The first suite with this check; 1 by default. */
+  suite?: number;
+  /** The protocol allows this case, but no Kafka produces it today. */
+  isLatent?: true;
+  needs?: readonly Feature[];
+  cluster?: ClusterOptions;
+  /** The number of partitions of the topics `a` and `b`. */
+  partitionCount?: number;
+  /** The log start offset of `a-0`. Those of the other partitions are a little higher. */
+  startOffset?: bigint;
+  /** A client may report the trouble as an error, instead of retrying. That is a note. */
+  mayGiveUp?: true;
+}
+
+/** A case that is ready to run. */
+export interface ClientCheck extends CaseFacts {
+  action: "produce" | "consume";
+  /** Prepares the cluster, and starts the story. */
+  begin(stage: Stage): Referee;
+}
+
+/** Follows what an adapter prints in one check. It reports to the stage. */
+export interface Referee {
+  /** The keys of the job that belong to its action. */
+  job: object;
+  /** Resolves when the client has done everything. */
+  story: Promise<void>;
+  /** Returns a reason if the event doesn't fit the job. */
+  hear(event: AdapterEvent): string | undefined;
+  /** Reports what is certain although the client has stopped or stalled. */
+  judgeUnfinished(): void;
+}
+
+/** The outcome of a check. */
+export interface ClientResult {
+  check: ClientCheck;
+  /** A `note` is a legal choice. A `timeout` proves nothing, but it's no pass. */
+  result: "pass" | "note" | "fail" | "timeout" | "absent" | "skipped";
+  /** Why it didn't pass. */
+  reason?: string;
+  /** The rule that the reason is about. That may be another than the check's. */
+  ruleId: string;
+  /** Flaws in the requests that Kafka tolerates, and that didn't decide this check. */
+  remarks?: readonly string[];
+  /** The last exchanges that concern the reason, one on each line. */
+  exchanges?: readonly string[];
+  /** The end of the adapter's standard error, if it stopped or hung. */
+  stderr?: readonly string[];
+}

@@ -1,0 +1,85 @@
+/** Something that a library may lack. `docs/adapters.md` defines each. */
+export type Feature =
+  | "produce"
+  | "consume"
+  | "gzip"
+  | "snappy"
+  | "lz4"
+  | "zstd"
+  | "null-headers"
+  | "repeated-headers"
+  | "sasl-plain"
+  | "idempotence"
+  | "transactions"
+  | "pipelining"
+  | "read-committed"
+  | "message-sets"
+  | "classic-groups"
+  | "consumer-groups";
+
+/** What a record holds, with its bytes as hex. */
+export interface RecordContent {
+  timestamp: number;
+  key: string | null;
+  value: string | null;
+  headers: { key: string; value: string | null }[];
+}
+
+/** A line that an adapter prints. */
+export type AdapterEvent =
+  | { event: "absent"; feature: string }
+  | { event: "confirmed"; id: number; offset: string | null }
+  | { event: "failed"; id: number; message: string }
+  | { event: "transaction"; round: number; committed: boolean }
+  | ({ event: "record"; topic: string; partition: number; offset: string } & RecordContent)
+  | { event: "error"; message: string };
+
+/** The version of `docs/adapters.md`. */
+export const CONTRACT = 1;
+
+type ValueType = readonly [name: string, accepts: (value: unknown) => boolean];
+
+const isText = (value: unknown): value is string => typeof value === "string";
+const isOffset = (value: unknown): boolean => isText(value) && /^-?\d{1,20}$/.test(value);
+const isBytes = (value: unknown): boolean =>
+  value === null || (isText(value) && value.length % 2 === 0 && !/[^\da-f]/i.test(value));
+
+const TEXT: ValueType = ["a string", isText];
+const INTEGER: ValueType = ["an integer", Number.isInteger];
+const BYTES: ValueType = ["hex or null", isBytes];
+const HEADERS: ValueType = [
+  'a list of {"key": text, "value": hex or null}',
+  (value) => Array.isArray(value) && value.every((header) => isText(header?.key) && isBytes(header.value)),
+];
+
+const EVENT_KEYS: ReadonlyMap<unknown, Record<string, ValueType>> = new Map<
+  AdapterEvent["event"],
+  Record<string, ValueType>
+>([
+  ["absent", { feature: TEXT }],
+  ["confirmed", { id: INTEGER, offset: ["a decimal string or null", (value) => value === null || isOffset(value)] }],
+  ["failed", { id: INTEGER, message: TEXT }],
+  ["transaction", { round: INTEGER, committed: ["true or false", (value) => typeof value === "boolean"] }],
+  [
+    "record",
+    {
+      topic: TEXT,
+      partition: INTEGER,
+      offset: ["a decimal string", isOffset],
+      timestamp: INTEGER,
+      key: BYTES,
+      value: BYTES,
+      headers: HEADERS,
+    },
+  ],
+  ["error", { message: TEXT }],
+]);
+
+/** Says why a line isn't an {@link AdapterEvent}. */
+export function findContractBreach(line: object): string | undefined {
+  const values = line as Record<string, unknown>;
+  const keys = EVENT_KEYS.get(values.event);
+  if (!keys) return `"event": expected one of ${[...EVENT_KEYS.keys()].join(", ")}`;
+  const wrong = Object.entries(keys).find(([key, [, accepts]]) => !accepts(values[key]));
+  return wrong && `"${wrong[0]}": expected ${wrong[1][0]}`;
+}

@@ -1,0 +1,5 @@
+/** Tests a client library against the protocol's rules, through an adapter and a scripted cluster. @module */
+
+export { CLIENT_CHECKS, LATEST_CLIENT_SUITE } from "./cases/all.ts";
+export type { ClientCheck, ClientResult } from "./check.ts";
+export { runClientChecks } from "./run-checks.ts";
