@@ -92,7 +92,7 @@ export class CheckRun {
       event.message = event.message.slice(0, MAX_MESSAGE_LENGTH);
       this.#lastError = event.message;
     }
-    if (event.event === "error") return undefined;
+    if (event.event === "error") return void referee.hearError?.(event.message);
     if (event.event !== "absent") return referee.hear(event);
     if (!this.#check.needs!.some((feature) => feature === event.feature))
       return '"feature": expected one that the job needs';
@@ -117,13 +117,15 @@ export class CheckRun {
   }
 
   #findLoop(isTimeout: boolean): Repetition | undefined {
-    return this.transcript
+    const loops = this.transcript
       .listRepetitions(this.#stage.progressAt)
-      .find(
+      .filter(
         ({ count, durationMs, hasRecords }) =>
           count >= (isTimeout ? LOOP.countAtTimeout : LOOP.count) &&
           (hasRecords || durationMs >= PATIENCE_MS || this.transcript.isFull),
       );
+    const { apis } = getRule(this.#check.rule);
+    return loops.find(({ text }) => apis.some(({ name }) => text.startsWith(`${name} `))) ?? loops[0];
   }
 
   #judgeStop(exitCode: number | undefined, loop: Repetition | undefined): void {

@@ -38,6 +38,8 @@ export interface Referee {
   story: Promise<void>;
   /** Returns a reason if the event doesn't fit the job. */
   hear(event: AdapterEvent): string | undefined;
+  /** Gets an error that the library reports. */
+  hearError?(message: string): void;
   /** Reports what is certain although the client has stopped or stalled. */
   judgeUnfinished(): void;
 }

@@ -44,6 +44,8 @@ function beginConsumer({ topics = ["a"], log = PLAIN_LOG, needs = [], play }: Co
       event.event === "record"
         ? void scene.deliveries.add(event)
         : "expected a record, because the job's action is consume",
+    // A story may bring trouble, for which an error is right.
+    ...(!play && { hearError: (message) => scene.addReadError(message) }),
     judgeUnfinished: () => scene.judgeUnfinished(),
   };
 }

@@ -17,6 +17,7 @@ export class ConsumerScene {
   readonly deliveries: Deliveries;
   readonly #topics: readonly string[];
   #awaitsCommit = false;
+  #readError: string | undefined;
 
   constructor(stage: Stage, topics: readonly string[]) {
     this.stage = stage;
@@ -46,6 +47,7 @@ export class ConsumerScene {
   /** Waits until the consumer has delivered all records. */
   delivered(): Promise<void> {
     return this.stage.until(() => {
+      this.#judgeReadError();
       const missing = this.deliveries.findMissing();
       return missing !== undefined && `offset ${missing.offset} of partition \`${missing.log.name}\``;
     });
@@ -74,6 +76,20 @@ export class ConsumerScene {
       const subject = this.script.findUnplayed();
       return subject !== undefined && `a request (${subject})`;
     });
+  }
+
+  /** Keeps an error of a consumer on a healthy cluster, if it has got batches before. */
+  addReadError(message: string): void {
+    if (this.cluster.logs.some(({ lastSentOffsets }) => lastSentOffsets.size > 0)) this.#readError ??= message;
+  }
+
+  /** An error alone may be a timeout, and fetching twice is legal. Together they show a batch that it couldn't read. */
+  #judgeReadError(): void {
+    const log = this.cluster.logs.find(({ refetchedOffset }) => refetchedOffset !== undefined);
+    if (!log || this.#readError === undefined) return;
+    const place = `offset ${log.refetchedOffset} of partition \`${log.name}\``;
+    const fact = `The consumer reported an error for valid batches, and fetched ${place} again.`;
+    this.stage.reportBreach(`${fact} The library says: ${JSON.stringify(this.#readError)}`, log.name);
   }
 
   judgeUnfinished(): void {

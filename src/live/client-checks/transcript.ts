@@ -61,6 +61,10 @@ export class Transcript {
   showExchanges(ruleApis: readonly string[], partition: string | undefined): string[] {
     const apis = partition ? [...ruleApis, ...LOG_APIS] : ruleApis;
     const all = listLines(this.calls);
+    if (all.length === 0)
+      return this.calls
+        .slice(-SHOWN_EXCHANGES)
+        .map(({ api, version, nodeId }) => `${api} v${version} to node ${nodeId}`);
     const relevant = all.filter(
       (line) =>
         ERROR.test(line.text) ||

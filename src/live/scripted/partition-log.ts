@@ -22,6 +22,10 @@ export class PartitionLog {
   batches: LogBatch[] = [];
   /** How often a client has fetched at the present end of the log. */
   idleFetchCount = 0;
+  /** The last offset that each connection has got. */
+  readonly lastSentOffsets: Map<object, bigint> = new Map();
+  /** The first offset that a connection has fetched although it already had that batch. */
+  refetchedOffset: bigint | undefined;
   /** In the order in which they ended, as Kafka lists them. */
   readonly aborted: { producerId: bigint; firstOffset: bigint; lastOffset: bigint }[] = [];
   /** The first offset of each producer's open transaction. */

@@ -10,6 +10,8 @@ const MAX_FRAME_BYTES = 2 << 20;
 /** A connection isn't read while this many requests wait. */
 const MAX_WAITING = 16;
 const MAX_CONNECTIONS = 200;
+/** A pause follows only the first bytes, and precedes the last. On a busy machine, more would time a client out. */
+const SLOW_BYTES = 10;
 
 /** Hears what a cluster does. */
 interface ClusterListener {
@@ -98,9 +100,9 @@ function serveConnection(cluster: ScriptedCluster, socket: Socket, nodeId: numbe
 async function deliver(socket: Socket, { responseBytes, delivery }: Call): Promise<void> {
   if (!responseBytes) return;
   if (delivery !== "byte-by-byte") return new Promise((resolve) => socket.write(responseBytes, () => resolve()));
-  for (const byte of responseBytes) {
+  for (const [i, byte] of responseBytes.entries()) {
     if (socket.destroyed) return;
     socket.write(Uint8Array.of(byte));
-    await sleep(1);
+    if (i < SLOW_BYTES || i === responseBytes.length - 2) await sleep(1);
   }
 }

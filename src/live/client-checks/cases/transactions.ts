@@ -76,7 +76,8 @@ export const TRANSACTION_CHECKS: readonly ClientCheck[] = defineProducerChecks(
       story: "One of two batches is invalid, so the producer aborts. Its next two transactions are valid.",
       cluster: FIRST_PROTOCOL,
       mayGiveUp: true,
-      rounds: rejectSecond([COMMIT, COMMIT, COMMIT, COMMIT]),
+      // A producer may get its new epoch in the background, and refuse to begin a transaction until then.
+      rounds: rejectSecond([COMMIT, COMMIT, COMMIT, { ...COMMIT, pauseMs: 3000 }]),
       prepare(cluster) {
         useOneLeader(cluster);
         cluster.script.refuse("Produce a-1", 2, errorCodes.INVALID_RECORD);

@@ -96,14 +96,17 @@ function readPartition(
     isCommitted && aborted.length > 0
       ? `; aborted from ${aborted.map(({ firstOffset }) => firstOffset).join(", ")}`
       : "";
-  if (batches.length > 0)
+  if (batches.length > 0) {
+    if (fetchOffset <= (partition.lastSentOffsets.get(call.connection) ?? -1n))
+      partition.refetchedOffset ??= fetchOffset;
+    partition.lastSentOffsets.set(call.connection, lastOffset);
     call.tell(
       partition.name,
       `from ${fetchOffset}`,
       0,
       `${batches.length > 1 ? "batches" : "batch"} ${batches.map(describeBatch).join(", ")}${abortedText}`,
     );
-  else partition.idleFetchCount++;
+  } else partition.idleFetchCount++;
   return { ...empty, ...offsets, abortedTransactions: isCommitted ? aborted : null, records };
 }
 
