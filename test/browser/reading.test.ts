@@ -19,6 +19,7 @@ const PAGES = [
   "headers/",
   "kips/",
   "compat/",
+  "clients/",
   "gotchas/",
   "library/",
   "library/messages/",

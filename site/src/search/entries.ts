@@ -4,6 +4,7 @@ import type { StructLayout } from "kafka-wire/internal/layout";
 import { kipText } from "kafka-wire/internal/render";
 import { formatApis, listRules } from "kafka-wire/internal/rules";
 import { type Situation, stepsOf, withSettings } from "kafka-wire/internal/situations";
+import clientResults from "../clients/results.json" with { type: "json" };
 import type { Guide } from "../guides/guide.ts";
 import { guideHtml } from "../guides/html.ts";
 import { guides } from "../guides/index.ts";
@@ -181,6 +182,11 @@ function pageEntries(): Entry[] {
       "incidents",
     ]),
     page("Rules", "What clients and brokers must do.", "rules/", ["protocol rules", "specification"]),
+    page("Client libraries", "Which rules each library follows.", "clients/", [
+      "client conformance",
+      "client bugs",
+      ...clientResults.libraries.map(({ name }) => `${name} bugs`),
+    ]),
     page("Gotchas", "Common mistakes with the protocol.", "gotchas/", ["pitfalls", "mistakes"]),
     page("Named values", "Enumerations and bit fields.", "values/", ["enums", "constants"]),
     page("All messages", "Every API and message, with its versions.", "reference/", ["apis", "messages", "compare"]),

@@ -1,4 +1,4 @@
-// A page under "Troubleshoot": its commands get a button that copies them.
+// The commands of a page get a button that copies them.
 import { withCopyButton } from "../troubleshoot/copy-button.ts";
 
 for (const block of document.querySelectorAll<HTMLElement>(".command")) withCopyButton(block);

@@ -1,0 +1,96 @@
+// Runs `kwire conformance --client` on the libraries with a shipped adapter, and writes the data of the site's table.
+// Needs Java 17, Maven, Python 3 and Go. With names, the other libraries keep their results.
+// Run: node bench/clients.ts [LIBRARY...]
+import { spawnSync } from "node:child_process";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { extname, join } from "node:path";
+import {
+  type ClientResults,
+  listUnconfirmed,
+  needsConfirmation,
+  type Outcome,
+  type TestedCheck,
+  type TestedLibrary,
+} from "../site/src/clients/results.ts";
+import { CLIENT_CHECKS } from "../src/live/client-checks/index.ts";
+import { type ClientLibrary, LIBRARIES } from "../test/live-clients/libraries.ts";
+
+/** What `--json` prints. */
+interface Report {
+  suite: number;
+  counts: Record<string, number>;
+  checks: ({ id: string; ruleId: string } & ({ result: "pass" } | Outcome))[];
+  error: string | null;
+}
+
+const ROOT = join(import.meta.dirname, "..");
+const RESULTS = "site/src/clients/results.json";
+const CONFIRMATIONS = "site/src/clients/confirmations.json";
+const readText = (path: string): string => readFileSync(join(ROOT, path), "utf8");
+
+async function runChecks(library: ClientLibrary): Promise<Report> {
+  const args = [join(ROOT, "src/cli/main.ts"), "conformance", "--client", "--suite", "latest", "--json", "--"];
+  const { stdout } = spawnSync(process.execPath, [...args, ...(await library.prepare())], {
+    encoding: "utf8",
+    stdio: ["ignore", "pipe", "inherit"],
+  });
+  const report: Report = JSON.parse(stdout || '{"error": "kwire printed no results"}');
+  if (report.error) throw new Error(`${library.name}: ${report.error}`);
+  return report;
+}
+
+/** Reads the indented commands in an adapter's first comment. The last one runs the checks. */
+function readCommands(name: string): Pick<TestedLibrary, "setup" | "adapter"> {
+  const file = readdirSync(join(ROOT, "adapters/client")).find((candidate) => candidate.startsWith(`${name}.`))!;
+  const commands = readText(`adapters/client/${file}`).match(/(?<=^(?:#|\/\/)(?:\t| {3})).+/gm)!;
+  return {
+    setup: [`kwire conformance --client --print-adapter ${name} > adapter${extname(file)}`, ...commands.slice(0, -1)],
+    adapter: commands.at(-1)!.split(" -- ")[1]!,
+  };
+}
+
+function shortenResult(reported: Report["checks"][number], checkRuleId: string): "pass" | Outcome {
+  if (reported.result === "pass") return "pass";
+  const { result, reason, ruleId, exchanges = [] } = reported;
+  return {
+    result,
+    reason: reason.replaceAll(/127\.0\.0\.1:\d+/g, "HOST:PORT"),
+    ...(ruleId !== checkRuleId && { ruleId }),
+    ...(needsConfirmation(reported) && { exchanges }),
+  };
+}
+
+/** Replaces one library's results. The file has a line for each library and each check. */
+function saveReport({ name, version }: ClientLibrary, report: Report): void {
+  const saved: ClientResults = JSON.parse(readText(RESULTS));
+  const date = new Date().toISOString().slice(0, 10);
+  const tested = [{ name, version, suite: report.suite, date, ...readCommands(name) }, ...saved.libraries];
+  const libraries = LIBRARIES.flatMap((shipped) => tested.find((library) => library.name === shipped.name) ?? []);
+  const checks = CLIENT_CHECKS.map(({ id, rule, story, isLatent = false }): TestedCheck => {
+    const result = shortenResult(report.checks.find((check) => check.id === id)!, rule);
+    const results = { ...saved.checks.find((check) => check.id === id)?.results, [name]: result };
+    return { id, ruleId: rule, story, latent: isLatent, results };
+  });
+  const formatList = (entries: object[]): string =>
+    `[\n${entries.map((entry) => JSON.stringify(entry)).join(",\n")}\n]`;
+  writeFileSync(join(ROOT, RESULTS), `{"libraries":${formatList(libraries)},"checks":${formatList(checks)}}\n`);
+}
+
+const names = process.argv.slice(2);
+const knownNames = LIBRARIES.map(({ name }) => name);
+const unknown = names.find((name) => !knownNames.includes(name));
+if (unknown) {
+  console.error(`expected one of ${knownNames.join(", ")}, got "${unknown}"`);
+  process.exit(2);
+}
+for (const library of LIBRARIES.filter(({ name }) => names.length === 0 || names.includes(name))) {
+  const report = await runChecks(library);
+  saveReport(library, report);
+  console.log(`${library.name} ${library.version}: ${JSON.stringify(report.counts)}`);
+}
+const unconfirmed = listUnconfirmed(JSON.parse(readText(RESULTS)), JSON.parse(readText(CONFIRMATIONS)));
+if (unconfirmed.length > 0) {
+  console.error(`The site won't build until ${CONFIRMATIONS} has a cause for each of these results:`);
+  console.error(unconfirmed.join("\n"));
+  process.exitCode = 1;
+}
