@@ -228,7 +228,7 @@ describe("the layers of src/", () => {
   test("a folder is imported through its index.ts", () => {
     const faults = layered.flatMap((file) =>
       relativeImports(file)
-        .filter((target) => layerOf(file) !== layerOf(target) && !/^src\/(\w+\/){1,2}index\.ts$/.test(target))
+        .filter((target) => layerOf(file) !== layerOf(target) && !/^src\/([\w-]+\/){1,2}index\.ts$/.test(target))
         .map((target) => `${file} imports ${target}`),
     );
     expect(faults).toEqual([]);

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { getRule } from "../../core/rules/index.ts";
 import { AdapterError, AdapterProcess } from "../process/index.ts";
-import { type Call, LOGIN, serveCluster } from "../scripted/index.ts";
+import { LOGIN, type NodeCall, serveCluster } from "../scripted/index.ts";
 import type { ClientCheck, ClientResult, Referee } from "./check.ts";
 import { type AdapterEvent, CONTRACT, findContractBreach } from "./contract.ts";
 import { findRequestFlaws } from "./request-flaws.ts";
@@ -74,7 +74,7 @@ export class CheckRun {
     }
   }
 
-  #addCall(call: Call): void {
+  #addCall(call: NodeCall): void {
     if (this.transcript.calls.length === 0) this.#stage.markProgress();
     for (const { ruleId, reason, isTolerated } of findRequestFlaws(call)) {
       if (!isTolerated || ruleId === this.#check.rule) this.#stage.judge({ result: "fail", reason, ruleId });

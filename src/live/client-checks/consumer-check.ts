@@ -1,4 +1,5 @@
-import type { CaseFacts, ClientCheck, Referee } from "./check.ts";
+import type { CaseFacts } from "./case-facts.ts";
+import type { ClientCheck, Referee } from "./check.ts";
 import { ConsumerScene, GROUP_ID } from "./consumer-scene.ts";
 import type { Feature } from "./contract.ts";
 import { type BatchSketch, batch } from "./log-sketch.ts";

@@ -1,5 +1,5 @@
 import type { ScriptedCluster } from "../scripted/index.ts";
-import { Deliveries } from "./deliveries.ts";
+import { DeliveredRecords } from "./deliveries.ts";
 import { type BatchSketch, batch, writeSketches } from "./log-sketch.ts";
 import type { Stage } from "./stage.ts";
 
@@ -14,7 +14,7 @@ export class ConsumerScene {
   readonly cluster: ScriptedCluster;
   readonly script: ScriptedCluster["script"];
   readonly group: ReturnType<ScriptedCluster["getGroup"]>;
-  readonly deliveries: Deliveries;
+  readonly deliveries: DeliveredRecords;
   readonly #topics: readonly string[];
   #awaitsCommit = false;
   #readError: string | undefined;
@@ -24,7 +24,7 @@ export class ConsumerScene {
     this.cluster = stage.cluster;
     this.script = stage.cluster.script;
     this.group = stage.cluster.getGroup(GROUP_ID);
-    this.deliveries = new Deliveries(stage, () => this.group.assignmentCount);
+    this.deliveries = new DeliveredRecords(stage, () => this.group.assignmentCount);
     this.#topics = topics;
     for (const log of this.cluster.logs) if (topics.includes(log.topic)) this.deliveries.expect(log);
   }

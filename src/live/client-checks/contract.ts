@@ -18,7 +18,7 @@ export type Feature =
   | "consumer-groups";
 
 /** What a record holds, with its bytes as hex. */
-export interface RecordContent {
+export interface AdapterRecord {
   timestamp: number;
   key: string | null;
   value: string | null;
@@ -31,7 +31,7 @@ export type AdapterEvent =
   | { event: "confirmed"; id: number; offset: string | null }
   | { event: "failed"; id: number; message: string }
   | { event: "transaction"; round: number; committed: boolean }
-  | ({ event: "record"; topic: string; partition: number; offset: string } & RecordContent)
+  | ({ event: "record"; topic: string; partition: number; offset: string } & AdapterRecord)
   | { event: "error"; message: string };
 
 /** The version of `docs/adapters.md`. */

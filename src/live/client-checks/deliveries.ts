@@ -1,5 +1,5 @@
 import type { RecordValue } from "../../core/records/index.ts";
-import type { PartitionLog } from "../scripted/index.ts";
+import type { ScriptedLog } from "../scripted/index.ts";
 import type { AdapterEvent } from "./contract.ts";
 import { findDifference, toContent } from "./record-content.ts";
 import type { Stage } from "./stage.ts";
@@ -15,7 +15,7 @@ interface Position {
 }
 
 /** Compares each record that a consumer delivers with the next one that it should. */
-export class Deliveries {
+export class DeliveredRecords {
   /** Partitions that the consumer may read or not, because it chooses its assignment. */
   readonly optional: Set<string> = new Set();
   readonly #stage: Stage;
@@ -28,24 +28,24 @@ export class Deliveries {
   }
 
   /** The partitions that the consumer must read. */
-  get logs(): PartitionLog[] {
+  get logs(): ScriptedLog[] {
     return [...this.#positions.keys()]
       .filter((name) => !this.optional.has(name))
       .map((name) => this.#stage.cluster.getPartition(name));
   }
 
   /** Expects a partition's records from an offset on. */
-  expect({ name, startOffset }: PartitionLog, first: bigint = startOffset): void {
+  expect({ name, startOffset }: ScriptedLog, first: bigint = startOffset): void {
     this.#positions.set(name, { first, next: first, reached: first, rewindCount: 0 });
   }
 
   /** From now on, a record of this partition is a fault. */
-  forbid({ name }: PartitionLog): void {
+  forbid({ name }: ScriptedLog): void {
     this.#positions.delete(name);
   }
 
   /** Finds the first record that hasn't been delivered. */
-  findMissing(): { log: PartitionLog; offset: bigint } | undefined {
+  findMissing(): { log: ScriptedLog; offset: bigint } | undefined {
     for (const log of this.logs) {
       const record = findVisible(log, this.#positions.get(log.name)!.reached);
       if (record) return { log, offset: record.offset };
@@ -82,7 +82,7 @@ export class Deliveries {
   }
 }
 
-function findVisible(log: PartitionLog, from: bigint): RecordValue | undefined {
+function findVisible(log: ScriptedLog, from: bigint): RecordValue | undefined {
   return log.batches
     .filter((batch) => log.isVisible(batch))
     .flatMap(({ records }) => records)

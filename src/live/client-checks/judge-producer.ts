@@ -1,12 +1,12 @@
 import { errorCodes } from "../../core/messages/index.ts";
 import type { RecordValue } from "../../core/records/index.ts";
-import type { LogBatch, PartitionLog, ScriptedCluster } from "../scripted/index.ts";
-import type { AdapterEvent, RecordContent } from "./contract.ts";
+import type { ScriptedBatch, ScriptedCluster, ScriptedLog } from "../scripted/index.ts";
+import type { AdapterEvent, AdapterRecord } from "./contract.ts";
 import { findDifference, toContent } from "./record-content.ts";
-import type { Judgement, Stage } from "./stage.ts";
+import type { CheckJudgement, Stage } from "./stage.ts";
 
 /** A record of a job, and what the adapter said about it. */
-export interface SentRecord extends RecordContent {
+export interface JobRecord extends AdapterRecord {
   id: number;
   topic: string;
   partition: number | null;
@@ -17,7 +17,7 @@ export interface SentRecord extends RecordContent {
 export interface SentRound {
   pauseMs: number;
   end: "wait" | "continue" | "commit" | "abort";
-  records: SentRecord[];
+  records: JobRecord[];
   mayFail: boolean;
   committed?: boolean;
 }
@@ -29,12 +29,12 @@ interface ProducerTraits {
 
 /** A record in a log. */
 interface StoredCopy {
-  log: PartitionLog;
-  batch: LogBatch;
+  log: ScriptedLog;
+  batch: ScriptedBatch;
   offset: bigint;
-  content: RecordContent;
+  content: AdapterRecord;
   /** The record of the job that it is, unless it was changed on the way. */
-  sent: SentRecord | undefined;
+  sent: JobRecord | undefined;
 }
 
 /** A client may try a wrong node once, and again while it waits for metadata. */
@@ -55,7 +55,7 @@ export function judgeProducer(stage: Stage, rounds: readonly SentRound[], traits
   for (const judgement of judgements) if (judgement) stage.judge(judgement);
 }
 
-function listStored({ logs }: ScriptedCluster, records: readonly SentRecord[]): StoredCopy[] {
+function listStored({ logs }: ScriptedCluster, records: readonly JobRecord[]): StoredCopy[] {
   return logs.flatMap((log) =>
     log.batches
       .filter(({ control }) => !control)
@@ -68,23 +68,23 @@ function listStored({ logs }: ScriptedCluster, records: readonly SentRecord[]): 
   );
 }
 
-function isAddressedTo({ topic, partition }: SentRecord, log: PartitionLog): boolean {
+function isAddressedTo({ topic, partition }: JobRecord, log: ScriptedLog): boolean {
   return log.topic === topic && log.index === (partition ?? log.index);
 }
 
-function isSame(sent: SentRecord, record: RecordValue): boolean {
+function isSame(sent: JobRecord, record: RecordValue): boolean {
   return sent.timestamp === Number(record.timestamp) && !findDifference(sent, toContent(record));
 }
 
-function listWrites({ writes }: ScriptedCluster, sent: SentRecord): ScriptedCluster["writes"] {
+function listWrites({ writes }: ScriptedCluster, sent: JobRecord): ScriptedCluster["writes"] {
   return writes.filter(({ batch }) => batch.records.some((record) => isSame(sent, record)));
 }
 
-function namePartition({ topic, partition }: SentRecord): string | undefined {
+function namePartition({ topic, partition }: JobRecord): string | undefined {
   return partition === null ? undefined : `${topic}-${partition}`;
 }
 
-function judgeConfirmation(stage: Stage, record: SentRecord, stored: readonly StoredCopy[]): Judgement | undefined {
+function judgeConfirmation(stage: Stage, record: JobRecord, stored: readonly StoredCopy[]): CheckJudgement | undefined {
   if (record.outcome?.event !== "confirmed") return undefined;
   const offset = BigInt(record.outcome.offset ?? -1);
   const copies = stored.filter(({ sent }) => sent === record);
@@ -92,7 +92,7 @@ function judgeConfirmation(stage: Stage, record: SentRecord, stored: readonly St
   const partition = namePartition(record);
   const place = partition ? `partition \`${partition}\`` : `topic \`${record.topic}\``;
   const claim = `Record ${record.id} was confirmed ${offset < 0n ? "for" : `at offset ${offset} of`} ${place}`;
-  const fail = (fact: string, ruleId = stage.isOptional ? "record-offset" : undefined): Judgement => ({
+  const fail = (fact: string, ruleId = stage.isOptional ? "record-offset" : undefined): CheckJudgement => ({
     result: "fail",
     reason: `${claim}, but ${fact}.`,
     ruleId,
@@ -108,10 +108,10 @@ function judgeConfirmation(stage: Stage, record: SentRecord, stored: readonly St
 }
 
 function judgeCopies(
-  record: SentRecord,
+  record: JobRecord,
   stored: readonly StoredCopy[],
   { idempotent }: ProducerTraits,
-): Judgement | undefined {
+): CheckJudgement | undefined {
   const copies = stored.filter(({ sent }) => sent === record);
   const partition = copies[0]?.log.name;
   if (idempotent && copies.some(({ batch }) => batch.producerId < 0n))
@@ -127,7 +127,7 @@ function judgeCopies(
   return { result: "note", reason: `${reason} Without idempotence, that is legal.`, partition };
 }
 
-function judgeOrder(stored: readonly StoredCopy[]): Judgement | undefined {
+function judgeOrder(stored: readonly StoredCopy[]): CheckJudgement | undefined {
   const confirmed = stored.filter(({ sent }) => sent?.outcome?.event === "confirmed");
   const at = confirmed.findIndex(
     ({ log, sent }, i) => confirmed[i + 1]?.log === log && confirmed[i + 1]!.sent!.id < sent!.id,
@@ -143,13 +143,16 @@ function judgeTransaction(
   { records, end, committed }: SentRound,
   number: number,
   stored: readonly StoredCopy[],
-): Judgement | undefined {
+): CheckJudgement | undefined {
   if (committed === undefined) return undefined;
-  const isVisible = (record: SentRecord): boolean =>
+  const isVisible = (record: JobRecord): boolean =>
     stored.some(({ sent, log, batch }) => sent === record && log.isVisible(batch));
   const visible = records.find(isVisible);
   const hidden = records.find((record) => !isVisible(record));
-  const fail = (fact: string): Judgement => ({ result: "fail", reason: `The transaction of round ${number} ${fact}.` });
+  const fail = (fact: string): CheckJudgement => ({
+    result: "fail",
+    reason: `The transaction of round ${number} ${fact}.`,
+  });
   if (committed && hidden) return fail(`was reported as committed, but consumers can't read record ${hidden.id}`);
   if (end === "abort" && visible) return fail(`was aborted, but consumers can read record ${visible.id}`);
   return (
@@ -160,13 +163,18 @@ function judgeTransaction(
 }
 
 /** Judges the errors of a round that the cluster would have accepted. */
-function judgeErrors(stage: Stage, rounds: readonly SentRound[], number: number, traits: ProducerTraits): Judgement[] {
+function judgeErrors(
+  stage: Stage,
+  rounds: readonly SentRound[],
+  number: number,
+  traits: ProducerTraits,
+): CheckJudgement[] {
   const { records, end, committed } = rounds[number]!;
   const result = (traits.mayGiveUp || stage.isOptional) && stage.cluster.script.hasBegun ? "note" : "fail";
   const followsRejection = traits.idempotent && rounds.slice(0, number).some(({ mayFail }) => mayFail);
   const sequenceRule = followsRejection ? "sequence-after-rejection" : undefined;
   const recovers = rounds.at(-1)!.records.every(({ outcome }) => outcome?.event === "confirmed");
-  const judgements = records.flatMap((record): Judgement[] => {
+  const judgements = records.flatMap((record): CheckJudgement[] => {
     if (record.outcome?.event !== "failed") return [];
     const partition = namePartition(record);
     const errors = listWrites(stage.cluster, record).map(({ errorCode }) => errorCode);

@@ -1,5 +1,5 @@
 import { encodeBatch, encodeMessageSet, type NewBatch } from "../../core/records/index.ts";
-import type { PartitionLog } from "../scripted/index.ts";
+import type { ScriptedLog } from "../scripted/index.ts";
 import { FIRST_TIME, fillRecord, type RecordSketch } from "./record-content.ts";
 
 /** A batch for a consumer to read. Its offsets count from the end that the log had before. */
@@ -44,7 +44,7 @@ export function emptied(baseOffset: number, lastOffset: number, traits: BatchTra
 }
 
 /** Adds batches to a log. Their keys name the partition and its leader epoch. */
-export function writeSketches(log: PartitionLog, sketches: readonly BatchSketch[]): void {
+export function writeSketches(log: ScriptedLog, sketches: readonly BatchSketch[]): void {
   const { endOffset, startOffset, leaderEpoch } = log;
   for (const { magic, baseOffset, lastOffset, ...sketch } of sketches) {
     const records = sketch.records.map((record) => ({

@@ -1,7 +1,8 @@
 import type { ScriptedCluster } from "../scripted/index.ts";
-import type { CaseFacts, ClientCheck, Referee } from "./check.ts";
+import type { CaseFacts } from "./case-facts.ts";
+import type { ClientCheck, Referee } from "./check.ts";
 import type { Feature } from "./contract.ts";
-import { judgeProducer, type SentRecord, type SentRound } from "./judge-producer.ts";
+import { type JobRecord, judgeProducer, type SentRound } from "./judge-producer.ts";
 import { fillRecord, type RecordSketch, toContent } from "./record-content.ts";
 import type { Stage } from "./stage.ts";
 
@@ -97,7 +98,7 @@ function numberRecords(sketches: readonly RoundSketch[]): SentRound[] {
     pauseMs,
     end,
     mayFail,
-    records: records.map((sketch): SentRecord => {
+    records: records.map((sketch): JobRecord => {
       const [topic, partition] = sketch.to.split("-");
       const id = nextId++;
       return {

@@ -1,6 +1,6 @@
 import type { NewRecord } from "../../core/records/index.ts";
 import { toHex } from "../../core/wire/index.ts";
-import type { RecordContent } from "./contract.ts";
+import type { AdapterRecord } from "./contract.ts";
 
 /** The timestamp of a check's first record. */
 export const FIRST_TIME = 1_700_000_000_000;
@@ -29,7 +29,7 @@ export function fillRecord(sketch: RecordSketch, number: number, place: string):
 }
 
 /** Converts a record to the form of the contract. */
-export function toContent({ timestamp, key, value, headers = [] }: NewRecord): RecordContent {
+export function toContent({ timestamp, key, value, headers = [] }: NewRecord): AdapterRecord {
   return {
     timestamp: Number(timestamp),
     key: key && toHex(key),
@@ -39,7 +39,7 @@ export function toContent({ timestamp, key, value, headers = [] }: NewRecord): R
 }
 
 /** Names the first difference: `the key null instead of ""`. */
-export function findDifference(expected: RecordContent, actual: RecordContent): string | undefined {
+export function findDifference(expected: AdapterRecord, actual: AdapterRecord): string | undefined {
   for (const part of ["timestamp", "key", "value", "headers"] as const) {
     const [wanted, got] = [formatPart(expected[part]), formatPart(actual[part])];
     if (wanted !== got) return `the ${part} ${shorten(got)} instead of ${shorten(wanted)}`;
@@ -47,7 +47,7 @@ export function findDifference(expected: RecordContent, actual: RecordContent): 
   return undefined;
 }
 
-function formatPart(part: RecordContent[keyof RecordContent]): string {
+function formatPart(part: AdapterRecord[keyof AdapterRecord]): string {
   if (Array.isArray(part))
     return `[${part.map(({ key, value }) => `${JSON.stringify(key)}: ${formatPart(value)}`).join(", ")}]`;
   if (typeof part !== "string") return String(part);

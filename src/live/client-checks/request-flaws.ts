@@ -5,7 +5,7 @@ import { findRuleNotes } from "../../core/rules/index.ts";
 import type { Finding } from "../../core/trace/index.ts";
 import { Reader } from "../../core/wire/index.ts";
 import { foundText } from "../../inspect/render/index.ts";
-import type { Call } from "../scripted/index.ts";
+import type { NodeCall } from "../scripted/index.ts";
 
 /** Something that is wrong in one request. */
 export interface RequestFlaw {
@@ -24,7 +24,7 @@ const REJECTED: Partial<Record<Finding["code"], string>> = {
 };
 
 /** Reads a request strictly, with its batches, subscriptions and assignments. */
-export function findRequestFlaws(call: Call): RequestFlaw[] {
+export function findRequestFlaws(call: NodeCall): RequestFlaw[] {
   const { decoded, refusal, api, version, requestBytes } = call;
   const flag = (ruleId: string, fact: string, isTolerated = false): RequestFlaw => ({
     ruleId,

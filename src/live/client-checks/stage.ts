@@ -1,10 +1,10 @@
 import { getRule } from "../../core/rules/index.ts";
 import { ScriptedCluster } from "../scripted/index.ts";
-import type { CaseFacts } from "./check.ts";
+import type { CaseFacts } from "./case-facts.ts";
 import { Transcript } from "./transcript.ts";
 
 /** Something that decides a check. */
-export interface Judgement {
+export interface CheckJudgement {
   result: "fail" | "note" | "timeout" | "absent" | "skipped";
   reason: string;
   /** The check's own rule by default. */
@@ -20,7 +20,7 @@ export class Stage {
   /** Whether the check's rule only says “should”. */
   readonly isOptional: boolean;
   /** The first failure, or else the first other judgement. It ends the check. */
-  judgement: Judgement | undefined;
+  judgement: CheckJudgement | undefined;
   /** When the client last came closer to the end, in ms since 1970. */
   progressAt: number = Date.now();
   #awaited: { describeMissing: () => string | false; resolve: () => void } | undefined;
@@ -61,7 +61,7 @@ export class Stage {
     this.progressAt = Date.now();
   }
 
-  judge(judgement: Judgement): void {
+  judge(judgement: CheckJudgement): void {
     if (!this.judgement || (judgement.result === "fail" && this.judgement.result !== "fail"))
       this.judgement = judgement;
   }

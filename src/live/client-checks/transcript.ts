@@ -1,6 +1,6 @@
 import { groupsByKey } from "../../core/collections/index.ts";
 import { writeFrameCapture } from "../record/index.ts";
-import type { Call } from "../scripted/index.ts";
+import type { NodeCall } from "../scripted/index.ts";
 
 const MAX_CALLS = 3000;
 const MAX_BYTES = 4 << 20;
@@ -25,7 +25,7 @@ export interface Repetition {
 
 /** The exchanges of one check. */
 export class Transcript {
-  readonly calls: Call[] = [];
+  readonly calls: NodeCall[] = [];
   #size = 0;
 
   /** Whether the client has sent far more than any check needs. */
@@ -33,7 +33,7 @@ export class Transcript {
     return this.calls.length >= MAX_CALLS || this.#size >= MAX_BYTES;
   }
 
-  add(call: Call): void {
+  add(call: NodeCall): void {
     if (this.isFull) return;
     // The tree is much larger than the bytes.
     call.decoded = undefined;
@@ -94,7 +94,7 @@ export class Transcript {
 }
 
 function listLines(
-  calls: readonly Call[],
+  calls: readonly NodeCall[],
 ): { api: string; text: string; partition: string | undefined; time: number }[] {
   return calls.flatMap(({ api, version, nodeId, lines, requestedAt }) =>
     lines.map(({ partition, text }) => ({

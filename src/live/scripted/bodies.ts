@@ -51,7 +51,9 @@ type AnyVersion<Name extends MessageName> = Merged<Message<Name, VersionOf<Name>
 export type Asked<Api extends OfferedApi> = { [Name in OfferedApi]: AnyVersion<`${Name}Request`> }[Api];
 
 /** The body of a response, with the fields of any version. */
-export type Reply<Api extends OfferedApi> = { [Name in OfferedApi]: Optional<AnyVersion<`${Name}Response`>> }[Api];
+export type ScriptedReply<Api extends OfferedApi> = {
+  [Name in OfferedApi]: Optional<AnyVersion<`${Name}Response`>>;
+}[Api];
 
 /** No release of Kafka has this tag. */
 export const UNKNOWN_TAGS: StructValue = { unknownTaggedFields: [{ tag: 300, data: Uint8Array.of(1, 2, 3) }] };

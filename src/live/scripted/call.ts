@@ -1,7 +1,5 @@
 import { defaultCatalog } from "../../core/catalog/index.ts";
 import type { DecodedFrame } from "../../core/protocol/index.ts";
-import type { Asked, OfferedApi, Reply } from "./bodies.ts";
-import type { ScriptedCluster } from "./cluster.ts";
 
 /** What a node knows about a connection. */
 export interface NodeConnection {
@@ -18,7 +16,7 @@ export interface NodeConnection {
 }
 
 /** One request, and what the cluster did with it. */
-export class Call {
+export class NodeCall {
   readonly connection: NodeConnection;
   readonly requestBytes: Uint8Array;
   readonly requestedAt: number = Date.now();
@@ -51,8 +49,3 @@ export class Call {
     this.lines.push({ partition, text: [partition, request, "→", error ?? result].filter(Boolean).join(" ") });
   }
 }
-
-/** Responds to the requests of some APIs. */
-export type Handlers<Apis extends OfferedApi> = {
-  [Api in Apis]: (cluster: ScriptedCluster, request: Asked<Api>, call: Call) => Reply<Api> | Promise<Reply<Api>>;
-};

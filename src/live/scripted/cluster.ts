@@ -1,17 +1,17 @@
 import { errorCodes, newTopicId } from "../../core/messages/index.ts";
 import { ZERO_UUID } from "../../core/wire/index.ts";
 import type { OfferedApi } from "./bodies.ts";
-import type { Call } from "./call.ts";
-import { FetchSessions } from "./fetch-sessions.ts";
+import type { NodeCall } from "./call.ts";
+import { FetchSessionCache } from "./fetch-sessions.ts";
 import { ScriptedGroup } from "./group.ts";
-import { type LogBatch, PartitionLog } from "./partition-log.ts";
+import { type ScriptedBatch, ScriptedLog } from "./partition-log.ts";
 import { ClusterScript } from "./script.ts";
 
 /** The only user of a cluster with SASL. */
 export const LOGIN = { username: "kwire", password: "conformance" } as const;
 
 /** How a cluster differs from a plain Kafka 4.4. */
-export interface ClusterOptions {
+export interface ClusterTraits {
   /** The three nodes. The first is the bootstrap server, and the second is the coordinator. */
   nodeIds?: readonly [number, number, number];
   /** Limits on the versions, as an older release has them. */
@@ -38,7 +38,7 @@ interface NodeAddress {
 interface Topic {
   name: string;
   topicId: string;
-  partitions: PartitionLog[];
+  partitions: ScriptedLog[];
 }
 
 /** How the versions of a request name a topic. */
@@ -49,18 +49,18 @@ export interface TopicReference {
 }
 
 /** The producer that has a transactional ID. */
-export interface TransactionalProducer {
+export interface ProducerState {
   producerId: bigint;
   producerEpoch: number;
   /** The partitions of its open transaction. */
-  partitions: Set<PartitionLog>;
+  partitions: Set<ScriptedLog>;
   /** How its last transaction ended, so that the request can be repeated. */
   lastEnd: { producerEpoch: number; committed: boolean } | undefined;
 }
 
 /** The state of a cluster. `serveCluster` gives it ports. */
 export class ScriptedCluster {
-  readonly options: ClusterOptions;
+  readonly options: ClusterTraits;
   readonly script: ClusterScript = new ClusterScript();
   readonly nodes: NodeAddress[];
   /** A port that no node has yet. A node that moves there loses its old connections at their next request. */
@@ -69,16 +69,20 @@ export class ScriptedCluster {
   coordinator: number;
   readonly topics: Map<string, Topic> = new Map();
   /** Also those of deleted topics. */
-  readonly logs: PartitionLog[] = [];
-  readonly fetchSessions: FetchSessions = new FetchSessions();
-  readonly producers: Map<string, TransactionalProducer> = new Map();
+  readonly logs: ScriptedLog[] = [];
+  readonly fetchSessions: FetchSessionCache = new FetchSessionCache();
+  readonly producers: Map<string, ProducerState> = new Map();
   nextProducerId = 1000n;
   /** Each batch that a producer sent, and its result. */
-  readonly writes: { partition: PartitionLog; batch: LogBatch; errorCode: number; original: LogBatch | undefined }[] =
-    [];
+  readonly writes: {
+    partition: ScriptedLog;
+    batch: ScriptedBatch;
+    errorCode: number;
+    original: ScriptedBatch | undefined;
+  }[] = [];
   readonly #groups = new Map<string, ScriptedGroup>();
 
-  constructor(options: ClusterOptions) {
+  constructor(options: ClusterTraits) {
     const { nodeIds = [1, 2, 3] } = options;
     this.options = options;
     this.nodes = nodeIds.map((nodeId) => ({ nodeId, host: "127.0.0.1", port: 0 }));
@@ -88,7 +92,7 @@ export class ScriptedCluster {
   /** Creates a topic, or replaces it by one with a new ID. Its partitions take turns with their leaders. */
   createTopic(name: string, startOffsets: readonly bigint[]): Topic {
     const partitions = startOffsets.map(
-      (startOffset, index) => new PartitionLog(name, index, this.nodes[index % this.nodes.length]!.nodeId, startOffset),
+      (startOffset, index) => new ScriptedLog(name, index, this.nodes[index % this.nodes.length]!.nodeId, startOffset),
     );
     for (const partition of partitions) this.logs.push(partition);
     this.topics.set(name, { name, topicId: newTopicId(), partitions });
@@ -96,7 +100,7 @@ export class ScriptedCluster {
   }
 
   /** Returns a partition that a script names: `a-0`. */
-  getPartition(name: string): PartitionLog {
+  getPartition(name: string): ScriptedLog {
     return this.logs.findLast((partition) => partition.name === name)!;
   }
 
@@ -115,7 +119,7 @@ export class ScriptedCluster {
   }
 
   /** Finds a partition of a request. Without one, there is an error. */
-  findPartition(reference: TopicReference, index: number): { partition: PartitionLog | undefined; errorCode: number } {
+  findPartition(reference: TopicReference, index: number): { partition: ScriptedLog | undefined; errorCode: number } {
     const topic = this.findTopic(reference);
     const partition = topic?.partitions[index];
     const isUnknownId = !topic && reference.topicId !== undefined;
@@ -124,12 +128,12 @@ export class ScriptedCluster {
   }
 
   /** Returns the error for a request that only the coordinator serves, or the script's error. */
-  checkCoordinator(call: Call): number {
+  checkCoordinator(call: NodeCall): number {
     return call.nodeId === this.coordinator ? this.script.takeError(call) : errorCodes.NOT_COORDINATOR;
   }
 
   /** Returns the CurrentLeader of a partition's error. @source KIP-951 */
-  nameLeader(partition: PartitionLog, errorCode: number): { leaderId: number; leaderEpoch: number } | undefined {
+  nameLeader(partition: ScriptedLog, errorCode: number): { leaderId: number; leaderEpoch: number } | undefined {
     const hasMoved = errorCode === errorCodes.NOT_LEADER_OR_FOLLOWER || errorCode === errorCodes.FENCED_LEADER_EPOCH;
     if (!hasMoved || !this.options.namesLeaders) return undefined;
     return { leaderId: partition.leader, leaderEpoch: partition.leaderEpoch };

@@ -4,7 +4,7 @@ import type { Asked } from "./bodies.ts";
 type FetchTopic = Asked<"Fetch">["topics"][number];
 
 /** A partition that a client fetches. */
-export type FetchedPartition = FetchTopic["partitions"][number] & {
+export type SessionPartition = FetchTopic["partitions"][number] & {
   reference: { topic: string | undefined; topicId: string | undefined };
   /** What the session's last response said about it. */
   knownState?: string | undefined;
@@ -13,13 +13,13 @@ export type FetchedPartition = FetchTopic["partitions"][number] & {
 interface Session {
   nodeId: number;
   nextEpoch: number;
-  partitions: Map<string, FetchedPartition>;
+  partitions: Map<string, SessionPartition>;
 }
 
 const MAX_SESSIONS = 1000;
 
 /** The fetch sessions of all nodes. @source Kafka 4.3.1, `FetchManager.newContext` */
-export class FetchSessions {
+export class FetchSessionCache {
   /** The requests that continued a session. */
   incrementalCount = 0;
   readonly #sessions = new Map<number, Session>();
@@ -34,7 +34,7 @@ export class FetchSessions {
   update(
     request: Asked<"Fetch">,
     nodeId: number,
-  ): { errorCode?: number; sessionId: number; partitions: FetchedPartition[] } {
+  ): { errorCode?: number; sessionId: number; partitions: SessionPartition[] } {
     const { sessionId = 0, sessionEpoch = -1 } = request;
     if (sessionEpoch === 0 || sessionEpoch === -1) {
       if (this.#sessions.get(sessionId)?.nodeId === nodeId) this.#sessions.delete(sessionId);
@@ -60,7 +60,7 @@ function applyChanges(
   session: Session,
   changed: readonly FetchTopic[],
   forgotten: Asked<"Fetch">["forgottenTopicsData"],
-): FetchedPartition[] {
+): SessionPartition[] {
   for (const { topic, topicId, partitions } of changed)
     for (const fetched of partitions) {
       const key = `${topic ?? topicId} ${fetched.partition}`;

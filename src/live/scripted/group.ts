@@ -1,5 +1,5 @@
 import { errorCodes } from "../../core/messages/index.ts";
-import type { PartitionLog } from "./partition-log.ts";
+import type { ScriptedLog } from "./partition-log.ts";
 
 interface ClassicMember {
   /** Its subscription for the group's protocol. */
@@ -15,15 +15,15 @@ export interface HeartbeatMember {
   epoch: number;
   previousEpoch: number;
   topics: readonly string[];
-  assigned: PartitionLog[];
+  assigned: ScriptedLog[];
   /** The partitions that it says it has. */
-  owned: PartitionLog[];
+  owned: ScriptedLog[];
   isRevoking: boolean;
 }
 
 /** A group with either protocol. No session expires, so that a slow machine causes no rebalance. */
 export class ScriptedGroup {
-  readonly offsets: Map<PartitionLog, { committedOffset: bigint; committedLeaderEpoch?: number; metadata?: string }> =
+  readonly offsets: Map<ScriptedLog, { committedOffset: bigint; committedLeaderEpoch?: number; metadata?: string }> =
     new Map();
   /** How often a member got its partitions anew. Each time, it may go back to its committed offsets. */
   assignmentCount = 0;
@@ -40,7 +40,7 @@ export class ScriptedGroup {
 
   readonly heartbeatMembers: Map<string, HeartbeatMember> = new Map();
   /** Partitions that the coordinator gives to a member that only exists in the script. */
-  readonly withheld: Set<PartitionLog> = new Set();
+  readonly withheld: Set<ScriptedLog> = new Set();
 
   get leader(): string {
     return this.foreignAssignment ? "other" : ([...this.members].find(([, { isScripted }]) => !isScripted)?.[0] ?? "");

@@ -2,7 +2,7 @@
 
 export { startNewEpoch } from "./apis/transactions.ts";
 export { holdUntil } from "./apis/wait.ts";
-export type { Call } from "./call.ts";
-export { type ClusterOptions, LOGIN, ScriptedCluster } from "./cluster.ts";
-export type { LogBatch, PartitionLog } from "./partition-log.ts";
+export type { NodeCall } from "./call.ts";
+export { type ClusterTraits, LOGIN, ScriptedCluster } from "./cluster.ts";
+export type { ScriptedBatch, ScriptedLog } from "./partition-log.ts";
 export { type ClusterServer, serveCluster } from "./server.ts";

@@ -2,7 +2,7 @@ import { errorCodes } from "../../core/messages/index.ts";
 import { assignOffsets, encodeBatch, type RecordBatch, readBatches } from "../../core/records/index.ts";
 
 /** A complete batch with its bytes. */
-export type LogBatch = Required<RecordBatch> & { bytes: Uint8Array };
+export type ScriptedBatch = Required<RecordBatch> & { bytes: Uint8Array };
 
 /** A leader recognizes a retry of this many batches. */
 const RETAINED_BATCHES = 5;
@@ -10,7 +10,7 @@ const RETAINED_BATCHES = 5;
 const FIRST_LEADER_EPOCH = 5;
 
 /** A partition. All nodes share its log, and the high watermark is always at its end. */
-export class PartitionLog {
+export class ScriptedLog {
   readonly topic: string;
   readonly index: number;
   /** `a-0`. */
@@ -19,7 +19,7 @@ export class PartitionLog {
   /** -1 if there is none. */
   leader: number;
   leaderEpoch: number = FIRST_LEADER_EPOCH;
-  batches: LogBatch[] = [];
+  batches: ScriptedBatch[] = [];
   /** How often a client has fetched at the present end of the log. */
   idleFetchCount = 0;
   /** The last offset that each connection has got. */
@@ -60,7 +60,7 @@ export class PartitionLog {
   }
 
   /** Finds the stored batch that a producer's batch repeats. As in Kafka, only the numbers count. */
-  findOriginal({ producerId, producerEpoch, baseSequence, lastSequence }: LogBatch): LogBatch | undefined {
+  findOriginal({ producerId, producerEpoch, baseSequence, lastSequence }: ScriptedBatch): ScriptedBatch | undefined {
     const earlier = this.#listBatches(producerId);
     if (earlier.at(-1)?.producerEpoch !== producerEpoch) return undefined;
     return earlier
@@ -70,7 +70,7 @@ export class PartitionLog {
   }
 
   /** An unknown producer may start with any sequence. @source Kafka 4.3.1, `ProducerAppendInfo.checkSequence` */
-  checkSequence({ producerId, producerEpoch, baseSequence }: LogBatch): number {
+  checkSequence({ producerId, producerEpoch, baseSequence }: ScriptedBatch): number {
     const earlier = this.#listBatches(producerId);
     if (earlier.length === 0) return 0;
     if (producerEpoch < earlier.at(-1)!.producerEpoch) return errorCodes.INVALID_PRODUCER_EPOCH;
@@ -100,7 +100,7 @@ export class PartitionLog {
   }
 
   /** Whether a consumer with read_committed gets the records of a batch. */
-  isVisible({ control, transactional, producerId, baseOffset }: LogBatch): boolean {
+  isVisible({ control, transactional, producerId, baseOffset }: ScriptedBatch): boolean {
     const isAborted = this.aborted.some(
       (range) => range.producerId === producerId && range.firstOffset <= baseOffset && baseOffset <= range.lastOffset,
     );
@@ -114,7 +114,7 @@ export class PartitionLog {
     return { leaderEpoch, endOffset: next?.baseOffset ?? this.endOffset };
   }
 
-  #listBatches(producerId: bigint): LogBatch[] {
+  #listBatches(producerId: bigint): ScriptedBatch[] {
     return producerId < 0n ? [] : this.batches.filter((batch) => batch.producerId === producerId);
   }
 

@@ -11,8 +11,9 @@ import { OFFSET_HANDLERS } from "./apis/offsets.ts";
 import { PRODUCE_HANDLERS } from "./apis/produce.ts";
 import { TRANSACTION_HANDLERS } from "./apis/transactions.ts";
 import { fitToVersion, type OfferedApi, UNKNOWN_TAGS } from "./bodies.ts";
-import type { Call, Handlers } from "./call.ts";
+import type { NodeCall } from "./call.ts";
 import type { ScriptedCluster } from "./cluster.ts";
+import type { Handlers } from "./handlers.ts";
 
 const HANDLERS: Handlers<OfferedApi> = {
   ...DISCOVERY_HANDLERS,
@@ -29,7 +30,7 @@ const SHORTEST_REQUEST = 12;
 const MAX_NODES = 50_000;
 
 /** Handles a request, and returns the response's frame. Without one, the call has a refusal. */
-export async function respond(cluster: ScriptedCluster, call: Call): Promise<Uint8Array | undefined> {
+export async function respond(cluster: ScriptedCluster, call: NodeCall): Promise<Uint8Array | undefined> {
   const { requestBytes, connection } = call;
   if (connection.login === "token")
     return logIn(cluster, requestBytes.subarray(4), call) ? encodeToken(new Uint8Array()) : refuse(call, "no-login");
@@ -58,13 +59,13 @@ export async function respond(cluster: ScriptedCluster, call: Call): Promise<Uin
   return encodeResponse(await handle(cluster, call), call, correlationId);
 }
 
-function refuse(call: Call, refusal: Call["refusal"]): undefined {
+function refuse(call: NodeCall, refusal: NodeCall["refusal"]): undefined {
   call.refusal = refusal;
   call.delivery = "close";
   return undefined;
 }
 
-async function handle(cluster: ScriptedCluster, call: Call): Promise<object> {
+async function handle(cluster: ScriptedCluster, call: NodeCall): Promise<object> {
   const request = call.decoded!.body;
   await Promise.all(cluster.script.play("before", call.api, call, request));
   const response = await HANDLERS[call.api as OfferedApi](cluster, request as never, call);
@@ -74,7 +75,11 @@ async function handle(cluster: ScriptedCluster, call: Call): Promise<object> {
   return response;
 }
 
-function encodeResponse(response: object, { decoded, version, unknownTags }: Call, correlationId: number): Uint8Array {
+function encodeResponse(
+  response: object,
+  { decoded, version, unknownTags }: NodeCall,
+  correlationId: number,
+): Uint8Array {
   const { api } = decoded!;
   const { struct } = defaultCatalog().bodyLayout(api, "response", version);
   const hasHeaderTags = unknownTags === "header" && struct.flexible && api.name !== "ApiVersions";

@@ -1,9 +1,9 @@
-import type { Asked, OfferedApi, Reply } from "./bodies.ts";
-import type { Call } from "./call.ts";
+import type { Asked, OfferedApi, ScriptedReply } from "./bodies.ts";
+import type { NodeCall } from "./call.ts";
 
 /** The number of a request, from 1, or all requests. */
 type Occasion = number | "each";
-type Action = (body: never, call: Call) => unknown;
+type Action = (body: never, call: NodeCall) => unknown;
 
 interface Cue {
   moment: "before" | "error" | "stored" | "after";
@@ -24,7 +24,7 @@ export class ClusterScript {
   before<Api extends OfferedApi>(
     api: Api,
     occasion: Occasion,
-    action: (request: Asked<Api>, call: Call) => unknown,
+    action: (request: Asked<Api>, call: NodeCall) => unknown,
   ): void {
     this.#add("before", api, occasion, action);
   }
@@ -33,7 +33,7 @@ export class ClusterScript {
   after<Api extends OfferedApi>(
     api: Api | "any",
     occasion: Occasion,
-    action: (response: Reply<Api>, call: Call) => unknown,
+    action: (response: ScriptedReply<Api>, call: NodeCall) => unknown,
   ): void {
     this.#add("after", api, occasion, action);
   }
@@ -49,7 +49,7 @@ export class ClusterScript {
   }
 
   /** Runs the actions for this moment, and returns their results. */
-  play(moment: Cue["moment"], subject: string, call: Call, body?: unknown): unknown[] {
+  play(moment: Cue["moment"], subject: string, call: NodeCall, body?: unknown): unknown[] {
     return this.#cues
       .filter((cue) => cue.moment === moment && (cue.subject === subject || cue.subject === "any"))
       .filter((cue) => ++cue.seenCount === cue.occasion || cue.occasion === "each")
@@ -57,7 +57,7 @@ export class ClusterScript {
   }
 
   /** Returns the error that the script has for this request or partition, or 0. */
-  takeError(call: Call, partition?: string, moment: "error" | "stored" = "error"): number {
+  takeError(call: NodeCall, partition?: string, moment: "error" | "stored" = "error"): number {
     return Number(this.play(moment, partition ? `${call.api} ${partition}` : call.api, call)[0] ?? 0);
   }
 

@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { type AddressInfo, createServer, type Socket } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
-import { Call, type NodeConnection } from "./call.ts";
+import { NodeCall, type NodeConnection } from "./call.ts";
 import type { ScriptedCluster } from "./cluster.ts";
 import { respond } from "./respond.ts";
 
@@ -16,7 +16,7 @@ const SLOW_BYTES = 10;
 /** Hears what a cluster does. */
 interface ClusterListener {
   /** Gets each call before its response is sent. */
-  onCall(call: Call): void;
+  onCall(call: NodeCall): void;
   /** Gets a bug of the cluster or its script. */
   onError(error: Error): void;
 }
@@ -63,7 +63,7 @@ function serveConnection(cluster: ScriptedCluster, socket: Socket, nodeId: numbe
     waitingCount: 0,
     isOpen: true,
   };
-  const serve = async (call: Call): Promise<void> => {
+  const serve = async (call: NodeCall): Promise<void> => {
     if (--connection.waitingCount < MAX_WAITING) socket.resume();
     if (!connection.isOpen) return;
     if (cluster.findNode(nodeId)?.port !== connection.port) return void socket.destroy();
@@ -89,7 +89,7 @@ function serveConnection(cluster: ScriptedCluster, socket: Socket, nodeId: numbe
       const size = unread.readUInt32BE();
       const isPossible = size > 0 && size <= MAX_FRAME_BYTES;
       if (isPossible && unread.length < 4 + size) return;
-      const call = new Call(connection, unread.subarray(0, isPossible ? 4 + size : 4));
+      const call = new NodeCall(connection, unread.subarray(0, isPossible ? 4 + size : 4));
       unread = unread.subarray(isPossible ? 4 + size : unread.length);
       if (++connection.waitingCount >= MAX_WAITING) socket.pause();
       queue = queue.then(() => serve(call)).catch(listener.onError);
@@ -97,7 +97,7 @@ function serveConnection(cluster: ScriptedCluster, socket: Socket, nodeId: numbe
   });
 }
 
-async function deliver(socket: Socket, { responseBytes, delivery }: Call): Promise<void> {
+async function deliver(socket: Socket, { responseBytes, delivery }: NodeCall): Promise<void> {
   if (!responseBytes) return;
   if (delivery !== "byte-by-byte") return new Promise((resolve) => socket.write(responseBytes, () => resolve()));
   for (const [i, byte] of responseBytes.entries()) {

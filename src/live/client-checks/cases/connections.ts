@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Call, ClusterOptions, ScriptedCluster } from "../../scripted/index.ts";
+import type { ClusterTraits, NodeCall, ScriptedCluster } from "../../scripted/index.ts";
 import type { ClientCheck } from "../check.ts";
 import { defineConsumerChecks } from "../consumer-check.ts";
 import type { ConsumerScene } from "../consumer-scene.ts";
@@ -9,7 +9,7 @@ import { deliver, EVERYWHERE, THREE_WRITES } from "./props.ts";
 const THROTTLE_MS = 1000;
 const SESSION_MS = 4000;
 /** The newest versions of Kafka 2.8. */
-const OLDER_BROKER: ClusterOptions = {
+const OLDER_BROKER: ClusterTraits = {
   maxVersions: {
     Produce: 9,
     Fetch: 12,
@@ -28,7 +28,7 @@ const OLDER_BROKER: ClusterOptions = {
   transactionVersion: 1,
 };
 
-async function addUnknownTags(scene: ConsumerScene, place: Call["unknownTags"]): Promise<void> {
+async function addUnknownTags(scene: ConsumerScene, place: NodeCall["unknownTags"]): Promise<void> {
   let hasMetTags = false;
   scene.script.after("any", "each", (_response, call) => {
     call.unknownTags = place;
@@ -38,7 +38,7 @@ async function addUnknownTags(scene: ConsumerScene, place: Call["unknownTags"]):
   if (!hasMetTags) scene.stage.reportAbsence("The client uses no version with such tagged fields.");
 }
 
-function hasExpiredCall({ calls }: { calls: readonly Call[] }): boolean {
+function hasExpiredCall({ calls }: { calls: readonly NodeCall[] }): boolean {
   return calls.some(({ refusal, api }) => refusal === "expired" && api === "Produce");
 }
 

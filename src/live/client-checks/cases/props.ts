@@ -1,4 +1,4 @@
-import type { Call, ScriptedCluster } from "../../scripted/index.ts";
+import type { NodeCall, ScriptedCluster } from "../../scripted/index.ts";
 import { type RoundSketch, round } from "../producer-check.ts";
 
 /** Records for all partitions of both topics. */
@@ -29,7 +29,7 @@ export function reverseLists(response: object): void {
 }
 
 /** Makes an action that changes how a response is sent. */
-export function deliver(delivery: Call["delivery"]): (response: unknown, call: Call) => void {
+export function deliver(delivery: NodeCall["delivery"]): (response: unknown, call: NodeCall) => void {
   return (_response, call) => {
     call.delivery = delivery;
   };

@@ -1,4 +1,4 @@
-import type { ClusterOptions } from "../../scripted/index.ts";
+import type { ClusterTraits } from "../../scripted/index.ts";
 import type { ClientCheck } from "../check.ts";
 import { type ConsumerCase, defineConsumerChecks } from "../consumer-check.ts";
 import { batch, emptied, marker, transactional } from "../log-sketch.ts";
@@ -6,7 +6,7 @@ import { FIRST_TIME } from "../record-content.ts";
 import { COMPRESSIONS, LONG_TEXT } from "./props.ts";
 
 const THREE_BATCHES = [batch([0, 1]), batch([2, 3]), batch([4])];
-const ONE_BATCH_EACH: ClusterOptions = { fetchLimit: { batches: 1 } };
+const ONE_BATCH_EACH: ClusterTraits = { fetchLimit: { batches: 1 } };
 /** Producer 1 aborts, commits and aborts again, around a commit of producer 2. */
 const INTERLEAVED = [
   transactional(1, [0]),

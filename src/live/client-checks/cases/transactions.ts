@@ -1,5 +1,5 @@
 import { errorCodes } from "../../../core/messages/index.ts";
-import { type ClusterOptions, startNewEpoch } from "../../scripted/index.ts";
+import { type ClusterTraits, startNewEpoch } from "../../scripted/index.ts";
 import type { ClientCheck } from "../check.ts";
 import { defineProducerChecks, round, TRANSACTIONAL_ID } from "../producer-check.ts";
 import { deliver, moveCoordinator, rejectSecond, useOneLeader } from "./props.ts";
@@ -7,7 +7,7 @@ import { deliver, moveCoordinator, rejectSecond, useOneLeader } from "./props.ts
 const COMMIT = round("a-0 a-1", { end: "commit" });
 const ABORT = round("a-0 a-1", { end: "abort" });
 /** Kafka 3.9, where a producer adds its partitions itself. */
-const FIRST_PROTOCOL: ClusterOptions = { transactionVersion: 1, maxVersions: { Produce: 11, EndTxn: 4 } };
+const FIRST_PROTOCOL: ClusterTraits = { transactionVersion: 1, maxVersions: { Produce: 11, EndTxn: 4 } };
 
 /** Transactions, which consumers must see whole or not at all. */
 export const TRANSACTION_CHECKS: readonly ClientCheck[] = defineProducerChecks(

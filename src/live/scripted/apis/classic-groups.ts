@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { errorCodes } from "../../../core/messages/index.ts";
-import type { Reply } from "../bodies.ts";
-import type { Handlers } from "../call.ts";
+import type { ScriptedReply } from "../bodies.ts";
+import type { Handlers } from "../handlers.ts";
 import { holdUntil } from "./wait.ts";
 
 /** After this long, a member that its client has abandoned counts as expired. */
@@ -10,7 +10,7 @@ const REBALANCE_TIMEOUT_MS = 2000;
 /** The coordinator of classic groups. It takes the first protocol of the last member that joined. */
 export const CLASSIC_GROUP_HANDLERS: Handlers<"JoinGroup" | "SyncGroup" | "Heartbeat" | "LeaveGroup"> = {
   async JoinGroup(cluster, request, call) {
-    const refuse = (errorCode: number, memberId = request.memberId): Reply<"JoinGroup"> => ({
+    const refuse = (errorCode: number, memberId = request.memberId): ScriptedReply<"JoinGroup"> => ({
       errorCode,
       memberId,
       protocolName: call.version >= 7 ? null : "",

@@ -1,9 +1,9 @@
 import { groupsOf } from "../../../core/collections/index.ts";
 import { errorCodes, newTopicId } from "../../../core/messages/index.ts";
 import type { Asked } from "../bodies.ts";
-import type { Handlers } from "../call.ts";
 import type { ScriptedCluster } from "../cluster.ts";
 import type { HeartbeatMember, ScriptedGroup } from "../group.ts";
+import type { Handlers } from "../handlers.ts";
 
 const HEARTBEAT_INTERVAL_MS = 500;
 

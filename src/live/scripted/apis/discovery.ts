@@ -1,8 +1,9 @@
 import { apiKeys, errorCodes } from "../../../core/messages/index.ts";
 import { ZERO_UUID } from "../../../core/wire/index.ts";
-import { OFFERED_VERSIONS, type OfferedApi, type Reply } from "../bodies.ts";
-import type { Call, Handlers } from "../call.ts";
+import { OFFERED_VERSIONS, type OfferedApi, type ScriptedReply } from "../bodies.ts";
+import type { NodeCall } from "../call.ts";
 import type { ScriptedCluster, TopicReference } from "../cluster.ts";
+import type { Handlers } from "../handlers.ts";
 
 /** Returns the lowest and highest version that a cluster accepts. */
 export function getVersions({ options }: ScriptedCluster, api: OfferedApi): { minVersion: number; maxVersion: number } {
@@ -55,9 +56,9 @@ export const DISCOVERY_HANDLERS: Handlers<"ApiVersions" | "Metadata" | "FindCoor
   },
 };
 
-type TopicMetadata = NonNullable<Reply<"Metadata">["topics"]>[number];
+type TopicMetadata = NonNullable<ScriptedReply<"Metadata">["topics"]>[number];
 
-function describeTopic(cluster: ScriptedCluster, reference: TopicReference, call: Call): TopicMetadata {
+function describeTopic(cluster: ScriptedCluster, reference: TopicReference, call: NodeCall): TopicMetadata {
   const topic = cluster.findTopic(reference);
   const { name, topicId = ZERO_UUID } = reference;
   if (!topic && topicId !== ZERO_UUID && call.version >= 12)

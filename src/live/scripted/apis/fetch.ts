@@ -1,14 +1,15 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { groupsOf } from "../../../core/collections/index.ts";
 import { errorCodes } from "../../../core/messages/index.ts";
-import type { Reply } from "../bodies.ts";
-import type { Call, Handlers } from "../call.ts";
+import type { ScriptedReply } from "../bodies.ts";
+import type { NodeCall } from "../call.ts";
 import type { ScriptedCluster } from "../cluster.ts";
-import type { FetchedPartition } from "../fetch-sessions.ts";
-import type { LogBatch, PartitionLog } from "../partition-log.ts";
+import type { SessionPartition } from "../fetch-sessions.ts";
+import type { Handlers } from "../handlers.ts";
+import type { ScriptedBatch, ScriptedLog } from "../partition-log.ts";
 import { holdUntil } from "./wait.ts";
 
-type PartitionData = NonNullable<NonNullable<Reply<"Fetch">["responses"]>[number]["partitions"]>[number];
+type PartitionData = NonNullable<NonNullable<ScriptedReply<"Fetch">["responses"]>[number]["partitions"]>[number];
 
 /** A longer wait would only delay the requests after it. */
 const MAX_WAIT_MS = 500;
@@ -22,7 +23,7 @@ export const FETCH_HANDLERS: Handlers<"Fetch"> = {
     await sleep(LATENCY_MS);
     if (errorCode) return { errorCode };
     const isCommitted = request.isolationLevel === 1;
-    const hasNews = (fetched: FetchedPartition): boolean => {
+    const hasNews = (fetched: SessionPartition): boolean => {
       const { partition, errorCode } = locate(cluster, fetched, call);
       return errorCode !== 0 || listUnread(partition!, fetched, isCommitted).length > 0;
     };
@@ -41,8 +42,8 @@ export const FETCH_HANDLERS: Handlers<"Fetch"> = {
 
 function locate(
   cluster: ScriptedCluster,
-  fetched: FetchedPartition,
-  { nodeId }: Call,
+  fetched: SessionPartition,
+  { nodeId }: NodeCall,
 ): ReturnType<ScriptedCluster["findPartition"]> {
   const { partition, errorCode } = cluster.findPartition(fetched.reference, fetched.partition);
   if (!partition) return { partition, errorCode };
@@ -51,16 +52,16 @@ function locate(
   return { partition, errorCode: partition.checkLeader(nodeId, fetched.currentLeaderEpoch) || rangeError };
 }
 
-function listUnread(partition: PartitionLog, { fetchOffset }: FetchedPartition, isCommitted: boolean): LogBatch[] {
+function listUnread(partition: ScriptedLog, { fetchOffset }: SessionPartition, isCommitted: boolean): ScriptedBatch[] {
   const end = isCommitted ? partition.stableOffset : partition.endOffset;
   return partition.batches.filter(({ lastOffset }) => lastOffset >= fetchOffset && lastOffset < end);
 }
 
 function readPartition(
   cluster: ScriptedCluster,
-  fetched: FetchedPartition,
+  fetched: SessionPartition,
   isCommitted: boolean,
-  call: Call,
+  call: NodeCall,
 ): PartitionData {
   const { fetchOffset, lastFetchedEpoch = -1 } = fetched;
   const { partition, errorCode: refusal } = locate(cluster, fetched, call);
@@ -113,9 +114,9 @@ function readPartition(
 /** The first batch is always whole, and the last one may not be. */
 function limitBatches(
   { options }: ScriptedCluster,
-  unread: LogBatch[],
+  unread: ScriptedBatch[],
   maxBytes: number,
-): { batches: LogBatch[]; records: Uint8Array } {
+): { batches: ScriptedBatch[]; records: Uint8Array } {
   let size = 0;
   const batches = unread.slice(0, options.fetchLimit?.batches).filter(({ bytes }, i) => {
     size += bytes.length;
@@ -127,7 +128,7 @@ function limitBatches(
 
 /** Returns whether the response needs the partition. A session leaves out those without news. */
 function rememberState(
-  fetched: FetchedPartition,
+  fetched: SessionPartition,
   { errorCode, highWatermark, records, divergingEpoch }: PartitionData,
 ): boolean {
   const hasChanged = fetched.knownState !== String(highWatermark);
@@ -135,7 +136,7 @@ function rememberState(
   return hasChanged || Boolean(errorCode || records?.length || divergingEpoch);
 }
 
-function describeBatch({ baseOffset, lastOffset, records, control, magic, timestampType }: LogBatch): string {
+function describeBatch({ baseOffset, lastOffset, records, control, magic, timestampType }: ScriptedBatch): string {
   const traits = [
     records.length === 0 && "empty",
     control && "control",

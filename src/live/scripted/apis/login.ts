@@ -1,6 +1,7 @@
 import { errorCodes } from "../../../core/messages/index.ts";
-import type { Call, Handlers } from "../call.ts";
+import type { NodeCall } from "../call.ts";
 import { LOGIN, type ScriptedCluster } from "../cluster.ts";
+import type { Handlers } from "../handlers.ts";
 
 /** SASL with the mechanism PLAIN. */
 export const LOGIN_HANDLERS: Handlers<"SaslHandshake" | "SaslAuthenticate"> = {
@@ -19,7 +20,7 @@ export const LOGIN_HANDLERS: Handlers<"SaslHandshake" | "SaslAuthenticate"> = {
 };
 
 /** Checks a token, and starts the connection's session. @source RFC 4616 */
-export function logIn({ options: { sessionLifetimeMs } }: ScriptedCluster, token: Uint8Array, call: Call): boolean {
+export function logIn({ options: { sessionLifetimeMs } }: ScriptedCluster, token: Uint8Array, call: NodeCall): boolean {
   const credentials = `\0${LOGIN.username}\0${LOGIN.password}`;
   if (![credentials, LOGIN.username + credentials].includes(Buffer.from(token).toString())) return false;
   call.connection.login = "done";

@@ -1,10 +1,11 @@
 import { errorCodes } from "../../../core/messages/index.ts";
-import type { Reply } from "../bodies.ts";
-import type { Call, Handlers } from "../call.ts";
+import type { ScriptedReply } from "../bodies.ts";
+import type { NodeCall } from "../call.ts";
 import type { ScriptedCluster, TopicReference } from "../cluster.ts";
-import type { PartitionLog } from "../partition-log.ts";
+import type { Handlers } from "../handlers.ts";
+import type { ScriptedLog } from "../partition-log.ts";
 
-type GroupOffsets = NonNullable<Reply<"OffsetFetch">["groups"]>[number];
+type GroupOffsets = NonNullable<ScriptedReply<"OffsetFetch">["groups"]>[number];
 type OffsetTopic = { name?: string; topicId?: string; partitionIndexes: number[] };
 
 /** Looks up offsets, and keeps the committed ones. */
@@ -64,7 +65,7 @@ function findAtLeader(
   topic: TopicReference,
   index: number,
   currentLeaderEpoch: number | undefined,
-  call: Call,
+  call: NodeCall,
 ): ReturnType<ScriptedCluster["findPartition"]> {
   const { partition, errorCode } = cluster.findPartition(topic, index);
   if (!partition) return { partition, errorCode };
@@ -75,7 +76,7 @@ function findAtLeader(
 }
 
 function lookUpOffset(
-  partition: PartitionLog,
+  partition: ScriptedLog,
   time: bigint,
   isCommitted: boolean,
 ): { offset: bigint; timestamp?: bigint } | undefined {
@@ -90,7 +91,7 @@ function fetchOffsets(
   cluster: ScriptedCluster,
   groupId: string,
   asked: OffsetTopic[] | null | undefined,
-  call: Call,
+  call: NodeCall,
 ): GroupOffsets {
   const refusal = cluster.checkCoordinator(call);
   // Before v2, only partitions have an error code.

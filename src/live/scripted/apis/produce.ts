@@ -2,9 +2,10 @@ import { errorCodes } from "../../../core/messages/index.ts";
 import { readBatches } from "../../../core/records/index.ts";
 import { counted } from "../../../core/text/index.ts";
 import type { Asked } from "../bodies.ts";
-import type { Call, Handlers } from "../call.ts";
+import type { NodeCall } from "../call.ts";
 import type { ScriptedCluster } from "../cluster.ts";
-import type { LogBatch, PartitionLog } from "../partition-log.ts";
+import type { Handlers } from "../handlers.ts";
+import type { ScriptedBatch, ScriptedLog } from "../partition-log.ts";
 import { joinTransaction } from "./transactions.ts";
 
 const MAX_INFLATED_BYTES = 4 << 20;
@@ -33,10 +34,10 @@ export const PRODUCE_HANDLERS: Handlers<"Produce"> = {
 
 function write(
   cluster: ScriptedCluster,
-  partition: PartitionLog,
+  partition: ScriptedLog,
   bytes: Uint8Array,
   { acks, transactionalId }: Asked<"Produce">,
-  call: Call,
+  call: NodeCall,
 ): { errorCode: number; baseOffset: bigint } {
   const batch = Math.abs(acks) > 1 ? errorCodes.INVALID_REQUIRED_ACKS : readOnlyBatch(bytes);
   if (typeof batch === "number") {
@@ -58,16 +59,16 @@ function write(
 }
 
 /** Returns the batch, or an error code. */
-function readOnlyBatch(bytes: Uint8Array): LogBatch | number {
+function readOnlyBatch(bytes: Uint8Array): ScriptedBatch | number {
   const { batches, error } = readBatches(bytes, 0, bytes.length, { maxInflatedBytes: MAX_INFLATED_BYTES });
-  const batch = { ...batches[0], bytes } as LogBatch;
+  const batch = { ...batches[0], bytes } as ScriptedBatch;
   if (batch.valid === false) return errorCodes.CORRUPT_MESSAGE;
   const isWhole = !error && batch.sizeInBytes === bytes.length && batch.magic === 2 && !batch.control;
   const hasRightOffsets = isWhole && batch.baseOffset === 0n && batch.nextOffset === BigInt(batch.records.length);
   return hasRightOffsets && batch.records.length > 0 ? batch : errorCodes.INVALID_RECORD;
 }
 
-function describeBatch({ records, producerId, producerEpoch, baseSequence }: LogBatch): string {
+function describeBatch({ records, producerId, producerEpoch, baseSequence }: ScriptedBatch): string {
   const size = counted(records.length, "record");
   return producerId < 0n ? size : `${size}, producer ${producerId}/${producerEpoch}, sequence ${baseSequence}`;
 }

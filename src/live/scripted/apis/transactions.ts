@@ -1,7 +1,8 @@
 import { errorCodes } from "../../../core/messages/index.ts";
-import type { Call, Handlers } from "../call.ts";
-import type { ScriptedCluster, TransactionalProducer } from "../cluster.ts";
-import type { PartitionLog } from "../partition-log.ts";
+import type { NodeCall } from "../call.ts";
+import type { ProducerState, ScriptedCluster } from "../cluster.ts";
+import type { Handlers } from "../handlers.ts";
+import type { ScriptedLog } from "../partition-log.ts";
 
 /** A producer as its request names it. */
 interface Claim {
@@ -57,7 +58,7 @@ export const TRANSACTION_HANDLERS: Handlers<"InitProducerId" | "AddPartitionsToT
 };
 
 /** Aborts a producer's open transaction, and fences its epoch. */
-export function startNewEpoch(producer: TransactionalProducer): void {
+export function startNewEpoch(producer: ProducerState): void {
   producer.producerEpoch++;
   producer.lastEnd = undefined;
   writeMarkers(producer, false);
@@ -68,8 +69,8 @@ export function joinTransaction(
   cluster: ScriptedCluster,
   transactionalId: string | null | undefined,
   claim: Claim,
-  partition: PartitionLog,
-  { version }: Call,
+  partition: ScriptedLog,
+  { version }: NodeCall,
 ): number {
   if (!transactionalId) return errorCodes.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
   const producer = cluster.producers.get(transactionalId);
@@ -81,7 +82,7 @@ export function joinTransaction(
 }
 
 /** @param knowsFenced whether the request's version has PRODUCER_FENCED */
-function checkProducer(producer: TransactionalProducer | undefined, claim: Claim, knowsFenced: boolean): number {
+function checkProducer(producer: ProducerState | undefined, claim: Claim, knowsFenced: boolean): number {
   if (!producer || producer.producerId !== claim.producerId) return errorCodes.INVALID_PRODUCER_ID_MAPPING;
   if (producer.producerEpoch === claim.producerEpoch) return 0;
   return knowsFenced ? errorCodes.PRODUCER_FENCED : errorCodes.INVALID_PRODUCER_EPOCH;
@@ -89,7 +90,7 @@ function checkProducer(producer: TransactionalProducer | undefined, claim: Claim
 
 /** @source Kafka 4.3.1, `TransactionCoordinator.endTransaction` */
 function endTransaction(
-  producer: TransactionalProducer | undefined,
+  producer: ProducerState | undefined,
   claim: Claim,
   committed: boolean,
   version: number,
@@ -108,7 +109,7 @@ function endTransaction(
   return 0;
 }
 
-function writeMarkers({ producerId, producerEpoch, partitions }: TransactionalProducer, isCommit: boolean): void {
+function writeMarkers({ producerId, producerEpoch, partitions }: ProducerState, isCommit: boolean): void {
   for (const partition of partitions) partition.appendMarker(producerId, producerEpoch, isCommit);
   partitions.clear();
 }
