@@ -8,8 +8,10 @@ const MINUTE_MS = 60_000;
 const OPTIONS: Record<string, object> = {
   // Its clients mostly wait: for a retry, a rebalance or their next record.
   "live-tap": { maxConcurrency: 8 },
-  // Its clients must keep their rates, so it runs last and alone.
+  // Its clients must keep their rates, so it runs alone.
   "live-cluster": { maxWorkers: 1, sequence: { groupOrder: 1 } },
+  // It fills all cores by itself, and uses the packages that the others have installed.
+  "live-clients": { maxWorkers: 1, sequence: { groupOrder: 2 } },
 };
 
 function project(name: string) {

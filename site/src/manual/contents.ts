@@ -52,6 +52,8 @@ export const GROUPS: readonly Group[] = [
         "Test your implementation",
         "Compare your codec with kwire's, and find mistakes in your traffic.",
       ),
+      listPage("clients", "Test a client", "Run the conformance checks on your producer and consumer."),
+      listPage("adapters", "Write an adapter", "Connect a client library to the checks."),
       listPage("conformance", "Conformance", "Check whether your broker, proxy or mock responds like Kafka."),
       listPage("library", "Use TypeScript", "Encode and decode typed messages, or generate codecs."),
       listPage("schemas", "Forks and custom schemas", "Use your own messages with `--add-schemas` or `--schemas`."),

@@ -1,24 +1,39 @@
 /** Tells the reference which checks test a rule. @module */
 
+import { groupsByKey } from "../../core/collections/index.ts";
+import { CLIENT_CHECKS } from "../client-checks/index.ts";
 import { listChecks } from "./checks/all.ts";
 
 /** The checks of one kind of program that test a rule. */
 export interface RuleChecks {
-  subject: "broker";
+  ruleId: string;
+  subject: "client" | "broker";
   ids: string[];
+  /** What happens in them. */
+  stories: string[];
   /** The command that runs them. */
   command: string;
+  /** The page of the manual about that command, from the site's root. */
+  manual: string;
 }
 
 /** Returns the checks by the ID of their rule. */
 export function groupChecksByRule(): Map<string, RuleChecks[]> {
-  const idsByRule = new Map<string, string[]>();
-  for (const { id, rule } of listChecks()) idsByRule.set(rule.ruleId, [...(idsByRule.get(rule.ruleId) ?? []), id]);
-  return new Map(
-    [...idsByRule].map(([rule, ids]) => {
-      const patterns = ids[0]!.startsWith("bytes/") ? ["bytes"] : ids;
-      const command = `kwire conformance localhost:9092 --allow-changes${patterns.map((id) => ` --only ${id}`).join("")}`;
-      return [rule, [{ subject: "broker", ids, command }]];
-    }),
-  );
+  const forClients = [...groupsByKey(CLIENT_CHECKS, ({ rule }) => rule)].map(([ruleId, checks]): RuleChecks => {
+    const ids = checks.map(({ id }) => id);
+    const stories = checks.map(({ story, isLatent }) => (isLatent ? `${story} No Kafka does this today.` : story));
+    const command = `kwire conformance --client ${formatOnlyFlags(ids)} -- ./adapter`;
+    return { ruleId, subject: "client", ids, stories: [...new Set(stories)], command, manual: "docs/clients/" };
+  });
+  const forBrokers = [...groupsByKey(listChecks(), ({ rule }) => rule.ruleId)].map(([ruleId, checks]): RuleChecks => {
+    const ids = checks.map(({ id }) => id);
+    const stories = [...new Set(checks.map(({ rule }) => rule.text))];
+    const command = `kwire conformance localhost:9092 --allow-changes ${formatOnlyFlags(ids[0]!.startsWith("bytes/") ? ["bytes"] : ids)}`;
+    return { ruleId, subject: "broker", ids, stories, command, manual: "docs/conformance/" };
+  });
+  return groupsByKey([...forClients, ...forBrokers], ({ ruleId }) => ruleId);
+}
+
+function formatOnlyFlags(ids: readonly string[]): string {
+  return ids.map((id) => `\\\n  --only ${id}`).join(" ");
 }
