@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { GROUPS, PAGES } from "../site/src/manual/contents.ts";
+import { getRule } from "../src/core/rules/index.ts";
 import { readScenario } from "../src/live/faults/index.ts";
 import { runPipeline } from "./cli/pipeline.ts";
 import { kwire } from "./cli/run.ts";
@@ -107,10 +108,35 @@ test("the lines of Java are those of the JUnit example, which CI runs", () => {
   for (const line of blocks("java").join("").split("\n")) expect(example).toContain(line);
 });
 
+test("the README's failure of kafkajs is in its published results", () => {
+  const { checks } = JSON.parse(read("site/src/clients/results.json"));
+  const [, id, rest] = /FAIL (\S+)\n(.*)/s.exec(blocks("text", read("README.md"))[0]!)!;
+  const { ruleId, results } = checks.find((check: { id: string }) => check.id === id);
+  const printed = [results.kafkajs.reason.replaceAll("`", ""), getRule(ruleId).text, "…", ...results.kafkajs.exchanges];
+  for (const line of rest!.trim().split("\n")) expect(printed).toContain(line.trim());
+});
+
+test.each([0, 1])("job %i of the contract has the keys that an adapter gets", async (index) => {
+  const job = JSON.parse(blocks("json")[index]!);
+  const printKeys = "console.error(Object.keys(JSON.parse(fs.readFileSync(0))).join())";
+  const { stderr } = await kwire([
+    "conformance",
+    "--client",
+    "--only",
+    `${job.action}r`,
+    "--",
+    process.execPath,
+    "-e",
+    printKeys,
+  ]);
+  expect(stderr).toContain(` ${Object.keys(job).join()}\n`);
+});
+
 test("the manual has no other blocks", () => {
-  expect(blocks("text")).toHaveLength(3);
+  expect(blocks("text")).toHaveLength(4);
+  expect(blocks("json")).toHaveLength(2);
   expect(new Set(manual.match(/(?<=^```)\w+/gm))).toEqual(
-    new Set(["console", "java", "properties", "sh", "shell", "text", "ts"]),
+    new Set(["console", "java", "json", "properties", "sh", "shell", "text", "ts"]),
   );
 });
 

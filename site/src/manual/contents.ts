@@ -43,8 +43,8 @@ export const GROUPS: readonly Group[] = [
     title: "Build and test an implementation",
     about: "Write a client, a broker or a proxy, in any language.",
     start: {
-      page: "docs/implement/",
-      command: `echo '{"schema": "VoteRequest", "version": 0, "json": {}}' | kwire encode --lines`,
+      page: "docs/clients/",
+      command: "kwire conformance --client --list",
     },
     pages: [
       listPage(

@@ -5,7 +5,7 @@ import { LOGIN, type NodeCall, serveCluster } from "../scripted/index.ts";
 import type { ClientCheck, ClientResult, Referee } from "./check.ts";
 import { type AdapterEvent, CONTRACT, findContractBreach } from "./contract.ts";
 import { findRequestFlaws } from "./request-flaws.ts";
-import { Stage } from "./stage.ts";
+import { type CheckJudgement, Stage } from "./stage.ts";
 import type { Repetition, Transcript } from "./transcript.ts";
 
 /** How to run an adapter. */
@@ -14,6 +14,8 @@ export interface AdapterSettings {
   /** How long a check may go without progress. */
   timeoutMs: number;
   signal: AbortSignal;
+  /** Whether the adapter has passed another check. */
+  hasWorked?: boolean;
 }
 
 const POLL_MS = 20;
@@ -35,6 +37,8 @@ export class CheckRun {
   readonly #stage: Stage;
   readonly #remarks = new Set<string>();
   #eventCount = 0;
+  #resultCount = 0;
+  #wrongSetting: string | undefined;
   #lastError: string | undefined;
   #storyEndedAt = Infinity;
   #bug: Error | undefined;
@@ -80,6 +84,9 @@ export class CheckRun {
       if (!isTolerated || ruleId === this.#check.rule) this.#stage.judge({ result: "fail", reason, ruleId });
       else if (this.#remarks.size < MAX_REMARKS) this.#remarks.add(reason);
     }
+    const acks = call.refusal ? undefined : call.decoded?.body.acks;
+    if (acks !== undefined && acks !== -1)
+      this.#wrongSetting = `expected a producer with acks=all (-1), got acks=${acks}`;
     this.transcript.add(call);
   }
 
@@ -88,12 +95,15 @@ export class CheckRun {
     const breach = findContractBreach(line);
     if (breach) return breach;
     const event = line as AdapterEvent;
-    if ("message" in event) {
+    if (event.event === "error" || event.event === "failed") {
       event.message = event.message.slice(0, MAX_MESSAGE_LENGTH);
       this.#lastError = event.message;
     }
     if (event.event === "error") return void referee.hearError?.(event.message);
+    this.#resultCount++;
+    if (event.event === "record" || event.event === "confirmed") this.#lastError = undefined;
     if (event.event !== "absent") return referee.hear(event);
+    if (this.#resultCount > 1 && !this.#stage.judgement) return 'expected "absent" before any result';
     if (!this.#check.needs!.some((feature) => feature === event.feature))
       return '"feature": expected one that the job needs';
     return void this.#stage.reportAbsence(`The adapter lacks \`${event.feature}\`.`);
@@ -103,7 +113,8 @@ export class CheckRun {
     const stage = this.#stage;
     this.#settings.signal.throwIfAborted();
     if (this.#bug) throw this.#bug;
-    if (adapter.badOutput) throw new AdapterError(adapter.badOutput, this.#check.id, adapter.readStderr());
+    const breach = adapter.badOutput ?? this.#wrongSetting;
+    if (breach) throw new AdapterError(breach, this.#check.id, adapter.readStderr());
     if (stage.judgement) return true;
     if (this.#storyEndedAt < Infinity)
       return adapter.exitCode !== undefined || Date.now() > this.#storyEndedAt + SETTLE_MS;
@@ -111,8 +122,9 @@ export class CheckRun {
     const isTimeout = Date.now() > stage.progressAt + this.#settings.timeoutMs || this.transcript.isFull;
     const loop = this.#findLoop(isTimeout);
     if (!isTimeout && !loop && adapter.exitCode === undefined) return false;
-    referee.judgeUnfinished();
-    this.#judgeStop(adapter.exitCode, loop);
+    // An adapter that has printed no result may only have forgotten to flush.
+    if (this.#resultCount > 0) referee.judgeUnfinished();
+    stage.judge({ ...this.#judgeStop(adapter.exitCode, loop), isStop: true });
     return true;
   }
 
@@ -121,37 +133,31 @@ export class CheckRun {
       .listRepetitions(this.#stage.progressAt)
       .filter(
         ({ count, durationMs, hasRecords }) =>
-          count >= (isTimeout ? LOOP.countAtTimeout : LOOP.count) &&
-          (hasRecords || durationMs >= PATIENCE_MS || this.transcript.isFull),
+          count >= (isTimeout ? LOOP.countAtTimeout : LOOP.count) && (hasRecords || durationMs >= PATIENCE_MS),
       );
     const { apis } = getRule(this.#check.rule);
     return loops.find(({ text }) => apis.some(({ name }) => text.startsWith(`${name} `))) ?? loops[0];
   }
 
-  #judgeStop(exitCode: number | undefined, loop: Repetition | undefined): void {
-    const stage = this.#stage;
-    const waiting = `while kwire waited for ${stage.awaited}.${this.#quoteError()}`;
-    const hasGivenUp =
-      (this.#check.mayGiveUp || stage.isOptional) && stage.cluster.script.hasBegun && this.#lastError !== undefined;
-    if (exitCode !== undefined)
-      stage.judge({
-        result: hasGivenUp ? "note" : "fail",
-        reason: `The adapter exited with code ${exitCode} ${waiting}`,
-      });
-    else if (loop)
-      stage.reportBreach(
-        `The client sent the same ${loop.text.split(" ")[0]} request ${loop.count} times ${waiting}`,
-        loop.partition,
-      );
-    else if (this.transcript.isFull)
-      stage.judge({
-        result: "timeout",
-        reason: `The check was ended after ${this.transcript.calls.length} requests ${waiting}`,
-      });
-    else {
-      const reason = `The client made no progress for ${this.#settings.timeoutMs / 1000} s ${waiting}`;
-      stage.judge({ result: hasGivenUp ? "note" : "timeout", reason });
+  #judgeStop(exitCode: number | undefined, loop: Repetition | undefined): CheckJudgement {
+    const { awaited, isOptional, cluster } = this.#stage;
+    const waiting = `while kwire waited for ${awaited}.${this.#quoteError()}`;
+    const hasReportedTrouble = cluster.script.hasBegun && this.#lastError !== undefined;
+    if (exitCode !== undefined) {
+      const isLegal = hasReportedTrouble && (isOptional || (this.#check.mayGiveUp && !cluster.isClientAstray));
+      return { result: isLegal ? "note" : "fail", reason: `The adapter exited with code ${exitCode} ${waiting}` };
     }
+    if (loop) {
+      const reason = `The client sent the same ${loop.text.split(" ")[0]} request ${loop.count} times ${waiting}`;
+      return { result: isOptional ? "note" : "fail", reason, partition: loop.partition };
+    }
+    const span = this.transcript.isFull
+      ? `in ${this.transcript.calls.length} requests`
+      : `for ${this.#settings.timeoutMs / 1000} s`;
+    return {
+      result: isOptional && hasReportedTrouble ? "note" : "timeout",
+      reason: `The client made no progress ${span} ${waiting}`,
+    };
   }
 
   #quoteError(): string {
@@ -165,7 +171,8 @@ export class CheckRun {
     if (unplayed && calls.length > 0)
       this.#stage.reportAbsence(`The client didn't send the request that this check changes (${unplayed}).`);
     const { judgement } = this.#stage;
-    if (calls.length === 0 && judgement?.result !== "absent") {
+    const isSlowStart = judgement?.result === "timeout" && this.#settings.hasWorked;
+    if (calls.length === 0 && judgement?.result !== "absent" && !isSlowStart) {
       const how =
         adapter.exitCode !== undefined
           ? `exited with code ${adapter.exitCode}`
@@ -183,11 +190,11 @@ export class CheckRun {
     const { result, reason, partition } = judgement;
     if (result === "absent") return { ...facts, result, reason };
     const unoffered = calls.find(({ refusal }) => refusal === "api");
-    if (unoffered)
+    if (unoffered && judgement.isStop)
       return {
         ...facts,
         result: "skipped",
-        reason: `The client sent ${unoffered.api}, which the scripted cluster doesn't offer.`,
+        reason: `The client sent ${unoffered.api} v${unoffered.version}, which the scripted cluster doesn't offer.`,
       };
     const ruleApis = getRule(facts.ruleId).apis.map(({ name }) => name);
     const stderr = adapter.exitCode || result === "timeout" ? adapter.readStderr() : [];

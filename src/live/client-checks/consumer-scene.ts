@@ -58,10 +58,18 @@ export class ConsumerScene {
     await this.delivered();
     this.#awaitsCommit = true;
     await this.stage.until(() => {
+      this.#judgeExcessiveCommit();
       const open = this.deliveries.logs.find((log) => this.group.offsets.get(log)?.committedOffset !== log.endOffset);
       return open !== undefined && `a commit of offset ${open.endOffset} for partition \`${open.name}\``;
     });
     this.#awaitsCommit = false;
+  }
+
+  #judgeExcessiveCommit(): void {
+    if (!this.group.excessiveCommit) return;
+    const { partition, offset } = this.group.excessiveCommit;
+    const reason = `The consumer committed offset ${offset} of partition \`${partition}\`, which is after the end of the log.`;
+    this.stage.judge({ result: "fail", reason, ruleId: "commit-next-offset", partition });
   }
 
   /** Waits for the consumer's next assignment. */
@@ -71,7 +79,7 @@ export class ConsumerScene {
   }
 
   /** Waits until the troubles that the script has so far have happened. */
-  troubled(): Promise<void> {
+  waitForTroubles(): Promise<void> {
     return this.stage.until(() => {
       const subject = this.script.findUnplayed();
       return subject !== undefined && `a request (${subject})`;

@@ -1,11 +1,11 @@
+/** The compression types of a job. Each is also a feature. */
+export const COMPRESSIONS = ["gzip", "snappy", "lz4", "zstd"] as const;
+
 /** Something that a library may lack. `docs/adapters.md` defines each. */
 export type Feature =
   | "produce"
   | "consume"
-  | "gzip"
-  | "snappy"
-  | "lz4"
-  | "zstd"
+  | (typeof COMPRESSIONS)[number]
   | "null-headers"
   | "repeated-headers"
   | "sasl-plain"

@@ -8,6 +8,8 @@ import type { Stage } from "./stage.ts";
 interface Position {
   /** Where it must begin. */
   first: bigint;
+  /** The rule that says so, if it isn't the check's. */
+  firstRule: string | undefined;
   next: bigint;
   /** The highest `next` so far. */
   reached: bigint;
@@ -35,8 +37,13 @@ export class DeliveredRecords {
   }
 
   /** Expects a partition's records from an offset on. */
-  expect({ name, startOffset }: ScriptedLog, first: bigint = startOffset): void {
-    this.#positions.set(name, { first, next: first, reached: first, rewindCount: 0 });
+  expect({ name, startOffset }: ScriptedLog, first: bigint = startOffset, firstRule?: string): void {
+    this.#positions.set(name, { first, firstRule, next: first, reached: first, rewindCount: 0 });
+  }
+
+  /** Expects the records after a truncated log's new end. The consumer may also start again at the earliest offset. */
+  followTruncation({ name, endOffset }: ScriptedLog): void {
+    Object.assign(this.#positions.get(name)!, { next: endOffset, reached: endOffset, rewindCount: -1 });
   }
 
   /** From now on, a record of this partition is a fault. */
@@ -56,8 +63,11 @@ export class DeliveredRecords {
   add(event: Extract<AdapterEvent, { event: "record" }>): void {
     const partition = `${event.topic.slice(0, 100)}-${event.partition}`;
     const offset = BigInt(event.offset);
-    const report = (fact: string): void =>
-      this.#stage.reportBreach(`Offset ${offset} of partition \`${partition}\` was delivered${fact}.`, partition);
+    const describe = (fact: string): string => `Offset ${offset} of partition \`${partition}\` was delivered${fact}.`;
+    const reportPosition = (fact: string): void => this.#stage.reportBreach(describe(fact), partition);
+    // Wrong data is a fault even if the check's own rule leaves a choice.
+    const report = (fact: string, ruleId = this.#stage.isOptional ? "deliver-in-order" : undefined): void =>
+      this.#stage.judge({ result: "fail", reason: describe(fact), ruleId, partition });
     const position = this.#positions.get(partition);
     if (!position) return report(", but the consumer doesn't have that partition");
     const log = this.#stage.cluster.getPartition(partition);
@@ -65,14 +75,16 @@ export class DeliveredRecords {
     if (!batch) return report(", but the log has no record there");
     if (!log.isVisible(batch))
       return report(batch.control ? ", but it is a transaction's marker" : ", but its transaction isn't committed");
-    if (offset < position.first) return report(`, but the consumer must begin at offset ${position.first}`);
+    if (offset < position.first)
+      return report(`, but the consumer must begin at offset ${position.first}`, position.firstRule);
     if (offset < position.next) {
-      if (++position.rewindCount >= this.#countAssignments()) return report(" again, without a rebalance");
+      if (++position.rewindCount >= Math.max(1, this.#countAssignments()))
+        return reportPosition(" again, without a rebalance");
       position.next = offset;
     }
     // After a rewind, another rebalance can take it forward to a later commit.
     const expected = findVisible(log, offset <= position.reached ? offset : position.reached)!;
-    if (expected.offset !== offset) return report(`, but offset ${expected.offset} was skipped`);
+    if (expected.offset !== offset) return reportPosition(`, but offset ${expected.offset} was skipped`);
     const difference = findDifference(toContent(expected), event);
     if (difference) return report(` with ${difference}`);
     position.next = offset + 1n;

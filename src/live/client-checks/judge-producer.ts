@@ -1,31 +1,16 @@
-import { errorCodes } from "../../core/messages/index.ts";
-import type { RecordValue } from "../../core/records/index.ts";
 import type { ScriptedBatch, ScriptedCluster, ScriptedLog } from "../scripted/index.ts";
-import type { AdapterEvent, AdapterRecord } from "./contract.ts";
+import type { AdapterRecord } from "./contract.ts";
+import {
+  isSame,
+  type JobRecord,
+  type JobRound,
+  listWrites,
+  namePartition,
+  type ProducerTraits,
+} from "./job-records.ts";
+import { judgeErrors } from "./judge-errors.ts";
 import { findDifference, toContent } from "./record-content.ts";
 import type { CheckJudgement, Stage } from "./stage.ts";
-
-/** A record of a job, and what the adapter said about it. */
-export interface JobRecord extends AdapterRecord {
-  id: number;
-  topic: string;
-  partition: number | null;
-  outcome?: Extract<AdapterEvent, { event: "confirmed" | "failed" }>;
-}
-
-/** A round of a job, and how the adapter said that it ended. */
-export interface SentRound {
-  pauseMs: number;
-  end: "wait" | "continue" | "commit" | "abort";
-  records: JobRecord[];
-  mayFail: boolean;
-  committed?: boolean;
-}
-
-interface ProducerTraits {
-  idempotent: boolean;
-  mayGiveUp: boolean;
-}
 
 /** A record in a log. */
 interface StoredCopy {
@@ -37,22 +22,28 @@ interface StoredCopy {
   sent: JobRecord | undefined;
 }
 
-/** A client may try a wrong node once, and again while it waits for metadata. */
-const MAX_MISDIRECTED = 2;
-
 /** Compares what a producer reported with what the cluster has stored. */
-export function judgeProducer(stage: Stage, rounds: readonly SentRound[], traits: ProducerTraits): void {
+export function judgeProducer(stage: Stage, rounds: readonly JobRound[], traits: ProducerTraits): void {
   const records = rounds.flatMap((round) => round.records);
   const stored = listStored(stage.cluster, records);
+  const orderRule = hasNoTrouble(stage.cluster) ? "write-once" : traits.idempotent && "retry-in-order";
   // Wrong data comes first, because an error is the smaller fault.
   const judgements = [
     ...records.map((record) => judgeConfirmation(stage, record, stored)),
-    ...records.map((record) => judgeCopies(record, stored, traits)),
-    traits.idempotent ? judgeOrder(stored) : undefined,
+    ...records.map((record) => judgeCopies(stage.cluster, record, stored, traits)),
+    orderRule ? judgeOrder(stored, orderRule) : undefined,
     ...rounds.map((round, number) => judgeTransaction(round, number, stored)),
     ...rounds.flatMap((round, number) => (round.mayFail ? [] : judgeErrors(stage, rounds, number, traits))),
   ];
   for (const judgement of judgements) if (judgement) stage.judge(judgement);
+}
+
+/** A second connection for a partition means that the client may have given up on a response. */
+function hasNoTrouble({ writes }: ScriptedCluster): boolean {
+  return writes.every(
+    ({ errorCode, partition, call }) =>
+      errorCode === 0 && writes.find((first) => first.partition === partition)!.call.connection === call.connection,
+  );
 }
 
 function listStored({ logs }: ScriptedCluster, records: readonly JobRecord[]): StoredCopy[] {
@@ -72,18 +63,6 @@ function isAddressedTo({ topic, partition }: JobRecord, log: ScriptedLog): boole
   return log.topic === topic && log.index === (partition ?? log.index);
 }
 
-function isSame(sent: JobRecord, record: RecordValue): boolean {
-  return sent.timestamp === Number(record.timestamp) && !findDifference(sent, toContent(record));
-}
-
-function listWrites({ writes }: ScriptedCluster, sent: JobRecord): ScriptedCluster["writes"] {
-  return writes.filter(({ batch }) => batch.records.some((record) => isSame(sent, record)));
-}
-
-function namePartition({ topic, partition }: JobRecord): string | undefined {
-  return partition === null ? undefined : `${topic}-${partition}`;
-}
-
 function judgeConfirmation(stage: Stage, record: JobRecord, stored: readonly StoredCopy[]): CheckJudgement | undefined {
   if (record.outcome?.event !== "confirmed") return undefined;
   const offset = BigInt(record.outcome.offset ?? -1);
@@ -98,9 +77,10 @@ function judgeConfirmation(stage: Stage, record: JobRecord, stored: readonly Sto
     ruleId,
     partition,
   });
-  if (copies[0]) return fail(`it is stored at offset ${copies[0].offset}`);
-  if (listWrites(stage.cluster, record).some(({ original }) => original))
-    return fail("it isn't in the log", "sequence-not-reused");
+  const writes = listWrites(stage.cluster, record);
+  const gotOffset = writes.at(-1)?.errorCode === 0;
+  if (copies[0]) return fail(`it is stored at offset ${copies[0].offset}`, gotOffset ? "record-offset" : undefined);
+  if (writes.some(({ original }) => original)) return fail("it isn't in the log", "sequence-not-reused");
   const changed = stored.find(
     (copy) => !copy.sent && isAddressedTo(record, copy.log) && (offset < 0n || copy.offset === offset),
   );
@@ -108,6 +88,7 @@ function judgeConfirmation(stage: Stage, record: JobRecord, stored: readonly Sto
 }
 
 function judgeCopies(
+  cluster: ScriptedCluster,
   record: JobRecord,
   stored: readonly StoredCopy[],
   { idempotent }: ProducerTraits,
@@ -124,10 +105,11 @@ function judgeCopies(
   if (copies.length < 2) return undefined;
   const reason = `Record ${record.id} is stored ${copies.length} times in partition \`${partition}\`.`;
   if (idempotent) return { result: "fail", reason, ruleId: "retry-unchanged", partition };
+  if (hasNoTrouble(cluster)) return { result: "fail", reason, ruleId: "write-once", partition };
   return { result: "note", reason: `${reason} Without idempotence, that is legal.`, partition };
 }
 
-function judgeOrder(stored: readonly StoredCopy[]): CheckJudgement | undefined {
+function judgeOrder(stored: readonly StoredCopy[], ruleId: string): CheckJudgement | undefined {
   const confirmed = stored.filter(({ sent }) => sent?.outcome?.event === "confirmed");
   const at = confirmed.findIndex(
     ({ log, sent }, i) => confirmed[i + 1]?.log === log && confirmed[i + 1]!.sent!.id < sent!.id,
@@ -135,12 +117,12 @@ function judgeOrder(stored: readonly StoredCopy[]): CheckJudgement | undefined {
   if (at < 0) return undefined;
   const { log, sent } = confirmed[at]!;
   const reason = `Record ${sent!.id} is stored before record ${confirmed[at + 1]!.sent!.id} in partition \`${log.name}\`.`;
-  return { result: "fail", reason, ruleId: "retry-in-order", partition: log.name };
+  return { result: "fail", reason, ruleId, partition: log.name };
 }
 
 /** After an error, a commit may have happened or not. But it never has only some of its records. */
 function judgeTransaction(
-  { records, end, committed }: SentRound,
+  { records, end, committed }: JobRound,
   number: number,
   stored: readonly StoredCopy[],
 ): CheckJudgement | undefined {
@@ -160,53 +142,4 @@ function judgeTransaction(
     hidden &&
     fail(`is only partly committed: consumers can read record ${visible.id}, but not record ${hidden.id}`)
   );
-}
-
-/** Judges the errors of a round that the cluster would have accepted. */
-function judgeErrors(
-  stage: Stage,
-  rounds: readonly SentRound[],
-  number: number,
-  traits: ProducerTraits,
-): CheckJudgement[] {
-  const { records, end, committed } = rounds[number]!;
-  const result = (traits.mayGiveUp || stage.isOptional) && stage.cluster.script.hasBegun ? "note" : "fail";
-  const followsRejection = traits.idempotent && rounds.slice(0, number).some(({ mayFail }) => mayFail);
-  const sequenceRule = followsRejection ? "sequence-after-rejection" : undefined;
-  const recovers = rounds.at(-1)!.records.every(({ outcome }) => outcome?.event === "confirmed");
-  const judgements = records.flatMap((record): CheckJudgement[] => {
-    if (record.outcome?.event !== "failed") return [];
-    const partition = namePartition(record);
-    const errors = listWrites(stage.cluster, record).map(({ errorCode }) => errorCode);
-    const misdirected = errors.filter((errorCode) => errorCode === errorCodes.NOT_LEADER_OR_FOLLOWER).length;
-    const error = JSON.stringify(record.outcome.message);
-    const describe = (how: string): string => `Record ${record.id} failed${how}. The library says: ${error}`;
-    if (misdirected > MAX_MISDIRECTED && !stage.isOptional)
-      return [
-        {
-          result: "fail",
-          reason: describe(` after ${misdirected} tries at a node that doesn't lead partition \`${partition}\``),
-          partition,
-        },
-      ];
-    if (errors.at(-1) === errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER && !(traits.mayGiveUp && recovers))
-      return [
-        {
-          result: "fail",
-          reason: describe(", because its sequence number isn't the next one"),
-          ruleId: sequenceRule ?? "sequence-numbers",
-          partition,
-        },
-      ];
-    const how =
-      result === "note"
-        ? ", where a client can recover"
-        : errors.length === 0
-          ? " without being sent, although its partition takes writes"
-          : "";
-    return [{ result, reason: describe(how), ruleId: sequenceRule, partition }];
-  });
-  if (judgements.length === 0 && end === "commit" && committed === false)
-    return [{ result, reason: `The commit of round ${number} failed, although all its records were confirmed.` }];
-  return judgements;
 }

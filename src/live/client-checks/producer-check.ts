@@ -1,8 +1,9 @@
 import type { ScriptedCluster } from "../scripted/index.ts";
 import type { CaseFacts } from "./case-facts.ts";
 import type { ClientCheck, Referee } from "./check.ts";
-import type { Feature } from "./contract.ts";
-import { type JobRecord, judgeProducer, type SentRound } from "./judge-producer.ts";
+import { COMPRESSIONS, type Feature } from "./contract.ts";
+import type { JobRecord, JobRound } from "./job-records.ts";
+import { judgeProducer } from "./judge-producer.ts";
 import { fillRecord, type RecordSketch, toContent } from "./record-content.ts";
 import type { Stage } from "./stage.ts";
 
@@ -11,7 +12,7 @@ export interface RoundSketch {
   /** `to` is a partition (`a-0`), or only a topic. */
   records: readonly (RecordSketch & { to: string })[];
   pauseMs?: number;
-  end?: SentRound["end"];
+  end?: JobRound["end"];
   /** The cluster rejects something in this round for good, so errors are right. */
   mayFail?: true;
 }
@@ -27,7 +28,6 @@ export interface ProducerCase extends CaseFacts {
 
 /** The transactional ID of every check. */
 export const TRANSACTIONAL_ID = "t";
-const COMPRESSIONS: readonly Feature[] = ["gzip", "snappy", "lz4", "zstd"];
 
 /** Makes a round with one plain record for each partition in the text: `a-0 a-1`. */
 export function round(partitions: string, more: Omit<RoundSketch, "records"> = {}): RoundSketch {
@@ -69,7 +69,7 @@ function beginProducer(
     job: {
       idempotent,
       transactionalId: isTransactional ? TRANSACTIONAL_ID : null,
-      compression: needs.find((feature) => COMPRESSIONS.includes(feature)) ?? "none",
+      compression: COMPRESSIONS.find((type) => needs.includes(type)) ?? "none",
       rounds: rounds.map((sent) => ({ pauseMs: sent.pauseMs, end: sent.end, records: sent.records })),
     },
     story: stage.until(describeMissing).then(() => {
@@ -92,7 +92,7 @@ function beginProducer(
   };
 }
 
-function numberRecords(sketches: readonly RoundSketch[]): SentRound[] {
+function numberRecords(sketches: readonly RoundSketch[]): JobRound[] {
   let nextId = 0;
   return sketches.map(({ records, pauseMs = 0, end = "wait", mayFail = false }) => ({
     pauseMs,

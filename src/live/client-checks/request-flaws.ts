@@ -23,6 +23,22 @@ const REJECTED: Partial<Record<Finding["code"], string>> = {
   error: "exact-fields",
 };
 
+/** The broken rules for which a broker refuses a request for good. A fixed list keeps a released suite as it is. */
+const REFUSED = [
+  "metadata-by-name",
+  "special-timestamps",
+  "client-software",
+  "valid-acks",
+  "records-required",
+  "one-batch",
+  "batch-offsets",
+  "no-control-batch",
+  "zstd-version",
+  "transactional-id",
+  "client-member-id",
+  "join-by-heartbeat",
+];
+
 /** Reads a request strictly, with its batches, subscriptions and assignments. */
 export function findRequestFlaws(call: NodeCall): RequestFlaw[] {
   const { decoded, refusal, api, version, requestBytes } = call;
@@ -55,8 +71,7 @@ export function findRequestFlaws(call: NodeCall): RequestFlaw[] {
       const ruleId = api === "Produce" ? REJECTED[found.finding.code] : undefined;
       return flag(ruleId ?? "exact-fields", `${foundText(found)}.`, ruleId === undefined);
     }),
-    // With an unknown topic ID, a broker only returns a retriable error.
-    ...findRuleNotes(root).map(({ rule, text }) => flag(rule, `${text.split(". ")[0]}.`, rule === "topic-ids")),
+    ...findRuleNotes(root).map(({ rule, text }) => flag(rule, `${text.split(". ")[0]}.`, !REFUSED.includes(rule))),
     ...listEmbeddedErrors(decoded).map((text) => flag("embedded-version", `${text}.`, true)),
   ];
 }

@@ -28,7 +28,8 @@ export async function runClientChecks(checks: readonly ClientCheck[], options: C
   const runAll = async (queue: Iterable<ClientCheck>): Promise<void> => {
     for (const check of queue) {
       stop.signal.throwIfAborted();
-      const run = new CheckRun(check, { ...options, signal: stop.signal });
+      const hasWorked = results.some(({ result }) => result === "pass");
+      const run = new CheckRun(check, { ...options, hasWorked, signal: stop.signal });
       const result = await run.run();
       results.push(result);
       options.onResult(result, () => run.transcript.writeCapture());

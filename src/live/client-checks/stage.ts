@@ -11,6 +11,8 @@ export interface CheckJudgement {
   ruleId?: string | undefined;
   /** The partition whose exchanges show it. */
   partition?: string | undefined;
+  /** The client only stopped or reported an error. It gave no wrong result. */
+  isStop?: true;
 }
 
 /** The cluster of one check, the point that its story has reached, and what has been found. */

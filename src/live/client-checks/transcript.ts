@@ -38,7 +38,7 @@ export class Transcript {
     // The tree is much larger than the bytes.
     call.decoded = undefined;
     this.calls.push(call);
-    this.#size += call.requestBytes.length + (call.responseBytes?.length ?? 0);
+    this.#size += call.requestBytes.length + call.inflatedBytes + (call.responseBytes?.length ?? 0);
   }
 
   /** Returns the exchanges since a time, the most repeated first. */

@@ -48,10 +48,10 @@ type Optional<T> = T extends Leaf
 type AnyVersion<Name extends MessageName> = Merged<Message<Name, VersionOf<Name>>>;
 
 /** The body of a request, in any version. */
-export type Asked<Api extends OfferedApi> = { [Name in OfferedApi]: AnyVersion<`${Name}Request`> }[Api];
+export type AnyRequest<Api extends OfferedApi> = { [Name in OfferedApi]: AnyVersion<`${Name}Request`> }[Api];
 
 /** The body of a response, with the fields of any version. */
-export type ScriptedReply<Api extends OfferedApi> = {
+export type AnyResponse<Api extends OfferedApi> = {
   [Name in OfferedApi]: Optional<AnyVersion<`${Name}Response`>>;
 }[Api];
 

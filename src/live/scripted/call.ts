@@ -33,6 +33,8 @@ export class NodeCall {
   unknownTags: "header" | "body" | undefined;
   responseBytes: Uint8Array | undefined;
   respondedAt = 0;
+  /** The size of its records, which the cluster keeps without compression. */
+  inflatedBytes = 0;
 
   constructor(connection: NodeConnection, requestBytes: Uint8Array) {
     this.connection = connection;
@@ -44,7 +46,7 @@ export class NodeCall {
   }
 
   /** Adds a line of the form `request → result`. An error replaces the result. */
-  tell(partition: string | undefined, request: string, errorCode: number | undefined, result = "OK"): void {
+  addLine(partition: string | undefined, request: string, errorCode: number | undefined, result = "OK"): void {
     const error = errorCode ? (defaultCatalog().findError(errorCode)?.name ?? `error ${errorCode}`) : undefined;
     this.lines.push({ partition, text: [partition, request, "→", error ?? result].filter(Boolean).join(" ") });
   }

@@ -10,6 +10,9 @@ import { ClusterScript } from "./script.ts";
 /** The only user of a cluster with SASL. */
 export const LOGIN = { username: "kwire", password: "conformance" } as const;
 
+/** A client may try a wrong node once, and again while it waits for metadata. */
+export const MAX_MISDIRECTED = 2;
+
 /** How a cluster differs from a plain Kafka 4.4. */
 export interface ClusterTraits {
   /** The three nodes. The first is the bootstrap server, and the second is the coordinator. */
@@ -18,14 +21,15 @@ export interface ClusterTraits {
   maxVersions?: Partial<Record<OfferedApi, number>>;
   /** Lists this many more versions of each API than it has, as a later release would. */
   extraVersions?: number;
-  /** The level of the feature `transaction.version`; 2 by default. */
-  transactionVersion?: 1 | 2;
+  /** The level of the feature `transaction.version`; 2 by default. With 0, the cluster has no features. */
+  transactionVersion?: 0 | 1 | 2;
   /** Requires a login with PLAIN, which lasts this long. With 0, it doesn't end. */
   sessionLifetimeMs?: number;
   /** Whether an error names the partition's current leader. */
   namesLeaders?: boolean;
   /** Limits a partition's batches in one Fetch response, and adds this many bytes of the next one. */
   fetchLimit?: { batches: number; extraBytes?: number };
+  /** Creates the topics that a Metadata request names, which the checks of a broker need. */
   createsTopics?: boolean;
 }
 
@@ -52,6 +56,8 @@ export interface TopicReference {
 export interface ProducerState {
   producerId: bigint;
   producerEpoch: number;
+  /** The epoch that the producer itself had raised, so that it can repeat that request. */
+  previousEpoch?: number | undefined;
   /** The partitions of its open transaction. */
   partitions: Set<ScriptedLog>;
   /** How its last transaction ended, so that the request can be repeated. */
@@ -73,12 +79,16 @@ export class ScriptedCluster {
   readonly fetchSessions: FetchSessionCache = new FetchSessionCache();
   readonly producers: Map<string, ProducerState> = new Map();
   nextProducerId = 1000n;
+  /** The writes, connections and requests for a coordinator that went to the wrong node or port. */
+  misdirectedCount = 0;
   /** Each batch that a producer sent, and its result. */
   readonly writes: {
     partition: ScriptedLog;
     batch: ScriptedBatch;
     errorCode: number;
     original: ScriptedBatch | undefined;
+    call: NodeCall;
+    wasLeaderKnown: boolean;
   }[] = [];
   readonly #groups = new Map<string, ScriptedGroup>();
 
@@ -87,6 +97,11 @@ export class ScriptedCluster {
     this.options = options;
     this.nodes = nodeIds.map((nodeId) => ({ nodeId, host: "127.0.0.1", port: 0 }));
     this.coordinator = nodeIds[1];
+  }
+
+  /** Whether the client has gone to a wrong node more often than it takes to learn of the right one. */
+  get isClientAstray(): boolean {
+    return this.misdirectedCount > MAX_MISDIRECTED;
   }
 
   /** Creates a topic, or replaces it by one with a new ID. Its partitions take turns with their leaders. */
@@ -129,7 +144,9 @@ export class ScriptedCluster {
 
   /** Returns the error for a request that only the coordinator serves, or the script's error. */
   checkCoordinator(call: NodeCall): number {
-    return call.nodeId === this.coordinator ? this.script.takeError(call) : errorCodes.NOT_COORDINATOR;
+    if (call.nodeId === this.coordinator) return this.script.takeError(call);
+    this.misdirectedCount++;
+    return errorCodes.NOT_COORDINATOR;
   }
 
   /** Returns the CurrentLeader of a partition's error. @source KIP-951 */

@@ -1,7 +1,7 @@
 import { errorCodes } from "../../core/messages/index.ts";
-import type { Asked } from "./bodies.ts";
+import type { AnyRequest } from "./bodies.ts";
 
-type FetchTopic = Asked<"Fetch">["topics"][number];
+type FetchTopic = AnyRequest<"Fetch">["topics"][number];
 
 /** A partition that a client fetches. */
 export type SessionPartition = FetchTopic["partitions"][number] & {
@@ -32,7 +32,7 @@ export class FetchSessionCache {
 
   /** Applies a request to its session, and returns all partitions to read. */
   update(
-    request: Asked<"Fetch">,
+    request: AnyRequest<"Fetch">,
     nodeId: number,
   ): { errorCode?: number; sessionId: number; partitions: SessionPartition[] } {
     const { sessionId = 0, sessionEpoch = -1 } = request;
@@ -59,7 +59,7 @@ export class FetchSessionCache {
 function applyChanges(
   session: Session,
   changed: readonly FetchTopic[],
-  forgotten: Asked<"Fetch">["forgottenTopicsData"],
+  forgotten: AnyRequest<"Fetch">["forgottenTopicsData"],
 ): SessionPartition[] {
   for (const { topic, topicId, partitions } of changed)
     for (const fetched of partitions) {

@@ -14,6 +14,8 @@ interface ClassicMember {
 export interface HeartbeatMember {
   epoch: number;
   previousEpoch: number;
+  /** The epoch since which it has had partitions. An older one can't commit them. */
+  assignedAt: number;
   topics: readonly string[];
   assigned: ScriptedLog[];
   /** The partitions that it says it has. */
@@ -25,6 +27,8 @@ export interface HeartbeatMember {
 export class ScriptedGroup {
   readonly offsets: Map<ScriptedLog, { committedOffset: bigint; committedLeaderEpoch?: number; metadata?: string }> =
     new Map();
+  /** The first commit of an offset after the end of its log. */
+  excessiveCommit: { partition: string; offset: bigint } | undefined;
   /** How often a member got its partitions anew. Each time, it may go back to its committed offsets. */
   assignmentCount = 0;
 
@@ -70,10 +74,12 @@ export class ScriptedGroup {
   }
 
   /** @source Kafka 4.3.1, `ClassicGroup.validateOffsetCommit`, `ConsumerGroup.validateOffsetCommit` */
-  checkCommit(memberId: string, generation: number): number {
+  checkCommit(memberId: string, generation: number, version: number): number {
     if (generation < 0 && this.members.size + this.heartbeatMembers.size === 0) return 0;
     const member = this.heartbeatMembers.get(memberId);
-    if (member) return generation > 0 && generation <= member.epoch ? 0 : errorCodes.STALE_MEMBER_EPOCH;
+    if (member && version < 9) return errorCodes.UNSUPPORTED_VERSION;
+    if (member)
+      return generation >= member.assignedAt && generation <= member.epoch ? 0 : errorCodes.STALE_MEMBER_EPOCH;
     return this.checkMember(memberId, generation) || (this.state === "syncing" ? errorCodes.REBALANCE_IN_PROGRESS : 0);
   }
 }

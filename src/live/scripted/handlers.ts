@@ -1,4 +1,4 @@
-import type { Asked, OfferedApi, ScriptedReply } from "./bodies.ts";
+import type { AnyRequest, AnyResponse, OfferedApi } from "./bodies.ts";
 import type { NodeCall } from "./call.ts";
 import type { ScriptedCluster } from "./cluster.ts";
 
@@ -6,7 +6,7 @@ import type { ScriptedCluster } from "./cluster.ts";
 export type Handlers<Apis extends OfferedApi> = {
   [Api in Apis]: (
     cluster: ScriptedCluster,
-    request: Asked<Api>,
+    request: AnyRequest<Api>,
     call: NodeCall,
-  ) => ScriptedReply<Api> | Promise<ScriptedReply<Api>>;
+  ) => AnyResponse<Api> | Promise<AnyResponse<Api>>;
 };

@@ -3,6 +3,6 @@
 export { startNewEpoch } from "./apis/transactions.ts";
 export { holdUntil } from "./apis/wait.ts";
 export type { NodeCall } from "./call.ts";
-export { type ClusterTraits, LOGIN, ScriptedCluster } from "./cluster.ts";
+export { type ClusterTraits, LOGIN, MAX_MISDIRECTED, ScriptedCluster } from "./cluster.ts";
 export type { ScriptedBatch, ScriptedLog } from "./partition-log.ts";
 export { type ClusterServer, serveCluster } from "./server.ts";

@@ -19,6 +19,8 @@ export class ScriptedLog {
   /** -1 if there is none. */
   leader: number;
   leaderEpoch: number = FIRST_LEADER_EPOCH;
+  /** The leader epoch in the last Metadata response. */
+  announcedEpoch = -1;
   batches: ScriptedBatch[] = [];
   /** How often a client has fetched at the present end of the log. */
   idleFetchCount = 0;
@@ -69,11 +71,15 @@ export class ScriptedLog {
       .find((batch) => batch.baseSequence === baseSequence && batch.lastSequence === lastSequence);
   }
 
-  /** An unknown producer may start with any sequence. @source Kafka 4.3.1, `ProducerAppendInfo.checkSequence` */
-  checkSequence({ producerId, producerEpoch, baseSequence }: ScriptedBatch): number {
+  /**
+   * Returns the error for a batch that isn't its producer's next one.
+   * @param startsAtZero with transaction version 2. Otherwise an unknown producer may start with any sequence
+   * @source Kafka 4.3.1, `ProducerAppendInfo.checkSequence`
+   */
+  checkSequence({ producerId, producerEpoch, baseSequence }: ScriptedBatch, startsAtZero: boolean): number {
     const earlier = this.#listBatches(producerId);
-    if (earlier.length === 0) return 0;
-    if (producerEpoch < earlier.at(-1)!.producerEpoch) return errorCodes.INVALID_PRODUCER_EPOCH;
+    if (earlier.length === 0 && !startsAtZero) return 0;
+    if (producerEpoch < (earlier.at(-1)?.producerEpoch ?? 0)) return errorCodes.INVALID_PRODUCER_EPOCH;
     const last = earlier.findLast((batch) => !batch.control && batch.producerEpoch === producerEpoch);
     return baseSequence === (last ? last.lastSequence + 1 : 0) ? 0 : errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER;
   }

@@ -43,11 +43,12 @@ export async function respond(cluster: ScriptedCluster, call: NodeCall): Promise
   if (!(call.api in HANDLERS)) return refuse(call, "api");
   const offered = getVersions(cluster, call.api as OfferedApi);
   if (version < offered.minVersion || version > offered.maxVersion) {
-    // A client may know a version that the cluster only pretends to have.
-    const isPretended = cluster.options.extraVersions !== undefined && version > offered.maxVersion;
+    // A client may know a version that the cluster only pretends to have, but not the last of those.
+    const isPretended =
+      version > offered.maxVersion && version < offered.maxVersion + (cluster.options.extraVersions ?? 0);
     if (apiKey !== apiKeys.ApiVersions) return refuse(call, isPretended ? "api" : "version");
     const errorCode = errorCodes.UNSUPPORTED_VERSION;
-    call.tell(undefined, "", errorCode);
+    call.addLine(undefined, "", errorCode);
     return responses.ApiVersions(0).encodeFrame({ correlationId }, { errorCode, apiKeys: [{ apiKey, ...offered }] });
   }
   call.decoded = decodeRequest(defaultCatalog(), requestBytes, { maxNodes: MAX_NODES });
@@ -71,7 +72,7 @@ async function handle(cluster: ScriptedCluster, call: NodeCall): Promise<object>
   const response = await HANDLERS[call.api as OfferedApi](cluster, request as never, call);
   await Promise.all(cluster.script.play("after", call.api, call, response));
   if (call.lines.length === 0 && "errorCode" in response && response.errorCode)
-    call.tell(undefined, "", response.errorCode);
+    call.addLine(undefined, "", response.errorCode);
   return response;
 }
 
@@ -82,8 +83,7 @@ function encodeResponse(
 ): Uint8Array {
   const { api } = decoded!;
   const { struct } = defaultCatalog().bodyLayout(api, "response", version);
-  const hasHeaderTags = unknownTags === "header" && struct.flexible && api.name !== "ApiVersions";
-  const header = { correlationId, ...(hasHeaderTags && UNKNOWN_TAGS) };
+  const header = { correlationId, ...(unknownTags === "header" && UNKNOWN_TAGS) };
   const body = fitToVersion(struct, response, unknownTags === "body");
   return encodeFrame(defaultCatalog(), { api, direction: "response", version, header, body });
 }

@@ -1,4 +1,4 @@
-import type { Asked, OfferedApi, ScriptedReply } from "./bodies.ts";
+import type { AnyRequest, AnyResponse, OfferedApi } from "./bodies.ts";
 import type { NodeCall } from "./call.ts";
 
 /** The number of a request, from 1, or all requests. */
@@ -24,7 +24,7 @@ export class ClusterScript {
   before<Api extends OfferedApi>(
     api: Api,
     occasion: Occasion,
-    action: (request: Asked<Api>, call: NodeCall) => unknown,
+    action: (request: AnyRequest<Api>, call: NodeCall) => unknown,
   ): void {
     this.#add("before", api, occasion, action);
   }
@@ -33,7 +33,7 @@ export class ClusterScript {
   after<Api extends OfferedApi>(
     api: Api | "any",
     occasion: Occasion,
-    action: (response: ScriptedReply<Api>, call: NodeCall) => unknown,
+    action: (response: AnyResponse<Api>, call: NodeCall) => unknown,
   ): void {
     this.#add("after", api, occasion, action);
   }

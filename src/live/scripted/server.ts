@@ -10,6 +10,10 @@ const MAX_FRAME_BYTES = 2 << 20;
 /** A connection isn't read while this many requests wait. */
 const MAX_WAITING = 16;
 const MAX_CONNECTIONS = 200;
+/** For all connections together. */
+const MAX_RECEIVED_BYTES = 8 << 20;
+/** After so many requests on a connection, each waits a moment. That slows a client without a backoff. */
+const BRAKE = { afterRequests: 100, ms: 20 };
 /** A pause follows only the first bytes, and precedes the last. On a busy machine, more would time a client out. */
 const SLOW_BYTES = 10;
 
@@ -31,10 +35,16 @@ export interface ClusterServer {
 /** Gives each node a free port on loopback. */
 export async function serveCluster(cluster: ScriptedCluster, listener: ClusterListener): Promise<ClusterServer> {
   const sockets = new Set<Socket>();
+  let receivedBytes = 0;
   const accept = (socket: Socket): void => {
     sockets.add(socket);
     socket.on("error", () => socket.destroy()).on("close", () => sockets.delete(socket));
     const node = cluster.nodes.find(({ port }) => port === socket.localPort);
+    if (!node) cluster.misdirectedCount++;
+    socket.on("data", ({ length }) => {
+      receivedBytes += length;
+      if (receivedBytes > MAX_RECEIVED_BYTES) socket.destroy();
+    });
     if (node && sockets.size <= MAX_CONNECTIONS) serveConnection(cluster, socket, node.nodeId, listener);
     else socket.resetAndDestroy();
   };
@@ -63,15 +73,17 @@ function serveConnection(cluster: ScriptedCluster, socket: Socket, nodeId: numbe
     waitingCount: 0,
     isOpen: true,
   };
+  let requestCount = 0;
   const serve = async (call: NodeCall): Promise<void> => {
     if (--connection.waitingCount < MAX_WAITING) socket.resume();
     if (!connection.isOpen) return;
     if (cluster.findNode(nodeId)?.port !== connection.port) return void socket.destroy();
+    if (++requestCount > BRAKE.afterRequests) await sleep(BRAKE.ms);
     const frame = await respond(cluster, call);
     const closes = call.delivery === "close" || call.delivery === "half";
     if (call.delivery === "half") call.responseBytes = frame!.subarray(0, frame!.length >> 1);
     else if (!closes && call.delivery !== "none") call.responseBytes = frame;
-    if (closes) call.tell(undefined, "", 0, "the connection closes");
+    if (closes) call.addLine(undefined, "", 0, "the connection closes");
     call.respondedAt = Date.now();
     listener.onCall(call);
     await deliver(socket, call);

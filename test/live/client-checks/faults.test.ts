@@ -22,6 +22,8 @@ const PLANTED = [
   ["renumbered-retry", "producer/idempotence/stored-but-timed-out", "retry-unchanged", "is stored 2 times"],
   ["reused-sequence", "producer/idempotence/stored-but-timed-out", "sequence-not-reused", "it isn't in the log"],
   ["sequence-gap", "producer/idempotence/after-rejection", "sequence-after-rejection", "isn't the next one"],
+  ["sends-twice", "producer/records/null-and-empty", "write-once", "is stored 2 times"],
+  ["refetches", "consumer/compaction/only-an-empty-batch", "next-offset", "reported an error for valid batches"],
   ["skips", "consumer/records/plain", "deliver-in-order", "offset 0 was skipped"],
   ["repeats", "consumer/records/plain", "deliver-in-order", "again, without a rebalance"],
   ["create-time", "consumer/records/append-time", "append-time", "1700000000000 instead of 1700000009000"],
@@ -29,9 +31,11 @@ const PLANTED = [
   ["stalls", "consumer/compaction/only-an-empty-batch", "next-offset", "the same Fetch request"],
   ["crash", "consumer/compaction/only-an-empty-batch", "next-offset", "exited with code 1"],
 ] as const;
+/** This client can't pass these checks even without a planted bug. */
 // biome-ignore format: a bug is a line
 const MISSING = [
-  ["no metadata", "producer/routing/leader-moves", "follow-leader", "5 tries at a node that doesn't lead"],
+  ["no metadata", "producer/routing/leader-moves", "follow-leader", "tries at a wrong node"],
+  ["create-time", "consumer/fetch/log-truncated", "deliver-in-order", "with the timestamp"],
   ["no isolation", "consumer/transactions/aborted-interleaved", "skip-aborted", "isn't committed"],
 ] as const;
 

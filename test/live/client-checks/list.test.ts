@@ -16,9 +16,13 @@ test("each check has its own ID, and tests a rule for senders whose page lists i
   }
 });
 
-test("suite 1 keeps its checks, so a new one needs a higher suite", async () => {
-  const { stdout } = await kwire(["conformance", "--client", "--list"]);
-  expect(stdout.replace(/ .*/g, "")).toBe(readText("test/live/client-checks/suite-1.txt"));
+test("suite 1 keeps its checks and their strictness, so a new or harsher one needs a higher suite", async () => {
+  const { stdout } = await kwire(["conformance", "--client", "--list", "--json"]);
+  expect(
+    JSON.parse(stdout)
+      .map(({ id, rule }: Record<string, string>) => `${id} ${/\bmust\b/.test(rule!) ? "must" : "should"}\n`)
+      .join(""),
+  ).toBe(readText("test/live/client-checks/suite-1.txt"));
 });
 
 test("the contract's page has each feature that a check needs", () => {

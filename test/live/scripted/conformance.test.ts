@@ -12,9 +12,9 @@ test("the scripted cluster responds like Kafka in each API that it offers", { ti
   onTestFinished(server.close);
 
   const { stdout, code } = await kwire(["conformance", server.bootstrap, "--allow-changes", "--strict", "--json"]);
-  const checks: { result: string; api?: string }[] = JSON.parse(stdout).checks;
+  const checks: { id: string; result: string }[] = JSON.parse(stdout).checks;
   expect(checks.filter(({ result }) => result !== "pass" && result !== "absent")).toEqual([]);
-  const passedApis = checks.filter(({ result }) => result === "pass").map(({ api }) => api);
+  const passedApis = checks.filter(({ result }) => result === "pass").map(({ id }) => /^bytes\/(\w+)/.exec(id)?.[1]);
   expect(passedApis).toEqual(expect.arrayContaining(Object.keys(OFFERED_VERSIONS)));
   expect([bugs, code]).toEqual([[], 0]);
 });

@@ -14,7 +14,7 @@ export function progressOf(terminal: Terminal): {
   return {
     add({ id, result }, total) {
       done++;
-      if (result === "fail") failed++;
+      if (result === "fail" || result === "timeout") failed++;
       const line = `${done} of ${total} checks, ${failed} failed: ${id}`;
       if (terminal.showStatus(line) || Date.now() < printed + LINE_EVERY_MS) return;
       printed = Date.now();

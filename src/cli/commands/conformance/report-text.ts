@@ -1,3 +1,4 @@
+import { groupsByKey } from "../../../core/collections/index.ts";
 import { counted } from "../../../core/text/index.ts";
 import { SERVED_SITE } from "../../io/served-site.ts";
 import { oneLine, style } from "../../io/style.ts";
@@ -22,12 +23,12 @@ export function reportText({ address, checks, error }: RunOutcome, columns: numb
     failed.length > 0
       ? style("red", `${counted(failed.length, "check")} failed, ${pass} passed${known}`)
       : style(error || missed > 0 ? "yellow" : "green", `${counted(pass, "check")} passed, none failed${known}`);
-  const failures = [...grouped(failed, causeOf).values()].map((same) => failureText(same, columns));
-  const levels = [...grouped(checks, ({ id }) => id.split("/")[0]!)].map(([level, own]) => ({
+  const failures = [...groupsByKey(failed, causeOf).values()].map((same) => failureText(same, columns));
+  const levels = [...groupsByKey(checks, ({ id }) => id.split("/")[0]!)].map(([level, own]) => ({
     level,
     ...countsOf(own),
   }));
-  const skips = grouped(
+  const skips = groupsByKey(
     checks.filter(({ result }) => result === "skipped"),
     ({ reason }) => reason!,
   );
@@ -62,10 +63,4 @@ function failureText([first, ...others]: readonly ShownCheck[], columns: number 
 /** One mistake often fails every version of an API. */
 function causeOf({ api, failure, reason }: ShownCheck): string {
   return `${api} ${failure!.field} ${reason} ${failure!.rule.text}`;
-}
-
-function grouped(checks: readonly ShownCheck[], keyOf: (check: ShownCheck) => string): Map<string, ShownCheck[]> {
-  const groups = new Map<string, ShownCheck[]>();
-  for (const check of checks) groups.set(keyOf(check), [...(groups.get(keyOf(check)) ?? []), check]);
-  return groups;
 }

@@ -4,7 +4,8 @@ import type { ClientCheck } from "../check.ts";
 import { defineConsumerChecks } from "../consumer-check.ts";
 import type { ConsumerScene } from "../consumer-scene.ts";
 import { defineProducerChecks, round } from "../producer-check.ts";
-import { deliver, EVERYWHERE, THREE_WRITES } from "./props.ts";
+import type { Stage } from "../stage.ts";
+import { deliver, EVERYWHERE, THREE_WRITES } from "./common.ts";
 
 const THROTTLE_MS = 1000;
 const SESSION_MS = 4000;
@@ -25,17 +26,25 @@ const OLDER_BROKER: ClusterTraits = {
     EndTxn: 3,
     ConsumerGroupHeartbeat: -1,
   },
-  transactionVersion: 1,
+  transactionVersion: 0,
 };
 
-async function addUnknownTags(scene: ConsumerScene, place: NodeCall["unknownTags"]): Promise<void> {
-  let hasMetTags = false;
-  scene.script.after("any", "each", (_response, call) => {
-    call.unknownTags = place;
-    hasMetTags ||= call.decoded!.headerVersion === 2 && (place === "body" || call.api !== "ApiVersions");
+function addUnknownTags({ script }: ScriptedCluster, place: NodeCall["unknownTags"]): void {
+  script.after("any", "each", (_response, call) => {
+    const isFlexible = call.decoded!.headerVersion === 2 && (place === "body" || call.api !== "ApiVersions");
+    if (isFlexible) call.unknownTags = place;
   });
+}
+
+function requireUnknownTags(stage: Stage): void {
+  if (!stage.transcript.calls.some(({ unknownTags }) => unknownTags))
+    stage.reportAbsence("The client uses no version with such tagged fields.");
+}
+
+async function readWithUnknownTags(scene: ConsumerScene, place: NodeCall["unknownTags"]): Promise<void> {
+  addUnknownTags(scene.cluster, place);
   await scene.delivered();
-  if (!hasMetTags) scene.stage.reportAbsence("The client uses no version with such tagged fields.");
+  requireUnknownTags(scene.stage);
 }
 
 function hasExpiredCall({ calls }: { calls: readonly NodeCall[] }): boolean {
@@ -59,6 +68,15 @@ export const PRODUCER_CONNECTION_CHECKS: readonly ClientCheck[] = defineProducer
       story: "Each response arrives byte by byte.",
       rounds: THREE_WRITES,
       prepare: ({ script }) => script.after("any", "each", deliver("byte-by-byte")),
+    },
+    {
+      id: "unknown-tags",
+      rule: "unknown-tags",
+      story: "Each struct of each response has a tagged field that no client knows.",
+      isLatent: true,
+      rounds: [EVERYWHERE],
+      prepare: (cluster) => addUnknownTags(cluster, "body"),
+      verify: (_cluster, stage) => requireUnknownTags(stage),
     },
     {
       id: "older-broker",
@@ -130,21 +148,21 @@ export const CONSUMER_CONNECTION_CHECKS: readonly ClientCheck[] = defineConsumer
       rule: "unknown-tags",
       story: "Each struct of each response has a tagged field that no client knows.",
       isLatent: true,
-      play: (scene) => addUnknownTags(scene, "body"),
+      play: (scene) => readWithUnknownTags(scene, "body"),
     },
     {
       id: "unknown-tags-in-header",
       rule: "header-tags",
       story: "Each flexible response header has a tagged field.",
       isLatent: true,
-      play: (scene) => addUnknownTags(scene, "header"),
+      play: (scene) => readWithUnknownTags(scene, "header"),
     },
     {
       id: "newer-broker",
       rule: "common-version",
       story: "The broker lists an API that doesn't exist yet, and higher versions of the others.",
       isLatent: true,
-      cluster: { extraVersions: 3 },
+      cluster: { extraVersions: 100 },
       play: ({ script }) =>
         script.after("ApiVersions", "each", ({ apiKeys }) =>
           apiKeys!.push({ apiKey: 200, minVersion: 0, maxVersion: 1 }),

@@ -1,7 +1,7 @@
 import type { ClientCheck } from "../check.ts";
 import { defineConsumerChecks } from "../consumer-check.ts";
+import { deliver, moveCoordinator } from "./common.ts";
 import { rejoinAfter } from "./groups.ts";
-import { deliver, moveCoordinator } from "./props.ts";
 
 /** Groups with `group.protocol=consumer`. */
 export const CONSUMER_PROTOCOL_CHECKS: readonly ClientCheck[] = defineConsumerChecks(
@@ -25,7 +25,7 @@ export const CONSUMER_PROTOCOL_CHECKS: readonly ClientCheck[] = defineConsumerCh
       async play(scene) {
         await scene.delivered();
         scene.script.after("ConsumerGroupHeartbeat", 2, () => scene.write());
-        await scene.troubled();
+        await scene.waitForTroubles();
       },
     },
     {

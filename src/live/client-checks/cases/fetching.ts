@@ -3,7 +3,7 @@ import type { ClientCheck } from "../check.ts";
 import { defineConsumerChecks } from "../consumer-check.ts";
 import type { ConsumerScene } from "../consumer-scene.ts";
 import { batch, writeSketches } from "../log-sketch.ts";
-import { deliver, recreateTopic, reverseLists, useOneLeader } from "./props.ts";
+import { deliver, recreateTopic, reverseLists, useOneLeader } from "./common.ts";
 
 const fetchLimit = { batches: 1 };
 
@@ -99,7 +99,7 @@ export const FETCH_CHECKS: readonly ClientCheck[] = defineConsumerChecks(
         script.after("Fetch", 1, (response, call) => {
           Object.assign(response, { throttleTimeMs: 200, sessionId: 0, responses: [] });
           call.lines.length = 0;
-          call.tell(undefined, "", 0, "throttled, without topics");
+          call.addLine(undefined, "", 0, "throttled, without topics");
         });
       },
     },
@@ -149,7 +149,7 @@ export const FETCH_CHECKS: readonly ClientCheck[] = defineConsumerChecks(
         const log = scene.cluster.getPartition("a-0");
         log.batches.length = 1;
         log.moveLeader(2);
-        scene.deliveries.expect(log, log.endOffset);
+        scene.deliveries.followTruncation(log);
         scene.write([batch([0, 1, 2]), batch([3, 4])]);
       },
     },

@@ -2,12 +2,13 @@ import { errorCodes } from "../../../core/messages/index.ts";
 import type { ClientCheck } from "../check.ts";
 import { defineConsumerChecks } from "../consumer-check.ts";
 import type { ConsumerScene } from "../consumer-scene.ts";
-import { moveCoordinator } from "./props.ts";
+import { moveCoordinator } from "./common.ts";
 
 /** Makes a story in which something happens to a settled member, which must join again and go on reading. */
 export function rejoinAfter(trouble: (scene: ConsumerScene) => unknown): (scene: ConsumerScene) => Promise<void> {
   return async (scene) => {
     await scene.committed();
+    for (const log of scene.deliveries.logs) scene.deliveries.expect(log, log.endOffset, "resume-at-commit");
     trouble(scene);
     await scene.reassigned();
     scene.write();

@@ -2,7 +2,7 @@ import { errorCodes } from "../../../core/messages/index.ts";
 import { holdUntil, type ScriptedCluster } from "../../scripted/index.ts";
 import type { ClientCheck } from "../check.ts";
 import { defineProducerChecks, type RoundSketch, round } from "../producer-check.ts";
-import { deliver, EVERYWHERE, rejectSecond, THREE_PAIRS, THREE_WRITES, useOneLeader } from "./props.ts";
+import { deliver, EVERYWHERE, rejectSecond, THREE_PAIRS, THREE_WRITES, useOneLeader } from "./common.ts";
 
 /** After one confirmed write, three more follow without waiting. The pauses give each its own batch. */
 const PIPELINED: readonly RoundSketch[] = [

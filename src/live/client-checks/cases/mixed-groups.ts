@@ -44,8 +44,7 @@ function findWrongAssignment({ cluster, group }: ConsumerScene, otherTopic: stri
     if (owners.length !== 1 && (topic === "a" || topic === otherTopic))
       return `The leader assigned partition \`${name}\` to ${owners.length} members.`;
   }
-  const isLeftOut = listAssigned(group.assignments.get(OTHER_MEMBER) ?? new Uint8Array()).length === 0;
-  return isLeftOut ? "The leader assigned nothing to the other member." : undefined;
+  return undefined;
 }
 
 /** The client leads a group with one other member. */
@@ -53,14 +52,24 @@ async function lead(scene: ConsumerScene, otherTopic: string, subscription: Uint
   const { group, stage, deliveries } = scene;
   group.addScriptedMember(OTHER_MEMBER, subscription);
   for (const { name } of deliveries.logs) deliveries.optional.add(name);
+  const { calls } = stage.transcript;
   const isSettled = (): boolean =>
-    stage.transcript.calls.filter(({ api }) => api === "Heartbeat").length >= SETTLED_HEARTBEATS;
+    calls.slice(calls.findLastIndex(({ api }) => api === "SyncGroup")).filter(({ api }) => api === "Heartbeat")
+      .length >= SETTLED_HEARTBEATS;
   await stage.until(() => group.assignmentCount === 0 && "the leader's assignment");
   await stage.until(
     () => findWrongAssignment(scene, otherTopic) !== undefined && !isSettled() && "a correct assignment",
   );
   const fault = findWrongAssignment(scene, otherTopic);
-  if (fault) stage.reportBreach(fault);
+  if (fault) return stage.reportBreach(fault);
+  const listOthers = (): string[] => listAssigned(group.assignments.get(OTHER_MEMBER) ?? new Uint8Array());
+  await stage.until(() => {
+    deliveries.optional.clear();
+    for (const name of listOthers()) deliveries.optional.add(name);
+    return deliveries.findMissing() !== undefined && "the records of the leader's own partitions";
+  });
+  if (listOthers().length === 0)
+    stage.judge({ result: "note", reason: "The leader assigned nothing to the other member." });
 }
 
 /** A classic group whose other members use other libraries. */

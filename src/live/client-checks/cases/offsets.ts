@@ -1,7 +1,7 @@
 import { errorCodes } from "../../../core/messages/index.ts";
 import type { ClientCheck } from "../check.ts";
 import { defineConsumerChecks } from "../consumer-check.ts";
-import { moveCoordinator, reverseLists } from "./props.ts";
+import { moveCoordinator, reverseLists } from "./common.ts";
 
 /** Where a member of a group begins, and what it commits. */
 export const OFFSET_CHECKS: readonly ClientCheck[] = defineConsumerChecks(
@@ -33,7 +33,10 @@ export const OFFSET_CHECKS: readonly ClientCheck[] = defineConsumerChecks(
       id: "resume-inside-batch",
       rule: "skip-earlier-records",
       story: "The committed offset is in the middle of a batch.",
-      play: (scene) => scene.commitEarlier(1),
+      async play(scene) {
+        scene.commitEarlier(1);
+        await scene.committed();
+      },
     },
     {
       id: "other-order",
@@ -85,7 +88,7 @@ export const OFFSET_CHECKS: readonly ClientCheck[] = defineConsumerChecks(
       mayGiveUp: true,
       async play(scene) {
         scene.script.before("OffsetCommit", 1, () => moveCoordinator(scene.cluster));
-        await scene.troubled();
+        await scene.waitForTroubles();
         scene.write();
         await scene.committed();
       },

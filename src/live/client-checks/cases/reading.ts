@@ -1,9 +1,10 @@
 import type { ClusterTraits } from "../../scripted/index.ts";
 import type { ClientCheck } from "../check.ts";
 import { type ConsumerCase, defineConsumerChecks } from "../consumer-check.ts";
+import { COMPRESSIONS } from "../contract.ts";
 import { batch, emptied, marker, transactional } from "../log-sketch.ts";
 import { FIRST_TIME } from "../record-content.ts";
-import { COMPRESSIONS, LONG_TEXT } from "./props.ts";
+import { LONG_TEXT } from "./common.ts";
 
 const THREE_BATCHES = [batch([0, 1]), batch([2, 3]), batch([4])];
 const ONE_BATCH_EACH: ClusterTraits = { fetchLimit: { batches: 1 } };
@@ -179,6 +180,20 @@ const TRANSACTIONS: readonly ConsumerCase[] = [
     needs: ["read-committed"],
     cluster: { fetchLimit: { batches: 2 } },
     log: [batch([0]), transactional(1, [1, 2]), batch([3]), transactional(1, [4]), marker(1, 5, "abort")],
+  },
+  {
+    id: "still-open",
+    rule: "control-batch",
+    story: "An open transaction hides the end of the log, until it commits.",
+    needs: ["read-committed"],
+    log: [batch([0]), transactional(1, [1])],
+    async play(scene) {
+      await scene.delivered();
+      await scene.stage.until(
+        () => scene.cluster.getPartition("a-0").idleFetchCount === 0 && "a Fetch at the last stable offset",
+      );
+      scene.write([marker(1, 0, "commit"), batch([1])]);
+    },
   },
   {
     id: "aborted-overlap",

@@ -1,7 +1,7 @@
 import type { ScriptedCluster } from "../../scripted/index.ts";
 import type { ClientCheck } from "../check.ts";
 import { defineProducerChecks, round } from "../producer-check.ts";
-import { EVERYWHERE, recreateTopic, reverseLists, THREE_PAIRS, THREE_WRITES, useOneLeader } from "./props.ts";
+import { EVERYWHERE, recreateTopic, reverseLists, THREE_PAIRS, THREE_WRITES, useOneLeader } from "./common.ts";
 
 function moveBeforeSecondWrite(cluster: ScriptedCluster, nodeId: number): void {
   cluster.script.before("Produce", 2, () => cluster.getPartition("a-0").moveLeader(nodeId));
@@ -95,7 +95,7 @@ export const ROUTING_CHECKS: readonly ClientCheck[] = defineProducerChecks(
           if (!isStale || partition?.leaderId !== 2) return;
           Object.assign(partition, { leaderId: 3, leaderEpoch: 4 });
           call.lines.length = 0;
-          call.tell("a-0", "", 0, "leader 3, from an older epoch");
+          call.addLine("a-0", "", 0, "leader 3, from an older epoch");
           isStale = false;
         });
       },
@@ -109,7 +109,8 @@ export const ROUTING_CHECKS: readonly ClientCheck[] = defineProducerChecks(
       rule: "node-address",
       story: "A leader comes back on another port, with the same node ID.",
       mayGiveUp: true,
-      rounds: [round("a-2"), round("a-2"), round("a-2")],
+      // The pause is for a client that refreshes its metadata on a timer.
+      rounds: [round("a-2"), round("a-2"), round("a-2", { pauseMs: 7000 })],
       prepare(cluster) {
         cluster.script.after("Produce", 1, () => {
           cluster.findNode(3)!.port = cluster.sparePort;

@@ -2,7 +2,7 @@ import { errorCodes } from "../../../core/messages/index.ts";
 import { type ClusterTraits, startNewEpoch } from "../../scripted/index.ts";
 import type { ClientCheck } from "../check.ts";
 import { defineProducerChecks, round, TRANSACTIONAL_ID } from "../producer-check.ts";
-import { deliver, moveCoordinator, rejectSecond, useOneLeader } from "./props.ts";
+import { deliver, moveCoordinator, rejectSecond, useOneLeader } from "./common.ts";
 
 const COMMIT = round("a-0 a-1", { end: "commit" });
 const ABORT = round("a-0 a-1", { end: "abort" });

@@ -2,11 +2,11 @@ import { highest } from "../../../core/collections/index.ts";
 import { errorCodes } from "../../../core/messages/index.ts";
 import type { ScriptedCluster } from "../../scripted/index.ts";
 import type { ClientCheck } from "../check.ts";
+import { COMPRESSIONS } from "../contract.ts";
 import { defineProducerChecks, type ProducerCase, type RoundSketch } from "../producer-check.ts";
 import { FIRST_TIME, type RecordSketch } from "../record-content.ts";
 import type { Stage } from "../stage.ts";
 import {
-  COMPRESSIONS,
   EVERYWHERE,
   LONG_TEXT,
   rejectSecond,
@@ -14,7 +14,7 @@ import {
   THREE_PAIRS,
   THREE_WRITES,
   useOneLeader,
-} from "./props.ts";
+} from "./common.ts";
 
 /** Where Java 4.4 puts these keys in a topic with seven partitions. */
 const JAVA_PARTITIONS: Readonly<Record<string, number>> = {
@@ -80,6 +80,20 @@ const RECORDS: readonly ProducerCase[] = [
     story: "A header's value is null.",
     needs: ["null-headers"],
     rounds: inOneBatch([{ headers: [["n", null]] }]),
+  },
+  {
+    id: "repeated-header",
+    rule: "record-headers",
+    story: "Two headers have the same key.",
+    needs: ["repeated-headers"],
+    rounds: inOneBatch([
+      {
+        headers: [
+          ["a", "1"],
+          ["a", "2"],
+        ],
+      },
+    ]),
   },
   {
     id: "long-varints",

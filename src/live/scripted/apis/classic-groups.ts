@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { errorCodes } from "../../../core/messages/index.ts";
-import type { ScriptedReply } from "../bodies.ts";
+import type { AnyResponse } from "../bodies.ts";
 import type { Handlers } from "../handlers.ts";
 import { holdUntil } from "./wait.ts";
 
@@ -10,7 +10,7 @@ const REBALANCE_TIMEOUT_MS = 2000;
 /** The coordinator of classic groups. It takes the first protocol of the last member that joined. */
 export const CLASSIC_GROUP_HANDLERS: Handlers<"JoinGroup" | "SyncGroup" | "Heartbeat" | "LeaveGroup"> = {
   async JoinGroup(cluster, request, call) {
-    const refuse = (errorCode: number, memberId = request.memberId): ScriptedReply<"JoinGroup"> => ({
+    const refuse = (errorCode: number, memberId = request.memberId): AnyResponse<"JoinGroup"> => ({
       errorCode,
       memberId,
       protocolName: call.version >= 7 ? null : "",
@@ -33,7 +33,7 @@ export const CLASSIC_GROUP_HANDLERS: Handlers<"JoinGroup" | "SyncGroup" | "Heart
     const { generation, leader, protocolName } = group;
     const members =
       memberId === leader ? [...group.members].map(([id, { metadata }]) => ({ memberId: id, metadata })) : [];
-    call.tell(undefined, "", 0, memberId === leader ? `leader of ${members.length}` : "follower");
+    call.addLine(undefined, "", 0, memberId === leader ? `leader of ${members.length}` : "follower");
     return { generationId: generation, protocolType: request.protocolType, protocolName, memberId, leader, members };
   },
 
@@ -48,7 +48,7 @@ export const CLASSIC_GROUP_HANDLERS: Handlers<"JoinGroup" | "SyncGroup" | "Heart
     await holdUntil(call, REBALANCE_TIMEOUT_MS, () => group.state !== "syncing");
     if (group.state !== "stable") return { errorCode: errorCodes.REBALANCE_IN_PROGRESS };
     group.assignmentCount++;
-    call.tell(undefined, "", 0, "an assignment");
+    call.addLine(undefined, "", 0, "an assignment");
     const assignment = group.foreignAssignment ?? group.assignments.get(memberId);
     return { protocolType: "consumer", protocolName: group.protocolName, assignment };
   },

@@ -1,6 +1,6 @@
 import { groupsOf } from "../../../core/collections/index.ts";
 import { errorCodes, newTopicId } from "../../../core/messages/index.ts";
-import type { Asked } from "../bodies.ts";
+import type { AnyRequest } from "../bodies.ts";
 import type { ScriptedCluster } from "../cluster.ts";
 import type { HeartbeatMember, ScriptedGroup } from "../group.ts";
 import type { Handlers } from "../handlers.ts";
@@ -23,6 +23,7 @@ export const CONSUMER_GROUP_HANDLERS: Handlers<"ConsumerGroupHeartbeat"> = {
       group.heartbeatMembers.set(memberId, {
         epoch: 0,
         previousEpoch: 0,
+        assignedAt: 0,
         topics: [],
         assigned: [],
         owned: [],
@@ -38,7 +39,7 @@ export const CONSUMER_GROUP_HANDLERS: Handlers<"ConsumerGroupHeartbeat"> = {
     const response = { memberId, memberEpoch: member.epoch, heartbeatIntervalMs: HEARTBEAT_INTERVAL_MS };
     const isFull = rebalanceTimeoutMs !== -1 && subscribedTopicNames && topicPartitions;
     if (!hasChanged && !isFull) return response;
-    call.tell(
+    call.addLine(
       undefined,
       `epoch ${memberEpoch}`,
       0,
@@ -52,7 +53,7 @@ export const CONSUMER_GROUP_HANDLERS: Handlers<"ConsumerGroupHeartbeat"> = {
   },
 };
 
-function checkHeartbeat(group: ScriptedGroup, request: Asked<"ConsumerGroupHeartbeat">): number {
+function checkHeartbeat(group: ScriptedGroup, request: AnyRequest<"ConsumerGroupHeartbeat">): number {
   const { memberId, memberEpoch, serverAssignor, topicPartitions } = request;
   if (![null, "uniform", "range"].includes(serverAssignor)) return errorCodes.UNSUPPORTED_ASSIGNOR;
   if (memberEpoch === 0) return 0;
@@ -82,6 +83,7 @@ function reconcile(cluster: ScriptedCluster, group: ScriptedGroup, member: Heart
     member.epoch = ++group.generation;
   }
   if (hasChanged) group.assignmentCount++;
+  if (member.assigned.length === 0) member.assignedAt = member.epoch;
   member.assigned = assigned;
   member.isRevoking = mustRevoke;
   return hasChanged;

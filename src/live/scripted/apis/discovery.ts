@@ -1,6 +1,6 @@
 import { apiKeys, errorCodes } from "../../../core/messages/index.ts";
 import { ZERO_UUID } from "../../../core/wire/index.ts";
-import { OFFERED_VERSIONS, type OfferedApi, type ScriptedReply } from "../bodies.ts";
+import { type AnyResponse, OFFERED_VERSIONS, type OfferedApi } from "../bodies.ts";
 import type { NodeCall } from "../call.ts";
 import type { ScriptedCluster, TopicReference } from "../cluster.ts";
 import type { Handlers } from "../handlers.ts";
@@ -21,10 +21,9 @@ export const DISCOVERY_HANDLERS: Handlers<"ApiVersions" | "Metadata" | "FindCoor
       // As Kafka 4 does, because librdkafka looks for v0 before it compresses.
       ...(api === "Produce" && { minVersion: 0 }),
     }));
-    const features = Object.entries({
-      "group.version": 1,
-      "transaction.version": cluster.options.transactionVersion ?? 2,
-    });
+    const { transactionVersion = 2 } = cluster.options;
+    const features =
+      transactionVersion === 0 ? [] : Object.entries({ "group.version": 1, "transaction.version": transactionVersion });
     return {
       apiKeys: offered.filter(({ maxVersion }) => maxVersion >= 0),
       supportedFeatures: version < 4 ? [] : features.map(([name, maxVersion]) => ({ name, minVersion: 0, maxVersion })),
@@ -51,12 +50,12 @@ export const DISCOVERY_HANDLERS: Handlers<"ApiVersions" | "Metadata" | "FindCoor
     const errorCode = cluster.script.takeError(call);
     const node = errorCode ? { nodeId: -1, host: "", port: -1 } : cluster.findNode(cluster.coordinator);
     const result = { errorCode, errorMessage: null, ...node };
-    call.tell(undefined, "", errorCode, `node ${cluster.coordinator}`);
+    call.addLine(undefined, "", errorCode, `node ${cluster.coordinator}`);
     return { ...result, coordinators: coordinatorKeys?.map((key) => ({ key, ...result })) };
   },
 };
 
-type TopicMetadata = NonNullable<ScriptedReply<"Metadata">["topics"]>[number];
+type TopicMetadata = NonNullable<AnyResponse<"Metadata">["topics"]>[number];
 
 function describeTopic(cluster: ScriptedCluster, reference: TopicReference, call: NodeCall): TopicMetadata {
   const topic = cluster.findTopic(reference);
@@ -64,6 +63,7 @@ function describeTopic(cluster: ScriptedCluster, reference: TopicReference, call
   if (!topic && topicId !== ZERO_UUID && call.version >= 12)
     return { errorCode: errorCodes.UNKNOWN_TOPIC_ID, name: null, topicId };
   if (!topic) return { errorCode: errorCodes.UNKNOWN_TOPIC_OR_PARTITION, name: name ?? "" };
+  for (const partition of topic.partitions) partition.announcedEpoch = partition.leaderEpoch;
   const replicaNodes = cluster.nodes.map(({ nodeId }) => nodeId);
   const partitions = topic.partitions.map(({ index, leader, leaderEpoch }) => ({
     errorCode: leader < 0 ? errorCodes.LEADER_NOT_AVAILABLE : 0,
@@ -73,6 +73,6 @@ function describeTopic(cluster: ScriptedCluster, reference: TopicReference, call
     replicaNodes,
     isrNodes: leader < 0 ? [] : replicaNodes,
   }));
-  call.tell(undefined, `topic ${topic.name}`, 0, `leaders ${partitions.map(({ leaderId }) => leaderId).join(", ")}`);
+  call.addLine(undefined, `topic ${topic.name}`, 0, `leaders ${partitions.map(({ leaderId }) => leaderId).join(", ")}`);
   return { name: topic.name, topicId: topic.topicId, partitions };
 }

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { groupsOf } from "../../../core/collections/index.ts";
 import { errorCodes } from "../../../core/messages/index.ts";
-import type { ScriptedReply } from "../bodies.ts";
+import type { AnyResponse } from "../bodies.ts";
 import type { NodeCall } from "../call.ts";
 import type { ScriptedCluster } from "../cluster.ts";
 import type { SessionPartition } from "../fetch-sessions.ts";
@@ -9,7 +9,7 @@ import type { Handlers } from "../handlers.ts";
 import type { ScriptedBatch, ScriptedLog } from "../partition-log.ts";
 import { holdUntil } from "./wait.ts";
 
-type PartitionData = NonNullable<NonNullable<ScriptedReply<"Fetch">["responses"]>[number]["partitions"]>[number];
+type PartitionData = NonNullable<NonNullable<AnyResponse<"Fetch">["responses"]>[number]["partitions"]>[number];
 
 /** A longer wait would only delay the requests after it. */
 const MAX_WAIT_MS = 500;
@@ -47,7 +47,10 @@ function locate(
 ): ReturnType<ScriptedCluster["findPartition"]> {
   const { partition, errorCode } = cluster.findPartition(fetched.reference, fetched.partition);
   if (!partition) return { partition, errorCode };
-  const isInRange = fetched.fetchOffset >= partition.startOffset && fetched.fetchOffset <= partition.endOffset;
+  const { fetchOffset, lastFetchedEpoch = -1 } = fetched;
+  // With a known epoch, an offset after the end gets a DivergingEpoch instead.
+  const isAhead = lastFetchedEpoch < 0 ? fetchOffset > partition.endOffset : lastFetchedEpoch > partition.leaderEpoch;
+  const isInRange = fetchOffset >= partition.startOffset && !isAhead;
   const rangeError = isInRange ? 0 : errorCodes.OFFSET_OUT_OF_RANGE;
   return { partition, errorCode: partition.checkLeader(nodeId, fetched.currentLeaderEpoch) || rangeError };
 }
@@ -68,7 +71,7 @@ function readPartition(
   const errorCode = refusal || cluster.script.takeError(call, partition!.name);
   const empty = { partitionIndex: fetched.partition, abortedTransactions: null, records: new Uint8Array() };
   if (errorCode || !partition) {
-    call.tell(partition?.name, `from ${fetchOffset}`, errorCode);
+    call.addLine(partition?.name, `from ${fetchOffset}`, errorCode);
     return {
       ...empty,
       errorCode,
@@ -101,7 +104,7 @@ function readPartition(
     if (fetchOffset <= (partition.lastSentOffsets.get(call.connection) ?? -1n))
       partition.refetchedOffset ??= fetchOffset;
     partition.lastSentOffsets.set(call.connection, lastOffset);
-    call.tell(
+    call.addLine(
       partition.name,
       `from ${fetchOffset}`,
       0,

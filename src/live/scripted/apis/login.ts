@@ -25,6 +25,6 @@ export function logIn({ options: { sessionLifetimeMs } }: ScriptedCluster, token
   if (![credentials, LOGIN.username + credentials].includes(Buffer.from(token).toString())) return false;
   call.connection.login = "done";
   if (sessionLifetimeMs) call.connection.expiresAt = Date.now() + sessionLifetimeMs;
-  call.tell(undefined, "", 0, sessionLifetimeMs ? `a session of ${sessionLifetimeMs} ms` : "logged in");
+  call.addLine(undefined, "", 0, sessionLifetimeMs ? `a session of ${sessionLifetimeMs} ms` : "logged in");
   return true;
 }

@@ -1,11 +1,11 @@
 import { errorCodes } from "../../../core/messages/index.ts";
-import type { ScriptedReply } from "../bodies.ts";
+import type { AnyResponse } from "../bodies.ts";
 import type { NodeCall } from "../call.ts";
 import type { ScriptedCluster, TopicReference } from "../cluster.ts";
 import type { Handlers } from "../handlers.ts";
 import type { ScriptedLog } from "../partition-log.ts";
 
-type GroupOffsets = NonNullable<ScriptedReply<"OffsetFetch">["groups"]>[number];
+type GroupOffsets = NonNullable<AnyResponse<"OffsetFetch">["groups"]>[number];
 type OffsetTopic = { name?: string; topicId?: string; partitionIndexes: number[] };
 
 /** Looks up offsets, and keeps the committed ones. */
@@ -16,7 +16,7 @@ export const OFFSET_HANDLERS: Handlers<"ListOffsets" | "OffsetForLeaderEpoch" | 
       partitions: partitions.map(({ partitionIndex, timestamp, currentLeaderEpoch }) => {
         const { partition, errorCode } = findAtLeader(cluster, { name }, partitionIndex, currentLeaderEpoch, call);
         const found = errorCode ? undefined : lookUpOffset(partition!, timestamp, isolationLevel === 1);
-        call.tell(partition?.name, `at time ${timestamp}`, errorCode, `offset ${found?.offset ?? -1}`);
+        call.addLine(partition?.name, `at time ${timestamp}`, errorCode, `offset ${found?.offset ?? -1}`);
         const batch = found && partition!.batches.find(({ lastOffset }) => lastOffset >= found.offset);
         const leaderEpoch = found && (batch?.partitionLeaderEpoch ?? partition!.leaderEpoch);
         return { partitionIndex, errorCode, offset: found?.offset, timestamp: found?.timestamp, leaderEpoch };
@@ -30,7 +30,7 @@ export const OFFSET_HANDLERS: Handlers<"ListOffsets" | "OffsetForLeaderEpoch" | 
       partitions: partitions.map(({ partition: index, leaderEpoch, currentLeaderEpoch }) => {
         const { partition, errorCode } = findAtLeader(cluster, { topic }, index, currentLeaderEpoch, call);
         const end = errorCode ? undefined : partition!.findEpochEnd(leaderEpoch);
-        call.tell(partition?.name, `epoch ${leaderEpoch}`, errorCode, `ends at ${end?.endOffset}`);
+        call.addLine(partition?.name, `epoch ${leaderEpoch}`, errorCode, `ends at ${end?.endOffset}`);
         return { partition: index, errorCode, ...end };
       }),
     })),
@@ -38,7 +38,8 @@ export const OFFSET_HANDLERS: Handlers<"ListOffsets" | "OffsetForLeaderEpoch" | 
 
   OffsetCommit(cluster, { groupId, memberId = "", generationIdOrMemberEpoch = -1, topics }, call) {
     const group = cluster.getGroup(groupId);
-    const refusal = cluster.checkCoordinator(call) || group.checkCommit(memberId, generationIdOrMemberEpoch);
+    const refusal =
+      cluster.checkCoordinator(call) || group.checkCommit(memberId, generationIdOrMemberEpoch, call.version);
     const results = topics.map((topic) => ({
       ...topic,
       partitions: topic.partitions.map(
@@ -46,7 +47,9 @@ export const OFFSET_HANDLERS: Handlers<"ListOffsets" | "OffsetForLeaderEpoch" | 
           const { partition, errorCode } = cluster.findPartition(topic, partitionIndex);
           if (partition && !refusal)
             group.offsets.set(partition, { committedOffset, committedLeaderEpoch, metadata: committedMetadata ?? "" });
-          call.tell(partition?.name, `offset ${committedOffset}`, errorCode || refusal);
+          if (partition && committedOffset > partition.endOffset)
+            group.excessiveCommit ??= { partition: partition.name, offset: committedOffset };
+          call.addLine(partition?.name, `offset ${committedOffset}`, errorCode || refusal);
           return { partitionIndex, errorCode: errorCode || refusal };
         },
       ),
@@ -96,7 +99,7 @@ function fetchOffsets(
   const refusal = cluster.checkCoordinator(call);
   // Before v2, only partitions have an error code.
   if (refusal && refusal !== errorCodes.UNSTABLE_OFFSET_COMMIT && call.version >= 2) {
-    call.tell(undefined, "", refusal);
+    call.addLine(undefined, "", refusal);
     return { groupId, errorCode: refusal };
   }
   const { offsets } = cluster.getGroup(groupId);
@@ -112,7 +115,7 @@ function fetchOffsets(
       const { partition, errorCode: missing } = cluster.findPartition(topic, partitionIndex);
       const errorCode = missing === errorCodes.UNKNOWN_TOPIC_ID ? missing : refusal;
       const commit = partition && !errorCode ? offsets.get(partition) : undefined;
-      call.tell(partition?.name, "", errorCode, commit ? `offset ${commit.committedOffset}` : "no commit");
+      call.addLine(partition?.name, "", errorCode, commit ? `offset ${commit.committedOffset}` : "no commit");
       return { partitionIndex, errorCode, committedOffset: -1n, ...commit };
     }),
   }));

@@ -1,14 +1,15 @@
+import { sumOf } from "../../../core/collections/index.ts";
 import { errorCodes } from "../../../core/messages/index.ts";
 import { readBatches } from "../../../core/records/index.ts";
 import { counted } from "../../../core/text/index.ts";
-import type { Asked } from "../bodies.ts";
+import type { AnyRequest } from "../bodies.ts";
 import type { NodeCall } from "../call.ts";
 import type { ScriptedCluster } from "../cluster.ts";
 import type { Handlers } from "../handlers.ts";
 import type { ScriptedBatch, ScriptedLog } from "../partition-log.ts";
 import { joinTransaction } from "./transactions.ts";
 
-const MAX_INFLATED_BYTES = 4 << 20;
+const MAX_INFLATED_BYTES = 1 << 20;
 
 /** Stores batches. */
 export const PRODUCE_HANDLERS: Handlers<"Produce"> = {
@@ -18,7 +19,7 @@ export const PRODUCE_HANDLERS: Handlers<"Produce"> = {
       partitionResponses: topic.partitionData.map(({ index, records }) => {
         const { partition, errorCode: missing } = cluster.findPartition(topic, index);
         if (!partition) {
-          call.tell(undefined, `partition ${index}`, missing);
+          call.addLine(undefined, `partition ${index}`, missing);
           return { index, errorCode: missing, baseOffset: -1n };
         }
         const { errorCode, baseOffset } = write(cluster, partition, records ?? new Uint8Array(), request, call);
@@ -36,12 +37,12 @@ function write(
   cluster: ScriptedCluster,
   partition: ScriptedLog,
   bytes: Uint8Array,
-  { acks, transactionalId }: Asked<"Produce">,
+  { acks, transactionalId }: AnyRequest<"Produce">,
   call: NodeCall,
 ): { errorCode: number; baseOffset: bigint } {
   const batch = Math.abs(acks) > 1 ? errorCodes.INVALID_REQUIRED_ACKS : readOnlyBatch(bytes);
   if (typeof batch === "number") {
-    call.tell(partition.name, "", batch);
+    call.addLine(partition.name, "", batch);
     return { errorCode: batch, baseOffset: -1n };
   }
   const original = partition.findOriginal(batch);
@@ -49,12 +50,15 @@ function write(
     partition.checkLeader(call.nodeId) ||
     (batch.transactional ? joinTransaction(cluster, transactionalId, batch, partition, call) : 0) ||
     cluster.script.takeError(call, partition.name) ||
-    (original ? 0 : partition.checkSequence(batch));
+    (original ? 0 : partition.checkSequence(batch, batch.transactional && call.version >= 12));
   const baseOffset = refusal ? -1n : (original?.baseOffset ?? partition.append(bytes));
   const errorCode = refusal || cluster.script.takeError(call, partition.name, "stored");
-  cluster.writes.push({ partition, batch, errorCode, original });
+  const wasLeaderKnown = partition.announcedEpoch === partition.leaderEpoch;
+  cluster.writes.push({ partition, batch, errorCode, original, call, wasLeaderKnown });
+  if (refusal === errorCodes.NOT_LEADER_OR_FOLLOWER) cluster.misdirectedCount++;
+  call.inflatedBytes += sumOf(batch.records, ({ sizeInBytes }) => sizeInBytes);
   const request = `${describeBatch(batch)}${errorCode && !refusal ? ` (stored at ${baseOffset})` : ""}`;
-  call.tell(partition.name, request, errorCode, `offset ${baseOffset}${original ? ", as a retry" : ""}`);
+  call.addLine(partition.name, request, errorCode, `offset ${baseOffset}${original ? ", as a retry" : ""}`);
   return { errorCode, baseOffset: errorCode ? -1n : baseOffset };
 }
 
@@ -65,7 +69,8 @@ function readOnlyBatch(bytes: Uint8Array): ScriptedBatch | number {
   if (batch.valid === false) return errorCodes.CORRUPT_MESSAGE;
   const isWhole = !error && batch.sizeInBytes === bytes.length && batch.magic === 2 && !batch.control;
   const hasRightOffsets = isWhole && batch.baseOffset === 0n && batch.nextOffset === BigInt(batch.records.length);
-  return hasRightOffsets && batch.records.length > 0 ? batch : errorCodes.INVALID_RECORD;
+  const hasSequence = batch.producerId < 0n || batch.baseSequence >= 0;
+  return hasRightOffsets && hasSequence && batch.records.length > 0 ? batch : errorCodes.INVALID_RECORD;
 }
 
 function describeBatch({ records, producerId, producerEpoch, baseSequence }: ScriptedBatch): string {

@@ -17,19 +17,21 @@ export const TRANSACTION_HANDLERS: Handlers<"InitProducerId" | "AddPartitionsToT
   InitProducerId(cluster, { transactionalId, ...claim }, call) {
     const known = cluster.producers.get(transactionalId ?? "");
     const hasClaim = known && (claim.producerId ?? -1n) >= 0n;
+    const isRetry = hasClaim && claim.producerEpoch === known.previousEpoch;
     const errorCode = transactionalId
-      ? cluster.checkCoordinator(call) || (hasClaim ? checkProducer(known, claim, call.version >= 4) : 0)
+      ? cluster.checkCoordinator(call) || (hasClaim && !isRetry ? checkProducer(known, claim, call.version >= 4) : 0)
       : cluster.script.takeError(call);
     if (errorCode) return { errorCode, ...NO_PRODUCER };
-    const producer = known ?? {
+    const producer: ProducerState = known ?? {
       producerId: cluster.nextProducerId++,
       producerEpoch: -1,
       partitions: new Set(),
       lastEnd: undefined,
     };
     if (transactionalId) cluster.producers.set(transactionalId, producer);
-    startNewEpoch(producer);
-    call.tell(undefined, "", 0, `producer ${producer.producerId}/${producer.producerEpoch}`);
+    if (!isRetry) startNewEpoch(producer);
+    if (hasClaim) producer.previousEpoch = claim.producerEpoch;
+    call.addLine(undefined, "", 0, `producer ${producer.producerId}/${producer.producerEpoch}`);
     return { ...producer };
   },
 
@@ -42,7 +44,7 @@ export const TRANSACTION_HANDLERS: Handlers<"InitProducerId" | "AddPartitionsToT
       resultsByPartition: partitions.map((partitionIndex) => {
         const { partition, errorCode } = cluster.findPartition({ name }, partitionIndex);
         if (partition && !refusal) producer!.partitions.add(partition);
-        call.tell(partition?.name, "", errorCode || refusal);
+        call.addLine(partition?.name, "", errorCode || refusal);
         return { partitionIndex, partitionErrorCode: errorCode || refusal };
       }),
     }));
@@ -52,7 +54,7 @@ export const TRANSACTION_HANDLERS: Handlers<"InitProducerId" | "AddPartitionsToT
   EndTxn(cluster, { transactionalId, committed, ...claim }, call) {
     const producer = cluster.producers.get(transactionalId);
     const errorCode = cluster.checkCoordinator(call) || endTransaction(producer, claim, committed, call.version);
-    call.tell(undefined, `${committed ? "commit" : "abort"} in epoch ${claim.producerEpoch}`, errorCode);
+    call.addLine(undefined, `${committed ? "commit" : "abort"} in epoch ${claim.producerEpoch}`, errorCode);
     return errorCode ? { errorCode, ...NO_PRODUCER } : { ...producer };
   },
 };
@@ -61,6 +63,7 @@ export const TRANSACTION_HANDLERS: Handlers<"InitProducerId" | "AddPartitionsToT
 export function startNewEpoch(producer: ProducerState): void {
   producer.producerEpoch++;
   producer.lastEnd = undefined;
+  producer.previousEpoch = undefined;
   writeMarkers(producer, false);
 }
 

@@ -51,6 +51,7 @@ function formatVerdict({ checks, suite, error }: ClientRun): string {
     note > 0 && counted(note, "note"),
     absent > 0 && `${absent} absent`,
     skipped > 0 && `${skipped} skipped`,
+    checks.some(({ result, isProblem }) => result === "skipped" && isProblem) && "so --strict fails",
   ];
   const colour = checks.some(({ isProblem }) => isProblem) ? "red" : error ? "yellow" : "green";
   return `${error ? "The run has no verdict. " : ""}${style(colour, counts.filter(Boolean).join(", "))} (suite ${suite})`;

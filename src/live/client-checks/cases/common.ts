@@ -9,8 +9,6 @@ export const THREE_WRITES: readonly RoundSketch[] = [round("a-0"), round("a-0"),
 export const THREE_PAIRS: readonly RoundSketch[] = [round("a-0 a-1"), round("a-0 a-1"), round("a-0 a-1")];
 /** Larger than a block of snappy or lz4. */
 export const LONG_TEXT: string = Array.from({ length: 15_000 }, (_, i) => `row ${i}`).join();
-/** Each is also a feature. */
-export const COMPRESSIONS = ["gzip", "snappy", "lz4", "zstd"] as const;
 
 /** Allows errors in the second round. */
 export function rejectSecond(rounds: readonly RoundSketch[]): RoundSketch[] {
