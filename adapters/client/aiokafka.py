@@ -10,7 +10,7 @@ from contextlib import contextmanager
 from aiokafka import AIOKafkaConsumer, AIOKafkaProducer
 
 FEATURES = """produce consume gzip snappy lz4 zstd null-headers repeated-headers sasl-plain idempotence transactions
-    pipelining read-committed message-sets classic-groups""".split()
+    pipelining read-committed message-sets binary headers classic-groups""".split()
 job = json.loads(sys.stdin.buffer.read())
 connection = dict(bootstrap_servers=job["bootstrap"])
 if sasl := job["sasl"]:

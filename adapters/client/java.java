@@ -19,7 +19,7 @@ import org.apache.kafka.common.serialization.*;
 class Adapter {
   static final Set<String> FEATURES = Set.of("produce", "consume", "gzip", "snappy", "lz4", "zstd", "null-headers",
       "repeated-headers", "sasl-plain", "idempotence", "transactions", "pipelining", "read-committed", "message-sets",
-      "classic-groups", "consumer-groups");
+      "classic-groups", "consumer-groups", "binary", "headers");
   static final ObjectMapper JSON = new ObjectMapper();
   static final PrintStream OUT = new PrintStream(System.out, true, StandardCharsets.UTF_8);
 

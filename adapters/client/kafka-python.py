@@ -10,7 +10,7 @@ from contextlib import contextmanager
 from kafka import KafkaConsumer, KafkaProducer
 
 FEATURES = """produce consume gzip snappy lz4 zstd repeated-headers sasl-plain idempotence transactions
-    pipelining read-committed message-sets classic-groups""".split()
+    pipelining read-committed message-sets binary headers classic-groups""".split()
 job = json.loads(sys.stdin.buffer.read())
 connection = dict(bootstrap_servers=job["bootstrap"])
 if sasl := job["sasl"]:

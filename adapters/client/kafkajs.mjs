@@ -7,7 +7,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import kafkajs from "kafkajs";
 
 const FEATURES = `produce consume gzip repeated-headers sasl-plain idempotence transactions read-committed
-  message-sets classic-groups`.split(/\s+/);
+  message-sets binary headers classic-groups`.split(/\s+/);
 const job = await json(process.stdin);
 const print = (event, fields) => console.log(JSON.stringify({ event, ...fields }));
 const printError = (error) => print("error", { message: String(error) });

@@ -10,7 +10,7 @@ from contextlib import contextmanager
 from confluent_kafka import Consumer, Producer
 
 FEATURES = """produce consume gzip snappy lz4 zstd null-headers repeated-headers sasl-plain idempotence transactions
-    pipelining read-committed message-sets classic-groups consumer-groups""".split()
+    pipelining read-committed message-sets binary headers classic-groups consumer-groups""".split()
 job = json.loads(sys.stdin.buffer.read())
 confirmed = set()
 connection = {"bootstrap.servers": job["bootstrap"]}

@@ -7,7 +7,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { Consumer, FetchIsolationLevels, Producer } from "@platformatic/kafka";
 
 const FEATURES = `produce consume gzip snappy lz4 zstd null-headers repeated-headers sasl-plain idempotence
-  transactions read-committed classic-groups consumer-groups`.split(/\s+/);
+  transactions read-committed binary headers classic-groups consumer-groups`.split(/\s+/);
 const describe = (error) => (error.errors?.length ? `${error} ${describe(error.errors.at(-1))}` : String(error));
 const job = await json(process.stdin);
 const print = (event, fields) => console.log(JSON.stringify({ event, ...fields }));

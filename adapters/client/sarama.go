@@ -20,7 +20,7 @@ import (
 )
 
 const features = `produce consume gzip snappy lz4 zstd null-headers repeated-headers sasl-plain pipelining
-	read-committed message-sets classic-groups idempotence transactions`
+	read-committed message-sets binary headers classic-groups idempotence transactions`
 
 var job struct {
 	Action, Bootstrap, Compression, Group string

@@ -6,6 +6,8 @@ export type Feature =
   | "produce"
   | "consume"
   | (typeof COMPRESSIONS)[number]
+  | "binary"
+  | "headers"
   | "null-headers"
   | "repeated-headers"
   | "sasl-plain"

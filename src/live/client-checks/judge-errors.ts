@@ -16,7 +16,7 @@ export function judgeErrors(
     lastRound.committed !== false && lastRound.records.every(({ outcome }) => outcome?.event === "confirmed");
   const staysAstray = !isOptional && !recovers && cluster.isClientAstray;
   const result = (mayGiveUp || isOptional) && cluster.script.hasBegun && !staysAstray ? "note" : "fail";
-  const astray = `. The client made ${cluster.misdirectedCount} tries at a wrong node, and didn't recover`;
+  const astray = `. The client made ${cluster.misdirectedCount} tries at a wrong node or an old address, and didn't recover`;
   const followsRejection = idempotent && rounds.slice(0, number).some(({ mayFail }) => mayFail);
   const sequenceRule = followsRejection ? "sequence-after-rejection" : undefined;
   const judgements = records.flatMap((record): CheckJudgement | [] => {
@@ -39,9 +39,7 @@ export function judgeErrors(
       return { result: "fail", reason, ruleId: sequenceRule ?? "sequence-numbers", partition };
     }
     const how =
-      writes.length === 0
-        ? " without reaching its partition, which takes writes"
-        : ", although the client could have recovered";
+      writes.length === 0 ? " , and wasn't sent to its partition" : ", although the client could have recovered";
     return { result, reason: describe(staysAstray ? astray : how), ruleId: sequenceRule, partition, isStop: true };
   });
   if (judgements.length > 0 || end !== "commit" || committed !== false) return judgements;

@@ -1,4 +1,13 @@
-import { encodeBatch, encodeMessageSet, type NewBatch } from "../../core/records/index.ts";
+import { COMPRESSION_TYPES, codecOf } from "../../core/compression/index.ts";
+import {
+  BATCH,
+  BATCH_HEADER_SIZE,
+  encodeBatch,
+  encodeMessageSet,
+  LOG_OVERHEAD,
+  type NewBatch,
+} from "../../core/records/index.ts";
+import { crc32c } from "../../core/wire/index.ts";
 import type { ScriptedLog } from "../scripted/index.ts";
 import { FIRST_TIME, fillRecord, type RecordSketch } from "./record-content.ts";
 
@@ -7,6 +16,8 @@ export interface BatchSketch extends Omit<NewBatch, "records"> {
   records: readonly (RecordSketch & { offset: number })[];
   /** Makes it a message set, which is plain or has gzip. */
   magic?: 1;
+  /** Compresses each half of its records by itself, as a streaming producer may. */
+  hasTwoZstdFrames?: true;
 }
 
 type BatchTraits = Omit<BatchSketch, "records">;
@@ -56,6 +67,22 @@ export function writeSketches(log: ScriptedLog, sketches: readonly BatchSketch[]
       ...(lastOffset !== undefined && { lastOffset: endOffset + BigInt(lastOffset) }),
     };
     if (magic) log.store(encodeMessageSet({ magic, compression: sketch.compression ? "gzip" : "none", records }));
-    else log.store(encodeBatch({ ...sketch, ...range, partitionLeaderEpoch: leaderEpoch, records }));
+    else {
+      const bytes = encodeBatch({ ...sketch, ...range, partitionLeaderEpoch: leaderEpoch, records });
+      log.store(sketch.hasTwoZstdFrames ? compressInHalves(bytes) : bytes);
+    }
   }
+}
+
+function compressInHalves(plain: Uint8Array): Uint8Array {
+  const middle = (BATCH_HEADER_SIZE + plain.length) >> 1;
+  const halves = [plain.subarray(BATCH_HEADER_SIZE, middle), plain.subarray(middle)];
+  const bytes = Buffer.concat([
+    plain.subarray(0, BATCH_HEADER_SIZE),
+    ...halves.map((half) => codecOf("zstd")!.deflate(half)),
+  ]);
+  bytes.writeInt32BE(bytes.length - LOG_OVERHEAD, BATCH.batchLength.at);
+  bytes.writeInt16BE(COMPRESSION_TYPES.indexOf("zstd"), BATCH.attributes.at);
+  bytes.writeUInt32BE(crc32c(bytes.subarray(BATCH.attributes.at)), BATCH.crc.at);
+  return bytes;
 }

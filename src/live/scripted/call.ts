@@ -26,6 +26,8 @@ export class NodeCall {
   version = 0;
   /** Why the cluster closed the connection without handling the request. */
   refusal: "api" | "version" | "malformed" | "no-login" | "expired" | undefined;
+  /** Set if the request has another version. */
+  offeredVersions: string | undefined;
   /** What happened, for a reader. A line about a partition names it in `partition`. */
   readonly lines: { partition: string | undefined; text: string }[] = [];
   /** How the response is sent. With `half` and `close`, the connection ends. */

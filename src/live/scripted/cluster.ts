@@ -74,6 +74,8 @@ export class ScriptedCluster {
   /** The node that coordinates all groups and transactions. */
   coordinator: number;
   readonly topics: Map<string, Topic> = new Map();
+  /** Topics for which Metadata returns TOPIC_AUTHORIZATION_FAILED. */
+  readonly forbiddenTopics: Set<string> = new Set();
   /** Also those of deleted topics. */
   readonly logs: ScriptedLog[] = [];
   readonly fetchSessions: FetchSessionCache = new FetchSessionCache();
@@ -112,6 +114,13 @@ export class ScriptedCluster {
     for (const partition of partitions) this.logs.push(partition);
     this.topics.set(name, { name, topicId: newTopicId(), partitions });
     return this.topics.get(name)!;
+  }
+
+  /** Takes a node away. The first node gets its partitions and coordinates. */
+  stopNode(nodeId: number): void {
+    this.nodes.splice(this.nodes.indexOf(this.findNode(nodeId)!), 1);
+    this.coordinator = this.nodes[0]!.nodeId;
+    for (const log of this.logs) if (log.leader === nodeId) log.moveLeader(this.coordinator);
   }
 
   /** Returns a partition that a script names: `a-0`. */

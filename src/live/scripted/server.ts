@@ -83,7 +83,13 @@ function serveConnection(cluster: ScriptedCluster, socket: Socket, nodeId: numbe
     const closes = call.delivery === "close" || call.delivery === "half";
     if (call.delivery === "half") call.responseBytes = frame!.subarray(0, frame!.length >> 1);
     else if (!closes && call.delivery !== "none") call.responseBytes = frame;
-    if (closes) call.addLine(undefined, "", 0, "the connection closes");
+    if (closes)
+      call.addLine(
+        undefined,
+        call.refusal === "expired" ? "after the login has expired" : "",
+        0,
+        "the connection closes",
+      );
     call.respondedAt = Date.now();
     listener.onCall(call);
     await deliver(socket, call);

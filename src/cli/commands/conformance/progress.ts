@@ -10,12 +10,14 @@ export function progressOf(terminal: Terminal): {
 } {
   let done = 0;
   let failed = 0;
+  let timedOut = 0;
   let printed = Date.now();
   return {
     add({ id, result }, total) {
       done++;
-      if (result === "fail" || result === "timeout") failed++;
-      const line = `${done} of ${total} checks, ${failed} failed: ${id}`;
+      if (result === "fail") failed++;
+      if (result === "timeout") timedOut++;
+      const line = `${done} of ${total} checks, ${failed} failed${timedOut > 0 ? `, ${timedOut} timed out` : ""}: ${id}`;
       if (terminal.showStatus(line) || Date.now() < printed + LINE_EVERY_MS) return;
       printed = Date.now();
       terminal.note(line);

@@ -1,5 +1,6 @@
 import type { NodeCall, ScriptedCluster } from "../../scripted/index.ts";
 import { type RoundSketch, round } from "../producer-check.ts";
+import type { RecordSketch } from "../record-content.ts";
 
 /** Records for all partitions of both topics. */
 export const EVERYWHERE: RoundSketch = round("a-0 a-0 a-1 a-2 b-0 b-1 b-2 b-2");
@@ -9,6 +10,15 @@ export const THREE_WRITES: readonly RoundSketch[] = [round("a-0"), round("a-0"),
 export const THREE_PAIRS: readonly RoundSketch[] = [round("a-0 a-1"), round("a-0 a-1"), round("a-0 a-1")];
 /** Larger than a block of snappy or lz4. */
 export const LONG_TEXT: string = Array.from({ length: 15_000 }, (_, i) => `row ${i}`).join();
+
+const NOT_TEXT = Uint8Array.of(0, 0xff, 0xc0);
+/** A record that doesn't survive a conversion to text. */
+export const BINARY: RecordSketch = { key: NOT_TEXT, value: NOT_TEXT, headers: [["h", NOT_TEXT]] };
+
+/** Makes the ID of a case from the name of its error. */
+export function nameCase(error: string): string {
+  return error.toLowerCase().replaceAll("_", "-");
+}
 
 /** Allows errors in the second round. */
 export function rejectSecond(rounds: readonly RoundSketch[]): RoundSketch[] {

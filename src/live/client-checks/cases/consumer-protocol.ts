@@ -1,3 +1,4 @@
+import { errorCodes } from "../../../core/messages/index.ts";
 import type { ClientCheck } from "../check.ts";
 import { defineConsumerChecks } from "../consumer-check.ts";
 import { deliver, moveCoordinator } from "./common.ts";
@@ -57,10 +58,18 @@ export const CONSUMER_PROTOCOL_CHECKS: readonly ClientCheck[] = defineConsumerCh
       },
     },
     {
+      id: "stale-epoch",
+      rule: "stale-member-epoch",
+      story: "The member's first OffsetFetch gets STALE_MEMBER_EPOCH.",
+      play(scene) {
+        scene.commitEarlier(2);
+        scene.script.refuse("OffsetFetch", 1, errorCodes.STALE_MEMBER_EPOCH);
+      },
+    },
+    {
       id: "fenced",
       rule: "rejoin-when-fenced",
       story: "The coordinator has a much higher epoch for a settled member.",
-      mayGiveUp: true,
       play: rejoinAfter(({ group }) => {
         group.generation += 5;
         for (const member of group.heartbeatMembers.values())
@@ -71,7 +80,6 @@ export const CONSUMER_PROTOCOL_CHECKS: readonly ClientCheck[] = defineConsumerCh
       id: "session-expired",
       rule: "rejoin-when-fenced",
       story: "The coordinator removes a settled member.",
-      mayGiveUp: true,
       play: rejoinAfter(({ group }) => group.heartbeatMembers.clear()),
     },
     {

@@ -1,9 +1,9 @@
 import { errorCodes } from "../../../core/messages/index.ts";
 import type { ClientCheck } from "../check.ts";
-import { defineConsumerChecks } from "../consumer-check.ts";
+import { type ConsumerCase, defineConsumerChecks } from "../consumer-check.ts";
 import type { ConsumerScene } from "../consumer-scene.ts";
 import { batch, writeSketches } from "../log-sketch.ts";
-import { deliver, recreateTopic, reverseLists, useOneLeader } from "./common.ts";
+import { deliver, nameCase, recreateTopic, reverseLists, useOneLeader } from "./common.ts";
 
 const fetchLimit = { batches: 1 };
 
@@ -81,6 +81,17 @@ export const FETCH_CHECKS: readonly ClientCheck[] = defineConsumerChecks(
         script.refuse("Fetch a-1", 2, errorCodes.NOT_LEADER_OR_FOLLOWER);
       },
     },
+    ...(["KAFKA_STORAGE_ERROR", "UNKNOWN_TOPIC_OR_PARTITION"] as const).map(
+      (error): ConsumerCase => ({
+        id: nameCase(error),
+        rule: "keep-position",
+        story: `After the first batch, one Fetch gets ${error}.`,
+        mayGiveUp: true,
+        partitionCount: 1,
+        cluster: { fetchLimit },
+        play: ({ script }) => script.refuse("Fetch a-0", 2, errorCodes[error]),
+      }),
+    ),
     {
       id: "connection-lost",
       rule: "keep-position",

@@ -54,24 +54,30 @@ export const GROUP_CHECKS: readonly ClientCheck[] = defineConsumerChecks(
       }),
     },
     {
+      id: "coordinator-dies",
+      rule: "dead-node",
+      story: "The node of the coordinator and of one leader stops. Another takes over, and starts a rebalance.",
+      play: rejoinAfter(({ cluster, group }) => {
+        cluster.stopNode(2);
+        group.startRebalance();
+      }),
+    },
+    {
       id: "forgotten-at-sync",
       rule: "rejoin-unknown-member",
       story: "The coordinator removes the member between JoinGroup and SyncGroup.",
-      mayGiveUp: true,
       play: ({ group, script }) => script.before("SyncGroup", 1, () => group.members.clear()),
     },
     {
       id: "session-expired",
       rule: "rejoin-unknown-member",
       story: "The coordinator removes a settled member.",
-      mayGiveUp: true,
       play: rejoinAfter(({ group }) => group.members.clear()),
     },
     {
       id: "old-generation",
       rule: "rejoin-old-generation",
       story: "The group is a generation ahead of a settled member.",
-      mayGiveUp: true,
       play: rejoinAfter(({ group }) => group.generation++),
     },
     {

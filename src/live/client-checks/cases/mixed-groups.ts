@@ -6,8 +6,8 @@ import type { ConsumerScene } from "../consumer-scene.ts";
 import { rejoinAfter } from "./groups.ts";
 
 const OTHER_MEMBER = "other";
-/** A leader may correct its first assignment once it has metadata. After so many heartbeats, it has settled. */
-const SETTLED_HEARTBEATS = 12;
+/** A leader may correct its first assignment once it has metadata. After so many requests, and so long, it has settled. */
+const SETTLED = { requests: 12, ms: 6000 };
 
 function encodeSubscription(topic: string, version: 0 | 3): Uint8Array {
   if (version === 0)
@@ -40,11 +40,17 @@ function findWrongAssignment({ cluster, group }: ConsumerScene, otherTopic: stri
   for (const { name, topic } of cluster.logs) {
     const owners = [...group.assignments].filter(([, bytes]) => listAssigned(bytes).includes(name));
     if (owners.some(([memberId]) => topic !== (memberId === OTHER_MEMBER ? otherTopic : "a")))
-      return `The leader assigned partition \`${name}\` to a member that doesn't subscribe to its topic.`;
+      return `The leader assigned partition \`${name}\` to a member that doesn't subscribe to its topic. It subscribes to \`a\` itself, and the other member to \`${otherTopic}\`.`;
     if (owners.length !== 1 && (topic === "a" || topic === otherTopic))
       return `The leader assigned partition \`${name}\` to ${owners.length} members.`;
   }
   return undefined;
+}
+
+function hasSettled({ stage }: ConsumerScene): boolean {
+  const { calls } = stage.transcript;
+  const sinceSync = calls.slice(calls.findLastIndex(({ api }) => api === "SyncGroup"));
+  return sinceSync.length > SETTLED.requests && sinceSync.at(-1)!.requestedAt - sinceSync[0]!.respondedAt >= SETTLED.ms;
 }
 
 /** The client leads a group with one other member. */
@@ -52,13 +58,9 @@ async function lead(scene: ConsumerScene, otherTopic: string, subscription: Uint
   const { group, stage, deliveries } = scene;
   group.addScriptedMember(OTHER_MEMBER, subscription);
   for (const { name } of deliveries.logs) deliveries.optional.add(name);
-  const { calls } = stage.transcript;
-  const isSettled = (): boolean =>
-    calls.slice(calls.findLastIndex(({ api }) => api === "SyncGroup")).filter(({ api }) => api === "Heartbeat")
-      .length >= SETTLED_HEARTBEATS;
   await stage.until(() => group.assignmentCount === 0 && "the leader's assignment");
   await stage.until(
-    () => findWrongAssignment(scene, otherTopic) !== undefined && !isSettled() && "a correct assignment",
+    () => findWrongAssignment(scene, otherTopic) !== undefined && !hasSettled(scene) && "a correct assignment",
   );
   const fault = findWrongAssignment(scene, otherTopic);
   if (fault) return stage.reportBreach(fault);

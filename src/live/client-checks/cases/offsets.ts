@@ -1,4 +1,5 @@
 import { errorCodes } from "../../../core/messages/index.ts";
+import { holdUntil } from "../../scripted/index.ts";
 import type { ClientCheck } from "../check.ts";
 import { defineConsumerChecks } from "../consumer-check.ts";
 import { moveCoordinator, reverseLists } from "./common.ts";
@@ -66,6 +67,15 @@ export const OFFSET_CHECKS: readonly ClientCheck[] = defineConsumerChecks(
       play(scene) {
         scene.commitEarlier(2);
         scene.script.refuse("OffsetFetch", 1, errorCodes.COORDINATOR_LOAD_IN_PROGRESS);
+      },
+    },
+    {
+      id: "coordinator-slow",
+      rule: "resume-at-commit",
+      story: "The group has commits, but the first OffsetFetch takes two seconds.",
+      play(scene) {
+        scene.commitEarlier(2);
+        scene.script.before("OffsetFetch", 1, (_request, call) => holdUntil(call, 2000, () => false));
       },
     },
     {

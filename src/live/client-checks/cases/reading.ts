@@ -4,7 +4,7 @@ import { type ConsumerCase, defineConsumerChecks } from "../consumer-check.ts";
 import { COMPRESSIONS } from "../contract.ts";
 import { batch, emptied, marker, transactional } from "../log-sketch.ts";
 import { FIRST_TIME } from "../record-content.ts";
-import { LONG_TEXT } from "./common.ts";
+import { BINARY, LONG_TEXT } from "./common.ts";
 
 const THREE_BATCHES = [batch([0, 1]), batch([2, 3]), batch([4])];
 const ONE_BATCH_EACH: ClusterTraits = { fetchLimit: { batches: 1 } };
@@ -40,10 +40,18 @@ const RECORDS: readonly ConsumerCase[] = [
     ],
   },
   {
+    id: "binary",
+    rule: "opaque-bytes",
+    story: "A key, a value and a header's value aren't UTF-8.",
+    needs: ["binary", "headers"],
+    log: [batch([{ offset: 0, ...BINARY }])],
+  },
+  {
     id: "headers",
     rule: "record-headers",
-    story: "A header's key has more bytes than characters, and its value isn't UTF-8.",
-    log: [batch([{ offset: 0, headers: [["é日", Uint8Array.of(0, 0xff)]] }])],
+    story: "A header's key has more bytes than characters.",
+    needs: ["headers"],
+    log: [batch([{ offset: 0, headers: [["é日", "ü"]] }])],
   },
   {
     id: "repeated-header",
@@ -66,6 +74,7 @@ const RECORDS: readonly ConsumerCase[] = [
     id: "null-header",
     rule: "record-headers",
     story: "A header's value is null.",
+    needs: ["headers"],
     log: [batch([{ offset: 0, headers: [["n", null]] }])],
   },
   {
@@ -106,6 +115,13 @@ const RECORDS: readonly ConsumerCase[] = [
       ],
     }),
   ),
+  {
+    id: "zstd-frames",
+    rule: "compressed-records",
+    story: "The records of one batch are compressed as two zstd frames.",
+    needs: ["zstd"],
+    log: [batch([0, 1, 2], { hasTwoZstdFrames: true })],
+  },
   {
     id: "mixed-formats",
     rule: "message-sets",

@@ -83,6 +83,20 @@ export const ROUTING_CHECKS: readonly ClientCheck[] = defineProducerChecks(
       prepare: (cluster) => cluster.getPartition("a-1").moveLeader(-1),
     },
     {
+      id: "other-topic-forbidden",
+      rule: "error-per-topic",
+      story: "The producer may not use topic `c`. After that error, it writes to another topic.",
+      rounds: [round("a-0"), round("c-0", { mayFail: true }), round("b-0")],
+      prepare: ({ forbiddenTopics }) => forbiddenTopics.add("c"),
+    },
+    {
+      id: "leader-dies",
+      rule: "dead-node",
+      story: "A leader stops between two writes, and another node takes over.",
+      rounds: [round("a-2"), round("a-2"), round("a-2")],
+      prepare: (cluster) => cluster.script.after("Produce", 1, () => cluster.stopNode(3)),
+    },
+    {
       id: "stale-metadata",
       rule: "stale-metadata",
       story: "After the leader has moved, one Metadata response names a much older leader.",

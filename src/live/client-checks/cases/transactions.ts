@@ -55,6 +55,14 @@ export const TRANSACTION_CHECKS: readonly ClientCheck[] = defineProducerChecks(
       prepare: (cluster) => cluster.script.before("EndTxn", 1, () => moveCoordinator(cluster)),
     },
     {
+      id: "coordinator-dies",
+      rule: "dead-node",
+      story: "The coordinator stops between two transactions, and another node takes over.",
+      cluster: FIRST_PROTOCOL,
+      rounds: [COMMIT, COMMIT],
+      prepare: (cluster) => cluster.script.after("EndTxn", 1, () => cluster.stopNode(2)),
+    },
+    {
       id: "commit-response-lost",
       rule: "commit-whole-transaction",
       story: "A commit succeeds, but the connection closes before the response.",

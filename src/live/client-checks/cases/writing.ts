@@ -7,8 +7,10 @@ import { defineProducerChecks, type ProducerCase, type RoundSketch } from "../pr
 import { FIRST_TIME, type RecordSketch } from "../record-content.ts";
 import type { Stage } from "../stage.ts";
 import {
+  BINARY,
   EVERYWHERE,
   LONG_TEXT,
+  nameCase,
   rejectSecond,
   reverseLists,
   THREE_PAIRS,
@@ -32,6 +34,9 @@ const JAVA_PARTITIONS: Readonly<Record<string, number>> = {
   z: 6,
 };
 
+/** Those of a leader that has a failed disk, is behind with its metadata, or got damaged bytes. */
+const RETRIABLE_ERRORS = ["KAFKA_STORAGE_ERROR", "UNKNOWN_TOPIC_OR_PARTITION", "CORRUPT_MESSAGE"] as const;
+
 function inOneBatch(records: readonly RecordSketch[]): RoundSketch[] {
   return [{ records: records.map((record) => ({ ...record, to: "a-0" })) }];
 }
@@ -51,19 +56,21 @@ const RECORDS: readonly ProducerCase[] = [
   {
     id: "null-and-empty",
     rule: "tombstone",
-    story: "Keys and values are null, empty, or not UTF-8.",
-    rounds: inOneBatch([
-      { key: null },
-      { key: "" },
-      { value: null },
-      { value: "" },
-      { value: Uint8Array.of(0, 0xff, 0xc0) },
-    ]),
+    story: "Keys and values are null or empty.",
+    rounds: inOneBatch([{ key: null }, { key: "" }, { value: null }, { value: "" }]),
+  },
+  {
+    id: "binary",
+    rule: "opaque-bytes",
+    story: "A key, a value and a header's value aren't UTF-8.",
+    needs: ["binary", "headers"],
+    rounds: inOneBatch([BINARY]),
   },
   {
     id: "headers",
     rule: "record-headers",
     story: "Headers have an empty value, an empty key, and a key with more bytes than characters.",
+    needs: ["headers"],
     rounds: inOneBatch([
       {
         headers: [
@@ -207,6 +214,15 @@ const RESULTS: readonly ProducerCase[] = [
       cluster.script.refuse("Produce a-1", 2, errorCodes.NOT_ENOUGH_REPLICAS);
     },
   },
+  ...RETRIABLE_ERRORS.map(
+    (error): ProducerCase => ({
+      id: nameCase(error),
+      rule: "retriable-write",
+      story: `One write gets ${error}.`,
+      rounds: THREE_WRITES,
+      prepare: ({ script }) => script.refuse("Produce a-0", 2, errorCodes[error]),
+    }),
+  ),
   {
     id: "unknown-error",
     rule: "unknown-error-code",

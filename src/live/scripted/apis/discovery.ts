@@ -60,6 +60,10 @@ type TopicMetadata = NonNullable<AnyResponse<"Metadata">["topics"]>[number];
 function describeTopic(cluster: ScriptedCluster, reference: TopicReference, call: NodeCall): TopicMetadata {
   const topic = cluster.findTopic(reference);
   const { name, topicId = ZERO_UUID } = reference;
+  if (name && cluster.forbiddenTopics.has(name)) {
+    call.addLine(undefined, `topic ${name}`, errorCodes.TOPIC_AUTHORIZATION_FAILED);
+    return { errorCode: errorCodes.TOPIC_AUTHORIZATION_FAILED, name };
+  }
   if (!topic && topicId !== ZERO_UUID && call.version >= 12)
     return { errorCode: errorCodes.UNKNOWN_TOPIC_ID, name: null, topicId };
   if (!topic) return { errorCode: errorCodes.UNKNOWN_TOPIC_OR_PARTITION, name: name ?? "" };

@@ -23,7 +23,7 @@ export function formatClientReport(run: ClientRun, columns: number | undefined):
   );
   const notes = checks
     .filter(({ result }) => result === "note")
-    .map(({ id, reason }) => `${style("yellow", "NOTE")} ${id}\n${paragraph(reason!, "  ")}`);
+    .map(({ id, reason, check }) => `${style("yellow", "NOTE")} ${id}\n${paragraph(`${check.story} ${reason}`, "  ")}`);
   const remarks = [...new Set(checks.flatMap((check) => check.remarks ?? []))].slice(0, SHOWN_REMARKS);
   const folders = groupsByKey(checks, ({ id }) => id.split("/").slice(0, 2).join("/"));
   const unchecked = groupsOf(
@@ -33,10 +33,14 @@ export function formatClientReport(run: ClientRun, columns: number | undefined):
   const parts = [
     wrap(prose(formatVerdict(run)), columns),
     ...failures.map((same) => formatFailure(same, paragraph)),
+    notes.length > 0 && paragraph("The protocol allows the following, but Java does it differently."),
     notes.join("\n"),
     remarks.map((remark) => paragraph(`A broker tolerates this: ${remark}`)).join("\n"),
     table([...folders].map(([folder, results]) => ({ checks: folder, ...countResults(results) }))).trimEnd(),
     unchecked.map((same) => paragraph(`${same.length} ${same[0].result}: ${same[0].reason}`)).join("\n"),
+    failures.some(([{ capture }]) => !capture) && paragraph("To get each failure as a capture, add --save FOLDER."),
+    // After a long report, the first line has scrolled away.
+    failures.length > 1 && wrap(prose(formatVerdict(run)), columns),
   ];
   return `${parts.filter(Boolean).join("\n\n")}\n`;
 }
