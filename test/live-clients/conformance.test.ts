@@ -26,6 +26,7 @@ test("librdkafka fails no check", async () => {
 test("kafkajs fails the checks of its known bugs, and no others", async () => {
   const problems = (await runAllChecks("kafkajs")).filter(isProblem);
   expect(problems.map(({ result, id, ruleId }) => `${result} ${id}: ${ruleId}`)).toEqual([
+    "fail producer/routing/leaders-merge: confirm-only-stored",
     "fail producer/routing/other-partition-offline: partition-without-leader",
     "fail producer/idempotence/one-partition-rejected: sequence-not-reused",
     "fail producer/idempotence/duplicate-sequence: sequence-not-reused",

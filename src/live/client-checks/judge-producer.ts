@@ -71,7 +71,7 @@ function judgeConfirmation(stage: Stage, record: JobRecord, stored: readonly Sto
   const partition = namePartition(record);
   const place = partition ? `partition \`${partition}\`` : `topic \`${record.topic}\``;
   const claim = `Record ${record.id} was confirmed ${offset < 0n ? "for" : `at offset ${offset} of`} ${place}`;
-  const fail = (fact: string, ruleId = stage.isOptional ? "record-offset" : undefined): CheckJudgement => ({
+  const fail = (fact: string, ruleId = stage.isOptional ? "confirm-only-stored" : undefined): CheckJudgement => ({
     result: "fail",
     reason: `${claim}, but ${fact}.`,
     ruleId,

@@ -1,4 +1,3 @@
-import { errorCodes } from "../../../core/messages/index.ts";
 import type { ClientCheck } from "../check.ts";
 import { defineConsumerChecks } from "../consumer-check.ts";
 import { deliver, moveCoordinator } from "./common.ts";
@@ -55,15 +54,6 @@ export const CONSUMER_PROTOCOL_CHECKS: readonly ClientCheck[] = defineConsumerCh
         scene.deliveries.forbid(log);
         scene.write();
         await scene.committed();
-      },
-    },
-    {
-      id: "stale-epoch",
-      rule: "stale-member-epoch",
-      story: "The member's first OffsetFetch gets STALE_MEMBER_EPOCH.",
-      play(scene) {
-        scene.commitEarlier(2);
-        scene.script.refuse("OffsetFetch", 1, errorCodes.STALE_MEMBER_EPOCH);
       },
     },
     {

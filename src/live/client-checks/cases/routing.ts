@@ -7,6 +7,13 @@ function moveBeforeSecondWrite(cluster: ScriptedCluster, nodeId: number): void {
   cluster.script.before("Produce", 2, () => cluster.getPartition("a-0").moveLeader(nodeId));
 }
 
+function moveAfterFirstBatch(cluster: ScriptedCluster, partition: string, nodeId: number): void {
+  cluster.script.afterStoring(partition, 1, () => {
+    cluster.getPartition(partition).moveLeader(nodeId);
+    return 0;
+  });
+}
+
 /** How a producer finds each partition's leader. */
 export const ROUTING_CHECKS: readonly ClientCheck[] = defineProducerChecks(
   "routing",
@@ -56,11 +63,16 @@ export const ROUTING_CHECKS: readonly ClientCheck[] = defineProducerChecks(
       rounds: THREE_PAIRS,
       prepare(cluster) {
         useOneLeader(cluster);
-        cluster.script.afterStoring("a-1", 1, () => {
-          cluster.getPartition("a-1").moveLeader(2);
-          return 0;
-        });
+        moveAfterFirstBatch(cluster, "a-1", 2);
       },
+    },
+    {
+      id: "leaders-merge",
+      rule: "confirm-only-stored",
+      story: "Of two batches for two nodes, one is stored. The other's partition has moved to that same node.",
+      mayGiveUp: true,
+      rounds: THREE_PAIRS,
+      prepare: (cluster) => moveAfterFirstBatch(cluster, "a-1", 1),
     },
     {
       id: "no-leader-briefly",

@@ -59,7 +59,7 @@ export const TRANSACTION_CHECKS: readonly ClientCheck[] = defineProducerChecks(
       rule: "dead-node",
       story: "The coordinator stops between two transactions, and another node takes over.",
       cluster: FIRST_PROTOCOL,
-      rounds: [COMMIT, COMMIT],
+      rounds: [round("a-0", { end: "commit" }), round("a-0", { end: "commit" })],
       prepare: (cluster) => cluster.script.after("EndTxn", 1, () => cluster.stopNode(2)),
     },
     {
