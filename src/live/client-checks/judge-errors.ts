@@ -16,7 +16,7 @@ export function judgeErrors(
     lastRound.committed !== false && lastRound.records.every(({ outcome }) => outcome?.event === "confirmed");
   const staysAstray = !isOptional && !recovers && cluster.isClientAstray;
   const result = (mayGiveUp || isOptional) && cluster.script.hasBegun && !staysAstray ? "note" : "fail";
-  const astray = `. The client made ${cluster.misdirectedCount} tries at a wrong node or an old address, and didn't recover`;
+  const astray = `. The client made at least ${cluster.misdirectedCount} tries at a wrong node or an old address, and didn't recover`;
   const followsRejection = idempotent && rounds.slice(0, number).some(({ mayFail }) => mayFail);
   const sequenceRule = followsRejection ? "sequence-after-rejection" : undefined;
   const judgements = records.flatMap((record): CheckJudgement | [] => {

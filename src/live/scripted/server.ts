@@ -41,6 +41,8 @@ export async function serveCluster(cluster: ScriptedCluster, listener: ClusterLi
     socket.on("error", () => socket.destroy()).on("close", () => sockets.delete(socket));
     const node = cluster.nodes.find(({ port }) => port === socket.localPort);
     if (!node) cluster.misdirectedCount++;
+    // A node's former port counts the first tries. Then it refuses them, which some clients need to look elsewhere.
+    if (!node && cluster.isClientAstray) servers[ports.indexOf(socket.localPort!)]?.close();
     socket.on("data", ({ length }) => {
       receivedBytes += length;
       if (receivedBytes > MAX_RECEIVED_BYTES) socket.destroy();

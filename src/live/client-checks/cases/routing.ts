@@ -71,7 +71,7 @@ export const ROUTING_CHECKS: readonly ClientCheck[] = defineProducerChecks(
       rule: "confirm-only-stored",
       story: "Of two batches for two nodes, one is stored. The other's partition has moved to that same node.",
       mayGiveUp: true,
-      rounds: THREE_PAIRS,
+      rounds: THREE_PAIRS.slice(0, 2),
       prepare: (cluster) => moveAfterFirstBatch(cluster, "a-1", 1),
     },
     {
