@@ -40,6 +40,8 @@ export class CheckRun {
   #resultCount = 0;
   #wrongSetting: string | undefined;
   #lastError: string | undefined;
+  /** Whether a result has followed the last error. */
+  #hasRecovered = false;
   #storyEndedAt = Infinity;
   #bug: Error | undefined;
 
@@ -98,10 +100,11 @@ export class CheckRun {
     if (event.event === "error" || event.event === "failed") {
       event.message = event.message.slice(0, MAX_MESSAGE_LENGTH);
       this.#lastError = event.message;
+      this.#hasRecovered = false;
     }
     if (event.event === "error") return void referee.hearError?.(event.message);
     this.#resultCount++;
-    if (event.event === "record" || event.event === "confirmed") this.#lastError = undefined;
+    if (event.event === "record" || event.event === "confirmed") this.#hasRecovered = true;
     if (event.event !== "absent") return referee.hear(event);
     if (this.#resultCount > 1 && !this.#stage.judgement) return 'expected "absent" before any result';
     if (!this.#check.needs!.some((feature) => feature === event.feature))
@@ -155,7 +158,7 @@ export class CheckRun {
       ? `in ${this.transcript.calls.length} requests`
       : `for ${this.#settings.timeoutMs / 1000} s`;
     return {
-      result: isOptional && hasReportedTrouble ? "note" : "timeout",
+      result: isOptional && hasReportedTrouble && !this.#hasRecovered ? "note" : "timeout",
       reason: `The client made no progress ${span} ${waiting}`,
     };
   }

@@ -39,7 +39,7 @@ export function judgeErrors(
       return { result: "fail", reason, ruleId: sequenceRule ?? "sequence-numbers", partition };
     }
     const how =
-      writes.length === 0 ? " , and wasn't sent to its partition" : ", although the client could have recovered";
+      writes.length === 0 ? ", and wasn't sent to its partition" : ", although the client could have recovered";
     return { result, reason: describe(staysAstray ? astray : how), ruleId: sequenceRule, partition, isStop: true };
   });
   if (judgements.length > 0 || end !== "commit" || committed !== false) return judgements;

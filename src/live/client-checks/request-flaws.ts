@@ -47,13 +47,7 @@ export function findRequestFlaws(call: NodeCall): RequestFlaw[] {
     reason: `${api} v${version}: ${fact}`,
     isTolerated,
   });
-  if (refusal === "version")
-    return [
-      flag(
-        "common-version",
-        `the broker only accepts ${call.offeredVersions}. Kafka 4.0 removed the oldest versions of many APIs.`,
-      ),
-    ];
+  if (refusal === "version") return [flag("common-version", `the broker only accepts ${call.offeredVersions}.`)];
   if (refusal === "no-login") return [flag("sasl-first", "the connection isn't logged in.")];
   if (refusal === "malformed" && !decoded)
     return [

@@ -1,5 +1,5 @@
 import { finished } from "node:stream/promises";
-import { setTimeout as sleep } from "node:timers/promises";
+import { setImmediate, setTimeout as sleep } from "node:timers/promises";
 import { KwireError } from "../../core/error/index.ts";
 import { type ProcessGroup, startGroup } from "./process-group.ts";
 
@@ -68,6 +68,8 @@ export class AdapterProcess {
         Promise.allSettled([finished(stdout!), finished(stderr!)]),
         sleep(DRAIN_MS, 0, { ref: false }),
       ]);
+      // On a busy machine, the timer can fire before the pipes have been read once more.
+      await setImmediate();
       for (const pipe of [stdin, stdout, stderr]) pipe!.destroy();
       this.exitCode = exitCode;
     });

@@ -1,5 +1,5 @@
 import { errorCodes, newTopicId } from "../../core/messages/index.ts";
-import { ZERO_UUID } from "../../core/wire/index.ts";
+import { toHex, ZERO_UUID } from "../../core/wire/index.ts";
 import type { OfferedApi } from "./bodies.ts";
 import type { NodeCall } from "./call.ts";
 import { FetchSessionCache } from "./fetch-sessions.ts";
@@ -12,6 +12,7 @@ export const LOGIN = { username: "kwire", password: "conformance" } as const;
 
 /** A client may try a wrong node once, and again while it waits for metadata. */
 export const MAX_MISDIRECTED = 2;
+const AFTER_CORRELATION_ID = 12;
 
 /** How a cluster differs from a plain Kafka 4.4. */
 export interface ClusterTraits {
@@ -92,6 +93,7 @@ export class ScriptedCluster {
     call: NodeCall;
     wasLeaderKnown: boolean;
   }[] = [];
+  readonly #refusedRequests = new Set<string>();
   readonly #groups = new Map<string, ScriptedGroup>();
 
   constructor(options: ClusterTraits) {
@@ -154,7 +156,10 @@ export class ScriptedCluster {
   /** Returns the error for a request that only the coordinator serves, or the script's error. */
   checkCoordinator(call: NodeCall): number {
     if (call.nodeId === this.coordinator) return this.script.takeError(call);
-    this.misdirectedCount++;
+    // Several different requests can be under way when a coordinator moves. Only a repeat is misdirected.
+    const request = toHex(call.requestBytes.subarray(AFTER_CORRELATION_ID));
+    if (this.#refusedRequests.has(request)) this.misdirectedCount++;
+    this.#refusedRequests.add(request);
     return errorCodes.NOT_COORDINATOR;
   }
 

@@ -46,7 +46,7 @@ export async function respond(cluster: ScriptedCluster, call: NodeCall): Promise
     // A client may know a version that the cluster only pretends to have, but not the last of those.
     const isPretended =
       version > offered.maxVersion && version < offered.maxVersion + (cluster.options.extraVersions ?? 0);
-    call.offeredVersions = `v${offered.minVersion} to v${offered.maxVersion}`;
+    call.offeredVersions = `v${offered.minVersion} to v${offered.maxVersion}${version < offered.minVersion ? ", because Kafka 4.0 removed the older versions" : ""}`;
     if (apiKey !== apiKeys.ApiVersions) return refuse(call, isPretended ? "api" : "version");
     const errorCode = errorCodes.UNSUPPORTED_VERSION;
     call.addLine(undefined, "", errorCode);

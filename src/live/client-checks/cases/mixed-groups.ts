@@ -40,7 +40,7 @@ function findWrongAssignment({ cluster, group }: ConsumerScene, otherTopic: stri
   for (const { name, topic } of cluster.logs) {
     const owners = [...group.assignments].filter(([, bytes]) => listAssigned(bytes).includes(name));
     if (owners.some(([memberId]) => topic !== (memberId === OTHER_MEMBER ? otherTopic : "a")))
-      return `The leader assigned partition \`${name}\` to a member that doesn't subscribe to its topic. It subscribes to \`a\` itself, and the other member to \`${otherTopic}\`.`;
+      return `The leader assigned partition \`${name}\` to a member that doesn't subscribe to its topic. The leader subscribes to \`a\`, and the other member to \`${otherTopic}\`.`;
     if (owners.length !== 1 && (topic === "a" || topic === otherTopic))
       return `The leader assigned partition \`${name}\` to ${owners.length} members.`;
   }

@@ -69,7 +69,7 @@ export const ROUTING_CHECKS: readonly ClientCheck[] = defineProducerChecks(
     {
       id: "leaders-merge",
       rule: "confirm-only-stored",
-      story: "Of two batches for two nodes, one is stored. The other's partition has moved to that same node.",
+      story: "Two batches go to two nodes. Node 1 stores its batch, and has just become the leader for the other.",
       mayGiveUp: true,
       rounds: THREE_PAIRS.slice(0, 2),
       prepare: (cluster) => moveAfterFirstBatch(cluster, "a-1", 1),
