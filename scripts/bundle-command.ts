@@ -66,7 +66,7 @@ const lazyGzip: Plugin = {
   },
 };
 
-const NETWORK = /src[\\/]live[\\/]|(?:tls-flags|flag-target)\.ts$/;
+const NETWORK = /src[\\/](?:live|cli[\\/]server)[\\/]|(?:tls-flags|flag-target)\.ts$/;
 /** Large layers that several sub-commands need, but most never do. */
 const RARE =
   /src[\\/](?:core[\\/](?:payload|mistakes|conversation)|traffic[\\/](?:tls|dissect|ledger|story|diagnosis))[\\/]/;
