@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type BrokerTarget, targetOf } from "../src/live/client/index.ts";
 import type { Expectations, StoredResponse } from "../src/live/conformance/expectations.ts";
-import { runConformance } from "../src/live/conformance/index.ts";
+import { LATEST_BROKER_SUITE, runConformance } from "../src/live/conformance/index.ts";
 
 const RELEASES = ["3.9.2", "4.4.0"];
 const BROKER = join(import.meta.dirname, "../test/live-broker/broker.sh");
@@ -46,7 +46,12 @@ async function record(release: string, target: BrokerTarget): Promise<void> {
     const wanted = unfinished;
     unfinished = new Set();
     const isWanted = (id: string): boolean => versionsBack === 0 || wanted.has(scenarioOf(id));
-    const { checks, error, leftovers } = await runConformance(target, { expectations, versionsBack, isWanted });
+    const { checks, error, leftovers } = await runConformance(target, {
+      expectations,
+      suite: LATEST_BROKER_SUITE,
+      versionsBack,
+      isWanted,
+    });
     if (error) throw error;
     for (const { id, result, reason } of checks) if (result === "fail") problems.push(`${id}: ${reason}`);
     for (const left of leftovers) problems.push(`could not remove ${left}`);

@@ -91,16 +91,28 @@ export class Cluster {
     return this.#coordinators.get(key)!;
   }
 
+  /** Returns a broker at another address, if possible the one that was named. */
+  findOther({ text }: Endpoint): Endpoint | undefined {
+    const others = [...this.#brokers.keys()].map((id) => this.#node(id)).filter((broker) => broker.text !== text);
+    return others.find((broker) => broker.text === this.#links.target.endpoint.text) ?? others[0];
+  }
+
+  /** Whether the brokers have different addresses, so that a request can reach the wrong one. */
+  get hasSeveralBrokers(): boolean {
+    return new Set(Array.from(this.#brokers.values(), ({ text }) => text)).size > 1;
+  }
+
   /**
    * Creates a topic, and waits until its leader knows it.
    * @returns its ID, which is zero if the broker has none
    * @throws KwireError with the broker's reason
    */
-  async createTopic(name: string): Promise<string> {
+  async createTopic(name: string, settings: Readonly<Record<string, string>> = {}): Promise<string> {
     const versions = this.#links.versionsOf("CreateTopics");
     const fail = (reason: string): KwireError => new KwireError(reason, { code: "invalid-value" });
     if (versions.length > 0) {
-      const topics = [{ name, numPartitions: 1, replicationFactor: versions.at(-1)! >= 4 ? -1 : 1 }];
+      const configs = Object.entries(settings).map(([name, value]) => ({ name, value }));
+      const topics = [{ name, numPartitions: 1, replicationFactor: versions.at(-1)! >= 4 ? -1 : 1, configs }];
       const at = await this.find("controller", name);
       const [error] = errorNamesIn(await this.#links.ask("CreateTopics", { topics, timeoutMs: 10_000 }, at));
       if (error) throw fail(`CreateTopics returns ${error}`);

@@ -22,16 +22,22 @@ export function groupChecksByRule(): Map<string, RuleChecks[]> {
   const forClients = [...groupsByKey(CLIENT_CHECKS, ({ rule }) => rule)].map(([ruleId, checks]): RuleChecks => {
     const ids = checks.map(({ id }) => id);
     const stories = checks.map(({ story, isLatent }) => (isLatent ? `${story} No Kafka does this today.` : story));
-    const command = `kwire conformance --client ${formatOnlyFlags(ids)} -- ./adapter`;
+    const command = `kwire conformance --client ${formatSuiteFlag(checks)}${formatOnlyFlags(ids)} -- ./adapter`;
     return { ruleId, subject: "client", ids, stories: [...new Set(stories)], command, manual: "docs/clients/" };
   });
   const forBrokers = [...groupsByKey(listChecks(), ({ rule }) => rule.ruleId)].map(([ruleId, checks]): RuleChecks => {
     const ids = checks.map(({ id }) => id);
     const stories = [...new Set(checks.map(({ rule }) => rule.text))];
-    const command = `kwire conformance localhost:9092 --allow-changes ${formatOnlyFlags(ids[0]!.startsWith("bytes/") ? ["bytes"] : ids)}`;
+    const onlyFlags = formatOnlyFlags(ids[0]!.startsWith("bytes/") ? ["bytes"] : ids);
+    const command = `kwire conformance localhost:9092 --allow-changes ${formatSuiteFlag(checks)}${onlyFlags}`;
     return { ruleId, subject: "broker", ids, stories, command, manual: "docs/conformance/" };
   });
   return groupsByKey([...forClients, ...forBrokers], ({ ruleId }) => ruleId);
+}
+
+function formatSuiteFlag(checks: readonly { suite?: number }[]): string {
+  const needed = checks.reduce((highest, { suite = 1 }) => Math.max(highest, suite), 1);
+  return needed > 1 ? `--suite ${needed} ` : "";
 }
 
 function formatOnlyFlags(ids: readonly string[]): string {

@@ -17,6 +17,8 @@ const BANNED = { result: "skipped", reason: "left out with --skip", isIntended: 
 /** Options of a run. */
 export interface RunOptions {
   expectations: Expectations;
+  /** The set of checks; 1 by default. Each suite has the checks of those before it. */
+  suite?: number;
   /** Chooses checks by their ID. Steps that they depend on run too, but aren't reported. */
   isWanted?: ((id: string) => boolean) | undefined;
   /** Chooses checks that are skipped, even if others depend on them. */
@@ -56,8 +58,8 @@ export async function runConformance(target: BrokerTarget, options: RunOptions):
       const better = await explainClose(target, error);
       if (better !== error || !(error instanceof KwireError)) throw better;
     });
-    const { expectations, versionsBack = 0 } = options;
-    const scenarios = scenariosFor(links.advertised);
+    const { expectations, suite = 1, versionsBack = 0 } = options;
+    const scenarios = scenariosFor(links.advertised, suite);
     return await runAll({ links, cluster, expectations, versionsBack, silences: new Map() }, scenarios, options);
   } finally {
     links.close();

@@ -97,9 +97,10 @@ export class ScenarioRun {
   /** Finds out whether the scenario can run, and creates its topic. */
   async prepare(): Promise<void> {
     const { cluster, links } = this.#shared;
-    const { id, steps, topic, feature } = this.#scenario;
+    const { id, steps, topic, feature, settings } = this.#scenario;
     const lacking = steps.find((step) => step.vital && this.#versionOf(step) === undefined);
     if (lacking) this.#rest = absent(lacking);
+    else if (settings && links.versionsOf("CreateTopics").length === 0) this.#rest = absent({ api: "CreateTopics" });
     else if (feature && (await cluster.levelOf(feature[0])) < feature[1])
       this.#rest = { result: "absent", reason: `the feature ${feature[0]} is below ${feature[1]}` };
     else if (!links.target.write) {
@@ -113,14 +114,17 @@ export class ScenarioRun {
 
   async #createTopic(): Promise<void> {
     try {
-      const topicId = await this.#shared.cluster.createTopic(this.#state.name);
+      const topicId = await this.#shared.cluster.createTopic(this.#state.name, this.#scenario.settings);
       this.traces.created.add(this.#state.name);
       if (topicId !== ZERO_UUID) this.#state.topicId = topicId;
       else this.#hasIds = this.#scenario.topic === "wanted";
     } catch (error) {
       if (!(error instanceof KwireError)) throw error;
       this.traces.apis.add("CreateTopics");
-      this.#shared.noTopics = `cannot create a topic: ${error.reason}`;
+      const reason = `cannot create a topic: ${error.reason}`;
+      // A broker that refuses a setting may still create other topics.
+      if (this.#scenario.settings) this.#withoutTopic = { result: "skipped", reason };
+      else this.#shared.noTopics = reason;
     }
   }
 
@@ -149,6 +153,8 @@ export class ScenarioRun {
   }
 
   async #check(id: string, step: CheckStep, version: number): Promise<CheckOutcome> {
+    const lack = step.findLack?.(this.#state);
+    if (lack) return { result: "absent", reason: lack };
     const body = step.body(this.#state, version);
     const requests = this.#requestsOf(step, version, body);
     const skipped = this.#skipOf(step, requests);
@@ -174,7 +180,8 @@ export class ScenarioRun {
 
   /** Returns the result of a check whose requests must not be sent. */
   #skipOf(step: CheckStep, requests: readonly Outgoing[]): CheckOutcome | undefined {
-    const { links, silences } = this.#shared;
+    const { links, cluster, silences } = this.#shared;
+    if (step.isMisdirected && !cluster.hasSeveralBrokers) return { result: "absent", reason: "needs a second broker" };
     const mayChangeCluster = links.target.write || step.isProbe;
     if (!mayChangeCluster && requests.some(effectOf)) return NEEDS_WRITE;
     const isApiSilent = (silences.get(step.api) ?? 0) >= MAX_SILENCES;
@@ -195,7 +202,8 @@ export class ScenarioRun {
     const waits = links.target.write && shouldSucceed;
     return cluster.patiently(
       async () => {
-        const endpoint = await cluster.find(role, this.#state.name);
+        const responsible = await cluster.find(role, this.#state.name);
+        const endpoint = (step.isMisdirected && cluster.findOther(responsible)) || responsible;
         return { endpoint, reply: await this.#send(step, endpoint, requests) };
       },
       ({ reply }) => !waits || isSettled(step, reply),
@@ -307,10 +315,10 @@ function bodyOf({ fault, frame }: BrokerReply): Body | undefined {
 function isSettled(step: CheckStep, reply: BrokerReply | undefined): boolean {
   const response = reply && bodyOf(reply);
   if (!response || denialIn(response)) return true;
-  return !isCold(response) && (step.until?.(response) ?? true);
+  return (step.isMisdirected || !isCold(response)) && (step.until?.(response) ?? true);
 }
 
-function absent({ api, versions }: CheckStep): CheckOutcome {
+function absent({ api, versions }: Pick<CheckStep, "api" | "versions">): CheckOutcome {
   const range = versions ? ` v${versions[0]}${versions[1] === undefined ? " or later" : ` to v${versions[1]}`}` : "";
   return { result: "absent", reason: `the broker doesn't advertise ${api}${range}` };
 }

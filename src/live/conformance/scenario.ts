@@ -52,6 +52,8 @@ export interface CheckStep {
   background?: boolean;
   /** Repeats the request for a while until this is true, because Kafka does some work after it has responded. */
   until?(response: Body): boolean;
+  /** Whether it goes to a broker that isn't the leader or coordinator. A cluster of one broker lacks this check. */
+  isMisdirected?: boolean;
   /** Returns what later steps need. */
   keep?(response: Body): Partial<ScenarioState>;
   /** Reduces the response before it is compared. */
@@ -62,6 +64,8 @@ export interface CheckStep {
   only?: RegExp;
   /** Ends the check before it starts. */
   outcome?: { result: "absent" | "skipped"; reason: string; isIntended?: boolean };
+  /** Returns why the check is absent, if earlier steps show that the broker lacks an optional feature. */
+  findLack?(state: ScenarioState): string | undefined;
   /** Whether it also runs if the scenario's topic can't be created. */
   needsNoTopic?: boolean;
   /** The same check with other APIs, for a broker that lacks this one. The first one that it has runs. */
@@ -77,6 +81,10 @@ export interface Scenario {
   steps: readonly CheckStep[];
   /** Whether it needs a topic with a partition 0. With `wanted`, it also runs without one. */
   topic?: "needed" | "wanted";
+  /** The settings of that topic, apart from the cluster's defaults. */
+  settings?: Readonly<Record<string, string>>;
+  /** The first suite with this scenario; 1 by default. A released suite gets no new checks. */
+  suite?: number;
   /** Whether it takes the lowest version of each API, not the highest. */
   oldest?: boolean;
   /** A feature that must have at least this level. */

@@ -1,12 +1,18 @@
 import { KwireError } from "../../../core/error/index.ts";
 import { type BrokerTarget, pinTarget } from "../../../live/client/index.ts";
-import { type CheckResult, listChecks, recordedExpectations, runConformance } from "../../../live/conformance/index.ts";
+import {
+  type CheckResult,
+  LATEST_BROKER_SUITE,
+  listChecks,
+  recordedExpectations,
+  runConformance,
+} from "../../../live/conformance/index.ts";
 import { ForcedStop, interruptible } from "../../io/interruptible.ts";
 import { CHECK_FAILED } from "../../io/report.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { usage } from "../arguments.ts";
 import { targetOfFlags } from "../send/flag-target.ts";
-import { printChecks } from "./check-list.ts";
+import { printChecks, rejectNewerChecks } from "./check-list.ts";
 import { type ConformanceFlags, chooseSuite } from "./flags.ts";
 import { junitOf } from "./junit.ts";
 import { resetJunit, writeJunit } from "./junit-file.ts";
@@ -22,9 +28,9 @@ export async function testBroker(
   flags: ConformanceFlags,
   connectionFlags: readonly string[],
 ): Promise<void> {
-  chooseSuite(flags, 1);
-  if (flags.list) return printChecks(terminal, flags.only && patternsOf(flags.only), flags.json === true);
-  const outcome = await runToAnyEnd(terminal, argument, flags, connectionFlags);
+  const suite = chooseSuite(flags, LATEST_BROKER_SUITE);
+  if (flags.list) return printChecks(terminal, suite, flags.only && patternsOf(flags.only), flags.json === true);
+  const outcome = await runToAnyEnd(terminal, argument, flags, connectionFlags, suite);
   const junitError = writeJunit(flags.junit, () => junitOf(outcome));
   const error = outcome.error ?? junitError;
   if (flags.json) await terminal.writeJson(jsonOf({ ...outcome, error }));
@@ -40,6 +46,8 @@ export async function testBroker(
     });
   }
   if (error) throw error;
+  if (!flags.suite && !flags.json && !flags.only)
+    terminal.note(`This was suite ${suite}. For more checks, add --suite ${LATEST_BROKER_SUITE}.`);
   if (outcome.checks.some(({ isProblem }) => isProblem)) terminal.exitCode = CHECK_FAILED;
 }
 
@@ -49,6 +57,7 @@ async function runToAnyEnd(
   argument: string | undefined,
   flags: ConformanceFlags,
   connectionFlags: readonly string[],
+  suite: number,
 ): Promise<RunOutcome> {
   const to = flags.to ?? argument;
   const settings: Settings = {
@@ -57,6 +66,7 @@ async function runToAnyEnd(
     connectionFlags,
     write: flags.write === true,
     strict: flags.strict === true,
+    suite,
   };
   const checks: CheckResult[] = [];
   const endedBy = (error: Error): RunOutcome =>
@@ -66,10 +76,11 @@ async function runToAnyEnd(
   try {
     if (argument !== undefined && flags.to !== undefined)
       throw usage("conformance", "name the broker only once: as an argument, or with --to");
+    rejectNewerChecks(patternsOf(flags.only ?? []), suite);
     const target = await pinTarget(targetOfFlags(to, flags));
     settings.address = target.endpoint.text;
     settings.known = readKnownFailures(terminal, flags.knownFailures, listChecks());
-    return outcomeOf(await runChecks(terminal, target, flags, checks), settings);
+    return outcomeOf(await runChecks(terminal, target, flags, suite, checks), settings);
   } catch (error) {
     return endedBy(error as Error);
   }
@@ -80,6 +91,7 @@ async function runChecks(
   terminal: Terminal,
   target: BrokerTarget,
   flags: ConformanceFlags,
+  suite: number,
   soFar: CheckResult[],
 ): Promise<Ending> {
   const only = flags.only && patternsOf(flags.only);
@@ -89,6 +101,7 @@ async function runChecks(
   const report = await interruptible(async (signal) =>
     runConformance(target, {
       expectations: await recordedExpectations(),
+      suite,
       isWanted: (id) => only?.some((pattern) => matches(pattern, id)) ?? true,
       isBanned: (id) => skip.some((pattern) => matches(pattern, id)),
       keep: flags.keep,

@@ -1,17 +1,37 @@
 import { type ListedCheck, listChecks } from "../../../live/conformance/index.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { prose } from "../../io/wrap.ts";
+import { usage } from "../arguments.ts";
 import { matches, noMatchError } from "./patterns.ts";
 
-/** Prints the checks that match, each with its rule. */
-export function printChecks(terminal: Terminal, only: readonly string[] | undefined, isJson: boolean): Promise<void> {
+/** Throws if a pattern of `--only` has all its checks in newer suites. */
+export function rejectNewerChecks(only: readonly string[], suite: number): void {
   const all = listChecks();
+  for (const pattern of only) {
+    const first = all.find(({ id }) => matches(pattern, id));
+    if (first && first.suite > suite)
+      throw usage(
+        "conformance",
+        `--only: ${JSON.stringify(pattern)} isn't in suite ${suite}. Add --suite ${first.suite}`,
+      );
+  }
+}
+
+/** Prints the checks that match, each with its rule. */
+export function printChecks(
+  terminal: Terminal,
+  suite: number,
+  only: readonly string[] | undefined,
+  isJson: boolean,
+): Promise<void> {
+  rejectNewerChecks(only ?? [], suite);
+  const all = listChecks().filter((check) => check.suite <= suite);
   const unused = only?.find((pattern) => !all.some(({ id }) => matches(pattern, id)));
   if (unused !== undefined) throw noMatchError("--only", unused, all);
   const checks = all.filter(({ id }) => only?.some((pattern) => matches(pattern, id)) ?? true);
   if (isJson)
     return terminal.writeJson(
-      checks.map(({ id, rule }) => ({ id, rule: rule.text, ruleId: rule.ruleId, page: rule.page })),
+      checks.map(({ id, rule, suite }) => ({ id, rule: rule.text, ruleId: rule.ruleId, page: rule.page, suite })),
     );
   // A pipe gets one line for each check, so that grep finds whole ones.
   const lines = terminal.columns ? checks.map(withRuleBelow) : checks.map(({ id, rule }) => `${id}  ${rule.text}\n`);

@@ -4,6 +4,7 @@ import {
   type CheckResult,
   type ConformanceReport,
   CrashError,
+  LATEST_BROKER_SUITE,
 } from "../../../live/conformance/index.ts";
 import { findFixed, matches } from "./patterns.ts";
 import { checkCommand, sendCommand } from "./repeat-command.ts";
@@ -37,11 +38,13 @@ export interface Settings {
   connectionFlags: readonly string[];
   write: boolean;
   strict: boolean;
+  suite: number;
 }
 
 /** A report, as all outputs need it. */
 export interface RunOutcome extends Ending {
   address: string | undefined;
+  suite: number;
   checks: ShownCheck[];
   /** Known failures whose checks all pass. */
   fixed: string[];
@@ -51,18 +54,22 @@ export interface RunOutcome extends Ending {
 
 /** Marks the known failures, and adds the commands. */
 export function outcomeOf(ending: Ending, settings: Settings): RunOutcome {
-  const { address, known, connectionFlags } = settings;
+  const { address, known, connectionFlags, suite } = settings;
   const checks = ending.checks.map((check) => checkOf(check, settings));
   const fixed = findFixed(known, checks);
   const crashCommand = ending.error instanceof CrashError ? sendCommand(ending.error, connectionFlags) : undefined;
-  return { ...ending, address, checks, fixed, crashCommand };
+  return { ...ending, address, suite, checks, fixed, crashCommand };
 }
 
-function checkOf(check: CheckResult, { address, known, connectionFlags, write, strict }: Settings): ShownCheck {
+function checkOf(check: CheckResult, { address, known, connectionFlags, write, strict, suite }: Settings): ShownCheck {
   const { id, result, failure, isIntended } = check;
   const isKnown = known.some((pattern) => matches(pattern, id));
   const isMissed = strict && result === "skipped" && !isIntended;
-  const flags = write ? [...connectionFlags, "--allow-changes"] : connectionFlags;
+  const flags = [
+    ...connectionFlags,
+    ...(write ? ["--allow-changes"] : []),
+    ...(suite > 1 ? ["--suite", `${suite}`] : []),
+  ];
   return {
     ...check,
     isKnown,
@@ -80,7 +87,7 @@ export function countsOf(checks: readonly CheckResult[]): Record<CheckResult["re
 }
 
 /** Returns the output of `--json`. */
-export function jsonOf({ address, checks, prefix, leftovers, error, crashCommand }: RunOutcome): object {
+export function jsonOf({ address, suite, checks, prefix, leftovers, error, crashCommand }: RunOutcome): object {
   const detailsOf = ({ sent, rule, field, byteOffset, kafka, rows, response }: CheckFailure): object => ({
     sent,
     rule: rule.text,
@@ -93,6 +100,8 @@ export function jsonOf({ address, checks, prefix, leftovers, error, crashCommand
   });
   return {
     broker: address ?? null,
+    suite,
+    latestSuite: LATEST_BROKER_SUITE,
     counts: countsOf(checks),
     checks: checks.map(({ id, result, api, version, reason, failure, isKnown, command }) => ({
       id,

@@ -13,14 +13,20 @@ import { RECORDS } from "./records.ts";
 export interface ListedCheck {
   id: string;
   rule: KafkaBehaviour;
+  /** The first suite that has it. */
+  suite: number;
 }
+
+/** The number of the suite that has all checks. */
+export const LATEST_BROKER_SUITE = 2;
 
 /** Returns the scenarios for a broker, in the order in which they run. */
-export function scenariosFor(advertised: ApiVersionsBody): Scenario[] {
-  return [bytesScenario(advertised), ...MANNERS, ...RECORDS, ...PRODUCERS, ...GROUPS, ...ADMIN];
+export function scenariosFor(advertised: ApiVersionsBody, suite: number = LATEST_BROKER_SUITE): Scenario[] {
+  const scenarios = [bytesScenario(advertised), ...MANNERS, ...RECORDS, ...PRODUCERS, ...GROUPS, ...ADMIN];
+  return scenarios.filter((scenario) => (scenario.suite ?? 1) <= suite);
 }
 
-/** Returns the checks for a broker that has every version of every API. */
+/** Returns the checks of all suites, for a broker that has every version of every API. */
 export function listChecks(): ListedCheck[] {
   const catalog = defaultCatalog();
   const apiKeys = catalog.apis.map(({ apiKey, request }) => ({
@@ -28,12 +34,12 @@ export function listChecks(): ListedCheck[] {
     minVersion: 0,
     maxVersion: catalog.newestVersion(request.name),
   }));
-  return scenariosFor({ errorCode: 0, apiKeys }).flatMap(({ id, steps }) =>
+  return scenariosFor({ errorCode: 0, apiKeys }).flatMap(({ id, steps, suite = 1 }) =>
     steps
       .filter(({ background }) => !background)
       .map(({ name, outcome }) => {
         const rule = findBehaviour(id, name);
-        return { id: `${id}/${name}`, rule: outcome ? { ...rule, text: outcome.reason } : rule };
+        return { id: `${id}/${name}`, rule: outcome ? { ...rule, text: outcome.reason } : rule, suite };
       }),
   );
 }
