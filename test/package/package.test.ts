@@ -43,7 +43,7 @@ describe("the packed package", () => {
       .split("\n")
       .map((file) => file.replace(/^package\//, ""));
     const known =
-      /^(package\.json|README\.md|CHANGELOG\.md|LICENSE|dist\/site\.bin|dist\/licenses\.txt|examples\/[\w-]+\.(ts|pcap\.gz)|adapters\/client\/[\w-]+\.(go|java|mjs|py)|scenarios\/[\w@.-]+\.rules|examples\/schemas\/[\w.-]+|dist\/.+\.(js|d\.ts)|dist\/bin\/(.+\.cjs|catalog\w+\.txt|\w+Data\.txt|licenses\.txt))$/;
+      /^(package\.json|README\.md|CHANGELOG\.md|LICENSE|dist\/site\.bin|dist\/licenses\.txt|examples\/[\w-]+\.(ts|pcap\.gz)|adapters\/(client|codec)\/[\w-]+\.(go|java|mjs|py|rs)|scenarios\/[\w@.-]+\.rules|examples\/schemas\/[\w.-]+|dist\/.+\.(js|d\.ts)|dist\/bin\/(.+\.cjs|catalog\w+\.txt|\w+Data\.txt|licenses\.txt))$/;
     expect(files.filter((file) => !known.test(file))).toEqual([]);
     for (const file of [
       "LICENSE",
