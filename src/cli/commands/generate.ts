@@ -2,9 +2,11 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import { defaultCatalog } from "../../core/catalog/index.ts";
+import { loadCodecs } from "../../core/compression/index.ts";
 import { KwireError } from "../../core/error/index.ts";
 import {
   chooseMessages,
+  type GeneratedFile,
   generateTs,
   generateWireshark,
   parseVersions,
@@ -42,6 +44,15 @@ Examples:
   kwire generate ts --out src/kafka --messages FetchRequest --versions 12-17 --int64 number
   kwire generate ts --out src/kafka --schemas my/schemas --versions latest`;
 
+const VECTORS_EXAMPLES = `
+Each message becomes a file of JSON Lines. A line has an "id", the bytes as "hex", their "value" and the "rule" that it tests.
+If "valid" is false, Kafka rejects the bytes. To let kwire run the vectors, use kwire conformance --codec.
+
+Examples:
+  kwire generate vectors --out vectors
+  kwire generate vectors --out vectors --messages Fetch:12,RequestHeader,records
+  kwire generate vectors --out vectors --add-schemas my/schemas --versions latest`;
+
 const WIRESHARK_EXAMPLES = `
 Wireshark loads the file from its folder for Lua plugins (Help > About Wireshark > Folders):
   Linux and macOS    ~/.local/lib/wireshark/plugins
@@ -61,29 +72,23 @@ Examples:
 
 /** Adds `kwire generate`. */
 export function addGenerate(program: Command, terminal: Terminal): void {
-  const generate = program.command("generate").description("Write TypeScript codecs, a Wireshark plugin or the site.");
-  generate
-    .command("ts")
+  const generate = program
+    .command("generate")
+    .description("Write codecs, test vectors, a Wireshark plugin or the site.");
+  addFileCommand(generate, "ts")
     .description("Write TypeScript: an interface for each message, a codec for each version.")
-    .requiredOption("--out <directory>", "where to write the files; created if it is missing")
-    .option("--messages <names>", "messages or APIs: Fetch,Vote:1-2; all by default", addNames)
-    .addOption(
-      new Option("--versions <range>", "versions of each message: all, latest, 12, 4-12 or 12+")
-        .argParser(versionsOf)
-        .default("all"),
-    )
     .addOption(new Option("--int64 <type>", "the type of int64 values").choices(["bigint", "number"]).default("bigint"))
     .addOption(
       new Option("--extension <name>", "the file extension of imports: js for compilers, ts for Node's type stripping")
         .choices(["js", "ts"])
         .default("js"),
     )
-    .option("--check", "write nothing; list the files that are out of date")
-    .addOption(SCHEMAS_OPTION)
-    .addOption(ADD_SCHEMAS_OPTION)
-    .addOption(RELEASE_OPTION)
     .addHelpText("after", EXAMPLES)
-    .action((options) => generateFiles(terminal, options));
+    .action((options) => generateCodecs(terminal, options));
+  addFileCommand(generate, "vectors")
+    .description("Write test vectors for a codec in any language.")
+    .addHelpText("after", VECTORS_EXAMPLES)
+    .action((options) => generateVectors(terminal, options));
   generate
     .command("wireshark")
     .description("Write a Wireshark plugin that shows every message, in one Lua file.")
@@ -96,6 +101,23 @@ export function addGenerate(program: Command, terminal: Terminal): void {
     .requiredOption("--out <directory>", "a new or empty folder")
     .addHelpText("after", SITE_EXAMPLES)
     .action(({ out }: { out: string }) => writeSite(terminal, out));
+}
+
+/** Adds a command that writes a file for each message. */
+function addFileCommand(generate: Command, name: string): Command {
+  return generate
+    .command(name)
+    .requiredOption("--out <directory>", "where to write the files; created if it is missing")
+    .option("--messages <names>", "messages or APIs: Fetch,Vote:1-2; all by default", addNames)
+    .addOption(
+      new Option("--versions <range>", "versions of each message: all, latest, 12, 4-12 or 12+")
+        .argParser(versionsOf)
+        .default("all"),
+    )
+    .option("--check", "write nothing; list the files that are out of date")
+    .addOption(SCHEMAS_OPTION)
+    .addOption(ADD_SCHEMAS_OPTION)
+    .addOption(RELEASE_OPTION);
 }
 
 function writeSite(terminal: Terminal, out: string): void {
@@ -114,16 +136,41 @@ async function writePlugin(terminal: Terminal, out: string | undefined): Promise
   terminal.note(`${out} written. Restart Wireshark, or press Ctrl+Shift+L.`);
 }
 
-async function generateFiles(terminal: Terminal, options: GenerateOptions): Promise<void> {
+async function generateCodecs(terminal: Terminal, options: GenerateOptions): Promise<void> {
   const { int64, extension } = options;
   const catalog = await openCatalog(terminal, options);
   const messages = chooseMessages(catalog, options.messages ?? [], options.versions);
   if (messages.length === 0) throw usage("generate ts", `no message has versions ${options.versions}`);
+  const versions = messages.reduce((sum, { versions }) => sum + versions.length, 0);
+  const content = `${counted(messages.length, "message")} in ${counted(versions, "version")}`;
+  writeFiles(terminal, generateTs(catalog, { messages, int64, extension }), content, options);
+}
+
+async function generateVectors(terminal: Terminal, options: GenerateOptions): Promise<void> {
+  const { chooseVectorSets, formatVectorFiles } = await import("../../generate/vectors/index.ts");
+  const sets = chooseVectorSets(await openCatalog(terminal, options), options);
+  if (sets.length === 0) throw usage("generate vectors", `no message has versions ${options.versions}`);
+  await loadCodecs();
+  const count = sets.reduce((sum, { vectors }) => sum + vectors.length, 0);
+  writeFiles(
+    terminal,
+    formatVectorFiles(sets),
+    `${counted(count, "vector")} for ${counted(sets.length, "version")}`,
+    options,
+  );
+}
+
+function writeFiles(
+  terminal: Terminal,
+  generated: Iterable<GeneratedFile>,
+  content: string,
+  options: GenerateOptions,
+): void {
   let files = 0;
   let bytes = 0;
   const changed: string[] = [];
   if (!options.check) inFiles(options.out, () => mkdirSync(options.out, { recursive: true }));
-  for (const { path, text } of generateTs(catalog, { messages, int64, extension })) {
+  for (const { path, text } of generated) {
     const target = join(options.out, path);
     files++;
     bytes += Buffer.byteLength(text);
@@ -132,8 +179,7 @@ async function generateFiles(terminal: Terminal, options: GenerateOptions): Prom
     changed.push(target);
     if (!options.check) inFiles(target, () => writeFileSync(target, text));
   }
-  const versions = messages.reduce((sum, { versions }) => sum + versions.length, 0);
-  const what = `${counted(messages.length, "message")} in ${counted(versions, "version")}, ${files} files, ${Math.ceil(bytes / 1024)} KB`;
+  const what = `${content}, ${counted(files, "file")}, ${Math.ceil(bytes / 1024)} KB`;
   if (options.check && changed.length > 0) {
     for (const path of changed) terminal.note(`${path} is out of date`);
     terminal.exitCode = 1;

@@ -1,0 +1,7 @@
+/** Makes test vectors for codecs in any language: a plain message, then one change at a time. @module */
+
+export { describeVector } from "./changes.ts";
+export { chooseVectorSets } from "./choose-sets.ts";
+export { readRecordsValue } from "./records-value.ts";
+export type { Sample, Vector, VectorSet } from "./vector.ts";
+export { describeInput, formatVectorFiles, formatVectorLines } from "./vector-lines.ts";
