@@ -48,7 +48,7 @@ const LAYERS: Record<string, readonly string[]> = {
     "input",
     "render",
   ],
-  generate: ["wire", "schema", "layout", "codec", "catalog"],
+  generate: ["wire", "trace", "schema", "layout", "codec", "records", "catalog"],
   messages: ["wire", "layout", "codec", "catalog", "conversation"],
   dissect: [
     "mistakes",
@@ -141,6 +141,7 @@ const LIVE: Record<string, readonly string[]> = {
   process: [],
   scripted: [],
   "client-checks": ["process", "scripted", "record"],
+  "codec-checks": ["process"],
   conformance: ["net", "client", "client-checks"],
   registry: ["net", "client"],
 };

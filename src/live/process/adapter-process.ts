@@ -10,6 +10,8 @@ const SHOWN_LINE_LENGTH = 200;
 /** A process that has left the group can keep the pipes open. */
 const DRAIN_MS = 1000;
 
+type LineReader = (line: object, text: string) => string | undefined;
+
 /** An adapter doesn't keep its contract, so its results say nothing about its library. */
 export class AdapterError extends KwireError {
   /** The last lines of its standard error. */
@@ -27,6 +29,8 @@ export class AdapterProcess {
   exitCode: number | undefined;
   /** What was wrong with its output. No line is read after that. */
   badOutput: string | undefined;
+  /** Called when one of these two is set. */
+  onStop: () => void = () => {};
   readonly #group: ProcessGroup;
   readonly #ended: Promise<void>;
   #stderr = "";
@@ -36,14 +40,11 @@ export class AdapterProcess {
    * @param onLine gets each object that it prints, and returns what is wrong with it, if anything
    * @throws KwireError `file` if the program can't be started
    */
-  static async start(
-    command: readonly string[],
-    onLine: (line: object) => string | undefined,
-  ): Promise<AdapterProcess> {
+  static async start(command: readonly string[], onLine: LineReader): Promise<AdapterProcess> {
     return new AdapterProcess(await startGroup(command, {}, "pipe"), onLine);
   }
 
-  private constructor(group: ProcessGroup, onLine: (line: object) => string | undefined) {
+  private constructor(group: ProcessGroup, onLine: LineReader) {
     this.#group = group;
     const { stdin, stdout, stderr } = group.pipes;
     // An adapter may exit without reading its input.
@@ -57,7 +58,9 @@ export class AdapterProcess {
       unfinished = lines.pop()!;
       for (const line of lines) this.badOutput ??= checkLine(line.trim(), onLine);
       if (unfinished.length > MAX_LINE_LENGTH) this.badOutput ??= "the adapter printed a line of more than 2 MB";
-      if (this.badOutput) stdout!.destroy();
+      if (!this.badOutput) return;
+      stdout!.destroy();
+      this.onStop();
     };
     stdout!
       .setEncoding("utf8")
@@ -72,12 +75,18 @@ export class AdapterProcess {
       await setImmediate();
       for (const pipe of [stdin, stdout, stderr]) pipe!.destroy();
       this.exitCode = exitCode;
+      this.onStop();
     });
   }
 
   /** Writes its whole input. */
   sendJob(job: object): void {
     this.#group.pipes.stdin!.end(`${JSON.stringify(job)}\n`);
+  }
+
+  /** Writes a part of its input. */
+  sendLines(lines: readonly object[]): void {
+    this.#group.pipes.stdin!.write(lines.map((line) => `${JSON.stringify(line)}\n`).join(""));
   }
 
   /** Returns the end of its standard error. A long stack trace keeps the line that names its error. */
@@ -97,12 +106,12 @@ export class AdapterProcess {
   }
 }
 
-function checkLine(text: string, onLine: (line: object) => string | undefined): string | undefined {
+function checkLine(text: string, onLine: LineReader): string | undefined {
   if (text === "") return undefined;
   const line = parseObject(text);
   if (!line)
     return `expected a line of JSON from the adapter, got ${JSON.stringify(shorten(text))}. Print logs to standard error`;
-  const problem = onLine(line);
+  const problem = onLine(line, text);
   return problem && `${problem}. The adapter printed ${shorten(text)}`;
 }
 

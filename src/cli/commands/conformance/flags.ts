@@ -1,8 +1,8 @@
-import { usage } from "../arguments.ts";
+import { type CatalogFlags, usage } from "../arguments.ts";
 import type { BrokerFlags } from "../send/broker-flags.ts";
 
 /** The flags of `kwire conformance`. */
-export interface ConformanceFlags extends BrokerFlags {
+export interface ConformanceFlags extends BrokerFlags, CatalogFlags {
   list?: boolean;
   suite?: string;
   strict?: boolean;
@@ -12,6 +12,7 @@ export interface ConformanceFlags extends BrokerFlags {
   json?: boolean;
   junit?: string;
   client?: boolean;
+  codec?: boolean;
   printAdapter?: string | true;
   save?: string;
   jobs?: number;

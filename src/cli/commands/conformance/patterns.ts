@@ -8,8 +8,13 @@ type Checks = readonly { id: string }[];
 
 /** Whether an ID is this one or below it. `*` is any text. */
 export function matches(pattern: string, id: string): boolean {
-  const isMatch = compileWildcard(`${pattern.replace(/\/$/, "")}/*`.toLowerCase());
-  return isMatch(`${id}/`.toLowerCase());
+  return compilePatterns([pattern])(id);
+}
+
+/** Returns a test for whether any of the patterns {@link matches} an ID. */
+export function compilePatterns(patterns: readonly string[]): (id: string) => boolean {
+  const tests = patterns.map((pattern) => compileWildcard(`${pattern.replace(/\/$/, "")}/*`.toLowerCase()));
+  return (id) => tests.some((isMatch) => isMatch(`${id}/`.toLowerCase()));
 }
 
 /** Splits the values of a flag at commas. */
@@ -29,7 +34,8 @@ export function readKnownFailures(terminal: Terminal, path: string | undefined, 
 /** Returns the known failures whose checks all pass. */
 export function findFixed(known: readonly string[], results: readonly { id: string; result: string }[]): string[] {
   return known.filter((pattern) => {
-    const matching = results.filter(({ id }) => matches(pattern, id));
+    const isMatch = compilePatterns([pattern]);
+    const matching = results.filter(({ id }) => isMatch(id));
     return matching.length > 0 && matching.every(({ result }) => result === "pass");
   });
 }
@@ -43,7 +49,10 @@ export function requireMatches(flag: string, values: readonly string[], checks: 
 }
 
 function findUnmatched(patterns: readonly string[], checks: Checks): string[] {
-  return patterns.filter((pattern) => !checks.some(({ id }) => matches(pattern, id)));
+  return patterns.filter((pattern) => {
+    const isMatch = compilePatterns([pattern]);
+    return !checks.some(({ id }) => isMatch(id));
+  });
 }
 
 /** Returns the error for a pattern that matches no check. */

@@ -11,7 +11,7 @@ const ALIASES: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** Prints a shipped adapter, or the names of all. */
-export function printAdapter(terminal: Terminal, kind: "client", library: string | true): Promise<void> {
+export function printAdapter(terminal: Terminal, kind: "client" | "codec", library: string | true): Promise<void> {
   const folder = join(dirname(createRequire(import.meta.url).resolve("kafka-wire/package.json")), "adapters", kind);
   const files = new Map(
     readdirSync(folder)

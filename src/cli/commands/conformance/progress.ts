@@ -2,6 +2,7 @@ import type { Terminal } from "../../io/terminal.ts";
 
 /** Where standard error isn't a terminal, a line is printed this often. */
 const LINE_EVERY_MS = 5000;
+const MAX_UPDATES = 1000;
 
 /** Shows how many checks are done. */
 export function progressOf(terminal: Terminal): {
@@ -17,6 +18,7 @@ export function progressOf(terminal: Terminal): {
       done++;
       if (result === "fail") failed++;
       if (result === "timeout") timedOut++;
+      if (done % Math.ceil(total / MAX_UPDATES) !== 0) return;
       const line = `${done} of ${total} checks, ${failed} failed${timedOut > 0 ? `, ${timedOut} timed out` : ""}: ${id}`;
       if (terminal.showStatus(line) || Date.now() < printed + LINE_EVERY_MS) return;
       printed = Date.now();

@@ -1,17 +1,15 @@
 import { groupsByKey, groupsOf, type Some } from "../../../../core/collections/index.ts";
 import { getRule } from "../../../../core/rules/index.ts";
-import { counted } from "../../../../core/text/index.ts";
 import { SERVED_SITE } from "../../../io/served-site.ts";
 import { oneLine, style } from "../../../io/style.ts";
 import { table } from "../../../io/table.ts";
 import { prose, wrap } from "../../../io/wrap.ts";
+import { countResults, hasFailed } from "../adapter-run.ts";
+import { formatStderr, formatToCopy, formatVerdict, listSome, type Paragraph } from "../adapter-text.ts";
 import { commandLine } from "../repeat-command.ts";
-import { type ClientRun, countResults, hasFailed, type ReportedCheck } from "./client-run.ts";
+import type { ClientRun, ReportedCheck } from "./client-run.ts";
 
-const SHOWN_IDS = 5;
 const SHOWN_REMARKS = 5;
-
-type Paragraph = (text: string, indent?: string) => string;
 
 /** Returns the report for people: the verdict, each new failure, the notes and the counts. */
 export function formatClientReport(run: ClientRun, columns: number | undefined): string {
@@ -45,29 +43,10 @@ export function formatClientReport(run: ClientRun, columns: number | undefined):
   return `${parts.filter(Boolean).join("\n\n")}\n`;
 }
 
-function formatVerdict({ checks, suite, error }: ClientRun): string {
-  const known = checks.filter((check) => hasFailed(check) && check.isKnown);
-  const { pass, note, fail, timeout, absent, skipped } = countResults(checks.filter((check) => !known.includes(check)));
-  const counts = [
-    fail > 0 ? `${counted(fail, "check")} failed, ${pass} passed` : `${counted(pass, "check")} passed, none failed`,
-    timeout > 0 && `${timeout} timed out`,
-    known.length > 0 && counted(known.length, "known failure"),
-    note > 0 && counted(note, "note"),
-    absent > 0 && `${absent} absent`,
-    skipped > 0 && `${skipped} skipped`,
-    checks.some(({ result, isProblem }) => result === "skipped" && isProblem) && "so --strict fails",
-  ];
-  const colour = checks.some(({ isProblem }) => isProblem) ? "red" : error ? "yellow" : "green";
-  return `${error ? "The run has no verdict. " : ""}${style(colour, counts.filter(Boolean).join(", "))} (suite ${suite})`;
-}
-
 /** Checks with the same fault are printed once. */
 function formatFailure([first, ...others]: Some<ReportedCheck>, paragraph: Paragraph): string {
   const { id, result, reason, ruleId, check, exchanges = [], stderr = [], command, capture } = first;
   const rule = getRule(ruleId);
-  // Commands and links stay on one line, so that you can copy them.
-  const toCopy = (text: string): string => `  ${style("gray", oneLine(text))}`;
-  const more = others.length > SHOWN_IDS ? ` and ${others.length - SHOWN_IDS} more` : "";
   const lines = [
     `${style("red", result.toUpperCase())} ${style("bold", id)}`,
     paragraph(reason!, "  "),
@@ -79,19 +58,11 @@ function formatFailure([first, ...others]: Some<ReportedCheck>, paragraph: Parag
     ),
     paragraph(`The case: ${check.story}${check.isLatent ? " No Kafka does this today." : ""}`, "  "),
     ...exchanges.map((exchange) => paragraph(exchange, "    ").replaceAll("\n", "\n  ")),
-    stderr.length > 0 && "  The adapter's standard error ends with:",
-    ...stderr.map((line) => `    ${oneLine(line)}`),
-    toCopy(`Rule (run kwire serve): ${SERVED_SITE}${rule.page}`),
-    toCopy(command),
-    capture && toCopy(commandLine(["serve", capture])),
-    others.length > 0 &&
-      paragraph(
-        `The same in ${others
-          .slice(0, SHOWN_IDS)
-          .map((other) => other.id)
-          .join(", ")}${more}`,
-        "  ",
-      ),
+    ...formatStderr(stderr),
+    formatToCopy(`Rule (run kwire serve): ${SERVED_SITE}${rule.page}`),
+    formatToCopy(command),
+    capture && formatToCopy(commandLine(["serve", capture])),
+    others.length > 0 && paragraph(`The same in ${listSome(others.map((other) => other.id))}`, "  "),
   ];
   return lines.filter(Boolean).join("\n");
 }

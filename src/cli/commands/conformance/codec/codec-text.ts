@@ -1,0 +1,86 @@
+import { groupsByKey, groupsOf } from "../../../../core/collections/index.ts";
+import { getRule } from "../../../../core/rules/index.ts";
+import { counted } from "../../../../core/text/index.ts";
+import { describeVector } from "../../../../generate/vectors/index.ts";
+import { SERVED_SITE } from "../../../io/served-site.ts";
+import { oneLine, style } from "../../../io/style.ts";
+import { table } from "../../../io/table.ts";
+import { prose, wrap } from "../../../io/wrap.ts";
+import { countResults } from "../adapter-run.ts";
+import { formatStderr, formatToCopy, formatVerdict, listSome, type Paragraph } from "../adapter-text.ts";
+import { formatBytesAround } from "../bytes-around.ts";
+import type { CodecCause, CodecRun } from "./codec-causes.ts";
+
+const SHOWN_CAUSES = 30;
+const KINDS: Readonly<Record<string, string>> = {
+  request: "requests",
+  response: "responses",
+  header: "headers",
+  records: "records",
+};
+
+/** Returns the report for people: the verdict, each cause with its smallest vector, and the counts. */
+export function formatCodecReport(run: CodecRun, causes: readonly CodecCause[], columns: number | undefined): string {
+  const paragraph: Paragraph = (text, indent = "") => wrap(indent + prose(oneLine(text)), columns);
+  const failures = causes.filter(({ checks: [first] }) => first.isProblem);
+  const notes = causes.filter(({ checks: [first] }) => first.result === "note");
+  const verdict = wrap(
+    prose(`${failures.length > 0 ? `${counted(failures.length, "failure")}: ` : ""}${formatVerdict(run)}`),
+    columns,
+  );
+  const kinds = groupsByKey(
+    run.checks,
+    ({ set }) => KINDS[set.type] ?? (set.schema.startsWith("ConsumerProtocol") ? "group data" : "others"),
+  );
+  const rows = [...kinds].map(([kind, results]) => {
+    const { timeout: _, ...counts } = countResults(results);
+    return { vectors: kind, ...counts };
+  });
+  const skipped = groupsOf(
+    run.checks.filter(({ result }) => result === "skipped"),
+    ({ deviation }) => deviation!.reason,
+  );
+  const parts = [
+    verdict,
+    ...failures.slice(0, SHOWN_CAUSES).map((cause) => formatFailure(cause, paragraph)),
+    failures.length > SHOWN_CAUSES && `--json has ${counted(failures.length - SHOWN_CAUSES, "more failure")}.`,
+    notes.length > 0 && paragraph("Notes don't fail the run. Kafka's own code does the following differently."),
+    notes.map((cause) => formatNote(cause, paragraph)).join("\n"),
+    table(rows).trimEnd(),
+    skipped.map((same) => paragraph(`${same.length} skipped: ${same[0].deviation!.reason}`)).join("\n"),
+    // After a long report, the first line has scrolled away.
+    failures.length > 1 && verdict,
+  ];
+  return `${parts.filter(Boolean).join("\n\n")}\n`;
+}
+
+function formatFailure(
+  { checks, bytes, field, byteOffset, messages, patterns, command }: CodecCause,
+  paragraph: Paragraph,
+): string {
+  const [{ id, vector, deviation }] = checks;
+  const { reason, written, stderr = [] } = deviation!;
+  const rule = getRule(vector.ruleId);
+  const place = [field, byteOffset !== undefined && `byte 0x${byteOffset.toString(16)}`].filter(Boolean).join(", ");
+  const lines = [
+    `${style("red", "FAIL")} ${style("bold", oneLine(id))}`,
+    paragraph(place ? `${place}: ${reason}` : reason, "  "),
+    paragraph(rule.text, "  "),
+    paragraph(`The vector has ${counted(bytes.length, "byte")}. ${describeVector(vector)}`, "  "),
+    `    vector   ${formatBytesAround(bytes, byteOffset ?? written?.byteOffset)}`,
+    written && `    written  ${formatBytesAround(written.bytes, written.byteOffset)}`,
+    ...formatStderr(stderr),
+    checks.length > 1 && paragraph(`${checks.length} vectors fail like this, in ${listSome(messages)}.`, "  "),
+    formatToCopy(`Rule (run kwire serve): ${SERVED_SITE}${rule.page}`),
+    ...patterns.map((pattern) => formatToCopy(`For --known-failures: ${pattern}`)),
+    formatToCopy(command),
+  ];
+  return lines.filter(Boolean).join("\n");
+}
+
+function formatNote({ checks, field }: CodecCause, paragraph: Paragraph): string {
+  const [{ id, vector, deviation }] = checks;
+  const start = deviation!.path ? `${field}:` : describeVector(vector);
+  const others = checks.length > 1 ? ` The same in ${counted(checks.length - 1, "more vector")}.` : "";
+  return `${style("yellow", "NOTE")} ${oneLine(id)}\n${paragraph(`${start} ${deviation!.reason}${others}`, "  ")}`;
+}

@@ -1,0 +1,102 @@
+/** Groups deviations by what their vectors have in common, so that one bug is reported once. @module */
+
+import { groupsOf, highest, type Some } from "../../core/collections/index.ts";
+import type { StructLayout, TypeLayout } from "../../core/layout/index.ts";
+import { type CodecResult, stripIndexes } from "./result.ts";
+
+/** A trait such as "has a UUID" is a cause only if this share of the vectors with it fail, in this many APIs. */
+const MIN_FAILING_SHARE = 0.8;
+const MIN_APIS = 3;
+
+/**
+ * Groups failures, or notes. Each group starts with its smallest vector.
+ * @param all every result of the run
+ */
+export function groupByCause<Result extends CodecResult>(
+  results: readonly Result[],
+  all: readonly CodecResult[],
+): Some<Result>[] {
+  const bySize = results.toSorted((a, b) => a.size - b.size);
+  const failures = bySize.filter(({ result }) => result === "fail");
+  const notes = bySize.filter(({ result }) => result === "note");
+  return groupFailures(failures, all).concat(groupsOf(notes, ({ deviation }) => deviation!.symptom));
+}
+
+/** Repeatedly takes the trait that explains the most failures. */
+function groupFailures<Result extends CodecResult>(
+  failures: readonly Result[],
+  all: readonly CodecResult[],
+): Some<Result>[] {
+  if (failures.length === 0) return [];
+  const tried = indexByTrait(
+    all.filter(({ size, result }) => result !== "skipped" && (size > 0 || result === "fail")),
+    listSharedTraits,
+  );
+  const shared = [...indexByTrait(failures, listSharedTraits)].filter(
+    ([trait, failed]) =>
+      failed.length >= MIN_FAILING_SHARE * tried.get(trait)!.length && new Set(failed.map(nameApi)).size >= MIN_APIS,
+  );
+  let candidates = [...shared, ...indexByTrait(failures, listLocalTraits)].map(([, failed]) => failed);
+  const groups: Some<Result>[] = [];
+  while (candidates.length > 0) {
+    const explained = new Set(highest(candidates, ({ length }) => length));
+    groups.push([...explained] as Some<Result>);
+    candidates = candidates
+      .map((failed) => failed.filter((failure) => !explained.has(failure)))
+      .filter(({ length }) => length > 0);
+  }
+  return groups;
+}
+
+function indexByTrait<Result extends CodecResult>(
+  results: readonly Result[],
+  listTraits: (result: Result) => string[],
+): Map<string, Result[]> {
+  const index = new Map<string, Result[]>();
+  for (const result of results)
+    for (const trait of new Set(listTraits(result))) if (!index.get(trait)?.push(result)) index.set(trait, [result]);
+  return index;
+}
+
+/** What a bug in code that all messages share would depend on. */
+function listSharedTraits({ set, vector: { change, fieldType, ruleId } }: CodecResult): string[] {
+  if (change === "plain") return ["plain", `plain ${set.type}`, ...(set.struct ? listEncodings(set.struct) : [])];
+  const length = fieldType && "length" in fieldType ? fieldType.length : "";
+  const hasLongVarint = change === "long-tag" || (change === "long" && length === "uvarint");
+  const kind = fieldType?.kind;
+  return [
+    ruleId,
+    change,
+    `${change} ${length}`,
+    `${change} ${kind}`,
+    `${change} ${kind} ${length}`,
+    hasLongVarint ? "long varint" : change,
+  ];
+}
+
+function listEncodings({ fields, flexible }: StructLayout): string[] {
+  const listInType = (type: TypeLayout): string[] => {
+    if (type.kind === "struct") return [`struct ${type.presence}`, ...listEncodings(type.struct)];
+    const encodings =
+      "length" in type ? [type.kind, `${type.kind} ${type.length}`, `length ${type.length}`] : [type.kind];
+    return type.kind === "array" ? encodings.concat(listInType(type.element)) : encodings;
+  };
+  return [`flexible ${flexible}`, ...fields.flatMap(({ type }) => listInType(type))];
+}
+
+/** What is enough to tie failures together, however few they are. */
+function listLocalTraits(failure: CodecResult): string[] {
+  const { change, fieldType, path, ruleId } = failure.vector;
+  const { symptom } = failure.deviation!;
+  if (symptom === "null-or-empty") return [`${symptom} ${failure.set.type}`];
+  if (change === "plain") return symptom.startsWith("changes ") ? [symptom, nameApi(failure)] : [nameApi(failure)];
+  // What follows a misread tag or error code differs in each message.
+  if (ruleId === "unknown-tags" || ruleId === "header-tags") return ["unknown-tags"];
+  if (change === "unknown-error") return [change];
+  const sameField = path ? `${failure.set.schema} ${stripIndexes(path)}` : `${failure.set.schema} ${ruleId} ${symptom}`;
+  return [`${change} ${fieldType?.kind} ${symptom}`, sameField];
+}
+
+function nameApi({ set }: CodecResult): string {
+  return set.api?.name ?? set.schema;
+}

@@ -1,0 +1,183 @@
+/**
+ * Compares a vector's value with JSON in a library's own names and shape. The values of a plain vector are unique, so
+ * they show which name the library has for each field.
+ * @module
+ */
+
+import { groupsByKey, type Some } from "../../core/collections/index.ts";
+import type { StructValue, Value } from "../../core/layout/index.ts";
+import { joinPath } from "../../core/trace/index.ts";
+import { formatUuidHex, parseUuid } from "../../core/wire/index.ts";
+import { isContainer, type ValueDifference } from "./differences.ts";
+import { stripIndexes } from "./result.ts";
+
+/** The name of the values that a library uses as the keys of a map. */
+const MAP_KEY = "(key)";
+const MAX_DEPTH = 64;
+const NULL = "\0null";
+
+/** A value of a vector without fields or elements. */
+interface Leaf {
+  path: string;
+  field: string;
+  value: Value;
+  /** The ways to write it in JSON. */
+  spellings: string[];
+}
+
+/** The leaves of a library's JSON, as text, by the name of their key. */
+type Returned = Map<string, string[]>;
+
+/** Learns the library's names for the fields of one message, and compares by them. */
+export class ForeignValues {
+  readonly #names = new Map<string, string>();
+
+  /** Whether the library's value has shown this field, or one inside it. */
+  shows(path: string): boolean {
+    const field = stripIndexes(path);
+    return [...this.#names.keys()].some((known) => field === "" || `${known}.`.startsWith(`${field}.`));
+  }
+
+  /** @param mayLearn whether the vector has new fields, with plain values */
+  compare(expected: StructValue, json: unknown, mayLearn: boolean): ValueDifference[] {
+    const leaves = listLeaves(expected, "");
+    const returned = collectReturned(json, new Set(leaves.flatMap(({ spellings }) => spellings)));
+    if (mayLearn) this.#learn(leaves, returned);
+    const missing = leaves.filter((leaf) => {
+      const name = this.#names.get(leaf.field);
+      return name !== undefined && !take(returned.get(name) ?? [], leaf, name);
+    });
+    return missing.map(({ path, field, value }) => {
+      const name = this.#names.get(field)!;
+      return {
+        path,
+        expected: value,
+        actual: name === MAP_KEY ? undefined : parseLeaf(returned.get(name)?.shift(), value),
+      };
+    });
+  }
+
+  #learn(leaves: readonly Leaf[], returned: Returned): void {
+    const fields = groupsByKey(leaves, ({ field }) => field);
+    const namesakes = groupsByKey(leaves, ({ field }) => simplifyName(field));
+    const holdsAll = (name: string, wanted: readonly Leaf[]): boolean => {
+      const texts = [...(returned.get(name) ?? [])];
+      return wanted.every((leaf) => take(texts, leaf, name));
+    };
+    const found = new Map<string, string>();
+    for (const [field, values] of fields) {
+      const kafkaName = simplifyName(field);
+      const name = values.every(isUnique)
+        ? [kafkaName, ...returned.keys()].find((candidate) => holdsAll(candidate, values))
+        : holdsAll(kafkaName, namesakes.get(kafkaName)!) && kafkaName;
+      if (name) found.set(field, name);
+    }
+    for (const [field, values] of fields) {
+      const kafkaName = simplifyName(field);
+      const holder = [...found].find(([other, name]) => other !== field && name === kafkaName)?.[0];
+      const isSwapped = holder !== undefined && areSiblings(field, holder) && found.get(field) === simplifyName(holder);
+      const isMisread = !found.has(field) && holder === undefined && hasSameType(values, returned.get(kafkaName));
+      const name = isSwapped || isMisread ? kafkaName : found.get(field);
+      if (name !== undefined && !this.#names.has(field)) this.#names.set(field, name);
+    }
+  }
+}
+
+/** Whether a value is unusual enough that it identifies its field. */
+function isUnique({ value }: Leaf): boolean {
+  if (typeof value === "number" || typeof value === "bigint") return value >= 1000 && value !== 2n ** 63n - 1n;
+  if (typeof value === "string") return value !== "" && !/^A{22}$/.test(value);
+  return value instanceof Uint8Array && value.length > 0;
+}
+
+/** A library may turn a number into a date or a name. But another number under Kafka's name is a wrong one. */
+function hasSameType(values: Some<Leaf>, texts: readonly string[] = []): boolean {
+  const [{ value, spellings }] = values;
+  if (!isUnique(values[0]) || spellings.length > 1 || texts.length !== values.length) return false;
+  return texts.every((text) => (typeof value === "string" ? text !== NULL : /^-?[\d.]+$/.test(text)));
+}
+
+function areSiblings(a: string, b: string): boolean {
+  return a.replace(/[^.]*$/, "") === b.replace(/[^.]*$/, "");
+}
+
+/** `topics.topicId`, `topic_id` and `TopicID` have the same name. */
+function simplifyName(path: string): string {
+  return path
+    .slice(path.lastIndexOf(".") + 1)
+    .replace(/[_-]/g, "")
+    .toLowerCase();
+}
+
+/** Removes a leaf from the texts, if they have it. One key of a map can stand for several leaves. */
+function take(texts: string[], { spellings }: Leaf, name: string): boolean {
+  const index = texts.findIndex((text) => spellings.includes(text));
+  if (index >= 0 && name !== MAP_KEY) texts.splice(index, 1);
+  return index >= 0;
+}
+
+function listLeaves(value: Value, path: string): Leaf[] {
+  if (Array.isArray(value) && value.length > 0)
+    return value.flatMap((element, index) => listLeaves(element, `${path}[${index}]`));
+  if (isContainer(value) && !Array.isArray(value))
+    return Object.entries(value).flatMap(([key, inner]) =>
+      key === "unknownTaggedFields" ? [] : listLeaves(inner as Value, joinPath(path, key)),
+    );
+  return [{ path, field: stripIndexes(path), value, spellings: spell(value) }];
+}
+
+function spell(value: Value): string[] {
+  if (value === null) return [NULL];
+  if (typeof value === "boolean") return [String(value), value ? "1" : "0"];
+  if (value instanceof Uint8Array) {
+    const bytes = Buffer.from(value);
+    const hex = bytes.toString("hex");
+    return [
+      hex,
+      hex.toUpperCase(),
+      bytes.toString("base64"),
+      bytes.toString("base64url"),
+      bytes.toString("utf8"),
+      bytes.toString("latin1"),
+    ];
+  }
+  const uuid = typeof value === "string" ? parseUuid(value) : undefined;
+  return uuid ? [formatUuidHex(uuid), ...spell(uuid)] : [String(value)];
+}
+
+/** @param sent a key with one of these texts is data, not a name */
+function collectReturned(json: unknown, sent: ReadonlySet<string>): Returned {
+  const returned: Returned = new Map();
+  const add = (name: string, text: string): void => {
+    if (!returned.get(name)?.push(text)) returned.set(name, [text]);
+  };
+  const visit = (value: unknown, name: string, depth: number): void => {
+    if (typeof value !== "object" || value === null) add(name, value === null ? NULL : String(value));
+    else if (depth > MAX_DEPTH) return;
+    else if ("type" in value && value.type === "Buffer" && "data" in value && isBytes(value.data))
+      add(name, Buffer.from(value.data).toString("hex"));
+    else if (Array.isArray(value)) {
+      if (isBytes(value) && value.length !== 1) add(name, Buffer.from(value).toString("hex"));
+      for (const element of value) visit(element, name, depth + 1);
+    } else
+      for (const [key, inner] of Object.entries(value)) {
+        const isData = sent.has(key) || key === "null";
+        if (isData) add(MAP_KEY, key === "null" ? NULL : key);
+        visit(inner, isData ? name : simplifyName(key), depth + 1);
+      }
+  };
+  visit(json, "(root)", 0);
+  return returned;
+}
+
+function isBytes(value: unknown): value is number[] {
+  return Array.isArray(value) && value.every((byte) => Number.isInteger(byte) && byte >= -128 && byte <= 255);
+}
+
+function parseLeaf(text: string | undefined, expected: Value): Value | undefined {
+  if (text === undefined || text === NULL) return text === NULL ? null : undefined;
+  if (typeof expected === "boolean" && /^(true|false)$/.test(text)) return text === "true";
+  return typeof expected !== "string" && !(expected instanceof Uint8Array) && /^-?\d{1,40}$/.test(text)
+    ? BigInt(text)
+    : text;
+}

@@ -1,0 +1,82 @@
+import type { StructValue } from "../../core/layout/index.ts";
+import { counted } from "../../core/text/index.ts";
+import type { Sample, Vector, VectorSet } from "../../generate/vectors/index.ts";
+import type { CodecReply } from "./codec-adapter.ts";
+import { findDifferences } from "./differences.ts";
+import { ForeignValues } from "./foreign-value.ts";
+import { type Deviation, stripIndexes } from "./result.ts";
+import { weighDifference } from "./weigh-difference.ts";
+
+const SHOWN_ERROR_LENGTH = 300;
+const SEVERITY: readonly Deviation["result"][] = ["fail", "note", "skipped"];
+
+/** Judges the replies to the vectors of one set, the plain vector's first. */
+export class ReplyJudge {
+  readonly #set: VectorSet;
+  readonly #foreignValues = new ForeignValues();
+  /** The fields with a note in the plain vector. The other vectors don't repeat it. */
+  readonly #noted = new Set<string>();
+
+  constructor(set: VectorSet) {
+    this.#set = set;
+  }
+
+  /** Returns the worst deviation, or undefined if the vector passes. */
+  judge(vector: Vector, { value }: Sample, reply: CodecReply, isSameBytes: boolean): Deviation | undefined {
+    if (value === undefined) return reply.error === undefined ? judgeAcceptance(vector, isSameBytes) : undefined;
+    if (reply.error !== undefined) {
+      const error = reply.error.slice(0, SHOWN_ERROR_LENGTH);
+      return { result: "fail", symptom: error.replace(/\d+/g, "N"), reason: `The codec rejects valid bytes: ${error}` };
+    }
+    const deviations = [
+      ...(reply.value === undefined ? [] : this.#judgeValue(vector, value, reply)),
+      ...(reply.hex === undefined || isSameBytes ? [] : this.#judgeBytes(vector, value, Buffer.from(reply.hex, "hex"))),
+    ].filter(
+      ({ result, path = "" }) => result !== "note" || path === vector.path || !this.#noted.has(stripIndexes(path)),
+    );
+    if (vector.change === "plain") for (const { path = "" } of deviations) this.#noted.add(stripIndexes(path));
+    return deviations.sort((a, b) => SEVERITY.indexOf(a.result) - SEVERITY.indexOf(b.result))[0];
+  }
+
+  #judgeValue(vector: Vector, expected: StructValue, { value, hex }: CodecReply): Deviation[] {
+    const mayLearn = vector.change === "plain" || vector.change === "tagged";
+    const deviations = this.#foreignValues
+      .compare(expected, value, mayLearn)
+      .flatMap((difference) => weighDifference(this.#set, vector, difference, "value") ?? []);
+    if (hex === undefined && Object.keys(expected).length > 0 && !this.#foreignValues.shows(vector.path))
+      deviations.push({
+        result: "skipped",
+        symptom: "not-shown",
+        reason: "kwire can't find the field in the adapter's value.",
+      });
+    return deviations;
+  }
+
+  #judgeBytes(vector: Vector, expected: StructValue, bytes: Uint8Array): Deviation[] {
+    const { value, end, error } = this.#set.read(bytes);
+    if (error) {
+      const written = { bytes, byteOffset: error.byteOffset ?? end };
+      const reason = `Kafka can't read what the codec wrote: ${error.reason}.`;
+      return [{ result: "fail", symptom: "unreadable", reason, path: error.path, written }];
+    }
+    const deviations = [...findDifferences(expected, value)].flatMap(
+      (difference) => weighDifference(this.#set, vector, difference, "hex") ?? [],
+    );
+    if (end < bytes.length && vector.change !== "newer-version" && vector.change !== "partial-batch") {
+      const reason = `The codec wrote ${counted(bytes.length - end, "byte")} after the end of the message.`;
+      deviations.push({ result: "fail", symptom: "surplus", reason, written: { bytes, byteOffset: end } });
+    }
+    return deviations;
+  }
+}
+
+/** A reader may be more lenient than Kafka's. But no encoder may write half a message. */
+function judgeAcceptance({ change }: Vector, isSameBytes: boolean): Deviation {
+  if (isSameBytes && change === "invalid-truncated")
+    return {
+      result: "fail",
+      symptom: "echo",
+      reason: "The adapter returned the truncated bytes unchanged. Does it decode them?",
+    };
+  return { result: "note", symptom: change, reason: "The codec accepts bytes that Kafka rejects." };
+}

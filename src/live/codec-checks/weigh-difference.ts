@@ -1,0 +1,103 @@
+/** Tells a codec's legal choices from its faults. @module */
+
+import { valuesEqual } from "../../core/codec/index.ts";
+import { type FieldLayout, presentFields, type StructValue, structOf, type Value } from "../../core/layout/index.ts";
+import { counted } from "../../core/text/index.ts";
+import { toHex, ZERO_UUID } from "../../core/wire/index.ts";
+import { readRecordsValue, type Vector, type VectorSet } from "../../generate/vectors/index.ts";
+import { isContainer, type ValueDifference } from "./differences.ts";
+import { type Deviation, stripIndexes } from "./result.ts";
+
+const SHOWN_LENGTH = 40;
+/**
+ * In a request, a null array means all, unchanged or cancel. Only here, Kafka treats an empty one alike.
+ * @source Kafka 4.3.1, `ConfigHelperUtils.toDescribeConfigsResult`, `ScramImage.describe`
+ */
+const NULL_MEANS_EMPTY = ["DescribeConfigsRequest", "DescribeUserScramCredentialsRequest"];
+
+/**
+ * Returns undefined if the difference has no meaning.
+ * @param source the part of the reply that has the difference
+ */
+export function weighDifference(
+  set: VectorSet,
+  vector: Vector,
+  difference: ValueDifference,
+  source: "hex" | "value",
+): Deviation | undefined {
+  const { path, expected, actual } = difference;
+  const fields = findFields(set, path);
+  const field = fields.at(-1);
+  if (field?.type.kind === "records" && haveSameRecords(expected, actual)) return undefined;
+  if (vector.change === "newer-version" && path === "version") return undefined;
+  // Many languages leave out what is null, and have null for Kafka's "none".
+  if (source === "value" && actual == null && (expected === null || meansNone(expected))) return undefined;
+  const place = source === "hex" ? "the bytes that the codec wrote" : "the codec's value";
+  const reason = `Expected ${formatValue(expected)} in ${place}, got ${formatValue(actual)}.`;
+  const note = (symptom: string, why: string): Deviation => ({
+    result: "note",
+    symptom,
+    reason: `${reason} ${why}`,
+    path,
+  });
+  const isDefault = field !== undefined && valuesEqual(actual, field.makeDefault());
+  if (isDefault && fields.some(({ tag }) => tag !== undefined))
+    return note("drops-tag", "A codec may ignore a tagged field.");
+  if (set.type === "request" && field?.name === "ReplicaId" && actual === -1)
+    return note("replica-id", "That is enough for a client.");
+  if (!isNullOrEmpty(expected) || !isNullOrEmpty(actual))
+    return { result: "fail", symptom: `changes ${field?.name ?? stripIndexes(path)}`, reason, path };
+  const isRequestArray =
+    set.type === "request" && field?.type.kind === "array" && !NULL_MEANS_EMPTY.includes(set.schema);
+  if (
+    (set.type === "records" && /\.(key|value)$/.test(path) && actual !== undefined) ||
+    (isRequestArray && source === "hex")
+  )
+    return { result: "fail", symptom: "null-or-empty", reason: `${reason} They mean different things here.`, path };
+  return note("null-or-empty", "The codec doesn't keep null and empty apart.");
+}
+
+/** Returns the fields along a path, the outermost first. */
+function findFields({ struct: root }: VectorSet, path: string): FieldLayout[] {
+  const fields: FieldLayout[] = [];
+  let struct = root;
+  for (const key of stripIndexes(path).split(".")) {
+    const field = struct && presentFields(struct).find((candidate) => candidate.key === key);
+    if (!field) return [];
+    fields.push(field);
+    struct = structOf(field.type);
+  }
+  return fields;
+}
+
+/** A codec may put the records of a message into new batches. The vectors of `records` test the rest. */
+function haveSameRecords(expected: Value | undefined, actual: Value | undefined): boolean {
+  if (!(expected instanceof Uint8Array && actual instanceof Uint8Array)) return false;
+  const [sent, written] = [expected, actual].map((bytes) => {
+    const { value, end, error } = readRecordsValue(bytes);
+    return error || end < bytes.length
+      ? null
+      : (value.records as StructValue[]).map(({ key, value }) => ({ key, value }));
+  });
+  return valuesEqual(sent, written);
+}
+
+function meansNone(value: Value | undefined): boolean {
+  return value === -1 || value === -1n || value === ZERO_UUID || value === false || value === 0;
+}
+
+function isNullOrEmpty(value: Value | undefined): boolean {
+  return value == null || (value as { length?: number }).length === 0;
+}
+
+function formatValue(value: Value | undefined): string {
+  if (value === undefined) return "nothing";
+  if (isContainer(value)) return Array.isArray(value) ? counted(value.length, "element") : "a struct";
+  const text =
+    value instanceof Uint8Array
+      ? toHex(value) || "empty bytes"
+      : typeof value === "string"
+        ? JSON.stringify(value)
+        : String(value);
+  return text.length > SHOWN_LENGTH ? `${text.slice(0, SHOWN_LENGTH)}…` : text;
+}
