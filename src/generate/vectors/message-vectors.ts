@@ -1,7 +1,7 @@
 import { API_KEYS, type Catalog, type Direction, defaultCatalog, headerVersionOf } from "../../core/catalog/index.ts";
-import { decode, encode } from "../../core/codec/index.ts";
+import { decode, encode, TAGGED_FIELDS } from "../../core/codec/index.ts";
 import type { FieldLayout, MessageLayout, StructValue } from "../../core/layout/index.ts";
-import { pathOf, walk } from "../../core/trace/index.ts";
+import { joinPath, pathOf, walk } from "../../core/trace/index.ts";
 import { changeBytes } from "./byte-changes.ts";
 import { CHANGES } from "./changes.ts";
 import { PlainValues } from "./plain-values.ts";
@@ -104,7 +104,8 @@ function encodeHeader(catalog: Catalog, { schema, version }: MessageLayout): Uin
 function locateField(layout: MessageLayout, bytes: Uint8Array, path: string): number | undefined {
   let start: number | undefined;
   walk(decode(layout, bytes).root, (node, above) => {
-    if (start === undefined && pathOf(above, node) === path) start = node.start;
+    const key = node.of === TAGGED_FIELDS ? "unknownTaggedFields" : undefined;
+    if (joinPath(pathOf(above, node), key) === path) start ??= node.start;
   });
   return start;
 }

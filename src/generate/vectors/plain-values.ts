@@ -87,7 +87,8 @@ export class PlainValues {
 
   /** Returns the ordinary values of an enumeration or an error code; undefined for other fields. */
   listChoices(field: FieldLayout, { kind }: TypeLayout): number[] | undefined {
-    if (isErrorCode(field)) return [0];
+    // Only an exact match, which is 0, has a name to match.
+    if (isErrorCode(field) || field.name === "MatchType") return [0];
     if (kind !== "int8" && kind !== "int16") return undefined;
     const named = this.#catalog.namedValues(this.#layout.name, field.schemaPath)?.values ?? [];
     const choices = named.filter(({ value, name }) => Number(value) > 0 && !/^(UNKNOWN|ANY|MATCH)/.test(name));

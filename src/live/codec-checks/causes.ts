@@ -89,12 +89,16 @@ function listLocalTraits(failure: CodecResult): string[] {
   const { change, fieldType, path, ruleId } = failure.vector;
   const { symptom } = failure.deviation!;
   if (symptom === "null-or-empty") return [`${symptom} ${failure.set.type}`];
-  if (change === "plain") return symptom.startsWith("changes ") ? [symptom, nameApi(failure)] : [nameApi(failure)];
+  const api = nameApi(failure);
+  if (change === "plain") {
+    // Different bugs end in the same "unexpected end of input". A changed field, or an error about versions, says more.
+    const words = symptom.split(" ").filter((word) => !word.includes(api));
+    return /^changes |\bversion\b/.test(symptom) ? [api, words.join(" ")] : [api];
+  }
   // What follows a misread tag or error code differs in each message.
   if (ruleId === "unknown-tags" || ruleId === "header-tags") return ["unknown-tags"];
-  if (change === "unknown-error") return [change];
   const sameField = path ? `${failure.set.schema} ${stripIndexes(path)}` : `${failure.set.schema} ${ruleId} ${symptom}`;
-  return [`${change} ${fieldType?.kind} ${symptom}`, sameField];
+  return [change === "unknown-error" ? change : `${fieldType?.kind} ${ruleId} ${symptom}`, sameField];
 }
 
 function nameApi({ set }: CodecResult): string {

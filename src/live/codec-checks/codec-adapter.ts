@@ -6,6 +6,8 @@ export interface CodecReply {
   hex?: string | undefined;
   value?: unknown;
   error?: string | undefined;
+  /** The codec read the bytes, but its encoder refused the result. */
+  encodeError?: string | undefined;
   absent?: boolean;
 }
 
@@ -89,19 +91,25 @@ export class CodecAdapter {
   }
 
   #readLine(line: object, text: string): string | undefined {
-    const { id, hex, value, error, absent } = line as Record<string, unknown>;
+    const { id, hex, value, error, encodeError, absent } = line as Record<string, unknown>;
     if (typeof id !== "string" || !this.#unanswered.has(id))
       return 'expected the "id" of a vector that has no reply yet';
     // Typed languages print the keys that they didn't set as null.
     if (hex != null && (typeof hex !== "string" || hex.length % 2 !== 0 || /[^\da-f]/i.test(hex)))
       return '"hex": expected two hex digits for each byte';
     if (error != null && typeof error !== "string") return '"error": expected text';
-    if ((hex ?? value ?? error) == null && absent !== true) return 'expected "hex", "value", "error" or "absent": true';
+    if (encodeError != null && typeof encodeError !== "string") return '"encodeError": expected text';
+    if ((hex ?? value ?? error ?? encodeError) == null && absent !== true)
+      return 'expected "hex", "value", "error" or "absent": true';
     this.hasReplied = true;
     this.#unanswered.delete(id);
     if (absent === true) this.#onReply(id, { absent });
-    else if (error || (hex ?? value) == null) this.#onReply(id, { error: error as string });
-    else this.#onReply(id, { hex: hex ?? undefined, value: value == null ? undefined : keepDigits(value, text) });
+    else if (error || (hex ?? value ?? encodeError) == null) this.#onReply(id, { error: error as string });
+    else {
+      const written =
+        encodeError || (hex ?? value) == null ? { encodeError: encodeError as string } : { hex: hex ?? undefined };
+      this.#onReply(id, { ...written, value: value == null ? undefined : keepDigits(value, text) });
+    }
     return undefined;
   }
 }

@@ -4,12 +4,13 @@
  * @module
  */
 
-import { groupsByKey, type Some } from "../../core/collections/index.ts";
+import { groupsByKey, groupsOf, type Some } from "../../core/collections/index.ts";
 import type { StructValue, Value } from "../../core/layout/index.ts";
 import { joinPath } from "../../core/trace/index.ts";
 import { formatUuidHex, parseUuid } from "../../core/wire/index.ts";
+import type { Vector } from "../../generate/vectors/index.ts";
 import { isContainer, type ValueDifference } from "./differences.ts";
-import { stripIndexes } from "./result.ts";
+import { isInside, stripIndexes } from "./result.ts";
 
 /** The name of the values that a library uses as the keys of a map. */
 const MAP_KEY = "(key)";
@@ -31,18 +32,29 @@ type Returned = Map<string, string[]>;
 /** Learns the library's names for the fields of one message, and compares by them. */
 export class ForeignValues {
   readonly #names = new Map<string, string>();
+  readonly #taggedPaths: string[] = [];
 
   /** Whether the library's value has shown this field, or one inside it. */
   shows(path: string): boolean {
-    const field = stripIndexes(path);
-    return [...this.#names.keys()].some((known) => field === "" || `${known}.`.startsWith(`${field}.`));
+    return [...this.#names.keys()].some((field) => isInside(field, path));
   }
 
-  /** @param mayLearn whether the vector has new fields, with plain values */
-  compare(expected: StructValue, json: unknown, mayLearn: boolean): ValueDifference[] {
-    const leaves = listLeaves(expected, "");
-    const returned = collectReturned(json, new Set(leaves.flatMap(({ spellings }) => spellings)));
-    if (mayLearn) this.#learn(leaves, returned);
+  /** Returns the fields of a plain vector that the library's value lacks. */
+  listMissing(plain: StructValue): string[] {
+    return listLeaves(plain, "")
+      .filter((leaf) => isUnique(leaf) && !this.#names.has(leaf.field))
+      .map(({ path }) => path);
+  }
+
+  /** Give it the plain vector first, and a tagged field's own vector before those that change the field. */
+  compare({ change, path: changedPath }: Vector, expected: StructValue, json: unknown): ValueDifference[] {
+    const all = listLeaves(expected, "");
+    const returned = collectReturned(json, new Set(all.flatMap(({ spellings }) => spellings)));
+    if (change === "tagged") this.#taggedPaths.push(stripIndexes(changedPath));
+    if (change === "plain" || change === "tagged") this.#learn(all, returned, changedPath);
+    // A library may leave out a tagged field that isn't set.
+    const unset = this.#taggedPaths.filter((tagged) => !isInside(changedPath, tagged));
+    const leaves = all.filter(({ field }) => !unset.some((tagged) => isInside(field, tagged)));
     const missing = leaves.filter((leaf) => {
       const name = this.#names.get(leaf.field);
       return name !== undefined && !take(returned.get(name) ?? [], leaf, name);
@@ -57,30 +69,45 @@ export class ForeignValues {
     });
   }
 
-  #learn(leaves: readonly Leaf[], returned: Returned): void {
-    const fields = groupsByKey(leaves, ({ field }) => field);
-    const namesakes = groupsByKey(leaves, ({ field }) => simplifyName(field));
-    const holdsAll = (name: string, wanted: readonly Leaf[]): boolean => {
-      const texts = [...(returned.get(name) ?? [])];
-      return wanted.every((leaf) => take(texts, leaf, name));
-    };
-    const found = new Map<string, string>();
-    for (const [field, values] of fields) {
+  #learn(leaves: readonly Leaf[], returned: Returned, path: string): void {
+    const { found, rest } = findNames(leaves, returned);
+    const usedNames = new Set(found.values());
+    for (const [field, values] of groupsByKey(leaves, (leaf) => leaf.field)) {
+      if (!isInside(field, path)) continue;
       const kafkaName = simplifyName(field);
-      const name = values.every(isUnique)
-        ? [kafkaName, ...returned.keys()].find((candidate) => holdsAll(candidate, values))
-        : holdsAll(kafkaName, namesakes.get(kafkaName)!) && kafkaName;
-      if (name) found.set(field, name);
-    }
-    for (const [field, values] of fields) {
-      const kafkaName = simplifyName(field);
-      const holder = [...found].find(([other, name]) => other !== field && name === kafkaName)?.[0];
-      const isSwapped = holder !== undefined && areSiblings(field, holder) && found.get(field) === simplifyName(holder);
-      const isMisread = !found.has(field) && holder === undefined && hasSameType(values, returned.get(kafkaName));
-      const name = isSwapped || isMisread ? kafkaName : found.get(field);
-      if (name !== undefined && !this.#names.has(field)) this.#names.set(field, name);
+      const isSwapped = [...found].some(
+        ([other, name]) => name === kafkaName && areSiblings(field, other) && found.get(field) === simplifyName(other),
+      );
+      const isMisreadAs = (name: string): boolean =>
+        (name === kafkaName || (!usedNames.has(name) && isShortFor(name, kafkaName))) &&
+        hasSameType(values, rest.get(name));
+      const name = isSwapped ? kafkaName : (found.get(field) ?? [kafkaName, ...rest.keys()].find(isMisreadAs));
+      if (name !== undefined) this.#names.set(field, name);
     }
   }
+}
+
+/** Finds the name that has each field's values, Kafka's own name first. `rest` has the texts that no field explains. */
+function findNames(leaves: readonly Leaf[], returned: Returned): { found: Map<string, string>; rest: Returned } {
+  const rest = new Map(returned);
+  const found = new Map<string, string>();
+  const claim = (name: string, wanted: readonly Leaf[]): boolean => {
+    const texts = [...(rest.get(name) ?? [])];
+    if (!wanted.every((leaf) => take(texts, leaf, name))) return false;
+    rest.set(name, texts);
+    for (const { field } of wanted) found.set(field, name);
+    return true;
+  };
+  // Equal values under one name can't be told apart, so all of them must be there.
+  const groups = groupsOf(leaves, (leaf) => (isUnique(leaf) ? leaf.field : `any ${simplifyName(leaf.field)}`));
+  const renamed = groups.filter((values) => !claim(simplifyName(values[0].field), values));
+  for (const values of renamed) if (isUnique(values[0])) [...rest.keys()].some((name) => claim(name, values));
+  return { found, rest };
+}
+
+/** Such as `partition` for `partitionindex`. Without its `ms`, a duration may have another unit. */
+function isShortFor(name: string, kafkaName: string): boolean {
+  return name.length >= 4 && !kafkaName.endsWith("ms") && (kafkaName.startsWith(name) || kafkaName.endsWith(name));
 }
 
 /** Whether a value is unusual enough that it identifies its field. */
@@ -93,7 +120,9 @@ function isUnique({ value }: Leaf): boolean {
 /** A library may turn a number into a date or a name. But another number under Kafka's name is a wrong one. */
 function hasSameType(values: Some<Leaf>, texts: readonly string[] = []): boolean {
   const [{ value, spellings }] = values;
-  if (!isUnique(values[0]) || spellings.length > 1 || texts.length !== values.length) return false;
+  // In a plain vector, -1 is the default of a tagged field.
+  if (!(isUnique(values[0]) || spellings[0] === "-1") || spellings.length > 1 || texts.length !== values.length)
+    return false;
   return texts.every((text) => (typeof value === "string" ? text !== NULL : /^-?[\d.]+$/.test(text)));
 }
 

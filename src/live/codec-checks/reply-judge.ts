@@ -22,7 +22,17 @@ export class ReplyJudge {
   }
 
   /** Returns the worst deviation, or undefined if the vector passes. */
-  judge(vector: Vector, { value }: Sample, reply: CodecReply, isSameBytes: boolean): Deviation | undefined {
+  judge(vector: Vector, sample: Sample, reply: CodecReply, isSameBytes: boolean): Deviation | undefined {
+    const worst = this.#findWorst(vector, sample, reply, isSameBytes);
+    if (vector.change !== "odd-bool" || worst?.result !== "fail") return worst;
+    return {
+      result: "note",
+      symptom: vector.change,
+      reason: "The codec doesn't read it as true. Kafka only writes 0 and 1.",
+    };
+  }
+
+  #findWorst(vector: Vector, { value }: Sample, reply: CodecReply, isSameBytes: boolean): Deviation | undefined {
     if (value === undefined) return reply.error === undefined ? judgeAcceptance(vector, isSameBytes) : undefined;
     if (reply.error !== undefined) {
       const error = reply.error.slice(0, SHOWN_ERROR_LENGTH);
@@ -34,20 +44,28 @@ export class ReplyJudge {
     ].filter(
       ({ result, path = "" }) => result !== "note" || path === vector.path || !this.#noted.has(stripIndexes(path)),
     );
+    if (reply.encodeError !== undefined) {
+      const reason = `The codec reads the bytes, but refuses to write them: ${reply.encodeError.slice(0, SHOWN_ERROR_LENGTH)}`;
+      deviations.push({ result: "note", symptom: reason.replace(/\d+/g, "N"), reason });
+    }
     if (vector.change === "plain") for (const { path = "" } of deviations) this.#noted.add(stripIndexes(path));
     return deviations.sort((a, b) => SEVERITY.indexOf(a.result) - SEVERITY.indexOf(b.result))[0];
   }
 
   #judgeValue(vector: Vector, expected: StructValue, { value, hex }: CodecReply): Deviation[] {
-    const mayLearn = vector.change === "plain" || vector.change === "tagged";
     const deviations = this.#foreignValues
-      .compare(expected, value, mayLearn)
+      .compare(vector, expected, value)
       .flatMap((difference) => weighDifference(this.#set, vector, difference, "value") ?? []);
-    if (hex === undefined && Object.keys(expected).length > 0 && !this.#foreignValues.shows(vector.path))
+    if (hex !== undefined || Object.keys(expected).length === 0) return deviations;
+    const reason = "kwire can't find the field in the adapter's value.";
+    const [path] = vector.change === "plain" ? this.#foreignValues.listMissing(expected) : [];
+    if (!this.#foreignValues.shows(vector.path)) deviations.push({ result: "skipped", symptom: "not-shown", reason });
+    else if (path)
       deviations.push({
-        result: "skipped",
+        result: "note",
         symptom: "not-shown",
-        reason: "kwire can't find the field in the adapter's value.",
+        reason: `${reason} It is dropped, converted or misread.`,
+        path,
       });
     return deviations;
   }

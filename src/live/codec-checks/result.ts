@@ -30,3 +30,8 @@ export interface CodecResult {
 export function stripIndexes(path: string): string {
   return path.replace(/\[\d+\]/g, "");
 }
+
+/** Whether a path names this field, or one inside it. */
+export function isInside(path: string, outer: string): boolean {
+  return outer === "" || `${stripIndexes(path)}.`.startsWith(`${stripIndexes(outer)}.`);
+}

@@ -10,7 +10,7 @@ import {
 import { AdapterError } from "../process/index.ts";
 import { CodecAdapter, type CodecAdapterOptions, type CodecReply, type Crash } from "./codec-adapter.ts";
 import { ReplyJudge } from "./reply-judge.ts";
-import type { CodecResult, Deviation } from "./result.ts";
+import { type CodecResult, type Deviation, isInside } from "./result.ts";
 
 /** After this many crashes with one kind of change, or a third as many hangs, the rest of that kind is skipped. */
 const MAX_CRASHES_OF_KIND = 6;
@@ -101,7 +101,11 @@ class SetRun {
     const wanted = this.#set.vectors.slice(1).filter(isWanted);
     const plain = await this.#askAlone(makeQuestion(this.#set, this.#set.vectors[0]!));
     if (isWanted(plain.vector) || plain.result === "fail") onResult(plain);
-    if (plain.result === "pass" || plain.result === "note") return this.#askAll(wanted);
+    if (plain.result === "pass" || plain.result === "note") {
+      const isNeeded = (vector: Vector): boolean =>
+        isWanted(vector) || (vector.change === "tagged" && wanted.some(({ path }) => isInside(path, vector.path)));
+      return this.#askAll(this.#set.vectors.slice(1).filter(isNeeded));
+    }
     // The other vectors would only repeat that result.
     const deviation =
       plain.result === "fail" ? skip("plain-failed", "The plain vector of this version failed.") : plain.deviation;
@@ -116,11 +120,9 @@ class SetRun {
     const hanging = crash?.isHang && sent.find(({ input }) => !replies.has(input.id));
     for (const question of questions) {
       const reply = replies.get(question.input.id);
-      if (reply) this.#options.onResult(this.#judgeReply(question, reply));
-      else
-        this.#options.onResult(
-          question === hanging ? this.#judgeCrash(question, crash!) : await this.#askAlone(question),
-        );
+      let result = reply && this.#judgeReply(question, reply);
+      result ??= question === hanging ? this.#judgeCrash(question, crash!) : await this.#askAlone(question);
+      if (this.#options.isWanted(question.vector)) this.#options.onResult(result);
     }
   }
 

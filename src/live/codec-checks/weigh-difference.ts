@@ -14,6 +14,14 @@ const SHOWN_LENGTH = 40;
  * @source Kafka 4.3.1, `ConfigHelperUtils.toDescribeConfigsResult`, `ScramImage.describe`
  */
 const NULL_MEANS_EMPTY = ["DescribeConfigsRequest", "DescribeUserScramCredentialsRequest"];
+/** Only brokers have a replica ID, and a topic with a name needs no ID. */
+const CLIENT_DEFAULTS = [
+  "FetchRequest.ReplicaId",
+  "ListOffsetsRequest.ReplicaId",
+  "OffsetForLeaderEpochRequest.ReplicaId",
+  "MetadataRequest.TopicId",
+  "DeleteTopicsRequest.TopicId",
+];
 
 /**
  * Returns undefined if the difference has no meaning.
@@ -30,8 +38,7 @@ export function weighDifference(
   const field = fields.at(-1);
   if (field?.type.kind === "records" && haveSameRecords(expected, actual)) return undefined;
   if (vector.change === "newer-version" && path === "version") return undefined;
-  // Many languages leave out what is null, and have null for Kafka's "none".
-  if (source === "value" && actual == null && (expected === null || meansNone(expected))) return undefined;
+  if (source === "value" && isOtherShape(vector, difference)) return undefined;
   const place = source === "hex" ? "the bytes that the codec wrote" : "the codec's value";
   const reason = `Expected ${formatValue(expected)} in ${place}, got ${formatValue(actual)}.`;
   const note = (symptom: string, why: string): Deviation => ({
@@ -43,8 +50,15 @@ export function weighDifference(
   const isDefault = field !== undefined && valuesEqual(actual, field.makeDefault());
   if (isDefault && fields.some(({ tag }) => tag !== undefined))
     return note("drops-tag", "A codec may ignore a tagged field.");
-  if (set.type === "request" && field?.name === "ReplicaId" && actual === -1)
-    return note("replica-id", "That is enough for a client.");
+  if (CLIENT_DEFAULTS.includes(`${set.schema}.${field?.name}`) && meansNone(actual))
+    return note("client-default", "A client needn't set this field.");
+  if (
+    vector.change === "empty" &&
+    vector.fieldType?.kind === "array" &&
+    vector.path.startsWith(`${path}[`) &&
+    isNullOrEmpty(actual)
+  )
+    return note("drops-empty", `The codec drops an element if ${vector.path} is empty.`);
   if (!isNullOrEmpty(expected) || !isNullOrEmpty(actual))
     return { result: "fail", symptom: `changes ${field?.name ?? stripIndexes(path)}`, reason, path };
   const isRequestArray =
@@ -80,6 +94,12 @@ function haveSameRecords(expected: Value | undefined, actual: Value | undefined)
       : (value.records as StructValue[]).map(({ key, value }) => ({ key, value }));
   });
   return valuesEqual(sent, written);
+}
+
+/** A library's value may say "none" in its own way, and leave out the fields next to an error. */
+function isOtherShape({ path: changedPath }: Vector, { path, expected, actual }: ValueDifference): boolean {
+  if (actual != null) return Array.isArray(expected) && meansNone(actual);
+  return expected === null || meansNone(expected) || (/errorCode$/i.test(changedPath) && path !== changedPath);
 }
 
 function meansNone(value: Value | undefined): boolean {

@@ -1,5 +1,4 @@
 import { formatVersions } from "../../../../core/catalog/index.ts";
-import { TAGGED_FIELDS } from "../../../../core/codec/index.ts";
 import { groupsOf, type Some } from "../../../../core/collections/index.ts";
 import { joinPath } from "../../../../core/trace/index.ts";
 import { type CodecResult, groupByCause } from "../../../../live/codec-checks/index.ts";
@@ -60,7 +59,7 @@ function findFirstChange({ set, vector }: CodecCheck, bytes: Uint8Array): number
   if (vector.change === "plain" || set.type === "records") return undefined;
   if (vector.fieldType) return set.locate(bytes, vector.path);
   if (vector.change === "invalid-truncated") return bytes.length;
-  return vector.change === "newer-version" ? 0 : set.locate(bytes, joinPath(vector.path, TAGGED_FIELDS.key));
+  return vector.change === "newer-version" ? 0 : set.locate(bytes, joinPath(vector.path, "unknownTaggedFields"));
 }
 
 function nameVersions(checks: Some<CodecCheck>): string {
