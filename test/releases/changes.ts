@@ -35,6 +35,12 @@ export const CORRECTIONS: Correction[] = [
     example: "diagnose IN/kafkajs-group.pcap.gz --schemas IN/fork --json: .output[0].findings: 1 elements → 0 elements",
     covers: [/^diagnose \S+ --schemas IN\/fork --json: \.output\[0\]\.findings: 1 elements → 0 elements$/],
   },
+  {
+    since: "0.5.0",
+    now: "`conformance` fails null records, a marker without a value, and a leader that isn't a listed broker.",
+    example: "conformance FAULTY --only bytes/Fetch | exit with null records: .code: 0 → 3",
+    covers: [/^conformance FAULTY .* with (?:null records|a leaked port): \.code: 0 → 3$/],
+  },
 ];
 
 export const CONTRADICTIONS: Contradiction[] = [

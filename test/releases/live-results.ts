@@ -80,6 +80,17 @@ const LINES_WITH_RULE = {
   "compat --to TAP | exit": "Metadata disconnect times=1",
 };
 
+/** Each line runs on the example broker, with one text of its source replaced. */
+const LINES_WITH_BUG: [line: string, bug: string, text: RegExp, replacement: string][] = [
+  ["conformance FAULTY --only bytes/Fetch | exit", "null records", /records: new Uint8Array\(0\)/, "records: null"],
+  [
+    "conformance FAULTY --allow-changes --only bytes/FindCoordinator | exit",
+    "a leaked port",
+    /(?<=coordinator = .*)port/,
+    "port: 1",
+  ],
+];
+
 /** Sends a request on a new connection, and returns all bytes until the response is whole or the connection ends. */
 async function exchange(address: string, api: keyof typeof REQUESTS): Promise<string> {
   const body = Buffer.from(REQUESTS[api].replace(/\s/g, ""), "hex");
@@ -131,6 +142,10 @@ export async function liveResults(main: string, run: Run): Promise<Record<string
       await call("DELETE", "/faults");
       await call("POST", "/faults", rule);
       results[`${line} with ${rule}`] = await resultOf(run, line.replace("TAP", tap));
+    }
+    for (const [line, bug, text, replacement] of LINES_WITH_BUG) {
+      using faulty = await startExample("mock-broker", (source) => source.replace(text, replacement));
+      results[`${line} with ${bug}`] = await resultOf(run, line.replace("FAULTY", faulty.to));
     }
   } finally {
     child.kill();

@@ -1,8 +1,9 @@
-import { pathOf, walk } from "../../core/trace/index.ts";
+import { createByteFinder } from "./byte-finder.ts";
 import type { KafkaBehaviour } from "./checks/behaviours.ts";
 import type { BrokerReply, ReplyFault } from "./exchange.ts";
 import type { KafkaResponse } from "./expectations.ts";
 import type { Observation } from "./observe.ts";
+import type { Relation } from "./relations/claims.ts";
 import type { Rows } from "./scenario.ts";
 
 /** The row that says whether a response came. */
@@ -46,12 +47,14 @@ export interface Difference {
   row: string | undefined;
   /** Undefined if the response can be read, but has another value. */
   fault: ReplyFault["kind"] | undefined;
+  /** What the value breaks, if it is held against the run and not against a recording. */
+  relation?: Relation;
 }
 
 /** Compares a reply with Kafka's. A field may have its value from any release, because releases between them mix both. */
 export function differenceOf(reply: BrokerReply, seen: Observation, expected: readonly Rows[]): Difference | undefined {
   if (!reply.fault) return wrongValue(reply, seen, expected);
-  const { kind, reason, field, byteOffset = byteOf(reply, field) } = reply.fault;
+  const { kind, reason, field, byteOffset = createByteFinder(reply.frame)(field) } = reply.fault;
   const value = kind === "content" ? wrongValue(reply, seen, expected) : undefined;
   // If Kafka returns an error, it doesn't matter what is wrong with the records.
   if (value && /errorCode$/i.test(value.row!)) return value;
@@ -73,19 +76,7 @@ function wrongValue(
     const unit = row.endsWith(".length") ? "a length of " : "";
     const place = field || row === OUTCOME ? "" : `${row}: `;
     const reason = `${place}expected ${unit}${values.join(" or ")}, got ${got}`;
-    return { reason, field, byteOffset: byteOf(reply, field), row, fault: undefined };
+    return { reason, field, byteOffset: createByteFinder(reply.frame)(field), row, fault: undefined };
   }
   return undefined;
-}
-
-/** Finds the first byte of a field. For one that has no bytes of its own, it finds the nearest field around it. */
-function byteOf({ frame }: BrokerReply, field: string | undefined): number | undefined {
-  if (!frame || !field) return undefined;
-  let best: { length: number; start: number } | undefined;
-  walk(frame.root, (node, above) => {
-    const path = pathOf(above, node);
-    const isAround = field.startsWith(path) && /^[.[]?$/.test(field.charAt(path.length));
-    if (isAround && path.length > (best?.length ?? 0)) best = { length: path.length, start: node.start };
-  });
-  return best?.start;
 }

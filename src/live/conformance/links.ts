@@ -1,6 +1,7 @@
 import { defaultCatalog } from "../../core/catalog/index.ts";
 import { KwireError } from "../../core/error/index.ts";
 import type { ApiName } from "../../core/messages/index.ts";
+import type { DecodedFrame } from "../../core/protocol/index.ts";
 import type { Endpoint } from "../../traffic/capture/index.ts";
 import {
   type ApiVersionsBody,
@@ -23,6 +24,8 @@ import type { Body } from "./scenario.ts";
 export class Links {
   readonly target: BrokerTarget;
   advertised: ApiVersionsBody = { errorCode: 0, apiKeys: [] };
+  /** Gets each response that `ask` returns. */
+  onAsked: ((endpoint: Endpoint, request: Outgoing, response: DecodedFrame) => void) | undefined;
   readonly #channels = new Map<string, Channel>();
   /** The versions that `ask` no longer tries. */
   readonly #broken = new Set<string>();
@@ -102,7 +105,10 @@ export class Links {
       if (!this.target.write) checkReadOnly([request], "add --write");
       const { frame, fault, missing } = await this.send(endpoint, [request]);
       // Bytes after the end leave the values whole.
-      if (frame?.version === version && (!fault || frame.error?.code === "leftover")) return frame.body;
+      if (frame?.version === version && (!fault || frame.error?.code === "leftover")) {
+        this.onAsked?.(endpoint, request, frame);
+        return frame.body;
+      }
       if (missing?.kind === "silent" || fault?.field === "size")
         throw missing ?? new KwireError(fault!.reason, { code: "malformed", location });
       if (fault) this.#broken.add(`${api} ${version}`);

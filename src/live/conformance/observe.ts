@@ -1,6 +1,6 @@
 import { defaultCatalog } from "../../core/catalog/index.ts";
 import { presentFields, type StructLayout, structOf, type TypeLayout } from "../../core/layout/index.ts";
-import { readBatches } from "../../core/records/index.ts";
+import { type RecordHeader, readBatches } from "../../core/records/index.ts";
 import { joinPath } from "../../core/trace/index.ts";
 import { decodeUtf8, toHex, ZERO_UUID } from "../../core/wire/index.ts";
 import type { Body, Rows, ScenarioState } from "./scenario.ts";
@@ -14,7 +14,7 @@ export interface Observation {
 
 const words = (text: string): ReadonlySet<string> => new Set(text.trim().split(/\s+/));
 
-/** Fields that depend on the cluster or its settings, or that are free text. */
+/** Fields that depend on the cluster or its settings, or that are free text. `relations/` checks most of them. */
 const IGNORED = words(`
   throttleTimeMs errorMessage recordErrors authorizedOperations topicAuthorizedOperations clusterAuthorizedOperations
   clusterId controllerId brokers host port rack clientHost clientId replicaNodes isrNodes offlineReplicas lastKnownElr
@@ -26,11 +26,13 @@ const SIGNED = words(`
 /** Clients read only these fields of an entry that has an error. */
 const IDENTIFYING = words("errorCode name topic index partition partitionIndex groupId key resourceName");
 const LONGEST_TEXT = 80;
+/** No host or topic has a longer name. */
+const LONGEST_NAME = 255;
 /** Records have timestamps up to this far from the scenario's time. The broker's own are later. */
 const OWN_TIMES_MS = 10_000;
 
 /**
- * Flattens a response, which may be incomplete. Null counts as empty, except in records.
+ * Flattens a response, which may be incomplete. Null counts as empty, except inside a record.
  * @param firstOffset records before it are dropped, as a consumer does
  */
 export function observe(struct: StructLayout, body: Body, state: ScenarioState, firstOffset = 0n): Observation {
@@ -70,8 +72,7 @@ export function observe(struct: StructLayout, body: Body, state: ScenarioState, 
         continue;
       }
       for (const name of ["key", "value"] as const) row(name, `records[${r}].${name}`, record[name]);
-      const headers = record.headers.map((header) => `${header.key}=${header.value && decodeUtf8(header.value).text}`);
-      row("headers", `records[${r}].headers`, headers.join());
+      row("headers", `records[${r}].headers`, formatHeaders(record.headers));
       row("timestamp", `records[${r}].timestampDelta`, record.timestamp);
       row("compression", "attributes", batch.compression);
       row("transactional", "attributes", batch.transactional);
@@ -87,13 +88,23 @@ function sortKey(element: unknown, state: ScenarioState): string {
   return parts.join();
 }
 
+/** Returns the headers of a record as one text. */
+export function formatHeaders(headers: readonly RecordHeader[]): string {
+  return headers.map(({ key, value }) => `${key}=${value && decodeUtf8(value).text}`).join();
+}
+
+/** Returns a value as a short text. */
+export function formatValue(value: unknown): string {
+  if (typeof value === "string") return JSON.stringify(value.slice(0, LONGEST_NAME));
+  if (Array.isArray(value)) return `[${value.slice(0, LONGEST_TEXT).join(", ")}]`;
+  if (!(value instanceof Uint8Array)) return String(value);
+  const { text } = decodeUtf8(value.subarray(0, LONGEST_TEXT));
+  const start = /^[ -~]*$/.test(text) ? JSON.stringify(text) : toHex(value.subarray(0, LONGEST_TEXT));
+  return value.length > LONGEST_TEXT ? `${start}… (${value.length} bytes)` : start;
+}
+
 function masked(name: string, value: unknown, state: ScenarioState): string {
-  if (value instanceof Uint8Array) {
-    if (value.length === 0) return '""';
-    const { text } = decodeUtf8(value.subarray(0, LONGEST_TEXT));
-    const start = /^[ -~]+$/.test(text) ? JSON.stringify(text) : toHex(value.subarray(0, LONGEST_TEXT));
-    return value.length > LONGEST_TEXT ? `${start}… (${value.length} bytes)` : start;
-  }
+  if (value instanceof Uint8Array) return formatValue(value);
   if (typeof value === "string") {
     if (value === "" || value === ZERO_UUID) return JSON.stringify(value);
     if (name === "topicId") return value === state.topicId ? "<the topic's ID>" : "<another ID>";

@@ -8,6 +8,7 @@ import { Cluster } from "./cluster.ts";
 import type { Expectations } from "./expectations.ts";
 import type { CheckResult } from "./judge.ts";
 import { Links } from "./links.ts";
+import { RunRelations } from "./relations/run-relations.ts";
 import type { CheckStep, Scenario } from "./scenario.ts";
 import { type RunContext, ScenarioRun } from "./scenario-run.ts";
 
@@ -52,6 +53,7 @@ export async function runConformance(target: BrokerTarget, options: RunOptions):
   const links = new Links(target);
   try {
     await links.start();
+    const relations = new RunRelations(links, options.suite ?? 1);
     const cluster = new Cluster(links, options.signal);
     await cluster.describe().catch(async (error) => {
       // The checks will say what is wrong with Metadata, unless the reason is a missing login.
@@ -60,7 +62,11 @@ export async function runConformance(target: BrokerTarget, options: RunOptions):
     });
     const { expectations, suite = 1, versionsBack = 0 } = options;
     const scenarios = scenariosFor(links.advertised, suite);
-    return await runAll({ links, cluster, expectations, versionsBack, silences: new Map() }, scenarios, options);
+    return await runAll(
+      { links, cluster, relations, expectations, versionsBack, silences: new Map() },
+      scenarios,
+      options,
+    );
   } finally {
     links.close();
   }
@@ -109,7 +115,8 @@ async function runAll(
           reason: signal?.aborted ? "interrupted" : AFTER_DEATH,
         };
         // A check that was asked for mustn't be skipped silently because of one that wasn't.
-        if (!isReported(scenario, step) && !(step.vital && result.result === "fail")) continue;
+        if (!isReported(scenario, step) && !(step.vital && result.result === "fail" && !result.failure?.relation))
+          continue;
         checks.push(result);
         options.onResult?.(result, total);
       }

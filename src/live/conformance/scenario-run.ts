@@ -12,6 +12,7 @@ import type { Expectations, KafkaResponse } from "./expectations.ts";
 import { type CheckResult, type Difference, differenceOf, OUTCOME, RESPONDED } from "./judge.ts";
 import type { Links } from "./links.ts";
 import { errorCodesIn, type Observation, observe } from "./observe.ts";
+import type { RunRelations } from "./relations/run-relations.ts";
 import { needsTopicId, requestFrame } from "./request-frame.ts";
 import type { Body, CheckStep, MakeFrame, Rows, Scenario, ScenarioState } from "./scenario.ts";
 import { sentText } from "./sent-text.ts";
@@ -33,6 +34,7 @@ const MAX_SILENCES = 2;
 export interface RunContext {
   links: Links;
   cluster: Cluster;
+  relations: RunRelations;
   expectations: Expectations;
   /** How many versions to go below the highest. */
   versionsBack: number;
@@ -134,8 +136,9 @@ export class ScenarioRun {
     const version = this.#versionOf(step);
     if (version === undefined) return { id, ...(step.outcome ?? absent(step)), api: step.api };
     const withoutTopic = step.needsNoTopic ? undefined : this.#withoutTopic;
-    const verdict = step.outcome ?? this.#rest ?? withoutTopic ?? (await this.#check(id, step, version));
-    if (step.vital && verdict.result !== "pass")
+    const verdict: CheckOutcome = step.outcome ?? this.#rest ?? withoutTopic ?? (await this.#check(id, step, version));
+    // A step that only breaks a relation has done its work.
+    if (step.vital && verdict.result !== "pass" && !verdict.failure?.relation)
       this.#rest ??= verdict.result === "fail" ? { result: "skipped", reason: `${id} failed` } : verdict;
     return { id, ...(!step.frames && !step.outcome && { api: step.api, version }), ...verdict };
   }
@@ -241,8 +244,24 @@ export class ScenarioRun {
     const outcomes = [RESPONDED, ...recorded.map(({ rows }) => rows[OUTCOME]!)].map((one) => ({ [OUTCOME]: one }));
     const expected = this.#scenario.id === "bytes" ? outcomes : recorded.map(({ rows }) => rows);
     const difference = differenceOf(reply, seen, expected);
+    const contradiction = await this.#checkRelations(attempt, seen);
     if (difference) return this.#failure(attempt, difference, seen.rows, recorded[0]);
+    if (contradiction) return this.#failure(attempt, contradiction, seen.rows, undefined);
     return expected.length > 0 ? { result: "pass" } : { result: "skipped", reason: "no response of Kafka is recorded" };
+  }
+
+  async #checkRelations(
+    { requests, endpoint, reply }: CheckAttempt,
+    seen: Observation,
+  ): Promise<Difference | undefined> {
+    if (!reply.frame || reply.fault) return undefined;
+    const request = requests.findLast(({ hasResponse }) => hasResponse)!;
+    return this.#shared.relations.check(
+      endpoint,
+      request,
+      reply.frame,
+      this.#scenario.id === "bytes" ? seen : undefined,
+    );
   }
 
   /** After a missing response, it tries a new connection. If that fails too, the run ends. */
@@ -258,10 +277,12 @@ export class ScenarioRun {
     const { step, requests, endpoint, reply } = attempt;
     // Only the checks with their own frames are about the order of responses.
     const isUnreadable = difference.fault === "layout" || (difference.fault === "order" && !step.frames);
+    const rule = isUnreadable ? BYTES_BEHAVIOUR : findBehaviour(this.#scenario.id, step.name);
+    const { text, ruleId = rule.ruleId } = difference.relation ?? rule;
     const failure = {
       ...difference,
       sent: sentText(requests, step.split),
-      rule: isUnreadable ? BYTES_BEHAVIOUR : findBehaviour(this.#scenario.id, step.name),
+      rule: { ...rule, ruleId, text },
       address: endpoint.text,
       request: Buffer.concat(requests.map(({ bytes }) => bytes)),
       split: step.split,

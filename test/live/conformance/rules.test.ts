@@ -68,7 +68,7 @@ async function checksOf(to: string, only: string): Promise<Record<string, string
 }
 
 test("a broker without Metadata or topics gets the checks that don't need them", async () => {
-  using broker = await startFirstBroker({ errorCode: 100 });
+  using broker = await startFirstBroker({ errorCode: 100, records: new Uint8Array(0) });
   const checks = await checksOf(broker.to, "manners,behaviour");
   const idsWith = (result: string) => checks.filter((check) => check.result === result).map(({ id }) => id);
   expect(idsWith("fail")).toEqual([]);

@@ -4,6 +4,7 @@ import { outgoingOf, targetOf } from "../../../src/live/client/index.ts";
 import { Cluster } from "../../../src/live/conformance/cluster.ts";
 import { recordedExpectations, runConformance } from "../../../src/live/conformance/index.ts";
 import { Links } from "../../../src/live/conformance/links.ts";
+import { RunRelations } from "../../../src/live/conformance/relations/run-relations.ts";
 import { needsTopicId } from "../../../src/live/conformance/request-frame.ts";
 import { type CheckStep, type Scenario, step } from "../../../src/live/conformance/scenario.ts";
 import { ScenarioRun } from "../../../src/live/conformance/scenario-run.ts";
@@ -45,7 +46,11 @@ async function resultsOf(links: Links, own: Partial<Scenario>, versionsBack = 0,
   const expectations = () =>
     isRecorded ? [{ release: "4", rows: { "(outcome)": "a response", errorCode: "NONE (0)" } }] : [];
   const cluster = new Cluster(links, undefined);
-  const run = new ScenarioRun({ links, cluster, expectations, versionsBack, silences: new Map() }, scenario, "n");
+  const run = new ScenarioRun(
+    { links, cluster, relations: new RunRelations(links, 1), expectations, versionsBack, silences: new Map() },
+    scenario,
+    "n",
+  );
   await run.prepare();
   const results = [];
   for (const one of scenario.steps) results.push(await run.run(one));

@@ -1,0 +1,152 @@
+import type { DecodedFrame } from "../../../core/protocol/index.ts";
+import { type ByteFinder, createByteFinder } from "../byte-finder.ts";
+import { formatValue } from "../observe.ts";
+import { MessageField } from "./field.ts";
+import type { ValueSightings } from "./sightings.ts";
+
+/** One response can't make a run keep more than this many broken claims. */
+const MAX_DOUBTS = 100;
+
+/** What holds between the values of a run. */
+export interface Relation {
+  /** The first suite in which it fails a check. */
+  suite: number;
+  text: string;
+  /** The rule of the catalogue. By default, it is the check's. */
+  ruleId?: string;
+  /** Whether the cluster may change the value. Then a new Metadata response decides. */
+  mayChange?: boolean;
+}
+
+/** How a value must compare with an earlier one. */
+export interface ValueComparison {
+  /** Comes before the earlier value: `at least `. */
+  words: string;
+  holds(text: string, earlier: string): boolean;
+}
+
+const EQUAL: ValueComparison = { words: "", holds: (text, earlier) => text === earlier };
+/** A number isn't below an earlier one. */
+export const AT_LEAST: ValueComparison = { words: "at least ", holds: (text, earlier) => +text >= +earlier };
+/** A number isn't above an earlier one. */
+export const AT_MOST: ValueComparison = { words: "at most ", holds: (text, earlier) => +text <= +earlier };
+/** A value hasn't been there before. */
+export const UNUSED: ValueComparison = { words: "another value than ", holds: (text, earlier) => text !== earlier };
+
+/** A claim that didn't hold. */
+export interface Doubt {
+  relation: Relation;
+  field: string;
+  /** Returns undefined if newer sightings bear the claim out. */
+  findReason(): string | undefined;
+}
+
+/** A request and its response. */
+export interface DecodedExchange {
+  request: DecodedFrame;
+  response: DecodedFrame;
+  address: string;
+}
+
+/** Holds what one response claims against the run's sightings. Each method ignores a field that the version lacks. */
+export class Claims {
+  readonly exchange: DecodedExchange;
+  readonly api: string;
+  readonly request: MessageField;
+  readonly response: MessageField;
+  readonly doubts: Doubt[] = [];
+  /** The topics that the response is about. */
+  readonly topics: Set<string> = new Set();
+  readonly findByte: ByteFinder;
+  readonly #findSentByte: ByteFinder;
+  readonly #sightings: ValueSightings;
+  readonly #suite: number;
+
+  /** @param suite 0 for a response that isn't judged */
+  constructor(sightings: ValueSightings, exchange: DecodedExchange, suite: number) {
+    this.exchange = exchange;
+    this.api = exchange.response.api.name;
+    this.request = new MessageField(exchange.request.body, "", true);
+    this.response = new MessageField(exchange.response.body);
+    this.findByte = createByteFinder(exchange.response);
+    this.#findSentByte = createByteFinder(exchange.request);
+    this.#sightings = sightings;
+    this.#suite = suite;
+  }
+
+  /** Whether kwire asked for this Metadata to find its way. Such a response says how the cluster is now. */
+  get isReference(): boolean {
+    return this.#suite === 0 && this.api === "Metadata";
+  }
+
+  /** Returns the first value of a subject, as text. */
+  recall(subject: string): string | undefined {
+    return this.#sightings.list(subject)[0]?.text;
+  }
+
+  /** Adds a value that a subject may have. */
+  note(subject: string, field: MessageField): void {
+    const text = formatValue(field.value);
+    if (field.value !== undefined && !this.#sightings.has(subject, text))
+      this.#sightings.add(subject, { text, place: this.#describePlace(field) });
+  }
+
+  /** Gives a subject a new value, or none. */
+  replace(subject: string, field: MessageField): void {
+    this.#sightings.forget(subject);
+    this.note(subject, field);
+  }
+
+  /** Claims that a field has its subject's value. The first sighting sets that value. */
+  agree(relation: Relation, subject: string, field: MessageField): void {
+    if (this.recall(subject) === undefined || (relation.mayChange && this.isReference)) this.note(subject, field);
+    else this.compare(relation, subject, field);
+  }
+
+  /** Claims that a field fits one of its subject's values, if the run has seen any. */
+  compare(relation: Relation, subject: string, field: MessageField, comparison: ValueComparison = EQUAL): void {
+    this.#claim(relation, field, (text) => {
+      if (comparison === EQUAL && this.#sightings.has(subject, text)) return undefined;
+      const earlier = this.#sightings.list(subject);
+      const last = earlier.at(-1);
+      if (!last || earlier.some((sighting) => comparison.holds(text, sighting.text))) return undefined;
+      const values = earlier.slice(-3).map((sighting) => sighting.text);
+      const expected = `${comparison.words}${earlier.length > 3 ? "… or " : ""}${values.join(" or ")}`;
+      return `expected ${expected}, got ${text}. ${last.text} is ${subject} in ${last.place}`;
+    });
+  }
+
+  /** Claims that a field fits another one of the request or the response. */
+  match(relation: Relation, field: MessageField, other: MessageField, comparison: ValueComparison = EQUAL): void {
+    const expected = formatValue(other.value);
+    this.#claim(relation, field, (text) =>
+      other.value === undefined || comparison.holds(text, expected)
+        ? undefined
+        : `expected ${comparison.words}${expected}, got ${text}. ${expected} is in ${this.#describePlace(other)}`,
+    );
+  }
+
+  /** Claims something about a field's own value. */
+  require(
+    relation: Relation,
+    field: MessageField,
+    expected: string,
+    holds: (value: MessageField["value"]) => boolean,
+  ): void {
+    this.#claim(relation, field, (text) => (holds(field.value) ? undefined : `expected ${expected}, got ${text}`));
+  }
+
+  #claim(relation: Relation, { value, path }: MessageField, test: (text: string) => string | undefined): void {
+    if (value === undefined || relation.suite > this.#suite || this.doubts.length >= MAX_DOUBTS) return;
+    const text = formatValue(value);
+    const reason = test(text);
+    if (reason)
+      this.doubts.push({ relation, field: path, findReason: () => (relation.mayChange ? test(text) : reason) });
+  }
+
+  #describePlace({ path, isSent }: MessageField): string {
+    const byteOffset = (isSent ? this.#findSentByte : this.findByte)(path);
+    const byte = byteOffset === undefined ? "" : `, byte 0x${byteOffset.toString(16)}`;
+    return `the ${this.api} v${this.exchange.response.version} ${isSent ? "request" : "response"}${byte}, ${path}`;
+  }
+}

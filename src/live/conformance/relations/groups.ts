@@ -1,0 +1,89 @@
+import { errorCodes } from "../../../core/messages/index.ts";
+import { AT_LEAST, AT_MOST, type Claims, type Relation } from "./claims.ts";
+import { MessageField } from "./field.ts";
+
+const MEMBER: Relation = {
+  suite: 2,
+  text: "Kafka reports a member as it joined. An instance ID or a rack that was null stays null.",
+};
+const EPOCH: Relation = {
+  suite: 2,
+  text: "A member's epoch is positive, only rises, and never passes that of its group's assignment.",
+};
+const SETTINGS: Relation = { suite: 2, text: "A group with a member has a heartbeat interval and an assignor." };
+
+/** From this version of JoinGroup on, a dynamic member gets its ID before it joins. */
+const FIRST_WITH_REQUIRED_ID = 4;
+
+/** Makes the claims about the members of groups, and their epochs. */
+export function relateGroups(claims: Claims): void {
+  const { api, request, response } = claims;
+  const { errorCode } = response.value;
+  if (api === "JoinGroup" && (!errorCode || errorCode === errorCodes.MEMBER_ID_REQUIRED)) relateJoin(claims);
+  if (errorCode) return;
+  if (api === "ConsumerGroupHeartbeat") relateHeartbeat(claims);
+  if (api === "LeaveGroup")
+    for (const member of response.listSuccessful("members")) relateMember(claims, request.value.groupId, member);
+  if (api === "DescribeGroups" || api === "ConsumerGroupDescribe")
+    for (const group of response.listSuccessful("groups")) relateDescription(claims, group);
+}
+
+function describeMember(member: MessageField): Record<string, MessageField> {
+  return {
+    // Java takes an empty instance ID for that of a static member.
+    "instance ID": member.get("groupInstanceId", "instanceId"),
+    rack: member.get("rackId"),
+    "client ID": member.get("clientId"),
+  };
+}
+
+function noteMember(claims: Claims, memberId: string): void {
+  const { request, exchange } = claims;
+  const parts = describeMember(new MessageField({ ...exchange.request.header, ...request.value }, "", true));
+  for (const [part, field] of Object.entries(parts))
+    claims.note(`the ${part} of member ${memberId} of ${request.value.groupId}`, field);
+}
+
+function relateMember(claims: Claims, groupId: string, member: MessageField): void {
+  for (const [part, field] of Object.entries({ ...describeMember(member), epoch: member.get("memberEpoch") }))
+    claims.compare(MEMBER, `the ${part} of member ${member.value.memberId} of ${groupId}`, field);
+}
+
+function relateJoin(claims: Claims): void {
+  const { request, response, exchange } = claims;
+  const { groupId, memberId } = request.value;
+  if (memberId) claims.match(MEMBER, response.get("memberId"), request.get("memberId"));
+  claims.note(`a member of ${groupId}`, response.get("memberId"));
+  noteMember(claims, response.value.memberId);
+  for (const member of response.list("members")) {
+    relateMember(claims, groupId, member);
+    if (exchange.response.version >= FIRST_WITH_REQUIRED_ID && !member.value.groupInstanceId)
+      claims.compare(MEMBER, `a member of ${groupId}`, member.get("memberId"));
+  }
+}
+
+function relateHeartbeat(claims: Claims): void {
+  const { request, response } = claims;
+  const memberId = response.value.memberId ?? request.value.memberId;
+  const epoch = response.get("memberEpoch");
+  claims.replace(`the epoch of member ${memberId} of ${request.value.groupId}`, epoch);
+  if (request.value.memberId) claims.match(MEMBER, response.get("memberId").as(memberId), request.get("memberId"));
+  if (request.value.memberEpoch < 0) return;
+  if (request.value.memberEpoch === 0) noteMember(claims, memberId);
+  claims.require(EPOCH, epoch, "1 or more", (value) => value > 0);
+  claims.match(EPOCH, epoch, request.get("memberEpoch"), AT_LEAST);
+  claims.require(SETTINGS, response.get("heartbeatIntervalMs"), "1 or more", (value) => value > 0);
+}
+
+function relateDescription(claims: Claims, group: MessageField): void {
+  const { groupId, groupState } = group.value;
+  // In a stable group, all epochs are equal.
+  const comparison = groupState === "Stable" ? undefined : AT_MOST;
+  for (const member of group.list("members")) {
+    relateMember(claims, groupId, member);
+    claims.require(MEMBER, member.get("clientHost"), "a host", Boolean);
+    claims.match(EPOCH, member.get("memberEpoch"), group.get("assignmentEpoch"), comparison);
+    claims.match(EPOCH, group.get("assignmentEpoch"), group.get("groupEpoch"), comparison);
+    claims.require(SETTINGS, group.get("assignorName"), "a name", Boolean);
+  }
+}

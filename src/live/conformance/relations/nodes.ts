@@ -1,0 +1,83 @@
+import type { Claims, Relation, ValueComparison } from "./claims.ts";
+import type { MessageField } from "./field.ts";
+
+const ADDRESS: Relation = {
+  suite: 1,
+  ruleId: "listener-address",
+  mayChange: true,
+  text: "Kafka gives a node the same address in every response. A proxy must rewrite each one.",
+};
+const EXACT_ADDRESS: Relation = { ...ADDRESS, suite: 2 };
+const USABLE: Relation = {
+  suite: 2,
+  ruleId: "listener-address",
+  text: "Kafka lists each broker once, with an address that a client can use.",
+};
+const BROKERS: Relation = {
+  suite: 2,
+  mayChange: true,
+  text: "Kafka names the same brokers, with the same racks, in every response.",
+};
+const CLUSTER: Relation = { suite: 2, text: "Kafka gives the same cluster ID in every response." };
+
+/** The subject whose values are the nodes that Metadata lists. */
+export const BROKER_ID = "a broker's ID";
+const CONTROLLER_ENDPOINTS = 2;
+
+const normalizeHost = (text: string): string => text.toLowerCase().replace(/^"(?:localhost|::1)"$/, '"127.0.0.1"');
+const SAME_HOST: ValueComparison = {
+  words: "",
+  holds: (text, earlier) => normalizeHost(text) === normalizeHost(earlier),
+};
+
+/** Makes the claims about the cluster, its nodes and their addresses. */
+export function relateNodes(claims: Claims): void {
+  const { api, response } = claims;
+  for (const node of response.list("nodeEndpoints")) relateNode(claims, node);
+  if (response.value.errorCode) return;
+  if (api === "FindCoordinator")
+    for (const node of response.value.coordinators ? response.listSuccessful("coordinators") : [response])
+      relateNode(claims, node);
+  if (api === "Metadata" || (api === "DescribeCluster" && claims.request.value.endpointType !== CONTROLLER_ENDPOINTS))
+    relateCluster(claims);
+}
+
+function relateCluster(claims: Claims): void {
+  const { request, response } = claims;
+  const brokers = response.list("brokers").filter(({ value }) => !value.isFenced);
+  const ids = new Set<number>();
+  for (const broker of brokers) {
+    const id = broker.get("nodeId", "brokerId");
+    claims.require(USABLE, id, "a new ID of 0 or more", (value) => value >= 0 && !ids.has(value));
+    ids.add(id.value);
+    relateNode(claims, broker);
+  }
+  const count = response.get("brokers").as(brokers.length);
+  claims.require(USABLE, count, "at least 1 broker", (value) => value > 0);
+  claims.agree(BROKERS, "the number of brokers", count);
+  claims.agree(CLUSTER, "the cluster's ID", response.get("clusterId"));
+  claims.match(BROKERS, response.get("endpointType"), request.get("endpointType"));
+  // With KRaft, each response names a random broker. With ZooKeeper, it has -1 during an election.
+  if (response.value.controllerId !== -1) claims.compare(BROKERS, BROKER_ID, response.get("controllerId"));
+  claims.agree(BROKERS, "the state of the controller", response.get("controllerId").as(describeController(response)));
+}
+
+function describeController({ value: { controllerId } }: MessageField): string | undefined {
+  return controllerId === undefined ? undefined : controllerId < 0 ? "unknown" : "known";
+}
+
+function relateNode(claims: Claims, node: MessageField): void {
+  const id = node.get("nodeId", "brokerId");
+  const nameSubject = (part: string): string => `the ${part} of node ${id.value}`;
+  if (claims.isReference) {
+    claims.note(BROKER_ID, id);
+    for (const part of ["host", "port", "rack"]) claims.replace(nameSubject(part), node.get(part));
+  }
+  claims.compare(BROKERS, BROKER_ID, id);
+  claims.compare(ADDRESS, nameSubject("host"), node.get("host"), SAME_HOST);
+  claims.compare(EXACT_ADDRESS, nameSubject("host"), node.get("host"));
+  claims.compare(ADDRESS, nameSubject("port"), node.get("port"));
+  claims.compare(BROKERS, nameSubject("rack"), node.get("rack"));
+  claims.require(USABLE, node.get("host"), "a host", (host) => host !== "" && host !== "0.0.0.0");
+  claims.require(USABLE, node.get("port"), "1 to 65535", (port) => port > 0 && port < 65536);
+}

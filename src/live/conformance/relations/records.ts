@@ -1,0 +1,130 @@
+import { type RecordValue, readBatches } from "../../../core/records/index.ts";
+import { formatHeaders } from "../observe.ts";
+import { AT_LEAST, type Claims, type Relation } from "./claims.ts";
+import type { MessageField } from "./field.ts";
+import { listPartitions, relateLeaderEpoch } from "./topics.ts";
+
+const NOT_NULL: Relation = {
+  suite: 1,
+  ruleId: "records-not-null",
+  text: "Kafka sends empty records, not null, also with an error. librdkafka rejects null.",
+};
+const MARKER_VALUE: Relation = {
+  suite: 1,
+  ruleId: "marker-value",
+  text: "The value of a marker has a version and the coordinator's epoch. sarama fails without them.",
+};
+const ABORTED: Relation = {
+  suite: 1,
+  ruleId: "list-aborted",
+  text: "A transaction's batches, its marker and its entry in the aborted list have the producer's ID.",
+};
+const MARKER: Relation = {
+  suite: 2,
+  ruleId: "write-markers",
+  text: "A marker is transactional, and has at least its producer's epoch.",
+};
+const STORED: Relation = {
+  suite: 2,
+  text: "Kafka returns a record as it was produced. If Produce returned an append time, that is its timestamp.",
+};
+const BATCH: Relation = {
+  suite: 2,
+  ruleId: "whole-batches",
+  text: "A batch's header describes its records, and no batch ends before the fetch offset.",
+};
+const NEXT_OFFSET: Relation = { suite: 2, ruleId: "assign-offsets", text: "Kafka gives each offset to one record." };
+const SESSION: Relation = {
+  suite: 2,
+  text: "Kafka only starts a fetch session if the request has epoch 0, and keeps its ID.",
+};
+
+const MARKER_VALUE_BYTES = 6;
+
+/** Makes the claims about what was produced and fetched. */
+export function relateRecords(claims: Claims): void {
+  const { api, request, response } = claims;
+  if (api !== "Produce" && api !== "Fetch") return;
+  const asked = new Map(listPartitions(claims, request));
+  for (const [name, partition] of listPartitions(claims, response))
+    if (api === "Fetch") relateFetched(claims, name, partition, asked.get(name));
+    else if (asked.has(name) && !partition.value.errorCode) noteProduced(claims, name, partition, asked.get(name)!);
+  if (response.value.sessionId !== 0 && request.value.sessionEpoch !== 0)
+    claims.match(SESSION, response.get("sessionId"), request.get("sessionId"));
+}
+
+/** Brokers convert the older formats, so only batches of magic 2 count. */
+function listBatches(partition: MessageField): MessageField[] {
+  const records = partition.get("records");
+  const batches = records.as(records.value && readBatches(records.value).batches).list();
+  return batches.filter(({ value }) => value.magic === 2 && value.records?.length > 0);
+}
+
+function describeRecord(batch: MessageField, record: MessageField): Record<string, MessageField> {
+  return {
+    key: record.get("key"),
+    value: record.get("value"),
+    "list of headers": record.get("headers").as(formatHeaders(record.value.headers)),
+    timestamp: record.get("timestampDelta").as(record.value.timestamp),
+    "timestamp type": batch.get("attributes").as(batch.value.timestampType),
+    "producer ID": batch.get("producerId"),
+    "producer epoch": batch.get("producerEpoch"),
+    sequence: batch.get("baseSequence").as(record.value.sequence),
+  };
+}
+
+function noteProduced(claims: Claims, name: string, partition: MessageField, sent: MessageField): void {
+  const [batch] = listBatches(sent);
+  if (!batch) return;
+  const { producerId, records } = batch.value;
+  const baseOffset = partition.get("baseOffset");
+  if (producerId < 0n) claims.compare(NEXT_OFFSET, `the next offset of ${name}`, baseOffset, AT_LEAST);
+  else claims.note(`a producer of ${name}`, batch.get("producerId"));
+  // For a repeated batch, Kafka returns the batch's own timestamp as the append time.
+  if (claims.recall(`the key at offset ${baseOffset.value} of ${name}`)) return;
+  claims.note(`the epoch of producer ${producerId}`, batch.get("producerEpoch"));
+  claims.replace(`the next offset of ${name}`, baseOffset.as(baseOffset.value + BigInt(records.length)));
+  const time = partition.get("logAppendTimeMs");
+  const appended = time.value === -1n ? {} : { timestamp: time, "timestamp type": time.as("LogAppendTime") };
+  for (const [i, record] of batch.list("records").entries())
+    for (const [part, field] of Object.entries({ ...describeRecord(batch, record), ...appended }))
+      claims.note(`the ${part} at offset ${baseOffset.value + BigInt(i)} of ${name}`, field);
+}
+
+function relateFetched(claims: Claims, name: string, partition: MessageField, sent: MessageField | undefined): void {
+  claims.require(NOT_NULL, partition.get("records"), "empty records", (records) => records !== null);
+  if (partition.value.errorCode) return;
+  for (const aborted of partition.list("abortedTransactions"))
+    claims.compare(ABORTED, `a producer of ${name}`, aborted.get("producerId"));
+  for (const batch of listBatches(partition)) {
+    const { transactional, control } = batch.value;
+    if (transactional || control) claims.compare(ABORTED, `a producer of ${name}`, batch.get("producerId"));
+    if (control) relateMarker(claims, batch);
+    for (const record of batch.list("records"))
+      for (const [part, field] of Object.entries(describeRecord(batch, record)))
+        claims.compare(STORED, `the ${part} at offset ${record.value.offset} of ${name}`, field);
+    relateHeader(claims, batch, sent);
+    relateLeaderEpoch(claims, name, batch.get("partitionLeaderEpoch"));
+  }
+}
+
+function relateHeader(claims: Claims, batch: MessageField, sent: MessageField | undefined): void {
+  const records: RecordValue[] = batch.value.records;
+  const { offset } = records.at(-1)!;
+  const latest = records.reduce((max, { timestamp }) => Math.max(max, Number(timestamp)), -1);
+  const lastOffset = batch.get("lastOffsetDelta").as(batch.value.lastOffset);
+  // No topic of a run is compacted.
+  claims.require(BATCH, lastOffset, `the last offset ${offset}`, (value) => value === offset);
+  claims.require(BATCH, batch.get("maxTimestamp"), `${latest}`, (value) => Number(value) === latest);
+  if (sent) claims.match(BATCH, lastOffset, sent.get("fetchOffset"), AT_LEAST);
+}
+
+function relateMarker(claims: Claims, batch: MessageField): void {
+  for (const record of batch.list("records")) {
+    if (!/^(?:COMMIT|ABORT)$/.test(record.value.control?.type)) continue;
+    const size = record.get("value").as(record.value.value?.length ?? null);
+    claims.require(MARKER_VALUE, size, `${MARKER_VALUE_BYTES} bytes`, (value) => value >= MARKER_VALUE_BYTES);
+    claims.require(MARKER, batch.get("attributes"), "the transactional bit", () => batch.value.transactional);
+    claims.compare(MARKER, `the epoch of producer ${batch.value.producerId}`, batch.get("producerEpoch"), AT_LEAST);
+  }
+}

@@ -1,0 +1,29 @@
+import { errorCodesIn, type Observation } from "../observe.ts";
+import type { Claims, Relation } from "./claims.ts";
+import { MessageField } from "./field.ts";
+
+const SAME_RESULT: Relation = { suite: 2, text: "Kafka gives the same values in each version of this request." };
+
+/** The requests of the level `bytes` that read what only the run changes, and the version from which they are alike. */
+const FIRST_VERSIONS: Readonly<Record<string, number>> = {
+  Fetch: 4,
+  ListOffsets: 1,
+  Metadata: 4,
+  OffsetFetch: 1,
+  DescribeGroups: 0,
+  DescribeConfigs: 1,
+  ApiVersions: 0,
+};
+/** Before v4, ApiVersions leaves some features out. Their epoch rises all the time. */
+const VARYING_ROWS = /Features/;
+
+/** Claims that a response has the values that other versions gave for the same request. */
+export function relateVersions(claims: Claims, { rows, paths }: Observation): void {
+  const { api, response, exchange } = claims;
+  if (exchange.response.version < (FIRST_VERSIONS[api] ?? Infinity) || errorCodesIn(response.value).length > 0) return;
+  for (const [row, path] of paths) {
+    if (!(row in rows) || VARYING_ROWS.test(row)) continue;
+    const shown = { toString: () => rows[row] };
+    claims.agree(SAME_RESULT, `${api}'s ${row} from ${exchange.address}`, new MessageField(shown, path));
+  }
+}
