@@ -34,6 +34,7 @@ const INTERNAL = [
     names.split(" ").map((name) => makeInternal(name, `${group}/${name}/index`)),
   ),
   makeInternal("generate", "generate/index"),
+  makeInternal("vectors", "generate/vectors/index"),
   makeInternal("checks", "live/conformance/rule-checks"),
   makeInternal("words", "core/catalog/catalog-words"),
   makeInternal("files", "cli/io/schemas-path"),

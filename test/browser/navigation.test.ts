@@ -1,6 +1,9 @@
+import { readFileSync } from "node:fs";
+import { dirname, join } from "node:path";
 /// <reference lib="dom" />
 import type { Page } from "playwright-core";
 import { describe, expect, test } from "vitest";
+import { kwire } from "../cli/run.ts";
 import { open, useSite } from "./open-site.ts";
 
 useSite();
@@ -51,6 +54,22 @@ test("the theme is remembered, and there before the page is drawn", async () => 
   await page.reload({ waitUntil: "commit" });
   await page.locator("body").waitFor();
   expect(await page.evaluate(() => document.documentElement.dataset.theme)).toBe("light");
+});
+
+test.each([
+  ["Vote/v2/", "VoteRequest:2"],
+  ["types/records/", "records"],
+])("%s offers the vectors that the command writes", async (path, messages) => {
+  const page = await open(path);
+  const [download] = await Promise.all([
+    page.waitForEvent("download"),
+    page.getByText("Download test vectors").first().click(),
+  ]);
+  const saved = await download.path();
+  await kwire(["generate", "vectors", "--out", dirname(saved), "--messages", messages]);
+  expect(readFileSync(saved, "utf8")).toBe(
+    readFileSync(join(dirname(saved), `${messages.split(":")[0]}.jsonl`), "utf8"),
+  );
 });
 
 test("bytes are copied in the form that you need", async () => {

@@ -47,6 +47,8 @@ export interface MessageView {
   schema: string;
   /** The address of the schema in Kafka's repository; undefined if it isn't Kafka's. */
   schemaUrl: string | undefined;
+  /** `VoteRequest:2`. */
+  vectors: string;
 }
 
 /** Makes the view of a message from its smallest sample. */
@@ -54,6 +56,7 @@ export function messageView(specimen: Specimen): MessageView {
   const { layout } = specimen;
   return {
     ...headingOf(specimen),
+    vectors: `${layout.name}:${layout.version}`,
     samples: [sampleView("smallest", specimen), sampleView("realistic", realistic(specimen))],
     schema: schemaHtml(specimen),
     schemaUrl: catalog.schemaUrl(layout.name, layout.version),

@@ -73,3 +73,10 @@ export function onLostClick(
     if (pressed && !pressed.isConnected) then(pressed);
   });
 }
+
+/** Lets the browser save a file. */
+export function download(name: string, content: BlobPart): void {
+  const href = URL.createObjectURL(new Blob([content]));
+  make("a", { href, download: name }).click();
+  URL.revokeObjectURL(href);
+}

@@ -3,7 +3,7 @@ import { type Doc, type ExpectedMessage, PRESETS, type Preset } from "kafka-wire
 import { KwireError } from "kafka-wire/internal/error";
 import { LITERALS } from "kafka-wire/internal/render";
 import { toHex } from "kafka-wire/internal/wire";
-import { button, choice, make } from "./dom.ts";
+import { button, choice, download, make } from "./dom.ts";
 import type { Editor } from "./editor.ts";
 import { chooseSchemas } from "./page.ts";
 
@@ -23,7 +23,7 @@ export function exportTools(catalog: Catalog, editor: Editor, said: HTMLElement,
   };
   return [
     copyMenu(editor, said),
-    button("Download", () => download(editor.doc.bytes), { className: "link" }),
+    button("Download", () => download("message.bin", editor.doc.bytes.slice()), { className: "link" }),
     button("Share a link", share, { className: "link" }),
   ];
 }
@@ -105,10 +105,4 @@ function commandOf({ doc: { subject, bytes } }: Editor): string {
             ...(subject.sizePrefix ? [] : ["--no-size-prefix"]),
           ];
   return `echo ${toHex(bytes)} | kwire decode ${words.join(" ")}`;
-}
-
-function download(bytes: Uint8Array): void {
-  const href = URL.createObjectURL(new Blob([bytes.slice()]));
-  make("a", { href, download: "message.bin" }).click();
-  URL.revokeObjectURL(href);
 }

@@ -1,13 +1,15 @@
 /** Tells the reference which checks test a rule. @module */
 
+import { defaultCatalog } from "../../core/catalog/index.ts";
 import { groupsByKey } from "../../core/collections/index.ts";
+import { chooseVectorSets, describeVector } from "../../generate/vectors/index.ts";
 import { CLIENT_CHECKS } from "../client-checks/index.ts";
 import { listChecks } from "./checks/all.ts";
 
 /** The checks of one kind of program that test a rule. */
 export interface RuleChecks {
   ruleId: string;
-  subject: "client" | "broker";
+  subject: "client" | "codec" | "broker";
   ids: string[];
   /** What happens in them. */
   stories: string[];
@@ -32,7 +34,21 @@ export function groupChecksByRule(): Map<string, RuleChecks[]> {
     const command = `kwire conformance localhost:9092 --allow-changes ${formatSuiteFlag(checks)}${onlyFlags}`;
     return { ruleId, subject: "broker", ids, stories, command, manual: "docs/conformance/" };
   });
-  return groupsByKey([...forClients, ...forBrokers], ({ ruleId }) => ruleId);
+  return groupsByKey([...forClients, ...listCodecChecks(), ...forBrokers], ({ ruleId }) => ruleId);
+}
+
+function listCodecChecks(): RuleChecks[] {
+  const all = chooseVectorSets(defaultCatalog()).flatMap(({ vectors }) => vectors);
+  return [...groupsByKey(all, ({ ruleId }) => ruleId)].map(([ruleId, vectors]) => {
+    const changes = [...new Set(vectors.map(({ change }) => change))];
+    const stories = changes.map((change) =>
+      describeVector({ change, path: change.includes("-tag") ? "A struct" : "A field" }),
+    );
+    const patterns =
+      ruleId === "message-sets" ? ["records/v0", "records/v1"] : changes.map((change) => `'*/${change}'`);
+    const command = `kwire conformance --codec ${formatOnlyFlags(patterns)} -- ./adapter`;
+    return { ruleId, subject: "codec", ids: vectors.map(({ id }) => id), stories, command, manual: "docs/codecs/" };
+  });
 }
 
 function formatSuiteFlag(checks: readonly { suite?: number }[]): string {
