@@ -69,6 +69,7 @@ export const SLOW_FILES: readonly string[] = [
   "test/inspect/situations/secrets.test.ts",
   "test/live/client-checks/bad-adapters.test.ts",
   "test/live/client-checks/faults.test.ts",
+  "test/live/codec-checks/command.test.ts",
   "test/live/scripted/conformance.test.ts",
   "test/live/client/bootstrap.test.ts",
   "test/live/client/memory.test.ts",

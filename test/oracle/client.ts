@@ -15,6 +15,8 @@ export interface DecodeQuestion {
 /** What Kafka read, or its exception's text. */
 export interface DecodeAnswer {
   json?: JsonValue;
+  /** The whole answer to a line of `kwire generate vectors`. */
+  value?: JsonValue;
   unknownTags?: { path: string; tag: number; hex: string }[];
   records?: { path: string; hex: string }[];
   /** Bytes left over. */

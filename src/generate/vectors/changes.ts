@@ -13,7 +13,7 @@ export const CHANGES = {
   max: ["integer-range", "FIELD has the highest value of its type."],
   error: ["exact-fields", "FIELD is 42 (INVALID_REQUEST)."],
   "unknown-error": ["unknown-error-code", "FIELD is 999, which a future Kafka could send."],
-  tagged: ["tag-order", "The tagged field FIELD is set."],
+  tagged: ["tag-order", "FIELD is tagged, and differs from its default."],
   "all-tags": ["tag-order", "FIELD has all its tagged fields."],
   "unknown-tag": ["unknown-tags", "FIELD has two unknown tagged fields."],
   "long-tag": ["unknown-tags", "FIELD has an unknown tagged field whose tag and size take 2 bytes each."],

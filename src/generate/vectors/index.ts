@@ -3,5 +3,5 @@
 export { describeVector } from "./changes.ts";
 export { chooseVectorSets } from "./choose-sets.ts";
 export { readRecordsValue } from "./records-value.ts";
-export type { Sample, Vector, VectorSet } from "./vector.ts";
+export type { Vector, VectorSample, VectorSet } from "./vector.ts";
 export { describeInput, formatVectorFiles, formatVectorLines } from "./vector-lines.ts";

@@ -6,7 +6,7 @@ import { changeBytes } from "./byte-changes.ts";
 import { CHANGES } from "./changes.ts";
 import { PlainValues } from "./plain-values.ts";
 import { changeStruct } from "./value-changes.ts";
-import type { Sample, Vector, VectorSet } from "./vector.ts";
+import type { Vector, VectorSample, VectorSet } from "./vector.ts";
 
 type UnnamedVector = Omit<Vector, "id" | "ruleId">;
 
@@ -25,7 +25,7 @@ export function makeMessageVectors(catalog: Catalog, name: string, version: numb
   const fixed = startsWithVersion ? { version } : (name === "RequestHeader" && HEADER_USERS[version]) || {};
   const values = new PlainValues(catalog, layout);
   const plainValue = { ...values.makeStruct(layout.struct), ...fixed };
-  const toSample = (value: StructValue): Sample => ({ bytes: encode(layout, value), value });
+  const toSample = (value: StructValue): VectorSample => ({ bytes: encode(layout, value), value });
   const plain = toSample(plainValue);
   const vectors: UnnamedVector[] = [{ change: "plain", path: "", makeSample: () => plain }];
   for (const { change, path, fieldType, make } of changeStruct(layout.struct, plainValue, "", values))

@@ -3,7 +3,7 @@ import type { StructLayout, StructValue, TypeLayout } from "../../core/layout/in
 import type { ChangeName } from "./changes.ts";
 
 /** Bytes and their meaning. */
-export interface Sample {
+export interface VectorSample {
   bytes: Uint8Array;
   /** Undefined if a reader should reject the bytes. */
   value: StructValue | undefined;
@@ -20,7 +20,7 @@ export interface Vector {
   fieldType?: TypeLayout | undefined;
   ruleId: string;
   /** Makes its bytes, which are the same in each call. */
-  makeSample(): Sample;
+  makeSample(): VectorSample;
 }
 
 /** The vectors of one message at one version, or of the records of one magic. */

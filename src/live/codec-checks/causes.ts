@@ -95,9 +95,9 @@ function listLocalTraits(failure: CodecResult): string[] {
     const words = symptom.split(" ").filter((word) => !word.includes(api));
     return /^changes |\bversion\b/.test(symptom) ? [api, words.join(" ")] : [api];
   }
+  const sameField = `${failure.set.schema} ${stripIndexes(path) || `${ruleId} ${symptom}`}`;
   // What follows a misread tag or error code differs in each message.
-  if (ruleId === "unknown-tags" || ruleId === "header-tags") return ["unknown-tags"];
-  const sameField = path ? `${failure.set.schema} ${stripIndexes(path)}` : `${failure.set.schema} ${ruleId} ${symptom}`;
+  if (ruleId === "unknown-tags" || ruleId === "header-tags") return ["unknown-tags", sameField];
   return [change === "unknown-error" ? change : `${fieldType?.kind} ${ruleId} ${symptom}`, sameField];
 }
 

@@ -101,7 +101,11 @@ function findNames(leaves: readonly Leaf[], returned: Returned): { found: Map<st
   // Equal values under one name can't be told apart, so all of them must be there.
   const groups = groupsOf(leaves, (leaf) => (isUnique(leaf) ? leaf.field : `any ${simplifyName(leaf.field)}`));
   const renamed = groups.filter((values) => !claim(simplifyName(values[0].field), values));
-  for (const values of renamed) if (isUnique(values[0])) [...rest.keys()].some((name) => claim(name, values));
+  // A batch's base offset is also the offset of its first record.
+  const isRepeated = ({ field, value }: Leaf): boolean =>
+    leaves.some((other) => other.value === value && other.field !== field);
+  for (const values of renamed)
+    if (isUnique(values[0]) && !values.every(isRepeated)) [...rest.keys()].some((name) => claim(name, values));
   return { found, rest };
 }
 

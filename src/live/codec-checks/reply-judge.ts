@@ -1,6 +1,6 @@
 import type { StructValue } from "../../core/layout/index.ts";
 import { counted } from "../../core/text/index.ts";
-import type { Sample, Vector, VectorSet } from "../../generate/vectors/index.ts";
+import type { Vector, VectorSample, VectorSet } from "../../generate/vectors/index.ts";
 import type { CodecReply } from "./codec-adapter.ts";
 import { findDifferences } from "./differences.ts";
 import { ForeignValues } from "./foreign-value.ts";
@@ -22,7 +22,7 @@ export class ReplyJudge {
   }
 
   /** Returns the worst deviation, or undefined if the vector passes. */
-  judge(vector: Vector, sample: Sample, reply: CodecReply, isSameBytes: boolean): Deviation | undefined {
+  judge(vector: Vector, sample: VectorSample, reply: CodecReply, isSameBytes: boolean): Deviation | undefined {
     const worst = this.#findWorst(vector, sample, reply, isSameBytes);
     if (vector.change !== "odd-bool" || worst?.result !== "fail") return worst;
     return {
@@ -32,7 +32,7 @@ export class ReplyJudge {
     };
   }
 
-  #findWorst(vector: Vector, { value }: Sample, reply: CodecReply, isSameBytes: boolean): Deviation | undefined {
+  #findWorst(vector: Vector, { value }: VectorSample, reply: CodecReply, isSameBytes: boolean): Deviation | undefined {
     if (value === undefined) return reply.error === undefined ? judgeAcceptance(vector, isSameBytes) : undefined;
     if (reply.error !== undefined) {
       const error = reply.error.slice(0, SHOWN_ERROR_LENGTH);

@@ -3,8 +3,8 @@ import { loadCodecs } from "../../core/compression/index.ts";
 import {
   chooseVectorSets,
   describeInput,
-  type Sample,
   type Vector,
+  type VectorSample,
   type VectorSet,
 } from "../../generate/vectors/index.ts";
 import { AdapterError } from "../process/index.ts";
@@ -26,7 +26,7 @@ interface RunOptions extends CodecAdapterOptions {
 
 interface Question {
   vector: Vector;
-  sample: Sample;
+  sample: VectorSample;
   input: { id: string; hex: string };
 }
 

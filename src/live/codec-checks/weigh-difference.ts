@@ -98,12 +98,15 @@ function haveSameRecords(expected: Value | undefined, actual: Value | undefined)
 
 /** A library's value may say "none" in its own way, and leave out the fields next to an error. */
 function isOtherShape({ path: changedPath }: Vector, { path, expected, actual }: ValueDifference): boolean {
-  if (actual != null) return Array.isArray(expected) && meansNone(actual);
-  return expected === null || meansNone(expected) || (/errorCode$/i.test(changedPath) && path !== changedPath);
+  if (actual != null && !meansNone(actual)) return false;
+  if (/errorCode$/i.test(changedPath) && path !== changedPath) return true;
+  // Clients of ListOffsets v0 ask for one offset, and return a number.
+  if (/oldStyleOffsets(\[1\])?$/.test(path)) return true;
+  return actual == null && (expected === null || meansNone(expected));
 }
 
 function meansNone(value: Value | undefined): boolean {
-  return value === -1 || value === -1n || value === ZERO_UUID || value === false || value === 0;
+  return value === -1 || value === -1n || value === ZERO_UUID || value === false || value === 0 || value === 0n;
 }
 
 function isNullOrEmpty(value: Value | undefined): boolean {
