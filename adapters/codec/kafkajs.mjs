@@ -9,6 +9,7 @@ const require = createRequire(import.meta.url);
 const Decoder = require("kafkajs/src/protocol/decoder");
 const Encoder = require("kafkajs/src/protocol/encoder");
 const decodeRecords = require("kafkajs/src/protocol/requests/fetch/v4/decodeMessages");
+const quoteBigInt = (_key, value) => (typeof value === "bigint" ? String(value) : value);
 
 async function decode({ schema, type, version, prefix, hex }) {
   const bytes = Buffer.from(hex, "hex");
@@ -26,5 +27,5 @@ for await (const line of createInterface(process.stdin)) {
   const reply = await decode(vector).catch(({ code, name, message }) =>
     code === "MODULE_NOT_FOUND" || name === "KafkaJSNotImplemented" ? { absent: true } : { error: message },
   );
-  console.log(JSON.stringify({ id: vector.id, ...reply }));
+  console.log(JSON.stringify({ id: vector.id, ...reply }, quoteBigInt));
 }

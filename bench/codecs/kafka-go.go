@@ -2,9 +2,11 @@
 package main
 
 import (
+	"bufio"
 	"bytes"
 	"encoding/hex"
 	"encoding/json"
+	"errors"
 	"os"
 	"slices"
 
@@ -29,32 +31,33 @@ func isSupported(v vector) bool {
 	return v.Prefix != "" && hasAPI && v.APIKey.MinVersion() <= v.Version && v.Version <= v.APIKey.MaxVersion()
 }
 
-func roundTrip(v vector, output *bytes.Buffer) error {
+func roundTrip(v vector) (key string, value any) {
+	if !isSupported(v) {
+		return "absent", true
+	}
 	frame, _ := hex.DecodeString(v.Prefix + v.Hex)
+	input, output := bufio.NewReader(bytes.NewReader(frame)), new(bytes.Buffer)
+	var message protocol.Message
+	var err error
 	if v.Type == "request" {
-		version, correlationID, clientID, request, err := protocol.ReadRequest(bytes.NewBuffer(frame))
-		if err != nil {
-			return err
+		if _, _, _, message, err = protocol.ReadRequest(input); err == nil {
+			err = protocol.WriteRequest(output, v.Version, 1, "kwire", message)
 		}
-		return protocol.WriteRequest(output, version, correlationID, clientID, request)
+	} else if _, message, err = protocol.ReadResponse(input, v.APIKey, v.Version); err == nil {
+		err = protocol.WriteResponse(output, v.Version, 1, message)
 	}
-	correlationID, response, err := protocol.ReadResponse(bytes.NewBuffer(frame), v.APIKey, v.Version)
-	if err != nil {
-		return err
+	if errors.Is(err, protocol.ErrNoRecord) {
+		return "value", message // The library reads an empty records field, but refuses to write one.
+	} else if err != nil {
+		return "error", err.Error()
 	}
-	return protocol.WriteResponse(output, v.Version, correlationID, response)
+	return "hex", hex.EncodeToString(output.Bytes())[len(v.Prefix):]
 }
 
 func main() {
 	input, output := json.NewDecoder(os.Stdin), json.NewEncoder(os.Stdout)
 	for v := (vector{}); input.Decode(&v) == nil; v = (vector{}) {
-		var frame bytes.Buffer
-		if !isSupported(v) {
-			output.Encode(map[string]any{"id": v.ID, "absent": true})
-		} else if err := roundTrip(v, &frame); err != nil {
-			output.Encode(map[string]any{"id": v.ID, "error": err.Error()})
-		} else {
-			output.Encode(map[string]any{"id": v.ID, "hex": hex.EncodeToString(frame.Bytes())[len(v.Prefix):]})
-		}
+		key, value := roundTrip(v)
+		output.Encode(map[string]any{"id": v.ID, key: value})
 	}
 }

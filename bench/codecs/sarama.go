@@ -22,9 +22,12 @@ func roundTrip(v vector) (key string, value any) {
 	if err := versionedDecode(body, message, v.Version, nil); err != nil {
 		return "error", err.Error()
 	}
+	if join, ok := message.(*JoinGroupRequest); ok {
+		join.GroupProtocols = nil // The decoder also fills this deprecated copy, and the encoder only takes one.
+	}
 	output, err := encode(message, nil)
 	if err != nil {
-		return "error", err.Error()
+		return "value", message // The library read the bytes, but refuses to send such a message.
 	}
 	return "hex", hex.EncodeToString(output)
 }
