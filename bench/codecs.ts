@@ -11,7 +11,9 @@ const KNOWN_BUGS: Record<string, [bug: string, vectorId: string, symptom: RegExp
     ["ListOffsets has a 64-bit leader epoch", "ListOffsets/v4/request/plain", /unpack/],
     ["DescribeAcls v2 isn't flexible", "DescribeAcls/v2/request/plain", /underrun/],
   ],
-  kafkajs: [["a tag's size is off by one", "AlterPartitionReassignments/v0/response/unknown-tag/responses", /got null/]],
+  kafkajs: [
+    ["a tag's size is off by one", "AlterPartitionReassignments/v0/response/unknown-tag/responses", /got null/],
+  ],
   kio: [
     ["unknown tags throw", "Heartbeat/v4/response/unknown-tag", /Unknown tagged field/],
     ["a time of -1 throws", "CreateDelegationToken/v3/response/negative/expiryTimestampMs", /negative timestamp/],
@@ -30,7 +32,14 @@ const KNOWN_BUGS: Record<string, [bug: string, vectorId: string, symptom: RegExp
 };
 
 async function runChecks(name: string): Promise<CodecReport> {
-  const args = [join(import.meta.dirname, "../src/cli/main.ts"), "conformance", "--codec", "--suite", "latest", "--json"];
+  const args = [
+    join(import.meta.dirname, "../src/cli/main.ts"),
+    "conformance",
+    "--codec",
+    "--suite",
+    "latest",
+    "--json",
+  ];
   const { stdout } = spawnSync(process.execPath, [...args, "--", ...(await prepareCodec(name))], {
     encoding: "utf8",
     stdio: ["ignore", "pipe", "inherit"],
