@@ -9,9 +9,9 @@ vi.setConfig({ testTimeout: 5 * 60_000 });
 const ADAPTERS = join(import.meta.dirname, "../../adapters/codec");
 
 /** Returns the smallest vector of each cause of failures. */
-async function findFailures(library: string, ...flags: string[]): Promise<string[]> {
+async function findFailures(library: string): Promise<string[]> {
   const adapter = await prepareCodec(library);
-  const { stdout } = await kwire(["conformance", "--codec", "--suite", "latest", "--json", ...flags, "--", ...adapter]);
+  const { stdout } = await kwire(["conformance", "--codec", "--suite", "latest", "--json", "--", ...adapter]);
   const { error, counts, causes }: CodecReport = JSON.parse(stdout);
   expect(error).toBeNull();
   expect(counts.pass).toBeGreaterThan(2000);
@@ -37,8 +37,5 @@ test("aiokafka has one failure for each of its known bugs", async () => {
 });
 
 test("kafkajs has one failure, because it misreads the size of a tagged field", async () => {
-  // kafkajs only returns records, so its value lacks a batch that has none.
-  expect(await findFailures("kafkajs", "--skip", "records/v2/empty-batch")).toEqual([
-    "AlterPartitionReassignments/v0/response/unknown-tag/responses",
-  ]);
+  expect(await findFailures("kafkajs")).toEqual(["AlterPartitionReassignments/v0/response/unknown-tag/responses"]);
 });
