@@ -40,20 +40,27 @@ async function listChanges(apis: string[]): Promise<string[]> {
   return [...names].sort();
 }
 
+function nameScenario(id: string): string {
+  return id.split("/", 2).join("/");
+}
+
 function requireSuccess(checks: readonly current.CheckResult[]): void {
   const failed = checks.find(({ result }) => result === "fail");
   if (failed) throw new Error(`${failed.id} fails without a change: ${failed.reason}`);
 }
 
-/** Runs the checks of the change's API. Another API may show the contradiction, so the rest follows if they pass. */
+/** Runs the checks of the change's API. If they pass, it runs the other checks that depend on that API. */
 async function findFailure(change: string): Promise<current.CheckResult | undefined> {
   const [api = ""] = change.split(" ");
   using proxy = await startEditingProxy(broker!, [api], (response) =>
     offerChanges(response, (name) => name === change),
   );
   const ids = new Set(control.filter((check) => check.api === api).map(({ id }) => id));
-  for (const isOfApi of [true, false]) {
-    const checks = await runChecks(measured, proxy.to, (id) => ids.has(id) === isOfApi);
+  const scenarios = new Set([...ids].map(nameScenario));
+  const isSetUp = api === "Metadata" || api === "CreateTopics";
+  const dependsOnApi = (id: string): boolean => !ids.has(id) && (isSetUp || scenarios.has(nameScenario(id)));
+  for (const isWanted of [(id: string) => ids.has(id), dependsOnApi]) {
+    const checks = await runChecks(measured, proxy.to, isWanted);
     const failed = checks.find(({ result }) => result === "fail");
     if (failed) return failed;
   }
@@ -79,5 +86,5 @@ async function work(): Promise<void> {
   }
 }
 // Runs mostly wait for the broker.
-await Promise.all([work(), work(), work(), work()]);
+await Promise.all(Array.from({ length: 8 }, work));
 console.log(`Seed ${seed}: ${caught} of ${noticeable.length} caught`);

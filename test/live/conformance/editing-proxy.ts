@@ -1,7 +1,8 @@
 import { connect, type Socket } from "node:net";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { type DecodedFrame, decodeFrame, encodeFrame } from "../../../src/core/protocol/index.ts";
-import { encodeBatch, type NewBatch, readBatches } from "../../../src/core/records/index.ts";
+import { BATCH, encodeBatch, type NewBatch, readBatches } from "../../../src/core/records/index.ts";
+import { crc32c } from "../../../src/core/wire/index.ts";
 import { outgoingOf } from "../../../src/live/client/index.ts";
 import type { Body } from "../../../src/live/conformance/scenario.ts";
 import { startServer, type TestBroker } from "../client/brokers.ts";
@@ -37,7 +38,17 @@ export function editBatches(partition: Body, edit: (batch: Body) => unknown): vo
   const { batches } = readBatches(partition.records ?? new Uint8Array(0));
   if (batches.length === 0 || batches.some(({ magic }) => magic !== 2)) return;
   for (const batch of batches) edit(batch);
-  partition.records = Buffer.concat(batches.map((batch) => encodeBatch(batch as NewBatch)));
+  partition.records = Buffer.concat(batches.map(encodeWithAnyProducer));
+}
+
+/** The encoder refuses a producer whose fields don't fit together. */
+function encodeWithAnyProducer(batch: Body): Buffer {
+  const bytes = Buffer.from(encodeBatch({ ...(batch as NewBatch), producerId: 0, producerEpoch: 0, baseSequence: 0 }));
+  bytes.writeBigInt64BE(batch.producerId, BATCH.producerId.at);
+  bytes.writeInt16BE(batch.producerEpoch, BATCH.producerEpoch.at);
+  bytes.writeInt32BE(batch.baseSequence, BATCH.baseSequence.at);
+  bytes.writeUInt32BE(crc32c(bytes.subarray(BATCH.attributes.at)), BATCH.crc.at);
+  return bytes;
 }
 
 function readFrames(socket: Socket, take: (bytes: Buffer) => void): void {

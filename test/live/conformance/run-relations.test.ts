@@ -54,7 +54,7 @@ const LEAK: Turn = ["DescribeCluster", {}, { brokers: [{ brokerId: 1, host: "a",
 test("an address that DescribeCluster leaks is shown with Metadata's", async () => {
   // Size 4, correlation ID 4, tags 1, throttle time 4, count 1, node ID 4, host 2.
   expect(await findContradiction(metadata(), LEAK, 1)).toBe(
-    "brokers[0].port: expected 1, got 2. 1 is the port of node 1 in the Metadata v13 response, byte 0x14, brokers[0].port",
+    "brokers[0].port: expected 1, got 2. Compare the port of node 1 in the Metadata v13 response, byte 0x14, brokers[0].port",
   );
 });
 
@@ -90,6 +90,8 @@ test.each<[string, Turn, Turn, RegExp]>([
   ["a leaked endpoint", metadata(), ["Fetch", {}, { nodeEndpoints: [{ nodeId: 1, host: "a", port: 2 }] }], /^nodeEndpoints\[0\].port: /],
   ["more replicas than were created", create({}), metadata(), /replicaNodes: expected 1, got 2/],
   ["another replication factor", INIT, create({ replicationFactor: 2 }), /replicationFactor: expected 1, got 2/],
+  ["another setting than was created", create({ configs: [{ name: "retention.ms", value: "1" }] }), ["DescribeConfigs", {}, { results: [{ resourceName: name, configs: [{ name: "retention.ms", value: "2" }] }] }], /value: expected "1", got "2"/],
+  ["a group that is listed twice", INIT, ["ListGroups", {}, { groups: [{ groupId: "g" }, { groupId: "g" }] }], /^groups\[1\].groupId: /],
   ["null settings", INIT, create({ configs: null }), /configs: expected a list, got null/],
   ["another producer's transaction", INIT, transaction({ producerId: 6n }), /producerId: expected 5, got 6/],
   ["a transaction from 1970", INIT, transaction({ transactionState: "Ongoing" }), /transactionStartTimeMs: /],

@@ -112,7 +112,7 @@ export class Claims {
       if (!last || earlier.some((sighting) => comparison.holds(text, sighting.text))) return undefined;
       const values = earlier.slice(-3).map((sighting) => sighting.text);
       const expected = `${comparison.words}${earlier.length > 3 ? "… or " : ""}${values.join(" or ")}`;
-      return `expected ${expected}, got ${text}. ${last.text} is ${subject} in ${last.place}`;
+      return `expected ${expected}, got ${text}. Compare ${subject} in ${last.place}`;
     });
   }
 
@@ -122,7 +122,7 @@ export class Claims {
     this.#claim(relation, field, (text) =>
       other.value === undefined || comparison.holds(text, expected)
         ? undefined
-        : `expected ${comparison.words}${expected}, got ${text}. ${expected} is in ${this.#describePlace(other)}`,
+        : `expected ${comparison.words}${expected}, got ${text}. Compare ${this.#describePlace(other)}`,
     );
   }
 
@@ -134,6 +134,14 @@ export class Claims {
     holds: (value: MessageField["value"]) => boolean,
   ): void {
     this.#claim(relation, field, (text) => (holds(field.value) ? undefined : `expected ${expected}, got ${text}`));
+  }
+
+  /** Claims that no two of these fields have the same value. */
+  requireDistinct(relation: Relation, fields: readonly MessageField[]): void {
+    const earlier = new Map<unknown, MessageField>();
+    for (const field of fields)
+      if (earlier.has(field.value)) this.match(relation, field, earlier.get(field.value)!, UNUSED);
+      else earlier.set(field.value, field);
   }
 
   #claim(relation: Relation, { value, path }: MessageField, test: (text: string) => string | undefined): void {

@@ -10,6 +10,7 @@ const EPOCH: Relation = {
   suite: 2,
   text: "A member's epoch is positive, only rises, and never passes that of its group's assignment.",
 };
+const LISTED: Relation = { suite: 2, text: "Kafka lists each group once." };
 const SETTINGS: Relation = { suite: 2, text: "A group with a member has a heartbeat interval and an assignor." };
 
 /** From this version of JoinGroup on, a dynamic member gets its ID before it joins. */
@@ -22,6 +23,7 @@ export function relateGroups(claims: Claims): void {
   if (api === "JoinGroup" && (!errorCode || errorCode === errorCodes.MEMBER_ID_REQUIRED)) relateJoin(claims);
   if (errorCode) return;
   if (api === "ConsumerGroupHeartbeat") relateHeartbeat(claims);
+  if (api === "ListGroups") claims.requireDistinct(LISTED, response.search(/^groupId$/));
   if (api === "LeaveGroup")
     for (const member of response.listSuccessful("members")) relateMember(claims, request.value.groupId, member);
   if (api === "DescribeGroups" || api === "ConsumerGroupDescribe")

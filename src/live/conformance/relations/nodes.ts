@@ -45,11 +45,10 @@ export function relateNodes(claims: Claims): void {
 function relateCluster(claims: Claims): void {
   const { request, response } = claims;
   const brokers = response.list("brokers").filter(({ value }) => !value.isFenced);
-  const ids = new Set<number>();
+  claims.requireDistinct(USABLE, response.search(/^(?:nodeId|brokerId)$/));
   for (const broker of brokers) {
     const id = broker.get("nodeId", "brokerId");
-    claims.require(USABLE, id, "a new ID of 0 or more", (value) => value >= 0 && !ids.has(value));
-    ids.add(id.value);
+    claims.require(USABLE, id, "0 or more", (value) => value >= 0);
     relateNode(claims, broker);
   }
   const count = response.get("brokers").as(brokers.length);

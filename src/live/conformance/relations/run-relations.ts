@@ -11,11 +11,20 @@ import { relateGroups } from "./groups.ts";
 import { relateNodes } from "./nodes.ts";
 import { relateProducers } from "./producers.ts";
 import { relateRecords } from "./records.ts";
+import { relateSettings } from "./settings.ts";
 import { ValueSightings } from "./sightings.ts";
 import { relateTopics } from "./topics.ts";
 import { relateVersions } from "./versions.ts";
 
-const READERS = [relateNodes, relateTopics, relateRecords, relateProducers, relateGroups, relateCommonFields];
+const READERS = [
+  relateNodes,
+  relateTopics,
+  relateSettings,
+  relateRecords,
+  relateProducers,
+  relateGroups,
+  relateCommonFields,
+];
 
 /** Checks the values that no recording can have: each must agree with the rest of the run. */
 export class RunRelations {

@@ -86,6 +86,10 @@ function relateCreation(claims: Claims, topic: MessageField): void {
   if (isCreated) claims.replace(`the number of replicas of ${name}`, topic.get("replicationFactor"));
   // Java's KafkaAdminClient doesn't expect null here.
   claims.require(CREATED, topic.get("configs"), "a list", (configs) => configs !== null);
+  claims.requireDistinct(
+    CREATED,
+    topic.list("configs").map((config) => config.get("name")),
+  );
 }
 
 function relateId(claims: Claims, topic: MessageField): void {
@@ -124,7 +128,7 @@ function relateReplicas(claims: Claims, partition: MessageField): void {
     // Java's KafkaAdminClient doesn't expect null here.
     const isRight = (ids: number[] | null): boolean => ids?.includes(leaderId) === hasLeader;
     claims.require(REPLICAS, nodes, `a list ${hasLeader ? "with" : "without"} the leader ${leaderId}`, isRight);
-    claims.require(REPLICAS, nodes, "each node once", (ids) => new Set(ids).size === ids?.length);
+    claims.requireDistinct(REPLICAS, nodes.list());
     for (const node of nodes.list()) claims.require(REPLICAS, node, "one of replicaNodes", (id) => replicas.has(id));
   }
   for (const node of partition.list("replicaNodes"))

@@ -1,0 +1,39 @@
+import type { Claims, Relation } from "./claims.ts";
+import type { MessageField } from "./field.ts";
+
+const SETTINGS: Relation = {
+  suite: 2,
+  text: "Until you change them, a topic has the settings that CreateTopics returned.",
+};
+
+const PARTS = ["value", "readOnly", "configSource", "isSensitive"];
+
+/** Makes the claims about the settings of topics. */
+export function relateSettings(claims: Claims): void {
+  const { api, request, response } = claims;
+  if (api.endsWith("AlterConfigs"))
+    for (const name of request.search(/^resourceName$/)) claims.note(`a change of ${name.value}`, name);
+  if (api === "CreateTopics" && !request.value.validateOnly) noteSettings(claims);
+  if (api === "DescribeConfigs")
+    for (const result of response.listSuccessful("results")) compareSettings(claims, result);
+}
+
+function noteSettings(claims: Claims): void {
+  for (const topic of claims.response.listSuccessful("topics"))
+    for (const config of topic.list("configs")) {
+      claims.note(`a setting of ${topic.value.name}`, config.get("name"));
+      for (const part of PARTS)
+        claims.note(`the ${part} of ${config.value.name} of ${topic.value.name}`, config.get(part));
+    }
+}
+
+function compareSettings(claims: Claims, result: MessageField): void {
+  const topic = result.value.resourceName;
+  if (claims.recall(`a change of ${topic}`)) return;
+  // The run only relies on this setting. CreateTopics leaves out internal ones.
+  for (const config of result.list("configs").filter(({ value }) => value.name === "retention.ms")) {
+    claims.compare(SETTINGS, `a setting of ${topic}`, config.get("name"));
+    for (const part of PARTS)
+      claims.compare(SETTINGS, `the ${part} of ${config.value.name} of ${topic}`, config.get(part));
+  }
+}
