@@ -88,13 +88,14 @@ function listEncodings({ fields, flexible }: StructLayout): string[] {
 function listLocalTraits(failure: CodecResult): string[] {
   const { change, fieldType, path, ruleId } = failure.vector;
   const { symptom } = failure.deviation!;
-  if (symptom === "null-or-empty") return [`${symptom} ${failure.set.type}`];
+  if (symptom.startsWith("null-or-empty")) return [`${symptom} ${failure.set.type}`];
   const api = nameApi(failure);
   if (change === "plain") {
     // Different bugs end in the same "unexpected end of input". A changed field, or an error about versions, says more.
     const words = symptom.split(" ").filter((word) => !word.includes(api));
     return /^changes |\bversion\b/.test(symptom) ? [api, words.join(" ")] : [api];
   }
+  if (change.startsWith("invalid-")) return [`${change} ${symptom}`];
   const sameField = `${failure.set.schema} ${stripIndexes(path) || `${ruleId} ${symptom}`}`;
   // What follows a misread tag or error code differs in each message.
   if (ruleId === "unknown-tags" || ruleId === "header-tags") return ["unknown-tags", sameField];

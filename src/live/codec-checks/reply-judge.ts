@@ -34,6 +34,8 @@ export class ReplyJudge {
 
   #findWorst(vector: Vector, { value }: VectorSample, reply: CodecReply, isSameBytes: boolean): Deviation | undefined {
     if (value === undefined) return reply.error === undefined ? judgeAcceptance(vector, isSameBytes) : undefined;
+    if (reply.error !== undefined && this.#set.schema === "ProduceRequest" && vector.fieldType?.kind === "records")
+      return { result: "note", symptom: "no-records", reason: "The codec rejects that. A producer must send records." };
     if (reply.error !== undefined) {
       const error = reply.error.slice(0, SHOWN_ERROR_LENGTH);
       return { result: "fail", symptom: error.replace(/\d+/g, "N"), reason: `The codec rejects valid bytes: ${error}` };

@@ -14,6 +14,8 @@ const SHOWN_LENGTH = 40;
  * @source Kafka 4.3.1, `ConfigHelperUtils.toDescribeConfigsResult`, `ScramImage.describe`
  */
 const NULL_MEANS_EMPTY = ["DescribeConfigsRequest", "DescribeUserScramCredentialsRequest"];
+/** Nobody needs an empty array in these, so a library may use it to say null. */
+const EMPTY_IS_USELESS = ["DescribeLogDirsRequest", "CreatePartitionsRequest"];
 /** Only brokers have a replica ID, and a topic with a name needs no ID. */
 const CLIENT_DEFAULTS = [
   "FetchRequest.ReplicaId",
@@ -37,6 +39,9 @@ export function weighDifference(
   const fields = findFields(set, path);
   const field = fields.at(-1);
   if (field?.type.kind === "records" && haveSameRecords(expected, actual)) return undefined;
+  // An encoder may compute it from the password, which isn't in the message.
+  if (field?.name === "SaltedPassword" && set.type === "request" && source === "hex")
+    return { result: "note", symptom: "computed", reason: "The codec writes another SaltedPassword.", path };
   if (vector.change === "newer-version" && path === "version") return undefined;
   if (source === "value" && isOtherShape(vector, difference)) return undefined;
   const place = source === "hex" ? "the bytes that the codec wrote" : "the codec's value";
@@ -52,23 +57,25 @@ export function weighDifference(
     return note("drops-tag", "A codec may ignore a tagged field.");
   if (CLIENT_DEFAULTS.includes(`${set.schema}.${field?.name}`) && meansNone(actual))
     return note("client-default", "A client needn't set this field.");
-  if (
-    vector.change === "empty" &&
-    vector.fieldType?.kind === "array" &&
-    vector.path.startsWith(`${path}[`) &&
-    isNullOrEmpty(actual)
-  )
-    return note("drops-empty", `The codec drops an element if ${vector.path} is empty.`);
+  if (isPointless(set, vector) && vector.path.startsWith(`${path}[`) && isNullOrEmpty(actual))
+    return note("drops-empty", `The codec drops an element if ${vector.path} is ${vector.change}.`);
   if (!isNullOrEmpty(expected) || !isNullOrEmpty(actual))
     return { result: "fail", symptom: `changes ${field?.name ?? stripIndexes(path)}`, reason, path };
-  const isRequestArray =
-    set.type === "request" && field?.type.kind === "array" && !NULL_MEANS_EMPTY.includes(set.schema);
-  if (
-    (set.type === "records" && /\.(key|value)$/.test(path) && actual !== undefined) ||
-    (isRequestArray && source === "hex")
-  )
-    return { result: "fail", symptom: "null-or-empty", reason: `${reason} They mean different things here.`, path };
-  return note("null-or-empty", "The codec doesn't keep null and empty apart.");
+  const symptom = expected === null ? "null-or-empty: empty" : "null-or-empty: null";
+  const isHarmless =
+    NULL_MEANS_EMPTY.includes(set.schema) || (actual === null && EMPTY_IS_USELESS.includes(set.schema));
+  const isRequestArray = set.type === "request" && field?.type.kind === "array" && source === "hex";
+  const isPayload = set.type === "records" && /\.(key|value)$/.test(path) && actual !== undefined;
+  if (isPayload || (isRequestArray && !isHarmless))
+    return { result: "fail", symptom, reason: `${reason} They mean different things here.`, path };
+  return note(`${symptom} ${field?.type.kind}`, "The codec doesn't keep null and empty apart.");
+}
+
+/** Whether the change leaves an element with nothing to say: a topic without partitions, or without a name. */
+function isPointless({ schema }: VectorSet, { change, fieldType }: Vector): boolean {
+  return change === "empty"
+    ? fieldType?.kind === "array"
+    : change === "null" && CLIENT_DEFAULTS.includes(`${schema}.TopicId`);
 }
 
 /** Returns the fields along a path, the outermost first. */
