@@ -1,40 +1,49 @@
-// Counts the false alarms of `kwire conformance --write` on real Kafka brokers, and times it. Needs Java 17 and Maven.
-// Each broker is new. Its first run is cold, and the others are warm.
-// Run: node bench/conformance.ts [RELEASE=4.4.0] [BROKERS=1] [WARM_RUNS=1]
-import { execFileSync, spawnSync } from "node:child_process";
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
+// Counts the false alarms of `kwire conformance --suite latest` on real Kafka, and times it. Needs Java 17 and Maven.
+// Each release gets a new cluster of one node, and one of three. Every second run goes through `kwire tap`.
+// Run: node bench/conformance.ts [RELEASES=3.9.2,4.4.0] [NODES=1,3] [RUNS=5]
+import { execFile, spawn } from "node:child_process";
+import { once } from "node:events";
 import { join } from "node:path";
+import { createInterface } from "node:readline";
+import { Cluster } from "../test/live-tap/cluster.ts";
 
-const [release = "4.4.0", brokers = "1", warmRuns = "1"] = process.argv.slice(2);
-const BROKER = join(import.meta.dirname, "../test/live-broker/broker.sh");
+const [releases = "3.9.2,4.4.0", nodeCounts = "1,3", runs = "5"] = process.argv.slice(2);
 const KWIRE = join(import.meta.dirname, "../src/cli/main.ts");
-const env = { ...process.env, KAFKA_VERSION: release, KAFKA_HEAP: "512m", KAFKA_REQUEST_LOG: "0" };
 
 /** Prints a line for a run, and one for each false alarm. */
-function run(title: string, to: string, ...flags: string[]): void {
+async function run(title: string, to: string): Promise<void> {
   const start = performance.now();
-  const args = [KWIRE, "conformance", to, "--write", "--json", ...flags];
-  const { stdout, stderr, status } = spawnSync(process.execPath, args, { encoding: "utf8", maxBuffer: 1 << 26 });
+  const args = [KWIRE, "conformance", to, "--allow-changes", "--suite", "latest", "--strict", "--json"];
+  const report = await new Promise<string>((resolve) =>
+    execFile(process.execPath, args, { maxBuffer: 1 << 26 }, (error, stdout, stderr) => {
+      if (error) process.exitCode = 1;
+      process.stderr.write(stderr);
+      resolve(stdout);
+    }),
+  );
   const seconds = ((performance.now() - start) / 1000).toFixed(1);
-  const { counts, checks, leftovers } = JSON.parse(stdout || '{"checks": [], "leftovers": []}');
-  console.log(`Kafka ${release}, ${title}: ${seconds} s, ${JSON.stringify(counts)}, ${leftovers.length} leftovers`);
+  const { counts, checks, leftovers } = JSON.parse(report);
+  console.log(`${title}: ${seconds} s, ${JSON.stringify(counts)}, ${leftovers.length} leftovers`);
   for (const { id, result, field, reason } of checks)
     if (result === "fail") console.log(`  ${id}, ${field}: ${reason}`);
-  if (status === 1) console.log(stderr);
-  if (status !== 0) process.exitCode = 1;
 }
 
-for (let broker = 1; broker <= Number(brokers); broker++) {
-  const directory = mkdtempSync(join(tmpdir(), "kwire-conformance-"));
+async function runBehindTap(title: string, to: string): Promise<void> {
+  const args = [KWIRE, "tap", "--to", to, "--listen", "0", "--ready-json", "--quiet"];
+  const tap = spawn(process.execPath, args, { stdio: ["ignore", "pipe", "ignore"] });
   try {
-    const ready = execFileSync(BROKER, ["start", directory, "--port", "0"], { env, encoding: "utf8" });
-    const to = /PLAINTEXT=(\S+)/.exec(ready)![1]!;
-    run("cold", to);
-    for (let i = 0; i < Number(warmRuns); i++) run("warm", to);
-    if (broker === 1) run("bytes and manners", to, "--only", "bytes,manners");
+    const [ready] = await once(createInterface(tap.stdout), "line");
+    await run(`${title}, behind the tap`, JSON.parse(ready).bootstrap);
   } finally {
-    execFileSync(BROKER, ["stop", directory], { env });
-    rmSync(directory, { recursive: true, force: true });
+    tap.kill();
   }
 }
+
+for (const release of releases.split(","))
+  for (const nodes of nodeCounts.split(",")) {
+    await using cluster = new Cluster({ KAFKA_VERSION: release });
+    // With two replicas, a partition has a leader, a follower, and a broker that is neither.
+    await (nodes === "1" ? cluster.start(1) : cluster.startThree(["default.replication.factor=2"]));
+    for (let i = 1; i <= Number(runs); i++)
+      await (i % 2 ? run : runBehindTap)(`Kafka ${release}, cluster of ${nodes}, run ${i}`, cluster.address());
+  }

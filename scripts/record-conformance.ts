@@ -1,25 +1,24 @@
 // Records the responses of real Kafka brokers that `kwire conformance` expects. Needs Java 17 and Maven.
 // Run: npm run script -- record-conformance
-import { execFileSync } from "node:child_process";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type BrokerTarget, targetOf } from "../src/live/client/index.ts";
 import type { Expectations, StoredResponse } from "../src/live/conformance/expectations.ts";
 import { LATEST_BROKER_SUITE, runConformance } from "../src/live/conformance/index.ts";
+import { Cluster } from "../test/live-tap/cluster.ts";
 
 const RELEASES = ["3.9.2", "4.4.0"];
-const BROKER = join(import.meta.dirname, "../test/live-broker/broker.sh");
 const FILE = join(import.meta.dirname, "../src/live/conformance/recorded.json");
 /** At the level `bytes`, the rows are only shown. */
 const SHOWN_ROWS = 16;
 
 const recordings = new Map<string, StoredResponse>();
 const problems: string[] = [];
-const scenarioOf = (id: string): string => id.slice(0, id.lastIndexOf("/"));
+const scenarioOf = (id: string): string => /^(?:behaviour\/)?[^/]+/.exec(id)![0];
+const needsTwoBrokers = (id: string): boolean => id.startsWith("behaviour/wrong-");
 
 /** Runs the checks again and again, each time one version lower, until no version is new. */
-async function record(release: string, target: BrokerTarget): Promise<void> {
+async function record(release: string, target: BrokerTarget, isChosen: (id: string) => boolean): Promise<void> {
   const first = new Map<string, string>();
   let unfinished = new Set<string>();
   const expectations: Expectations = (id, version, seen) => {
@@ -37,15 +36,10 @@ async function record(release: string, target: BrokerTarget): Promise<void> {
       problems.push(`v${version} of ${release} varies, so it needs a mask:\n${earlier}\n${key}`);
     return [{ release, rows: seen }];
   };
-  // Cold coordinators return other errors.
-  await runConformance(target, {
-    expectations: (_id, _version, rows) => [{ release, rows }],
-    isWanted: (id) => id.startsWith("bytes/"),
-  });
   for (let versionsBack = 0; versionsBack === 0 || unfinished.size > 0; versionsBack++) {
     const wanted = unfinished;
     unfinished = new Set();
-    const isWanted = (id: string): boolean => versionsBack === 0 || wanted.has(scenarioOf(id));
+    const isWanted = (id: string): boolean => (versionsBack === 0 ? isChosen(id) : wanted.has(scenarioOf(id)));
     const { checks, error, leftovers } = await runConformance(target, {
       expectations,
       suite: LATEST_BROKER_SUITE,
@@ -60,16 +54,18 @@ async function record(release: string, target: BrokerTarget): Promise<void> {
 }
 
 for (const release of RELEASES) {
-  const directory = mkdtempSync(join(tmpdir(), "kwire-record-"));
-  const env = { ...process.env, KAFKA_VERSION: release, KAFKA_HEAP: "512m", KAFKA_REQUEST_LOG: "0" };
-  try {
-    const ready = execFileSync(BROKER, ["start", directory, "--port", "0"], { env, encoding: "utf8" });
-    const to = /PLAINTEXT=(\S+)/.exec(ready)![1];
-    await record(release.replace(/\.\d+$/, ""), targetOf({ to, write: true, timeoutMs: 30_000 }));
-  } finally {
-    execFileSync(BROKER, ["stop", directory], { env });
-    rmSync(directory, { recursive: true, force: true });
-  }
+  await using cluster = new Cluster({ KAFKA_VERSION: release });
+  const minor = release.replace(/\.\d+$/, "");
+  await cluster.start(1);
+  const target = targetOf({ to: cluster.address(), write: true, timeoutMs: 30_000 });
+  // Cold coordinators return other errors.
+  await runConformance(target, {
+    expectations: (_id, _version, rows) => [{ release, rows }],
+    isWanted: (id) => id.startsWith("bytes/"),
+  });
+  await record(minor, target, (id) => !needsTwoBrokers(id));
+  await cluster.start(2);
+  await record(minor, target, needsTwoBrokers);
 }
 const lines = [...recordings.values()].map((recording) => JSON.stringify(recording)).sort();
 writeFileSync(FILE, `[\n${lines.join(",\n")}\n]\n`);

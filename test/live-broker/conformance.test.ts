@@ -8,6 +8,7 @@ import { requests } from "../../src/core/messages/index.ts";
 import { connect } from "../../src/public/live.ts";
 import { kwire } from "../cli/run.ts";
 import { Cluster } from "../live-tap/cluster.ts";
+import { BUGS_OF_ONE_BROKER, BUGS_OF_TWO_BROKERS, type PlantedBug, startProxies } from "./planted-bugs.ts";
 
 const cluster = new Cluster();
 const inBroker = (file: string): string => join(cluster.directory, "1", file);
@@ -99,7 +100,15 @@ test("compat names the release", async () => {
 
 test("Kafka passes, and only --write changes it: by its internal topics", async () => {
   const conformance = async (...flags: string[]) => {
-    const { code, stdout } = await kwire(["conformance", "--to", cluster.address(), "--json", ...flags]);
+    const { code, stdout } = await kwire([
+      "conformance",
+      "--to",
+      cluster.address(),
+      "--suite",
+      "latest",
+      "--json",
+      ...flags,
+    ]);
     const { checks, counts, leftovers } = JSON.parse(stdout);
     expect([checks.filter(({ result }: { result: string }) => result === "fail"), leftovers]).toEqual([[], []]);
     expect(code).toBe(0);
@@ -108,10 +117,41 @@ test("Kafka passes, and only --write changes it: by its internal topics", async 
   const before = await snapshot();
   expect(await conformance()).toBeGreaterThan(100);
   expect(await snapshot()).toEqual(before);
-  expect(await conformance("--write", "--strict")).toBeGreaterThan(400);
+  expect(await conformance("--write", "--strict")).toBeGreaterThan(700);
   const withoutInternal = async () => {
     const after = await snapshot();
     return { ...after, topics: after.topics.filter((name) => !name.startsWith("__")) };
   };
   await expect.poll(withoutInternal, { timeout: 30_000 }).toEqual(before);
 }, 300_000);
+
+async function runBehindProxies(nodes: readonly number[], check: string, bug?: PlantedBug): Promise<string[]> {
+  using proxies = await startProxies(
+    nodes.map((node) => cluster.address("plain", node)),
+    bug,
+  );
+  const { stdout } = await kwire([
+    "conformance",
+    proxies.to,
+    "--write",
+    "--suite",
+    "2",
+    "--json",
+    "--only",
+    `behaviour/${check}`,
+  ]);
+  return JSON.parse(stdout).checks.map(({ result }: { result: string }) => result);
+}
+
+test.each(BUGS_OF_ONE_BROKER)("$check finds $name", async (bug) => {
+  expect(await runBehindProxies([1], bug.check)).toEqual(["pass"]);
+  expect(await runBehindProxies([1], bug.check, bug)).toEqual(["fail"]);
+});
+
+test("requests for the wrong broker need a second one, and then find its bugs", async () => {
+  expect(new Set(await runBehindProxies([1], "wrong-coordinator"))).toEqual(new Set(["absent"]));
+  await cluster.start(2);
+  expect(new Set(await runBehindProxies([1, 2], "wrong-*"))).toEqual(new Set(["pass"]));
+  for (const bug of BUGS_OF_TWO_BROKERS)
+    expect(await runBehindProxies([1, 2], bug.check, bug), bug.name).toEqual(["fail"]);
+});

@@ -72,7 +72,8 @@ export class Cluster {
   async describe(topic?: string, at?: Endpoint, allowAutoTopicCreation = false): Promise<Body | undefined> {
     const topics = topic === undefined ? [] : [{ name: topic }];
     const metadata = await this.#links.ask("Metadata", { topics, allowAutoTopicCreation }, at);
-    this.#brokers = new Map(metadata.brokers.map((one: Body) => [one.nodeId, this.#endpointOf(one)]));
+    // Another node may not know that the named broker is behind a proxy.
+    if (!at) this.#brokers = new Map(metadata.brokers.map((one: Body) => [one.nodeId, this.#endpointOf(one)]));
     this.#controllerId = metadata.controllerId;
     const entry = metadata.topics[0];
     const leaderId = entry?.partitions.find((one: Body) => one.partitionIndex === 0)?.leaderId ?? -1;
@@ -95,6 +96,14 @@ export class Cluster {
   findOther({ text }: Endpoint): Endpoint | undefined {
     const others = [...this.#brokers.keys()].map((id) => this.#node(id)).filter((broker) => broker.text !== text);
     return others.find((broker) => broker.text === this.#links.target.endpoint.text) ?? others[0];
+  }
+
+  /** Extends a name so that, if possible, the broker that was named doesn't coordinate a group with it. */
+  async findForeignName(start: string): Promise<string> {
+    if (this.hasSeveralBrokers)
+      for (const name of Array.from("abcdefgh", (letter) => start + letter))
+        if ((await this.find("group", name)).text !== this.#links.target.endpoint.text) return name;
+    return start;
   }
 
   /** Whether the brokers have different addresses, so that a request can reach the wrong one. */

@@ -6,6 +6,8 @@ import { chooseVectorSets, describeVector } from "../../generate/vectors/index.t
 import { CLIENT_CHECKS } from "../client-checks/index.ts";
 import { listChecks } from "./checks/all.ts";
 
+export { describeUncheckedRules } from "./checks/all.ts";
+
 /** The checks of one kind of program that test a rule. */
 export interface RuleChecks {
   ruleId: string;
@@ -30,7 +32,8 @@ export function groupChecksByRule(): Map<string, RuleChecks[]> {
   const forBrokers = [...groupsByKey(listChecks(), ({ rule }) => rule.ruleId)].map(([ruleId, checks]): RuleChecks => {
     const ids = checks.map(({ id }) => id);
     const stories = [...new Set(checks.map(({ rule }) => rule.text))];
-    const onlyFlags = formatOnlyFlags(ids[0]!.startsWith("bytes/") ? ["bytes"] : ids);
+    const withoutVersions = [...new Set(ids.map((id) => id.replace(/\/v\d+$/, "")))];
+    const onlyFlags = formatOnlyFlags(ids[0]!.startsWith("bytes/") ? ["bytes"] : withoutVersions);
     const command = `kwire conformance localhost:9092 --allow-changes ${formatSuiteFlag(checks)}${onlyFlags}`;
     return { ruleId, subject: "broker", ids, stories, command, manual: "docs/conformance/" };
   });

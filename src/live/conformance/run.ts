@@ -104,7 +104,10 @@ async function runAll(
         options.isBanned?.(`${scenario.id}/${step.name}`) ? { ...step, outcome: BANNED } : step,
       );
       if (steps.length === 0) continue;
-      const run = new ScenarioRun(shared, { ...scenario, steps }, `${prefix}-${i}`);
+      const name = `${prefix}-${i}`;
+      const foreignName =
+        steps.some((step) => step.isMisdirected) && (await attempt(() => cluster.findForeignName(name)));
+      const run = new ScenarioRun(shared, { ...scenario, steps }, foreignName || name);
       runs.push(run);
       await attempt(() => run.prepare());
       for (const step of steps) {

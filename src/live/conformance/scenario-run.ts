@@ -209,7 +209,7 @@ export class ScenarioRun {
         const endpoint = (step.isMisdirected && cluster.findOther(responsible)) || responsible;
         return { endpoint, reply: await this.#send(step, endpoint, requests) };
       },
-      ({ reply }) => !waits || isSettled(step, reply),
+      ({ reply }) => !waits || isSettled(step, reply, this.#state),
     );
   }
 
@@ -333,10 +333,10 @@ function bodyOf({ fault, frame }: BrokerReply): Body | undefined {
 }
 
 /** Whether sending the requests again wouldn't help. */
-function isSettled(step: CheckStep, reply: BrokerReply | undefined): boolean {
+function isSettled(step: CheckStep, reply: BrokerReply | undefined, state: ScenarioState): boolean {
   const response = reply && bodyOf(reply);
   if (!response || denialIn(response)) return true;
-  return (step.isMisdirected || !isCold(response)) && (step.until?.(response) ?? true);
+  return (step.isRefused || !isCold(response)) && (step.until?.(response, state) ?? true);
 }
 
 function absent({ api, versions }: Pick<CheckStep, "api" | "versions">): CheckOutcome {

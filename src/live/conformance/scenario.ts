@@ -27,6 +27,14 @@ export interface ScenarioState {
   generation: number;
   producerId: bigint;
   producerEpoch: number;
+  /** Partition 0, as Metadata describes it. */
+  partition?: Body;
+  /** The ID of its fetch session. */
+  sessionId?: number;
+  /** The time that the broker gave its batch. */
+  appendTime?: number;
+  /** When an earlier step got its response, by `performance.now`. */
+  lastResponseTime?: number;
 }
 
 /** Writes a request with its own correlation ID. By default, it is the step's. */
@@ -51,9 +59,11 @@ export interface CheckStep {
   /** Whether the step only starts something. It doesn't wait for the response, and isn't a check. */
   background?: boolean;
   /** Repeats the request for a while until this is true, because Kafka does some work after it has responded. */
-  until?(response: Body): boolean;
+  until?(response: Body, state: ScenarioState): boolean;
   /** Whether it goes to a broker that isn't the leader or coordinator. A cluster of one broker lacks this check. */
   isMisdirected?: boolean;
+  /** Whether Kafka returns an error that elsewhere means that a leader or coordinator is still starting. */
+  isRefused?: boolean;
   /** Returns what later steps need. */
   keep?(response: Body): Partial<ScenarioState>;
   /** Reduces the response before it is compared. */

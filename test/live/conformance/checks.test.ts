@@ -3,6 +3,7 @@ import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { loadCodecs } from "../../../src/core/compression/index.ts";
 import { readBatches } from "../../../src/core/records/index.ts";
 import { scenariosFor } from "../../../src/live/conformance/checks/all.ts";
+import { recordedExpectations } from "../../../src/live/conformance/index.ts";
 import { requestFrame } from "../../../src/live/conformance/request-frame.ts";
 import type { Body, CheckStep, ScenarioState } from "../../../src/live/conformance/scenario.ts";
 
@@ -25,6 +26,8 @@ const STATE: ScenarioState = {
   generation: 3,
   producerId: 7n,
   producerEpoch: 2,
+  partition: { leaderId: 1, leaderEpoch: 0, replicaNodes: [1] },
+  appendTime: 2000,
 };
 
 const stepsOf = (id: string): readonly CheckStep[] => SCENARIOS.find((one) => one.id === `behaviour/${id}`)!.steps;
@@ -42,6 +45,20 @@ test("every request can be written in each version of its check", async () => {
           failures.push(`${id}/${name} v${version}: ${error}`);
         }
   expect(failures).toEqual([]);
+});
+
+test("each check of suite 2 has Kafka's response in each version that it can send", async () => {
+  const findResponses = await recordedExpectations();
+  const missing: string[] = [];
+  for (const { id, steps } of SCENARIOS.filter(({ suite }) => suite === 2))
+    for (const { name, api, versions: [first, last = Infinity] = [0] } of steps.filter(({ background }) => !background))
+      for (const version of catalog.api(api).versions) {
+        const isSent =
+          version >= first && version <= last && findResponses(`bytes/${api}/v${version}`, version, {}).length > 0;
+        if (isSent && findResponses(`${id}/${name}`, version, {}).length === 0)
+          missing.push(`${id}/${name} v${version}`);
+      }
+  expect(missing).toEqual([]);
 });
 
 test("the batches of the idempotence checks have the epochs and sequences that their names say", () => {
@@ -89,5 +106,5 @@ test.each<[string, string, Body, Body]>([
   ["topics", "metadata-after-delete", ledBy(0), ledBy()],
   ["consumer-group", "assignment", assigned(), assigned({})],
 ])("%s/%s waits until the broker has done its work", (id, name, early, ready) => {
-  expect([early, ready].map(stepOf(id, name).until!)).toEqual([false, true]);
+  expect([early, ready].map((response) => stepOf(id, name).until!(response, STATE))).toEqual([false, true]);
 });

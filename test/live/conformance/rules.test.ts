@@ -3,7 +3,9 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { type RequestFrame, responses } from "../../../src/core/messages/index.ts";
 import { encodeBatch } from "../../../src/core/records/index.ts";
+import { listRules } from "../../../src/core/rules/index.ts";
 import recorded from "../../../src/live/conformance/recorded.json" with { type: "json" };
+import { describeUncheckedRules, groupChecksByRule } from "../../../src/live/conformance/rule-checks.ts";
 import { kwire } from "../../cli/run.ts";
 import { startExample, startScripted } from "../client/brokers.ts";
 
@@ -12,7 +14,8 @@ interface Listed {
   page: string;
 }
 
-const listed = async (): Promise<Listed[]> => JSON.parse((await kwire(["conformance", "--list", "--json"])).stdout);
+const listed = async (): Promise<Listed[]> =>
+  JSON.parse((await kwire(["conformance", "--list", "--suite", "latest", "--json"])).stdout);
 
 test("--list has every check that was recorded, once", async () => {
   const ids = (await listed()).map(({ id }) => id);
@@ -21,6 +24,27 @@ test("--list has every check that was recorded, once", async () => {
   expect((await kwire(["conformance", "--list", "--only", "manners/null*"])).stdout).toBe(
     "manners/null-client-id  Kafka accepts a client ID that is null.\n",
   );
+});
+
+test("a check of a newer suite needs its flag, which the repeat command keeps", async () => {
+  using broker = await startExample("mock-broker", (source) => source.replaceAll("acks !== 0", "true"));
+  const run = (...flags: string[]) => kwire(["conformance", broker.to, ...flags]);
+  expect(await run("--only", "behaviour/lookups")).toMatchObject({
+    stdout: "",
+    stderr: expect.stringContaining("Add --suite 2"),
+  });
+  expect((await run()).stderr).toContain("For more checks, add --suite 2.");
+  const { stdout } = await run("--write", "--suite", "latest", "--only", "manners/acks-0-has-no-response");
+  expect(stdout).toContain("--allow-changes --suite 2 --only manners/acks-0-has-no-response");
+});
+
+test("the count of unchecked rules agrees with the rules' pages, whose commands name their suite", () => {
+  const checks = groupChecksByRule();
+  const findChecks = (id: string) => checks.get(id)?.find(({ subject }) => subject === "broker");
+  const unchecked = listRules().filter(({ id, who }) => who !== "sender" && !findChecks(id));
+  expect(describeUncheckedRules()).toMatch(new RegExp(`^${unchecked.length} of `));
+  expect(findChecks("group-error-place")!.command).toMatch(/--suite 2 \\\s+--only \S+\/offset-fetch$/);
+  expect(findChecks("valid-acks")!.command).not.toContain("--suite");
 });
 
 test("each rule links to a chapter of a guide", async () => {

@@ -1,4 +1,4 @@
-import { type ListedCheck, listChecks } from "../../../live/conformance/index.ts";
+import { describeUncheckedRules, type ListedCheck, listChecks } from "../../../live/conformance/index.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { prose } from "../../io/wrap.ts";
 import { usage } from "../arguments.ts";
@@ -18,7 +18,7 @@ export function rejectNewerChecks(only: readonly string[], suite: number): void 
 }
 
 /** Prints the checks that match, each with its rule. */
-export function printChecks(
+export async function printChecks(
   terminal: Terminal,
   suite: number,
   only: readonly string[] | undefined,
@@ -35,7 +35,8 @@ export function printChecks(
     );
   // A pipe gets one line for each check, so that grep finds whole ones.
   const lines = terminal.columns ? checks.map(withRuleBelow) : checks.map(({ id, rule }) => `${id}  ${rule.text}\n`);
-  return terminal.print(lines.join(""));
+  await terminal.print(lines.join(""));
+  if (!only) terminal.note(describeUncheckedRules(suite));
 }
 
 /** Checks in a row with the same rule have it once, below the last one. */

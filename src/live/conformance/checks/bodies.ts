@@ -9,6 +9,12 @@ export const NO_PARTITION = 9999;
 export const timeoutMs = 10_000;
 /** The resource type of a topic, in configurations and ACLs. */
 export const TOPIC = 2;
+/** The timestamp that asks for the end of the log. */
+export const LATEST = -1;
+/** The timestamp that asks for the record with the highest one. */
+export const MAX_TIMESTAMP = -3;
+/** The field that hides open transactions. */
+export const READ_COMMITTED: Body = { isolationLevel: 1 };
 
 /** A topic by its name and its ID. A version has one of them. */
 export function topicOf({ name, topicId }: ScenarioState): Body {
@@ -61,6 +67,13 @@ export function listOffsets({ name }: ScenarioState, timestamp: number, more: Bo
   return { replicaId: -1, timeoutMs, topics: [{ name, partitions: [{ partitionIndex, timestamp }] }], ...more };
 }
 
+/** Repeats the partition of a Fetch, ListOffsets or OffsetCommit request with each of these indexes. */
+export function forPartitions(request: Body, indexes: readonly number[]): Body {
+  const [topic] = request.topics;
+  const partitions = indexes.map((index) => ({ ...topic.partitions[0], partition: index, partitionIndex: index }));
+  return { ...request, topics: [{ ...topic, partitions }] };
+}
+
 /** A Metadata request that creates no topic. It needs v4 or later. */
 export function metadataOf(name: string): Body {
   return { topics: [{ name }], allowAutoTopicCreation: false };
@@ -69,6 +82,12 @@ export function metadataOf(name: string): Body {
 /** A CreateTopics request. */
 export function createTopic(name: string, topic: Body = {}, more: Body = {}): Body {
   return { topics: [{ name, numPartitions: 1, replicationFactor: 1, ...topic }], timeoutMs, ...more };
+}
+
+/** A CreatePartitions request. The new partitions get the leader of partition 0, so one request can name them all. */
+export function growOnLeader({ name, partition }: ScenarioState, added: number): Body {
+  const brokerIds = [...new Set([partition!.leaderId, ...partition!.replicaNodes])];
+  return { topics: [{ name, count: 1 + added, assignments: Array(added).fill({ brokerIds }) }], timeoutMs };
 }
 
 /** A DeleteTopics request. */
@@ -100,6 +119,12 @@ export function joinGroup({ name, memberId }: ScenarioState, more: Body = {}): B
   };
 }
 
+/** The assignment for the subscription of `joinGroup`. */
+export function encodeAssignment(): Uint8Array {
+  const assignedPartitions = [{ topic: "kwire-conformance", partitions: [0] }];
+  return message("ConsumerProtocolAssignment", 0).encode({ assignedPartitions });
+}
+
 /** A LeaveGroup request. */
 export function leaveGroup({ name, memberId }: ScenarioState): Body {
   return { groupId: name, memberId, members: [{ memberId }] };
@@ -120,6 +145,11 @@ export function fetchOffsets(
   const groupId = state.name;
   const topics = all ? null : [{ ...topicOf(state), partitionIndexes: [0] }];
   return { groupId, topics, groups: [{ groupId, topics }], requireStable };
+}
+
+/** An InitProducerId request with a transactional ID. */
+export function initTransactions({ name }: ScenarioState): Body {
+  return { transactionalId: name, transactionTimeoutMs: 60_000 };
 }
 
 /** The fields that identify a transactional producer. */

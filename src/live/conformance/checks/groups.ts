@@ -1,30 +1,39 @@
-import { errorCodes, message } from "../../../core/messages/index.ts";
+import { errorCodes } from "../../../core/messages/index.ts";
 import { type Body, type CheckStep, type Scenario, type ScenarioState, step } from "../scenario.ts";
 import * as to from "./bodies.ts";
 
 const vital = true;
 const NEW_MEMBER = "a3dpcmUtbmV3LW1lbWJlcg";
 
-const askId = step("member-id-required", "JoinGroup", (s) => to.joinGroup(s), {
+/** Gets a member ID for a classic group. */
+export const askId: CheckStep = step("member-id-required", "JoinGroup", (s) => to.joinGroup(s), {
   versions: [4],
   keep: ({ memberId }) => ({ memberId }),
   facts: ({ memberId }) => ({ "(has a member ID)": String(memberId !== "") }),
 });
-const join = step("join", "JoinGroup", (s) => to.joinGroup(s), {
+/** Joins that group. */
+export const join: CheckStep = step("join", "JoinGroup", (s) => to.joinGroup(s), {
   vital,
   keep: ({ memberId, generationId }) => ({ generation: generationId, ...(memberId && { memberId }) }),
 });
-const sync = step(
+/** Assigns a partition to the leader itself. */
+export const sync: CheckStep = step(
   "sync",
   "SyncGroup",
   (s) => {
-    const assignedPartitions = [{ topic: "kwire-conformance", partitions: [0] }];
-    const assignment = message("ConsumerProtocolAssignment", 0).encode({ assignedPartitions });
+    const assignment = to.encodeAssignment();
     const protocol = { protocolType: "consumer", protocolName: "range" };
     return { ...to.memberOf(s), ...protocol, assignments: [{ memberId: s.memberId, assignment }] };
   },
   { vital },
 );
+/** Looks for the scenario's group among all groups. */
+export const listGroup: CheckStep = step("list", "ListGroups", () => ({}), {
+  select: (response, s) => ({
+    ...response,
+    groups: response.groups.filter(({ groupId }: Body) => groupId === s.name),
+  }),
+});
 const describe = (name: string): CheckStep => step(name, "DescribeGroups", (s) => ({ groups: [s.name] }));
 const remove = (name: string): CheckStep => step(name, "DeleteGroups", (s) => ({ groupsNames: [s.name] }));
 const stale = (s: ScenarioState): ScenarioState => ({ ...s, generation: s.generation + 5 });
@@ -38,12 +47,7 @@ const CLASSIC: readonly CheckStep[] = [
   step("wrong-generation", "Heartbeat", (s) => to.memberOf(stale(s))),
   step("unknown-member", "Heartbeat", (s) => to.memberOf({ ...s, memberId: NEW_MEMBER })),
   describe("describe"),
-  step("list", "ListGroups", () => ({}), {
-    select: (response, s) => ({
-      ...response,
-      groups: response.groups.filter(({ groupId }: Body) => groupId === s.name),
-    }),
-  }),
+  listGroup,
   step("commit", "OffsetCommit", (s) => to.commit(s, 7)),
   step("commit-in-wrong-generation", "OffsetCommit", (s) => to.commit(stale(s), 8)),
   step("committed-offset", "OffsetFetch", (s) => to.fetchOffsets(s)),
@@ -54,18 +58,61 @@ const CLASSIC: readonly CheckStep[] = [
   remove("delete"),
 ];
 
-const subscribe = (s: ScenarioState): Body => ({
+/** A ConsumerGroupHeartbeat request that joins. */
+export const subscribe = (s: ScenarioState): Body => ({
   ...{ groupId: s.name, memberId: NEW_MEMBER, memberEpoch: 0, rebalanceTimeoutMs: 30_000 },
   ...{ subscribedTopicNames: [s.name], topicPartitions: [] },
 });
-const beat = (s: ScenarioState, more: Body = {}): Body => ({
+/** A ConsumerGroupHeartbeat request of the member. */
+export const beat = (s: ScenarioState, more: Body = {}): Body => ({
   groupId: s.name,
   memberId: s.memberId,
   memberEpoch: s.generation,
   ...more,
 });
-const keepEpoch = ({ errorCode, memberId, memberEpoch }: Body): Partial<ScenarioState> =>
+/** Reads the member's ID and epoch from a heartbeat's response. */
+export const keepEpoch = ({ errorCode, memberId, memberEpoch }: Body): Partial<ScenarioState> =>
   errorCode === 0 ? { generation: memberEpoch, ...(memberId && { memberId }) } : {};
+
+/** A second member joins a classic group, and the first learns that it must join again. */
+export const REBALANCE: readonly CheckStep[] = [
+  { ...askId, vital },
+  join,
+  sync,
+  step("second-member-id", "JoinGroup", (s) => to.joinGroup({ ...s, memberId: "" }), {
+    vital,
+    versions: [4],
+    keep: ({ memberId }) => ({ secondMemberId: memberId }),
+  }),
+  step("second-joins", "JoinGroup", (s) => to.joinGroup({ ...s, memberId: s.secondMemberId }), {
+    background: true,
+  }),
+  step("heartbeat-says-rejoin", "Heartbeat", to.memberOf, {
+    vital,
+    until: ({ errorCode }) => errorCode !== errorCodes.NONE,
+  }),
+];
+
+/** A member joins a consumer group, and takes its partition. */
+export const GET_ASSIGNMENT: readonly CheckStep[] = [
+  // Kafka may compute the assignment later.
+  step("join", "ConsumerGroupHeartbeat", subscribe, { vital, keep: keepEpoch, only: /^errorCode|^member/ }),
+  // The response to a request with all fields has the assignment, even if it is the same.
+  step("assignment", "ConsumerGroupHeartbeat", (s) => ({ ...subscribe(s), ...beat(s) }), {
+    vital,
+    keep: keepEpoch,
+    until: ({ errorCode, assignment }) => errorCode !== 0 || assignment?.topicPartitions.length > 0,
+  }),
+  step(
+    "acknowledge",
+    "ConsumerGroupHeartbeat",
+    (s) => beat(s, { topicPartitions: [{ topicId: s.topicId, partitions: [0] }] }),
+    {
+      keep: keepEpoch,
+      only: /^errorCode|^memberEpoch/,
+    },
+  ),
+];
 
 /** Committed offsets, and both protocols of consumer groups. */
 export const GROUPS: readonly Scenario[] = [
@@ -94,21 +141,7 @@ export const GROUPS: readonly Scenario[] = [
   {
     id: "behaviour/rebalance",
     steps: [
-      { ...askId, vital },
-      join,
-      sync,
-      step("second-member-id", "JoinGroup", (s) => to.joinGroup({ ...s, memberId: "" }), {
-        vital,
-        versions: [4],
-        keep: ({ memberId }) => ({ secondMemberId: memberId }),
-      }),
-      step("second-joins", "JoinGroup", (s) => to.joinGroup({ ...s, memberId: s.secondMemberId }), {
-        background: true,
-      }),
-      step("heartbeat-says-rejoin", "Heartbeat", to.memberOf, {
-        vital,
-        until: ({ errorCode }) => errorCode !== errorCodes.NONE,
-      }),
+      ...REBALANCE,
       step("rejoin", "JoinGroup", (s) => to.joinGroup(s), {
         facts: ({ generationId }, s) => ({ "(generations later)": String(generationId - s.generation) }),
       }),
@@ -119,23 +152,7 @@ export const GROUPS: readonly Scenario[] = [
     topic: "needed",
     optional: true,
     steps: [
-      // Kafka may compute the assignment later.
-      step("join", "ConsumerGroupHeartbeat", subscribe, { vital, keep: keepEpoch, only: /^errorCode|^member/ }),
-      // The response to a request with all fields has the assignment, even if it is the same.
-      step("assignment", "ConsumerGroupHeartbeat", (s) => ({ ...subscribe(s), ...beat(s) }), {
-        vital,
-        keep: keepEpoch,
-        until: ({ errorCode, assignment }) => errorCode !== 0 || assignment?.topicPartitions.length > 0,
-      }),
-      step(
-        "acknowledge",
-        "ConsumerGroupHeartbeat",
-        (s) => beat(s, { topicPartitions: [{ topicId: s.topicId, partitions: [0] }] }),
-        {
-          keep: keepEpoch,
-          only: /^errorCode|^memberEpoch/,
-        },
-      ),
+      ...GET_ASSIGNMENT,
       step("describe", "ConsumerGroupDescribe", (s) => ({ groupIds: [s.name] })),
       step("commit", "OffsetCommit", (s) => to.commit(s, 7), { versions: [9] }),
       step("commit-in-wrong-epoch", "OffsetCommit", (s) => to.commit(stale(s), 8), { versions: [9] }),

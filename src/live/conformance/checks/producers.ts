@@ -2,30 +2,53 @@ import { type Body, type CheckStep, type Scenario, type ScenarioState, step } fr
 import * as to from "./bodies.ts";
 
 const vital = true;
-const READ_COMMITTED = { isolationLevel: 1 };
 const keep = ({ producerId, producerEpoch }: Body): Partial<ScenarioState> => ({ producerId, producerEpoch });
 
-function numbered(s: ScenarioState, baseSequence: number, { newer = 0, transactional = false } = {}): Body {
+/** A Produce request with two records of the scenario's producer. */
+export function numbered(
+  s: ScenarioState,
+  baseSequence: number,
+  { newer = 0, transactional = false }: Body = {},
+): Body {
   const producer = { producerId: s.producerId, producerEpoch: s.producerEpoch + newer, baseSequence, transactional };
   const batch = to.batchOf(s, [`record ${baseSequence}`, `record ${baseSequence + 1}`], producer);
   return to.produce(s, batch, { transactionalId: transactional ? s.name : null });
 }
 
 const withoutId = (): Body => ({ transactionalId: null, transactionTimeoutMs: 60_000 });
-const withId = (s: ScenarioState): Body => ({ transactionalId: s.name, transactionTimeoutMs: 60_000 });
+/** Gets a producer ID without a transactional ID. */
+export const initIdempotence: CheckStep = step("init", "InitProducerId", withoutId, { vital, keep, versions: [0, 5] });
 
 // The later versions of these APIs belong to the second transaction protocol.
-const init = step("init", "InitProducerId", withId, { vital, keep, versions: [0, 5] });
-const add = step("add-partition", "AddPartitionsToTxn", to.addPartition, { vital, versions: [0, 3] });
-const write = step("produce", "Produce", (s) => numbered(s, 0, { transactional: true }), { vital, versions: [3, 11] });
-const end = (committed: boolean): CheckStep =>
+/** Gets the producer ID of the transactional ID. */
+export const init: CheckStep = step("init", "InitProducerId", to.initTransactions, { vital, keep, versions: [0, 5] });
+/** Adds partition 0 to the transaction. */
+export const add: CheckStep = step("add-partition", "AddPartitionsToTxn", to.addPartition, { vital, versions: [0, 3] });
+/** Writes two records in the transaction. */
+export const write: CheckStep = step("produce", "Produce", (s) => numbered(s, 0, { transactional: true }), {
+  vital,
+  versions: [3, 11],
+});
+/** Commits or aborts the transaction. */
+export const end = (committed: boolean): CheckStep =>
   step(committed ? "commit" : "abort", "EndTxn", (s) => ({ ...to.producerOf(s), committed }), {
     vital,
     versions: [0, 4],
   });
-const readEnded = step("fetch-after-end", "Fetch", (s) => to.fetchFrom(s, 0, READ_COMMITTED), {
+/** Reads the log once the marker is there. */
+export const readEnded: CheckStep = step("fetch-after-end", "Fetch", (s) => to.fetchFrom(s, 0, to.READ_COMMITTED), {
   until: (response) => to.fetched(response)?.lastStableOffset > 2n,
 });
+
+/** Opens a transaction that has offset 7 of the group. */
+export const COMMIT_OFFSET: readonly CheckStep[] = [
+  init,
+  step("add-offsets", "AddOffsetsToTxn", (s) => ({ ...to.producerOf(s), groupId: s.name }), { vital }),
+  step("commit-offset", "TxnOffsetCommit", (s) => ({ ...to.commit(s, 7), ...to.producerOf(s) }), {
+    vital,
+    versions: [0, 4],
+  }),
+];
 
 /** Idempotence and transactions. */
 export const PRODUCERS: readonly Scenario[] = [
@@ -33,7 +56,7 @@ export const PRODUCERS: readonly Scenario[] = [
     id: "behaviour/idempotence",
     topic: "needed",
     steps: [
-      step("init", "InitProducerId", withoutId, { vital, keep, versions: [0, 5] }),
+      initIdempotence,
       step("another-producer", "InitProducerId", withoutId, {
         versions: [0, 5],
         facts: ({ producerId }, s) => ({ "(has its own ID)": String(producerId !== s.producerId) }),
@@ -57,9 +80,9 @@ export const PRODUCERS: readonly Scenario[] = [
       init,
       add,
       write,
-      step("hidden-while-open", "Fetch", (s) => to.fetchFrom(s, 0, READ_COMMITTED)),
+      step("hidden-while-open", "Fetch", (s) => to.fetchFrom(s, 0, to.READ_COMMITTED)),
       step("visible-uncommitted", "Fetch", (s) => to.fetchFrom(s, 0)),
-      step("stable-offset", "ListOffsets", (s) => to.listOffsets(s, -1, READ_COMMITTED), { versions: [2] }),
+      step("stable-offset", "ListOffsets", (s) => to.listOffsets(s, -1, to.READ_COMMITTED), { versions: [2] }),
       step("describe", "DescribeTransactions", (s) => ({ transactionalIds: [s.name] })),
       step("list", "ListTransactions", (s) => ({ producerIdFilters: [s.producerId] })),
       end(true),
@@ -75,7 +98,7 @@ export const PRODUCERS: readonly Scenario[] = [
       write,
       end(false),
       readEnded,
-      step("init-again", "InitProducerId", withId, { vital, versions: [0, 5] }),
+      step("init-again", "InitProducerId", to.initTransactions, { vital, versions: [0, 5] }),
       step("old-producer-is-fenced", "AddPartitionsToTxn", to.addPartition, { versions: [0, 3] }),
     ],
   },
@@ -83,12 +106,7 @@ export const PRODUCERS: readonly Scenario[] = [
     id: "behaviour/transaction-offsets",
     topic: "needed",
     steps: [
-      init,
-      step("add-offsets", "AddOffsetsToTxn", (s) => ({ ...to.producerOf(s), groupId: s.name }), { vital }),
-      step("commit-offset", "TxnOffsetCommit", (s) => ({ ...to.commit(s, 7), ...to.producerOf(s) }), {
-        vital,
-        versions: [0, 4],
-      }),
+      ...COMMIT_OFFSET,
       step("unstable-while-open", "OffsetFetch", (s) => to.fetchOffsets(s, { requireStable: true }), { versions: [7] }),
       end(true),
       step("offset-after-end", "OffsetFetch", (s) => to.fetchOffsets(s), {

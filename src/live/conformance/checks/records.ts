@@ -2,13 +2,21 @@ import { COMPRESSION_TYPES } from "../../../core/compression/index.ts";
 import { encodeBatch } from "../../../core/records/index.ts";
 import { encodeUtf8 } from "../../../core/wire/index.ts";
 import { type CheckStep, type Scenario, type ScenarioState, step } from "../scenario.ts";
-import { batchOf, fetchFrom, listOffsets, missingOf, NO_PARTITION, produce, timeoutMs } from "./bodies.ts";
+import {
+  batchOf,
+  fetchFrom,
+  LATEST,
+  listOffsets,
+  MAX_TIMESTAMP,
+  missingOf,
+  NO_PARTITION,
+  produce,
+  timeoutMs,
+} from "./bodies.ts";
 
 const vital = true;
 const needsNoTopic = true;
-const LATEST = -1;
 const EARLIEST = -2;
-const MAX_TIMESTAMP = -3;
 
 /** Null and empty keys and values, and headers. */
 function varied({ time }: ScenarioState): Uint8Array {
