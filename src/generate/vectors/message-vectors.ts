@@ -51,7 +51,10 @@ export function makeMessageVectors(catalog: Catalog, name: string, version: numb
     struct: layout.struct,
     header: encodeHeader(catalog, layout),
     vectors: vectors.concat(changeBytes(layout, plain)).map((vector) => ({
-      ...vector,
+      change: vector.change,
+      path: vector.path,
+      fieldType: vector.fieldType,
+      makeSample: vector.makeSample,
       id: `${id}/${vector.change}${vector.path && `/${formatFieldId(vector)}`}`,
       ruleId: chooseRule(vector, layout),
     })),

@@ -69,7 +69,7 @@ export class PlainValues {
         return serial;
       case "int32":
       case "uint32":
-        return /Port$/.test(field.name) ? serial : 100_000 + serial;
+        return /(Port|Iterations)$/.test(field.name) ? serial : 100_000 + serial;
       case "int64":
         return (this.isTime(field) ? PLAIN_TIME : PLAIN_INT64) + BigInt(serial);
       case "float64":

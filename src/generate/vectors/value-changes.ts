@@ -20,7 +20,7 @@ const HIGHEST = { int8: 0x7f, int16: 0x7fff, uint16: 0xffff, int32: 0x7fff_ffff,
 export interface ValueChange {
   change: ChangeName;
   path: string;
-  fieldType?: TypeLayout;
+  fieldType?: TypeLayout | undefined;
   make(values: PlainValues): Value;
 }
 
@@ -32,8 +32,14 @@ export function* changeStruct(
   values: PlainValues,
 ): Generator<ValueChange> {
   function* changeField(field: FieldLayout, value: Value): Generator<ValueChange> {
-    for (const inner of changeValue(field, field.type, value, joinPath(path, field.key), values))
-      yield { ...inner, make: (more) => ({ ...plain, [field.key]: inner.make(more) }) };
+    for (const { change, path: innerPath, fieldType, make } of changeValue(
+      field,
+      field.type,
+      value,
+      joinPath(path, field.key),
+      values,
+    ))
+      yield { change, path: innerPath, fieldType, make: (more) => ({ ...plain, [field.key]: make(more) }) };
   }
   for (const field of struct.fields) yield* changeField(field, plain[field.key] as Value);
   const tagged: StructValue = {};
@@ -83,17 +89,32 @@ function* changeArray(
   path: string,
   values: PlainValues,
 ): Generator<ValueChange> {
-  const place = { path, fieldType: type };
   const makeElement = (more: PlainValues): Value => more.make(field, type.element);
-  yield { ...place, change: "empty", make: () => [] };
+  yield { change: "empty", path, fieldType: type, make: () => [] };
   // The values descend, so that a codec that sorts them shows.
-  yield { ...place, change: "two", make: (more) => [makeElement(more), element] };
+  yield { change: "two", path, fieldType: type, make: (more) => [makeElement(more), element] };
   if (type.length === "uvarint")
-    yield { ...place, change: "long", make: (more) => Array.from({ length: LONG }, () => makeElement(more)) };
-  for (const inner of changeValue(field, type.element, element, `${path}[0]`, values)) {
+    yield {
+      change: "long",
+      path,
+      fieldType: type,
+      make: (more) => Array.from({ length: LONG }, () => makeElement(more)),
+    };
+  for (const { change, path: innerPath, fieldType, make } of changeValue(
+    field,
+    type.element,
+    element,
+    `${path}[0]`,
+    values,
+  )) {
     // A wrongly skipped tag only shows if a value follows it.
-    const needsMore = inner.change === "unknown-tag";
-    yield { ...inner, make: (more) => (needsMore ? [inner.make(more), makeElement(more)] : [inner.make(more)]) };
+    const needsMore = change === "unknown-tag";
+    yield {
+      change,
+      path: innerPath,
+      fieldType,
+      make: (more) => (needsMore ? [make(more), makeElement(more)] : [make(more)]),
+    };
   }
 }
 
@@ -103,7 +124,8 @@ function findEdgeValues(
   values: PlainValues,
 ): Partial<Record<ChangeName, Value>> {
   if (isErrorCode(field)) return { error: 42, "unknown-error": 999, negative: -1 };
-  if (values.listChoices(field, type)) return {};
+  // An encoder may hash a password this many times.
+  if (values.listChoices(field, type) || field.name === "Iterations") return {};
   switch (type.kind) {
     case "bool":
       return { false: false };

@@ -8,6 +8,7 @@ import {
 } from "../../../../generate/vectors/index.ts";
 import { type CodecResult, runCodecChecks } from "../../../../live/codec-checks/index.ts";
 import { interruptible } from "../../../io/interruptible.ts";
+import { limitHeap } from "../../../io/limit-heap.ts";
 import type { Terminal } from "../../../io/terminal.ts";
 import { openCatalog } from "../../arguments.ts";
 import { DEFAULT_TIMEOUT_SECONDS, runAndReport, saveFile } from "../adapter-run.ts";
@@ -28,6 +29,7 @@ export async function testCodec(
   flags: ConformanceFlags,
 ): Promise<void> {
   if (flags.printAdapter !== undefined) return printAdapter(terminal, "codec", flags.printAdapter);
+  limitHeap();
   const run: CodecRun = { adapter, suite: chooseSuite(flags, 1), checks: [], error: undefined };
   const sets = chooseVectorSets(await openCatalog(terminal, flags));
   if (flags.list) return listChecks(terminal, sets, flags);
