@@ -4,7 +4,7 @@ export const CHANGES = {
   null: ["null-empty-absent", "FIELD is null."],
   empty: ["null-empty-absent", "FIELD is empty."],
   two: ["compact-length", "FIELD has two elements."],
-  long: ["compact-length", "FIELD has a length above 127."],
+  long: ["compact-length", "FIELD has the length 127."],
   utf8: ["string-bytes", "FIELD has characters of 2, 3 and 4 bytes."],
   false: ["bool", "FIELD is false."],
   "odd-bool": ["bool", "FIELD is the byte 2, which means true."],

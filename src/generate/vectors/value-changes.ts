@@ -12,8 +12,8 @@ import { ZERO_UUID } from "../../core/wire/index.ts";
 import type { ChangeName } from "./changes.ts";
 import { isErrorCode, type PlainValues } from "./plain-values.ts";
 
-/** As a compact length, it takes 2 bytes. */
-const LONG = 130;
+/** The lowest compact length that takes 2 bytes. */
+const LONG = 127;
 const HIGHEST = { int8: 0x7f, int16: 0x7fff, uint16: 0xffff, int32: 0x7fff_ffff, uint32: 0xffff_ffff };
 
 /** A value with one change somewhere inside it. */
@@ -62,7 +62,7 @@ export function* changeStruct(
     { tag: tag + 1, data: Uint8Array.of(4) },
   ];
   yield { change: "unknown-tag", path, make: () => ({ ...plain, unknownTaggedFields: short }) };
-  const long = [{ tag: tag + 200, data: new Uint8Array(LONG).fill(7) }];
+  const long = [{ tag: tag + 200, data: new Uint8Array(LONG + 1).fill(7) }];
   if (path === "") yield { change: "long-tag", path, make: () => ({ ...plain, unknownTaggedFields: long }) };
 }
 

@@ -79,7 +79,7 @@ export class ForeignValues {
         ([other, name]) => name === kafkaName && areSiblings(field, other) && found.get(field) === simplifyName(other),
       );
       const isMisreadAs = (name: string): boolean =>
-        (name === kafkaName || (!usedNames.has(name) && isShortFor(name, kafkaName))) &&
+        (name === kafkaName || (!usedNames.has(name) && !isInside(field, "batches") && isShortFor(name, kafkaName))) &&
         hasSameType(values, rest.get(name));
       const name = isSwapped ? kafkaName : (found.get(field) ?? [kafkaName, ...rest.keys()].find(isMisreadAs));
       if (name !== undefined) this.#names.set(field, name);
@@ -124,6 +124,10 @@ function isUnique({ value }: Leaf): boolean {
 /** A library may turn a number into a date or a name. But another number under Kafka's name is a wrong one. */
 function hasSameType(values: Some<Leaf>, texts: readonly string[] = []): boolean {
   const [{ value, spellings }] = values;
+  if (texts.length === values.length && typeof value === "boolean")
+    return texts.every((text) => /^(true|false)$/.test(text));
+  if (texts.length === values.length && typeof value === "string" && parseUuid(value))
+    return texts.every((text) => parseUuid(text));
   // In a plain vector, -1 is the default of a tagged field.
   if (!(isUnique(values[0]) || spellings[0] === "-1") || spellings.length > 1 || texts.length !== values.length)
     return false;

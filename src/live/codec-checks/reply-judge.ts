@@ -48,7 +48,11 @@ export class ReplyJudge {
     );
     if (reply.encodeError !== undefined) {
       const reason = `The codec reads the bytes, but refuses to write them: ${reply.encodeError.slice(0, SHOWN_ERROR_LENGTH)}`;
-      deviations.push({ result: "note", symptom: reason.replace(/\d+/g, "N"), reason });
+      deviations.push({
+        result: reply.value === undefined ? "skipped" : "note",
+        symptom: reason.replace(/\d+/g, "N"),
+        reason,
+      });
     }
     if (vector.change === "plain") for (const { path = "" } of deviations) this.#noted.add(stripIndexes(path));
     return deviations.sort((a, b) => SEVERITY.indexOf(a.result) - SEVERITY.indexOf(b.result))[0];
@@ -59,14 +63,15 @@ export class ReplyJudge {
       .compare(vector, expected, value)
       .flatMap((difference) => weighDifference(this.#set, vector, difference, "value") ?? []);
     if (hex !== undefined || Object.keys(expected).length === 0) return deviations;
-    const reason = "kwire can't find the field in the adapter's value.";
+    const reason = "kwire can't find the field in the adapter's value. Give it Kafka's name.";
     const [path] = vector.change === "plain" ? this.#foreignValues.listMissing(expected) : [];
-    if (!this.#foreignValues.shows(vector.path)) deviations.push({ result: "skipped", symptom: "not-shown", reason });
+    if (!this.#foreignValues.shows(this.#set.type === "records" ? "records.value" : vector.path))
+      deviations.push({ result: "skipped", symptom: "not-shown", reason });
     else if (path)
       deviations.push({
         result: "note",
         symptom: "not-shown",
-        reason: `${reason} It is dropped, converted or misread.`,
+        reason: "The adapter's value lacks it. It is dropped, converted or misread.",
         path,
       });
     return deviations;

@@ -1,5 +1,6 @@
 import { defaultCatalog } from "../../core/catalog/index.ts";
 import { loadCodecs } from "../../core/compression/index.ts";
+import { KwireError } from "../../core/error/index.ts";
 import {
   chooseVectorSets,
   describeInput,
@@ -51,6 +52,7 @@ export async function runCodecChecks(sets: readonly VectorSet[], options: RunOpt
     }
   };
   await Promise.all(Array.from({ length: options.jobs }, work));
+  if (options.signal.aborted) throw new KwireError("interrupted", { code: "connection" });
   signal.throwIfAborted();
 }
 

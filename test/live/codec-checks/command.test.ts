@@ -78,6 +78,7 @@ test("restarts are bounded", async () => {
 test.each([
   ["reply = { absent: true }", "nothing was checked"],
   ["reply = { value: {} }", "nothing was checked"],
+  ['reply = { encodeError: "todo" }', "nothing was checked"],
   ["process.exit(0)", "before its first reply"],
   ['console.log("hello")', "Print logs to standard error"],
   ['reply.id = "other"', 'expected the "id"'],

@@ -97,6 +97,7 @@ describe.each(["hex", "value"] as const)("a codec that returns %s", (source) => 
     ["rejects unknown tags", (value, key) => (key === "unknownTaggedFields" ? reject() : value), /unknown-tag/],
     ["rejects unknown errors", (value) => (value === 999 ? reject() : value), /unknown-error/],
     ["reads 32 bits of an int64", (value) => (typeof value === "bigint" ? BigInt.asIntN(32, value) : value), /plain/],
+    ["inverts a boolean", (value, key) => (key === "isInternal" ? !value : value), /Metadata.*plain/],
     ["loses one field", (value, key) => (key === "controllerId" ? 0 : value), /Metadata.*plain/],
     [
       "keeps only a first element",

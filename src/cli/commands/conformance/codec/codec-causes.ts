@@ -70,6 +70,8 @@ function nameVersions(checks: Some<CodecCheck>): string {
 /** Puts a `*` where the IDs differ. */
 function makePatterns(checks: readonly CodecCheck[]): string[] {
   const namesMessages = new Set(checks.map(({ set }) => set.schema)).size <= MAX_NAMED_MESSAGES;
+  // A failed plain vector skips its whole version, so a wildcard would hide other broken versions.
+  if (checks[0]!.vector.change === "plain") return checks.map(({ id }) => id);
   const patterns = groupsOf(
     checks,
     ({ set, vector }) => `${namesMessages ? set.schema : set.api !== undefined} ${vector.change}`,

@@ -12,6 +12,7 @@ import { formatBytesAround } from "../bytes-around.ts";
 import type { CodecCause, CodecRun } from "./codec-causes.ts";
 
 const SHOWN_CAUSES = 30;
+const SHOWN_PATTERNS = 8;
 const KINDS: Readonly<Record<string, string>> = {
   request: "requests",
   response: "responses",
@@ -72,7 +73,8 @@ function formatFailure(
     ...formatStderr(stderr),
     checks.length > 1 && paragraph(`${checks.length} vectors fail like this, in ${listSome(messages)}.`, "  "),
     formatToCopy(`Rule (run kwire serve): ${SERVED_SITE}${rule.page}`),
-    ...patterns.map((pattern) => formatToCopy(`For --known-failures: ${pattern}`)),
+    ...patterns.slice(0, SHOWN_PATTERNS).map((pattern) => formatToCopy(`For --known-failures: ${pattern}`)),
+    patterns.length > SHOWN_PATTERNS && formatToCopy(`--json has all ${patterns.length} patterns.`),
     formatToCopy(command),
   ];
   return lines.filter(Boolean).join("\n");
