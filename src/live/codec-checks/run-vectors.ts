@@ -52,7 +52,7 @@ export async function runCodecChecks(sets: readonly VectorSet[], options: RunOpt
     }
   };
   await Promise.all(Array.from({ length: options.jobs }, work));
-  if (options.signal.aborted) throw new KwireError("interrupted", { code: "connection" });
+  if (options.signal.aborted) throw new KwireError("interrupted", { code: "invalid-value" });
   signal.throwIfAborted();
 }
 
