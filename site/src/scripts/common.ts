@@ -60,10 +60,6 @@ document.addEventListener("copy", (event) => {
   event.preventDefault();
 });
 
-// The vectors of all pages have 40 MB, so the browser makes them.
-for (const button of document.querySelectorAll<HTMLElement>("[data-vectors]"))
-  button.addEventListener("click", async () => (await import("./vectors.ts")).downloadVectors(button.dataset.vectors!));
-
 void showBroker();
 
 // After everything that the page itself needs.

@@ -1,11 +1,14 @@
-import { defaultCatalog } from "kafka-wire/internal/catalog";
-import { loadCodecs } from "kafka-wire/internal/compression";
-import { chooseVectorSets, formatVectorLines } from "kafka-wire/internal/vectors";
+// The vectors of all pages have 40 MB, so the browser makes them.
 import { download } from "../workbench/dom.ts";
 
-/** Saves the lines that `kwire generate vectors --messages` writes for these messages. */
-export async function downloadVectors(messages: string): Promise<void> {
-  if (messages === "records") await loadCodecs();
-  const sets = chooseVectorSets(defaultCatalog(), { messages: messages.split(",") });
-  download(`${messages.replace(":", "-v").replace(",", "-")}.jsonl`, sets.map(formatVectorLines).join(""));
+for (const button of document.querySelectorAll<HTMLElement>("[data-vectors]"))
+  button.addEventListener("click", () => downloadVectors(button.dataset.vectors!));
+
+function downloadVectors(messages: string): void {
+  const worker = new Worker(new URL("./vectors-worker.ts", import.meta.url), { type: "module" });
+  worker.addEventListener("message", ({ data: lines }: MessageEvent<string>) => {
+    download(`${messages.replace(":", "-v").replace(",", "-")}.jsonl`, lines);
+    worker.terminate();
+  });
+  worker.postMessage(messages);
 }
