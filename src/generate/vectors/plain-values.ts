@@ -77,9 +77,9 @@ export class PlainValues {
       case "string":
         return `text-${serial}`;
       case "uuid":
-        return formatUuid(Uint8Array.of(0xa0, 0xb1, ...UTF8.encode(`uuid-${serial}`.padEnd(12, "-")), 0xfb, 0xff));
+        return formatUuid(Uint8Array.from([0xa0, 0xb1, ...UTF8.encode(`uuid-${serial}`.padEnd(12, "-")), 0xfb, 0xff]));
       case "bytes":
-        return Uint8Array.of(...EMPTY_SUBSCRIPTION, 0, 0, 0, 3, 0xff, serial >> 8, serial & 0xff);
+        return Uint8Array.from([...EMPTY_SUBSCRIPTION, 0, 0, 0, 3, 0xff, serial >> 8, serial & 0xff]);
       case "records":
         return this.#makeRecords(serial);
     }

@@ -16,6 +16,10 @@ export class MessageField {
 
   /** Returns the first of these fields that the struct has. */
   get(...names: string[]): MessageField {
+    return this.#find(names);
+  }
+
+  #find(names: readonly string[]): MessageField {
     const name = names.find((key) => this.value?.[key] !== undefined) ?? names[0]!;
     return new MessageField(this.value?.[name], joinPath(this.path, name), this.isSent);
   }
@@ -27,14 +31,14 @@ export class MessageField {
 
   /** Returns the elements of this array, or of the first of these arrays that the struct has. */
   list(...names: string[]): MessageField[] {
-    if (names.length > 0) return this.get(...names).list();
+    if (names.length > 0) return this.#find(names).list();
     const elements: unknown[] = Array.isArray(this.value) ? this.value : [];
     return elements.map((element, i) => new MessageField(element, `${this.path}[${i}]`, this.isSent));
   }
 
   /** Like `list`, without the entries that have an error. */
   listSuccessful(...names: string[]): MessageField[] {
-    return this.list(...names).filter(({ value }) => !value.errorCode);
+    return (names.length > 0 ? this.#find(names) : this).list().filter(({ value }) => !value.errorCode);
   }
 
   /** Returns the fields with such a name at any depth. An array gives its elements. */

@@ -121,7 +121,7 @@ function relateHeader(claims: Claims, batch: MessageField, sent: MessageField | 
 
 function relateMarker(claims: Claims, batch: MessageField): void {
   for (const record of batch.list("records")) {
-    if (!/^(?:COMMIT|ABORT)$/.test(record.value.control?.type)) continue;
+    if (!["COMMIT", "ABORT"].includes(record.value.control?.type)) continue;
     const size = record.get("value").as(record.value.value?.length ?? null);
     claims.require(MARKER_VALUE, size, `${MARKER_VALUE_BYTES} bytes`, (value) => value >= MARKER_VALUE_BYTES);
     claims.require(MARKER, batch.get("attributes"), "the transactional bit", () => batch.value.transactional);
