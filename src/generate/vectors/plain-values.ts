@@ -8,7 +8,7 @@ import type {
   Value,
 } from "../../core/layout/index.ts";
 import { encodeBatch, encodeMessageSet } from "../../core/records/index.ts";
-import { formatUuid } from "../../core/wire/index.ts";
+import { encodeUtf8, formatUuid } from "../../core/wire/index.ts";
 
 /** A time in November 2023, in ms. */
 export const PLAIN_TIME = 1_700_000_000_000n;
@@ -16,7 +16,6 @@ export const PLAIN_TIME = 1_700_000_000_000n;
 export const PLAIN_INT64 = 5_000_000_000n;
 /** Version 0 and no topics, so that a codec can open the bytes as a subscription or as an assignment. */
 const EMPTY_SUBSCRIPTION = [0, 0, 0, 0, 0, 0];
-const UTF8 = new TextEncoder();
 
 /** Whether a field has one of Kafka's error codes. */
 export function isErrorCode({ name, type }: FieldLayout): boolean {
@@ -77,7 +76,7 @@ export class PlainValues {
       case "string":
         return `text-${serial}`;
       case "uuid":
-        return formatUuid(Uint8Array.from([0xa0, 0xb1, ...UTF8.encode(`uuid-${serial}`.padEnd(12, "-")), 0xfb, 0xff]));
+        return formatUuid(Uint8Array.from([0xa0, 0xb1, ...encodeUtf8(`uuid-${serial}`.padEnd(12, "-")), 0xfb, 0xff]));
       case "bytes":
         return Uint8Array.from([...EMPTY_SUBSCRIPTION, 0, 0, 0, 3, 0xff, serial >> 8, serial & 0xff]);
       case "records":
@@ -105,7 +104,7 @@ export class PlainValues {
   /** Old versions of Produce and Fetch only carry message sets. */
   #makeRecords(serial: number): Uint8Array {
     const { name, version } = this.#layout;
-    const records = [{ key: UTF8.encode(`key-${serial}`), value: UTF8.encode(`value-${serial}`) }];
+    const records = [{ key: encodeUtf8(`key-${serial}`), value: encodeUtf8(`value-${serial}`) }];
     const firstWithBatches = name === "ProduceRequest" ? 3 : name === "FetchResponse" ? 4 : 0;
     if (version >= firstWithBatches) return encodeBatch({ records, baseTimestamp: PLAIN_TIME });
     if (version < 2) return encodeMessageSet({ magic: 0, records });

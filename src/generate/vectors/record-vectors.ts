@@ -1,5 +1,5 @@
 import { BATCH, encodeBatch, encodeMessageSet, type NewBatch, type NewRecord } from "../../core/records/index.ts";
-import { crc32c, fromBase64 } from "../../core/wire/index.ts";
+import { crc32c, encodeUtf8, fromBase64 } from "../../core/wire/index.ts";
 import { CHANGES, type ChangeName } from "./changes.ts";
 import COMPRESSED from "./compressed-records.json" with { type: "json" };
 import { PLAIN_INT64, PLAIN_TIME } from "./plain-values.ts";
@@ -16,7 +16,6 @@ const HEADER = {
   producerEpoch: 1003,
   baseSequence: 101_004,
 };
-const toBytes = (text: string): Uint8Array => new TextEncoder().encode(text);
 
 /** Returns the vectors of record batches (magic 2) or of message sets. Call `loadCodecs` before you make their samples. */
 export function makeRecordVectors(magic: Magic): VectorSet {
@@ -48,9 +47,9 @@ function makeRecords(count = 3, first = 0): NewRecord[] {
   return Array.from({ length: count }, (_, i) => first + i).map((index) => ({
     offset: PLAIN_INT64 + BigInt(index),
     timestamp: PLAIN_TIME + BigInt(7 * index),
-    key: toBytes(`key-${index}`),
-    value: toBytes(`value-${index}`),
-    headers: [{ key: `header-${index}`, value: toBytes(`content-${index}`) }],
+    key: encodeUtf8(`key-${index}`),
+    value: encodeUtf8(`value-${index}`),
+    headers: [{ key: `header-${index}`, value: encodeUtf8(`content-${index}`) }],
   }));
 }
 
@@ -82,7 +81,7 @@ function changeRecords(magic: Magic): ChangedBytes {
     "null-key": writeChanged(magic, { key: null }),
     "empty-record": writeChanged(magic, { key: new Uint8Array(), value: new Uint8Array() }),
     binary: writeChanged(magic, { key: Uint8Array.of(0xff, 0, 0x80, 0xfe), value: Uint8Array.of(0xc3, 0x28, 0, 0xff) }),
-    "long-value": writeChanged(magic, { value: toBytes("x".repeat(10_000)) }),
+    "long-value": writeChanged(magic, { value: encodeUtf8("x".repeat(10_000)) }),
     "many-records": write(magic, makeRecords(130)),
     "offset-gaps": write(magic, gaps),
     "two-batches": Uint8Array.from([...plain, ...second]),
@@ -93,7 +92,7 @@ function changeRecords(magic: Magic): ChangedBytes {
 
 function changeBatch(): ChangedBytes {
   const records = makeRecords();
-  const repeated = ["first", "second"].map((text) => ({ key: "repeated", value: toBytes(text) }));
+  const repeated = ["first", "second"].map((text) => ({ key: "repeated", value: encodeUtf8(text) }));
   const commit = {
     ...records[0]!,
     key: Uint8Array.of(0, 0, 0, 1),

@@ -3,6 +3,17 @@ import { BATCH, type RecordBatch, readBatches } from "../../core/records/index.t
 import { pathOf, walk } from "../../core/trace/index.ts";
 import type { VectorSet } from "./vector.ts";
 
+const HEADER_KEYS = [
+  "baseOffset",
+  "lastOffset",
+  "partitionLeaderEpoch",
+  "producerId",
+  "producerEpoch",
+  "baseSequence",
+  "transactional",
+  "control",
+] as const;
+
 /**
  * Reads a records field as a vector's value: the records, and the header of each batch of magic 2. What a writer may
  * choose, such as the compression type and the base timestamp, is left out. Call `loadCodecs` first.
@@ -34,26 +45,7 @@ export function readRecordsValue(bytes: Uint8Array): ReturnType<VectorSet["read"
 }
 
 function pickHeader(batch: RecordBatch): StructValue {
-  const {
-    baseOffset,
-    lastOffset,
-    partitionLeaderEpoch,
-    producerId,
-    producerEpoch,
-    baseSequence,
-    transactional,
-    control,
-  } = batch;
-  return {
-    baseOffset,
-    lastOffset,
-    partitionLeaderEpoch,
-    producerId,
-    producerEpoch,
-    baseSequence,
-    transactional,
-    control,
-  };
+  return Object.fromEntries(HEADER_KEYS.map((key) => [key, batch[key]]));
 }
 
 /** Returns the position of a field of that value, if it is in the first batch and isn't compressed. */

@@ -91,7 +91,7 @@ function* changeArray(
 ): Generator<ValueChange> {
   const makeElement = (more: PlainValues): Value => more.make(field, type.element);
   yield { change: "empty", path, fieldType: type, make: () => [] };
-  // The values descend, so that a codec that sorts them shows.
+  // The values descend, so we notice if a codec sorts them.
   yield { change: "two", path, fieldType: type, make: (more) => [makeElement(more), element] };
   if (type.length === "uvarint")
     yield {

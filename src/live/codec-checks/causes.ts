@@ -58,7 +58,7 @@ function indexByTrait<Result extends CodecResult>(
   return index;
 }
 
-/** What a bug in code that all messages share would depend on. */
+/** Lists the traits that point to a bug in shared code, such as the varint reader. */
 function listSharedTraits({ set, vector: { change, fieldType, ruleId } }: CodecResult): string[] {
   if (change === "plain") return ["plain", `plain ${set.type}`, ...(set.struct ? listEncodings(set.struct) : [])];
   const length = fieldType && "length" in fieldType ? fieldType.length : "";
@@ -84,7 +84,7 @@ function listEncodings({ fields, flexible }: StructLayout): string[] {
   return [`flexible ${flexible}`, ...fields.flatMap(({ type }) => listInType(type))];
 }
 
-/** What is enough to tie failures together, however few they are. */
+/** Lists the traits that group failures, even if only two have them. */
 function listLocalTraits(failure: CodecResult): string[] {
   const { change, fieldType, path, ruleId } = failure.vector;
   const { symptom } = failure.deviation!;

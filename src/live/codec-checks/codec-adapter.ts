@@ -34,7 +34,6 @@ export class CodecAdapter {
   readonly #unanswered = new Set<string>();
   #process: AdapterProcess | undefined;
   #onReply: (id: string, reply: CodecReply) => void = () => {};
-  #onStop: () => void = () => {};
 
   constructor(options: CodecAdapterOptions) {
     this.#options = options;
@@ -48,10 +47,7 @@ export class CodecAdapter {
     const { command, timeoutMs, signal } = this.#options;
     const replies = new Map<string, CodecReply>();
     if (inputs.length === 0) return { replies };
-    if (!this.#process) {
-      this.#process = await AdapterProcess.start(command, (line, text) => this.#readLine(line, text));
-      this.#process.onStop = () => this.#onStop();
-    }
+    this.#process ??= await AdapterProcess.start(command, (line, text) => this.#readLine(line, text));
     signal.throwIfAborted();
     const process = this.#process;
     for (const { id } of inputs) this.#unanswered.add(id);
@@ -63,7 +59,7 @@ export class CodecAdapter {
       };
       const timer = setTimeout(finish, timeoutMs);
       signal.addEventListener("abort", finish);
-      this.#onStop = finish;
+      process.onStop = finish;
       this.#onReply = (id, reply) => {
         replies.set(id, reply);
         if (this.#unanswered.size === 0) finish();

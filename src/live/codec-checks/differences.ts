@@ -21,7 +21,7 @@ export function isContainer(value: unknown): value is StructValue | Value[] {
   return typeof value === "object" && value !== null && !(value instanceof Uint8Array);
 }
 
-/** Lists the differences, in the order of the fields. Dropping unknown tagged fields is none. */
+/** Lists the differences, in the order of the fields. A codec may drop unknown tagged fields. */
 export function* findDifferences(
   expected: Value | undefined,
   actual: Value | undefined,

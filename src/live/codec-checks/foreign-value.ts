@@ -7,7 +7,7 @@
 import { groupsByKey, groupsOf, type Some } from "../../core/collections/index.ts";
 import type { StructValue, Value } from "../../core/layout/index.ts";
 import { joinPath } from "../../core/trace/index.ts";
-import { formatUuidHex, parseUuid } from "../../core/wire/index.ts";
+import { formatUuidHex, parseUuid, ZERO_UUID } from "../../core/wire/index.ts";
 import type { Vector } from "../../generate/vectors/index.ts";
 import { isContainer, type ValueDifference } from "./differences.ts";
 import { isInside, stripIndexes } from "./result.ts";
@@ -117,20 +117,18 @@ function isShortFor(name: string, kafkaName: string): boolean {
 /** Whether a value is unusual enough that it identifies its field. */
 function isUnique({ value }: Leaf): boolean {
   if (typeof value === "number" || typeof value === "bigint") return value >= 1000 && value !== 2n ** 63n - 1n;
-  if (typeof value === "string") return value !== "" && !/^A{22}$/.test(value);
+  if (typeof value === "string") return value !== "" && value !== ZERO_UUID;
   return value instanceof Uint8Array && value.length > 0;
 }
 
 /** A library may turn a number into a date or a name. But another number under Kafka's name is a wrong one. */
 function hasSameType(values: Some<Leaf>, texts: readonly string[] = []): boolean {
+  if (texts.length !== values.length) return false;
   const [{ value, spellings }] = values;
-  if (texts.length === values.length && typeof value === "boolean")
-    return texts.every((text) => /^(true|false)$/.test(text));
-  if (texts.length === values.length && typeof value === "string" && parseUuid(value))
-    return texts.every((text) => parseUuid(text));
+  if (typeof value === "boolean") return texts.every((text) => /^(true|false)$/.test(text));
+  if (typeof value === "string" && parseUuid(value)) return texts.every((text) => parseUuid(text));
   // In a plain vector, -1 is the default of a tagged field.
-  if (!(isUnique(values[0]) || spellings[0] === "-1") || spellings.length > 1 || texts.length !== values.length)
-    return false;
+  if (!(isUnique(values[0]) || spellings[0] === "-1") || spellings.length > 1) return false;
   return texts.every((text) => (typeof value === "string" ? text !== NULL : /^-?[\d.]+$/.test(text)));
 }
 

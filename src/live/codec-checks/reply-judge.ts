@@ -71,7 +71,7 @@ export class ReplyJudge {
       deviations.push({
         result: "note",
         symptom: "not-shown",
-        reason: "The adapter's value lacks it. It is dropped, converted or misread.",
+        reason: "kwire can't find this value. The codec dropped, converted or misread it.",
         path,
       });
     return deviations;

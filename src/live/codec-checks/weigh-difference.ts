@@ -10,7 +10,7 @@ import { type Deviation, stripIndexes } from "./result.ts";
 
 const SHOWN_LENGTH = 40;
 /**
- * In a request, a null array means all, unchanged or cancel. Only here, Kafka treats an empty one alike.
+ * In a request, a null array means all, unchanged or cancel. In these two, an empty array means the same.
  * @source Kafka 4.3.1, `ConfigHelperUtils.toDescribeConfigsResult`, `ScramImage.describe`
  */
 const NULL_MEANS_EMPTY = ["DescribeConfigsRequest", "DescribeUserScramCredentialsRequest"];

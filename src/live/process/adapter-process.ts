@@ -29,7 +29,7 @@ export class AdapterProcess {
   exitCode: number | undefined;
   /** What was wrong with its output. No line is read after that. */
   badOutput: string | undefined;
-  /** Called when one of these two is set. */
+  /** Called when `exitCode` or `badOutput` is set. */
   onStop: () => void = () => {};
   readonly #group: ProcessGroup;
   readonly #ended: Promise<void>;

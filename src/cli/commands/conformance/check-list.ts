@@ -6,6 +6,7 @@ import { matches, noMatchError } from "./patterns.ts";
 
 /** Throws if a pattern of `--only` has all its checks in newer suites. */
 export function rejectNewerChecks(only: readonly string[], suite: number): void {
+  if (only.length === 0) return;
   const all = listChecks();
   for (const pattern of only) {
     const first = all.find(({ id }) => matches(pattern, id));

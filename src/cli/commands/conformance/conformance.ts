@@ -30,8 +30,8 @@ Examples:
   kwire conformance --client --print-adapter kafkajs > adapter.mjs
   kwire conformance --client -- node adapter.mjs
   kwire conformance --client --only producer --save captures -- node adapter.mjs
-  kwire conformance --codec --print-adapter aiokafka > codec.py
-  kwire conformance --codec --only Fetch/v11 -- python3 codec.py
+  kwire conformance --codec --print-adapter aiokafka > adapter.py
+  kwire conformance --codec --only Fetch/v11 -- python3 adapter.py
   kwire conformance --list --only manners
   kwire conformance localhost:9092
   kwire conformance localhost:9092 --allow-changes --strict --junit results.xml --known-failures known.txt

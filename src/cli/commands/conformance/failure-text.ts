@@ -1,11 +1,10 @@
-import { toHex } from "../../../core/wire/index.ts";
 import type { CheckFailure } from "../../../live/conformance/index.ts";
 import { oneLine, style } from "../../io/style.ts";
 import { widest } from "../../io/table.ts";
+import { formatBytesAround } from "./bytes-around.ts";
 import type { ShownCheck } from "./outcome.ts";
 
 const ROWS_AROUND = 4;
-const BYTES_AROUND = 8;
 
 /** Says what was sent, and which rule is broken. */
 export function ruleLine({ sent, rule }: CheckFailure): string {
@@ -26,10 +25,7 @@ export function failureDetails(failure: CheckFailure, width: number): string[] {
 
 function bytesAround({ response, byteOffset }: CheckFailure): string[] {
   if (!response || byteOffset === undefined) return [];
-  const start = Math.max(0, byteOffset - BYTES_AROUND);
-  const cells = Array.from(response.subarray(start, byteOffset + BYTES_AROUND), (byte) => toHex(Uint8Array.of(byte)));
-  cells[byteOffset - start] = style("red", `[${cells[byteOffset - start] ?? "end"}]`);
-  return [`${style("gray", `0x${start.toString(16).padStart(4, "0")}`)}  ${cells.join(" ")}`];
+  return [formatBytesAround(response, byteOffset)];
 }
 
 function sideBySide({ kafka, rows, row, fault }: CheckFailure, width: number): string[] {

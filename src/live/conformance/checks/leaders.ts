@@ -54,7 +54,7 @@ const elsewhere: Partial<CheckStep> = {
   isRefused: true,
   until: knowsTopic,
 };
-const findFollower = ({ partition }: ScenarioState): string | undefined =>
+const explainFollowerReads = ({ partition }: ScenarioState): string | undefined =>
   partition!.replicaNodes.length > 1 ? "the topic has followers, which may serve consumers" : undefined;
 
 /**
@@ -123,7 +123,7 @@ export const LEADERS: readonly Scenario[] = [
       step("current-leader/fetch", "Fetch", (s) => to.fetchFrom(s, 0), {
         ...elsewhere,
         versions: [16],
-        findLack: findFollower,
+        findLack: explainFollowerReads,
         facts: describeHint,
       }),
     ],

@@ -113,7 +113,7 @@ function relateHeader(claims: Claims, batch: MessageField, sent: MessageField | 
   const { offset } = records.at(-1)!;
   const latest = records.reduce((max, { timestamp }) => Math.max(max, Number(timestamp)), -1);
   const lastOffset = batch.get("lastOffsetDelta").as(batch.value.lastOffset);
-  // No topic of a run is compacted.
+  // No check fetches from a compacted topic.
   claims.require(BATCH, lastOffset, `the last offset ${offset}`, (value) => value === offset);
   claims.require(BATCH, batch.get("maxTimestamp"), `${latest}`, (value) => Number(value) === latest);
   if (sent) claims.match(BATCH, lastOffset, sent.get("fetchOffset"), AT_LEAST);

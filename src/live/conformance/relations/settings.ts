@@ -3,7 +3,7 @@ import type { MessageField } from "./field.ts";
 
 const SETTINGS: Relation = {
   suite: 2,
-  text: "Until you change them, a topic has the settings that CreateTopics returned.",
+  text: "Until you change it, a topic has the retention.ms that CreateTopics returned.",
 };
 
 const PARTS = ["value", "readOnly", "configSource", "isSensitive"];
