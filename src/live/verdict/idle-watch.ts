@@ -63,14 +63,18 @@ export class IdleWatch {
     return [...this.#watch.run.consumers.commits.values()].some(({ attempted }) => attempted.size > 0);
   }
 
-  /** Describes the first thing that isn't done. */
-  findOpenWork(): string | undefined {
-    const { ledger, run } = this.#watch;
-    if (!this.#hasFetched || run.consumers.fetched === 0) return "it hadn't begun to read records";
+  /** Describes a write that the service may still finish. */
+  findOpenWrite(): string | undefined {
     if (this.#hasFailedWrite) return "its last write had failed";
     // The transaction of a killed producer can stay open, so only the newest producer counts.
-    if ([...ledger.producers.transactions.all.values()].at(-1)?.latest?.state === "open")
-      return "a transaction was open";
+    const newest = [...this.#watch.ledger.producers.transactions.all.values()].at(-1);
+    return newest?.latest?.state === "open" ? "a transaction was open" : undefined;
+  }
+
+  /** Describes the first input that isn't done. */
+  findOpenInput(): string | undefined {
+    const { ledger, run } = this.#watch;
+    if (!this.#hasFetched || run.consumers.fetched === 0) return "it hadn't begun to read records";
     const inputs = ledger.readings.filter(
       ({ readers, named }) => readers.length > 0 && !readers[0]!.share && !named.isFormer && run.isJudged(named.topic),
     );

@@ -1,18 +1,16 @@
-import { sumOf } from "../../core/collections/index.ts";
 import { amountOf, delay, listed, quoted } from "../../core/text/index.ts";
 import type { DiagnosisReport, WrittenFinding } from "../../traffic/diagnosis/index.ts";
 import { checkExpectations } from "./expectations/check-expectations.ts";
 import { namesIn } from "./expectations/expected-ranges.ts";
+import { findSubstitutes } from "./expectations/given-up.ts";
 import { groupRemarks } from "./groups/group-remarks.ts";
 import { groupWorkOf } from "./groups/group-work.ts";
 import { Replays } from "./groups/replays.ts";
 import { harmFindingsOf } from "./harm-findings.ts";
 import type { LogComparison } from "./log/log-comparison.ts";
 import { logRemarks, restsOnLog } from "./log-remarks.ts";
-import type { Expectation } from "./plan/expectation.ts";
-import { fitsAny, unusedName } from "./plan/name-patterns.ts";
+import { unusedName } from "./plan/name-patterns.ts";
 import { countsOf, recordRemarks } from "./record-remarks.ts";
-import type { CaseGroup } from "./records/tally.ts";
 import type { Evidence, Remark, TestRun } from "./remarks.ts";
 import { ruleRemarks, type Trial } from "./rule-remarks.ts";
 import type { TapReport } from "./tap-report.ts";
@@ -23,6 +21,8 @@ export interface Judgement extends Omit<TapReport, "findings" | "faults" | "seed
   findings: WrittenFinding[];
   /** The part of `notChecked` that limits the verdict. */
   limits: string[];
+  /** Whether committed input lacks its output. */
+  hasCommittedLoss?: boolean;
 }
 
 /** The facts from the end of a test. */
@@ -36,22 +36,25 @@ interface Ending {
 export function judge(run: TestRun, diagnosis: DiagnosisReport, trial: Trial, ending: Ending): Judgement {
   const evidence = evidenceOf(run, ending.log);
   const records = countsOf(evidence);
-  const expectations = checkExpectations(evidence);
-  const met = run.criteria.expectations.filter((_, i) => expectations[i]!.verdict === "passed");
-  const remade = remadeIn(evidence, met.flatMap(listCompleteTopics));
+  const results = checkExpectations(evidence);
+  const expectations = results.map(({ expectation, verdict, detail }) => ({
+    expectation: expectation.text,
+    verdict,
+    detail,
+  }));
+  const mayBeMet = results.filter(
+    ({ verdict }) => verdict === "passed" || (verdict === "unknown" && restsOnLog(evidence)),
+  );
+  const substitutes = findSubstitutes(evidence, results);
   const findings = wireFindingsOf(diagnosis.findings, evidence, trial);
   const remarks = [
     ...criteriaRemarks(run, ending.elapsedMs),
-    ...recordRemarks(
-      evidence,
-      records,
-      sumOf(remade, ({ count }) => count),
-    ),
+    ...recordRemarks(evidence, records, substitutes),
     ...expectations.map(expectationRemark),
     ...findingRemarks(findings, evidence, records.lost),
     ...groupRemarks(
       evidence,
-      met.flatMap((expectation) => (expectation.kind === "each" ? expectation.inputs : [])),
+      mayBeMet.flatMap(({ expectation }) => (expectation.kind === "each" ? expectation.inputs : [])),
     ),
     ...logRemarks(evidence),
     ...ruleRemarks(trial, evidence),
@@ -64,8 +67,9 @@ export function judge(run: TestRun, diagnosis: DiagnosisReport, trial: Trial, en
     checked,
     expectations,
     records,
-    findings: [...harmFindingsOf(evidence, remade), ...findings],
+    findings: [...harmFindingsOf(evidence, substitutes.remade), ...findings],
     limits,
+    hasCommittedLoss: results.some(({ proof }) => proof === "lost"),
     notChecked: [...limits, ...diagnosis.notChecked],
     flows: diagnosis.flows,
   };
@@ -140,16 +144,4 @@ function expectationRemark({ expectation, verdict, detail }: TapReport["expectat
   if (verdict === "passed") return ["checked", `"${expectation}" is met. ${detail}`];
   if (verdict === "failed") return ["failure", `"${expectation}" isn't met. ${detail}`];
   return ["doubt", `"${expectation}" can't be checked. ${detail}`];
-}
-
-/** Returns the topics that lack no result if an expectation is met. */
-function listCompleteTopics(expectation: Expectation): string[] {
-  if (expectation.kind === "each") return expectation.outputs;
-  const isExact = expectation.range[0] === expectation.range[1];
-  return expectation.kind === "count" && expectation.isByKey && isExact ? expectation.topics : [];
-}
-
-/** If each input has its output, the service has made another record for each one that it gave up. */
-function remadeIn({ tally }: Evidence, outputs: readonly string[]): CaseGroup[] {
-  return tally.groups.filter(({ kind, topic }) => kind === "givenUp" && fitsAny(topic, outputs));
 }

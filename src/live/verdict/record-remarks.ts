@@ -2,6 +2,7 @@ import { sumOf } from "../../core/collections/index.ts";
 import { amount, amountOf, listed, named } from "../../core/text/index.ts";
 import { HARMS, type Harm, theClient } from "../../traffic/diagnosis/index.ts";
 import { flowsOf, type Ledger } from "../../traffic/ledger/index.ts";
+import type { Substitutes } from "./expectations/given-up.ts";
 import { restsOnLog } from "./log-remarks.ts";
 import type { Evidence, Remark } from "./remarks.ts";
 import type { TapReport } from "./tap-report.ts";
@@ -33,22 +34,23 @@ export function countsOf({ tally, ledger, history, log, lostBefore }: Evidence):
   };
 }
 
-/**
- * Says whether the records that producers sent have survived.
- * @param remade how many of those that were given up have a substitute, as an expectation shows
- */
-export function* recordRemarks(evidence: Evidence, counts: Counts, remade: number): Generator<Remark> {
+/** Says whether the records that producers sent have survived. */
+export function* recordRemarks(evidence: Evidence, counts: Counts, substitutes: Substitutes): Generator<Remark> {
+  const remade = sumOf(substitutes.remade, ({ count }) => count);
+  const unsettled = evidence.criteria.allowed.has("givenUp") ? 0 : sumOf(substitutes.unsettled, ({ count }) => count);
   for (const text of gapsIn(evidence)) yield ["gap", text];
   if (counts.sent > evidence.tally.countOf("unopened")) yield ["checked", coverageOf(evidence, counts)];
   if (counts.stored > 0 && evidence.criteria.allowed.size === 0)
     yield ["conclusion", "No failure has duplicated or reordered a record."];
   for (const [harm, { label }] of Object.entries(HARMS) as [Harm, { label: string }][]) {
-    const count = counts[harm] - (harm === "givenUp" ? remade : 0);
+    const count = counts[harm] - (harm === "givenUp" ? remade + unsettled : 0);
     if (count === 0) continue;
     if (evidence.criteria.allowed.has(harm)) yield ["checked", `${recordsWere(count)} ${label}, which you allow.`];
     else yield ["failure", `${recordsWere(count)} ${label}.`];
   }
   if (remade > 0) yield ["checked", `${recordsWere(remade)} given up, but each input has its output.`];
+  const advice = 'To check that, give each result its own key, and expect "each … by key" or "keys … = N".';
+  if (unsettled > 0) yield ["doubt", `${recordsWere(unsettled)} given up, but may have been made again. ${advice}`];
   const torn = evidence.tally.countOf("torn");
   if (torn > 0) yield ["failure", `${recordsWere(torn)} committed without a commit from the producer.`];
   for (const text of doubtsIn(evidence)) yield ["doubt", text];

@@ -74,18 +74,30 @@ posixTest("a check passes, fails or is ended", async () => {
   expect(remarks.map(([kind]) => kind)).toEqual(["checked", "failure", "doubt"]);
 });
 
+const failedWrite = (): string => "it failed";
+
 test.each([
   ["is done", {}, true, "checked", "after 5 s"],
   ["would fail", {}, false, "checked", "after 20 s"],
   ["never commits", { hasCommits: false }, true, "excuse", "no commit"],
-  ["has work left", { findOpenWork: () => "a transaction was open" }, false, "excuse", "after 75 s"],
+  ["has input left", { findOpenInput: () => "it hadn't begun" }, false, "excuse", "after 75 s"],
+  ["has committed the input of a failed write", { findOpenWrite: failedWrite }, false, "checked", "after 75 s"],
+  ["has a failed write and no commit", { findOpenWrite: failedWrite, hasCommits: false }, false, "excuse", "it failed"],
+  ["would fail after a long pause", { quietMs: 90_000 }, false, "checked", "after 360 s"],
   ["never gets quiet", { isWaiting: true }, true, "gap", "within 300 s"],
 ])("the stop of a service that %s", async (_name, state, passes, kind, text) => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
-  const idle = { progress: 0, isWaiting: false, hasCommits: true, findOpenWork: () => undefined, ...state };
+  const idle = {
+    progress: 0,
+    isWaiting: false,
+    hasCommits: true,
+    findOpenInput: () => undefined,
+    findOpenWrite: () => undefined,
+    ...state,
+  };
   const options = { idle, trial: { rules: [] }, quietMs: 5000, hasTimeLimit: false, hasExpectations: true };
-  const remark = untilIdle({ ...options, wouldPass: async () => passes }, () => false);
+  const remark = untilIdle({ ...options, ...state, wouldPass: async () => passes }, () => false);
   await vi.runAllTimersAsync();
   expect(await remark).toEqual([kind, expect.stringContaining(text)]);
 });

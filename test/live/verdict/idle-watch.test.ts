@@ -11,13 +11,13 @@ function startService(rules: string[] = []) {
 
 test("a service has work until it has committed its input, and again after a restart", () => {
   const { idle, service } = startService();
-  expect(idle.findOpenWork()).toContain("hadn't begun");
+  expect(idle.findOpenInput()).toContain("hadn't begun");
   service.join().commit(5);
-  expect(idle.findOpenWork()).toBe("group `billing` hadn't finished orders-0");
+  expect(idle.findOpenInput()).toBe("group `billing` hadn't finished orders-0");
   service.commit(10);
-  expect(idle.findOpenWork()).toBeUndefined();
+  expect(idle.findOpenInput()).toBeUndefined();
   idle.addRestart();
-  expect(idle.findOpenWork()).toContain("hadn't begun");
+  expect(idle.findOpenInput()).toContain("hadn't begun");
 });
 
 test("heartbeats, empty fetches and repeated commits aren't progress, but writes are", () => {
@@ -39,5 +39,5 @@ test.each([
     .join()
     .commit(10)
     .send(["a"], { topic: "invoices", ...sending });
-  expect(idle.findOpenWork()).toBe(work);
+  expect([idle.findOpenInput(), idle.findOpenWrite()]).toEqual([undefined, work]);
 });

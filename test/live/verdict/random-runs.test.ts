@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { produce } from "./random-producer.ts";
+import { serve } from "./random-service.ts";
 
 test("in 384 random runs, the counts are those of the broker's log", async () => {
   const harms = new Set<string>();
@@ -22,4 +23,17 @@ test("in 384 random runs, the counts are those of the broker's log", async () =>
     for (const [name, count] of Object.entries(expected)) if (count > 0) harms.add(name);
   }
   expect([...harms].sort()).toEqual(["givenUp", "reordered", "sent", "stored", "unconfirmed", "writtenTwice"]);
+});
+
+test("in 400 random services, with any keys, no loss passes and no complete run fails", async () => {
+  const outcomes = new Set<string>();
+  for (let seed = 0; seed < 400; seed++) {
+    const { finalReport, hasLoss, habits } = serve(seed);
+    const { verdict, reasons } = await finalReport();
+    const label = JSON.stringify({ seed, ...habits, reasons });
+    expect(verdict, label).not.toBe(hasLoss ? "passed" : "failed");
+    if (verdict === "unknown") expect(reasons.join(), label).toMatch(/give each|make each|leave out|add keys/i);
+    outcomes.add(`${habits.keys} ${verdict}`);
+  }
+  expect(outcomes.size, "each of four kinds of keys gets all three verdicts").toBe(12);
 });

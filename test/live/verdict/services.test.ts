@@ -1,5 +1,6 @@
 // Services that read topic `orders` as group `billing`, and write topic `invoices`.
 import { describe, expect, test } from "vitest";
+import { addStopRemarks } from "../../../src/cli/commands/tap/stop-remarks.ts";
 import { KwireError } from "../../../src/core/error/index.ts";
 import type { TestPlan } from "../../../src/live/verdict/index.ts";
 import { inTransaction, numbered, resultOf, scene } from "./scene.ts";
@@ -13,15 +14,16 @@ const ORDERS = numbered(10).map((key) => `${key}:order`);
 /**
  * Fills the input, and plays steps such as `start 0-5 commit5`. A range writes an output for those inputs.
  * @param hasIds whether each output has a new ID
+ * @param results the output for each of the orders
  */
-function play(steps: string, plan: TestPlan = {}, hasIds = false) {
+function play(steps: string, plan: TestPlan = {}, hasIds = false, orders = ORDERS, results = orders) {
   const own = scene();
   own.startTest(plan);
-  own.connect("test").send(ORDERS);
+  own.connect("test").send(orders);
   let service = own.connect("service");
   for (const step of steps.split(" ")) {
     const [from = 0, to] = step.match(/\d+/g)?.map(Number) ?? [];
-    const outputs = ORDERS.slice(from, to).map((order) => (hasIds ? `${order} ${own.clock.ms}` : order));
+    const outputs = results.slice(from, to).map((order) => (hasIds ? `${order} ${own.clock.ms}` : order));
     if (step === "start") {
       service.close("client");
       service = own.connect("service").join();
@@ -289,6 +291,62 @@ describe("an expectation", () => {
       (await play("start 0-3 start 0-10 commit10", { faults, expect: own }, true).finalReport()).verdict;
     expect([await verdictWith([]), await verdictWith([BY_KEY])]).toEqual(["failed", "passed"]);
   });
+});
+
+describe("with shared keys", () => {
+  const SHARED = numbered(10).map((order, i) => `k${i % 2}:${order}`);
+  const KEYS = "keys invoices = 2";
+  const COUNT = "count invoices = 10";
+  const faults = ["Produce topic=invoices error=INVALID_RECORD skip=1 times=1"];
+
+  test.each<[TestPlan, string, string, string]>([
+    [{ expect: [KEYS] }, SKIPPING, "unknown", 'Add "count invoices = N"'],
+    [{ expect: [KEYS], faults }, SAFE, "unknown", "5 records were given up"],
+    [{ expect: [KEYS, COUNT] }, SKIPPING, "failed", "The log has 8 records"],
+    [{ expect: [KEYS, COUNT] }, SAFE, "passed", "2 different keys"],
+    [{ expect: [KEYS, "count invoices >= 2"] }, SAFE, "passed", "2 different keys"],
+    [{ expect: [KEYS, "count invoices >= 2"], faults }, SAFE, "unknown", "5 records were given up"],
+    [{ expect: ["keys invoices <= 2"] }, SAFE, "passed", "2 different keys"],
+    [{ expect: [BY_KEY], faults }, SAFE, "failed", "5 inputs have no output"],
+    [{ expect: [BY_KEY], faults }, "start 0-3 commit3 3-4 start 3-10 commit10", "passed", "each input has its output"],
+    [{ expect: [BY_KEY], faults }, "start 0-3 3-4 start 0-10 commit10", "unknown", "Give each input its own key"],
+    [{ expect: [BY_KEY] }, "start 0-5 commit3 start 3-8 commit10", "unknown", "can hide a missing one"],
+    [{ expect: [BY_KEY] }, "start 0-3 start 0-5 commit5 5-10 outage", "unknown", "can hide a missing one"],
+  ])("%j after %s is %s", async (plan, steps, verdict, text) => {
+    const report = await play(steps, { ...plan, allow: ["duplicates"] }, true, SHARED).finalReport();
+    expect([report.verdict, [...report.reasons, ...report.checked].join()]).toEqual([
+      verdict,
+      expect.stringContaining(text),
+    ]);
+  });
+
+  test("in the output alone, `keys` doesn't pass a loss", async () => {
+    const { verdict, reasons } = await play(SKIPPING, { expect: [KEYS] }, true, ORDERS, SHARED).finalReport();
+    expect([verdict, reasons[0]]).toEqual(["unknown", expect.stringContaining("Several results have the key")]);
+  });
+
+  test("in the input alone, `keys` passes repeated work", async () => {
+    const plan: TestPlan = { expect: ["keys invoices = 10"], allow: ["duplicates"] };
+    expect((await play(REPEATING, plan, true, SHARED, ORDERS).finalReport()).verdict).toBe("passed");
+  });
+});
+
+test.each([BY_KEY, "keys invoices = 10"])("without keys, too few outputs fail `%s`", async (text) => {
+  expect((await play(SKIPPING, { expect: [text] }, true, numbered(10)).finalReport()).verdict).toBe("failed");
+});
+
+test.each([
+  ["start 0-3 commit5", "excuse", "failed"],
+  ["start 0-3 commit5", "gap", "failed"],
+  ["start 0-3 commit5", "survivor", "unknown"],
+  ["start 0-5 commit5", "excuse", "unknown"],
+  ["start 0-3 dlq3-5 commit5", "excuse", "unknown"],
+] as const)("after %s, an early stop with a remark of kind %s is %s", async (steps, kind, verdict) => {
+  for (const text of [EACH, BY_KEY]) {
+    const { watch, broker } = play(steps, { expect: [text] });
+    const judgement = await watch.conclude({ rules: [], seed: 1, nodeIds: [1] }, broker.access);
+    expect(addStopRemarks(judgement, [[kind, "Stopped."]], false).verdict).toBe(verdict);
+  }
 });
 
 test.each<[TestPlan, string]>([

@@ -10,7 +10,7 @@ const PATIENCE = 4;
 
 /** What `--stop-when-idle` needs to know. */
 export interface IdleOptions {
-  idle: Pick<IdleWatch, "progress" | "isWaiting" | "hasCommits" | "findOpenWork">;
+  idle: Pick<IdleWatch, "progress" | "isWaiting" | "hasCommits" | "findOpenInput" | "findOpenWrite">;
   trial: Pick<Trial, "rules">;
   quietMs: number;
   hasTimeLimit: boolean;
@@ -26,7 +26,8 @@ export async function untilIdle(options: IdleOptions, hasEnded: () => boolean): 
   let { progress } = idle;
   let quietSince = performance.now();
   let passes: boolean | undefined;
-  while (performance.now() < deadline) {
+  // A pause that begins before the deadline gets its whole time.
+  while (quietSince < deadline) {
     await new Promise((resolve) => setTimeout(resolve, POLL_MS));
     if (hasEnded()) return undefined;
     if (idle.progress !== progress || idle.isWaiting) {
@@ -36,7 +37,7 @@ export async function untilIdle(options: IdleOptions, hasEnded: () => boolean): 
     }
     const elapsedMs = performance.now() - quietSince;
     if (elapsedMs < quietMs || trial.rules.some(isStillToCome)) continue;
-    const openWork = idle.findOpenWork();
+    const openWork = idle.findOpenInput() ?? idle.findOpenWrite();
     const neededMs = passes !== false && idle.hasCommits ? quietMs : PATIENCE * quietMs;
     const waitMs = openWork ? Math.max(STALL_MS, neededMs) : neededMs;
     if (elapsedMs < waitMs) continue;
@@ -55,9 +56,10 @@ function describeStop(
 ): StopRemark {
   const stopped = `The tap stopped the program after ${waitMs / 1000} s without work`;
   const advice = "If it pauses for longer, give --stop-when-idle more time.";
+  // An open write is a reason to wait. But nothing reads committed input again, so it's no excuse for a loss.
+  if (idle.hasCommits && !idle.findOpenInput()) return ["checked", `${stopped}, at the end of its input.`];
   if (openWork) return [hasExpectations ? "excuse" : "gap", `${stopped}, although ${openWork}. ${advice}`];
-  if (!idle.hasCommits) return ["excuse", `${stopped}, but no commit showed that it was done. ${advice}`];
-  return ["checked", `${stopped}, at the end of its input.`];
+  return ["excuse", `${stopped}, but no commit showed that it was done. ${advice}`];
 }
 
 /** Whether the time of a rule, such as one with `since=+20s`, has yet to begin. */

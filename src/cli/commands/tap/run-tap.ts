@@ -115,7 +115,10 @@ async function killAndConfirm(program: TappedProgram, watch: TapWatch, clientId:
   program.kill();
   if (!(await outlivesKill(watch, clientId))) return;
   const advice = "Let the tap start the service itself, without a container, and give it a client ID of its own.";
-  program.remarks.push(["gap", `The client's connections outlived the kill, so it may not have crashed. ${advice}`]);
+  program.remarks.push([
+    "survivor",
+    `The client's connections outlived the kill, so it may not have crashed. ${advice}`,
+  ]);
 }
 
 /** Returns why no broker can be reached. If one can, the tap learns whether its clients must log in. */

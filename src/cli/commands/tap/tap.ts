@@ -35,7 +35,7 @@ An expectation has one of these forms. A * in a name is any text.
   each orders -> invoices              one output for each input
   each orders -> invoices,dlq by key   the same for each key, in either topic
   each orders -> 3 lines by key        a fan-out: three outputs for each input
-  keys alerts = 30                     a filter: the number of different keys
+  keys alerts = 30                     a filter, if each result has its own key
   count invoices = 300                 the number of records; also >=
   lag billing = 0                      the group has committed all its input
 

@@ -1,13 +1,14 @@
 // Checks that each input has its outputs. A duplicate in the input may have outputs of its own, but doesn't need any.
+import { groupsByKey } from "../../../core/collections/index.ts";
 import { amount, amountOf } from "../../../core/text/index.ts";
 import { UNOPENED } from "../log/partition-log.ts";
 import type { TapReport } from "../tap-report.ts";
-import { type EachComparison, findHiddenLoss } from "./hidden-loss.ts";
+import { type EachComparison, EQUAL_REPEATS, findHiddenLoss } from "./hidden-loss.ts";
 import type { RunRecords } from "./run-records.ts";
 import { countIn, without } from "./sorted-keys.ts";
 
-/** Whether an expectation is met, and the numbers that show it. */
-export type Result = readonly [verdict: TapReport["verdict"], detail: string];
+/** Whether an expectation is met, and the numbers that show it. They may prove that no result is missing, or that one is lost for good. */
+export type Result = readonly [verdict: TapReport["verdict"], detail: string, proof?: "complete" | "lost" | undefined];
 
 /** The result if keys are needed, and some are missing. */
 export const UNREADABLE_KEYS: Result = [
@@ -18,7 +19,7 @@ export const UNREADABLE_KEYS: Result = [
 /** Compares the totals. */
 export function eachByCount({ inputs, outputs, outputsPerInput, allowsDuplicates, repeated }: EachComparison): Result {
   const totals = totalsOf(inputs, outputs);
-  const hasRedone = repeated.unsavedCount > 0;
+  const hasRedone = repeated.unsavedCount + repeated.unconfirmedCount > 0;
   const missing = outputsPerInput * inputs.distinctCount - outputs.distinctCount;
   const surplus = (allowsDuplicates ? outputs.distinctCount : outputs.count) - outputsPerInput * inputs.count;
   if (missing > 0)
@@ -26,8 +27,9 @@ export function eachByCount({ inputs, outputs, outputsPerInput, allowsDuplicates
   if (surplus > 0 && !allowsDuplicates) return ["failed", `${tooMany(surplus)} ${totals}`];
   const mayHaveUnequalCopies =
     surplus > 0 || outputs.count < outputsPerInput * inputs.count || (hasRedone && outputs.redoneCount === 0);
-  if (!mayHaveUnequalCopies) return ["passed", totals];
-  return ["unknown", `${totals} A repeated output can hide a missing one. Add "by key" to check that.`];
+  if (!mayHaveUnequalCopies) return ["passed", totals, "complete"];
+  const advice = `Give each input its own key, and add "by key". ${EQUAL_REPEATS}`;
+  return ["unknown", `${totals} A repeated output can hide a missing one. ${advice}`];
 }
 
 /** Compares the number of records for each key. */
@@ -36,11 +38,11 @@ export function eachByKey(comparison: EachComparison): Result {
   const inputKeys = inputs.keys("all");
   const outputKeys = outputs.keys("all");
   if (inputKeys[0] === UNOPENED || outputKeys[0] === UNOPENED) return UNREADABLE_KEYS;
-  if (Number.isNaN(inputKeys.at(-1)))
-    return [
-      "unknown",
-      `The input at ${inputs.placeOf(Number.isNaN)} has no key. Leave out "by key" to compare counts.`,
-    ];
+  if (Number.isNaN(inputKeys.at(-1))) {
+    const byCount = eachByCount(comparison);
+    const reason = `The input at ${inputs.placeOf(Number.isNaN)} has no key. Leave out "by key" to compare counts.`;
+    return byCount[0] === "failed" ? byCount : ["unknown", reason];
+  }
   if (Number.isNaN(outputKeys.at(-1))) return ["failed", `The output at ${outputs.placeOf(Number.isNaN)} has no key.`];
 
   const totals = totalsOf(inputs, outputs);
@@ -74,7 +76,27 @@ export function eachByKey(comparison: EachComparison): Result {
   const doubt = findHiddenLoss(comparison, distinctInputs, surplus);
   if (doubt) return ["unknown", `${totals} ${doubt}`];
   const extra = `You allow duplicates, so kwire accepts ${amountOf(surplus.length, "extra output")} with a repeated key.`;
-  return ["passed", surplus.length > 0 ? `${totals} ${extra}` : totals];
+  return ["passed", surplus.length > 0 ? `${totals} ${extra}` : totals, "complete"];
+}
+
+/** Whether inputs lack outputs although they are committed, so that the service won't read them again. */
+export function hasCommittedLoss(
+  { inputs, outputs, outputsPerInput, repeated }: EachComparison,
+  isByKey: boolean,
+): boolean {
+  const readings = groupsByKey(
+    repeated.services.flatMap((work) => work.inputs),
+    ({ named }) => named.name,
+  );
+  const keys: number[] = [];
+  inputs.visit((log, row, isCopy) => {
+    const isCommitted = readings
+      .get(log.name)
+      ?.every(({ commit }) => log.offsets.at(row) < (commit?.latest?.offset ?? 0));
+    if (isCommitted && !isCopy) keys.push(isByKey ? log.keys.at(row) : Number.NaN);
+  });
+  if (keys.some(Number.isNaN)) return outputs.distinctCount < outputsPerInput * keys.length;
+  return isByKey && without(Float64Array.from(keys).sort(), outputs.keys("distinct"), outputsPerInput).length > 0;
 }
 
 function totalsOf(inputs: RunRecords, outputs: RunRecords): string {

@@ -1,7 +1,8 @@
 // Which records belong to a run. A topic can have older ones, from earlier runs.
 import type { Partition, PartitionReader } from "../../../traffic/ledger/index.ts";
+import { isInternal } from "../groups/group-work.ts";
 import type { LogCopy } from "../log/log-copy.ts";
-import { patternsOf } from "../plan/expectation.ts";
+import { type Expectation, patternsOf } from "../plan/expectation.ts";
 import { fitsAny } from "../plan/name-patterns.ts";
 import type { TestRun } from "../remarks.ts";
 
@@ -33,6 +34,19 @@ export function topicsOfGroup(group: string, { ledger }: TestRun): string[] {
   return [...new Set(own.map(({ partition }) => partition.topic))];
 }
 
+/** Lists the topics that some outputs may come from: all others that consumers have fetched in this test. */
+export function listSourceTopics(outputs: readonly string[], { ledger, consumers }: TestRun): string[] {
+  const fetched = ledger.readings.filter(({ readers }) => readers.some((reader) => consumers.passes.has(reader)));
+  return [...new Set(fetched.map(({ named }) => named.topic))].filter((topic) => !fitsAny(topic, outputs));
+}
+
+/** Lists the inputs of a `keys` expectation. Their keys show whether a key stands for one result. */
+export function listKeySources(expectation: Expectation, run: TestRun): string[] {
+  if (expectation.kind !== "count" || !expectation.isByKey || expectation.range[0] === 0) return [];
+  const { groups } = namesIn(run);
+  return listSourceTopics(expectation.topics, run).filter((topic) => !groups.some((group) => isInternal(topic, group)));
+}
+
 /** Adds the topics that expectations need to a copy. Returns the groups whose lag is expected. */
 export function wantExpectedTopics(copy: LogCopy, run: TestRun): string[] {
   const used = namesIn(run);
@@ -46,6 +60,7 @@ export function wantExpectedTopics(copy: LogCopy, run: TestRun): string[] {
     // A topic for dead letters may exist without any traffic.
     ...patterns.filter((pattern) => !pattern.includes("*")),
     ...groups.flatMap((group) => topicsOfGroup(group, run)),
+    ...run.criteria.expectations.flatMap((expectation) => listKeySources(expectation, run)),
   ];
   for (const name of names) copy.topicOf(name);
   return groups;
@@ -53,15 +68,17 @@ export function wantExpectedTopics(copy: LogCopy, run: TestRun): string[] {
 
 /** Adds their ranges, once the copy has the partitions and the commits. */
 export function wantExpectedRanges(copy: LogCopy, run: TestRun): void {
-  for (const { name, partitionCount = 0, partitions } of copy.topics.values())
-    for (const one of run.criteria.expectations) {
-      if (one.kind === "lag") continue;
-      const isInput = one.kind === "each" && fitsAny(name, one.inputs);
+  for (const expectation of run.criteria.expectations) {
+    if (expectation.kind === "lag") continue;
+    const inputs = expectation.kind === "each" ? expectation.inputs : listKeySources(expectation, run);
+    for (const { name, partitionCount = 0, partitions } of copy.topics.values()) {
+      const isInput = fitsAny(name, inputs);
       for (let index = 0; index < partitionCount && isInput; index++)
         wantFrom(copy, name, index, readStartOf(name, index, run) ?? partitions.get(index)?.range.start);
-      if (one.isByKey && fitsAny(name, patternsOf(one)))
+      if (expectation.isByKey && (isInput || fitsAny(name, patternsOf(expectation))))
         for (const log of partitions.values()) log.range.needsKeys = true;
     }
+  }
   for (const [group, commits] of copy.commits)
     for (const topic of topicsOfGroup(group, run))
       for (let index = 0; index < (copy.topicOf(topic).partitionCount ?? 0); index++)

@@ -9,8 +9,10 @@ import type { RunRecords } from "./run-records.ts";
 
 /** The inputs and outputs with one key. */
 export interface KeyWork {
-  /** When the service fetched one of the inputs, in ascending order. */
+  /** When the service fetched one of the inputs, in ascending order. If no input has the key, all reads count. */
   readTimes: number[];
+  /** When it fetched each of the inputs for the last time. */
+  lastReadTimes: number[];
   /** Without `sentAt`, its producer got no confirmation, so it may have made the output again. */
   outputs: { content: number; sentAt: number | undefined }[];
 }
@@ -23,14 +25,21 @@ export class RepeatedWork {
   readonly services: readonly GroupWork[];
   /** How many outputs they wrote after their last commit, and before they read that input again. */
   readonly unsavedCount: number;
+  /** How many outputs are stored without a confirmation, so that they may have made them again. */
+  readonly unconfirmedCount: number;
   readonly #evidence: Evidence;
 
   constructor(evidence: Evidence, outputs: readonly string[]) {
-    const { groups, replays, history } = evidence;
+    const { groups, replays, history, tally } = evidence;
     this.#evidence = evidence;
     this.services = groups.filter((work) => work.outputs.some((topic) => outputs.includes(topic)));
     const rereading = this.services.filter((work) => replays.has(work));
     this.unsavedCount = sumOf(rereading, (work) => replays.countUnsavedOutputs(work, history.batches, outputs));
+    const unconfirmed = tally.groups.filter(({ kind, topic, example }) => {
+      const { batch, watched } = example.tries[0];
+      return kind === "unconfirmed" && outputs.includes(topic) && batch.acks !== 0 && !watched.trouble?.hasOffsets;
+    });
+    this.unconfirmedCount = this.services.length > 0 ? sumOf(unconfirmed, ({ count }) => count) : 0;
   }
 
   /** Collects the work on the keys that a function chooses. */
@@ -50,20 +59,24 @@ export class RepeatedWork {
         );
       });
     visitReads((key, reads) => {
-      if (isWanted(key, reads.length > 1)) byKey.set(key, { readTimes: [], outputs: [] });
+      if (isWanted(key, reads.length > 1)) byKey.set(key, { readTimes: [], lastReadTimes: [], outputs: [] });
     });
-    if (byKey.size === 0) return byKey;
+    if (byKey.size === 0 && !outputs.placeOf((key) => isWanted(key, false))) return byKey;
     visitReads((key, reads) => {
       for (const { time } of reads) byKey.get(key)?.readTimes.push(time);
+      byKey.get(key)?.lastReadTimes.push(highest(reads, ({ time }) => time)?.time ?? 0);
     });
+    for (const work of byKey.values()) work.readTimes.sort((a, b) => a - b);
+    const readTimes = [...passes.values()].flatMap((reads) => reads.map(({ time }) => time)).sort((a, b) => a - b);
     const confirmed = this.#indexConfirmed();
     outputs.visit((log, row) => {
-      byKey.get(log.keys.at(row))?.outputs.push({
+      const key = log.keys.at(row);
+      if (!byKey.has(key) && isWanted(key, false)) byKey.set(key, { readTimes, lastReadTimes: [], outputs: [] });
+      byKey.get(key)?.outputs.push({
         content: log.contents.at(row),
         sentAt: findSendTime(confirmed.get(log.name), log.offsets.at(row)),
       });
     });
-    for (const { readTimes } of byKey.values()) readTimes.sort((a, b) => a - b);
     return byKey;
   }
 
@@ -109,6 +122,12 @@ function findSendTime(batches: ConfirmedBatches | undefined, offset: number): nu
   if (!batches) return undefined;
   const row = firstAtLeast(batches.starts, batches.starts.end, offset + 1) - 1;
   return row >= 0 && offset < batches.ends.at(row) ? batches.times.at(row) : undefined;
+}
+
+/** Whether each input can have outputs of its own that were sent after its last read. */
+export function hasOutputsAfterLastReads({ lastReadTimes, outputs }: KeyWork, outputsPerInput: number): boolean {
+  const sendTimes = outputs.map(({ sentAt = Number.MAX_VALUE }) => sentAt).sort((a, b) => b - a);
+  return lastReadTimes.toSorted((a, b) => b - a).every((time, i) => sendTimes[(i + 1) * outputsPerInput - 1]! >= time);
 }
 
 /** Splits the confirmed outputs of a key at each read of its input, and counts the different ones in each part. */

@@ -23,3 +23,8 @@ export function without(keys: Float64Array, others: Float64Array, need = 1, reac
 export function countIn(sorted: Float64Array, key: number): number {
   return firstAtLeast(sorted, sorted.length, key + 1) - firstAtLeast(sorted, sorted.length, key);
 }
+
+/** Counts the different keys in a list. */
+export function countDifferent(sorted: Float64Array): number {
+  return sorted.filter((key, index) => key !== sorted[index - 1]).length;
+}

@@ -10,7 +10,7 @@ const MAX_GROUPS = 200;
 
 /**
  * Says whether each consumer group has finished its input, and has done its work once.
- * @param handled the patterns of the topics whose records all have their output, as an expectation shows
+ * @param handled the patterns of the topics in which an expectation has found no record without its output
  */
 export function* groupRemarks(evidence: Evidence, handled: readonly string[]): Generator<Remark> {
   const { groups, consumers, replays } = evidence;

@@ -43,6 +43,12 @@ export function patternsOf(expectation: Expectation): string[] {
   return expectation.kind === "count" ? expectation.topics : [];
 }
 
+/** The patterns of the topics in which an expectation demands records. */
+export function listDemandedTopics(expectation: Expectation): string[] {
+  if (expectation.kind === "each") return expectation.outputs;
+  return expectation.kind === "count" && expectation.range[0] > 0 ? expectation.topics : [];
+}
+
 function expectationIn(text: string): Expectation | undefined {
   const tight = text.replaceAll(", ", ",");
   const each = EACH.exec(tight);
