@@ -34,6 +34,7 @@ test("each shipped scenario has rules", () => {
     "moved-coordinator",
     "moved-coordinator@0.3",
     "rebalance",
+    "refused-write",
     "removed-member",
     "storage-error",
     "unknown-producer",
