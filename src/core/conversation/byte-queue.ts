@@ -120,7 +120,9 @@ export class ByteQueue {
   /** Moves the front to new memory: twice as much as before, or what the piece will need. */
   #grow(needed: number): void {
     const length = this.#end - this.#start;
-    const size = Math.max(needed, Math.min(length * 2, this.#expected), SMALLEST_MEMORY);
+    // If several pieces wait, the size of the first one is no limit.
+    const doubled = needed > this.#expected ? length * 2 : Math.min(length * 2, this.#expected);
+    const size = Math.max(needed, doubled, SMALLEST_MEMORY);
     const isBelievable = this.#expected >= size && needed >= this.#expected * BELIEVABLE_SHARE;
     const memory =
       this.#pool?.take(size, this.#expected) ?? (isBelievable ? allocate(this.#expected) : new Uint8Array(size));

@@ -207,6 +207,11 @@ export class Conversation {
     return piece;
   }
 
+  /** Copies the bytes that aren't in a piece yet, so that you can reuse the memory of their chunks. */
+  detach(direction: Direction): void {
+    this.#sideOf(direction).queue.detach();
+  }
+
   /**
    * Skips bytes that are missing in a capture. If the gap is inside a frame, the frame's size shows where the next one
    * starts.

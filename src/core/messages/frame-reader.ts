@@ -1,4 +1,6 @@
-import { Conversation, type Piece } from "../conversation/index.ts";
+import type { Direction } from "../catalog/index.ts";
+import { Conversation } from "../conversation/index.ts";
+import { checkBytes } from "../wire/index.ts";
 import { type FrameSource, frameOf } from "./frame-of.ts";
 
 /** Options of every frame reader. */
@@ -16,7 +18,10 @@ export interface ReaderOptions {
 export interface FrameReader<Frame> {
   /**
    * Adds a chunk of a socket and returns the complete frames, one at a time, as you iterate. If you stop early, the
-   * next call returns the rest. Frames may be views of the chunk.
+   * next call returns the rest.
+   *
+   * You can reuse the chunk's memory once your loop has ended, also after a `break`. Frames and their decoded bytes may
+   * be views of that memory. To keep such bytes after that, or to transfer them, copy them with `new Uint8Array(bytes)`.
    * @throws WireError with the position in the stream if the bytes can't be a frame: after the frames before it, and again
    * at every later call. Close the connection then. TypeError at once if the chunk isn't a Uint8Array, for example the text of
    * a socket with an encoding
@@ -58,7 +63,11 @@ export function readerOf(role: "server" | "client", source: FrameSource, options
   const conversation = new Conversation({ apis: source, onFault: "stop", maxFrameBytes, allowUnknown });
   const direction = role === "server" ? "request" : "response";
   return {
-    push: (chunk) => framesOf(source, conversation.push(direction, chunk)),
+    push(chunk) {
+      checkBytes(chunk);
+      conversation.add(direction, chunk);
+      return readFrames(source, conversation, direction);
+    },
     end: () => void conversation.end(direction),
     expectTokens: () => conversation.expectTokens(direction, true),
     authenticated: () => conversation.expectTokens(direction, false),
@@ -69,7 +78,16 @@ export function readerOf(role: "server" | "client", source: FrameSource, options
   };
 }
 
-function* framesOf(source: FrameSource, pieces: Iterable<Piece>): Generator<object, void, undefined> {
-  // A conversation that stops has no unknown pieces.
-  for (const piece of pieces) if (piece.kind !== "unknown") yield frameOf(source, piece);
+function* readFrames(
+  source: FrameSource,
+  conversation: Conversation,
+  direction: Direction,
+): Generator<object, void, undefined> {
+  try {
+    // A conversation that stops has no unknown pieces.
+    for (let piece = conversation.next(direction); piece; piece = conversation.next(direction))
+      if (piece.kind !== "unknown") yield frameOf(source, piece);
+  } finally {
+    conversation.detach(direction);
+  }
 }

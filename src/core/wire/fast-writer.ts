@@ -8,26 +8,25 @@ import { allocate, allocateText, type TextBytes } from "./memory.ts";
 import type { UnknownTag } from "./unknown-tag.ts";
 import { uvarintSize } from "./uvarint-size.ts";
 
-const SLAB_SIZE = 1 << 16;
-/** Expected size of a message if nothing else is known. A slab with less room than this is dropped. */
-const LIKELY_SIZE = 2048;
-/** Messages that are expected to be larger get their own memory. */
-const MAX_IN_SLAB: number = SLAB_SIZE >> 2;
+const SCRATCH_SIZE = 1 << 16;
+/** Messages that are expected to be larger are written straight into their own memory. */
+const MAX_IN_SCRATCH: number = SCRATCH_SIZE >> 2;
 /** The highest tag that Kafka writes for an unknown field. */
 const MAX_TAG = 0x7ffffffe;
 const MAX_STRING_BYTES = 0x7fff;
 /** Bytes of this size or more aren't copied while writing, but at the end. */
 const LARGE = 2048;
 
-/** Small messages are written one after the other into the same memory, and returned as views of it. */
-interface Slab {
+/** Small messages are written here, and then copied. With views, transferring one result would empty the others. */
+interface Scratch {
   bytes: TextBytes;
+  /** Unlike a Buffer, it copies in `slice`. */
+  plain: Uint8Array;
   view: DataView;
-  used: number;
 }
 
-/** The current slab. A writer removes it while writing. */
-let slab: Slab | undefined;
+/** A writer removes it while writing. */
+let freeScratch: Scratch | undefined;
 
 /**
  * Writes bytes for compiled and generated codecs. Unlike {@link Writer}, it checks values. If one doesn't fit, it
@@ -35,41 +34,35 @@ let slab: Slab | undefined;
  * {@link FastWriter.need} before you write fixed-size values. All other methods make room themselves.
  */
 export class FastWriter {
-  #slab: Slab | undefined;
+  #scratch: Scratch | undefined;
   #bytes: TextBytes;
   /** The current memory. {@link FastWriter.need} can replace it. */
   declare view: DataView;
   /** The length of `bytes`. A field is faster to read. */
   #capacity = 0;
-  #start = 0;
   #position = 0;
-  /** Finished pieces before `start`, including large bytes that weren't copied. */
+  /** Finished pieces, including large bytes that weren't copied. */
   #pieces: Uint8Array[] | undefined;
   #piecesSize = 0;
   #openTags = 0;
 
   /** @param likelySize expected size of the message; the memory grows if necessary */
-  constructor(likelySize: number = LIKELY_SIZE) {
-    if (likelySize <= MAX_IN_SLAB) {
-      let own = slab;
-      slab = undefined;
-      // If somebody transferred the memory, it has no bytes left.
-      if (!own || own.bytes.length - own.used < Math.max(likelySize, LIKELY_SIZE)) own = newSlab();
-      this.#slab = own;
-      this.#bytes = own.bytes;
-      this.view = own.view;
-      this.#start = own.used;
+  constructor(likelySize = 0) {
+    if (likelySize <= MAX_IN_SCRATCH) {
+      this.#scratch = freeScratch ?? newScratch();
+      freeScratch = undefined;
+      this.#bytes = this.#scratch.bytes;
+      this.view = this.#scratch.view;
     } else {
       this.#bytes = allocateText(likelySize);
       this.view = new DataView(this.#bytes.buffer);
     }
     this.#capacity = this.#bytes.length;
-    this.#position = this.#start;
   }
 
   /** Number of bytes in its own memory, which is everything except large bytes. */
   get size(): number {
-    return this.#position - this.#start;
+    return this.#position;
   }
 
   /** Number of bytes written. */
@@ -80,22 +73,19 @@ export class FastWriter {
   /** Removes everything after the first `size` bytes. No tagged field may be open there. */
   rewind(size: number): void {
     const pieces = this.#pieces ?? [];
-    let flushed = false;
     while (this.#piecesSize > size) {
       const piece = pieces.pop()!;
       this.#piecesSize -= piece.length;
-      flushed = true;
       if (this.#piecesSize >= size) continue;
       pieces.push(piece.subarray(0, size - this.#piecesSize));
       this.#piecesSize = size;
     }
-    if (flushed) this.#start = this.#position;
-    else this.#position = this.#start + size - this.#piecesSize;
+    this.#position = size - this.#piecesSize;
     if (pieces.length === 0) this.#pieces = undefined;
     this.#openTags = 0;
   }
 
-  /** Returns the written bytes. For small messages, they are a view of shared memory. */
+  /** Returns the written bytes, in a buffer that no other result shares. */
   finish(): Uint8Array {
     const pieces = this.#pieces;
     if (!pieces) return this.#last();
@@ -140,14 +130,22 @@ export class FastWriter {
   }
 
   #last(): Uint8Array {
-    const last = new Uint8Array(this.view.buffer, this.#start, this.#position - this.#start);
-    if (this.#slab) {
-      this.#slab.used = this.#position;
-      slab = this.#slab;
-      return last;
-    }
-    // A small view would keep all of a large memory, so copy it.
-    return last.length < this.#bytes.length >> 2 && !this.#pieces ? last.slice() : last;
+    const size = this.#position;
+    // A small view would keep all of a large memory, so that is copied too.
+    if (!this.#scratch && size >= this.#bytes.length >> 2) return new Uint8Array(this.#bytes.buffer, 0, size);
+    this.#bytes = this.#copy();
+    this.#capacity = 0;
+    this.#releaseScratch();
+    return this.#bytes;
+  }
+
+  #copy(): Uint8Array {
+    return (this.#scratch?.plain ?? new Uint8Array(this.#bytes.buffer)).slice(0, this.#position);
+  }
+
+  #releaseScratch(): void {
+    freeScratch ??= this.#scratch;
+    this.#scratch = undefined;
   }
 
   /** Makes room for `size` bytes. */
@@ -156,20 +154,12 @@ export class FastWriter {
   }
 
   #grow(size: number): void {
-    const used = this.#position - this.#start;
-    const grown = allocateText(Math.max(used * 2, SLAB_SIZE) + size);
-    grown.set(this.#bytes.subarray(this.#start, this.#position));
-    if (this.#slab) {
-      // Return the unused end of the slab, if it's large enough. There can be pieces before it.
-      this.#slab.used = this.#start;
-      if (SLAB_SIZE - this.#start >= MAX_IN_SLAB) slab = this.#slab;
-      this.#slab = undefined;
-    }
+    const grown = allocateText(Math.max(this.#position * 2, SCRATCH_SIZE) + size);
+    grown.set(this.#bytes.subarray(0, this.#position));
+    this.#releaseScratch();
     this.#bytes = grown;
     this.#capacity = grown.length;
     this.view = new DataView(grown.buffer);
-    this.#start = 0;
-    this.#position = used;
   }
 
   bool(value: unknown): void {
@@ -381,9 +371,9 @@ export class FastWriter {
   raw(value: Uint8Array): void {
     if (value.length >= LARGE && this.#openTags === 0) {
       this.#pieces ??= [];
-      this.#pieces.push(new Uint8Array(this.view.buffer, this.#start, this.#position - this.#start), value);
-      this.#piecesSize += this.#position - this.#start + value.length;
-      this.#start = this.#position;
+      this.#pieces.push(this.#copy(), value);
+      this.#piecesSize += this.#position + value.length;
+      this.#position = 0;
       return;
     }
     this.need(value.length);
@@ -403,15 +393,14 @@ export class FastWriter {
     this.uvarint(tag);
     this.#position += 1;
     this.#openTags++;
-    return this.#position - this.#start;
+    return this.#position;
   }
 
   /** Writes the size before everything written since {@link FastWriter.openTag}. */
-  closeTag(from: number): void {
-    const size = this.#position - this.#start - from;
+  closeTag(start: number): void {
+    const size = this.#position - start;
     const width = uvarintSize(size);
     this.need(5);
-    const start = this.#start + from;
     if (width > 1) this.#bytes.copyWithin(start + width - 1, start, this.#position);
     this.#position = start - 1;
     this.uvarint(size);
@@ -472,13 +461,14 @@ export class FastWriter {
   }
 }
 
-function newSlab(): Slab {
-  const bytes = allocateText(SLAB_SIZE);
-  return { bytes, view: new DataView(bytes.buffer), used: 0 };
+function newScratch(): Scratch {
+  const bytes = allocateText(SCRATCH_SIZE);
+  return { bytes, plain: new Uint8Array(bytes.buffer), view: new DataView(bytes.buffer) };
 }
 
+/** Uses no DataView, because asking a small array for its buffer is slow. */
 function putSize(bytes: Uint8Array, length: number): void {
-  new DataView(bytes.buffer, bytes.byteOffset, 4).setInt32(0, length - 4);
+  for (let i = 0; i < 4; i++) bytes[i] = (length - 4) >>> (24 - 8 * i);
 }
 
 function isStruct(value: unknown): value is object {

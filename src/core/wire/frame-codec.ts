@@ -26,14 +26,14 @@ export interface ApiFacts {
 /** The codec of a request or response: its body, and whole frames of size, header and body. */
 export interface FrameCodec<Body> extends MessageCodec<Body>, ApiFacts {
   /**
-   * Writes size, header and body.
+   * Writes size, header and body. No other result shares its buffer, so you can transfer it.
    * @param header for a response, you can pass the frame of its request: only the correlation ID is used
    * @throws WireError if a value doesn't fit
    */
   encodeFrame(header: FrameHeader, body: Input<Body>): EncodedBytes;
   /**
    * Same as {@link FrameCodec.encodeFrame}, but returns several pieces to write one after the other. Large records aren't
-   * copied.
+   * copied: such a piece is your input, so copy it before you transfer it.
    * @throws WireError if a value doesn't fit
    */
   encodeFramePieces(header: FrameHeader, body: Input<Body>): Uint8Array[];

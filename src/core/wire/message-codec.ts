@@ -39,7 +39,7 @@ export interface MessageCodec<T> {
    */
   decodeAt(bytes: Uint8Array, start: number, end: number): { value: T; end: number };
   /**
-   * Encodes a body. The result is a view of memory that small messages share.
+   * Encodes a body. No other result shares its buffer, so you can transfer it.
    * @throws WireError if a value doesn't fit
    */
   encode(value: Input<T>): EncodedBytes;

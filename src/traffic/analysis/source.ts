@@ -2,7 +2,10 @@ import { KwireError } from "../../core/error/index.ts";
 import { checkBytes, plainBytes } from "../../core/wire/index.ts";
 import type { CaptureFile } from "../dissect/index.ts";
 
-/** A file: its path (only in Node), a `File` or `Blob`, its bytes, or a stream of them. */
+/**
+ * A file: its path (only in Node), a `File` or `Blob`, its bytes, or a stream of them.
+ * A stream may reuse a chunk's memory when it is asked for the next chunk.
+ */
 export type Source = string | Blob | Uint8Array | AsyncIterable<Uint8Array>;
 
 const READ_BYTES = 1 << 20;
