@@ -1,4 +1,5 @@
-// Gives each entry point its declaration file, and copies those that they need from `.cache/types/` to `dist/types/`.
+// Gives each entry point its declaration file, and copies those that they need from `.cache/types/` to
+// `dist/internal/types/`. An export path leads there, so a program with `declaration: true` can name every type.
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { ENTRY_POINTS } from "./lib/entry-points.ts";
@@ -12,11 +13,20 @@ function writeDeclaration(name: string, text: string): void {
   writeFileSync(path, text);
 }
 
-for (const { source, target } of ENTRY_POINTS) writeDeclaration(target, `export * from "../types/${source}.js";\n`);
+/** The compiler can name an interface only if it is exported, and writes out the fields of an alias that isn't. */
+function makeNameable(name: string, text: string): string {
+  // Users' declarations shouldn't depend on the generated names of message bodies.
+  if (name.endsWith("message-types"))
+    return `${text.replace(/^export (?:interface|type) (?!MessageTypes)(\S+) (?:= )?/gm, "type $1 = ")}export {};\n`;
+  return name.startsWith("public") ? text : text.replace(/^(?=interface |declare class )/gm, "export ");
+}
+
+for (const { source, target } of ENTRY_POINTS)
+  writeDeclaration(target, `export * from "../internal/types/${source}.js";\n`);
 
 const needed = new Set(ENTRY_POINTS.map(({ source }) => source));
 for (const name of needed) {
   const text = readFileSync(`${ROOT}.cache/types/${name}.d.ts`, "utf8");
-  writeDeclaration(`types/${name}`, text);
+  writeDeclaration(`internal/types/${name}`, makeNameable(name, text));
   for (const [, imported] of text.matchAll(RELATIVE_IMPORT)) needed.add(join(dirname(name), imported!));
 }

@@ -13,6 +13,8 @@ export {
   createBatchBuilder,
   encodeBatch,
   encodeMessageSet,
+  type IteratedBatch,
+  type IteratedRecord,
   iterateBatches,
   iterateRecords,
   type LazyBatch,

@@ -45,8 +45,10 @@ describe("the export paths", () => {
     const files = ["public", "deprecated", "internal"].flatMap((folder) =>
       readdirSync(join(cwd, "node_modules/kafka-wire/dist", folder)).map((file) => `${folder}/${file}`),
     );
-    expect(files.sort()).toEqual(ENTRY_POINTS.flatMap(({ target }) => [`${target}.js`, `${target}.d.ts`]).sort());
-    for (const path of ["span", "index", "catalog", "dist/public/wire", "../public/wire"])
+    expect(files.filter((file) => file !== "internal/types").sort()).toEqual(
+      ENTRY_POINTS.flatMap(({ target }) => [`${target}.js`, `${target}.d.ts`]).sort(),
+    );
+    for (const path of ["span", "index", "catalog", "dist/public/wire", "../public/wire", "internal/types/public/wire"])
       expect(() => resolve(`kafka-wire/${path}`), path).toThrow();
   });
 

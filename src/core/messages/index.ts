@@ -3,7 +3,7 @@
  * @module
  */
 
-export type { EncodedBytes, FrameCodec, FrameHeader, Input, MessageCodec } from "../wire/index.ts";
+export type { EncodedBytes, FrameCodec, FrameHeader, Input, MessageCodec, UnknownTag } from "../wire/index.ts";
 export * as apiKeys from "./api-keys.ts";
 export {
   type CodecOptions,

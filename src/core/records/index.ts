@@ -31,7 +31,7 @@ export {
   TRUNCATED_MESSAGE,
 } from "./format.ts";
 export { iterateBatches, iterateRecords, type LazyRecordsOptions, visitRecordParts } from "./lazy-records.ts";
-export type { LazyBatch, LazyRecord } from "./lazy-types.ts";
+export type { IteratedBatch, IteratedRecord, LazyBatch, LazyRecord } from "./lazy-types.ts";
 export { type ByteSlice, MAX_INFLATED_BYTES, type OpenedRecord, type RecordsOptions } from "./options.ts";
 export { type Batches, readBatches } from "./read-batches.ts";
 export { type ConsumedRecords, readPartition } from "./read-partition.ts";

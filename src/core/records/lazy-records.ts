@@ -3,7 +3,7 @@ import { checkBytes } from "../wire/index.ts";
 import { batchEnd } from "./batch-end.ts";
 import { BATCH, BATCH_HEADER_SIZE } from "./format.ts";
 import { type BatchSource, failureOf, PlacedLazyBatch } from "./lazy-batch.ts";
-import type { LazyBatch, RecordWithBatchFacts } from "./lazy-types.ts";
+import type { BatchFacts, IteratedBatch, IteratedRecord } from "./lazy-types.ts";
 import { MAX_INFLATED_BYTES } from "./options.ts";
 import { RecordIterator } from "./record-iterator.ts";
 import { type RecordParts, readParts } from "./record-parts.ts";
@@ -26,8 +26,8 @@ export interface LazyRecordsOptions {
 export function iterateRecords(
   bytes: Uint8Array | null,
   options: LazyRecordsOptions = {},
-): IterableIterator<RecordWithBatchFacts> {
-  return new RecordIterator(placedBatches(bytes, options)) as IterableIterator<RecordWithBatchFacts>;
+): IterableIterator<IteratedRecord<BatchFacts>> {
+  return new RecordIterator(placedBatches(bytes, options)) as IterableIterator<IteratedRecord<BatchFacts>>;
 }
 
 /**
@@ -39,7 +39,7 @@ export function iterateRecords(
 export function iterateBatches(
   bytes: Uint8Array | null,
   options: LazyRecordsOptions = {},
-): IterableIterator<LazyBatch> {
+): IterableIterator<IteratedBatch> {
   return placedBatches(bytes, options);
 }
 

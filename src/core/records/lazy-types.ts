@@ -1,9 +1,8 @@
-// These are classes, so that the compiler knows that a spread leaves out `records()` and `batch`.
 import type { CompressionType } from "../compression/index.ts";
 import type { RecordHeader, TimestampType } from "./batch.ts";
 
 /** A record batch of magic 2. Its records are read when you ask for them. */
-export declare class LazyBatch {
+export interface LazyBatch {
   /** The whole batch, as a view. {@link assignOffsets} gives it other offsets. */
   readonly bytes: Uint8Array;
   readonly baseOffset: bigint;
@@ -44,12 +43,13 @@ export interface BatchFacts {
 }
 
 /**
- * A record of a batch. Its key, value and header values are views, not copies.
+ * A record of a batch. Its key, value and header values are views of memory that other records share.
+ * Before you transfer one, copy it with `new Uint8Array(value)`.
  * Copies, clones and comparisons see every field except `batch`. A clone copies the whole buffer of each view.
  */
-export declare class LazyRecord {
+export interface LazyRecord {
   /** The batch that it is in. */
-  get batch(): LazyBatch;
+  readonly batch: LazyBatch;
   /** Its offset in the log. */
   readonly offset: bigint;
   /** Timestamp in ms. With LogAppendTime, all records of a batch have the same one. */
@@ -61,7 +61,18 @@ export declare class LazyRecord {
   readonly headers: RecordHeader[];
 }
 
-/** A record whose batch also has the members of earlier releases. */
-export declare class RecordWithBatchFacts extends LazyRecord {
-  get batch(): LazyBatch & BatchFacts;
+// The types of results are classes, so that the compiler knows that a spread leaves out `records()` and `batch`.
+declare const BatchProperties: new () => Omit<LazyBatch, "records">;
+declare const RecordProperties: new () => Omit<LazyRecord, "batch">;
+
+/** A {@link LazyBatch} that kwire has read. A spread copy lacks `records()`. */
+export declare class IteratedBatch extends BatchProperties {
+  /** See {@link LazyBatch.records}. */
+  records(): IterableIterator<IteratedRecord>;
+}
+
+/** A {@link LazyRecord} that kwire has read. A spread copy lacks `batch`. */
+export declare class IteratedRecord<Facts = unknown> extends RecordProperties {
+  /** The batch that it is in. */
+  get batch(): IteratedBatch & Facts;
 }

@@ -1,5 +1,7 @@
 // What the main entry point had in earlier releases.
 
+/** @deprecated Write `Catalog`. The compiler needs this name for declarations, because it ignores an alias. */
+export type { Catalog as CatalogType } from "../../core/catalog/index.ts";
 /** @deprecated Import them from `kafka-wire/messages`. */
 export {
   type ApiName,

@@ -12,6 +12,8 @@ import { makeFrameCodec } from "../../core/wire/index.ts";
 export type { SentRequest } from "../../core/conversation/index.ts";
 /** @deprecated See docs/upgrading.md. */
 export type { MessageTypes } from "../../core/messages/message-types.ts";
+/** @deprecated Write `FrameCodec`. The compiler needs this name for declarations, because it ignores an alias. */
+export type { FrameCodec as FrameCodecType } from "../../core/wire/index.ts";
 
 /** Encodes and decodes a request or a response, alone or as a frame. */
 export type FrameCodec<Body, _Header = unknown> = today.FrameCodec<Body>;

@@ -3,6 +3,8 @@ import { PlacedLazyRecord } from "../../core/records/lazy-record.ts";
 import type { Node, NodeBudget } from "../../core/trace/index.ts";
 import { nodeOf, type Span, spanOf, withLazy } from "./span.ts";
 
+/** @deprecated Write `LazyRecord`. The compiler needs this name for declarations, because it ignores an alias. */
+export type { LazyRecord as LazyRecordType } from "../../core/records/index.ts";
 /** @deprecated See docs/upgrading.md. */
 export {
   type AttributeBit,
@@ -16,6 +18,8 @@ export {
   type RecordsJson,
   type TimestampType,
 } from "../../core/records/index.ts";
+/** @deprecated See docs/upgrading.md. */
+export type { BatchFacts } from "../../core/records/lazy-types.ts";
 
 /** A record of a batch. Its key, value and header values are views, not copies. */
 export type LazyRecord = today.LazyRecord;
@@ -32,12 +36,12 @@ export interface Batches extends today.Batches {
 }
 
 /** What `readBatches` returns. */
-interface BatchesWithSpans extends Batches {
+type BatchesWithSpans = Batches & {
   /** @deprecated Use `nodes`. */
   spans: Span[];
   /** @deprecated Use `nodesLeft`. */
   spansLeft: number;
-}
+};
 
 /** @deprecated Return nodes. */
 export type OpenedRecord = { [Key in "key" | "value"]?: readonly (Node | Span)[] | undefined };
