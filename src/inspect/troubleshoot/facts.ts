@@ -1,16 +1,21 @@
 import type { CommandTarget, Library } from "../../causes/advice/index.ts";
 import { withoutMarkedSecrets } from "../explanation/index.ts";
 
+/**
+ * The whole name of one of kafka-python's loggers or errors. Files, hosts and settings can begin in the same way:
+ * `kafka.client.truststore.jks`, `kafka.cluster.local`, `kafka.net:9092`.
+ */
+const PYTHON_NAME =
+  /(?<![\w./\\]|[a-z]-)kafka\.(?:errors(?:\.(?!\w{1,60}Exception)[A-Z]\w{1,60})?|conn|client|cluster|net\.(?:compat|connection|http_connect|inet|manager|metrics|sasl|selector|socks5|transport)[\w.]{0,60}|coordinator(?:\.(?:assignors|base|consumer|heartbeat)[a-z_.]{0,60})?)(?![\w/=]|\.\w|-[a-z])/;
 /** The words that give a library away. The first that fits wins, because some libraries wrap others. */
 const LIBRARY_SIGNS: readonly (readonly [Library, RegExp])[] = [
   ["librdkafka", /rdkafka|\[thrd:|confluent[_.-]kafka|KafkaError\{|\b(?:Local|Broker): [A-Z]|\bLocal_[A-Z]/i],
   ["kafkajs", /kafkajs/i],
   ["platformatic", /platformatic|\bPLT_KFK_/],
   ["aiokafka", /aiokafka/i],
-  [
-    "kafka-python",
-    /kafka-python|-packages[/\\]kafka[/\\]|(?<![\w.])kafka[./](?:errors|conn|net|client|cluster|coordinator\b(?!\.[a-z]+\.[A-Z]))\b(?!\.[A-Z]\w{1,60}Exception)|<BrokerConnection /,
-  ],
+  ["kafka-python", /kafka-python|-packages[/\\]kafka[/\\]|<BrokerConnection /],
+  ["kafka-python", /(?<![\w.])kafka\/(?:errors|conn|net|client|cluster|coordinator)(?:\/\w{1,40}){0,3}\.py\b/],
+  ["kafka-python", PYTHON_NAME],
   ["Sarama", /sarama|\bkafka server: |\bclient\/metadata |\bkafka: (?:client|error|[Ff]ailed)/i],
   ["kafka-go", /kafka-go|kafka\.\(\*|Kafka write errors|\bthe kafka reader|\[\d{1,3}\] [A-Z][a-z]+ [A-Z]/],
   ["franz-go", /franz-go|\bkgo\b|\bbroker\W{1,4}seed[_ ]\d/],

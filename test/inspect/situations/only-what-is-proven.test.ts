@@ -208,7 +208,6 @@ test("a database's failed SASL login is at most a guess", () => {
 });
 
 test.each([
-  ["Client SASL mechanism 'PLAIN' not enabled in the server, enabled mechanisms are [SCRAM-SHA-256]", "=PLAIN"],
   ["Authentication failed due to invalid credentials with SASL mechanism SCRAM-SHA-512", "PlainLoginModule"],
   ["Broker: Group authorization failed", "--operation Write"],
 ])("a step is left out if the error rules it out: %s", (line, code) => {

@@ -30,3 +30,30 @@ test.each([
   expect((await findSituation(ruling)).causes.join()).not.toContain(cause);
   expect((await findSituation(open)).causes.join()).toContain(cause);
 });
+
+test("librdkafka's code for an invalid argument keeps its released ID", async () => {
+  expect((await findSituation("Local: Invalid argument or configuration")).id).toBe("invalid-setting");
+});
+
+test.each([
+  "/etc/shop/kafka.client.truststore.jks",
+  "kafka.client.keystore.p12",
+  "C:\\shop\\kafka.client",
+  "/etc/kafka/client.properties",
+  "/opt/kafka/cluster/ca.pem",
+  "kafka.cluster.local",
+  "kafka.net:9092",
+  "kafka.client-id",
+  "kafka.errors.log",
+])("a file, a host or a setting isn't a logger of kafka-python: %s", async (name) => {
+  const { stdout } = await kwire(["explain"], `Caused by: java.io.IOException: ${name}`);
+  expect(stdout).toContain("The root cause is");
+  expect(stdout).not.toContain("kafka-python");
+});
+
+test.each(["ERROR:kafka.client:", "[kafka.conn]", "ERROR kafka.conn:1142", "kafka.net.socks5 -", "kafka/conn.py"])(
+  "a logger or a module shows kafka-python: %s",
+  async (start) => {
+    expect((await findSituation(`${start} NOT_LEADER_OR_FOLLOWER`)).library).toBe("kafka-python");
+  },
+);
