@@ -89,3 +89,34 @@ test.each([
 ])("--messages %s is refused", async (name, error) => {
   expect((await kwire(["generate", "vectors", "--out", folder, "--messages", name])).stderr).toContain(error);
 });
+
+const OLD_VECTOR = '{"format":1,"id":"Vote/v0/response/plain","rule":"field-order","hex":"00","valid":false}';
+
+/** Generates Vote's vectors into a folder that already has the second of their two files. */
+async function generateOver(content: string, ...flags: string[]) {
+  const out = mkdtempSync(join(folder, "occupied-"));
+  const path = join(out, "VoteResponse.jsonl");
+  writeFileSync(path, content);
+  const result = await kwire(["generate", "vectors", "--out", out, "--messages", "Vote:0", ...flags]);
+  return { ...result, names: readdirSync(out), content: readFileSync(path, "utf8") };
+}
+
+test.each(["my notes", '{"format":1,"id":"mine"}\n', `${OLD_VECTOR}\n{"mine":true}\n`])(
+  "a file with other content stops the command before it writes anything: %j",
+  async (content) => {
+    const result = await generateOver(content);
+    expect(result).toMatchObject({ code: 1, names: ["VoteResponse.jsonl"], content });
+    expect(result.stderr).toContain("VoteResponse.jsonl: expected kwire's vectors");
+    expect((await generateOver(content, "--check")).stderr).toContain("VoteResponse.jsonl is out of date");
+  },
+);
+
+test.each([`${OLD_VECTOR}\n`, `${OLD_VECTOR}\r\n`, OLD_VECTOR.slice(0, -9), ""])(
+  "an older, truncated or empty vector file is replaced: %j",
+  async (content) => {
+    const result = await generateOver(content);
+    expect(result.code).toBe(0);
+    expect(result.content).toContain('"schema":"VoteResponse"');
+    expect((await generateOver(result.content)).code).toBe(0);
+  },
+);

@@ -47,6 +47,7 @@ Examples:
 const VECTORS_EXAMPLES = `
 Each message becomes a file of JSON Lines. A line has an "id", the bytes as "hex", their "value" and the "rule" that it tests.
 If "valid" is false, Kafka rejects the bytes. To let kwire run the vectors, use kwire conformance --codec.
+Older vector files are replaced. If a file of the same name has other content, nothing is written.
 
 Examples:
   kwire generate vectors --out vectors
@@ -150,6 +151,7 @@ async function generateVectors(terminal: Terminal, options: GenerateOptions): Pr
   const { chooseVectorSets, formatVectorFiles } = await import("../../generate/vectors/index.ts");
   const sets = chooseVectorSets(await openCatalog(terminal, options), options);
   if (sets.length === 0) throw usage("generate vectors", `no message has versions ${options.versions}`);
+  if (!options.check) await refuseOtherFiles(options.out, new Set(sets.map(({ schema }) => schema)));
   await loadCodecs();
   const count = sets.reduce((sum, { vectors }) => sum + vectors.length, 0);
   writeFiles(
@@ -158,6 +160,17 @@ async function generateVectors(terminal: Terminal, options: GenerateOptions): Pr
     `${counted(count, "vector")} for ${counted(sets.length, "version")}`,
     options,
   );
+}
+
+/** Throws if the vectors of these messages would replace a file that has anything but vectors. */
+async function refuseOtherFiles(directory: string, schemas: Iterable<string>): Promise<void> {
+  const { hasOnlyVectors, nameVectorFile } = await import("../../generate/vectors/index.ts");
+  for (const schema of schemas) {
+    const path = join(directory, nameVectorFile(schema));
+    if (!existsSync(path) || hasOnlyVectors(inFiles(path, () => readFileSync(path, "utf8")))) continue;
+    const reason = "expected kwire's vectors, got other content. Nothing was written.";
+    throw new KwireError(reason, { code: "file", location: path, hint: "Move the file, or choose another folder." });
+  }
 }
 
 function writeFiles(

@@ -4,4 +4,4 @@ export { describeVector } from "./changes.ts";
 export { chooseVectorSets } from "./choose-sets.ts";
 export { readRecordsValue } from "./records-value.ts";
 export type { Vector, VectorSample, VectorSet } from "./vector.ts";
-export { describeInput, formatVectorFiles, formatVectorLines } from "./vector-lines.ts";
+export { describeInput, formatVectorFiles, formatVectorLines, hasOnlyVectors, nameVectorFile } from "./vector-lines.ts";

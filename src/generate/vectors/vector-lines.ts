@@ -6,6 +6,8 @@ import type { VectorSet } from "./vector.ts";
 
 /** Changes if a key of a line goes away or gets another meaning. */
 const VECTOR_FORMAT = 1;
+/** How every release begins a line. */
+const VECTOR_START = /^\{"format":\d+,"id":"[^"]+","rule":"/;
 
 /** Returns the keys that say what a vector's bytes are. Files and adapters get the same ones. */
 export function describeInput({ schema, type, api, version, header }: VectorSet, size: number): object {
@@ -13,10 +15,20 @@ export function describeInput({ schema, type, api, version, header }: VectorSet,
   return { schema, type, apiKey: api?.apiKey, version, prefix };
 }
 
+/** Returns the name of the file for a message's vectors. */
+export function nameVectorFile(schema: string): string {
+  return `${schema}.jsonl`;
+}
+
+/** Whether a text has nothing but vectors. Only the start of each line counts, so that a truncated file passes. */
+export function hasOnlyVectors(text: string): boolean {
+  return text.split("\n").every((line) => VECTOR_START.test(line) || line.trim() === "");
+}
+
 /** Makes a file for each message, one at a time. */
 export function* formatVectorFiles(sets: readonly VectorSet[]): Generator<GeneratedFile> {
   for (const [schema, versions] of groupsByKey(sets, (set) => set.schema))
-    yield { path: `${schema}.jsonl`, text: versions.map(formatVectorLines).join("") };
+    yield { path: nameVectorFile(schema), text: versions.map(formatVectorLines).join("") };
 }
 
 /** Returns a line of JSON for each vector. For records, call `loadCodecs` first. */
