@@ -175,10 +175,46 @@ describe("files", () => {
   test.each(["gzip", "snappy", "lz4-9", "zstd-3"])("records in %s are decompressed", async (type) => {
     const { hex } = readRecordsVectors().find(({ id }) => id === `v2/${type}/create/3`)!;
     const page = await pasted(hex);
+    expect(await page.locator("#verdict h1 i").getAttribute("class")).toBe("fits");
     await row(page, "Record[0]").click();
     expect(await page.locator(".inflated").isVisible()).toBe(true);
     await page.click('button:text-is("Back to the message")');
     expect(await bytesOf(page)).toBe(hex);
+  });
+});
+
+describe("the headline of compressed records", () => {
+  /** A Produce request of v9 whose lz4 blocks depend on each other. */
+  const LINKED_LZ4 = `000002510000000900000001000464656d6f0000ffff000003e802076f72646572730200000000aa0400000000000000000000021dffffffff0272723d980003000000000000018bcfe568000000018bcfe56800ffffffffffffffffffffffffffff0000000104224d184840eba50100000000007c21010000ff07d0970d00000001c0970d68656c6c6f20776f726c64200c00${"ff".repeat(256)}d250656c6c6f20b00000000ff0${"ff".repeat(167)}7950726c64200000000000000000`;
+  /** A batch in snappy's stream format. */
+  const SNAPPY_STREAM =
+    "000000000000000000000056ffffffff0295028b040002000000000000018bcfe568000000018bcfe56800ffffffffffffffffffffffffffff00000001ff060000734e61507059001700008cdadac31e2c3a000000012e68656c6c6f204206000000";
+  const readState = (page: Page) => page.locator("#verdict h1 i").getAttribute("class");
+  const readSentence = (page: Page) => page.locator("#verdict p").first().textContent();
+
+  test.each([
+    ["lz4", LINKED_LZ4],
+    ["snappy", SNAPPY_STREAM],
+  ])("names a fault in pasted %s", async (type, hex) => {
+    const page = await pasted(hex);
+    expect(await readState(page)).toBe("wrong");
+    expect(await readSentence(page)).toContain(`${type}: `);
+  });
+
+  test("names a fault in a shared message", async () => {
+    const subject = { kind: "frame", api: "Produce", version: 9, direction: "request", sizePrefix: true } as const;
+    const link = shareFragment({ doc: { subject, bytes: fromHex(LINKED_LZ4)!, locks: [] }, select: undefined });
+    const page = await open(`workbench/#${link}`);
+    await page.waitForSelector("#verdict h1 .wrong");
+    expect(await readSentence(page)).toContain("blocks that depend on each other");
+  });
+
+  test("has no tick if the codec doesn't load", async () => {
+    const page = await open("workbench/");
+    await page.context().route("**/lz4*", (route) => route.abort());
+    await decode(page, LINKED_LZ4);
+    expect(await readState(page)).toBe("unsure");
+    expect(await page.locator("#verdict").textContent()).toContain("the code for lz4 hasn't loaded");
   });
 });
 

@@ -33,7 +33,10 @@ import { loadWords } from "./words.ts";
 
 /** What an editor tells its owner. */
 export interface EditorEvents {
-  /** The message or the selection is another one. The editor isn't drawn yet, in case something above it changes. */
+  /**
+   * The message or the selection is another one. The editor isn't drawn yet, in case something above it changes.
+   * It's also called after compressed records were read and drawn.
+   */
   changed(): void;
 }
 
@@ -409,9 +412,11 @@ export class Editor {
   async #loadMissing(): Promise<void> {
     const { missing, doc, payloads } = this.#view;
     if (missing.length === 0 && (payloads || !this.hasRecords)) return;
-    // Without a network, keys and values stay bytes.
-    await Promise.all([loadCodecs(missing), loadSchemas().catch(() => {})]);
-    if (this.doc === doc) this.refresh();
+    // Without a network, records stay compressed, and keys and values stay bytes.
+    await Promise.allSettled([loadCodecs(missing), loadSchemas()]);
+    if (this.doc !== doc) return;
+    this.refresh();
+    if (missing.length > 0) this.#events.changed();
   }
 }
 

@@ -1,5 +1,5 @@
 import type { Catalog } from "kafka-wire/internal/catalog";
-import { type Doc, openDoc, repaired, type Subject } from "kafka-wire/internal/edit";
+import { type Doc, openDoc, repaired, type Subject, type View } from "kafka-wire/internal/edit";
 import { KwireError } from "kafka-wire/internal/error";
 import type { Fix } from "kafka-wire/internal/recognize";
 import { foundText } from "kafka-wire/internal/render";
@@ -45,13 +45,13 @@ export class OpenMessage {
   /** The bytes that the verdict's button made. */
   #fixed: Uint8Array | undefined;
   /** What the tools and the verdict are about. */
-  #shown: Doc;
+  #shown: View;
   #keeping: ReturnType<typeof setTimeout> | undefined;
 
   constructor(host: MessageHost, doc: Doc, selected?: string, chosen?: ChosenOpinion) {
     this.#host = host;
     this.editor = new Editor(host.catalog, doc, { changed: () => this.#changed() }, selected, chosen?.opinion.fix);
-    this.#shown = this.editor.doc;
+    this.#shown = this.editor.view;
     this.#judged = chosen && { ...chosen, bytes: this.editor.doc.bytes };
   }
 
@@ -76,9 +76,11 @@ export class OpenMessage {
   #changed(): void {
     if (!this.#isOpen) return;
     const before = this.#shown;
-    this.#shown = this.editor.doc;
-    if (this.#shown.subject !== before.subject) this.#showTools();
-    if (this.#shown.bytes !== before.bytes) this.#showVerdict();
+    this.#shown = this.editor.view;
+    const { doc, missing } = this.#shown;
+    if (doc.subject !== before.doc.subject) this.#showTools();
+    const hasNewCodec = missing.length < before.missing.length;
+    if (doc.bytes !== before.doc.bytes || (hasNewCodec && !this.chosen)) this.#showVerdict();
     this.#keep();
   }
 
@@ -111,6 +113,7 @@ export class OpenMessage {
       state: wrong ? "wrong" : "fits",
       title: titleOf(doc.subject),
       sentences: [wrong ?? `All ${grouped(doc.bytes.length)} bytes fit.`],
+      missingCodecs: view.missing,
       hasMessage: true,
     };
     if (doc.bytes === this.#fixed) verdict.action = { text: "Undo", isMain: false, run: () => this.editor.undo() };
@@ -124,7 +127,8 @@ export class OpenMessage {
   async #addRuleNotes(verdict: VerdictText): Promise<void> {
     const { doc, view } = this.editor;
     const ruleNotes = (await import("./later.ts")).findRuleNotes(view.root);
-    const isCurrent = this.#isOpen && this.editor.doc === doc;
+    const isCurrent =
+      this.#isOpen && this.editor.doc === doc && this.editor.view.missing.length === view.missing.length;
     if (isCurrent && ruleNotes.length > 0) this.#host.tell({ ...verdict, ruleNotes });
   }
 

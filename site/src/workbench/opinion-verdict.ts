@@ -24,6 +24,7 @@ export function opinionVerdict(
       ? [...faults, ...why]
       : [...faults.slice(0, 1), ...notes, ...why, ...advice, ...faults.slice(1, 4)],
     ruleNotes: opinion.ruleNotes,
+    missingCodecs: opinion.missingCodecs,
     hasMessage: message !== undefined,
   };
   if (isAboutText) verdict.answer = { badges: badgeOf(opinion), advice: adviceOf(opinion), notes };

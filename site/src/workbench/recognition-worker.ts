@@ -1,4 +1,5 @@
 // Recognizes an input apart from the page, which stays usable meanwhile.
+import { loadCodecs } from "kafka-wire/internal/compression";
 import type { ExpectedMessage } from "kafka-wire/internal/edit";
 import { KwireError } from "kafka-wire/internal/error";
 import { type Recognized, recognize } from "./recognition.ts";
@@ -12,13 +13,24 @@ export interface Question {
 /** What the page gets back: what the input is, or why it can't be read. */
 export type Answer = { recognized: Recognized } | { error: string };
 
-addEventListener("message", ({ data: { input, expected } }: MessageEvent<Question>) => {
+addEventListener("message", async ({ data: { input, expected } }: MessageEvent<Question>) => {
   let answer: Answer;
   try {
-    answer = { recognized: recognize(input, expected) };
+    answer = { recognized: await recognizeWithCodecs(input, expected) };
   } catch (error) {
-    if (!(error instanceof KwireError)) throw error;
+    // A rejected promise wouldn't reach the page, which would wait forever.
+    if (!(error instanceof KwireError)) return reportError(error);
     answer = { error: error.message };
   }
   postMessage(answer);
 });
+
+/** Few inputs have compressed records, so a codec is only downloaded for an input that needs it. */
+async function recognizeWithCodecs(input: string | Uint8Array, expected: ExpectedMessage): Promise<Recognized> {
+  const recognized = recognize(input, expected);
+  const opinions = [...recognized.opinions, ...recognized.frames.map(({ opinion }) => opinion)];
+  const missing = new Set(opinions.flatMap(({ missingCodecs }) => missingCodecs));
+  if (missing.size === 0) return recognized;
+  await Promise.allSettled([...missing].map((type) => loadCodecs(type)));
+  return recognize(input, expected);
+}

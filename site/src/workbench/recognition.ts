@@ -1,4 +1,5 @@
 import { defaultCatalog } from "kafka-wire/internal/catalog";
+import type { CompressionType } from "kafka-wire/internal/compression";
 import type { ExpectedMessage, Subject } from "kafka-wire/internal/edit";
 import { explain, type Verdict } from "kafka-wire/internal/recognize";
 import { findSituation, HARMLESS_LABELS, type Harmless } from "kafka-wire/internal/situations";
@@ -13,6 +14,8 @@ export interface Opinion extends Pick<Verdict, "title" | "certainty" | "faults" 
   harm: { harmless: Harmless; label: string } | undefined;
   /** The page of its situation, from the site's root. */
   page: string | undefined;
+  /** The compression types whose records weren't checked, because their codecs aren't loaded. */
+  missingCodecs: readonly CompressionType[];
   /** The message, if the input has one. */
   message: { subject: Subject; bytes: Uint8Array } | undefined;
 }
@@ -63,6 +66,7 @@ function opinionOf(verdict: Verdict): Opinion {
     lead,
     seen,
     harm,
+    missingCodecs: [...(decoded?.missing ?? [])],
     message: reading && decoded && { subject: reading, bytes: decoded.bytes },
   };
 }

@@ -10,6 +10,8 @@ export interface VerdictText {
   sentences: readonly string[];
   /** Values that fit, but that a rule forbids or warns of. */
   ruleNotes?: readonly RuleNote[] | undefined;
+  /** The compression types whose records weren't checked. */
+  missingCodecs?: readonly string[] | undefined;
   /** For an error message: what follows its title, and what follows its sentences. */
   answer?: { badges: readonly HTMLElement[]; advice: HTMLElement; notes: readonly string[] } | undefined;
   /** The page that explains the message. */
@@ -31,8 +33,8 @@ export interface Choice {
 
 /** Shows what the input is, what is wrong with it and what corrects it. */
 export function showVerdict(box: HTMLElement, verdict: VerdictText): void {
-  const { title, sentences, ruleNotes = [], answer, page, action, readings, hasMessage } = verdict;
-  const state = verdict.state === "fits" && ruleNotes.some(({ broken }) => broken) ? "wrong" : verdict.state;
+  const { title, sentences, ruleNotes = [], missingCodecs = [], answer, page, action, readings, hasMessage } = verdict;
+  const state = chooseState(verdict);
   const sign = { wrong: "!", unsure: "?", fits: "", busy: "…" }[state];
   const [first, ...others] = sentences;
   // A screen reader announces changes of an element that stays.
@@ -43,6 +45,8 @@ export function showVerdict(box: HTMLElement, verdict: VerdictText): void {
   const text = make("p", {}, ...withCode(first ?? ""));
   if (page) text.append(first ? " " : "", make("a", { href: page.href }, page.text));
   if (first || page) words.append(text);
+  for (const type of missingCodecs)
+    words.append(make("p", {}, `The records aren't checked, because the code for ${type} hasn't loaded.`));
   for (const note of ruleNotes) {
     const link = make("a", { href: `../${note.page}` }, `Rule ${note.rule}`);
     words.append(make("p", { className: "rule-note" }, ...withCode(note.text), " ", link));
@@ -63,6 +67,13 @@ export function showVerdict(box: HTMLElement, verdict: VerdictText): void {
   const list = readingList(readings.title, readings.choices);
   box.append(list);
   if (focused === "readings") list.querySelector<HTMLElement>(":checked")?.focus();
+}
+
+/** A message only gets a tick if all of it was read, and it breaks no rule. */
+function chooseState({ state, ruleNotes = [], missingCodecs = [] }: VerdictText): VerdictText["state"] {
+  if (state !== "fits") return state;
+  if (ruleNotes.some(({ broken }) => broken)) return "wrong";
+  return missingCodecs.length > 0 ? "unsure" : "fits";
 }
 
 function readingList(title: string, choices: readonly Choice[]): HTMLElement {
