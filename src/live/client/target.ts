@@ -100,7 +100,10 @@ function explainNoBroker(file: ConfigFile | undefined, location: string | undefi
       HOW_TO_WRITE,
     );
   if (file.format === "jaas") return fail("a JAAS file has only the login", "Add --to HOST:PORT.");
-  const unread = file.application?.unread.slice(0, 10).join(", ");
+  const unread = file.unused
+    .slice(0, 10)
+    .map(({ name }) => name)
+    .join(", ");
   const hint = `${unread ? `kwire didn't use ${unread}. ` : ""}Set that key, or add --to HOST:PORT.`;
   return fail(`expected a broker in ${file.spell("bootstrap.servers")}`, hint);
 }

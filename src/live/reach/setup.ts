@@ -13,6 +13,7 @@ import {
   loginOf,
   tlsOfSection,
   tokenSourceOf,
+  validateConfig,
 } from "../client/index.ts";
 import { secureOptionsOf, type TlsSettings } from "../net/index.ts";
 
@@ -34,7 +35,7 @@ export interface DialSetup {
   mechanism: string | undefined;
   /** Undefined without SASL, and if kwire can't run the login. */
   login: Login | undefined;
-  /** What kwire can't run, such as `Kerberos`. */
+  /** The login that kwire can't run, such as `Kerberos`, or that the application wouldn't send. */
   foreignLogin: string | undefined;
   file: ConfigFile | undefined;
   /** Where to change TLS and the login. Flags replace the file's settings. */
@@ -52,9 +53,10 @@ export function setupOf(options: BrokerOptions, secrets: LoginParts): DialSetup 
   const { bootstrap, timeoutMs, tls } = target;
   // Clients don't accept a mechanism in lower case. Only the flag does.
   const mechanism = options.sasl?.mechanism?.toUpperCase() ?? parts?.mechanism;
+  const withheld = file && parts ? describeWithheldLogin(file, parts, options.sasl) : undefined;
   if (file && parts) refusePlaceholders(file, options.sasl);
   const source = file && mechanism === "OAUTHBEARER" && !parts?.token ? tokenSourceOf(file) : undefined;
-  const foreignLogin = parts && !source ? foreignLoginOf(mechanism!, parts, file) : undefined;
+  const foreignLogin = withheld ?? (parts && !source ? foreignLoginOf(mechanism!, parts, file) : undefined);
   if (file && parts && !foreignLogin && mechanism !== "OAUTHBEARER") refuseBrokenLogin(file, parts, options.sasl);
   const dormantTls = tls ?? unusedTlsOf(file);
   const { cert } = secureOptionsOf(dormantTls);
@@ -72,6 +74,18 @@ export function setupOf(options: BrokerOptions, secrets: LoginParts): DialSetup 
     dialect: !file || file.format || hasFlags ? "flags" : file.isForKcat ? "kcat" : "java",
     hasFileAddresses: options.to === undefined,
   };
+}
+
+/** kwire doesn't send a password that the file's own program wouldn't send. */
+function describeWithheldLogin(file: ConfigFile, parts: LoginParts, given: LoginParts = {}): string | undefined {
+  if (given.password || given.token) return undefined;
+  const override = file.unused.find(({ replacesLogin }) => replacesLogin);
+  if (override) return `settings that ${quoted(override.name)} replaces`;
+  if (!parts.username || !parts.password || given.mechanism) return undefined;
+  const { client, flaws } = validateConfig(file);
+  return flaws.some(({ key, isNote }) => !isNote && key.startsWith("sasl."))
+    ? `settings that ${client} refuses`
+    : undefined;
 }
 
 /** A login with a placeholder would fail, and count against the account. */

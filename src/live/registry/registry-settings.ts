@@ -39,7 +39,7 @@ export class RegistrySettings {
     const key = this.section.get(PREFIX + name) ? PREFIX + name : name;
     const written = this.section.get(key);
     if (!written || !PLACEHOLDER.test(written)) return written || undefined;
-    const { value, failures } = createExpander([], false)({ key, value: written, line: 0 });
+    const { value, failures } = createExpander([], "spring")({ key, value: written, line: 0 });
     if (failures?.[0]) throw this.section.error(key, failures[0].reason);
     return value;
   }

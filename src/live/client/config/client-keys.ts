@@ -58,7 +58,7 @@ const LIBRDKAFKA = `
   batch.size=1..2147483647 bootstrap.servers broker.address.family=~any|v4|v6 broker.address.ttl=0..86400000
   broker.version.fallback builtin.features check.crcs=~true|false|t|f|1|0
   client.dns.lookup=~use_all_dns_ips|resolve_canonical_bootstrap_servers_only client.id client.rack
-  client.software.name client.software.version compression.codec=~none|gzip|snappy|lz4|zstd|inherit
+  client.software.name client.software.version compression.codec=~none|gzip|snappy|lz4|zstd
   compression.level=-1..12 compression.type=~none|gzip|snappy|lz4|zstd connections.max.idle.ms=0..2147483647
   consume.callback.max.messages=0..1000000 coordinator.query.interval.ms=1..3600000 debug
   delivery.report.only.error=~true|false|t|f|1|0 delivery.timeout.ms=0..2147483647
@@ -78,7 +78,8 @@ const LIBRDKAFKA = `
   message.max.bytes=1000..1000000000 message.send.max.retries=0..2147483647 message.timeout.ms=0..2147483647
   metadata.broker.list metadata.max.age.ms=1..86400000 metadata.recovery.rebootstrap.trigger.ms=0..2147483647
   metadata.recovery.strategy=~none|rebootstrap msg_order_cmp offset.store.method offset.store.path
-  offset.store.sync.interval.ms=-1..86400000 partition.assignment.strategy partitioner plugin.library.paths
+  offset.store.sync.interval.ms=-1..86400000 partition.assignment.strategy plugin.library.paths
+  partitioner=random|consistent|consistent_random|murmur2|murmur2_random|fnv1a|fnv1a_random
   produce.offset.report=~true|false|t|f|1|0 queue.buffering.backpressure.threshold=1..1000000
   queue.buffering.max.kbytes=1..2147483647 queue.buffering.max.messages=0..2147483647 queue.buffering.max.ms=0..900000
   queued.max.messages.kbytes=1..2097151 queued.min.messages=1..10000000 queuing.strategy=~fifo|lifo
@@ -118,6 +119,11 @@ export const JAVA_KEYS: ReadonlyMap<string, string | undefined> = parseKeys(JAVA
 export const KCAT_KEYS: ReadonlyMap<string, string | undefined> = parseKeys(LIBRDKAFKA);
 /** The settings that decide where and how a client connects. */
 export const CONNECTION_KEY: RegExp = /^(?:bootstrap\.servers|metadata\.broker\.list|security\.protocol|sasl\.|ssl\.)/;
+
+/** Whether Java's client or librdkafka has a setting. */
+export function isClientKey(key: string): boolean {
+  return JAVA_KEYS.has(key) || KCAT_KEYS.has(key);
+}
 
 function parseKeys(table: string): Map<string, string | undefined> {
   return new Map(table.match(/\S+/g)!.map((entry) => entry.split("=") as [string, string | undefined]));

@@ -2,11 +2,12 @@ import { existsSync } from "node:fs";
 import { KwireError } from "../../../core/error/index.ts";
 import type { ApplicationSettings } from "./application/application.ts";
 import { spellKey, spellLine } from "./application/spelling.ts";
-import { JAVA_KEYS, KCAT_KEYS } from "./client-keys.ts";
+import { isClientKey } from "./client-keys.ts";
 import type { Property } from "./properties.ts";
 import { type Resolved, resolveVariables } from "./providers.ts";
 import { type Readings, readingsOf } from "./readings.ts";
 import { describeStrayCharacters } from "./stray-characters.ts";
+import { findUnusedClientKeys, type UnusedSetting } from "./unused.ts";
 
 const BACKSLASH_HINT = "In Java's files, a backslash starts an escape or continues the line. Write it as \\\\.";
 
@@ -26,6 +27,7 @@ export class ConfigFile {
   readonly #path: string;
   readonly #properties: ReadonlyMap<string, Property>;
   readonly #readings: Readings;
+  #unused: UnusedSetting[] | undefined;
 
   /** @throws KwireError `file` */
   constructor(path: string, readings: Readings = readingsOf(path)) {
@@ -41,6 +43,20 @@ export class ConfigFile {
   /** The keys of all settings. */
   get keys(): string[] {
     return [...this.#properties.keys()];
+  }
+
+  /** The prefix of the tested client's keys, such as `spring.kafka.consumer`. */
+  get prefix(): string {
+    return this.application?.sections[0]?.prefix ?? this.#readings.prefix ?? "";
+  }
+
+  /** Everything that could change the connection, and that kwire didn't use. */
+  get unused(): UnusedSetting[] {
+    if (this.#unused) return this.#unused;
+    const ofClients = this.clients.flatMap((client) => findUnusedClientKeys([...client.#properties.values()]));
+    const all = [...(this.application?.unused ?? this.#readings.unused ?? []), ...ofClients];
+    this.#unused = [...new Map(all.map((setting) => [setting.name, setting])).values()];
+    return this.#unused;
   }
 
   /** The settings of each client that connects in this way, such as Spring's consumer and producer. */
@@ -77,13 +93,18 @@ export class ConfigFile {
 
   /** Returns this file's name for a client's key. Any other text stays as it is. */
   spell(key: string): string {
-    const isSetting = JAVA_KEYS.has(key) || KCAT_KEYS.has(key);
-    return this.#properties.get(key)?.name ?? (this.application && isSetting ? spellKey(this.application, key) : key);
+    const name = this.#properties.get(key)?.name;
+    if (name || !isClientKey(key)) return name ?? key;
+    return this.application ? spellKey(this.application, key) : this.#addPrefix(key);
   }
 
   /** Writes a line `key=value` for this file. */
   spellLine(line: string): string {
-    return this.application ? spellLine(this.application, line) : line;
+    return this.application ? spellLine(this.application, line) : this.#addPrefix(line);
+  }
+
+  #addPrefix(text: string): string {
+    return this.prefix ? `${this.prefix}.${text}` : text;
   }
 
   /** Returns the path and the line of a key that the file has. */

@@ -100,8 +100,10 @@ function readToken(url: URL, location: string): string {
 function credentialsOf(file: ConfigFile, url: URL): ClientCredentials {
   const jaas = jaasOf(file);
   const isEncoded = file.get("sasl.oauthbearer.header.urlencode")?.toLowerCase() === "true";
-  const read = (option: string, ...keys: string[]): string | undefined => {
-    const value = keys.map((key) => file.get(`sasl.oauthbearer.${key}`)).find(Boolean) ?? jaas.option(option)?.trim();
+  const read = (option: string, ...names: string[]): string | undefined => {
+    const keys = names.map((name) => `sasl.oauthbearer.${name}`);
+    if (file.isForKcat) keys.unshift(file.later(keys[0]!, keys.at(-1)!));
+    const value = keys.map((key) => file.get(key)).find(Boolean) ?? jaas.option(option)?.trim();
     return value && isEncoded ? new URLSearchParams({ "": value }).toString().slice(1) : value;
   };
   const clientId = read("clientId", "client.credentials.client.id", "client.id");

@@ -15,7 +15,11 @@ const TOKEN = new RegExp(
   "g",
 );
 
+/** In a JAAS file, `*` is a letter too. */
+const FILE_TOKEN = new RegExp(TOKEN.source.replaceAll("\\xa0-", "*\\xa0-"), "g");
+
 interface JaasToken {
+  offset: number;
   /** The token as it is written. */
   source: string;
   /** The content of a word or a string. Numbers and symbols have none. */
@@ -58,11 +62,13 @@ export function parseJaas(config: string): LoginModule {
   return { name: module!.text, options };
 }
 
-function tokensOf(config: string): JaasToken[] {
-  return [...config.matchAll(TOKEN)].flatMap(({ 0: source, groups }) => {
+function tokensOf(config: string, pattern: RegExp = TOKEN): JaasToken[] {
+  return [...config.matchAll(pattern)].flatMap(({ 0: source, index: offset, groups }) => {
     const { skipped, quoted, closed, word } = groups!;
     if (skipped !== undefined) return [];
-    return [{ source, text: quoted === undefined ? word : unescaped(quoted), isClosedString: closed !== undefined }];
+    return [
+      { offset, source, text: quoted === undefined ? word : unescaped(quoted), isClosedString: closed !== undefined },
+    ];
   });
 }
 
@@ -77,11 +83,61 @@ export function hasSemicolon(config: string): boolean {
   return tokensOf(config).at(-1)?.source === ";";
 }
 
-/** Returns the content of `KafkaClient { … };` in a JAAS file, without comments. */
-export function findClientEntry(text: string): { value: string; line: number } | undefined {
-  const tokens = text.length > MAX_LENGTH ? [] : tokensOf(text).map(({ source }) => source);
-  const start = tokens.findIndex((token, index) => token === "KafkaClient" && tokens[index + 1] === "{");
-  const end = tokens.indexOf("}", start);
-  if (start < 0 || end < 0 || tokens[end + 1] !== ";") return undefined;
-  return { value: tokens.slice(start + 2, end).join(" "), line: text.split(/KafkaClient\s*\{/)[0]!.split("\n").length };
+/**
+ * Returns the content of `KafkaClient { … };` in a JAAS file, in the form of `sasl.jaas.config`.
+ * @throws KwireError `file`
+ */
+export function findClientEntry(text: string, path: string): { value: string; line: number } {
+  const tokens = text.length > MAX_LENGTH ? [] : tokensOf(text, FILE_TOKEN);
+  const start = tokens.findIndex((token, index) => token.text === "KafkaClient" && tokens[index + 1]?.source === "{");
+  const end = tokens.findIndex(({ source }, index) => index > start && source === "}");
+  if (start < 0 || end < 0 || tokens[end + 1]?.source !== ";")
+    throw new KwireError("expected an entry KafkaClient { … }; in at most 64 KiB", { code: "file", location: path });
+  const words = tokens.slice(start + 2, end).map(({ source, text, isClosedString }) => {
+    if (source === text) return source.includes("*") ? `"${source}"` : source;
+    return text === undefined || isClosedString ? source : source + source[0];
+  });
+  return { value: words.join(" "), line: text.slice(0, tokens[start]!.offset).split("\n").length };
+}
+
+/**
+ * Checks a whole JAAS file with the JDK's grammar, which is stricter than that of `sasl.jaas.config`.
+ * @throws KwireError `file`
+ * @source sun.security.provider.ConfigFile
+ */
+export function checkJaasFile(bytes: Uint8Array, path: string): void {
+  const content = Buffer.from(bytes).toString();
+  const rest = tokensOf(content, FILE_TOKEN).reverse();
+  const fail = (expected: string, offset: number, hint?: string): KwireError => {
+    const location = `${path}, line ${content.slice(0, offset).split("\n").length}`;
+    return new KwireError(`Java refuses this JAAS file: expected ${expected}`, { code: "file", location, hint });
+  };
+  const take = (expected: string, fits: (token: JaasToken) => boolean): JaasToken => {
+    const token = rest.pop();
+    if (token && fits(token)) return token;
+    const hint = token?.source === "#" ? "Start a comment with //, not with #." : undefined;
+    throw fail(expected, token?.offset ?? content.trimEnd().length, hint);
+  };
+  const takeSymbol = (symbol: string): JaasToken => take(`"${symbol}"`, ({ source }) => source === symbol);
+  const isText = ({ source, text }: JaasToken): boolean => text !== undefined && !source.startsWith("'");
+  const names = new Set<string | undefined>();
+  // A byte order mark becomes part of the first name, which does no harm if that entry is another one.
+  if (/^(?:\ufeff(?!\w)|\ufeffKafkaClient|\ufffd)/.test(content))
+    throw fail("UTF-8 without a byte order mark (BOM)", 0);
+  while (rest.length > 0) {
+    names.add(take("the name of a new entry", ({ text }) => text !== undefined && !names.has(text)).text);
+    takeSymbol("{");
+    while (rest.at(-1)?.source !== "}") {
+      take('a login module or "}"', isText);
+      take("required, requisite, sufficient or optional", (token) => isText(token) && FLAGS.test(token.text!));
+      while (rest.at(-1)?.source !== ";") {
+        take("an option or a semicolon", isText);
+        takeSymbol("=");
+        take("a value in double quotes", isText);
+      }
+      takeSymbol(";");
+    }
+    takeSymbol("}");
+    takeSymbol(";");
+  }
 }

@@ -1,11 +1,12 @@
 import { KwireError } from "../../../core/error/index.ts";
-import { decodeLeniently, readSmallFile, readText } from "../small-files.ts";
+import { decodeLeniently, readSmallFile } from "../small-files.ts";
 import { type ConfigChoice, readApplication } from "./application/application.ts";
 import { detectSyntax } from "./application/documents.ts";
 import { createExpander } from "./application/placeholders.ts";
-import { CONNECTION_KEY, JAVA_KEYS, KCAT_KEYS } from "./client-keys.ts";
+import { CONNECTION_KEY, isClientKey } from "./client-keys.ts";
+import { chooseClient } from "./client-section.ts";
 import { ConfigFile } from "./config-file.ts";
-import { findClientEntry } from "./jaas.ts";
+import { checkJaasFile, findClientEntry } from "./jaas.ts";
 import type { Property } from "./properties.ts";
 import { HOW_TO_WRITE, type Readings, readingsOf } from "./readings.ts";
 
@@ -29,9 +30,12 @@ export function openConfig(
 ): ConfigFile | undefined {
   const { jaasFile } = choice;
   if (configFile === undefined)
-    return jaasFile === undefined ? undefined : new ConfigFile(jaasFile, readJaasAlone(readText(jaasFile), jaasFile));
+    return jaasFile === undefined
+      ? undefined
+      : new ConfigFile(jaasFile, readJaasAlone(readSmallFile(jaasFile), jaasFile, !fallback));
   const readings = readWithFallback(configFile, choice, fallback);
-  const login = jaasFile === undefined ? [] : [readJaasEntry(readText(jaasFile), jaasFile)];
+  const isStrict = !fallback && !readings.likely.some(({ key }) => key === "sasl.jaas.config");
+  const login = jaasFile === undefined ? [] : [readJaasEntry(readSmallFile(jaasFile), jaasFile, isStrict)];
   return new ConfigFile(configFile, { ...readings, likely: [...login, ...readings.likely] });
 }
 
@@ -39,7 +43,10 @@ function readWithFallback(path: string, choice: ConfigChoice, fallback: ConfigFa
   const bytes = readSmallFile(path, HOW_TO_WRITE);
   const plain = readingsOf(path, bytes);
   try {
-    return { ...readAnyFormat(path, bytes, plain, choice), hasBom: BOM.every((byte, index) => bytes[index] === byte) };
+    return {
+      ...readAnyFormat(path, bytes, plain, choice, !fallback),
+      hasBom: BOM.every((byte, index) => bytes[index] === byte),
+    };
   } catch (error) {
     const hasChosen = (choice.profile ?? choice.configSection ?? choice.jaasFile) !== undefined;
     const hasServers = plain.likely.some(({ key }) => key === "bootstrap.servers" || key === "metadata.broker.list");
@@ -50,18 +57,26 @@ function readWithFallback(path: string, choice: ConfigChoice, fallback: ConfigFa
   }
 }
 
-function readAnyFormat(path: string, bytes: Uint8Array, plain: Readings, choice: ConfigChoice): Readings {
+function readAnyFormat(
+  path: string,
+  bytes: Uint8Array,
+  plain: Readings,
+  choice: ConfigChoice,
+  isStrict: boolean,
+): Readings {
   const text = decodeLeniently(bytes);
   const syntax = detectSyntax(text, path);
   const keys = plain.likely.map(({ key }) => key);
   // A provider's variable would look like a placeholder with a default.
   const hasProviders = keys.includes("config.providers") && !keys.some((key) => key.startsWith("spring"));
   const isNested = syntax === "yaml" && !hasProviders && !/^(?:bootstrap\.servers|security\.protocol)=/m.test(text);
-  const clientKeys = keys.filter((key) => JAVA_KEYS.has(key) || KCAT_KEYS.has(key));
+  const clientKeys = keys.filter(isClientKey);
   const isSpring =
     keys.some((key) => /^spring\.kafka\.(?:\w+\.)?bootstrap/.test(key)) && !keys.includes("bootstrap.servers");
-  if (!isNested && !isSpring && clientKeys.some((key) => CONNECTION_KEY.test(key))) return plain;
-  if (!isNested && /^[ \t]*Kafka(?:Client|Server)\s*\{/m.test(text)) return readJaasAlone(text, path);
+  if (!isNested && !isSpring && clientKeys.some((key) => CONNECTION_KEY.test(key)))
+    return chooseClient(plain, choice.configSection);
+  if (!isNested && /^[ \t]*["']?Kafka(?:Client|Server)["']?\s*[{/]/m.test(text))
+    return readJaasAlone(bytes, path, isStrict);
   const application = readApplication(bytes, path, syntax, choice);
   if (!application) {
     const isKnown = keys.length === 0 || (!isNested && clientKeys.length > 0);
@@ -74,16 +89,24 @@ function readAnyFormat(path: string, bytes: Uint8Array, plain: Readings, choice:
   return { isOnlyForJava: isJava, isForKcat: !isJava && syntax === "env", likely, application };
 }
 
-function readJaasEntry(text: string, path: string): Property {
-  const entry = findClientEntry(text);
-  if (!entry)
-    throw new KwireError("expected an entry KafkaClient { … }; in at most 64 KiB", { code: "file", location: path });
-  return createExpander([], false)({ ...entry, key: "sasl.jaas.config", name: "KafkaClient", isEntry: true, path });
+/** @param isStrict whether to read only what Java reads. Otherwise, the environment fills placeholders. */
+function readJaasEntry(bytes: Uint8Array, path: string, isStrict: boolean): Property {
+  const entry = {
+    ...findClientEntry(decodeLeniently(bytes), path),
+    key: "sasl.jaas.config",
+    name: "KafkaClient",
+    isEntry: true,
+    path,
+  };
+  if (!isStrict) return createExpander([], "spring")(entry);
+  checkJaasFile(bytes, path);
+  const reason = "Java fills this placeholder from a system property (-D), not from the environment. Write its value";
+  return { ...entry, failures: entry.value.match(/\$\{[^{}"]*\}/g)?.map((variable) => ({ variable, reason })) ?? [] };
 }
 
 /** A JAAS file says nothing about TLS, or about SCRAM's hash. Flags add these. */
-function readJaasAlone(text: string, path: string): Readings {
-  const entry = readJaasEntry(text, path);
+function readJaasAlone(bytes: Uint8Array, path: string, isStrict: boolean): Readings {
+  const entry = readJaasEntry(bytes, path, isStrict);
   const module = /(Plain|OAuthBearer|Krb5)LoginModule/.exec(entry.value)?.[1];
   const value = module?.toUpperCase().replace("KRB5", "GSSAPI") ?? "";
   const problem = module

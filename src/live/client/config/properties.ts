@@ -28,6 +28,8 @@ export interface Property {
   isLiteral?: boolean;
   /** Whether a value of a `.env` file has a `#` and no quotes. */
   hasBareHash?: boolean;
+  /** Whether one of Spring's resources has neither `file:` nor `classpath:`. */
+  isBarePath?: boolean;
   /** Whether `name` is a block of JAAS options, and not one key. */
   isEntry?: boolean;
   /** The placeholders that are still in the value, and why. */

@@ -3,6 +3,7 @@ import { decodeLatin1, decodeLeniently, isWideText, readSmallFile } from "../sma
 import type { ApplicationSettings } from "./application/application.ts";
 import { KCAT_KEYS } from "./client-keys.ts";
 import { linesOf, type Property, parseJavaProperties, parseKcatProperties } from "./properties.ts";
+import type { UnusedSetting } from "./unused.ts";
 
 /** The hint for a file that is missing, or in an unknown format. */
 export const HOW_TO_WRITE: string =
@@ -25,6 +26,9 @@ const MAX_KCAT_LINE_BYTES = 511;
 /** The settings of a file. Java and kcat read backslashes differently. */
 export interface Readings {
   application?: ApplicationSettings;
+  unused?: UnusedSetting[];
+  /** The prefix that `--config-section` chose in a client's own file. */
+  prefix?: string;
   format?: "jaas" | "unknown";
   /** Whether the file starts with the byte order mark of UTF-8. */
   hasBom?: boolean;

@@ -8,6 +8,7 @@ import { protocolLines, TOKEN_SWITCH_LINES } from "./lines.ts";
 import { loginAccount } from "./login.ts";
 import { addressSetting, networkAccount } from "./network.ts";
 import { tlsAccount } from "./tls.ts";
+import { dependsOnUnused, toUnprovenNote } from "./unused.ts";
 
 /** If the settings work at the bootstrap address, these mean that a broker advertises another kind of listener. */
 const MISMATCHES: readonly Obstacle["kind"][] = [
@@ -26,7 +27,8 @@ export function findingsOf(outcomes: readonly DialOutcome[], setup: DialSetup, u
   const found = [...groupsOf(failed, causeOf)].map((tries: Some<DialOutcome>) => {
     const isAdvertised = tries[0].nodeId !== undefined;
     const scene = { tries, setup, user, isAdvertised, joinedAt: joined && addressOf(joined), place: placeOf(tries) };
-    return findingOf(scene, sound);
+    const finding = findingOf(scene, sound);
+    return dependsOnUnused(tries[0], setup) ? toUnprovenNote(finding) : finding;
   });
   return [...found, ...unusedEndpoint(setup)];
 }

@@ -37,7 +37,7 @@ export function compareLimits(
   const notChecked = new Set<string>();
   for (const client of file?.clients ?? [])
     for (const { id, key, api, name, side, ignoredBy } of LIMITS) {
-      if (!client.has(key) || ignoredBy.test(client.application?.sections[0]?.prefix ?? "")) continue;
+      if (!client.has(key) || ignoredBy.test(client.prefix)) continue;
       const [value, limit] = [readNumber(client, key), limits.get(name)];
       if (limit === undefined || Number.isNaN(value)) {
         const reason = limit === undefined ? "no broker returned its limits" : "the file has no number for it";

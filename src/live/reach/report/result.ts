@@ -5,7 +5,8 @@ import { type DialOutcome, type DialStep, isSound } from "../obstacle.ts";
 import type { DialSetup } from "../setup.ts";
 import { placeOf } from "./account.ts";
 import { findingsOf } from "./findings.ts";
-import { describeReading, judgeSettings, spellFinding } from "./settings.ts";
+import { describeReading, isDoubtful, judgeSettings, spellFinding } from "./settings.ts";
+import { dependsOnUnused, describeUnused } from "./unused.ts";
 
 const STEPS: readonly DialStep[] = ["name", "tcp", "tls", "versions", "login"];
 
@@ -14,6 +15,10 @@ export interface DialResult {
   found: Described[];
   status: Status;
   settingsStatus?: Status | undefined;
+  /** Names the unused settings. */
+  caveat?: string | undefined;
+  /** Whether the application may connect in another way than kwire did. */
+  isDoubtful?: boolean | undefined;
   notChecked: string[];
 }
 
@@ -25,6 +30,8 @@ export function resultOf(all: readonly DialOutcome[], setup: DialSetup, user: st
   return {
     found: [...findingsOf(outcomes, setup, user).map((finding) => spellFinding(finding, setup.file)), ...flaws],
     settingsStatus: describeReading(setup, flaws, hasWorked),
+    caveat: describeUnused(setup),
+    isDoubtful: setup.file && isDoubtful(setup.file),
     status: { part: "Connection", ...statusOf(outcomes, setup, user) },
     notChecked: notCheckedOf(outcomes, setup),
   };
@@ -73,7 +80,10 @@ function statusOf(outcomes: readonly DialOutcome[], setup: DialSetup, user: stri
       ? "the port is a controller's"
       : `${isAtMetadata ? "Metadata" : nameOf(step)} failed`;
   const worked = stepsBefore(step, outcome);
-  return { result: "failed", text: worked ? `${worked} worked; ${failure}` : failure };
+  return {
+    result: dependsOnUnused(outcome, setup) ? "unknown" : "failed",
+    text: worked ? `${worked} worked; ${failure}` : failure,
+  };
 }
 
 function securityOf(

@@ -1,12 +1,35 @@
-import { listed, named, quoted } from "../../../core/text/index.ts";
+import { named, quoted } from "../../../core/text/index.ts";
 import { type Described, describedAs, NO_PICTURE, type Status } from "../../../traffic/diagnosis/index.ts";
 import { CONNECTION_KEY, type ConfigFile, type SettingFlaw, validateConfig } from "../../client/index.ts";
 import type { DialSetup } from "../setup.ts";
 import type { ObstacleAccount } from "./account.ts";
+import { toUnprovenNote } from "./unused.ts";
 
 const MAX_FINDINGS = 20;
+const MAX_NAMES = 40;
 const YAML_PLACE = "Put each line at the top level of the YAML, without indent, and remove the key's old line.";
 const ELSEWHERE = "kwire sees only the file. The application's code or environment can replace its settings.";
+const BARE_HASH = {
+  reason: "has a `#` in a value without quotes",
+  effect: "Node's dotenv ends the value at the `#`, but a shell keeps all of it. kwire used the whole value.",
+  fix: "Put the value in single quotes.",
+};
+const BARE_PATH = {
+  reason: "has a path without `file:` or `classpath:`",
+  effect:
+    "Spring may look for it on the class path or in a web application's root folder. kwire looked on the disk first.",
+  fix: "Put `file:` or `classpath:` before the path.",
+};
+const SERVERS_IN_MAP = {
+  reason: "is overwritten by recent releases of Spring Boot, such as 3.5",
+  effect: "The client gets no value from it.",
+  fix: "Use `spring.kafka.bootstrap-servers`.",
+};
+const PLAINTEXT_TASKS = {
+  reason: "isn't set, so some of Connect's tasks get neither the worker's TLS nor its login",
+  effect: "Sink tasks read the `consumer.` keys, and source tasks read the `producer.` keys.",
+  fix: "Repeat the worker's security settings with this prefix, unless each connector has its own.",
+};
 
 /**
  * Reports what the file's own client would refuse or ignore. It needs no broker.
@@ -14,19 +37,18 @@ const ELSEWHERE = "kwire sees only the file. The application's code or environme
  */
 export function judgeSettings(file: ConfigFile | undefined, hasWorked: boolean): Described[] {
   if (!file || file.format === "unknown") return [];
+  const mayBeReplaced = file.unused.some(({ explains }) => explains !== "none");
   const refused = file.clients.flatMap((settings) => {
     const { client, flaws } = validateConfig(settings);
     return flaws.map(({ dependsOnVersion, ...flaw }) => {
       if (dependsOnVersion)
         return describeFlaw("invalid-setting", { ...flaw, isNote: true }, settings, "Older clients accept it.");
       const doubt = flaw.isNote ? " The file doesn't show which client you use." : "";
-      return describeFlaw("invalid-setting", flaw, settings, `With this setting, ${client} fails.${doubt}`);
+      const finding = describeFlaw("invalid-setting", flaw, settings, `With this setting, ${client} fails.${doubt}`);
+      return mayBeReplaced && CONNECTION_KEY.test(flaw.key) ? toUnprovenNote(finding) : finding;
     });
   });
-  return dropRepeats([...refused, ...describeUnbound(file, hasWorked), ...describeBareHashes(file)]).slice(
-    0,
-    MAX_FINDINGS,
-  );
+  return dropRepeats([...refused, ...describeUnbound(file, hasWorked), ...describeDoubts(file)]).slice(0, MAX_FINDINGS);
 }
 
 /** Several clients can share a setting. */
@@ -50,14 +72,27 @@ export function describeFlaw(
   );
 }
 
-function describeBareHashes(file: ConfigFile): Described[] {
-  const flaw = { reason: "has a `#` in a value without quotes", fix: "Put the value in single quotes.", isNote: true };
-  const effect = "Node's dotenv ends the value at the `#`, but a shell keeps all of it. kwire used the whole value.";
-  return file.clients.flatMap((client) =>
-    [...(client.application?.sections[0]?.settings ?? [])].flatMap(([key, { hasBareHash }]) =>
-      hasBareHash ? describeFlaw("invalid-setting", { ...flaw, key }, client, effect) : [],
-    ),
-  );
+/** Whether the application may connect in another way than kwire does with its file. */
+export function isDoubtful(file: ConfigFile): boolean {
+  return file.unused.length > 0 || describeDoubts(file).length > 0;
+}
+
+/** Makes a note of each setting whose effect depends on something that the file doesn't show. */
+function describeDoubts(file: ConfigFile): Described[] {
+  return file.clients.flatMap((client) => {
+    const note = (key: string, { effect, ...advice }: typeof BARE_HASH): Described =>
+      describeFlaw("invalid-setting", { ...advice, key, isNote: true }, client, effect);
+    const notes = [...(client.application?.sections[0]?.settings ?? [])].flatMap(
+      ([key, { hasBareHash, isBarePath }]) =>
+        hasBareHash || isBarePath ? note(key, hasBareHash ? BARE_HASH : BARE_PATH) : [],
+    );
+    if (/^spring.kafka.(?:(?:consumer|producer|admin).)?properties/i.test(client.spell("bootstrap.servers")))
+      notes.push(note("bootstrap.servers", SERVERS_IN_MAP));
+    if (client.has("key.converter") && !client.prefix && /SSL|SASL/i.test(client.peek("security.protocol") ?? ""))
+      for (const key of ["consumer.security.protocol", "producer.security.protocol"])
+        if (!client.has(key)) notes.push(note(key, PLAINTEXT_TASKS));
+    return notes;
+  });
 }
 
 function describeUnbound(file: ConfigFile, hasWorked: boolean): Described[] {
@@ -68,13 +103,6 @@ function describeUnbound(file: ConfigFile, hasWorked: boolean): Described[] {
     fix: `Use ${quoted(expected)}, unless your own code reads this key.`,
     isNote: file.has(key) || !CONNECTION_KEY.test(key) || (hasWorked && key !== "bootstrap.servers"),
   }));
-  if (/^spring.kafka.(?:(?:consumer|producer|admin).)?properties/i.test(file.spell("bootstrap.servers")))
-    flaws.push({
-      key: "bootstrap.servers",
-      reason: "is overwritten by recent releases of Spring Boot, such as 3.5",
-      fix: "Use `spring.kafka.bootstrap-servers`.",
-      isNote: true,
-    });
   const { keyAfterBom } = file;
   if (keyAfterBom && CONNECTION_KEY.test(keyAfterBom))
     flaws.push({
@@ -104,8 +132,8 @@ function describeUnbound(file: ConfigFile, hasWorked: boolean): Described[] {
 
 /** Puts a file's own names into a finding. It speaks of "your settings" only if kwire understood all of them. */
 export function spellFinding(finding: Described, file: ConfigFile | undefined): Described {
-  if (!file || (!file.application && !file.format)) return finding;
-  const isUnderstood = file.application?.sections[0]?.isSpring && file.application.unread.length === 0;
+  if (!file || isReadAsWritten(file)) return finding;
+  const isUnderstood = file.application?.sections[0]?.isSpring && file.unused.length === 0;
   const spell = (text: string): string => {
     // A text that sends the user to the broker's log names the broker's settings.
     const spelled = text.includes("broker's log")
@@ -124,16 +152,24 @@ export function spellFinding(finding: Described, file: ConfigFile | undefined): 
   };
 }
 
-/** Says which keys of an application's file kwire used. A client's own file needs no such line. */
+/** Whether it is a client's own file, and kwire has used all of it. */
+function isReadAsWritten(file: ConfigFile): boolean {
+  return !file.application && !file.format && !file.prefix && file.unused.length === 0;
+}
+
+/** Says which keys kwire used, unless that is obvious. */
 export function describeReading(
   { file, hasFileAddresses }: DialSetup,
   found: readonly Described[],
   hasWorked: boolean,
 ): Status | undefined {
-  if (!file || (!file.application && !file.format)) return undefined;
-  const { profiles = [], unread = [] } = file.application ?? {};
+  if (!file || isReadAsWritten(file)) return undefined;
+  const profiles = file.application?.profiles ?? [];
+  const unused = file.unused.map(({ name }) => quoted(name));
   const isUnknown = file.format === "unknown";
   const used = new Set(file.keys.filter((key) => CONNECTION_KEY.test(key)).map((key) => quoted(file.spell(key))));
+  for (const name of unused) used.delete(name);
+  if (unused.length > MAX_NAMES) unused.push(`and ${unused.splice(MAX_NAMES).length} more`);
   const servers = quoted(file.spell("bootstrap.servers"));
   const isReplaced = !hasFileAddresses && used.delete(servers);
   const parts = [
@@ -141,11 +177,11 @@ export function describeReading(
     profiles.length > 0 && named("profile", profiles),
     `used ${[...used].join(", ") || "no key"}`,
     isReplaced && `--to replaces ${servers}`,
-    unread.length > 0 && `didn't use ${listed(unread.map(quoted))}`,
+    unused.length > 0 && `didn't use ${unused.join(", ")}`,
   ];
   const result = found.some(({ isNote }) => !isNote)
     ? "failed"
-    : !hasWorked || !hasFileAddresses || isUnknown || unread.length > 0 || describeBareHashes(file).length > 0
+    : !hasWorked || !hasFileAddresses || isUnknown || isDoubtful(file)
       ? "unknown"
       : "ok";
   return { part: "Settings", result, text: parts.filter(Boolean).join("; ") };

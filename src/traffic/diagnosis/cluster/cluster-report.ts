@@ -16,6 +16,10 @@ export interface ConnectionFacts {
   found: readonly Described[];
   status: Status;
   settingsStatus?: Status | undefined;
+  /** A sentence that must come before the result. */
+  caveat?: string | undefined;
+  /** Whether the application may connect in another way than the probe did. */
+  isDoubtful?: boolean | undefined;
   notChecked: readonly string[];
   /** Whether the user stopped the probe. */
   isInterrupted: boolean;
@@ -35,10 +39,11 @@ export function clusterReportOf(ledger: Ledger, connection?: ConnectionFacts, ch
   const gaps = hasCluster ? [...gapsIn(ledger, withProblem, undecided)] : explainMissingCluster(ledger);
   const isIncomplete = !hasCluster || connection?.isInterrupted === true || gaps.some(({ isMajor }) => isMajor);
   const hasNamedBacklog = standstillsIn(ledger).some(({ group, reader }) => group.isNamed && reader.moves.length === 0);
-  const isUndecided = isIncomplete || hasNamedBacklog || undecided.length > 0;
+  const isUndecided = isIncomplete || hasNamedBacklog || undecided.length > 0 || connection?.isDoubtful === true;
+  const headline = headlineOf(ledger, problemsIn(findings), isUndecided, connection !== undefined);
   const { topic, group } = choice?.filter ?? {};
   return {
-    headline: headlineOf(ledger, problemsIn(findings), isUndecided, connection !== undefined),
+    headline: connection?.caveat ? `${connection.caveat}. ${headline}` : headline,
     findings,
     notChecked: [
       ...(connection?.isInterrupted ? ["The rest: you stopped kwire early."] : []),

@@ -1,7 +1,12 @@
+import { statSync } from "node:fs";
+import { dirname, join } from "node:path";
 import { KwireError } from "../../../../core/error/index.ts";
+import { readText } from "../../small-files.ts";
 import { CONNECTION_KEY } from "../client-keys.ts";
 import type { Property } from "../properties.ts";
-import { type FileSyntax, parseDocuments } from "./documents.ts";
+import { pickConnectionSettings, type UnusedSetting } from "../unused.ts";
+import { type FileSyntax, parseDocuments, parseVariables, squashName } from "./documents.ts";
+import { findOverrides, findOverridingFiles } from "./overrides.ts";
 import { createExpander } from "./placeholders.ts";
 import { applyProfiles, findProperty } from "./profiles.ts";
 import { type ClientSection, findSections, splitName } from "./sections.ts";
@@ -28,8 +33,7 @@ export interface ApplicationSettings {
   withoutServers: string[];
   /** Kafka's keys under names that Spring Boot doesn't bind. */
   misplaced: { name: string; key: string; value: string; expected: string }[];
-  /** Keys that may affect the connection, but that kwire doesn't understand. */
-  unread: string[];
+  unused: UnusedSetting[];
   /** Whether `spring.kafka.jaas` has a login module, but no `enabled`. */
   lacksJaasSwitch: boolean;
 }
@@ -38,8 +42,8 @@ const SERVERS = "bootstrap.servers";
 const BINDER = /^spring.cloud.stream.kafka.(?:streams.)?binder/i;
 /** Any other empty variable counts as not set. */
 const MATTERS_IF_EMPTY = /^(?:ssl\.endpoint\.identification\.algorithm|sasl\.(?:username|password))$/;
-const MAY_MATTER =
-  /ssl|tls|sasl|secur|jaas|user|passw|secret|api.?key|cert|auth|bootstrap|server|broker|host|protocol|mechanism/i;
+const BINDER_MAP = /^spring.cloud.stream.kafka.binder.configuration[._[]/i;
+const COMPOSE_KEY = /^services\..+?\.(?:image$|build\b|environment\.)/;
 
 /**
  * Finds the Kafka client in an application's file. Undefined if it has none.
@@ -51,10 +55,10 @@ export function readApplication(
   syntax: FileSyntax,
   choice: ConfigChoice,
 ): ApplicationSettings | undefined {
-  const { properties, profiles } = applyProfiles(parseDocuments(bytes, path), path, choice.profile);
+  const { properties, profiles, undecided } = applyProfiles(parseDocuments(bytes, path), path, choice.profile);
   // A Kubernetes manifest doesn't show which of its values reach the application, or under which names.
   if (["apiVersion", "kind"].every((name) => properties.some(({ key }) => key === name))) return undefined;
-  const expand = createExpander(properties, syntax === "env");
+  const expand = chooseExpander(properties, path, syntax);
   const spring = bindSpring(properties, expand);
   const placeholders = new Set(properties.flatMap(({ value }) => value.match(/(?<=\$\{)[\w.-]+/g) ?? []));
   const unbound = spring.unbound.filter(({ key }) => spring.sections.length === 0 || !placeholders.has(key));
@@ -72,6 +76,13 @@ export function readApplication(
     section.settings = new Map([...inherited, ...filled]);
     if (!BINDER.test(section.prefix)) deriveSecurity(section, unbound, expand);
   }
+  // A binder without servers of its own adds its settings to Spring Boot's.
+  if (!others.some(({ prefix }) => BINDER.test(prefix)))
+    for (const property of unbound.filter(({ key }) => BINDER_MAP.test(key))) {
+      const { prefix = "", key = "" } = splitName(property.key) ?? {};
+      if (/binder$/i.test(prefix) && CONNECTION_KEY.test(key))
+        for (const { settings } of spring.sections) settings.set(key, { ...expand(property), key, name: property.key });
+    }
   if (spring.sections.length === 0 && misplaced.length > 0)
     spring.sections.push({ prefix: "spring.kafka", isSpring: true, settings: new Map() });
   const all = [...spring.sections, ...others];
@@ -79,16 +90,33 @@ export function readApplication(
   const sections = chooseSections(all, path, choice.configSection);
   const known = [...sections, ...all.filter(({ settings }) => settings.has(SERVERS))];
   const read = new Set(known.flatMap(({ settings }) => [...settings.values()].map(({ name }) => name)));
-  const mayMatter = (key: string): boolean =>
-    /^spring.config.(?:import|activate.on-cloud)/i.test(key) ||
-    (/kafka/i.test(key) && MAY_MATTER.test(key) && !/registry|topic|^logging|^spring\.kafka\.jaas/i.test(key));
-  const unread = unbound
-    .map(({ key }) => key)
-    .filter((key) => /^[\w.-]{1,200}$/.test(key) && mayMatter(key) && !read.has(key));
+  for (const name of [...placeholders, ...known.map(({ loginSwitch }) => loginSwitch)]) read.add(name);
+  const prefixes = sections.map(({ prefix }) => prefix);
+  const service = /^services\.[^.]+\./.exec(prefixes[0]!)?.[0] ?? "";
+  // Spring Boot doesn't give these to the tested client either, so they explain none of its failures.
+  const outranked = spring.bound.filter(({ key, value }) => sections[0]!.settings.get(key)?.value !== value);
+  const ignored = new Set([...misplaced, ...outranked].map(({ name }) => name));
+  const unread = [...unbound, ...outranked]
+    .filter(
+      ({ key, name = key }) => !read.has(name) && key.startsWith(service) && !key.startsWith("spring.kafka.jaas."),
+    )
+    .filter(({ value }) => value !== "" || syntax === "yaml");
+  const unused = pickConnectionSettings([...unread, ...undecided], prefixes);
+  for (const setting of unused) if (ignored.has(setting.name)) setting.explains = "none";
+  unused.push(...findOverrides(sections, new Set([...placeholders].map(squashName))), ...findOverridingFiles(path));
   const withoutServers = spring.sections.flatMap(({ prefix, settings }) => (settings.has(SERVERS) ? [] : prefix));
   const hasJaas = (name: string): boolean => findProperty(properties, `spring.kafka.jaas.${name}`) !== undefined;
   const lacksJaasSwitch = hasJaas("login-module") && !hasJaas("enabled");
-  return { syntax, profiles, sections, withoutServers, misplaced, unread, lacksJaasSwitch };
+  return { syntax, profiles, sections, withoutServers, misplaced, unused, lacksJaasSwitch };
+}
+
+function chooseExpander(properties: Property[], path: string, syntax: FileSyntax): (property: Property) => Property {
+  if (syntax === "env") return createExpander(properties, "shell");
+  if (properties.some(({ key }) => key.startsWith("spring."))) return createExpander(properties, "spring");
+  if (!properties.some(({ key }) => COMPOSE_KEY.test(key))) return createExpander(properties, "unknown");
+  const variables = join(dirname(path), ".env");
+  const hasVariables = statSync(variables, { throwIfNoEntry: false })?.isFile();
+  return createExpander(hasVariables ? parseVariables(readText(variables)) : [], "compose");
 }
 
 function findMisplaced({ key: name, value }: Property): ApplicationSettings["misplaced"] {

@@ -48,7 +48,7 @@ function splitProperties(lines: readonly string[]): Property[][] {
 }
 
 /** Node's `parseEnv` gives no line numbers, and ends a JAAS entry at its first escaped quote. */
-function parseVariables(text: string): Property[] {
+export function parseVariables(text: string): Property[] {
   let line = 1;
   let offset = 0;
   return Array.from(text.matchAll(VARIABLE), ({ 1: key, 2: quoted, 3: literal, 4: bare, index }) => {

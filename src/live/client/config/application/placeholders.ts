@@ -8,33 +8,43 @@ const MAX_STEPS = 10_000;
 const MAX_CHARACTERS = 16 << 20;
 /** Templates, Maven's filters, and the ciphertexts of Spring Cloud and Jasypt. */
 const FOR_ANOTHER_TOOL = /\{\{ ?[\w.][^{}]*\}\}|^@[\w.-]+@$|^\{cipher\}.*|^ENC\(.*\)$/;
+const SHELL_FORM = /^(?<name>[^:?+-]*)(?:(?<operator>:?[-?+])(?<operand>.*))?/s;
+const SPRING_FORM = /^(?<name>[^:]*)(?::(?<operand>.*))?/s;
+/** Spring would see a default in these, and other programs wouldn't. */
+const AMBIGUOUS = /^\$\{(?:(?:env|file):|[^:]*:[-?+=])/;
 
-/**
- * Returns a function that replaces `${NAME}` and `${NAME:default}` from the environment, or else from the file.
- * @param isShell whether defaults are written as `${NAME:-default}`
- */
-export function createExpander(all: readonly Property[], isShell: boolean): (property: Property) => Property {
-  const byName = new Map(all.map((property) => [squashName(property.key), property]));
+/** The program that fills a file's placeholders. For an `unknown` one, only unambiguous forms of Spring's count. */
+export type PlaceholderSyntax = "spring" | "shell" | "compose" | "unknown";
+
+/** Returns a function that replaces `${NAME}` from the environment, or else from `all`, or else with its default. */
+export function createExpander(all: readonly Property[], syntax: PlaceholderSyntax): (property: Property) => Property {
+  const isCompose = syntax === "compose";
+  const form = isCompose || syntax === "shell" ? SHELL_FORM : SPRING_FORM;
+  const normalize = isCompose ? String : squashName;
+  const byName = new Map(all.map((property) => [normalize(property.key), property]));
   let steps = 0;
   let characters = 0;
   return (property) => {
     const failures: Resolved["failures"] = [];
     const replace = (variable: string, parents: string[]): string => {
-      const form = isShell ? /^([^:-]*)(?::?-(.*))?/s : /^([^:]*)(?::(.*))?/s;
-      const [, name = "", fallback] = form.exec(variable.slice(2, -1))!;
+      const { name = "", operator = "-", operand } = form.exec(variable.slice(2, -1))!.groups!;
       const upper = name.toUpperCase().replaceAll(".", "_");
-      const spellings = [name, upper.replaceAll("-", ""), upper.replaceAll("-", "_")];
+      const spellings = isCompose ? [name] : [name, upper.replaceAll("-", ""), upper.replaceAll("-", "_")];
       const exported = spellings.find((spelling) => Object.hasOwn(process.env, spelling));
-      const ifEmpty = isShell && variable.startsWith(`\${${name}:-`) ? fallback : undefined;
-      if (exported && (process.env[exported] || !ifEmpty)) return process.env[exported]!;
-      const key = squashName(name);
-      const isReference = fallback?.startsWith("//");
+      const key = normalize(name);
       const defined = parents.includes(key) ? undefined : byName.get(key);
-      const value = (defined?.value || ifEmpty) ?? defined?.value ?? (isReference ? undefined : fallback);
-      if (value !== undefined && parents.length < MAX_DEPTH)
-        return expand(value, [...parents, key], defined?.isLiteral);
+      const value = exported ? process.env[exported] : defined?.value;
+      const isSet = operator.startsWith(":") ? Boolean(value) : value !== undefined;
+      const isUnclear = operand?.startsWith("//") || (syntax === "unknown" && AMBIGUOUS.test(variable));
+      const isMalformed = isCompose && operand === undefined && variable !== `\${${name}}`;
+      if (parents.length < MAX_DEPTH && !isMalformed) {
+        if (operator.endsWith("+")) return isSet ? expand(operand!, [...parents, ""]) : "";
+        if (isSet) return exported ? value! : expand(value!, [...parents, key], defined!.isLiteral);
+        if (operator.endsWith("-") && operand !== undefined && !isUnclear) return expand(operand, [...parents, ""]);
+      }
       const subject = /^[\w.-]{1,100}$/.test(name) ? `the placeholder \${${name}}` : "a placeholder";
-      failures.push({ variable, reason: `${subject} has no value. Set it in the environment` });
+      const problem = isMalformed ? "needs :- before its default" : "has no value. Set it in the environment";
+      failures.push({ variable, reason: `${subject} ${problem}` });
       return variable;
     };
     const expand = (text: string, parents: string[], isLiteral = false): string => {
@@ -46,22 +56,29 @@ export function createExpander(all: readonly Property[], isShell: boolean): (pro
         });
       const [variable] = FOR_ANOTHER_TOOL.exec(text) ?? [];
       if (variable) failures.push({ variable, reason: "expected a plain value, got a template or an encrypted one" });
-      return isLiteral ? text : replaceOutermost(text, (placeholder) => replace(placeholder, parents));
+      return isLiteral ? text : replaceOutermost(text, isCompose, (placeholder) => replace(placeholder, parents));
     };
-    const value = expand(property.value, [squashName(property.key)], property.isLiteral);
+    const value = expand(property.value, [normalize(property.key)], property.isLiteral);
     return { ...property, value, failures };
   };
 }
 
-function replaceOutermost(text: string, replace: (placeholder: string) => string): string {
+/** Compose also has `$NAME`, and `$$` for a dollar sign. */
+function replaceOutermost(text: string, isCompose: boolean, replace: (placeholder: string) => string): string {
   let result = "";
   let start = 0;
   let end = 0;
   let depth = 0;
-  for (const { 0: brace, index } of text.matchAll(/\$?\{|\}/g)) {
-    if (depth === 0 && brace !== "${") continue;
+  for (const { 0: token, index } of text.matchAll(isCompose ? /\$(?:\$|[a-z_]\w*)|\$?\{|\}/gi : /\$?\{|\}/g)) {
+    if (!/[{}]/.test(token)) {
+      if (depth > 0) continue;
+      result += text.slice(end, index) + (token === "$$" ? "$" : replace(`\${${token.slice(1)}}`));
+      end = index + token.length;
+      continue;
+    }
+    if (depth === 0 && token !== "${") continue;
     if (depth === 0) start = index;
-    depth += brace === "}" ? -1 : 1;
+    depth += token === "}" ? -1 : 1;
     if (depth > 0) continue;
     result += text.slice(end, start) + replace(text.slice(start, index + 1));
     end = index + 1;

@@ -1,5 +1,5 @@
 import { readdirSync } from "node:fs";
-import { basename, dirname, join } from "node:path";
+import { basename, dirname, extname, join } from "node:path";
 import { KwireError } from "../../../../core/error/index.ts";
 import { readSmallFile } from "../../small-files.ts";
 import type { Property } from "../properties.ts";
@@ -8,37 +8,43 @@ import { createExpander } from "./placeholders.ts";
 
 const FILE_NAME = /^application(?:-([\w.-]+))?\.(?:ya?ml|properties)$/;
 const PROFILE = /[\w.-]+/g;
+/** As in `%prod.kafka.bootstrap.servers`. */
+const PROFILE_PREFIX = /^%([\w,-]+)\./;
+const EXTENSIONS = [".yaml", ".yml", ".properties"];
 const MAX_PROFILES = 64;
 
 /**
  * Returns the settings of Spring's active profiles, also from the files next to this one. Later settings win.
+ * The `undecided` ones depend on where the application runs.
  * @throws KwireError `usage` if the user has to choose
  */
 export function applyProfiles(
   documents: Property[][],
   path: string,
   chosen: string | undefined,
-): { properties: Property[]; profiles: string[] } {
+): { properties: Property[]; profiles: string[]; undecided: Property[] } {
   const [isSpringName, fileProfile] = FILE_NAME.exec(basename(path)) ?? [];
   const siblings = isSpringName ? readdirSync(dirname(path)).filter((name) => FILE_NAME.test(name)) : [];
-  // A .properties file wins over YAML.
-  siblings.sort().reverse();
+  siblings.sort((a, b) => EXTENSIONS.indexOf(extname(a)) - EXTENSIONS.indexOf(extname(b)));
   const readProfile = (profile: string | undefined): Property[][] =>
     siblings
       .filter((name) => FILE_NAME.exec(name)![1] === profile)
       .map((name) => join(dirname(path), name))
-      .flatMap((sibling) => parseDocuments(readSmallFile(sibling), sibling));
-  const base = fileProfile ? readProfile(undefined) : documents;
+      .flatMap((sibling) =>
+        basename(sibling) === basename(path) ? documents : parseDocuments(readSmallFile(sibling), sibling),
+      );
+  const base = isSpringName ? readProfile(undefined) : documents;
   const common = base.filter((document) => !findCondition(document)).flat();
-  const expand = createExpander(common, false);
-  const list = (key: string): string[] | undefined => {
-    const property = findProperty(common, `spring.profiles.${key}`);
+  const expand = createExpander(common, "spring");
+  const list = (key: string, document = common): string[] | undefined => {
+    const property = findProperty(document, `spring.profiles.${key}`);
     const expanded = property && expand(property);
     return expanded?.failures?.length ? undefined : (expanded?.value.match(PROFILE) ?? undefined);
   };
   const offered = new Set([
     ...base.flatMap((document) => findCondition(document)?.match(PROFILE) ?? []),
     ...siblings.flatMap((name) => FILE_NAME.exec(name)![1] ?? []),
+    ...(chosen ? common.flatMap(listKeyProfiles) : []),
     "default",
   ]);
   const given = (chosen ?? fileProfile ?? process.env.SPRING_PROFILES_ACTIVE)?.match(PROFILE);
@@ -52,20 +58,46 @@ export function applyProfiles(
         ? "The file has no such profile. Correct the name after --profile."
         : "Which one does the application use? Add --profile NAME.",
     });
-  const active = new Set([...(list("include") ?? []), ...(named ?? ["default"])]);
-  for (const profile of active) {
+  const active = new Set<string>();
+  const activate = (profile: string): void => {
+    if (active.has(profile)) return;
+    active.add(profile);
     if (active.size > MAX_PROFILES)
       throw new KwireError(`expected at most ${MAX_PROFILES} active profiles`, { code: "file", location: path });
-    for (const member of list(`group.${profile}`) ?? []) active.add(member);
-  }
-  const applies = (document: Property[]): boolean => {
-    const condition = findCondition(document);
-    return (
-      !findProperty(document, "spring.config.activate.on-cloud-platform") && (!condition || isMet(condition, active))
-    );
+    list(`group.${profile}`)?.forEach(activate);
   };
-  const properties = [...base, ...[...active].flatMap(readProfile)].filter(applies).flat();
-  return { properties, profiles: offered.size > 1 ? [...active] : [] };
+  // Unlike other lists, those of `include` add up.
+  const included = common.toReversed().flatMap((property) => list("include", [property]) ?? []);
+  [...included, ...(given ?? list("active") ?? [])].forEach(activate);
+  if (active.size === 0) (named ?? ["default"]).forEach(activate);
+  const applying = [...base, ...[...active].flatMap(readProfile)].filter((document) => {
+    const condition = findCondition(document);
+    return !condition || isMet(condition, active);
+  });
+  const needsPlatform = (document: Property[]): boolean =>
+    findProperty(document, "spring.config.activate.on-cloud-platform") !== undefined;
+  const properties = applying
+    .filter((document) => !needsPlatform(document))
+    .flatMap((document) => (chosen ? applyKeyProfiles(document, active) : document));
+  return {
+    properties,
+    profiles: offered.size > 1 ? [...active] : [],
+    undecided: applying.filter(needsPlatform).flat(),
+  };
+}
+
+function listKeyProfiles({ key }: Property): string[] {
+  return PROFILE_PREFIX.exec(key)?.[1]?.split(",") ?? [];
+}
+
+/** Puts the keys of the active profiles last, without their prefix. A key for one profile wins over a shared one. */
+function applyKeyProfiles(document: Property[], active: ReadonlySet<string>): Property[] {
+  const sorted = document.toSorted((a, b) => listKeyProfiles(b).length - listKeyProfiles(a).length);
+  const applied = [...active]
+    .flatMap((profile) => sorted.filter((property) => listKeyProfiles(property).includes(profile)))
+    .map((property) => ({ ...property, key: property.key.replace(PROFILE_PREFIX, ""), name: property.key }));
+  const all = [...document.filter(({ key }) => !PROFILE_PREFIX.test(key)), ...applied];
+  return [...new Map(all.map((property) => [property.key, property])).values()];
 }
 
 /** Finds the last setting with any spelling of a name. */

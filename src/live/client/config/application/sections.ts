@@ -8,6 +8,8 @@ export interface ClientSection {
   isSpring: boolean;
   /** What kwire derived `security.protocol` from, if the file has none. */
   protocolSource?: "switch" | "login";
+  /** The name of the key that turns the login on or off. */
+  loginSwitch?: string | undefined;
   settings: Map<string, Property>;
 }
 
@@ -48,7 +50,7 @@ export function findSections(properties: readonly Property[]): ClientSection[] {
   const groups = new Map<string, Map<string, Property>>();
   for (const property of properties) {
     const { prefix = "", key } = splitName(property.key) ?? {};
-    if (key) groups.set(prefix, (groups.get(prefix) ?? new Map()).set(key, { ...property, key, name: property.key }));
+    if (key) groups.set(prefix, (groups.get(prefix) ?? new Map()).set(key, { name: property.key, ...property, key }));
   }
   const parents = new Set([...groups.keys()].flatMap((prefix) => (ROLE.test(prefix) ? prefix.replace(ROLE, "") : [])));
   return [...groups].flatMap(([prefix, group]) => {

@@ -26,14 +26,16 @@ export function deriveSecurity(
     const sibling = properties.findLast(
       ({ key }) => squashName(key).startsWith(root) && pattern.test(squashName(key).slice(root.length)),
     );
-    return sibling && { ...expand(sibling), name: sibling.key };
+    return sibling && { name: sibling.key, ...expand(sibling) };
   };
   const tlsSwitch = findSibling(TLS_SWITCH);
   const hasTls = ON.test(tlsSwitch?.value ?? "");
   // A password must not go out in plaintext because kwire didn't understand a TLS setting.
   if (!hasTls && !OFF.test(tlsSwitch?.value ?? "") && findSibling(/ssl|tls|secur|protocol|cert|^ca/)) return;
   const user = settings.get("sasl.username");
-  const hasLogin = Boolean(user?.value) && ON.test(findSibling(SASL_SWITCH)?.value ?? "true");
+  const loginSwitch = findSibling(SASL_SWITCH);
+  if (user || OFF.test(loginSwitch?.value ?? "")) section.loginSwitch = loginSwitch?.name;
+  const hasLogin = Boolean(user?.value) && ON.test(loginSwitch?.value ?? "true");
   if (!hasLogin && !tlsSwitch) return;
   const value = `${hasLogin ? "SASL_" : ""}${hasTls ? "SSL" : "PLAINTEXT"}`;
   settings.set(PROTOCOL, { ...(tlsSwitch ?? user!), key: PROTOCOL, value, failures: [] });

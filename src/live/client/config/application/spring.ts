@@ -35,14 +35,14 @@ export function nameForSpring(prefix: string, key: string): string {
 }
 
 /**
- * Returns the settings of each role in the file, and the properties that Spring Boot doesn't bind.
+ * Returns the settings of each role in the file, and the properties that Spring Boot does and doesn't bind.
  * @source KafkaProperties: a role wins over the common settings, and `properties` wins on its level.
  */
 export function bindSpring(
   properties: readonly Property[],
   expand: (property: Property) => Property,
-): { sections: ClientSection[]; unbound: Property[] } {
-  const bound: { role: string; rank: number; property: Property }[] = [];
+): { sections: ClientSection[]; bound: Property[]; unbound: Property[] } {
+  const latest = new Map<string, { role: string; isMap: boolean; property: Property }>();
   const unbound: Property[] = [];
   for (const written of properties) {
     const [, anyCase = "", isMap, rest = ""] = SPRING_KEY.exec(written.key) ?? [];
@@ -53,12 +53,18 @@ export function bindSpring(
     const key = isMap ? mapKey : rest && listNames(role).find(({ name }) => relax(name) === relax(rest))?.key;
     const meant = isMap && splitName(mapKey);
     const isMisspelled = meant && meant.prefix === "" && meant.key !== key;
-    if (!key || isMisspelled) {
+    if (!key || isMisspelled || (role === "admin" && !isMap && key === "bootstrap.servers")) {
       unbound.push(written);
       continue;
     }
     const property = { ...expand(written), key, name: written.key };
-    if (!isMap && property.value === "") continue;
+    latest.set(`${role} ${Boolean(isMap)} ${key}`, { role, isMap: Boolean(isMap), property });
+  }
+  const bound: { role: string; rank: number; property: Property }[] = [];
+  for (const { role, isMap, property } of latest.values()) {
+    const { key, value } = property;
+    property.isBarePath = !isMap && key.endsWith(".location") && !/^\s*[a-z]{2,}:/.test(value);
+    if (!isMap && value === "") continue;
     // Spring Boot sets the servers again after it has applied `properties`.
     const rank = isMap && key === "bootstrap.servers" ? -1 : (role ? 2 : 0) + (isMap ? 1 : 0);
     if (key === "ssl.bundle")
@@ -72,9 +78,14 @@ export function bindSpring(
   const sections = [...roles].map((role) => {
     const applied = bound.flatMap((entry) => (entry.role === role || entry.role === "" ? entry.property : []));
     const settings = new Map([...login, ...applied].map((property) => [property.key, property]));
+    // KafkaAutoConfiguration sets the protocol again too. In 3.5, a consumer gets the common one.
+    for (const level of role === "consumer" ? [""] : ["", role]) {
+      const typed = latest.get(`${level} false security.protocol`)?.property;
+      if (typed?.value) settings.set(typed.key, typed);
+    }
     return { prefix: `spring.kafka${role && "."}${role}`, isSpring: true, settings };
   });
-  return { sections, unbound };
+  return { sections, bound: bound.map(({ property }) => property), unbound };
 }
 
 /** Spring has types for resources, durations, sizes and constants. */

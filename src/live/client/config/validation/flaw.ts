@@ -71,7 +71,7 @@ export function checkNewGroupProtocol(file: ConfigFile): SettingFlaw[] {
 }
 
 /** Both clients have these rules for an idempotent producer. */
-export function* checkIdempotence(file: ConfigFile, isDefault: boolean): Generator<SettingFlaw> {
+export function* checkIdempotence(file: ConfigFile, isJava: boolean): Generator<SettingFlaw> {
   const value = file.peek("enable.idempotence") ?? "";
   const isTransactional = file.has("transactional.id");
   if (/^(?:false|f|0)$/i.test(value)) {
@@ -81,13 +81,15 @@ export function* checkIdempotence(file: ConfigFile, isDefault: boolean): Generat
   const isRequired = isTransactional || /^(?:true|t|1)$/i.test(value);
   const conflicts: SettingFlaw[] = [];
   const purpose = "for an idempotent or transactional producer";
-  if (readNumber(file, "acks") >= 0) conflicts.push(requireValue("acks", "all", `must be \`all\` ${purpose}`));
-  if (readNumber(file, "retries") === 0) conflicts.push(requireValue("retries", 2147483647, `can't be 0 ${purpose}`));
+  const pick = (key: string, alias: string): string => (isJava ? key : file.later(key, alias));
+  const [acks, retries] = [pick("acks", "request.required.acks"), pick("retries", "message.send.max.retries")];
+  if (readNumber(file, acks) >= 0) conflicts.push(requireValue(acks, "all", `must be \`all\` ${purpose}`));
+  if (readNumber(file, retries) === 0) conflicts.push(requireValue(retries, 2147483647, `can't be 0 ${purpose}`));
   if (isRequired) yield* conflicts;
-  const inFlight = "max.in.flight.requests.per.connection";
+  const inFlight = pick("max.in.flight.requests.per.connection", "max.in.flight");
   if (!(readNumber(file, inFlight) > 5)) return;
   if (isRequired) yield requireValue(inFlight, 5, `must be at most 5 ${purpose}`);
-  else if (isDefault)
+  else if (isJava)
     yield {
       ...requireValue(inFlight, 5, "must be at most 5 since Kafka 4.0, unless idempotence is off"),
       dependsOnVersion: true,

@@ -30,7 +30,7 @@ export function* validateForJava(file: ConfigFile): Generator<SettingFlaw> {
       fix: "Write each address as HOST:PORT. For an address without a port, kwire assumes 9092.",
     };
   yield* replaceKey(file, "metadata.broker.list", "bootstrap.servers");
-  const role = file.application?.sections[0]?.prefix ?? "";
+  const role = file.prefix;
   if (!/(?:producer|admin)$/i.test(role)) yield* checkConsumer(file);
   if (!/(?:consumer|admin)$/i.test(role)) yield* checkProducer(file);
   const { hasTls, hasLogin } = protocolOf(file);

@@ -14,9 +14,28 @@ import {
 /** The first word of a key. Keys with other ones may be for a binding or the application, or be part of a secret. */
 const FAMILIES = new Set([...KCAT_KEYS.keys()].map((key) => key.split(".")[0]));
 
+const ACKS = [/^(?:all$|(?:-1|1000|\+?\d{1,3})(?!\d))/i, "`all`, or an integer from -1 up to 1000"] as const;
+const DEBUG =
+  "generic|broker|topic|metadata|feature|queue|msg|protocol|cgrp|security|fetch|interceptor|plugin|consumer|admin|eos|mock|assignor|conf|telemetry|all";
+/** The values that are neither one range nor one word. */
+const FORMS: Readonly<Record<string, readonly [form: RegExp, expected: string]>> = {
+  acks: ACKS,
+  "request.required.acks": ACKS,
+  debug: [new RegExp(`^(?:[ ,]|[+-]?(?:${DEBUG})(?=,|$))*$`, "i"), `a list of ${DEBUG.replaceAll("|", ", ")}`],
+  "partition.assignment.strategy": [
+    /^(?:(?:[ ,]*(?:range|roundrobin) *(?:,|$))*|(?:[ ,]*cooperative-sticky *(?:,|$))+)$/,
+    "`cooperative-sticky`, or a list of `range` and `roundrobin`",
+  ],
+};
+
 /** Finds the settings with which librdkafka doesn't start. @source rd_kafka_conf_set, rd_kafka_conf_finalize */
 export function* validateForLibrdkafka(file: ConfigFile): Generator<SettingFlaw> {
   yield* checkValues(file, KCAT_KEYS, Number.parseFloat);
+  for (const [key, [form, expected]] of Object.entries(FORMS)) {
+    const value = file.peek(key);
+    if (value && !value.includes("${") && !form.test(value))
+      yield { key, reason: `must be ${expected}`, fix: "Correct the value." };
+  }
   for (const key of file.keys) {
     // kcat converts a JAAS entry.
     const isKnown = KCAT_KEYS.has(key) || key.startsWith("topic.") || key === "sasl.jaas.config";
@@ -42,6 +61,16 @@ export function* validateForLibrdkafka(file: ConfigFile): Generator<SettingFlaw>
   const timeout = file.later("message.timeout.ms", "delivery.timeout.ms");
   if (readNumber(file, timeout) !== 0)
     yield* compare(timeout, adjusted, file.later("linger.ms", "queue.buffering.max.ms"), adjusted, 1);
-  if (file.has("transactional.id"))
+  if (file.has("transactional.id")) {
     yield* compare("transaction.timeout.ms", 60_000, "socket.timeout.ms", adjusted, -100);
+    yield* compare("transaction.timeout.ms", 60_000, timeout, adjusted);
+  }
+  const isOn = (key: string): boolean => /^(?:true|t|1)$/i.test(file.peek(key) ?? "");
+  if (isOn("enable.idempotence") || file.has("transactional.id")) {
+    const required = { "queuing.strategy": "fifo", "queue.buffering.backpressure.threshold": "1" };
+    for (const [key, value] of Object.entries(required))
+      if ((file.peek(key)?.toLowerCase() ?? value) !== value)
+        yield requireValue(key, value, `must be ${value} for an idempotent producer`);
+  } else if (isOn("enable.gapless.guarantee"))
+    yield requireValue("enable.idempotence", "true", "must be true with `enable.gapless.guarantee`");
 }

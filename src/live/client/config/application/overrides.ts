@@ -1,0 +1,53 @@
+import { existsSync } from "node:fs";
+import { join, parse } from "node:path";
+import type { Property } from "../properties.ts";
+import { pickConnectionSettings, type UnusedSetting } from "../unused.ts";
+import { squashName } from "./documents.ts";
+import { type ClientSection, splitName } from "./sections.ts";
+
+const JVM_OPTIONS = /^(?:JAVA_TOOL_OPTIONS|JDK_JAVA_OPTIONS|_JAVA_OPTIONS|JAVA_OPTS)$/;
+const LOGIN_WORD = /jaas|sasl.?(?:user|password)|security.?protocol/i;
+
+/**
+ * Finds the variables of kwire's environment that an application would prefer to its file.
+ * @param placeholders the squashed names that the file refers to, and that kwire has therefore used
+ */
+export function findOverrides(sections: readonly ClientSection[], placeholders: ReadonlySet<string>): UnusedSetting[] {
+  const isSpring = sections.some(({ prefix }) => /^spring/i.test(prefix));
+  const roots = isSpring
+    ? ["springsslbundle"]
+    : sections.map(({ prefix }) => squashName(/^.*kafka/i.exec(prefix)?.[0] ?? prefix));
+  const settings = sections.flatMap((section) => [...section.settings.values()]);
+  return listVariables().flatMap((variable): UnusedSetting[] => {
+    const { key: name, value } = variable;
+    const squashed = squashName(name);
+    const replaced = settings.find((setting) => squashName(setting.name ?? "") === squashed);
+    if (replaced ? replaced.value === value : placeholders.has(squashed)) return [];
+    if (isSpring && /^springprofiles(?:include|group|default)/.test(squashed)) return [{ name, explains: "all" }];
+    const isRead = isSpring
+      ? squashed.startsWith("spring")
+      : roots.some((root) => (root ? squashed.startsWith(root) : /^(?:SASL_|SECURITY_PROTOCOL$)/.test(name)));
+    if (!replaced && !isRead) return [];
+    const key = replaced?.key ?? splitName(name)?.key ?? name;
+    const differs = sections.some((section) => section.settings.get(key)?.value !== value);
+    const replacesLogin = differs && LOGIN_WORD.test(squashed === "springapplicationjson" ? value : key);
+    return pickConnectionSettings([variable], roots).map((setting) => ({ ...setting, replacesLogin }));
+  });
+}
+
+/** Finds the files that Spring Boot or Compose would prefer to this one. */
+export function findOverridingFiles(path: string): UnusedSetting[] {
+  const { dir, name: stem } = parse(path);
+  return ["yml", "yaml", "properties"]
+    .map((extension) => `${stem.startsWith("application") ? "config/application" : `${stem}.override`}.${extension}`)
+    .flatMap((name) => (existsSync(join(dir, name)) ? { name, explains: "all" } : []));
+}
+
+/** A JVM's `-Dname=value` counts as a variable. */
+function listVariables(): Property[] {
+  return Object.entries(process.env).flatMap(([key, value = ""]) =>
+    JVM_OPTIONS.test(key)
+      ? Array.from(value.matchAll(/-D([\w.-]+)=(\S*)/g), (option) => ({ key: option[1]!, value: option[2]!, line: 0 }))
+      : { key, value, line: 0 },
+  );
+}

@@ -1,0 +1,163 @@
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: these are the placeholders of the files
+import { readFileSync } from "node:fs";
+import { afterEach, expect, test, vi } from "vitest";
+import { openConfig, targetOf } from "../../../src/live/client/index.ts";
+import { probeCluster } from "../../../src/live/probe/index.ts";
+import { resultOf } from "../../../src/live/reach/report/result.ts";
+import { setupOf } from "../../../src/live/reach/setup.ts";
+import { STORES, temporaryFiles } from "../client/temporary-files.ts";
+import { dial, javaLogin } from "./dial.ts";
+import { type Program, readWithKwire, writeSettings } from "./generated-settings.ts";
+import { startListener } from "./listeners.ts";
+
+const { file, folder } = temporaryFiles();
+const writeLogin = (prefix: string, password?: string): string =>
+  `${`security.protocol=SASL_PLAINTEXT\n${javaLogin("PLAIN", "alice", password)}`.replace(/^/gm, prefix)}\n`;
+const listUnused = (text: string): string[] => openConfig(file(text), {})!.unused.map(({ name }) => name);
+const CLIENT = "bootstrap.servers=a:1\n";
+const SPRING = "spring.kafka.bootstrap-servers=a:1\n";
+const ENV = "KAFKA_BROKERS=a:1\n";
+const WORKER = `${CLIENT}key.converter=C\n${writeLogin("")}`;
+
+afterEach(() => vi.unstubAllEnvs());
+
+// bench/settings/compare.ts --save wrote the expected values.
+test.each<Program>(["spring", "jaas", "librdkafka", "compose"])("generated files are read as by %s", (program) => {
+  const [seed, ...expected] = readFileSync(new URL(`data/${program}.txt`, import.meta.url), "utf8")
+    .trimEnd()
+    .split("\n");
+  const paths = writeSettings(program, folder, Number(seed), expected.length);
+  expect(paths.map((path) => readWithKwire(program, path))).toEqual(expected);
+});
+
+test.each([
+  [
+    CLIENT,
+    "consumer.sasl.jaas.config producer.override.ssl.truststore.location backup.bootstrap.servers sasl.user ssl.cipher.suites",
+    "schema.registry.url basic.auth.user.info listeners.https.ssl.keystore.location rest.port key.converter consumer.max.poll.records alice-secret",
+  ],
+  [
+    ENV,
+    "KAFKA_USER KAFKA_API_KEY KAFKA_PASS KAFKA_PORT KAFKA_CA SASL_USER CONFLUENT_API_SECRET _PROD_KAFKA_SASL_MECHANISM",
+    "DB_PASSWORD PORT KAFKA_USER_TOPIC KAFKA_USER_GROUP_ID KAFKA_KEY_SERIALIZER ADMIN_PASSWORD",
+  ],
+  ["BOOTSTRAP_SERVERS=a:1\n", "API_KEY CLUSTER_API_SECRET", "DB_PASSWORD"],
+  ["bus.bootstrap.servers=a:1\n", "bus.user bus.trustStorePath", "db.user bus.threads"],
+  [
+    `kafka.${CLIENT}`,
+    "%prod,test.kafka.security.protocol mp.messaging.incoming.a.ssl.truststore.location kafka.tls-configuration-name",
+    "%prod.quarkus.datasource.password mp.messaging.incoming.a.connector",
+  ],
+  [
+    SPRING,
+    "spring.config.import spring.cloud.stream.kafka.binder.jaas.options.password spring.kafka.streams.properties.consumer.sasl.mechanism",
+    "server.ssl.key-store-password spring.datasource.password spring.kafka.listener.auth-exception-retry-interval security.jwt.secret spring.boot.admin.client.url",
+  ],
+  [
+    `${SPRING}spring.kafka.consumer.properties.sasl.mechanism=PLAIN\n`,
+    "spring.kafka.properties.sasl.mechanism",
+    "spring.kafka.consumer.group-id",
+  ],
+  [
+    `${SPRING}#---\nspring.config.activate.on-cloud-platform=kubernetes\n`,
+    "spring.kafka.bootstrap-servers",
+    "server.port",
+  ],
+])("only the unused keys of the connection are named: %#", (base, named, others) => {
+  expect(listUnused(base + `${named} ${others} `.replaceAll(" ", "=x\n"))).toEqual(named.split(" "));
+});
+
+test("Compose's other sources are named, but not its other services", () => {
+  file("", "compose.override.yml");
+  const text =
+    "services:\n  app: { env_file: x, environment: { KAFKA_BROKERS: a:1 } }\n  kafka: { environment: { KAFKA_SSL_CLIENT_AUTH: none } }";
+  expect(openConfig(file(text, "compose.yml"), {})!.unused).toMatchObject([
+    { name: "services.app.env_file" },
+    { name: "compose.override.yml" },
+  ]);
+});
+
+test.each([
+  [SPRING, "SPRING_KAFKA_BOOTSTRAP_SERVERS", "b:1", true],
+  [SPRING, "SPRING_KAFKA_BOOTSTRAP_SERVERS", "a:1", false],
+  [SPRING, "SPRING_APPLICATION_JSON", "{}", true],
+  [SPRING, "SPRING_KAFKA_CONSUMER_GROUP_ID", "g", false],
+  [SPRING.replace("a:1", "${SPRING_KAFKA_HOST}"), "SPRING_KAFKA_HOST", "b:1", false],
+  [`kafka.${CLIENT}`, "KAFKA_SECURITY_PROTOCOL", "SSL", true],
+  [ENV, "KAFKA_BROKERS", "b:1", true],
+  ["BOOTSTRAP_SERVERS=a:1", "SSL_CERT_FILE", "ca.pem", false],
+  [CLIENT, "SPRING_KAFKA_BOOTSTRAP_SERVERS", "b:1", false],
+])("a variable is named if it overrides the file: %#", (text, name, value, isNamed) => {
+  vi.stubEnv(name, value);
+  expect(listUnused(text)).toEqual(isNamed ? [name] : []);
+});
+
+test("an unused key comes first, and the settings are neither approved nor blamed", async () => {
+  using listener = await startListener();
+  const text = `bootstrap.servers=${listener.to}\nconsumer.security.protocol=PLAINTEXT\n`;
+  expect(await dial({ configFile: file(text) })).toMatchObject({
+    ids: [],
+    isDoubtful: true,
+    settingsStatus: { result: "unknown" },
+  });
+  const { headline, findings } = await probeCluster({
+    broker: { configFile: file(text + writeLogin("")) },
+    topics: [],
+    groups: [],
+  });
+  expect(headline).toMatch(/^kwire didn't use `consumer.security.protocol`/);
+  expect(findings).toMatchObject([{ severity: "note", summary: expect.stringContaining("the tested settings") }]);
+});
+
+test.each([
+  ["KAFKA_USER", "failed"],
+  ["KAFKA_URL", "unknown"],
+])("with %s unused, a refused connection is %s", async (name, result) => {
+  const listener = await startListener();
+  listener[Symbol.dispose]();
+  expect((await dial({ configFile: file(`KAFKA_BROKERS=${listener.to}\n${name}=x`) })).status.result).toBe(result);
+});
+
+test.each([
+  [
+    `${writeLogin("%prod.kafka.", "right")}kafka.${CLIENT}${writeLogin("kafka.")}${writeLogin("%dev.kafka.")}`,
+    { profile: "prod" },
+  ],
+  [SPRING + writeLogin("spring.cloud.stream.kafka.binder.configuration.", "right"), {}],
+  [WORKER + writeLogin("consumer.", "right"), { configSection: "consumer" }],
+  [`${CLIENT}${writeLogin("", "right")}consumer.group.id=g`, { configSection: "consumer" }],
+])("a profile, a binder or a prefix gives the login: %#", (text, choice) => {
+  expect(setupOf({ configFile: file(text), ...choice }, {})).toMatchObject({
+    login: { password: "right" },
+    file: { unused: [] },
+  });
+});
+
+test("a password that the application wouldn't send isn't sent", () => {
+  const readLogin = (text: string, configSection?: string) =>
+    setupOf({ configFile: file(text), configSection }, {}).login;
+  const spring = SPRING + writeLogin("spring.kafka.properties.");
+  expect(readLogin(spring)).toMatchObject({ password: "alice-secret" });
+  expect(readLogin(spring.replace(";", ""))).toBeUndefined();
+  expect(readLogin(WORKER, "consumer")).toBeUndefined();
+  expect(() => readLogin(`kafka.${CLIENT}${writeLogin("kafka.", "${KWIRE_UNSET:-x}")}`)).toThrow("has no value");
+  vi.stubEnv("JAVA_TOOL_OPTIONS", "-Dspring.kafka.security.protocol=SASL_SSL");
+  expect(readLogin(spring)).toBeUndefined();
+});
+
+test("only diagnose refuses a JAAS file that Java refuses", () => {
+  const options = {
+    to: "a:1",
+    configFile: file("KafkaClient {\nPlainLoginModule required username=a password='b'; };"),
+  };
+  expect(() => setupOf(options, {})).toThrow("line 2: Java refuses");
+  expect(targetOf(options).login).toMatchObject({ password: "b" });
+});
+
+test.each([
+  [WORKER, "`consumer.security.protocol` isn't set"],
+  [`${SPRING}spring.kafka.ssl.trust-store-location=${STORES}/root-a.pem`, "without `file:`"],
+])("a setting that may fail in the application gets a note: %#", (text, summary) => {
+  const { found, isDoubtful } = resultOf([], setupOf({ configFile: file(text) }, {}), undefined);
+  expect([found[0], isDoubtful]).toMatchObject([{ isNote: true, summary: expect.stringContaining(summary) }, true]);
+});
