@@ -118,7 +118,8 @@ export async function liveResults(main: string, run: Run): Promise<Record<string
   const exited = once(child, "exit");
   const results: Record<string, unknown> = {};
   const call = async (method: string, path: string, body?: string, token = TOKEN): Promise<unknown> => {
-    const options = { method, body: body ?? null, headers: { Authorization: `Bearer ${token}` } };
+    // While a recorded command blocks this process, an idle connection would expire unnoticed.
+    const options = { method, body: body ?? null, headers: { Authorization: `Bearer ${token}`, Connection: "close" } };
     const response = await fetch(`http://127.0.0.1:${control}${path}`, options);
     return { status: response.status, body: await response.json() };
   };

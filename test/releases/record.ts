@@ -1,5 +1,5 @@
-// `npm run record-release -- NAME [CHECKOUT]`: records what a release offers in `data/NAME.json.gz`, and its results
-// and IDs in `data/NAME/`. The tests in this folder then hold every later version to it.
+// `npm run record-release -- NAME [CHECKOUT]`: records what a release offers in `data/NAME.json.gz`, and its results,
+// IDs and suites in `data/NAME/`. The tests in this folder then hold every later version to it.
 // Run `npm run build` in the checkout first.
 // Programs in `data/NAME/` are recorded with the examples.
 import { execFileSync, spawnSync } from "node:child_process";
@@ -11,6 +11,7 @@ import { declaredExports } from "./declared-exports.ts";
 import { LINKS, MESSAGES, SHAPES, USES_GENERATED } from "./probes.ts";
 import { recordIds } from "./record-ids.ts";
 import { recordResults } from "./record-results.ts";
+import { recordSuites } from "./record-suites.ts";
 import { addResults, type Release, recordOnce, writeProject } from "./release.ts";
 import { shapeOf } from "./shapes.ts";
 
@@ -136,6 +137,6 @@ async function recordRelease(): Promise<Release> {
 
 await recordOnce(name, recordRelease);
 await addResults(name, (stored) => recordResults(join(root, manifest.bin.kwire), stored));
-await recordOnce(`${name}/ids`, () =>
-  recordIds(root, async (args) => ({ code: 0, stdout: await kwire(args) }), require(manifest.name)),
-);
+const run = async (args: string[]) => ({ code: 0, stdout: await kwire(args) });
+await recordOnce(`${name}/ids`, () => recordIds(root, run, require(manifest.name)));
+if (existsSync(join(root, "adapters"))) await recordOnce(`${name}/suites`, () => recordSuites(root, run));

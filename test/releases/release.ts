@@ -35,6 +35,18 @@ export interface Ids {
   situations: Record<string, string[]>;
 }
 
+/** The conformance suites of a release. Releases before 0.5.0 have no such recording. */
+export interface Suites {
+  /** By the flags of `conformance`: each check with its rule. */
+  checks: Record<string, string[]>;
+  /** By `SCHEMA:VERSION`: a hash of its vectors. */
+  vectors: Record<string, string>;
+  /** The text of each file in `adapters/`. */
+  adapters: Record<string, string>;
+}
+
+type Recording = Release | Results | Ids | Suites;
+
 /** An exported name. */
 export interface Export {
   isType: boolean;
@@ -63,13 +75,19 @@ export function readReleases(): [string, Release][] {
   });
 }
 
-/** Reads `NAME`, `NAME/results` or `NAME/ids`. */
-export function readRecording<Content extends Release | Results | Ids>(name: string): Content {
+/** Reads the suites of each release that has them, with its name. */
+export function readSuites(): [string, Suites][] {
+  const names = readdirSync(DATA).filter((name) => existsSync(join(DATA, name, `suites${ENDING}`)));
+  return names.map((name) => [name, readRecording<Suites>(`${name}/suites`)]);
+}
+
+/** Reads `NAME`, `NAME/results`, `NAME/ids` or `NAME/suites`. */
+export function readRecording<Content extends Recording>(name: string): Content {
   return JSON.parse(gunzipSync(readFileSync(join(DATA, name + ENDING))).toString());
 }
 
 /** Writes a recording unless it exists, because a promise isn't rewritten. */
-export async function recordOnce(name: string, record: () => Promise<Release | Ids>): Promise<void> {
+export async function recordOnce(name: string, record: () => Promise<Recording>): Promise<void> {
   const file = join(DATA, name + ENDING);
   if (existsSync(file)) return console.log(`Kept test/releases/data/${name}${ENDING}`);
   writeRecording(name, await record());
@@ -83,7 +101,7 @@ export async function addResults(release: string, record: (stored: Results) => P
   writeRecording(name, { lines: { ...lines, ...stored.lines }, live: { ...live, ...stored.live } });
 }
 
-function writeRecording(name: string, content: Release | Results | Ids): void {
+function writeRecording(name: string, content: Recording): void {
   const file = join(DATA, name + ENDING);
   mkdirSync(dirname(file), { recursive: true });
   writeFileSync(file, gzipSync(JSON.stringify(content, null, 1), { level: 9 }));

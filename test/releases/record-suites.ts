@@ -1,0 +1,52 @@
+// What `kwire conformance` promises: the checks of each suite, the vectors, and the adapters that users have copied.
+import { createHash } from "node:crypto";
+import { globSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import type { Suites } from "./release.ts";
+import type { Run } from "./result.ts";
+
+interface ListedCheck {
+  id: string;
+  ruleId: string;
+  suite: number;
+}
+
+async function readList(run: Run, flags: string): Promise<ListedCheck[]> {
+  return JSON.parse((await run(["conformance", "--json", ...flags.split(" ")], "")).stdout);
+}
+
+/** Lists the checks that some flags choose, as `ID: RULE`. */
+export async function listChecks(run: Run, flags: string): Promise<string[]> {
+  return (await readList(run, flags)).map(({ id, ruleId }) => `${id}: ${ruleId}`);
+}
+
+/** Returns a hash of the vectors of each `SCHEMA:VERSION`. It leaves out their sentences, which may change. */
+export async function hashVectors(run: Run, flags: string[] = []): Promise<Suites["vectors"]> {
+  const folder = mkdtempSync(join(tmpdir(), "kwire-vectors-"));
+  try {
+    await run(["generate", "vectors", "--out", folder, ...flags], "");
+    const lines = readdirSync(folder).flatMap((file) => readFileSync(join(folder, file), "utf8").trimEnd().split("\n"));
+    const vectors = lines.map((line) => ({ ...JSON.parse(line), about: undefined }));
+    const sets = Map.groupBy(vectors, ({ schema, version }) => `${schema}:${version}`);
+    const hash = (set: object[]) => createHash("sha256").update(JSON.stringify(set)).digest("hex").slice(0, 16);
+    return Object.fromEntries(Array.from(sets, ([name, set]) => [name, hash(set)]));
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+}
+
+/** Returns the suites, vectors and adapters of a checkout. */
+export async function recordSuites(root: string, run: Run): Promise<Suites> {
+  const checks: Suites["checks"] = {};
+  for (const list of ["--list", "--list --client"]) {
+    const numbers = new Set((await readList(run, `${list} --suite latest`)).map(({ suite }) => suite));
+    for (const flags of [list, ...Array.from(numbers, (suite) => `${list} --suite ${suite}`)])
+      checks[flags] = await listChecks(run, flags);
+  }
+  const adapters = globSync("adapters/*/*.*", { cwd: root }).map((path) => [
+    path,
+    readFileSync(join(root, path), "utf8"),
+  ]);
+  return { checks, vectors: await hashVectors(run), adapters: Object.fromEntries(adapters) };
+}
