@@ -1,5 +1,6 @@
 import { defaultCatalog } from "kafka-wire/internal/catalog";
-import { type Doc, idOf, placesIn, rootOf, type View } from "kafka-wire/internal/edit";
+import { loadCodecs } from "kafka-wire/internal/compression";
+import { type Doc, idOf, openDoc, placesIn, rootOf, type View } from "kafka-wire/internal/edit";
 import { errorCodesOf, errorCodesText } from "kafka-wire/internal/render";
 import { grouped } from "kafka-wire/internal/text";
 import { make, withCode } from "../workbench/dom.ts";
@@ -9,7 +10,7 @@ import { loadWords } from "../workbench/words.ts";
 
 /** Returns a response's bytes and tree, and lines that give its first error and say whether the bytes fit. */
 export async function responseView(doc: Doc): Promise<{ summary: HTMLElement; editor: Editor }> {
-  await loadWords();
+  await Promise.all([loadWords(), loadCodecs(openDoc(defaultCatalog(), doc).missing)]);
   const editor = new Editor(defaultCatalog(), doc, { changed() {} }, firstErrorIn);
   const fits = `All ${grouped(doc.bytes.length)} bytes fit.`;
   const decoding = make("p", {}, `${titleOf(doc.subject)}. ${editor.view.error?.message ?? fits}`);
