@@ -101,9 +101,13 @@ export function readApplication(
       ({ key, name = key }) => !read.has(name) && key.startsWith(service) && !key.startsWith("spring.kafka.jaas."),
     )
     .filter(({ value }) => value !== "" || syntax === "yaml");
-  const unused = pickConnectionSettings([...unread, ...undecided], prefixes);
-  for (const setting of unused) if (ignored.has(setting.name)) setting.explains = "none";
-  unused.push(...findOverrides(sections, new Set([...placeholders].map(squashName))), ...findOverridingFiles(path));
+  const keys = pickConnectionSettings([...unread, ...undecided], prefixes);
+  for (const setting of keys) if (ignored.has(setting.name)) setting.explains = "none";
+  const unused = [
+    ...keys,
+    ...findOverrides(sections, new Set([...placeholders].map(squashName))),
+    ...findOverridingFiles(path),
+  ];
   const withoutServers = spring.sections.flatMap(({ prefix, settings }) => (settings.has(SERVERS) ? [] : prefix));
   const hasJaas = (name: string): boolean => findProperty(properties, `spring.kafka.jaas.${name}`) !== undefined;
   const lacksJaasSwitch = hasJaas("login-module") && !hasJaas("enabled");
