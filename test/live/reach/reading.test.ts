@@ -41,6 +41,12 @@ test.each([
     "KAFKA_USER KAFKA_API_KEY KAFKA_PASS KAFKA_PORT KAFKA_CA SASL_USER CONFLUENT_API_SECRET _PROD_KAFKA_SASL_MECHANISM",
     "DB_PASSWORD PORT KAFKA_USER_TOPIC KAFKA_USER_GROUP_ID KAFKA_KEY_SERIALIZER ADMIN_PASSWORD",
   ],
+  [
+    `${ENV}LABEL=\${KAFKA_USR}\n`,
+    "KAFKA_USR KAFKA_PASSPHRASE KAFKA_USE_IAM KAFKA_OAUTH_CLIENT_ID KAFKA_CONFIG_FILE MSK_USERNAME NODE_EXTRA_CA_CERTS",
+    "KAFKA_REPORT KAFKA_BROKER_ID KAFKA_OPTS",
+  ],
+  [`topic-registry.${CLIENT}`, "topic-registry.user", "topic-registry.schema.registry.url"],
   ["BOOTSTRAP_SERVERS=a:1\n", "API_KEY CLUSTER_API_SECRET", "DB_PASSWORD"],
   ["bus.bootstrap.servers=a:1\n", "bus.user bus.trustStorePath", "db.user bus.threads"],
   [
@@ -126,6 +132,8 @@ test.each([
   [SPRING + writeLogin("spring.cloud.stream.kafka.binder.configuration.", "right"), {}],
   [WORKER + writeLogin("consumer.", "right"), { configSection: "consumer" }],
   [`${CLIENT}${writeLogin("", "right")}consumer.group.id=g`, { configSection: "consumer" }],
+  [`${CLIENT}${writeLogin("consumer.", "right")}main.consumer.client.id=c`, { configSection: "main.consumer" }],
+  [`kafka.${CLIENT}${writeLogin("kafka.", "right")}${writeLogin("%dev.kafka.")}`, { profile: "prod" }],
 ])("a profile, a binder or a prefix gives the login: %#", (text, choice) => {
   expect(setupOf({ configFile: file(text), ...choice }, {})).toMatchObject({
     login: { password: "right" },
@@ -143,6 +151,36 @@ test("a password that the application wouldn't send isn't sent", () => {
   expect(() => readLogin(`kafka.${CLIENT}${writeLogin("kafka.", "${KWIRE_UNSET:-x}")}`)).toThrow("has no value");
   vi.stubEnv("JAVA_TOOL_OPTIONS", "-Dspring.kafka.security.protocol=SASL_SSL");
   expect(readLogin(spring)).toBeUndefined();
+});
+
+test.each([
+  ["%prod.kafka.", "other", undefined],
+  ["%test,prod.kafka.", "other", undefined],
+  ["mp.messaging.connector.smallrye-kafka.", "other", undefined],
+  ["%prod.kafka.", "common", "common"],
+  ["%dev.kafka.", "other", "common"],
+])("if %s has the password %s, Quarkus's file sends %s", (prefix, password, sent) => {
+  const configFile = file(`kafka.${CLIENT}${writeLogin("kafka.", "common")}${writeLogin(prefix, password)}`);
+  expect(setupOf({ configFile }, {}).login).toEqual(sent && expect.objectContaining({ password: sent }));
+});
+
+test.each([
+  ["services:\n  app:\n    environment:\n      - KAFKA_USER=a\n      - DB_USER=b", undefined, "KAFKA_USER"],
+  [
+    "services:\n  ui:\n    environment: { KAFKA_BROKER: a:1 }\n  app:\n    environment:\n      - KAFKA_BROKERS=b:1",
+    undefined,
+    "KAFKA_BROKERS",
+  ],
+  [`${ENV}JAVA_OPTS=-Djava.security.auth.login.config=jaas.conf`, undefined, "JAVA_OPTS"],
+  [`security.protocol=SSL\nbackup.${CLIENT}`, "backup", "security.protocol"],
+  [`kafka.${CLIENT}kafka.security.protocol=SSL\n%prod.kafka.${CLIENT}`, "%prod.kafka", "kafka.security.protocol"],
+])("a setting in a list, in a JVM's options or above the section is named: %#", (text, configSection, name) => {
+  expect(openConfig(file(text), { configSection })!.unused.at(-1)?.name).toBe(name);
+});
+
+test("Streams gives its consumer the common servers", () => {
+  const text = `${CLIENT}application.id=s\nconsumer.bootstrap.servers=b:1\nconsumer.client.id=c`;
+  expect(openConfig(file(text), { configSection: "consumer" })!.get("bootstrap.servers")).toBe("a:1");
 });
 
 test("only diagnose refuses a JAAS file that Java refuses", () => {

@@ -3,12 +3,14 @@ import { decodeLeniently, readSmallFile } from "../small-files.ts";
 import { type ConfigChoice, readApplication } from "./application/application.ts";
 import { detectSyntax } from "./application/documents.ts";
 import { createExpander } from "./application/placeholders.ts";
+import { splitName } from "./application/sections.ts";
 import { CONNECTION_KEY, isClientKey } from "./client-keys.ts";
 import { chooseClient } from "./client-section.ts";
 import { ConfigFile } from "./config-file.ts";
 import { checkJaasFile, findClientEntry } from "./jaas.ts";
 import type { Property } from "./properties.ts";
 import { HOW_TO_WRITE, type Readings, readingsOf } from "./readings.ts";
+import { findListedVariables } from "./unused.ts";
 
 const BOM = [0xef, 0xbb, 0xbf];
 
@@ -78,14 +80,18 @@ function readAnyFormat(
   if (!isNested && /^[ \t]*["']?Kafka(?:Client|Server)["']?\s*[{/]/m.test(text))
     return readJaasAlone(bytes, path, isStrict);
   const application = readApplication(bytes, path, syntax, choice);
+  const listed = isNested ? findListedVariables(text) : [];
   if (!application) {
     const isKnown = keys.length === 0 || (!isNested && clientKeys.length > 0);
-    return isKnown ? plain : { ...plain, format: "unknown" };
+    return isKnown ? plain : { ...plain, format: "unknown", unused: listed };
   }
   const { settings, isSpring: isBound } = application.sections[0]!;
   const isJava = isBound || settings.has("sasl.jaas.config") || settings.has("ssl.truststore.location");
   // A client ID often has a value that only the running application knows.
   const likely = [...settings.values()].filter(({ key, failures }) => key !== "client.id" || !failures?.length);
+  // The user may mean another service, which has its servers in a list.
+  if (!choice.configSection)
+    application.unused.push(...listed.filter(({ name }) => splitName(name)?.key === "bootstrap.servers"));
   return { isOnlyForJava: isJava, isForKcat: !isJava && syntax === "env", likely, application };
 }
 

@@ -13,14 +13,15 @@ export interface UnusedSetting {
 }
 
 const ADDRESS_WORD =
-  /bootstrap|(?:server|broker|host|hostname|port|ur[li]|addr|address|endpoint|seed)e?s?\b|connection.?string/;
+  /bootstrap|(?:server|broker|host|hostname|\bport|ur[li]|dsn|node|proxy|addr|address|endpoint|seed)e?s?\b(?!.id)|connection.?string|(?:conf|config|properties).(?:file|path)/;
 const SECURITY_WORD =
-  /ssl|tls|sasl|scram|secur|jaas|passw|secret|cert|credential|protocol|mechanism|kerberos|keytab|(?:trust|key).?store|(?:api|access|private|client).?key|user.?name|\b(?:o?auth|authentication|login|token|ca|cafile)\b|\b(?:user|pass|pwd?|key)(?:.(?:id|file|path))?$/;
+  /ssl|tls|sasl|scram|secur|jaas|passw|passphrase|secret|cert|credential|encrypt|principal|krb5|protocol|mechanism|kerberos|keytab|(?:trust|key).?store|(?:api|access|private|client).?key|user.?name|\bo?auth(?!ors?\b)|\b(?:login|token|creds|iam|ca|cafile|crt|pem|jks|p12|pfx)\b|\b(?:use?r|pass|pwd?|key)(?:.(?:id|file|path))?$/;
 const KAFKA_WORD =
-  /kafka|confluent|sasl|jaas|^mp.messaging|^(?:ssl|tls|bootstrap|broker|cluster)\b|^admin.(?:override.)?ssl|\b(?:consumer|producer)\b/;
+  /kafka|confluent|redpanda|\bmsk\b|^node.(?:extra|tls)|sasl|jaas|^mp.messaging|^(?:ssl|tls|bootstrap|broker|cluster)\b|^admin.(?:override.)?ssl|\b(?:consumer|producer)\b/;
 const OTHER_SERVICE = /registry|(?:basic|bearer).auth|^logging|^quarkus.log|listeners.https|^spring.kafka.listener/;
 const MORE_SETTINGS =
-  /^(?:spring|quarkus|smallrye).(?:config.(?:import|name|location|additional)|application.json)|^services\..*\.(?:env.file|extends)\b/;
+  /^(?:spring|quarkus|smallrye).(?:config.(?:import|name|location|additional|profile.parent)|application.json)|^services\..*\.(?:env.file|extends)\b/;
+const JVM_OPTION = /-D(?:java\.security\.(?:auth|krb5)|javax\.net\.ssl|(?:spring\.)?kafka\.(?!logs))/;
 /** Settings of Kafka's clients that kwire can't apply. */
 const NOT_APPLIED = /^(?:ssl\.(?:cipher|curves|sigalgs|engine|provider)|security\.providers|plugin\.library)/;
 
@@ -30,17 +31,23 @@ const NOT_APPLIED = /^(?:ssl\.(?:cipher|curves|sigalgs|engine|provider)|security
  */
 export function pickConnectionSettings(properties: readonly Property[], prefixes: string[] = []): UnusedSetting[] {
   const roots = prefixes.map(squashName).map((prefix) => prefix.replace(/(?:consumer|producer|admin)$/, ""));
-  return properties.flatMap(({ key, name = key }): UnusedSetting | [] => {
+  return properties.flatMap(({ key, name = key, value }): UnusedSetting | [] => {
     // Anything else may be a piece of a password.
     if (!/^[\w.%,[\]-]{1,200}$/.test(name)) return [];
+    if (JVM_OPTION.test(value)) return { name, explains: value.includes("bootstrap") ? "all" : "security" };
     const words = name
       .replace(/(?<=[a-z])(?=[A-Z])|[_-]/g, ".")
       .toLowerCase()
       .replace(/^%[^.]*\./, "");
     if (MORE_SETTINGS.test(words)) return { name, explains: "all" };
     const clientKey = splitName(name)?.key;
-    const isOtherKey = clientKey ? !CONNECTION_KEY.test(clientKey) : words.includes("topic");
-    if (isOtherKey || OTHER_SERVICE.test(words)) return [];
+    // The tested client's prefix can have any word in it, as in `services.topic-registry`.
+    const prefix = prefixes.find((tested) => name.startsWith(tested) && !tested.startsWith("spring")) ?? "";
+    const subject = words.slice(prefix.length);
+    const isOtherKey = clientKey
+      ? !CONNECTION_KEY.test(clientKey) && !subject.includes("oauth")
+      : subject.includes("topic");
+    if (isOtherKey || OTHER_SERVICE.test(subject)) return [];
     if (clientKey === "bootstrap.servers") return { name, explains: "all" };
     const isSibling = roots.some((root) =>
       root ? squashName(name).startsWith(root) : words.search(SECURITY_WORD) === 0,
@@ -50,6 +57,12 @@ export function pickConnectionSettings(properties: readonly Property[], prefixes
     if (SECURITY_WORD.test(ending)) return { name, explains: "security" };
     return ADDRESS_WORD.test(ending) ? { name, explains: "all" } : [];
   });
+}
+
+/** Finds the variables in YAML's lists, which kwire doesn't read: `- NAME=value` and `- name: NAME`. */
+export function findListedVariables(yaml: string): UnusedSetting[] {
+  const items = yaml.matchAll(/^[ \t]*- +(?:name: +)?["']?([A-Z][A-Z\d]*_\w+)(.*)/gm);
+  return pickConnectionSettings(Array.from(items, (item) => ({ key: item[1]!, value: item[2]!, line: 0 })));
 }
 
 /** Finds the unused ones among the settings that a client gets. */

@@ -6,7 +6,7 @@ import { CONNECTION_KEY } from "../client-keys.ts";
 import type { Property } from "../properties.ts";
 import { pickConnectionSettings, type UnusedSetting } from "../unused.ts";
 import { type FileSyntax, parseDocuments, parseVariables, squashName } from "./documents.ts";
-import { findOverrides, findOverridingFiles } from "./overrides.ts";
+import { findOverrides, findOverridingFiles, replacesQuarkusLogin } from "./overrides.ts";
 import { createExpander } from "./placeholders.ts";
 import { applyProfiles, findProperty } from "./profiles.ts";
 import { type ClientSection, findSections, splitName } from "./sections.ts";
@@ -60,7 +60,7 @@ export function readApplication(
   if (["apiVersion", "kind"].every((name) => properties.some(({ key }) => key === name))) return undefined;
   const expand = chooseExpander(properties, path, syntax);
   const spring = bindSpring(properties, expand);
-  const placeholders = new Set(properties.flatMap(({ value }) => value.match(/(?<=\$\{)[\w.-]+/g) ?? []));
+  const placeholders = new Set(properties.flatMap(({ value }) => listPlaceholders(value)));
   const unbound = spring.unbound.filter(({ key }) => spring.sections.length === 0 || !placeholders.has(key));
   const misplaced = unbound
     .filter((property) => findMisplaced(property).length > 0)
@@ -88,9 +88,13 @@ export function readApplication(
   const all = [...spring.sections, ...others];
   if (all.length === 0) return undefined;
   const sections = chooseSections(all, path, choice.configSection);
-  const known = [...sections, ...all.filter(({ settings }) => settings.has(SERVERS))];
+  // In Quarkus, a profile or a channel inherits from other sections, so those aren't separate clients.
+  const inherits = /^(?:%|mp\.messaging)/.test(sections[0]!.prefix);
+  const known = [...sections, ...all.filter(({ settings }) => settings.has(SERVERS) && !inherits)];
   const read = new Set(known.flatMap(({ settings }) => [...settings.values()].map(({ name }) => name)));
-  for (const name of [...placeholders, ...known.map(({ loginSwitch }) => loginSwitch)]) read.add(name);
+  for (const { loginSwitch } of known) read.add(loginSwitch);
+  const values = new Map(properties.map(({ key, name = key, value }) => [name, value]));
+  for (const name of read) for (const placeholder of listPlaceholders(values.get(name ?? ""))) read.add(placeholder);
   const prefixes = sections.map(({ prefix }) => prefix);
   const service = /^services\.[^.]+\./.exec(prefixes[0]!)?.[0] ?? "";
   // Spring Boot doesn't give these to the tested client either, so they explain none of its failures.
@@ -102,7 +106,11 @@ export function readApplication(
     )
     .filter(({ value }) => value !== "" || syntax === "yaml");
   const keys = pickConnectionSettings([...unread, ...undecided], prefixes);
-  for (const setting of keys) if (ignored.has(setting.name)) setting.explains = "none";
+  const otherLogin = unread.find((property) => replacesQuarkusLogin(property, sections[0]!));
+  for (const setting of keys) {
+    if (ignored.has(setting.name)) setting.explains = "none";
+    setting.replacesLogin = setting.name === (otherLogin?.name ?? otherLogin?.key);
+  }
   const unused = [
     ...keys,
     ...findOverrides(sections, new Set([...placeholders].map(squashName))),
@@ -112,6 +120,10 @@ export function readApplication(
   const hasJaas = (name: string): boolean => findProperty(properties, `spring.kafka.jaas.${name}`) !== undefined;
   const lacksJaasSwitch = hasJaas("login-module") && !hasJaas("enabled");
   return { syntax, profiles, sections, withoutServers, misplaced, unused, lacksJaasSwitch };
+}
+
+function listPlaceholders(value = ""): string[] {
+  return value.match(/(?<=\$\{)[\w.-]+/g) ?? [];
 }
 
 function chooseExpander(properties: Property[], path: string, syntax: FileSyntax): (property: Property) => Property {
@@ -147,6 +159,6 @@ function chooseSections(all: ClientSection[], location: string, wanted: string |
   throw new KwireError(`expected one cluster and login out of ${prefixes.join(", ")}`, {
     code: "usage",
     location,
-    hint: "Which one do you mean? Add --config-section NAME.",
+    hint: `Which one do you mean? Add ${prefixes.some((prefix) => prefix.startsWith("%")) ? "--profile" : "--config-section"} NAME.`,
   });
 }

@@ -1,5 +1,6 @@
 import { existsSync } from "node:fs";
 import { join, parse } from "node:path";
+import { JAVA_KEYS } from "../client-keys.ts";
 import type { Property } from "../properties.ts";
 import { pickConnectionSettings, type UnusedSetting } from "../unused.ts";
 import { squashName } from "./documents.ts";
@@ -7,6 +8,15 @@ import { type ClientSection, splitName } from "./sections.ts";
 
 const JVM_OPTIONS = /^(?:JAVA_TOOL_OPTIONS|JDK_JAVA_OPTIONS|_JAVA_OPTIONS|JAVA_OPTS)$/;
 const LOGIN_WORD = /jaas|sasl.?(?:user|password)|security.?protocol/i;
+/** Quarkus runs with the profile `prod` by default, and every channel prefers its connector's keys to `kafka.`. */
+const QUARKUS_PREFIX = /^(?:%(?:[\w-]+,)*prod(?:,[\w-]+)*\.)?(?:kafka|mp\.messaging\.connector\.smallrye-kafka)\./;
+
+/** Whether an unused key of the file gives Quarkus another login or protocol than the tested one. */
+export function replacesQuarkusLogin({ key: name, value }: Property, tested: ClientSection): boolean {
+  const key = name.replace(QUARKUS_PREFIX, "");
+  const isPreferred = tested.prefix === "kafka" && key !== name && JAVA_KEYS.has(key);
+  return isPreferred && LOGIN_WORD.test(key) && tested.settings.get(key)?.value !== value;
+}
 
 /**
  * Finds the variables of kwire's environment that an application would prefer to its file.

@@ -41,10 +41,12 @@ export function applyProfiles(
     const expanded = property && expand(property);
     return expanded?.failures?.length ? undefined : (expanded?.value.match(PROFILE) ?? undefined);
   };
+  const keyProfiles = chosen ? common.flatMap(listKeyProfiles) : [];
   const offered = new Set([
     ...base.flatMap((document) => findCondition(document)?.match(PROFILE) ?? []),
     ...siblings.flatMap((name) => FILE_NAME.exec(name)![1] ?? []),
-    ...(chosen ? common.flatMap(listKeyProfiles) : []),
+    // Quarkus always has these three.
+    ...(keyProfiles.length > 0 ? [...keyProfiles, "prod", "dev", "test"] : []),
     "default",
   ]);
   const given = (chosen ?? fileProfile ?? process.env.SPRING_PROFILES_ACTIVE)?.match(PROFILE);
