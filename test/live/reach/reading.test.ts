@@ -154,10 +154,9 @@ test("a password that the application wouldn't send isn't sent", () => {
 });
 
 test.each([
-  ["%prod.kafka.", "other", undefined],
-  ["%test,prod.kafka.", "other", undefined],
+  ["%prod.kafka.", "other", "common"],
   ["mp.messaging.connector.smallrye-kafka.", "other", undefined],
-  ["%prod.kafka.", "common", "common"],
+  ["mp.messaging.connector.smallrye-kafka.", "common", "common"],
   ["%dev.kafka.", "other", "common"],
 ])("if %s has the password %s, Quarkus's file sends %s", (prefix, password, sent) => {
   const configFile = file(`kafka.${CLIENT}${writeLogin("kafka.", "common")}${writeLogin(prefix, password)}`);
@@ -176,6 +175,31 @@ test.each([
   [`kafka.${CLIENT}kafka.security.protocol=SSL\n%prod.kafka.${CLIENT}`, "%prod.kafka", "kafka.security.protocol"],
 ])("a setting in a list, in a JVM's options or above the section is named: %#", (text, configSection, name) => {
   expect(openConfig(file(text), { configSection })!.unused.at(-1)?.name).toBe(name);
+});
+
+test.each(["MP_MESSAGING_INCOMING_IN_BOOTSTRAP_SERVERS", "_PROD_KAFKA_SASL_MECHANISM"])(
+  "Quarkus's %s is named",
+  (name) => {
+    vi.stubEnv(name, "other");
+    expect(openConfig(file(`kafka.${CLIENT}`), {})!.unused).toMatchObject([{ name }]);
+  },
+);
+
+const COMPOSE = "services:\n  app:\n    environment:\n      SPRING_KAFKA_BOOTSTRAP_SERVERS: a:1\n";
+
+test("a fix for a Compose file has the names of variables, and works under `environment`", () => {
+  const config = openConfig(file(COMPOSE), {})!;
+  const lines = ["security.protocol=SASL_SSL", "sasl.mechanism=PLAIN"].map((line) => config.spellLine(line));
+  expect(lines).toEqual(["SPRING_KAFKA_SECURITY_PROTOCOL: SASL_SSL", "SPRING_KAFKA_PROPERTIES_SASL_MECHANISM: PLAIN"]);
+  const fixed = openConfig(file(COMPOSE + lines.map((line) => `      ${line}\n`).join("")), {})!;
+  expect([fixed.get("security.protocol"), fixed.get("sasl.mechanism")]).toEqual(["SASL_SSL", "PLAIN"]);
+});
+
+test.each([
+  ['    command: ["--spring.kafka.security.protocol=SSL"]', "services.app.command"],
+  ["      SPRING_PROFILES_ACTIVE: prod", "services.app.environment.SPRING_PROFILES_ACTIVE"],
+])("Compose's%s is named", (line, name) => {
+  expect(listUnused(COMPOSE + line)).toEqual([name]);
 });
 
 test("Streams gives its consumer the common servers", () => {

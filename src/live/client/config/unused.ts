@@ -20,8 +20,9 @@ const KAFKA_WORD =
   /kafka|confluent|redpanda|\bmsk\b|^node.(?:extra|tls)|sasl|jaas|^mp.messaging|^(?:ssl|tls|bootstrap|broker|cluster)\b|^admin.(?:override.)?ssl|\b(?:consumer|producer)\b/;
 const OTHER_SERVICE = /registry|(?:basic|bearer).auth|^logging|^quarkus.log|listeners.https|^spring.kafka.listener/;
 const MORE_SETTINGS =
-  /^(?:spring|quarkus|smallrye).(?:config.(?:import|name|location|additional|profile.parent)|application.json)|^services\..*\.(?:env.file|extends)\b/;
-const JVM_OPTION = /-D(?:java\.security\.(?:auth|krb5)|javax\.net\.ssl|(?:spring\.)?kafka\.(?!logs))/;
+  /^(?:spring|quarkus|smallrye).(?:config.(?:import|name|location|additional|profile.parent)|application.json)|^services\..*\.(?:env.file|extends|spring.(?:profiles|config|application.json)|quarkus.profile)\b/;
+const PROGRAM_OPTION =
+  /-[D-](?:java\.security\.(?:auth|krb5)|javax\.net\.ssl|(?:spring\.)?kafka[.-](?!logs)|bootstrap|sasl)/;
 /** Settings of Kafka's clients that kwire can't apply. */
 const NOT_APPLIED = /^(?:ssl\.(?:cipher|curves|sigalgs|engine|provider)|security\.providers|plugin\.library)/;
 
@@ -34,7 +35,7 @@ export function pickConnectionSettings(properties: readonly Property[], prefixes
   return properties.flatMap(({ key, name = key, value }): UnusedSetting | [] => {
     // Anything else may be a piece of a password.
     if (!/^[\w.%,[\]-]{1,200}$/.test(name)) return [];
-    if (JVM_OPTION.test(value)) return { name, explains: value.includes("bootstrap") ? "all" : "security" };
+    if (PROGRAM_OPTION.test(value)) return { name, explains: value.includes("bootstrap") ? "all" : "security" };
     const words = name
       .replace(/(?<=[a-z])(?=[A-Z])|[_-]/g, ".")
       .toLowerCase()

@@ -8,6 +8,7 @@ import { toUnprovenNote } from "./unused.ts";
 const MAX_FINDINGS = 20;
 const MAX_NAMES = 40;
 const YAML_PLACE = "Put each line at the top level of the YAML, without indent, and remove the key's old line.";
+const COMPOSE_PLACE = "Put each line under the service's `environment`, and remove the variable's old line.";
 const ELSEWHERE = "kwire sees only the file. The application's code or environment can replace its settings.";
 const BARE_HASH = {
   reason: "has a `#` in a value without quotes",
@@ -143,11 +144,14 @@ export function spellFinding(finding: Described, file: ConfigFile | undefined): 
     return spelled.replace(/([Yy])our settings/g, (_, y) => `${y === "Y" ? "The" : "the"} tested settings`);
   };
   const { summary, details, fix, settings } = finding;
+  const place = /^services\..*\.environment/.test(file.application?.sections[0]?.prefix ?? "")
+    ? COMPOSE_PLACE
+    : YAML_PLACE;
   return {
     ...finding,
     summary: spell(summary),
     details: details.map((detail) => detail && spell(detail)),
-    fix: settings?.length && file.application?.syntax === "yaml" ? `${spell(fix)} ${YAML_PLACE}` : spell(fix),
+    fix: settings?.length && file.application?.syntax === "yaml" ? `${spell(fix)} ${place}` : spell(fix),
     ...(settings && { settings: settings.map((line) => file.spellLine(line)) }),
   };
 }

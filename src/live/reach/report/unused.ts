@@ -22,6 +22,6 @@ export function dependsOnUnused({ nodeId, end }: DialOutcome, { file, hasFileAdd
 
 /** Turns a problem of the tested settings into a note, because the application may not have it. */
 export function toUnprovenNote(finding: Described): Described {
-  const fix = `First test the unused settings, with --profile, --config-section or other flags. If they change nothing, the following advice applies. ${finding.fix}`;
+  const fix = `First test the unused settings: give them as flags, or choose their profile or section. If they change nothing, the following advice applies. ${finding.fix}`;
   return { ...finding, isNote: true, fix };
 }

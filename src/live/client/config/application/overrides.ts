@@ -8,12 +8,13 @@ import { type ClientSection, splitName } from "./sections.ts";
 
 const JVM_OPTIONS = /^(?:JAVA_TOOL_OPTIONS|JDK_JAVA_OPTIONS|_JAVA_OPTIONS|JAVA_OPTS)$/;
 const LOGIN_WORD = /jaas|sasl.?(?:user|password)|security.?protocol/i;
-/** Quarkus runs with the profile `prod` by default, and every channel prefers its connector's keys to `kafka.`. */
-const QUARKUS_PREFIX = /^(?:%(?:[\w-]+,)*prod(?:,[\w-]+)*\.)?(?:kafka|mp\.messaging\.connector\.smallrye-kafka)\./;
+/** Every channel prefers its connector's keys to `kafka.`. A profile's keys don't count, because other profiles use the common login. */
+const CONNECTOR_PREFIX = "mp.messaging.connector.smallrye-kafka.";
+const QUARKUS_VARIABLE = /^(?:MP_MESSAGING|_[A-Z]+_KAFKA)_/;
 
 /** Whether an unused key of the file gives Quarkus another login or protocol than the tested one. */
 export function replacesQuarkusLogin({ key: name, value }: Property, tested: ClientSection): boolean {
-  const key = name.replace(QUARKUS_PREFIX, "");
+  const key = name.replace(CONNECTOR_PREFIX, "");
   const isPreferred = tested.prefix === "kafka" && key !== name && JAVA_KEYS.has(key);
   return isPreferred && LOGIN_WORD.test(key) && tested.settings.get(key)?.value !== value;
 }
@@ -37,6 +38,7 @@ export function findOverrides(sections: readonly ClientSection[], placeholders: 
     const isRead = isSpring
       ? squashed.startsWith("spring")
       : roots.some((root) => (root ? squashed.startsWith(root) : /^(?:SASL_|SECURITY_PROTOCOL$)/.test(name)));
+    if (roots.includes("kafka") && QUARKUS_VARIABLE.test(name)) return pickConnectionSettings([variable], ["mp"]);
     if (!replaced && !isRead) return [];
     const key = replaced?.key ?? splitName(name)?.key ?? name;
     const differs = sections.some((section) => section.settings.get(key)?.value !== value);
