@@ -40,7 +40,11 @@ export function wireFindingsOf(
   const isExplained = (finding: WrittenFinding): boolean => {
     const { id, severity } = finding;
     if (id === "rebalance-storm" || id === "repeated-records") return hasUpsetGroups;
-    const blamesOthers = BLAMES_OTHERS.includes(id) || (id === "persistent-error" && severity === "note");
+    // No retry helps with an invalid record, so a service may stop.
+    const isRefusal =
+      rulesIn(finding).filter((rule) => rule.includes("INVALID_RECORD")).length === finding.evidence.length;
+    const blamesOthers =
+      BLAMES_OTHERS.includes(id) || (id === "persistent-error" && (severity === "note" || isRefusal));
     return blamesOthers && rulesIn(finding).length > 0;
   };
   return findings

@@ -320,6 +320,11 @@ describe("with shared keys", () => {
     ]);
   });
 
+  test("a refusal that the tap has injected is no problem of a correct service", async () => {
+    const { findings } = await play("start 0-3 commit3 3-4 start 3-10 commit10", { faults }).finalReport();
+    expect(findings.map(({ id, severity }) => [id, severity])).toEqual([["persistent-error", "note"]]);
+  });
+
   test("in the output alone, `keys` doesn't pass a loss", async () => {
     const { verdict, reasons } = await play(SKIPPING, { expect: [KEYS] }, true, ORDERS, SHARED).finalReport();
     expect([verdict, reasons[0]]).toEqual(["unknown", expect.stringContaining("Several results have the key")]);
