@@ -39,6 +39,12 @@ async function* streamThroughOneBuffer(bytes: Uint8Array, size: number): AsyncGe
   yield* throughOneBuffer(bytes, size);
 }
 
+async function collect<Item>(items: AsyncIterable<Item>): Promise<Item[]> {
+  const collected: Item[] = [];
+  for await (const item of items) collected.push(item);
+  return collected;
+}
+
 function transfer(bytes: Uint8Array): Uint8Array {
   return structuredClone(bytes, { transfer: [bytes.buffer as ArrayBuffer] });
 }
@@ -97,7 +103,7 @@ describe.each([3, 100, 4096])("a stream that reuses a buffer of %i bytes", (size
     ["TLS", readUnzipped("tls13-kcat-broker-keys.pcap")],
   ])("gives readCapture and diagnose the whole of a file with %s", async (_, file) => {
     const read = async (open: () => AsyncIterable<Uint8Array>) => ({
-      bodies: (await Array.fromAsync(readCapture(open(), { keylog }))).map((exchange) => exchange.decode()),
+      bodies: (await collect(readCapture(open(), { keylog }))).map((exchange) => exchange.decode()),
       diagnosis: await diagnose(open(), { keylog }),
     });
     const expected = await read(() => new Blob([file]).stream());
@@ -107,7 +113,7 @@ describe.each([3, 100, 4096])("a stream that reuses a buffer of %i bytes", (size
 
   test("gives readLog every batch", async () => {
     const file = readFileSync(`${INPUTS}/logs/java-txn-0/00000000000000000002.log`);
-    const batches = await Array.fromAsync(readLog(streamThroughOneBuffer(file, size)));
+    const batches = await collect(readLog(streamThroughOneBuffer(file, size)));
     expect(Buffer.concat(batches.map(({ bytes }) => transfer(bytes)))).toEqual(file);
   });
 });

@@ -6,6 +6,12 @@ export const RELEASE_ORDER: string[] = ["995ee40", "e8d0598", "0.2.0", "0.3.0", 
 
 export const CORRECTIONS: Correction[] = [
   {
+    since: "0.6.0",
+    now: "checks librdkafka's aliases and lists of values",
+    example: "diagnose --config IN/librdkafka-alias.conf --to BROKER --for 0 | exit: .code: 0 → 3",
+    covers: [/^diagnose --config IN\/librdkafka-alias\.conf .*: \.code: 0 → 3$/],
+  },
+  {
     since: "0.5.0",
     now: "`--config` uses the settings in Spring, `.env` and JAAS files.",
     example: "diagnose --config IN/spring.yml --to BROKER --for 0 | exit: .code: 0 → 3",

@@ -67,6 +67,7 @@ const LINES = [
   "send Produce 9 --sample --to BROKER",
   "send Metadata 9 --to TAP",
   "diagnose --config IN/spring.yml --to BROKER --for 0 | exit",
+  "diagnose --config IN/librdkafka-alias.conf --to BROKER --for 0 | exit",
   `conformance BROKER ${FAILING} --json`,
   `conformance TAP ${FAILING} --json`,
   `conformance TAP ${FAILING} --known-failures IN/known-failures.txt --json`,

@@ -4,7 +4,7 @@ import type { MemoryPool } from "./memory-pool.ts";
 const NOTHING: Uint8Array = new Uint8Array(0);
 const SMALLEST_MEMORY = 64;
 /** A piece gets all its memory once this share of it has arrived, so that the rest is copied only once. */
-const BELIEVABLE_SHARE = 1 / 16;
+const BELIEVABLE_SHARE = 1 / 32;
 
 /**
  * Bytes that arrive in chunks and leave in pieces. A piece inside one chunk is a view of it. Other pieces are put together

@@ -19,7 +19,14 @@ export { createFrameReader, type FrameReaderOptions } from "./create-frame-reade
 export * as errorCodes from "./error-codes.ts";
 export { findErrorName } from "./find-error-name.ts";
 export type { ClientReader, FrameReader, ReaderOptions } from "./frame-reader.ts";
-export { encodeToken, type RequestFrame, type ResponseFrame, type TokenFrame } from "./frames.ts";
+export {
+  encodeToken,
+  type RequestFrame,
+  type ResponseFrame,
+  type TokenFrame,
+  type TypedRequest,
+  type TypedResponse,
+} from "./frames.ts";
 export type { ApiName, Message, MessageName, VersionOf } from "./message-names.ts";
 export { type NegotiatedVersions, negotiate, type SupportedVersions } from "./negotiate.ts";
 export { newTopicId } from "./new-topic-id.ts";
