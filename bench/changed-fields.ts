@@ -3,15 +3,15 @@
 // Run: npm run bench -- changed-fields 127.0.0.1:PORT [SEED=1] [COUNT=200] [CHECKOUT whose checks run]
 import { resolve } from "node:path";
 import { targetOf } from "../src/live/client/index.ts";
-import * as current from "../src/live/conformance/index.ts";
-import { startEditingProxy } from "../test/live/conformance/editing-proxy.ts";
+import * as current from "../src/conformance/broker/index.ts";
+import { startEditingProxy } from "../test/conformance/broker/editing-proxy.ts";
 import { randomOf } from "../test/random.ts";
 import { offerChanges } from "./changed-fields/changes.ts";
 import { isNoticeable } from "./changed-fields/harmless.ts";
 
 const [broker, seed = "1", count = "200", checkout] = process.argv.slice(2);
 if (!broker?.startsWith("127.0.0.1:")) throw new Error("expected the address of a test broker, as 127.0.0.1:PORT");
-const measured: typeof current = checkout ? await import(resolve(checkout, "src/live/conformance/index.ts")) : current;
+const measured: typeof current = checkout ? await import(resolve(checkout, "src/conformance/broker/index.ts")) : current;
 
 /** Runs checks until the first one fails. */
 async function runChecks(

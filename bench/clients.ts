@@ -12,7 +12,7 @@ import {
   type TestedCheck,
   type TestedLibrary,
 } from "../site/src/clients/results.ts";
-import { CLIENT_CHECKS } from "../src/live/client-checks/index.ts";
+import { CLIENT_CHECKS } from "../src/conformance/client/index.ts";
 import { type ClientLibrary, LIBRARIES } from "../test/live-clients/libraries.ts";
 
 /** What `--json` prints. */

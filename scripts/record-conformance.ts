@@ -3,12 +3,12 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type BrokerTarget, targetOf } from "../src/live/client/index.ts";
-import type { Expectations, StoredResponse } from "../src/live/conformance/expectations.ts";
-import { LATEST_BROKER_SUITE, runConformance } from "../src/live/conformance/index.ts";
+import type { Expectations, StoredResponse } from "../src/conformance/broker/expectations.ts";
+import { LATEST_BROKER_SUITE, runConformance } from "../src/conformance/broker/index.ts";
 import { Cluster } from "../test/live-tap/cluster.ts";
 
 const RELEASES = ["3.9.2", "4.4.0"];
-const FILE = join(import.meta.dirname, "../src/live/conformance/recorded.json");
+const FILE = join(import.meta.dirname, "../src/conformance/broker/recorded.json");
 /** At the level `bytes`, the rows are only shown. */
 const SHOWN_ROWS = 16;
 

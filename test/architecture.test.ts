@@ -49,6 +49,7 @@ const LAYERS: Record<string, readonly string[]> = {
     "render",
   ],
   generate: ["wire", "trace", "schema", "layout", "codec", "records", "catalog"],
+  "conformance/vectors": ["wire", "trace", "schema", "layout", "codec", "records", "catalog", "generate"],
   messages: ["wire", "layout", "codec", "catalog", "conversation"],
   dissect: [
     "mistakes",
@@ -127,7 +128,7 @@ const LAYERS: Record<string, readonly string[]> = {
 const BASICS = ["text", "collections", "error"];
 const PORTABLE = Object.keys(LAYERS);
 
-/** The folders of `src/live`, and the others of them that each may import. All may import the folders above. */
+/** The folders of `src/live` and `src/conformance`, and the others of them that each may import. All may import the folders above. */
 const LIVE: Record<string, readonly string[]> = {
   net: [],
   faults: [],
@@ -139,11 +140,13 @@ const LIVE: Record<string, readonly string[]> = {
   reach: ["net", "client", "cluster"],
   probe: ["net", "client", "cluster", "reach"],
   process: [],
-  scripted: [],
-  "client-checks": ["process", "scripted", "record"],
-  "codec-checks": ["process"],
-  conformance: ["net", "client", "client-checks"],
   registry: ["net", "client"],
+  "conformance/shared": ["process"],
+  "conformance/cluster": [],
+  "conformance/client": ["conformance/shared", "conformance/cluster", "record"],
+  "conformance/codec": ["conformance/shared"],
+  "conformance/broker": ["conformance/shared", "net", "client"],
+  "conformance/rule-checks.ts": ["conformance/broker", "conformance/client"],
 };
 for (const [layer, others] of Object.entries(LIVE)) LAYERS[layer] = PORTABLE.concat(others);
 const ALL = Object.keys(LAYERS);
@@ -176,6 +179,7 @@ const requests = new Map(files.map((file) => [file, requestsOf(file)]));
 
 function layerOf(file: string): string {
   const [, group, folder] = file.split("/");
+  if (group === "conformance") return `${group}/${folder}`;
   return ["core", "causes", "traffic", "inspect", "live"].includes(group!) ? folder! : group!;
 }
 

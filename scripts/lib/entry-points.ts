@@ -34,8 +34,8 @@ const INTERNAL = [
     names.split(" ").map((name) => makeInternal(name, `${group}/${name}/index`)),
   ),
   makeInternal("generate", "generate/index"),
-  makeInternal("vectors", "generate/vectors/index"),
-  makeInternal("checks", "live/conformance/rule-checks"),
+  makeInternal("vectors", "conformance/vectors/index"),
+  makeInternal("checks", "conformance/rule-checks"),
   makeInternal("words", "core/catalog/catalog-words"),
   makeInternal("files", "cli/io/schemas-path"),
 ];

@@ -1,6 +1,6 @@
 // Bugs that brokers and proxies have had, and proxies that add one of them to a real Kafka.
-import type { Body } from "../../src/live/conformance/scenario.ts";
-import { editBatches, startEditingProxy } from "../live/conformance/editing-proxy.ts";
+import type { Body } from "../../src/conformance/broker/scenario.ts";
+import { editBatches, startEditingProxy } from "../conformance/broker/editing-proxy.ts";
 
 export interface PlantedBug {
   name: string;

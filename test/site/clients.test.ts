@@ -7,7 +7,7 @@ import {
   type TestedCheck,
 } from "../../site/src/clients/results.ts";
 import { judgeCell, listTestedRules } from "../../site/src/clients/table.ts";
-import { CLIENT_CHECKS } from "../../src/live/client-checks/index.ts";
+import { CLIENT_CHECKS } from "../../src/conformance/client/index.ts";
 
 const readData = (name: string): string =>
   readFileSync(new URL(`../../site/src/clients/${name}.json`, import.meta.url), "utf8");

@@ -148,7 +148,7 @@ async function generateCodecs(terminal: Terminal, options: GenerateOptions): Pro
 }
 
 async function generateVectors(terminal: Terminal, options: GenerateOptions): Promise<void> {
-  const { chooseVectorSets, formatVectorFiles } = await import("../../generate/vectors/index.ts");
+  const { chooseVectorSets, formatVectorFiles } = await import("../../conformance/vectors/index.ts");
   const sets = chooseVectorSets(await openCatalog(terminal, options), options);
   if (sets.length === 0) throw usage("generate vectors", `no message has versions ${options.versions}`);
   if (!options.check) await refuseOtherFiles(options.out, new Set(sets.map(({ schema }) => schema)));
@@ -164,7 +164,7 @@ async function generateVectors(terminal: Terminal, options: GenerateOptions): Pr
 
 /** Throws if the vectors of these messages would replace a file that has anything but vectors. */
 async function refuseOtherFiles(directory: string, schemas: Iterable<string>): Promise<void> {
-  const { hasOnlyVectors, nameVectorFile } = await import("../../generate/vectors/index.ts");
+  const { hasOnlyVectors, nameVectorFile } = await import("../../conformance/vectors/index.ts");
   for (const schema of schemas) {
     const path = join(directory, nameVectorFile(schema));
     if (!existsSync(path) || hasOnlyVectors(inFiles(path, () => readFileSync(path, "utf8")))) continue;

@@ -1,4 +1,3 @@
 /** Runs other people's programs, and leaves none of their processes behind. @module */
 
-export { AdapterError, AdapterProcess } from "./adapter-process.ts";
 export { type ProcessGroup, startGroup } from "./process-group.ts";

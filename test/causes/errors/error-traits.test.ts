@@ -18,7 +18,7 @@ test("a broker that fails after the work may have done it", () => {
 test("no code that judges traffic tests the name of an error, because the compiler can't check that", () => {
   const isPartOfName = (word: string): boolean => word.length > 4 && ERRORS.some(([name]) => name.includes(word));
   const found: string[] = [];
-  const files = ["src/traffic", "src/live/faults", "src/live/conformance", "src/live/verdict"].flatMap((own) =>
+  const files = ["src/traffic", "src/live/faults", "src/conformance/broker", "src/live/verdict"].flatMap((own) =>
     filesBelow(own, /\.ts$/),
   );
   // The readers of packets know nothing about Kafka.

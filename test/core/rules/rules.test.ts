@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { listApiRules, listRules } from "../../../src/core/rules/index.ts";
 import { allGotchas } from "../../../src/inspect/gotchas/index.ts";
-import { listChecks } from "../../../src/live/conformance/index.ts";
+import { listChecks } from "../../../src/conformance/broker/index.ts";
 import { kwire } from "../../cli/run.ts";
 
 const catalog = defaultCatalog();

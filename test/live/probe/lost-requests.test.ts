@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 import { expect, test } from "vitest";
 import { errorCodes } from "../../../src/core/messages/index.ts";
-import type { NodeCall } from "../../../src/live/scripted/index.ts";
+import type { NodeCall } from "../../../src/conformance/cluster/index.ts";
 import { startShop } from "./shop.ts";
 
 const SEED = process.env.SEED ?? "1";

@@ -7,7 +7,7 @@ import {
   type NodeCall,
   ScriptedCluster,
   serveCluster,
-} from "../../../src/live/scripted/index.ts";
+} from "../../../src/conformance/cluster/index.ts";
 
 /** Serves a scripted cluster that a probe can ask. */
 export async function startCluster(traits: ClusterTraits = {}) {

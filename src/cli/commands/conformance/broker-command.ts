@@ -6,7 +6,7 @@ import {
   listChecks,
   recordedExpectations,
   runConformance,
-} from "../../../live/conformance/index.ts";
+} from "../../../conformance/broker/index.ts";
 import { ForcedStop, interruptible } from "../../io/interruptible.ts";
 import { CHECK_FAILED } from "../../io/report.ts";
 import type { Terminal } from "../../io/terminal.ts";

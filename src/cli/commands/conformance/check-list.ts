@@ -1,4 +1,4 @@
-import { describeUncheckedRules, type ListedCheck, listChecks } from "../../../live/conformance/index.ts";
+import { describeUncheckedRules, type ListedCheck, listChecks } from "../../../conformance/broker/index.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { prose } from "../../io/wrap.ts";
 import { usage } from "../arguments.ts";

@@ -1,4 +1,4 @@
-import type { CheckFailure } from "../../../live/conformance/index.ts";
+import type { CheckFailure } from "../../../conformance/broker/index.ts";
 import { oneLine, style } from "../../io/style.ts";
 import { widest } from "../../io/table.ts";
 import { formatBytesAround } from "./bytes-around.ts";

@@ -5,7 +5,7 @@ import {
   type ConformanceReport,
   CrashError,
   LATEST_BROKER_SUITE,
-} from "../../../live/conformance/index.ts";
+} from "../../../conformance/broker/index.ts";
 import { findFixed, matches } from "./patterns.ts";
 import { checkCommand, sendCommand } from "./repeat-command.ts";
 

@@ -6,7 +6,7 @@ import {
   type ClientResult,
   LATEST_CLIENT_SUITE,
   runClientChecks,
-} from "../../../../live/client-checks/index.ts";
+} from "../../../../conformance/client/index.ts";
 import { interruptible } from "../../../io/interruptible.ts";
 import type { Terminal } from "../../../io/terminal.ts";
 import { prose } from "../../../io/wrap.ts";

@@ -5,8 +5,8 @@ import {
   formatVectorLines,
   type Vector,
   type VectorSet,
-} from "../../../../generate/vectors/index.ts";
-import { type CodecResult, runCodecChecks } from "../../../../live/codec-checks/index.ts";
+} from "../../../../conformance/vectors/index.ts";
+import { type CodecResult, runCodecChecks } from "../../../../conformance/codec/index.ts";
 import { interruptible } from "../../../io/interruptible.ts";
 import { limitHeap } from "../../../io/limit-heap.ts";
 import type { Terminal } from "../../../io/terminal.ts";

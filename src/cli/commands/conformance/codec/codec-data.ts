@@ -4,7 +4,7 @@ import { groupsOf } from "../../../../core/collections/index.ts";
 import { getRule } from "../../../../core/rules/index.ts";
 import { counted } from "../../../../core/text/index.ts";
 import { toHex } from "../../../../core/wire/index.ts";
-import { describeVector } from "../../../../generate/vectors/index.ts";
+import { describeVector } from "../../../../conformance/vectors/index.ts";
 import type { JunitCase } from "../../../io/junit-xml.ts";
 import type { CodecCause, CodecRun } from "./codec-causes.ts";
 

@@ -1,0 +1,165 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { hasTrait } from "../../causes/errors/index.ts";
+import { defaultCatalog } from "../../core/catalog/index.ts";
+import { KwireError } from "../../core/error/index.ts";
+import type { ApiName } from "../../core/messages/index.ts";
+import { ZERO_UUID } from "../../core/wire/index.ts";
+import { type Endpoint, endpointOf } from "../../traffic/capture/index.ts";
+import { SOFTWARE } from "../../live/client/index.ts";
+import type { Links } from "./links.ts";
+import { errorCodesIn } from "./observe.ts";
+import type { Body } from "./scenario.ts";
+
+/** Whether a response says to try again soon. */
+export function isCold(response: Body): boolean {
+  return errorCodesIn(response).some((code) => hasTrait(code, "starting"));
+}
+
+/** Returns the name of a missing permission in a response. */
+export function denialIn(response: Body): string | undefined {
+  const denial = errorCodesIn(response).find((code) => hasTrait(code, "notAuthorized"));
+  return denial === undefined ? undefined : defaultCatalog().findError(denial)?.name;
+}
+
+function errorNamesIn(response: Body): string[] {
+  return errorCodesIn(response).map((code) => defaultCatalog().findError(code)?.name ?? `error ${code}`);
+}
+
+/** The broker that handles a request. */
+export type BrokerRole = "group" | "transaction" | "controller" | "leader";
+
+/** Returns which broker handles an API. */
+export function roleOf(api: ApiName, body: Body): BrokerRole {
+  if (/^(?:Add\w+ToTxn|EndTxn|DescribeTransactions|ListTransactions)$/.test(api)) return "transaction";
+  if (api === "InitProducerId") return body.transactionalId ? "transaction" : "leader";
+  if (/^(?:Create|Delete)(?:Topics|Partitions)$|^ElectLeaders|Reassignments$/.test(api)) return "controller";
+  return /Group(?!State)|^Heartbeat|Offset(?:Commit|Fetch|Delete)/.test(api) ? "group" : "leader";
+}
+
+/** Finds brokers, waits for them, and makes the topics of a run. */
+export class Cluster {
+  readonly #links: Links;
+  readonly #signal: AbortSignal | undefined;
+  #brokers = new Map<number, Endpoint>();
+  #controllerId = -1;
+  readonly #leaders = new Map<string, number>();
+  readonly #coordinators = new Map<string, Endpoint>();
+  /** Each wait that is in vain shortens the next ones, so that a broken broker doesn't take hours. */
+  #patienceMs: number;
+
+  constructor(links: Links, signal: AbortSignal | undefined) {
+    this.#links = links;
+    this.#signal = signal;
+    this.#patienceMs = 2 * links.target.timeoutMs;
+  }
+
+  /** Repeats something until its result is ready, or for a while. Returns the last result. */
+  async patiently<Result>(attempt: () => Promise<Result>, isReady: (result: Result) => boolean): Promise<Result> {
+    const end = Date.now() + this.#patienceMs;
+    for (let pause = 10; ; pause = Math.min(2 * pause, 250)) {
+      const result = await attempt();
+      if (isReady(result) || this.#signal?.aborted) return result;
+      if (Date.now() > end) {
+        this.#patienceMs = Math.max(this.#patienceMs / 4, 500);
+        return result;
+      }
+      this.#coordinators.clear();
+      await sleep(pause);
+    }
+  }
+
+  /** Learns the brokers, and the leader of a topic. Returns the topic's entry. */
+  async describe(topic?: string, at?: Endpoint, allowAutoTopicCreation = false): Promise<Body | undefined> {
+    const topics = topic === undefined ? [] : [{ name: topic }];
+    const metadata = await this.#links.ask("Metadata", { topics, allowAutoTopicCreation }, at);
+    // Another node may not know that the named broker is behind a proxy.
+    if (!at) this.#brokers = new Map(metadata.brokers.map((one: Body) => [one.nodeId, this.#endpointOf(one)]));
+    this.#controllerId = metadata.controllerId;
+    const entry = metadata.topics[0];
+    const leaderId = entry?.partitions.find((one: Body) => one.partitionIndex === 0)?.leaderId ?? -1;
+    if (topic !== undefined && leaderId >= 0) this.#leaders.set(topic, leaderId);
+    return entry;
+  }
+
+  /** Returns the broker for a topic, group or transactional ID. Without `--write`, that is always the first one. */
+  async find(role: BrokerRole, name: string): Promise<Endpoint> {
+    const { endpoint, write } = this.#links.target;
+    if (!write) return endpoint;
+    if (role === "controller") return this.#node(this.#controllerId);
+    if (role === "leader") return this.#node(this.#leaders.get(name));
+    const key = `${role} ${name}`;
+    if (!this.#coordinators.has(key)) this.#coordinators.set(key, await this.#coordinator(role, name));
+    return this.#coordinators.get(key)!;
+  }
+
+  /** Returns a broker at another address, if possible the one that was named. */
+  findOther({ text }: Endpoint): Endpoint | undefined {
+    const others = [...this.#brokers.keys()].map((id) => this.#node(id)).filter((broker) => broker.text !== text);
+    return others.find((broker) => broker.text === this.#links.target.endpoint.text) ?? others[0];
+  }
+
+  /** Extends a name so that, if possible, the broker that was named doesn't coordinate a group with it. */
+  async findForeignName(start: string): Promise<string> {
+    if (this.hasSeveralBrokers)
+      for (const name of Array.from("abcdefgh", (letter) => start + letter))
+        if ((await this.find("group", name)).text !== this.#links.target.endpoint.text) return name;
+    return start;
+  }
+
+  /** Whether the brokers have different addresses, so that a request can reach the wrong one. */
+  get hasSeveralBrokers(): boolean {
+    return new Set(Array.from(this.#brokers.values(), ({ text }) => text)).size > 1;
+  }
+
+  /**
+   * Creates a topic, and waits until its leader knows it.
+   * @returns its ID, which is zero if the broker has none
+   * @throws KwireError with the broker's reason
+   */
+  async createTopic(name: string, settings: Readonly<Record<string, string>> = {}): Promise<string> {
+    const versions = this.#links.versionsOf("CreateTopics");
+    const fail = (reason: string): KwireError => new KwireError(reason, { code: "invalid-value" });
+    if (versions.length > 0) {
+      const configs = Object.entries(settings).map(([name, value]) => ({ name, value }));
+      const topics = [{ name, numPartitions: 1, replicationFactor: versions.at(-1)! >= 4 ? -1 : 1, configs }];
+      const at = await this.find("controller", name);
+      const [error] = errorNamesIn(await this.#links.ask("CreateTopics", { topics, timeoutMs: 10_000 }, at));
+      if (error) throw fail(`CreateTopics returns ${error}`);
+    }
+    const isLed = (entry: Body | undefined): boolean => entry?.errorCode === 0 && this.#leaders.has(name);
+    let misses = 0;
+    const isSettled = (entry: Body | undefined): boolean => {
+      if (!entry || isLed(entry) || denialIn(entry)) return true;
+      const isNotAutoCreated = versions.length === 0 && entry.errorCode !== 0 && !isCold(entry);
+      return isNotAutoCreated && ++misses > 5;
+    };
+    const entry = await this.patiently(() => this.describe(name, undefined, versions.length === 0), isSettled);
+    if (!isLed(entry)) throw fail(`Metadata returns ${errorNamesIn(entry ?? {})[0] ?? "no leader"}`);
+    if (this.#brokers.size > 1)
+      await this.patiently(async () => this.describe(name, await this.find("leader", name)), isLed);
+    return entry!.topicId ?? ZERO_UUID;
+  }
+
+  /** Returns the level of a feature, or 0. */
+  async levelOf(feature: string): Promise<number> {
+    const { finalizedFeatures = [] } = await this.#links.ask("ApiVersions", SOFTWARE).catch((): Body => ({}));
+    return finalizedFeatures.find(({ name }: Body) => name === feature)?.maxVersionLevel ?? 0;
+  }
+
+  async #coordinator(role: BrokerRole, key: string): Promise<Endpoint> {
+    const body = { key, coordinatorKeys: [key], keyType: role === "group" ? 0 : 1 };
+    const ask = (): Promise<Body> => this.#links.ask("FindCoordinator", body).catch(() => ({}));
+    const response = await this.patiently(ask, (one) => !isCold(one));
+    const found = response.coordinators?.[0] ?? response;
+    return this.#node(found.errorCode === 0 ? found.nodeId : undefined);
+  }
+
+  /** A single broker is the one that was named, whatever it advertises. */
+  #node(nodeId: number | undefined): Endpoint {
+    return (this.#brokers.size > 1 && this.#brokers.get(nodeId!)) || this.#links.target.endpoint;
+  }
+
+  #endpointOf({ host, port }: Body): Endpoint {
+    return host && port > 0 && port < 65536 ? endpointOf(host, port) : this.#links.target.endpoint;
+  }
+}

@@ -1,0 +1,94 @@
+import { API_KEYS, defaultCatalog } from "../../core/catalog/index.ts";
+import { KwireError, WireError } from "../../core/error/index.ts";
+import { type DecodedFrame, decodeFrame } from "../../core/protocol/index.ts";
+import { Reader } from "../../core/wire/index.ts";
+import { foundText } from "../../inspect/render/index.ts";
+import { type Channel, ChannelError, decodeResponse, type Outgoing, requestName } from "../../live/client/index.ts";
+
+/** Kafka's has about 1 KiB. Many checks ask for it, and each makes a tree of it. */
+const MAX_VERSIONS_KIB = 64;
+
+/** Bytes that no client can read. */
+export interface ReplyFault {
+  /** `order` is the response to another request. After a fault in `content`, such as a CRC, all fields are still read. */
+  kind: "order" | "layout" | "content";
+  reason: string;
+  field: string | undefined;
+  byteOffset: number | undefined;
+}
+
+/** What came back for some requests. */
+export interface BrokerReply {
+  /** The last response, or the first with a fault. */
+  bytes: Uint8Array | undefined;
+  frame: DecodedFrame | undefined;
+  /** Why a response didn't come. */
+  missing: ChannelError | undefined;
+  fault: ReplyFault | undefined;
+}
+
+/** Writes requests at once, and reads their responses until one is missing or has a fault. */
+export async function exchange(channel: Channel, requests: readonly Outgoing[], split?: number): Promise<BrokerReply> {
+  const none: BrokerReply = { bytes: undefined, frame: undefined, missing: undefined, fault: undefined };
+  let reply = none;
+  await channel.write(Buffer.concat(requests.map(({ bytes }) => bytes)), split);
+  for (const request of requests.filter(({ hasResponse }) => hasResponse)) {
+    try {
+      const bytes = await channel.read();
+      if (request.apiKey === API_KEYS.ApiVersions) checkVersionsSize(bytes, channel.address);
+      const frame = decodeResponse(request, bytes) ?? fallbackOf(request, bytes);
+      reply = { ...none, bytes, frame, fault: orderFault(request, requests, bytes) ?? faultOf(frame) };
+    } catch (error) {
+      if (!(error instanceof ChannelError)) throw error;
+      if (error.kind !== "broken") return { ...none, missing: error };
+      reply = {
+        ...none,
+        bytes: error.received,
+        fault: { kind: "layout", reason: error.reason, field: "size", byteOffset: 0 },
+      };
+    }
+    if (reply.fault) break;
+  }
+  return reply;
+}
+
+function checkVersionsSize({ length }: Uint8Array, location: string): void {
+  if (length <= MAX_VERSIONS_KIB << 10) return;
+  const reason = `expected an ApiVersions response of at most ${MAX_VERSIONS_KIB} KiB, got ${length} bytes`;
+  throw new KwireError(reason, { code: "limit", location });
+}
+
+/** No broker has the ApiVersions version of a probe, so its response must be v0. */
+function fallbackOf({ apiKey }: Outgoing, bytes: Uint8Array): DecodedFrame | undefined {
+  const api = defaultCatalog().api("ApiVersions");
+  return apiKey === api.apiKey ? decodeFrame(defaultCatalog(), api, "response", 0, bytes) : undefined;
+}
+
+function orderFault({ correlationId }: Outgoing, all: readonly Outgoing[], bytes: Uint8Array): ReplyFault | undefined {
+  const got = new Reader(bytes, 4).int32();
+  if (got === correlationId) return undefined;
+  const other = all.find((one) => one.correlationId === got);
+  const owner = other ? `, the ID of request ${all.indexOf(other) + 1} (${requestName(other)})` : "";
+  return {
+    kind: "order",
+    reason: `expected ${correlationId}, got ${got}${owner}`,
+    field: "correlationId",
+    byteOffset: 4,
+  };
+}
+
+function faultOf(frame: DecodedFrame | undefined): ReplyFault | undefined {
+  if (frame?.error) {
+    const { reason, path, byteOffset } = frame.error;
+    return { kind: "layout", reason, field: path || undefined, byteOffset };
+  }
+  // Kafka's clients accept the other findings, such as a varint that is too long.
+  const found = frame?.findings.find(({ finding }) => finding.code === "error" || finding.code === "wrong-crc");
+  if (!found) return undefined;
+  const { path, finding } = found;
+  const reason =
+    finding.code === "error" && finding.error instanceof WireError
+      ? finding.error.reason
+      : foundText({ path: "", finding });
+  return { kind: "content", reason, field: path, byteOffset: undefined };
+}

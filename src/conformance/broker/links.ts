@@ -1,0 +1,146 @@
+import { defaultCatalog } from "../../core/catalog/index.ts";
+import { KwireError } from "../../core/error/index.ts";
+import type { ApiName } from "../../core/messages/index.ts";
+import type { DecodedFrame } from "../../core/protocol/index.ts";
+import type { Endpoint } from "../../traffic/capture/index.ts";
+import {
+  type ApiVersionsBody,
+  type BrokerTarget,
+  type Channel,
+  checkReadOnly,
+  commonVersions,
+  type Outgoing,
+  openChannel,
+  outgoingOf,
+  SOFTWARE,
+} from "../../live/client/index.ts";
+import { ConnectError, describeSocketError } from "../../live/net/index.ts";
+import { CrashError } from "./crash-error.ts";
+import { type BrokerReply, exchange } from "./exchange.ts";
+import { requestFrame } from "./request-frame.ts";
+import type { Body } from "./scenario.ts";
+
+/** The connections of a run, one for each broker. */
+export class Links {
+  readonly target: BrokerTarget;
+  advertised: ApiVersionsBody = { errorCode: 0, apiKeys: [] };
+  /** Gets each response that `ask` returns. */
+  onAsked: ((endpoint: Endpoint, request: Outgoing, response: DecodedFrame) => void) | undefined;
+  readonly #channels = new Map<string, Channel>();
+  /** The versions that `ask` no longer tries. */
+  readonly #broken = new Set<string>();
+  /** For each broker, the first request that it closed a connection on since its last response. */
+  readonly #unanswered = new Map<string, Outgoing>();
+  #correlationId = 0;
+
+  constructor(target: BrokerTarget) {
+    this.target = target;
+  }
+
+  /** Asks for the versions. It takes any ApiVersions version that works, because the checks find the others. */
+  async start(): Promise<void> {
+    const body = await this.ask("ApiVersions", SOFTWARE, this.target.endpoint, [0, 3, 4]);
+    if (body.errorCode !== 0)
+      throw new KwireError(`ApiVersions failed with error ${body.errorCode}`, {
+        code: "invalid-value",
+        location: this.target.endpoint.text,
+      });
+    this.advertised = body as ApiVersionsBody;
+  }
+
+  /** The versions that the broker and kwire have, from the lowest to the highest. */
+  versionsOf(api: ApiName): number[] {
+    return commonVersions(defaultCatalog().api(api), this.advertised);
+  }
+
+  nextHeader(): Body {
+    return { correlationId: ++this.#correlationId, clientId: this.target.clientId };
+  }
+
+  /**
+   * Opens a connection that nothing else uses.
+   * @throws CrashError if the broker is gone since a request
+   */
+  async open(endpoint: Endpoint, options: { login?: false } = {}): Promise<Channel> {
+    try {
+      return await this.#connect(endpoint, options);
+    } catch (error) {
+      const request = this.#unanswered.get(endpoint.text);
+      throw request && isRefusal(error) ? new CrashError(endpoint.text, request, error) : error;
+    }
+  }
+
+  #connect(endpoint: Endpoint, { login }: { login?: false }): Promise<Channel> {
+    return openChannel({ ...this.target, endpoint, login: login === false ? undefined : this.target.login });
+  }
+
+  /** Sends requests on the broker's shared connection. After a problem, it is out of step and gets replaced. */
+  async send(endpoint: Endpoint, requests: readonly Outgoing[]): Promise<BrokerReply> {
+    const channel = this.#channels.get(endpoint.text) ?? (await this.open(endpoint));
+    this.#channels.set(endpoint.text, channel);
+    const reply = await exchange(channel, requests);
+    if (reply.missing?.kind !== "closed") this.#unanswered.delete(endpoint.text);
+    else if (!this.#unanswered.has(endpoint.text)) this.#unanswered.set(endpoint.text, requests[0]!);
+    if (reply.fault || reply.missing || channel.hasUnreadBytes) {
+      channel.close();
+      this.#channels.delete(endpoint.text);
+    }
+    return reply;
+  }
+
+  /**
+   * Sends a request that isn't a check, in the highest version whose response can be read.
+   * @throws KwireError if no version works
+   */
+  async ask(
+    api: ApiName,
+    body: Body,
+    endpoint: Endpoint = this.target.endpoint,
+    versions: readonly number[] = this.versionsOf(api).reverse(),
+  ): Promise<Body> {
+    const location = endpoint.text;
+    let error = new KwireError(`the broker has no version of ${api} that works`, { code: "unknown-version", location });
+    for (const version of versions.filter((one) => !this.#broken.has(`${api} ${one}`))) {
+      const request = outgoingOf(requestFrame(api, version, this.nextHeader(), body));
+      if (!this.target.write) checkReadOnly([request], "add --write");
+      const { frame, fault, missing } = await this.send(endpoint, [request]);
+      // Bytes after the end leave the values whole.
+      if (frame?.version === version && (!fault || frame.error?.code === "leftover")) {
+        this.onAsked?.(endpoint, request, frame);
+        return frame.body;
+      }
+      if (missing?.kind === "silent" || fault?.field === "size")
+        throw missing ?? new KwireError(fault!.reason, { code: "malformed", location });
+      if (fault) this.#broken.add(`${api} ${version}`);
+      error = missing ?? (fault ? new KwireError(`${api}: ${fault.reason}`, { code: "malformed", location }) : error);
+    }
+    throw error;
+  }
+
+  /** Returns why a broker doesn't respond on a new connection, or undefined if it does. */
+  async deathOf(endpoint: Endpoint): Promise<string | undefined> {
+    let channel: Channel | undefined;
+    try {
+      channel = await this.#connect(endpoint, { login: false });
+      const version = this.versionsOf("ApiVersions")[0] ?? 0;
+      const request = outgoingOf(requestFrame("ApiVersions", version, this.nextHeader(), SOFTWARE));
+      const { missing } = await exchange(channel, [request]);
+      if (!missing) this.#unanswered.delete(endpoint.text);
+      return missing?.reason;
+    } catch (error) {
+      if (!(error instanceof KwireError)) throw error;
+      return isRefusal(error) ? describeSocketError(error.cause) : error.reason;
+    } finally {
+      channel?.close();
+    }
+  }
+
+  close(): void {
+    for (const channel of this.#channels.values()) channel.close();
+  }
+}
+
+/** Whether nothing listens on the port. While a process ends, the system resets the connections that wait for it. */
+function isRefusal(error: unknown): boolean {
+  return error instanceof ConnectError && (error.failure === "refused" || error.failure === "reset");
+}

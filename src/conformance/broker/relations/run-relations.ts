@@ -1,0 +1,102 @@
+import { KwireError } from "../../../core/error/index.ts";
+import type { DecodedFrame } from "../../../core/protocol/index.ts";
+import type { Endpoint } from "../../../traffic/capture/index.ts";
+import type { Outgoing } from "../../../live/client/index.ts";
+import type { Difference } from "../judge.ts";
+import type { Links } from "../links.ts";
+import type { Observation } from "../observe.ts";
+import { relateCommonFields } from "./any-api.ts";
+import { Claims, type Doubt } from "./claims.ts";
+import { relateGroups } from "./groups.ts";
+import { relateNodes } from "./nodes.ts";
+import { relateProducers } from "./producers.ts";
+import { relateRecords } from "./records.ts";
+import { relateSettings } from "./settings.ts";
+import { ValueSightings } from "./sightings.ts";
+import { relateTopics } from "./topics.ts";
+import { relateVersions } from "./versions.ts";
+
+/** A broker that picks addresses at random may repeat one several times. */
+const MAX_REFRESHES = 12;
+
+const READERS = [
+  relateNodes,
+  relateTopics,
+  relateSettings,
+  relateRecords,
+  relateProducers,
+  relateGroups,
+  relateCommonFields,
+];
+
+/** Checks the values that no recording can have: each must agree with the rest of the run. */
+export class RunRelations {
+  readonly #sightings = new ValueSightings();
+  readonly #links: Links;
+  readonly #suite: number;
+
+  /** From now on, it also learns from the responses that aren't checks. */
+  constructor(links: Links, suite: number) {
+    this.#links = links;
+    this.#suite = suite;
+    links.onAsked = (endpoint, request, response) => void this.#read(endpoint, request, response, 0);
+  }
+
+  /** Whether the run has seen more values than it can compare. */
+  get isFull(): boolean {
+    return this.#sightings.isFull;
+  }
+
+  /**
+   * Learns from a check's response, and returns the first field that breaks a relation.
+   * @param repeated the response's rows, if the run sends the same request in each version
+   */
+  async check(
+    endpoint: Endpoint,
+    request: Outgoing,
+    response: DecodedFrame,
+    repeated?: Observation,
+  ): Promise<Difference | undefined> {
+    const claims = this.#read(endpoint, request, response, this.#suite);
+    if (!claims) return undefined;
+    if (repeated) relateVersions(claims, repeated);
+    for (const { relation, field, findReason } of await this.#reviewDoubts(endpoint, claims)) {
+      const reason = findReason();
+      if (reason) return { reason, field, byteOffset: claims.findByte(field), row: field, fault: undefined, relation };
+    }
+    return undefined;
+  }
+
+  #read(endpoint: Endpoint, { frame: request }: Outgoing, response: DecodedFrame, suite: number): Claims | undefined {
+    if (request?.version !== response.version || request.error) return undefined;
+    const claims = new Claims(this.#sightings, { request, response, address: endpoint.text }, suite);
+    for (const relate of READERS) relate(claims);
+    return claims;
+  }
+
+  /** Returns the doubts that can be judged. A value that may change needs new Metadata for that. */
+  async #reviewDoubts(endpoint: Endpoint, { doubts, topics }: Claims): Promise<Doubt[]> {
+    let needsRefresh = doubts.some(({ relation }) => relation.mayChange);
+    try {
+      for (let i = 0; needsRefresh && i < MAX_REFRESHES; i++) {
+        await this.#refresh(endpoint, topics);
+        needsRefresh = doubts.some(({ relation, findReason }) => relation.mayRotate && findReason());
+      }
+      return doubts;
+    } catch (error) {
+      if (!(error instanceof KwireError)) throw error;
+      return doubts.filter(({ relation }) => !relation.mayChange);
+    }
+  }
+
+  /** Leaders move, nodes lag, and each listener has its own addresses. So it asks the node that made the claim. */
+  async #refresh(endpoint: Endpoint, names: ReadonlySet<string>): Promise<void> {
+    // Before v4, Metadata may create a topic. The run's own names are cleaned up.
+    const topics = this.#links.target.write ? [...names].filter(isRunTopic).map((name) => ({ name })) : [];
+    await this.#links.ask("Metadata", { topics, allowAutoTopicCreation: false }, endpoint);
+  }
+}
+
+function isRunTopic(name: string): boolean {
+  return name.startsWith("kwire-conformance-");
+}

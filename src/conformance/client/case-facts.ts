@@ -1,0 +1,23 @@
+import type { ClusterTraits } from "../cluster/index.ts";
+import type { Feature } from "./contract.ts";
+
+/** What every case of a producer or a consumer has. */
+export interface CaseFacts {
+  id: string;
+  /** The ID of the rule that it tests. */
+  rule: string;
+  /** What happens to the client. */
+  story: string;
+  /** The first suite with this check; 1 by default. */
+  suite?: number;
+  /** The protocol allows this case, but no Kafka produces it today. */
+  isLatent?: true;
+  needs?: readonly Feature[];
+  cluster?: ClusterTraits;
+  /** The number of partitions of the topics `a` and `b`. */
+  partitionCount?: number;
+  /** The log start offset of `a-0`. Those of the other partitions are a little higher. */
+  startOffset?: bigint;
+  /** A client may report the trouble as an error, instead of retrying. That is a note. */
+  mayGiveUp?: true;
+}

@@ -1,0 +1,190 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import type { ClusterTraits, NodeCall, ScriptedCluster } from "../../cluster/index.ts";
+import type { ClientCheck } from "../check.ts";
+import { defineConsumerChecks } from "../consumer-check.ts";
+import type { ConsumerScene } from "../consumer-test.ts";
+import { defineProducerChecks, round } from "../producer-check.ts";
+import type { Stage } from "../check-state.ts";
+import { deliver, EVERYWHERE, THREE_WRITES } from "./common.ts";
+
+const THROTTLE_MS = 1000;
+const SESSION_MS = 4000;
+/** The newest versions of Kafka 2.8. */
+const OLDER_BROKER: ClusterTraits = {
+  maxVersions: {
+    Produce: 9,
+    Fetch: 12,
+    ListOffsets: 6,
+    Metadata: 11,
+    OffsetCommit: 8,
+    OffsetFetch: 7,
+    FindCoordinator: 3,
+    JoinGroup: 7,
+    LeaveGroup: 4,
+    ApiVersions: 3,
+    InitProducerId: 4,
+    EndTxn: 3,
+    ConsumerGroupHeartbeat: -1,
+  },
+  transactionVersion: 0,
+};
+
+function addUnknownTags({ script }: ScriptedCluster, place: NodeCall["unknownTags"]): void {
+  script.after("any", "each", (_response, call) => {
+    const isFlexible = call.decoded!.headerVersion === 2 && (place === "body" || call.api !== "ApiVersions");
+    if (isFlexible) call.unknownTags = place;
+  });
+}
+
+function requireUnknownTags(stage: Stage): void {
+  if (!stage.transcript.calls.some(({ unknownTags }) => unknownTags))
+    stage.reportAbsence("The client uses no version with such tagged fields.");
+}
+
+async function readWithUnknownTags(scene: ConsumerScene, place: NodeCall["unknownTags"]): Promise<void> {
+  addUnknownTags(scene.cluster, place);
+  await scene.delivered();
+  requireUnknownTags(scene.stage);
+}
+
+function hasExpiredCall({ calls }: { calls: readonly NodeCall[] }): boolean {
+  return calls.some(({ refusal, api }) => refusal === "expired" && api === "Produce");
+}
+
+function throttleWrites({ script }: ScriptedCluster): void {
+  script.after("Produce", 1, (response) => {
+    response.throttleTimeMs = THROTTLE_MS;
+  });
+}
+
+/** Frames, versions, throttling and logins, with a producer. */
+export const PRODUCER_CONNECTION_CHECKS: readonly ClientCheck[] = defineProducerChecks(
+  "connection",
+  [],
+  [
+    {
+      id: "single-bytes",
+      rule: "frames-in-pieces",
+      story: "Each response arrives byte by byte.",
+      rounds: THREE_WRITES,
+      prepare: ({ script }) => script.after("any", "each", deliver("byte-by-byte")),
+    },
+    {
+      id: "unknown-tags",
+      rule: "unknown-tags",
+      story: "Each struct of each response has a tagged field that no client knows.",
+      isLatent: true,
+      rounds: [EVERYWHERE],
+      prepare: (cluster) => addUnknownTags(cluster, "body"),
+      verify: (_cluster, stage) => requireUnknownTags(stage),
+    },
+    {
+      id: "older-broker",
+      rule: "common-version",
+      story: "The broker has no newer versions than Kafka 2.8.",
+      cluster: OLDER_BROKER,
+      rounds: [EVERYWHERE],
+    },
+    {
+      id: "api-versions-too-new",
+      rule: "api-versions-retry",
+      story: "The broker only knows ApiVersions up to v2.",
+      cluster: { ...OLDER_BROKER, maxVersions: { ...OLDER_BROKER.maxVersions, ApiVersions: 2 } },
+      rounds: [round("a-0")],
+      verify(_cluster, stage) {
+        if (!stage.transcript.calls.some(({ api, version }) => api === "ApiVersions" && version > 2))
+          stage.reportAbsence("The client sends no ApiVersions above v2.");
+      },
+    },
+    {
+      id: "throttle",
+      rule: "throttle-client",
+      story: "A write succeeds, with a throttle time of one second.",
+      rounds: [round("a-0"), round("a-0")],
+      prepare: throttleWrites,
+      verify(_cluster, stage) {
+        const [first, second] = stage.transcript.calls.filter(({ api }) => api === "Produce");
+        if (
+          first &&
+          second?.connection === first.connection &&
+          second.requestedAt < first.respondedAt + 0.8 * THROTTLE_MS
+        )
+          stage.reportBreach("The client sent its next write before the throttle time had passed.");
+      },
+    },
+    {
+      id: "login",
+      rule: "sasl-first",
+      story: "All three nodes need a login.",
+      needs: ["sasl-plain"],
+      cluster: { sessionLifetimeMs: 0 },
+      rounds: [EVERYWHERE],
+    },
+    {
+      id: "session-expires",
+      rule: "sasl-session",
+      story: "A login lasts four seconds, and the producer is idle for longer.",
+      needs: ["sasl-plain"],
+      cluster: { sessionLifetimeMs: SESSION_MS },
+      rounds: [round("a-0"), round("a-0", { pauseMs: SESSION_MS + 200 }), round("a-0")],
+      verify(_cluster, stage) {
+        if (hasExpiredCall(stage.transcript))
+          stage.judge({
+            result: "note",
+            reason: "The client wrote on an expired session, and recovered with a new connection.",
+          });
+      },
+    },
+  ],
+);
+
+/** Tagged fields, versions and logins, with a consumer. */
+export const CONSUMER_CONNECTION_CHECKS: readonly ClientCheck[] = defineConsumerChecks(
+  "connection",
+  [],
+  [
+    {
+      id: "unknown-tags-in-body",
+      rule: "unknown-tags",
+      story: "Each struct of each response has a tagged field that no client knows.",
+      isLatent: true,
+      play: (scene) => readWithUnknownTags(scene, "body"),
+    },
+    {
+      id: "unknown-tags-in-header",
+      rule: "header-tags",
+      story: "Each flexible response header has a tagged field.",
+      isLatent: true,
+      play: (scene) => readWithUnknownTags(scene, "header"),
+    },
+    {
+      id: "newer-broker",
+      rule: "common-version",
+      story: "The broker lists an API that doesn't exist yet, and higher versions of the others.",
+      isLatent: true,
+      cluster: { extraVersions: 100 },
+      play: ({ script }) =>
+        script.after("ApiVersions", "each", ({ apiKeys }) =>
+          apiKeys!.push({ apiKey: 200, minVersion: 0, maxVersion: 1 }),
+        ),
+    },
+    {
+      id: "older-broker",
+      rule: "common-version",
+      story: "The broker has no newer versions than Kafka 2.8.",
+      cluster: OLDER_BROKER,
+    },
+    {
+      id: "session-expires",
+      rule: "sasl-session",
+      story: "A login lasts four seconds, and more records arrive after that.",
+      needs: ["sasl-plain"],
+      cluster: { sessionLifetimeMs: SESSION_MS },
+      async play(scene) {
+        await scene.delivered();
+        await sleep(SESSION_MS + 600, undefined, { ref: false });
+        scene.write();
+      },
+    },
+  ],
+);

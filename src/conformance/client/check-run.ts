@@ -1,0 +1,206 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { getRule } from "../../core/rules/index.ts";
+import { AdapterError, AdapterProcess } from "../shared/index.ts";
+import { LOGIN, type NodeCall, serveCluster } from "../cluster/index.ts";
+import type { ClientCheck, ClientResult, Referee } from "./check.ts";
+import { type AdapterEvent, CONTRACT, findContractBreach } from "./contract.ts";
+import { findRequestFlaws } from "./request-flaws.ts";
+import { type CheckJudgement, Stage } from "./check-state.ts";
+import type { Repetition, Transcript } from "./transcript.ts";
+
+/** How to run an adapter. */
+export interface AdapterSettings {
+  command: readonly string[];
+  /** How long a check may go without progress. */
+  timeoutMs: number;
+  signal: AbortSignal;
+  /** Whether the adapter has passed another check. */
+  hasWorked?: boolean;
+}
+
+const POLL_MS = 20;
+/** After the story, a consumer gets this long to deliver a record too many. */
+const SETTLE_MS = 100;
+const MAX_EVENTS = 20_000;
+const MAX_MESSAGE_LENGTH = 300;
+const MAX_REMARKS = 5;
+/** So many equal exchanges without progress are a loop. At the timeout, fewer are enough. */
+const LOOP = { count: 20, countAtTimeout: 5 };
+/** A client may repeat a failed request while it waits for its next metadata, which can take seconds. */
+const PATIENCE_MS = 12_000;
+
+/** One check, with its own cluster and its own process of the adapter. */
+export class CheckRun {
+  readonly transcript: Transcript;
+  readonly #check: ClientCheck;
+  readonly #settings: AdapterSettings;
+  readonly #stage: Stage;
+  readonly #remarks = new Set<string>();
+  #eventCount = 0;
+  #resultCount = 0;
+  #wrongSetting: string | undefined;
+  #lastError: string | undefined;
+  /** Whether a result has followed the last error. */
+  #hasRecovered = false;
+  #storyEndedAt = Infinity;
+  #bug: Error | undefined;
+
+  constructor(check: ClientCheck, settings: AdapterSettings) {
+    this.#check = check;
+    this.#settings = settings;
+    this.#stage = new Stage(check);
+    this.transcript = this.#stage.transcript;
+  }
+
+  /**
+   * Runs the check, and ends the adapter.
+   * @throws AdapterError if the adapter breaks its contract; the signal's reason
+   */
+  async run(): Promise<ClientResult> {
+    const onError = (error: Error): void => {
+      this.#bug ??= error;
+    };
+    const server = await serveCluster(this.#stage.cluster, { onCall: (call) => this.#addCall(call), onError });
+    let adapter: AdapterProcess | undefined;
+    try {
+      const { action, needs } = this.#check;
+      const referee = this.#check.begin(this.#stage);
+      referee.story.then(() => {
+        this.#storyEndedAt = Date.now();
+      }, onError);
+      adapter = await AdapterProcess.start(this.#settings.command, (line) => this.#hear(line, referee));
+      const sasl = needs!.includes("sasl-plain") ? LOGIN : null;
+      adapter.sendJob({ contract: CONTRACT, action, needs, bootstrap: server.bootstrap, sasl, ...referee.job });
+      do await sleep(POLL_MS);
+      while (!this.#isOver(adapter, referee));
+      return this.#conclude(adapter);
+    } finally {
+      await adapter?.kill();
+      server.close();
+    }
+  }
+
+  #addCall(call: NodeCall): void {
+    if (this.transcript.calls.length === 0) this.#stage.markProgress();
+    for (const { ruleId, reason, isTolerated } of findRequestFlaws(call)) {
+      if (!isTolerated || ruleId === this.#check.rule) this.#stage.judge({ result: "fail", reason, ruleId });
+      else if (this.#remarks.size < MAX_REMARKS) this.#remarks.add(reason);
+    }
+    const acks = call.refusal ? undefined : call.decoded?.body.acks;
+    if (acks !== undefined && acks !== -1)
+      this.#wrongSetting = `expected a producer with acks=all (-1), got acks=${acks}`;
+    this.transcript.add(call);
+  }
+
+  #hear(line: object, referee: Referee): string | undefined {
+    if (++this.#eventCount > MAX_EVENTS) return `expected at most ${MAX_EVENTS} lines in one check`;
+    const breach = findContractBreach(line);
+    if (breach) return breach;
+    const event = line as AdapterEvent;
+    if (event.event === "error" || event.event === "failed") {
+      event.message = event.message.slice(0, MAX_MESSAGE_LENGTH);
+      this.#lastError = event.message;
+      this.#hasRecovered = false;
+    }
+    if (event.event === "error") return void referee.hearError?.(event.message);
+    this.#resultCount++;
+    if (event.event === "record" || event.event === "confirmed") this.#hasRecovered = true;
+    if (event.event !== "absent") return referee.hear(event);
+    if (this.#resultCount > 1 && !this.#stage.judgement) return 'expected "absent" before any result';
+    if (!this.#check.needs!.some((feature) => feature === event.feature))
+      return '"feature": expected one that the job needs';
+    return void this.#stage.reportAbsence(`The adapter lacks \`${event.feature}\`.`);
+  }
+
+  #isOver(adapter: AdapterProcess, referee: Referee): boolean {
+    const stage = this.#stage;
+    this.#settings.signal.throwIfAborted();
+    if (this.#bug) throw this.#bug;
+    const breach = adapter.badOutput ?? this.#wrongSetting;
+    if (breach) throw new AdapterError(breach, this.#check.id, adapter.readStderr());
+    if (stage.judgement) return true;
+    if (this.#storyEndedAt < Infinity)
+      return adapter.exitCode !== undefined || Date.now() > this.#storyEndedAt + SETTLE_MS;
+    if (stage.advance()) return false;
+    const isTimeout = Date.now() > stage.progressAt + this.#settings.timeoutMs || this.transcript.isFull;
+    const loop = this.#findLoop(isTimeout);
+    if (!isTimeout && !loop && adapter.exitCode === undefined) return false;
+    // An adapter that has printed no result may only have forgotten to flush.
+    if (this.#resultCount > 0) referee.judgeUnfinished();
+    stage.judge({ ...this.#judgeStop(adapter.exitCode, loop), isStop: true });
+    return true;
+  }
+
+  #findLoop(isTimeout: boolean): Repetition | undefined {
+    const loops = this.transcript
+      .listRepetitions(this.#stage.progressAt)
+      .filter(
+        ({ count, durationMs, hasRecords }) =>
+          count >= (isTimeout ? LOOP.countAtTimeout : LOOP.count) && (hasRecords || durationMs >= PATIENCE_MS),
+      );
+    const { apis } = getRule(this.#check.rule);
+    return loops.find(({ text }) => apis.some(({ name }) => text.startsWith(`${name} `))) ?? loops[0];
+  }
+
+  #judgeStop(exitCode: number | undefined, loop: Repetition | undefined): CheckJudgement {
+    const { awaited, isOptional, cluster } = this.#stage;
+    const waiting = `while kwire waited for ${awaited}.${this.#quoteError()}`;
+    const hasReportedTrouble = cluster.script.hasBegun && this.#lastError !== undefined;
+    if (exitCode !== undefined) {
+      const isLegal = hasReportedTrouble && (isOptional || (this.#check.mayGiveUp && !cluster.isClientAstray));
+      return { result: isLegal ? "note" : "fail", reason: `The adapter exited with code ${exitCode} ${waiting}` };
+    }
+    if (loop) {
+      const reason = `The client sent the same ${loop.text.split(" ")[0]} request ${loop.count} times ${waiting}`;
+      return { result: isOptional ? "note" : "fail", reason, partition: loop.partition };
+    }
+    const span = this.transcript.isFull
+      ? `in ${this.transcript.calls.length} requests`
+      : `for ${this.#settings.timeoutMs / 1000} s`;
+    return {
+      result: isOptional && hasReportedTrouble && !this.#hasRecovered ? "note" : "timeout",
+      reason: `The client made no progress ${span} ${waiting}`,
+    };
+  }
+
+  #quoteError(): string {
+    return this.#lastError === undefined ? "" : ` The library says: ${JSON.stringify(this.#lastError)}`;
+  }
+
+  #conclude(adapter: AdapterProcess): ClientResult {
+    const check = this.#check;
+    const { calls } = this.transcript;
+    const unplayed = this.#stage.cluster.script.findUnplayed();
+    if (unplayed && calls.length > 0)
+      this.#stage.reportAbsence(`The client didn't send the request that this check changes (${unplayed}).`);
+    const { judgement } = this.#stage;
+    const isSlowStart = judgement?.result === "timeout" && this.#settings.hasWorked;
+    if (calls.length === 0 && judgement?.result !== "absent" && !isSlowStart) {
+      const how =
+        adapter.exitCode !== undefined
+          ? `exited with code ${adapter.exitCode}`
+          : judgement?.result === "timeout"
+            ? "hung"
+            : "printed results";
+      throw new AdapterError(
+        `the adapter ${how} without sending a request.${this.#quoteError()}`,
+        check.id,
+        adapter.readStderr(),
+      );
+    }
+    const facts = { check, ruleId: judgement?.ruleId ?? check.rule, remarks: [...this.#remarks] };
+    if (!judgement) return { ...facts, result: "pass" };
+    const { result, reason, partition } = judgement;
+    if (result === "absent") return { ...facts, result, reason };
+    const unoffered = calls.find(({ refusal }) => refusal === "api");
+    if (unoffered && judgement.isStop)
+      return {
+        ...facts,
+        result: "skipped",
+        reason: `The client sent ${unoffered.api} v${unoffered.version}, which the scripted cluster doesn't offer.`,
+      };
+    const ruleApis = getRule(facts.ruleId).apis.map(({ name }) => name);
+    const stderr = adapter.exitCode || result === "timeout" ? adapter.readStderr() : [];
+    return { ...facts, result, reason, exchanges: this.transcript.showExchanges(ruleApis, partition), stderr };
+  }
+}

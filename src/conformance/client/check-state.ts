@@ -1,0 +1,80 @@
+import { getRule } from "../../core/rules/index.ts";
+import { ScriptedCluster } from "../cluster/index.ts";
+import type { CaseFacts } from "./case-facts.ts";
+import { Transcript } from "./transcript.ts";
+
+/** Something that decides a check. */
+export interface CheckJudgement {
+  result: "fail" | "note" | "timeout" | "absent" | "skipped";
+  reason: string;
+  /** The check's own rule by default. */
+  ruleId?: string | undefined;
+  /** The partition whose exchanges show it. */
+  partition?: string | undefined;
+  /** The client only stopped or reported an error. It gave no wrong result. */
+  isStop?: true;
+}
+
+/** The cluster of one check, the point that its story has reached, and what has been found. */
+export class Stage {
+  readonly cluster: ScriptedCluster;
+  readonly transcript: Transcript = new Transcript();
+  /** Whether the check's rule only says “should”. */
+  readonly isOptional: boolean;
+  /** The first failure, or else the first other judgement. It ends the check. */
+  judgement: CheckJudgement | undefined;
+  /** When the client last came closer to the end, in ms since 1970. */
+  progressAt: number = Date.now();
+  #awaited: { describeMissing: () => string | false; resolve: () => void } | undefined;
+
+  constructor({ cluster = {}, partitionCount = 3, startOffset = 0n, rule }: CaseFacts) {
+    this.isOptional = !/\bmust\b/.test(getRule(rule).text);
+    this.cluster = new ScriptedCluster(cluster);
+    // With different offsets, a result that is taken for another partition's shows.
+    for (const [topic, base] of Object.entries({ a: 0, b: 1000 }))
+      this.cluster.createTopic(
+        topic,
+        Array.from({ length: partitionCount }, (_, i) => startOffset + BigInt(base + 100 * i)),
+      );
+  }
+
+  /** What the story waits for: `offset 3 of partition a-0`. */
+  get awaited(): string {
+    return this.#awaited?.describeMissing() || "the client";
+  }
+
+  /** Waits until nothing is missing. If the check ends before that, the story never goes on. */
+  until(describeMissing: () => string | false): Promise<void> {
+    return new Promise((resolve) => {
+      this.#awaited = { describeMissing, resolve };
+    });
+  }
+
+  /** Lets the story go on if it can, and returns whether it did. */
+  advance(): boolean {
+    if (!this.#awaited || this.#awaited.describeMissing()) return false;
+    this.#awaited.resolve();
+    this.#awaited = undefined;
+    this.markProgress();
+    return true;
+  }
+
+  markProgress(): void {
+    this.progressAt = Date.now();
+  }
+
+  judge(judgement: CheckJudgement): void {
+    if (!this.judgement || (judgement.result === "fail" && this.judgement.result !== "fail"))
+      this.judgement = judgement;
+  }
+
+  /** Reports that the client doesn't follow the check's rule. */
+  reportBreach(reason: string, partition?: string): void {
+    this.judge({ result: this.isOptional ? "note" : "fail", reason, partition });
+  }
+
+  /** Reports that the client doesn't use what the check is about. */
+  reportAbsence(reason: string): void {
+    this.judge({ result: "absent", reason });
+  }
+}

@@ -1,0 +1,41 @@
+import type { CaseFacts } from "./case-facts.ts";
+import type { AdapterEvent } from "./contract.ts";
+import type { Stage } from "./check-state.ts";
+
+/** A case that is ready to run. */
+export interface ClientCheck extends CaseFacts {
+  action: "produce" | "consume";
+  /** Prepares the cluster, and starts the story. */
+  begin(stage: Stage): Referee;
+}
+
+/** Follows what an adapter prints in one check. It reports to the stage. */
+export interface Referee {
+  /** The keys of the job that belong to its action. */
+  job: object;
+  /** Resolves when the client has done everything. */
+  story: Promise<void>;
+  /** Returns a reason if the event doesn't fit the job. */
+  hear(event: AdapterEvent): string | undefined;
+  /** Gets an error that the library reports. */
+  hearError?(message: string): void;
+  /** Reports what is certain although the client has stopped or stalled. */
+  judgeUnfinished(): void;
+}
+
+/** The outcome of a check. */
+export interface ClientResult {
+  check: ClientCheck;
+  /** A `note` is a legal choice. A `timeout` proves nothing, but it's no pass. */
+  result: "pass" | "note" | "fail" | "timeout" | "absent" | "skipped";
+  /** Why it didn't pass. */
+  reason?: string;
+  /** The rule that the reason is about. That may be another than the check's. */
+  ruleId: string;
+  /** Flaws in the requests that Kafka tolerates, and that didn't decide this check. */
+  remarks?: readonly string[];
+  /** The last exchanges that concern the reason, one on each line. */
+  exchanges?: readonly string[];
+  /** The end of the adapter's standard error, if it stopped or hung. */
+  stderr?: readonly string[];
+}

@@ -1,0 +1,120 @@
+import type { ScriptedCluster } from "../cluster/index.ts";
+import { DeliveredRecords } from "./deliveries.ts";
+import { type BatchSketch, batch, writeSketches } from "./batch-spec.ts";
+import type { Stage } from "./check-state.ts";
+
+/** The group of every check. */
+export const GROUP_ID = "g";
+/** So many fetches at the end of a log show that a consumer is running, and has gone past its records. */
+const IDLE_FETCHES = 20;
+
+/** What the story of a consumer can do and wait for. */
+export class ConsumerScene {
+  readonly stage: Stage;
+  readonly cluster: ScriptedCluster;
+  readonly script: ScriptedCluster["script"];
+  readonly group: ReturnType<ScriptedCluster["getGroup"]>;
+  readonly deliveries: DeliveredRecords;
+  readonly #topics: readonly string[];
+  #awaitsCommit = false;
+  #readError: string | undefined;
+
+  constructor(stage: Stage, topics: readonly string[]) {
+    this.stage = stage;
+    this.cluster = stage.cluster;
+    this.script = stage.cluster.script;
+    this.group = stage.cluster.getGroup(GROUP_ID);
+    this.deliveries = new DeliveredRecords(stage, () => this.group.assignmentCount);
+    this.#topics = topics;
+    for (const log of this.cluster.logs) if (topics.includes(log.topic)) this.deliveries.expect(log);
+  }
+
+  /** Adds batches to each partition of the consumer's topics. */
+  write(sketches: readonly BatchSketch[] = [batch([0, 1])]): void {
+    for (const topic of this.#topics)
+      for (const log of this.cluster.topics.get(topic)!.partitions) writeSketches(log, sketches);
+  }
+
+  /** Gives each partition a commit after this many records, where the consumer must begin. */
+  commitEarlier(recordCount: number): void {
+    for (const log of this.deliveries.logs) {
+      const committedOffset = log.startOffset + BigInt(recordCount);
+      this.group.offsets.set(log, { committedOffset });
+      this.deliveries.expect(log, committedOffset);
+    }
+  }
+
+  /** Waits until the consumer has delivered all records. */
+  delivered(): Promise<void> {
+    return this.stage.until(() => {
+      this.#judgeReadError();
+      const missing = this.deliveries.findMissing();
+      return missing !== undefined && `offset ${missing.offset} of partition \`${missing.log.name}\``;
+    });
+  }
+
+  /** Waits until it has also committed the end of each partition. */
+  async committed(): Promise<void> {
+    await this.delivered();
+    this.#awaitsCommit = true;
+    await this.stage.until(() => {
+      this.#judgeExcessiveCommit();
+      const open = this.deliveries.logs.find((log) => this.group.offsets.get(log)?.committedOffset !== log.endOffset);
+      return open !== undefined && `a commit of offset ${open.endOffset} for partition \`${open.name}\``;
+    });
+    this.#awaitsCommit = false;
+  }
+
+  #judgeExcessiveCommit(): void {
+    if (!this.group.excessiveCommit) return;
+    const { partition, offset } = this.group.excessiveCommit;
+    const reason = `The consumer committed offset ${offset} of partition \`${partition}\`, which is after the end of the log.`;
+    this.stage.judge({ result: "fail", reason, ruleId: "commit-next-offset", partition });
+  }
+
+  /** Waits for the consumer's next assignment. */
+  reassigned(): Promise<void> {
+    const { assignmentCount } = this.group;
+    return this.stage.until(() => this.group.assignmentCount === assignmentCount && "the consumer to join again");
+  }
+
+  /** Waits until the troubles that the script has so far have happened. */
+  waitForTroubles(): Promise<void> {
+    return this.stage.until(() => {
+      const subject = this.script.findUnplayed();
+      return subject !== undefined && `a request (${subject})`;
+    });
+  }
+
+  /** Keeps an error of a consumer on a healthy cluster, if it has got batches before. */
+  addReadError(message: string): void {
+    if (this.cluster.logs.some(({ lastSentOffsets }) => lastSentOffsets.size > 0)) this.#readError ??= message;
+  }
+
+  /** An error alone may be a timeout, and fetching twice is legal. Together they show a batch that it couldn't read. */
+  #judgeReadError(): void {
+    const log = this.cluster.logs.find(({ refetchedOffset }) => refetchedOffset !== undefined);
+    if (!log || this.#readError === undefined) return;
+    const place = `offset ${log.refetchedOffset} of partition \`${log.name}\``;
+    const fact = `The consumer reported an error for valid batches, and fetched ${place} again.`;
+    this.stage.reportBreach(`${fact} The library says: ${JSON.stringify(this.#readError)}`, log.name);
+  }
+
+  judgeUnfinished(): void {
+    const missing = this.deliveries.findMissing();
+    if (missing && missing.log.idleFetchCount >= IDLE_FETCHES) {
+      const { name, idleFetchCount } = missing.log;
+      this.stage.reportBreach(
+        `Offset ${missing.offset} of partition \`${name}\` wasn't delivered, although the consumer fetched after it ${idleFetchCount} times.`,
+        name,
+      );
+    }
+    for (const [{ name, endOffset, idleFetchCount }, { committedOffset }] of this.#awaitsCommit
+      ? this.group.offsets
+      : [])
+      if (committedOffset !== endOffset && idleFetchCount >= IDLE_FETCHES) {
+        const reason = `The consumer delivered partition \`${name}\` up to offset ${endOffset - 1n}, but its commit stays at ${committedOffset}.`;
+        this.stage.judge({ result: "fail", reason, ruleId: "commit-next-offset", partition: name });
+      }
+  }
+}

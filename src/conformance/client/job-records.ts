@@ -1,0 +1,42 @@
+import type { RecordValue } from "../../core/records/index.ts";
+import type { ScriptedCluster } from "../cluster/index.ts";
+import type { AdapterEvent, AdapterRecord } from "./contract.ts";
+import { findDifference, toContent } from "./record-content.ts";
+
+/** A record of a job, and what the adapter said about it. */
+export interface JobRecord extends AdapterRecord {
+  id: number;
+  topic: string;
+  partition: number | null;
+  outcome?: Extract<AdapterEvent, { event: "confirmed" | "failed" }>;
+}
+
+/** A round of a job, and how the adapter said that it ended. */
+export interface JobRound {
+  pauseMs: number;
+  end: "wait" | "continue" | "commit" | "abort";
+  records: JobRecord[];
+  mayFail: boolean;
+  committed?: boolean;
+}
+
+/** What a check asks of a producer. */
+export interface ProducerTraits {
+  idempotent: boolean;
+  mayGiveUp: boolean;
+}
+
+/** Whether a record on the wire is this one of the job. */
+export function isSame(sent: JobRecord, record: RecordValue): boolean {
+  return sent.timestamp === Number(record.timestamp) && !findDifference(sent, toContent(record));
+}
+
+/** Returns each try to write a record. */
+export function listWrites({ writes }: ScriptedCluster, sent: JobRecord): ScriptedCluster["writes"] {
+  return writes.filter(({ batch }) => batch.records.some((record) => isSame(sent, record)));
+}
+
+/** `a-0`, or undefined if the library chooses. */
+export function namePartition({ topic, partition }: JobRecord): string | undefined {
+  return partition === null ? undefined : `${topic}-${partition}`;
+}

@@ -1,0 +1,52 @@
+import { loadCodecs } from "../../core/compression/index.ts";
+import { KwireError } from "../../core/error/index.ts";
+import { AdapterError } from "../shared/index.ts";
+import type { ClientCheck, ClientResult } from "./check.ts";
+import { type AdapterSettings, CheckRun } from "./check-run.ts";
+
+interface ClientRunOptions extends AdapterSettings {
+  /** How many checks run at once. */
+  jobs: number;
+  /** Gets each result as it comes, and a function that writes the check's traffic as pcapng. */
+  onResult(result: ClientResult, writeCapture: () => Uint8Array): void;
+}
+
+/** If a producer or a consumer times out this often and has passed nothing, the other checks would only take time. */
+const MAX_FIRST_TIMEOUTS = 3;
+
+/**
+ * Runs checks in parallel. When it returns or throws, all adapters have ended.
+ * @throws AdapterError if the adapter breaks its contract; KwireError if it can't be started, or after the signal
+ */
+export async function runClientChecks(checks: readonly ClientCheck[], options: ClientRunOptions): Promise<void> {
+  await loadCodecs();
+  const stop = new AbortController();
+  const interrupt = (): void => stop.abort(new KwireError("interrupted", { code: "invalid-value" }));
+  if (options.signal.aborted) interrupt();
+  options.signal.addEventListener("abort", interrupt, { once: true });
+  const results: ClientResult[] = [];
+  const runAll = async (queue: Iterable<ClientCheck>): Promise<void> => {
+    for (const check of queue) {
+      stop.signal.throwIfAborted();
+      const hasWorked = results.some(({ result }) => result === "pass");
+      const run = new CheckRun(check, { ...options, hasWorked, signal: stop.signal });
+      const result = await run.run();
+      results.push(result);
+      options.onResult(result, () => run.transcript.writeCapture());
+      if (result.result === "timeout") throwIfAlwaysHanging(results, result);
+    }
+  };
+  // The first check runs alone, so that an adapter that builds itself or doesn't start does so only once.
+  await runAll(checks.slice(0, 1));
+  const queue = checks.slice(1).values();
+  await Promise.all(Array.from({ length: options.jobs }, () => runAll(queue).catch((error) => stop.abort(error))));
+  stop.signal.throwIfAborted();
+}
+
+function throwIfAlwaysHanging(results: readonly ClientResult[], { check, stderr = [] }: ClientResult): void {
+  const count = (kind: ClientResult["result"]): number =>
+    results.filter((other) => other.check.action === check.action && other.result === kind).length;
+  if (count("pass") > 0 || count("timeout") < MAX_FIRST_TIMEOUTS) return;
+  const reason = `the adapter timed out in ${MAX_FIRST_TIMEOUTS} jobs to ${check.action}, and passed none. Check that it flushes each line, or raise --timeout`;
+  throw new AdapterError(reason, check.id, stderr);
+}

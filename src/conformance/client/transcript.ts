@@ -1,0 +1,107 @@
+import { groupsByKey } from "../../core/collections/index.ts";
+import { writeFrameCapture } from "../../live/record/index.ts";
+import type { NodeCall } from "../cluster/index.ts";
+
+const MAX_CALLS = 3000;
+const MAX_BYTES = 4 << 20;
+const SHOWN_EXCHANGES = 8;
+/** A client repeats these on a timer, whether or not it is stuck. */
+const PERIODIC = /^(?:Metadata|ApiVersions|SaslAuthenticate) |^OffsetCommit .* OK$/;
+/** Every join begins with MEMBER_ID_REQUIRED. */
+const ERROR = /→ (?!MEMBER_ID_REQUIRED)(?:[A-Z_]{3,}|error \d+|the connection closes)$/;
+/** The APIs that write or read a partition's log. */
+const LOG_APIS = ["Produce", "EndTxn", "Fetch"];
+
+/** The same request with the same result, several times. */
+export interface Repetition {
+  text: string;
+  partition: string | undefined;
+  count: number;
+  /** From the first time to the last. */
+  durationMs: number;
+  /** Whether the results had records. No client has a reason to ask for those again. */
+  hasRecords: boolean;
+}
+
+/** The exchanges of one check. */
+export class Transcript {
+  readonly calls: NodeCall[] = [];
+  #size = 0;
+
+  /** Whether the client has sent far more than any check needs. */
+  get isFull(): boolean {
+    return this.calls.length >= MAX_CALLS || this.#size >= MAX_BYTES;
+  }
+
+  add(call: NodeCall): void {
+    if (this.isFull) return;
+    // The tree is much larger than the bytes.
+    call.decoded = undefined;
+    this.calls.push(call);
+    this.#size += call.requestBytes.length + call.inflatedBytes + (call.responseBytes?.length ?? 0);
+  }
+
+  /** Returns the exchanges since a time, the most repeated first. */
+  listRepetitions(since: number): Repetition[] {
+    const lines = listLines(this.calls.filter(({ requestedAt }) => requestedAt > since)).filter(
+      ({ text }) => !PERIODIC.test(text),
+    );
+    return [...groupsByKey(lines, ({ text }) => text)]
+      .map(([text, same]) => ({
+        text,
+        partition: same[0].partition,
+        count: same.length,
+        durationMs: same.at(-1)!.time - same[0].time,
+        hasRecords: /^Fetch .* → batch/.test(text),
+      }))
+      .sort((a, b) => b.count - a.count);
+  }
+
+  /** Returns the last exchanges that show a fault: the errors, and those of its rule's APIs and its partition. */
+  showExchanges(ruleApis: readonly string[], partition: string | undefined): string[] {
+    const apis = partition ? [...ruleApis, ...LOG_APIS] : ruleApis;
+    const all = listLines(this.calls);
+    if (all.length === 0)
+      return this.calls
+        .slice(-SHOWN_EXCHANGES)
+        .map(({ api, version, nodeId }) => `${api} v${version} to node ${nodeId}`);
+    const relevant = all.filter(
+      (line) =>
+        ERROR.test(line.text) ||
+        (apis.includes(line.api) && (!partition || (line.partition ?? partition) === partition)),
+    );
+    const runs: { text: string; count: number }[] = [];
+    for (const { text } of apis.length > 0 && relevant.length > 0 ? relevant : all) {
+      if (runs.at(-1)?.text === text) runs.at(-1)!.count++;
+      else runs.push({ text, count: 1 });
+    }
+    return runs.slice(-SHOWN_EXCHANGES).map(({ text, count }) => (count > 1 ? `${text} (${count} times)` : text));
+  }
+
+  /** Writes all exchanges as pcapng. */
+  writeCapture(): Uint8Array {
+    return writeFrameCapture(
+      this.calls.flatMap(({ connection, requestBytes, requestedAt, responseBytes, respondedAt, delivery }) => {
+        const fromBroker = { ...connection, from: "broker", time: respondedAt } as const;
+        return [
+          { ...connection, from: "client", time: requestedAt, bytes: requestBytes } as const,
+          ...(responseBytes ? [{ ...fromBroker, bytes: responseBytes }] : []),
+          ...(delivery === "close" || delivery === "half" ? [{ ...fromBroker, bytes: undefined }] : []),
+        ];
+      }),
+    );
+  }
+}
+
+function listLines(
+  calls: readonly NodeCall[],
+): { api: string; text: string; partition: string | undefined; time: number }[] {
+  return calls.flatMap(({ api, version, nodeId, lines, requestedAt }) =>
+    lines.map(({ partition, text }) => ({
+      api,
+      text: `${api} v${version} to node ${nodeId}${text.startsWith("→") ? "" : ":"} ${text}`,
+      partition,
+      time: requestedAt,
+    })),
+  );
+}

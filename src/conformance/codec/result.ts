@@ -1,0 +1,37 @@
+import type { Vector, VectorSet } from "../vectors/index.ts";
+
+/** Something that a codec did with a vector, and Kafka's code doesn't. */
+export interface Deviation {
+  /** A `note` is a legal choice. `skipped` means that the reply doesn't show what the vector is about. */
+  result: "fail" | "note" | "skipped";
+  /** The kind of deviation, without the names and numbers of this vector. */
+  symptom: string;
+  reason: string;
+  /** The field that shows it. */
+  path?: string | undefined;
+  /** The bytes that the codec wrote, if they are wrong, and the first wrong one. */
+  written?: { bytes: Uint8Array; byteOffset: number };
+  /** The end of the adapter's standard error, if it stopped or hung. */
+  stderr?: readonly string[];
+}
+
+/** The outcome of one vector. */
+export interface CodecResult {
+  id: string;
+  set: VectorSet;
+  vector: Vector;
+  result: Deviation["result"] | "pass" | "absent";
+  /** The number of the vector's bytes; 0 if it wasn't sent. */
+  size: number;
+  deviation?: Deviation | undefined;
+}
+
+/** Leaves out the indexes of a path, so that it names a field of the schema. */
+export function stripIndexes(path: string): string {
+  return path.replace(/\[\d+\]/g, "");
+}
+
+/** Whether a path names this field, or one inside it. */
+export function isInside(path: string, outer: string): boolean {
+  return outer === "" || `${stripIndexes(path)}.`.startsWith(`${stripIndexes(outer)}.`);
+}

@@ -1,0 +1,128 @@
+import { finished } from "node:stream/promises";
+import { setImmediate, setTimeout as sleep } from "node:timers/promises";
+import { KwireError } from "../../core/error/index.ts";
+import { type ProcessGroup, startGroup } from "../../live/process/index.ts";
+
+const MAX_LINE_LENGTH = 2 << 20;
+const KEPT_STDERR_LENGTH = 8000;
+const SHOWN_STDERR_LINES = 12;
+const SHOWN_LINE_LENGTH = 200;
+/** A process that has left the group can keep the pipes open. */
+const DRAIN_MS = 1000;
+
+type LineReader = (line: object, text: string) => string | undefined;
+
+/** An adapter doesn't keep its contract, so its results say nothing about its library. */
+export class AdapterError extends KwireError {
+  /** The last lines of its standard error. */
+  readonly stderr: readonly string[];
+
+  constructor(reason: string, checkId: string, stderr: readonly string[]) {
+    super(reason, { code: "invalid-value", location: checkId });
+    this.stderr = stderr;
+  }
+}
+
+/** A running adapter: a program that reads and prints lines of JSON. */
+export class AdapterProcess {
+  /** Set once it has ended, and all its lines are read. */
+  exitCode: number | undefined;
+  /** What was wrong with its output. No line is read after that. */
+  badOutput: string | undefined;
+  /** Called when `exitCode` or `badOutput` is set. */
+  onStop: () => void = () => {};
+  readonly #group: ProcessGroup;
+  readonly #ended: Promise<void>;
+  #stderr = "";
+
+  /**
+   * Starts an adapter.
+   * @param onLine gets each object that it prints, and returns what is wrong with it, if anything
+   * @throws KwireError `file` if the program can't be started
+   */
+  static async start(command: readonly string[], onLine: LineReader): Promise<AdapterProcess> {
+    return new AdapterProcess(await startGroup(command, {}, { stdio: "pipe" }), onLine);
+  }
+
+  private constructor(group: ProcessGroup, onLine: LineReader) {
+    this.#group = group;
+    const { stdin, stdout, stderr } = group.pipes;
+    // An adapter may exit without reading its input.
+    stdin!.on("error", () => {});
+    stderr!.setEncoding("utf8").on("data", (text: string) => {
+      this.#stderr = (this.#stderr + text).slice(-KEPT_STDERR_LENGTH);
+    });
+    let unfinished = "";
+    const read = (text: string): void => {
+      const lines = (unfinished + text).split("\n");
+      unfinished = lines.pop()!;
+      for (const line of lines) this.badOutput ??= checkLine(line.trim(), onLine);
+      if (unfinished.length > MAX_LINE_LENGTH) this.badOutput ??= "the adapter printed a line of more than 2 MB";
+      if (!this.badOutput) return;
+      stdout!.destroy();
+      this.onStop();
+    };
+    stdout!
+      .setEncoding("utf8")
+      .on("data", read)
+      .on("end", () => read("\n"));
+    this.#ended = group.exitCode.then(async (exitCode) => {
+      await Promise.race([
+        Promise.allSettled([finished(stdout!), finished(stderr!)]),
+        sleep(DRAIN_MS, 0, { ref: false }),
+      ]);
+      // On a busy machine, the timer can fire before the pipes have been read once more.
+      await setImmediate();
+      for (const pipe of [stdin, stdout, stderr]) pipe!.destroy();
+      this.exitCode = exitCode;
+      this.onStop();
+    });
+  }
+
+  /** Writes its whole input. */
+  sendJob(job: object): void {
+    this.#group.pipes.stdin!.end(`${JSON.stringify(job)}\n`);
+  }
+
+  /** Writes a part of its input. */
+  sendLines(lines: readonly object[]): void {
+    this.#group.pipes.stdin!.write(lines.map((line) => `${JSON.stringify(line)}\n`).join(""));
+  }
+
+  /** Returns the end of its standard error. A long stack trace keeps the line that names its error. */
+  readStderr(): string[] {
+    const lines = this.#stderr.split(/\r?\n/).filter((line) => line.trim() !== "");
+    const cause = lines
+      .slice(0, -SHOWN_STDERR_LINES)
+      .findLast((line) => /^(?:panic|Exception|[\w.]*Error)\b/.test(line));
+    return [...(cause ? [cause, "…"] : []), ...lines.slice(-SHOWN_STDERR_LINES)].map(shorten);
+  }
+
+  /** Kills it with the processes that it has started. */
+  async kill(): Promise<void> {
+    this.#group.pipes.stdout!.destroy();
+    if (this.#group.isRunning()) this.#group.signal("SIGKILL");
+    await this.#ended;
+  }
+}
+
+function checkLine(text: string, onLine: LineReader): string | undefined {
+  if (text === "") return undefined;
+  const line = parseObject(text);
+  if (!line)
+    return `expected a line of JSON from the adapter, got ${JSON.stringify(shorten(text))}. Print logs to standard error`;
+  const problem = onLine(line, text);
+  return problem && `${problem}. The adapter printed ${shorten(text)}`;
+}
+
+function parseObject(text: string): object | undefined {
+  try {
+    return text.startsWith("{") ? JSON.parse(text) : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function shorten(line: string): string {
+  return line.length > SHOWN_LINE_LENGTH ? `${line.slice(0, SHOWN_LINE_LENGTH)}…` : line;
+}

@@ -1,0 +1,110 @@
+import { expect, test } from "vitest";
+import { defaultCatalog } from "../../../src/core/catalog/index.ts";
+import { loadCodecs } from "../../../src/core/compression/index.ts";
+import { readBatches } from "../../../src/core/records/index.ts";
+import { scenariosFor } from "../../../src/conformance/broker/checks/all.ts";
+import { recordedExpectations } from "../../../src/conformance/broker/index.ts";
+import { requestFrame } from "../../../src/conformance/broker/request-frame.ts";
+import type { Body, CheckStep, ScenarioState } from "../../../src/conformance/broker/scenario.ts";
+
+const catalog = defaultCatalog();
+const apiKeys = catalog.liveApis.map(({ apiKey, versions }) => ({
+  apiKey,
+  minVersion: versions.lowest,
+  maxVersion: versions.highest,
+}));
+const SCENARIOS = scenariosFor({ errorCode: 0, apiKeys });
+const STATE: ScenarioState = {
+  name: "own",
+  missing: "own-missing",
+  named: (suffix) => `own-${suffix}`,
+  time: 1000,
+  mayWrite: true,
+  topicId: "bWlzc2luZy10b3BpYy1pZA",
+  memberId: "me",
+  secondMemberId: "other",
+  generation: 3,
+  producerId: 7n,
+  producerEpoch: 2,
+  partition: { leaderId: 1, leaderEpoch: 0, replicaNodes: [1] },
+  appendTime: 2000,
+};
+
+const stepsOf = (id: string): readonly CheckStep[] => SCENARIOS.find((one) => one.id === `behaviour/${id}`)!.steps;
+const stepOf = (id: string, name: string): CheckStep => stepsOf(id).find((one) => one.name === name)!;
+
+test("every request can be written in each version of its check", async () => {
+  await loadCodecs();
+  const failures: string[] = [];
+  for (const { id, steps } of SCENARIOS)
+    for (const { name, api, body, versions: [first, last = Infinity] = [0] } of steps.filter(({ outcome }) => !outcome))
+      for (const version of [...catalog.api(api).versions].filter((one) => one >= first && one <= last))
+        try {
+          requestFrame(api, version, { correlationId: 1 }, body(STATE, version));
+        } catch (error) {
+          failures.push(`${id}/${name} v${version}: ${error}`);
+        }
+  expect(failures).toEqual([]);
+});
+
+test("each check of suite 2 has Kafka's response in each version that it can send", async () => {
+  const findResponses = await recordedExpectations();
+  const missing: string[] = [];
+  for (const { id, steps } of SCENARIOS.filter(({ suite }) => suite === 2))
+    for (const { name, api, versions: [first, last = Infinity] = [0] } of steps.filter(({ background }) => !background))
+      for (const version of catalog.api(api).versions) {
+        const isSent =
+          version >= first && version <= last && findResponses(`bytes/${api}/v${version}`, version, {}).length > 0;
+        if (isSent && findResponses(`${id}/${name}`, version, {}).length === 0)
+          missing.push(`${id}/${name} v${version}`);
+      }
+  expect(missing).toEqual([]);
+});
+
+test("the batches of the idempotence checks have the epochs and sequences that their names say", () => {
+  const writes = stepsOf("idempotence").filter(({ api }) => api === "Produce");
+  const lines = writes.map(({ name, body }) => {
+    const [batch] = readBatches(body(STATE, 9).topicData[0].partitionData[0].records).batches;
+    return `${name} ${batch!.producerEpoch} ${batch!.baseSequence}`;
+  });
+  expect(lines).toEqual([
+    "first-batch 2 0",
+    "retry 2 0",
+    "second-batch 2 2",
+    "retry-of-earlier-batch 2 0",
+    "gap-in-sequence 2 9",
+    "new-epoch 3 0",
+    "old-epoch 2 4",
+  ]);
+});
+
+test.each<[string, string, Body]>([
+  ["transaction-commit", "produce", { transactionalId: "own", acks: -1 }],
+  ["transaction-commit", "hidden-while-open", { isolationLevel: 1 }],
+  ["transaction-commit", "commit", { committed: true, producerId: 7n, producerEpoch: 2 }],
+  ["transaction-abort", "abort", { committed: false }],
+  ["transaction-offsets", "unstable-while-open", { requireStable: true }],
+  ["topics", "fewer-partitions", { topics: [{ name: "own", count: 1 }] }],
+  ["topics", "more-partitions", { topics: [{ name: "own", count: 3 }] }],
+  ["admin-errors", "validate-only", { validateOnly: true }],
+  ["admin-errors", "metadata-creates-no-topic", { topics: [{ name: "own-missing" }], allowAutoTopicCreation: false }],
+  ["consumer-group", "commit", { generationIdOrMemberEpoch: 3, memberId: "me" }],
+  ["consumer-group", "leave", { memberEpoch: -1 }],
+])("%s/%s sends what its name says", (id, name, expected) => {
+  expect(stepOf(id, name).body(STATE, 9)).toMatchObject(expected);
+});
+
+const stableAt = (lastStableOffset: bigint): Body => ({ responses: [{ partitions: [{ lastStableOffset }] }] });
+const committedAt = (committedOffset: bigint): Body => ({ topics: [{ partitions: [{ committedOffset }] }] });
+const ledBy = (...ids: number[]): Body => ({ topics: [{ partitions: ids.map((leaderId) => ({ leaderId })) }] });
+const assigned = (...topicPartitions: object[]): Body => ({ errorCode: 0, assignment: { topicPartitions } });
+
+test.each<[string, string, Body, Body]>([
+  ["transaction-commit", "fetch-after-end", stableAt(2n), stableAt(3n)],
+  ["transaction-offsets", "offset-after-end", committedAt(-1n), { groups: [committedAt(7n)] }],
+  ["topics", "metadata", ledBy(0, -1), ledBy(0, 1)],
+  ["topics", "metadata-after-delete", ledBy(0), ledBy()],
+  ["consumer-group", "assignment", assigned(), assigned({})],
+])("%s/%s waits until the broker has done its work", (id, name, early, ready) => {
+  expect([early, ready].map((response) => stepOf(id, name).until!(response, STATE))).toEqual([false, true]);
+});

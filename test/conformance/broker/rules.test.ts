@@ -1,0 +1,120 @@
+// What `kwire conformance` says about its checks, and which ones a first broker gets.
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { type RequestFrame, responses } from "../../../src/core/messages/index.ts";
+import { encodeBatch } from "../../../src/core/records/index.ts";
+import { listRules } from "../../../src/core/rules/index.ts";
+import recorded from "../../../src/conformance/broker/recorded.json" with { type: "json" };
+import { describeUncheckedRules, groupChecksByRule } from "../../../src/conformance/rule-checks.ts";
+import { kwire } from "../../cli/run.ts";
+import { startExample, startScripted } from "../../live/client/brokers.ts";
+
+interface Listed {
+  id: string;
+  page: string;
+}
+
+const listed = async (): Promise<Listed[]> =>
+  JSON.parse((await kwire(["conformance", "--list", "--suite", "latest", "--json"])).stdout);
+
+test("--list has every check that was recorded, once", async () => {
+  const ids = (await listed()).map(({ id }) => id);
+  expect(recorded.map(({ id }) => id).filter((id) => !ids.includes(id))).toEqual([]);
+  expect(new Set(ids).size).toBe(ids.length);
+  expect((await kwire(["conformance", "--list", "--only", "manners/null*"])).stdout).toBe(
+    "manners/null-client-id  Kafka accepts a client ID that is null.\n",
+  );
+});
+
+test("a check of a newer suite needs its flag, which the repeat command keeps", async () => {
+  using broker = await startExample("mock-broker", (source) => source.replaceAll("acks !== 0", "true"));
+  const run = (...flags: string[]) => kwire(["conformance", broker.to, ...flags]);
+  expect(await run("--only", "behaviour/lookups")).toMatchObject({
+    stdout: "",
+    stderr: expect.stringContaining("Add --suite 2"),
+  });
+  expect((await run()).stderr).toContain("For more checks, add --suite 2.");
+  expect((await run("--only", "manners/null-client-id")).stderr).toContain("For more checks, add --suite 2.");
+  const { stdout } = await run("--write", "--suite", "latest", "--only", "manners/acks-0-has-no-response");
+  expect(stdout).toContain("--allow-changes --suite 2 --only manners/acks-0-has-no-response");
+});
+
+test("the count of unchecked rules agrees with the rules' pages, whose commands name their suite", () => {
+  const checks = groupChecksByRule();
+  const findChecks = (id: string) => checks.get(id)?.find(({ subject }) => subject === "broker");
+  const unchecked = listRules().filter(({ id, who }) => who !== "sender" && !findChecks(id));
+  expect(describeUncheckedRules()).toMatch(new RegExp(`^${unchecked.length} of `));
+  expect(findChecks("group-error-place")!.command).toMatch(/--suite 2 \\\s+--only \S+\/offset-fetch$/);
+  expect(findChecks("valid-acks")!.command).not.toContain("--suite");
+});
+
+test("each rule links to a chapter of a guide", async () => {
+  for (const page of new Set((await listed()).map((check) => check.page))) {
+    const [, slug, chapter] = /^guides\/([\w-]+)\/(?:#(.+))?$/.exec(page)!;
+    const guide = readFileSync(new URL(`../../../site/src/guides/texts/${slug}.ts`, import.meta.url), "utf8");
+    expect(guide, page).toContain(`chapter("${chapter ?? ""}`);
+  }
+});
+
+test("a response to acks=0 is named as that, by the check and by its commands", async () => {
+  using broker = await startExample("mock-broker", (source) => source.replaceAll("acks !== 0", "true"));
+  const args = ["conformance", broker.to, "--allow-changes", "--only", "manners/acks-0-has-no-response"];
+  const { stdout } = await kwire(args);
+  expect(stdout).toMatch(
+    /FAIL \S+\n {2}Sent Produce v9 with acks=0, then ApiVersions v0\. Kafka doesn't respond to Produce/,
+  );
+  expect(stdout).toMatch(/expected \d+, got \d+, the ID of request 1 \(Produce v9\)/);
+  expect(stdout).toContain(`\n  kwire ${args.join(" ")}\n`);
+  expect(stdout).not.toContain("yours");
+  const { command } = JSON.parse((await kwire([...args, "--json"])).stdout).checks[0];
+  const again = await kwire(command.split(" ").slice(1));
+  expect(again.stderr).toMatch(/the broker responded to Produce v9 with acks=0, which must not get a response\n$/);
+});
+
+/** A broker with only ApiVersions v0 to v4 and Fetch v16, which gives each partition this result. */
+function startFirstBroker(partition: { errorCode: number; records?: Uint8Array }) {
+  const apiKeys = [
+    { apiKey: 18, maxVersion: 4 },
+    { apiKey: 1, minVersion: 16, maxVersion: 16 },
+  ];
+  return startScripted((request: RequestFrame) => {
+    if (request.is("Fetch", 16)) {
+      const topics = request.decode().topics.map(({ topicId }) => ({ topicId, partitions: [partition] }));
+      return responses.Fetch(16).encodeFrame(request, { responses: topics });
+    }
+    if (request.api !== "ApiVersions") return undefined;
+    if (request.apiVersion > 4) return responses.ApiVersions(0).encodeFrame(request, { errorCode: 35, apiKeys });
+    return responses.ApiVersions(request.apiVersion as 0).encodeFrame(request, { apiKeys });
+  });
+}
+
+async function checksOf(to: string, only: string): Promise<Record<string, string>[]> {
+  return JSON.parse((await kwire(["conformance", to, "--write", "--json", "--only", only])).stdout).checks;
+}
+
+test("a broker without Metadata or topics gets the checks that don't need them", async () => {
+  using broker = await startFirstBroker({ errorCode: 100, records: new Uint8Array(0) });
+  const checks = await checksOf(broker.to, "manners,behaviour");
+  const idsWith = (result: string) => checks.filter((check) => check.result === result).map(({ id }) => id);
+  expect(idsWith("fail")).toEqual([]);
+  expect(idsWith("absent").filter((id) => id!.startsWith("manners/"))).toEqual([
+    "manners/acks-0-has-no-response",
+    "manners/acks-0-error-closes",
+  ]);
+  expect(idsWith("pass")).toHaveLength(15);
+  expect(idsWith("pass").at(-1)).toBe("behaviour/record-errors/fetch-unknown-topic-id");
+});
+
+test("a missing error code comes before a fault in the records", async () => {
+  const records = encodeBatch({ records: [{ key: null, value: Uint8Array.of(1) }] });
+  records[records.length - 2]! ^= 1;
+  using broker = await startFirstBroker({ errorCode: 0, records });
+  expect(await checksOf(broker.to, "*/fetch-unknown-topic-id")).toMatchObject([
+    {
+      sent: "Fetch v16",
+      rule: "Kafka returns an error for each partition of an unknown topic ID.",
+      field: "responses[0].partitions[0].errorCode",
+      reason: "expected UNKNOWN_TOPIC_ID (100), got NONE (0)",
+    },
+  ]);
+});

@@ -1,0 +1,20 @@
+import { expect, onTestFinished, test } from "vitest";
+import { loadCodecs } from "../../../src/core/compression/index.ts";
+import { OFFERED_VERSIONS } from "../../../src/conformance/cluster/bodies.ts";
+import { ScriptedCluster, serveCluster } from "../../../src/conformance/cluster/index.ts";
+import { kwire } from "../../cli/run.ts";
+
+test("the scripted cluster responds like Kafka in each API that it offers", { timeout: 120_000 }, async () => {
+  await loadCodecs();
+  const bugs: Error[] = [];
+  const cluster = new ScriptedCluster({ createsTopics: true });
+  const server = await serveCluster(cluster, { onCall() {}, onError: (error) => bugs.push(error) });
+  onTestFinished(server.close);
+
+  const { stdout, code } = await kwire(["conformance", server.bootstrap, "--allow-changes", "--strict", "--json"]);
+  const checks: { id: string; result: string }[] = JSON.parse(stdout).checks;
+  expect(checks.filter(({ result }) => result !== "pass" && result !== "absent")).toEqual([]);
+  const passedApis = checks.filter(({ result }) => result === "pass").map(({ id }) => /^bytes\/(\w+)/.exec(id)?.[1]);
+  expect(passedApis).toEqual(expect.arrayContaining(Object.keys(OFFERED_VERSIONS)));
+  expect([bugs, code]).toEqual([[], 0]);
+});
