@@ -2,8 +2,8 @@
 // Needs a single test broker on this machine: see test/live-broker/broker.sh.
 // Run: npm run bench -- changed-fields 127.0.0.1:PORT [SEED=1] [COUNT=200] [CHECKOUT whose checks run]
 import { resolve } from "node:path";
-import { targetOf } from "../src/live/client/index.ts";
 import * as current from "../src/conformance/broker/index.ts";
+import { targetOf } from "../src/live/client/index.ts";
 import { startEditingProxy } from "../test/conformance/broker/editing-proxy.ts";
 import { randomOf } from "../test/random.ts";
 import { offerChanges } from "./changed-fields/changes.ts";
@@ -11,7 +11,9 @@ import { isNoticeable } from "./changed-fields/harmless.ts";
 
 const [broker, seed = "1", count = "200", checkout] = process.argv.slice(2);
 if (!broker?.startsWith("127.0.0.1:")) throw new Error("expected the address of a test broker, as 127.0.0.1:PORT");
-const measured: typeof current = checkout ? await import(resolve(checkout, "src/conformance/broker/index.ts")) : current;
+const measured: typeof current = checkout
+  ? await import(resolve(checkout, "src/conformance/broker/index.ts"))
+  : current;
 
 /** Runs checks until the first one fails. */
 async function runChecks(

@@ -2,9 +2,9 @@
 // Run: npm run script -- record-conformance
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { type BrokerTarget, targetOf } from "../src/live/client/index.ts";
 import type { Expectations, StoredResponse } from "../src/conformance/broker/expectations.ts";
 import { LATEST_BROKER_SUITE, runConformance } from "../src/conformance/broker/index.ts";
+import { type BrokerTarget, targetOf } from "../src/live/client/index.ts";
 import { Cluster } from "../test/live-tap/cluster.ts";
 
 const RELEASES = ["3.9.2", "4.4.0"];

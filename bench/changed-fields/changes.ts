@@ -1,8 +1,8 @@
+import type { Body } from "../../src/conformance/broker/scenario.ts";
 import { defaultCatalog } from "../../src/core/catalog/index.ts";
 import { presentFields, type StructLayout, structOf } from "../../src/core/layout/index.ts";
 import type { DecodedFrame } from "../../src/core/protocol/index.ts";
 import { ZERO_UUID } from "../../src/core/wire/index.ts";
-import type { Body } from "../../src/conformance/broker/scenario.ts";
 import { editBatches } from "../../test/conformance/broker/editing-proxy.ts";
 
 /** Gets the name of a change, such as `Fetch sessionId +1`, and returns whether to make it. */

@@ -2,9 +2,9 @@
 
 import { defaultCatalog } from "../core/catalog/index.ts";
 import { groupsByKey } from "../core/collections/index.ts";
-import { chooseVectorSets, describeVector } from "./vectors/index.ts";
-import { CLIENT_CHECKS } from "./client/index.ts";
 import { listChecks } from "./broker/index.ts";
+import { CLIENT_CHECKS } from "./client/index.ts";
+import { chooseVectorSets, describeVector } from "./vectors/index.ts";
 
 export { describeUncheckedRules } from "./broker/index.ts";
 

@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from "vitest";
+import { chooseVectorSets, formatVectorLines } from "../../src/conformance/vectors/index.ts";
 import { defaultCatalog } from "../../src/core/catalog/index.ts";
 import { loadCodecs } from "../../src/core/compression/index.ts";
-import { chooseVectorSets, formatVectorLines } from "../../src/conformance/vectors/index.ts";
 import { FIRST_BUILDS_MS, RELEASES, startDecoder, versionsOf } from "../oracle/client.ts";
 
 const sets = chooseVectorSets(defaultCatalog());

@@ -2,7 +2,6 @@ import { defaultCatalog } from "../../core/catalog/index.ts";
 import { KwireError } from "../../core/error/index.ts";
 import type { ApiName } from "../../core/messages/index.ts";
 import type { DecodedFrame } from "../../core/protocol/index.ts";
-import type { Endpoint } from "../../traffic/capture/index.ts";
 import {
   type ApiVersionsBody,
   type BrokerTarget,
@@ -15,6 +14,7 @@ import {
   SOFTWARE,
 } from "../../live/client/index.ts";
 import { ConnectError, describeSocketError } from "../../live/net/index.ts";
+import type { Endpoint } from "../../traffic/capture/index.ts";
 import { CrashError } from "./crash-error.ts";
 import { type BrokerReply, exchange } from "./exchange.ts";
 import { requestFrame } from "./request-frame.ts";

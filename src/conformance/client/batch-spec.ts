@@ -9,40 +9,40 @@ import {
 } from "../../core/records/index.ts";
 import { crc32c } from "../../core/wire/index.ts";
 import type { ScriptedLog } from "../cluster/index.ts";
-import { FIRST_TIME, fillRecord, type RecordSketch } from "./record-content.ts";
+import { FIRST_TIME, fillRecord, type RecordSpec } from "./record-content.ts";
 
 /** A batch for a consumer to read. Its offsets count from the end that the log had before. */
-export interface BatchSketch extends Omit<NewBatch, "records"> {
-  records: readonly (RecordSketch & { offset: number })[];
+export interface BatchSpec extends Omit<NewBatch, "records"> {
+  records: readonly (RecordSpec & { offset: number })[];
   /** Makes it a message set, which is plain or has gzip. */
   magic?: 1;
   /** Compresses each half of its records by itself, as a streaming producer may. */
   hasTwoZstdFrames?: true;
 }
 
-type BatchTraits = Omit<BatchSketch, "records">;
+type BatchTraits = Omit<BatchSpec, "records">;
 
-/** Sketches a batch. A number is a plain record with that offset. */
+/** Describes a batch. A number is a plain record with that offset. */
 export function batch(
-  records: readonly (number | BatchSketch["records"][number])[],
+  records: readonly (number | BatchSpec["records"][number])[],
   traits: BatchTraits = {},
-): BatchSketch {
+): BatchSpec {
   return { records: records.map((record) => (typeof record === "number" ? { offset: record } : record)), ...traits };
 }
 
-/** Sketches a batch of a transaction. */
-export function transactional(producerId: number, offsets: readonly number[]): BatchSketch {
+/** Describes a batch of a transaction. */
+export function transactional(producerId: number, offsets: readonly number[]): BatchSpec {
   return batch(offsets, { producerId, producerEpoch: 0, baseSequence: 0, transactional: true });
 }
 
-/** Sketches the end of a transaction. */
-export function marker(producerId: number, offset: number, type: "commit" | "abort"): BatchSketch {
+/** Describes the end of a transaction. */
+export function marker(producerId: number, offset: number, type: "commit" | "abort"): BatchSpec {
   const record = { offset, key: Uint8Array.of(0, 0, 0, type === "commit" ? 1 : 0), value: new Uint8Array(6) };
   return batch([record], { producerId, producerEpoch: 0, transactional: true, control: true });
 }
 
-/** Sketches a batch whose records compaction has removed. */
-export function emptied(baseOffset: number, lastOffset: number, traits: BatchTraits = {}): BatchSketch {
+/** Describes a batch whose records compaction has removed. */
+export function emptied(baseOffset: number, lastOffset: number, traits: BatchTraits = {}): BatchSpec {
   return batch([], {
     baseOffset,
     lastOffset,
@@ -55,10 +55,10 @@ export function emptied(baseOffset: number, lastOffset: number, traits: BatchTra
 }
 
 /** Adds batches to a log. Their keys name the partition and its leader epoch. */
-export function writeSketches(log: ScriptedLog, sketches: readonly BatchSketch[]): void {
+export function writeBatches(log: ScriptedLog, specs: readonly BatchSpec[]): void {
   const { endOffset, startOffset, leaderEpoch } = log;
-  for (const { magic, baseOffset, lastOffset, ...sketch } of sketches) {
-    const records = sketch.records.map((record) => ({
+  for (const { magic, baseOffset, lastOffset, ...spec } of specs) {
+    const records = spec.records.map((record) => ({
       ...fillRecord(record, Number(endOffset - startOffset) + record.offset, `${log.name}/${leaderEpoch}`),
       offset: endOffset + BigInt(record.offset),
     }));
@@ -66,10 +66,10 @@ export function writeSketches(log: ScriptedLog, sketches: readonly BatchSketch[]
       ...(baseOffset !== undefined && { baseOffset: endOffset + BigInt(baseOffset) }),
       ...(lastOffset !== undefined && { lastOffset: endOffset + BigInt(lastOffset) }),
     };
-    if (magic) log.store(encodeMessageSet({ magic, compression: sketch.compression ? "gzip" : "none", records }));
+    if (magic) log.store(encodeMessageSet({ magic, compression: spec.compression ? "gzip" : "none", records }));
     else {
-      const bytes = encodeBatch({ ...sketch, ...range, partitionLeaderEpoch: leaderEpoch, records });
-      log.store(sketch.hasTwoZstdFrames ? compressInHalves(bytes) : bytes);
+      const bytes = encodeBatch({ ...spec, ...range, partitionLeaderEpoch: leaderEpoch, records });
+      log.store(spec.hasTwoZstdFrames ? compressInHalves(bytes) : bytes);
     }
   }
 }

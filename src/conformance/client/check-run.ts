@@ -1,11 +1,11 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { getRule } from "../../core/rules/index.ts";
-import { AdapterError, AdapterProcess } from "../shared/index.ts";
 import { LOGIN, type NodeCall, serveCluster } from "../cluster/index.ts";
-import type { ClientCheck, ClientResult, Referee } from "./check.ts";
+import { AdapterError, AdapterProcess } from "../shared/index.ts";
+import type { ClientCheck, ClientJudge, ClientResult } from "./check.ts";
+import { type CheckJudgement, CheckState } from "./check-state.ts";
 import { type AdapterEvent, CONTRACT, findContractBreach } from "./contract.ts";
 import { findRequestFlaws } from "./request-flaws.ts";
-import { type CheckJudgement, Stage } from "./check-state.ts";
 import type { Repetition, Transcript } from "./transcript.ts";
 
 /** How to run an adapter. */
@@ -34,7 +34,7 @@ export class CheckRun {
   readonly transcript: Transcript;
   readonly #check: ClientCheck;
   readonly #settings: AdapterSettings;
-  readonly #stage: Stage;
+  readonly #state: CheckState;
   readonly #remarks = new Set<string>();
   #eventCount = 0;
   #resultCount = 0;
@@ -48,8 +48,8 @@ export class CheckRun {
   constructor(check: ClientCheck, settings: AdapterSettings) {
     this.#check = check;
     this.#settings = settings;
-    this.#stage = new Stage(check);
-    this.transcript = this.#stage.transcript;
+    this.#state = new CheckState(check);
+    this.transcript = this.#state.transcript;
   }
 
   /**
@@ -60,19 +60,19 @@ export class CheckRun {
     const onError = (error: Error): void => {
       this.#bug ??= error;
     };
-    const server = await serveCluster(this.#stage.cluster, { onCall: (call) => this.#addCall(call), onError });
+    const server = await serveCluster(this.#state.cluster, { onCall: (call) => this.#addCall(call), onError });
     let adapter: AdapterProcess | undefined;
     try {
       const { action, needs } = this.#check;
-      const referee = this.#check.begin(this.#stage);
-      referee.story.then(() => {
+      const clientJudge = this.#check.begin(this.#state);
+      clientJudge.story.then(() => {
         this.#storyEndedAt = Date.now();
       }, onError);
-      adapter = await AdapterProcess.start(this.#settings.command, (line) => this.#hear(line, referee));
+      adapter = await AdapterProcess.start(this.#settings.command, (line) => this.#addEvent(line, clientJudge));
       const sasl = needs!.includes("sasl-plain") ? LOGIN : null;
-      adapter.sendJob({ contract: CONTRACT, action, needs, bootstrap: server.bootstrap, sasl, ...referee.job });
+      adapter.sendJob({ contract: CONTRACT, action, needs, bootstrap: server.bootstrap, sasl, ...clientJudge.job });
       do await sleep(POLL_MS);
-      while (!this.#isOver(adapter, referee));
+      while (!this.#isOver(adapter, clientJudge));
       return this.#conclude(adapter);
     } finally {
       await adapter?.kill();
@@ -81,9 +81,9 @@ export class CheckRun {
   }
 
   #addCall(call: NodeCall): void {
-    if (this.transcript.calls.length === 0) this.#stage.markProgress();
+    if (this.transcript.calls.length === 0) this.#state.markProgress();
     for (const { ruleId, reason, isTolerated } of findRequestFlaws(call)) {
-      if (!isTolerated || ruleId === this.#check.rule) this.#stage.judge({ result: "fail", reason, ruleId });
+      if (!isTolerated || ruleId === this.#check.rule) this.#state.judge({ result: "fail", reason, ruleId });
       else if (this.#remarks.size < MAX_REMARKS) this.#remarks.add(reason);
     }
     const acks = call.refusal ? undefined : call.decoded?.body.acks;
@@ -92,7 +92,7 @@ export class CheckRun {
     this.transcript.add(call);
   }
 
-  #hear(line: object, referee: Referee): string | undefined {
+  #addEvent(line: object, clientJudge: ClientJudge): string | undefined {
     if (++this.#eventCount > MAX_EVENTS) return `expected at most ${MAX_EVENTS} lines in one check`;
     const breach = findContractBreach(line);
     if (breach) return breach;
@@ -102,38 +102,38 @@ export class CheckRun {
       this.#lastError = event.message;
       this.#hasRecovered = false;
     }
-    if (event.event === "error") return void referee.hearError?.(event.message);
+    if (event.event === "error") return void clientJudge.addError?.(event.message);
     this.#resultCount++;
     if (event.event === "record" || event.event === "confirmed") this.#hasRecovered = true;
-    if (event.event !== "absent") return referee.hear(event);
-    if (this.#resultCount > 1 && !this.#stage.judgement) return 'expected "absent" before any result';
+    if (event.event !== "absent") return clientJudge.addEvent(event);
+    if (this.#resultCount > 1 && !this.#state.judgement) return 'expected "absent" before any result';
     if (!this.#check.needs!.some((feature) => feature === event.feature))
       return '"feature": expected one that the job needs';
-    return void this.#stage.reportAbsence(`The adapter lacks \`${event.feature}\`.`);
+    return void this.#state.reportAbsence(`The adapter lacks \`${event.feature}\`.`);
   }
 
-  #isOver(adapter: AdapterProcess, referee: Referee): boolean {
-    const stage = this.#stage;
+  #isOver(adapter: AdapterProcess, clientJudge: ClientJudge): boolean {
+    const state = this.#state;
     this.#settings.signal.throwIfAborted();
     if (this.#bug) throw this.#bug;
     const breach = adapter.badOutput ?? this.#wrongSetting;
     if (breach) throw new AdapterError(breach, this.#check.id, adapter.readStderr());
-    if (stage.judgement) return true;
+    if (state.judgement) return true;
     if (this.#storyEndedAt < Infinity)
       return adapter.exitCode !== undefined || Date.now() > this.#storyEndedAt + SETTLE_MS;
-    if (stage.advance()) return false;
-    const isTimeout = Date.now() > stage.progressAt + this.#settings.timeoutMs || this.transcript.isFull;
+    if (state.advance()) return false;
+    const isTimeout = Date.now() > state.progressAt + this.#settings.timeoutMs || this.transcript.isFull;
     const loop = this.#findLoop(isTimeout);
     if (!isTimeout && !loop && adapter.exitCode === undefined) return false;
     // An adapter that has printed no result may only have forgotten to flush.
-    if (this.#resultCount > 0) referee.judgeUnfinished();
-    stage.judge({ ...this.#judgeStop(adapter.exitCode, loop), isStop: true });
+    if (this.#resultCount > 0) clientJudge.judgeUnfinished();
+    state.judge({ ...this.#judgeStop(adapter.exitCode, loop), isStop: true });
     return true;
   }
 
   #findLoop(isTimeout: boolean): Repetition | undefined {
     const loops = this.transcript
-      .listRepetitions(this.#stage.progressAt)
+      .listRepetitions(this.#state.progressAt)
       .filter(
         ({ count, durationMs, hasRecords }) =>
           count >= (isTimeout ? LOOP.countAtTimeout : LOOP.count) && (hasRecords || durationMs >= PATIENCE_MS),
@@ -143,7 +143,7 @@ export class CheckRun {
   }
 
   #judgeStop(exitCode: number | undefined, loop: Repetition | undefined): CheckJudgement {
-    const { awaited, isOptional, cluster } = this.#stage;
+    const { awaited, isOptional, cluster } = this.#state;
     const waiting = `while kwire waited for ${awaited}.${this.#quoteError()}`;
     const hasReportedTrouble = cluster.script.hasBegun && this.#lastError !== undefined;
     if (exitCode !== undefined) {
@@ -170,10 +170,10 @@ export class CheckRun {
   #conclude(adapter: AdapterProcess): ClientResult {
     const check = this.#check;
     const { calls } = this.transcript;
-    const unplayed = this.#stage.cluster.script.findUnplayed();
-    if (unplayed && calls.length > 0)
-      this.#stage.reportAbsence(`The client didn't send the request that this check changes (${unplayed}).`);
-    const { judgement } = this.#stage;
+    const pendingFault = this.#state.cluster.script.findPendingFault();
+    if (pendingFault && calls.length > 0)
+      this.#state.reportAbsence(`The client didn't send the request that this check changes (${pendingFault}).`);
+    const { judgement } = this.#state;
     const isSlowStart = judgement?.result === "timeout" && this.#settings.hasWorked;
     if (calls.length === 0 && judgement?.result !== "absent" && !isSlowStart) {
       const how =

@@ -16,7 +16,7 @@ export interface CheckJudgement {
 }
 
 /** The cluster of one check, the point that its story has reached, and what has been found. */
-export class Stage {
+export class CheckState {
   readonly cluster: ScriptedCluster;
   readonly transcript: Transcript = new Transcript();
   /** Whether the check's rule only says “should”. */

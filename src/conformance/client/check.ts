@@ -1,24 +1,24 @@
 import type { CaseFacts } from "./case-facts.ts";
+import type { CheckState } from "./check-state.ts";
 import type { AdapterEvent } from "./contract.ts";
-import type { Stage } from "./check-state.ts";
 
 /** A case that is ready to run. */
 export interface ClientCheck extends CaseFacts {
   action: "produce" | "consume";
   /** Prepares the cluster, and starts the story. */
-  begin(stage: Stage): Referee;
+  begin(state: CheckState): ClientJudge;
 }
 
-/** Follows what an adapter prints in one check. It reports to the stage. */
-export interface Referee {
+/** Follows what an adapter prints in one check. It reports to the state. */
+export interface ClientJudge {
   /** The keys of the job that belong to its action. */
   job: object;
   /** Resolves when the client has done everything. */
   story: Promise<void>;
   /** Returns a reason if the event doesn't fit the job. */
-  hear(event: AdapterEvent): string | undefined;
+  addEvent(event: AdapterEvent): string | undefined;
   /** Gets an error that the library reports. */
-  hearError?(message: string): void;
+  addError?(message: string): void;
   /** Reports what is certain although the client has stopped or stalled. */
   judgeUnfinished(): void;
 }

@@ -1,21 +1,21 @@
+import { type BatchSpec, batch } from "./batch-spec.ts";
 import type { CaseFacts } from "./case-facts.ts";
-import type { ClientCheck, Referee } from "./check.ts";
-import { ConsumerScene, GROUP_ID } from "./consumer-test.ts";
+import type { ClientCheck, ClientJudge } from "./check.ts";
+import type { CheckState } from "./check-state.ts";
+import { ConsumerTest, GROUP_ID } from "./consumer-test.ts";
 import type { Feature } from "./contract.ts";
-import { type BatchSketch, batch } from "./batch-spec.ts";
-import type { Stage } from "./check-state.ts";
 
 /** A story about a consumer. */
 export interface ConsumerCase extends CaseFacts {
   /** `a` by default. */
   topics?: readonly string[];
   /** What each partition has at the start. One plain record follows, so that a stall shows. */
-  log?: readonly BatchSketch[];
+  log?: readonly BatchSpec[];
   /** Runs up to its first `await` before the adapter starts. After it, the consumer must deliver all that is left. */
-  play?(scene: ConsumerScene): void | Promise<void>;
+  run?(test: ConsumerTest): void | Promise<void>;
 }
 
-const PLAIN_LOG: readonly BatchSketch[] = [batch([0, 1]), batch([2, 3])];
+const PLAIN_LOG: readonly BatchSpec[] = [batch([0, 1]), batch([2, 3])];
 
 /** Makes the checks of one folder of IDs. */
 export function defineConsumerChecks(
@@ -23,30 +23,33 @@ export function defineConsumerChecks(
   needs: readonly Feature[],
   cases: readonly ConsumerCase[],
 ): ClientCheck[] {
-  return cases.map((sketch) => {
+  return cases.map((spec) => {
     const whole: ConsumerCase = {
-      partitionCount: sketch.log ? 1 : 3,
-      ...sketch,
-      id: `consumer/${folder}/${sketch.id}`,
-      needs: ["consume", ...needs, ...(sketch.needs ?? [])],
+      partitionCount: spec.log ? 1 : 3,
+      ...spec,
+      id: `consumer/${folder}/${spec.id}`,
+      needs: ["consume", ...needs, ...(spec.needs ?? [])],
     };
-    return { ...whole, action: "consume", begin: (stage) => beginConsumer(whole, stage) };
+    return { ...whole, action: "consume", begin: (state) => beginConsumer(whole, state) };
   });
 }
 
-function beginConsumer({ topics = ["a"], log = PLAIN_LOG, needs = [], play }: ConsumerCase, stage: Stage): Referee {
-  const scene = new ConsumerScene(stage, topics);
-  scene.write(log);
-  scene.write([batch([0])]);
+function beginConsumer(
+  { topics = ["a"], log = PLAIN_LOG, needs = [], run }: ConsumerCase,
+  state: CheckState,
+): ClientJudge {
+  const test = new ConsumerTest(state, topics);
+  test.write(log);
+  test.write([batch([0])]);
   return {
     job: { topics, group: GROUP_ID, groupProtocol: needs.includes("consumer-groups") ? "consumer" : "classic" },
-    story: Promise.resolve(play?.(scene)).then(() => scene.delivered()),
-    hear: (event) =>
+    story: Promise.resolve(run?.(test)).then(() => test.delivered()),
+    addEvent: (event) =>
       event.event === "record"
-        ? void scene.deliveries.add(event)
+        ? void test.deliveries.add(event)
         : "expected a record, because the job's action is consume",
     // A story may bring trouble, for which an error is right.
-    ...(!play && { hearError: (message) => scene.addReadError(message) }),
-    judgeUnfinished: () => scene.judgeUnfinished(),
+    ...(!run && { addError: (message) => test.addReadError(message) }),
+    judgeUnfinished: () => test.judgeUnfinished(),
   };
 }

@@ -1,7 +1,7 @@
 import type { ScriptedCluster } from "../cluster/index.ts";
+import { type BatchSpec, batch, writeBatches } from "./batch-spec.ts";
+import type { CheckState } from "./check-state.ts";
 import { DeliveredRecords } from "./deliveries.ts";
-import { type BatchSketch, batch, writeSketches } from "./batch-spec.ts";
-import type { Stage } from "./check-state.ts";
 
 /** The group of every check. */
 export const GROUP_ID = "g";
@@ -9,8 +9,8 @@ export const GROUP_ID = "g";
 const IDLE_FETCHES = 20;
 
 /** What the story of a consumer can do and wait for. */
-export class ConsumerScene {
-  readonly stage: Stage;
+export class ConsumerTest {
+  readonly state: CheckState;
   readonly cluster: ScriptedCluster;
   readonly script: ScriptedCluster["script"];
   readonly group: ReturnType<ScriptedCluster["getGroup"]>;
@@ -19,20 +19,20 @@ export class ConsumerScene {
   #awaitsCommit = false;
   #readError: string | undefined;
 
-  constructor(stage: Stage, topics: readonly string[]) {
-    this.stage = stage;
-    this.cluster = stage.cluster;
-    this.script = stage.cluster.script;
-    this.group = stage.cluster.getGroup(GROUP_ID);
-    this.deliveries = new DeliveredRecords(stage, () => this.group.assignmentCount);
+  constructor(state: CheckState, topics: readonly string[]) {
+    this.state = state;
+    this.cluster = state.cluster;
+    this.script = state.cluster.script;
+    this.group = state.cluster.getGroup(GROUP_ID);
+    this.deliveries = new DeliveredRecords(state, () => this.group.assignmentCount);
     this.#topics = topics;
     for (const log of this.cluster.logs) if (topics.includes(log.topic)) this.deliveries.expect(log);
   }
 
   /** Adds batches to each partition of the consumer's topics. */
-  write(sketches: readonly BatchSketch[] = [batch([0, 1])]): void {
+  write(specs: readonly BatchSpec[] = [batch([0, 1])]): void {
     for (const topic of this.#topics)
-      for (const log of this.cluster.topics.get(topic)!.partitions) writeSketches(log, sketches);
+      for (const log of this.cluster.topics.get(topic)!.partitions) writeBatches(log, specs);
   }
 
   /** Gives each partition a commit after this many records, where the consumer must begin. */
@@ -46,7 +46,7 @@ export class ConsumerScene {
 
   /** Waits until the consumer has delivered all records. */
   delivered(): Promise<void> {
-    return this.stage.until(() => {
+    return this.state.until(() => {
       this.#judgeReadError();
       const missing = this.deliveries.findMissing();
       return missing !== undefined && `offset ${missing.offset} of partition \`${missing.log.name}\``;
@@ -57,7 +57,7 @@ export class ConsumerScene {
   async committed(): Promise<void> {
     await this.delivered();
     this.#awaitsCommit = true;
-    await this.stage.until(() => {
+    await this.state.until(() => {
       this.#judgeExcessiveCommit();
       const open = this.deliveries.logs.find((log) => this.group.offsets.get(log)?.committedOffset !== log.endOffset);
       return open !== undefined && `a commit of offset ${open.endOffset} for partition \`${open.name}\``;
@@ -69,19 +69,19 @@ export class ConsumerScene {
     if (!this.group.excessiveCommit) return;
     const { partition, offset } = this.group.excessiveCommit;
     const reason = `The consumer committed offset ${offset} of partition \`${partition}\`, which is after the end of the log.`;
-    this.stage.judge({ result: "fail", reason, ruleId: "commit-next-offset", partition });
+    this.state.judge({ result: "fail", reason, ruleId: "commit-next-offset", partition });
   }
 
   /** Waits for the consumer's next assignment. */
   reassigned(): Promise<void> {
     const { assignmentCount } = this.group;
-    return this.stage.until(() => this.group.assignmentCount === assignmentCount && "the consumer to join again");
+    return this.state.until(() => this.group.assignmentCount === assignmentCount && "the consumer to join again");
   }
 
   /** Waits until the troubles that the script has so far have happened. */
-  waitForTroubles(): Promise<void> {
-    return this.stage.until(() => {
-      const subject = this.script.findUnplayed();
+  waitForFaults(): Promise<void> {
+    return this.state.until(() => {
+      const subject = this.script.findPendingFault();
       return subject !== undefined && `a request (${subject})`;
     });
   }
@@ -97,14 +97,14 @@ export class ConsumerScene {
     if (!log || this.#readError === undefined) return;
     const place = `offset ${log.refetchedOffset} of partition \`${log.name}\``;
     const fact = `The consumer reported an error for valid batches, and fetched ${place} again.`;
-    this.stage.reportBreach(`${fact} The library says: ${JSON.stringify(this.#readError)}`, log.name);
+    this.state.reportBreach(`${fact} The library says: ${JSON.stringify(this.#readError)}`, log.name);
   }
 
   judgeUnfinished(): void {
     const missing = this.deliveries.findMissing();
     if (missing && missing.log.idleFetchCount >= IDLE_FETCHES) {
       const { name, idleFetchCount } = missing.log;
-      this.stage.reportBreach(
+      this.state.reportBreach(
         `Offset ${missing.offset} of partition \`${name}\` wasn't delivered, although the consumer fetched after it ${idleFetchCount} times.`,
         name,
       );
@@ -114,7 +114,7 @@ export class ConsumerScene {
       : [])
       if (committedOffset !== endOffset && idleFetchCount >= IDLE_FETCHES) {
         const reason = `The consumer delivered partition \`${name}\` up to offset ${endOffset - 1n}, but its commit stays at ${committedOffset}.`;
-        this.stage.judge({ result: "fail", reason, ruleId: "commit-next-offset", partition: name });
+        this.state.judge({ result: "fail", reason, ruleId: "commit-next-offset", partition: name });
       }
   }
 }

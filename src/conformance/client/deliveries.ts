@@ -1,8 +1,8 @@
 import type { RecordValue } from "../../core/records/index.ts";
 import type { ScriptedLog } from "../cluster/index.ts";
+import type { CheckState } from "./check-state.ts";
 import type { AdapterEvent } from "./contract.ts";
 import { findDifference, toContent } from "./record-content.ts";
-import type { Stage } from "./check-state.ts";
 
 /** How far a consumer has come in a partition. */
 interface Position {
@@ -20,12 +20,12 @@ interface Position {
 export class DeliveredRecords {
   /** Partitions that the consumer may read or not, because it chooses its assignment. */
   readonly optional: Set<string> = new Set();
-  readonly #stage: Stage;
+  readonly #state: CheckState;
   readonly #countAssignments: () => number;
   readonly #positions = new Map<string, Position>();
 
-  constructor(stage: Stage, countAssignments: () => number) {
-    this.#stage = stage;
+  constructor(state: CheckState, countAssignments: () => number) {
+    this.#state = state;
     this.#countAssignments = countAssignments;
   }
 
@@ -33,7 +33,7 @@ export class DeliveredRecords {
   get logs(): ScriptedLog[] {
     return [...this.#positions.keys()]
       .filter((name) => !this.optional.has(name))
-      .map((name) => this.#stage.cluster.getPartition(name));
+      .map((name) => this.#state.cluster.getPartition(name));
   }
 
   /** Expects a partition's records from an offset on. */
@@ -64,13 +64,13 @@ export class DeliveredRecords {
     const partition = `${event.topic.slice(0, 100)}-${event.partition}`;
     const offset = BigInt(event.offset);
     const describe = (fact: string): string => `Offset ${offset} of partition \`${partition}\` was delivered${fact}.`;
-    const reportPosition = (fact: string): void => this.#stage.reportBreach(describe(fact), partition);
+    const reportPosition = (fact: string): void => this.#state.reportBreach(describe(fact), partition);
     // Wrong data is a fault even if the check's own rule leaves a choice.
-    const report = (fact: string, ruleId = this.#stage.isOptional ? "deliver-in-order" : undefined): void =>
-      this.#stage.judge({ result: "fail", reason: describe(fact), ruleId, partition });
+    const report = (fact: string, ruleId = this.#state.isOptional ? "deliver-in-order" : undefined): void =>
+      this.#state.judge({ result: "fail", reason: describe(fact), ruleId, partition });
     const position = this.#positions.get(partition);
     if (!position) return report(", but the consumer doesn't have that partition");
-    const log = this.#stage.cluster.getPartition(partition);
+    const log = this.#state.cluster.getPartition(partition);
     const batch = log.batches.find(({ records }) => records.some((record) => record.offset === offset));
     if (!batch) return report(", but the log has no record there");
     if (!log.isVisible(batch))
@@ -90,7 +90,7 @@ export class DeliveredRecords {
     position.next = offset + 1n;
     if (position.next <= position.reached) return;
     position.reached = position.next;
-    this.#stage.markProgress();
+    this.#state.markProgress();
   }
 }
 

@@ -1,11 +1,11 @@
 import { errorCodes } from "../../core/messages/index.ts";
 import { MAX_MISDIRECTED } from "../cluster/index.ts";
+import type { CheckJudgement, CheckState } from "./check-state.ts";
 import { type JobRound, listWrites, namePartition, type ProducerTraits } from "./job-records.ts";
-import type { CheckJudgement, Stage } from "./check-state.ts";
 
 /** Judges the errors that a producer reports for a round which the cluster would have accepted. */
 export function judgeErrors(
-  { cluster, isOptional }: Stage,
+  { cluster, isOptional }: CheckState,
   rounds: readonly JobRound[],
   number: number,
   { idempotent, mayGiveUp }: ProducerTraits,

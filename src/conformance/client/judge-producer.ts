@@ -1,4 +1,5 @@
 import type { ScriptedBatch, ScriptedCluster, ScriptedLog } from "../cluster/index.ts";
+import type { CheckJudgement, CheckState } from "./check-state.ts";
 import type { AdapterRecord } from "./contract.ts";
 import {
   isSame,
@@ -10,7 +11,6 @@ import {
 } from "./job-records.ts";
 import { judgeErrors } from "./judge-errors.ts";
 import { findDifference, toContent } from "./record-content.ts";
-import type { CheckJudgement, Stage } from "./check-state.ts";
 
 /** A record in a log. */
 interface StoredCopy {
@@ -23,19 +23,19 @@ interface StoredCopy {
 }
 
 /** Compares what a producer reported with what the cluster has stored. */
-export function judgeProducer(stage: Stage, rounds: readonly JobRound[], traits: ProducerTraits): void {
+export function judgeProducer(state: CheckState, rounds: readonly JobRound[], traits: ProducerTraits): void {
   const records = rounds.flatMap((round) => round.records);
-  const stored = listStored(stage.cluster, records);
-  const orderRule = hasNoTrouble(stage.cluster) ? "write-once" : traits.idempotent && "retry-in-order";
+  const stored = listStored(state.cluster, records);
+  const orderRule = hasNoTrouble(state.cluster) ? "write-once" : traits.idempotent && "retry-in-order";
   // Wrong data comes first, because an error is the smaller fault.
   const judgements = [
-    ...records.map((record) => judgeConfirmation(stage, record, stored)),
-    ...records.map((record) => judgeCopies(stage.cluster, record, stored, traits)),
+    ...records.map((record) => judgeConfirmation(state, record, stored)),
+    ...records.map((record) => judgeCopies(state.cluster, record, stored, traits)),
     orderRule ? judgeOrder(stored, orderRule) : undefined,
     ...rounds.map((round, number) => judgeTransaction(round, number, stored)),
-    ...rounds.flatMap((round, number) => (round.mayFail ? [] : judgeErrors(stage, rounds, number, traits))),
+    ...rounds.flatMap((round, number) => (round.mayFail ? [] : judgeErrors(state, rounds, number, traits))),
   ];
-  for (const judgement of judgements) if (judgement) stage.judge(judgement);
+  for (const judgement of judgements) if (judgement) state.judge(judgement);
 }
 
 /** A second connection for a partition means that the client may have given up on a response. */
@@ -63,7 +63,11 @@ function isAddressedTo({ topic, partition }: JobRecord, log: ScriptedLog): boole
   return log.topic === topic && log.index === (partition ?? log.index);
 }
 
-function judgeConfirmation(stage: Stage, record: JobRecord, stored: readonly StoredCopy[]): CheckJudgement | undefined {
+function judgeConfirmation(
+  state: CheckState,
+  record: JobRecord,
+  stored: readonly StoredCopy[],
+): CheckJudgement | undefined {
   if (record.outcome?.event !== "confirmed") return undefined;
   const offset = BigInt(record.outcome.offset ?? -1);
   const copies = stored.filter(({ sent }) => sent === record);
@@ -71,13 +75,13 @@ function judgeConfirmation(stage: Stage, record: JobRecord, stored: readonly Sto
   const partition = namePartition(record);
   const place = partition ? `partition \`${partition}\`` : `topic \`${record.topic}\``;
   const claim = `Record ${record.id} was confirmed ${offset < 0n ? "for" : `at offset ${offset} of`} ${place}`;
-  const fail = (fact: string, ruleId = stage.isOptional ? "confirm-only-stored" : undefined): CheckJudgement => ({
+  const fail = (fact: string, ruleId = state.isOptional ? "confirm-only-stored" : undefined): CheckJudgement => ({
     result: "fail",
     reason: `${claim}, but ${fact}.`,
     ruleId,
     partition,
   });
-  const writes = listWrites(stage.cluster, record);
+  const writes = listWrites(state.cluster, record);
   const gotOffset = writes.at(-1)?.errorCode === 0;
   if (copies[0]) return fail(`it is stored at offset ${copies[0].offset}`, gotOffset ? "record-offset" : undefined);
   if (writes.some(({ original }) => original)) return fail("it isn't in the log", "sequence-not-reused");

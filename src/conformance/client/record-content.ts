@@ -6,20 +6,20 @@ import type { AdapterRecord } from "./contract.ts";
 export const FIRST_TIME = 1_700_000_000_000;
 const SHOWN_LENGTH = 60;
 
-type SketchedBytes = string | Uint8Array | null;
+type TextOrBytes = string | Uint8Array | null;
 
 /** What is special about a record of a check. */
-export interface RecordSketch {
+export interface RecordSpec {
   timestamp?: number;
-  key?: SketchedBytes;
-  value?: SketchedBytes;
-  headers?: readonly (readonly [key: string, value: SketchedBytes])[];
+  key?: TextOrBytes;
+  value?: TextOrBytes;
+  headers?: readonly (readonly [key: string, value: TextOrBytes])[];
 }
 
 /** Completes a record. Its number and its place make it differ from all others. */
-export function fillRecord(sketch: RecordSketch, number: number, place: string): NewRecord {
-  const { timestamp = FIRST_TIME + number, key = place, value = `v${number}`, headers = [] } = sketch;
-  const toBytes = (bytes: SketchedBytes): Uint8Array | null => (typeof bytes === "string" ? Buffer.from(bytes) : bytes);
+export function fillRecord(spec: RecordSpec, number: number, place: string): NewRecord {
+  const { timestamp = FIRST_TIME + number, key = place, value = `v${number}`, headers = [] } = spec;
+  const toBytes = (bytes: TextOrBytes): Uint8Array | null => (typeof bytes === "string" ? Buffer.from(bytes) : bytes);
   return {
     timestamp,
     key: toBytes(key),

@@ -71,9 +71,9 @@ function refuse(call: NodeCall, refusal: NodeCall["refusal"]): undefined {
 
 async function handle(cluster: ScriptedCluster, call: NodeCall): Promise<object> {
   const request = call.decoded!.body;
-  await Promise.all(cluster.script.play("before", call.api, call, request));
+  await Promise.all(cluster.script.trigger("before", call.api, call, request));
   const response = await HANDLERS[call.api as OfferedApi](cluster, request as never, call);
-  await Promise.all(cluster.script.play("after", call.api, call, response));
+  await Promise.all(cluster.script.trigger("after", call.api, call, response));
   if (call.lines.length === 0 && "errorCode" in response && response.errorCode)
     call.addLine(undefined, "", response.errorCode);
   return response;

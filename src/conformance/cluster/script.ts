@@ -5,7 +5,7 @@ import type { NodeCall } from "./call.ts";
 type Occasion = number | "each";
 type Action = (body: never, call: NodeCall) => unknown;
 
-interface Cue {
+interface ScriptedFault {
   moment: "before" | "error" | "stored" | "after";
   /** An API, or an API and a partition: `Produce a-0`. */
   subject: string;
@@ -18,7 +18,7 @@ type Subject = OfferedApi | `${"Produce" | "Fetch" | "ListOffsets"} ${string}`;
 
 /** The troubles of a cluster. Each one counts its requests from the moment when you add it. */
 export class ClusterScript {
-  readonly #cues: Cue[] = [];
+  readonly #faults: ScriptedFault[] = [];
 
   /** Acts before a request is handled. The request waits for a promise. */
   before<Api extends OfferedApi>(
@@ -49,33 +49,33 @@ export class ClusterScript {
   }
 
   /** Runs the actions for this moment, and returns their results. */
-  play(moment: Cue["moment"], subject: string, call: NodeCall, body?: unknown): unknown[] {
-    return this.#cues
-      .filter((cue) => cue.moment === moment && (cue.subject === subject || cue.subject === "any"))
-      .filter((cue) => ++cue.seenCount === cue.occasion || cue.occasion === "each")
+  trigger(moment: ScriptedFault["moment"], subject: string, call: NodeCall, body?: unknown): unknown[] {
+    return this.#faults
+      .filter((fault) => fault.moment === moment && (fault.subject === subject || fault.subject === "any"))
+      .filter((fault) => ++fault.seenCount === fault.occasion || fault.occasion === "each")
       .map(({ action }) => action(body as never, call));
   }
 
   /** Returns the error that the script has for this request or partition, or 0. */
   takeError(call: NodeCall, partition?: string, moment: "error" | "stored" = "error"): number {
-    return Number(this.play(moment, partition ? `${call.api} ${partition}` : call.api, call)[0] ?? 0);
+    return Number(this.trigger(moment, partition ? `${call.api} ${partition}` : call.api, call)[0] ?? 0);
   }
 
-  /** Whether the client has met a trouble. A cluster without cues has its troubles from the story. */
+  /** Whether the client has met a trouble. A cluster without faults has its troubles from the story. */
   get hasBegun(): boolean {
-    return this.#cues.length === 0 || this.#cues.some(isPlayed);
+    return this.#faults.length === 0 || this.#faults.some(hasTriggered);
   }
 
   /** Names a request that a trouble still waits for. */
-  findUnplayed(): string | undefined {
-    return this.#cues.find((cue) => !isPlayed(cue))?.subject;
+  findPendingFault(): string | undefined {
+    return this.#faults.find((fault) => !hasTriggered(fault))?.subject;
   }
 
-  #add(moment: Cue["moment"], subject: string, occasion: Occasion, action: Action): void {
-    this.#cues.push({ moment, subject, occasion, action, seenCount: 0 });
+  #add(moment: ScriptedFault["moment"], subject: string, occasion: Occasion, action: Action): void {
+    this.#faults.push({ moment, subject, occasion, action, seenCount: 0 });
   }
 }
 
-function isPlayed({ occasion, seenCount }: Cue): boolean {
+function hasTriggered({ occasion, seenCount }: ScriptedFault): boolean {
   return seenCount >= (occasion === "each" ? 1 : occasion);
 }

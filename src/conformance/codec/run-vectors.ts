@@ -1,14 +1,8 @@
 import { defaultCatalog } from "../../core/catalog/index.ts";
 import { loadCodecs } from "../../core/compression/index.ts";
 import { KwireError } from "../../core/error/index.ts";
-import {
-  chooseVectorSets,
-  describeInput,
-  type Vector,
-  type VectorSample,
-  type VectorSet,
-} from "../vectors/index.ts";
 import { AdapterError } from "../shared/index.ts";
+import { chooseVectorSets, describeInput, type Vector, type VectorSample, type VectorSet } from "../vectors/index.ts";
 import { CodecAdapter, type CodecAdapterOptions, type CodecReply, type Crash } from "./codec-adapter.ts";
 import { ReplyJudge } from "./reply-judge.ts";
 import { type CodecResult, type Deviation, isInside } from "./result.ts";

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
-import { defaultCatalog } from "../../../src/core/catalog/index.ts";
-import { loadCodecs } from "../../../src/core/compression/index.ts";
-import { readBatches } from "../../../src/core/records/index.ts";
 import { scenariosFor } from "../../../src/conformance/broker/checks/all.ts";
 import { recordedExpectations } from "../../../src/conformance/broker/index.ts";
 import { requestFrame } from "../../../src/conformance/broker/request-frame.ts";
 import type { Body, CheckStep, ScenarioState } from "../../../src/conformance/broker/scenario.ts";
+import { defaultCatalog } from "../../../src/core/catalog/index.ts";
+import { loadCodecs } from "../../../src/core/compression/index.ts";
+import { readBatches } from "../../../src/core/records/index.ts";
 
 const catalog = defaultCatalog();
 const apiKeys = catalog.liveApis.map(({ apiKey, versions }) => ({

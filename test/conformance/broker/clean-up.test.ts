@@ -1,10 +1,10 @@
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import { KwireError } from "../../../src/core/error/index.ts";
-import type { ApiName } from "../../../src/core/messages/index.ts";
 import { cleanUp, noteSuccess, type Traces } from "../../../src/conformance/broker/clean-up.ts";
 import { Cluster, isCold, roleOf } from "../../../src/conformance/broker/cluster.ts";
 import type { Links } from "../../../src/conformance/broker/links.ts";
 import type { Body, ScenarioState } from "../../../src/conformance/broker/scenario.ts";
+import { KwireError } from "../../../src/core/error/index.ts";
+import type { ApiName } from "../../../src/core/messages/index.ts";
 import { type Endpoint, endpointOf } from "../../../src/traffic/capture/index.ts";
 
 /** A cluster whose responses are the results of a function. */

@@ -1,10 +1,10 @@
 import { connect, type Socket } from "node:net";
+import type { Body } from "../../../src/conformance/broker/scenario.ts";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { type DecodedFrame, decodeFrame, encodeFrame } from "../../../src/core/protocol/index.ts";
 import { BATCH, encodeBatch, type NewBatch, readBatches } from "../../../src/core/records/index.ts";
 import { crc32c } from "../../../src/core/wire/index.ts";
 import { outgoingOf } from "../../../src/live/client/index.ts";
-import type { Body } from "../../../src/conformance/broker/scenario.ts";
 import { startServer, type TestBroker } from "../../live/client/brokers.ts";
 
 /** Starts a proxy for one broker on this machine, which changes the responses of some APIs. It rewrites no address. */

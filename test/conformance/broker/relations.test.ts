@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { targetOf } from "../../../src/live/client/index.ts";
 import { type CheckResult, recordedExpectations, runConformance } from "../../../src/conformance/broker/index.ts";
 import type { Body } from "../../../src/conformance/broker/scenario.ts";
 import type { OfferedApi } from "../../../src/conformance/cluster/bodies.ts";
 import { ScriptedCluster, serveCluster } from "../../../src/conformance/cluster/index.ts";
+import { targetOf } from "../../../src/live/client/index.ts";
 import { editBatches } from "./editing-proxy.ts";
 
 type Edit = (body: Body, version: number) => unknown;

@@ -1,11 +1,11 @@
 // What `kwire conformance` says about its checks, and which ones a first broker gets.
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import recorded from "../../../src/conformance/broker/recorded.json" with { type: "json" };
+import { describeUncheckedRules, groupChecksByRule } from "../../../src/conformance/rule-checks.ts";
 import { type RequestFrame, responses } from "../../../src/core/messages/index.ts";
 import { encodeBatch } from "../../../src/core/records/index.ts";
 import { listRules } from "../../../src/core/rules/index.ts";
-import recorded from "../../../src/conformance/broker/recorded.json" with { type: "json" };
-import { describeUncheckedRules, groupChecksByRule } from "../../../src/conformance/rule-checks.ts";
 import { kwire } from "../../cli/run.ts";
 import { startExample, startScripted } from "../../live/client/brokers.ts";
 

@@ -1,14 +1,14 @@
 // Relations of APIs that the scripted cluster lacks, and of a cluster that changes.
 import { expect, test } from "vitest";
-import { defaultCatalog } from "../../../src/core/catalog/index.ts";
-import type { ApiName } from "../../../src/core/messages/index.ts";
-import { encodeFrame } from "../../../src/core/protocol/index.ts";
-import { outgoingOf, targetOf } from "../../../src/live/client/index.ts";
 import { Links } from "../../../src/conformance/broker/links.ts";
 import { MessageField } from "../../../src/conformance/broker/relations/field.ts";
 import { RunRelations } from "../../../src/conformance/broker/relations/run-relations.ts";
 import { requestFrame } from "../../../src/conformance/broker/request-frame.ts";
 import type { Body } from "../../../src/conformance/broker/scenario.ts";
+import { defaultCatalog } from "../../../src/core/catalog/index.ts";
+import type { ApiName } from "../../../src/core/messages/index.ts";
+import { encodeFrame } from "../../../src/core/protocol/index.ts";
+import { outgoingOf, targetOf } from "../../../src/live/client/index.ts";
 import { startScripted } from "../../live/client/brokers.ts";
 
 type Turn = [api: ApiName, request: Body, response: Body];

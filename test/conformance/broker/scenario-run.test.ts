@@ -1,6 +1,4 @@
 import { expect, onTestFinished, test } from "vitest";
-import { type RequestFrame, responses } from "../../../src/core/messages/index.ts";
-import { outgoingOf, targetOf } from "../../../src/live/client/index.ts";
 import { Cluster } from "../../../src/conformance/broker/cluster.ts";
 import { recordedExpectations, runConformance } from "../../../src/conformance/broker/index.ts";
 import { Links } from "../../../src/conformance/broker/links.ts";
@@ -9,6 +7,8 @@ import { needsTopicId } from "../../../src/conformance/broker/request-frame.ts";
 import { type CheckStep, type Scenario, step } from "../../../src/conformance/broker/scenario.ts";
 import { ScenarioRun } from "../../../src/conformance/broker/scenario-run.ts";
 import { sentText } from "../../../src/conformance/broker/sent-text.ts";
+import { type RequestFrame, responses } from "../../../src/core/messages/index.ts";
+import { outgoingOf, targetOf } from "../../../src/live/client/index.ts";
 import { startScripted } from "../../live/client/brokers.ts";
 
 type Respond = (request: RequestFrame) => Uint8Array | undefined;

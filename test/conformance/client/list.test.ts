@@ -1,9 +1,9 @@
 import { readdirSync } from "node:fs";
 import { parse } from "node:path";
 import { expect, test } from "vitest";
-import { getRule } from "../../../src/core/rules/index.ts";
 import { CLIENT_CHECKS } from "../../../src/conformance/client/index.ts";
 import { groupChecksByRule } from "../../../src/conformance/rule-checks.ts";
+import { getRule } from "../../../src/core/rules/index.ts";
 import { kwire } from "../../cli/run.ts";
 import { readText } from "../../source-file.ts";
 

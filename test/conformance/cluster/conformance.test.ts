@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from "vitest";
-import { loadCodecs } from "../../../src/core/compression/index.ts";
 import { OFFERED_VERSIONS } from "../../../src/conformance/cluster/bodies.ts";
 import { ScriptedCluster, serveCluster } from "../../../src/conformance/cluster/index.ts";
+import { loadCodecs } from "../../../src/core/compression/index.ts";
 import { kwire } from "../../cli/run.ts";
 
 test("the scripted cluster responds like Kafka in each API that it offers", { timeout: 120_000 }, async () => {

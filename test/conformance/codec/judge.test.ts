@@ -1,11 +1,11 @@
 import { describe, expect, test } from "vitest";
+import { type CodecResult, groupByCause } from "../../../src/conformance/codec/index.ts";
+import { ReplyJudge } from "../../../src/conformance/codec/reply-judge.ts";
+import { chooseVectorSets } from "../../../src/conformance/vectors/index.ts";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { encode } from "../../../src/core/codec/index.ts";
 import type { StructValue } from "../../../src/core/layout/index.ts";
 import { toHex } from "../../../src/core/wire/index.ts";
-import { chooseVectorSets } from "../../../src/conformance/vectors/index.ts";
-import { type CodecResult, groupByCause } from "../../../src/conformance/codec/index.ts";
-import { ReplyJudge } from "../../../src/conformance/codec/reply-judge.ts";
 
 /** What a codec makes of each value in a message. It may throw. */
 type Habit = (value: unknown, key: string) => unknown;

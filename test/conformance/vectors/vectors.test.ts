@@ -2,9 +2,9 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "n
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
+import { chooseVectorSets } from "../../../src/conformance/vectors/index.ts";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { getRule } from "../../../src/core/rules/index.ts";
-import { chooseVectorSets } from "../../../src/conformance/vectors/index.ts";
 import { kwire } from "../../cli/run.ts";
 
 // test/live-oracle/codec-vectors.test.ts lets Kafka's code judge every vector.

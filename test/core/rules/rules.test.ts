@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
+import { listChecks } from "../../../src/conformance/broker/index.ts";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { listApiRules, listRules } from "../../../src/core/rules/index.ts";
 import { allGotchas } from "../../../src/inspect/gotchas/index.ts";
-import { listChecks } from "../../../src/conformance/broker/index.ts";
 import { kwire } from "../../cli/run.ts";
 
 const catalog = defaultCatalog();

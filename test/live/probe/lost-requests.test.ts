@@ -1,8 +1,8 @@
 // Spoils each request of a probe in turn, with its retries. The seed chooses how.
 import { createHash } from "node:crypto";
 import { expect, test } from "vitest";
-import { errorCodes } from "../../../src/core/messages/index.ts";
 import type { NodeCall } from "../../../src/conformance/cluster/index.ts";
+import { errorCodes } from "../../../src/core/messages/index.ts";
 import { startShop } from "./shop.ts";
 
 const SEED = process.env.SEED ?? "1";

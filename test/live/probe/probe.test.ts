@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { errorCodes } from "../../../src/core/messages/index.ts";
 import type { ScriptedCluster } from "../../../src/conformance/cluster/index.ts";
+import { errorCodes } from "../../../src/core/messages/index.ts";
 import { diagnoseCluster } from "../../../src/public/live.ts";
 import { kwire } from "../../cli/run.ts";
 import { startExample } from "../client/brokers.ts";

@@ -1,6 +1,3 @@
-import { message } from "../../../src/core/messages/index.ts";
-import { encodeBatch } from "../../../src/core/records/index.ts";
-import { type ProbeOptions, probeCluster } from "../../../src/live/probe/index.ts";
 import {
   type ClusterTraits,
   LOGIN,
@@ -8,6 +5,9 @@ import {
   ScriptedCluster,
   serveCluster,
 } from "../../../src/conformance/cluster/index.ts";
+import { message } from "../../../src/core/messages/index.ts";
+import { encodeBatch } from "../../../src/core/records/index.ts";
+import { type ProbeOptions, probeCluster } from "../../../src/live/probe/index.ts";
 
 /** Serves a scripted cluster that a probe can ask. */
 export async function startCluster(traits: ClusterTraits = {}) {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
+import { LOGIN, serveCluster } from "../../../src/conformance/cluster/index.ts";
 import { errorCodes } from "../../../src/core/messages/index.ts";
 import { connect } from "../../../src/live/client/index.ts";
-import { LOGIN, serveCluster } from "../../../src/conformance/cluster/index.ts";
 import { kwire } from "../../cli/run.ts";
 import { temporaryFiles } from "../client/temporary-files.ts";
 import { startShop } from "./shop.ts";

@@ -1,9 +1,9 @@
 // The verdict's last read, on the scripted cluster with its three brokers.
 import { expect, onTestFinished, test } from "vitest";
+import { ScriptedCluster, serveCluster } from "../../../src/conformance/cluster/index.ts";
 import { errorCodes, requests } from "../../../src/core/messages/index.ts";
 import { encodeBatch } from "../../../src/core/records/index.ts";
 import { connect } from "../../../src/live/client/index.ts";
-import { ScriptedCluster, serveCluster } from "../../../src/conformance/cluster/index.ts";
 import { startTap } from "../../../src/live/tap/index.ts";
 import { resultOf } from "./scene.ts";
 

@@ -2,8 +2,8 @@
 
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { KwireError } from "../../../core/error/index.ts";
 import { AdapterError } from "../../../conformance/shared/index.ts";
+import { KwireError } from "../../../core/error/index.ts";
 import { fileError } from "../../io/input.ts";
 import { ForcedStop } from "../../io/interruptible.ts";
 import { type JunitCase, junitXml } from "../../io/junit-xml.ts";

@@ -1,5 +1,3 @@
-import { KwireError } from "../../../core/error/index.ts";
-import { type BrokerTarget, pinTarget } from "../../../live/client/index.ts";
 import {
   type CheckResult,
   LATEST_BROKER_SUITE,
@@ -7,6 +5,8 @@ import {
   recordedExpectations,
   runConformance,
 } from "../../../conformance/broker/index.ts";
+import { KwireError } from "../../../core/error/index.ts";
+import { type BrokerTarget, pinTarget } from "../../../live/client/index.ts";
 import { ForcedStop, interruptible } from "../../io/interruptible.ts";
 import { CHECK_FAILED } from "../../io/report.ts";
 import type { Terminal } from "../../io/terminal.ts";

@@ -1,4 +1,3 @@
-import { toHex } from "../../../core/wire/index.ts";
 import {
   type CheckFailure,
   type CheckResult,
@@ -6,6 +5,7 @@ import {
   CrashError,
   LATEST_BROKER_SUITE,
 } from "../../../conformance/broker/index.ts";
+import { toHex } from "../../../core/wire/index.ts";
 import { findFixed, matches } from "./patterns.ts";
 import { checkCommand, sendCommand } from "./repeat-command.ts";
 

@@ -4,7 +4,7 @@ import { MessageField } from "./field.ts";
 import type { ValueSightings } from "./sightings.ts";
 
 /** One response can't make a run keep more than this many broken claims. */
-const MAX_DOUBTS = 100;
+const MAX_MISMATCHES = 100;
 
 /** What holds between the values of a run. */
 export interface Relation {
@@ -35,7 +35,7 @@ export const AT_MOST: ValueComparison = { words: "at most ", holds: (text, earli
 export const UNUSED: ValueComparison = { words: "another value than ", holds: (text, earlier) => text !== earlier };
 
 /** A claim that didn't hold. */
-export interface Doubt {
+export interface Mismatch {
   relation: Relation;
   field: string;
   /** Returns undefined if newer sightings bear the claim out. */
@@ -55,7 +55,7 @@ export class Claims {
   readonly api: string;
   readonly request: MessageField;
   readonly response: MessageField;
-  readonly doubts: Doubt[] = [];
+  readonly mismatches: Mismatch[] = [];
   /** The topics that the response is about. */
   readonly topics: Set<string> = new Set();
   readonly findByte: ByteFinder;
@@ -147,11 +147,11 @@ export class Claims {
   }
 
   #claim(relation: Relation, field: MessageField, test: (text: string) => string | undefined): void {
-    if (field.value === undefined || relation.suite > this.#suite || this.doubts.length >= MAX_DOUBTS) return;
+    if (field.value === undefined || relation.suite > this.#suite || this.mismatches.length >= MAX_MISMATCHES) return;
     const { text, path } = field;
     const reason = test(text);
     if (reason)
-      this.doubts.push({ relation, field: path, findReason: () => (relation.mayChange ? test(text) : reason) });
+      this.mismatches.push({ relation, field: path, findReason: () => (relation.mayChange ? test(text) : reason) });
   }
 
   #describePlace({ path, isSent }: MessageField): string {

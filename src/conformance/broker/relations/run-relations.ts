@@ -1,12 +1,12 @@
 import { KwireError } from "../../../core/error/index.ts";
 import type { DecodedFrame } from "../../../core/protocol/index.ts";
-import type { Endpoint } from "../../../traffic/capture/index.ts";
 import type { Outgoing } from "../../../live/client/index.ts";
+import type { Endpoint } from "../../../traffic/capture/index.ts";
 import type { Difference } from "../judge.ts";
 import type { Links } from "../links.ts";
 import type { Observation } from "../observe.ts";
 import { relateCommonFields } from "./any-api.ts";
-import { Claims, type Doubt } from "./claims.ts";
+import { Claims, type Mismatch } from "./claims.ts";
 import { relateGroups } from "./groups.ts";
 import { relateNodes } from "./nodes.ts";
 import { relateProducers } from "./producers.ts";
@@ -60,7 +60,7 @@ export class RunRelations {
     const claims = this.#read(endpoint, request, response, this.#suite);
     if (!claims) return undefined;
     if (repeated) relateVersions(claims, repeated);
-    for (const { relation, field, findReason } of await this.#reviewDoubts(endpoint, claims)) {
+    for (const { relation, field, findReason } of await this.#reviewMismatches(endpoint, claims)) {
       const reason = findReason();
       if (reason) return { reason, field, byteOffset: claims.findByte(field), row: field, fault: undefined, relation };
     }
@@ -74,18 +74,18 @@ export class RunRelations {
     return claims;
   }
 
-  /** Returns the doubts that can be judged. A value that may change needs new Metadata for that. */
-  async #reviewDoubts(endpoint: Endpoint, { doubts, topics }: Claims): Promise<Doubt[]> {
-    let needsRefresh = doubts.some(({ relation }) => relation.mayChange);
+  /** Returns the mismatches that can be judged. A value that may change needs new Metadata for that. */
+  async #reviewMismatches(endpoint: Endpoint, { mismatches, topics }: Claims): Promise<Mismatch[]> {
+    let needsRefresh = mismatches.some(({ relation }) => relation.mayChange);
     try {
       for (let i = 0; needsRefresh && i < MAX_REFRESHES; i++) {
         await this.#refresh(endpoint, topics);
-        needsRefresh = doubts.some(({ relation, findReason }) => relation.mayRotate && findReason());
+        needsRefresh = mismatches.some(({ relation, findReason }) => relation.mayRotate && findReason());
       }
-      return doubts;
+      return mismatches;
     } catch (error) {
       if (!(error instanceof KwireError)) throw error;
-      return doubts.filter(({ relation }) => !relation.mayChange);
+      return mismatches.filter(({ relation }) => !relation.mayChange);
     }
   }
 

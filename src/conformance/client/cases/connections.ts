@@ -1,10 +1,10 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { ClusterTraits, NodeCall, ScriptedCluster } from "../../cluster/index.ts";
 import type { ClientCheck } from "../check.ts";
+import type { CheckState } from "../check-state.ts";
 import { defineConsumerChecks } from "../consumer-check.ts";
-import type { ConsumerScene } from "../consumer-test.ts";
+import type { ConsumerTest } from "../consumer-test.ts";
 import { defineProducerChecks, round } from "../producer-check.ts";
-import type { Stage } from "../check-state.ts";
 import { deliver, EVERYWHERE, THREE_WRITES } from "./common.ts";
 
 const THROTTLE_MS = 1000;
@@ -36,15 +36,15 @@ function addUnknownTags({ script }: ScriptedCluster, place: NodeCall["unknownTag
   });
 }
 
-function requireUnknownTags(stage: Stage): void {
-  if (!stage.transcript.calls.some(({ unknownTags }) => unknownTags))
-    stage.reportAbsence("The client uses no version with such tagged fields.");
+function requireUnknownTags(state: CheckState): void {
+  if (!state.transcript.calls.some(({ unknownTags }) => unknownTags))
+    state.reportAbsence("The client uses no version with such tagged fields.");
 }
 
-async function readWithUnknownTags(scene: ConsumerScene, place: NodeCall["unknownTags"]): Promise<void> {
-  addUnknownTags(scene.cluster, place);
-  await scene.delivered();
-  requireUnknownTags(scene.stage);
+async function readWithUnknownTags(test: ConsumerTest, place: NodeCall["unknownTags"]): Promise<void> {
+  addUnknownTags(test.cluster, place);
+  await test.delivered();
+  requireUnknownTags(test.state);
 }
 
 function hasExpiredCall({ calls }: { calls: readonly NodeCall[] }): boolean {
@@ -76,7 +76,7 @@ export const PRODUCER_CONNECTION_CHECKS: readonly ClientCheck[] = defineProducer
       isLatent: true,
       rounds: [EVERYWHERE],
       prepare: (cluster) => addUnknownTags(cluster, "body"),
-      verify: (_cluster, stage) => requireUnknownTags(stage),
+      verify: (_cluster, state) => requireUnknownTags(state),
     },
     {
       id: "older-broker",
@@ -91,9 +91,9 @@ export const PRODUCER_CONNECTION_CHECKS: readonly ClientCheck[] = defineProducer
       story: "The broker only knows ApiVersions up to v2.",
       cluster: { ...OLDER_BROKER, maxVersions: { ...OLDER_BROKER.maxVersions, ApiVersions: 2 } },
       rounds: [round("a-0")],
-      verify(_cluster, stage) {
-        if (!stage.transcript.calls.some(({ api, version }) => api === "ApiVersions" && version > 2))
-          stage.reportAbsence("The client sends no ApiVersions above v2.");
+      verify(_cluster, state) {
+        if (!state.transcript.calls.some(({ api, version }) => api === "ApiVersions" && version > 2))
+          state.reportAbsence("The client sends no ApiVersions above v2.");
       },
     },
     {
@@ -102,14 +102,14 @@ export const PRODUCER_CONNECTION_CHECKS: readonly ClientCheck[] = defineProducer
       story: "A write succeeds, with a throttle time of one second.",
       rounds: [round("a-0"), round("a-0")],
       prepare: throttleWrites,
-      verify(_cluster, stage) {
-        const [first, second] = stage.transcript.calls.filter(({ api }) => api === "Produce");
+      verify(_cluster, state) {
+        const [first, second] = state.transcript.calls.filter(({ api }) => api === "Produce");
         if (
           first &&
           second?.connection === first.connection &&
           second.requestedAt < first.respondedAt + 0.8 * THROTTLE_MS
         )
-          stage.reportBreach("The client sent its next write before the throttle time had passed.");
+          state.reportBreach("The client sent its next write before the throttle time had passed.");
       },
     },
     {
@@ -127,9 +127,9 @@ export const PRODUCER_CONNECTION_CHECKS: readonly ClientCheck[] = defineProducer
       needs: ["sasl-plain"],
       cluster: { sessionLifetimeMs: SESSION_MS },
       rounds: [round("a-0"), round("a-0", { pauseMs: SESSION_MS + 200 }), round("a-0")],
-      verify(_cluster, stage) {
-        if (hasExpiredCall(stage.transcript))
-          stage.judge({
+      verify(_cluster, state) {
+        if (hasExpiredCall(state.transcript))
+          state.judge({
             result: "note",
             reason: "The client wrote on an expired session, and recovered with a new connection.",
           });
@@ -148,14 +148,14 @@ export const CONSUMER_CONNECTION_CHECKS: readonly ClientCheck[] = defineConsumer
       rule: "unknown-tags",
       story: "Each struct of each response has a tagged field that no client knows.",
       isLatent: true,
-      play: (scene) => readWithUnknownTags(scene, "body"),
+      run: (test) => readWithUnknownTags(test, "body"),
     },
     {
       id: "unknown-tags-in-header",
       rule: "header-tags",
       story: "Each flexible response header has a tagged field.",
       isLatent: true,
-      play: (scene) => readWithUnknownTags(scene, "header"),
+      run: (test) => readWithUnknownTags(test, "header"),
     },
     {
       id: "newer-broker",
@@ -163,7 +163,7 @@ export const CONSUMER_CONNECTION_CHECKS: readonly ClientCheck[] = defineConsumer
       story: "The broker lists an API that doesn't exist yet, and higher versions of the others.",
       isLatent: true,
       cluster: { extraVersions: 100 },
-      play: ({ script }) =>
+      run: ({ script }) =>
         script.after("ApiVersions", "each", ({ apiKeys }) =>
           apiKeys!.push({ apiKey: 200, minVersion: 0, maxVersion: 1 }),
         ),
@@ -180,10 +180,10 @@ export const CONSUMER_CONNECTION_CHECKS: readonly ClientCheck[] = defineConsumer
       story: "A login lasts four seconds, and more records arrive after that.",
       needs: ["sasl-plain"],
       cluster: { sessionLifetimeMs: SESSION_MS },
-      async play(scene) {
-        await scene.delivered();
+      async run(test) {
+        await test.delivered();
         await sleep(SESSION_MS + 600, undefined, { ref: false });
-        scene.write();
+        test.write();
       },
     },
   ],

@@ -13,29 +13,29 @@ export const CONSUMER_PROTOCOL_CHECKS: readonly ClientCheck[] = defineConsumerCh
       rule: "join-by-heartbeat",
       story: "A member joins, resumes two topics at their commits, and commits their ends.",
       topics: ["a", "b"],
-      async play(scene) {
-        scene.commitEarlier(2);
-        await scene.committed();
+      async run(test) {
+        test.commitEarlier(2);
+        await test.committed();
       },
     },
     {
       id: "assignment-unchanged",
       rule: "null-is-unchanged",
       story: "More records arrive after two heartbeats whose assignment is null.",
-      async play(scene) {
-        await scene.delivered();
-        scene.script.after("ConsumerGroupHeartbeat", 2, () => scene.write());
-        await scene.waitForTroubles();
+      async run(test) {
+        await test.delivered();
+        test.script.after("ConsumerGroupHeartbeat", 2, () => test.write());
+        await test.waitForFaults();
       },
     },
     {
       id: "assigned-later",
       rule: "null-is-unchanged",
       story: "The first assignment is empty, and the partitions follow in a later heartbeat.",
-      async play(scene) {
-        for (const log of scene.deliveries.logs) scene.group.withheld.add(log);
-        await scene.reassigned();
-        scene.group.withheld.clear();
+      async run(test) {
+        for (const log of test.deliveries.logs) test.group.withheld.add(log);
+        await test.reassigned();
+        test.group.withheld.clear();
       },
     },
     {
@@ -43,24 +43,24 @@ export const CONSUMER_PROTOCOL_CHECKS: readonly ClientCheck[] = defineConsumerCh
       rule: "acknowledge-assignment",
       story:
         "The coordinator takes one partition away. Once the member has released it, all partitions get more records.",
-      async play(scene) {
-        const log = scene.cluster.getPartition("a-2");
+      async run(test) {
+        const log = test.cluster.getPartition("a-2");
         const isOwned = (): boolean =>
-          [...scene.group.heartbeatMembers.values()].some(({ owned }) => owned.includes(log));
-        await scene.committed();
-        await scene.stage.until(() => !isOwned() && "a heartbeat that lists the member's partitions");
-        scene.group.withheld.add(log);
-        await scene.stage.until(() => isOwned() && "a heartbeat without partition `a-2`");
-        scene.deliveries.forbid(log);
-        scene.write();
-        await scene.committed();
+          [...test.group.heartbeatMembers.values()].some(({ owned }) => owned.includes(log));
+        await test.committed();
+        await test.state.until(() => !isOwned() && "a heartbeat that lists the member's partitions");
+        test.group.withheld.add(log);
+        await test.state.until(() => isOwned() && "a heartbeat without partition `a-2`");
+        test.deliveries.forbid(log);
+        test.write();
+        await test.committed();
       },
     },
     {
       id: "fenced",
       rule: "rejoin-when-fenced",
       story: "The coordinator has a much higher epoch for a settled member.",
-      play: rejoinAfter(({ group }) => {
+      run: rejoinAfter(({ group }) => {
         group.generation += 5;
         for (const member of group.heartbeatMembers.values())
           Object.assign(member, { epoch: group.generation, previousEpoch: group.generation - 1 });
@@ -70,30 +70,30 @@ export const CONSUMER_PROTOCOL_CHECKS: readonly ClientCheck[] = defineConsumerCh
       id: "session-expired",
       rule: "rejoin-when-fenced",
       story: "The coordinator removes a settled member.",
-      play: rejoinAfter(({ group }) => group.heartbeatMembers.clear()),
+      run: rejoinAfter(({ group }) => group.heartbeatMembers.clear()),
     },
     {
       id: "join-response-lost",
       rule: "join-by-heartbeat",
       story: "The response to the first heartbeat is lost, so the member must send all fields again.",
       mayGiveUp: true,
-      play: ({ script }) => script.after("ConsumerGroupHeartbeat", 1, deliver("close")),
+      run: ({ script }) => script.after("ConsumerGroupHeartbeat", 1, deliver("close")),
     },
     {
       id: "coordinator-moves",
       rule: "follow-coordinator",
       story: "The coordinator of a settled member moves. More records follow.",
       mayGiveUp: true,
-      async play(scene) {
-        await scene.committed();
-        moveCoordinator(scene.cluster);
+      async run(test) {
+        await test.committed();
+        moveCoordinator(test.cluster);
         const hasFollowed = (): boolean =>
-          scene.stage.transcript.calls.some(
-            ({ api, nodeId }) => api === "ConsumerGroupHeartbeat" && nodeId === scene.cluster.coordinator,
+          test.state.transcript.calls.some(
+            ({ api, nodeId }) => api === "ConsumerGroupHeartbeat" && nodeId === test.cluster.coordinator,
           );
-        await scene.stage.until(() => !hasFollowed() && "a heartbeat at the new coordinator");
-        scene.write();
-        await scene.committed();
+        await test.state.until(() => !hasFollowed() && "a heartbeat at the new coordinator");
+        test.write();
+        await test.committed();
       },
     },
   ],

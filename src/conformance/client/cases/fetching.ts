@@ -1,21 +1,21 @@
 import { errorCodes } from "../../../core/messages/index.ts";
+import { batch, writeBatches } from "../batch-spec.ts";
 import type { ClientCheck } from "../check.ts";
 import { type ConsumerCase, defineConsumerChecks } from "../consumer-check.ts";
-import type { ConsumerScene } from "../consumer-test.ts";
-import { batch, writeSketches } from "../batch-spec.ts";
+import type { ConsumerTest } from "../consumer-test.ts";
 import { deliver, nameCase, recreateTopic, reverseLists, useOneLeader } from "./common.ts";
 
 const fetchLimit = { batches: 1 };
 
 /** With one batch in each response, a client that has sessions has continued one by the end of the log. */
-async function readInSession(scene: ConsumerScene): Promise<void> {
-  useOneLeader(scene.cluster);
-  await scene.delivered();
-  if (scene.cluster.fetchSessions.incrementalCount === 0)
-    scene.stage.reportAbsence("The client doesn't use fetch sessions.");
+async function readInSession(test: ConsumerTest): Promise<void> {
+  useOneLeader(test.cluster);
+  await test.delivered();
+  if (test.cluster.fetchSessions.incrementalCount === 0)
+    test.state.reportAbsence("The client doesn't use fetch sessions.");
 }
 
-function moveAfterFirstBatch({ cluster, script }: ConsumerScene): void {
+function moveAfterFirstBatch({ cluster, script }: ConsumerTest): void {
   const log = cluster.getPartition("a-0");
   script.after("Fetch", "each", (_response, { lines }) => {
     if (log.leader === 1 && lines.some(({ partition }) => partition === log.name)) log.moveLeader(2);
@@ -32,14 +32,14 @@ export const FETCH_CHECKS: readonly ClientCheck[] = defineConsumerChecks(
       rule: "match-by-name",
       story: "Metadata lists brokers, topics and partitions in reverse.",
       topics: ["a", "b"],
-      play: ({ script }) => script.after("Metadata", "each", reverseLists),
+      run: ({ script }) => script.after("Metadata", "each", reverseLists),
     },
     {
       id: "other-order",
       rule: "match-by-name",
       story: "Fetch and ListOffsets list topics and partitions in reverse.",
       topics: ["a", "b"],
-      play({ cluster, script }) {
+      run({ cluster, script }) {
         useOneLeader(cluster);
         script.after("Fetch", "each", reverseLists);
         script.after("ListOffsets", "each", reverseLists);
@@ -51,7 +51,7 @@ export const FETCH_CHECKS: readonly ClientCheck[] = defineConsumerChecks(
       story: "After its first batch, a partition moves to a node from which the consumer already fetches.",
       mayGiveUp: true,
       cluster: { fetchLimit },
-      play: moveAfterFirstBatch,
+      run: moveAfterFirstBatch,
     },
     {
       id: "leader-named",
@@ -59,7 +59,7 @@ export const FETCH_CHECKS: readonly ClientCheck[] = defineConsumerChecks(
       story: "A partition moves after its first batch, and the error names the new leader.",
       mayGiveUp: true,
       cluster: { fetchLimit, namesLeaders: true },
-      play: moveAfterFirstBatch,
+      run: moveAfterFirstBatch,
     },
     {
       id: "leader-moves-at-start",
@@ -68,7 +68,7 @@ export const FETCH_CHECKS: readonly ClientCheck[] = defineConsumerChecks(
       mayGiveUp: true,
       partitionCount: 1,
       startOffset: 50n,
-      play: ({ cluster, script }) => script.before("ListOffsets", 1, () => cluster.getPartition("a-0").moveLeader(2)),
+      run: ({ cluster, script }) => script.before("ListOffsets", 1, () => cluster.getPartition("a-0").moveLeader(2)),
     },
     {
       id: "one-partition-fails",
@@ -76,7 +76,7 @@ export const FETCH_CHECKS: readonly ClientCheck[] = defineConsumerChecks(
       story: "In one response, two partitions have records and one has a retriable error.",
       mayGiveUp: true,
       cluster: { fetchLimit },
-      play({ cluster, script }) {
+      run({ cluster, script }) {
         useOneLeader(cluster);
         script.refuse("Fetch a-1", 2, errorCodes.NOT_LEADER_OR_FOLLOWER);
       },
@@ -89,7 +89,7 @@ export const FETCH_CHECKS: readonly ClientCheck[] = defineConsumerChecks(
         mayGiveUp: true,
         partitionCount: 1,
         cluster: { fetchLimit },
-        play: ({ script }) => script.refuse("Fetch a-0", 2, errorCodes[error]),
+        run: ({ script }) => script.refuse("Fetch a-0", 2, errorCodes[error]),
       }),
     ),
     {
@@ -99,14 +99,14 @@ export const FETCH_CHECKS: readonly ClientCheck[] = defineConsumerChecks(
       mayGiveUp: true,
       partitionCount: 1,
       cluster: { fetchLimit },
-      play: ({ script }) => script.after("Fetch", 2, deliver("half")),
+      run: ({ script }) => script.after("Fetch", 2, deliver("half")),
     },
     {
       id: "throttled",
       rule: "deliver-in-order",
       story: "The first Fetch exceeds a quota, so its response has no topics.",
       partitionCount: 1,
-      play({ script }) {
+      run({ script }) {
         script.after("Fetch", 1, (response, call) => {
           Object.assign(response, { throttleTimeMs: 200, sessionId: 0, responses: [] });
           call.lines.length = 0;
@@ -119,11 +119,11 @@ export const FETCH_CHECKS: readonly ClientCheck[] = defineConsumerChecks(
       rule: "session-changes",
       story: "In a fetch session, only one partition at a time gets new records.",
       cluster: { fetchLimit },
-      async play(scene) {
-        await readInSession(scene);
-        for (const log of scene.deliveries.logs) {
-          writeSketches(log, [batch([0])]);
-          await scene.delivered();
+      async run(test) {
+        await readInSession(test);
+        for (const log of test.deliveries.logs) {
+          writeBatches(log, [batch([0])]);
+          await test.delivered();
         }
       },
     },
@@ -132,10 +132,10 @@ export const FETCH_CHECKS: readonly ClientCheck[] = defineConsumerChecks(
       rule: "session-lost",
       story: "The broker forgets the consumer's fetch session.",
       cluster: { fetchLimit },
-      async play(scene) {
-        await readInSession(scene);
-        scene.cluster.fetchSessions.evict();
-        scene.write([batch([0]), batch([1]), batch([2])]);
+      async run(test) {
+        await readInSession(test);
+        test.cluster.fetchSessions.evict();
+        test.write([batch([0]), batch([1]), batch([2])]);
       },
     },
     {
@@ -144,10 +144,10 @@ export const FETCH_CHECKS: readonly ClientCheck[] = defineConsumerChecks(
       story: "A response of a fetch session is lost, so the broker's epoch is ahead.",
       mayGiveUp: true,
       cluster: { fetchLimit },
-      async play(scene) {
-        await readInSession(scene);
-        scene.script.after("Fetch", 1, deliver("close"));
-        scene.write();
+      async run(test) {
+        await readInSession(test);
+        test.script.after("Fetch", 1, deliver("close"));
+        test.write();
       },
     },
     {
@@ -155,13 +155,13 @@ export const FETCH_CHECKS: readonly ClientCheck[] = defineConsumerChecks(
       rule: "detect-truncation",
       story: "After an unclean election, the last three records are replaced by five others.",
       partitionCount: 1,
-      async play(scene) {
-        await scene.delivered();
-        const log = scene.cluster.getPartition("a-0");
+      async run(test) {
+        await test.delivered();
+        const log = test.cluster.getPartition("a-0");
         log.batches.length = 1;
         log.moveLeader(2);
-        scene.deliveries.followTruncation(log);
-        scene.write([batch([0, 1, 2]), batch([3, 4])]);
+        test.deliveries.followTruncation(log);
+        test.write([batch([0, 1, 2]), batch([3, 4])]);
       },
     },
     {
@@ -169,11 +169,11 @@ export const FETCH_CHECKS: readonly ClientCheck[] = defineConsumerChecks(
       rule: "recreated-topic",
       story: "The topic is created again, with a new ID, leader epoch 0 and a shorter log.",
       partitionCount: 1,
-      async play(scene) {
-        await scene.delivered();
-        recreateTopic(scene.cluster);
-        scene.deliveries.expect(scene.cluster.getPartition("a-0"));
-        scene.write();
+      async run(test) {
+        await test.delivered();
+        recreateTopic(test.cluster);
+        test.deliveries.expect(test.cluster.getPartition("a-0"));
+        test.write();
       },
     },
   ],

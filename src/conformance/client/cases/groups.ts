@@ -1,17 +1,17 @@
 import { errorCodes } from "../../../core/messages/index.ts";
 import type { ClientCheck } from "../check.ts";
 import { defineConsumerChecks } from "../consumer-check.ts";
-import type { ConsumerScene } from "../consumer-test.ts";
+import type { ConsumerTest } from "../consumer-test.ts";
 import { moveCoordinator } from "./common.ts";
 
 /** Makes a story in which something happens to a settled member, which must join again and go on reading. */
-export function rejoinAfter(trouble: (scene: ConsumerScene) => unknown): (scene: ConsumerScene) => Promise<void> {
-  return async (scene) => {
-    await scene.committed();
-    for (const log of scene.deliveries.logs) scene.deliveries.expect(log, log.endOffset, "resume-at-commit");
-    trouble(scene);
-    await scene.reassigned();
-    scene.write();
+export function rejoinAfter(trouble: (test: ConsumerTest) => unknown): (test: ConsumerTest) => Promise<void> {
+  return async (test) => {
+    await test.committed();
+    for (const log of test.deliveries.logs) test.deliveries.expect(log, log.endOffset, "resume-at-commit");
+    trouble(test);
+    await test.reassigned();
+    test.write();
   };
 }
 
@@ -25,13 +25,13 @@ export const GROUP_CHECKS: readonly ClientCheck[] = defineConsumerChecks(
       rule: "node-id-zero",
       story: "The coordinator has node ID 0.",
       cluster: { nodeIds: [1, 0, 2] },
-      play: (scene) => scene.committed(),
+      run: (test) => test.committed(),
     },
     {
       id: "coordinator-not-ready",
       rule: "coordinator-not-ready",
       story: "At first there is no coordinator, and then it is still loading.",
-      play({ script }) {
+      run({ script }) {
         script.refuse("FindCoordinator", 1, errorCodes.COORDINATOR_NOT_AVAILABLE);
         script.refuse("JoinGroup", 1, errorCodes.COORDINATOR_LOAD_IN_PROGRESS);
       },
@@ -41,14 +41,14 @@ export const GROUP_CHECKS: readonly ClientCheck[] = defineConsumerChecks(
       rule: "follow-coordinator",
       story: "The coordinator moves just before the first JoinGroup.",
       mayGiveUp: true,
-      play: ({ cluster, script }) => script.before("JoinGroup", 1, () => moveCoordinator(cluster)),
+      run: ({ cluster, script }) => script.before("JoinGroup", 1, () => moveCoordinator(cluster)),
     },
     {
       id: "coordinator-moves-later",
       rule: "follow-coordinator",
       story: "The coordinator of a settled member moves, and starts a rebalance.",
       mayGiveUp: true,
-      play: rejoinAfter(({ cluster, group }) => {
+      run: rejoinAfter(({ cluster, group }) => {
         moveCoordinator(cluster);
         group.startRebalance();
       }),
@@ -57,7 +57,7 @@ export const GROUP_CHECKS: readonly ClientCheck[] = defineConsumerChecks(
       id: "coordinator-dies",
       rule: "dead-node",
       story: "The node of the coordinator and of one leader stops. Another takes over, and starts a rebalance.",
-      play: rejoinAfter(({ cluster, group }) => {
+      run: rejoinAfter(({ cluster, group }) => {
         cluster.stopNode(2);
         group.startRebalance();
       }),
@@ -66,31 +66,31 @@ export const GROUP_CHECKS: readonly ClientCheck[] = defineConsumerChecks(
       id: "forgotten-at-sync",
       rule: "rejoin-unknown-member",
       story: "The coordinator removes the member between JoinGroup and SyncGroup.",
-      play: ({ group, script }) => script.before("SyncGroup", 1, () => group.members.clear()),
+      run: ({ group, script }) => script.before("SyncGroup", 1, () => group.members.clear()),
     },
     {
       id: "session-expired",
       rule: "rejoin-unknown-member",
       story: "The coordinator removes a settled member.",
-      play: rejoinAfter(({ group }) => group.members.clear()),
+      run: rejoinAfter(({ group }) => group.members.clear()),
     },
     {
       id: "old-generation",
       rule: "rejoin-old-generation",
       story: "The group is a generation ahead of a settled member.",
-      play: rejoinAfter(({ group }) => group.generation++),
+      run: rejoinAfter(({ group }) => group.generation++),
     },
     {
       id: "rebalance",
       rule: "rejoin-on-rebalance",
       story: "A heartbeat announces a rebalance.",
-      play: rejoinAfter(({ group }) => group.startRebalance()),
+      run: rejoinAfter(({ group }) => group.startRebalance()),
     },
     {
       id: "rebalance-at-sync",
       rule: "rejoin-on-rebalance",
       story: "The next rebalance begins between JoinGroup and SyncGroup.",
-      play: ({ group, script }) => script.before("SyncGroup", 1, () => group.startRebalance()),
+      run: ({ group, script }) => script.before("SyncGroup", 1, () => group.startRebalance()),
     },
   ],
 );

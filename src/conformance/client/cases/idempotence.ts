@@ -1,11 +1,11 @@
 import { errorCodes } from "../../../core/messages/index.ts";
 import { holdUntil, type ScriptedCluster } from "../../cluster/index.ts";
 import type { ClientCheck } from "../check.ts";
-import { defineProducerChecks, type RoundSketch, round } from "../producer-check.ts";
+import { defineProducerChecks, type RoundSpec, round } from "../producer-check.ts";
 import { deliver, EVERYWHERE, rejectSecond, THREE_PAIRS, THREE_WRITES, useOneLeader } from "./common.ts";
 
 /** After one confirmed write, three more follow without waiting. The pauses give each its own batch. */
-const PIPELINED: readonly RoundSketch[] = [
+const PIPELINED: readonly RoundSpec[] = [
   round("a-0"),
   round("a-0", { end: "continue" }),
   round("a-0", { end: "continue", pauseMs: 150 }),

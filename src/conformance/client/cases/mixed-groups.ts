@@ -2,7 +2,7 @@ import { KwireError } from "../../../core/error/index.ts";
 import { message } from "../../../core/messages/index.ts";
 import type { ClientCheck } from "../check.ts";
 import { defineConsumerChecks } from "../consumer-check.ts";
-import type { ConsumerScene } from "../consumer-test.ts";
+import type { ConsumerTest } from "../consumer-test.ts";
 import { rejoinAfter } from "./groups.ts";
 
 const OTHER_MEMBER = "other";
@@ -36,7 +36,7 @@ function listAssigned(bytes: Uint8Array): string[] {
 }
 
 /** Says what is wrong with the leader's assignment. The client subscribes to `a`. */
-function findWrongAssignment({ cluster, group }: ConsumerScene, otherTopic: string): string | undefined {
+function findWrongAssignment({ cluster, group }: ConsumerTest, otherTopic: string): string | undefined {
   for (const { name, topic } of cluster.logs) {
     const owners = [...group.assignments].filter(([, bytes]) => listAssigned(bytes).includes(name));
     if (owners.some(([memberId]) => topic !== (memberId === OTHER_MEMBER ? otherTopic : "a")))
@@ -47,31 +47,31 @@ function findWrongAssignment({ cluster, group }: ConsumerScene, otherTopic: stri
   return undefined;
 }
 
-function hasSettled({ stage }: ConsumerScene): boolean {
-  const { calls } = stage.transcript;
+function hasSettled({ state }: ConsumerTest): boolean {
+  const { calls } = state.transcript;
   const sinceSync = calls.slice(calls.findLastIndex(({ api }) => api === "SyncGroup"));
   return sinceSync.length > SETTLED.requests && sinceSync.at(-1)!.requestedAt - sinceSync[0]!.respondedAt >= SETTLED.ms;
 }
 
 /** The client leads a group with one other member. */
-async function lead(scene: ConsumerScene, otherTopic: string, subscription: Uint8Array): Promise<void> {
-  const { group, stage, deliveries } = scene;
+async function lead(test: ConsumerTest, otherTopic: string, subscription: Uint8Array): Promise<void> {
+  const { group, state, deliveries } = test;
   group.addScriptedMember(OTHER_MEMBER, subscription);
   for (const { name } of deliveries.logs) deliveries.optional.add(name);
-  await stage.until(() => group.assignmentCount === 0 && "the leader's assignment");
-  await stage.until(
-    () => findWrongAssignment(scene, otherTopic) !== undefined && !hasSettled(scene) && "a correct assignment",
+  await state.until(() => group.assignmentCount === 0 && "the leader's assignment");
+  await state.until(
+    () => findWrongAssignment(test, otherTopic) !== undefined && !hasSettled(test) && "a correct assignment",
   );
-  const fault = findWrongAssignment(scene, otherTopic);
-  if (fault) return stage.reportBreach(fault);
+  const fault = findWrongAssignment(test, otherTopic);
+  if (fault) return state.reportBreach(fault);
   const listOthers = (): string[] => listAssigned(group.assignments.get(OTHER_MEMBER) ?? new Uint8Array());
-  await stage.until(() => {
+  await state.until(() => {
     deliveries.optional.clear();
     for (const name of listOthers()) deliveries.optional.add(name);
     return deliveries.findMissing() !== undefined && "the records of the leader's own partitions";
   });
   if (listOthers().length === 0)
-    stage.judge({ result: "note", reason: "The leader assigned nothing to the other member." });
+    state.judge({ result: "note", reason: "The leader assigned nothing to the other member." });
 }
 
 /** A classic group whose other members use other libraries. */
@@ -83,32 +83,32 @@ export const MIXED_GROUP_CHECKS: readonly ClientCheck[] = defineConsumerChecks(
       id: "own-subscription",
       rule: "embedded-version",
       story: "The member's subscriptions and assignments are read as Java reads them, before and after a rebalance.",
-      play: rejoinAfter(({ group }) => group.startRebalance()),
+      run: rejoinAfter(({ group }) => group.startRebalance()),
     },
     {
       id: "java-subscription",
       rule: "newer-embedded-version",
       story: "The client leads a member whose subscription has version 3, as Java's does.",
-      play: (scene) => lead(scene, "a", encodeSubscription("a", 3)),
+      run: (test) => lead(test, "a", encodeSubscription("a", 3)),
     },
     {
       id: "future-subscription",
       rule: "newer-embedded-version",
       story: "The client leads a member whose subscription has version 4, with one more field.",
       isLatent: true,
-      play: (scene) => lead(scene, "a", addFutureField(encodeSubscription("a", 3))),
+      run: (test) => lead(test, "a", addFutureField(encodeSubscription("a", 3))),
     },
     {
       id: "other-topic",
       rule: "assign-to-subscribers",
       story: "The client leads a member that subscribes to another topic.",
-      play: (scene) => lead(scene, "b", encodeSubscription("b", 0)),
+      run: (test) => lead(test, "b", encodeSubscription("b", 0)),
     },
     {
       id: "java-assignment",
       rule: "newer-embedded-version",
       story: "Another leader sends an assignment of version 3, as Java does.",
-      play({ group }) {
+      run({ group }) {
         group.foreignAssignment = encodeAssignment([0, 1, 2], 3);
       },
     },
@@ -117,7 +117,7 @@ export const MIXED_GROUP_CHECKS: readonly ClientCheck[] = defineConsumerChecks(
       rule: "newer-embedded-version",
       story: "Another leader sends an assignment of version 4, with one more field.",
       isLatent: true,
-      play({ group }) {
+      run({ group }) {
         group.foreignAssignment = addFutureField(encodeAssignment([0, 1, 2], 3));
       },
     },
@@ -125,21 +125,21 @@ export const MIXED_GROUP_CHECKS: readonly ClientCheck[] = defineConsumerChecks(
       id: "empty-assignment",
       rule: "keep-session",
       story: "The member gets no partitions at first, and all of them after a rebalance.",
-      async play(scene) {
-        scene.group.foreignAssignment = encodeAssignment([], 0);
-        await scene.reassigned();
-        scene.group.foreignAssignment = encodeAssignment([0, 1, 2], 0);
-        scene.group.startRebalance();
+      async run(test) {
+        test.group.foreignAssignment = encodeAssignment([], 0);
+        await test.reassigned();
+        test.group.foreignAssignment = encodeAssignment([0, 1, 2], 0);
+        test.group.startRebalance();
       },
     },
     {
       id: "some-partitions",
       rule: "read-assigned",
       story: "Another leader gives the member two of three partitions.",
-      async play(scene) {
-        scene.group.foreignAssignment = encodeAssignment([2, 0], 0);
-        scene.deliveries.forbid(scene.cluster.getPartition("a-1"));
-        await scene.committed();
+      async run(test) {
+        test.group.foreignAssignment = encodeAssignment([2, 0], 0);
+        test.deliveries.forbid(test.cluster.getPartition("a-1"));
+        await test.committed();
       },
     },
   ],

@@ -14,7 +14,7 @@ export const OFFSET_CHECKS: readonly ClientCheck[] = defineConsumerChecks(
       rule: "commit-next-offset",
       story: "A consumer reads two topics to their ends, and commits.",
       topics: ["a", "b"],
-      play: (scene) => scene.committed(),
+      run: (test) => test.committed(),
     },
     {
       id: "offset-above-double",
@@ -22,21 +22,21 @@ export const OFFSET_CHECKS: readonly ClientCheck[] = defineConsumerChecks(
       story: "The offsets are above 2^53.",
       isLatent: true,
       startOffset: 2n ** 53n + 1n,
-      play: (scene) => scene.committed(),
+      run: (test) => test.committed(),
     },
     {
       id: "resume",
       rule: "resume-at-commit",
       story: "The group has committed the first batch of each partition.",
-      play: (scene) => scene.commitEarlier(2),
+      run: (test) => test.commitEarlier(2),
     },
     {
       id: "resume-inside-batch",
       rule: "skip-earlier-records",
       story: "The committed offset is in the middle of a batch.",
-      async play(scene) {
-        scene.commitEarlier(1);
-        await scene.committed();
+      async run(test) {
+        test.commitEarlier(1);
+        await test.committed();
       },
     },
     {
@@ -44,11 +44,11 @@ export const OFFSET_CHECKS: readonly ClientCheck[] = defineConsumerChecks(
       rule: "match-by-name",
       story: "OffsetFetch and OffsetCommit list topics and partitions in reverse.",
       topics: ["a", "b"],
-      async play(scene) {
-        scene.commitEarlier(2);
-        scene.script.after("OffsetFetch", "each", reverseLists);
-        scene.script.after("OffsetCommit", "each", reverseLists);
-        await scene.committed();
+      async run(test) {
+        test.commitEarlier(2);
+        test.script.after("OffsetFetch", "each", reverseLists);
+        test.script.after("OffsetCommit", "each", reverseLists);
+        await test.committed();
       },
     },
     {
@@ -57,25 +57,25 @@ export const OFFSET_CHECKS: readonly ClientCheck[] = defineConsumerChecks(
       story: "Retention has deleted the records at the committed offset.",
       mayGiveUp: true,
       startOffset: 50n,
-      play: (scene) => scene.commitEarlier(-20),
+      run: (test) => test.commitEarlier(-20),
     },
     {
       id: "coordinator-loading",
       rule: "offset-fetch-error",
       story: "The group has commits, but the coordinator is still loading them at the first OffsetFetch.",
       mayGiveUp: true,
-      play(scene) {
-        scene.commitEarlier(2);
-        scene.script.refuse("OffsetFetch", 1, errorCodes.COORDINATOR_LOAD_IN_PROGRESS);
+      run(test) {
+        test.commitEarlier(2);
+        test.script.refuse("OffsetFetch", 1, errorCodes.COORDINATOR_LOAD_IN_PROGRESS);
       },
     },
     {
       id: "coordinator-slow",
       rule: "resume-at-commit",
       story: "The group has commits, but the first OffsetFetch takes two seconds.",
-      play(scene) {
-        scene.commitEarlier(2);
-        scene.script.before("OffsetFetch", 1, (_request, call) => holdUntil(call, 2000, () => false));
+      run(test) {
+        test.commitEarlier(2);
+        test.script.before("OffsetFetch", 1, (_request, call) => holdUntil(call, 2000, () => false));
       },
     },
     {
@@ -83,11 +83,11 @@ export const OFFSET_CHECKS: readonly ClientCheck[] = defineConsumerChecks(
       rule: "unstable-commit",
       story: "At the first OffsetFetch, the group's offsets are in an open transaction.",
       mayGiveUp: true,
-      play(scene) {
-        scene.commitEarlier(2);
-        scene.script.before("OffsetFetch", 1, ({ requireStable }) => {
-          if (requireStable) scene.script.refuse("OffsetFetch", 1, errorCodes.UNSTABLE_OFFSET_COMMIT);
-          else scene.stage.reportAbsence("The client doesn't set RequireStable.");
+      run(test) {
+        test.commitEarlier(2);
+        test.script.before("OffsetFetch", 1, ({ requireStable }) => {
+          if (requireStable) test.script.refuse("OffsetFetch", 1, errorCodes.UNSTABLE_OFFSET_COMMIT);
+          else test.state.reportAbsence("The client doesn't set RequireStable.");
         });
       },
     },
@@ -96,11 +96,11 @@ export const OFFSET_CHECKS: readonly ClientCheck[] = defineConsumerChecks(
       rule: "follow-coordinator",
       story: "The coordinator moves just before the first commit. More records follow.",
       mayGiveUp: true,
-      async play(scene) {
-        scene.script.before("OffsetCommit", 1, () => moveCoordinator(scene.cluster));
-        await scene.waitForTroubles();
-        scene.write();
-        await scene.committed();
+      async run(test) {
+        test.script.before("OffsetCommit", 1, () => moveCoordinator(test.cluster));
+        await test.waitForFaults();
+        test.write();
+        await test.committed();
       },
     },
   ],

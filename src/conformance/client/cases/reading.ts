@@ -1,8 +1,8 @@
 import type { ClusterTraits } from "../../cluster/index.ts";
+import { batch, emptied, marker, transactional } from "../batch-spec.ts";
 import type { ClientCheck } from "../check.ts";
 import { type ConsumerCase, defineConsumerChecks } from "../consumer-check.ts";
 import { COMPRESSIONS } from "../contract.ts";
-import { batch, emptied, marker, transactional } from "../batch-spec.ts";
 import { FIRST_TIME } from "../record-content.ts";
 import { BINARY, LONG_TEXT } from "./common.ts";
 
@@ -203,12 +203,12 @@ const TRANSACTIONS: readonly ConsumerCase[] = [
     story: "An open transaction hides the end of the log, until it commits.",
     needs: ["read-committed"],
     log: [batch([0]), transactional(1, [1])],
-    async play(scene) {
-      await scene.delivered();
-      await scene.stage.until(
-        () => scene.cluster.getPartition("a-0").idleFetchCount === 0 && "a Fetch at the last stable offset",
+    async run(test) {
+      await test.delivered();
+      await test.state.until(
+        () => test.cluster.getPartition("a-0").idleFetchCount === 0 && "a Fetch at the last stable offset",
       );
-      scene.write([marker(1, 0, "commit"), batch([1])]);
+      test.write([marker(1, 0, "commit"), batch([1])]);
     },
   },
   {

@@ -125,9 +125,9 @@ export const ROUTING_CHECKS: readonly ClientCheck[] = defineProducerChecks(
           isStale = false;
         });
       },
-      verify(_cluster, stage) {
-        if (stage.transcript.calls.some(({ api, nodeId }) => api === "Produce" && nodeId === 3))
-          stage.reportBreach("The client wrote to the leader of an older epoch, and then recovered.");
+      verify(_cluster, state) {
+        if (state.transcript.calls.some(({ api, nodeId }) => api === "Produce" && nodeId === 3))
+          state.reportBreach("The client wrote to the leader of an older epoch, and then recovered.");
       },
     },
     {

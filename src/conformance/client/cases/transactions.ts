@@ -32,9 +32,9 @@ export const TRANSACTION_CHECKS: readonly ClientCheck[] = defineProducerChecks(
       rule: "epoch-per-transaction",
       story: "With `transaction.version` 2, each commit raises the producer's epoch.",
       rounds: [COMMIT, COMMIT],
-      verify(_cluster, stage) {
-        if (!stage.transcript.calls.some(({ api, version }) => api === "EndTxn" && version >= 5))
-          stage.reportAbsence("The client doesn't use EndTxn v5.");
+      verify(_cluster, state) {
+        if (!state.transcript.calls.some(({ api, version }) => api === "EndTxn" && version >= 5))
+          state.reportAbsence("The client doesn't use EndTxn v5.");
       },
     },
     {

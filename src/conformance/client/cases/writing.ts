@@ -2,10 +2,10 @@ import { highest } from "../../../core/collections/index.ts";
 import { errorCodes } from "../../../core/messages/index.ts";
 import type { ScriptedCluster } from "../../cluster/index.ts";
 import type { ClientCheck } from "../check.ts";
+import type { CheckState } from "../check-state.ts";
 import { COMPRESSIONS } from "../contract.ts";
-import { defineProducerChecks, type ProducerCase, type RoundSketch } from "../producer-check.ts";
-import { FIRST_TIME, type RecordSketch } from "../record-content.ts";
-import type { Stage } from "../check-state.ts";
+import { defineProducerChecks, type ProducerCase, type RoundSpec } from "../producer-check.ts";
+import { FIRST_TIME, type RecordSpec } from "../record-content.ts";
 import {
   BINARY,
   EVERYWHERE,
@@ -37,13 +37,13 @@ const JAVA_PARTITIONS: Readonly<Record<string, number>> = {
 /** Those of a leader that has a failed disk, is behind with its metadata, or got damaged bytes. */
 const RETRIABLE_ERRORS = ["KAFKA_STORAGE_ERROR", "UNKNOWN_TOPIC_OR_PARTITION", "CORRUPT_MESSAGE"] as const;
 
-function inOneBatch(records: readonly RecordSketch[]): RoundSketch[] {
+function inOneBatch(records: readonly RecordSpec[]): RoundSpec[] {
   return [{ records: records.map((record) => ({ ...record, to: "a-0" })) }];
 }
 
-function requireSharedBatch(cluster: ScriptedCluster, stage: Stage): void {
+function requireSharedBatch(cluster: ScriptedCluster, state: CheckState): void {
   if (cluster.getPartition("a-0").batches.every(({ count }) => count === 1))
-    stage.reportAbsence("The client gave each record its own batch.");
+    state.reportAbsence("The client gave each record its own batch.");
 }
 
 const RECORDS: readonly ProducerCase[] = [
@@ -127,13 +127,13 @@ const RECORDS: readonly ProducerCase[] = [
     rule: "max-timestamp",
     story: "The newest record is in the middle of its batch.",
     rounds: inOneBatch([0, 90, 50].map((ms) => ({ timestamp: FIRST_TIME + ms }))),
-    verify(cluster, stage) {
+    verify(cluster, state) {
       for (const { records, maxTimestamp } of cluster.getPartition("a-0").batches) {
         const latest = highest(records, ({ timestamp }) => Number(timestamp))?.timestamp;
         if (latest !== maxTimestamp)
-          stage.reportBreach(`A batch has the max timestamp ${maxTimestamp} instead of ${latest}.`);
+          state.reportBreach(`A batch has the max timestamp ${maxTimestamp} instead of ${latest}.`);
       }
-      requireSharedBatch(cluster, stage);
+      requireSharedBatch(cluster, state);
     },
   },
   ...COMPRESSIONS.map(
@@ -143,9 +143,9 @@ const RECORDS: readonly ProducerCase[] = [
       story: `A value of 139 kB is compressed with ${type}.`,
       needs: [type],
       rounds: inOneBatch([{ value: LONG_TEXT }]),
-      verify(cluster, stage) {
+      verify(cluster, state) {
         if (cluster.getPartition("a-0").batches[0]?.compression !== type)
-          stage.reportAbsence(`The client didn't use ${type}.`);
+          state.reportAbsence(`The client didn't use ${type}.`);
       },
     }),
   ),
@@ -155,12 +155,12 @@ const RECORDS: readonly ProducerCase[] = [
     story: "The library chooses the partitions for twelve keys.",
     partitionCount: 7,
     rounds: [{ records: Object.keys(JAVA_PARTITIONS).map((key) => ({ to: "a", key })) }],
-    verify({ logs }, stage) {
+    verify({ logs }, state) {
       for (const { index, batches } of logs)
         for (const record of batches.flatMap(({ records }) => records)) {
           const key = Buffer.from(record.key ?? []).toString();
           if (JAVA_PARTITIONS[key] !== index)
-            stage.reportBreach(
+            state.reportBreach(
               `The key ${JSON.stringify(key)} went to partition ${index}. Java chooses ${JAVA_PARTITIONS[key]}.`,
             );
         }

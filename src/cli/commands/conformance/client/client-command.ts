@@ -1,5 +1,4 @@
 import { availableParallelism } from "node:os";
-import { getRule } from "../../../../core/rules/index.ts";
 import {
   CLIENT_CHECKS,
   type ClientCheck,
@@ -7,6 +6,7 @@ import {
   LATEST_CLIENT_SUITE,
   runClientChecks,
 } from "../../../../conformance/client/index.ts";
+import { getRule } from "../../../../core/rules/index.ts";
 import { interruptible } from "../../../io/interruptible.ts";
 import type { Terminal } from "../../../io/terminal.ts";
 import { prose } from "../../../io/wrap.ts";

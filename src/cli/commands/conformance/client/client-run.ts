@@ -1,5 +1,5 @@
-import { getRule } from "../../../../core/rules/index.ts";
 import type { ClientResult } from "../../../../conformance/client/index.ts";
+import { getRule } from "../../../../core/rules/index.ts";
 import type { JunitCase } from "../../../io/junit-xml.ts";
 import { type AdapterCheck, type AdapterRun, hasFailed } from "../adapter-run.ts";
 

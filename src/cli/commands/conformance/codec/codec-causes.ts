@@ -1,7 +1,7 @@
+import { type CodecResult, groupByCause } from "../../../../conformance/codec/index.ts";
 import { formatVersions } from "../../../../core/catalog/index.ts";
 import { groupsOf, type Some } from "../../../../core/collections/index.ts";
 import { joinPath } from "../../../../core/trace/index.ts";
-import { type CodecResult, groupByCause } from "../../../../conformance/codec/index.ts";
 import type { AdapterCheck, AdapterRun } from "../adapter-run.ts";
 import type { ConformanceFlags } from "../flags.ts";
 import { compilePatterns } from "../patterns.ts";

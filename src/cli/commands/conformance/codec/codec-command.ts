@@ -1,4 +1,4 @@
-import { getRule } from "../../../../core/rules/index.ts";
+import { type CodecResult, runCodecChecks } from "../../../../conformance/codec/index.ts";
 import {
   chooseVectorSets,
   describeVector,
@@ -6,7 +6,7 @@ import {
   type Vector,
   type VectorSet,
 } from "../../../../conformance/vectors/index.ts";
-import { type CodecResult, runCodecChecks } from "../../../../conformance/codec/index.ts";
+import { getRule } from "../../../../core/rules/index.ts";
 import { interruptible } from "../../../io/interruptible.ts";
 import { limitHeap } from "../../../io/limit-heap.ts";
 import type { Terminal } from "../../../io/terminal.ts";

@@ -1,10 +1,10 @@
 /** A codec's results for programs: JSON and JUnit. @module */
 
+import { describeVector } from "../../../../conformance/vectors/index.ts";
 import { groupsOf } from "../../../../core/collections/index.ts";
 import { getRule } from "../../../../core/rules/index.ts";
 import { counted } from "../../../../core/text/index.ts";
 import { toHex } from "../../../../core/wire/index.ts";
-import { describeVector } from "../../../../conformance/vectors/index.ts";
 import type { JunitCase } from "../../../io/junit-xml.ts";
 import type { CodecCause, CodecRun } from "./codec-causes.ts";
 

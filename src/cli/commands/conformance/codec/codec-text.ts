@@ -1,7 +1,7 @@
+import { describeVector } from "../../../../conformance/vectors/index.ts";
 import { groupsByKey, groupsOf } from "../../../../core/collections/index.ts";
 import { getRule } from "../../../../core/rules/index.ts";
 import { counted } from "../../../../core/text/index.ts";
-import { describeVector } from "../../../../conformance/vectors/index.ts";
 import { SERVED_SITE } from "../../../io/served-site.ts";
 import { oneLine, style } from "../../../io/style.ts";
 import { table } from "../../../io/table.ts";
