@@ -26,7 +26,7 @@ export function groupChecksByRule(): Map<string, RuleChecks[]> {
   const forClients = [...groupsByKey(CLIENT_CHECKS, ({ rule }) => rule)].map(([ruleId, checks]): RuleChecks => {
     const ids = checks.map(({ id }) => id);
     const stories = checks.map(({ story, isLatent }) => (isLatent ? `${story} No Kafka does this today.` : story));
-    const command = `kwire conformance --client ${formatSuiteFlag(checks)}${formatOnlyFlags(ids)} -- ./adapter`;
+    const command = `kwire conformance --client --suite latest ${formatOnlyFlags(ids)} -- ./adapter`;
     return { ruleId, subject: "client", ids, stories: [...new Set(stories)], command, manual: "docs/clients/" };
   });
   const forBrokers = [...groupsByKey(listChecks(), ({ rule }) => rule.ruleId)].map(([ruleId, checks]): RuleChecks => {
@@ -34,7 +34,7 @@ export function groupChecksByRule(): Map<string, RuleChecks[]> {
     const stories = [...new Set(checks.map(({ rule }) => rule.text))];
     const withoutVersions = [...new Set(ids.map((id) => id.replace(/\/v\d+$/, "")))];
     const onlyFlags = formatOnlyFlags(ids[0]!.startsWith("bytes/") ? ["bytes"] : withoutVersions);
-    const command = `kwire conformance localhost:9092 --allow-changes ${formatSuiteFlag(checks)}${onlyFlags}`;
+    const command = `kwire conformance localhost:9092 --allow-changes --suite latest ${onlyFlags}`;
     return { ruleId, subject: "broker", ids, stories, command, manual: "docs/conformance/" };
   });
   return groupsByKey([...forClients, ...listCodecChecks(), ...forBrokers], ({ ruleId }) => ruleId);
@@ -49,14 +49,9 @@ function listCodecChecks(): RuleChecks[] {
     );
     const patterns =
       ruleId === "message-sets" ? ["records/v0", "records/v1"] : changes.map((change) => `'*/${change}'`);
-    const command = `kwire conformance --codec ${formatOnlyFlags(patterns)} -- ./adapter`;
+    const command = `kwire conformance --codec --suite latest ${formatOnlyFlags(patterns)} -- ./adapter`;
     return { ruleId, subject: "codec", ids: vectors.map(({ id }) => id), stories, command, manual: "docs/codecs/" };
   });
-}
-
-function formatSuiteFlag(checks: readonly { suite?: number }[]): string {
-  const needed = checks.reduce((highest, { suite = 1 }) => Math.max(highest, suite), 1);
-  return needed > 1 ? `--suite ${needed} ` : "";
 }
 
 function formatOnlyFlags(ids: readonly string[]): string {

@@ -2,4 +2,4 @@
 
 export { CLIENT_CHECKS, LATEST_CLIENT_SUITE } from "./cases/all.ts";
 export type { ClientCheck, ClientResult } from "./check.ts";
-export { runClientChecks } from "./run-checks.ts";
+export { type ClientEntry, ClientReport } from "./report.ts";

@@ -1,3 +1,7 @@
 /** What the checks of brokers, clients and codecs share. @module */
 
 export { AdapterError, AdapterProcess } from "./adapter-process.ts";
+export * from "./adapter-report.ts";
+export * from "./report.ts";
+export * from "./selection.ts";
+export type { BodyToSend, DecodedBody } from "./any-version.ts";

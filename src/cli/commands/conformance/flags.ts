@@ -1,3 +1,7 @@
+import { mkdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import type { AdapterOptions } from "../../../conformance/shared/index.ts";
+import { fileError } from "../../io/input.ts";
 import { type CatalogFlags, usage } from "../arguments.ts";
 import type { BrokerFlags } from "../send/broker-flags.ts";
 
@@ -28,4 +32,22 @@ export function chooseSuite({ suite = "1" }: ConformanceFlags, latest: number): 
     "conformance",
     `--suite: expected ${latest > 1 ? `1 to ${latest}` : "1"} or latest, got ${JSON.stringify(suite)}`,
   );
+}
+
+/** Reads the flags of `--client` and `--codec`. */
+export function readAdapterOptions(command: string[], flags: ConformanceFlags, latestSuite: number): AdapterOptions {
+  const { timeout = 30, save: folder } = flags;
+  const save = folder === undefined ? undefined : saveFile.bind(undefined, folder);
+  return { ...flags, command, suite: chooseSuite(flags, latestSuite), timeoutMs: 1000 * timeout, save };
+}
+
+function saveFile(folder: string, name: string, content: Uint8Array | string): string {
+  const path = join(folder, name.replaceAll("/", "."));
+  try {
+    mkdirSync(folder, { recursive: true });
+    writeFileSync(path, content);
+    return path;
+  } catch (error) {
+    throw fileError(path, error as Error);
+  }
 }

@@ -4,26 +4,20 @@ import type { Terminal } from "../../io/terminal.ts";
 const LINE_EVERY_MS = 5000;
 const MAX_UPDATES = 1000;
 
-/** Shows how many checks are done. */
-export function progressOf(terminal: Terminal): {
-  add(check: { id: string; result: string }, total: number): void;
-  end(): void;
-} {
+/** Returns a function that shows how many checks are done. */
+export function showProgress(terminal: Terminal): (check: { id: string; result: string }, total: number) => void {
   let done = 0;
   let failed = 0;
   let timedOut = 0;
   let printed = Date.now();
-  return {
-    add({ id, result }, total) {
-      done++;
-      if (result === "fail") failed++;
-      if (result === "timeout") timedOut++;
-      if (done % Math.ceil(total / MAX_UPDATES) !== 0) return;
-      const line = `${done} of ${total} checks, ${failed} failed${timedOut > 0 ? `, ${timedOut} timed out` : ""}: ${id}`;
-      if (terminal.showStatus(line) || Date.now() < printed + LINE_EVERY_MS) return;
-      printed = Date.now();
-      terminal.note(line);
-    },
-    end: () => void terminal.showStatus(""),
+  return ({ id, result }, total) => {
+    done++;
+    if (result === "fail") failed++;
+    if (result === "timeout") timedOut++;
+    if (done % Math.ceil(total / MAX_UPDATES) !== 0) return;
+    const line = `${done} of ${total} checks, ${failed} failed${timedOut > 0 ? `, ${timedOut} timed out` : ""}: ${id}`;
+    if (terminal.showStatus(line) || Date.now() < printed + LINE_EVERY_MS) return;
+    printed = Date.now();
+    terminal.note(line);
   };
 }

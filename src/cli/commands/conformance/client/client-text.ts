@@ -1,19 +1,19 @@
+import type { ClientEntry, ClientReport } from "../../../../conformance/client/index.ts";
+import { commandLine, countResults, hasFailed, type Reported } from "../../../../conformance/shared/index.ts";
 import { groupsByKey, groupsOf, type Some } from "../../../../core/collections/index.ts";
 import { getRule } from "../../../../core/rules/index.ts";
+import type { JunitCase } from "../../../io/junit-xml.ts";
 import { SERVED_SITE } from "../../../io/served-site.ts";
 import { oneLine, style } from "../../../io/style.ts";
 import { table } from "../../../io/table.ts";
 import { prose, wrap } from "../../../io/wrap.ts";
-import { countResults, hasFailed } from "../adapter-run.ts";
-import { formatStderr, formatToCopy, formatVerdict, listSome, type Paragraph } from "../adapter-text.ts";
-import { commandLine } from "../repeat-command.ts";
-import type { ClientRun, ReportedCheck } from "./client-run.ts";
+import { formatStderr, formatToCopy, formatVerdict, listSome, type Paragraph } from "../report-parts.ts";
 
 const SHOWN_REMARKS = 5;
 
 /** Returns the report for people: the verdict, each new failure, the notes and the counts. */
-export function formatClientReport(run: ClientRun, columns: number | undefined): string {
-  const { checks } = run;
+export function formatClientReport(report: ClientReport, columns: number | undefined): string {
+  const { checks } = report;
   const paragraph: Paragraph = (text, indent = "") => wrap(indent + prose(oneLine(text)), columns);
   const failures = groupsOf(
     checks.filter((check) => hasFailed(check) && !check.isKnown),
@@ -29,7 +29,7 @@ export function formatClientReport(run: ClientRun, columns: number | undefined):
     ({ reason }) => reason,
   );
   const parts = [
-    wrap(prose(formatVerdict(run)), columns),
+    wrap(prose(formatVerdict(report)), columns),
     ...failures.map((same) => formatFailure(same, paragraph)),
     notes.length > 0 && paragraph("The protocol allows the following, but Java does it differently."),
     notes.join("\n"),
@@ -38,13 +38,13 @@ export function formatClientReport(run: ClientRun, columns: number | undefined):
     unchecked.map((same) => paragraph(`${same.length} ${same[0].result}: ${same[0].reason}`)).join("\n"),
     failures.some(([{ capture }]) => !capture) && paragraph("To get each failure as a capture, add --save FOLDER."),
     // After a long report, the first line has scrolled away.
-    failures.length > 1 && wrap(prose(formatVerdict(run)), columns),
+    failures.length > 1 && wrap(prose(formatVerdict(report)), columns),
   ];
   return `${parts.filter(Boolean).join("\n\n")}\n`;
 }
 
 /** Checks with the same fault are printed once. */
-function formatFailure([first, ...others]: Some<ReportedCheck>, paragraph: Paragraph): string {
+function formatFailure([first, ...others]: Some<Reported<ClientEntry>>, paragraph: Paragraph): string {
   const { id, result, reason, ruleId, check, exchanges = [], stderr = [], command, capture } = first;
   const rule = getRule(ruleId);
   const lines = [
@@ -65,4 +65,18 @@ function formatFailure([first, ...others]: Some<ReportedCheck>, paragraph: Parag
     others.length > 0 && paragraph(`The same in ${listSome(others.map((other) => other.id))}`, "  "),
   ];
   return lines.filter(Boolean).join("\n");
+}
+
+/** A note passes, and a timeout is an error. */
+export function toJunitCase(reported: Reported<ClientEntry>): JunitCase {
+  const { id, result, reason = "", isProblem, check, ruleId, exchanges = [], stderr = [], command } = reported;
+  const names = { classname: id.split("/").slice(0, 2).join("."), name: id };
+  if (result === "pass" || result === "note") return { ...names, result: undefined, output: reason };
+  if (!isProblem)
+    return {
+      ...names,
+      result: { kind: "skipped", message: `${hasFailed(reported) ? "known failure" : result}: ${reason}` },
+    };
+  const details = [getRule(ruleId).text, check.story, ...exchanges, ...stderr, command].join("\n");
+  return { ...names, result: { kind: result === "timeout" ? "error" : "failure", message: reason, details } };
 }

@@ -1,3 +1,5 @@
+import type { CodecCause, CodecReport } from "../../../../conformance/codec/index.ts";
+import { countResults } from "../../../../conformance/shared/index.ts";
 import { describeVector } from "../../../../conformance/vectors/index.ts";
 import { groupsByKey, groupsOf } from "../../../../core/collections/index.ts";
 import { getRule } from "../../../../core/rules/index.ts";
@@ -6,10 +8,8 @@ import { SERVED_SITE } from "../../../io/served-site.ts";
 import { oneLine, style } from "../../../io/style.ts";
 import { table } from "../../../io/table.ts";
 import { prose, wrap } from "../../../io/wrap.ts";
-import { countResults } from "../adapter-run.ts";
-import { formatStderr, formatToCopy, formatVerdict, listSome, type Paragraph } from "../adapter-text.ts";
 import { formatBytesAround } from "../bytes-around.ts";
-import type { CodecCause, CodecRun } from "./codec-causes.ts";
+import { formatStderr, formatToCopy, formatVerdict, listSome, type Paragraph } from "../report-parts.ts";
 
 const SHOWN_CAUSES = 30;
 const SHOWN_PATTERNS = 8;
@@ -21,16 +21,17 @@ const KINDS: Readonly<Record<string, string>> = {
 };
 
 /** Returns the report for people: the verdict, each cause with its smallest vector, and the counts. */
-export function formatCodecReport(run: CodecRun, causes: readonly CodecCause[], columns: number | undefined): string {
+export function formatCodecReport(report: CodecReport, columns: number | undefined): string {
+  const causes = report.findCauses();
   const paragraph: Paragraph = (text, indent = "") => wrap(indent + prose(oneLine(text)), columns);
   const failures = causes.filter(({ checks: [first] }) => first.isProblem);
   const notes = causes.filter(({ checks: [first] }) => first.result === "note");
   const verdict = wrap(
-    prose(`${failures.length > 0 ? `${counted(failures.length, "failure")}: ` : ""}${formatVerdict(run)}`),
+    prose(`${failures.length > 0 ? `${counted(failures.length, "failure")}: ` : ""}${formatVerdict(report)}`),
     columns,
   );
   const kinds = groupsByKey(
-    run.checks,
+    report.checks,
     ({ set }) => KINDS[set.type] ?? (set.schema.startsWith("ConsumerProtocol") ? "group data" : "stored data"),
   );
   const rows = [...kinds].map(([kind, results]) => {
@@ -38,7 +39,7 @@ export function formatCodecReport(run: CodecRun, causes: readonly CodecCause[], 
     return { vectors: kind, ...counts };
   });
   const skipped = groupsOf(
-    run.checks.filter(({ result }) => result === "skipped"),
+    report.checks.filter(({ result }) => result === "skipped"),
     ({ deviation }) => deviation!.reason,
   );
   const parts = [

@@ -1,8 +1,10 @@
-/** The parts of a report that `--client` and `--codec` share. @module */
+/** The parts of the text that the kinds of report share. @module */
 
+import { countResults, hasFailed, type SuiteReport } from "../../../conformance/shared/index.ts";
 import { counted } from "../../../core/text/index.ts";
 import { oneLine, style } from "../../io/style.ts";
-import { type AdapterRun, countResults, hasFailed } from "./adapter-run.ts";
+import type { Terminal } from "../../io/terminal.ts";
+import { prose } from "../../io/wrap.ts";
 
 const SHOWN_NAMES = 5;
 
@@ -10,7 +12,7 @@ const SHOWN_NAMES = 5;
 export type Paragraph = (text: string, indent?: string) => string;
 
 /** Returns a report's first line. */
-export function formatVerdict({ checks, suite, error }: AdapterRun): string {
+export function formatVerdict({ checks, options: { suite }, error }: SuiteReport): string {
   const known = checks.filter((check) => hasFailed(check) && check.isKnown);
   const { pass, note, fail, timeout, absent, skipped } = countResults(
     checks.filter((check) => !(hasFailed(check) && check.isKnown)),
@@ -44,4 +46,20 @@ export function formatStderr(lines: readonly string[]): string[] {
 export function listSome(names: readonly string[]): string {
   const more = names.length > SHOWN_NAMES ? ` and ${names.length - SHOWN_NAMES} more` : "";
   return names.slice(0, SHOWN_NAMES).join(", ") + more;
+}
+
+/** Prints `--list`. A pipe gets a line for each check. In a terminal, checks in a row with the same text have it once. */
+export function printList<Entry extends { id: string }>(
+  terminal: Terminal,
+  { json }: { json?: boolean },
+  entries: readonly Entry[],
+  describe: (entry: Entry) => string,
+): Promise<void> {
+  if (json) return terminal.writeJson(entries);
+  const texts = entries.map(describe);
+  const lines = entries.map(({ id }, i) => {
+    if (!terminal.columns) return `${id}  ${texts[i]}\n`;
+    return texts[i] === texts[i + 1] ? `${id}\n` : `${id}\n  ${prose(texts[i]!)}\n`;
+  });
+  return terminal.print(lines.join(""));
 }

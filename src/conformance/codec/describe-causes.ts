@@ -1,11 +1,9 @@
-import { type CodecResult, groupByCause } from "../../../../conformance/codec/index.ts";
-import { formatVersions } from "../../../../core/catalog/index.ts";
-import { groupsOf, type Some } from "../../../../core/collections/index.ts";
-import { joinPath } from "../../../../core/trace/index.ts";
-import type { AdapterCheck, AdapterRun } from "../adapter-run.ts";
-import type { ConformanceFlags } from "../flags.ts";
-import { compilePatterns } from "../patterns.ts";
-import { commandLine } from "../repeat-command.ts";
+import { formatVersions } from "../../core/catalog/index.ts";
+import { groupsOf, type Some } from "../../core/collections/index.ts";
+import { joinPath } from "../../core/trace/index.ts";
+import { compilePatterns, type Reported } from "../shared/index.ts";
+import { groupByCause } from "./causes.ts";
+import type { CodecResult } from "./result.ts";
 
 /** Ways to choose the failures that share a pattern, the widest first. */
 const PATTERN_SCOPES: readonly ((check: CodecCheck) => string)[] = [
@@ -15,11 +13,7 @@ const PATTERN_SCOPES: readonly ((check: CodecCheck) => string)[] = [
   ({ id }) => id,
 ];
 
-/** The result of a vector, with what the command adds. */
-export type CodecCheck = CodecResult & AdapterCheck;
-
-/** The results of a codec. */
-export type CodecRun = AdapterRun<CodecCheck>;
+type CodecCheck = Reported<CodecResult>;
 
 /** Failures or notes that seem to have one cause. The details are those of its smallest vector. */
 export interface CodecCause {
@@ -38,9 +32,7 @@ export interface CodecCause {
 }
 
 /** Returns the causes of new failures, of notes, and then of known failures. */
-export function findCauses({ checks, adapter }: CodecRun, flags: ConformanceFlags): CodecCause[] {
-  const given = { "--schemas": flags.schemas, "--add-schemas": flags.addSchemas, "--release": flags.release };
-  const catalogFlags = Object.entries(given).flatMap(([flag, value]) => (value === undefined ? [] : [flag, value]));
+export function findCauses(checks: readonly CodecCheck[], formatRepeat: (id: string) => string): CodecCause[] {
   const isKnownFailure = ({ isKnown, result }: CodecCheck): boolean => isKnown && result === "fail";
   const passed = checks.filter(({ result }) => result === "pass" || result === "note");
   return [checks.filter((check) => !isKnownFailure(check)), checks.filter(isKnownFailure)]
@@ -57,7 +49,7 @@ export function findCauses({ checks, adapter }: CodecRun, flags: ConformanceFlag
           (deviation!.path ? set.locate(bytes, deviation!.path) : undefined) ?? findFirstChange(group[0], bytes),
         messages: groupsOf(group, (check) => check.set.schema).map(nameVersions),
         patterns: group[0].result === "fail" ? makePatterns(group, passed) : [],
-        command: commandLine(["conformance", "--codec", ...catalogFlags, "--only", id, "--", ...adapter]),
+        command: formatRepeat(id),
       };
     });
 }

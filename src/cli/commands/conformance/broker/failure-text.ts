@@ -1,8 +1,7 @@
-import type { CheckFailure } from "../../../conformance/broker/index.ts";
-import { oneLine, style } from "../../io/style.ts";
-import { widest } from "../../io/table.ts";
-import { formatBytesAround } from "./bytes-around.ts";
-import type { ShownCheck } from "./outcome.ts";
+import type { CheckFailure, CheckResult } from "../../../../conformance/broker/index.ts";
+import { oneLine, style } from "../../../io/style.ts";
+import { widest } from "../../../io/table.ts";
+import { formatBytesAround } from "../bytes-around.ts";
 
 const ROWS_AROUND = 4;
 
@@ -12,7 +11,7 @@ export function ruleLine({ sent, rule }: CheckFailure): string {
 }
 
 /** Says in one line where a check failed, and why. */
-export function failureLine({ api, version, reason, failure }: ShownCheck): string {
+export function failureLine({ api, version, reason, failure }: CheckResult): string {
   const { byteOffset, field } = failure!;
   const place = [api && `${api} v${version}`, byteOffset !== undefined && `byte 0x${byteOffset.toString(16)}`, field];
   return oneLine([place.filter(Boolean).join(", "), reason].filter(Boolean).join(": "));

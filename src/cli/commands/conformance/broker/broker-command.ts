@@ -1,0 +1,62 @@
+import { BrokerReport, describeUncheckedRules, LATEST_BROKER_SUITE } from "../../../../conformance/broker/index.ts";
+import { selectChecks } from "../../../../conformance/shared/index.ts";
+import { KwireError } from "../../../../core/error/index.ts";
+import type { BrokerTarget } from "../../../../live/client/index.ts";
+import type { Terminal } from "../../../io/terminal.ts";
+import { usage } from "../../arguments.ts";
+import { targetOfFlags } from "../../send/flag-target.ts";
+import { type ConformanceFlags, chooseSuite } from "../flags.ts";
+import { printList } from "../report-parts.ts";
+import { runAndReport } from "../run-and-report.ts";
+import { formatBrokerReport, toJunitCase } from "./broker-text.ts";
+
+/** Runs `kwire conformance` on a broker. */
+export async function testBroker(
+  terminal: Terminal,
+  argument: string | undefined,
+  flags: ConformanceFlags,
+  connectionFlags: readonly string[],
+): Promise<void> {
+  const suite = chooseSuite(flags, LATEST_BROKER_SUITE);
+  const to = flags.to ?? argument;
+  const readTarget = (): BrokerTarget => {
+    if (argument === undefined || flags.to === undefined) return targetOfFlags(to, flags, terminal);
+    throw usage("conformance", "name the broker only once: as an argument, or with --to");
+  };
+  const report = new BrokerReport({ ...flags, suite, to, connectionFlags, readTarget });
+  if (flags.list) return listChecks(terminal, report, flags);
+  try {
+    await runAndReport(terminal, flags, report, {
+      formatText: () => formatBrokerReport(report, terminal.columns),
+      describeJunit: () => ({
+        subject: report.address ?? "",
+        cases: report.checks.map(toJunitCase),
+        details: report.crashCommand ?? "",
+      }),
+    });
+  } catch (error) {
+    if (!(error instanceof KwireError && report.crashCommand)) throw error;
+    const hint = `Restart it, then repeat the request: ${report.crashCommand}`;
+    throw new KwireError(error.reason, { code: error.code, location: error.location, hint });
+  } finally {
+    const names = `the topics and groups that start with ${report.prefix}`;
+    if (report.leftovers.length > 0) terminal.warn(`could not remove ${report.leftovers.length} of ${names}`);
+    if (report.prefix && flags.keep && flags.write) terminal.note(`Kept ${names}.`);
+  }
+  if (!flags.suite && !flags.json)
+    terminal.note(`This was suite ${suite}. For more checks, add --suite ${LATEST_BROKER_SUITE}.`);
+}
+
+async function listChecks(terminal: Terminal, report: BrokerReport, flags: ConformanceFlags): Promise<void> {
+  const { suite, only } = report.options;
+  const { wanted } = selectChecks(report.allChecks, { suite, only });
+  const entries = wanted.map(({ id, rule: { text, ruleId, page }, suite }) => ({
+    id,
+    rule: text,
+    ruleId,
+    page,
+    suite,
+  }));
+  await printList(terminal, flags, entries, ({ rule }) => rule);
+  if (!only && !flags.json) terminal.note(describeUncheckedRules(suite));
+}

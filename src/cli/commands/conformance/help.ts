@@ -1,0 +1,55 @@
+/** What `kwire conformance` tests. */
+export type TestSubject = "broker" | "client" | "codec";
+
+/** The flags that have a description of their own for a client or a codec. */
+export const FLAG_HELP: Record<"client" | "codec", Record<string, string>> = {
+  client: {
+    "--save": "write a capture of each failure and note",
+    "--jobs": "how many adapters run at once; by default 4 for each core, up to 16",
+    "--timeout": "how long a check may go without progress; 30 by default",
+  },
+  codec: {
+    "--save": "write the failed vectors to failed.jsonl",
+    "--jobs": "how many adapters run at once; 1 by default",
+    "--timeout": "how long to wait for each reply; 30 by default",
+  },
+};
+
+/** The text after the flags. */
+export const SUBJECT_HELP: Record<TestSubject, string> = {
+  client: `
+An adapter is a small program that does one job with your library. You need no Kafka, because each check has its own scripted
+cluster. Exit code 3 means that a check failed. In CI, give the suite's number, so that an upgrade adds no checks.
+
+Examples:
+  kwire conformance --client --print-adapter kafkajs > adapter.mjs
+  kwire conformance --client --suite latest -- node adapter.mjs
+  kwire conformance --client --suite latest --only producer --save captures -- node adapter.mjs
+  kwire conformance --client --suite 1 --known-failures known.txt -- node adapter.mjs`,
+  codec: `
+kwire sends the vectors of kwire generate vectors to an adapter. The adapter reads a line of JSON with "id", "schema", "version"
+and "hex". It replies with a line that has the "id", and "hex", "value", "error" or "absent". Exit code 3 means that a check failed.
+
+Examples:
+  kwire conformance --codec --print-adapter aiokafka > adapter.py
+  kwire conformance --codec --suite latest -- python3 adapter.py
+  kwire conformance --codec --suite latest --only Fetch/v11 -- python3 adapter.py`,
+  broker: `
+To test a library, see kwire conformance --client --help or kwire conformance --codec --help.
+
+Without those flags, kwire tests a broker, proxy or mock. It sends unusual requests, which can crash them. Don't run it against
+a cluster that matters.
+
+bytes       Each advertised version responds, and the response decodes to its last byte.
+manners     Unknown API keys, versions and tags, null client IDs, pipelining, split frames and acks=0.
+behaviour   Records, offsets, idempotence, transactions, groups and topics, compared with Kafka 3.9 and 4.4.
+
+Without --allow-changes, checks that can change the cluster are skipped. With it, kwire only uses topics and groups that start
+with kwire-conformance-, and removes them. Exit code 3 means that a check failed.
+
+Examples:
+  kwire conformance --suite latest --list --only manners
+  kwire conformance localhost:9092 --suite latest
+  kwire conformance localhost:9092 --suite latest --allow-changes --only behaviour/idempotence --only 'bytes/*/v0'
+  kwire conformance localhost:9092 --suite 2 --allow-changes --strict --junit results.xml --known-failures known.txt`,
+};

@@ -1,0 +1,103 @@
+import { toHex } from "../../core/wire/index.ts";
+import { type BrokerTarget, effectOf, pinTarget, splitRequests } from "../../live/client/index.ts";
+import * as shared from "../shared/index.ts";
+import { LATEST_BROKER_SUITE, type ListedCheck, listChecks } from "./checks/all.ts";
+import { CrashError } from "./crash-error.ts";
+import { recordedExpectations } from "./expectations.ts";
+import type { CheckFailure, CheckResult } from "./judge.ts";
+import { runConformance } from "./run.ts";
+
+/** Reports have at most this much of a response. */
+const SHOWN_BYTES = 4096;
+
+/** A result with the commands that repeat its failed request, and its whole check. */
+export type BrokerEntry = CheckResult & { command: string | undefined; checkCommand: string };
+
+interface BrokerOptions extends shared.ReportOptions {
+  to: string | undefined;
+  keep?: boolean;
+  connectionFlags: readonly string[];
+  /** It is called in the run, so that its errors are in the report. */
+  readTarget(): BrokerTarget;
+}
+
+/** The results of a broker. */
+export class BrokerReport extends shared.SuiteReport<BrokerEntry, BrokerOptions> {
+  readonly allChecks: readonly ListedCheck[] = listChecks();
+  address: string | undefined = this.options.to;
+  /** The start of the names of its topics and groups. */
+  prefix: string | undefined;
+  leftovers: string[] = [];
+
+  /** Repeats the request that crashed the broker, if it wasn't a check's. */
+  get crashCommand(): string | undefined {
+    return this.error instanceof CrashError ? this.#formatSend(this.error) : undefined;
+  }
+
+  async run(signal: AbortSignal): Promise<void> {
+    const { suite, keep, connectionFlags, readTarget } = this.options;
+    const only = shared.splitPatterns(this.options.only);
+    const skip = shared.splitPatterns(this.options.skip).filter(Boolean);
+    shared.rejectNewerChecks(this.allChecks, this.options);
+    const target = await pinTarget(readTarget());
+    this.address = target.endpoint.text;
+    // With a wrong ID, the check that crashes the broker would run.
+    shared.requireMatches("--skip", skip, this.allChecks);
+    const flags = [this.address, ...connectionFlags, ...(target.write ? ["--allow-changes"] : [])];
+    const { prefix, leftovers, error } = await runConformance(target, {
+      expectations: await recordedExpectations(),
+      suite,
+      isWanted: this.options.only && shared.compilePatterns(only),
+      isBanned: shared.compilePatterns(skip),
+      keep,
+      signal,
+      onResult: (result, total) => {
+        const command = result.failure && this.#formatSend(result.failure);
+        this.add({ ...result, command, checkCommand: this.formatRepeat(result.id, flags) }, total);
+      },
+    });
+    this.prefix = prefix;
+    this.leftovers = leftovers;
+    if (error) throw error;
+    // The broker's versions decide which checks exist, so this can't come first.
+    shared.requireMatches("--only", only, this.checks, this.allChecks);
+  }
+
+  toJson(): object {
+    const { pass, fail, absent, skipped } = shared.countResults(this.checks);
+    return {
+      broker: this.address ?? null,
+      suite: this.options.suite,
+      latestSuite: LATEST_BROKER_SUITE,
+      counts: { pass, fail, absent, skipped },
+      checks: this.checks.map(({ id, result, api, version, reason, failure, isKnown, command }) => {
+        const evidence = failure && { known: isKnown, ...failureToJson(failure), command };
+        return { id, result, api, version, reason, ...evidence };
+      }),
+      prefix: this.prefix ?? null,
+      leftovers: this.leftovers,
+      error: this.error?.message ?? null,
+      command: this.crashCommand,
+    };
+  }
+
+  #formatSend({ address, request, split }: Pick<CheckFailure, "address" | "request"> & Partial<CheckFailure>): string {
+    const words = ["send", "--to", address, ...this.options.connectionFlags];
+    if (splitRequests(request).some(effectOf)) words.push("--write");
+    if (split) words.push("--split", String(split));
+    return shared.commandLine([...words, "--bytes", toHex(request)]);
+  }
+}
+
+function failureToJson({ sent, rule, field, byteOffset, kafka, rows, response }: CheckFailure): object {
+  return {
+    sent,
+    rule: rule.text,
+    ruleId: rule.ruleId,
+    page: rule.page,
+    field: field ?? null,
+    byteOffset: byteOffset ?? null,
+    kafka: kafka ? { release: kafka.release, values: kafka.rows } : null,
+    yours: { values: rows, hex: response ? toHex(response.subarray(0, SHOWN_BYTES)) : null },
+  };
+}

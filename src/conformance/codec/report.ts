@@ -1,0 +1,78 @@
+import { getRule } from "../../core/rules/index.ts";
+import { toHex } from "../../core/wire/index.ts";
+import {
+  type AdapterOptions,
+  AdapterReport,
+  compilePatterns,
+  LEFT_OUT,
+  selectChecks,
+  splitPatterns,
+} from "../shared/index.ts";
+import { describeVector, formatVectorLines, type Vector, type VectorSet } from "../vectors/index.ts";
+import { type CodecCause, findCauses } from "./describe-causes.ts";
+import type { CodecResult } from "./result.ts";
+import { runCodecChecks } from "./run-vectors.ts";
+
+/** The results of a codec. */
+export class CodecReport extends AdapterReport<CodecResult & { isIntended: boolean }> {
+  readonly allChecks: readonly Vector[];
+  readonly #sets: readonly VectorSet[];
+  readonly #flags: readonly string[];
+
+  /** @param catalogFlags the flags that chose the schemas of the sets */
+  constructor(options: AdapterOptions, sets: readonly VectorSet[], catalogFlags: readonly string[]) {
+    super(options);
+    this.allChecks = sets.flatMap(({ vectors }) => vectors);
+    this.#sets = sets;
+    this.#flags = ["--codec", ...catalogFlags];
+  }
+
+  /** Groups the failures and notes. */
+  findCauses(): CodecCause[] {
+    return findCauses(this.checks, (id) => this.formatRepeat(id, this.#flags, this.options.command));
+  }
+
+  /** Selects vectors. None runs without the plain one of its set. */
+  select(): { wanted: Set<Vector>; skipped: Set<Vector> } {
+    const selected = selectChecks(this.allChecks, this.options);
+    const [wanted, skipped] = [new Set(selected.wanted), new Set(selected.skipped)];
+    const isSkipped = compilePatterns(splitPatterns(this.options.skip));
+    for (const { vectors } of this.#sets)
+      if (isSkipped(vectors[0]!.id)) for (const vector of vectors) if (wanted.delete(vector)) skipped.add(vector);
+    return { wanted, skipped };
+  }
+
+  protected async runAdapter(signal: AbortSignal): Promise<void> {
+    const { command, timeoutMs, jobs = 1, save } = this.options;
+    const { wanted, skipped } = this.select();
+    const isWanted = (vector: Vector): boolean => wanted.has(vector);
+    const onResult = (result: CodecResult): void =>
+      this.add({ isIntended: result.deviation?.symptom === "plain-failed", ...result }, wanted.size);
+    await runCodecChecks(this.#sets, { command, timeoutMs, jobs, signal, isWanted, onResult });
+    const deviation = { ...LEFT_OUT, symptom: "left-out" };
+    for (const set of this.#sets)
+      for (const vector of set.vectors)
+        if (skipped.has(vector)) this.add({ id: vector.id, set, vector, size: 0, deviation, ...LEFT_OUT });
+    const failed = this.checks.filter(({ result }) => result === "fail");
+    save?.("failed.jsonl", failed.map(({ set, vector }) => formatVectorLines({ ...set, vectors: [vector] })).join(""));
+  }
+
+  protected listDetails(): object {
+    const causes = this.findCauses();
+    const causeIds = new Map(causes.flatMap(({ checks }) => checks.map(({ id }) => [id, checks[0].id])));
+    const checks = this.checks.map(({ id, result, set, vector: { ruleId }, deviation }) => {
+      const api = set.api?.name ?? set.schema;
+      return { id, result, api, version: set.version, ruleId, reason: deviation?.reason, cause: causeIds.get(id) };
+    });
+    return { causes: causes.map(causeToJson), checks };
+  }
+}
+
+function causeToJson({ checks, bytes, field, byteOffset, messages, patterns, command }: CodecCause): object {
+  const [{ id, result, isKnown: known, vector, deviation }] = checks;
+  const { id: ruleId, text: rule, page } = getRule(vector.ruleId);
+  const { reason, written, stderr } = deviation!;
+  const facts = { id, result, known, count: checks.length, reason, ruleId, rule, page, story: describeVector(vector) };
+  const evidence = { field, byteOffset, hex: toHex(bytes), written: written && toHex(written.bytes), stderr };
+  return { ...facts, ...evidence, messages, patterns, command };
+}

@@ -1,0 +1,40 @@
+import { KwireError } from "../../core/error/index.ts";
+import { type BasicResult, countResults, type ReportOptions, SuiteReport } from "./report.ts";
+import { rejectUsage } from "./selection.ts";
+
+/** The result of a check that `--skip` names. */
+export const LEFT_OUT = { result: "skipped", reason: "You left it out with --skip.", isIntended: true } as const;
+
+/** How to run the adapter of a client or a codec. */
+export interface AdapterOptions extends ReportOptions {
+  command: readonly string[];
+  timeoutMs: number;
+  jobs?: number;
+  /** Writes a file for `--save`, and returns its path. */
+  save: ((name: string, content: Uint8Array | string) => string) | undefined;
+}
+
+/** The results of an adapter, whose checks run in parallel. */
+export abstract class AdapterReport<Result extends BasicResult> extends SuiteReport<Result, AdapterOptions> {
+  protected abstract runAdapter(signal: AbortSignal): Promise<void>;
+
+  /** Returns the keys of `--json` that only this kind of check has. */
+  protected abstract listDetails(): object;
+
+  async run(signal: AbortSignal): Promise<void> {
+    if (this.options.command.length === 0)
+      rejectUsage("expected an adapter's command after --. To get an adapter, use --print-adapter");
+    await this.runAdapter(signal).finally(() => {
+      const positions = new Map(this.allChecks.map(({ id }, position) => [id, position]));
+      this.checks.sort((a, b) => positions.get(a.id)! - positions.get(b.id)!);
+    });
+    if (this.checks.every(({ result }) => result === "absent" || result === "skipped"))
+      throw new KwireError("nothing was checked, because each check is absent or skipped", { code: "invalid-value" });
+  }
+
+  toJson(): object {
+    const { command: adapter, suite } = this.options;
+    const error = this.error?.message ?? null;
+    return { adapter, suite, counts: countResults(this.checks), ...this.listDetails(), error };
+  }
+}

@@ -1,0 +1,91 @@
+import { type CheckSelection, compilePatterns, findMatches, type NamedCheck } from "./selection.ts";
+
+/** What every kind of check reports. */
+export interface BasicResult {
+  id: string;
+  result: "pass" | "note" | "fail" | "timeout" | "absent" | "skipped";
+  /** Whether it is skipped on purpose, which `--strict` accepts. */
+  isIntended?: boolean;
+}
+
+/** A result in a report. `isKnown` means a known failure, and `isProblem` that it fails the run. */
+export type Reported<Result> = Result & { isKnown: boolean; isProblem: boolean };
+
+/** The flags that every report needs. */
+export type ReportOptions = CheckSelection & { strict?: boolean };
+
+/** The results of one run. Brokers, clients and codecs each extend it. */
+export abstract class SuiteReport<
+  Result extends BasicResult = BasicResult,
+  Options extends ReportOptions = ReportOptions,
+> {
+  readonly options: Options;
+  readonly checks: Reported<Result>[] = [];
+  /** Why the run ended early. */
+  error: Error | undefined;
+  /** Gets each result as it comes. */
+  onProgress: ((result: BasicResult, total: number) => void) | undefined;
+  #knownFailures: string[] = [];
+  #isKnown = compilePatterns([]);
+
+  constructor(options: Options) {
+    this.options = options;
+  }
+
+  /** Every check of every suite. */
+  abstract readonly allChecks: readonly NamedCheck[];
+
+  /** Runs the selected checks. If it throws, the results so far stay. */
+  abstract run(signal: AbortSignal): Promise<void>;
+
+  /** Returns the output of `--json`. */
+  abstract toJson(): object;
+
+  /** Takes a file with a pattern on each line, and returns those that match no check. */
+  setKnownFailures(text: string): string[] {
+    const lines = text.split(/[\r\n]/);
+    this.#knownFailures = lines.map((line) => line.split("#")[0]!.trim()).filter(Boolean);
+    this.#isKnown = compilePatterns(this.#knownFailures);
+    return this.#knownFailures.filter((pattern) => findMatches(pattern, this.allChecks).length === 0);
+  }
+
+  /** Returns the known failures whose checks all pass. */
+  findFixed(): string[] {
+    return this.#knownFailures.filter((pattern) => {
+      const matching = findMatches(pattern, this.checks);
+      return matching.length > 0 && matching.every(({ result }) => result === "pass");
+    });
+  }
+
+  /** @param total how many checks run, if this is one of them */
+  protected add(result: Result, total?: number): void {
+    const isKnown = this.#isKnown(result.id);
+    const isMissed = this.options.strict === true && result.result === "skipped" && !result.isIntended;
+    this.checks.push({ isKnown, isProblem: !isKnown && (hasFailed(result) || isMissed), ...result });
+    if (total !== undefined) this.onProgress?.(result, total);
+  }
+
+  /** Returns the command that runs one check again. */
+  protected formatRepeat(id: string, flags: readonly string[], adapter?: readonly string[]): string {
+    const suite = this.options.suite > 1 ? ["--suite", `${this.options.suite}`] : [];
+    return commandLine(["conformance", ...flags, ...suite, "--only", id, ...(adapter ? ["--", ...adapter] : [])]);
+  }
+}
+
+/** Whether a result fails the run, unless it is a known failure. */
+export function hasFailed({ result }: BasicResult): boolean {
+  return result === "fail" || result === "timeout";
+}
+
+/** Counts the checks by their result. */
+export function countResults(checks: readonly BasicResult[]): Record<BasicResult["result"], number> {
+  const counts = { pass: 0, note: 0, fail: 0, timeout: 0, absent: 0, skipped: 0 };
+  for (const { result } of checks) counts[result]++;
+  return counts;
+}
+
+/** Writes a command of kwire. A word can come from the broker, so each is quoted if it needs to be. */
+export function commandLine(words: readonly string[]): string {
+  const quoted = words.map((word) => (/^[\w./:=-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`));
+  return `kwire ${quoted.join(" ")}`;
+}

@@ -1,0 +1,80 @@
+import { closestNames } from "../../core/catalog/index.ts";
+import { KwireError } from "../../core/error/index.ts";
+import { compileWildcard } from "../../core/text/index.ts";
+
+/** A check as the flags see it. Without `suite`, it is in all suites. */
+export type NamedCheck = { id: string; suite?: number };
+
+/** The values of `--suite`, `--only` and `--skip`. */
+export interface CheckSelection {
+  suite: number;
+  only?: readonly string[] | undefined;
+  skip?: readonly string[] | undefined;
+}
+
+/** Returns a test for whether an ID is one of the patterns, or below one. `*` is any text. */
+export function compilePatterns(patterns: readonly string[]): (id: string) => boolean {
+  const tests = patterns.map((pattern) => compileWildcard(`${pattern.replace(/\/$/, "")}/*`.toLowerCase()));
+  return (id) => tests.some((isMatch) => isMatch(`${id}/`.toLowerCase()));
+}
+
+/** Returns the checks that a pattern matches. */
+export function findMatches<Check extends NamedCheck>(pattern: string, checks: readonly Check[]): Check[] {
+  const isMatch = compilePatterns([pattern]);
+  return checks.filter(({ id }) => isMatch(id));
+}
+
+/** Splits the values of a flag at commas. */
+export function splitPatterns(values: readonly string[] = []): string[] {
+  return values.flatMap((value) => value.split(",")).map((pattern) => pattern.trim());
+}
+
+/**
+ * Returns the checks that run, and those that `--skip` leaves out.
+ * @throws KwireError `usage` if a pattern matches no check
+ */
+export function selectChecks<Check extends NamedCheck>(
+  all: readonly Check[],
+  selection: CheckSelection,
+): { wanted: Check[]; skipped: Check[] } {
+  const only = splitPatterns(selection.only).filter(Boolean);
+  const skip = splitPatterns(selection.skip).filter(Boolean);
+  const inSuite = all.filter(({ suite = 1 }) => suite <= selection.suite);
+  rejectNewerChecks(all, selection);
+  requireMatches("--only", only, inSuite);
+  requireMatches("--skip", skip, all);
+  const isChosen = compilePatterns(only);
+  const isSkipped = compilePatterns(skip);
+  const chosen = inSuite.filter(({ id }) => !selection.only || isChosen(id));
+  return { wanted: chosen.filter(({ id }) => !isSkipped(id)), skipped: chosen.filter(({ id }) => isSkipped(id)) };
+}
+
+/** Throws if a pattern of `--only` has all its checks in newer suites. */
+export function rejectNewerChecks(all: readonly NamedCheck[], { suite, only }: CheckSelection): void {
+  for (const pattern of splitPatterns(only)) {
+    const suites = findMatches(pattern, all).map((check) => check.suite ?? 1);
+    if (suites.length > 0 && suites.every((first) => first > suite))
+      rejectUsage(`--only: ${JSON.stringify(pattern)} isn't in suite ${suite}. Add --suite ${suites[0]}`);
+  }
+}
+
+/** Throws if a pattern matches none of the checks, and suggests a similar ID out of `all`. */
+export function requireMatches(
+  flag: string,
+  patterns: readonly string[],
+  checks: readonly NamedCheck[],
+  all: readonly NamedCheck[] = checks,
+): void {
+  const unmatched = patterns.find((pattern) => findMatches(pattern, checks).length === 0);
+  if (unmatched === undefined) return;
+  const isMatch = compilePatterns([unmatched]);
+  const otherIds = all.map(({ id }) => id).filter((id) => !isMatch(id));
+  const [similar] = closestNames(unmatched, otherIds);
+  const advice = similar ? `Did you mean ${similar}?` : "--list prints the IDs";
+  rejectUsage(`${flag}: no check matches ${JSON.stringify(unmatched)}. ${advice}`);
+}
+
+/** Throws the error for a wrong command line. */
+export function rejectUsage(reason: string): never {
+  throw new KwireError(reason, { code: "usage", hint: "see kwire conformance --help" });
+}
