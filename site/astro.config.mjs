@@ -1,5 +1,7 @@
+import { readFileSync } from "node:fs";
 import { defineConfig } from "astro/config";
 import { INTERNAL_ALIASES } from "../scripts/lib/entry-points.ts";
+import { collectLicenses } from "../scripts/lib/licenses.ts";
 
 // Pages fetch what is said of messages and fields once they show something; see `provideWords`.
 const wordsLater = {
@@ -14,6 +16,25 @@ const wordsLater = {
 const basics = {
   name: "basics",
   test: /core[\\/](?:error[\\/](?:kwire-error|wire-error)|text[\\/]numbers|wire[\\/](?:hex|base64|utf8|plain-bytes|memory|crc32|writer))\.ts$/,
+};
+
+// Each worker is a bundle of its own, and is finished before the pages' bundle.
+const workerFiles = [];
+const collectWorkers = {
+  name: "collect-workers",
+  generateBundle(_options, bundle) {
+    for (const { type, moduleIds } of Object.values(bundle)) workerFiles.push({ type, moduleIds });
+  },
+};
+const writeLicenses = {
+  name: "write-licenses",
+  applyToEnvironment: ({ name }) => name === "client",
+  generateBundle(_options, bundle) {
+    const read = (path) => readFileSync(new URL(path, import.meta.url), "utf8");
+    const packages = collectLicenses([...Object.values(bundle), ...workerFiles]);
+    const texts = [read("../NOTICE"), read("../LICENSE"), "IBM Plex", read("src/styles/fonts/OFL.txt"), packages];
+    this.emitFile({ type: "asset", fileName: "licenses.txt", source: texts.join("\n\n") });
+  },
 };
 
 const address = process.env.KWIRE_URL ? new URL(process.env.KWIRE_URL) : undefined;
@@ -35,7 +56,7 @@ export default defineConfig({
     environments: { client: { build: { rolldownOptions: { output: { codeSplitting: { groups: [basics] } } } } } },
     // Scripts find other files from their own address. For pages and styles, see `makeAssetLinksRelative`.
     experimental: { renderBuiltUrl: (_file, { ssr }) => ({ relative: !ssr }) },
-    plugins: [wordsLater],
-    worker: { format: "es", plugins: () => [wordsLater] },
+    plugins: [wordsLater, writeLicenses],
+    worker: { format: "es", plugins: () => [wordsLater, collectWorkers] },
   },
 });

@@ -308,6 +308,8 @@ test("the site imports only what the package exports", () => {
         )
         .map((module) => `${file} imports ${module}`);
     });
-  const importOfExportList = "site/astro.config.mjs imports ../scripts/lib/entry-points.ts";
-  expect(faults.filter((fault) => fault !== importOfExportList)).toEqual([]);
+  const buildHelpers = ["entry-points", "licenses"].map(
+    (name) => `site/astro.config.mjs imports ../scripts/lib/${name}.ts`,
+  );
+  expect(faults).toEqual(buildHelpers);
 });

@@ -8,7 +8,11 @@ permissions:
   contents: read
 
 jobs:
+  test:
+    uses: ./.github/workflows/all-tests.yml
+
   publish:
+    needs: test
     runs-on: ubuntu-latest
     timeout-minutes: 30
     permissions:
@@ -29,7 +33,7 @@ jobs:
             echo "::error::expected the tag v$version, got $GITHUB_REF_NAME"
             exit 1
           fi
-      - run: npm run test:all
+      - run: npm ci
       - name: Name this repository in package.json, as provenance requires
         run: npm pkg set repository.type=git "repository.url=git+$GITHUB_SERVER_URL/$GITHUB_REPOSITORY.git"
       - name: Make the links of README.md absolute, because the package doesn't have the files

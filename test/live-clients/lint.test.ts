@@ -29,6 +29,14 @@ test.each(globSync(["adapters/*/*.go", "bench/codecs/kafka-go.go"], { cwd: ROOT 
   expectNoFindings("go", ["vet", "-C", "test/live-advice/clients", join(ROOT, file)]);
 });
 
+test("actionlint accepts each workflow", () => {
+  expectNoFindings("go", [
+    "run",
+    "github.com/rhysd/actionlint/cmd/actionlint@v1.7.7",
+    ...globSync(".github/workflows/*.yml", { cwd: ROOT }),
+  ]);
+});
+
 test("Ruff accepts each Python file", async () => {
   const ruff = join(await installWithPip("ruff", ["ruff==0.17.8"]), "bin/ruff");
   expectNoFindings(ruff, ["check", "--quiet", "--isolated", "--no-cache", "--select=E4,E7,E9,F", ...listSources("py")]);
