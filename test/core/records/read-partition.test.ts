@@ -83,3 +83,42 @@ test("the records before a damaged batch come first, and then its error", () => 
   expect(read(log, 0)).toEqual([[0], 1]);
   expect(() => read(log, 1)).toThrow("[1].crc: the CRC is wrong");
 });
+
+test("only a producer's own abort marker ends its aborted transaction", () => {
+  const aborted: [number, number][] = [
+    [1, 0],
+    [2, 1],
+  ];
+  const readAround = (middle: Uint8Array) => {
+    const [before, after] = [0, 3].map((offset) => [
+      makeBatch([offset], inTransaction(1)),
+      makeBatch([offset + 1], inTransaction(2)),
+    ]);
+    return read([...before!, middle, ...after!], 0, aborted)[0];
+  };
+  expect(readAround(makeMarker(2, 1, 0))).toEqual([3]);
+  expect(readAround(makeMarker(2, 2, 0))).toEqual([4]);
+  expect(readAround(makeMarker(2, 1, 1))).toEqual([]);
+  expect(readAround(makeBatch([], { ...inTransaction(1), control: true, baseOffset: 2, lastOffset: 2 }))).toEqual([]);
+  expect(
+    readAround(encodeBatch({ ...inTransaction(1), records: [{ offset: 2, key: new Uint8Array(4), value: null }] })),
+  ).toEqual([]);
+  expect(readAround(makeBatch([2], { ...inTransaction(1), transactional: false }))).toEqual([2]);
+});
+
+test("a marker needs a whole key", () => {
+  const records = encodeBatch({ ...inTransaction(1), records: [{ key: new Uint8Array(3), value: null }] });
+  const isControl = 0x20;
+  records[22]! |= isControl;
+  const partition = { records, abortedTransactions: [{ producerId: 1, firstOffset: 0 }] };
+  expect(() => readPartition(partition, 0, { checkCrc: false })).toThrow(
+    "expected a key of 4 bytes in the marker at offset 0, got 3",
+  );
+});
+
+test("a wrong argument is named", () => {
+  expect(() => readPartition({} as never, 0)).toThrow("partition: expected a partition of a Fetch response");
+  expect(() => read([], 0.5)).toThrow("fetchOffset");
+  expect(() => read([], 0, [[0.5, 0]])).toThrow("abortedTransactions[0].producerId");
+  expect(() => read([], 0, [[0, 0.5]])).toThrow("abortedTransactions[0].firstOffset");
+});

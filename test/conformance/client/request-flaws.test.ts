@@ -1,0 +1,77 @@
+import { expect, test } from "vitest";
+import { findRequestFlaws } from "../../../src/conformance/client/request-flaws.ts";
+import { loadCodecs } from "../../../src/core/compression/index.ts";
+import { crc32c } from "../../../src/core/wire/index.ts";
+import { encodeRequest, makeBatch, makeClient } from "../cluster/direct-client.ts";
+
+await loadCodecs();
+
+const PRODUCER = { producerId: 1, producerEpoch: 0, baseSequence: 0 };
+const HEARTBEAT = encodeRequest("Heartbeat", 0);
+const produce = (records: Uint8Array | null, version = 9, acks = -1) =>
+  encodeRequest("Produce", version, {
+    acks,
+    transactionalId: null,
+    topicData: [{ name: "a", partitionData: [{ records }] }],
+  });
+const join = (hex: string) => encodeRequest("JoinGroup", 5, { protocols: [{ metadata: Buffer.from(hex, "hex") }] });
+const sync = (hex: string) => encodeRequest("SyncGroup", 3, { assignments: [{ assignment: Buffer.from(hex, "hex") }] });
+const resize = (size: number) => Buffer.concat([Uint8Array.of(0, 0, 0, size - 4), HEARTBEAT.subarray(4)], size);
+
+/** Changes one byte of a batch, and repairs its CRC. */
+function damage(bytes: Uint8Array, position: number, value: number): Uint8Array {
+  const changed = Buffer.from(bytes).fill(value, position, position + 1);
+  changed.writeUInt32BE(crc32c(changed.subarray(21)), 17);
+  return changed;
+}
+
+async function listFlaws(bytes: Uint8Array): Promise<string[]> {
+  const flaws = findRequestFlaws(await makeClient().sendBytes(bytes));
+  return flaws.map(
+    ({ ruleId, reason, isTolerated }) => `${isTolerated ? "tolerated" : "refused"} ${ruleId}: ${reason}`,
+  );
+}
+
+test.each([
+  ["a heartbeat", HEARTBEAT],
+  ["a batch with zstd", produce(makeBatch({ compression: "zstd" }), 7)],
+  ["a subscription", join("000000000000ffffffff")],
+  ["an assignment of a future version", sync("006300000000ffffffff07")],
+])("%s has no flaw", async (_, bytes) => {
+  expect(await listFlaws(bytes)).toEqual([]);
+});
+
+test.each([
+  [/^refused size-prefix: A frame has the impossible size -1\.$/, Uint8Array.of(255, 255, 255, 255)],
+  [
+    /^refused common-version: InitProducerId v6: the broker only accepts v0 to v5\.$/,
+    encodeRequest("InitProducerId", 6),
+  ],
+  [/^refused exact-fields: .*memberId/, resize(HEARTBEAT.length - 1)],
+  [/^tolerated exact-fields: .*1 byte/, resize(HEARTBEAT.length + 1)],
+  [/^tolerated exact-fields: Metadata v4: .*allowAutoTopicCreation/, encodeRequest("Metadata", 4).fill(2, -1)],
+  [/^refused crc-range: Produce v9: .*CRC/, produce(makeBatch().fill(0, 17, 21))],
+  [/^refused exact-fields: Produce v9: .*gzip/, produce(damage(makeBatch({ compression: "gzip" }), 61, 0))],
+  [/^refused batch-offsets: .*lastOffsetDelta/, produce(damage(makeBatch({}, [1, 2]), 26, 0))],
+  [/^refused batch-offsets: .*baseOffset` is 1\.$/, produce(damage(makeBatch(), 7, 1))],
+  [/^refused valid-acks: Produce v9: `acks` is 2\.$/, produce(makeBatch(), 9, 2)],
+  [/^refused records-required/, produce(null)],
+  [/^refused one-batch/, produce(Buffer.concat([makeBatch(), makeBatch()]))],
+  [/^refused no-control-batch/, produce(damage(makeBatch(), 22, 0x20))],
+  [/^refused zstd-version/, produce(makeBatch({ compression: "zstd" }), 6)],
+  [/^refused transactional-id/, produce(makeBatch({ ...PRODUCER, transactional: true }))],
+  [/^refused metadata-by-name/, encodeRequest("Metadata", 10, { topics: [{ name: null }] })],
+  [
+    /^refused special-timestamps/,
+    encodeRequest("ListOffsets", 6, { topics: [{ name: "a", partitions: [{ timestamp: -3n }] }] }),
+  ],
+  [/^refused client-software/, encodeRequest("ApiVersions", 3, { clientSoftwareName: "a b" })],
+  [/^refused client-member-id/, encodeRequest("ConsumerGroupHeartbeat", 1, { memberEpoch: 1 })],
+  [/^refused join-by-heartbeat/, encodeRequest("ConsumerGroupHeartbeat", 1, { memberId: "m" })],
+  [/^tolerated topic-ids/, encodeRequest("Produce", 13, { acks: -1, topicData: [{}] })],
+  [/^tolerated embedded-version: JoinGroup v5: .*ownedPartitions/, join("000100000000ffffffff")],
+  [/^tolerated embedded-version: SyncGroup v3: .*assignedPartitions/, sync("0000")],
+  [/^tolerated embedded-version: .*doesn't start with a version/, sync("ffff")],
+])("a request has the flaw %s", async (flaw, bytes) => {
+  expect((await listFlaws(bytes)).join("\n")).toMatch(new RegExp(flaw, "m"));
+});
