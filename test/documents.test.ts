@@ -1,14 +1,18 @@
 import { existsSync, readdirSync, statSync } from "node:fs";
 import { posix } from "node:path";
 import { expect, test } from "vitest";
-import { PAGES } from "../site/src/manual/contents.ts";
+import { PAGE_BY_SOURCE } from "../site/src/manual/page-sources.ts";
+import { manual } from "../site/src/manual/pages.ts";
+import { renderPage } from "../site/src/manual/render-page.ts";
 import { filesBelow, readText } from "./source-file.ts";
 
 const documents = [
   ...readdirSync(".").filter((file) => file.endsWith(".md")),
   "catalog/README.md",
   "oracle/README.md",
-  ...["docs", "bench", "src"].flatMap((folder) => filesBelow(folder, /\.md$/)),
+  ...[".github", "bench", "docs", "site/src", "src", "test/core", "test/traffic"].flatMap((folder) =>
+    filesBelow(folder, /\.md$/),
+  ),
 ];
 
 test.each(documents)("the links of %s lead to files that have what their text names", (document) => {
@@ -24,7 +28,7 @@ test.each(documents)("the links of %s lead to files that have what their text na
 });
 
 test("the manual links to no folder, because the site publishes only files", () => {
-  const targets = PAGES.flatMap(({ file }) => listLinks(file).map((link) => link.file));
+  const targets = manual.flatMap(({ files }) => files);
   expect(targets).toContain("examples/broker.pcap.gz");
   expect(targets.filter((path) => statSync(path).isDirectory())).toEqual([]);
 });
@@ -32,6 +36,32 @@ test("the manual links to no folder, because the site publishes only files", () 
 test.each(documents)("the anchors that %s links to are headings", (document) => {
   const links = listLinks(document).filter(({ file, anchor }) => anchor && file.endsWith(".md"));
   expect(links.filter(({ file, anchor }) => !listAnchors(file).includes(anchor!))).toEqual([]);
+});
+
+test.each(documents)("%s has no link to a local server, which would be dead on GitHub", (document) => {
+  const prose = readText(document).replace(/```.*?```|`[^`]*`/gs, "");
+  expect(prose.match(/https?:\/\/(?:127\.|localhost|\[::1\])\S*/g)).toBeNull();
+});
+
+test("on the site, a link to a page's source leads to the page", () => {
+  const page = renderPage("# Title\n\n[Mistakes](../site/src/pages/gotchas.astro#client-id)", "docs/a.md", "../../");
+  expect(page.html).toContain('href="../../gotchas/#client-id"');
+  expect(page.linkedMarkdown).toContain("(../../gotchas/#client-id)");
+  expect(page.files).toEqual([]);
+});
+
+test("PAGE_BY_SOURCE has each source of a page that the manual links to, and no others", () => {
+  const targets = manual.flatMap(({ file }) => listLinks(file).map((link) => link.file));
+  expect(targets.filter((file) => file.startsWith("site/") && !PAGE_BY_SOURCE.has(file))).toEqual([]);
+  expect([...PAGE_BY_SOURCE.keys()].filter((source) => !targets.includes(source))).toEqual([]);
+});
+
+test("each example that runs or lists conformance checks chooses a suite", () => {
+  const files = [...documents, ...filesBelow("adapters", /\.\w+$/), ...filesBelow("site/src", /\.(?:ts|astro)$/)];
+  const commands = files.flatMap((file) => readText(file).match(/kwire conformance [^`"<\n]*/g) ?? []);
+  const examples = commands.filter((command) => / -- | --list| localhost:/.test(command));
+  expect(examples).toContain("kwire conformance --client --suite latest -- node adapter.mjs");
+  expect(examples.filter((command) => !command.includes(" --suite "))).toEqual([]);
 });
 
 /** Returns the links to files of the repository. */

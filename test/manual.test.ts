@@ -152,7 +152,7 @@ test("the README's figures are those of bench/README.md", () => {
 test("the benchmarks that the manual names exist", () => {
   const names = manual.match(/(?<=npm run bench -- )[a-z][\w-]*/g)!;
   expect(names.filter((name) => !existsSync(`${ROOT}bench/${name}.ts`))).toEqual([]);
-  expect(manual.match(/bench\/[\w/-]+\.\w+/g)!.filter((file) => !existsSync(ROOT + file))).toEqual([]);
+  expect(manual.match(/\bbench\/[\w/-]+\.\w+/g)!.filter((file) => !existsSync(ROOT + file))).toEqual([]);
 });
 
 test.each([

@@ -1,7 +1,7 @@
 // kwire's adapter for kafkajs. Save it as adapter.mjs, then:
 //
 //   npm install kafkajs@2.2.4
-//   kwire conformance --client -- node adapter.mjs
+//   kwire conformance --client --suite latest -- node adapter.mjs
 import { json } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
 import kafkajs from "kafkajs";

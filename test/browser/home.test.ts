@@ -17,7 +17,7 @@ test("the home page has one way in for each purpose of the manual, with a comman
   }
   expect(jobs).toEqual({
     "Learn the protocol": "echo 0000000e 0012 0000 00000001 0004 64656d6f | kwire decode",
-    "Build and test an implementation": "kwire conformance --client --list",
+    "Build and test an implementation": "kwire conformance --client --suite latest --list",
     "Find out what is wrong": "kwire diagnose examples/rebalances.pcap.gz",
     "Test an application": "kwire tap --to broker:9092 --fault 'Produce error=NOT_LEADER_OR_FOLLOWER times=3'",
   });

@@ -44,7 +44,7 @@ export const GROUPS: readonly Group[] = [
     about: "Write a client, a broker or a proxy, in any language.",
     start: {
       page: "docs/clients/",
-      command: "kwire conformance --client --list",
+      command: "kwire conformance --client --suite latest --list",
     },
     pages: [
       listPage(

@@ -5,6 +5,7 @@ import { escapeHtml } from "../lib/html.ts";
 import { codeHtml } from "../lib/library/code-html.ts";
 import { examples } from "../lib/library/examples.ts";
 import { PAGES } from "./contents.ts";
+import { PAGE_BY_SOURCE } from "./page-sources.ts";
 
 /** A Markdown file as a page. */
 export interface RenderedPage {
@@ -17,9 +18,6 @@ export interface RenderedPage {
   /** The other files of the repository that the page links to. */
   files: string[];
 }
-
-/** A Markdown file links to a page that only the site has by its address in `kwire serve`. */
-const SERVED_SITE = "http://127.0.0.1:4321/";
 
 /** Returns the address of a linked file below `docs/files/`. As `.txt`, browsers show source code instead of saving it. */
 export function publishedName(file: string): string {
@@ -39,6 +37,8 @@ export function renderPage(markdown: string, source: string, root: string): Rend
     const file = posix.join(posix.dirname(source), path!);
     const page = PAGES.find((listed) => listed.file === file);
     if (page) return `docs/${page.slug}/${hash}`;
+    const builtPage = PAGE_BY_SOURCE.get(file);
+    if (builtPage) return builtPage + hash;
     const example = examples.find(({ id }) => file === `examples/${id}.ts`);
     if (example) return `library/${example.entry}/#example-${example.id}`;
     files.push(file);
@@ -48,8 +48,7 @@ export function renderPage(markdown: string, source: string, root: string): Rend
     walkTokens(token) {
       if (token.type !== "link" && token.type !== "image") return;
       const written = token.href;
-      if (token.href.startsWith(SERVED_SITE)) token.href = root + token.href.slice(SERVED_SITE.length);
-      else if (!/^(?:\w+:|#)/.test(token.href)) token.href = root + addressOf(token.href);
+      if (!/^(?:\w+:|#)/.test(token.href)) token.href = root + addressOf(token.href);
       addresses.set(written, token.href);
     },
     renderer: {
