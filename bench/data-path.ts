@@ -1,5 +1,6 @@
 // Records in Produce and Fetch, end to end: kwire next to Java, franz-go and @platformatic/kafka.
 // `README.md` has the method. You need the built package, Java 17, Maven and Go.
+// `--rows REGEX` and `--columns REGEX` choose a part of the table. `--package FOLDER` adds a column for another build of kwire.
 import { equal } from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";

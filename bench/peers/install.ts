@@ -8,15 +8,11 @@ import { pathToFileURL } from "node:url";
 export const WORK: string = join(import.meta.dirname, "../../.cache/peers");
 
 const dependencies = {
-  "@node-rs/crc32": "1.10.8",
   "@platformatic/kafka": "2.12.1",
+  // These two pin the CRC and compression code that @platformatic/kafka uses.
+  "@node-rs/crc32": "1.10.8",
   "@platformatic/wasm-utils": "0.2.1",
-  fzstd: "0.1.1",
   kafkajs: "2.2.4",
-  "kafkajs-snappy": "1.1.0",
-  "lz4-napi": "2.10.0",
-  lz4js: "0.2.0",
-  pako: "3.0.3",
 };
 
 /** Loads a package to compare with. The first call installs them all. */
