@@ -14,7 +14,7 @@ const SHOWN_ROWS = 16;
 
 const recordings = new Map<string, StoredResponse>();
 const problems: string[] = [];
-const scenarioOf = (id: string): string => /^(?:behaviour\/)?[^/]+/.exec(id)![0];
+const seriesOf = (id: string): string => /^(?:behaviour\/)?[^/]+/.exec(id)![0];
 const needsTwoBrokers = (id: string): boolean => id.startsWith("behaviour/wrong-");
 
 /** Runs the checks again and again, each time one version lower, until no version is new. */
@@ -31,7 +31,7 @@ async function record(release: string, target: BrokerTarget, isChosen: (id: stri
       const recording = recordings.get(key) ?? { id, versions: {}, rows };
       recording.versions[release] = [version, ...(recording.versions[release] ?? [])];
       recordings.set(key, recording);
-      if (!isBytes) unfinished.add(scenarioOf(id));
+      if (!isBytes) unfinished.add(seriesOf(id));
     } else if (earlier !== key)
       problems.push(`v${version} of ${release} varies, so it needs a mask:\n${earlier}\n${key}`);
     return [{ release, rows: seen }];
@@ -39,7 +39,7 @@ async function record(release: string, target: BrokerTarget, isChosen: (id: stri
   for (let versionsBack = 0; versionsBack === 0 || unfinished.size > 0; versionsBack++) {
     const wanted = unfinished;
     unfinished = new Set();
-    const isWanted = (id: string): boolean => (versionsBack === 0 ? isChosen(id) : wanted.has(scenarioOf(id)));
+    const isWanted = (id: string): boolean => (versionsBack === 0 ? isChosen(id) : wanted.has(seriesOf(id)));
     const { checks, error, leftovers } = await runConformance(target, {
       expectations,
       suite: LATEST_BROKER_SUITE,

@@ -1,17 +1,17 @@
 import { KwireError } from "../../core/error/index.ts";
 import { type ApiName, errorCodes } from "../../core/messages/index.ts";
+import type { Body, SeriesState } from "./check.ts";
 import { aclFilter, timeoutMs } from "./checks/bodies.ts";
 import { type Cluster, isCold, roleOf } from "./cluster.ts";
 import type { Links } from "./links.ts";
 import { errorCodesIn } from "./observe.ts";
-import type { Body, ScenarioState } from "./scenario.ts";
 
 const MAKES_GROUP: readonly ApiName[] = ["JoinGroup", "ConsumerGroupHeartbeat", "OffsetCommit", "TxnOffsetCommit"];
 const GONE: readonly number[] = [errorCodes.UNKNOWN_TOPIC_OR_PARTITION, errorCodes.GROUP_ID_NOT_FOUND];
 
-/** What a scenario may have left in the cluster. */
+/** What a series may have left in the cluster. */
 export interface Traces {
-  state: ScenarioState;
+  state: SeriesState;
   apis: Set<ApiName>;
   /** Every topic name that it has used. */
   topics: Set<string>;
@@ -35,7 +35,7 @@ type Ask = (api: ApiName, body: Body, name?: string) => Promise<Body | undefined
  *
  * This comes last, because Kafka 3 drops a group that a member is about to join when any topic is deleted.
  */
-export async function cleanUp(links: Links, cluster: Cluster, scenarios: readonly Traces[]): Promise<string[]> {
+export async function cleanUp(links: Links, cluster: Cluster, allSeries: readonly Traces[]): Promise<string[]> {
   const isDead = (await links.deathOf(links.target.endpoint)) !== undefined;
   const failed = new Set<ApiName>();
   const ask: Ask = async (api, body, name = "") => {
@@ -50,13 +50,13 @@ export async function cleanUp(links: Links, cluster: Cluster, scenarios: readonl
     }
   };
   const left: string[] = [];
-  for (const traces of scenarios) {
+  for (const traces of allSeries) {
     const { state, apis } = traces;
     if (!(await removeGroup(ask, traces))) left.push(`group ${state.name}`);
     if (apis.has("CreateAcls") && !(await ask("DeleteAcls", { filters: [aclFilter(state)] })))
       left.push(`ACL of topic ${state.missing}`);
   }
-  return [...left, ...(await removeTopics(ask, scenarios)).map((name) => `topic ${name}`)];
+  return [...left, ...(await removeTopics(ask, allSeries)).map((name) => `topic ${name}`)];
 }
 
 function isGone(response: Body | undefined): boolean {
@@ -75,12 +75,12 @@ async function removeGroup(ask: Ask, { state, apis, hasGroup }: Traces): Promise
   return groupApis.length === 0 || isGone(await ask("DeleteGroups", { groupsNames: [groupId] }, groupId)) || !hasGroup;
 }
 
-async function removeTopics(ask: Ask, scenarios: readonly Traces[]): Promise<string[]> {
-  const topicNames = scenarios.flatMap(({ created, apis, topics }) =>
+async function removeTopics(ask: Ask, allSeries: readonly Traces[]): Promise<string[]> {
+  const topicNames = allSeries.flatMap(({ created, apis, topics }) =>
     created.size > 0 || apis.has("CreateTopics") ? [...topics] : [],
   );
   if (topicNames.length === 0) return [];
   const response = await ask("DeleteTopics", { topicNames, topics: topicNames.map((name) => ({ name })), timeoutMs });
-  const created = scenarios.flatMap(({ created }) => [...created]);
+  const created = allSeries.flatMap(({ created }) => [...created]);
   return created.filter((name) => !isGone(response?.responses.find((one: Body) => one.name === name)));
 }

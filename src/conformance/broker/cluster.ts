@@ -6,9 +6,9 @@ import type { ApiName } from "../../core/messages/index.ts";
 import { ZERO_UUID } from "../../core/wire/index.ts";
 import { SOFTWARE } from "../../live/client/index.ts";
 import { type Endpoint, endpointOf } from "../../traffic/capture/index.ts";
+import type { Body } from "./check.ts";
 import type { Links } from "./links.ts";
 import { errorCodesIn } from "./observe.ts";
-import type { Body } from "./scenario.ts";
 
 /** Whether a response says to try again soon. */
 export function isCold(response: Body): boolean {

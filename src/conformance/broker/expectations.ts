@@ -1,4 +1,4 @@
-import type { Rows } from "./scenario.ts";
+import type { Rows } from "./check.ts";
 
 /** A response of Kafka. */
 export interface KafkaResponse {

@@ -1,10 +1,9 @@
 import { createByteFinder } from "./byte-finder.ts";
-import type { KafkaBehaviour } from "./checks/behaviours.ts";
+import type { KafkaBehaviour, Rows } from "./check.ts";
 import type { BrokerReply, ReplyFault } from "./exchange.ts";
 import type { KafkaResponse } from "./expectations.ts";
 import type { Observation } from "./observe.ts";
 import type { Relation } from "./relations/claims.ts";
-import type { Rows } from "./scenario.ts";
 
 /** The row that says whether a response came. */
 export const OUTCOME = "(outcome)";

@@ -15,10 +15,10 @@ import {
 } from "../../live/client/index.ts";
 import { ConnectError, describeSocketError } from "../../live/net/index.ts";
 import type { Endpoint } from "../../traffic/capture/index.ts";
+import type { Body } from "./check.ts";
 import { CrashError } from "./crash-error.ts";
 import { type BrokerReply, exchange } from "./exchange.ts";
 import { requestFrame } from "./request-frame.ts";
-import type { Body } from "./scenario.ts";
 
 /** The connections of a run, one for each broker. */
 export class Links {

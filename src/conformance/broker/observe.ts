@@ -4,7 +4,7 @@ import { presentFields, type StructLayout, structOf, type TypeLayout } from "../
 import { type RecordHeader, readBatches } from "../../core/records/index.ts";
 import { joinPath } from "../../core/trace/index.ts";
 import { decodeUtf8, toHex, ZERO_UUID } from "../../core/wire/index.ts";
-import type { Body, Rows, ScenarioState } from "./scenario.ts";
+import type { Body, Rows, SeriesState } from "./check.ts";
 
 /** A response as it is compared. */
 export interface Observation {
@@ -29,14 +29,14 @@ const IDENTIFYING = words("errorCode name topic index partition partitionIndex g
 const LONGEST_TEXT = 80;
 /** No host or topic has a longer name. */
 const LONGEST_NAME = 255;
-/** Records have timestamps up to this far from the scenario's time. The broker's own are later. */
+/** Records have timestamps up to this far from the series' time. The broker's own are later. */
 const OWN_TIMES_MS = 10_000;
 
 /**
  * Flattens a response, which may be incomplete. Null counts as empty, except inside a record.
  * @param firstOffset records before it are dropped, as a consumer does
  */
-export function observe(struct: StructLayout, body: Body, state: ScenarioState, firstOffset = 0n): Observation {
+export function observe(struct: StructLayout, body: Body, state: SeriesState, firstOffset = 0n): Observation {
   const seen: Observation = { rows: {}, paths: new Map() };
   const add = (key: string, path: string, text: string): void => {
     seen.rows[key] = text;
@@ -83,7 +83,7 @@ export function observe(struct: StructLayout, body: Body, state: ScenarioState, 
   return seen;
 }
 
-function sortKey(element: unknown, state: ScenarioState): string {
+function sortKey(element: unknown, state: SeriesState): string {
   if (typeof element !== "object" || element === null) return masked("", element, state);
   const parts = [...IDENTIFYING, "memberId"].slice(1).map((name) => masked(name, (element as Body)[name], state));
   return parts.join();
@@ -113,7 +113,7 @@ export function formatWithHash(value: unknown): string {
   return `${text} with SHA-256 ${hash.digest("hex").slice(0, 16)}…`;
 }
 
-function masked(name: string, value: unknown, state: ScenarioState): string {
+function masked(name: string, value: unknown, state: SeriesState): string {
   if (value instanceof Uint8Array) return formatValue(value);
   if (typeof value === "string") {
     if (value === "" || value === ZERO_UUID) return JSON.stringify(value);

@@ -2,7 +2,7 @@ import { defaultCatalog } from "../../core/catalog/index.ts";
 import { presentFields, type StructLayout, structOf } from "../../core/layout/index.ts";
 import type { ApiName } from "../../core/messages/index.ts";
 import { encodeFrame } from "../../core/protocol/index.ts";
-import type { Body } from "./scenario.ts";
+import type { Body } from "./check.ts";
 
 /** Writes a request from values for all versions of its API. */
 export function requestFrame(name: ApiName, version: number, header: Body, values: Body): Uint8Array {

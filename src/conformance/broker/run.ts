@@ -2,15 +2,15 @@ import { randomBytes } from "node:crypto";
 import { loadCodecs } from "../../core/compression/index.ts";
 import { KwireError } from "../../core/error/index.ts";
 import { type BrokerTarget, explainClose } from "../../live/client/index.ts";
-import { scenariosFor } from "./checks/all.ts";
+import type { CheckSeries, CheckStep } from "./check.ts";
+import { listSeries } from "./checks/all.ts";
 import { cleanUp } from "./clean-up.ts";
 import { Cluster } from "./cluster.ts";
 import type { Expectations } from "./expectations.ts";
 import type { CheckResult } from "./judge.ts";
 import { Links } from "./links.ts";
 import { RunRelations } from "./relations/run-relations.ts";
-import type { CheckStep, Scenario } from "./scenario.ts";
-import { type RunContext, ScenarioRun } from "./scenario-run.ts";
+import { type RunContext, SeriesRun } from "./series-run.ts";
 
 const AFTER_DEATH = "the broker is gone. If a check crashes it, leave that out with --skip";
 const BANNED = { result: "skipped", reason: "left out with --skip", isIntended: true } as const;
@@ -61,10 +61,10 @@ export async function runConformance(target: BrokerTarget, options: RunOptions):
       if (better !== error || !(error instanceof KwireError)) throw better;
     });
     const { expectations, suite = 1, versionsBack = 0 } = options;
-    const scenarios = scenariosFor(links.advertised, suite);
+    const allSeries = listSeries(links.advertised, suite);
     return await runAll(
       { links, cluster, relations, expectations, versionsBack, silences: new Map() },
-      scenarios,
+      allSeries,
       options,
     );
   } finally {
@@ -74,16 +74,17 @@ export async function runConformance(target: BrokerTarget, options: RunOptions):
 
 async function runAll(
   shared: RunContext,
-  scenarios: readonly Scenario[],
+  allSeries: readonly CheckSeries[],
   options: RunOptions,
 ): Promise<ConformanceReport> {
   const { links, cluster } = shared;
   const { isWanted = () => true, signal } = options;
-  const isReported = ({ id }: Scenario, step: CheckStep): boolean => !step.background && isWanted(`${id}/${step.name}`);
-  const total = scenarios.flatMap((scenario) => scenario.steps.filter((step) => isReported(scenario, step))).length;
+  const isReported = ({ id }: CheckSeries, step: CheckStep): boolean =>
+    !step.background && isWanted(`${id}/${step.name}`);
+  const total = allSeries.flatMap((series) => series.steps.filter((step) => isReported(series, step))).length;
   const prefix = `kwire-conformance-${randomBytes(4).toString("hex")}`;
   const checks: CheckResult[] = [];
-  const runs: ScenarioRun[] = [];
+  const runs: SeriesRun[] = [];
   let leftovers: string[] = [];
   const isOver = (): boolean => {
     if (signal?.aborted) shared.death ??= new KwireError("interrupted", { code: "invalid-value" });
@@ -99,26 +100,26 @@ async function runAll(
           return undefined;
         });
   try {
-    for (const [i, scenario] of scenarios.entries()) {
-      const steps = neededSteps(scenario, (step) => isReported(scenario, step)).map((step) =>
-        options.isBanned?.(`${scenario.id}/${step.name}`) ? { ...step, outcome: BANNED } : step,
+    for (const [i, series] of allSeries.entries()) {
+      const steps = neededSteps(series, (step) => isReported(series, step)).map((step) =>
+        options.isBanned?.(`${series.id}/${step.name}`) ? { ...step, outcome: BANNED } : step,
       );
       if (steps.length === 0) continue;
       const name = `${prefix}-${i}`;
       const foreignName =
         steps.some((step) => step.isMisdirected) && (await attempt(() => cluster.findForeignName(name)));
-      const run = new ScenarioRun(shared, { ...scenario, steps }, foreignName || name);
+      const run = new SeriesRun(shared, { ...series, steps }, foreignName || name);
       runs.push(run);
       await attempt(() => run.prepare());
       for (const step of steps) {
-        const id = `${scenario.id}/${step.name}`;
+        const id = `${series.id}/${step.name}`;
         const result = (await attempt(() => run.run(step))) ?? {
           id,
           result: "skipped",
           reason: signal?.aborted ? "interrupted" : AFTER_DEATH,
         };
         // A check that was asked for mustn't be skipped silently because of one that wasn't.
-        if (!isReported(scenario, step) && !(step.vital && result.result === "fail" && !result.failure?.relation))
+        if (!isReported(series, step) && !(step.vital && result.result === "fail" && !result.failure?.relation))
           continue;
         checks.push(result);
         options.onResult?.(result, total);
@@ -137,6 +138,6 @@ async function runAll(
 }
 
 /** The steps of a behaviour depend on those before them. */
-function neededSteps({ id, steps }: Scenario, isReported: (step: CheckStep) => boolean): readonly CheckStep[] {
+function neededSteps({ id, steps }: CheckSeries, isReported: (step: CheckStep) => boolean): readonly CheckStep[] {
   return id.startsWith("behaviour") ? steps.slice(0, steps.findLastIndex(isReported) + 1) : steps.filter(isReported);
 }

@@ -1,5 +1,5 @@
 import type { StructLayout, StructValue, TypeLayout, Value } from "../../core/layout/index.ts";
-import type { Message, MessageName, VersionOf } from "../../core/messages/index.ts";
+import type { BodyToSend, DecodedBody } from "../shared/index.ts";
 
 /** The versions that Kafka 4.4 offers to clients. They are fixed, so that a newer catalogue doesn't change a check. */
 export const OFFERED_VERSIONS = {
@@ -38,32 +38,12 @@ export const ADMIN_VERSIONS = {
 /** An API that the scripted cluster has. */
 export type OfferedApi = keyof typeof OFFERED_VERSIONS | keyof typeof ADMIN_VERSIONS;
 
-type Leaf = string | number | bigint | boolean | Uint8Array | null | undefined;
-type KeyOfAny<Union> = Union extends unknown ? keyof Union : never;
-type ValueInAny<Union, Key> = Union extends unknown ? Union[Key & keyof Union] : never;
-
-/** Makes one type of all versions of a value. A field that only some versions have is optional. */
-type Merged<Union> = [Union] extends [Leaf] ? Union : MergedParts<NonNullable<Union>> | Extract<Union, null>;
-type MergedParts<Union> = [Union] extends [readonly unknown[]]
-  ? Merged<Union[number]>[]
-  : { [Key in keyof Union & string]: Merged<Union[Key]> } & {
-      [Key in Exclude<KeyOfAny<Union>, keyof Union>]?: Merged<ValueInAny<Union, Key>>;
-    };
-
-type Optional<T> = T extends Leaf
-  ? T
-  : T extends (infer Element)[]
-    ? Optional<Element>[]
-    : { [Key in keyof T]?: Optional<T[Key]> | undefined };
-
-type AnyVersion<Name extends MessageName> = Merged<Message<Name, VersionOf<Name>>>;
-
 /** The body of a request, in any version. */
-export type AnyRequest<Api extends OfferedApi> = { [Name in OfferedApi]: AnyVersion<`${Name}Request`> }[Api];
+export type AnyRequest<Api extends OfferedApi> = { [Name in OfferedApi]: DecodedBody<`${Name}Request`> }[Api];
 
 /** The body of a response, with the fields of any version. */
 export type AnyResponse<Api extends OfferedApi> = {
-  [Name in OfferedApi]: Optional<AnyVersion<`${Name}Response`>>;
+  [Name in OfferedApi]: BodyToSend<`${Name}Response`, bigint>;
 }[Api];
 
 /** No release of Kafka has this tag. */

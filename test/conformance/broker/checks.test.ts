@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { scenariosFor } from "../../../src/conformance/broker/checks/all.ts";
+import type { Body, CheckStep, SeriesState } from "../../../src/conformance/broker/check.ts";
+import { listSeries } from "../../../src/conformance/broker/checks/all.ts";
 import { recordedExpectations } from "../../../src/conformance/broker/index.ts";
 import { requestFrame } from "../../../src/conformance/broker/request-frame.ts";
-import type { Body, CheckStep, ScenarioState } from "../../../src/conformance/broker/scenario.ts";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { loadCodecs } from "../../../src/core/compression/index.ts";
 import { readBatches } from "../../../src/core/records/index.ts";
@@ -13,8 +13,8 @@ const apiKeys = catalog.liveApis.map(({ apiKey, versions }) => ({
   minVersion: versions.lowest,
   maxVersion: versions.highest,
 }));
-const SCENARIOS = scenariosFor({ errorCode: 0, apiKeys });
-const STATE: ScenarioState = {
+const ALL_SERIES = listSeries({ errorCode: 0, apiKeys });
+const STATE: SeriesState = {
   name: "own",
   missing: "own-missing",
   named: (suffix) => `own-${suffix}`,
@@ -30,17 +30,17 @@ const STATE: ScenarioState = {
   appendTime: 2000,
 };
 
-const stepsOf = (id: string): readonly CheckStep[] => SCENARIOS.find((one) => one.id === `behaviour/${id}`)!.steps;
+const stepsOf = (id: string): readonly CheckStep[] => ALL_SERIES.find((one) => one.id === `behaviour/${id}`)!.steps;
 const stepOf = (id: string, name: string): CheckStep => stepsOf(id).find((one) => one.name === name)!;
 
 test("every request can be written in each version of its check", async () => {
   await loadCodecs();
   const failures: string[] = [];
-  for (const { id, steps } of SCENARIOS)
+  for (const { id, steps } of ALL_SERIES)
     for (const { name, api, body, versions: [first, last = Infinity] = [0] } of steps.filter(({ outcome }) => !outcome))
       for (const version of [...catalog.api(api).versions].filter((one) => one >= first && one <= last))
         try {
-          requestFrame(api, version, { correlationId: 1 }, body(STATE, version));
+          requestFrame(api, version, { correlationId: 1 }, body(STATE));
         } catch (error) {
           failures.push(`${id}/${name} v${version}: ${error}`);
         }
@@ -50,7 +50,7 @@ test("every request can be written in each version of its check", async () => {
 test("each check of suite 2 has Kafka's response in each version that it can send", async () => {
   const findResponses = await recordedExpectations();
   const missing: string[] = [];
-  for (const { id, steps } of SCENARIOS.filter(({ suite }) => suite === 2))
+  for (const { id, steps } of ALL_SERIES.filter(({ suite }) => suite === 2))
     for (const { name, api, versions: [first, last = Infinity] = [0] } of steps.filter(({ background }) => !background))
       for (const version of catalog.api(api).versions) {
         const isSent =
@@ -64,7 +64,7 @@ test("each check of suite 2 has Kafka's response in each version that it can sen
 test("the batches of the idempotence checks have the epochs and sequences that their names say", () => {
   const writes = stepsOf("idempotence").filter(({ api }) => api === "Produce");
   const lines = writes.map(({ name, body }) => {
-    const [batch] = readBatches(body(STATE, 9).topicData[0].partitionData[0].records).batches;
+    const [batch] = readBatches(body(STATE).topicData[0].partitionData[0].records).batches;
     return `${name} ${batch!.producerEpoch} ${batch!.baseSequence}`;
   });
   expect(lines).toEqual([
@@ -91,7 +91,7 @@ test.each<[string, string, Body]>([
   ["consumer-group", "commit", { generationIdOrMemberEpoch: 3, memberId: "me" }],
   ["consumer-group", "leave", { memberEpoch: -1 }],
 ])("%s/%s sends what its name says", (id, name, expected) => {
-  expect(stepOf(id, name).body(STATE, 9)).toMatchObject(expected);
+  expect(stepOf(id, name).body(STATE)).toMatchObject(expected);
 });
 
 const stableAt = (lastStableOffset: bigint): Body => ({ responses: [{ partitions: [{ lastStableOffset }] }] });

@@ -1,8 +1,8 @@
 import { describe, expect, onTestFinished, test, vi } from "vitest";
+import type { Body, SeriesState } from "../../../src/conformance/broker/check.ts";
 import { cleanUp, noteSuccess, type Traces } from "../../../src/conformance/broker/clean-up.ts";
 import { Cluster, isCold, roleOf } from "../../../src/conformance/broker/cluster.ts";
 import type { Links } from "../../../src/conformance/broker/links.ts";
-import type { Body, ScenarioState } from "../../../src/conformance/broker/scenario.ts";
 import { KwireError } from "../../../src/core/error/index.ts";
 import type { ApiName } from "../../../src/core/messages/index.ts";
 import { type Endpoint, endpointOf } from "../../../src/traffic/capture/index.ts";
@@ -23,8 +23,8 @@ function scripted(respond: (api: ApiName, body: Body) => Body, { death = "", wri
   return { sent, cluster, clean: (...all: Traces[]) => cleanUp(links, cluster, all) };
 }
 
-function tracesOf(apis: ApiName[], more: Partial<Traces> = {}, members: Partial<ScenarioState> = {}): Traces {
-  const state = { name: "n", missing: "m", memberId: "", secondMemberId: "", ...members } as ScenarioState;
+function tracesOf(apis: ApiName[], more: Partial<Traces> = {}, members: Partial<SeriesState> = {}): Traces {
+  const state = { name: "n", missing: "m", memberId: "", secondMemberId: "", ...members } as SeriesState;
   return { state, apis: new Set(apis), topics: new Set(["n", "m"]), created: new Set(), hasGroup: false, ...more };
 }
 
@@ -86,7 +86,7 @@ describe("the clean-up", () => {
     expect([await clean(tracesOf(["OffsetCommit"], { hasGroup: true })), count]).toEqual([[], 3]);
   });
 
-  test("knows what a scenario has created", () => {
+  test("knows what a series has created", () => {
     const traces = tracesOf([]);
     for (const name of ["a", "b", "c"])
       noteSuccess(traces, "CreateTopics", { topics: [{ name }], validateOnly: name === "c" });

@@ -1,14 +1,14 @@
 import { describe, expect, test } from "vitest";
+import type { Body, Rows, SeriesState } from "../../../src/conformance/broker/check.ts";
 import type { BrokerReply } from "../../../src/conformance/broker/exchange.ts";
 import { differenceOf } from "../../../src/conformance/broker/judge.ts";
 import { errorCodesIn, observe } from "../../../src/conformance/broker/observe.ts";
-import type { Body, Rows, ScenarioState } from "../../../src/conformance/broker/scenario.ts";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { encodeBatch } from "../../../src/core/records/index.ts";
 import { ZERO_UUID } from "../../../src/core/wire/index.ts";
 
 const REPLY: BrokerReply = { bytes: undefined, frame: undefined, missing: undefined, fault: undefined };
-const STATE = { name: "run-1", time: 1000, topicId: "ours", memberId: "me" } as ScenarioState;
+const STATE = { name: "run-1", time: 1000, topicId: "ours", memberId: "me" } as SeriesState;
 
 const seenIn = (api: string, version: number, body: Body, firstOffset?: bigint) =>
   observe(defaultCatalog().layout(`${api}Response`, version).struct, body, STATE, firstOffset);

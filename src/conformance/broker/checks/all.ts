@@ -1,11 +1,10 @@
 import { defaultCatalog } from "../../../core/catalog/index.ts";
 import { listRules } from "../../../core/rules/index.ts";
 import type { ApiVersionsBody } from "../../../live/client/index.ts";
-import type { Scenario } from "../scenario.ts";
+import { type CheckSeries, type CheckStep, describeCheck, type KafkaBehaviour } from "../check.ts";
 import { ADMIN } from "./admin.ts";
 import { BATCHES } from "./batches.ts";
-import { findBehaviour, type KafkaBehaviour } from "./behaviours.ts";
-import { bytesScenario } from "./bytes.ts";
+import { createBytesSeries } from "./bytes.ts";
 import { FETCHING } from "./fetching.ts";
 import { GROUPS } from "./groups.ts";
 import { LEADERS } from "./leaders.ts";
@@ -28,10 +27,10 @@ export interface ListedCheck {
 /** The number of the suite that has all checks. */
 export const LATEST_BROKER_SUITE = 2;
 
-/** Returns the scenarios for a broker, in the order in which they run. */
-export function scenariosFor(advertised: ApiVersionsBody, suite: number = LATEST_BROKER_SUITE): Scenario[] {
-  const scenarios = [
-    bytesScenario(advertised),
+/** Returns the series for a broker, in the order in which they run. */
+export function listSeries(advertised: ApiVersionsBody, suite: number = LATEST_BROKER_SUITE): CheckSeries[] {
+  const allSeries: CheckSeries[] = [
+    createBytesSeries(advertised),
     ...MANNERS,
     ...RECORDS,
     ...PRODUCERS,
@@ -45,7 +44,16 @@ export function scenariosFor(advertised: ApiVersionsBody, suite: number = LATEST
     ...TRANSACTION_ERRORS,
     ...TOPIC_CHANGES,
   ];
-  return scenarios.filter((scenario) => (scenario.suite ?? 1) <= suite);
+  return allSeries
+    .filter((series) => (series.suite ?? 1) <= suite)
+    .map((series) => ({ ...series, steps: series.steps.flatMap(expandVersions) }));
+}
+
+function expandVersions({ eachVersion, ...check }: CheckStep): CheckStep[] {
+  if (!eachVersion) return [check];
+  const [first, last] = eachVersion;
+  const versions = Array.from({ length: last - first + 1 }, (_, i) => first + i);
+  return versions.map((version) => ({ ...check, name: `${check.name}/v${version}`, versions: [version, version] }));
 }
 
 /** Returns the checks of all suites, for a broker that has every version of every API. */
@@ -56,13 +64,14 @@ export function listChecks(): ListedCheck[] {
     minVersion: 0,
     maxVersion: catalog.newestVersion(request.name),
   }));
-  return scenariosFor({ errorCode: 0, apiKeys }).flatMap(({ id, steps, suite = 1 }) =>
-    steps
+  return listSeries({ errorCode: 0, apiKeys }).flatMap((series) =>
+    series.steps
       .filter(({ background }) => !background)
-      .map(({ name, outcome }) => {
-        const rule = findBehaviour(id, name);
-        return { id: `${id}/${name}`, rule: outcome ? { ...rule, text: outcome.reason } : rule, suite };
-      }),
+      .map((step) => ({
+        id: `${series.id}/${step.name}`,
+        rule: describeCheck(series, step),
+        suite: series.suite ?? 1,
+      })),
   );
 }
 

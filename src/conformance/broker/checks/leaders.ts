@@ -1,26 +1,26 @@
 import { errorCodes } from "../../../core/messages/index.ts";
+import type { Body, BrokerCheck, CheckSeries, CheckSubject, Rows, SeriesState } from "../check.ts";
 import { errorCodesIn } from "../observe.ts";
-import { type Body, type CheckStep, type Rows, type Scenario, type ScenarioState, step } from "../scenario.ts";
 import * as to from "./bodies.ts";
-import { findLeader, hasNoError, inEachVersion, writeTwoRecords } from "./shared-steps.ts";
+import { findLeader, hasNoError, writeTwoRecords } from "./shared-steps.ts";
 
-const findLack = ({ partition }: ScenarioState): string | undefined =>
+const findLack = ({ partition }: SeriesState): string | undefined =>
   partition?.leaderEpoch >= 0 ? undefined : "the broker has no leader epochs";
 
 /** Returns an epoch near the leader's. -1 turns the broker's check off, so -2 is the epoch below 0. */
-function shiftEpoch({ partition }: ScenarioState, distance: number): number {
+function shiftEpoch({ partition }: SeriesState, distance: number): number {
   const epoch = partition!.leaderEpoch + distance;
   return epoch === -1 ? -2 : epoch;
 }
 
 /** No client sends -2, so a broker needn't treat it as Kafka does. */
-function exemptNegativeEpoch(response: Body, { partition }: ScenarioState): string | undefined {
+function exemptNegativeEpoch(response: Body, { partition }: SeriesState): string | undefined {
   const isFenced = errorCodesIn(response).includes(errorCodes.FENCED_LEADER_EPOCH);
   return partition!.leaderEpoch > 0 || isFenced ? undefined : "the leader's epoch is 0, so no valid epoch is lower";
 }
 
 /** Compares the leader that a Produce or Fetch response names with the one in Metadata. */
-function describeHint({ responses, nodeEndpoints = [] }: Body, { partition }: ScenarioState): Rows {
+function describeHint({ responses, nodeEndpoints = [] }: Body, { partition }: SeriesState): Rows {
   const hint = (responses[0]?.partitions ?? responses[0]?.partitionResponses)?.[0]?.currentLeader;
   const { leaderId, leaderEpoch } = partition!;
   return {
@@ -29,26 +29,27 @@ function describeHint({ responses, nodeEndpoints = [] }: Body, { partition }: Sc
   };
 }
 
-const fetchInEpoch = (s: ScenarioState, distance: number): Body =>
+const fetchInEpoch = (s: SeriesState, distance: number) =>
   to.fetchFrom(s, 0, {}, { currentLeaderEpoch: shiftEpoch(s, distance) });
-const askPartition = ({ name }: ScenarioState, partition: Body): Body => ({
+const askPartition = ({ name }: SeriesState, partition: Body): Body => ({
   replicaId: -1,
   timeoutMs: to.timeoutMs,
   topics: [{ name, topic: name, partitions: [partition] }],
 });
 
 /** Sends a CurrentLeaderEpoch in each API that has one. */
-function sendEpoch(name: string, distance: number): CheckStep[] {
-  const ask = (s: ScenarioState): Body =>
+function sendEpoch({ name, distance, ...subject }: CheckSubject & { distance: number }): BrokerCheck[] {
+  const ask = (s: SeriesState): Body =>
     askPartition(s, {
       currentLeaderEpoch: shiftEpoch(s, distance),
       leaderEpoch: shiftEpoch(s, 0),
       timestamp: to.LATEST,
     });
+  const common = { ...subject, findLack };
   return [
-    step(`${name}/fetch`, "Fetch", (s) => fetchInEpoch(s, distance), { versions: [9], findLack }),
-    step(`${name}/list-offsets`, "ListOffsets", ask, { versions: [4], findLack }),
-    step(`${name}/end-offset`, "OffsetForLeaderEpoch", ask, { versions: [2], findLack }),
+    { ...common, name: `${name}/fetch`, api: "Fetch", body: (s) => fetchInEpoch(s, distance), versions: [9] },
+    { ...common, name: `${name}/list-offsets`, api: "ListOffsets", body: ask, versions: [4] },
+    { ...common, name: `${name}/end-offset`, api: "OffsetForLeaderEpoch", body: ask, versions: [2] },
   ];
 }
 
@@ -56,17 +57,17 @@ const UNKNOWN_TOPIC: readonly number[] = [errorCodes.UNKNOWN_TOPIC_OR_PARTITION,
 /** A broker may learn of a new topic or partition later than the controller. */
 const knowsTopic = (response: Body): boolean => !errorCodesIn(response).some((code) => UNKNOWN_TOPIC.includes(code));
 const SERVED_ANYWHERE = "another broker serves this request too";
-const misdirected: Partial<CheckStep> = { isMisdirected: true, isRefused: true, until: knowsTopic };
-const elsewhere: Partial<CheckStep> = {
+const misdirected = { isMisdirected: true, isRefused: true, until: knowsTopic };
+const elsewhere = {
   ...misdirected,
-  findExemption: (response) => (hasNoError(response) ? SERVED_ANYWHERE : undefined),
+  findExemption: (response: Body) => (hasNoError(response) ? SERVED_ANYWHERE : undefined),
 };
 /** The commit shows whether any broker serves a group. If it was refused, a response without an error has lost it. */
-const afterCommit: Partial<CheckStep> = {
+const afterCommit = {
   ...misdirected,
-  findLack: ({ isServedAnywhere }) => (isServedAnywhere ? SERVED_ANYWHERE : undefined),
+  findLack: ({ isServedAnywhere }: SeriesState) => (isServedAnywhere ? SERVED_ANYWHERE : undefined),
 };
-const explainFollowerReads = ({ partition }: ScenarioState): string | undefined =>
+const explainFollowerReads = ({ partition }: SeriesState): string | undefined =>
   partition!.replicaNodes.length > 1 ? "the topic has followers, which may serve consumers" : undefined;
 
 /**
@@ -92,87 +93,87 @@ function countMissingEndpoints(response: Body): Rows {
   return { "(leaders without an endpoint)": String(missing.length) };
 }
 
+const NOT_LEADER = {
+  rule: "only-leader-serves",
+  text: "A broker that isn't the partition's leader returns NOT_LEADER_OR_FOLLOWER.",
+};
+const NOT_COORDINATOR = {
+  rule: "only-coordinator-serves",
+  text: "A broker that isn't the coordinator returns NOT_COORDINATOR.",
+};
+
+// biome-ignore format: a table of checks
 /** Leader epochs, and requests that reach the wrong broker. */
-export const LEADERS: readonly Scenario[] = [
+export const LEADERS: readonly CheckSeries<BrokerCheck>[] = [
   {
-    id: "behaviour/leader-epoch",
-    suite: 2,
-    topic: "needed",
+    id: "behaviour/leader-epoch", suite: 2, topic: "needed", page: "guides/errors-and-retries/#metadata",
     steps: [
       { ...findLeader, versions: [7] },
       writeTwoRecords,
-      ...sendEpoch("current", 0),
+      ...sendEpoch({ name: "current", rule: "check-leader-epoch", distance: 0,
+        text: "Kafka accepts the leader epoch that Metadata returned." }),
       // Fetch ignores every negative epoch, and a new partition has epoch 0.
-      ...sendEpoch("lower", -1)
+      ...sendEpoch({ name: "lower", rule: "check-leader-epoch", distance: -1,
+        text: "Kafka rejects a lower leader epoch. If the leader's is 0, kwire sends -2, which a broker may accept." })
         .filter(({ api }) => api !== "Fetch")
         .map((check) => ({ ...check, findExemption: exemptNegativeEpoch })),
-      ...sendEpoch("higher", 1),
-      step("end-of-future-epoch", "OffsetForLeaderEpoch", (s) => askPartition(s, { leaderEpoch: shiftEpoch(s, 1) }), {
-        versions: [2],
-        findLack,
-      }),
+      ...sendEpoch({ name: "higher", rule: "check-leader-epoch", distance: 1,
+        text: "Kafka rejects a higher leader epoch." }),
+      { name: "end-of-future-epoch", rule: "end-of-epoch", api: "OffsetForLeaderEpoch",
+        body: (s) => askPartition(s, { leaderEpoch: shiftEpoch(s, 1) }), versions: [2], findLack,
+        text: "An epoch that hasn't begun has the end offset -1." },
     ],
   },
   {
-    id: "behaviour/starting-leader",
-    suite: 2,
-    topic: "needed",
+    id: "behaviour/starting-leader", suite: 2, topic: "needed", page: "guides/errors-and-retries/#metadata",
     steps: [
       findLeader,
-      step("add", "CreatePartitions", (s) => to.growOnLeader(s, NEW_PARTITIONS.length), { vital: true }),
-      step("endpoints", "Fetch", (s) => to.forPartitions(to.fetchFrom(s, 0), NEW_PARTITIONS), {
-        vital: true,
-        versions: [16],
-        isRefused: true,
-        until: knowsTopic,
-        only: /^errorCode$/,
-        findExemption: exemptReadyPartitions,
-        facts: countMissingEndpoints,
-      }),
+      { name: "add", rule: "partitions-only-grow", api: "CreatePartitions",
+        body: (s) => to.growOnLeader(s, NEW_PARTITIONS.length), vital: true,
+        text: "Kafka adds partitions on the brokers that the request names." },
+      { name: "endpoints", rule: "name-current-leader", api: "Fetch",
+        body: (s) => to.forPartitions(to.fetchFrom(s, 0), NEW_PARTITIONS), vital: true, versions: [16], isRefused: true,
+        until: knowsTopic, only: /^errorCode$/, findExemption: exemptReadyPartitions, facts: countMissingEndpoints,
+        text: "If Kafka names the leader of a partition that isn't ready yet, it also gives that leader's address." },
     ],
   },
   {
-    id: "behaviour/wrong-leader",
-    suite: 2,
-    topic: "needed",
+    id: "behaviour/wrong-leader", suite: 2, topic: "needed", page: "guides/errors-and-retries/#metadata",
     steps: [
       { ...findLeader, versions: [7] },
-      step("refuse/produce", "Produce", writeTwoRecords.body, { ...elsewhere, versions: [3, 9] }),
-      step("refuse/fetch", "Fetch", (s) => to.fetchFrom(s, 0), { ...elsewhere, versions: [4, 10] }),
-      step("refuse/list-offsets", "ListOffsets", (s) => to.listOffsets(s, to.LATEST), elsewhere),
-      step("refuse/delete-records", "DeleteRecords", (s) => askPartition(s, { offset: 0 }), elsewhere),
-      step("current-leader/produce", "Produce", writeTwoRecords.body, {
-        ...elsewhere,
-        versions: [10],
-        facts: describeHint,
-      }),
-      step("current-leader/fetch", "Fetch", (s) => to.fetchFrom(s, 0), {
-        ...elsewhere,
-        versions: [16],
-        findLack: explainFollowerReads,
-        facts: describeHint,
-      }),
+      { name: "refuse/produce", ...NOT_LEADER, api: "Produce", body: writeTwoRecords.body, ...elsewhere,
+        versions: [3, 9] },
+      { name: "refuse/fetch", ...NOT_LEADER, api: "Fetch", body: (s) => to.fetchFrom(s, 0), ...elsewhere,
+        versions: [4, 10] },
+      { name: "refuse/list-offsets", ...NOT_LEADER, api: "ListOffsets", body: (s) => to.listOffsets(s, to.LATEST),
+        ...elsewhere },
+      { name: "refuse/delete-records", ...NOT_LEADER, api: "DeleteRecords", body: (s) => askPartition(s, { offset: 0 }),
+        ...elsewhere },
+      { name: "current-leader/produce", rule: "name-current-leader", api: "Produce", body: writeTwoRecords.body,
+        ...elsewhere, versions: [10], facts: describeHint,
+        text: "A broker that isn't the partition's leader names that leader and its address." },
+      { name: "current-leader/fetch", rule: "name-current-leader", api: "Fetch", body: (s) => to.fetchFrom(s, 0),
+        ...elsewhere, versions: [16], findLack: explainFollowerReads, facts: describeHint,
+        text: "A broker that isn't the partition's leader names that leader and its address." },
     ],
   },
   {
-    id: "behaviour/wrong-coordinator",
-    suite: 2,
-    topic: "needed",
+    id: "behaviour/wrong-coordinator", suite: 2, topic: "needed", page: "guides/errors-and-retries/#coordinator",
     steps: [
-      step("refuse/commit", "OffsetCommit", (s) => to.commit(s, 7), {
-        ...elsewhere,
-        keep: (response) => ({ isServedAnywhere: hasNoError(response) }),
-      }),
-      ...inEachVersion(
-        1,
-        10,
-        step("offset-fetch", "OffsetFetch", (s) => to.fetchOffsets(s), afterCommit),
-      ),
-      step("refuse/join", "JoinGroup", (s) => to.joinGroup({ ...s, memberId: "stranger" }), afterCommit),
-      step("refuse/heartbeat", "Heartbeat", to.memberOf, afterCommit),
-      step("refuse/describe", "DescribeGroups", (s) => ({ groups: [s.name] }), afterCommit),
-      step("refuse/delete", "DeleteGroups", (s) => ({ groupsNames: [s.name] }), afterCommit),
-      step("refuse/init-producer", "InitProducerId", to.initTransactions, elsewhere),
+      { name: "refuse/commit", ...NOT_COORDINATOR, api: "OffsetCommit", body: (s) => to.commit(s, 7), ...elsewhere,
+        keep: (response) => ({ isServedAnywhere: hasNoError(response) }) },
+      { name: "offset-fetch", rule: "group-error-place", api: "OffsetFetch", body: to.fetchOffsets, ...afterCommit,
+        eachVersion: [1, 10],
+        text: "Kafka returns NOT_COORDINATOR for each partition in v1, and once for the group from v2." },
+      { name: "refuse/join", ...NOT_COORDINATOR, api: "JoinGroup",
+        body: (s) => to.joinGroup({ ...s, memberId: "stranger" }), ...afterCommit },
+      { name: "refuse/heartbeat", ...NOT_COORDINATOR, api: "Heartbeat", body: to.memberOf, ...afterCommit },
+      { name: "refuse/describe", ...NOT_COORDINATOR, api: "DescribeGroups", body: (s) => ({ groups: [s.name] }),
+        ...afterCommit },
+      { name: "refuse/delete", ...NOT_COORDINATOR, api: "DeleteGroups", body: (s) => ({ groupsNames: [s.name] }),
+        ...afterCommit },
+      { name: "refuse/init-producer", ...NOT_COORDINATOR, api: "InitProducerId", body: to.initTransactions,
+        ...elsewhere },
     ],
   },
 ];

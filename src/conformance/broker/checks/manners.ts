@@ -1,6 +1,6 @@
 import { apiKeys } from "../../../core/messages/index.ts";
 import { SOFTWARE } from "../../../live/client/index.ts";
-import { type Body, type CheckStep, type MakeFrame, type Scenario, step } from "../scenario.ts";
+import type { Body, BrokerCheck, CheckAction, CheckSeries, MakeFrame, ResponseTo } from "../check.ts";
 import { batchOf, fetchFrom, NO_PARTITION, produce } from "./bodies.ts";
 import { REALISTIC } from "./realistic.ts";
 
@@ -21,85 +21,92 @@ const tooNew = (make: MakeFrame): Uint8Array => withUnknown(VERSION_BYTE, make({
 const versionsRequest = (make: MakeFrame): Uint8Array => make({ api: "ApiVersions", body: SOFTWARE });
 
 const only = /^errorCode$/;
-const viaVersions = (name: string, frames: CheckStep["frames"] & {}, more: Partial<CheckStep> = {}): CheckStep =>
-  step(name, "ApiVersions", () => SOFTWARE, { frames, only, ...more });
-const viaMetadata = (name: string, frames: CheckStep["frames"] & {}, more: Partial<CheckStep> = {}): CheckStep =>
-  step(name, "Metadata", () => ({ topics: [] }), { frames, only, ...more });
+const VIA_VERSIONS: CheckAction<"ApiVersions"> = { api: "ApiVersions", body: () => SOFTWARE, only };
+const VIA_METADATA: CheckAction<"Metadata"> = { api: "Metadata", body: () => ({ topics: [] }), only };
 
-/** The recording of an ApiVersions request that succeeds. */
-const ANSWERED = ["manners/split-frame", 0] as const;
+/** Its recording is that of an ApiVersions request that succeeds. */
+const VERSIONS_INSTEAD = { ...VIA_VERSIONS, recordedAs: { id: "manners/split-frame", version: 0 } };
 /** APIs that only read, and that small brokers have. */
 const OTHER_APIS = ["DescribeTopicPartitions", "Fetch", "ListOffsets", "DescribeCluster", "ListGroups"] as const;
 
 /** A check that takes ApiVersions if the broker lacks Metadata. */
-function viaEither(name: string, frames: CheckStep["frames"] & {}): CheckStep {
-  return viaMetadata(name, frames, { alternatives: [viaVersions(name, frames, { recordedAs: ANSWERED })] });
-}
-
+const VIA_EITHER = { ...VIA_METADATA, alternatives: [VERSIONS_INSTEAD] };
 /** A check that needs any API but ApiVersions. */
-function viaAnyOther(name: string, frames: CheckStep["frames"] & {}, more: Partial<CheckStep> = {}): CheckStep {
-  const recordedAs = [`manners/${name}`, 0] as const;
-  const alternatives = OTHER_APIS.map((api) => step(name, api, REALISTIC[api]!, { frames, only, recordedAs, ...more }));
-  return viaMetadata(name, frames, { alternatives, ...more });
-}
+const VIA_ANY_OTHER: CheckAction<"Metadata"> = {
+  ...VIA_METADATA,
+  alternatives: OTHER_APIS.map((api) => ({ api, body: (s) => REALISTIC[api]!(s, 0), recordedAs: { version: 0 } })),
+};
+const tagBody = (body: Body) => (make: MakeFrame) => [make({ body: { ...body, unknownTaggedFields } })];
+const thenVersions = (make: MakeFrame): Uint8Array[] => [make(), versionsRequest(make)];
 
+const MESSAGES_PAGE = "guides/messages/";
+const CLIENTS_PAGE = "guides/build-a-broker/#clients";
+
+// biome-ignore format: a table of checks
 /** How a broker treats its connections. */
-export const MANNERS: readonly Scenario[] = [
+export const MANNERS: readonly CheckSeries<BrokerCheck>[] = [
   {
-    id: "manners",
+    id: "manners", page: "guides/build-a-broker/#versions",
     steps: [
-      viaVersions("unknown-api-key", (make) => [withUnknown(API_KEY_BYTE, make())], { isProbe: true }),
-      viaAnyOther("version-too-high", (make) => [withUnknown(VERSION_BYTE, make())], { isProbe: true }),
-      viaVersions("api-versions-fallback", (make) => [tooNew(make)], {
+      { name: "unknown-api-key", rule: "unknown-version", ...VIA_VERSIONS,
+        frames: (make) => [withUnknown(API_KEY_BYTE, make())], isProbe: true,
+        text: "Kafka closes the connection if it doesn't know the API key." },
+      { name: "version-too-high", rule: "unknown-version", ...VIA_ANY_OTHER,
+        frames: (make) => [withUnknown(VERSION_BYTE, make())], isProbe: true,
+        text: "Kafka closes the connection if it doesn't know the version, except for ApiVersions." },
+      { name: "api-versions-fallback", rule: "api-versions-fallback", ...VIA_VERSIONS, frames: (make) => [tooNew(make)],
         isProbe: true,
-        facts: (response) => ({
-          "(lists ApiVersions)": String(response.apiKeys.some(({ apiKey }: Body) => apiKey === apiKeys.ApiVersions)),
+        facts: (response: ResponseTo<"ApiVersions">) => ({
+          "(lists ApiVersions)": String(response.apiKeys.some(({ apiKey }) => apiKey === apiKeys.ApiVersions)),
         }),
-      }),
-      viaVersions("api-versions-retry", (make) => [tooNew(make), make()], { isProbe: true }),
-      viaAnyOther("no-api-versions-first", (make) => [make()]),
-      viaEither("null-client-id", (make) => [make({ header: { clientId: null } })]),
-      viaEither("empty-client-id", (make) => [make({ header: { clientId: "" } })]),
-      viaEither("long-client-id", (make) => [make({ header: { clientId: "é".repeat(200) } })]),
-      viaVersions("any-correlation-id", (make) =>
-        [2 ** 31 - 1, -(2 ** 31), 0, -1].map((correlationId) => make({ header: { correlationId } })),
-      ),
-      viaEither("pipelining", (make) => Array.from({ length: 20 }, (_, i) => (i % 2 ? make() : versionsRequest(make)))),
-      viaVersions("split-frame", (make) => [make()], { split: 1 }),
-      viaVersions("split-across-frames", (make) => [make(), make(), make()], { split: 13 }),
-      viaVersions("unknown-tag-in-header", (make) => [make({ header: { unknownTaggedFields } })], {
-        versions: [3],
-        isProbe: true,
-      }),
-      viaMetadata("unknown-tag-in-body", (make) => [make({ body: { topics: [], unknownTaggedFields } })], {
-        versions: [9],
-        isProbe: true,
-        alternatives: [
-          viaVersions("unknown-tag-in-body", (make) => [make({ body: { ...SOFTWARE, unknownTaggedFields } })], {
-            versions: [3],
-            isProbe: true,
-            recordedAs: ANSWERED,
-          }),
-        ],
-      }),
+        text: "Kafka responds to an unknown version of ApiVersions in v0, with UNSUPPORTED_VERSION and the versions that it has." },
+      { name: "api-versions-retry", rule: "api-versions-fallback", ...VIA_VERSIONS,
+        frames: (make) => [tooNew(make), make()], isProbe: true,
+        text: "Kafka keeps the connection open after an unknown version of ApiVersions, so that the client can try again." },
+      { name: "no-api-versions-first", rule: "api-versions-optional", ...VIA_ANY_OTHER, frames: (make) => [make()],
+        text: "Kafka responds even if the first request isn't ApiVersions." },
+      { name: "null-client-id", rule: "any-client-id", page: MESSAGES_PAGE, ...VIA_EITHER,
+        frames: (make) => [make({ header: { clientId: null } })],
+        text: "Kafka accepts a client ID that is null." },
+      { name: "empty-client-id", rule: "any-client-id", page: MESSAGES_PAGE, ...VIA_EITHER,
+        frames: (make) => [make({ header: { clientId: "" } })],
+        text: "Kafka accepts a client ID that is empty." },
+      { name: "long-client-id", rule: "any-client-id", page: MESSAGES_PAGE, ...VIA_EITHER,
+        frames: (make) => [make({ header: { clientId: "é".repeat(200) } })],
+        text: "Kafka accepts a client ID of 400 bytes in UTF-8." },
+      { name: "any-correlation-id", rule: "correlation-id", page: CLIENTS_PAGE, ...VIA_VERSIONS,
+        frames: (make) => [2 ** 31 - 1, -(2 ** 31), 0, -1].map((correlationId) => make({ header: { correlationId } })),
+        text: "Kafka copies any correlation ID into its response, also 0 and negative ones." },
+      { name: "pipelining", rule: "response-order", page: CLIENTS_PAGE, ...VIA_EITHER,
+        frames: (make) => Array.from({ length: 20 }, (_, i) => (i % 2 ? make() : versionsRequest(make))),
+        text: "Kafka responds to all requests that arrive together, in their order." },
+      { name: "split-frame", rule: "frames-in-pieces", page: CLIENTS_PAGE, ...VIA_VERSIONS, frames: (make) => [make()],
+        split: 1,
+        text: "Kafka waits for the whole request, even if it arrives byte by byte." },
+      { name: "split-across-frames", rule: "frames-in-pieces", page: CLIENTS_PAGE, ...VIA_VERSIONS,
+        frames: (make) => [make(), make(), make()], split: 13,
+        text: "Kafka finds the end of each request by its size, wherever the pieces end." },
+      { name: "unknown-tag-in-header", rule: "header-tags", page: MESSAGES_PAGE, ...VIA_VERSIONS,
+        frames: (make) => [make({ header: { unknownTaggedFields } })], versions: [3], isProbe: true,
+        text: "Kafka skips an unknown tagged field in the header." },
+      { name: "unknown-tag-in-body", rule: "unknown-tags", page: MESSAGES_PAGE, ...VIA_METADATA,
+        frames: tagBody({ topics: [] }), versions: [9], isProbe: true,
+        alternatives: [{ ...VERSIONS_INSTEAD, frames: tagBody(SOFTWARE), versions: [3] }],
+        text: "Kafka skips an unknown tagged field in the body." },
     ],
   },
   {
-    id: "manners",
-    topic: "needed",
+    id: "manners", topic: "needed", page: "guides/build-a-broker/#store",
     steps: [
-      step("order-after-slow-request", "Fetch", (s) => fetchFrom(s, 0, { maxWaitMs: 200 }), {
-        frames: (make) => [make(), versionsRequest(make)],
-        only,
-      }),
-      step("acks-0-has-no-response", "Produce", (s) => produce(s, batchOf(s, ["a"]), { acks: 0 }), {
-        frames: (make) => [make(), versionsRequest(make)],
-        only,
-      }),
-      step("acks-0-error-closes", "Produce", (s) => produce(s, batchOf(s, ["a"]), { acks: 0 }, NO_PARTITION), {
-        frames: (make) => [make(), versionsRequest(make)],
-        only,
-      }),
+      { name: "order-after-slow-request", rule: "response-order", page: CLIENTS_PAGE, api: "Fetch",
+        body: (s) => fetchFrom(s, 0, { maxWaitMs: 200 }), frames: thenVersions, only,
+        text: "Kafka responds in order, even if the first request has to wait for records." },
+      { name: "acks-0-has-no-response", rule: "acks-0", api: "Produce",
+        body: (s) => produce(s, batchOf(s, ["a"]), { acks: 0 }), frames: thenVersions, only,
+        text: "Kafka doesn't respond to Produce with acks=0, only to the next request." },
+      { name: "acks-0-error-closes", rule: "acks-0", api: "Produce",
+        body: (s) => produce(s, batchOf(s, ["a"]), { acks: 0 }, NO_PARTITION), frames: thenVersions, only,
+        text: "Kafka closes the connection if Produce with acks=0 fails. Here, the partition doesn't exist." },
     ],
   },
 ];

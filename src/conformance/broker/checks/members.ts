@@ -1,130 +1,140 @@
-import { type Body, type CheckStep, type Scenario, type ScenarioState, step } from "../scenario.ts";
+import type { BrokerCheck, CheckSeries, SeriesState } from "../check.ts";
 import * as to from "./bodies.ts";
 import { askId, beat, GET_ASSIGNMENT, join, keepEpoch, listGroup, REBALANCE, subscribe, sync } from "./groups.ts";
-import { inEachVersion } from "./shared-steps.ts";
 
 const vital = true;
 const INSTANCE = { groupInstanceId: "instance-1" };
 
-const asSecond = (s: ScenarioState): ScenarioState => ({ ...s, memberId: s.secondMemberId });
-const asOutsider = (s: ScenarioState): ScenarioState => ({ ...s, memberId: "", generation: -1 });
-const syncWith = (s: ScenarioState, assignments: readonly Body[]): Body => ({
-  ...to.memberOf(s),
-  protocolType: "consumer",
-  protocolName: "range",
-  assignments,
-});
-const joinWith = (name: string, more: Body): CheckStep =>
-  step(name, "JoinGroup", (s) => to.joinGroup(asOutsider(s), more));
-const deleteOffset = ({ name }: ScenarioState): Body => ({ groupId: name, topics: [{ name, partitions: [{}] }] });
-const heartbeat = (name: string, body: CheckStep["body"], more?: Partial<CheckStep>): CheckStep =>
-  step(name, "ConsumerGroupHeartbeat", body, more);
+const asSecond = (s: SeriesState): SeriesState => ({ ...s, memberId: s.secondMemberId });
+const asOutsider = (s: SeriesState): SeriesState => ({ ...s, memberId: "", generation: -1 });
 
+// biome-ignore format: a table of checks
 /** What a group's coordinator refuses, and groups with a second or a static member. */
-export const MEMBERS: readonly Scenario[] = [
+export const MEMBERS: readonly CheckSeries<BrokerCheck>[] = [
   {
-    id: "behaviour/offset-details",
-    suite: 2,
-    topic: "needed",
+    id: "behaviour/offset-details", suite: 2, topic: "needed", page: "guides/consumer-groups/#save",
     steps: [
-      ...inEachVersion(
-        5,
-        6,
-        step("unknown-group", "DescribeGroups", (s) => ({ groups: [s.name] })),
-      ),
-      step("commit", "OffsetCommit", (s) => to.commit(s, 0, { committedLeaderEpoch: 0, committedMetadata: null }), {
-        vital,
-        versions: [6],
-      }),
-      step("long-metadata", "OffsetCommit", (s) => to.commit(s, 8, { committedMetadata: "a".repeat(32_000) })),
-      step("leader-epoch", "OffsetFetch", (s) => to.fetchOffsets(s), { versions: [5] }),
-      step("no-topics", "OffsetFetch", ({ name: groupId }) => ({
-        groupId,
-        topics: [],
-        groups: [{ groupId, topics: [] }],
-      })),
-      step("delete", "OffsetDelete", deleteOffset, { vital }),
-      step("deleted", "OffsetFetch", (s) => to.fetchOffsets(s)),
+      { name: "unknown-group", rule: "describe-unknown-group", api: "DescribeGroups",
+        body: (s) => ({ groups: [s.name] }), eachVersion: [5, 6],
+        text: "Kafka describes an unknown group as Dead, and returns an error from v6." },
+      { name: "commit", rule: "commit-without-member", api: "OffsetCommit",
+        body: (s) => to.commit(s, 0, { committedLeaderEpoch: 0, committedMetadata: null }), vital, versions: [6],
+        text: "Kafka accepts a commit without a member, with generation -1." },
+      { name: "long-metadata", rule: "limit-commit-metadata", api: "OffsetCommit",
+        body: (s) => to.commit(s, 8, { committedMetadata: "a".repeat(32_000) }),
+        text: "Kafka rejects a commit with 32,000 characters of metadata." },
+      { name: "leader-epoch", rule: "last-commit", api: "OffsetFetch", body: to.fetchOffsets, versions: [5],
+        text: "Kafka returns a committed offset of 0 with its leader epoch." },
+      { name: "no-topics", rule: "null-asks-for-all", api: "OffsetFetch",
+        body: ({ name: groupId }) => ({ groupId, topics: [], groups: [{ groupId, topics: [] }] }),
+        text: "If the list of topics is empty, Kafka returns no offsets." },
+      { name: "delete", rule: "delete-offsets", api: "OffsetDelete", body: to.deleteOffset, vital,
+        text: "Kafka deletes an offset of a group without members." },
+      { name: "deleted", rule: "delete-offsets", api: "OffsetFetch", body: to.fetchOffsets,
+        text: "A deleted offset is -1." },
     ],
   },
   {
-    id: "behaviour/classic-group-errors",
-    suite: 2,
-    topic: "needed",
+    id: "behaviour/classic-group-errors", suite: 2, topic: "needed", page: "guides/consumer-groups/#member",
     steps: [
       askId,
       join,
-      step("commit-before-sync", "OffsetCommit", (s) => to.commit(s, 7)),
-      step("sync-in-wrong-generation", "SyncGroup", (s) => syncWith({ ...s, generation: s.generation + 5 }, [])),
+      { name: "commit-before-sync", rule: "no-commit-before-sync", api: "OffsetCommit", body: (s) => to.commit(s, 7),
+        text: "Kafka rejects a commit while the group waits for its assignment." },
+      { name: "sync-in-wrong-generation", rule: "check-generation", api: "SyncGroup",
+        body: (s) => to.syncGroup({ ...s, generation: s.generation + 5 }),
+        text: "Kafka rejects a sync from another generation." },
       sync,
-      { ...listGroup, name: "list-other-state", body: () => ({ statesFilter: ["Empty"] }), versions: [4] },
-      step("commit-from-outside", "OffsetCommit", (s) => to.commit(asOutsider(s), 7)),
-      joinWith("stranger-joins", { memberId: "stranger" }),
-      joinWith("other-protocol-type", { protocolType: "connect" }),
-      joinWith("other-protocol", { protocols: [{ name: "other", metadata: new Uint8Array(0) }] }),
-      joinWith("invalid-session-timeout", { sessionTimeoutMs: -1 }),
+      { ...listGroup, name: "list-other-state", rule: "describe-groups", body: () => ({ statesFilter: ["Empty"] }),
+        versions: [4],
+        text: "Kafka leaves out a Stable group if the request asks for Empty ones." },
+      { name: "commit-from-outside", rule: "commit-without-member", api: "OffsetCommit",
+        body: (s) => to.commit(asOutsider(s), 7),
+        text: "Kafka rejects a commit without a member while the group has one." },
+      { name: "stranger-joins", rule: "check-generation", api: "JoinGroup",
+        body: (s) => to.joinGroup(asOutsider(s), { memberId: "stranger" }),
+        text: "Kafka rejects a join with a member ID that it didn't give out." },
+      { name: "other-protocol-type", rule: "check-group-protocol", api: "JoinGroup",
+        body: (s) => to.joinGroup(asOutsider(s), { protocolType: "connect" }),
+        text: "Kafka rejects a member with another protocol type." },
+      { name: "other-protocol", rule: "check-group-protocol", api: "JoinGroup",
+        body: (s) => to.joinGroup(asOutsider(s), { protocols: [{ name: "other", metadata: new Uint8Array(0) }] }),
+        text: "Kafka rejects a member that shares no protocol with the group." },
+      { name: "invalid-session-timeout", rule: "limit-session-timeout", api: "JoinGroup",
+        body: (s) => to.joinGroup(asOutsider(s), { sessionTimeoutMs: -1 }),
+        text: "Kafka rejects a session timeout of -1." },
     ],
   },
   {
-    id: "behaviour/rebalance-follower",
-    suite: 2,
+    id: "behaviour/rebalance-follower", suite: 2, page: "guides/consumer-groups/#member",
     steps: [
       ...REBALANCE,
-      { ...join, name: "rejoin" },
-      step("follower-joins", "JoinGroup", (s) => to.joinGroup(asSecond(s))),
-      step(
-        "nothing-assigned",
-        "SyncGroup",
-        (s) => syncWith(s, [{ memberId: s.secondMemberId, assignment: to.encodeAssignment() }]),
-        { vital },
-      ),
-      step("follower-syncs", "SyncGroup", (s) => syncWith(asSecond(s), [])),
-      step("leave", "LeaveGroup", (s) => to.leaveGroup(asSecond(s)), { vital }),
-      step("rebalance-after-leave", "Heartbeat", to.memberOf),
+      { ...join, name: "rejoin", rule: "new-generation",
+        text: "After a rebalance, the generation is one higher, and the leader gets both members." },
+      { name: "follower-joins", rule: "new-generation", api: "JoinGroup", body: (s) => to.joinGroup(asSecond(s)),
+        text: "A follower gets the leader's ID, but no list of members." },
+      { name: "nothing-assigned", rule: "pass-assignment", api: "SyncGroup",
+        body: (s) => to.syncGroup(s, [s.secondMemberId]), vital,
+        text: "A member that the leader left out gets empty bytes." },
+      { name: "follower-syncs", rule: "pass-assignment", api: "SyncGroup", body: (s) => to.syncGroup(asSecond(s)),
+        text: "A follower gets the assignment that the leader sent for it." },
+      { name: "leave", rule: "leave-group", api: "LeaveGroup", body: (s) => to.leaveGroup(asSecond(s)), vital,
+        text: "A member can leave its group." },
+      { name: "rebalance-after-leave", rule: "announce-rebalance", api: "Heartbeat", body: to.memberOf,
+        text: "After a member has left, the other's heartbeat returns REBALANCE_IN_PROGRESS." },
     ],
   },
   {
-    id: "behaviour/classic-group-static",
-    suite: 2,
+    id: "behaviour/classic-group-static", suite: 2, page: "guides/consumer-groups/#member",
     steps: [
       { ...join, body: (s) => to.joinGroup(s, INSTANCE), versions: [5] },
       sync,
-      step("take-over", "JoinGroup", (s) => to.joinGroup(asOutsider(s), INSTANCE), {
-        vital,
-        versions: [5],
+      { name: "take-over", rule: "replace-static-member", api: "JoinGroup",
+        body: (s) => to.joinGroup(asOutsider(s), INSTANCE), vital, versions: [5],
         keep: ({ memberId }) => ({ secondMemberId: memberId }),
         facts: ({ generationId }, s) => ({ "(generations later)": String(generationId - s.generation) }),
-      }),
-      step("same-assignment", "SyncGroup", (s) => ({ ...syncWith(asSecond(s), []), ...INSTANCE }), { versions: [3] }),
-      step("old-member-is-fenced", "Heartbeat", (s) => ({ ...to.memberOf(s), ...INSTANCE }), { versions: [3] }),
+        text: "A known instance ID gets a new member ID in the same generation." },
+      { name: "same-assignment", rule: "replace-static-member", api: "SyncGroup",
+        body: (s) => ({ ...to.syncGroup(asSecond(s)), ...INSTANCE }), versions: [3],
+        text: "The new member gets the assignment of its instance ID." },
+      { name: "old-member-is-fenced", rule: "replace-static-member", api: "Heartbeat",
+        body: (s) => ({ ...to.memberOf(s), ...INSTANCE }), versions: [3],
+        text: "Kafka rejects the old member ID of an instance ID." },
     ],
   },
   {
-    id: "behaviour/member-epochs",
-    suite: 2,
-    topic: "needed",
-    optional: true,
+    id: "behaviour/member-epochs", suite: 2, topic: "needed", optional: true, page: "guides/consumer-groups/#new",
     steps: [
       ...GET_ASSIGNMENT,
-      heartbeat("unchanged", (s) => beat(s)),
-      step("delete-subscribed-offset", "OffsetDelete", deleteOffset),
-      heartbeat("unsubscribe", (s) => beat(s, { subscribedTopicNames: [] }), {
-        vital,
-        keep: keepEpoch,
+      { name: "unchanged", rule: "null-is-unchanged", api: "ConsumerGroupHeartbeat", body: beat,
+        text: "A heartbeat with null topics keeps the subscription, and gets a null assignment." },
+      { name: "delete-subscribed-offset", rule: "delete-offsets", api: "OffsetDelete", body: to.deleteOffset,
+        text: "Kafka refuses to delete an offset of a topic that a member subscribes to." },
+      { name: "unsubscribe", rule: "null-is-unchanged", api: "ConsumerGroupHeartbeat",
+        body: (s) => beat(s, { subscribedTopicNames: [] }), vital, keep: keepEpoch,
         until: ({ errorCode, assignment }) => errorCode !== 0 || assignment?.topicPartitions.length === 0,
-      }),
+        text: "A heartbeat with an empty list of topics gets an empty assignment." },
       // The state keeps the epoch from before the release.
-      heartbeat("release", (s) => beat(s, { topicPartitions: [] }), {
-        vital,
-        only: /^errorCode/,
+      { name: "release", rule: "coordinator-assigns", api: "ConsumerGroupHeartbeat",
+        body: (s) => beat(s, { topicPartitions: [] }), vital, only: /^errorCode/,
         until: ({ errorCode, memberEpoch }, s) => errorCode !== 0 || memberEpoch > s.generation,
         facts: ({ memberEpoch }, s) => ({ "(has a higher epoch)": String(memberEpoch > s.generation) }),
-      }),
-      heartbeat("previous-epoch", (s) => beat(s, { topicPartitions: [] }), { only: /^errorCode/ }),
-      heartbeat("old-epoch", (s) => beat(s, { topicPartitions: [{ topicId: s.topicId, partitions: [0] }] })),
-      heartbeat("future-epoch", (s) => beat(s, { memberEpoch: s.generation + 100 })),
-      heartbeat("invalid-join/no-topics", (s) => ({ ...subscribe(s), subscribedTopicNames: null })),
-      heartbeat("invalid-join/no-timeout", (s) => ({ ...subscribe(s), rebalanceTimeoutMs: -1 })),
+        text: "A member gets a higher epoch once it has released its partition." },
+      { name: "previous-epoch", rule: "fence-old-member-epoch", api: "ConsumerGroupHeartbeat",
+        body: (s) => beat(s, { topicPartitions: [] }), only: /^errorCode/,
+        text: "Kafka accepts the previous epoch if the member lists no partition that it has lost." },
+      { name: "old-epoch", rule: "fence-old-member-epoch", api: "ConsumerGroupHeartbeat",
+        body: (s) => beat(s, { topicPartitions: [{ topicId: s.topicId, partitions: [0] }] }),
+        text: "Kafka rejects the previous epoch if the member lists a partition that it has lost." },
+      { name: "future-epoch", rule: "check-member-epoch", api: "ConsumerGroupHeartbeat",
+        body: (s) => beat(s, { memberEpoch: s.generation + 100 }),
+        text: "Kafka rejects a heartbeat with a higher epoch than the member's." },
+      { name: "invalid-join/no-topics", rule: "reject-incomplete-join", api: "ConsumerGroupHeartbeat",
+        body: (s) => ({ ...subscribe(s), subscribedTopicNames: null }),
+        text: "Kafka rejects a join without a subscription or without a rebalance timeout." },
+      { name: "invalid-join/no-timeout", rule: "reject-incomplete-join", api: "ConsumerGroupHeartbeat",
+        body: (s) => ({ ...subscribe(s), rebalanceTimeoutMs: -1 }),
+        text: "Kafka rejects a join without a subscription or without a rebalance timeout." },
     ],
   },
 ];

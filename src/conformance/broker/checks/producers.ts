@@ -1,123 +1,196 @@
-import { type Body, type CheckStep, type Scenario, type ScenarioState, step } from "../scenario.ts";
+import type { BrokerCheck, CheckSeries, RequestTo, ResponseTo, SeriesState } from "../check.ts";
 import * as to from "./bodies.ts";
 
 const vital = true;
-const keep = ({ producerId, producerEpoch }: Body): Partial<ScenarioState> => ({ producerId, producerEpoch });
+const keep = ({ producerId, producerEpoch }: ResponseTo<"InitProducerId">) => ({ producerId, producerEpoch });
 
-/** A Produce request with two records of the scenario's producer. */
+/** A Produce request with two records of the series' producer. */
 export function numbered(
-  s: ScenarioState,
+  s: SeriesState,
   baseSequence: number,
-  { newer = 0, transactional = false }: Body = {},
-): Body {
+  { newer = 0, transactional = false }: { newer?: number; transactional?: boolean } = {},
+): RequestTo<"Produce"> {
   const producer = { producerId: s.producerId, producerEpoch: s.producerEpoch + newer, baseSequence, transactional };
   const batch = to.batchOf(s, [`record ${baseSequence}`, `record ${baseSequence + 1}`], producer);
   return to.produce(s, batch, { transactionalId: transactional ? s.name : null });
 }
 
-const withoutId = (): Body => ({ transactionalId: null, transactionTimeoutMs: 60_000 });
+const withoutId = () => ({ transactionalId: null, transactionTimeoutMs: 60_000 });
 /** Gets a producer ID without a transactional ID. */
-export const initIdempotence: CheckStep = step("init", "InitProducerId", withoutId, { vital, keep, versions: [0, 5] });
+export const initIdempotence: BrokerCheck<"InitProducerId"> = {
+  name: "init",
+  rule: "new-producer-id",
+  api: "InitProducerId",
+  body: withoutId,
+  vital,
+  keep,
+  versions: [0, 5],
+  text: "A new producer gets an ID and epoch 0.",
+};
 
 // The later versions of these APIs belong to the second transaction protocol.
 /** Gets the producer ID of the transactional ID. */
-export const init: CheckStep = step("init", "InitProducerId", to.initTransactions, { vital, keep, versions: [0, 5] });
+export const init: BrokerCheck<"InitProducerId"> = {
+  name: "init",
+  rule: "fence-old-producer",
+  api: "InitProducerId",
+  body: to.initTransactions,
+  vital,
+  keep,
+  versions: [0, 5],
+  text: "A new transactional ID gets a producer ID and epoch 0.",
+};
 /** Adds partition 0 to the transaction. */
-export const add: CheckStep = step("add-partition", "AddPartitionsToTxn", to.addPartition, { vital, versions: [0, 3] });
+export const add: BrokerCheck<"AddPartitionsToTxn"> = {
+  name: "add-partition",
+  rule: "write-markers",
+  api: "AddPartitionsToTxn",
+  body: to.addPartition,
+  vital,
+  versions: [0, 3],
+  text: "Kafka adds a partition to the transaction.",
+};
 /** Writes two records in the transaction. */
-export const write: CheckStep = step("produce", "Produce", (s) => numbered(s, 0, { transactional: true }), {
+export const write: BrokerCheck<"Produce"> = {
+  name: "produce",
+  rule: "write-markers",
+  api: "Produce",
+  body: (s) => numbered(s, 0, { transactional: true }),
   vital,
   versions: [3, 11],
-});
-/** Commits or aborts the transaction. */
-export const end = (committed: boolean): CheckStep =>
-  step(committed ? "commit" : "abort", "EndTxn", (s) => ({ ...to.producerOf(s), committed }), {
-    vital,
-    versions: [0, 4],
-  });
+  text: "Kafka accepts a transactional batch.",
+};
+/** Commits the transaction. */
+export const commit: BrokerCheck<"EndTxn"> = {
+  name: "commit",
+  rule: "write-markers",
+  api: "EndTxn",
+  body: (s) => ({ ...to.producerOf(s), committed: true }),
+  vital,
+  versions: [0, 4],
+  text: "Kafka commits an open transaction.",
+};
+/** Aborts the transaction. */
+export const abort: BrokerCheck<"EndTxn"> = {
+  ...commit,
+  name: "abort",
+  rule: "write-markers",
+  body: (s) => ({ ...to.producerOf(s), committed: false }),
+  text: "Kafka aborts an open transaction.",
+};
 /** Reads the log once the marker is there. */
-export const readEnded: CheckStep = step("fetch-after-end", "Fetch", (s) => to.fetchFrom(s, 0, to.READ_COMMITTED), {
+export const readEnded: BrokerCheck<"Fetch"> = {
+  name: "fetch-after-end",
+  rule: "list-aborted",
+  api: "Fetch",
+  body: (s) => to.fetchFrom(s, 0, to.READ_COMMITTED),
   until: (response) => to.fetched(response)?.lastStableOffset > 2n,
-});
+  text: "After a transaction, Kafka returns its records and its marker, and lists it if it was aborted.",
+};
 
+// biome-ignore format: a table of checks
 /** Opens a transaction that has offset 7 of the group. */
-export const COMMIT_OFFSET: readonly CheckStep[] = [
+export const COMMIT_OFFSET: readonly BrokerCheck[] = [
   init,
-  step("add-offsets", "AddOffsetsToTxn", (s) => ({ ...to.producerOf(s), groupId: s.name }), { vital }),
-  step("commit-offset", "TxnOffsetCommit", (s) => ({ ...to.commit(s, 7), ...to.producerOf(s) }), {
-    vital,
-    versions: [0, 4],
-  }),
+  { name: "add-offsets", rule: "write-markers", api: "AddOffsetsToTxn",
+    body: (s) => ({ ...to.producerOf(s), groupId: s.name }), vital,
+    text: "Kafka adds a group's offsets to the transaction." },
+  { name: "commit-offset", rule: "offsets-at-commit", api: "TxnOffsetCommit",
+    body: (s) => ({ ...to.commit(s, 7), ...to.producerOf(s) }), vital, versions: [0, 4],
+    text: "Kafka accepts an offset inside a transaction." },
 ];
 
+// biome-ignore format: a table of checks
 /** Idempotence and transactions. */
-export const PRODUCERS: readonly Scenario[] = [
+export const PRODUCERS: readonly CheckSeries<BrokerCheck>[] = [
   {
-    id: "behaviour/idempotence",
-    topic: "needed",
+    id: "behaviour/idempotence", topic: "needed", page: "guides/transactions/#sequence",
     steps: [
       initIdempotence,
-      step("another-producer", "InitProducerId", withoutId, {
-        versions: [0, 5],
+      { name: "another-producer", rule: "new-producer-id", api: "InitProducerId", body: withoutId, versions: [0, 5],
         facts: ({ producerId }, s) => ({ "(has its own ID)": String(producerId !== s.producerId) }),
-      }),
-      step("first-batch", "Produce", (s) => numbered(s, 0), { vital }),
-      step("retry", "Produce", (s) => numbered(s, 0), { vital }),
-      step("second-batch", "Produce", (s) => numbered(s, 2), { vital }),
-      step("retry-of-earlier-batch", "Produce", (s) => numbered(s, 0), { vital }),
-      step("stored-once", "Fetch", (s) => to.fetchFrom(s, 0)),
-      step("describe", "DescribeProducers", ({ name }) => ({ topics: [{ name, partitionIndexes: [0] }] })),
-      step("gap-in-sequence", "Produce", (s) => numbered(s, 9), { vital }),
-      step("new-epoch", "Produce", (s) => numbered(s, 0, { newer: 1 }), { vital }),
-      step("old-epoch", "Produce", (s) => numbered(s, 4)),
+        text: "Each producer gets its own ID." },
+      { name: "first-batch", rule: "check-sequence", api: "Produce", body: (s) => numbered(s, 0), vital,
+        text: "Kafka accepts a producer's first batch, with sequence 0." },
+      { name: "retry", rule: "store-once", api: "Produce", body: (s) => numbered(s, 0), vital,
+        text: "Kafka doesn't store a repeated batch again, and returns the offset that it already has." },
+      { name: "second-batch", rule: "check-sequence", api: "Produce", body: (s) => numbered(s, 2), vital,
+        text: "Kafka stores the batch with the next sequence after the first one." },
+      { name: "retry-of-earlier-batch", rule: "store-once", api: "Produce", body: (s) => numbered(s, 0), vital,
+        text: "Kafka recognizes a repeat of any of the last five batches, and returns its offset." },
+      { name: "stored-once", rule: "store-once", api: "Fetch", body: (s) => to.fetchFrom(s, 0),
+        text: "The log has each record once, although two batches were repeated." },
+      { name: "describe", rule: "describe-producers", api: "DescribeProducers",
+        body: ({ name }) => ({ topics: [{ name, partitionIndexes: [0] }] }),
+        text: "Kafka lists the producer with its epoch and last sequence." },
+      { name: "gap-in-sequence", rule: "check-sequence", api: "Produce", body: (s) => numbered(s, 9), vital,
+        text: "Kafka rejects a batch that skips sequence numbers." },
+      { name: "new-epoch", rule: "check-sequence", api: "Produce", body: (s) => numbered(s, 0, { newer: 1 }), vital,
+        text: "With a higher epoch, the sequence starts at 0 again." },
+      { name: "old-epoch", rule: "check-producer-epoch", api: "Produce", body: (s) => numbered(s, 4),
+        text: "Kafka rejects a batch with an older epoch." },
     ],
   },
   {
-    id: "behaviour/transaction-commit",
-    topic: "needed",
+    id: "behaviour/transaction-commit", topic: "needed", page: "guides/transactions/#transaction",
     steps: [
-      step("find-coordinator", "FindCoordinator", (s) => to.findCoordinator(s, 1), { versions: [1] }),
+      { name: "find-coordinator", rule: "one-coordinator", api: "FindCoordinator",
+        body: (s) => to.findCoordinator(s, 1), versions: [1],
+        text: "Kafka names the coordinator of a transactional ID." },
       init,
       add,
       write,
-      step("hidden-while-open", "Fetch", (s) => to.fetchFrom(s, 0, to.READ_COMMITTED)),
-      step("visible-uncommitted", "Fetch", (s) => to.fetchFrom(s, 0)),
-      step("stable-offset", "ListOffsets", (s) => to.listOffsets(s, -1, to.READ_COMMITTED), { versions: [2] }),
-      step("describe", "DescribeTransactions", (s) => ({ transactionalIds: [s.name] })),
-      step("list", "ListTransactions", (s) => ({ producerIdFilters: [s.producerId] })),
-      end(true),
+      { name: "hidden-while-open", rule: "last-stable-offset", api: "Fetch",
+        body: (s) => to.fetchFrom(s, 0, to.READ_COMMITTED),
+        text: "With read_committed, Kafka hides the records of an open transaction." },
+      { name: "visible-uncommitted", rule: "last-stable-offset", api: "Fetch", body: (s) => to.fetchFrom(s, 0),
+        text: "With read_uncommitted, Kafka returns the records of an open transaction." },
+      { name: "stable-offset", rule: "latest-offset", api: "ListOffsets",
+        body: (s) => to.listOffsets(s, -1, to.READ_COMMITTED), versions: [2],
+        text: "With read_committed, the latest offset is the start of the open transaction." },
+      { name: "describe", rule: "describe-transactions", api: "DescribeTransactions",
+        body: (s) => ({ transactionalIds: [s.name] }),
+        text: "Kafka describes an open transaction as Ongoing, with its partitions." },
+      { name: "list", rule: "describe-transactions", api: "ListTransactions",
+        body: (s) => ({ producerIdFilters: [s.producerId] }),
+        text: "Kafka lists an open transaction as Ongoing." },
+      commit,
       readEnded,
     ],
   },
   {
-    id: "behaviour/transaction-abort",
-    topic: "needed",
+    id: "behaviour/transaction-abort", topic: "needed", page: "guides/transactions/#transaction",
     steps: [
       init,
       add,
       write,
-      end(false),
+      abort,
       readEnded,
-      step("init-again", "InitProducerId", to.initTransactions, { vital, versions: [0, 5] }),
-      step("old-producer-is-fenced", "AddPartitionsToTxn", to.addPartition, { versions: [0, 3] }),
+      { name: "init-again", rule: "fence-old-producer", api: "InitProducerId", body: to.initTransactions, vital,
+        versions: [0, 5],
+        text: "A known transactional ID gets a higher epoch." },
+      { name: "old-producer-is-fenced", rule: "fence-old-producer", api: "AddPartitionsToTxn", body: to.addPartition,
+        versions: [0, 3],
+        text: "Kafka rejects the old epoch after another producer has taken over the transactional ID." },
     ],
   },
   {
-    id: "behaviour/transaction-offsets",
-    topic: "needed",
+    id: "behaviour/transaction-offsets", topic: "needed", page: "guides/transactions/#transaction",
     steps: [
       ...COMMIT_OFFSET,
-      step("unstable-while-open", "OffsetFetch", (s) => to.fetchOffsets(s, { requireStable: true }), { versions: [7] }),
-      end(true),
-      step("offset-after-end", "OffsetFetch", (s) => to.fetchOffsets(s), {
-        until: (response) => (response.groups?.[0] ?? response).topics?.[0]?.partitions[0]?.committedOffset >= 0n,
-      }),
+      { name: "unstable-while-open", rule: "unstable-offsets", api: "OffsetFetch",
+        body: (s) => to.fetchOffsets(s, { requireStable: true }), versions: [7],
+        text: "With requireStable, an offset in an open transaction returns UNSTABLE_OFFSET_COMMIT." },
+      commit,
+      { name: "offset-after-end", rule: "offsets-at-commit", api: "OffsetFetch", body: to.fetchOffsets,
+        until: ({ groups, topics }) =>
+          ((groups?.[0]?.topics ?? topics)?.[0]?.partitions[0]?.committedOffset ?? -1n) >= 0n,
+        text: "After the commit, Kafka returns the transaction's offset." },
     ],
   },
   {
-    id: "behaviour/transaction-v2",
-    topic: "needed",
-    feature: ["transaction.version", 2],
-    steps: [init, { ...write, versions: [12] }, { ...end(true), versions: [5] }, readEnded],
+    id: "behaviour/transaction-v2", topic: "needed", feature: ["transaction.version", 2],
+    page: "guides/transactions/#transaction",
+    steps: [init, { ...write, versions: [12] }, { ...commit, versions: [5] }, readEnded],
   },
 ];

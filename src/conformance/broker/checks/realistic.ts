@@ -2,37 +2,37 @@ import type { ApiName } from "../../../core/messages/index.ts";
 import { encodeMessageSet } from "../../../core/records/index.ts";
 import { encodeUtf8 } from "../../../core/wire/index.ts";
 import { SOFTWARE } from "../../../live/client/index.ts";
-import type { Body, CheckStep, ScenarioState } from "../scenario.ts";
+import type { RequestTo, SeriesState } from "../check.ts";
 import * as to from "./bodies.ts";
 import { timeoutMs } from "./bodies.ts";
 
 /** A member and a producer that the broker doesn't know. Real ones belong to the level `behaviour`. */
-const stranger = (state: ScenarioState): ScenarioState => ({
+const stranger = (state: SeriesState): SeriesState => ({
   ...state,
   memberId: "a3dpcmUtc3RyYW5nZXItMQ",
   generation: 1,
   producerId: 1n << 62n,
   producerEpoch: 0,
 });
-const heartbeat = (s: ScenarioState): Body => ({ groupId: s.missing, memberId: stranger(s).memberId, memberEpoch: 1 });
-const share = (s: ScenarioState): Body => ({
+const heartbeat = (s: SeriesState) => ({ groupId: s.missing, memberId: stranger(s).memberId, memberEpoch: 1 });
+const share = (s: SeriesState) => ({
   groupId: s.missing,
   memberId: stranger(s).memberId,
   shareSessionEpoch: 1,
   topics: [{ topicId: s.topicId, partitions: [{ partitionIndex: 0 }] }],
 });
-const shareState = (s: ScenarioState): Body => ({
+const shareState = (s: SeriesState) => ({
   groupId: s.missing,
   topics: [{ topicId: to.missingOf(s).topicId, partitions: [{ partition: 0 }] }],
 });
-const groups = (s: ScenarioState): Body => ({ groupIds: [s.name] });
+const groups = (s: SeriesState) => ({ groupIds: [s.name] });
 const hmac = encodeUtf8("not a token");
 
 /**
  * A request for each API that is safe to send. It names only the run's own topics and groups. APIs that change brokers,
  * voters or features, or that create credentials, have none.
  */
-export const REALISTIC: Readonly<Partial<Record<ApiName, CheckStep["body"]>>> = {
+export const REALISTIC: { readonly [Api in ApiName]?: (state: SeriesState, version: number) => RequestTo<Api> } = {
   Produce: (s, version) => {
     const records = [{ key: null, value: encodeUtf8("old"), timestamp: s.time }];
     return to.produce(
@@ -56,7 +56,7 @@ export const REALISTIC: Readonly<Partial<Record<ApiName, CheckStep["body"]>>> = 
   ApiVersions: () => SOFTWARE,
   CreateTopics: (s, version) => to.createTopic(s.named(`v${version}`)),
   DeleteTopics: (s, version) => to.deleteTopic(s.named(`v${version}`)),
-  DeleteRecords: ({ name }) => ({ topics: [{ name, partitions: [{ partitionIndex: 0, offset: 0 }] }], timeoutMs }),
+  DeleteRecords: (s) => to.deleteRecords(s, 0),
   InitProducerId: () => ({ transactionalId: null, transactionTimeoutMs: timeoutMs }),
   OffsetForLeaderEpoch: (s) => ({ replicaId: -1, topics: [{ topic: s.name, partitions: [{ leaderEpoch: 0 }] }] }),
   AddPartitionsToTxn: (s) => to.addPartition(stranger(s)),
@@ -86,7 +86,7 @@ export const REALISTIC: Readonly<Partial<Record<ApiName, CheckStep["body"]>>> = 
   IncrementalAlterConfigs: (s) => to.retention(s, "86400000"),
   AlterPartitionReassignments: ({ name }) => ({ timeoutMs, topics: [{ name, partitions: [{ replicas: null }] }] }),
   ListPartitionReassignments: ({ name }) => ({ timeoutMs, topics: [{ name, partitionIndexes: [0] }] }),
-  OffsetDelete: ({ name }) => ({ groupId: name, topics: [{ name, partitions: [{ partitionIndex: 0 }] }] }),
+  OffsetDelete: to.deleteOffset,
   DescribeClientQuotas: (s) => ({ components: [{ entityType: "client-id", matchType: 0, match: s.missing }] }),
   AlterClientQuotas: (s) => {
     const entity = [{ entityType: "client-id", entityName: s.missing }];

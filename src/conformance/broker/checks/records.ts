@@ -1,9 +1,10 @@
 import { COMPRESSION_TYPES } from "../../../core/compression/index.ts";
 import { encodeBatch } from "../../../core/records/index.ts";
 import { encodeUtf8 } from "../../../core/wire/index.ts";
-import { type CheckStep, type Scenario, type ScenarioState, step } from "../scenario.ts";
+import type { BrokerCheck, CheckSeries, SeriesState } from "../check.ts";
 import {
   batchOf,
+  deleteRecords,
   fetchFrom,
   LATEST,
   listOffsets,
@@ -11,7 +12,6 @@ import {
   missingOf,
   NO_PARTITION,
   produce,
-  timeoutMs,
 } from "./bodies.ts";
 
 const vital = true;
@@ -19,7 +19,7 @@ const needsNoTopic = true;
 const EARLIEST = -2;
 
 /** Null and empty keys and values, and headers. */
-function varied({ time }: ScenarioState): Uint8Array {
+function varied({ time }: SeriesState): Uint8Array {
   const headers = [
     { key: "trace", value: encodeUtf8("1") },
     { key: "trace", value: null },
@@ -33,90 +33,127 @@ function varied({ time }: ScenarioState): Uint8Array {
   });
 }
 
-function damaged(state: ScenarioState): Uint8Array {
+function damaged(state: SeriesState): Uint8Array {
   const batch = Uint8Array.from(batchOf(state, ["damaged"]));
   batch[batch.length - 2]! ^= 1;
   return batch;
 }
 
-const WRITE_AND_READ: readonly CheckStep[] = [
-  step("first-batch", "Produce", (s) => produce(s, varied(s)), { vital }),
-  step("second-batch", "Produce", (s) => produce(s, batchOf(s, ["d", "e"], {}, 100)), { vital }),
-  step("fetch-all", "Fetch", (s) => fetchFrom(s, 0)),
-  step("latest-offset", "ListOffsets", (s) => listOffsets(s, LATEST)),
+// biome-ignore format: a table of checks
+const WRITE_AND_READ: readonly BrokerCheck[] = [
+  { name: "first-batch", rule: "assign-offsets", api: "Produce", body: (s) => produce(s, varied(s)), vital,
+    text: "The first batch of a partition gets offset 0." },
+  { name: "second-batch", rule: "assign-offsets", api: "Produce",
+    body: (s) => produce(s, batchOf(s, ["d", "e"], {}, 100)), vital,
+    text: "After three records, the next batch gets offset 3." },
+  { name: "fetch-all", rule: "whole-batches", api: "Fetch", body: (s) => fetchFrom(s, 0),
+    text: "Offset 0 returns all five records unchanged, with their offsets and a high watermark of 5." },
+  { name: "latest-offset", rule: "latest-offset", api: "ListOffsets", body: (s) => listOffsets(s, LATEST),
+    text: "After five records, the latest offset is 5." },
 ];
 
+// biome-ignore format: a table of checks
 /** Producing, fetching and offsets. */
-export const RECORDS: readonly Scenario[] = [
+export const RECORDS: readonly CheckSeries<BrokerCheck>[] = [
   {
-    id: "behaviour/records",
-    topic: "needed",
+    id: "behaviour/records", topic: "needed", page: "guides/read-records/",
     steps: [
-      step("fetch-empty", "Fetch", (s) => fetchFrom(s, 0)),
-      step("latest-offset-of-empty", "ListOffsets", (s) => listOffsets(s, LATEST)),
+      { name: "fetch-empty", rule: "fetch-at-end", api: "Fetch", body: (s) => fetchFrom(s, 0),
+        text: "An empty partition returns no records and no error." },
+      { name: "latest-offset-of-empty", rule: "latest-offset", api: "ListOffsets", body: (s) => listOffsets(s, LATEST),
+        text: "The latest offset of an empty partition is 0." },
       ...WRITE_AND_READ,
-      step("fetch-second-batch", "Fetch", (s) => fetchFrom(s, 3)),
-      step("fetch-inside-batch", "Fetch", (s) => fetchFrom(s, 4)),
-      step("fetch-at-end", "Fetch", (s) => fetchFrom(s, 5)),
-      step("fetch-after-end", "Fetch", (s) => fetchFrom(s, 6)),
-      step("fetch-over-limit", "Fetch", (s) => fetchFrom(s, 0, {}, { partitionMaxBytes: 1 })),
-      step("earliest-offset", "ListOffsets", (s) => listOffsets(s, EARLIEST)),
-      step("offset-at-time", "ListOffsets", (s) => listOffsets(s, s.time + 10)),
-      step("offset-between-times", "ListOffsets", (s) => listOffsets(s, s.time + 50)),
-      step("offset-after-last-time", "ListOffsets", (s) => listOffsets(s, s.time + 500)),
-      step("offset-of-max-timestamp", "ListOffsets", (s) => listOffsets(s, MAX_TIMESTAMP), { versions: [7] }),
-      step("acks-1", "Produce", (s) => produce(s, batchOf(s, ["f"]), { acks: 1 })),
+      { name: "fetch-second-batch", rule: "whole-batches", api: "Fetch", body: (s) => fetchFrom(s, 3),
+        text: "Offset 3 returns the second batch, which begins there." },
+      { name: "fetch-inside-batch", rule: "whole-batches", api: "Fetch", body: (s) => fetchFrom(s, 4),
+        text: "An offset inside a batch returns that batch." },
+      { name: "fetch-at-end", rule: "fetch-at-end", api: "Fetch", body: (s) => fetchFrom(s, 5),
+        text: "The offset after the last record returns no records and no error." },
+      { name: "fetch-after-end", rule: "offset-out-of-range", api: "Fetch", body: (s) => fetchFrom(s, 6),
+        text: "An offset after the end of the log returns OFFSET_OUT_OF_RANGE." },
+      { name: "fetch-over-limit", rule: "first-batch-fits", api: "Fetch",
+        body: (s) => fetchFrom(s, 0, {}, { partitionMaxBytes: 1 }),
+        text: "Kafka returns the first batch even if it is larger than partitionMaxBytes." },
+      { name: "earliest-offset", rule: "earliest-offset", api: "ListOffsets", body: (s) => listOffsets(s, EARLIEST),
+        text: "Timestamp -2 returns the first offset of the log." },
+      { name: "offset-at-time", rule: "offset-at-time", api: "ListOffsets", body: (s) => listOffsets(s, s.time + 10),
+        text: "The timestamp of a record returns that record's offset." },
+      { name: "offset-between-times", rule: "offset-at-time", api: "ListOffsets",
+        body: (s) => listOffsets(s, s.time + 50),
+        text: "A timestamp between two records returns the offset of the later one." },
+      { name: "offset-after-last-time", rule: "offset-at-time", api: "ListOffsets",
+        body: (s) => listOffsets(s, s.time + 500),
+        text: "A timestamp after the last record returns offset -1." },
+      { name: "offset-of-max-timestamp", rule: "offset-of-max-timestamp", api: "ListOffsets",
+        body: (s) => listOffsets(s, MAX_TIMESTAMP), versions: [7],
+        text: "Timestamp -3 returns the record with the highest timestamp." },
+      { name: "acks-1", rule: "assign-offsets", api: "Produce", body: (s) => produce(s, batchOf(s, ["f"]), { acks: 1 }),
+        text: "With acks=1, Kafka stores the batch and returns its offset." },
     ],
   },
-  { id: "behaviour/records-oldest", topic: "needed", oldest: true, steps: WRITE_AND_READ },
   {
-    id: "behaviour/record-errors",
-    topic: "needed",
+    id: "behaviour/records-oldest", topic: "needed", oldest: true, page: "guides/read-records/",
+    steps: WRITE_AND_READ,
+  },
+  {
+    id: "behaviour/record-errors", topic: "needed", page: "guides/errors-and-retries/",
     steps: [
-      step("wrong-crc", "Produce", (s) => produce(s, damaged(s))),
-      step("invalid-acks", "Produce", (s) => produce(s, batchOf(s, ["a"]), { acks: 2 })),
-      step("produce-unknown-partition", "Produce", (s) => produce(s, batchOf(s, ["a"]), {}, NO_PARTITION)),
-      step("nothing-stored", "ListOffsets", (s) => listOffsets(s, LATEST)),
-      step("fetch-unknown-partition", "Fetch", (s) => fetchFrom(s, 0, {}, { partition: NO_PARTITION })),
-      step("offset-of-unknown-partition", "ListOffsets", (s) => listOffsets(s, LATEST, {}, NO_PARTITION)),
-      step("fetch-unknown-topic", "Fetch", (s) => fetchFrom(missingOf(s), 0), { versions: [4, 12], needsNoTopic }),
-      step("fetch-unknown-topic-id", "Fetch", (s) => fetchFrom(missingOf(s), 0), { versions: [13], needsNoTopic }),
-      step("produce-unknown-topic", "Produce", (s) => produce(missingOf(s), batchOf(s, ["a"])), {
-        versions: [3, 12],
-        needsNoTopic,
-      }),
+      { name: "wrong-crc", rule: "reject-corrupt-batch", api: "Produce", body: (s) => produce(s, damaged(s)),
+        text: "Kafka rejects a batch with a wrong CRC." },
+      { name: "invalid-acks", rule: "valid-acks", api: "Produce",
+        body: (s) => produce(s, batchOf(s, ["a"]), { acks: 2 }),
+        text: "Kafka rejects acks=2. Only -1, 0 and 1 are valid." },
+      { name: "produce-unknown-partition", rule: "unknown-partition", api: "Produce",
+        body: (s) => produce(s, batchOf(s, ["a"]), {}, NO_PARTITION),
+        text: "Kafka rejects records for partition 9999, which doesn't exist." },
+      { name: "nothing-stored", rule: "reject-corrupt-batch", api: "ListOffsets", body: (s) => listOffsets(s, LATEST),
+        text: "Kafka doesn't store rejected batches, so the latest offset is still 0." },
+      { name: "fetch-unknown-partition", rule: "unknown-partition", api: "Fetch",
+        body: (s) => fetchFrom(s, 0, {}, { partition: NO_PARTITION }),
+        text: "Kafka returns an error for partition 9999, which doesn't exist." },
+      { name: "offset-of-unknown-partition", rule: "unknown-partition", api: "ListOffsets",
+        body: (s) => listOffsets(s, LATEST, {}, NO_PARTITION),
+        text: "Kafka returns an error for partition 9999, which doesn't exist." },
+      { name: "fetch-unknown-topic", rule: "unknown-partition", api: "Fetch", body: (s) => fetchFrom(missingOf(s), 0),
+        versions: [4, 12], needsNoTopic,
+        text: "Kafka returns an error for each partition of a topic that doesn't exist." },
+      { name: "fetch-unknown-topic-id", rule: "unknown-partition", api: "Fetch",
+        body: (s) => fetchFrom(missingOf(s), 0), versions: [13], needsNoTopic,
+        text: "Kafka returns an error for each partition of an unknown topic ID." },
+      { name: "produce-unknown-topic", rule: "unknown-partition", api: "Produce",
+        body: (s) => produce(missingOf(s), batchOf(s, ["a"])), versions: [3, 12], needsNoTopic,
+        text: "Kafka rejects records for a topic that doesn't exist." },
     ],
   },
-  ...COMPRESSION_TYPES.map((compression): Scenario => {
+  ...COMPRESSION_TYPES.map((compression): CheckSeries<BrokerCheck> => {
     const values = ["first ".repeat(10), "second ".repeat(10)];
     const isNew = compression === "zstd";
     return {
-      id: `behaviour/compression-${compression}`,
-      topic: "needed",
+      id: `behaviour/compression-${compression}`, topic: "needed", page: "guides/record-batches/#gzip",
       steps: [
-        step("produce", "Produce", (s) => produce(s, batchOf(s, values, { compression })), {
-          vital,
-          versions: [isNew ? 7 : 3],
-        }),
-        step("fetch", "Fetch", (s) => fetchFrom(s, 0), { versions: [isNew ? 10 : 4] }),
+        { name: "produce", rule: "keep-compression", api: "Produce",
+          body: (s) => produce(s, batchOf(s, values, { compression })), vital, versions: [isNew ? 7 : 3],
+          text: "Kafka accepts a batch in each compression type." },
+        { name: "fetch", rule: "keep-compression", api: "Fetch", body: (s) => fetchFrom(s, 0),
+          versions: [isNew ? 10 : 4],
+          text: "Kafka returns the records in the compression type that the producer chose." },
       ],
     };
   }),
   {
-    id: "behaviour/delete-records",
-    topic: "needed",
+    id: "behaviour/delete-records", topic: "needed", page: "guides/read-records/#lost",
     steps: [
-      step("produce", "Produce", (s) => produce(s, batchOf(s, ["a", "b", "c"])), { vital }),
-      ...[
-        { name: "after-end", offset: 4 },
-        { name: "delete", offset: 2 },
-      ].map(({ name, offset }) =>
-        step(name, "DeleteRecords", (s) => ({ topics: [{ name: s.name, partitions: [{ offset }] }], timeoutMs }), {
-          vital,
-        }),
-      ),
-      step("earliest-offset", "ListOffsets", (s) => listOffsets(s, EARLIEST)),
-      step("fetch-before-start", "Fetch", (s) => fetchFrom(s, 0)),
+      { name: "produce", rule: "assign-offsets", api: "Produce", body: (s) => produce(s, batchOf(s, ["a", "b", "c"])),
+        vital,
+        text: "The first batch of a partition gets offset 0." },
+      { name: "after-end", rule: "delete-records", api: "DeleteRecords", body: (s) => deleteRecords(s, 4), vital,
+        text: "Kafka refuses to delete up to an offset after the end of the log." },
+      { name: "delete", rule: "delete-records", api: "DeleteRecords", body: (s) => deleteRecords(s, 2), vital,
+        text: "After deleting up to offset 2, the low watermark is 2." },
+      { name: "earliest-offset", rule: "earliest-offset", api: "ListOffsets", body: (s) => listOffsets(s, EARLIEST),
+        text: "After deleting up to offset 2, the earliest offset is 2." },
+      { name: "fetch-before-start", rule: "offset-out-of-range", api: "Fetch", body: (s) => fetchFrom(s, 0),
+        text: "A deleted offset returns OFFSET_OUT_OF_RANGE." },
     ],
   },
 ];

@@ -1,5 +1,5 @@
+import type { Body, BrokerCheck } from "../check.ts";
 import { errorCodesIn } from "../observe.ts";
-import { type Body, type CheckStep, step } from "../scenario.ts";
 import * as to from "./bodies.ts";
 
 /** Whether a response has no error at any level. */
@@ -7,20 +7,26 @@ export function hasNoError(response: Body): boolean {
   return errorCodesIn(response).length === 0;
 }
 
-/** Makes a check for each version. The range is fixed, so that a new Kafka release adds nothing to a released suite. */
-export function inEachVersion(first: number, last: number, check: CheckStep): CheckStep[] {
-  const versions = Array.from({ length: last - first + 1 }, (_, i) => first + i);
-  return versions.map((version) => ({ ...check, name: `${check.name}/v${version}`, versions: [version, version] }));
-}
-
 /** Writes the offsets 0 and 1. */
-export const writeTwoRecords: CheckStep = step("produce", "Produce", (s) => to.produce(s, to.batchOf(s, ["a", "b"])), {
+export const writeTwoRecords: BrokerCheck<"Produce"> = {
+  name: "produce",
+  rule: "assign-offsets",
+  page: "guides/build-a-broker/#store",
+  api: "Produce",
+  body: (s) => to.produce(s, to.batchOf(s, ["a", "b"])),
   vital: true,
-});
+  text: "Kafka gives a batch the next offsets of its partition.",
+};
 
 /** Learns the leader and the replicas of partition 0. */
-export const findLeader: CheckStep = step("find-leader", "Metadata", (s) => to.metadataOf(s.name), {
+export const findLeader: BrokerCheck<"Metadata"> = {
+  name: "find-leader",
+  rule: "describe-partitions",
+  page: "guides/build-a-broker/#store",
+  api: "Metadata",
+  body: (s) => to.metadataOf(s.name),
   vital: true,
   versions: [4],
   keep: ({ topics }) => ({ partition: topics[0]?.partitions[0] }),
-});
+  text: "Kafka lists the topic's partition with its leader.",
+};

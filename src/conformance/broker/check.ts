@@ -1,16 +1,23 @@
 import type { ApiName } from "../../core/messages/index.ts";
+import type { BodyToSend, DecodedBody } from "../shared/index.ts";
 
-// biome-ignore lint/suspicious/noExplicitAny: a step covers many versions, and the encoder checks its fields
+// biome-ignore lint/suspicious/noExplicitAny: the run handles every API and version alike
 type AnyValue = any;
 
 /** The values of a request or response, in any version. */
 export type Body = Record<string, AnyValue>;
 
+/** The values of a request. Each version takes the fields that it has. */
+export type RequestTo<Api extends ApiName> = BodyToSend<`${Api}Request`>;
+
+/** The values of a response. A field that only some versions have is optional. */
+export type ResponseTo<Api extends ApiName> = DecodedBody<`${Api}Response`>;
+
 /** The values of a response as text, by their paths. Values that vary are masked. */
 export type Rows = Record<string, string>;
 
-/** What the steps of a scenario share. */
-export interface ScenarioState {
+/** What the steps of a series share. */
+export interface SeriesState {
   /** The name of its topic, group and transactional ID. */
   readonly name: string;
   /** A topic and a group that don't exist. */
@@ -28,11 +35,11 @@ export interface ScenarioState {
   producerId: bigint;
   producerEpoch: number;
   /** Partition 0, as Metadata describes it. */
-  partition?: Body;
+  partition?: Body | undefined;
   /** Whether a broker that isn't its group's coordinator has accepted a commit. */
   isServedAnywhere?: boolean;
   /** The ID of its fetch session. */
-  sessionId?: number;
+  sessionId?: number | undefined;
   /** The time that the broker gave its batch. */
   appendTime?: number;
   /** When an earlier step got its response, by `performance.now`. */
@@ -42,12 +49,23 @@ export interface ScenarioState {
 /** Writes a request with its own correlation ID. By default, it is the step's. */
 export type MakeFrame = (change?: { api?: ApiName; version?: number; body?: Body; header?: Body }) => Uint8Array;
 
-/** One check: a request, whose response is compared with Kafka's. */
-export interface CheckStep {
+/** What a check is about. */
+export interface CheckSubject {
+  /** The end of its ID. */
   name: string;
-  api: ApiName;
-  /** Has the fields of all versions. Those that a version lacks are dropped. */
-  body(state: ScenarioState, version: number): Body;
+  /** The ID of the rule of the catalogue that it tests. */
+  rule: string;
+  /** What Kafka does. */
+  text: string;
+  /** Replaces the page of its series. */
+  page?: string;
+}
+
+interface Action<Api, Request, Response> {
+  api: Api;
+  body(state: SeriesState): Request;
+  /** Makes a check for each version. The range is fixed, so that a new Kafka release adds nothing to a released suite. */
+  eachVersion?: readonly [first: number, last: number];
   /** The first and last version that the step makes sense in. */
   versions?: readonly [first: number, last?: number];
   /** Sends these frames on a new connection instead. The last response is compared. */
@@ -61,43 +79,56 @@ export interface CheckStep {
   /** Whether the step only starts something. It doesn't wait for the response, and isn't a check. */
   background?: boolean;
   /** Repeats the request for a while until this is true, because Kafka does some work after it has responded. */
-  until?(response: Body, state: ScenarioState): boolean;
+  until?(response: Response, state: SeriesState): boolean;
   /** Whether it goes to a broker that isn't the leader or coordinator. A cluster of one broker lacks this check. */
   isMisdirected?: boolean;
   /** Whether Kafka returns an error that elsewhere means that a leader or coordinator is still starting. */
   isRefused?: boolean;
   /** Returns what later steps need. */
-  keep?(response: Body): Partial<ScenarioState>;
+  keep?(response: Response): Partial<SeriesState>;
   /** Reduces the response before it is compared. */
-  select?(response: Body, state: ScenarioState): Body;
+  select?(response: Response, state: SeriesState): Body;
   /** Returns facts to compare besides the fields. */
-  facts?(response: Body, state: ScenarioState): Rows;
+  facts?(response: Response, state: SeriesState): Rows;
   /** Compares only the fields whose paths match. */
   only?: RegExp;
   /** Ends the check before it starts. */
   outcome?: { result: "absent" | "skipped"; reason: string; isIntended?: boolean };
   /** Returns why the check is absent, if earlier steps show that the broker lacks an optional feature. */
-  findLack?(state: ScenarioState): string | undefined;
+  findLack?(state: SeriesState): string | undefined;
   /** Returns why the check is absent, if the response is legal but doesn't show the behaviour. */
-  findExemption?(response: Body, state: ScenarioState): string | undefined;
-  /** Whether it also runs if the scenario's topic can't be created. */
+  findExemption?(response: Response, state: SeriesState): string | undefined;
+  /** Whether it also runs if the series' topic can't be created. */
   needsNoTopic?: boolean;
-  /** The same check with other APIs, for a broker that lacks this one. The first one that it has runs. */
-  alternatives?: readonly CheckStep[];
+  /** What changes for a broker that lacks this API. The first alternative whose API it has runs. */
+  alternatives?: readonly Partial<CheckStep>[];
   /** The check and version whose recorded response is right here. Kafka has every API, so no alternative is recorded. */
-  recordedAs?: readonly [id: string, version: number];
+  recordedAs?: { id?: string; version: number };
 }
 
-/** Steps that run in order. */
-export interface Scenario {
+/** What a check sends, and how it reads the response. Its `api` gives both their types. */
+export type CheckAction<Api extends ApiName = ApiName> = {
+  [Name in Api]: Action<Name, RequestTo<Name>, ResponseTo<Name>>;
+}[Api];
+
+/** One check: a request, whose response is compared with Kafka's. */
+export type BrokerCheck<Api extends ApiName = ApiName> = CheckSubject & CheckAction<Api>;
+
+/** A check of any API, as a run sees it. */
+export type CheckStep = CheckSubject & Action<ApiName, Body, Body>;
+
+/** Checks that run in order, and share a topic and a group. */
+export interface CheckSeries<Step = CheckStep> {
   /** The start of the ID of each check. */
   id: string;
-  steps: readonly CheckStep[];
+  /** The page of the site that explains its checks. */
+  page: string;
+  steps: readonly Step[];
   /** Whether it needs a topic with a partition 0. With `wanted`, it also runs without one. */
   topic?: "needed" | "wanted";
   /** The settings of that topic, apart from the cluster's defaults. */
   settings?: Readonly<Record<string, string>>;
-  /** The first suite with this scenario; 1 by default. A released suite gets no new checks. */
+  /** The first suite with this series; 1 by default. A released suite gets no new checks. */
   suite?: number;
   /** Whether it takes the lowest version of each API, not the highest. */
   oldest?: boolean;
@@ -107,7 +138,14 @@ export interface Scenario {
   optional?: boolean;
 }
 
-/** Returns a step. */
-export function step(name: string, api: ApiName, body: CheckStep["body"], more: Partial<CheckStep> = {}): CheckStep {
-  return { name, api, body, ...more };
+/** What Kafka does in a check, as a report has it. */
+export interface KafkaBehaviour {
+  ruleId: string;
+  text: string;
+  page: string;
+}
+
+/** Returns the rule, text and page of a check. */
+export function describeCheck(series: CheckSeries, check: Omit<CheckSubject, "name">): KafkaBehaviour {
+  return { ruleId: check.rule, text: check.text, page: check.page ?? series.page };
 }

@@ -1,12 +1,12 @@
 import { expect, onTestFinished, test } from "vitest";
+import type { CheckSeries, CheckStep } from "../../../src/conformance/broker/check.ts";
 import { Cluster } from "../../../src/conformance/broker/cluster.ts";
 import { recordedExpectations, runConformance } from "../../../src/conformance/broker/index.ts";
 import { Links } from "../../../src/conformance/broker/links.ts";
 import { RunRelations } from "../../../src/conformance/broker/relations/run-relations.ts";
 import { needsTopicId } from "../../../src/conformance/broker/request-frame.ts";
-import { type CheckStep, type Scenario, step } from "../../../src/conformance/broker/scenario.ts";
-import { ScenarioRun } from "../../../src/conformance/broker/scenario-run.ts";
 import { sentText } from "../../../src/conformance/broker/sent-text.ts";
+import { SeriesRun } from "../../../src/conformance/broker/series-run.ts";
 import { type RequestFrame, responses } from "../../../src/core/messages/index.ts";
 import { outgoingOf, targetOf } from "../../../src/live/client/index.ts";
 import { startScripted } from "../../live/client/brokers.ts";
@@ -39,27 +39,34 @@ const withCodes =
   (request) =>
     responses.Heartbeat(request.apiVersion as 0).encodeFrame(request, { errorCode: codes.shift() ?? 0 });
 
-const beat = (more: Partial<CheckStep> = {}): CheckStep => step("heartbeat", "Heartbeat", () => ({}), more);
+const beat = (more: Partial<CheckStep> = {}): CheckStep => ({
+  name: "heartbeat",
+  rule: "check-generation",
+  text: "Kafka accepts a heartbeat.",
+  api: "Heartbeat",
+  body: () => ({}),
+  ...more,
+});
 
-async function resultsOf(links: Links, own: Partial<Scenario>, versionsBack = 0, isRecorded = true) {
-  const scenario = { id: "bytes", steps: [beat()], ...own };
+async function resultsOf(links: Links, own: Partial<CheckSeries>, versionsBack = 0, isRecorded = true) {
+  const series = { id: "bytes", page: "guides/", steps: [beat()], ...own };
   const expectations = () =>
     isRecorded ? [{ release: "4", rows: { "(outcome)": "a response", errorCode: "NONE (0)" } }] : [];
   const cluster = new Cluster(links, undefined);
-  const run = new ScenarioRun(
+  const run = new SeriesRun(
     { links, cluster, relations: new RunRelations(links, 1), expectations, versionsBack, silences: new Map() },
-    scenario,
+    series,
     "n",
   );
   await run.prepare();
   const results = [];
-  for (const one of scenario.steps) results.push(await run.run(one));
+  for (const one of series.steps) results.push(await run.run(one));
   return results;
 }
 
 const GROUP = "behaviour/classic-group";
 
-test.each<[string, number[], Partial<Scenario>, string[]]>([
+test.each<[string, number[], Partial<CheckSeries>, string[]]>([
   ["any error is fine as bytes", [25], {}, ["pass"]],
   ["a behaviour needs Kafka's error", [25], { id: GROUP, steps: [beat(), beat()] }, ["fail", "pass"]],
   ["a behaviour waits for its coordinator", [14, 16], { id: GROUP }, ["pass"]],
@@ -84,27 +91,50 @@ test.each<[string, number[], Partial<Scenario>, string[]]>([
   [
     "an alternative replaces an absent step",
     [],
-    { steps: [beat({ versions: [4], alternatives: [beat()] })] },
+    { steps: [beat({ versions: [4], alternatives: [{ versions: [0] }] })] },
     ["pass"],
+  ],
+  [
+    "the alternative of a skipped step isn't sent",
+    [],
+    { steps: [beat({ versions: [4], alternatives: [{ versions: [0] }], outcome: { result: "skipped", reason: "" } })] },
+    ["skipped"],
   ],
   ["an optional API can be turned off", [35], { id: GROUP, optional: true }, ["absent"]],
   ["another API can't", [35], { id: GROUP }, ["fail"]],
   ["a feature at its level is enough", [], { feature: ["f", 1] }, ["pass"]],
   ["a feature below its level is absent", [], { feature: ["f", 2] }, ["absent"]],
   ["only the chosen fields count", [25], { id: GROUP, steps: [beat({ select: () => ({ errorCode: 0 }) })] }, ["pass"]],
-])("%s", async (_, codes, scenario, expected) => {
-  const results = await resultsOf(await linksTo(withCodes(...codes)), scenario);
+])("%s", async (_, codes, series, expected) => {
+  const results = await resultsOf(await linksTo(withCodes(...codes)), series);
   expect(results.map(({ result }) => result)).toEqual(expected);
 });
 
-test.each<[Partial<Scenario>, number, number]>([
+test.each<[Partial<CheckSeries>, number, number]>([
   [{}, 0, 3],
   [{}, 1, 2],
   [{}, 9, 0],
   [{ steps: [beat({ versions: [1, 2] })] }, 0, 2],
   [{ steps: [beat({ versions: [1, 2] })], oldest: true }, 0, 1],
-])("a check takes its version from the range: case %#", async (scenario, versionsBack, version) => {
-  expect(await resultsOf(await linksTo(withCodes()), scenario, versionsBack)).toMatchObject([{ version }]);
+])("a check takes its version from the range: case %#", async (series, versionsBack, version) => {
+  expect(await resultsOf(await linksTo(withCodes()), series, versionsBack)).toMatchObject([{ version }]);
+});
+
+test.each([
+  [false, "expected a response, got a closed connection"],
+  [true, "the broker stopped responding"],
+])("a check without a response fails, and names a crash: %s", async (isGone, reason) => {
+  const links = await linksTo(() => undefined);
+  if (isGone) links.deathOf = async () => "connection refused";
+  expect(await resultsOf(links, {})).toMatchObject([{ result: "fail", reason }]);
+});
+
+test.each<[string, Respond, string]>([
+  ["a wrong value", withCodes(25), "check-generation"],
+  ["another version", (request) => responses.Heartbeat(0).encodeFrame(request, {}), "response-version"],
+  ["another correlation ID", () => responses.Heartbeat(3).encodeFrame({ correlationId: -7 }, {}), "response-version"],
+])("a response with %s names the rule that it breaks", async (_, respond, ruleId) => {
+  expect(await resultsOf(await linksTo(respond), { id: GROUP })).toMatchObject([{ failure: { rule: { ruleId } } }]);
 });
 
 test("a check without a recorded response is skipped, not passed", async () => {

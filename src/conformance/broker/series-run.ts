@@ -4,7 +4,16 @@ import { type ApiName, errorCodes, newTopicId } from "../../core/messages/index.
 import { ZERO_UUID } from "../../core/wire/index.ts";
 import { type Channel, effectOf, type Outgoing, outgoingOf } from "../../live/client/index.ts";
 import type { Endpoint } from "../../traffic/capture/index.ts";
-import { BYTES_BEHAVIOUR, findBehaviour } from "./checks/behaviours.ts";
+import {
+  type Body,
+  type CheckSeries,
+  type CheckStep,
+  describeCheck,
+  type MakeFrame,
+  type Rows,
+  type SeriesState,
+} from "./check.ts";
+import { READABLE_RESPONSE } from "./checks/bytes.ts";
 import { noteSuccess, type Traces } from "./clean-up.ts";
 import { type Cluster, denialIn, isCold, roleOf } from "./cluster.ts";
 import { type BrokerReply, exchange } from "./exchange.ts";
@@ -14,7 +23,6 @@ import type { Links } from "./links.ts";
 import { errorCodesIn, type Observation, observe } from "./observe.ts";
 import type { RunRelations } from "./relations/run-relations.ts";
 import { needsTopicId, requestFrame } from "./request-frame.ts";
-import type { Body, CheckStep, MakeFrame, Rows, Scenario, ScenarioState } from "./scenario.ts";
 import { sentText } from "./sent-text.ts";
 
 /** Kafka 4 has removed the versions below these. Only the level `bytes` sends them. */
@@ -30,7 +38,7 @@ const SUCCEED_AS_BYTES: readonly ApiName[] = ["Produce", "InitProducerId", "Offs
 /** After this many timeouts, the other checks of an API are skipped. */
 const MAX_SILENCES = 2;
 
-/** What the scenarios of a run share. */
+/** What the series of a run share. */
 export interface RunContext {
   links: Links;
   cluster: Cluster;
@@ -58,12 +66,12 @@ interface CheckAttempt {
   reply: BrokerReply;
 }
 
-/** Runs the steps of one scenario. */
-export class ScenarioRun {
+/** Runs the steps of one series. */
+export class SeriesRun {
   readonly traces: Traces;
   readonly #shared: RunContext;
-  readonly #scenario: Scenario;
-  readonly #state: ScenarioState;
+  readonly #series: CheckSeries;
+  readonly #state: SeriesState;
   readonly #waiting: Channel[] = [];
   /** The result of all remaining steps. */
   #rest: CheckOutcome | undefined;
@@ -71,9 +79,9 @@ export class ScenarioRun {
   #withoutTopic: CheckOutcome | undefined;
   #hasIds = true;
 
-  constructor(shared: RunContext, scenario: Scenario, name: string) {
+  constructor(shared: RunContext, series: CheckSeries, name: string) {
     this.#shared = shared;
-    this.#scenario = scenario;
+    this.#series = series;
     const topics = new Set([name]);
     const named = (suffix: string): string => {
       topics.add(`${name}-${suffix}`);
@@ -96,10 +104,10 @@ export class ScenarioRun {
     this.traces = { state: this.#state, apis: new Set(), topics, created: new Set(), hasGroup: false };
   }
 
-  /** Finds out whether the scenario can run, and creates its topic. */
+  /** Finds out whether the series can run, and creates its topic. */
   async prepare(): Promise<void> {
     const { cluster, links } = this.#shared;
-    const { id, steps, topic, feature, settings } = this.#scenario;
+    const { id, steps, topic, feature, settings } = this.#series;
     const lacking = steps.find((step) => step.vital && this.#versionOf(step) === undefined);
     if (lacking) this.#rest = absent(lacking);
     else if (settings && links.versionsOf("CreateTopics").length === 0) this.#rest = absent({ api: "CreateTopics" });
@@ -116,23 +124,24 @@ export class ScenarioRun {
 
   async #createTopic(): Promise<void> {
     try {
-      const topicId = await this.#shared.cluster.createTopic(this.#state.name, this.#scenario.settings);
+      const topicId = await this.#shared.cluster.createTopic(this.#state.name, this.#series.settings);
       this.traces.created.add(this.#state.name);
       if (topicId !== ZERO_UUID) this.#state.topicId = topicId;
-      else this.#hasIds = this.#scenario.topic === "wanted";
+      else this.#hasIds = this.#series.topic === "wanted";
     } catch (error) {
       if (!(error instanceof KwireError)) throw error;
       this.traces.apis.add("CreateTopics");
       const reason = `cannot create a topic: ${error.reason}`;
       // A broker that refuses a setting may still create other topics.
-      if (this.#scenario.settings) this.#withoutTopic = { result: "skipped", reason };
+      if (this.#series.settings) this.#withoutTopic = { result: "skipped", reason };
       else this.#shared.noTopics = reason;
     }
   }
 
   async run(usual: CheckStep): Promise<CheckResult> {
-    const step = [usual, ...(usual.alternatives ?? [])].find((one) => this.#versionOf(one) !== undefined) ?? usual;
-    const id = `${this.#scenario.id}/${step.name}`;
+    const alternatives = (usual.alternatives ?? []).map((changes) => ({ ...usual, ...changes }));
+    const step = [usual, ...alternatives].find((choice) => this.#versionOf(choice) !== undefined) ?? usual;
+    const id = `${this.#series.id}/${step.name}`;
     const version = this.#versionOf(step);
     if (version === undefined) return { id, ...(step.outcome ?? absent(step)), api: step.api };
     const withoutTopic = step.needsNoTopic ? undefined : this.#withoutTopic;
@@ -152,13 +161,13 @@ export class ScenarioRun {
     const versions = this.#shared.links
       .versionsOf(api)
       .filter((version) => version >= first && version <= last && (this.#hasIds || !needsTopicId(api, version)));
-    return versions[this.#scenario.oldest ? 0 : Math.max(0, versions.length - 1 - this.#shared.versionsBack)];
+    return versions[this.#series.oldest ? 0 : Math.max(0, versions.length - 1 - this.#shared.versionsBack)];
   }
 
   async #check(id: string, step: CheckStep, version: number): Promise<CheckOutcome> {
     const lack = step.findLack?.(this.#state);
     if (lack) return { result: "absent", reason: lack };
-    const body = step.body(this.#state, version);
+    const body = step.body(this.#state);
     const requests = this.#requestsOf(step, version, body);
     const skipped = this.#skipOf(step, requests);
     if (skipped) return skipped;
@@ -203,7 +212,7 @@ export class ScenarioRun {
   ): Promise<{ endpoint: Endpoint; reply: BrokerReply | undefined }> {
     const { links, cluster } = this.#shared;
     const role = roleOf(step.api, body);
-    const shouldSucceed = this.#scenario.id !== "bytes" || SUCCEED_AS_BYTES.includes(step.api);
+    const shouldSucceed = this.#series.id !== "bytes" || SUCCEED_AS_BYTES.includes(step.api);
     const waits = links.target.write && shouldSucceed;
     return cluster.patiently(
       async () => {
@@ -220,7 +229,7 @@ export class ScenarioRun {
     const response = bodyOf(reply);
     const denial = response && denialIn(response);
     if (denial) return { result: "skipped", reason: `no permission: ${denial}` };
-    const isTurnedOff = this.#scenario.optional && response?.errorCode === errorCodes.UNSUPPORTED_VERSION;
+    const isTurnedOff = this.#series.optional && response?.errorCode === errorCodes.UNSUPPORTED_VERSION;
     return isTurnedOff ? { result: "absent", reason: `${step.api} is turned off` } : undefined;
   }
 
@@ -238,13 +247,13 @@ export class ScenarioRun {
   async #judge(attempt: CheckAttempt): Promise<CheckOutcome> {
     const { id, step, version, body, reply } = attempt;
     const seen = this.#observe(step, reply, body);
-    const [recordedId, recordedVersion] = step.recordedAs ?? [id, version];
-    const recorded = this.#shared.expectations(recordedId, recordedVersion, seen.rows);
+    const recordedAs = { id, version, ...step.recordedAs };
+    const recorded = this.#shared.expectations(recordedAs.id, recordedAs.version, seen.rows);
     if (await this.#hasKilledBroker(attempt))
       return this.#failure(attempt, BROKER_GONE, { ...seen.rows, [OUTCOME]: "no broker" }, recorded[0]);
     // At the level `bytes`, any response is right, even in a version that neither recorded release has.
     const outcomes = [RESPONDED, ...recorded.map(({ rows }) => rows[OUTCOME]!)].map((one) => ({ [OUTCOME]: one }));
-    const expected = this.#scenario.id === "bytes" ? outcomes : recorded.map(({ rows }) => rows);
+    const expected = this.#series.id === "bytes" ? outcomes : recorded.map(({ rows }) => rows);
     const difference = differenceOf(reply, seen, expected);
     const contradiction = await this.#checkRelations(attempt, seen);
     if (difference) return this.#failure(attempt, difference, seen.rows, recorded[0]);
@@ -259,12 +268,7 @@ export class ScenarioRun {
   ): Promise<Difference | undefined> {
     if (!reply.frame || reply.fault) return undefined;
     const request = requests.findLast(({ hasResponse }) => hasResponse)!;
-    return this.#shared.relations.check(
-      endpoint,
-      request,
-      reply.frame,
-      this.#scenario.id === "bytes" ? seen : undefined,
-    );
+    return this.#shared.relations.check(endpoint, request, reply.frame, this.#series.id === "bytes" ? seen : undefined);
   }
 
   /** After a missing response, it tries a new connection. If that fails too, the run ends. */
@@ -280,12 +284,12 @@ export class ScenarioRun {
     const { step, requests, endpoint, reply } = attempt;
     // Only the checks with their own frames are about the order of responses.
     const isUnreadable = difference.fault === "layout" || (difference.fault === "order" && !step.frames);
-    const rule = isUnreadable ? BYTES_BEHAVIOUR : findBehaviour(this.#scenario.id, step.name);
-    const { text, ruleId = rule.ruleId } = difference.relation ?? rule;
+    const behaviour = describeCheck(this.#series, isUnreadable ? READABLE_RESPONSE : step);
+    const { text, ruleId = behaviour.ruleId } = difference.relation ?? behaviour;
     const failure = {
       ...difference,
       sent: sentText(requests, step.split),
-      rule: { ...rule, ruleId, text },
+      rule: { ...behaviour, ruleId, text },
       address: endpoint.text,
       request: Buffer.concat(requests.map(({ bytes }) => bytes)),
       split: step.split,
@@ -337,7 +341,7 @@ function bodyOf({ fault, frame }: BrokerReply): Body | undefined {
 }
 
 /** Whether sending the requests again wouldn't help. */
-function isSettled(step: CheckStep, reply: BrokerReply | undefined, state: ScenarioState): boolean {
+function isSettled(step: CheckStep, reply: BrokerReply | undefined, state: SeriesState): boolean {
   const response = reply && bodyOf(reply);
   if (!response || denialIn(response)) return true;
   return (step.isRefused || !isCold(response)) && (step.until?.(response, state) ?? true);
