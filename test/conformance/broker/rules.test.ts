@@ -44,8 +44,8 @@ test("the count of unchecked rules agrees with the rules' pages, whose commands 
   const findChecks = (id: string) => checks.get(id)?.find(({ subject }) => subject === "broker");
   const unchecked = listRules().filter(({ id, who }) => who !== "sender" && !findChecks(id));
   expect(describeUncheckedRules()).toMatch(new RegExp(`^${unchecked.length} of `));
-  expect(findChecks("group-error-place")!.command).toMatch(/--suite 2 \\\s+--only \S+\/offset-fetch$/);
-  expect(findChecks("valid-acks")!.command).not.toContain("--suite");
+  expect(findChecks("group-error-place")!.command).toMatch(/--suite latest \\\s+--only \S+\/offset-fetch$/);
+  expect(findChecks("valid-acks")!.command).toContain("--suite latest");
 });
 
 test("each rule links to a chapter of a guide", async () => {
