@@ -1,4 +1,12 @@
 import { describe, expect, onTestFinished, test, vi } from "vitest";
+import type { OfferedApi } from "../../../src/conformance/cluster/bodies.ts";
+import {
+  type ClusterTraits,
+  LOGIN,
+  type NodeCall,
+  ScriptedCluster,
+  serveCluster,
+} from "../../../src/conformance/cluster/index.ts";
 import { THROTTLE_GOTCHAS } from "../../../src/inspect/gotchas/throttle.ts";
 import { targetOf } from "../../../src/live/client/index.ts";
 import { TokenSource } from "../../../src/live/client/oauth/token-source.ts";
@@ -9,14 +17,35 @@ import { diagnoseCluster } from "../../../src/live/probe/index.ts";
 import { logAccessOf } from "../../../src/live/tap/index.ts";
 import { readCommits } from "../../../src/live/verdict/log/read-commits.ts";
 import { signedToken } from "../reach/issuer.ts";
-import { startBroker } from "./scripted-broker.ts";
 
-const sasl = { username: "alice", password: "alice-secret" };
+const sasl = LOGIN;
+const WITH_LOGIN: ClusterTraits = { sessionLifetimeMs: 0 };
 const REFUSAL = { errorCode: 58 };
 const BROKER_LOST = {
   findings: [],
   statuses: [{}, { result: "unknown", text: expect.stringMatching(/^1 of 1 reachable at first; broker 1 closed/) }, {}],
 };
+
+/** What changes in the next responses to each API: some fields, or the delivery. */
+type Changes = Partial<Record<OfferedApi, (object | NodeCall["delivery"])[]>>;
+
+/** Starts a scripted cluster of one node. */
+async function startBroker(changes: Changes = {}, traits: ClusterTraits = {}) {
+  const cluster = new ScriptedCluster({ hasAdminApis: true, ...traits });
+  for (const nodeId of [2, 3]) cluster.stopNode(nodeId);
+  cluster.script.after("any", "each", (response, call) => {
+    const change = changes[call.api as OfferedApi]?.shift();
+    if (typeof change === "string") call.delivery = change;
+    else Object.assign(response, change);
+  });
+  const seen: NodeCall[] = [];
+  const server = await serveCluster(cluster, {
+    onCall: (call) => seen.push(call),
+    onError: (error) => expect.unreachable(error.stack),
+  });
+  const count = (name: OfferedApi): number => seen.filter(({ api }) => api === name).length;
+  return { to: server.bootstrap, seen, count, [Symbol.dispose]: server.close };
+}
 
 function newClient(to: string, timeoutMs?: number): BrokerClient {
   return new BrokerClient(() => openSession(targetOf({ to, timeoutMs }), 1));
@@ -30,15 +59,15 @@ function freezeClocks(): void {
 
 describe("a request", () => {
   test("has the highest safe version, without the fields that this version lacks", async () => {
-    using broker = await startBroker({}, { 3: 4 });
+    using broker = await startBroker({}, { maxVersions: { Metadata: 4 } });
     const client = newClient(broker.to);
     await client.ask("Fetch", {});
     await client.ask("Metadata", { topics: [], includeTopicAuthorizedOperations: true });
-    expect(broker.seen.slice(1).map(({ apiVersion }) => apiVersion)).toEqual([12, 4]);
+    expect(broker.seen.slice(1).map(({ version }) => version)).toEqual([12, 4]);
   });
 
   test("isn't sent if it can change the cluster, or has an unknown field", async () => {
-    using broker = await startBroker({}, { 3: 3 });
+    using broker = await startBroker({}, { maxVersions: { Metadata: 3 } });
     const client = newClient(broker.to);
     const body = { topics: [{ name: "orders" }], allowAutoTopicCreation: false };
     await expect(client.ask("Metadata", body)).rejects.toThrow("doesn't support Metadata v4 or later");
@@ -50,7 +79,7 @@ describe("a request", () => {
   });
 
   test("that times out isn't repeated, and the next one gets a new connection", async () => {
-    using broker = await startBroker({ ListGroups: ["silence"] });
+    using broker = await startBroker({ ListGroups: ["none"] });
     const client = newClient(broker.to, 500);
     await expect(client.ask("ListGroups", {})).rejects.toThrow("no response within");
     await client.ask("Fetch", {});
@@ -60,7 +89,7 @@ describe("a request", () => {
 
 describe("after a close", () => {
   test("the probe logs in again, and the broker counts as reachable", async () => {
-    using broker = await startBroker({ ListGroups: ["close"] });
+    using broker = await startBroker({ ListGroups: ["close"] }, WITH_LOGIN);
     expect(await diagnoseCluster({ to: broker.to, sasl })).toMatchObject({
       findings: [],
       statuses: [{ result: "ok" }, { result: "ok", text: expect.stringMatching(/^1 of 1 reachable; .* was back/) }, {}],
@@ -78,7 +107,10 @@ describe("after a close", () => {
 
   test("the last read gets its commits", async () => {
     const topics = [{ name: "orders", partitions: [{ committedOffset: 7 }] }];
-    using broker = await startBroker({ Metadata: ["close"], OffsetFetch: ["close", { groups: [{ topics }] }] });
+    using broker = await startBroker(
+      { Metadata: ["close"], OffsetFetch: ["close", { groups: [{ topics }] }] },
+      WITH_LOGIN,
+    );
     const cluster = new ClusterClient(logAccessOf({ to: broker.to, sasl }), []);
     await cluster.metadata([]);
     expect(await readCommits("billing", cluster)).toEqual(new Map([["orders-0", 7]]));
@@ -108,14 +140,14 @@ describe("a login", () => {
       },
     };
     const SaslAuthenticate = Array(3).fill({ sessionLifetimeMs: 10_000 });
-    using broker = await startBroker({ SaslAuthenticate, ListGroups: [late] });
+    using broker = await startBroker({ SaslAuthenticate, ListGroups: [late] }, WITH_LOGIN);
     const diagnosis = await diagnoseCluster({ to: broker.to, sasl, groups: ["billing"], watchMs: 0 });
     expect([diagnosis.statuses![1]!.text, broker.count("SaslAuthenticate")]).toEqual(["1 of 1 reachable", 4]);
   });
 
   test("that can't be renewed leaves the old session in use", async () => {
     freezeClocks();
-    using broker = await startBroker({ SaslAuthenticate: [{}, REFUSAL] });
+    using broker = await startBroker({ SaslAuthenticate: [{}, REFUSAL] }, WITH_LOGIN);
     const open = async () => ({ ...(await openSession(targetOf({ to: broker.to, sasl }), 1)), lifetimeMs: 10_000 });
     const client = new BrokerClient(open, await open());
     vi.advanceTimersByTime(9000);
@@ -124,7 +156,7 @@ describe("a login", () => {
   });
 
   test("that is refused is the probe's last", async () => {
-    using broker = await startBroker({ SaslAuthenticate: [{}, {}, REFUSAL], DescribeCluster: ["close"] }, { 60: 0 });
+    using broker = await startBroker({ SaslAuthenticate: [{}, {}, REFUSAL], DescribeCluster: ["close"] }, WITH_LOGIN);
     const diagnosis = await diagnoseCluster({ to: broker.to, sasl });
     expect(diagnosis).toMatchObject(BROKER_LOST);
     expect(diagnosis.notChecked).toContain(`A new connection to ${broker.to}: the broker refused the login.`);
@@ -132,8 +164,8 @@ describe("a login", () => {
   });
 
   test("that is refused isn't tried at other brokers by the last read", async () => {
-    using first = await startBroker({ SaslAuthenticate: [REFUSAL] });
-    using second = await startBroker();
+    using first = await startBroker({ SaslAuthenticate: [REFUSAL] }, WITH_LOGIN);
+    using second = await startBroker({}, WITH_LOGIN);
     const cluster = new ClusterClient(logAccessOf({ to: first.to, sasl }), [second.to]);
     for (let i = 0; i < 2; i++) await expect(cluster.metadata([])).rejects.toThrow("SASL_AUTHENTICATION_FAILED");
     expect([first.count("SaslAuthenticate"), second.seen.length]).toEqual([1, 0]);
@@ -155,7 +187,10 @@ describe("a throttle", () => {
     [1, 2],
     [2, 1],
   ])("in ListGroups v%i lets %i of two requests out, and a close ends the wait", async ([version, count]) => {
-    using broker = await startBroker({ ListGroups: [{ throttleTimeMs: 2 ** 31 - 1 }, "silence"] }, { 16: version! });
+    using broker = await startBroker(
+      { ListGroups: [{ throttleTimeMs: 2 ** 31 - 1 }, "none"] },
+      { maxVersions: { ListGroups: version! } },
+    );
     const client = newClient(broker.to);
     await client.ask("ListGroups", {});
     const second = client.ask("ListGroups", {});
@@ -206,7 +241,7 @@ describe("a throttle", () => {
 });
 
 test("an error for a whole Metadata request isn't taken for a cluster without topics", async () => {
-  using broker = await startBroker({ Metadata: [{ errorCode: 129 }] }, { 3: 13 });
+  using broker = await startBroker({ Metadata: [{ errorCode: 129 }] });
   const cluster = new ClusterClient(logAccessOf({ to: broker.to }), []);
   await expect(cluster.metadata(["orders"])).rejects.toThrow("error 129");
 });
@@ -214,5 +249,5 @@ test("an error for a whole Metadata request isn't taken for a cluster without to
 test("a probe without names asks for all topics once at its start", async () => {
   using broker = await startBroker();
   await diagnoseCluster({ to: broker.to });
-  expect(broker.seen.filter((request) => request.is("Metadata") && request.decode().topics === null)).toHaveLength(1);
+  expect(broker.seen.filter(({ api, decoded }) => api === "Metadata" && decoded!.body.topics === null)).toHaveLength(1);
 });
