@@ -142,7 +142,7 @@ const LIVE: Record<string, readonly string[]> = {
   process: [],
   registry: ["net", "client"],
   "conformance/shared": ["process"],
-  "conformance/cluster": [],
+  "conformance/cluster": ["conformance/shared"],
   "conformance/client": ["conformance/shared", "conformance/cluster", "record"],
   "conformance/codec": ["conformance/shared"],
   "conformance/broker": ["conformance/shared", "net", "client"],
