@@ -91,7 +91,8 @@ function readAnyFormat(
   const likely = [...settings.values()].filter(({ key, failures }) => key !== "client.id" || !failures?.length);
   // The user may mean another service, which has its servers in a list.
   if (!choice.configSection)
-    application.unused.push(...listed.filter(({ name }) => splitName(name)?.key === "bootstrap.servers"));
+    for (const variable of listed)
+      if (splitName(variable.name)?.key === "bootstrap.servers") application.unused.push(variable);
   return { isOnlyForJava: isJava, isForKcat: !isJava && syntax === "env", likely, application };
 }
 
