@@ -26,6 +26,12 @@ test("--list has every check that was recorded, once", async () => {
   );
 });
 
+test.each(["", "manners,"])("--list refuses the empty pattern in --only %j", async (only) => {
+  const { stdout, stderr } = await kwire(["conformance", "--list", "--only", only]);
+  expect(stdout).toBe("");
+  expect(stderr).toContain('no check matches ""');
+});
+
 test("a check of a newer suite needs its flag, which the repeat command keeps", async () => {
   using broker = await startExample("mock-broker", (source) => source.replaceAll("acks !== 0", "true"));
   const run = (...flags: string[]) => kwire(["conformance", broker.to, ...flags]);

@@ -1,5 +1,5 @@
 import { BrokerReport, describeUncheckedRules, LATEST_BROKER_SUITE } from "../../../../conformance/broker/index.ts";
-import { selectChecks } from "../../../../conformance/shared/index.ts";
+import { requireMatches, selectChecks, splitPatterns } from "../../../../conformance/shared/index.ts";
 import { KwireError } from "../../../../core/error/index.ts";
 import type { BrokerTarget } from "../../../../live/client/index.ts";
 import type { Terminal } from "../../../io/terminal.ts";
@@ -50,6 +50,8 @@ export async function testBroker(
 async function listChecks(terminal: Terminal, report: BrokerReport, flags: ConformanceFlags): Promise<void> {
   const { suite, only } = report.options;
   const { wanted } = selectChecks(report.allChecks, { suite, only });
+  // As in a run on a broker, an empty pattern is an error too.
+  requireMatches("--only", splitPatterns(only), wanted);
   const entries = wanted.map(({ id, rule: { text, ruleId, page }, suite }) => ({
     id,
     rule: text,
