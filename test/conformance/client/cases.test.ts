@@ -160,9 +160,9 @@ testHistories("consumer/offsets/commit-in-transaction", [
   ["no RequireStable", resume(false), "absent: The client doesn't set RequireStable."],
 ]);
 
-/** Joins, and assigns partitions of topic `a` to itself and the other member. */
+/** Joins, and assigns partitions to itself and the other member. */
 const lead =
-  (kept: number[], given: number[]): Step =>
+  (kept: number[], given: number[], givenTopic = "a"): Step =>
   async (client) => {
     const protocols = [
       { name: "range", metadata: message("ConsumerProtocolSubscription", 0).encode({ topics: ["a"] }) },
@@ -173,7 +173,9 @@ const lead =
     });
     const assignments = Object.entries({ [memberId!]: kept, other: given }).map(([id, partitions]) => ({
       memberId: id,
-      assignment: message("ConsumerProtocolAssignment", 0).encode({ assignedPartitions: [{ topic: "a", partitions }] }),
+      assignment: message("ConsumerProtocolAssignment", 0).encode({
+        assignedPartitions: [{ topic: id === memberId ? "a" : givenTopic, partitions }],
+      }),
     }));
     await client.askCoordinator("SyncGroup", 3, { memberId, generationId, assignments });
   };
@@ -196,6 +198,7 @@ testHistories(
 testHistories(
   "consumer/mixed-group/other-topic",
   [
+    ["each its own topic", [lead([0, 1, 2], [0, 1, 2], "b"), ...readAll], "pass"],
     [
       "a wrong topic",
       [lead([0, 1], [2]), ...settle],

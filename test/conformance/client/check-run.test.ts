@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { defineConsumerChecks } from "../../../src/conformance/client/consumer-check.ts";
+import { defineProducerChecks, round } from "../../../src/conformance/client/producer-check.ts";
 import { encodeRequest, makeBatch } from "../cluster/direct-client.ts";
 import {
   confirm,
@@ -265,4 +266,18 @@ test("a bug in a story ends the run", async () => {
     [{ id: "bug", rule: "keep-position", story: "", run: () => Promise.reject(new Error("a bug")) }],
   );
   await expect(runHistory(check!, [connect])).rejects.toThrow("a bug");
+});
+
+test("of two loops, the reason names the one that the rule is about", async () => {
+  const heartbeat: Step = (client) => client.send("Heartbeat", 0);
+  const steps = [connect, ...repeat(5, wait(1), heartbeat, heartbeat, misdirect, wait(2999))];
+  const [check] = defineProducerChecks(
+    "made-up",
+    ["headers"],
+    [{ id: "loops", rule: "record-offset", story: "", rounds: [round("a-0 a-1")] }],
+  );
+  expect(await runHistory(check!, steps, { timeoutMs: 13_000 })).toMatchObject({
+    check: { id: "producer/made-up/loops", action: "produce", needs: ["produce", "headers"] },
+    reason: `The client sent the same Produce request 5 times ${WAITING}`,
+  });
 });

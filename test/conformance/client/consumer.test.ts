@@ -123,6 +123,7 @@ testHistories(define("resume", { run: (consumer) => consumer.commitEarlier(1) })
 ]);
 
 testHistories(define("commit", { run: (consumer) => consumer.committed() }), [
+  ["no commit", readAll, `${STALLED} a commit of offset 3 for partition \`a-0\`.`],
   ["the next offset", [...readAll, commit(3n)], "pass"],
   [
     "one too high",

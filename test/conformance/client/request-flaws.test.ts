@@ -25,6 +25,15 @@ function damage(bytes: Uint8Array, position: number, value: number): Uint8Array 
   return changed;
 }
 
+/** Makes a batch whose lz4 frame ends with the content checksum 0. */
+function makeWrongLz4Batch(): Uint8Array {
+  const bytes = Buffer.concat([makeBatch({ compression: "lz4" }), new Uint8Array(4)]);
+  bytes.writeInt32BE(bytes.length - 12, 8);
+  // The frame's flags and block size. The byte after them is their checksum.
+  bytes.set([0x64, 0x40], 65);
+  return damage(bytes, 67, 0xa7);
+}
+
 async function listFlaws(bytes: Uint8Array): Promise<string[]> {
   const flaws = findRequestFlaws(await makeClient().sendBytes(bytes));
   return flaws.map(
@@ -55,6 +64,7 @@ test.each([
   [/^refused batch-offsets: .*lastOffsetDelta/, produce(damage(makeBatch({}, [1, 2]), 26, 0))],
   [/^refused batch-offsets: .*baseOffset` is 1\.$/, produce(damage(makeBatch(), 7, 1))],
   [/^refused valid-acks: Produce v9: `acks` is 2\.$/, produce(makeBatch(), 9, 2)],
+  [/^refused compressed-records: .*checksum/, produce(makeWrongLz4Batch())],
   [/^refused records-required/, produce(null)],
   [/^refused one-batch/, produce(Buffer.concat([makeBatch(), makeBatch()]))],
   [/^refused no-control-batch/, produce(damage(makeBatch(), 22, 0x20))],
@@ -74,4 +84,10 @@ test.each([
   [/^tolerated embedded-version: .*doesn't start with a version/, sync("ffff")],
 ])("a request has the flaw %s", async (flaw, bytes) => {
   expect((await listFlaws(bytes)).join("\n")).toMatch(new RegExp(flaw, "m"));
+});
+
+test("the values of a truncated request aren't judged", async () => {
+  const bytes = Buffer.from(produce(makeBatch(), 9, 2).subarray(0, -1));
+  bytes.writeInt32BE(bytes.length - 4);
+  expect(await listFlaws(bytes)).toEqual([expect.stringMatching(/^refused exact-fields/)]);
 });

@@ -86,7 +86,7 @@ export class DirectClient {
   ) {
     const topicData = [{ name, partitionData: [{ index, records }] }];
     const { responses } = await this.send("Produce", version, { acks, transactionalId, topicData }, nodeId);
-    return responses?.[0]!.partitionResponses![0] ?? {};
+    return responses?.[0]?.partitionResponses?.[0] ?? {};
   }
 
   /** Fetches from topic `a`. The fields go into both the request and its partition, whose result it returns. */

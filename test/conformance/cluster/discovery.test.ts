@@ -177,3 +177,15 @@ testCluster(
   },
   { hasAdminApis: true },
 );
+
+testCluster(
+  "an unknown API is named by its key, and an API with only v0 is listed",
+  async (client) => {
+    expect(await client.sendBytes(encodeRequest("Heartbeat", 0).fill(200, 5, 6).subarray(0, 12))).toMatchObject({
+      api: "API 200",
+      refusal: "api",
+    });
+    expect((await client.send("ApiVersions", 0)).apiKeys).toContainEqual({ apiKey: 12, minVersion: 0, maxVersion: 0 });
+  },
+  { maxVersions: { Heartbeat: 0 } },
+);

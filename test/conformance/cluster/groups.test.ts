@@ -230,3 +230,18 @@ testCluster(
   },
   { hasAdminApis: true },
 );
+
+testCluster(
+  "an assignment keeps topics apart",
+  async (client, cluster) => {
+    cluster.createTopic("b", [0n]);
+    const assignment = { topicPartitions: [{ partitions: [0, 1] }, { partitions: [0] }] };
+    expect(await beat(client, 0, { ...FIRST_HEARTBEAT, subscribedTopicNames: ["a", "b"] })).toMatchObject({
+      assignment,
+    });
+    expect((await client.askCoordinator("ConsumerGroupDescribe", 1, { groupIds: ["g"] })).groups).toMatchObject([
+      { members: [{ assignment }] },
+    ]);
+  },
+  { hasAdminApis: true },
+);

@@ -169,3 +169,21 @@ testCluster("an epoch ends where the next one begins", async (client, cluster) =
   expect((await client.fetch(20n, { lastFetchedEpoch: 5 })).divergingEpoch).toEqual({ epoch: 5, endOffset: 14n });
   expect(listBatches(await client.fetch(14n, { lastFetchedEpoch: 5 }))).toEqual([14n]);
 });
+
+testCluster("Fetch keeps topics apart, and names what is special about a batch", async (client, cluster) => {
+  const log = cluster.createTopic("b", [0n]).partitions[0]!;
+  const marker = { producerId: 1, producerEpoch: 0, transactional: true, control: true };
+  log.store(makeBatch({ ...marker, baseOffset: 0, lastOffset: 0, maxTimestamp: 1 }, []));
+  log.append(makeBatch({ timestampType: "LogAppendTime", maxTimestamp: 1 }));
+  const topics = [...cluster.topics.values()].map(({ name, topicId, partitions }) => ({
+    topic: name,
+    topicId,
+    partitions: [{ fetchOffset: partitions[0]!.startOffset, partitionMaxBytes: 1000 }],
+  }));
+  for (const version of [12, 13])
+    expect((await client.send("Fetch", version, { topics })).responses).toMatchObject([
+      { partitions: [{ highWatermark: 10n }] },
+      { partitions: [{ highWatermark: 2n }] },
+    ]);
+  expect(client.lines).toEqual(["b-0 from 0 → batches 0 (empty control), 1 (append time)"]);
+});

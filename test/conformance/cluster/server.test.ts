@@ -17,6 +17,7 @@ const EMPTY_FRAME = new Uint8Array(4);
 async function serve(traits: ClusterTraits = {}) {
   const cluster = new ScriptedCluster(traits);
   const calls: NodeCall[] = [];
+  const pieces: unknown[] = [];
   const server = await serveCluster(cluster, { onCall: (call) => calls.push(call), onError: () => server.close() });
   onTestFinished(server.close);
   /** Sends each chunk after a response to the one before. Returns the hex of all that arrives until the connection ends. */
@@ -30,11 +31,12 @@ async function serve(traits: ClusterTraits = {}) {
         .on("error", () => {})
         .on("close", () => resolve(received));
       socket.on("data", (bytes) => {
+        pieces.push(bytes);
         received += bytes.toString("hex");
         sendNext();
       });
     });
-  return { cluster, calls, exchange, server };
+  return { cluster, calls, pieces, exchange, server };
 }
 
 test.each([
@@ -83,4 +85,11 @@ test("closing the cluster ends its connections", async () => {
   const { cluster, exchange, server } = await serve();
   cluster.script.before("Heartbeat", 1, server.close);
   expect(await exchange([HEARTBEAT, EMPTY_FRAME])).toBe("");
+});
+
+test("a response that is sent byte by byte arrives in pieces", async () => {
+  const { cluster, exchange, pieces } = await serve();
+  cluster.script.after("Heartbeat", 1, (_, call) => Object.assign(call, { delivery: "byte-by-byte" }));
+  await exchange([HEARTBEAT, EMPTY_FRAME]);
+  expect(pieces.length).toBeGreaterThan(2);
 });

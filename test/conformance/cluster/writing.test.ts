@@ -43,7 +43,7 @@ testCluster("an invalid batch isn't stored", async (client, cluster) => {
   for (const records of [
     Buffer.concat([makeBatch(), makeBatch()]),
     makeBatch({ lastOffset: 1 }),
-    makeBatch({ records: [{ offset: 1, value: null }] }),
+    makeBatch({ records: [{ offset: 1, key: null, value: null }] }),
     makeBatch({
       ...PRODUCER,
       baseSequence: 0,

@@ -23,6 +23,7 @@ const messages = [
   "DeleteTopics:6",
 ];
 const sets = chooseVectorSets(catalog, { messages });
+const samples = new Map(sets.flatMap(({ vectors }) => vectors.map((vector) => [vector, vector.makeSample()])));
 const isStruct = (value: unknown): value is Record<string, unknown> => value?.constructor === Object;
 
 function apply(habit: Habit, value: unknown, key = ""): unknown {
@@ -44,7 +45,7 @@ function findCauses(source: "hex" | "value", habit: Habit, chosenSets = sets): s
   for (const set of chosenSets) {
     const judge = new ReplyJudge(set);
     for (const vector of set.vectors) {
-      const sample = vector.makeSample();
+      const sample = samples.get(vector) ?? vector.makeSample();
       const reply = () => {
         try {
           if (!sample.value) throw new Error("invalid");

@@ -46,8 +46,8 @@ const rebatch = (changes: object) => (bytes: Uint8Array) =>
     records: readBatches(bytes).batches[0]!.records!.map(({ key, value }) => ({ key, value, ...changes })),
   });
 
-/** Judges the reply to one vector, after a right value for the plain one. Returns `RESULT (SYMPTOM) REASON`. */
-function judge(name: string, codec: Codec): string {
+/** Judges the reply to one vector, after the reply to the plain one. Returns `RESULT (SYMPTOM) REASON`. */
+function judge(name: string, codec: Codec, plainCodec = reads()): string {
   const [message, change] = name.split(" ");
   const set = chooseVectorSets(defaultCatalog(), { messages: [message!] })[0]!;
   const replyJudge = new ReplyJudge(set);
@@ -57,7 +57,7 @@ function judge(name: string, codec: Codec): string {
     const reply = makeReply(sample, set);
     return replyJudge.judge(vector, sample, reply, reply.hex === toHex(sample.bytes));
   };
-  if (change !== "plain") expect(ask("plain", reads())).toBeUndefined();
+  if (change !== "plain") expect(ask("plain", plainCodec)?.result).not.toBe("fail");
   const deviation = ask(change!, codec);
   return deviation ? `${deviation.result} (${deviation.symptom}) ${deviation.reason}` : "pass";
 }
@@ -88,6 +88,7 @@ test.each<[string, string, Codec]>([
     reads({ value: (bytes: Uint8Array) => Buffer.from(bytes).toString(encoding) }),
   ]),
   ["records:2 binary", "hex in capitals", reads({ value: (bytes: Uint8Array) => toHex(bytes).toUpperCase() })],
+  ["EndTxnRequest:0 false/committed", "nothing for false", reads({ committed: undefined })],
   ["records:2 binary", "a Buffer", reads({ value: Buffer.from })],
   ["records:2 binary", "signed bytes", reads({ value: (bytes: Uint8Array) => [...new Int8Array(bytes)] })],
   ["EndTxnRequest:0 false/committed", "0 for false", reads({ committed: 0 })],
@@ -111,6 +112,12 @@ test.each<[string, string | RegExp, Codec]>([
     writes({ records: (bytes: Uint8Array) => Uint8Array.of(...bytes, 0) }),
   ],
   ["HeartbeatResponse:4 invalid-truncated", "fail (echo) The adapter returned the truncated bytes unchanged.", echoes],
+  [
+    "AlterUserScramCredentialsRequest:0 empty/upsertions.saltedPassword",
+    "fail (changes SaltedPassword)",
+    reads({ saltedPassword: "01" }),
+  ],
+  ["ProduceRequest:3 plain", "fail (changes Records)", writes({ records: null })],
   ["records:2 invalid-count", "fail (echo)", echoes],
   ["records:2 invalid-crc", "note (invalid-crc) The codec accepts bytes that Kafka rejects.", echoes],
   ["HeartbeatResponse:4 invalid-truncated", "note (invalid-truncated)", edits((hex) => `${hex}00`)],
@@ -221,4 +228,13 @@ test.each<[string, string | RegExp, Codec]>([
   ],
 ])("%s: %s", (name, expected, codec) => {
   expect(judge(name, codec)).toMatch(expected);
+});
+
+test("a note of the plain vector is only repeated by the vectors of its field", () => {
+  const codec = writes({ replicaId: 0 });
+  expect(judge("ListOffsetsRequest:1 utf8/topics.name", codec, codec)).toBe("pass");
+  expect(judge("ListOffsetsRequest:1 max/replicaId", codec, codec)).toMatch("note (client-default)");
+  expect(judge("ListOffsetsRequest:1 utf8/topics.name", writes({ replicaId: 5 }), codec)).toMatch(
+    "fail (changes ReplicaId)",
+  );
 });
