@@ -9,7 +9,7 @@ export interface ClientCheck extends CaseFacts {
   begin(state: CheckState): ClientJudge;
 }
 
-/** Follows what an adapter prints in one check. It reports to the state. */
+/** Follows what an adapter prints in one check. It adds its judgements to the {@link CheckState}. */
 export interface ClientJudge {
   /** The keys of the job that belong to its action. */
   job: object;

@@ -78,7 +78,7 @@ export class ConsumerTest {
     return this.state.until(() => this.group.assignmentCount === assignmentCount && "the consumer to join again");
   }
 
-  /** Waits until the troubles that the script has so far have happened. */
+  /** Waits until each of the script's faults has happened. */
   waitForFaults(): Promise<void> {
     return this.state.until(() => {
       const subject = this.script.findPendingFault();
@@ -109,9 +109,8 @@ export class ConsumerTest {
         name,
       );
     }
-    for (const [{ name, endOffset, idleFetchCount }, { committedOffset }] of this.#awaitsCommit
-      ? this.group.offsets
-      : [])
+    if (!this.#awaitsCommit) return;
+    for (const [{ name, endOffset, idleFetchCount }, { committedOffset }] of this.group.offsets)
       if (committedOffset !== endOffset && idleFetchCount >= IDLE_FETCHES) {
         const reason = `The consumer delivered partition \`${name}\` up to offset ${endOffset - 1n}, but its commit stays at ${committedOffset}.`;
         this.state.judge({ result: "fail", reason, ruleId: "commit-next-offset", partition: name });

@@ -20,7 +20,7 @@ export interface RoundSpec {
 /** A story about a producer. */
 export interface ProducerCase extends CaseFacts {
   rounds: readonly RoundSpec[];
-  /** Adds the cluster's troubles. */
+  /** Adds the cluster's faults. */
   prepare?(cluster: ScriptedCluster, state: CheckState): void;
   /** Looks at more than the confirmations and the log's records, after all results are in. */
   verify?(cluster: ScriptedCluster, state: CheckState): void;

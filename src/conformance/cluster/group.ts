@@ -29,7 +29,7 @@ export class ScriptedGroup {
     new Map();
   /** The first commit of an offset after the end of its log. */
   excessiveCommit: { partition: string; offset: bigint } | undefined;
-  /** How often a member got its partitions anew. Each time, it may go back to its committed offsets. */
+  /** How often a member got an assignment. Each time, it may go back to its committed offsets. */
   assignmentCount = 0;
 
   generation = 0;

@@ -16,7 +16,7 @@ interface ScriptedFault {
 
 type Subject = OfferedApi | `${"Produce" | "Fetch" | "ListOffsets"} ${string}`;
 
-/** The troubles of a cluster. Each one counts its requests from the moment when you add it. */
+/** The faults of a cluster. Each one counts its requests from the moment when you add it. */
 export class ClusterScript {
   readonly #faults: ScriptedFault[] = [];
 
@@ -61,12 +61,12 @@ export class ClusterScript {
     return Number(this.trigger(moment, partition ? `${call.api} ${partition}` : call.api, call)[0] ?? 0);
   }
 
-  /** Whether the client has met a trouble. A cluster without faults has its troubles from the story. */
+  /** Whether the client has met a fault. With an empty script, the check changes the cluster itself, so this is true. */
   get hasBegun(): boolean {
     return this.#faults.length === 0 || this.#faults.some(hasTriggered);
   }
 
-  /** Names a request that a trouble still waits for. */
+  /** Names a request that a fault still waits for. */
   findPendingFault(): string | undefined {
     return this.#faults.find((fault) => !hasTriggered(fault))?.subject;
   }

@@ -47,10 +47,6 @@ async function readWithUnknownTags(test: ConsumerTest, place: NodeCall["unknownT
   requireUnknownTags(test.state);
 }
 
-function hasExpiredCall({ calls }: { calls: readonly NodeCall[] }): boolean {
-  return calls.some(({ refusal, api }) => refusal === "expired" && api === "Produce");
-}
-
 function throttleWrites({ script }: ScriptedCluster): void {
   script.after("Produce", 1, (response) => {
     response.throttleTimeMs = THROTTLE_MS;
@@ -128,7 +124,7 @@ export const PRODUCER_CONNECTION_CHECKS: readonly ClientCheck[] = defineProducer
       cluster: { sessionLifetimeMs: SESSION_MS },
       rounds: [round("a-0"), round("a-0", { pauseMs: SESSION_MS + 200 }), round("a-0")],
       verify(_cluster, state) {
-        if (hasExpiredCall(state.transcript))
+        if (state.transcript.calls.some(({ refusal, api }) => refusal === "expired" && api === "Produce"))
           state.judge({
             result: "note",
             reason: "The client wrote on an expired session, and recovered with a new connection.",
