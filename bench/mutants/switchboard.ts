@@ -7,6 +7,9 @@ export interface Run {
   steps: number;
 }
 
+/** A test that waits for a lost response makes no steps, so only a clock can end it. */
+const MAX_WAIT_MS = 30_000;
+
 /** Turns mutants on and off, and ends endless loops. It counts steps instead of time, so a busy machine changes nothing. */
 export class Switchboard {
   readonly #loaders: (() => void)[] = [];
@@ -36,7 +39,7 @@ export class Switchboard {
     const run: Run = { failure: undefined, reached: new Set(), steps: 0 };
     try {
       this.#reset(mutants, run.reached, maxSteps);
-      await test();
+      await limitWait(test);
     } catch (error) {
       run.failure = { error };
     }
@@ -51,5 +54,17 @@ export class Switchboard {
     this.#steps = 0;
     this.#maxSteps = maxSteps;
     for (const loader of this.#loaders) loader();
+  }
+}
+
+async function limitWait(test: () => unknown): Promise<void> {
+  let timer: NodeJS.Timeout | undefined;
+  const timeout = new Promise((_, reject) => {
+    timer = setTimeout(() => reject(new Error(`expected an end within ${MAX_WAIT_MS} ms`)), MAX_WAIT_MS);
+  });
+  try {
+    await Promise.race([test(), timeout]);
+  } finally {
+    clearTimeout(timer);
   }
 }
