@@ -82,9 +82,10 @@ test("a node that moves drops its connections, and its old port only counts the 
 });
 
 test("closing the cluster ends its connections", async () => {
-  const { cluster, exchange, server } = await serve();
+  const { cluster, calls, exchange, server } = await serve();
   cluster.script.before("Heartbeat", 1, server.close);
-  expect(await exchange([HEARTBEAT, EMPTY_FRAME])).toBe("");
+  expect(await exchange([HEARTBEAT])).toBe("");
+  await expect.poll(() => calls[0]?.connection.isOpen).toBe(false);
 });
 
 test("a response that is sent byte by byte arrives in pieces", async () => {

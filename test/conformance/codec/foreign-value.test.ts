@@ -39,6 +39,7 @@ test.each<[string, StructValue, unknown, object]>([
     { host: "12", rack: "true" },
     { host: "12", rack: "true" },
   ],
+  ["a missing string", { host: "h" }, {}, {}],
   ["an empty string", { host: "" }, { host: "x" }, {}],
   ["a word for a boolean", { isNew: true, isOld: true }, { isNew: "untrue", isOld: false }, { isOld: false }],
   ["an unknown form of bytes or a UUID", { data: Uint8Array.of(1), id: UUID }, { data: "77", id: "?" }, {}],

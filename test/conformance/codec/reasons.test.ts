@@ -238,3 +238,18 @@ test("a note of the plain vector is only repeated by the vectors of its field", 
     "fail (changes ReplicaId)",
   );
 });
+
+test.each([
+  ["00000000 00", 4],
+  ["00000000 0000 00 ff", 7],
+  ["00000000 0000 02 0900 0800", 9],
+])("in the written bytes %s, the first wrong one is at %i", (spaced, byteOffset) => {
+  const set = chooseVectorSets(defaultCatalog(), { messages: ["HeartbeatResponse:4"] })[0]!;
+  const vector = set.vectors.find(({ change }) => change === "unknown-tag")!;
+  const sample = { ...vector.makeSample(), value: { throttleTimeMs: 0, errorCode: 0 } };
+  const hex = spaced.replaceAll(" ", "");
+  expect(new ReplyJudge(set).judge(vector, sample, { hex }, false)?.written).toEqual({
+    bytes: Buffer.from(hex, "hex"),
+    byteOffset,
+  });
+});
