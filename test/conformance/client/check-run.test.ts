@@ -281,3 +281,9 @@ test("of two loops, the reason names the one that the rule is about", async () =
     reason: `The client sent the same Produce request 5 times ${WAITING}`,
   });
 });
+
+test("the signal ends the run", async () => {
+  await expect(runHistory(PRODUCER, [connect], { signal: AbortSignal.abort(new Error("stop")) })).rejects.toThrow(
+    "stop",
+  );
+});

@@ -245,3 +245,8 @@ testCluster(
   },
   { hasAdminApis: true },
 );
+
+testCluster("an unknown topic has no commit", async (client) => {
+  const { topics } = await client.askCoordinator("OffsetFetch", 7, { topics: [{ name: "x", partitionIndexes: [0] }] });
+  expect(topics).toMatchObject([{ partitions: [{ errorCode: 0, committedOffset: -1n }] }]);
+});

@@ -66,6 +66,7 @@ test.each<[string, string, Codec]>([
   ["HeartbeatResponse:4 plain", "the same bytes", echoes],
   ["HeartbeatResponse:4 invalid-truncated", "an error", rejects],
   ["HeartbeatResponse:4 unknown-tag", "no unknown tags", writes({ unknownTaggedFields: [] })],
+  ["ProduceRequest:3 null/topicData.partitionData.records", "the same bytes", echoes],
   ["ApiVersionsRequest:0 plain", "an empty value", reads()],
   ["ProduceRequest:3 plain", "a new batch", writes({ records: rebatch({}) })],
   ["ConsumerProtocolAssignment:3 newer-version", "its own version", edits((hex) => `0003${hex.slice(4)}`)],
