@@ -35,8 +35,7 @@ export const TARGETS: Readonly<Record<string, Target>> = {
       "src/conformance/cluster",
     ],
     tests: ["test/conformance/cluster", "test/conformance/client", "test/conformance/codec", "test/conformance/broker"],
-    // `exchange.test.ts` tests none of these sources.
-    leftOut: [...SLOW_FILES, "test/conformance/broker/exchange.test.ts"],
+    leftOut: SLOW_FILES,
     tier: "fast",
   },
 };

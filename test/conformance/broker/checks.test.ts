@@ -50,7 +50,7 @@ test("every request can be written in each version of its check", async () => {
 test("each check of suite 2 has Kafka's response in each version that it can send", async () => {
   const findResponses = await recordedExpectations();
   const missing: string[] = [];
-  for (const { id, steps } of ALL_SERIES.filter(({ suite }) => suite === 2))
+  for (const { id, steps } of ALL_SERIES.filter(({ suite }) => (suite ?? 1) >= 2))
     for (const { name, api, versions: [first, last = Infinity] = [0] } of steps.filter(({ background }) => !background))
       for (const version of catalog.api(api).versions) {
         const isSent =

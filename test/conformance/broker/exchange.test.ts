@@ -10,10 +10,11 @@ type Arrival = Uint8Array | ChannelError["kind"];
 /** Sends a request of v4 for each arrival, with correlation IDs from 1. */
 function receive(api: ApiName, arrivals: Arrival[]): Promise<BrokerReply> {
   const requests = arrivals.map((_, i) => outgoingOf(requestFrame(api, 4, { correlationId: i + 1 }, {})));
+  const unread = [...arrivals];
   const channel: Pick<Channel, "read" | "write"> = {
     async write() {},
     async read() {
-      const arrival = arrivals.shift()!;
+      const arrival = unread.shift()!;
       if (typeof arrival === "string") throw new ChannelError(arrival, arrival, "broker", new Uint8Array(0));
       return arrival;
     },

@@ -82,7 +82,7 @@ test.each(MISTAKES.map((mistake, i) => ({ ...mistake, i })))(
   "finds $title",
   async ({ i, id, field, byteOffset, reason }) => {
     await plant(i);
-    const run = await kwire(["conformance", broker.to, "--write", "--json", "--only", id]);
+    const run = await kwire(["conformance", broker.to, "--suite", "latest", "--write", "--json", "--only", id]);
     const check = JSON.parse(run.stdout).checks.at(-1);
     expect(check).toMatchObject({ id, result: "fail", field, reason: expect.stringMatching(reason) });
     expect(run.code).toBe(3);

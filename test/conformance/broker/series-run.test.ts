@@ -130,7 +130,7 @@ test.each([
 });
 
 test.each<[string, Respond, string]>([
-  ["a wrong value", withCodes(25), "check-generation"],
+  ["a wrong value", (request) => withCodes(25)(request), "check-generation"],
   ["another version", (request) => responses.Heartbeat(0).encodeFrame(request, {}), "response-version"],
   ["another correlation ID", () => responses.Heartbeat(3).encodeFrame({ correlationId: -7 }, {}), "response-version"],
 ])("a response with %s names the rule that it breaks", async (_, respond, ruleId) => {

@@ -22,15 +22,18 @@ An adapter is a small program that does one job with your library. You need no K
 cluster. Exit code 3 means that a check failed. In CI, give the suite's number, so that an upgrade adds no checks.
 
 Examples:
+  npm install kafkajs
   kwire conformance --client --print-adapter kafkajs > adapter.mjs
   kwire conformance --client --suite latest -- node adapter.mjs
   kwire conformance --client --suite latest --only producer --save captures -- node adapter.mjs
   kwire conformance --client --suite 1 --known-failures known.txt -- node adapter.mjs`,
   codec: `
 kwire sends the vectors of kwire generate vectors to an adapter. The adapter reads a line of JSON with "id", "schema", "version"
-and "hex". It replies with a line that has the "id", and "hex", "value", "error" or "absent". Exit code 3 means that a check failed.
+and "hex". It replies with a line that has the "id", and "hex", "value", "error" or "absent" if it lacks that version.
+Exit code 3 means that a check failed.
 
 Examples:
+  pip install aiokafka
   kwire conformance --codec --print-adapter aiokafka > adapter.py
   kwire conformance --codec --suite latest -- python3 adapter.py
   kwire conformance --codec --suite latest --only Fetch/v11 -- python3 adapter.py`,
