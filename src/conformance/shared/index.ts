@@ -2,6 +2,6 @@
 
 export { AdapterError, AdapterProcess } from "./adapter-process.ts";
 export * from "./adapter-report.ts";
+export type { BodyToSend, DecodedBody } from "./any-version.ts";
 export * from "./report.ts";
 export * from "./selection.ts";
-export type { BodyToSend, DecodedBody } from "./any-version.ts";

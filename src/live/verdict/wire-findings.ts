@@ -1,4 +1,5 @@
 // What a verdict takes from the diagnosis of the traffic.
+import { errorCodes } from "../../core/messages/index.ts";
 import type { WrittenFinding } from "../../traffic/diagnosis/index.ts";
 import type { Evidence, Remark } from "./remarks.ts";
 import type { Trial } from "./rule-remarks.ts";
@@ -19,6 +20,9 @@ export function wireFindingsOf(
   const compared = history.batches.start > 0 ? [] : Array.from(log?.compared ?? [], ({ topic }) => topic);
   const hit = rules.filter(({ hits }) => hits > 0);
   const kills = hit.filter(({ parsed }) => parsed.kind.link?.ends === "kill").map(({ rule }) => rule);
+  const refusals = hit.filter(
+    ({ parsed }) => parsed.kind.value === "error" && parsed.amount === errorCodes.INVALID_RECORD,
+  );
   const hasUpsetGroups =
     kills.length > 0 ||
     hit.some(
@@ -41,8 +45,9 @@ export function wireFindingsOf(
     const { id, severity } = finding;
     if (id === "rebalance-storm" || id === "repeated-records") return hasUpsetGroups;
     // No retry helps with an invalid record, so a service may stop.
-    const isRefusal =
-      rulesIn(finding).filter((rule) => rule.includes("INVALID_RECORD")).length === finding.evidence.length;
+    const isRefusal = finding.evidence.every((number) =>
+      refusals.some(({ rule }) => rule === ledger.injected.get(number)),
+    );
     const blamesOthers =
       BLAMES_OTHERS.includes(id) || (id === "persistent-error" && (severity === "note" || isRefusal));
     return blamesOthers && rulesIn(finding).length > 0;

@@ -1,6 +1,7 @@
 // Each mistake is an edit of the example broker. All of them are in one process, and a variable turns one on.
 // @isolated: the checks must load their compression codecs themselves.
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { listChecks } from "../../../src/conformance/broker/index.ts";
 import { requests } from "../../../src/core/messages/index.ts";
 import { kwire } from "../../cli/run.ts";
 import { startExample, type TestBroker } from "../../live/client/brokers.ts";
@@ -82,7 +83,8 @@ test.each(MISTAKES.map((mistake, i) => ({ ...mistake, i })))(
   "finds $title",
   async ({ i, id, field, byteOffset, reason }) => {
     await plant(i);
-    const run = await kwire(["conformance", broker.to, "--suite", "latest", "--write", "--json", "--only", id]);
+    const { suite } = listChecks().find((listed) => listed.id === id)!;
+    const run = await kwire(["conformance", broker.to, "--suite", `${suite}`, "--write", "--json", "--only", id]);
     const check = JSON.parse(run.stdout).checks.at(-1);
     expect(check).toMatchObject({ id, result: "fail", field, reason: expect.stringMatching(reason) });
     expect(run.code).toBe(3);
