@@ -69,6 +69,7 @@ export const SLOW_FILES: readonly string[] = [
   "test/inspect/situations/recorded-logs.test.ts",
   "test/inspect/situations/secrets.test.ts",
   "test/conformance/client/bad-adapters.test.ts",
+  "test/conformance/client/debugging.test.ts",
   "test/conformance/client/faults.test.ts",
   "test/conformance/codec/command.test.ts",
   "test/conformance/cluster/conformance.test.ts",

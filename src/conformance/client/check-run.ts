@@ -1,12 +1,14 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { getRule } from "../../core/rules/index.ts";
 import { LOGIN, type NodeCall, serveCluster } from "../cluster/index.ts";
-import { AdapterError, AdapterProcess } from "../shared/index.ts";
+import { AdapterError, AdapterProcess, type LineReader } from "../shared/index.ts";
 import type { ClientCheck, ClientJudge, ClientResult } from "./check.ts";
 import { type CheckJudgement, CheckState } from "./check-state.ts";
-import { type AdapterEvent, CONTRACT, findContractBreach } from "./contract.ts";
+import { type AdapterEvent, ASSUMED_FEATURES, CONTRACT, findContractBreach } from "./contract.ts";
+import { ManualAdapter, type ServeListener } from "./manual-adapter.ts";
 import { findRequestFlaws } from "./request-flaws.ts";
-import type { Repetition, Transcript } from "./transcript.ts";
+import { SavedText } from "./saved-text.ts";
+import { listLines, type Repetition, type Transcript } from "./transcript.ts";
 
 /** How to run an adapter. */
 export interface AdapterSettings {
@@ -16,7 +18,13 @@ export interface AdapterSettings {
   signal: AbortSignal;
   /** Whether the adapter has passed another check. */
   hasWorked?: boolean;
+  /** Whether to keep the adapter's output for {@link CheckRun.listFiles}. */
+  keepsOutput?: boolean;
+  /** If it is set, the user starts the adapter. */
+  serveListener?: ServeListener | undefined;
 }
+
+type RunningAdapter = AdapterProcess | ManualAdapter;
 
 const POLL_MS = 20;
 /** After the story, a consumer gets this long to deliver a record too many. */
@@ -36,6 +44,9 @@ export class CheckRun {
   readonly #settings: AdapterSettings;
   readonly #state: CheckState;
   readonly #remarks = new Set<string>();
+  readonly #events = new SavedText();
+  readonly #log = new SavedText();
+  #job = "";
   #eventCount = 0;
   #resultCount = 0;
   #wrongSetting: string | undefined;
@@ -61,16 +72,18 @@ export class CheckRun {
       this.#bug ??= error;
     };
     const server = await serveCluster(this.#state.cluster, { onCall: (call) => this.#addCall(call), onError });
-    let adapter: AdapterProcess | undefined;
+    let adapter: RunningAdapter | undefined;
     try {
       const { action, needs } = this.#check;
       const clientJudge = this.#check.begin(this.#state);
       clientJudge.story.then(() => {
         this.#storyEndedAt = Date.now();
       }, onError);
-      adapter = await AdapterProcess.start(this.#settings.command, (line) => this.#addEvent(line, clientJudge));
+      adapter = await this.#startAdapter(clientJudge);
       const sasl = needs!.includes("sasl-plain") ? LOGIN : null;
-      adapter.sendJob({ contract: CONTRACT, action, needs, bootstrap: server.bootstrap, sasl, ...clientJudge.job });
+      const job = { contract: CONTRACT, action, needs, bootstrap: server.bootstrap, sasl, ...clientJudge.job };
+      this.#job = `${JSON.stringify(job)}\n`;
+      adapter.sendJob(job);
       do await sleep(POLL_MS);
       while (!this.#isOver(adapter, clientJudge));
       return this.#conclude(adapter);
@@ -78,6 +91,31 @@ export class CheckRun {
       await adapter?.kill();
       server.close();
     }
+  }
+
+  /** Returns the texts that `--save` writes next to the capture, by the endings of their files. */
+  listFiles(): Record<string, string> {
+    const exchanges = listLines(this.transcript.calls).map(
+      ({ time, text }) => `${new Date(time).toISOString()} ${text}\n`,
+    );
+    return {
+      "job.json": this.#job,
+      "events.jsonl": `${this.#events}`,
+      log: `${this.#log}`,
+      "exchanges.txt": exchanges.join(""),
+    };
+  }
+
+  async #startAdapter(clientJudge: ClientJudge): Promise<RunningAdapter> {
+    const { command, keepsOutput, serveListener } = this.#settings;
+    const onLine: LineReader = (line, text) => {
+      if (keepsOutput) this.#events.add(`${text}\n`);
+      return this.#addEvent(line, clientJudge);
+    };
+    if (serveListener) return new ManualAdapter(serveListener, onLine);
+    const adapter = await AdapterProcess.start(command, onLine);
+    if (keepsOutput) adapter.onStderr = (text) => this.#log.add(text);
+    return adapter;
   }
 
   #addCall(call: NodeCall): void {
@@ -90,6 +128,7 @@ export class CheckRun {
     if (acks !== undefined && acks !== -1)
       this.#wrongSetting = `expected a producer with acks=all (-1), got acks=${acks}`;
     this.transcript.add(call);
+    for (const { text } of listLines([call])) this.#settings.serveListener?.onExchange(text);
   }
 
   #addEvent(line: object, clientJudge: ClientJudge): string | undefined {
@@ -103,6 +142,7 @@ export class CheckRun {
       this.#hasRecovered = false;
     }
     if (event.event === "error") return void clientJudge.addError?.(event.message);
+    if (event.event === "lacks") return this.#addLack(event.feature);
     this.#resultCount++;
     if (event.event === "record" || event.event === "confirmed") this.#hasRecovered = true;
     if (event.event !== "absent") return clientJudge.addEvent(event);
@@ -112,7 +152,15 @@ export class CheckRun {
     return void this.#state.reportAbsence(`The adapter lacks \`${event.feature}\`.`);
   }
 
-  #isOver(adapter: AdapterProcess, clientJudge: ClientJudge): boolean {
+  #addLack(feature: keyof typeof ASSUMED_FEATURES): string | undefined {
+    if (this.#resultCount > 0) return 'expected "lacks" before any result';
+    this.#state.lacks.add(feature);
+    if (ASSUMED_FEATURES[feature].includes(this.#check.rule))
+      this.#state.reportAbsence(`The adapter lacks \`${feature}\`.`);
+    return undefined;
+  }
+
+  #isOver(adapter: RunningAdapter, clientJudge: ClientJudge): boolean {
     const state = this.#state;
     this.#settings.signal.throwIfAborted();
     if (this.#bug) throw this.#bug;
@@ -127,7 +175,7 @@ export class CheckRun {
     if (!isTimeout && !loop && adapter.exitCode === undefined) return false;
     // An adapter that has printed no result may only have forgotten to flush.
     if (this.#resultCount > 0) clientJudge.judgeUnfinished();
-    state.judge({ ...this.#judgeStop(adapter.exitCode, loop), isStop: true });
+    state.judge({ ...this.#judgeStop(adapter.exitCode, loop), harm: "stalled", isStop: true });
     return true;
   }
 
@@ -143,11 +191,13 @@ export class CheckRun {
   }
 
   #judgeStop(exitCode: number | undefined, loop: Repetition | undefined): CheckJudgement {
-    const { awaited, isOptional, cluster } = this.#state;
+    const { awaited, isOptional, cluster, judgement } = this.#state;
     const waiting = `while kwire waited for ${awaited}.${this.#quoteError()}`;
     const hasReportedTrouble = cluster.script.hasBegun && this.#lastError !== undefined;
     if (exitCode !== undefined) {
-      const isLegal = hasReportedTrouble && (isOptional || (this.#check.mayGiveUp && !cluster.isClientAstray));
+      const isLegal =
+        hasReportedTrouble &&
+        (isOptional || judgement?.allowsExit || (this.#check.mayGiveUp && !cluster.isClientAstray));
       return { result: isLegal ? "note" : "fail", reason: `The adapter exited with code ${exitCode} ${waiting}` };
     }
     if (loop) {
@@ -167,7 +217,7 @@ export class CheckRun {
     return this.#lastError === undefined ? "" : ` The library says: ${JSON.stringify(this.#lastError)}`;
   }
 
-  #conclude(adapter: AdapterProcess): ClientResult {
+  #conclude(adapter: RunningAdapter): ClientResult {
     const check = this.#check;
     const { calls } = this.transcript;
     const pendingFault = this.#state.cluster.script.findPendingFault();
@@ -201,6 +251,7 @@ export class CheckRun {
       };
     const ruleApis = getRule(facts.ruleId).apis.map(({ name }) => name);
     const stderr = adapter.exitCode || result === "timeout" ? adapter.readStderr() : [];
-    return { ...facts, result, reason, exchanges: this.transcript.showExchanges(ruleApis, partition), stderr };
+    const harm = result === "note" ? undefined : (judgement.harm ?? "other");
+    return { ...facts, result, reason, harm, exchanges: this.transcript.showExchanges(ruleApis, partition), stderr };
   }
 }

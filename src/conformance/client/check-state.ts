@@ -3,16 +3,26 @@ import { ScriptedCluster } from "../cluster/index.ts";
 import type { CaseFacts } from "./case-facts.ts";
 import { Transcript } from "./transcript.ts";
 
+/** What a failure does to an application, the worst first. */
+export const CLIENT_HARMS = ["lost", "duplicated", "reordered", "stalled", "other"] as const;
+
+/** One of the {@link CLIENT_HARMS}. */
+export type ClientHarm = (typeof CLIENT_HARMS)[number];
+
 /** Something that decides a check. */
 export interface CheckJudgement {
   result: "fail" | "note" | "timeout" | "absent" | "skipped";
   reason: string;
+  /** `other` by default. */
+  harm?: ClientHarm | undefined;
   /** The check's own rule by default. */
   ruleId?: string | undefined;
   /** The partition whose exchanges show it. */
   partition?: string | undefined;
   /** The client only stopped or reported an error. It gave no wrong result. */
   isStop?: true;
+  /** The library has stopped legally, so its adapter may exit before it has all results. */
+  allowsExit?: true;
 }
 
 /** The cluster of one check, the point that its story has reached, and what has been found. */
@@ -21,6 +31,8 @@ export class CheckState {
   readonly transcript: Transcript = new Transcript();
   /** Whether the check's rule only says “should”. */
   readonly isOptional: boolean;
+  /** The features of which the adapter has printed `lacks`. */
+  readonly lacks: Set<string> = new Set();
   /** The first failure, or else the first other judgement. It ends the check. */
   judgement: CheckJudgement | undefined;
   /** When the client last came closer to the end, in ms since 1970. */
@@ -69,8 +81,8 @@ export class CheckState {
   }
 
   /** Reports that the client doesn't follow the check's rule. */
-  reportBreach(reason: string, partition?: string): void {
-    this.judge({ result: this.isOptional ? "note" : "fail", reason, partition });
+  reportBreach(reason: string, partition?: string, harm?: ClientHarm): void {
+    this.judge({ result: this.isOptional ? "note" : "fail", reason, partition, harm });
   }
 
   /** Reports that the client doesn't use what the check is about. */

@@ -1,5 +1,5 @@
 import type { CaseFacts } from "./case-facts.ts";
-import type { CheckState } from "./check-state.ts";
+import type { CheckState, ClientHarm } from "./check-state.ts";
 import type { AdapterEvent } from "./contract.ts";
 
 /** A case that is ready to run. */
@@ -30,6 +30,8 @@ export interface ClientResult {
   result: "pass" | "note" | "fail" | "timeout" | "absent" | "skipped";
   /** Why it didn't pass. */
   reason?: string;
+  /** What a failure or a timeout does to an application. */
+  harm?: ClientHarm | undefined;
   /** The rule that the reason is about. That may be another than the check's. */
   ruleId: string;
   /** Flaws in the requests that Kafka tolerates, and that didn't decide this check. */

@@ -107,6 +107,7 @@ export class ConsumerTest {
       this.state.reportBreach(
         `Offset ${missing.offset} of partition \`${name}\` wasn't delivered, although the consumer fetched after it ${idleFetchCount} times.`,
         name,
+        "lost",
       );
     }
     if (!this.#awaitsCommit) return;

@@ -19,6 +19,12 @@ export type Feature =
   | "classic-groups"
   | "consumer-groups";
 
+/** The features that no job lists, with the rules that need them. An adapter without one prints `lacks`. */
+export const ASSUMED_FEATURES: Readonly<Record<"timestamps" | "partitioner", readonly string[]>> = {
+  timestamps: ["timestamp-delta", "max-timestamp", "append-time"],
+  partitioner: ["key-partition"],
+};
+
 /** What a record holds, with its bytes as hex. */
 export interface AdapterRecord {
   timestamp: number;
@@ -30,6 +36,7 @@ export interface AdapterRecord {
 /** A line that an adapter prints. */
 export type AdapterEvent =
   | { event: "absent"; feature: string }
+  | { event: "lacks"; feature: keyof typeof ASSUMED_FEATURES }
   | { event: "confirmed"; id: number; offset: string | null }
   | { event: "failed"; id: number; message: string }
   | { event: "transaction"; round: number; committed: boolean }
@@ -75,6 +82,10 @@ const EVENT_KEYS: ReadonlyMap<unknown, Record<string, ValueType>> = new Map<
     },
   ],
   ["error", { message: TEXT }],
+  [
+    "lacks",
+    { feature: ["timestamps or partitioner", (value) => isText(value) && Object.hasOwn(ASSUMED_FEATURES, value)] },
+  ],
 ]);
 
 /** Says why a line isn't an {@link AdapterEvent}. */

@@ -1,6 +1,6 @@
 import type { RecordValue } from "../../core/records/index.ts";
 import type { ScriptedLog } from "../cluster/index.ts";
-import type { CheckState } from "./check-state.ts";
+import type { CheckState, ClientHarm } from "./check-state.ts";
 import type { AdapterEvent } from "./contract.ts";
 import { findDifference, toContent } from "./record-content.ts";
 
@@ -64,7 +64,8 @@ export class DeliveredRecords {
     const partition = `${event.topic.slice(0, 100)}-${event.partition}`;
     const offset = BigInt(event.offset);
     const describe = (fact: string): string => `Offset ${offset} of partition \`${partition}\` was delivered${fact}.`;
-    const reportPosition = (fact: string): void => this.#state.reportBreach(describe(fact), partition);
+    const reportPosition = (fact: string, harm: ClientHarm): void =>
+      this.#state.reportBreach(describe(fact), partition, harm);
     // Wrong data is a fault even if the check's own rule leaves a choice.
     const report = (fact: string, ruleId = this.#state.isOptional ? "deliver-in-order" : undefined): void =>
       this.#state.judge({ result: "fail", reason: describe(fact), ruleId, partition });
@@ -79,13 +80,15 @@ export class DeliveredRecords {
       return report(`, but the consumer must begin at offset ${position.first}`, position.firstRule);
     if (offset < position.next) {
       if (++position.rewindCount >= Math.max(1, this.#countAssignments()))
-        return reportPosition(" again, without a rebalance");
+        return reportPosition(" again, without a rebalance", "duplicated");
       position.next = offset;
     }
     // After a rewind, another rebalance can take it forward to a later commit.
     const expected = findVisible(log, offset <= position.reached ? offset : position.reached)!;
-    if (expected.offset !== offset) return reportPosition(`, but offset ${expected.offset} was skipped`);
-    const difference = findDifference(toContent(expected), event);
+    if (expected.offset !== offset) return reportPosition(`, but offset ${expected.offset} was skipped`, "lost");
+    const content = toContent(expected);
+    if (this.#state.lacks.has("timestamps")) content.timestamp = event.timestamp;
+    const difference = findDifference(content, event);
     if (difference) return report(` with ${difference}`);
     position.next = offset + 1n;
     if (position.next <= position.reached) return;

@@ -2,4 +2,5 @@
 
 export { CLIENT_CHECKS, LATEST_CLIENT_SUITE } from "./cases/all.ts";
 export type { ClientCheck, ClientResult } from "./check.ts";
+export { CLIENT_HARMS } from "./check-state.ts";
 export { type ClientEntry, ClientReport } from "./report.ts";

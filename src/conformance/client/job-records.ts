@@ -3,6 +3,8 @@ import type { ScriptedCluster } from "../cluster/index.ts";
 import type { AdapterEvent, AdapterRecord } from "./contract.ts";
 import { findDifference, toContent } from "./record-content.ts";
 
+const DAY_MS = 86_400_000;
+
 /** A record of a job, and what the adapter said about it. */
 export interface JobRecord extends AdapterRecord {
   id: number;
@@ -28,7 +30,18 @@ export interface ProducerTraits {
 
 /** Whether a record on the wire is this one of the job. */
 export function isSame(sent: JobRecord, record: RecordValue): boolean {
-  return sent.timestamp === Number(record.timestamp) && !findDifference(sent, toContent(record));
+  const timestamp = Number(record.timestamp);
+  return (sent.timestamp === timestamp || isLibraryTime(timestamp)) && !findChange(sent, toContent(record));
+}
+
+/** Whether a library has used its clock, or no timestamp. A job's timestamps are years ago. */
+export function isLibraryTime(timestamp: number): boolean {
+  return timestamp === -1 || Math.abs(Date.now() - timestamp) < DAY_MS;
+}
+
+/** Names what has changed in a record. Only the checks of timestamps object to the library's own time. */
+export function findChange(sent: JobRecord, stored: AdapterRecord): string | undefined {
+  return findDifference(sent, isLibraryTime(stored.timestamp) ? { ...stored, timestamp: sent.timestamp } : stored);
 }
 
 /** Returns each try to write a record. */

@@ -19,6 +19,11 @@ export function judgeErrors(
   const astray = `. The client made at least ${cluster.misdirectedCount} tries at a wrong node or an old address, and didn't recover`;
   const followsRejection = idempotent && rounds.slice(0, number).some(({ mayFail }) => mayFail);
   const sequenceRule = followsRejection ? "sequence-after-rejection" : undefined;
+  const laterRecords = rounds.slice(rounds.findIndex(({ mayFail }) => mayFail) + 1).flatMap((round) => round.records);
+  const hasStopped =
+    followsRejection &&
+    cluster.script.hasBegun &&
+    laterRecords.every((later) => listWrites(cluster, later).length === 0);
   const judgements = records.flatMap((record): CheckJudgement | [] => {
     if (record.outcome?.event !== "failed") return [];
     const partition = namePartition(record);
@@ -37,6 +42,10 @@ export function judgeErrors(
     if (writes.at(-1)?.errorCode === errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER && !(mayGiveUp && recovers)) {
       const reason = describe(", because its sequence number isn't the next one");
       return { result: "fail", reason, ruleId: sequenceRule ?? "sequence-numbers", partition };
+    }
+    if (hasStopped) {
+      const reason = describe(", because the producer sends nothing after a rejected batch");
+      return { result: "note", reason, ruleId: sequenceRule, partition, isStop: true, allowsExit: true };
     }
     const how =
       writes.length === 0 ? ", and wasn't sent to its partition" : ", although the client could have recovered";

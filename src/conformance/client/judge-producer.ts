@@ -2,6 +2,7 @@ import type { ScriptedBatch, ScriptedCluster, ScriptedLog } from "../cluster/ind
 import type { CheckJudgement, CheckState } from "./check-state.ts";
 import type { AdapterRecord } from "./contract.ts";
 import {
+  findChange,
   isSame,
   type JobRecord,
   type JobRound,
@@ -10,7 +11,7 @@ import {
   type ProducerTraits,
 } from "./job-records.ts";
 import { judgeErrors } from "./judge-errors.ts";
-import { findDifference, toContent } from "./record-content.ts";
+import { toContent } from "./record-content.ts";
 
 /** A record in a log. */
 interface StoredCopy {
@@ -84,11 +85,13 @@ function judgeConfirmation(
   const writes = listWrites(state.cluster, record);
   const gotOffset = writes.at(-1)?.errorCode === 0;
   if (copies[0]) return fail(`it is stored at offset ${copies[0].offset}`, gotOffset ? "record-offset" : undefined);
-  if (writes.some(({ original }) => original)) return fail("it isn't in the log", "sequence-not-reused");
+  if (writes.some(({ original }) => original))
+    return { ...fail("it isn't in the log", "sequence-not-reused"), harm: "lost" };
   const changed = stored.find(
     (copy) => !copy.sent && isAddressedTo(record, copy.log) && (offset < 0n || copy.offset === offset),
   );
-  return fail(changed ? `it is stored with ${findDifference(record, changed.content)}` : "it isn't in the log");
+  if (changed) return fail(`it is stored with ${findChange(record, changed.content)}`);
+  return { ...fail("it isn't in the log"), harm: "lost" };
 }
 
 function judgeCopies(
@@ -108,8 +111,8 @@ function judgeCopies(
     };
   if (copies.length < 2) return undefined;
   const reason = `Record ${record.id} is stored ${copies.length} times in partition \`${partition}\`.`;
-  if (idempotent) return { result: "fail", reason, ruleId: "retry-unchanged", partition };
-  if (hasNoTrouble(cluster)) return { result: "fail", reason, ruleId: "write-once", partition };
+  if (idempotent) return { result: "fail", reason, ruleId: "retry-unchanged", partition, harm: "duplicated" };
+  if (hasNoTrouble(cluster)) return { result: "fail", reason, ruleId: "write-once", partition, harm: "duplicated" };
   return { result: "note", reason: `${reason} Without idempotence, that is legal.`, partition };
 }
 
@@ -121,7 +124,7 @@ function judgeOrder(stored: readonly StoredCopy[], ruleId: string): CheckJudgeme
   if (at < 0) return undefined;
   const { log, sent } = confirmed[at]!;
   const reason = `Record ${sent!.id} is stored before record ${confirmed[at + 1]!.sent!.id} in partition \`${log.name}\`.`;
-  return { result: "fail", reason, ruleId, partition: log.name };
+  return { result: "fail", reason, ruleId, partition: log.name, harm: "reordered" };
 }
 
 /** After an error, a commit may have happened or not. But it never has only some of its records. */
@@ -139,7 +142,8 @@ function judgeTransaction(
     result: "fail",
     reason: `The transaction of round ${number} ${fact}.`,
   });
-  if (committed && hidden) return fail(`was reported as committed, but consumers can't read record ${hidden.id}`);
+  if (committed && hidden)
+    return { ...fail(`was reported as committed, but consumers can't read record ${hidden.id}`), harm: "lost" };
   if (end === "abort" && visible) return fail(`was aborted, but consumers can read record ${visible.id}`);
   return (
     visible &&

@@ -7,8 +7,8 @@ import { type AdapterSettings, CheckRun } from "./check-run.ts";
 interface ClientRunOptions extends AdapterSettings {
   /** How many checks run at once. */
   jobs: number;
-  /** Gets each result as it comes, and a function that writes the check's traffic as pcapng. */
-  onResult(result: ClientResult, writeCapture: () => Uint8Array): void;
+  /** Gets each result as it comes, with the run that has its traffic and its log. */
+  onResult(result: ClientResult, run: CheckRun): void;
 }
 
 /** If a producer or a consumer times out this often and has passed nothing, the other checks would only take time. */
@@ -32,7 +32,7 @@ export async function runClientChecks(checks: readonly ClientCheck[], options: C
       const run = new CheckRun(check, { ...options, hasWorked, signal: stop.signal });
       const result = await run.run();
       results.push(result);
-      options.onResult(result, () => run.transcript.writeCapture());
+      options.onResult(result, run);
       if (result.result === "timeout") throwIfAlwaysHanging(results, result);
     }
   };

@@ -93,7 +93,8 @@ export class Transcript {
   }
 }
 
-function listLines(
+/** Returns the exchanges of some calls, one for each partition. */
+export function listLines(
   calls: readonly NodeCall[],
 ): { api: string; text: string; partition: string | undefined; time: number }[] {
   return calls.flatMap(({ api, version, nodeId, lines, requestedAt }) =>

@@ -3,14 +3,16 @@ import { setImmediate, setTimeout as sleep } from "node:timers/promises";
 import { KwireError } from "../../core/error/index.ts";
 import { type ProcessGroup, startGroup } from "../../live/process/index.ts";
 
-const MAX_LINE_LENGTH = 2 << 20;
+/** The longest line that an adapter may print. */
+export const MAX_LINE_LENGTH: number = 2 << 20;
 const KEPT_STDERR_LENGTH = 8000;
 const SHOWN_STDERR_LINES = 12;
 const SHOWN_LINE_LENGTH = 200;
 /** A process that has left the group can keep the pipes open. */
 const DRAIN_MS = 1000;
 
-type LineReader = (line: object, text: string) => string | undefined;
+/** Gets each object that an adapter prints, and returns what is wrong with it, if anything. */
+export type LineReader = (line: object, text: string) => string | undefined;
 
 /** An adapter doesn't keep its contract, so its results say nothing about its library. */
 export class AdapterError extends KwireError {
@@ -31,13 +33,14 @@ export class AdapterProcess {
   badOutput: string | undefined;
   /** Called when `exitCode` or `badOutput` is set. */
   onStop: () => void = () => {};
+  /** Gets its standard error, piece by piece. */
+  onStderr: (text: string) => void = () => {};
   readonly #group: ProcessGroup;
   readonly #ended: Promise<void>;
   #stderr = "";
 
   /**
    * Starts an adapter.
-   * @param onLine gets each object that it prints, and returns what is wrong with it, if anything
    * @throws KwireError `file` if the program can't be started
    */
   static async start(command: readonly string[], onLine: LineReader): Promise<AdapterProcess> {
@@ -50,6 +53,7 @@ export class AdapterProcess {
     // An adapter may exit without reading its input.
     stdin!.on("error", () => {});
     stderr!.setEncoding("utf8").on("data", (text: string) => {
+      this.onStderr(text);
       this.#stderr = (this.#stderr + text).slice(-KEPT_STDERR_LENGTH);
     });
     let unfinished = "";
@@ -106,7 +110,8 @@ export class AdapterProcess {
   }
 }
 
-function checkLine(text: string, onLine: LineReader): string | undefined {
+/** Hands a line to its reader. Returns what is wrong with the line, if anything. */
+export function checkLine(text: string, onLine: LineReader): string | undefined {
   if (text === "") return undefined;
   const line = parseObject(text);
   if (!line)

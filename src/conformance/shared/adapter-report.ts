@@ -10,6 +10,8 @@ export interface AdapterOptions extends ReportOptions {
   command: readonly string[];
   timeoutMs: number;
   jobs?: number;
+  /** Whether the user starts the adapter, so that there is no command. */
+  serve?: boolean;
   /** Writes a file for `--save`, and returns its path. */
   save: ((name: string, content: Uint8Array | string) => string) | undefined;
 }
@@ -22,7 +24,7 @@ export abstract class AdapterReport<Result extends BasicResult> extends SuiteRep
   protected abstract listDetails(): object;
 
   async run(signal: AbortSignal): Promise<void> {
-    if (this.options.command.length === 0)
+    if (this.options.command.length === 0 && !this.options.serve)
       rejectUsage("expected an adapter's command after --. To get an adapter, use --print-adapter");
     await this.runAdapter(signal).finally(() => {
       const positions = new Map(this.allChecks.map(({ id }, position) => [id, position]));

@@ -1,6 +1,6 @@
 /** What the checks of brokers, clients and codecs share. @module */
 
-export { AdapterError, AdapterProcess } from "./adapter-process.ts";
+export * from "./adapter-process.ts";
 export * from "./adapter-report.ts";
 export type { BodyToSend, DecodedBody } from "./any-version.ts";
 export * from "./report.ts";

@@ -12,7 +12,7 @@ export interface BasicResult {
 export type Reported<Result> = Result & { isKnown: boolean; isProblem: boolean };
 
 /** The flags that every report needs. */
-export type ReportOptions = CheckSelection & { strict?: boolean };
+export type ReportOptions = CheckSelection & { strict?: boolean; failOnNotes?: boolean };
 
 /** The results of one run. Brokers, clients and codecs each extend it. */
 export abstract class SuiteReport<
@@ -61,14 +61,22 @@ export abstract class SuiteReport<
   protected add(result: Result, total?: number): void {
     const isKnown = this.#isKnown(result.id);
     const isMissed = this.options.strict === true && result.result === "skipped" && !result.isIntended;
-    this.checks.push({ isKnown, isProblem: !isKnown && (hasFailed(result) || isMissed), ...result });
+    const isFailedNote = this.options.failOnNotes === true && result.result === "note";
+    this.checks.push({ isKnown, isProblem: !isKnown && (hasFailed(result) || isMissed || isFailedNote), ...result });
     if (total !== undefined) this.onProgress?.(result, total);
   }
 
   /** Returns the command that runs one check again. */
   protected formatRepeat(id: string, flags: readonly string[], adapter?: readonly string[]): string {
     const suite = this.options.suite > 1 ? ["--suite", `${this.options.suite}`] : [];
-    return commandLine(["conformance", ...flags, ...suite, "--only", id, ...(adapter ? ["--", ...adapter] : [])]);
+    return commandLine([
+      "conformance",
+      ...flags,
+      ...suite,
+      "--only",
+      id,
+      ...(adapter?.length ? ["--", ...adapter] : []),
+    ]);
   }
 }
 

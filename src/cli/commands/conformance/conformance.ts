@@ -8,12 +8,13 @@ import { printAdapter } from "./print-adapter.ts";
 
 const MAX_JOBS = 64;
 const ADAPTER_GROUP = "For a client or a codec:";
+const CLIENT_GROUP = "For a client:";
 const CODEC_GROUP = "For a codec:";
 const BROKER_GROUPS = ["For a broker:", "Connection:"];
 const FOREIGN_GROUPS = {
-  broker: [ADAPTER_GROUP, CODEC_GROUP],
+  broker: [ADAPTER_GROUP, CLIENT_GROUP, CODEC_GROUP],
   client: [...BROKER_GROUPS, CODEC_GROUP],
-  codec: BROKER_GROUPS,
+  codec: [...BROKER_GROUPS, CLIENT_GROUP],
 };
 
 /** Adds `kwire conformance`. */
@@ -36,8 +37,11 @@ export function addConformance(program: Command, terminal: Terminal): void {
     .option("--client", "test a client library, through the adapter after --")
     .addOption(new Option("--codec", "test a codec, through the adapter after --").conflicts("client"))
     .option("--print-adapter [library]", "print a library's adapter; without a name, list the libraries")
-    .option("--save <folder>", "write a capture of each failed check, or a codec's failed vectors")
+    .option("--save <folder>", "write the traffic and log of each failed check, or a codec's failed vectors")
     .option("--jobs <count>", "how many adapters run at once", parseJobs)
+    .optionsGroup(CLIENT_GROUP)
+    .option("--fail-on-notes", "also fail for a note that isn't in --known-failures")
+    .option("--serve", "serve one check's cluster, so that you can start the adapter in a debugger")
     .optionsGroup(BROKER_GROUPS[0]!)
     .option("--to <host:port,…>", "the broker, or a list to try in turn; by default, those in --config")
     .option("--allow-changes, --write", "also run the checks that create topics and groups")
@@ -89,6 +93,7 @@ function rejectForeignFlags(command: Command, subject: TestSubject): void {
   );
   if (!foreign) return;
   const flag = foreign.short ?? foreign.long;
+  if (foreign.helpGroupHeading === CLIENT_GROUP) throw usage("conformance", `${flag} needs --client`);
   if (foreign.helpGroupHeading === CODEC_GROUP) throw usage("conformance", `${flag} needs --codec`);
   if (foreign.helpGroupHeading === ADAPTER_GROUP) throw usage("conformance", `${flag} needs --client or --codec`);
   throw usage("conformance", `${flag} is for a broker, and doesn't go with --${subject}`);

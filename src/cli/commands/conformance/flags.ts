@@ -19,6 +19,8 @@ export interface ConformanceFlags extends BrokerFlags, CatalogFlags {
   codec?: boolean;
   printAdapter?: string | true;
   save?: string;
+  serve?: boolean;
+  failOnNotes?: boolean;
   jobs?: number;
   to?: string;
   keep?: boolean;
@@ -36,7 +38,7 @@ export function chooseSuite({ suite = "1" }: ConformanceFlags, latest: number): 
 
 /** Reads the flags of `--client` and `--codec`. */
 export function readAdapterOptions(command: string[], flags: ConformanceFlags, latestSuite: number): AdapterOptions {
-  const { timeout = 30, save: folder } = flags;
+  const { timeout = flags.serve ? Infinity : 30, save: folder } = flags;
   const save = folder === undefined ? undefined : saveFile.bind(undefined, folder);
   return { ...flags, command, suite: chooseSuite(flags, latestSuite), timeoutMs: 1000 * timeout, save };
 }

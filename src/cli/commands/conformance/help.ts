@@ -4,7 +4,7 @@ export type TestSubject = "broker" | "client" | "codec";
 /** The flags that have a description of their own for a client or a codec. */
 export const FLAG_HELP: Record<"client" | "codec", Record<string, string>> = {
   client: {
-    "--save": "write a capture of each failure and note",
+    "--save": "write the job, events, log and capture of each failure and note",
     "--jobs": "how many adapters run at once; by default 4 for each core, up to 16",
     "--timeout": "how long a check may go without progress; 30 by default",
   },
@@ -26,6 +26,7 @@ Examples:
   kwire conformance --client --print-adapter kafkajs > adapter.mjs
   kwire conformance --client --suite latest -- node adapter.mjs
   kwire conformance --client --suite latest --only producer --save captures -- node adapter.mjs
+  kwire conformance --client --suite latest --only consumer/group/rebalance --serve
   kwire conformance --client --suite 1 --known-failures known.txt -- node adapter.mjs`,
   codec: `
 kwire sends the vectors of kwire generate vectors to an adapter. The adapter reads a line of JSON with "id", "schema", "version"

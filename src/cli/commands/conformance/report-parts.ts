@@ -25,6 +25,7 @@ export function formatVerdict({ checks, options: { suite }, error }: SuiteReport
     absent > 0 && `${absent} absent`,
     skipped > 0 && `${skipped} skipped`,
     checks.some(({ result, isProblem }) => result === "skipped" && isProblem) && "so --strict fails",
+    checks.some(({ result, isProblem }) => result === "note" && isProblem) && "so --fail-on-notes fails",
   ];
   const colour = checks.some(({ isProblem }) => isProblem) ? "red" : error ? "yellow" : "green";
   return `${error ? "The run has no verdict. " : ""}${style(colour, counts.filter(Boolean).join(", "))} (suite ${suite})`;

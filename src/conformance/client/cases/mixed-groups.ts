@@ -102,7 +102,14 @@ export const MIXED_GROUP_CHECKS: readonly ClientCheck[] = defineConsumerChecks(
       id: "other-topic",
       rule: "assign-to-subscribers",
       story: "The client leads a member that subscribes to another topic.",
-      run: (test) => lead(test, "b", encodeSubscription("b", 0)),
+      run(test) {
+        // Version 0 tests nothing else, but the cooperative protocol is newer than that.
+        test.script.before("JoinGroup", "each", ({ protocols }) => {
+          if (protocols[0]?.name === "cooperative-sticky")
+            test.group.addScriptedMember(OTHER_MEMBER, encodeSubscription("b", 3));
+        });
+        return lead(test, "b", encodeSubscription("b", 0));
+      },
     },
     {
       id: "java-assignment",

@@ -4,6 +4,7 @@ import type { ScriptedCluster } from "../../cluster/index.ts";
 import type { ClientCheck } from "../check.ts";
 import type { CheckState } from "../check-state.ts";
 import { COMPRESSIONS } from "../contract.ts";
+import { isLibraryTime } from "../job-records.ts";
 import { defineProducerChecks, type ProducerCase, type RoundSpec } from "../producer-check.ts";
 import { FIRST_TIME, type RecordSpec } from "../record-content.ts";
 import {
@@ -41,9 +42,11 @@ function inOneBatch(records: readonly RecordSpec[]): RoundSpec[] {
   return [{ records: records.map((record) => ({ ...record, to: "a-0" })) }];
 }
 
-function requireSharedBatch(cluster: ScriptedCluster, state: CheckState): void {
-  if (cluster.getPartition("a-0").batches.every(({ count }) => count === 1))
-    state.reportAbsence("The client gave each record its own batch.");
+function requireTimestampsInOneBatch(cluster: ScriptedCluster, state: CheckState): void {
+  const { batches } = cluster.getPartition("a-0");
+  if (batches.some(({ records }) => records.some(({ timestamp }) => isLibraryTime(Number(timestamp)))))
+    state.reportBreach("The library replaced a record's timestamp. If it takes none, let the adapter print `lacks`.");
+  if (batches.every(({ count }) => count === 1)) state.reportAbsence("The client gave each record its own batch.");
 }
 
 const RECORDS: readonly ProducerCase[] = [
@@ -74,9 +77,10 @@ const RECORDS: readonly ProducerCase[] = [
     rounds: inOneBatch([
       {
         headers: [
+          // They are sorted, because some libraries take headers as a sorted map.
+          ["", "x"],
           ["e", ""],
           ["é日", "ü"],
-          ["", "x"],
         ],
       },
     ]),
@@ -113,14 +117,14 @@ const RECORDS: readonly ProducerCase[] = [
     rule: "timestamp-delta",
     story: "A record is older than the first one of its batch.",
     rounds: inOneBatch([50, 40, 0].map((ms) => ({ timestamp: FIRST_TIME + ms }))),
-    verify: requireSharedBatch,
+    verify: requireTimestampsInOneBatch,
   },
   {
     id: "timestamps-far-apart",
     rule: "timestamp-delta",
     story: "The records of one batch are 25 and 99 days apart.",
     rounds: inOneBatch([0, 2 ** 31 + 5, 2 ** 33].map((ms) => ({ timestamp: FIRST_TIME + ms }))),
-    verify: requireSharedBatch,
+    verify: requireTimestampsInOneBatch,
   },
   {
     id: "max-timestamp",
@@ -133,7 +137,7 @@ const RECORDS: readonly ProducerCase[] = [
         if (latest !== maxTimestamp)
           state.reportBreach(`A batch has the max timestamp ${maxTimestamp} instead of ${latest}.`);
       }
-      requireSharedBatch(cluster, state);
+      requireTimestampsInOneBatch(cluster, state);
     },
   },
   ...COMPRESSIONS.map(

@@ -1,7 +1,9 @@
 import { ClientReport, LATEST_CLIENT_SUITE } from "../../../../conformance/client/index.ts";
 import { selectChecks } from "../../../../conformance/shared/index.ts";
 import { getRule } from "../../../../core/rules/index.ts";
+import { oneLine } from "../../../io/style.ts";
 import type { Terminal } from "../../../io/terminal.ts";
+import { usage } from "../../arguments.ts";
 import { type ConformanceFlags, readAdapterOptions } from "../flags.ts";
 import { printList } from "../report-parts.ts";
 import { runAndReport } from "../run-and-report.ts";
@@ -11,10 +13,31 @@ import { formatClientReport, toJunitCase } from "./client-text.ts";
 export function testClient(terminal: Terminal, adapter: string[], flags: ConformanceFlags): Promise<void> {
   const report = new ClientReport(readAdapterOptions(adapter, flags, LATEST_CLIENT_SUITE));
   if (flags.list) return listChecks(terminal, report, flags);
+  if (flags.serve && adapter.length > 0)
+    throw usage("conformance --client", "with --serve, you start the adapter yourself: leave out its command");
+  if (flags.serve)
+    report.serveListener = {
+      onJob: (job, files) => terminal.note(describeJob(job, files)),
+      onExchange: (text) => terminal.note(oneLine(text)),
+    };
   return runAndReport(terminal, flags, report, {
     formatText: () => formatClientReport(report, terminal.columns),
     describeJunit: () => ({ subject: "--client", cases: report.checks.map(toJunitCase) }),
   });
+}
+
+function describeJob(job: string, files: { job: string; events: string }): string {
+  return `The cluster is ready. This is the adapter's job:
+
+${job}
+
+Start your adapter in another terminal:
+
+  ADAPTER < "${files.job}" | tee "${files.events}"
+
+If your debugger needs the keyboard, paste the job and press Ctrl-D instead.
+The check ends with its result, or with Ctrl-C.
+`;
 }
 
 function listChecks(terminal: Terminal, { allChecks, options }: ClientReport, flags: ConformanceFlags): Promise<void> {

@@ -1,4 +1,4 @@
-import type { ClientEntry, ClientReport } from "../../../../conformance/client/index.ts";
+import { CLIENT_HARMS, type ClientEntry, type ClientReport } from "../../../../conformance/client/index.ts";
 import { commandLine, countResults, hasFailed, type Reported } from "../../../../conformance/shared/index.ts";
 import { groupsByKey, groupsOf, type Some } from "../../../../core/collections/index.ts";
 import { getRule } from "../../../../core/rules/index.ts";
@@ -15,13 +15,19 @@ const SHOWN_REMARKS = 5;
 export function formatClientReport(report: ClientReport, columns: number | undefined): string {
   const { checks } = report;
   const paragraph: Paragraph = (text, indent = "") => wrap(indent + prose(oneLine(text)), columns);
-  const failures = groupsOf(
-    checks.filter((check) => hasFailed(check) && !check.isKnown),
-    ({ reason, ruleId }) => `${ruleId} ${reason}`,
-  );
+  const failed = CLIENT_HARMS.flatMap((harm) => checks.filter((check) => check.harm === harm && !check.isKnown));
+  const overview = groupsOf(failed, ({ harm, ruleId }) => `${harm} ${ruleId}`).map((same) => ({
+    harm: same[0].harm!,
+    rule: same[0].ruleId,
+    checks: same.length,
+  }));
+  const failures = groupsOf(failed, ({ reason, ruleId }) => `${ruleId} ${reason}`);
   const notes = checks
     .filter(({ result }) => result === "note")
-    .map(({ id, reason, check }) => `${style("yellow", "NOTE")} ${id}\n${paragraph(`${check.story} ${reason}`, "  ")}`);
+    .map(
+      ({ id, reason, check, isProblem }) =>
+        `${isProblem ? style("red", "NEW NOTE") : style("yellow", "NOTE")} ${id}\n${paragraph(`${check.story} ${reason}`, "  ")}`,
+    );
   const remarks = [...new Set(checks.flatMap((check) => check.remarks ?? []))].slice(0, SHOWN_REMARKS);
   const folders = groupsByKey(checks, ({ id }) => id.split("/").slice(0, 2).join("/"));
   const unchecked = groupsOf(
@@ -30,13 +36,15 @@ export function formatClientReport(report: ClientReport, columns: number | undef
   );
   const parts = [
     wrap(prose(formatVerdict(report)), columns),
+    failures.length > 1 && table(overview).trimEnd(),
     ...failures.map((same) => formatFailure(same, paragraph)),
     notes.length > 0 && paragraph("The protocol allows the following, but Java does it differently."),
     notes.join("\n"),
     remarks.map((remark) => paragraph(`A broker tolerates this: ${remark}`)).join("\n"),
     table([...folders].map(([folder, results]) => ({ checks: folder, ...countResults(results) }))).trimEnd(),
     unchecked.map((same) => paragraph(`${same.length} ${same[0].result}: ${same[0].reason}`)).join("\n"),
-    failures.some(([{ capture }]) => !capture) && paragraph("To get each failure as a capture, add --save FOLDER."),
+    failures.some(([{ capture }]) => !capture) &&
+      paragraph("To get each failure's log and capture, add --save FOLDER."),
     // After a long report, the first line has scrolled away.
     failures.length > 1 && wrap(prose(formatVerdict(report)), columns),
   ];
@@ -67,11 +75,11 @@ function formatFailure([first, ...others]: Some<Reported<ClientEntry>>, paragrap
   return lines.filter(Boolean).join("\n");
 }
 
-/** A note passes, and a timeout is an error. */
+/** A note passes without `--fail-on-notes`, and a timeout is an error. */
 export function toJunitCase(reported: Reported<ClientEntry>): JunitCase {
   const { id, result, reason = "", isProblem, check, ruleId, exchanges = [], stderr = [], command } = reported;
   const names = { classname: id.split("/").slice(0, 2).join("."), name: id };
-  if (result === "pass" || result === "note") return { ...names, result: undefined, output: reason };
+  if (result === "pass" || (result === "note" && !isProblem)) return { ...names, result: undefined, output: reason };
   if (!isProblem)
     return {
       ...names,
