@@ -2,7 +2,7 @@ import { defaultCatalog } from "../../core/catalog/index.ts";
 import { decode } from "../../core/codec/index.ts";
 import type { DecodedFrame } from "../../core/protocol/index.ts";
 import { findRuleNotes } from "../../core/rules/index.ts";
-import type { Finding } from "../../core/trace/index.ts";
+import { type Finding, keyOf, walk } from "../../core/trace/index.ts";
 import { Reader } from "../../core/wire/index.ts";
 import { foundText } from "../../inspect/render/index.ts";
 import type { NodeCall } from "../cluster/index.ts";
@@ -11,7 +11,7 @@ import type { NodeCall } from "../cluster/index.ts";
 export interface RequestFlaw {
   reason: string;
   ruleId: string;
-  /** A broker serves the request anyway. So the flaw only fails the checks of its own rule, and hides no other fault. */
+  /** A broker serves the request anyway, or a race can explain it. So the flaw only fails the checks of its own rule, and hides no other fault. */
   isTolerated: boolean;
 }
 
@@ -37,6 +37,16 @@ const REFUSED = [
   "transactional-id",
   "client-member-id",
   "join-by-heartbeat",
+];
+
+/** The APIs that refuse a partition which doesn't exist. */
+const PARTITION_APIS = [
+  "Produce",
+  "Fetch",
+  "ListOffsets",
+  "OffsetForLeaderEpoch",
+  "OffsetCommit",
+  "AddPartitionsToTxn",
 ];
 
 /** Reads a request strictly, with its batches, subscriptions and assignments. */
@@ -65,7 +75,7 @@ export function findRequestFlaws(call: NodeCall): RequestFlaw[] {
     isTolerated: refusal !== "malformed",
   };
   if (refusal === "malformed") return [unreadable!];
-  return [
+  const flaws = [
     ...(unreadable ? [unreadable] : []),
     ...findings.map((found) => {
       const ruleId = api === "Produce" ? REJECTED[found.finding.code] : undefined;
@@ -73,7 +83,27 @@ export function findRequestFlaws(call: NodeCall): RequestFlaw[] {
     }),
     ...findRuleNotes(root).map(({ rule, text }) => flag(rule, `${text.split(". ")[0]}.`, !REFUSED.includes(rule))),
     ...listEmbeddedErrors(decoded).map((text) => flag("embedded-version", `${text}.`, true)),
+    ...listImpossiblePartitions(decoded).map((text) => flag("existing-partition", `${text}.`)),
   ];
+  const { refusedField } = call;
+  if (!refusedField || flaws.some(({ ruleId }) => ruleId === refusedField.ruleId)) return flaws;
+  const { ruleId, fact, errorCode, mayBeRace } = refusedField;
+  return [...flaws, flag(ruleId, `${fact}. Kafka returns ${defaultCatalog().findError(errorCode)!.name}.`, mayBeRace)];
+}
+
+/** A topic can be deleted at any time. But none has ever had an empty name or a negative partition. */
+function listImpossiblePartitions({ api, root }: DecodedFrame): string[] {
+  if (!PARTITION_APIS.includes(api.name)) return [];
+  const facts = new Set<string>();
+  walk(root, (node, above) => {
+    const keys = [...above, node].filter(({ index }) => index < 0).map(keyOf);
+    if (keys.includes("forgottenTopicsData") || keys.includes("records")) return;
+    const key = keys.at(-1) ?? "";
+    if (["name", "topic"].includes(key) && node.value === "") facts.add(`\`${key}\` is empty`);
+    if (["index", "partition", "partitionIndex", "partitions"].includes(key) && Number(node.value) < 0)
+      facts.add(`\`${key}\` names partition ${node.value}`);
+  });
+  return [...facts];
 }
 
 function listEmbeddedErrors({ api, body }: DecodedFrame): string[] {

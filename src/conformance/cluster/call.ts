@@ -15,6 +15,16 @@ export interface NodeConnection {
   isOpen: boolean;
 }
 
+/** A value that Kafka refuses, however often the client sends it. */
+export interface RefusedField {
+  ruleId: string;
+  /** Names the field and its value. */
+  fact: string;
+  errorCode: number;
+  /** So far, a correct client could have sent it too. */
+  mayBeRace?: boolean;
+}
+
 /** One request, and what the cluster did with it. */
 export class NodeCall {
   readonly connection: NodeConnection;
@@ -26,6 +36,9 @@ export class NodeCall {
   version = 0;
   /** Why the cluster closed the connection without handling the request. */
   refusal: "api" | "version" | "malformed" | "no-login" | "expired" | undefined;
+  refusedField: RefusedField | undefined;
+  /** The error for a request that is invalid in any state of the cluster, or 0. */
+  validationError = 0;
   /** Set if the request has another version. */
   offeredVersions: string | undefined;
   /** What happened, for a reader. A line about a partition names it in `partition`. */
@@ -45,6 +58,12 @@ export class NodeCall {
 
   get nodeId(): number {
     return this.connection.nodeId;
+  }
+
+  /** Notes the field for which the request is refused, and returns the error. */
+  refuseField(field: RefusedField): number {
+    this.refusedField ??= field;
+    return field.errorCode;
   }
 
   /** Adds a line of the form `request → result`. An error replaces the result. */

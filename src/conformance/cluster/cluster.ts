@@ -13,10 +13,12 @@ export const LOGIN = { username: "kwire", password: "conformance" } as const;
 /** A client may try a wrong node once, and again while it waits for metadata. */
 export const MAX_MISDIRECTED = 2;
 const AFTER_CORRELATION_ID = 12;
+/** The key types of FindCoordinator. */
+export const KEY_TYPES = { group: 0, transaction: 1 } as const;
 
 /** How a cluster differs from a plain Kafka 4.4. */
 export interface ClusterTraits {
-  /** The three nodes. The first is the bootstrap server, and the second is the coordinator. */
+  /** The three nodes. The first is the bootstrap server, the second coordinates groups, and the third transactions. */
   nodeIds?: readonly [number, number, number];
   /** Limits on the versions, as an older release has them. */
   maxVersions?: Partial<Record<OfferedApi, number>>;
@@ -28,7 +30,7 @@ export interface ClusterTraits {
   sessionLifetimeMs?: number;
   /** Whether an error names the partition's current leader. */
   namesLeaders?: boolean;
-  /** Limits a partition's batches in one Fetch response, and adds this many bytes of the next one. */
+  /** Limits a partition's batches in one Fetch response, and adds this many bytes of the next one until the client asks for more. */
   fetchLimit?: { batches: number; extraBytes?: number };
   /** Creates the topics that a Metadata request names, which the checks of a broker need. */
   createsTopics?: boolean;
@@ -59,12 +61,12 @@ export interface TopicReference {
 export interface ProducerState {
   producerId: bigint;
   producerEpoch: number;
-  /** The epoch that the producer itself had raised, so that it can repeat that request. */
+  /** The epoch that InitProducerId still accepts, because the producer may have missed the response that raised it. */
   previousEpoch?: number | undefined;
   /** The partitions of its open transaction. */
   partitions: Set<ScriptedLog>;
   /** How its last transaction ended, so that the request can be repeated. */
-  lastEnd: { producerEpoch: number; committed: boolean } | undefined;
+  lastEnd: { committed: boolean } | undefined;
 }
 
 /** The state of a cluster. `serveCluster` gives it ports. */
@@ -74,8 +76,12 @@ export class ScriptedCluster {
   readonly nodes: NodeAddress[];
   /** A port that no node has yet. A node that moves there loses its old connections at their next request. */
   sparePort = 0;
-  /** The node that coordinates all groups and transactions. */
+  /** The node that coordinates all groups. */
   coordinator: number;
+  /** Another node at first, so that a lookup with the wrong key type shows. */
+  transactionCoordinator: number;
+  /** The key types with which the client has looked for a coordinator. */
+  readonly askedKeyTypes: Set<number> = new Set();
   readonly topics: Map<string, Topic> = new Map();
   /** Topics for which Metadata returns TOPIC_AUTHORIZATION_FAILED. */
   readonly forbiddenTopics: Set<string> = new Set();
@@ -103,6 +109,7 @@ export class ScriptedCluster {
     this.options = options;
     this.nodes = nodeIds.map((nodeId) => ({ nodeId, host: "127.0.0.1", port: 0 }));
     this.coordinator = nodeIds[1];
+    this.transactionCoordinator = nodeIds[2];
   }
 
   /** Whether the client has gone to a wrong node more often than it takes to learn of the right one. */
@@ -124,6 +131,7 @@ export class ScriptedCluster {
   stopNode(nodeId: number): void {
     this.nodes.splice(this.nodes.indexOf(this.findNode(nodeId)!), 1);
     this.coordinator = this.nodes[0]!.nodeId;
+    if (this.transactionCoordinator === nodeId) this.transactionCoordinator = this.coordinator;
     for (const log of this.logs) if (log.leader === nodeId) log.moveLeader(this.coordinator);
   }
 
@@ -155,9 +163,20 @@ export class ScriptedCluster {
     return { partition, errorCode: partition ? 0 : errorCode };
   }
 
-  /** Returns the error for a request that only the coordinator serves, or the script's error. */
-  checkCoordinator(call: NodeCall): number {
-    if (call.nodeId === this.coordinator) return this.script.takeError(call);
+  /** Returns the node ID for a key type. */
+  getCoordinator(keyType: number): number {
+    return keyType === KEY_TYPES.transaction ? this.transactionCoordinator : this.coordinator;
+  }
+
+  /** Returns the error for a coordinator's request that is invalid or at another node, or else the script's error. */
+  checkCoordinator(call: NodeCall, kind: keyof typeof KEY_TYPES = "group"): number {
+    if (call.validationError) return call.validationError;
+    const keyType = KEY_TYPES[kind];
+    if (call.nodeId === this.getCoordinator(keyType)) return this.script.takeError(call);
+    if (this.askedKeyTypes.size > 0 && !this.askedKeyTypes.has(keyType)) {
+      const fact = `it went to the wrong node, because \`keyType\` in FindCoordinator wasn't ${keyType}, as a ${kind} needs`;
+      return call.refuseField({ ruleId: "coordinator-key-type", fact, errorCode: errorCodes.NOT_COORDINATOR });
+    }
     // Several different requests can be under way when a coordinator moves. Only a repeat is misdirected.
     const request = toHex(call.requestBytes.subarray(AFTER_CORRELATION_ID));
     if (this.#refusedRequests.has(request)) this.misdirectedCount++;

@@ -24,6 +24,8 @@ export class ScriptedLog {
   batches: ScriptedBatch[] = [];
   /** How often a client has fetched at the present end of the log. */
   idleFetchCount = 0;
+  /** The size that a client first asked for. */
+  firstFetchSize: number | undefined;
   /** The last offset that each connection has got. */
   readonly lastSentOffsets: Map<object, bigint> = new Map();
   /** The first offset that a connection has fetched although it already had that batch. */
@@ -32,6 +34,8 @@ export class ScriptedLog {
   readonly aborted: { producerId: bigint; firstOffset: bigint; lastOffset: bigint }[] = [];
   /** The first offset of each producer's open transaction. */
   readonly #openTransactions = new Map<bigint, bigint>();
+  /** The earliest batch with which each producer has tried to begin a transaction here. */
+  readonly #firstTries = new Map<bigint, { producerEpoch: number; baseSequence: number; startsAtZero: boolean }>();
 
   constructor(topic: string, index: number, leader: number, startOffset: bigint) {
     this.topic = topic;
@@ -72,16 +76,32 @@ export class ScriptedLog {
   }
 
   /**
-   * Returns the error for a batch that isn't its producer's next one.
+   * Notes a transactional batch before the coordinator is asked, so that no later batch overtakes it after a refusal.
    * @param startsAtZero with transaction version 2. Otherwise an unknown producer may start with any sequence
-   * @source Kafka 4.3.1, `ProducerAppendInfo.checkSequence`
+   * @source Kafka 4.3.1, `UnifiedLog.maybeStartTransactionVerification`
    */
-  checkSequence({ producerId, producerEpoch, baseSequence }: ScriptedBatch, startsAtZero: boolean): number {
+  noteTry({ producerId, producerEpoch, baseSequence }: ScriptedBatch, startsAtZero: boolean): void {
+    const knownEpoch = this.#listBatches(producerId).at(-1)?.producerEpoch ?? 0;
+    if (producerEpoch < knownEpoch || (producerEpoch === knownEpoch && this.#openTransactions.has(producerId))) return;
+    const first = this.#firstTries.get(producerId);
+    if (
+      !first ||
+      producerEpoch > first.producerEpoch ||
+      (producerEpoch === first.producerEpoch && baseSequence < first.baseSequence)
+    )
+      this.#firstTries.set(producerId, { producerEpoch, baseSequence, startsAtZero });
+  }
+
+  /** Returns the error for a batch that isn't its producer's next one. @source Kafka 4.3.1, `ProducerAppendInfo.appendDataBatch` */
+  checkSequence({ producerId, producerEpoch, baseSequence, transactional }: ScriptedBatch): number {
     const earlier = this.#listBatches(producerId);
-    if (earlier.length === 0 && !startsAtZero) return 0;
-    if (producerEpoch < (earlier.at(-1)?.producerEpoch ?? 0)) return errorCodes.INVALID_PRODUCER_EPOCH;
+    if (producerEpoch < (earlier.at(-1)?.producerEpoch ?? -Infinity)) return errorCodes.INVALID_PRODUCER_EPOCH;
+    const firstTry = this.#firstTries.get(producerId);
+    if (firstTry && baseSequence > firstTry.baseSequence) return errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER;
+    if (earlier.length === 0 && !firstTry?.startsAtZero) return 0;
     const last = earlier.findLast((batch) => !batch.control && batch.producerEpoch === producerEpoch);
-    return baseSequence === (last ? last.lastSequence + 1 : 0) ? 0 : errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER;
+    if (baseSequence !== (last ? last.lastSequence + 1 : 0)) return errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER;
+    return !transactional && this.#openTransactions.has(producerId) ? errorCodes.INVALID_TXN_STATE : 0;
   }
 
   /** Gives a batch the next offsets, and returns the first. */
@@ -124,7 +144,10 @@ export class ScriptedLog {
     return producerId < 0n ? [] : this.batches.filter((batch) => batch.producerId === producerId);
   }
 
-  #trackTransaction({ producerId, control, baseOffset, records }: Required<RecordBatch>): void {
+  #trackTransaction({ producerId, producerEpoch, control, baseOffset, records }: Required<RecordBatch>): void {
+    const firstTry = this.#firstTries.get(producerId);
+    const isTryOfNextTransaction = control && firstTry?.startsAtZero && firstTry.producerEpoch === producerEpoch;
+    if (!isTryOfNextTransaction) this.#firstTries.delete(producerId);
     const firstOffset = this.#openTransactions.get(producerId);
     if (!control) return void this.#openTransactions.set(producerId, firstOffset ?? baseOffset);
     this.#openTransactions.delete(producerId);

@@ -15,6 +15,7 @@ import { fitToVersion, type OfferedApi, UNKNOWN_TAGS } from "./bodies.ts";
 import type { NodeCall } from "./call.ts";
 import type { ScriptedCluster } from "./cluster.ts";
 import type { Handlers } from "./handlers.ts";
+import { findInvalidField } from "./invalid-fields.ts";
 
 const HANDLERS: Handlers<OfferedApi> = {
   ...DISCOVERY_HANDLERS,
@@ -71,6 +72,8 @@ function refuse(call: NodeCall, refusal: NodeCall["refusal"]): undefined {
 
 async function handle(cluster: ScriptedCluster, call: NodeCall): Promise<object> {
   const request = call.decoded!.body;
+  const invalidField = findInvalidField(call);
+  if (invalidField) call.validationError = call.refuseField(invalidField);
   await Promise.all(cluster.script.trigger("before", call.api, call, request));
   const response = await HANDLERS[call.api as OfferedApi](cluster, request as never, call);
   await Promise.all(cluster.script.trigger("after", call.api, call, response));

@@ -3,3 +3,4 @@
 export { getRule, listApiRules, listRuleAreas, listRules } from "./all-rules.ts";
 export { formatApis, groupByRole, type ProtocolRule, type RuleArea } from "./rule.ts";
 export { findRuleNotes, type RuleNote } from "./rule-notes.ts";
+export { TIMESTAMP_VERSIONS, TOPIC_NAME } from "./value-checks.ts";

@@ -17,9 +17,17 @@ export interface ValueCheck {
 
 const MAGIC = 2;
 const SOFTWARE_NAME = /^[a-z\d](?:[a-z\d.-]*[a-z\d])?$/i;
-const TOPIC_NAME = /^(?!\.\.?$)[\w.-]{1,249}$/;
+/** Matches a name that Kafka allows for a topic. */
+export const TOPIC_NAME: RegExp = /^(?!\.\.?$)[\w.-]{1,249}$/;
 /** The first version of ListOffsets with each special timestamp. */
-const TIMESTAMP_VERSIONS: Readonly<Record<string, number>> = { "-1": 1, "-2": 1, "-3": 7, "-4": 8, "-5": 9, "-6": 11 };
+export const TIMESTAMP_VERSIONS: Readonly<Record<string, number>> = {
+  "-1": 1,
+  "-2": 1,
+  "-3": 7,
+  "-4": 8,
+  "-5": 9,
+  "-6": 11,
+};
 /** An int16 version and an int32 epoch. */
 const MARKER_VALUE_SIZE = 6;
 

@@ -7,11 +7,19 @@ import { kwire } from "../../cli/run.ts";
 test("the scripted cluster responds like Kafka in each API that it offers", { timeout: 120_000 }, async () => {
   await loadCodecs();
   const bugs: Error[] = [];
-  const cluster = new ScriptedCluster({ createsTopics: true });
+  const cluster = new ScriptedCluster({ createsTopics: true, namesLeaders: true });
   const server = await serveCluster(cluster, { onCall() {}, onError: (error) => bugs.push(error) });
   onTestFinished(server.close);
 
-  const { stdout, code } = await kwire(["conformance", server.bootstrap, "--allow-changes", "--strict", "--json"]);
+  const { stdout, code } = await kwire([
+    "conformance",
+    server.bootstrap,
+    "--suite",
+    "latest",
+    "--allow-changes",
+    "--strict",
+    "--json",
+  ]);
   const checks: { id: string; result: string }[] = JSON.parse(stdout).checks;
   expect(checks.filter(({ result }) => result !== "pass" && result !== "absent")).toEqual([]);
   const passedApis = checks.filter(({ result }) => result === "pass").map(({ id }) => /^bytes\/(\w+)/.exec(id)?.[1]);

@@ -11,11 +11,24 @@ import { encodeBatch, type NewBatch } from "../../../src/core/records/index.ts";
 import { inVirtualTime } from "./virtual-time.ts";
 
 const catalog = defaultCatalog();
+/** Kafka refuses the defaults of these fields. */
+const REQUIRED = {
+  clientSoftwareName: "test",
+  clientSoftwareVersion: "1",
+  groupId: "g",
+  sessionTimeoutMs: 6000,
+  protocolType: "consumer",
+  transactionTimeoutMs: 1000,
+};
 
 /** Encodes a request. It leaves out the fields that the version lacks. */
 export function encodeRequest(name: keyof typeof apiKeys, version: number, fields: object = {}): Uint8Array {
   const api = catalog.findApi(apiKeys[name])!;
-  const body = fitToVersion(catalog.bodyLayout(api, "request", version).struct, fields, false);
+  const body = fitToVersion(
+    catalog.bodyLayout(api, "request", version).struct,
+    { ...REQUIRED, ...(name === "EndTxn" && { transactionalId: "t" }), ...fields },
+    false,
+  );
   return encodeFrame(catalog, { api, direction: "request", version, header: { correlationId: 7 }, body });
 }
 
@@ -76,7 +89,13 @@ export class DirectClient {
 
   /** Sends a request for group `g` or transactional ID `t`. */
   askCoordinator<Api extends OfferedApi>(api: Api, version: number, fields: object = {}): Promise<AnyResponse<Api>> {
-    return this.send(api, version, { groupId: "g", transactionalId: "t", ...fields }, this.cluster.coordinator);
+    const isOfTransaction = ["InitProducerId", "AddPartitionsToTxn", "EndTxn"].includes(api);
+    return this.send(
+      api,
+      version,
+      { transactionalId: "t", ...fields },
+      this.cluster[isOfTransaction ? "transactionCoordinator" : "coordinator"],
+    );
   }
 
   /** Returns the partition's result. */
@@ -103,7 +122,7 @@ export class DirectClient {
   }
 }
 
-/** Makes a client of a new cluster. Partition `a-0` is on node 1 and starts at 10. `a-1` is on node 2, the coordinator. */
+/** Makes a client of a new cluster. Partition `a-0` is on node 1 and starts at 10. `a-1` is on node 2, which coordinates groups. */
 export function makeClient(traits: ClusterTraits = {}): DirectClient {
   const cluster = new ScriptedCluster(traits);
   cluster.createTopic("a", [10n, 0n]);

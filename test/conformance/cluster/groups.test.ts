@@ -33,7 +33,9 @@ testCluster("a classic member gets its ID, joins, syncs, commits and leaves", as
   const member = { memberId, generationId: 1, generationIdOrMemberEpoch: 1 };
   expect(await client.commit(10n, member)).toBe(errorCodes.REBALANCE_IN_PROGRESS);
   for (const assignments of [[{ memberId, assignment: BYTES }], []])
-    expect(await client.askCoordinator("SyncGroup", 5, { ...member, assignments })).toMatchObject({
+    expect(
+      await client.askCoordinator("SyncGroup", 5, { ...member, assignments, protocolName: "range" }),
+    ).toMatchObject({
       assignment: BYTES,
       protocolType: "consumer",
       protocolName: "range",
@@ -82,6 +84,7 @@ testCluster("a script can add a member, or lead the group", async (client, clust
   const { memberId, leader, members } = await join(client);
   expect([leader, members!.length]).toEqual([memberId, 2]);
   cluster.getGroup("g").foreignAssignment = BYTES;
+  cluster.getGroup("g").startRebalance();
   expect(await join(client, { memberId })).toMatchObject({ leader: "other", members: [] });
   expect((await client.askCoordinator("SyncGroup", 3, { memberId, generationId: 2 })).assignment).toEqual(BYTES);
 });

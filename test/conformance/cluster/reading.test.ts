@@ -187,3 +187,18 @@ testCluster("Fetch keeps topics apart, and names what is special about a batch",
     ]);
   expect(client.lines).toEqual(["b-0 from 0 → batches 0 (empty control), 1 (append time)"]);
 });
+
+testCluster(
+  "a client that raises its size gets no cut batch",
+  async (client) => {
+    const { length } = makeBatch();
+    for (const _ of [1, 2]) await client.produce(makeBatch());
+    for (const [partitionMaxBytes, expected] of [
+      [1000, length + 9],
+      [1000, length + 9],
+      [2000, length],
+    ])
+      expect((await client.fetch(10n, { partitionMaxBytes })).records!.length).toBe(expected);
+  },
+  { fetchLimit: { batches: 1, extraBytes: 9 } },
+);

@@ -117,6 +117,7 @@ testCluster("a new epoch aborts the open transaction, and fences the old produce
   expect(await init(client)).toMatchObject(PRODUCER);
   expect(client.lines).toEqual(["→ producer 1000/0"]);
   await writeInTransaction(client, 12);
+  expect((await init(client, PRODUCER)).errorCode).toBe(errorCodes.CONCURRENT_TRANSACTIONS);
   for (const attempt of ["first", "retry"]) expect((await init(client, PRODUCER)).producerEpoch, attempt).toBe(1);
   expect(cluster.logs[0]!.aborted).toEqual([{ producerId: 1000n, firstOffset: 10n, lastOffset: 11n }]);
   expect((await init(client)).producerEpoch).toBe(2);
@@ -189,3 +190,12 @@ testCluster("with EndTxn v5, each transaction has its own epoch, and starts at s
     producerEpoch: 2,
   });
 });
+
+testCluster(
+  "a producer that has missed the response to EndTxn v5 gets its new epoch from InitProducerId",
+  async (client) => {
+    await init(client);
+    await client.askCoordinator("EndTxn", 5, PRODUCER);
+    expect(await init(client, PRODUCER)).toMatchObject({ errorCode: 0, producerEpoch: 1 });
+  },
+);

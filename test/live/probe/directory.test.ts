@@ -28,7 +28,7 @@ async function diagnosed(capture: Buffer, members: Member[], flags: string[] = [
   cluster.createTopic("orders", [0n]).topicId = ORDERS_ID;
   cluster.coordinator = 1;
   if (otherPort) cluster.findNode(2)!.port = otherPort;
-  const idle = { epoch: 1, previousEpoch: 0, assignedAt: 1, assigned: [], owned: [], isRevoking: false };
+  const idle = { epoch: 1, previousEpoch: 0, assignedAt: new Map(), assigned: [], owned: [], target: [] };
   for (const { groupId, clientId = "app", topic = "orders" } of members)
     cluster.getGroup(groupId).heartbeatMembers.set(clientId, { ...idle, topics: [topic] });
   script.after("Metadata", "each", (response) => Object.assign(response, { clusterId: "prod" }));

@@ -49,13 +49,13 @@ export async function startShop(traits: ClusterTraits = {}) {
   const assignedPartitions = [{ topic: "orders", partitions: [0, 1, 2] }];
   billing.addScriptedMember("billing-1", message("ConsumerProtocolSubscription", 0).encode({ topics }));
   billing.assignments.set("billing-1", message("ConsumerProtocolAssignment", 0).encode({ assignedPartitions }));
-  const epochs = { epoch: 1, previousEpoch: 0, assignedAt: 1 };
+  const epochs = { epoch: 1, previousEpoch: 0, assignedAt: new Map() };
   shipping.heartbeatMembers.set("shipping-1", {
     ...epochs,
     topics,
     assigned: partitions,
     owned: partitions,
-    isRevoking: false,
+    target: partitions,
   });
   const produce = (count = 1): void => {
     const records = Array.from({ length: count }, () => ({ timestamp: Date.now(), value: Buffer.from("{}") }));

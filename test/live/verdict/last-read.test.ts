@@ -17,7 +17,7 @@ async function runTransactions(commitsFirst: boolean) {
   await using bootstrap = await connect({ to: tap.address });
   const { brokers } = await bootstrap.send(requests.Metadata(12), { topics: null, allowAutoTopicCreation: false });
   const nodes = await Promise.all(brokers.map(({ host, port }) => connect({ to: `${host}:${port}`, write: true })));
-  const coordinator = nodes[1]!;
+  const coordinator = nodes[2]!;
   const ends = [];
   for (const committed of [commitsFirst, !commitsFirst]) {
     const transactionalId = `commits-${committed}`;

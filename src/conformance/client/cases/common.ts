@@ -43,7 +43,7 @@ export function deliver(delivery: NodeCall["delivery"]): (response: unknown, cal
   };
 }
 
-/** Makes node 3 the coordinator. */
+/** Makes node 3 the coordinator of groups. */
 export function moveCoordinator(cluster: ScriptedCluster): void {
   cluster.coordinator = 3;
 }

@@ -2,7 +2,7 @@ import { errorCodes } from "../../../core/messages/index.ts";
 import { type ClusterTraits, startNewEpoch } from "../../cluster/index.ts";
 import type { ClientCheck } from "../check.ts";
 import { defineProducerChecks, round, TRANSACTIONAL_ID } from "../producer-check.ts";
-import { deliver, moveCoordinator, rejectSecond, useOneLeader } from "./common.ts";
+import { deliver, rejectSecond, useOneLeader } from "./common.ts";
 
 const COMMIT = round("a-0 a-1", { end: "commit" });
 const ABORT = round("a-0 a-1", { end: "abort" });
@@ -52,7 +52,10 @@ export const TRANSACTION_CHECKS: readonly ClientCheck[] = defineProducerChecks(
       story: "The coordinator moves just before a commit.",
       mayGiveUp: true,
       rounds: [COMMIT, COMMIT],
-      prepare: (cluster) => cluster.script.before("EndTxn", 1, () => moveCoordinator(cluster)),
+      prepare: (cluster) =>
+        cluster.script.before("EndTxn", 1, () => {
+          cluster.transactionCoordinator = 2;
+        }),
     },
     {
       id: "coordinator-dies",
@@ -60,7 +63,7 @@ export const TRANSACTION_CHECKS: readonly ClientCheck[] = defineProducerChecks(
       story: "The coordinator stops between two transactions, and another node takes over.",
       cluster: FIRST_PROTOCOL,
       rounds: [round("a-0", { end: "commit" }), round("a-0", { end: "commit" })],
-      prepare: (cluster) => cluster.script.after("EndTxn", 1, () => cluster.stopNode(2)),
+      prepare: (cluster) => cluster.script.after("EndTxn", 1, () => cluster.stopNode(cluster.transactionCoordinator)),
     },
     {
       id: "commit-response-lost",

@@ -1,45 +1,22 @@
-import { randomUUID } from "node:crypto";
 import { errorCodes } from "../../../core/messages/index.ts";
-import type { AnyResponse } from "../bodies.ts";
+import type { AnyRequest } from "../bodies.ts";
+import type { NodeCall } from "../call.ts";
+import type { ScriptedGroup } from "../group.ts";
 import type { Handlers } from "../handlers.ts";
+import { joinGroup, REBALANCE_TIMEOUT_MS } from "./join-group.ts";
 import { holdUntil } from "./wait.ts";
 
-/** After this long, a member that its client has abandoned counts as expired. */
-const REBALANCE_TIMEOUT_MS = 2000;
-
-/** The coordinator of classic groups. It takes the first protocol of the last member that joined. */
+/** The coordinator of classic groups. */
 export const CLASSIC_GROUP_HANDLERS: Handlers<"JoinGroup" | "SyncGroup" | "Heartbeat" | "LeaveGroup"> = {
-  async JoinGroup(cluster, request, call) {
-    const refuse = (errorCode: number, memberId = request.memberId): AnyResponse<"JoinGroup"> => ({
-      errorCode,
-      memberId,
-      protocolName: call.version >= 7 ? null : "",
-    });
-    const group = cluster.getGroup(request.groupId);
-    const [protocol] = request.protocols;
-    const refusal = cluster.checkCoordinator(call);
-    if (refusal || !protocol) return refuse(refusal || errorCodes.INCONSISTENT_GROUP_PROTOCOL);
-    const memberId = request.memberId || `member-${randomUUID()}`;
-    if (!request.memberId) group.pendingIds.add(memberId);
-    if (!request.memberId && !request.groupInstanceId && call.version >= 4)
-      return refuse(errorCodes.MEMBER_ID_REQUIRED, memberId);
-    if (!group.pendingIds.delete(memberId) && !group.members.has(memberId)) return refuse(errorCodes.UNKNOWN_MEMBER_ID);
+  JoinGroup: joinGroup,
 
-    group.startRebalance();
-    group.members.set(memberId, { metadata: protocol.metadata, hasJoined: true });
-    group.protocolName = protocol.name;
-    await holdUntil(call, REBALANCE_TIMEOUT_MS, () => [...group.members.values()].every(({ hasJoined }) => hasJoined));
-    if (group.state === "joining") group.completeJoin();
-    const { generation, leader, protocolName } = group;
-    const members =
-      memberId === leader ? [...group.members].map(([id, { metadata }]) => ({ memberId: id, metadata })) : [];
-    call.addLine(undefined, "", 0, memberId === leader ? `leader of ${members.length}` : "follower");
-    return { generationId: generation, protocolType: request.protocolType, protocolName, memberId, leader, members };
-  },
-
-  async SyncGroup(cluster, { groupId, memberId, generationId, assignments }, call) {
+  async SyncGroup(cluster, request, call) {
+    const { groupId, memberId, generationId, assignments } = request;
     const group = cluster.getGroup(groupId);
-    const errorCode = cluster.checkCoordinator(call) || group.checkMember(memberId, generationId);
+    const errorCode =
+      cluster.checkCoordinator(call) ||
+      group.checkMember(call, { ...request, epoch: generationId }) ||
+      checkProtocol(group, request, call);
     if (errorCode) return { errorCode };
     if (group.state === "syncing" && (memberId === group.leader || group.foreignAssignment)) {
       group.assignments = new Map(assignments.map((entry) => [entry.memberId, entry.assignment]));
@@ -50,25 +27,48 @@ export const CLASSIC_GROUP_HANDLERS: Handlers<"JoinGroup" | "SyncGroup" | "Heart
     group.assignmentCount++;
     call.addLine(undefined, "", 0, "an assignment");
     const assignment = group.foreignAssignment ?? group.assignments.get(memberId);
-    return { protocolType: "consumer", protocolName: group.protocolName, assignment };
+    return { protocolType: group.protocolType, protocolName: group.protocolName, assignment };
   },
 
-  Heartbeat(cluster, { groupId, memberId, generationId }, call) {
+  Heartbeat(cluster, { groupId, generationId: epoch, ...ids }, call) {
     const group = cluster.getGroup(groupId);
     const rebalanceError = group.state === "joining" ? errorCodes.REBALANCE_IN_PROGRESS : 0;
-    return { errorCode: cluster.checkCoordinator(call) || group.checkMember(memberId, generationId) || rebalanceError };
+    return {
+      errorCode: cluster.checkCoordinator(call) || group.checkMember(call, { ...ids, epoch }) || rebalanceError,
+    };
   },
 
   LeaveGroup(cluster, { groupId, memberId, members }, call) {
     const errorCode = cluster.checkCoordinator(call);
     if (errorCode) return { errorCode };
     const group = cluster.getGroup(groupId);
-    const leave = (id: string): number => {
-      if (!group.members.delete(id)) return group.pendingIds.delete(id) ? 0 : errorCodes.UNKNOWN_MEMBER_ID;
-      group.startRebalance();
-      return 0;
+    if (!members) return { errorCode: leave(group, memberId!, null, call) };
+    return {
+      members: members.map((member) => ({
+        ...member,
+        errorCode: leave(group, member.memberId, member.groupInstanceId, call),
+      })),
     };
-    if (!members) return { errorCode: leave(memberId!) };
-    return { members: members.map((member) => ({ ...member, errorCode: leave(member.memberId) })) };
   },
 };
+
+function checkProtocol(group: ScriptedGroup, request: AnyRequest<"SyncGroup">, call: NodeCall): number {
+  const field = (["protocolType", "protocolName"] as const).find((key) => (request[key] ?? group[key]) !== group[key]);
+  if (!field) return 0;
+  const fact = `\`${field}\` ${request[field] ? "differs from the JoinGroup response" : "is empty"}`;
+  return call.refuseField({ ruleId: "repeat-group-protocol", fact, errorCode: errorCodes.INCONSISTENT_GROUP_PROTOCOL });
+}
+
+/** Removes a member, or returns an error. An instance ID alone is enough. */
+function leave(group: ScriptedGroup, claimedId: string, instanceId: string | null, call: NodeCall): number {
+  if (group.pendingIds.delete(claimedId)) return 0;
+  const memberId = claimedId || (group.findStaticMember(instanceId) ?? "");
+  const errorCode = group.checkIds(memberId, instanceId);
+  if (errorCode && instanceId === "")
+    call.refuseField({ ruleId: "member-identity", fact: "`groupInstanceId` is empty instead of null", errorCode });
+  if (errorCode) return errorCode;
+  group.members.delete(memberId);
+  group.startRebalance();
+  if (group.members.size === 0) group.completeJoin();
+  return 0;
+}

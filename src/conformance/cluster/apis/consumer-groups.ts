@@ -4,6 +4,7 @@ import type { AnyRequest } from "../bodies.ts";
 import type { ScriptedCluster } from "../cluster.ts";
 import type { HeartbeatMember, ScriptedGroup } from "../group.ts";
 import type { Handlers } from "../handlers.ts";
+import type { ScriptedLog } from "../partition-log.ts";
 
 const HEARTBEAT_INTERVAL_MS = 500;
 
@@ -12,30 +13,24 @@ export const CONSUMER_GROUP_HANDLERS: Handlers<"ConsumerGroupHeartbeat"> = {
   ConsumerGroupHeartbeat(cluster, request, call) {
     const { memberEpoch, subscribedTopicNames, topicPartitions, rebalanceTimeoutMs } = request;
     const group = cluster.getGroup(request.groupId);
-    const errorCode = cluster.checkCoordinator(call) || checkHeartbeat(group, request);
+    const owned = topicPartitions?.flatMap((topic) =>
+      topic.partitions.flatMap((index) => cluster.findPartition(topic, index).partition ?? []),
+    );
+    const errorCode = cluster.checkCoordinator(call) || checkHeartbeat(group, request, owned);
     if (errorCode) return { errorCode };
     const memberId = request.memberId || newTopicId();
     if (memberEpoch < 0) {
       group.heartbeatMembers.delete(memberId);
+      group.generation++;
       return { memberId, memberEpoch };
     }
-    if (memberEpoch === 0)
-      group.heartbeatMembers.set(memberId, {
-        epoch: 0,
-        previousEpoch: 0,
-        assignedAt: 0,
-        topics: [],
-        assigned: [],
-        owned: [],
-        isRevoking: false,
-      });
-    const member = group.heartbeatMembers.get(memberId)!;
-    member.topics = subscribedTopicNames ?? member.topics;
-    if (topicPartitions)
-      member.owned = topicPartitions.flatMap((topic) =>
-        topic.partitions.flatMap((index) => cluster.findPartition(topic, index).partition ?? []),
-      );
-    const hasChanged = reconcile(cluster, group, member);
+    const member = group.heartbeatMembers.get(memberId) ?? addMember(group, memberId);
+    const formerAssignment = member.assigned;
+    member.owned = owned ?? member.owned;
+    updateTarget(cluster, group, member, subscribedTopicNames ?? member.topics);
+    reconcile(member, group.generation, owned);
+    const hasChanged = memberEpoch === 0 || !haveSameElements(formerAssignment, member.assigned);
+    if (hasChanged) group.assignmentCount++;
     const response = { memberId, memberEpoch: member.epoch, heartbeatIntervalMs: HEARTBEAT_INTERVAL_MS };
     const isFull = rebalanceTimeoutMs !== -1 && subscribedTopicNames && topicPartitions;
     if (!hasChanged && !isFull) return response;
@@ -53,38 +48,59 @@ export const CONSUMER_GROUP_HANDLERS: Handlers<"ConsumerGroupHeartbeat"> = {
   },
 };
 
-function checkHeartbeat(group: ScriptedGroup, request: AnyRequest<"ConsumerGroupHeartbeat">): number {
-  const { memberId, memberEpoch, serverAssignor, topicPartitions } = request;
-  if (![null, "uniform", "range"].includes(serverAssignor)) return errorCodes.UNSUPPORTED_ASSIGNOR;
+/** @source Kafka 4.3.1, `GroupMetadataManager.throwIfConsumerGroupMemberEpochIsInvalid` */
+function checkHeartbeat(
+  group: ScriptedGroup,
+  { memberId, memberEpoch }: AnyRequest<"ConsumerGroupHeartbeat">,
+  owned: ScriptedLog[] | undefined,
+): number {
   if (memberEpoch === 0) return 0;
   const member = group.heartbeatMembers.get(memberId);
-  if (!member) return errorCodes.UNKNOWN_MEMBER_ID;
-  const hasLostResponse = memberEpoch === member.previousEpoch && topicPartitions !== null;
+  if (!member) return group.usesHeartbeats ? errorCodes.UNKNOWN_MEMBER_ID : errorCodes.GROUP_ID_NOT_FOUND;
+  const hasLostResponse = memberEpoch === member.previousEpoch && owned?.every((log) => member.assigned.includes(log));
   return memberEpoch < 0 || memberEpoch === member.epoch || hasLostResponse ? 0 : errorCodes.FENCED_MEMBER_EPOCH;
 }
 
-/**
- * Moves a member towards its target, and returns whether its assignment has changed. Its epoch only rises after it has
- * released the partitions that it loses.
- * @source Kafka 4.3.1, `CurrentAssignmentBuilder`
- */
-function reconcile(cluster: ScriptedCluster, group: ScriptedGroup, member: HeartbeatMember): boolean {
-  const target = member.topics
+function addMember(group: ScriptedGroup, memberId: string): HeartbeatMember {
+  const member = { epoch: 0, previousEpoch: 0, assignedAt: new Map(), topics: [], assigned: [], owned: [], target: [] };
+  group.heartbeatMembers.set(memberId, member);
+  group.usesHeartbeats = true;
+  group.generation ||= 1;
+  return member;
+}
+
+/** A new subscription or target raises the group's epoch. */
+function updateTarget(
+  cluster: ScriptedCluster,
+  group: ScriptedGroup,
+  member: HeartbeatMember,
+  topics: readonly string[],
+): void {
+  const target = [...new Set(topics)]
     .flatMap((name) => cluster.topics.get(name)?.partitions ?? [])
     .filter((partition) => !group.withheld.has(partition));
-  const mustRevoke = member.owned.some((partition) => !target.includes(partition));
-  const assigned = mustRevoke ? member.assigned.filter((partition) => target.includes(partition)) : target;
-  const hasChanged =
-    member.epoch === 0 ||
-    assigned.length !== member.assigned.length ||
-    assigned.some((partition) => !member.assigned.includes(partition));
-  if (!mustRevoke && (hasChanged || member.isRevoking)) {
-    member.previousEpoch = member.epoch;
-    member.epoch = ++group.generation;
-  }
-  if (hasChanged) group.assignmentCount++;
-  if (member.assigned.length === 0) member.assignedAt = member.epoch;
-  member.assigned = assigned;
-  member.isRevoking = mustRevoke;
-  return hasChanged;
+  if (!haveSameElements(topics, member.topics) || !haveSameElements(target, member.target)) group.generation++;
+  member.topics = topics;
+  member.target = target;
+}
+
+/**
+ * Moves a member towards its target. Its epoch only rises with a heartbeat whose list lacks the partitions that it loses.
+ * @source Kafka 4.3.1, `CurrentAssignmentBuilder`
+ */
+function reconcile(member: HeartbeatMember, groupEpoch: number, owned: ScriptedLog[] | undefined): void {
+  if (member.epoch === groupEpoch) return;
+  const { assigned, assignedAt, target } = member;
+  const kept = assigned.filter((log) => target.includes(log));
+  const mustRelease = [...assignedAt.keys()].some((log) => !kept.includes(log) && (owned?.includes(log) ?? true));
+  member.previousEpoch = member.epoch;
+  member.assigned = mustRelease ? kept : target;
+  if (mustRelease) return;
+  member.epoch = groupEpoch;
+  member.assignedAt = new Map(target.map((log) => [log, kept.includes(log) ? assignedAt.get(log)! : groupEpoch]));
+}
+
+function haveSameElements<Element>(first: readonly Element[], second: readonly Element[]): boolean {
+  const { size } = new Set([...first, ...second]);
+  return new Set(first).size === size && new Set(second).size === size;
 }

@@ -1,4 +1,5 @@
 import { apiKeys, errorCodes } from "../../../core/messages/index.ts";
+import { TOPIC_NAME } from "../../../core/rules/index.ts";
 import { ZERO_UUID } from "../../../core/wire/index.ts";
 import { ADMIN_VERSIONS, type AnyResponse, OFFERED_VERSIONS, type OfferedApi } from "../bodies.ts";
 import type { NodeCall } from "../call.ts";
@@ -20,7 +21,8 @@ export function getVersions({ options }: ScriptedCluster, api: OfferedApi): { mi
 
 /** The APIs with which a client finds its way. */
 export const DISCOVERY_HANDLERS: Handlers<"ApiVersions" | "Metadata" | "FindCoordinator"> = {
-  ApiVersions(cluster, _request, { version }) {
+  ApiVersions(cluster, _request, { version, validationError }) {
+    if (validationError) return { errorCode: validationError };
     const offered = listApis(cluster).map((api) => ({
       apiKey: apiKeys[api],
       ...getVersions(cluster, api),
@@ -40,8 +42,12 @@ export const DISCOVERY_HANDLERS: Handlers<"ApiVersions" | "Metadata" | "FindCoor
   },
 
   Metadata(cluster, { topics, allowAutoTopicCreation = true }, call) {
+    const errorCode = call.validationError;
+    if (errorCode)
+      return { errorCode, topics: topics!.map((topic) => ({ ...topic, name: topic.name ?? "", errorCode })) };
     if (cluster.options.createsTopics && allowAutoTopicCreation)
-      for (const { name } of topics ?? []) if (name && !cluster.topics.has(name)) cluster.createTopic(name, [0n]);
+      for (const { name } of topics ?? [])
+        if (name && TOPIC_NAME.test(name) && !cluster.topics.has(name)) cluster.createTopic(name, [0n]);
     const wantsAll = topics === null || (call.version === 0 && topics.length === 0);
     const references: TopicReference[] = wantsAll ? [...cluster.topics.values()] : topics;
     const distinct = new Map(references.map((reference) => [`${reference.name} ${reference.topicId}`, reference]));
@@ -53,11 +59,13 @@ export const DISCOVERY_HANDLERS: Handlers<"ApiVersions" | "Metadata" | "FindCoor
     };
   },
 
-  FindCoordinator(cluster, { coordinatorKeys }, call) {
-    const errorCode = cluster.script.takeError(call);
-    const node = errorCode ? { nodeId: -1, host: "", port: -1 } : cluster.findNode(cluster.coordinator);
+  FindCoordinator(cluster, { coordinatorKeys, keyType = 0 }, call) {
+    cluster.askedKeyTypes.add(keyType);
+    const nodeId = cluster.getCoordinator(keyType);
+    const errorCode = call.validationError || cluster.script.takeError(call);
+    const node = errorCode ? { nodeId: -1, host: "", port: -1 } : cluster.findNode(nodeId);
     const result = { errorCode, errorMessage: null, ...node };
-    call.addLine(undefined, "", errorCode, `node ${cluster.coordinator}`);
+    call.addLine(undefined, "", errorCode, `node ${nodeId}`);
     return { ...result, coordinators: coordinatorKeys?.map((key) => ({ key, ...result })) };
   },
 };
@@ -73,6 +81,8 @@ function describeTopic(cluster: ScriptedCluster, reference: TopicReference, call
   }
   if (!topic && topicId !== ZERO_UUID && call.version >= 12)
     return { errorCode: errorCodes.UNKNOWN_TOPIC_ID, name: null, topicId };
+  if (!topic && !TOPIC_NAME.test(name ?? ""))
+    return { errorCode: errorCodes.INVALID_TOPIC_EXCEPTION, name: name ?? "" };
   if (!topic) return { errorCode: errorCodes.UNKNOWN_TOPIC_OR_PARTITION, name: name ?? "" };
   for (const partition of topic.partitions) partition.announcedEpoch = partition.leaderEpoch;
   const replicaNodes = cluster.nodes.map(({ nodeId }) => nodeId);

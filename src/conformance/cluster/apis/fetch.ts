@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { groupsOf } from "../../../core/collections/index.ts";
+import { groupsOf, sumOf } from "../../../core/collections/index.ts";
 import { errorCodes } from "../../../core/messages/index.ts";
 import type { AnyResponse } from "../bodies.ts";
 import type { NodeCall } from "../call.ts";
@@ -10,6 +10,12 @@ import type { ScriptedBatch, ScriptedLog } from "../partition-log.ts";
 import { holdUntil } from "./wait.ts";
 
 type PartitionData = NonNullable<NonNullable<AnyResponse<"Fetch">["responses"]>[number]["partitions"]>[number];
+
+/** The limit for the records of one response, and how many bytes it already has. */
+interface ResponseSpace {
+  maxBytes: number;
+  usedBytes: number;
+}
 
 /** A longer wait would only delay the requests after it. */
 const MAX_WAIT_MS = 500;
@@ -23,13 +29,19 @@ export const FETCH_HANDLERS: Handlers<"Fetch"> = {
     await sleep(LATENCY_MS);
     if (errorCode) return { errorCode };
     const isCommitted = request.isolationLevel === 1;
-    const hasNews = (fetched: SessionPartition): boolean => {
+    const countReadyBytes = (fetched: SessionPartition): number => {
       const { partition, errorCode } = locate(cluster, fetched, call);
-      return errorCode !== 0 || listUnread(partition!, fetched, isCommitted).length > 0;
+      return errorCode ? Infinity : sumOf(listUnread(partition!, fetched, isCommitted), ({ bytes }) => bytes.length);
     };
-    await holdUntil(call, Math.min(request.maxWaitMs, MAX_WAIT_MS), () => partitions.some(hasNews));
+    const minBytes = Math.max(1, request.minBytes);
+    await holdUntil(
+      call,
+      Math.min(request.maxWaitMs, MAX_WAIT_MS),
+      () => sumOf(partitions, countReadyBytes) >= minBytes,
+    );
+    const space = { maxBytes: request.maxBytes ?? Infinity, usedBytes: 0 };
     const results = partitions
-      .map((fetched) => ({ fetched, data: readPartition(cluster, fetched, isCommitted, call) }))
+      .map((fetched) => ({ fetched, data: readPartition(cluster, fetched, isCommitted, space, call) }))
       .filter(({ fetched, data }) => rememberState(fetched, data));
     const byTopic = groupsOf(results, ({ fetched: { reference } }) => reference.topic ?? reference.topicId);
     return {
@@ -43,7 +55,7 @@ export const FETCH_HANDLERS: Handlers<"Fetch"> = {
 function locate(
   cluster: ScriptedCluster,
   fetched: SessionPartition,
-  { nodeId }: NodeCall,
+  { nodeId, validationError }: NodeCall,
 ): ReturnType<ScriptedCluster["findPartition"]> {
   const { partition, errorCode } = cluster.findPartition(fetched.reference, fetched.partition);
   if (!partition) return { partition, errorCode };
@@ -52,7 +64,10 @@ function locate(
   const isAhead = lastFetchedEpoch < 0 ? fetchOffset > partition.endOffset : lastFetchedEpoch > partition.leaderEpoch;
   const isInRange = fetchOffset >= partition.startOffset && !isAhead;
   const rangeError = isInRange ? 0 : errorCodes.OFFSET_OUT_OF_RANGE;
-  return { partition, errorCode: partition.checkLeader(nodeId, fetched.currentLeaderEpoch) || rangeError };
+  return {
+    partition,
+    errorCode: validationError || partition.checkLeader(nodeId, fetched.currentLeaderEpoch) || rangeError,
+  };
 }
 
 function listUnread(partition: ScriptedLog, { fetchOffset }: SessionPartition, isCommitted: boolean): ScriptedBatch[] {
@@ -64,6 +79,7 @@ function readPartition(
   cluster: ScriptedCluster,
   fetched: SessionPartition,
   isCommitted: boolean,
+  space: ResponseSpace,
   call: NodeCall,
 ): PartitionData {
   const { fetchOffset, lastFetchedEpoch = -1 } = fetched;
@@ -87,11 +103,13 @@ function readPartition(
   const { endOffset } = partition.findEpochEnd(lastFetchedEpoch);
   if (endOffset >= 0n && endOffset < fetchOffset)
     return { ...empty, ...offsets, divergingEpoch: { epoch: lastFetchedEpoch, endOffset } };
-  const { batches, records } = limitBatches(
-    cluster,
-    listUnread(partition, fetched, isCommitted),
-    fetched.partitionMaxBytes,
-  );
+  const unread = listUnread(partition, fetched, isCommitted);
+  const { fetchLimit } = cluster.options;
+  const batches = takeBatches(unread.slice(0, fetchLimit?.batches), fetched.partitionMaxBytes, space);
+  partition.firstFetchSize ??= fetched.partitionMaxBytes;
+  const extraBytes = fetched.partitionMaxBytes > partition.firstFetchSize ? 0 : (fetchLimit?.extraBytes ?? 0);
+  const tail = unread[batches.length]?.bytes.subarray(0, extraBytes) ?? new Uint8Array();
+  const records = Buffer.concat([...batches.map(({ bytes }) => bytes), tail]);
   const lastOffset = batches.at(-1)?.lastOffset ?? -1n;
   const aborted = partition.aborted.filter(
     (range) => range.lastOffset >= fetchOffset && range.firstOffset <= lastOffset,
@@ -110,23 +128,20 @@ function readPartition(
       0,
       `${batches.length > 1 ? "batches" : "batch"} ${batches.map(describeBatch).join(", ")}${abortedText}`,
     );
-  } else partition.idleFetchCount++;
+  } else if (unread.length === 0) partition.idleFetchCount++;
   return { ...empty, ...offsets, abortedTransactions: isCommitted ? aborted : null, records };
 }
 
-/** The first batch is always whole, and the last one may not be. */
-function limitBatches(
-  { options }: ScriptedCluster,
-  unread: ScriptedBatch[],
-  maxBytes: number,
-): { batches: ScriptedBatch[]; records: Uint8Array } {
-  let size = 0;
-  const batches = unread.slice(0, options.fetchLimit?.batches).filter(({ bytes }, i) => {
-    size += bytes.length;
-    return i === 0 || size <= maxBytes;
-  });
-  const tail = unread[batches.length]?.bytes.subarray(0, options.fetchLimit?.extraBytes ?? 0) ?? new Uint8Array();
-  return { batches, records: Buffer.concat([...batches.map(({ bytes }) => bytes), tail]) };
+/** Takes the batches that fit. The first one of a response always does. */
+function takeBatches(unread: ScriptedBatch[], partitionMaxBytes: number, space: ResponseSpace): ScriptedBatch[] {
+  const end = Math.min(space.maxBytes, space.usedBytes + partitionMaxBytes);
+  const batches: ScriptedBatch[] = [];
+  for (const batch of unread) {
+    if (space.usedBytes > 0 && space.usedBytes + batch.bytes.length > end) break;
+    space.usedBytes += batch.bytes.length;
+    batches.push(batch);
+  }
+  return batches;
 }
 
 /** Returns whether the response needs the partition. A session leaves out those without news. */

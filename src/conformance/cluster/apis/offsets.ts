@@ -1,4 +1,6 @@
+import { groupsOf } from "../../../core/collections/index.ts";
 import { errorCodes } from "../../../core/messages/index.ts";
+import { TIMESTAMP_VERSIONS } from "../../../core/rules/index.ts";
 import type { AnyResponse } from "../bodies.ts";
 import type { NodeCall } from "../call.ts";
 import type { ScriptedCluster, TopicReference } from "../cluster.ts";
@@ -7,13 +9,28 @@ import type { ScriptedLog } from "../partition-log.ts";
 
 type GroupOffsets = NonNullable<AnyResponse<"OffsetFetch">["groups"]>[number];
 type OffsetTopic = { name?: string; topicId?: string; partitionIndexes: number[] };
+type AskedGroup = {
+  groupId: string;
+  topics: OffsetTopic[] | null | undefined;
+  memberId?: string | null;
+  memberEpoch?: number;
+};
+
+/** The default of `offset.metadata.max.bytes`. */
+const MAX_METADATA_LENGTH = 4096;
 
 /** Looks up offsets, and keeps the committed ones. */
 export const OFFSET_HANDLERS: Handlers<"ListOffsets" | "OffsetForLeaderEpoch" | "OffsetCommit" | "OffsetFetch"> = {
   ListOffsets: (cluster, { topics, isolationLevel }, call) => ({
     topics: topics.map(({ name, partitions }) => ({
       name,
-      partitions: partitions.map(({ partitionIndex, timestamp, currentLeaderEpoch }) => {
+      partitions: groupsOf(partitions, ({ partitionIndex }) => partitionIndex).map((lookups) => {
+        const [{ partitionIndex, timestamp, currentLeaderEpoch }] = lookups;
+        const refusal = checkLookup(timestamp, lookups.length, call);
+        if (refusal) {
+          call.addLine(undefined, `partition ${partitionIndex}`, refusal);
+          return { partitionIndex, errorCode: refusal };
+        }
         const { partition, errorCode } = findAtLeader(cluster, { name }, partitionIndex, currentLeaderEpoch, call);
         const found = errorCode ? undefined : lookUpOffset(partition!, timestamp, isolationLevel === 1);
         call.addLine(partition?.name, `at time ${timestamp}`, errorCode, `offset ${found?.offset ?? -1}`);
@@ -36,15 +53,26 @@ export const OFFSET_HANDLERS: Handlers<"ListOffsets" | "OffsetForLeaderEpoch" | 
     })),
   }),
 
-  OffsetCommit(cluster, { groupId, memberId = "", generationIdOrMemberEpoch = -1, topics }, call) {
+  OffsetCommit(
+    cluster,
+    { groupId, memberId = "", generationIdOrMemberEpoch: epoch = -1, groupInstanceId, topics },
+    call,
+  ) {
     const group = cluster.getGroup(groupId);
-    const refusal =
-      cluster.checkCoordinator(call) || group.checkCommit(memberId, generationIdOrMemberEpoch, call.version);
+    const logs = topics.flatMap((topic) =>
+      topic.partitions.flatMap(({ partitionIndex }) => cluster.findPartition(topic, partitionIndex).partition ?? []),
+    );
+    const groupError =
+      cluster.checkCoordinator(call) || group.checkCommit(call, { memberId, epoch, groupInstanceId }, logs);
+    if (groupError && memberId && !groupId)
+      call.refuseField({ ruleId: "group-id-required", fact: "`groupId` is empty", errorCode: groupError });
     const results = topics.map((topic) => ({
       ...topic,
       partitions: topic.partitions.map(
         ({ partitionIndex, committedOffset, committedLeaderEpoch = -1, committedMetadata }) => {
           const { partition, errorCode } = cluster.findPartition(topic, partitionIndex);
+          const isTooLarge = (committedMetadata?.length ?? 0) > MAX_METADATA_LENGTH;
+          const refusal = groupError || (isTooLarge ? errorCodes.OFFSET_METADATA_TOO_LARGE : 0);
           if (partition && !refusal)
             group.offsets.set(partition, { committedOffset, committedLeaderEpoch, metadata: committedMetadata ?? "" });
           if (partition && committedOffset > partition.endOffset)
@@ -58,10 +86,22 @@ export const OFFSET_HANDLERS: Handlers<"ListOffsets" | "OffsetForLeaderEpoch" | 
   },
 
   OffsetFetch(cluster, { groups, groupId, topics }, call) {
-    if (!groups) return fetchOffsets(cluster, groupId!, topics, call);
-    return { groups: groups.map((group) => fetchOffsets(cluster, group.groupId, group.topics, call)) };
+    if (!groups) return fetchOffsets(cluster, { groupId: groupId!, topics }, call);
+    return { groups: groups.map((group) => fetchOffsets(cluster, group, call)) };
   },
 };
+
+/** @param count how often the request names the partition */
+function checkLookup(timestamp: bigint, count: number, call: NodeCall): number {
+  if (count > 1)
+    return call.refuseField({
+      ruleId: "list-partition-once",
+      fact: "`partitions` names a partition twice",
+      errorCode: errorCodes.INVALID_REQUEST,
+    });
+  const isKnown = timestamp >= 0n || call.version >= (TIMESTAMP_VERSIONS[String(timestamp)] ?? Infinity);
+  return isKnown ? call.validationError : errorCodes.UNSUPPORTED_VERSION;
+}
 
 function findAtLeader(
   cluster: ScriptedCluster,
@@ -83,20 +123,21 @@ function lookUpOffset(
   time: bigint,
   isCommitted: boolean,
 ): { offset: bigint; timestamp?: bigint } | undefined {
-  if (time === -1n) return { offset: isCommitted ? partition.stableOffset : partition.endOffset };
+  const end = isCommitted ? partition.stableOffset : partition.endOffset;
+  if (time === -1n) return { offset: end };
   if (time === -2n || time === -4n) return { offset: partition.startOffset };
   const records = partition.batches.flatMap((batch) => batch.records);
   if (time === -3n) return records.toSorted((a, b) => Number(b.timestamp - a.timestamp))[0];
-  return time < 0n ? undefined : records.find(({ timestamp }) => timestamp >= time);
+  return time < 0n ? undefined : records.find(({ offset, timestamp }) => timestamp >= time && offset < end);
 }
 
 function fetchOffsets(
   cluster: ScriptedCluster,
-  groupId: string,
-  asked: OffsetTopic[] | null | undefined,
+  { groupId, topics: asked, memberId = null, memberEpoch: epoch = -1 }: AskedGroup,
   call: NodeCall,
 ): GroupOffsets {
-  const refusal = cluster.checkCoordinator(call);
+  const refusal =
+    cluster.checkCoordinator(call) || cluster.getGroup(groupId).checkOffsetFetch(call, { memberId, epoch });
   // Before v2, only partitions have an error code.
   if (refusal && refusal !== errorCodes.UNSTABLE_OFFSET_COMMIT && call.version >= 2) {
     call.addLine(undefined, "", refusal);

@@ -14,6 +14,10 @@ const MAX_INFLATED_BYTES = 1 << 20;
 /** Stores batches. */
 export const PRODUCE_HANDLERS: Handlers<"Produce"> = {
   Produce(cluster, request, call) {
+    if (request.topicData.some(({ partitionData }) => partitionData.some(({ records }) => records === null))) {
+      call.delivery = "close";
+      return {};
+    }
     const responses = request.topicData.map((topic) => ({
       ...topic,
       partitionResponses: topic.partitionData.map(({ index, records }) => {
@@ -22,7 +26,7 @@ export const PRODUCE_HANDLERS: Handlers<"Produce"> = {
           call.addLine(undefined, `partition ${index}`, missing);
           return { index, errorCode: missing, baseOffset: -1n };
         }
-        const { errorCode, baseOffset } = write(cluster, partition, records ?? new Uint8Array(), request, call);
+        const { errorCode, baseOffset } = write(cluster, partition, records!, request, call);
         const currentLeader = cluster.nameLeader(partition, errorCode);
         return { index, errorCode, baseOffset, logStartOffset: partition.startOffset, currentLeader };
       }),
@@ -40,7 +44,7 @@ function write(
   { acks, transactionalId }: AnyRequest<"Produce">,
   call: NodeCall,
 ): { errorCode: number; baseOffset: bigint } {
-  const batch = Math.abs(acks) > 1 ? errorCodes.INVALID_REQUIRED_ACKS : readOnlyBatch(bytes);
+  const batch = Math.abs(acks) > 1 ? errorCodes.INVALID_REQUIRED_ACKS : readOnlyBatch(bytes, call.version);
   if (typeof batch === "number") {
     call.addLine(partition.name, "", batch);
     return { errorCode: batch, baseOffset: -1n };
@@ -50,7 +54,7 @@ function write(
     partition.checkLeader(call.nodeId) ||
     (batch.transactional ? joinTransaction(cluster, transactionalId, batch, partition, call) : 0) ||
     cluster.script.takeError(call, partition.name) ||
-    (original ? 0 : partition.checkSequence(batch, batch.transactional && call.version >= 12));
+    (original ? 0 : partition.checkSequence(batch));
   const baseOffset = refusal ? -1n : (original?.baseOffset ?? partition.append(bytes));
   const errorCode = refusal || cluster.script.takeError(call, partition.name, "stored");
   const wasLeaderKnown = partition.announcedEpoch === partition.leaderEpoch;
@@ -63,10 +67,11 @@ function write(
 }
 
 /** Returns the batch, or an error code. */
-function readOnlyBatch(bytes: Uint8Array): ScriptedBatch | number {
+function readOnlyBatch(bytes: Uint8Array, version: number): ScriptedBatch | number {
   const { batches, error } = readBatches(bytes, 0, bytes.length, { maxInflatedBytes: MAX_INFLATED_BYTES });
   const batch = { ...batches[0], bytes } as ScriptedBatch;
   if (batch.valid === false) return errorCodes.CORRUPT_MESSAGE;
+  if (batch.compression === "zstd" && version < 7) return errorCodes.UNSUPPORTED_COMPRESSION_TYPE;
   const isWhole = !error && batch.sizeInBytes === bytes.length && batch.magic === 2 && !batch.control;
   const hasRightOffsets = isWhole && batch.baseOffset === 0n && batch.nextOffset === BigInt(batch.records.length);
   const hasSequence = batch.producerId < 0n || batch.baseSequence >= 0;

@@ -1,0 +1,26 @@
+// To record Kafka again: npm run script -- compare-cluster --record
+import { expect, test } from "vitest";
+import { OFFERED_VERSIONS } from "../../../src/conformance/cluster/bodies.ts";
+import { findDifference } from "./comparison/compare.ts";
+import { listFieldTrials } from "./comparison/field-trials.ts";
+import { isKnownDifference } from "./comparison/known-differences.ts";
+import { listRandomTrials } from "./comparison/random-trials.ts";
+import { readRecording } from "./comparison/recording.ts";
+
+const recording = readRecording();
+const trials = [...listFieldTrials(), ...listRandomTrials()];
+
+test("the recording has each trial", () => {
+  expect([...recording.keys()]).toEqual(trials.map(({ id }) => id));
+});
+
+test.for([...Object.keys(OFFERED_VERSIONS), "random"])(
+  "the scripted cluster responds like Kafka: %s",
+  async (subject) => {
+    expect.hasAssertions();
+    for (const trial of trials.filter(({ id }) => id.startsWith(`${subject}/`)))
+      expect(await findDifference(trial, recording.get(trial.id)!), trial.id).toEqual(
+        isKnownDifference(trial.id) ? expect.any(String) : undefined,
+      );
+  },
+);
