@@ -171,7 +171,8 @@ export class CheckRun {
       return adapter.exitCode !== undefined || Date.now() > this.#storyEndedAt + SETTLE_MS;
     if (state.advance()) return false;
     const isTimeout = Date.now() > state.progressAt + this.#settings.timeoutMs || this.transcript.isFull;
-    const loop = this.#findLoop(isTimeout);
+    // While one thread is at a breakpoint, another may repeat a request.
+    const loop = this.#settings.serveListener && !isTimeout ? undefined : this.#findLoop(isTimeout);
     if (!isTimeout && !loop && adapter.exitCode === undefined) return false;
     // An adapter that has printed no result may only have forgotten to flush.
     if (this.#resultCount > 0) clientJudge.judgeUnfinished();

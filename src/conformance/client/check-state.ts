@@ -76,8 +76,8 @@ export class CheckState {
   }
 
   judge(judgement: CheckJudgement): void {
-    if (!this.judgement || (judgement.result === "fail" && this.judgement.result !== "fail"))
-      this.judgement = judgement;
+    const isWorse = judgement.result === "fail" || (judgement.result === "timeout" && this.judgement?.allowsExit);
+    if (!this.judgement || (isWorse && this.judgement.result !== "fail")) this.judgement = judgement;
   }
 
   /** Reports that the client doesn't follow the check's rule. */

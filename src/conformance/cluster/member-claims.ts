@@ -17,7 +17,7 @@ const EPOCH_FIELDS: Readonly<Record<string, string>> = {
 
 /**
  * Tells a client that never fills in its member's fields from one that has lost a race. An old ID or epoch is no flaw,
- * and neither is a blank one in an API whose fields the client has once got right.
+ * and neither is a blank one in an API whose fields the client has once filled in.
  */
 export class MemberClaims {
   readonly #acceptedApis = new Set<string>();
@@ -25,8 +25,8 @@ export class MemberClaims {
 
   /** Notes the coordinator's result for a claim, and returns that result. */
   review(call: NodeCall, claim: MemberClaim, errorCode: number): number {
-    if (!errorCode) this.#acceptedApis.add(call.api);
     const fact = describeBlankField(call, claim);
+    if (!errorCode || !fact) this.#acceptedApis.add(call.api);
     if (!fact || this.#acceptedApis.has(call.api)) return errorCode;
     const count = (this.#blankCounts.get(call.api) ?? 0) + 1;
     this.#blankCounts.set(call.api, count);

@@ -1,5 +1,8 @@
 import { type CheckSelection, compilePatterns, findMatches, type NamedCheck } from "./selection.ts";
 
+/** A known failure with this start only accepts a note. */
+const NOTE_PREFIX = /^note\s+/i;
+
 /** What every kind of check reports. */
 export interface BasicResult {
   id: string;
@@ -27,6 +30,7 @@ export abstract class SuiteReport<
   onProgress: ((result: BasicResult, total: number) => void) | undefined;
   #knownFailures: string[] = [];
   #isKnown = compilePatterns([]);
+  #isKnownNote = compilePatterns([]);
 
   constructor(options: Options) {
     this.options = options;
@@ -44,8 +48,10 @@ export abstract class SuiteReport<
   /** Takes a file with a pattern on each line, and returns those that match no check. */
   setKnownFailures(text: string): string[] {
     const lines = text.split(/[\r\n]/);
-    this.#knownFailures = lines.map((line) => line.split("#")[0]!.trim()).filter(Boolean);
-    this.#isKnown = compilePatterns(this.#knownFailures);
+    const entries = lines.map((line) => line.split("#")[0]!.trim()).filter(Boolean);
+    this.#knownFailures = entries.map((entry) => entry.replace(NOTE_PREFIX, ""));
+    this.#isKnown = compilePatterns(entries.filter((entry) => !NOTE_PREFIX.test(entry)));
+    this.#isKnownNote = compilePatterns(this.#knownFailures);
     return this.#knownFailures.filter((pattern) => findMatches(pattern, this.allChecks).length === 0);
   }
 
@@ -59,7 +65,7 @@ export abstract class SuiteReport<
 
   /** @param total how many checks run, if this is one of them */
   protected add(result: Result, total?: number): void {
-    const isKnown = this.#isKnown(result.id);
+    const isKnown = result.result === "note" ? this.#isKnownNote(result.id) : this.#isKnown(result.id);
     const isMissed = this.options.strict === true && result.result === "skipped" && !result.isIntended;
     const isFailedNote = this.options.failOnNotes === true && result.result === "note";
     this.checks.push({ isKnown, isProblem: !isKnown && (hasFailed(result) || isMissed || isFailedNote), ...result });

@@ -38,7 +38,8 @@ test("--fail-on-notes fails a note, unless it is known", async () => {
   const { code, stdout } = await check(id, ["--fail-on-notes", "--junit", junit], ADAPTER);
   expect([code, stdout]).toEqual([3, expect.stringContaining(`NEW NOTE ${id}`)]);
   expect(readFileSync(junit, "utf8")).toContain('failures="1"');
-  expect((await check(id, ["--fail-on-notes", "--known-failures", file(id)], ADAPTER)).code).toBe(0);
+  expect((await check(id, ["--fail-on-notes", "--known-failures", file(`note ${id}`)], ADAPTER)).code).toBe(0);
+  expect((await check(id, ["--known-failures", file(`note ${id}`)], ADAPTER, "wrong-crc")).code).toBe(3);
 });
 
 test("the report begins with the worst harm", async () => {
@@ -57,7 +58,7 @@ test.each([
   const ending = Promise.all([once(run, "exit"), text(run.stdout)]);
   let events = "";
   for await (const line of createInterface(run.stderr)) {
-    const files = /ADAPTER < "(.*)" \| tee "(.*)"/.exec(line);
+    const files = /ADAPTER < "(.*)" \| tee -a "(.*)"/.exec(line);
     if (!files) continue;
     events = files[2]!;
     appendFileSync(events, '-> print({"event": event})\n(Pdb) ');

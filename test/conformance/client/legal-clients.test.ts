@@ -1,5 +1,6 @@
 // Choices that the protocol allows, each next to a similar fault.
 import { expect, test } from "vitest";
+import { CLIENT_CHECKS } from "../../../src/conformance/client/index.ts";
 import {
   confirm,
   confirmAll,
@@ -89,7 +90,15 @@ test.each([
   ["other", FOUR_RECORDS, [write([0, 1, 2, 3]), confirm(0, "7"), exit]],
   ["lost", READING, [connect, deliver([1])]],
   ["duplicated", READING, [connect, deliver([0, 0])]],
+  ["stalled", "producer/idempotence/after-rejection", [...rejection.slice(0, -1), fail(2)]],
   ["stalled", READING, [connect]],
 ])("the harm is %s in %s", async (harm, id, steps) => {
   expect((await runHistory(id, steps)).harm).toBe(harm);
+});
+
+test("a refused ApiVersions request fails each check of connections, and breaks no script", async () => {
+  const greet: Step = (client) =>
+    client.send("ApiVersions", 3, { clientSoftwareName: "a b", clientSoftwareVersion: "1" });
+  const checks = CLIENT_CHECKS.filter(({ id, cluster }) => id.includes("/connection/") && !cluster?.maxVersions);
+  for (const check of checks) expect((await runHistory(check, [greet])).ruleId, check.id).toBe("client-software");
 });

@@ -40,7 +40,7 @@ export function addConformance(program: Command, terminal: Terminal): void {
     .option("--save <folder>", "write the traffic and log of each failed check, or a codec's failed vectors")
     .option("--jobs <count>", "how many adapters run at once", parseJobs)
     .optionsGroup(CLIENT_GROUP)
-    .option("--fail-on-notes", "also fail for a note that isn't in --known-failures")
+    .option("--fail-on-notes", 'also fail for a note, unless --known-failures has a line "note ID"')
     .option("--serve", "serve one check's cluster, so that you can start the adapter in a debugger")
     .optionsGroup(BROKER_GROUPS[0]!)
     .option("--to <host:port,…>", "the broker, or a list to try in turn; by default, those in --config")

@@ -22,7 +22,7 @@ export function getVersions({ options }: ScriptedCluster, api: OfferedApi): { mi
 /** The APIs with which a client finds its way. */
 export const DISCOVERY_HANDLERS: Handlers<"ApiVersions" | "Metadata" | "FindCoordinator"> = {
   ApiVersions(cluster, _request, { version, validationError }) {
-    if (validationError) return { errorCode: validationError };
+    if (validationError) return { errorCode: validationError, apiKeys: [] };
     const offered = listApis(cluster).map((api) => ({
       apiKey: apiKeys[api],
       ...getVersions(cluster, api),

@@ -108,7 +108,7 @@ function readPartition(
   const batches = takeBatches(unread.slice(0, fetchLimit?.batches), fetched.partitionMaxBytes, space);
   partition.firstFetchSize ??= fetched.partitionMaxBytes;
   const extraBytes = fetched.partitionMaxBytes > partition.firstFetchSize ? 0 : (fetchLimit?.extraBytes ?? 0);
-  const tail = unread[batches.length]?.bytes.subarray(0, extraBytes) ?? new Uint8Array();
+  const tail = unread[batches.length]?.bytes.subarray(0, batches.length > 0 ? extraBytes : 0) ?? new Uint8Array();
   const records = Buffer.concat([...batches.map(({ bytes }) => bytes), tail]);
   const lastOffset = batches.at(-1)?.lastOffset ?? -1n;
   const aborted = partition.aborted.filter(

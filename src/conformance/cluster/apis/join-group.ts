@@ -31,7 +31,9 @@ export async function joinGroup(
   const formerLeader = group.leader;
   const formerId = request.memberId ? undefined : group.findStaticMember(groupInstanceId);
   if (formerId) renameMember(group, formerId, memberId);
-  if (formerId && group.state === "stable") {
+  const keptProtocol = protocols.find(({ name }) => name === group.protocolName);
+  if (formerId && keptProtocol && group.state === "stable") {
+    Object.assign(group.members.get(memberId)!, { protocols, metadata: keptProtocol.metadata });
     // The assignment stays. Before v9, only the leader's former ID keeps the member from making a new one.
     const response = describeGeneration(group, memberId, call.version >= 9 ? group.leader : formerLeader, call);
     return { ...response, skipAssignment: memberId === group.leader };

@@ -33,7 +33,7 @@ ${job}
 
 Start your adapter in another terminal:
 
-  ADAPTER < "${files.job}" | tee "${files.events}"
+  ADAPTER < "${files.job}" | tee -a "${files.events}"
 
 If your debugger needs the keyboard, paste the job and press Ctrl-D instead.
 The check ends with its result, or with Ctrl-C.
