@@ -1,7 +1,7 @@
 // To record Kafka again: npm run script -- compare-cluster --record
 import { expect, test } from "vitest";
 import { OFFERED_VERSIONS } from "../../../src/conformance/cluster/bodies.ts";
-import { sweep } from "../../sweep.ts";
+import { inSlowTier, sweep } from "../../sweep.ts";
 import { findDifference } from "./comparison/compare.ts";
 import { listFieldTrials } from "./comparison/field-trials.ts";
 import { isKnownDifference } from "./comparison/known-differences.ts";
@@ -11,20 +11,15 @@ import { readRecording } from "./comparison/recording.ts";
 const recording = readRecording();
 const trials = [...listFieldTrials(), ...listRandomTrials()];
 
-test("the recording has each trial", () => {
-  expect([...recording.keys()]).toEqual(trials.map(({ id }) => id));
-  expect(trials.map(({ id }) => id.split("/")[0])).toEqual(expect.arrayContaining(Object.keys(OFFERED_VERSIONS)));
+inSlowTier(() => {
+  test("the recording has each trial", () => {
+    expect([...recording.keys()]).toEqual(trials.map(({ id }) => id));
+    expect(trials.map(({ id }) => id.split("/")[0])).toEqual(expect.arrayContaining(Object.keys(OFFERED_VERSIONS)));
+  });
 });
 
-test.for([...Object.keys(OFFERED_VERSIONS), "random"])(
-  "the scripted cluster responds like Kafka: %s",
-  async (subject) => {
-    for (const trial of sweep(
-      trials.filter(({ id }) => id.startsWith(`${subject}/`)),
-      15,
-    ))
-      expect(await findDifference(trial, recording.get(trial.id)!), trial.id).toEqual(
-        isKnownDifference(trial.id) ? expect.any(String) : undefined,
-      );
-  },
-);
+test.for(sweep(trials, 200))("the scripted cluster responds like Kafka: $id", async (trial) => {
+  expect(await findDifference(trial, recording.get(trial.id)!)).toEqual(
+    isKnownDifference(trial.id) ? expect.any(String) : undefined,
+  );
+});
