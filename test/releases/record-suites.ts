@@ -1,4 +1,4 @@
-// What `kwire conformance` promises: the checks of each suite, the vectors, and the adapters that users have copied.
+// What `kwire conformance` promises: the checks of each suite, their case files, the vectors, and the adapters that users have copied.
 import { createHash } from "node:crypto";
 import { globSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -10,6 +10,7 @@ interface ListedCheck {
   id: string;
   ruleId: string;
   suite: number;
+  case?: string;
 }
 
 async function readList(run: Run, flags: string): Promise<ListedCheck[]> {
@@ -19,6 +20,12 @@ async function readList(run: Run, flags: string): Promise<ListedCheck[]> {
 /** Lists the checks that some flags choose, as `ID: RULE`. */
 export async function listChecks(run: Run, flags: string): Promise<string[]> {
   return (await readList(run, flags)).map(({ id, ruleId }) => `${id}: ${ruleId}`);
+}
+
+/** Returns the case file of each client check that has one. */
+export async function listCases(run: Run): Promise<Record<string, string>> {
+  const checks = await readList(run, "--list --client --suite latest");
+  return Object.fromEntries(checks.flatMap((check) => (check.case ? [[check.id, check.case]] : [])));
 }
 
 /** Returns a hash of the vectors of each `SCHEMA:VERSION`. It leaves out their sentences, which may change. */
@@ -36,17 +43,25 @@ export async function hashVectors(run: Run, flags: string[] = []): Promise<Suite
   }
 }
 
-/** Returns the suites, vectors and adapters of a checkout. */
+async function listSuites(run: Run, list: string): Promise<number[]> {
+  return [...new Set((await readList(run, `${list} --suite latest`)).map(({ suite }) => suite))];
+}
+
+/** Returns the suites, case files, vectors and adapters of a checkout. */
 export async function recordSuites(root: string, run: Run): Promise<Suites> {
   const checks: Suites["checks"] = {};
   for (const list of ["--list", "--list --client"]) {
-    const numbers = new Set((await readList(run, `${list} --suite latest`)).map(({ suite }) => suite));
-    for (const flags of [list, ...Array.from(numbers, (suite) => `${list} --suite ${suite}`)])
+    const suites = await listSuites(run, list);
+    for (const flags of [list, ...suites.map((suite) => `${list} --suite ${suite}`)])
       checks[flags] = await listChecks(run, flags);
   }
+  const laterVectors: Suites["laterVectors"] = {};
+  for (const suite of await listSuites(run, "--list --codec"))
+    if (suite > 1) laterVectors[suite] = await hashVectors(run, ["--suite", `${suite}`]);
   const adapters = globSync("adapters/*/*.*", { cwd: root }).map((path) => [
     path,
     readFileSync(join(root, path), "utf8"),
   ]);
-  return { checks, vectors: await hashVectors(run), adapters: Object.fromEntries(adapters) };
+  const [vectors, cases] = [await hashVectors(run), await listCases(run)];
+  return { checks, vectors, laterVectors, cases, adapters: Object.fromEntries(adapters) };
 }

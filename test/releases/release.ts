@@ -41,6 +41,10 @@ export interface Suites {
   checks: Record<string, string[]>;
   /** By `SCHEMA:VERSION`: a hash of its vectors. */
   vectors: Record<string, string>;
+  /** The same for `--suite 2` and later, by suite. Since 0.6.0. */
+  laterVectors?: Record<string, Suites["vectors"]>;
+  /** By check: the text of its case file. Since 0.6.0. */
+  cases?: Record<string, string>;
   /** The text of each file in `adapters/`. */
   adapters: Record<string, string>;
 }

@@ -1,8 +1,9 @@
 // A released suite never changes. test/live-clients/released-adapters.test.ts runs the released adapters.
 import { expect, test } from "vitest";
+import { formatCase, listCaseLines, parseCase } from "../../src/conformance/client/fault-cases/case-file.ts";
 import { kwire } from "../cli/run.ts";
 import { sweep } from "../sweep.ts";
-import { hashVectors, listChecks } from "./record-suites.ts";
+import { hashVectors, listCases, listChecks } from "./record-suites.ts";
 import { readSuites } from "./release.ts";
 
 const PARTS = 30;
@@ -10,18 +11,32 @@ const PARTS = 30;
 const lists = readSuites().flatMap(([release, { checks }]) =>
   Object.entries(checks).map(([flags, released]) => ({ release, flags, released })),
 );
-const vectorParts = readSuites().flatMap(([release, { vectors }]) =>
+const vectorSets = readSuites().flatMap(([release, { vectors, laterVectors = {} }]) => [
+  { release, flags: [], vectors },
+  ...Object.entries(laterVectors).map(([suite, vectors]) => ({ release, flags: ["--suite", suite], vectors })),
+]);
+const vectorParts = vectorSets.flatMap(({ release, flags, vectors }) =>
   Array.from({ length: PARTS }, (_, part) => ({
     release,
+    flags,
     part,
     hashes: Object.fromEntries(Object.entries(vectors).filter((_, index) => index % PARTS === part)),
   })),
 );
+const caseSets = readSuites().flatMap(([release, { cases }]) => (cases ? { release, cases } : []));
 
 test.each(sweep(lists))("conformance $flags has the checks of $release", async ({ flags, released }) => {
   expect(await listChecks(kwire, flags)).toEqual(released);
 });
 
-test.each(sweep(vectorParts, 1))("part $part of the vectors is as in $release", async ({ hashes }) => {
-  expect(await hashVectors(kwire, ["--messages", Object.keys(hashes).join()])).toMatchObject(hashes);
+test.each(sweep(vectorParts, 1))("part $part of the vectors $flags is as in $release", async ({ flags, hashes }) => {
+  expect(await hashVectors(kwire, [...flags, "--messages", Object.keys(hashes).join()])).toMatchObject(hashes);
+});
+
+test.each(sweep(caseSets))("the case files of $release open whole, and their checks keep them", async ({ cases }) => {
+  const todaysCases = await listCases(kwire);
+  for (const [id, text] of Object.entries(cases)) {
+    expect(formatCase(parseCase(text.split("\n"), id))).toBe(text);
+    expect(listCaseLines(todaysCases[id]!), id).toEqual(listCaseLines(text));
+  }
 });
