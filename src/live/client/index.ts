@@ -39,7 +39,7 @@ export { claimsOf, type TokenClaims, TokenError } from "./oauth/token.ts";
 export { checkCorrelation, decodeResponse, type Outgoing, outgoingOf, requestName, splitRequests } from "./outgoing.ts";
 export { checkReadOnly, effectOf, effectOfBody } from "./read-only.ts";
 export { routeOf } from "./route.ts";
-export { readSmallFile, readText } from "./small-files.ts";
+export { decodeLeniently, readSmallFile, readText } from "./small-files.ts";
 export {
   type BrokerOptions,
   type BrokerTarget,
@@ -48,5 +48,6 @@ export {
   openChannel,
   pinTarget,
   targetOf,
+  WITHHELD_HINT,
 } from "./target.ts";
 export { readPem, readTrust } from "./tls-files.ts";

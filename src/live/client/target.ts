@@ -9,12 +9,17 @@ import { loginOfConfig } from "./config/config-login.ts";
 import { tokenSourceOf } from "./config/config-oauth.ts";
 import { type ConfigFallback, openConfig } from "./config/open-config.ts";
 import { HOW_TO_WRITE } from "./config/readings.ts";
+import { findTlsSource } from "./config/tls-sources.ts";
 import { type Login, type LoginParts, logIn, loginOf, offeredMechanisms } from "./login.ts";
 import { merged } from "./merged.ts";
 import { routeOf } from "./route.ts";
 
 /** Limits time: each address can take the whole timeout. */
 const MAX_BOOTSTRAP = 256;
+
+/** What to do if kwire withholds a login because of a {@link TargetDraft.tlsSource}. */
+export const WITHHELD_HINT: string =
+  "Add --tls, or choose the application's --profile or --config-section. To log in without TLS anyway, use flags instead of --config.";
 
 /** How to reach a broker, and what you may send to it. */
 export interface BrokerOptions extends ConfigChoice {
@@ -53,6 +58,8 @@ export interface TargetDraft {
   target: Omit<BrokerTarget, "login">;
   parts: LoginParts | undefined;
   file: ConfigFile | undefined;
+  /** Set if the login would go out without TLS, although this key, variable or file could turn TLS on. */
+  tlsSource: string | undefined;
 }
 
 /**
@@ -65,7 +72,13 @@ export function targetOf(
   secrets: LoginParts = {},
   warn?: ConfigFallback["warn"],
 ): BrokerTarget {
-  const { target, parts, file } = draftOf(options, secrets, { to: options.to, warn });
+  const { target, parts, file, tlsSource } = draftOf(options, secrets, { to: options.to, warn });
+  if (tlsSource)
+    throw new KwireError(`kwire doesn't log in without TLS, because ${tlsSource} could turn TLS on`, {
+      code: "file",
+      location: options.configFile,
+      hint: WITHHELD_HINT,
+    });
   return { ...target, login: parts && loginOf(parts, () => file && tokenSourceOf(file)) };
 }
 
@@ -88,7 +101,8 @@ export function draftOf(options: BrokerOptions, secrets: LoginParts, fallback?: 
     clientId: options.clientId ?? file?.get("client.id") ?? "kwire",
     timeoutMs: options.timeoutMs ?? 10_000,
   };
-  return { target, parts: sasl && merged({ mechanism, ...secrets }, sasl), file };
+  const tlsSource = file && sasl && !tls ? findTlsSource(file) : undefined;
+  return { target, parts: sasl && merged({ mechanism, ...secrets }, sasl), file, tlsSource };
 }
 
 function explainNoBroker(file: ConfigFile | undefined, location: string | undefined): KwireError {

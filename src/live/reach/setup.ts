@@ -37,6 +37,8 @@ export interface DialSetup {
   login: Login | undefined;
   /** The login that kwire can't run, such as `Kerberos`, or that the application wouldn't send. */
   foreignLogin: string | undefined;
+  /** The key, variable or file that could turn TLS on, if kwire withholds the login for that reason. */
+  tlsSource: string | undefined;
   file: ConfigFile | undefined;
   /** Where to change TLS and the login. Flags replace the file's settings. */
   dialect: "java" | "kcat" | "flags";
@@ -49,11 +51,12 @@ export interface DialSetup {
  * @throws KwireError `usage`, `file` or `invalid-value`
  */
 export function setupOf(options: BrokerOptions, secrets: LoginParts): DialSetup {
-  const { target, parts, file } = draftOf(options, secrets);
+  const { target, parts, file, tlsSource } = draftOf(options, secrets);
   const { bootstrap, timeoutMs, tls } = target;
   // Clients don't accept a mechanism in lower case. Only the flag does.
   const mechanism = options.sasl?.mechanism?.toUpperCase() ?? parts?.mechanism;
-  const withheld = file && parts ? describeWithheldLogin(file, parts, options.sasl) : undefined;
+  const replaced = file && parts ? describeWithheldLogin(file, parts, options.sasl) : undefined;
+  const withheld = tlsSource ? `plaintext, because ${quoted(tlsSource)} could turn TLS on` : replaced;
   if (file && parts) refusePlaceholders(file, options.sasl);
   const source = file && mechanism === "OAUTHBEARER" && !parts?.token ? tokenSourceOf(file) : undefined;
   const foreignLogin = withheld ?? (parts && !source ? foreignLoginOf(mechanism!, parts, file) : undefined);
@@ -70,10 +73,16 @@ export function setupOf(options: BrokerOptions, secrets: LoginParts): DialSetup 
     mechanism,
     login: parts && !foreignLogin ? loginOf(parts, () => source) : undefined,
     foreignLogin,
+    tlsSource,
     file,
-    dialect: !file || file.format || hasFlags ? "flags" : file.isForKcat ? "kcat" : "java",
+    dialect: !file || file.format || hasFlags ? "flags" : hasKcatNames(file) ? "kcat" : "java",
     hasFileAddresses: options.to === undefined,
   };
+}
+
+/** Java's client has no `sasl.password`, so an application with that key, as in .NET, needs librdkafka's names. */
+function hasKcatNames(file: ConfigFile): boolean {
+  return file.isForKcat || (!file.isOnlyForJava && file.has("sasl.password"));
 }
 
 /** kwire doesn't send a password that the file's own program wouldn't send. */

@@ -117,6 +117,13 @@ test("too few brokers for the topic of offsets are a problem, if the user would 
 });
 
 describe("the command", () => {
+  test("without a problem, says that it can't see the clients' errors, and gives the tap's command", async () => {
+    using broker = await startCluster();
+    const { stdout } = await kwire(["diagnose", "--to", broker.to, "--for", "0", "--timeout", "20"]);
+    expect(stdout).toContain("kwire can't see the clients' own errors");
+    expect(stdout.split("\n").at(-2)).toBe(`  kwire tap --to ${broker.to}`);
+  });
+
   test("doesn't pass a named group that the broker can't describe", async () => {
     using broker = await startExample();
     const { stdout, code } = await kwire(["diagnose", "--to", broker.to, "--group", "billing"]);

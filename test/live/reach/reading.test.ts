@@ -98,7 +98,7 @@ test.each([
   expect(listUnused(text)).toEqual(isNamed ? [name] : []);
 });
 
-test("an unused key comes first, and the settings are neither approved nor blamed", async () => {
+test("an unused key comes after the result, and the settings are neither approved nor blamed", async () => {
   using listener = await startListener();
   const text = `bootstrap.servers=${listener.to}\nconsumer.security.protocol=PLAINTEXT\n`;
   expect(await dial({ configFile: file(text) })).toMatchObject({
@@ -106,12 +106,13 @@ test("an unused key comes first, and the settings are neither approved nor blame
     isDoubtful: true,
     settingsStatus: { result: "unknown" },
   });
-  const { headline, findings } = await probeCluster({
+  const { headline, findings, notChecked } = await probeCluster({
     broker: { configFile: file(text + writeLogin("")) },
     topics: [],
     groups: [],
   });
-  expect(headline).toMatch(/^kwire didn't use `consumer.security.protocol`/);
+  expect(headline).toMatch(/^The listener at .* doesn't use SASL, but the tested settings do$/);
+  expect(notChecked).toEqual([expect.stringMatching(/`consumer.security.protocol`.* add `--config-section consumer`/)]);
   expect(findings).toMatchObject([{ severity: "note", summary: expect.stringContaining("the tested settings") }]);
 });
 
@@ -172,7 +173,6 @@ test.each([
   ],
   [`${ENV}JAVA_OPTS=-Djava.security.auth.login.config=jaas.conf`, undefined, "JAVA_OPTS"],
   [`security.protocol=SSL\nbackup.${CLIENT}`, "backup", "security.protocol"],
-  [`kafka.${CLIENT}kafka.security.protocol=SSL\n%prod.kafka.${CLIENT}`, "%prod.kafka", "kafka.security.protocol"],
 ])("a setting in a list, in a JVM's options or above the section is named: %#", (text, configSection, name) => {
   expect(openConfig(file(text), { configSection })!.unused.at(-1)?.name).toBe(name);
 });
@@ -209,6 +209,56 @@ test.each([
   ["--bootstrap-server b:1", ["all"]],
 ])("the arguments %s explain these failures: %j", (args, failures) => {
   expect(openConfig(file(`${ENV}ARGS="${args}"`), {})!.unused.map(({ explains }) => explains)).toEqual(failures);
+});
+
+// Quarkus 3.20 gave these values.
+test.each([{}, { configSection: "%prod.kafka" }, { profile: "prod" }])(
+  "a profile of Quarkus inherits the keys without a profile: %j",
+  (choice) => {
+    const text = `kafka.security.protocol=SASL_SSL\n%prod.kafka.${CLIENT}%prod,test.kafka.client.id=shared`;
+    const config = openConfig(file(text), choice)!;
+    const values = ["bootstrap.servers", "security.protocol", "client.id"].map((key) => config.get(key));
+    expect([values, config.unused]).toEqual([["a:1", "SASL_SSL", "shared"], []]);
+  },
+);
+
+// Spring Boot 3.5 gave these values.
+test.each([
+  ["APP_SERVERS", "app.servers", "default"],
+  ["App.Servers", "app.servers", "default"],
+  ["app-servers", "app.servers", "default"],
+  ["app.myPort", "app.my-port", "default"],
+  ["app.my.host", "app.myHost", "default"],
+  ["other.name", "OTHER_NAME", "default"],
+  ["app.servers", "app.servers", "key"],
+  ["app.my-host", "app.myHost", "key"],
+  ["app.under-score", "app.under_score", "key"],
+  ["OTHER_NAME", "OTHER_NAME", "key"],
+])("in Spring, the placeholder %s next to the key %s gets the value of the %s", (name, key, value) => {
+  const text = `${SPRING}${key}=key\nspring.kafka.client-id=\${${name}:default}`;
+  expect(openConfig(file(text, "spring.properties"), {})!.get("client.id")).toBe(value);
+});
+
+test.each([
+  [
+    "KAFKA_BROKERS=TO\nKAFKA_SASL_MECHANISM=PLAIN\nKAFKA_USERNAME=a\nKAFKA_PASSWORD=b\nKAFKA_API_KEY=c",
+    "KAFKA_PASSWORD",
+  ],
+  [
+    '{ "Kafka": { "BootstrapServers": "TO", "SaslMechanism": "Plain", "SaslUsername": "a", "SaslPassword": "b", "ApiKey": "c" } }',
+    "Kafka.SaslPassword",
+  ],
+])("a refused login comes before an unused key, and its fix names the file's key: %#", async (text, key) => {
+  using listener = await startListener({ mechanisms: ["PLAIN"], refuse: () => "wrong" });
+  const closed = await startListener();
+  closed[Symbol.dispose]();
+  const broker = { configFile: file(text.replace("TO", `${closed.to},${listener.to}`)) };
+  const { headline, findings, isIncomplete } = await probeCluster({ broker, topics: [], groups: [] });
+  expect(headline).toMatch(/^With the tested settings, the login of user `a` with PLAIN is refused/);
+  expect(findings.filter(({ id }) => id === "auth-failed")).toMatchObject([
+    { severity: "note", fix: expect.stringMatching(`^Check the user, and the password in \`${key}\``) },
+  ]);
+  expect(isIncomplete).toBe(true);
 });
 
 const COMPOSE = "services:\n  app:\n    environment:\n      SPRING_KAFKA_BOOTSTRAP_SERVERS: a:1\n";

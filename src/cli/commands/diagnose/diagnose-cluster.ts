@@ -18,6 +18,7 @@ import { reportHtml } from "./diagnose-html.ts";
 import { printReport, reportText } from "./diagnose-text.ts";
 import { EvidenceRows } from "./evidence-rows.ts";
 import { writePage } from "./page-file.ts";
+import { adviseTap } from "./tap-advice.ts";
 
 /** The flags with which `diagnose` asks a cluster. */
 export interface ClusterFlags extends Omit<BrokerFlags, "write" | "clientId"> {
@@ -34,7 +35,7 @@ type Flags = ClusterFlags & CommandFilter & { keylog?: string; schemas?: string;
 const MAX_SHOWN_BYTES = 2000;
 
 /** Runs `kwire diagnose` on a live cluster. */
-export async function askCluster(terminal: Terminal, flags: Flags): Promise<void> {
+export async function askCluster(terminal: Terminal, flags: Flags, brokerFlags: readonly string[]): Promise<void> {
   checkFlags(flags);
   limitHeap();
   const { write, html, clientId: _, ...connection } = flags;
@@ -67,16 +68,23 @@ export async function askCluster(terminal: Terminal, flags: Flags): Promise<void
       throw error;
     })
     .finally(() => terminal.showStatus(""));
+  const address = flags.to === undefined ? [] : ["--to", flags.to];
+  // Others read the page, so it has no path of this machine.
+  const pageAdvice = adviseTap(report, brokerFlags.length > 0 ? ["--config", "client.properties"] : address);
   const page =
     html === undefined
       ? undefined
-      : reportHtml(report, [basename(write ?? "A live cluster")], rows, { file: write && shellWord(basename(write)) });
+      : reportHtml(report, [basename(write ?? "A live cluster")], rows, {
+          file: write && shellWord(basename(write)),
+          advice: pageAdvice,
+        });
   addRecords(report, values, flags.records === true);
   file?.finish();
+  const advice = adviseTap(report, [...address, ...brokerFlags]);
   await printReport(
     terminal,
     report,
-    flags.json ? undefined : reportText(report, write === undefined ? undefined : [write]),
+    flags.json ? undefined : reportText(report, write === undefined ? undefined : [write], false, advice),
   );
   if (file) terminal.note(`${write} written${flags.records ? ", with the content of records" : ""}.`);
   if (page) writePage(terminal, html!, page);

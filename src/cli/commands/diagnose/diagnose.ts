@@ -72,7 +72,7 @@ export function addDiagnose(program: Command, terminal: Terminal): void {
       const isAddress = paths.length === 1 && options.to === undefined && ADDRESS.test(first!) && !existsSync(first!);
       if (isAddress || (first === undefined && namesCluster(options))) {
         const { askCluster } = await import("./diagnose-cluster.ts");
-        return askCluster(terminal, { ...options, ...(isAddress && { to: first! }) });
+        return askCluster(terminal, { ...options, ...(isAddress && { to: first! }) }, givenBrokerFlags(command));
       }
       checkFiles(command, paths, options);
       await diagnoseCaptures(terminal, paths, options, givenBrokerFlags(command));

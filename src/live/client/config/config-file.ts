@@ -24,7 +24,7 @@ export class ConfigFile {
   readonly application: ApplicationSettings | undefined;
   /** Set if the file is neither a client's nor an application's. */
   readonly format: Readings["format"];
-  readonly #path: string;
+  readonly path: string;
   readonly #properties: ReadonlyMap<string, Property>;
   readonly #readings: Readings;
   #unused: UnusedSetting[] | undefined;
@@ -35,7 +35,7 @@ export class ConfigFile {
     this.isForKcat = readings.isForKcat === true;
     this.application = readings.application;
     this.format = readings.format;
-    this.#path = path;
+    this.path = path;
     this.#properties = new Map(readings.likely.map((property) => [property.key, property]));
     this.#readings = readings;
   }
@@ -66,7 +66,7 @@ export class ConfigFile {
     const entries = this.#readings.likely.filter(({ isEntry }) => isEntry);
     return application.sections.map((section) => {
       const likely = [...entries, ...section.settings.values()];
-      return new ConfigFile(this.#path, {
+      return new ConfigFile(this.path, {
         ...this.#readings,
         likely,
         application: { ...application, sections: [section] },
@@ -78,7 +78,7 @@ export class ConfigFile {
   get keyAfterBom(): string | undefined {
     if (!this.#readings.hasBom || this.format || (this.application?.syntax ?? "properties") !== "properties")
       return undefined;
-    return [...this.#properties.values()].find(({ line, path = this.#path }) => line === 1 && path === this.#path)?.key;
+    return [...this.#properties.values()].find(({ line, path = this.path }) => line === 1 && path === this.path)?.key;
   }
 
   has(key: string): boolean {
@@ -109,7 +109,7 @@ export class ConfigFile {
 
   /** Returns the path and the line of a key that the file has. */
   locate(key: string): string {
-    const { path = this.#path, line } = this.#properties.get(key)!;
+    const { path = this.path, line } = this.#properties.get(key)!;
     return `${path}, line ${line}`;
   }
 
@@ -122,7 +122,7 @@ export class ConfigFile {
       if (!other) throw error;
       try {
         // A setting that the other tool doesn't see stays, so a broken store is never just left out.
-        return read(new ConfigFile(this.#path, { isOnlyForJava, likely: [...likely, ...other] }));
+        return read(new ConfigFile(this.path, { isOnlyForJava, likely: [...likely, ...other] }));
       } catch {
         throw error;
       }
@@ -136,14 +136,14 @@ export class ConfigFile {
       properties
         .filter(({ key }) => key.startsWith(prefix) || key.startsWith("config.providers"))
         .map((property) => ({ ...property, key: property.key.replace(prefix, "") }));
-    return new ConfigFile(this.#path, { isOnlyForJava, likely: own(likely), other: other && own(other) });
+    return new ConfigFile(this.path, { isOnlyForJava, likely: own(likely), other: other && own(other) });
   }
 
   /** Returns the options inside the value of a key as Java's settings. Their errors name the line of that key. */
   nested(key: string, options: ReadonlyMap<string, string>): ConfigFile {
     const line = this.#properties.get(key)?.line ?? 0;
     const likely = Array.from(options, ([key, value]) => ({ key, value, line }));
-    return new ConfigFile(this.#path, { isOnlyForJava: true, likely });
+    return new ConfigFile(this.path, { isOnlyForJava: true, likely });
   }
 
   /** Whether a value is written on one line. A continued line or a variable can bring a password into any other. */

@@ -10,7 +10,18 @@ export interface UnusedSetting {
   explains: "all" | "security" | "none";
   /** Whether the application would send another password than the file's, or send it in another way. */
   replacesLogin?: boolean;
+  /** A `switch` could turn TLS on. An `option`, such as a CA, only could if the file doesn't state its protocol. */
+  tls?: "switch" | "option" | undefined;
 }
+
+/** Kafka's name for a login over TLS in any spelling but not in a path, or an address with TLS in its scheme. */
+export const TLS_VALUE: RegExp = /(?<![\w/][-.]?)sasl.?ssl(?![\w/.-])|(?:ssl|tls):\/\//i;
+const TLS_SWITCH =
+  /(?:\b(?:ssl|tls|secure|security)|(?:^\.?|security.?)protocol)(?:.(?:enabled?|mode|on|required))?$|(?:use|enable)(?:ssl|tls)$/;
+const BARE_TLS_SWITCH = /^(?:use|enable).?(?:ssl|tls)$/;
+const TLS_OPTION = /ssl|tls|secur|cert|(?:trust|key).?store|\b(?:ca|cafile|crt|pem|jks|p12|pfx)\b/;
+const NO_TLS = /^["'=\s]*(?:false|no|off|0|none|disabled?|(?:sasl.?)?plaintext|)["'\s]*$/i;
+const SETTINGS_FILE = /(?:conf|config|properties).(?:file|path)/;
 
 const ADDRESS_WORD =
   /bootstrap|(?:server|broker|host|hostname|\bport|ur[li]|dsn|node|proxy|addr|address|endpoint|seed)e?s?\b(?!.id)|connection.?string|(?:conf|config|properties).(?:file|path)/;
@@ -22,7 +33,8 @@ const OTHER_SERVICE = /registry|(?:basic|bearer).auth|^logging|^quarkus.log|list
 const MORE_SETTINGS =
   /^(?:spring|quarkus|smallrye).(?:config.(?:import|name|location|additional|profile.parent)|application.json)|^services\..*\.(?:env.file|extends|spring.(?:profiles|config|application.json)|quarkus.profile)\b/;
 const JVM_SECURITY_OPTION = /-[D-](?:java\.security\.(?:auth|krb5)|javax\.net\.ssl)/;
-const PROGRAM_OPTION = /(?<=-[D-])(?:(?:spring\.)?kafka[.-]|bootstrap|sasl)[\w.[\]-]*/g;
+const PROGRAM_OPTION =
+  /(?<=-[D-])((?:(?:spring\.)?kafka[.-]|spring\.config\.|bootstrap|sasl)[\w.[\]-]*)(?:[= ]([\w.]+))?/g;
 /** Settings of Kafka's clients that kwire can't apply. */
 const NOT_APPLIED = /^(?:ssl\.(?:cipher|curves|sigalgs|engine|provider)|security\.providers|plugin\.library)/;
 
@@ -35,13 +47,13 @@ export function pickConnectionSettings(properties: readonly Property[], prefixes
   return properties.flatMap(({ key, name = key, value }): UnusedSetting | [] => {
     // Anything else may be a piece of a password.
     if (!/^[\w.%,[\]-]{1,200}$/.test(name)) return [];
-    const explains = judgeProgramOptions(value);
-    if (explains !== "none") return { name, explains };
+    const options = judgeProgramOptions(value);
+    if (options) return { name, ...options };
     const words = name
       .replace(/(?<=[a-z])(?=[A-Z])|[_-]/g, ".")
       .toLowerCase()
       .replace(/^%[^.]*\./, "");
-    if (MORE_SETTINGS.test(words)) return { name, explains: "all" };
+    if (MORE_SETTINGS.test(words)) return { name, explains: "all", tls: "switch" };
     const clientKey = splitName(name)?.key;
     // The tested client's prefix can have any word in it, as in `services.topic-registry`.
     const prefix = prefixes.find((tested) => name.startsWith(tested) && !tested.startsWith("spring")) ?? "";
@@ -50,29 +62,49 @@ export function pickConnectionSettings(properties: readonly Property[], prefixes
       ? !CONNECTION_KEY.test(clientKey) && !subject.includes("oauth")
       : subject.includes("topic");
     if (isOtherKey || OTHER_SERVICE.test(subject)) return [];
-    if (clientKey === "bootstrap.servers") return { name, explains: "all" };
+    const ending = words.replace(/^.*(?:kafka|environment)\b/, "");
+    const tls = judgeTls(ending, value);
+    if (clientKey === "bootstrap.servers") return { name, explains: "all", tls };
     const isSibling = roots.some((root) =>
       root ? squashName(name).startsWith(root) : words.search(SECURITY_WORD) === 0,
     );
-    if (!isSibling && !KAFKA_WORD.test(words) && clientKey !== "security.protocol") return [];
-    const ending = words.replace(/^.*(?:kafka|environment)\b/, "");
-    if (SECURITY_WORD.test(ending)) return { name, explains: "security" };
-    return ADDRESS_WORD.test(ending) ? { name, explains: "all" } : [];
+    const isBareSwitch = tls !== undefined && BARE_TLS_SWITCH.test(words);
+    const isProtocol = clientKey === "security.protocol" || /^["'=\s]*sasl.?ssl["'\s]*$/i.test(value) || isBareSwitch;
+    if (!isSibling && !KAFKA_WORD.test(words) && !isProtocol) return [];
+    if (SECURITY_WORD.test(ending)) return { name, explains: "security", tls };
+    if (ADDRESS_WORD.test(ending)) return { name, explains: "all", tls };
+    return isProtocol ? { name, explains: "security", tls } : [];
   });
 }
 
-/** Returns the failures that the options in a command line could prevent. Each counts like a setting with its name. */
-function judgeProgramOptions(text: string): UnusedSetting["explains"] {
-  const options = Array.from(text.matchAll(PROGRAM_OPTION), ([key]) => ({ key, value: "", line: 0 }));
+function judgeTls(words: string, value: string): UnusedSetting["tls"] {
+  if (NO_TLS.test(value)) return undefined;
+  const isAddress = /:\d+$/.test(value);
+  const isSwitch = TLS_SWITCH.test(words) && !isAddress;
+  if (isSwitch || SETTINGS_FILE.test(words) || TLS_VALUE.test(value)) return "switch";
+  return TLS_OPTION.test(words) ? "option" : undefined;
+}
+
+/** Judges the options in a command line. Each counts like a setting with its name. */
+function judgeProgramOptions(text: string): Pick<UnusedSetting, "explains" | "tls"> | undefined {
+  const options = Array.from(text.matchAll(PROGRAM_OPTION), ([, key, value = "true"]) => ({
+    key: key!,
+    value,
+    line: 0,
+  }));
   const settings = pickConnectionSettings(options);
-  if (settings.some(({ explains }) => explains === "all")) return "all";
-  return settings.length > 0 || JVM_SECURITY_OPTION.test(text) ? "security" : "none";
+  if (settings.length === 0 && !JVM_SECURITY_OPTION.test(text)) return undefined;
+  const levels = settings.map(({ tls }) => tls);
+  return {
+    explains: settings.some(({ explains }) => explains === "all") ? "all" : "security",
+    tls: TLS_VALUE.test(text) || levels.includes("switch") ? "switch" : levels.find(Boolean),
+  };
 }
 
 /** Finds the variables in YAML's lists, which kwire doesn't read: `- NAME=value` and `- name: NAME`. */
 export function findListedVariables(yaml: string): UnusedSetting[] {
   const items = yaml.matchAll(/^[ \t]*- +(?:name: +)?["']?([A-Z][A-Z\d]*_\w+)(.*)/gm);
-  return pickConnectionSettings(Array.from(items, (item) => ({ key: item[1]!, value: item[2]!, line: 0 })));
+  return pickConnectionSettings(Array.from(items, (item) => ({ key: item[1]!, value: item[2] || "unknown", line: 0 })));
 }
 
 /** Finds the unused ones among the settings that a client gets. */
@@ -84,8 +116,9 @@ export function findUnusedClientKeys(properties: readonly Property[]): UnusedSet
       return NOT_APPLIED.test(key) ? [{ name, explains: key.includes("engine") ? "security" : "none" }] : [];
     // The client ignores a misspelled key, just as kwire does.
     const isMisspelled = /^(?:ssl|sasl|security|bootstrap)\./.test(key);
-    return pickConnectionSettings([{ ...property, name: key }]).map(({ explains }) => ({
+    return pickConnectionSettings([{ ...property, name: key }]).map(({ explains, tls }) => ({
       name,
+      tls: isMisspelled ? undefined : tls,
       explains: isMisspelled ? "none" : explains,
     }));
   });

@@ -1,9 +1,10 @@
 import { isIP } from "node:net";
 import { listed, quoted } from "../../../core/text/index.ts";
 import type { Described, Status } from "../../../traffic/diagnosis/index.ts";
+import { WITHHELD_HINT } from "../../client/index.ts";
 import { type DialOutcome, type DialStep, isSound } from "../obstacle.ts";
 import type { DialSetup } from "../setup.ts";
-import { placeOf } from "./account.ts";
+import { addressOf, placeOf } from "./account.ts";
 import { findingsOf } from "./findings.ts";
 import { describeReading, isDoubtful, judgeSettings, spellFinding } from "./settings.ts";
 import { dependsOnUnused, describeUnused } from "./unused.ts";
@@ -15,8 +16,8 @@ export interface DialResult {
   found: Described[];
   status: Status;
   settingsStatus?: Status | undefined;
-  /** Names the unused settings. */
-  caveat?: string | undefined;
+  /** What kwire saw, if it reached no cluster and no finding counts as a problem. */
+  observation?: string | undefined;
   /** Whether the application may connect in another way than kwire did. */
   isDoubtful?: boolean | undefined;
   notChecked: string[];
@@ -27,14 +28,26 @@ export function resultOf(all: readonly DialOutcome[], setup: DialSetup, user: st
   const outcomes = lastOfEach(all);
   const hasWorked = setup.dialect !== "flags" && outcomes.some(({ end }) => end.kind === "joined");
   const flaws = judgeSettings(setup.file, hasWorked);
+  const failures = findingsOf(outcomes, setup, user).map((finding) => spellFinding(finding, setup.file));
   return {
-    found: [...findingsOf(outcomes, setup, user).map((finding) => spellFinding(finding, setup.file)), ...flaws],
+    found: [...failures, ...flaws],
     settingsStatus: describeReading(setup, flaws, hasWorked),
-    caveat: describeUnused(setup),
+    observation: describeObservation(outcomes, failures),
     isDoubtful: setup.file && isDoubtful(setup.file),
     status: { part: "Connection", ...statusOf(outcomes, setup, user) },
-    notChecked: notCheckedOf(outcomes, setup),
+    notChecked: [...notCheckedOf(outcomes, setup), ...describeUnused(setup)],
   };
+}
+
+function describeObservation(outcomes: readonly DialOutcome[], failures: readonly Described[]): string | undefined {
+  const blocked = outcomes.filter(({ end }) => end.kind === "cannot-log-in");
+  if (blocked.length > 0) return `Kafka responds at ${placeOf(blocked)}, but kwire didn't log in`;
+  // A refused login says more than another bootstrap address that is down.
+  const furthest = outcomes.find(isSound) ?? outcomes.find(({ end }) => end.kind === "failed");
+  const failure = furthest && failures.find(({ subjects }) => subjects.includes(addressOf(furthest)));
+  if (!failure) return undefined;
+  const summary = failure.summary.replace(/^[A-Z](?=[a-z ])/, (letter) => letter.toLowerCase());
+  return summary.includes("tested settings") ? failure.summary : `With the tested settings, ${summary}`;
 }
 
 /** Keeps one try for each bootstrap address and node: the last one that came to a result. */
@@ -65,7 +78,7 @@ function statusOf(outcomes: readonly DialOutcome[], setup: DialSetup, user: stri
   const blocked = bootstrap.find(({ end }) => end.kind === "cannot-log-in");
   if (blocked) {
     const text = `${stepsBefore("login", blocked)} worked, and the broker offers ${setup.mechanism}`;
-    return { result: "unknown", text: `${text}; kwire can't log in with ${setup.foreignLogin}` };
+    return { result: "unknown", text: `${text}; ${explainNoLogin(setup)}` };
   }
   const failures = bootstrap.flatMap((outcome) => (outcome.end.kind === "failed" ? { outcome, ...outcome.end } : []));
   const furthest = failures.sort((a, b) => STEPS.indexOf(b.step) - STEPS.indexOf(a.step))[0];
@@ -115,7 +128,11 @@ function brokersOf(tries: readonly DialOutcome[]): string {
   return `broker${tries.length > 1 ? "s" : ""} ${listed(tries.map(({ nodeId }) => nodeId))}`;
 }
 
-function notCheckedOf(outcomes: readonly DialOutcome[], { foreignLogin, mechanism }: DialSetup): string[] {
+function explainNoLogin({ foreignLogin, tlsSource }: DialSetup): string {
+  return `kwire ${tlsSource ? "doesn't log in over" : "can't log in with"} ${foreignLogin}`;
+}
+
+function notCheckedOf(outcomes: readonly DialOutcome[], setup: DialSetup): string[] {
   const lines: string[] = [];
   for (const isNode of [false, true]) {
     const endedAs = (kind: DialOutcome["end"]["kind"]): DialOutcome[] =>
@@ -124,8 +141,9 @@ function notCheckedOf(outcomes: readonly DialOutcome[], { foreignLogin, mechanis
     if (held.length > 0) lines.push(`The login at ${placeOf(held)}: kwire stops after one failed login.`);
     if (aborted.length > 0) lines.push(`The connection to ${placeOf(aborted)}: kwire was stopped.`);
   }
-  const remedy = mechanism === "OAUTHBEARER" ? " Get a token yourself, and add `--token-file FILE`." : "";
+  const tokenHint = setup.mechanism === "OAUTHBEARER" ? " Get a token yourself, and add `--token-file FILE`." : "";
+  const remedy = setup.tlsSource ? ` ${WITHHELD_HINT}` : tokenHint;
   if (outcomes.some(({ end }) => end.kind === "cannot-log-in"))
-    lines.push(`The login, and all that comes after it: kwire can't log in with ${foreignLogin}.${remedy}`);
+    lines.push(`The login, and all that comes after it: ${explainNoLogin(setup)}.${remedy}`);
   return lines;
 }

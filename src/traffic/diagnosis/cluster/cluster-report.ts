@@ -16,8 +16,8 @@ export interface ConnectionFacts {
   found: readonly Described[];
   status: Status;
   settingsStatus?: Status | undefined;
-  /** A sentence that must come before the result. */
-  caveat?: string | undefined;
+  /** What the probe saw, if it reached no cluster and no finding counts as a problem. */
+  observation?: string | undefined;
   /** Whether the application may connect in another way than the probe did. */
   isDoubtful?: boolean | undefined;
   notChecked: readonly string[];
@@ -40,10 +40,10 @@ export function clusterReportOf(ledger: Ledger, connection?: ConnectionFacts, ch
   const isIncomplete = !hasCluster || connection?.isInterrupted === true || gaps.some(({ isMajor }) => isMajor);
   const hasNamedBacklog = standstillsIn(ledger).some(({ group, reader }) => group.isNamed && reader.moves.length === 0);
   const isUndecided = isIncomplete || hasNamedBacklog || undecided.length > 0 || connection?.isDoubtful === true;
-  const headline = headlineOf(ledger, problemsIn(findings), isUndecided, connection !== undefined);
+  const headline = headlineOf(ledger, problemsIn(findings), isUndecided, connection);
   const { topic, group } = choice?.filter ?? {};
   return {
-    headline: connection?.caveat ? `${connection.caveat}. ${headline}` : headline,
+    headline,
     findings,
     notChecked: [
       ...(connection?.isInterrupted ? ["The rest: you stopped kwire early."] : []),
@@ -75,12 +75,12 @@ function explainMissingCluster(ledger: Ledger): Gap[] {
   return exchanges > 0 ? [{ text: `Brokers, topics and groups: ${reason}.`, isMajor: true }] : [];
 }
 
-function headlineOf({ probe }: Ledger, problems: number, isUndecided: boolean, isLive: boolean): string {
+function headlineOf({ probe }: Ledger, problems: number, isUndecided: boolean, connection?: ConnectionFacts): string {
   const { clusterId, advertised } = probe.brokers;
   const result = problems > 0 ? counted(problems, "problem") : isUndecided ? "No problem proven" : "No problems found";
-  if (advertised.size === 0)
-    return problems > 0 ? `${result} on the way from this host to the cluster` : "Nothing was checked in the cluster";
+  if (advertised.size === 0 && problems > 0) return `${result} on the way from this host to the cluster`;
+  if (advertised.size === 0) return connection?.observation ?? "Nothing was checked in the cluster";
   const cluster = clusterId ? named("cluster", clusterId) : "the cluster";
   const look = probe.watchedSeconds > 0 ? `watched for ${duration(probe.watchedSeconds)}` : "asked once";
-  return `${result} in ${cluster}, ${look} ${isLive ? "from this host" : "in a recording"}`;
+  return `${result} in ${cluster}, ${look} ${connection ? "from this host" : "in a recording"}`;
 }

@@ -8,7 +8,7 @@ import { pickConnectionSettings, type UnusedSetting } from "../unused.ts";
 import { type FileSyntax, parseDocuments, parseVariables, squashName } from "./documents.ts";
 import { findOverrides, findOverridingFiles, replacesQuarkusLogin } from "./overrides.ts";
 import { createExpander } from "./placeholders.ts";
-import { applyProfiles, findProperty } from "./profiles.ts";
+import { applyProfiles, findProperty, listKeyProfiles } from "./profiles.ts";
 import { type ClientSection, findSections, splitName } from "./sections.ts";
 import { deriveSecurity } from "./security.ts";
 import { bindSpring, nameForSpring } from "./spring.ts";
@@ -27,6 +27,8 @@ export interface ConfigChoice {
 export interface ApplicationSettings {
   syntax: FileSyntax;
   profiles: string[];
+  /** Whether the user named the profiles. Otherwise, the application may run with others. */
+  isProfileChosen: boolean;
   /** The clients that connect in the same way. kwire uses the first. */
   sections: ClientSection[];
   /** The prefixes of Spring's clients that get no bootstrap servers. */
@@ -55,7 +57,8 @@ export function readApplication(
   syntax: FileSyntax,
   choice: ConfigChoice,
 ): ApplicationSettings | undefined {
-  const { properties, profiles, undecided } = applyProfiles(parseDocuments(bytes, path), path, choice.profile);
+  const documents = parseDocuments(bytes, path);
+  const { properties, profiles, isProfileChosen, undecided } = applyProfiles(documents, path, choice.profile);
   // A Kubernetes manifest doesn't show which of its values reach the application, or under which names.
   if (["apiVersion", "kind"].every((name) => properties.some(({ key }) => key === name))) return undefined;
   const expand = chooseExpander(properties, path, syntax);
@@ -88,8 +91,15 @@ export function readApplication(
   const all = [...spring.sections, ...others];
   if (all.length === 0) return undefined;
   const sections = chooseSections(all, path, choice.configSection);
-  // In Quarkus, a profile or a channel inherits from other sections, so those aren't separate clients.
-  const inherits = /^(?:%|mp\.messaging)/.test(sections[0]!.prefix);
+  // In Quarkus, a profile inherits the keys without a profile.
+  const [profile] = listKeyProfiles({ key: `${sections[0]!.prefix}.` });
+  if (profile && choice.profile === undefined) {
+    const configSection = sections[0]!.prefix.slice(`%${profile}.`.length);
+    const inherited = readApplication(bytes, path, syntax, { profile, configSection });
+    return inherited && { ...inherited, isProfileChosen: choice.configSection !== undefined };
+  }
+  // A channel inherits from other sections, so those aren't separate clients.
+  const inherits = sections[0]!.prefix.startsWith("mp.messaging");
   const known = [...sections, ...all.filter(({ settings }) => settings.has(SERVERS) && !inherits)];
   const read = new Set(known.flatMap(({ settings }) => [...settings.values()].map(({ name }) => name)));
   for (const { loginSwitch } of known) read.add(loginSwitch);
@@ -119,7 +129,7 @@ export function readApplication(
   const withoutServers = spring.sections.flatMap(({ prefix, settings }) => (settings.has(SERVERS) ? [] : prefix));
   const hasJaas = (name: string): boolean => findProperty(properties, `spring.kafka.jaas.${name}`) !== undefined;
   const lacksJaasSwitch = hasJaas("login-module") && !hasJaas("enabled");
-  return { syntax, profiles, sections, withoutServers, misplaced, unused, lacksJaasSwitch };
+  return { syntax, profiles, isProfileChosen, sections, withoutServers, misplaced, unused, lacksJaasSwitch };
 }
 
 function listPlaceholders(value = ""): string[] {

@@ -35,7 +35,8 @@ export function findOverrides(sections: readonly ClientSection[], placeholders: 
     const squashed = squashName(name);
     const replaced = settings.find((setting) => squashName(setting.name ?? "") === squashed);
     if (replaced ? replaced.value === value : placeholders.has(squashed)) return [];
-    if (isSpring && /^springprofiles(?:include|group|default)/.test(squashed)) return [{ name, explains: "all" }];
+    if (isSpring && /^springprofiles(?:include|group|default)/.test(squashed))
+      return [{ name, explains: "all", tls: "switch" }];
     const isRead = isSpring
       ? squashed.startsWith("spring")
       : roots.some((root) => (root ? squashed.startsWith(root) : /^(?:SASL_|SECURITY_PROTOCOL$)/.test(name)));
@@ -57,8 +58,8 @@ export function findOverridingFiles(path: string): UnusedSetting[] {
     .flatMap((name) => (existsSync(join(dir, name)) ? { name, explains: "all" } : []));
 }
 
-/** A JVM's `-Dname=value` counts as a variable. */
-function listVariables(): Property[] {
+/** Lists the variables of kwire's environment. A JVM's `-Dname=value` counts as one. */
+export function listVariables(): Property[] {
   return Object.entries(process.env).flatMap(([key, value = ""]) =>
     JVM_OPTIONS.test(key)
       ? Array.from(value.matchAll(/-D([\w.-]+)=(\S*)/g), (option) => ({ key: option[1]!, value: option[2]!, line: 0 }))

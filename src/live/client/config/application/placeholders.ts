@@ -10,6 +10,8 @@ const MAX_CHARACTERS = 16 << 20;
 const FOR_ANOTHER_TOOL = /\{\{ ?[\w.][^{}]*\}\}|^@[\w.-]+@$|^\{cipher\}.*|^ENC\(.*\)$/;
 const SHELL_FORM = /^(?<name>[^:?+-]*)(?:(?<operator>:?[-?+])(?<operand>.*))?/s;
 const SPRING_FORM = /^(?<name>[^:]*)(?::(?<operand>.*))?/s;
+/** Spring only finds other spellings of a key for a name in this form. @source ConfigurationPropertyName */
+const CANONICAL_NAME = /^[a-z\d.-]+$/;
 /** Spring would see a default in these, and other programs wouldn't. */
 const AMBIGUOUS = /^\$\{(?:(?:env|file):|[^:]*:[-?+=])/;
 
@@ -20,8 +22,9 @@ export type PlaceholderSyntax = "spring" | "shell" | "compose" | "unknown";
 export function createExpander(all: readonly Property[], syntax: PlaceholderSyntax): (property: Property) => Property {
   const isCompose = syntax === "compose";
   const form = isCompose || syntax === "shell" ? SHELL_FORM : SPRING_FORM;
-  const normalize = isCompose ? String : squashName;
-  const byName = new Map(all.map((property) => [normalize(property.key), property]));
+  const spell = { compose: String, shell: squashName, spring: relaxName, unknown: relaxName }[syntax];
+  const listNames = ({ key }: Property): string[] => [key, spell(key)];
+  const byName = new Map(all.flatMap((property) => listNames(property).map((name) => [name, property])));
   let steps = 0;
   let characters = 0;
   return (property) => {
@@ -31,7 +34,7 @@ export function createExpander(all: readonly Property[], syntax: PlaceholderSynt
       const upper = name.toUpperCase().replaceAll(".", "_");
       const spellings = isCompose ? [name] : [name, upper.replaceAll("-", ""), upper.replaceAll("-", "_")];
       const exported = spellings.find((spelling) => Object.hasOwn(process.env, spelling));
-      const key = normalize(name);
+      const key = form === SHELL_FORM || CANONICAL_NAME.test(name) ? spell(name) : name;
       const defined = parents.includes(key) ? undefined : byName.get(key);
       const value = exported ? process.env[exported] : defined?.value;
       const isSet = operator.startsWith(":") ? Boolean(value) : value !== undefined;
@@ -58,9 +61,13 @@ export function createExpander(all: readonly Property[], syntax: PlaceholderSynt
       if (variable) failures.push({ variable, reason: "expected a plain value, got a template or an encrypted one" });
       return isLiteral ? text : replaceOutermost(text, isCompose, (placeholder) => replace(placeholder, parents));
     };
-    const value = expand(property.value, [normalize(property.key)], property.isLiteral);
+    const value = expand(property.value, listNames(property), property.isLiteral);
     return { ...property, value, failures };
   };
+}
+
+function relaxName(name: string): string {
+  return name.toLowerCase().replace(/[-_]/g, "");
 }
 
 /** Compose also has `$NAME`, and `$$` for a dollar sign. */

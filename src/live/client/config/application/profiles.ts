@@ -22,7 +22,7 @@ export function applyProfiles(
   documents: Property[][],
   path: string,
   chosen: string | undefined,
-): { properties: Property[]; profiles: string[]; undecided: Property[] } {
+): { properties: Property[]; profiles: string[]; isProfileChosen: boolean; undecided: Property[] } {
   const [isSpringName, fileProfile] = FILE_NAME.exec(basename(path)) ?? [];
   const siblings = isSpringName ? readdirSync(dirname(path)).filter((name) => FILE_NAME.test(name)) : [];
   siblings.sort((a, b) => EXTENSIONS.indexOf(extname(a)) - EXTENSIONS.indexOf(extname(b)));
@@ -84,11 +84,13 @@ export function applyProfiles(
   return {
     properties,
     profiles: offered.size > 1 ? [...active] : [],
+    isProfileChosen: Boolean(given) && offered.size > 1,
     undecided: applying.filter(needsPlatform).flat(),
   };
 }
 
-function listKeyProfiles({ key }: Property): string[] {
+/** Lists the profiles in the prefix of a key of Quarkus. */
+export function listKeyProfiles({ key }: Pick<Property, "key">): string[] {
   return PROFILE_PREFIX.exec(key)?.[1]?.split(",") ?? [];
 }
 

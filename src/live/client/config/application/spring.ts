@@ -103,10 +103,15 @@ function convertValue(property: Property): Property {
     : { ...property, value: String(amount) };
 }
 
-/** The class path has the file's folder. An application usually runs in the folder of its project. */
+/** Returns the folder of a file's project, in which an application usually runs. */
+export function findProjectFolder(configPath: string): string {
+  return resolve(dirname(configPath)).replace(/[\\/]src[\\/]\w+[\\/]resources(?:[\\/]config)?$/, "");
+}
+
+/** The class path has the file's folder. */
 function locateResource(resource: string, configPath: string): string {
   const folder = dirname(configPath);
-  const project = resolve(folder).replace(/[\\/]src[\\/]\w+[\\/]resources(?:[\\/]config)?$/, "");
+  const project = findProjectFolder(configPath);
   const path = resource.replace(/^classpath:|^file:(?:\/\/)?(?:\/(?=[A-Za-z]:))?/, "");
   const onClassPath = [folder, folder.replace(/config$/, ""), join(project, "src/main/resources")].map((root) =>
     join(root, path),
