@@ -30,7 +30,7 @@ function check(title: string): boolean {
   const [gone, others = 0] = /Went away.*?(?:for (\d+) other.*)?$/m.exec(stderr) ?? [];
   const changed = stderr.match(/Changed while/g)?.length ?? 0;
   const gaps = stdout.match(/offset gap/g)?.length ?? 0;
-  const total = /\d+ files, .*/.exec(stderr)?.[0];
+  const total = /\d+ files, .*/.exec(stdout)?.[0];
   console.log(
     `${title}: exit ${status}, ${total}; ${gone ? 1 + Number(others) : 0} went away, ${changed} changed, ${gaps} with gaps`,
   );

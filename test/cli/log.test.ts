@@ -209,7 +209,7 @@ describe("damage", () => {
     expect(stdout).not.toContain(".deleted");
     expect(stderr).toContain("9.snapshot, byte 0x2: expected the CRC");
     expect(stderr).toContain("leader-epoch-checkpoint, line 2: expected 2 entries, got 1");
-    expect(stderr).toContain("files, 3 with errors");
+    expect(stdout).toMatch(/^.* files, 3 with errors\n/);
     expect(code).toBe(1);
   });
 });
@@ -288,9 +288,25 @@ posixTest("a folder with a named pipe and a loop of links is read once", async (
   execFileSync("mkfifo", [join(folder, "00000000000000000009.log")]);
   symlinkSync(".", join(folder, "loop"));
   expect(await kwire(["log", folder])).toMatchObject({
-    stderr: `Records were checked by their CRCs. --deep also decodes each one.\n${folder}: 1 file, 0 with errors\n`,
+    stdout: expect.stringContaining(`${folder}: 1 file, 0 with errors\n`),
+    stderr: "Records were checked by their CRCs. --deep also decodes each one.\n",
     code: 0,
   });
+});
+
+test("a folder's result comes first, and its empty segments are only counted", async () => {
+  const folder = newFolder();
+  writeFileSync(join(folder, "00000000000000000002.log"), readFileSync(segment));
+  for (const name of ["a-0", "a-1"])
+    writeFileSync(join(mkdirSync(join(folder, name), { recursive: true })!, "00000000000000000000.log"), "");
+  const { stdout, stderr } = await kwire(["log", folder]);
+  expect(stdout.split("\n")).toEqual([
+    `${folder}: 3 files, 0 with errors`,
+    "",
+    expect.stringContaining("2.log: 5 batches"),
+    "",
+  ]);
+  expect(stderr).toContain("Not listed: 2 empty segments.");
 });
 
 test("damage in standard input says that the rest wasn't read", async () => {

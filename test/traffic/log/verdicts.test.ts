@@ -70,8 +70,9 @@ test("a Redpanda folder has no damaged files", async () => {
 test("the files of a real broker have no damage, and nothing to point out", async () => {
   const { text, code } = await log(LOGS, "--deep");
   expect(text.split("\n").filter((line) => !/ batch(es)?, /.test(line))).toEqual([
-    expect.stringContaining("dump.txt.gz: Skipped, because it isn't part of a log."),
     expect.stringContaining("66 files, 0 with errors"),
+    "",
+    expect.stringContaining("dump.txt.gz: Skipped, because it isn't part of a log."),
     "",
   ]);
   expect(code).toBe(0);

@@ -6,7 +6,7 @@ import type { PayloadSchemas } from "../../../core/payload/index.ts";
 import { decodeRecords } from "../../../core/protocol/index.ts";
 import { counted } from "../../../core/text/index.ts";
 import { faultsIn } from "../../../core/trace/index.ts";
-import { renderTree } from "../../../inspect/render/index.ts";
+import { treeTextLines } from "../../../inspect/render/index.ts";
 import {
   isFiltering,
   type LogEvent,
@@ -21,6 +21,7 @@ import {
   recordsError,
 } from "../../../traffic/log/index.ts";
 import { STANDARD_INPUT } from "../../io/input.ts";
+import { limitHeapFor } from "../../io/limit-heap.ts";
 import type { OutputBuffer } from "../../io/output-buffer.ts";
 import { BAD_INPUT, report } from "../../io/report.ts";
 import type { Terminal } from "../../io/terminal.ts";
@@ -42,6 +43,10 @@ export interface LogFlags extends LogFilter {
 /** A folder can have thousands of these notes, so only the first of each kind is printed, at the end. */
 const ROUTINE: readonly LogNote["kind"][] = ["gone", "skipped", "remote-index", "unfinished-index", "unusual-index"];
 
+/** The result of a folder comes first, unless it would hold back more lines, or wait for more bytes, than this. */
+const MAX_HELD_LINES = 10_000;
+const MAX_HELD_BYTES = 2 ** 30;
+
 /** Prints log files and folders. An error in one file doesn't hide the others. */
 export class LogPrinter {
   readonly #terminal: Terminal;
@@ -56,6 +61,9 @@ export class LogPrinter {
   #isFolder = false;
   #output: BatchOutput | undefined;
   #batches = 0;
+  #emptySegments = 0;
+  /** The output that waits for the result of a folder. */
+  #held: { writes: (() => void)[]; readBytes: number } | undefined;
 
   constructor(terminal: Terminal, catalog: Catalog, schemas: PayloadSchemas, options: LogFlags) {
     const { tree, deep, showSecrets } = options;
@@ -75,6 +83,8 @@ export class LogPrinter {
     this.#reading.findsOutcomes = this.#showsBatches && tree === undefined && parquet === undefined;
     this.#damaged.clear();
     this.#routine.clear();
+    this.#emptySegments = 0;
+    this.#held = this.#showsBatches ? undefined : { writes: [], readBytes: 0 };
     try {
       if (this.#isFolder) return await this.#printFolder(path);
       const file = logFile(this.#terminal, path);
@@ -83,6 +93,8 @@ export class LogPrinter {
       await this.#printEvents(readFile(file, hasEntries ? [] : segmentsNextTo(this.#terminal, file), this.#reading));
     } catch (error) {
       this.#report(path, error);
+    } finally {
+      this.#release();
     }
   }
 
@@ -115,14 +127,38 @@ export class LogPrinter {
         location: path,
         hint: "pass a folder from the broker's log.dirs",
       });
+    const list = Array.from(this.#damaged, (file) => `\n  ${file}`).join("");
+    const result = `${path}: ${counted(count, "file")}, ${this.#damaged.size} with errors${list}`;
+    const isResultFirst = this.#held !== undefined;
+    if (isResultFirst) this.#out.text(this.#wrap(`${result}\n\n`));
+    this.#release();
     for (const { text, others } of this.#routine.values())
       this.#terminal.note(others === 0 ? text : `${text} The same goes for ${counted(others, "other file")}.`);
     if (this.#isFiltering) return;
+    if (this.#emptySegments > 0) this.#terminal.note(`Not listed: ${counted(this.#emptySegments, "empty segment")}.`);
     const { deep, records, parquet } = this.#options;
     if (!deep && !records && parquet === undefined)
       this.#terminal.note("Records were checked by their CRCs. --deep also decodes each one.");
-    const list = Array.from(this.#damaged, (file) => `\n  ${file}`).join("");
-    this.#terminal.note(`${path}: ${counted(count, "file")}, ${this.#damaged.size} with errors${list}`);
+    if (this.#showsBatches) this.#terminal.note(result);
+    else if (!isResultFirst) this.#out.text(this.#wrap(`${result}\n`));
+  }
+
+  /** Writes now, or after the result of the folder. */
+  #write(write: () => void, readBytes = 0): void {
+    const held = this.#held ?? { writes: [], readBytes: 0 };
+    held.writes.push(write);
+    held.readBytes += readBytes;
+    if (!this.#held || held.writes.length > MAX_HELD_LINES || held.readBytes > MAX_HELD_BYTES)
+      this.#release(held.writes);
+  }
+
+  #release(writes = this.#held?.writes ?? []): void {
+    this.#held = undefined;
+    for (const write of writes) {
+      this.#out.flush();
+      write();
+    }
+    this.#out.flush();
   }
 
   async #printEvents(source: AsyncIterable<LogEvent[]>): Promise<void> {
@@ -160,7 +196,10 @@ export class LogPrinter {
       this.#output?.end?.();
       if (totals.hasDamagedBatch) this.#fail(path);
       this.#out.flush();
-      if (!this.#showsBatches) this.#out.text(this.#wrap(`${path}: ${totalsText(totals)}\n`));
+      const isEmpty = totals.batches === 0 && !this.#damaged.has(path);
+      if (isEmpty && this.#isFolder) this.#emptySegments++;
+      else if (!this.#showsBatches)
+        this.#write(() => this.#out.text(this.#wrap(`${path}: ${totalsText(totals)}\n`)), totals.bytes);
       else if (!this.#isFiltering) this.#terminal.note(`${path}: ${totalsText(totals)}`);
       else if (totals.hasDamagedBatch) this.#terminal.note(`${path}, in the part that was read: ${totalsText(totals)}`);
     }
@@ -171,17 +210,17 @@ export class LogPrinter {
     if (known) return void known.others++;
     const text = `${path}: ${noteText(note)}`;
     if (this.#isFolder && ROUTINE.includes(note.kind)) return void this.#routine.set(note.kind, { text, others: 0 });
-    this.#out.flush();
-    this.#terminal.note(text);
+    this.#write(() => this.#terminal.note(text));
   }
 
   #report(path: string, error: unknown): void {
     if (!(error instanceof KwireError) || error.code === "usage") throw error;
-    this.#out.flush();
     this.#fail(path);
     const hasPath = error.location?.startsWith(path === "-" ? STANDARD_INPUT : path);
-    if (error.location) return report(this.#terminal, error, hasPath ? undefined : path);
-    report(this.#terminal, new KwireError(error.reason, { code: error.code, hint: error.hint, location: path }));
+    const located = error.location
+      ? error
+      : new KwireError(error.reason, { code: error.code, hint: error.hint, location: path });
+    this.#write(() => report(this.#terminal, located, error.location && !hasPath ? path : undefined));
   }
 
   #fail(path: string): void {
@@ -202,8 +241,11 @@ export class LogPrinter {
     if (tree !== undefined)
       return {
         add: ({ position }, bytes) => {
-          const { text, error } = batchTree(catalog, topic, bytes, this.#schemas, showSecrets);
-          this.#out.text(`${name}, batch at position ${position}\n${this.#wrap(text)}`);
+          limitHeapFor(bytes);
+          const { lines, error } = batchTree(catalog, topic, bytes, this.#schemas, showSecrets);
+          this.#out.text(`${name}, batch at position ${position}\n`);
+          for (const line of lines) this.#out.text(this.#wrap(line));
+          this.#out.text("\n");
           return error;
         },
       };
@@ -232,7 +274,7 @@ function batchTree(
   bytes: Uint8Array,
   payloads: PayloadSchemas,
   showSecrets = false,
-): { text: string; error: string | undefined } {
+): { lines: Iterable<string>; error: string | undefined } {
   const { nodes, batches, error } = decodeRecords(catalog, bytes, 0, bytes.length, { payloads }, topic);
   const decoder = new RecordDecoder(catalog, topic);
   const decoded = (batches[0]?.records ?? []).flatMap((record) => decoder.decode(record) ?? []);
@@ -240,8 +282,7 @@ function batchTree(
   const isMetadata = topic === METADATA_TOPIC || decoded.some(({ key }) => key === null);
   const isUnsure = error !== undefined || decoder.unknownOffset !== undefined || faultsIn(nodes[0]!).length > 0;
   const isHidden = isMetadata && !showSecrets && (isUnsure || decoder.hasHidden);
-  const text = isHidden
-    ? "This batch may contain secrets. Add --show-secrets to see it."
-    : renderTree(nodes[0]!, { catalog });
-  return { text: `${text}\n`, error: error?.reason };
+  if (isHidden)
+    return { lines: ["This batch may contain secrets. Add --show-secrets to see it."], error: error?.reason };
+  return { lines: treeTextLines(nodes[0]!, { catalog }), error: error?.reason };
 }
