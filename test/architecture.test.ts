@@ -159,7 +159,7 @@ const ABOVE: Record<string, readonly string[]> = { cli: ALL, public: ALL };
 const PACKAGES: Record<string, readonly string[]> = {
   schema: ["@humanwhocodes/momoa"],
   codec: ["lossless-json"],
-  compression: ["fflate"],
+  compression: ["fflate", "pako"],
   error: ["fastest-levenshtein"],
   catalog: ["fastest-levenshtein"],
   edit: ["fflate"],

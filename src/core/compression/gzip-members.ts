@@ -1,60 +1,75 @@
-import type { WireError } from "../error/index.ts";
+import { Z_NO_FLUSH, Z_OK, Z_STREAM_END, ZStream, zlibInflate, zlibInflateInit2, zlibInflateReset } from "pako";
 import { crc32 } from "../wire/index.ts";
-import { corrupt } from "./output.ts";
+import { corrupt, type Output } from "./output.ts";
 
 /** A member ends with the CRC-32 and the size of its content. */
 export const TRAILER_SIZE = 8;
 const FIXED_HEADER_SIZE = 10;
 const FLAGS = { checksum: 2, extra: 4, name: 8, comment: 16 };
+/** zlib's word for deflate with a window of 32 KiB, and without a header. */
+const RAW_DEFLATE = -15;
+const CHUNK_SIZE = 0x4000;
 
-/** The start of a gzip member in the input, and of its content in the output. */
-export interface Member {
-  start: number;
-  outputStart: number;
-}
-
-/** Returns the first wrong checksum. The caller checks the trailer of a single member. */
-export function findFlaw(bytes: Uint8Array, output: Uint8Array, members: readonly Member[]): WireError | undefined {
-  if (members.length === 1) return checkHeader(bytes, 0);
-  for (const [index, member] of members.entries()) {
-    const next = members[index + 1];
-    const end = next?.start ?? findEnd(bytes, output, member) ?? bytes.length;
-    const flaw =
-      checkHeader(bytes, member.start) ??
-      checkTrailer(bytes, end, output.subarray(member.outputStart, next?.outputStart));
-    if (flaw) return flaw;
+/**
+ * Reads gzip as Kafka does: it parses each header and trailer itself, and leaves the data between them to zlib.
+ * Bytes after a member are ignored, unless they are a whole header.
+ * @throws WireError `malformed` or `limit`
+ * @source Java 17, `GZIPInputStream`
+ */
+export function readMembers(bytes: Uint8Array, output: Output): void {
+  let dataStart = readHeader(bytes, 0);
+  if (dataStart === undefined) throw corrupt("gzip: expected a whole header", 0);
+  const stream = new ZStream();
+  zlibInflateInit2(stream, RAW_DEFLATE);
+  stream.input = bytes;
+  stream.output = new Uint8Array(CHUNK_SIZE);
+  while (dataStart !== undefined) {
+    const outputStart = output.length;
+    const end = readDeflate(stream, dataStart, output) + TRAILER_SIZE;
+    checkTrailer(bytes, end, output.bytes.subarray(outputStart, output.length));
+    dataStart = readHeader(bytes, end);
   }
-  return undefined;
 }
 
-/** Returns an error unless the bytes before `end` are the trailer of this content. */
-export function checkTrailer(bytes: Uint8Array, end: number, content: Uint8Array): WireError | undefined {
-  return createTrailerTest(bytes, content)(end)
-    ? undefined
-    : corrupt("gzip: wrong checksum or size", end - TRAILER_SIZE);
+/** Whether gzip's magic number and the method deflate are at this position. */
+export function startsMember(bytes: Uint8Array, start: number): boolean {
+  return bytes[start] === 0x1f && bytes[start + 1] === 0x8b && bytes[start + 2] === 8;
 }
 
-/** Returns the position after the trailer that fits the last member's content. */
-export function findEnd(bytes: Uint8Array, output: Uint8Array, last: Member): number | undefined {
-  const isTrailerBefore = createTrailerTest(bytes, output.subarray(last.outputStart));
-  for (let end = last.start + FIXED_HEADER_SIZE + TRAILER_SIZE; end <= bytes.length; end++)
-    if (isTrailerBefore(end)) return end;
-  return undefined;
+/** @throws WireError `malformed` unless the bytes before `end` are the trailer of this content */
+export function checkTrailer(bytes: Uint8Array, end: number, content: Uint8Array): void {
+  if (end > bytes.length) throw corrupt("gzip: unexpected end of input", bytes.length);
+  const trailer = new DataView(bytes.buffer, bytes.byteOffset + end - TRAILER_SIZE, TRAILER_SIZE);
+  if (trailer.getUint32(0, true) !== crc32(content) || trailer.getUint32(4, true) !== content.length >>> 0)
+    throw corrupt("gzip: wrong checksum or size", end - TRAILER_SIZE);
 }
 
-function createTrailerTest(bytes: Uint8Array, content: Uint8Array): (end: number) => boolean {
-  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
-  const checksum = crc32(content);
-  return (end) => view.getUint32(end - 8, true) === checksum && view.getUint32(end - 4, true) === content.length >>> 0;
-}
-
-function checkHeader(bytes: Uint8Array, start: number): WireError | undefined {
+/** Returns the end of the header; undefined if there is no whole one. */
+function readHeader(bytes: Uint8Array, start: number): number | undefined {
+  if (!startsMember(bytes, start)) return undefined;
   const flags = bytes[start + 3]!;
-  if (!(flags & FLAGS.checksum)) return undefined;
   const uint16At = (at: number): number => bytes[at]! | (bytes[at + 1]! << 8);
   let at = start + FIXED_HEADER_SIZE;
   if (flags & FLAGS.extra) at += 2 + uint16At(at);
-  for (const text of [FLAGS.name, FLAGS.comment]) if (flags & text) at = bytes.indexOf(0, at) + 1;
-  const isRight = uint16At(at) === (crc32(bytes.subarray(start, at)) & 0xffff);
-  return isRight ? undefined : corrupt("gzip: wrong checksum of the header", at);
+  for (const text of [FLAGS.name, FLAGS.comment]) if (flags & text) at = bytes.indexOf(0, at) + 1 || Infinity;
+  const end = flags & FLAGS.checksum ? at + 2 : at;
+  if (end > bytes.length) return undefined;
+  if (end > at && uint16At(at) !== (crc32(bytes.subarray(start, at)) & 0xffff))
+    throw corrupt("gzip: wrong checksum of the header", at);
+  return end;
+}
+
+/** Returns the position after the deflate data. */
+function readDeflate(stream: ZStream, start: number, output: Output): number {
+  zlibInflateReset(stream);
+  stream.next_in = start;
+  stream.avail_in = stream.input.length - start;
+  for (;;) {
+    stream.next_out = 0;
+    stream.avail_out = CHUNK_SIZE;
+    const status = zlibInflate(stream, Z_NO_FLUSH);
+    output.push(stream.output.subarray(0, stream.next_out));
+    if (status === Z_STREAM_END) return stream.next_in;
+    if (status !== Z_OK) throw corrupt(`gzip: ${stream.msg || "unexpected end of input"}`, stream.next_in - 1);
+  }
 }

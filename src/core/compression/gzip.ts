@@ -1,7 +1,7 @@
 import { Gunzip, type GzipOptions, gzipSync } from "fflate";
 import { WireError } from "../error/index.ts";
 import { type CompressionCodec, completeCodec, type Inflated } from "./codec.ts";
-import { checkTrailer, findEnd, findFlaw, type Member, TRAILER_SIZE } from "./gzip-members.ts";
+import { checkTrailer, readMembers, startsMember, TRAILER_SIZE } from "./gzip-members.ts";
 import { chooseChunkSize, nodeZlib, tryInflate } from "./node-zlib.ts";
 import { corrupt, inflateInto, type Output } from "./output.ts";
 
@@ -20,7 +20,7 @@ const SMALLEST = 10 + TRAILER_SIZE;
 
 /**
  * Reads and writes gzip like Java's GZIPInputStream, which also checks the checksum and size. Uses Node's zlib.
- * Browsers don't have it and use a library.
+ * Browsers don't have it and use a port of it.
  */
 export const gzip: CompressionCodec = completeCodec({
   inflate: (bytes, { maxBytes }) => inflateByNode(bytes, maxBytes) ?? inflate(bytes, maxBytes),
@@ -37,35 +37,27 @@ function inflateByNode(bytes: Uint8Array, maxBytes: number): Inflated | undefine
   return inflated?.read === bytes.length ? { bytes: inflated.bytes, error: undefined } : undefined;
 }
 
-/**
- * Uses large chunks whose output can't exceed the limit. After an error it starts again with small ones, to find the
- * place of the error and the output before it.
- */
+/** If Kafka would refuse the data, a more lenient library tries to read it. If that works, the reason is a flaw. */
 function inflate(bytes: Uint8Array, maxBytes: number): Inflated {
+  const strict = inflateInto(maxBytes, bytes.length * 4, (output) => readMembers(bytes, output));
+  if (strict.error?.code !== "malformed") return strict;
+  const readLeniently = (pieceSize: number): Inflated =>
+    inflateInto(maxBytes, bytes.length * 4, (output) => gunzip(bytes, output, pieceSize));
+  // The output of a large chunk can't exceed the limit. Small chunks find the place of an error, and the output before it.
   const piece = Math.max(SMALL_PIECE, Math.min(LARGE_PIECE, Math.floor(maxBytes / MAX_RATIO)));
-  const first = readMembers(bytes, maxBytes, piece);
-  if (!first.error) return { bytes: first.bytes, error: undefined, flaw: findFlaw(bytes, first.bytes, first.members) };
-  // Kafka ignores bytes after the last member. The library doesn't say where that ends, so a second reading confirms it.
-  const end = first.error.code === "malformed" ? findEnd(bytes, first.bytes, first.members.at(-1)!) : undefined;
-  // The trailer of empty content is eight zeros, which damaged data can have too.
-  if (end !== undefined && first.bytes.length > first.members.at(-1)!.outputStart) {
-    const trimmed = bytes.subarray(0, end);
-    const second = readMembers(trimmed, maxBytes, piece);
-    if (!second.error && !findFlaw(trimmed, second.bytes, second.members))
-      return { bytes: second.bytes, error: undefined };
-  }
-  const located = piece > SMALL_PIECE ? readMembers(bytes, maxBytes, SMALL_PIECE) : first;
-  return { bytes: located.bytes, error: located.error };
+  const lenient = readLeniently(piece);
+  if (!lenient.error) return { ...lenient, flaw: strict.error };
+  return piece > SMALL_PIECE ? readLeniently(SMALL_PIECE) : lenient;
 }
 
-function readMembers(bytes: Uint8Array, maxBytes: number, pieceSize: number): Inflated & { members: Member[] } {
-  const members = [{ start: 0, outputStart: 0 }];
-  return { ...inflateInto(maxBytes, bytes.length * 4, (output) => gunzip(bytes, output, pieceSize, members)), members };
+/** @source RFC 1950: the method deflate, a window of at most 32 KiB, and two bytes that are a multiple of 31 */
+function isZlib([method = 0, flags = 0]: Uint8Array): boolean {
+  return (method & 0x8f) === 8 && (method * 256 + flags) % 31 === 0;
 }
 
-/** @param members gets each member after the first */
-function gunzip(bytes: Uint8Array, output: Output, pieceSize: number, members: Member[]): void {
-  if (bytes[0] !== 0x1f || bytes[1] !== 0x8b || bytes[2] !== 8) throw corrupt("expected gzip data", 0);
+function gunzip(bytes: Uint8Array, output: Output, pieceSize: number): void {
+  if (isZlib(bytes)) throw corrupt("expected gzip data, got zlib data, which has another header and trailer", 0);
+  if (!startsMember(bytes, 0)) throw corrupt("expected gzip data", 0);
   if (bytes.length < SMALLEST)
     throw corrupt(`gzip: expected at least ${SMALLEST} bytes, got ${bytes.length}`, bytes.length);
   let ended = false;
@@ -75,8 +67,9 @@ function gunzip(bytes: Uint8Array, output: Output, pieceSize: number, members: M
     if (chunk.length > 0) output.push(chunk);
     ended ||= final;
   });
-  stream.onmember = (start) => {
-    members.push({ start, outputStart: output.length });
+  let hasSeveralMembers = false;
+  stream.onmember = () => {
+    hasSeveralMembers = true;
   };
   for (let at = 0; at < bytes.length; at += pieceSize) {
     const piece = bytes.subarray(at, at + pieceSize);
@@ -91,6 +84,5 @@ function gunzip(bytes: Uint8Array, output: Output, pieceSize: number, members: M
   }
   if (!ended) throw corrupt("gzip: unexpected end of input", bytes.length);
   // With several members, a wrong trailer is only a flaw, because earlier releases read such data.
-  const error = members.length === 1 && checkTrailer(bytes, bytes.length, output.bytes.subarray(0, output.length));
-  if (error) throw error;
+  if (!hasSeveralMembers) checkTrailer(bytes, bytes.length, output.bytes.subarray(0, output.length));
 }

@@ -45,12 +45,12 @@ function read(bytes: Uint8Array, output: Output, magic: number): Remarks | undef
     return at - size;
   };
   const checksumSize = flags.contentChecksum ? 4 : 0;
-  /** The first empty stored block. Kafka takes it for the end mark. */
-  let emptyBlock: { at: number; outputLength: number } | undefined;
+  /** The first block without content. Kafka takes a stored one for the end mark. */
+  let emptyBlock: { at: number; outputLength: number; stored: boolean } | undefined;
   for (;;) {
     const word = view.getUint32(take(4, "a block's size"), true);
     if (word === 0 || (word === STORED && bytes.length - at <= checksumSize)) break;
-    if (word === STORED) emptyBlock ??= { at: at - 4, outputLength: output.length };
+    const outputLength = output.length;
     const stored = word >= STORED;
     const size = stored ? word - STORED : word;
     if (size > maxBlock) throw corrupt(`lz4: expected a block of at most ${maxBlock} bytes, got ${size}`, at - 4);
@@ -61,9 +61,13 @@ function read(bytes: Uint8Array, output: Output, magic: number): Remarks | undef
     if (stored) output.push(block);
     else if (!getFastBlocks()?.read(block, maxBlock, output))
       readLz4Block(bytes, view, start, start + size, maxBlock, output);
+    if (output.length === outputLength) emptyBlock ??= { at: start - 4, outputLength, stored };
   }
-  if (emptyBlock && emptyBlock.outputLength < output.length)
-    return { flaw: corrupt("lz4: Kafka stops at an empty block, but more data follows it", emptyBlock.at) };
+  if (emptyBlock && emptyBlock.outputLength < output.length) {
+    // Whether it gets past a compressed one depends on the place in the record, and on the size of its buffer.
+    const stops = emptyBlock.stored ? "stops" : "can stop";
+    return { flaw: corrupt(`lz4: Kafka ${stops} at an empty block, but more data follows it`, emptyBlock.at) };
+  }
   if (!flags.contentChecksum) return undefined;
   if (bytes.length - at < checksumSize)
     return { flaw: corrupt(`lz4: expected 4 bytes for the content checksum, got ${bytes.length - at}`, at) };

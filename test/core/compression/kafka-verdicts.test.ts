@@ -1,17 +1,23 @@
 // test/live-broker checks the same table against a real broker.
 import { beforeAll, expect, test } from "vitest";
-import { loadCodecs } from "../../../src/core/compression/index.ts";
+import { codecOf, loadCodecs } from "../../../src/core/compression/index.ts";
 import { requests } from "../../../src/core/messages/index.ts";
 import { iterateRecords } from "../../../src/core/records/index.ts";
 import { kwire } from "../../cli/run.ts";
 import { COMPRESSION_CASES, produceBody } from "../../live-broker/formats/compression-cases.ts";
+import { inflateOnBoth } from "./platforms.ts";
 
 /** Kafka refuses these, but all their records can be read. */
 const READABLE = [
   "gzip: a wrong header checksum",
   "gzip: a wrong checksum in the second member",
   "lz4: an announced content checksum that is missing",
+  "gzip: a stored block whose lengths differ",
+  "gzip: a wrong offset delta",
   "lz4: an empty stored block first",
+  "lz4: an empty compressed block first",
+  "lz4: an empty compressed block between records",
+  "lz4: an empty compressed block inside a value",
 ];
 
 beforeAll(() => loadCodecs());
@@ -33,8 +39,18 @@ test.each(COMPRESSION_CASES)("kwire agrees with Kafka on $type with $name", asyn
   else expect(read).toThrow();
 });
 
+test.each(COMPRESSION_CASES.filter(({ type }) => type === "gzip"))(
+  "a browser agrees with Node on $name",
+  ({ batch }) => {
+    const { node, browser } = inflateOnBoth(codecOf("gzip")!, batch.subarray(61), { maxBytes: 1e6 });
+    expect([browser.error, browser.flaw, browser.bytes.length]).toEqual([node.error, node.flaw, node.bytes.length]);
+  },
+);
+
 test.each([
   ["the official stream format", "snappy: expected Java's framing or a raw block, got the official stream format"],
+  ["zlib's framing", "expected gzip data, got zlib data, which has another header and trailer"],
+  ["a stored block whose lengths differ", "gzip: invalid stored block lengths"],
   ["a low reserved bit of BD", "lz4: expected the reserved bits of the BD byte to be 0, got 0x41"],
 ])("%s is named, and the records aren't reported as missing", async (wanted, fault) => {
   expect(await listFaults(COMPRESSION_CASES.find(({ name }) => name === wanted)!.batch)).toEqual([fault]);

@@ -29,6 +29,10 @@ const HALF = records.length / 2;
 const SKIPPABLE_FRAME = "502a4d18020000006b77";
 const EXTRA_BYTES = "0102030405060708";
 const zstdWithChecksum = zstdCompressSync(records, { params: { [constants.ZSTD_c_checksumFlag]: 1 } });
+const storedGzip = gzipSync(records, { level: 0 });
+/** The second record has offset delta 5. Its length takes three bytes, and the attributes and the timestamp one each. */
+const misnumberedRecords = Buffer.from(records).fill(10, records.length / 20 + 5, records.length / 20 + 6);
+const EMPTY_LZ4_BLOCK = "0100000000";
 /** Blocks of seven records, which fit into 64 KiB only while compressed. Each has a copy of 7,669 bytes from distance 6. */
 const SHRUNK_BLOCKS = {
   blockSize: (records.length / 20) * 7,
@@ -50,6 +54,11 @@ const ROWS: Record<Exclude<CompressionType, "none">, Row[]> = {
     ["a wrong header checksum", damage(gzipWithExtras(records), 20), "gzip-invalid"],
     ["a wrong checksum", damage(gzipSync(records), -8), "gzip-invalid"],
     ["a wrong checksum in the second member", damage(writePieces(records, HALF, gzipSync), -8), "gzip-invalid"],
+    ["stored blocks", storedGzip],
+    ["a stored block whose lengths differ", damage(storedGzip, 13), "gzip-invalid"],
+    ["a reserved flag", join("1f8b0820", gzipSync(records).subarray(4))],
+    ["half a header after the trailer", join(gzipSync(records), "1f8b0800")],
+    ["a wrong offset delta", gzipSync(misnumberedRecords), "append-failed"],
     ["a wrong size", damage(gzipSync(records), -4), "gzip-invalid"],
     ["no trailer", gzipSync(records).subarray(0, -8), "gzip-invalid"],
     ["a stream that is only flushed", gzipSync(records, { finishFlush: constants.Z_SYNC_FLUSH }), "gzip-invalid"],
@@ -118,6 +127,10 @@ const ROWS: Record<Exclude<CompressionType, "none">, Row[]> = {
       "malformed-batch",
       "INVALID_RECORD",
     ],
+    ["an empty compressed block first", lz4WithEmptyBlock(0), "record-rejected", "INVALID_RECORD"],
+    ["an empty compressed block between records", lz4WithEmptyBlock(HALF), "record-rejected", "INVALID_RECORD"],
+    ["an empty compressed block inside a value", lz4WithEmptyBlock(HALF + 100), "record-rejected", "INVALID_RECORD"],
+    ["an empty compressed block last", lz4WithEmptyBlock(records.length)],
   ],
   zstd: [
     ["a content size", zstdCompressSync(records)],
@@ -149,6 +162,11 @@ export const COMPRESSION_CASES = Object.entries(ROWS).flatMap(([type, rows]) =>
     error,
   })),
 );
+
+function lz4WithEmptyBlock(position: number): Buffer {
+  const [before, after] = [records.subarray(0, position), records.subarray(position)];
+  return join(lz4Frame(before).subarray(0, -4), EMPTY_LZ4_BLOCK, lz4Frame(after).subarray(7));
+}
 
 function wrap(type: CompressionType, compressed: Uint8Array): Buffer {
   const bytes = join(batch.subarray(0, BATCH_HEADER_SIZE), compressed);
