@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { defaultCatalog } from "../../src/core/catalog/index.ts";
 import { requests } from "../../src/core/messages/index.ts";
+import { iterateRecords } from "../../src/core/records/index.ts";
 import { getRule } from "../../src/core/rules/index.ts";
 import { kwire } from "../cli/run.ts";
 import { listBrokenRequests } from "../core/rules/broken-requests.ts";
@@ -20,7 +21,19 @@ beforeAll(async () => {
 });
 afterAll(() => cluster[Symbol.asyncDispose]());
 
-test.each(listBrokenRequests("orders-1"))("breaking %s has the effect that the rule names (%#)", async (id, frame) => {
+const brokenRequests = Object.groupBy(listBrokenRequests("orders-1"), ([id]) =>
+  id === "offset-deltas" ? "stored" : "refused",
+);
+
+test("Kafka stores the wrong offset delta of an uncompressed batch", async () => {
+  await kwire(["send", "-", "--to", cluster.address(), "--allow-changes"], Buffer.from(brokenRequests.stored![0]![1]));
+  const topics = [{ topic: "orders-1", partitions: [{ partitionMaxBytes: 1000 }] }];
+  const { responses } = await ask(cluster.address(), requests.Fetch(12), { topics });
+  const records = iterateRecords(responses[0]!.partitions[0]!.records!);
+  expect(Array.from(records, ({ offset }) => offset)).toEqual([1n]);
+});
+
+test.each(brokenRequests.refused!)("breaking %s has the effect that the rule names (%#)", async (id, frame) => {
   const { apis, effect } = getRule(id);
   const isForBroker = defaultCatalog().api(apis[0]!.name).listeners.includes("broker");
   const to = cluster.address(isForBroker ? "plain" : "controller");

@@ -49,6 +49,11 @@ const IN_REQUESTS: readonly Omit<ValueCheck, "direction">[] = [
   { rule: "batch-offsets", field: BATCH.baseOffset, describe: ({ value }) => value !== 0n && `is ${value}` },
   { rule: "batch-offsets", field: BATCH.recordsCount, describe: describeRecordCount },
   {
+    rule: "offset-deltas",
+    field: RECORD.offsetDelta,
+    describe: ({ value }, above) => value !== above.at(-1)!.index && `is ${value}`,
+  },
+  {
     rule: "no-control-batch",
     field: BATCH.attributes,
     describe: ({ value }) => readAttributes(Number(value), MAGIC).control && "marks a control batch",

@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { findRequestFlaws } from "../../../src/conformance/client/request-flaws.ts";
 import { loadCodecs } from "../../../src/core/compression/index.ts";
 import { crc32c } from "../../../src/core/wire/index.ts";
+import { COMPRESSION_CASES } from "../../live-broker/formats/compression-cases.ts";
 import { encodeRequest, makeBatch, makeClient } from "../cluster/direct-client.ts";
 
 await loadCodecs();
@@ -16,6 +17,7 @@ const produce = (records: Uint8Array | null, version = 9, acks = -1) =>
   });
 const join = (hex: string) => encodeRequest("JoinGroup", 5, { protocols: [{ metadata: Buffer.from(hex, "hex") }] });
 const sync = (hex: string) => encodeRequest("SyncGroup", 3, { assignments: [{ assignment: Buffer.from(hex, "hex") }] });
+const findCase = (wanted: string) => COMPRESSION_CASES.find(({ name }) => name === wanted)!.batch;
 const resize = (size: number) => Buffer.concat([Uint8Array.of(0, 0, 0, size - 4), HEARTBEAT.subarray(4)], size);
 
 /** Changes one byte of a batch, and repairs its CRC. */
@@ -63,6 +65,9 @@ test.each([
   [/^refused exact-fields: Produce v9: .*gzip/, produce(damage(makeBatch({ compression: "gzip" }), 61, 0))],
   [/^refused batch-offsets: .*lastOffsetDelta/, produce(damage(makeBatch({}, [1, 2]), 26, 0))],
   [/^refused batch-offsets: .*baseOffset` is 1\.$/, produce(damage(makeBatch(), 7, 1))],
+  [/^refused offset-deltas: .*\[1\]\.offsetDelta: expected 1, got 5;/, produce(findCase("a wrong offset delta"))],
+  [/^tolerated offset-deltas: .*\[0\]\.offsetDelta` is 1\.$/, produce(damage(makeBatch(), 64, 2))],
+  [/^refused exact-fields: .*stored block lengths/, produce(findCase("a stored block whose lengths differ"))],
   [/^refused valid-acks: Produce v9: `acks` is 2\.$/, produce(makeBatch(), 9, 2)],
   [/^refused compressed-records: .*checksum/, produce(makeWrongLz4Batch())],
   [/^refused records-required/, produce(null)],
@@ -91,3 +96,12 @@ test("the values of a truncated request aren't judged", async () => {
   bytes.writeInt32BE(bytes.length - 4);
   expect(await listFlaws(bytes)).toEqual([expect.stringMatching(/^refused exact-fields/)]);
 });
+
+test.each(["a wrong offset delta", "a stored block whose lengths differ"])(
+  "a batch with %s isn't stored",
+  async (name) => {
+    const client = makeClient();
+    await client.sendBytes(produce(findCase(name)));
+    expect(client.lastCall.lines).toMatchObject([{ text: "a-0 → INVALID_RECORD" }]);
+  },
+);

@@ -1,5 +1,6 @@
 import { loadCodecs } from "../../../src/core/compression/index.ts";
 import { requests } from "../../../src/core/messages/index.ts";
+import { crc32c } from "../../../src/core/wire/index.ts";
 import { encodeBatch, encodeMessageSet } from "../../../src/public/records.ts";
 
 await loadCodecs();
@@ -60,6 +61,7 @@ export function listBrokenRequests(name: string): [rule: string, frame: Uint8Arr
     ["one-batch", produce(encodeMessageSet({ magic: 1, records }))],
     ["batch-offsets", produce(encodeBatch({ records, baseOffset: 7 }))],
     ["batch-offsets", produce(encodeBatch({ records, lastOffset: 3 }))],
+    ["offset-deltas", produce(misnumberRecord(batch))],
     ["no-control-batch", produce(encodeBatch({ records, control: true }))],
     ["zstd-version", requests.Produce(6).encodeFrame(header, write(encodeBatch({ records, compression: "zstd" })))],
     ["transactional-id", produce(encodeBatch(transaction))],
@@ -74,4 +76,11 @@ export function listBrokenRequests(name: string): [rule: string, frame: Uint8Arr
     ["quorum-one-partition", vote({ partitionIndex: 1 })],
     ["quorum-one-partition", vote({}, "orders")],
   ];
+}
+
+/** Gives the first record of a small batch the offset delta 1. */
+function misnumberRecord(batch: Uint8Array): Uint8Array {
+  const changed = Buffer.from(batch).fill(2, 64, 65);
+  changed.writeUInt32BE(crc32c(changed.subarray(21)), 17);
+  return changed;
 }

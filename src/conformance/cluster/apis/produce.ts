@@ -2,6 +2,7 @@ import { sumOf } from "../../../core/collections/index.ts";
 import { errorCodes } from "../../../core/messages/index.ts";
 import { readBatches } from "../../../core/records/index.ts";
 import { counted } from "../../../core/text/index.ts";
+import { faultsIn } from "../../../core/trace/index.ts";
 import type { AnyRequest } from "../bodies.ts";
 import type { NodeCall } from "../call.ts";
 import type { ScriptedCluster } from "../cluster.ts";
@@ -79,11 +80,13 @@ function write(
 
 /** Returns the batch, or an error code. */
 function readOnlyBatch(bytes: Uint8Array, version: number): ScriptedBatch | number {
-  const { batches, error } = readBatches(bytes, 0, bytes.length, { maxInflatedBytes: MAX_INFLATED_BYTES });
+  const options = { maxInflatedBytes: MAX_INFLATED_BYTES, isProduced: true };
+  const { batches, nodes, error } = readBatches(bytes, 0, bytes.length, options);
   const batch = { ...batches[0], bytes } as ScriptedBatch;
   if (batch.valid === false) return errorCodes.CORRUPT_MESSAGE;
   if (batch.compression === "zstd" && version < 7) return errorCodes.UNSUPPORTED_COMPRESSION_TYPE;
-  const isWhole = !error && batch.sizeInBytes === bytes.length && batch.magic === 2 && !batch.control;
+  const hasFlaw = nodes.some((node) => faultsIn(node).some(({ finding }) => finding.code === "error"));
+  const isWhole = !error && !hasFlaw && batch.sizeInBytes === bytes.length && batch.magic === 2 && !batch.control;
   const hasRightOffsets = isWhole && batch.baseOffset === 0n && batch.nextOffset === BigInt(batch.records.length);
   const hasSequence = batch.producerId < 0n || batch.baseSequence >= 0;
   return hasRightOffsets && hasSequence && batch.records.length > 0 ? batch : errorCodes.INVALID_RECORD;
