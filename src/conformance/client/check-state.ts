@@ -46,7 +46,7 @@ export class CheckState {
 
   constructor({ cluster = {}, partitionCount = 3, startOffset = 0n, rule, dataRule, faults }: CaseFacts) {
     this.isOptional = !/\bmust\b/.test(getRule(rule).text);
-    this.cluster = new ScriptedCluster(cluster);
+    this.cluster = new ScriptedCluster({ ...cluster, hasRaisedLimits: true });
     this.dataRule = dataRule;
     this.schedule = new FaultSchedule(this.cluster, faults?.map((line) => parseFault(line)) ?? []);
     if (faults) this.cluster.script.schedule = this.schedule;

@@ -2,7 +2,7 @@ import { defaultCatalog } from "../../core/catalog/index.ts";
 import { decode } from "../../core/codec/index.ts";
 import type { DecodedFrame } from "../../core/protocol/index.ts";
 import { findRuleNotes } from "../../core/rules/index.ts";
-import { type Finding, keyOf, walk } from "../../core/trace/index.ts";
+import { type Finding, type Found, keyOf, walk } from "../../core/trace/index.ts";
 import { Reader } from "../../core/wire/index.ts";
 import { foundText } from "../../inspect/render/index.ts";
 import type { NodeCall } from "../cluster/index.ts";
@@ -51,7 +51,7 @@ const PARTITION_APIS = [
 
 /** Reads a request strictly, with its batches, subscriptions and assignments. */
 export function findRequestFlaws(call: NodeCall): RequestFlaw[] {
-  const { decoded, refusal, api, version, requestBytes } = call;
+  const { decoded, refusal, api, version, requestBytes, exceededLimit } = call;
   const flag = (ruleId: string, fact: string, isTolerated = false): RequestFlaw => ({
     ruleId,
     reason: `${api} v${version}: ${fact}`,
@@ -78,17 +78,22 @@ export function findRequestFlaws(call: NodeCall): RequestFlaw[] {
   const flaws = [
     ...(unreadable ? [unreadable] : []),
     ...findings.map((found) => {
-      const ruleId = api === "Produce" ? REJECTED[found.finding.code] : undefined;
+      const ruleId = api === "Produce" ? findRejectingRule(found) : undefined;
       return flag(ruleId ?? "exact-fields", `${foundText(found)}.`, ruleId === undefined);
     }),
     ...findRuleNotes(root).map(({ rule, text }) => flag(rule, `${text.split(". ")[0]}.`, !REFUSED.includes(rule))),
     ...listEmbeddedErrors(decoded).map((text) => flag("embedded-version", `${text}.`, true)),
     ...listImpossiblePartitions(decoded).map((text) => flag("existing-partition", `${text}.`)),
+    ...(exceededLimit ? [flag(exceededLimit.ruleId, `${exceededLimit.fact}.`, true)] : []),
   ];
   const { refusedField } = call;
   if (!refusedField || flaws.some(({ ruleId }) => ruleId === refusedField.ruleId)) return flaws;
   const { ruleId, fact, errorCode, mayBeRace } = refusedField;
   return [...flaws, flag(ruleId, `${fact}. Kafka returns ${defaultCatalog().findError(errorCode)!.name}.`, mayBeRace)];
+}
+
+function findRejectingRule({ path, finding }: Found): string | undefined {
+  return finding.code === "error" && path.endsWith(".offsetDelta") ? "offset-deltas" : REJECTED[finding.code];
 }
 
 /** A topic can be deleted at any time. But none has ever had an empty name or a negative partition. */

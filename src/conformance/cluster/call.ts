@@ -39,6 +39,8 @@ export class NodeCall {
   /** Why the cluster closed the connection without handling the request. */
   refusal: "api" | "version" | "malformed" | "no-login" | "expired" | undefined;
   refusedField: RefusedField | undefined;
+  /** A field that only a broker with other settings than the default ones accepts. */
+  exceededLimit: RefusedField | undefined;
   /** The error for a request that is invalid in any state of the cluster, or 0. */
   validationError = 0;
   /** Set if the request has another version. */

@@ -36,6 +36,8 @@ export interface ClusterTraits {
   namesLeaders?: boolean;
   /** Limits a partition's batches in one Fetch response, and adds this many bytes of the next one until the client asks for more. */
   fetchLimit?: { batches: number; extraBytes?: number };
+  /** Accepts the values that a broker's settings can allow, such as a short session timeout. */
+  hasRaisedLimits?: boolean;
   /** Creates the topics that a Metadata request names, which the checks of a broker need. */
   createsTopics?: boolean;
   /** Describes its groups and brokers, which a diagnosis needs. */

@@ -7,9 +7,7 @@ import type { NodeCall, RefusedField } from "./call.ts";
 type Checks = { [Api in OfferedApi]?: (request: AnyRequest<Api>, call: NodeCall) => RefusedField | false | undefined };
 
 const { INVALID_REQUEST, INCONSISTENT_GROUP_PROTOCOL, UNKNOWN_SERVER_ERROR } = errorCodes;
-/** The limits of a broker with default settings. */
-const SESSION_TIMEOUT_MS = { min: 6000, max: 1_800_000 };
-const TRANSACTION_TIMEOUT_MS = { min: 1, max: 900_000 };
+const POSITIVE = { min: 1, max: 2 ** 31 - 1 };
 
 /** In the order in which Kafka makes them. Each rule in the catalogue names its source. */
 const CHECKS: Checks = {
@@ -49,7 +47,7 @@ const CHECKS: Checks = {
 
   JoinGroup: ({ groupId, sessionTimeoutMs, protocolType, protocols }) =>
     checkGroupId({ groupId }) ||
-    checkRange("session-timeout-range", { sessionTimeoutMs }, SESSION_TIMEOUT_MS, errorCodes.INVALID_SESSION_TIMEOUT) ||
+    checkRange("session-timeout-range", { sessionTimeoutMs }, POSITIVE, errorCodes.INVALID_SESSION_TIMEOUT) ||
     checkNotEmpty("name-group-protocol", { protocolType, protocols }, INCONSISTENT_GROUP_PROTOCOL),
 
   SyncGroup: ({ groupId, protocolType, protocolName }) =>
@@ -68,8 +66,7 @@ const CHECKS: Checks = {
     checkRule(call, "join-by-heartbeat") ||
     (memberEpoch < (instanceId === null ? -1 : -2) &&
       refuse("leave-by-heartbeat", `\`memberEpoch\` is ${memberEpoch}`)) ||
-    (![null, "uniform", "range"].includes(serverAssignor) &&
-      refuse("server-assignor", '`serverAssignor` isn\'t null, "uniform" or "range"', errorCodes.UNSUPPORTED_ASSIGNOR)),
+    checkNotEmpty("server-assignor", { serverAssignor }, errorCodes.UNSUPPORTED_ASSIGNOR),
 
   InitProducerId: ({ transactionalId, transactionTimeoutMs, producerId = -1n, producerEpoch = -1 }) =>
     ((producerId === -1n) !== (producerEpoch === -1) &&
@@ -79,7 +76,7 @@ const CHECKS: Checks = {
       checkRange(
         "transaction-timeout-range",
         { transactionTimeoutMs },
-        TRANSACTION_TIMEOUT_MS,
+        POSITIVE,
         errorCodes.INVALID_TRANSACTION_TIMEOUT,
       )),
 
@@ -89,7 +86,7 @@ const CHECKS: Checks = {
   EndTxn: ({ transactionalId }) => checkNotEmpty("transactional-id-not-empty", { transactionalId }),
 };
 
-/** Finds a field for which Kafka refuses the whole request, in any state of the cluster. */
+/** Finds a field for which Kafka refuses the whole request, in any state of the cluster and with any usable settings. */
 export function findInvalidField(call: NodeCall): RefusedField | undefined {
   return CHECKS[call.api as OfferedApi]?.(call.decoded!.body as never, call) || undefined;
 }

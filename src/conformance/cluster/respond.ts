@@ -14,6 +14,7 @@ import { TRANSACTION_HANDLERS } from "./apis/transactions.ts";
 import { fitToVersion, type OfferedApi, UNKNOWN_TAGS } from "./bodies.ts";
 import type { NodeCall } from "./call.ts";
 import type { ScriptedCluster } from "./cluster.ts";
+import { findExceededLimit } from "./default-limits.ts";
 import type { Handlers } from "./handlers.ts";
 import { findInvalidField } from "./invalid-fields.ts";
 
@@ -76,6 +77,8 @@ async function handle(cluster: ScriptedCluster, call: NodeCall): Promise<object>
   const request = call.decoded!.body;
   const invalidField = findInvalidField(call);
   if (invalidField) call.validationError = call.refuseField(invalidField);
+  else call.exceededLimit = findExceededLimit(call);
+  if (call.exceededLimit && !cluster.options.hasRaisedLimits) call.validationError = call.exceededLimit.errorCode;
   await Promise.all(cluster.script.trigger("before", call.api, call, request));
   const response = await HANDLERS[call.api as OfferedApi](cluster, request as never, call);
   await Promise.all(cluster.script.trigger("after", call.api, call, response));

@@ -1,4 +1,6 @@
 import { expect, test } from "vitest";
+import { CLIENT_CHECKS } from "../../../src/conformance/client/cases/all.ts";
+import { CheckState } from "../../../src/conformance/client/check-state.ts";
 import { findRequestFlaws } from "../../../src/conformance/client/request-flaws.ts";
 import { ScriptedCluster, startNewEpoch } from "../../../src/conformance/cluster/index.ts";
 import { errorCodes } from "../../../src/core/messages/index.ts";
@@ -55,11 +57,11 @@ test("a client fails for a blank field exactly if Kafka refuses it for good, and
 });
 
 test.for([
-  ["JoinGroup", 3, { ...JOIN, sessionTimeoutMs: 5999 }, ["session-timeout-range"]],
-  ["JoinGroup", 3, { ...JOIN, sessionTimeoutMs: 1_800_000 }, []],
-  ["JoinGroup", 3, { ...JOIN, sessionTimeoutMs: 1_800_001 }, ["session-timeout-range"]],
-  ["InitProducerId", 4, { transactionTimeoutMs: 900_000 }, []],
-  ["InitProducerId", 4, { transactionTimeoutMs: 900_001 }, ["transaction-timeout-range"]],
+  ["JoinGroup", 3, { ...JOIN, sessionTimeoutMs: 0 }, ["session-timeout-range"]],
+  ["JoinGroup", 3, { ...JOIN, sessionTimeoutMs: 1 }, []],
+  ["JoinGroup", 3, { protocols: [], sessionTimeoutMs: 1 }, ["name-group-protocol"]],
+  ["InitProducerId", 4, { transactionTimeoutMs: 0 }, ["transaction-timeout-range"]],
+  ["InitProducerId", 4, { transactionTimeoutMs: 1 }, []],
   ["ConsumerGroupHeartbeat", 1, { memberId: "m", memberEpoch: -2 }, ["leave-by-heartbeat"]],
   ["ConsumerGroupHeartbeat", 1, { memberId: "m", memberEpoch: -2, instanceId: "i" }, []],
   ["ListOffsets", 5, { topics: [{ name: "a", partitions: [{}, {}] }] }, ["list-partition-once"]],
@@ -67,6 +69,43 @@ test.for([
   const client = makeClient();
   await client.askCoordinator(api, version, fields);
   expect(listRules(client)).toEqual(rules);
+});
+
+test.for([
+  ["JoinGroup", 3, { ...JOIN, sessionTimeoutMs: 5999 }, "INVALID_SESSION_TIMEOUT", "group.min.session.timeout.ms"],
+  ["JoinGroup", 3, { ...JOIN, sessionTimeoutMs: 6000 }, "NONE"],
+  ["JoinGroup", 3, { ...JOIN, sessionTimeoutMs: 1_800_000 }, "NONE"],
+  ["JoinGroup", 3, { ...JOIN, sessionTimeoutMs: 1_800_001 }, "INVALID_SESSION_TIMEOUT", "group.max.session.timeout.ms"],
+  ["InitProducerId", 4, { transactionTimeoutMs: 900_000 }, "NONE"],
+  ["InitProducerId", 4, { transactionTimeoutMs: 900_001, transactionalId: null }, "NONE"],
+  ["InitProducerId", 4, { transactionTimeoutMs: 900_001 }, "INVALID_TRANSACTION_TIMEOUT", "transaction.max.timeout.ms"],
+  ["ConsumerGroupHeartbeat", 1, { ...FIRST_HEARTBEAT, serverAssignor: "range" }, "NONE"],
+  [
+    "ConsumerGroupHeartbeat",
+    1,
+    { ...FIRST_HEARTBEAT, serverAssignor: "x" },
+    "UNSUPPORTED_ASSIGNOR",
+    "group.consumer.assignors",
+  ],
+] as const)(
+  "a check accepts a %s that a broker's settings can allow (%#)",
+  async ([api, version, fields, error, setting]) => {
+    expect((await makeClient().askCoordinator(api, version, fields)).errorCode).toBe(errorCodes[error]);
+    const client = new DirectClient(new CheckState(CLIENT_CHECKS[0]!).cluster);
+    expect((await client.askCoordinator(api, version, fields)).errorCode).toBe(0);
+    expect(findRequestFlaws(client.lastCall)).toMatchObject(
+      setting ? [{ isTolerated: true, reason: expect.stringContaining(setting) }] : [],
+    );
+  },
+);
+
+test.for([
+  [false, errorCodes.OFFSET_METADATA_TOO_LARGE],
+  [true, 0],
+] as const)("with raised limits %s, long metadata of a commit gets error %i", async ([hasRaisedLimits, errorCode]) => {
+  const topics = [{ name: "a", partitions: [{ committedMetadata: "x".repeat(4097) }] }];
+  const response = await makeClient({ hasRaisedLimits }).askCoordinator("OffsetCommit", 8, { topics });
+  expect(response.topics[0].partitions[0].errorCode).toBe(errorCode);
 });
 
 testCluster("a wrong coordinator only fails a client that has never asked with the right key type", async (client) => {

@@ -71,7 +71,7 @@ export const OFFSET_HANDLERS: Handlers<"ListOffsets" | "OffsetForLeaderEpoch" | 
       partitions: topic.partitions.map(
         ({ partitionIndex, committedOffset, committedLeaderEpoch = -1, committedMetadata }) => {
           const { partition, errorCode } = cluster.findPartition(topic, partitionIndex);
-          const isTooLarge = (committedMetadata?.length ?? 0) > MAX_METADATA_LENGTH;
+          const isTooLarge = !cluster.options.hasRaisedLimits && (committedMetadata?.length ?? 0) > MAX_METADATA_LENGTH;
           const refusal = groupError || (isTooLarge ? errorCodes.OFFSET_METADATA_TOO_LARGE : 0);
           if (partition && !refusal)
             group.offsets.set(partition, { committedOffset, committedLeaderEpoch, metadata: committedMetadata ?? "" });
