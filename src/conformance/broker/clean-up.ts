@@ -7,6 +7,7 @@ import type { Links } from "./links.ts";
 import { errorCodesIn } from "./observe.ts";
 
 const MAKES_GROUP: readonly ApiName[] = ["JoinGroup", "ConsumerGroupHeartbeat", "OffsetCommit", "TxnOffsetCommit"];
+const ACL_KEYS = ["resourceType", "resourceName", "principal", "host", "operation", "permissionType"];
 const GONE: readonly number[] = [errorCodes.UNKNOWN_TOPIC_OR_PARTITION, errorCodes.GROUP_ID_NOT_FOUND];
 
 /** What a series may have left in the cluster. */
@@ -21,6 +22,8 @@ export interface Traces {
   groups: Set<string>;
   /** The ACLs that it may have created, as CreateAcls has them. */
   acls: Body[];
+  /** Those of them that the broker has reported as deleted. */
+  deletedAcls: Set<Body>;
 }
 
 /** Notes what a request has created or deleted. */
@@ -39,6 +42,15 @@ export function noteChanges(traces: Traces, api: ApiName, request: Body, respons
     const refused = request.creations.filter((_: Body, index: number) => response.results[index]?.errorCode);
     traces.acls = traces.acls.filter((acl) => !refused.includes(acl));
   }
+  if (api === "DeleteAcls") {
+    const deleted = listAccepted(response.filterResults.flatMap(({ matchingAcls }: Body) => matchingAcls));
+    for (const acl of traces.acls) if (deleted.some((entry) => isSameAcl(acl, entry))) traces.deletedAcls.add(acl);
+  }
+}
+
+/** DeleteAcls v0 has no pattern type. */
+function isSameAcl(created: Body, { patternType = created.resourcePatternType, ...deleted }: Body): boolean {
+  return patternType === created.resourcePatternType && ACL_KEYS.every((key) => created[key] === deleted[key]);
 }
 
 /** Notes a request before it is sent, because it can have its effect without a response. */
@@ -92,14 +104,14 @@ async function removeGroups(ask: Ask, { state, apis, groups }: Traces): Promise<
   return left;
 }
 
-async function removeAcls(ask: Ask, { state, apis, acls }: Traces): Promise<string[]> {
+async function removeAcls(ask: Ask, { state, apis, acls, deletedAcls }: Traces): Promise<string[]> {
   if (!apis.has("CreateAcls")) return [];
   const response = await ask("DeleteAcls", { filters: [aclFilter(state), ...acls.map(matchAcl)] });
-  if (response && (acls.length === 0 || isGone(response))) return [];
-  const resources = acls.map(
-    ({ resourceType, resourceName }) => `${resourceType === TOPIC ? "topic" : "resource"} ${resourceName}`,
-  );
-  return [...new Set(acls.length > 0 ? resources : [`topic ${state.missing}`])].map((resource) => `ACL of ${resource}`);
+  if (isGone(response)) return [];
+  const names = acls
+    .filter((acl) => !deletedAcls.has(acl))
+    .map(({ resourceType, resourceName }) => `ACL of ${resourceType === TOPIC ? "topic" : "resource"} ${resourceName}`);
+  return [...new Set(names)];
 }
 
 async function removeTopics(ask: Ask, allSeries: readonly Traces[]): Promise<string[]> {

@@ -66,7 +66,9 @@ export class BrokerReport extends shared.SuiteReport<BrokerEntry, BrokerOptions>
         const checkCommand = this.formatRepeat(result.id, flags);
         const { insteadOfLogin, isAwaited, pauseMs } = failure?.step ?? {};
         const command = failure && (insteadOfLogin || isAwaited || pauseMs ? checkCommand : this.#formatSend(failure));
-        this.add({ ...result, command, checkCommand }, total);
+        const earlierIndex = this.checks.findIndex(({ id }) => id === result.id);
+        if (earlierIndex >= 0) this.checks.splice(earlierIndex, 1);
+        this.add({ ...result, command, checkCommand }, earlierIndex < 0 ? total : undefined);
       },
     });
     const positions = new Map(checks.map(({ id }, index) => [id, index]));

@@ -34,6 +34,7 @@ export interface RunOptions {
   /** Ends the run after the current check. It still cleans up. */
   signal?: AbortSignal;
   onStart?(run: { prefix: string; isController: boolean }): void;
+  /** If a step fails when it runs again before the invalid requests, this is called for it a second time. */
   onResult?(result: CheckResult, total: number): void;
 }
 
@@ -119,19 +120,23 @@ async function runAll(
     const run = new SeriesRun(shared, { ...series, steps }, foreignName || name);
     runs.push(run);
     await attempt(() => run.prepare());
+    let hasFailedStep = false;
     for (const [index, step] of steps.entries()) {
       if (step.pauseMs && !run.hasStopped) yield step.pauseMs;
       // This series is long, and others may have a heartbeat to send.
       else if (series.id === "bytes") yield 0;
       const id = `${series.id}/${step.name}`;
-      const result = (await attempt(() => run.run(step))) ?? {
-        id,
-        result: "skipped",
-        reason: signal?.aborted ? "interrupted" : AFTER_DEATH,
-      };
+      let result = (await attempt(() => run.run(step))) ?? { id, result: "skipped", reason: AFTER_DEATH };
+      // After an interruption, kwire no longer waits for a broker that isn't ready.
+      if (signal?.aborted && result.result !== "pass") result = { id, result: "skipped", reason: "interrupted" };
+      const earlierResult = results.get(id)?.result;
+      const isNewFailure = result.result === "fail" && earlierResult !== "fail";
       // A check that was asked for mustn't be skipped silently because of one that wasn't.
-      const blocksOthers = result.result === "fail" && run.hasStopped && !results.has(id);
-      if (!reported.has(series.steps[index]!) && !blocksOthers) continue;
+      const blocksOthers = isNewFailure && run.hasStopped;
+      // An invalid request that the broker has accepted can explain the failures after it.
+      const failsInRerun = isNewFailure && earlierResult !== undefined && !hasFailedStep;
+      hasFailedStep ||= result.result === "fail";
+      if (!reported.has(series.steps[index]!) && !blocksOthers && !failsInRerun) continue;
       results.set(id, result);
       options.onResult?.(result, total);
     }

@@ -61,7 +61,15 @@ export class SeriesRun {
       producerId: -1n,
       producerEpoch: -1,
     };
-    this.traces = { state: this.#state, apis: new Set(), topics, created: new Set(), groups: new Set(), acls: [] };
+    this.traces = {
+      state: this.#state,
+      apis: new Set(),
+      topics,
+      created: new Set(),
+      groups: new Set(),
+      acls: [],
+      deletedAcls: new Set(),
+    };
   }
 
   /** Whether the remaining steps send nothing. */

@@ -32,6 +32,7 @@ function tracesOf(apis: ApiName[], more: Partial<Traces> = {}, members: Partial<
     created: new Set(),
     groups: new Set(),
     acls: [],
+    deletedAcls: new Set(),
     ...more,
   };
 }
@@ -60,13 +61,17 @@ describe("the clean-up", () => {
   });
 
   const everything = () =>
-    tracesOf(["OffsetCommit", "CreateAcls"], { groups: new Set(["n"]), created: new Set(["n"]) });
+    tracesOf(["OffsetCommit", "CreateAcls"], {
+      groups: new Set(["n"]),
+      created: new Set(["n"]),
+      acls: [{ resourceType: 2, resourceName: "m" }],
+    });
 
   test.each([
     [0, []],
     [3, []],
     [69, []],
-    [68, ["group n", "topic n"]],
+    [68, ["group n", "ACL of topic m", "topic n"]],
   ])("after the error %i, reports %j", async (errorCode, left) => {
     const responses = [
       { name: "m", errorCode: 3 },
@@ -126,6 +131,27 @@ describe("the clean-up", () => {
       { resourceNameFilter: "m" },
       { resourceNameFilter: "made", principalFilter: "User:m" },
     ]);
+  });
+
+  test("names no ACL that a check has deleted, also if the broker has died since", async () => {
+    const traces = tracesOf([]);
+    const acl = { resourceType: 2, principal: "User:m", host: "*", operation: 3, permissionType: 3 };
+    const creations = ["deleted", "refused", "prefixed", "other"].map((resourceName) => ({
+      ...acl,
+      resourceName,
+      resourcePatternType: 3,
+    }));
+    noteRequest(traces, "CreateAcls", { creations });
+    const matchingAcls = [
+      { ...acl, resourceName: "deleted", patternType: 3, errorCode: 0 },
+      { ...acl, resourceName: "refused", patternType: 3, errorCode: 31 },
+      { ...acl, resourceName: "prefixed", patternType: 4, errorCode: 0 },
+      { ...acl, resourceName: "other", patternType: 3, errorCode: 0, operation: 4 },
+    ];
+    noteChanges(traces, "DeleteAcls", {}, { filterResults: [{ matchingAcls }] });
+    const { clean } = scripted(() => ({}), { death: "refused" });
+    expect(await clean(traces)).toEqual(["ACL of topic refused", "ACL of topic prefixed", "ACL of topic other"]);
+    expect(await clean(tracesOf(["CreateAcls"]))).toEqual([]);
   });
 });
 

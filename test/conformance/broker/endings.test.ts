@@ -131,7 +131,7 @@ describe("--strict", () => {
     using allowed = await startBroker(0);
     using denied = await startBroker(31);
     const known = join(directory, "known.txt");
-    writeFileSync(known, "# with CR line ends\rbytes/ListGroups\rbytes/ListGroup\r");
+    writeFileSync(known, "# CR line ends, Windows-1252: é\rbytes/ListGroups\rbytes/ListGroup\r", "latin1");
     const run = (to: string, ...flags: string[]) => kwire(["conformance", to, ...ONLY, "--strict", ...flags]);
     expect((await run(allowed.to)).code).toBe(0);
     expect((await run(denied.to, "--skip", "bytes/ListGroups")).code).toBe(0);

@@ -1,5 +1,5 @@
 import { AdapterError, type SuiteReport } from "../../../conformance/shared/index.ts";
-import { readText } from "../../../live/client/index.ts";
+import { decodeLeniently, readSmallFile } from "../../../live/client/index.ts";
 import { ForcedStop, interruptible } from "../../io/interruptible.ts";
 import { type JunitCase, junitXml } from "../../io/junit-xml.ts";
 import { CHECK_FAILED, report as printError } from "../../io/report.ts";
@@ -44,7 +44,9 @@ export async function runAndReport(
 }
 
 async function runChecks(terminal: Terminal, { knownFailures }: ConformanceFlags, report: SuiteReport): Promise<void> {
-  for (const pattern of report.setKnownFailures(knownFailures === undefined ? "" : readText(knownFailures)))
+  // IDs are ASCII, so a comment may be in any code page.
+  const text = knownFailures === undefined ? "" : decodeLeniently(readSmallFile(knownFailures));
+  for (const pattern of report.setKnownFailures(text))
     terminal.warn(`${knownFailures}: no check matches ${JSON.stringify(pattern)}`);
   report.onProgress = showProgress(terminal);
   await interruptible((signal) => report.run(signal)).finally(() => terminal.showStatus(""));
