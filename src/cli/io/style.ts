@@ -1,4 +1,5 @@
 import { inspect } from "node:util";
+import { escapeCharacter, HIDDEN_CHARACTER } from "../../core/text/index.ts";
 import type { DiffMark, Region } from "../../inspect/render/index.ts";
 
 /** The styles that kwire's output uses. */
@@ -43,20 +44,15 @@ export function paintMark(text: string, mark: DiffMark | " "): string {
   return style(MARK_STYLES[mark], text);
 }
 
-/**
- * Control characters except tab and line end, and marks that change the direction of text. A terminal obeys them, and
- * people don't see them.
- */
-const HIDDEN = String.raw`[\0-\x08\x0b-\x1f\x7f-\x9f\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]`;
-const MARKED_OR_HIDDEN = new RegExp(`${MARK}(\\[\\d+m)|(?!\\r\\n)${HIDDEN}`, "g");
-const HAS_HIDDEN = new RegExp(HIDDEN);
+const MARKED_OR_HIDDEN = new RegExp(`${MARK}(\\[\\d+m)|(?!\\r\\n)${HIDDEN_CHARACTER}`, "g");
+const HAS_HIDDEN = new RegExp(HIDDEN_CHARACTER);
 
 /** Makes text safe to print. Styles become colours or are dropped, hidden characters become escapes like `\u001b`. */
 export function toPrintable(text: string, colours: boolean): string {
   if (!HAS_HIDDEN.test(text)) return text;
   return text.replace(MARKED_OR_HIDDEN, (character, code: string | undefined) => {
     if (code !== undefined) return colours ? `\u001b${code}` : "";
-    return `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`;
+    return escapeCharacter(character);
   });
 }
 

@@ -1,3 +1,4 @@
+import { escapeCharacter } from "../../core/text/index.ts";
 import type { Explanation } from "./explanation.ts";
 import { withoutSecrets } from "./secrets.ts";
 
@@ -25,8 +26,5 @@ export function printable(explanation: Explanation): Explanation {
 
 function plain(text: string): string {
   const shown = text.length > MAX_SENTENCE ? `${text.slice(0, MAX_SENTENCE)}…` : text;
-  return shown.replace(
-    /[\p{Cc}\u2028\u2029\u200e\u200f\u202a-\u202e\u2066-\u2069\ufeff]/gu,
-    (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, "0")}`,
-  );
+  return shown.replace(/[\p{Cc}\u2028\u2029\u200e\u200f\u202a-\u202e\u2066-\u2069\ufeff]/gu, escapeCharacter);
 }

@@ -33,13 +33,15 @@ test("the manual has each kind of fault, and its example is a case", () => {
   expect(parseCase(/^kwire-case[^`]+/m.exec(page)![0].split("\n"), "page").faults).toHaveLength(2);
 });
 
-test("a folder's files can have comments, tabs, CRLF and UTF-16", () => {
+test("a folder's files can have comments, tabs, CRLF, UTF-16 and an ending in capitals", () => {
   const text =
     "\ufeff# mine\r\nkwire-case 1\r\n\r\nworkload\tidempotent # why\r\nround a-0  continue\r\nProduce times=1 silence";
   writeFileSync(join(folder, "my first.case"), text, "utf16le");
+  writeFileSync(join(folder, "second.CASE"), text);
   writeFileSync(join(folder, "notes.md"), "# Notes");
   expect(readCases(folder)).toMatchObject([
     { id: "case/my-first", needs: ["produce", "idempotence", "pipelining", "short-timeouts"] },
+    { id: "case/second" },
   ]);
 });
 

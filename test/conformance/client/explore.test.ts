@@ -173,8 +173,10 @@ test("a library's text stays text in the bug report", () => {
     check: toCheck(withFaults()),
     reason: "```",
     exchanges,
+    stderr: ["\u001b[31merror\u001b[0m\tin\0\u202e\r"],
     explored: {},
   } as unknown as ClientEntry);
+  expect(report).toContain("```text\nerror\tin\\u0000\\u202e\\u000d\n```");
   expect(report).toContain("````text\n```\n````");
   expect(report).toContain(`  Note over Client,N1: Fault at Fetch v12 - the request is lost
   Note over Client: more requests

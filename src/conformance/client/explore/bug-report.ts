@@ -1,4 +1,6 @@
+import { stripVTControlCharacters } from "node:util";
 import { getRule } from "../../../core/rules/index.ts";
+import { escapeCharacter, HIDDEN_CHARACTER } from "../../../core/text/index.ts";
 import type { ClientHarm } from "../check-state.ts";
 import type { ClientEntry } from "../report.ts";
 
@@ -64,9 +66,9 @@ function escapeLabel(text: string): string {
   return text.replaceAll(/[^\w ,./()-]/gu, (character) => `#${character.codePointAt(0)};`);
 }
 
-/** The fence is longer than any in the text, which can come from the library. */
+/** The text can come from the library. So it loses its colours, and the fence is longer than any in it. */
 function fence(language: string, lines: readonly string[]): string {
-  const text = lines.join("\n");
+  const text = stripVTControlCharacters(lines.join("\n")).replace(new RegExp(HIDDEN_CHARACTER, "g"), escapeCharacter);
   let marks = "```";
   while (text.includes(marks)) marks += "`";
   return `${marks}${language}\n${text}\n${marks}`;

@@ -21,7 +21,8 @@ export function readCases(fileOrFolder: string): ClientCheck[] {
     });
   return paths.map((path) => {
     const faultCase = parseCase(readRuleLines(path), path);
-    faultCase.id ||= `case/${basename(path, EXTENSION).replaceAll(/[^\w.+-]/g, "-")}`;
+    const name = basename(path).replace(/\.case$/i, "");
+    faultCase.id ||= `case/${name.replaceAll(/[^\w.+-]/g, "-")}`;
     return { ...toCheck(faultCase), path };
   });
 }
@@ -29,7 +30,7 @@ export function readCases(fileOrFolder: string): ClientCheck[] {
 function listFiles(path: string): string[] {
   try {
     if (!statSync(path).isDirectory()) return [path];
-    const names = readdirSync(path).filter((name) => name.endsWith(EXTENSION) && !name.startsWith("."));
+    const names = readdirSync(path).filter((name) => name.toLowerCase().endsWith(EXTENSION) && !name.startsWith("."));
     return names
       .sort()
       .map((name) => join(path, name))
