@@ -11,7 +11,7 @@ import {
 } from "../../traffic/diagnosis/index.ts";
 import { isConfirmed, isIdempotent, keepsTimestamps, type WriteTry } from "../../traffic/ledger/index.ts";
 import { AWAIT_SENDS, describeLoss, describeTear, type HarmDescription, type Phrases } from "./loss-descriptions.ts";
-import { firstOffsetOf } from "./records/overtaking.ts";
+import { firstOffsetOf, overtakerOf } from "./records/overtaking.ts";
 import { copiesOf } from "./records/record-cases.ts";
 import { isResentInNewEpoch, type ReplayFinder } from "./records/repeats.ts";
 import type { CaseGroup } from "./records/tally.ts";
@@ -22,6 +22,8 @@ const RESEND_FIX =
   "Wait for the producer's own result before you send a record again. If you write what you consume, commit its offsets in a transaction.";
 const REPLAY_FIX =
   "For exactly once, commit the offsets of the input in the same transaction as the output. If duplicates are acceptable, add --allow duplicates.";
+const KEY_ORDER_FIX =
+  "Wait until a record is confirmed before you send the next one with its key, and stop at a failed write. Idempotence doesn't cover a record that your application sends again. If the order doesn't matter, add --allow reordering.";
 const MAX_FINDINGS = 20;
 
 type Described = Harm | "unconfirmed" | "torn";
@@ -55,14 +57,18 @@ const DESCRIPTIONS: Record<
     const [cause, fix] = causeOfCopies(copies, phrases, replays);
     return { details: [cause, `${phrases.first} is at ${listed(places)}.`], fix };
   },
-  reordered(record, { client, first, resultOf }) {
-    const [{ batch, overtakenAt }] = record.tries;
+  reordered(record, { client, first, resultOf }, replays) {
+    const { offset, failed, hasSameKey } = overtakerOf(record, replays)!;
+    const { partition } = record.tries[0].batch;
+    const failure = `${failed === record.tries[0] ? "The first" : "A"} try got ${resultOf(failed.batch)}`;
     return {
       details: [
-        `The first try got ${resultOf(batch)}, and later records were stored first.`,
-        `${first} is at offset ${amount(firstOffsetOf(record))} of ${batch.partition.name}, after a later record at offset ${amount(overtakenAt)}.`,
+        hasSameKey
+          ? `${failure}. Before the application sent the record again, a later one with the same key was stored.`
+          : `${failure}, and later records were stored first.`,
+        `${first} is at offset ${amount(firstOffsetOf(record))} of ${partition.name}, after a later record at offset ${amount(offset)}.`,
       ],
-      fix: retryFix(batch, client),
+      fix: hasSameKey ? KEY_ORDER_FIX : retryFix(failed.batch, client),
     };
   },
   unconfirmed: ({ tries }, { client, them, resultOf }) => ({
@@ -80,6 +86,12 @@ const DESCRIPTIONS: Record<
 export function harmFindingsOf(evidence: Evidence, remade: readonly CaseGroup[]): WrittenFinding[] {
   const groups = evidence.tally.groups.filter((group) => !remade.includes(group));
   return groups.flatMap((group) => findingOf(group, evidence) ?? []).slice(0, MAX_FINDINGS);
+}
+
+/** Whether a finding advises asynchronous sends, although the fix of a harm tells the same client to wait. */
+export function contradictsFix({ id, subjects }: WrittenFinding, harms: readonly WrittenFinding[]): boolean {
+  const waiting = harms.filter(({ fix }) => fix.includes(AWAIT_SENDS) || fix === KEY_ORDER_FIX);
+  return id === "tiny-batches" && waiting.some((harm) => harm.subjects.includes(subjects[0]!));
 }
 
 function findingOf(

@@ -6,7 +6,7 @@ import { findSubstitutes } from "./expectations/given-up.ts";
 import { groupRemarks } from "./groups/group-remarks.ts";
 import { groupWorkOf } from "./groups/group-work.ts";
 import { Replays } from "./groups/replays.ts";
-import { harmFindingsOf } from "./harm-findings.ts";
+import { contradictsFix, harmFindingsOf } from "./harm-findings.ts";
 import type { LogComparison } from "./log/log-comparison.ts";
 import { logRemarks, restsOnLog } from "./log-remarks.ts";
 import { unusedName } from "./plan/name-patterns.ts";
@@ -46,7 +46,8 @@ export function judge(run: TestRun, diagnosis: DiagnosisReport, trial: Trial, en
     ({ verdict }) => verdict === "passed" || (verdict === "unknown" && restsOnLog(evidence)),
   );
   const substitutes = findSubstitutes(evidence, results);
-  const findings = wireFindingsOf(diagnosis.findings, evidence, trial);
+  const harms = harmFindingsOf(evidence, substitutes.remade);
+  const findings = wireFindingsOf(diagnosis.findings, evidence, trial).filter((one) => !contradictsFix(one, harms));
   const remarks = [
     ...criteriaRemarks(run, ending.elapsedMs),
     ...recordRemarks(evidence, records, substitutes),
@@ -67,7 +68,7 @@ export function judge(run: TestRun, diagnosis: DiagnosisReport, trial: Trial, en
     checked,
     expectations,
     records,
-    findings: [...harmFindingsOf(evidence, substitutes.remade), ...findings],
+    findings: [...harms, ...findings],
     limits,
     hasCommittedLoss: results.some(({ proof }) => proof === "lost"),
     notChecked: [...limits, ...diagnosis.notChecked],

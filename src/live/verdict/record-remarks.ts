@@ -49,12 +49,25 @@ export function* recordRemarks(evidence: Evidence, counts: Counts, substitutes: 
     else yield ["failure", `${recordsWere(count)} ${label}.`];
   }
   if (remade > 0) yield ["checked", `${recordsWere(remade)} given up, but each input has its output.`];
-  const advice = 'To check that, give each result its own key, and expect "each … by key" or "keys … = N".';
+  const advice =
+    'To check that, give each input and each result its own key, and expect "each … by key" or "keys … = N".';
   if (unsettled > 0) yield ["doubt", `${recordsWere(unsettled)} given up, but may have been made again. ${advice}`];
+  yield* orderRemarks(evidence);
   const torn = evidence.tally.countOf("torn");
   if (torn > 0) yield ["failure", `${recordsWere(torn)} committed without a commit from the producer.`];
   for (const text of doubtsIn(evidence)) yield ["doubt", text];
   for (const text of limitsOf(evidence)) yield ["limit", text];
+}
+
+/** An application may send a record again after records with other keys. That takes keys which the tap has read. */
+function* orderRemarks({ tally, history, criteria }: Evidence): Generator<Remark> {
+  const [overtaken, keyless] = [tally.countOf("overtaken"), tally.countOf("keyless")];
+  if (overtaken + keyless === 0 || criteria.allowed.has("reordered")) return;
+  const fact = `The application sent ${amountOf(overtaken + keyless, "record")} again after later ones`;
+  const hasUnreadKeys = history.tooLarge !== undefined || history.hasClosedBatches;
+  const advice = hasUnreadKeys ? "Turn compression off" : "Give each record a key";
+  if (keyless === 0 && !hasUnreadKeys) yield ["checked", `${fact}, which had other keys.`];
+  else yield ["doubt", `${fact}. The tap needs their keys to judge that. ${advice}, or add --allow reordering.`];
 }
 
 function recordsWere(count: number): string {

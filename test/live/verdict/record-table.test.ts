@@ -18,8 +18,11 @@ function read(
   const facts = { client, partition: orders, head: { count: 1, producerId: -1 }, heard: "success", fate: "stored" };
   const write = { number: sentAt, sentAt, endedAt: sentAt, ...facts, ...changes };
   const batch = { write, sender: { isShared: false }, isSettled: true, ...watched } as unknown as WatchedBatch;
-  const unknown = { outcome: undefined, foundAt: undefined, singlesBefore: 0, overtakenAt: Number.POSITIVE_INFINITY };
-  table.add([{ batch: batch.write, watched: batch, index: 0, content: value, timestamp: 1000 * sentAt, ...unknown }]);
+  const unknown = { outcome: undefined, foundAt: undefined, singlesBefore: 0, key: Number.NaN };
+  const order = { overtakenAt: Number.POSITIVE_INFINITY, keyOvertakenAt: Number.POSITIVE_INFINITY };
+  table.add([
+    { batch: batch.write, watched: batch, index: 0, content: value, timestamp: 1000 * sentAt, ...unknown, ...order },
+  ]);
   return table;
 }
 

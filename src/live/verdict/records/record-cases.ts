@@ -1,7 +1,7 @@
 import { groupsOf } from "../../../core/collections/index.ts";
 import type { Harm } from "../../../traffic/diagnosis/index.ts";
 import { isConfirmed, isRecordConfirmed, keepsTimestamps, sequenceOf } from "../../../traffic/ledger/index.ts";
-import { firstOffsetOf, storedTriesOf } from "./overtaking.ts";
+import { overtakerOf, storedTriesOf } from "./overtaking.ts";
 import type { ReplayFinder } from "./repeats.ts";
 import { fateOf, offsetOf, type WatchedRecord, type WatchedTry } from "./watched-try.ts";
 
@@ -14,8 +14,19 @@ import { fateOf, offsetOf, type WatchedRecord, type WatchedTry } from "./watched
  * - `aborted`: its transaction was aborted after an outage or a late response, perhaps on purpose.
  * - `torn`: the log has it as committed, but its producer never committed it.
  * - `unopened`: it has failed in a batch that is too large to open, so its retry may have been missed.
+ * - `overtaken`: the application sent it again, after records with other keys.
+ * - `keyless`: the same without a key, so nothing shows whether its order matters.
  */
-export type RecordCase = Harm | "unconfirmed" | "unanswered" | "ambiguous" | "aborted" | "torn" | "unopened";
+export type RecordCase =
+  | Harm
+  | "overtaken"
+  | "keyless"
+  | "unconfirmed"
+  | "unanswered"
+  | "ambiguous"
+  | "aborted"
+  | "torn"
+  | "unopened";
 
 /** Returns a try for each copy of a record in the log. A broker stores a sequence number once. */
 export function copiesOf(record: WatchedRecord): WatchedTry[] {
@@ -44,7 +55,12 @@ function hasSameSequence(one: WatchedTry, other: WatchedTry): boolean {
 }
 
 /** Lists what is special about a record. */
-export function casesOf(record: WatchedRecord, copies: readonly WatchedTry[], isRolledBack: boolean): RecordCase[] {
+export function casesOf(
+  record: WatchedRecord,
+  copies: readonly WatchedTry[],
+  isRolledBack: boolean,
+  replays: ReplayFinder,
+): RecordCase[] {
   const { tries, hasTwins, mayBeRetry } = record;
   const cases: RecordCase[] = [];
   const wasConfirmed = tries.some(isRecordConfirmed);
@@ -52,7 +68,8 @@ export function casesOf(record: WatchedRecord, copies: readonly WatchedTry[], is
   const isOpen = (one: WatchedTry): boolean =>
     fateOf(one) === "maybe" && !copies.some((copy) => hasSameSequence(one, copy));
   if (copies.length > 1) cases.push("writtenTwice");
-  if (isOvertaken(record)) cases.push("reordered");
+  const overtaker = overtakerOf(record, replays);
+  if (overtaker) cases.push(overtaker.kind);
   if (copies.some(isTorn)) cases.push("torn");
   else if (copies.length < 2 && tries.some(isOpen)) cases.push("unanswered");
   else if (isRolledBack) return cases;
@@ -66,14 +83,4 @@ export function casesOf(record: WatchedRecord, copies: readonly WatchedTry[], is
 
 function isTorn({ batch: { transaction } }: WatchedTry): boolean {
   return transaction?.state === "aborted" || transaction?.state === "open";
-}
-
-/** Only a retry can change the order of one producer's records. After an abort, the application chooses a new one. */
-function isOvertaken(record: WatchedRecord): boolean {
-  const [first] = record.tries;
-  const { transaction } = first.batch;
-  // The wire doesn't show the abort of a transaction that timed out.
-  if (isRecordConfirmed(first) || (transaction && transaction.state !== "committed")) return false;
-  const offset = firstOffsetOf(record);
-  return Number.isFinite(offset) && first.overtakenAt < offset;
 }

@@ -1,6 +1,6 @@
 import { PairMap } from "../../../core/collections/index.ts";
 import type { Partition, SeenClient, WriteTry } from "../../../traffic/ledger/index.ts";
-import { contentOf, MAX_BATCH_RECORDS, type Opening, openBatch, standInOf } from "./contents.ts";
+import { contentOf, keyOf, MAX_BATCH_RECORDS, type Opening, openBatch, standInOf } from "./contents.ts";
 import { TryOutcomes } from "./outcomes.ts";
 import { RecordTable } from "./record-table.ts";
 import type { ReplayFinder } from "./repeats.ts";
@@ -10,7 +10,7 @@ import type { Tally } from "./tally.ts";
 import type { WatchedBatch } from "./watched-try.ts";
 
 /** Enough for a million batches of one record, or four million records in large batches. */
-const MAX_BYTES = 1 << 26;
+const MAX_BYTES = 96 << 20;
 const MAX_WRITERS = 20_000;
 const MAX_COMPRESSED_BYTES = 1 << 23;
 const MAX_COMPRESSED_BATCHES = 5000;
@@ -49,19 +49,21 @@ export class RecordHistory {
     const { count, isCompressed, baseTimestamp } = head;
     if (count > MAX_BATCH_RECORDS) return this.#note("damaged", batch);
     if (this.batches.bytes > this.#maxBytes) this.#forgetOldest();
-    const { contents, timestamps } = this.batches;
+    const { contents, keys, timestamps } = this.batches;
     const end = contents.end + count;
     this.batches.add(batch);
     this.writers.at(partition, client, () => batch.write);
     if (!isCompressed) {
       const opening = openBatch(bytes, (view, record) => {
         contents.push(contentOf(view, record));
+        keys.push(keyOf(view, record));
         timestamps.push(baseTimestamp + Number(record.timestampDelta));
       });
       this.#note(opening, batch);
     }
     for (let standIn = contents.end < end ? standInOf(bytes) : 0; contents.end < end; standIn--) {
       contents.push(standIn);
+      keys.push(Number.NaN);
       timestamps.push(baseTimestamp);
     }
     if (isCompressed) this.#keepCompressed(batch, bytes);
@@ -109,10 +111,11 @@ export class RecordHistory {
       this.hasClosedBatches = true;
       return;
     }
-    const { contents, timestamps } = this.batches;
+    const { contents, keys, timestamps } = this.batches;
     let at = this.batches.firstOf(batch.row);
     const opening = openBatch(bytes, (view, record) => {
       contents.set(at, contentOf(view, record));
+      keys.set(at, keyOf(view, record));
       timestamps.set(at++, head.baseTimestamp + Number(record.timestampDelta));
     });
     this.#note(opening, batch);

@@ -4,7 +4,7 @@ import { markOvertaking } from "./overtaking.ts";
 import { isHarmlessAbort } from "./record-cases.ts";
 import { explainRepeat, type ReplayFinder } from "./repeats.ts";
 import { Tally } from "./tally.ts";
-import type { WatchedRecord, WatchedTry } from "./watched-try.ts";
+import { bySending, type WatchedRecord, type WatchedTry } from "./watched-try.ts";
 
 /** With this many tries, those of finished records are counted and forgotten. */
 const MAX_TRIES = 200_000;
@@ -71,7 +71,7 @@ export class RecordTable {
   }
 
   #records(): WatchedRecord[] {
-    this.tries.sort((a, b) => a.batch.number - b.batch.number || a.index - b.index);
+    this.tries.sort(bySending);
     const records = groupsOf(this.tries, ({ batch }) => batch.partition.topic).flatMap((tries) =>
       joinRetries(tries, {
         habits: this.#habitsOf(tries[0].batch.partition.topic),

@@ -1,8 +1,11 @@
 // What the tap knows about two equal records, besides the failures between them.
+import { hasTrait } from "../../../causes/errors/index.ts";
+import { defaultCatalog } from "../../../core/catalog/index.ts";
 import {
   createdAt,
   isIdempotent,
   isRecordConfirmed,
+  keepsTimestamps,
   LATE_SECONDS,
   type RepeatEvidence,
 } from "../../../traffic/ledger/index.ts";
@@ -28,6 +31,8 @@ export interface ReplayFinder {
 
 /** A producer that has sent this many new records hasn't gone back to repeat its work. */
 const ENOUGH_NEW_RECORDS = 20;
+/** Kafka doesn't call these errors retriable. But a producer may split the batch or raise its epoch, and try again. */
+const RECOVERABLE = ["tooLarge", "badSequence", "producerFenced"] as const;
 
 /** Says why a try has the key and value of an earlier record. */
 export function explainRepeat({ tries }: WatchedRecord, next: WatchedTry, replays: ReplayFinder): RepeatEvidence {
@@ -46,6 +51,19 @@ export function explainRepeat({ tries }: WatchedRecord, next: WatchedTry, replay
   const wasPrompt =
     tries.length === 1 && !last.batch.injected && last.batch.endedAt - createdAt(last) < LATE_SECONDS / 2;
   return wasPrompt ? "on-purpose" : "on-purpose-if-alone";
+}
+
+/** Whether a fact shows that a try comes from the application, and isn't the producer's retry of the last one. */
+export function isResentByApplication(last: WatchedTry, next: WatchedTry, replays: ReplayFinder): boolean {
+  const { heard, errorCode, head } = last.batch;
+  const isRetriable =
+    defaultCatalog().findError(errorCode)?.retriable !== false ||
+    RECOVERABLE.some((trait) => hasTrait(errorCode, trait));
+  if (heard === "error" && !isRetriable) return true;
+  const hasNewTimestamp = last.timestamp !== next.timestamp;
+  if (hasNewTimestamp && keepsTimestamps(last)) return true;
+  const isRemade = head.producerId !== next.batch.head.producerId || (hasNewTimestamp && !isIdempotent(last.batch));
+  return isRemade && replays.between(last, next)?.isUncommitted === true;
 }
 
 /** Whether a producer has sent a record again after it raised its epoch. The broker doesn't recognize that retry. */

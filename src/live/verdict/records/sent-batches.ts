@@ -15,7 +15,7 @@ export interface BatchRow {
   sentAt: number;
 }
 
-const RECORD_BYTES = 16;
+const RECORD_BYTES = 24;
 const ROW_BYTES = 44;
 const MODEL_BYTES = 1000;
 
@@ -28,6 +28,8 @@ export function isSmooth({ isSettled, write }: WatchedBatch): boolean {
 export class SentBatches {
   /** By the number of a record. A negative content is a stand-in. */
   readonly contents: Column<number> = new Column(Float64Array);
+  /** NaN for a record without a key, or in a batch that isn't opened. */
+  readonly keys: Column<number> = new Column(Float64Array);
   readonly timestamps: Column<number> = new Column(Float64Array);
   /** The first row that isn't forgotten. */
   start = 0;
@@ -57,7 +59,7 @@ export class SentBatches {
     return row < this.end ? this.#numbers.first.at(row) : this.contents.end;
   }
 
-  /** Adds a batch that a client has just sent. Push its contents and timestamps next. */
+  /** Adds a batch that a client has just sent. Push its contents, keys and timestamps next. */
   add(batch: WatchedBatch): void {
     const { first, offset, sentAt, seconds, exchange, baseSequence } = this.#numbers;
     batch.row = this.end;
@@ -118,7 +120,7 @@ export class SentBatches {
 
   forgetBefore(end: number): void {
     for (const { row, model } of this.rows(end)) if (model.row === row) this.#modelCount--;
-    for (const column of [this.contents, this.timestamps]) column.forgetBefore(this.firstOf(end));
+    for (const column of [this.contents, this.keys, this.timestamps]) column.forgetBefore(this.firstOf(end));
     for (const column of [this.#models, ...Object.values(this.#numbers)]) column.forgetBefore(end);
     this.start = end;
   }

@@ -1,6 +1,6 @@
 // Most records are sent once and stored, and only need counting. The others go into the table.
 import { PairMap } from "../../../core/collections/index.ts";
-import { isRecordConfirmed, type Partition, type SeenClient } from "../../../traffic/ledger/index.ts";
+import { isConfirmed, isRecordConfirmed, type Partition, type SeenClient } from "../../../traffic/ledger/index.ts";
 import { firstAtLeast } from "./column.ts";
 import type { TryOutcomes } from "./outcomes.ts";
 import type { RecordTable } from "./record-table.ts";
@@ -17,6 +17,7 @@ interface Sifting {
 
 /** A content that is confirmed more often than this is repeated on purpose. */
 const MAX_COPIES = 100;
+const MAX_FAILED_KEYS = 200_000;
 
 /** Adds the rows before `end` to a table. */
 export function sift(batches: SentBatches, table: RecordTable, sifting: Sifting): void {
@@ -34,7 +35,10 @@ export function sift(batches: SentBatches, table: RecordTable, sifting: Sifting)
     for (let index = 0; index < row.count; index++) {
       const record = row.first + index;
       const content = batches.contents.at(record);
+      const key = batches.keys.at(record);
       const kind = census.kindOf(content + salt);
+      if (!isConfirmed(row.model.write)) witnesses.addFailedKey(partition, key);
+      else if (kind !== "notable" && witnesses.takeForKey(row, key)) needsWitness = true;
       if (kind === "single") own.count++;
       if (kind === "common") table.noteRepeated(partition.topic, content);
       if (kind !== "notable" && !needsWitness) {
@@ -51,11 +55,13 @@ export function sift(batches: SentBatches, table: RecordTable, sifting: Sifting)
         watched,
         index,
         content,
+        key,
         timestamp: batches.timestamps.at(record),
         outcome: outcomes.of(record),
         foundAt: outcomes.offsetOf(record),
         singlesBefore: own.count,
         overtakenAt: Number.POSITIVE_INFINITY,
+        keyOvertakenAt: Number.POSITIVE_INFINITY,
       });
     }
     table.count(partition.topic, row.count - tries.length - common, common);
@@ -117,14 +123,35 @@ function hasMoreThan(count: number, key: number, sorted: Float64Array): boolean 
   return sorted.length > 0 && sorted[firstAtLeast(sorted, sorted.length, key) + count] === key;
 }
 
-/** After a failed try, the table needs the next ordinary record of each connection. It shows whether the retry was overtaken. */
+/**
+ * After a failed try, the table needs the next ordinary record of each connection, and the next one with the same key.
+ * They show whether the retry was overtaken.
+ */
 class Witnesses {
   /** The values of both maps are row numbers. */
   readonly #lastFailure = new Map<Partition, number>();
   readonly #lastWitness = new Map<WatchedBatch, number>();
+  /** For each key that has failed, the connection of its last witness. */
+  readonly #failedKeys = new PairMap<Partition, number, { connection?: number | undefined }>(MAX_FAILED_KEYS);
 
   constructor(earlier: readonly WatchedTry[]) {
-    for (const one of earlier) if (!isRecordConfirmed(one)) this.#lastFailure.set(one.batch.partition, one.watched.row);
+    for (const { batch, watched, key } of earlier.filter((one) => !isRecordConfirmed(one))) {
+      this.#lastFailure.set(batch.partition, watched.row);
+      this.addFailedKey(batch.partition, key);
+    }
+  }
+
+  addFailedKey(partition: Partition, key: number): void {
+    if (!Number.isNaN(key)) this.#failedKeys.at(partition, key, () => ({})).connection = undefined;
+  }
+
+  /** Says whether an ordinary record is the witness for its key. If too many keys have failed, each record is one. */
+  takeForKey({ model: { write } }: BatchRow, key: number): boolean {
+    const failed = this.#failedKeys.get(write.partition, key);
+    if (!failed) return this.#failedKeys.isFull;
+    const isNeeded = failed.connection !== write.connection;
+    failed.connection = write.connection;
+    return isNeeded;
   }
 
   /** Call it for each row, in order. */

@@ -79,7 +79,7 @@ export class Tally {
       const isRedone = isRecordConfirmed(former) || replays.between(former, copy)?.isUncommitted === true;
       this.#addCopy(copy.batch.partition.name, offsetOf(copy), isRedone);
     }
-    for (const kind of casesOf(record, copies, isRolledBack)) {
+    for (const kind of casesOf(record, copies, isRolledBack, replays)) {
       const own = `${kind} ${partition.topic} ${client.key}`;
       const key = this.#groups.has(own) || this.#groups.size < MAX_GROUPS ? own : kind;
       const group = this.#groups.get(key) ?? { kind, topic: partition.topic, count: 0, example: record };

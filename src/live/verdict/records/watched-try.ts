@@ -49,8 +49,12 @@ export interface WatchedTry extends RecordTry {
   foundAt: number | undefined;
   /** How many unique records its client had sent to the topic. */
   singlesBefore: number;
-  /** The lowest offset among the records that its producer sent after it. */
+  /** The hash of its key. NaN without one. */
+  key: number;
+  /** The lowest offset among the records that its producer first sent after it. */
   overtakenAt: number;
+  /** The same among those with its key. */
+  keyOvertakenAt: number;
 }
 
 /** A record with each of its tries. */
@@ -65,4 +69,9 @@ export function fateOf(one: WatchedTry): Fate {
 /** Undefined if neither the log nor a response has it. */
 export function offsetOf(one: WatchedTry): number | undefined {
   return one.foundAt ?? offsetOfTry(one);
+}
+
+/** Compares tries, to sort them in the order of sending. */
+export function bySending(one: WatchedTry, other: WatchedTry): number {
+  return one.batch.number - other.batch.number || one.index - other.index;
 }
