@@ -327,7 +327,22 @@ describe("with shared keys", () => {
 
   test("in the output alone, `keys` doesn't pass a loss", async () => {
     const { verdict, reasons } = await play(SKIPPING, { expect: [KEYS] }, true, ORDERS, SHARED).finalReport();
-    expect([verdict, reasons[0]]).toEqual(["unknown", expect.stringContaining("Several results have the key")]);
+    expect([verdict, reasons[0]]).toEqual([
+      "unknown",
+      expect.stringMatching(/Several results have the key.*each result its own key/),
+    ]);
+  });
+
+  test("a filter's outputs don't show a loss, so `keys` needs a count or inputs with their own keys", async () => {
+    const reportOf = (steps: string, expected: string[], orders = SHARED) =>
+      play(steps, { expect: expected }, false, orders).finalReport();
+    // These steps are right for a filter of two results, and a loss for a filter of four.
+    const steps = "start 6-8 commit10";
+    const { verdict, reasons } = await reportOf(steps, [KEYS]);
+    expect([verdict, reasons[0]]).toEqual(["unknown", expect.stringContaining("give each input its own key")]);
+    expect((await reportOf(steps, [KEYS, "count invoices = 2"])).verdict).toBe("passed");
+    expect((await reportOf(steps, [KEYS, "count invoices = 4"])).verdict).toBe("failed");
+    expect((await reportOf(steps, [KEYS], ORDERS)).verdict).toBe("passed");
   });
 
   test("in the input alone, `keys` passes repeated work", async () => {

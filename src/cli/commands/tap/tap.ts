@@ -35,9 +35,10 @@ An expectation has one of these forms. A * in a name is any text.
   each orders -> invoices              one output for each input
   each orders -> invoices,dlq by key   the same for each key, in either topic
   each orders -> 3 lines by key        a fan-out: three outputs for each input
-  keys alerts = 30                     a filter, if each result has its own key
+  keys alerts = 30                     a filter, with one key for each result
   count invoices = 300                 the number of records; also >=
   lag billing = 0                      the group has committed all its input
+Give each test input its own key, or a repeat can make the verdict unknown.
 
 A command after -- gets its settings in KWIRE_BOOTSTRAP and
 KWIRE_SECURITY_PROTOCOL. For a SASL_SSL cluster, that is SASL_PLAINTEXT.

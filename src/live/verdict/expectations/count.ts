@@ -22,7 +22,7 @@ export function checkCount(
     records.count > 0
       ? `The log has ${countWithCopies(records, "record")} from this run.`
       : "No record was stored there through the tap.";
-  const advice = `Give each result its own key, and expect "${expectation.text.replace("count", "keys")}". ${EQUAL_REPEATS}`;
+  const advice = `Give each input and each result its own key, and expect "${expectation.text.replace("count", "keys")}". ${EQUAL_REPEATS}`;
   if (records.distinctCount < lowest) return ["failed", detail];
   if (!criteria.allowed.has("writtenTwice") && records.count > highest) return ["failed", detail];
   const { unsavedCount, unconfirmedCount, services } = new RepeatedWork(evidence, topics);

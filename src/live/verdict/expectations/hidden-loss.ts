@@ -58,18 +58,18 @@ export function findHiddenLoss(
   );
 }
 
-/** Says why a key of the outputs may stand for several results. Then one of them can be missing while its key is there. */
+/** Finds a key of the outputs that may stand for several results. Then one of them can be missing while its key is there. */
 export function findSharedKey(
   inputsByTopic: readonly RunRecords[],
   { inputs, outputs, repeated }: Pick<EachComparison, "inputs" | "outputs" | "repeated">,
-): string | undefined {
+): { owner: "input" | "result"; place: string } | undefined {
   const inputKeys = inputsByTopic.map((records) => records.keys("distinct"));
   const place = outputs.placeOf((key) => inputKeys.some((keys) => countIn(keys, key) > 1));
-  if (place) return `Several inputs have the key at ${place}`;
+  if (place) return { owner: "input", place };
   const keys = outputs.keys("distinct");
   const byKey = repeated.collect(inputs, outputs, (key) => countIn(keys, key) > 1);
   const { unexplained } = compareWithReads(byKey, 1, countDifferent(keys));
-  return unexplained && `Several results have the key at ${outputs.placeOf((key) => key === unexplained.key)}`;
+  return unexplained && { owner: "result", place: outputs.placeOf((key) => key === unexplained.key)! };
 }
 
 /** Finds the keys that got too many outputs from one read, and the first that no rebalance explains. */
