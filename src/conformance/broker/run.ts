@@ -16,6 +16,7 @@ import { SeriesRun } from "./series-run.ts";
 import { type PausingTask, takeTurns } from "./take-turns.ts";
 
 const AFTER_DEATH = "the broker is gone. If a check crashes it, leave that out with --skip";
+const PASSED_AT_FIRST = ". It passed at first, and only failed when it ran again before the invalid requests";
 const BANNED = { result: "skipped", reason: "left out with --skip", isIntended: true } as const;
 
 /** Options of a run. */
@@ -137,6 +138,7 @@ async function runAll(
       const failsInRerun = isNewFailure && earlierResult !== undefined && !hasFailedStep;
       hasFailedStep ||= result.result === "fail";
       if (!reported.has(series.steps[index]!) && !blocksOthers && !failsInRerun) continue;
+      if (earlierResult === "pass") result.reason += PASSED_AT_FIRST;
       results.set(id, result);
       options.onResult?.(result, total);
     }

@@ -52,7 +52,19 @@ test.each([
     else if (hasCleanedUp) result.errorCode = changedErrors[result.errorCode] ?? result.errorCode;
   });
   const only = names.map((name) => `behaviour/${series}/${name}`).join();
-  expect(await listResults(proxy.to, "3", only)).toEqual(results);
+  const { stdout } = await kwire([
+    "conformance",
+    proxy.to,
+    "--allow-changes",
+    "--json",
+    "--suite",
+    "3",
+    "--only",
+    only,
+  ]);
+  const { checks } = JSON.parse(stdout);
+  expect(checks.map(({ result }: Body) => result)).toEqual(results);
+  expect(checks[0].reason.includes("It passed at first")).toBe(names[0] !== "wrong-crc");
 });
 
 test("a check is skipped if the run is interrupted while it waits for the broker", async () => {
