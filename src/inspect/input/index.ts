@@ -10,3 +10,4 @@ export {
   MAX_BYTES as MAX_TEXT_LENGTH,
   type TextReading,
 } from "./reading.ts";
+export { isShortened } from "./shortened.ts";

@@ -71,6 +71,8 @@ export interface Hint extends Expected {
   trust: number;
   /** Whether the version is that of a request, and the bytes are its response. */
   isOfRequest?: boolean;
+  /** Whether the paste says that bytes are left out. */
+  isShortened?: boolean | undefined;
 }
 
 /**

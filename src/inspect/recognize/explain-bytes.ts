@@ -39,5 +39,7 @@ export function explainBytes(catalog: Catalog, bytes: Uint8Array, budget: Budget
   const gap = Math.min(answers[1]?.bits ?? Infinity, unexplained) - best;
   const shown = answers.filter(({ bits, sharesLayout }) => sharesLayout || bits < best + MARGIN).slice(0, SHOWN);
   const certainty = gap >= MARGIN && shown.length === 1 ? "certain" : gap >= LIKELY ? "likely" : "possible";
-  return shown.map(({ bits, describe }, i) => ({ ...describe(i === 0 ? certainty : "possible"), bits }));
+  const verdicts = shown.map(({ bits, describe }, i) => ({ ...describe(i === 0 ? certainty : "possible"), bits }));
+  // No change of a part can be tried on the whole.
+  return hint.isShortened ? verdicts.map((verdict) => ({ ...verdict, fix: undefined })) : verdicts;
 }

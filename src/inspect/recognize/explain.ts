@@ -11,7 +11,14 @@ import {
   verdictOf,
   withoutSecrets,
 } from "../explanation/index.ts";
-import { type BytesReading, damagedText, MAX_TEXT_LENGTH, readInput, textOfBytes } from "../input/index.ts";
+import {
+  type BytesReading,
+  damagedText,
+  isShortened,
+  MAX_TEXT_LENGTH,
+  readInput,
+  textOfBytes,
+} from "../input/index.ts";
 import type { LogResult } from "../troubleshoot/index.ts";
 import { explainText, hasStamps, isLog, LONG_TEXT, logExplanation, MAX_LOG_WITH_BYTES } from "../troubleshoot/index.ts";
 import { isOnlyNoise, withoutSecretBytes, withoutSourceLines } from "./bytes-in-text.ts";
@@ -105,7 +112,7 @@ function explainInput(catalog: Catalog, input: string | Uint8Array, expected: Ex
     return { ...again, notes: ["The bytes are hex text, so they were decoded twice.", ...again.notes] };
   }
   const hint = expected ? { ...expected, trust: 1 } : { ...namedIn(catalog, text), trust: TRUST_IN_WORDS };
-  const explanation = explainPieces(catalog, reading, hint);
+  const explanation = explainPieces(catalog, reading, { ...hint, isShortened: isShortened(reading) });
   const hasWords = !expected && /[g-z]{3}/i.test(text);
   const lines = hasWords ? readLog().verdicts : [];
   if (hasWords && isOnlyNoise(reading, explanation.verdicts[0]!, readLog())) return logExplanation(readLog());

@@ -13,23 +13,29 @@ const MAX_FINDINGS = 3;
 /** If more bytes are missing at the end, no fix is offered. */
 const MOST_ADDED = 8;
 
-/** Describes the faults of a candidate, and the change that corrects them. */
+/**
+ * Describes the faults of a candidate, and the change that corrects them, if the changed bytes decode.
+ * @param isCut whether the paste lacks bytes of this message
+ */
 export function faultsOf(
   catalog: Catalog,
   candidate: Candidate,
   reading: Reading,
   decoded: DecodedBytes,
   budget: NodeBudget,
+  isCut: boolean,
 ): Pick<Verdict, "faults" | "fix"> {
   const { size, rest = Number.NaN, edit = endOf(decoded.bytes, rest) } = candidate.faults;
   const { bytes } = decoded;
   const faults = otherVersion(catalog, reading, bytes);
   const said = size && new Reader(bytes).int32();
   const own = bytes.length - 4;
-  if (size === "truncated" && said !== own) {
+  if ((size === "truncated" && said !== own) || (isCut && said !== undefined && said > own)) {
     faults.push(`Truncated: the size is ${said}, but only ${counted(own, "byte")} follow.`);
     return { faults: [...faults, ...decodingFaults({ ...decoded, error: undefined })] };
   }
+  if (isCut && rest < 0)
+    return { faults: [...faults, `Truncated: the text has only ${counted(bytes.length, "byte")} of the message.`] };
   const sizeText = (expected: number): string[] =>
     size && said !== own ? [`The size ${size === "is 0" ? "is wrong" : size}: expected ${expected}, got ${said}.`] : [];
   const lengths = edit ? undefined : selfCountFaults(catalog, reading, decoded, candidate.faults.lengths ?? [], budget);
@@ -40,8 +46,7 @@ export function faultsOf(
   const fix =
     said !== own && (edit || rest === 0) ? fixOf(bytes, edit, candidate.framing === "size and header") : undefined;
   const fixed = fix && decodeReading(catalog, reading, applyFix(bytes, fix), budget);
-  // Zeros at the end are only a guess.
-  const isFixed = fixed && (!fixed.error || edit === candidate.faults.edit);
+  const isFixed = fixed && !fixed.error;
   for (const text of sizeText(isFixed ? fixed.bytes.length - 4 : own)) faults.push(text);
   if (!isFixed) return { faults: [...faults, ...decodingFaults(decoded)] };
   // The size follows from the change, so the change comes first.

@@ -65,7 +65,8 @@ export function framesVerdict(frames: Explanation["frames"]): Verdict {
   const best = frames.map(({ verdicts }) => verdicts[0]!);
   const titles = best.slice(0, MAX_NAMED).map(({ title }) => title);
   const more = best.length > MAX_NAMED ? `, and ${best.length - MAX_NAMED} more` : "";
-  const certainty = best.some(({ certainty }) => certainty === "certain") ? "certain" : "possible";
+  const certainCount = best.filter(({ certainty }) => certainty === "certain").length;
+  const certainty = certainCount === best.length ? "certain" : certainCount > 0 ? "likely" : "possible";
   const faults = best.flatMap(({ faults: [fault] }, i) => (fault ? `Frame ${i + 1}: ${fault}` : []));
   return { ...verdictOf("frames", certainty, titles.join(", then ") + more), faults: faults.slice(0, MAX_NAMED) };
 }

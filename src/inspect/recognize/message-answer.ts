@@ -1,8 +1,16 @@
 import { type Catalog, headerVersionOf } from "../../core/catalog/index.ts";
+import { hasOwnSize } from "../../core/protocol/index.ts";
 import { findRuleNotes } from "../../core/rules/index.ts";
 import { type Node, type NodeBudget, walk } from "../../core/trace/index.ts";
 import { Reader } from "../../core/wire/index.ts";
-import { type Answer, type Certainty, type Reading, type Verdict, verdictOf } from "../explanation/index.ts";
+import {
+  type Answer,
+  type Certainty,
+  type DecodedBytes,
+  type Reading,
+  type Verdict,
+  verdictOf,
+} from "../explanation/index.ts";
 import type { Candidate, Hint } from "./candidates.ts";
 import { decodeReading } from "./decode-reading.ts";
 import { faultsOf } from "./faults.ts";
@@ -80,13 +88,15 @@ function messageVerdict(
   const why = factsOf(catalog, decoded.root, best.faults.edit?.at ?? Infinity);
   if (best.framing === "body") why.push("This is a body without size and header.");
   if (reading.kind === "frame" && !reading.sizePrefix) why.push("It has no size in front.");
-  const isGuess = best.faults.rest === undefined && !namesItself(best);
-  const { faults, fix } = faultsOf(catalog, best, reading, decoded, budget);
+  const isCut = hint.isShortened === true && !hasOwnSize(bytes);
+  const { faults, fix } = faultsOf(catalog, best, reading, decoded, budget, isCut);
+  const fits = fix !== undefined || fitsAsItIs(best, decoded);
+  const isGuess = !fits && !namesItself(best);
   const isSound = faults.length === 0 && !decoded.error && !isGuess && near.length === 1;
   const possibleVersions = version === hint.version ? [version] : listPossibleVersions(group);
   const ruleNotes = isSound ? findRuleNotes(decoded.root, possibleVersions) : [];
   return {
-    ...verdictOf(type, isGuess ? "possible" : certainty, title, why),
+    ...verdictOf(type, isGuess ? "possible" : !fits && certainty === "certain" ? "likely" : certainty, title, why),
     faults,
     ...(ruleNotes.length > 0 && { ruleNotes }),
     fix,
@@ -95,6 +105,13 @@ function messageVerdict(
     versions,
     decoded,
   };
+}
+
+/** Whether the fields fit as far as the bytes go. What they contain, such as a record batch, may still be damaged. */
+function fitsAsItIs({ faults: { edit, rest } }: Candidate, { bytes, error }: DecodedBytes): boolean {
+  if (rest === undefined) return false;
+  if (!error || error.code === "limit") return true;
+  return edit === undefined && (rest === 0 || (rest < 0 && !hasOwnSize(bytes)));
 }
 
 /** Returns all versions that read the bytes as the best candidate does, however rare they are. */

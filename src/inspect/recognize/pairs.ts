@@ -36,10 +36,10 @@ export function explainAfterRequests(
   const [oldest] = sent.values();
   if (!oldest) return { verdicts: explainBytes(catalog, frame, budget, hint) };
   const named = sent.get(idOf(frame));
-  const byId = named && explainAsResponse(catalog, frame, named, budget, 1);
+  const byId = named && explainAsResponse(catalog, frame, named, budget, { ...hint, trust: 1 });
   const fitsById = byId?.request !== undefined && byId.verdicts[0]!.faults.length === 0;
   if (byId && (named === oldest || fitsById)) return byId;
-  const byOrder = explainAsResponse(catalog, frame, oldest, budget, hint.trust);
+  const byOrder = explainAsResponse(catalog, frame, oldest, budget, hint);
   const hasOnlyWrongId = byOrder.request !== undefined && byOrder.verdicts[0]!.faults.length === 1;
   return byId && !hasOnlyWrongId ? byId : byOrder;
 }
@@ -49,18 +49,18 @@ function explainAsResponse(
   frame: Uint8Array,
   request: PastedRequest,
   budget: Budget,
-  trust: number,
+  { trust, isShortened }: Hint,
 ): Paired {
   const { id, name, version } = request;
   // A broker that doesn't know the version of ApiVersions responds in v0, with an error.
   const isFallback = name === "ApiVersions" && frame[8] === 0 && frame[9] === UNSUPPORTED_VERSION;
-  const hint: Hint = { name, version: isFallback ? 0 : version, direction: "response", trust, isOfRequest: true };
+  const direction = "response";
+  const hint: Hint = { name, version: isFallback ? 0 : version, direction, trust, isOfRequest: true, isShortened };
   const verdicts = explainBytes(catalog, frame, budget, hint);
   const best = verdicts[0]!;
   const { reading, kind, versions = [] } = best;
   if (reading?.kind !== "frame" || kind !== "response" || reading.api !== name) return { verdicts };
   const faults: string[] = [];
-  const direction = "response";
   if (reading.sizePrefix && idOf(frame) !== id)
     faults.push(mistakeText({ kind: "wrong-correlation-id", direction, expected: id, got: idOf(frame) }));
   if (!versions.includes(version))

@@ -17,7 +17,7 @@ const MAX_EDITS = 200;
 
 /**
  * Describes the lengths that count themselves: those of fields, and then those in their batches.
- * @returns undefined if there are none. `fixed` is undefined if there is no fix
+ * @returns undefined if there are none. `fixed` is undefined if they can't be corrected. `fix` also needs it to decode
  */
 export function selfCountFaults(
   catalog: Catalog,
@@ -25,7 +25,7 @@ export function selfCountFaults(
   decoded: DecodedBytes,
   fields: readonly FieldSelfCount[],
   budget: NodeBudget,
-): { faults: string[]; fix?: Fix; fixed?: DecodedBytes } | undefined {
+): { faults: string[]; fix?: Fix | undefined; fixed?: DecodedBytes } | undefined {
   if (fields.length > MAX_EDITS) return { faults: selfCountTexts(fields) };
   const { bytes } = decoded;
   const isSized = reading.kind === "frame" && reading.sizePrefix;
@@ -38,5 +38,6 @@ export function selfCountFaults(
   if (faults.length === 0) return undefined;
   if (inner.edits.length < inner.lengths.length || inner.edits.length > MAX_EDITS) return { faults };
   const edits = [...outer, ...inner.edits];
-  return { faults, fix: fixOfEdits(bytes, edits, isSized), fixed: decodeWith(edits) };
+  const fixed = decodeWith(edits);
+  return { faults, fix: fixed.error ? undefined : fixOfEdits(bytes, edits, isSized), fixed };
 }

@@ -1,5 +1,6 @@
 import type { CommandTarget, Library } from "../../causes/advice/index.ts";
 import { withoutMarkedSecrets } from "../explanation/index.ts";
+import { roleOf } from "./line-roles.ts";
 
 /**
  * The whole name of one of kafka-python's loggers or errors. Files, hosts and settings can begin in the same way:
@@ -41,9 +42,12 @@ const ADVERTISED =
 /** Java gives a group's coordinator the ID 2147483647 minus its own. */
 const MAX_INT32 = 2_147_483_647;
 
-const HOST = String.raw`\w[\w.-]{0,252}`;
+/** A host is a whole word. The end of a path or of a file's name isn't one: `broker/index.js:70`, `broker.go:70`. */
+const HOST = String.raw`(?<![\w.\\-]|(?<!:/)/)\w[\w.-]{0,252}`;
+/** IPv4, IPv6 with or without brackets, or none. */
+const JAVA_IP = String.raw`[\d.]{7,15}|\[?[\da-f]{0,4}(?::[\da-f]{0,4}){2,7}\]?|<unresolved>`;
 /** Java's form: name/IP:port. The name is empty if the settings have the IP address. */
-const JAVA_ADDRESS = new RegExp(String.raw`\((?:(${HOST})/[\w.:<>[\]]{1,60}|/([\d.]{7,15})):(\d{2,5})\)`);
+const JAVA_ADDRESS = new RegExp(String.raw`\((?:(${HOST})/(?:${JAVA_IP})|/([\d.]{7,15})):(\d{2,5})\)`);
 /** Applications log `addr` and `host` for their own peers, so those only count next to a broker's ID. */
 const LABELLED_ADDRESS = new RegExp(
   String.raw`(?:broker\W{1,3}|\baddr\W{1,3}(?=\S{1,260} ?"?broker\b)|node |node_id=\S{1,40} host=|thrd:(?:\w{1,20}://)?)(${HOST}):(\d{2,5})\b`,
@@ -60,7 +64,7 @@ const ADDRESSES: readonly RegExp[] = [
   LABELLED_ADDRESS,
   RDKAFKA_ADDRESS,
   new RegExp(
-    String.raw`(?<![\w.:/-])(?!\d{1,4}[:T-])(${HOST})(?<!\.(?:java|scala|kt|js|ts|go|py|c|cs|rs|rb)):(\d{4,5})\b(?! ?ms|:\d|->)`,
+    String.raw`(?<![:/])(?!\d{1,4}[:T-])(${HOST})(?<!\.(?:java|scala|kt|js|ts|go|py|c|cs|rs|rb)):(\d{4,5})\b(?! ?ms|:\d|->)`,
   ),
 ];
 /** Go names the DNS server in a failed lookup. */
@@ -151,7 +155,10 @@ function withoutSecretFields(text: string): string {
   return withoutMarkedSecrets(text.replace(/(?<=[^\\]"),(?= ?"(?!value")[\w@.-]{1,40}":)/g, "\n"));
 }
 
-function addressIn(text: string, patterns: readonly RegExp[]): string | undefined {
+/** Skips the frames of a stack trace, whose `file:line` looks like an address. */
+function addressIn(written: string, patterns: readonly RegExp[]): string | undefined {
+  const lines = written.split("\n").filter((line) => roleOf(line) !== "frame");
+  const text = lines.join("\n");
   return firstMatch(text.replace(NAME_SERVER, "").replace(TRUNCATED_THREAD, ""), patterns)
     ?.slice(1)
     .filter(Boolean)
