@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import type { Catalog } from "../../core/catalog/index.ts";
 import { KwireError } from "../../core/error/index.ts";
-import { decodeText, readInput as readFormat } from "../../inspect/input/index.ts";
+import { decodeText, isShortened, readInput as readFormat } from "../../inspect/input/index.ts";
 import { usage, versionOf } from "../commands/arguments.ts";
 import { expectKind, type FileKind } from "./file-kind.ts";
 import { readBounded } from "./read-bounded.ts";
@@ -100,6 +100,7 @@ export function piecesOf(terminal: Terminal, input: Uint8Array, file: string): U
       hint: isJson ? "kwire encode writes bytes from JSON" : "kwire explain reads logs and other texts",
     });
   if (reading.error) throw new KwireError(reading.error.message, { code: "syntax", location });
+  terminal.hasShortenedInput = isShortened(reading);
   for (const note of reading.notes) terminal.note(`${location}: ${note}`);
   for (const { format } of reading.others)
     terminal.note(`${location}: read as ${reading.format}; it could also be ${format}`);

@@ -27,6 +27,8 @@ export class Terminal {
   exitCode = 0;
   /** Why a message may be unknown in this run. */
   unknownMessageHint: string | undefined;
+  /** Whether the input says that bytes are left out. No fix is offered then. */
+  hasShortenedInput = false;
   #percent = 0;
   #hasRows = false;
   readonly #streams: Streams;

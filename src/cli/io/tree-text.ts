@@ -1,14 +1,13 @@
 import { type Node, payloadFactsOf } from "../../core/trace/index.ts";
-import { eachLine, type TreeOptions } from "../../inspect/render/index.ts";
+import { linesOf, type TreeOptions } from "../../inspect/render/index.ts";
 import { style } from "./style.ts";
 
 /**
- * Returns a trace as text with colours, one line per node.
+ * Returns a trace as text with colours, line by line.
  * @param options `isBare` leaves out descriptions, except on lines with a problem
  */
-export function treeText(root: Node, options: TreeOptions & { isBare?: boolean }): string {
-  let text = "";
-  eachLine(root, options, ({ node, branch, range, name, type, value, remarks }) => {
+export function* colouredTreeLines(root: Node, options: TreeOptions & { isBare?: boolean }): Generator<string> {
+  for (const { node, branch, range, name, type, value, remarks } of linesOf(root, options)) {
     const { error, isGuess, lacksSchema } = payloadFactsOf(node) ?? {};
     const words = options.isBare && !(node.notes || error || isGuess || lacksSchema) ? "" : remarks.replaceAll("`", "");
     const parts = [
@@ -17,7 +16,6 @@ export function treeText(root: Node, options: TreeOptions & { isBare?: boolean }
       value === undefined ? "" : `= ${style("cyan", value)}`,
     ];
     const remark = words && (node.notes?.error ? style("red", words) : words);
-    text += `${style("gray", branch)}${[...parts, style("gray", range), remark].filter(Boolean).join(" ")}\n`;
-  });
-  return text;
+    yield `${style("gray", branch)}${[...parts, style("gray", range), remark].filter(Boolean).join(" ")}\n`;
+  }
 }

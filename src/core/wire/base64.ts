@@ -9,7 +9,8 @@ export function toBase64(bytes: Uint8Array): string {
 export function fromBase64(text: string): Uint8Array | undefined {
   if (!/^[A-Za-z0-9+/]*={0,2}$/.test(text)) return undefined;
   try {
-    return Uint8Array.from(atob(text), (char) => char.charCodeAt(0));
+    const binary = atob(text);
+    return new Uint8Array(binary.length).map((_, i) => binary.charCodeAt(i));
   } catch {
     return undefined;
   }

@@ -43,6 +43,8 @@ interface Row {
 
 /** Reads text that is hex and nothing else, with any separators. */
 export function readHex(text: string): Spelled | undefined {
+  const plain = plainBytesOf(text.trim());
+  if (plain) return { bytes: plain, format: "hex", notes: [], more: [] };
   if (TIME.test(text)) return undefined;
   const rows: Row[] = [];
   for (const row of rowsOf(text)) {
@@ -54,6 +56,18 @@ export function readHex(text: string): Spelled | undefined {
   if (/\\x/i.test(text) && hex.length > 1 && hex.some((piece) => piece.text.length !== 2)) return undefined;
   const read = joined(text, rows);
   return read?.error && !isMeantAsHex(hex) ? undefined : read;
+}
+
+/** Reads one block of whole bytes. It needs no rows and words, which take over 100 bytes of memory each. */
+function plainBytesOf(text: string): Uint8Array | undefined {
+  if (text === "" || /[^\da-f \n]|\n *\n/i.test(text)) return undefined;
+  const sink = new Writer(text.length >> 1);
+  for (let at = 0; at < text.length; at += 2) {
+    while (text[at]! <= " ") at++;
+    if ((text[at + 1] ?? " ") <= " ") return undefined;
+    sink.int8(Number.parseInt(text.slice(at, at + 2), 16));
+  }
+  return sink.finish();
 }
 
 /** Whether a text that lacks a digit is hex at all, not a number or words such as `face`. */

@@ -38,6 +38,16 @@ export function renderByteDiff(
   catalog: Catalog,
   paint: PaintDiff = PLAIN,
 ): string {
+  return [...byteDiffLines(rows, labels, catalog, paint)].join("");
+}
+
+/** Returns the text of {@link renderByteDiff} line by line, so that a large one needn't fit into memory. */
+export function* byteDiffLines(
+  rows: readonly ByteRow[],
+  labels: readonly [older: string, newer: string],
+  catalog: Catalog,
+  paint: PaintDiff,
+): Generator<string> {
   const digits = offsetDigits(longest(rows.flatMap((row) => [row.older?.node.end ?? 0, row.newer?.node.end ?? 0])));
   const width = Math.max(digits, labels[0].length, labels[1].length);
   const folded = foldRows(rows);
@@ -48,19 +58,16 @@ export function renderByteDiff(
   const line = (mark: DiffMark | " ", older: DiffLeaf | undefined, newer: DiffLeaf | undefined): string => {
     const leaf = (older ?? newer)!;
     const what = headText({ ...wordsOf(leaf.node, leaf.parent, { catalog }), name: leaf.name });
-    return paint(`${mark} ${offset(older)}  ${offset(newer)}  ${hexOf(leaf).padEnd(hexWidth)}  ${what}`, mark);
+    return `  ${paint(`${mark} ${offset(older)}  ${offset(newer)}  ${hexOf(leaf).padEnd(hexWidth)}  ${what}`, mark)}\n`;
   };
-  const lines = folded.flatMap((row) => {
-    if (row.kind === "fold") {
-      const [{ older, newer }] = row.rows as [ByteRow];
-      return [paint(`  ${offset(older)}  ${offset(newer)}  … ${foldText(row)}`, " ")];
-    }
-    const { kind, older, newer } = row;
-    if (kind === "same") return [line(" ", older, newer)];
-    return [...(older ? [line("-", older, undefined)] : []), ...(newer ? [line("+", undefined, newer)] : [])];
-  });
   const heads = `  ${labels.map((label) => label.padEnd(width)).join("  ")}`.trimEnd();
-  return [heads, ...lines].map((text) => `  ${text}\n`).join("");
+  yield `  ${heads}\n`;
+  for (const row of folded) {
+    const { older, newer } = row.kind === "fold" ? row.rows[0]! : row;
+    if (row.kind === "fold") yield `  ${paint(`  ${offset(older)}  ${offset(newer)}  … ${foldText(row)}`, " ")}\n`;
+    else if (row.kind === "same") yield line(" ", older, newer);
+    else yield (older ? line("-", older, undefined) : "") + (newer ? line("+", undefined, newer) : "");
+  }
 }
 
 /** A message can have more leaves than a function call can have arguments. */

@@ -13,7 +13,7 @@ export {
   type TracedBytes,
 } from "./byte-diff.ts";
 export { apiErrorObject, catalogObject } from "./catalog-json.ts";
-export { type PaintDiff, renderByteDiff, renderChanges } from "./diff-listing.ts";
+export { byteDiffLines, type PaintDiff, renderByteDiff, renderChanges } from "./diff-listing.ts";
 export { type ChangeLine, changeLines, changeNotes, type DiffMark } from "./diff-words.ts";
 export { type ErrorCodes, errorCodesOf, errorCodesText } from "./error-codes.ts";
 export {
@@ -43,6 +43,7 @@ export {
   eachLine,
   formatOffset,
   headText,
+  linesOf,
   offsetDigits,
   renderTree,
   type TreeLine,

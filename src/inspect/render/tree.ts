@@ -73,7 +73,7 @@ interface Place {
 }
 
 /** Returns the lines of a trace, parents first. */
-function* linesOf(root: Node, options: TreeOptions): Generator<TreeLine> {
+export function* linesOf(root: Node, options: TreeOptions): Generator<TreeLine> {
   function* step(node: Node, parent: Node | undefined, { branch, indent, digits, plus }: Place): Generator<TreeLine> {
     const range = `[${plus}0x${formatOffset(node.start, digits)}, ${node.end - node.start}B]`;
     const { name, type, value, remarks } = wordsOf(node, parent, options);

@@ -16,6 +16,8 @@ import {
   subjectOf,
 } from "../../../traffic/dissect/index.ts";
 import { isSecretTopic } from "../../../traffic/story/index.ts";
+import { limitHeapFor } from "../../io/limit-heap.ts";
+import { printTree } from "../../io/print-pieces.ts";
 import { report } from "../../io/report.ts";
 import { style } from "../../io/style.ts";
 import type { Terminal } from "../../io/terminal.ts";
@@ -91,6 +93,7 @@ export class TreeOutput implements CaptureOutput {
       return;
     }
     const doc = { subject, bytes, locks: [] };
+    limitHeapFor(bytes);
     await loadCodecs();
     const view = openDoc(this.#catalog, doc);
     const { schemas: payloads, records, showSecrets } = this.#options;
@@ -98,7 +101,8 @@ export class TreeOutput implements CaptureOutput {
     const isOpen = showSecrets || (records && isForRecords);
     const secrets = isOpen ? undefined : blankSecrets(this.#catalog, view, hasSecret(this.#catalog, exchange.sent));
     const shown = secrets ? openDoc(this.#catalog, secrets.doc) : openDoc(this.#catalog, doc, { payloads });
-    await this.#terminal.print(`${renderTree(shown.root, { catalog: this.#catalog })}\n`);
+    await printTree(this.#terminal, shown.root, { catalog: this.#catalog });
+    await this.#terminal.write("\n");
     if (secrets?.blanked.length)
       this.#terminal.note(
         isForRecords

@@ -7,7 +7,9 @@ import { kindOf, type Node } from "../../../core/trace/index.ts";
 import { foundText } from "../../../inspect/render/index.ts";
 import { expectKind, isLogSegment } from "../../io/file-kind.ts";
 import { findInput, piecesOf, readInput } from "../../io/input.ts";
+import { limitHeapFor } from "../../io/limit-heap.ts";
 import { answerLines } from "../../io/lines.ts";
+import { printHex, printTree } from "../../io/print-pieces.ts";
 import { report } from "../../io/report.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import {
@@ -22,8 +24,7 @@ import { decodeLine, LINE_KEYS } from "../json-lines.ts";
 import { addPayloadOptions, namesSchemas, openPayloads, type PayloadFlags } from "../payloads/payload-options.ts";
 import { type Framing, messageReader } from "./message-reader.ts";
 import type { Printing } from "./print-messages.ts";
-import { limitHeapFor, type OutputForm, printMessages } from "./print-messages.ts";
-import { printHex, printTree } from "./print-pieces.ts";
+import { type OutputForm, printMessages } from "./print-messages.ts";
 
 interface DecodeOptions extends CatalogFlags, Framing, OutputForm, PayloadFlags {
   records?: boolean;

@@ -15,15 +15,11 @@ import { grouped } from "../../../core/text/index.ts";
 import { MAX_NODES, type Node } from "../../../core/trace/index.ts";
 import { toBase64 } from "../../../core/wire/index.ts";
 import { foundText, renderTree } from "../../../inspect/render/index.ts";
-import { limitHeap } from "../../io/limit-heap.ts";
+import { printHex, printJson, printTree } from "../../io/print-pieces.ts";
 import { report } from "../../io/report.ts";
 import { style } from "../../io/style.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import type { Framing, MessageReader, ReadMessage } from "./message-reader.ts";
-import { printHex, printJson, printTree } from "./print-pieces.ts";
-
-/** From this size on, the garbage of printing matters. */
-const LARGE_BYTES = 1 << 20;
 
 /** Output of `kwire decode`: a tree, with the bytes above it, or JSON. */
 export interface OutputForm {
@@ -39,11 +35,6 @@ export interface Printing {
   options: Framing & OutputForm;
   /** Adds nodes to the keys and values in a tree. */
   openRecords?: ((root: Node) => Promise<void>) | undefined;
-}
-
-/** Call it before you decode bytes to print them. */
-export function limitHeapFor(bytes: Uint8Array): void {
-  if (bytes.length >= LARGE_BYTES) limitHeap();
 }
 
 /** Prints the messages of an input one after the other. An error doesn't hide the messages after it. */
@@ -110,6 +101,7 @@ async function printMessage(
   const place = part === undefined ? "" : `${part}, `;
   for (const found of findings) terminal.warn(`${place}${foundText(found)}`);
   if (!error) return;
+  if (terminal.hasShortenedInput) throw error;
   const { reason, code, location } = error;
   const hint = frame ? await repairOf(catalog, bytes, frame) : prefixHint(catalog, bytes, message, options);
   throw new KwireError(reason, { code, location, hint });

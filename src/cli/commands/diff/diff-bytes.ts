@@ -1,5 +1,6 @@
 import { existsSync } from "node:fs";
 import type { Catalog } from "../../../core/catalog/index.ts";
+import type { JsonValue } from "../../../core/codec/index.ts";
 import { loadCodecs } from "../../../core/compression/index.ts";
 import { KwireError } from "../../../core/error/index.ts";
 import { hasOwnSize } from "../../../core/protocol/index.ts";
@@ -7,8 +8,10 @@ import type { Node } from "../../../core/trace/index.ts";
 import { toHex } from "../../../core/wire/index.ts";
 import { openDoc, type Subject } from "../../../inspect/edit/index.ts";
 import { explain } from "../../../inspect/recognize/index.ts";
-import { diffBytes, renderByteDiff } from "../../../inspect/render/index.ts";
+import { byteDiffLines, type DiffLeaf, diffBytes } from "../../../inspect/render/index.ts";
 import { piecesOf, readFile } from "../../io/input.ts";
+import { limitHeapFor } from "../../io/limit-heap.ts";
+import { printJson, writeLines } from "../../io/print-pieces.ts";
 import { paintMark, style } from "../../io/style.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { type CatalogFlags, openCatalog, usage } from "../arguments.ts";
@@ -25,16 +28,26 @@ export async function diffOfBytes(
   const catalog = await openCatalog(terminal, options);
   await loadCodecs();
   const pieces = [readPiece(terminal, first, "first"), readPiece(terminal, second, "second")] as const;
+  for (const bytes of pieces) limitHeapFor(bytes);
   const traced = pieces.map((bytes) => ({ bytes, ...traceOf(catalog, bytes, options.as) }));
   const [older, newer] = traced as [(typeof traced)[0], (typeof traced)[0]];
   const rows = diffBytes(older, newer);
   const changed = rows.filter(({ kind }) => kind !== "same");
   if (changed.length > 0) terminal.exitCode = 1;
   if (options.json) {
-    const leaf = (side: (typeof rows)[0]["older"]): unknown =>
-      side && { name: side.name, start: side.node.start, end: side.node.end, hex: toHex(side.bytes) };
-    return terminal.writeJson(
-      changed.map(({ kind, older, newer }) => ({ kind, older: leaf(older), newer: leaf(newer) })),
+    const leaf = ({ name, node, bytes }: DiffLeaf): JsonValue => ({
+      name,
+      start: node.start,
+      end: node.end,
+      hex: toHex(bytes),
+    });
+    return printJson(
+      terminal,
+      changed.map(({ kind, older, newer }) => ({
+        kind,
+        ...(older && { older: leaf(older) }),
+        ...(newer && { newer: leaf(newer) }),
+      })),
     );
   }
   const at = firstDifference(pieces[0], pieces[1]);
@@ -42,7 +55,7 @@ export async function diffOfBytes(
   await terminal.write(
     `${style("bold", `${older.title} → ${newer.title}`)}\n${head}; ${pieces[0].length} and ${pieces[1].length} bytes\n\n`,
   );
-  if (at !== undefined) await terminal.write(renderByteDiff(rows, ["first", "second"], catalog, paintMark));
+  if (at !== undefined) await writeLines(terminal, byteDiffLines(rows, ["first", "second"], catalog, paintMark));
 }
 
 function readPiece(terminal: Terminal, text: string, which: string): Uint8Array {

@@ -6,12 +6,14 @@ import { loadCodecs } from "../../../core/compression/index.ts";
 import { KwireError } from "../../../core/error/index.ts";
 import { fromHex, toHex } from "../../../core/wire/index.ts";
 import { type Expected, type Explanation, explain, type Verdict } from "../../../inspect/recognize/index.ts";
-import { counted, regionLeaves, renderHexGrid } from "../../../inspect/render/index.ts";
+import { counted } from "../../../inspect/render/index.ts";
 import { expectKind } from "../../io/file-kind.ts";
+import { limitHeapFor } from "../../io/limit-heap.ts";
 import { answerLines } from "../../io/lines.ts";
-import { paintRegion, style } from "../../io/style.ts";
+import { printHex, printLines } from "../../io/print-pieces.ts";
+import { style } from "../../io/style.ts";
 import type { Terminal } from "../../io/terminal.ts";
-import { treeText } from "../../io/tree-text.ts";
+import { colouredTreeLines } from "../../io/tree-text.ts";
 import { prose } from "../../io/wrap.ts";
 import {
   ADD_SCHEMAS_OPTION,
@@ -111,7 +113,7 @@ async function explainCommand(terminal: Terminal, text: readonly string[], optio
   const explanation = isExplained ? input : await explainWhole(terminal, catalog, input, options);
   if (options.json) await terminal.writeJson(jsonOf(explanation));
   else if (options.brief) await terminal.write(`${briefly(explanation.verdicts[0]!)}\n`);
-  else await terminal.print(await reportWithPointer(catalog, text.join(" "), explanation, options));
+  else await printReport(terminal, catalog, text.join(" "), explanation, options);
   hintAtFork(terminal, catalog, explanation);
   if (explanation.verdicts.every(({ certainty }) => certainty === "unknown")) terminal.exitCode = 1;
 }
@@ -122,6 +124,7 @@ async function explainWhole(
   input: string | Uint8Array,
   options: ExplainOptions,
 ): Promise<Explanation> {
+  limitHeapFor(input);
   const as = expectedOf(catalog, options.as);
   const { schemas: payloads } = await openPayloads(terminal, "explain", options);
   const explanation = explain(catalog, input, { as, payloads });
@@ -198,14 +201,27 @@ function briefly(verdict: Verdict): string {
     .join(" ");
 }
 
-/** A question about the protocol gets its reference page, instead of the advice for an unknown error. */
-async function reportWithPointer(
+/** Prints the answer, and then each frame with its tree. */
+async function printReport(
+  terminal: Terminal,
   catalog: Catalog,
   question: string,
   explanation: Explanation,
   options: ExplainOptions,
-): Promise<string> {
-  const text = report(catalog, explanation, options);
+): Promise<void> {
+  const { verdicts, frames } = explanation;
+  await terminal.print(await reportWithPointer(catalog, question, explanation));
+  if (frames.length === 0) await printDecoded(terminal, catalog, verdicts[0]!, options);
+  for (const [i, { start, end, verdicts }] of frames.entries()) {
+    const title = style("gray", `${i + 1}. Bytes 0x${start.toString(16)} to 0x${end.toString(16)}`);
+    await terminal.print(`\n${title}\n${verdictLines(verdicts[0]!).join("\n")}\n`);
+    await printDecoded(terminal, catalog, verdicts[0]!, options);
+  }
+}
+
+/** A question about the protocol gets its reference page, instead of the advice for an unknown error. */
+async function reportWithPointer(catalog: Catalog, question: string, explanation: Explanation): Promise<string> {
+  const text = report(explanation);
   const { certainty, lead } = explanation.verdicts[0]!;
   if (certainty !== "unknown") return text;
   const pointer = (await import("./reference-pointer.ts")).pointToReference(catalog, question);
@@ -213,11 +229,7 @@ async function reportWithPointer(
   return lead?.kind === "nothing" ? pointer : `${pointer}\n${text}`;
 }
 
-function report(
-  catalog: Catalog,
-  { format, notes, bytes, verdicts, frames }: Explanation,
-  options: ExplainOptions,
-): string {
+function report({ format, notes, bytes, verdicts }: Explanation): string {
   const [first] = verdicts;
   const inLog = first!.seen || first!.lead ? verdicts.filter(({ seen }) => seen) : [];
   const others = verdicts.slice(1).filter((verdict) => !inLog.includes(verdict));
@@ -236,13 +248,7 @@ function report(
   if (bytes && format && format !== "binary")
     lines.push(style("gray", `  ${counted(bytes.length, "byte")}, read from ${format}.`));
   for (const note of notes) lines.push(block(`Note: ${note}`));
-  let text = `${lines.join("\n")}\n`;
-  for (const [i, { start, end, verdicts }] of frames.entries()) {
-    text += `\n${style("gray", `${i + 1}. Bytes 0x${start.toString(16)} to 0x${end.toString(16)}`)}\n${verdictLines(verdicts[0]!).join("\n")}\n`;
-    if (options.tree) text += treeOf(catalog, verdicts[0]!, options);
-  }
-  if (options.tree && frames.length === 0) text += treeOf(catalog, first!, options);
-  return text;
+  return `${lines.join("\n")}\n`;
 }
 
 function firstLines(verdict: Verdict): string[] {
@@ -267,13 +273,17 @@ function block(text: string): string {
   return `  ${prose(text)}`;
 }
 
-function treeOf(catalog: Catalog, { decoded, reading }: Verdict, options: ExplainOptions): string {
-  if (!decoded) return "";
-  const direction = reading?.kind === "frame" ? reading.direction : "body";
-  const grid = options.hex
-    ? `${renderHexGrid(decoded.bytes, regionLeaves(decoded.root, direction), paintRegion)}\n`
-    : "";
-  return `\n${grid}${treeText(decoded.root, { catalog, isBare: !options.descriptions })}`;
+async function printDecoded(
+  terminal: Terminal,
+  catalog: Catalog,
+  { decoded, reading }: Verdict,
+  options: ExplainOptions,
+): Promise<void> {
+  if (!decoded || !options.tree) return;
+  const { bytes, root } = decoded;
+  await terminal.write("\n");
+  if (options.hex) await printHex(terminal, bytes, root, reading?.kind === "frame" ? reading.direction : "body");
+  await printLines(terminal, colouredTreeLines(root, { catalog, isBare: !options.descriptions }));
 }
 
 /** Deprecated keys that scripts may still read, like `dress`. */

@@ -19,10 +19,11 @@ import {
   requestName,
   splitRequests,
 } from "../../../live/client/index.ts";
+import { limitHeapFor } from "../../io/limit-heap.ts";
+import { printLines } from "../../io/print-pieces.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { ADD_SCHEMAS_OPTION, type CatalogFlags, collect, openCatalog } from "../arguments.ts";
-import { limitHeapFor, type OutputForm, printMessages } from "../decode/print-messages.ts";
-import { printLines } from "../decode/print-pieces.ts";
+import { type OutputForm, printMessages } from "../decode/print-messages.ts";
 import { addBrokerFlags, type BrokerFlags } from "./broker-flags.ts";
 import { targetOfFlags } from "./flag-target.ts";
 import { type RequestFlags, type RequestSource, readRequestSource } from "./request-source.ts";
@@ -120,7 +121,8 @@ async function sendCommand(terminal: Terminal, args: readonly string[], flags: S
       checkCorrelation(request, response, channel.address);
     }
   } catch (error) {
-    throw await addRepair(catalog, bytes, await explainMissing(target, awaited, error));
+    const explained = await explainMissing(target, awaited, error);
+    throw terminal.hasShortenedInput ? explained : await addRepair(catalog, bytes, explained);
   } finally {
     channel?.close();
   }

@@ -1,8 +1,8 @@
-import { formatJson, type JsonValue } from "../../../core/codec/index.ts";
-import type { Node } from "../../../core/trace/index.ts";
-import { hexGridLines, type TreeOptions, treeTextLines } from "../../../inspect/render/index.ts";
-import { paintRegion } from "../../io/style.ts";
-import type { Terminal } from "../../io/terminal.ts";
+import { formatJson, type JsonValue } from "../../core/codec/index.ts";
+import type { Node } from "../../core/trace/index.ts";
+import { hexGridLines, type TreeOptions, treeTextLines } from "../../inspect/render/index.ts";
+import { paintRegion } from "./style.ts";
+import type { Terminal } from "./terminal.ts";
 
 /** Lines are joined until they have this many characters. */
 const PIECE_LENGTH = 1 << 15;
@@ -17,6 +17,11 @@ export async function printLines(terminal: Terminal, lines: Iterable<string>): P
   for (const piece of joined(lines)) await terminal.print(piece);
 }
 
+/** Writes texts piece by piece, and doesn't wrap them. */
+export async function writeLines(terminal: Terminal, lines: Iterable<string>): Promise<void> {
+  for (const piece of joined(lines)) await terminal.write(piece);
+}
+
 /** Prints rows of hex piece by piece, and an empty line. */
 export async function printHex(
   terminal: Terminal,
@@ -24,13 +29,13 @@ export async function printHex(
   root: Node,
   body: "request" | "response" | "body",
 ): Promise<void> {
-  for (const piece of joined(hexGridLines(bytes, root, body, paintRegion))) await terminal.write(piece);
+  await writeLines(terminal, hexGridLines(bytes, root, body, paintRegion));
   await terminal.write("\n");
 }
 
 /** Prints JSON piece by piece, indented by two spaces. */
 export async function printJson(terminal: Terminal, json: JsonValue): Promise<void> {
-  for (const piece of joined(jsonParts(json, ""))) await terminal.write(piece);
+  await writeLines(terminal, jsonParts(json, ""));
   await terminal.write("\n");
 }
 
