@@ -1,5 +1,5 @@
 import { KwireError } from "../../core/error/index.ts";
-import { Reader } from "../../core/wire/index.ts";
+import { isSameBytes, Reader } from "../../core/wire/index.ts";
 import { readBase64 } from "./base64.ts";
 import { readByteList } from "./byte-list.ts";
 import { cleaned } from "./clean.ts";
@@ -111,10 +111,6 @@ function reading(spelled: Spelled, text: string | undefined, cleaning: readonly 
   const { bytes, format, more = [], error } = spelled;
   const notes = [...cleaning, ...(spelled.notes ?? [])];
   if (more.splice(MAX_PARTS - 1).length > 0) notes.push(`only the first ${MAX_PARTS} pieces of bytes are read`);
-  const others = spelled.others?.filter((other) => !equal(other.bytes, bytes)) ?? [];
+  const others = spelled.others?.filter((other) => !isSameBytes(other.bytes, bytes)) ?? [];
   return { kind: "bytes", bytes, text, format, notes, more, others, error };
-}
-
-function equal(a: Uint8Array, b: Uint8Array): boolean {
-  return a.length === b.length && a.every((byte, i) => byte === b[i]);
 }

@@ -45,7 +45,7 @@ const MAX_INT32 = 2_147_483_647;
 /** A host is a whole word. The end of a path or of a file's name isn't one: `broker/index.js:70`, `broker.go:70`. */
 const HOST = String.raw`(?<![\w.\\-]|(?<!:/)/)\w[\w.-]{0,252}`;
 /** IPv4, IPv6 with or without brackets, or none. */
-const JAVA_IP = String.raw`[\d.]{7,15}|\[?[\da-f]{0,4}(?::[\da-f]{0,4}){2,7}\]?|<unresolved>`;
+const JAVA_IP = String.raw`[\d.]{7,15}|\[?[\da-f]{0,4}(?::[\da-f]{0,4}){2,7}(?:%\w{1,16})?\]?|<unresolved>`;
 /** Java's form: name/IP:port. The name is empty if the settings have the IP address. */
 const JAVA_ADDRESS = new RegExp(String.raw`\((?:(${HOST})/(?:${JAVA_IP})|/([\d.]{7,15})):(\d{2,5})\)`);
 /** Applications log `addr` and `host` for their own peers, so those only count next to a broker's ID. */

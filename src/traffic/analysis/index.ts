@@ -1,6 +1,5 @@
 /** Questions about many exchanges: filters, totals, upgrades, and what couldn't be read. @module */
 
-export { isSameBytes } from "./byte-search.ts";
 export { type Blindspot, Coverage } from "./coverage.ts";
 export { CoveredFiles } from "./covered-files.ts";
 export { hasFailed, isFallback } from "./failed.ts";

@@ -6,8 +6,7 @@ import {
   type Side,
   schemaIdOf,
 } from "../../core/payload/index.ts";
-import { encodeUtf8, fromHex } from "../../core/wire/index.ts";
-import { includesBytes, isSameBytes } from "./byte-search.ts";
+import { encodeUtf8, fromHex, includesBytes, isSameBytes } from "../../core/wire/index.ts";
 
 /** What a record must have. Both must match. A list matches if one of its values does. */
 export interface RecordSearch {

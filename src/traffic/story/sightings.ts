@@ -1,6 +1,5 @@
 import type { RecordContent } from "../../core/payload/index.ts";
-import { crc32c, encodeUtf8 } from "../../core/wire/index.ts";
-import { isSameBytes } from "../analysis/index.ts";
+import { crc32c, encodeUtf8, isSameBytes } from "../../core/wire/index.ts";
 import type { Partition, RecordTry, SeenClient, Sighting } from "../ledger/index.ts";
 
 /** One try to write a record. */

@@ -61,6 +61,7 @@ describe("a shortened paste gets no fix", () => {
     [`${hex}@`, " [truncated]"],
     [`${pairs}@`, "(truncated)"],
     [`Sent ${hex}@ to the broker`, "..."],
+    [`${"Connecting...\n".repeat(9)}${hex}@`, "..."],
     [`Data@: ${hex}`, " [truncated]"],
     [`<<${bytes.join(", ")}@>>`, ", ..."],
     [`<Buffer ${pairs}@>`, "... 2 more bytes"],
@@ -85,6 +86,9 @@ describe("a shortened paste gets no fix", () => {
 
   test.each([
     ["prose", `Sending request...\n${hex}`],
+    ["an address", `Connecting to localhost:9092...\n${pairs}`],
+    ["a version", `Sending request v1...\n${hex}`],
+    ["the last line", `${hex}\nWaiting for the broker...`],
     ["a Go array", `[...]byte{${bytes.join(", ")}}`],
     ["a comment", `{${bytes.join(", ")}, /* ........ */\n};`],
     ["a dump's characters", `00000000: ${pairs.slice(0, 24)} ........\n00000008: ${pairs.slice(24)}`],

@@ -22,6 +22,7 @@ test.each([
   ["(node-a/<unresolved>:9092)", "node-a:9092"],
   ["(node-a/0:0:0:0:0:0:0:1:9092)", "node-a:9092"],
   ["(node-a/[0:0:0:0:0:0:0:1]:9092)", "node-a:9092"],
+  ["(node-a/0:0:0:0:0:0:0:1%lo0:9092)", "node-a:9092"],
   ["(/192.0.2.1:9092)", "192.0.2.1:9092"],
   ["ssl://kafka.example.rs:9093/bootstrap", "kafka.example.rs:9093"],
   ["broker-1:9092", "broker-1:9092"],
