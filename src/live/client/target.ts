@@ -18,8 +18,7 @@ import { routeOf } from "./route.ts";
 const MAX_BOOTSTRAP = 256;
 
 /** What to do if kwire withholds a login because of a {@link TargetDraft.tlsSource}. */
-export const WITHHELD_HINT: string =
-  "Add --tls, or choose the application's --profile or --config-section. To log in without TLS anyway, use flags instead of --config.";
+export const WITHHELD_HINT: string = "Add --tls. To log in without TLS anyway, use flags instead of --config.";
 
 /** How to reach a broker, and what you may send to it. */
 export interface BrokerOptions extends ConfigChoice {

@@ -25,6 +25,10 @@ const DOTNET =
   '{ "Kafka": { "BootstrapServers": "TO", "SaslMechanism": "Plain", "SaslUsername": "alice", "SaslPassword": "alice-secret" } }';
 const DOTNET_TLS = '{ "Kafka": { "SecurityProtocol": "SaslSsl" } }';
 const APP = "application.properties";
+const PROD = "application-prod.properties";
+const PLAIN_ENV = `${ENV}KAFKA_SECURITY_PROTOCOL=SASL_PLAINTEXT`;
+const PLAIN_DOTNET = DOTNET.replace('"SaslM', '"SecurityProtocol": "Sasl_Plaintext", "SaslM');
+const YAML = `kafka:\n${KCAT.replace(/^(.+)=/gm, "  $1: ")}`;
 
 afterEach(() => vi.unstubAllEnvs());
 
@@ -99,6 +103,28 @@ test.each<[string, Sources, string?]>([
     { ".env": "KAFKA_BROKERS=TO", $KAFKA_SSL: "true", $KWIRE_PASSWORD: "alice-secret" },
     "--sasl PLAIN --user alice",
   ],
+  [".env", { ".env.dev": PLAIN_ENV, ".env": "KAFKA_SSL=true" }],
+  [
+    "appsettings.json",
+    {
+      "appsettings.Development.json": PLAIN_DOTNET,
+      "appsettings.json": '{ "Kafka": { "Consumer": { "SecurityProtocol": "SaslSsl" } } }',
+    },
+  ],
+  [PROD, { "application-dev.properties": SPRING, [PROD]: SPRING_TLS, $SPRING_PROFILES_ACTIVE: "dev,prod" }],
+  [`../${PROD}`, { [`config/${APP}`]: SPRING, [PROD]: SPRING_TLS }],
+  [`../${PROD}`, { [`src/main/resources/config/${APP}`]: SPRING, [`src/main/resources/${PROD}`]: SPRING_TLS }],
+  [
+    `config/${APP}`,
+    {
+      [APP]: SPRING,
+      "application-dev.properties": "a=b",
+      [`config/${APP}`]: "spring.profiles.include=prod",
+      [PROD]: SPRING_TLS,
+    },
+    "--profile dev",
+  ],
+  ["config.prod.yml", { "config.yml": YAML, "config.prod.yml": "kafka:\n  security.protocol: SASL_SSL" }],
 ])("no password goes out in plaintext if %s could turn TLS on: %#", async (name, sources, flags = "") => {
   const withheld = { hasPassword: false, text: expect.stringContaining(`because ${name} could turn TLS on`) };
   expect(await run(sources, flags)).toEqual([withheld, withheld]);
@@ -126,6 +152,15 @@ test.each<[Sources, string?]>([
     },
   ],
   [{ "appsettings.Development.json": DOTNET, "appsettings.Production.json": DOTNET_TLS }],
+  [{ "client.properties": JAVA, $KAFKA_CONFIG_PATH: "/etc/kafka", $SECURE: "true" }],
+  [{ "kcat.conf": KCAT, $KAFKA_SECURITY_INTER_BROKER_PROTOCOL: "SASL_SSL" }],
+  [{ "client.properties": JAVA, ".env": "KAFKA_SECURITY_PROTOCOL=SASL_SSL" }],
+  [{ ".env": `${ENV}KAFKA_LOG_CONFIG_FILE=log.ini` }],
+  [{ [APP]: SPRING, "application-dev.properties": "a=b", "application-local.properties": SPRING_TLS }, "--profile dev"],
+  [{ ".env.dev": PLAIN_ENV, ".env": "KAFKA_SECURITY_PROTOCOL=SASL_SSL" }],
+  [{ "appsettings.Development.json": PLAIN_DOTNET, "appsettings.json": DOTNET_TLS }],
+  [{ [`config/${APP}`]: SPRING, [APP]: SPRING.replace("PLAINTEXT", "SSL") }],
+  [{ "config.yml": YAML, "config.sh": "KAFKA_SSL=true", "configure.yml": "KAFKA_SSL: true" }],
 ])("the password goes out if nothing can turn TLS on: %#", async (sources, flags = "") => {
   expect(await run(sources, flags)).toMatchObject([{ hasPassword: true }, { hasPassword: true }]);
 });
@@ -144,5 +179,13 @@ test("a file that needs a choice is no reason to send its password in plaintext"
 test("with TLS, the password goes out", async () => {
   const sources = { [APP]: SPRING, [`config/${APP}`]: SPRING_TLS };
   const results = await run(sources, `--tls-ca ${STORES}/root-a.pem`, { tls: BROKER_TLS });
+  expect(results).toMatchObject([{ hasPassword: true }, { hasPassword: true }]);
+});
+
+test("the hint's advice works for a file without profiles", async () => {
+  const sources = { ".env": ENV, ".env.production": "KAFKA_SSL=true" };
+  const advised = { text: expect.stringContaining("Add --tls. To log in without TLS anyway, use flags") };
+  expect(await run(sources, "")).toMatchObject([advised, advised]);
+  const results = await run(sources, `--tls --tls-ca ${STORES}/root-a.pem`, { tls: BROKER_TLS });
   expect(results).toMatchObject([{ hasPassword: true }, { hasPassword: true }]);
 });

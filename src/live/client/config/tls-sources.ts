@@ -3,17 +3,15 @@ import { basename, dirname, join, relative, resolve } from "node:path";
 import { KwireError } from "../../../core/error/index.ts";
 import { decodeLeniently, readSmallFile } from "../small-files.ts";
 import { parseDocuments, squashName } from "./application/documents.ts";
-import { listVariables } from "./application/overrides.ts";
+import { listVariables, PROFILE_VARIABLE } from "./application/overrides.ts";
 import { findProjectFolder } from "./application/spring.ts";
 import type { ConfigFile } from "./config-file.ts";
 import { findListedVariables, pickConnectionSettings, TLS_VALUE, type UnusedSetting } from "./unused.ts";
 
-/** The files that frameworks layer, such as `application-prod.yml`, `appsettings.Production.json` and `.env.local`. */
-const LAYERED_FILE =
-  /^(?:docker-)?(?<family>application|appsettings|compose|\.env)(?:[.-](?<variant>[\w.-]+?))??(?:\.(?:ya?ml|properties|json))?$/;
+const FRAMEWORK_FILE = /^(?:docker-)?(application|appsettings|compose|\.env)\b/;
+const EXTENSION = /(?<=.)\.(?:ya?ml|properties|json|env)$/;
 const IN_EVERY_PROFILE = /(?:^|\.)(?:local|override)$/;
 const TEMPLATE = /(?:^|\.)(?:example|sample|template|dist|bak)$/;
-const PROFILE_VARIABLE = /^_(\w+?)_(?:KAFKA|MP_MESSAGING)_/;
 
 /** Names a key, variable or file that kwire didn't apply, and that could turn TLS on in the file's application. */
 export function findTlsSource(file: ConfigFile): string | undefined {
@@ -21,49 +19,60 @@ export function findTlsSource(file: ConfigFile): string | undefined {
   const statesProtocol = file.has("security.protocol") && !file.format && section?.protocolSource !== "login";
   const enablesTls = ({ tls }: UnusedSetting): boolean => tls === "switch" || (tls === "option" && !statesProtocol);
   if (TLS_VALUE.test(file.peek("bootstrap.servers") ?? "")) return file.spell("bootstrap.servers");
-  const profiles = listChosenProfiles(file);
+  const family = FRAMEWORK_FILE.exec(basename(file.path))?.[1] ?? (section && basename(file.path).split(".")[0]);
+  // Kafka's tools read nothing but their file. A program that loads it could still apply the protocol's own variable.
+  const isComplete = statesProtocol && !family && !file.prefix;
+  const profiles = listChosenProfiles(file, family);
   const variables = listVariables().filter(({ key, value }) => {
-    if (resolve(value) === resolve(file.path)) return false;
+    if (isComplete) return squashName(key) === "kafkasecurityprotocol";
     const profile = PROFILE_VARIABLE.exec(key)?.[1];
-    return !profile || !profiles || profiles.includes(squashName(profile));
+    return resolve(value) !== resolve(file.path) && (!profile || mayRun(profile, profiles));
   });
   // A variable such as SSL_CERT_FILE is for all programs, so it only counts if it is a switch.
   const switches = pickConnectionSettings(variables, [file.prefix]).filter(({ tls }) => tls === "switch");
   const unused = file.unused.filter(({ name }) => !PROFILE_VARIABLE.test(name) || !(name in process.env));
   const setting = [...switches, ...unused].find(enablesTls);
-  if (setting) return setting.name;
-  const path = listLayers(file, profiles, statesProtocol).find((layer) => readLayer(layer, file).some(enablesTls));
-  return path && relative(dirname(file.path), path);
-}
-
-/** Undefined if the user chose none, so that the application may run with any profile. */
-function listChosenProfiles({ application, path }: ConfigFile): string[] | undefined {
-  if (application?.isProfileChosen) return application.profiles.map(squashName);
-  const { variant = "local" } = LAYERED_FILE.exec(basename(path))?.groups ?? {};
-  return variant === "local" || variant === "override" ? undefined : [squashName(variant)];
-}
-
-/** Lists the files whose settings the application could prefer to the tested ones. */
-function listLayers(file: ConfigFile, profiles: string[] | undefined, statesProtocol: boolean): string[] {
-  const path = resolve(file.path);
-  const own = LAYERED_FILE.exec(basename(path))?.groups ?? {};
-  const roots = [...new Set([dirname(path), findProjectFolder(path)])];
-  const configs = roots.map((root) => join(root, "config"));
-  const paths = [...roots, ...configs, ...configs.flatMap(listFolder)].flatMap(listFolder);
-  return paths.filter((other) => {
-    if (other === path) return !profiles && Boolean(file.application?.profiles.length);
-    const { family, variant } = LAYERED_FILE.exec(basename(other))?.groups ?? {};
-    const isRelated = family ? family === own.family || basename(other) === ".env" : isOverrideOf(path, other);
-    if (!isRelated || !statSync(other, { throwIfNoEntry: false })?.isFile()) return false;
-    if (variant && TEMPLATE.test(variant)) return false;
-    if (variant) return !profiles || IN_EVERY_PROFILE.test(variant) || profiles.includes(squashName(variant));
-    const isBase = own.variant && family === own.family && dirname(other) === dirname(path);
-    return !(isBase && statesProtocol);
+  if (setting || isComplete) return setting?.name;
+  const tested = resolve(file.path);
+  // Spring reads a folder and its `config`.
+  const root = family === "application" ? dirname(tested).replace(/[\\/]config$/, "") : dirname(tested);
+  const roots = [...new Set([root, findProjectFolder(tested)])];
+  const configs = roots.map((folder) => join(folder, "config"));
+  const layer = [...roots, ...configs, ...configs.flatMap(listFolder)].flatMap(listFolder).find((path) => {
+    const variant = findVariant(path, family);
+    const isSibling = dirname(path) === dirname(tested);
+    const isApplied = path === tested || (isSibling && family === "application" && variant === "");
+    if (isApplied ? profiles || !file.application?.profiles.length : !isLayer(path, family, profiles)) return false;
+    const isBase = variant === "" && (isSibling ? Boolean(findVariant(tested, family)) : dirname(path) === root);
+    return readLayer(path, file, isBase, Boolean(profiles)).some(enablesTls);
   });
+  return layer && relative(dirname(tested), layer);
 }
 
-function isOverrideOf(path: string, other: string): boolean {
-  return other.startsWith(path.replace(/\.\w+$/, ".override."));
+/** Returns `prod` for `config.prod.yml` in the family `config`, "" for its base file, and undefined for any other. */
+function findVariant(path: string, family: string | undefined): string | undefined {
+  const name = basename(path).replace(/^docker-(?=compose)/, "");
+  if (!family || !name.startsWith(family) || !(family === ".env" || EXTENSION.test(name))) return undefined;
+  return /^(?:$|[.-])(.*)/.exec(name.replace(EXTENSION, "").slice(family.length))?.[1];
+}
+
+/** Undefined if the application may run with any profile: none is chosen, or Spring's variable names another. */
+function listChosenProfiles({ application, path }: ConfigFile, family: string | undefined): string[] | undefined {
+  const variant = findVariant(path, family);
+  if (!application?.isProfileChosen) return variant && !/^(?:local|override)$/.test(variant) ? [variant] : undefined;
+  const named = (variant && process.env.SPRING_PROFILES_ACTIVE?.match(/[\w.-]+/g)) || [];
+  return named.every((profile) => application.profiles.includes(profile)) ? application.profiles : undefined;
+}
+
+function isLayer(path: string, family: string | undefined, profiles: string[] | undefined): boolean {
+  const variant = basename(path) === ".env" ? "" : findVariant(path, family);
+  const isInEveryProfile = !variant || (family !== "application" && IN_EVERY_PROFILE.test(variant));
+  const isActive = variant !== undefined && !TEMPLATE.test(variant) && (isInEveryProfile || mayRun(variant, profiles));
+  return isActive && Boolean(statSync(path, { throwIfNoEntry: false })?.isFile());
+}
+
+function mayRun(profile: string, chosen: string[] | undefined): boolean {
+  return !chosen || chosen.map(squashName).includes(squashName(profile));
 }
 
 function listFolder(folder: string): string[] {
@@ -74,17 +83,22 @@ function listFolder(folder: string): string[] {
   }
 }
 
-/** A file that kwire can't read could have any setting. */
-function readLayer(path: string, { prefix }: ConfigFile): UnusedSetting[] {
+/** Leaves out a base's keys that the tested file redefines. A file that is unreadable or adds profiles could set any. */
+function readLayer(path: string, tested: ConfigFile, isBase: boolean, hasProfiles: boolean): UnusedSetting[] {
+  const anything: UnusedSetting[] = [{ name: path, explains: "all", tls: "switch" }];
+  const service = /^services\.[^.]+\./.exec(tested.prefix)?.[0] ?? "";
+  const shorten = (key: string): string => key.replace(`${service}environment.`, "");
   try {
     const bytes = readSmallFile(path);
-    const service = /^services\.[^.]+\./.exec(prefix)?.[0] ?? "";
-    const properties = parseDocuments(bytes, path)
-      .flat()
-      .filter(({ key }) => !key.startsWith("services.") || key.startsWith(service));
-    return [...pickConnectionSettings(properties, [prefix]), ...findListedVariables(decodeLeniently(bytes))];
+    const [own = []] = isBase ? parseDocuments(readSmallFile(tested.path), tested.path) : [];
+    const redefined = new Set(own.map(({ key }) => shorten(key)));
+    const all = parseDocuments(bytes, path).flat();
+    if (hasProfiles && all.some(({ key }) => /^spring.profiles.(?:include|group)/i.test(key))) return anything;
+    const keys = all.filter(({ key }) => !key.startsWith("services.") || key.startsWith(service));
+    const settings = [...pickConnectionSettings(keys, [tested.prefix]), ...findListedVariables(decodeLeniently(bytes))];
+    return settings.filter(({ name }) => !redefined.has(shorten(name)));
   } catch (error) {
-    if (error instanceof KwireError) return [{ name: path, explains: "all", tls: "switch" }];
+    if (error instanceof KwireError) return anything;
     throw error;
   }
 }

@@ -10,7 +10,8 @@ const JVM_OPTIONS = /^(?:JAVA_TOOL_OPTIONS|JDK_JAVA_OPTIONS|_JAVA_OPTIONS|JAVA_O
 const LOGIN_WORD = /jaas|sasl.?(?:user|password)|security.?protocol/i;
 /** Every channel prefers its connector's keys to `kafka.`. A profile's keys don't count, because other profiles use the common login. */
 const CONNECTOR_PREFIX = "mp.messaging.connector.smallrye-kafka.";
-const QUARKUS_PROFILE_VARIABLE = /^_[A-Z]+_KAFKA_/;
+/** A variable for one profile of Quarkus. */
+export const PROFILE_VARIABLE: RegExp = /^_(\w+?)_(KAFKA|MP_MESSAGING)_/;
 
 /** Whether an unused key of the file gives Quarkus another login or protocol than the tested one. */
 export function replacesQuarkusLogin({ key: name, value }: Property, tested: ClientSection): boolean {
@@ -40,7 +41,7 @@ export function findOverrides(sections: readonly ClientSection[], placeholders: 
     const isRead = isSpring
       ? squashed.startsWith("spring")
       : roots.some((root) => (root ? squashed.startsWith(root) : /^(?:SASL_|SECURITY_PROTOCOL$)/.test(name)));
-    if (mayBeQuarkus && QUARKUS_PROFILE_VARIABLE.test(name)) return pickConnectionSettings([variable]);
+    if (mayBeQuarkus && PROFILE_VARIABLE.exec(name)?.[2] === "KAFKA") return pickConnectionSettings([variable]);
     const isForChannels = mayBeQuarkus && squashed.startsWith("mpmessaging");
     if (!replaced && !isRead && !isForChannels) return [];
     const key = replaced?.key ?? splitName(name)?.key ?? name;
