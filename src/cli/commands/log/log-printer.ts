@@ -145,11 +145,10 @@ export class LogPrinter {
 
   /** Writes now, or after the result of the folder. */
   #write(write: () => void, readBytes = 0): void {
-    const held = this.#held ?? { writes: [], readBytes: 0 };
-    held.writes.push(write);
-    held.readBytes += readBytes;
-    if (!this.#held || held.writes.length > MAX_HELD_LINES || held.readBytes > MAX_HELD_BYTES)
-      this.#release(held.writes);
+    if (!this.#held) return this.#release([write]);
+    this.#held.writes.push(write);
+    this.#held.readBytes += readBytes;
+    if (this.#held.writes.length > MAX_HELD_LINES || this.#held.readBytes > MAX_HELD_BYTES) this.#release();
   }
 
   #release(writes = this.#held?.writes ?? []): void {
