@@ -27,7 +27,7 @@ const DOTNET_TLS = '{ "Kafka": { "SecurityProtocol": "SaslSsl" } }';
 const APP = "application.properties";
 const PROD = "application-prod.properties";
 const PLAIN_ENV = `${ENV}KAFKA_SECURITY_PROTOCOL=SASL_PLAINTEXT`;
-const PLAIN_DOTNET = DOTNET.replace('"SaslM', '"SecurityProtocol": "Sasl_Plaintext", "SaslM');
+const PLAIN_DOTNET = DOTNET.replace('"SaslM', '"SecurityProtocol": "SaslPlaintext", "SaslM');
 const YAML = `kafka:\n${KCAT.replace(/^(.+)=/gm, "  $1: ")}`;
 
 afterEach(() => vi.unstubAllEnvs());
@@ -103,6 +103,8 @@ test.each<[string, Sources, string?]>([
     { ".env": "KAFKA_BROKERS=TO", $KAFKA_SSL: "true", $KWIRE_PASSWORD: "alice-secret" },
     "--sasl PLAIN --user alice",
   ],
+  [`../${APP}`, { "META-INF/microprofile-config.properties": QUARKUS, [APP]: "kafka.security.protocol=SASL_SSL" }],
+  ["bootstrap.yml", { [APP]: SPRING, "bootstrap.yml": "spring.cloud.config.uri: http://127.0.0.1:1" }],
   [".env", { ".env.dev": PLAIN_ENV, ".env": "KAFKA_SSL=true" }],
   [
     "appsettings.json",

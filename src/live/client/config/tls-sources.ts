@@ -8,7 +8,7 @@ import { findProjectFolder } from "./application/spring.ts";
 import type { ConfigFile } from "./config-file.ts";
 import { findListedVariables, pickConnectionSettings, TLS_VALUE, type UnusedSetting } from "./unused.ts";
 
-const FRAMEWORK_FILE = /^(?:docker-)?(application|appsettings|compose|\.env)\b/;
+const FRAMEWORK_FILE = /^(application|appsettings|compose|\.env)\b/;
 const EXTENSION = /(?<=.)\.(?:ya?ml|properties|json|env)$/;
 const IN_EVERY_PROFILE = /(?:^|\.)(?:local|override)$/;
 const TEMPLATE = /(?:^|\.)(?:example|sample|template|dist|bak)$/;
@@ -19,7 +19,7 @@ export function findTlsSource(file: ConfigFile): string | undefined {
   const statesProtocol = file.has("security.protocol") && !file.format && section?.protocolSource !== "login";
   const enablesTls = ({ tls }: UnusedSetting): boolean => tls === "switch" || (tls === "option" && !statesProtocol);
   if (TLS_VALUE.test(file.peek("bootstrap.servers") ?? "")) return file.spell("bootstrap.servers");
-  const family = FRAMEWORK_FILE.exec(basename(file.path))?.[1] ?? (section && basename(file.path).split(".")[0]);
+  const family = FRAMEWORK_FILE.exec(getUsualName(file.path))?.[1] ?? (section && basename(file.path).split(".")[0]);
   // Kafka's tools read nothing but their file. A program that loads it could still apply the protocol's own variable.
   const isComplete = statesProtocol && !family && !file.prefix;
   const profiles = listChosenProfiles(file, family);
@@ -34,24 +34,35 @@ export function findTlsSource(file: ConfigFile): string | undefined {
   const setting = [...switches, ...unused].find(enablesTls);
   if (setting || isComplete) return setting?.name;
   const tested = resolve(file.path);
-  // Spring reads a folder and its `config`.
-  const root = family === "application" ? dirname(tested).replace(/[\\/]config$/, "") : dirname(tested);
+  // Spring reads a folder and its `config`, and Quarkus its `META-INF` too.
+  const root = family === "application" ? dirname(tested).replace(/[\\/](?:config|META-INF)$/, "") : dirname(tested);
   const roots = [...new Set([root, findProjectFolder(tested)])];
-  const configs = roots.map((folder) => join(folder, "config"));
+  const configs = roots.flatMap((folder) => [join(folder, "config"), join(folder, "META-INF")]);
   const layer = [...roots, ...configs, ...configs.flatMap(listFolder)].flatMap(listFolder).find((path) => {
     const variant = findVariant(path, family);
     const isSibling = dirname(path) === dirname(tested);
-    const isApplied = path === tested || (isSibling && family === "application" && variant === "");
+    const isApplied =
+      path === tested ||
+      (isSibling && [path, tested].every((name) => basename(name).startsWith("application")) && variant === "");
     if (isApplied ? profiles || !file.application?.profiles.length : !isLayer(path, family, profiles)) return false;
-    const isBase = variant === "" && (isSibling ? Boolean(findVariant(tested, family)) : dirname(path) === root);
+    const isBase =
+      variant === "" &&
+      (isSibling ? Boolean(findVariant(tested, family)) : dirname(tested) === configs[0] && dirname(path) === root);
     return readLayer(path, file, isBase, Boolean(profiles)).some(enablesTls);
   });
   return layer && relative(dirname(tested), layer);
 }
 
+/** Compose, Spring Cloud and Quarkus each read files under a second name. */
+function getUsualName(path: string): string {
+  return basename(path)
+    .replace(/^docker-(?=compose)/, "")
+    .replace(/^(?:bootstrap|microprofile-config)\b/, "application");
+}
+
 /** Returns `prod` for `config.prod.yml` in the family `config`, "" for its base file, and undefined for any other. */
 function findVariant(path: string, family: string | undefined): string | undefined {
-  const name = basename(path).replace(/^docker-(?=compose)/, "");
+  const name = getUsualName(path);
   if (!family || !name.startsWith(family) || !(family === ".env" || EXTENSION.test(name))) return undefined;
   return /^(?:$|[.-])(.*)/.exec(name.replace(EXTENSION, "").slice(family.length))?.[1];
 }

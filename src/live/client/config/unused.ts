@@ -20,7 +20,7 @@ const TLS_SWITCH =
   /(?:\b(?:ssl|tls|secure|security)|(?:^\.?|security.?)protocol)(?:.(?:enabled?|mode|on|required))?$|(?:use|enable)(?:ssl|tls)$/;
 const BARE_TLS_SWITCH = /^(?:use|enable).?(?:ssl|tls)$/;
 const TLS_OPTION = /ssl|tls|secur|cert|(?:trust|key).?store|\b(?:ca|cafile|crt|pem|jks|p12|pfx)\b/;
-const NO_TLS = /^["'=\s]*(?:false|no|off|0|none|disabled?|(?:sasl.?)?plaintext|)["'\s]*$/i;
+const NO_TLS = /^["'=\s]*(?:(?:false|no|off|0|none|disabled?|(?:sasl.?)?plaintext)["'\s]*)?$/i;
 const SETTINGS_FILE = /(?<!\blog\w*.)(?:conf|config|properties).(?:file|path)/;
 
 const ADDRESS_WORD =
@@ -31,7 +31,7 @@ const KAFKA_WORD =
   /kafka|confluent|redpanda|\bmsk\b|^node.(?:extra|tls)|sasl|jaas|^mp.messaging|^(?:ssl|tls|bootstrap|broker|cluster)\b|^admin.(?:override.)?ssl|\b(?:consumer|producer)\b/;
 const OTHER_SERVICE = /registry|(?:basic|bearer).auth|^logging|^quarkus.log|listeners.https|^spring.kafka.listener/;
 const MORE_SETTINGS =
-  /^(?:spring|quarkus|smallrye).(?:config.(?:import|name|location|additional|profile.parent)|application.json)|^services\..*\.(?:env.file|extends|spring.(?:profiles|config|application.json)|quarkus.profile)\b/;
+  /^(?:spring|quarkus|smallrye).(?:config.(?:import|name|location|additional|profile.parent)|application.json|cloud.config.uri)|^services\..*\.(?:env.file|extends|spring.(?:profiles|config|application.json)|quarkus.profile)\b/;
 const JVM_SECURITY_OPTION = /-[D-](?:java\.security\.(?:auth|krb5)|javax\.net\.ssl)/;
 const PROGRAM_OPTION =
   /(?<=-[D-])((?:(?:spring\.)?kafka[.-]|spring\.config\.|bootstrap|sasl)[\w.[\]-]*)(?:[= ]([\w.]+))?/g;

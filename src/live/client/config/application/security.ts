@@ -7,6 +7,13 @@ const TLS_SWITCH = /^(?:use|enable)?(?:ssl|tls)(?:enabled?)?$/;
 const SASL_SWITCH = /^(?:use|enable)?(?:sasl|auth)(?:enabled?)?$/;
 const ON = /^(?:true|yes|on|1)$/i;
 const OFF = /^(?:false|no|off|0)$/i;
+/** @source confluent-kafka-dotnet, the enums `SecurityProtocol` and `SaslMechanism` */
+const DOTNET_VALUES = new Map([
+  ["SaslPlaintext", "SASL_PLAINTEXT"],
+  ["SaslSsl", "SASL_SSL"],
+  ["ScramSha256", "SCRAM-SHA-256"],
+  ["ScramSha512", "SCRAM-SHA-512"],
+]);
 
 /** Completes a section that the application's code reads: a login means SASL, and a switch turns TLS on. */
 export function deriveSecurity(
@@ -17,6 +24,11 @@ export function deriveSecurity(
   const { prefix, settings } = section;
   // These keys go to Java's client as they are.
   if (settings.has("sasl.jaas.config") || settings.has("ssl.truststore.location")) return;
+  for (const key of [PROTOCOL, "sasl.mechanism"]) {
+    const setting = settings.get(key);
+    const value = DOTNET_VALUES.get(setting?.value ?? "");
+    if (setting && value) settings.set(key, { ...setting, value });
+  }
   const mechanism = settings.get("sasl.mechanism") ?? settings.get("sasl.mechanisms");
   if (mechanism && !mechanism.failures?.length)
     settings.set(mechanism.key, { ...mechanism, value: mechanism.value.toUpperCase() });
