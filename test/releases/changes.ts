@@ -6,6 +6,27 @@ export const RELEASE_ORDER: string[] = ["995ee40", "e8d0598", "0.2.0", "0.3.0", 
 
 export const CORRECTIONS: Correction[] = [
   {
+    since: "0.7.0",
+    now: "gzip data that zlib refuses",
+    example:
+      'explain IN/gzip-lengths.hex --json: .output[0].verdicts[0].faults: [] → ["[0].records: gzip: invalid stored block lengths"]',
+    covers: [/^explain IN\/gzip-lengths\.hex --json: .*\.faults: \[\] → /],
+  },
+  {
+    since: "0.7.0",
+    now: "A shortened paste gets no fix",
+    example:
+      "explain 0009000100000007000464656d6f000762696c6c696e670000000100066f7264657273000000010000... --json: .output[0].verdicts[0].repairs: 1 elements → 0 elements",
+    covers: [/^explain \w+\.{3} --json: .*\.(?:faults\[0\]|repairs|fix): /],
+  },
+  {
+    since: "0.7.0",
+    now: "is only `certain` of a message that fits",
+    example:
+      'explain 000000160003000100000007000464656d6f7fffffff7fff7fff --json: .output[0].verdicts[0].certainty: "certain" → "likely"',
+    covers: [/^explain \w+7fff7fff --json: .*\.certainty: "certain" → "likely"$/],
+  },
+  {
     since: "0.6.0",
     now: "`latestSuite` is 3",
     example:

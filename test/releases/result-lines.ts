@@ -1,6 +1,7 @@
 // The command lines whose results `npm run record-release` stores. `resultOf` explains their form.
 
 const REQUEST = "0000000e0012000000000001000464656d6f";
+const SHORTENED = "0009000100000007000464656d6f000762696c6c696e670000000100066f7264657273000000010000";
 const BROKER = "capture IN/broker.pcap.gz";
 const GROUP = "capture IN/kafkajs-group.pcap.gz";
 const LATE = "capture IN/consumer-lag-java-late.pcap.gz";
@@ -70,6 +71,9 @@ const MESSAGES = [
   `explain ${REQUEST.slice(0, -4)} | exit`,
   "explain 'Unexpected api key: 84' --json",
   "explain 'nothing of Kafka' | exit",
+  "explain IN/gzip-lengths.hex --json",
+  `explain ${SHORTENED}... --json`,
+  "explain 000000160003000100000007000464656d6f7fffffff7fff7fff --json",
 ];
 
 const CAPTURES = [

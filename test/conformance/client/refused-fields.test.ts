@@ -105,7 +105,7 @@ test.for([
 ] as const)("with raised limits %s, long metadata of a commit gets error %i", async ([hasRaisedLimits, errorCode]) => {
   const topics = [{ name: "a", partitions: [{ committedMetadata: "x".repeat(4097) }] }];
   const response = await makeClient({ hasRaisedLimits }).askCoordinator("OffsetCommit", 8, { topics });
-  expect(response.topics[0].partitions[0].errorCode).toBe(errorCode);
+  expect(response).toMatchObject({ topics: [{ partitions: [{ errorCode }] }] });
 });
 
 testCluster("a wrong coordinator only fails a client that has never asked with the right key type", async (client) => {

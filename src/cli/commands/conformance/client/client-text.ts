@@ -45,7 +45,7 @@ export function formatClientReport(report: ClientReport, columns: number | undef
     ...failures.map((same) => formatFailure(same, paragraph)),
     notes.length > 0 && paragraph("The protocol allows the following, but applications may not expect it."),
     notes.join("\n"),
-    remarks.map((remark) => paragraph(`A broker tolerates this: ${remark}`)).join("\n"),
+    remarks.map((remark) => paragraph(`A broker can tolerate this: ${remark}`)).join("\n"),
     table([...folders].map(([folder, results]) => ({ checks: folder, ...countResults(results) }))).trimEnd(),
     unchecked.map((same) => paragraph(`${same.length} ${same[0].result}: ${same[0].reason}`)).join("\n"),
     failures.some(([{ capture }]) => !capture) &&
