@@ -3,7 +3,7 @@
 // that the two cuts of bench/README.md lose, and how many problems stay. `--kind` picks cuts by their kind or title, and
 // `--show` prints all their findings.
 import { parseArgs } from "node:util";
-import { CutRecording, FEW_LOST, FILES, LATE } from "../test/traffic/diagnosis/cuts.ts";
+import { CutRecording, FEW_LOST, FILES, LATE } from "../test/troubleshoot/diagnosis/cuts.ts";
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,

@@ -3,7 +3,7 @@
 import { parseArgs } from "node:util";
 import { type LocalError, readLocalErrors } from "../scripts/catalog/local-errors.ts";
 import { defaultCatalog } from "../src/core/catalog/index.ts";
-import { explain } from "../src/inspect/recognize/index.ts";
+import { explain } from "../src/troubleshoot/explain/index.ts";
 
 const { values } = parseArgs({ options: { missing: { type: "boolean" } } });
 const catalog = defaultCatalog();

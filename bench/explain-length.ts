@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { kwire } from "../test/cli/run.ts";
 
-const cases = readFileSync(new URL("../test/inspect/situations/printed-errors.jsonl", import.meta.url), "utf8");
+const cases = readFileSync(new URL("../test/troubleshoot/error-texts/printed-errors.jsonl", import.meta.url), "utf8");
 const lengths: number[] = [];
 for (const line of cases.trim().split("\n")) {
   const { stdout } = await kwire(["explain"], JSON.parse(line).text);

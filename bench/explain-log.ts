@@ -12,7 +12,7 @@ import { cpuTime } from "./cpu-time.ts";
 
 const { values } = parseArgs({ options: { pairs: { type: "string", default: "5" }, against: { type: "string" } } });
 const COMMAND = new URL("../dist/bin/kwire.cjs", import.meta.url).pathname;
-const RECORDED = new URL("../test/inspect/situations/logs/", import.meta.url).pathname;
+const RECORDED = new URL("../test/troubleshoot/error-texts/logs/", import.meta.url).pathname;
 const SIZE = 100_000_000;
 const TIME = "2026-03-01T10:00:02+0000";
 const CHINESE = "2026-03-01 10:00:01,200 信息 [主线程] 订单处理完成，库存已更新，正在等待下一批消息\n";

@@ -1,7 +1,7 @@
 // `nice node bench/ledger-soak.ts [SEEDS [FIRST_SEED]]`: compares the ledger with simulated clusters, for 2,000 seeds by
 // default. It prints each wrong number with its seed, and the share of the numbers that are exact. No number may be
 // wrong: if the traffic fits two histories, the ledger must mark the number as inexact.
-import { type Comparison, compareSeed, exactShare, faultText } from "../test/traffic/ledger/simulation/compare.ts";
+import { type Comparison, compareSeed, exactShare, faultText } from "../test/troubleshoot/ledger/simulation/compare.ts";
 
 const [seeds = 2000, first = 1] = process.argv.slice(2).map(Number);
 const all: Comparison[] = [];

@@ -7,7 +7,7 @@
 import { globSync, statSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 import { parseArgs } from "node:util";
-import { Dice } from "../test/traffic/ledger/simulation/dice.ts";
+import { Dice } from "../test/troubleshoot/ledger/simulation/dice.ts";
 import { instrument } from "./mutants/instrument.ts";
 import { runTests } from "./mutants/run-tests.ts";
 import { shuffled } from "./mutants/shuffled.ts";

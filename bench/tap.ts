@@ -8,8 +8,8 @@ import { type AddressInfo, createServer, type Socket } from "node:net";
 import { resolve } from "node:path";
 import { newTopicId, requests, responses } from "../src/public/messages.ts";
 import { encodeBatch } from "../src/public/records.ts";
-import { dial, freePort } from "../test/live/tap/sockets.ts";
 import { until } from "../test/live-tap/cluster.ts";
+import { dial, freePort } from "../test/troubleshoot/tap/sockets.ts";
 import { busyInput } from "./busy-inputs.ts";
 import { type RecordedExchange, recordedWrites } from "./tap-recorded.ts";
 

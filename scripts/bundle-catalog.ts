@@ -3,7 +3,6 @@
 import { existsSync, readdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { basename } from "node:path";
 import { gzipSync } from "node:zlib";
-import type { Area, Situation } from "../src/causes/situations/situation.ts";
 import type { ApiGuide, PackedApiError } from "../src/core/catalog/api-guide.ts";
 import {
   type CatalogTexts,
@@ -17,6 +16,7 @@ import {
   packedPaths,
 } from "../src/core/catalog/packed-catalog.ts";
 import { loadSchema, type MessageSchema } from "../src/core/schema/index.ts";
+import type { Area, Situation } from "../src/troubleshoot/situations/situation.ts";
 import { checked, expandFollows, withSharedTexts } from "./catalog/check-situation.ts";
 import { packFindings } from "./catalog/pack-findings.ts";
 import { packSchema, wordsOf } from "./catalog/pack-schema.ts";
@@ -223,19 +223,19 @@ const areas = areaTexts.map(([id, area]) => ({
     area: id,
   })),
 }));
-writeModule("../../causes/situations/situation-data", "The situations, as JSON.", [
+writeModule("../../troubleshoot/situations/situation-data", "The situations, as JSON.", [
   ["situationData", "The areas with their situations.", JSON.stringify(areas)],
   ["principleData", "The title of each principle.", JSON.stringify(principles)],
 ]);
 const findings = packFindings(areas.flatMap(({ situations }) => situations));
 writeModule(
-  "../../causes/situations/finding-data",
+  "../../troubleshoot/situations/finding-data",
   "What a diagnosis needs from the situations.",
   [["findingData", "The causes of findings and of error codes, as JSON.", JSON.stringify(findings.facts)]],
   `\n/** The ID of a situation that is also a finding. */\nexport type FindingId = "${findings.ids.join('" | "')}";\n`,
 );
 
-writeModule("../../inspect/troubleshoot/statement-data", "The warnings and errors in the programs' sources.", [
+writeModule("../../troubleshoot/error-texts/statement-data", "The warnings and errors in the programs' sources.", [
   ["errorData", "What clients print for each error.", JSON.stringify(read("client-errors.json"))],
   [
     "statementData",

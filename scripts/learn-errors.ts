@@ -9,8 +9,8 @@ import {
   HEAD_WORDS,
   nameKey,
   wordsIn,
-} from "../src/inspect/troubleshoot/error-texts.ts";
-import { LineWords } from "../src/inspect/troubleshoot/words.ts";
+} from "../src/troubleshoot/error-texts/error-texts.ts";
+import { LineWords } from "../src/troubleshoot/error-texts/words.ts";
 import { type ClientError, readClientErrors } from "./catalog/client-errors.ts";
 
 /** Logs truncate long sentences, and releases change their ends. So a start of this many words counts too. */

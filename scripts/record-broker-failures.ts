@@ -1,4 +1,4 @@
-// Makes real brokers fail, and writes what they log to test/inspect/situations/logs/broker.txt.
+// Makes real brokers fail, and writes what they log to test/troubleshoot/error-texts/logs/broker.txt.
 // Needs Linux with util-linux and `ip`, Java, Maven and OpenSSL. To record only some failures, name them:
 //   npm run script -- record-broker-failures [FAILURE...]
 import { execFileSync } from "node:child_process";
@@ -19,7 +19,7 @@ import { WRITE_FAILURES } from "./broker-failures/writes.ts";
 import { isIsolated, runIsolated } from "./failures/network.ts";
 import { ROOT } from "./lib/repository.mjs";
 
-const FILE = join(ROOT, "test/inspect/situations/logs/broker.txt");
+const FILE = join(ROOT, "test/troubleshoot/error-texts/logs/broker.txt");
 const FAILURES = [
   ...CONFIGURATION_FAILURES,
   ...STORAGE_FAILURES,

@@ -1,4 +1,4 @@
-// Causes failures for eight client libraries, and writes what they print to test/inspect/situations/logs/.
+// Causes failures for eight client libraries, and writes what they print to test/troubleshoot/error-texts/logs/.
 // Needs Linux with `unshare` and `ip`, Java, Maven, Python and Go. To record only some, name them:
 //   npm run script -- record-client-failures [LIBRARY...] [FAILURE...]
 // With --checks, it records nothing. While each lasting fault lasts, it runs the check that `explain` prints for the log,

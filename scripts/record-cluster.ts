@@ -14,7 +14,7 @@ using clients = new Clients(cluster);
 await Promise.all([cluster.startAll(), clients.install()]);
 await clients.start([...Object.keys(FAULTS), ...HEALTHY]);
 await hangTransaction(cluster, "hanging-events");
-await record("test/traffic/diagnosis/cluster/scenes.pcapng.gz", "--config", cluster.configOf("admin"));
+await record("test/troubleshoot/diagnosis/cluster/scenes.pcapng.gz", "--config", cluster.configOf("admin"));
 await record("examples/stuck-group.pcap.gz", "--config", cluster.configOf("app"), "--group", "stuck-json");
 
 async function record(path: string, ...args: string[]): Promise<void> {

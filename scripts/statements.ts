@@ -7,9 +7,9 @@
 //   npm run script -- statements PROGRAM --conflicts                statements that `explain` answers against their label
 import { readFileSync } from "node:fs";
 import { parseArgs } from "node:util";
-import { findSituation, follows, type Program } from "../src/causes/situations/index.ts";
 import { defaultCatalog } from "../src/core/catalog/index.ts";
-import { explain } from "../src/inspect/recognize/index.ts";
+import { explain } from "../src/troubleshoot/explain/index.ts";
+import { findSituation, follows, type Program } from "../src/troubleshoot/situations/index.ts";
 import { INTERNAL, type Labels, readLabels, writeLabels } from "./statements/labels.ts";
 import { type Call, listStatements, type Statement } from "./statements/list.ts";
 import { SOURCES } from "./statements/sources.ts";

@@ -11,7 +11,7 @@ const LAYERS: Record<string, readonly string[]> = {
   wire: [],
   trace: ["wire", "layout"],
   schema: [],
-  errors: ["messages"],
+  "error-traits": ["messages"],
   advice: [],
   situations: ["advice", "catalog"],
   capture: ["compression"],
@@ -29,11 +29,10 @@ const LAYERS: Record<string, readonly string[]> = {
   protocol: ["wire", "trace", "schema", "layout", "codec", "compression", "records", "payload", "catalog"],
   edit: ["payload", "wire", "trace", "layout", "codec", "compression", "records", "catalog", "protocol"],
   explanation: ["rules", "wire", "trace", "compression", "catalog", "conversation"],
-  troubleshoot: ["wire", "catalog", "errors", "advice", "situations", "explanation"],
+  "error-texts": ["wire", "catalog", "error-traits", "advice", "situations", "explanation"],
   recognize: [
     "rules",
     "explanation",
-    "troubleshoot",
     "mistakes",
     "payload",
     "wire",
@@ -48,6 +47,7 @@ const LAYERS: Record<string, readonly string[]> = {
     "input",
     "render",
   ],
+  explain: ["wire", "catalog", "protocol", "input", "explanation", "recognize", "error-texts"],
   generate: ["wire", "trace", "schema", "layout", "codec", "records", "catalog"],
   "conformance/vectors": ["wire", "trace", "schema", "layout", "codec", "records", "catalog", "generate"],
   messages: ["wire", "layout", "codec", "catalog", "conversation"],
@@ -65,7 +65,7 @@ const LAYERS: Record<string, readonly string[]> = {
     "capture",
     "tls",
   ],
-  analysis: ["errors", "mistakes", "wire", "payload", "schema", "catalog", "conversation", "messages", "dissect"],
+  analysis: ["error-traits", "mistakes", "wire", "payload", "schema", "catalog", "conversation", "messages", "dissect"],
   log: [
     "wire",
     "payload",
@@ -81,7 +81,7 @@ const LAYERS: Record<string, readonly string[]> = {
     "analysis",
   ],
   ledger: [
-    "errors",
+    "error-traits",
     "mistakes",
     "advice",
     "wire",
@@ -96,7 +96,7 @@ const LAYERS: Record<string, readonly string[]> = {
     "analysis",
   ],
   diagnosis: [
-    "errors",
+    "error-traits",
     "mistakes",
     "advice",
     "situations",
@@ -108,7 +108,7 @@ const LAYERS: Record<string, readonly string[]> = {
     "ledger",
   ],
   story: [
-    "errors",
+    "error-traits",
     "advice",
     "wire",
     "records",
@@ -129,7 +129,7 @@ const LAYERS: Record<string, readonly string[]> = {
 const BASICS = ["text", "collections", "error"];
 const PORTABLE = Object.keys(LAYERS);
 
-/** The folders of `src/live` and `src/conformance`, and the others of them that each may import. All may import the folders above. */
+/** The folders that need Node, and the others of them that each may import. All may import the folders above. */
 const LIVE: Record<string, readonly string[]> = {
   net: [],
   faults: [],
@@ -137,7 +137,7 @@ const LIVE: Record<string, readonly string[]> = {
   cluster: ["net", "client"],
   verdict: ["net", "faults", "cluster"],
   tap: ["net", "client", "cluster", "faults", "verdict"],
-  record: ["tap"],
+  record: [],
   reach: ["net", "client", "cluster"],
   probe: ["net", "client", "cluster", "reach"],
   process: [],
@@ -181,7 +181,7 @@ const requests = new Map(files.map((file) => [file, requestsOf(file)]));
 function layerOf(file: string): string {
   const [, group, folder] = file.split("/");
   if (group === "conformance") return `${group}/${folder}`;
-  return ["core", "causes", "traffic", "inspect", "live"].includes(group!) ? folder! : group!;
+  return ["core", "traffic", "inspect", "live", "troubleshoot"].includes(group!) ? folder! : group!;
 }
 
 function relativeImports(file: string, { types }: { types: boolean } = { types: true }): string[] {
@@ -292,6 +292,11 @@ test("a group imports only the groups that ARCHITECTURE.md lists above it", () =
   expect(
     files.filter((file) => rankOf(file) < 0 || relativeImports(file).some((target) => rankOf(target) > rankOf(file))),
   ).toEqual([]);
+});
+
+test("only the command and the entry points import troubleshooting", () => {
+  const groups = files.filter((file) => relativeImports(file).some((target) => target.startsWith("src/troubleshoot/")));
+  expect(new Set(groups.map((file) => file.split("/")[1]))).toEqual(new Set(["cli", "public", "troubleshoot"]));
 });
 
 test("the site imports only what the package exports", () => {

@@ -95,7 +95,7 @@ test("the tap really prints its verdict, and reads its scenario", async () => {
   using broker = await startExample();
   const [verdict] = blocks("text", read("docs/verdict.md"));
   const [scenario] = blocks("text", read("docs/scenarios.md"));
-  const producer = [process.execPath, `${ROOT}test/live/tap/producer.ts`];
+  const producer = [process.execPath, `${ROOT}test/troubleshoot/tap/producer.ts`];
   const args = ["tap", "--to", broker.to, "--scenario", "lost-responses", "--quiet", "--", ...producer];
   const { stderr } = spawnSync(process.execPath, [`${ROOT}src/cli/main.ts`, ...args], { encoding: "utf8" });
   expect(elided(stderr, verdict!)).toBe(verdict);

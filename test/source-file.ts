@@ -14,12 +14,12 @@ const GENERATED = [
   "src/core/messages/error-codes.ts",
   "src/core/messages/message-types.ts",
   "src/core/messages/retriable-codes.ts",
-  "src/causes/situations/finding-data.ts",
-  "src/causes/situations/situation-data.ts",
+  "src/troubleshoot/situations/finding-data.ts",
+  "src/troubleshoot/situations/situation-data.ts",
   "src/core/rules/rule-data.ts",
   "src/inspect/formats/format-data.ts",
   "src/inspect/recognize/pattern-data.ts",
-  "src/inspect/troubleshoot/statement-data.ts",
+  "src/troubleshoot/error-texts/statement-data.ts",
 ];
 
 /** Lists the files below a folder, as paths from the root of the checkout, in order. */

@@ -1,5 +1,5 @@
 import { type RunnerTestCase, TestRunner } from "vitest";
-import { Dice } from "../../test/traffic/ledger/simulation/dice.ts";
+import { Dice } from "../../test/troubleshoot/ledger/simulation/dice.ts";
 import { shuffled } from "./shuffled.ts";
 import { Switchboard } from "./switchboard.ts";
 

@@ -1,4 +1,4 @@
-import type { Dice } from "../../test/traffic/ledger/simulation/dice.ts";
+import type { Dice } from "../../test/troubleshoot/ledger/simulation/dice.ts";
 
 /** Returns items in a random order. */
 export function shuffled<Item>(items: readonly Item[], dice: Dice): Item[] {

@@ -14,16 +14,16 @@ export interface Target {
 /** The choices of `--target`. */
 export const TARGETS: Readonly<Record<string, Target>> = {
   ledger: {
-    sources: ["src/traffic/ledger", "src/live/verdict"],
+    sources: ["src/troubleshoot/ledger", "src/troubleshoot/verdict"],
     tests: [
-      "test/traffic/ledger",
-      "test/traffic/story",
-      "test/live/verdict",
-      "test/traffic/diagnosis/checks",
-      "test/traffic/diagnosis",
+      "test/troubleshoot/ledger",
+      "test/troubleshoot/story",
+      "test/troubleshoot/verdict",
+      "test/troubleshoot/diagnosis/checks",
+      "test/troubleshoot/diagnosis",
     ],
     // These read the captures of `golden.test.ts` many more times.
-    leftOut: ["test/traffic/diagnosis/{healthy,incidents}.test.ts"],
+    leftOut: ["test/troubleshoot/diagnosis/{healthy,incidents}.test.ts"],
     tier: "all",
   },
   conformance: {

@@ -11,7 +11,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { type Program, readWithKwire, writeSettings } from "../../test/live/reach/generated-settings.ts";
+import { type Program, readWithKwire, writeSettings } from "../../test/troubleshoot/reach/generated-settings.ts";
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -67,7 +67,7 @@ for (const program of (positionals.length > 0 ? positionals : Object.keys(READER
   if (differences.length > 0) process.exitCode = 1;
   if (values.save)
     writeFileSync(
-      new URL(`../../test/live/reach/data/${program}.txt`, import.meta.url),
+      new URL(`../../test/troubleshoot/reach/data/${program}.txt`, import.meta.url),
       `${[seed, ...expected].join("\n")}\n`,
     );
 }

@@ -1,8 +1,8 @@
 // What clients ask node 1 for.
 import { requests } from "../../src/core/messages/index.ts";
 import { encodeBatch, type NewBatch, type NewRecord } from "../../src/public/records.ts";
-import { ask } from "../../test/live/tap/sockets.ts";
 import { until } from "../../test/live-tap/cluster.ts";
+import { ask } from "../../test/troubleshoot/tap/sockets.ts";
 import { PORTS } from "./settings.ts";
 
 /** The address of the plaintext listener. */

@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { connect as connectTls } from "node:tls";
 import { requests } from "../../src/core/messages/index.ts";
-import { dial } from "../../test/live/tap/sockets.ts";
+import { dial } from "../../test/troubleshoot/tap/sockets.ts";
 import { type Broker, startBroker } from "./broker.ts";
 import { TOPIC } from "./client.ts";
 import type { BrokerFailure } from "./failure.ts";

@@ -1,7 +1,7 @@
 import { chmodSync, mkdirSync, readFileSync, rmSync, statSync, truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { requests } from "../../src/core/messages/index.ts";
-import { ask } from "../../test/live/tap/sockets.ts";
+import { ask } from "../../test/troubleshoot/tap/sockets.ts";
 import { Broker, formatTool, startBroker } from "./broker.ts";
 import { ADDRESS, createTopic, produce, recordOf, TOPIC } from "./client.ts";
 import type { BrokerFailure } from "./failure.ts";

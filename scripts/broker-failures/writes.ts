@@ -1,5 +1,5 @@
 import { requests } from "../../src/core/messages/index.ts";
-import { ask } from "../../test/live/tap/sockets.ts";
+import { ask } from "../../test/troubleshoot/tap/sockets.ts";
 import { startBroker } from "./broker.ts";
 import { ADDRESS, createTopic, findCoordinator, produce, recordOf, TOPIC, untilAccepted } from "./client.ts";
 import type { BrokerFailure } from "./failure.ts";

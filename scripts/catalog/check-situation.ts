@@ -1,8 +1,13 @@
-import { USUAL } from "../../src/causes/advice/amounts.ts";
-import { type CommandTarget, FRAMEWORKS, LIBRARIES, SERVER_SETTINGS } from "../../src/causes/advice/index.ts";
-import { CHECKS } from "../../src/causes/situations/checks.ts";
-import type { Program, Situation, SituationFinding, SituationStep } from "../../src/causes/situations/situation.ts";
 import { checkKeys } from "../../src/core/error/index.ts";
+import { USUAL } from "../../src/troubleshoot/advice/amounts.ts";
+import { type CommandTarget, FRAMEWORKS, LIBRARIES, SERVER_SETTINGS } from "../../src/troubleshoot/advice/index.ts";
+import { CHECKS } from "../../src/troubleshoot/situations/checks.ts";
+import type {
+  Program,
+  Situation,
+  SituationFinding,
+  SituationStep,
+} from "../../src/troubleshoot/situations/situation.ts";
 
 const KEYS: readonly (keyof Situation)[] = [
   "id",

@@ -1,5 +1,5 @@
-import type { FindingFacts } from "../../src/causes/situations/findings.ts";
-import type { Situation } from "../../src/causes/situations/situation.ts";
+import type { FindingFacts } from "../../src/troubleshoot/situations/findings.ts";
+import type { Situation } from "../../src/troubleshoot/situations/situation.ts";
 
 /** Returns the IDs of the situations that are findings, and what a diagnosis needs from the catalogue. */
 export function packFindings(situations: readonly Situation[]): { ids: string[]; facts: FindingFacts } {

@@ -5,8 +5,8 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { requests } from "../../src/core/messages/index.ts";
 import { encodeBatch } from "../../src/public/records.ts";
-import { ask } from "../../test/live/tap/sockets.ts";
 import { BROKER_SCRIPT, until } from "../../test/live-tap/cluster.ts";
+import { ask } from "../../test/troubleshoot/tap/sockets.ts";
 import { STORE_PASSWORD, writeCertificates } from "./certificates.ts";
 import { SILENT_IP } from "./network.ts";
 

@@ -2,9 +2,9 @@ import { execFile } from "node:child_process";
 import { mkdtempSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { split } from "shlex";
-import { CLIENT_FILE } from "../../src/causes/situations/index.ts";
 import { defaultCatalog } from "../../src/core/catalog/index.ts";
-import { explain } from "../../src/inspect/recognize/index.ts";
+import { explain } from "../../src/troubleshoot/explain/index.ts";
+import { CLIENT_FILE } from "../../src/troubleshoot/situations/index.ts";
 import { ROOT } from "../lib/repository.mjs";
 import type { Job } from "./job.ts";
 

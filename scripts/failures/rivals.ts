@@ -1,7 +1,7 @@
 // What other clients do to a group or a transaction.
 import { requests } from "../../src/core/messages/index.ts";
-import { ask } from "../../test/live/tap/sockets.ts";
 import { until } from "../../test/live-tap/cluster.ts";
+import { ask } from "../../test/troubleshoot/tap/sockets.ts";
 import { BROKER } from "./broker.ts";
 import type { Job } from "./job.ts";
 

@@ -16,9 +16,9 @@ const DEPRECATED = "codec compression edit error files generate input layout pro
 /** The layers that the site may import, by group. */
 const LAYERS = {
   core: "error text collections wire schema layout trace codec compression records payload catalog protocol rules",
-  causes: "advice situations",
-  traffic: "tls dissect analysis log ledger diagnosis story",
+  traffic: "tls dissect analysis log",
   inspect: "input explanation recognize edit render values formats encodings gotchas",
+  troubleshoot: "advice situations ledger diagnosis story explain",
 };
 
 function makeInternal(name: string, source: string): EntryPoint {

@@ -1,5 +1,5 @@
 import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
-import type { Program } from "../../src/causes/situations/index.ts";
+import type { Program } from "../../src/troubleshoot/situations/index.ts";
 import type { Statement } from "./list.ts";
 
 /** The label of a statement that tells its reader nothing to act on. */

@@ -1,6 +1,10 @@
 import { readFileSync } from "node:fs";
-import type { Program } from "../../src/causes/situations/index.ts";
-import { fingerprintOfPhrase, wordsOfPhrase, writeFingerprints } from "../../src/inspect/troubleshoot/fingerprint.ts";
+import {
+  fingerprintOfPhrase,
+  wordsOfPhrase,
+  writeFingerprints,
+} from "../../src/troubleshoot/error-texts/fingerprint.ts";
+import type { Program } from "../../src/troubleshoot/situations/index.ts";
 import { pathsIn } from "../catalog/client-sources.ts";
 import { SOURCES } from "./sources.ts";
 import { HOLE, templateAt } from "./templates.ts";

@@ -1,4 +1,4 @@
-import type { Program } from "../../src/causes/situations/index.ts";
+import type { Program } from "../../src/troubleshoot/situations/index.ts";
 import { goFolder, isGoSource, jarFolder, LIBRARIES, npmFolder, pythonFolder } from "../catalog/client-sources.ts";
 
 /** Where a program's warnings and errors are, and how its code writes them. */

@@ -7,10 +7,10 @@ import { readBatches } from "../../src/core/records/index.ts";
 import { startTap } from "../../src/public/live.ts";
 import { startEditingProxy } from "../../test/conformance/broker/editing-proxy.ts";
 import type { TestBroker } from "../../test/live/client/brokers.ts";
-import { ask } from "../../test/live/tap/sockets.ts";
 import { run } from "../../test/live-clients/install.ts";
 import { LIBRARIES } from "../../test/live-clients/libraries.ts";
 import type { Cluster } from "../../test/live-tap/cluster.ts";
+import { ask } from "../../test/troubleshoot/tap/sockets.ts";
 
 /** The bytes of one vector. Its ID is `setId/name`. */
 export interface Recording {

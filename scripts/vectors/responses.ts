@@ -4,9 +4,9 @@ import { defaultCatalog, headerVersionOf } from "../../src/core/catalog/index.ts
 import { decode, encode } from "../../src/core/codec/index.ts";
 import { presentFields, type StructLayout, type StructValue, structOf } from "../../src/core/layout/index.ts";
 import { requests } from "../../src/core/messages/index.ts";
-import { ask, dial } from "../../test/live/tap/sockets.ts";
 import { run } from "../../test/live-clients/install.ts";
 import { type Cluster, until } from "../../test/live-tap/cluster.ts";
+import { ask, dial } from "../../test/troubleshoot/tap/sockets.ts";
 import type { Recording } from "./records.ts";
 
 /** The body has the fields of all versions. */

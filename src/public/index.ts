@@ -15,12 +15,12 @@ export {
   type Expected,
   type ExplainOptions,
   type Explanation,
-  explain,
   type Fix,
   type Reading,
   type Verdict,
 } from "../inspect/recognize/index.ts";
 export { describe, nameOf, typeOf } from "../inspect/render/index.ts";
+export { explain } from "../troubleshoot/explain/index.ts";
 export * from "./deprecated/index.ts";
 // These also accept the forms of earlier releases.
 export {

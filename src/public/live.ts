@@ -5,6 +5,6 @@
 
 export { type BrokerConnection, type BrokerOptions, connect } from "../live/client/index.ts";
 export type { Fault, Faults } from "../live/faults/index.ts";
-export { type ClusterOptions, diagnoseCluster } from "../live/probe/index.ts";
-export { startTap, type Tap, type TapOptions } from "../live/tap/index.ts";
-export type { TapReport } from "../live/verdict/index.ts";
+export { type ClusterOptions, diagnoseCluster } from "../troubleshoot/probe/index.ts";
+export { startTap, type Tap, type TapOptions } from "../troubleshoot/tap/index.ts";
+export type { TapReport } from "../troubleshoot/verdict/index.ts";

@@ -11,5 +11,5 @@ export {
   readCapture,
   type Source,
 } from "../traffic/analysis/index.ts";
-export { type ClientProfile, type Diagnosis, diagnose, type Finding } from "../traffic/diagnosis/index.ts";
 export { type LogBatch, readLog } from "../traffic/log/index.ts";
+export { type ClientProfile, type Diagnosis, diagnose, type Finding } from "../troubleshoot/diagnosis/index.ts";

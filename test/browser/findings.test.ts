@@ -8,7 +8,7 @@ import { open, useSite } from "./open-site.ts";
 
 useSite();
 
-const incident = (name: string): string => `test/traffic/diagnosis/data/${name}.pcap.gz`;
+const incident = (name: string): string => `test/troubleshoot/diagnosis/data/${name}.pcap.gz`;
 const [TLS, KEYS] = ["test/traffic/tls/data/tls13-aes128.pcap.gz", "test/traffic/tls/data/tls13-aes128.keylog"];
 
 async function opened(files: Parameters<Page["setInputFiles"]>[1], options: BrowserContextOptions = {}): Promise<Page> {

@@ -24,7 +24,7 @@ test("the home page has one way in for each purpose of the manual, with a comman
 });
 
 test("the home page's finding is what the command prints, and has its picture", async () => {
-  const capture = "test/traffic/diagnosis/data/rebalance-storm-java.pcap.gz";
+  const capture = "test/troubleshoot/diagnosis/data/rebalance-storm-java.pcap.gz";
   const { stdout } = spawnSync(process.execPath, ["dist/bin/kwire.cjs", "diagnose", capture], {
     cwd: ROOT,
     encoding: "utf8",

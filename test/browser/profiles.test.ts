@@ -8,7 +8,7 @@ useSite();
 
 async function opened(name: string, width: number): Promise<Page> {
   const page = await open("workbench/", { viewport: { width, height: 900 }, bypassCSP: true });
-  await page.setInputFiles("#file", `test/traffic/diagnosis/data/${name}.pcap.gz`);
+  await page.setInputFiles("#file", `test/troubleshoot/diagnosis/data/${name}.pcap.gz`);
   await page.waitForSelector(".profiles summary");
   return page;
 }

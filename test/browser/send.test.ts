@@ -8,7 +8,7 @@ import { loadCodecs } from "../../src/core/compression/index.ts";
 import { responses } from "../../src/core/messages/index.ts";
 import { encodeBatch } from "../../src/core/records/index.ts";
 import { startExample, startScripted, startServer, type TestBroker } from "../live/client/brokers.ts";
-import { dial } from "../live/tap/sockets.ts";
+import { dial } from "../troubleshoot/tap/sockets.ts";
 import { launchBrowser } from "./open-site.ts";
 
 const KWIRE = new URL("../../dist/bin/kwire.cjs", import.meta.url).pathname;

@@ -9,7 +9,7 @@ import { focused, open, useSite } from "./open-site.ts";
 
 useSite();
 
-const incident = (name: string): string => `test/traffic/diagnosis/data/${name}.pcap.gz`;
+const incident = (name: string): string => `test/troubleshoot/diagnosis/data/${name}.pcap.gz`;
 const PAYLOADS = "examples/orders.pcap.gz";
 const REGISTRY = "examples/schemas/";
 const FILTER = "#exchanges .filters > input";

@@ -5,7 +5,7 @@ import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { requests } from "../../src/core/messages/index.ts";
 import { readScenario } from "../../src/live/faults/index.ts";
-import { ask, dial } from "../live/tap/sockets.ts";
+import { ask, dial } from "../troubleshoot/tap/sockets.ts";
 import { axeViolations } from "./axe.ts";
 import { metadata, open, POLL, shows, startUi, useBrokerAndBrowser, write } from "./tap-ui.ts";
 

@@ -4,8 +4,8 @@ import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, onTestFinished } from "vitest";
 import { requests } from "../../src/core/messages/index.ts";
 import { startExample, type TestBroker } from "../live/client/brokers.ts";
-import { batch } from "../live/tap/scripted-link.ts";
-import { ask } from "../live/tap/sockets.ts";
+import { batch } from "../troubleshoot/tap/scripted-link.ts";
+import { ask } from "../troubleshoot/tap/sockets.ts";
 import { launchBrowser } from "./open-site.ts";
 
 export const POLL = { timeout: 30_000 };

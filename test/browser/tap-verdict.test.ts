@@ -1,6 +1,6 @@
 /// <reference lib="dom" />
 import { expect, test } from "vitest";
-import { batch } from "../live/tap/scripted-link.ts";
+import { batch } from "../troubleshoot/tap/scripted-link.ts";
 import { axeViolations } from "./axe.ts";
 import { metadata, open, shows, startUi, useBrokerAndBrowser, write } from "./tap-ui.ts";
 

@@ -1,7 +1,7 @@
 /// <reference lib="dom" />
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { allSituations, type Situation, SYMPTOMS } from "../../src/causes/situations/index.ts";
+import { allSituations, type Situation, SYMPTOMS } from "../../src/troubleshoot/situations/index.ts";
 import { axeViolations } from "./axe.ts";
 import { open, useSite } from "./open-site.ts";
 

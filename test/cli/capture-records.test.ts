@@ -5,13 +5,13 @@ import { stripVTControlCharacters } from "node:util";
 import { afterAll, describe, expect, test } from "vitest";
 import { encodeBatch } from "../../src/core/records/index.ts";
 import { encodeUtf8, fromHex } from "../../src/core/wire/index.ts";
-import { Script } from "../traffic/diagnosis/script.ts";
+import { Script } from "../troubleshoot/diagnosis/script.ts";
 import { kwire } from "./run.ts";
 
 const SCHEMAS = "examples/schemas";
 const CAPTURE = "examples/orders.pcap.gz";
 const REGISTRY = ["--registry", SCHEMAS];
-const DUPLICATES = "test/traffic/diagnosis/data/duplicates-java.pcap.gz";
+const DUPLICATES = "test/troubleshoot/diagnosis/data/duplicates-java.pcap.gz";
 const linesOf = (text: string) => text.trim().split("\n");
 const cases = linesOf(readFileSync("test/core/payload/data/index.jsonl", "utf8")).map((line) => JSON.parse(line));
 

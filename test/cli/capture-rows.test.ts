@@ -33,7 +33,7 @@ test("a pipe keeps its columns, and gets the summary with --describe", async () 
 });
 
 test("counts and offsets in rows are those of the records", async () => {
-  const file = "test/traffic/diagnosis/data/duplicates-java.pcap.gz";
+  const file = "test/troubleshoot/diagnosis/data/duplicates-java.pcap.gz";
   const rows = (await shown(200, file, "--api", "Produce", "--api", "Fetch")).slice(2);
   const json = await kwire(["capture", file, "--api", "Produce", "--api", "Fetch", "--ndjson", "--records"]);
   let compared = 0;

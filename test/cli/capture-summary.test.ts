@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import type { PartitionFigures } from "../../src/traffic/ledger/index.ts";
-import { Exchanges, topicIdOf } from "../traffic/ledger/exchanges.ts";
+import type { PartitionFigures } from "../../src/troubleshoot/ledger/index.ts";
+import { Exchanges, topicIdOf } from "../troubleshoot/ledger/exchanges.ts";
 import { kwire } from "./run.ts";
 
 /** The exchanges are a second apart, from 22:13:20 UTC on. */

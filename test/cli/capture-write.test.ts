@@ -4,14 +4,14 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import type { Finding } from "../../src/traffic/diagnosis/index.ts";
+import type { Finding } from "../../src/troubleshoot/diagnosis/index.ts";
 import { posixTest } from "../posix.ts";
 import { sampleCases } from "../sample.ts";
 import { inSlowTier, sweep } from "../sweep.ts";
 import { kwire } from "./run.ts";
 import { copyOf } from "./written-copy.ts";
 
-const INCIDENTS = "test/traffic/diagnosis/data";
+const INCIDENTS = "test/troubleshoot/diagnosis/data";
 const CLIENTS = "test/traffic/dissect/data";
 const DUPLICATES = `${INCIDENTS}/duplicates-java.pcap.gz`;
 

@@ -7,7 +7,7 @@ import { PassThrough } from "node:stream";
 import { afterEach, expect, test, vi } from "vitest";
 import { Terminal } from "../../src/cli/io/terminal.ts";
 import { run } from "../../src/cli/run.ts";
-import { batch, range, Script } from "../traffic/diagnosis/script.ts";
+import { batch, range, Script } from "../troubleshoot/diagnosis/script.ts";
 import { kwire } from "./run.ts";
 
 const MAIN = join(import.meta.dirname, "../../src/cli/main.ts");

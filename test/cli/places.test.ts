@@ -1,11 +1,11 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { batch, range, Script } from "../traffic/diagnosis/script.ts";
-import { search } from "../traffic/story/find-stories.ts";
+import { batch, range, Script } from "../troubleshoot/diagnosis/script.ts";
+import { search } from "../troubleshoot/story/find-stories.ts";
 import { runPipeline } from "./pipeline.ts";
 import { kwire } from "./run.ts";
 
-const DATA = "test/traffic/diagnosis/data";
+const DATA = "test/troubleshoot/diagnosis/data";
 const STUCK = `${DATA}/stuck-consumer-java.pcap.gz`;
 const DUPLICATES = `${DATA}/duplicates-java.pcap.gz`;
 const ORDERS = "examples/orders.pcap.gz";

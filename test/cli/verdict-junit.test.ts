@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { verdictJunit } from "../../src/cli/commands/tap/verdict-junit.ts";
-import type { TapReport } from "../../src/live/verdict/index.ts";
+import type { TapReport } from "../../src/troubleshoot/verdict/index.ts";
 
 function xmlOf(report: Partial<TapReport>): string {
   const lists = { reasons: [], checked: [], notChecked: [], expectations: [], faults: [], findings: [] };

@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import { KwireError } from "../../src/core/error/index.ts";
 import { readCapture } from "../../src/traffic/analysis/index.ts";
-import { diagnose } from "../../src/traffic/diagnosis/index.ts";
+import { diagnose } from "../../src/troubleshoot/diagnosis/index.ts";
 import { damaged, randomOf } from "../random.ts";
 
 const FOLDERS = {

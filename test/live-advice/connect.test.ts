@@ -5,8 +5,8 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { requests } from "../../src/core/messages/index.ts";
 import { encodeBatch, iterateRecords } from "../../src/public/records.ts";
 import { kwire } from "../cli/run.ts";
-import { ask } from "../live/tap/sockets.ts";
 import { Cluster } from "../live-tap/cluster.ts";
+import { ask } from "../troubleshoot/tap/sockets.ts";
 import { type ConnectorConfig, ConnectWorker } from "./connect-worker.ts";
 import { startTools } from "./tools.ts";
 

@@ -1,5 +1,5 @@
-import type { Library } from "../../src/causes/advice/libraries.ts";
-import { assignment } from "../../src/causes/advice/setting-text.ts";
+import type { Library } from "../../src/troubleshoot/advice/libraries.ts";
+import { assignment } from "../../src/troubleshoot/advice/setting-text.ts";
 import type { Job } from "./jobs.ts";
 
 /** Returns the file with the function main, which calls clients/settings.go for each job. */

@@ -3,7 +3,7 @@ import { execFile } from "node:child_process";
 import { copyFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import type { Library } from "../../src/causes/advice/libraries.ts";
+import type { Library } from "../../src/troubleshoot/advice/libraries.ts";
 import { BROKER_SCRIPT, type Cluster } from "../live-tap/cluster.ts";
 import { goProgram } from "./go-program.ts";
 import { jobOf } from "./jobs.ts";

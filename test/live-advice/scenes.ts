@@ -1,6 +1,6 @@
-import type { ClientSettingName } from "../../src/causes/advice/client-settings.ts";
-import type { Role } from "../../src/causes/advice/frameworks.ts";
-import type { Library } from "../../src/causes/advice/libraries.ts";
+import type { ClientSettingName } from "../../src/troubleshoot/advice/client-settings.ts";
+import type { Role } from "../../src/troubleshoot/advice/frameworks.ts";
+import type { Library } from "../../src/troubleshoot/advice/libraries.ts";
 import type { TlsListener } from "./tls-broker.ts";
 
 /** Values by the name of their setting, in the library's language. */

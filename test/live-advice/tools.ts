@@ -2,7 +2,7 @@ import { spawn } from "node:child_process";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { BROKER_SCRIPT } from "../live-tap/cluster.ts";
-import { wordsOf } from "../traffic/diagnosis/printed-commands.ts";
+import { wordsOf } from "../troubleshoot/diagnosis/printed-commands.ts";
 
 /** Kafka's tools, which share a JVM. */
 export interface Tools extends Disposable {

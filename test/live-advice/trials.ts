@@ -1,8 +1,14 @@
-import { amountText, chooseAmount, type SettingDirection, USUAL, type Usual } from "../../src/causes/advice/amounts.ts";
-import { CLIENT_SETTINGS, type ClientSettingName } from "../../src/causes/advice/client-settings.ts";
-import type { Role } from "../../src/causes/advice/frameworks.ts";
-import type { Library } from "../../src/causes/advice/libraries.ts";
-import type { Setting } from "../../src/causes/advice/setting.ts";
+import {
+  amountText,
+  chooseAmount,
+  type SettingDirection,
+  USUAL,
+  type Usual,
+} from "../../src/troubleshoot/advice/amounts.ts";
+import { CLIENT_SETTINGS, type ClientSettingName } from "../../src/troubleshoot/advice/client-settings.ts";
+import type { Role } from "../../src/troubleshoot/advice/frameworks.ts";
+import type { Library } from "../../src/troubleshoot/advice/libraries.ts";
+import type { Setting } from "../../src/troubleshoot/advice/setting.ts";
 import { type Listener, SCENES, type Values } from "./scenes.ts";
 
 /** Settings to make a client with. */

@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { requests } from "../../src/core/messages/index.ts";
 import { kwire } from "../cli/run.ts";
-import { ask } from "../live/tap/sockets.ts";
 import { Cluster, until } from "../live-tap/cluster.ts";
-import { batch, range, Script } from "../traffic/diagnosis/script.ts";
+import { batch, range, Script } from "../troubleshoot/diagnosis/script.ts";
+import { ask } from "../troubleshoot/tap/sockets.ts";
 
 const cluster = new Cluster();
 

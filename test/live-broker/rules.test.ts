@@ -5,8 +5,8 @@ import { iterateRecords } from "../../src/core/records/index.ts";
 import { getRule } from "../../src/core/rules/index.ts";
 import { kwire } from "../cli/run.ts";
 import { listBrokenRequests } from "../core/rules/broken-requests.ts";
-import { ask } from "../live/tap/sockets.ts";
 import { Cluster, until } from "../live-tap/cluster.ts";
+import { ask } from "../troubleshoot/tap/sockets.ts";
 import { testFormats } from "./formats/test-formats.ts";
 
 const cluster = new Cluster();

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { defaultCatalog } from "../../src/core/catalog/index.ts";
 import type { BrokerConnection } from "../../src/live/client/index.ts";
 import { requests } from "../../src/public/messages.ts";
-import { freePort } from "../live/tap/sockets.ts";
+import { freePort } from "../troubleshoot/tap/sockets.ts";
 import { CLUSTER_ID, Controller, DIRECTORY_IDS, METADATA_TOPIC } from "./controller.ts";
 import { PlayedVoter } from "./played-voter.ts";
 

@@ -1,7 +1,7 @@
 import { requests } from "../../src/core/messages/index.ts";
 import { encodeBatch } from "../../src/core/records/index.ts";
-import { ask } from "../live/tap/sockets.ts";
 import { type Cluster, until } from "../live-tap/cluster.ts";
+import { ask } from "../troubleshoot/tap/sockets.ts";
 
 /** A topic of quiet records. */
 export interface QuietTopic {

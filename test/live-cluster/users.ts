@@ -1,6 +1,6 @@
 import { pbkdf2Sync, randomBytes } from "node:crypto";
 import { requests } from "../../src/core/messages/index.ts";
-import { ask } from "../live/tap/sockets.ts";
+import { ask } from "../troubleshoot/tap/sockets.ts";
 
 const RESOURCE_TYPES = { topic: 2, group: 3, cluster: 4, transactionalId: 5 };
 const OPERATIONS = { Read: 3, Describe: 8 };

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { requests } from "../../src/core/messages/index.ts";
 import { startTap } from "../../src/public/live.ts";
-import { type Aftermath, aftermathOf, CLOSING_FAULTS } from "../live/tap/after-close.ts";
-import { batch } from "../live/tap/scripted-link.ts";
+import { type Aftermath, aftermathOf, CLOSING_FAULTS } from "../troubleshoot/tap/after-close.ts";
+import { batch } from "../troubleshoot/tap/scripted-link.ts";
 import { Cluster } from "./cluster.ts";
 
 const cluster = new Cluster();

@@ -6,7 +6,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
 import { requests } from "../../src/core/messages/index.ts";
 import { iterateRecords } from "../../src/public/records.ts";
-import { ask } from "../live/tap/sockets.ts";
+import { ask } from "../troubleshoot/tap/sockets.ts";
 
 export const BROKER_SCRIPT = join(import.meta.dirname, "../live-broker/broker.sh");
 /** How far each listener's port is from the node's first one. */

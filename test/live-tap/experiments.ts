@@ -1,5 +1,5 @@
 import { apiKeys, requests } from "../../src/core/messages/index.ts";
-import { type ConnectionObserver, type ObservedTap, startObservedTap } from "../../src/live/tap/index.ts";
+import { type ConnectionObserver, type ObservedTap, startObservedTap } from "../../src/troubleshoot/tap/index.ts";
 import { CLIENT_NAMES, type ClientName, type Clients, RECORD_COUNT } from "./clients.ts";
 import { type Cluster, numbersIn, until } from "./cluster.ts";
 

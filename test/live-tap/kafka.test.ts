@@ -5,7 +5,7 @@ import { promisify } from "node:util";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { requests } from "../../src/core/messages/index.ts";
 import { startTap, type TapOptions } from "../../src/public/live.ts";
-import { ask } from "../live/tap/sockets.ts";
+import { ask } from "../troubleshoot/tap/sockets.ts";
 import { makeCertificate } from "./certificate.ts";
 import { CLIENT_ENV, CLIENT_NAMES, type Clients, RECORD_COUNT, startClients } from "./clients.ts";
 import { Cluster } from "./cluster.ts";

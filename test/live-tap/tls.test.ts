@@ -7,7 +7,7 @@ import { createServer } from "node:tls";
 import { afterAll, expect, test } from "vitest";
 import { requests, responses } from "../../src/core/messages/index.ts";
 import { startTap, type TapOptions } from "../../src/public/live.ts";
-import { ask } from "../live/tap/sockets.ts";
+import { ask } from "../troubleshoot/tap/sockets.ts";
 import { makeCertificate } from "./certificate.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "kwire-tls-"));

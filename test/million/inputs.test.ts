@@ -6,7 +6,7 @@ import { decodeFrame, decodeMessage, decodeRecords } from "../../src/core/protoc
 import { encodeBatch, encodeMessageSet } from "../../src/core/records/index.ts";
 import { fromHex } from "../../src/core/wire/index.ts";
 import { readInput } from "../../src/inspect/input/index.ts";
-import { explain } from "../../src/inspect/recognize/index.ts";
+import { explain } from "../../src/troubleshoot/explain/index.ts";
 import { readRecordsVectors } from "../core/records/vectors.ts";
 import { readVectors } from "../core/vectors/vectors.ts";
 import { damaged, randomOf, SEED } from "../random.ts";

@@ -3,7 +3,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { createInterface } from "node:readline";
 import { startExample } from "../live/client/brokers.ts";
-import { dial, freePort } from "../live/tap/sockets.ts";
+import { dial, freePort } from "../troubleshoot/tap/sockets.ts";
 import { type Run, resultOf } from "./result.ts";
 
 const TOKEN = "release-test";

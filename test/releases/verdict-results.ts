@@ -10,8 +10,8 @@ import { INPUTS } from "./release.ts";
 
 const PROGRAMS: Record<string, string[]> = {
   /** Sends one record until a broker confirms it. */
-  PRODUCER: [process.execPath, join(import.meta.dirname, "../live/tap/producer.ts")],
-  ADMIN: [process.execPath, join(import.meta.dirname, "../live/tap/admin.ts")],
+  PRODUCER: [process.execPath, join(import.meta.dirname, "../troubleshoot/tap/producer.ts")],
+  ADMIN: [process.execPath, join(import.meta.dirname, "../troubleshoot/tap/admin.ts")],
   IDLE: [process.execPath, "-e", ""],
   FAILING: [process.execPath, "-e", "process.exit(9)"],
 };

@@ -7,7 +7,10 @@ import { requests } from "../../src/core/messages/index.ts";
 import { idOf, openDoc } from "../../src/inspect/edit/index.ts";
 
 async function opened(name: string) {
-  const file = new ListedFile(new File([readFileSync(`test/traffic/diagnosis/data/${name}.pcap.gz`)], name), () => {});
+  const file = new ListedFile(
+    new File([readFileSync(`test/troubleshoot/diagnosis/data/${name}.pcap.gz`)], name),
+    () => {},
+  );
   const [finding] = (await file.list())!.report!.findings;
   const placeIn = async (exchange: number, wanted: WantedField) => {
     const messages = await file.messagesOf(exchange);

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { recordQueryOf } from "../../site/src/workbench/listing/records/record-search.ts";
 import { fileSearch } from "../../site/src/workbench/listing/records/search-file.ts";
 
-const CAPTURE = new URL("../traffic/diagnosis/data/consumer-lag-java.pcap.gz", import.meta.url);
+const CAPTURE = new URL("../troubleshoot/diagnosis/data/consumer-lag-java.pcap.gz", import.meta.url);
 
 test.each([
   ["", {}, {}],

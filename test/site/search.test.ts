@@ -6,7 +6,7 @@ import { compact, createFind, isToDecode } from "../../site/src/search/find.ts";
 import { createSymptomSearch } from "../../site/src/search/symptoms.ts";
 import { withSituations } from "../../site/src/search/with-situations.ts";
 import { recognize } from "../../site/src/workbench/recognition.ts";
-import { allSituations, findSituation, follows } from "../../src/causes/situations/index.ts";
+import { allSituations, findSituation, follows } from "../../src/troubleshoot/situations/index.ts";
 import { sampleCases } from "../sample.ts";
 
 const find = createFind(searchEntries);

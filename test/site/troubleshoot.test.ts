@@ -6,8 +6,8 @@ import { incidents } from "../../site/src/troubleshoot/incidents.ts";
 import { captureOf, diagnosisOf, recordingOf } from "../../site/src/troubleshoot/recording.ts";
 import { listedAreas } from "../../site/src/troubleshoot/situation-page.ts";
 import { recognize } from "../../site/src/workbench/recognition.ts";
-import { allSituations, findSituation, follows } from "../../src/causes/situations/index.ts";
-import { CHECKS } from "../../src/traffic/diagnosis/checks/all.ts";
+import { CHECKS } from "../../src/troubleshoot/diagnosis/checks/all.ts";
+import { allSituations, findSituation, follows } from "../../src/troubleshoot/situations/index.ts";
 
 const PAGES = incidents.map(({ id }) => id);
 

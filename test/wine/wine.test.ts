@@ -12,7 +12,7 @@ import { PROCESS_TIMEOUT_MS, WINDOWS_NODE, Wine, windowsPath } from "./wine.ts";
 const KWIRE = "node_modules/kafka-wire/dist/bin/kwire.cjs";
 const WINDOWS_PIPES = windowsPath(join(import.meta.dirname, "windows-pipes.mjs"));
 const CAPTURE = "trafic d'été.pcap";
-const CAPTURE_BYTES = gunzipSync(readFileSync(join(ROOT, "test/traffic/diagnosis/data/duplicates-java.pcap.gz")));
+const CAPTURE_BYTES = gunzipSync(readFileSync(join(ROOT, "test/troubleshoot/diagnosis/data/duplicates-java.pcap.gz")));
 const LOGS = "journaux d'été";
 
 let directory: string;

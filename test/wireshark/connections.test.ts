@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { readStreams } from "../core/conversation/streams.ts";
-import { type Chunk, record } from "../live/tap/record.ts";
+import { type Chunk, record } from "../troubleshoot/tap/record.ts";
 import { type Sent, writePcap } from "./pcap.ts";
 import { recordTls } from "./record-tls.ts";
 import { runTshark, TSHARKS } from "./tshark.ts";

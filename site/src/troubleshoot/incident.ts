@@ -5,7 +5,7 @@ export interface Incident {
   /** What programs log, and then what else you notice. */
   logs: readonly (readonly [program: string, line: string])[];
   symptom: string;
-  /** A recording of a real broker in `test/traffic/diagnosis/data/`, without its extension. By default, `captures/ID`. */
+  /** A recording of a real broker in `test/troubleshoot/diagnosis/data/`, without its extension. By default, `captures/ID`. */
   capture?: string;
   proofs: readonly Proof[];
   /** Healthy traffic that looks alike. */

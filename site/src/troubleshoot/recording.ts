@@ -22,7 +22,7 @@ interface Recording extends Diagnosis {
 
 /** Returns the capture of an incident, as gzip. */
 export function captureOf({ id, capture }: Pick<Incident, "id" | "capture">): Uint8Array<ArrayBuffer> {
-  const path = capture ? `test/traffic/diagnosis/data/${capture}` : `site/src/troubleshoot/captures/${id}`;
+  const path = capture ? `test/troubleshoot/diagnosis/data/${capture}` : `site/src/troubleshoot/captures/${id}`;
   return readFileSync(join(ROOT, `${path}.pcap.gz`));
 }
 

@@ -1,7 +1,8 @@
 import { defaultCatalog } from "kafka-wire/internal/catalog";
 import type { CompressionType } from "kafka-wire/internal/compression";
 import type { ExpectedMessage, Subject } from "kafka-wire/internal/edit";
-import { explain, type Verdict } from "kafka-wire/internal/recognize";
+import { explain } from "kafka-wire/internal/explain";
+import type { Verdict } from "kafka-wire/internal/recognize";
 import { findSituation, HARMLESS_LABELS, type Harmless } from "kafka-wire/internal/situations";
 
 /** One thing that the input may be, as data that can be sent between threads. */

@@ -1,5 +1,5 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
-import type { ProbeOptions } from "../../live/probe/index.ts";
+import type { ProbeOptions } from "../../troubleshoot/probe/index.ts";
 import { refuse } from "./local-server.ts";
 import { bodyOf } from "./request-body.ts";
 
@@ -35,7 +35,7 @@ export class DiagnosisRoute {
     // The page has a button instead.
     const onProgress = (line: string): void => send({ progress: line.replace(/\. Press Ctrl-C.*/, "") });
     try {
-      const { probeCluster } = await import("../../live/probe/index.ts");
+      const { probeCluster } = await import("../../troubleshoot/probe/index.ts");
       send({ report: await probeCluster({ ...this.#access, ...choice, signal: running.signal, onProgress }) });
     } catch (error) {
       send({ error: (error as Error).message });

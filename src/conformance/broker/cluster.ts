@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { hasTrait } from "../../causes/errors/index.ts";
 import { defaultCatalog } from "../../core/catalog/index.ts";
 import { KwireError } from "../../core/error/index.ts";
+import { hasTrait } from "../../core/error-traits/index.ts";
 import { type ApiName, errorCodes } from "../../core/messages/index.ts";
 import { ZERO_UUID } from "../../core/wire/index.ts";
 import { SOFTWARE } from "../../live/client/index.ts";

@@ -1,5 +1,9 @@
-/** Identifies unknown bytes, with what is wrong and how to correct it. Other text goes to `troubleshoot`. @module */
+/** Identifies unknown bytes, with what is wrong and how to correct it. @module */
 
 export type * from "../explanation/index.ts";
-export { explain } from "./explain.ts";
+export { explainPieces } from "./explain-pieces.ts";
 export { applyFix } from "./fix.ts";
+export { foreignVerdict } from "./foreign.ts";
+export { recognizeScramText } from "./format-answers.ts";
+export { addPayloads } from "./payloads.ts";
+export { explainRequestLog } from "./request-log.ts";

@@ -1,4 +1,4 @@
-import { hasTrait } from "../../causes/errors/index.ts";
+import { hasTrait } from "../../core/error-traits/index.ts";
 import type { StructValue } from "../../core/layout/index.ts";
 import { canMerge, errorResponse, mergeErrors } from "./error-response.ts";
 import type { BodyPlan, RuledRequest } from "./fault-plan.ts";

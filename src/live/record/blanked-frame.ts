@@ -8,11 +8,11 @@ import {
   type CapturedMessage,
   type DissectedMessage,
   type Exchange,
+  frameCodecOf,
   hasSecret,
   isWhole,
   subjectOf,
 } from "../../traffic/dissect/index.ts";
-import { codecOf } from "../tap/index.ts";
 
 /** Size, API key, version, correlation ID, and the length of the client ID. */
 export const BEFORE_CLIENT_ID = 14;
@@ -53,7 +53,7 @@ export function withBlankValues(message: DissectedMessage, keptKey?: string): Ui
   if (!isWhole(message)) return undefined;
   const { request, direction, bodyStart } = message.frame!;
   const bytes = new Uint8Array(message.frame!.bytes);
-  const codec = codecOf(request.apiKey, direction, message.layout!.version);
+  const codec = frameCodecOf(request.apiKey, direction, message.layout!.version);
   const value = codec.decode(bytes.subarray(bodyStart)) as StructValue;
   for (const { data } of unknownTagsIn(value)) data.fill(X);
   for (const { holder, field } of secretsIn(defaultCatalog(), message.layout!.struct, value))

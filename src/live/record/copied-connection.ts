@@ -1,4 +1,5 @@
 import type { Endpoint } from "../../traffic/capture/index.ts";
+import type { Peer } from "../../traffic/dissect/index.ts";
 import {
   type CapturedMessage,
   type ClientConnection,
@@ -9,7 +10,6 @@ import {
   INJECTED,
   sizeOnWire,
 } from "../../traffic/dissect/index.ts";
-import type { Peer } from "../tap/index.ts";
 import { PacketWriter } from "./packet-writer.ts";
 import type { Slot, StepQueue } from "./step-queue.ts";
 import { addressBytes, type End, TcpStream } from "./tcp-stream.ts";

@@ -4,8 +4,7 @@ import { KwireError } from "../../core/error/index.ts";
 import { type StructLayout, type StructValue, structOf } from "../../core/layout/index.ts";
 import { canHaveSecret, HIDDEN, secretsIn } from "../../core/protocol/index.ts";
 import { joinBytes } from "../../core/wire/index.ts";
-import { type DissectedMessage, type Exchange, isWhole } from "../../traffic/dissect/index.ts";
-import { codecOf } from "../tap/index.ts";
+import { type DissectedMessage, type Exchange, frameCodecOf, isWhole } from "../../traffic/dissect/index.ts";
 import type { BatchBlanker } from "./blanked-batches.ts";
 import { BEFORE_CLIENT_ID, blankedFrame, blankedFrom, unknownTagsIn, withBlankHeader, X } from "./blanked-frame.ts";
 
@@ -51,7 +50,7 @@ function wholeFieldsOf({ frame, layout }: DissectedMessage, blanker: BatchBlanke
 function withoutRecords(frame: Uint8Array, message: DissectedMessage, blanker: BatchBlanker): Uint8Array {
   const { request, direction, bodyStart } = message.frame!;
   const { struct, version } = message.layout!;
-  const codec = codecOf(request.apiKey, direction, version);
+  const codec = frameCodecOf(request.apiKey, direction, version);
   try {
     const value = codec.decode(frame.subarray(bodyStart)) as StructValue;
     let isInPlace = true;

@@ -1,4 +1,4 @@
-import type { Peer } from "../tap/index.ts";
+import type { Peer } from "../../traffic/dissect/index.ts";
 import { packetBlock } from "./pcapng-blocks.ts";
 import { MAX_SEGMENT, TCP, type TcpStream } from "./tcp-stream.ts";
 

@@ -1,6 +1,7 @@
 import { isIP } from "node:net";
 import type { TokenPiece } from "../../core/conversation/index.ts";
 import type { Endpoint } from "../../traffic/capture/index.ts";
+import type { Peer, TrafficListener } from "../../traffic/dissect/index.ts";
 import {
   type ClientConnection,
   type Closing,
@@ -10,7 +11,6 @@ import {
   INJECTED,
   type TrafficEvent,
 } from "../../traffic/dissect/index.ts";
-import type { Peer, TapListener } from "../tap/index.ts";
 import { blankedFrame, blankedFrom } from "./blanked-frame.ts";
 import { fileHead, nameBlock, packetBlock } from "./pcapng-blocks.ts";
 import { addressBytes, type End, MAX_SEGMENT, TCP, TcpStream } from "./tcp-stream.ts";
@@ -30,7 +30,7 @@ export interface PacketSink {
 type FrameBlanker = (exchange: Exchange, message: DissectedMessage) => Uint8Array;
 
 /** Writes the traffic of a tap or a probe as pcapng: each connection as its client saw it, without TLS. */
-export class Recording implements TapListener {
+export class Recording implements TrafficListener {
   /** Frames that were left out. */
   droppedCount = 0;
   /** The address that stands for each host name. They are from 198.18.0.0/15, which is reserved for tests. */

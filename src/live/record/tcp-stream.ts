@@ -1,6 +1,6 @@
 import { randomInt } from "node:crypto";
 import { isIPv4 } from "node:net";
-import type { Peer } from "../tap/index.ts";
+import type { Peer } from "../../traffic/dissect/index.ts";
 
 /** The flags of a TCP segment. */
 export const TCP = { fin: 1, syn: 2, reset: 4, push: 8, ack: 16 } as const;

@@ -1,6 +1,7 @@
 import type { Catalog, Direction } from "../../core/catalog/index.ts";
 import { type ByteEdit, editedBytes } from "../../core/wire/index.ts";
-import * as today from "../../inspect/recognize/index.ts";
+import type * as today from "../../inspect/recognize/index.ts";
+import { explain as explainToday } from "../../troubleshoot/explain/index.ts";
 import { type Traced, traced } from "./described-span.ts";
 import { decodeFrame, decodeMessage } from "./protocol.ts";
 import { createSpan, shiftSpan } from "./trace.ts";
@@ -59,7 +60,7 @@ const CERTAINTIES = { certain: "told", likely: "fits", possible: "one-of-several
 /** @deprecated Import it from `kafka-wire`. */
 export function explain(catalog: Catalog, input: string | Uint8Array, { api, ...hints }: Hints = {}): Explanation {
   const as = (api ?? hints.version ?? hints.direction) === undefined ? undefined : { ...hints, name: api };
-  const { format, notes, bytes, verdicts, frames } = today.explain(catalog, input, { as });
+  const { format, notes, bytes, verdicts, frames } = explainToday(catalog, input, { as });
   const convert = (verdict: today.Verdict): Verdict => verdictOf(catalog, verdict);
   return {
     dress: format,

@@ -1,4 +1,4 @@
-import { hasTrait } from "../../causes/errors/index.ts";
+import { hasTrait } from "../../core/error-traits/index.ts";
 import { errorCodes } from "../../core/messages/index.ts";
 import type { EntryError, ExchangeRow, Flaw } from "../dissect/index.ts";
 

@@ -1,8 +1,12 @@
+import type { TokenPiece } from "../../core/conversation/index.ts";
 import type { Mistake } from "../../core/mistakes/index.ts";
 import type { ConnectionEnd, Endpoint, TcpSender } from "../capture/index.ts";
 import type { DissectedMessage } from "./message.ts";
 import type { ProbeNote } from "./probe-note.ts";
 import type { StrayBytes } from "./stray-bytes.ts";
+
+/** One end of a connection. */
+export type Peer = "client" | "broker";
 
 /** A connection to a broker. */
 export interface ClientConnection {
@@ -17,9 +21,9 @@ export interface ClientConnection {
   /** What each side began with, if that is known and isn't Kafka: `TLS`, `an HTTP request`. */
   foreign: { client?: string | undefined; broker?: string | undefined };
   /** The alert with which a side refused the TLS handshake, such as `unknown_ca`. It is set when the connection ends. */
-  tlsAlert?: { by: "client" | "broker"; name: string } | undefined;
+  tlsAlert?: { by: Peer; name: string } | undefined;
   /** Bytes of a side that aren't messages, if the capture proves that. They are set when the connection ends. */
-  strays?: Partial<Record<"client" | "broker", StrayBytes>> | undefined;
+  strays?: Partial<Record<Peer, StrayBytes>> | undefined;
   /** The bytes that each side has sent so far, as far as they were seen. */
   sentBytes: { client: number; broker: number };
   /** How many more bytes were sent, but are missing in the capture. */
@@ -127,7 +131,7 @@ export interface Exchange extends ExchangeRow {
 /** How a connection ended, and which side ended it. */
 export interface Closing {
   how: ConnectionEnd["how"];
-  by: "client" | "broker" | undefined;
+  by: Peer | undefined;
   time: number;
 }
 
@@ -152,4 +156,13 @@ export function rowOf({ connection: _, sent: _sent, received: _received, ...row 
 /** The request, and the response if there is one. */
 export function messagesOf({ sent, received }: Exchange): DissectedMessage[] {
   return received ? [sent, received] : [sent];
+}
+
+/** Gets live traffic as the events of a capture. Their frames are valid during the event. Don't change them. */
+export interface TrafficListener {
+  add(event: TrafficEvent): void;
+  /** Gets the SASL tokens that follow SaslHandshake v0. They aren't messages. */
+  addToken?(connection: ClientConnection, token: TokenPiece, time: number): void;
+  /** Gets the size of a response without an event. Its request was dropped to save memory. */
+  skipResponse?(connection: ClientConnection, size: number): void;
 }

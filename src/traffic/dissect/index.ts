@@ -23,11 +23,14 @@ export {
   type Flaw,
   messagesOf,
   type Outcome,
+  type Peer,
   rowOf,
   type TrafficEvent,
+  type TrafficListener,
 } from "./exchange.ts";
 export { FactFinder, type TopicPartition } from "./fact-finder.ts";
 export { followerIdOf } from "./followers.ts";
+export { frameCodecOf } from "./frame-codec-of.ts";
 export { type JsonSink, JsonWriter, type WrittenTopic } from "./json-writer.ts";
 export { KafkaConnection } from "./kafka-connection.ts";
 export { type Literal, toLiteral } from "./literal.ts";

@@ -1,7 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
-import { applyFix, explain } from "../../../src/inspect/recognize/index.ts";
+import { applyFix } from "../../../src/inspect/recognize/index.ts";
 import { diagnose, readCapture } from "../../../src/public/traffic.ts";
+import { explain } from "../../../src/troubleshoot/explain/index.ts";
 import { kwire } from "../run.ts";
 import { BATCH, batchOfLength, captureOf, dataPath, frame, hex, int32, MESSAGES, type Sent } from "./frames.ts";
 

@@ -7,7 +7,7 @@ import { createFrameReader, requests, responses } from "../../../src/core/messag
 import { kwire } from "../../cli/run.ts";
 import { startExample, startScripted, startServer } from "../../live/client/brokers.ts";
 import { exampleFixture } from "../../live/client/example-fixture.ts";
-import { ask, dial, freePort } from "../../live/tap/sockets.ts";
+import { ask, dial, freePort } from "../../troubleshoot/tap/sockets.ts";
 
 const { broker, folder: directory } = await exampleFixture();
 

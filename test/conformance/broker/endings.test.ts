@@ -8,7 +8,7 @@ import { afterAll, describe, expect, onTestFinished, test } from "vitest";
 import { responses } from "../../../src/core/messages/index.ts";
 import { kwire } from "../../cli/run.ts";
 import { startScripted, startServer } from "../../live/client/brokers.ts";
-import { freePort } from "../../live/tap/sockets.ts";
+import { freePort } from "../../troubleshoot/tap/sockets.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "kwire-endings-"));
 afterAll(() => rmSync(directory, { recursive: true }));

@@ -5,7 +5,7 @@ import { listChecks } from "../../../src/conformance/broker/index.ts";
 import { requests } from "../../../src/core/messages/index.ts";
 import { kwire } from "../../cli/run.ts";
 import { startExample, type TestBroker } from "../../live/client/brokers.ts";
-import { ask } from "../../live/tap/sockets.ts";
+import { ask } from "../../troubleshoot/tap/sockets.ts";
 
 interface Mistake {
   title: string;

@@ -3,7 +3,7 @@ import { text } from "node:stream/consumers";
 import { requests } from "../../../src/core/messages/index.ts";
 import { encodeBatch, readBatches } from "../../../src/core/records/index.ts";
 import { connect } from "../../../src/live/client/index.ts";
-import { ask } from "../../live/tap/sockets.ts";
+import { ask } from "../../troubleshoot/tap/sockets.ts";
 
 const bug = process.argv[2];
 const job = JSON.parse(await text(process.stdin));

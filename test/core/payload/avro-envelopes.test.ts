@@ -3,7 +3,7 @@ import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { loadCodecs } from "../../../src/core/compression/index.ts";
 import { decodePayload, PayloadSchemas } from "../../../src/core/payload/index.ts";
 import { encodeUtf8, fromBase64 } from "../../../src/core/wire/index.ts";
-import { explain } from "../../../src/inspect/recognize/index.ts";
+import { explain } from "../../../src/troubleshoot/explain/index.ts";
 import { tilingProblems } from "../../trace.ts";
 import { decodeHex, hex, recordOf, treeOf, withValueSchema } from "./helpers.ts";
 

@@ -17,8 +17,8 @@ import {
   placesIn,
   rootOf,
 } from "../../../src/inspect/edit/index.ts";
-import { explain } from "../../../src/inspect/recognize/index.ts";
 import { renderTree } from "../../../src/inspect/render/index.ts";
+import { explain } from "../../../src/troubleshoot/explain/index.ts";
 import { nodesOf, tilingProblems } from "../../trace.ts";
 import { batchOf, hex, recordOf } from "./helpers.ts";
 import { SAMPLES, sampleSchemas } from "./samples.ts";

@@ -6,7 +6,7 @@ import { decodeRequest } from "../../../src/core/protocol/index.ts";
 import { findRuleNotes } from "../../../src/core/rules/index.ts";
 import { VALUE_CHECKS } from "../../../src/core/rules/value-checks.ts";
 import { openDoc, presetDoc } from "../../../src/inspect/edit/index.ts";
-import { explain } from "../../../src/inspect/recognize/index.ts";
+import { explain } from "../../../src/troubleshoot/explain/index.ts";
 import { kwire } from "../../cli/run.ts";
 import { listBrokenRequests } from "./broken-requests.ts";
 

@@ -7,8 +7,8 @@ import { choosePartition } from "../../../src/core/records/index.ts";
 import { listRules } from "../../../src/core/rules/index.ts";
 import { findFormatPage } from "../../../src/inspect/encodings/index.ts";
 import { findBytesContent, listBytesContents, listFormats, traceSample } from "../../../src/inspect/formats/index.ts";
-import { explain } from "../../../src/inspect/recognize/index.ts";
 import { fieldsOf } from "../../../src/inspect/render/index.ts";
+import { explain } from "../../../src/troubleshoot/explain/index.ts";
 import { kwire } from "../../cli/run.ts";
 
 const catalog = defaultCatalog();

@@ -3,7 +3,7 @@ import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { decodeFrame, encodeFrame } from "../../../src/core/protocol/index.ts";
 import { encodeBatch } from "../../../src/core/records/index.ts";
 import { encodeUtf8, fromHex } from "../../../src/core/wire/index.ts";
-import { explain } from "../../../src/inspect/recognize/index.ts";
+import { explain } from "../../../src/troubleshoot/explain/index.ts";
 
 const catalog = defaultCatalog();
 const ascii = (text: string): Uint8Array => encodeUtf8(text);

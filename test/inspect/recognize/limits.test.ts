@@ -1,7 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { fromHex } from "../../../src/core/wire/index.ts";
-import { type Explanation, explain } from "../../../src/inspect/recognize/index.ts";
+import type { Explanation } from "../../../src/inspect/recognize/index.ts";
+import { explain } from "../../../src/troubleshoot/explain/index.ts";
 
 const catalog = defaultCatalog();
 

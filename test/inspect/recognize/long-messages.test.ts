@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { encodeFrame } from "../../../src/core/protocol/index.ts";
-import { explain } from "../../../src/inspect/recognize/index.ts";
+import { explain } from "../../../src/troubleshoot/explain/index.ts";
 
 const catalog = defaultCatalog();
 

@@ -1,7 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { decodeReading } from "../../../src/inspect/recognize/decode-reading.ts";
-import { applyFix, explain, type Verdict } from "../../../src/inspect/recognize/index.ts";
+import { applyFix, type Verdict } from "../../../src/inspect/recognize/index.ts";
+import { explain } from "../../../src/troubleshoot/explain/index.ts";
 import { kwire } from "../../cli/run.ts";
 import { damaged, readRecorded } from "./faults.ts";
 

@@ -1,7 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { hasOwnSize } from "../../../src/core/protocol/index.ts";
-import { applyFix, explain } from "../../../src/inspect/recognize/index.ts";
+import { applyFix } from "../../../src/inspect/recognize/index.ts";
+import { explain } from "../../../src/troubleshoot/explain/index.ts";
 import { damaged, FAULTS, isRight, readRecorded } from "./faults.ts";
 
 const catalog = defaultCatalog();

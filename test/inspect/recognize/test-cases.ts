@@ -5,7 +5,8 @@ import { loadCodecs } from "../../../src/core/compression/index.ts";
 import { decodeFrame, decodeMessage, decodeRecords } from "../../../src/core/protocol/index.ts";
 import { LEFTOVER } from "../../../src/core/trace/index.ts";
 import { fromHex } from "../../../src/core/wire/index.ts";
-import { type Explanation, explain, type Verdict } from "../../../src/inspect/recognize/index.ts";
+import type { Explanation, Verdict } from "../../../src/inspect/recognize/index.ts";
+import { explain } from "../../../src/troubleshoot/explain/index.ts";
 import { type ByteCase, isMeant } from "./cases.ts";
 
 const catalog = defaultCatalog();

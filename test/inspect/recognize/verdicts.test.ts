@@ -3,7 +3,8 @@ import { gunzipSync } from "node:zlib";
 import { expect, test } from "vitest";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { crc32c, fromHex } from "../../../src/core/wire/index.ts";
-import { explain, type Verdict } from "../../../src/inspect/recognize/index.ts";
+import type { Verdict } from "../../../src/inspect/recognize/index.ts";
+import { explain } from "../../../src/troubleshoot/explain/index.ts";
 import { readVectors } from "../../core/vectors/vectors.ts";
 import { randomOf } from "../../random.ts";
 

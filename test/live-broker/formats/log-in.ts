@@ -1,6 +1,6 @@
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { type FrameCodec, type Input, requests } from "../../../src/core/messages/index.ts";
-import { dial } from "../../live/tap/sockets.ts";
+import { dial } from "../../troubleshoot/tap/sockets.ts";
 import type { Message } from "./login-cases.ts";
 
 /** Sends SASL messages and then a request on a new connection. Returns the first error's name, "closed" or "NONE". */

@@ -3,7 +3,7 @@ import { execFile } from "node:child_process";
 import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
 import { requests } from "../../../src/core/messages/index.ts";
-import { ask } from "../../live/tap/sockets.ts";
+import { ask } from "../../troubleshoot/tap/sockets.ts";
 import type { Cluster } from "../cluster.ts";
 
 const POLL_MS = 1500;

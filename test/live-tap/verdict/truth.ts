@@ -2,7 +2,7 @@
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { requests } from "../../../src/core/messages/index.ts";
-import { ask } from "../../live/tap/sockets.ts";
+import { ask } from "../../troubleshoot/tap/sockets.ts";
 import { type Cluster, until } from "../cluster.ts";
 
 /** The first leader of each partition. */

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { type AddressInfo, createServer, type Socket } from "node:net";
 import { KwireError } from "../../../src/core/error/index.ts";
 import { createFrameReader, type RequestFrame } from "../../../src/core/messages/index.ts";
-import { freePort } from "../tap/sockets.ts";
+import { freePort } from "../../troubleshoot/tap/sockets.ts";
 
 const ROOT = new URL("../../../", import.meta.url);
 

@@ -7,7 +7,7 @@ import { findLiveBroker } from "../../../src/live/client/bootstrap.ts";
 import { askVersions, Channel, connect, splitRequests, targetOf } from "../../../src/live/client/index.ts";
 import { openSession, surveyBrokers } from "../../../src/live/cluster/index.ts";
 import { endpointOf } from "../../../src/traffic/capture/index.ts";
-import { freePort } from "../tap/sockets.ts";
+import { freePort } from "../../troubleshoot/tap/sockets.ts";
 import { startScripted } from "./brokers.ts";
 
 /** A channel whose broker sends these chunks, and then closes the connection. */

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { negotiate, requests, responses } from "../../../src/core/messages/index.ts";
 import { connect } from "../../../src/public/live.ts";
 import { kwire, kwireBytes } from "../../cli/run.ts";
-import { freePort } from "../tap/sockets.ts";
+import { freePort } from "../../troubleshoot/tap/sockets.ts";
 import { startExample, startScripted, startServer, type TestBroker } from "./brokers.ts";
 
 let broker: TestBroker;

@@ -13,10 +13,10 @@ import { TokenSource } from "../../../src/live/client/oauth/token-source.ts";
 import { BrokerClient, ClusterClient, openSession, surveyBrokers } from "../../../src/live/cluster/index.ts";
 import { SAFE_VERSIONS } from "../../../src/live/cluster/safe-requests.ts";
 import { ConnectError } from "../../../src/live/net/index.ts";
-import { diagnoseCluster } from "../../../src/live/probe/index.ts";
-import { logAccessOf } from "../../../src/live/tap/index.ts";
-import { readCommits } from "../../../src/live/verdict/log/read-commits.ts";
-import { signedToken } from "../reach/issuer.ts";
+import { diagnoseCluster } from "../../../src/troubleshoot/probe/index.ts";
+import { logAccessOf } from "../../../src/troubleshoot/tap/index.ts";
+import { readCommits } from "../../../src/troubleshoot/verdict/log/read-commits.ts";
+import { signedToken } from "../../troubleshoot/reach/issuer.ts";
 
 const sasl = LOGIN;
 const WITH_LOGIN: ClusterTraits = { sessionLifetimeMs: 0 };

@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { fromHex, plainJson } from "../../../src/core/wire/index.ts";
 import { errorResponse } from "../../../src/live/faults/error-response.ts";
-import { codecOf } from "../../../src/live/tap/frames.ts";
+import { frameCodecOf } from "../../../src/traffic/dissect/index.ts";
 
 const recorded = gunzipSync(readFileSync(new URL("data/error-responses.txt.gz", import.meta.url)));
 const cases = String(recorded)
@@ -15,8 +15,8 @@ const cases = String(recorded)
     const words = line.split(" ");
     const [key, version, code] = words.map(Number) as [number, number, number];
     const api = defaultCatalog().api(key);
-    const request = codecOf(key, "request", version).decode(fromHex(words[3]!) ?? new Uint8Array(0));
-    const codec = codecOf(key, "response", version);
+    const request = frameCodecOf(key, "request", version).decode(fromHex(words[3]!) ?? new Uint8Array(0));
+    const codec = frameCodecOf(key, "response", version);
     const ours = (level: "top" | "entry") =>
       comparable(
         plainJson(codec.decode(codec.encode((errorResponse(api, version, request, code, level) ?? {}) as never))),

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { newTopicId, requests, responses } from "../../../src/core/messages/index.ts";
 import { parseRule } from "../../../src/live/faults/parse-rule.ts";
-import { batch, outcome, produce, produced, scriptedLink } from "../tap/scripted-link.ts";
+import { batch, outcome, produce, produced, scriptedLink } from "../../troubleshoot/tap/scripted-link.ts";
 
 const header = { correlationId: 1 };
 const idsOf = (frames: Buffer[]): number[] => frames.map((frame) => frame.readInt32BE(8));

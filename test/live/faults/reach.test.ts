@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { requests, responses } from "../../../src/core/messages/index.ts";
 import { Injector, RuleBook, readScenario } from "../../../src/live/faults/index.ts";
-import { batch, produce, produced, scriptedLink } from "../tap/scripted-link.ts";
+import { batch, produce, produced, scriptedLink } from "../../troubleshoot/tap/scripted-link.ts";
 
 /** A tap with a program. Each request has a connection of its own. */
 function tapWith(...rules: string[]) {

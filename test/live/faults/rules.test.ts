@@ -5,7 +5,7 @@ import { parseRule } from "../../../src/live/faults/parse-rule.ts";
 import { RuleBook } from "../../../src/live/faults/rule-book.ts";
 import { SequenceGuard } from "../../../src/live/faults/sequence-guard.ts";
 import { kwire } from "../../cli/run.ts";
-import { batch, outcome, produce, produced, scriptedLink } from "../tap/scripted-link.ts";
+import { batch, outcome, produce, produced, scriptedLink } from "../../troubleshoot/tap/scripted-link.ts";
 
 const header = { correlationId: 1 };
 

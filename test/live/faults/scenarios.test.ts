@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { Injector, RuleBook, readScenario, scenarioNames } from "../../../src/live/faults/index.ts";
 import { parseRule } from "../../../src/live/faults/parse-rule.ts";
-import { batch, outcome, produce, scriptedLink } from "../tap/scripted-link.ts";
+import { batch, outcome, produce, scriptedLink } from "../../troubleshoot/tap/scripted-link.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "kwire-scenarios-"));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -9,9 +9,9 @@ import {
   plainAddress,
   startsLikeTls,
 } from "../../../src/live/net/index.ts";
+import { freePort } from "../../troubleshoot/tap/sockets.ts";
 import { startServer } from "../client/brokers.ts";
 import { startTlsServer, stored } from "../client/trust-cases.ts";
-import { freePort } from "../tap/sockets.ts";
 
 test.each([
   ["9092", "127.0.0.1:9092"],

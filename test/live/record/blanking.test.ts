@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { requests } from "../../../src/core/messages/index.ts";
-import { record } from "../tap/record.ts";
+import { record } from "../../troubleshoot/tap/record.ts";
 
 const header = { correlationId: 1 };
 

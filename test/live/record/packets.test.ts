@@ -2,9 +2,9 @@ import { expect, test } from "vitest";
 import { Recording } from "../../../src/live/record/index.ts";
 import { fileHead, nameBlock, packetBlock } from "../../../src/live/record/pcapng-blocks.ts";
 import { addressBytes, TcpStream } from "../../../src/live/record/tcp-stream.ts";
-import { observeEvents } from "../../../src/live/tap/index.ts";
 import { endpointOf } from "../../../src/traffic/capture/index.ts";
 import { TopicNames } from "../../../src/traffic/dissect/index.ts";
+import { observeEvents } from "../../../src/troubleshoot/tap/index.ts";
 
 const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString("hex");
 const packed = (text: string): string => text.replaceAll(" ", "");

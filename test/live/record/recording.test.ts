@@ -4,15 +4,15 @@ import { Conversation } from "../../../src/core/conversation/index.ts";
 import { requests } from "../../../src/core/messages/index.ts";
 import { encodeBatch } from "../../../src/core/records/index.ts";
 import { Recording } from "../../../src/live/record/index.ts";
-import { observeEvents } from "../../../src/live/tap/index.ts";
 import { readCapture } from "../../../src/traffic/analysis/index.ts";
 import { endpointOf } from "../../../src/traffic/capture/index.ts";
 import { TopicNames, type TrafficEvent } from "../../../src/traffic/dissect/index.ts";
+import { observeEvents } from "../../../src/troubleshoot/tap/index.ts";
 import { kwire } from "../../cli/run.ts";
 import { readStreams } from "../../core/conversation/streams.ts";
 import { PCAP_HEAD, TcpScript } from "../../traffic/capture/tcp-script.ts";
-import { type Chunk, record } from "../tap/record.ts";
-import { batch, produce, produced } from "../tap/scripted-link.ts";
+import { type Chunk, record } from "../../troubleshoot/tap/record.ts";
+import { batch, produce, produced } from "../../troubleshoot/tap/scripted-link.ts";
 
 const STREAMS = readStreams().filter(({ name }) => !/truncated/.test(name)) as unknown as {
   name: string;

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, afterEach, expect, test, vi } from "vitest";
 import { kwire } from "../../cli/run.ts";
-import { freePort } from "../tap/sockets.ts";
+import { freePort } from "../../troubleshoot/tap/sockets.ts";
 import { startRegistry } from "./stub-registry.ts";
 
 const CAPTURE = "examples/orders.pcap.gz";

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { onTestFinished } from "vitest";
 import { fetchJars, type Jar, jarPath } from "../../../scripts/catalog/maven.ts";
-import { freePort } from "../../live/tap/sockets.ts";
+import { freePort } from "../../troubleshoot/tap/sockets.ts";
 
 /** This version keeps its schemas in memory, and needs no broker. */
 const APP: Jar = {

@@ -11,7 +11,7 @@ import {
   listRecords,
   takenIn,
   topicOf,
-} from "../../../traffic/story/index.ts";
+} from "../../../troubleshoot/story/index.ts";
 import { fill } from "../../io/fill.ts";
 import type { OutputBuffer } from "../../io/output-buffer.ts";
 import { oneLine, style } from "../../io/style.ts";

@@ -128,7 +128,7 @@ async function searchOf(
   { named }: Payloads,
 ): Promise<Search | undefined> {
   if (options.key === undefined && options.contains === undefined) return undefined;
-  const { carrierMatcher } = await import("../../../traffic/story/index.ts");
+  const { carrierMatcher } = await import("../../../troubleshoot/story/index.ts");
   const matches = recordMatcher(options, named, () => {
     search.hasUndecoded = true;
   })!;

@@ -2,7 +2,7 @@ import type { PayloadSchemas } from "../../../core/payload/index.ts";
 import { counted, delay, grouped } from "../../../core/text/index.ts";
 import { type Blindspot, formatMicroseconds, formatTime } from "../../../traffic/analysis/index.ts";
 import { type Exchange, followerIdOf, type TrafficEvent } from "../../../traffic/dissect/index.ts";
-import type { RecordFinder, RecordStory, StoryStep } from "../../../traffic/story/index.ts";
+import type { RecordFinder, RecordStory, StoryStep } from "../../../troubleshoot/story/index.ts";
 import { fill } from "../../io/fill.ts";
 import type { OutputBuffer } from "../../io/output-buffer.ts";
 import { writeContent } from "../../io/record-json.ts";

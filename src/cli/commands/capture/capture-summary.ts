@@ -10,7 +10,7 @@ import {
   timeMatcher,
 } from "../../../traffic/analysis/index.ts";
 import type { Exchange, Outcome, TopicNames, TrafficEvent } from "../../../traffic/dissect/index.ts";
-import { flowsOf, Ledger, partitionFiguresOf, selectFlows, topicFlowsOf } from "../../../traffic/ledger/index.ts";
+import { flowsOf, Ledger, partitionFiguresOf, selectFlows, topicFlowsOf } from "../../../troubleshoot/ledger/index.ts";
 import { fill } from "../../io/fill.ts";
 import { oneLine, style } from "../../io/style.ts";
 import { table } from "../../io/table.ts";

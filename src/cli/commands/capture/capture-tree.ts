@@ -15,7 +15,7 @@ import {
   messagesOf,
   subjectOf,
 } from "../../../traffic/dissect/index.ts";
-import { isSecretTopic } from "../../../traffic/story/index.ts";
+import { isSecretTopic } from "../../../troubleshoot/story/index.ts";
 import { limitHeapFor } from "../../io/limit-heap.ts";
 import { printTree } from "../../io/print-pieces.ts";
 import { report } from "../../io/report.ts";

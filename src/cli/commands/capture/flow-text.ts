@@ -6,7 +6,7 @@ import {
   type PartitionFigures,
   readerText,
   type TopicFlow,
-} from "../../../traffic/ledger/index.ts";
+} from "../../../troubleshoot/ledger/index.ts";
 import { oneLine } from "../../io/style.ts";
 import { table, widest } from "../../io/table.ts";
 

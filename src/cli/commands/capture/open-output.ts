@@ -95,7 +95,7 @@ export async function openOutput(
   if (tellsStories(options)) {
     const [{ StoryOutput }, { RecordFinder }] = await Promise.all([
       import("./capture-stories.ts"),
-      import("../../../traffic/story/index.ts"),
+      import("../../../troubleshoot/story/index.ts"),
     ]);
     const finder = new RecordFinder(catalog, names, options, { payloads: payloads.named, showSecrets });
     return new StoryOutput(terminal, finder, schemas, options.json);

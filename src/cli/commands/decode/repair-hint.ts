@@ -1,6 +1,6 @@
 import type { Catalog, Direction } from "../../../core/catalog/index.ts";
 import { KwireError } from "../../../core/error/index.ts";
-import { explain } from "../../../inspect/recognize/index.ts";
+import { explain } from "../../../troubleshoot/explain/index.ts";
 
 /**
  * Returns a hint for bytes that can't be decoded as the given message: the framing that they have, or the fix. Undefined if

@@ -1,11 +1,11 @@
 import { basename } from "node:path";
 import { loadCodecs } from "../../../core/compression/index.ts";
 import { escapedText } from "../../../core/records/index.ts";
-import { askDirectory, probeCluster } from "../../../live/probe/index.ts";
 import { probeRecording } from "../../../live/record/index.ts";
 import { type CommandFilter, FILTERS } from "../../../traffic/analysis/index.ts";
-import type { DiagnosisReport } from "../../../traffic/diagnosis/index.ts";
 import type { TrafficEvent } from "../../../traffic/dissect/index.ts";
+import type { DiagnosisReport } from "../../../troubleshoot/diagnosis/index.ts";
+import { askDirectory, probeCluster } from "../../../troubleshoot/probe/index.ts";
 import { ForcedStop, interruptible } from "../../io/interruptible.ts";
 import { limitHeap } from "../../io/limit-heap.ts";
 import { NewFile } from "../../io/new-file.ts";

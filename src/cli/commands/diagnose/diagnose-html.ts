@@ -7,8 +7,8 @@ import {
   plotOf,
   type ShownFinding,
   type Status,
-} from "../../../traffic/diagnosis/index.ts";
-import { flowRowsOf, legendOf, type TopicFlow } from "../../../traffic/ledger/index.ts";
+} from "../../../troubleshoot/diagnosis/index.ts";
+import { flowRowsOf, legendOf, type TopicFlow } from "../../../troubleshoot/ledger/index.ts";
 import { toPrintable } from "../../io/style.ts";
 import { recordFlags, WHOLE_TIME } from "./diagnose-text.ts";
 import { EVIDENCE_COLUMNS, type EvidenceRows } from "./evidence-rows.ts";

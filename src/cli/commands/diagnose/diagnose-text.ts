@@ -5,7 +5,7 @@ import {
   type Status,
   toDiagnosis,
   type WrittenFinding,
-} from "../../../traffic/diagnosis/index.ts";
+} from "../../../troubleshoot/diagnosis/index.ts";
 import { BAD_INPUT, CHECK_FAILED } from "../../io/report.ts";
 import { SERVED_SITE } from "../../io/served-site.ts";
 import { shellFlag, shellWord } from "../../io/shell-word.ts";

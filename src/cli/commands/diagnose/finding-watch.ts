@@ -1,5 +1,5 @@
 import { BoundedMap } from "../../../core/collections/index.ts";
-import type { ShownFinding } from "../../../traffic/diagnosis/index.ts";
+import type { ShownFinding } from "../../../troubleshoot/diagnosis/index.ts";
 
 const CHECK_MS = 2000;
 /** The checks block the traffic, so they get at most this share of the time. */

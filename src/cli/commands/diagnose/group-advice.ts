@@ -1,4 +1,4 @@
-import type { ClusterAdvice, DiagnosisReport } from "../../../traffic/diagnosis/index.ts";
+import type { ClusterAdvice, DiagnosisReport } from "../../../troubleshoot/diagnosis/index.ts";
 import { shellFlag, shellWord } from "../../io/shell-word.ts";
 
 /** With more groups, the command checks all. */

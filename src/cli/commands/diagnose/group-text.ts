@@ -1,5 +1,5 @@
 import { amountOf, grouped, named } from "../../../core/text/index.ts";
-import type { GroupTable } from "../../../traffic/diagnosis/index.ts";
+import type { GroupTable } from "../../../troubleshoot/diagnosis/index.ts";
 import { oneLine } from "../../io/style.ts";
 import { table } from "../../io/table.ts";
 

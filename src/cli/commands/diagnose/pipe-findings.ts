@@ -1,4 +1,4 @@
-import type { Progress, ShownFinding } from "../../../traffic/diagnosis/index.ts";
+import type { Progress, ShownFinding } from "../../../troubleshoot/diagnosis/index.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { findingText } from "./diagnose-text.ts";
 import { FindingWatch } from "./finding-watch.ts";

@@ -1,6 +1,6 @@
 import { escapeMarkup } from "../../../core/error/index.ts";
 import { amountOf, duration } from "../../../core/text/index.ts";
-import { type DiagnosisReport, eventText, type ShownProfile } from "../../../traffic/diagnosis/index.ts";
+import { type DiagnosisReport, eventText, type ShownProfile } from "../../../troubleshoot/diagnosis/index.ts";
 
 const MAX_PROFILES = 20;
 

@@ -1,7 +1,12 @@
 import { sumOf } from "../../../core/collections/index.ts";
 import { amountOf, duration, listed, quoted } from "../../../core/text/index.ts";
 import type { Filter } from "../../../traffic/analysis/index.ts";
-import { type DiagnosisReport, eventText, mostTelling, type ShownProfile } from "../../../traffic/diagnosis/index.ts";
+import {
+  type DiagnosisReport,
+  eventText,
+  mostTelling,
+  type ShownProfile,
+} from "../../../troubleshoot/diagnosis/index.ts";
 import { shellFlag } from "../../io/shell-word.ts";
 import { oneLine, PROSE, style, UNBROKEN } from "../../io/style.ts";
 import { widest } from "../../io/table.ts";

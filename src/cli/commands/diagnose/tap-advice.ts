@@ -1,4 +1,4 @@
-import type { ClusterAdvice, DiagnosisReport } from "../../../traffic/diagnosis/index.ts";
+import type { ClusterAdvice, DiagnosisReport } from "../../../troubleshoot/diagnosis/index.ts";
 import { shellWord } from "../../io/shell-word.ts";
 
 /** The tap has no flags for a login. */

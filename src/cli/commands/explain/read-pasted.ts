@@ -3,7 +3,13 @@ import type { Catalog } from "../../../core/catalog/index.ts";
 import { joinBytes } from "../../../core/wire/index.ts";
 import { damagedText, MAX_TEXT_LENGTH, TextStream, textOfBytes } from "../../../inspect/input/index.ts";
 import type { Explanation } from "../../../inspect/recognize/index.ts";
-import { explainLog, hasStamps, isLog, LONG_TEXT, MAX_LOG_WITH_BYTES } from "../../../inspect/troubleshoot/index.ts";
+import {
+  explainLog,
+  hasStamps,
+  isLog,
+  LONG_TEXT,
+  MAX_LOG_WITH_BYTES,
+} from "../../../troubleshoot/error-texts/index.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { PastedInput } from "./pasted-input.ts";
 

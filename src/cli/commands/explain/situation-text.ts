@@ -1,7 +1,7 @@
-import { isSettingLine, loginNote, placeholderNote } from "../../../causes/advice/index.ts";
-import { CLIENT_FILE } from "../../../causes/situations/index.ts";
 import { grouped } from "../../../core/text/index.ts";
 import { formatHeadline, type Verdict } from "../../../inspect/explanation/index.ts";
+import { isSettingLine, loginNote, placeholderNote } from "../../../troubleshoot/advice/index.ts";
+import { CLIENT_FILE } from "../../../troubleshoot/situations/index.ts";
 import { SERVED_SITE } from "../../io/served-site.ts";
 import { style, UNBROKEN } from "../../io/style.ts";
 import { widest } from "../../io/table.ts";

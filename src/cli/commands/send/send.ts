@@ -134,7 +134,7 @@ async function addRepair(catalog: Catalog, bytes: Uint8Array | undefined, error:
   const requests = splitRequests(bytes, catalog);
   const index = requests.findIndex(({ frame }) => !frame || frame.error || frame.findings.length > 0);
   if (index < 0) return error;
-  const { explain } = await import("../../../inspect/recognize/index.ts");
+  const { explain } = await import("../../../troubleshoot/explain/index.ts");
   // With a wrong size, the bytes after the request belong to it too.
   const { verdicts, frames } = explain(catalog, bytes.subarray(requests[index]!.bytes.byteOffset - bytes.byteOffset));
   const { kind, title, faults, fix } = (frames[0]?.verdicts ?? verdicts)[0]!;

@@ -1,4 +1,4 @@
-import type { ObservedTap } from "../../../live/tap/index.ts";
+import type { ObservedTap } from "../../../troubleshoot/tap/index.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { bootstrapOf, type TapFlags } from "./tap-flags.ts";
 import type { TapServers } from "./tap-servers.ts";

@@ -1,6 +1,6 @@
 import type { IncomingMessage, RequestListener } from "node:http";
-import type { ObservedTap, RecentExchanges } from "../../../live/tap/index.ts";
-import type { TapWatch } from "../../../live/verdict/index.ts";
+import type { ObservedTap, RecentExchanges } from "../../../troubleshoot/tap/index.ts";
+import type { TapWatch } from "../../../troubleshoot/verdict/index.ts";
 import { hasOwnOrigin, hasToken } from "../../server/guards.ts";
 import { exchangesJson } from "./exchange-route.ts";
 import { faultJson, replyToFaults } from "./fault-routes.ts";

@@ -1,7 +1,7 @@
 import { defaultCatalog } from "../../../core/catalog/index.ts";
 import { didYouMean } from "../../../core/error/index.ts";
-import type { RecentExchanges } from "../../../live/tap/index.ts";
 import { type CommandFilter, FILTERS, parseFilter } from "../../../traffic/analysis/index.ts";
+import type { RecentExchanges } from "../../../troubleshoot/tap/index.ts";
 import { OutputBuffer } from "../../io/output-buffer.ts";
 import { NdjsonOutput } from "../capture/capture-ndjson.ts";
 

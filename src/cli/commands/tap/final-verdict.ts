@@ -1,5 +1,5 @@
 import { statSync } from "node:fs";
-import type { Judgement, LogAccess, TapWatch, Trial } from "../../../live/verdict/index.ts";
+import type { Judgement, LogAccess, TapWatch, Trial } from "../../../troubleshoot/verdict/index.ts";
 import { BAD_INPUT, CHECK_FAILED } from "../../io/report.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { writeReportFile } from "./report-file.ts";

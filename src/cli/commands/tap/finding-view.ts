@@ -1,5 +1,5 @@
-import { type DiagnosisReport, reportOf, type ShownFinding } from "../../../traffic/diagnosis/index.ts";
-import { type FlowOverview, flowOverviewOf, type Ledger } from "../../../traffic/ledger/index.ts";
+import { type DiagnosisReport, reportOf, type ShownFinding } from "../../../troubleshoot/diagnosis/index.ts";
+import { type FlowOverview, flowOverviewOf, type Ledger } from "../../../troubleshoot/ledger/index.ts";
 import { FindingWatch } from "../diagnose/finding-watch.ts";
 import type { TapView } from "./tap-view.ts";
 

@@ -1,4 +1,4 @@
-import type { IdleWatch, Trial } from "../../../live/verdict/index.ts";
+import type { IdleWatch, Trial } from "../../../troubleshoot/verdict/index.ts";
 import type { StopRemark } from "./stop-remarks.ts";
 
 const POLL_MS = 100;

@@ -2,9 +2,9 @@
 import { defaultCatalog } from "../../../core/catalog/index.ts";
 import type { Subject } from "../../../core/protocol/index.ts";
 import { blankedFrame } from "../../../live/record/index.ts";
-import type { RecentExchanges } from "../../../live/tap/index.ts";
 import { type ListedRow, listedRowOf } from "../../../traffic/analysis/index.ts";
 import { messagesOf, subjectOf } from "../../../traffic/dissect/index.ts";
+import type { RecentExchanges } from "../../../troubleshoot/tap/index.ts";
 
 /** A row has this many topics, groups and errors. */
 const MAX_NAMES = 20;

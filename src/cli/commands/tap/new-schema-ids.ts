@@ -2,7 +2,7 @@ import { defaultCatalog } from "../../../core/catalog/index.ts";
 import { inTopic, keyText, type SchemaKey, schemaKeyOf } from "../../../core/payload/index.ts";
 import type { Registry } from "../../../live/registry/index.ts";
 import type { Exchange, TopicNames } from "../../../traffic/dissect/index.ts";
-import { carriedRecordsOf, listRecords, topicOf } from "../../../traffic/story/index.ts";
+import { carriedRecordsOf, listRecords, topicOf } from "../../../troubleshoot/story/index.ts";
 
 /** Returns the schemas that the records of an exchange name, and that the registry would have to be asked for. */
 export function newSchemaIdsIn(exchange: Exchange, names: TopicNames, registry: Registry): SchemaKey[] {

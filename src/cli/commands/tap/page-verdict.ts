@@ -1,4 +1,4 @@
-import { type Trial, verdictTitle } from "../../../live/verdict/index.ts";
+import { type Trial, verdictTitle } from "../../../troubleshoot/verdict/index.ts";
 import type { JsonReply } from "./json-reply.ts";
 import type { GivenVerdict, ServedVerdicts } from "./served-verdicts.ts";
 

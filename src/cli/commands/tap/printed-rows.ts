@@ -1,7 +1,7 @@
 import { defaultCatalog } from "../../../core/catalog/index.ts";
 import { matcherOf, placesOf, recordMatcher } from "../../../traffic/analysis/index.ts";
 import type { Exchange, TopicNames } from "../../../traffic/dissect/index.ts";
-import { carrierMatcher } from "../../../traffic/story/index.ts";
+import { carrierMatcher } from "../../../troubleshoot/story/index.ts";
 import type { QueuedOutput } from "../../io/queued-output.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { NdjsonOutput } from "../capture/capture-ndjson.ts";

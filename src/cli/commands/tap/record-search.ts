@@ -1,7 +1,7 @@
 import { setImmediate } from "node:timers/promises";
 import type { Registry } from "../../../live/registry/index.ts";
-import type { RecentExchanges } from "../../../live/tap/index.ts";
-import { inCaptureOrder, type RecordFinder, type RecordStory } from "../../../traffic/story/index.ts";
+import { inCaptureOrder, type RecordFinder, type RecordStory } from "../../../troubleshoot/story/index.ts";
+import type { RecentExchanges } from "../../../troubleshoot/tap/index.ts";
 import { jsonWithBytes } from "./bytes-json.ts";
 import { newSchemaIdsIn } from "./new-schema-ids.ts";
 

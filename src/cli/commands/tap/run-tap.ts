@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { KwireError } from "../../../core/error/index.ts";
-import { logAccessOf, type ObservedTap, observeEvents, startObservedTap } from "../../../live/tap/index.ts";
-import { IdleWatch, outlivesKill, parseTimeLimit, type TapWatch } from "../../../live/verdict/index.ts";
 import { TopicNames } from "../../../traffic/dissect/index.ts";
+import { logAccessOf, type ObservedTap, observeEvents, startObservedTap } from "../../../troubleshoot/tap/index.ts";
+import { IdleWatch, outlivesKill, parseTimeLimit, type TapWatch } from "../../../troubleshoot/verdict/index.ts";
 import { limitHeap } from "../../io/limit-heap.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { openPayloads } from "../payloads/payload-options.ts";

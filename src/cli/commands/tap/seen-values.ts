@@ -1,5 +1,5 @@
 import type { Summary } from "../../../traffic/analysis/index.ts";
-import type { TopicFlow } from "../../../traffic/ledger/index.ts";
+import type { TopicFlow } from "../../../troubleshoot/ledger/index.ts";
 
 const MAX_VALUES = 500;
 /** The limit of a topic name. A client ID can be far longer. */

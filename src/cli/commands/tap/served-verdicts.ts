@@ -1,5 +1,5 @@
-import type { ObservedTap } from "../../../live/tap/index.ts";
-import type { Judgement, LogAccess, TapReport, TapWatch, TypedPlan } from "../../../live/verdict/index.ts";
+import type { ObservedTap } from "../../../troubleshoot/tap/index.ts";
+import type { Judgement, LogAccess, TapReport, TapWatch, TypedPlan } from "../../../troubleshoot/verdict/index.ts";
 
 /** A verdict, and the state of the tap that it describes. */
 export interface GivenVerdict {

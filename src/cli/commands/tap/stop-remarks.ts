@@ -1,4 +1,4 @@
-import type { Judgement } from "../../../live/verdict/index.ts";
+import type { Judgement } from "../../../troubleshoot/verdict/index.ts";
 
 /**
  * A sentence about how the program was run, with its weight.

@@ -1,10 +1,10 @@
 import { KwireError } from "../../../core/error/index.ts";
 import { openConfig, protocolOf, readPem, routeOf } from "../../../live/client/index.ts";
 import { isWildcard, parseAddress } from "../../../live/net/index.ts";
-import type { TapOptions } from "../../../live/tap/index.ts";
-import { type Criteria, parseTimeLimit, readPlan } from "../../../live/verdict/index.ts";
 import type { CommandFilter, RecordSearch } from "../../../traffic/analysis/index.ts";
 import { endpointOf } from "../../../traffic/capture/index.ts";
+import type { TapOptions } from "../../../troubleshoot/tap/index.ts";
+import { type Criteria, parseTimeLimit, readPlan } from "../../../troubleshoot/verdict/index.ts";
 import { usage } from "../arguments.ts";
 import type { PayloadFlags } from "../payloads/payload-options.ts";
 import { type TlsFlags, tlsSettingsOf } from "../tls-flags.ts";

@@ -1,5 +1,5 @@
 import type { RequestListener } from "node:http";
-import { logAccessOf, type ObservedTap, type TapOptions } from "../../../live/tap/index.ts";
+import { logAccessOf, type ObservedTap, type TapOptions } from "../../../troubleshoot/tap/index.ts";
 import { createToken } from "../../server/guards.ts";
 import { type LocalServer, startLocalServer } from "../../server/local-server.ts";
 import { openBrowser, packagedSite } from "../../server/packaged-site.ts";

@@ -1,4 +1,4 @@
-import type { TapListener } from "../../../live/tap/index.ts";
+import type { TapListener } from "../../../troubleshoot/tap/index.ts";
 
 /** A way to show the traffic of a tap. It must never make the traffic wait. */
 export interface TapView extends TapListener {

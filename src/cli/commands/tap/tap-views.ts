@@ -1,9 +1,9 @@
 import { defaultCatalog } from "../../../core/catalog/index.ts";
 import { loadCodecs } from "../../../core/compression/index.ts";
-import { RecentExchanges } from "../../../live/tap/index.ts";
-import { TapWatch } from "../../../live/verdict/index.ts";
 import type { TopicNames } from "../../../traffic/dissect/index.ts";
-import { Ledger } from "../../../traffic/ledger/index.ts";
+import { Ledger } from "../../../troubleshoot/ledger/index.ts";
+import { RecentExchanges } from "../../../troubleshoot/tap/index.ts";
+import { TapWatch } from "../../../troubleshoot/verdict/index.ts";
 import type { QueuedOutput } from "../../io/queued-output.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { usage } from "../arguments.ts";

@@ -1,7 +1,7 @@
 import type { IncomingMessage } from "node:http";
 import { checkKeys, didYouMean } from "../../../core/error/index.ts";
 import { locateScenario, scenarioNames } from "../../../live/faults/index.ts";
-import type { Trial, TypedPlan } from "../../../live/verdict/index.ts";
+import type { Trial, TypedPlan } from "../../../troubleshoot/verdict/index.ts";
 import { toPrintable } from "../../io/style.ts";
 import type { JsonReply } from "./json-reply.ts";
 import { readBody } from "./request-body.ts";

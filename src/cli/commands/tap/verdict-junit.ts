@@ -1,5 +1,5 @@
 import { counted, describeHits } from "../../../core/text/index.ts";
-import { type TapReport, verdictTitle } from "../../../live/verdict/index.ts";
+import { type TapReport, verdictTitle } from "../../../troubleshoot/verdict/index.ts";
 import { type JunitCase, junitXml } from "../../io/junit-xml.ts";
 import { oneLine } from "../../io/style.ts";
 

@@ -1,7 +1,7 @@
 import { groupsByKey, sumOf } from "../../../core/collections/index.ts";
 import { counted, describeHits, listed } from "../../../core/text/index.ts";
-import { type Judgement, type Trial, verdictTitle } from "../../../live/verdict/index.ts";
-import type { TopicFlow } from "../../../traffic/ledger/index.ts";
+import type { TopicFlow } from "../../../troubleshoot/ledger/index.ts";
+import { type Judgement, type Trial, verdictTitle } from "../../../troubleshoot/verdict/index.ts";
 import { oneLine, style, UNBROKEN } from "../../io/style.ts";
 import { flowsText } from "../capture/flow-text.ts";
 import { captureCommand, findingText } from "../diagnose/diagnose-text.ts";

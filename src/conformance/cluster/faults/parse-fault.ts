@@ -1,6 +1,6 @@
-import { hasTrait } from "../../../causes/errors/index.ts";
 import { defaultCatalog } from "../../../core/catalog/index.ts";
 import { KwireError } from "../../../core/error/index.ts";
+import { hasTrait } from "../../../core/error-traits/index.ts";
 import { errorCodes } from "../../../core/messages/index.ts";
 import { parseRuleIn, type Rule } from "../../../live/faults/index.ts";
 import { OFFERED_VERSIONS } from "../bodies.ts";

@@ -1,0 +1,50 @@
+import type { Catalog } from "../../core/catalog/index.ts";
+import { hasOwnSize } from "../../core/protocol/index.ts";
+import { joinBytes } from "../../core/wire/index.ts";
+import type { Expected, Explanation, Verdict } from "../explanation/index.ts";
+import { type BytesReading, isShortened } from "../input/index.ts";
+import { explainBytes } from "./explain-bytes.ts";
+import { explainFrames, framesVerdict, splitFrames } from "./frames.ts";
+
+/** Maximum work for an explanation. A node takes about 100 bytes. */
+const MAX_NODES = 500_000;
+const MAX_STEPS = 4_000_000;
+/** Words around the bytes may be about something else. */
+const TRUST_IN_WORDS = 0.35;
+const MAX_WORDS = 500;
+
+/** Explains one piece of bytes, or several frames or dumps. */
+export function explainPieces(catalog: Catalog, reading: BytesReading, expected: Expected | undefined): Explanation {
+  const { format, error, others, text = "" } = reading;
+  const named = expected ? { ...expected, trust: 1 } : { ...namedIn(catalog, text), trust: TRUST_IN_WORDS };
+  const hint = { ...named, isShortened: isShortened(reading) };
+  const notes = [...reading.notes, ...others.map((other) => `Read as ${format}; it could also be ${other.format}.`)];
+  if (error) notes.push(`${error.message}. Only the bytes before it are explained.`);
+  const budget = { left: MAX_NODES, steps: MAX_STEPS };
+  const dumps = [reading.bytes, ...reading.more].filter(({ length }) => length > 0);
+  const pieces = dumps.flatMap((dump) => {
+    const [first, ...rest] = splitFrames(dump);
+    // Many bodies start with a number that could be a size. It is one if a second size fits, or a whole request.
+    const isRequest = ({ kind, faults }: Verdict): boolean => kind === "request" && faults.length === 0;
+    const isStream =
+      rest.length > 0 &&
+      (hasOwnSize(rest[0]!) || !hasOwnSize(first!) || isRequest(explainBytes(catalog, first!, budget, hint)[0]!));
+    return isStream ? [first!, ...rest] : [dump];
+  });
+  const bytes = dumps.length > 1 ? joinBytes(dumps) : reading.bytes;
+  if (pieces.length === 1)
+    return { format, notes, bytes, verdicts: explainBytes(catalog, bytes, budget, hint), frames: [] };
+  const frames = explainFrames(catalog, pieces, budget, hint);
+  if (frames.length < pieces.length)
+    notes.push(`Explained only the first ${frames.at(-1)!.end} of ${bytes.length} bytes.`);
+  return { format, notes, bytes, verdicts: [framesVerdict(frames)], frames };
+}
+
+/** The message that a text names, as logs do: `Response Fetch(key: 1, version: 11)`. */
+function namedIn(catalog: Catalog, text: string): Expected | undefined {
+  const words = text.match(/\b[A-Z][A-Za-z]{3,60}/g)?.slice(0, MAX_WORDS) ?? [];
+  const api = words.map((word) => catalog.findApi(word.replace(/Re(?:quest|sponse)$/, ""))).find(Boolean);
+  const version = /(?:version\W{1,3}|[\W_]v)(\d{1,2})\b/i.exec(text)?.[1];
+  const direction = /response/i.test(text) ? "response" : /request/i.test(text) ? "request" : undefined;
+  return api && { name: catalog.api(api.apiKey).name, version: version ? Number(version) : undefined, direction };
+}

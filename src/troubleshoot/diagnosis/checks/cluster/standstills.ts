@@ -1,0 +1,129 @@
+// From outside, a stuck consumer looks like one that commits rarely. This file collects the facts that tell them apart.
+
+import { groupsOf, sumOf } from "../../../../core/collections/index.ts";
+import { amount, amountOf, duration } from "../../../../core/text/index.ts";
+import type { RecordForms } from "../../../../traffic/dissect/index.ts";
+import { frameworkIn } from "../../../advice/index.ts";
+import {
+  cached,
+  type DescribedMember,
+  type Ledger,
+  lagIn,
+  type MemberLag,
+  movesOf,
+  type PartitionLag,
+  type Sighting,
+  sumAt,
+} from "../../../ledger/index.ts";
+import { type CommitSteps, measureCommitSteps } from "./commit-steps.ts";
+import { memberLagsIn } from "./common.ts";
+
+/** A partition in which records wait, while a group's offset doesn't move. */
+export interface Standstill extends PartitionLag {
+  reader: MemberLag;
+  /** Those of the whole group. */
+  steps: CommitSteps;
+  /** How long the offset has been the same. 0 with a single sample. */
+  seconds: number;
+  /** How far the end has moved in that time. */
+  arrived: number;
+  /** Undefined if the probe couldn't read the records. */
+  records: (RecordForms & Sighting) | undefined;
+}
+
+/** Just over the default of `auto.commit.interval.ms`. */
+export const MIN_STILL_SECONDS = 6;
+/** Just over the longest default between two commits: `offset.flush.interval.ms` of Connect. */
+export const RARE_COMMIT_SECONDS = 65;
+/** A member that keeps up can trail by what arrives in this time. */
+export const TRAIL_SECONDS = 5;
+/** A standstill must last this share of all samples. A shorter one may be a pause between two commits. */
+const MIN_SHARE = 2 / 3;
+
+const keepingUp = new WeakMap<MemberLag, boolean>();
+
+/** All standstills of the chosen groups, those with the highest lag first. */
+export const standstillsIn: (ledger: Ledger) => readonly Standstill[] = cached((ledger) =>
+  groupsOf(memberLagsIn(ledger), ({ group }) => group)
+    .flatMap((readers) => {
+      const steps = measureCommitSteps(readers[0].group);
+      return readers.flatMap((reader) => reader.lags.flatMap((lag) => standstillOf(lag, reader, steps, ledger) ?? []));
+    })
+    .sort((a, b) => lagIn(b.last) - lagIn(a.last)),
+);
+
+function standstillOf(
+  lag: PartitionLag,
+  reader: MemberLag,
+  steps: CommitSteps,
+  { probe }: Ledger,
+): Standstill | undefined {
+  const { samples, first, last, partition, moves } = lag;
+  const still = samples.filter(({ time }) => time >= (moves.at(-1) ?? 0));
+  const records = probe.records.get(partition, last.offset);
+  // Markers of transactions and aborted records count as lag, but nobody reads them.
+  const next = records?.next ?? last.offset + Number(still[0]!.end === last.end);
+  const waiting = still.find(({ end }) => end > next);
+  if (!waiting || last.time - waiting.time < MIN_SHARE * (last.time - first.time)) return undefined;
+  if (last.offset < (partition.start ?? 0)) return undefined;
+  return { ...lag, reader, steps, seconds: last.time - still[0]!.time, arrived: last.end - still[0]!.end, records };
+}
+
+/** The standstills whose records can tell why. A member that has a backlog on another partition is only busy with that. */
+export function standstillsToRead(ledger: Ledger): Standstill[] {
+  return standstillsIn(ledger)
+    .filter(({ group, seconds }) => seconds >= MIN_STILL_SECONDS && (group.isNamed || group.lastOwners.length > 0))
+    .filter(({ hasCommit }) => hasCommit)
+    .filter((one) => one.reader.moves.length === 0 || keepsUpElsewhere(one));
+}
+
+/** Whether a member commits its other partitions again and again, and has no backlog there that keeps it busy. */
+export function keepsUpElsewhere({ reader }: Standstill): boolean {
+  if (!keepingUp.has(reader)) {
+    const isMoving = ({ moves, first, last }: PartitionLag): boolean =>
+      last.time - (moves.at(-1) ?? first.time) < MIN_SHARE * (last.time - first.time);
+    keepingUp.set(reader, keepsUp(reader.lags.filter(isMoving)));
+  }
+  return keepingUp.get(reader)!;
+}
+
+/** Whether partitions get new commits, and each of these is near their end. */
+export function keepsUp(lags: readonly PartitionLag[]): boolean {
+  const moves = movesOf(lags);
+  const allowed = sumOf(
+    lags,
+    ({ first, last }) => 1 + (TRAIL_SECONDS * (last.end - first.end)) / (last.time - first.time),
+  );
+  return moves.length >= 2 && moves.every((time) => sumAt(lags, time, lagIn) <= allowed);
+}
+
+/** Whether a member's framework commits less often than a plain consumer, by default. */
+export function commitsRarely(member: DescribedMember | undefined): boolean {
+  const { framework } = frameworkIn(member?.clientId ?? "");
+  return framework === "Streams" || framework === "Connect";
+}
+
+/** How old the first waiting record is, by its timestamp. */
+export function ageOf({ records }: Standstill): number | undefined {
+  const age = records?.timestamp === undefined ? undefined : records.time - records.timestamp;
+  return age !== undefined && age >= 0 ? age : undefined;
+}
+
+/** `It committed nothing for 15 s, while 312 records arrived.` */
+export function stillText(subject: string, standstills: readonly Standstill[]): string {
+  const seconds = standstills.reduce((least, one) => Math.min(least, one.seconds), Number.POSITIVE_INFINITY);
+  const arrived = sumOf(standstills, (one) => one.arrived);
+  const least = standstills.every(({ hasCommit }) => hasCommit) ? "" : "at least ";
+  const lag = `The lag is ${least}${amount(sumOf(standstills, ({ last }) => lagIn(last)))}.`;
+  if (seconds === 0) return lag;
+  return `${subject} for ${duration(seconds)}${arrived > 0 ? `, while ${amountOf(arrived, "record")} arrived` : ""}. ${lag}`;
+}
+
+/** Says how a record at or after the committed offset differs from those before it. */
+export function oddRecordText(standstills: readonly Standstill[]): string | undefined {
+  const odd = standstills.find(({ records }) => records?.odd);
+  if (!odd) return undefined;
+  const { offset, form, usual, usualCount } = odd.records!.odd!;
+  const place = `offset ${amount(offset)} of \`${odd.partition.name}\``;
+  return `The ${amount(usualCount)} records before ${place} are ${usual}. The record at that offset is ${form}.`;
+}

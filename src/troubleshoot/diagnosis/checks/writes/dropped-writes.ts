@@ -1,0 +1,142 @@
+import { sumOf } from "../../../../core/collections/index.ts";
+import { hasTrait } from "../../../../core/error-traits/index.ts";
+import { amount, amountOf, capital, duration, named } from "../../../../core/text/index.ts";
+import { behaviourOf, change } from "../../../advice/index.ts";
+import { type Delivery, isIdempotent, type Ledger, type PartitionWriter } from "../../../ledger/index.ts";
+import type { Check } from "../../check.ts";
+import { harmSummary } from "../../harms.ts";
+import { failuresOfClient, lookup } from "../../lookups.ts";
+import { endLine, partitionPicture } from "../../picture.ts";
+import { theClient, who } from "../../words.ts";
+import { reasonOf } from "../errors/reasons.ts";
+
+/** A retry comes sooner. The longest default pause before one is a second. */
+const RETRY_SECONDS = 2;
+/** A producer that sends nothing for this long has stopped retrying. */
+const STOPPED_SECONDS = 10;
+
+/** A batch fails, and its producer goes on without sending it again. */
+export const droppedWrites: Check<Delivery> = {
+  id: "dropped-writes",
+  find: (ledger) => ledger.producers.deliveries.troubled.filter((own) => isDropped(own, ledger)),
+  keyOf: ({ tries: [{ client, partition }] }) => `${partition.topic} ${client.name}`,
+  describe(deliveries, ledger) {
+    const { catalog, cluster } = ledger;
+    const [{ tries, overtaker }] = deliveries;
+    const last = tries.at(-1)!;
+    const { client, partition, errorCode } = last;
+    const count = sumOf(deliveries, (own) => own.tries[0].head.count);
+    // Some libraries build a retry from the records. In a compressed batch or in another partition, it isn't recognized.
+    const isRebuilder = !isIdempotent(last) && !behaviourOf(client).resendsBatches;
+    const mayBeRebuilt =
+      isRebuilder && (last.head.isCompressed || cluster.topics.get(partition.topic)?.leaders.length !== 1);
+    const failure = failuresOfClient(client, ledger).find((own) => own.api === "Produce" && own.code === errorCode);
+    const reason = failure && reasonOf(failure, ledger);
+    const ending = errorCode ? `with ${catalog.findError(errorCode)?.name ?? errorCode}` : "without a response";
+    const isFinal = catalog.findError(errorCode)?.retriable === false && errorCode !== 0;
+    const undecided = undecidedOf(client, ledger).filter((own) => own.tries[0].partition.topic === partition.topic);
+    return {
+      isNote: mayBeRebuilt,
+      subjects: [partition.topic, client.name],
+      affects: [partition.topic],
+      during: [tries[0].sentAt, deliveries.at(-1)!.tries.at(-1)!.sentAt],
+      summary: harmSummary("givenUp", { client, topic: partition.topic, count, isCertain: !mayBeRebuilt }),
+      details: [
+        `A Produce request failed ${ending}. ${who(client)} then ${overtaker ? "sent newer records, without resending the failed records" : "stopped without sending these records again"}.`,
+        reason?.text,
+        undecided.length > 0 &&
+          `The broker rejected ${amountOf(
+            sumOf(undecided, (own) => own.tries[0].head.count),
+            "more record",
+          )}. The capture doesn't show what became of them.`,
+      ],
+      fix: isFinal
+        ? `A retry doesn't help with this error. Remove its cause, and handle the errors that the producer reports in ${theClient(client)}.`
+        : `Let ${theClient(client)} retry. If it already retries, let it retry for longer. If a record still fails, handle the error that the producer reports.`,
+      evidence: [last.exchange, overtaker?.write.exchange ?? 0],
+      fields: ["errorCode", "baseOffset"],
+      picture: partitionPicture(partition, [endLine(partition)]),
+    };
+  },
+};
+
+/** Returns the batches that were rejected, if the capture shows neither a retry nor that their producer gave them up. */
+export function undecidedWrites(ledger: Ledger): Delivery[] {
+  const isRejected = ({ tries }: Delivery): boolean =>
+    tries.every(({ fate, head }) => fate === "not-stored" && !head.isTransactional);
+  return ledger.producers.deliveries.troubled.filter(
+    (own) => isRejected(own) && !own.offsets && !isDropped(own, ledger),
+  );
+}
+
+const undecidedOf = lookup(undecidedWrites, ({ tries }) => tries[0].client);
+
+function isDropped({ tries, offsets, overtaker, endBefore = 0 }: Delivery, ledger: Ledger): boolean {
+  const { client, partition, head, sentAt, heard } = tries.at(-1)!;
+  // The records of a failed transaction are sent again in another one.
+  if (head.isTransactional || heard === "waiting" || heard === "unknown") return false;
+  if (offsets || tries.some(({ fate }) => fate === "stored")) return false;
+  // The capture may lack the retry.
+  const to = (overtaker?.write.sentAt ?? Number.POSITIVE_INFINITY) + RETRY_SECONDS;
+  if (ledger.gaps.has({ client, work: "writes", from: sentAt, to })) return false;
+  const isRejected = tries.every(
+    (own) => own.fate === "not-stored" && own.errorCode !== 0 && !hasTrait(own.errorCode, "retriedElsewhere"),
+  );
+  if (!overtaker) {
+    const hasNoOtherBroker = ledger.cluster.nodes.size === 1 && tries.every((own) => own.fate === "not-stored");
+    return (isRejected || hasNoOtherBroker) && ledger.end - client.last >= STOPPED_SECONDS;
+  }
+  if ((ledger.producers.writes.all.get(partition, client)?.last ?? 0) - sentAt < RETRY_SECONDS) return false;
+  // If other batches account for all offsets since, it can't be in the log.
+  return isRejected || partition.stored.covers(endBefore, partition.stored.last?.end ?? Number.POSITIVE_INFINITY);
+}
+
+/** The log grows by less than a producer sends with acks=0. */
+export const droppedWithAcks0: Check<{
+  writer: PartitionWriter;
+  sent: number;
+  growth: number;
+  during: [number, number];
+}> = {
+  id: "dropped-writes",
+  role: "harm",
+  *find({ producers, gaps }) {
+    if (producers.seesBrokers) return;
+    for (const writer of producers.writes.all.values()) {
+      const { acks0, partition } = writer;
+      const [first] = partition.end.points;
+      if (!acks0 || !first || !partition.watermark || partition.isFormer || partition.setback) continue;
+      // After a lost packet, earlier requests are read late, and would count as later ones.
+      if (gaps.has({ client: writer.client, work: "writes", to: first[0] })) continue;
+      // Only what was sent after the first look at the end and well before the last one must be in between.
+      const inside = acks0.points.filter(
+        ([time]) => time > first[0] && time < partition.watermark!.time - RETRY_SECONDS,
+      );
+      const sent = (inside.at(-1)?.[1] ?? 0) - (inside[0]?.[1] ?? 0);
+      const growth = partition.end.last! - first[1];
+      if (growth >= 0 && sent > growth) yield { writer, sent, growth, during: [first[0], partition.watermark.time] };
+    }
+  },
+  keyOf: ({ writer: { client, partition } }) => `${partition.topic} ${client.name}`,
+  describe(shortfalls) {
+    const [{ writer, sent, growth, during }] = shortfalls;
+    const { client, partition, acks0 } = writer;
+    const missing = sumOf(shortfalls, (own) => own.sent - own.growth);
+    return {
+      subjects: [partition.topic, client.name],
+      during,
+      summary: `At least ${amountOf(missing, "record")} of ${theClient(client)} didn't get into ${named("topic", partition.topic)}`,
+      details: [
+        `${who(client)} sent at least ${amountOf(sent, "record")} to partition ${partition.index} in ${duration(during[1] - during[0])}, but the log grew by ${amount(growth)}.`,
+        "With acks=0, a broker doesn't report errors. It only closes the connection.",
+      ],
+      fix: `${capital(change(client, "acks"))} in ${theClient(client)}, so that it gets the error.`,
+      evidence: [acks0!.points.at(-1)![2], partition.watermark!.exchange],
+      fields: ["acks", "highWatermark"],
+      picture: partitionPicture(partition, [
+        endLine(partition),
+        { label: "Sent", points: acks0!.points, fields: ["records"] },
+      ]),
+    };
+  },
+};

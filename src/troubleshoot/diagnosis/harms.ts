@@ -1,0 +1,54 @@
+// What can happen to a record on its way into the log. `diagnose` and the tap's verdict both name it from here.
+
+import { amountOf, capital, listed, named } from "../../core/text/index.ts";
+import { assignment, change, findSetting } from "../advice/index.ts";
+import type { SeenClient } from "../ledger/index.ts";
+import { theClient } from "./words.ts";
+
+/** The records of one client and topic that have the same harm. */
+export interface HarmedRecords {
+  client: SeenClient;
+  topic: string;
+  count: number;
+  /** False if the traffic doesn't show what the broker did. */
+  isCertain: boolean;
+}
+
+/** The keys are those of `records` in the tap's report. */
+export const HARMS = {
+  lost: { id: "lost-writes", label: "lost" },
+  givenUp: { id: "dropped-writes", label: "given up" },
+  writtenTwice: { id: "duplicates", label: "written twice" },
+  reordered: { id: "reordered-writes", label: "reordered" },
+} as const;
+
+/** A kind of harm to records. */
+export type Harm = keyof typeof HARMS;
+
+/** Says in one line what has happened to records. */
+export function harmSummary(harm: Harm, { client, topic: name, count, isCertain }: HarmedRecords): string {
+  const [who, records, topic] = [capital(theClient(client)), amountOf(count, "record"), named("topic", name)];
+  switch (harm) {
+    case "lost":
+      return `${who} lost ${records} for ${topic}`;
+    case "givenUp":
+      return `${who} ${isCertain ? "gave" : "may have given"} up ${records} for ${topic}`;
+    case "writtenTwice":
+      return isCertain
+        ? `${who} wrote ${records} to ${topic} more than once`
+        : `${who} may have written duplicates to ${topic}`;
+    case "reordered":
+      return `${who} wrote ${records} to ${topic} out of order`;
+  }
+}
+
+/** Says how to turn idempotence on in a client's library. */
+export function idempotenceFix(client: SeenClient): string {
+  const { library } = client;
+  const own = findSetting(client, "enable.idempotence");
+  if (!library || !own) return `Turn idempotence on in ${theClient(client)}, if its library has it. It needs acks=all.`;
+  const needs = own.requires?.map((other) =>
+    other.value === undefined ? `no ${other.name}` : assignment(library, other) + (other.isMaximum ? " or less" : ""),
+  );
+  return `${capital(change(client, "enable.idempotence"))} in ${theClient(client)}.${needs ? ` Idempotence needs ${listed(needs)}.` : ""}`;
+}

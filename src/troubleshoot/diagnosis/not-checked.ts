@@ -1,0 +1,90 @@
+import { sumOf } from "../../core/collections/index.ts";
+import { amountOf, counted, listed, named } from "../../core/text/index.ts";
+import type { Blindspot } from "../../traffic/analysis/index.ts";
+import { type Ledger, unseenBrokersOf } from "../ledger/index.ts";
+import { undecidedWrites } from "./checks/writes/dropped-writes.ts";
+import { theClients } from "./words.ts";
+
+/** Lag needs a few commits to show. */
+const TREND_SECONDS = 15;
+/** With default settings, a slow consumer only leaves its group after 5 minutes. */
+const REBALANCE_SECONDS = 600;
+/** Every capture has edges, and mistakes are findings. */
+const NOT_LISTED = ["edges", "mistake"];
+
+/** What a report calls its traffic. A run is a test behind the tap. */
+export type TrafficSource = "capture" | "run";
+
+/** Says what the traffic doesn't show. */
+export function notCheckedIn(
+  ledger: Ledger,
+  notRead: readonly Blindspot[],
+  source: TrafficSource = "capture",
+): string[] {
+  // TLS without a connection to name is an alert to a plain client. No key would help.
+  const relevant = notRead.filter(
+    ({ kind, details }) => !NOT_LISTED.includes(kind) && (kind !== "tls" || details.length > 0),
+  );
+  const unread = relevant.map(({ text, details }) =>
+    (details.length > 0 ? `${text} (${details[0]})` : text).replace("Use --tree", "Use kwire capture --tree"),
+  );
+  return ledger.exchanges === 0 ? unread : [...unread, ...missingIn(ledger, source)];
+}
+
+/** Returns the topic IDs that have no name in the traffic, but fit only one topic. */
+export function matchedIdsIn({ twins }: Ledger): Set<string> {
+  return new Set(Array.from(twins.keys(), ({ topicId }) => topicId));
+}
+
+/** Names the rejected records that would otherwise hide behind "No problems found". */
+export function* undecidedIn(ledger: Ledger, source: TrafficSource): Generator<string> {
+  const batches = undecidedWrites(ledger).map(({ tries }) => tries[0]);
+  if (batches.length === 0) return;
+  const clients = theClients(batches.map(({ client }) => client));
+  const count = sumOf(batches, ({ head }) => head.count);
+  yield `Whether ${clients} gave up ${amountOf(count, "rejected record")}: a retry may come after the ${source}, or go to another broker.`;
+}
+
+function gapsText({ gaps, clients }: Ledger): string {
+  const affected = [...clients.all.values()].filter((client) => gaps.has({ client }));
+  const where = affected.length > 0 ? `of ${theClients(affected)}` : "of other clients";
+  return `What happened in the gaps: some messages ${where} are missing or can't be read. A single lost or repeated record can hide there.`;
+}
+
+function* missingIn(ledger: Ledger, source: TrafficSource): Generator<string> {
+  const { start, end, readers, producers, groups, overflows, gaps, cluster } = ledger;
+  const advise = (advice: string): string => (source === "capture" ? ` ${advice}` : "");
+  const writers = [...producers.writes.all.values()];
+  if (ledger.probe.exchanges > 0)
+    yield `The requests of kwire diagnose in this ${source}. Diagnose their recording on its own.`;
+  if (overflows.length > 0)
+    yield `There were too many ${listed(overflows)} to follow them all, so later ones were left out.${advise("Capture fewer hosts.")}`;
+  if (gaps.has()) yield gapsText(ledger);
+  const inferred = [...new Set(Array.from(ledger.twins.values(), ({ topic }) => topic))];
+  if (inferred.length > 0)
+    yield `kwire matched ${named("topic", inferred)} to ${inferred.length > 1 ? "their IDs" : "its ID"} by partitions and offsets. No message confirms the match.`;
+  if (end - start < TREND_SECONDS)
+    yield `Lag, open transactions and lasting errors: the ${source} is too short.${advise(`Record more than ${TREND_SECONDS} s.`)}`;
+  const unseen = unseenBrokersOf(ledger).leaders;
+  if (unseen.length > 0)
+    yield `The partitions that ${unseen.length === 1 ? `broker ${unseen} leads` : `brokers ${listed(unseen)} lead`}: the ${source} has no traffic there.`;
+  const shared = [...cluster.topics].flatMap(([topic, { isShared }]) => (isShared ? topic : []));
+  if (shared.length > 0)
+    yield `Offsets of ${named("topic", shared)}: two clusters use the same name.${advise("Capture one cluster.")}`;
+  const acks0 = writers.filter((writer) => writer.acks0).map(({ client }) => client);
+  if (acks0.length > 0)
+    yield `Whether each record of ${theClients(acks0)} was stored: with acks=0, brokers don't respond.`;
+  const uncounted = [...writers, ...readers.all.values()].filter(({ isExact }) => !isExact);
+  if (uncounted.length > 0 && !gaps.has())
+    yield `Some counts of ${counted(new Set(uncounted.map(({ partition }) => partition)).size, "partition")}: the ${source} may begin in the middle of a batch, or have the formats before Kafka 0.11.`;
+  if (producers.all.size === 0)
+    yield `Lost records and duplicates: the ${source} has no producer whose batches can be read.`;
+  if (readers.all.size === 0) yield `Lag, offsets and open transactions: the ${source} has no consumer.`;
+  else if ([...readers.all.values()].every(({ share }) => share)) yield "The members of share groups.";
+  else if (groups.all.size === 0)
+    yield `Rebalances and commits: the ${source} has no traffic with a group's coordinator.`;
+  else if (end - start < REBALANCE_SECONDS)
+    yield source === "capture"
+      ? "Record 10 minutes to find slow rebalance loops."
+      : "Slow rebalance loops: the run took less than 10 minutes.";
+}

@@ -1,0 +1,156 @@
+import type { Catalog } from "../../core/catalog/index.ts";
+import type { PayloadSchemas } from "../../core/payload/index.ts";
+import {
+  type CommandFilter,
+  matcherOf,
+  type PlaceMatcher,
+  placeMatcher,
+  type RecordSearch,
+  recordMatcher,
+} from "../../traffic/analysis/index.ts";
+import {
+  type Exchange,
+  type ExchangeRow,
+  followerIdOf,
+  type TopicNames,
+  type TrafficEvent,
+} from "../../traffic/dissect/index.ts";
+import { Ledger, type Partition } from "../ledger/index.ts";
+import { BatchScanner } from "./batch-scanner.ts";
+import { carriedRecordsOf, isSecretTopic } from "./carried-records.ts";
+import { CommitLog } from "./commit-log.ts";
+import { FetchWatcher } from "./fetch-watcher.ts";
+import { screenKeys } from "./key-screen.ts";
+import { addSends, type Watch } from "./produce-watcher.ts";
+import { ReadTeller } from "./read-steps.ts";
+import { SearchLimits, type Unsearched } from "./search-limits.ts";
+import { Sightings } from "./sightings.ts";
+import { inCaptureOrder, type RecordStory } from "./story.ts";
+import { storyOf } from "./tell.ts";
+import { trailsOf } from "./trails.ts";
+
+/**
+ * Chooses records. `topic`, `partition` and `offset` choose where they are, and `group` who reads them. For the other filters,
+ * one exchange that has the record must pass. Its story still has all steps.
+ */
+export interface RecordQuery extends RecordSearch, CommandFilter {
+  /** Leaves out the records that only followers get, such as those of Kafka's own topics. */
+  hidesReplication?: boolean | undefined;
+}
+
+/** Options for finding records. */
+export interface FinderOptions {
+  /** Lets the search look into decoded keys and values. */
+  payloads?: PayloadSchemas | undefined;
+  /** How many records to follow: 10,000 by default. */
+  limit?: number | undefined;
+  /** About how much memory they may take: 32 MiB by default. */
+  maxBytes?: number | undefined;
+  /** Whether to search the records of the cluster's metadata too. */
+  showSecrets?: boolean | undefined;
+}
+
+/** Follows the records that match a query through the events of a capture. They need their bytes. Call `loadCodecs` first. */
+export class RecordFinder {
+  /** Whether keys or values name a schema, but only their bytes could be searched. */
+  hasUndecoded = false;
+  readonly #query: RecordQuery;
+  readonly #showSecrets: boolean;
+  readonly #isWanted: (row: ExchangeRow) => boolean;
+  readonly #places: PlaceMatcher;
+  readonly #watch: Watch;
+  readonly #fetched: FetchWatcher;
+  readonly #limits: SearchLimits;
+  #unreadMessages = 0;
+
+  /** @throws KwireError if a filter can't be read */
+  constructor(catalog: Catalog, names: TopicNames, query: RecordQuery, options: FinderOptions = {}) {
+    const { payloads, limit = 10_000, maxBytes = 32 << 20, showSecrets = false } = options;
+    const ledger = new Ledger(catalog, names, { skipsActivities: true });
+    const commits = new CommitLog();
+    ledger.commits.onAccept = (entry, client) => commits.add(entry, client);
+    this.#query = query;
+    this.#showSecrets = showSecrets;
+    this.#isWanted = matcherOf({ ...query, topic: undefined, group: undefined }, catalog);
+    this.#places = placeMatcher(query);
+    this.#limits = new SearchLimits(query, this.#places);
+    const matches = recordMatcher(query, payloads, () => {
+      this.hasUndecoded = true;
+    });
+    const scanner = new BatchScanner(catalog, matches, screenKeys(query, payloads));
+    this.#watch = { ledger, commits, scanner, sightings: new Sightings(limit, maxBytes, this.#places.hasOffset) };
+    this.#fetched = new FetchWatcher(this.#watch);
+  }
+
+  /** About how many records it has found so far. */
+  get matchCount(): number {
+    return this.#watch.sightings.count;
+  }
+
+  /** Whether more records match than it follows. */
+  get isFull(): boolean {
+    return this.#watch.sightings.isFull;
+  }
+
+  /** How many messages and batches couldn't be searched, because they are truncated or damaged. */
+  get unreadCount(): number {
+    return this.#unreadMessages + this.#watch.scanner.unreadCount;
+  }
+
+  /** The brokers and the names of the query that the traffic lacks so far. */
+  get unsearched(): Unsearched {
+    return this.#limits.unsearchedIn(this.#watch.ledger);
+  }
+
+  add(event: TrafficEvent): void {
+    this.#watch.ledger.add(event);
+    if (event.kind === "exchange") this.#addExchange(event.exchange);
+  }
+
+  /** Tells the stories so far, in the order in which the capture has their records. */
+  stories(): RecordStory[] {
+    return [...this.eachStory()].sort(inCaptureOrder);
+  }
+
+  /** Tells the stories one at a time and unsorted, so that you can pause between them. */
+  *eachStory(): Generator<RecordStory> {
+    const { ledger, commits, sightings } = this.#watch;
+    const reads = new ReadTeller(ledger, commits);
+    const { group: groups = [] } = this.#query;
+    for (const twins of sightings.selected)
+      for (const trail of trailsOf(twins, ledger.twins)) {
+        const { sends, places } = trail;
+        if (!sends.some((own) => own.isSelected) && !places.some((own) => own.isSelected)) continue;
+        if (![...sends, ...places].some(({ offset }) => this.#places.hasOffset(offset))) continue;
+        const story = storyOf(twins.content, trail, ledger, reads);
+        if (groups.length === 0 || story.steps.some(({ group }) => groups.includes(group!))) yield story;
+      }
+  }
+
+  #addExchange(exchange: Exchange): void {
+    this.#limits.add(exchange);
+    const all = carriedRecordsOf(exchange);
+    // Nobody got the records of a response that a peer hung up on.
+    const isHangUp = exchange.apiName !== "Produce" && exchange.outcome.startsWith("closed-by-");
+    if (!all && !isHangUp) this.#unreadMessages++;
+    this.#fetched.addAcknowledgements(exchange);
+    if (!all?.length) return;
+    const isSelected = this.#isWanted(exchange) && !(this.#query.hidesReplication && followerIdOf(exchange) >= 0);
+    const { partitions, producers } = this.#watch.ledger;
+    for (const [i, carried] of all.entries()) {
+      // The ledger has a try for each of the records of a request, in the same order.
+      const write = carried.isSent && producers.lastEnded[i];
+      const partition = write?.partition ?? partitions.at(carried.topic, carried.partition);
+      if (!this.#has(partition)) continue;
+      if (write) addSends(this.#watch, write, carried.bytes, isSelected);
+      else if (carried.isSent) this.#unreadMessages++;
+      else this.#fetched.add(carried, partition, exchange, isSelected);
+    }
+  }
+
+  #has({ topic, topicId, index }: Partition): boolean {
+    const { topic: topics = [] } = this.#query;
+    if (!this.#places.hasPartition(index) || (isSecretTopic(topic) && !this.#showSecrets)) return false;
+    return topics.length === 0 || topics.includes(topic) || topics.includes(topicId);
+  }
+}

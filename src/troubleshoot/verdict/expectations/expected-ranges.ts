@@ -1,0 +1,130 @@
+// Which records belong to a run. A topic can have older ones, from earlier runs.
+import type { Partition, PartitionReader } from "../../ledger/index.ts";
+import { isInternal } from "../groups/group-work.ts";
+import type { LogCopy } from "../log/log-copy.ts";
+import { type Expectation, patternsOf } from "../plan/expectation.ts";
+import { fitsAny } from "../plan/name-patterns.ts";
+import type { TestRun } from "../remarks.ts";
+
+/** The topics that clients have written or read, and their groups. */
+export type UsedNames = { topics: string[]; groups: string[] };
+
+/** Lists the names of a run. Those of earlier tests only count if the plan spells them out. */
+export function namesIn(run: TestRun): UsedNames {
+  const { ledger, criteria, history, consumers, exchangesBefore } = run;
+  const commits = [...ledger.commits.all.values()];
+  const uses = [...ledger.producers.writes.all.values(), ...ledger.readers.all.values(), ...commits];
+  const topics = [...new Set(uses.map(({ partition }) => partition.topic))];
+  const groups = [...new Set([...ledger.groups.all.keys(), ...commits.map(({ group }) => group)])];
+  if (exchangesBefore === 0) return { topics, groups };
+  const readings = ledger.readings.filter(({ readers }) => readers.some((reader) => consumers.passes.has(reader)));
+  const current = new Set([
+    ...criteria.topics,
+    ...criteria.expectations.flatMap((one) => (one.kind === "lag" ? one.group : patternsOf(one))),
+    ...[...history.writers.values(), ...readings].map(({ partition }) => partition.topic),
+    ...readings.map(({ group }) => group),
+    ...consumers.commits.keys(),
+  ]);
+  return { topics: topics.filter((name) => current.has(name)), groups: groups.filter((name) => current.has(name)) };
+}
+
+/** The topics for which a group has asked for its offsets, or has committed some. */
+export function topicsOfGroup(group: string, { ledger }: TestRun): string[] {
+  const own = [...ledger.commits.all.values()].filter((entry) => entry.group === group && !entry.partition.isFormer);
+  return [...new Set(own.map(({ partition }) => partition.topic))];
+}
+
+/** Lists the topics that some outputs may come from: all others that consumers have fetched in this test. */
+export function listSourceTopics(outputs: readonly string[], { ledger, consumers }: TestRun): string[] {
+  const fetched = ledger.readings.filter(({ readers }) => readers.some((reader) => consumers.passes.has(reader)));
+  return [...new Set(fetched.map(({ named }) => named.topic))].filter((topic) => !fitsAny(topic, outputs));
+}
+
+/** Lists the inputs of a `keys` expectation. Their keys show whether a key stands for one result. */
+export function listKeySources(expectation: Expectation, run: TestRun): string[] {
+  if (expectation.kind !== "count" || !expectation.isByKey || expectation.range[0] === 0) return [];
+  const { groups } = namesIn(run);
+  return listSourceTopics(expectation.topics, run).filter((topic) => !groups.some((group) => isInternal(topic, group)));
+}
+
+/** Adds the topics that expectations need to a copy. Returns the groups whose lag is expected. */
+export function wantExpectedTopics(copy: LogCopy, run: TestRun): string[] {
+  const used = namesIn(run);
+  const groupPatterns = run.criteria.expectations.flatMap((expected) =>
+    expected.kind === "lag" ? expected.group : [],
+  );
+  const groups = used.groups.filter((group) => fitsAny(group, groupPatterns));
+  const patterns = run.criteria.expectations.flatMap(patternsOf);
+  const names = [
+    ...used.topics.filter((topic) => fitsAny(topic, patterns)),
+    // A topic for dead letters may exist without any traffic.
+    ...patterns.filter((pattern) => !pattern.includes("*")),
+    ...groups.flatMap((group) => topicsOfGroup(group, run)),
+    ...run.criteria.expectations.flatMap((expectation) => listKeySources(expectation, run)),
+  ];
+  for (const name of names) copy.topicOf(name);
+  return groups;
+}
+
+/** Adds their ranges, once the copy has the partitions and the commits. */
+export function wantExpectedRanges(copy: LogCopy, run: TestRun): void {
+  for (const expectation of run.criteria.expectations) {
+    if (expectation.kind === "lag") continue;
+    const inputs = expectation.kind === "each" ? expectation.inputs : listKeySources(expectation, run);
+    for (const { name, partitionCount = 0, partitions } of copy.topics.values()) {
+      const isInput = fitsAny(name, inputs);
+      for (let index = 0; index < partitionCount && isInput; index++)
+        wantFrom(copy, name, index, readStartOf(name, index, run) ?? partitions.get(index)?.range.start);
+      if (expectation.isByKey && (isInput || fitsAny(name, patternsOf(expectation))))
+        for (const log of partitions.values()) log.range.needsKeys = true;
+    }
+  }
+  for (const [group, commits] of copy.commits)
+    for (const topic of topicsOfGroup(group, run))
+      for (let index = 0; index < (copy.topicOf(topic).partitionCount ?? 0); index++)
+        if (typeof commits !== "string") wantFrom(copy, topic, index, lagStartOf(topic, index, commits, run));
+}
+
+/** Without an offset, the whole partition counts. */
+function wantFrom(copy: LogCopy, topic: string, index: number, offset: number | undefined): void {
+  copy.want(topic, index, offset).isFromEarliest ||= offset === undefined;
+}
+
+/** Where consumers began to read a partition in this test. Undefined if no test has used it. */
+export function readStartOf(
+  topic: string,
+  index: number,
+  run: TestRun,
+  readers?: PartitionReader[],
+): number | undefined {
+  const partition = run.ledger.partitions.find(topic, index);
+  if (!partition) return undefined;
+  const starts = startsIn(partition, readers ?? run.ledger.readers.all.of(partition), run);
+  return starts.sort((a, b) => a - b)[0] ?? run.endsBefore.get(partition);
+}
+
+/** A group without a commit begins where its `auto.offset.reset` has put it. */
+export function lagStartOf(
+  topic: string,
+  index: number,
+  commits: ReadonlyMap<string, number>,
+  run: TestRun,
+): number | undefined {
+  return commits.get(`${topic}-${index}`) ?? readStartOf(topic, index, run);
+}
+
+function startsIn(
+  partition: Partition,
+  readers: readonly PartitionReader[],
+  { ledger, consumers, exchangesBefore }: TestRun,
+): number[] {
+  const passes = readers.flatMap((reader) => consumers.passes.get(reader) ?? []);
+  const commits = ledger.commits.all.of(partition);
+  // A consumer that was reset to the end has skipped the records after its first offset.
+  const resets = readers.flatMap(({ reset }) => (reset && reset.exchange > exchangesBefore ? reset.from : []));
+  if (passes.length + resets.length > 0) return [...passes.map(({ start }) => start), ...resets];
+  const positions = readers.flatMap((reader) => reader.position ?? reader.offset ?? []);
+  return positions.length > 0
+    ? positions.sort((a, b) => b - a).slice(0, 1)
+    : commits.flatMap(({ latest }) => latest?.offset ?? []);
+}

@@ -1,0 +1,108 @@
+import { createdAt, RESEND_SECONDS } from "../../ledger/index.ts";
+import type { ReplayFinder, ReplaySighting } from "../records/repeats.ts";
+import type { SentBatches } from "../records/sent-batches.ts";
+import type { WatchedTry } from "../records/watched-try.ts";
+import { type GroupInput, type GroupWork, inputCountOf, isInternal } from "./group-work.ts";
+
+/** A group has fetched records again. That alone does no harm, because consumers fetch ahead of their work. */
+interface Replay {
+  work: GroupWork;
+  topic: string;
+  /** When it first got them, and when it got them again. */
+  firstAt: number;
+  againAt: number;
+  /** Since when it hasn't saved its work. Infinite unless it went back to its commit. */
+  unsavedSince: number;
+  /** When it went back. It can work on other partitions before it gets these records again. */
+  resumedAt: number;
+  isBeforeCommit: boolean;
+}
+
+/** Bounds the time for each pair of equal records. */
+const MAX_REPLAYS = 2000;
+
+/** The times at which groups have read their input again, after a fault or a restart. */
+export class Replays implements ReplayFinder {
+  readonly isFull: boolean;
+  readonly #all: Replay[] = [];
+  readonly #balanced: ReadonlySet<GroupWork>;
+
+  constructor(groups: readonly GroupWork[]) {
+    this.#balanced = new Set(groups.filter((work) => work.outputCount === inputCountOf(work)));
+    for (const work of groups)
+      for (const input of work.inputs)
+        for (const replay of replaysIn(input, work)) if (this.#all.push(replay) >= MAX_REPLAYS) break;
+    this.isFull = this.#all.splice(MAX_REPLAYS - 1).length > 0;
+  }
+
+  get hasAny(): boolean {
+    return this.#all.length > 0;
+  }
+
+  has(group: GroupWork): boolean {
+    return this.#all.some(({ work }) => work === group);
+  }
+
+  between(last: WatchedTry, next?: WatchedTry): ReplaySighting | undefined {
+    const { sentAt, partition } = last.batch;
+    const madeAt = createdAt(last);
+    let sighting: ReplaySighting | undefined;
+    for (const { work, topic, firstAt, againAt, unsavedSince, isBeforeCommit } of this.#all) {
+      // After a rebalance, a member can still finish the records that it has already got.
+      const grace = next && Number.isFinite(unsavedSince) ? RESEND_SECONDS : 0;
+      if (topic === partition.topic || sentAt < firstAt || madeAt > againAt + grace) continue;
+      if (next && (next.batch.sentAt < againAt || next.watched.row === last.watched.row)) continue;
+      // A service can copy the timestamp of its input, which is older than the first read.
+      if (sentAt > againAt + grace && madeAt < firstAt) continue;
+      const isOwn = work.outputs.includes(partition.topic) || isInternal(partition.topic, work.group);
+      const isUncommitted = isOwn && sentAt >= unsavedSince && madeAt <= againAt;
+      const isBalanced = isOwn && this.#balanced.has(work);
+      if (sighting && !isOwn) continue;
+      sighting = {
+        group: work.group,
+        isBalanced,
+        isUncommitted,
+        isBeforeCommit: isBeforeCommit || !!sighting?.isBeforeCommit,
+      };
+      if (sighting.isUncommitted) break;
+    }
+    return sighting;
+  }
+
+  /** Counts the records that a group wrote after its last commit and before it read again. Aborted ones don't count. */
+  countUnsavedOutputs(group: GroupWork, batches: SentBatches, topics: readonly string[] = group.outputs): number {
+    const spans = this.#all.filter(({ work }) => work === group).sort((a, b) => b.unsavedSince - a.unsavedSince);
+    let unsaved = 0;
+    let until = 0;
+    for (const { model, sentAt, count } of batches.rows()) {
+      while (spans.length > 0 && spans.at(-1)!.unsavedSince <= sentAt) until = Math.max(until, spans.pop()!.resumedAt);
+      const { partition, transaction, fate } = model.write;
+      const isKept = !transaction || (transaction.state === "committed" && !model.trouble?.hasOffsets);
+      if (sentAt < until && isKept && fate !== "not-stored" && topics.includes(partition.topic)) unsaved += count;
+    }
+    return unsaved;
+  }
+}
+
+function* replaysIn({ passes, named, isMixed }: GroupInput, work: GroupWork): Generator<Replay> {
+  // With one client ID in several groups, a pass is only this group's once the group has asked for its offset.
+  const own = isMixed ? passes.filter(({ commits }) => commits.has(work.group)) : passes;
+  let reached = 0;
+  for (const pass of own) {
+    const first = pass.start < reached ? own.find(({ start, end }) => start < pass.end && end > pass.start)! : pass;
+    const { offset = own[0]!.start, savedAt = 0, askedAt = 0 } = pass.commits.get(work.group) ?? {};
+    const isFromCommit = pass.run.start <= offset;
+    reached = Math.max(reached, pass.end);
+    if (first === pass || pass.isSeek || (isMixed && pass.run.start !== offset)) continue;
+    const unsavedSince = isFromCommit ? Math.max(savedAt, first.time) : Number.POSITIVE_INFINITY;
+    yield {
+      work,
+      topic: named.topic,
+      firstAt: first.time,
+      againAt: pass.time,
+      resumedAt: askedAt > unsavedSince ? askedAt : pass.time,
+      unsavedSince,
+      isBeforeCommit: pass.run.start < offset,
+    };
+  }
+}

@@ -1,0 +1,101 @@
+import { groupsByKey, sumOf } from "../../core/collections/index.ts";
+import { named } from "../../core/text/index.ts";
+import type { TrafficEvent } from "../../traffic/dissect/index.ts";
+import { type PartitionReading, positionOf } from "../ledger/index.ts";
+import type { TapWatch } from "./tap-watch.ts";
+
+const WORK_APIS = /^(?:Produce|EndTxn|InitProducerId|Add\w+ToTxn|JoinGroup|SyncGroup)$/;
+
+/** Tells whether a service still has work. It must get each event after the `TapWatch`. */
+export class IdleWatch {
+  readonly #watch: TapWatch;
+  readonly #waitingByConnection = new Map<number, number>();
+  #steps = 0;
+  #hasFetched = false;
+  #hasFailedWrite = false;
+
+  constructor(watch: TapWatch) {
+    this.#watch = watch;
+  }
+
+  add(event: TrafficEvent): void {
+    if (event.kind === "closed") this.#waitingByConnection.delete(event.connection.id);
+    if (event.kind === "refused") this.addOutage();
+    if (!("exchange" in event)) return;
+    const { apiName, connection, errors, outcome } = event.exchange;
+    const isRequest = event.kind === "request";
+    if (apiName === "Fetch" || apiName === "ShareFetch") {
+      if (isRequest && !this.#hasFetched) this.#steps++;
+      this.#hasFetched ||= isRequest;
+    } else if (WORK_APIS.test(apiName ?? "")) {
+      this.#steps++;
+      const waiting = (this.#waitingByConnection.get(connection.id) ?? 0) + (isRequest ? 1 : -1);
+      if (waiting > 0) this.#waitingByConnection.set(connection.id, waiting);
+      else this.#waitingByConnection.delete(connection.id);
+      if (apiName === "Produce" && !isRequest)
+        this.#hasFailedWrite = errors.length > 0 || (outcome !== "response" && outcome !== "acks-0");
+    }
+  }
+
+  addOutage(): void {
+    this.#steps++;
+  }
+
+  addRestart(): void {
+    this.#steps++;
+    this.#hasFetched = false;
+    this.#hasFailedWrite = false;
+  }
+
+  /** Changes with each write, fetched record, higher commit, rebalance and restart, and during an outage. */
+  get progress(): number {
+    const { fetched, commits } = this.#watch.run.consumers;
+    return this.#steps + fetched + sumOf([...commits.values()], ({ pace }) => pace.steps);
+  }
+
+  /** Whether a write or a rebalance waits for its response. */
+  get isWaiting(): boolean {
+    return this.#waitingByConnection.size > 0;
+  }
+
+  /** Without a commit, nothing shows that fetched records are done. */
+  get hasCommits(): boolean {
+    return [...this.#watch.run.consumers.commits.values()].some(({ attempted }) => attempted.size > 0);
+  }
+
+  /** Describes a write that the service may still finish. */
+  findOpenWrite(): string | undefined {
+    if (this.#hasFailedWrite) return "its last write had failed";
+    // The transaction of a killed producer can stay open, so only the newest producer counts.
+    const newest = [...this.#watch.ledger.producers.transactions.all.values()].at(-1);
+    return newest?.latest?.state === "open" ? "a transaction was open" : undefined;
+  }
+
+  /** Describes the first input that isn't done. */
+  findOpenInput(): string | undefined {
+    const { ledger, run } = this.#watch;
+    if (!this.#hasFetched || run.consumers.fetched === 0) return "it hadn't begun to read records";
+    const inputs = ledger.readings.filter(
+      ({ readers, named }) => readers.length > 0 && !readers[0]!.share && !named.isFormer && run.isJudged(named.topic),
+    );
+    for (const [group, readings] of groupsByKey(inputs, (input) => input.group)) {
+      const reader = group === undefined ? "a consumer" : named("group", group);
+      const unfinished = readings.find((reading) => this.#hasInputLeft(reading));
+      if (unfinished) return `${reader} hadn't finished ${unfinished.named.name}`;
+      if (group === undefined) continue;
+      for (const [topic, read] of groupsByKey(readings, (input) => input.named.topic))
+        if (read.length < (ledger.cluster.topics.get(topic)?.leaders.length ?? 0))
+          return `${reader} hadn't read all partitions of ${named("topic", topic)}`;
+    }
+    return undefined;
+  }
+
+  /** A consumer's position passes the markers of transactions, but its commit may stay before them. */
+  #hasInputLeft(reading: PartitionReading): boolean {
+    const { partition, readers, commit, group } = reading;
+    if ((positionOf(reading) ?? 0) < (partition.end.last ?? 0)) return true;
+    const attempted = this.#watch.run.consumers.commits.get(group ?? "")?.attempted;
+    if (!attempted?.size) return false;
+    return readers.some(({ dataEnd = 0 }) => dataEnd > (commit?.latest?.offset ?? 0));
+  }
+}

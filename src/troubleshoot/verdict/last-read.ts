@@ -1,0 +1,37 @@
+import { type BrokerAccess, ClusterClient } from "../../live/cluster/index.ts";
+import { wantExpectedRanges, wantExpectedTopics } from "./expectations/expected-ranges.ts";
+import { LogComparison } from "./log/log-comparison.ts";
+import { LogCopy } from "./log/log-copy.ts";
+import { readCommits } from "./log/read-commits.ts";
+import { readLog } from "./log/read-log.ts";
+import type { TestRun } from "./remarks.ts";
+
+/** How the verdict reaches the brokers without passing the tap. */
+export interface LogAccess extends BrokerAccess {
+  /** Whether the tester has named a login, or a file that may have one. */
+  readonly hasLogin: boolean;
+}
+
+const NO_LOGIN = "the brokers need a login. Give the tap one with --config FILE, or give startTap the option sasl";
+
+/** Reads what a test has written, and what its expectations need. If that fails, the result says why. */
+export async function lastRead(run: TestRun, access: LogAccess, clientsLogIn: boolean): Promise<LogComparison> {
+  const copy = new LogCopy();
+  const comparison = new LogComparison(run.history.batches, copy);
+  const groups = wantExpectedTopics(copy, run);
+  if (copy.topics.size === 0) return comparison;
+  if (clientsLogIn && !access.hasLogin) {
+    copy.problem = NO_LOGIN;
+    return comparison;
+  }
+  const brokers = new ClusterClient(access, run.ledger.cluster.nodes.values());
+  try {
+    await readLog(copy, brokers, async () => {
+      for (const group of groups) copy.commits.set(group, await readCommits(group, brokers));
+      wantExpectedRanges(copy, run);
+    });
+  } finally {
+    brokers.close();
+  }
+  return comparison;
+}

@@ -1,0 +1,88 @@
+// Why the log differs from what a producer was told.
+
+import { amount, capital } from "../../core/text/index.ts";
+import { behaviourOf, change } from "../advice/index.ts";
+import type { WrittenFinding } from "../diagnosis/index.ts";
+import { isRecordConfirmed, type WriteTry } from "../ledger/index.ts";
+import { copiesOf } from "./records/record-cases.ts";
+import { offsetOf, type WatchedRecord, type WatchedTry } from "./records/watched-try.ts";
+
+/** The words for a group of records. */
+export interface Phrases {
+  client: string;
+  /** `it` or `them`. */
+  them: string;
+  /** Begins a sentence about the example. */
+  first: string;
+  /** What the client got for a try: `the error NOT_LEADER_OR_FOLLOWER`, or `no response`. */
+  resultOf(batch: WriteTry): string;
+}
+
+/** The text of a finding below its summary. */
+export type HarmDescription = Pick<WrittenFinding, "details" | "fix">;
+
+/** The fix for sends of kafkajs that overlap. */
+export const AWAIT_SENDS = "Await each send() before the next one: kafkajs can't retry overlapping sends safely.";
+const TEAR_FIX =
+  "Use the feature transaction.version=2 (KIP-890), with Java's client 4.0 or another client that supports it. Otherwise let the producer wait longer for a response before it repeats a request.";
+const LATE_END = "An EndTxn request that arrives late can end the producer's next transaction.";
+
+/** Describes confirmed records that a consumer doesn't get. */
+export function describeLoss({ tries }: WatchedRecord, { client, them, first }: Phrases): HarmDescription {
+  const last = tries.findLast(isRecordConfirmed)!;
+  const { batch, outcome } = last;
+  const acksAll = `${capital(change(batch.client, "acks"))} in ${client}`;
+  if (outcome === "swallowed")
+    return {
+      details: [
+        "The producer reused the sequence numbers of an earlier batch. The broker mistook the records for a retry, and confirmed them without storing them.",
+      ],
+      fix: behaviourOf(batch.client).mixesUpSends
+        ? AWAIT_SENDS
+        : "After a send has failed, close the producer and create a new one.",
+    };
+  if (outcome === "aborted")
+    return {
+      details: [`The commit succeeded, but the log has ${them} as aborted. ${first} is at ${placeOf(last)}.`, LATE_END],
+      fix: TEAR_FIX,
+    };
+  if (batch.acks === 0) {
+    const result = outcome ? `The log lacks ${them}.` : `The broker didn't get ${them}.`;
+    return {
+      details: [`With acks=0, a producer counts a record as written when it's sent. ${result}`],
+      fix: `${acksAll}, so that it notices a failure.`,
+    };
+  }
+  if (!outcome)
+    return {
+      details: [`The client got a response that it takes for a success, but the broker didn't store ${them}.`],
+      fix: "Don't inject this error: a broker only sends it for a batch that it has stored.",
+    };
+  const fact = `${first} was confirmed at ${placeOf(last)}, but the log ${outcome === "missing" ? "ends without it" : "has another record there"}.`;
+  if (batch.acks === 1)
+    return {
+      details: [fact, "With acks=1, a leader confirms a record before its followers have it."],
+      fix: `${acksAll}.`,
+    };
+  return {
+    details: [fact],
+    fix: "Search the brokers' logs for a truncation. Check that the topic has min.insync.replicas=2 or more, and no unclean leader election.",
+  };
+}
+
+/** Describes records that a consumer gets, although their producer never committed them. */
+export function describeTear(record: WatchedRecord, { them, first }: Phrases): HarmDescription {
+  const place = placeOf(copiesOf(record)[0]!);
+  return {
+    details: [
+      `The transaction was aborted or left open, but the log has ${them} as committed. ${first} is at ${place}.`,
+      LATE_END,
+    ],
+    fix: TEAR_FIX,
+  };
+}
+
+function placeOf(one: WatchedTry): string {
+  const offset = offsetOf(one);
+  return `${offset === undefined ? "an unknown offset" : `offset ${amount(offset)}`} of ${one.batch.partition.name}`;
+}

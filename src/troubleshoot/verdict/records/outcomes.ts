@@ -1,0 +1,64 @@
+import { PairMap } from "../../../core/collections/index.ts";
+import type { Partition } from "../../ledger/index.ts";
+import type { BatchRow, SentBatches } from "./sent-batches.ts";
+import type { TryOutcome } from "./watched-try.ts";
+
+const CODES: readonly (TryOutcome | undefined)[] = [undefined, "stored", "aborted", "missing", "replaced", "swallowed"];
+/** A broker recognizes this many of a producer's last batches. @source ProducerStateEntry */
+const REMEMBERED_BATCHES = 5;
+
+/** The outcome of each record, by its number. */
+export class TryOutcomes {
+  readonly #first: number;
+  readonly #codes: Uint8Array;
+  #offsets: Float64Array | undefined;
+
+  /** Begins with what the wire shows of the rows before `end`. */
+  constructor(batches: SentBatches, end: number = batches.end) {
+    this.#first = batches.firstOf(batches.start);
+    this.#codes = new Uint8Array(batches.firstOf(end) - this.#first);
+    for (const record of swallowedIn(batches, end)) this.set(record, "swallowed");
+  }
+
+  of(record: number): TryOutcome | undefined {
+    return CODES[this.#codes[record - this.#first]!];
+  }
+
+  set(record: number, outcome: TryOutcome): void {
+    this.#codes[record - this.#first] = CODES.indexOf(outcome);
+  }
+
+  /** Where the log has a record whose response didn't say so. */
+  offsetOf(record: number): number | undefined {
+    const offset = this.#offsets?.[record - this.#first];
+    return offset === -1 ? undefined : offset;
+  }
+
+  setOffset(record: number, offset: number): void {
+    this.#offsets ??= new Float64Array(this.#codes.length).fill(-1);
+    this.#offsets[record - this.#first] = offset;
+  }
+}
+
+/** Finds the records that got the offset of another one, because they had its sequence number. */
+function* swallowedIn(batches: SentBatches, end: number): Generator<number> {
+  const recent = new PairMap<Partition, number, BatchRow[]>(Number.POSITIVE_INFINITY);
+  for (const row of batches.rows(end)) {
+    const { partition, head } = row.model.write;
+    if (head.producerId < 0 || row.offset === undefined) continue;
+    const earlier = recent.at(partition, head.producerId, () => []);
+    const owner = earlier.find((other) => isTakenFor(row, other));
+    if (!owner && earlier.push(row) > REMEMBERED_BATCHES) earlier.shift();
+    for (let i = 0; owner && i < row.count; i++) {
+      const [own, other] = [batches.contents.at(row.first + i), batches.contents.at(owner.first + i)];
+      if (own !== other && own >= 0 && other >= 0) yield row.first + i;
+    }
+  }
+}
+
+function isTakenFor(row: BatchRow, other: BatchRow): boolean {
+  const isSameEpoch = row.model.write.head.producerEpoch === other.model.write.head.producerEpoch;
+  return (
+    isSameEpoch && row.offset === other.offset && row.baseSequence === other.baseSequence && row.count === other.count
+  );
+}

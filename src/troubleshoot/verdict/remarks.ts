@@ -1,0 +1,50 @@
+import type { Ledger, Partition } from "../ledger/index.ts";
+import type { ClientRoles } from "./client-roles.ts";
+import type { GroupWatch } from "./groups/group-watch.ts";
+import type { GroupWork } from "./groups/group-work.ts";
+import type { Replays } from "./groups/replays.ts";
+import type { LogComparison } from "./log/log-comparison.ts";
+import type { Criteria } from "./plan/read-plan.ts";
+import type { RecordHistory } from "./records/record-history.ts";
+import type { Tally } from "./records/tally.ts";
+
+/**
+ * A sentence of a verdict, with its weight.
+ *
+ * - `gap`: kwire has missed something that may hide a retry, so even harm is uncertain.
+ * - `failure`: the verdict is `failed`.
+ * - `doubt`: without a failure, the verdict is `unknown`.
+ * - `checked`, `limit`: what the verdict covers, and what it doesn't.
+ * - `conclusion`: like `checked`, but only true if the verdict is `passed`.
+ */
+export type Remark = readonly [kind: "gap" | "failure" | "doubt" | "checked" | "conclusion" | "limit", text: string];
+
+/** What the tap has seen since a verdict began. */
+export interface TestRun {
+  criteria: Criteria;
+  isJudged(topic: string): boolean;
+  /** It also has the earlier tests of this tap. */
+  ledger: Ledger;
+  history: RecordHistory;
+  consumers: GroupWatch;
+  roles: ClientRoles;
+  /** Whether the tester's own check has passed or failed. */
+  hasCheckResult?: boolean;
+  /** When it began, in seconds since 1970. */
+  start: number;
+  /** How many exchanges the earlier tests had. */
+  exchangesBefore: number;
+  /** How many records of each partition the ledger already counted as lost. */
+  lostBefore: ReadonlyMap<string, number>;
+  /** Where the earlier tests have left each partition. */
+  endsBefore: ReadonlyMap<Partition, number | undefined>;
+}
+
+/** All that a verdict rests on. */
+export interface Evidence extends TestRun {
+  tally: Tally;
+  groups: GroupWork[];
+  replays: Replays;
+  /** Undefined if the tap hasn't tried to read the log. */
+  log: LogComparison | undefined;
+}

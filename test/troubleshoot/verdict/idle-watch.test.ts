@@ -1,0 +1,43 @@
+import { expect, test } from "vitest";
+import { IdleWatch } from "../../../src/troubleshoot/verdict/index.ts";
+import { inTransaction, numbered, scene } from "./scene.ts";
+
+function startService(rules: string[] = []) {
+  const { connect, watch } = scene(rules, 1, [{ add: (event) => idle.add(event) }]);
+  const idle: IdleWatch = new IdleWatch(watch);
+  connect("test").send(numbered(10));
+  return { idle, service: connect("service") };
+}
+
+test("a service has work until it has committed its input, and again after a restart", () => {
+  const { idle, service } = startService();
+  expect(idle.findOpenInput()).toContain("hadn't begun");
+  service.join().commit(5);
+  expect(idle.findOpenInput()).toBe("group `billing` hadn't finished orders-0");
+  service.commit(10);
+  expect(idle.findOpenInput()).toBeUndefined();
+  idle.addRestart();
+  expect(idle.findOpenInput()).toContain("hadn't begun");
+});
+
+test("heartbeats, empty fetches and repeated commits aren't progress, but writes are", () => {
+  const { idle, service } = startService();
+  service.join().commit(10);
+  const { progress } = idle;
+  service.heartbeat().fetch(10).commit(10);
+  expect(idle.progress).toBe(progress);
+  service.send(["a"], { topic: "invoices" });
+  expect(idle.progress).toBeGreaterThan(progress);
+});
+
+test.each([
+  [["Produce topic=invoices error=NOT_ENOUGH_REPLICAS"], {}, "its last write had failed"],
+  [[], inTransaction(0), "a transaction was open"],
+])("a write can leave work (%#)", (rules, sending, work) => {
+  const { idle, service } = startService(rules);
+  service
+    .join()
+    .commit(10)
+    .send(["a"], { topic: "invoices", ...sending });
+  expect([idle.findOpenInput(), idle.findOpenWrite()]).toEqual([undefined, work]);
+});

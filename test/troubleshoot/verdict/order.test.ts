@@ -1,0 +1,122 @@
+// The order of records after a failed write. The text before a colon is the key.
+import { describe, expect, test } from "vitest";
+import { loadCodecs } from "../../../src/public/records.ts";
+import { RecordHistory } from "../../../src/troubleshoot/verdict/records/record-history.ts";
+import { numbered, type Sending, scene } from "./scene.ts";
+
+await loadCodecs();
+
+const failure = (error: string): string => `Produce topic=invoices error=${error} times=1`;
+const REFUSAL = failure("INVALID_RECORD");
+const RETRIABLE = failure("NOT_ENOUGH_REPLICAS");
+const INVOICES = { topic: "invoices" };
+
+/** Sends each record in a batch of its own. */
+function play(faults: string[], records: string[], sending: Sending = {}, clientId = "shop") {
+  const own = scene(faults);
+  const producer = own.connect(clientId);
+  for (const record of records) producer.send([record], { ...INVOICES, ...sending });
+  return own;
+}
+
+describe("an application's new attempt", () => {
+  test("passes after records with other keys", async () => {
+    const { verdict, checked } = await play([REFUSAL], ["a:1", "b:2", "3", "a:1", "a:4"]).finalReport();
+    expect(verdict).toBe("passed");
+    expect(checked).toContain("The application sent 1 record again after later ones, which had other keys.");
+  });
+
+  test.each<Sending>([{}, { compression: "gzip" }])("fails after a later record with its key: %j", async (sending) => {
+    const own = play([REFUSAL], ["a:1", "b:2", "c:3", "a:4", "a:5", "a:1"], sending);
+    const { verdict, records, findings } = await own.finalReport();
+    expect([verdict, records.reordered, own.report().verdict]).toEqual(["failed", 1, "failed"]);
+    expect(findings[0]!.details[1]).toBe("The record is at offset 4 of invoices-0, after a later record at offset 2.");
+    expect(findings[0]!.fix).toMatch(/^Wait until a record is confirmed before you send the next one with its key/);
+  });
+
+  test("fails although another client or topic has had its key first", () => {
+    const { connect, report } = scene([REFUSAL]);
+    const shop = connect().send(["a:1"], INVOICES).send(["b:2"], INVOICES).send(["a:3"]);
+    connect("till").send(["c:4", "a:5"], INVOICES);
+    shop.send(["a:6"], INVOICES).send(["a:1"], INVOICES);
+    expect(report().records.reordered).toBe(1);
+  });
+
+  test.each([
+    ["a", 1],
+    ["b", 0],
+  ])("is judged after the tap has forgotten the record with key %s that overtook it", (key, reordered) => {
+    const { connect, watch, report } = scene([REFUSAL]);
+    const history = new RecordHistory(() => ({ hasAny: false, between: () => undefined }), 50_000);
+    watch.run.history = watch.writes.history = history;
+    const shop = connect().send(["a:1"], INVOICES);
+    for (let i = 0; i < 100; i++) shop.send(i === 50 ? [`${key}:2`] : numbered(100, `c:${i}-`), INVOICES);
+    shop.send(["a:1"], INVOICES);
+    expect([history.batches.start > 52, report().records.reordered]).toEqual([true, reordered]);
+  });
+
+  test.each([
+    [[], "unknown"],
+    [["reordering"], "passed"],
+  ] as const)("without a key, and with the allowances %j, is %s", (allow, verdict) => {
+    const { connect, startTest, report } = scene();
+    startTest({ faults: [REFUSAL], allow: [...allow] });
+    connect().send(["1"], INVOICES).send(["2"], INVOICES).send(["1"], INVOICES);
+    expect(report().verdict).toBe(verdict);
+  });
+
+  test("is unknown after a batch whose keys the tap can't read", () => {
+    const { connect, report } = scene([REFUSAL]);
+    const shop = connect().send(["a:1"], INVOICES);
+    shop.send([`a:${"2".repeat(9 << 20)}`], { ...INVOICES, compression: "gzip" }).send(["a:1"], INVOICES);
+    expect(report()).toMatchObject({ verdict: "unknown", reasons: [expect.stringContaining("Turn compression off")] });
+  });
+
+  test("shows in a new timestamp, if the library would keep the old one", () => {
+    const verdictOf = (sending: Sending) =>
+      play([RETRIABLE], ["a:1", "b:2", "a:1"], sending, "rdkafka").report().verdict;
+    expect([verdictOf({}), verdictOf({ timestamp: 1 })]).toEqual(["passed", "failed"]);
+  });
+
+  test.each<[Sending, string]>([
+    [{}, "passed"],
+    [{ timestamp: 1 }, "failed"],
+  ])("shows in a record that is made again from its input: %j is %s", async (sending, verdict) => {
+    const { connect, finalReport } = scene([RETRIABLE]);
+    const invoices = { ...INVOICES, ...sending };
+    connect("test").send(["a:1", "b:2"]);
+    connect("service").join().send(["a:1"], invoices).close("client");
+    connect("service").join().send(["b:2"], invoices).send(["a:1"], invoices).commit(2);
+    expect((await finalReport()).verdict).toBe(verdict);
+  });
+});
+
+describe("a producer's retry", () => {
+  test.each(["NOT_ENOUGH_REPLICAS", "MESSAGE_TOO_LARGE", "UNKNOWN_PRODUCER_ID", "INVALID_PRODUCER_EPOCH"])(
+    "after %s fails if any record overtakes it",
+    (error) => expect(play([failure(error)], ["a:1", "b:2", "a:1"]).report().records.reordered).toBe(1),
+  );
+
+  test.each([
+    [["a:1", "a:1", "b:2", "a:1"], 1],
+    [["a:1", "b:2", "a:1", "a:1"], 0],
+  ])("of a new attempt only counts the records after that attempt: %j", (records, reordered) => {
+    const { connect, book, report } = scene([REFUSAL]);
+    const shop = connect();
+    for (const [i, record] of records.entries()) {
+      if (i === records.indexOf("a:1", 1)) book.add(RETRIABLE);
+      shop.send([record], INVOICES);
+    }
+    expect(report().records).toMatchObject({ stored: 2, reordered });
+  });
+});
+
+test.each([
+  [REFUSAL, "a:2", false],
+  [RETRIABLE, "b:2", false],
+  [REFUSAL, "b:2", true],
+])("after `%s` and %s, advice to wait rules out advice to send asynchronously", (fault, second, isAdvised) => {
+  const { findings } = play([fault], ["a:1", second, "a:1", ...numbered(120, "c:")], {}, "kafkajs").report();
+  const fixes = findings.map(({ fix }) => fix).join();
+  expect([/send asynchronously/.test(fixes), /Await each|Wait until/.test(fixes)]).toEqual([isAdvised, !isAdvised]);
+});
