@@ -1,4 +1,4 @@
--- For the Wireshark plugin. Its files share local variables, so test/wireshark/luacheck.test.ts checks them joined.
+-- For the Wireshark plugin. Its files share local variables, so test/e2e/tools/wireshark/luacheck.test.ts checks them joined.
 std = "max"
 max_line_length = 150
 read_globals = {

@@ -3,8 +3,8 @@
 // Run: node bench/ask-cluster.ts [--groups 500] [--pairs 5]
 import { parseArgs } from "node:util";
 import { message, requests } from "../src/core/messages/index.ts";
-import { commitFirstRecords, createQuietTopic } from "../test/live-cluster/quiet-groups.ts";
-import { BROKER_SCRIPT, Cluster } from "../test/live-tap/cluster.ts";
+import { BROKER_SCRIPT, Cluster } from "../test/e2e/kafka/cluster.ts";
+import { commitFirstRecords, createQuietTopic } from "../test/e2e/troubleshoot/cluster/quiet-groups.ts";
 import { ask } from "../test/troubleshoot/tap/sockets.ts";
 import { cpuTime } from "./cpu-time.ts";
 

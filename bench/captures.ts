@@ -28,7 +28,7 @@ const TSHARK_TABLE = `${TSHARK} ${FIVE_FIELDS} -r`.split(" ");
 // Without this, the script would turn off the optimizing compiler.
 process.env.KAFKA_JVM = "";
 const DUMP = [
-  fileURLToPath(new URL("../test/live-broker/broker.sh", import.meta.url)),
+  fileURLToPath(new URL("../test/e2e/kafka/broker.sh", import.meta.url)),
   "java",
   "org.apache.kafka.tools.DumpLogSegments",
 ];

@@ -1,5 +1,5 @@
 // Lets a proxy change one field in all responses of one API, and counts the changes that fail a check.
-// Needs a single test broker on this machine: see test/live-broker/broker.sh.
+// Needs a single test broker on this machine: see test/e2e/kafka/broker.sh.
 // Run: npm run bench -- changed-fields 127.0.0.1:PORT [SEED=1] [COUNT=200] [CHECKOUT whose checks run]
 import { resolve } from "node:path";
 import * as current from "../src/conformance/broker/index.ts";

@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { parseArgs } from "node:util";
 import type { Confirmations } from "../site/src/clients/results.ts";
-import { type ClientLibrary, LIBRARIES } from "../test/live-clients/libraries.ts";
+import { type ClientLibrary, LIBRARIES } from "../test/e2e/clients/libraries.ts";
 import { findPeak, measureRun } from "./client-runs.ts";
 
 const { values, positionals } = parseArgs({

@@ -4,7 +4,7 @@ import { randomInt } from "node:crypto";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { LIBRARIES } from "../test/live-clients/libraries.ts";
+import { LIBRARIES } from "../test/e2e/clients/libraries.ts";
 import { findPeak, measureRun } from "./client-runs.ts";
 
 const { values, positionals: names } = parseArgs({

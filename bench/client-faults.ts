@@ -2,9 +2,15 @@
 // Needs Java, Maven, Python and Go. To print one cell instead: npm run bench -- client-faults CLIENT RULE
 import { readFileSync, writeFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
-import { CLIENT_NAMES, type ClientName, StuckError, startClients, VERSIONS } from "../test/live-tap/clients.ts";
-import { Cluster } from "../test/live-tap/cluster.ts";
-import { produceUnder } from "../test/live-tap/experiments.ts";
+import { Cluster } from "../test/e2e/kafka/cluster.ts";
+import {
+  CLIENT_NAMES,
+  type ClientName,
+  StuckError,
+  startClients,
+  VERSIONS,
+} from "../test/e2e/troubleshoot/tap/clients.ts";
+import { produceUnder } from "../test/e2e/troubleshoot/tap/experiments.ts";
 
 const PAGE = new URL("client-faults.md", import.meta.url);
 const RULES = [

@@ -3,8 +3,8 @@
 // Run: node bench/client-losses.ts [NAME...]
 import { requests } from "../src/core/messages/index.ts";
 import { startTap } from "../src/public/live.ts";
-import { LIBRARIES } from "../test/live-clients/libraries.ts";
-import { Cluster, until } from "../test/live-tap/cluster.ts";
+import { LIBRARIES } from "../test/e2e/clients/libraries.ts";
+import { Cluster, until } from "../test/e2e/kafka/cluster.ts";
 import { ask } from "../test/troubleshoot/tap/sockets.ts";
 import { ROWS } from "./client-losses/rows.ts";
 import { type Row, Trial } from "./client-losses/trial.ts";

@@ -5,7 +5,7 @@ import { spawnSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import type { SettingTrial } from "../site/src/clients/results.ts";
-import { LIBRARIES } from "../test/live-clients/libraries.ts";
+import { LIBRARIES } from "../test/e2e/clients/libraries.ts";
 
 const ROOT = join(import.meta.dirname, "..");
 const RUN_COUNT = 3;

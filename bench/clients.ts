@@ -14,7 +14,7 @@ import {
   type TestedLibrary,
 } from "../site/src/clients/results.ts";
 import { CLIENT_CHECKS } from "../src/conformance/client/index.ts";
-import { type ClientLibrary, LIBRARIES } from "../test/live-clients/libraries.ts";
+import { type ClientLibrary, LIBRARIES } from "../test/e2e/clients/libraries.ts";
 
 /** What `--json` prints. */
 interface Report {

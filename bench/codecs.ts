@@ -5,7 +5,7 @@
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { CODEC_NAMES, type CodecReport, prepareCodec } from "../test/live-clients/codecs.ts";
+import { CODEC_NAMES, type CodecReport, prepareCodec } from "../test/e2e/clients/codecs.ts";
 
 const KNOWN_BUGS: Record<string, [bug: string, vectorId: string, symptom: RegExp][]> = {
   aiokafka: [

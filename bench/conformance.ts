@@ -5,7 +5,7 @@ import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
-import { Cluster } from "../test/live-tap/cluster.ts";
+import { Cluster } from "../test/e2e/kafka/cluster.ts";
 
 const [releases = "3.9.2,4.4.0", nodeCounts = "1,3", runs = "5"] = process.argv.slice(2);
 const KWIRE = join(import.meta.dirname, "../src/cli/main.ts");

@@ -95,7 +95,9 @@ for (const column of columns) column.stop();
 /** Uses the version that the tap's tests pin. */
 function buildFranzGo(): string {
   const program = join(WORK, "franz-go");
-  execFileSync("go", ["build", "-o", program, join(SOURCES, "franz.go")], { cwd: join(ROOT, "test/live-tap/clients") });
+  execFileSync("go", ["build", "-o", program, join(SOURCES, "franz.go")], {
+    cwd: join(ROOT, "test/e2e/troubleshoot/tap/clients"),
+  });
   return program;
 }
 

@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 
 const ROOT = fileURLToPath(new URL("../", import.meta.url));
-const BROKER = `${ROOT}test/live-broker/broker.sh`;
+const BROKER = `${ROOT}test/e2e/kafka/broker.sh`;
 const runs = Number(process.argv[2] ?? 20);
 const directory = mkdtempSync(join(tmpdir(), "kwire-log-running-"));
 const extra = join(directory, "extra.properties");

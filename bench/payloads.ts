@@ -2,7 +2,7 @@
 // deserializers for Python. Confluent's serializers write the values. Each time is the median of three rounds.
 import { join } from "node:path";
 import { decodePayload, loadPayloadReaders, PayloadSchemas } from "../src/core/payload/index.ts";
-import { installLibraries, jsonLinesOf } from "../test/python/payloads/python.ts";
+import { installLibraries, jsonLinesOf } from "../test/e2e/clients/python/payloads/python.ts";
 
 interface PeerResult {
   format: "avro" | "protobuf";

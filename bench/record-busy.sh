@@ -4,7 +4,7 @@
 set -euo pipefail
 
 here=$(cd "$(dirname "$0")" && pwd)
-broker=$here/../test/live-broker/broker.sh
+broker=$here/../test/e2e/kafka/broker.sh
 file=${1:?expected the file to write}
 work=$(mktemp -d)
 nodes=(1 2 3)

@@ -4,8 +4,8 @@ import { once } from "node:events";
 import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { bytesBelow, outputOf, packPackage } from "../test/package/packed.ts";
-import { startServing } from "../test/package/serving.ts";
+import { bytesBelow, outputOf, packPackage } from "../test/e2e/package/packed.ts";
+import { startServing } from "../test/e2e/package/serving.ts";
 
 const RUNS = 7;
 

@@ -4,7 +4,7 @@
 import { rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
-import { installPackage, ROOT } from "../test/package/packed.ts";
+import { installPackage, ROOT } from "../test/e2e/package/packed.ts";
 import { cpuTime } from "./cpu-time.ts";
 
 const ROUNDS = 21;

@@ -9,7 +9,7 @@ import { text } from "node:stream/consumers";
 import type { TapReport } from "../src/public/live.ts";
 import { errorCodes, requests } from "../src/public/messages.ts";
 import { encodeBatch } from "../src/public/records.ts";
-import { Cluster } from "../test/live-tap/cluster.ts";
+import { Cluster } from "../test/e2e/kafka/cluster.ts";
 import { ask, dial } from "../test/troubleshoot/tap/sockets.ts";
 
 const [total = 1_000_000, perBatch = 100] = process.argv.slice(2).map(Number);

@@ -7,13 +7,13 @@ import { cpSync, existsSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
-import { Cluster } from "../test/live-tap/cluster.ts";
-import { Builds } from "../test/live-tap/services/builds.ts";
-import { type Comparison, compareKnown, compareService } from "../test/live-tap/services/compare.ts";
-import { KNOWN_CASES, type KnownCase, type KnownName } from "../test/live-tap/services/known-cases.ts";
-import { runKnown, VICTIM } from "../test/live-tap/services/known-trial.ts";
-import { nameOf, SERVICE_CASES, SIGKILL } from "../test/live-tap/services/service-cases.ts";
-import { runService } from "../test/live-tap/services/service-trial.ts";
+import { Cluster } from "../test/e2e/kafka/cluster.ts";
+import { Builds } from "../test/e2e/troubleshoot/tap/services/builds.ts";
+import { type Comparison, compareKnown, compareService } from "../test/e2e/troubleshoot/tap/services/compare.ts";
+import { KNOWN_CASES, type KnownCase, type KnownName } from "../test/e2e/troubleshoot/tap/services/known-cases.ts";
+import { runKnown, VICTIM } from "../test/e2e/troubleshoot/tap/services/known-trial.ts";
+import { nameOf, SERVICE_CASES, SIGKILL } from "../test/e2e/troubleshoot/tap/services/service-cases.ts";
+import { runService } from "../test/e2e/troubleshoot/tap/services/service-trial.ts";
 
 interface Run {
   name: string;

@@ -1,9 +1,9 @@
 // Checks that the tap loses nothing: 100 runs of four idempotent producers under retriable faults, then a killed broker
 // that restarts and leads again. Needs Java, Maven, Python and Go. Run: node bench/tap-soak.ts
 import { isDeepStrictEqual } from "node:util";
-import { CLIENT_NAMES, startClients } from "../test/live-tap/clients.ts";
-import { Cluster } from "../test/live-tap/cluster.ts";
-import { INTACT, produceDuring, produceUnder, RETRIABLE } from "../test/live-tap/experiments.ts";
+import { Cluster } from "../test/e2e/kafka/cluster.ts";
+import { CLIENT_NAMES, startClients } from "../test/e2e/troubleshoot/tap/clients.ts";
+import { INTACT, produceDuring, produceUnder, RETRIABLE } from "../test/e2e/troubleshoot/tap/experiments.ts";
 
 await using cluster = new Cluster();
 using clients = await startClients();

@@ -5,8 +5,8 @@
 import { cpSync } from "node:fs";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { Cluster } from "../test/live-tap/cluster.ts";
-import { CASES, type Case, isSafe, nameOf } from "../test/live-tap/verdict/cases.ts";
+import { Cluster } from "../test/e2e/kafka/cluster.ts";
+import { CASES, type Case, isSafe, nameOf } from "../test/e2e/troubleshoot/tap/verdict/cases.ts";
 import {
   EXIT_CODES,
   harmsIn,
@@ -14,8 +14,8 @@ import {
   outcomeOf,
   unseenHarm,
   wrongCounts,
-} from "../test/live-tap/verdict/compare.ts";
-import { folderOf, prepare, runTrial, type Trial } from "../test/live-tap/verdict/trial.ts";
+} from "../test/e2e/troubleshoot/tap/verdict/compare.ts";
+import { folderOf, prepare, runTrial, type Trial } from "../test/e2e/troubleshoot/tap/verdict/trial.ts";
 
 interface Result {
   one: Case;
@@ -41,7 +41,7 @@ const { jobs, keep, ...filters } = parseArgs({
 const cases = CASES.filter((one) =>
   Object.entries(filters).every(([name, values]) => values.includes(`${one[name as keyof Case]}`)),
 );
-if (cases.length === 0) throw new Error("No run matches. test/live-tap/verdict/cases.ts has the names.");
+if (cases.length === 0) throw new Error("No run matches. test/e2e/troubleshoot/tap/verdict/cases.ts has the names.");
 
 async function judge(one: Case, trial: Trial): Promise<Result> {
   const { report, exitCode, truth } = trial;

@@ -8,7 +8,7 @@ import { type AddressInfo, createServer, type Socket } from "node:net";
 import { resolve } from "node:path";
 import { newTopicId, requests, responses } from "../src/public/messages.ts";
 import { encodeBatch } from "../src/public/records.ts";
-import { until } from "../test/live-tap/cluster.ts";
+import { until } from "../test/e2e/kafka/cluster.ts";
 import { dial, freePort } from "../test/troubleshoot/tap/sockets.ts";
 import { busyInput } from "./busy-inputs.ts";
 import { type RecordedExchange, recordedWrites } from "./tap-recorded.ts";

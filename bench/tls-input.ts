@@ -1,9 +1,9 @@
 // Makes the TLS input of `captures.ts`: the messages of "batches", on one connection with TLS 1.3 and AES-128-GCM.
 import { appendFileSync, existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { packetsOf, type Sent } from "../test/e2e/tools/wireshark/pcap.ts";
+import { recordTls } from "../test/e2e/tools/wireshark/record-tls.ts";
 import { PCAP_HEAD, TcpScript } from "../test/traffic/capture/tcp-script.ts";
-import { packetsOf, type Sent } from "../test/wireshark/pcap.ts";
-import { recordTls } from "../test/wireshark/record-tls.ts";
 import { inputFile, WORK } from "./capture-inputs.ts";
 
 /** Has the keys of all inputs. */

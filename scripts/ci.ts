@@ -1,6 +1,6 @@
 // Runs everything that CI needs after `npm test`: the slow tests next to the builds, then the tests that need
 // Java, Python, Chromium, tshark and the network.
-import { RELEASES } from "../test/oracle/client.ts";
+import { RELEASES } from "../test/e2e/oracle/client.ts";
 import { buildPackage, buildSite, packBuiltSite } from "./lib/build-steps.ts";
 import { NODE } from "./lib/repository.mjs";
 import { runStep } from "./lib/step.ts";
@@ -17,7 +17,7 @@ async function build(): Promise<boolean[]> {
 
 /** Downloads and compiles what a test would have to wait for. */
 async function prepareTools(): Promise<boolean[]> {
-  const goPackages = ["build", "-C", "test/live-tap/clients", "-buildvcs=false", "./..."];
+  const goPackages = ["build", "-C", "test/e2e/troubleshoot/tap/clients", "-buildvcs=false", "./..."];
   const oracles: boolean[] = [];
   for (const release of RELEASES)
     oracles.push(
@@ -25,8 +25,8 @@ async function prepareTools(): Promise<boolean[]> {
     );
   return [
     ...oracles,
-    await runStep("newest tshark", { command: "test/wireshark/tshark.sh", args: ["fetch"] }),
-    await runStep("Kafka's jars", { command: "test/live-broker/broker.sh", args: ["resolve"] }),
+    await runStep("newest tshark", { command: "test/e2e/tools/wireshark/tshark.sh", args: ["fetch"] }),
+    await runStep("Kafka's jars", { command: "test/e2e/kafka/broker.sh", args: ["resolve"] }),
     await runStep("Go clients", { command: "go", args: goPackages }),
     await runStep("packages for tests", { command: NODE, args: ["scripts/install-test-packages.ts"] }),
   ];

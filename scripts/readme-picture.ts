@@ -1,6 +1,6 @@
 // `npm run script -- readme-picture`: takes the README's picture of the Vote page. Needs Chromium and a built site.
 
-import { launchBrowser } from "../test/browser/open-site.ts";
+import { launchBrowser } from "../test/e2e/browser/open-site.ts";
 import { ROOT } from "./lib/repository.mjs";
 import { serveDirectory } from "./lib/serve-directory.ts";
 

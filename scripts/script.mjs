@@ -5,7 +5,9 @@ import { NODE, ROOT } from "./lib/repository.mjs";
 import { run } from "./lib/run.mjs";
 
 const [name = "", ...args] = process.argv.slice(2);
-const names = readdirSync(`${ROOT}scripts`).flatMap((file) => (file.endsWith(".ts") ? file.slice(0, -3) : []));
+const names = ["", "record/"].flatMap((folder) =>
+  readdirSync(`${ROOT}scripts/${folder}`).flatMap((file) => (file.endsWith(".ts") ? folder + file.slice(0, -3) : [])),
+);
 if (!names.includes(name)) {
   console.error(`Usage: npm run script -- NAME [ARGUMENTS]\n\n  ${names.join("\n  ")}\n`);
   console.error("The top of scripts/NAME.ts says what it does.");

@@ -10,22 +10,7 @@ export type Tier = "fast" | "slow" | "all";
 export const TIER = (process.env.KWIRE_TIER ?? "all") as Tier;
 
 /** These folders need a build, or programs such as Java and Chromium. */
-export const CI_FOLDERS: readonly string[] = [
-  "browser",
-  "live-advice",
-  "live-analytics",
-  "live-broker",
-  "live-clients",
-  "live-cluster",
-  "live-oracle",
-  "live-tap",
-  "million",
-  "outside",
-  "package",
-  "python",
-  "wine",
-  "wireshark",
-];
+export const CI_FOLDERS: readonly string[] = ["e2e"];
 
 /** The slow tier. Add a file if it takes more than about three seconds, or make it a sweep with `sweep.ts`. */
 export const SLOW_FILES: readonly string[] = [

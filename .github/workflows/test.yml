@@ -33,6 +33,6 @@ jobs:
       - run: npm run test:all
       - name: Install from a git URL, and open the site in Chrome
         if: ${{ !cancelled() }}
-        run: npm test -- test/package/git-install.test.ts
+        run: npm test -- test/e2e/package/git-install.test.ts
         env:
           BROWSER_CHANNEL: chrome

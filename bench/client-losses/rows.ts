@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { until } from "../../test/live-tap/cluster.ts";
+import { until } from "../../test/e2e/kafka/cluster.ts";
 import type { Row } from "./trial.ts";
 
 /** Record 1 is stored, but its response is lost. The size limit drops before its retry arrives. */

@@ -7,8 +7,8 @@ import { AdapterProcess } from "../../src/conformance/shared/index.ts";
 import { requests } from "../../src/core/messages/index.ts";
 import { encodeBatch } from "../../src/core/records/index.ts";
 import type { Fault, Tap } from "../../src/public/live.ts";
-import { commitFirstRecords } from "../../test/live-cluster/quiet-groups.ts";
-import { type Cluster, until } from "../../test/live-tap/cluster.ts";
+import { type Cluster, until } from "../../test/e2e/kafka/cluster.ts";
+import { commitFirstRecords } from "../../test/e2e/troubleshoot/cluster/quiet-groups.ts";
 import { ask } from "../../test/troubleshoot/tap/sockets.ts";
 
 /** A job, and the faults that make a library lose or repeat its records. */

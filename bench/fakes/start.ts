@@ -3,7 +3,7 @@ import { copyFileSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { RemoteCluster } from "../../test/conformance/cluster/comparison/remote-cluster.ts";
-import { CLIENT_ENV, installLibraries } from "../../test/live-tap/clients.ts";
+import { CLIENT_ENV, installLibraries } from "../../test/e2e/troubleshoot/tap/clients.ts";
 
 const FRANZ_GO = "github.com/twmb/franz-go";
 

@@ -3,7 +3,7 @@
 # Needs Java 17 and Maven.
 set -euo pipefail
 cd "$(dirname "$0")"
-broker=../../test/live-broker/broker.sh
+broker=../../test/e2e/kafka/broker.sh
 work=$(mktemp -d)
 trap '$broker stop "$work/kafka"; rm -r "$work"' EXIT
 profiles=(default store-type short-session mechanism servers-in-map)

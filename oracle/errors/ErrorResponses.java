@@ -7,7 +7,7 @@ import org.apache.kafka.common.requests.AbstractRequest;
 
 /**
  * Reads lines of API key, version, error code and a request's body in hex. Appends the body of Kafka's error response to each.
- * Run it with {@code node scripts/record-error-responses.ts}.
+ * Run it with {@code node scripts/record/error-responses.ts}.
  */
 public final class ErrorResponses {
     public static void main(String[] args) {

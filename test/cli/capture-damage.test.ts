@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { gunzipSync, gzipSync } from "node:zlib";
 import { expect, test } from "vitest";
+import { writePcap } from "../e2e/tools/wireshark/pcap.ts";
 import { damaged, randomOf, SEED } from "../random.ts";
-import { writePcap } from "../wireshark/pcap.ts";
 import { kwire } from "./run.ts";
 
 const variant = (name: string): Buffer => gunzipSync(readFileSync(`test/traffic/capture/data/${name}.gz`));

@@ -5,7 +5,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { exportSite } from "../../src/cli/server/export-site.ts";
 import { sitePaths } from "../../src/cli/server/site-folder.ts";
 
-// test/browser/hosted.test.ts runs the whole command, which needs a built site.
+// test/e2e/browser/hosted.test.ts runs the whole command, which needs a built site.
 const site = new Map(["/index.html", "/Vote/index.html", "/404.html"].map((path) => [path, Buffer.from("page")]));
 
 function makeFolder(): string {

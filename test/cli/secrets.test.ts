@@ -8,10 +8,10 @@ import { COMPRESSION_TYPES, loadCodecs } from "../../src/core/compression/index.
 import { message, requests, responses } from "../../src/core/messages/index.ts";
 import { encodeBatch, encodeMessageSet } from "../../src/core/records/index.ts";
 import { blankSecrets, openDoc } from "../../src/inspect/edit/index.ts";
+import { writePcap } from "../e2e/tools/wireshark/pcap.ts";
 import { damaged, randomOf, SEED } from "../random.ts";
 import { inSlowTier, sweep } from "../sweep.ts";
 import { type Chunk, record } from "../troubleshoot/tap/record.ts";
-import { writePcap } from "../wireshark/pcap.ts";
 import { readParquet } from "./parquet/read-parquet.ts";
 import { kwire } from "./run.ts";
 import { copyOf } from "./written-copy.ts";

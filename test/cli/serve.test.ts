@@ -8,7 +8,7 @@ import { serveFile } from "../../src/cli/server/served-file.ts";
 import { packSite, readSiteArchive } from "../../src/cli/server/site-archive.ts";
 import { kwire } from "./run.ts";
 
-// test/package/git-install.test.ts runs the whole command, which needs a built site.
+// test/e2e/package/git-install.test.ts runs the whole command, which needs a built site.
 const directory = mkdtempSync(join(tmpdir(), "kwire-serve-"));
 afterAll(() => rmSync(directory, { recursive: true }));
 

@@ -1,4 +1,4 @@
-// A released suite never changes. test/live-clients/released-adapters.test.ts runs the released adapters.
+// A released suite never changes. test/e2e/clients/released-adapters.test.ts runs the released adapters.
 import { expect, test } from "vitest";
 import { formatCase, listCaseLines, parseCase } from "../../src/conformance/client/fault-cases/case-file.ts";
 import { kwire } from "../cli/run.ts";

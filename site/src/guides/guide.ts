@@ -190,7 +190,7 @@ export function code(lines: string): Block {
   return { kind: "code", language: "text", text: lines };
 }
 
-/** Code in the language that most readers can read. `test/python` runs it. */
+/** Code in the language that most readers can read. `test/e2e/clients/python` runs it. */
 export function python(lines: string): Block {
   return { kind: "code", language: "python", text: lines };
 }

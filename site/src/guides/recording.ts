@@ -5,7 +5,7 @@ import { dissectCapture, type Exchange } from "kafka-wire/internal/dissect";
 import { ROOT } from "../lib/library/module.ts";
 import { catalog, frameOf, type Message } from "./message.ts";
 
-/** The real traffic that a guide explains. `scripts/record-guide.ts` records it. */
+/** The real traffic that a guide explains. `scripts/record/guide.ts` records it. */
 export class Recording {
   /** As a pcap file. */
   readonly bytes: Uint8Array;

@@ -16,7 +16,7 @@ export interface StoredResponse {
   rows: Rows;
 }
 
-/** Loads what `scripts/record-conformance.ts` wrote. */
+/** Loads what `scripts/record/conformance.ts` wrote. */
 export async function recordedExpectations(): Promise<Expectations> {
   const { default: file } = await import("./recorded.json", { with: { type: "json" } });
   const recordings = file as unknown as StoredResponse[];

@@ -1,4 +1,4 @@
-/** The vectors whose bytes real clients and brokers wrote. `scripts/record-vectors.ts` records them. @module */
+/** The vectors whose bytes real clients and brokers wrote. `scripts/record/vectors.ts` records them. @module */
 
 import { defaultCatalog } from "../../core/catalog/index.ts";
 import { decode } from "../../core/codec/index.ts";

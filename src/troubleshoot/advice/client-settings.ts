@@ -6,7 +6,7 @@ import { PRODUCER_SETTINGS, type ProducerSettingName } from "./producer-settings
 /** Java's name for a client setting. It stands for that setting in all libraries. */
 export type ClientSettingName = ConnectionSettingName | ProducerSettingName | ConsumerSettingName;
 
-/** The settings that advice names. `test/live-advice` gives each one to its library. */
+/** The settings that advice names. `test/e2e/troubleshoot/advice` gives each one to its library. */
 export const CLIENT_SETTINGS: Readonly<Record<ClientSettingName, ClientSetting>> = {
   ...CONNECTION_SETTINGS,
   ...PRODUCER_SETTINGS,

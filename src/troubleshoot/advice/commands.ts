@@ -61,7 +61,7 @@ const ALTER = "--alter --add-config {setting}={value}";
 
 /**
  * Each tool with its arguments. `{topic}` is a key of {@link CommandTarget}. An option in brackets is left out if its value
- * is missing. `test/live-advice` runs them all.
+ * is missing. `test/e2e/troubleshoot/advice` runs them all.
  */
 export const COMMANDS: Readonly<Record<CommandName, readonly [tool: string, args: string]>> = {
   listTopics: ["kafka-topics.sh", "--list"],

@@ -52,7 +52,7 @@ const MIN_SESSION: ServerSetting = { of: "broker", unit: "ms", default: 45_000 }
 const HEARTBEAT: ServerSetting = { of: "broker", unit: "ms", default: 5000 };
 const REPLICAS = { unit: "count", default: 3, usual: { lower: 1 } } as const;
 
-/** The settings of servers that advice names. `test/live-advice` gives each one to a broker or to Connect. */
+/** The settings of servers that advice names. `test/e2e/troubleshoot/advice` gives each one to a broker or to Connect. */
 export const SERVER_SETTINGS: Readonly<Record<ServerSettingName, ServerSetting>> = {
   "advertised.listeners": { of: "broker" },
   "group.consumer.session.timeout.ms": { ...SESSION, atMost: "group.consumer.max.session.timeout.ms" },

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { findRequestFlaws } from "../../../src/conformance/client/request-flaws.ts";
 import { loadCodecs } from "../../../src/core/compression/index.ts";
 import { crc32c } from "../../../src/core/wire/index.ts";
-import { COMPRESSION_CASES } from "../../live-broker/formats/compression-cases.ts";
+import { COMPRESSION_CASES } from "../../e2e/kafka/formats/compression-cases.ts";
 import { encodeRequest, makeBatch, makeClient } from "../cluster/direct-client.ts";
 
 await loadCodecs();

@@ -1,4 +1,4 @@
-// To record Kafka again: npm run script -- compare-cluster --record
+// To record Kafka again: npm run script -- record/compare-cluster --record
 import { expect, test } from "vitest";
 import { OFFERED_VERSIONS } from "../../../src/conformance/cluster/bodies.ts";
 import { inSlowTier, sweep } from "../../sweep.ts";

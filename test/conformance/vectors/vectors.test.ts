@@ -7,7 +7,7 @@ import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { getRule } from "../../../src/core/rules/index.ts";
 import { kwire } from "../../cli/run.ts";
 
-// test/live-oracle/codec-vectors.test.ts lets Kafka's code judge every vector.
+// test/e2e/oracle/codec-vectors.test.ts lets Kafka's code judge every vector.
 const folder = mkdtempSync(join(tmpdir(), "kwire-vectors-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 const readLines = (path: string) =>

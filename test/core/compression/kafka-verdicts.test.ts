@@ -1,10 +1,10 @@
-// test/live-broker checks the same table against a real broker.
+// test/e2e/kafka checks the same table against a real broker.
 import { beforeAll, expect, test } from "vitest";
 import { codecOf, loadCodecs } from "../../../src/core/compression/index.ts";
 import { requests } from "../../../src/core/messages/index.ts";
 import { iterateRecords } from "../../../src/core/records/index.ts";
 import { kwire } from "../../cli/run.ts";
-import { COMPRESSION_CASES, produceBody } from "../../live-broker/formats/compression-cases.ts";
+import { COMPRESSION_CASES, produceBody } from "../../e2e/kafka/formats/compression-cases.ts";
 import { inflateOnBoth } from "./platforms.ts";
 
 /** Kafka refuses these, but all their records can be read. */

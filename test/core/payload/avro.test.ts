@@ -3,7 +3,7 @@ import { PayloadSchemas } from "../../../src/core/payload/index.ts";
 import { encodeUtf8 } from "../../../src/core/wire/index.ts";
 import { decodeHex, resultOf, withSchema1, withValueSchema } from "./helpers.ts";
 
-// The bytes are written by hand. test/python/payloads compares with fastavro.
+// The bytes are written by hand. test/e2e/clients/python/payloads compares with fastavro.
 
 const read = (schema: unknown, bytes: string) =>
   resultOf(decodeHex(bytes, withValueSchema("a.avsc", JSON.stringify(schema))));

@@ -3,7 +3,7 @@ import { loadPayloadReaders, PayloadSchemas, payloadLines } from "../../../src/c
 import { encodeUtf8 } from "../../../src/core/wire/index.ts";
 import { decodeHex, hex, recordOf, resultOf, withSchema1, withValueSchema } from "./helpers.ts";
 
-// The bytes are written by hand. test/python/payloads compares with Google's protobuf.
+// The bytes are written by hand. test/e2e/clients/python/payloads compares with Google's protobuf.
 
 beforeAll(loadPayloadReaders);
 

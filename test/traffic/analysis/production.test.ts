@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { kwire } from "../../cli/run.ts";
-import { packetsOf } from "../../wireshark/pcap.ts";
+import { packetsOf } from "../../e2e/tools/wireshark/pcap.ts";
 import { readData } from "../dissect/data.ts";
 
 const DATA = "test/traffic/analysis/data";

@@ -2,7 +2,7 @@ import { createReadStream, readFileSync } from "node:fs";
 import { expect, expectTypeOf, test } from "vitest";
 import { iterateRecords } from "../../../src/public/records.ts";
 import { type Capture, type CapturedExchange, readCapture } from "../../../src/public/traffic.ts";
-import { writePcap } from "../../wireshark/pcap.ts";
+import { writePcap } from "../../e2e/tools/wireshark/pcap.ts";
 import { readData } from "../dissect/data.ts";
 
 const PATH = "test/traffic/dissect/data/java-txn.pcap.gz";

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { dissectCapture, type Exchange } from "../../../src/traffic/dissect/index.ts";
+import { packetsOf, writePcap } from "../../e2e/tools/wireshark/pcap.ts";
 import { sampleCases } from "../../sample.ts";
-import { packetsOf, writePcap } from "../../wireshark/pcap.ts";
 import { readData } from "./data.ts";
 
 const catalog = defaultCatalog();

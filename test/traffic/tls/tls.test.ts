@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { readCapture } from "../../../src/traffic/analysis/index.ts";
 import { KeyLog, MAX_KEY_LOG_BYTES } from "../../../src/traffic/tls/index.ts";
 import { kwire } from "../../cli/run.ts";
-import { packetsOf } from "../../wireshark/pcap.ts";
+import { packetsOf } from "../../e2e/tools/wireshark/pcap.ts";
 import { FIN } from "../capture/tcp-script.ts";
 import { CASES, path } from "./cases.ts";
 

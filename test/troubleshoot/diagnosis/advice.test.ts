@@ -12,7 +12,7 @@ import { libraryNamed } from "../../../src/troubleshoot/advice/libraries.ts";
 import { adjust } from "../../../src/troubleshoot/advice/setting-text.ts";
 import { diagnoseFiles } from "../../../src/troubleshoot/diagnosis/index.ts";
 import { kwire } from "../../cli/run.ts";
-import { writePcap } from "../../wireshark/pcap.ts";
+import { writePcap } from "../../e2e/tools/wireshark/pcap.ts";
 import { commandsIn, wordsOf, writtenCommands } from "./printed-commands.ts";
 
 const recorded = (name: string) => gunzipSync(readFileSync(`test/troubleshoot/diagnosis/data/${name}.pcap.gz`));
@@ -152,7 +152,7 @@ describe("commands", () => {
     expect(commandsIn(text)).toEqual(["kafka-a.sh list", "kafka-b --all", "kafka-c.sh --one --two"]);
   });
 
-  // test/live-advice runs the whole ones.
+  // test/e2e/troubleshoot/advice runs the whole ones.
   test("no text has a command without --bootstrap-server", () => {
     expect(writtenCommands().filter((line) => !line.includes("--bootstrap-server"))).toEqual([]);
   });

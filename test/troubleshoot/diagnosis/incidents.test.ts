@@ -3,9 +3,9 @@ import { describe, expect, test } from "vitest";
 import { requests, responses } from "../../../src/core/messages/index.ts";
 import { diagnose } from "../../../src/public/traffic.ts";
 import { kwire } from "../../cli/run.ts";
+import { packetsOf, writePcap } from "../../e2e/tools/wireshark/pcap.ts";
 import { damaged, randomOf, SEED } from "../../random.ts";
 import { inSlowTier, sweep } from "../../sweep.ts";
-import { packetsOf, writePcap } from "../../wireshark/pcap.ts";
 import { DATA, isLarge, problemsIn, RECORDINGS, read } from "./recorded.ts";
 
 test.each(sweep(RECORDINGS.filter(({ finding }) => finding)))(

@@ -1,4 +1,4 @@
-import { packetsOf } from "../../wireshark/pcap.ts";
+import { packetsOf } from "../../e2e/tools/wireshark/pcap.ts";
 
 /** A packet of a capture, or another part of the file. */
 interface Piece {

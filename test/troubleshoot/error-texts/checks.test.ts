@@ -1,8 +1,8 @@
-// The first step of an answer. `npm run script -- record-client-failures --checks` runs these commands against the real faults.
+// The first step of an answer. `npm run script -- record/client-failures --checks` runs these commands against the real faults.
 import { split } from "shlex";
 import { describe, expect, test } from "vitest";
-import { FAILURES } from "../../../scripts/failures/failures.ts";
-import { LIBRARIES } from "../../../scripts/failures/libraries.ts";
+import { FAILURES } from "../../../scripts/record/client-failures/failures.ts";
+import { LIBRARIES } from "../../../scripts/record/client-failures/libraries.ts";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { explain } from "../../../src/troubleshoot/explain/index.ts";
 import { allSituations } from "../../../src/troubleshoot/situations/index.ts";

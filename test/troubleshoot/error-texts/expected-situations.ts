@@ -1,4 +1,4 @@
-/** The situation that each failure of `scripts/failures/` is, by the failure's ID. */
+/** The situation that each failure of `scripts/record/client-failures/` is, by the failure's ID. */
 export const CAUSES: Readonly<Record<string, string>> = {
   "bootstrap-unresolved": "bootstrap-unresolved",
   "advertised-unresolved": "advertised-unresolved",

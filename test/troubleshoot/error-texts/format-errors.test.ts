@@ -1,4 +1,4 @@
-// Errors about compression and SASL messages. test/live-broker explains whole entries from a real broker's log.
+// Errors about compression and SASL messages. test/e2e/kafka explains whole entries from a real broker's log.
 import { expect, test } from "vitest";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { explain } from "../../../src/troubleshoot/explain/index.ts";

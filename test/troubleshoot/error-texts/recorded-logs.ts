@@ -6,7 +6,7 @@ import { LineSearcher } from "../../../src/troubleshoot/error-texts/line-searche
 
 const searcher = new LineSearcher(defaultCatalog());
 
-/** What a program logged for one failure of `scripts/failures/`. */
+/** What a program logged for one failure of `scripts/record/client-failures/`. */
 export interface RecordedLog {
   failure: string;
   text: string;

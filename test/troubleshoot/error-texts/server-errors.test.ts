@@ -1,6 +1,6 @@
 // Errors of the broker, its tools, Streams, Connect and Spring. The lines are written for this test, after the sources.
 import { expect, test } from "vitest";
-import { HOLE, templateAt } from "../../../scripts/statements/templates.ts";
+import { HOLE, templateAt } from "../../../scripts/record/statements/templates.ts";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { explain } from "../../../src/troubleshoot/explain/index.ts";
 

@@ -2,10 +2,10 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: the strings are code of Scala and JavaScript
 import { readdirSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { INTERNAL, readLabels } from "../../../scripts/statements/labels.ts";
-import { phrasesOf } from "../../../scripts/statements/list.ts";
-import { SOURCES } from "../../../scripts/statements/sources.ts";
-import { templateAt } from "../../../scripts/statements/templates.ts";
+import { INTERNAL, readLabels } from "../../../scripts/record/statements/labels.ts";
+import { phrasesOf } from "../../../scripts/record/statements/list.ts";
+import { SOURCES } from "../../../scripts/record/statements/sources.ts";
+import { templateAt } from "../../../scripts/record/statements/templates.ts";
 import { findSituation, type Program } from "../../../src/troubleshoot/situations/index.ts";
 
 const PROGRAMS = Object.keys(SOURCES) as Program[];

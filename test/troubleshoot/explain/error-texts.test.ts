@@ -14,7 +14,7 @@ test("every error is found by its name, also as Redpanda prints it", () => {
   expect(missed).toEqual([]);
 });
 
-// `scripts/learn-errors.ts` tries all texts of the clients.
+// `scripts/record/learn-errors.ts` tries all texts of the clients.
 test.each([
   ["org.apache.kafka.common.errors.RecordTooLargeException", "MESSAGE_TOO_LARGE (10)"],
   ["RD_KAFKA_RESP_ERR_UNKNOWN_TOPIC_OR_PART", "UNKNOWN_TOPIC_OR_PARTITION (3)"],

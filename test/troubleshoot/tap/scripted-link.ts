@@ -4,7 +4,6 @@ import { encodeBatch } from "../../../src/public/records.ts";
 import type { Peer } from "../../../src/traffic/dissect/index.ts";
 import { ClientSecurity } from "../../../src/troubleshoot/tap/client-security.ts";
 import { Link } from "../../../src/troubleshoot/tap/link.ts";
-import type { Peer } from "../../../src/troubleshoot/tap/link-io.ts";
 import type { ConnectionObserver } from "../../../src/troubleshoot/tap/observer.ts";
 
 /** A link whose peers and clock are the test. Each node gets the address `tap:1`. */

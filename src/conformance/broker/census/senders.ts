@@ -1,6 +1,6 @@
 import stored from "./census.json" with { type: "json" };
 
-/** What `scripts/take-census.ts` wrote. */
+/** What `scripts/record/census.ts` wrote. */
 export interface Census {
   /** The clients, and how many requests of each were counted. */
   clients: { name: string; requests: number }[];

@@ -4,7 +4,7 @@ import type { AnyResponse, OfferedApi } from "../../../../src/conformance/cluste
 import { defaultCatalog } from "../../../../src/core/catalog/index.ts";
 import { decode } from "../../../../src/core/codec/index.ts";
 import { type apiKeys, errorCodes } from "../../../../src/core/messages/index.ts";
-import { until } from "../../../live-tap/cluster.ts";
+import { until } from "../../../e2e/kafka/cluster.ts";
 import { encodeRequest } from "../direct-client.ts";
 import type { ComparedCluster, TrialTopic } from "./conversation.ts";
 

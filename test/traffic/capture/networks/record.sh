@@ -9,11 +9,11 @@ service=10.71.9.9:9092
 # The client is 10.71.1.2, the broker 10.71.2.2, and the router has .1 in both networks.
 at() { ip netns exec "kwire-$1" "${@:2}"; }
 finish() {
-  at broker ../../live-broker/broker.sh stop "$work/broker" || true
+  at broker ../../../e2e/kafka/broker.sh stop "$work/broker" || true
   for name in client router broker; do ip netns pids "kwire-$name" | xargs -r kill; ip netns del "kwire-$name"; done
   rm -rf "$work"
 }
-../../live-broker/broker.sh resolve >/dev/null
+../../../e2e/kafka/broker.sh resolve >/dev/null
 trap finish EXIT
 
 for name in client router broker; do ip netns add "kwire-$name"; at $name ip link set lo up; done
@@ -30,7 +30,7 @@ listeners=PLAINTEXT://127.0.0.1:9092,CONTROLLER://127.0.0.1:9095,OUTSIDE://0.0.0
 advertised.listeners=PLAINTEXT://127.0.0.1:9092,OUTSIDE://$service
 listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,OUTSIDE:PLAINTEXT
 END
-KAFKA_HEAP=400m KAFKA_EXTRA=$work/extra at broker ../../live-broker/broker.sh start "$work/broker" >/dev/null
+KAFKA_HEAP=400m KAFKA_EXTRA=$work/extra at broker ../../../e2e/kafka/broker.sh start "$work/broker" >/dev/null
 : >index.jsonl
 
 # record NAME NAMESPACE RECORD_BYTES TCPDUMP_ARGUMENT...

@@ -1,13 +1,13 @@
-// scripts/record-cluster.ts made this recording on three real brokers. test/live-cluster/clients has its groups.
+// scripts/record/cluster.ts made this recording on three real brokers. test/e2e/troubleshoot/cluster/clients has its groups.
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { diagnose } from "../../../../src/troubleshoot/diagnosis/index.ts";
 import { kwire } from "../../../cli/run.ts";
-import { findingsAbout, problemsOf } from "../../../live-cluster/command.ts";
-import { expectFault } from "../../../live-cluster/expect-fault.ts";
-import { FAULTS, HEALTHY } from "../../../live-cluster/scenes.ts";
+import { findingsAbout, problemsOf } from "../../../e2e/troubleshoot/cluster/command.ts";
+import { expectFault } from "../../../e2e/troubleshoot/cluster/expect-fault.ts";
+import { FAULTS, HEALTHY } from "../../../e2e/troubleshoot/cluster/scenes.ts";
 
 const FILE = join(import.meta.dirname, "scenes.pcapng.gz");
 const diagnosis = await diagnose(readFileSync(FILE));

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { diagnose } from "../../../../src/public/traffic.ts";
-import { packetsOf } from "../../../wireshark/pcap.ts";
+import { packetsOf } from "../../../e2e/tools/wireshark/pcap.ts";
 import { beMember, every } from "../member.ts";
 import { batch, Peer, range, Script, stampAt, type Write } from "../script.ts";
 import { NEAR, profileIn, sharesOf, timedPeer } from "./profile.ts";

@@ -1,0 +1,24 @@
+// Records what real clients and brokers write, for the codec vectors. Needs Java, Maven, Go, Python and kcat.
+// It only adds the vectors that are missing, because a released vector must keep its bytes.
+import { readFileSync, writeFileSync } from "node:fs";
+import { LATEST_CODEC_SUITE, type Recordings } from "../../src/conformance/vectors/recorded-vectors.ts";
+import { toBase64 } from "../../src/core/wire/index.ts";
+import { Cluster } from "../../test/e2e/kafka/cluster.ts";
+import { recordRecords } from "./vectors/records.ts";
+import { recordResponses } from "./vectors/responses.ts";
+
+const FILE = "src/conformance/vectors/recorded.json";
+/** The last release that still takes message sets. */
+const OLD_RELEASE = "3.9.2";
+
+const recordings: Recordings = JSON.parse(readFileSync(FILE, "utf8"));
+for (const release of [OLD_RELEASE, "4.4.0"]) {
+  await using cluster = new Cluster({ KAFKA_VERSION: release });
+  await cluster.start(1);
+  for (const record of release === OLD_RELEASE ? [recordResponses, recordRecords] : [recordResponses])
+    for await (const { setId, name, writer, bytes } of record(cluster, `Kafka ${release}`)) {
+      recordings[setId] ??= {};
+      recordings[setId][name] ??= { suite: LATEST_CODEC_SUITE, writer, base64: toBase64(bytes) };
+      writeFileSync(FILE, `${JSON.stringify(recordings, null, 2)}\n`);
+    }
+}

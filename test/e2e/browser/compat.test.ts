@@ -1,0 +1,75 @@
+/// <reference lib="dom" />
+import type { Page } from "playwright-core";
+import { describe, expect, test } from "vitest";
+import { responses } from "../../core/protocol/api-versions-data.ts";
+import { axeViolations } from "./axe.ts";
+import { open, useSite } from "./open-site.ts";
+
+useSite();
+
+const rowOf = (page: Page, table: string, name: string): Promise<string[]> =>
+  page
+    .locator(`${table} tr`, { has: page.getByRole("link", { name, exact: true }) })
+    .locator("td")
+    .allTextContents();
+
+test("without JavaScript the table of APIs and releases is whole, and the rest is hidden", async () => {
+  const page = await open("compat/", { javaScriptEnabled: false });
+  const heads = await page.locator(".releases thead tr").last().locator("th").allTextContents();
+  const fetch = await rowOf(page, ".releases", "Fetch");
+  expect(fetch[heads.indexOf("4.0") - 1]).toBe("17");
+  expect(fetch.at(-1)).toBe("18");
+  expect(await page.locator("#meet, #paste").filter({ visible: true }).count()).toBe(0);
+});
+
+describe("a client and a broker", () => {
+  test("are marked, with the versions that they use, and are in the address", async () => {
+    const page = await open("compat/");
+    await page.selectOption("#client", { label: "Kafka 3.0" });
+    await page.selectOption("#broker", { label: "Kafka 4.0" });
+    expect(await page.locator("#meets").textContent()).toMatch(/^Client 3\.0, broker 4\.0: \d+ APIs in common$/);
+    expect((await rowOf(page, ".releases", "Fetch"))[0]).toBe("v12");
+    expect(new URL(page.url()).hash).toBe("#3.0-4.0");
+    await page.reload();
+    expect(await page.locator("#meets").textContent()).toContain("Client 3.0, broker 4.0");
+  });
+
+  test("2.8 and 4.4 have 53 APIs in common", async () => {
+    const page = await open("compat/#2.8-4.4");
+    expect(await page.locator("#meets").textContent()).toBe("Client 2.8, broker 4.4: 53 APIs in common");
+  });
+});
+
+describe("a pasted response", () => {
+  test.each(["broker-v0", "broker-v5"])("%s tells the release", async (name) => {
+    const page = await open("compat/#2.8-4.4");
+    await page.locator("#paste summary").click();
+    await page.fill("#response", responses.get(name)!);
+    await page.locator("#answer .note").waitFor();
+    expect(await page.locator("#answer .note p").textContent()).toBe("It looks like Kafka 4.4, a broker");
+    expect(await rowOf(page, "#answer", "Produce")).toEqual(["v9", "0-13"]);
+  });
+
+  test("can be JSON; anything else gets an error", async () => {
+    const page = await open("compat/");
+    await page.locator("#paste summary").click();
+    await page.fill("#response", '{"apiKeys": [{"apiKey": 999, "minVersion": 0, "maxVersion": 1}]}');
+    await page.locator("#answer", { hasText: "Only the server supports: API 999" }).waitFor();
+    for (const [text, said] of [
+      ["<b>no</b>", "expected bytes, hex digits or JSON"],
+      ["00ff", "got 2 bytes that don't fit any version"],
+    ]) {
+      await page.fill("#response", text!);
+      await page.locator("#answer .note", { hasText: said! }).waitFor();
+    }
+  });
+
+  test("gives an answer that fits a phone and is accessible", async () => {
+    const page = await open("compat/#2.8-4.4", { bypassCSP: true, viewport: { width: 320, height: 800 } });
+    await page.locator("#paste summary").click();
+    await page.fill("#response", responses.get("broker-v3")!);
+    await page.locator("#answer .note").waitFor();
+    expect(await axeViolations(page)).toEqual([]);
+    expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBeLessThanOrEqual(0);
+  });
+});

@@ -1,0 +1,196 @@
+/// <reference lib="dom" />
+import { readFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import type { Page } from "playwright-core";
+import { describe, expect, test } from "vitest";
+import { kwire } from "../../cli/run.ts";
+import { open, useSite } from "./open-site.ts";
+
+useSite();
+
+const firstResult = (page: Page): Promise<string | null> =>
+  page.locator(".search [role=option][aria-selected=true] b").textContent();
+
+describe("keys", () => {
+  test("[ and ] change the version, and the selected field stays", async () => {
+    const page = await open("Vote/v2/#request.Topics[0].TopicName");
+    await page.locator("[id='request.Topics[0].TopicName']").click();
+    await page.keyboard.press("[");
+    await page.waitForURL("**/Vote/v1/*");
+    expect(await page.locator(".n.lit").first().textContent()).toContain("TopicName string");
+    await page.keyboard.press("]");
+    await page.waitForURL("**/Vote/v2/*");
+  });
+
+  test("r goes to the response and back", async () => {
+    const page = await open("Vote/v2/");
+    const isAtTop = (id: string): Promise<boolean> =>
+      page.locator(`#${id}`).evaluate((part) => Math.abs(part.getBoundingClientRect().top - 80) < 60);
+    await page.keyboard.press("r");
+    expect(await isAtTop("response")).toBe(true);
+    await page.keyboard.press("r");
+    expect(await isAtTop("request")).toBe(true);
+  });
+});
+
+test("? lists the shortcuts, and single letters can be turned off", async () => {
+  const page = await open("Vote/v2/");
+  await page.keyboard.press("?");
+  await page.getByLabel("Use single letters as shortcuts").uncheck();
+  await page.getByRole("button", { name: "Close" }).click();
+  await page.reload();
+  await page.keyboard.press("/");
+  expect(await page.locator("dialog[open]").count()).toBe(0);
+  await page.getByRole("button", { name: "Keyboard shortcuts" }).click();
+  expect(await page.locator("#shortcuts").isVisible()).toBe(true);
+});
+
+test("the theme is remembered, and there before the page is drawn", async () => {
+  const page = await open("Vote/v2/", { colorScheme: "dark" });
+  const background = (): Promise<string> => page.evaluate(() => getComputedStyle(document.body).backgroundColor);
+  const dark = await background();
+  await page.locator("#theme").click();
+  expect(await background()).not.toBe(dark);
+  await page.reload({ waitUntil: "commit" });
+  await page.locator("body").waitFor();
+  expect(await page.evaluate(() => document.documentElement.dataset.theme)).toBe("light");
+});
+
+test.each([
+  ["Vote/v2/", "VoteRequest:2"],
+  ["types/records/", "records"],
+])("%s offers the vectors that the command writes", async (path, messages) => {
+  const page = await open(path);
+  const [download] = await Promise.all([
+    page.waitForEvent("download"),
+    page.getByText("Download test vectors").first().click(),
+  ]);
+  const saved = await download.path();
+  await kwire(["generate", "vectors", "--out", dirname(saved), "--messages", messages]);
+  expect(readFileSync(saved, "utf8")).toBe(
+    readFileSync(join(dirname(saved), `${messages.split(":")[0]}.jsonl`), "utf8"),
+  );
+});
+
+test("bytes are copied in the form that you need", async () => {
+  const page = await open("Vote/v2/", { permissions: ["clipboard-read", "clipboard-write"] });
+  const clipboard = (): Promise<string> => page.evaluate(() => navigator.clipboard.readText());
+  await page.locator("#response").getByText("Copy as hex").click();
+  await page.locator("#response output", { hasText: "Copied as hex" }).waitFor();
+  expect(await clipboard()).toBe(
+    "00 00 00 1c 00 00 00 00 00 00 00 02 01 02 00 00 00 00 00 00 00 00 00 00 00 00 00 00 00 00 00 00",
+  );
+  await page.locator("#request .actions select").selectOption("Go");
+  await page.locator("#request output", { hasText: "Copied as Go" }).waitFor();
+  expect(await clipboard()).toMatch(/^\[\]byte\{\n {2}0x00, 0x00, 0x00, 0x4f, /);
+  await page.locator("#response .actions select").selectOption("kwire decode");
+  await page.locator("#response output", { hasText: "Copied as kwire decode" }).waitFor();
+  expect(await clipboard()).toMatch(/^echo 0000001c0{8}\w+ \| kwire decode Vote 2 --response$/);
+});
+
+describe("the search", () => {
+  test("is a key away on every page, and leads to the field", async () => {
+    const page = await open("types/uvarint/");
+    await page.keyboard.press("/");
+    await page.keyboard.type("PreVote");
+    await page.waitForFunction(
+      () => document.querySelector(".search [aria-selected=true] b")?.textContent === "PreVote",
+    );
+    await page.keyboard.press("Enter");
+    await page.waitForURL("**/Vote/v2/*");
+    expect(await page.locator(".n.lit").first().textContent()).toContain("PreVote bool = false");
+  });
+
+  test("takes what you type on the home page", async () => {
+    const page = await open("");
+    await page.locator("#ask").pressSequentially("fetch v13");
+    await page.waitForFunction(
+      () => document.querySelector(".search [aria-selected=true] b")?.textContent === "Fetch v13",
+    );
+    await page.keyboard.press("Enter");
+    await page.waitForURL("**/Fetch/v13/");
+  });
+
+  test("moves with arrows, and closes with Escape", async () => {
+    const page = await open("Vote/v2/");
+    await page.locator("#search-button").click();
+    await page.fill("#query", "offset");
+    await page.locator(".search [role=option]").nth(2).waitFor();
+    const first = await firstResult(page);
+    await page.keyboard.press("ArrowDown");
+    expect(await firstResult(page)).not.toBe(first);
+    await page.keyboard.press("Escape");
+    expect(await page.locator(".search").isVisible()).toBe(false);
+  });
+
+  test("sends bytes and unknown words to the workbench", async () => {
+    const page = await open("");
+    await page.fill("#ask", "00 00 00 12 00 12 00 04");
+    await page.locator(".search", { hasText: "Decode this" }).waitFor();
+    await page.keyboard.press("Enter");
+    await page.waitForURL("**/workbench/");
+    const other = await open("");
+    await other.fill("#ask", "zzzzzzzz");
+    await other.locator(".search", { hasText: "No results" }).waitFor();
+  });
+
+  test("fetches its index only when somebody searches", async () => {
+    const page = await open("");
+    const fetched = (): Promise<boolean> =>
+      page.evaluate(() => performance.getEntriesByType("resource").some(({ name }) => name.endsWith("search.json")));
+    expect(await fetched()).toBe(false);
+    await page.fill("#ask", "52");
+    await page.locator(".search [role=option]").first().waitFor();
+    expect(await fetched()).toBe(true);
+  });
+});
+
+test("a table keeps the rows that match", async () => {
+  const page = await open("reference/");
+  const shown = page.locator("tr[data-kind]").filter({ visible: true });
+  await page.locator("label", { hasText: "Controllers" }).click();
+  expect(await shown.getByRole("link", { name: "Vote", exact: true }).count()).toBe(1);
+  expect(await shown.getByRole("link", { name: "SyncGroup", exact: true }).count()).toBe(0);
+  const errors = await open("errors/");
+  await errors.fill("#filter [name=q]", "35");
+  expect(await errors.locator("tr[data-kind]").filter({ visible: true }).allTextContents()).toEqual([
+    expect.stringContaining("UNSUPPORTED_VERSION"),
+  ]);
+  await errors.fill("#filter [name=q]", "nothing like it");
+  expect(await errors.locator("#none").isVisible()).toBe(true);
+});
+
+test("an address in lower case redirects to its page", async () => {
+  const page = await open("vote/v2");
+  await page.waitForURL("**/Vote/v2/");
+});
+
+test("a page loads nothing from other hosts", async () => {
+  const page = await open("Vote/v2/");
+  const urls = await page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name));
+  expect(urls.length).toBeGreaterThan(0);
+  expect(urls.filter((url) => !url.startsWith("http://127.0.0.1:"))).toEqual([]);
+  const policy = await page.locator("meta[http-equiv=Content-Security-Policy]").getAttribute("content");
+  expect(policy).toContain("default-src 'none'; script-src 'self'; style-src 'self'");
+});
+
+test("after the first visit, the site works without a network", async () => {
+  const page = await open("Vote/v2/", { serviceWorkers: "allow" });
+  await page.evaluate(async () => {
+    await navigator.serviceWorker.ready;
+  });
+  const isStored = (): Promise<boolean> => page.evaluate(async () => (await caches.match(location.href)) !== undefined);
+  await expect.poll(isStored, { timeout: 60_000 }).toBe(true);
+  await page.context().setOffline(true);
+  for (const [path, title] of [
+    ["errors/", "Errors"],
+    ["workbench/", ""],
+    ["guides/first-conversation/", "A first conversation"],
+    ["Fetch/v18/", "You're offline"],
+    ["Vote/v2/", "Vote v2"],
+  ]) {
+    await page.goto(new URL(`../../${path}`, page.url().replace(/(?<=:\d+\/).*/, "Vote/v2/")).href);
+    if (title) expect(await page.locator("h1").textContent()).toBe(title);
+    else expect(await page.locator("main").count()).toBe(1);
+  }
+});

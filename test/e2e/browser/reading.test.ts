@@ -1,0 +1,141 @@
+/// <reference lib="dom" />
+import { describe, expect, test } from "vitest";
+import { sampleCases } from "../../sample.ts";
+import { axeViolations } from "./axe.ts";
+import { open, useSite } from "./open-site.ts";
+
+const PAGES = [
+  "",
+  "reference/",
+  "Vote/v2/",
+  "Fetch/v18/",
+  "Metadata/v0/",
+  "RegisterBrokerRecord/v0/",
+  "Vote/",
+  "Fetch/diff/11-12/",
+  "errors/",
+  "types/",
+  "types/uuid/",
+  "values/",
+  "headers/",
+  "kips/",
+  "compat/",
+  "clients/",
+  "clients/librdkafka/",
+  "gotchas/",
+  "library/",
+  "library/messages/",
+];
+const DARK_PAGES = sampleCases(PAGES, 3);
+
+useSite();
+
+describe("without JavaScript", () => {
+  test("a page is whole", async () => {
+    const page = await open("Vote/v2/", { javaScriptEnabled: false });
+    const text = (await page.locator("main").textContent())!.replace(/\s+/g, " ");
+    for (const part of ["PreVote bool = false [0x004f, 1B]", '"name": "VoterId"', "Using Vote", "api key 52"])
+      expect(text).toContain(part);
+    expect(await page.locator(".find, .icon, .switch").filter({ visible: true }).count()).toBe(0);
+  });
+
+  test("a link to a field marks its line", async () => {
+    const page = await open("Vote/v2/#request.Topics[0].TopicName", { javaScriptEnabled: false });
+    expect(await page.locator(".n:target").textContent()).toContain("TopicName string");
+  });
+});
+
+test.each(PAGES)("axe finds nothing on /%s", async (path) => {
+  for (const colorScheme of ["light", "dark"] as const) {
+    if (colorScheme === "dark" && !DARK_PAGES.includes(path)) continue;
+    const page = await open(path, { bypassCSP: true, colorScheme });
+    expect(await axeViolations(page), colorScheme).toEqual([]);
+  }
+});
+
+test("axe finds nothing in the search and in a realistic sample", async () => {
+  const page = await open("Fetch/v18/#realistic-response.Responses", { bypassCSP: true });
+  expect(await axeViolations(page)).toEqual([]);
+  await page.keyboard.press("/");
+  await page.fill("#query", "offset");
+  await page.locator(".search [role=option]").first().waitFor();
+  expect(await axeViolations(page)).toEqual([]);
+});
+
+test.each([...PAGES, "StreamsGroupDescribe/v1/", "Fetch/", "StreamsGroupDescribe/diff/0-1/", "library/schema/"])(
+  "/%s fits its screen",
+  async (path) => {
+    const page = await open(path);
+    for (const width of [320, 390, 700, 1024, 1280, 1440]) {
+      await page.setViewportSize({ width, height: 800 });
+      const over = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
+      expect(over, `${width} px`).toBeLessThanOrEqual(0);
+    }
+  },
+);
+
+test("a phone shows eight bytes a row", async () => {
+  const page = await open("Vote/v2/", { viewport: { width: 390, height: 800 } });
+  const halves = page.locator("[data-m=request] .half");
+  const [first, second] = [await halves.nth(0).boundingBox(), await halves.nth(1).boundingBox()];
+  expect(second!.y).toBeGreaterThan(first!.y);
+  expect(first!.x + first!.width).toBeLessThanOrEqual(390);
+});
+
+test.each([
+  [390, "Smallest"],
+  [390, "Realistic"],
+  [1440, "Smallest"],
+  [1440, "Realistic"],
+])("no reading covers another one at %i px in the sample %s", async (width, sample) => {
+  for (const path of [
+    "Fetch/v18/",
+    "Metadata/v13/",
+    "ConsumerGroupHeartbeat/v1/",
+    "LeaderAndIsr/v7/",
+    "DescribeGroups/v6/",
+  ]) {
+    const page = await open(`${path}#realistic-response`, { viewport: { width, height: 900 } });
+    await page.locator("label", { hasText: sample }).click();
+    const covered = await page.locator(".layout .r").evaluateAll((readings) => {
+      const texts = readings.flatMap((reading) => {
+        const range = document.createRange();
+        range.selectNodeContents(reading);
+        const box = range.getBoundingClientRect();
+        return box.width > 0 ? [{ text: reading.textContent, box }] : [];
+      });
+      const pairs = texts.flatMap((a, i) =>
+        texts.slice(i + 1, i + 40).map((b) => ({
+          text: `${a.text} / ${b.text}`,
+          x: Math.min(a.box.right, b.box.right) - Math.max(a.box.left, b.box.left),
+          y: Math.min(a.box.bottom, b.box.bottom) - Math.max(a.box.top, b.box.top),
+        })),
+      );
+      return pairs.filter(({ x, y }) => x > 1 && y > 3).map(({ text }) => text);
+    });
+    expect(covered, path).toEqual([]);
+  }
+});
+
+test("printing leaves out only what needs a screen", async () => {
+  const page = await open("Vote/v2/");
+  await page.emulateMedia({ media: "print" });
+  expect(await page.locator("[data-m=request] .tree").isVisible()).toBe(true);
+  expect(
+    await page
+      .locator(".about p")
+      .first()
+      .evaluate((text) => text.scrollWidth - text.clientWidth),
+  ).toBeLessThanOrEqual(1);
+  expect(await page.locator(".top, .foot, .side, .actions, .gauge").filter({ visible: true }).count()).toBe(0);
+  expect((await page.pdf({ format: "A4" })).length).toBeGreaterThan(10_000);
+});
+
+test("the sizes and the first sentence follow the sample", async () => {
+  const page = await open("Vote/v2/");
+  expect(await page.locator("header.title").ariaSnapshot()).toMatch(/Request size\s+- definition: 83 bytes/);
+  await page.locator("label", { hasText: "Realistic" }).click();
+  const text = await page.locator("header.title").ariaSnapshot();
+  expect(text).toMatch(/a realistic instance.*Request size\s+- definition: 132 bytes/s);
+  expect(text).not.toMatch(/smallest|83 bytes/);
+});

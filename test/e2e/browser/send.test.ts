@@ -1,0 +1,130 @@
+/// <reference lib="dom" />
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import type { Browser, Page } from "playwright-core";
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { serveDirectory } from "../../../scripts/lib/serve-directory.ts";
+import { loadCodecs } from "../../../src/core/compression/index.ts";
+import { responses } from "../../../src/core/messages/index.ts";
+import { encodeBatch } from "../../../src/core/records/index.ts";
+import { startExample, startScripted, startServer, type TestBroker } from "../../live/client/brokers.ts";
+import { dial } from "../../troubleshoot/tap/sockets.ts";
+import { launchBrowser } from "./open-site.ts";
+
+const KWIRE = new URL("../../../dist/bin/kwire.cjs", import.meta.url).pathname;
+const POLL = { timeout: 30_000 };
+
+let browser: Browser;
+let mock: TestBroker;
+let broker: TestBroker;
+let connections = 0;
+
+beforeAll(async () => {
+  [browser, mock] = await Promise.all([launchBrowser(), startExample()]);
+  broker = await startServer((socket) => {
+    connections++;
+    socket.pipe(dial(mock.to)).pipe(socket);
+  });
+});
+afterAll(async () => {
+  await browser?.close();
+  for (const server of [broker, mock]) server?.[Symbol.dispose]();
+});
+
+/** Runs `kwire serve`, opens its link, and goes to a page. */
+async function visit(path: string, ...flags: string[]): Promise<Page> {
+  const server = spawn(process.execPath, [KWIRE, "serve", "--port", "0", "--no-open", ...flags]);
+  // A service worker would hide requests from `page.route`.
+  const page = await browser.newPage({ serviceWorkers: "block" });
+  onTestFinished(async () => {
+    server.kill();
+    await page.close();
+  });
+  page.on("pageerror", (error) => expect.fail(String(error)));
+  const link = String((await once(server.stdout, "data"))[0]).trim();
+  await page.goto(link);
+  await page.waitForURL(new URL("/", link).href);
+  await page.goto(new URL(`/${path}`, link).href);
+  return page;
+}
+
+const press = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).click();
+const dialogOf = (page: Page) => () => page.getByRole("dialog", { name: "Send" }).textContent();
+
+test("a reference page shows the broker's response, and refuses a write", async () => {
+  const page = await visit("Metadata/v12/", "--to", broker.to);
+  await press(page, "Send");
+  await expect.poll(dialogOf(page), POLL).toMatch(/Response from 127[\s\S]*bytes fit[\s\S]*Host[\s\S]*"127\.0\.0\.1"/);
+  expect(await dialogOf(page)()).toContain("this request has topics=null");
+  expect(await page.locator(".top .broker").textContent()).toBe(`Broker ${broker.to}`);
+  await page.goto(new URL("/DeleteGroups/v2/", page.url()).href);
+  await press(page, "Send");
+  await expect.poll(dialogOf(page), POLL).toMatch(/^Not sent.*start kwire serve with --allow-changes/);
+});
+
+test("the broker's error is in the first line, and its field is selected", async () => {
+  const page = await visit("Metadata/v12/", "--to", broker.to);
+  await press(page, "Send");
+  await expect.poll(dialogOf(page), POLL).toContain("bytes fit");
+  await press(page, "Use the sample as it is");
+  const firstLine = page.locator(".sent [role=status] > p").first();
+  await expect.poll(() => firstLine.textContent(), POLL).toMatch(/^[A-Z_]+ \(\d+\) in topics\[0\]\.errorCode\. \w/);
+  expect(await page.locator(".sent .n.lit").textContent()).toContain("ErrorCode");
+});
+
+test.for([
+  ["loads", "continue", /Fetch response v4\. All \d+ bytes fit/],
+  ["can't load", "abort", /Fetch response v4\. The records weren't checked, because the code for lz4 hasn't loaded/],
+] as const)("a compressed response is shown if its codec %s", async ([, action, summary]) => {
+  await loadCodecs("lz4");
+  const records = encodeBatch({ compression: "lz4", records: [{ key: null, value: Uint8Array.of(1) }] });
+  using scripted = await startScripted(({ api, apiVersion, correlationId }) =>
+    api === "Fetch"
+      ? responses
+          .Fetch(4)
+          .encodeFrame({ correlationId }, { responses: [{ topic: "orders", partitions: [{ records }] }] })
+      : responses
+          .ApiVersions(apiVersion as 0)
+          .encodeFrame({ correlationId }, { apiKeys: [{ apiKey: 1, maxVersion: 4 }] }),
+  );
+  const page = await visit("Fetch/v4/", "--to", scripted.to, "--allow-changes");
+  await page.route("**/lz4*", (route) => route[action]());
+  await press(page, "Send");
+  await press(page, "Send anyway");
+  await expect.poll(dialogOf(page), POLL).toMatch(summary);
+});
+
+test("a share link sends nothing until you press Send and confirm", async () => {
+  const page = await visit("DeleteGroups/v2/", "--to", broker.to, "--write");
+  const before = connections;
+  await page.getByRole("link", { name: "Edit these bytes" }).first().click();
+  await page.waitForURL(/workbench/);
+  await press(page, "Send");
+  await expect.poll(dialogOf(page), POLL).toContain("DeleteGroups can change the cluster");
+  expect(connections).toBe(before);
+  await press(page, "Send anyway");
+  await expect.poll(dialogOf(page), POLL).toContain("GROUP_ID_NOT_FOUND");
+  expect(connections).toBe(before + 1);
+});
+
+test("Troubleshoot diagnoses the cluster, and shows names as text", async () => {
+  const page = await visit("troubleshoot/", "--to", broker.to);
+  await page.getByRole("textbox", { name: "Topic" }).fill("<i>orders</i>");
+  await page.getByRole("spinbutton", { name: "Seconds to watch" }).fill("0");
+  await press(page, "Diagnose");
+  const findings = page.getByRole("region", { name: "Findings" });
+  await expect.poll(() => findings.textContent(), POLL).toMatch(/from this host.*Connectionok.*Not checked/);
+  expect(await findings.textContent()).toContain("<i>orders</i>");
+  expect(await page.locator("#cluster-command").isVisible()).toBe(false);
+});
+
+test("without --to, the page offers the command", async () => {
+  const site = await serveDirectory(new URL("../../../site/dist", import.meta.url).pathname, { port: 0 });
+  onTestFinished(site.close);
+  const page = await browser.newPage();
+  await page.goto(`${site.url}ListGroups/v0/`);
+  await press(page, "Send");
+  expect(await page.getByRole("textbox", { name: "Command" }).inputValue()).toBe(
+    "echo 0000000a00100000000000000000 | kwire send --to localhost:9092",
+  );
+});

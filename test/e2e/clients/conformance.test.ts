@@ -1,0 +1,59 @@
+import { expect, test, vi } from "vitest";
+import { CLIENT_CHECKS } from "../../../src/conformance/client/index.ts";
+import { kwire } from "../../cli/run.ts";
+import { fullOrSample } from "../../sample.ts";
+import { LIBRARIES } from "./libraries.ts";
+
+vi.setConfig({ testTimeout: 20 * 60_000 });
+
+type Result = { id: string; result: string; ruleId: string };
+
+async function runChecks(library: string, flags: string): Promise<Result[]> {
+  const adapter = await LIBRARIES.find(({ name }) => name === library)!.prepare();
+  const report = JSON.parse(
+    (await kwire(["conformance", "--client", ...flags.split(" "), "--json", "--", ...adapter])).stdout,
+  );
+  expect(report.error).toBeNull();
+  return report.checks;
+}
+
+const isProblem = ({ result }: { result: string }) => !["pass", "note", "absent"].includes(result);
+
+const describeResult = ({ result, id, ruleId }: Result) => `${result} ${id}: ${ruleId}`;
+
+/** These depend on a race in Java. `bench/client-losses.ts` shows its loss on real Kafka. */
+const JAVA_RACES = [
+  "fail producer/overlap/transactions/response-lost-rejected: sequence-not-reused",
+  "fail producer/overlap/transactions/timed-out-rejected: sequence-not-reused",
+];
+
+test("Java passes suite 1, and in later suites only fails for its known bug", async () => {
+  const results = await runChecks("java", "--suite latest");
+  const others = results.filter((entry) => entry.result !== "pass" && !JAVA_RACES.includes(describeResult(entry)));
+  const isOfSuite1 = ({ id }: Result) => !CLIENT_CHECKS.find((check) => check.id === id)!.suite;
+  expect(others.filter((entry) => isProblem(entry) || isOfSuite1(entry))).toEqual([]);
+  // Whether a second fault meets its request depends on the timing.
+  expect(others.length, others.map(describeResult).join("\n")).toBeLessThan(6);
+});
+
+test("librdkafka fails no check of suite 1", async () => {
+  const flags = fullOrSample("--suite 1", "--suite 1 --only */idempotence,*/transactions,*/group");
+  expect((await runChecks("librdkafka", flags)).filter(isProblem)).toEqual([]);
+});
+
+test("kafkajs fails the checks of its known bugs in suite 1, and no others", async () => {
+  const sample = "*/leaders-merge,*/other-*,*/idempotence,*/one-partition-rejected,*/compaction,*/aborted-*";
+  const problems = (await runChecks("kafkajs", fullOrSample("--suite 1", `--suite 1 --only ${sample}`))).filter(
+    isProblem,
+  );
+  expect(problems.map(describeResult)).toEqual([
+    "fail producer/routing/leaders-merge: confirm-only-stored",
+    "fail producer/routing/other-partition-offline: partition-without-leader",
+    "fail producer/idempotence/one-partition-rejected: sequence-not-reused",
+    "fail producer/idempotence/duplicate-sequence: sequence-not-reused",
+    "fail producer/transactions/one-partition-rejected: sequence-not-reused",
+    "fail consumer/compaction/only-an-empty-batch: next-offset",
+    "fail consumer/transactions/aborted-overlap: aborted-in-any-order",
+    "fail consumer/mixed-group/other-topic: assign-to-subscribers",
+  ]);
+});

@@ -1,0 +1,64 @@
+// The programs in ../clients/services take the arguments NAME, STOP-FILE and their options.
+// Each copies topic NAME-in to NAME-out in group NAME, with 50 ms of work for a record, until STOP-FILE exists.
+import { mkdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Cluster } from "../../../kafka/cluster.ts";
+import { runTap, type TapRun } from "../verdict/run-tap.ts";
+import { createSpreadTopic, readLog, truthOf } from "../verdict/truth.ts";
+import type { Builds, Program } from "./builds.ts";
+import { waitForCommits, writeInput } from "./input.ts";
+import { EXPECTATIONS, INPUT_COUNT, nameOf, SERVICES, type ServiceCase, SIGKILL } from "./service-cases.ts";
+
+const REPLICA_COUNT = 3;
+/** After this time, a service is told to stop even if it has input left. */
+const PATIENCE_MS = 110_000;
+const USUAL_FLAGS = ["--seed", "1", "--time-limit", "130s"];
+
+export interface ServiceTrial extends TapRun {
+  /** Counts the inputs by what happened to their output. */
+  truth: { missing: number; twice: number; reordered: number };
+}
+
+/**
+ * Runs a service through `kwire tap` on new topics, and reads its output with kcat.
+ * @param halfway runs when half of the input is done. The other half is written after it.
+ */
+export async function runService(
+  cluster: Cluster,
+  builds: Builds,
+  one: ServiceCase,
+  halfway?: () => Promise<void>,
+): Promise<ServiceTrial> {
+  const name = nameOf(one);
+  const folder = join(cluster.directory, name);
+  const stopFile = join(folder, "stop");
+  const { file, args = [] }: Program = SERVICES[one.service];
+  const command = await builds.commandOf({ file, args: [name, stopFile, ...args] });
+  mkdirSync(folder);
+  await Promise.all(["in", "out"].map((end) => createSpreadTopic(cluster, `${name}-${end}`, REPLICA_COUNT)));
+  const firstCount = halfway ? INPUT_COUNT / 2 : INPUT_COUNT;
+  await writeInput(cluster, name, 0, firstCount);
+
+  const waiting = new AbortController();
+  setTimeout(() => waiting.abort(), PATIENCE_MS).unref();
+  async function feed(): Promise<void> {
+    await waitForCommits(cluster, name, firstCount, waiting.signal);
+    if (!halfway) return;
+    await halfway();
+    await writeInput(cluster, name, firstCount, INPUT_COUNT);
+    await waitForCommits(cluster, name, INPUT_COUNT, waiting.signal);
+  }
+
+  const scenario = one.scenario === SIGKILL ? [] : ["--scenario", one.scenario];
+  const flags = ["--to", cluster.address(), ...USUAL_FLAGS, ...scenario, ...EXPECTATIONS[one.expects](name)];
+  const [run] = await Promise.all([
+    runTap(folder, flags, command).finally(() => waiting.abort()),
+    feed().finally(() => writeFileSync(stopFile, "")),
+  ]);
+
+  const log = await readLog(cluster, `${name}-out`);
+  const { stored, writtenTwice, reordered } = truthOf(INPUT_COUNT, [], log);
+  const truth = { missing: INPUT_COUNT - stored.length, twice: writtenTwice.length, reordered: reordered.length };
+  writeFileSync(join(folder, "truth.json"), JSON.stringify({ flags, truth, log }));
+  return { ...run, truth };
+}
