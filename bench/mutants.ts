@@ -1,58 +1,123 @@
-// `node bench/mutants.ts [PATH…] [--target NAME] [--sample N] [--seed N] [--test PATH]…`: plants small bugs in the source,
-// and counts how many of them the fast tests catch. It prints each survivor. By default, it tries all mutants of the ledger
-// and the verdict. `--target conformance` takes the judges of the conformance checks, and the scripted cluster.
+// `npm run bench -- mutants [--since COMMIT] [PATH…] [--sample N] [--seed N] [--test PATH]… [--quick]`: plants small bugs in
+// the source, and prints each one that the tests of `npm test` don't catch.
+//
+//   --since COMMIT  only in the lines of `src/` that changed since this commit, also in the working tree
+//   PATH            only in this file or folder
+//   --test PATH     only with the tests of `npm test` in this file or folder
+//   --quick         without the slow pass, which tries the mutants in constants and hooks
 //
 // Stryker makes the mutants, but doesn't run them: it would run all covering tests again for each survivor.
 // `mutants/runner.ts` tries many mutants in one run of a test.
-import { globSync, statSync } from "node:fs";
-import { join, relative, resolve } from "node:path";
+import { existsSync, globSync } from "node:fs";
+import { relative, resolve } from "node:path";
 import { parseArgs } from "node:util";
+import { ROOT } from "../scripts/lib/repository.mjs";
+import { listTestFiles } from "../test/tiers.ts";
 import { Dice } from "../test/troubleshoot/ledger/simulation/dice.ts";
-import { instrument } from "./mutants/instrument.ts";
-import { runTests } from "./mutants/run-tests.ts";
+import { findChangedLines, isCommit } from "./mutants/changed-lines.ts";
+import { Hunt } from "./mutants/hunt.ts";
+import { type Instrumented, instrument, type Mutant } from "./mutants/instrument.ts";
+import { showProgress } from "./mutants/progress.ts";
+import { findRelatedTests } from "./mutants/related-tests.ts";
 import { shuffled } from "./mutants/shuffled.ts";
-import { TARGETS } from "./mutants/targets.ts";
-
-const ROOT = join(import.meta.dirname, "..");
+import { openTestPool } from "./mutants/test-pool.ts";
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {
-    sample: { type: "string", default: "Infinity" },
+    since: { type: "string" },
+    sample: { type: "string" },
     seed: { type: "string", default: "1" },
-    test: { type: "string", multiple: true },
-    target: { type: "string", default: "ledger" },
+    test: { type: "string", multiple: true, default: [] },
+    quick: { type: "boolean", default: false },
   },
 });
-const target = TARGETS[values.target];
-if (!target) throw new Error(`--target: expected ${Object.keys(TARGETS).join(" or ")}, got ${values.target}`);
-process.env.KWIRE_TIER ??= target.tier;
+const { since } = values;
+if (since === undefined && positionals.length === 0) fail("expected --since COMMIT or a path, such as --since HEAD");
+if (since !== undefined && !isCommit(ROOT, since)) fail(`--since: expected a commit, got "${since}"`);
+const sampleSize = values.sample === undefined ? undefined : parseCount("--sample", values.sample);
+const seed = parseCount("--seed", values.seed);
+process.env.KWIRE_TIER = "fast";
 
-function filesIn(paths: readonly string[], pattern: string): string[] {
-  const files = paths
-    .flatMap((path) => (/[*{]/.test(path) ? globSync(resolve(ROOT, path)).sort() : resolve(ROOT, path)))
-    .flatMap((path) => (statSync(path).isFile() ? path : globSync(join(path, pattern)).sort()));
-  return [...new Set(files)];
-}
-
-const oneLine = (code: string): string => code.replace(/\s+/g, " ").replace(/(?<=^.{70}).+/, "…");
-
-const { mutants, sourcesWith } = await instrument(
-  filesIn(positionals.length > 0 ? positionals : target.sources, "**/*.ts"),
+const tests = keepInside(values.test, listTestFiles("fast"), "tests of npm test");
+const changedLines = since === undefined ? undefined : findChangedLines(ROOT, since);
+const files = keepInside(positionals, globSync("src/**/*.ts", { cwd: ROOT }).sort(), "TypeScript files of src/").filter(
+  (file) => changedLines?.has(file) ?? true,
 );
-const sample = shuffled(mutants, new Dice(Number(values.seed)))
-  .slice(0, Number(values.sample))
-  .sort((a, b) => a.id - b.id);
-const leftOut = filesIn(target.leftOut, "**/*.test.ts");
-const tests = filesIn(values.test ?? target.tests, "**/*.test.ts").filter((file) => !leftOut.includes(file));
-const { caught, reached, slowTests, errors } = await runTests(tests, sourcesWith(new Set(sample.map(({ id }) => id))));
+const where = positionals.join(", ") || "src/";
+if (files.length === 0) stop(`No TypeScript in ${where} has new or changed lines since ${since}.`);
 
-for (const { id, file, line, original, replacement } of sample.filter(({ id }) => !caught.has(id))) {
-  const note = reached.has(id) ? "" : " (not reached)";
-  console.log(`${relative(ROOT, file)}:${line}${note}  ${oneLine(original)}  →  ${oneLine(replacement)}`);
+const instrumented = new Map<string, Instrumented>();
+for (const file of files) {
+  showProgress(`Making mutants for file ${instrumented.size + 1} of ${files.length}.`);
+  instrumented.set(file, await instrument(file));
 }
-const percent = ((100 * caught.size) / sample.length).toFixed(1);
-console.log(`The tests caught ${caught.size} of ${sample.length} mutants: ${percent} %.`);
-console.log(`There are ${mutants.length} mutants in all. Seed: ${values.seed}. Tests left out as slow: ${slowTests}.`);
-for (const error of errors) console.error(`This test fails without mutants: ${error}`);
-process.exitCode = Number(errors.length > 0);
+const mutants = [...instrumented.values()]
+  .flatMap((file) => file.mutants)
+  .filter(({ file, line }) => changedLines?.get(file)?.has(line) ?? true);
+if (mutants.length === 0) stop(`The chosen lines of ${where} have no code in which to plant a bug.`);
+
+const chosen = new Set(shuffled(mutants, new Dice(seed)).slice(0, sampleSize));
+const sample = mutants.filter((mutant) => chosen.has(mutant));
+const ids = new Set(sample.map(({ id }) => id));
+const mutatedFiles = [...new Set(sample.map(({ file }) => file))];
+const sources = new Map(mutatedFiles.map((file) => [file, instrumented.get(file)!.codeWith(ids)]));
+const relatedTests = findRelatedTests(tests, sample);
+console.error(
+  `Trying ${sample.length} of ${mutants.length} mutants with ${relatedTests.size} test files. Seed: ${seed}.`,
+);
+
+const pool = await openTestPool([...relatedTests.keys()], sources);
+const hunt = new Hunt(pool, relatedTests);
+await hunt.switchMutants();
+if (!values.quick) await hunt.restartWithMutants();
+await pool.close();
+printResult();
+process.exit(Number(hunt.brokenFiles.size > 0));
+
+function printResult(): void {
+  const alive = sample.filter(({ id }) => !hunt.caught.has(id));
+  const undecided = alive.filter(({ id }) => hunt.isUndecided(id));
+  const survivors = alive.filter((mutant) => !undecided.includes(mutant));
+  console.log(`The tests caught ${hunt.caught.size} of ${sample.length} mutants.`);
+  printList("Survivors", survivors.map(describe));
+  printList("Undecided, because a test that might catch them didn't run with them", undecided.map(describe));
+  printList("Test files that fail without mutants", [...hunt.brokenFiles]);
+  if (alive.length > 0)
+    printList("Test files that start processes or threads, which run without mutants", [...hunt.filesWithProcesses]);
+}
+
+function printList(title: string, lines: readonly string[]): void {
+  if (lines.length > 0) console.log(`\n${title} (${lines.length}):\n${lines.join("\n")}`);
+}
+
+function describe({ id, file, line, original, replacement }: Mutant): string {
+  const shorten = (code: string): string => code.replace(/\s+/g, " ").replace(/(?<=^.{70}).+/, "…");
+  const note = hunt.reached.has(id) ? "" : " (not reached)";
+  return `${file}:${line}${note}  ${shorten(original)}  →  ${shorten(replacement)}`;
+}
+
+/** Without paths, it keeps all files. */
+function keepInside(paths: readonly string[], files: string[], kind: string): string[] {
+  const isInside = (file: string, path: string): boolean =>
+    !relative(resolve(ROOT, path), resolve(ROOT, file)).startsWith("..");
+  for (const path of paths)
+    if (!files.some((file) => isInside(file, path)))
+      fail(`${path}: expected ${kind}, got ${existsSync(resolve(ROOT, path)) ? "none" : "a path that doesn't exist"}`);
+  return paths.length === 0 ? files : files.filter((file) => paths.some((path) => isInside(file, path)));
+}
+
+function parseCount(flag: string, text: string): number {
+  if (!/^[1-9]\d*$/.test(text)) fail(`${flag}: expected a positive integer, got "${text}"`);
+  return Number(text);
+}
+
+function fail(message: string): never {
+  console.error(`mutants: ${message}`);
+  process.exit(2);
+}
+
+function stop(message: string): never {
+  console.log(message);
+  process.exit(0);
+}

@@ -1,23 +1,25 @@
 import { execFileSync } from "node:child_process";
+import { hash } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
-import { parseSync } from "oxc-parser";
+import { ROOT } from "../../scripts/lib/repository.mjs";
 
 /** A small change to the source. */
 export interface Mutant {
-  id: number;
+  /** Unique among all files. */
+  id: string;
   file: string;
   line: number;
   original: string;
   replacement: string;
 }
 
-/** The mutants of some files. */
+/** The mutants of a file. */
 export interface Instrumented {
   mutants: Mutant[];
-  /** Returns the code of each file, with a switch for each of these mutants. The code calls a `Switchboard`. */
-  sourcesWith(ids: ReadonlySet<number>): Map<string, string>;
+  /** Returns the file's code, with a switch for each of these mutants. The code calls a `Switchboard`. */
+  codeWith(ids: ReadonlySet<string>): string;
 }
 
 /** Lines and columns count from 0. */
@@ -27,38 +29,49 @@ interface Position {
 }
 
 interface StrykerResult {
-  files: { name: string; content: string }[];
-  mutants: { id: string; fileName: string; replacement: string; location: { start: Position; end: Position } }[];
+  files: { content: string }[];
+  mutants: { id: string; replacement: string; location: { start: Position; end: Position } }[];
 }
 
-const WORK = join(import.meta.dirname, "../../.cache/mutants");
+const WORK = join(ROOT, ".cache/mutants");
 const STRYKER = "@stryker-mutator/instrumenter";
+const STRYKER_VERSION = "10.1.1";
 
 /** Lets Stryker make all kinds of mutants that it knows. The first call installs it. */
-export async function instrument(paths: readonly string[]): Promise<Instrumented> {
-  const { Instrumenter } = installed()(STRYKER);
-  const logger = { debug() {}, info() {}, isDebugEnabled: () => false };
-  const texts = new Map(paths.map((path) => [path, readFileSync(path, "utf8")]));
-  const { files, mutants }: StrykerResult = await new Instrumenter(logger).instrument(
-    [...texts].map(([name, content]) => ({ name, content, mutate: true })),
-    { plugins: null, excludedMutations: [], ignorers: [], noHeader: true },
-  );
+export async function instrument(file: string): Promise<Instrumented> {
+  const text = readFileSync(join(ROOT, file), "utf8");
+  const { files, mutants } = await runStryker(text);
   return {
-    mutants: mutants.map(({ id, fileName, replacement, location: { start, end } }) => ({
-      id: Number(id),
-      file: fileName,
+    mutants: mutants.map(({ id, replacement, location: { start, end } }) => ({
+      id: `${file}#${id}`,
+      file,
       line: start.line + 1,
-      original: textBetween(texts.get(fileName)!, start, end),
+      original: textBetween(text, start, end),
       replacement,
     })),
-    sourcesWith: (ids) => new Map(files.map(({ name, content }) => [name, reloadable(name, wired(content, ids))])),
+    codeWith: (ids) => connectToSwitchboard(files[0]!.content, file, ids),
   };
 }
 
-function installed(): NodeJS.Require {
+/** Stryker needs a minute for some hundred files, so its results are kept. */
+async function runStryker(content: string): Promise<StrykerResult> {
+  const cached = join(WORK, `${hash("sha1", STRYKER_VERSION + content)}.json`);
+  if (existsSync(cached)) return JSON.parse(readFileSync(cached, "utf8"));
+  const { Instrumenter } = installStryker()(STRYKER);
+  const logger = { debug() {}, info() {}, isDebugEnabled: () => false };
+  const result: StrykerResult = await new Instrumenter(logger).instrument(
+    [{ name: "source.ts", content, mutate: true }],
+    { plugins: null, excludedMutations: [], ignorers: [], noHeader: true },
+  );
+  writeFileSync(cached, JSON.stringify(result));
+  return result;
+}
+
+function installStryker(): NodeJS.Require {
   if (!existsSync(join(WORK, "node_modules/.package-lock.json"))) {
     mkdirSync(WORK, { recursive: true });
-    writeFileSync(join(WORK, "package.json"), JSON.stringify({ private: true, dependencies: { [STRYKER]: "10.1.1" } }));
+    const manifest = { private: true, dependencies: { [STRYKER]: STRYKER_VERSION } };
+    writeFileSync(join(WORK, "package.json"), JSON.stringify(manifest));
     execFileSync("npm", ["install", "--ignore-scripts", "--no-audit", "--no-fund"], { cwd: WORK, stdio: "pipe" });
   }
   return createRequire(join(WORK, "package.json"));
@@ -71,23 +84,9 @@ function textBetween(text: string, start: Position, end: Position): string {
 }
 
 /** Replaces the calls of Stryker's helpers. */
-function wired(code: string, ids: ReadonlySet<number>): string {
+function connectToSwitchboard(code: string, file: string, ids: ReadonlySet<string>): string {
+  const switchOf = (id: string): string => (ids.has(id) ? `switchboard.isOn(${JSON.stringify(id)})` : "false");
   return code
-    .replace(/stryMutAct_9fa48\("(\d+)"\)/g, (_, id) => (ids.has(Number(id)) ? `switchboard.isOn(${id})` : "false"))
+    .replace(/stryMutAct_9fa48\("(\d+)"\)/g, (_, number) => switchOf(`${file}#${number}`))
     .replace(/stryCov_9fa48\([^)]*\)/g, "switchboard.step()");
-}
-
-/** Lets a module compute its mutated constants again before each run. Otherwise, their switches would come too late. */
-function reloadable(file: string, code: string): string {
-  let result = code;
-  for (const statement of parseSync(file, code).program.body.toReversed()) {
-    const node = statement.type === "ExportNamedDeclaration" ? statement.declaration : statement;
-    if (node?.type !== "VariableDeclaration") continue;
-    const { id, init } = node.declarations[0]!;
-    const value = init ? code.slice(init.start, init.end) : "";
-    if (id.type !== "Identifier" || !value.includes("switchboard.isOn")) continue;
-    const declaration = `let ${id.name}; switchboard.load(() => { ${id.name} = ${value}; });`;
-    result = result.slice(0, node.start) + declaration + result.slice(node.end);
-  }
-  return `const { switchboard } = globalThis;\n${result}`;
 }

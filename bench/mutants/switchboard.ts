@@ -3,22 +3,24 @@ export interface Run {
   /** Undefined if it passed. */
   failure: { error: unknown } | undefined;
   /** The mutants whose code it came to. */
-  reached: Set<number>;
+  reached: Set<string>;
   steps: number;
 }
 
 /** A test that waits for a lost response makes no steps, so only a clock can end it. */
-const MAX_WAIT_MS = 30_000;
+export const MAX_WAIT_MS = 30_000;
+
+// Tests may replace the global timers.
+const { setTimeout, clearTimeout } = globalThis;
 
 /** Turns mutants on and off, and ends endless loops. It counts steps instead of time, so a busy machine changes nothing. */
 export class Switchboard {
-  readonly #loaders: (() => void)[] = [];
-  #on: ReadonlySet<number> = new Set();
-  #reached = new Set<number>();
+  #on: ReadonlySet<string> = new Set();
+  #reached = new Set<string>();
   #steps = 0;
   #maxSteps = Number.POSITIVE_INFINITY;
 
-  isOn(id: number): boolean {
+  isOn(id: string): boolean {
     this.#reached.add(id);
     if (!this.#on.has(id)) return false;
     this.step();
@@ -29,31 +31,28 @@ export class Switchboard {
     if (++this.#steps > this.#maxSteps) throw new Error(`expected at most ${this.#maxSteps} steps`);
   }
 
-  /** Sets a constant of a module: now, and before each run. */
-  load(loader: () => void): void {
-    this.#loaders.push(loader);
-    loader();
+  /** Turns on exactly these mutants. From now on, the returned set gets each mutant that the code comes to. */
+  turnOn(mutants: readonly string[], maxSteps = Number.POSITIVE_INFINITY): Set<string> {
+    this.#on = new Set(mutants);
+    this.#reached = new Set();
+    this.#steps = 0;
+    this.#maxSteps = maxSteps;
+    return this.#reached;
   }
 
-  async run(test: () => unknown, mutants: readonly number[], maxSteps: number): Promise<Run> {
-    const run: Run = { failure: undefined, reached: new Set(), steps: 0 };
+  /** Runs a test with these mutants, and turns them off again. */
+  async run(test: () => unknown, mutants: readonly string[], maxSteps?: number): Promise<Run> {
+    const reachedBefore = this.#reached;
+    const run: Run = { failure: undefined, reached: this.turnOn(mutants, maxSteps), steps: 0 };
     try {
-      this.#reset(mutants, run.reached, maxSteps);
       await limitWait(test);
     } catch (error) {
       run.failure = { error };
     }
     run.steps = this.#steps;
-    this.#reset([], new Set(), Number.POSITIVE_INFINITY);
+    this.turnOn([]);
+    this.#reached = reachedBefore;
     return run;
-  }
-
-  #reset(mutants: readonly number[], reached: Set<number>, maxSteps: number): void {
-    this.#on = new Set(mutants);
-    this.#reached = reached;
-    this.#steps = 0;
-    this.#maxSteps = maxSteps;
-    for (const loader of this.#loaders) loader();
   }
 }
 

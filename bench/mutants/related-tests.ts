@@ -1,0 +1,48 @@
+import { existsSync, readFileSync } from "node:fs";
+import { dirname, join, relative } from "node:path";
+import { INTERNAL_ALIASES } from "../../scripts/lib/entry-points.ts";
+import { ROOT } from "../../scripts/lib/repository.mjs";
+import type { Mutant } from "./instrument.ts";
+
+const importsByFile = new Map<string, string[]>();
+
+/** Lists for each test file the mutants in the code that it imports. The nearest files come first, and others are left out. */
+export function findRelatedTests(tests: readonly string[], mutants: readonly Mutant[]): Map<string, string[]> {
+  const related = tests.map((test) => {
+    const imported = collectImports(test);
+    const own = mutants.filter(({ file }) => imported.has(file));
+    const depths = own.map(({ file }) => countSharedFolders(test, file));
+    return { test, ids: own.map(({ id }) => id), depth: Math.max(0, ...depths) };
+  });
+  const sorted = related.filter(({ ids }) => ids.length > 0).sort((a, b) => b.depth - a.depth);
+  return new Map(sorted.map(({ test, ids }) => [test, ids]));
+}
+
+/** `test/` mirrors `src/`, so this counts the folders below those two. */
+function countSharedFolders(test: string, source: string): number {
+  const testFolders = dirname(test).split("/").slice(1);
+  const sourceFolders = dirname(source).split("/").slice(1);
+  const firstOther = testFolders.findIndex((folder, index) => folder !== sourceFolders[index]);
+  return firstOther === -1 ? testFolders.length : firstOther;
+}
+
+function collectImports(entry: string): Set<string> {
+  const files = new Set([entry]);
+  for (const file of files) {
+    if (!importsByFile.has(file)) importsByFile.set(file, readImports(file));
+    for (const imported of importsByFile.get(file)!) files.add(imported);
+  }
+  return files;
+}
+
+function readImports(file: string): string[] {
+  const code = readFileSync(join(ROOT, file), "utf8").replace(/^(?:import|export) type [^;]*;/gm, "");
+  return [...code.matchAll(/\b(?:from |import |import\()\s*"([^"]+)"/g)]
+    .map(([, name]) => (name!.startsWith(".") ? join(ROOT, dirname(file), name!) : resolveAlias(name!)))
+    .filter((path) => /\.m?[jt]s$/.test(path) && existsSync(path))
+    .map((path) => relative(ROOT, path));
+}
+
+function resolveAlias(name: string): string {
+  return INTERNAL_ALIASES.find((alias) => alias.find === name)?.replacement ?? name;
+}
