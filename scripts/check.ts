@@ -1,28 +1,13 @@
-// Runs `npm test` after the installation: the static checks and the fast tests. `--all` adds the slow tests, and
-// `--check-only` leaves out all tests. With paths, only their tests run. Other arguments are passed to vitest.
+// Runs `npm test` after the installation: the quick static checks and the fast tests. `--all` adds the other checks and
+// the slow tests, and `--check-only` runs only the checks. With paths, only their tests run. Other arguments go to vitest.
 import { globSync } from "node:fs";
 import { relative } from "node:path";
 import { parseCLI } from "vitest/node";
-import { isCiPath } from "../test/tiers.ts";
+import { isEndToEnd } from "../test/tiers.ts";
 import { bundleCatalog } from "./lib/build-steps.ts";
-import { runStep } from "./lib/step.ts";
-import { formatTally, sumTallies, type Tally, tallyStep } from "./lib/tally.ts";
-import { CI_CONFIG, runVitest } from "./lib/vitest.ts";
-
-async function runStaticChecks(): Promise<Tally[]> {
-  const results = [
-    await runStep("types", { command: "tsc", args: ["-p", "tsconfig.json"] }),
-    // The first step has checked these files. This one only checks that their declarations can be written.
-    await runStep("types of the package", {
-      command: "tsc",
-      args: ["-p", "tsconfig.build.json", "--noEmit", "--noCheck"],
-    }),
-    await runStep("types of the site and the examples", { command: "tsc", args: ["-p", "tsconfig.users.json"] }),
-    await runStep("lint and format", { command: "biome", args: ["check", "."] }),
-    await runStep("unused code", { command: "knip", args: [] }),
-  ];
-  return results.map(tallyStep);
-}
+import { OTHER_CHECKS, QUICK_CHECKS, runStaticChecks } from "./lib/static-checks.ts";
+import { formatTally, sumTallies, tallyStep } from "./lib/tally.ts";
+import { E2E_CONFIG, runVitest } from "./lib/vitest.ts";
 
 const args = process.argv.slice(2);
 const vitestArgs = args.filter((arg) => arg !== "--all" && arg !== "--check-only");
@@ -39,15 +24,18 @@ for (const path of paths) {
 
 const tallies = [tallyStep(await bundleCatalog())];
 if (paths.length === 0) {
-  tallies.push(...(await runStaticChecks()));
-  if (!args.includes("--check-only"))
-    tallies.push(await runVitest(vitestArgs, args.includes("--all") ? "all" : "fast"));
+  const tier = args.includes("--all") ? "all" : "fast";
+  const hasTests = !args.includes("--check-only");
+  tallies.push(
+    await runStaticChecks(hasTests && tier === "fast" ? QUICK_CHECKS : { ...QUICK_CHECKS, ...OTHER_CHECKS }),
+  );
+  if (hasTests) tallies.push(await runVitest(vitestArgs, tier));
 } else {
-  const ciPaths = paths.filter(isCiPath);
-  const otherPaths = paths.filter((path) => !isCiPath(path));
+  const endToEndPaths = paths.filter(isEndToEnd);
+  const otherPaths = paths.filter((path) => !isEndToEnd(path));
   const options = vitestArgs.filter((arg) => !paths.includes(arg));
   if (otherPaths.length > 0) tallies.push(await runVitest([...otherPaths, ...options]));
-  if (ciPaths.length > 0) tallies.push(await runVitest([...CI_CONFIG, ...ciPaths, ...options]));
+  if (endToEndPaths.length > 0) tallies.push(await runVitest([...E2E_CONFIG, ...endToEndPaths, ...options]));
 }
 
 const sum = sumTallies(tallies);

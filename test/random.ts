@@ -1,4 +1,4 @@
-/** The seed of tests that change bytes at random; `KWIRE_FUZZ_SEED` sets another. */
+/** The seed of random tests. `KWIRE_FUZZ_SEED` sets another. */
 export const SEED = Number(process.env.KWIRE_FUZZ_SEED ?? 20_261_201);
 
 /** A small generator of numbers, so that a seed gives the same run again. */

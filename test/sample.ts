@@ -1,12 +1,15 @@
-// `.ci/run` sets `KWIRE_SAMPLE=1`, and so takes a fixed sample of the widest tests. Any other run has all their cases.
-const IS_SAMPLED = process.env.KWIRE_SAMPLE === "1";
+// A wide test takes a fixed sample of its cases: a small one in `npm test`, and perhaps a larger one in `.ci/run`.
+// `npm run test:all`, `npm test -- PATH` and the workflows on GitHub take all cases.
+import { TIER } from "./tiers.ts";
 
-/** Returns all cases, or as a sample the first and each `step`th one after it. */
-export function sampleCases<Case>(cases: readonly Case[], step: number, isSampled = IS_SAMPLED): Case[] {
-  return cases.filter((_, index) => !isSampled || index % step === 0);
+/** Chooses the input for the running tier. A tier without its own gets that of the next larger one. */
+export function chooseByTier<Input>(inputs: { all: Input; slow?: Input; fast?: Input }, tier = TIER): Input {
+  const { all, slow = all, fast = slow } = inputs;
+  return { all, slow, fast }[tier];
 }
 
-/** Chooses between the input of a full run and that of a sample, such as two counts of random cases. */
-export function fullOrSample<Input>(full: Input, sample: Input, isSampled = IS_SAMPLED): Input {
-  return isSampled ? sample : full;
+/** Returns at most so many cases, evenly spread. */
+export function sample<Case>(cases: readonly Case[], counts: { slow?: number; fast?: number }, tier = TIER): Case[] {
+  const step = Math.ceil(cases.length / chooseByTier({ all: cases.length, ...counts }, tier));
+  return cases.filter((_, index) => index % step === 0);
 }

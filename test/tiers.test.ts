@@ -1,37 +1,34 @@
 import { expect, test } from "vitest";
-import { fullOrSample, sampleCases } from "./sample.ts";
-import { parseSource, readText } from "./source-file.ts";
-import { hasSweep, listTestFiles, SLOW_FILES } from "./tiers.ts";
+import { chooseByTier, sample } from "./sample.ts";
+import { ALWAYS_FAST, DURATIONS, isEndToEnd, listTestFiles, needsIsolation } from "./tiers.ts";
 
-// A static import would put this file into both tiers.
-const { sweep } = await import("./sweep.ts");
-const files = listTestFiles("all");
+const [all, fast, slow] = [listTestFiles("all"), listTestFiles("fast"), listTestFiles("slow")];
 
-test("each file is in one tier, and a sweep is in both", () => {
-  const inTiers = [...listTestFiles("fast"), ...listTestFiles("slow")];
-  expect(inTiers.sort()).toEqual([...files, ...files.filter(hasSweep)].sort());
+test("each file is in a tier, and a fast file with a sample is in both", () => {
+  expect([...new Set([...fast, ...slow])].sort()).toEqual(all);
+  expect([fast, slow].map((files) => files.includes("test/tiers.test.ts"))).toEqual([true, true]);
+  expect([fast, slow].map((files) => files.includes("test/scripts/tally.test.ts"))).toEqual([true, false]);
 });
 
-test("the list of slow files has no stale entry", () => {
-  expect(SLOW_FILES.filter((file) => !files.includes(file) || hasSweep(file))).toEqual([]);
+test("the longest file is slow and has its own process, but the Vote page and Java's bytes are fast", () => {
+  const [longest] = Object.entries(DURATIONS).sort(([, a], [, b]) => b - a)[0]!;
+  expect([fast.includes(longest), needsIsolation(longest)]).toEqual([false, true]);
+  expect(fast).toEqual(expect.arrayContaining([...ALWAYS_FAST]));
 });
 
-test("each case of a sweep is in one tier", () => {
+test("durations.json has no file that is gone", () => {
+  expect(Object.keys(DURATIONS).filter((file) => !all.includes(file))).toEqual([]);
+});
+
+test("only test/e2e is end to end, however a path names it", () => {
+  const paths = ["test/e2e", "./test/e2e/kafka", "e2e/kafka", "test/core", "test/core/e2e"];
+  expect(paths.map(isEndToEnd)).toEqual([true, true, true, false, false]);
+});
+
+test("a tier without its own sample takes that of the next larger one", () => {
   const cases = [1, 2, 3, 4, 5, 6, 7];
-  expect(sweep(cases, 3, "fast")).toEqual([1, 4, 7]);
-  expect(sweep(cases, 3, "slow")).toEqual([2, 3, 5, 6]);
-  expect(sweep(cases, 3, "all")).toEqual(cases);
-});
-
-test("only a sample leaves out cases", () => {
-  const cases = [1, 2, 3, 4, 5];
-  expect([sampleCases(cases, 3, true), fullOrSample(100, 10, true)]).toEqual([[1, 4], 10]);
-  expect([sampleCases(cases, 3, false), fullOrSample(100, 10, false)]).toEqual([cases, 100]);
-});
-
-test.each(files.filter(hasSweep))("no test of %s runs in both tiers", (file) => {
-  const text = readText(file);
-  const statements = parseSource(file, text).program.body.map(({ start, end }) => text.slice(start, end));
-  const tests = statements.filter((statement) => /^\s*(?:test|posixTest|describe)[.(]/m.test(statement));
-  expect(tests.filter((statement) => !/^inSlowTier\(|^\w+\.(?:each|for)\(\s*sweep\(/.test(statement))).toEqual([]);
+  const tiers = ["fast", "slow", "all"] as const;
+  expect(tiers.map((tier) => sample(cases, { fast: 3 }, tier))).toEqual([[1, 4, 7], cases, cases]);
+  expect(tiers.map((tier) => sample(cases, { fast: 1, slow: 2 }, tier))).toEqual([[1], [1, 5], cases]);
+  expect(tiers.map((tier) => chooseByTier({ all: 100, slow: 10 }, tier))).toEqual([10, 10, 100]);
 });

@@ -6,7 +6,7 @@ import { run } from "./run.mjs";
 import { readVitestReport, type Tally, tallyStep } from "./tally.ts";
 
 /** The arguments for the tests that need a build or other programs. */
-export const CI_CONFIG: readonly string[] = ["--config", "vitest.ci.config.ts"];
+export const E2E_CONFIG: readonly string[] = ["--config", "test/e2e/vitest.config.ts"];
 
 /**
  * Runs vitest, shows its report on the terminal, and counts the tests. The titles of skipped tests are printed.
@@ -16,8 +16,10 @@ export async function runVitest(args: readonly string[], tier: Tier = "all"): Pr
   const directory = mkdtempSync(join(tmpdir(), "kwire-tests-"));
   const file = join(directory, "report.json");
   try {
-    const reporters = ["--reporter=default", "--reporter=json", `--outputFile.json=${file}`];
-    const { code } = await run("vitest", ["run", ...reporters, ...args], { env: { KWIRE_TIER: tier } });
+    const reporters = ["default", "json", "./scripts/lib/duration-reporter.ts"].map((name) => `--reporter=${name}`);
+    const { code } = await run("vitest", ["run", ...reporters, `--outputFile.json=${file}`, ...args], {
+      env: { KWIRE_TIER: tier },
+    });
     if (!existsSync(file)) return tallyStep(code === 0);
     const { tally, skipped } = readVitestReport(file);
     for (const title of skipped) console.log(`skipped: ${title}`);

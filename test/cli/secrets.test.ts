@@ -10,7 +10,7 @@ import { encodeBatch, encodeMessageSet } from "../../src/core/records/index.ts";
 import { blankSecrets, openDoc } from "../../src/inspect/edit/index.ts";
 import { writePcap } from "../e2e/tools/wireshark/pcap.ts";
 import { damaged, randomOf, SEED } from "../random.ts";
-import { inSlowTier, sweep } from "../sweep.ts";
+import { sample } from "../sample.ts";
 import { type Chunk, record } from "../troubleshoot/tap/record.ts";
 import { readParquet } from "./parquet/read-parquet.ts";
 import { kwire } from "./run.ts";
@@ -110,7 +110,7 @@ function variantsOf(frames: Uint8Array[]): Uint8Array[][] {
   ];
 }
 
-test.each(sweep(Object.entries(EXCHANGES), 1))(
+test.each(sample(Object.entries(EXCHANGES), { fast: 1 }))(
   "a password in %s is in no output, however the message is damaged",
   async (_, frames) => {
     expect(leaksIn(await printed(captureOf(frames), "--ndjson", "--show-secrets"))).toHaveLength(1);
@@ -147,7 +147,7 @@ test.each(sweep(Object.entries(EXCHANGES), 1))(
   },
 );
 
-describe.each(sweep(COMPRESSION_TYPES, 1))("--write with %s", (compression) => {
+describe.each(sample(COMPRESSION_TYPES, { fast: 1 }))("--write with %s", (compression) => {
   const planted = { key: BYTES, value: Buffer.from(`{"password":"${PASSWORD}"}`) };
   const batchesOf = (magic: 0 | 1 | 2): Uint8Array =>
     magic === 2
@@ -179,37 +179,33 @@ describe.each(sweep(COMPRESSION_TYPES, 1))("--write with %s", (compression) => {
   );
 });
 
-inSlowTier(() => {
-  test("--write --records keeps no record of the cluster's metadata, because those have passwords", async () => {
-    const partitions = [{ records: encodeBatch({ records: [{ key: null, value: BYTES }] }) }];
-    const response = responses
-      .Fetch(4)
-      .encodeFrame(header, { responses: [{ topic: "__cluster_metadata", partitions }] });
-    const capture = captureOf([requests.Fetch(4).encodeFrame(header, {}), response]);
-    expect([capture.includes(BYTES), (await copyOf(capture, "--records")).includes(BYTES)]).toEqual([true, false]);
+test("--write --records keeps no record of the cluster's metadata, because those have passwords", async () => {
+  const partitions = [{ records: encodeBatch({ records: [{ key: null, value: BYTES }] }) }];
+  const response = responses.Fetch(4).encodeFrame(header, { responses: [{ topic: "__cluster_metadata", partitions }] });
+  const capture = captureOf([requests.Fetch(4).encodeFrame(header, {}), response]);
+  expect([capture.includes(BYTES), (await copyOf(capture, "--records")).includes(BYTES)]).toEqual([true, false]);
+});
+
+describe.each([[["--ndjson"]], [["--tree", "2"]]])("%j", (options) => {
+  test("a name that has run into a password is hidden", async () => {
+    const text = await printed(readFileSync("test/traffic/analysis/data/secret.pcap.gz"), ...options);
+    expect(text).toContain("AlterConfigs");
+    expect(text).not.toContain("hunter2");
   });
 
-  describe.each([[["--ndjson"]], [["--tree", "2"]]])("%j", (options) => {
-    test("a name that has run into a password is hidden", async () => {
-      const text = await printed(readFileSync("test/traffic/analysis/data/secret.pcap.gz"), ...options);
-      expect(text).toContain("AlterConfigs");
-      expect(text).not.toContain("hunter2");
-    });
+  test("the reason, topics and partitions of a member are shown", async () => {
+    const text = await printed(captureOf(EXCHANGES["JoinGroup v9"]!), ...options);
+    expect(text).toContain('"poll timeout"');
+    expect(text).toMatch(/owned_?partitions.*"orders".*(?:\[3\]|= 3 )/is);
+  });
 
-    test("the reason, topics and partitions of a member are shown", async () => {
-      const text = await printed(captureOf(EXCHANGES["JoinGroup v9"]!), ...options);
-      expect(text).toContain('"poll timeout"');
-      expect(text).toMatch(/owned_?partitions.*"orders".*(?:\[3\]|= 3 )/is);
-    });
-
-    test("an error message is shown if its request had no secret", async () => {
-      const request = requests
-        .CreateTopics(7)
-        .encodeFrame(header, { topics: [{ name: "orders", configs: [configs[1]!] }] });
-      const response = responses
-        .CreateTopics(7)
-        .encodeFrame(header, { topics: [{ name: "orders", errorCode: 36, errorMessage: "Topic already exists" }] });
-      expect(await printed(captureOf([request, response]), ...options)).toContain("Topic already exists");
-    });
+  test("an error message is shown if its request had no secret", async () => {
+    const request = requests
+      .CreateTopics(7)
+      .encodeFrame(header, { topics: [{ name: "orders", configs: [configs[1]!] }] });
+    const response = responses
+      .CreateTopics(7)
+      .encodeFrame(header, { topics: [{ name: "orders", errorCode: 36, errorMessage: "Topic already exists" }] });
+    expect(await printed(captureOf([request, response]), ...options)).toContain("Topic already exists");
   });
 });

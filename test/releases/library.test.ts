@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import manifest from "../../package.json" with { type: "json" };
 import { ENTRY_POINTS } from "../../scripts/lib/entry-points.ts";
 import { kwire } from "../cli/run.ts";
-import { fullOrSample } from "../sample.ts";
+import { chooseByTier } from "../sample.ts";
 import { ROOT, testPrograms, writePrograms } from "./library.ts";
 import { readReleases, writeProject } from "./release.ts";
 
@@ -24,7 +24,7 @@ beforeAll(async () => {
 afterAll(() => rmSync(folder, { recursive: true }));
 
 // CI runs the same programs with the tarball, in `package/releases.test.ts`.
-describe.each(fullOrSample(readReleases(), []))("release %s", (name, release) => {
+describe.each(chooseByTier({ all: readReleases(), slow: [] }))("release %s", (name, release) => {
   const project = join(folder, name);
   beforeAll(() => {
     writePrograms(project, release);

@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { type AddressInfo, createServer } from "node:net";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { fullOrSample } from "../sample.ts";
+import { chooseByTier } from "../sample.ts";
 import { RELEASE_ORDER } from "./changes.ts";
 import { DIFFERENCES } from "./differences.ts";
 import { type Release, readReleases, writeProject } from "./release.ts";
@@ -15,7 +15,7 @@ export const ROOT: string = join(import.meta.dirname, "../..");
 /** Returns all releases, or as a sample the newest one. `package/releases.test.ts` always runs the programs of all. */
 export function sampleReleases(): [string, Release][] {
   const releases = readReleases().sort(([a], [b]) => RELEASE_ORDER.indexOf(a) - RELEASE_ORDER.indexOf(b));
-  return fullOrSample(releases, releases.slice(-1));
+  return chooseByTier({ all: releases, slow: releases.slice(-1) });
 }
 
 /** Writes a program that imports each export, and names each member of its type. */

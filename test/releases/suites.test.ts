@@ -1,8 +1,9 @@
 // A released suite never changes. test/e2e/clients/released-adapters.test.ts runs the released adapters.
+
 import { expect, test } from "vitest";
 import { formatCase, listCaseLines, parseCase } from "../../src/conformance/client/fault-cases/case-file.ts";
 import { kwire } from "../cli/run.ts";
-import { sweep } from "../sweep.ts";
+import { sample } from "../sample.ts";
 import { hashVectors, listCases, listChecks } from "./record-suites.ts";
 import { readSuites } from "./release.ts";
 
@@ -25,18 +26,24 @@ const vectorParts = vectorSets.flatMap(({ release, flags, vectors }) =>
 );
 const caseSets = readSuites().flatMap(([release, { cases }]) => (cases ? { release, cases } : []));
 
-test.each(sweep(lists))("conformance $flags has the checks of $release", async ({ flags, released }) => {
+test.each(sample(lists, { fast: 3 }))("conformance $flags has the checks of $release", async ({ flags, released }) => {
   expect(await listChecks(kwire, flags)).toEqual(released);
 });
 
-test.each(sweep(vectorParts, 1))("part $part of the vectors $flags is as in $release", async ({ flags, hashes }) => {
-  expect(await hashVectors(kwire, [...flags, "--messages", Object.keys(hashes).join()])).toMatchObject(hashes);
-});
+test.each(sample(vectorParts, { fast: 1 }))(
+  "part $part of the vectors $flags is as in $release",
+  async ({ flags, hashes }) => {
+    expect(await hashVectors(kwire, [...flags, "--messages", Object.keys(hashes).join()])).toMatchObject(hashes);
+  },
+);
 
-test.each(sweep(caseSets))("the case files of $release open whole, and their checks keep them", async ({ cases }) => {
-  const todaysCases = await listCases(kwire);
-  for (const [id, text] of Object.entries(cases)) {
-    expect(formatCase(parseCase(text.split("\n"), id))).toBe(text);
-    expect(listCaseLines(todaysCases[id]!), id).toEqual(listCaseLines(text));
-  }
-});
+test.each(sample(caseSets, { fast: 3 }))(
+  "the case files of $release open whole, and their checks keep them",
+  async ({ cases }) => {
+    const todaysCases = await listCases(kwire);
+    for (const [id, text] of Object.entries(cases)) {
+      expect(formatCase(parseCase(text.split("\n"), id))).toBe(text);
+      expect(listCaseLines(todaysCases[id]!), id).toEqual(listCaseLines(text));
+    }
+  },
+);

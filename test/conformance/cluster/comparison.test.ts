@@ -1,7 +1,8 @@
 // To record Kafka again: npm run script -- record/compare-cluster --record
+
 import { expect, test } from "vitest";
 import { OFFERED_VERSIONS } from "../../../src/conformance/cluster/bodies.ts";
-import { inSlowTier, sweep } from "../../sweep.ts";
+import { sample } from "../../sample.ts";
 import { findDifference } from "./comparison/compare.ts";
 import { listFieldTrials } from "./comparison/field-trials.ts";
 import { isKnownDifference } from "./comparison/known-differences.ts";
@@ -11,14 +12,12 @@ import { readRecording } from "./comparison/recording.ts";
 const recording = readRecording();
 const trials = [...listFieldTrials(), ...listRandomTrials()];
 
-inSlowTier(() => {
-  test("the recording has each trial", () => {
-    expect([...recording.keys()]).toEqual(trials.map(({ id }) => id));
-    expect(trials.map(({ id }) => id.split("/")[0])).toEqual(expect.arrayContaining(Object.keys(OFFERED_VERSIONS)));
-  });
+test("the recording has each trial", () => {
+  expect([...recording.keys()]).toEqual(trials.map(({ id }) => id));
+  expect(trials.map(({ id }) => id.split("/")[0])).toEqual(expect.arrayContaining(Object.keys(OFFERED_VERSIONS)));
 });
 
-test.for(sweep(trials, 200))("the scripted cluster responds like Kafka: $id", async (trial) => {
+test.for(sample(trials, { fast: 200 }))("the scripted cluster responds like Kafka: $id", async (trial) => {
   expect(await findDifference(trial, recording.get(trial.id)!)).toEqual(
     isKnownDifference(trial.id) ? expect.any(String) : undefined,
   );

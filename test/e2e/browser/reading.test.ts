@@ -1,6 +1,7 @@
 /// <reference lib="dom" />
+
 import { describe, expect, test } from "vitest";
-import { sampleCases } from "../../sample.ts";
+import { sample } from "../../sample.ts";
 import { axeViolations } from "./axe.ts";
 import { open, useSite } from "./open-site.ts";
 
@@ -26,7 +27,7 @@ const PAGES = [
   "library/",
   "library/messages/",
 ];
-const DARK_PAGES = sampleCases(PAGES, 3);
+const DARK_PAGES = sample(PAGES, { slow: PAGES.length / 3 });
 
 useSite();
 

@@ -1,7 +1,7 @@
 import { expect, test, vi } from "vitest";
 import { CLIENT_CHECKS } from "../../../src/conformance/client/index.ts";
 import { kwire } from "../../cli/run.ts";
-import { fullOrSample } from "../../sample.ts";
+import { chooseByTier } from "../../sample.ts";
 import { LIBRARIES } from "./libraries.ts";
 
 vi.setConfig({ testTimeout: 20 * 60_000 });
@@ -37,15 +37,15 @@ test("Java passes suite 1, and in later suites only fails for its known bug", as
 });
 
 test("librdkafka fails no check of suite 1", async () => {
-  const flags = fullOrSample("--suite 1", "--suite 1 --only */idempotence,*/transactions,*/group");
+  const flags = chooseByTier({ all: "--suite 1", slow: "--suite 1 --only */idempotence,*/transactions,*/group" });
   expect((await runChecks("librdkafka", flags)).filter(isProblem)).toEqual([]);
 });
 
 test("kafkajs fails the checks of its known bugs in suite 1, and no others", async () => {
   const sample = "*/leaders-merge,*/other-*,*/idempotence,*/one-partition-rejected,*/compaction,*/aborted-*";
-  const problems = (await runChecks("kafkajs", fullOrSample("--suite 1", `--suite 1 --only ${sample}`))).filter(
-    isProblem,
-  );
+  const problems = (
+    await runChecks("kafkajs", chooseByTier({ all: "--suite 1", slow: `--suite 1 --only ${sample}` }))
+  ).filter(isProblem);
   expect(problems.map(describeResult)).toEqual([
     "fail producer/routing/leaders-merge: confirm-only-stored",
     "fail producer/routing/other-partition-offline: partition-without-leader",

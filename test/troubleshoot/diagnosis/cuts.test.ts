@@ -1,29 +1,33 @@
 // A sample of the cuts of each recording. For others: KWIRE_FUZZ_SEED=1 npm test -- test/troubleshoot/diagnosis/cuts.test.ts
 // For all: npm run bench -- cuts
+
 import { expect, test } from "vitest";
 import { randomOf, SEED } from "../../random.ts";
-import { sampleCases } from "../../sample.ts";
-import { sweep } from "../../sweep.ts";
+import { sample } from "../../sample.ts";
 import { CutRecording, FEW_LOST, FILES, LATE } from "./cuts.ts";
 import { isLarge, read } from "./recorded.ts";
 
-test.for(sweep(sampleCases(FILES, 3)))("cuts of %s get no wrong problem", { timeout: 60_000 }, async (file) => {
-  const recording = await CutRecording.open(file);
-  const random = randomOf(SEED + read(file).length);
-  const sample = recording
-    .cuts(SEED % 1000)
-    .map((cut) => ({ cut, rank: random() }))
-    .sort((a, b) => a.rank - b.rank)
-    .slice(0, isLarge(file) ? 1 : 3);
-  for (const { cut } of sample)
-    expect(
-      (await recording.try(cut)).wrong.map(({ summary }) => summary),
-      cut.title,
-    ).toEqual([]);
-});
+test.for(sample(FILES, { fast: 3, slow: FILES.length / 3 }))(
+  "cuts of %s get no wrong problem",
+  { timeout: 60_000 },
+  async (file) => {
+    const recording = await CutRecording.open(file);
+    const random = randomOf(SEED + read(file).length);
+    const chosen = recording
+      .cuts(SEED % 1000)
+      .map((cut) => ({ cut, rank: random() }))
+      .sort((a, b) => a.rank - b.rank)
+      .slice(0, isLarge(file) ? 1 : 3);
+    for (const { cut } of chosen)
+      expect(
+        (await recording.try(cut)).wrong.map(({ summary }) => summary),
+        cut.title,
+      ).toEqual([]);
+  },
+);
 
 test.for(
-  sweep(
+  sample(
     [
       ["sink-rewinds-connect", LATE],
       ["stuck-consumer-kafkajs", LATE],
@@ -36,7 +40,7 @@ test.for(
       ["old-timestamps-sarama", FEW_LOST],
       ["acks-0-java", FEW_LOST],
     ],
-    1,
+    { fast: 1 },
   ),
 )("%s keeps its problem, %s", async ([name, title]) => {
   const recording = await CutRecording.open(`${name}.pcap.gz`);

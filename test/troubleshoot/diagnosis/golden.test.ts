@@ -1,10 +1,11 @@
 // To rewrite the texts: npm test -- test/troubleshoot/diagnosis/golden.test.ts --update
 // Then check each changed number against `kwire capture FILE --ndjson`.
+
 import { readdirSync } from "node:fs";
 import { expect, test } from "vitest";
 import { openSource } from "../../../src/traffic/analysis/index.ts";
 import { diagnoseFiles, type PictureLine, type ShownFinding } from "../../../src/troubleshoot/diagnosis/index.ts";
-import { inSlowTier, sweep } from "../../sweep.ts";
+import { sample } from "../../sample.ts";
 
 const FOLDER = "test/troubleshoot/diagnosis";
 const CAPTURES = ["data", "advice"].flatMap((folder) =>
@@ -36,7 +37,7 @@ function findingLines(finding: ShownFinding, start: number): string[] {
   ].flat();
 }
 
-test.each(sweep(CAPTURES))("$golden is the whole diagnosis of its capture", async ({ path, golden }) => {
+test.each(sample(CAPTURES, { fast: 3 }))("$golden is the whole diagnosis of its capture", async ({ path, golden }) => {
   const { headline, findings, notChecked, start } = await diagnoseFiles([await openSource(path)], {});
   const lines = [
     headline,
@@ -47,9 +48,7 @@ test.each(sweep(CAPTURES))("$golden is the whole diagnosis of its capture", asyn
   await expect(`${lines.flat().join("\n").trimEnd()}\n`).toMatchFileSnapshot(`golden/${golden}`);
 });
 
-inSlowTier(() => {
-  test("each golden text has a capture", () => {
-    const names = CAPTURES.map(({ golden }) => golden);
-    expect(readdirSync(`${FOLDER}/golden`).filter((name) => !names.includes(name))).toEqual([]);
-  });
+test("each golden text has a capture", () => {
+  const names = CAPTURES.map(({ golden }) => golden);
+  expect(readdirSync(`${FOLDER}/golden`).filter((name) => !names.includes(name))).toEqual([]);
 });

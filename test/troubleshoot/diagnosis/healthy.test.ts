@@ -1,8 +1,9 @@
 // For more runs: KWIRE_FUZZ_RUNS=20 KWIRE_FUZZ_SEED=1 npm test -- test/troubleshoot/diagnosis/healthy.test.ts
+
 import { describe, expect, test } from "vitest";
 import { diagnose } from "../../../src/public/traffic.ts";
 import { randomOf, SEED } from "../../random.ts";
-import { inSlowTier, sweep } from "../../sweep.ts";
+import { sample } from "../../sample.ts";
 import { randomSieves, type Sieve, WholeCapture } from "./partial-captures.ts";
 import { isLarge, problemsIn, RECORDINGS, read } from "./recorded.ts";
 import { range } from "./script.ts";
@@ -10,13 +11,11 @@ import { range } from "./script.ts";
 const RUNS = Number(process.env.KWIRE_FUZZ_RUNS ?? 1);
 const HEALTHY = RECORDINGS.filter(({ finding }) => !finding);
 
-inSlowTier(() => {
-  test("at most a quarter of the healthy captures have a note", () => {
-    expect(HEALTHY.filter(({ notes }) => notes).length).toBeLessThanOrEqual(HEALTHY.length / 4);
-  });
+test("at most a quarter of the healthy captures have a note", () => {
+  expect(HEALTHY.filter(({ notes }) => notes).length).toBeLessThanOrEqual(HEALTHY.length / 4);
 });
 
-describe.for(sweep(HEALTHY, 2))("$file", { timeout: 60_000 * RUNS }, ({ file, notes = [] }) => {
+describe.for(sample(HEALTHY, { fast: 2 }))("$file", { timeout: 60_000 * RUNS }, ({ file, notes = [] }) => {
   async function problemsWith(sievesOf: (capture: WholeCapture) => [string, Sieve][]): Promise<string[]> {
     const capture = new WholeCapture(read(file));
     const texts: string[] = [];

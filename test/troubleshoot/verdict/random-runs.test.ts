@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { fullOrSample } from "../../sample.ts";
+import { chooseByTier } from "../../sample.ts";
 import { produce } from "./random-producer.ts";
 import { serve } from "./random-service.ts";
 
-const RUNS = fullOrSample(384, 128);
+const RUNS = chooseByTier({ all: 384, slow: 128 });
 
 test(`in ${RUNS} random runs, the counts are those of the broker's log`, async () => {
   const harms = new Set<string>();

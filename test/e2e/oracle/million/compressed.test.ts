@@ -2,10 +2,10 @@ import { expect, test } from "vitest";
 import { inWorker } from "../../../core/compression/in-worker.ts";
 import type { Tally } from "../../../core/compression/inflate-worker.ts";
 import { SEED } from "../../../random.ts";
-import { fullOrSample } from "../../../sample.ts";
+import { chooseByTier } from "../../../sample.ts";
 
 /** Of each type: a twentieth of `KWIRE_FUZZ_COUNT`. */
-const COUNT = Number(process.env.KWIRE_FUZZ_COUNT ?? fullOrSample(200_000, 40_000)) / 20;
+const COUNT = Number(process.env.KWIRE_FUZZ_COUNT ?? chooseByTier({ all: 200_000, slow: 40_000 })) / 20;
 
 test.each(["gzip", "snappy", "lz4", "zstd"] as const)(
   `${COUNT} damaged streams of %s end in an answer (seed ${SEED})`,

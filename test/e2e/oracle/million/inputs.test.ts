@@ -10,11 +10,11 @@ import { explain } from "../../../../src/troubleshoot/explain/index.ts";
 import { readRecordsVectors } from "../../../core/records/vectors.ts";
 import { readVectors } from "../../../core/vectors/vectors.ts";
 import { damaged, randomOf, SEED } from "../../../random.ts";
-import { fullOrSample } from "../../../sample.ts";
+import { chooseByTier } from "../../../sample.ts";
 import { tilingProblems } from "../../../trace.ts";
 
 /** A million takes too long for CI: set `KWIRE_FUZZ_COUNT` for that. */
-const COUNT = Number(process.env.KWIRE_FUZZ_COUNT ?? fullOrSample(200_000, 40_000));
+const COUNT = Number(process.env.KWIRE_FUZZ_COUNT ?? chooseByTier({ all: 200_000, slow: 40_000 }));
 const LARGEST_HEAP = 3e9;
 const RECORD_LIMITS = { maxInflatedBytes: 1 << 20, maxSpans: 100_000 };
 

@@ -4,13 +4,13 @@ import { beforeAll, expect, test } from "vitest";
 import { decodePayload, loadPayloadReaders, type SchemaSource } from "../../../../../src/core/payload/index.ts";
 import { hex, recordOf, treeOf, withSchema1 } from "../../../../core/payload/helpers.ts";
 import { SEED } from "../../../../random.ts";
-import { fullOrSample } from "../../../../sample.ts";
+import { chooseByTier } from "../../../../sample.ts";
 import { tilingProblems } from "../../../../trace.ts";
 import { installLibraries, jsonLinesOf } from "./python.ts";
 
 // Other libraries write random values of random schemas. kwire must read what they read.
 
-const COUNT = fullOrSample(1_000, 250);
+const COUNT = chooseByTier({ all: 1_000, slow: 250 });
 
 interface Case {
   schema: string;
