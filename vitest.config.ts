@@ -20,7 +20,7 @@ function project(name: string, isolate: boolean) {
   };
 }
 
-// The fast and the slow tier, which need nothing but what is installed. The rest is in vitest.ci.config.ts.
+// The fast and the slow tier, which need nothing but what is installed. The rest is in test/e2e/.
 export default defineConfig({
   test: {
     // By default, one core would stay idle: on CI, that is half of them.

@@ -1,45 +1,80 @@
-// Runs everything that CI needs after `npm test`: the slow tests next to the builds, then the tests that need
-// Java, Python, Chromium, tshark and the network.
+// Prepares and runs the parts of `.ci/run` that follow `npm test`, and prints the time of each.
 import { RELEASES } from "../test/e2e/oracle/client.ts";
+import type { Tier } from "../test/tiers.ts";
 import { buildPackage, buildSite, packBuiltSite } from "./lib/build-steps.ts";
 import { NODE } from "./lib/repository.mjs";
+import { OTHER_CHECKS, runStaticChecks } from "./lib/static-checks.ts";
 import { runStep } from "./lib/step.ts";
-import { formatTally, sumTallies, tallyStep } from "./lib/tally.ts";
-import { CI_CONFIG, runVitest } from "./lib/vitest.ts";
+import { formatTally, sumTallies, type Tally, tallyStep } from "./lib/tally.ts";
+import { E2E_CONFIG, runVitest } from "./lib/vitest.ts";
 
-async function build(): Promise<boolean[]> {
-  return [
-    await buildPackage(),
-    await runStep("types of the site", { command: "tsc", args: ["-p", "site"] }),
-    (await buildSite()) && (await packBuiltSite()),
-  ];
+const TIER: Tier = process.env.KWIRE_TIER === "all" ? "all" : "slow";
+
+/** What a test would have to wait for. Each runs at most once. */
+const PREPARATIONS = {
+  package: buildPackage,
+  site: async () =>
+    (await runStep("types of the site", { command: "tsc", args: ["-p", "site"] })) &&
+    (await buildSite()) &&
+    packBuiltSite(),
+  async oracles() {
+    for (const release of RELEASES)
+      if (!(await runStep(`oracle ${release}`, { command: "oracle/oracle", args: ["--kafka", release, "schemas"] })))
+        return false;
+    return true;
+  },
+  kafka: () => runStep("Kafka's jars", { command: "test/e2e/kafka/broker.sh", args: ["resolve"] }),
+  tshark: () => runStep("newest tshark", { command: "test/e2e/tools/wireshark/tshark.sh", args: ["fetch"] }),
+  goClients: () =>
+    runStep("Go clients", {
+      command: "go",
+      args: ["build", "-C", "test/e2e/troubleshoot/tap/clients", "-buildvcs=false", "./..."],
+    }),
+  tapClients: () => install("the tap's clients", "troubleshoot/tap/clients.ts", "installLibraries"),
+  adviceClients: () => install("other clients", "troubleshoot/advice/libraries.ts", "install"),
+  serializers: () => install("serializers", "clients/python/payloads/python.ts", "installLibraries"),
+  registry: () => install("Apicurio Registry", "clients/python/payloads/apicurio.ts", "fetchApicurio"),
+  engines: () => install("DuckDB and Spark", "tools/analytics/engines.ts", "installEngines"),
+} satisfies Record<string, () => Promise<boolean>>;
+
+type Preparation = keyof typeof PREPARATIONS;
+
+/** Each folder of `test/e2e/` is a part. `.ci/run` installs their programs. */
+const FOLDERS: Record<string, Preparation[]> = {
+  kafka: ["package", "kafka"],
+  oracle: ["package", "kafka", "oracles"],
+  troubleshoot: ["package", "kafka", "goClients", "tapClients", "adviceClients"],
+  clients: ["package", "kafka", "tapClients", "adviceClients", "serializers", "registry"],
+  tools: ["package", "tshark", "engines"],
+  browser: ["package", "site"],
+  package: ["package", "site"],
+};
+
+const prepared = new Set<Preparation>();
+
+/** Calls a test's own installer, so that two tests never install the same packages at once. */
+function install(title: string, module: string, installer: string): Promise<boolean> {
+  const code = `await (await import("./test/e2e/${module}")).${installer}()`;
+  return runStep(title, { command: NODE, args: ["--input-type=module", "--eval", code] });
 }
 
-/** Downloads and compiles what a test would have to wait for. */
-async function prepareTools(): Promise<boolean[]> {
-  const goPackages = ["build", "-C", "test/e2e/troubleshoot/tap/clients", "-buildvcs=false", "./..."];
-  const oracles: boolean[] = [];
-  for (const release of RELEASES)
-    oracles.push(
-      await runStep(`oracle ${release}`, { command: "oracle/oracle", args: ["--kafka", release, "schemas"] }),
-    );
-  return [
-    ...oracles,
-    await runStep("newest tshark", { command: "test/e2e/tools/wireshark/tshark.sh", args: ["fetch"] }),
-    await runStep("Kafka's jars", { command: "test/e2e/kafka/broker.sh", args: ["resolve"] }),
-    await runStep("Go clients", { command: "go", args: goPackages }),
-    await runStep("packages for tests", { command: NODE, args: ["scripts/install-test-packages.ts"] }),
-  ];
+async function runPart(part: string): Promise<Tally[]> {
+  const tallies: Tally[] = [];
+  for (const preparation of FOLDERS[part] ?? []) {
+    if (!prepared.has(preparation)) tallies.push(tallyStep(await PREPARATIONS[preparation]()));
+    prepared.add(preparation);
+  }
+  if (part === "check") return [...tallies, await runStaticChecks(OTHER_CHECKS)];
+  return [...tallies, await runVitest(part === "slow" ? [] : [...E2E_CONFIG, `test/e2e/${part}/`], TIER)];
 }
 
-/** Takes one step at a time, so that the tests next to it get most of the machine. */
-async function prepare(): Promise<boolean[]> {
-  return [...(await prepareTools()), ...(await build())];
+const tallies: Tally[] = [];
+for (const part of process.argv.slice(2)) {
+  const startedAt = Date.now();
+  const tally = sumTallies(await runPart(part));
+  console.log(`The part ${part} took ${Math.round((Date.now() - startedAt) / 1000)} s, with ${tally.failed} failed.`);
+  tallies.push(tally);
 }
-
-const [slowTests, steps] = await Promise.all([runVitest([], "slow"), prepare()]);
-const tallies = [slowTests, ...steps.map(tallyStep), await runVitest(CI_CONFIG)];
-
 const sum = sumTallies(tallies);
 console.log(formatTally(sum));
 process.exitCode = sum.failed === 0 ? 0 : 1;

@@ -11,8 +11,13 @@ permissions:
 
 jobs:
   run:
+    name: ${{ matrix.part }}
     runs-on: ubuntu-latest
-    timeout-minutes: 75
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [fast, check, slow, kafka, oracle, troubleshoot, clients, tools, browser, package]
     # .ci/run installs Debian's packages. Tests that kill processes need an init process to collect them.
     container:
       image: node:24-bookworm
@@ -28,4 +33,6 @@ jobs:
           cache: false
       - name: Give the checkout and the home folder to the container's user, as git and Wine require
         run: chown -R root "$GITHUB_WORKSPACE" "$HOME"
-      - run: .ci/run
+      - run: .ci/run ${{ matrix.part }}
+        env:
+          KWIRE_TIER: all

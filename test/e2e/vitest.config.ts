@@ -1,0 +1,52 @@
+// The tests that need a build, or programs such as Java and Chromium. `.ci/run PART` prepares and runs one folder.
+import { defineConfig } from "vitest/config";
+import { INTERNAL_ALIASES } from "../../scripts/lib/entry-points.ts";
+import { ROOT } from "../../scripts/lib/repository.mjs";
+
+const MINUTE_MS = 60_000;
+const ALONE = { maxWorkers: 1, sequence: { groupOrder: 1 } };
+
+/** The options of some files. All others run side by side. */
+const OPTIONS: Record<string, object> = {
+  // Its clients mostly wait: for a retry, a rebalance or their next record.
+  "troubleshoot/tap/**": { maxConcurrency: 8 },
+  "troubleshoot/advice/**": { alias: INTERNAL_ALIASES },
+  // Its clients must keep their rates.
+  "troubleshoot/cluster/**": ALONE,
+  // These fill all cores by themselves.
+  clients: ALONE,
+};
+
+function findTests(folder: string): string {
+  return `test/e2e/${folder}/*.test.ts`;
+}
+
+function project(name: string, options: object) {
+  return {
+    root: ROOT,
+    test: {
+      name,
+      testTimeout: 2 * MINUTE_MS,
+      hookTimeout: 10 * MINUTE_MS,
+      // The default of one second would test how busy the machine is.
+      expect: { poll: { timeout: MINUTE_MS / 2 } },
+      // Some tests start programs that import the source. This saves compiling it each time.
+      env: { NODE_COMPILE_CACHE: `${ROOT}.cache/compiled` },
+      ...options,
+    },
+  };
+}
+
+export default defineConfig({
+  root: ROOT,
+  test: {
+    // By default, one core would stay idle: on CI, that is half of them.
+    maxWorkers: "100%",
+    projects: [
+      project("e2e", { include: [findTests("**")], exclude: Object.keys(OPTIONS).map(findTests) }),
+      ...Object.entries(OPTIONS).map(([folder, options]) =>
+        project(folder.replace("/**", ""), { include: [findTests(folder)], ...options }),
+      ),
+    ],
+  },
+});
