@@ -1,7 +1,7 @@
-import fc from "fast-check";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import type { MessageLayout, StructLayout, TypeLayout, Value } from "../../../src/core/layout/index.ts";
 import { formatUuid } from "../../../src/core/wire/index.ts";
+import { fc } from "../../fast-check.ts";
 
 const catalog = defaultCatalog();
 

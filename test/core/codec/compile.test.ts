@@ -1,11 +1,11 @@
 import { isDeepStrictEqual } from "node:util";
-import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { type Catalog, defaultCatalog, releaseCatalog } from "../../../src/core/catalog/index.ts";
 import { type CompileOptions, compile, decode, encode, valuesEqual } from "../../../src/core/codec/index.ts";
 import { KwireError } from "../../../src/core/error/index.ts";
 import type { MessageLayout, StructValue } from "../../../src/core/layout/index.ts";
 import { FastWriter, fromHex, toHex } from "../../../src/core/wire/index.ts";
+import { fc } from "../../fast-check.ts";
 import { randomOf, SEED } from "../../random.ts";
 import { readVectors, type Vector } from "../vectors/vectors.ts";
 import { layouts, messages } from "./arbitrary.ts";

@@ -1,7 +1,7 @@
-import fc from "fast-check";
 import { expect, test } from "vitest";
 import { decode, encode } from "../../../src/core/codec/index.ts";
 import { faultsIn } from "../../../src/core/trace/index.ts";
+import { fc } from "../../fast-check.ts";
 import { tilingProblems } from "../../trace.ts";
 import { messages } from "./arbitrary.ts";
 

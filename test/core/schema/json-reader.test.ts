@@ -1,7 +1,7 @@
-import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { parseSchema } from "../../../src/core/schema/index.ts";
 import { MAX_JSON_DEPTH, readJson } from "../../../src/core/schema/json-reader.ts";
+import { fc } from "../../fast-check.ts";
 
 describe("JSON that is read", () => {
   test.each([

@@ -1,6 +1,6 @@
-import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { MAX_VERSION, VersionRange } from "../../../src/core/schema/index.ts";
+import { fc } from "../../fast-check.ts";
 
 describe("the text of a version range", () => {
   test.each([

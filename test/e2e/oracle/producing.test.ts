@@ -1,7 +1,7 @@
-import fc from "fast-check";
 import { afterAll, expect, test, vi } from "vitest";
 import { toHex } from "../../../src/core/wire/index.ts";
 import { choosePartition, createBatchBuilder, encodeBatch, loadCodecs } from "../../../src/public/records.ts";
+import { fc } from "../../fast-check.ts";
 import { FIRST_BUILDS_MS, startDecoder, startPartitioner } from "./client.ts";
 
 vi.setConfig({ testTimeout: FIRST_BUILDS_MS });
@@ -12,7 +12,7 @@ afterAll(() => Promise.all([decoder.close(), partitioner.close()]));
 test("choosePartition agrees with Java's producer", async () => {
   const keys = fc.uint8Array({ maxLength: 100, size: "max" });
   const counts = fc.oneof(fc.integer({ min: 1, max: 64 }), fc.integer({ min: 1 }));
-  const cases = fc.sample(fc.tuple(keys, counts), { seed: 1, numRuns: 2000 });
+  const cases = fc.sample(fc.tuple(keys, counts), { numRuns: 2000 });
   const java = cases.map(([key, partitionCount]) => partitioner.ask({ hex: toHex(key), partitionCount }));
   expect(cases.map(([key, partitionCount]) => choosePartition(key, partitionCount))).toEqual(await Promise.all(java));
 });

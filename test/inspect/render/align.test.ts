@@ -1,6 +1,6 @@
-import fc from "fast-check";
 import { expect, test } from "vitest";
 import { align } from "../../../src/inspect/render/align.ts";
+import { fc } from "../../fast-check.ts";
 
 const shown = (older: readonly string[], newer: readonly string[]): string =>
   align(older, newer, (key) => key)

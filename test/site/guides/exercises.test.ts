@@ -1,4 +1,3 @@
-import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { check } from "../../../site/src/guides/exercise/check.ts";
 import type { Exercise } from "../../../site/src/guides/exercise/exercise.ts";
@@ -6,6 +5,7 @@ import { guides } from "../../../site/src/guides/index.ts";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { decodeFrame, encodeFrame } from "../../../src/core/protocol/index.ts";
 import { fromHex } from "../../../src/core/wire/index.ts";
+import { fc } from "../../fast-check.ts";
 
 const exercises = new Map(
   guides.flatMap(({ parts }) => parts.flatMap((part) => (part.kind === "exercise" ? [[part.id, part] as const] : []))),

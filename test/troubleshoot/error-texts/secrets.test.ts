@@ -1,13 +1,12 @@
 // No secret of a pasted text is shown again, and ordinary messages stay readable.
-import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { explain } from "../../../src/troubleshoot/explain/index.ts";
 import { kwire } from "../../cli/run.ts";
+import { fc } from "../../fast-check.ts";
 import { JSON_DOCUMENTS, PREFIXES, RECORDS } from "./saved-forms.ts";
 
 const catalog = defaultCatalog();
-const SEED = 20_261_226;
 const pick = fc.constantFrom;
 
 const traceOf = (message: string, wrapper = "org.apache.kafka.connect.errors.ConnectException"): string[] => [
@@ -115,7 +114,7 @@ describe("a planted secret isn't shown", () => {
       fc.property(marked, escapes, place, (message, own, put) => {
         expect(shown(put(own.reduce((text, write) => write(text), message)))).not.toContain("qzx");
       }),
-      { seed: SEED, numRuns: 2_000 },
+      { numRuns: 2_000 },
     );
   });
 
@@ -141,7 +140,7 @@ describe("a planted secret isn't shown", () => {
       fc.property(key, lead, pick(...PLACES.slice(4)), (own, before, put) => {
         expect(shown(put(`${before}${own}`))).not.toContain(own.slice(4, 12));
       }),
-      { seed: SEED, numRuns: 500, endOnFailure: true },
+      { numRuns: 500, endOnFailure: true },
     );
   });
 

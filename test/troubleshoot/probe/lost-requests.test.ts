@@ -3,9 +3,9 @@ import { createHash } from "node:crypto";
 import { expect, test } from "vitest";
 import type { NodeCall } from "../../../src/conformance/cluster/index.ts";
 import { errorCodes } from "../../../src/core/messages/index.ts";
+import { SEED } from "../../random.ts";
 import { startShop } from "./shop.ts";
 
-const SEED = process.env.SEED ?? "1";
 const WAYS = ["error", "close", "half"] as const;
 const AT_ONCE = 10;
 
@@ -39,12 +39,7 @@ test.for([{}, { groups: ["billing", "shipping"] }, { topics: ["orders"] }])(
     expect(requests.length).toBeGreaterThan(20);
 
     const spoil = async (request: string): Promise<void> => {
-      const way =
-        WAYS[
-          createHash("sha256")
-            .update(SEED + request)
-            .digest()[0]! % WAYS.length
-        ]!;
+      const way = WAYS[createHash("sha256").update(`${SEED}${request}`).digest()[0]! % WAYS.length]!;
       using shop = await startShop();
       shop.script.after("any", "each", (response, call) => {
         if (identify(call) !== request) return;

@@ -1,4 +1,4 @@
-// Compares files of settings with Kafka's Java code and with kcat. KWIRE_SEED chooses other files.
+// Compares files of settings with Kafka's Java code and with kcat. KWIRE_FUZZ_SEED chooses other files.
 import { execFile, spawn } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
@@ -9,7 +9,7 @@ import { temporaryFiles } from "../../../live/client/temporary-files.ts";
 import { JAVA_CASES, JAVA_LINES, KCAT_CASES, startTlsServer } from "../../../live/client/trust-cases.ts";
 import { javaFiles, kcatFiles } from "./seeded-files.ts";
 
-const SEED = Number(process.env.KWIRE_SEED ?? 1);
+const SEED = Number(process.env.KWIRE_FUZZ_SEED ?? 1);
 const { file } = temporaryFiles();
 const run = promisify(execFile);
 const pathOf = (name: string): string => fileURLToPath(new URL(name, import.meta.url));

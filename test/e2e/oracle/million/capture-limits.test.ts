@@ -1,5 +1,5 @@
 import { spawn } from "node:child_process";
-import { randomBytes } from "node:crypto";
+import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -8,6 +8,7 @@ import { pipeline } from "node:stream/promises";
 import { afterAll, expect, test } from "vitest";
 import { requests } from "../../../../src/core/messages/index.ts";
 import { MAX_KEY_LOG_BYTES } from "../../../../src/traffic/tls/index.ts";
+import { SEED } from "../../../random.ts";
 import { ACK, PCAP_HEAD, TcpScript } from "../../../traffic/capture/tcp-script.ts";
 
 /** SECURITY.md has this cap. */
@@ -50,7 +51,9 @@ test("packets in 3,000 tunnels each", async () => {
 });
 
 test("a key log at its limit, and one above it", async () => {
-  const line = (): string => `CLIENT_RANDOM ${randomBytes(32).toString("hex")} ${"ab".repeat(48)}\n`;
+  let lineCount = 0;
+  const nextRandom = (): string => createHash("sha256").update(`${SEED} ${lineCount++}`).digest("hex");
+  const line = (): string => `CLIENT_RANDOM ${nextRandom()} ${"ab".repeat(48)}\n`;
   const keys = Array.from({ length: Math.floor(MAX_KEY_LOG_BYTES / line().length) }, line).join("");
   const [file, request] = [join(folder, "keys"), requests.ApiVersions(0).encodeFrame({ correlationId: 1 }, {})];
   writeFileSync(file, keys);
