@@ -47,7 +47,7 @@ export const CORRECTIONS: Correction[] = [
   },
   {
     since: "0.5.0",
-    now: "An admin client passes if all rules hit and the test has no expectations.",
+    now: "An admin client passes if every rule injected its fault and the test has no expectations.",
     example: "tap --fault 'Metadata delay=1ms times=1' -- ADMIN: .code: 1 → 0",
     covers: [
       /^tap --fault 'Metadata .* -- ADMIN: \.(?:code: 1 → 0|report\.verdict: "unknown" → "passed"|report\.checked: \[\] →)/,
@@ -61,7 +61,7 @@ export const CORRECTIONS: Correction[] = [
   },
   {
     since: "0.5.0",
-    now: "A partition that fails in every sample is a problem.",
+    now: "A partition that fails every time kwire asks is a problem.",
     example: "diagnose IN/probe-partition-error.pcapng.gz | exit: .code: 0 → 3",
     covers: [/^diagnose IN\/probe-partition-error\S+ \| exit: \.code: 0 → 3$/],
   },

@@ -1,4 +1,4 @@
-// Each line under "Breaking changes" in docs/upgrading.md gives the result that 0.4.0 gave without it.
+// Each line under "From 0.4.0" in docs/upgrading.md gives the result that 0.4.0 gave without it.
 import { runInNewContext } from "node:vm";
 import { expect, test } from "vitest";
 import { encodeBatch, iterateBatches, iterateRecords } from "../../src/public/records.ts";

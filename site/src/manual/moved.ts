@@ -51,6 +51,7 @@ export const MOVED_SECTIONS: Readonly<Record<string, Readonly<Record<string, str
     "start-the-tap-from-a-script": "docs/tap-in-tests/#over-http",
   },
   upgrading: {
+    "breaking-changes": "docs/upgrading/#from-050",
     "corrected-results": "docs/changelog/",
     explain: "docs/changelog/",
     diagnose: "docs/changelog/",
