@@ -1,5 +1,4 @@
 // A log gives the same answer however it was saved.
-
 import { gzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
