@@ -67,10 +67,11 @@ const lazyGzip: Plugin = {
   },
 };
 
-const NETWORK = /src[\\/](?:live|cli[\\/]server)[\\/]|(?:tls-flags|flag-target)\.ts$/;
+const NETWORK =
+  /src[\\/](?:live|cli[\\/]server|troubleshoot[\\/](?:reach|probe|tap|verdict))[\\/]|(?:tls-flags|flag-target)\.ts$/;
 /** Large layers that several sub-commands need, but most never do. */
 const RARE =
-  /src[\\/](?:core[\\/](?:payload|mistakes|conversation)|traffic[\\/](?:tls|dissect|ledger|story|diagnosis))[\\/]/;
+  /src[\\/](?:core[\\/](?:payload|mistakes|conversation)|traffic[\\/](?:tls|dissect)|troubleshoot[\\/](?:ledger|story|diagnosis))[\\/]/;
 
 /** Whether a module is in one of these layers, or imports one through any others. */
 function needsRare(id: string, context: ChunkingContext): boolean {
