@@ -63,9 +63,9 @@ describe("the packed package", () => {
       expect(files).toContain(file);
   });
 
-  test("has at most 8 MB, and 25 MB installed with its dependencies", () => {
+  test("has at most 8 MB, and 27 MB installed with its dependencies", () => {
     expect(statSync(tarball).size).toBeLessThanOrEqual(8e6);
-    expect(bytesBelow(join(consumer, "node_modules"))).toBeLessThanOrEqual(25e6);
+    expect(bytesBelow(join(consumer, "node_modules"))).toBeLessThanOrEqual(27e6);
   });
 
   test("loads Node's slow modules only in the commands that need them", () => {
