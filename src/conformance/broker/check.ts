@@ -47,6 +47,7 @@ export interface SeriesState {
   isServedAnywhere?: boolean;
   /** Whether the change that a later step reads back was sent. */
   hasChanged?: boolean;
+  clusterId?: string | null | undefined;
   /** The ID of its fetch session. */
   sessionId?: number | undefined;
   /** The time that the broker gave its batch. */
@@ -59,6 +60,20 @@ export interface SeriesState {
 
 /** Writes a request with its own correlation ID. By default, it is the step's. */
 export type MakeFrame = (change?: { api?: ApiName; version?: number; body?: Body; header?: Body }) => Uint8Array;
+
+/** Returns the frames of a step. */
+export type MakeFrames = (make: MakeFrame, version: number) => Uint8Array[];
+
+/** What a step does on a connection of its own. `checks/connections.ts` has the usual values. */
+export type OwnConnection =
+  /** Sends frames in pieces of `split` bytes, and compares the last response. A probe's unknown bytes change nothing. */
+  | { kind: "frames"; frames: MakeFrames; split?: number; isProbe?: boolean }
+  /** Replaces the login, and returns facts. Besides those, only whether the request is served counts. */
+  | { kind: "login"; insteadOfLogin(channel: Channel, login: Login): Promise<Rows> }
+  | { kind: "background" | "awaited" };
+
+/** The first and the last version. */
+export type VersionRange = readonly [first: number, last?: number];
 
 /** What a check is about. */
 export interface CheckSubject {
@@ -74,60 +89,47 @@ export interface CheckSubject {
 
 interface Action<Api, Request, Response> {
   api: Api;
-  body(state: SeriesState): Request;
+  body(series: SeriesState): Request;
+  /** The versions that the step makes sense in. It takes one of them. */
+  versions?: VersionRange;
   /** Makes a check for each version. The range is fixed, so that a new Kafka release adds nothing to a released suite. */
   eachVersion?: readonly [first: number, last: number];
-  /** The first and last version that the step makes sense in. */
-  versions?: readonly [first: number, last?: number];
-  /** Sends these frames on a new connection instead. The last response is compared. */
-  frames?(make: MakeFrame, version: number): Uint8Array[];
-  /** Sends pieces of this size. */
-  split?: number;
-  /** Whether the frames change nothing, although kwire doesn't know all their bytes. */
-  isProbe?: boolean;
-  /** Whether later steps make no sense if this one fails. From suite 3 on, only a wrong error, offset or ID counts. */
-  vital?: boolean;
-  /** Whether the step only starts something. It doesn't wait for the response, and isn't a check. */
-  background?: boolean;
-  /** Whether it sends nothing, and reads the response to the last background step that still waits. */
-  isAwaited?: boolean;
-  /** How long to wait at least before this step. Other series run meanwhile. */
-  pauseMs?: number;
-  /** Replaces the login of a new connection, and returns facts. Besides those, only whether the request is served counts. */
-  insteadOfLogin?(channel: Channel, login: Login): Promise<Rows>;
-  /** Whether to look for the leader again. */
-  hasNewLeader?: boolean;
-  /** Returns the broker that gets the request, if that isn't the usual one. */
-  nodeId?(state: SeriesState): number;
+  /** Without it, the step uses the broker's shared connection. */
+  connection?: OwnConnection;
+  /**
+   * Replaces the leader or coordinator as the broker that gets the request. A function returns a node ID.
+   * `new-leader` looks for the leader again. A check with `wrong-broker` is absent in a cluster of one broker.
+   */
+  sendTo?: "wrong-broker" | "new-leader" | ((series: SeriesState) => number);
+
+  /** Other series run for `pauseMs` before this step. Then `until` may take `extraMs` longer than usual. */
+  wait?: { pauseMs: number; extraMs?: number };
   /** Repeats the request for a while until this is true, because Kafka does some work after it has responded. */
-  until?(response: Response, state: SeriesState): boolean;
-  /** How much longer than usual Kafka may take for that. */
-  extraWaitMs?: number;
-  /** Whether it goes to a broker that isn't the leader or coordinator. A cluster of one broker lacks this check. */
-  isMisdirected?: boolean;
+  until?(response: Response, series: SeriesState): boolean;
   /** Whether Kafka returns an error that elsewhere means that a leader or coordinator is still starting. */
-  isRefused?: boolean;
+  expectsRefusal?: boolean;
+
+  /** What is compared: the fields whose paths match, or the part of the response that a function returns. */
+  only?: RegExp | Select<Response>;
+  /** Returns rows to compare besides the fields. Their keys are labels in reports and in `recorded.json`. */
+  facts?(response: Response, series: SeriesState): Rows;
   /** Returns what later steps need. */
   keep?(response: Response): Partial<SeriesState>;
-  /** Reduces the response before it is compared. */
-  select?(response: Response, state: SeriesState): Body;
-  /** Returns facts to compare besides the fields. */
-  facts?(response: Response, state: SeriesState): Rows;
-  /** Compares only the fields whose paths match. */
-  only?: RegExp;
-  /** Ends the check before it starts. */
-  outcome?: { result: "absent" | "skipped"; reason: string; isIntended?: boolean };
+  /** Whether later steps make no sense if this one fails. From suite 3 on, only a wrong error, offset or ID counts. */
+  stopsSeries?: boolean;
+
   /** Returns why the check is absent, if earlier steps show that the broker lacks an optional feature. */
-  findLack?(state: SeriesState): string | undefined;
+  findMissingFeature?(series: SeriesState): string | undefined;
   /** Returns why the check is absent, if the response is legal but doesn't show the behaviour. */
-  findExemption?(response: Response, state: SeriesState): string | undefined;
+  findExemption?(response: Response, series: SeriesState): string | undefined;
   /** Whether it also runs if the series' topic can't be created. */
   needsNoTopic?: boolean;
   /** What changes for a broker that lacks this API. The first alternative whose API it has runs. */
   alternatives?: readonly Partial<CheckStep>[];
-  /** The check and version whose recorded response is right here. Kafka has every API, so no alternative is recorded. */
-  recordedAs?: { id?: string; version: number };
 }
+
+/** As a method, it also fits a step of any API. */
+type Select<Response> = { select(response: Response, series: SeriesState): Body }["select"];
 
 /** What a check sends, and how it reads the response. Its `api` gives both their types. */
 export type CheckAction<Api extends ApiName = ApiName> = {
@@ -138,7 +140,12 @@ export type CheckAction<Api extends ApiName = ApiName> = {
 export type BrokerCheck<Api extends ApiName = ApiName> = CheckSubject & CheckAction<Api>;
 
 /** A check of any API, as a run sees it. */
-export type CheckStep = CheckSubject & Action<ApiName, Body, Body>;
+export interface CheckStep extends CheckSubject, Action<ApiName, Body, Body> {
+  /** Ends the check before it starts. */
+  outcome?: { result: "absent" | "skipped"; reason: string; isIntended?: boolean };
+  /** For an alternative, the check and version whose recorded response is right. Kafka never needs an alternative. */
+  recordedAs?: { id?: string; version: number };
+}
 
 /** Checks that run in order, and share a topic and a group. */
 export interface CheckSeries<Step = CheckStep> {
@@ -179,4 +186,9 @@ export interface KafkaBehaviour {
 /** Returns the rule, text and page of a check. */
 export function describeCheck(series: CheckSeries, check: Omit<CheckSubject, "name">): KafkaBehaviour {
   return { ruleId: check.rule, text: check.text, page: check.page ?? series.page };
+}
+
+/** Returns the size of the pieces in which a step sends its frames, if it splits them. */
+export function findSplit({ connection }: CheckStep): number | undefined {
+  return connection?.kind === "frames" ? connection.split : undefined;
 }

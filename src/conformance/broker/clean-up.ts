@@ -1,7 +1,7 @@
 import { KwireError } from "../../core/error/index.ts";
 import { type ApiName, errorCodes } from "../../core/messages/index.ts";
 import type { Body, SeriesState } from "./check.ts";
-import { aclFilter, matchAcl, TOPIC, timeoutMs } from "./checks/bodies.ts";
+import { aclFilter, deleteTopics, matchAcl, TOPIC } from "./checks/bodies.ts";
 import { type Cluster, isCold, roleOf } from "./cluster.ts";
 import type { Links } from "./links.ts";
 import { errorCodesIn } from "./observe.ts";
@@ -119,7 +119,7 @@ async function removeTopics(ask: Ask, allSeries: readonly Traces[]): Promise<str
     created.size > 0 || apis.has("CreateTopics") ? [...topics] : [],
   );
   if (topicNames.length === 0) return [];
-  const response = await ask("DeleteTopics", { topicNames, topics: topicNames.map((name) => ({ name })), timeoutMs });
+  const response = await ask("DeleteTopics", deleteTopics(topicNames));
   const created = allSeries.flatMap(({ created }) => [...created]);
   return created.filter((name) => !isGone(response?.responses.find((one: Body) => one.name === name)));
 }

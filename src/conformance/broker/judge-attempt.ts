@@ -3,7 +3,15 @@ import { KwireError } from "../../core/error/index.ts";
 import { errorCodes } from "../../core/messages/index.ts";
 import type { Outgoing } from "../../live/client/index.ts";
 import type { Endpoint } from "../../traffic/capture/index.ts";
-import { type Body, type CheckSeries, type CheckStep, describeCheck, type Rows, type SeriesState } from "./check.ts";
+import {
+  type Body,
+  type CheckSeries,
+  type CheckStep,
+  describeCheck,
+  findSplit,
+  type Rows,
+  type SeriesState,
+} from "./check.ts";
 import { READABLE_RESPONSE } from "./checks/bytes.ts";
 import { type BrokerReply, readableBodyOf } from "./exchange.ts";
 import {
@@ -15,6 +23,7 @@ import {
   OUTCOME,
   RESPONDED,
   SERVED,
+  SILENT,
 } from "./judge.ts";
 import { errorCodesIn, type Observation, observe } from "./observe.ts";
 import type { RunContext } from "./run-context.ts";
@@ -81,8 +90,8 @@ export async function judgeAttempt(context: RunContext, attempt: CheckAttempt): 
   return { result: "pass", request: requests[0]!.frame };
 }
 
-function keepRows(rows: Rows, pattern: RegExp | undefined): Rows {
-  return Object.fromEntries(Object.entries(rows).filter(([key]) => pattern?.test(key) ?? true));
+function keepRows(rows: Rows, only: CheckStep["only"]): Rows {
+  return only instanceof RegExp ? Object.fromEntries(Object.entries(rows).filter(([key]) => only.test(key))) : rows;
 }
 
 /** Kafka refuses with an error, or in older versions of Metadata with a response that has no brokers. */
@@ -99,10 +108,10 @@ function observeReply({ step, state, reply, body: request }: CheckAttempt): Obse
   const { frame, missing, fault, loginFacts } = reply;
   const response: Body | undefined = frame?.body;
   if (loginFacts) return { rows: { [SERVED]: String(isServed(response)), ...loginFacts }, paths: new Map() };
-  const outcome = missing ? (missing.kind === "closed" ? "a closed connection" : "silence") : RESPONDED;
+  const outcome = missing ? (missing.kind === "closed" ? "a closed connection" : SILENT) : RESPONDED;
   if (!frame) return { rows: { [OUTCOME]: outcome }, paths: new Map() };
   const { struct } = defaultCatalog().layout(frame.api.response.name, frame.version);
-  const body = (!fault && step.select?.(frame.body, state)) || frame.body;
+  const body = !fault && typeof step.only === "function" ? step.only(frame.body, state) : frame.body;
   const firstOffset = BigInt(request.topics?.[0]?.partitions?.[0]?.fetchOffset ?? 0);
   const { rows, paths } = observe(struct, body, state, firstOffset);
   const facts = !fault && step.facts?.(frame.body, state);
@@ -134,18 +143,19 @@ function describeFailure(
   evidence: Pick<CheckFailure, "rows" | "kafka" | "hasDoneItsWork" | "isOverdue">,
 ): CheckOutcome {
   // Only the checks with their own frames are about the order of responses.
-  const isUnreadable = difference.fault === "layout" || (difference.fault === "order" && !step.frames);
+  const isUnreadable =
+    difference.fault === "layout" || (difference.fault === "order" && step.connection?.kind !== "frames");
   const behaviour = describeCheck(series, isUnreadable ? READABLE_RESPONSE : step);
   const { text, ruleId = behaviour.ruleId } = difference.relation ?? behaviour;
   const failure = {
     ...difference,
     ...evidence,
     step,
-    sent: sentText(requests, step.split),
+    sent: sentText(requests, findSplit(step)),
     rule: { ...behaviour, ruleId, text },
     address: endpoint.text,
     request: Buffer.concat(requests.map(({ bytes }) => bytes)),
-    split: step.split,
+    split: findSplit(step),
     response: reply.bytes,
   };
   const message = reply.frame && { api: reply.frame.api.name, version: reply.frame.version };

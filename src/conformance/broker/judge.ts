@@ -12,6 +12,10 @@ export const OUTCOME = "(outcome)";
 export const RESPONDED = "a response";
 /** Its value if the broker is gone. */
 export const CRASHED = "no broker";
+/** Its value if the broker keeps the connection open, and sends nothing. */
+export const SILENT = "silence";
+/** The row that says whether a Fetch request without enough records took its time. */
+export const HAS_WAITED = "(has waited)";
 /** The row that says whether a client without a login got what it asked for. */
 export const SERVED = "(serves the request)";
 

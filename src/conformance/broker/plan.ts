@@ -39,14 +39,15 @@ export function planRun(
   for (const [index, series] of allSeries.entries()) {
     const canBeSplit = suite >= FIRST_THOROUGH_SUITE || !hasDependentSteps(series);
     const isPutOff = (step: CheckStep): boolean => canBeSplit && isInvalidRequest(step);
-    const isReported = (step: CheckStep): boolean => !step.background && isWanted(`${series.id}/${step.name}`);
+    const isReported = (step: CheckStep): boolean =>
+      step.connection?.kind !== "background" && isWanted(`${series.id}/${step.name}`);
     const validSteps = series.steps.filter((step) => !isPutOff(step));
     // A wrong password can lock the account, so the other valid requests come first.
     addSeries(series.needsLogin ? logins : valid, { ...series, steps: validSteps }, index, isReported);
     addSeries(invalid, series, allSeries.length + index, (step) => isPutOff(step) && isReported(step));
   }
   // The other series run while these wait.
-  const waiting = valid.filter(({ series }) => series.steps.some(({ pauseMs }) => pauseMs));
+  const waiting = valid.filter(({ series }) => series.steps.some(({ wait }) => wait));
   // Frames that can't be decoded are the most likely to crash a broker.
   return [[...new Set([...waiting, ...valid])], logins, invalid.reverse()];
 }

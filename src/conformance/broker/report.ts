@@ -3,6 +3,7 @@ import { toHex } from "../../core/wire/index.ts";
 import { type BrokerTarget, effectOf, pinTarget, splitRequests } from "../../live/client/index.ts";
 import * as shared from "../shared/index.ts";
 import { type BrokerCause, listCauses } from "./causes/causes.ts";
+import type { CheckStep } from "./check.ts";
 import { LATEST_BROKER_SUITE, type ListedCheck, listChecks } from "./checks/all.ts";
 import { CrashError } from "./crash-error.ts";
 import { recordedExpectations } from "./expectations.ts";
@@ -64,8 +65,7 @@ export class BrokerReport extends shared.SuiteReport<BrokerEntry, BrokerOptions>
       onResult: (result, total) => {
         const { failure } = result;
         const checkCommand = this.formatRepeat(result.id, flags);
-        const { insteadOfLogin, isAwaited, pauseMs } = failure?.step ?? {};
-        const command = failure && (insteadOfLogin || isAwaited || pauseMs ? checkCommand : this.#formatSend(failure));
+        const command = failure && (canBeSentAlone(failure.step) ? this.#formatSend(failure) : checkCommand);
         const earlierIndex = this.checks.findIndex(({ id }) => id === result.id);
         if (earlierIndex >= 0) this.checks.splice(earlierIndex, 1);
         this.add({ ...result, command, checkCommand }, earlierIndex < 0 ? total : undefined);
@@ -110,6 +110,10 @@ export class BrokerReport extends shared.SuiteReport<BrokerEntry, BrokerOptions>
     if (split) words.push("--split", String(split));
     return shared.commandLine([...words, "--bytes", toHex(request)]);
   }
+}
+
+function canBeSentAlone({ connection, wait }: CheckStep): boolean {
+  return !wait && (!connection || connection.kind === "frames");
 }
 
 function failureToJson({ sent, rule, field, byteOffset, kafka, rows, response }: CheckFailure): object {

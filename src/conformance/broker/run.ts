@@ -112,18 +112,18 @@ async function runAll(
     const ban = (step: CheckStep): CheckStep => ({
       ...step,
       outcome: BANNED,
-      ...(isThorough && (step.keep || step.isAwaited) && { vital: true }),
+      ...(isThorough && (step.keep || step.connection?.kind === "awaited") && { stopsSeries: true }),
     });
     const steps = series.steps.map((step) => (isBanned(`${series.id}/${step.name}`) ? ban(step) : step));
     const name = `${prefix}-${number}`;
     const foreignName =
-      steps.some((step) => step.isMisdirected) && (await attempt(() => cluster.findForeignName(name)));
+      steps.some(({ sendTo }) => sendTo === "wrong-broker") && (await attempt(() => cluster.findForeignName(name)));
     const run = new SeriesRun(shared, { ...series, steps }, foreignName || name);
     runs.push(run);
     await attempt(() => run.prepare());
     let hasFailedStep = false;
     for (const [index, step] of steps.entries()) {
-      if (step.pauseMs && !run.hasStopped) yield step.pauseMs;
+      if (step.wait && !run.hasStopped) yield step.wait.pauseMs;
       // This series is long, and others may have a heartbeat to send.
       else if (series.id === "bytes") yield 0;
       const id = `${series.id}/${step.name}`;

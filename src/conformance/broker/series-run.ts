@@ -3,7 +3,7 @@ import { type ApiName, errorCodes, newTopicId } from "../../core/messages/index.
 import { ZERO_UUID } from "../../core/wire/index.ts";
 import { type Channel, effectOf, type Outgoing, outgoingOf } from "../../live/client/index.ts";
 import type { Endpoint } from "../../traffic/capture/index.ts";
-import type { Body, CheckSeries, CheckStep, MakeFrame, SeriesState } from "./check.ts";
+import { type Body, type CheckSeries, type CheckStep, findSplit, type MakeFrame, type SeriesState } from "./check.ts";
 import { noteChanges, noteRequest, type Traces } from "./clean-up.ts";
 import { denialIn, isCold, roleOf } from "./cluster.ts";
 import { type BrokerReply, exchange, readableBodyOf, readReply } from "./exchange.ts";
@@ -98,7 +98,7 @@ export class SeriesRun {
     const { id, steps, topic, feature, settings, needsLogin, needsSecondBroker } = this.#series;
     const changesCluster = topic === "needed" || id.startsWith("behaviour");
     if (changesCluster && links.isController) return { result: "absent", reason: "needs a broker, not a controller" };
-    const lacking = steps.find((step) => step.vital && this.#versionOf(step) === undefined);
+    const lacking = steps.find((step) => step.stopsSeries && this.#versionOf(step) === undefined);
     if (lacking) return absent(lacking);
     if (settings && links.versionsOf("CreateTopics").length === 0) return absent({ api: "CreateTopics" });
     if (feature && (await cluster.levelOf(feature[0])) < feature[1])
@@ -143,9 +143,9 @@ export class SeriesRun {
     this.#state.previousRequestTime = startTime;
     const { relation, hasDoneItsWork } = verdict.failure ?? {};
     const canGoOn = relation || (hasDoneItsWork && this.#shared.suite >= FIRST_THOROUGH_SUITE);
-    if (step.vital && verdict.result !== "pass" && !canGoOn)
+    if (step.stopsSeries && verdict.result !== "pass" && !canGoOn)
       this.#rest ??= verdict.result === "fail" ? { result: "skipped", reason: `${id} failed` } : verdict;
-    return { id, ...(!step.frames && !step.outcome && { api: step.api, version }), ...verdict };
+    return { id, ...(step.connection?.kind !== "frames" && !step.outcome && { api: step.api, version }), ...verdict };
   }
 
   /** Closes the connections of background steps. */
@@ -161,27 +161,19 @@ export class SeriesRun {
   }
 
   async #check(id: string, step: CheckStep, version: number): Promise<CheckOutcome> {
-    const lack = step.findLack?.(this.#state);
+    const lack = step.findMissingFeature?.(this.#state);
     if (lack) return { result: "absent", reason: lack };
-    if (step.isAwaited && this.#waiting.length === 0) return { result: "skipped", reason: "its request wasn't sent" };
+    const isAwaited = step.connection?.kind === "awaited";
+    if (isAwaited && this.#waiting.length === 0) return { result: "skipped", reason: "its request wasn't sent" };
     const body = step.body(this.#state);
-    const requests = step.isAwaited ? this.#waiting.at(-1)!.requests : this.#requestsOf(step, version, body);
+    const requests = isAwaited ? this.#waiting.at(-1)!.requests : this.#requestsOf(step, version, body);
     const skipped = this.#skipOf(step, requests);
     if (skipped) return skipped;
     noteRequest(this.traces, step.api, body);
     const { endpoint, reply } = await this.#sendUntilSettled(step, body, requests);
     if (!reply) return { result: "pass" };
-    const attempt: CheckAttempt = {
-      id,
-      series: this.#series,
-      state: this.#state,
-      step,
-      version,
-      body,
-      requests,
-      endpoint,
-      reply,
-    };
+    const series = this.#series;
+    const attempt: CheckAttempt = { id, series, state: this.#state, step, version, body, requests, endpoint, reply };
     const response = readableBodyOf(reply);
     if (response) noteChanges(this.traces, step.api, body, response);
     const declined = this.#declineIn(attempt);
@@ -197,18 +189,19 @@ export class SeriesRun {
       const usual = api === step.api ? version : (links.versionsOf(api)[0] ?? 0);
       return requestFrame(api, own.version ?? usual, { ...links.nextHeader(), ...header }, own.body ?? body);
     };
-    return (step.frames?.(make, version) ?? [make()]).map((bytes) => outgoingOf(bytes));
+    const frames = step.connection?.kind === "frames" ? step.connection.frames(make, version) : [make()];
+    return frames.map((bytes) => outgoingOf(bytes));
   }
 
   /** Returns the result of a check whose requests must not be sent. */
-  #skipOf(step: CheckStep, requests: readonly Outgoing[]): CheckOutcome | undefined {
+  #skipOf({ api, sendTo, connection }: CheckStep, requests: readonly Outgoing[]): CheckOutcome | undefined {
     const { links, cluster, silences } = this.#shared;
-    if (step.isMisdirected && !cluster.hasSeveralBrokers) return NEEDS_SECOND_BROKER;
-    const mayChangeCluster = links.target.write || step.isProbe;
-    if (!mayChangeCluster && requests.some(effectOf)) return NEEDS_WRITE;
-    const isApiSilent = (silences.get(step.api) ?? 0) >= MAX_SILENCES;
-    if (isApiSilent && !step.frames)
-      return { result: "skipped", reason: `the broker didn't respond to earlier ${step.api} requests` };
+    if (sendTo === "wrong-broker" && !cluster.hasSeveralBrokers) return NEEDS_SECOND_BROKER;
+    const hasFrames = connection?.kind === "frames";
+    const maySendAnything = links.target.write || (hasFrames && connection.isProbe);
+    if (!maySendAnything && requests.some(effectOf)) return NEEDS_WRITE;
+    if ((silences.get(api) ?? 0) >= MAX_SILENCES && !hasFrames)
+      return { result: "skipped", reason: `the broker didn't respond to earlier ${api} requests` };
     return undefined;
   }
 
@@ -219,22 +212,26 @@ export class SeriesRun {
     requests: readonly Outgoing[],
   ): Promise<{ endpoint: Endpoint; reply: BrokerReply | undefined }> {
     const { links, cluster } = this.#shared;
-    const role = roleOf(step.api, body);
     const shouldSucceed = this.#series.id !== "bytes" || SUCCEED_AS_BYTES.includes(step.api);
-    const waits = links.target.write && shouldSucceed && !step.isAwaited && !step.insteadOfLogin;
+    const canRepeat = step.connection?.kind !== "awaited" && step.connection?.kind !== "login";
+    const waits = links.target.write && shouldSucceed && canRepeat;
     return cluster.patiently(
       async () => {
-        // Other checks report a Metadata request that fails.
-        if (step.hasNewLeader) await cluster.describe(this.#state.name).catch(() => {});
-        const responsible = step.nodeId
-          ? cluster.findNode(step.nodeId(this.#state))
-          : await cluster.find(role, this.#state.name);
-        const endpoint = (step.isMisdirected && cluster.findOther(responsible)) || responsible;
+        const endpoint = await this.#findBroker(step, body);
         return { endpoint, reply: await this.#send(step, endpoint, requests) };
       },
       ({ reply }) => !waits || isSettled(step, reply, this.#state),
-      step.extraWaitMs,
+      step.wait?.extraMs,
     );
+  }
+
+  async #findBroker({ api, sendTo }: CheckStep, body: Body): Promise<Endpoint> {
+    const { cluster } = this.#shared;
+    if (typeof sendTo === "function") return cluster.findNode(sendTo(this.#state));
+    // Other checks report a Metadata request that fails.
+    if (sendTo === "new-leader") await cluster.describe(this.#state.name).catch(() => {});
+    const responsible = await cluster.find(roleOf(api, body), this.#state.name);
+    return (sendTo === "wrong-broker" && cluster.findOther(responsible)) || responsible;
   }
 
   /** Returns the result of a check that the broker isn't set up for. */
@@ -249,30 +246,30 @@ export class SeriesRun {
   /** Notes what later steps need. */
   #learnFrom({ step, reply }: CheckAttempt): void {
     const { silences } = this.#shared;
-    if (reply.missing?.kind === "silent" && usesSharedConnection(step))
-      silences.set(step.api, (silences.get(step.api) ?? 0) + 1);
+    if (reply.missing?.kind === "silent" && !step.connection) silences.set(step.api, (silences.get(step.api) ?? 0) + 1);
     const response = readableBodyOf(reply);
     if (response) Object.assign(this.#state, step.keep?.(response));
   }
 
   async #send(step: CheckStep, endpoint: Endpoint, requests: readonly Outgoing[]): Promise<BrokerReply | undefined> {
     const { links } = this.#shared;
-    if (step.isAwaited) {
+    const { api, connection } = step;
+    if (!connection) return links.send(endpoint, requests);
+    if (connection.kind === "awaited") {
       const { channel } = this.#waiting.pop()!;
       return readReply(channel, requests).finally(() => channel.close());
     }
-    if (usesSharedConnection(step)) return links.send(endpoint, requests);
     // After a login, SaslHandshake would start another one.
-    const skipsLogin = step.insteadOfLogin || step.api === "SaslHandshake";
+    const skipsLogin = connection.kind === "login" || api === "SaslHandshake";
     const channel = await links.open(endpoint, skipsLogin ? { login: false } : {});
-    if (step.background) {
+    if (connection.kind === "background") {
       this.#waiting.push({ channel, requests });
       await channel.write(requests[0]!.bytes);
       return undefined;
     }
     try {
-      const loginFacts = await step.insteadOfLogin?.(channel, links.target.login!);
-      return { ...(await exchange(channel, requests, step.split)), ...(loginFacts && { loginFacts }) };
+      const loginFacts = connection.kind === "login" && (await connection.insteadOfLogin(channel, links.target.login!));
+      return { ...(await exchange(channel, requests, findSplit(step))), ...(loginFacts && { loginFacts }) };
     } finally {
       channel.close();
     }
@@ -282,15 +279,11 @@ export class SeriesRun {
 const NEEDS_WRITE: CheckOutcome = { result: "skipped", reason: "needs --write" };
 const NEEDS_SECOND_BROKER: CheckOutcome = { result: "absent", reason: "needs a second broker" };
 
-function usesSharedConnection({ frames, background, isAwaited, insteadOfLogin }: CheckStep): boolean {
-  return !frames && !background && !isAwaited && !insteadOfLogin;
-}
-
 /** Whether sending the requests again wouldn't help. */
 function isSettled(step: CheckStep, reply: BrokerReply | undefined, state: SeriesState): boolean {
   const response = reply && readableBodyOf(reply);
   if (!response || denialIn(response)) return true;
-  return (step.isRefused || !isCold(response)) && (step.until?.(response, state) ?? true);
+  return (step.expectsRefusal || !isCold(response)) && (step.until?.(response, state) ?? true);
 }
 
 function absent({ api, versions }: Pick<CheckStep, "api" | "versions">): CheckOutcome {

@@ -63,7 +63,7 @@ test.each<[RegExp, ApiName, WrongRow, Details?]>([
   [/^refused: Produce gets no response/, "Produce", [OUTCOME, RESPONDED, "silence"]],
   [/^wrong-data: .*`offset`.*may start at the wrong offset/, "ListOffsets", WRONG_OFFSET],
   [/^wrong-data: .* late\./, "Fetch", ["(has waited)", "false", "true"]],
-  [/^wrong-data: Fetch responds without waiting/, "Fetch", ["a.records.length", "3", "2"], { step: { isAwaited: true } }],
+  [/^wrong-data: Fetch responds without waiting/, "Fetch", ["a.records.length", "3", "2"], { step: { connection: { kind: "awaited" } } }],
   [/^wrong-data: .*more requests/, "Fetch", ["(has waited)", "true", "false"]],
   [/^wrong-data: .*silent member stays/, "Heartbeat", ACCEPTED, { isOverdue: true, step: { rule: "expire-session" } }],
   [/^wrong-error: Produce succeeds.*Clients go on/, "Produce", ACCEPTED],
@@ -176,7 +176,7 @@ describe("the senders", () => {
     ["Kafka refuses it in that state", [failJoin(ACCEPTED), pass(7)]],
     ["a stored value is wrong", [failJoin(["leader", "a", "b"]), pass(7)]],
     ["stored entries are missing", [failJoin(["members.length", "2", "1"]), pass(7)]],
-    ["it needs a pause", [failJoin(REFUSED, { step: { pauseMs: 1 } }), pass(7)]],
+    ["it needs a pause", [failJoin(REFUSED, { step: { wait: { pauseMs: 1 } } }), pass(7)]],
     ["the request is invalid", [failJoin(REFUSED, INVALID), pass(7)]],
   ])("aren't named if %s", (_, checks) => expect(findCauses(...checks)).toMatchObject([{ shapes: [], clients: [] }]));
 });

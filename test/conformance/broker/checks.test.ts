@@ -54,7 +54,9 @@ test("each check from suite 2 on has Kafka's response in each version that it ca
   const findResponses = await recordedExpectations();
   const missing: string[] = [];
   for (const { id, steps } of ALL_SERIES.filter(({ suite }) => (suite ?? 1) >= 2))
-    for (const { name, api, versions: [first, last = Infinity] = [0] } of steps.filter(({ background }) => !background))
+    for (const { name, api, versions: [first, last = Infinity] = [0] } of steps.filter(
+      ({ connection }) => connection?.kind !== "background",
+    ))
       for (const version of catalog.api(api).versions) {
         const isSent =
           version >= first && version <= last && findResponses(`bytes/${api}/v${version}`, version, {}).length > 0;

@@ -52,7 +52,8 @@ export function listSentShapes(suite?: number): Set<string> {
 function listShapesOfSeries({ steps, oldest }: CheckSeries): string[] {
   const state = { ...FIRST_STATE };
   return steps
-    .filter((step) => !step.outcome && !step.isAwaited && !step.isMisdirected && !isInvalidRequest(step))
+    .filter((step) => !step.outcome && !isInvalidRequest(step))
+    .filter(({ connection, sendTo }) => connection?.kind !== "awaited" && sendTo !== "wrong-broker")
     .flatMap((step) => {
       const [first, last = Infinity] = step.versions ?? [0];
       const versions = [...catalog.api(step.api).versions].filter((version) => version >= first && version <= last);
@@ -67,5 +68,5 @@ function listShapesOfSeries({ steps, oldest }: CheckSeries): string[] {
 function buildFrames(step: CheckStep, stepVersion: number, state: SeriesState): Uint8Array[] {
   const make: MakeFrame = ({ api = step.api, version, header = {}, body = step.body(state) } = {}) =>
     requestFrame(api, version ?? (api === step.api ? stepVersion : catalog.api(api).versions.lowest), header, body);
-  return step.frames?.(make, stepVersion) ?? [make()];
+  return step.connection?.kind === "frames" ? step.connection.frames(make, stepVersion) : [make()];
 }

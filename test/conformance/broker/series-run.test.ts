@@ -85,15 +85,15 @@ test.each<[string, number[], Partial<CheckSeries>, string[]]>([
     ["pass"],
   ],
   [
-    "a failed vital step skips the rest",
+    "a failed step can skip the rest",
     [25],
-    { id: GROUP, steps: [beat({ vital: true }), beat()] },
+    { id: GROUP, steps: [beat({ stopsSeries: true }), beat()] },
     ["fail", "skipped"],
   ],
   [
-    "an absent vital step makes all absent",
+    "an absent step that stops the series makes all absent",
     [],
-    { steps: [beat(), beat({ vital: true, versions: [4] })] },
+    { steps: [beat(), beat({ stopsSeries: true, versions: [4] })] },
     ["absent", "absent"],
   ],
   [
@@ -112,7 +112,7 @@ test.each<[string, number[], Partial<CheckSeries>, string[]]>([
   ["another API can't", [35], { id: GROUP }, ["fail"]],
   ["a feature at its level is enough", [], { feature: ["f", 1] }, ["pass"]],
   ["a feature below its level is absent", [], { feature: ["f", 2] }, ["absent"]],
-  ["only the chosen fields count", [25], { id: GROUP, steps: [beat({ select: () => ({ errorCode: 0 }) })] }, ["pass"]],
+  ["only the chosen fields count", [25], { id: GROUP, steps: [beat({ only: () => ({ errorCode: 0 }) })] }, ["pass"]],
 ])("%s", async (_, codes, series, expected) => {
   const results = await resultsOf(await linksTo(withCodes(...codes)), series);
   expect(results.map(({ result }) => result)).toEqual(expected);

@@ -106,7 +106,7 @@ function describeCause<Check extends CheckResult>(
   return {
     harm: symptom.harm,
     // Without the check, it would read as if the API always did that.
-    summary: `${step.frames ? sent : api} ${symptom.text}, in ${check.id}.`,
+    summary: `${step.connection?.kind === "frames" ? sent : api} ${symptom.text}, in ${check.id}.`,
     effect: describeEffect(api, symptom),
     shapes,
     clients: listCommonSenders(shapes),

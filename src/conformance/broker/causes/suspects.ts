@@ -45,9 +45,8 @@ export function listCommonSenders(shapes: readonly string[]): string[] {
 
 /** Whether a check sends one valid request to the right broker, and its timing doesn't matter. */
 function isOrdinary({ request, failure }: CheckResult): boolean {
-  const { frames, insteadOfLogin, isMisdirected, isAwaited, pauseMs } = failure!.step;
+  const { step } = failure!;
   return (
-    Boolean(request) &&
-    !(isInvalidRequest(failure!.step) || frames || insteadOfLogin || isMisdirected || isAwaited || pauseMs)
+    Boolean(request) && !(isInvalidRequest(step) || step.connection || step.sendTo === "wrong-broker" || step.wait)
   );
 }

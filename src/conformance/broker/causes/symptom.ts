@@ -1,5 +1,14 @@
 import type { Rows } from "../check.ts";
-import { type CheckFailure, type CheckResult, CRASHED, OUTCOME, RESPONDED, SERVED } from "../judge.ts";
+import {
+  type CheckFailure,
+  type CheckResult,
+  CRASHED,
+  HAS_WAITED,
+  OUTCOME,
+  RESPONDED,
+  SERVED,
+  SILENT,
+} from "../judge.ts";
 import { isInvalidRequest } from "../plan.ts";
 
 /** What a broker's fault does, from the worst down. */
@@ -23,7 +32,7 @@ export interface FailureSymptom {
   key: string;
   /** Follows the name of the API: `returns CORRUPT_MESSAGE`. */
   text: string;
-  /** The last part of a wrong field's path, or a wrong fact with its value. */
+  /** The last part of a wrong field's path, or else `earlyResponse`, `lateResponse`, `fact` or a rule's ID. */
   field?: string;
   /** The names of both errors, if those differ. */
   errors?: { expected: string; got: string };
@@ -50,17 +59,18 @@ export function findSymptom({ api, failure }: CheckResult): FailureSymptom {
 function describeDifference(api: string, failure: CheckFailure): FailureSymptom {
   const { rows, row = "", fault, relation, kafka, step } = failure;
   const outcome = rows[OUTCOME];
+  const isAwaited = step.connection?.kind === "awaited";
   const ofApi = (harm: BrokerHarm, text: string): FailureSymptom => ({ harm, key: `${api} ${text}`, text });
   if (outcome === CRASHED) return ofApi("crash", "was the last request before the broker stopped");
   if (row === SERVED) return ofApi("open-access", "is served without a valid login");
   if (fault === "order") return { ...ofApi("unreadable", "gets the wrong correlation ID"), key: "order" };
   if (fault) return ofApi("unreadable", `returns ${fault === "layout" ? "bytes" : "records"} that don't decode`);
   if (row === OUTCOME && outcome === RESPONDED) return ofApi("wrong-error", "gets a response, where Kafka disconnects");
-  if (row === OUTCOME && outcome === "silence" && step.isAwaited)
-    return { ...ofApi("wrong-data", "waits on after Kafka would respond"), field: "(waiting)" };
+  if (row === OUTCOME && outcome === SILENT && isAwaited)
+    return { ...ofApi("wrong-data", "waits on after Kafka would respond"), field: "lateResponse" };
   if (row === OUTCOME) {
     const harm = (kafka?.rows[OUTCOME] ?? RESPONDED) === RESPONDED ? "refused" : "wrong-error";
-    return ofApi(harm, outcome === "silence" ? "gets no response" : "closes the connection");
+    return ofApi(harm, outcome === SILENT ? "gets no response" : "closes the connection");
   }
   const omission = failure.isOverdue && OMISSIONS[step.rule];
   if (omission) return { harm: "wrong-data", key: step.rule, text: `shows that ${omission}`, field: step.rule };
@@ -75,10 +85,12 @@ function describeDifference(api: string, failure: CheckFailure): FailureSymptom 
   const hasFewerRecords = Object.keys(rows).some(
     (key) => key.endsWith(".records.length") && Number(rows[key]) < Number(kafka?.rows[key]),
   );
-  if ((step.isAwaited && hasFewerRecords) || (row === "(has waited)" && rows[row] === "false"))
-    return { ...ofApi("wrong-data", "responds without waiting for enough records"), field: "(has waited) false" };
-  if (row.startsWith("("))
-    return { ...ofApi("wrong-data", `differs from Kafka on "${row.slice(1, -1)}"`), field: `${row} ${rows[row]}` };
+  if ((isAwaited && hasFewerRecords) || (row === HAS_WAITED && rows[row] === "false"))
+    return { ...ofApi("wrong-data", "responds without waiting for enough records"), field: "earlyResponse" };
+  if (row.startsWith("(")) {
+    const field = row === HAS_WAITED && rows[row] === "true" ? "lateResponse" : "fact";
+    return { ...ofApi("wrong-data", `differs from Kafka on "${row.slice(1, -1)}"`), field };
+  }
   const parts = row.replaceAll(/\[\d+\]/g, "").split(".");
   const isCount = parts.at(-1) === "length";
   const field = parts.at(isCount ? -2 : -1)!;

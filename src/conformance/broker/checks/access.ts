@@ -9,56 +9,74 @@ import {
   LoginRefusal,
   proposeMechanism,
 } from "../../../live/client/index.ts";
-import type { Body, BrokerCheck, CheckAction, CheckSeries, Rows, SeriesState } from "../check.ts";
-import { ANY, exemptMissingAuthorizer, OPERATION, PATTERN, PERMISSION } from "./acl-values.ts";
+import type {
+  Body,
+  BrokerCheck,
+  CheckAction,
+  CheckSeries,
+  OwnConnection,
+  RequestTo,
+  ResponseTo,
+  Rows,
+  SeriesState,
+} from "../check.ts";
+import { ANY, OPERATION, PATTERN, PERMISSION } from "./acl-values.ts";
 import * as to from "./bodies.ts";
-import { writeTwoRecords } from "./shared-steps.ts";
-
-const vital = true;
-const rule = "changes-read-back";
+import { sendFrames } from "./connections.ts";
+import { exemptMissingAuthorizer } from "./responses.ts";
+import * as shared from "./shared-steps.ts";
 
 /** Three ACLs for a user and a topic that don't exist. */
 function listAcls({ missing }: SeriesState): Body[] {
   const common = { resourceType: to.TOPIC, resourceName: missing, principal: `User:${missing}`, host: "*" };
+  const literal = { ...common, resourcePatternType: PATTERN.literal, permissionType: PERMISSION.allow };
   return [
-    { ...common, resourcePatternType: PATTERN.literal, operation: OPERATION.read, permissionType: PERMISSION.allow },
-    {
-      ...common,
-      resourcePatternType: PATTERN.literal,
-      operation: OPERATION.write,
-      permissionType: PERMISSION.deny,
-      host: "127.0.0.2",
-    },
-    {
-      ...common,
-      resourcePatternType: PATTERN.prefixed,
-      operation: OPERATION.describe,
-      permissionType: PERMISSION.allow,
-    },
+    { ...literal, operation: OPERATION.read },
+    { ...literal, operation: OPERATION.write, permissionType: PERMISSION.deny, host: "127.0.0.2" },
+    { ...literal, operation: OPERATION.describe, resourcePatternType: PATTERN.prefixed },
   ];
 }
 
-function describeAcls(count: number, narrow?: (state: SeriesState) => Body): CheckAction<"DescribeAcls"> {
+function matchLongerName({ missing }: SeriesState): Body {
+  return { patternTypeFilter: PATTERN.match, resourceNameFilter: `${missing}-longer` };
+}
+
+function matchAllowingAcls(series: SeriesState): RequestTo<"DeleteAcls"> {
+  return { filters: listAcls(series).map((acl) => to.matchAcl({ ...acl, permissionType: PERMISSION.allow })) };
+}
+
+function breakSecondAcl(series: SeriesState): RequestTo<"CreateAcls"> {
+  return {
+    creations: listAcls(series).map((acl, index) => (index === 1 ? { ...acl, principal: series.missing } : acl)),
+  };
+}
+
+function listHosts({ resources }: ResponseTo<"DescribeAcls">): Rows {
+  const hosts = resources.flatMap(({ acls }) => acls.map(({ host }) => host));
+  return { "(hosts)": hosts.sort().join() };
+}
+
+function describeAcls(count: number, narrow?: (series: SeriesState) => Body): CheckAction<"DescribeAcls"> {
   return {
     api: "DescribeAcls",
-    body: (s) => ({ ...to.aclFilter(s), patternTypeFilter: ANY, principalFilter: `User:${s.missing}`, ...narrow?.(s) }),
+    body: (series) => ({
+      ...to.aclFilter(series),
+      patternTypeFilter: ANY,
+      principalFilter: `User:${series.missing}`,
+      ...narrow?.(series),
+    }),
     versions: [1],
     until: ({ resources }) => resources.flatMap(({ acls }) => acls).length === count,
-    facts: ({ resources }) => ({
-      "(hosts)": resources
-        .flatMap(({ acls }) => acls.map(({ host }) => host))
-        .sort()
-        .join(),
-    }),
+    facts: listHosts,
   };
 }
 
 const createAcls: BrokerCheck<"CreateAcls"> = {
   name: "create",
-  rule,
+  rule: "changes-read-back",
   api: "CreateAcls",
-  body: (s) => ({ creations: listAcls(s) }),
-  vital,
+  body: (series) => ({ creations: listAcls(series) }),
+  stopsSeries: true,
   versions: [1],
   findExemption: exemptMissingAuthorizer,
   text: "Kafka creates three ACLs.",
@@ -94,6 +112,8 @@ async function sendWrongSecret(channel: Channel, login: Login): Promise<Rows> {
   };
 }
 
+const describeMechanisms = ({ mechanisms }: Body): Rows => ({ "(lists mechanisms)": String(mechanisms.length > 0) });
+const WITHOUT_LOGIN: OwnConnection = { kind: "login", insteadOfLogin: async () => ({}) };
 const listBrokers: CheckAction<"Metadata"> = { api: "Metadata", body: () => ({ topics: [] }) };
 
 // biome-ignore format: a table of checks
@@ -103,44 +123,45 @@ export const ACCESS: readonly CheckSeries<BrokerCheck>[] = [
     id: "behaviour/acls", suite: 3, page: "guides/authentication/",
     steps: [
       createAcls,
-      { name: "created", rule, ...describeAcls(3), vital, text: "Kafka lists each ACL under its resource and pattern." },
-      { name: "by-operation", rule, ...describeAcls(1, () => ({ operation: OPERATION.write })),
+      { name: "created", rule: "changes-read-back", ...describeAcls(3), stopsSeries: true,
+        text: "Kafka lists each ACL under its resource and pattern." },
+      { name: "by-operation", rule: "changes-read-back", ...describeAcls(1, () => ({ operation: OPERATION.write })),
         text: "Kafka only lists the ACL with the filter's operation." },
-      { name: "by-prefix", rule,
-        ...describeAcls(1, (s) => ({ patternTypeFilter: PATTERN.match, resourceNameFilter: `${s.missing}-longer` })),
+      { name: "by-prefix", rule: "changes-read-back", ...describeAcls(1, matchLongerName),
         text: "With the pattern type MATCH, Kafka lists the ACL for a prefix of the name." },
-      { name: "delete", rule: "each-entry", api: "DeleteAcls", vital, versions: [1],
-        body: (s) => ({ filters: listAcls(s).map((acl) => to.matchAcl({ ...acl, permissionType: PERMISSION.allow })) }),
+      { name: "delete", rule: "each-entry", api: "DeleteAcls", stopsSeries: true, versions: [1],
+        body: matchAllowingAcls,
         text: "Kafka returns the ACLs that each filter has deleted, although one filter matches none." },
-      { name: "deleted", rule, ...describeAcls(1), text: "Deleted ACLs are gone, and the other one stays." },
+      { name: "deleted", rule: "changes-read-back", ...describeAcls(1),
+        text: "Deleted ACLs are gone, and the other one stays." },
     ],
   },
   {
     id: "behaviour/invalid-acl", suite: 3, page: "guides/authentication/",
     steps: [
-      { ...createAcls, name: "between-valid", rule: "reject-invalid-acl",
-        body: (s) => ({ creations: listAcls(s).map((acl, index) => (index === 1 ? { ...acl, principal: s.missing } : acl)) }),
+      { ...createAcls, name: "between-valid", rule: "reject-invalid-acl", body: breakSecondAcl,
         text: "Kafka creates two ACLs, and rejects a third whose principal has no type." },
     ],
   },
   {
     id: "behaviour/login", suite: 3, needsLogin: true, topic: "wanted", page: "guides/authentication/",
     steps: [
-      { name: "request-before-handshake", rule: "login-required", ...listBrokers, insteadOfLogin: async () => ({}),
+      { name: "request-before-handshake", rule: "login-required", ...listBrokers, connection: WITHOUT_LOGIN,
         text: "Kafka doesn't serve a client that hasn't logged in." },
-      { ...writeTwoRecords, name: "write-before-handshake", rule: "login-required", page: "guides/authentication/",
-        vital: false, insteadOfLogin: async () => ({}),
+      { ...shared.writeTwoRecords, name: "write-before-handshake", rule: "login-required",
+        page: "guides/authentication/", stopsSeries: false, connection: WITHOUT_LOGIN,
         text: "Kafka takes no records from a client that hasn't logged in." },
-      { name: "read-before-handshake", rule: "login-required", api: "Fetch", body: (s) => to.fetchFrom(s, 0),
-        insteadOfLogin: async () => ({}),
+      { name: "read-before-handshake", rule: "login-required", api: "Fetch", body: (series) => to.fetchFrom(series, 0),
+        connection: WITHOUT_LOGIN,
         text: "Kafka gives no records to a client that hasn't logged in." },
-      { name: "request-after-handshake", rule: "login-required", ...listBrokers, insteadOfLogin: shakeHands,
+      { name: "request-after-handshake", rule: "login-required", ...listBrokers,
+        connection: { kind: "login", insteadOfLogin: shakeHands },
         text: "Kafka doesn't serve a client that has only chosen a mechanism." },
       { name: "unknown-mechanism", rule: "login-required", api: "SaslHandshake", body: () => ({ mechanism: "UNKNOWN" }),
-        frames: (make) => [make()], only: /^errorCode$/,
-        facts: ({ mechanisms }) => ({ "(lists mechanisms)": String(mechanisms.length > 0) }),
+        connection: sendFrames(), only: /^errorCode$/, facts: describeMechanisms,
         text: "Kafka rejects an unknown mechanism, and lists those that it has." },
-      { name: "wrong-password", rule: "login-required", ...listBrokers, insteadOfLogin: sendWrongSecret,
+      { name: "wrong-password", rule: "login-required", ...listBrokers,
+        connection: { kind: "login", insteadOfLogin: sendWrongSecret },
         text: "Kafka refuses a wrong password or token, and doesn't serve the client afterwards." },
     ],
   },

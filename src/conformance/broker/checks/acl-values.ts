@@ -1,9 +1,5 @@
 /** What the checks of ACLs share. @module */
 
-import { errorCodes } from "../../../core/messages/index.ts";
-import type { Body } from "../check.ts";
-import { errorCodesIn } from "../observe.ts";
-
 /** In a filter, this matches every resource type, pattern type, operation or permission. */
 export const ANY = 1;
 /** How an ACL's name is matched. */
@@ -12,8 +8,3 @@ export const PATTERN = { match: 2, literal: 3, prefixed: 4 } as const;
 export const OPERATION = { all: 2, read: 3, write: 4, create: 5, describe: 8 } as const;
 /** Whether an ACL grants its operation. */
 export const PERMISSION = { deny: 2, allow: 3 } as const;
-
-/** Makes a check absent on a broker without ACLs. */
-export function exemptMissingAuthorizer(response: Body): string | undefined {
-  return errorCodesIn(response).includes(errorCodes.SECURITY_DISABLED) ? "the broker has no authorizer" : undefined;
-}

@@ -6,7 +6,10 @@ import { ACCESS } from "./access.ts";
 import { ADMIN } from "./admin.ts";
 import { BATCHES } from "./batches.ts";
 import { createBytesSeries } from "./bytes.ts";
-import { CLIENT_REQUESTS } from "./client-requests.ts";
+import { CLIENT_ADMIN } from "./client-admin.ts";
+import { CLIENT_BATCHES } from "./client-batches.ts";
+import { CLIENT_GROUPS } from "./client-groups.ts";
+import { CLIENT_SESSIONS } from "./client-sessions.ts";
 import { ENTRIES } from "./entries.ts";
 import { ADMIN_ENTRIES } from "./entries-admin.ts";
 import { EXPIRY } from "./expiry.ts";
@@ -52,7 +55,11 @@ export function listSeries(advertised: ApiVersionsBody, suite: number = LATEST_B
     ...MEMBERS,
     ...TRANSACTION_ERRORS,
     ...TOPIC_CHANGES,
-    ...CLIENT_REQUESTS,
+    // These have the shapes of `census/census.json` that no other check sends.
+    ...CLIENT_BATCHES,
+    ...CLIENT_SESSIONS,
+    ...CLIENT_GROUPS,
+    ...CLIENT_ADMIN,
     ...ENTRIES,
     ...ADMIN_ENTRIES,
     ...EXPIRY,
@@ -84,7 +91,7 @@ export function listChecks(): ListedCheck[] {
   }));
   return listSeries({ errorCode: 0, apiKeys }).flatMap((series) =>
     series.steps
-      .filter(({ background }) => !background)
+      .filter(({ connection }) => connection?.kind !== "background")
       .map((step) => ({
         id: `${series.id}/${step.name}`,
         rule: describeCheck(series, step),

@@ -1,7 +1,7 @@
 import { message } from "../../../core/messages/index.ts";
 import { encodeBatch, type NewBatch } from "../../../core/records/index.ts";
 import { encodeUtf8 } from "../../../core/wire/index.ts";
-import type { Body, RequestTo, ResponseTo, SeriesState } from "../check.ts";
+import type { Body, RequestTo, SeriesState } from "../check.ts";
 
 /** No topic of a run has this partition. */
 export const NO_PARTITION = 9999;
@@ -18,14 +18,34 @@ export const MAX_TIMESTAMP = -3;
 /** The field that hides open transactions. */
 export const READ_COMMITTED = { isolationLevel: 1 };
 
+/** The ID with which a member joins a consumer group. */
+export const NEW_MEMBER = "a3dpcmUtbmV3LW1lbWJlcg";
+
+type Heartbeat = RequestTo<"ConsumerGroupHeartbeat">;
+
+/** The same series, but as its second member. */
+export const asSecondMember = (series: SeriesState): SeriesState => ({ ...series, memberId: series.secondMemberId });
+/** The same series, but as a client that hasn't joined. */
+export const asOutsider = (series: SeriesState): SeriesState => ({ ...series, memberId: "", generation: -1 });
+/** The same series, but in a generation that its group hasn't reached. */
+export const inWrongGeneration = (series: SeriesState): SeriesState => ({
+  ...series,
+  generation: series.generation + 5,
+});
+/** The same series, but in its producer's next epoch. */
+export const inNextEpoch = (series: SeriesState): SeriesState => ({
+  ...series,
+  producerEpoch: series.producerEpoch + 1,
+});
+
 /** A topic by its name and its ID. A version has one of them. */
 export function topicOf({ name, topicId }: SeriesState): Body {
   return { name, topicId };
 }
 
 /** The same series, but about a topic and a group that don't exist. */
-export function missingOf(state: SeriesState): SeriesState {
-  return { ...state, name: state.missing, topicId: "bWlzc2luZy10b3BpYy1pZA" };
+export function missingOf(series: SeriesState): SeriesState {
+  return { ...series, name: series.missing, topicId: "bWlzc2luZy10b3BpYy1pZA" };
 }
 
 /** A batch with a record for each value. They are 10 ms apart. */
@@ -43,14 +63,45 @@ export function batchOf(
   return encodeBatch({ records, ...more });
 }
 
+/** Returns the first versions of Produce and Fetch that can have a batch with this compression type. */
+export function findVersionsWith(compression: string): Record<"produce" | "fetch", [first: number]> {
+  return compression === "zstd" ? { produce: [7], fetch: [10] } : { produce: [3], fetch: [4] };
+}
+
 /** A Produce request. */
 export function produce(
-  state: SeriesState,
+  series: SeriesState,
   records: Uint8Array,
   more: RequestTo<"Produce"> = {},
   index = 0,
 ): RequestTo<"Produce"> {
-  return { acks: -1, timeoutMs, topicData: [{ ...topicOf(state), partitionData: [{ index, records }] }], ...more };
+  return { acks: -1, timeoutMs, topicData: [{ ...topicOf(series), partitionData: [{ index, records }] }], ...more };
+}
+
+/** A Produce request with a record for each value. */
+export function produceValues(
+  series: SeriesState,
+  values: readonly string[],
+  more?: Partial<NewBatch>,
+): RequestTo<"Produce"> {
+  return produce(series, batchOf(series, values, more));
+}
+
+/** The fields of a batch of the series' producer. */
+export function sequenceOf({ producerId, producerEpoch }: SeriesState, baseSequence: number): Partial<NewBatch> {
+  return { producerId, producerEpoch, baseSequence };
+}
+
+/** A Produce request with two records of the series' producer. */
+export function produceWithSequence(series: SeriesState, first: number, transactional = false): RequestTo<"Produce"> {
+  const values = [`record ${first}`, `record ${first + 1}`];
+  const batch = batchOf(series, values, { ...sequenceOf(series, first), transactional });
+  return produce(series, batch, { transactionalId: transactional ? series.name : null });
+}
+
+/** Like {@link produceWithSequence}, inside the series' transaction. */
+export function produceInTransaction(series: SeriesState, baseSequence: number): RequestTo<"Produce"> {
+  return produceWithSequence(series, baseSequence, true);
 }
 
 /** A Fetch request that doesn't wait. */
@@ -62,11 +113,6 @@ export function fetchFrom(
 ): RequestTo<"Fetch"> {
   const partitions = [{ partition: 0, fetchOffset, partitionMaxBytes: 1 << 20, ...partition }];
   return { maxWaitMs: 0, minBytes: 1, maxBytes: 1 << 20, topics: [{ topic: name, topicId, partitions }], ...more };
-}
-
-/** The partition in a Fetch response. */
-export function fetched(response: ResponseTo<"Fetch">): Body | undefined {
-  return response.responses[0]?.partitions[0];
 }
 
 /** A ListOffsets request. */
@@ -87,8 +133,16 @@ export function forPartitions(request: Body, indexes: readonly number[]): Body {
 }
 
 /** A Metadata request that creates no topic. It needs v4 or later. */
-export function metadataOf(name: string): RequestTo<"Metadata"> {
-  return { topics: [{ name }], allowAutoTopicCreation: false };
+export function metadataOf(names: string[]): RequestTo<"Metadata"> {
+  return { topics: names.map((name) => ({ name })), allowAutoTopicCreation: false };
+}
+
+/** Such a request for the series' topic. */
+export const describeTopic = ({ name }: SeriesState): RequestTo<"Metadata"> => metadataOf([name]);
+
+/** Such a request for the ID of the series' topic. */
+export function describeTopicById({ topicId }: SeriesState, name: string | null = null): RequestTo<"Metadata"> {
+  return { topics: [{ topicId, name }], allowAutoTopicCreation: false };
 }
 
 /** A CreateTopics request. */
@@ -106,9 +160,14 @@ export function growOnLeader({ name, partition }: SeriesState, added: number): R
   return { topics: [{ name, count: 1 + added, assignments: Array(added).fill({ brokerIds }) }], timeoutMs };
 }
 
+/** A CreatePartitions request that leaves the choice of brokers to the cluster. */
+export function growTo(name: string, count: number): RequestTo<"CreatePartitions"> {
+  return { topics: [{ name, count, assignments: null }], timeoutMs };
+}
+
 /** A DeleteTopics request. */
-export function deleteTopic(name: string): RequestTo<"DeleteTopics"> {
-  return { topicNames: [name], topics: [{ name }], timeoutMs };
+export function deleteTopics(topicNames: string[]): RequestTo<"DeleteTopics"> {
+  return { topicNames, topics: topicNames.map((name) => ({ name })), timeoutMs };
 }
 
 /** A DeleteRecords request for partition 0. */
@@ -146,11 +205,11 @@ export function joinGroup({ name, memberId }: SeriesState, more: RequestTo<"Join
 }
 
 /** A SyncGroup request that gives a partition to each of these members. */
-export function syncGroup(state: SeriesState, memberIds: readonly string[] = []): RequestTo<"SyncGroup"> {
+export function syncGroup(series: SeriesState, memberIds: readonly string[] = []): RequestTo<"SyncGroup"> {
   const assignedPartitions = [{ topic: "kwire-conformance", partitions: [0] }];
   const assignment = message("ConsumerProtocolAssignment", 0).encode({ assignedPartitions });
   const assignments = memberIds.map((memberId) => ({ memberId, assignment }));
-  return { ...memberOf(state), protocolType: "consumer", protocolName: "range", assignments };
+  return { ...memberOf(series), protocolType: "consumer", protocolName: "range", assignments };
 }
 
 /** A LeaveGroup request. */
@@ -158,26 +217,50 @@ export function leaveGroup({ name, memberId }: SeriesState): RequestTo<"LeaveGro
   return { groupId: name, memberId, members: [{ memberId }] };
 }
 
+/** A ConsumerGroupHeartbeat request that joins. */
+export function subscribe({ name }: SeriesState): Heartbeat {
+  const member = { groupId: name, memberId: NEW_MEMBER, memberEpoch: 0 };
+  return { ...member, rebalanceTimeoutMs: 30_000, subscribedTopicNames: [name], topicPartitions: [] };
+}
+
+/** A ConsumerGroupHeartbeat request of the member. */
+export function heartbeat({ name, memberId, generation }: SeriesState, more: Heartbeat = {}): Heartbeat {
+  return { groupId: name, memberId, memberEpoch: generation, ...more };
+}
+
+/** A heartbeat with all fields. Its response has the assignment, even if that is the same. */
+export const askAssignment = (series: SeriesState): Heartbeat => ({ ...subscribe(series), ...heartbeat(series) });
+
+/** A heartbeat that lists partition 0 as the member's. */
+export function confirmPartition(series: SeriesState): Heartbeat {
+  return heartbeat(series, { topicPartitions: [{ topicId: series.topicId, partitions: [0] }] });
+}
+
 /** An OffsetCommit or TxnOffsetCommit request. */
-export function commit(state: SeriesState, committedOffset: number, partition: Body = {}): RequestTo<"OffsetCommit"> {
-  const { name, memberId, generation } = state;
-  const topics = [{ ...topicOf(state), partitions: [{ partitionIndex: 0, committedOffset, ...partition }] }];
+export function commit(series: SeriesState, committedOffset: number, partition: Body = {}): RequestTo<"OffsetCommit"> {
+  const { name, memberId, generation } = series;
+  const topics = [{ ...topicOf(series), partitions: [{ partitionIndex: 0, committedOffset, ...partition }] }];
   return { groupId: name, memberId, generationIdOrMemberEpoch: generation, topics };
 }
 
 /** An OffsetFetch request for partition 0, or with `all` for every topic. */
 export function fetchOffsets(
-  state: SeriesState,
+  series: SeriesState,
   { all, requireStable }: { all?: true; requireStable?: true } = {},
 ): RequestTo<"OffsetFetch"> {
-  const groupId = state.name;
-  const topics = all ? null : [{ ...topicOf(state), partitionIndexes: [0] }];
+  const groupId = series.name;
+  const topics = all ? null : [{ ...topicOf(series), partitionIndexes: [0] }];
   return { groupId, topics, groups: [{ groupId, topics }], requireStable };
 }
 
+/** An InitProducerId request without a transactional ID. */
+export function initIdempotence(transactionTimeoutMs: number): RequestTo<"InitProducerId"> {
+  return { transactionalId: null, transactionTimeoutMs };
+}
+
 /** An InitProducerId request with a transactional ID. */
-export function initTransactions({ name }: SeriesState): RequestTo<"InitProducerId"> {
-  return { transactionalId: name, transactionTimeoutMs: 60_000 };
+export function initTransactions({ name }: SeriesState, transactionTimeoutMs = 60_000): RequestTo<"InitProducerId"> {
+  return { transactionalId: name, transactionTimeoutMs };
 }
 
 /** The fields that identify a transactional producer. */
@@ -186,22 +269,26 @@ export function producerOf({ name, producerId, producerEpoch }: SeriesState): Re
 }
 
 /** An AddPartitionsToTxn request. From v4 on, only brokers send it. */
-export function addPartition(state: SeriesState): RequestTo<"AddPartitionsToTxn"> {
-  const topics = [{ name: state.name, partitions: [0] }];
+export function addPartition(series: SeriesState): RequestTo<"AddPartitionsToTxn"> {
+  const topics = [{ name: series.name, partitions: [0] }];
   return {
-    transactions: [{ ...producerOf(state), verifyOnly: true, topics }],
-    v3AndBelowTransactionalId: state.name,
-    v3AndBelowProducerId: state.producerId,
-    v3AndBelowProducerEpoch: state.producerEpoch,
+    transactions: [{ ...producerOf(series), verifyOnly: true, topics }],
+    v3AndBelowTransactionalId: series.name,
+    v3AndBelowProducerId: series.producerId,
+    v3AndBelowProducerEpoch: series.producerEpoch,
     v3AndBelowTopics: topics,
   };
 }
 
+/** A request that changes or describes the settings of a topic. */
+export function settingsOf(resourceName: string, fields: Body): Body {
+  return { resources: [{ resourceType: TOPIC, resourceName, ...fields }] };
+}
+
 /** A request that changes or describes the topic's `retention.ms`. */
 export function retention({ name }: SeriesState, value?: string): Body {
-  const setting =
-    value === undefined ? { configurationKeys: ["retention.ms"] } : { configs: [{ name: "retention.ms", value }] };
-  return { resources: [{ resourceType: TOPIC, resourceName: name, ...setting }] };
+  const key = "retention.ms";
+  return settingsOf(name, value === undefined ? { configurationKeys: [key] } : { configs: [{ name: key, value }] });
 }
 
 /** Matches the ACLs of the topic that doesn't exist, and no others. */

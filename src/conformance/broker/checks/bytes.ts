@@ -2,6 +2,7 @@ import { defaultCatalog } from "../../../core/catalog/index.ts";
 import type { ApiName } from "../../../core/messages/index.ts";
 import { type ApiVersionsBody, commonVersions } from "../../../live/client/index.ts";
 import type { CheckSeries, CheckStep } from "../check.ts";
+import { sendFrames } from "./connections.ts";
 import { REALISTIC } from "./realistic.ts";
 
 /** What holds for every response. */
@@ -28,14 +29,14 @@ export function createBytesSeries(advertised: ApiVersionsBody): CheckSeries {
     if (!body) return [ended(api, "skipped", "never sent: it would change brokers, voters, features or credentials")];
     const versions = commonVersions(known, advertised);
     // These change the state of their connection, so they get their own.
-    const frames: Partial<CheckStep> = api.startsWith("Sasl") ? { frames: (make) => [make()] } : {};
+    const connection = api.startsWith("Sasl") && { connection: sendFrames() };
     const checks = versions.map(
       (version): CheckStep => ({
         ...common,
         name: `${api}/v${version}`,
-        body: (s) => body(s, version),
+        body: (series) => body(series, version),
         versions: [version, version],
-        ...frames,
+        ...connection,
       }),
     );
     if (range.maxVersion === versions.at(-1)) return checks;

@@ -1,28 +1,44 @@
-import type { Body, BrokerCheck, CheckAction, CheckSeries, RequestTo, ResponseTo, SeriesState } from "../check.ts";
-import { ANY, exemptMissingAuthorizer, OPERATION, PATTERN, PERMISSION } from "./acl-values.ts";
+import type {
+  Body,
+  BrokerCheck,
+  CheckAction,
+  CheckSeries,
+  RequestTo,
+  ResponseTo,
+  Rows,
+  SeriesState,
+} from "../check.ts";
+import { ANY, OPERATION, PATTERN, PERMISSION } from "./acl-values.ts";
 import * as to from "./bodies.ts";
-import { findLeader, hasNoError, writeTwoRecords } from "./shared-steps.ts";
+import { exemptMissingAuthorizer, hasNoError, selectOwn } from "./responses.ts";
+import * as shared from "./shared-steps.ts";
 
-const vital = true;
-const rule = "changes-read-back";
 const page = "guides/build-a-broker/#topics";
 const { timeoutMs } = to;
 const SETTINGS_OF = { broker: 4, loggers: 8, clientMetrics: 16, group: 32 };
 const ACL_OF = { group: 3, transactionalId: 5 };
 const QUOTA_MATCH = { exact: 0, default: 1, any: 2 };
-const DELETE_SETTING = 1;
+const DELETE_RETENTION = { name: "retention.ms", configOperation: 1, value: "" };
 const UNCLEAN_ELECTION = 1;
 /** No cluster has this as a default. */
 const RETENTION = "4000000001";
 const ONLY_TOP_ERROR = /^errorCode$/;
 
 /** Two topics on the series' leader: `a` with one setting, and `b` with two. */
-function createWithSettings(s: SeriesState): RequestTo<"CreateTopics"> {
+function createWithSettings(series: SeriesState): RequestTo<"CreateTopics"> {
   const configs = ["retention.ms", "retention.bytes"].map((name) => ({ name, value: RETENTION }));
-  const assignments = [0, 1].map((partitionIndex) => ({ partitionIndex, brokerIds: [s.partition!.leaderId] }));
+  const assignments = [0, 1].map((partitionIndex) => ({ partitionIndex, brokerIds: [series.partition!.leaderId] }));
   const size = { numPartitions: -1, replicationFactor: -1, assignments };
-  const topics = ["a", "b"].map((suffix, i) => ({ name: s.named(suffix), ...size, configs: configs.slice(0, i + 1) }));
+  const topics = ["a", "b"].map((suffix, i) => ({
+    name: series.named(suffix),
+    ...size,
+    configs: configs.slice(0, i + 1),
+  }));
   return { timeoutMs, topics };
+}
+
+function assignSameReplicas({ named, partition }: SeriesState): RequestTo<"AlterPartitionReassignments"> {
+  return { timeoutMs, topics: [{ name: named("a"), partitions: [{ replicas: [partition!.leaderId] }] }] };
 }
 
 function askAllSettings(resourceType: number, resourceName: string): RequestTo<"DescribeConfigs"> {
@@ -34,24 +50,30 @@ function readOwnSettings(): CheckAction<"DescribeConfigs"> {
     (results[0]?.configs ?? []).flatMap(({ name, value }) => (value === RETENTION ? name : [])).sort();
   return {
     api: "DescribeConfigs",
-    body: (s) => askAllSettings(to.TOPIC, s.named("b")),
+    body: (series) => askAllSettings(to.TOPIC, series.named("b")),
     until: (response) => listNames(response).length > 0,
     only: /errorCode$/,
     facts: (response) => ({ "(set on the topic)": listNames(response).join() }),
   };
 }
 
-function readOtherSettings(resourceType: number, findName: (s: SeriesState) => string): CheckAction<"DescribeConfigs"> {
+function readOtherSettings(type: number, findName: (series: SeriesState) => string): CheckAction<"DescribeConfigs"> {
   const only = /^results(?:\.length|\[0\]\.(?:errorCode|resourceType))$/;
-  return { api: "DescribeConfigs", body: (s) => askAllSettings(resourceType, findName(s)), only };
+  return { api: "DescribeConfigs", body: (series) => askAllSettings(type, findName(series)), only };
 }
 
 const nameLeader = ({ partition }: SeriesState): string => `${partition!.leaderId}`;
 const listMissingUsers = ({ missing }: SeriesState): string[] => [`${missing}-b`, `${missing}-a`];
+const askMissingUsers = (series: SeriesState) => ({ users: listMissingUsers(series).map((name) => ({ name })) });
+
+function matchClients({ missing }: SeriesState, matchType: number): RequestTo<"DescribeClientQuotas"> {
+  const user = { entityType: "user", matchType: QUOTA_MATCH.exact, match: missing };
+  return { strict: true, components: [user, { entityType: "client-id", matchType, match: null }] };
+}
 
 /** Only validates the removal of quotas that don't exist, so it changes nothing even if a broker applies it. */
-function removeMissingQuotas(s: SeriesState): RequestTo<"AlterClientQuotas"> {
-  const entries = listMissingUsers(s).map((entityName) => ({
+function removeMissingQuotas(series: SeriesState): RequestTo<"AlterClientQuotas"> {
+  const entries = listMissingUsers(series).map((entityName) => ({
     entity: ["user", "client-id"].map((entityType) => ({ entityType, entityName })),
     ops: ["producer_byte_rate", "consumer_byte_rate"].map((key) => ({ key, remove: true })),
   }));
@@ -75,9 +97,27 @@ function createAcls({ missing }: SeriesState): Record<"topic" | "prefix" | "grou
   };
 }
 
-function selectOwnAcls(response: ResponseTo<"DescribeAcls">, { missing }: SeriesState): Body {
-  return { ...response, resources: response.resources.filter(({ resourceName }) => resourceName === missing) };
+const selectOwnAcls = selectOwn("resources", "resourceName", ({ missing }) => [missing]);
+const listOwnAcls = (series: SeriesState): Body[] => Object.values(createAcls(series));
+const hasOwnAcls = (response: Body, series: SeriesState): boolean =>
+  selectOwnAcls(response, series).resources.length === listOwnAcls(series).length;
+const matchOwnAcls = (series: SeriesState) => ({ filters: listOwnAcls(series).map(to.matchAcl) });
+
+function describeOwnLog({ results }: ResponseTo<"DescribeLogDirs">, series: SeriesState): Rows {
+  return { "(lists the topic)": String(results.some(({ topics }) => topics.some(({ name }) => name === series.name))) };
 }
+
+// biome-ignore format: a table of checks
+const listQuotas = (match: "default" | "any"): BrokerCheck => (
+  { name: `quotas/${match}-client`, rule: "response-version", api: "DescribeClientQuotas",
+    body: (series) => matchClients(series, QUOTA_MATCH[match]),
+    text: "Kafka lists no quotas for the clients of a user that has none." });
+
+// biome-ignore format: a table of checks
+const listAcl = (kind: "prefix" | "group" | "transaction"): BrokerCheck => (
+  { name: `list/${kind}`, rule: "changes-read-back", api: "DescribeAcls", versions: [1],
+    body: (series) => ({ ...to.matchAcl(createAcls(series)[kind]), operation: ANY, permissionType: ANY }),
+    text: "Kafka only lists the ACL with the filter's resource type and pattern type." });
 
 // biome-ignore format: a table of checks
 /** Requests as Kafka's own tools send them. */
@@ -85,40 +125,36 @@ export const CLIENT_ADMIN: readonly CheckSeries<BrokerCheck>[] = [
   {
     id: "behaviour/clients-topic-tools", suite: 3, topic: "needed", page,
     steps: [
-      findLeader,
-      { name: "create", rule: "create-topic-once", api: "CreateTopics", body: createWithSettings, vital,
+      shared.findLeader,
+      { name: "create", rule: "create-topic-once", api: "CreateTopics", body: createWithSettings, stopsSeries: true,
         only: /^topics(?:\.length|\[\d\]\.(?:errorCode|name|numPartitions))$/,
         text: "Kafka creates topics with the replicas and the settings that the request names." },
-      { name: "all-settings", rule, ...readOwnSettings(),
+      { name: "all-settings", rule: "changes-read-back", ...readOwnSettings(),
         text: "If the list of keys is null, Kafka returns all settings of a topic." },
       { name: "delete-setting", rule: "change-named-settings", api: "IncrementalAlterConfigs", until: hasNoError,
-        body: (s) => ({ resources: [{ resourceType: to.TOPIC, resourceName: s.named("a"),
-          configs: [{ name: "retention.ms", configOperation: DELETE_SETTING, value: "" }] }] }),
+        body: (series) => to.settingsOf(series.named("a"), { configs: [DELETE_RETENTION] }),
         text: "Kafka ignores the empty value of a setting that the request deletes." },
-      { name: "same-replicas", rule: "keep-leader", api: "AlterPartitionReassignments",
-        body: (s) =>
-          ({ timeoutMs, topics: [{ name: s.named("a"), partitions: [{ replicas: [s.partition!.leaderId] }] }] }),
+      { name: "same-replicas", rule: "keep-leader", api: "AlterPartitionReassignments", body: assignSameReplicas,
         text: "Kafka accepts a reassignment to the replicas that a partition already has." },
-      { name: "all-reassignments", rule, api: "ListPartitionReassignments", body: () => ({ timeoutMs, topics: null }),
-        select: (response, s) => ({ ...response, topics: response.topics.filter(({ name }) => name === s.named("a")) }),
+      { name: "all-reassignments", rule: "changes-read-back", api: "ListPartitionReassignments",
+        body: () => ({ timeoutMs, topics: null }), only: selectOwn("topics", "name", (series) => [series.named("a")]),
         text: "The list of all reassignments leaves out a partition that already has its replicas." },
       { name: "unclean-election", rule: "keep-leader", api: "ElectLeaders", versions: [1],
         body: ({ name }) =>
           ({ timeoutMs, electionType: UNCLEAN_ELECTION, topicPartitions: [{ topic: name, partitions: [0] }] }),
         text: "A partition that has a leader needs no unclean election." },
       { name: "delete-by-names", rule: "each-entry", api: "DeleteTopics", versions: [0, 5],
-        body: (s) => ({ timeoutMs, topicNames: [s.named("b"), s.missing, s.named("a")] }),
+        body: (series) => ({ timeoutMs, topicNames: [series.named("b"), series.missing, series.named("a")] }),
         text: "Before v6 too, Kafka deletes two topics, although a third doesn't exist." },
     ],
   },
   {
     id: "behaviour/clients-cluster-tools", suite: 3, topic: "needed", page,
     steps: [
-      findLeader,
-      writeTwoRecords,
-      { name: "all-log-dirs", rule, api: "DescribeLogDirs", body: () => ({ topics: null }), only: ONLY_TOP_ERROR,
-        facts: ({ results }, s) =>
-          ({ "(lists the topic)": String(results.some(({ topics }) => topics.some(({ name }) => name === s.name))) }),
+      shared.findLeader,
+      shared.writeTwoRecords,
+      { name: "all-log-dirs", rule: "changes-read-back", api: "DescribeLogDirs", body: () => ({ topics: null }),
+        only: ONLY_TOP_ERROR, facts: describeOwnLog,
         text: "If the list of topics is null, Kafka describes all its logs." },
       { name: "settings/broker", rule: "describe-settings", ...readOtherSettings(SETTINGS_OF.broker, nameLeader),
         text: "A broker describes its own settings." },
@@ -126,47 +162,39 @@ export const CLIENT_ADMIN: readonly CheckSeries<BrokerCheck>[] = [
         text: "For a broker with an empty name, Kafka describes the defaults of the cluster." },
       { name: "settings/loggers", rule: "describe-settings", ...readOtherSettings(SETTINGS_OF.loggers, nameLeader),
         text: "A broker describes the levels of its loggers." },
-      { name: "settings/group", rule: "describe-settings", ...readOtherSettings(SETTINGS_OF.group, (s) => s.name),
+      { name: "settings/group", rule: "describe-settings",
+        ...readOtherSettings(SETTINGS_OF.group, (series) => series.name),
         text: "Kafka 4 describes the settings of any group. Kafka 3 returns an error." },
       { name: "resources", rule: "response-version", api: "ListConfigResources", versions: [1], only: ONLY_TOP_ERROR,
         body: () => ({ resourceTypes: [SETTINGS_OF.group, SETTINGS_OF.clientMetrics] }),
         text: "Kafka accepts a request for two types of resource that have settings." },
-      ...(["default", "any"] as const).map((match): BrokerCheck => ({ name: `quotas/${match}-client`,
-        rule: "response-version", api: "DescribeClientQuotas",
-        body: (s) => ({ strict: true, components: [
-          { entityType: "user", matchType: QUOTA_MATCH.exact, match: s.missing },
-          { entityType: "client-id", matchType: QUOTA_MATCH[match], match: null },
-        ] }),
-        text: "Kafka lists no quotas for the clients of a user that has none." })),
+      listQuotas("default"),
+      listQuotas("any"),
       { name: "quotas/validate", rule: "each-entry", api: "AlterClientQuotas", body: removeMissingQuotas,
         only: /(?:length|errorCode)$/,
         text: "Kafka validates a change of two quotas for each of two clients." },
       { name: "users/all", rule: "response-version", api: "DescribeUserScramCredentials", body: () => ({ users: [] }),
         only: ONLY_TOP_ERROR,
         text: "Kafka accepts an empty list of users, which asks for all." },
-      { name: "users/unknown", rule: "each-entry", api: "DescribeUserScramCredentials",
-        body: (s) => ({ users: listMissingUsers(s).map((name) => ({ name })) }),
+      { name: "users/unknown", rule: "each-entry", api: "DescribeUserScramCredentials", body: askMissingUsers,
         text: "Kafka returns an error for each user that has no SCRAM credentials." },
     ],
   },
   {
     id: "behaviour/clients-acl-tool", suite: 3, page: "guides/authentication/",
     steps: [
-      { name: "create", rule, api: "CreateAcls", body: (s) => ({ creations: Object.values(createAcls(s)) }), vital,
-        versions: [1],
-        findExemption: exemptMissingAuthorizer,
+      { name: "create", rule: "changes-read-back", api: "CreateAcls", stopsSeries: true,
+        body: (series) => ({ creations: listOwnAcls(series) }), versions: [1], findExemption: exemptMissingAuthorizer,
         text: "Kafka creates ACLs for a topic, a prefix, a group and a transactional ID." },
-      { name: "list/all", rule, api: "DescribeAcls", vital, versions: [1], select: selectOwnAcls,
-        body: (s) =>
-          ({ ...to.aclFilter(s), resourceTypeFilter: ANY, resourceNameFilter: null, patternTypeFilter: ANY }),
-        until: (response, s) => selectOwnAcls(response, s).resources.length === Object.keys(createAcls(s)).length,
+      { name: "list/all", rule: "changes-read-back", api: "DescribeAcls", stopsSeries: true, versions: [1],
+        only: selectOwnAcls, until: hasOwnAcls,
+        body: (series) =>
+          ({ ...to.aclFilter(series), resourceTypeFilter: ANY, resourceNameFilter: null, patternTypeFilter: ANY }),
         text: "If the filter names no resource, Kafka lists all ACLs." },
-      ...(["prefix", "group", "transaction"] as const).map((kind): BrokerCheck => ({ name: `list/${kind}`, rule,
-        api: "DescribeAcls", versions: [1],
-        body: (s) => ({ ...to.matchAcl(createAcls(s)[kind]), operation: ANY, permissionType: ANY }),
-        text: "Kafka only lists the ACL with the filter's resource type and pattern type." })),
-      { name: "delete", rule: "each-entry", api: "DeleteAcls", versions: [1],
-        body: (s) => ({ filters: Object.values(createAcls(s)).map(to.matchAcl) }),
+      listAcl("prefix"),
+      listAcl("group"),
+      listAcl("transaction"),
+      { name: "delete", rule: "each-entry", api: "DeleteAcls", versions: [1], body: matchOwnAcls,
         text: "Kafka returns the ACL that each filter has deleted." },
     ],
   },

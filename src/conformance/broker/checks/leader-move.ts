@@ -1,17 +1,12 @@
 import { errorCodes } from "../../../core/messages/index.ts";
-import type { Body, BrokerCheck, CheckSeries, ResponseTo, SeriesState } from "../check.ts";
+import type { Body, BrokerCheck, CheckSeries, ResponseTo, Rows, SeriesState } from "../check.ts";
 import * as to from "./bodies.ts";
-import { initIdempotence, numbered } from "./producers.ts";
-import { findLeader, hasNoError } from "./shared-steps.ts";
+import { findFetched, hasNoError, requireLeaderEpochs, SERVED_ANYWHERE } from "./responses.ts";
+import * as shared from "./shared-steps.ts";
 
-const vital = true;
-const rule = "move-leader";
 const { timeoutMs } = to;
-const atNewLeader = { nodeId: ({ otherNodeId }: SeriesState): number => otherNodeId! };
-const withEpochs = {
-  findLack: ({ partition }: SeriesState) =>
-    partition!.leaderEpoch >= 0 ? undefined : "the broker has no leader epochs",
-};
+const findNewLeader = ({ otherNodeId }: SeriesState): number => otherNodeId!;
+const findOldLeader = ({ partition }: SeriesState): number => partition!.leaderId;
 
 function chooseNewLeader({ topics, brokers }: ResponseTo<"Metadata">): Partial<SeriesState> {
   const partition = topics[0]?.partitions[0];
@@ -27,6 +22,24 @@ const namePartition = ({ name }: SeriesState, partition: Body): Body[] => [
   { name, topic: name, partitions: [partition], partitionIndexes: [0] },
 ];
 
+function describeMove(response: ResponseTo<"Metadata">, series: SeriesState): Rows {
+  return { "(has moved)": String(hasMoved(response, series)) };
+}
+
+const listsNoTopics = ({ topics }: Body): boolean => topics.length === 0;
+const hasRecords = (response: ResponseTo<"Fetch">): boolean => findFetched(response)?.highWatermark > 0n;
+/** Only the new leader has stored the second batch. */
+const hasCurrentOffset = ({ topics }: Body): boolean => topics[0]?.partitions[0]?.offset === 4n;
+
+function knowsOfMove(response: ResponseTo<"ListOffsets">): boolean {
+  const isRefused = response.topics[0]?.partitions[0]?.errorCode === errorCodes.NOT_LEADER_OR_FOLLOWER;
+  return isRefused || hasCurrentOffset(response);
+}
+
+function exemptCurrentOffset(response: Body): string | undefined {
+  return hasNoError(response) && hasCurrentOffset(response) ? SERVED_ANYWHERE : undefined;
+}
+
 // biome-ignore format: a table of checks
 /** A partition moves to another broker. */
 export const LEADER_MOVE: readonly CheckSeries<BrokerCheck>[] = [
@@ -34,39 +47,40 @@ export const LEADER_MOVE: readonly CheckSeries<BrokerCheck>[] = [
     id: "behaviour/leader-move", suite: 3, topic: "needed", needsSecondBroker: true,
     settings: { "min.insync.replicas": "1" }, page: "guides/errors-and-retries/#metadata",
     steps: [
-      { ...findLeader, versions: [7], keep: chooseNewLeader },
-      initIdempotence,
-      { name: "produce", rule: "check-sequence", api: "Produce", body: (s) => numbered(s, 0), vital,
-        text: "Kafka accepts a producer's first batch, with sequence 0." },
-      { name: "reassign", rule, api: "AlterPartitionReassignments", vital,
-        body: (s) => ({ timeoutMs, topics: namePartition(s, { replicas: [s.otherNodeId] }) }),
+      { ...shared.findLeader, versions: [7], keep: chooseNewLeader },
+      shared.initIdempotence,
+      { ...shared.writeFirstBatch, name: "produce" },
+      { name: "reassign", rule: "move-leader", api: "AlterPartitionReassignments", stopsSeries: true,
+        body: (series) => ({ timeoutMs, topics: namePartition(series, { replicas: [series.otherNodeId] }) }),
         text: "Kafka accepts another broker as a partition's only replica." },
-      { name: "new-leader", rule, api: "Metadata", body: findLeader.body, ...atNewLeader, versions: [4], vital,
-        pauseMs: 1000, until: hasMoved, extraWaitMs: 10_000,
-        facts: (response, s) => ({ "(has moved)": String(hasMoved(response, s)) }),
+      { name: "new-leader", rule: "move-leader", api: "Metadata", body: shared.findLeader.body, sendTo: findNewLeader,
+        versions: [4], stopsSeries: true, wait: { pauseMs: 1000, extraMs: 10_000 }, until: hasMoved,
+        facts: describeMove,
         text: "After a reassignment, the new replica is the leader." },
-      { name: "finished", rule, api: "ListPartitionReassignments",
-        body: (s) => ({ timeoutMs, topics: namePartition(s, {}) }), until: ({ topics }) => topics.length === 0,
+      { name: "finished", rule: "move-leader", api: "ListPartitionReassignments",
+        body: (series) => ({ timeoutMs, topics: namePartition(series, {}) }), until: listsNoTopics,
         text: "Kafka no longer lists a reassignment that has finished." },
-      { name: "records-kept", rule, api: "Fetch", body: (s) => to.fetchFrom(s, 0), ...atNewLeader,
-        until: (response) => to.fetched(response)?.highWatermark > 0n,
+      { name: "records-kept", rule: "move-leader", api: "Fetch", body: (series) => to.fetchFrom(series, 0),
+        sendTo: findNewLeader, until: hasRecords,
         text: "The new leader has the partition's records." },
-      { name: "retry", rule: "store-once", api: "Produce", body: (s) => numbered(s, 0), ...atNewLeader, vital,
+      { name: "retry", rule: "store-once", api: "Produce", body: (series) => to.produceWithSequence(series, 0),
+        sendTo: findNewLeader, stopsSeries: true,
         text: "The new leader recognizes a batch that the old one has stored." },
-      { name: "next-batch", rule: "check-sequence", api: "Produce", body: (s) => numbered(s, 2), ...atNewLeader, vital,
+      { name: "next-batch", rule: "check-sequence", api: "Produce", body: (series) => to.produceWithSequence(series, 2),
+        sendTo: findNewLeader, stopsSeries: true,
         text: "The new leader goes on with the next sequence and the next offset." },
-      { name: "old-epoch", rule: "check-leader-epoch", api: "Fetch", ...atNewLeader, ...withEpochs, versions: [9],
-        body: (s) => to.fetchFrom(s, 0, {}, { currentLeaderEpoch: s.partition!.leaderEpoch }), isRefused: true,
+      { name: "old-epoch", rule: "check-leader-epoch", api: "Fetch", sendTo: findNewLeader,
+        findMissingFeature: requireLeaderEpochs, versions: [9], expectsRefusal: true,
+        body: (series) => to.fetchFrom(series, 0, {}, { currentLeaderEpoch: series.partition!.leaderEpoch }),
         text: "The new leader rejects the old leader's epoch." },
-      { name: "end-of-old-epoch", rule: "end-of-epoch", api: "OffsetForLeaderEpoch", ...atNewLeader, ...withEpochs,
-        body: (s) => ({ replicaId: -1, topics: namePartition(s, { leaderEpoch: s.partition!.leaderEpoch }) }),
+      { name: "end-of-old-epoch", rule: "end-of-epoch", api: "OffsetForLeaderEpoch", sendTo: findNewLeader,
+        findMissingFeature: requireLeaderEpochs,
+        body: (series) =>
+          ({ replicaId: -1, topics: namePartition(series, { leaderEpoch: series.partition!.leaderEpoch }) }),
         text: "The old epoch ends where the new leader's records begin." },
-      { name: "old-leader-refuses", rule: "only-leader-serves", api: "ListOffsets", body: (s) => to.listOffsets(s, to.LATEST),
-        nodeId: ({ partition }) => partition!.leaderId, isRefused: true,
-        until: ({ topics }) =>
-          topics[0]?.partitions[0]?.errorCode === errorCodes.NOT_LEADER_OR_FOLLOWER || topics[0]?.partitions[0]?.offset === 4n,
-        findExemption: (response) => hasNoError(response) && response.topics[0]?.partitions[0]?.offset === 4n
-          ? "another broker serves this request too" : undefined,
+      { name: "old-leader-refuses", rule: "only-leader-serves", api: "ListOffsets",
+        body: (series) => to.listOffsets(series, to.LATEST), sendTo: findOldLeader, expectsRefusal: true,
+        until: knowsOfMove, findExemption: exemptCurrentOffset,
         text: "The old leader returns NOT_LEADER_OR_FOLLOWER." },
     ],
   },

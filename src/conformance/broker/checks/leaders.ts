@@ -2,10 +2,8 @@ import { errorCodes } from "../../../core/messages/index.ts";
 import type { Body, BrokerCheck, CheckSeries, CheckSubject, Rows, SeriesState } from "../check.ts";
 import { errorCodesIn } from "../observe.ts";
 import * as to from "./bodies.ts";
-import { findLeader, hasNoError, writeTwoRecords } from "./shared-steps.ts";
-
-const findLack = ({ partition }: SeriesState): string | undefined =>
-  partition?.leaderEpoch >= 0 ? undefined : "the broker has no leader epochs";
+import { hasError, hasNoError, requireLeaderEpochs, SERVED_ANYWHERE } from "./responses.ts";
+import * as shared from "./shared-steps.ts";
 
 /** Returns an epoch near the leader's. -1 turns the broker's check off, so -2 is the epoch below 0. */
 function shiftEpoch({ partition }: SeriesState, distance: number): number {
@@ -15,7 +13,7 @@ function shiftEpoch({ partition }: SeriesState, distance: number): number {
 
 /** No client sends -2, so a broker needn't treat it as Kafka does. */
 function exemptNegativeEpoch(response: Body, { partition }: SeriesState): string | undefined {
-  const isFenced = errorCodesIn(response).includes(errorCodes.FENCED_LEADER_EPOCH);
+  const isFenced = hasError("FENCED_LEADER_EPOCH")(response);
   return partition!.leaderEpoch > 0 || isFenced ? undefined : "the leader's epoch is 0, so no valid epoch is lower";
 }
 
@@ -29,8 +27,8 @@ function describeHint({ responses, nodeEndpoints = [] }: Body, { partition }: Se
   };
 }
 
-const fetchInEpoch = (s: SeriesState, distance: number) =>
-  to.fetchFrom(s, 0, {}, { currentLeaderEpoch: shiftEpoch(s, distance) });
+const fetchInEpoch = (series: SeriesState, distance: number) =>
+  to.fetchFrom(series, 0, {}, { currentLeaderEpoch: shiftEpoch(series, distance) });
 const askPartition = ({ name }: SeriesState, partition: Body): Body => ({
   replicaId: -1,
   timeoutMs: to.timeoutMs,
@@ -39,35 +37,37 @@ const askPartition = ({ name }: SeriesState, partition: Body): Body => ({
 
 /** Sends a CurrentLeaderEpoch in each API that has one. */
 function sendEpoch({ name, distance, ...subject }: CheckSubject & { distance: number }): BrokerCheck[] {
-  const ask = (s: SeriesState): Body =>
-    askPartition(s, {
-      currentLeaderEpoch: shiftEpoch(s, distance),
-      leaderEpoch: shiftEpoch(s, 0),
+  const ask = (series: SeriesState): Body =>
+    askPartition(series, {
+      currentLeaderEpoch: shiftEpoch(series, distance),
+      leaderEpoch: shiftEpoch(series, 0),
       timestamp: to.LATEST,
     });
-  const common = { ...subject, findLack };
-  return [
-    { ...common, name: `${name}/fetch`, api: "Fetch", body: (s) => fetchInEpoch(s, distance), versions: [9] },
+  const common = { ...subject, findMissingFeature: requireLeaderEpochs };
+  const checks: BrokerCheck[] = [
+    { ...common, name: `${name}/fetch`, api: "Fetch", body: (series) => fetchInEpoch(series, distance), versions: [9] },
     { ...common, name: `${name}/list-offsets`, api: "ListOffsets", body: ask, versions: [4] },
     { ...common, name: `${name}/end-offset`, api: "OffsetForLeaderEpoch", body: ask, versions: [2] },
   ];
+  // Fetch ignores every negative epoch, and a new partition has epoch 0.
+  return distance < 0 ? checks.slice(1).map((check) => ({ ...check, findExemption: exemptNegativeEpoch })) : checks;
 }
 
 const UNKNOWN_TOPIC: readonly number[] = [errorCodes.UNKNOWN_TOPIC_OR_PARTITION, errorCodes.UNKNOWN_TOPIC_ID];
 /** A broker may learn of a new topic or partition later than the controller. */
 const knowsTopic = (response: Body): boolean => !errorCodesIn(response).some((code) => UNKNOWN_TOPIC.includes(code));
-const SERVED_ANYWHERE = "another broker serves this request too";
-const misdirected = { isMisdirected: true, isRefused: true, until: knowsTopic };
-const elsewhere = {
-  ...misdirected,
+const TO_WRONG_BROKER = { sendTo: "wrong-broker", expectsRefusal: true, until: knowsTopic } as const;
+const UNLESS_SERVED = {
+  ...TO_WRONG_BROKER,
   findExemption: (response: Body) => (hasNoError(response) ? SERVED_ANYWHERE : undefined),
 };
 /** The commit shows whether any broker serves a group. If it was refused, a response without an error has lost it. */
-const afterCommit = {
-  ...misdirected,
-  findLack: ({ isServedAnywhere }: SeriesState) => (isServedAnywhere ? SERVED_ANYWHERE : undefined),
+const AFTER_COMMIT = {
+  ...TO_WRONG_BROKER,
+  findMissingFeature: ({ isServedAnywhere }: SeriesState) => (isServedAnywhere ? SERVED_ANYWHERE : undefined),
 };
-const explainFollowerReads = ({ partition }: SeriesState): string | undefined =>
+const keepWhetherServed = (response: Body) => ({ isServedAnywhere: hasNoError(response) });
+const requireNoFollowers = ({ partition }: SeriesState): string | undefined =>
   partition!.replicaNodes.length > 1 ? "the topic has followers, which may serve consumers" : undefined;
 
 /**
@@ -108,31 +108,27 @@ export const LEADERS: readonly CheckSeries<BrokerCheck>[] = [
   {
     id: "behaviour/leader-epoch", suite: 2, topic: "needed", page: "guides/errors-and-retries/#metadata",
     steps: [
-      { ...findLeader, versions: [7] },
-      writeTwoRecords,
+      { ...shared.findLeader, versions: [7] },
+      shared.writeTwoRecords,
       ...sendEpoch({ name: "current", rule: "check-leader-epoch", distance: 0,
         text: "Kafka accepts the leader epoch that Metadata returned." }),
-      // Fetch ignores every negative epoch, and a new partition has epoch 0.
       ...sendEpoch({ name: "lower", rule: "check-leader-epoch", distance: -1,
-        text: "Kafka rejects a lower leader epoch. If the leader's is 0, kwire sends -2, which a broker may accept." })
-        .filter(({ api }) => api !== "Fetch")
-        .map((check) => ({ ...check, findExemption: exemptNegativeEpoch })),
+        text: "Kafka rejects a lower leader epoch. If the leader's is 0, kwire sends -2, which a broker may accept." }),
       ...sendEpoch({ name: "higher", rule: "check-leader-epoch", distance: 1,
         text: "Kafka rejects a higher leader epoch." }),
       { name: "end-of-future-epoch", rule: "end-of-epoch", api: "OffsetForLeaderEpoch",
-        body: (s) => askPartition(s, { leaderEpoch: shiftEpoch(s, 1) }), versions: [2], findLack,
+        body: (series) => askPartition(series, { leaderEpoch: shiftEpoch(series, 1) }), versions: [2],
+        findMissingFeature: requireLeaderEpochs,
         text: "An epoch that hasn't begun has the end offset -1." },
     ],
   },
   {
     id: "behaviour/starting-leader", suite: 2, topic: "needed", page: "guides/errors-and-retries/#metadata",
     steps: [
-      findLeader,
-      { name: "add", rule: "partitions-only-grow", api: "CreatePartitions",
-        body: (s) => to.growOnLeader(s, NEW_PARTITIONS.length), vital: true,
-        text: "Kafka adds partitions on the brokers that the request names." },
-      { name: "endpoints", rule: "name-current-leader", api: "Fetch",
-        body: (s) => to.forPartitions(to.fetchFrom(s, 0), NEW_PARTITIONS), vital: true, versions: [16], isRefused: true,
+      shared.findLeader,
+      { ...shared.growTopic, body: (series) => to.growOnLeader(series, NEW_PARTITIONS.length) },
+      { name: "endpoints", rule: "name-current-leader", api: "Fetch", expectsRefusal: true,
+        body: (series) => to.forPartitions(to.fetchFrom(series, 0), NEW_PARTITIONS), stopsSeries: true, versions: [16],
         until: knowsTopic, only: /^errorCode$/, findExemption: exemptReadyPartitions, facts: countMissingEndpoints,
         text: "If Kafka names the leader of a partition that isn't ready yet, it also gives that leader's address." },
     ],
@@ -140,40 +136,41 @@ export const LEADERS: readonly CheckSeries<BrokerCheck>[] = [
   {
     id: "behaviour/wrong-leader", suite: 2, topic: "needed", page: "guides/errors-and-retries/#metadata",
     steps: [
-      { ...findLeader, versions: [7] },
-      { name: "refuse/produce", ...NOT_LEADER, api: "Produce", body: writeTwoRecords.body, ...elsewhere,
+      { ...shared.findLeader, versions: [7] },
+      { name: "refuse/produce", ...NOT_LEADER, api: "Produce", body: shared.writeTwoRecords.body, ...UNLESS_SERVED,
         versions: [3, 9] },
-      { name: "refuse/fetch", ...NOT_LEADER, api: "Fetch", body: (s) => to.fetchFrom(s, 0), ...elsewhere,
+      { name: "refuse/fetch", ...NOT_LEADER, api: "Fetch", body: (series) => to.fetchFrom(series, 0), ...UNLESS_SERVED,
         versions: [4, 10] },
-      { name: "refuse/list-offsets", ...NOT_LEADER, api: "ListOffsets", body: (s) => to.listOffsets(s, to.LATEST),
-        ...elsewhere },
-      { name: "refuse/delete-records", ...NOT_LEADER, api: "DeleteRecords", body: (s) => askPartition(s, { offset: 0 }),
-        ...elsewhere },
-      { name: "current-leader/produce", rule: "name-current-leader", api: "Produce", body: writeTwoRecords.body,
-        ...elsewhere, versions: [10], facts: describeHint,
+      { name: "refuse/list-offsets", ...NOT_LEADER, api: "ListOffsets",
+        body: (series) => to.listOffsets(series, to.LATEST), ...UNLESS_SERVED },
+      { name: "refuse/delete-records", ...NOT_LEADER, api: "DeleteRecords",
+        body: (series) => askPartition(series, { offset: 0 }), ...UNLESS_SERVED },
+      { name: "current-leader/produce", rule: "name-current-leader", api: "Produce", body: shared.writeTwoRecords.body,
+        ...UNLESS_SERVED, versions: [10], facts: describeHint,
         text: "A broker that isn't the partition's leader names that leader and its address." },
-      { name: "current-leader/fetch", rule: "name-current-leader", api: "Fetch", body: (s) => to.fetchFrom(s, 0),
-        ...elsewhere, versions: [16], findLack: explainFollowerReads, facts: describeHint,
+      { name: "current-leader/fetch", rule: "name-current-leader", api: "Fetch",
+        body: (series) => to.fetchFrom(series, 0), ...UNLESS_SERVED, versions: [16],
+        findMissingFeature: requireNoFollowers, facts: describeHint,
         text: "A broker that isn't the partition's leader names that leader and its address." },
     ],
   },
   {
     id: "behaviour/wrong-coordinator", suite: 2, topic: "needed", page: "guides/errors-and-retries/#coordinator",
     steps: [
-      { name: "refuse/commit", ...NOT_COORDINATOR, api: "OffsetCommit", body: (s) => to.commit(s, 7), ...elsewhere,
-        keep: (response) => ({ isServedAnywhere: hasNoError(response) }) },
-      { name: "offset-fetch", rule: "group-error-place", api: "OffsetFetch", body: to.fetchOffsets, ...afterCommit,
+      { name: "refuse/commit", ...NOT_COORDINATOR, api: "OffsetCommit", body: (series) => to.commit(series, 7),
+        ...UNLESS_SERVED, keep: keepWhetherServed },
+      { name: "offset-fetch", rule: "group-error-place", api: "OffsetFetch", body: to.fetchOffsets, ...AFTER_COMMIT,
         eachVersion: [1, 10],
         text: "Kafka returns NOT_COORDINATOR for each partition in v1, and once for the group from v2." },
       { name: "refuse/join", ...NOT_COORDINATOR, api: "JoinGroup",
-        body: (s) => to.joinGroup({ ...s, memberId: "stranger" }), ...afterCommit },
-      { name: "refuse/heartbeat", ...NOT_COORDINATOR, api: "Heartbeat", body: to.memberOf, ...afterCommit },
-      { name: "refuse/describe", ...NOT_COORDINATOR, api: "DescribeGroups", body: (s) => ({ groups: [s.name] }),
-        ...afterCommit },
-      { name: "refuse/delete", ...NOT_COORDINATOR, api: "DeleteGroups", body: (s) => ({ groupsNames: [s.name] }),
-        ...afterCommit },
+        body: (series) => to.joinGroup({ ...series, memberId: "stranger" }), ...AFTER_COMMIT },
+      { name: "refuse/heartbeat", ...NOT_COORDINATOR, api: "Heartbeat", body: to.memberOf, ...AFTER_COMMIT },
+      { name: "refuse/describe", ...NOT_COORDINATOR, api: "DescribeGroups",
+        body: (series) => ({ groups: [series.name] }), ...AFTER_COMMIT },
+      { name: "refuse/delete", ...NOT_COORDINATOR, api: "DeleteGroups",
+        body: (series) => ({ groupsNames: [series.name] }), ...AFTER_COMMIT },
       { name: "refuse/init-producer", ...NOT_COORDINATOR, api: "InitProducerId", body: to.initTransactions,
-        ...elsewhere },
+        ...UNLESS_SERVED },
     ],
   },
 ];

@@ -1,7 +1,8 @@
 import { apiKeys } from "../../../core/messages/index.ts";
 import { SOFTWARE } from "../../../live/client/index.ts";
-import type { Body, BrokerCheck, CheckAction, CheckSeries, MakeFrame, ResponseTo } from "../check.ts";
-import { batchOf, fetchFrom, NO_PARTITION, produce } from "./bodies.ts";
+import type { Body, BrokerCheck, CheckAction, CheckSeries, MakeFrame, MakeFrames, ResponseTo, Rows } from "../check.ts";
+import * as to from "./bodies.ts";
+import { sendFrames } from "./connections.ts";
 import { REALISTIC } from "./realistic.ts";
 
 const API_KEY_BYTE = 4;
@@ -17,13 +18,25 @@ function withUnknown(byteOffset: number, frame: Uint8Array): Uint8Array {
 }
 
 /** A future version has the flexible header, and at least the fields of the broker's newest version. */
-const tooNew = (make: MakeFrame, newest: number): Uint8Array =>
+const makeFutureVersion = (make: MakeFrame, newest: number): Uint8Array =>
   withUnknown(VERSION_BYTE, make({ version: Math.max(newest, 3) }));
-const versionsRequest = (make: MakeFrame): Uint8Array => make({ api: "ApiVersions", body: SOFTWARE });
+const makeVersionsRequest = (make: MakeFrame): Uint8Array => make({ api: "ApiVersions", body: SOFTWARE });
+const alternateApis = (make: MakeFrame): Uint8Array[] =>
+  Array.from({ length: 20 }, (_, index) => (index % 2 ? make() : makeVersionsRequest(make)));
+const useExtremeIds = (make: MakeFrame): Uint8Array[] =>
+  [2 ** 31 - 1, -(2 ** 31), 0, -1].map((correlationId) => make({ header: { correlationId } }));
 
-const only = /^errorCode$/;
-const VIA_VERSIONS: CheckAction<"ApiVersions"> = { api: "ApiVersions", body: () => SOFTWARE, only };
-const VIA_METADATA: CheckAction<"Metadata"> = { api: "Metadata", body: () => ({ topics: [] }), only };
+const sendProbe = (frames: MakeFrames) => sendFrames(frames, { isProbe: true });
+const sendClientId = (clientId: string | null) => sendFrames((make) => [make({ header: { clientId } })]);
+const sendUnknownTag = (body: Body) => sendProbe((make) => [make({ body: { ...body, unknownTaggedFields } })]);
+const THEN_VERSIONS = sendFrames((make) => [make(), makeVersionsRequest(make)]);
+
+function describeOwnEntry(response: ResponseTo<"ApiVersions">): Rows {
+  return { "(lists ApiVersions)": String(response.apiKeys.some(({ apiKey }) => apiKey === apiKeys.ApiVersions)) };
+}
+
+const VIA_VERSIONS: CheckAction<"ApiVersions"> = { api: "ApiVersions", body: () => SOFTWARE, only: /^errorCode$/ };
+const VIA_METADATA: CheckAction<"Metadata"> = { api: "Metadata", body: () => ({ topics: [] }), only: /^errorCode$/ };
 
 /** Its recording is that of an ApiVersions request that succeeds. */
 const VERSIONS_INSTEAD = { ...VIA_VERSIONS, recordedAs: { id: "manners/split-frame", version: 0 } };
@@ -35,10 +48,12 @@ const VIA_EITHER = { ...VIA_METADATA, alternatives: [VERSIONS_INSTEAD] };
 /** A check that needs any API but ApiVersions. */
 const VIA_ANY_OTHER: CheckAction<"Metadata"> = {
   ...VIA_METADATA,
-  alternatives: OTHER_APIS.map((api) => ({ api, body: (s) => REALISTIC[api]!(s, 0), recordedAs: { version: 0 } })),
+  alternatives: OTHER_APIS.map((api) => ({
+    api,
+    body: (series) => REALISTIC[api]!(series, 0),
+    recordedAs: { version: 0 },
+  })),
 };
-const tagBody = (body: Body) => (make: MakeFrame) => [make({ body: { ...body, unknownTaggedFields } })];
-const thenVersions = (make: MakeFrame): Uint8Array[] => [make(), versionsRequest(make)];
 
 const MESSAGES_PAGE = "guides/messages/";
 const CLIENTS_PAGE = "guides/build-a-broker/#clients";
@@ -50,49 +65,46 @@ export const MANNERS: readonly CheckSeries<BrokerCheck>[] = [
     id: "manners", page: "guides/build-a-broker/#versions",
     steps: [
       { name: "unknown-api-key", rule: "unknown-version", ...VIA_VERSIONS,
-        frames: (make) => [withUnknown(API_KEY_BYTE, make())], isProbe: true,
+        connection: sendProbe((make) => [withUnknown(API_KEY_BYTE, make())]),
         text: "Kafka closes the connection if it doesn't know the API key." },
       { name: "version-too-high", rule: "unknown-version", ...VIA_ANY_OTHER,
-        frames: (make) => [withUnknown(VERSION_BYTE, make())], isProbe: true,
+        connection: sendProbe((make) => [withUnknown(VERSION_BYTE, make())]),
         text: "Kafka closes the connection if it doesn't know the version, except for ApiVersions." },
       { name: "api-versions-fallback", rule: "api-versions-fallback", ...VIA_VERSIONS,
-        frames: (make, version) => [tooNew(make, version)], isProbe: true,
-        facts: (response: ResponseTo<"ApiVersions">) => ({
-          "(lists ApiVersions)": String(response.apiKeys.some(({ apiKey }) => apiKey === apiKeys.ApiVersions)),
-        }),
+        connection: sendProbe((make, version) => [makeFutureVersion(make, version)]), facts: describeOwnEntry,
         text: "Kafka responds to an unknown version of ApiVersions in v0, with UNSUPPORTED_VERSION and the versions that it has." },
       { name: "api-versions-retry", rule: "api-versions-fallback", ...VIA_VERSIONS,
-        frames: (make, version) => [tooNew(make, version), make()], isProbe: true,
+        connection: sendProbe((make, version) => [makeFutureVersion(make, version), make()]),
         text: "Kafka keeps the connection open after an unknown version of ApiVersions, so that the client can try again." },
-      { name: "no-api-versions-first", rule: "api-versions-optional", ...VIA_ANY_OTHER, frames: (make) => [make()],
+      { name: "no-api-versions-first", rule: "api-versions-optional", ...VIA_ANY_OTHER, connection: sendFrames(),
         text: "Kafka responds even if the first request isn't ApiVersions." },
       { name: "null-client-id", rule: "any-client-id", page: MESSAGES_PAGE, ...VIA_EITHER,
-        frames: (make) => [make({ header: { clientId: null } })],
+        connection: sendClientId(null),
         text: "Kafka accepts a client ID that is null." },
       { name: "empty-client-id", rule: "any-client-id", page: MESSAGES_PAGE, ...VIA_EITHER,
-        frames: (make) => [make({ header: { clientId: "" } })],
+        connection: sendClientId(""),
         text: "Kafka accepts a client ID that is empty." },
       { name: "long-client-id", rule: "any-client-id", page: MESSAGES_PAGE, ...VIA_EITHER,
-        frames: (make) => [make({ header: { clientId: "é".repeat(200) } })],
+        connection: sendClientId("é".repeat(200)),
         text: "Kafka accepts a client ID of 400 bytes in UTF-8." },
       { name: "any-correlation-id", rule: "correlation-id", page: CLIENTS_PAGE, ...VIA_VERSIONS,
-        frames: (make) => [2 ** 31 - 1, -(2 ** 31), 0, -1].map((correlationId) => make({ header: { correlationId } })),
+        connection: sendFrames(useExtremeIds),
         text: "Kafka copies any correlation ID into its response, also 0 and negative ones." },
       { name: "pipelining", rule: "response-order", page: CLIENTS_PAGE, ...VIA_EITHER,
-        frames: (make) => Array.from({ length: 20 }, (_, i) => (i % 2 ? make() : versionsRequest(make))),
+        connection: sendFrames(alternateApis),
         text: "Kafka responds to all requests that arrive together, in their order." },
-      { name: "split-frame", rule: "frames-in-pieces", page: CLIENTS_PAGE, ...VIA_VERSIONS, frames: (make) => [make()],
-        split: 1,
+      { name: "split-frame", rule: "frames-in-pieces", page: CLIENTS_PAGE, ...VIA_VERSIONS,
+        connection: sendFrames((make) => [make()], { split: 1 }),
         text: "Kafka waits for the whole request, even if it arrives byte by byte." },
       { name: "split-across-frames", rule: "frames-in-pieces", page: CLIENTS_PAGE, ...VIA_VERSIONS,
-        frames: (make) => [make(), make(), make()], split: 13,
+        connection: sendFrames((make) => [make(), make(), make()], { split: 13 }),
         text: "Kafka finds the end of each request by its size, wherever the pieces end." },
       { name: "unknown-tag-in-header", rule: "header-tags", page: MESSAGES_PAGE, ...VIA_VERSIONS,
-        frames: (make) => [make({ header: { unknownTaggedFields } })], versions: [3], isProbe: true,
+        connection: sendProbe((make) => [make({ header: { unknownTaggedFields } })]), versions: [3],
         text: "Kafka skips an unknown tagged field in the header." },
       { name: "unknown-tag-in-body", rule: "unknown-tags", page: MESSAGES_PAGE, ...VIA_METADATA,
-        frames: tagBody({ topics: [] }), versions: [9], isProbe: true,
-        alternatives: [{ ...VERSIONS_INSTEAD, frames: tagBody(SOFTWARE), versions: [3] }],
+        connection: sendUnknownTag({ topics: [] }), versions: [9],
+        alternatives: [{ ...VERSIONS_INSTEAD, connection: sendUnknownTag(SOFTWARE), versions: [3] }],
         text: "Kafka skips an unknown tagged field in the body." },
     ],
   },
@@ -100,13 +112,13 @@ export const MANNERS: readonly CheckSeries<BrokerCheck>[] = [
     id: "manners", topic: "needed", page: "guides/build-a-broker/#store",
     steps: [
       { name: "order-after-slow-request", rule: "response-order", page: CLIENTS_PAGE, api: "Fetch",
-        body: (s) => fetchFrom(s, 0, { maxWaitMs: 200 }), frames: thenVersions, only,
+        body: (series) => to.fetchFrom(series, 0, { maxWaitMs: 200 }), connection: THEN_VERSIONS, only: /^errorCode$/,
         text: "Kafka responds in order, even if the first request has to wait for records." },
-      { name: "acks-0-has-no-response", rule: "acks-0", api: "Produce",
-        body: (s) => produce(s, batchOf(s, ["a"]), { acks: 0 }), frames: thenVersions, only,
+      { name: "acks-0-has-no-response", rule: "acks-0", api: "Produce", connection: THEN_VERSIONS,
+        body: (series) => to.produce(series, to.batchOf(series, ["a"]), { acks: 0 }), only: /^errorCode$/,
         text: "Kafka doesn't respond to Produce with acks=0, only to the next request." },
-      { name: "acks-0-error-closes", rule: "acks-0", api: "Produce",
-        body: (s) => produce(s, batchOf(s, ["a"]), { acks: 0 }, NO_PARTITION), frames: thenVersions, only,
+      { name: "acks-0-error-closes", rule: "acks-0", api: "Produce", connection: THEN_VERSIONS, only: /^errorCode$/,
+        body: (series) => to.produce(series, to.batchOf(series, ["a"]), { acks: 0 }, to.NO_PARTITION),
         text: "Kafka closes the connection if Produce with acks=0 fails. Here, the partition doesn't exist." },
     ],
   },

@@ -1,31 +1,32 @@
 import type { BrokerCheck, CheckAction, CheckSeries, ResponseTo } from "../check.ts";
 import * as to from "./bodies.ts";
-import { findLeader, hasNoError, requireChange, writeTwoRecords } from "./shared-steps.ts";
+import { hasNoError, hasSetting, keepChange, requireChange } from "./responses.ts";
+import * as shared from "./shared-steps.ts";
 import { describeOverrides } from "./topic-changes.ts";
 
-const vital = true;
-const rule = "changes-read-back";
 const APPEND = 2;
 const SUBTRACT = 3;
 
 const changePolicy = (configOperation: number, value: string): CheckAction<"IncrementalAlterConfigs"> => ({
   api: "IncrementalAlterConfigs",
-  body: ({ name }) => ({
-    resources: [
-      { resourceType: to.TOPIC, resourceName: name, configs: [{ name: "cleanup.policy", configOperation, value }] },
-    ],
-  }),
-  vital,
+  body: ({ name }) => to.settingsOf(name, { configs: [{ name: "cleanup.policy", configOperation, value }] }),
+  stopsSeries: true,
 });
 
 const readPolicy = (value: string): CheckAction<"DescribeConfigs"> => ({
   api: "DescribeConfigs",
-  body: ({ name }) => ({
-    resources: [{ resourceType: to.TOPIC, resourceName: name, configurationKeys: ["cleanup.policy"] }],
-  }),
-  until: ({ results }) => results[0]?.configs[0]?.value === value,
+  body: ({ name }) => to.settingsOf(name, { configurationKeys: ["cleanup.policy"] }),
+  until: hasSetting(value),
   only: /(?:errorCode|value)$/,
 });
+
+/** The value that was only validated ends the wait too, and then fails the check. */
+function hasEitherRetention({ results }: ResponseTo<"DescribeConfigs">): boolean {
+  return results[0]?.configs.some(({ value }) => value?.startsWith("8640000")) ?? true;
+}
+
+const isEmptyLog = ({ topics }: ResponseTo<"ListOffsets">) => topics[0]?.partitions[0]?.offset === 0n;
+const hasNoCommit = ({ topics }: ResponseTo<"OffsetFetch">) => topics?.[0]?.partitions[0]?.committedOffset === -1n;
 
 // biome-ignore format: a table of checks
 /** Whether a change has happened, and not only been accepted. */
@@ -34,15 +35,15 @@ export const READ_BACK: readonly CheckSeries<BrokerCheck>[] = [
     id: "behaviour/replaced-settings", suite: 3, topic: "needed", settings: { "retention.bytes": "1000000001" },
     page: "guides/build-a-broker/#topics",
     steps: [
-      { name: "as-created", rule, ...describeOverrides(1), text: "A topic has the setting that it was created with." },
-      { name: "replace", rule, api: "AlterConfigs", body: (s) => to.retention(s, "86400001"), vital,
+      { name: "as-created", rule: "changes-read-back", ...describeOverrides(1),
+        text: "A topic has the setting that it was created with." },
+      { name: "replace", rule: "changes-read-back", api: "AlterConfigs",
+        body: (series) => to.retention(series, "86400001"), stopsSeries: true,
         text: "Kafka replaces a topic's settings." },
-      { name: "validate-only", rule, api: "AlterConfigs", vital,
-        body: (s) => ({ ...to.retention(s, "86400002"), validateOnly: true }),
+      { name: "validate-only", rule: "changes-read-back", api: "AlterConfigs", stopsSeries: true,
+        body: (series) => ({ ...to.retention(series, "86400002"), validateOnly: true }),
         text: "With validateOnly, Kafka returns no error for a valid setting." },
-      { name: "replaced", rule, ...describeOverrides(1),
-        until: ({ results }: ResponseTo<"DescribeConfigs">) =>
-          results[0]?.configs.some(({ value }) => value?.startsWith("8640000")) ?? true,
+      { name: "replaced", rule: "changes-read-back", ...describeOverrides(1), until: hasEitherRetention,
         text: "After AlterConfigs, a topic only has that request's settings, and none that were only validated." },
     ],
   },
@@ -50,39 +51,40 @@ export const READ_BACK: readonly CheckSeries<BrokerCheck>[] = [
     id: "behaviour/list-setting", suite: 3, topic: "needed", settings: { "cleanup.policy": "delete" },
     page: "guides/build-a-broker/#topics",
     steps: [
-      { name: "append", rule, ...changePolicy(APPEND, "compact"), text: "Kafka appends a value to cleanup.policy." },
-      { name: "appended", rule, ...readPolicy("delete,compact"), text: "An appended value follows the old one." },
-      { name: "subtract", rule, ...changePolicy(SUBTRACT, "delete"), text: "Kafka subtracts a value from cleanup.policy." },
-      { name: "subtracted", rule, ...readPolicy("compact"), text: "A subtracted value is gone, and the other stays." },
+      { name: "append", rule: "changes-read-back", ...changePolicy(APPEND, "compact"),
+        text: "Kafka appends a value to cleanup.policy." },
+      { name: "appended", rule: "changes-read-back", ...readPolicy("delete,compact"),
+        text: "An appended value follows the old one." },
+      { name: "subtract", rule: "changes-read-back", ...changePolicy(SUBTRACT, "delete"),
+        text: "Kafka subtracts a value from cleanup.policy." },
+      { name: "subtracted", rule: "changes-read-back", ...readPolicy("compact"),
+        text: "A subtracted value is gone, and the other stays." },
     ],
   },
   {
     id: "behaviour/recreated-topic", suite: 3, topic: "needed", settings: { "retention.bytes": "1000000001" },
     page: "guides/read-records/#lost",
     steps: [
-      findLeader,
-      writeTwoRecords,
-      { name: "commit", rule: "commit-without-member", api: "OffsetCommit", body: (s) => to.commit(s, 2), until: hasNoError,
-        keep: () => ({ hasChanged: true }),
-        text: "Kafka accepts a commit without a member, with generation -1." },
-      { name: "delete", rule: "delete-topic", api: "DeleteTopics", body: (s) => to.deleteTopic(s.name), vital,
-        only: /errorCode$/,
+      shared.findLeader,
+      shared.writeTwoRecords,
+      { ...shared.commitWithoutMember, body: (series) => to.commit(series, 2), stopsSeries: false, until: hasNoError,
+        keep: keepChange },
+      { name: "delete", rule: "delete-topic", api: "DeleteTopics", body: (series) => to.deleteTopics([series.name]),
+        stopsSeries: true, only: /errorCode$/,
         text: "Kafka deletes a topic." },
-      { name: "gone", rule: "delete-topic", api: "Metadata", body: (s) => to.metadataOf(s.name), versions: [4], vital,
-        until: (response) => !hasNoError(response),
-        text: "Kafka returns an error for a deleted topic." },
-      { name: "create", rule: "create-topic-once", api: "CreateTopics", body: (s) => to.createTopic(s.name), vital,
-        until: hasNoError, only: /\.errorCode$/,
+      { ...shared.awaitDeletion, name: "gone", stopsSeries: true },
+      { name: "create", rule: "create-topic-once", api: "CreateTopics", body: (series) => to.createTopic(series.name),
+        stopsSeries: true, until: hasNoError, only: /\.errorCode$/,
         text: "Kafka creates a topic with the name of a deleted one." },
-      { name: "no-old-records", rule, api: "ListOffsets", body: (s) => to.listOffsets(s, to.LATEST), hasNewLeader: true,
-        until: ({ topics }) => topics[0]?.partitions[0]?.offset === 0n,
+      { name: "no-old-records", rule: "changes-read-back", api: "ListOffsets",
+        body: (series) => to.listOffsets(series, to.LATEST), sendTo: "new-leader", until: isEmptyLog,
         text: "The new topic has none of the old one's records." },
-      { name: "no-old-settings", rule, ...describeOverrides(0), text: "The new topic has none of the old one's settings." },
-      { name: "no-old-offsets", rule, api: "OffsetFetch", body: to.fetchOffsets, versions: [1, 7],
-        findLack: requireChange("OffsetCommit"), until: ({ topics }) => topics?.[0]?.partitions[0]?.committedOffset === -1n,
+      { name: "no-old-settings", rule: "changes-read-back", ...describeOverrides(0),
+        text: "The new topic has none of the old one's settings." },
+      { name: "no-old-offsets", rule: "changes-read-back", api: "OffsetFetch", body: to.fetchOffsets, versions: [1, 7],
+        findMissingFeature: requireChange("OffsetCommit"), until: hasNoCommit,
         text: "The offsets that a group has committed for the old topic are gone." },
-      { name: "old-id", rule: "metadata-by-id", api: "Metadata", versions: [12],
-        body: ({ topicId }) => ({ topics: [{ topicId, name: null }], allowAutoTopicCreation: false }),
+      { name: "old-id", rule: "metadata-by-id", api: "Metadata", versions: [12], body: to.describeTopicById,
         text: "The old topic's ID doesn't lead to the new one." },
     ],
   },

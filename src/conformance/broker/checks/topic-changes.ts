@@ -1,21 +1,14 @@
-import { errorCodes } from "../../../core/messages/index.ts";
-import type { Body, BrokerCheck, CheckAction, CheckSeries, ResponseTo, SeriesState } from "../check.ts";
-import { errorCodesIn } from "../observe.ts";
+import type { BrokerCheck, CheckAction, CheckSeries, ResponseTo, SeriesState } from "../check.ts";
 import * as to from "./bodies.ts";
-import { hasNoError, writeTwoRecords } from "./shared-steps.ts";
+import { hasError, selectOwn } from "./responses.ts";
+import * as shared from "./shared-steps.ts";
 
-const vital = true;
 const DELETE = 1;
 /** The source of a value that was set on the topic itself. */
 const DYNAMIC_TOPIC_CONFIG = 1;
 
-const select = (response: ResponseTo<"Metadata">, s: SeriesState): Body => ({
-  ...response,
-  topics: response.topics.filter(({ name }) => name === s.name),
-});
-const nameTopic = ({ name }: SeriesState, more: Body): Body => ({
-  resources: [{ resourceType: to.TOPIC, resourceName: name, ...more }],
-});
+/** With its dash, it has 250 characters. */
+const makeLongName = ({ name, named }: SeriesState): string => named("a".repeat(249 - name.length));
 const listOverrides = ({ results }: ResponseTo<"DescribeConfigs">): string[] =>
   (results[0]?.configs ?? [])
     .filter(({ configSource }) => configSource === DYNAMIC_TOPIC_CONFIG)
@@ -26,7 +19,7 @@ const listOverrides = ({ results }: ResponseTo<"DescribeConfigs">): string[] =>
 export function describeOverrides(count: number): CheckAction<"DescribeConfigs"> {
   return {
     api: "DescribeConfigs",
-    body: (s) => nameTopic(s, { configurationKeys: ["retention.ms", "retention.bytes"] }),
+    body: (series) => to.settingsOf(series.name, { configurationKeys: ["retention.ms", "retention.bytes"] }),
     versions: [1],
     until: (response) => listOverrides(response).length === count,
     only: /errorCode$/,
@@ -40,18 +33,19 @@ export const TOPIC_CHANGES: readonly CheckSeries<BrokerCheck>[] = [
   {
     id: "behaviour/topic-lists", suite: 2, topic: "needed", page: "guides/build-a-broker/#topics",
     steps: [
-      { name: "null", rule: "metadata-topics", api: "Metadata", body: () => ({ topics: null }), versions: [1], select,
+      { name: "null", rule: "metadata-topics", api: "Metadata", body: () => ({ topics: null }), versions: [1],
+        only: selectOwn("topics", "name"),
         text: "If the list of topics is null, Kafka returns all topics." },
       { name: "empty", rule: "metadata-topics", api: "Metadata", body: () => ({ topics: [] }), versions: [1],
         text: "If the list of topics is empty, Kafka returns none." },
-      { name: "invalid-name", rule: "topic-name", api: "Metadata", body: (s) => to.metadataOf(s.named("a b")),
-        versions: [4],
+      { name: "invalid-name", rule: "topic-name", api: "Metadata",
+        body: (series) => to.metadataOf([series.named("a b")]), versions: [4],
         text: "Kafka returns INVALID_TOPIC_EXCEPTION for a name with a space." },
       { name: "long-name", rule: "topic-name", api: "CreateTopics",
-        body: (s) => to.createTopic(s.named("a".repeat(249 - s.name.length))), only: /errorCode$/,
+        body: (series) => to.createTopic(makeLongName(series)), only: /errorCode$/,
         text: "Kafka rejects a topic name of 250 characters." },
       { name: "unknown-topic", rule: "unknown-topic", api: "DescribeTopicPartitions",
-        body: (s) => ({ topics: [{ name: s.missing }] }),
+        body: (series) => ({ topics: [{ name: series.missing }] }),
         text: "Kafka returns an error for the partitions of a topic that doesn't exist." },
     ],
   },
@@ -60,13 +54,13 @@ export const TOPIC_CHANGES: readonly CheckSeries<BrokerCheck>[] = [
     page: "guides/build-a-broker/#topics",
     steps: [
       { name: "set", rule: "change-named-settings", api: "IncrementalAlterConfigs",
-        body: (s) => to.retention(s, "86400001"), vital,
+        body: (series) => to.retention(series, "86400001"), stopsSeries: true,
         text: "Kafka changes a topic's retention.ms." },
       { name: "others-stay", rule: "change-named-settings", ...describeOverrides(2),
         text: "After a change of retention.ms, the topic keeps its retention.bytes." },
-      { name: "delete", rule: "change-named-settings", api: "IncrementalAlterConfigs",
-        body: (s) => nameTopic(s, { configs: [{ name: "retention.bytes", configOperation: DELETE, value: null }] }),
-        vital,
+      { name: "delete", rule: "change-named-settings", api: "IncrementalAlterConfigs", stopsSeries: true,
+        body: (series) =>
+          to.settingsOf(series.name, { configs: [{ name: "retention.bytes", configOperation: DELETE, value: null }] }),
         text: "Kafka deletes a topic's retention.bytes." },
       { name: "deleted", rule: "change-named-settings", ...describeOverrides(1),
         text: "After retention.bytes is deleted, the topic keeps its retention.ms." },
@@ -75,29 +69,29 @@ export const TOPIC_CHANGES: readonly CheckSeries<BrokerCheck>[] = [
   {
     id: "behaviour/log-start", suite: 2, topic: "needed", page: "guides/read-records/#lost",
     steps: [
-      writeTwoRecords,
-      { name: "delete-all", rule: "delete-records", api: "DeleteRecords", body: (s) => to.deleteRecords(s, -1), vital,
+      shared.writeTwoRecords,
+      { name: "delete-all", rule: "delete-records", api: "DeleteRecords",
+        body: (series) => to.deleteRecords(series, -1), stopsSeries: true,
         text: "Offset -1 deletes all records below the high watermark." },
-      { name: "in-produce", rule: "delete-records", api: "Produce", body: writeTwoRecords.body, vital,
+      { name: "in-produce", rule: "delete-records", api: "Produce", body: shared.writeTwoRecords.body,
+        stopsSeries: true,
         text: "After a deletion, offsets go on, and Produce returns the new log start offset." },
-      { name: "in-fetch", rule: "delete-records", api: "Fetch", body: (s) => to.fetchFrom(s, 2),
+      { name: "in-fetch", rule: "delete-records", api: "Fetch", body: (series) => to.fetchFrom(series, 2),
         text: "After a deletion, Fetch returns the new log start offset." },
-      { name: "in-lookup", rule: "offset-at-time", api: "ListOffsets", body: (s) => to.listOffsets(s, s.time),
+      { name: "in-lookup", rule: "offset-at-time", api: "ListOffsets",
+        body: (series) => to.listOffsets(series, series.time),
         text: "A time doesn't return a deleted record." },
     ],
   },
   {
     id: "behaviour/deleted-topic", suite: 2, topic: "needed", page: "guides/read-records/#lost",
     steps: [
-      { name: "by-id", rule: "delete-topic", api: "DeleteTopics",
-        body: (s) => ({ ...to.deleteTopic(s.name), topics: [{ name: null, topicId: s.topicId }] }), vital,
-        versions: [6],
+      { name: "by-id", rule: "delete-topic", api: "DeleteTopics", stopsSeries: true, versions: [6],
+        body: (series) => ({ ...to.deleteTopics([series.name]), topics: [{ name: null, topicId: series.topicId }] }),
         text: "Kafka deletes a topic by its ID, and returns its name." },
-      { name: "metadata", rule: "delete-topic", api: "Metadata", body: (s) => to.metadataOf(s.name), versions: [4],
-        until: (response) => !hasNoError(response),
-        text: "Kafka returns an error for a deleted topic." },
-      { name: "fetch", rule: "delete-topic", api: "Fetch", body: (s) => to.fetchFrom(s, 0), versions: [13],
-        until: (response) => errorCodesIn(response).includes(errorCodes.UNKNOWN_TOPIC_ID),
+      shared.awaitDeletion,
+      { name: "fetch", rule: "delete-topic", api: "Fetch", body: (series) => to.fetchFrom(series, 0), versions: [13],
+        until: hasError("UNKNOWN_TOPIC_ID"),
         text: "Kafka no longer knows the ID of a deleted topic." },
     ],
   },

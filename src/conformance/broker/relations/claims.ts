@@ -1,7 +1,7 @@
 import type { DecodedFrame } from "../../../core/protocol/index.ts";
 import { type ByteFinder, createByteFinder } from "../byte-finder.ts";
 import { MessageField } from "./field.ts";
-import type { ValueSightings } from "./sightings.ts";
+import type { Subject, ValueSightings } from "./sightings.ts";
 
 /** One response can't make a run keep more than this many broken claims. */
 const MAX_MISMATCHES = 100;
@@ -55,6 +55,7 @@ export interface DecodedExchange {
 export class Claims {
   readonly exchange: DecodedExchange;
   readonly api: string;
+  readonly seen: ValueSightings;
   readonly request: MessageField;
   readonly response: MessageField;
   readonly mismatches: Mismatch[] = [];
@@ -62,18 +63,17 @@ export class Claims {
   readonly topics: Set<string> = new Set();
   readonly findByte: ByteFinder;
   readonly #findSentByte: ByteFinder;
-  readonly #sightings: ValueSightings;
   readonly #suite: number;
 
   /** @param suite 0 for a response that isn't judged */
-  constructor(sightings: ValueSightings, exchange: DecodedExchange, suite: number) {
+  constructor(seen: ValueSightings, exchange: DecodedExchange, suite: number) {
     this.exchange = exchange;
     this.api = exchange.response.api.name;
     this.request = new MessageField(exchange.request.body, "", true);
     this.response = new MessageField(exchange.response.body);
     this.findByte = createByteFinder(exchange.response);
     this.#findSentByte = createByteFinder(exchange.request);
-    this.#sightings = sightings;
+    this.seen = seen;
     this.#suite = suite;
   }
 
@@ -82,41 +82,36 @@ export class Claims {
     return this.#suite === 0 && this.api === "Metadata";
   }
 
-  /** Returns the first value of a subject, as text. */
-  recall(subject: string): string | undefined {
-    return this.#sightings.list(subject)[0]?.text;
-  }
-
   /** Adds a value that a subject may have. */
-  note(subject: string, field: MessageField): void {
-    const { text } = field;
-    if (field.value !== undefined && !this.#sightings.has(subject, text))
-      this.#sightings.add(subject, { text, place: this.#describePlace(field) });
+  note(subject: Subject, field: MessageField): void {
+    const { text, value } = field;
+    if (value !== undefined && !subject.has(text))
+      subject.add({ value: typeof value === "object" ? undefined : value, text, place: this.#describePlace(field) });
   }
 
   /** Gives a subject a new value, or none. */
-  replace(subject: string, field: MessageField): void {
-    this.#sightings.forget(subject);
+  replace(subject: Subject, field: MessageField): void {
+    subject.forget();
     this.note(subject, field);
   }
 
   /** Claims that a field has its subject's value. The first sighting sets that value. */
-  agree(relation: Relation, subject: string, field: MessageField): void {
-    if (this.recall(subject) === undefined || (relation.mayChange && this.isReference)) this.note(subject, field);
+  agree(relation: Relation, subject: Subject, field: MessageField): void {
+    if (subject.list().length === 0 || (relation.mayChange && this.isReference)) this.note(subject, field);
     else this.compare(relation, subject, field);
   }
 
   /** Claims that a field fits one of its subject's values, if the run has seen any. */
-  compare(relation: Relation, subject: string, field: MessageField, comparison: ValueComparison = EQUAL): void {
+  compare(relation: Relation, subject: Subject, field: MessageField, comparison: ValueComparison = EQUAL): void {
     this.#claim(relation, field, (text) => {
-      if (comparison === EQUAL && this.#sightings.has(subject, text)) return undefined;
-      const earlier = this.#sightings.list(subject);
+      if (comparison === EQUAL && subject.has(text)) return undefined;
+      const earlier = subject.list();
       if (relation.mayRotate && earlier.length > 1) return undefined;
       const last = earlier.at(-1);
       if (!last || earlier.some((sighting) => comparison.holds(text, sighting.text))) return undefined;
       const values = earlier.slice(-3).map((sighting) => sighting.text);
       const expected = `${comparison.words}${earlier.length > 3 ? "… or " : ""}${values.join(" or ")}`;
-      return `expected ${expected}, got ${text}. Compare ${subject} in ${last.place}`;
+      return `expected ${expected}, got ${text}. Compare ${subject.label} in ${last.place}`;
     });
   }
 

@@ -33,42 +33,42 @@ export function relateGroups(claims: Claims): void {
 function describeMember(member: MessageField): Record<string, MessageField> {
   return {
     // Java takes an empty instance ID for that of a static member.
-    "instance ID": member.get("groupInstanceId", "instanceId"),
+    instanceId: member.get("groupInstanceId", "instanceId"),
     rack: member.get("rackId"),
-    "client ID": member.get("clientId"),
+    clientId: member.get("clientId"),
   };
 }
 
 function noteMember(claims: Claims, memberId: string): void {
-  const { request, exchange } = claims;
+  const { request, exchange, seen } = claims;
   const parts = describeMember(new MessageField({ ...exchange.request.header, ...request.value }, "", true));
   for (const [part, field] of Object.entries(parts))
-    claims.note(`the ${part} of member ${memberId} of ${request.value.groupId}`, field);
+    claims.note(seen.member(request.value.groupId, memberId, part), field);
 }
 
 function relateMember(claims: Claims, groupId: string, member: MessageField): void {
   for (const [part, field] of Object.entries({ ...describeMember(member), epoch: member.get("memberEpoch") }))
-    claims.compare(MEMBER, `the ${part} of member ${member.value.memberId} of ${groupId}`, field);
+    claims.compare(MEMBER, claims.seen.member(groupId, member.value.memberId, part), field);
 }
 
 function relateJoin(claims: Claims): void {
-  const { request, response, exchange } = claims;
+  const { request, response, exchange, seen } = claims;
   const { groupId, memberId } = request.value;
   if (memberId) claims.match(MEMBER, response.get("memberId"), request.get("memberId"));
-  claims.note(`a member of ${groupId}`, response.get("memberId"));
+  claims.note(seen.memberId(groupId), response.get("memberId"));
   noteMember(claims, response.value.memberId);
   for (const member of response.list("members")) {
     relateMember(claims, groupId, member);
     if (exchange.response.version >= FIRST_WITH_REQUIRED_ID && !member.value.groupInstanceId)
-      claims.compare(MEMBER, `a member of ${groupId}`, member.get("memberId"));
+      claims.compare(MEMBER, seen.memberId(groupId), member.get("memberId"));
   }
 }
 
 function relateHeartbeat(claims: Claims): void {
-  const { request, response } = claims;
+  const { request, response, seen } = claims;
   const memberId = response.value.memberId ?? request.value.memberId;
   const epoch = response.get("memberEpoch");
-  claims.replace(`the epoch of member ${memberId} of ${request.value.groupId}`, epoch);
+  claims.replace(seen.member(request.value.groupId, memberId, "epoch"), epoch);
   if (request.value.memberId) claims.match(MEMBER, response.get("memberId").as(memberId), request.get("memberId"));
   if (request.value.memberEpoch < 0) return;
   if (request.value.memberEpoch === 0) noteMember(claims, memberId);

@@ -21,8 +21,6 @@ const BROKERS: Relation = {
 };
 const CLUSTER: Relation = { suite: 2, text: "Kafka gives the same cluster ID in every response." };
 
-/** The subject whose values are the nodes that Metadata lists. */
-export const BROKER_ID = "a broker's ID";
 const CONTROLLER_ENDPOINTS = 2;
 
 const normalizeHost = (text: string): string => text.toLowerCase().replace(/^"(?:localhost|::1)"$/, '"127.0.0.1"');
@@ -44,7 +42,7 @@ export function relateNodes(claims: Claims): void {
 }
 
 function relateCluster(claims: Claims): void {
-  const { request, response } = claims;
+  const { request, response, seen } = claims;
   const brokers = response.list("brokers").filter(({ value }) => !value.isFenced);
   claims.requireDistinct(USABLE, response.search(/^(?:nodeId|brokerId)$/));
   for (const broker of brokers) {
@@ -54,12 +52,12 @@ function relateCluster(claims: Claims): void {
   }
   const count = response.get("brokers").as(brokers.length);
   claims.require(USABLE, count, "at least 1 broker", (value) => value > 0);
-  claims.agree(BROKERS, "the number of brokers", count);
-  claims.agree(CLUSTER, "the cluster's ID", response.get("clusterId"));
+  claims.agree(BROKERS, seen.brokerCount, count);
+  claims.agree(CLUSTER, seen.clusterId, response.get("clusterId"));
   claims.match(BROKERS, response.get("endpointType"), request.get("endpointType"));
   // With KRaft, each response names a random broker. With ZooKeeper, it has -1 during an election.
-  if (response.value.controllerId !== -1) claims.compare(BROKERS, BROKER_ID, response.get("controllerId"));
-  claims.agree(BROKERS, "the state of the controller", response.get("controllerId").as(describeController(response)));
+  if (response.value.controllerId !== -1) claims.compare(BROKERS, seen.brokerId, response.get("controllerId"));
+  claims.agree(BROKERS, seen.controllerState, response.get("controllerId").as(describeController(response)));
 }
 
 function describeController({ value: { controllerId } }: MessageField): string | undefined {
@@ -68,18 +66,17 @@ function describeController({ value: { controllerId } }: MessageField): string |
 
 function relateNode(claims: Claims, node: MessageField): void {
   const id = node.get("nodeId", "brokerId");
-  const nameSubject = (part: string): string => `the ${part} of node ${id.value}`;
   if (claims.isReference) {
-    claims.note(BROKER_ID, id);
-    for (const part of ["host", "port", "rack"]) claims.note(nameSubject(part), node.get(part));
+    claims.note(claims.seen.brokerId, id);
+    for (const part of ["host", "port", "rack"]) claims.note(claims.seen.node(id.value, part), node.get(part));
   }
-  claims.compare(BROKERS, BROKER_ID, id);
+  claims.compare(BROKERS, claims.seen.brokerId, id);
   // Behind a load balancer, each connection may get its own Metadata.
   const address = claims.api === "Metadata" ? EXACT_ADDRESS : ADDRESS;
-  claims.compare(address, nameSubject("host"), node.get("host"), SAME_HOST);
-  claims.compare(EXACT_ADDRESS, nameSubject("host"), node.get("host"));
-  claims.compare(address, nameSubject("port"), node.get("port"));
-  claims.compare(BROKERS, nameSubject("rack"), node.get("rack"));
+  claims.compare(address, claims.seen.node(id.value, "host"), node.get("host"), SAME_HOST);
+  claims.compare(EXACT_ADDRESS, claims.seen.node(id.value, "host"), node.get("host"));
+  claims.compare(address, claims.seen.node(id.value, "port"), node.get("port"));
+  claims.compare(BROKERS, claims.seen.node(id.value, "rack"), node.get("rack"));
   claims.require(USABLE, node.get("host"), "a host", (host) => host !== "" && host !== "0.0.0.0");
   claims.require(USABLE, node.get("port"), "1 to 65535", (port) => port > 0 && port < 65536);
 }

@@ -10,25 +10,25 @@ const MAX_CLOCK_SKEW_MS = 86_400_000;
 
 /** Makes the claims about producer IDs. An ID only changes after 32,766 epochs, which no run has. */
 export function relateProducers(claims: Claims): void {
-  const { api, request, response } = claims;
+  const { api, request, response, seen } = claims;
   if (response.value.errorCode) return;
   const id = response.get("producerId");
   const { transactionalId } = request.value;
-  if (api === "InitProducerId" && !claims.recall(`the producer ID of ${transactionalId}`)) {
+  if (api === "InitProducerId" && seen.producerId(transactionalId).list().length === 0) {
     claims.require(NEW_ID, id, "0 or more", (value) => value >= 0n);
-    claims.compare(NEW_ID, `the ID of the earlier producer ${id.value}`, id, UNUSED);
-    claims.note(`the ID of the earlier producer ${id.value}`, id);
+    claims.compare(NEW_ID, seen.usedProducerId(id.value), id, UNUSED);
+    claims.note(seen.usedProducerId(id.value), id);
   }
-  if (transactionalId) claims.agree(SAME_ID, `the producer ID of ${transactionalId}`, id);
+  if (transactionalId) claims.agree(SAME_ID, seen.producerId(transactionalId), id);
   for (const transaction of response.listSuccessful("transactionStates")) {
-    claims.compare(SAME_ID, `the producer ID of ${transaction.value.transactionalId}`, transaction.get("producerId"));
+    claims.compare(SAME_ID, seen.producerId(transaction.value.transactionalId), transaction.get("producerId"));
     if (transaction.value.transactionState === "Ongoing")
       claims.require(START, transaction.get("transactionStartTimeMs"), "a time within a day of now", isRecent);
   }
   if (api !== "DescribeProducers") return;
   for (const [name, partition] of listPartitions(claims, response))
     for (const producer of partition.list("activeProducers"))
-      claims.compare(SAME_ID, `a producer of ${name}`, producer.get("producerId"));
+      claims.compare(SAME_ID, seen.writer(name), producer.get("producerId"));
 }
 
 function isRecent(time: bigint): boolean {

@@ -66,11 +66,11 @@ function describeRecord(batch: MessageField, record: MessageField): Record<strin
   return {
     key: record.get("key"),
     value: record.get("value"),
-    "list of headers": record.get("headers").as(formatHeaders(record.value.headers)),
+    headers: record.get("headers").as(formatHeaders(record.value.headers)),
     timestamp: record.get("timestampDelta").as(record.value.timestamp),
-    "timestamp type": batch.get("attributes").as(batch.value.timestampType),
-    "producer ID": batch.get("producerId"),
-    "producer epoch": batch.get("producerEpoch"),
+    timestampType: batch.get("attributes").as(batch.value.timestampType),
+    producerId: batch.get("producerId"),
+    producerEpoch: batch.get("producerEpoch"),
     sequence: batch.get("baseSequence").as(record.value.sequence),
   };
 }
@@ -80,31 +80,31 @@ function noteProduced(claims: Claims, name: string, partition: MessageField, sen
   if (!batch) return;
   const { producerId, records } = batch.value;
   const baseOffset = partition.get("baseOffset");
-  if (producerId < 0n) claims.compare(NEXT_OFFSET, `the next offset of ${name}`, baseOffset, AT_LEAST);
-  else claims.note(`a producer of ${name}`, batch.get("producerId"));
+  if (producerId < 0n) claims.compare(NEXT_OFFSET, claims.seen.nextOffset(name), baseOffset, AT_LEAST);
+  else claims.note(claims.seen.writer(name), batch.get("producerId"));
   // For a repeated batch, Kafka returns the batch's own timestamp as the append time.
-  if (claims.recall(`the key at offset ${baseOffset.value} of ${name}`)) return;
-  claims.note(`the epoch of producer ${producerId}`, batch.get("producerEpoch"));
-  claims.replace(`the next offset of ${name}`, baseOffset.as(baseOffset.value + BigInt(records.length)));
+  if (claims.seen.record(name, baseOffset.value, "key").list().length > 0) return;
+  claims.note(claims.seen.producerEpoch(producerId), batch.get("producerEpoch"));
+  claims.replace(claims.seen.nextOffset(name), baseOffset.as(baseOffset.value + BigInt(records.length)));
   const time = partition.get("logAppendTimeMs");
-  const appended = time.value === -1n ? {} : { timestamp: time, "timestamp type": time.as("LogAppendTime") };
+  const appended = time.value === -1n ? {} : { timestamp: time, timestampType: time.as("LogAppendTime") };
   for (const [i, record] of batch.list("records").entries())
     for (const [part, field] of Object.entries({ ...describeRecord(batch, record), ...appended }))
-      claims.note(`the ${part} at offset ${baseOffset.value + BigInt(i)} of ${name}`, field);
+      claims.note(claims.seen.record(name, baseOffset.value + BigInt(i), part), field);
 }
 
 function relateFetched(claims: Claims, name: string, partition: MessageField, sent: MessageField | undefined): void {
   claims.require(NOT_NULL, partition.get("records"), "empty records", (records) => records !== null);
   if (partition.value.errorCode) return;
   for (const aborted of partition.list("abortedTransactions"))
-    claims.compare(ABORTED, `a producer of ${name}`, aborted.get("producerId"));
+    claims.compare(ABORTED, claims.seen.writer(name), aborted.get("producerId"));
   for (const batch of listBatches(partition)) {
     const { transactional, control } = batch.value;
-    if (transactional || control) claims.compare(ABORTED, `a producer of ${name}`, batch.get("producerId"));
+    if (transactional || control) claims.compare(ABORTED, claims.seen.writer(name), batch.get("producerId"));
     if (control) relateMarker(claims, batch);
     for (const record of batch.list("records"))
       for (const [part, field] of Object.entries(describeRecord(batch, record)))
-        claims.compare(STORED, `the ${part} at offset ${record.value.offset} of ${name}`, field);
+        claims.compare(STORED, claims.seen.record(name, record.value.offset, part), field);
     relateHeader(claims, batch, sent);
     relateLeaderEpoch(claims, name, batch.get("partitionLeaderEpoch"));
   }
@@ -127,6 +127,6 @@ function relateMarker(claims: Claims, batch: MessageField): void {
     const size = record.get("value").as(record.value.value?.length ?? null);
     claims.require(MARKER_VALUE, size, `${MARKER_VALUE_BYTES} bytes`, (value) => value >= MARKER_VALUE_BYTES);
     claims.require(MARKER, batch.get("attributes"), "the transactional bit", () => batch.value.transactional);
-    claims.compare(MARKER, `the epoch of producer ${batch.value.producerId}`, batch.get("producerEpoch"), AT_LEAST);
+    claims.compare(MARKER, claims.seen.producerEpoch(batch.value.producerId), batch.get("producerEpoch"), AT_LEAST);
   }
 }

@@ -10,9 +10,9 @@ const PARTS = ["value", "readOnly", "configSource", "isSensitive"];
 
 /** Makes the claims about the settings of topics. */
 export function relateSettings(claims: Claims): void {
-  const { api, request, response } = claims;
+  const { api, request, response, seen } = claims;
   if (api.endsWith("AlterConfigs"))
-    for (const name of request.search(/^resourceName$/)) claims.note(`a change of ${name.value}`, name);
+    for (const name of request.search(/^resourceName$/)) seen.reconfiguredTopics.add(name.value);
   if (api === "CreateTopics" && !request.value.validateOnly) noteSettings(claims);
   if (api === "DescribeConfigs")
     for (const result of response.listSuccessful("results")) compareSettings(claims, result);
@@ -21,19 +21,19 @@ export function relateSettings(claims: Claims): void {
 function noteSettings(claims: Claims): void {
   for (const topic of claims.response.listSuccessful("topics"))
     for (const config of topic.list("configs")) {
-      claims.note(`a setting of ${topic.value.name}`, config.get("name"));
+      claims.note(claims.seen.settingName(topic.value.name), config.get("name"));
       for (const part of PARTS)
-        claims.note(`the ${part} of ${config.value.name} of ${topic.value.name}`, config.get(part));
+        claims.note(claims.seen.setting(topic.value.name, config.value.name, part), config.get(part));
     }
 }
 
 function compareSettings(claims: Claims, result: MessageField): void {
   const topic = result.value.resourceName;
-  if (claims.recall(`a change of ${topic}`)) return;
+  if (claims.seen.reconfiguredTopics.has(topic)) return;
   // The run only relies on this setting. CreateTopics leaves out internal ones.
   for (const config of result.list("configs").filter(({ value }) => value.name === "retention.ms")) {
-    claims.compare(SETTINGS, `a setting of ${topic}`, config.get("name"));
+    claims.compare(SETTINGS, claims.seen.settingName(topic), config.get("name"));
     for (const part of PARTS)
-      claims.compare(SETTINGS, `the ${part} of ${config.value.name} of ${topic}`, config.get(part));
+      claims.compare(SETTINGS, claims.seen.setting(topic, config.value.name, part), config.get(part));
   }
 }

@@ -2,15 +2,70 @@
 const MAX_SIGHTINGS = 100_000;
 
 /** A value, and where the run saw it. */
-export interface ValueSighting {
+interface ValueSighting {
+  /** Bytes and lists can be large, so it only has their text. */
+  value: string | number | bigint | boolean | undefined;
   text: string;
   /** The message, the byte and the field. */
   place: string;
 }
 
-/** The values that a run has seen, by their subject, such as `the port of node 1`. */
+/** Something that has a value, such as the port of node 1. */
+export interface Subject {
+  /** Names it in the reason of a failure. */
+  label: string;
+  /** Returns each of its values once, the oldest first. */
+  list(): ValueSighting[];
+  has(text: string): boolean;
+  add(sighting: ValueSighting): void;
+  forget(): void;
+}
+
+/** Finds a subject by what identifies it. */
+type Subjects<Key extends unknown[]> = (...key: Key) => Subject;
+
+const FIELD_LABELS: Readonly<Record<string, string>> = {
+  instanceId: "instance ID",
+  clientId: "client ID",
+  headers: "list of headers",
+  timestampType: "timestamp type",
+  producerId: "producer ID",
+  producerEpoch: "producer epoch",
+};
+
+/** The values that a run has seen. A partition is given by a name such as `orders-0`. */
 export class ValueSightings {
-  readonly #bySubject = new Map<string, Map<string, ValueSighting>>();
+  readonly brokerId: Subject = this.#map(() => "a broker's ID")();
+  readonly brokerCount: Subject = this.#map(() => "the number of brokers")();
+  readonly clusterId: Subject = this.#map(() => "the cluster's ID")();
+  readonly controllerState: Subject = this.#map(() => "the state of the controller")();
+  readonly node: Subjects<[nodeId: number, field: string]> = this.#map((id, field) => `the ${field} of node ${id}`);
+  readonly topicId: Subjects<[topic: string]> = this.#map((topic) => `the ID of topic ${topic}`);
+  readonly topicName: Subjects<[topicId: string]> = this.#map((id) => `the name of topic ${id}`);
+  readonly replicaCount: Subjects<[topic: string]> = this.#map((topic) => `the number of replicas of ${topic}`);
+  readonly settingName: Subjects<[topic: string]> = this.#map((topic) => `a setting of ${topic}`);
+  readonly setting: Subjects<[topic: string, setting: string, field: string]> = this.#map(
+    (topic, setting, field) => `the ${field} of ${setting} of ${topic}`,
+  );
+  readonly leader: Subjects<[partition: string]> = this.#map((name) => `the leader of ${name}`);
+  readonly leaderEpoch: Subjects<[partition: string]> = this.#map((name) => `the leader epoch of ${name}`);
+  readonly nextOffset: Subjects<[partition: string]> = this.#map((name) => `the next offset of ${name}`);
+  readonly writer: Subjects<[partition: string]> = this.#map((name) => `a producer of ${name}`);
+  readonly record: Subjects<[partition: string, offset: bigint, field: string]> = this.#map(
+    (name, offset, field) => `the ${FIELD_LABELS[field] ?? field} at offset ${offset} of ${name}`,
+  );
+  readonly producerId: Subjects<[transactionalId: string]> = this.#map((id) => `the producer ID of ${id}`);
+  readonly usedProducerId: Subjects<[producerId: bigint]> = this.#map((id) => `the ID of the earlier producer ${id}`);
+  readonly producerEpoch: Subjects<[producerId: bigint]> = this.#map((id) => `the epoch of producer ${id}`);
+  readonly memberId: Subjects<[groupId: string]> = this.#map((groupId) => `a member of ${groupId}`);
+  readonly member: Subjects<[groupId: string, memberId: string, field: string]> = this.#map(
+    (groupId, memberId, field) => `the ${FIELD_LABELS[field] ?? field} of member ${memberId} of ${groupId}`,
+  );
+  readonly row: Subjects<[address: string, api: string, row: string]> = this.#map(
+    (address, api, row) => `${api}'s ${row} from ${address}`,
+  );
+  readonly reassignedTopics: Set<string> = new Set();
+  readonly reconfiguredTopics: Set<string> = new Set();
   #count = 0;
 
   /** Whether a value had to be dropped. */
@@ -18,21 +73,21 @@ export class ValueSightings {
     return this.#count > MAX_SIGHTINGS;
   }
 
-  /** Returns each value of a subject once, the oldest first. */
-  list(subject: string): ValueSighting[] {
-    return this.isFull ? [] : [...(this.#bySubject.get(subject)?.values() ?? [])];
-  }
-
-  has(subject: string, text: string): boolean {
-    return this.#bySubject.get(subject)?.has(text) ?? false;
-  }
-
-  add(subject: string, sighting: ValueSighting): void {
-    if (++this.#count > MAX_SIGHTINGS) return;
-    this.#bySubject.set(subject, (this.#bySubject.get(subject) ?? new Map()).set(sighting.text, sighting));
-  }
-
-  forget(subject: string): void {
-    this.#bySubject.delete(subject);
+  /** Makes the map for one kind of subject. */
+  #map<Key extends unknown[]>(describe: (...key: Key) => string): Subjects<Key> {
+    const byKey = new Map<string, Map<string, ValueSighting>>();
+    return (...parts) => {
+      const key = parts.map(String).join("\n");
+      return {
+        label: describe(...parts),
+        list: () => (this.isFull ? [] : [...(byKey.get(key)?.values() ?? [])]),
+        has: (text) => byKey.get(key)?.has(text) ?? false,
+        add: (sighting) => {
+          if (++this.#count > MAX_SIGHTINGS) return;
+          byKey.set(key, (byKey.get(key) ?? new Map()).set(sighting.text, sighting));
+        },
+        forget: () => void byKey.delete(key),
+      };
+    };
   }
 }

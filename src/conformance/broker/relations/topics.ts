@@ -1,7 +1,6 @@
 import { ZERO_UUID } from "../../../core/wire/index.ts";
 import { AT_LEAST, AT_MOST, type Claims, type Relation } from "./claims.ts";
 import type { MessageField } from "./field.ts";
-import { BROKER_ID } from "./nodes.ts";
 
 const TOPIC_ID: Relation = { suite: 1, text: "Kafka gives a topic the same ID in every response." };
 const OWN_ID: Relation = { suite: 2, text: "Kafka gives each topic its own ID, in every version that has the field." };
@@ -26,7 +25,7 @@ const REPLICAS: Relation = {
 /** Returns the name of a topic that an entry gives by its name or its ID. */
 export function nameTopic(claims: Claims, topic: MessageField): string {
   const { topicId } = topic.value;
-  return topic.get("name", "topic").value ?? claims.recall(`the name of topic ${topicId}`)?.slice(1, -1) ?? topicId;
+  return topic.get("name", "topic").value ?? claims.seen.topicName(topicId).list()[0]?.value ?? topicId;
 }
 
 /** Returns the partitions of a message, each with a name such as `orders-0`. */
@@ -45,18 +44,18 @@ export function listPartitions(claims: Claims, message: MessageField): [name: st
 
 /** Claims that a partition has had this leader epoch during the run. -1 means unknown, which clients accept. */
 export function relateLeaderEpoch(claims: Claims, partitionName: string, epoch: MessageField): void {
-  const subject = `the leader epoch of ${partitionName}`;
-  if (epoch.value === -1 || claims.recall(subject) === "-1") return;
+  const subject = claims.seen.leaderEpoch(partitionName);
+  if (epoch.value === -1 || subject.list()[0]?.value === -1) return;
   for (const comparison of [AT_LEAST, AT_MOST]) claims.compare(LEADER, subject, epoch, comparison);
 }
 
 /** Makes the claims about topic IDs, leaders and replicas. */
 export function relateTopics(claims: Claims): void {
-  const { api, request, response } = claims;
+  const { api, request, response, seen } = claims;
   const topics = response.listSuccessful("topics", "responses");
   if (api === "CreateTopics") for (const topic of topics) relateCreation(claims, topic);
   if (api === "AlterPartitionReassignments" && request.search(/^replicas$/).some(({ value }) => value !== null))
-    for (const topic of request.list("topics")) claims.note(`a reassignment of ${topic.value.name}`, topic.get("name"));
+    for (const topic of request.list("topics")) seen.reassignedTopics.add(topic.value.name);
   // With ZooKeeper, a deleted topic has the ID zero.
   if (api === "DeleteTopics")
     for (const topic of topics) if (topic.value.topicId !== ZERO_UUID) relateId(claims, topic);
@@ -72,7 +71,7 @@ export function relateTopics(claims: Claims): void {
     if (!partition.value.errorCode) relateLeaderEpoch(claims, name, partition.get("leaderEpoch"));
     const leader = partition.get("currentLeader");
     if (!(leader.value?.leaderId >= 0)) continue;
-    claims.compare(LEADER, `the leader of ${name}`, leader.get("leaderId"));
+    claims.compare(LEADER, seen.leader(name), leader.get("leaderId"));
     relateLeaderEpoch(claims, name, leader.get("leaderEpoch"));
   }
 }
@@ -80,13 +79,13 @@ export function relateTopics(claims: Claims): void {
 function relateCreation(claims: Claims, topic: MessageField): void {
   const { name, topicConfigErrorCode, numPartitions } = topic.value;
   const isCreated = !claims.request.value.validateOnly;
-  if (isCreated) claims.replace(`the ID of topic ${name}`, topic.get("topicId"));
+  if (isCreated) claims.replace(claims.seen.topicId(name), topic.get("topicId"));
   // Without the permission to describe settings, the other fields have their defaults.
   if (topicConfigErrorCode || numPartitions === -1) return;
   const asked = claims.request.list("topics").find(({ value }) => value.name === name);
   for (const key of ["numPartitions", "replicationFactor"])
     if (asked && asked.value[key] > 0) claims.match(CREATED, topic.get(key), asked.get(key));
-  if (isCreated) claims.replace(`the number of replicas of ${name}`, topic.get("replicationFactor"));
+  if (isCreated) claims.replace(claims.seen.replicaCount(name), topic.get("replicationFactor"));
   // Java's KafkaAdminClient doesn't expect null here.
   claims.require(CREATED, topic.get("configs"), "a list", (configs) => configs !== null);
   claims.requireDistinct(
@@ -98,10 +97,10 @@ function relateCreation(claims: Claims, topic: MessageField): void {
 function relateId(claims: Claims, topic: MessageField): void {
   const { name, topicId } = topic.value;
   if (!name || !topicId) return;
-  const subject = `the ID of topic ${name}`;
-  const hasZero = topicId === ZERO_UUID || claims.recall(subject)?.includes(ZERO_UUID);
+  const subject = claims.seen.topicId(name);
+  const hasZero = topicId === ZERO_UUID || subject.list()[0]?.value === ZERO_UUID;
   claims.agree(hasZero ? OWN_ID : TOPIC_ID, subject, topic.get("topicId"));
-  if (topicId !== ZERO_UUID) claims.agree(OWN_ID, `the name of topic ${topicId}`, topic.get("name"));
+  if (topicId !== ZERO_UUID) claims.agree(OWN_ID, claims.seen.topicName(topicId), topic.get("name"));
 }
 
 function relateDescription(claims: Claims, topic: MessageField, brokerIds: ReadonlySet<number>): void {
@@ -114,14 +113,14 @@ function relateDescription(claims: Claims, topic: MessageField, brokerIds: Reado
       claims.require(LIVE_LEADER, partition.get("leaderId"), "one of this response's brokers", (id) =>
         brokerIds.has(id),
       );
-    else claims.compare(KNOWN_LEADER, BROKER_ID, partition.get("leaderId"));
-    claims.agree(LEADER, `the leader of ${name}`, partition.get("leaderId"));
-    claims.agree(LEADER, `the leader epoch of ${name}`, partition.get("leaderEpoch"));
+    else claims.compare(KNOWN_LEADER, claims.seen.brokerId, partition.get("leaderId"));
+    claims.agree(LEADER, claims.seen.leader(name), partition.get("leaderId"));
+    claims.agree(LEADER, claims.seen.leaderEpoch(name), partition.get("leaderEpoch"));
     relateReplicas(claims, partition);
-    if (claims.recall(`a reassignment of ${topic.value.name}`)) continue;
+    if (claims.seen.reassignedTopics.has(topic.value.name)) continue;
     claims.agree(
       CREATED,
-      `the number of replicas of ${topic.value.name}`,
+      claims.seen.replicaCount(topic.value.name),
       partition.get("replicaNodes").as(replicaNodes.length),
     );
   }
@@ -140,5 +139,5 @@ function relateReplicas(claims: Claims, partition: MessageField): void {
     for (const node of nodes.list()) claims.require(REPLICAS, node, "one of replicaNodes", (id) => replicas.has(id));
   }
   for (const node of partition.list("replicaNodes"))
-    if (offlineReplicas && !offline.has(node.value)) claims.compare(REPLICAS, BROKER_ID, node);
+    if (offlineReplicas && !offline.has(node.value)) claims.compare(REPLICAS, claims.seen.brokerId, node);
 }

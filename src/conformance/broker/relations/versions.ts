@@ -26,10 +26,10 @@ class ObservedField extends MessageField {
 
 /** Claims that a response has the values that other versions gave for the same request. */
 export function relateVersions(claims: Claims, { rows, paths }: Observation): void {
-  const { api, response, exchange } = claims;
+  const { api, response, exchange, seen } = claims;
   if (exchange.response.version < (FIRST_VERSIONS[api] ?? Infinity) || errorCodesIn(response.value).length > 0) return;
   for (const [row, path] of paths) {
     if (!(row in rows) || VARYING_ROWS.test(row)) continue;
-    claims.agree(SAME_RESULT, `${api}'s ${row} from ${exchange.address}`, new ObservedField(rows[row], path));
+    claims.agree(SAME_RESULT, seen.row(exchange.address, api, row), new ObservedField(rows[row], path));
   }
 }

@@ -80,7 +80,8 @@ function failureText(
   if (kafka && field && field !== row)
     lines.push(paragraph("The table sorts entries and joins batches, so its paths differ."));
   const users = listSenders(step.api);
-  if (users.length > 0 && !step.frames) lines.push(paragraph(`${step.api} is used by ${users.join(", ")}.`));
+  if (users.length > 0 && step.connection?.kind !== "frames")
+    lines.push(paragraph(`${step.api} is used by ${users.join(", ")}.`));
   if (shapes.length > 0) lines.push(paragraph(`No check passed in which ${shapes.join(", or ")}.`));
   if (others.length > 0) lines.push(paragraph(`Similar failures: ${listSome(others.map((other) => other.id))}`));
   return lines.join("\n");
