@@ -1,3 +1,4 @@
+import { groupsByKey } from "../../core/collections/index.ts";
 import type { Rows } from "./check.ts";
 
 /** A response of Kafka. */
@@ -19,10 +20,9 @@ export interface StoredResponse {
 /** Loads what `scripts/record/conformance.ts` wrote. */
 export async function recordedExpectations(): Promise<Expectations> {
   const { default: file } = await import("./recorded.json", { with: { type: "json" } });
-  const recordings = file as unknown as StoredResponse[];
-  return (wanted, version) =>
-    recordings
-      .filter(({ id }) => id === wanted)
+  const recordings = groupsByKey(file as unknown as StoredResponse[], ({ id }) => id);
+  return (id, version) =>
+    (recordings.get(id) ?? [])
       .flatMap(({ versions, rows }) =>
         Object.keys(versions).flatMap((release) => (versions[release]!.includes(version) ? { release, rows } : [])),
       )

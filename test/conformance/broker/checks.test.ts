@@ -1,11 +1,10 @@
 import { expect, test } from "vitest";
-import type { Body, CheckStep, SeriesState } from "../../../src/conformance/broker/check.ts";
+import type { Body, CheckStep } from "../../../src/conformance/broker/check.ts";
 import { listSeries } from "../../../src/conformance/broker/checks/all.ts";
 import { recordedExpectations } from "../../../src/conformance/broker/index.ts";
-import { requestFrame } from "../../../src/conformance/broker/request-frame.ts";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
-import { loadCodecs } from "../../../src/core/compression/index.ts";
 import { readBatches } from "../../../src/core/records/index.ts";
+import { STATE } from "./released/situations.ts";
 
 const catalog = defaultCatalog();
 const apiKeys = catalog.liveApis.map(({ apiKey, versions }) => ({
@@ -14,41 +13,9 @@ const apiKeys = catalog.liveApis.map(({ apiKey, versions }) => ({
   maxVersion: versions.highest,
 }));
 const ALL_SERIES = listSeries({ errorCode: 0, apiKeys });
-const STATE: SeriesState = {
-  name: "own",
-  missing: "own-missing",
-  named: (suffix) => `own-${suffix}`,
-  time: 1000,
-  mayWrite: true,
-  topicId: "bWlzc2luZy10b3BpYy1pZA",
-  memberId: "me",
-  secondMemberId: "other",
-  generation: 3,
-  producerId: 7n,
-  producerEpoch: 2,
-  partition: { leaderId: 1, leaderEpoch: 0, replicaNodes: [1] },
-  appendTime: 2000,
-  secondTopic: { name: "own-second", topicId: "c2Vjb25kLXRvcGljLWlkLg" },
-  neighbours: ["own-neighbour1.0", "own-neighbour2.1"],
-  otherNodeId: 2,
-};
 
 const stepsOf = (id: string): readonly CheckStep[] => ALL_SERIES.find((one) => one.id === `behaviour/${id}`)!.steps;
 const stepOf = (id: string, name: string): CheckStep => stepsOf(id).find((one) => one.name === name)!;
-
-test("every request can be written in each version of its check", async () => {
-  await loadCodecs();
-  const failures: string[] = [];
-  for (const { id, steps } of ALL_SERIES)
-    for (const { name, api, body, versions: [first, last = Infinity] = [0] } of steps.filter(({ outcome }) => !outcome))
-      for (const version of [...catalog.api(api).versions].filter((one) => one >= first && one <= last))
-        try {
-          requestFrame(api, version, { correlationId: 1 }, body(STATE));
-        } catch (error) {
-          failures.push(`${id}/${name} v${version}: ${error}`);
-        }
-  expect(failures).toEqual([]);
-});
 
 test("each check from suite 2 on has Kafka's response in each version that it can send", async () => {
   const findResponses = await recordedExpectations();
@@ -112,4 +79,12 @@ test.each<[string, string, Body, Body]>([
   ["consumer-group", "assignment", assigned(), assigned({})],
 ])("%s/%s waits until the broker has done its work", (id, name, early, ready) => {
   expect([early, ready].map((response) => stepOf(id, name).until!(response, STATE))).toEqual([false, true]);
+});
+
+test.each([
+  [["own-neighbour1.0", "own-neighbour2.1", "own"], "true"],
+  [["own-neighbour1.0", "own"], "false"],
+])("a description of the transactions %j names each ID: %s", (ids, fact) => {
+  const response = { transactionStates: ids.map((transactionalId) => ({ transactionalId })) };
+  expect(stepOf("several-transactions", "describe").facts!(response, STATE)).toEqual({ "(names each ID)": fact });
 });

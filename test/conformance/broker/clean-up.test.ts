@@ -6,6 +6,7 @@ import type { Links } from "../../../src/conformance/broker/links.ts";
 import { KwireError } from "../../../src/core/error/index.ts";
 import type { ApiName } from "../../../src/core/messages/index.ts";
 import { type Endpoint, endpointOf } from "../../../src/traffic/capture/index.ts";
+import { inVirtualTime } from "../cluster/virtual-time.ts";
 
 /** A cluster whose responses are the results of a function. */
 function scripted(respond: (api: ApiName, body: Body) => Body, { death = "", write = true, versions = [4] } = {}) {
@@ -211,7 +212,7 @@ describe("a cluster", () => {
     [[], 3, "Metadata returns UNKNOWN_TOPIC_OR_PARTITION", 6],
   ])("with CreateTopics %j gives up on the error %i", async (versions, errorCode, message, count) => {
     const { cluster, sent } = scripted(() => ({ brokers: [], topics: [{ errorCode, partitions: [] }] }), { versions });
-    await expect(cluster.createTopic("t")).rejects.toThrow(message);
+    await expect(inVirtualTime(() => cluster.createTopic("t"))).rejects.toThrow(message);
     expect(sent).toHaveLength(count);
   });
 

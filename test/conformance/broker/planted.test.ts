@@ -1,8 +1,9 @@
 // Each mistake is an edit of the example broker. All of them are in one process, and a variable turns one on.
 // @isolated: the checks must load their compression codecs themselves.
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { listChecks } from "../../../src/conformance/broker/index.ts";
+import { listChecks, recordedExpectations, runConformance } from "../../../src/conformance/broker/index.ts";
 import { requests } from "../../../src/core/messages/index.ts";
+import { targetOf } from "../../../src/live/client/index.ts";
 import { kwire } from "../../cli/run.ts";
 import { startExample, type TestBroker } from "../../live/client/brokers.ts";
 import { ask } from "../../troubleshoot/tap/sockets.ts";
@@ -97,3 +98,52 @@ test.each(MISTAKES.map((mistake, i) => ({ ...mistake, i })))(
     expect(line!.replaceAll("_", "").toLowerCase()).toContain(`+-- ${field!.split(".").at(-1)!.toLowerCase()} `);
   },
 );
+
+test("a check of a newer suite needs its flag, which the repeat command keeps", async () => {
+  using broker = await startExample("mock-broker", (source) => source.replaceAll("acks !== 0", "true"));
+  const run = (...flags: string[]) => kwire(["conformance", broker.to, ...flags]);
+  expect(await run("--only", "behaviour/lookups")).toMatchObject({
+    stdout: "",
+    stderr: expect.stringContaining("Add --suite 2"),
+  });
+  expect((await run()).stderr).toContain("For more checks, add --suite 3.");
+  expect((await run("--only", "manners/null-client-id")).stderr).toContain("For more checks, add --suite 3.");
+  const { stdout } = await run("--write", "--suite", "latest", "--only", "manners/acks-0-has-no-response");
+  expect(stdout).toContain("--allow-changes --suite 3 --only manners/acks-0-has-no-response");
+});
+
+test("a response to acks=0 is named as that, by the check and by its commands", async () => {
+  using broker = await startExample("mock-broker", (source) => source.replaceAll("acks !== 0", "true"));
+  const args = ["conformance", broker.to, "--allow-changes", "--only", "manners/acks-0-has-no-response"];
+  const { stdout } = await kwire(args);
+  expect(stdout).toMatch(
+    /FAIL \S+\n {2}Sent Produce v9 with acks=0, then ApiVersions v0\. Kafka doesn't respond to Produce/,
+  );
+  expect(stdout).toMatch(/expected \d+, got \d+, the ID of request 1 \(Produce v9\)/);
+  expect(stdout).toContain(`\n  kwire ${args.join(" ")}\n`);
+  expect(stdout).not.toContain("yours");
+  const { command } = JSON.parse((await kwire([...args, "--json"])).stdout).checks[0];
+  const again = await kwire(command.split(" ").slice(1));
+  expect(again.stderr).toMatch(/the broker responded to Produce v9 with acks=0, which must not get a response\n$/);
+});
+
+/** The check that must fail, and the batches of real clients that the broker refuses. */
+const REFUSALS = {
+  "uncompressed/produce/librdkafka": 'batch.compression === "none" && batch.partitionLeaderEpoch === 0',
+  "gzip/produce/kafkajs": "batch.producerId === -1n && batch.producerEpoch === 0",
+  "snappy/produce/franz-go": 'batch.compression === "snappy" && records[61] !== 0x82',
+  "lz4/produce/franz-go": 'batch.compression === "lz4" && records[66] !== 0x40',
+  "many-records/produce": "batch.count > 255",
+};
+
+test("each batch that a broker refuses fails one check", async () => {
+  const isRefused = ["!batch?.valid", ...Object.values(REFUSALS)].join(" || ");
+  using broker = await startExample("mock-broker", (source) => source.replace("!batch?.valid", isRefused));
+  const { checks } = await runConformance(targetOf({ to: broker.to, write: true }), {
+    expectations: await recordedExpectations(),
+    suite: 3,
+    isWanted: (id) => /^behaviour\/clients-(?:uncompressed|gzip|snappy|lz4|zstd|many-records)\//.test(id),
+  });
+  const failed = checks.flatMap(({ id, result }) => (result === "fail" ? id.replace("behaviour/clients-", "") : []));
+  expect(failed).toEqual(Object.keys(REFUSALS));
+});

@@ -7,7 +7,7 @@ import { type RequestFrame, responses } from "../../../src/core/messages/index.t
 import { encodeBatch } from "../../../src/core/records/index.ts";
 import { listRules } from "../../../src/core/rules/index.ts";
 import { kwire } from "../../cli/run.ts";
-import { startExample, startScripted } from "../../live/client/brokers.ts";
+import { startScripted } from "../../live/client/brokers.ts";
 
 interface Listed {
   id: string;
@@ -32,19 +32,6 @@ test.each(["", "manners,"])("--list refuses the empty pattern in --only %j", asy
   expect(stderr).toContain('no check matches ""');
 });
 
-test("a check of a newer suite needs its flag, which the repeat command keeps", async () => {
-  using broker = await startExample("mock-broker", (source) => source.replaceAll("acks !== 0", "true"));
-  const run = (...flags: string[]) => kwire(["conformance", broker.to, ...flags]);
-  expect(await run("--only", "behaviour/lookups")).toMatchObject({
-    stdout: "",
-    stderr: expect.stringContaining("Add --suite 2"),
-  });
-  expect((await run()).stderr).toContain("For more checks, add --suite 3.");
-  expect((await run("--only", "manners/null-client-id")).stderr).toContain("For more checks, add --suite 3.");
-  const { stdout } = await run("--write", "--suite", "latest", "--only", "manners/acks-0-has-no-response");
-  expect(stdout).toContain("--allow-changes --suite 3 --only manners/acks-0-has-no-response");
-});
-
 test("the count of unchecked rules agrees with the rules' pages, whose commands name their suite", () => {
   const checks = groupChecksByRule();
   const findChecks = (id: string) => checks.get(id)?.find(({ subject }) => subject === "broker");
@@ -60,21 +47,6 @@ test("each rule links to a chapter of a guide", async () => {
     const guide = readFileSync(new URL(`../../../site/src/guides/texts/${slug}.ts`, import.meta.url), "utf8");
     expect(guide, page).toContain(`chapter("${chapter ?? ""}`);
   }
-});
-
-test("a response to acks=0 is named as that, by the check and by its commands", async () => {
-  using broker = await startExample("mock-broker", (source) => source.replaceAll("acks !== 0", "true"));
-  const args = ["conformance", broker.to, "--allow-changes", "--only", "manners/acks-0-has-no-response"];
-  const { stdout } = await kwire(args);
-  expect(stdout).toMatch(
-    /FAIL \S+\n {2}Sent Produce v9 with acks=0, then ApiVersions v0\. Kafka doesn't respond to Produce/,
-  );
-  expect(stdout).toMatch(/expected \d+, got \d+, the ID of request 1 \(Produce v9\)/);
-  expect(stdout).toContain(`\n  kwire ${args.join(" ")}\n`);
-  expect(stdout).not.toContain("yours");
-  const { command } = JSON.parse((await kwire([...args, "--json"])).stdout).checks[0];
-  const again = await kwire(command.split(" ").slice(1));
-  expect(again.stderr).toMatch(/the broker responded to Produce v9 with acks=0, which must not get a response\n$/);
 });
 
 /** A broker with only ApiVersions v0 to v4 and Fetch v16, which gives each partition this result. */

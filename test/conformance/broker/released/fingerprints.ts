@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import type { CheckSeries, CheckStep, MakeFrame } from "../../../../src/conformance/broker/check.ts";
 import { readBatches } from "../../../../src/core/records/index.ts";
-import { LATER_STATES, listResponses, STATES } from "./situations.ts";
+import { LATER_STATES, listResponses, STATE, STATES } from "./situations.ts";
 
 /** For each series, a hash of its own keys, and for each step `NAME REQUEST RULE FLAGS FUNCTIONS`, all hashed but the name. */
 export type Fingerprints = Record<string, string[]>;
@@ -38,10 +38,12 @@ function hash(value: unknown): string {
   return createHash("sha256").update(formatValue(value)).digest("base64url").slice(0, 4);
 }
 
-function listRequests({ body, connection, sendTo }: CheckStep): unknown[] {
+function listRequests({ api, body, connection, sendTo }: CheckStep): unknown[] {
   const describeFrame: MakeFrame = (change) => Buffer.from(`8 bytes ${formatValue(change ?? {})}`);
   const frames = connection?.kind === "frames" && [0, 4].map((version) => connection.frames(describeFrame, version));
-  return [frames, ...STATES.map((state) => [body(state), typeof sendTo === "function" && sendTo(state)])];
+  // Batches take long to write, and the states have the same producer.
+  const states = api === "Produce" ? [STATE] : STATES;
+  return [frames, ...states.map((state) => [body(state), typeof sendTo === "function" && sendTo(state)])];
 }
 
 /** Returns what each function of a step gives for each state and response. */

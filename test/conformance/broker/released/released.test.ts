@@ -1,6 +1,6 @@
 // Users run released suites in CI, so their steps must stay as they are. `fingerprints.txt` has those of 0.6.0.
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { beforeAll, expect, test, vi } from "vitest";
+import { expect, test, vi } from "vitest";
 import { listSeries } from "../../../../src/conformance/broker/checks/all.ts";
 import { defaultCatalog } from "../../../../src/core/catalog/index.ts";
 import { loadCodecs } from "../../../../src/core/compression/index.ts";
@@ -15,9 +15,8 @@ const lines = readFileSync(new URL("fingerprints.txt", import.meta.url), "utf8")
 const released: Fingerprints = Object.fromEntries(
   lines.split("\n").map((line) => [line.split(", ")[0], line.split(", ").slice(1)]),
 );
-let current: Fingerprints;
 
-beforeAll(async () => {
+async function takeCurrent(): Promise<Fingerprints> {
   await loadCodecs();
   const catalog = defaultCatalog();
   const apiKeys = catalog.apis.map(({ apiKey, request }) => ({
@@ -26,10 +25,10 @@ beforeAll(async () => {
     maxVersion: catalog.newestVersion(request.name),
   }));
   using _clock = vi.spyOn(performance, "now").mockReturnValue(NOW);
-  current = takeFingerprints(listSeries({ errorCode: 0, apiKeys }, LAST_RELEASED_SUITE));
-});
+  return takeFingerprints(listSeries({ errorCode: 0, apiKeys }, LAST_RELEASED_SUITE));
+}
 
-function listChanges(series: string): string[] {
+function listChanges(series: string, current: Fingerprints): string[] {
   const id = series.split(" ")[1];
   if (!released[series] || !current[series]) return [`${id} is new, is gone or has another position`];
   const [oldKeys, ...oldSteps] = released[series].map((step) => step.split(" "));
@@ -45,8 +44,9 @@ function listChanges(series: string): string[] {
   );
 }
 
-test("each step of a released suite sends and reads what it did in its release", () => {
-  const changes = Object.keys({ ...released, ...current }).flatMap(listChanges);
+test("each step of a released suite sends and reads what it did in its release", async () => {
+  const current = await takeCurrent();
+  const changes = Object.keys({ ...released, ...current }).flatMap((series) => listChanges(series, current));
   if (changes.length > 0) {
     mkdirSync(".cache", { recursive: true });
     writeFileSync(".cache/broker-fingerprints.txt", formatFingerprints(current));

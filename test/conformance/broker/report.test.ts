@@ -1,0 +1,379 @@
+// What the command prints about a broker. Kafka's side is from the real recordings.
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, describe, expect, test } from "vitest";
+import { kwire } from "../../cli/run.ts";
+import { ADDRESS, MadeUpBroker } from "./made-up-broker.ts";
+
+const folder = mkdtempSync(join(tmpdir(), "kwire-report-"));
+afterAll(() => rmSync(folder, { recursive: true }));
+const [KNOWN, JUNIT] = [join(folder, "known.txt"), join(folder, "junit.xml")];
+const TOPICS = "Metadata CreateTopics DeleteTopics Produce:3-9 ListOffsets:1-1";
+
+/** Returns the exit code and both outputs, with a fixed prefix. */
+async function check(only: string, flags: string[] = [], options?: { columns: number; isTTY?: boolean }) {
+  const { code, stdout, stderr } = await kwire(["conformance", ADDRESS, "--only", only, ...flags], "", options);
+  const mask = (text: string): string => text.replaceAll(/kwire-conformance-\w{8}/g, "PREFIX");
+  return { code, stdout: mask(stdout), stderr: mask(stderr) };
+}
+
+/** ListGroups v0 works, v1 and v2 lack the throttle time, and v3 lacks a permission. */
+function startFaultyBroker(): MadeUpBroker {
+  const broker = new MadeUpBroker("ListGroups:0-3");
+  broker.replies.ListGroups = ({ version }) => [{}, new Uint8Array(6), new Uint8Array(6), { errorCode: 31 }][version];
+  return broker;
+}
+
+const FAULTY = "bytes/ListGroups,bytes/Produce,manners/split-frame";
+
+describe("the text", () => {
+  test("of a run without failures has its counts, and advises the latest suite", async () => {
+    new MadeUpBroker("ListGroups:0-1");
+    expect(await check("bytes/ListGroups")).toMatchInlineSnapshot(`
+      {
+        "code": 0,
+        "stderr": "This was suite 1. For more checks, add --suite 3.
+      ",
+        "stdout": "127.0.0.1:1: 2 checks passed, none failed
+
+      level  pass  fail  absent  skipped
+      bytes  2     0     0       0
+      ",
+      }
+    `);
+  });
+
+  test("of bytes that don't decode shows them once, with a command that sends the request", async () => {
+    startFaultyBroker();
+    const { code, stdout } = await check(FAULTY, ["--strict"], { columns: 80 });
+    expect(code).toBe(3);
+    expect(stdout).toMatchInlineSnapshot(`
+      "127.0.0.1:1: 2 checks failed, 2 passed. --strict fails, because kwire skipped 1
+      check
+
+       1. unreadable: ListGroups returns bytes that don't decode, in
+          bytes/ListGroups/v1. Clients may reject the response when they manage
+          groups. (2 checks)
+
+      FAIL bytes/ListGroups/v1
+        Sent ListGroups v1. Kafka responds to each version that it advertises, with
+        the request's correlation ID and exactly that version's fields.
+        ListGroups v1, byte 0xe, groups: needs 4 bytes, 0 left
+        0x0006  00 03 00 00 00 00 00 00 [end]
+                                  Kafka 4.4   yours
+          (outcome)               a response  a response
+          errorCode               NONE (0)    NONE (0)
+          groups.length           1           -
+          groups[0].groupId       "<name>"    -
+          groups[0].protocolType  ""          -
+        kwire send --to 127.0.0.1:1 --bytes 0000000f001000010000000300056b77697265
+        Guide (run kwire serve): http://127.0.0.1:4321/guides/messages/
+        ListGroups is used by librdkafka, sarama, kafkajs, Kafka's tools.
+        Similar failures: bytes/ListGroups/v2
+
+      level    pass  fail  absent  skipped
+      bytes    1     2     1       1
+      manners  1     0     0       0
+
+      1 skipped: no permission: CLUSTER_AUTHORIZATION_FAILED
+
+      1 absent: --json has each reason
+      "
+    `);
+  });
+
+  test("of several causes numbers them, and shows the rows around each wrong one", async () => {
+    const broker = new MadeUpBroker(TOPICS);
+    broker.replies.Produce = ({ body }) => ({
+      responses: [{ name: body.topicData[0].name, partitionResponses: [{ logAppendTimeMs: -1, logStartOffset: 7 }] }],
+    });
+    broker.replies.ListOffsets = () => "closed";
+    const only = "behaviour/lookups/produce,behaviour/lookups/time-in-empty-log";
+    const { stdout } = await check(only, ["--allow-changes", "--suite", "3"], { columns: 60 });
+    expect(stdout.replace(/(?<=^ {2}0x0\w+ ).*/m, "…")).toMatchInlineSnapshot(`
+      "127.0.0.1:1: 2 checks failed, 0 passed
+
+       1. refused: ListOffsets closes the connection, in
+          behaviour/lookups/time-in-empty-log. Clients can't look
+          up offsets in this case. (1 check)
+       2. wrong-data: Produce returns a wrong logStartOffset, in
+          behaviour/lookups/produce. Clients get wrong information
+          when they write records. (1 check)
+
+      FAIL behaviour/lookups/time-in-empty-log (cause 1)
+        Sent ListOffsets v1. In an empty partition, any time
+        returns offset -1.
+        ListOffsets v1: expected a response, got a closed
+        connection
+                                   Kafka 4.4   yours
+        > (outcome)                a response  a closed connection
+          topics.length            1           -
+          topics[0].name           "<name>"    -
+          …s[0].partitions.length  1           -
+          …ions[0].partitionIndex  0           -
+          …artitions[0].errorCode  NONE (0)    -
+          …artitions[0].timestamp  -1          -
+          …].partitions[0].offset  -1          -
+        kwire conformance 127.0.0.1:1 --allow-changes --suite 3 --only behaviour/lookups/time-in-empty-log
+        Guide (run kwire serve): http://127.0.0.1:4321/guides/read-records/#where
+        ListOffsets is used by Java, librdkafka, franz-go, sarama,
+        kafkajs, Kafka's tools.
+
+      FAIL behaviour/lookups/produce (cause 2)
+        Sent Produce v9. Kafka gives a batch the next offsets of
+        its partition.
+        Produce v9, byte 0x3f,
+        responses[0].partitionResponses[0].logStartOffset:
+        expected 0, got 7
+        0x0037 …
+                                               Kafka 4.4  yours
+          …onses[0].partitionResponses.length  1          1
+          …ses[0].partitionResponses[0].index  0          0
+          …0].partitionResponses[0].errorCode  NONE (0)   NONE (0)
+          …].partitionResponses[0].baseOffset  0          0
+        > …rtitionResponses[0].logStartOffset  0          7
+        kwire conformance 127.0.0.1:1 --allow-changes --suite 3 --only behaviour/lookups/produce
+        Guide (run kwire serve): http://127.0.0.1:4321/guides/build-a-broker/#store
+        Produce is used by Java, librdkafka, franz-go, sarama,
+        kafkajs.
+
+      level      pass  fail  absent  skipped
+      behaviour  0     2     0       0
+      "
+    `);
+  });
+
+  test("counts known failures apart", async () => {
+    startFaultyBroker();
+    writeFileSync(KNOWN, "bytes/ListGroups/v1");
+    const run = () => check(FAULTY, ["--known-failures", KNOWN]);
+    expect((await run()).stdout).toMatch(/^\S+ 1 check failed, 2 passed, 1 known failure\n\n 1\. [^(]*\(1 check\)\n/);
+    writeFileSync(KNOWN, "bytes/ListGroups");
+    const { code, stdout } = await run();
+    expect([code, stdout]).toEqual([
+      0,
+      expect.stringMatching(/^\S+ 2 checks passed, none failed, 2 known failures\n\nlevel/),
+    ]);
+  });
+
+  test.each([
+    ["bytes/ListGroups/v0", [], "\x1b[32m1 check passed, none failed"],
+    ["bytes/ListGroups/v0,bytes/ListGroups/v3", [], "\x1b[32m1 check passed, none failed"],
+    ["bytes/ListGroups/v0,bytes/ListGroups/v3", ["--strict"], "\x1b[33m1 check passed, none failed"],
+    ["bytes/ListGroups/v1", [], "\x1b[31m1 check failed, 0 passed"],
+  ])("of %s with %j has the verdict %j", async (only, flags, verdict) => {
+    startFaultyBroker();
+    expect((await check(only, flags, { columns: 200, isTTY: true })).stdout).toContain(`${ADDRESS}: ${verdict}`);
+  });
+
+  test("of a crash says that the run ended early", async () => {
+    const broker = new MadeUpBroker("ListGroups:0-1");
+    broker.isDead = true;
+    broker.replies.ListGroups = () => "closed";
+    const { code, stdout, stderr } = await check("bytes/ListGroups");
+    expect([code, stderr]).toEqual([
+      1,
+      `${ADDRESS}: the broker stopped responding after bytes/ListGroups/v0: refused\n`,
+    ]);
+    expect(stdout).toMatch(/^\S+ the run ended early\. 1 check failed, 0 passed\n\n 1\. crash: /);
+  });
+
+  test("of a run that sent nothing has no verdict", async () => {
+    startFaultyBroker();
+    const { code, stdout, stderr } = await check("bytes/Produce");
+    expect([code, stdout.split("\n")[0], stderr]).toEqual([
+      1,
+      `${ADDRESS}: no verdict. 0 checks passed, none failed`,
+      `${ADDRESS}: no check could run, so there is no verdict. bytes/Produce: the broker doesn't advertise Produce\n`,
+    ]);
+  });
+
+  test("names a controller, which isn't asked for a broker's behaviour", async () => {
+    new MadeUpBroker("Vote Fetch");
+    const { code, stdout } = await check("behaviour,bytes/ApiVersions/v0", ["--allow-changes"]);
+    expect(code).toBe(0);
+    expect(stdout).toMatch(/1 check passed, none failed\n\nThis port is a KRaft controller's\. kwire only checks its/);
+  });
+});
+
+test("--json has the evidence of a failure", async () => {
+  startFaultyBroker();
+  const { stdout, stderr } = await check("bytes/ListGroups/v0,bytes/ListGroups/v1,bytes/Produce", ["--json"]);
+  expect(stderr).toBe("");
+  expect(JSON.parse(stdout)).toMatchInlineSnapshot(`
+    {
+      "broker": "127.0.0.1:1",
+      "causes": [
+        {
+          "checks": [
+            "bytes/ListGroups/v1",
+          ],
+          "clients": [],
+          "effect": "Clients may reject the response when they manage groups.",
+          "harm": "unreadable",
+          "shapes": [],
+          "summary": "ListGroups returns bytes that don't decode, in bytes/ListGroups/v1.",
+        },
+      ],
+      "checks": [
+        {
+          "api": "Produce",
+          "id": "bytes/Produce",
+          "reason": "the broker doesn't advertise Produce",
+          "result": "absent",
+        },
+        {
+          "api": "ListGroups",
+          "id": "bytes/ListGroups/v0",
+          "result": "pass",
+          "version": 0,
+        },
+        {
+          "api": "ListGroups",
+          "byteOffset": 14,
+          "command": "kwire send --to 127.0.0.1:1 --bytes 0000000f001000010000000300056b77697265",
+          "field": "groups",
+          "id": "bytes/ListGroups/v1",
+          "kafka": {
+            "release": "4.4",
+            "values": {
+              "(outcome)": "a response",
+              "errorCode": "NONE (0)",
+              "groups.length": "1",
+              "groups[0].groupId": ""<name>"",
+              "groups[0].protocolType": """",
+            },
+          },
+          "known": false,
+          "page": "guides/messages/",
+          "reason": "needs 4 bytes, 0 left",
+          "result": "fail",
+          "rule": "Kafka responds to each version that it advertises, with the request's correlation ID and exactly that version's fields.",
+          "ruleId": "response-version",
+          "sent": "ListGroups v1",
+          "version": 1,
+          "yours": {
+            "hex": "0000000a00000003000000000000",
+            "values": {
+              "(outcome)": "a response",
+              "errorCode": "NONE (0)",
+            },
+          },
+        },
+      ],
+      "controller": false,
+      "counts": {
+        "absent": 1,
+        "fail": 1,
+        "pass": 1,
+        "skipped": 0,
+      },
+      "error": null,
+      "latestSuite": 3,
+      "leftovers": [],
+      "prefix": "PREFIX",
+      "suite": 1,
+    }
+  `);
+});
+
+test("--junit has a case for each check", async () => {
+  startFaultyBroker();
+  writeFileSync(KNOWN, "bytes/ListGroups/v2");
+  await check(FAULTY, ["--junit", JUNIT, "--known-failures", KNOWN, "--strict"]);
+  expect(readFileSync(JUNIT, "utf8")).toMatchInlineSnapshot(`
+    "<?xml version="1.0" encoding="UTF-8"?>
+    <testsuites><testsuite name="kwire conformance 127.0.0.1:1" tests="6" failures="2" errors="0" skipped="2">
+    <testcase classname="bytes" name="bytes/Produce"><skipped message="absent: the broker doesn&#39;t advertise Produce"/></testcase>
+    <testcase classname="bytes" name="bytes/ListGroups/v0"></testcase>
+    <testcase classname="bytes" name="bytes/ListGroups/v1"><failure message="Sent ListGroups v1. Kafka responds to each version that it advertises, with the request&#39;s correlation ID and exactly that version&#39;s fields. ListGroups v1, byte 0xe, groups: needs 4 bytes, 0 left">Sent ListGroups v1. Kafka responds to each version that it advertises, with the request&#39;s correlation ID and exactly that version&#39;s fields.
+    ListGroups v1, byte 0xe, groups: needs 4 bytes, 0 left
+    0x0006  00 03 00 00 00 00 00 00 [end]
+                              Kafka 4.4   yours
+      (outcome)               a response  a response
+      errorCode               NONE (0)    NONE (0)
+      groups.length           1           -
+      groups[0].groupId       &#34;&#60;name&#62;&#34;    -
+      groups[0].protocolType  &#34;&#34;          -
+    kwire send --to 127.0.0.1:1 --bytes 0000000f001000010000000300056b77697265</failure></testcase>
+    <testcase classname="bytes" name="bytes/ListGroups/v2"><skipped message="known failure: needs 4 bytes, 0 left"/></testcase>
+    <testcase classname="bytes" name="bytes/ListGroups/v3"><failure message="skipped with --strict: no permission: CLUSTER_AUTHORIZATION_FAILED"/></testcase>
+    <testcase classname="manners" name="manners/split-frame"></testcase>
+    </testsuite></testsuites>
+    "
+  `);
+});
+
+describe("the command of a failure", () => {
+  test.each([
+    ["manners/split-frame", "ApiVersions", /^kwire send --to \S+ --timeout 3 --split 1 --bytes 0000/],
+    ["bytes/Heartbeat/v0", "Heartbeat", /^kwire send --to \S+ --timeout 3 --write --bytes 0000/],
+    [
+      "behaviour/login/request-before-handshake",
+      undefined,
+      /^kwire conformance \S+ --user a .* --timeout 3 --allow-changes --suite 3 --only behaviour\/login\/request-before-handshake$/,
+    ],
+  ] as const)("of %s repeats what matters", async (id, closingApi, command) => {
+    const broker = new MadeUpBroker(`${TOPICS} Heartbeat`);
+    if (closingApi)
+      broker.replies[closingApi] = (_, count) => (closingApi === "Heartbeat" || count > 1 ? "closed" : {});
+    writeFileSync(KNOWN, "secret");
+    const login = closingApi ? [] : ["--user", "a", "--password-file", KNOWN];
+    const { stdout } = await check(id, ["--json", "--allow-changes", "--suite", "3", "--timeout", "3", ...login]);
+    expect(JSON.parse(stdout).checks).toMatchObject([{ result: "fail", command: expect.stringMatching(command) }]);
+  });
+});
+
+test("a step that fails in its rerun is listed once, in the order of --list", async () => {
+  const broker = new MadeUpBroker(TOPICS);
+  broker.replies.Produce = ({ body }, count) =>
+    count > 1
+      ? "closed"
+      : { responses: [{ name: body.topicData[0].name, partitionResponses: [{ logStartOffset: 0 }] }] };
+  const only = "behaviour/lookups/produce,behaviour/lookups/unknown-timestamp,manners/unknown-api-key";
+  const { checks } = JSON.parse((await check(only, ["--json", "--allow-changes", "--suite", "3"])).stdout);
+  expect(checks).toMatchObject([
+    { id: "manners/unknown-api-key" },
+    { result: "fail", reason: expect.stringContaining("It passed at first") },
+    { result: "skipped" },
+  ]);
+});
+
+describe("what is left in the cluster", () => {
+  const ONLY = "bytes/ListOffsets,behaviour/two-topics/second-is-empty";
+  const FLAGS = ["--allow-changes", "--suite", "3"];
+
+  test.each([
+    [FLAGS, ""],
+    [[...FLAGS, "--keep"], "Kept the topics and groups that start with PREFIX.\n"],
+    [["--suite", "3", "--keep"], ""],
+  ])("with %j gets the note %j", async (flags, stderr) => {
+    const broker = new MadeUpBroker(TOPICS);
+    expect((await check(ONLY, flags)).stderr).toBe(stderr);
+    expect(broker.topics.size).toBe(stderr ? 1 : 0);
+  });
+
+  test("is named if kwire can't delete it", async () => {
+    new MadeUpBroker("Metadata CreateTopics Produce Fetch");
+    expect((await check("behaviour/two-topics/second-is-empty", FLAGS)).stderr).toMatch(
+      /^warning: could not remove 2 of the topics and groups that start with PREFIX\n {2}topic PREFIX-(\d+), -\1-second\n$/,
+    );
+  });
+});
+
+test.each([
+  ["bytes/ListGroups/v0", ["--to", ADDRESS], "name the broker only once: as an argument, or with --to"],
+  ["bytes/ListGroups/v0", ["--skip", "bytes/ListGroup"], '--skip: no check matches "bytes/ListGroup"'],
+  ["bytes/ListGroups/v0,bytes/ListGroup", [], '--only: no check matches "bytes/ListGroup"'],
+  ["behaviour/lookups", [], "Add --suite 2"],
+])("--only %s with %j is a wrong use", async (only, flags, error) => {
+  startFaultyBroker();
+  expect(await check(only, flags)).toMatchObject({ code: 2, stderr: expect.stringContaining(error) });
+});
+
+test("--skip leaves a check out, and ignores an empty pattern", async () => {
+  startFaultyBroker();
+  const { code, stdout } = await check("bytes/ListGroups", ["--skip", "*/*/v1,*/*/v2,"]);
+  expect([code, stdout]).toEqual([0, expect.stringContaining("\n2 skipped: left out with --skip\n")]);
+});
