@@ -58,7 +58,12 @@ export default class MutantRunner extends TestRunner {
   async runTask(task: RunnerTestCase): Promise<void> {
     const plan = inject("plan");
     const test = TestRunner.getTestFn(task);
-    if (plan.mode === "switch") return tryMutants(test);
+    const repeat = (): unknown => {
+      // This resets the counts of snapshots and assertions.
+      this.onBeforeTryTask(task, { retry: 0, repeats: 0 });
+      return test();
+    };
+    if (plan.mode === "switch") return tryMutants(repeat);
     // One failure is enough.
     if (task.file.tasks.some(hasFailed)) return;
     switchboard.turnOn(plan.mutants, MAX_STEPS);
