@@ -7,7 +7,7 @@ import { overlap } from "../../../src/core/catalog/api-guide.ts";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { errorCodes } from "../../../src/core/messages/index.ts";
 import { decodeRequest } from "../../../src/core/protocol/index.ts";
-import { encodeRequest, makeBatch, makeClient, testCluster } from "./direct-client.ts";
+import { type DirectClient, encodeRequest, makeBatch, makeClient, testCluster } from "./direct-client.ts";
 
 const catalog = defaultCatalog();
 const askFor = (partition: object) => ({ topics: [{ name: "a", topic: "a", partitions: [partition] }] });
@@ -18,6 +18,9 @@ const FIELDS = {
   requireStable: true,
   ...askFor({ currentLeaderEpoch: 5, timestamp: -1n }),
 };
+
+const findEntry = (api: string, error: string) =>
+  PASSING_ERRORS.find((known) => known.api === api && known.error === error)!;
 
 function canGet({ api, isPossible }: PassingError, release: string, version: number, changes: object = {}): boolean {
   const { cluster } = makeClient(RELEASES[release]);
@@ -57,8 +60,77 @@ test.each([
   ["InitProducerId", "NOT_COORDINATOR", "4.4", 4, { transactionalId: null }],
   ["InitProducerId", "COORDINATOR_LOAD_IN_PROGRESS", "2.8", 4, { transactionalId: null }],
 ])("%s only gets %s in Kafka %s with the right fields", (api, error, release, version, changes) => {
-  const entry = PASSING_ERRORS.find((known) => known.api === api && known.error === error)!;
+  const entry = findEntry(api, error);
   expect([canGet(entry, release, version), canGet(entry, release, version, changes)]).toEqual([true, false]);
+});
+
+test.each([
+  ["Produce", "KAFKA_STORAGE_ERROR", 4],
+  ["Fetch", "KAFKA_STORAGE_ERROR", 6],
+  ["Produce", "UNKNOWN_TOPIC_ID", 13],
+  ["Fetch", "UNKNOWN_TOPIC_ID", 13],
+  ["Fetch", "UNKNOWN_LEADER_EPOCH", 9],
+  ["ListOffsets", "OFFSET_NOT_AVAILABLE", 5],
+  ["Produce", "CONCURRENT_TRANSACTIONS", 12],
+])("%s gets %s from v%i on", (api, error, version) => {
+  const entry = findEntry(api, error);
+  expect([canGet(entry, "4.4", version - 1), canGet(entry, "4.4", version)]).toEqual([false, true]);
+});
+
+test("before v5, ListOffsets gets LEADER_NOT_AVAILABLE instead, but only for the end of a log", () => {
+  const entry = findEntry("ListOffsets", "LEADER_NOT_AVAILABLE");
+  const forStart = canGet(entry, "4.4", 4, askFor({ timestamp: -2n }));
+  expect([canGet(entry, "4.4", 4), canGet(entry, "4.4", 5), forStart]).toEqual([true, false, false]);
+});
+
+test.each([
+  ["SyncGroup", "3.9", "4.4", {}],
+  ["InitProducerId", "2.8", "3.9", { transactionalId: null }],
+])("%s can't get COORDINATOR_LOAD_IN_PROGRESS in Kafka %s, but in %s", (api, older, newer, changes) => {
+  const entry = findEntry(api, "COORDINATOR_LOAD_IN_PROGRESS");
+  expect([canGet(entry, older, 3, changes), canGet(entry, newer, 3, changes)]).toEqual([false, true]);
+});
+
+test.each([
+  ["UNKNOWN_LEADER_EPOCH", { currentLeaderEpoch: 0 }, { currentLeaderEpoch: -1 }],
+  ["OFFSET_NOT_AVAILABLE", { timestamp: -1n }, { timestamp: -2n }],
+])("a lookup only gets %s if each of its partitions can", (error, can, cannot) => {
+  const canGetWith = (...topics: object[][]) =>
+    canGet(findEntry("ListOffsets", error), "4.4", 5, { topics: topics.map((partitions) => ({ partitions })) });
+  expect([canGetWith([can, can]), canGetWith([can, cannot]), canGetWith([can], [cannot])]).toEqual([
+    true,
+    false,
+    false,
+  ]);
+});
+
+function fetchOneBatch(client: DirectClient) {
+  client.cluster.logs[0]!.store(makeBatch({ baseOffset: 10n }));
+  return client.fetch(10n);
+}
+
+for (const [history, isPossible, play] of [
+  ["refused a batch", true, (client) => client.produce(makeBatch(), { index: 1 })],
+  ["stored a batch", false, (client) => client.produce(makeBatch())],
+  ["no part in a write", true, (client) => client.produce(makeBatch(), { index: 1, nodeId: 2 })],
+  ["sent no records", true, (client) => client.fetch(10n)],
+  ["sent records", false, fetchOneBatch],
+] satisfies [string, boolean, (client: DirectClient) => unknown][])
+  testCluster(`a node that has ${history} ${isPossible ? "can" : "can't"} lack the topic`, async (client, cluster) => {
+    await play(client);
+    expect(findEntry("Fetch", "UNKNOWN_TOPIC_OR_PARTITION").isPossible!({ nodeId: 1 } as NodeCall, cluster)).toBe(
+      isPossible,
+    );
+  });
+
+// Case files name these errors, and a seed of --explore depends on their order.
+test("the errors are those of release 0.6.0", () => {
+  const lines = Array.from(
+    Map.groupBy(PASSING_ERRORS, ({ api }) => api),
+    ([api, entries]) =>
+      `${api}: ${entries.map(({ error, isAfterStoring, isPossible }) => `${error}${isAfterStoring ? " after" : ""}${isPossible ? "?" : ""}`).join(", ")}`,
+  );
+  expect(lines).toMatchSnapshot();
 });
 
 for (const [error, addedCount, logStartOffset] of [

@@ -1,13 +1,11 @@
 import { syncBuiltinESMExports } from "node:module";
 import timers from "node:timers/promises";
 
-const MAX_MS = 120_000;
-
 /**
  * Runs code with a clock that jumps to the end of the next sleep. Vitest's fake timers don't replace
  * `node:timers/promises`. The code must wait for nothing else, such as a socket.
  */
-export async function inVirtualTime<Result>(run: () => Promise<Result>): Promise<Result> {
+export async function inVirtualTime<Result>(run: () => Promise<Result>, maxMs = 120_000): Promise<Result> {
   const real = { now: Date.now, sleep: timers.setTimeout };
   const sleepers: { until: number; wake: () => void }[] = [];
   const start = Date.now();
@@ -24,7 +22,7 @@ export async function inVirtualTime<Result>(run: () => Promise<Result>): Promise
     });
     for (await timers.setImmediate(); !hasEnded; await timers.setImmediate()) {
       const next = sleepers.sort((a, b) => a.until - b.until).shift();
-      if (!next || next.until > start + MAX_MS) throw new Error(`expected an end within ${MAX_MS} virtual ms`);
+      if (!next || next.until > start + maxMs) throw new Error(`expected an end within ${maxMs} virtual ms`);
       now = next.until;
       next.wake();
     }
