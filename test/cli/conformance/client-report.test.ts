@@ -1,0 +1,104 @@
+import { mkdtempSync, readdirSync, readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { temporaryFiles } from "../../live/client/temporary-files.ts";
+import { checkModel, formatRun } from "./with-model.ts";
+
+const { folder, file } = temporaryFiles();
+const PLAIN = "producer/records/plain";
+const MOVE = "producer/leader/plain/leader-moves";
+const NOTE = "producer/records/partition-of-key";
+const SKIP = "consumer/records/plain";
+/** With {@link BUGS}, these have each kind of result. */
+const MIXED = `--suite 2 --timeout 1 --only ${PLAIN},${NOTE},producer/records/lz4,producer/records/headers,producer/leader/*/leader-moves,${SKIP},consumer/offsets/resume --skip producer/records/headers`;
+const BUGS = "-- model confirms-errors skips-records";
+
+test("a report begins and ends with its verdict, and shows the worst failures first", async () => {
+  await expect(formatRun(await checkModel(`${MIXED} ${BUGS}`))).toMatchFileSnapshot("golden/client-failures.txt");
+});
+
+test("a timeout comes with advice, and a crash with the adapter's standard error", async () => {
+  const ids = "consumer/leader/classic/leader-moves,producer/found/transactions/partial-response";
+  const run = await checkModel(`--suite latest --timeout 1 --only ${ids} -- model keeps-metadata crashes`);
+  await expect(formatRun(run)).toMatchFileSnapshot("golden/client-stops.txt");
+});
+
+test("--json and --junit have each result, and --save each failure's files", async () => {
+  const saved = mkdtempSync(`${folder}/`);
+  const known = file(`${SKIP} # a comment\n`);
+  const only = `--only ${PLAIN},${NOTE},producer/records/lz4,${MOVE},${SKIP}`;
+  const flags = `--suite 2 ${only} --known-failures ${known} --json --junit ${saved}/junit.xml --save ${saved}`;
+  const run = formatRun(await checkModel(`${flags} ${BUGS}`), saved);
+  const junit = readFileSync(`${saved}/junit.xml`, "utf8");
+  await expect([run, junit, ...readdirSync(saved).sort(), ""].join("\n")).toMatchFileSnapshot(
+    "golden/client-files.txt",
+  );
+});
+
+test("a saved case runs again with --case, and keeps the files of earlier runs", async () => {
+  const saved = mkdtempSync(`${folder}/`);
+  const path = `${saved}/${MOVE.replaceAll("/", ".")}`;
+  const first = await checkModel(`--suite 2 --only ${MOVE} --save ${saved} ${BUGS}`);
+  expect(first.stdout).toContain(`  kwire serve ${path}.pcapng\n`);
+  expect(first.stdout).not.toContain("add --save");
+  const again = await checkModel(`--case ${saved} --save ${saved} --json ${BUGS}`);
+  const command = `kwire conformance --client --case ${path}.case --only ${MOVE} ${BUGS}`;
+  expect(JSON.parse(again.stdout)).toMatchObject({ suite: null, checks: [{ command, capture: `${path}.2.pcapng` }] });
+  // Equal files aren't written twice.
+  expect(readdirSync(saved).filter((name) => /job|case/.test(name))).toHaveLength(2);
+  expect((await checkModel(`--case ${saved} -- model`)).stdout).toMatch(
+    /^1 check passed, none failed \(case files\)\n/,
+  );
+});
+
+test.each([
+  ["", "", 0, "1 check passed, none failed, 1 note (suite 1)", ""],
+  ["--fail-on-notes ", "", 3, "1 check passed, none failed, 1 note, so --fail-on-notes fails (suite 1)", ""],
+  ["--fail-on-notes ", `Note  ${NOTE}`, 0, "1 check passed, none failed, 1 note (suite 1)", ""],
+  ["--fail-on-notes ", NOTE, 0, "1 check passed, none failed, 1 note (suite 1)", ""],
+  [`--strict --skip ${NOTE} `, "", 0, "1 check passed, none failed, 1 skipped (suite 1)", ""],
+  ["", `${PLAIN}\r${SKIP}`, 0, "1 check passed, none failed, 1 note (suite 1)", `${PLAIN} passes: remove it from FILE`],
+  ["", "producer/records\nexplore/a\ncase/a", 0, "1 check passed, none failed, 1 note (suite 1)", ""],
+  ["", "no/explore/a", 0, "1 check passed, none failed, 1 note (suite 1)", 'FILE: no check matches "no/explore/a"'],
+])(
+  "with the flags %j and the known failures %j, a note has the exit code %i",
+  async (flags, text, code, verdict, warning) => {
+    const known = file(text);
+    const run = await checkModel(`--only ${PLAIN},${NOTE} ${flags}--known-failures ${known} -- model`);
+    expect([run.code, run.stdout.split("\n")[0]]).toEqual([code, verdict]);
+    expect(run.stderr.replaceAll(known, "FILE").replace(/^warning: |\n$/g, "")).toBe(warning);
+    expect(run.stdout.includes("NEW NOTE")).toBe(code === 3);
+  },
+);
+
+test.each([
+  [SKIP, 0, "0 checks passed, none failed, 1 known failure (suite 1)"],
+  [`note ${SKIP}`, 3, "1 check failed, 0 passed (suite 1)"],
+])("with the known failure %j, a failure has the exit code %i", async (text, code, verdict) => {
+  const run = await checkModel(`--only ${SKIP} --known-failures ${file(text)} ${BUGS}`);
+  expect([run.code, run.stdout.split("\n")[0], run.stdout.includes("FAIL ")]).toEqual([code, verdict, code === 3]);
+});
+
+test.each([
+  ["green", `${PLAIN} -- model`, "\x1b[32m1 check passed"],
+  ["red", `${SKIP} ${BUGS}`, "\x1b[31m1 check failed"],
+  ["yellow", "producer/records/lz4 -- model", "The run has no verdict. \x1b[33m0 checks passed"],
+])("a terminal shows the verdict in %s", async (_, words, start) => {
+  const { stdout } = await checkModel(`--only ${words}`, { isTTY: true, columns: 80 });
+  expect(stdout.slice(0, start.length)).toBe(start);
+});
+
+test("an adapter that breaks its contract ends the run, and JUnit gets that error", async () => {
+  const junit = file("");
+  const run = formatRun(await checkModel(`--only ${PLAIN} --junit ${junit} -- model bad-line`));
+  await expect(run + readFileSync(junit, "utf8")).toMatchFileSnapshot("golden/client-contract.txt");
+});
+
+test("--list has each check's story and rule", async () => {
+  const list = "--list --suite 2 --only consumer/connection/unknown-tags*,producer/application/close";
+  const runs = [
+    await checkModel(list),
+    await checkModel(list, { columns: 80, isTTY: true }),
+    await checkModel(`${list} --json`),
+  ];
+  await expect(runs.map((run) => formatRun(run)).join("")).toMatchFileSnapshot("golden/client-list.txt");
+});

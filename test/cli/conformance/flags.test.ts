@@ -1,0 +1,108 @@
+import { afterEach, expect, test, vi } from "vitest";
+import { chooseSuite, readAdapterOptions } from "../../../src/cli/commands/conformance/flags.ts";
+import { showProgress } from "../../../src/cli/commands/conformance/progress.ts";
+import { listSome } from "../../../src/cli/commands/conformance/report-parts.ts";
+import type { Terminal } from "../../../src/cli/io/terminal.ts";
+import { commandLine } from "../../../src/conformance/shared/index.ts";
+import { kwire } from "../run.ts";
+
+afterEach(() => vi.useRealTimers());
+
+test.each(["client", "codec"])("the help for --%s has only its own flags and examples", async (subject) => {
+  const { stdout } = await kwire(["conformance", `--${subject}`, "--help"], "", { columns: 120 });
+  await expect(stdout).toMatchFileSnapshot(`golden/help-${subject}.txt`);
+});
+
+test("the help for a broker has the flags of all three, in groups", async () => {
+  const { stdout } = await kwire(["conformance", "--help"], "", { columns: 120 });
+  await expect(stdout).toMatchFileSnapshot("golden/help-broker.txt");
+});
+
+// Each row has flags that are refused, and similar ones that are accepted.
+test.each([
+  ["--client --explore 25h", "--client --explore 24h", "expected a time such as 90s, 5m or 8h, up to 24h"],
+  ["--client --explore 1441m", "--client --explore 1440m", "up to 24h"],
+  ["--client --explore 0s", "--client --explore 0.5s", "up to 24h"],
+  [
+    "--client --explore 1s --seed 1234567890123456",
+    "--client --explore 1s --seed 123456789012345",
+    "expected an integer of up to 15 digits",
+  ],
+  ["--client --explore 1s --seed 1x", "--client --explore 1s --seed 0", "expected an integer of up to 15 digits"],
+  ["--client --jobs 65", "--client --jobs 64", "expected a number from 1 to 64"],
+  ["--client --jobs 0", "--client --jobs 1", "expected a number from 1 to 64"],
+  ["--client --explore 1s --case a.case", "--client --explore 1s", "--case"],
+  ["--client --explore 1s --serve", "--client --serve", "--serve"],
+  ["--client --case a.case --suite 1", "--client --suite 1", "--suite"],
+  ["--client a.case", "--client -- node a.case", "put --case before each file, or give it their folder"],
+  ["--client --release 4.0", "--client --timeout 5", "--release needs --codec"],
+  ["--jobs 1", "--client --jobs 1", "--jobs needs --client or --codec"],
+  ["--client --to a:1", "--client", "--to is for a broker, and doesn't go with --client"],
+  [
+    "--client --only consumer/sticky",
+    "--client --suite 2 --only consumer/sticky/",
+    '--only: "consumer/sticky" isn\'t in suite 1. Add --suite 2',
+  ],
+  [
+    "--client --skip zzzzzzzz",
+    "--client --skip CONSUMER/sticky,,producer",
+    '--skip: no check matches "zzzzzzzz". --list prints the IDs',
+  ],
+])("conformance refuses %s, and accepts %s", async (wrong, right, reason) => {
+  const list = (flags: string) => kwire(["conformance", "--list", ...flags.split(" ")]);
+  expect(await list(wrong)).toMatchObject({ code: 2, stderr: expect.stringContaining(reason) });
+  expect(await list(right)).toMatchObject({ code: 0, stderr: "" });
+});
+
+test("the suite is 1 by default, and at most the latest", () => {
+  expect([{}, { suite: "latest" }, { suite: "12" }].map((flags) => chooseSuite(flags, 12))).toEqual([1, 12, 12]);
+  for (const suite of ["13", "0", "1.5", "+1"])
+    expect(() => chooseSuite({ suite }, 12)).toThrow(`--suite: expected 1 to 12 or latest, got "${suite}"`);
+  expect(() => chooseSuite({ suite: "2" }, 1)).toThrow("expected 1 or latest");
+});
+
+test("an adapter gets 30 seconds by default, and any time in a debugger", () => {
+  const timeouts = [{}, { serve: true }, { serve: true, timeout: 2 }].map(
+    (flags) => readAdapterOptions([], flags, 1).timeoutMs,
+  );
+  expect(timeouts).toEqual([30_000, Infinity, 2000]);
+});
+
+test.each([true, false])("with a status line: %s, progress counts failures and timeouts", (hasStatusLine) => {
+  vi.useFakeTimers();
+  const [statuses, notes]: string[][] = [[], []];
+  const terminal = {
+    showStatus: (line: string) => hasStatusLine && statuses!.push(line) > 0,
+    note: (line: string) => notes!.push(line),
+  };
+  const report = showProgress(terminal as unknown as Terminal);
+  for (const result of ["pass", "fail", "timeout", "note"]) {
+    vi.advanceTimersByTime(2500);
+    report({ id: result, result }, 4);
+  }
+  const lines = [
+    "1 of 4 checks, 0 failed: pass",
+    "2 of 4 checks, 1 failed: fail",
+    "3 of 4 checks, 1 failed, 1 timed out: timeout",
+    "4 of 4 checks, 1 failed, 1 timed out: note",
+  ];
+  // Without one, a line is printed every five seconds.
+  expect([statuses, notes]).toEqual(hasStatusLine ? [lines, []] : [[], [lines[1], lines[3]]]);
+});
+
+test("progress is updated at most a thousand times", () => {
+  const showStatus = vi.fn(() => true);
+  const report = showProgress({ showStatus } as unknown as Terminal);
+  for (let done = 0; done < 3000; done++) report({ id: "a", result: "pass" }, 3000);
+  expect(showStatus).toHaveBeenCalledTimes(1000);
+});
+
+test("a list names five, and counts the others", () => {
+  expect([listSome([..."abcde"]), listSome([..."abcdef"])]).toEqual(["a, b, c, d, e", "a, b, c, d, e and 1 more"]);
+});
+
+test("a command quotes each word that a shell would change", () => {
+  expect(commandLine(["a-b=c:1/d.e", "a b", "*/x", "x;", "it's", ""])).toBe(
+    "kwire a-b=c:1/d.e 'a b' '*/x' 'x;' 'it'\\''s' ''",
+  );
+});
