@@ -1,5 +1,4 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: these are the placeholders of the files
-import { readFileSync } from "node:fs";
 import { afterEach, expect, test, vi } from "vitest";
 import { openConfig, targetOf } from "../../../src/live/client/index.ts";
 import { probeCluster } from "../../../src/troubleshoot/probe/index.ts";
@@ -7,10 +6,9 @@ import { resultOf } from "../../../src/troubleshoot/reach/report/result.ts";
 import { setupOf } from "../../../src/troubleshoot/reach/setup.ts";
 import { STORES, temporaryFiles } from "../../live/client/temporary-files.ts";
 import { dial, javaLogin } from "./dial.ts";
-import { type Program, readWithKwire, writeSettings } from "./generated-settings.ts";
 import { startListener } from "./listeners.ts";
 
-const { file, folder } = temporaryFiles();
+const { file } = temporaryFiles();
 const writeLogin = (prefix: string, password?: string): string =>
   `${`security.protocol=SASL_PLAINTEXT\n${javaLogin("PLAIN", "alice", password)}`.replace(/^/gm, prefix)}\n`;
 const listUnused = (text: string): string[] => openConfig(file(text), {})!.unused.map(({ name }) => name);
@@ -20,15 +18,6 @@ const ENV = "KAFKA_BROKERS=a:1\n";
 const WORKER = `${CLIENT}key.converter=C\n${writeLogin("")}`;
 
 afterEach(() => vi.unstubAllEnvs());
-
-// bench/settings/compare.ts --save wrote the expected values.
-test.each<Program>(["spring", "jaas", "librdkafka", "compose"])("generated files are read as by %s", (program) => {
-  const [seed, ...expected] = readFileSync(new URL(`data/${program}.txt`, import.meta.url), "utf8")
-    .trimEnd()
-    .split("\n");
-  const paths = writeSettings(program, folder, Number(seed), expected.length);
-  expect(paths.map((path) => readWithKwire(program, path))).toEqual(expected);
-});
 
 test.each([
   [

@@ -1,7 +1,6 @@
 // The order of records after a failed write. The text before a colon is the key.
 import { describe, expect, test } from "vitest";
 import { loadCodecs } from "../../../src/public/records.ts";
-import { RecordHistory } from "../../../src/troubleshoot/verdict/records/record-history.ts";
 import { numbered, type Sending, scene } from "./scene.ts";
 
 await loadCodecs();
@@ -43,19 +42,6 @@ describe("an application's new attempt", () => {
   });
 
   test.each([
-    ["a", 1],
-    ["b", 0],
-  ])("is judged after the tap has forgotten the record with key %s that overtook it", (key, reordered) => {
-    const { connect, watch, report } = scene([REFUSAL]);
-    const history = new RecordHistory(() => ({ hasAny: false, between: () => undefined }), 50_000);
-    watch.run.history = watch.writes.history = history;
-    const shop = connect().send(["a:1"], INVOICES);
-    for (let i = 0; i < 100; i++) shop.send(i === 50 ? [`${key}:2`] : numbered(100, `c:${i}-`), INVOICES);
-    shop.send(["a:1"], INVOICES);
-    expect([history.batches.start > 52, report().records.reordered]).toEqual([true, reordered]);
-  });
-
-  test.each([
     [[], "unknown"],
     [["reordering"], "passed"],
   ] as const)("without a key, and with the allowances %j, is %s", (allow, verdict) => {
@@ -63,13 +49,6 @@ describe("an application's new attempt", () => {
     startTest({ faults: [REFUSAL], allow: [...allow] });
     connect().send(["1"], INVOICES).send(["2"], INVOICES).send(["1"], INVOICES);
     expect(report().verdict).toBe(verdict);
-  });
-
-  test("is unknown after a batch whose keys the tap can't read", () => {
-    const { connect, report } = scene([REFUSAL]);
-    const shop = connect().send(["a:1"], INVOICES);
-    shop.send([`a:${"2".repeat(9 << 20)}`], { ...INVOICES, compression: "gzip" }).send(["a:1"], INVOICES);
-    expect(report()).toMatchObject({ verdict: "unknown", reasons: [expect.stringContaining("Turn compression off")] });
   });
 
   test("shows in a new timestamp, if the library would keep the old one", () => {

@@ -1,0 +1,17 @@
+import { mkdtempSync, readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { temporaryFiles } from "../../live/client/temporary-files.ts";
+import { chooseByTier } from "../../sample.ts";
+import { type Program, readWithKwire, writeSettings } from "./generated-settings.ts";
+
+const { folder } = temporaryFiles();
+
+// bench/settings/compare.ts --save wrote the expected values.
+test.each<Program>(["spring", "jaas", "librdkafka", "compose"])("generated files are read as by %s", (program) => {
+  const [seed, ...expected] = readFileSync(new URL(`data/${program}.txt`, import.meta.url), "utf8")
+    .trimEnd()
+    .split("\n");
+  const count = chooseByTier({ all: expected.length, fast: program === "spring" ? 15 : 40 });
+  const paths = writeSettings(program, mkdtempSync(`${folder}/`), Number(seed), count);
+  expect(paths.map((path) => readWithKwire(program, path))).toEqual(expected.slice(0, count));
+});

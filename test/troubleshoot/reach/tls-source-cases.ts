@@ -1,0 +1,144 @@
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: these are the placeholders of the files
+import { mkdirSync, mkdtempSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { vi } from "vitest";
+import { javaLogin } from "./dial.ts";
+
+/** The first file goes to `--config`. Any other name is a file, or a variable if it starts with `$`. */
+export type Sources = Record<string, string>;
+
+const writeJava = (prefix: string): string =>
+  `${`security.protocol=SASL_PLAINTEXT\n${javaLogin("PLAIN")}`.replace(/^/gm, prefix)}\n`;
+const JAVA = `bootstrap.servers=TO\n${writeJava("")}`;
+const KCAT =
+  "bootstrap.servers=TO\nsecurity.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\nsasl.username=alice\nsasl.password=alice-secret\n";
+export const SPRING = `spring.kafka.bootstrap-servers=TO\n${writeJava("spring.kafka.properties.")}`;
+export const SPRING_TLS = "spring.kafka.security.protocol=SASL_SSL\n";
+const QUARKUS = `kafka.bootstrap.servers=TO\n${writeJava("kafka.")}%prod.quarkus.log.level=INFO\n`;
+export const ENV = "KAFKA_BROKERS=TO\nKAFKA_SASL_MECHANISM=PLAIN\nKAFKA_USERNAME=alice\nKAFKA_PASSWORD=alice-secret\n";
+const COMPOSE = `services:\n  app:\n    environment:\n${ENV.replace(/^(\w+)=/gm, "      $1: ")}`;
+const DOTNET =
+  '{ "Kafka": { "BootstrapServers": "TO", "SaslMechanism": "Plain", "SaslUsername": "alice", "SaslPassword": "alice-secret" } }';
+const DOTNET_TLS = '{ "Kafka": { "SecurityProtocol": "SaslSsl" } }';
+export const APP = "application.properties";
+const PROD = "application-prod.properties";
+const PLAIN_ENV = `${ENV}KAFKA_SECURITY_PROTOCOL=SASL_PLAINTEXT`;
+const PLAIN_DOTNET = DOTNET.replace('"SaslM', '"SecurityProtocol": "SaslPlaintext", "SaslM');
+const YAML = `kafka:\n${KCAT.replace(/^(.+)=/gm, "  $1: ")}`;
+
+/** Writes the files into a new folder, sets the variables, and returns the path for `--config`. */
+export function setUpSources(sources: Sources, parent: string, address: string): string {
+  const root = mkdtempSync(join(parent, "case-"));
+  for (const [name, text] of Object.entries(sources))
+    if (name.startsWith("$")) vi.stubEnv(name.slice(1), text);
+    else {
+      mkdirSync(dirname(join(root, name)), { recursive: true });
+      writeFileSync(join(root, name), text.replace(/\bTO\b/, address));
+    }
+  return join(root, Object.keys(sources)[0]!);
+}
+
+/** Settings with a source that could turn TLS on. */
+export const WITH_TLS_SOURCE: [source: string, sources: Sources, flags?: string][] = [
+  ["_PROD_KAFKA_SECURITY_PROTOCOL", { [APP]: QUARKUS, $_PROD_KAFKA_SECURITY_PROTOCOL: "SASL_SSL" }, "--profile prod"],
+  ["%prod.kafka.security.protocol", { [APP]: `${QUARKUS}%prod.kafka.security.protocol=SASL_SSL` }],
+  [APP, { [APP]: `%dev.${QUARKUS}%prod.kafka.security.protocol=SASL_SSL` }],
+  ["mp.messaging.incoming.a.security.protocol", { [APP]: `${QUARKUS}mp.messaging.incoming.a.security.protocol=\${P}` }],
+  [".env", { [APP]: QUARKUS, ".env": "KAFKA_SECURITY_PROTOCOL=SASL_SSL" }],
+  [`config/${APP}`, { [APP]: SPRING, [`config/${APP}`]: SPRING_TLS }],
+  [`config/kafka/${APP}`, { [APP]: SPRING, [`config/kafka/${APP}`]: SPRING_TLS }],
+  ["config/application.yml", { [APP]: SPRING, "config/application.yml": "a: [" }],
+  [`../../../config/${APP}`, { [`src/main/resources/${APP}`]: SPRING, [`config/${APP}`]: SPRING_TLS }],
+  [
+    "application-prod.properties",
+    { [APP]: `${SPRING}spring.profiles.active=dev`, "application-prod.properties": SPRING_TLS },
+  ],
+  [APP, { [APP]: `${SPRING}spring.profiles.active=dev\n#---\nspring.config.activate.on-profile=prod\n${SPRING_TLS}` }],
+  ["spring.config.import", { [APP]: `${SPRING}spring.config.import=configserver:` }],
+  ["SPRING_CONFIG_LOCATION", { [APP]: SPRING, $SPRING_CONFIG_LOCATION: "/etc/app/" }],
+  ["app.mode", { [APP]: SPRING, $JAVA_TOOL_OPTIONS: "-Dapp.mode=SASL_SSL" }],
+  ["KAFKA_SECURITY_PROTOCOL", { "client.properties": JAVA, $KAFKA_SECURITY_PROTOCOL: "SASL_SSL" }],
+  ["KAFKA_SECURITY_PROTOCOL", { "kcat.conf": KCAT, $KAFKA_SECURITY_PROTOCOL: "sasl_ssl" }],
+  [
+    "consumer.security.protocol",
+    { "worker.properties": `${JAVA}key.converter=C\nconsumer.security.protocol=SASL_SSL` },
+  ],
+  ["KAFKA_SSL", { ".env": ENV, $KAFKA_SSL: "true" }],
+  ["KAFKA_CA_CERT", { ".env": ENV, $KAFKA_CA_CERT: "ca.pem" }],
+  ["USE_TLS", { ".env": `${ENV}USE_TLS=1` }],
+  ["ARGS", { ".env": `${ENV}ARGS="--kafka-tls --verbose"` }],
+  ["KAFKA_BROKERS", { ".env": ENV.replace("TO", "ssl://TO") }],
+  [".env.local", { ".env": ENV, ".env.local": "KAFKA_TLS_ENABLED=true" }],
+  [".env", { ".env.production": ENV, ".env": "KAFKA_SSL=true" }],
+  ["services.app.env_file", { "compose.yml": `${COMPOSE}    env_file: secrets` }],
+  [
+    "compose.override.yml",
+    { "compose.yml": COMPOSE, "compose.override.yml": "services:\n  app:\n    environment:\n      - KAFKA_SSL=true" },
+  ],
+  ["appsettings.Production.json", { "appsettings.json": DOTNET, "appsettings.Production.json": DOTNET_TLS }],
+  ["appsettings.json", { "appsettings.Development.json": DOTNET, "appsettings.json": DOTNET_TLS }],
+  ["Kafka__SecurityProtocol", { "appsettings.json": DOTNET, $Kafka__SecurityProtocol: "SaslSsl" }],
+  [
+    "KAFKA_SSL",
+    { ".env": "KAFKA_BROKERS=TO", $KAFKA_SSL: "true", $KWIRE_PASSWORD: "alice-secret" },
+    "--sasl PLAIN --user alice",
+  ],
+  [`../${APP}`, { "META-INF/microprofile-config.properties": QUARKUS, [APP]: "kafka.security.protocol=SASL_SSL" }],
+  ["bootstrap.yml", { [APP]: SPRING, "bootstrap.yml": "spring.cloud.config.uri: http://127.0.0.1:1" }],
+  [".env", { ".env.dev": PLAIN_ENV, ".env": "KAFKA_SSL=true" }],
+  [
+    "appsettings.json",
+    {
+      "appsettings.Development.json": PLAIN_DOTNET,
+      "appsettings.json": '{ "Kafka": { "Consumer": { "SecurityProtocol": "SaslSsl" } } }',
+    },
+  ],
+  [PROD, { "application-dev.properties": SPRING, [PROD]: SPRING_TLS, $SPRING_PROFILES_ACTIVE: "dev,prod" }],
+  [`../${PROD}`, { [`config/${APP}`]: SPRING, [PROD]: SPRING_TLS }],
+  [`../${PROD}`, { [`src/main/resources/config/${APP}`]: SPRING, [`src/main/resources/${PROD}`]: SPRING_TLS }],
+  [
+    `config/${APP}`,
+    {
+      [APP]: SPRING,
+      "application-dev.properties": "a=b",
+      [`config/${APP}`]: "spring.profiles.include=prod",
+      [PROD]: SPRING_TLS,
+    },
+    "--profile dev",
+  ],
+  ["config.prod.yml", { "config.yml": YAML, "config.prod.yml": "kafka:\n  security.protocol: SASL_SSL" }],
+];
+
+/** Similar settings without one. */
+export const WITHOUT_TLS_SOURCE: [sources: Sources, flags?: string][] = [
+  [{ "client.properties": JAVA, "client-ssl.properties": "security.protocol=SASL_SSL" }],
+  [{ "kcat.conf": KCAT, $SSL_CERT_FILE: "ca.pem", $DB_SSL: "true", $PWD: "/sasl-ssl", $TLS: "a:9093" }],
+  [
+    { [APP]: `${QUARKUS}%prod.kafka.security.protocol=SASL_SSL`, $_PROD_KAFKA_SECURITY_PROTOCOL: "SASL_SSL" },
+    "--profile dev",
+  ],
+  [{ [APP]: SPRING, "application-dev.properties": "a=b", "application-prod.properties": SPRING_TLS }, "--profile dev"],
+  [
+    { [APP]: SPRING + SPRING_TLS, "application-dev.properties": SPRING_TLS.replace("SSL", "PLAINTEXT") },
+    "--profile dev",
+  ],
+  [{ [APP]: SPRING, [`config/${APP}`]: "server.ssl.enabled=true" }],
+  [{ [APP]: `${QUARKUS}kafka.tls.verify-hostname=true\nkafka.schema.registry.url=https://a` }],
+  [{ ".env": ENV, ".env.example": "KAFKA_SSL=true", ".env.local": "KAFKA_SSL=false", $NODE_EXTRA_CA_CERTS: "ca.pem" }],
+  [
+    {
+      "compose.yml": `${COMPOSE}    ports: [80]`,
+      "compose.override.yml": "services:\n  other:\n    environment: { KAFKA_SSL: true }",
+    },
+  ],
+  [{ "appsettings.Development.json": DOTNET, "appsettings.Production.json": DOTNET_TLS }],
+  [{ "client.properties": JAVA, $KAFKA_CONFIG_PATH: "/etc/kafka", $SECURE: "true" }],
+  [{ "kcat.conf": KCAT, $KAFKA_SECURITY_INTER_BROKER_PROTOCOL: "SASL_SSL" }],
+  [{ "client.properties": JAVA, ".env": "KAFKA_SECURITY_PROTOCOL=SASL_SSL" }],
+  [{ ".env": `${ENV}KAFKA_LOG_CONFIG_FILE=log.ini` }],
+  [{ [APP]: SPRING, "application-dev.properties": "a=b", "application-local.properties": SPRING_TLS }, "--profile dev"],
+  [{ ".env.dev": PLAIN_ENV, ".env": "KAFKA_SECURITY_PROTOCOL=SASL_SSL" }],
+  [{ "appsettings.Development.json": PLAIN_DOTNET, "appsettings.json": DOTNET_TLS }],
+  [{ [`config/${APP}`]: SPRING, [APP]: SPRING.replace("PLAINTEXT", "SSL") }],
+  [{ "config.yml": YAML, "config.sh": "KAFKA_SSL=true", "configure.yml": "KAFKA_SSL: true" }],
+];

@@ -1,0 +1,70 @@
+import { describe, expect, test } from "vitest";
+import type { TestPlan } from "../../../src/troubleshoot/verdict/index.ts";
+import { numbered } from "./scene.ts";
+import { BY_KEY, ORDERS, play, REPEATING, SAFE, SKIPPING } from "./service.ts";
+
+describe("with shared keys", () => {
+  const SHARED = numbered(10).map((order, i) => `k${i % 2}:${order}`);
+  const KEYS = "keys invoices = 2";
+  const COUNT = "count invoices = 10";
+  const faults = ["Produce topic=invoices error=INVALID_RECORD skip=1 times=1"];
+
+  test.each<[TestPlan, string, string, string]>([
+    [{ expect: [KEYS] }, SKIPPING, "unknown", 'Add "count invoices = N"'],
+    [{ expect: [KEYS], faults }, SAFE, "unknown", "5 records were given up"],
+    [{ expect: [KEYS, COUNT] }, SKIPPING, "failed", "The log has 8 records"],
+    [{ expect: [KEYS, COUNT] }, SAFE, "passed", "2 different keys"],
+    [{ expect: [KEYS, "count invoices >= 2"] }, SAFE, "passed", "2 different keys"],
+    [{ expect: [KEYS, "count invoices >= 2"], faults }, SAFE, "unknown", "5 records were given up"],
+    [{ expect: ["keys invoices = 3"] }, SAFE, "failed", "The log has 2 different keys in 10 records from this run."],
+    [{ expect: ["keys invoices >= 3"] }, SAFE, "failed", "2 different keys"],
+    [{ expect: ["keys invoices = 1"] }, SAFE, "failed", "2 different keys"],
+    [{ expect: ["keys invoices <= 1"] }, SAFE, "failed", "2 different keys"],
+    [{ expect: ["keys invoices <= 2"] }, SAFE, "passed", "2 different keys"],
+    [{ expect: [BY_KEY], faults }, SAFE, "failed", "5 inputs have no output"],
+    [{ expect: [BY_KEY], faults }, "start 0-3 commit3 3-4 start 3-10 commit10", "passed", "each input has its output"],
+    [{ expect: [BY_KEY], faults }, "start 0-3 3-4 start 0-10 commit10", "unknown", "Give each input its own key"],
+    [{ expect: [BY_KEY] }, "start 0-5 commit3 start 3-8 commit10", "unknown", "can hide a missing one"],
+    [{ expect: [BY_KEY] }, "start 0-3 start 0-5 commit5 5-10 outage", "unknown", "can hide a missing one"],
+  ])("%j after %s is %s", async (plan, steps, verdict, text) => {
+    const report = await play(steps, { ...plan, allow: ["duplicates"] }, true, SHARED).finalReport();
+    expect([report.verdict, [...report.reasons, ...report.checked].join()]).toEqual([
+      verdict,
+      expect.stringContaining(text),
+    ]);
+  });
+
+  test("a refusal that the tap has injected is no problem of a correct service", async () => {
+    const { findings } = await play("start 0-3 commit3 3-4 start 3-10 commit10", { faults }).finalReport();
+    expect(findings.map(({ id, severity }) => [id, severity])).toEqual([["persistent-error", "note"]]);
+  });
+
+  test("in the output alone, `keys` doesn't pass a loss", async () => {
+    const { verdict, reasons } = await play(SKIPPING, { expect: [KEYS] }, true, ORDERS, SHARED).finalReport();
+    expect([verdict, reasons[0]]).toEqual([
+      "unknown",
+      expect.stringMatching(/Several results have the key.*each result its own key/),
+    ]);
+  });
+
+  test("a filter's outputs don't show a loss, so `keys` needs a count or inputs with their own keys", async () => {
+    const reportOf = (steps: string, expected: string[], orders = SHARED) =>
+      play(steps, { expect: expected }, false, orders).finalReport();
+    // These steps are right for a filter of two results, and a loss for a filter of four.
+    const steps = "start 6-8 commit10";
+    const { verdict, reasons } = await reportOf(steps, [KEYS]);
+    expect([verdict, reasons[0]]).toEqual(["unknown", expect.stringContaining("give each input its own key")]);
+    expect((await reportOf(steps, [KEYS, "count invoices = 2"])).verdict).toBe("passed");
+    expect((await reportOf(steps, [KEYS, "count invoices = 4"])).verdict).toBe("failed");
+    expect((await reportOf(steps, [KEYS], ORDERS)).verdict).toBe("passed");
+  });
+
+  test("in the input alone, `keys` passes repeated work", async () => {
+    const plan: TestPlan = { expect: ["keys invoices = 10"], allow: ["duplicates"] };
+    expect((await play(REPEATING, plan, true, SHARED, ORDERS).finalReport()).verdict).toBe("passed");
+  });
+});
+
+test.each([BY_KEY, "keys invoices = 10"])("without keys, too few outputs fail `%s`", async (text) => {
+  expect((await play(SKIPPING, { expect: [text] }, true, numbered(10)).finalReport()).verdict).toBe("failed");
+});

@@ -1,0 +1,32 @@
+// The order of records that are too many or too large for the tap. The text before a colon is the key.
+import { describe, expect, test } from "vitest";
+import { loadCodecs } from "../../../src/public/records.ts";
+import { RecordHistory } from "../../../src/troubleshoot/verdict/records/record-history.ts";
+import { numbered, scene } from "./scene.ts";
+
+await loadCodecs();
+
+const REFUSAL = "Produce topic=invoices error=INVALID_RECORD times=1";
+const INVOICES = { topic: "invoices" };
+
+describe("an application's new attempt", () => {
+  test.each([
+    ["a", 1],
+    ["b", 0],
+  ])("is judged after the tap has forgotten the record with key %s that overtook it", (key, reordered) => {
+    const { connect, watch, report } = scene([REFUSAL]);
+    const history = new RecordHistory(() => ({ hasAny: false, between: () => undefined }), 50_000);
+    watch.run.history = watch.writes.history = history;
+    const shop = connect().send(["a:1"], INVOICES);
+    for (let i = 0; i < 100; i++) shop.send(i === 50 ? [`${key}:2`] : numbered(100, `c:${i}-`), INVOICES);
+    shop.send(["a:1"], INVOICES);
+    expect([history.batches.start > 52, report().records.reordered]).toEqual([true, reordered]);
+  });
+
+  test("is unknown after a batch whose keys the tap can't read", () => {
+    const { connect, report } = scene([REFUSAL]);
+    const shop = connect().send(["a:1"], INVOICES);
+    shop.send([`a:${"2".repeat(9 << 20)}`], { ...INVOICES, compression: "gzip" }).send(["a:1"], INVOICES);
+    expect(report()).toMatchObject({ verdict: "unknown", reasons: [expect.stringContaining("Turn compression off")] });
+  });
+});
