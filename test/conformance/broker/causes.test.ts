@@ -1,6 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { type BrokerCause, listCauses } from "../../../src/conformance/broker/causes/causes.ts";
+import { listSenders } from "../../../src/conformance/broker/census/senders.ts";
 import type { Body, CheckStep } from "../../../src/conformance/broker/check.ts";
+import { sendFrames } from "../../../src/conformance/broker/checks/connections.ts";
 import {
   type CheckFailure,
   type CheckResult,
@@ -11,6 +13,7 @@ import {
 } from "../../../src/conformance/broker/judge.ts";
 import { requestFrame } from "../../../src/conformance/broker/request-frame.ts";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
+import { groupsByKey } from "../../../src/core/collections/index.ts";
 import type { ApiName } from "../../../src/core/messages/index.ts";
 import { decodeRequest } from "../../../src/core/protocol/index.ts";
 
@@ -48,10 +51,17 @@ function listGroups(...checks: CheckResult[]): string[] {
   return findCauses(...checks).map((cause) => cause.checks.map(({ id }) => id.replace("behaviour/", "")).join(" "));
 }
 
+const CLOSED = "a closed connection";
+const AWAITED: Details = { step: { connection: { kind: "awaited" } } };
 const NOT_NULL = { relation: { suite: 1, text: "", isUnreadable: true } };
 const INNER_ERROR = {
   kafka: { release: "4.4", rows: { errorCode: "NONE (0)", "topics[0].errorCode": "INVALID_REQUEST (42)" } },
 };
+
+function withInnerErrors(...errors: string[]): Details {
+  const rows = Object.fromEntries(errors.map((error, index) => [`topics[${index}].errorCode`, error]));
+  return { kafka: { release: "4.4", rows: { errorCode: "NONE (0)", "topics.length": "2", ...rows } } };
+}
 
 // biome-ignore format: a table
 test.each<[RegExp, ApiName, WrongRow, Details?]>([
@@ -63,7 +73,7 @@ test.each<[RegExp, ApiName, WrongRow, Details?]>([
   [/^refused: Produce gets no response/, "Produce", [OUTCOME, RESPONDED, "silence"]],
   [/^wrong-data: .*`offset`.*may start at the wrong offset/, "ListOffsets", WRONG_OFFSET],
   [/^wrong-data: .* late\./, "Fetch", ["(has waited)", "false", "true"]],
-  [/^wrong-data: Fetch responds without waiting/, "Fetch", ["a.records.length", "3", "2"], { step: { connection: { kind: "awaited" } } }],
+  [/^wrong-data: Fetch responds without waiting/, "Fetch", ["a.records.length", "3", "2"], AWAITED],
   [/^wrong-data: .*more requests/, "Fetch", ["(has waited)", "true", "false"]],
   [/^wrong-data: .*silent member stays/, "Heartbeat", ACCEPTED, { isOverdue: true, step: { rule: "expire-session" } }],
   [/^wrong-error: Produce succeeds.*Clients go on/, "Produce", ACCEPTED],
@@ -72,9 +82,98 @@ test.each<[RegExp, ApiName, WrongRow, Details?]>([
   [/^wrong-error: .*Without the closed connection/, "Produce", [OUTCOME, "a closed connection", "silence"]],
   [/^invalid-request: .*Consumers may get/, "Produce", ACCEPTED, INVALID],
   [/^invalid-request: .*only matters/, "ListOffsets", ["topics.length", "1", "2"], INVALID],
+  [/^invalid-request: .*only matters/, "Produce", OTHER_ERROR, INVALID],
+  [/^invalid-request: .*only matters/, "ListOffsets", ACCEPTED, INVALID],
+  [/^invalid-request: Produce closes the connection.*only matters/, "Produce", [OUTCOME, RESPONDED, CLOSED], INVALID],
+  [/^wrong-data: /, "Fetch", WRONG_OFFSET, { ...INVALID, relation: { suite: 1, text: "" } }],
+  [/^crash: .* takes the broker away from all clients\.$/, "Fetch", [OUTCOME, RESPONDED, CRASHED]],
+  [/^open-access: Fetch is served without a valid login,/, "Fetch", [SERVED, "false", "true"]],
+  [/^unreadable: Fetch returns records that don't decode.* may reject the response when they read records/, "Fetch", WRONG_OFFSET, { fault: "content" }],
+  [/^unreadable: two requests gets the wrong correlation ID,/, "Fetch", WRONG_OFFSET, { fault: "order", sent: "two requests", step: { connection: sendFrames() } }],
+  [/^refused: Fetch closes the connection,/, "Fetch", [OUTCOME, RESPONDED, CLOSED], { kafka: undefined }],
+  [/^refused: Fetch closes the connection,/, "Fetch", [OUTCOME, RESPONDED, CLOSED], AWAITED],
+  [/^refused: Fetch returns CORRUPT_MESSAGE,/, "Fetch", REFUSED, withInnerErrors("NONE (0)")],
+  [/^refused: Fetch returns CORRUPT_MESSAGE,/, "Fetch", REFUSED, withInnerErrors("A (1)", "B (2)")],
+  [/^refused: Fetch returns B,/, "Fetch", ["a.errorCode", "NONE (0)", "B (2)"], { kafka: { release: "4.4", rows: { "a.errorCode": "NONE (0)", "b.errorCode": "A (1)" } } }],
+  [/^wrong-error: Fetch returns CORRUPT_MESSAGE for all entries at once, where Kafka gives each A,/, "Fetch", REFUSED, withInnerErrors("A (1)", "A (1)")],
+  [/^wrong-error: Fetch gets a response, where Kafka disconnects,/, "Fetch", [OUTCOME, CLOSED, RESPONDED]],
+  [/^wrong-error: Fetch returns unknown error \(999\) instead of INVALID_REQUEST,.* may react in the wrong way/, "Fetch", ["errorCode", "INVALID_REQUEST (42)", "unknown error (999)"]],
+  [/^wrong-error: Fetch returns B instead of C,/, "Fetch", ["errorCode", "C (3)", "B (2)"], { kafka: { release: "4.4", rows: { errorCode: "C (3)", "a.errorCode": "A (1)" } } }],
+  [/^wrong-data: Fetch returns a wrong `ids`,/, "Fetch", ["ids[10]", "1", "2"]],
+  [/^wrong-error: Heartbeat succeeds/, "Heartbeat", ACCEPTED, { step: { rule: "expire-session" } }],
+  [/^wrong-data: Fetch waits on after Kafka would respond.* Consumers get records or errors late\.$/, "Fetch", [OUTCOME, RESPONDED, "silence"], AWAITED],
+  [/^wrong-data: .* A rebalance ends late, or never\.$/, "SyncGroup", [OUTCOME, RESPONDED, "silence"], AWAITED],
+  [/^wrong-data: Fetch returns the wrong number of `records`,/, "Fetch", ["a.records.length", "3", "2"]],
+  [/^wrong-data: Fetch returns the wrong number of `records`,/, "Fetch", ["a.records.length", "3", "4"], AWAITED],
+  [/^wrong-data: Fetch returns the wrong number of `topics`,/, "Fetch", ["a[10].topics.length", "3", "2"], AWAITED],
+  [/^wrong-data: Fetch returns a wrong `errorCode`,/, "Fetch", REFUSED, { kafka: undefined }],
+  [/^wrong-data: Fetch differs from Kafka on "session",.* wrong information when they read records\.$/, "Fetch", ["(session)", "false", "true"]],
+  [/^wrong-data: .*still open after its timeout.* A dead producer blocks/, "Fetch", WRONG_OFFSET, { isOverdue: true, step: { rule: "abort-after-timeout" } }],
+  [/^wrong-data: .*stays after the rebalance timeout.* A dead member may keep/, "Heartbeat", ACCEPTED, { isOverdue: true, step: { rule: "expire-rebalance" } }],
+  [/^wrong-data: .*a reassignment hasn't finished.* Operators can't move/, "Metadata", ACCEPTED, { isOverdue: true, step: { rule: "move-leader" } }],
 ])("a failure reads %s", (pattern, api, row, details = {}) => {
   const { harm, summary, effect } = findCauses(fail("a/b", api, row, details))[0]!;
   expect(`${harm}: ${summary} ${effect}`).toMatch(pattern);
+});
+
+test("each API has its own activity", () => {
+  const apis = groupsByKey(defaultCatalog().liveApis, ({ name }) =>
+    findCauses(fail("a", name as ApiName, REFUSED))[0]!.effect.replace(`use ${name}`, "use it"),
+  );
+  const lines = [...apis].map(([effect, group]) => `${effect} ${group.map(({ name }) => name).join(" ")}`);
+  expect(lines.filter((line) => !line.includes("use it")).join("\n")).toMatchInlineSnapshot(`
+    "Clients can't write records in this case. Produce
+    Clients can't read records in this case. Fetch
+    Clients can't look up offsets in this case. ListOffsets
+    Clients can't find topics and their leaders in this case. Metadata
+    Clients can't commit offsets in this case. OffsetCommit
+    Clients can't read committed offsets in this case. OffsetFetch
+    Clients can't find their coordinator in this case. FindCoordinator
+    Clients can't take part in a group in this case. JoinGroup Heartbeat LeaveGroup SyncGroup ConsumerGroupHeartbeat ShareGroupHeartbeat StreamsGroupHeartbeat
+    Clients can't manage groups in this case. DescribeGroups ListGroups DeleteGroups OffsetDelete ConsumerGroupDescribe ShareGroupDescribe InitializeShareGroupState ReadShareGroupState WriteShareGroupState DeleteShareGroupState ReadShareGroupStateSummary StreamsGroupDescribe DescribeShareGroupOffsets AlterShareGroupOffsets DeleteShareGroupOffsets StreamsGroupTopologyDescriptionUpdate
+    Clients can't log in in this case. SaslHandshake SaslAuthenticate
+    Clients can't connect in this case. ApiVersions
+    Clients can't manage topics in this case. CreateTopics DeleteTopics DeleteRecords CreatePartitions ElectLeaders AlterPartitionReassignments ListPartitionReassignments AlterPartition DescribeTopicPartitions
+    Clients can't get a producer ID in this case. InitProducerId
+    Clients can't detect a truncated log in this case. OffsetForLeaderEpoch
+    Clients can't run a transaction in this case. AddPartitionsToTxn AddOffsetsToTxn EndTxn WriteTxnMarkers TxnOffsetCommit
+    Clients can't manage ACLs in this case. DescribeAcls CreateAcls DeleteAcls
+    Clients can't manage settings in this case. DescribeConfigs AlterConfigs IncrementalAlterConfigs ListConfigResources
+    Clients can't inspect producers in this case. DescribeProducers DescribeTransactions ListTransactions"
+  `);
+});
+
+test.each<[ApiName, fields: string, effect: string]>([
+  ["Metadata", "host port nodeId leaderId", "Clients may go to the wrong broker."],
+  ["Produce", "baseOffset", "Producers report a wrong offset, or the log has other records than it should."],
+  ["Fetch", "records", "Consumers get fewer or more records than from Kafka."],
+  ["Fetch", "key value headers offset", "Consumers get changed records."],
+  ["Fetch", "timestamp timestampDelta", "Consumers see wrong timestamps."],
+  ["Fetch", "highWatermark lastStableOffset", "Consumers misjudge where the readable records end."],
+  ["Fetch", "abortedTransactions firstOffset control", "Consumers may mix up aborted and committed records."],
+  [
+    "Fetch",
+    "partitions responses",
+    "Java ignores a full Fetch response unless it has exactly the requested partitions.",
+  ],
+  ["OffsetFetch", "committedOffset", "Consumers may start at the wrong offset."],
+  ["SyncGroup", "assignment", "Members may read the wrong partitions."],
+  ["ConsumerGroupHeartbeat", "topicPartitions partitions", "Members may read the wrong partitions."],
+  ["OffsetFetch", "partitions offset timestamp", "Clients get wrong information when they read committed offsets."],
+  ["ShareFetch", "records key responses firstOffset", "Clients get wrong information when they use ShareFetch."],
+])("in %s, a wrong %s has a known effect", (api, fields, effect) => {
+  const effects = fields.split(" ").map((field) => findCauses(fail("a", api, [`a[0].${field}`, "1", "2"]))[0]!.effect);
+  expect(new Set(effects)).toEqual(new Set([effect]));
+});
+
+test.each<[string, WrongRow, Details, Details, number]>([
+  ["an error instead of none", REFUSED, {}, {}, 2],
+  ["another error", OTHER_ERROR, {}, {}, 1],
+  ["a missing refusal of two rules", ACCEPTED, {}, {}, 2],
+  ["a missing refusal of one rule", ACCEPTED, { step: { rule: "same" } }, { step: { rule: "same" } }, 1],
+  ["a wrong correlation ID", WRONG_OFFSET, { fault: "order" }, { fault: "order" }, 1],
+])("%s in two APIs has its number of causes", (_, row, first, second, count) => {
+  expect(listGroups(fail("a", "Fetch", row, first), fail("b", "Produce", row, second))).toHaveLength(count);
 });
 
 test("causes are ordered by harm, then by a known effect, then by how many clients use the API", () => {
@@ -104,10 +203,14 @@ test("values and positions don't split a cause, and its most harmful check comes
 });
 
 describe("a later failure", () => {
+  const EACH_ENTRY = { step: { rule: "each-entry" } };
   const read = fail("a/read", "ListOffsets", WRONG_OFFSET);
 
   test.each([
     ["a write that Kafka refuses", fail("a/first", "Produce", ACCEPTED)],
+    ["a write that Kafka accepts", fail("a/first", "Produce", REFUSED)],
+    ["a member's heartbeat", fail("a/first", "ConsumerGroupHeartbeat", ACCEPTED)],
+    ["a read of the same rule", fail("a/first", "Fetch", ACCEPTED, { step: { rule: "a/read" } })],
     ["a wrong value that the series keeps", fail("a/first", "Produce", WRONG_OFFSET, { step: { keep: () => ({}) } })],
   ])("follows from %s", (_, first) => expect(listGroups(first, read)).toEqual(["a/first a/read"]));
 
@@ -116,8 +219,27 @@ describe("a later failure", () => {
     ["a read", fail("a/first", "Fetch", ACCEPTED)],
     ["a refusal with another error", fail("a/first", "Produce", OTHER_ERROR)],
     ["a write that has worked", fail("a/first", "Produce", WRONG_OFFSET)],
+    ["a broken relation", fail("a/first", "Produce", ACCEPTED, NOT_NULL)],
+    ["a read of the same rule that has worked", fail("a/first", "Fetch", WRONG_OFFSET, { step: { rule: "a/read" } })],
+    ...(["DescribeGroups", "ListGroups", "OffsetFetch", "Metadata", "FindCoordinator", "Heartbeat"] as const).map(
+      (api): [string, CheckResult] => [api, fail("a/first", api, ACCEPTED)],
+    ),
     ["an invalid request, which ran later", fail("a/first", "Produce", ACCEPTED, INVALID)],
   ])("doesn't follow from %s", (_, first) => expect(listGroups(first, read)).toHaveLength(2));
+
+  test.each<[string, number, WrongRow, Details, Details?]>([
+    ["a refusal", 1, REFUSED, {}],
+    ["another error", 2, OTHER_ERROR, {}],
+    ["another error under the same rule", 1, OTHER_ERROR, { step: { rule: "a/write" } }],
+    ["another error, when both are about each entry", 2, OTHER_ERROR, EACH_ENTRY, EACH_ENTRY],
+    ["a broken relation", 2, WRONG_OFFSET, { relation: { suite: 1, text: "" } }],
+    ["unreadable", 2, WRONG_OFFSET, { fault: "layout", step: { rule: "a/write" } }],
+    ["an open access", 2, [SERVED, "false", "true"], { step: { rule: "a/write" } }],
+    ["about an invalid request too", 1, WRONG_OFFSET, INVALID, INVALID],
+  ])("that is %s makes %i causes with an accepted write", (_, count, row, details, writeDetails = {}) => {
+    const write = fail("a/write", "Produce", ACCEPTED, writeDetails);
+    expect(listGroups(write, fail("a/read", "Fetch", row, details))).toHaveLength(count);
+  });
 
   test("has its own entry if it is a crash", () => {
     const sameRule = { step: { rule: "a/write" } };
@@ -159,6 +281,16 @@ describe("the senders", () => {
     expect(clients).not.toContain("kafkajs");
   });
 
+  test("must send both of two shapes", () => {
+    const failed = { ...failJoin(), id: "behaviour/c", request: makeJoin(8, { ...STATIC, reason: "why" }) };
+    const { shapes, clients } = findCauses(failJoin(), failed, pass(8))[0]!;
+    expect(shapes).toHaveLength(1);
+    const both = findCauses(failed, pass(8))[0]!;
+    expect(both.shapes).toEqual([...shapes, "JoinGroup reason is not empty"]);
+    expect(both.clients).toEqual(clients.filter((client) => listSenders(both.shapes[1]!).includes(client)));
+    expect(both.clients).not.toEqual(clients);
+  });
+
   test("aren't named if only the partition differs", () => {
     const [first, second] = [0, 1].map((index) => {
       const body = { groupId: "g", topics: [{ name: "t", partitionIndexes: [index] }] };
@@ -177,6 +309,17 @@ describe("the senders", () => {
     ["a stored value is wrong", [failJoin(["leader", "a", "b"]), pass(7)]],
     ["stored entries are missing", [failJoin(["members.length", "2", "1"]), pass(7)]],
     ["it needs a pause", [failJoin(REFUSED, { step: { wait: { pauseMs: 1 } } }), pass(7)]],
+    ["it has its own frames", [failJoin(REFUSED, { step: { connection: sendFrames() } }), pass(7)]],
+    ["it goes to the wrong broker", [failJoin(REFUSED, { step: { sendTo: "wrong-broker" } }), pass(7)]],
+    [
+      "only one of the failed requests is valid",
+      [failJoin(), { ...failJoin(REFUSED, INVALID), id: "behaviour/c" }, pass(7)],
+    ],
+    [
+      "another failed request lacks the shape",
+      [failJoin(), { ...failJoin(), id: "behaviour/c", request: makeJoin(7, {}) }, pass(7)],
+    ],
+    ["three shapes differ", [failJoin(), pass(7, { groupId: "", protocolType: "" })]],
     ["the request is invalid", [failJoin(REFUSED, INVALID), pass(7)]],
   ])("aren't named if %s", (_, checks) => expect(findCauses(...checks)).toMatchObject([{ shapes: [], clients: [] }]));
 });

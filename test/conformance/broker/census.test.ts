@@ -1,4 +1,5 @@
 import { beforeAll, expect, test } from "vitest";
+import { describeRecords } from "../../../src/conformance/broker/census/record-shapes.ts";
 import { CENSUS, listSenders } from "../../../src/conformance/broker/census/senders.ts";
 import { listShapes } from "../../../src/conformance/broker/census/shapes.ts";
 import type { Body } from "../../../src/conformance/broker/check.ts";
@@ -6,6 +7,7 @@ import WRITTEN from "../../../src/conformance/broker/checks/client-batches.json"
 import { requestFrame } from "../../../src/conformance/broker/request-frame.ts";
 import { loadCodecs } from "../../../src/core/compression/index.ts";
 import type { ApiName } from "../../../src/core/messages/index.ts";
+import { encodeBatch } from "../../../src/core/records/index.ts";
 import { outgoingOf } from "../../../src/live/client/index.ts";
 import { listSentShapes } from "./sent-shapes.ts";
 
@@ -90,6 +92,38 @@ test.each([
   });
   expect(writers.sort()).toEqual(libraries);
   expect(listSenders(shape).sort()).toEqual(libraries);
+});
+
+test("records have their size, their number and the kinds of their values as shapes", () => {
+  const listOwn = (count: number, size: number): string[] => {
+    const record = { key: null, value: new Uint8Array(size), timestamp: 1, headers: [{ key: "a", value: null }] };
+    return [...new Set(describeRecords(encodeBatch({ records: Array(count).fill(record) })))];
+  };
+  const usual = listOwn(64, 0);
+  expect(usual.join("\n")).toMatchInlineSnapshot(`
+    "records.batches has one entry
+    records.magic is 2
+    records.baseOffset is 0
+    records.partitionLeaderEpoch is -1
+    records.maxTimestamp is positive
+    records.producerId is -1
+    records.producerEpoch is -1 without a producer ID
+    records.baseSequence is -1 without a producer ID
+    records.transactional is false
+    records.timestampType is CreateTime
+    records.compression is none
+    records has several entries
+    records.key is null
+    records.value is empty
+    records.timestamp is positive
+    records.headers has one entry
+    records.headers.value is null"
+  `);
+  expect(listOwn(65, 300).filter((shape) => !usual.includes(shape))).toEqual([
+    "records is over 16 KiB",
+    "records has over 64 entries",
+    "records.value is not empty",
+  ]);
 });
 
 test("a shape outside the census has no senders", () => {

@@ -88,3 +88,23 @@ test.each([
   const response = { transactionStates: ids.map((transactionalId) => ({ transactionalId })) };
   expect(stepOf("several-transactions", "describe").facts!(response, STATE)).toEqual({ "(names each ID)": fact });
 });
+
+test("the level `bytes` has each advertised version, and says why it leaves one out", () => {
+  const apiKeys = [
+    { apiKey: 12, minVersion: 3, maxVersion: 999 },
+    { apiKey: 57, minVersion: 0, maxVersion: 0 },
+  ];
+  const { steps } = listSeries({ errorCode: 0, apiKeys })[0]!;
+  const outcomes = Object.fromEntries(steps.map(({ name, outcome }) => [name, outcome ?? "sent"]));
+  expect(outcomes).toMatchObject({
+    "Heartbeat/v3": "sent",
+    "Heartbeat/v999": {
+      result: "skipped",
+      reason: "no Kafka release that kwire knows has this version",
+      isIntended: true,
+    },
+    UpdateFeatures: { result: "skipped", reason: expect.stringMatching(/^never sent/), isIntended: true },
+    Produce: { result: "absent", reason: "the broker doesn't advertise Produce", isIntended: false },
+  });
+  expect(["Heartbeat/v2", "Vote"].filter((name) => name in outcomes)).toEqual([]);
+});

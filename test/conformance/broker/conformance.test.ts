@@ -8,7 +8,6 @@ import { kwire } from "../../cli/run.ts";
 import { startExample, startScripted, startServer } from "../../live/client/brokers.ts";
 import { exampleFixture } from "../../live/client/example-fixture.ts";
 import { ask, dial, freePort } from "../../troubleshoot/tap/sockets.ts";
-import { type Edit, runEdited, set } from "./edited-cluster.ts";
 
 const { broker, folder: directory } = await exampleFixture();
 
@@ -172,14 +171,6 @@ describe("bad input", () => {
       stderr: `cannot connect to ${to}: connection refused\n`,
     });
   });
-});
-
-test("a check doesn't pass after more values than a run can compare", async () => {
-  const brokers = Array.from({ length: 25_001 }, (_, i) => ({ nodeId: 100 + i, host: "127.0.0.1", port: 0 }));
-  const addOnce: Edit = (body) => set({ brokers: body.brokers.concat(brokers.splice(0)) })(body);
-  expect(await runEdited("Metadata", addOnce, "manners/null-client-id", 1)).toMatchObject([
-    { result: "skipped", reason: "the broker sent too many values to compare" },
-  ]);
 });
 
 test("the recorded responses take at most 50 KB gzipped", () => {

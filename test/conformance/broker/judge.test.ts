@@ -1,9 +1,11 @@
 import { describe, expect, test } from "vitest";
+import { createByteFinder } from "../../../src/conformance/broker/byte-finder.ts";
 import type { Body, Rows, SeriesState } from "../../../src/conformance/broker/check.ts";
 import type { BrokerReply } from "../../../src/conformance/broker/exchange.ts";
 import { differenceOf } from "../../../src/conformance/broker/judge.ts";
 import { errorCodesIn, observe } from "../../../src/conformance/broker/observe.ts";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
+import { decodeFrame } from "../../../src/core/protocol/index.ts";
 import { encodeBatch } from "../../../src/core/records/index.ts";
 import { ZERO_UUID } from "../../../src/core/wire/index.ts";
 
@@ -111,4 +113,15 @@ test("error codes are found at any depth, except 0", () => {
   expect(errorCodesIn({ errorCode: 0, list: [{ partitionErrorCode: -1 }, { errorCode: 3 }], none: null })).toEqual([
     -1, 3,
   ]);
+});
+
+test.each([
+  ["groups[0].groupId", 14],
+  ["groups[0].missing[12].field", 14],
+  ["missing", undefined],
+])("the field %s of a ListGroups v0 response begins at byte %s", (field, byteOffset) => {
+  // Size 4, correlation ID 4, error code 2, count 4, and two empty strings.
+  const bytes = Buffer.from("0000000e0000000100000000000100000000", "hex");
+  const frame = decodeFrame(defaultCatalog(), defaultCatalog().api("ListGroups"), "response", 0, bytes);
+  expect(createByteFinder(frame)(field)).toBe(byteOffset);
 });

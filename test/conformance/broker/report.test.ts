@@ -3,6 +3,12 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
+import { failureDetails } from "../../../src/cli/commands/conformance/broker/failure-text.ts";
+import { type CheckFailure, listChecks } from "../../../src/conformance/broker/index.ts";
+import { listRules } from "../../../src/core/rules/index.ts";
+// The command loads these later, which would count as the time of the first test.
+import "../../../src/cli/commands/conformance/conformance.ts";
+import "../../../src/conformance/broker/recorded.json" with { type: "json" };
 import { kwire } from "../../cli/run.ts";
 import { ADDRESS, MadeUpBroker } from "./made-up-broker.ts";
 
@@ -142,6 +148,31 @@ describe("the text", () => {
       behaviour  0     2     0       0
       "
     `);
+  });
+
+  test("of a shape that no passed request has names it, and who sends it", async () => {
+    const broker = new MadeUpBroker(TOPICS);
+    broker.replies.Produce = ({ body }, count) => ({
+      responses: [
+        { name: body.topicData[0].name, partitionResponses: [{ errorCode: count - 1 && 2, logStartOffset: 0 }] },
+      ],
+    });
+    const only = "behaviour/compression-none/produce,behaviour/compression-gzip/produce";
+    const { stdout } = await check(only, ["--allow-changes"], { columns: 100 });
+    expect(stdout).toMatch(/write records in this case\. Sent by [\w, -]+\. \(1 check\)/);
+    expect(stdout).toContain("\n  No check passed in which Produce records.compression is gzip.\n");
+  });
+
+  test("of an API that no client of the census uses names none", async () => {
+    new MadeUpBroker("PushTelemetry:0-0").replies.PushTelemetry = () => "closed";
+    const { stdout } = await check("bytes/PushTelemetry", ["--allow-changes"]);
+    expect(stdout).toMatch(/\n {2}kwire send .*\n {2}Guide .*\n\nlevel/);
+  });
+
+  test("has the check's command instead of a long request", async () => {
+    new MadeUpBroker(TOPICS).replies.Produce = () => "closed";
+    const { stdout } = await check("bytes/Produce/v9", ["--allow-changes"]);
+    expect(stdout).toContain(`\n  kwire conformance ${ADDRESS} --allow-changes --only bytes/Produce/v9\n`);
   });
 
   test("counts known failures apart", async () => {
@@ -376,4 +407,65 @@ test("--skip leaves a check out, and ignores an empty pattern", async () => {
   startFaultyBroker();
   const { code, stdout } = await check("bytes/ListGroups", ["--skip", "*/*/v1,*/*/v2,"]);
   expect([code, stdout]).toEqual([0, expect.stringContaining("\n2 skipped: left out with --skip\n")]);
+});
+
+describe("--list", () => {
+  const list = (...flags: string[]) => kwire(["conformance", "--list", ...flags]);
+
+  test("has each check's rule, page and suite", async () => {
+    const { stdout, stderr } = await list("--json", "--suite", "2", "--only", "*/rebalance/second*,*/lookups/produce");
+    expect([stderr, ...JSON.parse(stdout)]).toEqual([
+      "",
+      expect.objectContaining({
+        id: "behaviour/rebalance/second-member-id",
+        page: "guides/consumer-groups/#member",
+        suite: 1,
+      }),
+      {
+        id: "behaviour/lookups/produce",
+        rule: "Kafka gives a batch the next offsets of its partition.",
+        ruleId: "assign-offsets",
+        page: "guides/build-a-broker/#store",
+        suite: 2,
+      },
+    ]);
+  });
+
+  test("counts the rules that its suite doesn't check, unless it is filtered", async () => {
+    const ruleIds = new Set(listChecks().flatMap(({ suite, rule }) => (suite < 3 ? rule.ruleId : [])));
+    const rules = listRules().filter(({ who }) => who !== "sender");
+    const unchecked = rules.filter(({ id }) => !ruleIds.has(id));
+    expect((await list("--suite", "2")).stderr).toBe(
+      `${unchecked.length} of the ${rules.length} rules for brokers and controllers have no check of their own in suite 2.\n`,
+    );
+    expect(await list("--only", "manners/null*")).toEqual({
+      code: 0,
+      stdout: "manners/null-client-id  Kafka accepts a client ID that is null.\n",
+      stderr: "",
+    });
+  });
+});
+
+describe("the table of a failure", () => {
+  const createRows = (value: string) => Object.fromEntries(Array.from("abcdefghijk", (key) => [key, value]));
+  const failure = { kafka: { release: "4.4", rows: createRows("1") }, rows: createRows("x".repeat(15)), row: "f" };
+  const format = (more: Partial<CheckFailure>, width: number) =>
+    failureDetails({ ...failure, ...more } as CheckFailure, width);
+
+  test("has four rows on each side of the wrong one", () => {
+    const keys = format({}, 80).flatMap((line) => /([> ] \w) +1 /.exec(line)?.[1]?.trim() ?? []);
+    expect(keys).toEqual([..."bcde", "> f", ..."ghij"]);
+  });
+
+  test.each([
+    [43, "x".repeat(15)],
+    [42, `${"x".repeat(13)}…`],
+    [20, `${"x".repeat(11)}…`],
+  ])("in %i columns shows a value as %s", (width, value) => {
+    expect(format({}, width)[1]!.split(" ").at(-1)).toBe(value);
+  });
+
+  test.each<Partial<CheckFailure>>([{ fault: "order" }, { kafka: undefined }])("is left out for %j", (more) => {
+    expect(format(more, 80)).toEqual([]);
+  });
 });

@@ -1,8 +1,9 @@
 // Which steps a run sends and reports, and when it cleans up.
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 import type { Body, Rows } from "../../../src/conformance/broker/check.ts";
 import { type RunOptions, runConformance } from "../../../src/conformance/broker/run.ts";
 import { compilePatterns } from "../../../src/conformance/shared/index.ts";
+import { KwireError } from "../../../src/core/error/index.ts";
 import { targetOf } from "../../../src/live/client/index.ts";
 import { ADDRESS, expectOwnRows, MadeUpBroker, withoutWaiting } from "./made-up-broker.ts";
 
@@ -46,12 +47,17 @@ describe("the clean-up", () => {
   });
 
   test.each([
-    [2, "CreateTopics CreateTopics DeleteTopics"],
-    [3, "CreateTopics DeleteTopics CreateTopics DeleteTopics"],
-  ])("of suite %i comes in the order %s", async (suite, apis) => {
+    [2, "produce unknown-api-key DeleteTopics"],
+    [3, "produce DeleteTopics unknown-api-key"],
+  ])("of suite %i comes in the order %s", async (suite, order) => {
     const broker = new MadeUpBroker(TOPICS);
-    await run("lookups/produce invalid-batches/no-batch manners/unknown-api-key", { suite });
-    expect(broker.requests.flatMap(({ api }) => (api.endsWith("Topics") ? api : [])).join(" ")).toBe(apis);
+    const events: string[] = [];
+    broker.replies.DeleteTopics = () => void events.push("DeleteTopics");
+    await run("lookups/produce manners/unknown-api-key", {
+      suite,
+      onResult: ({ id }) => events.push(id.split("/").at(-1)!),
+    });
+    expect(events.join(" ")).toBe(order);
   });
 
   test("names what each stage couldn't delete", async () => {
@@ -170,6 +176,14 @@ test("after a crash, the other checks are skipped and nothing more is sent", asy
   expect(broker.list("ListGroups")).toHaveLength(2);
 });
 
+test("a broker that can't be reached any more ends the run", async () => {
+  const error = new KwireError("refused", { code: "invalid-value" });
+  new MadeUpBroker("ListGroups:0-1").replies.ListGroups = () => {
+    throw error;
+  };
+  expect(await run("bytes/ListGroups")).toMatchObject({ error, results: ["v0 skipped", "v1 skipped"] });
+});
+
 test("a bug isn't taken for a broker's fault", async () => {
   const fail = (): never => {
     throw new TypeError("a bug");
@@ -203,6 +217,15 @@ describe("a pause", () => {
     await run("session-timeout-static bytes/ListGroups");
     const [sync, other, heartbeat] = broker.requests.filter(({ api }) => /^(?:Sync|List|Heart)/.test(api));
     expect([other!.api, other!.time - sync!.time, heartbeat!.time - sync!.time]).toEqual(["ListGroups", 0, 6500]);
+  });
+
+  test("that is over interrupts the level `bytes`", async () => {
+    const broker = new MadeUpBroker(`${GROUPS} CreateTopics ListGroups:0-1`);
+    broker.replies.Heartbeat = () => ({ errorCode: 25 });
+    const delay = (): undefined => void vi.spyOn(performance, "now").mockReturnValue(Date.now() + 7000);
+    broker.replies.ListGroups = delay;
+    await run("session-timeout-static bytes/ListGroups", { keep: true });
+    expect(broker.requests.slice(-3).map(({ api }) => api)).toEqual(["ListGroups", "Heartbeat", "ListGroups"]);
   });
 
   test("is left out once its series has stopped", async () => {

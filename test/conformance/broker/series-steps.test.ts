@@ -198,6 +198,25 @@ describe("the topic of a series", () => {
     },
   );
 
+  test.each([
+    ["Metadata CreateTopics", 3],
+    ["Metadata", 5],
+  ])("is waited for: with %s, and the error %i in ten responses", async (apis, errorCode) => {
+    const broker = new MadeUpBroker(`${apis} Heartbeat`);
+    broker.topics.add("own");
+    broker.replies.Metadata = (_, count) => (count <= 10 ? { topics: [{ name: "own", errorCode }] } : {});
+    expect((await runSeries({ topic: "needed" })).lines).toEqual(["pass"]);
+  });
+
+  test("can't be used without a leader", async () => {
+    startBroker().replies.Metadata = () => ({ topics: [{ name: "own" }] });
+    const { lines, traces } = await runSeries({ topic: "needed" });
+    expect([...lines, ...traces.created]).toEqual([
+      "skipped: cannot create a topic: Metadata returns no leader",
+      "own",
+    ]);
+  });
+
   test("is only missed by the steps that need it", async () => {
     refuseFirstTopic();
     const { lines, traces } = await runSeries({ topic: "needed", steps: [{}, { needsNoTopic: true }] });
@@ -215,10 +234,11 @@ describe("the topic of a series", () => {
   });
 
   test.each([
-    ["needed", 12],
-    ["wanted", 13],
-  ] as const)("that is %s and has no ID is fetched with v%i", async (topic, version) => {
-    new MadeUpBroker("Metadata:0-9 CreateTopics Fetch:4-13");
+    ["needed", 9, 12],
+    ["needed", 10, 13],
+    ["wanted", 9, 13],
+  ] as const)("that is %s, with Metadata v%i, is fetched with v%i", async (topic, last, version) => {
+    new MadeUpBroker(`Metadata:0-${last} CreateTopics Fetch:4-13`);
     expect((await runSeries({ topic, steps: [{ api: "Fetch" }] })).results).toMatchObject([{ version }]);
   });
 });
@@ -236,6 +256,14 @@ describe("in a cluster of two brokers", () => {
     const broker = startCluster();
     await runSeries({ needsSecondBroker: true, steps: [sendTo ? { sendTo } : {}] });
     expect(broker.list("Heartbeat")).toMatchObject([{ nodeId }]);
+  });
+
+  test("the wrong broker is the one that was named, if possible", async () => {
+    const broker = Object.assign(startBroker(), { nodeIds: [3, 1, 2] });
+    await runSeries({ steps: [{ sendTo: "wrong-broker" }] });
+    broker.nodeIds = [3, 2, 1];
+    await runSeries({ steps: [{ sendTo: "wrong-broker" }] });
+    expect(broker.list("Heartbeat").map(({ nodeId }) => nodeId)).toEqual([1, 3]);
   });
 
   test("only a step for the new leader looks for it again", async () => {
@@ -298,6 +326,14 @@ describe("a connection of its own", () => {
     expect(Object.keys(results[0]!)).toEqual(["id", "result", "request"]);
   });
 
+  test("can send unknown tagged fields", async () => {
+    const broker = startBroker();
+    const unknownTaggedFields = [{ tag: 9, data: Uint8Array.of(1) }];
+    const connection = sendFrames((make) => [make({ body: { unknownTaggedFields } })]);
+    await runSeries({ steps: [{ api: "ListGroups", connection }] });
+    expect(broker.list("ListGroups")[0]!.body.unknownTaggedFields).toMatchObject([{ tag: 9 }]);
+  });
+
   test("has no login before SaslHandshake", async () => {
     const broker = new MadeUpBroker("SaslHandshake");
     await runSeries({ steps: [{ api: "SaslHandshake", connection: sendFrames() }] });
@@ -314,7 +350,7 @@ describe("a connection of its own", () => {
 
   test.each<[MadeUpReply, boolean]>([
     [{}, true],
-    [{ errorCode: 31 + 100 }, true],
+    [{ errorCode: 3 }, true],
     [{ errorCode: 34 }, false],
     [{ errorCode: 58 }, false],
     [{ brokers: [] }, false],
