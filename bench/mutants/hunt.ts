@@ -64,7 +64,7 @@ export class Hunt {
   }
 
   #listUntried(file: string): string[] {
-    return this.brokenFiles.has(file) ? [] : [...this.#untried.get(file)!.difference(this.caught)];
+    return this.brokenFiles.has(file) ? [] : [...this.#untried.get(file)!].filter((id) => !this.caught.has(id));
   }
 
   async #examine(file: string): Promise<void> {

@@ -1,10 +1,9 @@
 const INTERVAL_MS = 15_000;
 
-let shownAtMs = Number.NEGATIVE_INFINITY;
+let status = "";
 
-/** Prints a line to stderr, unless it has just printed one. */
+/** Says what the run is doing. Now and then, the latest text goes to stderr. */
 export function showProgress(text: string): void {
-  if (performance.now() - shownAtMs < INTERVAL_MS) return;
-  shownAtMs = performance.now();
-  console.error(text);
+  if (!status) setInterval(() => console.error(`${Math.round(process.uptime())} s: ${status}`), INTERVAL_MS).unref();
+  status = text;
 }

@@ -86,7 +86,7 @@ function hasFailed(task: RunnerTask): boolean {
  */
 async function tryMutants(test: () => unknown): Promise<void> {
   const { failure, reached, steps } = await switchboard.run(test, []);
-  const left = shuffled([...reached.difference(caught)], dice);
+  const left = shuffled([...reached], dice).filter((id) => !caught.has(id));
   trial.reached.push(...left);
   if (failure) {
     trial.untried.push(...left);
