@@ -102,3 +102,21 @@ test("--list has each check's story and rule", async () => {
   ];
   await expect(runs.map((run) => formatRun(run)).join("")).toMatchFileSnapshot("golden/client-list.txt");
 });
+
+test("the command that repeats a failure keeps --fail-on-notes", async () => {
+  const { stdout } = await checkModel(`--only ${SKIP} --fail-on-notes ${BUGS}`);
+  expect(stdout).toContain(`  kwire conformance --client --fail-on-notes --only ${SKIP} ${BUGS}\n`);
+});
+
+test.each([
+  [
+    "producer/results",
+    1,
+    "the adapter timed out in 3 jobs to produce, and passed none. Check that it flushes each line, or raise --timeout",
+  ],
+  [`${PLAIN},${NOTE}`, 3, "2 timed out"],
+  ["producer/release --suite 2", 3, "6 timed out"],
+])("an adapter that prints nothing in %s ends with exit code %i", async (only, code, text) => {
+  const run = await checkModel(`--only ${only} --timeout 0.1 --jobs 1 -- model no-flush`);
+  expect([run.code, (run.stderr + run.stdout).replaceAll(/\s+/g, " ")]).toEqual([code, expect.stringContaining(text)]);
+});

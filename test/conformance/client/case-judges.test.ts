@@ -1,6 +1,7 @@
 // The judges of a case, with transactions and at their limits. `fault-cases.test.ts` has the common histories.
 import { toCheck } from "../../../src/conformance/client/fault-cases/case-check.ts";
 import { type CaseSpec, completeCase } from "../../../src/conformance/client/fault-cases/fault-case.ts";
+import { makeBatch } from "../cluster/direct-client.ts";
 import {
   confirm,
   exit,
@@ -78,4 +79,16 @@ const overtake = [writeNumbered(0, 0), confirm(0), writeNumbered(1, 0), writeNum
 testHistories("producer/found/idempotent/first-batch-overtaken", [
   ["two hopeless retries", [...overtake, ...repeat(2, writeNumbered(1, 0))], STALLED],
   ["three tries after a gap", [...overtake, ...repeat(3, writeNumbered(1, 5))], STALLED],
+]);
+
+testHistories("producer/found/idempotent/first-batch-overtaken", [
+  [
+    "retries after a batch of another producer",
+    [
+      ({ cluster }) => cluster.logs[0]!.store(makeBatch({ producerId: 2, producerEpoch: 1, baseSequence: 0 })),
+      ...overtake,
+      ...repeat(3, writeNumbered(1, 0)),
+    ],
+    "note retry-in-order: A later batch overtook the first one for partition `a-0`. The producer keeps retrying the first, which can't be stored any more.",
+  ],
 ]);

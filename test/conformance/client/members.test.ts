@@ -141,6 +141,7 @@ testHistories("consumer/static-member/restart", [
 ]);
 const UNREPORTED = "note: The member went on after FENCED_INSTANCE_ID, and the library reported no error.";
 testHistories("consumer/static-member/fenced", [
+  ["no instance ID", [join("range")], "absent: The client joins without an instance ID."],
   ["an error and an exit", [joinStatic, heartbeat, reportError, exit], "pass"],
   ["a late error", [joinStatic, ...repeat(9, heartbeat), wait(), reportError], "pass"],
   ["no error", [joinStatic, ...repeat(10, heartbeat)], UNREPORTED],

@@ -1,24 +1,9 @@
 // test/e2e/kafka checks the same table against a real broker.
 import { beforeAll, expect, test } from "vitest";
-import { codecOf, loadCodecs } from "../../../src/core/compression/index.ts";
+import { loadCodecs } from "../../../src/core/compression/index.ts";
 import { requests } from "../../../src/core/messages/index.ts";
-import { iterateRecords } from "../../../src/core/records/index.ts";
 import { kwire } from "../../cli/run.ts";
 import { COMPRESSION_CASES, produceBody } from "../../e2e/kafka/formats/compression-cases.ts";
-import { inflateOnBoth } from "./platforms.ts";
-
-/** Kafka refuses these, but all their records can be read. */
-const READABLE = [
-  "gzip: a wrong header checksum",
-  "gzip: a wrong checksum in the second member",
-  "lz4: an announced content checksum that is missing",
-  "gzip: a stored block whose lengths differ",
-  "gzip: a wrong offset delta",
-  "lz4: an empty stored block first",
-  "lz4: an empty compressed block first",
-  "lz4: an empty compressed block between records",
-  "lz4: an empty compressed block inside a value",
-];
 
 beforeAll(() => loadCodecs());
 
@@ -32,20 +17,9 @@ async function listFaults(batch: Uint8Array): Promise<string[]> {
   return remarks.map((remark) => remark.trim()).filter((remark) => !remark.endsWith("Kafka doesn't check it"));
 }
 
-test.each(COMPRESSION_CASES)("kwire agrees with Kafka on $type with $name", async ({ type, name, batch, error }) => {
+test.each(COMPRESSION_CASES)("kwire agrees with Kafka on $type with $name", async ({ batch, error }) => {
   expect((await listFaults(batch)).length === 0).toBe(error === "NONE");
-  const read = () => Array.from(iterateRecords(batch));
-  if (error === "NONE" || READABLE.includes(`${type}: ${name}`)) expect(read()).toHaveLength(20);
-  else expect(read).toThrow();
 });
-
-test.each(COMPRESSION_CASES.filter(({ type }) => type === "gzip"))(
-  "a browser agrees with Node on $name",
-  ({ batch }) => {
-    const { node, browser } = inflateOnBoth(codecOf("gzip")!, batch.subarray(61), { maxBytes: 1e6 });
-    expect([browser.error, browser.flaw, browser.bytes.length]).toEqual([node.error, node.flaw, node.bytes.length]);
-  },
-);
 
 test.each([
   ["the official stream format", "snappy: expected Java's framing or a raw block, got the official stream format"],

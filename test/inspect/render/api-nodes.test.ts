@@ -22,6 +22,15 @@ test("each node has the listeners that Kafka's schema names", () => {
   }
 });
 
+test("list --nodes says how to find each node, and what is special about an API", async () => {
+  const { stdout } = await kwire(["list", "--nodes"]);
+  // A node's APIs without a detail come first.
+  expect(stdout).toMatch(
+    /\n\nTo: any broker\nStart with a bootstrap address.*\n {2}Metadata, .*\n {2}Desc.*\n {4}Any broker/,
+  );
+  expect(stdout.match(/^To: .*\n\S/gm)).toHaveLength(11);
+});
+
 test("list --nodes prints the nodes, also for an old release", async () => {
   expect((await kwire(["list", "--nodes"])).stdout).toMatch(/To: partition leader\n.*\n {2}Produce, /);
   const { stdout } = await kwire(["list", "--nodes", "--release", "2.8", "--json"]);

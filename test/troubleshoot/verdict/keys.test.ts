@@ -68,3 +68,24 @@ describe("with shared keys", () => {
 test.each([BY_KEY, "keys invoices = 10"])("without keys, too few outputs fail `%s`", async (text) => {
   expect((await play(SKIPPING, { expect: [text] }, true, numbered(10)).finalReport()).verdict).toBe("failed");
 });
+
+test.each([
+  [
+    BY_KEY,
+    numbered(10),
+    ORDERS,
+    "unknown",
+    'The input at offset 0 of orders-0 has no key. Leave out "by key" to compare counts.',
+  ],
+  [BY_KEY, ORDERS, numbered(10), "failed", "The output at offset 0 of invoices-0 has no key."],
+  [
+    "keys invoices = 10",
+    ORDERS,
+    numbered(10),
+    "unknown",
+    'The record at offset 0 of invoices-0 has no key. Use "count", or add keys.',
+  ],
+])("`%s` names the first record without a key: %#", async (text, orders, results, verdict, detail) => {
+  const { expectations } = await play(SAFE, { expect: [text] }, false, orders, results).finalReport();
+  expect(expectations).toMatchObject([{ verdict, detail }]);
+});

@@ -33,6 +33,26 @@ describe("an application's new attempt", () => {
     expect(findings[0]!.fix).toMatch(/^Wait until a record is confirmed before you send the next one with its key/);
   });
 
+  test("needs a key in each record that it overtakes, and the advice says so", () => {
+    expect(play([REFUSAL], ["1", "2", "1"]).report().reasons).toEqual([
+      "The application sent 1 record again after later ones. The tap needs their keys to judge that. Give each record a key, or add --allow reordering.",
+    ]);
+  });
+
+  test.each([
+    [
+      REFUSAL,
+      "a:2",
+      "The first try got the error INVALID_RECORD",
+      "Before the application sent the record again, a later one with the same key was stored.",
+    ],
+    [RETRIABLE, "b:2", "The first try got the error NOT_ENOUGH_REPLICAS", ", and later records were stored first."],
+  ])("after `%s` and %s, the finding says what was overtaken", (fault, second, start, end) => {
+    const [detail] = play([fault], ["a:1", second, "a:1"]).report().findings[0]!.details;
+    expect(detail).toContain(start);
+    expect(detail).toContain(end);
+  });
+
   test("fails although another client or topic has had its key first", () => {
     const { connect, report } = scene([REFUSAL]);
     const shop = connect().send(["a:1"], INVOICES).send(["b:2"], INVOICES).send(["a:3"]);

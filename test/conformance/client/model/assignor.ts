@@ -24,7 +24,7 @@ export function listTopics(names: readonly string[]): { topic: string; partition
 /** Shares partitions evenly. A member keeps what it had, and the newer of two claims wins. */
 export function assignPartitions(
   assignor: string,
-  joined: readonly { memberId?: string; metadata?: Uint8Array }[],
+  joined: readonly { memberId?: string | undefined; metadata?: Uint8Array | undefined }[],
   known: readonly string[],
 ): Map<string, string[]> {
   const members = joined.map(({ memberId, metadata }) => readMember(assignor, memberId!, metadata!));

@@ -31,7 +31,7 @@ class ModelAdapter {
     const job = structuredClone(sent);
     const library = this.#libraries[Math.floor(Number(job.bootstrap.split(":").at(-1)) / 10) - 1]!;
     const print = (event: object): void => {
-      this.badOutput ??= checkLine(JSON.stringify(event), this.#onLine);
+      if (!library.has("no-flush")) this.badOutput ??= checkLine(JSON.stringify(event), this.#onLine);
     };
     this.#library = Object.assign(library, { job, print, quirks: this.#words });
     const feature = job.needs.find((name) => LACKING.includes(name) || this.#words.includes(`no-${name}`));
