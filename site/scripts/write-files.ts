@@ -59,8 +59,9 @@ for (const { slug, linkedMarkdown } of manual) writeFile(`docs/${slug}/index.md`
 for (const { folder, html } of redirects) writeFile(`${folder}index.html`, html);
 // Pages can only link to their preview if the address of the site is known.
 if (process.env.KWIRE_URL) await writePreviews(DIST);
-for (const file of [...manual.flatMap(({ files }) => files), ...FORMERLY_LINKED_FILES])
-  cpSync(new URL(`../../${file}`, import.meta.url), new URL(`docs/files/${publishedName(file)}`, DIST));
+const linkedFiles = Object.fromEntries(manual.flatMap(({ files }) => files).map((file) => [file, file]));
+for (const [name, file] of Object.entries({ ...linkedFiles, ...FORMERLY_LINKED_FILES }))
+  cpSync(new URL(`../../${file}`, import.meta.url), new URL(`docs/files/${publishedName(name)}`, DIST));
 writeFileSync(new URL("llms.txt", DIST), llms());
 writeFileSync(new URL("catalog.json", DIST), JSON.stringify(catalogObject(catalog)));
 console.log(`Wrote the bytes, trees, values and Markdown of ${pages.length} pages`);

@@ -67,5 +67,20 @@ export const MOVED_SECTIONS: Readonly<Record<string, Readonly<Record<string, str
   },
 };
 
-/** Files that stay below `docs/files/`, although no page links to them there. */
-export const FORMERLY_LINKED_FILES: readonly string[] = ["SECURITY.md", "bench/log-running.ts"];
+/** Files that stay below `docs/files/`, although no page links to them there: today's path, by the released one. */
+export const FORMERLY_LINKED_FILES: Readonly<Record<string, string>> = {
+  "SECURITY.md": "SECURITY.md",
+  "bench/log-running.ts": "bench/log-running.ts",
+  "src/live/verdict/judge.ts": "src/troubleshoot/verdict/judge.ts",
+  "src/live/verdict/log/log-comparison.ts": "src/troubleshoot/verdict/log/log-comparison.ts",
+  "src/live/verdict/records/sift.ts": "src/troubleshoot/verdict/records/sift.ts",
+  "src/live/verdict/remarks.ts": "src/troubleshoot/verdict/remarks.ts",
+  "src/traffic/ledger/writes/deliveries.ts": "src/troubleshoot/ledger/writes/deliveries.ts",
+  "src/traffic/ledger/writes/fate.ts": "src/troubleshoot/ledger/writes/fate.ts",
+  "src/traffic/ledger/writes/records/join-retries.ts": "src/troubleshoot/ledger/writes/records/join-retries.ts",
+  "src/traffic/ledger/writes/write-try.ts": "src/troubleshoot/ledger/writes/write-try.ts",
+  "test/live-oracle/log-damage.test.ts": "test/e2e/oracle/log-damage.test.ts",
+  "test/live/verdict/agreement.test.ts": "test/troubleshoot/verdict/agreement.test.ts",
+  "test/python/payloads/libraries.test.ts": "test/e2e/clients/python/payloads/libraries.test.ts",
+  "test/python/payloads/registry.test.ts": "test/e2e/clients/python/payloads/registry.test.ts",
+};
