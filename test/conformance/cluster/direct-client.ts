@@ -2,6 +2,7 @@ import { test } from "vitest";
 import { type AnyResponse, fitToVersion, type OfferedApi } from "../../../src/conformance/cluster/bodies.ts";
 import { NodeCall, type NodeConnection } from "../../../src/conformance/cluster/call.ts";
 import { type ClusterTraits, ScriptedCluster } from "../../../src/conformance/cluster/cluster.ts";
+import { FaultSchedule, parseFault } from "../../../src/conformance/cluster/index.ts";
 import { respond } from "../../../src/conformance/cluster/respond.ts";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { decode } from "../../../src/core/codec/index.ts";
@@ -127,6 +128,16 @@ export function makeClient(traits: ClusterTraits = {}): DirectClient {
   const cluster = new ScriptedCluster(traits);
   cluster.createTopic("a", [10n, 0n]);
   return new DirectClient(cluster);
+}
+
+/** Gives a client's cluster the faults of some lines of a case file. */
+export function schedule({ cluster }: DirectClient, ...lines: string[]): FaultSchedule {
+  const faults = new FaultSchedule(
+    cluster,
+    lines.map((line) => parseFault(line)),
+  );
+  cluster.script.schedule = faults;
+  return faults;
 }
 
 /** Adds a test that has its own cluster, and runs in virtual time. */

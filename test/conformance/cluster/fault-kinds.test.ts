@@ -1,16 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, test } from "vitest";
-import { CLUSTER_FAULT_KINDS, FaultSchedule, parseFault } from "../../../src/conformance/cluster/index.ts";
-import { type DirectClient, makeBatch, testCluster } from "./direct-client.ts";
-
-function schedule({ cluster }: DirectClient, ...lines: string[]): FaultSchedule {
-  const faults = new FaultSchedule(
-    cluster,
-    lines.map((line) => parseFault(line)),
-  );
-  cluster.script.schedule = faults;
-  return faults;
-}
+import { CLUSTER_FAULT_KINDS, parseFault } from "../../../src/conformance/cluster/index.ts";
+import { type DirectClient, makeBatch, schedule, testCluster } from "./direct-client.ts";
 
 /** Sends Metadata to a node, and returns what the faults did. */
 async function listFaults(client: DirectClient, nodeId = 1): Promise<string[]> {

@@ -2,18 +2,9 @@ import { once } from "node:events";
 import { connect } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, onTestFinished, test } from "vitest";
-import { FaultSchedule, type NodeCall, parseFault, serveCluster } from "../../../src/conformance/cluster/index.ts";
+import { type NodeCall, serveCluster } from "../../../src/conformance/cluster/index.ts";
 import { errorCodes } from "../../../src/core/messages/index.ts";
-import { type DirectClient, encodeRequest, makeBatch, makeClient, testCluster } from "./direct-client.ts";
-
-function schedule({ cluster }: DirectClient, ...lines: string[]): FaultSchedule {
-  const faults = new FaultSchedule(
-    cluster,
-    lines.map((line) => parseFault(line)),
-  );
-  cluster.script.schedule = faults;
-  return faults;
-}
+import { type DirectClient, encodeRequest, makeBatch, makeClient, schedule, testCluster } from "./direct-client.ts";
 
 const write = async (client: DirectClient, place = {}) => (await client.produce(makeBatch(), place)).errorCode;
 const askLeader = async (client: DirectClient, nodeId: number) =>
