@@ -21,7 +21,7 @@ const TLS_SWITCH =
 const BARE_TLS_SWITCH = /^(?:use|enable).?(?:ssl|tls)$/;
 const TLS_OPTION = /ssl|tls|secur|cert|(?:trust|key).?store|\b(?:ca|cafile|crt|pem|jks|p12|pfx)\b/;
 const NO_TLS = /^["'=\s]*(?:(?:false|no|off|0|none|disabled?|(?:sasl.?)?plaintext)["'\s]*)?$/i;
-const SETTINGS_FILE = /(?<!\blog\w*.)(?:conf|config|properties).(?:file|path)/;
+const SETTINGS_FILE = /(?<!\blog\w{0,8}.)(?:conf|config|properties).(?:file|path)/;
 
 const ADDRESS_WORD =
   /bootstrap|(?:server|broker|host|hostname|\bport|ur[li]|dsn|node|proxy|addr|address|endpoint|seed)e?s?\b(?!.id)|connection.?string|(?:conf|config|properties).(?:file|path)/;
