@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { findDifferences } from "../../../src/conformance/codec/differences.ts";
-import { ForeignValues } from "../../../src/conformance/codec/foreign-value.ts";
+import { ForeignValues, isDamagedText } from "../../../src/conformance/codec/foreign-value.ts";
 import type { Vector } from "../../../src/conformance/vectors/index.ts";
 import type { StructValue, Value } from "../../../src/core/layout/index.ts";
 
@@ -156,4 +156,10 @@ test.each<[Value, Value, string[]]>([
   [{}, { unknownTaggedFields: [] }, ["unknownTaggedFields"]],
 ])("the written values %j and %j differ in %j", (expected, actual, paths) => {
   expect(Array.from(findDifferences(expected, actual), ({ path }) => path)).toEqual(paths);
+});
+
+test("a damaged text has the readable bytes of its value, with any number of replacement characters", () => {
+  const texts = ["a\uFFFDb", "a\uFFFD\uFFFD\uFFFDb", "a\uFFFDc", "ab"];
+  const bytes = Uint8Array.of(0x61, 0xff, 0xc0, 0x62);
+  expect(texts.map((text) => isDamagedText(text, bytes))).toEqual([true, true, false, false]);
 });
