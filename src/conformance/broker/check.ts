@@ -73,7 +73,7 @@ export type OwnConnection =
   | { kind: "background" | "awaited" };
 
 /** The first and the last version. */
-export type VersionRange = readonly [first: number, last?: number];
+export type StepVersions = readonly [first: number, last?: number];
 
 /** What a check is about. */
 export interface CheckSubject {
@@ -91,7 +91,7 @@ interface Action<Api, Request, Response> {
   api: Api;
   body(series: SeriesState): Request;
   /** The versions that the step makes sense in. It takes one of them. */
-  versions?: VersionRange;
+  versions?: StepVersions;
   /** Makes a check for each version. The range is fixed, so that a new Kafka release adds nothing to a released suite. */
   eachVersion?: readonly [first: number, last: number];
   /** Without it, the step uses the broker's shared connection. */

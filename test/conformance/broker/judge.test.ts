@@ -10,7 +10,13 @@ import { encodeBatch } from "../../../src/core/records/index.ts";
 import { ZERO_UUID } from "../../../src/core/wire/index.ts";
 
 const REPLY: BrokerReply = { bytes: undefined, frame: undefined, missing: undefined, fault: undefined };
-const STATE = { name: "run-1", time: 1000, topicId: "ours", memberId: "me" } as SeriesState;
+const STATE = {
+  name: "run-1",
+  time: 1000,
+  topicId: "ours",
+  memberId: "me",
+  secondTopic: { topicId: "second" },
+} as SeriesState;
 
 const seenIn = (api: string, version: number, body: Body, firstOffset?: bigint) =>
   observe(defaultCatalog().layout(`${api}Response`, version).struct, body, STATE, firstOffset);
@@ -80,6 +86,10 @@ describe("the rows of a response", () => {
     ["JoinGroup", 5, { memberId: "you" }, "<another ID>"],
     ["JoinGroup", 7, { protocolName: null }, '""'],
     ["Metadata", 12, { topics: [{ topicId: "ours" }] }, "<the topic's ID>"],
+    ["Metadata", 12, { topics: [{ topicId: "second" }] }, "<the second topic's ID>"],
+    ["Metadata", 12, { topics: [{ name: "run-1-second.12" }] }, '"<name>-second"'],
+    ["Metadata", 12, { topics: [{ name: "run-1-neighbour1.12" }] }, '"<name>-neighbour1"'],
+    ["Metadata", 12, { topics: [{ name: "run-1-other.12" }] }, '"<name>-other.12"'],
     ["Metadata", 12, { topics: [{ topicId: "theirs" }] }, "<another ID>"],
     ["Metadata", 12, { topics: [{ topicId: ZERO_UUID }] }, '"AAAAAAAAAAAAAAAAAAAAAA"'],
     ["SyncGroup", 0, { assignment: Uint8Array.of(0, 255) }, "00ff"],

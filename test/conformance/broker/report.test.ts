@@ -159,7 +159,9 @@ describe("the text", () => {
     });
     const only = "behaviour/compression-none/produce,behaviour/compression-gzip/produce";
     const { stdout } = await check(only, ["--allow-changes"], { columns: 100 });
-    expect(stdout).toMatch(/write records in this case\. Sent by [\w, -]+\. \(1 check\)/);
+    expect(stdout).toMatch(
+      /write records in this case\. Sent by Java, librdkafka, franz-go, sarama, kafkajs\. \(1 check\)/,
+    );
     expect(stdout).toContain("\n  No check passed in which Produce records.compression is gzip.\n");
   });
 

@@ -1,4 +1,4 @@
-import type { Body, BrokerCheck, CheckSeries, RequestTo, SeriesState, VersionRange } from "../check.ts";
+import type { Body, BrokerCheck, CheckSeries, RequestTo, SeriesState, StepVersions } from "../check.ts";
 import * as to from "./bodies.ts";
 import {
   CONSUMER_SESSION_MS,
@@ -64,7 +64,7 @@ function joinWith(
 
 // biome-ignore format: a table of checks
 /** A member commits its offsets in a transaction. The second transaction protocol needs no AddOffsetsToTxn. */
-function commitInTransaction(versions: VersionRange, start: BrokerCheck[], end: BrokerCheck): BrokerCheck[] {
+function commitInTransaction(versions: StepVersions, start: BrokerCheck[], end: BrokerCheck): BrokerCheck[] {
   return [
     shared.askId,
     shared.join,

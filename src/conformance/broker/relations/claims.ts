@@ -1,7 +1,7 @@
 import type { DecodedFrame } from "../../../core/protocol/index.ts";
 import { type ByteFinder, createByteFinder } from "../byte-finder.ts";
 import { MessageField } from "./field.ts";
-import type { Subject, ValueSightings } from "./sightings.ts";
+import type { ValueSightings, ValueSubject } from "./sightings.ts";
 
 /** One response can't make a run keep more than this many broken claims. */
 const MAX_MISMATCHES = 100;
@@ -83,26 +83,26 @@ export class Claims {
   }
 
   /** Adds a value that a subject may have. */
-  note(subject: Subject, field: MessageField): void {
+  note(subject: ValueSubject, field: MessageField): void {
     const { text, value } = field;
     if (value !== undefined && !subject.has(text))
       subject.add({ value: typeof value === "object" ? undefined : value, text, place: this.#describePlace(field) });
   }
 
   /** Gives a subject a new value, or none. */
-  replace(subject: Subject, field: MessageField): void {
+  replace(subject: ValueSubject, field: MessageField): void {
     subject.forget();
     this.note(subject, field);
   }
 
   /** Claims that a field has its subject's value. The first sighting sets that value. */
-  agree(relation: Relation, subject: Subject, field: MessageField): void {
+  agree(relation: Relation, subject: ValueSubject, field: MessageField): void {
     if (subject.list().length === 0 || (relation.mayChange && this.isReference)) this.note(subject, field);
     else this.compare(relation, subject, field);
   }
 
   /** Claims that a field fits one of its subject's values, if the run has seen any. */
-  compare(relation: Relation, subject: Subject, field: MessageField, comparison: ValueComparison = EQUAL): void {
+  compare(relation: Relation, subject: ValueSubject, field: MessageField, comparison: ValueComparison = EQUAL): void {
     this.#claim(relation, field, (text) => {
       if (comparison === EQUAL && subject.has(text)) return undefined;
       const earlier = subject.list();

@@ -11,7 +11,7 @@ interface ValueSighting {
 }
 
 /** Something that has a value, such as the port of node 1. */
-export interface Subject {
+export interface ValueSubject {
   /** Names it in the reason of a failure. */
   label: string;
   /** Returns each of its values once, the oldest first. */
@@ -22,7 +22,7 @@ export interface Subject {
 }
 
 /** Finds a subject by what identifies it. */
-type Subjects<Key extends unknown[]> = (...key: Key) => Subject;
+type Subjects<Key extends unknown[]> = (...key: Key) => ValueSubject;
 
 const FIELD_LABELS: Readonly<Record<string, string>> = {
   instanceId: "instance ID",
@@ -35,34 +35,34 @@ const FIELD_LABELS: Readonly<Record<string, string>> = {
 
 /** The values that a run has seen. A partition is given by a name such as `orders-0`. */
 export class ValueSightings {
-  readonly brokerId: Subject = this.#map(() => "a broker's ID")();
-  readonly brokerCount: Subject = this.#map(() => "the number of brokers")();
-  readonly clusterId: Subject = this.#map(() => "the cluster's ID")();
-  readonly controllerState: Subject = this.#map(() => "the state of the controller")();
-  readonly node: Subjects<[nodeId: number, field: string]> = this.#map((id, field) => `the ${field} of node ${id}`);
-  readonly topicId: Subjects<[topic: string]> = this.#map((topic) => `the ID of topic ${topic}`);
-  readonly topicName: Subjects<[topicId: string]> = this.#map((id) => `the name of topic ${id}`);
-  readonly replicaCount: Subjects<[topic: string]> = this.#map((topic) => `the number of replicas of ${topic}`);
-  readonly settingName: Subjects<[topic: string]> = this.#map((topic) => `a setting of ${topic}`);
+  readonly brokerId: ValueSubject = this.#map<[]>(() => "a broker's ID")();
+  readonly brokerCount: ValueSubject = this.#map<[]>(() => "the number of brokers")();
+  readonly clusterId: ValueSubject = this.#map<[]>(() => "the cluster's ID")();
+  readonly controllerState: ValueSubject = this.#map<[]>(() => "the state of the controller")();
+  readonly node: Subjects<[nodeId: number, field: string]> = this.#map(([id, field]) => `the ${field} of node ${id}`);
+  readonly topicId: Subjects<[topic: string]> = this.#map(([topic]) => `the ID of topic ${topic}`);
+  readonly topicName: Subjects<[topicId: string]> = this.#map(([id]) => `the name of topic ${id}`);
+  readonly replicaCount: Subjects<[topic: string]> = this.#map(([topic]) => `the number of replicas of ${topic}`);
+  readonly settingName: Subjects<[topic: string]> = this.#map(([topic]) => `a setting of ${topic}`);
   readonly setting: Subjects<[topic: string, setting: string, field: string]> = this.#map(
-    (topic, setting, field) => `the ${field} of ${setting} of ${topic}`,
+    ([topic, setting, field]) => `the ${field} of ${setting} of ${topic}`,
   );
-  readonly leader: Subjects<[partition: string]> = this.#map((name) => `the leader of ${name}`);
-  readonly leaderEpoch: Subjects<[partition: string]> = this.#map((name) => `the leader epoch of ${name}`);
-  readonly nextOffset: Subjects<[partition: string]> = this.#map((name) => `the next offset of ${name}`);
-  readonly writer: Subjects<[partition: string]> = this.#map((name) => `a producer of ${name}`);
+  readonly leader: Subjects<[partition: string]> = this.#map(([name]) => `the leader of ${name}`);
+  readonly leaderEpoch: Subjects<[partition: string]> = this.#map(([name]) => `the leader epoch of ${name}`);
+  readonly nextOffset: Subjects<[partition: string]> = this.#map(([name]) => `the next offset of ${name}`);
+  readonly writer: Subjects<[partition: string]> = this.#map(([name]) => `a producer of ${name}`);
   readonly record: Subjects<[partition: string, offset: bigint, field: string]> = this.#map(
-    (name, offset, field) => `the ${FIELD_LABELS[field] ?? field} at offset ${offset} of ${name}`,
+    ([name, offset, field]) => `the ${FIELD_LABELS[field] ?? field} at offset ${offset} of ${name}`,
   );
-  readonly producerId: Subjects<[transactionalId: string]> = this.#map((id) => `the producer ID of ${id}`);
-  readonly usedProducerId: Subjects<[producerId: bigint]> = this.#map((id) => `the ID of the earlier producer ${id}`);
-  readonly producerEpoch: Subjects<[producerId: bigint]> = this.#map((id) => `the epoch of producer ${id}`);
-  readonly memberId: Subjects<[groupId: string]> = this.#map((groupId) => `a member of ${groupId}`);
+  readonly producerId: Subjects<[transactionalId: string]> = this.#map(([id]) => `the producer ID of ${id}`);
+  readonly usedProducerId: Subjects<[producerId: bigint]> = this.#map(([id]) => `the ID of the earlier producer ${id}`);
+  readonly producerEpoch: Subjects<[producerId: bigint]> = this.#map(([id]) => `the epoch of producer ${id}`);
+  readonly memberId: Subjects<[groupId: string]> = this.#map(([groupId]) => `a member of ${groupId}`);
   readonly member: Subjects<[groupId: string, memberId: string, field: string]> = this.#map(
-    (groupId, memberId, field) => `the ${FIELD_LABELS[field] ?? field} of member ${memberId} of ${groupId}`,
+    ([groupId, memberId, field]) => `the ${FIELD_LABELS[field] ?? field} of member ${memberId} of ${groupId}`,
   );
   readonly row: Subjects<[address: string, api: string, row: string]> = this.#map(
-    (address, api, row) => `${api}'s ${row} from ${address}`,
+    ([address, api, row]) => `${api}'s ${row} from ${address}`,
   );
   readonly reassignedTopics: Set<string> = new Set();
   readonly reconfiguredTopics: Set<string> = new Set();
@@ -74,12 +74,12 @@ export class ValueSightings {
   }
 
   /** Makes the map for one kind of subject. */
-  #map<Key extends unknown[]>(describe: (...key: Key) => string): Subjects<Key> {
+  #map<Key extends unknown[]>(describe: (key: Key) => string): Subjects<Key> {
     const byKey = new Map<string, Map<string, ValueSighting>>();
     return (...parts) => {
       const key = parts.map(String).join("\n");
       return {
-        label: describe(...parts),
+        label: describe(parts),
         list: () => (this.isFull ? [] : [...(byKey.get(key)?.values() ?? [])]),
         has: (text) => byKey.get(key)?.has(text) ?? false,
         add: (sighting) => {
