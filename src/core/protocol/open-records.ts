@@ -3,7 +3,13 @@ import type { DecodeOptions } from "../codec/index.ts";
 import type { CompressionType } from "../compression/index.ts";
 import type { StructValue } from "../layout/index.ts";
 import type { PayloadSchemas } from "../payload/index.ts";
-import { type Batches, MAX_INFLATED_BYTES, type RecordsOptions, readBatches } from "../records/index.ts";
+import {
+  type Batches,
+  checkCompressedDeltas,
+  MAX_INFLATED_BYTES,
+  type RecordsOptions,
+  readBatches,
+} from "../records/index.ts";
 import { createNode, type Found, faultsIn, MAX_NODES, type Node } from "../trace/index.ts";
 import { openControlRecord } from "./embedded/control-records.ts";
 import { openLogRecord } from "./embedded/log-records.ts";
@@ -38,6 +44,7 @@ export function decodeRecords(
     openControl: (key, value, budget) => openControlRecord(catalog, key, value, budget),
     openRecord: (key, value, budget) => openLogRecord(catalog, topic, key, value, budget),
   });
+  if (limits.isProduced && !batches.error) for (const node of batches.nodes) checkCompressedDeltas(node);
   payloads?.openRecords(batches.nodes, topic);
   return batches;
 }

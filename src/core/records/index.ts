@@ -32,6 +32,7 @@ export {
 } from "./format.ts";
 export { iterateBatches, iterateRecords, type LazyRecordsOptions, visitRecordParts } from "./lazy-records.ts";
 export type { IteratedBatch, IteratedRecord, LazyBatch, LazyRecord } from "./lazy-types.ts";
+export { checkCompressedDeltas } from "./offset-deltas.ts";
 export { type ByteSlice, MAX_INFLATED_BYTES, type OpenedRecord, type RecordsOptions } from "./options.ts";
 export { type Batches, readBatches } from "./read-batches.ts";
 export { type ConsumedRecords, readPartition } from "./read-partition.ts";

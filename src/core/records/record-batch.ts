@@ -6,7 +6,7 @@ import { type BatchAttributes, readAttributes } from "./attributes.ts";
 import type { RecordBatch, RecordValue } from "./batch.ts";
 import { controlOf } from "./control.ts";
 import { readNumber } from "./fields.ts";
-import { BATCH, COMPRESSED_RECORDS, INFLATED_RECORDS, RECORD, RECORD_BATCH } from "./format.ts";
+import { BATCH, COMPRESSED_RECORDS, INFLATED_RECORDS, RECORD_BATCH } from "./format.ts";
 import { inflateLeaf } from "./inflate.ts";
 import type { RecordsContext } from "./options.ts";
 import { type RecordBase, readRecord, sequenceAt } from "./record.ts";
@@ -39,7 +39,6 @@ export function readRecordBatch(
     error = readRecords(reader, tracer, batch, attributes, context);
     tracer.close(end);
     if (!error) checkLastOffsetDelta(node, batch, context);
-    if (!error && context.options.isProduced) checkCompressedDeltas(node);
   } catch (thrown) {
     if (!(thrown instanceof KwireError)) throw thrown;
     error = locate(thrown, tracer, reader.position);
@@ -59,21 +58,6 @@ function checkLastOffsetDelta({ children }: Node, batch: RecordBatch, { options 
   const isNew = options.isProduced || (batch.partitionLeaderEpoch === -1 && batch.baseOffset === 0n);
   if (actual < expected || (isNew && actual > expected))
     note(field, { code: "wrong-last-offset-delta", expected, actual });
-}
-
-/**
- * To renumber the records, Kafka needs their keys, but it has skipped those. It stores the wrong deltas of an
- * uncompressed batch, so those only break a rule.
- * @source Kafka 4.3.1, `LogValidator.validateMessagesAndAssignOffsetsCompressed`
- */
-function checkCompressedDeltas({ children }: Node): void {
-  for (const record of children.at(-1)?.notes?.inner?.root.children[0]?.children ?? []) {
-    const field = record.children.find(({ of }) => of === RECORD.offsetDelta)!;
-    if (field.value === record.index) continue;
-    const reason = `expected ${record.index}, got ${field.value}; Kafka refuses that in a compressed batch`;
-    note(field, { code: "error", error: new WireError(reason, { code: "malformed" }) });
-    return;
-  }
 }
 
 function readHeader(reader: Reader, tracer: Tracer, batch: RecordBatch, context: RecordsContext): BatchAttributes {

@@ -1,14 +1,12 @@
 const digits: readonly string[] = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, "0"));
 /** A string that grows by `+=` takes 32 bytes for each step, until it is joined. */
-const PIECE_BYTES = 4096;
+const MAX_APPENDED_BYTES = 4096;
 
 /** Returns bytes as lower-case hex digits without spaces. */
 export function toHex(bytes: Uint8Array): string {
+  if (bytes.length > MAX_APPENDED_BYTES) return Array.from(bytes, (byte) => digits[byte]).join("");
   let text = "";
-  if (bytes.length <= PIECE_BYTES) for (const byte of bytes) text += digits[byte];
-  else
-    for (let at = 0; at < bytes.length; at += PIECE_BYTES)
-      text += Array.from(bytes.subarray(at, at + PIECE_BYTES), (byte) => digits[byte]).join("");
+  for (const byte of bytes) text += digits[byte];
   return text;
 }
 

@@ -1,6 +1,6 @@
 import { sumOf } from "../../../core/collections/index.ts";
 import { errorCodes } from "../../../core/messages/index.ts";
-import { readBatches } from "../../../core/records/index.ts";
+import { checkCompressedDeltas, readBatches } from "../../../core/records/index.ts";
 import { counted } from "../../../core/text/index.ts";
 import { faultsIn } from "../../../core/trace/index.ts";
 import type { AnyRequest } from "../bodies.ts";
@@ -80,8 +80,8 @@ function write(
 
 /** Returns the batch, or an error code. */
 function readOnlyBatch(bytes: Uint8Array, version: number): ScriptedBatch | number {
-  const options = { maxInflatedBytes: MAX_INFLATED_BYTES, isProduced: true };
-  const { batches, nodes, error } = readBatches(bytes, 0, bytes.length, options);
+  const { batches, nodes, error } = readBatches(bytes, 0, bytes.length, { maxInflatedBytes: MAX_INFLATED_BYTES });
+  for (const node of nodes) checkCompressedDeltas(node);
   const batch = { ...batches[0], bytes } as ScriptedBatch;
   if (batch.valid === false) return errorCodes.CORRUPT_MESSAGE;
   if (batch.compression === "zstd" && version < 7) return errorCodes.UNSUPPORTED_COMPRESSION_TYPE;
