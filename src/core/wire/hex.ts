@@ -1,10 +1,11 @@
 const digits: readonly string[] = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, "0"));
-/** A string that grows by `+=` takes 32 bytes for each step, until it is joined. */
+/** A string that grows by `+=` takes 32 bytes for each step, so longer input is split. `subarray` rounds down. */
 const MAX_APPENDED_BYTES = 4096;
 
 /** Returns bytes as lower-case hex digits without spaces. */
 export function toHex(bytes: Uint8Array): string {
-  if (bytes.length > MAX_APPENDED_BYTES) return Array.from(bytes, (byte) => digits[byte]).join("");
+  if (bytes.length > MAX_APPENDED_BYTES)
+    return [toHex(bytes.subarray(0, bytes.length / 2)), toHex(bytes.subarray(bytes.length / 2))].join("");
   let text = "";
   for (const byte of bytes) text += digits[byte];
   return text;
