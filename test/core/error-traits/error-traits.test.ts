@@ -18,9 +18,12 @@ test("a broker that fails after the work may have done it", () => {
 test("no code that judges traffic tests the name of an error, because the compiler can't check that", () => {
   const isPartOfName = (word: string): boolean => word.length > 4 && ERRORS.some(([name]) => name.includes(word));
   const found: string[] = [];
-  const files = ["src/traffic", "src/live/faults", "src/conformance/broker", "src/troubleshoot/verdict"].flatMap(
-    (own) => filesBelow(own, /\.ts$/),
-  );
+  const files = [
+    "src/traffic",
+    "src/live/faults",
+    "src/conformance/broker",
+    ...["ledger", "diagnosis", "story", "verdict"].map((layer) => `src/troubleshoot/${layer}`),
+  ].flatMap((own) => filesBelow(own, /\.ts$/));
   // The readers of packets know nothing about Kafka.
   for (const file of files.filter((own) => !own.startsWith("src/traffic/capture/")))
     new Visitor({

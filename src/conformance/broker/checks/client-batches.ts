@@ -1,3 +1,4 @@
+import { errorCodes } from "../../../core/messages/index.ts";
 import { BATCH, encodeMessageSet, type NewMessageSet } from "../../../core/records/index.ts";
 import { crc32c, encodeUtf8 } from "../../../core/wire/index.ts";
 import type { BrokerCheck, CheckSeries, SeriesState } from "../check.ts";
@@ -71,7 +72,7 @@ const sendLargeValue = (compression: "none" | "snappy" | "lz4", offset: number):
 const sendOldFormat = (format: Omit<NewMessageSet, "records">, index: number): BrokerCheck[] => [
   { name: `produce/magic-${format.magic}-${format.compression}`, ...WRITE,
     body: (series) => to.produce(series, encodeOldRecords(series, format)), versions: [2, 2], keep: keepChange,
-    findExemption: exemptError("UNSUPPORTED_VERSION", "the broker refuses Produce v2"),
+    findExemption: exemptError(errorCodes.UNSUPPORTED_VERSION, "the broker refuses Produce v2"),
     text: "Kafka 3 gives an offset to each message in a message set. Kafka 4 closes the connection." },
   { name: `fetch/magic-${format.magic}-${format.compression}`, rule: "assign-offsets", ...READ,
     body: (series) => to.fetchFrom(series, index * RECORDS_PER_BATCH), versions: [4, 12],

@@ -1,3 +1,4 @@
+import { errorCodes } from "../../../core/messages/index.ts";
 import type { Body, BrokerCheck, CheckSeries, RequestTo, SeriesState, StepVersions } from "../check.ts";
 import * as to from "./bodies.ts";
 import {
@@ -47,7 +48,7 @@ function joinWith(
     ...shared.joinConsumerGroup,
     body: (series) => ({ ...to.subscribe(series), ...describe(series) }),
     versions: [firstVersion],
-    findExemption: exemptError("UNSUPPORTED_ASSIGNOR", "the broker lacks the assignor `uniform`"),
+    findExemption: exemptError(errorCodes.UNSUPPORTED_ASSIGNOR, "the broker lacks the assignor `uniform`"),
   };
   const waiting: BrokerCheck<"ConsumerGroupHeartbeat"> = {
     ...shared.awaitAssignment,

@@ -1,3 +1,4 @@
+import { errorCodes } from "../../../core/messages/index.ts";
 import type { Body, BrokerCheck, CheckSeries, RequestTo, SeriesState } from "../check.ts";
 import * as to from "./bodies.ts";
 import { AWAITED } from "./connections.ts";
@@ -31,7 +32,7 @@ function joinWith(check: BrokerCheck<"JoinGroup">, fields: RequestTo<"JoinGroup"
     versions: [1],
     ...check,
     body: (series) => ({ ...check.body(series), ...fields }),
-    findExemption: exemptError("INVALID_SESSION_TIMEOUT", refusal),
+    findExemption: exemptError(errorCodes.INVALID_SESSION_TIMEOUT, refusal),
   };
 }
 
@@ -44,7 +45,7 @@ function awaitRemoval(rule: string, pauseMs: number, text: string): BrokerCheck<
     body: (series) => to.memberOf(to.inWrongGeneration(series)),
     stopsSeries: true,
     wait: { pauseMs, extraMs: 3000 },
-    until: hasError("UNKNOWN_MEMBER_ID"),
+    until: hasError(errorCodes.UNKNOWN_MEMBER_ID),
     text,
   };
 }

@@ -13,7 +13,7 @@ function shiftEpoch({ partition }: SeriesState, distance: number): number {
 
 /** No client sends -2, so a broker needn't treat it as Kafka does. */
 function exemptNegativeEpoch(response: Body, { partition }: SeriesState): string | undefined {
-  const isFenced = hasError("FENCED_LEADER_EPOCH")(response);
+  const isFenced = hasError(errorCodes.FENCED_LEADER_EPOCH)(response);
   return partition!.leaderEpoch > 0 || isFenced ? undefined : "the leader's epoch is 0, so no valid epoch is lower";
 }
 

@@ -18,12 +18,12 @@ export const hasNoError = (response: Body): boolean => errorCodesIn(response).le
 export const hasAnyError = (response: Body): boolean => !hasNoError(response);
 
 /** Returns a test for whether a response has this error at any level. */
-export function hasError(name: keyof typeof errorCodes): (response: Body) => boolean {
-  return (response) => errorCodesIn(response).includes(errorCodes[name]);
+export function hasError(errorCode: number): (response: Body) => boolean {
+  return (response) => errorCodesIn(response).includes(errorCode);
 }
 
 /** Until the coordinator has finished a transaction, Kafka asks its producer to retry. */
-export const isFinalForProducer = (response: Body): boolean => !hasError("NOT_ENOUGH_REPLICAS")(response);
+export const isFinalForProducer = (response: Body): boolean => !hasError(errorCodes.NOT_ENOUGH_REPLICAS)(response);
 
 /** Returns the partition in a Fetch response. */
 export const findFetched = ({ responses }: ResponseTo<"Fetch">): Body | undefined => responses[0]?.partitions[0];
@@ -94,12 +94,15 @@ export function selectOwn(
 }
 
 /** Makes a check absent if its response has this error. */
-export function exemptError(name: keyof typeof errorCodes, reason: string): FindExemption {
-  return (response) => (hasError(name)(response) ? reason : undefined);
+export function exemptError(errorCode: number, reason: string): FindExemption {
+  return (response) => (hasError(errorCode)(response) ? reason : undefined);
 }
 
 /** Makes a check absent on a broker without ACLs. */
-export const exemptMissingAuthorizer: FindExemption = exemptError("SECURITY_DISABLED", "the broker has no authorizer");
+export const exemptMissingAuthorizer: FindExemption = exemptError(
+  errorCodes.SECURITY_DISABLED,
+  "the broker has no authorizer",
+);
 
 /** A broker may drop a fetch session at any time. */
 export function exemptEvictedSession({ errorCode }: ResponseTo<"Fetch">): string | undefined {

@@ -1,3 +1,4 @@
+import { errorCodes } from "../../../core/messages/index.ts";
 import type { BrokerCheck, CheckAction, CheckSeries, ResponseTo, SeriesState } from "../check.ts";
 import * as to from "./bodies.ts";
 import { hasError, selectOwn } from "./responses.ts";
@@ -91,7 +92,7 @@ export const TOPIC_CHANGES: readonly CheckSeries<BrokerCheck>[] = [
         text: "Kafka deletes a topic by its ID, and returns its name." },
       shared.awaitDeletion,
       { name: "fetch", rule: "delete-topic", api: "Fetch", body: (series) => to.fetchFrom(series, 0), versions: [13],
-        until: hasError("UNKNOWN_TOPIC_ID"),
+        until: hasError(errorCodes.UNKNOWN_TOPIC_ID),
         text: "Kafka no longer knows the ID of a deleted topic." },
     ],
   },

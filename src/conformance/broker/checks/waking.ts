@@ -1,3 +1,4 @@
+import { errorCodes } from "../../../core/messages/index.ts";
 import type { Body, BrokerCheck, CheckSeries, ResponseTo, SeriesState } from "../check.ts";
 import * as to from "./bodies.ts";
 import { AWAITED, IN_BACKGROUND, sendFrames } from "./connections.ts";
@@ -83,7 +84,7 @@ export const WAKING: readonly CheckSeries<BrokerCheck>[] = [
     id: "behaviour/waking-transaction", suite: 3, topic: "needed", page: "guides/transactions/#transaction",
     steps: [
       { ...shared.initTransactions, body: (series) => to.initTransactions(series, maxWaitMs),
-        findExemption: exemptError("INVALID_TRANSACTION_TIMEOUT", "the broker only allows shorter transactions") },
+        findExemption: exemptError(errorCodes.INVALID_TRANSACTION_TIMEOUT, "the broker only allows shorter transactions") },
       { ...shared.addPartition, until: hasNoError },
       shared.writeInTransaction,
       ...waitAndWake({ name: "by-commit", rule: "end-the-wait", api: "Fetch",
