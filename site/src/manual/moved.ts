@@ -37,6 +37,9 @@ export const MOVED_SECTIONS: Readonly<Record<string, Readonly<Record<string, str
     "agreement-with-kafka": "docs/performance/#damaged-log-files",
     "export-records": "docs/tables/#records",
   },
+  performance: {
+    "tests-of-the-conformance-judges": "docs/performance/#mutants",
+  },
   records: {
     "json-lines": "docs/tables/#decoded-keys-and-values",
   },
