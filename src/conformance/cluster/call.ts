@@ -39,7 +39,7 @@ export class NodeCall {
   /** Why the cluster closed the connection without handling the request. */
   refusal: "api" | "version" | "malformed" | "no-login" | "expired" | undefined;
   refusedField: RefusedField | undefined;
-  /** A field that only a broker with other settings than the default ones accepts. */
+  /** A field that Kafka refuses by default, but that a broker's settings can allow. */
   exceededLimit: RefusedField | undefined;
   /** The error for a request that is invalid in any state of the cluster, or 0. */
   validationError = 0;

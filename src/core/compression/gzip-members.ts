@@ -6,7 +6,7 @@ import { corrupt, type Output } from "./output.ts";
 export const TRAILER_SIZE = 8;
 const FIXED_HEADER_SIZE = 10;
 const FLAGS = { checksum: 2, extra: 4, name: 8, comment: 16 };
-/** zlib's word for deflate with a window of 32 KiB, and without a header. */
+/** zlib's `windowBits` for deflate data with a 32 KiB window and no header. */
 const RAW_DEFLATE = -15;
 const CHUNK_SIZE = 0x4000;
 

@@ -20,7 +20,7 @@ const SMALLEST = 10 + TRAILER_SIZE;
 
 /**
  * Reads and writes gzip like Java's GZIPInputStream, which also checks the checksum and size. Uses Node's zlib.
- * Browsers don't have it and use a port of it.
+ * Browsers use pako, a port of zlib.
  */
 export const gzip: CompressionCodec = completeCodec({
   inflate: (bytes, { maxBytes }) => inflateByNode(bytes, maxBytes) ?? inflate(bytes, maxBytes),

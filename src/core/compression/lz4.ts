@@ -64,7 +64,7 @@ function read(bytes: Uint8Array, output: Output, magic: number): Remarks | undef
     if (output.length === outputLength) emptyBlock ??= { at: start - 4, outputLength, stored };
   }
   if (emptyBlock && emptyBlock.outputLength < output.length) {
-    // Whether it gets past a compressed one depends on the place in the record, and on the size of its buffer.
+    // Kafka sometimes gets past an empty compressed block, depending on where it is in the record.
     const stops = emptyBlock.stored ? "stops" : "can stop";
     return { flaw: corrupt(`lz4: Kafka ${stops} at an empty block, but more data follows it`, emptyBlock.at) };
   }

@@ -1,4 +1,5 @@
 import { escapedText, sequenceLength } from "../records/index.ts";
+import { escapeCharacter } from "../text/index.ts";
 import { readText } from "../wire/index.ts";
 
 /** Characters that JSON doesn't escape, but that control a terminal, end a line or reorder text. */
@@ -19,15 +20,11 @@ export function printableName(name: string): string {
 
 /** Replaces characters that aren't safe to print, although JSON allows them, with escapes such as `\u009b`. */
 export function escapeUnsafe(text: string): string {
-  if (text.length <= PIECE_LENGTH) return text.replace(UNSAFE, escapeOf);
+  if (text.length <= PIECE_LENGTH) return text.replace(UNSAFE, escapeCharacter);
   // `replace` keeps all matches in memory at once.
   let escaped = "";
   for (let at = 0; at < text.length; at += PIECE_LENGTH) escaped += escapeUnsafe(text.slice(at, at + PIECE_LENGTH));
   return escaped;
-}
-
-function escapeOf(char: string): string {
-  return `\\u${char.charCodeAt(0).toString(16).padStart(4, "0")}`;
 }
 
 /** Whether a range is UTF-8 without control characters, except for tabs and line breaks. */

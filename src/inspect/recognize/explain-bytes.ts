@@ -40,6 +40,6 @@ export function explainBytes(catalog: Catalog, bytes: Uint8Array, budget: Budget
   const shown = answers.filter(({ bits, sharesLayout }) => sharesLayout || bits < best + MARGIN).slice(0, SHOWN);
   const certainty = gap >= MARGIN && shown.length === 1 ? "certain" : gap >= LIKELY ? "likely" : "possible";
   const verdicts = shown.map(({ bits, describe }, i) => ({ ...describe(i === 0 ? certainty : "possible"), bits }));
-  // No change of a part can be tried on the whole.
+  // Without the whole message, a fix can't be tested.
   return hint.isShortened ? verdicts.map((verdict) => ({ ...verdict, fix: undefined })) : verdicts;
 }

@@ -59,7 +59,7 @@ export function* recordRemarks(evidence: Evidence, counts: Counts, substitutes: 
   for (const text of limitsOf(evidence)) yield ["limit", text];
 }
 
-/** An application may send a record again after records with other keys. That takes keys which the tap has read. */
+/** An application may send a record again after records with other keys. To check that, the tap needs the keys. */
 function* orderRemarks({ tally, history, criteria }: Evidence): Generator<Remark> {
   const [overtaken, keyless] = [tally.countOf("overtaken"), tally.countOf("keyless")];
   if (overtaken + keyless === 0 || criteria.allowed.has("reordered")) return;

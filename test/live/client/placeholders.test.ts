@@ -7,7 +7,7 @@ const NO_VALUE = "has no value. Set it in the environment";
 
 afterEach(() => vi.unstubAllEnvs());
 
-/** Returns the value, or why there is none. */
+/** Returns the expanded value, or the reason why it can't be expanded. */
 function expand(syntax: PlaceholderSyntax, text: string, keys: Record<string, string> = KEYS): string {
   const all = Object.entries(keys).map(([key, value]) => ({ key, value, line: 1 }));
   const { value, failures = [] } = createExpander(all, syntax)({ key: "own", value: text, line: 7, path: "f" });

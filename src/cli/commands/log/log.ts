@@ -11,10 +11,10 @@ const EXAMPLES = `
 PATH    A file of a broker's log folder, or a folder with all that is in it: segments (.log), KRaft snapshots
         (.checkpoint), .index, .timeindex, .txnindex, producer snapshots (.snapshot), meta.properties, checkpoints.
 
-For a folder, the output is the result, then a line per segment: wrong CRCs, offsets that overlap or don't fit the
-file's name, incomplete batches. Indexes are compared with their segments, and the other files are checked. The exit code
-is 1 if a file is damaged or can't be read. Offset gaps, open transactions, timestamps in the future and files that a
-running broker removes are only pointed out.
+For a folder, the result comes first. Then each segment gets a line with its problems: wrong CRCs, offsets that overlap
+or don't fit the file's name, incomplete batches. Indexes are compared with their segments, and the other files are
+checked. The exit code is 1 if a file is damaged or can't be read. Offset gaps, open transactions, timestamps in the
+future and files that a running broker removes are only pointed out.
 
 With a filter, the output is the batches that have a matching record. --offset and --tree use the segment's index.
 

@@ -66,7 +66,7 @@ function escapeLabel(text: string): string {
   return text.replaceAll(/[^\w ,./()-]/gu, (character) => `#${character.codePointAt(0)};`);
 }
 
-/** The text can come from the library. So it loses its colours, and the fence is longer than any in it. */
+/** The text can come from the library, so this removes its colours and uses a longer fence than any in it. */
 function fence(language: string, lines: readonly string[]): string {
   const text = stripVTControlCharacters(lines.join("\n")).replace(new RegExp(HIDDEN_CHARACTER, "g"), escapeCharacter);
   let marks = "```";

@@ -15,7 +15,7 @@ import { fateOf, offsetOf, type WatchedRecord, type WatchedTry } from "./watched
  * - `torn`: the log has it as committed, but its producer never committed it.
  * - `unopened`: it has failed in a batch that is too large to open, so its retry may have been missed.
  * - `overtaken`: the application sent it again, after records with other keys.
- * - `keyless`: the same without a key, so nothing shows whether its order matters.
+ * - `keyless`: the application sent it again after later ones, but it has no key, so its order may or may not matter.
  */
 export type RecordCase =
   | Harm
