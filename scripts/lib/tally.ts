@@ -1,4 +1,6 @@
 import { readFileSync } from "node:fs";
+import { relative } from "node:path";
+import { ROOT } from "./repository.mjs";
 
 /** Number of tests by result. */
 export interface Tally {
@@ -33,6 +35,8 @@ export interface VitestReport {
   tally: Tally;
   /** Full titles of the skipped tests. */
   skipped: string[];
+  /** The file and the title of each failed test. */
+  failed: string[];
 }
 
 interface ReportFile {
@@ -49,17 +53,18 @@ interface ReportFile {
  */
 export function readVitestReport(file: string): VitestReport {
   const { testResults } = JSON.parse(readFileSync(file, "utf8")) as ReportFile;
-  const tally = { passed: 0, failed: 0, skipped: 0 };
+  let passed = 0;
   const skipped: string[] = [];
-  for (const { status: fileStatus, assertionResults } of testResults) {
-    let failures = 0;
+  const failed: string[] = [];
+  for (const { name, status: fileStatus, assertionResults } of testResults) {
+    const path = relative(ROOT, name);
+    const failedBefore = failed.length;
     for (const { status, fullName } of assertionResults) {
-      if (status === "passed") tally.passed++;
-      else if (status === "failed") failures++;
+      if (status === "passed") passed++;
+      else if (status === "failed") failed.push(`${path}: ${fullName}`);
       else skipped.push(fullName);
     }
-    tally.failed += fileStatus === "failed" ? Math.max(failures, 1) : failures;
+    if (fileStatus === "failed" && failed.length === failedBefore) failed.push(path);
   }
-  tally.skipped = skipped.length;
-  return { tally, skipped };
+  return { tally: { passed, failed: failed.length, skipped: skipped.length }, skipped, failed };
 }

@@ -9,7 +9,7 @@ import { readVitestReport, type Tally, tallyStep } from "./tally.ts";
 export const E2E_CONFIG: readonly string[] = ["--config", "test/e2e/vitest.config.ts"];
 
 /**
- * Runs vitest, shows its report on the terminal, and counts the tests. The titles of skipped tests are printed.
+ * Runs vitest, shows its report on the terminal, and counts the tests. The titles of skipped and failed tests are printed.
  * @param args additional arguments, such as a configuration or files
  */
 export async function runVitest(args: readonly string[], tier: Tier = "all"): Promise<Tally> {
@@ -21,10 +21,13 @@ export async function runVitest(args: readonly string[], tier: Tier = "all"): Pr
       env: { KWIRE_TIER: tier },
     });
     if (!existsSync(file)) return tallyStep(code === 0);
-    const { tally, skipped } = readVitestReport(file);
+    const { tally, skipped, failed } = readVitestReport(file);
     for (const title of skipped) console.log(`skipped: ${title}`);
+    for (const title of failed) console.log(`✗ ${title}`);
     // Errors outside of tests, such as an unhandled rejection, only show in the exit code.
-    return code !== 0 && tally.failed === 0 ? { ...tally, failed: 1 } : tally;
+    if (code === 0 || tally.failed > 0) return tally;
+    console.log("✗ an error outside of the tests: see vitest's report");
+    return { ...tally, failed: 1 };
   } finally {
     rmSync(directory, { recursive: true, force: true });
   }

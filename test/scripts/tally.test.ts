@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { ROOT } from "../../scripts/lib/repository.mjs";
 import { formatTally, readVitestReport, sumTallies, tallyStep } from "../../scripts/lib/tally.ts";
 
 test("the last line of a run has the sums", () => {
@@ -13,7 +14,7 @@ test("a test that did not run is skipped, and a file that did not load has faile
   const directory = mkdtempSync(join(tmpdir(), "kwire-report-"));
   const file = join(directory, "report.json");
   const result = (status: string, ...statuses: string[]) => ({
-    name: "a.test.ts",
+    name: `${ROOT}a.test.ts`,
     status,
     assertionResults: statuses.map((status) => ({ status, fullName: `a ${status} one` })),
   });
@@ -26,6 +27,7 @@ test("a test that did not run is skipped, and a file that did not load has faile
   expect(readVitestReport(file)).toEqual({
     tally: { passed: 3, failed: 2, skipped: 3 },
     skipped: ["a skipped one", "a todo one", "a pending one"],
+    failed: ["a.test.ts: a failed one", "a.test.ts"],
   });
   rmSync(directory, { recursive: true });
 });
