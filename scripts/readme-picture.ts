@@ -7,7 +7,7 @@ import { serveDirectory } from "./lib/serve-directory.ts";
 await using browser = await launchBrowser();
 const site = await serveDirectory(`${ROOT}site/dist`, { port: 0 });
 try {
-  const page = await browser.newPage({ viewport: { width: 1100, height: 768 }, serviceWorkers: "block" });
+  const page = await browser.newPage({ viewport: { width: 1280, height: 860 }, serviceWorkers: "block" });
   await page.goto(`${site.url}Vote/v2/`, { waitUntil: "networkidle" });
   await page.screenshot({ path: `${ROOT}docs/vote.png` });
 } finally {

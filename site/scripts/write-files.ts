@@ -2,7 +2,6 @@
 import { cpSync, mkdirSync, writeFileSync } from "node:fs";
 import type { ApiError, ApiGuide, Kip } from "kafka-wire/internal/catalog";
 import { formatJson } from "kafka-wire/internal/codec";
-import { listFormats } from "kafka-wire/internal/formats";
 import { allGotchas, type Gotcha } from "kafka-wire/internal/gotchas";
 import type { MessageLayout } from "kafka-wire/internal/layout";
 import {
@@ -23,7 +22,7 @@ import { listRuleAreas } from "kafka-wire/internal/rules";
 import { guides } from "../src/guides/index.ts";
 import { guideMarkdown } from "../src/guides/markdown.ts";
 import { apis, catalog, otherMessages } from "../src/lib/catalog.ts";
-import { renderContentsMarkdown } from "../src/lib/formats.ts";
+import { formats, renderContentsMarkdown } from "../src/lib/formats.ts";
 import { guideList } from "../src/lib/guides.ts";
 import { entries } from "../src/lib/library/entries.ts";
 import { examples } from "../src/lib/library/examples.ts";
@@ -139,7 +138,6 @@ function gotchaLine({ id, title, text }: Gotcha): string {
 function llms(): string {
   const link = (name: string, version: number): string => `- [${name} v${version}](${name}/v${version}/index.md)`;
   const areas = listRuleAreas();
-  const formats = listFormats();
   return `# kwire
 
 > A reference of the Kafka wire protocol: every API and message, every version, with the bytes of its smallest legal

@@ -1,19 +1,15 @@
-import {
-  type BytesContent,
-  type FormatPage,
-  type FormatSample,
-  type FormatSection,
-  findBytesContent,
-  listContentsIn,
-  listFormats,
-  traceSample,
-} from "kafka-wire/internal/formats";
+import { type BytesContent, findBytesContent, listContentsIn, listFormats } from "kafka-wire/internal/formats";
 import type { MessageLayout } from "kafka-wire/internal/layout";
 import { gridTitle, regionLeaves, renderHexGrid, renderTree } from "kafka-wire/internal/render";
 import type { Node } from "kafka-wire/internal/trace";
 import { subjects } from "./catalog.ts";
 import { escapeHtml, prose } from "./html.ts";
 import { fence, joinParagraphs, markdownTable } from "./markdown.ts";
+import { recordFormats } from "./record-formats.ts";
+import { type ShownFormat, type ShownSample, type ShownSection, showFormat } from "./shown-format.ts";
+
+/** The pages of all formats, in the order of the site. */
+export const formats: readonly ShownFormat[] = [...recordFormats, ...listFormats().map(showFormat)];
 
 /** A page, with its address from the site's root. */
 interface PageLink {
@@ -22,15 +18,15 @@ interface PageLink {
 }
 
 const GUIDES: Readonly<Record<string, PageLink>> = {
-  RecordBatch: { text: "RecordBatch", href: "guides/record-batches/" },
+  "record-batches": { text: "the guide to record batches", href: "guides/record-batches/" },
   authentication: { text: "Authentication guide", href: "guides/authentication/" },
 };
 
 /** Links formats, APIs, messages and guides by name. A site with other schemas leaves out the messages that it lacks. */
 export function linkPages(names: readonly string[]): PageLink[] {
   return names.flatMap((name) => {
-    const format = listFormats().find(({ slug }) => slug === name);
-    if (format) return { text: format.title, href: `formats/${name}/` };
+    const format = formats.find(({ slug, title }) => slug === name || title === name);
+    if (format) return { text: format.title, href: `formats/${format.slug}/` };
     const subject = subjects.find((other) => [other, ...other.schemas].some((named) => named.name === name));
     return subject ? { text: name, href: `${subject.name}/v${subject.newest}/` } : (GUIDES[name] ?? []);
   });
@@ -58,7 +54,7 @@ export function renderContentsMarkdown(layout: MessageLayout): string {
 }
 
 /** Writes the page of a format as Markdown. */
-export function renderFormatMarkdown({ title, about, sections, rules, related }: FormatPage): string {
+export function renderFormatMarkdown({ title, about, sections, rules, related }: ShownFormat): string {
   const items = rules.map(({ id, text, effect, sources }) =>
     [`- **${id}**:`, text, effect, `Source: ${sources.join(", ")}.`].filter(Boolean).join(" "),
   );
@@ -70,7 +66,7 @@ function renderLinks(names: readonly string[]): string {
   return links.length > 0 ? `See ${links.join(", ")}.` : "";
 }
 
-function renderSection({ title, texts, sample, table, code }: FormatSection): string {
+function renderSection({ title, texts, sample, table, code }: ShownSection): string {
   return joinParagraphs(
     `## ${title}`,
     texts,
@@ -80,10 +76,9 @@ function renderSection({ title, texts, sample, table, code }: FormatSection): st
   );
 }
 
-function renderSample(sample: FormatSample): string[] {
-  const { bytes, root } = traceSample(sample);
+function renderSample({ bytes, root, origin }: ShownSample): string[] {
   return [
-    `${gridTitle(bytes.length)}, written by ${sample.writer}`,
+    `${gridTitle(bytes.length)}, ${origin}`,
     fence("", renderHexGrid(bytes, regionLeaves(root, "body"))),
     fence("", renderTree(root)),
   ];

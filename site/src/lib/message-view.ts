@@ -5,16 +5,14 @@ import { caption, listAbsentFields, type Region } from "kafka-wire/internal/rend
 import { kindOf, type Node } from "kafka-wire/internal/trace";
 import { toHex } from "kafka-wire/internal/wire";
 import { absentFieldsHtml } from "../message/absent-fields.ts";
-import { byteLayoutHtml, regionsIn } from "../message/byte-layout.ts";
-import { gaugeHtml } from "../message/gauge.ts";
+import { regionsIn } from "../message/byte-layout.ts";
+import { renderSplit, type SplitHtml } from "../message/split.ts";
 import { type Traced, tracedBytes } from "../message/traced.ts";
-import { treeHtml } from "../message/tree.ts";
 import { catalog } from "./catalog.ts";
-import { findContentPage, renderContentHtml } from "./formats.ts";
+import { renderContentHtml } from "./formats.ts";
 import { realistic, subjectOf } from "./realistic.ts";
 import { schemaHtml } from "./schema-html.ts";
-import { typeSlug } from "./type-slug.ts";
-import { valuesPage } from "./values-page.ts";
+import { TREE_LINKS } from "./tree-links.ts";
 
 /** What a message is filled with: the least that is legal, or values such as a cluster sends. */
 export type Sample = "smallest" | "realistic";
@@ -26,9 +24,7 @@ export interface SampleView {
   id: string;
   /** `VoteRequest v2, request header v2, 83 bytes on the wire`. */
   caption: string;
-  layout: string;
-  gauge: string;
-  tree: string;
+  html: SplitHtml;
   /** The fields that the tree lacks; empty if it has all. */
   absentFields: string;
   regions: ReadonlySet<Region>;
@@ -84,21 +80,11 @@ function sampleView(sample: Sample, specimen: Specimen): SampleView {
   const isSample = sample === "smallest";
   // Old links lead to the smallest sample.
   const id = `${isSample ? "" : "realistic-"}${direction ?? "message"}`;
-  const linkOf = (node: Node): string | undefined => {
-    const page = valuesPage(node) ?? findContentPage(node);
-    return page === undefined ? undefined : `../../${page}`;
-  };
-  const typeLinkOf = (node: Node): string | undefined => {
-    const slug = typeSlug(node);
-    return slug === undefined ? undefined : `../../types/${slug}/`;
-  };
   return {
     sample,
     id,
     caption: caption(specimen),
-    layout: byteLayoutHtml(message, { selected }),
-    gauge: gaugeHtml(message, selected, catalog, isSample),
-    tree: treeHtml(message, { catalog, id, isSample, selected, linkOf, typeLinkOf }),
+    html: renderSplit(message, { catalog, id, isSample, selected, ...TREE_LINKS }),
     absentFields: absentFieldsHtml(listAbsentFields(specimen.layout, root), id),
     regions: regionsIn(message),
     hex: toHex(bytes),

@@ -2,20 +2,52 @@ import type { Specimen } from "kafka-wire/internal/protocol";
 import { fieldsOf, schemaLines } from "kafka-wire/internal/render";
 import { escapeHtml } from "./html.ts";
 
-/** Most versions of a message share their schema. */
-const linesBySchema = new WeakMap<object, ReturnType<typeof schemaLines>>();
+/** A key with a value that is no list or object, a string of a list, or a comment. */
+const TOKEN = /("(\w+)"\s*:\s*)("(?:[^"\\]|\\.)*"|[\w.+-]+)|"(?:[^"\\]|\\.)*"|\/\/.*/g;
 
-/** A message's schema, an element for each line. Lines of fields that the version lacks have the class `past`. */
-export function schemaHtml({ layout }: Specimen): string {
-  const present = new Set([...fieldsOf(layout.struct).values()].map((field) => field.schemaPath));
-  const structs = new Set(layout.schema.commonStructs.map(({ name }) => name));
-  const plainLines = linesBySchema.get(layout.schema) ?? schemaLines(layout.schema);
-  linesBySchema.set(layout.schema, plainLines);
-  const lines = plainLines.map(({ text, schemaPath }) => {
-    const depth = Math.floor(/^ */.exec(text)![0].length / 2);
-    const isPast = schemaPath !== undefined && !present.has(schemaPath) && !structs.has(schemaPath);
-    const line = escapeHtml(text.trim()).replace(/(&quot;name&quot;: )(&quot;\w+&quot;)/, "$1<b>$2</b>");
-    return `<span class="i${Math.min(depth, 8)}${isPast ? " past" : ""}">${line}\n</span>`;
-  });
-  return lines.join("");
+/** The element for the value of each key. The stylesheet gives each its colour. */
+const VALUE_ELEMENTS: ReadonlyMap<string, string> = new Map([
+  ["name", "b"],
+  ["type", "var"],
+  ["tag", "em"],
+  ["taggedVersions", "em"],
+]);
+const DEEPEST_INDENT = 8;
+
+/** Most versions of a message share their schema. */
+const linesBySchema = new WeakMap<object, { depth: number; html: string; schemaPath: string | undefined }[]>();
+
+/**
+ * A message's schema, an element for each line. The lines of a field have the class `has` if the version has that field,
+ * and `past` if it doesn't.
+ */
+export function schemaHtml({ layout: { schema, struct } }: Specimen): string {
+  const presentPaths = new Set([...fieldsOf(struct).values()].map((field) => field.schemaPath));
+  const lines =
+    linesBySchema.get(schema) ??
+    schemaLines(schema).map(({ text, schemaPath }) => ({
+      depth: Math.min(Math.floor(text.search(/[^ ]|$/) / 2), DEEPEST_INDENT),
+      html: colourLine(text.trim()),
+      schemaPath,
+    }));
+  linesBySchema.set(schema, lines);
+  const chooseClass = (schemaPath: string | undefined): string => {
+    if (schemaPath === undefined) return "";
+    return presentPaths.has(schemaPath) ? " has" : " past";
+  };
+  return lines
+    .map(({ depth, html, schemaPath }) => `<span class="i${depth}${chooseClass(schemaPath)}">${html}\n</span>`)
+    .join("");
+}
+
+function colourLine(line: string): string {
+  let html = "";
+  let position = 0;
+  for (const { 0: token, 1: keyText, 2: key, 3: value, index } of line.matchAll(TOKEN)) {
+    if (key === undefined || key === "about") continue;
+    const element = VALUE_ELEMENTS.get(key) ?? (/^versions$|Versions$/.test(key) ? "samp" : "i");
+    html += `${escapeHtml(line.slice(position, index) + keyText)}<${element}>${escapeHtml(value!)}</${element}>`;
+    position = index + token.length;
+  }
+  return html + escapeHtml(line.slice(position));
 }

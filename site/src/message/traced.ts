@@ -19,7 +19,7 @@ export interface Traced {
 export function tracedBytes(
   bytes: Uint8Array,
   root: Node,
-  body: "request" | "response" | "body",
+  body: Region,
   range: Pick<Node, "start" | "end"> = root,
 ): Traced {
   const leaves = regionLeaves(root, body, range);

@@ -1,78 +1,78 @@
-// Explains the field that you choose in a byte layout, next to its bytes.
-import { createNullNote, type MessageFields, rangeOf } from "./fields.ts";
+// Explains a field next to its bytes.
+import { createNullNote } from "./fields.ts";
+import { findVisibleArea } from "./follow.ts";
 
 /** The distance between the bytes and the callout, in pixels. */
 const GAP = 8;
-/** The bars at the top of the window are at most this high. */
-const BARS_HEIGHT = 96;
-const STEPS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 };
 
 const callout = document.createElement("div");
-callout.className = "callout";
 // Screen readers get the same text from the gauge.
 callout.ariaHidden = "true";
 
-/** Makes a click on a byte open the callout. With a keyboard, each layout is one stop, and arrows move in it. */
-export function addCallouts(messages: readonly MessageFields[]): void {
-  for (const message of messages) {
-    const layout = document.querySelector<HTMLElement>(`[data-m="${message.id}"] .layout`)!;
-    layout.tabIndex = 0;
-    layout.role = "group";
-    layout.ariaLabel = "Bytes. The left and right arrows go from field to field.";
-    layout.addEventListener("click", ({ target }) => {
-      const bytes = (target as HTMLElement).closest<HTMLElement>("[data-a]");
-      const row = bytes && message.rowAt(rangeOf(bytes));
-      if (!row) return;
-      fillCallout(row);
-      placeCallout(layout.parentElement!, bytes);
-    });
-    layout.addEventListener("keydown", (event) => {
-      const step = event.key === "Enter" ? 0 : STEPS[event.key];
-      if (step === undefined || event.target !== layout || event.altKey || event.metaKey || event.shiftKey) return;
-      event.preventDefault();
-      moveSelection(layout, message, step);
-    });
-    layout.addEventListener("keyup", ({ key, target }) => {
-      if (key === "Tab" && target === layout) moveSelection(layout, message, 0);
-    });
-  }
-  for (const type of ["pointerdown", "focusin"])
-    document.addEventListener(type, ({ target }) => callout.contains(target as Node) || callout.remove());
-  document.addEventListener("keydown", ({ key }) => key === "Escape" && callout.remove());
-  addEventListener("hashchange", () => callout.remove());
+for (const type of ["pointerdown", "focusin"])
+  document.addEventListener(type, ({ target }) => callout.contains(target as Node) || closeCallout());
+document.addEventListener("keydown", ({ key }) => key === "Escape" && closeCallout());
+for (const type of ["hashchange", "resize"]) addEventListener(type, closeCallout);
+
+/** Where a callout goes, and how long it stays. */
+export interface CalloutOptions {
+  /** Whether it goes to the right of the grid, where it covers no bytes. */
+  isAside: boolean;
+  /** Whether it stays when the pointer leaves the bytes. */
+  isKept: boolean;
 }
 
-function moveSelection(layout: HTMLElement, { selected }: MessageFields, step: number): void {
-  // A field has an element in each half of a row that it touches.
-  const fields = [...layout.querySelectorAll<HTMLElement>("[data-a]")]
-    .filter((bytes) => !bytes.closest("details:not([open])"))
-    .filter((bytes, i, all) => bytes.dataset.a !== all[i - 1]?.dataset.a);
-  const current = fields.findLastIndex((bytes) => rangeOf(bytes).start <= (selected?.start ?? 0));
-  const next = fields[current + step];
-  next?.scrollIntoView({ block: "nearest" });
-  next?.click();
+/** Shows what a row of the tree says, next to its bytes. */
+export function openCallout(row: HTMLElement, bytes: HTMLElement, { isAside, isKept }: CalloutOptions): void {
+  const grid = bytes.closest<HTMLElement>(".grid")!;
+  callout.className = "callout";
+  callout.classList.toggle("aside", isAside);
+  callout.classList.toggle("kept", isKept);
+  fillCallout(row);
+  grid.append(callout);
+  (isAside ? placeAside : placeAboveOrBelow)(grid.getBoundingClientRect(), bytes.getBoundingClientRect());
+}
+
+export function closeCallout(): void {
+  callout.remove();
+}
+
+/** Closes a callout that only the pointer opened. */
+export function closePreview(): void {
+  if (!callout.matches(".kept")) closeCallout();
 }
 
 function fillCallout(row: HTMLElement): void {
+  const parentRow = row.closest("li")!.parentElement!.closest("li")?.firstElementChild;
   // The description of an element is on the row of its array.
-  const parentRow = row.closest("ol")!.previousElementSibling;
   const description = row.querySelector(".d") ?? parentRow?.querySelector(".d");
-  const parts = [...row.querySelectorAll(".k, .v"), createNullNote(row), ...(description ? [description] : [])];
-  callout.replaceChildren(...parts.map((part) => part.cloneNode(true)));
+  const place = document.createElement("small");
+  const parentName = parentRow?.querySelector(".k b")?.textContent;
+  place.append(row.querySelector(".p")!.textContent!, parentName ? ` in ${parentName}` : "");
+  const parts = [...row.querySelectorAll(".k, .v"), ...(description ? [description] : [])];
+  callout.replaceChildren(...parts.map((part) => part.cloneNode(true)), place, createNullNote(row));
+}
+
+function placeAside(grid: DOMRect, bytes: DOMRect): void {
+  callout.style.left = `${grid.width + GAP}px`;
+  const { height } = callout.getBoundingClientRect();
+  const area = findVisibleArea();
+  const top = Math.max(area.top, Math.min(bytes.top - GAP / 2, area.bottom - height));
+  callout.style.top = `${top - grid.top}px`;
+  callout.style.setProperty("--tip", `${Math.min(bytes.top + bytes.height / 2 - top, height - GAP)}px`);
 }
 
 /** The callout goes above the bytes if it fits there, so that the next fields stay visible. */
-function placeCallout(container: HTMLElement, bytes: HTMLElement): void {
-  container.append(callout);
-  const area = container.getBoundingClientRect();
-  const target = bytes.getBoundingClientRect();
+function placeAboveOrBelow(grid: DOMRect, bytes: DOMRect): void {
+  callout.style.left = "0";
   const { width, height } = callout.getBoundingClientRect();
-  const roomAbove = target.top - BARS_HEIGHT;
-  const isAbove = roomAbove >= height + GAP || roomAbove > innerHeight - target.bottom;
-  const middle = target.left + target.width / 2 - area.left;
-  const left = Math.max(0, Math.min(middle - width / 2, area.width - width));
+  const area = findVisibleArea();
+  const roomAbove = bytes.top - area.top;
+  const isAbove = roomAbove >= height + GAP || roomAbove > area.bottom - bytes.bottom;
+  const middle = bytes.left + bytes.width / 2 - grid.left;
+  const left = Math.max(0, Math.min(middle - width / 2, grid.width - width));
   callout.classList.toggle("below", !isAbove);
   callout.style.left = `${left}px`;
-  callout.style.top = `${(isAbove ? target.top - height - GAP : target.bottom + GAP) - area.top}px`;
+  callout.style.top = `${(isAbove ? bytes.top - height - GAP : bytes.bottom + GAP) - grid.top}px`;
   callout.style.setProperty("--tip", `${middle - left}px`);
 }

@@ -33,7 +33,7 @@ onKey((key) => {
 });
 
 // "On this page" follows the reader.
-for (const toc of document.querySelectorAll(".toc")) {
+for (const toc of document.querySelectorAll(".toc, .sections ul")) {
   const contents = [...toc.querySelectorAll<HTMLAnchorElement>('a[href^="#"]')].flatMap((link) => {
     const target = document.getElementById(decodeURIComponent(link.hash.slice(1)));
     return target ? [{ link, target }] : [];

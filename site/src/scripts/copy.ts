@@ -1,54 +1,35 @@
 import { LITERALS } from "kafka-wire/internal/render";
 import { fromHex } from "kafka-wire/internal/wire";
-import { button, make } from "../workbench/dom.ts";
 
-/** Adds buttons that copy the bytes of a message: as hex, or in the form that somebody needs for code. A request also gets "Send". */
+/** Starts the buttons below a message's bytes: they copy the bytes as hex or as code, and send a request. */
 export function addCopying(): void {
-  for (const actions of document.querySelectorAll<HTMLElement>(".actions[data-for]")) {
-    const said = make("output");
-    const copy = async (form: string): Promise<void> => {
-      const isCopied = await copied(textOf(actions.dataset.for!, form));
-      said.textContent = isCopied ? `Copied as ${form}` : "Your browser doesn't allow copying here";
-    };
-    const hex = button("Copy as hex", () => void copy("hex"));
-    const form = make("select", { ariaLabel: "Copy the bytes as" }, new Option("Copy as …", ""));
-    for (const name of [...Object.keys(LITERALS), "kwire decode"]) if (name !== "hex") form.append(new Option(name));
-    form.addEventListener("change", async () => {
-      await copy(form.value);
-      form.value = "";
+  for (const actions of document.querySelectorAll<HTMLElement>(".actions[data-hex]")) {
+    const forms = actions.querySelector("select")!;
+    for (const name of [...Object.keys(LITERALS), "kwire decode"]) if (name !== "hex") forms.append(new Option(name));
+    forms.addEventListener("change", async () => {
+      await copy(actions, forms.value);
+      forms.value = "";
     });
-    actions.querySelector("a[download]")?.before(hex, form);
-    if (actions.dataset.for === "request") actions.prepend(button("Send", () => void send(actions)));
-    actions.append(said);
+    actions.querySelector("[name=copy]")!.addEventListener("click", () => void copy(actions, "hex"));
+    actions.querySelector("[name=send]")?.addEventListener("click", () => void send(actions));
   }
 }
 
-async function send({ dataset: { workingHex, workingChange } }: HTMLElement): Promise<void> {
+async function send({ dataset: { hex, workingHex, workingChange } }: HTMLElement): Promise<void> {
   const { openSendDialog } = await import("../send/send-dialog.ts");
-  const shown = shownSample("request");
-  const sample = fromHex(shown.dataset.hex!)!;
-  const hasPlaceholders = workingHex !== undefined && shown.classList.contains("smallest");
-  if (hasPlaceholders) openSendDialog(fromHex(workingHex)!, true, { change: workingChange!, sample });
-  else openSendDialog(sample);
+  const sample = fromHex(hex!)!;
+  if (workingHex === undefined) openSendDialog(sample);
+  else openSendDialog(fromHex(workingHex)!, true, { change: workingChange!, sample });
 }
 
-function shownSample(id: string): HTMLElement {
-  const own = [...document.querySelectorAll<HTMLElement>("[data-hex]")];
-  return own.find((box) => box.offsetParent !== null && box.dataset.m!.endsWith(id))!;
-}
-
-/** The bytes of the sample that is shown. */
-function textOf(id: string, form: string): string {
-  const { dataset } = shownSample(id);
-  const write = LITERALS[form as keyof typeof LITERALS];
-  return write ? write(fromHex(dataset.hex!)!) : `echo ${dataset.hex} | ${dataset.command}`;
-}
-
-async function copied(text: string): Promise<boolean> {
+async function copy(actions: HTMLElement, form: string): Promise<void> {
+  const { hex, command } = actions.dataset;
+  const writeLiteral = LITERALS[form as keyof typeof LITERALS];
+  const output = actions.querySelector("output")!;
   try {
-    await navigator.clipboard.writeText(text);
-    return true;
+    await navigator.clipboard.writeText(writeLiteral ? writeLiteral(fromHex(hex!)!) : `echo ${hex} | ${command}`);
+    output.textContent = `Copied as ${form}`;
   } catch {
-    return false;
+    output.textContent = "Your browser doesn't allow copying here";
   }
 }

@@ -1,5 +1,5 @@
 // The page of a format: its fields light up and explain themselves.
-import { addCallouts } from "./callout.ts";
 import { messagesOf } from "./fields.ts";
+import { startSplits } from "./split.ts";
 
-addCallouts(messagesOf(document));
+startSplits(messagesOf(document));

@@ -1,9 +1,9 @@
 // A reference page: the samples, the selected field in the address, keys.
-import { addCallouts } from "./callout.ts";
 import { addCopying } from "./copy.ts";
 import { parseDeepLink, rangeLink } from "./deep-link.ts";
 import { type MessageFields, messagesOf, rangeOf } from "./fields.ts";
 import { onKey, store } from "./shortcuts.ts";
+import { revealSelected, startSplits } from "./split.ts";
 
 const root = document.documentElement;
 const versionLinks = [...document.querySelectorAll<HTMLAnchorElement>(".ruler a")];
@@ -12,7 +12,7 @@ let active = messages[0]!;
 
 keepSample();
 addCopying();
-addCallouts(messages);
+startSplits(messages);
 followLink();
 addEventListener("hashchange", followLink);
 
@@ -47,24 +47,17 @@ function followLink(): void {
     document.querySelector<HTMLInputElement>(`#${sample}`)!.checked = true;
     if (!isAbsent(row)) message.select("path" in link ? rangeOf(row) : { start: link.first, end: link.last + 1 });
     active = message;
-    reveal(message.id, row);
+    reveal(message, row);
     // The browser scrolls to the row itself until the page has loaded.
     if (document.readyState !== "complete")
-      addEventListener("load", () => requestAnimationFrame(() => reveal(message.id, row)));
+      addEventListener("load", () => requestAnimationFrame(() => reveal(message, row)));
     return;
   }
 }
 
-/** Shows the selected bytes with their description, and as much above them as fits. On a small screen, shows the row. */
-function reveal(id: string, row: HTMLElement): void {
-  const boxOf = (part: string): DOMRect | undefined =>
-    document.querySelector(`[data-m="${id}"]${part}`)?.getBoundingClientRect();
-  const [bytes, gauge, tree] = [boxOf(" .f:is(.lit, .in)"), boxOf(" .gauge"), boxOf(":has(.gauge)")];
-  // The gauge is sticky, so its own position depends on the scrolling.
-  const bottom = gauge && tree ? tree.top + gauge.height : Number.POSITIVE_INFINITY;
-  const room = innerHeight - Number.parseFloat(getComputedStyle(root).scrollPaddingTop);
-  if (!isAbsent(row) && bytes && bottom - bytes.top <= room) scrollBy(0, bottom - innerHeight);
-  else row.scrollIntoView({ block: "center" });
+function reveal(message: MessageFields, row: HTMLElement): void {
+  if (isAbsent(row)) row.scrollIntoView({ block: "center" });
+  else revealSelected(message, row);
 }
 
 /** Whether a row is for a field that has no bytes in the sample. */

@@ -1,5 +1,4 @@
 import { types } from "kafka-wire/internal/encodings";
-import { listFormats } from "kafka-wire/internal/formats";
 import { allGotchas } from "kafka-wire/internal/gotchas";
 import type { StructLayout } from "kafka-wire/internal/layout";
 import { kipText } from "kafka-wire/internal/render";
@@ -11,6 +10,7 @@ import { guides } from "../guides/index.ts";
 import { plainText } from "../guides/inline.ts";
 import { catalog, type Subject, subjects } from "../lib/catalog.ts";
 import { releases } from "../lib/compat.ts";
+import { formats } from "../lib/formats.ts";
 import { guideGroups, guideList } from "../lib/guides.ts";
 import { kips } from "../lib/kips.ts";
 import { entries as entryPoints } from "../lib/library/entries.ts";
@@ -66,7 +66,7 @@ export const searchEntries: readonly Entry[] = [
       aliases,
     }),
   ),
-  ...listFormats().map(
+  ...formats.map(
     (format): Entry => ({
       kind: "Formats",
       title: format.title,

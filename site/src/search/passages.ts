@@ -1,10 +1,10 @@
 // The sentences of the site that the search can show as answers.
-import type { FormatPage } from "kafka-wire/internal/formats";
 import { guideFacts } from "kafka-wire/internal/render";
 import type { Cell, Part } from "../guides/guide.ts";
 import { plainText } from "../guides/inline.ts";
 import { catalog, type Subject } from "../lib/catalog.ts";
 import { historyOf } from "../lib/history.ts";
+import type { ShownFormat } from "../lib/shown-format.ts";
 import type { Passage } from "./entry.ts";
 
 /** Shorter texts are labels, which say nothing without their page. */
@@ -27,12 +27,15 @@ export function listApiPassages(subject: Subject): Passage[] {
 }
 
 /** Lists the paragraphs, rows and rules of a format's page. */
-export function listFormatPassages({ sections, rules }: FormatPage): Passage[] {
+export function listFormatPassages({ sections, rules }: ShownFormat): Passage[] {
   const passages = [
     ...sections.flatMap(({ id, texts, table }) =>
       [...texts, ...(table?.rows.map(joinCells) ?? [])].map((text): Passage => [text, `#${id}`]),
     ),
-    ...rules.map(({ id, text, effect = "" }): Passage => [`${text} ${effect}`.trim(), `#${id}`]),
+    // A rule with a page of its own is found there.
+    ...rules
+      .filter((rule) => !("page" in rule))
+      .map(({ id, text, effect = "" }): Passage => [`${text} ${effect}`.trim(), `#${id}`]),
   ];
   return passages.map(removeBackticks);
 }

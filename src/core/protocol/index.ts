@@ -2,6 +2,7 @@
 
 export { type AdvertisedApis, readApiVersions } from "./api-versions-response.ts";
 export { openConsumerProtocol } from "./embedded/consumer-protocol.ts";
+export { CONTROL_MESSAGES } from "./embedded/control-records.ts";
 export { readConsumerMember, roleOf } from "./embedded/group-member.ts";
 export { coordinatorTopicOf, type LogRecordJson, logRecordJson } from "./embedded/log-record-json.ts";
 export { LOG_TOPICS } from "./embedded/log-topics.ts";

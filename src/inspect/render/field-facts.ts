@@ -68,6 +68,22 @@ export function lengthOf(type: TypeLayout): LengthEncoding | undefined {
   return "length" in type ? type.length : undefined;
 }
 
+/** The default of a field that declares none. A struct has the defaults of its fields. */
+const TYPE_DEFAULTS: Readonly<Partial<Record<TypeLayout["kind"], string>>> = {
+  bool: "false",
+  string: '""',
+  uuid: "all zeros",
+  bytes: "empty",
+  array: "empty",
+  records: "null",
+  struct: "",
+};
+
+/** Returns a field's default as text, also if it's the type's own. */
+export function describeDefault(field: FieldLayout): string {
+  return defaultText(field.makeDefault(), field.type) ?? TYPE_DEFAULTS[field.type.kind] ?? "0";
+}
+
 /** Returns a default as text; undefined if it's the type's own default. */
 function defaultText(value: Value, type: TypeLayout): string | undefined {
   // Records always start as null. Kafka ignores their default in the schema.

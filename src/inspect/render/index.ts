@@ -27,7 +27,8 @@ export {
   renameOfApi,
   renameText,
 } from "./facts.ts";
-export { type FieldFacts, fieldFacts, fieldFactsText } from "./field-facts.ts";
+export { describeDefault, type FieldFacts, fieldFacts, fieldFactsText, isNullable } from "./field-facts.ts";
+export { type FieldHistory, groupVersions, listFieldHistories } from "./field-history.ts";
 export { type GridRow, type GridRun, gridRows, gridTitle, hexGridLines, renderHexGrid } from "./hex-grid.ts";
 export { diffLayouts, type FieldChange, type LayoutDiff } from "./layout-diff.ts";
 export { fieldsOf } from "./layout-fields.ts";

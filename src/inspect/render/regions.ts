@@ -30,11 +30,7 @@ export interface RegionLeaf {
  * @param body name of the region for the message's own fields
  * @param range leaves outside of it are left out
  */
-export function regionLeaves(
-  root: Node,
-  body: "request" | "response" | "body",
-  range: Pick<Node, "start" | "end"> = root,
-): RegionLeaf[] {
+export function regionLeaves(root: Node, body: Region, range: Pick<Node, "start" | "end"> = root): RegionLeaf[] {
   const found: RegionLeaf[] = [];
   const step = (node: Node, inherited: Region, parentPath: string): void => {
     const path = joinPath(parentPath, keyOf(node));

@@ -24,12 +24,12 @@ test("a long question shows its answer, stays text, and leads to the sentence", 
   await expect.poll(isInView).toBe(true);
 });
 
-test.each([1440, 1150, 390])("the tree follows its grid at a width of %i", async (width) => {
+test.each([1024, 390])("the tree follows its grid at a width of %i", async (width) => {
   const page = await open("Vote/v2/");
   await page.setViewportSize({ width, height: 800 });
   for (const id of ["request", "response"]) {
-    const actions = (await page.locator(`.actions[data-for=${id}]`).boundingBox())!;
-    const gauge = (await page.locator(`[data-m=${id}]:has(.gauge)`).boundingBox())!;
+    const actions = (await page.locator(`[data-m=${id}] .actions`).boundingBox())!;
+    const gauge = (await page.locator(`[data-m=${id}] .gauge`).boundingBox())!;
     expect(gauge.y - actions.y - actions.height).toBeLessThan(80);
   }
 });

@@ -103,3 +103,35 @@ test("a version's page links to its changes, and those link to the fields", asyn
   await page.waitForURL("**/Vote/v2/#realistic-request.Topics[0].Partitions[0].PreVote");
   expect(await page.locator("[data-m=realistic-request] .n.lit").textContent()).toContain("PreVote bool = false");
 });
+
+describe("an API's page", () => {
+  test("has each field with the versions in which it exists and can be null", async () => {
+    const page = await open("Metadata/");
+    const cells = page.locator(".field-table .request tr", { hasText: "MetadataRequestTopic" }).locator("th, td");
+    expect(await cells.allInnerTexts()).toEqual([
+      "Topics",
+      "[]MetadataRequestTopic",
+      "empty",
+      "",
+      "0",
+      "1-13, can be null",
+    ]);
+    const [bar, first, last] = await Promise.all(
+      [cells.last(), page.locator("[data-version='1']"), page.locator("[data-version='13']")].map((cell) =>
+        cell.boundingBox(),
+      ),
+    );
+    expect([bar!.x, bar!.x + bar!.width]).toEqual([first!.x, last!.x + last!.width]);
+  });
+
+  test("leads from two chosen versions to their comparison", async () => {
+    const page = await open("Fetch/");
+    const readChosen = (): Promise<string[]> => page.locator(".chosen").allTextContents();
+    await page.getByLabel("First version").selectOption("18");
+    expect(await readChosen()).toEqual(["17", "18"]);
+    await page.getByLabel("Second version").selectOption("4");
+    expect(await readChosen()).toEqual(["4", "18"]);
+    await page.locator("#compare").getByRole("link", { name: "Compare" }).click();
+    await page.waitForURL("**/Fetch/diff/4-18/");
+  });
+});

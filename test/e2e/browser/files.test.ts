@@ -160,9 +160,9 @@ describe("every page of a message", () => {
   const parts = messages.map(({ folder, specimens }) => {
     const html = read(`${folder}/index.html`);
     return specimens().map(([id, specimen]) => {
-      const boxes = html.split(` data-m="${id}"`).slice(1);
-      const end = (box: string): string => box.slice(0, box.search(/ data-m="|<section/));
-      return { where: `${folder} ${id}`, layout: end(boxes[0]!), tree: end(boxes[1]!), specimen };
+      const [, rest] = html.split(` data-m="${id}"`);
+      const [layout, tree] = rest!.slice(0, rest!.search(/ data-m="|<section/)).split('class="outline"');
+      return { where: `${folder} ${id}`, layout: layout!, tree: tree!, specimen };
     });
   });
 

@@ -75,15 +75,15 @@ test.each([
 test("bytes are copied in the form that you need", async () => {
   const page = await open("Vote/v2/", { permissions: ["clipboard-read", "clipboard-write"] });
   const clipboard = (): Promise<string> => page.evaluate(() => navigator.clipboard.readText());
-  await page.locator("#response").getByText("Copy as hex").click();
+  await page.locator("[data-m=response]").getByText("Copy as hex").click();
   await page.locator("#response output", { hasText: "Copied as hex" }).waitFor();
   expect(await clipboard()).toBe(
     "00 00 00 1c 00 00 00 00 00 00 00 02 01 02 00 00 00 00 00 00 00 00 00 00 00 00 00 00 00 00 00 00",
   );
-  await page.locator("#request .actions select").selectOption("Go");
+  await page.locator("[data-m=request] select").selectOption("Go");
   await page.locator("#request output", { hasText: "Copied as Go" }).waitFor();
   expect(await clipboard()).toMatch(/^\[\]byte\{\n {2}0x00, 0x00, 0x00, 0x4f, /);
-  await page.locator("#response .actions select").selectOption("kwire decode");
+  await page.locator("[data-m=response] select").selectOption("kwire decode");
   await page.locator("#response output", { hasText: "Copied as kwire decode" }).waitFor();
   expect(await clipboard()).toMatch(/^echo 0000001c0{8}\w+ \| kwire decode Vote 2 --response$/);
 });

@@ -13,6 +13,8 @@ const PAGES = [
   "Metadata/v0/",
   "RegisterBrokerRecord/v0/",
   "Vote/",
+  "Fetch/",
+  "formats/control-batch/",
   "Fetch/diff/11-12/",
   "errors/",
   "types/",
@@ -63,17 +65,20 @@ test("axe finds nothing in the search and in a realistic sample", async () => {
   expect(await axeViolations(page)).toEqual([]);
 });
 
-test.each([...PAGES, "StreamsGroupDescribe/v1/", "Fetch/", "StreamsGroupDescribe/diff/0-1/", "library/schema/"])(
-  "/%s fits its screen",
-  async (path) => {
-    const page = await open(path);
-    for (const width of [320, 390, 700, 1024, 1280, 1440]) {
-      await page.setViewportSize({ width, height: 800 });
-      const over = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
-      expect(over, `${width} px`).toBeLessThanOrEqual(0);
-    }
-  },
-);
+test.each([
+  ...PAGES,
+  "StreamsGroupDescribe/v1/",
+  "StreamsGroupDescribe/",
+  "StreamsGroupDescribe/diff/0-1/",
+  "library/schema/",
+])("/%s fits its screen", async (path) => {
+  const page = await open(path);
+  for (const width of [320, 390, 700, 1024, 1101, 1280, 1381, 1440]) {
+    await page.setViewportSize({ width, height: 800 });
+    const over = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
+    expect(over, `${width} px`).toBeLessThanOrEqual(0);
+  }
+});
 
 test("a phone shows eight bytes a row", async () => {
   const page = await open("Vote/v2/", { viewport: { width: 390, height: 800 } });
@@ -124,7 +129,7 @@ test("printing leaves out only what needs a screen", async () => {
   expect(await page.locator("[data-m=request] .tree").isVisible()).toBe(true);
   expect(
     await page
-      .locator(".about p")
+      .locator(".about")
       .first()
       .evaluate((text) => text.scrollWidth - text.clientWidth),
   ).toBeLessThanOrEqual(1);

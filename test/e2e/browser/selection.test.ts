@@ -109,6 +109,7 @@ describe("a link", () => {
   test.each(["#nonsense", "#request=0xffff", "#request.Nope[0]", "#%E0%A4%A"])("to %s does nothing", async (hash) => {
     const page = await open(`Vote/v2/${hash}`);
     expect(await selectedRow(page)).toBe("request_api_key int16 = 52 (Vote)");
+    expect(await page.evaluate(() => scrollY)).toBe(0);
   });
 
   test("that changes on the page is followed", async () => {
@@ -133,7 +134,7 @@ test("a link to a field keeps the title and the bytes in view", async () => {
   const page = await open("Vote/v2/#request.Topics[0].Partitions[0].PreVote", {
     viewport: { width: 1440, height: 900 },
   });
-  for (const selector of ['.toc h2:text-is("Vote v2")', "#request .smallest .f.lit", '.gauge:has-text("PreVote")']) {
+  for (const selector of ['.sections :text-is("Vote v2")', "#request .smallest .f.lit", '.n.lit:has-text("PreVote")']) {
     const isInView = async (): Promise<boolean> => {
       const { y, height } = (await page.locator(selector).first().boundingBox())!;
       return y >= 55 && y + height <= 901;
@@ -143,7 +144,7 @@ test("a link to a field keeps the title and the bytes in view", async () => {
 });
 
 describe.each([
-  ["a laptop", { width: 1360, height: 850 }],
+  ["a tablet", { width: 1024, height: 768 }],
   ["a phone", { width: 390, height: 660 }],
 ])("on %s", (_device, viewport) => {
   test("a click on any byte explains it next to that byte, without scrolling", async () => {
@@ -181,7 +182,7 @@ describe.each([
 });
 
 test("arrows go through the bytes and explain each field, until you press Escape", async () => {
-  const page = await open("Vote/v2/");
+  const page = await open("Vote/v2/", { viewport: { width: 1024, height: 768 } });
   await page.locator("#smallest").focus();
   await page.keyboard.press("Tab");
   expect(await page.textContent(".callout .k")).toBe("request_api_key int16");

@@ -6,7 +6,7 @@ import { CONTROL_TYPE, EMBEDDED_VERSION } from "../parts.ts";
 import { notOpened, readEmbedded, readInt16, restOf } from "./embedded-message.ts";
 
 /** The messages in the values of control records, by the type's name. */
-const VALUES: Readonly<Record<string, string>> = {
+export const CONTROL_MESSAGES: Readonly<Record<string, string>> = {
   ABORT: "EndTxnMarker",
   COMMIT: "EndTxnMarker",
   LEADER_CHANGE: "LeaderChangeMessage",
@@ -37,7 +37,7 @@ export function openControlRecord(
     key: [version, type, ...restOf(key, type.end, { code: "more-than-version", version: version.value })],
     control: { type: name, typeId: type.value, value: null },
   };
-  const message = VALUES[name];
+  const message = CONTROL_MESSAGES[name];
   if (message === undefined || !value || !catalog.findMessage(message)) return opened;
   const first = readInt16(value, value.start, EMBEDDED_VERSION);
   if (!first) return { ...opened, value: notOpened(value, [], message, { kind: "too-short" }) };

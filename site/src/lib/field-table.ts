@@ -1,0 +1,88 @@
+// The rows of an API's table of fields by version.
+import { formatVersions } from "kafka-wire/internal/catalog";
+import type { FieldLayout } from "kafka-wire/internal/layout";
+import {
+  describeDefault,
+  type FieldHistory,
+  groupVersions,
+  isNullable,
+  listFieldHistories,
+} from "kafka-wire/internal/render";
+import { catalog } from "./catalog.ts";
+
+/** A field in all versions. */
+export interface FieldRow {
+  name: string;
+  depth: number;
+  /** Its row on the page of the newest version that has it. */
+  href: string;
+  types: Variant[];
+  defaults: Variant[];
+  tags: Variant[];
+  spans: VersionSpan[];
+}
+
+/** A value of a property. It names its versions if the property has other values too. */
+export interface Variant {
+  text: string;
+  versions: string;
+}
+
+/** Neighbouring versions in which a field is absent, present, or can be null. */
+export interface VersionSpan {
+  state: "absent" | "present" | "nullable";
+  versions: number[];
+}
+
+/**
+ * Lists the fields of a message, each before the fields of its struct.
+ * @param id starts the anchors of the message's fields: `request`
+ */
+export function listFieldRows(message: string, id: string): FieldRow[] {
+  const listRows = (histories: readonly FieldHistory[], ancestors: readonly FieldHistory[]): FieldRow[] =>
+    histories.flatMap((history) => [
+      makeRow(history, ancestors, id, catalog.versions(message)),
+      ...listRows(history.fields, [...ancestors, history]),
+    ]);
+  return listRows(listFieldHistories(catalog, message), []);
+}
+
+function makeRow(
+  history: FieldHistory,
+  ancestors: readonly FieldHistory[],
+  id: string,
+  versions: readonly number[],
+): FieldRow {
+  const version = Math.max(...history.byVersion.keys());
+  const parents = ancestors.map(({ byVersion }) => byVersion.get(version)!);
+  const path = parents.map(({ name, type }) => (type.kind === "array" ? `${name}[0]` : name));
+  return {
+    name: history.name,
+    depth: ancestors.length,
+    href: `v${version}/#${[id, ...path, history.name].join(".")}`,
+    types: listVariants(history, ({ typeName }) => typeName),
+    defaults: listVariants(history, describeDefault),
+    tags: listVariants(history, ({ tag }) => String(tag ?? "")),
+    spans: listSpans(history, versions),
+  };
+}
+
+function listVariants(history: FieldHistory, readText: (field: FieldLayout) => string): Variant[] {
+  const groups = groupVersions(history, readText);
+  return groups
+    .filter(({ value }) => value !== "")
+    .map(({ value, versions }) => ({ text: value, versions: groups.length > 1 ? formatVersions(versions) : "" }));
+}
+
+function listSpans({ byVersion }: FieldHistory, versions: readonly number[]): VersionSpan[] {
+  const spans: VersionSpan[] = [];
+  for (const version of versions) {
+    const field = byVersion.get(version);
+    const presentState = field && isNullable(field.type) ? "nullable" : "present";
+    const state = field ? presentState : "absent";
+    const last = spans.at(-1);
+    if (last?.state === state) last.versions.push(version);
+    else spans.push({ state, versions: [version] });
+  }
+  return spans;
+}

@@ -1,0 +1,61 @@
+import type { Catalog } from "../../core/catalog/index.ts";
+import { type FieldLayout, presentFields, type StructLayout, structOf } from "../../core/layout/index.ts";
+
+/** A field in all versions of its message. */
+export interface FieldHistory {
+  name: string;
+  /** The field in each version that has it, in ascending order. */
+  byVersion: ReadonlyMap<number, FieldLayout>;
+  /** The fields of its struct, in the order of the schema. */
+  fields: readonly FieldHistory[];
+}
+
+/** The versions in which a field has the same value of a property. */
+export interface VersionGroup<T> {
+  value: T;
+  versions: number[];
+}
+
+type VersionedStruct = readonly [version: number, struct: StructLayout];
+
+/** Lists every field that a message has in any version. */
+export function listFieldHistories(catalog: Catalog, message: string): FieldHistory[] {
+  return mergeStructs(catalog.versions(message).map((version) => [version, catalog.layout(message, version).struct]));
+}
+
+/** Groups a field's versions by a property, such as its tag. */
+export function groupVersions<T>(
+  { byVersion }: FieldHistory,
+  readProperty: (field: FieldLayout) => T,
+): VersionGroup<T>[] {
+  const groups = new Map<T, number[]>();
+  for (const [version, field] of byVersion) {
+    const value = readProperty(field);
+    groups.set(value, [...(groups.get(value) ?? []), version]);
+  }
+  return [...groups].map(([value, versions]) => ({ value, versions }));
+}
+
+function mergeStructs(structs: readonly VersionedStruct[]): FieldHistory[] {
+  // Removed versions have an older schema, which can have fields that the newest one lacks.
+  const names = structs.map(([, { allFields }]) => allFields.map(({ name }) => name)).reduce(keepRemoved, []);
+  return names.flatMap((name) => {
+    const entries = structs.flatMap(([version, struct]) => {
+      const field = presentFields(struct).find((present) => present.name === name);
+      return field ? [[version, field] as const] : [];
+    });
+    const innerStructs = entries.flatMap(([version, { type }]): VersionedStruct[] => {
+      const struct = structOf(type);
+      return struct ? [[version, struct]] : [];
+    });
+    return entries.length > 0 ? [{ name, byVersion: new Map(entries), fields: mergeStructs(innerStructs) }] : [];
+  });
+}
+
+/** Returns the current names, with each removed name after the name that it followed. */
+function keepRemoved(formerNames: readonly string[], currentNames: readonly string[]): string[] {
+  const names = [...currentNames];
+  for (const [index, name] of formerNames.entries())
+    if (!names.includes(name)) names.splice(names.indexOf(formerNames[index - 1] ?? "") + 1, 0, name);
+  return names;
+}
