@@ -25,7 +25,7 @@ test("values are coloured by their key, and all text stays text", () => {
   expect(lines.slice(4, 7)).toEqual([
     '<span class="i2 has">{ "name": <b>"Old"</b>, "type": <var>"string"</var>, "versions": <samp>"0"</samp>, "default": <i>"&lt;script&gt;"</i>,',
     '<span class="i3 has">"about": "Has \\"name\\": \\"&lt;img&gt;\\" // inside." },',
-    '<span class="i2 past">{ "name": <b>"New"</b>, "type": <var>"int8"</var>, "versions": <samp>"1+"</samp>, "tag": <em>0</em>, "taggedVersions": <em>"1+"</em> }',
+    '<span class="i2 past">{ "name": <s>"New"</s>, "type": <var>"int8"</var>, "versions": <samp>"1+"</samp>, "tag": <em>0</em>, "taggedVersions": <em>"1+"</em> }',
   ]);
 });
 

@@ -77,13 +77,17 @@ function showSample(page: RecordPage, magic: number): ShownSection {
 }
 
 function describeAttributes(magic: number): ShownSection {
+  const bits = attributeBits(magic);
   return {
     id: "attributes",
     title: "Attributes",
     texts: [magic === 2 ? "Bit 0 is the lowest." : "Bit 0 is the lowest. Magic 0 has only bits 0 to 2."],
     table: {
-      columns: ["Bit", "Name", "Meaning"],
-      rows: attributeBits(magic).map(({ value, name, about }) => [value, name, about]),
+      columns: ["Bits", "Name", "Meaning"],
+      rows: [
+        ["0-2", "compression", bits[0]!.about.replace("Part of the", "The")],
+        ...bits.slice(3).map(({ value, name, about }) => [value, name, about]),
+      ],
     },
   };
 }
@@ -95,7 +99,7 @@ function describeControlTypes(): ShownSection {
     title: "Control records",
     texts: [
       "The key of a control record has an int16 version and an int16 type. The type says which message is in the value.",
-      "An `EndTxnMarker` has an int16 version before it. In the other messages, the version is the first field.",
+      "For `ABORT` and `COMMIT`, the value has an int16 version and then an `EndTxnMarker`. The other messages have their version as their first field.",
     ],
     table: {
       columns: ["Type", "Name", "Value", "Meaning"],

@@ -19,7 +19,7 @@ const linesBySchema = new WeakMap<object, { depth: number; html: string; schemaP
 
 /**
  * A message's schema, an element for each line. The lines of a field have the class `has` if the version has that field,
- * and `past` if it doesn't.
+ * and `past` if it doesn't. Then its name is struck through.
  */
 export function schemaHtml({ layout: { schema, struct } }: Specimen): string {
   const presentPaths = new Set([...fieldsOf(struct).values()].map((field) => field.schemaPath));
@@ -31,13 +31,12 @@ export function schemaHtml({ layout: { schema, struct } }: Specimen): string {
       schemaPath,
     }));
   linesBySchema.set(schema, lines);
-  const chooseClass = (schemaPath: string | undefined): string => {
-    if (schemaPath === undefined) return "";
-    return presentPaths.has(schemaPath) ? " has" : " past";
+  const renderLine = ({ depth, html, schemaPath }: (typeof lines)[number]): string => {
+    if (schemaPath === undefined) return `<span class="i${depth}">${html}\n</span>`;
+    if (presentPaths.has(schemaPath)) return `<span class="i${depth} has">${html}\n</span>`;
+    return `<span class="i${depth} past">${html.replace(/(?<=<\/?)b>/g, "s>")}\n</span>`;
   };
-  return lines
-    .map(({ depth, html, schemaPath }) => `<span class="i${depth}${chooseClass(schemaPath)}">${html}\n</span>`)
-    .join("");
+  return lines.map(renderLine).join("");
 }
 
 function colourLine(line: string): string {

@@ -51,6 +51,8 @@ export class MessageFields {
   select(range: ByteRange): void {
     this.#kept = range;
     this.#show(range);
+    const row = this.#rowOf(range);
+    if (row && !this.#rows.includes(document.activeElement as HTMLElement)) moveTabStop(this.#rows, row);
   }
 
   /** Puts the focus on the next or the previous field. */
@@ -152,12 +154,9 @@ function makeTree(tree: HTMLElement): void {
 
 /** Makes a list one stop for the Tab key. Arrows move in it; left goes to what a row belongs to. */
 export function roving(rows: readonly HTMLElement[], first: HTMLElement = rows[0]!): void {
-  const stop = (own: HTMLElement): void => {
-    for (const row of rows) row.tabIndex = row === own ? 0 : -1;
-  };
-  stop(first);
+  moveTabStop(rows, first);
   for (const row of rows) {
-    row.addEventListener("focus", () => stop(row));
+    row.addEventListener("focus", () => moveTabStop(rows, row));
     row.addEventListener("keydown", (event) => {
       if (event.target !== row) return;
       const next = rowFor(event.key, row, rows);
@@ -166,6 +165,10 @@ export function roving(rows: readonly HTMLElement[], first: HTMLElement = rows[0
       next.focus();
     });
   }
+}
+
+function moveTabStop(rows: readonly HTMLElement[], stop: HTMLElement): void {
+  for (const row of rows) row.tabIndex = row === stop ? 0 : -1;
 }
 
 function rowFor(key: string, row: HTMLElement, rows: readonly HTMLElement[]): HTMLElement | undefined {

@@ -12,6 +12,22 @@ export function startSplits(messages: readonly MessageFields[]): void {
     listenToGrid(split, message);
     listenToTree(split);
   }
+  ignoreRestingPointer();
+}
+
+/** If a key scrolls the page, other fields pass under the pointer. They mustn't take the key's field away. */
+function ignoreRestingPointer(): void {
+  const locate = ({ clientX, clientY }: PointerEvent): string => `${clientX} ${clientY}`;
+  let position = "";
+  let restingPosition = "";
+  addEventListener("pointermove", (event) => {
+    position = locate(event);
+  });
+  for (const type of ["keydown", "wheel"])
+    addEventListener(type, () => {
+      restingPosition = type === "keydown" ? position : "";
+    });
+  addEventListener("pointerover", (event) => locate(event) === restingPosition && event.stopPropagation(), true);
 }
 
 /** Scrolls to a message's selected field, so that its bytes and their explanation are on the screen. */

@@ -30,6 +30,7 @@ export {
 } from "./open-records.ts";
 export {
   ADDRESS,
+  CONTROL_KEY_VERSION,
   CONTROL_TYPE,
   EMBEDDED_VERSION,
   FRAME,

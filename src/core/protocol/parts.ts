@@ -22,6 +22,8 @@ export const PREFIX_FIELDS: Parts<"frameVersion" | "apiKey" | "recordVersion" | 
 
 /** The version before a message in a bytes field, key or value. */
 export const EMBEDDED_VERSION: FormatPart = formatPart("value", "version", "int16", { key: "version" });
+/** The version at the start of a control record's key. */
+export const CONTROL_KEY_VERSION: FormatPart = formatPart("value", "version", "int16", { key: "version" });
 /** The type of a coordinator's record. */
 export const KEY_TYPE: FormatPart = formatPart("value", "type", "int16", { key: "type" });
 /** The type of a control record. */

@@ -60,6 +60,13 @@ export function attributeNames(attributes: number, magic = 2): string {
   return [compression, ...flags, ...bits].filter((name) => name !== undefined).join(", ");
 }
 
+const FLAG_MEANINGS: Readonly<Record<string, string>> = {
+  LogAppendTime: "The broker set the timestamp. Without this bit, it is the producer's CreateTime.",
+  transactional: "The batch is part of a transaction.",
+  control: "The batch has control records, such as a transaction's marker.",
+  "delete horizon": "The base timestamp says when compaction may remove the batch's tombstones and markers.",
+};
+
 /** A bit of a batch's attributes. */
 export interface AttributeBit {
   /** Its number, 0 the lowest. */
@@ -70,18 +77,15 @@ export interface AttributeBit {
 
 /** Returns the bits that mean something in the attributes of a batch or message; the lowest three are one number together. */
 export function attributeBits(magic: number): AttributeBit[] {
+  const types = COMPRESSION_TYPES.filter((name) => magic >= 2 || name !== "zstd");
   const compression = [1, 2, 4].map((id, bit) => ({
     value: String(bit),
     name: `compression ${id}`,
-    about: `Part of the compression type: ${COMPRESSION_TYPES.map((name, id) => `${id} ${name}`).join(", ")}.`,
+    about: `Part of the compression type: ${types.map((name, id) => `${id} ${name}`).join(", ")}.`,
   }));
   const flags = magic === 0 ? [] : magic === 1 ? FLAGS.slice(0, 1) : FLAGS;
   return [
     ...compression,
-    ...flags.map(([mask, set, unset]) => ({
-      value: String(Math.log2(mask)),
-      name: set,
-      about: unset ? `Unset: ${unset}.` : "",
-    })),
+    ...flags.map(([mask, name]) => ({ value: String(Math.log2(mask)), name, about: FLAG_MEANINGS[name]! })),
   ];
 }

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { BATCH, emptyBatch, readBatches } from "../../../src/core/records/index.ts";
+import { attributeBits, BATCH, emptyBatch, readBatches } from "../../../src/core/records/index.ts";
 import { valueText } from "../../../src/inspect/render/index.ts";
 
 test.each([
@@ -19,4 +19,15 @@ test.each([
   const [batch] = readBatches(bytes).nodes;
   const node = batch!.children.find(({ of }) => of === BATCH.attributes)!;
   expect(valueText(node, batch)).toBe(`${node.value} (${label})`);
+});
+
+// Kafka's MemoryRecordsBuilder: "ZStandard compression is not supported for magic".
+test.each([
+  [0, "3 lz4.", 3],
+  [1, "3 lz4.", 4],
+  [2, "3 lz4, 4 zstd.", 7],
+])("the compression types of magic %i end with %s", (magic, end, count) => {
+  const bits = attributeBits(magic);
+  expect(bits[0]!.about.slice(-end.length)).toBe(end);
+  expect(bits.filter(({ about }) => about.endsWith("."))).toHaveLength(count);
 });

@@ -127,12 +127,13 @@ test("printing leaves out only what needs a screen", async () => {
   const page = await open("Vote/v2/");
   await page.emulateMedia({ media: "print" });
   expect(await page.locator("[data-m=request] .tree").isVisible()).toBe(true);
+  expect(await page.locator(".about").first().innerText()).toMatch(/^This page encodes.* int32 size prefix\.$/);
   expect(
     await page
-      .locator(".about")
+      .locator(".n.lit")
       .first()
-      .evaluate((text) => text.scrollWidth - text.clientWidth),
-  ).toBeLessThanOrEqual(1);
+      .evaluate((row) => getComputedStyle(row).boxShadow),
+  ).toBe("none");
   expect(await page.locator(".top, .foot, .side, .actions, .gauge").filter({ visible: true }).count()).toBe(0);
   expect((await page.pdf({ format: "A4" })).length).toBeGreaterThan(10_000);
 });

@@ -120,6 +120,7 @@ test.each([
   const page = await open("Fetch/v18/#realistic-response.ThrottleTimeMs", LAPTOP);
   await defineHelpers(page);
   const split = page.locator("[data-m=realistic-response]");
+  await page.mouse.move(1100, 400);
   await split.locator(selector).first().focus();
   for (let press = 0; press < 70; press++) {
     await page.keyboard.press(key);
@@ -129,6 +130,21 @@ test.each([
     expect(areShown, `press ${press}`).toEqual([true, true]);
   }
   expect(await split.locator(".layout").evaluate(({ scrollTop }) => scrollTop)).toBeGreaterThan(0);
+});
+
+test("a resting pointer doesn't take the field that the keyboard chose", async () => {
+  const page = await open("Vote/v2/#request.ClusterId", LAPTOP);
+  await page.mouse.move(1100, 300);
+  await page.locator("[id='request.ClusterId']").focus();
+  await page.keyboard.press("End");
+  await page.locator("[id='request.VoterId']").dispatchEvent("pointerover", { clientX: 1100, clientY: 300 });
+  expect(await page.textContent("[data-m=request] .n.lit")).toContain("[0x0052, 1B]");
+});
+
+test("the Tab key enters the tree at the field that you chose in the grid", async () => {
+  const page = await open("Vote/v2/", LAPTOP);
+  await page.click("[data-m=request] .f[data-a='71']");
+  expect(await page.textContent("[data-m=request] .n[tabindex='0']")).toContain("LastOffset int64");
 });
 
 test.each([

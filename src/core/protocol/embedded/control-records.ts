@@ -2,7 +2,7 @@ import type { Catalog } from "../../catalog/index.ts";
 import { toJson } from "../../codec/index.ts";
 import { type ByteSlice, CONTROL_TYPES, type ControlRecord, type OpenedRecord } from "../../records/index.ts";
 import { type NodeBudget, notesOf } from "../../trace/index.ts";
-import { CONTROL_TYPE, EMBEDDED_VERSION } from "../parts.ts";
+import { CONTROL_KEY_VERSION, CONTROL_TYPE, EMBEDDED_VERSION } from "../parts.ts";
 import { notOpened, readEmbedded, readInt16, restOf } from "./embedded-message.ts";
 
 /** The messages in the values of control records, by the type's name. */
@@ -28,7 +28,7 @@ export function openControlRecord(
   value: ByteSlice | null,
   budget?: NodeBudget,
 ): OpenedRecord & { control: ControlRecord } {
-  const version = readInt16(key, key.start, EMBEDDED_VERSION);
+  const version = readInt16(key, key.start, CONTROL_KEY_VERSION);
   const type = readInt16(key, key.start + 2, CONTROL_TYPE);
   if (!version || !type) return { control: { type: "UNKNOWN", typeId: -1, value: null } };
   const name = CONTROL_TYPES[type.value] ?? "UNKNOWN";

@@ -9,6 +9,7 @@ import {
 } from "../../../core/codec/index.ts";
 import type { FieldLayout } from "../../../core/layout/index.ts";
 import {
+  CONTROL_KEY_VERSION,
   CONTROL_TYPE,
   EMBEDDED_VERSION,
   FRAME,
@@ -109,6 +110,7 @@ const WORDS: ReadonlyMap<Part, Words> = new Map<Part, Words>([
   [PREFIX_FIELDS.recordVersion, "version of the record"],
   [PREFIX_FIELDS.keyType, "type of the coordinator record"],
   [PREFIX_FIELDS.version, "version of the message"],
+  [CONTROL_KEY_VERSION, "version of this key"],
   [EMBEDDED_VERSION, "version of the message that follows"],
   [KEY_TYPE, "type of the coordinator record"],
   [CONTROL_TYPE, "type of the control record"],
