@@ -209,6 +209,18 @@ const appendAt = (logAppendTimeMs: number): Turn => [
   produce(0, IDEMPOTENT)[1],
   { responses: [{ topicId, partitionResponses: [{ logAppendTimeMs }] }] },
 ];
+const HOUR_MS = 3_600_000;
+const startedIn = (hours: number): Turn =>
+  transaction({ transactionState: "Ongoing", transactionStartTimeMs: Date.now() + hours * HOUR_MS });
+const describePartition = (values: Body): Turn => [
+  "DescribeTopicPartitions",
+  { topics: [{ name }] },
+  ledTopic({ eligibleLeaderReplicas: [], lastKnownElr: [], ...values }),
+];
+const describeAs = (parts: Body): [Turn, Turn] => [
+  create(settings("1")),
+  ["DescribeConfigs", {}, { results: [{ resourceName: name, configs: [{ ...settings("1").configs[0], ...parts }] }] }],
+];
 const readBack = (record: Body): [Turn, Turn] => [produce(0), fetched({ records: [{ ...RECORD, ...record }] })];
 
 // biome-ignore format: a bug is a line
@@ -233,6 +245,8 @@ const BUGS: [bug: string, history: (value: Body[string]) => Turn[], right: unkno
   ["a second rack", (rack) => [node({ rack: "a" }), node({ rack })], "a", "b", /rack: expected "a", got "b"/],
   ["a cluster without brokers", (count) => twice(cluster({ brokers: BROKERS.slice(0, count) })), 1, 0, /at least 1 broker/],
   ["a missing broker", (count) => [metadata(), cluster({ brokers: BROKERS.slice(0, count) })], 2, 1, /^brokers: expected 2, got 1/],
+  ["an extra broker that isn't fenced", (isFenced) => [cluster({ brokers: [BROKERS[0]], clusterId: "" }), ["DescribeCluster", {}, { brokers: [{ brokerId: 1, host: "a", port: 1 }, { brokerId: 3, host: "c", port: 1, isFenced }] }]], true, false, /brokerId: expected 1, got 3/],
+  ["another address that isn't a controller's", (endpointType) => [metadata(), withRequest(LEAK, { endpointType })], 2, 1, /^brokers\[0\].port: expected 1, got 2/],
   ["a missing controller", (controllerId) => [cluster({ controllerId: 1 }), cluster({ controllerId })], 2, -1, /^controllerId: expected "known"/],
   ["another endpoint type", (endpointType) => [cluster({ ...node({ port: 2 })[2], clusterId: "" }), ["DescribeCluster", {}, { ...LEAK[2], endpointType }]], 1, 2, /^endpointType: expected 1, got 2/],
 
@@ -255,6 +269,9 @@ const BUGS: [bug: string, history: (value: Body[string]) => Turn[], right: unkno
   ["a replica that is listed twice", (id) => twice(partition({ isrNodes: [1, id] })), 2, 1, /isrNodes\[1\]: expected another value/],
   ["a node in sync that is no replica", (id) => twice(partition({ isrNodes: [1, id] })), 2, 3, /isrNodes\[1\]: expected one of replicaNodes/],
   ["an offline leader", (id) => twice(partition({ offlineReplicas: [id] })), 2, 1, /offlineReplicas: expected a list without the leader/],
+  ["a leader that is no replica", (id) => twice(partition({ replicaNodes: [id], isrNodes: [id] })), 1, 2, /replicaNodes: expected a list with the leader 1/],
+  ["a leader among the eligible replicas", (id) => [cluster({}), describePartition({ eligibleLeaderReplicas: [id] })], 2, 1, /eligibleLeaderReplicas: expected a list without the leader 1/],
+  ["a null list of replicas", (lastKnownElr) => [cluster({}), describePartition({ lastKnownElr })], [], null, /lastKnownElr: expected a list without the leader 1, got null/],
   ["a past leader epoch", (epoch) => [metadata({ leaderEpoch: 10 }), listOffset(epoch)], 10, 9, /expected at least 10, got 9/],
   ["a future leader epoch", (epoch) => [metadata({ leaderEpoch: 9 }), listOffset(epoch)], 9, 10, /expected at most 9, got 10/],
   ["more replicas than were created", (replicationFactor) => [create({ replicationFactor }), metadata()], 2, 1, /replicaNodes: expected 1, got 2/],
@@ -263,6 +280,9 @@ const BUGS: [bug: string, history: (value: Body[string]) => Turn[], right: unkno
   ["null settings", (configs) => [INIT, create({ configs })], [], null, /configs: expected a list, got null/],
   ["a setting that is listed twice", (second) => [INIT, create({ configs: [{ name: "a" }, { name: second }] })], "b", "a", /configs\[1\].name: /],
   ["another setting than was created", (value) => [create(settings("1")), describeSetting(value)], "1", "2", /value: expected "1", got "2"/],
+  ["a setting that has become read-only", (readOnly) => describeAs({ readOnly }), false, true, /readOnly: expected false, got true/],
+  ["a setting from another source", (configSource) => describeAs({ configSource }), -1, 5, /configSource: expected -1, got 5/],
+  ["a setting that has become sensitive", (isSensitive) => describeAs({ isSensitive }), false, true, /isSensitive: expected false, got true/],
   ["a setting that wasn't created", (setting) => [create(settings("1", setting)), describeSetting("1")], "retention.ms", "a", /name: expected "a"/],
 
   ["an offset that is given twice", (offset) => [produce(9), produce(offset)], 10, 9, /baseOffset: expected at least 10, got 9/],
@@ -270,9 +290,11 @@ const BUGS: [bug: string, history: (value: Body[string]) => Turn[], right: unkno
   ["null records", (records) => [INIT, ["Fetch", {}, { responses: [{ partitions: [{ errorCode: 1, records }] }] }]], new Uint8Array(0), null, /records: expected empty records, got null/],
   ["a session that nobody asked for", (sessionEpoch) => [INIT, ["Fetch", { sessionEpoch }, { sessionId: 7 }]], 0, -1, /^sessionId: expected 0, got 7/],
   ["a session with another ID", (sessionId) => [INIT, ["Fetch", { sessionId: 5, sessionEpoch: 1 }, { sessionId }]], 0, 7, /^sessionId: expected 5, got 7/],
+  ["a session that doesn't keep its ID", (sessionId) => [INIT, ["Fetch", { sessionId: 5, sessionEpoch: 1 }, { sessionId }]], 5, 6, /^sessionId: expected 5, got 6/],
   ["a wrong last offset", (lastOffset) => [INIT, fetched({ lastOffset })], 0, 1, /lastOffsetDelta: expected the last offset 0, got 1/],
   ["a wrong maximum timestamp", (maxTimestamp) => [INIT, fetched({ maxTimestamp })], 1, 2, /maxTimestamp: expected 1, got 2/],
   ["a short marker", (size) => [INIT, fetched({ ...PRODUCER, control: true, records: [{ ...RECORD, value: new Uint8Array(size) }] })], 6, 5, /value: expected 6 bytes, got 5/],
+  ["a control record that is a short marker", (type) => [INIT, fetched({ ...PRODUCER, control: true, records: [{ ...RECORD, key: Uint8Array.of(0, 0, 0, type), value: EMPTY }] })], 99, 1, /value: expected 6 bytes, got 0/],
   ["a marker outside its transaction", (transactional) => [INIT, fetched({ ...PRODUCER, control: true, transactional })], true, false, /attributes: expected the transactional bit/],
   ["a transaction of another producer", (transactional) => [produce(0, PRODUCER), fetched({ ...PRODUCER, baseOffset: 1, producerId: 6n, transactional })], false, true, /Compare a producer of \w+-0 in the Produce v\d+ request/],
   ["another aborted producer", (producerId) => [produce(0, PRODUCER), ["Fetch", {}, { responses: [{ topicId, partitions: [{ records: EMPTY, abortedTransactions: [{ producerId }] }] }] }]], 5, 6, /producerId: expected 5, got 6/],
@@ -291,6 +313,8 @@ const BUGS: [bug: string, history: (value: Body[string]) => Turn[], right: unkno
   ["a producer that never wrote", (producerId) => [produce(0, PRODUCER), ["DescribeProducers", {}, { topics: [{ name: topicId, partitions: [{ activeProducers: [{ producerId }] }] }] }]], 5, 6, /producerId: expected 5, got 6/],
   ["another producer's transaction", (producerId) => [INIT, transaction({ producerId })], 5, 6, /producerId: expected 5, got 6/],
   ["a transaction from 1970", (transactionStartTimeMs) => [INIT, transaction({ transactionState: "Ongoing", transactionStartTimeMs })], Date.now(), 0, /transactionStartTimeMs: /],
+  ["a transaction from over a day ago", (hours) => [INIT, startedIn(hours)], -23.9, -24.1, /transactionStartTimeMs: expected a time within a day of now/],
+  ["a transaction from over a day ahead", (hours) => [INIT, startedIn(hours)], 23.9, 24.1, /transactionStartTimeMs: expected a time within a day of now/],
 
   ["a group that is listed twice", (groupId) => [INIT, ["ListGroups", {}, { groups: [{ groupId: "g" }, { groupId }] }]], "h", "g", /^groups\[1\].groupId: /],
   ["a new member ID at a join", (memberId) => [INIT, joinClassic({ memberId })], "m", "x", /^memberId: expected "m"/],

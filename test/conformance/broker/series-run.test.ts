@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test } from "vitest";
 import type { CheckSeries, CheckStep } from "../../../src/conformance/broker/check.ts";
+import { sendFrames } from "../../../src/conformance/broker/checks/connections.ts";
 import { Cluster } from "../../../src/conformance/broker/cluster.ts";
 import { recordedExpectations, runConformance } from "../../../src/conformance/broker/index.ts";
 import { Links } from "../../../src/conformance/broker/links.ts";
@@ -143,6 +144,13 @@ test.each<[string, Respond, string]>([
   ["another correlation ID", () => responses.Heartbeat(3).encodeFrame({ correlationId: -7 }, {}), "response-version"],
 ])("a response with %s names the rule that it breaks", async (_, respond, ruleId) => {
   expect(await resultsOf(await linksTo(respond), { id: GROUP })).toMatchObject([{ failure: { rule: { ruleId } } }]);
+});
+
+test("in a step with its own frames, another correlation ID breaks that step's rule", async () => {
+  const links = await linksTo(() => responses.Heartbeat(3).encodeFrame({ correlationId: -7 }, {}));
+  expect(await resultsOf(links, { id: GROUP, steps: [beat({ connection: sendFrames() })] })).toMatchObject([
+    { failure: { fault: "order", rule: { ruleId: "check-generation" } } },
+  ]);
 });
 
 test("a check without a recorded response is skipped, not passed", async () => {

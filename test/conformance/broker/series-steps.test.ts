@@ -138,6 +138,22 @@ test.each<[string, OwnSeries, Setup?]>([
   expect(broker.topics.size).toBe(0);
 });
 
+// biome-ignore format: a case is a line
+test.each<[string, Partial<CheckStep>, string, string[]]>([
+  ["a request that reads", { api: "ListGroups" }, "pass", ["ListGroups"]],
+  ["a request that writes", {}, "skipped: needs --write", []],
+  ["two frames that read", { api: "ListGroups", connection: sendFrames((make) => [make(), make()]) }, "pass", ["ListGroups", "ListGroups"]],
+  ["a frame that writes after one that reads", { api: "ListGroups", connection: sendFrames((make) => [make(), make({ api: "Heartbeat" })]) }, "skipped: needs --write", []],
+  ["a write in the background", { connection: IN_BACKGROUND }, "skipped: needs --write", []],
+  ["a write without a login", { connection: SKIP_LOGIN }, "skipped: needs --write", []],
+  ["a probe", { connection: sendFrames(undefined, { isProbe: true }) }, "pass", ["Heartbeat"]],
+])("a run that only reads sends nothing that writes, except a probe: %s", async (_, step, line, sentApis) => {
+  const broker = startBroker();
+  const { lines } = await runSeries({ id: "manners", steps: [step] }, { write: false });
+  const apis = broker.requests.map(({ api }) => api).filter((api) => api !== "ApiVersions" && api !== "Metadata");
+  expect([lines, apis]).toEqual([[line], sentApis]);
+});
+
 test.each([
   [30, "skipped: no permission: GROUP_AUTHORIZATION_FAILED"],
   [35, "absent: Heartbeat is turned off"],
@@ -334,6 +350,28 @@ describe("a connection of its own", () => {
     expect(broker.list("ListGroups")[0]!.body.unknownTaggedFields).toMatchObject([{ tag: 9 }]);
   });
 
+  test("names the API and the version of the last response if it fails", async () => {
+    startBroker(25);
+    const connection = sendFrames((make) => [make({ api: "ListGroups" }), make({ version: 1 })]);
+    const { results } = await runSeries({ steps: [{ connection }] }, { kafka: NO_ERROR });
+    expect(results).toMatchObject([{ result: "fail", api: "Heartbeat", version: 1 }]);
+  });
+
+  test("names no API if it fails without a response", async () => {
+    startBroker("closed");
+    const { results } = await runSeries({ steps: [{ connection: sendFrames() }] }, { kafka: NO_ERROR });
+    expect(Object.keys(results[0]!)).toEqual(["id", "result", "reason", "failure", "request"]);
+  });
+
+  test.each([
+    [0, "fail: (serves the request): expected false, got true"],
+    [34, "pass"],
+  ])("without a login, the error %i ends with %j", async (errorCode, line) => {
+    startBroker(errorCode);
+    const kafka = { "(serves the request)": "false" };
+    expect((await runSeries({ steps: [{ connection: SKIP_LOGIN }] }, { kafka })).lines).toEqual([line]);
+  });
+
   test("has no login before SaslHandshake", async () => {
     const broker = new MadeUpBroker("SaslHandshake");
     await runSeries({ steps: [{ api: "SaslHandshake", connection: sendFrames() }] });
@@ -430,12 +468,46 @@ describe("a response", () => {
   });
 
   test.each([
+    [3, "pass"],
+    [4, "fail"],
+  ])("to JoinGroup v%i with a member that never got its ID has the result %s", async (version, result) => {
+    new MadeUpBroker(`JoinGroup:0-${version}`).replies.JoinGroup = () => ({
+      memberId: "m",
+      members: [{ memberId: "x" }],
+    });
+    expect((await runSeries({ steps: [{ api: "JoinGroup" }] })).results).toMatchObject([{ result }]);
+  });
+
+  test.each([
     ["bytes", "fail"],
     ["behaviour/a", "pass"],
   ])("of the series %s that differs from another version's has the result %s", async (id, result) => {
     new MadeUpBroker("DescribeGroups").replies.DescribeGroups = ({ version }) => ({ groups: Array(version).fill({}) });
     const steps = [0, 1].map((version) => ({ api: "DescribeGroups", versions: [version, version] }) as const);
     expect((await runSeries({ id, steps })).results).toMatchObject([{ result: "pass" }, { result }]);
+  });
+
+  test.each([
+    ["another value", 1, { metadata: "b" }, "fail"],
+    ["the same value", 1, { metadata: "a" }, "pass"],
+    ["another value, before versions are alike", 0, { metadata: "b" }, "pass"],
+    ["an error", 1, { metadata: "b", errorCode: 25 }, "pass"],
+  ])("of the series `bytes` after a version with %s", async (_, firstVersion, firstPartition, result) => {
+    new MadeUpBroker("OffsetFetch:0-2").replies.OffsetFetch = ({ version }) => ({
+      topics: [{ partitions: [version === firstVersion ? firstPartition : { metadata: "a" }] }],
+    });
+    const steps = [firstVersion, 2].map((version) => ({ api: "OffsetFetch", versions: [version, version] }) as const);
+    expect((await runSeries({ id: "bytes", steps })).results).toMatchObject([{ result: "pass" }, { result }]);
+  });
+
+  test.each([
+    ["closed", "a closed connection", "pass"],
+    [0, "a closed connection", "pass"],
+    ["silent", "a closed connection", "fail: expected a response or a closed connection, got silence"],
+    ["closed", "a response", "fail: expected a response, got a closed connection"],
+  ] as const)("of the series `bytes` may only be missing as on Kafka: %s for %s", async (reply, outcome, line) => {
+    startBroker(reply);
+    expect((await runSeries({ id: "bytes" }, { kafka: { "(outcome)": outcome } })).lines).toEqual([line]);
   });
 });
 

@@ -48,6 +48,11 @@ testHistories(PRODUCER, [
     [connect, ...repeat(3001, (client) => client.onCall(client.lastCall))],
     `timeout: The client made no progress in 3000 requests ${WAITING}`,
   ],
+  [
+    "almost a flood",
+    [connect, ...repeat(2998, (client) => client.onCall(client.lastCall)), wait(), write([0]), confirmAll],
+    "pass",
+  ],
   ["a missing feature", [lack("null-headers")], "absent: The adapter lacks `null-headers`."],
   ["a feature that isn't needed", [lack("zstd")], 'adapter: "feature": expected one that the job needs'],
   ["a missing feature after a result", [confirm(0), lack("produce")], 'adapter: expected "absent" before any result'],
@@ -59,6 +64,7 @@ testHistories(PRODUCER, [
   ["a hang without a request", [], "adapter: the adapter hung without sending a request."],
   ["results without a request", [confirmAll], "adapter: the adapter printed results without sending a request."],
   ["too many lines", repeat(20_001, reportError), "adapter: expected at most 20000 lines in one check"],
+  ["as many lines as allowed", [...repeat(19_999, reportError), write([0]), confirmAll], "pass"],
   [
     "wrong acks",
     [(client) => client.produce(makeBatch(), { acks: 1 })],

@@ -77,6 +77,11 @@ testHistories(producerCheck("hang"), [
     "note dead-node: The client kept trying node 1, which hangs, while kwire waited for the result of record 1.",
   ],
   [
+    "one new try",
+    [...meetFault, wait(), reconnect, connect],
+    "timeout: The client made no progress for 2 s while kwire waited for the result of record 1.",
+  ],
+  [
     "no request timeout",
     meetFault,
     "timeout: The client made no progress for 2 s while kwire waited for the result of record 1.",
@@ -182,6 +187,7 @@ const commit =
   (offset: bigint): Step =>
   (client) =>
     client.commit(offset);
+const assign: Step = ({ cluster }) => cluster.getGroup("g").assignmentCount++;
 const reportCommit = print({ event: "committed", topic: "a", partition: 0, offset: "3" });
 const seek = [deliver([0, 1, 2, 3, 4]), print({ event: "seeked" })];
 const NO_RECORD = `${WAITED} the first record.`;
@@ -191,6 +197,9 @@ testHistories(makeCheck("commit and seek", { workload: "classic", features: ["co
     [commit(3n), commit(2n)],
     "fail commit-in-order: The commit of partition `a-0` went back from offset 3 to 2, without a seek or a rebalance.",
   ],
+  ["the same commit twice", [commit(3n), commit(3n)], NO_RECORD],
+  ["an older commit after a rebalance", [commit(3n), assign, assign, commit(2n)], NO_RECORD],
+  ["a success that a later commit covers", [commit(4n), reportCommit], NO_RECORD],
   ["an older commit on another connection", [commit(3n), reconnect, commit(2n), reportCommit], NO_RECORD],
   [
     "a false success",

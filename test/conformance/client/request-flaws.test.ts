@@ -17,6 +17,10 @@ const produce = (records: Uint8Array | null, version = 9, acks = -1) =>
   });
 const join = (hex: string) => encodeRequest("JoinGroup", 5, { protocols: [{ metadata: Buffer.from(hex, "hex") }] });
 const sync = (hex: string) => encodeRequest("SyncGroup", 3, { assignments: [{ assignment: Buffer.from(hex, "hex") }] });
+const listOffset = (name: string, partitionIndex: number, timestamp = -1n) =>
+  encodeRequest("ListOffsets", 6, { topics: [{ name, partitions: [{ partitionIndex, timestamp }] }] });
+const initTransactions = (transactionTimeoutMs: number) =>
+  encodeRequest("InitProducerId", 4, { transactionalId: "t", transactionTimeoutMs });
 const findCase = (wanted: string) => COMPRESSION_CASES.find(({ name }) => name === wanted)!.batch;
 const resize = (size: number) => Buffer.concat([Uint8Array.of(0, 0, 0, size - 4), HEARTBEAT.subarray(4)], size);
 
@@ -46,6 +50,14 @@ async function listFlaws(bytes: Uint8Array): Promise<string[]> {
 test.each([
   ["a heartbeat", HEARTBEAT],
   ["a batch with zstd", produce(makeBatch({ compression: "zstd" }), 7)],
+  ["the highest version", encodeRequest("InitProducerId", 5, { transactionalId: null })],
+  ["a batch with acks=1", produce(makeBatch(), 9, 1)],
+  ["a batch with lz4", produce(makeBatch({ compression: "lz4" }))],
+  ["a topic by its name", encodeRequest("Metadata", 10, { topics: [{ name: "a" }] })],
+  ["the earliest offset", listOffset("a", 0, -2n)],
+  ["a forgotten topic without a name", encodeRequest("Fetch", 12, { forgottenTopicsData: [{ topic: "" }] })],
+  ["a software name", encodeRequest("ApiVersions", 3, { clientSoftwareName: "a-b", clientSoftwareVersion: "1" })],
+  ["the longest transaction timeout", initTransactions(900_000)],
   ["a subscription", join("000000000000ffffffff")],
   ["an assignment of a future version", sync("006300000000ffffffff07")],
 ])("%s has no flaw", async (_, bytes) => {
@@ -83,6 +95,10 @@ test.each([
   [/^refused client-software/, encodeRequest("ApiVersions", 3, { clientSoftwareName: "a b" })],
   [/^refused client-member-id/, encodeRequest("ConsumerGroupHeartbeat", 1, { memberEpoch: 1 })],
   [/^refused join-by-heartbeat/, encodeRequest("ConsumerGroupHeartbeat", 1, { memberId: "m" })],
+  [/^refused existing-partition: ListOffsets v6: `name` is empty\.$/, listOffset("", 0)],
+  [/^refused existing-partition: ListOffsets v6: `partitionIndex` names partition -1\.$/, listOffset("a", -1)],
+  [/^refused transaction-timeout-range: .* Kafka returns INVALID_TRANSACTION_TIMEOUT\.$/, initTransactions(0)],
+  [/^tolerated transaction-timeout-range: .*`transactionTimeoutMs` is 900001\./, initTransactions(900_001)],
   [/^tolerated topic-ids/, encodeRequest("Produce", 13, { acks: -1, topicData: [{}] })],
   [/^tolerated embedded-version: JoinGroup v5: .*ownedPartitions/, join("000100000000ffffffff")],
   [/^tolerated embedded-version: SyncGroup v3: .*assignedPartitions/, sync("0000")],

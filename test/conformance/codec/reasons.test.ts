@@ -70,6 +70,7 @@ test.each<[string, string, Codec]>([
   ["HeartbeatResponse:4 plain", "the same bytes", echoes],
   ["HeartbeatResponse:4 invalid-truncated", "an error", rejects],
   ["HeartbeatResponse:4 unknown-tag", "no unknown tags", writes({ unknownTaggedFields: [] })],
+  ["HeartbeatResponse:4 unknown-tag", "tags in order", edits((hex) => hex.toUpperCase())],
   ["ProduceRequest:3 null/topicData.partitionData.records", "the same bytes", echoes],
   ["ApiVersionsRequest:0 plain", "an empty value", reads()],
   ["ListGroupsRequest:3 unknown-tag", "an empty value", reads({ unknownTaggedFields: undefined })],
@@ -107,6 +108,16 @@ test.each<[string, string | RegExp, Codec]>([
   ["ProduceRequest:3 plain", "fail (bad byte N) The codec rejects valid bytes: bad byte 12", rejects],
   ["ProduceRequest:3 null/topicData.partitionData.records", "note (no-records) The codec rejects that.", rejects],
   ["FetchResponse:4 empty/responses.partitions.records", "fail (bad byte N)", rejects],
+  [
+    "HeartbeatResponse:4 plain",
+    "fail (no) The codec rejects a valid value: no",
+    () => ({ needsValue: true, error: "no" }),
+  ],
+  [
+    "HeartbeatResponse:4 plain",
+    /^skipped .* The codec refuses to write the value: no$/,
+    () => ({ needsValue: true, encodeError: "no" }),
+  ],
   [
     "ProduceRequest:3 plain",
     /^fail \(changes Records\) Expected [\da-f]{40}… in/,
@@ -243,6 +254,22 @@ test("a note of the plain vector is only repeated by the vectors of its field", 
   expect(judge("ListOffsetsRequest:1 utf8/topics.name", writes({ replicaId: 5 }), codec)).toMatch(
     "fail (changes ReplicaId)",
   );
+});
+
+test.each([
+  ["keeps", {}, "fail (changes FinalizedFeaturesEpoch)"],
+  ["ignores", { finalizedFeaturesEpoch: -1n }, "note (drops-tag)"],
+])("a codec that %s a tagged field loses its highest value", (_, changes, start) => {
+  const set = chooseVectorSets(defaultCatalog(), { messages: ["ApiVersionsResponse:3"] })[0]!;
+  const replyJudge = new ReplyJudge(set);
+  const ask = (change: string, codec: Codec) => {
+    const vector = set.vectors.find(({ id }) => id === `${set.id}/${change}/finalizedFeaturesEpoch`)!;
+    const sample = vector.makeSample();
+    return replyJudge.judge(vector, sample, codec(sample, set), false);
+  };
+  ask("tagged", writes(changes));
+  const { result, symptom } = ask("max", writes({ finalizedFeaturesEpoch: -1n }))!;
+  expect(`${result} (${symptom})`).toBe(start);
 });
 
 test.each([

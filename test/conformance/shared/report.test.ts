@@ -1,0 +1,39 @@
+// Which results fail a run.
+import { expect, test } from "vitest";
+import { type BasicResult, type ReportOptions, SuiteReport } from "../../../src/conformance/shared/index.ts";
+
+class MadeUpReport extends SuiteReport {
+  readonly allChecks = [{ id: "a" }, { id: "b" }];
+  run = async (): Promise<void> => {};
+  toJson = (): object => ({});
+
+  failsWith(result: Omit<BasicResult, "id">): boolean {
+    this.add({ id: "a", ...result });
+    return this.checks[0]!.isProblem;
+  }
+}
+
+const STRICT = { strict: true };
+const NOTES = { failOnNotes: true };
+
+test.each<[Omit<BasicResult, "id">, Partial<ReportOptions>, string, boolean]>([
+  [{ result: "pass" }, { ...STRICT, ...NOTES }, "", false],
+  [{ result: "absent" }, { ...STRICT, ...NOTES }, "", false],
+  [{ result: "fail" }, {}, "b", true],
+  [{ result: "fail" }, {}, "a", false],
+  [{ result: "fail" }, {}, "note a", true],
+  [{ result: "timeout" }, {}, "", true],
+  [{ result: "timeout" }, {}, "a", false],
+  [{ result: "skipped" }, NOTES, "", false],
+  [{ result: "skipped" }, STRICT, "", true],
+  [{ result: "skipped" }, STRICT, "a", false],
+  [{ result: "skipped", isIntended: true }, STRICT, "", false],
+  [{ result: "note" }, STRICT, "", false],
+  [{ result: "note" }, NOTES, "note b", true],
+  [{ result: "note" }, NOTES, "note a", false],
+  [{ result: "note" }, NOTES, "a", false],
+])("%j with %j and the known failures %j fails the run: %s", (result, options, knownFailures, isProblem) => {
+  const report = new MadeUpReport({ suite: 1, ...options });
+  report.setKnownFailures(knownFailures);
+  expect(report.failsWith(result)).toBe(isProblem);
+});
