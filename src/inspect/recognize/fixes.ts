@@ -1,3 +1,4 @@
+import { BATCH, LOG_OVERHEAD } from "../../core/records/index.ts";
 import { type ByteEdit, Writer } from "../../core/wire/index.ts";
 import type { Pattern } from "./make-patterns.ts";
 import type { State } from "./meter.ts";
@@ -61,10 +62,20 @@ export function possibleFixes(
     if (text > 0)
       addLength(width, text, OTHER_LENGTH + (Math.abs(other - text) <= 1 ? 0 : bytes.rawBits(at, at + width)));
     if (width !== size && other < MAX_COUNT) addLength(width, other, OTHER_LENGTH);
-    if (kind === "records" && bytes.batchBits(at + width, bytes.size) < 0)
-      addLength(width, 12 + bytes.int(at + width + 8, 4), OTHER_LENGTH);
+    const batches = kind === "records" ? measureBatches(bytes, at + width, said) : 0;
+    if (batches > 0) addLength(width, batches, OTHER_LENGTH);
   }
   return found;
+}
+
+/** Returns the size of all batches that follow each other from a position on. A length that ends with a batch is kept. */
+function measureBatches(bytes: PricedBytes, start: number, said: number): number {
+  let end = start;
+  for (let count = 0; count < MAX_COUNT && end < bytes.size && bytes.batchBits(end, bytes.size) < 0; count++) {
+    end += LOG_OVERHEAD + bytes.int(end + BATCH.batchLength.at, 4);
+    if (end - start === said) break;
+  }
+  return end - start;
 }
 
 function textLength(bytes: PricedBytes, start: number): number {

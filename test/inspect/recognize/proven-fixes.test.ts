@@ -1,3 +1,4 @@
+import { crc32 } from "node:zlib";
 import { describe, expect, test } from "vitest";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { decodeReading } from "../../../src/inspect/recognize/decode-reading.ts";
@@ -31,6 +32,17 @@ describe("a fix is only offered if the changed bytes decode", () => {
     const message = `0000000000000000 00000209 12345678 00 00 ffffffff 000001fb ${value}`;
     const { certainty, fix } = first(`00000009 00000001 0006 6f7264657273 00000001 ${partition} ${message}`);
     expect({ certainty, fix }).toEqual({ certainty: "possible", fix: undefined });
+  });
+
+  test("a wrong length of records is replaced with that of all batches", () => {
+    const content = "00 00 ffffffff 00000005 68656c6c6f";
+    const crc = crc32(Buffer.from(content.replaceAll(" ", ""), "hex"))
+      .toString(16)
+      .padStart(8, "0");
+    const messages = [0, 1].map((offset) => `000000000000000${offset} 00000013 ${crc} ${content}`).join(" ");
+    const frame = `00000064 00000009 00000001 0006 6f7264657273 00000001 00000000 0000 0000000000000002 00000005 ${messages}`;
+    const [verdict] = explain(catalog, frame, { as: { name: "Fetch", version: 0, direction: "response" } }).verdicts;
+    expect(verdict!.fix?.text).toBe("Replace 00 00 00 05 with 00 00 00 3e at 0x26");
   });
 
   test("a request whose body doesn't fit is named by its header, but not with certainty", () => {
