@@ -13,7 +13,7 @@ export const TIER = (process.env.KWIRE_TIER ?? "all") as Tier;
 export const DURATIONS: Readonly<Record<string, number>> = JSON.parse(readText("test/durations.json"));
 
 /** A file that takes longer is slow. */
-const MAX_FAST_MS = 2000;
+const MAX_FAST_MS = 1250;
 /** Importing takes longer than most tests, so only a file that takes longer gets a process of its own. */
 const MAX_SHARED_MS = 4000;
 

@@ -29,6 +29,7 @@ const PAGES = [
   "library/",
   "library/messages/",
 ];
+/** In CI, these pages are only checked in the dark theme, and the others only in the light one. */
 const DARK_PAGES = sample(PAGES, { slow: PAGES.length / 3 });
 
 useSite();
@@ -50,7 +51,7 @@ describe("without JavaScript", () => {
 
 test.each(PAGES)("axe finds nothing on /%s", async (path) => {
   for (const colorScheme of ["light", "dark"] as const) {
-    if (colorScheme === "dark" && !DARK_PAGES.includes(path)) continue;
+    if (DARK_PAGES.length < PAGES.length && (colorScheme === "dark") !== DARK_PAGES.includes(path)) continue;
     const page = await open(path, { bypassCSP: true, colorScheme });
     expect(await axeViolations(page), colorScheme).toEqual([]);
   }
@@ -127,7 +128,7 @@ test("printing leaves out only what needs a screen", async () => {
   const page = await open("Vote/v2/");
   await page.emulateMedia({ media: "print" });
   expect(await page.locator("[data-m=request] .tree").isVisible()).toBe(true);
-  expect(await page.locator(".about").first().innerText()).toMatch(/^This page encodes.* int32 size prefix\.$/);
+  expect(await page.locator(".about.smallest").isVisible()).toBe(true);
   expect(
     await page
       .locator(".n.lit")

@@ -231,15 +231,6 @@ test("a record that is sent during the read isn't missing", async () => {
   expect(resultOf(await finalReport())).toEqual({ verdict: "passed", sent: 6, stored: 6 });
 });
 
-test("a huge record is followed by its batch, and named", async () => {
-  const { connect, finalReport } = scene(["Produce error=NOT_LEADER_OR_FOLLOWER times=1"]);
-  const huge = ["x".repeat(9 << 20)];
-  connect().send(huge, { compression: "gzip" }).send(huge, { compression: "gzip" }).send(numbered(5));
-  const report = await finalReport();
-  expect(resultOf(report)).toEqual({ verdict: "passed", sent: 6, stored: 6 });
-  expect(report.notChecked).toContainEqual(expect.stringContaining("from client `shop` for orders-0"));
-});
-
 test("a new test forgets the harm and the rules of the last one", async () => {
   const { connect, finalReport, startTest } = scene(["Produce disconnect after times=1"]);
   connect().send(["a"]);

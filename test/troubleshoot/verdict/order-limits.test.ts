@@ -1,8 +1,8 @@
-// The order of records that are too many or too large for the tap. The text before a colon is the key.
+// Records that are too many or too large for the tap. The text before a colon is the key.
 import { describe, expect, test } from "vitest";
 import { loadCodecs } from "../../../src/public/records.ts";
 import { RecordHistory } from "../../../src/troubleshoot/verdict/records/record-history.ts";
-import { numbered, scene } from "./scene.ts";
+import { numbered, resultOf, scene } from "./scene.ts";
 
 await loadCodecs();
 
@@ -29,4 +29,13 @@ describe("an application's new attempt", () => {
     shop.send([`a:${"2".repeat(9 << 20)}`], { ...INVOICES, compression: "gzip" }).send(["a:1"], INVOICES);
     expect(report()).toMatchObject({ verdict: "unknown", reasons: [expect.stringContaining("Turn compression off")] });
   });
+});
+
+test("a huge record is followed by its batch, and named", async () => {
+  const { connect, finalReport } = scene(["Produce error=NOT_LEADER_OR_FOLLOWER times=1"]);
+  const huge = ["x".repeat(9 << 20)];
+  connect().send(huge, { compression: "gzip" }).send(huge, { compression: "gzip" }).send(numbered(5));
+  const report = await finalReport();
+  expect(resultOf(report)).toEqual({ verdict: "passed", sent: 6, stored: 6 });
+  expect(report.notChecked).toContainEqual(expect.stringContaining("from client `shop` for orders-0"));
 });

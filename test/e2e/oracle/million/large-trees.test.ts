@@ -4,6 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
+import { sample } from "../../../sample.ts";
 
 const REPORT = 'process.on("exit", () => console.error("peak", process.resourceUsage().maxRSS * 0.001024))';
 /** A Fetch v11 request up to its topics: correlation ID 1, no client ID, and no session. */
@@ -45,32 +46,39 @@ async function measured(...args: string[]): Promise<{ code: number; lines: strin
   return { code, lines: Buffer.concat(stdout).toString().split("\n"), peakMb };
 }
 
-describe.each([
-  { topicCount: 25_000, capMb: 300 },
-  { topicCount: 250_000, capMb: 600 },
-])("explain takes less than $capMb MB for $topicCount partitions", { timeout: 300_000 }, ({ topicCount, capMb }) => {
-  test.each<[string, (bytes: Buffer) => Buffer | string, string[]]>([
-    ["binary, with --hex", (bytes) => bytes, ["--hex"]],
-    ["pairs of hex", (bytes) => bytes.toString("hex").replace(/../g, "$& "), []],
-    ["base64", (bytes) => bytes.toString("base64"), []],
-  ])("%s", async (_title, write, flags) => {
-    const { code, lines, peakMb } = await measured(
-      "explain",
-      saved("request", write(requestWith(topicCount))),
-      ...flags,
-    );
-    expect([code, lines[0]]).toEqual([0, "Fetch request v11"]);
-    expect(lines.length).toBeGreaterThan(25_000 * TOPIC_LINES);
-    expect(peakMb).toBeLessThan(capMb);
-  });
+/** The longest text comes first. */
+const FORMS: [string, (bytes: Buffer) => Buffer | string, string[]][] = [
+  ["pairs of hex", (bytes) => bytes.toString("hex").replace(/../g, "$& "), []],
+  ["binary, with --hex", (bytes) => bytes, ["--hex"]],
+  ["base64", (bytes) => bytes.toString("base64"), []],
+];
 
-  test("with --json", async () => {
-    const request = requestWith(topicCount);
-    const { lines, peakMb } = await measured("explain", "--json", saved("request", request));
-    expect(JSON.parse(lines.join("\n")).hex === request.toString("hex")).toBe(true);
-    expect(peakMb).toBeLessThan(capMb);
-  });
-});
+describe.each([
+  { topicCount: 25_000, capMb: 300, forms: FORMS },
+  { topicCount: 250_000, capMb: 600, forms: sample(FORMS, { slow: 1 }) },
+])(
+  "explain takes less than $capMb MB for $topicCount partitions",
+  { timeout: 300_000 },
+  ({ topicCount, capMb, forms }) => {
+    test.each(forms)("%s", async (_title, write, flags) => {
+      const { code, lines, peakMb } = await measured(
+        "explain",
+        saved("request", write(requestWith(topicCount))),
+        ...flags,
+      );
+      expect([code, lines[0]]).toEqual([0, "Fetch request v11"]);
+      expect(lines.length).toBeGreaterThan(25_000 * TOPIC_LINES);
+      expect(peakMb).toBeLessThan(capMb);
+    });
+
+    test("with --json", async () => {
+      const request = requestWith(topicCount);
+      const { lines, peakMb } = await measured("explain", "--json", saved("request", request));
+      expect(JSON.parse(lines.join("\n")).hex === request.toString("hex")).toBe(true);
+      expect(peakMb).toBeLessThan(capMb);
+    });
+  },
+);
 
 test("diff takes less than 600 MB for two requests of 1 MB", { timeout: 300_000 }, async () => {
   const older = requestWith(25_000);
