@@ -99,6 +99,7 @@ function describeControlTypes(): ShownSection {
     title: "Control records",
     texts: [
       "The key of a control record has an int16 version and an int16 type. The type says which message is in the value.",
+      "An abort marker has the key `00 00 00 00`, and a commit marker has `00 00 00 01`.",
       "For `ABORT` and `COMMIT`, the value has an int16 version and then an `EndTxnMarker`. The other messages have their version as their first field.",
     ],
     table: {

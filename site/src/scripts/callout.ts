@@ -44,12 +44,15 @@ export function closePreview(): void {
 
 function fillCallout(row: HTMLElement): void {
   const parentRow = row.closest("li")!.parentElement!.closest("li")?.firstElementChild;
-  // The description of an element is on the row of its array.
-  const description = row.querySelector(".d") ?? parentRow?.querySelector(".d");
+  // The row of an array says what its length and its elements are for.
+  const isPartOfParent = !row.querySelector(".d") || (row.dataset.null !== undefined && !row.id.includes("."));
+  const descriptions = [row, isPartOfParent ? parentRow : undefined].flatMap(
+    (source) => source?.querySelector(".d") ?? [],
+  );
   const place = document.createElement("small");
   const parentName = parentRow?.querySelector(".k b")?.textContent;
   place.append(row.querySelector(".p")!.textContent!, parentName ? ` in ${parentName}` : "");
-  const parts = [...row.querySelectorAll(".k, .v"), ...(description ? [description] : [])];
+  const parts = [...row.querySelectorAll(".k, .v"), ...descriptions];
   callout.replaceChildren(...parts.map((part) => part.cloneNode(true)), place, createNullNote(row));
 }
 

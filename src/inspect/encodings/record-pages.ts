@@ -48,7 +48,7 @@ export const RECORD_PAGES: readonly RecordPage[] = [
   },
   {
     name: "ControlBatch",
-    aliases: ["control record", "transaction marker"],
+    aliases: ["control record", "transaction marker", "abort marker", "commit marker"],
     about:
       "A RecordBatch with the control bit. This one commits a transaction. Don't pass its record to the application.",
     magics: [2],

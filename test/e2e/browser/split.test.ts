@@ -94,7 +94,7 @@ test.each(["Vote/v2/", "Fetch/v0/", "ListClientMetricsResources/v0/", "formats/r
       observer.observe({ type: "layout-shift", buffered: true });
       return observer.takeRecords().reduce((sum, entry) => sum + (entry as unknown as { value: number }).value, 0);
     });
-    expect(shift).toBeLessThan(0.01);
+    expect(shift).toBeLessThan(0.0005);
   },
 );
 
@@ -108,7 +108,9 @@ test("while the grid sticks, a click on a byte scrolls the tree to its field", a
 test("the callout of a byte says what it belongs to, and goes with the pointer", async () => {
   const page = await open("Vote/v2/", LAPTOP);
   await page.hover("[data-m=request] .f[data-a='22']");
-  expect(await page.textContent(".callout")).toMatch(/^length uvarint.*\[0x0016, 1B\] in Partitions.*never null$/);
+  expect(await page.textContent(".callout")).toMatch(
+    /^length uvarint.*The partition data\.\[0x0016, 1B\] in Partitions.*never null$/,
+  );
   await page.hover("h1");
   expect(await page.locator(".callout").count()).toBe(0);
 });
