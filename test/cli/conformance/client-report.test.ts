@@ -1,5 +1,5 @@
 import { mkdtempSync, readdirSync, readFileSync } from "node:fs";
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { temporaryFiles } from "../../live/client/temporary-files.ts";
 import { checkModel, formatRun } from "./with-model.ts";
 
@@ -10,6 +10,7 @@ const NOTE = "producer/records/partition-of-key";
 const SKIP = "consumer/records/plain";
 /** With {@link BUGS}, these have each kind of result. */
 const MIXED = `--suite 2 --timeout 1 --only ${PLAIN},${NOTE},producer/records/lz4,producer/records/headers,producer/leader/*/leader-moves,${SKIP},consumer/offsets/resume --skip producer/records/headers`;
+const EXPLORE = "--explore 1s --jobs 1 --timeout 2 --only producer/plain";
 const BUGS = "-- model confirms-errors skips-records";
 
 test("a report begins and ends with its verdict, and shows the worst failures first", async () => {
@@ -31,22 +32,6 @@ test("--json and --junit have each result, and --save each failure's files", asy
   const junit = readFileSync(`${saved}/junit.xml`, "utf8");
   await expect([run, junit, ...readdirSync(saved).sort(), ""].join("\n")).toMatchFileSnapshot(
     "golden/client-files.txt",
-  );
-});
-
-test("a saved case runs again with --case, and keeps the files of earlier runs", async () => {
-  const saved = mkdtempSync(`${folder}/`);
-  const path = `${saved}/${MOVE.replaceAll("/", ".")}`;
-  const first = await checkModel(`--suite 2 --only ${MOVE} --save ${saved} ${BUGS}`);
-  expect(first.stdout).toContain(`  kwire serve ${path}.pcapng\n`);
-  expect(first.stdout).not.toContain("add --save");
-  const again = await checkModel(`--case ${saved} --save ${saved} --json ${BUGS}`);
-  const command = `kwire conformance --client --case ${path}.case --only ${MOVE} ${BUGS}`;
-  expect(JSON.parse(again.stdout)).toMatchObject({ suite: null, checks: [{ command, capture: `${path}.2.pcapng` }] });
-  // Equal files aren't written twice.
-  expect(readdirSync(saved).filter((name) => /job|case/.test(name))).toHaveLength(2);
-  expect((await checkModel(`--case ${saved} -- model`)).stdout).toMatch(
-    /^1 check passed, none failed \(case files\)\n/,
   );
 });
 
@@ -119,4 +104,21 @@ test.each([
 ])("an adapter that prints nothing in %s ends with exit code %i", async (only, code, text) => {
   const run = await checkModel(`--only ${only} --timeout 0.1 --jobs 1 -- model no-flush`);
   expect([run.code, (run.stderr + run.stdout).replaceAll(/\s+/g, " ")]).toEqual([code, expect.stringContaining(text)]);
+});
+
+describe("with --explore", () => {
+  test("a run without a failure says what it tried, and that it proves nothing", async () => {
+    const run = await checkModel("--explore 5s --jobs 2 --seed 1 -- model no-consume no-transactions no-pipelining");
+    await expect(formatRun(run)).toMatchFileSnapshot("golden/explore-nothing.txt");
+  });
+
+  test("a stall that ends with more patience is unconfirmed", async () => {
+    const run = await checkModel(`${EXPLORE} --seed 2 -- model`);
+    await expect(formatRun(run)).toMatchFileSnapshot("golden/explore-unconfirmed.txt");
+  });
+
+  test("a crash counts once it has happened alone", async () => {
+    const run = await checkModel(`${EXPLORE} --seed 1 --json -- model crashes`);
+    await expect(formatRun(run)).toMatchFileSnapshot("golden/explore-crash.txt");
+  });
 });

@@ -6,11 +6,6 @@ import { checkModel, formatRun } from "./with-model.ts";
 const { folder, file } = temporaryFiles();
 const EXPLORE = "--explore 1s --jobs 1 --timeout 2 --only producer/plain";
 
-test("a run without a failure says what it tried, and that it proves nothing", async () => {
-  const run = await checkModel("--explore 5s --jobs 2 --seed 1 -- model no-consume no-transactions no-pipelining");
-  await expect(formatRun(run)).toMatchFileSnapshot("golden/explore-nothing.txt");
-});
-
 test("a loss is shrunk, and saved as a case file and a bug report", async () => {
   const saved = mkdtempSync(`${folder}/`);
   const run = await checkModel(`${EXPLORE} --seed 7 --save ${saved} -- model confirms-errors`);
@@ -27,16 +22,6 @@ test("a known loss and a note don't fail the run", async () => {
   const loss = await checkModel(`${EXPLORE} --seed 7 --known-failures ${known} -- model confirms-errors`);
   const note = await checkModel(`${EXPLORE} --seed 1 -- model gives-up`);
   await expect(formatRun(loss) + formatRun(note)).toMatchFileSnapshot("golden/explore-minor.txt");
-});
-
-test("a stall that ends with more patience is unconfirmed", async () => {
-  const run = await checkModel(`${EXPLORE} --seed 2 -- model`);
-  await expect(formatRun(run)).toMatchFileSnapshot("golden/explore-unconfirmed.txt");
-});
-
-test("a crash counts once it has happened alone", async () => {
-  const run = await checkModel(`${EXPLORE} --seed 1 --json -- model crashes`);
-  await expect(formatRun(run)).toMatchFileSnapshot("golden/explore-crash.txt");
 });
 
 test("a workload that fails without faults isn't explored", async () => {
@@ -57,4 +42,16 @@ test("--save refuses a file before the run begins", async () => {
     stdout: "",
     stderr: expect.stringContaining("--save: expected a folder, got a file"),
   });
+});
+
+test("each workload runs once without faults", async () => {
+  const { stdout } = await checkModel("--explore 1s --seed 1 --json -- model no-produce no-consume");
+  const ids = JSON.parse(stdout).checks.map(({ id }: { id: string }) => id);
+  expect(ids.sort()).toEqual([
+    "consumer/classic",
+    "consumer/consumer",
+    "producer/idempotent",
+    "producer/plain",
+    "producer/transactions",
+  ]);
 });

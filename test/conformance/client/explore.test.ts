@@ -17,16 +17,17 @@ import {
 import type { ClientEntry, ClientResult } from "../../../src/conformance/client/index.ts";
 import { CLUSTER_FAULT_KINDS, parseFault } from "../../../src/conformance/cluster/index.ts";
 import { parseRule } from "../../../src/live/faults/parse-rule.ts";
+import { chooseByTier } from "../../sample.ts";
 
-const generateMany = (hasFeatures: boolean) =>
-  Array.from({ length: 300 }, (_, seed) =>
+const generateMany = (hasFeatures: boolean, length = chooseByTier({ all: 300, fast: 20 })) =>
+  Array.from({ length }, (_, seed) =>
     generateCase(new Dice(`${seed}`), Object.keys(WORKLOADS)[seed % 5] as Workload, () => hasFeatures),
   );
 
 test("generated cases depend only on the seed, are valid files, and have every kind of fault", () => {
   const cases = generateMany(true);
   expect(cases.map((faultCase) => parseCase(formatCase(faultCase).split("\n"), "f"))).toEqual(generateMany(true));
-  const words = cases.flatMap(({ faults }) => faults.map((line) => parseFault(line).word));
+  const words = generateMany(true, 300).flatMap(({ faults }) => faults.map((line) => parseFault(line).word));
   expect(new Set(words)).toEqual(new Set(Object.keys(CLUSTER_FAULT_KINDS)));
   for (const rule of cases.flatMap(({ faults }) => toTapRules(faults) ?? [])) expect(parseRule(rule).times).toBe(1);
 });

@@ -107,6 +107,32 @@ test.each([
   expect((await listFlaws(bytes)).join("\n")).toMatch(new RegExp(flaw, "m"));
 });
 
+test.each<
+  [Parameters<typeof encodeRequest>[0], number, (name: string, index: number) => Parameters<typeof encodeRequest>[2]]
+>([
+  [
+    "Produce",
+    9,
+    (name, index) => ({
+      acks: -1,
+      transactionalId: null,
+      topicData: [{ name, partitionData: [{ index, records: makeBatch() }] }],
+    }),
+  ],
+  ["Fetch", 12, (topic, partition) => ({ topics: [{ topic, partitions: [{ partition }] }] })],
+  ["OffsetForLeaderEpoch", 4, (topic, partition) => ({ topics: [{ topic, partitions: [{ partition }] }] })],
+  ["OffsetCommit", 8, (name, partitionIndex) => ({ topics: [{ name, partitions: [{ partitionIndex }] }] })],
+  ["AddPartitionsToTxn", 3, (name, index) => ({ v3AndBelowTopics: [{ name, partitions: [index] }] })],
+])("%s v%i can't name a partition that has never existed", async (api, version, makeBody) => {
+  const listFor = async (topic: string, partition: number) =>
+    (await listFlaws(encodeRequest(api, version, makeBody(topic, partition)))).filter((flaw) =>
+      flaw.includes("existing-partition"),
+    );
+  expect(await listFor("", 0)).toEqual([expect.stringMatching(`^refused .*${api} v${version}: .* is empty`)]);
+  expect(await listFor("a", -1)).toEqual([expect.stringMatching(/^refused .* names partition -1/)]);
+  expect([await listFor("a", 0), await listFor("deleted", 7)]).toEqual([[], []]);
+});
+
 test("the values of a truncated request aren't judged", async () => {
   const bytes = Buffer.from(produce(makeBatch(), 9, 2).subarray(0, -1));
   bytes.writeInt32BE(bytes.length - 4);

@@ -3,6 +3,7 @@ import { afterEach, expect, test, vi } from "vitest";
 import { findTlsSource } from "../../../src/live/client/config/tls-sources.ts";
 import { openConfig, targetOf } from "../../../src/live/client/index.ts";
 import { temporaryFiles } from "../../live/client/temporary-files.ts";
+import { sample } from "../../sample.ts";
 import {
   APP,
   ENV,
@@ -23,11 +24,11 @@ function findIn(sources: Sources, flags = ""): string | undefined {
   return findTlsSource(openConfig(setUpSources(sources, folder, "a:1"), { profile })!);
 }
 
-test.each(WITH_TLS_SOURCE)("%s could turn TLS on: %#", (name, sources, flags) => {
+test.each(sample(WITH_TLS_SOURCE, { fast: 20 }))("%s could turn TLS on: %#", (name, sources, flags) => {
   expect(findIn(sources, flags)).toBe(name);
 });
 
-test.each(WITHOUT_TLS_SOURCE)("nothing can turn TLS on: %#", (sources, flags) => {
+test.each(sample(WITHOUT_TLS_SOURCE, { fast: 10 }))("nothing can turn TLS on: %#", (sources, flags) => {
   expect(findIn(sources, flags)).toBeUndefined();
 });
 

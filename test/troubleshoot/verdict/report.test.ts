@@ -4,6 +4,7 @@ import { describe, expect, test } from "vitest";
 import type { DiagnosisReport } from "../../../src/troubleshoot/diagnosis/index.ts";
 import type { Judgement, TapReport } from "../../../src/troubleshoot/verdict/index.ts";
 import { judge } from "../../../src/troubleshoot/verdict/judge.ts";
+import { chooseByTier } from "../../sample.ts";
 import { inTransaction, numbered, scene } from "./scene.ts";
 
 type Scene = ReturnType<typeof scene>;
@@ -16,6 +17,7 @@ function reportOf(rules: string[], play: (scene: Scene) => unknown): TapReport {
 
 const injected = (rule: string): string => `kwire tap injected a fault here: ${rule}`;
 
+const BATCH_COUNT = chooseByTier({ all: 500, fast: 5 });
 const LOST_RESPONSE = "Produce disconnect after times=1";
 const WIRE_ALONE = "The log: this verdict rests on the wire alone. The final report reads the log.";
 const REFUSAL = "Produce error=NOT_ENOUGH_REPLICAS times=1";
@@ -308,9 +310,9 @@ describe("a report", () => {
       [BEFORE_SENDING, "again itself: 2 records with equal keys"],
     ],
     [
-      "500 batches before a fault",
-      ["Produce delay=1 skip=500"],
-      ({ connect }) => numbered(501).reduce((shop, value) => shop.send([value]), connect()),
+      `${BATCH_COUNT} batches before a fault`,
+      [`Produce delay=1 skip=${BATCH_COUNT}`],
+      ({ connect }) => numbered(BATCH_COUNT + 1).reduce((shop, value) => shop.send([value]), connect()),
       [BEFORE_SENDING],
     ],
     [
