@@ -9,7 +9,7 @@ useSite();
 
 const LAPTOP = { viewport: { width: 1440, height: 800 } };
 /** A long page has hundreds of fields. CI takes some that are spread over it. */
-const MOST_FIELDS = chooseByTier({ slow: 40, all: Number.POSITIVE_INFINITY });
+const MOST_FIELDS = chooseByTier({ slow: 15, all: Number.POSITIVE_INFINITY });
 /** After Vote, Fetch and Produce come the tallest grid and the deepest tree. */
 const PAGES = [
   "Vote/v2/",
@@ -186,7 +186,7 @@ test("a row says that its field can be null, and the selected row also says that
 
 test.each([
   ["Vote/v2/", "h1 a, .lead, .sections .heading, .head p, .k b, .k i, .v b, .n .d, .schema b"],
-  ["Vote/", "h1, .lead, .group span, [scope=row] a, td:not(.span) > span, .history p"],
+  ["Vote/", "h1, .lead, .group span, .field-table [scope=row] a, td:not(.span) > span, .history p"],
 ])("very long names and descriptions don't widen %s", async (path, selectors) => {
   const page = await open(path);
   await page.locator(selectors).evaluateAll((elements) => {

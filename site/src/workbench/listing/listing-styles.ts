@@ -1,15 +1,12 @@
 import findings from "../../styles/findings.css?url";
-import listing from "../../styles/listing.css?url";
-import overview from "../../styles/overview.css?url";
-import profiles from "../../styles/profiles.css?url";
-import records from "../../styles/records.css?url";
+import listing from "../../styles/listing-page.css?url";
 import { make } from "../dom.ts";
 
 const loading = new Map<string, Promise<unknown>>();
 
 /** Loads the styles of lists and findings, which the workbench's first load has no room for. It never rejects. */
 export function loadListingStyles(): Promise<unknown> {
-  return Promise.all([listing, findings, overview, profiles, records].map(loadStylesheet));
+  return Promise.all([findings, listing].map(loadStylesheet));
 }
 
 /** Adds a stylesheet to the page, once. It never rejects. */
