@@ -1,24 +1,14 @@
-import {
-  type BrokerCause,
-  type BrokerEntry,
-  type BrokerReport,
-  listSenders,
-} from "../../../../conformance/broker/index.ts";
+import type { BrokerCause, BrokerEntry, BrokerReport } from "../../../../conformance/broker/index.ts";
 import { countResults, type Reported } from "../../../../conformance/shared/index.ts";
 import { groupsByKey } from "../../../../core/collections/index.ts";
 import { counted } from "../../../../core/text/index.ts";
 import { ForcedStop } from "../../../io/interruptible.ts";
 import type { JunitCase } from "../../../io/junit-xml.ts";
-import { SERVED_SITE } from "../../../io/served-site.ts";
 import { oneLine, style } from "../../../io/style.ts";
 import { table } from "../../../io/table.ts";
 import { prose, wrap } from "../../../io/wrap.ts";
-import { formatToCopy, listSome } from "../report-parts.ts";
-import { failureDetails, failureLine, ruleLine } from "./failure-text.ts";
+import { failureDetails, failureLine, failureText, ruleLine } from "./failure-text.ts";
 
-const PIPE_WIDTH = 120;
-/** A longer `kwire send` command is only in the JSON and in the JUnit file. */
-const LONGEST_COMMAND = 160;
 const CONTROLLER =
   "This port is a KRaft controller's. kwire only checks its bytes and manners, and doesn't test its quorum.";
 
@@ -57,34 +47,6 @@ export function formatBrokerReport(report: BrokerReport, columns: number | undef
     error instanceof ForcedStop && wrapped(prose(`Topics, groups and ACLs that start with ${prefix} may be left.`)),
   ];
   return `${parts.filter(Boolean).join("\n\n")}\n`;
-}
-
-/** Checks with the same mistake are printed once. */
-function failureText(
-  { checks: [first, ...others], shapes }: BrokerCause<BrokerEntry>,
-  label: string,
-  columns: number | undefined,
-): string {
-  const { id, failure, command, checkCommand } = first;
-  const paragraph = (text: string): string => wrap(`  ${prose(text)}`, columns);
-  const lines = [
-    `${style("red", "FAIL")} ${style("bold", id)}${label}`,
-    paragraph(ruleLine(failure!)),
-    paragraph(failureLine(first)),
-    ...failureDetails(failure!, (columns ?? PIPE_WIDTH) - 2).map((line) => `  ${line}`),
-    // A behaviour needs the steps before it.
-    formatToCopy(command!.length <= LONGEST_COMMAND && !id.startsWith("behaviour") ? command! : checkCommand),
-    formatToCopy(`Guide (run kwire serve): ${SERVED_SITE}${failure!.rule.page}`),
-  ];
-  const { row, field, kafka, step } = failure!;
-  if (kafka && field && field !== row)
-    lines.push(paragraph("The table sorts entries and joins batches, so its paths differ."));
-  const users = listSenders(step.api);
-  if (users.length > 0 && step.connection?.kind !== "frames")
-    lines.push(paragraph(`${step.api} is used by ${users.join(", ")}.`));
-  if (shapes.length > 0) lines.push(paragraph(`No check passed in which ${shapes.join(", or ")}.`));
-  if (others.length > 0) lines.push(paragraph(`Similar failures: ${listSome(others.map((other) => other.id))}`));
-  return lines.join("\n");
 }
 
 function formatCause(

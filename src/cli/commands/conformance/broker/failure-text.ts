@@ -1,9 +1,49 @@
-import type { CheckFailure, CheckResult } from "../../../../conformance/broker/index.ts";
+import {
+  type BrokerCause,
+  type BrokerEntry,
+  type CheckFailure,
+  type CheckResult,
+  listSenders,
+} from "../../../../conformance/broker/index.ts";
+import { SERVED_SITE } from "../../../io/served-site.ts";
 import { oneLine, style } from "../../../io/style.ts";
 import { widest } from "../../../io/table.ts";
+import { prose, wrap } from "../../../io/wrap.ts";
 import { formatBytesAround } from "../bytes-around.ts";
+import { formatToCopy, listSome } from "../report-parts.ts";
 
 const ROWS_AROUND = 4;
+const PIPE_WIDTH = 120;
+/** A longer `kwire send` command is only in the JSON and in the JUnit file. */
+const LONGEST_COMMAND = 160;
+
+/** Returns the evidence for a cause. Checks with the same mistake are printed once. */
+export function failureText(
+  { checks: [first, ...others], shapes }: BrokerCause<BrokerEntry>,
+  label: string,
+  columns: number | undefined,
+): string {
+  const { id, failure, command, checkCommand } = first;
+  const paragraph = (text: string): string => wrap(`  ${prose(text)}`, columns);
+  const lines = [
+    `${style("red", "FAIL")} ${style("bold", id)}${label}`,
+    paragraph(ruleLine(failure!)),
+    paragraph(failureLine(first)),
+    ...failureDetails(failure!, (columns ?? PIPE_WIDTH) - 2).map((line) => `  ${line}`),
+    // A behaviour needs the steps before it.
+    formatToCopy(command!.length <= LONGEST_COMMAND && !id.startsWith("behaviour") ? command! : checkCommand),
+    formatToCopy(`Guide (run kwire serve): ${SERVED_SITE}${failure!.rule.page}`),
+  ];
+  const { row, field, kafka, step } = failure!;
+  if (kafka && field && field !== row)
+    lines.push(paragraph("The table sorts entries and joins batches, so its paths differ."));
+  const users = listSenders(step.api);
+  if (users.length > 0 && step.connection?.kind !== "frames")
+    lines.push(paragraph(`${step.api} is used by ${users.join(", ")}.`));
+  if (shapes.length > 0) lines.push(paragraph(`No check passed in which ${shapes.join(", or ")}.`));
+  if (others.length > 0) lines.push(paragraph(`Similar failures: ${listSome(others.map((other) => other.id))}`));
+  return lines.join("\n");
+}
 
 /** Says what was sent, and which rule is broken. */
 export function ruleLine({ sent, rule }: CheckFailure): string {
