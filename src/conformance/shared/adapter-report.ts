@@ -34,6 +34,11 @@ export abstract class AdapterReport<Result extends BasicResult> extends SuiteRep
       throw new KwireError("nothing was checked, because each check is absent or skipped", { code: "invalid-value" });
   }
 
+  /** `isIntended` isn't enough here, because it also marks the vectors after a failed one. */
+  override isLeftOut({ reason }: BasicResult): boolean {
+    return reason === LEFT_OUT.reason;
+  }
+
   toJson(): object {
     const { command: adapter, suite } = this.options;
     const error = this.error?.message ?? null;

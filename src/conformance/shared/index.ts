@@ -3,5 +3,7 @@
 export * from "./adapter-process.ts";
 export * from "./adapter-report.ts";
 export type { BodyToSend, DecodedBody } from "./any-version.ts";
+export * from "./baseline.ts";
+export * from "./baseline-format.ts";
 export * from "./report.ts";
 export * from "./selection.ts";

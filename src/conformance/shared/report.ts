@@ -9,6 +9,9 @@ export interface BasicResult {
   result: "pass" | "note" | "fail" | "timeout" | "absent" | "skipped";
   /** Whether it is skipped on purpose, which `--strict` accepts. */
   isIntended?: boolean;
+  /** Why it didn't pass. A codec's result has that in `deviation`. */
+  reason?: string | undefined;
+  deviation?: { reason: string } | undefined;
 }
 
 /** A result in a report. `isKnown` means a known failure, and `isProblem` that it fails the run. */
@@ -30,8 +33,10 @@ export abstract class SuiteReport<
   error: Error | undefined;
   /** Gets each result as it comes. */
   onProgress: ((result: BasicResult, total: number) => void) | undefined;
+  /** With a baseline, only a failure of one of these checks is new. The others count as known. */
+  mustPass: Pick<ReadonlySet<string>, "has"> | undefined;
   /** Whether the file of known failures has an ID. */
-  protected isKnown: (id: string) => boolean = compilePatterns([]);
+  isKnown: (id: string) => boolean = compilePatterns([]);
   #knownFailures: string[] = [];
   #isKnownNote = compilePatterns([]);
 
@@ -67,9 +72,15 @@ export abstract class SuiteReport<
     });
   }
 
+  /** Whether a check was skipped because of `--skip`, also if that only names a check that it needs. */
+  isLeftOut({ result, isIntended }: BasicResult): boolean {
+    return result === "skipped" && isIntended === true;
+  }
+
   /** @param total how many checks run, if this is one of them */
   protected add(result: Result, total?: number): void {
-    const isKnown = result.result === "note" ? this.#isKnownNote(result.id) : this.isKnown(result.id);
+    const isListed = result.result === "note" ? this.#isKnownNote(result.id) : this.isKnown(result.id);
+    const isKnown = isListed || (hasFailed(result) && this.mustPass?.has(result.id) === false);
     const isMissed = this.options.strict === true && result.result === "skipped" && !result.isIntended;
     const isFailedNote = this.options.failOnNotes === true && result.result === "note";
     this.checks.push({ isKnown, isProblem: !isKnown && (hasFailed(result) || isMissed || isFailedNote), ...result });

@@ -49,6 +49,13 @@ export function selectChecks<Check extends NamedCheck>(
   return { wanted: chosen.filter(({ id }) => !isSkipped(id)), skipped: chosen.filter(({ id }) => isSkipped(id)) };
 }
 
+/** Returns a test for whether `--only` and `--skip` choose an ID. */
+export function compileSelection({ only, skip }: CheckSelection): (id: string) => boolean {
+  const isChosen = compilePatterns(splitPatterns(only).filter(Boolean));
+  const isSkipped = compilePatterns(splitPatterns(skip).filter(Boolean));
+  return (id) => (!only || isChosen(id)) && !isSkipped(id);
+}
+
 /** Throws if a pattern of `--only` has all its checks in newer suites. */
 export function rejectNewerChecks(all: readonly NamedCheck[], { suite, only }: CheckSelection): void {
   for (const pattern of splitPatterns(only)) {

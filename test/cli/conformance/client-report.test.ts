@@ -41,7 +41,13 @@ test.each([
   ["--fail-on-notes ", `Note  ${NOTE}`, 0, "1 check passed, none failed, 1 note (suite 1)", ""],
   ["--fail-on-notes ", NOTE, 0, "1 check passed, none failed, 1 note (suite 1)", ""],
   [`--strict --skip ${NOTE} `, "", 0, "1 check passed, none failed, 1 skipped (suite 1)", ""],
-  ["", `${PLAIN}\r${SKIP}`, 0, "1 check passed, none failed, 1 note (suite 1)", `${PLAIN} passes: remove it from FILE`],
+  [
+    "",
+    `${PLAIN}\r${SKIP}`,
+    0,
+    "1 check passed, none failed, 1 note (suite 1)",
+    `${PLAIN} is in FILE, and passed this time. A client's failure can come and go`,
+  ],
   ["", "producer/records\nexplore/a\ncase/a", 0, "1 check passed, none failed, 1 note (suite 1)", ""],
   ["", "no/explore/a", 0, "1 check passed, none failed, 1 note (suite 1)", 'FILE: no check matches "no/explore/a"'],
 ])(
@@ -121,4 +127,13 @@ describe("with --explore", () => {
     const run = await checkModel(`${EXPLORE} --seed 1 --json -- model crashes`);
     await expect(formatRun(run)).toMatchFileSnapshot("golden/explore-crash.txt");
   });
+});
+
+test("a pass that becomes a note isn't lost, and stays in the baseline", async () => {
+  const text = `kwire-baseline 1 client --suite 1\n${NOTE}\n`;
+  const path = file(text);
+  const run = await checkModel(`--only ${NOTE} --baseline ${path} --json -- model`);
+  expect([run.code, JSON.parse(run.stdout).baseline]).toMatchObject([0, { lost: [], notes: [NOTE] }]);
+  await checkModel(`--only ${NOTE} --baseline ${path} --update-baseline -- model`);
+  expect(readFileSync(path, "utf8")).toBe(text);
 });

@@ -112,3 +112,12 @@ test.each<[string, string, (hex: string) => object]>([
   });
   expect(JSON.parse(stdout).checks).toMatchObject([{ result }]);
 });
+
+test("a vector of the baseline is lost if its plain one fails, but not if you skip that", async () => {
+  const flags = `--only Heartbeat/v1/response/max,Heartbeat/v0/response/plain --baseline ${folder}/baseline.txt`;
+  const failsInV1: Codec = ({ id }) => (id.includes("/v1/") ? { error: "no" } : undefined);
+  expect((await checkCodec(`${flags} --update-baseline`, () => undefined)).code).toBe(0);
+  const lost = await checkCodec(flags, failsInV1);
+  expect([lost.code, lost.stdout]).toEqual([3, expect.stringContaining("skipped: The plain vector of this version")]);
+  expect((await checkCodec(`${flags} --skip Heartbeat/v1/response/plain`, failsInV1)).code).toBe(0);
+});

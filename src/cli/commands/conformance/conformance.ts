@@ -1,8 +1,9 @@
+import { resolve } from "node:path";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { Terminal } from "../../io/terminal.ts";
 import { ADD_SCHEMAS_OPTION, collect, countProgramWords, RELEASE_OPTION, SCHEMAS_OPTION, usage } from "../arguments.ts";
 import { addBrokerFlags, givenBrokerFlags } from "../send/broker-flags.ts";
-import type { ConformanceFlags } from "./flags.ts";
+import { type ConformanceFlags, chooseSubject } from "./flags.ts";
 import { FLAG_HELP, SUBJECT_HELP, type TestSubject } from "./help.ts";
 import { printAdapter } from "./print-adapter.ts";
 
@@ -32,6 +33,13 @@ export function addConformance(program: Command, terminal: Terminal): void {
     .option("--only <id>", "only this check, or those below it; * is any text; can be repeated", collect)
     .option("--skip <id>", "leave out these checks, in the same form", collect)
     .option("--known-failures <file>", "IDs of checks that may fail, one on each line")
+    .addOption(
+      new Option("--baseline <file>", "only fail if a check that passed, as this file says, no longer does").conflicts([
+        "explore",
+        "case",
+      ]),
+    )
+    .option("--update-baseline", "write the checks that pass to that file")
     .option("--json", "print JSON")
     .option("--junit <file>", "also write the results as JUnit XML")
     .optionsGroup(ADAPTER_GROUP)
@@ -70,6 +78,7 @@ export function addConformance(program: Command, terminal: Terminal): void {
   command.action(async (to: string | undefined, flags: ConformanceFlags) => {
     const subject = chooseSubject(flags);
     rejectForeignFlags(command, subject);
+    checkBaselineFlags(flags);
     if (subject === "broker") {
       if (command.args.length > 1)
         throw usage("conformance", "expected one broker. To run an adapter, add --client or --codec");
@@ -82,8 +91,10 @@ export function addConformance(program: Command, terminal: Terminal): void {
   });
 }
 
-function chooseSubject({ client, codec }: ConformanceFlags): TestSubject {
-  return client ? "client" : codec ? "codec" : "broker";
+function checkBaselineFlags({ baseline, updateBaseline, junit }: ConformanceFlags): void {
+  if (updateBaseline && !baseline) throw usage("conformance", "--update-baseline needs --baseline FILE");
+  if (baseline && junit && resolve(baseline) === resolve(junit))
+    throw usage("conformance", "--junit would overwrite the baseline. Choose another file");
 }
 
 function isForeign({ long, helpGroupHeading = "" }: Option, subject: TestSubject): boolean {

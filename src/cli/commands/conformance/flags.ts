@@ -4,6 +4,7 @@ import type { AdapterOptions } from "../../../conformance/shared/index.ts";
 import { fileError } from "../../io/input.ts";
 import { type CatalogFlags, usage } from "../arguments.ts";
 import type { BrokerFlags } from "../send/broker-flags.ts";
+import type { TestSubject } from "./help.ts";
 
 /** The flags of `kwire conformance`. */
 export interface ConformanceFlags extends BrokerFlags, CatalogFlags {
@@ -13,6 +14,8 @@ export interface ConformanceFlags extends BrokerFlags, CatalogFlags {
   only?: string[];
   skip?: string[];
   knownFailures?: string;
+  baseline?: string;
+  updateBaseline?: boolean;
   json?: boolean;
   junit?: string;
   client?: boolean;
@@ -28,6 +31,11 @@ export interface ConformanceFlags extends BrokerFlags, CatalogFlags {
   jobs?: number;
   to?: string;
   keep?: boolean;
+}
+
+/** Returns what the flags test. */
+export function chooseSubject({ client, codec }: ConformanceFlags): TestSubject {
+  return client ? "client" : codec ? "codec" : "broker";
 }
 
 /** Returns the number of the suite. The default stays 1, so that a new release doesn't fail a run that passed. */

@@ -30,7 +30,8 @@ Examples:
   kwire conformance --client --suite latest --only consumer/group/rebalance --serve
   kwire conformance --client --explore 5m --save cases -- node adapter.mjs
   kwire conformance --client --case cases -- node adapter.mjs
-  kwire conformance --client --suite 1 --known-failures known.txt -- node adapter.mjs`,
+  kwire conformance --client --suite 1 --baseline baseline.txt --update-baseline -- node adapter.mjs
+  kwire conformance --client --suite 1 --baseline baseline.txt -- node adapter.mjs`,
   codec: `
 kwire sends the vectors of kwire generate vectors to an adapter. The adapter reads a line of JSON with "id", "schema", "version"
 and "hex". It replies with a line that has the "id", and "hex", "value" or "error". For a version that it lacks, it replies "absent".
@@ -59,5 +60,6 @@ Examples:
   kwire conformance --suite latest --list --only manners
   kwire conformance localhost:9092 --suite latest
   kwire conformance localhost:9092 --suite latest --allow-changes --only behaviour/idempotence --only 'bytes/*/v0'
-  kwire conformance localhost:9092 --suite 3 --allow-changes --strict --junit results.xml --known-failures known.txt`,
+  kwire conformance localhost:9092 --suite 3 --allow-changes --strict --junit results.xml --known-failures known.txt
+  kwire conformance localhost:9092 --suite 4 --allow-changes --baseline baseline.txt --update-baseline`,
 };

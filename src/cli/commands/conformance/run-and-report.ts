@@ -1,10 +1,13 @@
 import { AdapterError, type SuiteReport } from "../../../conformance/shared/index.ts";
+import { KwireError } from "../../../core/error/index.ts";
 import { decodeLeniently, readSmallFile } from "../../../live/client/index.ts";
 import { ForcedStop, interruptible } from "../../io/interruptible.ts";
 import { type JunitCase, junitXml } from "../../io/junit-xml.ts";
 import { CHECK_FAILED, report as printError } from "../../io/report.ts";
 import { oneLine } from "../../io/style.ts";
 import type { Terminal } from "../../io/terminal.ts";
+import { BaselineFile, type BaselineOutcome } from "./baseline-file.ts";
+import { formatBaselineOutcome, toBaselineCase } from "./baseline-text.ts";
 import type { ConformanceFlags } from "./flags.ts";
 import { resetJunit, writeJunit } from "./junit-file.ts";
 import { showProgress } from "./progress.ts";
@@ -23,33 +26,64 @@ export async function runAndReport(
   report: SuiteReport,
   printer: ReportPrinter,
 ): Promise<void> {
+  let baseline: BaselineOutcome | undefined;
   const formatJunit = (error = report.error): string => {
     const { subject, cases, ...details } = printer.describeJunit();
+    if (baseline) cases.unshift(toBaselineCase(baseline));
     if (error)
       cases.push({ classname: "run", name: "run", result: { kind: "error", message: error.message, ...details } });
     return junitXml(`kwire conformance ${subject}`, cases);
   };
   report.error = resetJunit(flags.junit, formatJunit);
-  report.error ??= await runChecks(terminal, flags, report).catch((error) => error);
+  try {
+    if (!report.error) baseline = await runChecks(terminal, flags, report);
+  } catch (error) {
+    report.error = error as Error;
+  }
   const junitError = writeJunit(flags.junit, formatJunit);
   report.error ??= junitError;
   const { checks, error } = report;
-  if (flags.json) await terminal.writeJson(report.toJson());
-  else if (checks.length > 0) await terminal.write(printer.formatText());
+  if (flags.json) await terminal.writeJson({ baseline, ...report.toJson() });
+  else if (checks.length > 0)
+    await terminal.write(
+      (baseline ? formatBaselineOutcome(baseline, report, terminal.columns) : "") + printer.formatText(),
+    );
   if (error instanceof ForcedStop) process.kill(process.pid, error.signal);
   if (error instanceof AdapterError) return printAdapterError(terminal, error);
   if (error) throw error;
-  for (const pattern of report.findFixed()) terminal.warn(`${pattern} passes: remove it from ${flags.knownFailures}`);
-  if (checks.some(({ isProblem }) => isProblem)) terminal.exitCode = CHECK_FAILED;
+  // With a baseline, the known failures are the checks that come and go.
+  for (const pattern of baseline ? [] : report.findFixed()) terminal.warn(describeFixed(pattern, flags));
+  const hasLoss = baseline !== undefined && !baseline.updated && baseline.lost.length > 0;
+  if (hasLoss || checks.some(({ isProblem }) => isProblem)) terminal.exitCode = CHECK_FAILED;
 }
 
-async function runChecks(terminal: Terminal, { knownFailures }: ConformanceFlags, report: SuiteReport): Promise<void> {
+/** A client's result depends on its timing, so one pass doesn't show a fix. */
+function describeFixed(pattern: string, { client, knownFailures }: ConformanceFlags): string {
+  if (client) return `${pattern} is in ${knownFailures}, and passed this time. A client's failure can come and go`;
+  return `${pattern} passes: remove it from ${knownFailures}`;
+}
+
+/** Only a run that reaches its end is compared with the baseline, or updates it. */
+async function runChecks(
+  terminal: Terminal,
+  flags: ConformanceFlags,
+  report: SuiteReport,
+): Promise<BaselineOutcome | undefined> {
+  const { knownFailures } = flags;
   // IDs are ASCII, so a comment may be in any code page.
   const text = knownFailures === undefined ? "" : decodeLeniently(readSmallFile(knownFailures));
   for (const pattern of report.setKnownFailures(text))
     terminal.warn(`${knownFailures}: no check matches ${JSON.stringify(pattern)}`);
+  const file = flags.baseline === undefined ? undefined : new BaselineFile(flags.baseline, flags, report);
+  for (const warning of file?.stored?.warnings ?? []) terminal.warn(warning);
+  if (file) report.mustPass = flags.updateBaseline ? new Set() : file.stored?.passed;
   report.onProgress = showProgress(terminal);
-  await interruptible((signal) => report.run(signal)).finally(() => terminal.showStatus(""));
+  await interruptible(async (signal) => {
+    await report.run(signal);
+    // A signal during the last check doesn't end a run with an error.
+    if (file && signal.aborted) throw new KwireError("interrupted", { code: "invalid-value" });
+  }).finally(() => terminal.showStatus(""));
+  return file?.finish();
 }
 
 function printAdapterError(terminal: Terminal, error: AdapterError): void {

@@ -1,0 +1,93 @@
+import * as fs from "node:fs";
+import { basename, dirname, join } from "node:path";
+import * as shared from "../../../conformance/shared/index.ts";
+import { KwireError } from "../../../core/error/index.ts";
+import { decodeLeniently, readSmallFile } from "../../../live/client/index.ts";
+import { fileError } from "../../io/input.ts";
+import { usage } from "../arguments.ts";
+import { type ConformanceFlags, chooseSubject } from "./flags.ts";
+
+/** What `--json` has under `baseline`. */
+export interface BaselineOutcome extends shared.BaselineChanges {
+  file: string;
+  /** Whether the file now has the results of this run. */
+  updated: boolean;
+}
+
+/** The file of `--baseline`. */
+export class BaselineFile {
+  /** Undefined if `--update-baseline` creates the file. */
+  readonly stored: shared.StoredBaseline | undefined;
+  readonly #path: string;
+  readonly #report: shared.SuiteReport;
+  readonly #scope: shared.BaselineScope;
+  readonly #updates: boolean;
+
+  /** Reads the file, so that a mistake shows before the run. */
+  constructor(path: string, flags: ConformanceFlags, report: shared.SuiteReport) {
+    this.#path = path;
+    this.#report = report;
+    this.#scope = { kind: chooseSubject(flags), suite: report.options.suite, allowsChanges: flags.write === true };
+    this.#updates = flags.updateBaseline === true;
+    this.stored = this.#read();
+    if (this.#updates) this.#attempt(() => fs.accessSync(dirname(this.#findTarget()), fs.constants.W_OK));
+  }
+
+  /** Compares a complete run with the file. With `--update-baseline`, it then writes the file. */
+  finish(): BaselineOutcome {
+    const before = this.stored?.passed ?? new Map<string, number>();
+    const changes = shared.compareWithBaseline(this.#report, before);
+    if (this.#updates) {
+      const passed = new Set([...before.keys(), ...changes.gained]);
+      for (const { id } of changes.lost) passed.delete(id);
+      // Something else may have got this name during the run.
+      this.#read();
+      this.#attempt(() => this.#replace(shared.formatBaseline(this.#scope, passed, this.#report.allChecks)));
+    }
+    return { file: this.#path, updated: this.#updates, ...changes };
+  }
+
+  #read(): shared.StoredBaseline | undefined {
+    const path = this.#path;
+    if (this.#updates && !this.#attempt(() => fs.lstatSync(path, { throwIfNoEntry: false }))) return undefined;
+    const text = decodeLeniently(readSmallFile(path, "To create it, add --update-baseline"));
+    const stored = shared.parseBaseline(text, path, this.#report.allChecks);
+    const mismatch = findMismatch(stored, this.#scope);
+    if (mismatch) throw usage("conformance", `${path} ${mismatch}, or choose another file`);
+    return stored;
+  }
+
+  /** A link stays a link. */
+  #findTarget(): string {
+    return this.stored ? fs.realpathSync(this.#path) : this.#path;
+  }
+
+  #replace(text: string): void {
+    const target = this.#findTarget();
+    const draft = join(dirname(target), `.${basename(target)}.${process.pid}`);
+    try {
+      fs.writeFileSync(draft, text, { flag: "wx", mode: fs.statSync(target, { throwIfNoEntry: false })?.mode });
+      fs.renameSync(draft, target);
+    } finally {
+      fs.rmSync(draft, { force: true });
+    }
+  }
+
+  #attempt<Result>(work: () => Result): Result {
+    try {
+      return work();
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code !== "ENOENT") throw fileError(this.#path, error as Error);
+      throw new KwireError("its folder doesn't exist", { code: "file", location: this.#path, cause: error });
+    }
+  }
+}
+
+/** A run must have the checks of the file. It may have more. */
+function findMismatch(stored: shared.BaselineScope, run: shared.BaselineScope): string | undefined {
+  if (stored.kind !== run.kind)
+    return `is the baseline of a ${stored.kind}, not a ${run.kind}. Test that ${stored.kind}`;
+  if (stored.suite > run.suite) return `was written with --suite ${stored.suite}. Use that suite`;
+  if (stored.allowsChanges && !run.allowsChanges) return "was written with --allow-changes. Add that flag";
+  return undefined;
+}

@@ -1,0 +1,59 @@
+import { hasFailed, type LostCheck, type SuiteReport } from "../../../conformance/shared/index.ts";
+import { groupsOf } from "../../../core/collections/index.ts";
+import { counted } from "../../../core/text/index.ts";
+import type { JunitCase } from "../../io/junit-xml.ts";
+import { oneLine, style } from "../../io/style.ts";
+import { prose, wrap } from "../../io/wrap.ts";
+import type { BaselineOutcome } from "./baseline-file.ts";
+import { listSome, type Paragraph } from "./report-parts.ts";
+
+const SHOWN_LOSSES = 20;
+
+/** Returns the text before the report: what was lost, and then what was gained. */
+export function formatBaselineOutcome(
+  outcome: BaselineOutcome,
+  { checks }: SuiteReport,
+  columns: number | undefined,
+): string {
+  const hidesFailures = checks.some((check) => hasFailed(check) && check.isKnown);
+  const { updated, lost, gained, notes, notCompared } = outcome;
+  const paragraph: Paragraph = (text, indent = "") => wrap(indent + prose(oneLine(text)), columns);
+  const losses = groupsOf(lost, describeLoss);
+  const lines = [
+    style(lost.length === 0 ? "green" : updated ? "yellow" : "red", paragraph(summarize(outcome))),
+    ...losses
+      .slice(0, SHOWN_LOSSES)
+      .flatMap((same) => [
+        paragraph(`LOST ${listSome(same.map(({ id }) => id))}`),
+        paragraph(describeLoss(same[0]), "  "),
+      ]),
+    losses.length > SHOWN_LOSSES && `--json has all ${lost.length} lost checks.`,
+    gained.length > 0 && paragraph(`GAINED ${listSome(gained)}`),
+    notes.length > 0 && paragraph(`Now a note, which isn't a loss: ${listSome(notes)}`),
+    notCompared > 0 &&
+      paragraph(`Not compared: ${counted(notCompared, "check")} that you left out or listed as known.`),
+    !updated && lost.length > 0 && paragraph("If a check comes and goes, list it in --known-failures."),
+    !updated && lost.length + gained.length > 0 && paragraph("To accept these changes, add --update-baseline."),
+    hidesFailures && paragraph("Failures outside the baseline count as known. To see them, leave out --baseline."),
+  ];
+  return `${lines.filter(Boolean).join("\n")}\n\n`;
+}
+
+/** Returns one case for the whole comparison. A check that is absent has no failure of its own. */
+export function toBaselineCase(outcome: BaselineOutcome): JunitCase {
+  const { updated, lost, gained } = outcome;
+  const message = summarize(outcome);
+  const lostLines = lost.map((check) => `LOST ${check.id} ${describeLoss(check)}`);
+  const details = [message, ...lostLines, ...gained.map((id) => `GAINED ${id}`)].join("\n");
+  const names = { classname: "baseline", name: "baseline" };
+  if (updated || lost.length === 0) return { ...names, result: undefined, output: details };
+  return { ...names, result: { kind: "failure", message, details } };
+}
+
+function summarize({ file, updated, lost, gained }: BaselineOutcome): string {
+  return `${updated ? "Wrote" : "Compared with"} ${file}: ${counted(lost.length, "check")} lost, ${gained.length} gained`;
+}
+
+function describeLoss({ result, reason }: LostCheck): string {
+  return reason ? `${result}: ${reason}` : result;
+}

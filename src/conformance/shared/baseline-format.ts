@@ -1,0 +1,131 @@
+/**
+ * The text of a baseline. Users commit these files, so every later release must read them.
+ *
+ *     kwire-baseline 1 codec --suite 2         the format's version, and the run
+ *     Fetch/v4/request/* 52                    all checks of the suite under this version, and their number
+ *     not Fetch/v4/request/max/maxBytes        an exception to such a line
+ *     Metadata/v{0-3,5}/response/plain         one check, in each of these versions
+ * @module
+ */
+
+import { formatVersions } from "../../core/catalog/index.ts";
+import { groupsByKey } from "../../core/collections/index.ts";
+import { KwireError } from "../../core/error/index.ts";
+import type { NamedCheck } from "./selection.ts";
+
+const FORMAT = "kwire-baseline 1";
+const HEADER = new RegExp(`^${FORMAT} (broker|client|codec) --suite ([1-9]\\d{0,3})( --allow-changes)?$`);
+const VECTOR_SET = /^[^/]+\/v\d+(?:\/request|\/response)?(?=\/)/;
+const SET_LINE = /^([^\s*{}]+)\/\* (\d+)$/;
+const CHECK_LINE =
+  /^(not )?([^\s*{}/]+\/[^\s*{}]*)(?:\{(\d{1,5}(?:-\d{1,5})?(?:,\d{1,5}(?:-\d{1,5})?)*)\}([^\s*{}]*))?$/;
+const VERSION = /(?<=\/v)(?:0|[1-9]\d{0,4})(?=\/|$)/;
+/** A short line can stand for many checks. */
+const MAX_CHECKS = 500_000;
+const SHOWN_CHARACTERS = 60;
+
+/** The flags that decide which checks can pass. */
+export interface BaselineScope {
+  kind: "broker" | "client" | "codec";
+  suite: number;
+  allowsChanges: boolean;
+}
+
+/** A baseline as it was read. */
+export interface StoredBaseline extends BaselineScope {
+  /** The checks that passed, each with the number of its line. */
+  passed: ReadonlyMap<string, number>;
+  warnings: string[];
+}
+
+/** Returns the text for these checks. Their order doesn't matter. */
+export function formatBaseline(scope: BaselineScope, passed: Iterable<string>, all: readonly NamedCheck[]): string {
+  const unlisted = new Set(passed);
+  const setLines: string[] = [];
+  const exceptions: string[] = [];
+  for (const [set, ids] of listVectorSets(all, scope.suite)) {
+    const others = ids.filter((id) => !unlisted.has(id));
+    if (2 * others.length >= ids.length) continue;
+    setLines.push(`${set}/* ${ids.length}`);
+    exceptions.push(...others);
+    for (const id of ids) unlisted.delete(id);
+  }
+  const header = `${FORMAT} ${scope.kind} --suite ${scope.suite}${scope.allowsChanges ? " --allow-changes" : ""}`;
+  const lines = [...setLines, ...joinVersions(unlisted)].sort();
+  const exceptionLines = joinVersions(exceptions).map((ids) => `not ${ids}`);
+  return `${[header, ...lines, ...exceptionLines.sort()].join("\n")}\n`;
+}
+
+/**
+ * Reads a baseline. Its lines can have any order, as after a merge.
+ * @throws KwireError `file` with the line that is wrong
+ */
+export function parseBaseline(text: string, path: string, all: readonly NamedCheck[]): StoredBaseline {
+  const lines = text.split(/\r\n?|\n/).map((line) => line.trim());
+  const reject = (index: number, expected: string, hint: string): never => {
+    const reason = `expected ${expected}, got ${JSON.stringify(lines[index]!.slice(0, SHOWN_CHARACTERS))}`;
+    throw new KwireError(reason, { code: "file", location: `${path}, line ${index + 1}`, hint });
+  };
+  const [, kind, suite, allowsChanges] =
+    HEADER.exec(lines[0]!) ?? reject(0, `a line like "${FORMAT} broker --suite 1"`, adviseOnHeader(lines[0]!));
+  const sets = listVectorSets(all, Number(suite));
+  const passed = new Map<string, number>();
+  const exceptions: string[] = [];
+  const warnings: string[] = [];
+  let total = 0;
+  for (const [index, line] of lines.entries()) {
+    if (index === 0 || line === "") continue;
+    const repair = "Correct the line, or delete the file and run with --update-baseline";
+    const [, set, count] = SET_LINE.exec(line) ?? [];
+    const idsOfSet = set === undefined ? undefined : sets.get(set);
+    if (idsOfSet && idsOfSet.length !== Number(count))
+      warnings.push(`${path}, line ${index + 1}: ${set} had ${count} checks, and now has ${idsOfSet.length}`);
+    // A set that no longer exists must count as lost.
+    const ids = idsOfSet ?? (set ? [set] : expandVersions(line));
+    const countBefore = total;
+    for (const id of ids) {
+      if (++total > MAX_CHECKS) reject(index, `at most ${MAX_CHECKS} checks in the file`, repair);
+      if (line.startsWith("not ")) exceptions.push(id);
+      else passed.set(id, index + 1);
+    }
+    if (total === countBefore) reject(index, "the ID of a check, as --list prints it", repair);
+  }
+  for (const id of exceptions) passed.delete(id);
+  return {
+    kind: kind as BaselineScope["kind"],
+    suite: Number(suite),
+    allowsChanges: !!allowsChanges,
+    passed,
+    warnings,
+  };
+}
+
+function adviseOnHeader(line: string): string {
+  const version = Number(/^kwire-baseline (\d+)/.exec(line)?.[1]);
+  if (version > 1) return "A newer kwire wrote this file. Upgrade kwire";
+  return "kwire only reads and replaces a baseline. Correct the line, or choose another file";
+}
+
+/** A codec has about 25,000 vectors, which is too many for a line each. */
+function listVectorSets(all: readonly NamedCheck[], lastSuite: number): Map<string, string[]> {
+  const ids = all.filter(({ id, suite = 1 }) => suite <= lastSuite && VECTOR_SET.test(id)).map(({ id }) => id);
+  return groupsByKey(ids, (id) => VECTOR_SET.exec(id)![0]);
+}
+
+function joinVersions(ids: Iterable<string>): string[] {
+  return [...groupsByKey(ids, (id) => id.replace(VERSION, "{}"))].map(([template, similar]) => {
+    if (similar.length === 1) return similar[0];
+    const versions = similar.map((id) => Number(VERSION.exec(id)![0])).sort((a, b) => a - b);
+    return template.replace("{}", `{${formatVersions(versions).replaceAll(" ", "")}}`);
+  });
+}
+
+/** Yields nothing for a damaged line. */
+function* expandVersions(line: string): Generator<string> {
+  const [, , start, versions, end] = CHECK_LINE.exec(line) ?? [];
+  if (start && !versions) yield start;
+  const ranges = versions?.split(",").map((range) => range.split("-").map(Number)) ?? [];
+  if (ranges.some(([first, last]) => last! < first!)) return;
+  for (const [first, last = first] of ranges)
+    for (let version = first!; version <= last!; version++) yield `${start}${version}${end}`;
+}

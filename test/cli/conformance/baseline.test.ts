@@ -1,0 +1,135 @@
+import { existsSync, lstatSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { expect, test } from "vitest";
+// The command loads these later, which would count as the time of the first test.
+import "../../../src/cli/commands/conformance/broker/broker-command.ts";
+import "../../../src/conformance/broker/recorded.json" with { type: "json" };
+import { ADDRESS, MadeUpBroker, type MadeUpReply } from "../../conformance/broker/made-up-broker.ts";
+import { temporaryFiles } from "../../live/client/temporary-files.ts";
+import { kwire, type Run } from "../run.ts";
+import { formatRun } from "./with-model.ts";
+
+const { file, folder } = temporaryFiles();
+const HEADER = "kwire-baseline 1 broker --suite 1";
+const ID = "bytes/ListGroups";
+const TRUNCATED = new Uint8Array(1);
+const NO_PERMISSION = { errorCode: 31 };
+const read = (path: string): string => readFileSync(path, "utf8");
+const withVersions = (versions: string): string => `${HEADER}\n${ID}/v${versions}\n`;
+
+/** Checks a broker that has a version of ListGroups for each reply. */
+function checkBroker(path: string, replies: MadeUpReply[], flags = `--only ${ID}`): Promise<Run> {
+  const broker = new MadeUpBroker(`ListGroups:0-${replies.length - 1}`);
+  broker.replies.ListGroups = ({ version }) => replies[version];
+  return kwire(["conformance", ADDRESS, "--suite", "1", "--baseline", path, ...flags.split(" ")], "", { columns: 80 });
+}
+
+test("--update-baseline writes the passes, and a run with other failures then passes", async () => {
+  const path = `${folder}/new.txt`;
+  expect(await checkBroker(path, [{}])).toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining("--update-baseline"),
+  });
+  expect((await checkBroker(path, [{}, {}, TRUNCATED], `--only ${ID} --update-baseline`)).code).toBe(0);
+  expect(read(path)).toBe(withVersions("{0-1}"));
+  const progress = await checkBroker(path, [{}, {}, {}, TRUNCATED], `--only ${ID} --junit ${folder}/progress.xml`);
+  expect([progress.code, read(path)]).toEqual([0, withVersions("{0-1}")]);
+  expect(read(`${folder}/progress.xml`)).toContain('failures="0" errors="0"');
+  expect(readdirSync(folder).filter((name) => name.startsWith("."))).toEqual([]);
+});
+
+test("a check is lost if it fails, is skipped or is absent, and the text, JSON and JUnit say so", async () => {
+  const path = file(withVersions("{0-1,4}"), "lost.txt");
+  const replies = [TRUNCATED, NO_PERMISSION, {}, TRUNCATED];
+  const text = await checkBroker(path, replies, `--only ${ID} --junit ${folder}/lost.xml`);
+  const stdout = `${text.stdout.replaceAll(`${folder}/`, "").split("\n\n")[0]}\n`;
+  await expect(formatRun({ ...text, stdout })).toMatchFileSnapshot("golden/baseline-lost.txt");
+  expect(read(`${folder}/lost.xml`)).toMatch(
+    /name="baseline"><failure [^>]*3 checks lost, 1 gained.*LOST \S+v4 absent/s,
+  );
+  expect(JSON.parse((await checkBroker(path, replies, `--only ${ID} --json`)).stdout).baseline).toMatchObject({
+    updated: false,
+    lost: [
+      { id: `${ID}/v0`, result: "fail" },
+      { id: `${ID}/v1`, result: "skipped" },
+      { id: `${ID}/v4`, result: "absent" },
+    ],
+    gained: [`${ID}/v2`],
+  });
+  expect((await checkBroker(path, replies, `--only ${ID} --update-baseline`)).code).toBe(0);
+  expect(read(path)).toBe(withVersions("2"));
+});
+
+test("a version that is no longer advertised fails the run", async () => {
+  expect((await checkBroker(file(withVersions("{0-1}")), [{}])).code).toBe(3);
+});
+
+test("an ID that kwire doesn't know is lost, with its line", async () => {
+  const { code, stdout } = await checkBroker(file(`${withVersions("0")}${ID}/w1`), [{}]);
+  expect([code, stdout]).toEqual([3, expect.stringContaining("Line 3 names an unknown check.")]);
+});
+
+test.each([`--only ${ID}/v0`, `--only ${ID} --skip ${ID}/v1`, `--only ${ID} --known-failures ${file(`${ID}/v1`)}`])(
+  "with %s, a check is neither lost nor dropped, nor gained",
+  async (flags) => {
+    const path = file(withVersions("{0-1}"));
+    expect((await checkBroker(path, [{}, TRUNCATED], flags)).code).toBe(0);
+    await checkBroker(path, [{}, TRUNCATED], `${flags} --update-baseline`);
+    expect(read(path)).toBe(withVersions("{0-1}"));
+    const fewer = file(withVersions("0"));
+    const { stderr } = await checkBroker(fewer, [{}, {}], `${flags} --update-baseline`);
+    expect([stderr, read(fewer)]).toEqual(["", withVersions("0")]);
+  },
+);
+
+test("--strict still fails for a skipped check outside the baseline", async () => {
+  const path = file(withVersions("0"));
+  expect((await checkBroker(path, [{}, NO_PERMISSION])).code).toBe(0);
+  expect((await checkBroker(path, [{}, NO_PERMISSION], `--only ${ID} --strict`)).code).toBe(3);
+});
+
+test.each([
+  ["my notes\n", 1, 'line 1: expected a line like "kwire-baseline 1 broker --suite 1", got "my notes"'],
+  ["", 1, "line 1: expected a line like"],
+  [`${HEADER}\n=======\n`, 1, "line 2: expected the ID of a check"],
+  ["kwire-baseline 1 client --suite 1\n", 2, "is the baseline of a client, not a broker"],
+  ["kwire-baseline 1 broker --suite 2\n", 2, "was written with --suite 2"],
+  [`${HEADER} --allow-changes\n`, 2, "was written with --allow-changes"],
+])("the file %j is refused, and stays as it is", async (text, code, message) => {
+  const path = file(text);
+  const run = await checkBroker(path, [{}], `--only ${ID} --update-baseline`);
+  expect([run.code, run.stdout, read(path)]).toEqual([code, "", text]);
+  expect(run.stderr.replaceAll(/\s+/g, " ")).toContain(message);
+});
+
+test("a later suite can use and update the file, also through a link, with CRLF and a byte order mark", async () => {
+  const path = file(`\ufeff${withVersions("0").replaceAll("\n", "\r\n")}`);
+  symlinkSync(path, `${folder}/link`);
+  expect((await checkBroker(`${folder}/link`, [{}, {}], `--only ${ID} --suite 2 --update-baseline`)).code).toBe(0);
+  expect(read(path)).toBe(`kwire-baseline 1 broker --suite 2\n${ID}/v{0-1}\n`);
+  expect(lstatSync(`${folder}/link`).isSymbolicLink()).toBe(true);
+});
+
+test.each<[string, (broker: MadeUpBroker, path: string) => MadeUpReply, string | false]>([
+  ["the broker dies", (broker) => Object.assign(broker, { isDead: true }) && "closed", false],
+  ["a signal comes in the last check", () => void process.listeners("SIGHUP").at(-1)!("SIGHUP"), false],
+  ["another file gets the name", (_, path) => void writeFileSync(path, "my notes"), "my notes"],
+])("if %s, kwire writes no baseline", async (name, happen, content) => {
+  const path = `${folder}/${name}`;
+  const broker = new MadeUpBroker("ListGroups:0-1");
+  broker.replies.ListGroups = ({ version }) => (version === 1 ? happen(broker, path) : {});
+  const run = await kwire(["conformance", ADDRESS, "--only", ID, "--baseline", path, "--update-baseline", "--json"]);
+  expect([run.code, JSON.parse(run.stdout).baseline]).toEqual([1, undefined]);
+  expect(existsSync(path) && read(path)).toBe(content);
+});
+
+test.each([
+  ["--update-baseline", 2, "--update-baseline needs --baseline FILE"],
+  [`--baseline ${folder}/a --junit ${folder}/./a`, 2, "--junit would overwrite the baseline"],
+  [`--baseline ${folder}/a --client --explore 1s`, 2, "--explore"],
+  [`--baseline ${folder}/missing/a --update-baseline`, 1, "its folder doesn't exist"],
+])("%s is refused before the run", async (flags, code, message) => {
+  expect(await kwire(["conformance", ...flags.split(" ")])).toMatchObject({
+    code,
+    stderr: expect.stringContaining(message),
+  });
+});

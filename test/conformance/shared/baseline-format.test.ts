@@ -1,0 +1,67 @@
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { formatBaseline, parseBaseline } from "../../../src/conformance/shared/index.ts";
+
+/** Users have files in this format. Never change it: add a file for a new version. */
+const STORED = readFileSync(new URL("baseline-1.txt", import.meta.url), "utf8");
+const HEADER = "kwire-baseline 1 codec --suite 1";
+const SET = "Heartbeat/v0/response";
+const ALL = [
+  ...["plain", "max/errorCode", "min/errorCode", "error/errorCode"].map((name) => ({ id: `${SET}/${name}` })),
+  { id: `${SET}/recorded/java`, suite: 2 },
+];
+const PASSED = [
+  "Heartbeat/v0/request/plain",
+  `${SET}/error/errorCode`,
+  `${SET}/min/errorCode`,
+  `${SET}/plain`,
+  "Heartbeat/v1/request/plain",
+  "Heartbeat/v3/request/plain",
+  "records/plain",
+];
+const SCOPE = { kind: "codec", suite: 1, allowsChanges: false } as const;
+const listPassed = (text: string): string[] => [...parseBaseline(text, "FILE", ALL).passed.keys()].sort();
+
+test("a file of format 1 is read, and its sets have no checks of later suites", () => {
+  expect(parseBaseline(STORED, "FILE", ALL)).toMatchObject({ ...SCOPE, warnings: [] });
+  expect(listPassed(STORED)).toEqual(PASSED);
+});
+
+test("the text doesn't depend on the order of the results", () => {
+  expect(formatBaseline(SCOPE, PASSED, ALL)).toBe(STORED);
+  expect(formatBaseline(SCOPE, PASSED.toReversed(), ALL.toReversed())).toBe(STORED);
+});
+
+test("a set in which only half of the checks pass lists them", () => {
+  const passed = [`${SET}/min/errorCode`, `${SET}/plain`];
+  expect(formatBaseline(SCOPE, passed, ALL)).toBe(`${HEADER}\n${passed.join("\n")}\n`);
+});
+
+test("lines may be repeated, and in any order", () => {
+  const lines = STORED.split("\n").slice(1);
+  expect(listPassed([HEADER, ...lines, ...lines.toReversed()].join("\n"))).toEqual(PASSED);
+});
+
+test("a set with another number of checks gets a warning, and one that is gone stays in the list", () => {
+  const text = `${HEADER}\n${SET}/* 3\nGone/v0/* 2`;
+  expect(parseBaseline(text, "FILE", ALL).warnings).toEqual([`FILE, line 2: ${SET} had 3 checks, and now has 4`]);
+  expect(listPassed(text)).toContain("Gone/v0");
+});
+
+test.each(["<<<<<<< HEAD", "=======", "plain", "a/b c", "a/*", "a/v{2-1}", "a/v{1-", "not", "a/v{1}/{2}"])(
+  "the line %j is damaged",
+  (line) => {
+    const message = `FILE, line 3: expected the ID of a check, as --list prints it, got "${line}"`;
+    expect(() => listPassed(`${HEADER}\n\n${line}\n`)).toThrow(message);
+  },
+);
+
+test("a file can't stand for any number of checks", () => {
+  const text = HEADER + "\nnot a/v{0-99999}".repeat(6);
+  expect(() => listPassed(text)).toThrow("line 7: expected at most 500000 checks");
+});
+
+test("a newer format asks for an upgrade", () => {
+  const hint = "A newer kwire wrote this file. Upgrade kwire";
+  expect(() => listPassed("kwire-baseline 2 broker")).toThrow(expect.objectContaining({ hint }));
+});
