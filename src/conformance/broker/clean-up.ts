@@ -12,7 +12,7 @@ const GONE: readonly number[] = [errorCodes.UNKNOWN_TOPIC_OR_PARTITION, errorCod
 
 /** What a series may have left in the cluster. */
 export interface Traces {
-  state: SeriesState;
+  state: Pick<SeriesState, "name" | "missing" | "memberId" | "secondMemberId" | "neighbours">;
   apis: Set<ApiName>;
   /** Every topic name that it has used. */
   topics: Set<string>;
@@ -24,6 +24,13 @@ export interface Traces {
   acls: Body[];
   /** Those of them that the broker has reported as deleted. */
   deletedAcls: Set<Body>;
+}
+
+/** Returns the traces of a topic and a group with this name, before anything is sent. */
+export function createTraces(name: string): Traces {
+  const state = { name, missing: name, memberId: "", secondMemberId: "" };
+  const topics = new Set([name]);
+  return { state, apis: new Set(), topics, created: new Set(), groups: new Set(), acls: [], deletedAcls: new Set() };
 }
 
 /** Notes what a request has created or deleted. */

@@ -41,6 +41,7 @@ const MAX_TOPIC_ATTEMPTS = 16;
 
 interface NewTopicOptions {
   settings?: Readonly<Record<string, string>> | undefined;
+  partitionCount?: number;
   /** A topic whose leader it should get too. */
   nextTo?: string;
   /** It is called once the topic exists, even if it never gets a leader. */
@@ -167,7 +168,8 @@ export class Cluster {
    * @returns its ID, which is zero if the broker has none
    * @throws KwireError with the broker's reason
    */
-  async createTopic(name: string, { settings = {}, nextTo, onCreated }: NewTopicOptions = {}): Promise<string> {
+  async createTopic(name: string, options: NewTopicOptions = {}): Promise<string> {
+    const { settings = {}, partitionCount = 1, nextTo, onCreated } = options;
     const versions = this.#links.versionsOf("CreateTopics");
     const fail = (reason: string): KwireError => new KwireError(reason, { code: "invalid-value" });
     if (versions.length > 0) {
@@ -175,7 +177,7 @@ export class Cluster {
       const placement =
         nextTo && this.hasSeveralBrokers
           ? { numPartitions: -1, replicationFactor: -1, assignments: [{ brokerIds: this.#replicas.get(nextTo) }] }
-          : { numPartitions: 1, replicationFactor: versions.at(-1)! >= 4 ? -1 : 1 };
+          : { numPartitions: partitionCount, replicationFactor: versions.at(-1)! >= 4 ? -1 : 1 };
       const topics = [{ name, ...placement, configs }];
       const at = await this.find("controller", name);
       const response = await this.#links.ask("CreateTopics", { topics, timeoutMs: 10_000 }, at);

@@ -42,12 +42,16 @@ export function readableBodyOf({ fault, frame }: BrokerReply): Body | undefined 
 }
 
 /** Reads the responses to requests that are already sent. */
-export async function readReply(channel: Channel, requests: readonly Outgoing[]): Promise<BrokerReply> {
+export async function readReply(
+  channel: Channel,
+  requests: readonly Outgoing[],
+  timeoutMs?: number,
+): Promise<BrokerReply> {
   const none: BrokerReply = { bytes: undefined, frame: undefined, missing: undefined, fault: undefined };
   let reply = none;
   for (const request of requests.filter(({ hasResponse }) => hasResponse)) {
     try {
-      const bytes = await channel.read();
+      const bytes = await channel.read(timeoutMs);
       if (request.apiKey === API_KEYS.ApiVersions) checkVersionsSize(bytes, channel.address);
       const frame = decodeResponse(request, bytes) ?? fallbackOf(request, bytes);
       reply = { ...none, bytes, frame, fault: orderFault(request, requests, bytes) ?? faultOf(frame) };

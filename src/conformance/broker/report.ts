@@ -9,12 +9,26 @@ import { CrashError } from "./crash-error.ts";
 import { recordedExpectations } from "./expectations.ts";
 import type { CheckFailure, CheckResult } from "./judge.ts";
 import { runConformance } from "./run.ts";
+import { CELL_RESULTS } from "./uses/play-uses.ts";
+import type { UseCell } from "./uses/problem.ts";
+import { USE_CHECKS, USES_SUITE, type UseCheck } from "./uses/uses.ts";
 
 /** Reports have at most this much of a response. */
 const SHOWN_BYTES = 4096;
 
 /** A result with the commands that repeat its failed request, and its whole check. */
 export type BrokerEntry = CheckResult & { command: string | undefined; checkCommand: string };
+
+/** A cell of the table of uses. */
+export interface UseEntry extends UseCheck {
+  cell: UseCell;
+  check: shared.Reported<BrokerEntry>;
+}
+
+/** A check as `--list` has it. A use tests no single rule. */
+type BrokerListing = Omit<ListedCheck, "rule"> & {
+  rule: Omit<ListedCheck["rule"], "ruleId"> & { ruleId: string | null };
+};
 
 interface BrokerOptions extends shared.ReportOptions {
   to: string | undefined;
@@ -26,17 +40,34 @@ interface BrokerOptions extends shared.ReportOptions {
 
 /** The results of a broker. */
 export class BrokerReport extends shared.SuiteReport<BrokerEntry, BrokerOptions> {
-  readonly allChecks: readonly ListedCheck[] = listChecks();
+  readonly allChecks: readonly BrokerListing[] = [...USE_CHECKS.map(listUse), ...listChecks()];
   address: string | undefined = this.options.to;
   /** The start of the names of its topics and groups. */
   prefix: string | undefined;
   leftovers: string[] = [];
   isController = false;
+  /** Is called before the other checks run. */
+  onUsesDone: (() => Promise<void>) | undefined;
 
-  /** Returns the causes of the failures that aren't known. */
+  /** Returns the table of uses. It is empty if kwire played none. */
+  listUses(): UseEntry[] {
+    const entries = USE_CHECKS.flatMap((useCheck) => {
+      const check = this.checks.find(({ id }) => id === useCheck.id);
+      const cell = (Object.keys(CELL_RESULTS) as UseCell[]).find((name) => CELL_RESULTS[name] === check?.result);
+      return check && cell ? [{ ...useCheck, cell, check }] : [];
+    });
+    return entries.some(({ cell }) => cell !== "skipped") ? entries : [];
+  }
+
+  /** Returns the causes of the failures that aren't known. Those in a request that stops a use come first. */
   listCauses(): BrokerCause<BrokerEntry>[] {
-    const failed = this.checks.filter(({ result, isKnown }) => result === "fail" && !isKnown);
-    return listCauses(failed, this.checks);
+    const failed = this.checks.filter(({ result, isKnown, failure }) => result === "fail" && !isKnown && failure);
+    const stops = this.listUses().flatMap(({ cell, check }) => (cell === "stops" ? [check] : []));
+    const isInStop = ({ checks }: BrokerCause): number =>
+      Number(
+        checks.some(({ api, version }) => api && stops.some((stop) => stop.api === api && stop.version === version)),
+      );
+    return listCauses(failed, this.checks).toSorted((a, b) => isInStop(b) - isInStop(a));
   }
 
   /** Repeats the request that crashed the broker, if it wasn't a check's. */
@@ -62,6 +93,7 @@ export class BrokerReport extends shared.SuiteReport<BrokerEntry, BrokerOptions>
       keep,
       signal,
       onStart: (run) => Object.assign(this, run),
+      onUsesDone: () => this.onUsesDone?.(),
       onResult: (result, total) => {
         const { failure } = result;
         const checkCommand = this.formatRepeat(result.id, flags);
@@ -77,7 +109,11 @@ export class BrokerReport extends shared.SuiteReport<BrokerEntry, BrokerOptions>
     if (error) throw error;
     // The broker's versions decide which checks exist, so this can't come first.
     shared.requireMatches("--only", only, this.checks, this.allChecks);
-    if (!this.checks.some(({ result, isProblem, isKnown }) => result === "pass" || isProblem || isKnown))
+    if (
+      !this.checks.some(
+        ({ result, isProblem, isKnown }) => result === "pass" || result === "note" || isProblem || isKnown,
+      )
+    )
       throw new KwireError(`no check could run, so there is no verdict. ${checks[0]!.id}: ${checks[0]!.reason}`, {
         code: "invalid-value",
         location: this.address,
@@ -85,13 +121,15 @@ export class BrokerReport extends shared.SuiteReport<BrokerEntry, BrokerOptions>
   }
 
   toJson(): object {
-    const { pass, fail, absent, skipped } = shared.countResults(this.checks);
+    const { pass, note, fail, absent, skipped } = shared.countResults(this.checks);
+    const hasUses = this.options.suite >= USES_SUITE;
     return {
       broker: this.address ?? null,
       controller: this.isController,
       suite: this.options.suite,
       latestSuite: LATEST_BROKER_SUITE,
-      counts: { pass, fail, absent, skipped },
+      counts: { pass, fail, absent, skipped, ...(hasUses && { note }) },
+      ...(hasUses && { uses: this.listUses().map(useToJson) }),
       causes: this.listCauses().map((cause) => ({ ...cause, checks: cause.checks.map(({ id }) => id) })),
       checks: this.checks.map(({ id, result, api, version, reason, failure, isKnown, command }) => {
         const evidence = failure && { known: isKnown, ...failureToJson(failure), command };
@@ -110,6 +148,15 @@ export class BrokerReport extends shared.SuiteReport<BrokerEntry, BrokerOptions>
     if (split) words.push("--split", String(split));
     return shared.commandLine([...words, "--bytes", toHex(request)]);
   }
+}
+
+function listUse({ id, profile, use }: UseCheck): BrokerListing {
+  const text = `kwire imitates ${profile.name} ${profile.release}, which ${use.text}.`;
+  return { id, rule: { ruleId: null, text, page: use.page }, suite: USES_SUITE };
+}
+
+function useToJson({ id, profile, use, cell, check }: UseEntry): object {
+  return { id, client: profile.name, release: profile.release, use: use.name, cell, reason: check.reason ?? null };
 }
 
 function canBeSentAlone({ connection, wait }: CheckStep): boolean {

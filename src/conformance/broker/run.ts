@@ -4,7 +4,7 @@ import { KwireError } from "../../core/error/index.ts";
 import { type BrokerTarget, explainClose } from "../../live/client/index.ts";
 import type { CheckSeries, CheckStep } from "./check.ts";
 import { listSeries } from "./checks/all.ts";
-import { cleanUp } from "./clean-up.ts";
+import { cleanUp, type Traces } from "./clean-up.ts";
 import { Cluster } from "./cluster.ts";
 import type { Expectations } from "./expectations.ts";
 import type { CheckResult } from "./judge.ts";
@@ -14,6 +14,8 @@ import { RunRelations } from "./relations/run-relations.ts";
 import type { RunContext } from "./run-context.ts";
 import { SeriesRun } from "./series-run.ts";
 import { type PausingTask, takeTurns } from "./take-turns.ts";
+import { playUses } from "./uses/play-uses.ts";
+import { USE_CHECKS, USES_SUITE } from "./uses/uses.ts";
 
 const AFTER_DEATH = "the broker is gone. If a check crashes it, leave that out with --skip";
 const PASSED_AT_FIRST = ". It passed at first, and only failed when it ran again before the invalid requests";
@@ -35,6 +37,8 @@ export interface RunOptions {
   /** Ends the run after the current check. It still cleans up. */
   signal?: AbortSignal;
   onStart?(run: { prefix: string; isController: boolean }): void;
+  /** Is called when the uses have their results, which come before all others. */
+  onUsesDone?(): void | Promise<void>;
   /** If a step fails when it runs again before the invalid requests, this is called for it a second time. */
   onResult?(result: CheckResult, total: number): void;
 }
@@ -87,11 +91,13 @@ async function runAll(
   const { links, cluster, suite } = shared;
   const { isWanted = () => true, isBanned = () => false, signal } = options;
   const stages = planRun(allSeries, suite, isWanted);
-  const total = stages.flat().reduce((sum, { reported }) => sum + reported.size, 0);
+  const useChecks = suite >= USES_SUITE ? USE_CHECKS.filter(({ id }) => isWanted(id)) : [];
+  const total = stages.flat().reduce((sum, { reported }) => sum + reported.size, useChecks.length);
   const prefix = `kwire-conformance-${randomBytes(4).toString("hex")}`;
   options.onStart?.({ prefix, isController: links.isController });
   const results = new Map<string, CheckResult>();
   const runs: SeriesRun[] = [];
+  const useTraces: Traces[] = [];
   const isThorough = suite >= FIRST_THOROUGH_SUITE;
   let leftovers: string[] = [];
   const isOver = (): boolean => {
@@ -144,14 +150,35 @@ async function runAll(
     }
   }
 
+  async function runUses(): Promise<void> {
+    const findObstacle = (id: string): Omit<CheckResult, "id"> | undefined => {
+      if (isBanned(id)) return BANNED;
+      if (links.isController) return { result: "absent", reason: "needs a broker, not a controller" };
+      return links.target.write ? undefined : { result: "skipped", reason: "needs --write" };
+    };
+    const playable = useChecks.filter(({ id }) => !findObstacle(id));
+    const played = await playUses(shared, playable, prefix, signal);
+    useTraces.push(...played.traces);
+    for (const { id } of useChecks) {
+      results.set(id, played.results.find((result) => result.id === id) ?? { id, ...findObstacle(id)! });
+      options.onResult?.(results.get(id)!, total);
+    }
+    if (played.death) {
+      const reason = `the broker stopped responding during the uses: ${played.death}. To find the one that does it, add --only`;
+      shared.death = new KwireError(reason, { code: "invalid-value", location: links.target.endpoint.text });
+    }
+    await options.onUsesDone?.();
+  }
+
   async function removeTraces(): Promise<void> {
     for (const run of runs) run.close();
-    const traces = runs.splice(0).map((run) => run.traces);
+    const traces = [...useTraces.splice(0), ...runs.splice(0).map((run) => run.traces)];
     if (links.target.write && !options.keep && traces.length > 0)
       leftovers = leftovers.concat(await cleanUp(links, cluster, traces));
   }
 
   try {
+    if (useChecks.length > 0) await runUses();
     for (const stage of stages) {
       // The next stage may crash the broker, or lock the account.
       if (isThorough) await removeTraces();
@@ -160,6 +187,7 @@ async function runAll(
   } finally {
     await removeTraces();
   }
-  const checks = allSeries.flatMap(({ id, steps }) => steps.flatMap(({ name }) => results.get(`${id}/${name}`) ?? []));
+  const stepIds = allSeries.flatMap(({ id, steps }) => steps.map(({ name }) => `${id}/${name}`));
+  const checks = [...useChecks.map(({ id }) => id), ...stepIds].flatMap((id) => results.get(id) ?? []);
   return { checks, prefix, leftovers, error: shared.death };
 }

@@ -76,6 +76,9 @@ test.each<[RegExp, ApiName, WrongRow, Details?]>([
   [/^wrong-data: Fetch responds without waiting/, "Fetch", ["a.records.length", "3", "2"], AWAITED],
   [/^wrong-data: .*more requests/, "Fetch", ["(has waited)", "true", "false"]],
   [/^wrong-data: .*silent member stays/, "Heartbeat", ACCEPTED, { isOverdue: true, step: { rule: "expire-session" } }],
+  [/^wrong-error: Heartbeat returns GROUP_ID_NOT_FOUND instead/, "Heartbeat", OTHER_ERROR, { isOverdue: true, step: { rule: "expire-session" } }],
+  [/^refused: JoinGroup .* Clients have to join the group again\.$/, "JoinGroup", ["errorCode", "NONE (0)", "MEMBER_ID_REQUIRED (79)"]],
+  [/^refused: SyncGroup .* Clients have to join the group again\.$/, "SyncGroup", ["errorCode", "NONE (0)", "ILLEGAL_GENERATION (22)"]],
   [/^wrong-error: Produce succeeds.*Clients go on/, "Produce", ACCEPTED],
   [/^wrong-error: .*give up where they should retry/, "Heartbeat", OTHER_ERROR],
   [/^wrong-error: .*gives each INVALID_REQUEST.*retry what can't succeed/, "OffsetDelete", REFUSED, INNER_ERROR],
@@ -274,18 +277,23 @@ describe("the senders", () => {
     request: makeJoin(7, STATIC),
   });
 
-  test("are the clients that send what only the failed requests have", () => {
-    const { shapes, clients } = findCauses(failJoin(), pass(7), pass(7, STATIC, "bytes/JoinGroup/v7"))[0]!;
+  test.each([
+    [5, ["librdkafka"]],
+    [6, []],
+    [9, ["Java", "franz-go"]],
+  ])("are the clients that send what only the failed requests have, and their v%i", (version, senders) => {
+    const failed = { ...failJoin(), request: makeJoin(version, STATIC) };
+    const { shapes, clients } = findCauses(failed, pass(version), pass(version, STATIC, "bytes/JoinGroup"))[0]!;
     expect(shapes).toEqual(["JoinGroup groupInstanceId is not empty"]);
-    expect(clients).toContain("Java");
-    expect(clients).not.toContain("kafkajs");
+    expect(clients).toEqual(senders);
   });
 
   test("must send both of two shapes", () => {
-    const failed = { ...failJoin(), id: "behaviour/c", request: makeJoin(8, { ...STATIC, reason: "why" }) };
-    const { shapes, clients } = findCauses(failJoin(), failed, pass(8))[0]!;
+    const older = { ...failJoin(), request: makeJoin(5, STATIC) };
+    const failed = { ...failJoin(), id: "behaviour/c", request: makeJoin(9, { ...STATIC, reason: "why" }) };
+    const { shapes, clients } = findCauses(older, failed, pass(9))[0]!;
     expect(shapes).toHaveLength(1);
-    const both = findCauses(failed, pass(8))[0]!;
+    const both = findCauses(failed, pass(9))[0]!;
     expect(both.shapes).toEqual([...shapes, "JoinGroup reason is not empty"]);
     expect(both.clients).toEqual(clients.filter((client) => listSenders(both.shapes[1]!).includes(client)));
     expect(both.clients).not.toEqual(clients);

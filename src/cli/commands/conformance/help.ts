@@ -49,16 +49,17 @@ To test a library, see kwire conformance --client --help or kwire conformance --
 Without those flags, kwire tests a broker, proxy or mock. It sends unusual requests, which can crash them. Don't run it against
 a cluster that matters.
 
+uses        Which clients can write, read in a group and so on. kwire imitates four libraries, from suite 4 on.
 bytes       Each advertised version responds, and the response decodes to its last byte.
 manners     Unknown API keys, versions and tags, null client IDs, pipelining, split frames and acks=0.
 behaviour   Records, offsets, idempotence, transactions, groups and topics, compared with Kafka 3.9 and 4.4.
 
 Without --allow-changes, checks that can change the cluster are skipped. With it, kwire only uses topics and groups that start
-with kwire-conformance-, and removes them. If you log in, suite 3 tries one wrong password. Exit code 3 means that a check failed.
+with kwire-conformance-, and removes them. If you log in, suites 3 and later try one wrong password. Exit code 3 means that a check failed.
 
 Examples:
   kwire conformance --suite latest --list --only manners
-  kwire conformance localhost:9092 --suite latest
+  kwire conformance localhost:9092 --suite latest --allow-changes --only uses
   kwire conformance localhost:9092 --suite latest --allow-changes --only behaviour/idempotence --only 'bytes/*/v0'
   kwire conformance localhost:9092 --suite 3 --allow-changes --strict --junit results.xml --known-failures known.txt
   kwire conformance localhost:9092 --suite 4 --allow-changes --baseline baseline.txt --update-baseline`,

@@ -1,4 +1,9 @@
-import type { BrokerCause, BrokerEntry, BrokerReport } from "../../../../conformance/broker/index.ts";
+import {
+  type BrokerCause,
+  type BrokerEntry,
+  type BrokerReport,
+  USES_SUITE,
+} from "../../../../conformance/broker/index.ts";
 import { countResults, type Reported } from "../../../../conformance/shared/index.ts";
 import { groupsByKey } from "../../../../core/collections/index.ts";
 import { counted } from "../../../../core/text/index.ts";
@@ -7,8 +12,10 @@ import type { JunitCase } from "../../../io/junit-xml.ts";
 import { oneLine, style } from "../../../io/style.ts";
 import { table } from "../../../io/table.ts";
 import { prose, wrap } from "../../../io/wrap.ts";
+import { listSome } from "../report-parts.ts";
 import { failureDetails, failureLine, failureText, ruleLine } from "./failure-text.ts";
 
+const SHOWN_APIS = 12;
 const CONTROLLER =
   "This port is a KRaft controller's. kwire only checks its bytes and manners, and doesn't test its quorum.";
 
@@ -16,7 +23,14 @@ const CONTROLLER =
 export function formatBrokerReport(report: BrokerReport, columns: number | undefined): string {
   const { address, checks, error, isController, prefix } = report;
   const wrapped = (text: string): string => wrap(text, columns);
-  const { pass, fail, absent } = countResults(checks);
+  const { pass, note, fail, absent, skipped } = countResults(checks);
+  const isSinceUses = report.options.suite >= USES_SUITE;
+  const otherCounts = [
+    note > 0 && counted(note, "note"),
+    skipped > 0 && `${skipped} skipped`,
+    absent > 0 && `${absent} absent`,
+  ];
+  const others = isSinceUses ? otherCounts.flatMap((count) => (count ? `, ${count}` : [])).join("") : "";
   const failed = checks.filter(({ result, isKnown }) => result === "fail" && !isKnown);
   const known = fail > failed.length ? `, ${counted(fail - failed.length, "known failure")}` : "";
   const missed = checks.filter(({ result, isProblem }) => result === "skipped" && isProblem).length;
@@ -28,8 +42,8 @@ export function formatBrokerReport(report: BrokerReport, columns: number | undef
   const causes = report.listCauses();
   const ending = pass + fail === 0 ? "no verdict. " : "the run ended early. ";
   const levels = [...groupsByKey(checks, ({ id }) => id.split("/")[0]!)].map(([level, results]) => {
-    const { note: _note, timeout: _timeout, ...counts } = countResults(results);
-    return { level, ...counts };
+    const { note: notes, timeout: _timeout, ...counts } = countResults(results);
+    return { level, ...counts, ...(isSinceUses && { note: notes }) };
   });
   const skips = groupsByKey(
     checks.filter(({ result }) => result === "skipped"),
@@ -37,16 +51,36 @@ export function formatBrokerReport(report: BrokerReport, columns: number | undef
   );
   const reasons = [...skips].map(([reason, { length }]) => wrapped(prose(`${length} skipped: ${oneLine(reason)}`)));
   const parts = [
-    wrapped(prose(`${address}: ${error ? ending : ""}${verdict}${strict}`)),
+    wrapped(prose(`${address}: ${error ? ending : ""}${verdict}${others}${strict}`)),
+    isSinceUses && !isController && wrapped(prose(describeMissingApis(checks))),
     isController && wrapped(prose(CONTROLLER)),
     causes.map((cause, index) => formatCause(cause, index, columns)).join("\n"),
     ...causes.map((cause, index) => failureText(cause, causes.length > 1 ? ` (cause ${index + 1})` : "", columns)),
+    ...formatNotes(checks).map(wrapped),
     table(levels).trimEnd(),
     reasons.join("\n"),
     absent > 0 && `${absent} absent: --json has each reason`,
     error instanceof ForcedStop && wrapped(prose(`Topics, groups and ACLs that start with ${prefix} may be left.`)),
   ];
   return `${parts.filter(Boolean).join("\n\n")}\n`;
+}
+
+/** Names the APIs that checks needed, and that the broker has in no version. Those of the most checks come first. */
+function describeMissingApis(checks: readonly BrokerEntry[]): string {
+  const names = checks.flatMap(({ reason }) => /^the broker doesn't advertise (\w+)$/.exec(reason ?? "")?.[1] ?? []);
+  const apis = [...groupsByKey(names, (name) => name)]
+    .sort(([, a], [, b]) => b.length - a.length)
+    .map(([name]) => name);
+  const more = apis.length > SHOWN_APIS ? ` and ${apis.length - SHOWN_APIS} more` : "";
+  return apis.length > 0 ? `Missing APIs: ${apis.slice(0, SHOWN_APIS).join(", ")}${more}.` : "";
+}
+
+/** The table of uses has the reasons of its own notes. */
+function formatNotes(checks: readonly BrokerEntry[]): string[] {
+  const notes = checks.filter(({ id, result }) => result === "note" && !id.startsWith("uses/"));
+  return [...groupsByKey(notes, ({ reason }) => reason!)].map(([reason, sharing]) =>
+    prose(`${style("yellow", "NOTE")} ${listSome(sharing.map(({ id }) => id))}: ${oneLine(reason)}`),
+  );
 }
 
 function formatCause(
@@ -78,7 +112,8 @@ export function toJunitCase(check: Reported<BrokerEntry>): JunitCase {
 function toJunitResult(check: Reported<BrokerEntry>): JunitCase["result"] {
   const { result, reason, failure, isProblem, command } = check;
   if (result === "pass") return undefined;
-  if (!isProblem) return { kind: "skipped", message: `${failure ? "known failure" : result}: ${reason}` };
+  if (!isProblem) return { kind: "skipped", message: `${result === "fail" ? "known failure" : result}: ${reason}` };
+  if (!failure && result === "fail") return { kind: "failure", message: reason!, details: check.checkCommand };
   if (!failure) return { kind: "failure", message: `skipped with --strict: ${reason}` };
   const lines = [ruleLine(failure), failureLine(check)];
   const details = [...lines, ...failureDetails(failure, 160), command].join("\n");

@@ -1,0 +1,100 @@
+import { KwireError } from "../../../core/error/index.ts";
+import { readPartition } from "../../../core/records/index.ts";
+import type { Body } from "../check.ts";
+import type { CallResult, ImitatedClient } from "./imitated-client.ts";
+
+const EARLIEST = -2n;
+const READ_COMMITTED = 1;
+
+/** Reads one partition from its leader. */
+export class ImitatedFetcher {
+  position = 0n;
+  leaderEpoch = -1;
+  readonly #client: ImitatedClient;
+  readonly #index: number;
+  #session: { sessionId: number; sessionEpoch: number } | undefined;
+
+  constructor(client: ImitatedClient, index: number) {
+    this.#client = client;
+    this.#index = index;
+  }
+
+  async seekToStart(): Promise<void> {
+    const client = this.#client;
+    this.position = await client.persist(async () => {
+      const { leader, leaderEpoch } = (await client.findPartitions())[this.#index]!;
+      const partitions = [{ partitionIndex: this.#index, currentLeaderEpoch: leaderEpoch, timestamp: EARLIEST }];
+      const request = {
+        replicaId: -1,
+        isolationLevel: READ_COMMITTED,
+        timeoutMs: 30_000,
+        topics: [{ name: client.name, partitions }],
+      };
+      const result = await client.call(leader, "ListOffsets", request);
+      const { offset, oldStyleOffsets = [offset] } = findPartition(client, result, result.body.topics, this.#index);
+      if (!(oldStyleOffsets[0] >= 0n)) throw result.lacks("an offset");
+      return oldStyleOffsets[0];
+    });
+  }
+
+  /** Fetches until it has these values. */
+  async read(expected: readonly string[]): Promise<void> {
+    const values: string[] = [];
+    await this.#client.persist(async () => {
+      const result = await this.#fetch();
+      values.push(...this.#readValues(result));
+      if (values.length < expected.length) throw result.lacks("the records that kwire wrote", "later");
+      if (values.join() !== expected.join()) throw result.lacks("the values that kwire wrote");
+    });
+  }
+
+  async #fetch(): Promise<CallResult> {
+    const client = this.#client;
+    const { leader, leaderEpoch } = (await client.findPartitions())[this.#index]!;
+    this.leaderEpoch = leaderEpoch;
+    const session = this.#session ?? { sessionId: 0, sessionEpoch: client.has("usesFetchSessions") ? 0 : -1 };
+    // After a failure, a client starts a new session.
+    this.#session = undefined;
+    const partition = {
+      partition: this.#index,
+      currentLeaderEpoch: leaderEpoch,
+      fetchOffset: this.position,
+      partitionMaxBytes: 1 << 20,
+    };
+    const topics = [{ topic: client.name, topicId: client.topicId, partitions: [partition] }];
+    const request = { minBytes: 1, isolationLevel: READ_COMMITTED, ...session, topics };
+    const result = await client.call(leader, "Fetch", request, { purpose: "fetch" });
+    const { sessionId } = result.body;
+    if (sessionId && client.has("usesFetchSessions"))
+      this.#session = { sessionId, sessionEpoch: session.sessionEpoch + 1 };
+    return result;
+  }
+
+  #readValues({ body, lacks }: CallResult): string[] {
+    const partitions: Body[] = body.responses.find(this.#client.isOwnTopic)?.partitions ?? [];
+    const partition = partitions.find(({ partitionIndex }) => partitionIndex === this.#index);
+    if (!partition) return [];
+    try {
+      const consumed = readPartition(partition as Parameters<typeof readPartition>[0], this.position);
+      const values = Array.from(consumed.records, ({ value }) => Buffer.from(value ?? []).toString());
+      this.position = consumed.nextOffset;
+      return values;
+    } catch (error) {
+      throw error instanceof KwireError ? lacks(`records that decode: ${error.reason}`) : error;
+    }
+  }
+}
+
+/** Returns a partition's entry in a response. */
+export function findPartition(
+  client: ImitatedClient,
+  { lacks }: CallResult,
+  topics: Body[] | undefined,
+  index: number,
+): Body {
+  const partition = topics
+    ?.find(client.isOwnTopic)
+    ?.partitions.find(({ partitionIndex }: Body) => partitionIndex === index);
+  if (!partition) throw lacks("the partition");
+  return partition;
+}

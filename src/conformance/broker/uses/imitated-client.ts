@@ -1,0 +1,225 @@
+import { defaultCatalog } from "../../../core/catalog/index.ts";
+import { KwireError } from "../../../core/error/index.ts";
+import { hasTrait } from "../../../core/error-traits/index.ts";
+import type { ApiName } from "../../../core/messages/index.ts";
+import { ZERO_UUID } from "../../../core/wire/index.ts";
+import type { ApiVersionsBody } from "../../../live/client/index.ts";
+import { type Endpoint, endpointOf } from "../../../traffic/capture/index.ts";
+import type { Body } from "../check.ts";
+import { needsTopicId } from "../request-frame.ts";
+import { ImitatedConnection } from "./connection.ts";
+import { findOddValue } from "./odd-values.ts";
+import { persist, UseProblem } from "./problem.ts";
+import type { ClientHabit, WireProfile } from "./profile.ts";
+import type { UseStage } from "./stage.ts";
+import { chooseVersion, listSharedVersions } from "./versions.ts";
+
+/** A broker, as a response names it. The address that the user gave has no node ID. */
+export interface BrokerNode {
+  nodeId?: number;
+  endpoint: Endpoint;
+}
+
+interface CallOptions {
+  /** The errors that the script handles. */
+  expectedErrors?: readonly number[];
+  highestVersion?: number | undefined;
+  /** Requests with different purposes have different connections. */
+  purpose?: "group" | "fetch";
+}
+
+/** A response, and a function that makes the problem for something that it lacks. */
+export interface CallResult {
+  body: Body;
+  /** Its first error code, or 0. */
+  errorCode: number;
+  version: number;
+  lacks(what: string, retry?: "later"): UseProblem;
+}
+
+const COORDINATOR_TYPES = { group: 0, transaction: 1 };
+
+/** Sends requests in the versions and with the values of a client. It knows one topic. */
+export class ImitatedClient {
+  readonly stage: UseStage;
+  readonly profile: WireProfile;
+  /** The name of its topic, group and transactional ID. */
+  readonly name: string;
+  topicId: string = ZERO_UUID;
+  /** The first value that it got and that Kafka doesn't send. */
+  oddValue: UseProblem | undefined;
+  readonly #role: "producer" | "consumer" | "admin";
+  readonly #clientId: string;
+  readonly #connections = new Map<string, ImitatedConnection>();
+  #advertised: ApiVersionsBody | undefined;
+  #clusterId: string | null = null;
+  #isClosed = false;
+
+  constructor(
+    stage: UseStage,
+    profile: WireProfile,
+    name: string,
+    role: "producer" | "consumer" | "admin",
+    number = 1,
+  ) {
+    this.stage = stage;
+    this.profile = profile;
+    this.name = name;
+    this.#role = role;
+    const { usual, consumer = usual } = profile.clientIds;
+    this.#clientId = role === "consumer" ? consumer.replace("{group}", `${name}-${number}`) : usual;
+  }
+
+  has(habit: ClientHabit): boolean {
+    return this.profile.habits.includes(habit);
+  }
+
+  /** Whether both the client and the broker have a version of an API. */
+  shares(api: ApiName): boolean {
+    return listSharedVersions(this.profile, this.stage.links.advertised, api).length > 0;
+  }
+
+  /** Returns the level of a feature that the broker has told this client, or 0. */
+  findFeatureLevel(feature: string): number {
+    return (
+      (this.#advertised as Body)?.finalizedFeatures?.find(({ name }: Body) => name === feature)?.maxVersionLevel ?? 0
+    );
+  }
+
+  /** Repeats a step until it succeeds, or its problem lasts. */
+  persist<Result>(step: () => Promise<Result>): Promise<Result> {
+    return persist(this.stage.clock, step);
+  }
+
+  /**
+   * Sends one request.
+   * @throws UseProblem if the response is missing, or has an error that the script doesn't expect
+   */
+  async call(node: BrokerNode, api: ApiName, request: Body, options: CallOptions = {}): Promise<CallResult> {
+    const { expectedErrors = [], highestVersion = Infinity, purpose } = options;
+    const connection = await this.#connect(node, purpose);
+    const isUsable = (version: number): boolean =>
+      version <= highestVersion && (this.topicId !== ZERO_UUID || !needsTopicId(api, version));
+    const version = chooseVersion(this.profile, this.#advertised!, api, isUsable);
+    const response = await connection.send(api, version, request);
+    // A list of all topics has those of others too.
+    const body = request.topics === null ? { ...response, topics: response.topics.filter(this.isOwnTopic) } : response;
+    const errorCode = this.#judge(api, version, body, expectedErrors);
+    const lacks = (what: string, retry?: "later"): UseProblem =>
+      new UseProblem("unclear", `${api} v${version} lacks ${what}`, { api, version, ...(retry && { retry }) });
+    return { body, errorCode, version, lacks };
+  }
+
+  readonly isOwnTopic = ({ name, topic = name, topicId }: Body): boolean =>
+    topic === undefined || topic === null ? topicId === this.topicId : topic === this.name;
+
+  /** Asks the first broker for metadata. `null` lists all topics. */
+  async askMetadata(topics: readonly string[] | null): Promise<CallResult> {
+    const kind = topics?.length ? this.#role : "list";
+    const allowAutoTopicCreation = kind !== "admin" && this.profile.autoCreates.includes(kind);
+    const request = { topics: topics?.map((name) => ({ name })) ?? null, allowAutoTopicCreation };
+    // In v0, an empty list stands for all topics.
+    const isV0 = listSharedVersions(this.profile, this.stage.links.advertised, "Metadata")[0] === 0;
+    const result = await this.call(this.#bootstrap, "Metadata", isV0 && !topics ? { topics: [] } : request);
+    this.#clusterId = result.body.clusterId ?? null;
+    return result;
+  }
+
+  async findController(): Promise<BrokerNode> {
+    const metadata = await this.askMetadata(this.has("listsAllTopics") ? null : []);
+    return findNode(metadata, metadata.body.controllerId ?? metadata.body.brokers[0]?.nodeId, "the controller");
+  }
+
+  /** Returns the partitions of its topic in order, each with its leader. */
+  async findPartitions(): Promise<{ leader: BrokerNode; leaderEpoch: number }[]> {
+    const metadata = await this.askMetadata([this.name]);
+    const topic = metadata.body.topics.find(this.isOwnTopic);
+    if (!topic?.partitions.length) throw metadata.lacks("the topic's partitions", "later");
+    this.topicId = topic.topicId ?? ZERO_UUID;
+    return topic.partitions.map((_: Body, index: number) => {
+      const partition = topic.partitions.find(({ partitionIndex }: Body) => partitionIndex === index);
+      if (!partition) throw metadata.lacks(`partition ${index}`);
+      const leaderEpoch = this.has("sendsLeaderEpochs") ? (partition.leaderEpoch ?? -1) : -1;
+      return { leader: findNode(metadata, partition.leaderId, "the partition's leader"), leaderEpoch };
+    });
+  }
+
+  async findCoordinator(type: keyof typeof COORDINATOR_TYPES): Promise<BrokerNode> {
+    const request = { keyType: COORDINATOR_TYPES[type], key: this.name, coordinatorKeys: [this.name] };
+    const result = await this.call(this.#bootstrap, "FindCoordinator", request);
+    const { coordinators } = result.body;
+    return toNode(
+      result,
+      coordinators ? coordinators.find(({ key }: Body) => key === this.name) : result.body,
+      "the coordinator",
+    );
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    for (const connection of this.#connections.values()) connection.close();
+  }
+
+  get #bootstrap(): BrokerNode {
+    return { endpoint: this.stage.links.target.endpoint };
+  }
+
+  #judge(api: ApiName, version: number, body: Body, expectedErrors: readonly number[]): number {
+    const errorCode = findErrorCode(body);
+    if (errorCode === 0) {
+      // Clients only log what LeaveGroup returns.
+      const odd = api !== "LeaveGroup" && findOddValue(api, body);
+      if (odd)
+        this.oddValue ??= new UseProblem("unclear", `${api} v${version}: ${odd}, unlike Kafka's`, { api, version });
+    }
+    if (errorCode === 0 || expectedErrors.includes(errorCode)) return errorCode;
+    const { name = `error ${errorCode}`, retriable } = defaultCatalog().findError(errorCode) ?? {};
+    if (hasTrait(errorCode, "notAuthorized")) throw new UseProblem("skipped", `no permission: ${name}`);
+    const details = { api, version, ...(retriable && { retry: "later" as const }) };
+    throw new UseProblem("stops", `${api} v${version} returns ${name}`, details);
+  }
+
+  async #connect({ nodeId, endpoint }: BrokerNode, purpose: string | undefined): Promise<ImitatedConnection> {
+    const key = `${nodeId} ${endpoint.text} ${purpose}`;
+    const known = this.#connections.get(key);
+    if (known && !known.isBroken) return known;
+    const { links, clock } = this.stage;
+    await this.stage.expectSameCluster(endpoint);
+    const channel = await links.open(endpoint).catch((error) => {
+      if (!(error instanceof KwireError)) throw error;
+      const place = nodeId === undefined ? endpoint.text : `${endpoint.text}, which the broker advertises`;
+      throw new UseProblem("stops", `the client can't connect to ${place}: ${error.reason}`, { retry: "reconnect" });
+    });
+    const connection = new ImitatedConnection(channel, this.profile, this.#clientId, clock);
+    this.#connections.set(key, connection);
+    if (this.#isClosed) connection.close();
+    if (this.#advertised && this.has("asksVersionsOnce")) return connection;
+    const namesNode = this.has("namesNode") && this.#role !== "admin" && nodeId !== undefined && this.#clusterId;
+    const [, highest] = this.profile.versions.ApiVersions!;
+    const advertised = await connection.askVersions(highest, namesNode ? { clusterId: this.#clusterId, nodeId } : {});
+    if (advertised.errorCode !== 0) connection.close();
+    this.#judge("ApiVersions", highest, { errorCode: advertised.errorCode }, []);
+    this.#advertised = advertised;
+    return connection;
+  }
+}
+
+function findNode(metadata: CallResult, nodeId: number, role: string): BrokerNode {
+  return toNode(
+    metadata,
+    metadata.body.brokers.find((broker: Body) => broker.nodeId === nodeId),
+    role,
+  );
+}
+
+function toNode({ lacks }: CallResult, entry: Body | undefined, role: string): BrokerNode {
+  if (!entry?.host || !(entry.port > 0 && entry.port < 65536)) throw lacks(`the address of ${role}`, "later");
+  return { nodeId: entry.nodeId, endpoint: endpointOf(entry.host, entry.port) };
+}
+
+/** An error in a topic's settings doesn't fail CreateTopics. */
+function findErrorCode(value: unknown): number {
+  if (typeof value !== "object" || value === null || value instanceof Uint8Array) return 0;
+  const { errorCode, partitionErrorCode } = value as Body;
+  return errorCode || partitionErrorCode || (Object.values(value).map(findErrorCode).find(Boolean) ?? 0);
+}

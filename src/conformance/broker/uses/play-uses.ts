@@ -1,0 +1,96 @@
+import { setMaxListeners } from "node:events";
+import type { ApiName } from "../../../core/messages/index.ts";
+import { createTraces, type Traces } from "../clean-up.ts";
+import type { Cluster } from "../cluster.ts";
+import type { CheckResult } from "../judge.ts";
+import type { Links } from "../links.ts";
+import { ImitatedClient } from "./imitated-client.ts";
+import { type UseCell, type UseClock, UseProblem } from "./problem.ts";
+import { UseStage } from "./stage.ts";
+import type { UseCheck } from "./uses.ts";
+import { chooseVersion } from "./versions.ts";
+
+/** In multiples of `--timeout`: how long the uses may take, and how long a problem must last to stop one. */
+const TIMEOUTS = { all: 3, lasting: 2 };
+
+/** The result of the check for each cell. `unclear` never fails a run. */
+export const CELL_RESULTS: Readonly<Record<UseCell, CheckResult["result"]>> = {
+  passes: "pass",
+  stops: "fail",
+  unclear: "note",
+  skipped: "skipped",
+};
+
+/** What the uses showed and left. */
+export interface PlayedUses {
+  /** In the order of the checks. */
+  results: CheckResult[];
+  traces: Traces[];
+  /** Why the broker no longer responds, if it doesn't. */
+  death: string | undefined;
+}
+
+/**
+ * Plays the uses side by side.
+ * @param prefix starts the names of their topics and groups
+ */
+export async function playUses(
+  { links, cluster }: { links: Links; cluster: Cluster },
+  checks: readonly UseCheck[],
+  prefix: string,
+  signal: AbortSignal | undefined,
+): Promise<PlayedUses> {
+  const { timeoutMs, endpoint } = links.target;
+  const clock: UseClock = {
+    deadline: Date.now() + TIMEOUTS.all * timeoutMs,
+    lastingMs: TIMEOUTS.lasting * timeoutMs,
+    signal,
+  };
+  if (signal) setMaxListeners(2 * checks.length + 10, signal);
+  const stage = new UseStage(links, cluster, clock);
+  const traces = checks.map(({ profile, use }) => createTraces(`${prefix}-${profile.id}-${use.name}`));
+  const problems = await Promise.all(checks.map((check, index) => playUse(stage, check, traces[index]!)));
+  await stage.idle;
+  const death = problems.some(Boolean) && !signal?.aborted ? await links.deathOf(endpoint) : undefined;
+  const results = checks.map(({ id }, index): CheckResult => {
+    const problem = problems[index];
+    if (!problem) return { id, result: "pass" };
+    if (signal?.aborted) return { id, result: "skipped", reason: "interrupted" };
+    const { api, version } = problem.details;
+    // The request of another use may have ended the broker. Only a missing API is certain then.
+    const isDoubtful = death !== undefined && problem.cell === "stops" && !(api && version === undefined);
+    const reason = isDoubtful ? `${problem.message}, but the broker had stopped responding to all` : problem.message;
+    const result = CELL_RESULTS[isDoubtful ? "unclear" : problem.cell];
+    return { id, result, reason, ...(api && { api }), ...(version !== undefined && { version }) };
+  });
+  return { results, traces, death };
+}
+
+async function playUse(stage: UseStage, { profile, use }: UseCheck, traces: Traces): Promise<UseProblem | undefined> {
+  const { name } = traces.state;
+  const clients = Array.from(
+    { length: use.clientCount },
+    (_, index) => new ImitatedClient(stage, profile, name, use.role, index + 1),
+  ) as [ImitatedClient];
+  const closeClients = (): void => {
+    for (const client of clients) client.close();
+  };
+  const onCreated = (): void => void traces.created.add(name);
+  stage.clock.signal?.addEventListener("abort", closeClients);
+  try {
+    const needsLeaveGroup = use.role === "consumer" && profile.habits.includes("needsLeaveGroup");
+    const apis: ApiName[] = [...use.apis, ...(needsLeaveGroup ? ["LeaveGroup" as const] : [])];
+    for (const api of apis) chooseVersion(profile, stage.links.advertised, api);
+    traces.apis = new Set([...apis, "CreateTopics"]);
+    if (use.partitionCount > 0) await stage.createTopic(name, use.partitionCount, onCreated);
+    await use.play(clients, onCreated);
+    if (use.role === "consumer") traces.groups.add(name);
+    return clients.find(({ oddValue }) => oddValue)?.oddValue;
+  } catch (error) {
+    if (!(error instanceof UseProblem)) throw error;
+    return error;
+  } finally {
+    stage.clock.signal?.removeEventListener("abort", closeClients);
+    closeClients();
+  }
+}

@@ -1,0 +1,58 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import type { ApiName } from "../../../core/messages/index.ts";
+
+/** What a cell of the table says. It never says "works", because kwire only imitates the client. */
+export type UseCell = "passes" | "stops" | "unclear" | "skipped";
+
+interface ProblemDetails {
+  api?: ApiName;
+  version?: number;
+  /** Why a client would try again: it waits for the broker to get ready, or opens another connection. */
+  retry?: "later" | "reconnect";
+}
+
+/** Why an imitated client can't go on. */
+export class UseProblem extends Error {
+  readonly cell: Exclude<UseCell, "passes">;
+  readonly details: ProblemDetails;
+
+  constructor(cell: UseProblem["cell"], reason: string, details: ProblemDetails = {}) {
+    super(reason);
+    this.cell = cell;
+    this.details = details;
+  }
+}
+
+/** The time of all uses of a run. */
+export interface UseClock {
+  /** When they end, as `Date.now()` counts. */
+  deadline: number;
+  /** An error or a silence only stops a use if it lasts this long. */
+  lastingMs: number;
+  signal: AbortSignal | undefined;
+}
+
+export const PAUSE_MS = 200;
+const MAX_CONNECTION_ATTEMPTS = 3;
+
+export function isOver({ deadline, signal }: UseClock): boolean {
+  return Date.now() >= deadline || signal?.aborted === true;
+}
+
+/** Repeats a step as a client does, until it succeeds or its problem lasts. */
+export async function persist<Result>(clock: UseClock, step: () => Promise<Result>): Promise<Result> {
+  const startedAt = Date.now();
+  for (let failedConnections = 0; ; await sleep(PAUSE_MS)) {
+    try {
+      return await step();
+    } catch (error) {
+      if (!(error instanceof UseProblem) || !error.details.retry) throw error;
+      const { retry, ...details } = error.details;
+      if (retry === "reconnect" && ++failedConnections === MAX_CONNECTION_ATTEMPTS)
+        throw new UseProblem(error.cell, error.message, details);
+      if (Date.now() - startedAt >= clock.lastingMs) throw new UseProblem(error.cell, error.message, details);
+      if (isOver({ ...clock, deadline: clock.deadline - 2 * PAUSE_MS }))
+        throw new UseProblem("unclear", `${error.message}, and then the time was up`, details);
+    }
+  }
+}

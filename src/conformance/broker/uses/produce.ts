@@ -1,0 +1,114 @@
+import { BATCH, encodeBatch } from "../../../core/records/index.ts";
+import { crc32c, encodeUtf8 } from "../../../core/wire/index.ts";
+import type { Body } from "../check.ts";
+import type { BrokerNode, ImitatedClient } from "./imitated-client.ts";
+import { UseProblem } from "./problem.ts";
+import { listSharedVersions } from "./versions.ts";
+
+/** From the next versions on, a request belongs to a transaction of `transaction.version` 2 (KIP-890). */
+const BEFORE_TRANSACTION_V2 = { Produce: 11, EndTxn: 4 };
+const FIRST_PRODUCE_WITH_BATCHES = 3;
+
+interface ProducerIdentity {
+  producerId: bigint;
+  producerEpoch: number;
+}
+
+/** Writes three records without a producer ID. */
+export function write(client: ImitatedClient): Promise<void> {
+  return produce(client, undefined, null);
+}
+
+/** Gets a producer ID, and writes three records with it. */
+export async function writeIdempotently(client: ImitatedClient): Promise<void> {
+  await produce(client, await initIdempotence(client), null);
+}
+
+/** Writes three records in a transaction, and commits it. */
+export async function commitTransaction(client: ImitatedClient): Promise<void> {
+  const { name } = client;
+  const findCoordinator = (): Promise<BrokerNode> => client.findCoordinator("transaction");
+  if (client.has("initsAtController")) await initIdempotence(client);
+  else await client.persist(() => client.askMetadata([]));
+  const identity = await initProducerId(client, findCoordinator, name);
+  const isV2 = client.has("usesTransactionV2") && client.findFeatureLevel("transaction.version") >= 2;
+  if (!isV2) {
+    const request = {
+      v3AndBelowTransactionalId: name,
+      v3AndBelowProducerId: identity.producerId,
+      v3AndBelowProducerEpoch: identity.producerEpoch,
+      v3AndBelowTopics: [{ name, partitions: [0] }],
+    };
+    await client.persist(async () => {
+      const { body, lacks } = await client.call(await findCoordinator(), "AddPartitionsToTxn", request);
+      if (!body.resultsByTopicV3AndBelow.find(client.isOwnTopic)?.resultsByPartition.length)
+        throw lacks("the partition");
+    });
+  }
+  await produce(client, identity, name, isV2 ? undefined : BEFORE_TRANSACTION_V2.Produce);
+  const request = { transactionalId: name, ...identity, committed: true };
+  const highestVersion = isV2 ? undefined : BEFORE_TRANSACTION_V2.EndTxn;
+  await client.persist(async () => client.call(await findCoordinator(), "EndTxn", request, { highestVersion }));
+}
+
+function initIdempotence(client: ImitatedClient): Promise<ProducerIdentity> {
+  const findBroker = async (): Promise<BrokerNode> =>
+    client.has("initsAtController") ? client.findController() : (await client.findPartitions())[0]!.leader;
+  return initProducerId(client, findBroker, null);
+}
+
+function initProducerId(
+  client: ImitatedClient,
+  findBroker: () => Promise<BrokerNode>,
+  transactionalId: string | null,
+): Promise<ProducerIdentity> {
+  const { idempotent, transactional } = client.profile.transactionTimeoutsMs;
+  const request = { transactionalId, transactionTimeoutMs: transactionalId ? transactional : idempotent };
+  return client.persist(async () => {
+    const { body, lacks } = await client.call(await findBroker(), "InitProducerId", request);
+    if (body.producerId < 0n || body.producerEpoch < 0) throw lacks("a producer ID");
+    return { producerId: body.producerId, producerEpoch: body.producerEpoch };
+  });
+}
+
+async function produce(
+  client: ImitatedClient,
+  identity: ProducerIdentity | undefined,
+  transactionalId: string | null,
+  highestVersion?: number,
+): Promise<void> {
+  const [version] = listSharedVersions(client.profile, client.stage.links.advertised, "Produce");
+  if (version! < FIRST_PRODUCE_WITH_BATCHES)
+    throw new UseProblem("unclear", `kwire doesn't imitate the message sets of Produce v${version}`, {
+      api: "Produce",
+    });
+  const records = makeBatch(client, identity, transactionalId !== null);
+  await client.persist(async () => {
+    const [partition] = await client.findPartitions();
+    const topicData = [{ name: client.name, topicId: client.topicId, partitionData: [{ index: 0, records }] }];
+    const request = { transactionalId, acks: -1, topicData };
+    const { body, lacks } = await client.call(partition!.leader, "Produce", request, { highestVersion });
+    const results: Body[] = body.responses.find(client.isOwnTopic)?.partitionResponses ?? [];
+    if (!results.some(({ index }) => index === 0)) throw lacks("the partition");
+  });
+}
+
+function makeBatch(
+  { profile }: ImitatedClient,
+  identity: ProducerIdentity | undefined,
+  transactional: boolean,
+): Uint8Array {
+  const { partitionLeaderEpoch = -1, producerEpoch = -1, baseSequence = -1 } = profile.batch;
+  const records = ["0", "1", "2"].map((value) => ({
+    key: encodeUtf8("k"),
+    value: encodeUtf8(value),
+    timestamp: Date.now(),
+  }));
+  if (identity) return encodeBatch({ partitionLeaderEpoch, ...identity, baseSequence: 0, transactional, records });
+  // The encoder refuses an epoch or a sequence without a producer ID, which some clients write.
+  const batch = Buffer.from(encodeBatch({ partitionLeaderEpoch, records }));
+  batch.writeInt16BE(producerEpoch, BATCH.producerEpoch.at);
+  batch.writeInt32BE(baseSequence, BATCH.baseSequence.at);
+  batch.writeUInt32BE(crc32c(batch.subarray(BATCH.attributes.at)), BATCH.crc.at);
+  return batch;
+}

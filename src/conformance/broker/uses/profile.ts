@@ -1,0 +1,63 @@
+import type { ApiName } from "../../../core/messages/index.ts";
+import type { NewBatch } from "../../../core/records/index.ts";
+import type { Body } from "../check.ts";
+
+/** The bytes of a subscription or an assignment, apart from its topic and partitions. */
+export interface MemberBytes {
+  version: number;
+  /** The fields after the topic and its partitions, as hex. */
+  end: string;
+}
+
+/** How one release of a client library talks to a broker. The scripts of the uses are the same for all clients. */
+export interface WireProfile {
+  /** Its part of a check's ID. */
+  id: string;
+  name: string;
+  release: string;
+  /** `{group}` stands for a consumer's group and its number. */
+  clientIds: { usual: string; consumer?: string };
+  /** The lowest and the highest version of each API that it sends. */
+  versions: Readonly<Partial<Record<ApiName, readonly [lowest: number, highest: number]>>>;
+  /** The fields that have the same value in all its requests. */
+  values: Readonly<Partial<Record<ApiName, Body>>>;
+  /** The timeout in InitProducerId, without and with a transactional ID. */
+  transactionTimeoutsMs: { idempotent: number; transactional: number };
+  /** The header of a batch without a producer ID. */
+  batch: Pick<NewBatch, "partitionLeaderEpoch" | "producerEpoch" | "baseSequence">;
+  assignors: Readonly<Record<string, MemberBytes>>;
+  assignment: MemberBytes;
+  committedMetadata: "empty" | "null" | "member ID";
+  /** Which Metadata requests allow the broker to create a topic. A `list` names no topic. */
+  autoCreates: readonly ("producer" | "consumer" | "list")[];
+  /** What it gives as the reason in LeaveGroup. */
+  leaveReason?: string;
+  habits: readonly ClientHabit[];
+}
+
+/** What only some clients do. */
+export type ClientHabit =
+  /** Only its first connection starts with ApiVersions. */
+  | "asksVersionsOnce"
+  /** If ApiVersions is refused, it tries the next lower version, and not the one that the response names. */
+  | "stepsDownVersions"
+  /** If ApiVersions resets the connection, it tries v0. */
+  | "stepsDownAfterReset"
+  /** It sends its highest version that isn't above the broker's, even if the broker's lowest is higher. */
+  | "ignoresLowestVersion"
+  /** Its producers and consumers name the cluster and the node in ApiVersions (KIP-1242). */
+  | "namesNode"
+  /** It refuses every response that Kafka's own decoder refuses. */
+  | "decodesLikeKafka"
+  /** It asks for all topics, where others ask for none. */
+  | "listsAllTopics"
+  /** An idempotent or transactional producer first gets a producer ID from the controller. */
+  | "initsAtController"
+  /** It leaves out AddPartitionsToTxn if the cluster has `transaction.version` 2 (KIP-890). */
+  | "usesTransactionV2"
+  | "usesFetchSessions"
+  | "sendsLeaderEpochs"
+  /** OffsetFetch has its member ID and generation. */
+  | "namesMemberInOffsetFetch"
+  /** It joins no group on a broker without LeaveGroup. */
+  | "needsLeaveGroup";

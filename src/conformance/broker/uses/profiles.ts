@@ -1,0 +1,106 @@
+// The highest versions and the values are from captures against Kafka 4.4. The rest is from the libraries' sources.
+import type { WireProfile } from "./profile.ts";
+
+const NO_USER_DATA = "ffffffff";
+const EMPTY_USER_DATA = "00000000";
+
+// biome-ignore format: a table
+/** The clients that kwire imitates, in the order of the table's columns. */
+export const CLIENT_PROFILES: readonly WireProfile[] = [
+  {
+    id: "java", name: "Java", release: "4.4.0", clientIds: { usual: "producer-1", consumer: "consumer-{group}" },
+    versions: {
+      ApiVersions: [0, 5], Metadata: [0, 13], Produce: [3, 13], Fetch: [4, 18], ListOffsets: [1, 11],
+      FindCoordinator: [0, 6], JoinGroup: [0, 9], SyncGroup: [0, 5], Heartbeat: [0, 4], LeaveGroup: [0, 5],
+      OffsetFetch: [1, 9], OffsetCommit: [2, 9], InitProducerId: [0, 5], AddPartitionsToTxn: [0, 3], EndTxn: [0, 5],
+      CreateTopics: [2, 7], DescribeCluster: [0, 2], DescribeTopicPartitions: [0, 0],
+    },
+    values: {
+      ApiVersions: { clientSoftwareName: "apache-kafka-java", clientSoftwareVersion: "4.4.0" },
+      Produce: { timeoutMs: 30_000 },
+      Fetch: { maxWaitMs: 500, maxBytes: 52_428_800 },
+      JoinGroup: { sessionTimeoutMs: 45_000, rebalanceTimeoutMs: 300_000, reason: "" },
+      CreateTopics: { timeoutMs: 30_000 },
+    },
+    transactionTimeoutsMs: { idempotent: 2 ** 31 - 1, transactional: 60_000 },
+    batch: { partitionLeaderEpoch: -1 },
+    assignors: {
+      range: { version: 3, end: `${NO_USER_DATA} 00000000 ffffffff ffff` },
+      "cooperative-sticky": { version: 3, end: "00000004 ffffffff 00000000 ffffffff ffff" },
+    },
+    assignment: { version: 3, end: NO_USER_DATA },
+    committedMetadata: "empty", autoCreates: ["producer", "consumer", "list"], leaveReason: "the consumer is being closed",
+    habits: ["namesNode", "decodesLikeKafka", "usesTransactionV2", "usesFetchSessions", "sendsLeaderEpochs"],
+  },
+  {
+    id: "librdkafka", name: "librdkafka", release: "2.16.1", clientIds: { usual: "rdkafka" },
+    versions: {
+      ApiVersions: [0, 3], Metadata: [0, 13], Produce: [0, 10], Fetch: [0, 16], ListOffsets: [0, 7],
+      FindCoordinator: [0, 2], JoinGroup: [0, 5], SyncGroup: [0, 3], Heartbeat: [0, 3], LeaveGroup: [0, 1],
+      OffsetFetch: [1, 9], OffsetCommit: [1, 9], InitProducerId: [0, 4], AddPartitionsToTxn: [0, 0], EndTxn: [0, 1],
+      CreateTopics: [0, 4],
+    },
+    values: {
+      ApiVersions: { clientSoftwareName: "confluent-kafka-python", clientSoftwareVersion: "2.16.1-rdkafka-2.16.0" },
+      Produce: { timeoutMs: 30_000 },
+      Fetch: { maxWaitMs: 500, maxBytes: 52_428_800 },
+      JoinGroup: { sessionTimeoutMs: 45_000, rebalanceTimeoutMs: 300_000 },
+      CreateTopics: { timeoutMs: 60_000 },
+    },
+    transactionTimeoutsMs: { idempotent: -1, transactional: 60_000 },
+    batch: { partitionLeaderEpoch: 0 },
+    assignors: {
+      range: { version: 3, end: `${EMPTY_USER_DATA} 00000000 ffffffff 0000` },
+      roundrobin: { version: 3, end: `${EMPTY_USER_DATA} 00000000 ffffffff 0000` },
+    },
+    assignment: { version: 0, end: EMPTY_USER_DATA },
+    committedMetadata: "empty", autoCreates: ["producer"],
+    habits: ["sendsLeaderEpochs", "needsLeaveGroup"],
+  },
+  {
+    id: "kafkajs", name: "kafkajs", release: "2.2.4", clientIds: { usual: "kafkajs" },
+    versions: {
+      ApiVersions: [0, 2], Metadata: [0, 6], Produce: [0, 7], Fetch: [0, 11], ListOffsets: [0, 3],
+      FindCoordinator: [0, 2], JoinGroup: [0, 5], SyncGroup: [0, 3], Heartbeat: [0, 3], LeaveGroup: [0, 3],
+      OffsetFetch: [1, 4], OffsetCommit: [0, 5], InitProducerId: [0, 1], AddPartitionsToTxn: [0, 1], EndTxn: [0, 1],
+      CreateTopics: [0, 3],
+    },
+    values: {
+      Produce: { timeoutMs: 30_000 },
+      Fetch: { maxWaitMs: 5000, maxBytes: 10_485_760 },
+      JoinGroup: { sessionTimeoutMs: 30_000, rebalanceTimeoutMs: 60_000 },
+      CreateTopics: { timeoutMs: 5000 },
+    },
+    transactionTimeoutsMs: { idempotent: 60_000, transactional: 60_000 },
+    batch: { partitionLeaderEpoch: 0, producerEpoch: 0, baseSequence: 0 },
+    assignors: { RoundRobinAssigner: { version: 0, end: EMPTY_USER_DATA } },
+    assignment: { version: 0, end: EMPTY_USER_DATA },
+    committedMetadata: "null", autoCreates: ["producer", "consumer", "list"],
+    habits: ["asksVersionsOnce", "stepsDownVersions", "ignoresLowestVersion", "listsAllTopics", "initsAtController"],
+  },
+  {
+    id: "franz-go", name: "franz-go", release: "1.22.3", clientIds: { usual: "kgo" },
+    versions: {
+      ApiVersions: [0, 5], Metadata: [0, 13], Produce: [0, 13], Fetch: [0, 18], ListOffsets: [0, 11],
+      FindCoordinator: [0, 6], JoinGroup: [0, 9], SyncGroup: [0, 5], Heartbeat: [0, 4], LeaveGroup: [0, 5],
+      OffsetFetch: [0, 10], OffsetCommit: [0, 10], InitProducerId: [0, 5], AddPartitionsToTxn: [0, 3], EndTxn: [0, 5],
+      CreateTopics: [0, 7],
+    },
+    values: {
+      ApiVersions: { clientSoftwareName: "kgo", clientSoftwareVersion: "v1.22.3" },
+      Produce: { timeoutMs: 10_000 },
+      Fetch: { maxWaitMs: 5000, maxBytes: 52_428_800 },
+      JoinGroup: { sessionTimeoutMs: 45_000, rebalanceTimeoutMs: 60_000, reason: "beginning to manage the group lifecycle" },
+      CreateTopics: { timeoutMs: 15_000 },
+    },
+    transactionTimeoutsMs: { idempotent: 0, transactional: 40_000 },
+    batch: { partitionLeaderEpoch: -1, baseSequence: 0 },
+    assignors: { "cooperative-sticky": { version: 3, end: "00000004 00000000 00000000 ffffffff ffff" } },
+    assignment: { version: 0, end: NO_USER_DATA },
+    committedMetadata: "member ID", autoCreates: [], leaveReason: "client leaving group per normal operation",
+    habits: [
+      "stepsDownAfterReset", "namesNode", "usesTransactionV2", "usesFetchSessions", "sendsLeaderEpochs",
+      "namesMemberInOffsetFetch",
+    ],
+  },
+];

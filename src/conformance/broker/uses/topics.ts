@@ -1,0 +1,27 @@
+import type { ImitatedClient } from "./imitated-client.ts";
+
+const PARTITION_COUNT = 2;
+
+/** Creates a topic with two partitions, waits until it is listed, and describes it. */
+export async function createAndDescribe(client: ImitatedClient, onCreated: () => void): Promise<void> {
+  const { name } = client;
+  await client.persist(async () => {
+    const topics = [{ name, numPartitions: PARTITION_COUNT, replicationFactor: 1 }];
+    const { body, lacks } = await client.call(await client.findController(), "CreateTopics", { topics });
+    if (!body.topics.some(client.isOwnTopic)) throw lacks("the topic");
+    onCreated();
+  });
+  await client.persist(async () => {
+    const { body, lacks } = await client.askMetadata(null);
+    if (!body.topics.some(client.isOwnTopic)) throw lacks("the new topic", "later");
+  });
+  await client.persist(async () => {
+    const broker = await client.findController();
+    if (client.shares("DescribeCluster")) await client.call(broker, "DescribeCluster", {});
+    const { body, lacks } = client.shares("DescribeTopicPartitions")
+      ? await client.call(broker, "DescribeTopicPartitions", { topics: [{ name }] })
+      : await client.askMetadata([name]);
+    if (body.topics.find(client.isOwnTopic)?.partitions.length !== PARTITION_COUNT)
+      throw lacks("the topic's two partitions");
+  });
+}

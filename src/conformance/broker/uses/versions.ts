@@ -1,0 +1,40 @@
+import { defaultCatalog } from "../../../core/catalog/index.ts";
+import type { ApiName } from "../../../core/messages/index.ts";
+import type { ApiVersionsBody } from "../../../live/client/index.ts";
+import { UseProblem } from "./problem.ts";
+import type { WireProfile } from "./profile.ts";
+
+/** Returns the versions of an API that a client could send to a broker, from the highest down. */
+export function listSharedVersions(profile: WireProfile, advertised: ApiVersionsBody, api: ApiName): number[] {
+  const offered = findOffered(advertised, api);
+  const range = profile.versions[api];
+  if (!offered || !range) return [];
+  const lowest = profile.habits.includes("ignoresLowestVersion") ? range[0] : Math.max(range[0], offered.minVersion);
+  const highest = Math.min(range[1], offered.maxVersion);
+  return Array.from({ length: highest - lowest + 1 }, (_, i) => highest - i);
+}
+
+/**
+ * Returns the version that a client negotiates.
+ * @param isUsable leaves out the versions that its conversation rules out
+ * @throws UseProblem if there is none
+ */
+export function chooseVersion(
+  profile: WireProfile,
+  advertised: ApiVersionsBody,
+  api: ApiName,
+  isUsable: (version: number) => boolean = () => true,
+): number {
+  const version = listSharedVersions(profile, advertised, api).find(isUsable);
+  if (version !== undefined) return version;
+  const offered = findOffered(advertised, api);
+  const reason = offered
+    ? `the broker has ${api} v${offered.minVersion} to v${offered.maxVersion}, and the client can use none of them`
+    : `the broker doesn't advertise ${api}`;
+  throw new UseProblem("stops", reason, { api });
+}
+
+function findOffered({ apiKeys }: ApiVersionsBody, api: ApiName): ApiVersionsBody["apiKeys"][number] | undefined {
+  const { apiKey } = defaultCatalog().api(api);
+  return apiKeys.find((entry) => entry.apiKey === apiKey);
+}

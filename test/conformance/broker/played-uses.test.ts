@@ -1,0 +1,81 @@
+// Whole uses, on the scripted cluster with its three nodes.
+import { expect, onTestFinished, test } from "vitest";
+import { type ClusterTraits, ScriptedCluster, serveCluster } from "../../../src/conformance/cluster/index.ts";
+import { errorCodes } from "../../../src/core/messages/index.ts";
+import { kwire } from "../../cli/run.ts";
+
+async function play(
+  only: string,
+  prepare: (cluster: ScriptedCluster) => void,
+  timeout = "20",
+  traits: ClusterTraits = {},
+): Promise<string[]> {
+  const cluster = new ScriptedCluster({ createsTopics: true, ...traits });
+  prepare(cluster);
+  const server = await serveCluster(cluster, { onCall() {}, onError: (error) => expect.fail(String(error)) });
+  onTestFinished(server.close);
+  const flags = ["--suite", "4", "--allow-changes", "--timeout", timeout, "--json", "--only", only];
+  const { uses } = JSON.parse((await kwire(["conformance", server.bootstrap, ...flags])).stdout);
+  return uses.map(({ cell, reason }: { cell: string; reason: string | null }) =>
+    [cell, reason].filter(Boolean).join(": "),
+  );
+}
+
+test.each([2, 0] as const)(
+  "with transaction.version %i, each client writes, reads and commits",
+  async (transactionVersion) => {
+    const cells = await play("uses/*/*write,uses/*/transaction,uses/*/read-in-group", () => {}, "20", {
+      transactionVersion,
+    });
+    expect(cells).toEqual(Array(16).fill("passes"));
+  },
+);
+
+test.each<[string, (cluster: ScriptedCluster) => void, RegExp]>([
+  [
+    "a refused commit",
+    ({ script }) => script.refuse("OffsetCommit", "each", errorCodes.INVALID_COMMIT_OFFSET_SIZE),
+    /^stops: OffsetCommit v9 returns INVALID_COMMIT_OFFSET_SIZE$/,
+  ],
+  [
+    "a coordinator that moves once",
+    ({ script }) => script.refuse("JoinGroup", 1, errorCodes.NOT_COORDINATOR),
+    /^passes$/,
+  ],
+  ["one rebalance", ({ script }) => script.refuse("SyncGroup", 1, errorCodes.REBALANCE_IN_PROGRESS), /^passes$/],
+  [
+    "a changed assignment",
+    ({ script }) =>
+      script.after("SyncGroup", "each", (response) => Object.assign(response, { assignment: new Uint8Array(2) })),
+    /^unclear: SyncGroup v5 lacks the assignment/,
+  ],
+  [
+    "another assignor",
+    ({ script }) => script.after("JoinGroup", "each", (response) => Object.assign(response, { protocolName: "other" })),
+    /^unclear: JoinGroup v9 lacks one of the member's assignors/,
+  ],
+  [
+    "a commit without its partition",
+    ({ script }) => script.after("OffsetCommit", "each", (response) => Object.assign(response, { topics: [] })),
+    /^unclear: OffsetCommit v9 lacks the partition/,
+  ],
+])("reading in a group with %s", async (_what, prepare, cell) => {
+  expect(await play("uses/java/read-in-group", prepare)).toEqual([expect.stringMatching(cell)]);
+});
+
+test("a group that always rebalances is unclear, and a Fetch that hangs stops the use", async () => {
+  const cells = await Promise.all([
+    play(
+      "uses/java/read-in-group",
+      ({ script }) => script.refuse("Heartbeat", "each", errorCodes.REBALANCE_IN_PROGRESS),
+      "4",
+    ),
+    play("uses/java/read-in-group", ({ script }) => script.before("Fetch", "each", () => new Promise(() => {})), "4"),
+  ]);
+  expect(cells.flat()).toEqual([
+    expect.stringMatching(
+      /^unclear: the group doesn't become stable\. Last, Heartbeat v4 returned REBALANCE_IN_PROGRESS/,
+    ),
+    "stops: Fetch v18 gets no response",
+  ]);
+});

@@ -1,0 +1,221 @@
+// The table of uses for brokers that lack something. `played-uses.test.ts` has whole conversations.
+import { describe, expect, test } from "vitest";
+import { findOddValue } from "../../../src/conformance/broker/uses/odd-values.ts";
+import { CLIENT_PROFILES } from "../../../src/conformance/broker/uses/profiles.ts";
+import { listSharedVersions } from "../../../src/conformance/broker/uses/versions.ts";
+import "../../../src/cli/commands/conformance/conformance.ts";
+import "../../../src/cli/commands/conformance/broker/broker-command.ts";
+import "../../../src/conformance/broker/recorded.json" with { type: "json" };
+import { kwire } from "../../cli/run.ts";
+import { ADDRESS, MadeUpBroker, type MadeUpReply, type MadeUpRequest, withoutWaiting } from "./made-up-broker.ts";
+
+const WRITING = "Metadata CreateTopics DeleteTopics Produce:3-9";
+
+function play(only: string, ...flags: string[]): ReturnType<typeof kwire> {
+  const args = ["conformance", ADDRESS, "--suite", "4", "--allow-changes", "--only", only, ...flags];
+  return withoutWaiting(() => kwire(args, "", { columns: 80 }));
+}
+
+async function playOne(id: string): Promise<{ code: number; cell: string; reason: string | null }> {
+  const { code, stdout } = await play(id, "--json");
+  const [{ cell, reason }] = JSON.parse(stdout).uses;
+  return { code, cell, reason };
+}
+
+function accept({ body }: MadeUpRequest, partition: object = {}): MadeUpReply {
+  return { responses: [{ name: body.topicData[0].name, partitionResponses: [{ index: 0, ...partition }] }] };
+}
+
+function startWritable(apis = WRITING): MadeUpBroker {
+  const broker = new MadeUpBroker(apis);
+  broker.replies.Metadata = () => ({ clusterId: "one" });
+  broker.replies.Produce = (request) => accept(request);
+  return broker;
+}
+
+test("a broker with only ApiVersions stops every use, and the report names what is missing", async () => {
+  new MadeUpBroker("Vote:0-0 Produce");
+  const { code, stdout } = await play("uses");
+  expect(code).toBe(3);
+  expect(stdout).toMatch(/^127\.0\.0\.1:1: 0 of 24 uses pass, 24 stop\n/);
+  expect(stdout).toContain(" 1. Java, librdkafka, kafkajs, franz-go: the broker doesn't advertise Metadata.");
+  expect(stdout).toContain("24 checks failed, 0 passed\n\nMissing APIs: Metadata.");
+});
+
+test("the table has a column for each client, and a reason for each cell that doesn't pass", async () => {
+  const broker = startWritable(`${WRITING} InitProducerId`);
+  broker.replies.InitProducerId = ({ version }) => ({ producerId: 7n, errorCode: version < 3 ? -1 : 0 });
+  broker.replies.Produce = (request) => accept(request, { baseOffset: request.version === 7 ? -1n : 0n });
+  const { code, stdout } = await play("uses/*/*write", "--skip", "uses/franz-go/write");
+  expect(stdout.slice(0, stdout.indexOf("\nlevel"))).toMatchInlineSnapshot(`
+    "127.0.0.1:1: 5 of 8 uses pass, 1 stops, 1 is unclear, 1 skipped
+    kwire imitated each client's requests. It didn't run the libraries.
+
+                      Java    librdkafka  kafkajs      franz-go
+                      4.4.0   2.16.1      2.2.4        1.22.3
+    write             passes  passes      unclear (2)  skipped
+    idempotent write  passes  passes      stops (1)    passes
+
+     1. kafkajs: InitProducerId v1 returns UNKNOWN_SERVER_ERROR.
+     2. kafkajs: Produce v7: responses.partitionResponses.baseOffset is negative,
+        unlike Kafka's.
+
+    To play one use again:
+      kwire conformance 127.0.0.1:1 --allow-changes --suite 4 --only uses/kafkajs/idempotent-write
+
+    127.0.0.1:1: 1 check failed, 5 passed, 1 note, 1 skipped
+    "
+  `);
+  expect([code, broker.topics.size]).toEqual([3, 0]);
+});
+
+test("without --allow-changes, kwire plays no use and prints no table", async () => {
+  const broker = startWritable();
+  const flags = ["--suite", "4", "--only", "uses,manners/null-client-id"];
+  const { code, stdout } = await withoutWaiting(() => kwire(["conformance", ADDRESS, ...flags]));
+  expect([code, broker.list("Produce"), broker.list("CreateTopics")]).toEqual([0, [], []]);
+  expect(stdout).toMatch(/^127\.0\.0\.1:1: 1 check passed, none failed, 24 skipped\n/);
+});
+
+describe("a write", () => {
+  const NOT_LEADER = 6;
+  test.each<[string, (request: MadeUpRequest, count: number) => MadeUpReply, string, string | null]>([
+    ["succeeds", (request) => accept(request), "passes", null],
+    [
+      "gets a passing error",
+      (request, count) => accept(request, { errorCode: count < 90 ? NOT_LEADER : 0 }),
+      "passes",
+      null,
+    ],
+    [
+      "gets a lasting error",
+      (request) => accept(request, { errorCode: NOT_LEADER }),
+      "stops",
+      "Produce v9 returns NOT_LEADER_OR_FOLLOWER",
+    ],
+    [
+      "is refused once",
+      (request, count) => accept(request, { errorCode: count === 1 ? 87 : 0 }),
+      "stops",
+      "Produce v9 returns INVALID_RECORD",
+    ],
+    ["loses two connections", (request, count) => (count < 3 ? "closed" : accept(request)), "passes", null],
+    [
+      "loses three connections",
+      (request, count) => (count < 4 ? "closed" : accept(request)),
+      "stops",
+      "Produce v9 closes the connection",
+    ],
+    ["gets no response for a short time", () => "silent", "unclear", "Produce v9 gets no response"],
+    [
+      "gets another partition's result",
+      (request) => accept(request, { index: 1 }),
+      "unclear",
+      "Produce v9 lacks the partition",
+    ],
+    [
+      "is throttled for 30 s",
+      (request) => ({ ...(accept(request) as object), throttleTimeMs: 30_000 }),
+      "passes",
+      null,
+    ],
+    [
+      "is throttled for longer",
+      (request) => ({ ...(accept(request) as object), throttleTimeMs: 30_001 }),
+      "unclear",
+      "Produce v9 has a `throttleTimeMs` of 30001",
+    ],
+  ])("that %s", async (_what, reply, cell, reason) => {
+    startWritable().replies.Produce = reply;
+    expect(await playOne("uses/java/write")).toEqual({ code: cell === "stops" ? 3 : 0, cell, reason });
+  });
+
+  test.each([
+    ["java", "stops"],
+    ["librdkafka", "unclear"],
+  ])("whose response is truncated, by %s: %s", async (client, cell) => {
+    startWritable().replies.Produce = () => new Uint8Array([0, 2]);
+    expect(await playOne(`uses/${client}/write`)).toMatchObject({
+      cell,
+      reason: expect.stringContaining("doesn't decode"),
+    });
+  });
+
+  test("without a permission is skipped", async () => {
+    startWritable().replies.Produce = (request) => accept(request, { errorCode: request.version === 7 ? 0 : 29 });
+    const { checks } = JSON.parse((await play("uses/java/write,uses/kafkajs/write", "--json")).stdout);
+    expect(checks).toMatchObject([
+      { result: "skipped", reason: "no permission: TOPIC_AUTHORIZATION_FAILED" },
+      { result: "pass" },
+    ]);
+  });
+
+  test("never goes to an advertised address of another cluster", async () => {
+    const broker = startWritable();
+    broker.nodeIds = [2];
+    broker.replies.Metadata = ({ nodeId }) => ({ clusterId: `cluster ${nodeId}` });
+    const reason = "the broker advertises 127.0.0.1:2, which has another cluster ID";
+    expect(await playOne("uses/java/write")).toEqual({ code: 3, cell: "stops", reason });
+    expect(broker.list("Produce")).toEqual([]);
+  });
+
+  test("that ends the broker is unclear, and the table is still printed", async () => {
+    const broker = startWritable();
+    broker.replies.Produce = () => {
+      broker.isDead = true;
+      return "closed";
+    };
+    const { code, stdout, stderr } = await play("uses/*/write");
+    expect(stdout).toMatch(/^\S+ 0 of 4 uses pass, 4 are unclear\n/);
+    expect([code, stderr]).toEqual([1, expect.stringContaining("the broker stopped responding during the uses")]);
+  });
+});
+
+test.each([
+  ["java", [5, 1]],
+  ["kafkajs", [2, 1]],
+])("if ApiVersions is refused, %s tries the versions %j", async (client, versions) => {
+  const broker = startWritable();
+  // This is v0: UNSUPPORTED_VERSION, and one entry for ApiVersions v0 to v1.
+  broker.replies.ApiVersions = ({ version }) =>
+    version > 1 ? Buffer.from("002300000001001200000001", "hex") : undefined;
+  expect((await playOne(`uses/${client}/write`)).cell).toBe("passes");
+  expect(
+    broker
+      .list("ApiVersions")
+      .slice(1, 3)
+      .map(({ version }) => version),
+  ).toEqual(versions);
+});
+
+test("librdkafka needs LeaveGroup to read in a group", async () => {
+  startWritable(`${WRITING} FindCoordinator JoinGroup SyncGroup Heartbeat OffsetFetch ListOffsets Fetch OffsetCommit`);
+  expect(await playOne("uses/librdkafka/read-in-group")).toMatchObject({
+    cell: "stops",
+    reason: "the broker doesn't advertise LeaveGroup",
+  });
+});
+
+test.each([
+  [0, 2, [[], [2, 1, 0], [2, 1, 0], [2, 1, 0]]],
+  [12, 13, [[13, 12], [], [7, 6, 5, 4, 3, 2, 1, 0], [13, 12]]],
+])("with Produce v%i to v%i, the clients can send %j", (minVersion, maxVersion, versions) => {
+  const advertised = { errorCode: 0, apiKeys: [{ apiKey: 0, minVersion, maxVersion }] };
+  expect(CLIENT_PROFILES.map((profile) => listSharedVersions(profile, advertised, "Produce"))).toEqual(versions);
+});
+
+test.each([
+  ["Metadata", { clusterId: "", brokers: [{ rack: null }] }, "`clusterId` is empty"],
+  ["Metadata", { brokers: [{ rack: null }, { rack: "" }] }, "`brokers.rack` is empty"],
+  ["FindCoordinator", { errorMessage: null, nodeId: -1 }, "`nodeId` is negative"],
+  ["CreateTopics", { topics: [{ configs: null }] }, "`topics.configs` is null"],
+  ["CreateTopics", { topics: [{ configs: [] }] }, undefined],
+  ["Fetch", { responses: [{ partitions: [{ currentLeader: { leaderId: -1 }, highWatermark: 0n }] }] }, undefined],
+  [
+    "Fetch",
+    { responses: [{ partitions: [{ highWatermark: -1n }] }] },
+    "`responses.partitions.highWatermark` is negative",
+  ],
+])("in %s, the odd value of %o is %s", (api, body, text) => {
+  expect(findOddValue(api, body)).toBe(text);
+});
