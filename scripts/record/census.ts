@@ -1,5 +1,5 @@
-// Writes `src/conformance/broker/census/census.json`: the shapes of the requests that five libraries and Kafka's
-// tools send to a real broker. Each of them gets its own tap, so the sender of each request is certain.
+// Writes `src/conformance/broker/census/census.json`: the versions and shapes of the requests that five libraries and
+// Kafka's tools send to a real broker. Each of them gets its own tap, so the sender of each request is certain.
 // It needs Java 17, Maven, Go and Python. Batching depends on timing, so two runs can differ in a few shapes.
 import { writeFileSync } from "node:fs";
 import { listShapes } from "../../src/conformance/broker/census/shapes.ts";
@@ -22,6 +22,7 @@ const APPLICATION_TIMEOUT_MS = 240_000;
 interface Tally {
   name: string;
   requests: number;
+  versions: Set<string>;
   shapes: Set<string>;
 }
 
@@ -49,12 +50,14 @@ tallies.push(await countRequests("Kafka's tools", (address) => runToolCommands(a
 writeFileSync(new URL("../../src/conformance/broker/census/census.json", import.meta.url), formatCensus(tallies));
 
 async function countRequests(name: string, runClient: (address: string) => Promise<void>): Promise<Tally> {
-  const tally: Tally = { name, requests: 0, shapes: new Set() };
+  const tally: Tally = { name, requests: 0, versions: new Set(), shapes: new Set() };
   const connection: ConnectionObserver = {
     frame(piece) {
       if (piece.kind !== "request") return;
       tally.requests++;
-      for (const shape of listShapes(decodeRequest(defaultCatalog(), piece.bytes))) tally.shapes.add(shape);
+      const request = decodeRequest(defaultCatalog(), piece.bytes);
+      tally.versions.add(`${request.api.name} v${request.version}`);
+      for (const shape of listShapes(request)) tally.shapes.add(shape);
     },
     close() {},
   };
@@ -64,12 +67,21 @@ async function countRequests(name: string, runClient: (address: string) => Promi
   return tally;
 }
 
-/** Returns JSON with a line for each client and each shape. */
+/** Returns JSON with a line for each client, each version and each shape. */
 function formatCensus(clients: readonly Tally[]): string {
   const clientLines = clients.map(({ name, requests }) => `    { "name": "${name}", "requests": ${requests} }`);
-  const shapeLines = [...new Set(clients.flatMap(({ shapes }) => [...shapes]))].sort().map((shape) => {
-    const senders = clients.flatMap(({ shapes }, index) => (shapes.has(shape) ? index : []));
-    return `    "${shape}": [${senders.join(", ")}]`;
+  const parts = [
+    `  "clients": [\n${clientLines.join(",\n")}\n  ]`,
+    formatSenders(clients, "versions"),
+    formatSenders(clients, "shapes"),
+  ];
+  return `{\n${parts.join(",\n")}\n}\n`;
+}
+
+function formatSenders(clients: readonly Tally[], key: "versions" | "shapes"): string {
+  const lines = [...new Set(clients.flatMap((client) => [...client[key]]))].sort().map((sent) => {
+    const senders = clients.flatMap((client, index) => (client[key].has(sent) ? index : []));
+    return `    "${sent}": [${senders.join(", ")}]`;
   });
-  return `{\n  "clients": [\n${clientLines.join(",\n")}\n  ],\n  "shapes": {\n${shapeLines.join(",\n")}\n  }\n}\n`;
+  return `  "${key}": {\n${lines.join(",\n")}\n  }`;
 }

@@ -1,8 +1,9 @@
 import { defaultCatalog } from "../../core/catalog/index.ts";
 import { KwireError } from "../../core/error/index.ts";
 import { errorCodes } from "../../core/messages/index.ts";
-import type { Outgoing } from "../../live/client/index.ts";
+import { type Outgoing, outgoingOf } from "../../live/client/index.ts";
 import type { Endpoint } from "../../traffic/capture/index.ts";
+import { hasKnownEffect } from "./causes/effects.ts";
 import {
   type Body,
   type CheckSeries,
@@ -13,19 +14,24 @@ import {
   type SeriesState,
 } from "./check.ts";
 import { READABLE_RESPONSE } from "./checks/bytes.ts";
+import { VERSIONS_FALLBACK } from "./checks/manners.ts";
 import { type BrokerReply, readableBodyOf } from "./exchange.ts";
+import { findHarmlessDifference, type HarmlessDifference } from "./harmless.ts";
 import {
   type CheckFailure,
   type CheckResult,
   CRASHED,
   type Difference,
   differenceOf,
+  type EarlierStep,
+  listDifferingRows,
   OUTCOME,
   RESPONDED,
   SERVED,
   SILENT,
 } from "./judge.ts";
-import { errorCodesIn, type Observation, observe } from "./observe.ts";
+import { errorCodesIn, type Observation, observe, showRows } from "./observe.ts";
+import { requestFrame } from "./request-frame.ts";
 import type { RunContext } from "./run-context.ts";
 import { sentText } from "./sent-text.ts";
 
@@ -43,7 +49,13 @@ export interface CheckAttempt {
   requests: readonly Outgoing[];
   endpoint: Endpoint;
   reply: BrokerReply;
+  earlierSteps: readonly EarlierStep[];
+  /** What the step's own request seemed to show, if this is the second request that decides it. */
+  confirms?: HarmlessDifference;
 }
+
+/** In earlier suites, a harmless difference passes. */
+const FIRST_SUITE_WITH_NOTES = 4;
 
 /** The rows that show what a request has done: whether it was accepted, where its records went, and which IDs it got. */
 const EFFECT_ROWS = /errorCode$|baseOffset$|^(?:producerId|memberId|generationId|memberEpoch|\(outcome\))$/i;
@@ -60,9 +72,9 @@ const BROKER_GONE: Difference = {
 export async function judgeAttempt(context: RunContext, attempt: CheckAttempt): Promise<CheckOutcome> {
   const { id, series, step, version, requests, reply } = attempt;
   const seen = observeReply(attempt);
-  const { rows } = seen;
+  const rows = showRows(seen);
   const recordedAs = { id, version, ...step.recordedAs };
-  const recorded = context.expectations(recordedAs.id, recordedAs.version, rows);
+  const recorded = context.expectations(recordedAs.id, recordedAs.version, seen.rows);
   const [kafka] = recorded;
   if (await hasKilledBroker(context, attempt))
     return describeFailure(attempt, BROKER_GONE, {
@@ -75,7 +87,13 @@ export async function judgeAttempt(context: RunContext, attempt: CheckAttempt): 
     series.id === "bytes"
       ? [RESPONDED, ...recorded.map((response) => response.rows[OUTCOME]!)].map((outcome) => ({ [OUTCOME]: outcome }))
       : recorded.map((response) => response.rows);
-  const difference = differenceOf(reply, seen, expected);
+  const harmless = reply.fault ? undefined : findHarmlessDifference(step, rows, listDifferingRows(seen.rows, expected));
+  if (harmless?.confirmWith && !attempt.confirms)
+    return judgeAttempt(context, await sendConfirmation(context, attempt, harmless));
+  const difference = differenceOf(reply, seen, expected, {
+    isHarmful: (row) => hasKnownEffect(step.api, row),
+    harmlessRows: harmless?.listRows(rows),
+  });
   const contradiction = await checkRelations(context, attempt, seen);
   if (difference) {
     const expectedEffects = expected.map((kafkaRows) => keepRows(kafkaRows, EFFECT_ROWS));
@@ -87,7 +105,20 @@ export async function judgeAttempt(context: RunContext, attempt: CheckAttempt): 
   if (contradiction) return describeFailure(attempt, contradiction, { rows, kafka: undefined, hasDoneItsWork: true });
   if (context.relations.isFull) return { result: "skipped", reason: "the broker sent too many values to compare" };
   if (expected.length === 0) return { result: "skipped", reason: "no response of Kafka is recorded" };
-  return { result: "pass", request: requests[0]!.frame };
+  const request = requests[0]!.frame;
+  const note = context.suite >= FIRST_SUITE_WITH_NOTES && (harmless ?? attempt.confirms);
+  return note ? { result: "note", reason: note.reason, request } : { result: "pass", request };
+}
+
+async function sendConfirmation(
+  { links }: RunContext,
+  attempt: CheckAttempt,
+  confirms: HarmlessDifference,
+): Promise<CheckAttempt> {
+  const { step, version, state, endpoint } = attempt;
+  const body = confirms.confirmWith!(state);
+  const requests = [outgoingOf(requestFrame(step.api, version, links.nextHeader(), body))];
+  return { ...attempt, confirms, body, requests, reply: await links.send(endpoint, requests) };
 }
 
 function keepRows(rows: Rows, only: CheckStep["only"]): Rows {
@@ -113,9 +144,9 @@ function observeReply({ step, state, reply, body: request }: CheckAttempt): Obse
   const { struct } = defaultCatalog().layout(frame.api.response.name, frame.version);
   const body = !fault && typeof step.only === "function" ? step.only(frame.body, state) : frame.body;
   const firstOffset = BigInt(request.topics?.[0]?.partitions?.[0]?.fetchOffset ?? 0);
-  const { rows, paths } = observe(struct, body, state, firstOffset);
+  const { rows, ...places } = observe(struct, body, state, firstOffset);
   const facts = !fault && step.facts?.(frame.body, state);
-  return { rows: { [OUTCOME]: outcome, ...keepRows(rows, step.only), ...facts }, paths };
+  return { rows: { [OUTCOME]: outcome, ...keepRows(rows, step.only), ...facts }, ...places };
 }
 
 async function checkRelations(
@@ -138,19 +169,22 @@ async function hasKilledBroker(context: RunContext, { id, endpoint, reply }: Che
 }
 
 function describeFailure(
-  { series, step, requests, endpoint, reply }: CheckAttempt,
+  { series, step, requests, endpoint, reply, earlierSteps }: CheckAttempt,
   difference: Difference,
   evidence: Pick<CheckFailure, "rows" | "kafka" | "hasDoneItsWork" | "isOverdue">,
 ): CheckOutcome {
   // Only the checks with their own frames are about the order of responses.
   const isUnreadable =
     difference.fault === "layout" || (difference.fault === "order" && step.connection?.kind !== "frames");
-  const behaviour = describeCheck(series, isUnreadable ? READABLE_RESPONSE : step);
+  const isFallback = step.rule === VERSIONS_FALLBACK.rule && !reply.frame?.version;
+  const layoutRule = isFallback ? VERSIONS_FALLBACK : READABLE_RESPONSE;
+  const behaviour = describeCheck(series, isUnreadable ? layoutRule : step);
   const { text, ruleId = behaviour.ruleId } = difference.relation ?? behaviour;
   const failure = {
     ...difference,
     ...evidence,
     step,
+    earlierSteps,
     sent: sentText(requests, findSplit(step)),
     rule: { ...behaviour, ruleId, text },
     address: endpoint.text,

@@ -3,7 +3,7 @@ import { createByteFinder } from "./byte-finder.ts";
 import type { CheckStep, KafkaBehaviour, Rows } from "./check.ts";
 import type { BrokerReply, ReplyFault } from "./exchange.ts";
 import type { KafkaResponse } from "./expectations.ts";
-import type { Observation } from "./observe.ts";
+import { type Observation, showRows } from "./observe.ts";
 import type { Relation } from "./relations/claims.ts";
 
 /** The row that says whether a response came. */
@@ -22,7 +22,8 @@ export const SERVED = "(serves the request)";
 /** The outcome of a check. */
 export interface CheckResult {
   id: string;
-  result: "pass" | "fail" | "absent" | "skipped";
+  /** A note never fails a run. Only suite 4 and later have notes. */
+  result: "pass" | "note" | "fail" | "absent" | "skipped";
   api?: string;
   version?: number;
   /** Why it didn't pass. */
@@ -51,47 +52,96 @@ export interface CheckFailure extends Difference {
   /** Whether the step waited in vain for what Kafka does later. */
   isOverdue?: boolean;
   step: CheckStep;
+  /** The steps before it that can have changed what it reads. */
+  earlierSteps: readonly EarlierStep[];
 }
 
-/** The first thing that is wrong in a reply. */
+/** A step that a series has sent. */
+export interface EarlierStep {
+  name: string;
+  /** Its requests in words. */
+  sent: string;
+}
+
+/** The most harmful thing that is wrong in a reply. */
 export interface Difference {
   reason: string;
   field: string | undefined;
   byteOffset: number | undefined;
   /** The key of its row. */
   row: string | undefined;
+  /** The keys of all rows that differ from Kafka's, if the response can be read. */
+  differingRows?: readonly string[];
   /** Undefined if the response can be read, but has another value. */
   fault: ReplyFault["kind"] | undefined;
   /** What the value breaks, if it is held against the run and not against a recording. */
   relation?: Relation;
 }
 
+/** Which differences matter. */
+export interface RowWeights {
+  /** Whether clients are known to depend on a row. */
+  isHarmful?(row: string): boolean;
+  /** Rows that may have any value. */
+  harmlessRows?: readonly string[] | undefined;
+}
+
 /** Compares a reply with Kafka's. A field may have its value from any release, because releases between them mix both. */
-export function differenceOf(reply: BrokerReply, seen: Observation, expected: readonly Rows[]): Difference | undefined {
-  if (!reply.fault) return wrongValue(reply, seen, expected);
+export function differenceOf(
+  reply: BrokerReply,
+  seen: Observation,
+  expected: readonly Rows[],
+  weights: RowWeights = {},
+): Difference | undefined {
+  if (!reply.fault) return wrongValue(reply, seen, expected, weights);
   const { kind, reason, field, byteOffset = createByteFinder(reply.frame)(field) } = reply.fault;
-  const value = kind === "content" ? wrongValue(reply, seen, expected) : undefined;
+  const value = kind === "content" ? wrongValue(reply, seen, expected, weights) : undefined;
   // If Kafka returns an error, it doesn't matter what is wrong with the records.
-  if (value && /errorCode$/i.test(value.row!)) return value;
+  if (value && isErrorRow(value.row!)) return value;
   return { reason, field, byteOffset, row: field, fault: kind };
+}
+
+/** Whether a check has run, and found nothing that stops a client. */
+export function hasPassed({ result }: Pick<CheckResult, "result">): boolean {
+  return result === "pass" || result === "note";
+}
+
+/** Whether a row has an error code. */
+export function isErrorRow(row: string): boolean {
+  return /errorCode$/i.test(row);
+}
+
+/** Returns the rows whose values no release has, and then those that are missing. */
+export function listDifferingRows(rows: Rows, expected: readonly Rows[]): string[] {
+  const differing = Object.keys(rows).filter((row) => {
+    const values = listValues(expected, row);
+    return values.length > 0 && !values.includes(rows[row]!);
+  });
+  const missing = Object.keys(expected[0] ?? {}).filter((row) => !(row in rows) && expected.every((one) => row in one));
+  return [...differing, ...missing];
+}
+
+function listValues(expected: readonly Rows[], row: string): string[] {
+  return [...new Set(expected.flatMap((one) => one[row] ?? []))];
 }
 
 function wrongValue(
   reply: BrokerReply,
-  { rows, paths }: Observation,
+  seen: Observation,
   expected: readonly Rows[],
+  { isHarmful = () => false, harmlessRows = [] }: RowWeights,
 ): Difference | undefined {
-  // Missing rows come last, because a wrong length or error code explains them better.
-  const missing = Object.keys(expected[0] ?? {}).filter((row) => !(row in rows) && expected.every((one) => row in one));
-  for (const row of [...Object.keys(rows), ...missing]) {
-    const got = rows[row] ?? "no such field";
-    const values = [...new Set(expected.flatMap((one) => one[row] ?? []))];
-    if (values.length === 0 || values.includes(got)) continue;
-    const field = paths.get(row);
-    const unit = row.endsWith(".length") ? "a length of " : "";
-    const place = field || row === OUTCOME ? "" : `${row}: `;
-    const reason = `${place}expected ${unit}${values.join(" or ")}, got ${got}`;
-    return { reason, field, byteOffset: createByteFinder(reply.frame)(field), row, fault: undefined };
-  }
-  return undefined;
+  const differingRows = listDifferingRows(seen.rows, expected);
+  const wrongRows = differingRows.filter((row) => !harmlessRows.includes(row));
+  // A wrong length or error code explains a missing row, and shifts the entries of its list.
+  const shiftedLists = wrongRows.filter((row) => row.endsWith(".length")).map((row) => row.replace(/\.length$/, "["));
+  const comparable = wrongRows.filter((row) => row in seen.rows && !shiftedLists.some((list) => row.startsWith(list)));
+  const row = comparable.find(isErrorRow) ?? comparable.find(isHarmful) ?? wrongRows[0];
+  if (row === undefined) return undefined;
+  const field = seen.paths.get(row);
+  const unit = row.endsWith(".length") ? "a length of " : "";
+  const place = field || row === OUTCOME ? "" : `${row}: `;
+  const got = showRows(seen)[row] ?? "no such field";
+  const reason = `${place}expected ${unit}${listValues(expected, row).join(" or ")}, got ${got}`;
+  return { reason, field, byteOffset: createByteFinder(reply.frame)(field), row, differingRows, fault: undefined };
 }

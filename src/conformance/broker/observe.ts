@@ -11,6 +11,8 @@ export interface Observation {
   rows: Rows;
   /** Where a row is in the response. Rows are sorted, because Kafka promises no order of topics and partitions. */
   paths: Map<string, string>;
+  /** The rows of fields that are null. They are compared as if they were empty. */
+  nullRows?: Set<string>;
 }
 
 const words = (text: string): ReadonlySet<string> => new Set(text.trim().split(/\s+/));
@@ -43,7 +45,7 @@ const OWN_TIMES_MS = 10_000;
  * @param firstOffset records before it are dropped, as a consumer does
  */
 export function observe(struct: StructLayout, body: Body, state: SeriesState, firstOffset = 0n): Observation {
-  const seen: Observation = { rows: {}, paths: new Map() };
+  const seen: Required<Observation> = { rows: {}, paths: new Map(), nullRows: new Set() };
   const add = (key: string, path: string, text: string): void => {
     seen.rows[key] = text;
     seen.paths.set(key, path);
@@ -54,6 +56,7 @@ export function observe(struct: StructLayout, body: Body, state: SeriesState, fi
         addValue(name, type, value[name], joinPath(key, name), joinPath(path, name));
   };
   const addValue = (name: string, type: TypeLayout, value: unknown, key: string, path: string): void => {
+    if (value === null && type.kind !== "records") seen.nullRows.add(type.kind === "array" ? `${key}.length` : key);
     if (type.kind === "array") {
       const elements = ((value ?? []) as unknown[]).map((element, i) => ({ element, i, id: sortKey(element, state) }));
       add(`${key}.length`, path, String(elements.length));
@@ -87,6 +90,11 @@ export function observe(struct: StructLayout, body: Body, state: SeriesState, fi
   };
   addStruct(struct, body, "", "");
   return seen;
+}
+
+/** Returns the rows as a report shows them, with null as null. */
+export function showRows({ rows, nullRows }: Observation): Rows {
+  return Object.fromEntries(Object.entries(rows).map(([row, text]) => [row, nullRows?.has(row) ? "null" : text]));
 }
 
 function sortKey(element: unknown, state: SeriesState): string {

@@ -7,11 +7,12 @@ import { type Body, type CheckSeries, type CheckStep, findSplit, type MakeFrame,
 import { noteChanges, noteRequest, type Traces } from "./clean-up.ts";
 import { denialIn, isCold, roleOf } from "./cluster.ts";
 import { type BrokerReply, exchange, readableBodyOf, readReply } from "./exchange.ts";
-import type { CheckResult } from "./judge.ts";
+import { type CheckResult, type EarlierStep, hasPassed } from "./judge.ts";
 import { type CheckAttempt, type CheckOutcome, judgeAttempt } from "./judge-attempt.ts";
 import { FIRST_THOROUGH_SUITE } from "./plan.ts";
 import { needsTopicId, requestFrame } from "./request-frame.ts";
 import type { RunContext } from "./run-context.ts";
+import { sentText } from "./sent-text.ts";
 
 /** Kafka 4 has removed the versions below these. Only the level `bytes` sends them. */
 const FIRST_VERSIONS: Partial<Record<ApiName, number>> = {
@@ -33,6 +34,7 @@ export class SeriesRun {
   readonly #series: CheckSeries;
   readonly #state: SeriesState;
   readonly #waiting: { channel: Channel; requests: readonly Outgoing[] }[] = [];
+  readonly #changingSteps: EarlierStep[] = [];
   /** The result of all remaining steps. */
   #rest: CheckOutcome | undefined;
   /** The result of the steps that need the topic, if it can't be created. */
@@ -143,7 +145,7 @@ export class SeriesRun {
     this.#state.previousRequestTime = startTime;
     const { relation, hasDoneItsWork } = verdict.failure ?? {};
     const canGoOn = relation || (hasDoneItsWork && this.#shared.suite >= FIRST_THOROUGH_SUITE);
-    if (step.stopsSeries && verdict.result !== "pass" && !canGoOn)
+    if (step.stopsSeries && !hasPassed(verdict) && !canGoOn)
       this.#rest ??= verdict.result === "fail" ? { result: "skipped", reason: `${id} failed` } : verdict;
     return { id, ...(step.connection?.kind !== "frames" && !step.outcome && { api: step.api, version }), ...verdict };
   }
@@ -171,9 +173,11 @@ export class SeriesRun {
     if (skipped) return skipped;
     noteRequest(this.traces, step.api, body);
     const { endpoint, reply } = await this.#sendUntilSettled(step, body, requests);
+    const earlierSteps = [...this.#changingSteps];
+    this.#noteChangingStep(step, requests, reply);
     if (!reply) return { result: "pass" };
-    const series = this.#series;
-    const attempt: CheckAttempt = { id, series, state: this.#state, step, version, body, requests, endpoint, reply };
+    const [series, state] = [this.#series, this.#state];
+    const attempt: CheckAttempt = { id, series, state, step, version, body, requests, endpoint, reply, earlierSteps };
     const response = readableBodyOf(reply);
     if (response) noteChanges(this.traces, step.api, body, response);
     const declined = this.#declineIn(attempt);
@@ -181,6 +185,14 @@ export class SeriesRun {
     this.#learnFrom(attempt);
     const exemption = response && step.findExemption?.(response, this.#state);
     return exemption ? { result: "absent", reason: exemption } : judgeAttempt(this.#shared, attempt);
+  }
+
+  /** Only the steps of a behaviour depend on each other. A request that is refused as a whole changes nothing. */
+  #noteChangingStep(step: CheckStep, requests: readonly Outgoing[], reply: BrokerReply | undefined): void {
+    const isRefused = Boolean(reply && readableBodyOf(reply)?.errorCode);
+    const isNew = step.connection?.kind !== "awaited";
+    if (this.#series.id.startsWith("behaviour") && isNew && !isRefused && requests.some(effectOf))
+      this.#changingSteps.push({ name: step.name, sent: sentText(requests, undefined) });
   }
 
   #requestsOf(step: CheckStep, version: number, body: Body): Outgoing[] {

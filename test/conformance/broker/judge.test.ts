@@ -3,7 +3,7 @@ import { createByteFinder } from "../../../src/conformance/broker/byte-finder.ts
 import type { Body, Rows, SeriesState } from "../../../src/conformance/broker/check.ts";
 import type { BrokerReply } from "../../../src/conformance/broker/exchange.ts";
 import { differenceOf } from "../../../src/conformance/broker/judge.ts";
-import { errorCodesIn, observe } from "../../../src/conformance/broker/observe.ts";
+import { errorCodesIn, observe, showRows } from "../../../src/conformance/broker/observe.ts";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { decodeFrame } from "../../../src/core/protocol/index.ts";
 import { encodeBatch } from "../../../src/core/records/index.ts";
@@ -58,6 +58,27 @@ test.each([
   const fault = { kind, reason: "broken", field: undefined, byteOffset: 9 };
   const difference = differenceOf({ ...REPLY, fault }, { rows: { [row]: "1" }, paths: new Map() }, [{ [row]: "2" }]);
   expect(difference).toMatchObject({ fault: reported });
+});
+
+test.each<[string, Rows, string]>([
+  ["a field that clients depend on", { time: "1", offset: "1" }, "offset"],
+  ["an error code", { offset: "1", errorCode: "1" }, "errorCode"],
+  ["the first of equal fields", { time: "1", other: "1" }, "time"],
+  ["a length, and no entry that it shifts", { "l.length": "1", "l[0].errorCode": "1", "l[0].offset": "1" }, "l.length"],
+])("of several wrong rows, a difference names %s, and lists all", (_, rows, row) => {
+  const kafka = Object.fromEntries(Object.keys(rows).map((key) => [key, "2"]));
+  const isHarmful = (key: string): boolean => key.endsWith("offset");
+  expect(differenceOf(REPLY, { rows, paths: new Map() }, [kafka], { isHarmful })).toMatchObject({
+    row,
+    differingRows: Object.keys(rows),
+  });
+});
+
+test("null is compared as empty, and shown as null", () => {
+  const seen = seenIn("JoinGroup", 7, { protocolType: null, protocolName: "", members: null });
+  expect(showRows(seen)).toEqual({ protocolType: "null", protocolName: '""', "members.length": "null" });
+  expect(differenceOf(REPLY, seen, [{ protocolType: '""', "members.length": "0" }])).toBeUndefined();
+  expect(differenceOf(REPLY, seen, [{ protocolType: '"a"' }])?.reason).toBe('expected "a", got null');
 });
 
 describe("the rows of a response", () => {

@@ -75,7 +75,6 @@ describe("the text", () => {
           groups[0].protocolType  ""          -
         kwire send --to 127.0.0.1:1 --bytes 0000000f001000010000000300056b77697265
         Guide (run kwire serve): http://127.0.0.1:4321/guides/messages/
-        ListGroups is used by librdkafka, sarama, kafkajs, Kafka's tools.
         Similar failures: bytes/ListGroups/v2
 
       level    pass  fail  absent  skipped
@@ -114,17 +113,15 @@ describe("the text", () => {
         connection
                                    Kafka 4.4   yours
         > (outcome)                a response  a closed connection
-          topics.length            1           -
-          topics[0].name           "<name>"    -
-          …s[0].partitions.length  1           -
-          …ions[0].partitionIndex  0           -
-          …artitions[0].errorCode  NONE (0)    -
-          …artitions[0].timestamp  -1          -
-          …].partitions[0].offset  -1          -
+        > topics.length            1           -
+        > topics[0].name           "<name>"    -
+        > …s[0].partitions.length  1           -
+        > …ions[0].partitionIndex  0           -
+        > …artitions[0].errorCode  NONE (0)    -
+        > …artitions[0].timestamp  -1          -
+        > …].partitions[0].offset  -1          -
         kwire conformance 127.0.0.1:1 --allow-changes --suite 3 --only behaviour/lookups/time-in-empty-log
         Guide (run kwire serve): http://127.0.0.1:4321/guides/read-records/#where
-        ListOffsets is used by Java, librdkafka, franz-go, sarama,
-        kafkajs, Kafka's tools.
 
       FAIL behaviour/lookups/produce (cause 2)
         Sent Produce v9. Kafka gives a batch the next offsets of
@@ -141,8 +138,7 @@ describe("the text", () => {
         > …rtitionResponses[0].logStartOffset  0          7
         kwire conformance 127.0.0.1:1 --allow-changes --suite 3 --only behaviour/lookups/produce
         Guide (run kwire serve): http://127.0.0.1:4321/guides/build-a-broker/#store
-        Produce is used by Java, librdkafka, franz-go, sarama,
-        kafkajs.
+        Clients that send Produce v9 include sarama.
 
       level      pass  fail  absent  skipped
       behaviour  0     2     0       0
@@ -159,9 +155,7 @@ describe("the text", () => {
     });
     const only = "behaviour/compression-none/produce,behaviour/compression-gzip/produce";
     const { stdout } = await check(only, ["--allow-changes"], { columns: 100 });
-    expect(stdout).toMatch(
-      /write records in this case\. Sent by Java, librdkafka, franz-go, sarama, kafkajs\. \(1 check\)/,
-    );
+    expect(stdout).toMatch(/write records in this case\. Sent by sarama\. \(1 check\)/);
     expect(stdout).toContain("\n  No check passed in which Produce records.compression is gzip.\n");
   });
 

@@ -15,7 +15,7 @@ export interface BrokerCause<Check extends CheckResult = CheckResult> {
   effect: string;
   /** What all its requests have, and no request that passed. It is a hint, and proves nothing. */
   shapes: string[];
-  /** The clients of the census that send each of these shapes. Without shapes, it is empty. */
+  /** The clients of the census that send each of these shapes, and a version that failed. Without shapes, it is empty. */
   clients: string[];
   /** The first one shows the fault best. */
   checks: Some<Check>;
@@ -109,7 +109,7 @@ function describeCause<Check extends CheckResult>(
     summary: `${step.connection?.kind === "frames" ? sent : api} ${symptom.text}, in ${check.id}.`,
     effect: describeEffect(api, symptom),
     shapes,
-    clients: listCommonSenders(shapes),
+    clients: listCommonSenders(shapes, checks),
     checks,
   };
 }

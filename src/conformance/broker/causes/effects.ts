@@ -1,5 +1,5 @@
 import { defaultCatalog } from "../../../core/catalog/index.ts";
-import type { FailureSymptom } from "./symptom.ts";
+import { type FailureSymptom, nameField } from "./symptom.ts";
 
 type Meanings = readonly (readonly [RegExp, string])[];
 
@@ -51,6 +51,9 @@ const FIELD_EFFECTS: Meanings = [
   ],
 ];
 
+/** After these errors, a member joins its group again. So one response doesn't show that it can't take part. */
+const REJOIN_ERRORS = /^(?:MEMBER_ID_REQUIRED|ILLEGAL_GENERATION|UNKNOWN_MEMBER_ID|REBALANCE_IN_PROGRESS)$/;
+
 /** Says in one sentence what a fault breaks. */
 export function describeEffect(api: string, symptom: FailureSymptom): string {
   const { harm, errors } = symptom;
@@ -62,6 +65,8 @@ export function describeEffect(api: string, symptom: FailureSymptom): string {
       ? "Consumers may get records that Kafka would have refused."
       : "It only matters for a request that Kafka refuses.";
   if (harm === "unreadable") return `Clients may reject the response when they ${activity}.`;
+  if (harm === "refused" && /^(?:JoinGroup|SyncGroup|Heartbeat)$/.test(api) && REJOIN_ERRORS.test(errors?.got ?? ""))
+    return "Clients have to join the group again.";
   if (harm === "refused") return `Clients can't ${activity} in this case.`;
   if (harm === "wrong-data")
     return findFieldEffect(api, symptom) ?? `Clients get wrong information when they ${activity}.`;
@@ -75,6 +80,11 @@ export function describeEffect(api: string, symptom: FailureSymptom): string {
 /** Says what a wrong value breaks, if clients are known to depend on it. */
 export function findFieldEffect(api: string, { field }: FailureSymptom): string | undefined {
   return findMeaning(FIELD_EFFECTS, `${api} ${field}`);
+}
+
+/** Whether clients are known to depend on a row of a response. */
+export function hasKnownEffect(api: string, row: string): boolean {
+  return findMeaning(FIELD_EFFECTS, `${api} ${nameField(row)}`) !== undefined;
 }
 
 function findMeaning(meanings: Meanings, text: string): string | undefined {

@@ -1,6 +1,6 @@
-import { listSenders } from "../census/senders.ts";
+import { listSenders, listVersionSenders } from "../census/senders.ts";
 import { listShapes } from "../census/shapes.ts";
-import type { CheckResult } from "../judge.ts";
+import { type CheckResult, hasPassed } from "../judge.ts";
 import { isInvalidRequest } from "../plan.ts";
 import type { BrokerHarm } from "./symptom.ts";
 
@@ -11,7 +11,7 @@ const POSITION = /\b(?:index|partitions?|partitionIndex(?:es)?|\w*offset)(?:\[\]
 
 /**
  * Returns the shapes that all these failed requests have, and no request that passed.
- * It returns none if the version or the cluster's state may explain the failures, because the census knows neither.
+ * It returns none if the version or the cluster's state may explain the failures, because a shape has neither.
  */
 export function findSuspectShapes(
   failed: readonly CheckResult[],
@@ -25,7 +25,7 @@ export function findSuspectShapes(
   const requests = failed.map(({ request }) => request!);
   // At the level `bytes`, a request also passes if it is refused.
   const passed = allChecks.flatMap(({ id, result, request }) =>
-    result === "pass" && request?.api.name === requests[0]!.api.name && !id.startsWith("bytes/") ? [request] : [],
+    hasPassed({ result }) && request?.api.name === requests[0]!.api.name && !id.startsWith("bytes/") ? [request] : [],
   );
   const passedVersions = new Set(passed.map(({ version }) => version));
   if (!requests.some(({ version }) => passedVersions.has(version))) return [];
@@ -37,10 +37,13 @@ export function findSuspectShapes(
   return shapes.length <= MAX_SHAPES ? shapes.filter((shape) => !POSITION.test(shape)) : [];
 }
 
-/** Returns the clients of the census that sent each of these shapes. Without a shape, it names none. */
-export function listCommonSenders(shapes: readonly string[]): string[] {
+/** Returns the clients of the census that sent each of these shapes, and a failed version. Without a shape, none. */
+export function listCommonSenders(shapes: readonly string[], failed: readonly CheckResult[]): string[] {
   const [senders = [], ...otherSenders] = shapes.map(listSenders);
-  return senders.filter((client) => otherSenders.every((others) => others.includes(client)));
+  const versionSenders = failed.flatMap(({ request }) =>
+    request ? listVersionSenders(request.api.name, request.version) : [],
+  );
+  return senders.filter((client) => [versionSenders, ...otherSenders].every((others) => others.includes(client)));
 }
 
 /** Whether a check sends one valid request to the right broker, and its timing doesn't matter. */

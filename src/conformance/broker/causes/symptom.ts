@@ -4,6 +4,7 @@ import {
   type CheckResult,
   CRASHED,
   HAS_WAITED,
+  isErrorRow,
   OUTCOME,
   RESPONDED,
   SERVED,
@@ -46,6 +47,9 @@ const OMISSIONS: Readonly<Record<string, string>> = {
   "move-leader": "a reassignment hasn't finished",
 };
 
+/** Any other error leaves it open whether something has happened. */
+const ERRORS_OF_OMISSIONS: readonly string[] = ["NONE", "REBALANCE_IN_PROGRESS"];
+
 /** Describes a failed check. */
 export function findSymptom({ api, failure }: CheckResult): FailureSymptom {
   const symptom = describeDifference(api ?? failure!.step.api, failure!);
@@ -72,9 +76,10 @@ function describeDifference(api: string, failure: CheckFailure): FailureSymptom 
     const harm = (kafka?.rows[OUTCOME] ?? RESPONDED) === RESPONDED ? "refused" : "wrong-error";
     return ofApi(harm, outcome === SILENT ? "gets no response" : "closes the connection");
   }
-  const omission = failure.isOverdue && OMISSIONS[step.rule];
+  const isInconclusive = isErrorRow(row) && !ERRORS_OF_OMISSIONS.includes(nameError(rows[row] ?? ""));
+  const omission = failure.isOverdue && !isInconclusive && OMISSIONS[step.rule];
   if (omission) return { harm: "wrong-data", key: step.rule, text: `shows that ${omission}`, field: step.rule };
-  if (/errorCode$/i.test(row) && kafka?.rows[row] && rows[row]) {
+  if (isErrorRow(row) && kafka?.rows[row] && rows[row]) {
     const [expected, got] = [nameError(kafka.rows[row]), nameError(rows[row])];
     const symptom = describeError(api, step.rule, expected, got);
     const innerError = expected === "NONE" && findInnerError(kafka.rows, row);
@@ -91,20 +96,22 @@ function describeDifference(api: string, failure: CheckFailure): FailureSymptom 
     const field = row === HAS_WAITED && rows[row] === "true" ? "lateResponse" : "fact";
     return { ...ofApi("wrong-data", `differs from Kafka on "${row.slice(1, -1)}"`), field };
   }
-  const parts = row.replaceAll(/\[\d+\]/g, "").split(".");
-  const isCount = parts.at(-1) === "length";
-  const field = parts.at(isCount ? -2 : -1)!;
+  const field = nameField(row);
   const wrongValue = failure.reason.endsWith("got null") ? "null for" : "a wrong";
-  const text = `returns ${isCount ? "the wrong number of" : wrongValue} \`${field}\``;
+  const text = `returns ${row.endsWith(".length") ? "the wrong number of" : wrongValue} \`${field}\``;
   return { ...ofApi(relation?.isUnreadable ? "unreadable" : "wrong-data", text), field };
+}
+
+/** Returns the name of a row's field, or of the list whose length it has. */
+export function nameField(row: string): string {
+  const path = row.replace(/\.length$/, "").replaceAll(/\[\d+\]/g, "");
+  return path.slice(path.lastIndexOf(".") + 1);
 }
 
 /** Returns the error that all entries below an error code have, if they share one. */
 function findInnerError(rows: Rows, outerRow: string): string | undefined {
   const path = outerRow.slice(0, outerRow.lastIndexOf(".") + 1);
-  const innerRows = Object.keys(rows).filter(
-    (row) => row !== outerRow && row.startsWith(path) && /errorCode$/i.test(row),
-  );
+  const innerRows = Object.keys(rows).filter((row) => row !== outerRow && row.startsWith(path) && isErrorRow(row));
   const names = new Set(innerRows.map((row) => nameError(rows[row]!)));
   return names.size === 1 && !names.has("NONE") ? [...names][0] : undefined;
 }

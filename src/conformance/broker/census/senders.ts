@@ -4,6 +4,8 @@ import stored from "./census.json" with { type: "json" };
 export interface Census {
   /** The clients, and how many requests of each were counted. */
   clients: { name: string; requests: number }[];
+  /** For each API and version, such as `Fetch v11`, the indexes of the clients that sent it. */
+  versions: Record<string, number[]>;
   /** For each shape, the indexes of the clients that sent it. */
   shapes: Record<string, number[]>;
 }
@@ -13,5 +15,14 @@ export const CENSUS: Census = stored;
 
 /** Returns the clients that sent a shape during the census. Others may send it too, with other settings. */
 export function listSenders(shape: string): string[] {
-  return Object.hasOwn(CENSUS.shapes, shape) ? CENSUS.shapes[shape]!.map((index) => CENSUS.clients[index]!.name) : [];
+  return Object.hasOwn(CENSUS.shapes, shape) ? CENSUS.shapes[shape]!.map(nameClient) : [];
+}
+
+/** Returns the clients that sent a version of an API to Kafka. Others may send it to a broker with fewer versions. */
+export function listVersionSenders(api: string, version: number): string[] {
+  return (CENSUS.versions[`${api} v${version}`] ?? []).map(nameClient);
+}
+
+function nameClient(index: number): string {
+  return CENSUS.clients[index]!.name;
 }

@@ -55,6 +55,12 @@ const VIA_ANY_OTHER: CheckAction<"Metadata"> = {
   })),
 };
 
+/** What holds for the response to an unknown version of ApiVersions. */
+export const VERSIONS_FALLBACK = {
+  rule: "api-versions-fallback",
+  text: "Kafka responds to an unknown version of ApiVersions in v0, with UNSUPPORTED_VERSION and the versions that it has.",
+} as const;
+
 const MESSAGES_PAGE = "guides/messages/";
 const CLIENTS_PAGE = "guides/build-a-broker/#clients";
 
@@ -70,9 +76,8 @@ export const MANNERS: readonly CheckSeries<BrokerCheck>[] = [
       { name: "version-too-high", rule: "unknown-version", ...VIA_ANY_OTHER,
         connection: sendProbe((make) => [withUnknown(VERSION_BYTE, make())]),
         text: "Kafka closes the connection if it doesn't know the version, except for ApiVersions." },
-      { name: "api-versions-fallback", rule: "api-versions-fallback", ...VIA_VERSIONS,
-        connection: sendProbe((make, version) => [makeFutureVersion(make, version)]), facts: describeOwnEntry,
-        text: "Kafka responds to an unknown version of ApiVersions in v0, with UNSUPPORTED_VERSION and the versions that it has." },
+      { name: "api-versions-fallback", ...VERSIONS_FALLBACK, ...VIA_VERSIONS,
+        connection: sendProbe((make, version) => [makeFutureVersion(make, version)]), facts: describeOwnEntry },
       { name: "api-versions-retry", rule: "api-versions-fallback", ...VIA_VERSIONS,
         connection: sendProbe((make, version) => [makeFutureVersion(make, version), make()]),
         text: "Kafka keeps the connection open after an unknown version of ApiVersions, so that the client can try again." },

@@ -3,7 +3,7 @@ import {
   type BrokerEntry,
   type CheckFailure,
   type CheckResult,
-  listSenders,
+  listVersionSenders,
 } from "../../../../conformance/broker/index.ts";
 import { SERVED_SITE } from "../../../io/served-site.ts";
 import { oneLine, style } from "../../../io/style.ts";
@@ -13,6 +13,7 @@ import { formatBytesAround } from "../bytes-around.ts";
 import { formatToCopy, listSome } from "../report-parts.ts";
 
 const ROWS_AROUND = 4;
+const MAX_EARLIER_STEPS = 6;
 const PIPE_WIDTH = 120;
 /** A longer `kwire send` command is only in the JSON and in the JUnit file. */
 const LONGEST_COMMAND = 160;
@@ -23,10 +24,11 @@ export function failureText(
   label: string,
   columns: number | undefined,
 ): string {
-  const { id, failure, command, checkCommand } = first;
+  const { id, version, failure, command, checkCommand } = first;
   const paragraph = (text: string): string => wrap(`  ${prose(text)}`, columns);
   const lines = [
     `${style("red", "FAIL")} ${style("bold", id)}${label}`,
+    ...(failure!.earlierSteps.length > 0 ? [paragraph(formatEarlierSteps(failure!))] : []),
     paragraph(ruleLine(failure!)),
     paragraph(failureLine(first)),
     ...failureDetails(failure!, (columns ?? PIPE_WIDTH) - 2).map((line) => `  ${line}`),
@@ -37,12 +39,21 @@ export function failureText(
   const { row, field, kafka, step } = failure!;
   if (kafka && field && field !== row)
     lines.push(paragraph("The table sorts entries and joins batches, so its paths differ."));
-  const users = listSenders(step.api);
+  const users = version === undefined ? [] : listVersionSenders(step.api, version);
   if (users.length > 0 && step.connection?.kind !== "frames")
-    lines.push(paragraph(`${step.api} is used by ${users.join(", ")}.`));
+    lines.push(paragraph(`Clients that send ${step.api} v${version} include ${users.join(", ")}.`));
   if (shapes.length > 0) lines.push(paragraph(`No check passed in which ${shapes.join(", or ")}.`));
   if (others.length > 0) lines.push(paragraph(`Similar failures: ${listSome(others.map((other) => other.id))}`));
   return lines.join("\n");
+}
+
+/** Of a step that runs in each version, only the last one is named. */
+function formatEarlierSteps({ earlierSteps }: CheckFailure): string {
+  const names = earlierSteps.map(({ name }) => name.replace(/\/v\d+$/, ""));
+  const steps = earlierSteps.filter((_, index) => names[index] !== names[index + 1]);
+  const shown = steps.slice(-MAX_EARLIER_STEPS).map(({ name, sent }) => `${name} (${sent})`);
+  const hidden = steps.length > shown.length ? [`${steps.length - shown.length} more`] : [];
+  return `Earlier steps: ${[...hidden, ...shown].join(", ")}.`;
 }
 
 /** Says what was sent, and which rule is broken. */
@@ -67,7 +78,7 @@ function bytesAround({ response, byteOffset }: CheckFailure): string[] {
   return [formatBytesAround(response, byteOffset)];
 }
 
-function sideBySide({ kafka, rows, row, fault }: CheckFailure, width: number): string[] {
+function sideBySide({ kafka, rows, row, differingRows = [], fault }: CheckFailure, width: number): string[] {
   // The values of a response to another request mean nothing.
   if (!kafka || fault === "order") return [];
   const keys = [...new Set([...Object.keys(kafka.rows), ...Object.keys(rows)])];
@@ -78,14 +89,17 @@ function sideBySide({ kafka, rows, row, fault }: CheckFailure, width: number): s
     const line = oneLine(text);
     return line.length > valueWidth ? `${line.slice(0, valueWidth - 1)}…` : line;
   };
+  // The recordings have null as empty.
+  const kafkaValue = (key: string): string | undefined =>
+    rows[key] === "null" && /^(?:""|0)$/.test(kafka.rows[key] ?? "") ? `${kafka.rows[key]} or null` : kafka.rows[key];
   const lines = [
     ["", `Kafka ${kafka.release}`, "yours"],
-    ...shown.map((key) => [key, cell(kafka.rows[key]), cell(rows[key])]),
+    ...shown.map((key) => [key, cell(kafkaValue(key)), cell(rows[key])]),
   ];
   const [keyWidth = 0, left = 0, right = 0] = [0, 1, 2].map((i) => widest(lines.map((line) => line[i]!)));
   const room = Math.max(12, Math.min(keyWidth, width - left - right - 6));
   return lines.map(([key = "", theirs = "", ours], i) => {
-    const isIt = i > 0 && key === row;
+    const isIt = i > 0 && (key === row || differingRows.includes(key));
     const name = key.length > room ? `…${key.slice(1 - room)}` : key;
     const text = `${isIt ? ">" : " "} ${name.padEnd(room)}  ${theirs.padEnd(left)}  ${ours}`;
     return isIt ? style("red", text) : i === 0 ? style("bold", text) : text;

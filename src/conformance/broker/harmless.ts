@@ -1,0 +1,54 @@
+import type { Body, CheckStep, Rows, SeriesState } from "./check.ts";
+import { memberOf } from "./checks/bodies.ts";
+
+/** A way to differ from Kafka that stops no client. Each one needs a source. */
+export interface HarmlessDifference {
+  /** What the broker does, and why that is fine. */
+  reason: string;
+  appliesTo(step: CheckStep): boolean;
+  /** Returns the rows that show it. */
+  listRows(rows: Rows): string[];
+  /** Returns a second request, if a real fault looks the same. Its response is judged instead. */
+  confirmWith?(series: SeriesState): Body;
+}
+
+const HARMLESS_DIFFERENCES: readonly HarmlessDifference[] = [
+  // Java's `AbstractCoordinator` only compares these if they aren't null, so it does reject an empty string.
+  // franz-go and sarama don't use them. They came in v5, and librdkafka and kafkajs stop at v3.
+  {
+    reason: "SyncGroup returns null for the protocol's type or name. Kafka fills in both, but clients accept null",
+    appliesTo: ({ api }) => api === "SyncGroup",
+    listRows: (rows) => ["protocolType", "protocolName"].filter((row) => rows[row] === "null"),
+  },
+  // The recordings have two entries from Kafka 3.9, which lacks the newest versions, and one from 4.4.
+  {
+    reason: "ListOffsets rejects a repeated partition in two entries, like Kafka 3.9. Kafka 4.4 returns one",
+    appliesTo: ({ rule }) => rule === "reject-repeated-partition",
+    listRows: (rows) => (hasTwoEqualEntries(rows, "topics[0].partitions") ? ["topics[0].partitions.length"] : []),
+  },
+  // Java's `AbstractCoordinator` joins again after both errors. A member that wrongly stays also gets this one,
+  // but not for its own generation: the group has no other member, so only its removal ends that generation.
+  {
+    reason:
+      "Heartbeat checks the generation before the member ID, unlike Kafka. The member was removed, and clients join again after either error",
+    appliesTo: ({ api, name }) => api === "Heartbeat" && name === "removed",
+    listRows: (rows) => (rows.errorCode === "ILLEGAL_GENERATION (22)" ? ["errorCode"] : []),
+    confirmWith: memberOf,
+  },
+];
+
+/** Returns the harmless difference that explains one of the rows that differ from Kafka's. */
+export function findHarmlessDifference(
+  step: CheckStep,
+  rows: Rows,
+  differingRows: readonly string[],
+): HarmlessDifference | undefined {
+  return HARMLESS_DIFFERENCES.find(
+    ({ appliesTo, listRows }) => appliesTo(step) && listRows(rows).some((row) => differingRows.includes(row)),
+  );
+}
+
+function hasTwoEqualEntries(rows: Rows, list: string): boolean {
+  const isEqual = (field: string): boolean => rows[`${list}[0].${field}`] === rows[`${list}[1].${field}`];
+  return rows[`${list}.length`] === "2" && isEqual("partitionIndex") && isEqual("errorCode");
+}

@@ -1,0 +1,105 @@
+// Differences from Kafka that stop no client. Kafka's side is from the real recordings.
+import { expect, test } from "vitest";
+import { listCauses } from "../../../src/conformance/broker/causes/causes.ts";
+import type { Body } from "../../../src/conformance/broker/check.ts";
+import { recordedExpectations, runConformance } from "../../../src/conformance/broker/index.ts";
+import { errorCodes } from "../../../src/core/messages/index.ts";
+import { targetOf } from "../../../src/live/client/index.ts";
+import { ADDRESS, MadeUpBroker, withoutWaiting } from "./made-up-broker.ts";
+
+const { NONE, ILLEGAL_GENERATION, UNKNOWN_MEMBER_ID, GROUP_ID_NOT_FOUND, INVALID_REQUEST } = errorCodes;
+const GENERATION = 1;
+const recorded = await recordedExpectations();
+
+/** Runs the checks with these IDs. In the steps that lead up to them, Kafka responds like the broker. */
+async function runChecks(suite: number, ...ids: string[]) {
+  const { checks } = await withoutWaiting(() =>
+    runConformance(targetOf({ to: ADDRESS, write: true }), {
+      expectations: (id, version, rows) =>
+        ids.includes(id) ? recorded(id, version, rows) : [{ release: "4.4", rows }],
+      suite,
+      isWanted: (id) => ids.includes(id),
+    }),
+  );
+  return checks;
+}
+
+/** Returns a broker whose groups have one member. */
+function startCoordinator(syncResponse: Body = {}): MadeUpBroker {
+  const broker = new MadeUpBroker("Metadata FindCoordinator JoinGroup:0-3 SyncGroup:5-5 Heartbeat");
+  broker.replies.JoinGroup = () => ({ memberId: "me", leader: "me", generationId: GENERATION });
+  broker.replies.SyncGroup = ({ body }) => ({ assignment: body.assignments[0]?.assignment, ...syncResponse });
+  return broker;
+}
+
+const SYNC = "behaviour/session-timeout/sync";
+const REMOVED = "behaviour/session-timeout/removed";
+
+test.each<[string, number, Body, RegExp]>([
+  ["both values", 4, { protocolType: "consumer", protocolName: "range" }, /^pass: undefined$/],
+  ["null", 3, { protocolType: null, protocolName: null }, /^pass: undefined$/],
+  ["null", 4, { protocolType: "consumer", protocolName: null }, /^note: SyncGroup returns null/],
+  ["an empty name", 4, { protocolType: null, protocolName: "" }, /^fail: expected "range", got ""$/],
+  ["no assignment", 4, { protocolType: null, protocolName: null, assignment: new Uint8Array(0) }, /^fail: expected 0/],
+])("SyncGroup with %s for its protocol has its result in suite %i", async (_, suite, response, pattern) => {
+  startCoordinator(response);
+  const { result, reason } = (await runChecks(suite, SYNC)).at(-1)!;
+  expect(`${result}: ${reason}`).toMatch(pattern);
+});
+
+test("a series goes on after a note", async () => {
+  startCoordinator({ protocolType: null, protocolName: null }).replies.Heartbeat = () => ({
+    errorCode: UNKNOWN_MEMBER_ID,
+  });
+  expect(await runChecks(4, SYNC, REMOVED)).toMatchObject([{ result: "note" }, { result: "pass" }]);
+});
+
+test.each<[ownGenerationError: number, suite: number, RegExp]>([
+  [UNKNOWN_MEMBER_ID, 3, /^pass/],
+  [UNKNOWN_MEMBER_ID, 4, /^note: Heartbeat checks the generation before the member ID/],
+  [ILLEGAL_GENERATION, 4, /^note: Heartbeat checks the generation before the member ID/],
+  [NONE, 3, /^fail: Heartbeat shows that a silent member stays/],
+  [GROUP_ID_NOT_FOUND, 3, /^fail: Heartbeat returns GROUP_ID_NOT_FOUND instead of UNKNOWN_MEMBER_ID/],
+])(
+  "after ILLEGAL_GENERATION, the error %i for the own generation decides in suite %i",
+  async (error, suite, pattern) => {
+    const broker = startCoordinator();
+    broker.replies.Heartbeat = ({ body }) => ({
+      errorCode: body.generationId === GENERATION ? error : ILLEGAL_GENERATION,
+    });
+    const checks = await runChecks(suite, REMOVED);
+    const { result, reason } = checks.at(-1)!;
+    expect(`${result}: ${result === "fail" ? listCauses(checks, checks)[0]!.summary : reason}`).toMatch(pattern);
+    // An earlier one would extend the session.
+    const generations = broker.list("Heartbeat").map(({ body }) => body.generationId);
+    expect(generations.indexOf(GENERATION)).toBe(generations.length - 1);
+  },
+);
+
+test("a broker that responds like Kafka gets no second heartbeat", async () => {
+  const broker = startCoordinator();
+  broker.replies.Heartbeat = () => ({ errorCode: UNKNOWN_MEMBER_ID });
+  expect(await runChecks(4, REMOVED)).toMatchObject([{ result: "pass" }]);
+  expect(broker.list("Heartbeat")).toHaveLength(1);
+});
+
+test.each([
+  [[INVALID_REQUEST], "pass"],
+  [[INVALID_REQUEST, INVALID_REQUEST], "note"],
+  [[INVALID_REQUEST, NONE], "fail"],
+  [[NONE, NONE], "fail"],
+])("the errors %j for a repeated partition are a %s", async (errors, result) => {
+  new MadeUpBroker("Metadata CreateTopics DeleteTopics Produce:3-9 ListOffsets:11-11").replies.ListOffsets = ({
+    body,
+  }) => ({ topics: [{ name: body.topics[0].name, partitions: errors.map((errorCode) => ({ errorCode })) }] });
+  expect(await runChecks(4, "behaviour/lookups/repeated-partition")).toMatchObject([{ result }]);
+});
+
+test("a failure has the earlier steps that changed something", async () => {
+  startCoordinator().replies.Heartbeat = () => ({ errorCode: NONE });
+  const [{ failure } = {}] = await runChecks(3, REMOVED);
+  expect(failure!.earlierSteps).toEqual([
+    { name: "join", sent: "JoinGroup v3" },
+    { name: "sync", sent: "SyncGroup v5" },
+  ]);
+});
