@@ -51,7 +51,7 @@ function encodeWithAnyProducer(batch: Body): Buffer {
   return bytes;
 }
 
-function readFrames(socket: Socket, take: (bytes: Buffer) => void): void {
+export function readFrames(socket: Socket, take: (bytes: Buffer) => void): void {
   let held = Buffer.alloc(0);
   socket.on("data", (chunk: Buffer) => {
     held = Buffer.concat([held, chunk]);

@@ -76,6 +76,6 @@ test("a group that always rebalances is unclear, and a Fetch that hangs stops th
     expect.stringMatching(
       /^unclear: the group doesn't become stable\. Last, Heartbeat v4 returned REBALANCE_IN_PROGRESS/,
     ),
-    "stops: Fetch v18 gets no response",
+    expect.stringMatching(/^stops: Fetch v18 gets no response within \d+ s$/),
   ]);
 });

@@ -106,7 +106,7 @@ describe("a write", () => {
       "stops",
       "Produce v9 closes the connection",
     ],
-    ["gets no response for a short time", () => "silent", "unclear", "Produce v9 gets no response"],
+    ["gets no response for a short time", () => "silent", "unclear", "Produce v9 gets no response within 0 s"],
     [
       "gets another partition's result",
       (request) => accept(request, { index: 1 }),

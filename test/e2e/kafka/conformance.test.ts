@@ -112,7 +112,7 @@ test("Kafka passes, and only --write changes it: by its internal topics", async 
     ]);
     const { checks, counts, leftovers } = JSON.parse(stdout);
     expect([checks.filter(({ result }: { result: string }) => result === "fail"), leftovers]).toEqual([[], []]);
-    expect(code).toBe(0);
+    expect([code, counts.note]).toEqual([0, 0]);
     return counts.pass;
   };
   const before = await snapshot();

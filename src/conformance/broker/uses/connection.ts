@@ -91,7 +91,7 @@ export class ImitatedConnection {
     }
     if (missing) {
       const hasLasted = waitedMs >= this.#clock.lastingMs && !WAITING_APIS.includes(api);
-      throw fail(hasLasted ? "stops" : "unclear", "gets no response");
+      throw fail(hasLasted ? "stops" : "unclear", `gets no response within ${Math.round(waitedMs / 1000)} s`);
     }
     // Clients ignore bytes after the last field.
     if (fault && frame?.error?.code !== "leftover") {

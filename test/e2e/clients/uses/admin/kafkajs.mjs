@@ -1,0 +1,13 @@
+// Creates a topic, lists it and describes it: BOOTSTRAP TOPIC.
+import { createRequire } from "node:module";
+import { setTimeout as sleep } from "node:timers/promises";
+
+const { Kafka } = createRequire(import.meta.url)("kafkajs");
+const [bootstrap, topic] = process.argv.slice(2);
+const admin = new Kafka({ brokers: [bootstrap], logLevel: 0 }).admin();
+await admin.connect();
+await admin.createTopics({ topics: [{ topic, numPartitions: 2, replicationFactor: 1 }] });
+while (!(await admin.listTopics()).includes(topic)) await sleep(200);
+await admin.fetchTopicMetadata({ topics: [topic] });
+console.log('{"event":"done"}');
+await admin.disconnect();

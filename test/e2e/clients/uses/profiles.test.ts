@@ -1,0 +1,123 @@
+// Proves the profiles: each pinned library sends what kwire's imitation of it sends.
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { Cluster as BrokerCluster } from "../../../../src/conformance/broker/cluster.ts";
+import { Links } from "../../../../src/conformance/broker/links.ts";
+import { CLIENT_PROFILES } from "../../../../src/conformance/broker/uses/profiles.ts";
+import { UseStage } from "../../../../src/conformance/broker/uses/stage.ts";
+import { USE_CHECKS } from "../../../../src/conformance/broker/uses/uses.ts";
+import type { DecodedFrame } from "../../../../src/core/protocol/index.ts";
+import { BATCH } from "../../../../src/core/records/index.ts";
+import { targetOf } from "../../../../src/live/client/index.ts";
+import { kwire } from "../../../cli/run.ts";
+import { Cluster } from "../../kafka/cluster.ts";
+import { LIBRARIES } from "../libraries.ts";
+import { playRealUse, prepareRealClient } from "./real-clients.ts";
+import { startWatchingProxy } from "./watching-proxy.ts";
+
+/** These differ between runs, so only whether they are set counts. */
+const VARYING =
+  /^(?:clusterId|nodeId|topicId|memberId|generationId\w*|memberEpoch|\w*[pP]roducerId|sessionId|fetchOffset|committedOffset|committedMetadata|reason)$/;
+
+/** What only the library or only its imitation sends, and why that doesn't matter. */
+const KNOWN_DIFFERENCES: Readonly<Record<string, RegExp>> = {
+  // The imitation fetches twice, and doesn't close its session. Java counts a request's time down, and says why it joins.
+  java: /^Fetch \S+\.(?:sessionEpoch = (?![01]$)|topics = \[\])|^CreateTopics \S+timeoutMs|^JoinGroup \S+reason = set/,
+  // The adapter shortens the default wait.
+  kafkajs: /^Fetch \S+maxWaitMs = 5000?$/,
+  // As with Java. The request that closes the session has limits of 1.
+  "franz-go": /^Fetch \S+\.(?:sessionEpoch = (?![01]$)|topics = \[\]|max\w+ = 1$)/,
+};
+
+const kafka = new Cluster();
+let links: Links;
+let stage: UseStage;
+beforeAll(async () => {
+  await kafka.start(1);
+  links = new Links(targetOf({ to: kafka.address(), write: true }));
+  await links.start();
+  const cluster = new BrokerCluster(links, undefined);
+  await cluster.describe();
+  stage = new UseStage(links, cluster, { deadline: 0, lastingMs: 0, signal: undefined });
+});
+afterAll(async () => {
+  links.close();
+  await kafka[Symbol.asyncDispose]();
+});
+
+/** Lists a request's API and version, and each of its values. Entries of a list share their path. */
+function listFacts({ api, version, body }: DecodedFrame, isFirstOnConnection: boolean): string[] {
+  const request = `${api.name} v${version}`;
+  const listValues = (value: unknown, path: string): string[] => {
+    const key = path.split(".").at(-1)!;
+    if (value instanceof Uint8Array) return [`${path} = ${describeBytes(key, Buffer.from(value))}`];
+    if (Array.isArray(value))
+      return value.length > 0 ? value.flatMap((entry) => listValues(entry, path)) : [`${path} = []`];
+    if (typeof value === "object" && value !== null)
+      return Object.entries(value).flatMap(([name, inner]) => listValues(inner, `${path}.${name}`));
+    const isUnset = [null, "", -1, -1n, "AAAAAAAAAAAAAAAAAAAAAA"].includes(value as never);
+    return [
+      `${path} = ${VARYING.test(key) && !isUnset ? "set" : String(value).replace(/kwire-conformance-\S+/, "NAME")}`,
+    ];
+  };
+  return [
+    request,
+    ...(isFirstOnConnection
+      ? [`a connection starts with ${api.name === "ApiVersions" ? request : "another API"}`]
+      : []),
+    ...listValues(body, request),
+  ];
+}
+
+function describeBytes(key: string, bytes: Buffer): string {
+  // Its partitions depend on who joined first, so only its version and its user data count.
+  if (key === "assignment") return `${bytes.toString("hex", 0, 2)} … ${bytes.toString("hex", bytes.length - 4)}`;
+  // A subscription has its version, one topic, and the rest.
+  if (key !== "records")
+    return `${bytes.toString("hex", 0, 6)} NAME ${bytes.toString("hex", 8 + bytes.readInt16BE(6))}`;
+  const fields = [BATCH.partitionLeaderEpoch, BATCH.attributes, BATCH.producerEpoch, BATCH.baseSequence];
+  return fields.map(({ at, size }) => bytes.toString("hex", at, at + size)).join(" ");
+}
+
+/** Leaves out the requests with which kwire prepares and cleans up. */
+function collectFacts(...proxies: { connections: readonly DecodedFrame[][] }[]): string[] {
+  const facts = proxies
+    .flatMap(({ connections }) => connections)
+    .filter(([first]) => first?.header.clientId !== "kwire")
+    .flatMap((requests) => requests.flatMap((request, index) => listFacts(request, index === 0)));
+  return [...new Set(facts)].sort();
+}
+
+describe.each(CLIENT_PROFILES)("$name", (profile) => {
+  test("has the release that CI installs", () => {
+    expect(LIBRARIES.find(({ name }) => name === profile.id)!.version).toBe(profile.release);
+  });
+
+  test("sends what its imitation sends", { timeout: 600_000 }, async () => {
+    const client = await prepareRealClient(profile.id);
+    using real = await startWatchingProxy(kafka.address());
+    // What a library sends in a rebalance depends on races, such as which member had read a partition.
+    using rebalancing = await startWatchingProxy(kafka.address());
+    using imitated = await startWatchingProxy(kafka.address());
+    stage.clock.deadline = Date.now() + 120_000;
+    const checks = USE_CHECKS.filter((check) => check.profile === profile);
+    const flags = ["--suite", "4", "--allow-changes", "--timeout", "30", "--json", "--only", `uses/${profile.id}`];
+    const [{ stdout }, ...finished] = await Promise.all([
+      kwire(["conformance", imitated.to, ...flags]),
+      ...checks.map(({ use }) =>
+        playRealUse(client, use, {
+          stage,
+          bootstrap: (use.clientCount > 1 ? rebalancing : real).to,
+          name: `kwire-conformance-${Date.now()}-${use.name}`,
+        }),
+      ),
+    ]);
+    expect(JSON.parse(stdout).uses.map(({ cell }: { cell: string }) => cell)).toEqual(checks.map(() => "passes"));
+    expect(finished).toEqual(checks.map(() => true));
+    const findOnlyIn = (facts: string[], others: string[]): string[] =>
+      facts.filter((fact) => !others.includes(fact) && !KNOWN_DIFFERENCES[profile.id]?.test(fact));
+    expect({
+      onlyReal: findOnlyIn(collectFacts(real), collectFacts(imitated)),
+      onlyImitated: findOnlyIn(collectFacts(imitated), collectFacts(real, rebalancing)),
+    }).toEqual({ onlyReal: [], onlyImitated: [] });
+  });
+});
