@@ -88,7 +88,7 @@ test("conformance really prints the failure in its block of text", async () => {
   using broker = await startExample("mock-broker", (source) => source.replace("producerId !== -1n", "false"));
   const args = ["conformance", broker.to, "--write", "--only", "behaviour/idempotence/retry"];
   const printed = (await kwire(args)).stdout.replaceAll(broker.to, "127.0.0.1:9092");
-  expect(printed).toContain(blocks("text", read("docs/conformance.md"))[0]);
+  expect(printed).toContain(blocks("text", read("docs/conformance.md"))[1]);
 });
 
 test("the tap really prints its verdict, and reads its scenario", async () => {
@@ -142,7 +142,7 @@ test.each([0, 1])("job %i of the contract has the keys that an adapter gets", as
 });
 
 test("the manual has no other blocks", () => {
-  expect(blocks("text")).toHaveLength(6);
+  expect(blocks("text")).toHaveLength(7);
   expect(blocks("json")).toHaveLength(2);
   expect(new Set(manual.match(/(?<=^```)\w+/gm))).toEqual(
     new Set(["console", "java", "json", "properties", "sh", "shell", "text", "ts"]),

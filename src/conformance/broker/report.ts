@@ -7,7 +7,7 @@ import type { CheckStep } from "./check.ts";
 import { LATEST_BROKER_SUITE, type ListedCheck, listChecks } from "./checks/all.ts";
 import { CrashError } from "./crash-error.ts";
 import { recordedExpectations } from "./expectations.ts";
-import type { CheckFailure, CheckResult } from "./judge.ts";
+import { type CheckFailure, type CheckResult, hasPassed } from "./judge.ts";
 import { runConformance } from "./run.ts";
 import { CELL_RESULTS } from "./uses/play-uses.ts";
 import type { UseCell } from "./uses/problem.ts";
@@ -109,11 +109,7 @@ export class BrokerReport extends shared.SuiteReport<BrokerEntry, BrokerOptions>
     if (error) throw error;
     // The broker's versions decide which checks exist, so this can't come first.
     shared.requireMatches("--only", only, this.checks, this.allChecks);
-    if (
-      !this.checks.some(
-        ({ result, isProblem, isKnown }) => result === "pass" || result === "note" || isProblem || isKnown,
-      )
-    )
+    if (!this.checks.some(({ result, isProblem, isKnown }) => hasPassed({ result }) || isProblem || isKnown))
       throw new KwireError(`no check could run, so there is no verdict. ${checks[0]!.id}: ${checks[0]!.reason}`, {
         code: "invalid-value",
         location: this.address,

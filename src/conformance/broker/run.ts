@@ -7,7 +7,7 @@ import { listSeries } from "./checks/all.ts";
 import { cleanUp, type Traces } from "./clean-up.ts";
 import { Cluster } from "./cluster.ts";
 import type { Expectations } from "./expectations.ts";
-import type { CheckResult } from "./judge.ts";
+import { type CheckResult, hasPassed } from "./judge.ts";
 import { Links } from "./links.ts";
 import { FIRST_THOROUGH_SUITE, type PlannedSeries, planRun } from "./plan.ts";
 import { RunRelations } from "./relations/run-relations.ts";
@@ -135,7 +135,7 @@ async function runAll(
       const id = `${series.id}/${step.name}`;
       let result = (await attempt(() => run.run(step))) ?? { id, result: "skipped", reason: AFTER_DEATH };
       // After an interruption, kwire no longer waits for a broker that isn't ready.
-      if (signal?.aborted && result.result !== "pass") result = { id, result: "skipped", reason: "interrupted" };
+      if (signal?.aborted && !hasPassed(result)) result = { id, result: "skipped", reason: "interrupted" };
       const earlierResult = results.get(id)?.result;
       const isNewFailure = result.result === "fail" && earlierResult !== "fail";
       // A check that was asked for mustn't be skipped silently because of one that wasn't.
@@ -144,7 +144,7 @@ async function runAll(
       const failsInRerun = isNewFailure && earlierResult !== undefined && !hasFailedStep;
       hasFailedStep ||= result.result === "fail";
       if (!reported.has(series.steps[index]!) && !blocksOthers && !failsInRerun) continue;
-      if (earlierResult === "pass") result.reason += PASSED_AT_FIRST;
+      if (isNewFailure && earlierResult && hasPassed({ result: earlierResult })) result.reason += PASSED_AT_FIRST;
       results.set(id, result);
       options.onResult?.(result, total);
     }

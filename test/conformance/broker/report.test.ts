@@ -39,7 +39,7 @@ describe("the text", () => {
     expect(await check("bytes/ListGroups")).toMatchInlineSnapshot(`
       {
         "code": 0,
-        "stderr": "This was suite 1. For more checks, add --suite 3.
+        "stderr": "This was suite 1. For more checks, add --suite 4.
       ",
         "stdout": "127.0.0.1:1: 2 checks passed, none failed
 
@@ -155,7 +155,7 @@ describe("the text", () => {
     });
     const only = "behaviour/compression-none/produce,behaviour/compression-gzip/produce";
     const { stdout } = await check(only, ["--allow-changes"], { columns: 100 });
-    expect(stdout).toMatch(/write records in this case\. Sent by sarama\. \(1 check\)/);
+    expect(stdout).toMatch(/write records in this case\. Senders include sarama\. \(1 check\)/);
     expect(stdout).toContain("\n  No check passed in which Produce records.compression is gzip.\n");
   });
 
@@ -297,7 +297,7 @@ test("--json has the evidence of a failure", async () => {
         "skipped": 0,
       },
       "error": null,
-      "latestSuite": 3,
+      "latestSuite": 4,
       "leftovers": [],
       "prefix": "PREFIX",
       "suite": 1,

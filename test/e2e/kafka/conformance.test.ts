@@ -1,5 +1,5 @@
 // `kwire send` and `kwire conformance` against a real Kafka 4.4.
-import { writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { workingRequest } from "../../../site/src/lib/working-request.ts";
@@ -8,6 +8,7 @@ import { requests } from "../../../src/core/messages/index.ts";
 import { connect } from "../../../src/public/live.ts";
 import { kwire } from "../../cli/run.ts";
 import { startEditingProxy } from "../../conformance/broker/editing-proxy.ts";
+import { startWatchingProxy } from "../clients/uses/watching-proxy.ts";
 import { Cluster } from "./cluster.ts";
 import { BUGS_OF_ONE_BROKER, BUGS_OF_TWO_BROKERS, type PlantedBug, startProxies } from "./planted-bugs.ts";
 
@@ -125,6 +126,17 @@ test("Kafka passes, and only --write changes it: by its internal topics", async 
   };
   await expect.poll(withoutInternal, { timeout: 30_000 }).toEqual(before);
 }, 300_000);
+
+test("if old versions of InitProducerId fail, the table of uses is that of the manual", async () => {
+  using proxy = await startWatchingProxy(cluster.address(), ({ api, version, body }) => {
+    if (api.name === "InitProducerId" && version < 3) body.errorCode = -1;
+  });
+  const flags = ["--suite", "4", "--allow-changes", "--timeout", "30", "--only", "uses"];
+  const { code, stdout } = await kwire(["conformance", proxy.to, ...flags]);
+  const manual = readFileSync(new URL("../../../docs/conformance.md", import.meta.url), "utf8");
+  expect(stdout.replace(proxy.to, "127.0.0.1:9092")).toContain(/```text\n(.*?)```/s.exec(manual)![1]);
+  expect(code).toBe(3);
+});
 
 async function runBehindProxies(nodes: readonly number[], check: string, bug?: PlantedBug): Promise<string[]> {
   using proxies = await startProxies(

@@ -292,7 +292,7 @@ export function retention({ name }: SeriesState, value?: string): Body {
 }
 
 /** Matches the ACLs of the topic that doesn't exist, and no others. */
-export function aclFilter({ missing }: SeriesState): RequestTo<"DescribeAcls"> {
+export function aclFilter({ missing }: Pick<SeriesState, "missing">): RequestTo<"DescribeAcls"> {
   const anyone = { principalFilter: null, hostFilter: null, operation: 1, permissionType: 1 };
   return { resourceTypeFilter: TOPIC, resourceNameFilter: missing, patternTypeFilter: 3, ...anyone };
 }

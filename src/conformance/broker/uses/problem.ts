@@ -32,9 +32,11 @@ export interface UseClock {
   signal: AbortSignal | undefined;
 }
 
+/** How long an imitated client waits before it tries again, and between heartbeats. */
 export const PAUSE_MS = 200;
 const MAX_CONNECTION_ATTEMPTS = 3;
 
+/** Whether the time is up, or the user has stopped the run. */
 export function isOver({ deadline, signal }: UseClock): boolean {
   return Date.now() >= deadline || signal?.aborted === true;
 }

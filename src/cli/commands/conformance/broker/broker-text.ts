@@ -88,7 +88,7 @@ function formatCause(
   index: number,
   columns: number | undefined,
 ): string {
-  const senders = clients.length > 0 ? ` Sent by ${clients.join(", ")}.` : "";
+  const senders = clients.length > 0 ? ` Senders include ${clients.join(", ")}.` : "";
   const number = `${index + 1}. `.padStart(4);
   const text = prose(
     `${style("red", harm)}: ${oneLine(summary)} ${effect}${senders} (${counted(checks.length, "check")})`,
