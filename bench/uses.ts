@@ -116,7 +116,7 @@ async function imitate(
     if (request.header.clientId !== "kwire") edit(response, request);
   });
   using connection = await connect(proxy.to);
-  return (await playUses(connection, checks, `imitated-${++runCount}`, undefined)).results;
+  return (await playUses(connection, checks, { prefix: `imitated-${++runCount}`, allTraces: [] })).results;
 }
 
 async function playReal(checks: readonly UseCheck[], edit: Edit): Promise<boolean[]> {

@@ -30,6 +30,8 @@ export interface CheckResult {
   reason?: string;
   /** Whether it is skipped on purpose: by you, or because kwire never sends it. */
   isIntended?: boolean;
+  /** The failed check that it is skipped for. */
+  blockedBy?: string;
   failure?: CheckFailure;
   /** The request whose response was judged, if kwire can decode it. */
   request?: DecodedFrame | undefined;

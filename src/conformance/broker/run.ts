@@ -157,8 +157,7 @@ async function runAll(
       return links.target.write ? undefined : { result: "skipped", reason: "needs --write" };
     };
     const playable = useChecks.filter(({ id }) => !findObstacle(id));
-    const played = await playUses(shared, playable, prefix, signal);
-    useTraces.push(...played.traces);
+    const played = await playUses(shared, playable, { prefix, signal, allTraces: useTraces });
     for (const { id } of useChecks) {
       results.set(id, played.results.find((result) => result.id === id) ?? { id, ...findObstacle(id)! });
       options.onResult?.(results.get(id)!, total);

@@ -29,7 +29,7 @@ const MAX_SILENCES = 2;
 
 /** Runs the steps of one series. */
 export class SeriesRun {
-  readonly traces: Traces;
+  readonly traces: Traces & { state: SeriesState };
   readonly #shared: RunContext;
   readonly #series: CheckSeries;
   readonly #state: SeriesState;
@@ -146,7 +146,7 @@ export class SeriesRun {
     const { relation, hasDoneItsWork } = verdict.failure ?? {};
     const canGoOn = relation || (hasDoneItsWork && this.#shared.suite >= FIRST_THOROUGH_SUITE);
     if (step.stopsSeries && !hasPassed(verdict) && !canGoOn)
-      this.#rest ??= verdict.result === "fail" ? { result: "skipped", reason: `${id} failed` } : verdict;
+      this.#rest ??= verdict.result === "fail" ? { result: "skipped", reason: `${id} failed`, blockedBy: id } : verdict;
     return { id, ...(step.connection?.kind !== "frames" && !step.outcome && { api: step.api, version }), ...verdict };
   }
 

@@ -34,7 +34,8 @@ export function compareWithBaseline(report: SuiteReport, passed: ReadonlyMap<str
     const check = results.get(id);
     // A run also reports a failed check that a chosen one needs.
     const isWanted = isChosen(id) || (check !== undefined && hasFailed(check));
-    if (!isWanted || report.isKnown(id) || (check && report.isLeftOut(check))) changes.notCompared++;
+    const mayComeAndGo = report.isKnown(id) || (check?.blockedBy !== undefined && report.isKnown(check.blockedBy));
+    if (!isWanted || mayComeAndGo || (check && report.isLeftOut(check))) changes.notCompared++;
     else if (!check) {
       // A broker only gets the checks for the versions that it advertises.
       const reason = existingIds.has(id) ? "The run no longer has this check." : `Line ${line} names an unknown check.`;

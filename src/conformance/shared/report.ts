@@ -9,6 +9,8 @@ export interface BasicResult {
   result: "pass" | "note" | "fail" | "timeout" | "absent" | "skipped";
   /** Whether it is skipped on purpose, which `--strict` accepts. */
   isIntended?: boolean;
+  /** The failed check that it is skipped for. */
+  blockedBy?: string;
   /** Why it didn't pass. A codec's result has that in `deviation`. */
   reason?: string | undefined;
   deviation?: { reason: string } | undefined;

@@ -133,3 +133,15 @@ test.each([
     stderr: expect.stringContaining(message),
   });
 });
+
+test("a check that is skipped for a known failure isn't lost", async () => {
+  const series = "behaviour/idempotence";
+  new MadeUpBroker(
+    "Metadata CreateTopics DeleteTopics InitProducerId Produce ListOffsets Fetch",
+  ).replies.InitProducerId = () => ({ errorCode: -1 });
+  const path = file(`${HEADER} --allow-changes\n${series}/another-producer\n${series}/init\n`);
+  const flags = ["--allow-changes", "--baseline", path, "--only", `${series}/init,${series}/another-producer`];
+  const run = (known: string): Promise<Run> =>
+    kwire(["conformance", ADDRESS, ...flags, "--known-failures", file(known)]);
+  expect([(await run(`${series}/init`)).code, (await run("")).code]).toEqual([0, 3]);
+});

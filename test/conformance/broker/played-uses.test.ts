@@ -59,6 +59,27 @@ test.each<[string, (cluster: ScriptedCluster) => void, RegExp]>([
     ({ script }) => script.after("OffsetCommit", "each", (response) => Object.assign(response, { topics: [] })),
     /^unclear: OffsetCommit v9 lacks the partition/,
   ],
+  [
+    "a changed subscription",
+    ({ script }) =>
+      script.after("JoinGroup", "each", ({ members = [] }) =>
+        members.map((member) => Object.assign(member, { metadata: new Uint8Array(1) })),
+      ),
+    /^unclear: JoinGroup v9 lacks the subscriptions/,
+  ],
+  [
+    "one unknown error in Fetch",
+    ({ script }) => script.after("Fetch", 1, (response) => Object.assign(response, { errorCode: -1 })),
+    /^unclear: Fetch v18 returns UNKNOWN_SERVER_ERROR for a while$/,
+  ],
+  [
+    "an error of a partition that has a leader",
+    ({ script }) =>
+      script.after("Metadata", "each", ({ topics = [] }) =>
+        topics.map(({ partitions = [] }) => Object.assign(partitions[0]!, { errorCode: -1 })),
+      ),
+    /^unclear: Metadata v13 returns UNKNOWN_SERVER_ERROR$/,
+  ],
 ])("reading in a group with %s", async (_what, prepare, cell) => {
   expect(await play("uses/java/read-in-group", prepare)).toEqual([expect.stringMatching(cell)]);
 });
@@ -77,5 +98,20 @@ test("a group that always rebalances is unclear, and a Fetch that hangs stops th
       /^unclear: the group doesn't become stable\. Last, Heartbeat v4 returned REBALANCE_IN_PROGRESS/,
     ),
     expect.stringMatching(/^stops: Fetch v18 gets no response within \d+ s$/),
+  ]);
+});
+
+test("a member whose use stops is removed from its group", async () => {
+  let leaveCount = 0;
+  await play("uses/java/read-in-group", ({ script }) => {
+    script.refuse("OffsetCommit", "each", errorCodes.INVALID_COMMIT_OFFSET_SIZE);
+    script.before("LeaveGroup", "each", () => leaveCount++);
+  });
+  expect(leaveCount).toBe(1);
+});
+
+test("two members with one partition are unclear", async () => {
+  expect(await play("uses/kafkajs/two-members", () => {})).toEqual([
+    "unclear: the topic has one partition, so the second member had nothing to read",
   ]);
 });

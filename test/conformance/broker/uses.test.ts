@@ -9,14 +9,14 @@ import "../../../src/conformance/broker/recorded.json" with { type: "json" };
 import { kwire } from "../../cli/run.ts";
 import { ADDRESS, MadeUpBroker, type MadeUpReply, type MadeUpRequest, withoutWaiting } from "./made-up-broker.ts";
 
-const WRITING = "Metadata CreateTopics DeleteTopics Produce:3-9";
+const WRITING = "Metadata CreateTopics DeleteTopics Produce:3-9 Fetch";
 
 function play(only: string, ...flags: string[]): ReturnType<typeof kwire> {
   const args = ["conformance", ADDRESS, "--suite", "4", "--allow-changes", "--only", only, ...flags];
   return withoutWaiting(() => kwire(args, "", { columns: 80 }));
 }
 
-async function playOne(id: string): Promise<{ code: number; cell: string; reason: string | null }> {
+async function playOne(id: string): Promise<{ code: number | null; cell: string; reason: string | null }> {
   const { code, stdout } = await play(id, "--json");
   const [{ cell, reason }] = JSON.parse(stdout).uses;
   return { code, cell, reason };
@@ -188,8 +188,24 @@ test.each([
   ).toEqual(versions);
 });
 
+test.each([
+  ["librdkafka", "Metadata Produce:3-9", "unclear", "without Fetch v4, the client writes message sets"],
+  ["kafkajs", "Metadata Produce:0-2 Fetch", "unclear", "without Produce v3, the client writes message sets"],
+  ["java", "Metadata:0-0 Produce:3-9", "stops", "the broker has Metadata v0 to v0, and the client can use none"],
+  ["java", "Metadata:1-9 Produce:3-13", "unclear", "Metadata lacks the topic's ID, which Produce v13 needs"],
+])("a write of %s to a broker with %s is %s", async (client, apis, cell, reason) => {
+  startWritable(`${apis} CreateTopics DeleteTopics`);
+  expect(await playOne(`uses/${client}/write`)).toMatchObject({ cell, reason: expect.stringContaining(reason) });
+});
+
+test("a transaction is unclear if FindCoordinator can't name its type", async () => {
+  startWritable(`${WRITING} InitProducerId EndTxn FindCoordinator:0-0`);
+  const reason = "FindCoordinator v0 lacks the key type that a transaction needs";
+  expect(await playOne("uses/java/transaction")).toMatchObject({ cell: "unclear", reason });
+});
+
 test("librdkafka needs LeaveGroup to read in a group", async () => {
-  startWritable(`${WRITING} FindCoordinator JoinGroup SyncGroup Heartbeat OffsetFetch ListOffsets Fetch OffsetCommit`);
+  startWritable(`${WRITING} FindCoordinator JoinGroup SyncGroup Heartbeat OffsetFetch ListOffsets OffsetCommit`);
   expect(await playOne("uses/librdkafka/read-in-group")).toMatchObject({
     cell: "stops",
     reason: "the broker doesn't advertise LeaveGroup",

@@ -30,6 +30,8 @@ export async function readInGroup(clients: readonly ImitatedClient[]): Promise<v
     for (const member of members) member.stop();
   }
   await Promise.all(members.map((member) => member.leave()));
+  if (partitionCount < members.length)
+    throw new UseProblem("unclear", "the topic has one partition, so the second member had nothing to read");
 }
 
 /** Waits until the members are in one generation, and have each partition once. */
@@ -57,7 +59,7 @@ async function readAndCommit(member: ImitatedMember, { generationId }: Membershi
   await reader.read(ROUNDS[0]!);
   await client.stage.append(name, index, ROUNDS[1]!);
   await reader.read(ROUNDS[1]!);
-  const committedMetadata = { empty: "", null: null, "member ID": member.memberId }[profile.committedMetadata];
+  const committedMetadata = { empty: "", null: null, "member ID": client.memberId }[profile.committedMetadata];
   const offset = { committedOffset: reader.position, committedLeaderEpoch: reader.leaderEpoch, committedMetadata };
   const topics = [{ name, topicId, partitions: [{ partitionIndex: index, ...offset }] }];
   const result = await member.call("OffsetCommit", { generationIdOrMemberEpoch: generationId, topics });
@@ -66,7 +68,8 @@ async function readAndCommit(member: ImitatedMember, { generationId }: Membershi
 }
 
 async function fetchCommitted(member: ImitatedMember, memberEpoch: number, index: number): Promise<void> {
-  const { client, memberId } = member;
+  const { client } = member;
+  const { memberId } = client;
   const topics = [{ name: client.name, topicId: client.topicId, partitionIndexes: [index] }];
   const group = {
     groupId: client.name,

@@ -22,7 +22,7 @@ export class ImitatedFetcher {
   async seekToStart(): Promise<void> {
     const client = this.#client;
     this.position = await client.persist(async () => {
-      const { leader, leaderEpoch } = (await client.findPartitions())[this.#index]!;
+      const { leader, leaderEpoch } = (await client.findPartitions(this.#index + 1))[this.#index]!;
       const partitions = [{ partitionIndex: this.#index, currentLeaderEpoch: leaderEpoch, timestamp: EARLIEST }];
       const request = {
         replicaId: -1,
@@ -50,7 +50,7 @@ export class ImitatedFetcher {
 
   async #fetch(): Promise<CallResult> {
     const client = this.#client;
-    const { leader, leaderEpoch } = (await client.findPartitions())[this.#index]!;
+    const { leader, leaderEpoch } = (await client.findPartitions(this.#index + 1))[this.#index]!;
     this.leaderEpoch = leaderEpoch;
     const session = this.#session ?? { sessionId: 0, sessionEpoch: client.has("usesFetchSessions") ? 0 : -1 };
     // After a failure, a client starts a new session.

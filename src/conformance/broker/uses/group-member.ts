@@ -24,7 +24,6 @@ export interface Membership {
 /** Keeps an imitated consumer in its group, with the classic protocol. */
 export class ImitatedMember {
   readonly client: ImitatedClient;
-  memberId = "";
   /** Undefined while it joins, and until a heartbeat has succeeded. */
   membership: Membership | undefined;
   /** Why it last had to join again. */
@@ -76,7 +75,7 @@ export class ImitatedMember {
         .call(
           coordinator,
           api,
-          { groupId: client.name, memberId: this.memberId, ...request },
+          { groupId: client.name, memberId: this.client.memberId, ...request },
           { expectedErrors: REJOIN_ERRORS, purpose: "group" },
         )
         .catch((error) => {
@@ -84,7 +83,7 @@ export class ImitatedMember {
           throw error;
         });
       this.#coordinator = coordinator;
-      if (result.errorCode === errorCodes.UNKNOWN_MEMBER_ID) this.memberId = "";
+      if (result.errorCode === errorCodes.UNKNOWN_MEMBER_ID) this.client.memberId = "";
       if (result.errorCode !== 0)
         this.lastRebalance = `${api} v${result.version} returned ${defaultCatalog().findError(result.errorCode)!.name}`;
       return result;
@@ -98,7 +97,8 @@ export class ImitatedMember {
 
   /** Leaves the group. Clients ignore what becomes of that. */
   async leave(): Promise<void> {
-    const { client, memberId } = this;
+    const { client } = this;
+    const { memberId } = client;
     if (!this.#coordinator || !client.shares("LeaveGroup")) return;
     const request = { groupId: client.name, memberId, members: [{ memberId, reason: client.profile.leaveReason }] };
     await client.call(this.#coordinator, "LeaveGroup", request, { purpose: "group" }).catch((error) => {
@@ -113,13 +113,16 @@ export class ImitatedMember {
       metadata: writeMemberBytes(bytes, name),
     }));
     const joined = await this.call("JoinGroup", { protocolType: "consumer", protocols });
-    if ([0, errorCodes.MEMBER_ID_REQUIRED].includes(joined.errorCode)) this.memberId = joined.body.memberId;
+    if ([0, errorCodes.MEMBER_ID_REQUIRED].includes(joined.errorCode)) this.client.memberId = joined.body.memberId;
     if (joined.errorCode !== 0) return undefined;
     const { generationId, protocolName, leader, members } = joined.body;
-    if (!protocols.some((protocol) => protocol.name === protocolName))
-      throw joined.lacks("one of the member's assignors");
-    const memberIds: string[] = leader === this.memberId ? members.map(({ memberId }: Body) => memberId) : [];
-    if (leader === this.memberId && !memberIds.includes(leader)) throw joined.lacks("the leader among the members");
+    const protocol = protocols.find((candidate) => candidate.name === protocolName);
+    if (!protocol) throw joined.lacks("one of the member's assignors");
+    if (members.some(({ metadata }: Body) => Buffer.compare(metadata, protocol.metadata) !== 0))
+      throw joined.lacks("the subscriptions that the members sent");
+    const memberIds: string[] = leader === this.client.memberId ? members.map(({ memberId }: Body) => memberId) : [];
+    if (leader === this.client.memberId && !memberIds.includes(leader))
+      throw joined.lacks("the leader among the members");
     const assignments = memberIds.map((memberId, place) => ({
       memberId,
       assignment: this.#writeAssignment(place, memberIds.length),

@@ -37,6 +37,9 @@ export interface CallResult {
   lacks(what: string, retry?: "later"): UseProblem;
 }
 
+/** Some clients repeat these after any error, and others give up. */
+const FORGIVEN_APIS: readonly ApiName[] = ["Fetch", "ListOffsets"];
+const MAX_PARTITIONS = 1000;
 const COORDINATOR_TYPES = { group: 0, transaction: 1 };
 
 /** Sends requests in the versions and with the values of a client. It knows one topic. */
@@ -46,8 +49,10 @@ export class ImitatedClient {
   /** The name of its topic, group and transactional ID. */
   readonly name: string;
   topicId: string = ZERO_UUID;
-  /** The first value that it got and that Kafka doesn't send. */
-  oddValue: UseProblem | undefined;
+  /** Its ID in its group, if it has one. */
+  memberId = "";
+  /** The first thing that it got over, and that the real client may not. */
+  doubt: UseProblem | undefined;
   readonly #role: "producer" | "consumer" | "admin";
   readonly #clientId: string;
   readonly #connections = new Map<string, ImitatedConnection>();
@@ -131,10 +136,12 @@ export class ImitatedClient {
   }
 
   /** Returns the partitions of its topic in order, each with its leader. */
-  async findPartitions(): Promise<{ leader: BrokerNode; leaderEpoch: number }[]> {
+  async findPartitions(leastCount = 1): Promise<{ leader: BrokerNode; leaderEpoch: number }[]> {
     const metadata = await this.askMetadata([this.name]);
     const topic = metadata.body.topics.find(this.isOwnTopic);
-    if (!topic?.partitions.length) throw metadata.lacks("the topic's partitions", "later");
+    if (!(topic?.partitions.length >= leastCount)) throw metadata.lacks("the topic's partitions", "later");
+    if (topic.partitions.length > MAX_PARTITIONS)
+      throw new UseProblem("unclear", `kwire imitates no client of a topic with over ${MAX_PARTITIONS} partitions`);
     this.topicId = topic.topicId ?? ZERO_UUID;
     return topic.partitions.map((_: Body, index: number) => {
       const partition = topic.partitions.find(({ partitionIndex }: Body) => partitionIndex === index);
@@ -147,6 +154,7 @@ export class ImitatedClient {
   async findCoordinator(type: keyof typeof COORDINATOR_TYPES): Promise<BrokerNode> {
     const request = { keyType: COORDINATOR_TYPES[type], key: this.name, coordinatorKeys: [this.name] };
     const result = await this.call(this.#bootstrap, "FindCoordinator", request);
+    if (type === "transaction" && result.version === 0) throw result.lacks("the key type that a transaction needs");
     const { coordinators } = result.body;
     return toNode(
       result,
@@ -169,14 +177,18 @@ export class ImitatedClient {
     if (errorCode === 0) {
       // Clients only log what LeaveGroup returns.
       const odd = api !== "LeaveGroup" && findOddValue(api, body);
-      if (odd)
-        this.oddValue ??= new UseProblem("unclear", `${api} v${version}: ${odd}, unlike Kafka's`, { api, version });
+      if (odd) this.doubt ??= new UseProblem("unclear", `${api} v${version}: ${odd}, unlike Kafka's`, { api, version });
     }
     if (errorCode === 0 || expectedErrors.includes(errorCode)) return errorCode;
     const { name = `error ${errorCode}`, retriable } = defaultCatalog().findError(errorCode) ?? {};
     if (hasTrait(errorCode, "notAuthorized")) throw new UseProblem("skipped", `no permission: ${name}`);
-    const details = { api, version, ...(retriable && { retry: "later" as const }) };
-    throw new UseProblem("stops", `${api} v${version} returns ${name}`, details);
+    const reason = `${api} v${version} returns ${name}`;
+    const isForgiven = !retriable && FORGIVEN_APIS.includes(api);
+    if (isForgiven) this.doubt ??= new UseProblem("unclear", `${reason} for a while`, { api, version });
+    // Some clients only need the leader of a partition, whatever its error.
+    const isOfPartition = api === "Metadata" && !body.errorCode && body.topics.every((topic: Body) => !topic.errorCode);
+    const details = { api, version, ...((retriable || isForgiven) && { retry: "later" as const }) };
+    throw new UseProblem(isOfPartition ? "unclear" : "stops", reason, details);
   }
 
   async #connect({ nodeId, endpoint }: BrokerNode, purpose: string | undefined): Promise<ImitatedConnection> {

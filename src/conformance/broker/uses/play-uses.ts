@@ -21,24 +21,22 @@ export const CELL_RESULTS: Readonly<Record<UseCell, CheckResult["result"]>> = {
   skipped: "skipped",
 };
 
-/** What the uses showed and left. */
+/** What the uses showed. */
 export interface PlayedUses {
   /** In the order of the checks. */
   results: CheckResult[];
-  traces: Traces[];
   /** Why the broker no longer responds, if it doesn't. */
   death: string | undefined;
 }
 
 /**
  * Plays the uses side by side.
- * @param prefix starts the names of their topics and groups
+ * `prefix` starts the names of their topics and groups. `allTraces` gets what they leave, even if this throws.
  */
 export async function playUses(
   { links, cluster }: { links: Links; cluster: Cluster },
   checks: readonly UseCheck[],
-  prefix: string,
-  signal: AbortSignal | undefined,
+  { prefix, signal, allTraces }: { prefix: string; signal?: AbortSignal | undefined; allTraces: Traces[] },
 ): Promise<PlayedUses> {
   const { timeoutMs, endpoint } = links.target;
   const clock: UseClock = {
@@ -49,6 +47,7 @@ export async function playUses(
   if (signal) setMaxListeners(2 * checks.length + 10, signal);
   const stage = new UseStage(links, cluster, clock);
   const traces = checks.map(({ profile, use }) => createTraces(`${prefix}-${profile.id}-${use.name}`));
+  allTraces.push(...traces);
   const problems = await Promise.all(checks.map((check, index) => playUse(stage, check, traces[index]!)));
   await stage.idle;
   const death = problems.some(Boolean) && !signal?.aborted ? await links.deathOf(endpoint) : undefined;
@@ -63,7 +62,7 @@ export async function playUses(
     const result = CELL_RESULTS[isDoubtful ? "unclear" : problem.cell];
     return { id, result, reason, ...(api && { api }), ...(version !== undefined && { version }) };
   });
-  return { results, traces, death };
+  return { results, death };
 }
 
 async function playUse(stage: UseStage, { profile, use }: UseCheck, traces: Traces): Promise<UseProblem | undefined> {
@@ -84,13 +83,16 @@ async function playUse(stage: UseStage, { profile, use }: UseCheck, traces: Trac
     traces.apis = new Set([...apis, "CreateTopics"]);
     if (use.partitionCount > 0) await stage.createTopic(name, use.partitionCount, onCreated);
     await use.play(clients, onCreated);
-    if (use.role === "consumer") traces.groups.add(name);
-    return clients.find(({ oddValue }) => oddValue)?.oddValue;
+    return clients.find(({ doubt }) => doubt)?.doubt;
   } catch (error) {
     if (!(error instanceof UseProblem)) throw error;
     return error;
   } finally {
     stage.clock.signal?.removeEventListener("abort", closeClients);
     closeClients();
+    // The members of a use that didn't finish are still in their group.
+    const [memberId = "", secondMemberId = ""] = clients.map((client) => client.memberId);
+    Object.assign(traces.state, { memberId, secondMemberId });
+    if (memberId || secondMemberId) traces.groups.add(name);
   }
 }

@@ -1,13 +1,15 @@
+import type { ApiName } from "../../../core/messages/index.ts";
 import { BATCH, encodeBatch } from "../../../core/records/index.ts";
-import { crc32c, encodeUtf8 } from "../../../core/wire/index.ts";
+import { crc32c, encodeUtf8, ZERO_UUID } from "../../../core/wire/index.ts";
 import type { Body } from "../check.ts";
+import { needsTopicId } from "../request-frame.ts";
 import type { BrokerNode, ImitatedClient } from "./imitated-client.ts";
 import { UseProblem } from "./problem.ts";
 import { listSharedVersions } from "./versions.ts";
 
 /** From the next versions on, a request belongs to a transaction of `transaction.version` 2 (KIP-890). */
 const BEFORE_TRANSACTION_V2 = { Produce: 11, EndTxn: 4 };
-const FIRST_PRODUCE_WITH_BATCHES = 3;
+const FIRST_WITH_BATCHES = { Produce: 3, Fetch: 4 };
 
 interface ProducerIdentity {
   producerId: bigint;
@@ -77,14 +79,18 @@ async function produce(
   transactionalId: string | null,
   highestVersion?: number,
 ): Promise<void> {
-  const [version] = listSharedVersions(client.profile, client.stage.links.advertised, "Produce");
-  if (version! < FIRST_PRODUCE_WITH_BATCHES)
-    throw new UseProblem("unclear", `kwire doesn't imitate the message sets of Produce v${version}`, {
-      api: "Produce",
-    });
+  const findHighest = (api: ApiName): number =>
+    listSharedVersions(client.profile, client.stage.links.advertised, api)[0] ?? -1;
+  for (const api of client.has("needsFetchForBatches") ? (["Produce", "Fetch"] as const) : (["Produce"] as const)) {
+    const reason = `without ${api} v${FIRST_WITH_BATCHES[api]}, the client writes message sets, which kwire doesn't imitate`;
+    if (findHighest(api) < FIRST_WITH_BATCHES[api]) throw new UseProblem("unclear", reason, { api });
+  }
+  const usualVersion = Math.min(findHighest("Produce"), highestVersion ?? Infinity);
   const records = makeBatch(client, identity, transactionalId !== null);
   await client.persist(async () => {
     const [partition] = await client.findPartitions();
+    if (client.has("assumesTopicIds") && client.topicId === ZERO_UUID && needsTopicId("Produce", usualVersion))
+      throw new UseProblem("unclear", `Metadata lacks the topic's ID, which Produce v${usualVersion} needs`);
     const topicData = [{ name: client.name, topicId: client.topicId, partitionData: [{ index: 0, records }] }];
     const request = { transactionalId, acks: -1, topicData };
     const { body, lacks } = await client.call(partition!.leader, "Produce", request, { highestVersion });

@@ -59,5 +59,9 @@ export type ClientHabit =
   | "sendsLeaderEpochs"
   /** OffsetFetch has its member ID and generation. */
   | "namesMemberInOffsetFetch"
+  /** It only writes record batches if the broker has Fetch v4 or later too. */
+  | "needsFetchForBatches"
+  /** It takes the highest version of Produce, even if the topic has no ID. */
+  | "assumesTopicIds"
   /** It joins no group on a broker without LeaveGroup. */
   | "needsLeaveGroup";

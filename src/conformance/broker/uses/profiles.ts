@@ -10,7 +10,7 @@ export const CLIENT_PROFILES: readonly WireProfile[] = [
   {
     id: "java", name: "Java", release: "4.4.0", clientIds: { usual: "producer-1", consumer: "consumer-{group}" },
     versions: {
-      ApiVersions: [0, 5], Metadata: [0, 13], Produce: [3, 13], Fetch: [4, 18], ListOffsets: [1, 11],
+      ApiVersions: [0, 5], Metadata: [1, 13], Produce: [3, 13], Fetch: [4, 18], ListOffsets: [2, 11],
       FindCoordinator: [0, 6], JoinGroup: [0, 9], SyncGroup: [0, 5], Heartbeat: [0, 4], LeaveGroup: [0, 5],
       OffsetFetch: [1, 9], OffsetCommit: [2, 9], InitProducerId: [0, 5], AddPartitionsToTxn: [0, 3], EndTxn: [0, 5],
       CreateTopics: [2, 7], DescribeCluster: [0, 2], DescribeTopicPartitions: [0, 0],
@@ -30,7 +30,9 @@ export const CLIENT_PROFILES: readonly WireProfile[] = [
     },
     assignment: { version: 3, end: NO_USER_DATA },
     committedMetadata: "empty", autoCreates: ["producer", "consumer", "list"], leaveReason: "the consumer is being closed",
-    habits: ["namesNode", "decodesLikeKafka", "usesTransactionV2", "usesFetchSessions", "sendsLeaderEpochs"],
+    habits: [
+      "namesNode", "decodesLikeKafka", "usesTransactionV2", "usesFetchSessions", "sendsLeaderEpochs", "assumesTopicIds",
+    ],
   },
   {
     id: "librdkafka", name: "librdkafka", release: "2.16.1", clientIds: { usual: "rdkafka" },
@@ -55,7 +57,7 @@ export const CLIENT_PROFILES: readonly WireProfile[] = [
     },
     assignment: { version: 0, end: EMPTY_USER_DATA },
     committedMetadata: "empty", autoCreates: ["producer"],
-    habits: ["sendsLeaderEpochs", "needsLeaveGroup"],
+    habits: ["sendsLeaderEpochs", "needsLeaveGroup", "needsFetchForBatches"],
   },
   {
     id: "kafkajs", name: "kafkajs", release: "2.2.4", clientIds: { usual: "kafkajs" },
