@@ -53,7 +53,7 @@ function makeRow(
   id: string,
   versions: readonly number[],
 ): FieldRow {
-  const version = Math.max(...history.byVersion.keys());
+  const version = [...history.byVersion.keys()].at(-1)!;
   const parents = ancestors.map(({ byVersion }) => byVersion.get(version)!);
   const path = parents.map(({ name, type }) => (type.kind === "array" ? `${name}[0]` : name));
   return {

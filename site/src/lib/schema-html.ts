@@ -3,7 +3,7 @@ import { fieldsOf, schemaLines } from "kafka-wire/internal/render";
 import { escapeHtml } from "./html.ts";
 
 /** A key with a value that is no list or object, a string of a list, or a comment. */
-const TOKEN = /("(\w+)"\s*:\s*)("(?:[^"\\]|\\.)*"|[\w.+-]+)|"(?:[^"\\]|\\.)*"|\/\/.*/g;
+const TOKEN = /("(\w+)"\s*:\s*)("(?:[^"\\]|\\.)*"?|[\w.+-]+)|"(?:[^"\\]|\\.)*"?|\/\/.*/g;
 
 /** The element for the value of each key. The stylesheet gives each its colour. */
 const VALUE_ELEMENTS: ReadonlyMap<string, string> = new Map([

@@ -47,7 +47,7 @@ export function formatBaseline(scope: BaselineScope, passed: Iterable<string>, a
     const others = ids.filter((id) => !unlisted.has(id));
     if (2 * others.length >= ids.length) continue;
     setLines.push(`${set}/* ${ids.length}`);
-    exceptions.push(...others);
+    for (const id of others) exceptions.push(id);
     for (const id of ids) unlisted.delete(id);
   }
   const header = `${FORMAT} ${scope.kind} --suite ${scope.suite}${scope.allowsChanges ? " --allow-changes" : ""}`;

@@ -71,7 +71,7 @@ test("a known failure doesn't fail the run, and one that passes gets a warning",
   writeFileSync(known, ids.join("\r\n"));
   const { stdout, stderr, code } = await runWithBug("crash", ids.join(), ["--known-failures", known]);
   expect([stdout, code]).toEqual([expect.stringContaining("1 known failure"), 0]);
-  expect(stderr).toContain("consumer/records/plain passes");
+  expect(stderr).toMatch(/consumer\/records\/plain is in \S+, and passed this time/);
 });
 
 test("a silent client is a timeout, which isn't called a fault and doesn't pass", async () => {

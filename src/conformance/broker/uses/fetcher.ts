@@ -39,10 +39,10 @@ export class ImitatedFetcher {
 
   /** Fetches until it has these values. */
   async read(expected: readonly string[]): Promise<void> {
-    const values: string[] = [];
+    let values: string[] = [];
     await this.#client.persist(async () => {
       const result = await this.#fetch();
-      values.push(...this.#readValues(result));
+      values = values.concat(this.#readValues(result));
       if (values.length < expected.length) throw result.lacks("the records that kwire wrote", "later");
       if (values.join() !== expected.join()) throw result.lacks("the values that kwire wrote");
     });

@@ -47,7 +47,7 @@ export async function playUses(
   if (signal) setMaxListeners(2 * checks.length + 10, signal);
   const stage = new UseStage(links, cluster, clock);
   const traces = checks.map(({ profile, use }) => createTraces(`${prefix}-${profile.id}-${use.name}`));
-  allTraces.push(...traces);
+  for (const ofUse of traces) allTraces.push(ofUse);
   const problems = await Promise.all(checks.map((check, index) => playUse(stage, check, traces[index]!)));
   await stage.idle;
   const death = problems.some(Boolean) && !signal?.aborted ? await links.deathOf(endpoint) : undefined;

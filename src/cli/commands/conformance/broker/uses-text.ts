@@ -2,6 +2,7 @@ import type { BrokerReport, UseEntry } from "../../../../conformance/broker/inde
 import { groupsByKey } from "../../../../core/collections/index.ts";
 import { counted } from "../../../../core/text/index.ts";
 import { oneLine, style } from "../../../io/style.ts";
+import { widest } from "../../../io/table.ts";
 import { prose, wrap } from "../../../io/wrap.ts";
 import { formatToCopy } from "../report-parts.ts";
 
@@ -41,7 +42,7 @@ function countCells(entries: readonly UseEntry[]): string {
 function formatTable(entries: readonly UseEntry[], reasons: readonly (readonly UseEntry[])[]): string[] {
   const uses = [...new Set(entries.map(({ use }) => use))];
   const formatColumn = (cells: readonly { text: string; colour?: Parameters<typeof style>[0] }[]): string[] => {
-    const width = Math.max(...cells.map(({ text }) => text.length));
+    const width = widest(cells.map(({ text }) => text));
     return cells.map(({ text, colour }) => (colour ? style(colour, text) : text) + " ".repeat(width - text.length));
   };
   const clientColumns = [...groupsByKey(entries, ({ profile }) => profile)].map(([{ name, release }, ofClient]) => {
