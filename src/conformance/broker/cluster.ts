@@ -25,6 +25,18 @@ function errorNamesIn(response: Body): string[] {
   return errorCodesIn(response).map((code) => defaultCatalog().findError(code)?.name ?? `error ${code}`);
 }
 
+/** The broker has refused a request that prepares a check. */
+export class PreparationError extends KwireError {
+  /** Whether the user lacks a permission. */
+  readonly isDenial: boolean;
+
+  /** @param lack what is wrong if the response has no error code */
+  constructor(api: ApiName, response: Body, lack?: string) {
+    super(`${api} returns ${errorNamesIn(response)[0] ?? lack}`, { code: "invalid-value" });
+    this.isDenial = denialIn(response) !== undefined;
+  }
+}
+
 /** The broker that handles a request. */
 export type BrokerRole = "group" | "transaction" | "controller" | "leader";
 
@@ -171,7 +183,6 @@ export class Cluster {
   async createTopic(name: string, options: NewTopicOptions = {}): Promise<string> {
     const { settings = {}, partitionCount = 1, nextTo, onCreated } = options;
     const versions = this.#links.versionsOf("CreateTopics");
-    const fail = (reason: string): KwireError => new KwireError(reason, { code: "invalid-value" });
     if (versions.length > 0) {
       const configs = Object.entries(settings).map(([name, value]) => ({ name, value }));
       const placement =
@@ -183,7 +194,7 @@ export class Cluster {
       const response = await this.#links.ask("CreateTopics", { topics, timeoutMs: 10_000 }, at);
       // The name is new. So if the topic exists, a request whose response was unreadable has created it.
       if (errorCodesIn(response).some((code) => code !== errorCodes.TOPIC_ALREADY_EXISTS))
-        throw fail(`CreateTopics returns ${errorNamesIn(response)[0]}`);
+        throw new PreparationError("CreateTopics", response);
       onCreated?.(name);
     }
     const isLed = (entry: Body | undefined): boolean => entry?.errorCode === 0 && this.#replicas.has(name);
@@ -194,7 +205,7 @@ export class Cluster {
       return isNotAutoCreated && ++misses > 5;
     };
     const entry = await this.patiently(() => this.describe(name, undefined, versions.length === 0), isSettled);
-    if (!isLed(entry)) throw fail(`Metadata returns ${errorNamesIn(entry ?? {})[0] ?? "no leader"}`);
+    if (!isLed(entry)) throw new PreparationError("Metadata", entry ?? {}, "no leader");
     onCreated?.(name);
     if (this.#brokers.size > 1)
       await this.patiently(async () => this.describe(name, await this.find("leader", name)), isLed);

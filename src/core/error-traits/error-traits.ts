@@ -23,6 +23,7 @@ type ErrorTrait =
   | "memberExpelled"
   | "memberOutdated"
   | "instanceIdTaken"
+  | "joinsAgain"
   | "loginFailed"
   | "notAuthorized"
   | "aboutSession"
@@ -131,6 +132,13 @@ const CODES: Record<ErrorTrait, readonly number[]> = {
     errorCodes.SASL_AUTHENTICATION_FAILED,
     errorCodes.UNSUPPORTED_SASL_MECHANISM,
     errorCodes.ILLEGAL_SASL_STATE,
+  ],
+  /** A member of a classic group sends JoinGroup again. */
+  joinsAgain: [
+    errorCodes.MEMBER_ID_REQUIRED,
+    errorCodes.REBALANCE_IN_PROGRESS,
+    errorCodes.ILLEGAL_GENERATION,
+    errorCodes.UNKNOWN_MEMBER_ID,
   ],
   /** The user lacks an ACL. */
   notAuthorized: [

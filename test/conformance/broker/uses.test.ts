@@ -235,3 +235,14 @@ test.each([
 ])("in %s, the odd value of %o is %s", (api, body, text) => {
   expect(findOddValue(api, body)).toBe(text);
 });
+
+test.each([
+  [29, "skipped", "TOPIC_AUTHORIZATION_FAILED"],
+  [44, "note", "POLICY_VIOLATION"],
+])("if kwire's own CreateTopics gets error %i, a write is %s", async (errorCode, result, name) => {
+  startWritable().replies.CreateTopics = () => ({ topics: [{ name: "any", errorCode }] });
+  const { checks } = JSON.parse((await play("uses/java/write", "--json")).stdout);
+  expect(checks).toEqual([
+    { id: "uses/java/write", result, reason: `kwire can't create a topic: CreateTopics returns ${name}` },
+  ]);
+});

@@ -28,6 +28,9 @@ test("the scripted cluster responds like Kafka in each API that it offers", { ti
     "--suite",
     "latest",
     "--allow-changes",
+    // The cluster has no CreateTopics.
+    "--skip",
+    "uses/*/topics",
     "--timeout",
     "5s",
     "--json",
@@ -37,6 +40,7 @@ test("the scripted cluster responds like Kafka in each API that it offers", { ti
     DELIBERATE_FAILURES.map((id) => `behaviour/${id}`),
   );
   expect(checks.filter(({ result }) => result === "skipped")).toMatchObject([
+    ...["java", "librdkafka", "kafkajs", "franz-go"].map((client) => ({ id: `uses/${client}/topics` })),
     { id: "behaviour/transaction-timeout/late-write" },
     { id: "behaviour/transaction-timeout/late-commit" },
   ]);

@@ -1,4 +1,5 @@
 import { defaultCatalog } from "../../../core/catalog/index.ts";
+import { hasTrait } from "../../../core/error-traits/index.ts";
 import { type FailureSymptom, nameField } from "./symptom.ts";
 
 type Meanings = readonly (readonly [RegExp, string])[];
@@ -51,9 +52,6 @@ const FIELD_EFFECTS: Meanings = [
   ],
 ];
 
-/** After these errors, a member joins its group again. So one response doesn't show that it can't take part. */
-const REJOIN_ERRORS = /^(?:MEMBER_ID_REQUIRED|ILLEGAL_GENERATION|UNKNOWN_MEMBER_ID|REBALANCE_IN_PROGRESS)$/;
-
 /** Says in one sentence what a fault breaks. */
 export function describeEffect(api: string, symptom: FailureSymptom): string {
   const { harm, errors } = symptom;
@@ -65,7 +63,9 @@ export function describeEffect(api: string, symptom: FailureSymptom): string {
       ? "Consumers may get records that Kafka would have refused."
       : "It only matters for a request that Kafka refuses.";
   if (harm === "unreadable") return `Clients may reject the response when they ${activity}.`;
-  if (harm === "refused" && /^(?:JoinGroup|SyncGroup|Heartbeat)$/.test(api) && REJOIN_ERRORS.test(errors?.got ?? ""))
+  // One such response doesn't show that a member can't take part.
+  const joinsAgain = hasTrait(defaultCatalog().findError(errors?.got ?? "")?.code ?? 0, "joinsAgain");
+  if (harm === "refused" && /^(?:JoinGroup|SyncGroup|Heartbeat)$/.test(api) && joinsAgain)
     return "Clients have to join the group again.";
   if (harm === "refused") return `Clients can't ${activity} in this case.`;
   if (harm === "wrong-data")

@@ -1,3 +1,5 @@
+import { defaultCatalog } from "../../../core/catalog/index.ts";
+import { errorCodes } from "../../../core/messages/index.ts";
 import type { Rows } from "../check.ts";
 import {
   type CheckFailure,
@@ -48,7 +50,7 @@ const OMISSIONS: Readonly<Record<string, string>> = {
 };
 
 /** Any other error leaves it open whether something has happened. */
-const ERRORS_OF_OMISSIONS: readonly string[] = ["NONE", "REBALANCE_IN_PROGRESS"];
+const ERRORS_OF_OMISSIONS: readonly (number | undefined)[] = [errorCodes.NONE, errorCodes.REBALANCE_IN_PROGRESS];
 
 /** Describes a failed check. */
 export function findSymptom({ api, failure }: CheckResult): FailureSymptom {
@@ -76,7 +78,8 @@ function describeDifference(api: string, failure: CheckFailure): FailureSymptom 
     const harm = (kafka?.rows[OUTCOME] ?? RESPONDED) === RESPONDED ? "refused" : "wrong-error";
     return ofApi(harm, outcome === SILENT ? "gets no response" : "closes the connection");
   }
-  const isInconclusive = isErrorRow(row) && !ERRORS_OF_OMISSIONS.includes(nameError(rows[row] ?? ""));
+  const errorCode = defaultCatalog().findError(nameError(rows[row] ?? ""))?.code;
+  const isInconclusive = isErrorRow(row) && !ERRORS_OF_OMISSIONS.includes(errorCode);
   const omission = failure.isOverdue && !isInconclusive && OMISSIONS[step.rule];
   if (omission) return { harm: "wrong-data", key: step.rule, text: `shows that ${omission}`, field: step.rule };
   if (isErrorRow(row) && kafka?.rows[row] && rows[row]) {

@@ -7,14 +7,6 @@ import type { BrokerNode, CallResult, ImitatedClient } from "./imitated-client.t
 import { isOver, PAUSE_MS, UseProblem } from "./problem.ts";
 import type { MemberBytes } from "./profile.ts";
 
-/** After these, a member joins again. */
-const REJOIN_ERRORS: readonly number[] = [
-  errorCodes.MEMBER_ID_REQUIRED,
-  errorCodes.REBALANCE_IN_PROGRESS,
-  errorCodes.ILLEGAL_GENERATION,
-  errorCodes.UNKNOWN_MEMBER_ID,
-];
-
 /** What a member got in one generation. */
 export interface Membership {
   generationId: number;
@@ -76,7 +68,7 @@ export class ImitatedMember {
           coordinator,
           api,
           { groupId: client.name, memberId: this.client.memberId, ...request },
-          { expectedErrors: REJOIN_ERRORS, purpose: "group" },
+          { isMember: true, purpose: "group" },
         )
         .catch((error) => {
           this.#coordinator = undefined;

@@ -21,8 +21,8 @@ export interface BrokerNode {
 }
 
 interface CallOptions {
-  /** The errors that the script handles. */
-  expectedErrors?: readonly number[];
+  /** Whether the script handles the errors after which a member joins again. */
+  isMember?: boolean;
   highestVersion?: number | undefined;
   /** Requests with different purposes have different connections. */
   purpose?: "group" | "fetch";
@@ -101,7 +101,7 @@ export class ImitatedClient {
    * @throws UseProblem if the response is missing, or has an error that the script doesn't expect
    */
   async call(node: BrokerNode, api: ApiName, request: Body, options: CallOptions = {}): Promise<CallResult> {
-    const { expectedErrors = [], highestVersion = Infinity, purpose } = options;
+    const { isMember = false, highestVersion = Infinity, purpose } = options;
     const connection = await this.#connect(node, purpose);
     const isUsable = (version: number): boolean =>
       version <= highestVersion && (this.topicId !== ZERO_UUID || !needsTopicId(api, version));
@@ -109,7 +109,7 @@ export class ImitatedClient {
     const response = await connection.send(api, version, request);
     // A list of all topics has those of others too.
     const body = request.topics === null ? { ...response, topics: response.topics.filter(this.isOwnTopic) } : response;
-    const errorCode = this.#judge(api, version, body, expectedErrors);
+    const errorCode = this.#judge(api, version, body, isMember);
     const lacks = (what: string, retry?: "later"): UseProblem =>
       new UseProblem("unclear", `${api} v${version} lacks ${what}`, { api, version, ...(retry && { retry }) });
     return { body, errorCode, version, lacks };
@@ -172,14 +172,14 @@ export class ImitatedClient {
     return { endpoint: this.stage.links.target.endpoint };
   }
 
-  #judge(api: ApiName, version: number, body: Body, expectedErrors: readonly number[]): number {
+  #judge(api: ApiName, version: number, body: Body, isMember: boolean): number {
     const errorCode = findErrorCode(body);
     if (errorCode === 0) {
       // Clients only log what LeaveGroup returns.
       const odd = api !== "LeaveGroup" && findOddValue(api, body);
       if (odd) this.doubt ??= new UseProblem("unclear", `${api} v${version}: ${odd}, unlike Kafka's`, { api, version });
     }
-    if (errorCode === 0 || expectedErrors.includes(errorCode)) return errorCode;
+    if (errorCode === 0 || (isMember && hasTrait(errorCode, "joinsAgain"))) return errorCode;
     const { name = `error ${errorCode}`, retriable } = defaultCatalog().findError(errorCode) ?? {};
     if (hasTrait(errorCode, "notAuthorized")) throw new UseProblem("skipped", `no permission: ${name}`);
     const reason = `${api} v${version} returns ${name}`;
@@ -210,7 +210,7 @@ export class ImitatedClient {
     const [, highest] = this.profile.versions.ApiVersions!;
     const advertised = await connection.askVersions(highest, namesNode ? { clusterId: this.#clusterId, nodeId } : {});
     if (advertised.errorCode !== 0) connection.close();
-    this.#judge("ApiVersions", highest, { errorCode: advertised.errorCode }, []);
+    this.#judge("ApiVersions", highest, { errorCode: advertised.errorCode }, false);
     this.#advertised = advertised;
     return connection;
   }

@@ -3,7 +3,7 @@ import { encodeBatch } from "../../../core/records/index.ts";
 import { encodeUtf8 } from "../../../core/wire/index.ts";
 import type { Endpoint } from "../../../traffic/capture/index.ts";
 import type { Body } from "../check.ts";
-import { type Cluster, denialIn, isCold } from "../cluster.ts";
+import { type Cluster, isCold, PreparationError } from "../cluster.ts";
 import type { Links } from "../links.ts";
 import { errorCodesIn } from "../observe.ts";
 import { isOver, type UseClock, UseProblem } from "./problem.ts";
@@ -54,11 +54,7 @@ export class UseStage {
     };
     await this.#takeTurn("write the records to read", async () => {
       const response = await this.#cluster.patiently(write, (attempt) => !isCold(attempt));
-      const [errorCode] = errorCodesIn(response);
-      if (errorCode)
-        throw new KwireError(`Produce returns ${denialIn(response) ?? `error ${errorCode}`}`, {
-          code: "invalid-value",
-        });
+      if (errorCodesIn(response).length > 0) throw new PreparationError("Produce", response);
     });
   }
 
@@ -87,7 +83,7 @@ export class UseStage {
       if (isOver(this.clock)) throw new UseProblem("unclear", `the time was up before kwire could ${task}`);
       return work().catch((error) => {
         if (!(error instanceof KwireError)) throw error;
-        const cell = /_AUTHORIZATION_FAILED$/.test(error.reason) ? "skipped" : "unclear";
+        const cell = error instanceof PreparationError && error.isDenial ? "skipped" : "unclear";
         throw new UseProblem(cell, `kwire can't ${task}: ${error.reason}`);
       });
     });
