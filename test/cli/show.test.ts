@@ -48,3 +48,8 @@ test.each([
 ])("explain points from '%s' to the page %s", async (question, page) => {
   expect(/kwire show (.*)/.exec((await kwire(["explain", question])).stdout)?.[1]).toBe(page);
 });
+
+test("a control record's key and value each have a version", async () => {
+  const { stdout } = await kwire(["show", "ControlBatch", "--tree"]);
+  expect(stdout.match(/version of .*/g)).toEqual(["version of this key", "version of the message that follows"]);
+});
