@@ -11,8 +11,8 @@ import { LIBRARIES } from "../libraries.ts";
 const ADMIN = "test/e2e/clients/uses/admin";
 const KADM = "github.com/twmb/franz-go/pkg/kadm@v1.20.0";
 const ROUND_MS = 300;
-/** Two members have shared the partitions if each has read its own for this many rounds. */
-const SHARED_ROUNDS = 4;
+/** Two members have shared the partitions if each has read its own for this many rounds. That leaves time for heartbeats. */
+const SHARED_ROUNDS = 8;
 
 /** The commands of a library: its adapter, and a program that manages a topic, which no adapter can. */
 export interface RealClient {
@@ -92,16 +92,16 @@ export async function playRealUse(
     isFinished = () => list("committed").some(({ offset }) => offset === "3") && list("closed").length > 0;
   } else {
     for (let member = 0; member < use.clientCount; member++) start(client.adapter, { ...consume, needs });
+    let sharedRounds = 0;
+    let countedRecords = 0;
     isFinished = async () => {
       for (const index of [0, 1]) await stage.append(name, index, ["0"]);
-      const [first, second] = [0, 1].map((index) =>
-        list("record")
-          .filter(({ partition }) => partition === index)
-          .slice(-SHARED_ROUNDS)
-          .map(({ member }) => member)
-          .join(""),
-      );
-      return [first, second].sort().join() === [0, 1].map((member) => String(member).repeat(SHARED_ROUNDS)).join();
+      const records = list("record");
+      if (records.length === countedRecords) return false;
+      countedRecords = records.length;
+      const readers = [0, 1].map((index) => records.findLast(({ partition }) => partition === index)?.member);
+      sharedRounds = readers.includes(0) && readers.includes(1) ? sharedRounds + 1 : 0;
+      return sharedRounds >= SHARED_ROUNDS;
     };
   }
   try {
