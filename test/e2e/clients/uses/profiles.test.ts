@@ -74,8 +74,10 @@ function describeBytes(key: string, bytes: Buffer): string {
   // A subscription has its version, one topic, and the rest.
   if (key !== "records")
     return `${bytes.toString("hex", 0, 6)} NAME ${bytes.toString("hex", 8 + bytes.readInt16BE(6))}`;
-  const fields = [BATCH.partitionLeaderEpoch, BATCH.attributes, BATCH.producerEpoch, BATCH.baseSequence];
-  return fields.map(({ at, size }) => bytes.toString("hex", at, at + size)).join(" ");
+  const fields = [BATCH.partitionLeaderEpoch, BATCH.attributes, BATCH.producerEpoch];
+  // A library may split the records into several batches, so only the sign of the sequence counts.
+  const hasSequence = bytes.readInt32BE(BATCH.baseSequence.at) >= 0;
+  return [...fields.map(({ at, size }) => bytes.toString("hex", at, at + size)), hasSequence].join(" ");
 }
 
 /** Leaves out the requests with which kwire prepares and cleans up. */
