@@ -43,7 +43,7 @@ async function awaitStableGroup(members: readonly ImitatedMember[], partitionCou
     const isShared = partitions.length === partitionCount && new Set(partitions).size === partitionCount;
     if (generations.size === 1 && isShared) return;
   }
-  // A member that has waited in vain has the better reason, and reports it first.
+  // A member that is still waiting for the broker can explain the failure better, so let it report first.
   await sleep(PAUSE_MS);
   const lastRebalance = members.findLast((member) => member.lastRebalance)?.lastRebalance;
   throw new UseProblem("unclear", `the group doesn't become stable${lastRebalance ? `. Last, ${lastRebalance}` : ""}`);

@@ -34,7 +34,7 @@ export class ImitatedMember {
   async stayInGroup(): Promise<void> {
     const { clock } = this.client.stage;
     await this.#joinAndBeat().catch((error) => {
-      // The end of the time cuts a request off. Its short wait says nothing about the broker.
+      // The deadline can interrupt a request that was only just sent. That isn't the broker's fault.
       const isCutOff = error instanceof UseProblem && isOver(clock) && Date.now() - this.#lastCallAt < clock.lastingMs;
       if (!isCutOff) throw error;
     });
@@ -87,7 +87,7 @@ export class ImitatedMember {
     this.isStopped = true;
   }
 
-  /** Leaves the group. Clients ignore what becomes of that. */
+  /** Leaves the group. Like real clients, it ignores any error. */
   async leave(): Promise<void> {
     const { client } = this;
     const { memberId } = client;

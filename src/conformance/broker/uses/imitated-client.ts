@@ -51,7 +51,7 @@ export class ImitatedClient {
   topicId: string = ZERO_UUID;
   /** Its ID in its group, if it has one. */
   memberId = "";
-  /** The first thing that it got over, and that the real client may not. */
+  /** The first problem that the imitation recovered from, but that might stop the real client. */
   doubt: UseProblem | undefined;
   readonly #role: "producer" | "consumer" | "admin";
   readonly #clientId: string;
@@ -107,7 +107,7 @@ export class ImitatedClient {
       version <= highestVersion && (this.topicId !== ZERO_UUID || !needsTopicId(api, version));
     const version = chooseVersion(this.profile, this.#advertised!, api, isUsable);
     const response = await connection.send(api, version, request);
-    // A list of all topics has those of others too.
+    // A request for all topics also returns topics that this client didn't create.
     const body = request.topics === null ? { ...response, topics: response.topics.filter(this.isOwnTopic) } : response;
     const errorCode = this.#judge(api, version, body, isMember);
     const lacks = (what: string, retry?: "later"): UseProblem =>

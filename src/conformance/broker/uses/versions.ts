@@ -17,7 +17,7 @@ export function listSharedVersions(profile: WireProfile, advertised: ApiVersions
 /**
  * Returns the version that a client negotiates.
  * @param isUsable leaves out the versions that its conversation rules out
- * @throws UseProblem if there is none
+ * @throws UseProblem if the client and the broker have no usable version in common
  */
 export function chooseVersion(
   profile: WireProfile,

@@ -65,7 +65,7 @@ export function formatBrokerReport(report: BrokerReport, columns: number | undef
   return `${parts.filter(Boolean).join("\n\n")}\n`;
 }
 
-/** Names the APIs that checks needed, and that the broker has in no version. Those of the most checks come first. */
+/** Names the APIs that the broker doesn't support at all, starting with the one that the most checks need. */
 function describeMissingApis(checks: readonly BrokerEntry[]): string {
   const names = checks.flatMap(({ reason }) => /^the broker doesn't advertise (\w+)$/.exec(reason ?? "")?.[1] ?? []);
   const apis = [...groupsByKey(names, (name) => name)]
