@@ -124,9 +124,10 @@ async function playReal(checks: readonly UseCheck[], edit: Edit): Promise<boolea
   using connection = await connect(kafka.address());
   const clock = { deadline: Date.now() + REAL_LIMIT_MS, lastingMs: 0, signal: undefined };
   const stage = new UseStage(connection.links, connection.cluster, clock);
-  return await Promise.all(
+  const played = await Promise.all(
     checks.map(({ profile, use }) =>
       playRealUse(clients.get(profile.id)!, use, { stage, bootstrap: proxy.to, name: `real-${++runCount}` }),
     ),
   );
+  return played.map(({ isFinished }) => isFinished);
 }

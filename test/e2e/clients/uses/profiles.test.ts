@@ -103,7 +103,7 @@ describe.each(CLIENT_PROFILES)("$name", (profile) => {
     stage.clock.deadline = Date.now() + 120_000;
     const checks = USE_CHECKS.filter((check) => check.profile === profile);
     const flags = ["--suite", "4", "--allow-changes", "--timeout", "30", "--json", "--only", `uses/${profile.id}`];
-    const [{ stdout }, ...finished] = await Promise.all([
+    const [{ stdout }, ...played] = await Promise.all([
       kwire(["conformance", imitated.to, ...flags]),
       ...checks.map(({ use }) =>
         playRealUse(client, use, {
@@ -113,13 +113,23 @@ describe.each(CLIENT_PROFILES)("$name", (profile) => {
         }),
       ),
     ]);
-    expect(JSON.parse(stdout).uses.map(({ cell }: { cell: string }) => cell)).toEqual(checks.map(() => "passes"));
-    expect(finished).toEqual(checks.map(() => true));
     const findOnlyIn = (facts: string[], others: string[]): string[] =>
       facts.filter((fact) => !others.includes(fact) && !KNOWN_DIFFERENCES[profile.id]?.test(fact));
-    expect({
+    const cells: { cell: string }[] = JSON.parse(stdout).uses;
+    const problems = {
+      imitations: cells.filter(({ cell }) => cell !== "passes"),
+      unfinished: played.flatMap(({ isFinished, errors }, index) =>
+        isFinished ? [] : `${checks[index]!.id}: ${errors}`,
+      ),
       onlyReal: findOnlyIn(collectFacts(real), collectFacts(imitated)),
       onlyImitated: findOnlyIn(collectFacts(imitated), collectFacts(real, rebalancing)),
-    }).toEqual({ onlyReal: [], onlyImitated: [] });
+    };
+    expect(cells).toHaveLength(checks.length);
+    expect(problems, JSON.stringify(problems)).toEqual({
+      imitations: [],
+      unfinished: [],
+      onlyReal: [],
+      onlyImitated: [],
+    });
   });
 });

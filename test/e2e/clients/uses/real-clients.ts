@@ -11,6 +11,7 @@ import { LIBRARIES } from "../libraries.ts";
 const ADMIN = "test/e2e/clients/uses/admin";
 const KADM = "github.com/twmb/franz-go/pkg/kadm@v1.20.0";
 const ROUND_MS = 300;
+const MAX_ERRORS_LENGTH = 600;
 /** Two members have shared the partitions if each has read its own for this many rounds. That leaves time for heartbeats. */
 const SHARED_ROUNDS = 8;
 
@@ -43,20 +44,28 @@ export async function prepareRealClient(name: string): Promise<RealClient> {
   return { adapter, admin: await prepareAdmin[name]!() };
 }
 
-/** Returns whether the library finishes a use before the stage's deadline. */
+/** Plays a use. If the library doesn't finish before the stage's deadline, this returns its last errors. */
 export async function playRealUse(
   client: RealClient,
   use: BrokerUse,
   { stage, bootstrap, name }: { stage: UseStage; bootstrap: string; name: string },
-): Promise<boolean> {
+): Promise<{ isFinished: boolean; errors?: string }> {
+  let errors = "";
+  const noteErrors = (text: unknown): void => {
+    errors = `${errors}${text}`.slice(-MAX_ERRORS_LENGTH);
+  };
   const children: ChildProcess[] = [];
   const events: AdapterEvent[] = [];
   const start = ([program, ...args]: string[], job: object = {}): void => {
     const member = children.length;
-    const child = spawn(program!, args, { stdio: ["pipe", "pipe", "ignore"] });
+    const child = spawn(program!, args, { stdio: "pipe" });
+    child.stderr.on("data", noteErrors);
     children.push(child);
     child.stdin.on("error", () => {}).end(JSON.stringify({ contract: 1, bootstrap, sasl: null, ...job }));
-    createInterface(child.stdout).on("line", (line) => events.push({ ...JSON.parse(line), member }));
+    createInterface(child.stdout).on("line", (line) => {
+      events.push({ ...JSON.parse(line), member });
+      if (["error", "failed"].includes(events.at(-1)!.event)) noteErrors(line);
+    });
   };
   const list = (kind: string): AdapterEvent[] => events.filter(({ event }) => event === kind);
   const consume = { action: "consume", topics: [name], group: name, groupProtocol: "classic" };
@@ -105,8 +114,9 @@ export async function playRealUse(
     };
   }
   try {
-    for (; Date.now() < stage.clock.deadline - 2 * ROUND_MS; await sleep(ROUND_MS)) if (await isFinished()) return true;
-    return false;
+    for (; Date.now() < stage.clock.deadline - 2 * ROUND_MS; await sleep(ROUND_MS))
+      if (await isFinished()) return { isFinished: true };
+    return { isFinished: false, errors };
   } finally {
     for (const child of children) child.kill("SIGKILL");
   }

@@ -6,7 +6,8 @@ const { Kafka } = createRequire(import.meta.url)("kafkajs");
 const [bootstrap, topic] = process.argv.slice(2);
 const admin = new Kafka({ brokers: [bootstrap], logLevel: 0 }).admin();
 await admin.connect();
-await admin.createTopics({ topics: [{ topic, numPartitions: 2, replicationFactor: 1 }] });
+// The library's own wait throws if a busy broker doesn't know the topic yet.
+await admin.createTopics({ topics: [{ topic, numPartitions: 2, replicationFactor: 1 }], waitForLeaders: false });
 while (!(await admin.listTopics()).includes(topic)) await sleep(200);
 await admin.fetchTopicMetadata({ topics: [topic] });
 console.log('{"event":"done"}');
