@@ -35,15 +35,17 @@ export interface VitestReport {
   tally: Tally;
   /** Full titles of the skipped tests. */
   skipped: string[];
-  /** The file and the title of each failed test. */
+  /** The file and the title of each failed test, and the start of its message. */
   failed: string[];
 }
+
+const MAX_MESSAGE_LENGTH = 1000;
 
 interface ReportFile {
   testResults: {
     name: string;
     status: string;
-    assertionResults: { fullName: string; status: string }[];
+    assertionResults: { fullName: string; status: string; failureMessages?: string[] | null }[];
   }[];
 }
 
@@ -59,12 +61,21 @@ export function readVitestReport(file: string): VitestReport {
   for (const { name, status: fileStatus, assertionResults } of testResults) {
     const path = relative(ROOT, name);
     const failedBefore = failed.length;
-    for (const { status, fullName } of assertionResults) {
+    for (const { status, fullName, failureMessages } of assertionResults) {
       if (status === "passed") passed++;
-      else if (status === "failed") failed.push(`${path}: ${fullName}`);
+      else if (status === "failed") failed.push(`${path}: ${fullName}${summarize(failureMessages?.[0])}`);
       else skipped.push(fullName);
     }
     if (fileStatus === "failed" && failed.length === failedBefore) failed.push(path);
   }
   return { tally: { passed, failed: failed.length, skipped: skipped.length }, skipped, failed };
+}
+
+/** Puts a message on one line, without its stack. */
+function summarize(message: string | undefined): string {
+  if (!message) return "";
+  return ` (${message
+    .split(/\n\s+at /)[0]!
+    .replace(/\s+/g, " ")
+    .slice(0, MAX_MESSAGE_LENGTH)})`;
 }

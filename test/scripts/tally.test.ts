@@ -16,7 +16,11 @@ test("a test that did not run is skipped, and a file that did not load has faile
   const result = (status: string, ...statuses: string[]) => ({
     name: `${ROOT}a.test.ts`,
     status,
-    assertionResults: statuses.map((status) => ({ status, fullName: `a ${status} one` })),
+    assertionResults: statuses.map((status) => ({
+      status,
+      fullName: `a ${status} one`,
+      failureMessages: status === "failed" ? ["Error: expected 1,\n  got 2\n    at a.test.ts:3"] : [],
+    })),
   });
   const testResults = [
     result("passed", "passed", "passed", "skipped", "todo", "pending"),
@@ -27,7 +31,7 @@ test("a test that did not run is skipped, and a file that did not load has faile
   expect(readVitestReport(file)).toEqual({
     tally: { passed: 3, failed: 2, skipped: 3 },
     skipped: ["a skipped one", "a todo one", "a pending one"],
-    failed: ["a.test.ts: a failed one", "a.test.ts"],
+    failed: ["a.test.ts: a failed one (Error: expected 1, got 2)", "a.test.ts"],
   });
   rmSync(directory, { recursive: true });
 });
