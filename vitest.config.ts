@@ -1,21 +1,27 @@
 import { defineConfig } from "vitest/config";
 import { INTERNAL_ALIASES } from "./scripts/lib/entry-points.ts";
-import { listTestFiles, needsIsolation, TIER } from "./test/tiers.ts";
+import { NATIVE_SOURCE } from "./test/native-source.ts";
+import { listTestFiles, mocksModules, needsIsolation, TIER } from "./test/tiers.ts";
 
 const files = listTestFiles(TIER);
 
-function project(name: string, isolate: boolean) {
+function chooseProject(file: string): string {
+  if (mocksModules(file)) return "mocking";
+  return needsIsolation(file) ? "isolated" : "unit";
+}
+
+function project(name: string, options: object) {
   return {
     resolve: { alias: INTERNAL_ALIASES },
     test: {
       name,
-      isolate,
-      include: files.filter((file) => needsIsolation(file) === isolate),
+      include: files.filter((file) => chooseProject(file) === name),
       // A busy machine takes its time.
       testTimeout: 180_000,
       hookTimeout: 180_000,
-      // Many tests start the command from its source. This saves compiling it each time.
+      // This saves compiling the source again for each process.
       env: { NODE_COMPILE_CACHE: `${import.meta.dirname}/.cache/compiled` },
+      ...options,
     },
   };
 }
@@ -25,6 +31,10 @@ export default defineConfig({
   test: {
     // By default, one core would stay idle: on CI, that is half of them.
     maxWorkers: "100%",
-    projects: [project("unit", false), project("isolated", true)],
+    projects: [
+      project("unit", { isolate: false, ...NATIVE_SOURCE }),
+      project("isolated", NATIVE_SOURCE),
+      project("mocking", {}),
+    ],
   },
 });

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { chooseByTier, sample } from "./sample.ts";
-import { ALWAYS_FAST, DURATIONS, isEndToEnd, listTestFiles, needsIsolation } from "./tiers.ts";
+import { ALWAYS_FAST, DURATIONS, isEndToEnd, listTestFiles, mocksModules, needsIsolation } from "./tiers.ts";
 
 const [all, fast, slow] = [listTestFiles("all"), listTestFiles("fast"), listTestFiles("slow")];
 
@@ -14,6 +14,12 @@ test("the longest file is slow and has its own process, but the Vote page and Ja
   const [longest] = Object.entries(DURATIONS).sort(([, a], [, b]) => b - a)[0]!;
   expect([fast.includes(longest), needsIsolation(longest)]).toEqual([false, true]);
   expect(fast).toEqual(expect.arrayContaining([...ALWAYS_FAST]));
+});
+
+test("a file that mocks a module has its own process", () => {
+  const files = ["test/troubleshoot/tap/ports.test.ts", "test/scripts/tally.test.ts"];
+  expect(files.map(mocksModules)).toEqual([true, false]);
+  expect(files.map(needsIsolation)).toEqual([true, false]);
 });
 
 test("durations.json has no file that is gone", () => {

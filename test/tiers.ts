@@ -44,7 +44,12 @@ export function listTestFiles(tier: Tier): string[] {
 /** Whether a file needs a process of its own: it is long, mocks modules, or has a line such as `// @isolated: REASON`. */
 export function needsIsolation(path: string): boolean {
   if (!isFast(path) && DURATIONS[path]! > MAX_SHARED_MS) return true;
-  return /\bvi\.(?:mock|doMock|resetModules)\(|^\/\/ @isolated: /m.test(readText(path));
+  return mocksModules(path) || /^\/\/ @isolated: /m.test(readText(path));
+}
+
+/** Whether a file replaces modules, or loads them again. That only works on modules that Vite loads. */
+export function mocksModules(path: string): boolean {
+  return /\bvi\.(?:mock|doMock|resetModules)\(/.test(readText(path));
 }
 
 function readText(path: string): string {

@@ -1,9 +1,9 @@
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import fs, { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { syncBuiltinESMExports } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, onTestFinished, test, vi } from "vitest";
 import { HeldRows } from "../../src/cli/commands/capture/held-rows.ts";
-import * as chunks from "../../src/cli/io/read-chunks.ts";
 import { defaultCatalog } from "../../src/core/catalog/index.ts";
 import { requests, responses } from "../../src/core/messages/index.ts";
 import { dissectCapture, type Exchange, type ExchangeRow, rowOf, TopicNames } from "../../src/traffic/dissect/index.ts";
@@ -41,11 +41,16 @@ function lateNames(writes: readonly string[][], clientIdOf = (_: number) => "wri
 async function tableOf(file: Buffer, ...flags: string[]): Promise<{ rows: string[]; stderr: string; reads: number }> {
   const path = join(folder, "late.pcap");
   writeFileSync(path, file);
-  const read = vi.spyOn(chunks, "readChunks").mockClear();
-  onTestFinished(() => read.mockRestore());
+  const open = vi.spyOn(fs, "openSync").mockClear();
+  syncBuiltinESMExports();
+  onTestFinished(() => {
+    open.mockRestore();
+    syncBuiltinESMExports();
+  });
   const { stdout, stderr } = await kwire(["capture", path, ...flags]);
   const rows = stdout.trimEnd().split("\n").slice(1);
-  return { rows: rows.map((row) => row.split(":9092 ")[1]!), stderr, reads: read.mock.calls.length };
+  const reads = open.mock.calls.filter(([opened]) => opened === path).length;
+  return { rows: rows.map((row) => row.split(":9092 ")[1]!), stderr, reads };
 }
 
 const WRITES = [[ORDERS], [UNNAMED], [ORDERS, FORMER_ORDERS], [UNNAMED, ORDERS]];

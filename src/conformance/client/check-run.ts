@@ -40,6 +40,8 @@ const PATIENCE_MS = 12_000;
 
 /** One check, with its own cluster and its own process of the adapter. */
 export class CheckRun {
+  /** Gives a check's cluster its ports. Tests replace it, to run without sockets. */
+  static serveCluster: typeof serveCluster = serveCluster;
   readonly state: CheckState;
   readonly transcript: Transcript;
   readonly #check: ClientCheck;
@@ -73,7 +75,7 @@ export class CheckRun {
     const onError = (error: Error): void => {
       this.#bug ??= error;
     };
-    const server = await serveCluster(this.state.cluster, { onCall: (call) => this.#addCall(call), onError });
+    const server = await CheckRun.serveCluster(this.state.cluster, { onCall: (call) => this.#addCall(call), onError });
     let adapter: RunningAdapter | undefined;
     try {
       this.#clientJudge = this.#check.begin(this.state);

@@ -4,7 +4,6 @@ import { CLIENT_CHECKS } from "../../../src/conformance/client/cases/all.ts";
 import type { ClientCheck, ClientResult } from "../../../src/conformance/client/check.ts";
 import { type AdapterSettings, CheckRun } from "../../../src/conformance/client/check-run.ts";
 import type { JobRecord, JobRound } from "../../../src/conformance/client/job-records.ts";
-import * as server from "../../../src/conformance/cluster/server.ts";
 import { AdapterError, AdapterProcess } from "../../../src/conformance/shared/adapter-process.ts";
 import { encodeBatch, type NewBatch } from "../../../src/core/records/index.ts";
 import { DirectClient } from "../cluster/direct-client.ts";
@@ -126,7 +125,7 @@ export async function runHistory(
     for (const step of steps) await step(client);
   };
   const spies = [
-    vi.spyOn(server, "serveCluster").mockImplementation(async (cluster, { onCall }) => {
+    vi.spyOn(CheckRun, "serveCluster").mockImplementation(async (cluster, { onCall }) => {
       client = Object.assign(new MadeUpClient(cluster), { onCall });
       return { bootstrap: "127.0.0.1:9092", close };
     }),

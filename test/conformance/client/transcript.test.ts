@@ -1,7 +1,9 @@
-import { expect, onTestFinished, test, vi } from "vitest";
+import { expect, test, vi } from "vitest";
 import { Transcript } from "../../../src/conformance/client/transcript.ts";
 import { NodeCall, type NodeConnection } from "../../../src/conformance/cluster/call.ts";
-import * as recording from "../../../src/live/record/index.ts";
+import { writeFrameCapture } from "../../../src/live/record/frame-capture.ts";
+
+vi.mock("../../../src/live/record/frame-capture.ts", { spy: true });
 
 const CONNECTION = { nodeId: 1, port: 9092, clientPort: 50_000 } as NodeConnection;
 const REQUEST = Uint8Array.of(1, 2);
@@ -59,10 +61,8 @@ test.each([
   ["close", [undefined]],
   ["none", []],
 ] as const)("a capture has what the broker sent with the delivery %s", (delivery, sent) => {
-  const write = vi.spyOn(recording, "writeFrameCapture").mockClear();
-  onTestFinished(() => write.mockRestore());
   record({ delivery, responseBytes: sent[0], requestedAt: 1, respondedAt: 2 }).writeCapture();
-  expect(write).toHaveBeenLastCalledWith([
+  expect(writeFrameCapture).toHaveBeenLastCalledWith([
     { ...CONNECTION, from: "client", time: 1, bytes: REQUEST },
     ...sent.map((bytes) => ({ ...CONNECTION, from: "broker", time: 2, bytes })),
   ]);

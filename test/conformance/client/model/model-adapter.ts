@@ -1,6 +1,6 @@
 // An adapter for a small, correct client. It runs in the test's process and in virtual time, so a check takes milliseconds.
 import { vi } from "vitest";
-import * as server from "../../../../src/conformance/cluster/server.ts";
+import { CheckRun } from "../../../../src/conformance/client/check-run.ts";
 import { AdapterProcess, checkLine, type LineReader } from "../../../../src/conformance/shared/adapter-process.ts";
 import { inVirtualTime } from "../../cluster/virtual-time.ts";
 import { Consumer } from "./consumer.ts";
@@ -59,7 +59,7 @@ class ModelAdapter {
 export async function withModelAdapter<Result>(run: () => Promise<Result>): Promise<Result> {
   const libraries: Library[] = [];
   const spies = [
-    vi.spyOn(server, "serveCluster").mockImplementation(async (cluster, { onCall }) => {
+    vi.spyOn(CheckRun, "serveCluster").mockImplementation(async (cluster, { onCall }) => {
       // The port tells an adapter which cluster it has.
       const firstPort = 10 * libraries.push(Object.assign(new Library(cluster), { onCall }));
       for (const [index, node] of cluster.nodes.entries()) node.port = firstPort + index;
