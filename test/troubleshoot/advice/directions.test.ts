@@ -1,8 +1,6 @@
 // Reads the amounts back from what `explain` and `diagnose` print, and compares them with the defaults and the line.
-import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { checked } from "../../../scripts/catalog/check-situation.ts";
-import { diagnose } from "../../../src/public/traffic.ts";
 import { type AmountName, type SettingDirection, USUAL } from "../../../src/troubleshoot/advice/amounts.ts";
 import {
   CLIENT_SETTINGS,
@@ -20,6 +18,7 @@ import {
   type Situation,
   type SituationStep,
 } from "../../../src/troubleshoot/situations/index.ts";
+import { readGoldenFixes } from "../diagnosis/golden-fixes.ts";
 
 const READERS = [
   ...LIBRARIES.map((library) => ({ library })),
@@ -122,17 +121,13 @@ test.each<[SituationStep, string]>([
   expect(() => checked({ id: "a", steps: [step] } as unknown as Situation, [])).toThrow(error);
 });
 
-test("each fix of a recorded incident says which way to change an amount, and its values go that way", async () => {
+test("each fix of a recorded incident says which way to change an amount, and its values go that way", () => {
   const ofClients = (Object.keys(USUAL) as AmountName[]).flatMap((name) =>
     Object.values(CLIENT_SETTINGS[name].libraries),
   );
   // `timeout` is a word, too.
   const names = [...ofClients, ...OF_SERVERS].filter(({ name, unit }) => unit && name !== "timeout");
-  const sentences = new Set<string>();
-  for (const folder of ["test/troubleshoot/diagnosis/data", "test/troubleshoot/diagnosis/advice"])
-    for (const file of readdirSync(folder).filter((name) => name.endsWith(".gz")))
-      for (const { fix } of (await diagnose(readFileSync(`${folder}/${file}`))).findings)
-        for (const sentence of fix.split(/(?<=\.) (?=[A-Z])/)) sentences.add(sentence);
+  const sentences = new Set(readGoldenFixes().flatMap(({ fix }) => fix.split(/(?<=\.) (?=[A-Z])/)));
   const withAmount = [...sentences].filter((sentence) => names.some(({ name }) => sentence.includes(name)));
   expect(withAmount.length).toBeGreaterThan(20);
   expect(withAmount.filter((own) => !/\b(?:raise|lower)\b/i.test(own) && !own.includes(SAFE_MINIMUM))).toEqual([]);
@@ -145,4 +140,4 @@ test("each fix of a recorded incident says which way to change an amount, and it
   );
   expect(values.length).toBeGreaterThan(2);
   expect(values.filter(({ isRight }) => !isRight)).toEqual([]);
-}, 300_000);
+});

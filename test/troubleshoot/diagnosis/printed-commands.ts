@@ -1,8 +1,7 @@
 import { execFileSync } from "node:child_process";
-import { readdirSync, readFileSync } from "node:fs";
-import { diagnose } from "../../../src/public/traffic.ts";
 import { allSituations, commandsOf } from "../../../src/troubleshoot/situations/index.ts";
 import { filesBelow, readText } from "../../source-file.ts";
+import { readGoldenFixes } from "./golden-fixes.ts";
 
 const TABLE = "src/troubleshoot/advice/commands.ts";
 /** A tool of Kafka, up to the end of its code, its sentence or its line. */
@@ -30,14 +29,8 @@ export function pageCommands(): string[] {
 }
 
 /** Returns the commands of the findings in all recorded incidents. */
-export async function findingCommands(): Promise<string[]> {
-  const commands: string[] = [];
-  for (const folder of ["test/troubleshoot/diagnosis/data", "test/troubleshoot/diagnosis/advice"])
-    for (const name of readdirSync(folder).filter((file) => file.endsWith(".gz"))) {
-      const { findings } = await diagnose(readFileSync(`${folder}/${name}`));
-      commands.push(...findings.flatMap((finding) => finding.commands!));
-    }
-  return commands;
+export function findingCommands(): string[] {
+  return readGoldenFixes().flatMap(({ commands }) => commands);
 }
 
 /** Returns the words that a real shell makes of a command. */

@@ -205,7 +205,8 @@ describe("commands", () => {
       command(name, { setting: name.endsWith("Quota") ? "producer_byte_rate" : "retention.ms" }),
     );
     const whole = writtenCommands().filter((line) => line.includes("--bootstrap-server"));
-    const lines = new Set([...table, ...pageCommands(), ...(await findingCommands()), ...whole]);
+    expect(findingCommands()).not.toEqual([]);
+    const lines = new Set([...table, ...pageCommands(), ...findingCommands(), ...whole]);
     for (const line of lines) if (!line.startsWith("kwire ")) await succeed(await prepared(line));
   });
 
