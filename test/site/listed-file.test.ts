@@ -4,6 +4,7 @@ import { EntryFinder } from "../../site/src/workbench/listing/entry-finder.ts";
 import { type Limits, ListedFile } from "../../site/src/workbench/listing/listed-file.ts";
 import { fromHex } from "../../src/core/wire/index.ts";
 import { randomOf, SEED } from "../random.ts";
+import { chooseByTier } from "../sample.ts";
 import { readData } from "../traffic/dissect/data.ts";
 
 const CAPTURE = readData("java-txn.pcap");
@@ -61,7 +62,7 @@ test.each([
 
 test("the entries of a damaged file have a place on the time line", async () => {
   const random = randomOf(SEED);
-  for (let i = 0; i < 300; i++) {
+  for (let i = 0; i < chooseByTier({ all: 300, slow: 100 }); i++) {
     const bytes = Uint8Array.from(i % 2 ? CAPTURE : SEGMENT);
     for (let n = 0; n < 8; n++) bytes[Math.floor(random() * bytes.length)] = random() * 256;
     const entries = (await fileOf(bytes).list())?.entries ?? [];

@@ -52,7 +52,7 @@ test("every message finds the page of its situation first, or of its cause", () 
     ),
   );
   expect(messages.length).toBeGreaterThan(1000);
-  const missed = sample(messages, { slow: messages.length / 4 }).flatMap(({ own, text }) => {
+  const missed = sample(messages, { slow: messages.length / 12 }).flatMap(({ own, text }) => {
     const [first, second] = search(text);
     // The name of an error code finds that code first.
     const page = first?.kind === "Errors" && compact(first.title) === compact(text) ? second : first;

@@ -29,7 +29,7 @@ test.each(
 test.each(
   sample(
     RECORDINGS.filter(({ file }) => file.endsWith(".pcap.gz") && !isLarge(file)),
-    { fast: 3 },
+    { fast: 3, slow: 30 },
   ),
 )("with damaged packets, $file has no missing value in its diagnosis", async ({ file }) => {
   const bytes = read(file);

@@ -4,6 +4,7 @@ import { produce } from "./random-producer.ts";
 import { serve } from "./random-service.ts";
 
 const RUNS = chooseByTier({ all: 384, slow: 128 });
+const SERVICES = chooseByTier({ all: 400, slow: 200 });
 
 test(`in ${RUNS} random runs, the counts are those of the broker's log`, async () => {
   const harms = new Set<string>();
@@ -28,9 +29,9 @@ test(`in ${RUNS} random runs, the counts are those of the broker's log`, async (
   expect([...harms].sort()).toEqual(["givenUp", "reordered", "sent", "stored", "unconfirmed", "writtenTwice"]);
 });
 
-test("in 400 random services, with any keys, no loss passes and no complete run fails", async () => {
+test(`in ${SERVICES} random services, with any keys, no loss passes and no complete run fails`, async () => {
   const outcomes = new Set<string>();
-  for (let seed = 0; seed < 400; seed++) {
+  for (let seed = 0; seed < SERVICES; seed++) {
     const { finalReport, hasLoss, habits } = serve(seed);
     const { verdict, reasons } = await finalReport();
     const label = JSON.stringify({ seed, ...habits, reasons });
