@@ -1,7 +1,7 @@
 import { expect, test, vi } from "vitest";
 import { CLIENT_CHECKS } from "../../../src/conformance/client/index.ts";
 import { kwire } from "../../cli/run.ts";
-import { chooseByTier } from "../../sample.ts";
+import { chooseByTier, sample } from "../../sample.ts";
 import { LIBRARIES } from "./libraries.ts";
 
 vi.setConfig({ testTimeout: 20 * 60_000 });
@@ -28,7 +28,12 @@ const JAVA_RACES = [
 ];
 
 test("Java passes suite 1, and in later suites only fails for its known bug", async () => {
-  const results = await runChecks("java", "--suite latest");
+  const ids = sample(CLIENT_CHECKS, { slow: CLIENT_CHECKS.length / 5 }).map(({ id }) => id);
+  const results = await runChecks(
+    "java",
+    chooseByTier({ all: "--suite latest", slow: `--suite latest --only ${ids}` }),
+  );
+  expect(results.map(({ id }) => id)).toEqual(expect.arrayContaining(ids));
   const others = results.filter((entry) => entry.result !== "pass" && !JAVA_RACES.includes(describeResult(entry)));
   const isOfSuite1 = ({ id }: Result) => !CLIENT_CHECKS.find((check) => check.id === id)!.suite;
   expect(others.filter((entry) => isProblem(entry) || isOfSuite1(entry))).toEqual([]);
@@ -42,9 +47,9 @@ test("librdkafka fails no check of suite 1", async () => {
 });
 
 test("kafkajs fails the checks of its known bugs in suite 1, and no others", async () => {
-  const sample = "*/leaders-merge,*/other-*,*/idempotence,*/one-partition-rejected,*/compaction,*/aborted-*";
+  const patterns = "*/leaders-merge,*/other-*,*/idempotence,*/one-partition-rejected,*/compaction,*/aborted-*";
   const problems = (
-    await runChecks("kafkajs", chooseByTier({ all: "--suite 1", slow: `--suite 1 --only ${sample}` }))
+    await runChecks("kafkajs", chooseByTier({ all: "--suite 1", slow: `--suite 1 --only ${patterns}` }))
   ).filter(isProblem);
   expect(problems.map(describeResult)).toEqual([
     "fail producer/routing/leaders-merge: confirm-only-stored",
