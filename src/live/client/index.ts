@@ -36,7 +36,15 @@ export {
   secretOf,
 } from "./login.ts";
 export { claimsOf, type TokenClaims, TokenError } from "./oauth/token.ts";
-export { checkCorrelation, decodeResponse, type Outgoing, outgoingOf, requestName, splitRequests } from "./outgoing.ts";
+export {
+  checkCorrelation,
+  decodeResponse,
+  isFallback,
+  type Outgoing,
+  outgoingOf,
+  requestName,
+  splitRequests,
+} from "./outgoing.ts";
 export { checkReadOnly, effectOf, effectOfBody } from "./read-only.ts";
 export { routeOf } from "./route.ts";
 export { decodeLeniently, readSmallFile, readText } from "./small-files.ts";

@@ -101,6 +101,22 @@ test("a group that always rebalances is unclear, and a Fetch that hangs stops th
   ]);
 });
 
+test("a consumer keeps its leader and its coordinator", async () => {
+  const apis: string[] = [];
+  await play("uses/java/read-in-group", ({ script }) => {
+    for (const api of ["Metadata", "FindCoordinator", "ListOffsets", "Fetch"] as const)
+      script.before(api, "each", () => apis.push(api));
+  });
+  // kwire asks for Metadata itself, before it writes the second round of records.
+  expect(apis.slice(apis.indexOf("ListOffsets"), apis.lastIndexOf("Fetch") + 1)).toEqual([
+    "ListOffsets",
+    "Fetch",
+    "Metadata",
+    "Fetch",
+  ]);
+  expect(apis.slice(0, apis.lastIndexOf("Fetch")).filter((api) => api === "FindCoordinator")).toHaveLength(1);
+});
+
 test("a member whose use stops is removed from its group", async () => {
   let leaveCount = 0;
   await play("uses/java/read-in-group", ({ script }) => {

@@ -22,6 +22,11 @@ async function playOne(id: string): Promise<{ code: number | null; cell: string;
   return { code, cell, reason };
 }
 
+async function describeCells(only: string): Promise<string[]> {
+  const uses: { cell: string; reason: string | null }[] = JSON.parse((await play(only, "--json")).stdout).uses;
+  return uses.map(({ cell, reason }) => (reason ? `${cell}: ${reason}` : cell));
+}
+
 function accept({ body }: MadeUpRequest, partition: object = {}): MadeUpReply {
   return { responses: [{ name: body.topicData[0].name, partitionResponses: [{ index: 0, ...partition }] }] };
 }
@@ -188,6 +193,109 @@ test.each([
   ).toEqual(versions);
 });
 
+const NOT_IN_V0 = "stops: ApiVersions v5 is refused with a response that doesn't decode as v0";
+
+// biome-ignore format: a table
+test.each([
+  // librdkafka's mock counts its one entry in a single byte.
+  ["java", "0023 01 001200000002 00000000", "stops: ApiVersions v5 gets a refusal that isn't in v0. The client reads it as a `throttleTimeMs` of 1179648"],
+  ["franz-go", "0023 01 001200000002 00000000", NOT_IN_V0],
+  ["librdkafka", "0023 01 001200000002 00000000", "passes"],
+  ["kafkajs", "0023 01 001200000002 00000000", "passes"],
+  // This is the request's version, without a throttle.
+  ["java", "0023 02 001200000001 00 00000000 00", "passes"],
+  ["franz-go", "0023 02 001200000001 00 00000000 00", NOT_IN_V0],
+  // The list is null.
+  ["java", "0023 ffffffff", NOT_IN_V0],
+  ["franz-go", "0023 ffffffff", "passes"],
+  // This is v1, which is v0 and a throttle.
+  ["java", "0023 00000001 001200000001 00000000", "passes"],
+  ["franz-go", "0023 00000001 001200000001 00000000", "passes"],
+  ["franz-go", "0023 00000001 001200000005", "unclear: ApiVersions v5 is refused, but the response offers v5"],
+])("if %s gets the refusal %s to ApiVersions, its write %s", async (client, hex, cell) => {
+  startWritable().replies.ApiVersions = ({ version }) =>
+    version > 1 ? Buffer.from(hex.replaceAll(" ", ""), "hex") : undefined;
+  expect(await describeCells(`uses/${client}/write`)).toEqual([cell]);
+});
+
+test.each([
+  [540_000, ["unclear", "unclear"]],
+  [540_001, ["stops", "unclear"]],
+])("if ApiVersions throttles for %i ms, the writes of Java and franz-go are %j", async (throttleTimeMs, cells) => {
+  startWritable().replies.ApiVersions = () => ({ throttleTimeMs });
+  expect(await describeCells("uses/java/write,uses/franz-go/write")).toEqual(
+    cells.map((cell) => `${cell}: ApiVersions v5 has a \`throttleTimeMs\` of ${throttleTimeMs}`),
+  );
+});
+
+test("only kafkajs needs the controller for a producer ID", async () => {
+  const broker = startWritable(`${WRITING} InitProducerId`);
+  broker.replies.Metadata = () => ({ controllerId: 0 });
+  broker.replies.InitProducerId = () => ({ producerId: 7n });
+  expect(await describeCells("uses/*/idempotent-write")).toEqual([
+    "passes",
+    "passes",
+    "stops: Metadata v6 doesn't name one of its brokers as the controller",
+    "passes",
+  ]);
+});
+
+test("an error only stops the clients that act on its field", async () => {
+  // kwire's own requests, which prepare the topic, forbid the broker to create it.
+  startWritable().replies.Metadata = ({ body }) => ({ errorCode: body.allowAutoTopicCreation ? -1 : 0 });
+  expect(await describeCells("uses/java/write,uses/librdkafka/write")).toEqual([
+    "unclear: Metadata v13 returns UNKNOWN_SERVER_ERROR",
+    "stops: Metadata v13 returns UNKNOWN_SERVER_ERROR",
+  ]);
+});
+
+describe("creating a topic", () => {
+  /** The made-up broker lists no topics by itself. */
+  function startCreating(created: object, listed: object = {}): MadeUpBroker {
+    const broker = startWritable();
+    const partitions = [0, 1].map((partitionIndex) => ({
+      partitionIndex,
+      leaderId: 1,
+      replicaNodes: [1],
+      isrNodes: [1],
+    }));
+    broker.replies.CreateTopics = ({ body }) => ({
+      topics: [{ name: body.topics[0].name, numPartitions: 2, replicationFactor: 1, ...created }],
+    });
+    broker.replies.Metadata = () => ({
+      clusterId: "one",
+      topics: [...broker.topics].map((name) => ({ name, partitions, ...listed })),
+    });
+    return broker;
+  }
+
+  test("with null configs stops only Java", async () => {
+    startCreating({ configs: null });
+    expect(await describeCells("uses/java/topics,uses/franz-go/topics")).toEqual([
+      "stops: CreateTopics v7 has null `configs`, which the client can't handle",
+      "passes",
+    ]);
+  });
+
+  test("with null configs passes if an error explains them", async () => {
+    startCreating({ configs: null, topicConfigErrorCode: 29 });
+    expect(await describeCells("uses/java/topics")).toEqual(["passes"]);
+  });
+
+  test("stops franz-go, but not Java, if ApiVersions can't have a cluster ID", async () => {
+    startCreating({}).replies.ApiVersions = ({ body }) => (body.clusterId ? "closed" : undefined);
+    expect(await describeCells("uses/java/topics,uses/franz-go/topics")).toEqual([
+      "passes",
+      "stops: ApiVersions v5 closes the connection",
+    ]);
+  });
+
+  test("is unclear if the list has it with an error", async () => {
+    startCreating({}, { errorCode: -1 });
+    expect(await describeCells("uses/java/topics")).toEqual(["unclear: Metadata v13 returns UNKNOWN_SERVER_ERROR"]);
+  });
+});
+
 test.each([
   ["librdkafka", "Metadata Produce:3-9", "unclear", "without Fetch v4, the client writes message sets"],
   ["kafkajs", "Metadata Produce:0-2 Fetch", "unclear", "without Produce v3, the client writes message sets"],
@@ -224,7 +332,8 @@ test.each([
   ["Metadata", { clusterId: "", brokers: [{ rack: null }] }, "`clusterId` is empty"],
   ["Metadata", { brokers: [{ rack: null }, { rack: "" }] }, "`brokers.rack` is empty"],
   ["FindCoordinator", { errorMessage: null, nodeId: -1 }, "`nodeId` is negative"],
-  ["CreateTopics", { topics: [{ configs: null }] }, "`topics.configs` is null"],
+  ["Metadata", { clusterId: null, throttleTimeMs: -1 }, undefined],
+  ["CreateTopics", { topics: [{ configs: [{ name: "" }] }] }, "`topics.configs.name` is empty"],
   ["CreateTopics", { topics: [{ configs: [] }] }, undefined],
   ["Fetch", { responses: [{ partitions: [{ currentLeader: { leaderId: -1 }, highWatermark: 0n }] }] }, undefined],
   [

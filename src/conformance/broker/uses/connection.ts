@@ -1,20 +1,23 @@
-import { defaultCatalog } from "../../../core/catalog/index.ts";
+import { API_KEYS, defaultCatalog } from "../../../core/catalog/index.ts";
 import { KwireError } from "../../../core/error/index.ts";
-import { type ApiName, errorCodes } from "../../../core/messages/index.ts";
-import { Reader } from "../../../core/wire/index.ts";
-import { type ApiVersionsBody, type Channel, outgoingOf } from "../../../live/client/index.ts";
+import type { ApiName } from "../../../core/messages/index.ts";
+import { type DecodedFrame, decodeFrame } from "../../../core/protocol/index.ts";
+import { type ApiVersionsBody, type Channel, isFallback, outgoingOf } from "../../../live/client/index.ts";
 import { socketFailureOf } from "../../../live/net/index.ts";
 import type { Body } from "../check.ts";
 import { type BrokerReply, readReply } from "../exchange.ts";
 import { requestFrame } from "../request-frame.ts";
 import { type UseClock, UseProblem } from "./problem.ts";
 import type { WireProfile } from "./profile.ts";
+import { TurnQueue } from "./turn-queue.ts";
 
 /** A broker responds to these when the other members are ready, so a client waits for minutes. */
 const WAITING_APIS: readonly ApiName[] = ["JoinGroup", "SyncGroup"];
 /** A longer throttle holds a client up for longer than its own timeout. */
 const MAX_THROTTLE_MS = 30_000;
-const ERROR_CODE_AT = 8;
+/** Java closes a connection that is idle for 9 minutes, so it never uses one that starts with a longer throttle. */
+const ENDLESS_THROTTLE_MS = 540_000;
+const API_KEYS_AT = 10;
 
 /** One connection of an imitated client. Its requests take turns. */
 export class ImitatedConnection {
@@ -24,8 +27,8 @@ export class ImitatedConnection {
   readonly #profile: WireProfile;
   readonly #clientId: string;
   readonly #clock: UseClock;
+  readonly #turns = new TurnQueue();
   #correlationId = 0;
-  #lastTurn: Promise<unknown> = Promise.resolve();
 
   constructor(channel: Channel, profile: WireProfile, clientId: string, clock: UseClock) {
     this.#channel = channel;
@@ -44,17 +47,12 @@ export class ImitatedConnection {
     for (let version = highest; ; ) {
       const exchanged = await this.#exchange("ApiVersions", version, body);
       const { bytes, frame, fault } = exchanged.reply;
-      const errorCode = bytes && bytes.length >= ERROR_CODE_AT + 2 ? new Reader(bytes, ERROR_CODE_AT).int16() : 0;
-      if (errorCode !== errorCodes.UNSUPPORTED_VERSION || version === 0)
+      if (!frame || !isFallback(bytes!) || fault?.kind === "order" || version === 0)
         return this.#read("ApiVersions", version, exchanged) as ApiVersionsBody;
-      if (fault && this.#profile.habits.includes("decodesLikeKafka"))
-        throw new UseProblem("unclear", `the refusal of ApiVersions v${version} isn't in v0`, { api: "ApiVersions" });
-      const { apiKey } = defaultCatalog().api("ApiVersions");
-      const named = fault
-        ? 0
-        : (frame!.body as Body).apiKeys.find((entry: Body) => entry.apiKey === apiKey)?.maxVersion;
-      const next = this.#profile.habits.includes("stepsDownVersions") ? version : (named ?? 0);
-      version = Math.max(0, Math.min(version - 1, next));
+      const named = this.#readRefusal(version, exchanged.reply);
+      if (this.#profile.habits.includes("stepsDownVersions")) version--;
+      else if (named >= 0 && named < version) version = named;
+      else throw this.#fail("unclear", "ApiVersions", version, `is refused, but the response offers v${named}`);
     }
   }
 
@@ -64,7 +62,7 @@ export class ImitatedConnection {
   }
 
   #exchange(api: ApiName, version: number, body: Body): Promise<{ reply: BrokerReply; waitedMs: number }> {
-    const turn = this.#lastTurn.then(async () => {
+    const turn = this.#turns.run(async () => {
       const header = { correlationId: ++this.#correlationId, clientId: this.#clientId };
       const request = outgoingOf(requestFrame(api, version, header, { ...this.#profile.values[api], ...body }));
       const sentAt = Date.now();
@@ -72,36 +70,63 @@ export class ImitatedConnection {
       const reply = await readReply(this.#channel, [request], Math.max(1, this.#clock.deadline - sentAt));
       return { reply, waitedMs: Date.now() - sentAt };
     });
-    this.#lastTurn = turn.catch(() => {});
     return turn.catch((error) => {
       throw error instanceof KwireError ? new UseProblem("unclear", error.reason, { api, version }) : error;
     });
   }
 
+  /** Returns the highest version of ApiVersions that a refusal offers, or 0. */
+  #readRefusal(version: number, { bytes, frame: inV0 }: BrokerReply): number {
+    const { habits, stopsAt } = this.#profile;
+    const asRequested = decodeFrame(defaultCatalog(), inV0!.api, "response", version, bytes!);
+    const readings = habits.includes("readsRefusalAsRequested") ? [asRequested, inV0] : [inV0];
+    const body: Body | undefined = readings.find(isReadable)?.body;
+    if (body)
+      this.#checkThrottle("ApiVersions", version, body, "gets a refusal that isn't in v0. The client reads it as");
+    // A negative length, which starts with this bit, is an empty list for franz-go.
+    const isTooShort = !body && !(bytes![API_KEYS_AT]! & 0x80);
+    if ((!body && stopsAt.includes("undecodable")) || (isTooShort && stopsAt.includes("refusalNotInV0")))
+      throw this.#fail("stops", "ApiVersions", version, "is refused with a response that doesn't decode as v0");
+    return body?.apiKeys.find(({ apiKey }: Body) => apiKey === API_KEYS.ApiVersions)?.maxVersion ?? 0;
+  }
+
   #read(api: ApiName, version: number, { reply, waitedMs }: { reply: BrokerReply; waitedMs: number }): Body {
     const { frame, fault, missing } = reply;
-    const fail = (cell: UseProblem["cell"], text: string, retry?: "reconnect"): UseProblem => {
-      this.close();
-      return new UseProblem(cell, `${api} v${version} ${text}`, { api, version, ...(retry && { retry }) });
-    };
+    const fail = (cell: UseProblem["cell"], text: string, retry?: "reconnect"): UseProblem =>
+      this.#fail(cell, api, version, text, retry);
     if (missing?.kind === "closed") {
       const mayStepDown = api === "ApiVersions" && version > 0 && this.#profile.habits.includes("stepsDownAfterReset");
-      const isReset = mayStepDown && socketFailureOf(missing.cause) === "reset";
+      const isReset = mayStepDown && missing.cause !== undefined && socketFailureOf(missing.cause) === "reset";
       throw fail(isReset ? "unclear" : "stops", `${isReset ? "resets" : "closes"} the connection`, "reconnect");
     }
     if (missing) {
       const hasLasted = waitedMs >= this.#clock.lastingMs && !WAITING_APIS.includes(api);
       throw fail(hasLasted ? "stops" : "unclear", `gets no response within ${Math.round(waitedMs / 1000)} s`);
     }
-    // Clients ignore bytes after the last field.
     if (fault && frame?.error?.code !== "leftover") {
-      const isRefused = fault.kind !== "content" && this.#profile.habits.includes("decodesLikeKafka");
+      const isRefused = fault.kind !== "content" && this.#profile.stopsAt.includes("undecodable");
       const place = fault.field ? ` at \`${fault.field}\`` : "";
       throw fail(isRefused ? "stops" : "unclear", `gets a response that doesn't decode${place}: ${fault.reason}`);
     }
-    const body: Body = frame!.body;
-    if (body.throttleTimeMs > MAX_THROTTLE_MS)
-      throw fail("unclear", `has a \`throttleTimeMs\` of ${body.throttleTimeMs}`);
-    return body;
+    this.#checkThrottle(api, version, frame!.body, "has");
+    return frame!.body;
   }
+
+  #checkThrottle(api: ApiName, version: number, { throttleTimeMs = 0 }: Body, start: string): void {
+    if (throttleTimeMs <= MAX_THROTTLE_MS) return;
+    // Before v2, the broker does the waiting (KIP-219).
+    const isEndless = api === "ApiVersions" && version >= 2 && throttleTimeMs > ENDLESS_THROTTLE_MS;
+    const cell = isEndless && this.#profile.stopsAt.includes("endlessThrottle") ? "stops" : "unclear";
+    throw this.#fail(cell, api, version, `${start} a \`throttleTimeMs\` of ${throttleTimeMs}`);
+  }
+
+  #fail(cell: UseProblem["cell"], api: ApiName, version: number, text: string, retry?: "reconnect"): UseProblem {
+    this.close();
+    return new UseProblem(cell, `${api} v${version} ${text}`, { api, version, ...(retry && { retry }) });
+  }
+}
+
+/** Clients ignore bytes after the last field. */
+function isReadable(frame: DecodedFrame | undefined): boolean {
+  return frame !== undefined && (!frame.error || frame.error.code === "leftover");
 }

@@ -3,7 +3,7 @@ import { defaultCatalog } from "../../../core/catalog/index.ts";
 import { type ApiName, errorCodes } from "../../../core/messages/index.ts";
 import { encodeUtf8, fromHex, Writer } from "../../../core/wire/index.ts";
 import type { Body } from "../check.ts";
-import type { BrokerNode, CallResult, ImitatedClient } from "./imitated-client.ts";
+import type { CallResult, ImitatedClient } from "./imitated-client.ts";
 import { isOver, PAUSE_MS, UseProblem } from "./problem.ts";
 import type { MemberBytes } from "./profile.ts";
 
@@ -23,7 +23,6 @@ export class ImitatedMember {
   isStopped = false;
   readonly #partitionCount: number;
   #lastCallAt = 0;
-  #coordinator: BrokerNode | undefined;
 
   constructor(client: ImitatedClient, partitionCount: number) {
     this.client = client;
@@ -61,20 +60,11 @@ export class ImitatedMember {
     const { client } = this;
     this.#lastCallAt = Date.now();
     return client.persist(async () => {
-      const coordinator = this.#coordinator ?? (await client.findCoordinator("group"));
-      // After a failure, the next attempt looks for the coordinator again.
-      const result = await client
-        .call(
-          coordinator,
-          api,
-          { groupId: client.name, memberId: this.client.memberId, ...request },
-          { isMember: true, purpose: "group" },
-        )
-        .catch((error) => {
-          this.#coordinator = undefined;
-          throw error;
-        });
-      this.#coordinator = coordinator;
+      const body = { groupId: client.name, memberId: client.memberId, ...request };
+      const result = await client.call(await client.findCoordinator("group"), api, body, {
+        isMember: true,
+        purpose: "group",
+      });
       if (result.errorCode === errorCodes.UNKNOWN_MEMBER_ID) this.client.memberId = "";
       if (result.errorCode !== 0)
         this.lastRebalance = `${api} v${result.version} returned ${defaultCatalog().findError(result.errorCode)!.name}`;
@@ -91,11 +81,13 @@ export class ImitatedMember {
   async leave(): Promise<void> {
     const { client } = this;
     const { memberId } = client;
-    if (!this.#coordinator || !client.shares("LeaveGroup")) return;
+    if (!client.shares("LeaveGroup")) return;
     const request = { groupId: client.name, memberId, members: [{ memberId, reason: client.profile.leaveReason }] };
-    await client.call(this.#coordinator, "LeaveGroup", request, { purpose: "group" }).catch((error) => {
+    try {
+      await client.call(await client.findCoordinator("group"), "LeaveGroup", request, { purpose: "group" });
+    } catch (error) {
       if (!(error instanceof UseProblem)) throw error;
-    });
+    }
   }
 
   async #join(): Promise<Membership | undefined> {

@@ -5,6 +5,7 @@ import type { ApiName } from "../../../core/messages/index.ts";
 import { ZERO_UUID } from "../../../core/wire/index.ts";
 import type { ApiVersionsBody } from "../../../live/client/index.ts";
 import { type Endpoint, endpointOf } from "../../../traffic/capture/index.ts";
+import { KEY_TYPES } from "../../shared/index.ts";
 import type { Body } from "../check.ts";
 import { needsTopicId } from "../request-frame.ts";
 import { ImitatedConnection } from "./connection.ts";
@@ -35,12 +36,13 @@ export interface CallResult {
   errorCode: number;
   version: number;
   lacks(what: string, retry?: "later"): UseProblem;
+  /** Makes the problem for a response that is in the client's `stopsAt`. */
+  stops(text: string): UseProblem;
 }
 
 /** Some clients repeat these after any error, and others give up. */
 const FORGIVEN_APIS: readonly ApiName[] = ["Fetch", "ListOffsets"];
 const MAX_PARTITIONS = 1000;
-const COORDINATOR_TYPES = { group: 0, transaction: 1 };
 
 /** Sends requests in the versions and with the values of a client. It knows one topic. */
 export class ImitatedClient {
@@ -56,6 +58,8 @@ export class ImitatedClient {
   readonly #role: "producer" | "consumer" | "admin";
   readonly #clientId: string;
   readonly #connections = new Map<string, ImitatedConnection>();
+  /** Like a real client, it keeps its leaders and its coordinator until a step fails. */
+  #known: { partitions?: { leader: BrokerNode; leaderEpoch: number }[]; coordinator?: BrokerNode } = {};
   #advertised: ApiVersionsBody | undefined;
   #clusterId: string | null = null;
   #isClosed = false;
@@ -93,7 +97,11 @@ export class ImitatedClient {
 
   /** Repeats a step until it succeeds, or its problem lasts. */
   persist<Result>(step: () => Promise<Result>): Promise<Result> {
-    return persist(this.stage.clock, step);
+    const forget = (error: unknown): never => {
+      this.#known = {};
+      throw error;
+    };
+    return persist(this.stage.clock, () => step().catch(forget));
   }
 
   /**
@@ -109,10 +117,11 @@ export class ImitatedClient {
     const response = await connection.send(api, version, request);
     // A request for all topics also returns topics that this client didn't create.
     const body = request.topics === null ? { ...response, topics: response.topics.filter(this.isOwnTopic) } : response;
-    const errorCode = this.#judge(api, version, body, isMember);
+    const errorCode = this.#judge(api, version, body, { isMember, isListing: request.topics === null });
     const lacks = (what: string, retry?: "later"): UseProblem =>
       new UseProblem("unclear", `${api} v${version} lacks ${what}`, { api, version, ...(retry && { retry }) });
-    return { body, errorCode, version, lacks };
+    const stops = (text: string): UseProblem => new UseProblem("stops", `${api} v${version} ${text}`, { api, version });
+    return { body, errorCode, version, lacks, stops };
   }
 
   readonly isOwnTopic = ({ name, topic = name, topicId }: Body): boolean =>
@@ -123,7 +132,7 @@ export class ImitatedClient {
     const kind = topics?.length ? this.#role : "list";
     const allowAutoTopicCreation = kind !== "admin" && this.profile.autoCreates.includes(kind);
     const request = { topics: topics?.map((name) => ({ name })) ?? null, allowAutoTopicCreation };
-    // In v0, an empty list stands for all topics.
+    // In v0, an empty list asks for all topics.
     const isV0 = listSharedVersions(this.profile, this.stage.links.advertised, "Metadata")[0] === 0;
     const result = await this.call(this.#bootstrap, "Metadata", isV0 && !topics ? { topics: [] } : request);
     this.#clusterId = result.body.clusterId ?? null;
@@ -132,35 +141,40 @@ export class ImitatedClient {
 
   async findController(): Promise<BrokerNode> {
     const metadata = await this.askMetadata(this.has("listsAllTopics") ? null : []);
-    return findNode(metadata, metadata.body.controllerId ?? metadata.body.brokers[0]?.nodeId, "the controller");
+    const { brokers, controllerId } = metadata.body;
+    const isListed = brokers.some(({ nodeId }: Body) => nodeId === controllerId);
+    if (!isListed && this.profile.stopsAt.includes("unknownController"))
+      throw metadata.stops("doesn't name one of its brokers as the controller");
+    return findNode(metadata, controllerId ?? brokers[0]?.nodeId, "the controller");
   }
 
   /** Returns the partitions of its topic in order, each with its leader. */
   async findPartitions(leastCount = 1): Promise<{ leader: BrokerNode; leaderEpoch: number }[]> {
+    if (this.#known.partitions && this.#known.partitions.length >= leastCount) return this.#known.partitions;
     const metadata = await this.askMetadata([this.name]);
     const topic = metadata.body.topics.find(this.isOwnTopic);
     if (!(topic?.partitions.length >= leastCount)) throw metadata.lacks("the topic's partitions", "later");
     if (topic.partitions.length > MAX_PARTITIONS)
-      throw new UseProblem("unclear", `kwire imitates no client of a topic with over ${MAX_PARTITIONS} partitions`);
+      throw new UseProblem("unclear", `the topic has over ${MAX_PARTITIONS} partitions, which is too many for kwire`);
     this.topicId = topic.topicId ?? ZERO_UUID;
-    return topic.partitions.map((_: Body, index: number) => {
+    this.#known.partitions = topic.partitions.map((_: Body, index: number) => {
       const partition = topic.partitions.find(({ partitionIndex }: Body) => partitionIndex === index);
       if (!partition) throw metadata.lacks(`partition ${index}`);
       const leaderEpoch = this.has("sendsLeaderEpochs") ? (partition.leaderEpoch ?? -1) : -1;
       return { leader: findNode(metadata, partition.leaderId, "the partition's leader"), leaderEpoch };
     });
+    return this.#known.partitions!;
   }
 
-  async findCoordinator(type: keyof typeof COORDINATOR_TYPES): Promise<BrokerNode> {
-    const request = { keyType: COORDINATOR_TYPES[type], key: this.name, coordinatorKeys: [this.name] };
+  async findCoordinator(type: keyof typeof KEY_TYPES): Promise<BrokerNode> {
+    if (this.#known.coordinator) return this.#known.coordinator;
+    const request = { keyType: KEY_TYPES[type], key: this.name, coordinatorKeys: [this.name] };
     const result = await this.call(this.#bootstrap, "FindCoordinator", request);
     if (type === "transaction" && result.version === 0) throw result.lacks("the key type that a transaction needs");
     const { coordinators } = result.body;
-    return toNode(
-      result,
-      coordinators ? coordinators.find(({ key }: Body) => key === this.name) : result.body,
-      "the coordinator",
-    );
+    const entry = coordinators ? coordinators.find(({ key }: Body) => key === this.name) : result.body;
+    this.#known.coordinator = toNode(result, entry, "the coordinator");
+    return this.#known.coordinator;
   }
 
   close(): void {
@@ -172,8 +186,11 @@ export class ImitatedClient {
     return { endpoint: this.stage.links.target.endpoint };
   }
 
-  #judge(api: ApiName, version: number, body: Body, isMember: boolean): number {
-    const errorCode = findErrorCode(body);
+  #judge(api: ApiName, version: number, body: Body, { isMember = false, isListing = false } = {}): number {
+    // A client can list a topic that has an error.
+    const ignored = [...this.profile.ignoredErrors, ...(isListing ? ["Metadata.topics.errorCode"] : [])];
+    const heededCode = findErrorCode(body, api, ignored);
+    const errorCode = heededCode || findErrorCode(body, api, []);
     if (errorCode === 0) {
       // Clients only log what LeaveGroup returns.
       const odd = api !== "LeaveGroup" && findOddValue(api, body);
@@ -185,10 +202,8 @@ export class ImitatedClient {
     const reason = `${api} v${version} returns ${name}`;
     const isForgiven = !retriable && FORGIVEN_APIS.includes(api);
     if (isForgiven) this.doubt ??= new UseProblem("unclear", `${reason} for a while`, { api, version });
-    // Some clients only need the leader of a partition, whatever its error.
-    const isOfPartition = api === "Metadata" && !body.errorCode && body.topics.every((topic: Body) => !topic.errorCode);
     const details = { api, version, ...((retriable || isForgiven) && { retry: "later" as const }) };
-    throw new UseProblem(isOfPartition ? "unclear" : "stops", reason, details);
+    throw new UseProblem(heededCode ? "stops" : "unclear", reason, details);
   }
 
   async #connect({ nodeId, endpoint }: BrokerNode, purpose: string | undefined): Promise<ImitatedConnection> {
@@ -206,22 +221,20 @@ export class ImitatedClient {
     this.#connections.set(key, connection);
     if (this.#isClosed) connection.close();
     if (this.#advertised && this.has("asksVersionsOnce")) return connection;
-    const namesNode = this.has("namesNode") && this.#role !== "admin" && nodeId !== undefined && this.#clusterId;
+    const habit = this.#role === "admin" ? "adminNamesNode" : "namesNode";
+    const namesNode = this.has(habit) && nodeId !== undefined && this.#clusterId;
     const [, highest] = this.profile.versions.ApiVersions!;
     const advertised = await connection.askVersions(highest, namesNode ? { clusterId: this.#clusterId, nodeId } : {});
     if (advertised.errorCode !== 0) connection.close();
-    this.#judge("ApiVersions", highest, { errorCode: advertised.errorCode }, false);
+    this.#judge("ApiVersions", highest, { errorCode: advertised.errorCode });
     this.#advertised = advertised;
     return connection;
   }
 }
 
 function findNode(metadata: CallResult, nodeId: number, role: string): BrokerNode {
-  return toNode(
-    metadata,
-    metadata.body.brokers.find((broker: Body) => broker.nodeId === nodeId),
-    role,
-  );
+  const entry = metadata.body.brokers.find((broker: Body) => broker.nodeId === nodeId);
+  return toNode(metadata, entry, role);
 }
 
 function toNode({ lacks }: CallResult, entry: Body | undefined, role: string): BrokerNode {
@@ -229,9 +242,12 @@ function toNode({ lacks }: CallResult, entry: Body | undefined, role: string): B
   return { nodeId: entry.nodeId, endpoint: endpointOf(entry.host, entry.port) };
 }
 
-/** An error in a topic's settings doesn't fail CreateTopics. */
-function findErrorCode(value: unknown): number {
+/** Returns the first error code in a response, or 0. An error in a topic's settings doesn't fail CreateTopics. */
+function findErrorCode(value: unknown, path: string, ignoredPaths: readonly string[]): number {
   if (typeof value !== "object" || value === null || value instanceof Uint8Array) return 0;
   const { errorCode, partitionErrorCode } = value as Body;
-  return errorCode || partitionErrorCode || (Object.values(value).map(findErrorCode).find(Boolean) ?? 0);
+  const findInside = ([key, inner]: [string, unknown]): number =>
+    findErrorCode(inner, Array.isArray(value) ? path : `${path}.${key}`, ignoredPaths);
+  const ownCode = ignoredPaths.includes(`${path}.errorCode`) ? 0 : errorCode || partitionErrorCode;
+  return ownCode || (Object.entries(value).map(findInside).find(Boolean) ?? 0);
 }

@@ -1,8 +1,8 @@
 // A client can crash on a value that Kafka never sends. An imitation wouldn't, so it looks for such values.
 import type { Body } from "../check.ts";
 
-/** No client acts on these. */
-const IGNORED_KEYS = /^(?:unknownTaggedFields|\w*[eE]rrorMessage|\w+Operations|\w+Features(?:Epoch)?)$/;
+/** Clients accept any of these that is null, empty or negative. */
+const IGNORED_KEYS = /^(?:unknownTaggedFields|throttleTimeMs|\w*[eE]rrorMessage|\w+Operations|\w+Features(?:Epoch)?)$/;
 
 // biome-ignore format: a table
 /** The fields in which Kafka 3.9 or 4.4 has these values in the uses. */
@@ -24,13 +24,14 @@ const KAFKA_SENDS = {
 };
 
 // biome-ignore format: a table
-/** Other brokers send these, and the real clients finish their uses. */
+/** With these, the real clients finish their uses, apart from those that list the response in `stopsAt`. */
 const CLIENTS_ACCEPT = {
-  null: `SyncGroup.protocolType SyncGroup.protocolName Fetch.responses.partitions.abortedTransactions
+  null: `Metadata.clusterId CreateTopics.topics.configs SyncGroup.protocolType SyncGroup.protocolName
+    Fetch.responses.partitions.abortedTransactions
     OffsetFetch.topics.partitions.metadata OffsetFetch.groups.topics.partitions.metadata`,
   empty: "CreateTopics.topics.configs",
   negative: `Metadata.topics.partitions.leaderEpoch ListOffsets.topics.partitions.leaderEpoch
-    Produce.responses.partitionResponses.logStartOffset`,
+    Produce.responses.partitionResponses.logStartOffset DescribeTopicPartitions.topics.partitions.leaderEpoch`,
 };
 
 type Oddity = keyof typeof KAFKA_SENDS;
@@ -45,7 +46,7 @@ const USUAL: ReadonlySet<string> = new Set(
 export function findOddValue(api: string, value: unknown, path = ""): string | undefined {
   const oddity = classify(value);
   if (oddity) {
-    // A struct in the list stands for its fields.
+    // If the list names a struct, any of its fields may be negative.
     const isUsual = [path, path.slice(0, path.lastIndexOf("."))].some(
       (field, isParent) => USUAL.has(`${api}${field} ${oddity}`) && (!isParent || oddity === "negative"),
     );

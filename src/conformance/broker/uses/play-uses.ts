@@ -49,16 +49,16 @@ export async function playUses(
   const traces = checks.map(({ profile, use }) => createTraces(`${prefix}-${profile.id}-${use.name}`));
   for (const ofUse of traces) allTraces.push(ofUse);
   const problems = await Promise.all(checks.map((check, index) => playUse(stage, check, traces[index]!)));
-  await stage.idle;
+  await stage.turns.idle;
   const death = problems.some(Boolean) && !signal?.aborted ? await links.deathOf(endpoint) : undefined;
   const results = checks.map(({ id }, index): CheckResult => {
     const problem = problems[index];
     if (!problem) return { id, result: "pass" };
     if (signal?.aborted) return { id, result: "skipped", reason: "interrupted" };
-    const { api, version } = problem.details;
-    // The request of another use may have ended the broker. Only a missing API is certain then.
-    const isDoubtful = death !== undefined && problem.cell === "stops" && !(api && version === undefined);
-    const reason = isDoubtful ? `${problem.message}, but the broker had stopped responding to all` : problem.message;
+    const { api, version, isCertain } = problem.details;
+    // The request of another use may have ended the broker.
+    const isDoubtful = death !== undefined && problem.cell === "stops" && !isCertain;
+    const reason = isDoubtful ? `${problem.message}, but the broker no longer responds to any client` : problem.message;
     const result = CELL_RESULTS[isDoubtful ? "unclear" : problem.cell];
     return { id, result, reason, ...(api && { api }), ...(version !== undefined && { version }) };
   });

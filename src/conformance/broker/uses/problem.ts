@@ -7,6 +7,8 @@ export type UseCell = "passes" | "stops" | "unclear" | "skipped";
 interface ProblemDetails {
   api?: ApiName;
   version?: number;
+  /** The advertised versions show it, so it holds even if the broker has crashed since. */
+  isCertain?: true;
   /** Why a client would try again: it waits for the broker to get ready, or opens another connection. */
   retry?: "later" | "reconnect";
 }

@@ -15,7 +15,7 @@ export interface WireProfile {
   id: string;
   name: string;
   release: string;
-  /** `{group}` stands for a consumer's group and its number. */
+  /** kwire replaces `{group}` with a consumer's group and its number. */
   clientIds: { usual: string; consumer?: string };
   /** The lowest and the highest version of each API that it sends. */
   versions: Readonly<Partial<Record<ApiName, readonly [lowest: number, highest: number]>>>;
@@ -33,7 +33,23 @@ export interface WireProfile {
   /** What it gives as the reason in LeaveGroup. */
   leaveReason?: string;
   habits: readonly ClientHabit[];
+  stopsAt: readonly StoppingResponse[];
+  /** The error codes that it doesn't act on, or not always, by their paths. They make a use unclear. */
+  ignoredErrors: readonly string[];
 }
+
+/** A response that stops only some clients. For each client that lists one, a test shows the real library failing. */
+export type StoppingResponse =
+  /** Kafka's own decoder refuses it. */
+  | "undecodable"
+  /** It refuses a version of ApiVersions, and is too short to be read as v0. */
+  | "refusalNotInV0"
+  /** ApiVersions throttles the connection for longer than the client keeps an idle one. */
+  | "endlessThrottle"
+  /** Metadata names a controller that isn't among its brokers. */
+  | "unknownController"
+  /** CreateTopics describes the new topic, but its `configs` are null. */
+  | "nullConfigs";
 
 /** What only some clients do. */
 export type ClientHabit =
@@ -47,8 +63,10 @@ export type ClientHabit =
   | "ignoresLowestVersion"
   /** Its producers and consumers name the cluster and the node in ApiVersions (KIP-1242). */
   | "namesNode"
-  /** It refuses every response that Kafka's own decoder refuses. */
-  | "decodesLikeKafka"
+  /** Its admin client names them too. */
+  | "adminNamesNode"
+  /** It tries to read a refusal of ApiVersions in the request's version, before it tries v0. */
+  | "readsRefusalAsRequested"
   /** It asks for all topics, where others ask for none. */
   | "listsAllTopics"
   /** An idempotent or transactional producer first gets a producer ID from the controller. */

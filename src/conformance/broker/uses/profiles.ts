@@ -3,6 +3,7 @@ import type { WireProfile } from "./profile.ts";
 
 const NO_USER_DATA = "ffffffff";
 const EMPTY_USER_DATA = "00000000";
+const PARTITION_ERROR = "Metadata.topics.partitions.errorCode";
 
 // biome-ignore format: a table
 /** The clients that kwire imitates, in the order of the table's columns. */
@@ -31,8 +32,10 @@ export const CLIENT_PROFILES: readonly WireProfile[] = [
     assignment: { version: 3, end: NO_USER_DATA },
     committedMetadata: "empty", autoCreates: ["producer", "consumer", "list"], leaveReason: "the consumer is being closed",
     habits: [
-      "namesNode", "decodesLikeKafka", "usesTransactionV2", "usesFetchSessions", "sendsLeaderEpochs", "assumesTopicIds",
+      "namesNode", "readsRefusalAsRequested", "usesTransactionV2", "usesFetchSessions", "sendsLeaderEpochs", "assumesTopicIds",
     ],
+    stopsAt: ["undecodable", "endlessThrottle", "nullConfigs"],
+    ignoredErrors: ["Metadata.errorCode", PARTITION_ERROR, "DescribeTopicPartitions.topics.partitions.errorCode"],
   },
   {
     id: "librdkafka", name: "librdkafka", release: "2.16.1", clientIds: { usual: "rdkafka" },
@@ -58,6 +61,7 @@ export const CLIENT_PROFILES: readonly WireProfile[] = [
     assignment: { version: 0, end: EMPTY_USER_DATA },
     committedMetadata: "empty", autoCreates: ["producer"],
     habits: ["sendsLeaderEpochs", "needsLeaveGroup", "needsFetchForBatches"],
+    stopsAt: [], ignoredErrors: [PARTITION_ERROR],
   },
   {
     id: "kafkajs", name: "kafkajs", release: "2.2.4", clientIds: { usual: "kafkajs" },
@@ -79,6 +83,7 @@ export const CLIENT_PROFILES: readonly WireProfile[] = [
     assignment: { version: 0, end: EMPTY_USER_DATA },
     committedMetadata: "null", autoCreates: ["producer", "consumer", "list"],
     habits: ["asksVersionsOnce", "stepsDownVersions", "ignoresLowestVersion", "listsAllTopics", "initsAtController"],
+    stopsAt: ["unknownController"], ignoredErrors: ["Fetch.errorCode"],
   },
   {
     id: "franz-go", name: "franz-go", release: "1.22.3", clientIds: { usual: "kgo" },
@@ -101,8 +106,9 @@ export const CLIENT_PROFILES: readonly WireProfile[] = [
     assignment: { version: 0, end: NO_USER_DATA },
     committedMetadata: "member ID", autoCreates: [], leaveReason: "client leaving group per normal operation",
     habits: [
-      "stepsDownAfterReset", "namesNode", "usesTransactionV2", "usesFetchSessions", "sendsLeaderEpochs",
-      "namesMemberInOffsetFetch",
+      "stepsDownAfterReset", "namesNode", "adminNamesNode", "usesTransactionV2", "usesFetchSessions",
+      "sendsLeaderEpochs", "namesMemberInOffsetFetch",
     ],
+    stopsAt: ["refusalNotInV0"], ignoredErrors: [PARTITION_ERROR],
   },
 ];

@@ -7,6 +7,7 @@ import { type Cluster, isCold, PreparationError } from "../cluster.ts";
 import type { Links } from "../links.ts";
 import { errorCodesIn } from "../observe.ts";
 import { isOver, type UseClock, UseProblem } from "./problem.ts";
+import { TurnQueue } from "./turn-queue.ts";
 
 /** Record batches came with Produce v3, and v13 needs topic IDs. */
 const PLAIN_PRODUCE = { lowest: 3, highest: 12 };
@@ -15,19 +16,15 @@ const PLAIN_PRODUCE = { lowest: 3, highest: 12 };
 export class UseStage {
   readonly links: Links;
   readonly clock: UseClock;
+  /** kwire's own requests share their connections, so they take turns. */
+  readonly turns: TurnQueue = new TurnQueue();
   readonly #cluster: Cluster;
   readonly #clusterIds = new Map<string, Promise<string | undefined>>();
-  #lastTurn: Promise<unknown> = Promise.resolve();
 
   constructor(links: Links, cluster: Cluster, clock: UseClock) {
     this.links = links;
     this.#cluster = cluster;
     this.clock = clock;
-  }
-
-  /** Resolves when the shared connections are free. */
-  get idle(): Promise<unknown> {
-    return this.#lastTurn;
   }
 
   /** Creates a topic. Without CreateTopics, the broker chooses how many partitions it has. */
@@ -79,7 +76,7 @@ export class UseStage {
   }
 
   #takeTurn<Result>(task: string, work: () => Promise<Result>): Promise<Result> {
-    const turn = this.#lastTurn.then(async () => {
+    return this.turns.run(async () => {
       if (isOver(this.clock)) throw new UseProblem("unclear", `the time was up before kwire could ${task}`);
       return work().catch((error) => {
         if (!(error instanceof KwireError)) throw error;
@@ -87,7 +84,5 @@ export class UseStage {
         throw new UseProblem(cell, `kwire can't ${task}: ${error.reason}`);
       });
     });
-    this.#lastTurn = turn.catch(() => {});
-    return turn;
   }
 }

@@ -7,9 +7,13 @@ export async function createAndDescribe(client: ImitatedClient, onCreated: () =>
   const { name } = client;
   await client.persist(async () => {
     const topics = [{ name, numPartitions: PARTITION_COUNT, replicationFactor: 1 }];
-    const { body, lacks } = await client.call(await client.findController(), "CreateTopics", { topics });
-    if (!body.topics.some(client.isOwnTopic)) throw lacks("the topic");
+    const { body, lacks, stops } = await client.call(await client.findController(), "CreateTopics", { topics });
+    const topic = body.topics.find(client.isOwnTopic);
+    if (!topic) throw lacks("the topic");
     onCreated();
+    const isDescribed = !topic.topicConfigErrorCode && topic.numPartitions !== -1;
+    if (isDescribed && topic.configs === null && client.profile.stopsAt.includes("nullConfigs"))
+      throw stops("has null `configs`, which the client can't handle");
   });
   await client.persist(async () => {
     const { body, lacks } = await client.askMetadata(null);

@@ -31,7 +31,7 @@ export function chooseVersion(
   const reason = offered
     ? `the broker has ${api} v${offered.minVersion} to v${offered.maxVersion}, and the client can use none of them`
     : `the broker doesn't advertise ${api}`;
-  throw new UseProblem("stops", reason, { api });
+  throw new UseProblem("stops", reason, { api, isCertain: true });
 }
 
 function findOffered({ apiKeys }: ApiVersionsBody, api: ApiName): ApiVersionsBody["apiKeys"][number] | undefined {

@@ -1,4 +1,4 @@
-// Proves the profiles: each pinned library sends what kwire's imitation of it sends.
+// Proves the profiles: each pinned library sends what kwire's imitation of it sends, and stops where its profile says.
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { Cluster as BrokerCluster } from "../../../../src/conformance/broker/cluster.ts";
 import { Links } from "../../../../src/conformance/broker/links.ts";
@@ -11,7 +11,8 @@ import { targetOf } from "../../../../src/live/client/index.ts";
 import { kwire } from "../../../cli/run.ts";
 import { Cluster } from "../../kafka/cluster.ts";
 import { LIBRARIES } from "../libraries.ts";
-import { playRealUse, prepareRealClient } from "./real-clients.ts";
+import { playRealUse, prepareRealClient, type RealClient } from "./real-clients.ts";
+import { STOPPING_RESPONSES } from "./stopping-responses.ts";
 import { startWatchingProxy } from "./watching-proxy.ts";
 
 /** These differ between runs, so only whether they are set counts. */
@@ -28,16 +29,20 @@ const KNOWN_DIFFERENCES: Readonly<Record<string, RegExp>> = {
   "franz-go": /^Fetch \S+\.(?:sessionEpoch = (?![01]$)|topics = \[\]|max\w+ = 1$)/,
 };
 
+const FLAGS = ["--suite", "4", "--allow-changes", "--timeout", "30", "--json"];
+
 const kafka = new Cluster();
+const clients = new Map<string, RealClient>();
 let links: Links;
 let stage: UseStage;
 beforeAll(async () => {
   await kafka.start(1);
+  for (const { id } of CLIENT_PROFILES) clients.set(id, await prepareRealClient(id));
   links = new Links(targetOf({ to: kafka.address(), write: true }));
   await links.start();
   const cluster = new BrokerCluster(links, undefined);
   await cluster.describe();
-  stage = new UseStage(links, cluster, { deadline: 0, lastingMs: 0, signal: undefined });
+  stage = new UseStage(links, cluster, { deadline: Date.now() + 120_000, lastingMs: 0, signal: undefined });
 });
 afterAll(async () => {
   links.close();
@@ -89,47 +94,73 @@ function collectFacts(...proxies: { connections: readonly DecodedFrame[][] }[]):
   return [...new Set(facts)].sort();
 }
 
-describe.each(CLIENT_PROFILES)("$name", (profile) => {
-  test("has the release that CI installs", () => {
-    expect(LIBRARIES.find(({ name }) => name === profile.id)!.version).toBe(profile.release);
-  });
+// These run next to the other tests, because a throttled Java waits until its time is up.
+describe.concurrent("a stopping response", () => {
+  const cases = CLIENT_PROFILES.flatMap(({ id, stopsAt }) => stopsAt.map((kind) => [id, kind] as const));
 
-  test("sends what its imitation sends", { timeout: 600_000 }, async () => {
-    const client = await prepareRealClient(profile.id);
-    using real = await startWatchingProxy(kafka.address());
-    // What a library sends in a rebalance depends on races, such as which member had read a partition.
-    using rebalancing = await startWatchingProxy(kafka.address());
-    using imitated = await startWatchingProxy(kafka.address());
-    stage.clock.deadline = Date.now() + 120_000;
-    const checks = USE_CHECKS.filter((check) => check.profile === profile);
-    const flags = ["--suite", "4", "--allow-changes", "--timeout", "30", "--json", "--only", `uses/${profile.id}`];
-    const [{ stdout }, ...played] = await Promise.all([
-      kwire(["conformance", imitated.to, ...flags]),
-      ...checks.map(({ use }) =>
-        playRealUse(client, use, {
-          stage,
-          bootstrap: (use.clientCount > 1 ? rebalancing : real).to,
-          name: `kwire-conformance-${Date.now()}-${use.name}`,
-        }),
-      ),
+  test.for(cases)("stops %s and its imitation: %s", { timeout: 600_000 }, async ([id, kind], { expect }) => {
+    const { useName, edit, adminSettings, error } = STOPPING_RESPONSES[kind];
+    const check = USE_CHECKS.find(({ profile, use }) => profile.id === id && use.name === useName)!;
+    using proxy = await startWatchingProxy(kafka.address(), edit);
+    const [{ stdout }, played] = await Promise.all([
+      kwire(["conformance", proxy.to, ...FLAGS, "--only", check.id]),
+      playRealUse(clients.get(id)!, check.use, {
+        stage,
+        bootstrap: proxy.to,
+        name: `kwire-conformance-${id}-${kind}`,
+        adminSettings,
+      }),
     ]);
-    const findOnlyIn = (facts: string[], others: string[]): string[] =>
-      facts.filter((fact) => !others.includes(fact) && !KNOWN_DIFFERENCES[profile.id]?.test(fact));
-    const cells: { cell: string }[] = JSON.parse(stdout).uses;
-    const problems = {
-      imitations: cells.filter(({ cell }) => cell !== "passes"),
-      unfinished: played.flatMap(({ isFinished, errors }, index) =>
-        isFinished ? [] : `${checks[index]!.id}: ${errors}`,
-      ),
-      onlyReal: findOnlyIn(collectFacts(real), collectFacts(imitated)),
-      onlyImitated: findOnlyIn(collectFacts(imitated), collectFacts(real, rebalancing)),
-    };
-    expect(cells).toHaveLength(checks.length);
-    expect(problems, JSON.stringify(problems)).toEqual({
-      imitations: [],
-      unfinished: [],
-      onlyReal: [],
-      onlyImitated: [],
+    expect(played).toEqual({ isFinished: false, errors: expect.stringMatching(error) });
+    expect(JSON.parse(stdout).uses).toMatchObject([{ cell: "stops" }]);
+  });
+});
+
+describe.concurrent("a healthy broker", () => {
+  describe.each(CLIENT_PROFILES)("$name", { concurrent: false }, (profile) => {
+    test("has the release that CI installs", () => {
+      expect(LIBRARIES.find(({ name }) => name === profile.id)!.version).toBe(profile.release);
+    });
+
+    test("sends what its imitation sends", { timeout: 600_000 }, async () => {
+      const client = clients.get(profile.id)!;
+      using real = await startWatchingProxy(kafka.address());
+      // What a library sends in a rebalance depends on races, such as which member had read a partition.
+      using rebalancing = await startWatchingProxy(kafka.address());
+      using imitated = await startWatchingProxy(kafka.address());
+      stage.clock.deadline = Date.now() + 120_000;
+      const checks = USE_CHECKS.filter((check) => check.profile === profile);
+      // A member can finish a rebalance before its first heartbeat is due.
+      const hasHeartbeat = (): boolean => rebalancing.connections.flat().some(({ api }) => api.name === "Heartbeat");
+      const [{ stdout }, ...played] = await Promise.all([
+        kwire(["conformance", imitated.to, ...FLAGS, "--only", `uses/${profile.id}`]),
+        ...checks.map(({ use }) =>
+          playRealUse(client, use, {
+            stage,
+            bootstrap: (use.clientCount > 1 ? rebalancing : real).to,
+            name: `kwire-conformance-${Date.now()}-${use.name}`,
+            mayEnd: hasHeartbeat,
+          }),
+        ),
+      ]);
+      const findOnlyIn = (facts: string[], others: string[]): string[] =>
+        facts.filter((fact) => !others.includes(fact) && !KNOWN_DIFFERENCES[profile.id]?.test(fact));
+      const cells: { cell: string }[] = JSON.parse(stdout).uses;
+      const problems = {
+        imitations: cells.filter(({ cell }) => cell !== "passes"),
+        unfinished: played.flatMap(({ isFinished, errors }, index) =>
+          isFinished ? [] : `${checks[index]!.id}: ${errors}`,
+        ),
+        onlyReal: findOnlyIn(collectFacts(real), collectFacts(imitated)),
+        onlyImitated: findOnlyIn(collectFacts(imitated), collectFacts(real, rebalancing)),
+      };
+      expect(cells).toHaveLength(checks.length);
+      expect(problems, JSON.stringify(problems)).toEqual({
+        imitations: [],
+        unfinished: [],
+        onlyReal: [],
+        onlyImitated: [],
+      });
     });
   });
 });

@@ -1,24 +1,43 @@
 // Plays the uses with the real libraries, through their adapters.
 import { type ChildProcess, spawn } from "node:child_process";
+import { readFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { createInterface } from "node:readline";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { UseStage } from "../../../../src/conformance/broker/uses/stage.ts";
 import type { BrokerUse } from "../../../../src/conformance/broker/uses/uses.ts";
-import { prepareGo, prepareNode, preparePython, run, TAP } from "../install.ts";
+import { buildOnce, copyAdapter, prepareGo, prepareNode, preparePython, run, TAP } from "../install.ts";
 import { LIBRARIES } from "../libraries.ts";
 
 const ADMIN = "test/e2e/clients/uses/admin";
 const KADM = "github.com/twmb/franz-go/pkg/kadm@v1.20.0";
 const ROUND_MS = 300;
-const MAX_ERRORS_LENGTH = 600;
-/** Two members have shared the partitions if each has read its own for this many rounds. That leaves time for heartbeats. */
+const MAX_ERRORS_LENGTH = 1500;
+/** Two members have shared the partitions if each has read its own for this many rounds. */
 const SHARED_ROUNDS = 8;
 
 /** The commands of a library: its adapter, and a program that manages a topic, which no adapter can. */
 export interface RealClient {
   adapter: string[];
   admin: string[];
+}
+
+/** How a real library ended a use. */
+export interface RealOutcome {
+  isFinished: boolean;
+  /** Its last errors, if it didn't finish. */
+  errors?: string;
+}
+
+interface RealUseOptions {
+  stage: UseStage;
+  bootstrap: string;
+  /** The name of its topic, group and transactional ID. */
+  name: string;
+  /** Only Java's admin program takes these. */
+  adminSettings?: readonly string[] | undefined;
+  /** Two members keep reading until this is true. */
+  mayEnd?: () => boolean;
 }
 
 interface AdapterEvent {
@@ -33,10 +52,7 @@ interface AdapterEvent {
 export async function prepareRealClient(name: string): Promise<RealClient> {
   const adapter = await LIBRARIES.find((library) => library.name === name)!.prepare();
   const prepareAdmin: Record<string, () => Promise<string[]>> = {
-    java: async () => {
-      const jars = adapter[adapter.indexOf("-cp") + 1]!.split(delimiter).slice(1).join(delimiter);
-      return ["java", "-XX:TieredStopAtLevel=1", "-cp", jars, join(import.meta.dirname, "admin/java.java")];
-    },
+    java: () => compileJavaAdmin(adapter),
     librdkafka: () => preparePython(`${ADMIN}/librdkafka.py`, TAP),
     kafkajs: () => prepareNode(`${ADMIN}/kafkajs.mjs`, TAP),
     "franz-go": () => prepareGo(`${ADMIN}/franz-go.go`, async (cwd) => void (await run("go", ["get", KADM], { cwd }))),
@@ -44,22 +60,37 @@ export async function prepareRealClient(name: string): Promise<RealClient> {
   return { adapter, admin: await prepareAdmin[name]!() };
 }
 
-/** Plays a use. If the library doesn't finish before the stage's deadline, this returns its last errors. */
+/** Java would compile the source at each start, which takes longer than the use. */
+async function compileJavaAdmin(adapter: string[]): Promise<string[]> {
+  const cwd = copyAdapter(`${ADMIN}/java.java`);
+  // With the adapter's class path in front, the program can use the adapter's archive of loaded classes.
+  const classPath = ["-cp", [adapter[adapter.indexOf("-cp") + 1], cwd].join(delimiter)];
+  await buildOnce(cwd, [readFileSync(join(cwd, "adapter.java"), "utf8"), ...classPath], () =>
+    run("javac", ["-J-XX:TieredStopAtLevel=1", ...classPath, "adapter.java"], { cwd }),
+  );
+  return [...adapter.slice(0, adapter.indexOf("-cp")), ...classPath, "Topics"];
+}
+
+/** Plays a use, until the library has finished it, its program has ended, or the stage's time is up. */
 export async function playRealUse(
   client: RealClient,
   use: BrokerUse,
-  { stage, bootstrap, name }: { stage: UseStage; bootstrap: string; name: string },
-): Promise<{ isFinished: boolean; errors?: string }> {
+  { stage, bootstrap, name, adminSettings = [], mayEnd = () => true }: RealUseOptions,
+): Promise<RealOutcome> {
   let errors = "";
   const noteErrors = (text: unknown): void => {
     errors = `${errors}${text}`.slice(-MAX_ERRORS_LENGTH);
   };
   const children: ChildProcess[] = [];
   const events: AdapterEvent[] = [];
+  let hasEnded = false;
   const start = ([program, ...args]: string[], job: object = {}): void => {
     const member = children.length;
     const child = spawn(program!, args, { stdio: "pipe" });
     child.stderr.on("data", noteErrors);
+    child.on("close", () => {
+      hasEnded = true;
+    });
     children.push(child);
     child.stdin.on("error", () => {}).end(JSON.stringify({ contract: 1, bootstrap, sasl: null, ...job }));
     createInterface(child.stdout).on("line", (line) => {
@@ -73,7 +104,7 @@ export async function playRealUse(
   let isFinished: () => boolean | Promise<boolean>;
   if (use.partitionCount > 0) await stage.createTopic(name, use.partitionCount, () => {});
   if (use.role === "admin") {
-    start([...client.admin, bootstrap, name]);
+    start([...client.admin, bootstrap, name, ...adminSettings]);
     isFinished = () => list("done").length > 0;
   } else if (use.role === "producer") {
     const isTransaction = use.name === "transaction";
@@ -110,12 +141,15 @@ export async function playRealUse(
       countedRecords = records.length;
       const readers = [0, 1].map((index) => records.findLast(({ partition }) => partition === index)?.member);
       sharedRounds = readers.includes(0) && readers.includes(1) ? sharedRounds + 1 : 0;
-      return sharedRounds >= SHARED_ROUNDS;
+      return sharedRounds >= SHARED_ROUNDS && mayEnd();
     };
   }
   try {
-    for (; Date.now() < stage.clock.deadline - 2 * ROUND_MS; await sleep(ROUND_MS))
+    for (; Date.now() < stage.clock.deadline - 2 * ROUND_MS; await sleep(ROUND_MS)) {
+      const isLastRound = hasEnded;
       if (await isFinished()) return { isFinished: true };
+      if (isLastRound) break;
+    }
     return { isFinished: false, errors };
   } finally {
     for (const child of children) child.kill("SIGKILL");

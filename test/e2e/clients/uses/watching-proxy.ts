@@ -9,11 +9,11 @@ const catalog = defaultCatalog();
 
 /**
  * Starts a proxy for a cluster of one node, which advertises itself. It notes the requests of each connection.
- * @param edit may change a response
+ * @param edit may change a response, or return the bytes that replace it after the correlation ID
  */
 export async function startWatchingProxy(
   to: string,
-  edit: (response: DecodedFrame, request: DecodedFrame) => void = () => {},
+  edit: (response: DecodedFrame, request: DecodedFrame) => unknown = () => {},
 ): Promise<TestBroker & { connections: DecodedFrame[][] }> {
   const connections: DecodedFrame[][] = [];
   const proxy = await startServer((client) => {
@@ -34,8 +34,10 @@ export async function startWatchingProxy(
       for (const node of body.brokers ?? body.coordinators ?? [body]) if (node.port > 0) node.port = client.localPort;
       const unchanged = encodeFrame(catalog, response);
       try {
-        edit(response, request);
-        client.write(encodeFrame(catalog, response));
+        const replacement = edit(response, request);
+        client.write(
+          replacement instanceof Uint8Array ? replaceBody(bytes, replacement) : encodeFrame(catalog, response),
+        );
       } catch {
         // This version can't hold the changed value.
         client.write(unchanged);
@@ -43,4 +45,10 @@ export async function startWatchingProxy(
     });
   });
   return Object.assign(proxy, { connections });
+}
+
+function replaceBody(response: Buffer, body: Uint8Array): Buffer {
+  const bytes = Buffer.concat([response.subarray(0, 8), body]);
+  bytes.writeInt32BE(bytes.length - 4);
+  return bytes;
 }

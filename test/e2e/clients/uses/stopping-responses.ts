@@ -1,0 +1,53 @@
+import type { StoppingResponse } from "../../../../src/conformance/broker/uses/profile.ts";
+import type { DecodedFrame } from "../../../../src/core/protocol/index.ts";
+import { changeField } from "./change-field.ts";
+
+interface StoppingCase {
+  useName: string;
+  edit(response: DecodedFrame, request: DecodedFrame): unknown;
+  adminSettings?: readonly string[];
+  /** What the real library reports. */
+  error: RegExp;
+}
+
+/** librdkafka's mock counts its one entry in a single byte. In v3 and later, the entry reads as a throttle of 20 minutes. */
+const REFUSAL_OF_MOCK = "0023 01 001200000002 00000000";
+
+/** Replaces the responses to an API from a version on. kwire's own requests, which prepare the topics, get true ones. */
+function respondWith(apiName: string, lowestVersion: number, hex: string): StoppingCase["edit"] {
+  return (_response, { api, version, header }) =>
+    api.name === apiName && version >= lowestVersion && header.clientId !== "kwire"
+      ? Buffer.from(hex.replaceAll(" ", ""), "hex")
+      : undefined;
+}
+
+/** How the watching proxy causes each response that a profile may list in `stopsAt`. */
+export const STOPPING_RESPONSES: Readonly<Record<StoppingResponse, StoppingCase>> = {
+  undecodable: {
+    useName: "topics",
+    edit: respondWith("CreateTopics", 0, "00 0000"),
+    error: /The AdminClient thread has exited/,
+  },
+  refusalNotInV0: {
+    useName: "topics",
+    edit: respondWith("ApiVersions", 3, REFUSAL_OF_MOCK),
+    error: /unable to read ApiVersions response/,
+  },
+  endlessThrottle: {
+    useName: "topics",
+    edit: respondWith("ApiVersions", 3, REFUSAL_OF_MOCK),
+    // The default is a minute, which ends in the same way.
+    adminSettings: ["default.api.timeout.ms=15000", "request.timeout.ms=15000"],
+    error: /TimeoutException: Timed out waiting/,
+  },
+  unknownController: {
+    useName: "idempotent-write",
+    edit: changeField("Metadata.controllerId = 99"),
+    error: /Broker 99 not found/,
+  },
+  nullConfigs: {
+    useName: "topics",
+    edit: changeField("CreateTopics.topics.configs = null"),
+    error: /NullPointerException/,
+  },
+};
