@@ -1,0 +1,28 @@
+// `npm run bench -- uses-on-brokers [BROKERS=kfake-2026,librdkafka,noida-db]`: compares the table of uses with the real
+// libraries, on other implementations of a broker. You need Java 17, Maven, Python and Go.
+import { USE_CHECKS } from "../src/conformance/broker/uses/uses.ts";
+import type { RealOutcome } from "../test/e2e/clients/uses/real-clients.ts";
+import { FAKES, startFake } from "./fakes/start.ts";
+import { CellTally, imitate, playReal } from "./uses/compare.ts";
+import { startNoidaDb } from "./uses/noida-db.ts";
+
+const [names = "kfake-2026,librdkafka,noida-db"] = process.argv.slice(2);
+
+/** Each run gets a new broker, so that a crash only affects the client that caused it. */
+async function runOnNewBroker<Result>(name: string, run: (to: string) => Promise<Result>): Promise<Result> {
+  const install = FAKES[name];
+  if (!install && name !== "noida-db")
+    throw new Error(`expected one of ${Object.keys(FAKES).join(", ")}, noida-db, got "${name}"`);
+  using broker = await (install ? startFake(await install()) : startNoidaDb());
+  return await run(`127.0.0.1:${broker.port}`);
+}
+
+const tally = new CellTally();
+for (const name of names.split(",")) {
+  const cells = await runOnNewBroker(name, (to) => imitate(USE_CHECKS, to));
+  const outcomes: RealOutcome[] = [];
+  for (const checks of Map.groupBy(USE_CHECKS, ({ profile }) => profile).values())
+    outcomes.push(...(await runOnNewBroker(name, (to) => playReal(checks, to))));
+  tally.add(name, cells, outcomes);
+}
+console.log(`${tally}`);
