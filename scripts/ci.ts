@@ -10,13 +10,17 @@ import { E2E_CONFIG, runVitest } from "./lib/vitest.ts";
 
 const TIER: Tier = process.env.KWIRE_TIER === "all" ? "all" : "slow";
 
-/** What a test would have to wait for. Each runs at most once. */
-const PREPARATIONS = {
+/** What the tests need from this checkout. */
+const BUILDS = {
   package: buildPackage,
   site: async () =>
     (await runStep("types of the site", { command: "tsc", args: ["-p", "site"] })) &&
     (await buildSite()) &&
     packBuiltSite(),
+};
+
+/** What the tests need from others. Maven and pip must not install the same package twice at once. */
+const INSTALLATIONS = {
   async oracles() {
     for (const release of RELEASES)
       if (!(await runStep(`oracle ${release}`, { command: "oracle/oracle", args: ["--kafka", release, "schemas"] })))
@@ -35,9 +39,9 @@ const PREPARATIONS = {
   serializers: () => install("serializers", "clients/python/payloads/python.ts", "installLibraries"),
   registry: () => install("Apicurio Registry", "clients/python/payloads/apicurio.ts", "fetchApicurio"),
   engines: () => install("DuckDB and Spark", "tools/analytics/engines.ts", "installEngines"),
-} satisfies Record<string, () => Promise<boolean>>;
+};
 
-type Preparation = keyof typeof PREPARATIONS;
+type Preparation = keyof typeof BUILDS | keyof typeof INSTALLATIONS;
 
 /** Each folder of `test/e2e/` is a part. `.ci/run` installs their programs. */
 const FOLDERS: Record<string, Preparation[]> = {
@@ -50,30 +54,44 @@ const FOLDERS: Record<string, Preparation[]> = {
   package: ["package", "site"],
 };
 
-const prepared = new Set<Preparation>();
-
 /** Calls a test's own installer, so that two tests never install the same packages at once. */
 function install(title: string, module: string, installer: string): Promise<boolean> {
   const code = `await (await import("./test/e2e/${module}")).${installer}()`;
   return runStep(title, { command: NODE, args: ["--input-type=module", "--eval", code] });
 }
 
-async function runPart(part: string): Promise<Tally[]> {
+/** Runs the steps that the parts need, one after the other. */
+async function runNeeded(steps: Record<string, () => Promise<boolean>>, parts: readonly string[]): Promise<Tally[]> {
+  const needed = new Set<string>(parts.flatMap((part) => FOLDERS[part] ?? []));
   const tallies: Tally[] = [];
-  for (const preparation of FOLDERS[part] ?? []) {
-    if (!prepared.has(preparation)) tallies.push(tallyStep(await PREPARATIONS[preparation]()));
-    prepared.add(preparation);
-  }
-  if (part === "check") return [...tallies, await runStaticChecks(OTHER_CHECKS)];
-  return [...tallies, await runVitest(part === "slow" ? [] : [...E2E_CONFIG, `test/e2e/${part}/`], TIER)];
+  for (const [name, step] of Object.entries(steps)) if (needed.has(name)) tallies.push(tallyStep(await step()));
+  return tallies;
 }
 
-const tallies: Tally[] = [];
-for (const part of process.argv.slice(2)) {
+/** Builds and installs side by side, because each mostly uses one core. No test runs meanwhile. */
+async function prepare(parts: readonly string[]): Promise<Tally> {
+  return sumTallies((await Promise.all([runNeeded(BUILDS, parts), runNeeded(INSTALLATIONS, parts)])).flat());
+}
+
+function runPart(part: string): Promise<Tally> {
+  if (part === "check") return runStaticChecks(OTHER_CHECKS);
+  return runVitest(part === "slow" ? [] : [...E2E_CONFIG, `test/e2e/${part}/`], TIER);
+}
+
+async function runTimed(title: string, run: () => Promise<Tally>): Promise<Tally> {
   const startedAt = Date.now();
-  const tally = sumTallies(await runPart(part));
-  console.log(`The part ${part} took ${Math.round((Date.now() - startedAt) / 1000)} s, with ${tally.failed} failed.`);
-  tallies.push(tally);
+  const tally = await run();
+  console.log(`${title} took ${Math.round((Date.now() - startedAt) / 1000)} s, with ${tally.failed} failed.`);
+  return tally;
+}
+
+const parts = process.argv.slice(2);
+const firstFolder = parts.find((part) => part in FOLDERS);
+const tallies: Tally[] = [];
+for (const part of parts) {
+  // The parts before it show that they need no build.
+  if (part === firstFolder) tallies.push(await runTimed("The preparation", () => prepare(parts)));
+  tallies.push(await runTimed(`The part ${part}`, () => runPart(part)));
 }
 const sum = sumTallies(tallies);
 console.log(formatTally(sum));
