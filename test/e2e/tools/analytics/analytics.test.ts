@@ -1,9 +1,10 @@
-import { execFileSync, spawnSync } from "node:child_process";
+import { execFileSync } from "node:child_process";
 import { copyFileSync, cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { kwire } from "../../../cli/run.ts";
 import { ENGINES, installEngines } from "./engines.ts";
 
 const ROOT = fileURLToPath(new URL("../../../../", import.meta.url));
@@ -39,9 +40,8 @@ function run(script: string, ...args: string[]): string[] {
     .split("\n");
 }
 
-test("DuckDB and Spark give the same answers about the same captures", () => {
-  for (const file of readdirSync(captures))
-    spawnSync(COMMAND[0]!, [COMMAND[1]!, "capture", join(captures, file), "--parquet", tables], { stdio: "ignore" });
+test("DuckDB and Spark give the same answers about the same captures", async () => {
+  for (const file of readdirSync(captures)) await kwire(["capture", join(captures, file), "--parquet", tables]);
   expect(readdirSync(tables)).toHaveLength(68);
   const answers = run("examples/duckdb/questions.py", tables);
   // The broker's request log has 34 client IDs. One is its own connection to the controller, which is older than the captures.
@@ -54,11 +54,11 @@ test("a folder with tables of release e8d0598 and of today is one table in DuckD
   const [exchanges, records] = [join(directory, "exchanges"), join(directory, "records")];
   for (const name of ["exchanges", "records"])
     cpSync(`${data}e8d0598/${name}`, join(directory, name), { recursive: true });
-  const kwire = (...args: string[]) => execFileSync(COMMAND[0]!, [COMMAND[1]!, ...args], { stdio: "ignore" });
+  const runBuilt = (...args: string[]) => execFileSync(COMMAND[0]!, [COMMAND[1]!, ...args], { stdio: "ignore" });
   // Readers take the types from the first file. That is a new one for the exchanges, and an old one for the records.
   copyFileSync(`${data}inputs/broker.pcap.gz`, join(directory, "a.pcap.gz"));
-  kwire("capture", join(directory, "a.pcap.gz"), "--parquet", exchanges);
-  kwire("log", `${data}inputs/logs/__consumer_offsets-0`, "--parquet", records);
+  runBuilt("capture", join(directory, "a.pcap.gz"), "--parquet", exchanges);
+  runBuilt("log", `${data}inputs/logs/__consumer_offsets-0`, "--parquet", records);
   const lines = run("test/e2e/tools/analytics/count.py", exchanges, "time", records, "timestamp");
   // pyarrow gives these figures for the old files alone, one by one. The capture is there twice now.
   const expected = ["142 71 1796074337728255", "39 22 1796076753391000"];
