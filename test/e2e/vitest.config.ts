@@ -1,7 +1,9 @@
 // The tests that need a build, or programs such as Java and Chromium. `.ci/run PART` prepares and runs one folder.
 import { defineConfig } from "vitest/config";
+import { BaseSequencer, type TestSpecification } from "vitest/node";
 import { INTERNAL_ALIASES } from "../../scripts/lib/entry-points.ts";
 import { ROOT } from "../../scripts/lib/repository.mjs";
+import { NATIVE_SOURCE } from "../native-source.ts";
 
 const MINUTE_MS = 60_000;
 const ALONE = { maxWorkers: 1, sequence: { groupOrder: 1 } };
@@ -15,7 +17,26 @@ const OPTIONS: Record<string, object> = {
   "troubleshoot/cluster/**": ALONE,
   // These fill all cores by themselves.
   clients: ALONE,
+  "package/**": { globalSetup: "test/e2e/package/pack-once.ts" },
 };
+
+/** These take the longest in their part. If one started last, a core would be idle until its end. */
+const LONGEST = [
+  "oracle/million/large-trees",
+  "oracle/million/large-response",
+  "oracle/million/payload-limits",
+  "oracle/codec-vectors",
+  "package/git-install",
+  "package/package",
+  "tools/analytics/analytics",
+];
+
+class LongestFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const isLong = ({ moduleId }: TestSpecification) => LONGEST.some((name) => moduleId.endsWith(`/${name}.test.ts`));
+    return (await super.sort(files)).toSorted((a, b) => Number(isLong(b)) - Number(isLong(a)));
+  }
+}
 
 function findTests(folder: string): string {
   return `test/e2e/${folder}/*.test.ts`;
@@ -30,8 +51,9 @@ function project(name: string, options: object) {
       hookTimeout: 10 * MINUTE_MS,
       // The default of one second would test how busy the machine is.
       expect: { poll: { timeout: MINUTE_MS / 2 } },
-      // Some tests start programs that import the source. This saves compiling it each time.
+      // This saves compiling the source again for each process.
       env: { NODE_COMPILE_CACHE: `${ROOT}.cache/compiled` },
+      ...NATIVE_SOURCE,
       ...options,
     },
   };
@@ -42,6 +64,7 @@ export default defineConfig({
   test: {
     // By default, one core would stay idle: on CI, that is half of them.
     maxWorkers: "100%",
+    sequence: { sequencer: LongestFirst },
     projects: [
       project("e2e", { include: [findTests("**")], exclude: Object.keys(OPTIONS).map(findTests) }),
       ...Object.entries(OPTIONS).map(([folder, options]) =>

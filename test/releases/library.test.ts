@@ -23,7 +23,7 @@ beforeAll(async () => {
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 
-// CI runs the same programs with the tarball, in `package/releases.test.ts`.
+// `.ci/run` takes a sample of the same programs with the tarball, in `package/releases.test.ts`.
 describe.each(chooseByTier({ all: readReleases(), slow: [] }))("release %s", (name, release) => {
   const project = join(folder, name);
   beforeAll(() => {

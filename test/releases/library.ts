@@ -3,6 +3,7 @@ import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
 import { type AddressInfo, createServer } from "node:net";
 import { join } from "node:path";
+import { text } from "node:stream/consumers";
 import { expect, onTestFinished, test } from "vitest";
 import { chooseByTier } from "../sample.ts";
 import { RELEASE_ORDER } from "./changes.ts";
@@ -12,9 +13,14 @@ import { type Release, readReleases, writeProject } from "./release.ts";
 /** The root of the checkout. */
 export const ROOT: string = join(import.meta.dirname, "../..");
 
-/** Returns all releases, or as a sample the newest one. `package/releases.test.ts` always runs the programs of all. */
+/** Returns all releases, oldest first. */
+export function listReleases(): [string, Release][] {
+  return readReleases().sort(([a], [b]) => RELEASE_ORDER.indexOf(a) - RELEASE_ORDER.indexOf(b));
+}
+
+/** Returns all releases, or as a sample the newest one. `package/releases.test.ts` has a sample of the older ones. */
 export function sampleReleases(): [string, Release][] {
-  const releases = readReleases().sort(([a], [b]) => RELEASE_ORDER.indexOf(a) - RELEASE_ORDER.indexOf(b));
+  const releases = listReleases();
   return chooseByTier({ all: releases, slow: releases.slice(-1) });
 }
 
@@ -77,20 +83,25 @@ export function testPrograms(cwd: string, name: string, release: Release): void 
   test("the client writes records to a broker, and reads them back", async () => {
     const mock = release.programs["mock-broker.ts"] ?? readFileSync(join(ROOT, "examples/mock-broker.ts"), "utf8");
     writeProject(join(cwd, "broker"), { "main.ts": mock.replaceAll('"kafka-wire', `"${release.packageName}`) });
-    const port = await freePort();
-    const broker = spawn(process.execPath, ["broker/main.ts", `${port}`], {
-      cwd,
-      stdio: ["ignore", "pipe", "inherit"],
-    });
-    const closed = once(broker, "close");
-    onTestFinished(async () => {
-      broker.kill();
-      await closed;
-    });
-    await once(broker.stdout, "data");
+    const port = await startBroker(cwd);
     const client = Object.keys(release.programs).find((file) => /(^|\/)client\.ts$/.test(file))!;
     expect(node(client, `127.0.0.1:${port}`)).toMatch(/written at offset 0, error 0\n0.* one.*\n1.* two/);
   });
+}
+
+/** Starts `broker/main.ts` until the test ends, and returns its port. Another program can take a free port first. */
+async function startBroker(cwd: string, triesLeft = 3): Promise<number> {
+  const port = await freePort();
+  const broker = spawn(process.execPath, ["broker/main.ts", `${port}`], { cwd, stdio: ["ignore", "pipe", "pipe"] });
+  const [closed, stderr] = [once(broker, "close"), text(broker.stderr)];
+  onTestFinished(async () => {
+    broker.kill();
+    await closed;
+  });
+  const isListening = await Promise.race([once(broker.stdout, "data").then(() => true), closed.then(() => false)]);
+  if (isListening) return port;
+  if (triesLeft > 1 && (await stderr).includes("EADDRINUSE")) return startBroker(cwd, triesLeft - 1);
+  throw new Error(`the broker didn't start:\n${await stderr}`);
 }
 
 async function freePort(): Promise<number> {

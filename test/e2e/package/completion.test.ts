@@ -2,8 +2,8 @@ import { spawn } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
-import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
-import { outputOf, packPackage } from "./packed.ts";
+import { afterAll, beforeAll, expect, inject, onTestFinished, test } from "vitest";
+import { outputOf } from "./packed.ts";
 
 const SHELLS = [
   { shell: "bash", args: ["--norc", "-i"], setup: "source <(kwire completion bash)" },
@@ -34,7 +34,7 @@ let folder: string;
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), "kwire-completion-"));
   mkdirSync(join(folder, "node_modules"));
-  await outputOf("npm", ["install", "--no-audit", "--no-fund", await packPackage(folder)], { cwd: folder });
+  await outputOf("npm", ["install", "--no-audit", "--no-fund", inject("tarball")], { cwd: folder });
   for (const name of ["broker.pcap", "two words.pcap"]) writeFileSync(join(folder, name), "");
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));

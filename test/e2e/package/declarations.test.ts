@@ -2,7 +2,7 @@
 import { globSync, readFileSync, rmSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, inject, test } from "vitest";
 import { ENTRY_POINTS } from "../../../scripts/lib/entry-points.ts";
 import { declaredExports } from "../../releases/declared-exports.ts";
 import { writeProject } from "../../releases/release.ts";
@@ -37,7 +37,7 @@ export const narrowed = frame?.kind === "request" && frame.is("Fetch", 4, 12) &&
 
 let cwd: string;
 beforeAll(async () => {
-  cwd = await installPackage(["typescript@5.9.3"]);
+  cwd = await installPackage(["typescript@5.9.3"], inject("tarball"));
 });
 afterAll(() => rmSync(cwd, { recursive: true, force: true }));
 

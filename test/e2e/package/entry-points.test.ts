@@ -3,7 +3,7 @@ import { createRequire } from "node:module";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { rolldown } from "rolldown";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, inject, test } from "vitest";
 import manifest from "../../../package.json" with { type: "json" };
 import { ENTRY_POINTS } from "../../../scripts/lib/entry-points.ts";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
@@ -16,7 +16,7 @@ const [, newest] = readReleases().findLast(([name]) => name.includes("."))!;
 let cwd: string;
 
 beforeAll(async () => {
-  cwd = await installPackage(["typescript@5.9.3"]);
+  cwd = await installPackage(["typescript@5.9.3"], inject("tarball"));
 });
 afterAll(() => rmSync(cwd, { recursive: true, force: true }));
 

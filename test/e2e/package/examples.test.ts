@@ -5,9 +5,9 @@ import { type AddressInfo, connect, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, expect, inject, test } from "vitest";
 import { readVectors } from "../../core/vectors/vectors.ts";
-import { outputOf, packPackage, ROOT } from "./packed.ts";
+import { outputOf, ROOT } from "./packed.ts";
 
 const FOLDER = join(ROOT, "examples");
 const programs = readdirSync(FOLDER).filter((file) => file.endsWith(".ts"));
@@ -24,8 +24,7 @@ beforeAll(async () => {
   directory = mkdtempSync(join(tmpdir(), "kwire-examples-"));
   consumer = join(directory, "consumer");
   mkdirSync(consumer);
-  const tarball = await packPackage(directory);
-  await outputOf("npm", ["install", "--no-audit", "--no-fund", tarball], { cwd: consumer });
+  await outputOf("npm", ["install", "--no-audit", "--no-fund", inject("tarball")], { cwd: consumer });
   writeFileSync(join(consumer, "package.json"), JSON.stringify({ private: true, type: "module" }));
   for (const program of [...programs, "broker.pcap.gz"]) copyFileSync(join(FOLDER, program), join(consumer, program));
 });

@@ -4,20 +4,20 @@ import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { parse, stringify } from "lossless-json";
 import { rolldown } from "rolldown";
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, inject, onTestFinished, test } from "vitest";
 import manifest from "../../../package.json" with { type: "json" };
 import { ENTRY_POINTS } from "../../../scripts/lib/entry-points.ts";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { generateWireshark } from "../../../src/generate/index.ts";
 import { readVectors, type Vector } from "../../core/vectors/vectors.ts";
-import { bytesBelow, outputOf, packPackage, ROOT } from "./packed.ts";
+import { bytesBelow, outputOf, ROOT } from "./packed.ts";
 import { startServing } from "./serving.ts";
 
 const { version } = manifest;
+const tarball = inject("tarball");
 const modules = ENTRY_POINTS.map(({ specifier }) => specifier).filter((name) => !name.includes("/internal/"));
 
 let directory: string;
-let tarball: string;
 /** A folder with the package installed, and nothing else. */
 let consumer: string;
 
@@ -25,7 +25,6 @@ beforeAll(async () => {
   directory = mkdtempSync(join(tmpdir(), "kwire-package-"));
   consumer = join(directory, "consumer");
   mkdirSync(consumer);
-  tarball = await packPackage(directory);
   await outputOf("npm", ["install", "--no-audit", "--no-fund", tarball], { cwd: consumer });
 });
 afterAll(() => rmSync(directory, { recursive: true, force: true }));

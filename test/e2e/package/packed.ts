@@ -27,11 +27,15 @@ export async function packPackage(directory: string, checkout: string = ROOT): P
   return join(directory, Object.values(packed)[0]!.filename);
 }
 
-/** Packs a built checkout, and installs it with other packages in a new temporary folder. Returns that folder. */
-export async function installPackage(others: readonly string[] = [], checkout: string = ROOT): Promise<string> {
+/**
+ * Installs the package with others in a new temporary folder, and returns that folder.
+ * @param source a tarball, or a built checkout, which is packed first
+ */
+export async function installPackage(others: readonly string[], source: string): Promise<string> {
   const cwd = mkdtempSync(join(tmpdir(), "kwire-installed-"));
+  const tarball = source.endsWith(".tgz") ? source : await packPackage(cwd, source);
   writeFileSync(join(cwd, "package.json"), JSON.stringify({ private: true }));
-  await outputOf("npm", ["install", "--no-audit", "--no-fund", await packPackage(cwd, checkout), ...others], { cwd });
+  await outputOf("npm", ["install", "--no-audit", "--no-fund", tarball, ...others], { cwd });
   return cwd;
 }
 

@@ -1,24 +1,29 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe } from "vitest";
-import { testPrograms, writePrograms } from "../../releases/library.ts";
-import { readReleases } from "../../releases/release.ts";
-import { outputOf, packPackage } from "./packed.ts";
+import { afterAll, beforeAll, describe, inject } from "vitest";
+import { listReleases, testPrograms, writePrograms } from "../../releases/library.ts";
+import { writeProject } from "../../releases/release.ts";
+import { sample } from "../../sample.ts";
+import { outputOf } from "./packed.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "kwire-releases-"));
-let tarball: string;
-
-beforeAll(async () => {
-  tarball = await packPackage(folder);
-});
 afterAll(() => rmSync(folder, { recursive: true }));
 
-describe.each(readReleases())("the tarball, installed under its name in release %s", (name, release) => {
-  const cwd = join(folder, name);
+const releasesByPackage = Map.groupBy(sample(listReleases(), { slow: 2 }), ([, { packageName }]) => packageName);
+
+describe.each([...releasesByPackage])("the tarball, installed as %s", (packageName, releases) => {
+  const project = join(folder, packageName);
   beforeAll(async () => {
-    writePrograms(cwd, release);
-    await outputOf("npm", ["install", "--no-audit", "--no-fund", `${release.packageName}@file:${tarball}`], { cwd });
+    writeProject(project, {});
+    await outputOf("npm", ["install", "--no-audit", "--no-fund", `${packageName}@file:${inject("tarball")}`], {
+      cwd: project,
+    });
   });
-  testPrograms(cwd, name, release);
+
+  describe.each(releases)("with the programs of release %s", (name, release) => {
+    const cwd = join(project, name);
+    beforeAll(() => writePrograms(cwd, release));
+    testPrograms(cwd, name, release);
+  });
 });

@@ -4,8 +4,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { parquetReadObjects } from "hyparquet";
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
-import { outputOf, packPackage, ROOT } from "../packed.ts";
+import { afterAll, beforeAll, describe, expect, inject, onTestFinished, test } from "vitest";
+import { outputOf, ROOT } from "../packed.ts";
 import { freePort, printed, type Result, resultOf } from "./processes.ts";
 import { PROCESS_TIMEOUT_MS, WINDOWS_NODE, Wine, windowsPath } from "./wine.ts";
 
@@ -40,9 +40,8 @@ afterAll(async () => {
 });
 
 async function installPackage(): Promise<void> {
-  const tarball = await packPackage(directory);
   writeFileSync(join(project, "package.json"), JSON.stringify({ private: true, type: "module" }));
-  await outputOf("npm", ["install", "--no-audit", "--no-fund", tarball], { cwd: project });
+  await outputOf("npm", ["install", "--no-audit", "--no-fund", inject("tarball")], { cwd: project });
 }
 
 function startOnLinux(args: readonly string[]): ChildProcessWithoutNullStreams {
