@@ -277,10 +277,13 @@ describe("creating a topic", () => {
     ]);
   });
 
-  test("with null configs passes if an error explains them", async () => {
-    startCreating({ configs: null, topicConfigErrorCode: 29 });
-    expect(await describeCells("uses/java/topics")).toEqual(["passes"]);
-  });
+  test.each([{ topicConfigErrorCode: 29 }, { numPartitions: -1 }])(
+    "with null configs and %o passes",
+    async (fields) => {
+      startCreating({ configs: null, ...fields });
+      expect(await describeCells("uses/java/topics")).toEqual(["passes"]);
+    },
+  );
 
   test("stops franz-go, but not Java, if ApiVersions can't have a cluster ID", async () => {
     startCreating({}).replies.ApiVersions = ({ body }) => (body.clusterId ? "closed" : undefined);

@@ -27,11 +27,12 @@ const KAFKA_SENDS = {
 /** With these, the real clients finish their uses, apart from those that list the response in `stopsAt`. */
 const CLIENTS_ACCEPT = {
   null: `Metadata.clusterId CreateTopics.topics.configs SyncGroup.protocolType SyncGroup.protocolName
-    Fetch.responses.partitions.abortedTransactions
+    JoinGroup.protocolType Fetch.responses.partitions.abortedTransactions
     OffsetFetch.topics.partitions.metadata OffsetFetch.groups.topics.partitions.metadata`,
   empty: "CreateTopics.topics.configs",
   negative: `Metadata.topics.partitions.leaderEpoch ListOffsets.topics.partitions.leaderEpoch
-    Produce.responses.partitionResponses.logStartOffset DescribeTopicPartitions.topics.partitions.leaderEpoch`,
+    Produce.responses.partitionResponses.logStartOffset DescribeTopicPartitions.topics.partitions.leaderEpoch
+    CreateTopics.topics.numPartitions CreateTopics.topics.replicationFactor Fetch.responses.partitions.lastStableOffset`,
 };
 
 type Oddity = keyof typeof KAFKA_SENDS;
