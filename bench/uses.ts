@@ -1,6 +1,6 @@
 // `npm run bench -- uses [--count N] [--seed N] [--except-seed N] [--only PATTERN]`: compares the table of uses with the
 // real libraries, on a Kafka 4.4 behind a proxy that changes one field of its responses. It draws the changes at random.
-// `--except-seed` leaves out those that another seed draws, and `--only` keeps those that match a regular expression.
+// Each `--except-seed` leaves out those of an earlier run, and `--only` keeps those that match a regular expression.
 // You need Java 17, Maven, Python and Go.
 import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
@@ -20,7 +20,7 @@ const { values } = parseArgs({
   options: {
     count: { type: "string", default: "30" },
     seed: { type: "string", default: "1" },
-    "except-seed": { type: "string" },
+    "except-seed": { type: "string", multiple: true, default: [] },
     only: { type: "string", default: "" },
   },
 });
@@ -36,11 +36,14 @@ async function compare(change: string, checks: readonly UseCheck[]): Promise<voi
 
 const changes = await listChanges(kafka.address());
 const count = Number(values.count);
-const shuffle = (seed: string): typeof changes => shuffled(changes, new Dice(Number(seed)));
-const excepted = values["except-seed"] ? shuffle(values["except-seed"]).slice(0, count) : [];
-const drawn = shuffle(values.seed)
-  .filter((entry) => !excepted.includes(entry) && new RegExp(values.only).test(entry[0]))
-  .slice(0, count);
+let unseen = changes.filter(([change]) => new RegExp(values.only).test(change));
+let drawn: typeof changes = [];
+for (const seed of [...values["except-seed"], values.seed]) {
+  drawn = shuffled(changes, new Dice(Number(seed)))
+    .filter((entry) => unseen.includes(entry))
+    .slice(0, count);
+  unseen = unseen.filter((entry) => !drawn.includes(entry));
+}
 console.log(`Trying ${drawn.length} of ${changes.length} changes.`);
 const comparisons: Promise<void>[] = [];
 for (const [change, checks] of drawn) {
