@@ -35,8 +35,11 @@ export const ADMIN_VERSIONS = {
   ConsumerGroupDescribe: [0, 1],
 } as const;
 
+/** The API that a cluster only has with the trait `hasCreateTopics`. */
+export const CREATE_TOPICS_VERSIONS = { CreateTopics: [2, 7] } as const;
+
 /** An API that the scripted cluster has. */
-export type OfferedApi = keyof typeof OFFERED_VERSIONS | keyof typeof ADMIN_VERSIONS;
+export type OfferedApi = keyof typeof OFFERED_VERSIONS | keyof typeof ADMIN_VERSIONS | "CreateTopics";
 
 /** The body of a request, in any version. */
 export type AnyRequest<Api extends OfferedApi> = { [Name in OfferedApi]: DecodedBody<`${Name}Request`> }[Api];

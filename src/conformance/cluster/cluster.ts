@@ -1,5 +1,6 @@
 import { errorCodes, newTopicId } from "../../core/messages/index.ts";
 import { toHex, ZERO_UUID } from "../../core/wire/index.ts";
+import { KEY_TYPES } from "../shared/index.ts";
 import type { OfferedApi } from "./bodies.ts";
 import type { NodeCall } from "./call.ts";
 import { FetchSessionCache } from "./fetch-sessions.ts";
@@ -13,8 +14,6 @@ export const LOGIN = { username: "kwire", password: "conformance" } as const;
 /** A client may try a wrong node once, and again while it waits for metadata. */
 export const MAX_MISDIRECTED = 2;
 const AFTER_CORRELATION_ID = 12;
-/** The key types of FindCoordinator. */
-export const KEY_TYPES = { group: 0, transaction: 1 } as const;
 
 /** How a cluster differs from a plain Kafka 4.4. */
 export interface ClusterTraits {
@@ -40,6 +39,8 @@ export interface ClusterTraits {
   hasRaisedLimits?: boolean;
   /** Creates the topics that a Metadata request names, which the checks of a broker need. */
   createsTopics?: boolean;
+  /** Has CreateTopics, which the checks of several partitions need. */
+  hasCreateTopics?: boolean;
   /** Describes its groups and brokers, which a diagnosis needs. */
   hasAdminApis?: boolean;
 }

@@ -5,6 +5,7 @@ import { Reader } from "../../core/wire/index.ts";
 import { ADMIN_HANDLERS } from "./apis/admin.ts";
 import { CLASSIC_GROUP_HANDLERS } from "./apis/classic-groups.ts";
 import { CONSUMER_GROUP_HANDLERS } from "./apis/consumer-groups.ts";
+import { CREATE_TOPICS_HANDLERS } from "./apis/create-topics.ts";
 import { DISCOVERY_HANDLERS, getVersions, listApis } from "./apis/discovery.ts";
 import { FETCH_HANDLERS } from "./apis/fetch.ts";
 import { LOGIN_HANDLERS, logIn } from "./apis/login.ts";
@@ -21,6 +22,7 @@ import { findInvalidField } from "./invalid-fields.ts";
 const HANDLERS: Handlers<OfferedApi> = {
   ...DISCOVERY_HANDLERS,
   ...ADMIN_HANDLERS,
+  ...CREATE_TOPICS_HANDLERS,
   ...LOGIN_HANDLERS,
   ...PRODUCE_HANDLERS,
   ...TRANSACTION_HANDLERS,

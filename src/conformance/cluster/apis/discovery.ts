@@ -1,18 +1,29 @@
 import { apiKeys, errorCodes } from "../../../core/messages/index.ts";
 import { TOPIC_NAME } from "../../../core/rules/index.ts";
 import { ZERO_UUID } from "../../../core/wire/index.ts";
-import { ADMIN_VERSIONS, type AnyResponse, OFFERED_VERSIONS, type OfferedApi } from "../bodies.ts";
+import {
+  ADMIN_VERSIONS,
+  type AnyResponse,
+  CREATE_TOPICS_VERSIONS,
+  OFFERED_VERSIONS,
+  type OfferedApi,
+} from "../bodies.ts";
 import type { NodeCall } from "../call.ts";
 import type { ScriptedCluster, TopicReference } from "../cluster.ts";
 import type { Handlers } from "../handlers.ts";
 import { listReplicas } from "../read-replicas.ts";
 
 const MAX_SHOWN_LEADERS = 12;
-const ALL_VERSIONS = { ...OFFERED_VERSIONS, ...ADMIN_VERSIONS };
+const ALL_VERSIONS = { ...OFFERED_VERSIONS, ...ADMIN_VERSIONS, ...CREATE_TOPICS_VERSIONS };
 
 /** Lists the APIs that a cluster has. */
 export function listApis({ options }: ScriptedCluster): OfferedApi[] {
-  return Object.keys(options.hasAdminApis ? ALL_VERSIONS : OFFERED_VERSIONS) as OfferedApi[];
+  const tables = [
+    OFFERED_VERSIONS,
+    options.hasAdminApis && ADMIN_VERSIONS,
+    options.hasCreateTopics && CREATE_TOPICS_VERSIONS,
+  ];
+  return tables.flatMap((table) => Object.keys(table || {})) as OfferedApi[];
 }
 
 /** Returns the lowest and highest version that a cluster accepts. */
