@@ -99,6 +99,10 @@ for (const recording of stored)
       addRecording(recording, release, versions);
 for (const recording of recordings.values())
   recording.versions = Object.fromEntries(Object.entries(recording.versions).sort());
-const lines = [...recordings.values()].map((recording) => JSON.stringify(recording)).sort();
+// Similar responses are next to each other, which makes the package smaller.
+const lines = [...recordings.values()]
+  .map((recording) => `${JSON.stringify(recording.rows)}\n${JSON.stringify(recording)}`)
+  .sort()
+  .map((keyed) => keyed.split("\n")[1]);
 writeFileSync(FILE, `[\n${lines.join(",\n")}\n]\n`);
 if (problems.length > 0) throw new Error(problems.join("\n"));

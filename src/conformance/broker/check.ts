@@ -28,6 +28,8 @@ export interface SeriesState {
   /** The timestamp of the first record. */
   readonly time: number;
   readonly mayWrite: boolean;
+  /** How long a Fetch request may wait, unless its check is about waiting; 0 by default. */
+  readonly maxWaitMs?: number;
   topicId: string;
   memberId: string;
   secondMemberId: string;
@@ -35,6 +37,7 @@ export interface SeriesState {
   generation: number;
   producerId: bigint;
   producerEpoch: number;
+  secondProducer?: { producerId: bigint; producerEpoch: number };
   /** Partition 0, as Metadata describes it. */
   partition?: Body | undefined;
   /** Another topic, whose partition 0 has the same leader. The series must ask for it. */
@@ -118,6 +121,9 @@ interface Action<Api, Request, Response> {
   /** Whether later steps make no sense if this one fails. From suite 3 on, only a wrong error, offset or ID counts. */
   stopsSeries?: boolean;
 
+  /** How many partitions the topic has after this step, if later steps only need that many. */
+  growsTo?: number | undefined;
+
   /** Returns why the check is absent, if earlier steps show that the broker lacks an optional feature. */
   findMissingFeature?(series: SeriesState): string | undefined;
   /** Returns why the check is absent, if the response is legal but doesn't show the behaviour. */
@@ -156,6 +162,8 @@ export interface CheckSeries<Step = CheckStep> {
   steps: readonly Step[];
   /** Whether it needs a topic with a partition 0. With `wanted`, it also runs without one. */
   topic?: "needed" | "wanted";
+  /** How many partitions that topic has; 1 by default. They have the same leader. */
+  partitionCount?: number;
   /** The settings of that topic, apart from the cluster's defaults. */
   settings?: Readonly<Record<string, string>>;
   /** Whether it needs `secondTopic`. */

@@ -50,10 +50,14 @@ export function roleOf(api: ApiName, body: Body): BrokerRole {
 
 const MAX_NEIGHBOUR_ATTEMPTS = 200;
 const MAX_TOPIC_ATTEMPTS = 16;
+/** Enough for the usual `min.insync.replicas`. */
+const USUAL_REPLICA_COUNT = 3;
 
 interface NewTopicOptions {
   settings?: Readonly<Record<string, string>> | undefined;
   partitionCount?: number;
+  /** Whether one broker should lead all partitions, so that one request can name them all. */
+  hasOneLeader?: boolean;
   /** A topic whose leader it should get too. */
   nextTo?: string;
   /** It is called once the topic exists, even if it never gets a leader. */
@@ -181,14 +185,18 @@ export class Cluster {
    * @throws KwireError with the broker's reason
    */
   async createTopic(name: string, options: NewTopicOptions = {}): Promise<string> {
-    const { settings = {}, partitionCount = 1, nextTo, onCreated } = options;
+    const { settings = {}, partitionCount = 1, onCreated } = options;
     const versions = this.#links.versionsOf("CreateTopics");
     if (versions.length > 0) {
       const configs = Object.entries(settings).map(([name, value]) => ({ name, value }));
-      const placement =
-        nextTo && this.hasSeveralBrokers
-          ? { numPartitions: -1, replicationFactor: -1, assignments: [{ brokerIds: this.#replicas.get(nextTo) }] }
-          : { numPartitions: partitionCount, replicationFactor: versions.at(-1)! >= 4 ? -1 : 1 };
+      const brokerIds = this.#chooseReplicas(options);
+      const assignments = Array.from({ length: partitionCount }, (_, partitionIndex) => ({
+        partitionIndex,
+        brokerIds,
+      }));
+      const placement = brokerIds
+        ? { numPartitions: -1, replicationFactor: -1, assignments }
+        : { numPartitions: partitionCount, replicationFactor: versions.at(-1)! >= 4 ? -1 : 1 };
       const topics = [{ name, ...placement, configs }];
       const at = await this.find("controller", name);
       const response = await this.#links.ask("CreateTopics", { topics, timeoutMs: 10_000 }, at);
@@ -210,6 +218,23 @@ export class Cluster {
     if (this.#brokers.size > 1)
       await this.patiently(async () => this.describe(name, await this.find("leader", name)), isLed);
     return entry!.topicId ?? ZERO_UUID;
+  }
+
+  /** Waits until each partition of a new topic has a leader. Returns false if these are several brokers. */
+  async awaitOneLeader(name: string, partitionCount: number): Promise<boolean> {
+    const listLeaders = async (): Promise<number[]> => {
+      const entry = await this.describe(name, await this.find("leader", name));
+      return (entry?.partitions ?? []).flatMap(({ leaderId }: Body) => (leaderId >= 0 ? leaderId : []));
+    };
+    const leaders = await this.patiently(listLeaders, ({ length }) => length >= partitionCount);
+    return new Set(leaders.map((nodeId) => this.findNode(nodeId).text)).size <= 1;
+  }
+
+  /** Without a result, the cluster chooses. */
+  #chooseReplicas({ partitionCount = 1, hasOneLeader, nextTo }: NewTopicOptions): number[] | undefined {
+    if (!this.hasSeveralBrokers) return undefined;
+    if (nextTo) return this.#replicas.get(nextTo);
+    return hasOneLeader && partitionCount > 1 ? [...this.#brokers.keys()].slice(0, USUAL_REPLICA_COUNT) : undefined;
   }
 
   /** Returns the level of a feature, or 0. */

@@ -9,8 +9,11 @@ export interface HarmlessDifference {
   /** Returns the rows that show it. */
   listRows(rows: Rows): string[];
   /** Returns a second request, if a real fault looks the same. Its response is judged instead. */
-  confirmWith?(series: SeriesState): Body;
+  confirmWith?(series: SeriesState, step: CheckStep): Body;
 }
+
+/** The first version of JoinGroup with an instance ID. Only the joins of static members ask for it. */
+const FIRST_STATIC_JOIN = 5;
 
 const HARMLESS_DIFFERENCES: readonly HarmlessDifference[] = [
   // Java's `AbstractCoordinator` only compares these if they aren't null, so it does reject an empty string.
@@ -34,6 +37,14 @@ const HARMLESS_DIFFERENCES: readonly HarmlessDifference[] = [
     appliesTo: ({ api, name }) => api === "Heartbeat" && name === "removed",
     listRows: (rows) => (rows.errorCode === "ILLEGAL_GENERATION (22)" ? ["errorCode"] : []),
     confirmWith: memberOf,
+  },
+  // Java's `AbstractCoordinator` and librdkafka's `rd_kafka_cgrp_handle_JoinGroup` join again with the new ID, static or not.
+  {
+    reason: "JoinGroup returns MEMBER_ID_REQUIRED to a static member, unlike Kafka. Clients join again with that ID",
+    appliesTo: ({ api, name, versions }) =>
+      api === "JoinGroup" && name === "join" && versions?.[0] === FIRST_STATIC_JOIN,
+    listRows: (rows) => (rows.errorCode === "MEMBER_ID_REQUIRED (79)" ? ["errorCode"] : []),
+    confirmWith: (series, step) => step.body(series),
   },
 ];
 

@@ -31,6 +31,7 @@ import {
   SILENT,
 } from "./judge.ts";
 import { errorCodesIn, type Observation, observe, showRows } from "./observe.ts";
+import { FIRST_FAIR_SUITE } from "./plan.ts";
 import { requestFrame } from "./request-frame.ts";
 import type { RunContext } from "./run-context.ts";
 import { sentText } from "./sent-text.ts";
@@ -53,9 +54,6 @@ export interface CheckAttempt {
   /** What the step's own request seemed to show, if this is the second request that decides it. */
   confirms?: HarmlessDifference;
 }
-
-/** In earlier suites, a harmless difference passes. */
-const FIRST_SUITE_WITH_NOTES = 4;
 
 /** The rows that show what a request has done: whether it was accepted, where its records went, and which IDs it got. */
 const EFFECT_ROWS = /errorCode$|baseOffset$|^(?:producerId|memberId|generationId|memberEpoch|\(outcome\))$/i;
@@ -106,7 +104,7 @@ export async function judgeAttempt(context: RunContext, attempt: CheckAttempt): 
   if (context.relations.isFull) return { result: "skipped", reason: "the broker sent too many values to compare" };
   if (expected.length === 0) return { result: "skipped", reason: "no response of Kafka is recorded" };
   const request = requests[0]!.frame;
-  const note = context.suite >= FIRST_SUITE_WITH_NOTES && (harmless ?? attempt.confirms);
+  const note = context.suite >= FIRST_FAIR_SUITE && (harmless ?? attempt.confirms);
   return note ? { result: "note", reason: note.reason, request } : { result: "pass", request };
 }
 
@@ -116,9 +114,12 @@ async function sendConfirmation(
   confirms: HarmlessDifference,
 ): Promise<CheckAttempt> {
   const { step, version, state, endpoint } = attempt;
-  const body = confirms.confirmWith!(state);
+  const body = confirms.confirmWith!(state, step);
   const requests = [outgoingOf(requestFrame(step.api, version, links.nextHeader(), body))];
-  return { ...attempt, confirms, body, requests, reply: await links.send(endpoint, requests) };
+  const reply = await links.send(endpoint, requests);
+  const response = readableBodyOf(reply);
+  if (response) Object.assign(state, step.keep?.(response));
+  return { ...attempt, confirms, body, requests, reply };
 }
 
 function keepRows(rows: Rows, only: CheckStep["only"]): Rows {

@@ -6,6 +6,12 @@ import type { CheckSeries, CheckStep } from "./check.ts";
  */
 export const FIRST_THOROUGH_SUITE = 3;
 
+/**
+ * From this suite on, a check only depends on what it tests: Fetch waits as a real client's does, a missing API only
+ * hides the checks that need it, and a harmless difference is a note. Older suites keep their requests and results.
+ */
+export const FIRST_FAIR_SUITE = 4;
+
 /** These rules are about requests that are wrong in any state of the cluster. */
 const RULES_OF_INVALID_REQUESTS =
   /^(?:reject-.+|valid-.+|limit-.+-timeout|topic-name|topic-size|unknown-version|known-assignor)$/;

@@ -4,12 +4,12 @@ import { ZERO_UUID } from "../../core/wire/index.ts";
 import { type Channel, effectOf, type Outgoing, outgoingOf } from "../../live/client/index.ts";
 import type { Endpoint } from "../../traffic/capture/index.ts";
 import { type Body, type CheckSeries, type CheckStep, findSplit, type MakeFrame, type SeriesState } from "./check.ts";
-import { noteChanges, noteRequest, type Traces } from "./clean-up.ts";
+import { createTraces, noteChanges, noteRequest, type Traces } from "./clean-up.ts";
 import { denialIn, isCold, roleOf } from "./cluster.ts";
 import { type BrokerReply, exchange, readableBodyOf, readReply } from "./exchange.ts";
 import { type CheckResult, type EarlierStep, hasPassed } from "./judge.ts";
 import { type CheckAttempt, type CheckOutcome, judgeAttempt } from "./judge-attempt.ts";
-import { FIRST_THOROUGH_SUITE } from "./plan.ts";
+import { FIRST_FAIR_SUITE, FIRST_THOROUGH_SUITE } from "./plan.ts";
 import { needsTopicId, requestFrame } from "./request-frame.ts";
 import type { RunContext } from "./run-context.ts";
 import { sentText } from "./sent-text.ts";
@@ -26,6 +26,8 @@ const FIRST_VERSIONS: Partial<Record<ApiName, number>> = {
 const SUCCEED_AS_BYTES: readonly ApiName[] = ["Produce", "InitProducerId", "OffsetCommit", "OffsetFetch"];
 /** After this many timeouts, the other checks of an API are skipped. */
 const MAX_SILENCES = 2;
+/** Real clients let a Fetch request wait, most of them for 500 ms. That would make a run much longer. */
+const FETCH_WAIT_MS = 50;
 
 /** Runs the steps of one series. */
 export class SeriesRun {
@@ -44,9 +46,9 @@ export class SeriesRun {
   constructor(shared: RunContext, series: CheckSeries, name: string) {
     this.#shared = shared;
     this.#series = series;
-    const topics = new Set([name]);
+    const traces = createTraces(name);
     const named = (suffix: string): string => {
-      topics.add(`${name}-${suffix}`);
+      traces.topics.add(`${name}-${suffix}`);
       return `${name}-${suffix}`;
     };
     this.#state = {
@@ -55,6 +57,7 @@ export class SeriesRun {
       missing: named("missing"),
       topicId: newTopicId(),
       mayWrite: shared.links.target.write,
+      maxWaitMs: shared.suite >= FIRST_FAIR_SUITE ? FETCH_WAIT_MS : 0,
       // Earlier than any timestamp of the broker, but too recent for retention.
       time: Date.now() - 60_000,
       memberId: "",
@@ -63,15 +66,7 @@ export class SeriesRun {
       producerId: -1n,
       producerEpoch: -1,
     };
-    this.traces = {
-      state: this.#state,
-      apis: new Set(),
-      topics,
-      created: new Set(),
-      groups: new Set(),
-      acls: [],
-      deletedAcls: new Set(),
-    };
+    this.traces = { ...traces, state: this.#state };
   }
 
   /** Whether the remaining steps send nothing. */
@@ -96,13 +91,16 @@ export class SeriesRun {
   }
 
   async #findObstacle(): Promise<CheckOutcome | undefined> {
-    const { cluster, links } = this.#shared;
-    const { id, steps, topic, feature, settings, needsLogin, needsSecondBroker } = this.#series;
+    const { cluster, links, suite } = this.#shared;
+    const { id, steps, topic, feature, settings, partitionCount, needsLogin, needsSecondBroker } = this.#series;
     const changesCluster = topic === "needed" || id.startsWith("behaviour");
     if (changesCluster && links.isController) return { result: "absent", reason: "needs a broker, not a controller" };
-    const lacking = steps.find((step) => step.stopsSeries && this.#versionOf(step) === undefined);
-    if (lacking) return absent(lacking);
-    if (settings && links.versionsOf("CreateTopics").length === 0) return absent({ api: "CreateTopics" });
+    const lacking = steps.filter((step) => step.stopsSeries && this.#versionOf(step) === undefined);
+    // The steps before it can still run. But a broker without transactions needn't accept a transactional ID.
+    const obstacle = lacking.find(({ api }) => suite < FIRST_FAIR_SUITE || api.includes("Txn"));
+    if (obstacle) return absent(obstacle);
+    if ((settings || partitionCount) && links.versionsOf("CreateTopics").length === 0)
+      return absent({ api: "CreateTopics" });
     if (feature && (await cluster.levelOf(feature[0])) < feature[1])
       return { result: "absent", reason: `the feature ${feature[0]} is below ${feature[1]}` };
     if (needsLogin && !links.target.login) return { result: "absent", reason: "needs a port with a SASL login" };
@@ -112,13 +110,15 @@ export class SeriesRun {
 
   async #createTopics(): Promise<void> {
     const { cluster } = this.#shared;
-    const { settings, needsSecondTopic } = this.#series;
+    const { settings, partitionCount = 1, needsSecondTopic } = this.#series;
     const { name } = this.#state;
     const onCreated = (topic: string): void => void this.traces.created.add(topic);
     try {
-      const topicId = await cluster.createTopic(name, { settings, onCreated });
+      const topicId = await cluster.createTopic(name, { settings, partitionCount, hasOneLeader: true, onCreated });
       if (topicId !== ZERO_UUID) this.#state.topicId = topicId;
       else this.#hasIds = this.#series.topic === "wanted";
+      if (partitionCount > 1 && !(await cluster.awaitOneLeader(name, partitionCount)))
+        this.#rest = { result: "absent", reason: `needs ${partitionCount} partitions with the same leader` };
       if (!needsSecondTopic) return;
       const secondTopic = await cluster.createTopicNextTo(name, (end) => this.#state.named(`second${end}`), onCreated);
       if (secondTopic) this.#state.secondTopic = secondTopic;
@@ -127,8 +127,8 @@ export class SeriesRun {
       if (!(error instanceof KwireError)) throw error;
       this.traces.apis.add("CreateTopics");
       const reason = `cannot create a topic: ${error.reason}`;
-      // A broker that refuses a setting may still create other topics.
-      if (settings) this.#withoutTopic = { result: "skipped", reason };
+      // A broker that refuses a setting or several partitions may still create other topics.
+      if (settings || partitionCount > 1) this.#withoutTopic = { result: "skipped", reason };
       else this.#shared.noTopics = reason;
     }
   }
@@ -138,7 +138,10 @@ export class SeriesRun {
     const step = [usual, ...alternatives].find((choice) => this.#versionOf(choice) !== undefined) ?? usual;
     const id = `${this.#series.id}/${step.name}`;
     const version = this.#versionOf(step);
-    if (version === undefined) return { id, ...(step.outcome ?? absent(step)), api: step.api };
+    if (version === undefined) {
+      if (step.stopsSeries) this.#rest ??= absent(step);
+      return { id, ...(step.outcome ?? absent(step)), api: step.api };
+    }
     const withoutTopic = step.needsNoTopic ? undefined : this.#withoutTopic;
     const startTime = performance.now();
     const verdict: CheckOutcome = step.outcome ?? this.#rest ?? withoutTopic ?? (await this.#check(id, step, version));

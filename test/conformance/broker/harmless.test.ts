@@ -103,3 +103,29 @@ test("a failure has the earlier steps that changed something", async () => {
     { name: "sync", sent: "SyncGroup v5" },
   ]);
 });
+
+test.each([
+  [NONE, 3, "pass"],
+  [NONE, 4, "note"],
+  [UNKNOWN_MEMBER_ID, 4, "fail"],
+])(
+  "after MEMBER_ID_REQUIRED, a static member's second join with the error %i decides in suite %i",
+  async (errorCode, suite, result) => {
+    const broker = new MadeUpBroker("Metadata FindCoordinator JoinGroup:5-5 SyncGroup Heartbeat");
+    broker.replies.JoinGroup = ({ body: { memberId, groupInstanceId, protocols } }) => {
+      if (!memberId) return { errorCode: errorCodes.MEMBER_ID_REQUIRED, memberId: "me" };
+      const members = [{ memberId, groupInstanceId, metadata: protocols[0].metadata }];
+      return { errorCode, memberId, leader: memberId, generationId: GENERATION, protocolName: "range", members };
+    };
+    expect(await runChecks(suite, "behaviour/classic-group-static/join")).toMatchObject([{ result }]);
+  },
+);
+
+test("a member syncs in the generation of its last join", async () => {
+  const broker = startCoordinator();
+  let generationId = 0;
+  broker.replies.JoinGroup = () => ({ memberId: "me", leader: "me", generationId: ++generationId });
+  await runChecks(3, "behaviour/classic-group-versions/sync");
+  expect(broker.list("SyncGroup").map(({ body }) => body.generationId)).toEqual([generationId]);
+  expect(generationId).toBeGreaterThan(1);
+});

@@ -2,6 +2,7 @@ import { defaultCatalog } from "../../../core/catalog/index.ts";
 import { listRules } from "../../../core/rules/index.ts";
 import type { ApiVersionsBody } from "../../../live/client/index.ts";
 import { type CheckSeries, type CheckStep, describeCheck, type KafkaBehaviour } from "../check.ts";
+import { FIRST_FAIR_SUITE } from "../plan.ts";
 import { ACCESS } from "./access.ts";
 import { ADMIN } from "./admin.ts";
 import { BATCHES } from "./batches.ts";
@@ -12,6 +13,7 @@ import { CLIENT_GROUPS } from "./client-groups.ts";
 import { CLIENT_SESSIONS } from "./client-sessions.ts";
 import { ENTRIES } from "./entries.ts";
 import { ADMIN_ENTRIES } from "./entries-admin.ts";
+import { EVERYDAY } from "./everyday.ts";
 import { EXPIRY } from "./expiry.ts";
 import { FETCHING } from "./fetching.ts";
 import { FOUND } from "./found.ts";
@@ -19,14 +21,18 @@ import { GROUPS } from "./groups.ts";
 import { LEADER_MOVE } from "./leader-move.ts";
 import { LEADERS } from "./leaders.ts";
 import { MANNERS } from "./manners.ts";
+import { MEMBER_CHANGES } from "./member-changes.ts";
 import { MEMBERS } from "./members.ts";
+import { PRODUCER_CHANGES } from "./producer-changes.ts";
 import { PRODUCERS } from "./producers.ts";
 import { READ_BACK } from "./read-back.ts";
 import { RECORDS } from "./records.ts";
 import { TOPIC_CHANGES } from "./topic-changes.ts";
 import { TRANSACTION_ERRORS } from "./transaction-errors.ts";
+import { VALID_VERSIONS } from "./valid-versions.ts";
 import { VERSIONS } from "./versions.ts";
 import { WAKING } from "./waking.ts";
+import { startWithAllPartitions } from "./without-growth.ts";
 
 /** A check, without a broker to run it on. */
 export interface ListedCheck {
@@ -68,9 +74,15 @@ export function listSeries(advertised: ApiVersionsBody, suite: number = LATEST_B
     ...ACCESS,
     ...LEADER_MOVE,
     ...FOUND,
+    ...EVERYDAY,
+    ...PRODUCER_CHANGES,
+    ...MEMBER_CHANGES,
+    ...VALID_VERSIONS,
   ];
+  const canGrow = advertised.apiKeys.some(({ apiKey }) => apiKey === defaultCatalog().api("CreatePartitions").apiKey);
   return allSeries
     .filter((series) => (series.suite ?? 1) <= suite)
+    .map((series) => (canGrow || suite < FIRST_FAIR_SUITE ? series : startWithAllPartitions(series)))
     .map((series) => ({ ...series, steps: series.steps.flatMap(expandVersions) }));
 }
 

@@ -104,15 +104,15 @@ export function produceInTransaction(series: SeriesState, baseSequence: number):
   return produceWithSequence(series, baseSequence, true);
 }
 
-/** A Fetch request that doesn't wait. */
+/** A Fetch request for partition 0. */
 export function fetchFrom(
-  { name, topicId }: SeriesState,
+  { name, topicId, maxWaitMs = 0 }: SeriesState,
   fetchOffset: number,
   more: RequestTo<"Fetch"> = {},
   partition: Body = {},
 ): RequestTo<"Fetch"> {
   const partitions = [{ partition: 0, fetchOffset, partitionMaxBytes: 1 << 20, ...partition }];
-  return { maxWaitMs: 0, minBytes: 1, maxBytes: 1 << 20, topics: [{ topic: name, topicId, partitions }], ...more };
+  return { maxWaitMs, minBytes: 1, maxBytes: 1 << 20, topics: [{ topic: name, topicId, partitions }], ...more };
 }
 
 /** A ListOffsets request. */
@@ -251,6 +251,12 @@ export function fetchOffsets(
   const groupId = series.name;
   const topics = all ? null : [{ ...topicOf(series), partitionIndexes: [0] }];
   return { groupId, topics, groups: [{ groupId, topics }], requireStable };
+}
+
+/** Such a request for partition 0, with the ID and epoch of a consumer group's member. */
+export function fetchOffsetsAsMember(series: SeriesState): RequestTo<"OffsetFetch"> {
+  const [group] = fetchOffsets(series).groups!;
+  return { groups: [{ ...group, memberId: series.memberId, memberEpoch: series.generation }] };
 }
 
 /** An InitProducerId request without a transactional ID. */

@@ -29,11 +29,6 @@ function commitBoth(series: SeriesState): Body {
   return { ...to.commit(series, 0), ...to.producerOf(series), topics };
 }
 
-function fetchOffsetsAsMember(series: SeriesState): RequestTo<"OffsetFetch"> {
-  const [group] = to.fetchOffsets(series).groups!;
-  return { groups: [{ ...group, memberId: series.memberId, memberEpoch: series.generation }] };
-}
-
 function matchSecondTopic(series: SeriesState): Heartbeat {
   return { subscribedTopicNames: [], subscribedTopicRegex: `${secondOf(series).name}x*` };
 }
@@ -143,7 +138,7 @@ export const CLIENT_GROUPS: readonly CheckSeries<BrokerCheck>[] = [
         body: (series) => to.heartbeat(series, { instanceId, topicPartitions: listValidTopics(series) }),
         only: /^errorCode|^memberEpoch/,
         text: "Kafka accepts a heartbeat that confirms four partitions of two topics." },
-      { name: "offsets-of-member", rule: "no-commit", api: "OffsetFetch", versions: [9], body: fetchOffsetsAsMember,
+      { name: "offsets-of-member", rule: "no-commit", api: "OffsetFetch", versions: [9], body: to.fetchOffsetsAsMember,
         text: "Kafka returns offsets to a member that gives its ID and epoch." },
       { name: "describe", rule: "each-entry", api: "ConsumerGroupDescribe",
         body: (series) => ({ groupIds: listNeighbours(series) }),

@@ -126,7 +126,7 @@ export const LEADERS: readonly CheckSeries<BrokerCheck>[] = [
     id: "behaviour/starting-leader", suite: 2, topic: "needed", page: "guides/errors-and-retries/#metadata",
     steps: [
       shared.findLeader,
-      { ...shared.growTopic, body: (series) => to.growOnLeader(series, NEW_PARTITIONS.length) },
+      { ...shared.growTopic, body: (series) => to.growOnLeader(series, NEW_PARTITIONS.length), growsTo: undefined },
       { name: "endpoints", rule: "name-current-leader", api: "Fetch", expectsRefusal: true,
         body: (series) => to.forPartitions(to.fetchFrom(series, 0), NEW_PARTITIONS), stopsSeries: true, versions: [16],
         until: knowsTopic, only: /^errorCode$/, findExemption: exemptReadyPartitions, facts: countMissingEndpoints,

@@ -66,8 +66,9 @@ export function produceToAll(series: SeriesState, values: readonly string[]): Re
 }
 
 /** A Fetch request for partition 0 of each of these topics. */
-export function fetchFromEach(topics: readonly SeriesState[], maxWaitMs = 0): RequestTo<"Fetch"> {
-  return to.fetchFrom(topics[0]!, 0, { maxWaitMs, topics: topics.flatMap((topic) => to.fetchFrom(topic, 0).topics!) });
+export function fetchFromEach(topics: readonly SeriesState[], maxWaitMs?: number): RequestTo<"Fetch"> {
+  const request = { ...to.fetchFrom(topics[0]!, 0), ...(maxWaitMs && { maxWaitMs }) };
+  return { ...request, topics: topics.flatMap((topic) => to.fetchFrom(topic, 0).topics!) };
 }
 
 /** Waits for the second topic's leader. Otherwise, a write to both topics could be repeated after half of it is stored. */
@@ -85,7 +86,7 @@ export const awaitSecondTopic: BrokerCheck<"Fetch"> = {
 /** Gives the first topic three partitions on one leader. */
 export const ADD_PARTITIONS: readonly BrokerCheck[] = [
   shared.findLeader,
-  { ...shared.growTopic, body: (series) => to.growOnLeader(series, 2) },
+  { ...shared.growTopic, body: (series) => to.growOnLeader(series, 2), growsTo: 3 },
   { name: "all-empty", rule: "latest-offset", api: "ListOffsets", stopsSeries: true, until: hasNoError,
     body: (series) => listOffsetsOfAll(series, to.LATEST),
     text: "The latest offset of each new partition is 0." },

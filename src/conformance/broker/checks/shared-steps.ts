@@ -20,7 +20,7 @@ export const findLeader: BrokerCheck<"Metadata"> =
 /** Adds partition 1 on the leader of partition 0. */
 export const growTopic: BrokerCheck<"CreatePartitions"> =
   { name: "add", rule: "partitions-only-grow", api: "CreatePartitions", body: (series) => to.growOnLeader(series, 1),
-    stopsSeries: true,
+    growsTo: 2, stopsSeries: true,
     text: "Kafka adds partitions on the brokers that the request names." };
 /** Waits until Metadata no longer has the topic. */
 export const awaitDeletion: BrokerCheck<"Metadata"> =

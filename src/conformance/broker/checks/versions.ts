@@ -1,5 +1,6 @@
 import type { Body, BrokerCheck, CheckSeries, SeriesState } from "../check.ts";
 import * as to from "./bodies.ts";
+import { keepGeneration } from "./responses.ts";
 import * as shared from "./shared-steps.ts";
 
 /** A double would round it. */
@@ -72,6 +73,7 @@ export const VERSIONS: readonly CheckSeries<BrokerCheck>[] = [
       shared.join,
       // Until the leader has synced, the same join gets the same generation.
       { name: "join-again", rule: "new-generation", api: "JoinGroup", body: shared.join.body, eachVersion: [0, 9],
+        keep: keepGeneration,
         text: "If a member repeats its join before the leader has synced, it gets the same response." },
       shared.sync,
       { name: "sync-again", rule: "pass-assignment", api: "SyncGroup", body: shared.sync.body, eachVersion: [0, 5],
