@@ -16,7 +16,7 @@ import { listTestFiles } from "../test/tiers.ts";
 import { Dice } from "../test/troubleshoot/ledger/simulation/dice.ts";
 import { findChangedLines, isCommit } from "./mutants/changed-lines.ts";
 import { Hunt } from "./mutants/hunt.ts";
-import { type Instrumented, instrument, type Mutant } from "./mutants/instrument.ts";
+import { describeMutant, type Instrumented, instrument, type Mutant } from "./mutants/instrument.ts";
 import { showProgress } from "./mutants/progress.ts";
 import { findRelatedTests } from "./mutants/related-tests.ts";
 import { shuffled } from "./mutants/shuffled.ts";
@@ -79,6 +79,7 @@ function printResult(): void {
   const alive = sample.filter(({ id }) => !hunt.caught.has(id));
   const undecided = alive.filter(({ id }) => hunt.isUndecided(id));
   const survivors = alive.filter((mutant) => !undecided.includes(mutant));
+  const describe = (mutant: Mutant): string => describeMutant(mutant, hunt.reached.has(mutant.id));
   console.log(`The tests caught ${hunt.caught.size} of ${sample.length} mutants.`);
   printList("Survivors", survivors.map(describe));
   printList("Undecided, because a test that might catch them didn't run with them", undecided.map(describe));
@@ -89,12 +90,6 @@ function printResult(): void {
 
 function printList(title: string, lines: readonly string[]): void {
   if (lines.length > 0) console.log(`\n${title} (${lines.length}):\n${lines.join("\n")}`);
-}
-
-function describe({ id, file, line, original, replacement }: Mutant): string {
-  const shorten = (code: string): string => code.replace(/\s+/g, " ").replace(/(?<=^.{70}).+/, "…");
-  const note = hunt.reached.has(id) ? "" : " (not reached)";
-  return `${file}:${line}${note}  ${shorten(original)}  →  ${shorten(replacement)}`;
 }
 
 /** Without paths, it keeps all files. */

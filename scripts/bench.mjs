@@ -13,7 +13,7 @@ if (wanted !== undefined && !existsSync(`${ROOT}bench/${wanted}.ts`)) {
 await ensureInstalled();
 const names = wanted === undefined ? ["data-path", "captures", "peers"] : [wanted];
 // Mutants only need the source.
-const builds = wanted === "mutants" ? [] : [["scripts/build.ts"]];
+const builds = wanted?.endsWith("mutants") ? [] : [["scripts/build.ts"]];
 for (const args of [...builds, ...names.map((name) => [`bench/${name}.ts`, ...options])]) {
   const { code } = await run(NODE, args);
   if (code !== 0) process.exit(code);

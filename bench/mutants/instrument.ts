@@ -53,6 +53,12 @@ export async function instrument(file: string): Promise<Instrumented> {
   };
 }
 
+/** Returns a line with the mutant's place and change. */
+export function describeMutant({ file, line, original, replacement }: Mutant, isReached: boolean): string {
+  const shorten = (code: string): string => code.replace(/\s+/g, " ").replace(/(?<=^.{70}).+/, "…");
+  return `${file}:${line}${isReached ? "" : " (not reached)"}  ${shorten(original)}  →  ${shorten(replacement)}`;
+}
+
 /** Stryker needs a minute for some hundred files, so its results are kept. */
 async function runStryker(content: string): Promise<StrykerResult> {
   const cached = join(WORK, `${hash("sha1", STRYKER_VERSION + content)}.json`);
