@@ -22,10 +22,13 @@ async function run(title: string, to: string, suite = "latest"): Promise<void> {
     }),
   );
   const seconds = ((performance.now() - start) / 1000).toFixed(1);
-  const { counts, checks, leftovers } = JSON.parse(report);
-  console.log(`${title}: ${seconds} s, ${JSON.stringify(counts)}, ${leftovers.length} leftovers`);
+  const { counts, checks, leftovers, uses = [] } = JSON.parse(report);
+  const passingUses = uses.filter(({ cell }: { cell: string }) => cell === "passes").length;
+  console.log(
+    `${title}: ${seconds} s, ${JSON.stringify(counts)}, ${passingUses} uses pass, ${leftovers.length} leftovers`,
+  );
   for (const { id, result, field, reason } of checks)
-    if (result === "fail") console.log(`  ${id}, ${field}: ${reason}`);
+    if (result === "fail" || result === "note") console.log(`  ${id}, ${field}: ${reason}`);
 }
 
 async function runBehindTap(title: string, to: string): Promise<void> {
@@ -46,5 +49,5 @@ for (const release of releases.split(","))
     await (nodes === "1" ? cluster.start(1) : cluster.startThree(["default.replication.factor=2"]));
     for (let i = 1; i <= Number(runs); i++)
       await (i % 2 ? run : runBehindTap)(`Kafka ${release}, cluster of ${nodes}, run ${i}`, cluster.address());
-    await run(`Kafka ${release}, cluster of ${nodes}, suite 2 for its time`, cluster.address(), "2");
+    await run(`Kafka ${release}, cluster of ${nodes}, suite 3 for its time`, cluster.address(), "3");
   }

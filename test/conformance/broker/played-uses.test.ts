@@ -42,6 +42,11 @@ test.each<[string, (cluster: ScriptedCluster) => void, RegExp]>([
     ({ script }) => script.refuse("JoinGroup", 1, errorCodes.NOT_COORDINATOR),
     /^passes$/,
   ],
+  [
+    "heartbeats that fail",
+    ({ script }) => script.refuse("Heartbeat", "each", errorCodes.UNKNOWN_SERVER_ERROR),
+    /^unclear: Heartbeat v4 returns UNKNOWN_SERVER_ERROR$/,
+  ],
   ["one rebalance", ({ script }) => script.refuse("SyncGroup", 1, errorCodes.REBALANCE_IN_PROGRESS), /^passes$/],
   [
     "a changed assignment",

@@ -315,6 +315,18 @@ test("a transaction is unclear if FindCoordinator can't name its type", async ()
   expect(await playOne("uses/java/transaction")).toMatchObject({ cell: "unclear", reason });
 });
 
+test("a coordinator with a negative node ID is unclear, and isn't named in ApiVersions", async () => {
+  const broker = startWritable(`${WRITING} InitProducerId AddPartitionsToTxn EndTxn FindCoordinator:0-3`);
+  broker.replies.FindCoordinator = () => ({ nodeId: -1, host: "127.0.0.1", port: 1 });
+  broker.replies.ApiVersions = ({ body }) => (body.clusterId && body.nodeId < 0 ? { errorCode: 42 } : undefined);
+  broker.replies.InitProducerId = () => ({ producerId: 7n });
+  broker.replies.AddPartitionsToTxn = ({ body }) => ({
+    resultsByTopicV3AndBelow: [{ name: body.v3AndBelowTopics[0].name, resultsByPartition: [{ partitionIndex: 0 }] }],
+  });
+  const reason = "FindCoordinator v3: `nodeId` is negative, unlike Kafka's";
+  expect(await playOne("uses/java/transaction")).toMatchObject({ cell: "unclear", reason });
+});
+
 test("librdkafka needs LeaveGroup to read in a group", async () => {
   startWritable(`${WRITING} FindCoordinator JoinGroup SyncGroup Heartbeat OffsetFetch ListOffsets OffsetCommit`);
   expect(await playOne("uses/librdkafka/read-in-group")).toMatchObject({

@@ -42,6 +42,8 @@ export interface CallResult {
 
 /** Some clients repeat these after any error, and others give up. */
 const FORGIVEN_APIS: readonly ApiName[] = ["Fetch", "ListOffsets"];
+/** A consumer can read and commit before it acts on its first heartbeat. */
+const HEARTBEAT_ERROR = "Heartbeat.errorCode";
 const MAX_PARTITIONS = 1000;
 
 /** Sends requests in the versions and with the values of a client. It knows one topic. */
@@ -188,7 +190,8 @@ export class ImitatedClient {
 
   #judge(api: ApiName, version: number, body: Body, { isMember = false, isListing = false } = {}): number {
     // A client can list a topic that has an error.
-    const ignored = [...this.profile.ignoredErrors, ...(isListing ? ["Metadata.topics.errorCode"] : [])];
+    const ofListing = isListing ? ["Metadata.topics.errorCode"] : [];
+    const ignored = [...this.profile.ignoredErrors, HEARTBEAT_ERROR, ...ofListing];
     const heededCode = findErrorCode(body, api, ignored);
     const errorCode = heededCode || findErrorCode(body, api, []);
     if (errorCode === 0) {
@@ -222,7 +225,7 @@ export class ImitatedClient {
     if (this.#isClosed) connection.close();
     if (this.#advertised && this.has("asksVersionsOnce")) return connection;
     const habit = this.#role === "admin" ? "adminNamesNode" : "namesNode";
-    const namesNode = this.has(habit) && nodeId !== undefined && this.#clusterId;
+    const namesNode = this.has(habit) && (nodeId ?? -1) >= 0 && this.#clusterId;
     const [, highest] = this.profile.versions.ApiVersions!;
     const advertised = await connection.askVersions(highest, namesNode ? { clusterId: this.#clusterId, nodeId } : {});
     if (advertised.errorCode !== 0) connection.close();
