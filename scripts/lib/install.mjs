@@ -1,5 +1,5 @@
 // Plain JavaScript without dependencies: it runs on Node 20, before anything is installed.
-import { existsSync, statSync } from "node:fs";
+import { existsSync, lstatSync, statSync } from "node:fs";
 import { createServer } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import { startProgress } from "./progress.mjs";
@@ -28,6 +28,12 @@ function isInstalled() {
  */
 export async function ensureInstalled(limitsMs = LIMITS_MS) {
   if (isInstalled()) return;
+  if (lstatSync(`${ROOT}node_modules`, { throwIfNoEntry: false })?.isSymbolicLink()) {
+    console.error(
+      "kwire: node_modules is a link, and npm ci would empty the folder that it leads to. Remove the link.",
+    );
+    process.exit(1);
+  }
   const lock = await takeLock();
   if (isInstalled()) return lock.close();
   console.error("Installing the packages of package-lock.json (npm ci); this usually takes 20 to 60 seconds.");

@@ -1,6 +1,6 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { text } from "node:stream/consumers";
@@ -39,6 +39,14 @@ posixTest("packages are installed once, even if the first of two processes is ki
   writeFileSync(join(directory, "go"), "");
   expect(await once(second, "exit")).toEqual([0, null]);
   expect(readFileSync(log, "utf8")).toBe("start\nend\n");
+});
+
+posixTest("nothing is installed through a link to another folder", async () => {
+  const { directory, log, install } = checkout(FINISH);
+  symlinkSync(mkdtempSync(join(parent, "shared-")), join(directory, "node_modules"));
+  const child = install();
+  const [stderr, exit] = await Promise.all([text(child.stderr), once(child, "exit")]);
+  expect([stderr, exit, existsSync(log)]).toEqual([expect.stringContaining("is a link"), [1, null], false]);
 });
 
 posixTest("an npm that hangs is started again", async () => {
