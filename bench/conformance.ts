@@ -11,9 +11,9 @@ const [releases = "3.9.2,4.4.0", nodeCounts = "1,3", runs = "5"] = process.argv.
 const KWIRE = join(import.meta.dirname, "../src/cli/main.ts");
 
 /** Prints a line for a run, and one for each false alarm. */
-async function run(title: string, to: string, suite = "latest"): Promise<void> {
+async function run(title: string, to: string, suite = "latest", ...flags: string[]): Promise<void> {
   const start = performance.now();
-  const args = [KWIRE, "conformance", to, "--allow-changes", "--suite", suite, "--strict", "--json"];
+  const args = [KWIRE, "conformance", to, "--allow-changes", "--suite", suite, "--strict", "--json", ...flags];
   const report = await new Promise<string>((resolve) =>
     execFile(process.execPath, args, { maxBuffer: 1 << 26 }, (error, stdout, stderr) => {
       if (error) process.exitCode = 1;
@@ -51,3 +51,15 @@ for (const release of releases.split(","))
       await (i % 2 ? run : runBehindTap)(`Kafka ${release}, cluster of ${nodes}, run ${i}`, cluster.address());
     await run(`Kafka ${release}, cluster of ${nodes}, suite 3 for its time`, cluster.address(), "3");
   }
+
+{
+  await using cluster = new Cluster();
+  await cluster.start(1, ["group.initial.rebalance.delay.ms=3000"]);
+  await run(
+    "Only the uses, on a new Kafka with the default rebalance delay",
+    cluster.address(),
+    "latest",
+    "--only",
+    "uses",
+  );
+}

@@ -37,7 +37,11 @@ export interface SeriesState {
   generation: number;
   producerId: bigint;
   producerEpoch: number;
+  /** The sequence after its producer's last stored batch, if a step keeps it. */
+  nextSequence?: number;
   secondProducer?: { producerId: bigint; producerEpoch: number };
+  /** Whether its topic was auto-created with several partitions. Only the first one is compared. */
+  hasExtraPartitions?: boolean;
   /** Partition 0, as Metadata describes it. */
   partition?: Body | undefined;
   /** Another topic, whose partition 0 has the same leader. The series must ask for it. */
@@ -117,7 +121,7 @@ interface Action<Api, Request, Response> {
   /** Returns rows to compare besides the fields. Their keys are labels in reports and in `recorded.json`. */
   facts?(response: Response, series: SeriesState): Rows;
   /** Returns what later steps need. */
-  keep?(response: Response): Partial<SeriesState>;
+  keep?(response: Response, series: SeriesState): Partial<SeriesState>;
   /** Whether later steps make no sense if this one fails. From suite 3 on, only a wrong error, offset or ID counts. */
   stopsSeries?: boolean;
 

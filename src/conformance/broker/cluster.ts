@@ -72,6 +72,7 @@ export class Cluster {
   #controllerId = -1;
   /** The replicas of partition 0 of each topic, with the leader first. */
   readonly #replicas = new Map<string, number[]>();
+  readonly #topicsWithExtraPartitions = new Set<string>();
   readonly #coordinators = new Map<string, Endpoint>();
   /**
    * Each wait that is in vain shortens the next ones, so that a broken broker doesn't take hours.
@@ -215,9 +216,15 @@ export class Cluster {
     const entry = await this.patiently(() => this.describe(name, undefined, versions.length === 0), isSettled);
     if (!isLed(entry)) throw new PreparationError("Metadata", entry ?? {}, "no leader");
     onCreated?.(name);
+    if (versions.length === 0 && entry!.partitions.length > 1) this.#topicsWithExtraPartitions.add(name);
     if (this.#brokers.size > 1)
       await this.patiently(async () => this.describe(name, await this.find("leader", name)), isLed);
     return entry!.topicId ?? ZERO_UUID;
+  }
+
+  /** Whether the broker has auto-created a topic with several partitions, which `num.partitions` makes Kafka do too. */
+  hasExtraPartitions(name: string): boolean {
+    return this.#topicsWithExtraPartitions.has(name);
   }
 
   /** Waits until each partition of a new topic has a leader. Returns false if these are several brokers. */

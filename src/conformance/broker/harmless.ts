@@ -46,6 +46,18 @@ const HARMLESS_DIFFERENCES: readonly HarmlessDifference[] = [
     listRows: (rows) => (rows.errorCode === "MEMBER_ID_REQUIRED (79)" ? ["errorCode"] : []),
     confirmWith: (series, step) => step.body(series),
   },
+  // Java's `TransactionManager.EndTxnHandler` has one branch for both, and Kafka sends this one before v2.
+  {
+    reason: "EndTxn returns INVALID_PRODUCER_EPOCH instead of PRODUCER_FENCED. Java treats both alike",
+    appliesTo: ({ api, name }) => api === "EndTxn" && name === "old-commit",
+    listRows: (rows) => (rows.errorCode === "INVALID_PRODUCER_EPOCH (47)" ? ["errorCode"] : []),
+  },
+  // Java's `ConsumerCoordinator.OffsetCommitResponseHandler` has one branch for both.
+  {
+    reason: "OffsetCommit checks the generation before the member ID, unlike Kafka. Java treats both errors alike",
+    appliesTo: ({ api, name }) => api === "OffsetCommit" && name === "commit-after-leave",
+    listRows: (rows) => Object.keys(rows).filter((row) => rows[row] === "ILLEGAL_GENERATION (22)"),
+  },
 ];
 
 /** Returns the harmless difference that explains one of the rows that differ from Kafka's. */

@@ -118,7 +118,7 @@ async function sendConfirmation(
   const requests = [outgoingOf(requestFrame(step.api, version, links.nextHeader(), body))];
   const reply = await links.send(endpoint, requests);
   const response = readableBodyOf(reply);
-  if (response) Object.assign(state, step.keep?.(response));
+  if (response) Object.assign(state, step.keep?.(response, state));
   return { ...attempt, confirms, body, requests, reply };
 }
 
@@ -136,6 +136,12 @@ function isServed(response: Body | undefined): boolean {
   );
 }
 
+function keepFirstPartitions(response: Body): Body {
+  const isFirst = ({ partitionIndex }: Body): boolean => partitionIndex === 0;
+  const topics = response.topics?.map((topic: Body) => ({ ...topic, partitions: topic.partitions.filter(isFirst) }));
+  return { ...response, topics };
+}
+
 function observeReply({ step, state, reply, body: request }: CheckAttempt): Observation {
   const { frame, missing, fault, loginFacts } = reply;
   const response: Body | undefined = frame?.body;
@@ -143,7 +149,9 @@ function observeReply({ step, state, reply, body: request }: CheckAttempt): Obse
   const outcome = missing ? (missing.kind === "closed" ? "a closed connection" : SILENT) : RESPONDED;
   if (!frame) return { rows: { [OUTCOME]: outcome }, paths: new Map() };
   const { struct } = defaultCatalog().layout(frame.api.response.name, frame.version);
-  const body = !fault && typeof step.only === "function" ? step.only(frame.body, state) : frame.body;
+  const isTooWide = !fault && state.hasExtraPartitions && ["Metadata", "DescribeTopicPartitions"].includes(step.api);
+  const compared = isTooWide ? keepFirstPartitions(frame.body) : frame.body;
+  const body = !fault && typeof step.only === "function" ? step.only(compared, state) : compared;
   const firstOffset = BigInt(request.topics?.[0]?.partitions?.[0]?.fetchOffset ?? 0);
   const { rows, ...places } = observe(struct, body, state, firstOffset);
   const facts = !fault && step.facts?.(frame.body, state);

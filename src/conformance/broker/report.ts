@@ -1,4 +1,6 @@
+import { groupsOf } from "../../core/collections/index.ts";
 import { KwireError } from "../../core/error/index.ts";
+import type { ApiName } from "../../core/messages/index.ts";
 import { toHex } from "../../core/wire/index.ts";
 import { type BrokerTarget, effectOf, pinTarget, splitRequests } from "../../live/client/index.ts";
 import * as shared from "../shared/index.ts";
@@ -46,6 +48,7 @@ export class BrokerReport extends shared.SuiteReport<BrokerEntry, BrokerOptions>
   prefix: string | undefined;
   leftovers: string[] = [];
   isController = false;
+  hasApi: (api: ApiName) => boolean = () => true;
   /** Is called before the other checks run. */
   onUsesDone: (() => Promise<void>) | undefined;
 
@@ -59,15 +62,24 @@ export class BrokerReport extends shared.SuiteReport<BrokerEntry, BrokerOptions>
     return entries.some(({ cell }) => cell !== "skipped") ? entries : [];
   }
 
-  /** Returns the causes of the failures that aren't known. Those in a request that stops a use come first. */
+  /** Returns the causes of the failures that aren't known. Those in the request that stops the most uses come first. */
   listCauses(): BrokerCause<BrokerEntry>[] {
     const failed = this.checks.filter(({ result, isKnown, failure }) => result === "fail" && !isKnown && failure);
     const stops = this.listUses().flatMap(({ cell, check }) => (cell === "stops" ? [check] : []));
-    const isInStop = ({ checks }: BrokerCause): number =>
-      Number(
-        checks.some(({ api, version }) => api && stops.some((stop) => stop.api === api && stop.version === version)),
-      );
-    return listCauses(failed, this.checks).toSorted((a, b) => isInStop(b) - isInStop(a));
+    // A broker responds to ApiVersions in another version than the client's, if it lacks that one.
+    const isSameRequest = (stop: CheckResult, { failure, api = failure!.step.api, version }: CheckResult): boolean =>
+      stop.api === api && (stop.version === version || api === "ApiVersions");
+    const countStops = ({ checks }: BrokerCause): number =>
+      stops.filter((stop) => checks.some((check) => isSameRequest(stop, check))).length;
+    return listCauses(failed, this.checks).toSorted((a, b) => countStops(b) - countStops(a));
+  }
+
+  /** Returns the APIs that the broker lacks: first those of the uses, then those that the most checks need. */
+  listMissingApis(): ApiName[] {
+    const ofUses = this.listUses().flatMap(({ cell, use }) => (cell === "stops" ? use.apis : []));
+    const needed = this.checks.flatMap(({ api, result }) => (api && result !== "skipped" ? [api as ApiName] : []));
+    const ofChecks = groupsOf(needed, (api) => api).sort((a, b) => b.length - a.length);
+    return [...new Set([...ofUses, ...ofChecks.flat()])].filter((api) => !this.hasApi(api));
   }
 
   /** Repeats the request that crashed the broker, if it wasn't a check's. */

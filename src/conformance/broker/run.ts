@@ -1,6 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { loadCodecs } from "../../core/compression/index.ts";
 import { KwireError } from "../../core/error/index.ts";
+import type { ApiName } from "../../core/messages/index.ts";
 import { type BrokerTarget, explainClose } from "../../live/client/index.ts";
 import type { CheckSeries, CheckStep } from "./check.ts";
 import { listSeries } from "./checks/all.ts";
@@ -36,7 +37,7 @@ export interface RunOptions {
   versionsBack?: number;
   /** Ends the run after the current check. It still cleans up. */
   signal?: AbortSignal;
-  onStart?(run: { prefix: string; isController: boolean }): void;
+  onStart?(run: { prefix: string; isController: boolean; hasApi(api: ApiName): boolean }): void;
   /** Is called when the uses have their results, which come before all others. */
   onUsesDone?(): void | Promise<void>;
   /** If a step fails when it runs again before the invalid requests, this is called for it a second time. */
@@ -94,7 +95,7 @@ async function runAll(
   const useChecks = suite >= USES_SUITE ? USE_CHECKS.filter(({ id }) => isWanted(id)) : [];
   const total = stages.flat().reduce((sum, { reported }) => sum + reported.size, useChecks.length);
   const prefix = `kwire-conformance-${randomBytes(4).toString("hex")}`;
-  options.onStart?.({ prefix, isController: links.isController });
+  options.onStart?.({ prefix, isController: links.isController, hasApi: (api) => links.versionsOf(api).length > 0 });
   const results = new Map<string, CheckResult>();
   const runs: SeriesRun[] = [];
   const useTraces: Traces[] = [];

@@ -98,9 +98,9 @@ export class SeriesRun {
     const lacking = steps.filter((step) => step.stopsSeries && this.#versionOf(step) === undefined);
     // The steps before it can still run. But a broker without transactions needn't accept a transactional ID.
     const obstacle = lacking.find(({ api }) => suite < FIRST_FAIR_SUITE || api.includes("Txn"));
-    if (obstacle) return absent(obstacle);
+    if (obstacle) return this.#describeAbsence(obstacle);
     if ((settings || partitionCount) && links.versionsOf("CreateTopics").length === 0)
-      return absent({ api: "CreateTopics" });
+      return this.#describeAbsence({ api: "CreateTopics" });
     if (feature && (await cluster.levelOf(feature[0])) < feature[1])
       return { result: "absent", reason: `the feature ${feature[0]} is below ${feature[1]}` };
     if (needsLogin && !links.target.login) return { result: "absent", reason: "needs a port with a SASL login" };
@@ -117,6 +117,7 @@ export class SeriesRun {
       const topicId = await cluster.createTopic(name, { settings, partitionCount, hasOneLeader: true, onCreated });
       if (topicId !== ZERO_UUID) this.#state.topicId = topicId;
       else this.#hasIds = this.#series.topic === "wanted";
+      this.#state.hasExtraPartitions = cluster.hasExtraPartitions(name);
       if (partitionCount > 1 && !(await cluster.awaitOneLeader(name, partitionCount)))
         this.#rest = { result: "absent", reason: `needs ${partitionCount} partitions with the same leader` };
       if (!needsSecondTopic) return;
@@ -139,8 +140,8 @@ export class SeriesRun {
     const id = `${this.#series.id}/${step.name}`;
     const version = this.#versionOf(step);
     if (version === undefined) {
-      if (step.stopsSeries) this.#rest ??= absent(step);
-      return { id, ...(step.outcome ?? absent(step)), api: step.api };
+      if (step.stopsSeries) this.#rest ??= this.#describeAbsence(step);
+      return { id, ...(step.outcome ?? this.#describeAbsence(step)), api: step.api };
     }
     const withoutTopic = step.needsNoTopic ? undefined : this.#withoutTopic;
     const startTime = performance.now();
@@ -156,6 +157,16 @@ export class SeriesRun {
   /** Closes the connections of background steps. */
   close(): void {
     for (const { channel } of this.#waiting) channel.close();
+  }
+
+  /** Only names the versions if the broker has other ones, so that a missing API is one reason. */
+  #describeAbsence({ api, versions }: Pick<CheckStep, "api" | "versions">): CheckOutcome {
+    const [first, last] = (this.#shared.links.versionsOf(api).length > 0 && versions) || [];
+    const end = last === undefined ? " or later" : last === first ? "" : ` to v${last}`;
+    return {
+      result: "absent",
+      reason: `the broker doesn't advertise ${api}${first === undefined ? "" : ` v${first}${end}`}`,
+    };
   }
 
   #versionOf({ api, versions: [first, last = Infinity] = [FIRST_VERSIONS[api] ?? 0] }: CheckStep): number | undefined {
@@ -263,7 +274,7 @@ export class SeriesRun {
     const { silences } = this.#shared;
     if (reply.missing?.kind === "silent" && !step.connection) silences.set(step.api, (silences.get(step.api) ?? 0) + 1);
     const response = readableBodyOf(reply);
-    if (response) Object.assign(this.#state, step.keep?.(response));
+    if (response) Object.assign(this.#state, step.keep?.(response, this.#state));
   }
 
   async #send(step: CheckStep, endpoint: Endpoint, requests: readonly Outgoing[]): Promise<BrokerReply | undefined> {
@@ -299,9 +310,4 @@ function isSettled(step: CheckStep, reply: BrokerReply | undefined, state: Serie
   const response = reply && readableBodyOf(reply);
   if (!response || denialIn(response)) return true;
   return (step.expectsRefusal || !isCold(response)) && (step.until?.(response, state) ?? true);
-}
-
-function absent({ api, versions }: Pick<CheckStep, "api" | "versions">): CheckOutcome {
-  const range = versions ? ` v${versions[0]}${versions[1] === undefined ? " or later" : ` to v${versions[1]}`}` : "";
-  return { result: "absent", reason: `the broker doesn't advertise ${api}${range}` };
 }

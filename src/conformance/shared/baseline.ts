@@ -38,7 +38,9 @@ export function compareWithBaseline(report: SuiteReport, passed: ReadonlyMap<str
     if (!isWanted || mayComeAndGo || (check && report.isLeftOut(check))) changes.notCompared++;
     else if (!check) {
       // A broker only gets the checks for the versions that it advertises.
-      const reason = existingIds.has(id) ? "The run no longer has this check." : `Line ${line} names an unknown check.`;
+      const reason = existingIds.has(id)
+        ? "This run lacks the check. Is its version still offered?"
+        : `Line ${line} names an unknown check.`;
       changes.lost.push({ id, result: "absent", reason });
     } else if (check.result === "note") changes.notes.push(id);
     else if (check.result !== "pass") changes.lost.push({ id, result: check.result, reason: findReason(check) });

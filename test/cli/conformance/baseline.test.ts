@@ -41,6 +41,7 @@ test("a check is lost if it fails, is skipped or is absent, and the text, JSON a
   const path = file(withVersions("{0-1,4}"), "lost.txt");
   const replies = [TRUNCATED, NO_PERMISSION, {}, TRUNCATED];
   const text = await checkBroker(path, replies, `--only ${ID} --junit ${folder}/lost.xml`);
+  expect(text.stdout).toMatch(/3 checks lost, 1 gained\n$/);
   const stdout = `${text.stdout.replaceAll(`${folder}/`, "").split("\n\n")[0]}\n`;
   await expect(formatRun({ ...text, stdout })).toMatchFileSnapshot("golden/baseline-lost.txt");
   expect(read(`${folder}/lost.xml`)).toMatch(

@@ -1,7 +1,10 @@
 // Differences from Kafka that stop no client. Kafka's side is from the real recordings.
 import { expect, test } from "vitest";
 import { listCauses } from "../../../src/conformance/broker/causes/causes.ts";
-import type { Body } from "../../../src/conformance/broker/check.ts";
+import type { Body, CheckStep } from "../../../src/conformance/broker/check.ts";
+import { MEMBER_CHANGES } from "../../../src/conformance/broker/checks/member-changes.ts";
+import { PRODUCER_CHANGES } from "../../../src/conformance/broker/checks/producer-changes.ts";
+import { findHarmlessDifference } from "../../../src/conformance/broker/harmless.ts";
 import { recordedExpectations, runConformance } from "../../../src/conformance/broker/index.ts";
 import { errorCodes } from "../../../src/core/messages/index.ts";
 import { targetOf } from "../../../src/live/client/index.ts";
@@ -128,4 +131,34 @@ test("a member syncs in the generation of its last join", async () => {
   await runChecks(3, "behaviour/classic-group-versions/sync");
   expect(broker.list("SyncGroup").map(({ body }) => body.generationId)).toEqual([generationId]);
   expect(generationId).toBeGreaterThan(1);
+});
+
+test.each([
+  ["behaviour/fenced-commit/old-commit", { errorCode: "INVALID_PRODUCER_EPOCH (47)" }, true],
+  ["behaviour/fenced-commit/old-commit", { errorCode: "NONE (0)" }, false],
+  ["commit-after-leave", { "topics[0].partitions[0].errorCode": "ILLEGAL_GENERATION (22)" }, true],
+  ["commit-after-leave", { "topics[0].partitions[0].errorCode": "NONE (0)" }, false],
+])("in %s, %j is harmless: %s", (id, rows, isHarmless) => {
+  const step = [...PRODUCER_CHANGES, ...MEMBER_CHANGES]
+    .flatMap(({ steps }) => steps)
+    .find(({ name }) => name === id.split("/").at(-1));
+  expect(findHarmlessDifference(step as CheckStep, rows, Object.keys(rows)) !== undefined).toBe(isHarmless);
+});
+
+test.each([
+  ["Metadata Produce:3-9", "pass"],
+  ["Metadata Produce:3-9 CreateTopics", "fail"],
+])("with %s, a topic with a second partition gives the result %s", async (apis, result) => {
+  const broker = new MadeUpBroker(apis);
+  const partitions = [1, 0].map((partitionIndex) => ({
+    partitionIndex,
+    leaderId: 1,
+    replicaNodes: [1],
+    isrNodes: [1],
+  }));
+  broker.replies.Metadata = ({ body }) => ({
+    topics: (body.topics ?? []).map(({ name }: Body) => ({ name, partitions })),
+  });
+  broker.replies.Produce = ({ body }) => ({ responses: [{ name: body.topicData[0].name, partitionResponses: [{}] }] });
+  expect((await runChecks(2, "behaviour/read-versions/metadata/v0")).at(-1)).toMatchObject({ result });
 });

@@ -384,7 +384,7 @@ describe("what is left in the cluster", () => {
   test("is named if kwire can't delete it", async () => {
     new MadeUpBroker("Metadata CreateTopics Produce Fetch");
     expect((await check("behaviour/two-topics/second-is-empty", FLAGS)).stderr).toMatch(
-      /^warning: could not remove 2 of the topics and groups that start with PREFIX\n {2}topic PREFIX-(\d+), -\1-second\n$/,
+      /^warning: could not remove 2 of the topics and groups that start with PREFIX\. The broker lacks DeleteTopics\n {2}topic PREFIX-(\d+), -\1-second\n$/,
     );
   });
 });

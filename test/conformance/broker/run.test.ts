@@ -87,7 +87,11 @@ test("a run is of suite 1 by default, and announces its start and each result", 
       onResult: ({ id }, total) => events.push(`${id} of ${total}`),
     }),
   );
-  expect(events).toEqual([{ prefix, isController: false }, "manners/pipelining of 2", "manners/unknown-api-key of 2"]);
+  expect(events).toEqual([
+    { prefix, isController: false, hasApi: expect.any(Function) },
+    "manners/pipelining of 2",
+    "manners/unknown-api-key of 2",
+  ]);
   expect(checks.map(({ id }) => id)).toEqual(["manners/unknown-api-key", "manners/pipelining"]);
   expect(error).toBeUndefined();
 });

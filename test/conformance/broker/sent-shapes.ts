@@ -60,7 +60,7 @@ function listShapesOfSeries({ steps, oldest }: CheckSeries): string[] {
       const version = versions.at(oldest ? 0 : -1);
       if (version === undefined) return [];
       const requests = buildFrames(step, version, state).flatMap((bytes) => outgoingOf(bytes).frame ?? []);
-      Object.assign(state, step.keep?.({ ...RESPONSE, producerEpoch: state.producerEpoch + 1 }));
+      Object.assign(state, step.keep?.({ ...RESPONSE, producerEpoch: state.producerEpoch + 1 }, state));
       return requests.flatMap(listShapes);
     });
 }

@@ -1,5 +1,8 @@
 // The table of uses for brokers that lack something. `played-uses.test.ts` has whole conversations.
-import { describe, expect, test } from "vitest";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { describe, expect, onTestFinished, test } from "vitest";
 import { findOddValue } from "../../../src/conformance/broker/uses/odd-values.ts";
 import { CLIENT_PROFILES } from "../../../src/conformance/broker/uses/profiles.ts";
 import { listSharedVersions } from "../../../src/conformance/broker/uses/versions.ts";
@@ -44,7 +47,9 @@ test("a broker with only ApiVersions stops every use, and the report names what 
   expect(code).toBe(3);
   expect(stdout).toMatch(/^127\.0\.0\.1:1: 0 of 24 uses pass, 24 stop\n/);
   expect(stdout).toContain(" 1. Java, librdkafka, kafkajs, franz-go: the broker doesn't advertise Metadata.");
-  expect(stdout).toContain("24 checks failed, 0 passed\n\nMissing APIs: Metadata.");
+  expect(stdout).toContain(
+    "24 checks failed, 0 passed\n\nMissing APIs: Metadata, FindCoordinator, JoinGroup, SyncGroup,",
+  );
 });
 
 test("the table has a column for each client, and a reason for each cell that doesn't pass", async () => {
@@ -72,6 +77,17 @@ test("the table has a column for each client, and a reason for each cell that do
     "
   `);
   expect([code, broker.topics.size]).toEqual([3, 0]);
+});
+
+test("one use gets no command to play it again, and a known stop is marked", async () => {
+  new MadeUpBroker("Vote:0-0 Produce");
+  const file = join(mkdtempSync(join(tmpdir(), "kwire-")), "known.txt");
+  onTestFinished(() => rmSync(dirname(file), { recursive: true }));
+  writeFileSync(file, "uses/java/write\n");
+  const { stdout } = await play("uses/java/write", "--known-failures", file);
+  expect(stdout).toMatch(/^127\.0\.0\.1:1: 0 of 1 use passes, 1 stops\n/);
+  expect(stdout).toContain("advertise Metadata. This is a known failure.");
+  expect(stdout).not.toContain("To play one use again");
 });
 
 test("without --allow-changes, kwire plays no use and prints no table", async () => {
@@ -193,12 +209,20 @@ test.each([
   ).toEqual(versions);
 });
 
+test("only Java reads a successful response to ApiVersions that is in v0", async () => {
+  // No error, then Produce v3 to v9, Metadata v0 to v12, and ApiVersions v0 to v5.
+  const inV0 = Buffer.from("0000 00000003 000000030009 00030000000c 001200000005".replaceAll(" ", ""), "hex");
+  startWritable().replies.ApiVersions = ({ version }) => (version === 5 ? inV0 : undefined);
+  const [java, franzGo] = await describeCells("uses/java/write,uses/franz-go/write");
+  expect([java, franzGo!.split(":")[0]]).toEqual(["passes", "unclear"]);
+});
+
 const NOT_IN_V0 = "stops: ApiVersions v5 is refused with a response that doesn't decode as v0";
 
 // biome-ignore format: a table
 test.each([
   // librdkafka's mock counts its one entry in a single byte.
-  ["java", "0023 01 001200000002 00000000", "stops: ApiVersions v5 gets a refusal that isn't in v0. The client reads it as a `throttleTimeMs` of 1179648"],
+  ["java", "0023 01 001200000002 00000000", "stops: ApiVersions v5 gets a refusal that isn't in v0. The client reads it as a `throttleTimeMs` of 1179648. The client closes the idle connection before that ends"],
   ["franz-go", "0023 01 001200000002 00000000", NOT_IN_V0],
   ["librdkafka", "0023 01 001200000002 00000000", "passes"],
   ["kafkajs", "0023 01 001200000002 00000000", "passes"],
@@ -224,7 +248,9 @@ test.each([
 ])("if ApiVersions throttles for %i ms, the writes of Java and franz-go are %j", async (throttleTimeMs, cells) => {
   startWritable().replies.ApiVersions = () => ({ throttleTimeMs });
   expect(await describeCells("uses/java/write,uses/franz-go/write")).toEqual(
-    cells.map((cell) => `${cell}: ApiVersions v5 has a \`throttleTimeMs\` of ${throttleTimeMs}`),
+    cells.map((cell) =>
+      expect.stringContaining(`${cell}: ApiVersions v5 has a \`throttleTimeMs\` of ${throttleTimeMs}`),
+    ),
   );
 });
 

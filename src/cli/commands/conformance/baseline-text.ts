@@ -20,7 +20,7 @@ export function formatBaselineOutcome(
   const paragraph: Paragraph = (text, indent = "") => wrap(indent + prose(oneLine(text)), columns);
   const losses = groupsOf(lost, describeLoss);
   const lines = [
-    style(lost.length === 0 ? "green" : updated ? "yellow" : "red", paragraph(summarize(outcome))),
+    formatBaselineVerdict(outcome, columns),
     ...losses
       .slice(0, SHOWN_LOSSES)
       .flatMap((same) => [
@@ -37,6 +37,12 @@ export function formatBaselineOutcome(
     hidesFailures && paragraph("Failures outside the baseline count as known. To see them, leave out --baseline."),
   ];
   return `${lines.filter(Boolean).join("\n")}\n\n`;
+}
+
+/** Returns the comparison's first line. It also ends the report, so that the end of a CI log has it. */
+export function formatBaselineVerdict(outcome: BaselineOutcome, columns: number | undefined): string {
+  const colour = outcome.lost.length === 0 ? "green" : outcome.updated ? "yellow" : "red";
+  return style(colour, wrap(prose(oneLine(summarize(outcome))), columns));
 }
 
 /** Returns one case for the whole comparison. A check that is absent has no failure of its own. */

@@ -7,7 +7,7 @@ import { CHECK_FAILED, report as printError } from "../../io/report.ts";
 import { oneLine } from "../../io/style.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { BaselineFile, type BaselineOutcome } from "./baseline-file.ts";
-import { formatBaselineOutcome, toBaselineCase } from "./baseline-text.ts";
+import { formatBaselineOutcome, formatBaselineVerdict, toBaselineCase } from "./baseline-text.ts";
 import type { ConformanceFlags } from "./flags.ts";
 import { resetJunit, writeJunit } from "./junit-file.ts";
 import { showProgress } from "./progress.ts";
@@ -44,10 +44,10 @@ export async function runAndReport(
   report.error ??= junitError;
   const { checks, error } = report;
   if (flags.json) await terminal.writeJson({ baseline, ...report.toJson() });
-  else if (checks.length > 0)
-    await terminal.write(
-      (baseline ? formatBaselineOutcome(baseline, report, terminal.columns) : "") + printer.formatText(),
-    );
+  else if (baseline) {
+    const changes = formatBaselineOutcome(baseline, report, terminal.columns);
+    await terminal.write(`${changes}${printer.formatText()}\n${formatBaselineVerdict(baseline, terminal.columns)}\n`);
+  } else if (checks.length > 0) await terminal.write(printer.formatText());
   if (error instanceof ForcedStop) process.kill(process.pid, error.signal);
   if (error instanceof AdapterError) return printAdapterError(terminal, error);
   if (error) throw error;

@@ -67,7 +67,7 @@ export const EVERYDAY: readonly CheckSeries<BrokerCheck>[] = [
         text: "A producer's sequence starts at 0 in each partition." },
       { name: "stored", rule: "check-sequence", api: "Fetch",
         body: (series) => to.forPartitions(to.fetchFrom(series, 0), [0, 1]),
-        text: "The same sequence in another partition is no retry, so both partitions have their batch." },
+        text: "The same sequence in another partition isn't a retry, so both partitions have their batch." },
     ],
   },
   {

@@ -91,6 +91,14 @@ const inFirstVersion = (check: CheckStep): CheckStep => ({ ...check, versions: [
 const commitOffset = shared.COMMIT_OFFSET.at(-1)!;
 const findTransactionCoordinator = (series: SeriesState) => to.findCoordinator(series, 1);
 
+/** With the same sequence in each version, a broker would only get retries. A batch has two records. */
+const WRITE_NEXT_BATCH: CheckStep = {
+  ...shared.writeInTransaction,
+  ...SUCCEEDS,
+  body: (series) => to.produceInTransaction(series, series.nextSequence ?? 0),
+  keep: (response, { nextSequence = 0 }) => ({ nextSequence: nextSequence + (hasNoError(response) ? 2 : 0) }),
+};
+
 // biome-ignore format: a table of checks
 const STEPS = {
   leave: { ...SUCCEEDS, name: "leave", api: "LeaveGroup", body: to.leaveGroup },
@@ -116,7 +124,7 @@ const SERIES: readonly CheckSeries[] = [
       { ...shared.initTransactions, text: "A transactional ID gets a producer ID." },
       shared.addPartition,
       { ...shared.addPartition, ...SUCCEEDS, name: "add-partition-again", eachVersion: [0, 3] },
-      { ...shared.writeInTransaction, ...SUCCEEDS, eachVersion: [3, 11] },
+      { ...WRITE_NEXT_BATCH, eachVersion: [3, 11] },
       ...repeatInEachVersion([0, 4], { ...shared.addPartition, until: hasNoError }, shared.commitTransaction),
     ],
   },
@@ -134,7 +142,7 @@ const SERIES: readonly CheckSeries[] = [
     id: "behaviour/transaction-v2-versions", suite: 4, topic: "needed", feature: ["transaction.version", 2], page: PAGE,
     steps: [
       shared.initTransactions,
-      { ...shared.writeInTransaction, ...SUCCEEDS, eachVersion: [12, 13] },
+      { ...WRITE_NEXT_BATCH, eachVersion: [12, 13] },
       { ...commitOffset, ...SUCCEEDS, eachVersion: [5, 6] },
       { ...shared.commitTransaction, versions: [5] },
     ],
@@ -159,7 +167,7 @@ const SERIES: readonly CheckSeries[] = [
 
 /**
  * A valid request in each version. The level `bytes` accepts any error, and most series only send the highest.
- * The steps that lead up to a request only have to succeed too, so that a wrong field doesn't fail once for each version.
+ * The steps that lead up to a request only have to succeed too. But the relations of a run still apply to all.
  */
 export const VALID_VERSIONS: readonly CheckSeries[] = SERIES.map((series) => ({
   ...series,

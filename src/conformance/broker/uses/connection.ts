@@ -47,6 +47,11 @@ export class ImitatedConnection {
     for (let version = highest; ; ) {
       const exchanged = await this.#exchange("ApiVersions", version, body);
       const { bytes, frame, fault } = exchanged.reply;
+      if (frame && fault && fault.kind !== "order" && this.#profile.habits.includes("fallsBackToV0")) {
+        const inV0 = decodeFrame(defaultCatalog(), frame.api, "response", 0, bytes!);
+        if (!isReadable(frame) && !isFallback(bytes!) && isReadable(inV0))
+          return inV0.body as unknown as ApiVersionsBody;
+      }
       if (!frame || !isFallback(bytes!) || fault?.kind === "order" || version === 0)
         return this.#read("ApiVersions", version, exchanged) as ApiVersionsBody;
       const named = this.#readRefusal(version, exchanged.reply);
@@ -79,7 +84,7 @@ export class ImitatedConnection {
   #readRefusal(version: number, { bytes, frame: inV0 }: BrokerReply): number {
     const { habits, stopsAt } = this.#profile;
     const asRequested = decodeFrame(defaultCatalog(), inV0!.api, "response", version, bytes!);
-    const readings = habits.includes("readsRefusalAsRequested") ? [asRequested, inV0] : [inV0];
+    const readings = habits.includes("fallsBackToV0") ? [asRequested, inV0] : [inV0];
     const body: Body | undefined = readings.find(isReadable)?.body;
     if (body)
       this.#checkThrottle("ApiVersions", version, body, "gets a refusal that isn't in v0. The client reads it as");
@@ -117,7 +122,8 @@ export class ImitatedConnection {
     // Before v2, the broker does the waiting (KIP-219).
     const isEndless = api === "ApiVersions" && version >= 2 && throttleTimeMs > ENDLESS_THROTTLE_MS;
     const cell = isEndless && this.#profile.stopsAt.includes("endlessThrottle") ? "stops" : "unclear";
-    throw this.#fail(cell, api, version, `${start} a \`throttleTimeMs\` of ${throttleTimeMs}`);
+    const effect = cell === "stops" ? ". The client closes the idle connection before that ends" : "";
+    throw this.#fail(cell, api, version, `${start} a \`throttleTimeMs\` of ${throttleTimeMs}${effect}`);
   }
 
   #fail(cell: UseProblem["cell"], api: ApiName, version: number, text: string, retry?: "reconnect"): UseProblem {

@@ -65,8 +65,8 @@ export type ClientHabit =
   | "namesNode"
   /** Its admin client names them too. */
   | "adminNamesNode"
-  /** It tries to read a refusal of ApiVersions in the request's version, before it tries v0. */
-  | "readsRefusalAsRequested"
+  /** It reads any response to ApiVersions in the request's version, and in v0 if that fails. */
+  | "fallsBackToV0"
   /** It asks for all topics, where others ask for none. */
   | "listsAllTopics"
   /** An idempotent or transactional producer first gets a producer ID from the controller. */

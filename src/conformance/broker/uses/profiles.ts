@@ -32,7 +32,7 @@ export const CLIENT_PROFILES: readonly WireProfile[] = [
     assignment: { version: 3, end: NO_USER_DATA },
     committedMetadata: "empty", autoCreates: ["producer", "consumer", "list"], leaveReason: "the consumer is being closed",
     habits: [
-      "namesNode", "readsRefusalAsRequested", "usesTransactionV2", "usesFetchSessions", "sendsLeaderEpochs", "assumesTopicIds",
+      "namesNode", "fallsBackToV0", "usesTransactionV2", "usesFetchSessions", "sendsLeaderEpochs", "assumesTopicIds",
     ],
     stopsAt: ["undecodable", "endlessThrottle", "nullConfigs"],
     ignoredErrors: ["Metadata.errorCode", PARTITION_ERROR, "DescribeTopicPartitions.topics.partitions.errorCode"],

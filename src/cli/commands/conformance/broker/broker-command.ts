@@ -46,7 +46,8 @@ export async function testBroker(
     throw new KwireError(error.reason, { code: error.code, location: error.location, hint });
   } finally {
     const names = `the topics and groups that start with ${report.prefix}`;
-    if (report.leftovers.length > 0) terminal.warn(`could not remove ${report.leftovers.length} of ${names}`);
+    const reason = report.hasApi("DeleteTopics") ? "" : ". The broker lacks DeleteTopics";
+    if (report.leftovers.length > 0) terminal.warn(`could not remove ${report.leftovers.length} of ${names}${reason}`);
     for (const line of listLeftovers(report)) terminal.note(line);
     if (report.prefix && flags.keep && flags.write) terminal.note(`Kept ${names}.`);
   }

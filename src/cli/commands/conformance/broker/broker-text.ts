@@ -52,7 +52,7 @@ export function formatBrokerReport(report: BrokerReport, columns: number | undef
   const reasons = [...skips].map(([reason, { length }]) => wrapped(prose(`${length} skipped: ${oneLine(reason)}`)));
   const parts = [
     wrapped(prose(`${address}: ${error ? ending : ""}${verdict}${others}${strict}`)),
-    isSinceUses && !isController && wrapped(prose(describeMissingApis(checks))),
+    isSinceUses && !isController && wrapped(prose(describeMissingApis(report.listMissingApis()))),
     isController && wrapped(prose(CONTROLLER)),
     causes.map((cause, index) => formatCause(cause, index, columns)).join("\n"),
     ...causes.map((cause, index) => failureText(cause, causes.length > 1 ? ` (cause ${index + 1})` : "", columns)),
@@ -65,12 +65,7 @@ export function formatBrokerReport(report: BrokerReport, columns: number | undef
   return `${parts.filter(Boolean).join("\n\n")}\n`;
 }
 
-/** Names the APIs that the broker doesn't support at all, starting with the one that the most checks need. */
-function describeMissingApis(checks: readonly BrokerEntry[]): string {
-  const names = checks.flatMap(({ reason }) => /^the broker doesn't advertise (\w+)$/.exec(reason ?? "")?.[1] ?? []);
-  const apis = [...groupsByKey(names, (name) => name)]
-    .sort(([, a], [, b]) => b.length - a.length)
-    .map(([name]) => name);
+function describeMissingApis(apis: readonly string[]): string {
   const more = apis.length > SHOWN_APIS ? ` and ${apis.length - SHOWN_APIS} more` : "";
   return apis.length > 0 ? `Missing APIs: ${apis.slice(0, SHOWN_APIS).join(", ")}${more}.` : "";
 }
@@ -100,7 +95,7 @@ function formatCause(
 export function listLeftovers({ leftovers, prefix }: BrokerReport): string[] {
   const parts = leftovers.map((leftover) => leftover.split(` ${prefix}`));
   return [...groupsByKey(parts, ([kind]) => kind)].map(
-    ([kind, names]) => `  ${kind} ${prefix}${names.map(([, end]) => end).join(", ")}`,
+    ([kind, names]) => `  ${kind} ${prefix}${listSome(names.map(([, end]) => end!))}`,
   );
 }
 

@@ -86,7 +86,8 @@ function sideBySide({ kafka, rows, row, differingRows = [], fault }: CheckFailur
   const shown = keys.slice(first, first + 2 * ROWS_AROUND + 1);
   const valueWidth = Math.max(12, Math.floor(width * 0.35));
   const cell = (text = "-"): string => {
-    const line = oneLine(text);
+    // An error's name says more than the first digit of its code.
+    const line = oneLine(text.length > valueWidth ? text.replace(/^([A-Z_]+) \(-?\d+\)$/, "$1") : text);
     return line.length > valueWidth ? `${line.slice(0, valueWidth - 1)}…` : line;
   };
   // The recordings have null as empty.

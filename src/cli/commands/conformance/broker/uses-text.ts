@@ -22,7 +22,9 @@ export function formatUses(report: BrokerReport, columns: number | undefined): s
     ...formatTable(entries, reasons),
     ...(reasons.length > 0 ? [""] : []),
     ...reasons.map((sharing, index) => formatReason(sharing, index + 1, columns)),
-    ...(problems.length > 0 ? ["", "To play one use again:", formatToCopy(problems[0]!.check.checkCommand)] : []),
+    ...(problems.length > 0 && entries.length > 1
+      ? ["", "To play one use again:", formatToCopy(problems[0]!.check.checkCommand)]
+      : []),
   ];
   return `${parts.join("\n")}\n\n`;
 }
@@ -31,7 +33,7 @@ function countCells(entries: readonly UseEntry[]): string {
   const count = (kind: UseEntry["cell"]): number => entries.filter(({ cell }) => cell === kind).length;
   const [stops, unclear, skipped] = [count("stops"), count("unclear"), count("skipped")];
   const parts = [
-    `${count("passes")} of ${counted(entries.length, "use")} ${count("passes") === 1 ? "passes" : "pass"}`,
+    `${count("passes")} of ${counted(entries.length, "use")} ${count("passes") === 1 || entries.length === 1 ? "passes" : "pass"}`,
     stops > 0 && `${stops} ${stops === 1 ? "stops" : "stop"}`,
     unclear > 0 && `${unclear} ${unclear === 1 ? "is" : "are"} unclear`,
     skipped > 0 && `${skipped} skipped`,
