@@ -22,7 +22,7 @@ class Adapter {
       "repeated-headers", "sasl-plain", "idempotence", "transactions", "pipelining", "read-committed", "message-sets",
       "classic-groups", "consumer-groups", "binary", "headers", "bootstrap-list", "short-timeouts", "new-partitions",
       "slow-processing", "commit", "seek", "close", "sticky-assignor", "cooperative-assignor", "static-membership",
-      "rack");
+      "rack", "latest", "calls");
   /** The library's settings, with the job's optional key for each. */
   static final Map<String, String> SETTINGS = Map.of("request.timeout.ms", "requestTimeoutMs",
       "socket.connection.setup.timeout.ms", "requestTimeoutMs", "socket.connection.setup.timeout.max.ms",
@@ -102,7 +102,8 @@ class Adapter {
 
   static void consume(JsonNode job, Map<String, Object> config) throws InterruptedException {
     config.putAll(Map.of("group.id", job.get("group").asText(), "group.protocol", job.get("groupProtocol").asText(),
-        "auto.offset.reset", "earliest", "isolation.level", "read_committed", "auto.commit.interval.ms", 500));
+        "auto.offset.reset", job.path("offsetReset").asText("earliest"), "isolation.level", "read_committed",
+        "auto.commit.interval.ms", 500));
     if (config.get("group.protocol").equals("classic")) {
       config.put("heartbeat.interval.ms", 500);
       if (job.has("requestTimeoutMs")) config.putAll(Map.of("session.timeout.ms", 6000, "max.poll.interval.ms", 6000));
@@ -113,7 +114,14 @@ class Adapter {
     }
     boolean commitsManually = JSON.convertValue(job.get("needs"), List.class).contains("commit");
     config.put("enable.auto.commit", !commitsManually);
+    // The limit of a poll is a setting here, so all polls get the lowest one.
+    job.path("calls").findValues("limit").stream().map(JsonNode::asInt).min(Integer::compare)
+        .ifPresent(limit -> config.put("max.poll.records", limit));
     var consumer = new KafkaConsumer<>(config, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+    if (job.has("calls")) {
+      makeCalls(consumer, job.get("calls"));
+      return;
+    }
     consumer.subscribe(List.of(JSON.convertValue(job.get("topics"), String[].class)));
     boolean seekPending = job.has("seek");
     int printed = 0;
@@ -136,6 +144,58 @@ class Adapter {
     OUT.println(event("closed"));
   }
 
+  /** Makes the job's calls. If the last one is a poll, it repeats. */
+  static void makeCalls(Consumer<byte[], byte[]> consumer, JsonNode calls) throws InterruptedException {
+    for (int index = 0; ; index = Math.min(index + 1, calls.size() - 1)) {
+      var call = calls.get(index);
+      var result = event("returned");
+      try {
+        makeCall(consumer, call, result);
+      } catch (RuntimeException error) {
+        result.put("error", error.toString());
+      }
+      OUT.println(result);
+      if (call.get("call").asText().equals("close")) return;
+      Thread.sleep(call.path("workMs").asLong() + (result.has("error") ? 100 : 0));
+    }
+  }
+
+  static void makeCall(Consumer<byte[], byte[]> consumer, JsonNode call, ObjectNode result) {
+    var partition = toPartition(call);
+    switch (call.get("call").asText()) {
+      case "subscribe" ->
+          consumer.subscribe(List.of(JSON.convertValue(call.get("topics"), String[].class)), new Listener());
+      case "assign" -> consumer.assign(call.findParents("topic").stream().map(Adapter::toPartition).toList());
+      case "poll" -> consumer.poll(Duration.ofMillis(call.get("timeoutMs").asLong())).forEach(Adapter::printRecord);
+      case "pause" -> consumer.pause(Set.of(partition));
+      case "resume" -> consumer.resume(Set.of(partition));
+      case "seek" -> consumer.seek(partition, call.get("offset").asLong());
+      case "seek-to-start" -> consumer.seekToBeginning(Set.of(partition));
+      case "seek-to-end" -> consumer.seekToEnd(Set.of(partition));
+      case "position" -> result.put("offset", "" + consumer.position(partition));
+      case "commit" -> consumer.commitSync();
+      case "committed" -> Optional.ofNullable(consumer.committed(Set.of(partition)).get(partition))
+          .ifPresent(commit -> result.put("offset", "" + commit.offset()));
+      case "close" -> consumer.close();
+    }
+  }
+
+  static class Listener implements ConsumerRebalanceListener {
+    public void onPartitionsAssigned(Collection<TopicPartition> partitions) { print("assigned", partitions); }
+    public void onPartitionsRevoked(Collection<TopicPartition> partitions) { print("revoked", partitions); }
+
+    static void print(String name, Collection<TopicPartition> partitions) {
+      var line = event(name);
+      var list = line.putArray("partitions");
+      for (var each : partitions) list.addObject().put("topic", each.topic()).put("partition", each.partition());
+      OUT.println(line);
+    }
+  }
+
+  static TopicPartition toPartition(JsonNode json) {
+    return new TopicPartition(json.path("topic").asText(), json.path("partition").asInt());
+  }
+
   static void commit(Consumer<?, ?> consumer, Map<TopicPartition, OffsetAndMetadata> offsets) {
     if (!attempt(event("error"), () -> consumer.commitSync(offsets))) return;
     offsets.forEach((partition, next) -> OUT.println(event("committed").put("topic", partition.topic())
@@ -144,7 +204,7 @@ class Adapter {
 
   /** Seeks if the records include the one to seek after, and returns whether they do. */
   static boolean seekIfDue(Consumer<?, ?> consumer, ConsumerRecords<?, ?> records, JsonNode seek) {
-    var partition = new TopicPartition(seek.get("topic").asText(), seek.get("partition").asInt());
+    var partition = toPartition(seek);
     long after = seek.get("after").asLong();
     if (records.records(partition).stream().noneMatch(record -> record.offset() == after)) return false;
     if (attempt(event("error"), () -> consumer.seek(partition, seek.get("to").asLong()))) OUT.println(event("seeked"));

@@ -6,14 +6,16 @@ import json
 import sys
 import time
 from contextlib import contextmanager
+from itertools import chain, repeat
 
-from kafka import KafkaConsumer, KafkaProducer, OffsetAndMetadata, TopicPartition
+from kafka import ConsumerRebalanceListener, KafkaConsumer, KafkaProducer, OffsetAndMetadata, TopicPartition
 from kafka.coordinator.assignors.cooperative_sticky import CooperativeStickyAssignor
 from kafka.coordinator.assignors.sticky.sticky_assignor import StickyPartitionAssignor
 
 FEATURES = """produce consume gzip snappy lz4 zstd repeated-headers sasl-plain idempotence transactions
     pipelining read-committed message-sets binary headers classic-groups bootstrap-list short-timeouts new-partitions
-    slow-processing commit seek close sticky-assignor cooperative-assignor static-membership rack""".split()
+    slow-processing commit seek close sticky-assignor cooperative-assignor static-membership rack
+    latest calls""".split()
 # The library's settings, with the job's optional key for each.
 SETTINGS = dict(request_timeout_ms="requestTimeoutMs", metadata_max_age_ms="metadataMaxAgeMs",
                 group_instance_id="instanceId", client_rack="rack")
@@ -92,10 +94,14 @@ def produce():
             emit("transaction", round=number, committed=committed)
 
 
-def handle(consumer, record):
+def emit_record(record):
     emit("record", topic=record.topic, partition=record.partition, offset=str(record.offset),
          timestamp=-1 if record.timestamp is None else record.timestamp, key=record.key, value=record.value,
          headers=[{"key": key, "value": value} for key, value in record.headers or []])
+
+
+def handle(consumer, record):
+    emit_record(record)
     if "processingMs" in job:
         time.sleep(job["processingMs"] / 1000)
     partition = TopicPartition(record.topic, record.partition)
@@ -111,6 +117,64 @@ def handle(consumer, record):
             emit("seeked")
 
 
+def emit_partitions(event, partitions):
+    emit(event, partitions=[{"topic": each.topic, "partition": each.partition} for each in partitions])
+
+
+class Listener(ConsumerRebalanceListener):
+    def on_partitions_assigned(self, partitions):
+        emit_partitions("assigned", partitions)
+
+    def on_partitions_revoked(self, partitions):
+        emit_partitions("revoked", partitions)
+
+
+def make_call(consumer, call, topic=None, partition=None, **arguments):
+    """Returns the offset that the call asks for."""
+    place = TopicPartition(topic, partition)
+    match call:
+        case "subscribe":
+            consumer.subscribe(arguments["topics"], listener=Listener())
+        case "assign":
+            consumer.assign([TopicPartition(**each) for each in arguments["partitions"]])
+        case "poll":
+            polled = consumer.poll(timeout_ms=arguments["timeoutMs"], max_records=arguments["limit"])
+            for record in chain(*polled.values()):
+                emit_record(record)
+        case "pause":
+            consumer.pause(place)
+        case "resume":
+            consumer.resume(place)
+        case "seek":
+            consumer.seek(place, int(arguments["offset"]))
+        case "seek-to-start":
+            consumer.seek_to_beginning(place)
+        case "seek-to-end":
+            consumer.seek_to_end(place)
+        case "position":
+            return consumer.position(place)
+        case "commit":
+            consumer.commit()
+        case "committed":
+            return consumer.committed(place)
+        case "close":
+            consumer.close()
+
+
+def make_calls(consumer):
+    """Makes the job's calls. If the last one is a poll, it repeats."""
+    for call in chain(job["calls"], repeat(job["calls"][-1])):
+        try:
+            offset = make_call(consumer, **call)
+            emit("returned", offset=None if offset is None else str(offset))
+        except Exception as error:
+            emit("returned", error=repr(error))
+            time.sleep(0.1)
+        if call["call"] == "close":
+            return
+        time.sleep(call.get("workMs", 0) / 1000)
+
+
 def consume():
     options = dict(connection, enable_auto_commit="commit" not in job["needs"])
     if "requestTimeoutMs" in job:
@@ -118,8 +182,10 @@ def consume():
     if "assignor" in job:
         options.update(partition_assignment_strategy=[ASSIGNORS[job["assignor"]]])
     consumer = KafkaConsumer(
-        *job["topics"], **options, group_id=job["group"], auto_offset_reset="earliest",
+        *job["topics"], **options, group_id=job["group"], auto_offset_reset=job.get("offsetReset", "earliest"),
         isolation_level="read_committed", heartbeat_interval_ms=500, auto_commit_interval_ms=500)
+    if "calls" in job:
+        return make_calls(consumer)
     printed = 0
     while True:
         with reporting("error"):

@@ -6,12 +6,13 @@ import json
 import sys
 import time
 from contextlib import contextmanager
+from itertools import chain, repeat
 
-from confluent_kafka import Consumer, Producer, TopicPartition
+from confluent_kafka import OFFSET_BEGINNING, OFFSET_END, Consumer, KafkaException, Producer, TopicPartition
 
 FEATURES = """produce consume gzip snappy lz4 zstd null-headers repeated-headers sasl-plain idempotence transactions
     pipelining read-committed message-sets binary headers classic-groups consumer-groups bootstrap-list short-timeouts
-    new-partitions slow-processing commit seek close cooperative-assignor static-membership rack""".split()
+    new-partitions slow-processing commit seek close cooperative-assignor static-membership rack latest calls""".split()
 # The library's settings, with the job's optional key for each.
 SETTINGS = {"socket.timeout.ms": "requestTimeoutMs", "socket.connection.setup.timeout.ms": "requestTimeoutMs",
             "api.version.request.timeout.ms": "requestTimeoutMs", "group.instance.id": "instanceId",
@@ -97,11 +98,15 @@ def produce():
             emit("transaction", round=number, committed=committed)
 
 
-def handle(consumer, message):
-    topic, partition, offset = message.topic(), message.partition(), str(message.offset())
-    emit("record", topic=topic, partition=partition, offset=offset,
+def emit_record(message):
+    emit("record", topic=message.topic(), partition=message.partition(), offset=str(message.offset()),
          timestamp=message.timestamp()[1], key=message.key(), value=message.value(),
          headers=[{"key": key, "value": value} for key, value in message.headers() or []])
+
+
+def handle(consumer, message):
+    emit_record(message)
+    topic, partition, offset = message.topic(), message.partition(), str(message.offset())
     if "processingMs" in job:
         time.sleep(job["processingMs"] / 1000)
     if "commit" in job["needs"]:
@@ -119,6 +124,73 @@ def handle(consumer, message):
             emit("seeked")
 
 
+def emit_partitions(event, partitions):
+    emit(event, partitions=[{"topic": each.topic, "partition": each.partition} for each in partitions])
+
+
+def check(results):
+    """Raises the error of any partition."""
+    for result in results:
+        if result.error:
+            raise KafkaException(result.error)
+    return results
+
+
+def poll(consumer, timeout, limit):
+    """Waits for one record, and adds those that are there."""
+    for _ in range(limit):
+        if (message := consumer.poll(timeout)) is None:
+            return
+        if message.error():
+            raise KafkaException(message.error())
+        emit_record(message)
+        timeout = 0
+
+
+def make_call(consumer, call, topic=None, partition=None, **arguments):
+    """Returns the offset that the call asks for."""
+    match call:
+        case "subscribe":
+            consumer.subscribe(arguments["topics"], on_assign=lambda _, moved: emit_partitions("assigned", moved),
+                               on_revoke=lambda _, moved: emit_partitions("revoked", moved))
+        case "assign":
+            consumer.assign([TopicPartition(**each) for each in arguments["partitions"]])
+        case "poll":
+            poll(consumer, arguments["timeoutMs"] / 1000, arguments["limit"])
+        case "pause":
+            consumer.pause([TopicPartition(topic, partition)])
+        case "resume":
+            consumer.resume([TopicPartition(topic, partition)])
+        case "seek":
+            consumer.seek(TopicPartition(topic, partition, int(arguments["offset"])))
+        case "seek-to-start":
+            consumer.seek(TopicPartition(topic, partition, OFFSET_BEGINNING))
+        case "seek-to-end":
+            consumer.seek(TopicPartition(topic, partition, OFFSET_END))
+        case "position":
+            return check(consumer.position([TopicPartition(topic, partition)]))[0].offset
+        case "commit":
+            check(consumer.commit(asynchronous=False))
+        case "committed":
+            return check(consumer.committed([TopicPartition(topic, partition)]))[0].offset
+        case "close":
+            consumer.close()
+
+
+def make_calls(consumer):
+    """Makes the job's calls. If the last one is a poll, it repeats."""
+    for call in chain(job["calls"], repeat(job["calls"][-1])):
+        try:
+            offset = make_call(consumer, **call)
+            emit("returned", offset=None if offset is None else str(offset))
+        except Exception as error:
+            emit("returned", error=repr(error))
+            time.sleep(0.1)
+        if call["call"] == "close":
+            return
+        time.sleep(call.get("workMs", 0) / 1000)
+
+
 def consume():
     timing = {}
     if job["groupProtocol"] == "classic":
@@ -126,8 +198,10 @@ def consume():
         if "requestTimeoutMs" in job:
             timing |= {"session.timeout.ms": 6000, "max.poll.interval.ms": 6000}
     consumer = Consumer({**connection, **timing, "group.id": job["group"], "group.protocol": job["groupProtocol"],
-                         "auto.offset.reset": "earliest", "isolation.level": "read_committed",
+                         "auto.offset.reset": job.get("offsetReset", "earliest"), "isolation.level": "read_committed",
                          "auto.commit.interval.ms": 500, "enable.auto.commit": "commit" not in job["needs"]})
+    if "calls" in job:
+        return make_calls(consumer)
     consumer.subscribe(job["topics"])
     printed = 0
     while printed != job.get("closeAfter"):

@@ -28,7 +28,9 @@ export type Feature =
   | "sticky-assignor"
   | "cooperative-assignor"
   | "static-membership"
-  | "rack";
+  | "rack"
+  | "latest"
+  | "calls";
 
 /** Where a consumer with the feature `seek` goes back. */
 export const SEEK = { topic: "a", partition: 0, after: "4", to: "1" } as const;
@@ -43,6 +45,7 @@ export const FEATURE_SETTINGS: Readonly<Partial<Record<Feature, object>>> = {
   "cooperative-assignor": { assignor: "cooperative-sticky" },
   "static-membership": { instanceId: "instance-1" },
   rack: { rack: "rack-3" },
+  latest: { offsetReset: "latest" },
 };
 
 /** The features that no job lists, with the rules that need them. An adapter without one prints `lacks`. */
@@ -59,6 +62,21 @@ export interface AdapterRecord {
   headers: { key: string; value: string | null }[];
 }
 
+/** A partition in a job or an event. */
+export interface AdapterPartition {
+  topic: string;
+  partition: number;
+}
+
+/** What a job with the feature `calls` tells the application to do. */
+export type ConsumerCall =
+  | { call: "subscribe"; topics: string[] }
+  | { call: "assign"; partitions: AdapterPartition[] }
+  | { call: "poll"; timeoutMs: number; limit: number; workMs: number }
+  | ({ call: "pause" | "resume" | "position" | "committed" | "seek-to-start" | "seek-to-end" } & AdapterPartition)
+  | ({ call: "seek"; offset: string } & AdapterPartition)
+  | { call: "commit" | "close" };
+
 /** A line that an adapter prints. */
 export type AdapterEvent =
   | { event: "absent"; feature: string }
@@ -68,6 +86,8 @@ export type AdapterEvent =
   | { event: "transaction"; round: number; committed: boolean }
   | ({ event: "record"; topic: string; partition: number; offset: string } & AdapterRecord)
   | { event: "committed"; topic: string; partition: number; offset: string }
+  | { event: "returned"; offset?: string | null; error?: string }
+  | { event: "assigned" | "revoked"; partitions: AdapterPartition[] }
   | { event: "seeked" }
   | { event: "closed" }
   | { event: "error"; message: string };
@@ -88,6 +108,10 @@ const BYTES: ValueType = ["hex or null", isBytes];
 const HEADERS: ValueType = [
   'a list of {"key": text, "value": hex or null}',
   (value) => Array.isArray(value) && value.every((header) => isText(header?.key) && isBytes(header.value)),
+];
+const PARTITIONS: ValueType = [
+  'a list of {"topic": text, "partition": integer}',
+  (value) => Array.isArray(value) && value.every((entry) => isText(entry?.topic) && Number.isInteger(entry.partition)),
 ];
 
 const EVENT_KEYS: ReadonlyMap<unknown, Record<string, ValueType>> = new Map<
@@ -116,6 +140,15 @@ const EVENT_KEYS: ReadonlyMap<unknown, Record<string, ValueType>> = new Map<
     { feature: ["timestamps or partitioner", (value) => isText(value) && Object.hasOwn(ASSUMED_FEATURES, value)] },
   ],
   ["committed", { topic: TEXT, partition: INTEGER, offset: ["a decimal string", isOffset] }],
+  [
+    "returned",
+    {
+      offset: ["a decimal string or null", (value) => value === undefined || value === null || isOffset(value)],
+      error: ["a string", (value) => value === undefined || isText(value)],
+    },
+  ],
+  ["assigned", { partitions: PARTITIONS }],
+  ["revoked", { partitions: PARTITIONS }],
   ["seeked", {}],
   ["closed", {}],
 ]);
