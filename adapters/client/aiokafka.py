@@ -8,6 +8,7 @@ import sys
 from contextlib import contextmanager
 from itertools import chain, repeat
 
+import aiokafka
 from aiokafka import AIOKafkaConsumer, AIOKafkaProducer, ConsumerRebalanceListener, TopicPartition
 from aiokafka.coordinator.assignors.sticky.sticky_assignor import StickyPartitionAssignor
 
@@ -31,6 +32,13 @@ def emit(event, **fields):
     print(json.dumps({"event": event, **fields}, default=lambda data: data.hex()), flush=True)
 
 
+def create(client_class, *topics, **options):
+    """Prints the library's version and settings, and returns a client."""
+    settings = {name: str(value) for name, value in options.items() if not name.startswith(("bootstrap", "sasl"))}
+    emit("library", name="aiokafka", version=aiokafka.__version__, settings=settings)
+    return client_class(*topics, **options)
+
+
 def from_hex(text):
     return None if text is None else bytes.fromhex(text)
 
@@ -51,8 +59,8 @@ def send(producer, record):
 
 
 async def produce():
-    producer = AIOKafkaProducer(
-        **connection, acks=-1, linger_ms=50, enable_idempotence=job["idempotent"],
+    producer = create(
+        AIOKafkaProducer, **connection, acks=-1, linger_ms=50, enable_idempotence=job["idempotent"],
         transactional_id=job["transactionalId"],
         compression_type=None if job["compression"] == "none" else job["compression"])
     await producer.start()
@@ -179,9 +187,9 @@ async def consume():
         options.update(session_timeout_ms=6000)
     if "assignor" in job:
         options.update(partition_assignment_strategy=[StickyPartitionAssignor])
-    consumer = AIOKafkaConsumer(
-        *job["topics"], **options, group_id=job["group"], auto_offset_reset=job.get("offsetReset", "earliest"),
-        isolation_level="read_committed", heartbeat_interval_ms=500, auto_commit_interval_ms=500)
+    consumer = create(
+        AIOKafkaConsumer, *job["topics"], **options, group_id=job["group"], isolation_level="read_committed",
+        auto_offset_reset=job.get("offsetReset", "earliest"), heartbeat_interval_ms=500, auto_commit_interval_ms=500)
     await consumer.start()
     if "calls" in job:
         return await make_calls(consumer)

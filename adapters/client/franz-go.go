@@ -10,6 +10,8 @@ import (
 	"encoding/json"
 	"fmt"
 	"os"
+	"reflect"
+	"runtime/debug"
 	"slices"
 	"strings"
 	"sync"
@@ -23,7 +25,7 @@ import (
 const features = `produce consume gzip snappy lz4 zstd null-headers repeated-headers sasl-plain pipelining
 	read-committed message-sets binary headers classic-groups consumer-groups idempotence transactions
 	bootstrap-list short-timeouts new-partitions slow-processing commit seek close sticky-assignor
-	cooperative-assignor static-membership rack`
+	cooperative-assignor static-membership rack latest`
 
 var job struct {
 	Action, Bootstrap, Compression, Group string
@@ -39,7 +41,7 @@ var job struct {
 
 	// The keys of optional features.
 	RequestTimeoutMs, MetadataMaxAgeMs, ProcessingMs time.Duration
-	Assignor, InstanceID, Rack                       string
+	Assignor, InstanceID, Rack, OffsetReset          string
 	CloseAfter                                       int
 	Seek                                             *struct {
 		Topic     string
@@ -101,6 +103,11 @@ func produce(ctx context.Context, options []kgo.Opt) {
 	if !check(err) {
 		return
 	}
+	settings := readSettings(client, `RequiredAcks ProducerLinger DisableIdempotentWrite TransactionalID
+		ProduceRequestTimeout`)
+	settings["ProducerBatchCompression"] = job.Compression
+	settings["RecordPartitioner"] = fmt.Sprintf("%T", client.OptValue(kgo.RecordPartitioner))
+	emitLibrary(settings)
 	var pending sync.WaitGroup
 	var failed atomic.Bool
 	finish := func(id int, offset int64, err error) {
@@ -171,6 +178,7 @@ func consumerOptions() []kgo.Opt {
 	addIf(metadataAge > 0, kgo.MetadataMaxAge(metadataAge), kgo.MetadataMinAge(metadataAge))
 	addIf(job.Assignor == "sticky", kgo.Balancers(kgo.StickyBalancer()))
 	addIf(job.Assignor == "cooperative-sticky", kgo.Balancers(kgo.CooperativeStickyBalancer()))
+	addIf(job.OffsetReset == "latest", kgo.ConsumeResetOffset(kgo.NewOffset().AtEnd()))
 	addIf(job.InstanceID != "", kgo.InstanceID(job.InstanceID))
 	addIf(slices.Contains(job.Needs, "commit"), kgo.DisableAutoCommit())
 	addIf(job.Seek != nil, kgo.BlockRebalanceOnPoll()) // The manual of SetOffsets asks for this.
@@ -182,6 +190,13 @@ func consume(ctx context.Context, options []kgo.Opt) {
 	if !check(err) {
 		return
 	}
+	settings := readSettings(client, `ConsumerGroup Rack InstanceID FetchMaxWait HeartbeatInterval SessionTimeout
+		RebalanceTimeout AutoCommitInterval DisableAutoCommit BlockRebalanceOnPoll MetadataMaxAge MetadataMinAge`)
+	settings["FetchIsolationLevel"] = "ReadCommitted"
+	settings["ConsumeResetOffset"] = map[bool]string{false: "AtStart", true: "AtEnd"}[job.OffsetReset == "latest"]
+	settings["ServerSideBalancer"] = job.GroupProtocol == "consumer"
+	settings["Balancers"] = client.OptValue(kgo.Balancers).([]kgo.GroupBalancer)[0].ProtocolName()
+	emitLibrary(settings)
 	seek := job.Seek
 	triggersSeek := func(message *kgo.Record) bool {
 		return message.Topic == seek.Topic && message.Partition == seek.Partition && message.Offset == seek.After
@@ -233,6 +248,29 @@ func toMillis(timestamp time.Time) int64 {
 		return -1
 	}
 	return timestamp.UnixMilli()
+}
+
+// readSettings asks the client for the values of some options.
+func readSettings(client *kgo.Client, names string) object {
+	settings := object{}
+	for _, name := range strings.Fields(names + " DialTimeout RequestTimeoutOverhead") {
+		if value := client.OptValue(name); value != nil && value != "" && value != (*string)(nil) {
+			settings[name] = fmt.Sprint(reflect.Indirect(reflect.ValueOf(value)))
+		}
+	}
+	return settings
+}
+
+// emitLibrary prints the version that this program was built with.
+func emitLibrary(settings object) {
+	version := "unknown"
+	build, _ := debug.ReadBuildInfo()
+	for _, module := range build.Deps {
+		if module.Path == "github.com/twmb/franz-go" && module.Replace == nil {
+			version = module.Version
+		}
+	}
+	emit(object{"event": "library", "name": "franz-go", "version": version, "settings": settings})
 }
 
 func emit(event object) { json.NewEncoder(os.Stdout).Encode(event) }

@@ -5,6 +5,7 @@
 //   kwire conformance --client --suite latest -- java -cp "$KAFKA_HOME/libs/*:." Adapter
 import com.fasterxml.jackson.databind.*;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -54,11 +55,12 @@ class Adapter {
     }
   }
 
-  static void produce(JsonNode job, Map<String, Object> config) throws InterruptedException {
+  static void produce(JsonNode job, Map<String, Object> config) throws IOException, InterruptedException {
     config.putAll(Map.of("acks", "all", "linger.ms", 50, "enable.idempotence", job.get("idempotent").asBoolean(),
         "compression.type", job.get("compression").asText()));
     boolean transactional = job.hasNonNull("transactionalId");
     if (transactional) config.put("transactional.id", job.get("transactionalId").asText());
+    printLibrary(config);
     var producer = new KafkaProducer<>(config, new ByteArraySerializer(), new ByteArraySerializer());
     if (transactional) producer.initTransactions();
     var pending = new LinkedHashMap<Integer, Future<RecordMetadata>>();
@@ -100,7 +102,7 @@ class Adapter {
     return record;
   }
 
-  static void consume(JsonNode job, Map<String, Object> config) throws InterruptedException {
+  static void consume(JsonNode job, Map<String, Object> config) throws IOException, InterruptedException {
     config.putAll(Map.of("group.id", job.get("group").asText(), "group.protocol", job.get("groupProtocol").asText(),
         "auto.offset.reset", job.path("offsetReset").asText("earliest"), "isolation.level", "read_committed",
         "auto.commit.interval.ms", 500));
@@ -117,6 +119,7 @@ class Adapter {
     // The limit of a poll is a setting here, so all polls get the lowest one.
     job.path("calls").findValues("limit").stream().map(JsonNode::asInt).min(Integer::compare)
         .ifPresent(limit -> config.put("max.poll.records", limit));
+    printLibrary(config);
     var consumer = new KafkaConsumer<>(config, new ByteArrayDeserializer(), new ByteArrayDeserializer());
     if (job.has("calls")) {
       makeCalls(consumer, job.get("calls"));
@@ -209,6 +212,15 @@ class Adapter {
     if (records.records(partition).stream().noneMatch(record -> record.offset() == after)) return false;
     if (attempt(event("error"), () -> consumer.seek(partition, seek.get("to").asLong()))) OUT.println(event("seeked"));
     return true;
+  }
+
+  static void printLibrary(Map<String, Object> config) throws IOException {
+    var build = new Properties();
+    build.load(KafkaException.class.getResourceAsStream("/kafka/kafka-version.properties"));
+    var settings = new TreeMap<>(config);
+    settings.keySet().removeAll(Set.of("bootstrap.servers", "sasl.jaas.config"));
+    var line = event("library").put("name", "kafka-clients").put("version", build.getProperty("version"));
+    OUT.println(line.<ObjectNode>set("settings", JSON.valueToTree(settings)));
   }
 
   static void printRecord(ConsumerRecord<byte[], byte[]> record) {

@@ -10,6 +10,8 @@ import (
 	"encoding/json"
 	"fmt"
 	"os"
+	"reflect"
+	"runtime/debug"
 	"slices"
 	"strings"
 	"sync"
@@ -22,7 +24,7 @@ import (
 
 const features = `produce consume gzip snappy lz4 zstd null-headers repeated-headers sasl-plain pipelining
 	read-committed message-sets binary headers classic-groups
-	bootstrap-list short-timeouts new-partitions slow-processing commit close`
+	bootstrap-list short-timeouts new-partitions slow-processing commit close latest`
 
 var job struct {
 	Action, Bootstrap, Compression, Group string
@@ -36,6 +38,7 @@ var job struct {
 
 	// The keys of optional features.
 	RequestTimeoutMs, MetadataMaxAgeMs, ProcessingMs time.Duration
+	OffsetReset                                      string
 	CloseAfter                                       int
 }
 
@@ -89,6 +92,7 @@ func produce(ctx context.Context, login sasl.Mechanism) {
 			return int(*message.WriterData.(record).Partition)
 		})
 	}
+	emitLibrary(listSettings(writer, writer.Transport))
 	for _, round := range job.Rounds {
 		time.Sleep(round.PauseMs * time.Millisecond)
 		var messages []kafka.Message
@@ -131,6 +135,10 @@ func consume(ctx context.Context, login sasl.Mechanism) {
 	if waitsForCommits {
 		config.CommitInterval = 0
 	}
+	if job.OffsetReset == "latest" {
+		config.StartOffset = kafka.LastOffset
+	}
+	emitLibrary(listSettings(&config, &dialer))
 	reader := kafka.NewReader(config)
 	for printed := 0; job.CloseAfter == 0 || printed < job.CloseAfter; {
 		message, err := reader.FetchMessage(ctx)
@@ -162,6 +170,33 @@ func toMillis(timestamp time.Time) int64 {
 		return -1
 	}
 	return timestamp.UnixMilli()
+}
+
+// listSettings returns the numbers, texts and switches that are set in some structs.
+func listSettings(pointers ...any) object {
+	settings := object{}
+	for _, pointer := range pointers {
+		fields := reflect.ValueOf(pointer).Elem()
+		for i := 0; i < fields.NumField(); i++ {
+			value, kind := fields.Field(i), fields.Field(i).Kind()
+			if (kind <= reflect.Float64 || kind == reflect.String) && value.CanInterface() && !value.IsZero() {
+				settings[fields.Type().Name()+"."+fields.Type().Field(i).Name] = fmt.Sprint(value)
+			}
+		}
+	}
+	return settings
+}
+
+// emitLibrary prints the version that this program was built with.
+func emitLibrary(settings object) {
+	version := "unknown"
+	build, _ := debug.ReadBuildInfo()
+	for _, module := range build.Deps {
+		if module.Path == "github.com/segmentio/kafka-go" && module.Replace == nil {
+			version = module.Version
+		}
+	}
+	emit(object{"event": "library", "name": "kafka-go", "version": version, "settings": settings})
 }
 
 func emit(event object) { json.NewEncoder(os.Stdout).Encode(event) }

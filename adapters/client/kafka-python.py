@@ -8,6 +8,7 @@ import time
 from contextlib import contextmanager
 from itertools import chain, repeat
 
+import kafka
 from kafka import ConsumerRebalanceListener, KafkaConsumer, KafkaProducer, OffsetAndMetadata, TopicPartition
 from kafka.coordinator.assignors.cooperative_sticky import CooperativeStickyAssignor
 from kafka.coordinator.assignors.sticky.sticky_assignor import StickyPartitionAssignor
@@ -32,6 +33,13 @@ def emit(event, **fields):
     print(json.dumps({"event": event, **fields}, default=lambda data: data.hex()), flush=True)
 
 
+def create(client_class, *topics, **options):
+    """Prints the library's version and settings, and returns a client."""
+    settings = {name: str(value) for name, value in options.items() if not name.startswith(("bootstrap", "sasl"))}
+    emit("library", name="kafka-python", version=kafka.__version__, settings=settings)
+    return client_class(*topics, **options)
+
+
 def from_hex(text):
     return None if text is None else bytes.fromhex(text)
 
@@ -52,8 +60,8 @@ def send(producer, record):
 
 
 def produce():
-    producer = KafkaProducer(
-        **connection, acks=-1, linger_ms=50, enable_idempotence=job["idempotent"],
+    producer = create(
+        KafkaProducer, **connection, acks=-1, linger_ms=50, enable_idempotence=job["idempotent"],
         transactional_id=job["transactionalId"],
         compression_type=None if job["compression"] == "none" else job["compression"])
     if job["transactionalId"]:
@@ -181,9 +189,9 @@ def consume():
         options.update(session_timeout_ms=6000, max_poll_interval_ms=6000)
     if "assignor" in job:
         options.update(partition_assignment_strategy=[ASSIGNORS[job["assignor"]]])
-    consumer = KafkaConsumer(
-        *job["topics"], **options, group_id=job["group"], auto_offset_reset=job.get("offsetReset", "earliest"),
-        isolation_level="read_committed", heartbeat_interval_ms=500, auto_commit_interval_ms=500)
+    consumer = create(
+        KafkaConsumer, *job["topics"], **options, group_id=job["group"], isolation_level="read_committed",
+        auto_offset_reset=job.get("offsetReset", "earliest"), heartbeat_interval_ms=500, auto_commit_interval_ms=500)
     if "calls" in job:
         return make_calls(consumer)
     printed = 0

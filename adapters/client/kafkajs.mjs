@@ -2,13 +2,14 @@
 //
 //   npm install kafkajs@2.2.4
 //   kwire conformance --client --suite latest -- node adapter.mjs
+import { createRequire } from "node:module";
 import { json } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
 import kafkajs from "kafkajs";
 
 const FEATURES = `produce consume gzip repeated-headers sasl-plain idempotence transactions read-committed
   message-sets binary headers classic-groups bootstrap-list short-timeouts new-partitions slow-processing
-  commit seek rack`.split(/\s+/);
+  commit seek rack latest`.split(/\s+/);
 const job = await json(process.stdin);
 if (job.action === "consume") FEATURES.push("close"); // The producer has no flush.
 const print = (event, fields) => console.log(JSON.stringify({ event, ...fields }));
@@ -24,6 +25,11 @@ const kafka = new kafkajs.Kafka({
   ...timeouts,
   logLevel: kafkajs.logLevel.WARN,
 });
+
+function printLibrary(settings) {
+  const { name, version } = createRequire(import.meta.url)("kafkajs/package.json");
+  print("library", { name, version, settings: { ...timeouts, ...settings } });
+}
 
 function toMessage({ partition, timestamp, key, value, headers: pairs }) {
   const headers = Object.create(null);
@@ -46,7 +52,9 @@ async function send(sender, records) {
 async function produce() {
   const { idempotent, transactionalId } = job;
   // The library's manual asks for one request in flight with transactions.
-  const producer = kafka.producer({ idempotent, ...(transactionalId && { transactionalId, maxInFlightRequests: 1 }) });
+  const options = { idempotent, ...(transactionalId && { transactionalId, maxInFlightRequests: 1 }) };
+  printLibrary({ ...options, acks: -1, compression: job.compression });
+  const producer = kafka.producer(options);
   await producer.connect();
   for (const [round, { pauseMs, end, records }] of job.rounds.entries()) {
     await sleep(pauseMs);
@@ -95,9 +103,13 @@ async function consume() {
   const options = { groupId: job.group, rackId: job.rack, metadataMaxAge: job.metadataMaxAgeMs };
   if (job.requestTimeoutMs) Object.assign(options, { sessionTimeout: 6000, rebalanceTimeout: 6000 });
   // The library sends heartbeats between fetches, and commits after each batch.
-  const consumer = kafka.consumer({ ...options, heartbeatInterval: 500, maxWaitTimeInMs: 500 });
+  Object.assign(options, { heartbeatInterval: 500, maxWaitTimeInMs: 500 });
+  const fromBeginning = job.offsetReset !== "latest";
+  const autoCommit = !job.needs.includes("commit");
+  printLibrary({ ...options, fromBeginning, autoCommit });
+  const consumer = kafka.consumer(options);
   await consumer.connect();
-  await consumer.subscribe({ topics: job.topics, fromBeginning: true });
+  await consumer.subscribe({ topics: job.topics, fromBeginning });
   await new Promise((finish, stop) => {
     let printed = 0;
     const eachMessage = async (record) => {
@@ -105,7 +117,7 @@ async function consume() {
       if (++printed === job.closeAfter) finish();
     };
     consumer.on(consumer.events.CRASH, ({ payload: { restart, error } }) => (restart ? printError : stop)(error));
-    consumer.run({ eachMessage, autoCommit: !job.needs.includes("commit") }).catch(stop);
+    consumer.run({ eachMessage, autoCommit }).catch(stop);
   });
   await consumer.disconnect().catch(printError);
   print("closed");

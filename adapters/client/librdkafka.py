@@ -8,6 +8,7 @@ import time
 from contextlib import contextmanager
 from itertools import chain, repeat
 
+import confluent_kafka
 from confluent_kafka import OFFSET_BEGINNING, OFFSET_END, Consumer, KafkaException, Producer, TopicPartition
 
 FEATURES = """produce consume gzip snappy lz4 zstd null-headers repeated-headers sasl-plain idempotence transactions
@@ -29,6 +30,14 @@ if sasl := job["sasl"]:
 
 def emit(event, **fields):
     print(json.dumps({"event": event, **fields}, default=lambda data: data.hex()), flush=True)
+
+
+def create(client_class, options):
+    """Prints the library's version and settings, and returns a client."""
+    settings = {name: value for name, value in options.items() if not name.startswith(("bootstrap", "sasl"))}
+    emit("library", name=f"librdkafka {confluent_kafka.libversion()[0]} in confluent-kafka",
+         version=confluent_kafka.__version__, settings=settings)
+    return client_class(options)
 
 
 def from_hex(text):
@@ -65,8 +74,8 @@ def close(client):
 
 
 def produce():
-    producer = Producer({**connection, "acks": "all", "linger.ms": 50, "compression.type": job["compression"],
-                         "enable.idempotence": job["idempotent"], "transactional.id": job["transactionalId"]})
+    producer = create(Producer, {**connection, "acks": "all", "linger.ms": 50, "compression.type": job["compression"],
+                                 "enable.idempotence": job["idempotent"], "transactional.id": job["transactionalId"]})
     if job["transactionalId"]:
         producer.init_transactions()
     for number, step in enumerate(job["rounds"]):
@@ -197,9 +206,10 @@ def consume():
         timing["heartbeat.interval.ms"] = 500
         if "requestTimeoutMs" in job:
             timing |= {"session.timeout.ms": 6000, "max.poll.interval.ms": 6000}
-    consumer = Consumer({**connection, **timing, "group.id": job["group"], "group.protocol": job["groupProtocol"],
-                         "auto.offset.reset": job.get("offsetReset", "earliest"), "isolation.level": "read_committed",
-                         "auto.commit.interval.ms": 500, "enable.auto.commit": "commit" not in job["needs"]})
+    consumer = create(Consumer, {
+        **connection, **timing, "group.id": job["group"], "group.protocol": job["groupProtocol"],
+        "auto.offset.reset": job.get("offsetReset", "earliest"), "isolation.level": "read_committed",
+        "auto.commit.interval.ms": 500, "enable.auto.commit": "commit" not in job["needs"]})
     if "calls" in job:
         return make_calls(consumer)
     consumer.subscribe(job["topics"])

@@ -2,13 +2,14 @@
 //
 //   npm install @platformatic/kafka@2.15.0
 //   kwire conformance --client --suite latest -- node adapter.mjs
+import { createRequire } from "node:module";
 import { json } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Consumer, FetchIsolationLevels, Producer } from "@platformatic/kafka";
 
 const FEATURES = `produce consume gzip snappy lz4 zstd null-headers repeated-headers sasl-plain idempotence
   transactions read-committed binary headers classic-groups consumer-groups bootstrap-list short-timeouts
-  slow-processing commit cooperative-assignor static-membership rack`.split(/\s+/);
+  slow-processing commit cooperative-assignor static-membership rack latest`.split(/\s+/);
 const describe = (error) => (error.errors?.length ? `${error} ${describe(error.errors.at(-1))}` : String(error));
 const job = await json(process.stdin);
 if (job.action === "consume") FEATURES.push("close"); // The producer has no flush.
@@ -20,6 +21,11 @@ const toHex = (bytes) => bytes?.toString("hex") ?? null;
 const sasl = job.sasl ? { mechanism: "PLAIN", ...job.sasl } : undefined;
 const connection = { bootstrapBrokers: job.bootstrap.split(","), clientId: "adapter", sasl };
 if (job.requestTimeoutMs) connection.requestTimeout = connection.connectTimeout = job.requestTimeoutMs;
+
+function printLibrary(options) {
+  const { name, version } = createRequire(import.meta.resolve("@platformatic/kafka"))("../package.json");
+  print("library", { name, version, settings: { ...options, bootstrapBrokers: undefined, sasl: undefined } });
+}
 
 async function send(sender, records) {
   const messages = records.map((record) => ({
@@ -41,6 +47,7 @@ async function send(sender, records) {
 async function produce() {
   const { idempotent, compression, transactionalId } = job;
   const options = { ...connection, idempotent, compression, ...(transactionalId && { transactionalId }) };
+  printLibrary({ ...options, acks: -1 });
   const producer = new Producer(options).on("error", printError);
   for (const [round, { pauseMs, end, records }] of job.rounds.entries()) {
     await sleep(pauseMs);
@@ -58,7 +65,7 @@ async function produce() {
   }
 }
 
-function createConsumer() {
+function createConsumer(streamOptions) {
   const options = { ...connection, groupId: job.group, groupProtocol: job.groupProtocol };
   if (job.groupProtocol === "classic") options.heartbeatInterval = 500;
   if (job.groupProtocol === "classic" && job.requestTimeoutMs) options.sessionTimeout = options.rebalanceTimeout = 6000;
@@ -67,19 +74,21 @@ function createConsumer() {
   if (job.assignor) options.protocols = [{ name: job.assignor, version: 3 }];
   if (job.instanceId) options.groupInstanceId = job.instanceId;
   if (job.rack) options.clientRack = job.rack;
+  printLibrary({ ...options, ...streamOptions });
   return new Consumer(options).on("error", printError);
 }
 
 async function consume() {
-  const consumer = createConsumer();
   const commitsManually = job.needs.includes("commit");
-  const stream = await consumer.consume({
+  const streamOptions = {
     topics: job.topics,
     mode: "committed",
-    fallbackMode: "earliest",
+    fallbackMode: job.offsetReset ?? "earliest",
     isolationLevel: FetchIsolationLevels.READ_COMMITTED,
     autocommit: commitsManually ? false : 500,
-  });
+  };
+  const consumer = createConsumer(streamOptions);
+  const stream = await consumer.consume(streamOptions);
   let printed = 0;
   let closing;
   for await (const { topic, partition, offset, timestamp, key, value, headerEntries, commit } of stream) {

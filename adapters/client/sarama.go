@@ -10,6 +10,8 @@ import (
 	"encoding/json"
 	"fmt"
 	"os"
+	"reflect"
+	"runtime/debug"
 	"slices"
 	"strings"
 	"sync"
@@ -22,7 +24,7 @@ import (
 const features = `produce consume gzip snappy lz4 zstd null-headers repeated-headers sasl-plain pipelining
 	read-committed message-sets binary headers classic-groups idempotence transactions
 	bootstrap-list short-timeouts new-partitions slow-processing close sticky-assignor cooperative-assignor
-	static-membership rack`
+	static-membership rack latest`
 
 var job struct {
 	Action, Bootstrap, Compression, Group string
@@ -38,7 +40,7 @@ var job struct {
 
 	// The keys of optional features.
 	RequestTimeoutMs, MetadataMaxAgeMs, ProcessingMs time.Duration
-	Assignor, InstanceID, Rack                       string
+	Assignor, InstanceID, Rack, OffsetReset          string
 	CloseAfter                                       int64
 }
 
@@ -91,9 +93,12 @@ func produce(config *sarama.Config) {
 		config.Producer.Idempotent = true
 		config.Net.MaxOpenRequests = 1 // The library requires this.
 	}
+	settings := listSettings(config)
 	if records := job.Rounds[0].Records; len(records) == 0 || records[0].Partition != nil {
 		config.Producer.Partitioner = sarama.NewManualPartitioner
+		settings["Producer.Partitioner"] = "NewManualPartitioner"
 	}
+	emitLibrary(settings)
 	producer, err := sarama.NewAsyncProducer(strings.Split(job.Bootstrap, ","), config)
 	if !check(err) {
 		return
@@ -178,6 +183,9 @@ func consume(config *sarama.Config) {
 	config.Consumer.Offsets.AutoCommit.Interval = 500 * time.Millisecond
 	config.Consumer.Group.Heartbeat.Interval = 500 * time.Millisecond
 	config.Consumer.Group.InstanceId, config.RackID = job.InstanceID, job.Rack
+	if job.OffsetReset == "latest" {
+		config.Consumer.Offsets.Initial = sarama.OffsetNewest
+	}
 	if job.MetadataMaxAgeMs > 0 {
 		config.Metadata.RefreshFrequency = job.MetadataMaxAgeMs * time.Millisecond
 	}
@@ -186,6 +194,10 @@ func consume(config *sarama.Config) {
 			"cooperative-sticky": sarama.NewBalanceStrategyCooperativeSticky()}[job.Assignor]
 		config.Consumer.Group.Rebalance.GroupStrategies = []sarama.BalanceStrategy{assignor}
 	}
+	settings := listSettings(config)
+	settings["Consumer.Offsets.Initial"] = config.Consumer.Offsets.Initial
+	settings["Consumer.Group.Rebalance.GroupStrategies"] = config.Consumer.Group.Rebalance.GroupStrategies[0].Name()
+	emitLibrary(settings)
 	group, err := sarama.NewConsumerGroup(strings.Split(job.Bootstrap, ","), job.Group, config)
 	if !check(err) {
 		return
@@ -237,6 +249,37 @@ func toMillis(timestamp time.Time) int64 {
 		return -1
 	}
 	return timestamp.UnixMilli()
+}
+
+// listSettings returns the numbers, texts and switches that differ from the defaults, without the login.
+func listSettings(config *sarama.Config) object {
+	settings := object{"Version": config.Version.String()}
+	var compare func(path string, value, usual reflect.Value)
+	compare = func(path string, value, usual reflect.Value) {
+		if kind := value.Kind(); kind == reflect.Struct {
+			for i := 0; i < value.NumField(); i++ {
+				compare(path+"."+value.Type().Field(i).Name, value.Field(i), usual.Field(i))
+			}
+		} else if (kind <= reflect.Float64 || kind == reflect.String) && !value.Equal(usual) {
+			settings[path[1:]] = fmt.Sprint(value)
+		}
+	}
+	compare("", reflect.ValueOf(*config), reflect.ValueOf(*sarama.NewConfig()))
+	delete(settings, "Net.SASL.User")
+	delete(settings, "Net.SASL.Password")
+	return settings
+}
+
+// emitLibrary prints the version that this program was built with.
+func emitLibrary(settings object) {
+	version := "unknown"
+	build, _ := debug.ReadBuildInfo()
+	for _, module := range build.Deps {
+		if module.Path == "github.com/IBM/sarama" && module.Replace == nil {
+			version = module.Version
+		}
+	}
+	emit(object{"event": "library", "name": "sarama", "version": version, "settings": settings})
 }
 
 func emit(event object) { json.NewEncoder(os.Stdout).Encode(event) }

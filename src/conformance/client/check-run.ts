@@ -4,7 +4,15 @@ import { LOGIN, type NodeCall, serveCluster } from "../cluster/index.ts";
 import { AdapterError, AdapterProcess, hasFailed, type LineReader } from "../shared/index.ts";
 import type { ClientCheck, ClientJudge, ClientResult } from "./check.ts";
 import { type CheckJudgement, CheckState } from "./check-state.ts";
-import { type AdapterEvent, ASSUMED_FEATURES, CONTRACT, FEATURE_SETTINGS, findContractBreach } from "./contract.ts";
+import {
+  type AdapterEvent,
+  type AdapterLibrary,
+  ASSUMED_FEATURES,
+  CONTRACT,
+  FEATURE_SETTINGS,
+  findContractBreach,
+} from "./contract.ts";
+import { FailureTrail } from "./failure-trail.ts";
 import { ManualAdapter, type ServeListener } from "./manual-adapter.ts";
 import { findRequestFlaws } from "./request-flaws.ts";
 import { SavedText } from "./saved-text.ts";
@@ -44,6 +52,9 @@ export class CheckRun {
   static serveCluster: typeof serveCluster = serveCluster;
   readonly state: CheckState;
   readonly transcript: Transcript;
+  readonly trail: FailureTrail;
+  /** Undefined unless the adapter has printed it. */
+  library: AdapterLibrary | undefined;
   readonly #check: ClientCheck;
   readonly #settings: AdapterSettings;
   readonly #remarks = new Set<string>();
@@ -65,6 +76,7 @@ export class CheckRun {
     this.#settings = settings;
     this.state = new CheckState(check);
     this.transcript = this.state.transcript;
+    this.trail = new FailureTrail(this.state);
   }
 
   /**
@@ -85,6 +97,7 @@ export class CheckRun {
       adapter = await this.#startAdapter();
       const job = this.#makeJob(server.bootstrap);
       this.#job = `${JSON.stringify(job)}\n`;
+      this.trail.job = job;
       adapter.sendJob(job);
       do await this.#waitForClient();
       while (!this.#isOver(adapter));
@@ -129,7 +142,10 @@ export class CheckRun {
     const { command, keepsOutput, serveListener } = this.#settings;
     const onLine: LineReader = (line, text) => {
       if (keepsOutput) this.#events.add(`${text}\n`);
-      return this.#addEvent(line);
+      const hadFailed = this.#hasFailed;
+      const breach = this.#addEvent(line);
+      if (!breach) this.trail.addEvent(line as AdapterEvent, this.#hasFailed && !hadFailed);
+      return breach;
     };
     if (serveListener) return new ManualAdapter(serveListener, onLine);
     const adapter = await AdapterProcess.start(command, onLine);
@@ -137,7 +153,12 @@ export class CheckRun {
     return adapter;
   }
 
+  get #hasFailed(): boolean {
+    return this.state.judgement?.result === "fail";
+  }
+
   #addCall(call: NodeCall): void {
+    const hadFailed = this.#hasFailed;
     if (this.transcript.calls.length === 0 || call.faults.length > 0) this.state.markProgress();
     for (const { ruleId, reason, isTolerated } of findRequestFlaws(call)) {
       if (!isTolerated || ruleId === this.#check.rule) this.state.judge({ result: "fail", reason, ruleId });
@@ -148,6 +169,7 @@ export class CheckRun {
       this.#wrongSetting = `expected a producer with acks=all (-1), got acks=${acks}`;
     this.#clientJudge.addCall?.(call);
     this.transcript.add(call);
+    if (this.#hasFailed && !hadFailed) this.trail.blame(call);
     const { serveListener } = this.#settings;
     if (serveListener) for (const { text } of listLines([call])) serveListener.onExchange(text);
   }
@@ -157,6 +179,10 @@ export class CheckRun {
     const breach = findContractBreach(line);
     if (breach) return breach;
     const event = line as AdapterEvent;
+    if (event.event === "library") {
+      this.library = { name: event.name, version: event.version, settings: event.settings };
+      return undefined;
+    }
     if (event.event === "error" || event.event === "failed") {
       event.message = event.message.slice(0, MAX_MESSAGE_LENGTH);
       this.#lastError = event.message;

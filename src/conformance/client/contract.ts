@@ -77,8 +77,16 @@ export type ConsumerCall =
   | ({ call: "seek"; offset: string } & AdapterPartition)
   | { call: "commit" | "close" };
 
+/** The library that an adapter has loaded, and the settings that it has passed. */
+export interface AdapterLibrary {
+  name: string;
+  version: string;
+  settings: Record<string, unknown>;
+}
+
 /** A line that an adapter prints. */
 export type AdapterEvent =
+  | ({ event: "library" } & AdapterLibrary)
   | { event: "absent"; feature: string }
   | { event: "lacks"; feature: keyof typeof ASSUMED_FEATURES }
   | { event: "confirmed"; id: number; offset: string | null }
@@ -103,6 +111,11 @@ const isBytes = (value: unknown): boolean =>
   value === null || (isText(value) && value.length % 2 === 0 && !/[^\da-f]/i.test(value));
 
 const TEXT: ValueType = ["a string", isText];
+const NAME: ValueType = ["1 to 100 characters", (value) => isText(value) && value !== "" && value.length <= 100];
+const SETTINGS: ValueType = [
+  "an object of at most 4000 characters",
+  (value) => value instanceof Object && !Array.isArray(value) && fitsInJson(value, 4000),
+];
 const INTEGER: ValueType = ["an integer", Number.isInteger];
 const BYTES: ValueType = ["hex or null", isBytes];
 const HEADERS: ValueType = [
@@ -151,7 +164,17 @@ const EVENT_KEYS: ReadonlyMap<unknown, Record<string, ValueType>> = new Map<
   ["revoked", { partitions: PARTITIONS }],
   ["seeked", {}],
   ["closed", {}],
+  ["library", { name: NAME, version: NAME, settings: SETTINGS }],
 ]);
+
+function fitsInJson(value: object, maxLength: number): boolean {
+  try {
+    return JSON.stringify(value).length <= maxLength;
+  } catch {
+    // It is nested too deeply for the stack.
+    return false;
+  }
+}
 
 /** Says why a line isn't an {@link AdapterEvent}. */
 export function findContractBreach(line: object): string | undefined {

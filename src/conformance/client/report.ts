@@ -1,9 +1,10 @@
 import { availableParallelism } from "node:os";
 import { getRule } from "../../core/rules/index.ts";
-import { AdapterReport, findMatches, LEFT_OUT, rejectUsage, selectChecks } from "../shared/index.ts";
+import { AdapterReport, findMatches, hasFailed, LEFT_OUT, rejectUsage, selectChecks } from "../shared/index.ts";
 import { CLIENT_CHECKS } from "./cases/all.ts";
 import type { ClientCheck, ClientResult } from "./check.ts";
 import type { CheckRun } from "./check-run.ts";
+import { formatBugReport } from "./explore/bug-report.ts";
 import type { ServeListener } from "./manual-adapter.ts";
 import { runClientChecks } from "./run-checks.ts";
 
@@ -13,13 +14,14 @@ export interface ClientEntry extends ClientResult {
   /** Undefined for a random case that isn't saved. */
   command: string | undefined;
   capture: string | undefined;
+  /** The path of its bug report. */
+  report?: string | undefined;
   /** What `--explore` knows about it. `docs/tables.md` has the keys. */
   explored?: {
     cases: number;
     replays: { failed: number; total: number } | undefined;
     unconfirmed: string | undefined;
     tapRules: string[] | undefined;
-    report?: string;
   };
 }
 
@@ -47,7 +49,8 @@ export class ClientReport extends AdapterReport<ClientEntry> {
       const { id, caseFile, path } = result.check;
       const capture = result.exchanges && this.saveEvidence(id, run);
       if (capture && caseFile && !path) save!(`${id}.case`, caseFile);
-      this.add(this.#toEntry(result, capture), wanted.length);
+      const entry = this.#toEntry(result, capture);
+      this.add({ ...entry, report: this.saveBugReport(entry, run) }, wanted.length);
     };
     await runClientChecks(wanted, {
       command,
@@ -68,9 +71,20 @@ export class ClientReport extends AdapterReport<ClientEntry> {
     return save?.(`${id}.pcapng`, run.transcript.writeCapture());
   }
 
+  /** With `--save`, writes the bug report of a failure that has a case file, and returns its path. */
+  protected saveBugReport(entry: ClientEntry, run: CheckRun): string | undefined {
+    if (!hasFailed(entry) || !entry.check.caseFile) return undefined;
+    const { save, command } = this.options;
+    const ruleApis = getRule(entry.ruleId).apis.map(({ name }) => name);
+    return save?.(
+      `${entry.id}.md`,
+      formatBugReport(entry, { library: run.library, adapterCommand: command, steps: run.trail.listSteps(ruleApis) }),
+    );
+  }
+
   protected listDetails(): object {
     const checks = this.checks.map(({ id, result, reason, check, ruleId, remarks, ...entry }) => {
-      const { exchanges, stderr, isKnown: known, command, capture, harm } = entry;
+      const { exchanges, stderr, isKnown: known, command, capture, report, harm } = entry;
       const { text: rule, page } = getRule(ruleId);
       const facts = { id, result, reason, ruleId, rule, page, latent: check.isLatent === true };
       const evidence = exchanges && {
@@ -81,6 +95,7 @@ export class ClientReport extends AdapterReport<ClientEntry> {
         stderr,
         command,
         capture,
+        report,
         harm,
       };
       return { ...facts, remarks: remarks?.length ? remarks : undefined, ...evidence, ...entry.explored };

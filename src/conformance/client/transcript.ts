@@ -7,6 +7,8 @@ const MAX_BYTES = 4 << 20;
 const SHOWN_EXCHANGES = 8;
 /** Before those, so many lines show the first faults. */
 const SHOWN_FAULT_LINES = 8;
+/** A diagram also shows so many pinned lines from the start, and as many from the end. */
+const SHOWN_PINNED_LINES = 12;
 /** A client repeats these on a timer, whether or not it is stuck. */
 const PERIODIC = /^(?:Metadata|ApiVersions|SaslAuthenticate) |^OffsetCommit .* OK$/;
 /** Every join begins with MEMBER_ID_REQUIRED. */
@@ -25,10 +27,28 @@ export interface Repetition {
   hasRecords: boolean;
 }
 
+/** An exchange about one partition, or a fault. */
+export interface TranscriptLine extends TranscriptStep {
+  api: string;
+  partition: string | undefined;
+  time: number;
+  hasFault: boolean;
+  /** Whether it is about something that the failure's reason names. */
+  isPinned?: boolean;
+}
+
+/** A line that is shown. `…` stands for those that aren't. */
+export interface TranscriptStep {
+  text: string;
+  /** What goes wrong in it. */
+  mark?: string | undefined;
+}
+
 /** The exchanges of one check. */
 export class Transcript {
   readonly calls: NodeCall[] = [];
   #size = 0;
+  #hasFaults = false;
 
   /** Whether the client has sent far more than any check needs. */
   get isFull(): boolean {
@@ -40,6 +60,7 @@ export class Transcript {
     // The tree is much larger than the bytes.
     call.decoded = undefined;
     this.calls.push(call);
+    this.#hasFaults ||= call.faults.length > 0;
     this.#size += call.requestBytes.length + call.inflatedBytes + (call.responseBytes?.length ?? 0);
   }
 
@@ -65,35 +86,19 @@ export class Transcript {
       .sort((a, b) => b.count - a.count);
   }
 
+  /** Whether a call only distracts from the faults. With an older release, each connection begins with such an error. */
+  isRoutine({ api, offeredVersions }: NodeCall): boolean {
+    return this.#hasFaults && api === "ApiVersions" && offeredVersions !== undefined;
+  }
+
   /** Returns the last exchanges that show a fault: the errors, and those of its rule's APIs and its partition. */
   showExchanges(ruleApis: readonly string[], partition: string | undefined): string[] {
-    const apis = partition ? [...ruleApis, ...LOG_APIS] : ruleApis;
-    // With an older release, each connection begins with an error for ApiVersions.
-    const hasFaults = this.calls.some(({ faults }) => faults.length > 0);
-    const all = listLines(
-      this.calls.filter(({ api, offeredVersions }) => !(hasFaults && api === "ApiVersions" && offeredVersions)),
-    );
+    const all = listLines(this.calls.filter((call) => !this.isRoutine(call)));
     if (all.length === 0)
       return this.calls
         .slice(-SHOWN_EXCHANGES)
         .map(({ api, version, nodeId }) => `${api} v${version} to node ${nodeId}`);
-    const relevant = all.filter(
-      (line) =>
-        line.hasFault ||
-        ERROR.test(line.text) ||
-        (apis.includes(line.api) && (!partition || (line.partition ?? partition) === partition)),
-    );
-    const runs: { text: string; count: number; hasFault: boolean }[] = [];
-    for (const { text, hasFault } of apis.length > 0 && relevant.length > 0 ? relevant : all) {
-      if (runs.at(-1)?.text === text) runs.at(-1)!.count++;
-      else runs.push({ text, count: 1, hasFault });
-    }
-    const faults = runs.filter(({ hasFault }) => hasFault).slice(0, SHOWN_FAULT_LINES);
-    const shown = new Set([...faults, ...runs.slice(-SHOWN_EXCHANGES)]);
-    return runs.flatMap((run, i) => {
-      if (shown.has(run)) return run.count > 1 ? `${run.text} (${run.count} times)` : run.text;
-      return shown.has(runs[i - 1]!) ? "…" : [];
-    });
+    return shortenLines(all, ruleApis, partition).map(({ text }) => text);
   }
 
   /** Writes all exchanges as pcapng. */
@@ -111,10 +116,44 @@ export class Transcript {
   }
 }
 
+/** Keeps the first faults, the last lines that concern a rule and a partition, and those that are pinned or marked. */
+export function shortenLines(
+  all: readonly TranscriptLine[],
+  ruleApis: readonly string[],
+  partition: string | undefined,
+): TranscriptStep[] {
+  const apis = partition ? [...ruleApis, ...LOG_APIS] : ruleApis;
+  const relevant = all.filter(
+    (line) =>
+      line.hasFault ||
+      line.isPinned ||
+      line.mark ||
+      ERROR.test(line.text) ||
+      (apis.includes(line.api) && (!partition || (line.partition ?? partition) === partition)),
+  );
+  const runs: (TranscriptLine & { count: number })[] = [];
+  for (const line of apis.length > 0 && relevant.length > 0 ? relevant : all) {
+    const last = runs.at(-1);
+    if (last?.text === line.text && last.mark === line.mark) last.count++;
+    else runs.push({ ...line, count: 1 });
+  }
+  const faults = runs.filter(({ hasFault }) => hasFault).slice(0, SHOWN_FAULT_LINES);
+  const pinned = runs.filter(({ isPinned }) => isPinned);
+  const shown = new Set([
+    ...faults,
+    ...pinned.slice(0, SHOWN_PINNED_LINES),
+    ...pinned.slice(-SHOWN_PINNED_LINES),
+    ...runs.filter(({ mark }) => mark),
+    ...runs.slice(-SHOWN_EXCHANGES),
+  ]);
+  return runs.flatMap((run, i) => {
+    if (shown.has(run)) return { text: run.count > 1 ? `${run.text} (${run.count} times)` : run.text, mark: run.mark };
+    return shown.has(runs[i - 1]!) ? { text: "…" } : [];
+  });
+}
+
 /** Returns the exchanges of some calls, one for each partition. */
-export function listLines(
-  calls: readonly NodeCall[],
-): { api: string; text: string; partition: string | undefined; time: number; hasFault: boolean }[] {
+export function listLines(calls: readonly NodeCall[]): TranscriptLine[] {
   return calls.flatMap(({ api, version, nodeId, lines, faults, requestedAt }) =>
     [...faults.map((fault) => ({ partition: undefined, text: `[${fault}]` })), ...lines].map(({ partition, text }) => ({
       api,

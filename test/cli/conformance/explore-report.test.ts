@@ -14,7 +14,9 @@ test("a loss is shrunk, and saved as a case file and a bug report", async () => 
     .filter((name) => /\.(?:md|case)$/.test(name))
     .map((name) => readFileSync(`${saved}/${name}`, "utf8"));
   const output = [formatRun(run), ...texts, ...names, ""].join("\n");
-  await expect(output.replaceAll(saved, "FOLDER")).toMatchFileSnapshot("golden/explore-loss.txt");
+  await expect(
+    output.replaceAll(saved, "FOLDER").replace(/kwire \d\S+ found/, "kwire VERSION found"),
+  ).toMatchFileSnapshot("golden/explore-loss.txt");
 });
 
 test("a known loss and a note don't fail the run", async () => {

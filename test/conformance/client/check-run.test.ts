@@ -93,7 +93,7 @@ testHistories(PRODUCER, [
   [
     "an unknown event",
     [print({})],
-    'adapter: "event": expected one of absent, confirmed, failed, transaction, record, error, lacks, committed, seeked, closed',
+    'adapter: "event": expected one of absent, confirmed, failed, transaction, record, error, lacks, committed, returned, assigned, revoked, seeked, closed, library',
   ],
 ]);
 

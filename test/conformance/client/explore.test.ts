@@ -1,5 +1,4 @@
 import { expect, test } from "vitest";
-import { formatBugReport } from "../../../src/conformance/client/explore/bug-report.ts";
 import type { CaseRunner, CaseTrial } from "../../../src/conformance/client/explore/case-runner.ts";
 import { Dice } from "../../../src/conformance/client/explore/dice.ts";
 import { generateCase } from "../../../src/conformance/client/explore/generate-case.ts";
@@ -14,7 +13,7 @@ import {
   WORKLOADS,
   type Workload,
 } from "../../../src/conformance/client/fault-cases/fault-case.ts";
-import type { ClientEntry, ClientResult } from "../../../src/conformance/client/index.ts";
+import type { ClientResult } from "../../../src/conformance/client/index.ts";
 import { CLUSTER_FAULT_KINDS, parseFault } from "../../../src/conformance/cluster/index.ts";
 import { parseRule } from "../../../src/live/faults/parse-rule.ts";
 import { chooseByTier } from "../../sample.ts";
@@ -165,24 +164,6 @@ test("a known loss takes no further run", async () => {
   expect(
     await triageAlarms(LOSS, [[HARMLESS]], () => expect.unreachable(), "explore/consumer/lost/deliver-in-order"),
   ).toMatchObject({ reported: [], findings: [{ caseCount: 1 }] });
-});
-
-test("a library's text stays text in the bug report", () => {
-  const exchanges = ["Fetch v12 to node 1: [the request is lost]", "…", "Metadata v12 to node 2: topic <b>;# → OK"];
-  const report = formatBugReport({
-    ...LOSS,
-    check: toCheck(withFaults()),
-    reason: "```",
-    exchanges,
-    stderr: ["\u001b[31merror\u001b[0m\tin\0\u202e\r"],
-    explored: {},
-  } as unknown as ClientEntry);
-  expect(report).toContain("```text\nerror\tin\\u0000\\u202e\\u000d\n```");
-  expect(report).toContain("````text\n```\n````");
-  expect(report).toContain(`  Note over Client,N1: Fault at Fetch v12 - the request is lost
-  Note over Client: more requests
-  Client->>N2: Metadata v12 topic #60;b#62;#59;#35;
-  N2-->>Client: OK`);
 });
 
 test("a slow recovery doesn't hide a stall with the same ID", async () => {

@@ -1,65 +1,137 @@
+import { readFileSync } from "node:fs";
+import { homedir } from "node:os";
 import { stripVTControlCharacters } from "node:util";
 import { getRule } from "../../../core/rules/index.ts";
 import { escapeCharacter, HIDDEN_CHARACTER } from "../../../core/text/index.ts";
+import type { ClientResult } from "../check.ts";
 import type { ClientHarm } from "../check-state.ts";
-import type { ClientEntry } from "../report.ts";
+import type { AdapterLibrary } from "../contract.ts";
+import { APPLICATION } from "../failure-trail.ts";
+import type { TranscriptStep } from "../transcript.ts";
+import { findPackageFile, findShippedAdapter, type ShippedAdapter } from "./shipped-adapter.ts";
+
+/** A failed check, with what `--explore` has found out about it. */
+interface Failure extends ClientResult {
+  explored?: { replays: { failed: number; total: number } | undefined; tapRules: string[] | undefined };
+}
+
+/** What a bug report needs from the run that failed. */
+export interface RunFacts {
+  library: AdapterLibrary | undefined;
+  adapterCommand: readonly string[];
+  steps: readonly TranscriptStep[];
+}
 
 const HARM_TITLES: Readonly<Record<ClientHarm, string>> = {
   lost: "loses records",
   duplicated: "duplicates records",
   reordered: "reorders records",
-  stalled: "stalls after a temporary fault",
-  stopped: "stops after a temporary fault",
+  stalled: "stalls",
+  stopped: "stops",
   other: "breaks a rule of the protocol",
 };
 /** An exchange as a transcript has it, with either a fault or a request and its result. */
 const EXCHANGE = /^(?<api>.+?) to node (?<nodeId>\d+):?(?: \[(?<fault>.+)\].*|(?<request>.*?) → (?<response>.*))?$/;
+/** The folders of a path that begins at the root, the home folder or a parent folder. */
+const FOLDERS = /(?<![\w/.…@-])(?:(?:file:\/\/|~|\.\.)?\/|[A-Z]:\\+)(?:[^\s/\\"'`():]+[/\\]+)+/g;
 
-/** Writes a failure as Markdown that a maintainer can paste into an issue on GitHub. */
-export function formatBugReport({
-  check,
-  harm = "other",
-  reason = "",
-  ruleId,
-  exchanges = [],
-  stderr = [],
-  command = "",
-  explored,
-}: ClientEntry): string {
-  const { replays, tapRules } = explored!;
+/** Writes a failure as Markdown that a stranger can repeat, for an issue on GitHub. */
+export function formatBugReport(entry: Failure, { library, adapterCommand, steps }: RunFacts): string {
+  const { check, result, harm = "other", reason = "", ruleId, stderr = [], explored } = entry;
+  const client = `${library ? `${nameLibrary(library)}: the` : "The"} ${check.action === "produce" ? "producer" : "consumer"}`;
+  const isAfterFault = (harm === "stalled" || harm === "stopped") && check.faults?.length;
   const parts = [
-    `# The ${check.action === "produce" ? "producer" : "consumer"} ${HARM_TITLES[harm]}`,
-    fence("text", [reason]),
+    `# ${client} ${HARM_TITLES[harm]}${isAfterFault ? " after a temporary fault" : ""}`,
+    fence("text", [hideFolders(reason)]),
+    harm === "stalled" &&
+      reason.includes("The library says: ") &&
+      "That error wasn't fatal, as far as the application could tell: it kept running, and waited for the client.",
     `The rule \`${ruleId}\`: ${getRule(ruleId).text}`,
+    result === "timeout" && !explored?.replays && "This is a single timeout, which a slow machine can also cause.",
+    "## Settings",
+    library
+      ? fence("text", listSettings(library))
+      : "**Before you send this, fill in the library's name, its version and its settings.** The adapter didn't print them.",
     "## What happened",
-    fence("mermaid", ["sequenceDiagram", "  participant Client", ...drawExchanges(exchanges)]),
-    ...(stderr.length > 0 ? ["The adapter's standard error ends with:", fence("text", stderr)] : []),
+    fence("mermaid", ["sequenceDiagram", "  participant Client", ...drawSteps(steps)]),
+    ...(stderr.length > 0 ? ["The adapter's standard error ends with:", fence("text", stderr.map(hideFolders))] : []),
     "## Repeat it",
-    `This case runs on kwire's scripted cluster.${replays ? ` It failed again in ${replays.failed} of ${replays.total} runs.` : ""}`,
-    fence("text", [check.caseFile!.trim()]),
-    fence("sh", [command]),
-    ...(tapRules
-      ? [
-          "On a real Kafka with the case's release and leaders, these rules make `kwire tap` cause the same faults:",
-          fence("text", tapRules),
-        ]
-      : []),
+    ...explainRepeat(entry, findShippedAdapter(adapterCommand), library),
   ];
-  return `${parts.join("\n\n")}\n`;
+  return `${parts.filter(Boolean).join("\n\n")}\n`;
 }
 
-function drawExchanges(exchanges: readonly string[]): string[] {
-  const parts = exchanges.map((exchange) => EXCHANGE.exec(exchange)?.groups);
-  const nodeIds = [...new Set(parts.flatMap((part) => part?.nodeId ?? []))].sort();
-  const steps = parts.flatMap((part) => {
-    if (!part) return "Note over Client: more requests";
-    const { api, nodeId, fault, request = "", response } = part;
-    if (fault) return `Note over Client,N${nodeId}: ${escapeLabel(`Fault at ${api} - ${fault}`)}`;
-    if (response === "the connection closes") return `N${nodeId}--xClient: ${response}`;
-    const sent = `Client->>N${nodeId}: ${escapeLabel(api + request)}`;
-    return response ? [sent, `N${nodeId}-->>Client: ${escapeLabel(response)}`] : sent;
+function explainRepeat(
+  { check, explored }: Failure,
+  adapter: ShippedAdapter | undefined,
+  library: AdapterLibrary | undefined,
+): string[] {
+  const { replays, tapRules = [] } = explored ?? {};
+  const { version } = JSON.parse(readFileSync(findPackageFile(), "utf8"));
+  const parts = [
+    `kwire ${version} found this on its scripted cluster, so you need no broker.${replays ? ` The case failed again in ${replays.failed} of ${replays.total} runs.` : ""}`,
+    "kwire needs Node 22.12 or later. Its package `kafka-wire` isn't on npm yet, and the npm package `kwire` is a different project. Install it from git:",
+    fence("sh", ["npm install -g --install-links git+URL"]),
+    "**Before you send this, replace `URL` with the address of kwire's repository.**",
+    "In an empty folder, save this as `bug.case`:",
+    fence("text", [check.caseFile!.trim()]),
+    adapter
+      ? "Then get the adapter, a small program that uses the library, and run the case:"
+      : "**Before you send this, attach the adapter, and replace `ADAPTER` with the command that starts it.** Then this runs the case:",
+    fence("sh", [
+      ...(adapter?.setup ?? []),
+      `kwire conformance --client --case bug.case -- ${adapter?.command ?? "ADAPTER"}`,
+    ]),
+  ];
+  if (adapter?.command.includes("KAFKA_HOME")) parts.push("`KAFKA_HOME` is the folder of Kafka's download.");
+  if (adapter && library && !adapter.versions.includes(library.version))
+    parts.push(`Install ${nameLibrary(library)} instead of the version that the adapter names.`);
+  if (tapRules.length > 0)
+    parts.push(
+      "On a real Kafka with the case's release and leaders, these rules make `kwire tap` cause the same faults:",
+      fence("text", tapRules),
+    );
+  return parts;
+}
+
+/** A code span keeps the adapter's text from becoming a link or a mention. */
+function nameLibrary({ name, version }: AdapterLibrary): string {
+  return `\`${hideFolders(`${name} ${version}`).replace(new RegExp(`[\`\n]|${HIDDEN_CHARACTER}`, "g"), escapeCharacter)}\``;
+}
+
+function listSettings({ settings }: AdapterLibrary): string[] {
+  return Object.entries(settings).map(([name, value]) =>
+    hideFolders(`${name} = ${typeof value === "string" ? value : JSON.stringify(value)}`),
+  );
+}
+
+/** Keeps only the file's name of each path. The two folders that are known may have spaces in their names. */
+function hideFolders(text: string): string {
+  let hidden = stripVTControlCharacters(text);
+  for (const folder of [process.cwd(), homedir()])
+    if (folder.split(/[/\\]/).length > 2) hidden = hidden.replaceAll(folder, "/…");
+  return hidden.replace(FOLDERS, "…/");
+}
+
+function drawSteps(steps: readonly TranscriptStep[]): string[] {
+  const exchanges = steps.map(({ text }) => (text.startsWith(APPLICATION) ? undefined : EXCHANGE.exec(text)?.groups));
+  const nodeIds = [...new Set(exchanges.flatMap((exchange) => exchange?.nodeId ?? []))].sort();
+  const lines = steps.flatMap(({ text, mark }, i) => {
+    const exchange = exchanges[i];
+    const note = text === "…" ? "more requests" : text.replace(APPLICATION, "");
+    const drawn = exchange ? drawExchange(exchange) : [`Note over Client: ${escapeLabel(note)}`];
+    if (!mark) return drawn;
+    const place = exchange ? `Client,N${exchange.nodeId}` : "Client";
+    return ["rect rgba(255, 0, 0, 0.15)", ...drawn, `Note over ${place}: ${escapeLabel(mark)}`, "end"];
   });
-  return [...nodeIds.map((nodeId) => `participant N${nodeId} as Node ${nodeId}`), ...steps].map((line) => `  ${line}`);
+  return [...nodeIds.map((nodeId) => `participant N${nodeId} as Node ${nodeId}`), ...lines].map((line) => `  ${line}`);
+}
+
+function drawExchange({ api, nodeId, fault, request = "", response }: Record<string, string>): string[] {
+  if (fault) return [`Note over Client,N${nodeId}: ${escapeLabel(`Fault at ${api} - ${fault}`)}`];
+  if (response === "the connection closes") return [`N${nodeId}--xClient: ${response}`];
+  const sent = `Client->>N${nodeId}: ${escapeLabel(api + request)}`;
+  return response ? [sent, `N${nodeId}-->>Client: ${escapeLabel(response)}`] : [sent];
 }
 
 function escapeLabel(text: string): string {

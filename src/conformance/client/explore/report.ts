@@ -6,7 +6,6 @@ import { toCheck } from "../fault-cases/case-check.ts";
 import { formatCase } from "../fault-cases/case-file.ts";
 import { completeCase, isConsumer, WORKLOADS, type Workload } from "../fault-cases/fault-case.ts";
 import { type ClientEntry, ClientReport } from "../report.ts";
-import { formatBugReport } from "./bug-report.ts";
 import { Exploration } from "./exploration.ts";
 import type { ExploredFinding } from "./findings.ts";
 import { toTapRules } from "./tap-rules.ts";
@@ -107,7 +106,7 @@ export class ExploreReport extends ClientReport {
       // Only a confirmed failure becomes a regression test of the folder.
       const path = save(`${id}.${hasFailed(entry) ? "case" : "txt"}`, check.caseFile!);
       entry.command = commandLine(["conformance", "--client", "--case", path, "--", ...command]);
-      if (hasFailed(entry)) entry.explored!.report = save(`${id}.md`, formatBugReport(entry));
+      entry.report = this.saveBugReport(entry, run);
       entry.capture = this.saveEvidence(id, run);
     } catch (error) {
       // The other findings must still be printed.

@@ -58,8 +58,8 @@ export function formatClientReport(report: ClientReport, columns: number | undef
 
 /** Checks with the same fault are printed once. */
 export function formatFailure([first, ...others]: Some<Reported<ClientEntry>>, paragraph: Paragraph): string {
-  const { id, result, reason, ruleId, check, exchanges = [], stderr = [], command, capture, explored } = first;
-  const { replays, tapRules = [], report } = explored ?? {};
+  const { id, result, reason, ruleId, check, exchanges = [], stderr = [], command, capture, report, explored } = first;
+  const { replays, tapRules = [] } = explored ?? {};
   const story = replays
     ? `This case failed again in ${replays.failed} of ${replays.total} runs:`
     : `The case: ${check.story}`;

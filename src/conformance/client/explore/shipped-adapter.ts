@@ -1,0 +1,54 @@
+import { readdirSync, readFileSync, statSync } from "node:fs";
+import { createRequire } from "node:module";
+import { delimiter, dirname, join, parse } from "node:path";
+
+/** An adapter of `--print-adapter`. */
+export interface ShippedAdapter {
+  /** The versions that its first comment names. */
+  versions: string[];
+  /** The commands that print it, install its library and build it. */
+  setup: string[];
+  /** The command that starts it. */
+  command: string;
+}
+
+const COMPILED = [".go", ".java"];
+/** The indented lines of an adapter's first comment. The last one runs the checks. */
+const COMMANDS = /(?<=^(?:#|\/\/)(?:\t| {3})).+/gm;
+
+/** Returns the path of kwire's own `package.json`. */
+export function findPackageFile(): string {
+  return createRequire(import.meta.url).resolve("kafka-wire/package.json");
+}
+
+/** Finds the shipped adapter that a command runs unchanged. A compiled one needs its source next to it. */
+export function findShippedAdapter(command: readonly string[]): ShippedAdapter | undefined {
+  const folder = join(dirname(findPackageFile()), "adapters", "client");
+  const paths = command.flatMap((word) => word.split(delimiter));
+  for (const file of readdirSync(folder)) {
+    const { name, ext } = parse(file);
+    const source = readFileSync(join(folder, file), "utf8");
+    const sourcePaths = paths.flatMap((path) => [path, ...(COMPILED.includes(ext) ? listSources(path, ext) : [])]);
+    if (!sourcePaths.some((path) => hasText(path, source))) continue;
+    const commands = source.match(COMMANDS)!;
+    const print = `kwire conformance --client --print-adapter ${name} > adapter${ext}`;
+    const versions = source.split(/^(?:import|package) /m)[0]!.match(/v?\d+\.\d+\.\d+/g) ?? [];
+    return { versions, setup: [print, ...commands.slice(0, -1)], command: commands.at(-1)!.split(" -- ")[1]! };
+  }
+  return undefined;
+}
+
+/** Returns where the source of a program, a jar or a folder of classes would be. */
+function listSources(path: string, extension: string): string[] {
+  const { dir, name } = parse(path);
+  return [join(dir, name + extension), join(path, `adapter${extension}`)];
+}
+
+function hasText(path: string, text: string): boolean {
+  try {
+    return statSync(path).size === Buffer.byteLength(text) && readFileSync(path, "utf8") === text;
+  } catch {
+    // Most words of a command aren't files.
+    return false;
+  }
+}
