@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { ROWS } from "../../bench/client-losses/rows.ts";
 import { describeAbsence } from "../../site/src/clients/absence-text.ts";
@@ -7,11 +7,13 @@ import { listProblemSections } from "../../site/src/clients/problems.ts";
 import { listClientPages } from "../../site/src/clients/published.ts";
 import {
   type ClientResults,
+  type Confirmation,
   type Confirmations,
   type Harm,
   listUnconfirmed,
   type TestedCheck,
 } from "../../site/src/clients/results.ts";
+import { describeFindings, listCardLines, type SummaryRow, summarize } from "../../site/src/clients/summary.ts";
 import { judgeCell, listOutcomes, listTestedRules } from "../../site/src/clients/table.ts";
 import { describeTrials } from "../../site/src/clients/trial-text.ts";
 import { CLIENT_CHECKS } from "../../src/conformance/client/index.ts";
@@ -40,6 +42,24 @@ test("each claim about real Kafka names rows of the benchmark that run its libra
     causes.flatMap(({ realKafka }) => realKafka?.rows ?? []).map((name) => `${release.split(" ")[0]}: ${name}`),
   );
   expect(claimed.sort()).toEqual(ROWS.map(({ library, name }) => `${library}: ${name}`).sort());
+});
+
+test("each program belongs to one cause, and installs the version that was read", () => {
+  const folder = new URL("../../examples/losses/", import.meta.url);
+  const claims = Object.entries(confirmations).flatMap(([release, causes]) =>
+    causes.flatMap(({ realKafka }) => realKafka?.program ?? []).map((program) => ({ release, program })),
+  );
+  expect(claims.map(({ program }) => program).sort()).toEqual(readdirSync(folder).sort());
+  for (const { release, program } of claims) {
+    const source = readFileSync(new URL(program, folder), "utf8");
+    expect(source).toContain(`# ${release}: `);
+    expect(source).toContain(`==${release.split(" ")[1]}\n#   python3 ${program} `);
+  }
+});
+
+test("each claim about real Kafka has a row or a program", () => {
+  const claims = Object.values(confirmations).flatMap((causes) => causes.flatMap(({ realKafka }) => realKafka ?? []));
+  expect(claims.filter(({ rows, program }) => !rows?.length && !program)).toEqual([]);
 });
 
 test("the published data has no local path", () => {
@@ -96,6 +116,57 @@ test("a cause is listed under its worst harm on today's Kafka, and its other cas
     section.problems.map(({ failures }) => `${section.id}: ${failures.map(({ id }) => id)}`),
   );
   expect(listed).toEqual(["lost: loss,stop", "duplicated: early-start", "stalled: stall", "latent: future-loss"]);
+});
+
+function summarizeChecks(checks: TestedCheck[], causes: Confirmation[] = []): SummaryRow[] {
+  return summarize(checks, "lib", listProblemSections(checks, "lib", causes));
+}
+
+const describeCard = (rows: SummaryRow[]): string[] => listCardLines(rows).map(({ text }) => text);
+
+test.each([
+  ["idempotence", ["none found", "no idempotent producer", "none found", "none found"]],
+  ["transactions", ["none found", "no transactions", "none found", "none found"]],
+  ["read-committed", ["none found", "none found", "none found", "no `read_committed`"]],
+  ["zstd", ["none found", "none found", "none found", "none found"]],
+])("a summary only says that nothing was found where a lack of %s hides no harm", (feature, lines) => {
+  const check = makeCheck("a", "rule", { result: "absent", reason: `The adapter lacks \`${feature}\`.` });
+  expect(describeCard(summarizeChecks([check]))).toEqual(lines);
+});
+
+// The summary blames the library, so read its source before you add a line: the lack may be the adapter's.
+test("a published summary only names protections that the library itself lacks", () => {
+  const lacks = listClientPages().flatMap(({ library, summary }) =>
+    summary.flatMap(({ lacked }) => lacked.map(({ feature }) => `${library.name}: ${feature}`)),
+  );
+  expect(lacks).toEqual(["kafka-go: idempotence"]);
+});
+
+test("a summary counts a cause for each of its harms, and only as repeated if real Kafka can show it", () => {
+  const checks = [
+    makeFailure("loss", "lost"),
+    makeFailure("duplicate", "duplicated"),
+    makeFailure("future-stall", "stalled", true),
+    makeFailure("other-loss", "lost"),
+    makeFailure("stop", "stopped"),
+  ];
+  const rows = summarizeChecks(checks, [
+    { title: "A", place: "", cause: "", checks: ["loss", "duplicate", "future-stall"], realKafka: { how: "" } },
+    { title: "B", place: "", cause: "", checks: ["other-loss"] },
+    { title: "C", place: "", cause: "", checks: ["stop"] },
+  ]);
+  expect(describeCard(rows)).toEqual([
+    "2 causes, 1 repeated",
+    "1 cause, 1 repeated",
+    "none found",
+    "1 cause, none repeated",
+  ]);
+  expect(rows.at(-1)).toMatchObject({ id: "latent", problems: [{ isRepeated: false }] });
+  const unrepeated = summarizeChecks([checks[0]!], [{ title: "A", place: "", cause: "", checks: ["loss"] }]);
+  expect(describeFindings([rows, unrepeated, summarizeChecks([])])).toBe(
+    "Of 3 Kafka client libraries, 2 lost records in kwire's checks, 1 duplicated records, and 0 stalled. " +
+      "For 1 of them, a loss was repeated on real Kafka.",
+  );
 });
 
 test.each(listClientPages())(

@@ -8,6 +8,8 @@ const FEATURE_PHRASES: Readonly<Record<string, string>> = {
   zstd: "zstd compression",
   "null-headers": "writing a header whose value is null",
   idempotence: "idempotent producers",
+  transactions: "transactions",
+  "read-committed": "leaving out aborted records (`read_committed`)",
   pipelining: "sending more records in order before the last ones are confirmed",
   "message-sets": "the record formats before Kafka 0.11",
   "consumer-groups": "the new group protocol (KIP-848, `group.protocol=consumer`), so only classic groups were tested",
@@ -22,11 +24,16 @@ const FEATURE_PHRASES: Readonly<Record<string, string>> = {
   rack: "reading from a nearby replica (`client.rack`)",
 };
 
+/** Returns the feature that a check needed and the adapter lacks, if that is why it didn't run. */
+export function findLackedFeature(reason: string): string | undefined {
+  return /^The adapter lacks `(.+)`\.$/.exec(reason)?.[1];
+}
+
 /** Rewords a reason that names a feature or a line of a fault schedule. Other reasons stay as they are. */
 export function describeAbsence({ reason, story }: Pick<TestedCheck & Outcome, "reason" | "story">): string {
   if (reason.endsWith("and never hit."))
     return `The client didn't send the requests that this case needs, so it didn't occur: "${story}"`;
-  const feature = /^The adapter lacks `(.+)`\.$/.exec(reason)?.[1];
+  const feature = findLackedFeature(reason);
   if (!feature) return reason;
   if (!FEATURE_PHRASES[feature]) throw new Error(`absence-text.ts has no phrase for the feature ${feature}`);
   return `The library or its adapter doesn't support ${FEATURE_PHRASES[feature]}.`;

@@ -12,6 +12,10 @@ export interface ClientProblem {
   /** The most harmful comes first. */
   failures: (TestedCheck & Outcome)[];
   causes: Confirmation[];
+  /** The sections that its failures belong to. It is only in the first. */
+  sectionIds: ProblemSection["id"][];
+  /** Whether real Kafka showed one of its causes. */
+  isRepeated: boolean;
 }
 
 /** The problems with one kind of harm. */
@@ -57,6 +61,8 @@ export function listProblemSections(
           groups.find(([worst]) => worst.title === group[0].title) === group ? group[0].title : group[0].failure.story,
         failures: group.map(({ failure }) => failure),
         causes: [...new Set(group.flatMap(({ causes }) => causes))],
+        sectionIds: [...new Set(group.map(({ sectionId }) => sectionId))],
+        isRepeated: id !== "latent" && group.some(({ causes }) => causes.some(({ realKafka }) => realKafka)),
       })),
   }));
 }

@@ -10,6 +10,7 @@ import {
   type TestedLibrary,
 } from "./results.ts";
 import trials from "./settings.json" with { type: "json" };
+import { type SummaryRow, summarize } from "./summary.ts";
 
 /** The last run of each library. */
 export const RESULTS = results as ClientResults;
@@ -24,6 +25,7 @@ export interface ClientPage {
   /** From the site's root. */
   path: string;
   sections: ProblemSection[];
+  summary: SummaryRow[];
   trials: SettingTrial[];
 }
 
@@ -31,12 +33,14 @@ export interface ClientPage {
 export function listClientPages(): ClientPage[] {
   return RESULTS.libraries.map((library) => {
     const title = `${library.name} ${library.version}`;
+    const sections = listProblemSections(RESULTS.checks, library.name, listConfirmations(CONFIRMATIONS, library));
     return {
       library,
       title,
       description: `What the Kafka client ${title} did in tests for lost records, duplicates and stalls.`,
       path: `clients/${library.name}/`,
-      sections: listProblemSections(RESULTS.checks, library.name, listConfirmations(CONFIRMATIONS, library)),
+      sections,
+      summary: summarize(RESULTS.checks, library.name, sections),
       trials: (trials as SettingTrial[]).filter((trial) => trial.library === title),
     };
   });

@@ -49,10 +49,18 @@ export interface Confirmation {
   cause: string;
   /** The checks that fail or time out because of it. */
   checks: string[];
-  /** How the same cause did its harm on real Kafka, and the rows of `bench/client-losses.ts` that repeat that. */
-  realKafka?: { how: string; rows: string[] };
-  /** The URL of an issue or a pull request about the same cause. */
-  upstream?: string;
+  /** The Kafka releases that it affects, if it is known that some are safe. */
+  releases?: string;
+  /** How the same cause did its harm on real Kafka, and what repeats that. */
+  realKafka?: {
+    how: string;
+    /** Rows of `bench/client-losses.ts`. */
+    rows?: string[];
+    /** A file in `examples/losses/`, which only needs the library. */
+    program?: string;
+  };
+  /** An issue or a pull request, and a sentence on what it says about this cause. */
+  upstream?: { url: string; name: string; says: string };
 }
 
 /** `confirmations.json`. Its keys are a library and the version that was read: `kafkajs 2.2.4`. */

@@ -18,6 +18,16 @@ test("the home page leads to a library's losses, with a command to copy", async 
   );
 });
 
+test("a library without a protection says so on its card and in its summary, and marks unrepeated headlines", async () => {
+  const page = await open("clients/");
+  const card = page.locator('.client-list a[href="kafka-go/"]');
+  expect(await card.textContent()).toContain("no idempotent producer");
+  await card.click();
+  await page.waitForURL("**/kafka-go/");
+  expect(await page.locator('.client-summary dt:text-is("Duplicates") + dd').textContent()).toContain("Not protected");
+  expect(await page.locator(".client-summary li:has(a)").first().textContent()).toContain("Scripted cluster only");
+});
+
 test.each([
   ["kafkajs", "kafkajs/", "h1", "kafkajs 2.2.4"],
   [
