@@ -1,20 +1,18 @@
-import type { NodeCall, ScriptedCluster } from "../cluster/index.ts";
+import type { NodeCall, ScriptedGroup } from "../cluster/index.ts";
 import type { CheckState } from "./check-state.ts";
 import type { AdapterEvent } from "./contract.ts";
 import type { DeliveredRecords } from "./deliveries.ts";
 
-type Group = ReturnType<ScriptedCluster["getGroup"]>;
-
 /** Follows the commits that the coordinator has stored. */
 export class CommitHistory {
   readonly #state: CheckState;
-  readonly #group: Group;
+  readonly #group: ScriptedGroup;
   readonly #deliveries: DeliveredRecords;
   /** A partition and an offset: `a-0 5`. */
   readonly #stored = new Set<string>();
   readonly #latest = new Map<string, { offset: bigint; connection: object }>();
 
-  constructor(state: CheckState, group: Group, deliveries: DeliveredRecords) {
+  constructor(state: CheckState, group: ScriptedGroup, deliveries: DeliveredRecords) {
     this.#state = state;
     this.#group = group;
     this.#deliveries = deliveries;

@@ -41,7 +41,8 @@ export function beginConsumer(
   { topics = ["a"], log = PLAIN_LOG, needs = [], suite = 1, dataRule, faults, closeAfter, run }: ConsumerCase,
   state: CheckState,
 ): ClientJudge {
-  const test = new ConsumerTest(state, topics);
+  const startsAtEnd = needs.includes("latest");
+  const test = new ConsumerTest(state, topics, startsAtEnd);
   test.write(log);
   test.write([batch([0])]);
   return {
@@ -51,7 +52,9 @@ export function beginConsumer(
       groupProtocol: needs.includes("consumer-groups") ? "consumer" : "classic",
       closeAfter,
     },
-    story: Promise.resolve(run?.(test)).then(() => test.delivered()),
+    story: Promise.resolve(run?.(test))
+      .then(() => (startsAtEnd ? test.writeAfterStart() : undefined))
+      .then(() => test.delivered()),
     addEvent(event) {
       if (event.event === "record") test.deliveries.add(event);
       else if (event.event === "committed" && needs.includes("commit")) test.commits.judgeReport(event);
@@ -60,7 +63,10 @@ export function beginConsumer(
       else return "expected a record, because the job's action is consume";
       return undefined;
     },
-    ...((suite > 1 || dataRule) && { addCall: (call) => test.commits.add(call) }),
+    addCall(call) {
+      test.deliveries.addCall(call);
+      if (suite > 1 || dataRule) test.commits.add(call);
+    },
     // A story may bring trouble, for which an error is right.
     ...(!run && !faults && { addError: (message) => test.addReadError(message) }),
     judgeUnfinished: () => test.judgeUnfinished(),

@@ -1,4 +1,4 @@
-import type { ScriptedCluster, ScriptedLog } from "../cluster/index.ts";
+import type { ScriptedCluster, ScriptedGroup, ScriptedLog } from "../cluster/index.ts";
 import { type BatchSpec, batch, writeBatches } from "./batch-spec.ts";
 import type { CheckState } from "./check-state.ts";
 import { CommitHistory } from "./commit-history.ts";
@@ -14,19 +14,19 @@ export class ConsumerTest {
   readonly state: CheckState;
   readonly cluster: ScriptedCluster;
   readonly script: ScriptedCluster["script"];
-  readonly group: ReturnType<ScriptedCluster["getGroup"]>;
+  readonly group: ScriptedGroup;
   readonly deliveries: DeliveredRecords;
   readonly commits: CommitHistory;
   readonly #topics: readonly string[];
   #awaitsCommit = false;
   #readError: string | undefined;
 
-  constructor(state: CheckState, topics: readonly string[]) {
+  constructor(state: CheckState, topics: readonly string[], startsAtEnd = false) {
     this.state = state;
     this.cluster = state.cluster;
     this.script = state.cluster.script;
     this.group = state.cluster.getGroup(GROUP_ID);
-    this.deliveries = new DeliveredRecords(state, () => this.group.assignmentCount);
+    this.deliveries = new DeliveredRecords(state, this.group, startsAtEnd);
     this.commits = new CommitHistory(state, this.group, this.deliveries);
     this.#topics = topics;
     for (const log of this.cluster.logs) if (topics.includes(log.topic)) this.deliveries.expect(log);
@@ -54,6 +54,15 @@ export class ConsumerTest {
       const missing = this.deliveries.findMissing();
       return missing !== undefined && `offset ${missing.offset} of partition \`${missing.log.name}\``;
     });
+  }
+
+  /** Waits until a consumer with `latest` knows where each partition ends, and then gives it records. */
+  async writeAfterStart(): Promise<void> {
+    await this.state.until(() => {
+      const log = this.deliveries.findUnstarted();
+      return log !== undefined && `a request for the end of partition \`${log.name}\``;
+    });
+    this.write([batch([0])]);
   }
 
   /** Waits until it has also committed the end of each partition. */

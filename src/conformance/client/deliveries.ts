@@ -1,8 +1,9 @@
-import type { RecordValue } from "../../core/records/index.ts";
-import type { ScriptedLog } from "../cluster/index.ts";
+import type { NodeCall, ScriptedGroup, ScriptedLog } from "../cluster/index.ts";
 import type { CheckState, ClientHarm } from "./check-state.ts";
 import { type AdapterEvent, SEEK } from "./contract.ts";
+import { Ownership } from "./ownership.ts";
 import { findDifference, toContent } from "./record-content.ts";
+import { StartingPoints } from "./starting-points.ts";
 
 /** How far a consumer has come in a partition. */
 interface Position {
@@ -16,6 +17,10 @@ interface Position {
   rewindCount: number;
   /** Whether its application has made the job's seek. */
   hasSought?: true;
+  /** Whether the log has lost records, so that a commit says nothing about the present ones. */
+  isTruncated?: true;
+  /** Whether it begins at the end of the log, and has delivered nothing yet. */
+  awaitsEnd: boolean;
 }
 
 /** Compares each record that a consumer delivers with the next one that it should. */
@@ -23,12 +28,19 @@ export class DeliveredRecords {
   /** Partitions that the consumer may read or not, because it chooses its assignment. */
   readonly optional: Set<string> = new Set();
   readonly #state: CheckState;
-  readonly #countAssignments: () => number;
+  readonly #group: ScriptedGroup;
   readonly #positions = new Map<string, Position>();
+  readonly #startingPoints = new Map<ScriptedLog, StartingPoints>();
+  readonly #ownership: Ownership;
+  readonly #startsAtEnd: boolean;
+  #knownAssignmentCount = 0;
 
-  constructor(state: CheckState, countAssignments: () => number) {
+  /** @param startsAtEnd whether the job has the feature `latest` */
+  constructor(state: CheckState, group: ScriptedGroup, startsAtEnd: boolean) {
     this.#state = state;
-    this.#countAssignments = countAssignments;
+    this.#group = group;
+    this.#ownership = new Ownership(state.cluster, group);
+    this.#startsAtEnd = startsAtEnd;
   }
 
   /** The partitions that the consumer must read. */
@@ -43,14 +55,21 @@ export class DeliveredRecords {
     return [...this.#positions.values()].some(({ first, reached }) => reached > first);
   }
 
-  /** Expects a partition's records from an offset on. */
-  expect({ name, startOffset }: ScriptedLog, first: bigint = startOffset, firstRule?: string): void {
-    this.#positions.set(name, { first, firstRule, next: first, reached: first, rewindCount: 0 });
+  /** Expects a partition's records from an offset on. Without one, the job says where the consumer begins. */
+  expect({ name, startOffset }: ScriptedLog, offset?: bigint, firstRule?: string): void {
+    const first = offset ?? startOffset;
+    const awaitsEnd = this.#startsAtEnd && offset === undefined;
+    this.#positions.set(name, { first, firstRule, next: first, reached: first, rewindCount: 0, awaitsEnd });
   }
 
   /** Expects the records after a truncated log's new end. The consumer may also start again at the earliest offset. */
   followTruncation({ name, endOffset }: ScriptedLog): void {
-    Object.assign(this.#positions.get(name)!, { next: endOffset, reached: endOffset, rewindCount: -1 });
+    Object.assign(this.#positions.get(name)!, {
+      next: endOffset,
+      reached: endOffset,
+      rewindCount: -1,
+      isTruncated: true,
+    });
   }
 
   /** Expects the records from the offset of the job's seek again. */
@@ -61,8 +80,9 @@ export class DeliveredRecords {
   }
 
   /** Returns how far the consumer has come in a partition. */
-  getPosition({ name }: ScriptedLog): Readonly<Position> | undefined {
-    return this.#positions.get(name);
+  getPosition(log: ScriptedLog): Readonly<Position> | undefined {
+    const position = this.#positions.get(log.name);
+    return position && { ...position, reached: this.#skipToEnd(log, position.reached) };
   }
 
   /** From now on, a record of this partition is a fault. */
@@ -73,10 +93,29 @@ export class DeliveredRecords {
   /** Finds the first record that hasn't been delivered. */
   findMissing(): { log: ScriptedLog; offset: bigint } | undefined {
     for (const log of this.logs) {
-      const record = findVisible(log, this.#findDue(this.#positions.get(log.name)!));
+      const record = log.findVisible(this.#skipToEnd(log, this.#findDue(this.#positions.get(log.name)!)));
       if (record) return { log, offset: record.offset };
     }
     return undefined;
+  }
+
+  /** Finds a partition whose end the consumer still has to ask for. */
+  findUnstarted(): ScriptedLog | undefined {
+    return this.logs.find(
+      (log) => this.#positions.get(log.name)!.awaitsEnd && this.#getStartingPoints(log).ends.length === 0,
+    );
+  }
+
+  /** Notes what a response tells the consumer about its partitions. */
+  addCall(call: NodeCall): void {
+    const { cluster } = this.#state;
+    const { assignmentCount, offsets } = this.#group;
+    this.#ownership.addCall(call);
+    // The commits count even if the consumer doesn't ask for them.
+    if (assignmentCount > this.#knownAssignmentCount)
+      for (const log of cluster.logs) this.#getStartingPoints(log).addCommit(offsets.get(log)?.committedOffset ?? -1n);
+    this.#knownAssignmentCount = assignmentCount;
+    for (const given of call.givenOffsets) this.#getStartingPoints(cluster.getPartition(given.partition)).add(given);
   }
 
   add(event: Extract<AdapterEvent, { event: "record" }>): void {
@@ -95,16 +134,29 @@ export class DeliveredRecords {
     if (!batch) return report(", but the log has no record there");
     if (!log.isVisible(batch))
       return report(batch.control ? ", but it is a transaction's marker" : ", but its transaction isn't committed");
+    const reportRepeat = (fact: string, ruleId: string): void =>
+      this.#state.judge({ result: "fail", reason: describe(fact), ruleId, partition, harm: "duplicated" });
+    if (this.#ownership.isForeign(log, offset))
+      return reportRepeat(
+        ", but it was written after the consumer had given up that partition",
+        this.#group.usesHeartbeats ? "acknowledge-assignment" : "read-assigned",
+      );
+    const startingPoints = this.#getStartingPoints(log);
+    if (this.#startsAtEnd) followReset(position, log, offset, startingPoints.ends);
+    if (position.awaitsEnd) return report(", but the consumer must begin at an end that ListOffsets has returned");
     if (offset < position.first)
       return report(`, but the consumer must begin at offset ${position.first}`, position.firstRule);
     if (offset < position.next) {
-      if (++position.rewindCount >= Math.max(1, this.#countAssignments()))
+      if (++position.rewindCount >= Math.max(1, this.#group.assignmentCount))
         return reportPosition(" again, without a rebalance", "duplicated");
+      const commit = position.hasSought || position.isTruncated ? undefined : startingPoints.findIgnoredCommit(offset);
+      if (commit !== undefined)
+        return reportRepeat(` again, although the group had committed offset ${commit}`, "resume-at-commit");
       position.next = offset;
     }
     // After a rewind, another rebalance can take it forward to a later commit.
     const due = this.#findDue(position);
-    const expected = findVisible(log, offset <= due ? offset : due)!;
+    const expected = log.findVisible(offset <= due ? offset : due)!;
     if (expected.offset !== offset && due < position.reached)
       return report(`, but after the seek, offset ${expected.offset} was next`, "seek-position");
     if (expected.offset !== offset) return reportPosition(`, but offset ${expected.offset} was skipped`, "lost");
@@ -112,21 +164,33 @@ export class DeliveredRecords {
     if (this.#state.lacks.has("timestamps")) content.timestamp = event.timestamp;
     const difference = findDifference(content, event);
     if (difference) return report(` with ${difference}`);
+    startingPoints.addDelivery(offset);
     position.next = offset + 1n;
     if (position.next <= position.reached) return;
     position.reached = position.next;
     this.#state.markProgress();
   }
 
+  #getStartingPoints(log: ScriptedLog): StartingPoints {
+    if (!this.#startingPoints.has(log)) this.#startingPoints.set(log, new StartingPoints(log));
+    return this.#startingPoints.get(log)!;
+  }
+
+  /** With `latest`, a consumer doesn't owe the records before an end at which it may begin. */
+  #skipToEnd(log: ScriptedLog, offset: bigint): bigint {
+    const ends = this.#startsAtEnd ? this.#getStartingPoints(log).ends : [];
+    return ends.reduce((highest, end) => (end > highest ? end : highest), offset);
+  }
+
   /** Returns the first offset that the consumer still owes. A rebalance undoes a seek. */
   #findDue({ next, reached, hasSought }: Position): bigint {
-    return hasSought && this.#countAssignments() <= 1 ? next : reached;
+    return hasSought && this.#group.assignmentCount <= 1 ? next : reached;
   }
 }
 
-function findVisible(log: ScriptedLog, from: bigint): RecordValue | undefined {
-  return log.batches
-    .filter((batch) => log.isVisible(batch))
-    .flatMap(({ records }) => records)
-    .find(({ offset }) => offset >= from);
+/** Moves a position forward if the record is the first one after an end at which the consumer may begin. */
+function followReset(position: Position, log: ScriptedLog, offset: bigint, ends: readonly bigint[]): void {
+  if (offset < position.reached || !ends.some((end) => log.findVisible(end)?.offset === offset)) return;
+  if (position.awaitsEnd) position.first = ends.reduce((lowest, end) => (end < lowest ? end : lowest));
+  Object.assign(position, { next: offset, reached: offset, awaitsEnd: false });
 }

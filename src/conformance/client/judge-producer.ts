@@ -33,6 +33,7 @@ export function judgeProducer(state: CheckState, rounds: readonly JobRound[], tr
   const judgements = [
     ...records.map((record) => judgeConfirmation(state, record, stored)),
     ...records.map((record) => judgeCopies(state.cluster, record, stored, traits)),
+    ...stored.map((copy) => judgeOrigin(copy, records)),
     orderRule ? judgeOrder(stored, orderRule) : undefined,
     ...rounds.map((round, number) => judgeTransaction(round, number, stored)),
     ...rounds.flatMap((round, number) => (round.mayFail ? [] : judgeErrors(state, rounds, number, traits))),
@@ -116,6 +117,20 @@ function judgeCopies(
   if (hasFaults) return undefined;
   if (hasNoTrouble(cluster)) return { result: "fail", reason, ruleId: "write-once", partition, harm: "duplicated" };
   return { result: "note", reason: `${reason} Without idempotence, that is legal.`, partition };
+}
+
+/** Also in an aborted transaction, because consumers with read_uncommitted get those records. */
+function judgeOrigin(
+  { sent, log, offset, content }: StoredCopy,
+  records: readonly JobRecord[],
+): CheckJudgement | undefined {
+  if (sent) return undefined;
+  const misplaced = records.find((record) => !findChange(record, content));
+  const fact = misplaced
+    ? `record ${misplaced.id}, which the job sends to \`${namePartition(misplaced) ?? misplaced.topic}\``
+    : "a record that isn't in the job";
+  const reason = `Offset ${offset} of partition \`${log.name}\` has ${fact}.`;
+  return { result: "fail", reason, ruleId: "write-once", partition: log.name };
 }
 
 function judgeOrder(stored: readonly StoredCopy[], ruleId: string): CheckJudgement | undefined {

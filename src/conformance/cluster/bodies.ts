@@ -24,6 +24,9 @@ export const OFFERED_VERSIONS = {
   ConsumerGroupHeartbeat: [0, 1],
 } as const;
 
+/** The highest versions with the trait `offersBrokerVersions`. Kafka has offered them since 3.8. */
+export const BROKER_VERSIONS: Partial<Record<OfferedApi, number>> = { AddPartitionsToTxn: 5 };
+
 /** The APIs that a cluster only has with the trait `hasAdminApis`. */
 export const ADMIN_VERSIONS = {
   DescribeGroups: [0, 5],

@@ -27,6 +27,11 @@ export interface RefusedField {
   mayBeRace?: boolean;
 }
 
+/** What a response tells a consumer about a partition. Without a commit, the offset is -1. */
+export type GivenOffset =
+  | { kind: "commit" | "end"; partition: string; offset: bigint }
+  | { kind: "records"; partition: string; offset: bigint; lastOffset: bigint };
+
 /** One request, and what the cluster did with it. */
 export class NodeCall {
   readonly connection: NodeConnection;
@@ -53,6 +58,10 @@ export class NodeCall {
   readonly faults: string[] = [];
   /** The offsets that it has committed. */
   readonly commits: { partition: string; offset: bigint }[] = [];
+  /** The commits, ends and records in its response. */
+  readonly givenOffsets: GivenOffset[] = [];
+  /** The assignment in a SyncGroup response. */
+  assignment: Uint8Array | undefined;
   /** How long the node ignores the connection after the response. */
   throttleMs = 0;
   unknownTags: "header" | "body" | undefined;

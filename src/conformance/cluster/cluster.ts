@@ -21,6 +21,8 @@ export interface ClusterTraits {
   nodeIds?: readonly [number, number, number];
   /** Limits on the versions, as an older release has them. */
   maxVersions?: Partial<Record<OfferedApi, number>>;
+  /** Also offers the versions that only brokers may send, as Kafka does. */
+  offersBrokerVersions?: boolean;
   /** Older versions than Kafka 4 accepts. */
   minVersions?: Partial<Record<OfferedApi, number>>;
   /** How often a member with `group.protocol=consumer` must send a heartbeat; 500 by default. */

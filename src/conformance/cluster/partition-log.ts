@@ -1,5 +1,11 @@
 import { errorCodes } from "../../core/messages/index.ts";
-import { assignOffsets, encodeBatch, type RecordBatch, readBatches } from "../../core/records/index.ts";
+import {
+  assignOffsets,
+  encodeBatch,
+  type RecordBatch,
+  type RecordValue,
+  readBatches,
+} from "../../core/records/index.ts";
 
 /** A complete batch with its bytes. */
 export type ScriptedBatch = Required<RecordBatch> & { bytes: Uint8Array };
@@ -160,6 +166,14 @@ export class ScriptedLog {
       (range) => range.producerId === producerId && range.firstOffset <= baseOffset && baseOffset <= range.lastOffset,
     );
     return !control && baseOffset < this.stableOffset && !(transactional && isAborted);
+  }
+
+  /** Finds the first record that a consumer with read_committed gets from an offset on. */
+  findVisible(from: bigint): RecordValue | undefined {
+    return this.batches
+      .filter((batch) => this.isVisible(batch))
+      .flatMap(({ records }) => records)
+      .find(({ offset }) => offset >= from);
   }
 
   /** Returns where an epoch ended, or -1 for one that hasn't begun. */

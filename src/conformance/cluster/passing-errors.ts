@@ -10,6 +10,8 @@ export interface PassingError {
   error: keyof typeof errorCodes;
   /** Only for Produce: the batch is stored first. */
   isAfterStoring?: true;
+  /** Only for Produce: no follower has got the batch, and one of them becomes the leader. */
+  isLostWithLeader?: true;
   /** The client can't retry. */
   isFinal?: true;
   /** Whether this request can get it. By default, all can. */
@@ -22,7 +24,7 @@ const LOOKUP_APIS = ["ListOffsets", "OffsetForLeaderEpoch"] as const;
 const GROUP_APIS = ["JoinGroup", "LeaveGroup", "OffsetCommit", "OffsetFetch", "ConsumerGroupHeartbeat"] as const;
 const NO_COORDINATOR = ["NOT_COORDINATOR", "COORDINATOR_NOT_AVAILABLE"] as const;
 
-/** The errors that a fault can return without a change of state. The sources are those of Kafka 4.3.1. */
+/** The errors that a fault can return. The sources are those of Kafka 4.3.1. */
 export const PASSING_ERRORS: readonly PassingError[] = [
   // The node hasn't yet learnt that it leads, or its disk has failed. @source `ReplicaManager.getPartitionOrError`
   ...combine(["Produce", "Fetch", ...LOOKUP_APIS], ["NOT_LEADER_OR_FOLLOWER"]),
@@ -56,6 +58,9 @@ export const PASSING_ERRORS: readonly PassingError[] = [
     ["NOT_ENOUGH_REPLICAS_AFTER_APPEND", "REQUEST_TIMED_OUT", "NOT_LEADER_OR_FOLLOWER"],
     waitsForReplicas,
   ).map((entry): PassingError => ({ ...entry, isAfterStoring: true })),
+  ...combine(["Produce"], ["NOT_ENOUGH_REPLICAS_AFTER_APPEND", "REQUEST_TIMED_OUT"], waitsForReplicas).map(
+    (entry): PassingError => ({ ...entry, isLostWithLeader: true }),
+  ),
   // @source `ReplicaManager.handleProduceAppend`
   {
     api: "Produce",

@@ -126,7 +126,10 @@ for (const [history, isPossible, play] of [
 // Case files name these errors, and a seed of --explore depends on their order.
 test("the errors are those of release 0.6.0", () => {
   const lines = Array.from(
-    Map.groupBy(PASSING_ERRORS, ({ api }) => api),
+    Map.groupBy(
+      PASSING_ERRORS.filter(({ isLostWithLeader }) => !isLostWithLeader),
+      ({ api }) => api,
+    ),
     ([api, entries]) =>
       `${api}: ${entries.map(({ error, isAfterStoring, isPossible }) => `${error}${isAfterStoring ? " after" : ""}${isPossible ? "?" : ""}`).join(", ")}`,
   );

@@ -11,6 +11,7 @@ import { IDEMPOTENCE_CHECKS } from "./idempotence.ts";
 import { MIXED_GROUP_CHECKS } from "./mixed-groups.ts";
 import { NODE_CHECKS } from "./nodes.ts";
 import { OFFSET_CHECKS } from "./offsets.ts";
+import { OUTCOME_CHECKS } from "./outcomes.ts";
 import { OVERLAP_CHECKS } from "./overlaps.ts";
 import { READ_REPLICA_CHECKS } from "./read-replicas.ts";
 import { READING_CHECKS } from "./reading.ts";
@@ -43,6 +44,7 @@ export const CLIENT_CHECKS: readonly ClientCheck[] = [
   ...OVERLAP_CHECKS,
   ...APPLICATION_CHECKS,
   ...FOUND_CHECKS,
+  ...OUTCOME_CHECKS,
 ];
 
 /** The newest set of checks. */

@@ -1,11 +1,11 @@
 /** Reads and judges what the members of a classic group exchange. @module */
 
-import { KwireError } from "../../../core/error/index.ts";
 import { message } from "../../../core/messages/index.ts";
 import type { ConsumerTest } from "../consumer-test.ts";
+import { readAssigned, readOwned } from "../ownership.ts";
 
-/** The protocol name of Java's cooperative assignor. */
-export const COOPERATIVE = "cooperative-sticky";
+export { COOPERATIVE } from "../ownership.ts";
+
 /** A leader may correct its first assignment once it has metadata. After so many requests, and so long, it has settled. */
 const SETTLED = { requests: 12, ms: 6000 };
 
@@ -17,30 +17,12 @@ export function encodeAssignment(partitions: readonly number[], version: 0 | 3 =
 
 /** Names the partitions that the leader has given a member. */
 export function listAssigned({ group }: ConsumerTest, memberId: string): string[] {
-  const bytes = group.assignments.get(memberId) ?? new Uint8Array();
-  return namePartitions(
-    () => message("ConsumerProtocolAssignment", 3).decodeAt(bytes, 0, bytes.length).value.assignedPartitions,
-  );
+  return readAssigned(group.assignments.get(memberId));
 }
 
 /** Names the partitions that a member still had when it joined. */
 export function listOwned({ group }: ConsumerTest, memberId: string): string[] {
-  const bytes = group.members.get(memberId)?.metadata ?? new Uint8Array();
-  return namePartitions(
-    () => message("ConsumerProtocolSubscription", 3).decodeAt(bytes, 0, bytes.length).value.ownedPartitions,
-  );
-}
-
-/** Bytes that can't be decoded have no partitions. */
-function namePartitions(
-  decodeTopics: () => readonly { topic: string; partitions: readonly number[] }[] | undefined,
-): string[] {
-  try {
-    return (decodeTopics() ?? []).flatMap(({ topic, partitions }) => partitions.map((index) => `${topic}-${index}`));
-  } catch (error) {
-    if (error instanceof KwireError) return [];
-    throw error;
-  }
+  return readOwned(group.members.get(memberId)?.metadata);
 }
 
 /** Ends the check as absent if the client prefers another assignor. */

@@ -30,6 +30,7 @@ export const CLASSIC_GROUP_HANDLERS: Handlers<"JoinGroup" | "SyncGroup" | "Heart
     group.assignmentCount++;
     call.addLine(undefined, "", 0, "an assignment");
     const assignment = group.foreignAssignment ?? group.assignments.get(memberId);
+    call.assignment = assignment ?? new Uint8Array();
     return { protocolType: group.protocolType, protocolName: group.protocolName, assignment };
   },
 

@@ -4,6 +4,7 @@ import { ZERO_UUID } from "../../../core/wire/index.ts";
 import {
   ADMIN_VERSIONS,
   type AnyResponse,
+  BROKER_VERSIONS,
   CREATE_TOPICS_VERSIONS,
   OFFERED_VERSIONS,
   type OfferedApi,
@@ -28,7 +29,8 @@ export function listApis({ options }: ScriptedCluster): OfferedApi[] {
 
 /** Returns the lowest and highest version that a cluster accepts. */
 export function getVersions({ options }: ScriptedCluster, api: OfferedApi): { minVersion: number; maxVersion: number } {
-  const [minVersion, maxVersion] = ALL_VERSIONS[api];
+  const [minVersion, clientVersion] = ALL_VERSIONS[api];
+  const maxVersion = (options.offersBrokerVersions && BROKER_VERSIONS[api]) || clientVersion;
   return { minVersion: options.minVersions?.[api] ?? minVersion, maxVersion: options.maxVersions?.[api] ?? maxVersion };
 }
 

@@ -147,6 +147,7 @@ function readPartition(
     if (fetchOffset <= (partition.lastSentOffsets.get(call.connection) ?? -1n))
       partition.refetchedOffset ??= fetchOffset;
     partition.lastSentOffsets.set(call.connection, lastOffset);
+    call.givenOffsets.push({ kind: "records", partition: partition.name, offset: fetchOffset, lastOffset });
     call.addLine(
       partition.name,
       `from ${fetchOffset}`,

@@ -34,6 +34,8 @@ export const OFFSET_HANDLERS: Handlers<"ListOffsets" | "OffsetForLeaderEpoch" | 
         const { partition, errorCode } = findAtLeader(cluster, { name }, partitionIndex, currentLeaderEpoch, call);
         const found = errorCode ? undefined : lookUpOffset(partition!, timestamp, isolationLevel === 1);
         call.addLine(partition?.name, `at time ${timestamp}`, errorCode, `offset ${found?.offset ?? -1}`);
+        if (found && timestamp === -1n)
+          call.givenOffsets.push({ kind: "end", partition: partition!.name, offset: found.offset });
         const batch = found && partition!.batches.find(({ lastOffset }) => lastOffset >= found.offset);
         const leaderEpoch = found && (batch?.partitionLeaderEpoch ?? partition!.leaderEpoch);
         return { partitionIndex, errorCode, offset: found?.offset, timestamp: found?.timestamp, leaderEpoch };
@@ -157,6 +159,8 @@ function fetchOffsets(
       const { partition, errorCode: missing } = cluster.findPartition(topic, partitionIndex);
       const errorCode = missing === errorCodes.UNKNOWN_TOPIC_ID ? missing : refusal;
       const commit = partition && !errorCode ? offsets.get(partition) : undefined;
+      if (partition && !errorCode)
+        call.givenOffsets.push({ kind: "commit", partition: partition.name, offset: commit?.committedOffset ?? -1n });
       call.addLine(partition?.name, "", errorCode, commit ? `offset ${commit.committedOffset}` : "no commit");
       return { partitionIndex, errorCode, committedOffset: -1n, ...commit };
     }),

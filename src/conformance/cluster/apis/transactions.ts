@@ -34,6 +34,12 @@ export const TRANSACTION_HANDLERS: Handlers<"InitProducerId" | "AddPartitionsToT
   },
 
   AddPartitionsToTxn(cluster, request, call) {
+    // @source Kafka 4.3.1, `KafkaApis.handleAddPartitionsToTxnRequest`
+    if (call.version >= 4) {
+      const fact = "only brokers may send v4 and later, which need the ACL ClusterAction";
+      const errorCode = errorCodes.CLUSTER_AUTHORIZATION_FAILED;
+      return { errorCode: call.refuseField({ ruleId: "add-partition-first", fact, errorCode }) };
+    }
     const producer = cluster.producers.get(request.v3AndBelowTransactionalId!);
     const claim = { producerId: request.v3AndBelowProducerId, producerEpoch: request.v3AndBelowProducerEpoch };
     const hasUnknownPartition = request.v3AndBelowTopics!.some(({ name, partitions }) =>

@@ -88,7 +88,8 @@ function findMissingLimit({ kind, amount, maxAmount, times, isInTime }: ClusterF
 function findWrongError({ api, amount, isAfter, passingError }: ClusterFault): string | false {
   if (passingError) return false;
   const legal = PASSING_ERRORS.filter((known) => known.api === api).map(
-    ({ error, isAfterStoring }) => `${error}${isAfterStoring ? " after" : ""}`,
+    ({ error, isAfterStoring, isLostWithLeader }) =>
+      `${error}${isAfterStoring ? " after" : ""}${isLostWithLeader ? " before" : ""}`,
   );
   if (legal.length === 0) return `a case can't give ${api ?? "all APIs"} an error`;
   const given = `${defaultCatalog().findError(amount)?.name ?? amount}${isAfter ? " after" : ""}`;

@@ -17,11 +17,12 @@ export interface FaultHit {
   partition: string | undefined;
 }
 
-/** A leader only disowns a batch that it has stored if it has lost the partition since. */
+/** A leader only disowns a batch that it has stored if it has lost the partition since. Only a new leader can lack such a batch. */
 export function prepareError(hit: FaultHit): string | undefined {
   const { isAfter, amount, passingError } = hit.fault;
   if (isAfter && amount === errorCodes.NOT_LEADER_OR_FOLLOWER) return moveLeaders(hit);
-  return `the node returns ${passingError!.error}`;
+  const text = `the node returns ${passingError!.error}`;
+  return passingError!.isLostWithLeader ? `${text}, and ${moveLeaders(hit)}, which lacks this write` : text;
 }
 
 /** Gives partitions to the next node. */
