@@ -1,6 +1,6 @@
 # librdkafka 2.16.1: a running consumer jumps to the end of a partition, half a second after the response to a
-# ListOffsets request of an earlier assignment. It needs a partition without a commit, and the default
-# auto.offset.reset=latest. This program changes the assignment with assign(), as a rebalance would.
+# ListOffsets request of an earlier assignment. Here the partition has no commit, auto.offset.reset has its
+# default, latest, and assign() changes the assignment, as a rebalance would.
 #
 # It creates a topic and a group, so use a test broker that creates topics automatically:
 #   pip install confluent-kafka==2.16.1

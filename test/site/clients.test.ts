@@ -153,19 +153,19 @@ test("a summary counts a cause for each of its harms, and only as repeated if re
   const rows = summarizeChecks(checks, [
     { title: "A", place: "", cause: "", checks: ["loss", "duplicate", "future-stall"], realKafka: { how: "" } },
     { title: "B", place: "", cause: "", checks: ["other-loss"] },
-    { title: "C", place: "", cause: "", checks: ["stop"] },
+    { title: "C", place: "", cause: "", checks: ["stop"], releases: "Only Kafka 3." },
   ]);
   expect(describeCard(rows)).toEqual([
-    "2 causes, 1 repeated",
-    "1 cause, 1 repeated",
+    "2 causes, 1 on real Kafka",
+    "1 cause, 1 on real Kafka",
     "none found",
-    "1 cause, none repeated",
+    "1 cause, scripted only, not on every cluster",
   ]);
   expect(rows.at(-1)).toMatchObject({ id: "latent", problems: [{ isRepeated: false }] });
   const unrepeated = summarizeChecks([checks[0]!], [{ title: "A", place: "", cause: "", checks: ["loss"] }]);
   expect(describeFindings([rows, unrepeated, summarizeChecks([])])).toBe(
-    "Of 3 Kafka client libraries, 2 lost records in kwire's checks, 1 duplicated records, and 0 stalled. " +
-      "For 1 of them, a loss was repeated on real Kafka.",
+    "In kwire's checks, 2 of 3 Kafka client libraries lost records, and 1 did so on real Kafka too. " +
+      "The checks found duplicates in 1 library, and stalls in 0.",
   );
 });
 

@@ -22,6 +22,8 @@ const FEATURE_PHRASES: Readonly<Record<string, string>> = {
   "cooperative-assignor": "the `cooperative-sticky` assignor",
   "static-membership": "static group members (`group.instance.id`)",
   rack: "reading from a nearby replica (`client.rack`)",
+  latest: "starting at the end of a partition (`auto.offset.reset=latest`)",
+  calls: "making a list of calls that the check chooses",
 };
 
 /** Returns the feature that a check needed and the adapter lacks, if that is why it didn't run. */

@@ -26,7 +26,7 @@ const PROTECTIONS: readonly Protection[] = [
     feature: "idempotence",
     sectionId: "duplicated",
     lack: "no idempotent producer",
-    effect: "A retry can store a record twice. Transactions need such a producer, so they weren't tested either.",
+    effect: "A retry can store a record twice. Transactions need such a producer, so you can't use them either.",
   },
   {
     feature: "transactions",
@@ -82,7 +82,9 @@ export function listCardLines(rows: readonly SummaryRow[]): { heading: string; t
 
 function countCauses(problems: readonly ClientProblem[]): string {
   const repeatedCount = problems.filter(({ isRepeated }) => isRepeated).length;
-  return `${counted(problems.length, "cause")}, ${repeatedCount || "none"} repeated`;
+  const evidence = repeatedCount > 0 ? `${repeatedCount} on real Kafka` : "scripted only";
+  const isLimited = problems.every(({ causes }) => causes.every(({ releases }) => releases));
+  return `${counted(problems.length, "cause")}, ${evidence}${isLimited ? ", not on every cluster" : ""}`;
 }
 
 /** Says in how many libraries the checks found each main harm, and in how many real Kafka showed it too. */
@@ -90,9 +92,10 @@ export function describeFindings(summaries: readonly (readonly SummaryRow[])[]):
   const countLibraries = (id: SummaryRow["id"], counts: (problem: ClientProblem) => boolean = () => true): number =>
     summaries.filter((rows) => rows.some((row) => row.id === id && row.problems.some(counts))).length;
   const repeatedCount = countLibraries("lost", ({ isRepeated }) => isRepeated);
+  const duplicatingCount = countLibraries("duplicated");
   return (
-    `Of ${summaries.length} Kafka client libraries, ${countLibraries("lost")} lost records in kwire's checks, ` +
-    `${countLibraries("duplicated")} duplicated records, and ${countLibraries("stalled")} stalled. ` +
-    `For ${repeatedCount} of them, a loss was repeated on real Kafka.`
+    `In kwire's checks, ${countLibraries("lost")} of ${summaries.length} Kafka client libraries lost records, ` +
+    `and ${repeatedCount} did so on real Kafka too. ` +
+    `The checks found duplicates in ${duplicatingCount} ${duplicatingCount === 1 ? "library" : "libraries"}, and stalls in ${countLibraries("stalled")}.`
   );
 }
