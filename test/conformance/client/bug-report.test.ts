@@ -192,6 +192,11 @@ test("the diagram marks the write that overtakes another", async () => {
   ]);
 });
 
+test("the diagram marks the request that has made the check fail", async () => {
+  const steps = await trace(makeProducer("a-0"), [connect, (client) => client.send("Produce", 2, { acks: -1 })]);
+  expect(steps.filter((step) => step.includes("<-"))).toEqual(["Produce v2 to node 1 <- The failure shows here"]);
+});
+
 test("a stall has no mark", async () => {
   const steps = await trace(makeProducer("a-0"), [write([0])]);
   expect(steps.map((step) => step.replace(/^Produce .*? a-0 /, ""))).toEqual([

@@ -69,7 +69,7 @@ function explainRepeat(
   const { replays, tapRules = [] } = explored ?? {};
   const { version } = JSON.parse(readFileSync(findPackageFile(), "utf8"));
   const parts = [
-    `kwire ${version} found this on its scripted cluster, so you need no broker.${replays ? ` The case failed again in ${replays.failed} of ${replays.total} runs.` : ""}`,
+    `kwire ${version} found this on its scripted cluster, so you need no broker.${replays ? ` The case failed again in ${replays.failed} of ${replays.total} runs.` : " A failure can depend on timing, so run the case a few times."}`,
     "kwire needs Node 22.12 or later. Its package `kafka-wire` isn't on npm yet, and the npm package `kwire` is a different project. Install it from git:",
     fence("sh", ["npm install -g --install-links git+URL"]),
     "**Before you send this, replace `URL` with the address of kwire's repository.**",
