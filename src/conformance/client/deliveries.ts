@@ -179,7 +179,7 @@ export class DeliveredRecords {
   /** With `latest`, a consumer doesn't owe the records before an end at which it may begin. */
   #skipToEnd(log: ScriptedLog, offset: bigint): bigint {
     const ends = this.#startsAtEnd ? this.#getStartingPoints(log).ends : [];
-    return ends.reduce((highest, end) => (end > highest ? end : highest), offset);
+    return ends.findLast((end) => end > offset) ?? offset;
   }
 
   /** Returns the first offset that the consumer still owes. A rebalance undoes a seek. */
@@ -191,6 +191,6 @@ export class DeliveredRecords {
 /** Moves a position forward if the record is the first one after an end at which the consumer may begin. */
 function followReset(position: Position, log: ScriptedLog, offset: bigint, ends: readonly bigint[]): void {
   if (offset < position.reached || !ends.some((end) => log.findVisible(end)?.offset === offset)) return;
-  if (position.awaitsEnd) position.first = ends.reduce((lowest, end) => (end < lowest ? end : lowest));
+  if (position.awaitsEnd) position.first = ends[0]!;
   Object.assign(position, { next: offset, reached: offset, awaitsEnd: false });
 }

@@ -2,7 +2,7 @@ import type { errorCodes } from "../../core/messages/index.ts";
 import type { AnyRequest, OfferedApi } from "./bodies.ts";
 import type { NodeCall } from "./call.ts";
 import type { ScriptedCluster } from "./cluster.ts";
-import { RELEASES } from "./releases.ts";
+import { isLaterThan } from "./releases.ts";
 
 /** An error that Kafka can give a correct client's request for a while. */
 export interface PassingError {
@@ -76,7 +76,7 @@ export const PASSING_ERRORS: readonly PassingError[] = [
   {
     api: "SyncGroup",
     error: "COORDINATOR_LOAD_IN_PROGRESS",
-    isPossible: (_call, cluster) => isLaterThan("3.9", cluster),
+    isPossible: (_call, cluster) => isLaterThan("3.9", cluster.options),
   },
   // @source `OffsetMetadataManager.fetchOffsets`
   {
@@ -95,7 +95,7 @@ export const PASSING_ERRORS: readonly PassingError[] = [
   {
     api: "InitProducerId",
     error: "COORDINATOR_LOAD_IN_PROGRESS",
-    isPossible: (call, cluster) => hasTransactionalId(call) || isLaterThan("2.8", cluster),
+    isPossible: (call, cluster) => hasTransactionalId(call) || isLaterThan("2.8", cluster.options),
   },
 ];
 
@@ -142,9 +142,4 @@ function hasServedNothing({ nodeId }: NodeCall, { writes, logs }: ScriptedCluste
   const writers = writes.filter(({ partition }) => partition.batches.length > 0).map(({ call }) => call.connection);
   const readers = logs.flatMap(({ lastSentOffsets }) => [...lastSentOffsets.keys()]);
   return [...writers, ...readers].every((connection) => connection.nodeId !== nodeId);
-}
-
-/** Each of the releases has a newer Metadata version than the one before. */
-function isLaterThan(release: string, { options }: ScriptedCluster): boolean {
-  return (options.maxVersions?.Metadata ?? Infinity) > RELEASES[release]!.maxVersions!.Metadata!;
 }

@@ -67,3 +67,8 @@ export const RELEASES: Readonly<Record<string, ClusterTraits>> = {
     },
   },
 };
+
+/** Whether a cluster is newer than one of the releases. Each has a newer Metadata version than the one before. */
+export function isLaterThan(release: string, { maxVersions }: ClusterTraits): boolean {
+  return (maxVersions?.Metadata ?? Infinity) > RELEASES[release]!.maxVersions!.Metadata!;
+}

@@ -2,10 +2,14 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, test } from "vitest";
 import { batch, writeBatches } from "../../../src/conformance/client/batch-spec.ts";
+import { CLIENT_CHECKS } from "../../../src/conformance/client/cases/all.ts";
 import { encodeAssignment } from "../../../src/conformance/client/cases/assignments.ts";
+import { fitToSuite } from "../../../src/conformance/client/cases/outcomes.ts";
+import { CheckState } from "../../../src/conformance/client/check-state.ts";
 import { defineConsumerChecks } from "../../../src/conformance/client/consumer-check.ts";
 import type { Feature } from "../../../src/conformance/client/contract.ts";
 import { defineProducerChecks, round } from "../../../src/conformance/client/producer-check.ts";
+import { getVersions } from "../../../src/conformance/cluster/apis/discovery.ts";
 import { message } from "../../../src/core/messages/index.ts";
 import { makeBatch } from "../cluster/direct-client.ts";
 import {
@@ -62,6 +66,16 @@ test("a client that sends a broker's version of AddPartitionsToTxn fails", async
   expect((await runHistory("producer/transactions/broker-versions", [add])).reason).toBe(
     "AddPartitionsToTxn v4: only brokers may send v4 and later, which need the ACL ClusterAction. Kafka returns CLUSTER_AUTHORIZATION_FAILED.",
   );
+});
+
+test.each([
+  ["3.9", 2, 3],
+  ["3.9", 3, 5],
+  ["2.8", 3, 3],
+])("Kafka %s in suite %i offers AddPartitionsToTxn up to v%i", (release, suite, maxVersion) => {
+  const check = CLIENT_CHECKS.find(({ id }) => id === `producer/release/transactions/${release}`)!;
+  const { cluster } = new CheckState(fitToSuite(check, suite));
+  expect(getVersions(cluster, "AddPartitionsToTxn").maxVersion).toBe(maxVersion);
 });
 
 /** Partition `a-0` has the offsets 0, 1 and 2. The story goes on for a second. */

@@ -1,4 +1,4 @@
-import { RELEASES } from "../../cluster/index.ts";
+import { isLaterThan, RELEASES } from "../../cluster/index.ts";
 import type { ClientCheck } from "../check.ts";
 import { defineConsumerChecks } from "../consumer-check.ts";
 import { defineFaultChecks } from "../fault-cases/case-check.ts";
@@ -93,3 +93,10 @@ export const OUTCOME_CHECKS: readonly ClientCheck[] = [
   ),
   ...defineFaultChecks("latest", 3, LATEST_UNDER_FAULTS),
 ];
+
+/** From suite 3 on, the cluster of each check also offers the versions of brokers, if its release has them. */
+export function fitToSuite(check: ClientCheck, suite: number): ClientCheck {
+  const { cluster = {}, path } = check;
+  const offersBrokerVersions = suite >= 3 && path === undefined && isLaterThan("2.8", cluster);
+  return offersBrokerVersions ? { ...check, cluster: { ...cluster, offersBrokerVersions } } : check;
+}
