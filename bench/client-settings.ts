@@ -13,7 +13,7 @@ const RUN_COUNT = 3;
 /** By library: the text of its adapter after which a setting goes, and the settings to try in each check. */
 const CANDIDATES: Record<string, { after: string; checks: Record<string, string[]> }> = {
   librdkafka: {
-    after: "Producer({**connection,",
+    after: "create(Producer, {**connection,",
     checks: {
       "producer/found/idempotent/first-batch-overtaken": ['"max.in.flight": 1'],
       "producer/found/idempotent/other-partition-rejected": ['"max.in.flight": 1', '"enable.gapless.guarantee": True'],
@@ -21,13 +21,13 @@ const CANDIDATES: Record<string, { after: string; checks: Record<string, string[
     },
   },
   "kafka-python": {
-    after: "= KafkaProducer(",
+    after: "KafkaProducer, **connection,",
     checks: {
       "producer/found/idempotent/stored-batch-too-large": ["max_in_flight_requests_per_connection=1", "batch_size=0"],
     },
   },
   kafkajs: {
-    after: "kafka.producer({",
+    after: "const options = { idempotent,",
     checks: {
       "producer/idempotence/one-partition-rejected": ["maxInFlightRequests: 1"],
       "producer/routing/leaders-merge": ["maxInFlightRequests: 1", "retry: { retries: 0 }"],
